@@ -1,19 +1,20 @@
 (function() {
 	// src/loader/settings.ts
-	function e(e) {
-		let t = new URL(e.src), n = (n) => e.dataset[n] ?? t.searchParams.get(n) ?? "";
+	var e = window.holdfastButtonStyles, t = (e) => [...e].reduce((e, t) => Math.imul(e ^ t.charCodeAt(0), 16777619) >>> 0, 0x811c9dc5);
+	function n(n) {
+		let r = new URL(n.src), i = (e) => n.dataset[e] ?? r.searchParams.get(e) ?? "", a = i("service") || "support", [o = "", s = ""] = e?.[t(a)] ?? [];
 		return {
-			origin: t,
-			service: n("service") || "support",
-			label: n("label"),
-			title: n("title"),
-			language: n("language"),
-			accent: n("accent"),
-			theme: n("theme"),
-			side: n("side")
+			origin: r,
+			service: a,
+			label: i("label"),
+			title: i("title"),
+			language: i("language"),
+			accent: i("accent") || o,
+			theme: i("theme"),
+			side: i("side") || s
 		};
 	}
-	function t({ origin: e, ...t }) {
+	function r({ origin: e, ...t }) {
 		let n = new URL("chat", e);
 		n.search = "";
 		for (let e of [
@@ -26,21 +27,21 @@
 		return n.href;
 	}
 	// src/ui/color.ts
-	function n(e) {
+	function i(e) {
 		let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 		return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
 	}
-	function r(e) {
+	function a(e) {
 		let [t, n, r] = e.map((e) => {
 			let t = e / 255;
 			return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
 		});
 		return .2126 * t + .7152 * n + .0722 * r;
 	}
-	var i = (e) => r(e) > .179 ? "#000" : "#fff", a = (e, t) => void Object.assign(e.style, t), o = "2147483000", s = "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z", c = () => matchMedia("(max-width: 600px)").matches;
-	function l() {
+	var o = (e) => a(e) > .179 ? "#000" : "#fff", s = (e, t) => void Object.assign(e.style, t), c = "2147483000", l = "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z", u = () => matchMedia("(max-width: 600px)").matches;
+	function d() {
 		let [e, t] = ["svg", "path"].map((e) => document.createElementNS("http://www.w3.org/2000/svg", e));
-		return e.setAttribute("viewBox", "0 0 16 16"), e.setAttribute("aria-hidden", "true"), t.setAttribute("d", s), Object.assign(e.style, {
+		return e.setAttribute("viewBox", "0 0 16 16"), e.setAttribute("aria-hidden", "true"), t.setAttribute("d", l), Object.assign(e.style, {
 			width: "28px",
 			fill: "none",
 			stroke: "currentColor",
@@ -48,9 +49,9 @@
 			strokeLinejoin: "round"
 		}), e.append(t), e;
 	}
-	var u = ({ side: e }) => ({ insetInline: e === "start" ? "24px auto" : "auto 24px" });
-	function d(e, t, r) {
-		let s = t.theme ? t.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches, c = n(t.accent) ?? (s ? [
+	var f = ({ side: e }) => ({ insetInline: e === "start" ? "24px auto" : "auto 24px" });
+	function p(e, t, n) {
+		let r = t.theme ? t.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches, a = i(t.accent) ?? (r ? [
 			103,
 			197,
 			218
@@ -59,129 +60,122 @@
 			95,
 			116
 		]);
-		a(e, {
+		s(e, {
 			position: "fixed",
 			bottom: "24px",
-			zIndex: o,
-			display: r ? "flex" : "none",
+			zIndex: c,
+			display: n ? "flex" : "none",
 			alignItems: "center",
 			gap: "10px",
 			height: "60px",
 			padding: t.label ? "0 22px 0 18px" : "0 16px",
 			border: "0",
 			borderRadius: "30px",
-			background: `rgb(${c})`,
-			color: i(c),
+			background: `rgb(${a})`,
+			color: o(a),
 			font: "600 16px/1 system-ui, sans-serif",
 			cursor: "pointer",
 			boxShadow: "0 1px 2px rgb(8 30 36 / .08), 0 8px 24px rgb(8 30 36 / .2)",
-			...u(t)
+			...f(t)
 		});
 	}
-	function f(e, t, n) {
-		let r = t === "open" && c(), [i, s] = t === "peek" ? ["332px", "132px"] : ["400px", "min(720px, calc(100dvh - 48px))"];
-		a(e, {
+	function m(e, t, n) {
+		let r = t === "open" && u(), [i, a] = t === "peek" ? ["332px", "132px"] : ["400px", "min(720px, calc(100dvh - 48px))"];
+		s(e, {
 			position: "fixed",
 			inset: r ? "0" : "auto",
 			bottom: r ? "0" : t === "peek" ? "92px" : "24px",
-			zIndex: o,
+			zIndex: c,
 			display: t === "closed" ? "none" : "block",
 			width: r ? "100%" : i,
 			maxWidth: r ? "" : "calc(100vw - 48px)",
-			height: r ? "100%" : s,
+			height: r ? "100%" : a,
 			border: "0",
 			borderRadius: r || t === "peek" ? "0" : "20px",
 			boxShadow: r || t === "peek" ? "none" : "0 2px 6px rgb(8 30 36 / .1), 0 24px 64px rgb(8 30 36 / .24)",
 			colorScheme: n.theme || "light dark",
-			...r ? {} : u(n)
+			...r ? {} : f(n)
 		});
 	}
-	var p = window, m = function() {
+	var h = window, g = function() {
 		let e = document.currentScript;
 		return e?.src ? e : [...document.querySelectorAll("script[src*=\"/chat.js\"]")].pop() ?? null;
-	}(), h = p.Holdfast, g = Array.isArray(h) ? h : [];
-	if (m && h && !Array.isArray(h)) h.use(e(m));
-	else if (m) {
-		let n = function(e) {
-			let n = document.createElement("div"), r = document.createElement("button"), i = document.createElement("span"), a = [], o = [], s, c = !1, u = !1, p = !1, m = 0, h, g = 0, _, v = (t) => `holdfast.${t}.${e.service}`, y = (e, t) => {
+	}(), _ = h.Holdfast, v = Array.isArray(_) ? _ : [];
+	if (g && _ && !Array.isArray(_)) _.use(n(g));
+	else if (g) {
+		let e = function(e) {
+			let t = document.createElement("div"), n = document.createElement("button"), i = document.createElement("span"), a = [], o = [], s, c = !1, l = !1, u = !1, f = 0, h = 0, g, _ = (t) => `holdfast.${t}.${e.service}`, v = (e, t) => {
 				try {
-					sessionStorage.setItem(v(e), t ? "1" : "");
+					sessionStorage.setItem(_(e), t ? "1" : "");
 				} catch {}
-			}, b = (e) => {
+			}, y = (e) => {
 				try {
-					return !!sessionStorage.getItem(v(e));
+					return !!sessionStorage.getItem(_(e));
 				} catch {
 					return !1;
 				}
-			}, x = () => {
-				document.body && !n.isConnected && document.body.append(n), s && !s.isConnected && document.documentElement.append(s);
-			}, S = (e, t) => {
+			}, b = () => {
+				document.body && !t.isConnected && document.body.append(t), s && !s.isConnected && document.documentElement.append(s);
+			}, x = (e, t) => {
 				for (let [n, r] of [...o]) n === e && r(t);
-			}, C = (t) => {
+			}, S = (t) => {
 				c && s?.contentWindow?.postMessage(t, e.origin.origin);
-			}, w = (e) => {
-				a.push(e), C(e);
+			}, C = (e) => {
+				a.push(e), S(e);
+			}, w = () => {
+				let t = e.label || "Chat with us";
+				s && (s.title = t, m(s, l ? "open" : u ? "peek" : "closed", e)), p(n, e, !l || !c), n.ariaExpanded = `${l}`, n.ariaLabel = t + (f ? ` (${f})` : ""), i.textContent = `${e.label}${f ? ` (${f})` : ""}`.trim();
 			}, T = () => {
-				let t = e.label || "Chat with us", n = {
-					...e,
-					accent: e.accent || h?.accent || "",
-					side: e.side || h?.side || ""
-				};
-				s && (s.title = t, f(s, u ? "open" : p ? "peek" : "closed", n)), d(r, n, !!h && !(u && c)), r.ariaExpanded = `${u}`, r.ariaLabel = t + (m ? ` (${m})` : ""), i.textContent = `${e.label}${m ? ` (${m})` : ""}`.trim();
-			}, E = () => {
-				let n = s ?? document.createElement("iframe");
-				n.allow = "autoplay", n.src = t(e), s = n, c = !1, x(), setTimeout(() => {
-					!c && s === n && g++ < 5 && E();
+				let t = s ?? document.createElement("iframe");
+				t.allow = "autoplay", t.src = r(e), s = t, c = !1, b(), setTimeout(() => {
+					!c && s === t && h++ < 5 && T();
 				}, 8e3);
-			}, D = (e) => {
-				e !== u && (u = e, p = !1, e && !s && E(), y("open", e), T(), C({
+			}, E = (e) => {
+				e !== l && (l = e, u = !1, e && !s && T(), v("open", e), w(), S({
 					holdfast: "shown",
 					on: e
-				}), (e && s ? s : r).focus(), S(e ? "open" : "close"));
-			}, O = () => {
-				let t = e, n = (n) => {
-					t === e && (h = n?.default ?? h ?? {}), T();
-				};
-				import(new URL(`v1/services/${t.service}/launcher.js`, t.origin).href).then(n, n), setTimeout(n, 1e3), ((u = b("open")) || b("talking")) && E(), x(), T();
-			}, k = {
+				}), (e && s ? s : n).focus(), x(e ? "open" : "close"));
+			}, D = () => {
+				((l = y("open")) || y("talking")) && T(), b(), w();
+			}, O = {
 				ready: () => {
-					c = !0, C({
+					c = !0, S({
 						holdfast: "shown",
-						on: u
-					}), a.forEach(C);
+						on: l
+					}), a.forEach(S);
 				},
 				track: () => {
-					let e = () => document.hidden || C({
+					let e = () => document.hidden || S({
 						holdfast: "page",
 						page: location.origin + location.pathname
 					});
-					clearInterval(_), _ = setInterval(e, 1e3), e();
+					clearInterval(g), g = setInterval(e, 1e3), e();
 				},
-				close: () => D(!1),
-				open: () => D(!0),
+				close: () => E(!1),
+				open: () => E(!0),
 				peek: ({ on: e }) => {
-					p = !!e;
+					u = !!e;
 				},
 				unread: ({ count: e }) => {
-					m = Number(e) || 0, S("unread", m);
+					f = Number(e) || 0, x("unread", f);
 				},
 				talking: ({ on: e }) => {
-					!!e !== b("talking") && S(e ? "started" : "ended"), y("talking", !!e);
+					!!e !== y("talking") && x(e ? "started" : "ended"), v("talking", !!e);
 				}
 			};
 			addEventListener("message", ({ origin: t, source: n, data: r }) => {
-				s && n === s.contentWindow && t === e.origin.origin && (k[r?.holdfast]?.(r), T());
-			}), n.attachShadow({ mode: "open" }).append(r), r.type = "button", r.append(l(), i), r.onclick = () => D(!u), addEventListener("resize", T), addEventListener("DOMContentLoaded", x);
-			let A = new MutationObserver(x);
-			for (let e of [document, document.documentElement]) A.observe(e, { childList: !0 });
-			return O(), {
-				open: () => D(!0),
-				close: () => D(!1),
-				identify: (e) => w({
+				s && n === s.contentWindow && t === e.origin.origin && (O[r?.holdfast]?.(r), w());
+			}), t.attachShadow({ mode: "open" }).append(n), n.type = "button", n.append(d(), i), n.onclick = () => E(!l), addEventListener("resize", w), addEventListener("DOMContentLoaded", b);
+			let k = new MutationObserver(b);
+			for (let e of [document, document.documentElement]) k.observe(e, { childList: !0 });
+			return D(), {
+				open: () => E(!0),
+				close: () => E(!1),
+				identify: (e) => C({
 					holdfast: "identify",
 					known: e
 				}),
-				set: (e) => w({
+				set: (e) => C({
 					holdfast: "set",
 					data: e
 				}),
@@ -190,11 +184,11 @@
 					return o.push(n), () => void o.splice(o.indexOf(n), 1);
 				},
 				use: (t) => {
-					t.service !== e.service && (e = t, clearInterval(_), s?.remove(), s = void 0, m = 0, O());
+					t.service !== e.service && (e = t, clearInterval(g), s?.remove(), s = void 0, f = 0, D());
 				}
 			};
-		}(e(m));
-		p.Holdfast = n;
-		for (let [e, ...t] of g) n[e](...t);
+		}(n(g));
+		h.Holdfast = e;
+		for (let [t, ...n] of v) e[t](...n);
 	}
 })();

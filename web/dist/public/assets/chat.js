@@ -44,7 +44,7 @@ function w(t) {
 }
 function T() {
 	try {
-		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), O(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || C(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, se(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), D(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || C(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, ce(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
@@ -53,12 +53,12 @@ function T() {
 }
 function ee(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, m, g, _, v, y, b, x = r.__k || p;
-	for (h(t) || (t = [t]), c = E(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = O(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && k(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = te(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
+	for (h(t) || (t = [t]), c = E(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = D(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && O(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = te(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
 	return n.__e = v, c;
 }
 function E(e, t, n, r, i) {
 	var a, o, s, c, l, u, f, p, m, g = n.length, _ = g, v = 0, y = 0, S = e.__k = Array(i);
-	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = D(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
+	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = ne(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
 	if (y) {
 		for (u = [], f = [], a = 0; a < i; a++) if ((o = S[a]) && 16 & o.__u) {
 			for (v = 0, p = u.length; v < p;) u[m = v + p >> 1] < o.__i ? v = m + 1 : p = m;
@@ -66,7 +66,7 @@ function E(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) f[a] && (f[a] == v ? v-- : S[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = C(s)), le(s, s));
+	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = C(s)), ue(s, s));
 	return r;
 }
 function te(e, t, n, r) {
@@ -80,7 +80,7 @@ function te(e, t, n, r) {
 	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
 	return t;
 }
-function D(e, t, n, r) {
+function ne(e, t, n, r) {
 	var i, a = e.key, o = e.type, s = t[n], c = s && !(2 & s.__u);
 	if (s === null && a == null || c && a == s.key && o == s.type) return n;
 	if (r > +!!c) {
@@ -89,18 +89,18 @@ function D(e, t, n, r) {
 	}
 	return -1;
 }
-function ne(e, t, n) {
+function re(e, t, n) {
 	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
 }
-function re(e, t, n, r, i) {
+function ie(e, t, n, r, i) {
 	var a, o;
 	if (t == "style") {
 		if (typeof n == "string") e.style.cssText = n;
 		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ne(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || ne(e.style, t, n[t]);
+			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || re(e.style, t);
+			if (n) for (t in n) r && n[t] === r[t] || re(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ie(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ae(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -111,7 +111,7 @@ function re(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function ie(t) {
+function ae(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -121,60 +121,60 @@ function ie(t) {
 		}
 	};
 }
-function O(t, n, r, i, a, o, s, c, l, u) {
-	var f, m, h, g, y, b, w, T, E, te, D, ne, re, ie, O, se, k, A, j = n.type;
+function D(t, n, r, i, a, o, s, c, l, u) {
+	var f, m, h, g, y, b, w, T, E, te, ne, re, ie, ae, D, ce, O, k, A = n.type;
 	if (n.constructor !== d) return null;
-	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = ae(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
-	e: if (typeof j == "function") {
+	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = oe(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
+	e: if (typeof A == "function") {
 		h = s.length;
 		try {
-			if (T = n.props, E = (f = j.prototype) && f.render, te = (f = j.contextType) && i[f.__c], D = f ? te ? te.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (E ? n.__c = g = new j(T, D) : (n.__c = g = new S(T, D), g.constructor = j, g.render = ue), te && te.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), E && (g.__s || (g.__s = g.state), j.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, j.getDerivedStateFromProps(T, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
-				if (T !== y && E && !j.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(T, D), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(T, g.__s, D)) {
+			if (T = n.props, E = (f = A.prototype) && f.render, te = (f = A.contextType) && i[f.__c], ne = f ? te ? te.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (E ? n.__c = g = new A(T, ne) : (n.__c = g = new S(T, ne), g.constructor = A, g.render = de), te && te.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), E && (g.__s || (g.__s = g.state), A.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, A.getDerivedStateFromProps(T, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
+				if (T !== y && E && !A.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(T, ne), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(T, g.__s, ne)) {
 					n.__v != r.__v && (g.props = T, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
 					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = C(r);
 					break e;
 				}
-				g.componentWillUpdate && g.componentWillUpdate(T, g.__s, D), E && g.componentDidUpdate && g.__h.push(function() {
+				g.componentWillUpdate && g.componentWillUpdate(T, g.__s, ne), E && g.componentDidUpdate && g.__h.push(function() {
 					g.componentDidUpdate(y, b, w);
 				});
-			} else E && !j.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), E && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = D, g.props = T, g.__P = t, g.__g &= -5, ne = e.__r, re = E ? 1 : 25;
+			} else E && !A.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), E && g.componentDidMount && g.__h.push(g.componentDidMount);
+			g.context = ne, g.props = T, g.__P = t, g.__g &= -5, re = e.__r, ie = E ? 1 : 25;
 			do
-				g.__g &= -9, ne && ne(n), f = g.render(g.props, g.state = g.__s, g.context);
-			while (8 & g.__g && --re);
-			E && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), E && r.__c && g.getSnapshotBeforeUpdate && (w = g.getSnapshotBeforeUpdate(y, b)), ie = f && f.type === x && f.key == null ? f.props.children : f, T.__P && (f = c, a = (t = T.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && le(e, e);
-			}), r.__k = null), c = r.__k && C(r, 0)), c = ee(t, ie, n, r, i, a, o, s, c, l, u), T.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
+				g.__g &= -9, re && re(n), f = g.render(g.props, g.state = g.__s, g.context);
+			while (8 & g.__g && --ie);
+			E && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), E && r.__c && g.getSnapshotBeforeUpdate && (w = g.getSnapshotBeforeUpdate(y, b)), ae = f && f.type === x && f.key == null ? f.props.children : f, T.__P && (f = c, a = (t = T.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+				e && ue(e, e);
+			}), r.__k = null), c = r.__k && C(r, 0)), c = ee(t, ae, n, r, i, a, o, s, c, l, u), T.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(k = o.indexOf(c || void 0)) || (k = o.length); (A = o[k - 1]) && A.nodeType == 8;) k--;
-						for (; k < o.length; k++) if (A = o[k]) {
-							if (o[k] = null, O) {
-								if (A == se) break;
+						for (~(O = o.indexOf(c || void 0)) || (O = o.length); (k = o[O - 1]) && k.nodeType == 8;) O--;
+						for (; O < o.length; O++) if (k = o[O]) {
+							if (o[O] = null, D) {
+								if (k == ce) break;
 							} else {
-								if (A.nodeType != 8) break;
-								A.data.startsWith("$s") && (se = ae(O = A));
+								if (k.nodeType != 8) break;
+								k.data.startsWith("$s") && (ce = oe(D = k));
 							}
 						}
 					}
-					if (!O) {
+					if (!D) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						O = c;
+						D = c;
 					}
-					(f = ae(O = n.__c.__z || (n.__c.__z = O))) ? (n.__e = O, c = f) : n.__e = c, c &&= c.nextSibling;
+					(f = oe(D = n.__c.__z || (n.__c.__z = D))) ? (n.__e = D, c = f) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(v);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || oe(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
+			}), t && t.then || se(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = ce(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = le(r.__e, n, r, i, a, o, s, l, u, t);
 	return (f = e.diffed) && f(n), c;
 }
-function ae(e, t) {
+function oe(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -183,11 +183,11 @@ function ae(e, t) {
 		t && t.push(e);
 	}
 }
-function oe(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(oe));
+function se(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(se));
 }
-function se(t, n, r) {
-	for (var i = 0; i < r.length;) k(r[i++], r[i++], r[i++]);
+function ce(t, n, r) {
+	for (var i = 0; i < r.length;) O(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -198,7 +198,7 @@ function se(t, n, r) {
 		}
 	});
 }
-function ce(t, n, r, i, a, o, s, c, l, u) {
+function le(t, n, r, i, a, o, s, c, l, u) {
 	var d, p, h, _, y, b, x, S, w = r.props || f, T = n.props, E = n.type;
 	if (E == "svg" ? a = "http://www.w3.org/2000/svg" : E == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
 		for (d = 0; d < o.length; d++) if ((y = o[d]) && (E ? y.localName == E : y.nodeType == 3)) {
@@ -212,22 +212,22 @@ function ce(t, n, r, i, a, o, s, c, l, u) {
 	}
 	if (E) {
 		if (u = E == "template" && t.content || t, o = E == "textarea" && T.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (w = {}, d = 0; d < t.attributes.length; d++) w[(y = t.attributes[d]).name] = y.value;
-		for (d in w) y = w[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in T || d == "value" && "defaultValue" in T || d == "checked" && "defaultChecked" in T || re(t, d, null, y, a);
-		for (d in T) y = T[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || w[d] === y || re(t, d, y, w[d], a);
-		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (E == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(E)) && (a = "http://www.w3.org/1999/xhtml"), ee(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && C(r, 0), c, l), o && o.some(v)), c && E != "textarea" || (d = "value", E == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (E != "progress" || b) || re(t, d, b, w[d], a), d = "checked", x != null && x != t[d] && re(t, d, x, w[d], a));
+		for (d in w) y = w[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in T || d == "value" && "defaultValue" in T || d == "checked" && "defaultChecked" in T || ie(t, d, null, y, a);
+		for (d in T) y = T[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || w[d] === y || ie(t, d, y, w[d], a);
+		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (E == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(E)) && (a = "http://www.w3.org/1999/xhtml"), ee(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && C(r, 0), c, l), o && o.some(v)), c && E != "textarea" || (d = "value", E == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (E != "progress" || b) || ie(t, d, b, w[d], a), d = "checked", x != null && x != t[d] && ie(t, d, x, w[d], a));
 	} else w === T || c && t.data == T || (t.data = T);
 	return t;
 }
-function k(t, n, r, i) {
+function O(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function le(t, n, r) {
+function ue(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || k(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || O(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -235,10 +235,10 @@ function le(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && le(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = ae(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && ue(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = oe(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function ue(e, t, n) {
+function de(e, t, n) {
 	return this.constructor(e, n);
 }
 e = { __e: function(e, t, n, r) {
@@ -262,91 +262,91 @@ e = { __e: function(e, t, n, r) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
 // node_modules/preact/hooks/dist/hooks.mjs
-var A, j, de, fe = Object.is, pe = 0, me = [], he = [], M = e, ge = M.__r, _e = M.diffed, et = M.__c, tt = M.unmount;
-function nt(e) {
-	var t = A++;
-	M.__h && M.__h(j, t, pe || e), pe = 0;
-	var n = j.__H || (j.__H = {
+var k, A, fe, pe = Object.is, me = 0, he = [], ge = [], j = e, _e = j.__r, et = j.diffed, tt = j.__c, nt = j.unmount;
+function rt(e) {
+	var t = k++;
+	j.__h && j.__h(A, t, me || e), me = 0;
+	var n = A.__H || (A.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function rt(e, t) {
-	var n = nt(3);
-	!M.__s && mt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
+function M(e, t) {
+	var n = rt(3);
+	!j.__s && pt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, A.__H.__h.push(n));
 }
 function it(e, t) {
-	var n = nt(4);
-	!M.__s && mt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
+	var n = rt(4);
+	!j.__s && pt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, A.__h.push(n));
 }
 function N(e) {
-	return pe = 5, at(function() {
+	return me = 5, P(function() {
 		return { current: e };
 	}, []);
 }
-function at(e, t) {
-	var n = nt(7);
-	return mt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function P(e, t) {
+	var n = rt(7);
+	return pt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function ot() {
-	for (var e = nt(11), t = j.__v; !e.__;) {
+function at() {
+	for (var e = rt(11), t = A.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function st(e) {
+function ot(e) {
 	for (var t, n = [], r = function() {
 		try {
-			ft(t);
+			dt(t);
 		} catch (r) {
-			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? j.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = he.shift();) r();
-	he = n;
+	}; t = ge.shift();) r();
+	ge = n;
 }
-function ct() {
+function st() {
 	var e;
 	do
-		for (st(1); e = me.shift();) {
+		for (ot(1); e = he.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(ft), t.__h.some(pt), t.__h = [];
+				t.__h.some(dt), t.__h.some(ft), t.__h = [];
 			} catch (n) {
-				t.__h = [], M.__e(n, e.__v);
+				t.__h = [], j.__e(n, e.__v);
 			}
 		}
-	while (he.length);
+	while (ge.length);
 }
-M.__k = st, M.__r = function(e) {
-	ge && ge(e);
-	var t = e.__c, n = t.__H;
-	n && (j == t ? t.__h = [] : (n.__h.some(ft), n.__h.some(pt)), n.__h = [], n.__.some(function(e) {
-		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), j = t, A = 0;
-}, M.diffed = function(e) {
+j.__k = ot, j.__r = function(e) {
 	_e && _e(e);
+	var t = e.__c, n = t.__H;
+	n && (A == t ? t.__h = [] : (n.__h.some(dt), n.__h.some(ft)), n.__h = [], n.__.some(function(e) {
+		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
+	})), A = t, k = 0;
+}, j.diffed = function(e) {
+	et && et(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && dt(me.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && ut(he.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), j = null;
-}, M.__c = function(e, t) {
+	})), A = null;
+}, j.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(ft), e.__h = e.__h.filter(function(e) {
-				return !e.__ || pt(e);
+			e.__h.some(dt), e.__h = e.__h.filter(function(e) {
+				return !e.__ || ft(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), et && et(e, t);
-}, M.unmount = function(e) {
-	tt && tt(e);
+	}), tt && tt(e, t);
+}, j.unmount = function(e) {
+	nt && nt(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -355,52 +355,52 @@ M.__k = st, M.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, dt(he.push(r));
-			} else ft(r);
+				r.__P = n, ut(ge.push(r));
+			} else dt(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && M.__e(t, r.__v));
+	}), r.__H = void 0, t && j.__e(t, r.__v));
 };
-var lt = typeof requestAnimationFrame == "function";
-function ut(e) {
+var ct = typeof requestAnimationFrame == "function";
+function lt(e) {
 	var t = function() {
-		clearTimeout(n), lt && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = lt && requestAnimationFrame(t);
+		clearTimeout(n), ct && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = ct && requestAnimationFrame(t);
+}
+function ut(e) {
+	e != 1 && fe == j.requestAnimationFrame || ((fe = j.requestAnimationFrame) || lt)(st);
 }
 function dt(e) {
-	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || ut)(ct);
-}
-function ft(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function pt(e) {
+function ft(e) {
 	e.__c = e.__();
 }
-function mt(e, t) {
+function pt(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !fe(t, e[n]);
+		return !pe(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var ht = Symbol.for("preact-signals");
-function gt() {
-	if (F > 1) F--;
+var mt = Symbol.for("preact-signals");
+function ht() {
+	if (I > 1) I--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = sn;
-			for (sn = void 0; e !== void 0;) {
+			var e = on;
+			for (on = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); nn !== void 0;) {
-			var n = nn;
-			for (nn = void 0, rn++; n !== void 0;) {
+		})(); tn !== void 0;) {
+			var n = tn;
+			for (tn = void 0, nn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && un(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && ln(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -408,118 +408,118 @@ function gt() {
 				n = r;
 			}
 		}
-		if (rn = 0, F--, t) throw e;
+		if (nn = 0, I--, t) throw e;
 	}
 }
-function _t(e) {
-	if (F > 0) return e();
-	on = ++an, F++;
+function gt(e) {
+	if (I > 0) return e();
+	an = ++rn, I++;
 	try {
 		return e();
 	} finally {
-		gt();
+		ht();
 	}
 }
-var en, P = void 0;
-function tn(e) {
-	var t = P, n = en;
-	en = P = void 0;
+var _t, F = void 0;
+function en(e) {
+	var t = F, n = _t;
+	_t = F = void 0;
 	try {
 		return e();
 	} finally {
-		P = t, en = n;
+		F = t, _t = n;
 	}
 }
-var nn = void 0, F = 0, rn = 0, an = 0, on = 0, sn = void 0, cn = 0;
-function ln(e) {
-	if (P !== void 0) {
+var tn = void 0, I = 0, nn = 0, rn = 0, an = 0, on = void 0, sn = 0;
+function cn(e) {
+	if (F !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== P) return t = {
+		if (t === void 0 || t.t !== F) return t = {
 			i: 0,
 			S: e,
-			p: P.s,
+			p: F.s,
 			n: void 0,
-			t: P,
+			t: F,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
+		}, F.s !== void 0 && (F.s.n = t), F.s = t, e.n = t, 32 & F.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = F.s, t.n = void 0, F.s.n = t, F.s = t), t;
 	}
 }
-function I(e, t) {
+function L(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-I.prototype.brand = ht, I.prototype.h = function() {
+L.prototype.brand = mt, L.prototype.h = function() {
 	return !0;
-}, I.prototype.S = function(e) {
+}, L.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? tn(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? en(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, I.prototype.U = function(e) {
+}, L.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && tn(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && en(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, I.prototype.subscribe = function(e) {
+}, L.prototype.subscribe = function(e) {
 	var t = this;
 	return z(function() {
 		var n = t.value;
-		tn(function() {
+		en(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, I.prototype.valueOf = function() {
+}, L.prototype.valueOf = function() {
 	return this.value;
-}, I.prototype.toString = function() {
+}, L.prototype.toString = function() {
 	return this.value + "";
-}, I.prototype.toJSON = function() {
+}, L.prototype.toJSON = function() {
 	return this.value;
-}, I.prototype.peek = function() {
+}, L.prototype.peek = function() {
 	var e = this;
-	return tn(function() {
+	return en(function() {
 		return e.value;
 	});
-}, Object.defineProperty(I.prototype, "value", {
+}, Object.defineProperty(L.prototype, "value", {
 	get: function() {
-		var e = ln(this);
+		var e = cn(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (rn > 100) throw Error("Cycle detected");
+			if (nn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				F !== 0 && rn === 0 && e.l !== on && (e.l = on, sn = {
+				I !== 0 && nn === 0 && e.l !== an && (e.l = an, on = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: sn
+					o: on
 				});
 			}
-			this.v = e, this.i++, cn++, F++;
+			this.v = e, this.i++, sn++, I++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				gt();
+				ht();
 			}
 		}
 	}
 });
-function L(e, t) {
-	return new I(e, t);
+function R(e, t) {
+	return new L(e, t);
 }
-function un(e) {
+function ln(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function dn(e) {
+function un(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -528,66 +528,66 @@ function dn(e) {
 		}
 	}
 }
-function fn(e) {
+function dn(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function pn(e, t) {
-	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = cn - 1, this.f = 4;
+function fn(e, t) {
+	L.call(this, void 0, t), this.x = e, this.s = void 0, this.g = sn - 1, this.f = 4;
 }
-pn.prototype = new I(), pn.prototype.h = function() {
+fn.prototype = new L(), fn.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === cn)) return !0;
-	if (this.g = cn, this.f |= 1, this.i > 0 && !un(this)) return this.f &= -2, !0;
-	var e = P;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === sn)) return !0;
+	if (this.g = sn, this.f |= 1, this.i > 0 && !ln(this)) return this.f &= -2, !0;
+	var e = F;
 	try {
-		dn(this), P = this;
+		un(this), F = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return P = e, fn(this), this.f &= -2, !0;
-}, pn.prototype.S = function(e) {
+	return F = e, dn(this), this.f &= -2, !0;
+}, fn.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	I.prototype.S.call(this, e);
-}, pn.prototype.U = function(e) {
-	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
+	L.prototype.S.call(this, e);
+}, fn.prototype.U = function(e) {
+	if (this.t !== void 0 && (L.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, pn.prototype.N = function() {
+}, fn.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(pn.prototype, "value", { get: function() {
+}, Object.defineProperty(fn.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = ln(this);
+	var e = cn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function R(e, t) {
-	return new pn(e, t);
+function pn(e, t) {
+	return new fn(e, t);
 }
 function mn(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		F++;
-		var n = P;
-		P = void 0;
+		I++;
+		var n = F;
+		F = void 0;
 		try {
 			t();
 		} catch (t) {
 			throw e.x = void 0, e.f &= -2, e.f |= 8, hn(e), t;
 		} finally {
-			P = n, gt();
+			F = n, ht();
 		}
 	}
 }
@@ -596,16 +596,16 @@ function hn(e) {
 	e.s = void 0, mn(e);
 }
 function gn(e) {
-	if (P !== this) throw Error("Out-of-order effect");
-	fn(this), P = e, this.f &= -2;
+	if (F !== this) throw Error("Out-of-order effect");
+	dn(this), F = e, this.f &= -2;
 	try {
 		8 & this.f && hn(this);
 	} finally {
-		gt();
+		ht();
 	}
 }
 function _n(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, en && en.push(this);
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, _t && _t.push(this);
 }
 _n.prototype.c = function() {
 	var e = this.S();
@@ -618,11 +618,11 @@ _n.prototype.c = function() {
 	}
 }, _n.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, mn(this), dn(this), F++;
-	var e = P;
-	return P = this, gn.bind(this, e);
+	this.f |= 1, this.f &= -9, mn(this), un(this), I++;
+	var e = F;
+	return F = this, gn.bind(this, e);
 }, _n.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = nn, nn = this);
+	2 & this.f || (this.f |= 2, this.u = tn, tn = this);
 }, _n.prototype.d = function() {
 	this.x = void 0, this.f |= 8, 1 & this.f || hn(this);
 }, _n.prototype.dispose = function() {
@@ -656,15 +656,15 @@ function ar(e) {
 function or(e) {
 	var t = this, r = e.data, i = B(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = at(function() {
+	var a = P(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = R(function() {
+		var a = pn(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = R(function() {
+		}), o = pn(function() {
 			return !Array.isArray(a.value) && !n(a.value);
 		}), s = z(function() {
 			if (this.N = ur, o.value) {
@@ -678,7 +678,7 @@ function or(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-or.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
+or.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
@@ -705,7 +705,7 @@ or.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof L && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
@@ -744,7 +744,7 @@ or.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 	e(t);
 });
 function sr(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
+	var i = t in e && e.ownerSVGElement === void 0, a = R(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
@@ -787,7 +787,7 @@ ir("unmount", function(e, t) {
 	}
 	e(t);
 }), ir("__k", function(e) {
-	return tn(e);
+	return en(e);
 }), ir("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
@@ -803,8 +803,8 @@ ir("unmount", function(e, t) {
 	return !1;
 };
 function B(e, t) {
-	return at(function() {
-		return L(e, t);
+	return P(function() {
+		return R(e, t);
 	}, []);
 }
 var cr = function(e) {
@@ -813,7 +813,7 @@ var cr = function(e) {
 	});
 };
 function lr() {
-	_t(function() {
+	gt(function() {
 		for (var e; e = rr.shift();) er.call(e);
 	});
 }
@@ -879,14 +879,14 @@ var dr = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, V = L("en"), fr = L(null), pr = [
+}, V = R("en"), fr = R(null), pr = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
 ], mr = "en", hr = [], H = (e) => `⁨${e}⁩`;
 function gr(e, t = {}) {
-	let n = L({
+	let n = R({
 		code: "en",
 		texts: e
 	}), r = async (r) => {
@@ -1569,28 +1569,29 @@ function _o(e) {
 	});
 	return .2126 * t + .7152 * n + .0722 * r;
 }
-function es(e, t) {
+var es = (e) => _o(e) > .179 ? "#000" : "#fff";
+function ts(e, t) {
 	let [n, r] = [_o(e), _o(t)].sort((e, t) => t - e);
 	return (n + .05) / (r + .05);
 }
-var ts = [
+var ns = [
 	255,
 	255,
 	255
-], ns = [
+], rs = [
 	0,
 	0,
 	0
-], rs = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
-function is(e, t) {
-	let n = _o(t) > .4 ? ns : ts;
+], is = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
+function as(e, t) {
+	let n = _o(t) > .4 ? rs : ns;
 	for (let r = 0; r < 1; r += .04) {
-		let i = rs(e, n, r);
-		if (es(i, t) >= 4.6) return i;
+		let i = is(e, n, r);
+		if (ts(i, t) >= 4.6) return i;
 	}
 	return n;
 }
-function as(e, t) {
+function os(e, t) {
 	let n = function(e) {
 		let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 		return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
@@ -1600,38 +1601,42 @@ function as(e, t) {
 		31,
 		41,
 		44
-	] : ts, i = is(n, r), a = is(n, ts), o = es(i, ts) >= 4.5 ? ts : ns;
+	] : ns, i = as(n, r), a = ts(n, ns) > 1.2 && ts(n, ns) < 3, o = a ? n : as(n, ns), s = ts(i, ns) >= 4.5 ? ns : rs;
 	return {
 		"--accent": go(i),
-		"--on-accent": go(o),
-		"--call": go(a),
-		"--on-call": go(ts),
-		"--mine": go(rs(n, r, .84))
+		"--on-accent": go(s),
+		"--call": go(o),
+		"--on-call": es(o),
+		...a && {
+			"--fill": go(n),
+			"--on-fill": es(n)
+		},
+		"--mine": go(is(n, r, .84))
 	};
 }
 // src/chat/asked.ts
-var os = new URLSearchParams(location.search), ss = new URLSearchParams(location.hash.slice(1)), cs = ss.get("invitation"), ls = ss.get("session");
-function us(e) {
-	let t = ss.get(e);
-	return ls && t ? {
-		session: ls,
+var ss = new URLSearchParams(location.search), cs = new URLSearchParams(location.hash.slice(1)), ls = cs.get("invitation"), us = cs.get("session");
+function ds(e) {
+	let t = cs.get(e);
+	return us && t ? {
+		session: us,
 		token: t
 	} : null;
 }
 var Y = {
-	service: os.get("service") || "support",
-	title: os.get("title") ?? "",
-	language: os.get("language") ?? "",
-	accent: os.get("accent") ?? "",
-	theme: os.get("theme") ?? "",
-	invited: cs && ls ? {
-		invitation: cs,
-		session: ls
+	service: ss.get("service") || "support",
+	title: ss.get("title") ?? "",
+	language: ss.get("language") ?? "",
+	accent: ss.get("accent") ?? "",
+	theme: ss.get("theme") ?? "",
+	invited: ls && us ? {
+		invitation: ls,
+		session: us
 	} : null,
-	resume: us("resume"),
-	unsubscribe: us("unsubscribe"),
-	notify: ss.has("notify")
-}, ds = [Y.language.replace("_", "-"), ...navigator.languages].filter(Boolean), fs = window.parent !== window, ps = Symbol.for("pv"), ms = 0;
+	resume: ds("resume"),
+	unsubscribe: ds("unsubscribe"),
+	notify: cs.has("notify")
+}, fs = [Y.language.replace("_", "-"), ...navigator.languages].filter(Boolean), ps = window.parent !== window, ms = Symbol.for("pv"), hs = 0;
 function X(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1646,8 +1651,8 @@ function X(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: ps,
-		__v: --ms,
+		constructor: ms,
+		__v: --hs,
 		__i: -1,
 		__u: 0
 	};
@@ -1659,24 +1664,24 @@ var Z = (e) => ({ size: t, mirror: n, class: r }) => X("svg", {
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), hs = Z(() => X("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), gs = Z(() => X("path", {
+}), gs = Z(() => X("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), _s = Z(() => X("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), _s = Z(() => X("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), ec = Z(() => X("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), tc = Z(() => X("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), nc = Z(() => X(x, { children: [X("circle", {
+})), ec = Z(() => X("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), tc = Z(() => X("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), nc = Z(() => X("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), rc = Z(() => X(x, { children: [X("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), X("path", { d: "M8 4.8V8l2.2 1.4" })] })), rc = Z(() => X("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ic = Z(() => X("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ac = Z(() => X(x, { children: [X("circle", {
+}), X("path", { d: "M8 4.8V8l2.2 1.4" })] })), ic = Z(() => X("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ac = Z(() => X("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), oc = Z(() => X(x, { children: [X("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), X("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), oc = Z(() => X("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), sc = Z(() => X("path", { d: "M4 4l8 8M12 4l-8 8" })), cc = Z(() => X("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), lc = Z(() => X("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), uc = Z(() => X(x, { children: [X("rect", {
+}), X("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), sc = Z(() => X("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), cc = Z(() => X("path", { d: "M4 4l8 8M12 4l-8 8" })), lc = Z(() => X("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), uc = Z(() => X("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), dc = Z(() => X(x, { children: [X("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), X("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), dc = Z(() => X("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), fc = Z(() => X("path", { d: "M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z" })), pc = Z(() => X("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), X("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), fc = Z(() => X("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), pc = Z(() => X("path", { d: "M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z" })), mc = Z(() => X("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/ui/index.tsx
 function Q({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
@@ -1697,8 +1702,8 @@ function Q({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && X(r, {}), a]
 	});
 }
-function mc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = ot(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function hc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+	let l = at(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
@@ -1747,7 +1752,7 @@ function mc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function hc({ name: e, highlighted: t, icon: n, class: r }) {
+function gc({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return X("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1756,13 +1761,13 @@ function hc({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/conversation/composer/typing.ts
-var gc = 1e3, _c = 5e3, el = class {
+var _c = 1e3, el = 5e3, tl = class {
 	constructor(e) {
 		this.sentAt = -1e3, this.isOn = !1, this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), _c), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + gc - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), el), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + _c - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -1770,15 +1775,15 @@ var gc = 1e3, _c = 5e3, el = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, tl = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function nl(e) {
+}, nl = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function rl(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = N(null), l = N(r);
 	l.current = r;
-	let u = at(() => new el((e, t) => l.current?.(e, t)), []), d = t.value;
+	let u = P(() => new tl((e, t) => l.current?.(e, t)), []), d = t.value;
 	it(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), tl || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), rt(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
+		e && (e.value !== d && (e.value = d), nl || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [d]), M(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
@@ -1817,41 +1822,41 @@ function nl(e) {
 				type: "submit",
 				primary: !0,
 				iconLabel: W("write.send"),
-				icon: lc,
+				icon: uc,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var rl = new Map(), il = new ho("sessionStorage", "holdfast.tab.");
-function al(e, t) {
-	let n = e.prefix + t, r = rl.get(n);
+var il = new Map(), al = new ho("sessionStorage", "holdfast.tab.");
+function ol(e, t) {
+	let n = e.prefix + t, r = il.get(n);
 	if (r) return r;
-	let i = L(il.get(n) ?? e.get(t) ?? "");
+	let i = R(al.get(n) ?? e.get(t) ?? "");
 	return z(() => {
-		il.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), rl.set(n, i), i;
+		al.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), il.set(n, i), i;
 }
 // src/conversation/content/answers.ts
-function ol({ type: e, items: t }) {
+function sl({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function sl(e, { picked: t = [], values: n = {} }) {
-	let r = ol(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function cl(e, { picked: t = [], values: n = {} }) {
+	let r = sl(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-function cl(e, { items: t }) {
+function ll(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function ll(e, t) {
+function ul(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -1860,13 +1865,13 @@ function ll(e, t) {
 	return n;
 }
 // src/conversation/text/links.ts
-var ul = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, dl = String.raw`\p{sc=Latin}\d`, fl = `[${dl}-]{1,63}`, pl = String.raw`[${dl}][${dl}._%+'-]{0,63}@(?:${fl}\.){1,8}\p{sc=Latin}{2,24}`, ml = RegExp(`(${ul})|${pl}`, "giu"), hl = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, gl = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${hl}`, "iu"), _l = 200, eu = {
+var dl = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, fl = String.raw`\p{sc=Latin}\d`, pl = `[${fl}-]{1,63}`, ml = String.raw`[${fl}][${fl}._%+'-]{0,63}@(?:${pl}\.){1,8}\p{sc=Latin}{2,24}`, hl = RegExp(`(${dl})|${ml}`, "giu"), gl = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, _l = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${gl}`, "iu"), eu = 200, tu = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function tu(e) {
-	let t = gl.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function nu(e) {
+	let t = _l.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -1874,12 +1879,12 @@ function tu(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : eu[r] && i.pop()?.bracket !== eu[r] && (n = t);
+		}) : tu[r] && i.pop()?.bracket !== tu[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function nu(e) {
+function ru(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -1891,41 +1896,41 @@ function nu(e) {
 		return null;
 	}
 }
-var ru = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, iu = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, au = (e) => new URL(nu(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function ou(e, t) {
+var iu = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, au = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, ou = (e) => new URL(ru(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function su(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(pl, "gu"))?.some((e) => e !== o)) return !0;
-	let s = au(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && su(a).some((e) => typeof e != "string" && au(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(ru) ?? []).some((e) => !iu.test(e) && !`.${s}`.endsWith(`.${au(`https://${e}`)}`));
+	if (i && a.match(new RegExp(ml, "gu"))?.some((e) => e !== o)) return !0;
+	let s = ou(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && cu(a).some((e) => typeof e != "string" && ou(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(iu) ?? []).some((e) => !au.test(e) && !`.${s}`.endsWith(`.${ou(`https://${e}`)}`));
 }
-function su(e) {
+function cu(e) {
 	let t = [], n = 0;
-	ml.lastIndex = 0;
-	for (let r = 0; r < _l; r += 1) {
-		let r = ml.exec(e);
+	hl.lastIndex = 0;
+	for (let r = 0; r < eu; r += 1) {
+		let r = hl.exec(e);
 		if (!r) break;
-		let i = r[1] ? tu(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : nu(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? nu(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : ru(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, ml.lastIndex = n);
+		}), n = r.index + i.length, hl.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var cu = L(null), lu = 8, uu;
-async function du() {
-	for (let e = 0; e < lu && !cu.peek(); e += 1) {
+var lu = R(null), uu = 8, du;
+async function fu() {
+	for (let e = 0; e < uu && !lu.peek(); e += 1) {
 		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ia).href;
 		try {
-			cu.value = await import(t);
+			lu.value = await import(t);
 		} catch {
 			await oa(aa(e));
 		}
 	}
-	uu = void 0;
+	du = void 0;
 }
-function fu({ href: e, dir: t, children: n }) {
+function pu({ href: e, dir: t, children: n }) {
 	return X("a", {
 		href: e,
 		title: e,
@@ -1935,52 +1940,52 @@ function fu({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function pu({ text: e }) {
-	return X(x, { children: at(() => su(e), [e]).map((e, t) => typeof e == "string" ? e : X(fu, {
+function mu({ text: e }) {
+	return X(x, { children: P(() => cu(e), [e]).map((e, t) => typeof e == "string" ? e : X(pu, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function mu(e, t = !1) {
-	if (typeof e == "string") return t ? e : X(pu, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? nu(e.href ?? "") : null;
+function hu(e, t = !1) {
+	if (typeof e == "string") return t ? e : X(mu, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? ru(e.href ?? "") : null;
 	if (n === "hr") return X("hr", {});
-	if (a && ou(gu(e), a)) {
-		let t = X(fu, {
+	if (a && su(_u(e), a)) {
+		let t = X(pu, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			gu(e),
+			_u(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => mu(e, t || a !== null));
-	return a ? X(fu, {
+	let o = r.map((e) => hu(e, t || a !== null));
+	return a ? X(pu, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === gu(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === _u(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function hu({ text: e, markdown: t }) {
-	let n = t ? cu.value?.parse : void 0;
+function gu({ text: e, markdown: t }) {
+	let n = t ? lu.value?.parse : void 0;
 	return X("div", {
 		class: "text",
 		dir: "auto",
-		children: at(() => n?.(e)?.map((e) => mu(e)) ?? X(pu, { text: e }), [e, n])
+		children: P(() => n?.(e)?.map((e) => hu(e)) ?? X(mu, { text: e }), [e, n])
 	});
 }
-var gu = (e) => typeof e == "string" ? e : e.children.map(gu).join("") + ([
+var _u = (e) => typeof e == "string" ? e : e.children.map(_u).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), _u = (e) => cu.value?.parse(e)?.map(gu).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), ed = (e) => lu.value?.parse(e)?.map(_u).join("").trim() ?? e;
 // src/conversation/content/Choices.tsx
-function ed({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = ll(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => X("div", {
+function td({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = ul(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => X("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -1996,7 +2001,7 @@ function ed({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && rd(() => n({ picked: t }))(e);
+			t.length && id(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => X("label", {
 			class: "reply",
@@ -2004,7 +2009,7 @@ function ed({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), X(td, { item: e })]
+			}), X(nd, { item: e })]
 		}, e.id)), X(Q, {
 			type: "submit",
 			primary: !0,
@@ -2015,15 +2020,15 @@ function ed({ content: e, given: t, pick: n }) {
 		children: c((e) => X("button", {
 			type: "button",
 			class: "reply",
-			onClick: rd(() => n({ picked: [e.id ?? ""] })),
-			children: [X(td, { item: e }), X(rc, { mirror: !0 })]
+			onClick: id(() => n({ picked: [e.id ?? ""] })),
+			children: [X(nd, { item: e }), X(ic, { mirror: !0 })]
 		}, e.id))
-	}) : X(x, { children: c((e) => X(nd, {
+	}) : X(x, { children: c((e) => X(rd, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var td = ({ item: { title: e, text: t } }) => X("span", {
+var nd = ({ item: { title: e, text: t } }) => X("span", {
 	class: "grow",
 	dir: "auto",
 	children: [X("b", { children: e }), t && X("span", {
@@ -2031,54 +2036,54 @@ var td = ({ item: { title: e, text: t } }) => X("span", {
 		children: t
 	})]
 });
-function nd({ item: e, isPicked: t }) {
+function rd({ item: e, isPicked: t }) {
 	return X("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && X(_s, { size: "small" }), e.title]
+		children: [t && X(ec, { size: "small" }), e.title]
 	});
 }
-var rd = (e) => ({ currentTarget: t }) => {
+var id = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function id({ content: e, pictures: t }) {
+function ad({ content: e, pictures: t }) {
 	return X("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => X("div", {
 			class: "slide",
 			children: [
-				t && X(cd, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? X(sd, {
+				t && X(ld, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? X(cd, {
 					url: a,
-					title: n || od(a)
-				}) : X(ad, {
+					title: n || sd(a)
+				}) : X(od, {
 					title: n,
 					file: o
 				}),
 				r && X("span", {
 					class: "soft",
 					dir: "auto",
-					children: X(pu, { text: r })
+					children: X(mu, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var ad = ({ title: e, file: t }) => X("span", {
+var od = ({ title: e, file: t }) => X("span", {
 	class: "row",
 	"data-file": t,
-	children: [X(dc, {}), X("b", {
+	children: [X(fc, {}), X("b", {
 		dir: "auto",
 		children: e
 	})]
-}), od = (e) => {
-	let t = nu(e);
+}), sd = (e) => {
+	let t = ru(e);
 	return t ? new URL(t).host : e;
 };
-function sd({ url: e, title: t }) {
+function cd({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? X("a", {
 		class: "reply",
 		href: e,
@@ -2086,20 +2091,20 @@ function sd({ url: e, title: t }) {
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			X(ac, { size: "small" }),
+			X(oc, { size: "small" }),
 			X("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			X(rc, { mirror: !0 })
+			X(ic, { mirror: !0 })
 		]
 	}) : X("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function cd({ url: e }) {
+function ld({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : X("img", {
 		src: e,
 		alt: "",
@@ -2111,20 +2116,20 @@ function cd({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var ld = {
+var ud = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, ud = {
+}, dd = {
 	email: "email",
 	phone: "tel"
-}, dd = ({ at: e = "", minutes: t }) => t ? `${G(e)} – ${G(Date.parse(e) + t * 6e4)}` : G(e), fd = {
-	quick_replies: ed,
-	list: ed,
+}, fd = ({ at: e = "", minutes: t }) => t ? `${G(e)} – ${G(Date.parse(e) + t * 6e4)}` : G(e), pd = {
+	quick_replies: td,
+	list: td,
 	time: function({ content: e, given: t, pick: n }) {
 		return X("div", {
 			class: "rich",
-			children: ll(e.items, ({ at: e = "" }) => ea(e)).map(([e, r]) => X("div", {
+			children: ul(e.items, ({ at: e = "" }) => ea(e)).map(([e, r]) => X("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2135,10 +2140,10 @@ var ld = {
 					type: "button",
 					class: "reply",
 					title: gi(e.at ?? ""),
-					onClick: rd(() => n({ picked: [e.id ?? ""] })),
-					children: dd(e)
-				}, e.id) : X(nd, {
-					item: { title: dd(e) },
+					onClick: id(() => n({ picked: [e.id ?? ""] })),
+					children: fd(e)
+				}, e.id) : X(rd, {
+					item: { title: fd(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2152,7 +2157,7 @@ var ld = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => X("li", {
 				class: "slide",
 				children: [
-					r && X(cd, { url: a }),
+					r && X(ld, { url: a }),
 					X("b", {
 						dir: "auto",
 						children: e
@@ -2160,17 +2165,17 @@ var ld = {
 					i && X("span", {
 						class: "soft",
 						dir: "auto",
-						children: X(pu, { text: i })
+						children: X(mu, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? X(sd, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? X(cd, {
 						url: i,
 						title: r
 					}, r) : n ? X("button", {
 						type: "button",
 						class: "reply",
-						onClick: rd(() => n({ picked: [e] })),
+						onClick: id(() => n({ picked: [e] })),
 						children: r
-					}, e) : X(nd, {
+					}, e) : X(rd, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2185,16 +2190,16 @@ var ld = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && rd(() => n({ values: r }))(e);
+				Object.keys(r).length && id(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => X(mc, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => X(hc, {
 				name: e,
 				label: t,
 				hint: n ?? (i ? void 0 : W("form.optional")),
 				required: i,
-				type: ld[r] ?? "text",
+				type: ud[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: ud[r] ?? "on",
+				autocomplete: dd[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
@@ -2216,11 +2221,11 @@ var ld = {
 			})] }, e))
 		});
 	},
-	link: id,
-	media: id
+	link: ad,
+	media: ad
 };
-function pd({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = fd[e.type];
+function md({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = pd[e.type];
 	return i ? X(i, {
 		content: e,
 		given: t,
@@ -2228,11 +2233,11 @@ function pd({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function md({ event: e, model: t, customer: n }) {
+function hd({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return X(pd, {
+	if (!n) return X(md, {
 		content: r,
 		given: o
 	});
@@ -2241,10 +2246,10 @@ function md({ event: e, model: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : X(pd, {
+	].includes(r.type) ? null : X(md, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(sl(r, e), {
+		pick: s ? void 0 : (e) => n(cl(r, e), {
 			to: i,
 			...e
 		}),
@@ -2252,10 +2257,10 @@ function md({ event: e, model: t, customer: n }) {
 	});
 }
 // src/conversation/events.ts
-function hd(e) {
-	return e.type === "message" ? nf(e) : e.type === "notice" && e.kind === "file" ? e.name : null;
-}
 function gd(e) {
+	return e.type === "message" ? rf(e) : e.type === "notice" && e.kind === "file" ? e.name : null;
+}
+function _d(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2264,22 +2269,22 @@ function gd(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var _d = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), ef = {
+var ef = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), tf = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, tf = ({ kind: e }) => ef[e] ?? !0;
-function nf({ text: e, new_text: t }) {
+}, nf = ({ kind: e }) => tf[e] ?? !0;
+function rf({ text: e, new_text: t }) {
 	return t ? [...e].slice(t.start, t.end).join("") : e;
 }
 // src/conversation/files/Attach.tsx
-function rf({ model: e, audience: t = "all", low: n = !1 }) {
+function af({ model: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = N(null), a = !!r?.limits.value?.allowed, o = N(t);
-	return o.current = t, rt(() => void r?.loadLimits(), [r]), rt(() => {
+	return o.current = t, M(() => void r?.loadLimits(), [r]), M(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return of(e, (e) => r.add(e, o.current));
+		if (r && e && a) return sf(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : X(x, { children: [X("input", {
 		ref: i,
 		type: "file",
@@ -2294,15 +2299,15 @@ function rf({ model: e, audience: t = "all", low: n = !1 }) {
 		small: n,
 		class: "attach",
 		iconLabel: W("file.send"),
-		icon: ic,
+		icon: ac,
 		onClick: () => i.current?.click()
 	})] });
 }
-var af = (e) => [...e?.files ?? []];
-function of(e, t) {
+var of = (e) => [...e?.files ?? []];
+function sf(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = af(e.clipboardData);
+		let n = of(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2310,39 +2315,39 @@ function of(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = af(e.dataTransfer);
+		let n = of(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/conversation/files/Uploads.tsx
-var sf = [
+var cf = [
 	410,
 	413,
 	415,
 	422
 ];
-function cf({ model: e }) {
+function lf({ model: e }) {
 	let { files: t } = e;
 	return t?.uploads.value.length ? X("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": W("file.pending"),
-		children: t.uploads.value.map((t) => X(lf, {
+		children: t.uploads.value.map((t) => X(uf, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function lf({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+function uf({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
 	let o = H(t.name), s = () => a.files?.cancel(e);
 	return X("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [X("div", {
 			class: "what file",
 			children: [
-				X(dc, { size: "large" }),
+				X(fc, { size: "large" }),
 				X("span", {
 					class: "cut grow",
 					dir: "auto",
@@ -2353,7 +2358,7 @@ function lf({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 					small: !0,
 					class: "drop",
 					iconLabel: W("file.cancel", { file: o }),
-					icon: sc,
+					icon: cc,
 					onClick: s
 				}),
 				!i && X("progress", {
@@ -2367,7 +2372,7 @@ function lf({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 			role: "alert",
 			children: [
 				X("p", { children: fi(i) }),
-				!sf.includes(i.status ?? 0) && X(Q, {
+				!cf.includes(i.status ?? 0) && X(Q, {
 					onClick: () => a.files?.retry(e),
 					children: W("file.again")
 				}),
@@ -2387,9 +2392,9 @@ function lf({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model:
 	});
 }
 // src/conversation/files/files.ts
-var uf = 4, df = 24e4, ff = ua, pf = class {
+var df = 4, ff = 24e4, pf = ua, mf = class {
 	constructor(e, t, n = "") {
-		this.uploads = L([]), this.limits = L(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
+		this.uploads = R([]), this.limits = R(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2397,7 +2402,7 @@ var uf = 4, df = 24e4, ff = ua, pf = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await ff("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await pf("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2435,7 +2440,7 @@ var uf = 4, df = 24e4, ff = ua, pf = class {
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = ff("GET /v1/sessions/{session}/files/{seq}", {
+		let r = pf("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2448,11 +2453,11 @@ var uf = 4, df = 24e4, ff = ua, pf = class {
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + df
+			until: Date.now() + ff
 		}), r;
 	}
 	remove(e) {
-		return ff("DELETE /v1/sessions/{session}/files/{seq}", {
+		return pf("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2469,7 +2474,7 @@ var uf = 4, df = 24e4, ff = ua, pf = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= uf && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= df && !!n?.status;
 				n && ca(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -2491,7 +2496,7 @@ var uf = 4, df = 24e4, ff = ua, pf = class {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...mf(t),
+					...hf(t),
 					status: e
 				});
 			}, this.current = {
@@ -2501,7 +2506,7 @@ var uf = 4, df = 24e4, ff = ua, pf = class {
 		});
 	}
 };
-function mf(e) {
+function hf(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2509,11 +2514,11 @@ function mf(e) {
 	}
 }
 // src/conversation/model.ts
-var hf = 30, gf = 8e3, _f = class {
+var gf = 30, _f = 8e3, ep = class {
 	constructor(e) {
-		this.events = L([]), this.parties = L(new Map()), this.outbox = L([]), this.typists = L(new Map()), this.answers = L(new Map()), this.originals = L(new Map()), this.read = L(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
+		this.events = R([]), this.parties = R(new Map()), this.outbox = R([]), this.typists = R(new Map()), this.answers = R(new Map()), this.originals = R(new Map()), this.read = R(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new pf(t, e.token, e.through) : null, this.thread = new so({
+		this.options = e, this.session = t, this.files = e.token ? new mf(t, e.token, e.through) : null, this.thread = new so({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2551,10 +2556,10 @@ var hf = 30, gf = 8e3, _f = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), gf))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), _f))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => hd(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => gd(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2579,12 +2584,12 @@ var hf = 30, gf = 8e3, _f = class {
 			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
 				...s,
-				[c]: s[c] && _d(s[c], t)
+				[c]: s[c] && ef(s[c], t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), hd(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), gd(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2605,16 +2610,16 @@ var hf = 30, gf = 8e3, _f = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= hf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), hf - e);
+		e >= gf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), gf - e);
 	}
 	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), _t(() => {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), gt(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, this.events.value.length === this.eventList.length && this.eventList.length || (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
 };
 // src/conversation/Pending.tsx
-function ep({ model: e, onEdit: t, explain: n = fi, describeWrite: r = () => "", actions: i, id: a }) {
+function tp({ model: e, onEdit: t, explain: n = fi, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return X("div", {
 		class: "pending",
@@ -2633,17 +2638,17 @@ function ep({ model: e, onEdit: t, explain: n = fi, describeWrite: r = () => "",
 						children: X("p", {
 							class: "text",
 							dir: "auto",
-							children: X(pu, { text: a.frame.content ? cl(o, a.frame.content) : o })
+							children: X(mu, { text: a.frame.content ? ll(o, a.frame.content) : o })
 						})
 					}),
-					s ? X(tp, {
+					s ? X(np, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
 					}) : X("span", {
 						class: "at state",
-						children: [X(nc, { size: "small" }), W("talk.sending")]
+						children: [X(rc, { size: "small" }), W("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2651,7 +2656,7 @@ function ep({ model: e, onEdit: t, explain: n = fi, describeWrite: r = () => "",
 		})
 	});
 }
-function tp({ entry: e, reason: t, model: n, onEdit: r }) {
+function np({ entry: e, reason: t, model: n, onEdit: r }) {
 	return X("div", {
 		class: "why",
 		role: "alert",
@@ -2672,18 +2677,18 @@ function tp({ entry: e, reason: t, model: n, onEdit: r }) {
 	});
 }
 // src/conversation/timeline/describe.ts
-var np = {
+var rp = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function rp(e) {
+function ip(e) {
 	return H(e?.nick || W("talk.someone"));
 }
-var ip = (e, t) => {
+var ap = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: rp(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: ip(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
@@ -2691,30 +2696,30 @@ var ip = (e, t) => {
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
 		case "message_deleted": return W("talk.retracted");
-		case "closed": return W(np[e.why] ?? "talk.ended");
+		case "closed": return W(rp[e.why] ?? "talk.ended");
 		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: H(e.nick) }) : e.kind === "file" ? W("talk.file", {
-			name: rp(t.party(e.by)),
+			name: ip(t.party(e.by)),
 			file: H(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
-function ap({ model: e }) {
+function op({ model: e }) {
 	return X("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
 			return X("div", {
 				class: "message theirs last",
-				children: [X(hc, {
+				children: [X(gc, {
 					name: r?.nick ?? "",
 					highlighted: r?.role !== "customer"
 				}), X("div", {
 					class: "what",
 					children: [X("span", {
 						class: "unseen",
-						children: W("talk.typing", { name: rp(r) })
+						children: W("talk.typing", { name: ip(r) })
 					}), n ? X("span", {
 						class: "preview",
 						dir: "auto",
@@ -2734,19 +2739,19 @@ function ap({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function op({ label: e, by: t, model: n }) {
+function sp({ label: e, by: t, model: n }) {
 	return e ? X("p", {
 		class: "author",
 		children: e
 	}) : X("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? W("talk.you") : rp(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? W("talk.you") : ip(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/timeline/Message.tsx
-function sp({ event: e, model: t, original: n, shown: r = e.text }) {
+function cp({ event: e, model: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return X(x, { children: [X(hu, {
+	return X(x, { children: [X(gu, {
 		text: i ? i.text : r || (e.type === "message" && e.email ? "…" : ""),
 		markdown: o
 	}), i && X("p", {
@@ -2754,20 +2759,20 @@ function sp({ event: e, model: t, original: n, shown: r = e.text }) {
 		children: n(i.until)
 	})] });
 }
-var cp = ({ at: e }) => X("time", {
+var lp = ({ at: e }) => X("time", {
 	dateTime: e,
 	title: gi(e),
 	children: G(e)
 });
-function lp({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+function up({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return X(dp, {
+	if (r !== null) return X(fp, {
 		event: o,
 		to: r,
 		model: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && X(md, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && X(hd, {
 		event: o,
 		model: t,
 		customer: n
@@ -2777,24 +2782,24 @@ function lp({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 		"data-seq": o.seq,
 		"data-id": o.id,
 		children: [
-			!s && (c ? X(hc, {
+			!s && (c ? X(gc, {
 				name: l?.nick ?? "",
 				highlighted: !f,
-				...f ? { icon: uc } : {}
+				...f ? { icon: dc } : {}
 			}) : X("span", { class: "face none" })),
 			X("div", {
 				class: "what",
 				children: [
-					X(op, {
+					X(sp, {
 						label: i,
 						by: o.by,
 						model: t
 					}),
-					X(sp, {
+					X(cp, {
 						event: o,
 						model: t,
 						original: a,
-						shown: u ? cl(o.text, u) : nf(o)
+						shown: u ? ll(o.text, u) : rf(o)
 					}),
 					!n && d
 				]
@@ -2802,49 +2807,49 @@ function lp({ row: e, model: t, customer: n, whisper: r, author: i, original: a 
 			n && d,
 			X("span", {
 				class: "at",
-				children: [s && X(up, {
+				children: [s && X(dp, {
 					seq: o.seq,
 					model: t
-				}), X(cp, { at: o.at })]
+				}), X(lp, { at: o.at })]
 			})
 		]
 	});
 }
-function up({ seq: e, model: t }) {
+function dp({ seq: e, model: t }) {
 	let n = t.read.value >= e;
-	return X(x, { children: [X(n ? tc : _s, { size: "small" }), X("span", {
+	return X(x, { children: [X(n ? nc : ec, { size: "small" }), X("span", {
 		class: "mark",
 		children: W(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function dp({ event: e, to: t, ...n }) {
+function fp({ event: e, to: t, ...n }) {
 	return X("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			X(ec, {}),
+			X(tc, {}),
 			X("div", {
 				class: "what",
-				children: [X("b", { children: t }), X(sp, {
+				children: [X("b", { children: t }), X(cp, {
 					event: e,
 					...n
 				})]
 			}),
 			X("span", {
 				class: "at",
-				children: X(cp, { at: e.at })
+				children: X(lp, { at: e.at })
 			})
 		]
 	});
 }
-function fp({ event: e, model: t }) {
+function pp({ event: e, model: t }) {
 	let { url: n } = e;
 	return X("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : rp(t.parties.value.get(e.by ?? 0)) }),
+			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : ip(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? X("a", {
 				href: n,
@@ -2860,30 +2865,30 @@ function fp({ event: e, model: t }) {
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var pp = [
+var mp = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function mp({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
+function hp({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
 	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = B(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
 		m.value = !1, location.assign(`${e}?download=1`);
-	}, () => m.value = !0), g = pp.includes(l) && !!t.files && !m.value;
+	}, () => m.value = !0), g = mp.includes(l) && !!t.files && !m.value;
 	return X("div", {
 		class: `message shared last ${r ? "whisper" : p ? "mine" : `theirs ${t.party(d)?.role ?? ""}`}`,
 		"data-seq": u,
 		"data-id": e.id,
 		children: [
-			r && X(ec, {}),
-			!r && !p && X(hc, {
+			r && X(tc, {}),
+			!r && !p && X(gc, {
 				name: t.party(d)?.nick ?? "",
 				highlighted: !0
 			}),
 			X("div", {
 				class: `what ${g && !n ? "picture" : "file"}`,
 				children: [
-					r ? X("b", { children: r }) : X(op, {
+					r ? X("b", { children: r }) : X(sp, {
 						label: i,
 						by: d,
 						model: t
@@ -2891,7 +2896,7 @@ function mp({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 					n ? X("p", {
 						class: "soft",
 						children: W("file.gone", { file: H(s) })
-					}) : g ? X(hp, {
+					}) : g ? X(gp, {
 						seq: u,
 						name: s,
 						model: t,
@@ -2902,7 +2907,7 @@ function mp({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 						onClick: h,
 						disabled: !t.files,
 						children: [
-							X(dc, { size: "large" }),
+							X(fc, { size: "large" }),
 							X("span", {
 								class: "cut",
 								dir: "auto",
@@ -2912,7 +2917,7 @@ function mp({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 								class: "soft",
 								children: ui(c)
 							}),
-							t.files && X(oc, {}),
+							t.files && X(sc, {}),
 							t.files && X("span", {
 								class: "unseen",
 								children: W("file.save")
@@ -2929,7 +2934,7 @@ function mp({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 			X("span", {
 				class: "at",
 				children: [
-					p && !r && !n && X(up, {
+					p && !r && !n && X(dp, {
 						seq: u,
 						model: t
 					}),
@@ -2938,7 +2943,7 @@ function mp({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 						title: gi(f),
 						children: G(f)
 					}),
-					!n && t.files?.through === "" && (p || a) && X(gp, {
+					!n && t.files?.through === "" && (p || a) && X(_p, {
 						seq: u,
 						name: s,
 						model: t
@@ -2948,9 +2953,9 @@ function mp({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 		]
 	});
 }
-function hp({ seq: e, name: t, model: n, onError: r }) {
+function gp({ seq: e, name: t, model: n, onError: r }) {
 	let i = B(""), a = B(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	rt(() => void o(!1), [e]);
+	M(() => void o(!1), [e]);
 	let s = (t) => {
 		if (t.button > 1) return;
 		t.preventDefault();
@@ -2978,13 +2983,13 @@ function hp({ seq: e, name: t, model: n, onError: r }) {
 		})
 	});
 }
-function gp({ seq: e, name: t, model: n }) {
+function _p({ seq: e, name: t, model: n }) {
 	let r = B(!1), i = () => r.value = !1;
 	return X(x, { children: [X(Q, {
 		bare: !0,
 		small: !0,
 		iconLabel: W("file.options", { file: H(t) }),
-		icon: gs,
+		icon: _s,
 		"aria-expanded": r.value,
 		onClick: () => r.value = !r.value
 	}), r.value && X(Q, {
@@ -2995,22 +3000,22 @@ function gp({ seq: e, name: t, model: n }) {
 	})] });
 }
 // src/conversation/timeline/Day.tsx
-var _p = L(Date.now());
+var em = R(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(_p.value).getDate() && (_p.value = Date.now());
+	new Date().getDate() !== new Date(em.value).getDate() && (em.value = Date.now());
 }, 3e4);
-function em({ at: e }) {
+function tm({ at: e }) {
 	return X("p", {
 		class: "day",
-		children: ea(e, _p.value)
+		children: ea(e, em.value)
 	});
 }
 // src/conversation/timeline/rows.ts
-var tm = (e) => `e${e.seq}`;
-function nm(e, { model: t, describe: n, unread: r }) {
+var nm = (e) => `e${e.seq}`;
+function rm(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = rm(s, t, n, a);
+		let e = im(s, t, n, a);
 		e && (o && _i(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
@@ -3018,46 +3023,46 @@ function nm(e, { model: t, describe: n, unread: r }) {
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), im(i.at(-1), e), i.push(e), o = s);
+		}), am(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function rm(e, t, n, r) {
+function im(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: tm(e),
+		key: nm(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: tm(e),
+		key: nm(e),
 		event: e
 	};
 	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: tm(e),
+		key: nm(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: tm(e),
+		key: nm(e),
 		event: e,
 		text: i
 	};
 }
-function im(e, t) {
+function am(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var am = 120, om = 80;
-function sm({ model: e, events: t = e.events, Row: n = cm, describe: r = ip, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
-	let f = N(null), p = N(!0), m = N(0), h = N(0), g = B(am), _ = !!s, v = at(() => R(() => (e.parties.value, nm(_ ? gd(t.value) : t.value, {
+var om = 120, sm = 80;
+function cm({ model: e, events: t = e.events, Row: n = lm, describe: r = ap, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
+	let f = N(null), p = N(!0), m = N(0), h = N(0), g = B(om), _ = !!s, v = P(() => pn(() => (e.parties.value, rm(_ ? _d(t.value) : t.value, {
 		model: e,
 		describe: (t) => r(t, e),
 		unread: c
@@ -3067,18 +3072,18 @@ function sm({ model: e, events: t = e.events, Row: n = cm, describe: r = ip, whi
 		r,
 		c,
 		_
-	]), y = at(() => R(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
+	]), y = P(() => pn(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
 		let { current: e } = f;
 		e && p.current && !l && (e.scrollTop = e.scrollHeight);
 	}, C = () => {
 		let { current: e } = f;
-		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += am);
+		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += om);
 	};
 	return it(() => {
 		f.current && h.current && (f.current.scrollTop = f.current.scrollHeight - h.current), h.current = 0;
 	}, [g.value]), it(() => {
 		y && (p.current = !0);
-	}, [y]), it(S), it(() => void (cu.peek() ? Promise.resolve() : uu ??= du()), []), rt(() => {
+	}, [y]), it(S), it(() => void (lu.peek() ? Promise.resolve() : du ??= fu()), []), M(() => {
 		let { current: e } = f;
 		if (!e) return;
 		let t = new ResizeObserver(S);
@@ -3093,8 +3098,8 @@ function sm({ model: e, events: t = e.events, Row: n = cm, describe: r = ip, whi
 			if (!e) return;
 			let t = e.scrollTop < m.current;
 			m.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < om;
-			p.current = n || p.current && !t, e.scrollTop < om ? C() : p.current && g.value > am && (g.value = am);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < sm;
+			p.current = n || p.current && !t, e.scrollTop < sm ? C() : p.current && g.value > om && (g.value = om);
 		},
 		tabIndex: 0,
 		role: "group",
@@ -3128,9 +3133,9 @@ function sm({ model: e, events: t = e.events, Row: n = cm, describe: r = ip, whi
 		})
 	});
 }
-function cm({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function lm({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return X(em, { at: e.at });
+		case "day": return X(tm, { at: e.at });
 		case "new": return X("p", {
 			class: "fresh",
 			children: W("talk.new")
@@ -3140,11 +3145,11 @@ function cm({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return X(fp, {
+		case "link": return X(pp, {
 			event: e.event,
 			model: t
 		});
-		case "file": return X(mp, {
+		case "file": return X(hp, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -3152,7 +3157,7 @@ function cm({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return X(lp, {
+		case "message": return X(up, {
 			row: e,
 			model: t,
 			customer: a,
@@ -3163,24 +3168,24 @@ function cm({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 	}
 }
 // src/chat/site/host.ts
-var lm = 512, um = L(!fs), dm = L({}), fm = L({}), pm = L("");
-function mm(e, t = {}) {
-	fs && window.parent.postMessage({
+var um = 512, dm = R(!ps), fm = R({}), pm = R({}), mm = R("");
+function hm(e, t = {}) {
+	ps && window.parent.postMessage({
 		holdfast: e,
 		service: Y.service,
 		...t
 	}, "*");
 }
 window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && fs && (t?.holdfast === "shown" && (um.value = t.on), t?.holdfast === "identify" && (dm.value = {
-		...dm.value,
-		...hm(t.known)
-	}), t?.holdfast === "page" && (pm.value = String(t.page).slice(0, lm)), t?.holdfast === "set" && (fm.value = {
+	e === window.parent && ps && (t?.holdfast === "shown" && (dm.value = t.on), t?.holdfast === "identify" && (fm.value = {
 		...fm.value,
-		...hm(t.data)
+		...gm(t.known)
+	}), t?.holdfast === "page" && (mm.value = String(t.page).slice(0, um)), t?.holdfast === "set" && (pm.value = {
+		...pm.value,
+		...gm(t.data)
 	}));
 });
-var hm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), gm = {
+var gm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), _m = {
 	"form.hello": "How can we help?",
 	"form.question": "Your question",
 	"form.name": "Your name",
@@ -3241,9 +3246,9 @@ var hm = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t
 	"emails.failed": "This link is no longer valid."
 }, $ = gr({
 	...dr,
-	...gm
-}, si), _m = (e) => !!e?.session, eh = (e) => _m(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
-function th(e, t) {
+	..._m
+}, si), eh = (e) => !!e?.session, th = (e) => eh(e) && !(Date.parse(e.expires_at ?? "") < Date.now());
+function nh(e, t) {
 	let { key: n, contact: r, data: i, invitation: a, resume: o, invited: s = "" } = e;
 	if (o) return J("POST /v1/sessions/{session}/resume", {
 		path: { session: s },
@@ -3273,7 +3278,7 @@ function th(e, t) {
 		}
 	});
 }
-function nh(e, t) {
+function rh(e, t) {
 	return t instanceof q ? e.resume ? $("refused.link") : e.invitation && [
 		401,
 		403,
@@ -3281,8 +3286,8 @@ function nh(e, t) {
 		410
 	].includes(t.status) ? $("refused.invitation") : fi(t.details) : fi({});
 }
-var rh = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), ih = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
-async function ah(e, t) {
+var ih = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), ah = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
+async function oh(e, t) {
 	let { session: n, token: r } = e, i = await da(() => J("POST /v1/sessions/{session}/reopen", {
 		token: r,
 		path: { session: n }
@@ -3292,7 +3297,7 @@ async function ah(e, t) {
 		...i
 	};
 }
-async function oh({ session: e, token: t }, n, r) {
+async function sh({ session: e, token: t }, n, r) {
 	return n.some((e) => e.type === "flow" && e.step === "survey.comment" && e.state !== "begun") ? !!await J("POST /v1/sessions/{session}/messages", {
 		token: t,
 		path: { session: e },
@@ -3302,12 +3307,12 @@ async function oh({ session: e, token: t }, n, r) {
 		}
 	}).catch(() => null) : !1;
 }
-var sh = {
+var ch = {
 	live: 3,
 	asynchronous: 29
 };
-async function ch(e, t, n) {
-	let r = sh[n ? "asynchronous" : "live"];
+async function lh(e, t, n) {
+	let r = ch[n ? "asynchronous" : "live"];
 	if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > r * 864e5) return;
 	let { session: i, token: a } = e, o = await J("POST /v1/sessions/{session}/token", {
 		token: a,
@@ -3316,7 +3321,7 @@ async function ch(e, t, n) {
 	}).catch(() => null);
 	o && t.get()?.session === i && t.keep(Object.assign(e, o));
 }
-var lh = class {
+var uh = class {
 	constructor(e, t) {
 		this.store = e, this.name = `visit.${t}`;
 	}
@@ -3342,23 +3347,23 @@ var lh = class {
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, uh = () => V.value.startsWith("en") && ds[0] || V.value;
-function dh(e, t) {
-	let { token: n, name: r, email: i, phone: a } = dm.value, o = {
-		...rh({
+}, dh = () => V.value.startsWith("en") && fs[0] || V.value;
+function fh(e, t) {
+	let { token: n, name: r, email: i, phone: a } = fm.value, o = {
+		...ih({
 			name: r,
 			email: i,
 			phone: a
 		}),
 		...e.contact
 	}, s = {
-		"customer.language": uh(),
-		...rh({ "customer.page": pm.value }),
-		...ih(fm.value),
+		"customer.language": dh(),
+		...ih({ "customer.page": mm.value }),
+		...ah(pm.value),
 		...e.data
 	};
 	return {
-		...rh({
+		...ih({
 			nick: e.nick || r,
 			text: e.text,
 			identity: n
@@ -3372,13 +3377,13 @@ function dh(e, t) {
 	};
 }
 // src/chat/notify/push.ts
-var fh = `push.${Y.service}`, ph = L(null);
-async function mh(e) {
-	e?.vapid_key && "PushManager" in window && (ph.value = await U(() => import("./notify-subscription.js"), [], import.meta.url));
+var ph = `push.${Y.service}`, mh = R(null);
+async function hh(e) {
+	e?.vapid_key && "PushManager" in window && (mh.value = await U(() => import("./notify-subscription.js"), [], import.meta.url));
 }
-var hh = class {
+var gh = class {
 	constructor(e, t) {
-		this.choice = L(null), this.hasFailed = L(!1), this.key = "", this.visit = null, this.requests = Promise.resolve(), this.store = e, this.choice.value = e.get(fh), z(() => {
+		this.choice = R(null), this.hasFailed = R(!1), this.key = "", this.visit = null, this.requests = Promise.resolve(), this.store = e, this.choice.value = e.get(ph), z(() => {
 			this.key = t.value?.vapid_key ?? "", t.value && this.choice.peek()?.key !== this.key && this.choose(null);
 		});
 	}
@@ -3390,12 +3395,12 @@ var hh = class {
 	async toggle() {
 		let [e, t, { key: n }] = [
 			this.choice.value,
-			ph.value,
+			mh.value,
 			this
 		];
 		if (this.hasFailed.value = !1, e) return this.choose(null), this.send(e, !1);
 		try {
-			let e = await (fs ? t?.subscribeInWindow() : t?.subscribe(n));
+			let e = await (ps ? t?.subscribeInWindow() : t?.subscribe(n));
 			e && this.choose({
 				device: K(),
 				key: n,
@@ -3406,7 +3411,7 @@ var hh = class {
 		}
 	}
 	choose(e) {
-		this.choice.value = e, e ? this.store.set(fh, e) : this.store.remove(fh);
+		this.choice.value = e, e ? this.store.set(ph, e) : this.store.remove(ph);
 	}
 	send({ device: e, subscription: t }, n) {
 		if (!this.visit) return;
@@ -3427,21 +3432,21 @@ var hh = class {
 			e === 422 && (this.choose(null), this.hasFailed.value = !0);
 		});
 	}
-}, gh = new ho("localStorage", "holdfast."), _h = L(gh.get("sound") ?? !0);
-z(() => gh.set("sound", _h.value));
-var eg = null;
-function tg() {
-	if (_h.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		eg ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) ng(eg, eg.currentTime + e, t);
+}, _h = new ho("localStorage", "holdfast."), eg = R(_h.get("sound") ?? !0);
+z(() => _h.set("sound", eg.value));
+var tg = null;
+function ng() {
+	if (eg.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		tg ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) rg(tg, tg.currentTime + e, t);
 	} catch {}
 }
-function ng(e, t, n) {
+function rg(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/partner.ts
-function rg(e) {
+function ig(e) {
 	let t = new Map();
 	for (let n of e.events.value) n.type === "joined" && ["agent", "supervisor"].includes(n.party.role) && t.set(n.party.party, !1), (n.type === "away" || n.type === "back") && t.has(n.party) && t.set(n.party, n.type === "away"), n.type === "left" && n.reason !== "closed" && t.delete(n.party);
 	let n = [...t].at(-1);
@@ -3451,8 +3456,8 @@ function rg(e) {
 	} : null;
 }
 // src/chat/reply.ts
-var ig = 6e4;
-function ag(e, t, n) {
+var ag = 6e4;
+function og(e, t, n) {
 	let r = !1, i = async () => {
 		if (document.hidden) return;
 		let { session: i, token: a } = e, o = await J("POST /v1/sessions/{session}/follow-up", {
@@ -3465,13 +3470,13 @@ function ag(e, t, n) {
 			...o
 		};
 		t.keep(s), n(s);
-	}, a = setInterval(() => um.peek() && void i(), ig);
+	}, a = setInterval(() => dm.peek() && void i(), ag);
 	return document.addEventListener("visibilitychange", i), i(), () => {
 		r = !0, clearInterval(a), document.removeEventListener("visibilitychange", i);
 	};
 }
 // src/chat/site/currentPage.ts
-var og = 5e3, sg = 100, cg = class {
+var sg = 5e3, cg = 100, lg = class {
 	constructor(e) {
 		this.key = `page.${Y.service}`, this.store = e;
 	}
@@ -3491,8 +3496,8 @@ var og = 5e3, sg = 100, cg = class {
 			count: 0,
 			at: 0
 		};
-		if (a.page === t || a.count >= sg) return;
-		let o = Math.min(a.at + og - Date.now(), og);
+		if (a.page === t || a.count >= cg) return;
+		let o = Math.min(a.at + sg - Date.now(), sg);
 		this.timer = setTimeout(() => {
 			let e = {
 				...a,
@@ -3517,8 +3522,8 @@ var og = 5e3, sg = 100, cg = class {
 	stop() {
 		clearTimeout(this.timer);
 	}
-}, lg = 3e3, ug = 6e4, dg = 50, fg = ({ reply: e, async: t }) => !!(e?.deferred || e?.parked || t && e?.opens_at);
-function pg(e, t) {
+}, ug = 3e3, dg = 6e4, fg = 50, pg = ({ reply: e, async: t }) => !!(e?.deferred || e?.parked || t && e?.opens_at);
+function mg(e, t) {
 	if (!e) return t ? $("reply.within", { time: na(t) }) : $("reply.soon");
 	let n = _i(Date.now(), e);
 	return $(n < 1 ? "reply.today" : n === 1 ? "reply.tomorrow" : "reply.day", {
@@ -3526,15 +3531,15 @@ function pg(e, t) {
 		time: G(e)
 	});
 }
-var mg = class {
+var hg = class {
 	constructor() {
-		this.isQueued = L(!1), this.status = L(null), this.turn = 0;
+		this.isQueued = R(!1), this.status = R(null), this.turn = 0;
 	}
 	follow(e, t) {
 		if (e.type === "joined" && e.party.role === "agent") return this.over();
 		e.type === "queued" && (this.isQueued.value = !0);
 		let n = e.type === "data" ? Object.keys(e.set ?? {}) : [], r = e.type === "message" && this.status.value?.reply?.needs_message;
-		(n.includes("system.deferred") || n.includes("customer.email") || r || e.type === "queued" || e.type === "left") && this.schedule(t, dg);
+		(n.includes("system.deferred") || n.includes("customer.email") || r || e.type === "queued" || e.type === "left") && this.schedule(t, fg);
 	}
 	over() {
 		this.cancel(), this.isQueued.value = !1, this.status.value = null;
@@ -3553,12 +3558,12 @@ var mg = class {
 		if (t !== this.turn) return;
 		if (i && i.state !== "online") return this.over();
 		i && (this.status.value = i);
-		let a = i && fg(i);
-		(!i || a || this.isQueued.value) && this.schedule(e, (a ? ug : lg) + Math.random() * 1e3);
+		let a = i && pg(i);
+		(!i || a || this.isQueued.value) && this.schedule(e, (a ? dg : ug) + Math.random() * 1e3);
 	}
-}, hg = class {
+}, gg = class {
 	constructor() {
-		this.left = L(null);
+		this.left = R(null);
 	}
 	count(e) {
 		this.over();
@@ -3570,42 +3575,42 @@ var mg = class {
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, gg = [
+}, _g = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
 ];
-function _g(e, t) {
-	return e.type === "message" ? gg.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? tf(e) : e.type === "closed";
+function e_(e, t) {
+	return e.type === "message" ? _g.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? nf(e) : e.type === "closed";
 }
 // src/chat/chat.ts
-var e_ = new ho("localStorage", "holdfast."), t_ = new Map([["survey.stars", "stars"], ["survey.comment", "comment"]]), n_ = class {
+var t_ = new ho("localStorage", "holdfast."), n_ = new Map([["survey.stars", "stars"], ["survey.comment", "comment"]]), r_ = class {
 	constructor(e) {
-		this.view = L("form"), this.model = L(null), this.line = L(""), this.ended = L(""), this.step = L(""), this.survey = R(() => this.ended.value ? t_.get(this.step.value) : void 0), this.asks = R(() => this.step.value !== "" && !this.survey.value), this.trouble = L(""), this.unread = L(0), this.peek = L(null), this.place = new mg(), this.idle = new hg(), this.question = al(e_, `question.${Y.service}`), this.text = al(e_, `draft.${Y.service}`), this.partner = R(() => this.model.value ? rg(this.model.value) : null), this.canReopen = R(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new cg(e_), this.isReopening = !1, this.connection = null, this.service = e, this.push = new hh(e_, e);
-		let t = new lh(e_, Y.service), n = t.get(), r = eh(n) && n.session === Y.resume?.session ? null : Y.resume, i = Y.invited ?? r;
-		this.isInvited = !!i, this.visits = i ? new lh(e_, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !eh(this.visit) && (this.visit = this.visits.begin({
+		this.view = R("form"), this.model = R(null), this.line = R(""), this.ended = R(""), this.step = R(""), this.survey = pn(() => this.ended.value ? n_.get(this.step.value) : void 0), this.asks = pn(() => this.step.value !== "" && !this.survey.value), this.trouble = R(""), this.unread = R(0), this.peek = R(null), this.place = new hg(), this.idle = new gg(), this.question = ol(t_, `question.${Y.service}`), this.text = ol(t_, `draft.${Y.service}`), this.partner = pn(() => this.model.value ? ig(this.model.value) : null), this.canReopen = pn(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen), this.pages = new lg(t_), this.isReopening = !1, this.connection = null, this.service = e, this.push = new gh(t_, e);
+		let t = new uh(t_, Y.service), n = t.get(), r = th(n) && n.session === Y.resume?.session ? null : Y.resume, i = Y.invited ?? r;
+		this.isInvited = !!i, this.visits = i ? new uh(t_, `invited.${i.session}`) : t, this.visit = this.visits.get(), r && !th(this.visit) && (this.visit = this.visits.begin({
 			resume: r.token,
 			invited: r.session
-		})), this.visits.watch((e) => this.elsewhere(e)), _m(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), z(() => this.looked()), z(() => {
-			let [e, t] = [pm.value, this.line.value === "connected"];
-			e && t && _m(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
+		})), this.visits.watch((e) => this.elsewhere(e)), eh(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), z(() => this.looked()), z(() => {
+			let [e, t] = [mm.value, this.line.value === "connected"];
+			e && t && eh(this.visit) ? this.pages.report(this.visit, e) : this.pages.stop();
 		}), z(() => {
 			let t = !!(e.value?.async || e.value?.leave_message);
-			this.model.value && _m(this.visit) && ch(this.visit, this.visits, t);
+			this.model.value && eh(this.visit) && lh(this.visit, this.visits, t);
 		}), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked()), z(() => {
 			let e = this.ended.value === "over" ? this.visit : null;
-			return _m(e) ? ag(e, this.visits, (e) => this.open(e)) : void 0;
+			return eh(e) ? og(e, this.visits, (e) => this.open(e)) : void 0;
 		});
 	}
 	begin(e) {
-		this.create(this.visits.begin(dh(e, this.isInvited)));
+		this.create(this.visits.begin(fh(e, this.isInvited)));
 	}
 	get email() {
 		return this.visit?.email ?? "";
 	}
 	say(e) {
-		this.canReopen.value && !this.asks.value && _m(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
+		this.canReopen.value && !this.asks.value && eh(this.visit) ? this.reopen(this.visit, e) : this.model.value?.send(e);
 	}
 	typing(e, t) {
 		this.model.value?.thread.live && this.connection?.transmit({
@@ -3623,15 +3628,15 @@ var e_ = new ho("localStorage", "holdfast."), t_ = new Map([["survey.stars", "st
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), _m(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && this.leaveLink(), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), eh(this.visit) && this.open(this.visit);
 	}
 	leaveLink() {
-		this.isInvited = !1, this.visits = new lh(e_, Y.service);
+		this.isInvited = !1, this.visits = new uh(t_, Y.service);
 	}
 	async reopen(e, t) {
 		if (this.text.value = t, this.isReopening) return;
 		this.isReopening = !0;
-		let n = await oh(e, this.model.value?.events.peek() ?? [], t), r = n ? e : await ah(e, () => this.line.value = "reconnecting").catch(() => null);
+		let n = await sh(e, this.model.value?.events.peek() ?? [], t), r = n ? e : await oh(e, () => this.line.value = "reconnecting").catch(() => null);
 		if (this.isReopening = !1, this.visit === e) {
 			if (!r) return this.again();
 			n || (this.visits.keep(r), this.open(r)), this.text.value.startsWith(t) && (this.text.value = this.text.value.slice(t.length).trimStart(), n || this.say(t));
@@ -3640,12 +3645,12 @@ var e_ = new ho("localStorage", "holdfast."), t_ = new Map([["survey.stars", "st
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
 		try {
-			let t = await da(po(() => th(e, Y.service)), () => this.line.value = "reconnecting");
+			let t = await da(po(() => nh(e, Y.service)), () => this.line.value = "reconnecting");
 			if (this.visit !== e) return;
 			let { key: n, nick: r } = e, i = {
 				...t,
 				key: n,
-				...rh({
+				...ih({
 					nick: r,
 					email: e.contact?.email
 				})
@@ -3656,15 +3661,15 @@ var e_ = new ho("localStorage", "holdfast."), t_ = new Map([["survey.stars", "st
 		}
 	}
 	notCreated(e, t) {
-		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), _t(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = nh(e, t), this.view.value = "form", this.line.value = "";
+		this.visits.forget(e), this.visit = null, e.resume && this.leaveLink(), gt(() => {
+			this.question.value ||= e.text ?? "", this.trouble.value = rh(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new _f({
+		let { session: t, party: n } = e, r = new ep({
 			session: t,
-			store: e_,
+			store: t_,
 			isMe: (e) => e.party === n,
 			transmit: (e) => this.connection?.transmit(e),
 			reconnect: () => this.connection?.reconnect(),
@@ -3672,7 +3677,7 @@ var e_ = new ho("localStorage", "holdfast."), t_ = new Map([["survey.stars", "st
 			token: () => e.token,
 			onEvent: (t) => this.happened(t, e)
 		});
-		this.connect(e, r), this.push.follow(e), _t(() => {
+		this.connect(e, r), this.push.follow(e), gt(() => {
 			this.model.value = r, this.ended.value = "", this.view.value = "talk";
 		});
 	}
@@ -3692,66 +3697,66 @@ var e_ = new ho("localStorage", "holdfast."), t_ = new Map([["survey.stars", "st
 	}
 	happened(e, t) {
 		let n = this.model.value;
-		this.ended.value || this.place.follow(e, t), e.type === "idle_alert" && this.idle.count(e.closes_at), n && _g(e, n) && this.idle.over(), e.type === "flow" && (this.step.value = e.state === "begun" ? e.step : ""), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
-		let r = hd(e);
-		r === null || e.by === t.party || sa.now() - Date.parse(e.at) > 6e4 || (r_() || (this.unread.value += 1, um.value || (this.peek.value = {
+		this.ended.value || this.place.follow(e, t), e.type === "idle_alert" && this.idle.count(e.closes_at), n && e_(e, n) && this.idle.over(), e.type === "flow" && (this.step.value = e.state === "begun" ? e.step : ""), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over"), e.type === "message_deleted" && (this.peek.value = null);
+		let r = gd(e);
+		r === null || e.by === t.party || sa.now() - Date.parse(e.at) > 6e4 || (i_() || (this.unread.value += 1, dm.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), tg()), queueMicrotask(() => this.looked()));
+		}), ng()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.connection?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
 	}
 	leave() {
-		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, _t(() => {
+		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, gt(() => {
 			this.model.value = null, this.step.value = "", this.ended.value = "", this.line.value = "", this.view.value = "form";
 		});
 	}
 	elsewhere(e) {
-		_m(e) && this.view.value === "form" && this.open(e);
+		eh(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		um.value && r_() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
+		dm.value && i_() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
 	}
-}, r_ = () => um.peek() && document.visibilityState === "visible" && (document.hasFocus() || !um.peek());
+}, i_ = () => dm.peek() && document.visibilityState === "visible" && (document.hasFocus() || !dm.peek());
 // src/i18n/names.ts
-function i_(e, t = e) {
+function a_(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/chat/copy.ts
-var a_ = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function o_(e) {
+var o_ = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function s_(e) {
 	let t = (t) => e.isMine(t) ? $("talk.you") : e.party(t)?.nick || $("talk.someone");
-	return gd(e.events.value).flatMap((n) => {
+	return _d(e.events.value).flatMap((n) => {
 		if (n.type === "message") return [`${G(n.at)} ${t(n.by)}: ${n.text}`];
 		if (n.type === "notice" && n.kind === "url") return [`${G(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = ip(n, e);
-		return r ? [`${G(n.at)} ${a_(r)}`] : [];
+		let r = ap(n, e);
+		return r ? [`${G(n.at)} ${o_(r)}`] : [];
 	});
 }
-function s_(e, t) {
+function c_(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
 		gi(n),
 		"",
-		...o_(e),
+		...s_(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${$("copy.title", { day: a_(ea(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${$("copy.title", { day: o_(ea(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/focus.ts
-var c_ = () => document.querySelector("#chat .roll")?.focus({ preventScroll: !0 });
+var l_ = () => document.querySelector("#chat .roll")?.focus({ preventScroll: !0 });
 // src/chat/Survey.tsx
-function l_({ model: e }) {
+function u_({ model: e }) {
 	let t = e.events.value.findLast((e) => e.type === "message" && e.content?.type === "quick_replies"), n = e.outbox.value.some(({ frame: e, state: t }) => e.answer && t !== "refused");
 	if (!t?.content || n || e.answers.value.has(t.seq)) return null;
 	let { items: r } = t.content, i = (n, r) => {
 		e.send(r, { answer: {
 			to: t.seq,
 			picked: [n]
-		} }), c_();
+		} }), l_();
 	};
 	return X("div", {
 		class: "stars",
@@ -3759,7 +3764,7 @@ function l_({ model: e }) {
 		"aria-label": $("survey.rating"),
 		children: r.map(({ id: e = "", title: t = "" }, n) => X(Q, {
 			bare: !0,
-			icon: fc,
+			icon: pc,
 			iconLabel: $("survey.stars", {
 				count: n + 1,
 				all: r.length
@@ -3768,9 +3773,9 @@ function l_({ model: e }) {
 		}, e))
 	});
 }
-function u_({ chat: e, model: t }) {
+function d_({ chat: e, model: t }) {
 	let n = () => {
-		e.step.value = "", c_();
+		e.step.value = "", l_();
 	};
 	return X("form", {
 		class: "comment",
@@ -3779,7 +3784,7 @@ function u_({ chat: e, model: t }) {
 			let r = String(new FormData(e.currentTarget).get("comment")).trim();
 			r && t.send(r), n();
 		},
-		children: [X(mc, {
+		children: [X(hc, {
 			label: $("survey.comment"),
 			hint: $("form.optional"),
 			name: "comment",
@@ -3801,22 +3806,22 @@ function u_({ chat: e, model: t }) {
 	});
 }
 // src/chat/service.ts
-var d_ = (e) => e?.open === !1 && !!(e.leave_message || e.async), f_ = new ho("localStorage", "holdfast."), p_ = [
+var f_ = (e) => e?.open === !1 && !!(e.leave_message || e.async), p_ = new ho("localStorage", "holdfast."), m_ = [
 	"name",
 	"email",
 	"phone"
-], m_ = {
+], h_ = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, h_ = {
+}, g_ = {
 	name: "name",
 	email: "email",
 	phone: "tel"
 };
-function g_(e) {
+function __(e) {
 	let t = e?.fields ?? [], n = (e) => t.some(({ name: t }) => t === e.name) ? [] : [{
 		...e,
 		choices: []
@@ -3833,21 +3838,21 @@ function g_(e) {
 	});
 	return [
 		...r,
-		...d_(e) && e?.reply_by_email ? i : [],
+		...f_(e) && e?.reply_by_email ? i : [],
 		...t
 	];
 }
-var __ = (e) => /^\S+@\S+\.\S+$/.test(e);
-function e1(e, t) {
+var e1 = (e) => /^\S+@\S+\.\S+$/.test(e);
+function t1(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
-		a && !e ? n[r] = $("form.missing") : i === "email" && e && !__(e) && (n[r] = $("form.email"));
+		a && !e ? n[r] = $("form.missing") : i === "email" && e && !e1(e) && (n[r] = $("form.email"));
 	}
 	return n;
 }
-function t1({ chat: e, service: t, hidden: n }) {
-	let r = B({}), i = g_(t), a = e.view.value === "starting";
+function n1({ chat: e, service: t, hidden: n }) {
+	let r = B({}), i = __(t), a = e.view.value === "starting";
 	return X("form", {
 		id: "welcome",
 		class: "form",
@@ -3855,20 +3860,20 @@ function t1({ chat: e, service: t, hidden: n }) {
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = e1(i, c);
+			e.question.value = l, r.value = t1(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => p_.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !p_.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => m_.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !m_.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
 		children: [
-			X(mc, {
+			X(hc, {
 				label: $("form.question"),
 				id: "first",
 				name: "first",
@@ -3878,7 +3883,7 @@ function t1({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => X(n1, {
+			i.map((e) => X(r1, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
@@ -3892,20 +3897,20 @@ function t1({ chat: e, service: t, hidden: n }) {
 				type: "submit",
 				primary: !0,
 				"aria-disabled": a,
-				children: $(a ? "line.connecting" : d_(t) ? "form.send" : "form.start")
+				children: $(a ? "line.connecting" : f_(t) ? "form.send" : "form.start")
 			})
 		]
 	});
 }
-function n1({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = al(f_, `field.${n}`), c = dm.value[n];
-	return X(mc, {
+function r1({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = ol(p_, `field.${n}`), c = fm.value[n];
+	return X(hc, {
 		label: r,
 		hint: a ? "" : $("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: m_[i],
-		autocomplete: h_[n] ?? "off",
+		type: h_[i],
+		autocomplete: g_[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		error: t,
@@ -3924,26 +3929,26 @@ function n1({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Waiting.tsx
-function r1({ chat: e }) {
-	let t = e.model.value, n = e.partner.value || e.ended.value ? null : e.place.status.value, r = !!n && fg(n), i = !e.partner.value && e.place.isQueued.value;
+function i1({ chat: e }) {
+	let t = e.model.value, n = e.partner.value || e.ended.value ? null : e.place.status.value, r = !!n && pg(n), i = !e.partner.value && e.place.isQueued.value;
 	return X("div", {
 		id: "queue",
 		class: "place",
 		hidden: !r && !i,
 		children: [X("div", {
 			role: "status",
-			children: r ? X(a1, {
+			children: r ? X(o1, {
 				status: n,
-				email: o1(e)
-			}) : i && X(i1, { status: n })
-		}), r && t && X(s1, {
+				email: s1(e)
+			}) : i && X(a1, { status: n })
+		}), r && t && X(c1, {
 			status: n,
 			model: t,
-			known: o1(e)
+			known: s1(e)
 		}, t.session)]
 	});
 }
-function i1({ status: e }) {
+function a1({ status: e }) {
 	let { position: t, wait_s: n } = e?.queue ?? {};
 	if (!t) return X("b", { children: $("wait.moment") });
 	let r = e?.reply?.leave_after_s, i = !r && (e?.reply || e?.async);
@@ -3956,8 +3961,8 @@ function i1({ status: e }) {
 		})
 	] });
 }
-function a1({ status: { reply: e = {}, queue: t }, email: n }) {
-	let r = pg(e.opens_at, e.within_s);
+function o1({ status: { reply: e = {}, queue: t }, email: n }) {
+	let r = mg(e.opens_at, e.within_s);
 	return e.needs_message ? X(x, { children: [X("b", { children: $("form.leave") }), X("p", { children: r })] }) : X(x, { children: [
 		X("b", { children: r }),
 		e.deferred === "slow" && !e.opens_at && t.position && X("p", { children: $("wait.place", { count: t.position }) }),
@@ -3967,10 +3972,10 @@ function a1({ status: { reply: e = {}, queue: t }, email: n }) {
 		})
 	] });
 }
-function o1({ model: e, email: t }) {
+function s1({ model: e, email: t }) {
 	return (e.value?.events.value.map((e) => e.type === "created" ? e.data?.["customer.email"] : e.type === "data" ? e.set?.["customer.email"] : void 0))?.findLast(Boolean) ?? t;
 }
-function s1({ status: { reply: e = {} }, model: t, known: n }) {
+function c1({ status: { reply: e = {} }, model: t, known: n }) {
 	let r = B(!1), i = B("");
 	return !e.asks_email && !r.value ? e.by_email && n && !e.needs_message ? X(Q, {
 		bare: !0,
@@ -3981,14 +3986,14 @@ function s1({ status: { reply: e = {} }, model: t, known: n }) {
 		class: "address",
 		onSubmit: (a) => {
 			a.preventDefault();
-			let o = String(new FormData(a.currentTarget).get("email")).trim(), s = __(o) && !(e.asks_email && o === n);
+			let o = String(new FormData(a.currentTarget).get("email")).trim(), s = e1(o) && !(e.asks_email && o === n);
 			i.value = s ? "" : $("form.email"), s && (t.thread.post({
 				op: "data",
 				set: { "customer.email": o }
-			}), r.value = !1, c_());
+			}), r.value = !1, l_());
 		},
 		noValidate: !0,
-		children: [X(mc, {
+		children: [X(hc, {
 			label: $("reply.ask"),
 			name: "email",
 			type: "email",
@@ -4004,44 +4009,44 @@ function s1({ status: { reply: e = {} }, model: t, known: n }) {
 	});
 }
 // src/chat/Conversation.tsx
-function c1({ chat: e, title: t }) {
+function l1({ chat: e, title: t }) {
 	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.survey.value, o = !i || e.canReopen.value && a !== "comment";
 	return X("section", {
 		id: "chat",
 		hidden: !n,
 		"aria-label": t,
 		children: [
-			n && X(sm, {
+			n && X(cm, {
 				model: n,
 				id: "log",
 				customer: i ? "over" : (e, t) => n.send(e, { answer: t }),
 				children: [
-					a === "stars" && X(l_, { model: n }),
-					X(ap, { model: n }),
-					X(ep, {
+					a === "stars" && X(u_, { model: n }),
+					X(op, { model: n }),
+					X(tp, {
 						model: n,
 						id: "pending",
-						onEdit: (t) => e.text.value = u1(e.text.value, t)
+						onEdit: (t) => e.text.value = d1(e.text.value, t)
 					}),
-					X(cf, { model: n }),
+					X(lf, { model: n }),
 					e.ended.value === "token" && X("p", {
 						class: "event",
 						children: $("refused.gone")
 					})
 				]
 			}, n.session),
-			X(r1, { chat: e }),
-			X(l1, { chat: e }),
-			n && a === "comment" && X(u_, {
+			X(i1, { chat: e }),
+			X(u1, { chat: e }),
+			n && a === "comment" && X(d_, {
 				chat: e,
 				model: n
 			}),
-			n && o && X(nl, {
+			n && o && X(rl, {
 				id: "text",
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: !i && X(rf, { model: n }),
+				before: !i && X(af, { model: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),
@@ -4051,19 +4056,19 @@ function c1({ chat: e, title: t }) {
 				children: [X(Q, {
 					primary: !a,
 					id: "again",
-					icon: cc,
+					icon: lc,
 					onClick: () => e.again(),
 					children: $("menu.new")
 				}), X(Q, {
-					icon: oc,
-					onClick: () => n && s_(n, t),
+					icon: sc,
+					onClick: () => n && c_(n, t),
 					children: $("menu.save")
 				})]
 			})
 		]
 	});
 }
-function l1({ chat: e }) {
+function u1({ chat: e }) {
 	let t = e.idle.left.value;
 	return X(x, { children: [
 		X("p", {
@@ -4087,13 +4092,13 @@ function l1({ chat: e }) {
 		})
 	] });
 }
-var u1 = (e, t) => e.trim() ? `${t}
+var d1 = (e, t) => e.trim() ? `${t}
 ${e}` : t;
 // src/chat/Header.tsx
-function d1({ chat: e, title: t, logo: n }) {
+function f1({ chat: e, title: t, logo: n }) {
 	let r = e.partner.value, i = e.line.value;
 	return X("header", { children: [
-		r ? X(hc, {
+		r ? X(gc, {
 			name: r.nick ?? "",
 			highlighted: !0
 		}) : n && X("img", {
@@ -4116,21 +4121,21 @@ function d1({ chat: e, title: t, logo: n }) {
 				children: i === "connected" && r && !r.isAway ? `${t}, ${$("line.here")}` : i && i !== "reconnecting" ? $(`line.${i}`) : ""
 			})]
 		}),
-		e.model.value && X(f1, {
+		e.model.value && X(p1, {
 			chat: e,
 			title: t
 		}),
-		fs && X(Q, {
+		ps && X(Q, {
 			bare: !0,
 			iconLabel: $("menu.close"),
-			icon: hs,
-			onClick: () => mm("close")
+			icon: gs,
+			onClick: () => hm("close")
 		})
 	] });
 }
-function f1({ chat: e, title: t }) {
+function p1({ chat: e, title: t }) {
 	let n = B(!1), r = N(null), i = e.model.value, a = !!e.push.choice.value;
-	rt(() => {
+	M(() => {
 		let e = (e) => {
 			r.current?.contains(e.target) || (n.value = !1);
 		};
@@ -4150,7 +4155,7 @@ function f1({ chat: e, title: t }) {
 		children: [X(Q, {
 			bare: !0,
 			iconLabel: $("menu.open"),
-			icon: gs,
+			icon: _s,
 			"aria-expanded": n.value,
 			onClick: () => {
 				n.value = !n.value;
@@ -4161,36 +4166,36 @@ function f1({ chat: e, title: t }) {
 			children: [
 				X(Q, {
 					bare: !0,
-					icon: oc,
-					onClick: o(() => i && s_(i, t)),
+					icon: sc,
+					onClick: o(() => i && c_(i, t)),
 					children: $("menu.save")
 				}),
 				X(Q, {
 					bare: !0,
-					icon: pc,
-					"aria-pressed": _h.value,
+					icon: mc,
+					"aria-pressed": eg.value,
 					onClick: () => {
-						_h.value = !_h.value;
+						eg.value = !eg.value;
 					},
-					children: [$("menu.sound"), _h.value ? X(_s, {}) : null]
+					children: [$("menu.sound"), eg.value ? X(ec, {}) : null]
 				}),
-				ph.value && !e.ended.value && X(Q, {
+				mh.value && !e.ended.value && X(Q, {
 					bare: !0,
 					id: "notify",
-					icon: cc,
+					icon: lc,
 					"aria-pressed": a,
 					onClick: () => e.push.toggle(),
-					children: [$("notify.button"), a ? X(_s, {}) : null]
+					children: [$("notify.button"), a ? X(ec, {}) : null]
 				}),
 				e.ended.value ? X(Q, {
 					bare: !0,
-					icon: cc,
+					icon: lc,
 					onClick: o(() => e.again()),
 					children: $("menu.new")
 				}) : X(Q, {
 					bare: !0,
 					id: "end",
-					icon: sc,
+					icon: cc,
 					onClick: o(() => e.end()),
 					children: $("menu.end")
 				})
@@ -4198,11 +4203,11 @@ function f1({ chat: e, title: t }) {
 		})]
 	});
 }
-function p1({ name: e, text: t, onClose: n }) {
+function m1({ name: e, text: t, onClose: n }) {
 	return X("div", {
 		class: "peek",
 		children: [
-			X(hc, {
+			X(gc, {
 				name: e,
 				highlighted: !0
 			}),
@@ -4210,27 +4215,27 @@ function p1({ name: e, text: t, onClose: n }) {
 				type: "button",
 				class: "said",
 				"aria-label": $("peek.open"),
-				onClick: () => mm("open"),
+				onClick: () => hm("open"),
 				children: [X("b", {
 					dir: "auto",
 					children: e
 				}), X("span", {
 					dir: "auto",
-					children: _u(t)
+					children: ed(t)
 				})]
 			}),
 			X(Q, {
 				bare: !0,
 				iconLabel: $("menu.close"),
-				icon: sc,
+				icon: cc,
 				onClick: n
 			})
 		]
 	});
 }
-function m1({ service: e }) {
+function h1({ service: e }) {
 	var t;
-	let n = e?.open === !1, r = d_(e);
+	let n = e?.open === !1, r = f_(e);
 	return X("div", {
 		class: "hello",
 		children: [
@@ -4241,7 +4246,7 @@ function m1({ service: e }) {
 					time: G(t)
 				}) : $("form.closed") : e?.appearance?.headline || $("form.hello")
 			}),
-			r && X("p", { children: pg(e?.opens_at) }),
+			r && X("p", { children: mg(e?.opens_at) }),
 			e?.greeting && !n && X("p", {
 				dir: "auto",
 				children: e.greeting
@@ -4257,16 +4262,16 @@ function m1({ service: e }) {
 	});
 }
 // src/chat/main.tsx
-var h1 = L(null), g1 = document.documentElement;
-g1.classList.toggle("framed", fs), ["light", "dark"].includes(Y.theme) && g1.classList.add(Y.theme);
-function _1() {
-	let e = Y.theme ? Y.theme === "dark" : e0.matches, t = Y.accent || h1.value?.appearance?.accent || "";
-	g1.style.cssText = "";
-	for (let [n, r] of Object.entries(as(t, e) ?? {})) g1.style.setProperty(n, r);
+var g1 = R(null), _1 = document.documentElement;
+_1.classList.toggle("framed", ps), ["light", "dark"].includes(Y.theme) && _1.classList.add(Y.theme);
+function e0() {
+	let e = Y.theme ? Y.theme === "dark" : t0.matches, t = Y.accent || g1.value?.appearance?.accent || "";
+	_1.style.cssText = "";
+	for (let [n, r] of Object.entries(os(t, e) ?? {})) _1.style.setProperty(n, r);
 }
-var e0 = matchMedia("(prefers-color-scheme: dark)");
-e0.addEventListener("change", _1), z(_1);
-var t0 = document.getElementById("page"), n0 = Y.notify || Y.unsubscribe ? null : new n_(h1), r0 = async function(e, t) {
+var t0 = matchMedia("(prefers-color-scheme: dark)");
+t0.addEventListener("change", e0), z(e0);
+var n0 = document.getElementById("page"), r0 = Y.notify || Y.unsubscribe ? null : new r_(g1), i0 = async function(e, t) {
 	let n = ei([fr.peek() ?? "", ...e], t);
 	mr = n;
 	try {
@@ -4275,13 +4280,13 @@ var t0 = document.getElementById("page"), n0 = Y.notify || Y.unsubscribe ? null 
 		await Promise.all(hr.map((e) => e("en")));
 	}
 	V.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = V.value, document.documentElement.dir = pr.includes(n) ? "rtl" : "ltr";
-}(ds, ci), i0 = (e) => {
-	h1.value = e, e?.track_page && mm("track"), mh(e);
-}, a0 = Y.service === "_preview" ? function(e) {
-	addEventListener("message", ({ source: t, data: n }) => fs && t === parent && n?.holdfast === "preview" && e(n.service)), addEventListener("submit", (e) => {
+}(fs, ci), a0 = (e) => {
+	g1.value = e, e?.track_page && hm("track"), hh(e);
+}, o0 = Y.service === "_preview" ? function(e) {
+	addEventListener("message", ({ source: t, data: n }) => ps && t === parent && n?.holdfast === "preview" && e(n.service)), addEventListener("submit", (e) => {
 		e.preventDefault(), e.stopPropagation();
 	}, !0);
-}(i0) : async function(e) {
+}(a0) : async function(e) {
 	let t = { language: Y.language || navigator.language };
 	try {
 		return await da(() => J("GET /v1/services/{service}", {
@@ -4292,39 +4297,39 @@ var t0 = document.getElementById("page"), n0 = Y.notify || Y.unsubscribe ? null 
 		if (e instanceof q) return null;
 		throw e;
 	}
-}(Y.service).then(i0);
-g1.classList.add("early"), Promise.race([Promise.all([r0, a0]), oa(500)]).then(() => g1.classList.remove("early")), t0 && function(t, n) {
+}(Y.service).then(a0);
+_1.classList.add("early"), Promise.race([Promise.all([i0, o0]), oa(500)]).then(() => _1.classList.remove("early")), n0 && function(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
-}(n0 ? X(
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], D(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), ce(a, n.__k, o), n.__k.props.children = null;
+}(r0 ? X(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = Y.title || i_(Y.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
+		let n = Y.title || a_(Y.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = um.value ? null : e.peek.value;
-		return rt(() => mm("unread", { count: i }), [i]), rt(() => {
-			document.documentElement.classList.toggle("peeks", !!a), mm("peek", { on: !!a });
-		}, [!!a]), a ? X(p1, {
+		let a = dm.value ? null : e.peek.value;
+		return M(() => hm("unread", { count: i }), [i]), M(() => {
+			document.documentElement.classList.toggle("peeks", !!a), hm("peek", { on: !!a });
+		}, [!!a]), a ? X(m1, {
 			...a,
 			onClose: () => e.peek.value = null
 		}) : X("main", {
 			class: r ? "chat greets" : "chat",
 			onKeyDown: (e) => {
-				e.key === "Escape" && mm("close");
+				e.key === "Escape" && hm("close");
 			},
 			children: [
-				X(d1, {
+				X(f1, {
 					chat: e,
 					title: n,
 					logo: t?.appearance?.logo
 				}),
-				r && X(m1, { service: t }),
-				X(t1, {
+				r && X(h1, { service: t }),
+				X(n1, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				X(c1, {
+				X(l1, {
 					chat: e,
 					title: n
 				})
@@ -4332,14 +4337,14 @@ g1.classList.add("early"), Promise.race([Promise.all([r0, a0]), oa(500)]).then((
 		});
 	},
 	{
-		chat: n0,
-		service: h1
+		chat: r0,
+		service: g1
 	}
 ) : X(
 	// src/chat/notify/Prompt.tsx
 	function({ service: { value: e } }) {
-		let t = B("ask"), { unsubscribe: n } = Y, r = n ? "emails" : "notify", i = Y.title || i_(Y.service, e?.title), a = async () => {
-			if (!n) return ph.value?.subscribeForOpener(e?.vapid_key ?? "");
+		let t = B("ask"), { unsubscribe: n } = Y, r = n ? "emails" : "notify", i = Y.title || a_(Y.service, e?.title), a = async () => {
+			if (!n) return mh.value?.subscribeForOpener(e?.vapid_key ?? "");
 			let { session: t, token: r } = n;
 			await da(() => J("POST /v1/sessions/{session}/unsubscribe", {
 				path: { session: t },
@@ -4360,16 +4365,16 @@ g1.classList.add("early"), Promise.race([Promise.all([r0, a0]), oa(500)]).then((
 				X(Q, {
 					primary: !0,
 					hidden: t.value === "done",
-					disabled: !n && !ph.value,
+					disabled: !n && !mh.value,
 					onClick: () => a().then(() => t.value = "done", () => t.value = "failed"),
 					children: $(`${r}.button`)
 				})
 			]
 		});
 	},
-	{ service: h1 }
-), t0), mm("ready"), window.addEventListener("hashchange", () => location.reload());
-var o0 = () => {
+	{ service: g1 }
+), n0), hm("ready"), window.addEventListener("hashchange", () => location.reload());
+var s0 = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", o0), o0(), z(() => mm("talking", { on: !!n0?.model.value && !n0.ended.value }));
+window.addEventListener("focus", s0), s0(), z(() => hm("talking", { on: !!r0?.model.value && !r0.ended.value }));

@@ -1,4 +1,4 @@
-import { Zt as e, p as t } from "./shared.js";
+import { $t as e, p as t } from "./shared.js";
 import { r as n } from "./Fold.js";
 // src/admin/sections/channel/Advice.tsx
 function r({ text: r, section: i = "channel" }) {

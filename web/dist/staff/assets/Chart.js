@@ -1,12 +1,12 @@
-import { Et as e, Z as t, Zt as n, _r as r, br as i, vr as a } from "./shared.js";
+import { $ as e, $t as t, Ot as n, Sr as r, br as i, yr as a } from "./shared.js";
 import { a as o, i as s, n as c, w as l, y as u } from "./figures.js";
 import { i as d, n as f, t as p } from "./scales.js";
 // src/reports/charts/Chart.tsx
-function m({ axis: r, controls: a, ...d }) {
-	let { slots: f, series: p, title: m, target: h, kind: g } = d, [_, v] = i(!1), [b, x] = i(-1), S = ({ name: e, isProvisional: t }) => t ? `${e} (${l("chart.provisional")})` : e, C = f[b], w = n(t, {
+function m({ axis: i, controls: a, ...d }) {
+	let { slots: f, series: p, title: m, target: h, kind: g } = d, [_, v] = r(!1), [b, x] = r(-1), S = ({ name: e, isProvisional: t }) => t ? `${e} (${l("chart.provisional")})` : e, C = f[b], w = t(e, {
 		small: !0,
 		bare: !0,
-		icon: e,
+		icon: n,
 		"aria-pressed": _,
 		onClick: () => v(!_),
 		children: l("chart.table")
@@ -15,37 +15,37 @@ function m({ axis: r, controls: a, ...d }) {
 		name: S(e),
 		cells: p.flatMap(({ cells: e }) => e[t] ?? [])
 	}));
-	return n(s, {
+	return t(s, {
 		...d,
 		note: C ? S(C) : d.note,
 		controls: [a, w],
-		children: _ ? n("div", {
+		children: _ ? t("div", {
 			class: "chart",
-			children: n(c, {
+			children: t(c, {
 				label: m,
-				name: r,
+				name: i,
 				columns: p,
 				rows: T()
 			})
-		}) : n("div", {
+		}) : t("div", {
 			class: "chart",
-			children: [n("ul", {
+			children: [t("ul", {
 				class: "legend",
-				children: [p.map(({ key: e, title: t, definition: r, mark: i, color: a, cells: s }) => n("li", {
+				children: [p.map(({ key: e, title: n, definition: r, mark: i, color: a, cells: s }) => t("li", {
 					class: `key-${i} ${a}`,
 					children: [
-						n(o, {
+						t(o, {
 							definition: r,
-							children: t
+							children: n
 						}),
 						" ",
-						n("b", { children: s[b]?.text })
+						t("b", { children: s[b]?.text })
 					]
-				}, e)), h != null && n("li", {
+				}, e)), h != null && t("li", {
 					class: "key-line target",
 					children: l("target.is", { target: u(h, g) })
 				})]
-			}), n(y, {
+			}), t(y, {
 				...d,
 				label: l("chart.image", { title: m }),
 				onHover: x
@@ -60,21 +60,21 @@ var h = 184, g = {
 	left: 44
 }, _ = 44, v = 12;
 function y(e) {
-	let { slots: t, series: o, kind: s, target: c, strides: l, labelWidth: m = 64, label: y, onHover: x } = e, S = r(null), [C, w] = i(600);
-	a(() => {
+	let { slots: n, series: o, kind: s, target: c, strides: l, labelWidth: m = 64, label: y, onHover: x } = e, S = a(null), [C, w] = r(600);
+	i(() => {
 		let e = new ResizeObserver(([e]) => e && w(e.contentRect.width));
 		return S.current && e.observe(S.current), () => e.disconnect();
 	}, []);
-	let T = o.filter(({ mark: e }) => e === "bar"), E = o.filter(({ mark: e }) => e === "line"), D = (e, t) => T.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), O = t.map((e, t) => Math.max(D(t, T.length), ...E.map(({ cells: e }) => e[t]?.value ?? 0))), k = d(Math.max(c ?? 0, ...O), s === "decimal" ? "count" : s), [A, j, M] = [
+	let T = o.filter(({ mark: e }) => e === "bar"), E = o.filter(({ mark: e }) => e === "line"), D = (e, t) => T.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), O = n.map((e, t) => Math.max(D(t, T.length), ...E.map(({ cells: e }) => e[t]?.value ?? 0))), k = d(Math.max(c ?? 0, ...O), s === "decimal" ? "count" : s), [A, j, M] = [
 		g.left,
 		C - g.right,
 		h - g.bottom
-	], N = Math.max(0, j - A) / t.length, P = Math.min(_, N * .72), F = (e) => A + (e + .5) * N, I = (e) => M - e / (k.at(-1) ?? 1) * (M - g.top), L = p(t.length, Math.floor((j - A) / m), l), R = ({ key: e, color: t, cells: r }, i, a) => {
+	], N = Math.max(0, j - A) / n.length, P = Math.min(_, N * .72), F = (e) => A + (e + .5) * N, I = (e) => M - e / (k.at(-1) ?? 1) * (M - g.top), L = p(n.length, Math.floor((j - A) / m), l), R = ({ key: e, color: n, cells: r }, i, a) => {
 		let o = I(D(a, i + 1)), s = I(D(a, i)) - o;
-		return n(b, {
+		return t(b, {
 			href: r[a]?.href,
-			children: n("rect", {
-				class: t,
+			children: t("rect", {
+				class: n,
 				x: F(a) - P / 2,
 				y: o,
 				width: P,
@@ -83,43 +83,43 @@ function y(e) {
 		}, e);
 	}, z = ({ key: e, color: r, cells: i }) => {
 		let a = i.map(({ value: e }, t) => e === null ? null : [F(t), I(e)]), o = (e) => N >= v && r !== "previous" || !(a[e - 1] || a[e + 1]);
-		return n("g", {
+		return t("g", {
 			class: `trace ${r}`,
-			children: [n("path", { d: f(a) }), a.map((e, r) => e && o(r) && n("circle", {
-				class: `${i[r]?.heat} ${t[r]?.isProvisional ? "provisional" : ""}`,
+			children: [t("path", { d: f(a) }), a.map((e, r) => e && o(r) && t("circle", {
+				class: `${i[r]?.heat} ${n[r]?.isProvisional ? "provisional" : ""}`,
 				cx: e[0],
 				cy: e[1],
 				r: 3
 			}, r))]
 		}, e);
 	};
-	return n("div", {
+	return t("div", {
 		ref: S,
 		class: "plot",
 		role: "img",
 		"aria-label": y,
 		onPointerLeave: () => x(-1),
-		children: n("svg", {
+		children: t("svg", {
 			width: C,
 			height: h,
 			"aria-hidden": "true",
 			children: [
-				k.map((e) => n("g", {
+				k.map((e) => t("g", {
 					class: "grid",
-					children: [n("path", { d: `M${A} ${Math.round(I(e)) + .5}H${j}` }), n("text", {
+					children: [t("path", { d: `M${A} ${Math.round(I(e)) + .5}H${j}` }), t("text", {
 						x: A - 6,
 						y: I(e) + 4,
 						"text-anchor": "end",
 						children: u(e, s)
 					})]
 				}, e)),
-				t.map(({ tick: e, isProvisional: t }, r) => n("g", {
-					class: `slot ${t ? "provisional" : ""}`,
+				n.map(({ tick: e, isProvisional: n }, r) => t("g", {
+					class: `slot ${n ? "provisional" : ""}`,
 					onPointerEnter: () => x(r),
 					children: [
-						n(b, {
+						t(b, {
 							href: o[0]?.cells[r]?.href,
-							children: n("rect", {
+							children: t("rect", {
 								class: "band",
 								x: F(r) - N / 2,
 								y: g.top,
@@ -128,7 +128,7 @@ function y(e) {
 							})
 						}),
 						T.map((e, t) => R(e, t, r)),
-						r % L === 0 && n("text", {
+						r % L === 0 && t("text", {
 							x: F(r),
 							y: 179,
 							"text-anchor": "middle",
@@ -136,20 +136,20 @@ function y(e) {
 						})
 					]
 				}, r)),
-				c != null && n("g", {
+				c != null && t("g", {
 					class: "trace target",
-					children: n("path", { d: `M${A} ${I(c)}H${j}` })
+					children: t("path", { d: `M${A} ${I(c)}H${j}` })
 				}),
 				[...E].reverse().map(z)
 			]
 		})
 	});
 }
-function b({ href: e, children: t }) {
-	return n("g", {
+function b({ href: e, children: n }) {
+	return t("g", {
 		class: e && "opens",
 		onClick: () => e && location.assign(e),
-		children: t
+		children: n
 	});
 }
 export { m as t };

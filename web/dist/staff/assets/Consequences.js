@@ -1,65 +1,65 @@
-import { Jn as e, Sr as t, Zt as n } from "./shared.js";
-import { a as r, b as i, q as a, u as o } from "./center.js";
+import { $t as e, Xn as t, wr as n } from "./shared.js";
+import { J as r, d as i, o as a, x as o } from "./center.js";
 import { f as s, i as c, r as l, u } from "./words.js";
 import { t as d } from "./Link.js";
 import { t as f } from "./Notice.js";
 import { i as p, r as m } from "./Fold.js";
 // src/admin/change/Consequences.tsx
 var h = 20;
-function g({ outcome: r, entries: i = [] }) {
-	let { errors: o, warnings: u, regained_access: d, retention: p } = r;
-	return n(t, { children: [
-		n(b, {
+function g({ outcome: i, entries: a = [] }) {
+	let { errors: o, warnings: u, regained_access: d, retention: p } = i;
+	return e(n, { children: [
+		e(b, {
 			kind: "error",
 			findings: o,
-			entries: i
+			entries: a
 		}),
-		r.removes_own_access && n(f, {
+		i.removes_own_access && e(f, {
 			kind: "warning",
-			children: a("change.ownAccess")
+			children: r("change.ownAccess")
 		}),
-		p.map(({ kind: t, service: r = "", keep: i, count: o, capped: c, effective_at: u }) => n(f, {
+		p.map(({ kind: n, service: i = "", keep: a, count: o, capped: c, effective_at: u }) => e(f, {
 			kind: "warning",
 			children: [
-				a(`retention.deletes.${t}`, {
+				r(`retention.deletes.${n}`, {
 					service: l({
 						section: "service",
-						name: r
+						name: i
 					}),
-					keep: s({ "x-kind": "duration" }, i),
-					time: e(u)
+					keep: s({ "x-kind": "duration" }, a),
+					time: t(u)
 				}),
 				" ",
-				a(c ? "retention.capped" : "retention.estimate", { count: o })
+				r(c ? "retention.capped" : o > 0 ? "retention.estimate" : "retention.none", { count: o })
 			]
-		}, `${t} ${r}`)),
-		d.length > 0 && n(f, {
+		}, `${n} ${i}`)),
+		d.length > 0 && e(f, {
 			kind: "warning",
-			children: [a("change.regained", { count: d.length }), n(_, {
+			children: [r("change.regained", { count: d.length }), e(_, {
 				items: d,
 				children: (e) => `${c(e)} (${e.roles.join(", ")})`
 			})]
 		}),
-		n(b, {
+		e(b, {
 			kind: "warning",
 			findings: u,
-			entries: i
+			entries: a
 		})
 	] });
 }
-function _({ items: e, children: t }) {
-	return n("ul", {
+function _({ items: t, children: n }) {
+	return e("ul", {
 		class: "admin-findings",
-		children: [e.slice(0, h).map((e, r) => n("li", { children: t(e) }, r)), e.length > h && n("li", { children: a("words.more", { count: e.length - h }) })]
+		children: [t.slice(0, h).map((t, r) => e("li", { children: n(t) }, r)), t.length > h && e("li", { children: r("words.more", { count: t.length - h }) })]
 	});
 }
-function v({ edit: e = -1, key: t, path: n }, i) {
-	let a = i[e];
-	if (a) return {
-		entry: a,
+function v({ edit: e = -1, key: t, path: n }, r) {
+	let o = r[e];
+	if (o) return {
+		entry: o,
 		path: t?.split(".") ?? []
 	};
-	let [s = "", ...c] = n.replaceAll("\"", "").split("."), l = c.findIndex((e, t) => t > 0 && r(s).properties?.[e]), u = o(s) ? 0 : s === "agent" ? l < 0 ? c.length : l : 1;
+	let [s = "", ...c] = n.replaceAll("\"", "").split("."), l = c.findIndex((e, t) => t > 0 && a(s).properties?.[e]), u = i(s) ? 0 : s === "agent" ? l < 0 ? c.length : l : 1;
 	return {
 		entry: {
 			section: s,
@@ -68,31 +68,31 @@ function v({ edit: e = -1, key: t, path: n }, i) {
 		path: c.slice(u)
 	};
 }
-function y({ finding: e, entries: r }) {
-	let { entry: o, path: s } = v(e, r), { section: l, name: f } = o, h = {
+function y({ finding: t, entries: i }) {
+	let { entry: a, path: s } = v(t, i), { section: l, name: f } = a, h = {
 		section: l,
 		path: l === "flow" ? [] : s
-	}, { line: g, message: _ } = e, y = g && i.value ? a("change.line", { line: g }) : u(l, h.path);
-	return n(t, { children: [
-		l && n(d, {
+	}, { line: g, message: _ } = t, y = g && o.value ? r("change.line", { line: g }) : u(l, h.path);
+	return e(n, { children: [
+		l && e(d, {
 			to: p(h, f),
-			children: [c(o), y].filter(Boolean).join(" · ")
+			children: [...new Set([c(a), y])].filter(Boolean).join(" · ")
 		}),
 		l && ": ",
-		n(m, {
+		e(m, {
 			text: _,
 			name: f,
 			...h
 		})
 	] });
 }
-function b({ kind: e, findings: t, entries: r }) {
-	return t.length === 0 ? null : n("div", {
-		class: `admin-notice ${e}`,
-		children: n(_, {
-			items: t,
-			children: (e) => n(y, {
-				finding: e,
+function b({ kind: t, findings: n, entries: r }) {
+	return n.length === 0 ? null : e("div", {
+		class: `admin-notice ${t}`,
+		children: e(_, {
+			items: n,
+			children: (t) => e(y, {
+				finding: t,
 				entries: r
 			})
 		})

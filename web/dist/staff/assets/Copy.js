@@ -1,8 +1,8 @@
-import { Z as e, Zt as t, ft as n, sr as r, st as i } from "./shared.js";
-import { q as a } from "./center.js";
+import { $ as e, $t as t, lr as n, lt as r, mt as i } from "./shared.js";
+import { J as a } from "./center.js";
 // src/admin/parts/Copy.tsx
 function o({ text: o, label: s }) {
-	let c = r(null);
+	let c = n(null);
 	if (!navigator.clipboard) return null;
 	let l = async () => {
 		let e = await navigator.clipboard.writeText(o).then(() => !0, () => !1);
@@ -13,7 +13,7 @@ function o({ text: o, label: s }) {
 	}, u = c.value?.text === o ? c.value : null;
 	return t(e, {
 		small: !0,
-		icon: u?.succeeded ? i : n,
+		icon: u?.succeeded ? r : i,
 		title: s,
 		onClick: () => void l(),
 		children: t("span", {

@@ -1,11 +1,11 @@
-import { P as e, Zt as t } from "./shared.js";
-import { a as n, g as r, n as i, o as a } from "./center.js";
+import { $t as e, I as t } from "./shared.js";
+import { _ as n, n as r, o as i, s as a } from "./center.js";
 import { a as o, o as s } from "./Link.js";
 import { f as c, t as l } from "./Fields.js";
 // src/admin/form/EntryForm.tsx
-function u(t) {
-	let n = o();
-	return e(() => n.find(t) && !n.find(t)?.base ? a(t) : r(t), `${t.section} ${t.name}`, i.value);
+function u(e) {
+	let i = o();
+	return t(() => i.find(e) && !i.find(e)?.base ? a(e) : n(e), `${e.section} ${e.name}`, r.value);
 }
 function d(e, t) {
 	let { outcome: n, entries: r = [] } = e.check.value ?? {}, i = e.find(t) ? r.findIndex((e) => s(e, t)) : -1, a = (e = []) => e.filter(({ edit: e }) => e === i);
@@ -14,26 +14,26 @@ function d(e, t) {
 		warnings: a(n?.warnings)
 	};
 }
-function f({ stored: e, only: r, ...i }) {
-	let a = o(), { section: s, name: u } = e, f = a.find(e), { base: p } = f ?? e, m = f ? f.values : p;
-	return m ? t(c.Provider, {
+function f({ stored: t, only: n, ...r }) {
+	let a = o(), { section: s, name: u } = t, f = a.find(t), { base: p } = f ?? t, m = f ? f.values : p;
+	return m ? e(c.Provider, {
 		value: {
 			section: s,
 			name: u,
 			isNew: !p,
-			...d(a, e),
-			...i
+			...d(a, t),
+			...r
 		},
-		children: t("fieldset", {
+		children: e("fieldset", {
 			class: "admin-form",
 			disabled: a.applying.value !== "no",
-			children: t(l, {
-				schema: n(s),
+			children: e(l, {
+				schema: i(s),
 				path: [],
 				value: m,
 				base: p,
-				only: r,
-				onChange: (t) => a.put(e, t)
+				only: n,
+				onChange: (e) => a.put(t, e)
 			})
 		})
 	}) : null;

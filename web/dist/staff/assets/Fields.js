@@ -1,16 +1,16 @@
-import { I as e, Jt as t, Kt as n, N as r, Nt as i, P as a, Sr as o, Tr as s, Yn as c, Z as l, Zt as u, _r as d, ar as f, dt as p, er as m, ft as h, gr as g, mr as _, p as v, sr as y, vr as b, vt as x, wr as S, xr as C, yr as ee, yt as w } from "./shared.js";
-import { A as T, B as E, C as D, D as O, E as k, F as A, I as te, L as j, M, P as N, R as ne, S as P, U as F, b as I, d as re, f as ie, j as L, k as R, n as ae, q as z, w as B } from "./center.js";
-import { a as oe, c as se, d as ce, f as le, h as ue, l as de, m as et, o as tt, p as nt, r as rt, s as V, t as H } from "./words.js";
-import { n as it, r as at, t as ot } from "./Fold.js";
-import { a as st, t as ct } from "./Link.js";
+import { $ as e, $t as t, Cr as n, Dr as r, Er as i, F as a, Ft as o, I as s, Jt as c, R as l, Xt as u, Zn as d, br as f, bt as p, gr as m, lr as h, mt as g, nr as _, p as v, pt as y, sr as b, vr as x, wr as S, xr as C, xt as w, yr as T } from "./shared.js";
+import { A as E, C as D, D as O, F as k, I as A, J as j, L as M, M as N, N as P, O as ee, R as F, T as I, V as L, W as R, f as te, j as z, n as ne, p as re, w as B, x as V, z as ie } from "./center.js";
+import { a as ae, c as oe, d as se, f as ce, h as le, l as ue, m as de, o as et, p as tt, r as nt, s as H, t as U } from "./words.js";
+import { n as rt, r as it, t as at } from "./Fold.js";
+import { a as ot, t as st } from "./Link.js";
 // src/admin/form/context.ts
-var U = S({
+var W = i({
 	section: "",
 	isNew: !1,
 	errors: [],
 	warnings: []
 });
-function W(e, t, n) {
+function G(e, t, n) {
 	let r = t.join(".");
 	return e.filter(({ key: e = "" }) => {
 		let t = e === "password" && r === "password_hash" ? r : e.replaceAll("\"", "");
@@ -18,244 +18,244 @@ function W(e, t, n) {
 	});
 }
 // src/admin/form/Collections.tsx
-var G = (e, t) => e.includes(t) ? e.filter((e) => e !== t) : [...e, t];
-function K({ schema: e, base: t, onChange: n }, r) {
-	let i = D(e);
-	E(r, L(t ?? i)) ? n(t) : n(r.length === 0 && i === void 0 ? void 0 : r);
+var K = (e, t) => e.includes(t) ? e.filter((e) => e !== t) : [...e, t];
+function q({ schema: e, base: t, onChange: n }, r) {
+	let i = B(e);
+	L(r, N(t ?? i)) ? n(t) : n(r.length === 0 && i === void 0 ? void 0 : r);
 }
-function q({ checked: e, onToggle: t, children: n }) {
-	return u("label", {
+function J({ checked: e, onToggle: n, children: r }) {
+	return t("label", {
 		class: "admin-check",
-		children: [u("input", {
+		children: [t("input", {
 			type: "checkbox",
 			checked: e,
-			onChange: t
-		}), u("span", {
+			onChange: n
+		}), t("span", {
 			dir: "auto",
-			children: n
+			children: r
 		})]
 	});
 }
-function J({ label: e, onRemove: t }) {
-	return u(l, {
+function Y({ label: n, onRemove: r }) {
+	return t(e, {
 		bare: !0,
 		small: !0,
-		icon: p,
-		iconLabel: z("form.removeLabel", { label: e }),
+		icon: y,
+		iconLabel: j("form.removeLabel", { label: n }),
 		onClick: ({ currentTarget: e }) => {
-			let n = e.closest(".admin-field");
-			t(), requestAnimationFrame(() => {
-				document.activeElement === document.body && [...n?.querySelectorAll("input, button, select") ?? []].pop()?.focus();
+			let t = e.closest(".admin-field");
+			r(), requestAnimationFrame(() => {
+				document.activeElement === document.body && [...t?.querySelectorAll("input, button, select") ?? []].pop()?.focus();
 			});
 		}
 	});
 }
-function lt(e) {
-	let { schema: t, path: n, value: r } = e, i = L(r ?? D(t)).map((e) => String(e).trim().toLowerCase()), a = (e) => n[0] === "identify" && i.includes(e) ? ` (${i.indexOf(e) + 1})` : "";
-	return u("div", {
+function ct(e) {
+	let { schema: n, path: r, value: i } = e, a = N(i ?? B(n)).map((e) => String(e).trim().toLowerCase()), o = (e) => r[0] === "identify" && a.includes(e) ? ` (${a.indexOf(e) + 1})` : "";
+	return t("div", {
 		class: "admin-checks",
-		children: P(B(t)).map((t) => u(q, {
-			checked: i.includes(t),
-			onToggle: () => K(e, G(i, t)),
-			children: H(t) + a(t)
-		}, t))
+		children: D(I(n)).map((n) => t(J, {
+			checked: a.includes(n),
+			onToggle: () => q(e, K(a, n)),
+			children: U(n) + o(n)
+		}, n))
 	});
 }
-function ut(e) {
-	let { schema: t, path: n, value: r, label: i } = e, a = L(r ?? D(t)), o = y(a), s = (e) => e.filter((e) => e !== ""), c = E(s(o.value), a) ? o.value : a, l = (t) => {
-		o.value = t, K(e, s(t));
+function lt(e) {
+	let { schema: n, path: r, value: i, label: a } = e, o = N(i ?? B(n)), s = h(o), c = (e) => e.filter((e) => e !== ""), l = L(c(s.value), o) ? s.value : o, u = (t) => {
+		s.value = t, q(e, c(t));
 	};
-	return u("div", {
+	return t("div", {
 		class: "admin-rows",
-		children: (c.at(-1) === "" ? c : [...c, ""]).map((e, r) => u("div", {
+		children: (l.at(-1) === "" ? l : [...l, ""]).map((e, i) => t("div", {
 			class: "row",
-			children: [u(Q, {
-				schema: B(t),
-				path: [...n, String(r + 1)],
+			children: [t(Q, {
+				schema: I(n),
+				path: [...r, String(i + 1)],
 				value: e,
 				base: void 0,
-				label: i,
+				label: a,
 				required: !1,
-				input: { "aria-label": z("form.item", {
-					label: i,
-					number: r + 1
+				input: { "aria-label": j("form.item", {
+					label: a,
+					number: i + 1
 				}) },
-				onChange: (e) => l(c.toSpliced(r, 1, e ?? ""))
-			}), e !== "" && u(J, {
+				onChange: (e) => u(l.toSpliced(i, 1, e ?? ""))
+			}), e !== "" && t(Y, {
 				label: String(e),
-				onRemove: () => l(c.toSpliced(r, 1))
+				onRemove: () => u(l.toSpliced(i, 1))
 			})]
-		}, r))
+		}, i))
 	});
 }
-function dt({ schema: e, path: t, value: n, base: r, label: a, onChange: o }) {
-	let s = B(e), c = s["x-kind"] === "table", d = y(""), f = d.value.trim(), p = (e, t) => {
-		let i = F(n, e, t);
-		o(A(i) && !E(r, {}) ? void 0 : i);
-	}, m = f !== "" && N(n, f) === void 0, h = () => {
-		m && (p(f, c ? {} : ""), d.value = "");
+function ut({ schema: n, path: r, value: i, base: a, label: s, onChange: c }) {
+	let l = I(n), u = l["x-kind"] === "table", d = h(""), f = d.value.trim(), p = (e, t) => {
+		let n = R(i, e, t);
+		c(A(n) && !L(a, {}) ? void 0 : n);
+	}, m = f !== "" && k(i, f) === void 0, g = () => {
+		m && (p(f, u ? {} : ""), d.value = "");
 	};
-	return u("div", {
+	return t("div", {
 		class: "admin-rows",
-		children: [Object.entries(M(n)).map(([e, n]) => {
+		children: [Object.entries(P(i)).map(([e, n]) => {
 			let i = {
-				schema: s,
-				path: [...t, e],
+				schema: l,
+				path: [...r, e],
 				value: n,
-				base: N(r, e)
+				base: k(a, e)
 			};
-			return c ? u(Y, {
+			return u ? t(X, {
 				title: e,
 				onRemove: () => p(e, void 0),
-				children: u($, {
+				children: t($, {
 					...i,
 					onChange: (t) => p(e, t)
 				})
-			}, e) : u("div", {
+			}, e) : t("div", {
 				class: "row",
 				children: [
-					u("span", {
+					t("span", {
 						class: "map-key",
 						dir: "auto",
 						children: e
 					}),
-					u(Q, {
+					t(Q, {
 						...i,
 						label: e,
 						required: !0,
 						input: { "aria-label": e },
 						onChange: (t) => p(e, t ?? "")
 					}),
-					u(J, {
+					t(Y, {
 						label: e,
 						onRemove: () => p(e, void 0)
 					})
 				]
 			}, e);
-		}), u("div", {
+		}), t("div", {
 			class: "row",
-			children: [u("input", {
+			children: [t("input", {
 				class: "field",
 				dir: "auto",
-				"aria-label": z("form.newName", { label: a }),
+				"aria-label": j("form.newName", { label: s }),
 				value: d.value,
 				onInput: ({ currentTarget: e }) => d.value = e.value,
-				onKeyDown: ({ key: e }) => e === "Enter" && h()
-			}), u(l, {
-				icon: i,
-				"aria-label": z("form.addTo", { label: a }),
-				onClick: h,
-				children: z("form.add")
+				onKeyDown: ({ key: e }) => e === "Enter" && g()
+			}), t(e, {
+				icon: o,
+				"aria-label": j("form.addTo", { label: s }),
+				onClick: g,
+				children: j("form.add")
 			})]
 		})]
 	});
 }
-function en(e) {
-	let { schema: t, path: n, value: r, base: a, label: o } = e, s = L(r), c = (e) => s.toSpliced(e - 1, 2, ...s.slice(e - 1, e + 1).reverse());
-	return u("div", {
+function dt(n) {
+	let { schema: r, path: i, value: a, base: s, label: c } = n, l = N(a), u = (e) => l.toSpliced(e - 1, 2, ...l.slice(e - 1, e + 1).reverse());
+	return t("div", {
 		class: "admin-rows",
-		children: [s.map((r, i) => u(Y, {
-			title: z("form.item", {
-				label: o,
-				number: i + 1
+		children: [l.map((e, a) => t(X, {
+			title: j("form.item", {
+				label: c,
+				number: a + 1
 			}),
-			onRemove: () => K(e, s.toSpliced(i, 1)),
-			onMoveUp: i > 0 ? () => K(e, c(i)) : void 0,
-			children: u($, {
-				schema: B(t),
-				path: [...n, String(i + 1)],
-				value: r,
-				base: L(a)[i],
-				onChange: (t) => K(e, s.with(i, t))
+			onRemove: () => q(n, l.toSpliced(a, 1)),
+			onMoveUp: a > 0 ? () => q(n, u(a)) : void 0,
+			children: t($, {
+				schema: I(r),
+				path: [...i, String(a + 1)],
+				value: e,
+				base: N(s)[a],
+				onChange: (e) => q(n, l.with(a, e))
 			})
-		}, i)), s.length < (t.maxItems ?? 1e400) && u(l, {
-			icon: i,
-			"aria-label": z("form.addTo", { label: o }),
-			onClick: () => K(e, [...s, {}]),
-			children: z("form.add")
+		}, a)), l.length < (r.maxItems ?? 1e400) && t(e, {
+			icon: o,
+			"aria-label": j("form.addTo", { label: c }),
+			onClick: () => q(n, [...l, {}]),
+			children: j("form.add")
 		})]
 	});
 }
-function Y({ title: e, onRemove: t, onMoveUp: r, children: i }) {
-	return u("div", {
+function X({ title: n, onRemove: r, onMoveUp: i, children: a }) {
+	return t("div", {
 		class: "admin-item",
 		role: "group",
-		"aria-label": e,
-		children: [u("div", {
+		"aria-label": n,
+		children: [t("div", {
 			class: "row",
 			children: [
-				u("b", {
+				t("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: e
+					children: n
 				}),
-				r && u(l, {
+				i && t(e, {
 					bare: !0,
 					small: !0,
-					icon: n,
-					iconLabel: z("form.moveUp", { label: e }),
-					onClick: r
+					icon: c,
+					iconLabel: j("form.moveUp", { label: n }),
+					onClick: i
 				}),
-				u(J, {
-					label: e,
-					onRemove: t
+				t(Y, {
+					label: n,
+					onRemove: r
 				})
 			]
-		}), i]
+		}), a]
 	});
 }
-function tn({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
-	let o = ne(n) ? n : F({}, "", n), s = y([]), l = [...new Set([...s.value, ...Object.keys(o)])].filter(Boolean).sort(), d = (e, t) => {
-		let n = F(o, e, t || void 0);
-		a(Object.keys(n).some(Boolean) ? n : n[""]);
-	}, f = (e, n) => u("textarea", {
-		...n,
+function en({ schema: e, path: n, value: r, label: i, input: a, onChange: o }) {
+	let s = ie(r) ? r : R({}, "", r), c = h([]), l = [...new Set([...c.value, ...Object.keys(s)])].filter(Boolean).sort(), u = (e, t) => {
+		let n = R(s, e, t || void 0);
+		o(Object.keys(n).some(Boolean) ? n : n[""]);
+	}, f = (e, r) => t("textarea", {
+		...r,
 		class: "field",
-		rows: t.at(-1) === "label" || t.at(-1) === "headline" ? 1 : 2,
+		rows: n.at(-1) === "label" || n.at(-1) === "headline" ? 1 : 2,
 		dir: "auto",
-		value: String(N(o, e) ?? ""),
+		value: String(k(s, e) ?? ""),
 		onInput: ({ currentTarget: t }) => {
-			s.value = l, d(e, t.value);
+			c.value = l, u(e, t.value);
 		}
 	});
-	return u("div", {
+	return t("div", {
 		class: "admin-rows",
 		children: [
 			f("", {
-				...i,
+				...a,
 				placeholder: typeof e.default == "string" ? e.default : ""
 			}),
-			l.map((e) => u("div", {
+			l.map((e) => t("div", {
 				class: "row",
-				children: [u("span", {
+				children: [t("span", {
 					class: "map-key",
-					children: c(e)
+					children: d(e)
 				}), f(e, {
 					lang: e,
-					"aria-label": z("form.translation", {
-						label: r,
-						language: c(e)
+					"aria-label": j("form.translation", {
+						label: i,
+						language: d(e)
 					})
 				})]
 			}, e)),
-			u("select", {
+			t("select", {
 				class: "field fit quiet",
-				"aria-label": z("form.translateLabel", { label: r }),
+				"aria-label": j("form.translateLabel", { label: i }),
 				value: "",
-				onChange: ({ currentTarget: e }) => s.value = [...l, e.value],
-				children: [u("option", {
+				onChange: ({ currentTarget: e }) => c.value = [...l, e.value],
+				children: [t("option", {
 					value: "",
-					children: z("form.translate")
-				}), m.filter((e) => !l.includes(e)).map((e) => u("option", {
+					children: j("form.translate")
+				}), _.filter((e) => !l.includes(e)).map((e) => t("option", {
 					value: e,
-					children: c(e)
+					children: d(e)
 				}, e))]
 			})
 		]
 	});
 }
 // src/admin/form/week.ts
-var X = [
+var Z = [
 	"mon",
 	"tue",
 	"wed",
@@ -263,13 +263,13 @@ var X = [
 	"fri",
 	"sat",
 	"sun"
-], nn = `(${X.join("|")})`, rn = RegExp(`^${nn}(?:-${nn})? (\\d\\d:\\d\\d)?-(\\d\\d:\\d\\d)?$`);
-function an(e) {
-	let t = X.map(() => []);
+], tn = `(${Z.join("|")})`, nn = RegExp(`^${tn}(?:-${tn})? (\\d\\d:\\d\\d)?-(\\d\\d:\\d\\d)?$`);
+function rn(e) {
+	let t = Z.map(() => []);
 	for (let n of e) {
-		let e = rn.exec(n.trim().toLowerCase().replace(/^24\/7$/, "mon-sun 00:00-24:00"));
+		let e = nn.exec(n.trim().toLowerCase().replace(/^24\/7$/, "mon-sun 00:00-24:00"));
 		if (!e) return;
-		let [, r = "", i = r, a = "", o = ""] = e, s = X.indexOf(r), c = (X.indexOf(i) - s + 7) % 7 + 1;
+		let [, r = "", i = r, a = "", o = ""] = e, s = Z.indexOf(r), c = (Z.indexOf(i) - s + 7) % 7 + 1;
 		for (let e = s; e < s + c; e += 1) t[e % 7]?.push({
 			from: a,
 			to: o === "24:00" ? "00:00" : o
@@ -277,267 +277,267 @@ function an(e) {
 	}
 	return t;
 }
-function on(e) {
+function an(e) {
 	let t = e.map((e) => e.map(({ from: e, to: t }) => `${e}-${t === "00:00" ? "24:00" : t}`));
 	return t.flatMap((e, n) => {
 		let r = (n) => t[n]?.join() === e.join();
 		if (r(n - 1)) return [];
 		let i = n;
 		for (; r(i + 1);) i += 1;
-		return e.map((e) => `${X[n]}${i > n ? `-${X[i]}` : ""} ${e}`);
+		return e.map((e) => `${Z[n]}${i > n ? `-${Z[i]}` : ""} ${e}`);
 	});
 }
 // src/admin/form/Hours.tsx
-var sn = {
+var on = {
 	from: "09:00",
 	to: "17:00"
-}, cn = (e) => new Intl.DateTimeFormat(f.value, { weekday: "long" }).format(new Date(2024, 0, 1 + e));
-function ln(e) {
-	let t = an(L(e.value).map(String)), n = _(() => t !== void 0, []);
-	if (!t || !n) return u(ut, { ...e });
-	let r = (t) => K(e, on(t));
-	return u("div", {
+}, sn = (e) => new Intl.DateTimeFormat(b.value, { weekday: "long" }).format(new Date(2024, 0, 1 + e));
+function cn(n) {
+	let r = rn(N(n.value).map(String)), i = m(() => r !== void 0, []);
+	if (!r || !i) return t(lt, { ...n });
+	let a = (e) => q(n, an(e));
+	return t("div", {
 		class: "admin-week",
-		children: [t.map((e, n) => u(un, {
-			name: cn(n),
+		children: [r.map((e, n) => t(ln, {
+			name: sn(n),
 			ranges: e,
-			onChange: (e) => r(t.with(n, e))
-		}, n)), u("div", {
+			onChange: (e) => a(r.with(n, e))
+		}, n)), t("div", {
 			class: "row wrap",
-			children: [u(l, {
+			children: [t(e, {
 				small: !0,
-				icon: h,
-				onClick: () => r(t.map((e, n) => n < 5 ? t[0] ?? [] : e)),
-				children: z("hours.copy")
-			}), u(l, {
+				icon: g,
+				onClick: () => a(r.map((e, t) => t < 5 ? r[0] ?? [] : e)),
+				children: j("hours.copy")
+			}), t(e, {
 				small: !0,
-				onClick: () => r(t.map(() => [{
+				onClick: () => a(r.map(() => [{
 					from: "00:00",
 					to: "00:00"
 				}])),
-				children: z("hours.always")
+				children: j("hours.always")
 			})]
 		})]
 	});
 }
-function un({ name: e, ranges: t, onChange: n }) {
-	let r = (r, i, a) => u("input", {
+function ln({ name: n, ranges: r, onChange: i }) {
+	let a = (e, a, o) => t("input", {
 		type: "time",
 		class: "field fit",
-		"aria-label": z(`hours.${a}`, { day: i === 0 ? e : `${e} ${i + 1}` }),
-		value: r[a],
-		onInput: ({ currentTarget: e }) => n(t.with(i, {
-			...r,
-			[a]: e.value
+		"aria-label": j(`hours.${o}`, { day: a === 0 ? n : `${n} ${a + 1}` }),
+		value: e[o],
+		onInput: ({ currentTarget: t }) => i(r.with(a, {
+			...e,
+			[o]: t.value
 		}))
-	}), a = {
-		from: t.at(-1)?.to ?? "",
+	}), s = {
+		from: r.at(-1)?.to ?? "",
 		to: ""
 	};
-	return u("div", {
+	return t("div", {
 		class: "day",
-		children: [u(q, {
-			checked: t.length > 0,
-			onToggle: () => n(t.length > 0 ? [] : [sn]),
-			children: e
-		}), u("div", {
+		children: [t(J, {
+			checked: r.length > 0,
+			onToggle: () => i(r.length > 0 ? [] : [on]),
+			children: n
+		}), t("div", {
 			class: "admin-rows",
-			children: [t.length === 0 && u("span", {
+			children: [r.length === 0 && t("span", {
 				class: "soft closed",
-				children: z("hours.closed")
-			}), t.map((o, s) => u("div", {
+				children: j("hours.closed")
+			}), r.map((c, l) => t("div", {
 				class: "row wrap",
 				children: [
-					r(o, s, "from"),
+					a(c, l, "from"),
 					"–",
-					r(o, s, "to"),
-					s === 0 ? u(l, {
+					a(c, l, "to"),
+					l === 0 ? t(e, {
 						bare: !0,
 						small: !0,
-						icon: i,
-						iconLabel: z("hours.add", { day: e }),
-						onClick: () => n([...t, a])
-					}) : u(J, {
-						label: `${e} ${s + 1}`,
-						onRemove: () => n(t.toSpliced(s, 1))
+						icon: o,
+						iconLabel: j("hours.add", { day: n }),
+						onClick: () => i([...r, s])
+					}) : t(Y, {
+						label: `${n} ${l + 1}`,
+						onRemove: () => i(r.toSpliced(l, 1))
 					}),
-					o.to && o.to <= o.from && u("span", {
+					c.to && c.to <= c.from && t("span", {
 						class: "soft small-text",
-						children: z(o.to === "00:00" ? "hours.midnight" : "hours.nextDay")
+						children: j(c.to === "00:00" ? "hours.midnight" : "hours.nextDay")
 					})
 				]
-			}, s))]
+			}, l))]
 		})]
 	});
 }
-function dn(e) {
-	let t = L(e.value).map(String), n = y(""), r = () => {
-		n.value && K(e, [...new Set([...t, n.value])].sort()), n.value = "";
+function un(n) {
+	let r = N(n.value).map(String), i = h(""), a = () => {
+		i.value && q(n, [...new Set([...r, i.value])].sort()), i.value = "";
 	};
-	return u("div", {
+	return t("div", {
 		class: "admin-rows",
-		children: [u("ul", {
+		children: [t("ul", {
 			class: "admin-checks",
-			children: t.map((n) => u("li", {
+			children: r.map((e) => t("li", {
 				class: "chip",
-				children: [n, u(J, {
-					label: n,
-					onRemove: () => K(e, t.toSpliced(t.indexOf(n), 1))
+				children: [e, t(Y, {
+					label: e,
+					onRemove: () => q(n, r.toSpliced(r.indexOf(e), 1))
 				})]
-			}, n))
-		}), u("div", {
+			}, e))
+		}), t("div", {
 			class: "row",
-			children: [u("input", {
+			children: [t("input", {
 				type: "date",
 				class: "field fit",
-				"aria-label": z("hours.date"),
-				value: n.value,
-				onInput: ({ currentTarget: e }) => n.value = e.value,
-				onKeyDown: ({ key: e }) => e === "Enter" && r()
-			}), u(l, {
-				icon: i,
-				"aria-label": z("form.addTo", { label: e.label }),
-				onClick: r,
-				children: z("form.add")
+				"aria-label": j("hours.date"),
+				value: i.value,
+				onInput: ({ currentTarget: e }) => i.value = e.value,
+				onKeyDown: ({ key: e }) => e === "Enter" && a()
+			}), t(e, {
+				icon: o,
+				"aria-label": j("form.addTo", { label: n.label }),
+				onClick: a,
+				children: j("form.add")
 			})]
 		})]
 	});
 }
 // src/admin/parts/SearchField.tsx
-var er = 200;
-function tr({ label: e, onSearch: t }) {
-	let n = d(void 0);
-	return C(() => () => clearTimeout(n.current), []), u("input", {
+var dn = 200;
+function er({ label: e, onSearch: r }) {
+	let i = T(void 0);
+	return n(() => () => clearTimeout(i.current), []), t("input", {
 		type: "search",
 		class: "field",
 		dir: "auto",
 		"aria-label": e,
 		placeholder: e,
 		onInput: ({ currentTarget: { value: e } }) => {
-			clearTimeout(n.current), n.current = setTimeout(() => t(e.trim()), er);
+			clearTimeout(i.current), i.current = setTimeout(() => r(e.trim()), dn);
 		}
 	});
 }
 // src/admin/form/References.tsx
-var nr = 20, rr = [
+var tr = 20, nr = [
 	1,
 	2,
 	3,
 	4,
 	5
 ];
-function Z(t, n, r) {
-	let i = st(), s = y(""), c = a(() => ie(t, {
-		q: s.peek(),
-		limit: nr
-	}), t, `${ae} ${s}`), l = _(() => n, []), { entries: d = [], built_in: f = [], total: p = 0 } = c.data.value ?? {}, m = i.entries.value.filter((e) => e.section === t), h = (e, n) => ({
-		name: e,
-		label: rt({
-			section: t,
-			name: e,
+function rr(e, n, r) {
+	let i = ot(), a = h(""), o = s(() => re(e, {
+		q: a.peek(),
+		limit: tr
+	}), e, `${ne} ${a}`), c = m(() => n, []), { entries: u = [], built_in: d = [], total: f = 0 } = o.data.value ?? {}, p = i.entries.value.filter((t) => t.section === e), g = (t, n) => ({
+		name: t,
+		label: nt({
+			section: e,
+			name: t,
 			values: n
 		})
-	}), g = [
-		...f.map((e) => h(e)),
-		...d.map(({ name: e, values: t }) => h(e, t)),
-		...m.map(({ name: e, values: t }) => h(e, t))
-	].filter(({ name: e }) => !m.some((t) => t.name === e && !t.values)), v = new Map(g.map((e) => [e.name, e])), b = [...new Set([
-		...l,
-		...v.keys(),
+	}), _ = x(W), v = (t) => _.section === e && _.name === t, y = [
+		...d.map((e) => g(e)),
+		...u.map(({ name: e, values: t }) => g(e, t)),
+		...p.map(({ name: e, values: t }) => g(e, t))
+	].filter(({ name: e }) => !v(e) && !p.some((t) => t.name === e && !t.values)), b = new Map(y.map((e) => [e.name, e])), C = [...new Set([
+		...c,
+		...b.keys(),
 		...n
-	])].map((e) => v.get(e) ?? h(e)), x = (e) => b.some((t) => t !== e && t.label === e.label), S = b.map((e) => x(e) ? {
+	])].map((e) => b.get(e) ?? g(e)), w = (e) => C.some((t) => t !== e && t.label === e.label), T = C.map((e) => w(e) ? {
 		...e,
 		label: `${e.label} (${e.name})`
-	} : e), C = c.data.value !== null && S.length === 0 && !s.value;
+	} : e), E = o.data.value !== null && T.length === 0 && !a.value;
 	return {
-		options: S,
-		search: u(o, { children: [
-			(p > nr || s.value) && u(o, { children: [u(tr, {
-				label: z("reference.search", { label: r }),
-				onSearch: (e) => s.value = e
-			}), u("span", {
+		options: T,
+		search: t(S, { children: [
+			(f > tr || a.value) && t(S, { children: [t(er, {
+				label: j("reference.search", { label: r }),
+				onSearch: (e) => a.value = e
+			}), t("span", {
 				class: "soft small-text",
 				role: "status",
-				children: z("reference.found", {
-					shown: d.length,
-					count: p
+				children: j("reference.found", {
+					shown: u.length,
+					count: f
 				})
 			})] }),
-			C && u("p", {
+			E && t("p", {
 				class: "soft",
 				children: [
-					z("reference.none"),
+					j("reference.none"),
 					" ",
-					u(ct, {
-						to: { section: t },
-						children: ce(t)
+					t(st, {
+						to: { section: e },
+						children: se(e)
 					})
 				]
 			}),
-			u(e, { text: c.problem.value ? oe(c.problem.value.details) : "" })
+			t(l, { text: o.problem.value ? ae(o.problem.value.details) : "" })
 		] }),
-		isNone: C
+		isNone: E
 	};
 }
-function ir({ schema: e, value: t, label: n, required: r, input: i, onChange: a, noneLabel: o }) {
-	let { options: s, search: c, isNone: l } = Z(e["x-section"] ?? "", L(t).map(String), n);
-	return u("div", {
+function ir({ schema: e, value: n, label: r, required: i, input: a, onChange: o, noneLabel: s }) {
+	let { options: c, search: l, isNone: u } = rr(e["x-section"] ?? "", N(n).map(String), r);
+	return t("div", {
 		class: "admin-rows",
-		children: [u("select", {
-			...i,
+		children: [t("select", {
+			...a,
 			class: "field",
-			value: String(t ?? ""),
-			onChange: ({ currentTarget: e }) => a(e.value || void 0),
-			children: [u("option", {
+			value: String(n ?? ""),
+			onChange: ({ currentTarget: e }) => o(e.value || void 0),
+			children: [t("option", {
 				value: "",
-				children: o ?? z(r ? "form.choose" : "form.none")
-			}), s.map(({ name: e, label: t }) => u("option", {
+				children: s ?? j(i ? "form.choose" : "form.none")
+			}), c.map(({ name: e, label: n }) => t("option", {
 				value: e,
-				children: t
+				children: n
 			}, e))]
-		}), !(o && l) && c]
+		}), !(s && u) && l]
 	});
 }
 function ar(e) {
-	let { schema: t, value: n, label: r } = e, i = L(n ?? D(t)).map(String), { options: a, search: o } = Z(B(t)["x-section"] ?? "", i, r);
-	return u("div", {
+	let { schema: n, value: r, label: i } = e, a = N(r ?? B(n)).map(String), { options: o, search: s } = rr(I(n)["x-section"] ?? "", a, i);
+	return t("div", {
 		class: "admin-rows",
-		children: [o, u("div", {
+		children: [s, t("div", {
 			class: "admin-checks",
-			children: a.map(({ name: t, label: n }) => u(q, {
-				checked: i.includes(t),
-				onToggle: () => K(e, G(i, t)),
-				children: n
-			}, t))
+			children: o.map(({ name: n, label: r }) => t(J, {
+				checked: a.includes(n),
+				onToggle: () => q(e, K(a, n)),
+				children: r
+			}, n))
 		})]
 	});
 }
-function or({ value: e, base: t, label: n, onChange: r }) {
-	let { options: i, search: a } = Z("skill", Object.keys(M(e)), n), o = (n, i) => {
-		let a = F(e, n, i);
-		r(A(a) && !E(t, {}) ? void 0 : a);
+function or({ value: e, base: n, label: r, onChange: i }) {
+	let { options: a, search: o } = rr("skill", Object.keys(P(e)), r), s = (t, r) => {
+		let a = R(e, t, r);
+		i(A(a) && !L(n, {}) ? void 0 : a);
 	};
-	return u("div", {
+	return t("div", {
 		class: "admin-rows",
-		children: [a, i.map(({ name: t, label: n }) => {
-			let r = N(e, t);
-			return u("div", {
+		children: [o, a.map(({ name: n, label: r }) => {
+			let i = k(e, n);
+			return t("div", {
 				class: "row skill",
-				children: [u(q, {
-					checked: r !== void 0,
-					onToggle: () => o(t, r === void 0 ? 1 : void 0),
-					children: n
-				}), r !== void 0 && u("select", {
+				children: [t(J, {
+					checked: i !== void 0,
+					onToggle: () => s(n, i === void 0 ? 1 : void 0),
+					children: r
+				}), i !== void 0 && t("select", {
 					class: "field fit",
-					"aria-label": z("skill.levelOf", { skill: n }),
-					value: String(Number(r)),
-					onChange: ({ currentTarget: e }) => o(t, Number(e.value)),
-					children: rr.map((e) => u("option", {
+					"aria-label": j("skill.levelOf", { skill: r }),
+					value: String(Number(i)),
+					onChange: ({ currentTarget: e }) => s(n, Number(e.value)),
+					children: nr.map((e) => t("option", {
 						value: e,
-						children: z("skill.level", { level: e })
+						children: j("skill.level", { level: e })
 					}, e))
 				})]
-			}, t);
+			}, n);
 		})]
 	});
 }
@@ -553,249 +553,253 @@ var sr = [
 	"concluded",
 	"note"
 ];
-function cr({ schema: e, path: t, value: n, base: r, input: i, onChange: a }) {
-	let s = ee(), c = e["x-kind"] === "integer", l = t[0] === "zone" ? Intl.supportedValuesOf("timeZone") : t[0] === "events" ? sr : [], d = {
-		...i,
+function cr({ schema: e, path: n, value: r, base: i, input: a, onChange: o }) {
+	let s = C(), c = e["x-kind"] === "integer", l = n[0] === "zone" ? Intl.supportedValuesOf("timeZone") : n[0] === "events" ? sr : [], u = {
+		...a,
 		class: `field ${c ? "short" : ""}`,
 		dir: "auto",
-		value: String(n ?? ""),
+		value: String(r ?? ""),
 		placeholder: String(e.default ?? ""),
-		onInput: ({ currentTarget: { value: e } }) => a(c && /^(0|-?[1-9]\d{0,14})$/.test(e) ? Number(e) : e || void 0)
+		onInput: ({ currentTarget: { value: e } }) => o(c && /^(0|-?[1-9]\d{0,14})$/.test(e) ? Number(e) : e || void 0)
 	};
-	return ["prompt", "text"].includes(t.at(-1) ?? "") || String(r).includes("\n") ? u("textarea", {
+	return [
+		"prompt",
+		"signature",
+		"text"
+	].includes(n.at(-1) ?? "") || String(i).includes("\n") ? t("textarea", {
 		rows: 4,
-		...d
-	}) : l.length === 0 ? u("input", {
+		...u
+	}) : l.length === 0 ? t("input", {
 		autocomplete: "off",
-		...d
-	}) : u(o, { children: [u("input", {
+		...u
+	}) : t(S, { children: [t("input", {
 		autocomplete: "off",
 		list: s,
-		...d
-	}), u("datalist", {
+		...u
+	}), t("datalist", {
 		id: s,
-		children: l.map((e) => u("option", { value: e }, e))
+		children: l.map((e) => t("option", { value: e }, e))
 	})] });
 }
-function lr({ schema: e, value: t, base: n, input: r, onChange: i }) {
-	return e.default === void 0 ? u("select", {
-		...r,
-		class: "field",
-		value: t === void 0 ? "" : String(T(t)),
-		onChange: ({ currentTarget: e }) => i(e.value ? T(e.value) : void 0),
-		children: [
-			u("option", {
-				value: "",
-				children: z("form.default")
-			}),
-			u("option", {
-				value: "true",
-				children: z("value.yes")
-			}),
-			u("option", {
-				value: "false",
-				children: z("value.no")
-			})
-		]
-	}) : u("input", {
-		...r,
-		type: "checkbox",
-		class: "toggle",
-		checked: T(t ?? e.default),
-		onChange: ({ currentTarget: { checked: t } }) => i(t === T(n ?? e.default) ? n : t)
-	});
-}
-function ur({ schema: e, value: t, base: n, required: r, input: i, onChange: a }) {
-	let o = (t) => String(t ?? e.default ?? "").trim().toLowerCase();
-	return u("select", {
+function lr({ schema: e, value: n, base: r, input: i, onChange: a }) {
+	return e.default === void 0 ? t("select", {
 		...i,
 		class: "field",
-		value: o(t),
-		onChange: ({ currentTarget: { value: e } }) => a(e === o(n) ? n : e || void 0),
-		children: [e.default === void 0 && u("option", {
+		value: n === void 0 ? "" : String(z(n)),
+		onChange: ({ currentTarget: e }) => a(e.value ? z(e.value) : void 0),
+		children: [
+			t("option", {
+				value: "",
+				children: j("form.default")
+			}),
+			t("option", {
+				value: "true",
+				children: j("value.yes")
+			}),
+			t("option", {
+				value: "false",
+				children: j("value.no")
+			})
+		]
+	}) : t("input", {
+		...i,
+		type: "checkbox",
+		class: "toggle",
+		checked: z(n ?? e.default),
+		onChange: ({ currentTarget: { checked: t } }) => a(t === z(r ?? e.default) ? r : t)
+	});
+}
+function ur({ schema: e, value: n, base: r, required: i, input: a, onChange: o }) {
+	let s = (t) => String(t ?? e.default ?? "").trim().toLowerCase();
+	return t("select", {
+		...a,
+		class: "field",
+		value: s(n),
+		onChange: ({ currentTarget: { value: e } }) => o(e === s(r) ? r : e || void 0),
+		children: [e.default === void 0 && t("option", {
 			value: "",
-			children: z(r ? "form.choose" : "form.default")
-		}), P(e).map((e) => u("option", {
+			children: j(i ? "form.choose" : "form.default")
+		}), D(e).map((e) => t("option", {
 			value: e,
-			children: H(e)
+			children: U(e)
 		}, e))]
 	});
 }
-function dr({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
-	let o = et(e["x-kind"]), s = nt(e.default, o), c = y(null), l = nt(n, o), d = /keep$|period$/.test(t.at(-1) ?? ""), { text: f, unit: p } = c.value && c.value.value === n ? c.value : {
-		text: String(l?.count ?? n ?? ""),
-		unit: (l ?? s)?.unit ?? o[d ? 0 : 2]
-	}, m = o.filter((e, t) => e === p || I.value || t < (d ? 2 : 4)), h = (e, t) => {
-		c.value = {
+function dr({ schema: e, path: n, value: r, label: i, input: a, onChange: o }) {
+	let s = de(e["x-kind"]), c = tt(e.default, s), l = h(null), u = tt(r, s), d = /keep$|period$/.test(n.at(-1) ?? ""), { text: f, unit: p } = l.value && l.value.value === r ? l.value : {
+		text: String(u?.count ?? r ?? ""),
+		unit: (u ?? c)?.unit ?? s[d ? 0 : 2]
+	}, m = s.filter((e, t) => e === p || V.value || t < (d ? 2 : 4)), g = (e, t) => {
+		l.value = {
 			text: e,
 			unit: t,
-			value: ue(e, t, o)
-		}, a(c.value.value);
+			value: le(e, t, s)
+		}, o(l.value.value);
 	};
-	return u("div", {
+	return t("div", {
 		class: "row",
-		children: [u("input", {
-			...i,
+		children: [t("input", {
+			...a,
 			class: "field short",
 			inputMode: "decimal",
 			autocomplete: "off",
 			value: f,
-			placeholder: s?.unit === p ? String(s.count) : "",
-			onInput: ({ currentTarget: e }) => h(e.value, p)
-		}), u("select", {
+			placeholder: c?.unit === p ? String(c.count) : "",
+			onInput: ({ currentTarget: e }) => g(e.value, p)
+		}), t("select", {
 			class: "field fit",
-			"aria-label": z("form.unit", { label: r }),
+			"aria-label": j("form.unit", { label: i }),
 			value: p.symbol,
-			onChange: ({ currentTarget: e }) => h(f, m[e.selectedIndex] ?? p),
-			children: m.map(({ symbol: e, name: t }) => u("option", {
+			onChange: ({ currentTarget: e }) => g(f, m[e.selectedIndex] ?? p),
+			children: m.map(({ symbol: e, name: n }) => t("option", {
 				value: e,
-				children: tt(t, 5).find(({ type: e }) => e === "unit")?.value
+				children: et(n, 5).find(({ type: e }) => e === "unit")?.value
 			}, e))
 		})]
 	});
 }
 function ei(e) {
-	let { schema: t, value: n, base: r, onChange: i } = e, [a = ""] = P(t.anyOf?.[1]), o = (e) => String(e).trim().toLowerCase() === a;
-	return u("div", {
+	let { schema: n, value: r, base: i, onChange: a } = e, [o = ""] = D(n.anyOf?.[1]), s = (e) => String(e).trim().toLowerCase() === o;
+	return t("div", {
 		class: "row wrap",
-		children: [u(dr, {
+		children: [t(dr, {
 			...e,
 			schema: {
-				...t.anyOf?.[0],
-				default: t.default
+				...n.anyOf?.[0],
+				default: n.default
 			},
-			value: o(n) ? void 0 : n
-		}), u("label", {
+			value: s(r) ? void 0 : r
+		}), t("label", {
 			class: "admin-check",
-			children: [u("input", {
+			children: [t("input", {
 				type: "checkbox",
-				checked: o(n),
-				onChange: ({ currentTarget: { checked: e } }) => i(e ? a : o(r) ? void 0 : r)
-			}), H(a)]
+				checked: s(r),
+				onChange: ({ currentTarget: { checked: e } }) => a(e ? o : s(i) ? void 0 : i)
+			}), U(o)]
 		})]
 	});
 }
 // src/admin/form/Secrets.tsx
 var ti = () => `whsec_${btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))))}`;
-function ni({ schema: e, path: t, value: n, base: r, label: i, required: a, input: o, onChange: s }) {
-	let c = d(null), f = y(!1), p = y(!1);
-	if (b(() => {
-		f.value && c.current?.querySelector(".field")?.focus();
-	}, [f.value]), j(n) && !f.value) {
-		let e = String(n).replace(/^\(hidden[^)]*\)\s*/, "");
-		return u("div", {
+function ni({ schema: n, path: r, value: i, base: a, label: o, required: s, input: c, onChange: l }) {
+	let u = T(null), d = h(!1), m = h(!1);
+	if (f(() => {
+		d.value && u.current?.querySelector(".field")?.focus();
+	}, [d.value]), F(i) && !d.value) {
+		let n = String(i).replace(/^\(hidden[^)]*\)\s*/, "");
+		return t("div", {
 			class: "row",
 			children: [
-				u("input", {
-					...o,
+				t("input", {
+					...c,
 					class: "field stored",
 					readOnly: !0,
-					value: e ? `${e}/…` : z("secret.stored")
+					value: n ? `${n}/…` : j("secret.stored")
 				}),
-				u(l, {
-					"aria-label": z("secret.replaceLabel", { label: i }),
-					onClick: () => f.value = !0,
-					children: z("secret.replace")
+				t(e, {
+					"aria-label": j("secret.replaceLabel", { label: o }),
+					onClick: () => d.value = !0,
+					children: j("secret.replace")
 				}),
-				!a && u(l, {
+				!s && t(e, {
 					bare: !0,
-					"aria-label": z("form.removeLabel", { label: i }),
-					onClick: () => s(void 0),
-					children: z("form.remove")
+					"aria-label": j("form.removeLabel", { label: o }),
+					onClick: () => l(void 0),
+					children: j("form.remove")
 				})
 			]
 		});
 	}
-	let m = e.description ?? "", h = /\bPEM\b|JSON key|\.p8/.test(m), g = h || te(n) || [
+	let g = n.description ?? "", _ = /\bPEM\b|JSON key|\.p8/.test(g), v = _ || M(i) || [
 		"url",
 		"smtp",
 		"upstream"
-	].includes(t.at(-1) ?? ""), _ = {
-		...o,
+	].includes(r.at(-1) ?? ""), y = {
+		...c,
 		class: "field",
 		spellcheck: !1,
-		value: j(n) ? "" : String(n ?? ""),
-		placeholder: j(n) ? z("secret.unchanged") : "",
-		onInput: ({ currentTarget: e }) => s(e.value || (f.value ? r : void 0))
-	}, v = () => {
-		p.value = !0, s(ti());
+		value: F(i) ? "" : String(i ?? ""),
+		placeholder: F(i) ? j("secret.unchanged") : "",
+		onInput: ({ currentTarget: e }) => l(e.value || (d.value ? a : void 0))
+	}, b = () => {
+		m.value = !0, l(ti());
 	};
-	return u("div", {
+	return t("div", {
 		class: "row",
-		ref: c,
+		ref: u,
 		children: [
-			h ? u("textarea", {
+			_ ? t("textarea", {
 				rows: 3,
-				..._
-			}) : g || p.value ? u("input", {
+				...y
+			}) : v || m.value ? t("input", {
 				autocomplete: "off",
-				..._
-			}) : u("input", {
+				...y
+			}) : t("input", {
 				type: "password",
 				autocomplete: "new-password",
-				..._
+				...y
 			}),
-			!g && u(l, {
+			!v && t(e, {
 				bare: !0,
-				icon: p.value ? w : x,
-				iconLabel: z(p.value ? "secret.hide" : "secret.show"),
-				onClick: () => p.value = !p.value
+				icon: m.value ? w : p,
+				iconLabel: j(m.value ? "secret.hide" : "secret.show"),
+				onClick: () => m.value = !m.value
 			}),
-			m.includes("whsec_") && u(l, {
-				onClick: v,
-				children: z("secret.generate")
+			g.includes("whsec_") && t(e, {
+				onClick: b,
+				children: j("secret.generate")
 			})
 		]
 	});
 }
-function ri(e) {
-	let { schema: t, value: n, base: r, label: i, input: a, onChange: o } = e, c = L(n), d = L(r), f = c.length > 0 ? c : [""];
-	return u("div", {
+function ri(n) {
+	let { schema: i, value: a, base: o, label: s, input: c, onChange: l } = n, u = N(a), d = N(o), f = u.length > 0 ? u : [""];
+	return t("div", {
 		class: "admin-rows",
-		children: [f.map((n, c) => s(ni, {
-			...e,
-			key: f.length - c,
+		children: [f.map((e, t) => r(ni, {
+			...n,
+			key: f.length - t,
 			schema: {
-				...B(t),
-				description: t.description
+				...I(i),
+				description: i.description
 			},
-			value: n,
-			base: d[c - (f.length - d.length)],
-			required: e.required && f.length === 1,
-			label: c === 0 ? i : z("secret.previous", { label: i }),
-			input: c === 0 ? a : { "aria-label": z("secret.previous", { label: i }) },
+			value: e,
+			base: d[t - (f.length - d.length)],
+			required: n.required && f.length === 1,
+			label: t === 0 ? s : j("secret.previous", { label: s }),
+			input: t === 0 ? c : { "aria-label": j("secret.previous", { label: s }) },
 			onChange: (e) => {
-				let t = e === void 0 ? f.toSpliced(c, 1) : f.with(c, e);
-				o(t.length > 1 || Array.isArray(r) ? t : t[0]);
+				let n = e === void 0 ? f.toSpliced(t, 1) : f.with(t, e);
+				l(n.length > 1 || Array.isArray(o) ? n : n[0]);
 			}
-		})), d.length === 1 && c.length === 1 && u(l, {
+		})), d.length === 1 && u.length === 1 && t(e, {
 			small: !0,
-			onClick: () => o(["", ...d]),
-			children: z("secret.rotate")
+			onClick: () => l(["", ...d]),
+			children: j("secret.rotate")
 		})]
 	});
 }
-function ii({ value: t, onChange: n }) {
-	let i = st(), { busy: a, error: o, run: s } = r(oe), c = t === void 0 ? "key.none" : j(t) ? "key.stored" : "key.new";
-	return u("div", {
+function ii({ value: n, onChange: r }) {
+	let i = ot(), { busy: o, error: s, run: c } = a(ae), u = n === void 0 ? "key.none" : F(n) ? "key.stored" : "key.new";
+	return t("div", {
 		class: "admin-rows",
 		children: [
-			u("p", {
+			t("p", {
 				role: "status",
-				children: z(c)
+				children: j(u)
 			}),
-			u(l, {
-				disabled: a.value,
-				onClick: () => void s(async () => n(await i.generateKey())),
-				children: z("key.generate")
+			t(e, {
+				disabled: o.value,
+				onClick: () => void c(async () => r(await i.generateKey())),
+				children: j("key.generate")
 			}),
-			u(e, { text: o.value })
+			t(l, { text: s.value })
 		]
 	});
 }
 // src/admin/form/Control.tsx
 function ai(e, t) {
-	return t.at(-1) === "key_sha256" ? !1 : k(e) || ![
+	return t.at(-1) === "key_sha256" ? !1 : O(e) || ![
 		"list",
 		"map",
 		"named",
@@ -803,31 +807,31 @@ function ai(e, t) {
 	].includes(e["x-kind"] ?? "");
 }
 function Q(e) {
-	let { section: t, controls: n } = g(U), { schema: r, path: i } = e, a = n?.[i.join(".")];
-	if (a) return u(a, { ...e });
-	let o = `${t}.${i.join(".")}`;
-	if (o === "hours.open") return u(ln, { ...e });
-	if (o === "hours.closed") return u(dn, { ...e });
-	if (o === "key.key_sha256") return u(ii, { ...e });
-	if (k(r)) return r["x-kind"] === "list" ? u(ri, { ...e }) : u(ni, { ...e });
-	switch (r["x-kind"]) {
-		case "boolean": return u(lr, { ...e });
-		case "choice": return u(ur, { ...e });
+	let { section: n, controls: r } = x(W), { schema: i, path: a } = e, o = r?.[a.join(".")];
+	if (o) return t(o, { ...e });
+	let s = `${n}.${a.join(".")}`;
+	if (s === "hours.open") return t(cn, { ...e });
+	if (s === "hours.closed") return t(un, { ...e });
+	if (s === "key.key_sha256") return t(ii, { ...e });
+	if (O(i)) return i["x-kind"] === "list" ? t(ri, { ...e }) : t(ni, { ...e });
+	switch (i["x-kind"]) {
+		case "boolean": return t(lr, { ...e });
+		case "choice": return t(ur, { ...e });
 		case "duration":
-		case "size": return u(dr, { ...e });
-		case "either": return u(ei, { ...e });
-		case "localized": return u(tn, { ...e });
-		case "reference": return u(ir, { ...e });
-		case "list": return u(oi, { ...e });
-		case "map": return i.at(-1) === "skills" ? u(or, { ...e }) : u(dt, { ...e });
-		case "named": return u(dt, { ...e });
-		case "tables": return u(en, { ...e });
-		default: return u(cr, { ...e });
+		case "size": return t(dr, { ...e });
+		case "either": return t(ei, { ...e });
+		case "localized": return t(en, { ...e });
+		case "reference": return t(ir, { ...e });
+		case "list": return t(oi, { ...e });
+		case "map": return a.at(-1) === "skills" ? t(or, { ...e }) : t(ut, { ...e });
+		case "named": return t(ut, { ...e });
+		case "tables": return t(dt, { ...e });
+		default: return t(cr, { ...e });
 	}
 }
 function oi(e) {
-	let t = B(e.schema)["x-kind"];
-	return u(t === "reference" ? ar : t === "choice" ? lt : ut, { ...e });
+	let n = I(e.schema)["x-kind"];
+	return t(n === "reference" ? ar : n === "choice" ? ct : lt, { ...e });
 }
 // src/admin/form/layout.ts
 var si = "basics", ci = "advanced", li = 8, ui = 256;
@@ -861,33 +865,33 @@ function ta(e, t) {
 	let { section: n, field: r = "" } = v.value;
 	return n === e && `${r}.`.startsWith(`${t.join(".")}.`) && v.value;
 }
-function $({ schema: e, path: t, value: n, base: r, only: i, onChange: a }) {
-	let { section: o, isNew: s, errors: c } = g(U), l = O(e, n), d = ({ name: e }) => W(c, [...t, e], !0).length > 0, f = ({ name: t }) => t === "url" && R(e, n)?.title === "knowledge", p = (e) => i ? i.includes(e.name) : !(se(o, [...t, e.name]) || f(e)) || d(e), m = (t, r) => {
-		let i = F(n, t, r);
-		a((R(e, i) === R(e, n) ? [] : l.filter((e) => e.ofVariant && e.name !== t)).reduce((e, t) => F(e, t.name, void 0), i));
-	}, h = ({ name: i, schema: a, required: o }, s, c) => u(aa, {
-		schema: i === e["x-tag"] ? na(a, R(e, n)) : a,
-		path: [...t, i],
-		value: N(n, i),
-		base: N(r, i),
-		required: o,
-		isAlone: c.length === 1,
-		onChange: (e) => m(i, e)
-	}, i), _ = ({ name: e }) => !s && !E(N(n, e), N(r, e)), v = ({ name: e, keys: n }) => {
-		let r = n.map((e) => ta(o, [...t, e.name])).find(Boolean), i = n.map((e) => de(o, [...t, e.name])).filter((t) => t !== V(e)), a = r || n.find(d)?.name || n.some(_) || e === "appearance";
-		return u(ot, {
-			title: V(e),
-			summary: i.join(" · "),
-			reveal: a,
-			children: u("div", {
+function $({ schema: e, path: n, value: r, base: i, only: a, onChange: o }) {
+	let { section: s, isNew: c, errors: l } = x(W), u = ee(e, r), d = ({ name: e }) => G(l, [...n, e], !0).length > 0, f = ({ name: t }) => t === "url" && E(e, r)?.title === "knowledge", p = (e) => a ? a.includes(e.name) : !(oe(s, [...n, e.name]) || f(e)) || d(e), m = (t, n) => {
+		let i = R(r, t, n);
+		o((E(e, i) === E(e, r) ? [] : u.filter((e) => e.ofVariant && e.name !== t)).reduce((e, t) => R(e, t.name, void 0), i));
+	}, h = ({ name: a, schema: o, required: s }, c, l) => t(aa, {
+		schema: a === e["x-tag"] ? na(o, E(e, r)) : o,
+		path: [...n, a],
+		value: k(r, a),
+		base: k(i, a),
+		required: s,
+		isAlone: l.length === 1,
+		onChange: (e) => m(a, e)
+	}, a), g = ({ name: e }) => !c && !L(k(r, e), k(i, e)), _ = ({ name: e, keys: r }) => {
+		let i = r.map((e) => ta(s, [...n, e.name])).find(Boolean), a = r.map((e) => ue(s, [...n, e.name])).filter((t) => t !== H(e)), o = i || r.find(d)?.name || r.some(g) || e === "appearance";
+		return t(at, {
+			title: H(e),
+			summary: a.join(" · "),
+			reveal: o,
+			children: t("div", {
 				class: "admin-fields",
-				children: n.map(h)
+				children: r.map(h)
 			})
 		}, `#${e}`);
-	}, y = di(e, l.filter(p));
-	return u("div", {
+	}, v = di(e, u.filter(p));
+	return t("div", {
 		class: "admin-fields",
-		children: y.flatMap((e) => e.name === "basics" ? e.keys.map(h) : v(e))
+		children: v.flatMap((e) => e.name === "basics" ? e.keys.map(h) : _(e))
 	});
 }
 var na = (e, t) => ({
@@ -895,115 +899,115 @@ var na = (e, t) => ({
 	"x-description": t?.["x-description"]
 });
 function ra({ id: e, schema: n, path: r, hasFields: i }) {
-	let { section: a, name: o, errors: s, warnings: c } = g(U);
-	return u("div", {
+	let { section: a, name: o, errors: s, warnings: c } = x(W);
+	return t("div", {
 		id: e,
 		class: "admin-notes",
 		children: [
-			W([...s, ...c], r, !i).map((e) => u("p", {
+			G([...s, ...c], r, !i).map((e) => t("p", {
 				class: s.includes(e) ? "error" : "warning",
-				children: [u(t, { size: "small" }), u(at, {
+				children: [t(u, { size: "small" }), t(it, {
 					text: e.message,
 					section: a,
 					name: o,
 					path: r
 				})]
 			}, e.message)),
-			u(it, {
+			t(rt, {
 				section: a,
 				path: r,
 				schema: n
 			}),
-			(n["x-level"] ?? 0) > re.value && u("p", { children: z("form.level", { level: n["x-level"] ?? 0 }) })
+			(n["x-level"] ?? 0) > te.value && t("p", { children: j("form.level", { level: n["x-level"] ?? 0 }) })
 		]
 	});
 }
 function ia(e) {
-	let t = d(null);
-	return C(() => {
+	let t = T(null);
+	return n(() => {
 		let n = t.current;
 		e && n && !n.querySelector(".linked") && (n.scrollIntoView({ block: n.offsetHeight > innerHeight / 2 ? "start" : "center" }), (n.querySelector("input, select, textarea, button") ?? n).focus({ preventScroll: !0 }));
 	}, [e]), t;
 }
-function aa({ isAlone: e, ...t }) {
-	let { section: n, isNew: r, errors: i, inherited: a } = g(U), o = N(a, t.path.join(".")), s = o === void 0 ? t : {
-		...t,
+function aa({ isAlone: e, ...n }) {
+	let { section: r, isNew: i, errors: a, inherited: o } = x(W), s = k(o, n.path.join(".")), c = s === void 0 ? n : {
+		...n,
 		schema: {
-			...t.schema,
-			default: o
+			...n.schema,
+			default: s
 		}
-	}, { schema: c, path: l, value: d, base: f, required: p, onChange: m } = s, h = ee(), _ = ta(n, l), v = ia(_), y = de(n, l), b = c["x-kind"], x = !E(d, f), S = b === "table" || b === "tables" || b === "named", C = W(i, l, !0).length > 0, w = u(ra, {
+	}, { schema: l, path: u, value: d, base: f, required: p, onChange: m } = c, h = C(), g = ta(r, u), _ = ia(g), v = ue(r, u), y = l["x-kind"], b = !L(d, f), S = y === "table" || y === "tables" || y === "named", w = G(a, u, !0).length > 0, T = t(ra, {
 		id: `${h}-notes`,
-		schema: c,
-		path: l,
+		schema: l,
+		path: u,
 		hasFields: S
 	});
-	if (b === "table") {
-		let t = u($, {
-			...s,
-			onChange: (e) => m(A(e) && !E(f, {}) ? void 0 : e)
+	if (y === "table") {
+		let n = t($, {
+			...c,
+			onChange: (e) => m(A(e) && !L(f, {}) ? void 0 : e)
 		});
-		return u("div", {
-			ref: v,
-			children: e ? t : u(ot, {
-				title: y,
-				reveal: _ || x || C,
-				children: [w, t]
+		return t("div", {
+			ref: _,
+			children: e ? n : t(at, {
+				title: v,
+				reveal: g || b || w,
+				children: [T, n]
 			})
 		});
 	}
-	let T = ai(c, l), D = T ? "label" : "span", O = { "aria-describedby": `${h}-notes` }, te = T ? {} : {
+	let E = ai(l, u), D = E ? "label" : "span", M = { "aria-describedby": `${h}-notes` }, N = E ? {} : {
 		role: "group",
 		"aria-labelledby": `${h}-label`,
-		...O
-	}, j = x && !r && !S, M = [
+		...M
+	}, P = b && !i && !S, ee = [
 		"admin-field",
 		S && "wide",
-		j && "changed",
-		_ && "linked"
+		P && "changed",
+		g && "linked"
 	].filter(Boolean).join(" ");
-	return u("div", {
-		ref: v,
-		class: M,
-		tabIndex: _ ? -1 : void 0,
-		"data-key": l.join("."),
-		...te,
-		children: [u("div", {
-			class: e && y === V(c["x-group"] ?? "") && !I.value ? "unseen" : "name",
+	return t("div", {
+		ref: _,
+		class: ee,
+		tabIndex: g ? -1 : void 0,
+		"data-key": u.join("."),
+		...N,
+		children: [t("div", {
+			class: e && v === H(l["x-group"] ?? "") && !V.value ? "unseen" : "name",
 			children: [
-				u(D, {
+				t(D, {
 					id: `${h}-label`,
-					...T && { for: h },
-					children: y
+					...E && { for: h },
+					children: v
 				}),
-				I.value && u("code", {
+				V.value && t("code", {
 					class: "soft",
-					children: l.at(-1)
+					children: u.at(-1)
 				}),
-				p && u("span", {
+				p && t("span", {
 					class: "soft small-text",
-					children: z("form.required")
+					children: j("form.required")
 				})
 			]
-		}), u("div", { children: [
-			u("div", {
+		}), t("div", { children: [
+			t("div", {
 				class: "control",
-				children: u(Q, {
-					...s,
-					label: y,
+				children: t(Q, {
+					...c,
+					label: v,
 					input: {
 						id: h,
-						...O,
-						"aria-invalid": C || void 0
+						...M,
+						"aria-invalid": w || void 0
 					}
 				})
 			}),
-			j && u("p", {
+			P && t("p", {
 				class: "was",
-				children: k(c) && f !== void 0 ? z("form.wasSecret") : z("form.was", { value: le(c, f) })
+				children: O(l) && f !== void 0 ? j("form.wasSecret") : j("form.was", { value: ce(l, f) })
 			}),
-			w
+			T
 		] })]
 	});
 }
-export { ir as a, Y as c, G as d, U as f, ai as i, J as l, ea as n, tr as o, W as p, Q as r, q as s, $ as t, K as u };
+export { ir as a, X as c, K as d, W as f, ai as i, Y as l, ea as n, er as o, G as p, Q as r, J as s, $ as t, q as u };

@@ -1,11 +1,11 @@
-import { Ft as e, Zt as t, sr as n, xr as r } from "./shared.js";
-import { O as i, S as a, Y as o, Z as s, _ as c, b as l, c as u, q as d, w as f } from "./center.js";
+import { $t as e, Cr as t, Lt as n, lr as r } from "./shared.js";
+import { C as i, J as a, Q as o, T as s, X as c, k as l, l as u, v as d, x as f } from "./center.js";
 import { t as p } from "./Link.js";
 import { d as m, l as h, t as g } from "./words.js";
 // src/admin/model/settings.ts
-var _ = (e, { section: t, path: n }) => i(f(e.properties?.[t] ?? {}), n);
+var _ = (e, { section: t, path: n }) => l(s(e.properties?.[t] ?? {}), n);
 function v(e) {
-	return Object.keys(e.properties ?? {}).flatMap((t) => [[t], ...v(i(e, [t])).map((e) => [t, ...e])]);
+	return Object.keys(e.properties ?? {}).flatMap((t) => [[t], ...v(l(e, [t])).map((e) => [t, ...e])]);
 }
 var y = (e) => (e["x-order"] ?? []).flatMap((t) => v(_(e, {
 	section: t,
@@ -31,25 +31,25 @@ var y = (e) => (e["x-order"] ?? []).flatMap((t) => v(_(e, {
 	[/, which needs level \d,/g, ","]
 ], x = /\b(service|queue|step|flow|agent|template|channel|such as|, not) $/;
 function S(e, t, n) {
-	let r = f(_(e, t));
-	if ([r, r.anyOf?.[1]].some((e) => a(e).includes(n))) return { choice: n };
-	let i = n.split("."), [o = "", ...s] = i;
+	let r = s(_(e, t));
+	if ([r, r.anyOf?.[1]].some((e) => i(e).includes(n))) return { choice: n };
+	let a = n.split("."), [o = "", ...c] = a;
 	return [
 		{
 			section: t.section,
-			path: [...t.path.slice(0, -1), ...i]
+			path: [...t.path.slice(0, -1), ...a]
 		},
 		{
 			section: t.section,
-			path: i
+			path: a
 		},
-		...s.length > 0 ? [{
+		...c.length > 0 ? [{
 			section: o,
-			path: s
+			path: c
 		}] : [],
 		{
 			section: "service",
-			path: i
+			path: a
 		}
 	].find(({ section: t, path: n }) => Object.hasOwn(_(e, {
 		section: t,
@@ -73,45 +73,45 @@ var w = ({ section: e, path: t }, n = "") => ({
 	...n && { name: n },
 	...t.length > 0 && { field: t.join(".") }
 });
-function T({ text: e, lang: n = "en", section: r = "", path: i = [], name: a, plain: o }) {
-	let s = e.replace(/\[([^\]]+)\]\([^)]+\)/g, "$1"), u = l.value ? s.split("`").map((e, t) => t % 2 == 1 ? { code: e } : e) : C(c.data.value ?? {}, {
+function T({ text: t, lang: n = "en", section: r = "", path: i = [], name: a, plain: o }) {
+	let s = t.replace(/\[([^\]]+)\]\([^)]+\)/g, "$1"), c = f.value ? s.split("`").map((e, t) => t % 2 == 1 ? { code: e } : e) : C(d.data.value ?? {}, {
 		section: r,
 		path: i
 	}, s);
-	return t("span", {
+	return e("span", {
 		lang: n,
-		children: u.map((e) => {
-			if (typeof e == "string") return e;
-			if ("code" in e) return t("code", { children: e.code });
-			if ("choice" in e) return t("q", { children: g(e.choice) });
-			let n = e.path.length > 0 ? h(e.section, e.path) : m(e.section);
-			return o ? t("q", { children: n }) : t(p, {
-				to: w(e, e.section === r ? a : ""),
+		children: c.map((t) => {
+			if (typeof t == "string") return t;
+			if ("code" in t) return e("code", { children: t.code });
+			if ("choice" in t) return e("q", { children: g(t.choice) });
+			let n = t.path.length > 0 ? h(t.section, t.path) : m(t.section);
+			return o ? e("q", { children: n }) : e(p, {
+				to: w(t, t.section === r ? a : ""),
 				children: n
 			});
 		})
 	});
 }
 function E(e, t) {
-	let [n, r = e] = t.filter((e) => !/^\d+$/.test(e)).reverse(), i = n === void 0 ? e : `${r}.${n}`, a = [u.value && `oneUnit:${n ?? e}`, i].map((e) => `help.${e}`).find((e) => Object.hasOwn(s, e));
-	return a ? d(a) : o.value[i] ?? o.value[`*.${n}`];
+	let [n, r = e === "service_defaults" ? "service" : e] = t.filter((e) => !/^\d+$/.test(e)).reverse(), i = n === void 0 ? e : `${r}.${n}`, s = [u.value && `oneUnit:${n ?? e}`, i].map((e) => `help.${e}`).find((e) => Object.hasOwn(o, e));
+	return s ? a(s) : c.value[i] ?? c.value[`*.${n}`];
 }
-function D({ section: e, path: n, schema: r }) {
-	let i = E(e, n), a = r["x-description"], o = i ? document.documentElement.lang : "en";
-	return t("p", {
+function D({ section: t, path: n, schema: r }) {
+	let i = E(t, n), a = r["x-description"], o = i ? document.documentElement.lang : "en";
+	return e("p", {
 		class: "soft",
 		children: [
-			t(T, {
+			e(T, {
 				plain: !0,
-				section: e,
+				section: t,
 				path: n,
 				text: i ?? r.description ?? "",
 				lang: o
 			}),
 			" ",
-			a && t(T, {
+			a && e(T, {
 				plain: !0,
-				section: e,
+				section: t,
 				text: a
 			})
 		]
@@ -119,25 +119,25 @@ function D({ section: e, path: n, schema: r }) {
 }
 // src/admin/parts/Fold.tsx
 function O({ title: i, summary: a, reveal: o, children: s }) {
-	let c = n(!!o);
-	return r(() => {
+	let c = r(!!o);
+	return t(() => {
 		o && (c.value = !0);
-	}, [o]), t("div", {
+	}, [o]), e("div", {
 		class: a === void 0 ? "admin-fold" : "admin-fold group",
-		children: [t("button", {
+		children: [e("button", {
 			type: "button",
 			"aria-expanded": c.value,
 			onClick: () => c.value = !c.value,
 			children: [
-				t(e, { size: "small" }),
-				t("b", { children: i }),
-				a && !c.value && t("span", {
+				e(n, { size: "small" }),
+				e("b", { children: i }),
+				a && !c.value && e("span", {
 					class: "soft cut",
 					"aria-hidden": "true",
 					children: a
 				})
 			]
-		}), c.value && t("div", { children: s })]
+		}), c.value && e("div", { children: s })]
 	});
 }
 export { E as a, w as i, D as n, y as o, T as r, _ as s, O as t };

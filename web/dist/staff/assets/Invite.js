@@ -1,57 +1,57 @@
-import { L as e, N as t, P as n, Q as r, Sr as i, Z as a, Zt as o, sr as s } from "./shared.js";
-import { d as c, f as l, l as u } from "./center.js";
+import { $ as e, $t as t, F as n, I as r, et as i, lr as a, wr as o, z as s } from "./shared.js";
+import { f as c, p as l, u } from "./center.js";
 import { a as d, r as f } from "./words.js";
-import { i as p, n as m, r as h, t as g } from "./requests.js";
+import { i as p, n as m, r as h, t as g } from "./LinkResult.js";
 // src/admin/accounts/Invite.tsx
 var _ = [
 	"agent",
 	"supervisor",
 	"admin"
 ], v = 3, y = "[A-Za-z0-9][\\w.'+#\\-]*@[A-Za-z0-9.\\-]+";
-function b({ primary: e = !1, values: t }) {
-	let n = s(!1);
-	return u.value || c.value < 4 ? null : o(i, { children: [o(a, {
-		small: e,
-		primary: e,
-		onClick: () => n.value = !0,
+function b({ primary: n = !1, values: r }) {
+	let i = a(!1);
+	return u.value || c.value < 4 ? null : t(o, { children: [t(e, {
+		small: n,
+		primary: n,
+		onClick: () => i.value = !0,
 		children: p("invite.title")
-	}), n.value && o(x, {
-		values: t,
-		onClose: () => n.value = !1
+	}), i.value && t(x, {
+		values: r,
+		onClose: () => i.value = !1
 	})] });
 }
-function x({ values: a, onClose: c }) {
-	let { busy: u, error: f, run: b } = t(d), x = s(null), w = s(""), T = n(() => Promise.all([S("unit"), S("queue")]), ""), [E = [], D = []] = T.data.value ?? [], O = async (e) => {
-		let t = (t) => String(e.get(t) ?? "").trim(), n = t("email").toLowerCase();
-		if (w.peek() !== n) {
-			if ((await l("agent", { q: n })).entries.some((e) => e.name === n)) {
+function x({ values: e, onClose: c }) {
+	let { busy: u, error: f, run: b } = n(d), x = a(null), w = a(""), T = r(() => Promise.all([S("unit"), S("queue")]), ""), [E = [], D = []] = T.data.value ?? [], O = async (t) => {
+		let n = (e) => String(t.get(e) ?? "").trim(), r = n("email").toLowerCase();
+		if (w.peek() !== r) {
+			if ((await l("agent", { q: r })).entries.some((e) => e.name === r)) {
 				f.value = p("invite.exists");
 				return;
 			}
-			let r = {
-				units: [t("unit") || (E[0]?.value ?? "")],
-				queues: e.getAll("queue").map(String)
-			}, i = _.slice(0, Number(t("role")) + 1);
-			await g(n, {
+			let i = {
+				units: [n("unit") || (E[0]?.value ?? "")],
+				queues: t.getAll("queue").map(String)
+			}, a = _.slice(0, Number(n("role")) + 1);
+			await m(r, {
 				capacity: v,
-				...r,
-				...a,
-				nick: t("nick"),
-				email: n,
-				roles: i
-			}), w.value = n;
+				...i,
+				...e,
+				nick: n("nick"),
+				email: r,
+				roles: a
+			}), w.value = r;
 		}
-		x.value = await m(n);
+		x.value = await h(r);
 	};
-	return o(e, {
+	return t(s, {
 		title: p("invite.title"),
 		action: x.value ? void 0 : p("invite.send"),
 		disabled: u.value || !T.data.value,
 		error: f.value,
 		onSubmit: (e) => void b(() => O(e)),
 		onClose: c,
-		children: x.value ? o(h, { link: x.value }) : o(i, { children: [
-			o(r, {
+		children: x.value ? t(g, { link: x.value }) : t(o, { children: [
+			t(i, {
 				label: p("invite.email"),
 				name: "email",
 				type: "email",
@@ -60,7 +60,7 @@ function x({ values: a, onClose: c }) {
 				autocomplete: "off",
 				required: !0
 			}),
-			o(r, {
+			t(i, {
 				label: p("invite.nick"),
 				hint: p("invite.nickHint"),
 				name: "nick",
@@ -68,7 +68,7 @@ function x({ values: a, onClose: c }) {
 				autocomplete: "off",
 				required: !0
 			}),
-			o(r, {
+			t(i, {
 				label: p("invite.role"),
 				name: "role",
 				choices: _.map((e, t) => ({
@@ -76,7 +76,7 @@ function x({ values: a, onClose: c }) {
 					label: p(`role.${e}`)
 				}))
 			}),
-			!a?.queues && o(C, {
+			!e?.queues && t(C, {
 				units: E,
 				queues: D
 			})
@@ -98,27 +98,27 @@ async function S(e) {
 		};
 	});
 }
-function C({ units: e, queues: t }) {
-	let n = s(""), a = t.filter(({ unit: t }) => t === (n.value || e[0]?.value));
-	return o(i, { children: [e.length > 1 && o(r, {
+function C({ units: e, queues: n }) {
+	let r = a(""), s = n.filter(({ unit: t }) => t === (r.value || e[0]?.value));
+	return t(o, { children: [e.length > 1 && t(i, {
 		label: p("invite.unit"),
 		name: "unit",
 		choices: e,
-		onChange: ({ currentTarget: e }) => n.value = e.value
-	}), a.length > 0 && o("fieldset", {
+		onChange: ({ currentTarget: e }) => r.value = e.value
+	}), s.length > 0 && t("fieldset", {
 		class: "options",
-		children: [o("legend", { children: p("invite.queues") }), o("div", {
+		children: [t("legend", { children: p("invite.queues") }), t("div", {
 			class: "scrolls",
-			children: a.map(({ value: e, label: t }) => o("label", {
+			children: s.map(({ value: e, label: n }) => t("label", {
 				class: "option",
-				children: [o("input", {
+				children: [t("input", {
 					type: "checkbox",
 					name: "queue",
 					value: e,
-					defaultChecked: a.length === 1
-				}), o("span", {
+					defaultChecked: s.length === 1
+				}), t("span", {
 					dir: "auto",
-					children: t
+					children: n
 				})]
 			}, e))
 		})]

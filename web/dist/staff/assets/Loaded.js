@@ -1,7 +1,7 @@
-import { q as e } from "./center.js";
+import { J as e } from "./center.js";
 import { a as t } from "./words.js";
 import { t as n } from "./Notice.js";
-import { Zt as r } from "./shared.js";
+import { $t as r } from "./shared.js";
 // src/admin/parts/Loaded.tsx
 function i({ resource: i, children: a }) {
 	let [o, s] = [i.data.value, i.problem.value];

@@ -1,20 +1,20 @@
-import { L as e, N as t, Q as n, Zt as r, sr as i, x as a } from "./shared.js";
-import { D as o, a as s, b as c, d as l, f as u, o as d, q as f, w as p } from "./center.js";
+import { $t as e, C as t, F as n, et as r, lr as i, z as a } from "./shared.js";
+import { J as o, O as s, T as c, f as l, o as u, p as d, s as f, x as p } from "./center.js";
 import { a as m, n as h } from "./Link.js";
 import { a as g, n as _ } from "./words.js";
 // src/admin/sections/NewEntry.tsx
 var v = 64;
-function y(e, t) {
-	let n = e === "agent" ? /[^a-z0-9._@'+#-]+/g : /[^a-z0-9-]+/g;
-	return a(t).replace(n, "-").replace(/^-+|-+$/g, "").slice(0, v);
+function y(e, n) {
+	let r = e === "agent" ? /[^a-z0-9._@'+#-]+/g : /[^a-z0-9-]+/g;
+	return t(n).replace(r, "-").replace(/^-+|-+$/g, "").slice(0, v);
 }
 async function b(e, t) {
-	let { entries: n } = await u(t, { limit: 2 }), r = new Set([...n, ...e.entries.peek().filter((e) => e.section === t)].map(({ name: e }) => e));
+	let { entries: n } = await d(t, { limit: 2 }), r = new Set([...n, ...e.entries.peek().filter((e) => e.section === t)].map(({ name: e }) => e));
 	return r.size === 1 ? [...r][0] : void 0;
 }
 async function x(e, t, n) {
 	for (let r = 1;; r += 1) {
-		let i = r === 1 ? "" : `-${r}`, a = await d({
+		let i = r === 1 ? "" : `-${r}`, a = await f({
 			section: t,
 			name: n.slice(0, v - i.length) + i
 		});
@@ -27,15 +27,15 @@ var S = () => ({
 });
 async function C(e, t, n, r) {
 	let i = {};
-	for (let { name: a, schema: c, required: u } of o(s(t), void 0)) {
-		["title", "nick"].includes(a) && (u || r !== n) && (i[a] = r);
-		let t = c["x-new-value"];
-		t !== void 0 && (c["x-level"] ?? 0) <= l.value && (i[a] = t);
-		let o = u && p(c)["x-section"], s = o && await b(e, o);
-		s && (i[a] = c["x-kind"] === "list" ? [s] : s);
+	for (let { name: a, schema: o, required: d } of s(u(t), void 0)) {
+		["title", "nick"].includes(a) && (d || r !== n) && (i[a] = r);
+		let t = o["x-new-value"];
+		t !== void 0 && (o["x-level"] ?? 0) <= l.value && (i[a] = t);
+		let s = d && c(o)["x-section"], u = s && await b(e, s);
+		u && (i[a] = o["x-kind"] === "list" ? [u] : u);
 	}
 	if (t === "hours") return S();
-	if (t === "key" && (i.key_sha256 = await e.generateKey()), t === "service" && (i.dispositions = f("new.dispositions").split(", ")), t === "agent") {
+	if (t === "key" && (i.key_sha256 = await e.generateKey()), t === "queue" && l.value >= 3 && (i.pull = !0), t === "service" && (i.dispositions = o("new.dispositions").split(", ")), t === "agent") {
 		let t = await b(e, "queue");
 		return {
 			...i,
@@ -46,39 +46,42 @@ async function C(e, t, n, r) {
 	}
 	return i;
 }
-function w({ section: a, preset: o, onClose: s }) {
-	let l = m(), u = i(o?.title ?? ""), p = i(""), { busy: v, error: b, run: x } = t(g), S = y(a, u.value), w = async () => {
-		let e = u.value.trim(), t = {
-			section: a,
-			name: y(a, e)
-		}, n = await d(t);
-		n.base || l.find(t) ? p.value = t.name : (l.put(n, {
-			...await C(l, a, t.name, e),
-			...await o?.values()
-		}), h(t));
+function w({ section: t, preset: s, onClose: c }) {
+	let l = m(), d = i(s?.title ?? ""), v = i(""), { busy: b, error: S, run: w } = n(g), T = y(t, d.value), E = T !== "" || d.value.trim() !== "" && u(t)["x-order"]?.includes("title"), D = async () => {
+		let e = d.value.trim(), n = y(t, e), r = await (n ? f({
+			section: t,
+			name: n
+		}) : x(l, t, y(t, t))), i = {
+			section: t,
+			name: r.name
+		};
+		r.base || l.find(i) ? v.value = i.name : (l.put(r, {
+			...await C(l, t, i.name, e),
+			...await s?.values()
+		}), h(i));
 	};
-	return r(e, {
-		title: f("new.title", { kind: _(a) }),
-		action: f("new.continue"),
-		disabled: !S || v.value,
-		error: b.value,
-		onSubmit: () => void x(w),
-		onClose: s,
+	return e(a, {
+		title: o("new.title", { kind: _(t) }),
+		action: o("new.continue"),
+		disabled: !E || b.value,
+		error: S.value,
+		onSubmit: () => void w(D),
+		onClose: c,
 		children: [
-			r(n, {
-				label: f(a === "agent" ? "new.signInName" : "list.name"),
+			e(r, {
+				label: o(t === "agent" ? "new.signInName" : "list.name"),
 				autocomplete: "off",
-				value: u.value,
-				error: S && p.value === S ? f("new.taken", { name: S }) : void 0,
-				onInput: ({ currentTarget: e }) => u.value = e.value
+				value: d.value,
+				error: T && v.value === T ? o("new.taken", { name: T }) : void 0,
+				onInput: ({ currentTarget: e }) => d.value = e.value
 			}),
-			u.value.trim() && !S && r("p", {
+			d.value.trim() && !E && e("p", {
 				class: "soft",
-				children: f("new.rule")
+				children: o("new.rule")
 			}),
-			S && (c.value || a === "agent") && r("p", {
+			T && (p.value || t === "agent") && e("p", {
 				class: "soft",
-				children: f("new.storedAs", { name: S })
+				children: o("new.storedAs", { name: T })
 			})
 		]
 	});

@@ -1,6 +1,6 @@
-import { Z as e, Zt as t, nr as n, rr as r } from "./shared.js";
+import { $ as e, $t as t, ar as n, ir as r } from "./shared.js";
 // src/desk/inbox/i18n.ts
-var i = r({
+var i = n({
 	views: "Views",
 	"view.mine": "Mine",
 	"view.waiting": "Waiting",
@@ -35,6 +35,7 @@ var i = r({
 	"status.follow_up": "Needs follow-up",
 	"status.closed": "Closed",
 	waited: "Wait: {time}",
+	since: "Since: {time}",
 	due: "Due: {time}",
 	select: "Select {name}",
 	"select.all": "Select all on this page",
@@ -48,7 +49,14 @@ var i = r({
 		one: "Assign {count} conversation",
 		other: "Assign {count} conversations"
 	},
-	"assign.hint": "An agent is offered open conversations, and gets parked ones in their workbin.",
+	"assign.hint": "Parked conversations move to this agent's workbin and keep their due time.",
+	"assign.how": "Handover",
+	"assign.offer": "Offer now, then to colleagues",
+	"assign.keep": {
+		one: "Keep in their workbin for {count} hour",
+		other: "Keep in their workbin for {count} hours"
+	},
+	"assign.kept": "They return to the queue after that time, or when the customer writes. Reply deadlines stop. Live chats cannot wait, and are offered now.",
 	"tag.title": {
 		one: "Tag {count} conversation",
 		other: "Tag {count} conversations"
@@ -66,19 +74,21 @@ var i = r({
 	"results.hide": "Hide results",
 	"done.taken": "Taken",
 	"done.transferred": "Transferred to {name}",
+	"done.offered": "Queued for {name}, or else the next available agent",
 	"done.moved": "Moved to the workbin of {name}",
 	"done.tagged": "Tagged {name}",
 	"done.closed": "Closed",
 	"done.dismissed": "Follow-up dismissed",
 	"done.left": "Still open, because a colleague is in it",
 	"failed.notYours": "Take this conversation first.",
+	"failed.taken": "{name} has taken this conversation in the meantime.",
+	"failed.woken": "This conversation has returned to the queue in the meantime.",
 	"failed.ended": "This conversation has already ended.",
 	"failed.target": "This queue or agent cannot serve the conversation.",
 	back: "Back to the inbox",
 	unreadable: "Take this conversation to read it.",
 	takeOver: "Take over",
 	reopen: "Reopen",
-	"closed.web": "This web chat is closed. Only the customer can continue it.",
 	loading: "Loading…",
 	pages: "List pages",
 	page: "Page {number}",
@@ -91,14 +101,18 @@ var i = r({
 		one: "{count} contact",
 		other: "{count} contacts"
 	},
-	"contacts.paged": "Each page is sorted separately. Search to find a person.",
+	"contacts.paged": "There are too many contacts to sort by name. Search to find a person.",
 	"contacts.first": "The first {count} matches. Type more to narrow them.",
 	"contacts.none": "No contacts match.",
 	"contacts.empty": "No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.",
 	"contacts.type": "Type the start of a name, or an email address, phone number or customer number."
-}, { de: () => n(() => import("./inbox-de.js"), [], import.meta.url) });
-// src/desk/inbox/Pager.tsx
-function a({ cursors: n, next: r }) {
+}, { de: () => r(() => import("./inbox-de.js"), [], import.meta.url) }), a = 20;
+async function o(e, t, n) {
+	let r = await t(e);
+	for (let e = 1; e < a && r.cursor && !n(r); e += 1) r = await t(r.cursor);
+	return r;
+}
+function s({ cursors: n, next: r }) {
 	let { value: a } = n;
 	return t("nav", {
 		class: "row list-pager",
@@ -124,4 +138,4 @@ function a({ cursors: n, next: r }) {
 		]
 	});
 }
-export { i as n, a as t };
+export { o as n, i as r, s as t };

@@ -1,18 +1,21 @@
-import { I as e, Rn as t, Sr as n, Zt as r, _r as i, ar as a, i as o, it as s, n as c, nr as l, r as u, rr as d, sr as f, t as p, vr as m, xr as h } from "./shared.js";
-import { A as g, H as _, M as v, R as y, h as b, i as x, j as S } from "./center.js";
-import { t as C } from "./Link.js";
-import { n as w } from "./Copy.js";
-import { t as T } from "./Notice.js";
-import { l as E, s as D } from "./Fields.js";
+import { $t as e, Bn as t, Cr as n, R as r, ar as i, br as a, i as o, ir as s, lr as c, n as l, ot as u, r as d, sr as f, t as p, wr as m, yr as h } from "./shared.js";
+import { M as g, N as _, U as v, a as y, g as b, i as x, j as S, z as C } from "./center.js";
+import { a as w, t as T } from "./Link.js";
+import { n as E } from "./Copy.js";
+import { t as D } from "./Notice.js";
+import { l as O, s as k } from "./Fields.js";
 // src/admin/service/i18n.ts
-var O = d({
+var A = i({
 	snippet: "Widget snippet",
 	"snippet.explain": "Paste this line into each page that should offer the chat.",
 	"snippet.open": "Try it in a new tab",
+	"snippet.local": "This address works only on the computer that runs Holdfast. For your website, ask the person who installed it for a public one.",
+	"snippet.setUrl": "Enter the public URL",
+	"preview.applyFirst": "The preview returns when you apply or discard your change.",
 	noPublicUrl: "Set the public URL to see the widget and get the snippet for your website",
 	preview: "Live preview",
 	"preview.closed": "While closed",
-	"preview.loading": "Loading the widget from {url}. If it does not appear, check the public URL and reload this page.",
+	"preview.loading": "Loading the widget from {url}. If it does not appear, check the public URL.",
 	"logo.choose": "Choose an image",
 	"logo.replace": "Replace",
 	"logo.current": "The current logo",
@@ -28,15 +31,15 @@ var O = d({
 	"hours.new": "New opening hours",
 	"hours.edit": "Edit these hours",
 	"hours.shared": "Changes apply to every service and flow that uses these hours."
-}, { de: () => l(() => import("./service-de.js"), [], import.meta.url) }), k = 16384, [A, j] = [240, 72], M = (e) => new Promise((t, n) => {
+}, { de: () => s(() => import("./service-de.js"), [], import.meta.url) }), j = 16384, [M, N] = [240, 72], P = (e) => new Promise((t, n) => {
 	let r = new FileReader();
 	r.onload = () => t(String(r.result)), r.onerror = () => n(r.error), r.readAsDataURL(e);
 });
-async function N(e) {
+async function F(e) {
 	let t = new Image();
-	t.src = await M(e), await t.decode();
+	t.src = await P(e), await t.decode();
 	let n = t.naturalWidth / t.naturalHeight || 1;
-	for (let e = Math.min(j, A / n);; e *= .8) {
+	for (let e = Math.min(N, M / n);; e *= .8) {
 		let r = Object.assign(document.createElement("canvas"), {
 			width: Math.ceil(e * n),
 			height: Math.ceil(e)
@@ -44,68 +47,68 @@ async function N(e) {
 		if (!i) throw Error("the browser provides no canvas");
 		i.imageSmoothingQuality = "high", i.drawImage(t, 0, 0, r.width, r.height);
 		let a = r.toDataURL("image/webp", .92);
-		if (a.length <= k) return a;
+		if (a.length <= j) return a;
 	}
 }
 // src/admin/service/Appearance.tsx
-var P = "#0b5f74", F = {
-	"appearance.logo": function({ value: t, label: a, input: o, onChange: s }) {
-		let c = f(""), l = i(s);
-		l.current = s;
-		let u = ({ currentTarget: e }) => {
+var I = "#0b5f74", L = {
+	"appearance.logo": function({ value: t, label: n, input: i, onChange: a }) {
+		let o = c(""), s = h(a);
+		s.current = a;
+		let l = ({ currentTarget: e }) => {
 			let t = e.files?.[0];
-			e.value = "", c.value = t && t.size > 5e6 ? O("logo.tooLarge") : "", t && !c.value && N(t).then((e) => l.current(e), () => c.value = O("logo.invalid"));
-		}, d = String(t ?? "");
-		return r(n, { children: [r("div", {
+			e.value = "", o.value = t && t.size > 5e6 ? A("logo.tooLarge") : "", t && !o.value && F(t).then((e) => s.current(e), () => o.value = A("logo.invalid"));
+		}, u = String(t ?? "");
+		return e(m, { children: [e("div", {
 			class: "row wrap service-logo",
 			children: [
-				d.startsWith("data:") ? r("img", {
-					src: d,
-					alt: O("logo.current")
-				}) : d && r("span", {
+				u.startsWith("data:") ? e("img", {
+					src: u,
+					alt: A("logo.current")
+				}) : u && e("span", {
 					class: "cut",
-					children: d
+					children: u
 				}),
-				r("span", {
+				e("span", {
 					class: "button",
-					children: [O(d ? "logo.replace" : "logo.choose"), r("input", {
-						...o,
+					children: [A(u ? "logo.replace" : "logo.choose"), e("input", {
+						...i,
 						type: "file",
 						accept: "image/*",
-						onChange: u
+						onChange: l
 					})]
 				}),
-				d && r(E, {
-					label: a,
-					onRemove: () => s(void 0)
+				u && e(O, {
+					label: n,
+					onRemove: () => a(void 0)
 				})
 			]
-		}), r(e, { text: c.value })] });
+		}), e(r, { text: o.value })] });
 	},
-	"appearance.accent": function({ value: e, input: t, onChange: n }) {
-		let i = c(String(e)), a = ({ currentTarget: e }) => n(e.value.trim().replace(/^[\da-f]{6}$/i, "#$&") || void 0);
-		return r("div", {
+	"appearance.accent": function({ value: t, input: n, onChange: r }) {
+		let i = l(String(t)), a = ({ currentTarget: e }) => r(e.value.trim().replace(/^[\da-f]{6}$/i, "#$&") || void 0);
+		return e("div", {
 			class: "row",
-			children: [r("input", {
+			children: [e("input", {
 				type: "color",
 				class: "field service-color",
-				"aria-label": O("color.pick"),
-				value: i ? o(i) : P,
+				"aria-label": A("color.pick"),
+				value: i ? o(i) : I,
 				onInput: a
-			}), r("input", {
-				...t,
+			}), e("input", {
+				...n,
 				class: "field short",
 				autocomplete: "off",
-				placeholder: P,
-				value: String(e ?? ""),
+				placeholder: I,
+				value: String(t ?? ""),
 				onInput: a
 			})]
 		});
 	}
 };
 // src/admin/service/shown.ts
-function I(e, t) {
-	if (!y(e)) return String(e ?? "");
+function R(e, t) {
+	if (!C(e)) return String(e ?? "");
 	let n = [
 		t.toLowerCase(),
 		t.slice(0, 2),
@@ -115,17 +118,17 @@ function I(e, t) {
 	];
 	return String(n.map((t) => e[t]).find(Boolean) ?? "");
 }
-function L({ name: e = "", label: t = e, kind: n = "text", required: r, choices: i }, a) {
+function z({ name: e = "", label: t = e, kind: n = "text", required: r, choices: i }, a) {
 	return {
 		name: String(e),
-		label: I(t, a),
+		label: R(t, a),
 		kind: String(n).toLowerCase(),
-		required: g(r),
-		choices: S(i).map(String)
+		required: S(r),
+		choices: g(i).map(String)
 	};
 }
-function R(e, n, r) {
-	let i = (e) => I(e, r) || null, { logo: a, accent: o, headline: s } = v(n.appearance);
+function B(e, n, r) {
+	let i = (e) => R(e, r) || null, { logo: a, accent: o, headline: s } = _(n.appearance);
 	return {
 		service: e,
 		title: t(e, i(n.title) ?? e),
@@ -134,115 +137,140 @@ function R(e, n, r) {
 			accent: i(o),
 			headline: i(s)
 		},
-		fields: S(n.fields).map((e) => L(v(e), r)),
+		fields: g(n.fields).map((e) => z(_(e), r)),
 		greeting: i(n.greeting)?.replace(/\{[{%].*?[%}]\}/gs, "") ?? null,
 		open: !0,
 		opens_at: null,
 		identity: !1,
-		async: g(n.async),
-		leave_message: g(n.leave_message)
+		async: S(n.async),
+		leave_message: S(n.leave_message)
 	};
 }
 // src/admin/service/Preview.tsx
-function z(e) {
+var V = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])([:/]|$)/;
+function H(e) {
 	let t = b.data.value?.public_url;
 	return t && `${t}/chat?${new URLSearchParams({
 		service: e,
-		language: a.value
+		language: f.value
 	})}`;
 }
-var B = () => r(T, { children: r(C, {
+var U = () => e(D, { children: e(T, {
 	to: {
 		section: "messaging",
 		field: "public_url"
 	},
-	children: O("noPublicUrl")
+	children: A("noPublicUrl")
 }) });
-function V({ service: e }) {
-	let t = b.data.value?.public_url;
-	return t ? r("div", {
+function W({ service: t }) {
+	let n = b.data.value?.public_url;
+	return n ? e("div", {
 		class: "admin-rows",
-		children: [r("p", {
-			class: "soft",
-			children: [
-				O("snippet.explain"),
+		children: [
+			e("p", {
+				class: "soft",
+				children: [
+					A("snippet.explain"),
+					" ",
+					e("a", {
+						href: H(t),
+						target: "_blank",
+						rel: "noreferrer",
+						children: A("snippet.open")
+					})
+				]
+			}),
+			e(E, {
+				label: A("snippet"),
+				text: `<script src="${n}/chat.js" data-service="${t}" async><\/script>`
+			}),
+			V.test(n) && e(D, { children: [
+				A("snippet.local"),
 				" ",
-				r("a", {
-					href: z(e),
-					target: "_blank",
-					rel: "noreferrer",
-					children: O("snippet.open")
+				e(T, {
+					to: {
+						section: "messaging",
+						field: "public_url"
+					},
+					children: A("snippet.setUrl")
 				})
-			]
-		}), r(w, {
-			label: O("snippet"),
-			text: `<script src="${t}/chat.js" data-service="${e}" async><\/script>`
-		})]
+			] })
+		]
 	}) : null;
 }
-function H({ title: e, address: t, message: n }) {
-	let a = i(null), o = f(0);
-	return m(() => {
+function G({ title: t, address: r, message: i }) {
+	let o = h(null), s = c(0);
+	a(() => {
 		let e = ({ source: e, data: t }) => {
-			e === a.current?.contentWindow && t?.holdfast === "ready" && (o.value += 1);
+			e === o.current?.contentWindow && t?.holdfast === "ready" && (s.value += 1);
 		};
 		return addEventListener("message", e), () => removeEventListener("message", e);
-	}, []), h(() => {
-		o.value > 0 && a.current?.contentWindow?.postMessage(n, t);
-	}, [o.value, JSON.stringify(n)]), r("div", {
+	}, []), n(() => {
+		s.value > 0 && o.current?.contentWindow?.postMessage(i, r);
+	}, [s.value, JSON.stringify(i)]);
+	let { hasSecrets: l, applied: u } = w(), d = !x.value && !l.value && !u.value?.keys.length;
+	return n(() => {
+		d && location.reload();
+	}, [d]), x.value ? e("div", {
 		class: "service-frame",
-		children: [o.value === 0 && r("p", {
+		children: [s.value === 0 && e("p", {
 			class: "soft",
-			children: O("preview.loading", { url: b.data.value?.public_url ?? "" })
-		}), r("iframe", {
-			ref: a,
-			title: e,
-			src: t,
-			hidden: o.value === 0
+			children: A("preview.loading", { url: b.data.value?.public_url ?? "" })
+		}), e("iframe", {
+			ref: o,
+			title: t,
+			src: r,
+			hidden: s.value === 0
 		})]
+	}) : e("div", {
+		class: "service-frame",
+		children: !d && e("p", {
+			class: "soft",
+			children: A("preview.applyFirst")
+		})
 	});
 }
-function U({ name: e, values: t }) {
-	let n = f(!1), i = z(p), o = t.hours !== void 0, l = R(e, t, a.value), d = {
-		...l,
-		open: !(o && n.value),
-		reply_by_email: l.leave_message && x("mail") > 0
+function K({ name: t, values: n }) {
+	let r = c(!1), i = H(p), a = n.hours !== void 0, o = B(t, n, f.value), s = {
+		...o,
+		open: !(a && r.value),
+		reply_by_email: o.leave_message && y("mail") > 0
 	};
-	if (!i) return r(B, {});
-	let m = c(l.appearance?.accent ?? ""), h = _(t, ["appearance", "side"]) === "start";
-	return r("section", {
+	if (!i) return e(U, {});
+	let m = l(o.appearance?.accent ?? ""), h = v(n, ["appearance", "side"]) === "start";
+	return e("section", {
 		class: `service-preview ${h ? "start" : ""}`,
-		"aria-label": O("preview"),
+		"aria-label": A("preview"),
 		children: [
-			r("div", {
+			e("div", {
 				class: "row",
-				children: [r("b", {
+				children: [e("b", {
 					class: "grow",
-					children: O("preview")
-				}), o && r(D, {
-					checked: n.value,
-					onToggle: () => n.value = !n.value,
-					children: O("preview.closed")
+					children: A("preview")
+				}), a && e(k, {
+					checked: r.value,
+					onToggle: () => r.value = !r.value,
+					children: A("preview.closed")
 				})]
 			}),
-			r(H, {
-				title: O("preview"),
+			e(G, {
+				title: A("preview"),
 				address: i,
 				message: {
 					holdfast: "preview",
-					service: d
+					service: s
 				}
 			}, i),
-			r("span", {
+			e("span", {
 				class: "face big ours",
 				"aria-hidden": "true",
 				style: m ? {
 					background: `rgb(${m})`,
-					color: u(m)
+					color: d(m)
 				} : {},
-				children: r(s, { size: "large" })
+				children: e(u, { size: "large" })
 			})
 		]
 	});
 }
-export { z as a, O as c, H as i, U as n, I as o, V as r, F as s, B as t };
+export { H as a, A as c, G as i, K as n, R as o, W as r, L as s, U as t };

@@ -1,21 +1,21 @@
-import { Ft as e, Zt as t, _r as n, xr as r } from "./shared.js";
-import { q as i } from "./center.js";
+import { $t as e, Cr as t, Lt as n, yr as r } from "./shared.js";
+import { J as i } from "./center.js";
 // src/admin/parts/Sheet.tsx
 function a({ title: a, parent: o, actions: s, class: c, children: l }) {
-	let u = n(null);
-	return r(() => {
+	let u = r(null);
+	return t(() => {
 		document.title = `${a} · ${i("title")}`, document.activeElement === document.body && u.current?.focus();
-	}, [a]), t("section", {
+	}, [a]), e("section", {
 		class: `admin-sheet ${c ?? ""}`,
 		"aria-labelledby": "sheet-title",
-		children: [t("header", { children: [
+		children: [e("header", { children: [
 			o,
-			o && t(e, {
+			o && e(n, {
 				size: "small",
 				class: "soft",
 				mirror: !0
 			}),
-			t("h1", {
+			e("h1", {
 				id: "sheet-title",
 				ref: u,
 				tabIndex: -1,
@@ -24,7 +24,7 @@ function a({ title: a, parent: o, actions: s, class: c, children: l }) {
 				children: a
 			}),
 			s
-		] }), t("div", {
+		] }), e("div", {
 			class: "admin-body",
 			children: l
 		})]

@@ -1,5 +1,5 @@
-import { Et as e, Gn as t, I as n, In as r, Jn as i, Jt as a, L as o, N as s, P as c, Sr as l, Tt as u, Z as d, Zt as f, _r as p, dt as m, gn as h, gt as g, mt as _, p as v, sr as y, st as b, ut as x, wn as ee, xr as te } from "./shared.js";
-import { E as ne, H as S, O as C, V as w, a as T, b as re, d as ie, l as E, m as D, n as O, p as ae, q as k, t as A } from "./center.js";
+import { $ as e, $t as t, Cr as n, Dt as r, En as i, F as a, I as o, Ot as s, R as c, Rn as l, Xn as u, Xt as d, ft as f, gt as p, lr as m, lt as h, p as g, pt as ee, qn as _, vn as v, vt as y, wr as b, yr as te, z as x } from "./shared.js";
+import { D as ne, H as S, J as C, U as w, f as re, h as T, k as E, m as ie, n as D, o as O, t as k, u as A, x as ae } from "./center.js";
 import { a as j, c as oe, f as M, i as N, n as se, u as P } from "./words.js";
 import { a as F, n as ce, s as le, t as I } from "./Link.js";
 import { t as L } from "./Loaded.js";
@@ -18,7 +18,7 @@ var V = 400, H = {
 	return [`@@ -${e},${r("added")} +${t},${r("removed")} @@`, ...n.map(({ kind: e, text: t }) => H[e] + t)];
 }).join("\n");
 function U({ diff: e }) {
-	let t = e.hunks.flatMap(({ old_start: e, new_start: t, lines: n }) => {
+	let n = e.hunks.flatMap(({ old_start: e, new_start: t, lines: n }) => {
 		let [r, i] = [e, t];
 		return n.map(({ kind: e, text: t }, n) => {
 			let a = e === "removed" ? r : i;
@@ -30,48 +30,48 @@ function U({ diff: e }) {
 			};
 		});
 	});
-	return t.length === 0 ? null : f(ue, {
-		title: k("change.showText"),
-		reveal: re.value,
-		children: f("figure", {
+	return n.length === 0 ? null : t(ue, {
+		title: C("change.showText"),
+		reveal: ae.value,
+		children: t("figure", {
 			class: "admin-diff",
 			tabIndex: 0,
 			dir: "ltr",
-			"aria-label": k("change.diff"),
-			children: [t.slice(0, V).map(({ kind: e, text: t, number: n, isFirst: r }, i) => f("div", {
-				class: `${e} ${r ? "first" : ""}`,
+			"aria-label": C("change.diff"),
+			children: [n.slice(0, V).map(({ kind: e, text: n, number: r, isFirst: i }, a) => t("div", {
+				class: `${e} ${i ? "first" : ""}`,
 				children: [
-					f("span", {
+					t("span", {
 						"aria-hidden": "true",
-						children: n
+						children: r
 					}),
-					f("span", { children: H[e] }),
-					f("code", { children: t })
+					t("span", { children: H[e] }),
+					t("code", { children: n })
 				]
-			}, i)), (e.truncated || t.length > V) && f("figcaption", { children: k("change.truncated") })]
+			}, a)), (e.truncated || n.length > V) && t("figcaption", { children: C("change.truncated") })]
 		})
 	});
 }
 // src/admin/change/Words.tsx
 var W = 50;
 function G({ section: e, path: t, from: n, to: r, only: i }) {
-	let a = C(T(e), t), o = {
+	let a = E(O(e), t), o = {
 		label: P(e, t),
 		from: M(a, n),
 		to: M(a, r)
 	};
-	if (i === "fact" || ne(a) && o.from === o.to) return k("words.replaced", o);
-	if (r === void 0 && a.default === void 0) return k("words.removed", o);
-	if (i === "new" || n === void 0 && a.default === void 0) return k("words.set", o);
+	if (i === "fact" || ne(a) && o.from === o.to) return C("words.replaced", o);
+	if (r === void 0 && a.default === void 0) return C("words.removed", o);
+	if (i === "new" || n === void 0 && a.default === void 0) return C("words.set", o);
 	let s = !ne(a) && ["text", "localized"].includes(a["x-kind"] ?? "");
-	return k(s ? "words.changedText" : "words.changed", o);
+	return C(s ? "words.changedText" : "words.changed", o);
 }
 function nt({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o }) {
 	let s = N({
 		section: e,
 		name: t
 	});
-	if (!n) return k(`words.entry.${r}`, { entry: s });
+	if (!n) return C(`words.entry.${r}`, { entry: s });
 	let c = o || e === "flow" ? "fact" : void 0;
 	return `${s} · ${G({
 		section: e,
@@ -81,165 +81,165 @@ function nt({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o })
 		only: c
 	})}`;
 }
-function K({ changes: e, count: t = e.length }) {
-	return f("ul", {
+function K({ changes: e, count: n = e.length }) {
+	return t("ul", {
 		class: "admin-words",
-		children: [e.slice(0, W).map((e, t) => f("li", { children: nt(e) }, t)), t > W && f("li", { children: k("words.more", { count: t - W }) })]
+		children: [e.slice(0, W).map((e, n) => t("li", { children: nt(e) }, n)), n > W && t("li", { children: C("words.more", { count: n - W }) })]
 	});
 }
 // src/admin/change/Panel.tsx
 var rt = 400;
 function it() {
-	let e = F(), t = (e.applied.value?.outcome.version ?? -1) >= O.value && !v.value.page, n = e.entries.value.length > 0;
-	return !n && !t && !e.lostSecrets.value ? null : f("aside", {
+	let e = F(), n = (e.applied.value?.outcome.version ?? -1) >= D.value && !g.value.page, r = e.entries.value.length > 0;
+	return !r && !n && !e.lostSecrets.value ? null : t("aside", {
 		class: "admin-change",
 		id: "change",
-		"aria-label": k("change.title"),
-		children: [e.lostSecrets.value && f(R, {
+		"aria-label": C("change.title"),
+		children: [e.lostSecrets.value && t(R, {
 			kind: "warning",
-			children: k("change.lostSecrets")
-		}), f(n ? at : ot, { draft: e })]
+			children: C("change.lostSecrets")
+		}), t(r ? at : ot, { draft: e })]
 	});
 }
-function at({ draft: t }) {
-	let n = t.entries.value, { outcome: r, entries: i } = t.check.value ?? {}, a = t.intervening.value, o = y(!1), s = o.value || t.hasConflicts.value;
-	return f(l, { children: [f("div", {
-		class: `details ${s ? "open" : ""}`,
+function at({ draft: n }) {
+	let r = n.entries.value, { outcome: i, entries: a } = n.check.value ?? {}, o = n.intervening.value, c = m(!1), l = c.value || n.hasConflicts.value;
+	return t(b, { children: [t("div", {
+		class: `details ${l ? "open" : ""}`,
 		tabIndex: 0,
 		role: "group",
-		"aria-label": k("change.title"),
+		"aria-label": C("change.title"),
 		children: [
-			s && f("h2", { children: k("change.title") }),
-			r && f(B, {
+			l && t("h2", { children: C("change.title") }),
+			i && t(B, {
 				outcome: {
-					...r,
-					errors: t.errors.value
+					...i,
+					errors: n.errors.value
 				},
-				entries: i
+				entries: a
 			}),
-			s && n.map((e) => f(ct, { entry: e }, `${e.section} ${e.name}`)),
-			a && f(R, { children: [f("p", {
+			l && r.map((e) => t(ct, { entry: e }, `${e.section} ${e.name}`)),
+			o && t(R, { children: [t("p", {
 				role: "status",
-				children: k("change.intervening", { version: a.version })
-			}), s && f(K, { changes: a.changes })] }),
-			s && r && f(U, { diff: r.diff }),
-			E.value ? f(R, { children: k("readOnly") }) : s && f(q, { note: t.note })
+				children: C("change.intervening", { version: o.version })
+			}), l && t(K, { changes: o.changes })] }),
+			l && i && t(U, { diff: i.diff }),
+			A.value ? t(R, { children: C("readOnly") }) : l && t(q, { note: n.note })
 		]
-	}), f(dt, {
-		draft: t,
-		children: f(d, {
+	}), t(dt, {
+		draft: n,
+		children: t(e, {
 			bare: !0,
-			icon: s ? _ : e,
-			"aria-expanded": s,
-			onClick: () => o.value = !o.value,
-			children: f("b", { children: k("change.pending", { count: n.length }) })
+			icon: l ? p : s,
+			"aria-expanded": l,
+			onClick: () => c.value = !c.value,
+			children: t("b", { children: C("change.pending", { count: r.length }) })
 		})
 	})] });
 }
 function ot({ draft: e }) {
-	let t = e.applied.value, n = p(null);
-	if (te(() => {
-		document.activeElement === document.body && n.current?.focus();
-	}, [t]), !t) return null;
-	let { version: r, applied: i } = t.outcome;
-	return f("div", {
+	let r = e.applied.value, i = te(null);
+	if (n(() => {
+		document.activeElement === document.body && i.current?.focus();
+	}, [r]), !r) return null;
+	let { version: a, applied: o } = r.outcome;
+	return t("div", {
 		class: "row wrap",
-		children: [f("p", {
+		children: [t("p", {
 			class: "row",
 			role: "status",
 			tabIndex: -1,
-			ref: n,
-			children: [f(b, {}), k(i ? "change.applied" : "change.same", { version: r })]
-		}), f(I, {
+			ref: i,
+			children: [t(h, {}), C(o ? "change.applied" : "change.same", { version: a })]
+		}), t(I, {
 			to: {
 				page: "versions",
-				version: String(r)
+				version: String(a)
 			},
-			children: k("change.review")
+			children: C("change.review")
 		})]
 	});
 }
 function st() {
-	let e = F(), t = e.applied.value;
-	return t?.keys.length ? f(o, {
-		title: k("key.title"),
+	let e = F(), n = e.applied.value;
+	return n?.keys.length ? t(x, {
+		title: C("key.title"),
 		onClose: () => e.applied.value = {
-			...t,
+			...n,
 			keys: []
 		},
-		children: [f("p", { children: k("key.once") }), t.keys.map(({ name: e, key: t }) => f("div", {
+		children: [t("p", { children: C("key.once") }), n.keys.map(({ name: e, key: n }) => t("div", {
 			class: "labelled",
-			children: [f("b", { children: e }), f(de, {
-				text: t,
+			children: [t("b", { children: e }), t(de, {
+				text: n,
 				label: e
 			})]
 		}, e))]
 	}) : null;
 }
-function ct({ entry: e }) {
-	let t = F(), { section: n, name: r, base: i, values: a, conflicts: o } = e, s = N(e), c = (e) => n === "flow" ? k("words.steps") : G({
-		section: n,
+function ct({ entry: n }) {
+	let r = F(), { section: i, name: a, base: o, values: s, conflicts: c } = n, l = N(n), u = (e) => i === "flow" ? C("words.steps") : G({
+		section: i,
 		path: e,
-		from: S(i, e),
-		to: S(a, e),
-		only: i ? void 0 : "new"
+		from: w(o, e),
+		to: w(s, e),
+		only: o ? void 0 : "new"
 	});
-	return f("div", {
+	return t("div", {
 		class: "entry",
 		children: [
-			f("div", {
+			t("div", {
 				class: "row",
-				children: [f("h3", {
+				children: [t("h3", {
 					class: "grow",
-					children: f(I, {
-						to: r ? {
-							section: n,
-							name: r
-						} : { section: n },
-						children: k(`words.entry.${a ? i ? "changed" : "added" : "removed"}`, { entry: s })
+					children: t(I, {
+						to: a ? {
+							section: i,
+							name: a
+						} : { section: i },
+						children: C(`words.entry.${s ? o ? "changed" : "added" : "removed"}`, { entry: l })
 					})
-				}), f(d, {
+				}), t(e, {
 					bare: !0,
 					small: !0,
-					icon: m,
-					iconLabel: k("change.undo", { entry: s }),
-					onClick: () => t.revert(e, [])
+					icon: ee,
+					iconLabel: C("change.undo", { entry: l }),
+					onClick: () => r.revert(n, [])
 				})]
 			}),
-			f("ul", {
+			t("ul", {
 				class: "admin-words",
-				children: le(e).slice(0, n === "flow" ? 1 : void 0).filter((e) => !oe(n, e)).map((e) => f("li", { children: c(e) }, w(e)))
+				children: le(n).slice(0, i === "flow" ? 1 : void 0).filter((e) => !oe(i, e)).map((e) => t("li", { children: u(e) }, S(e)))
 			}),
-			o.map((t) => f(lt, {
-				entry: e,
-				path: t
-			}, w(t)))
+			c.map((e) => t(lt, {
+				entry: n,
+				path: e
+			}, S(e)))
 		]
 	});
 }
-function lt({ entry: e, path: t }) {
-	let n = F(), { section: r, base: i, values: a } = e, o = t.length > 0 && r !== "flow", s = C(T(r), t), c = (e, n) => o ? `${k(e)}: ${M(s, S(n, t))}` : k(e), l = o ? P(r, t) : N(e);
-	return f(R, {
+function lt({ entry: n, path: r }) {
+	let i = F(), { section: a, base: o, values: s } = n, c = r.length > 0 && a !== "flow", l = E(O(a), r), u = (e, t) => c ? `${C(e)}: ${M(l, w(t, r))}` : C(e), d = c ? P(a, r) : N(n);
+	return t(R, {
 		kind: "error",
 		children: [
-			f("p", { children: k(i ? "conflict.changed" : "conflict.deleted", { label: l }) }),
-			r === "flow" && i && f("textarea", {
+			t("p", { children: C(o ? "conflict.changed" : "conflict.deleted", { label: d }) }),
+			a === "flow" && o && t("textarea", {
 				class: "field",
 				readOnly: !0,
 				rows: 6,
-				"aria-label": k("conflict.theirText"),
-				value: String(i.toml)
+				"aria-label": C("conflict.theirText"),
+				value: String(o.toml)
 			}),
-			f("div", {
+			t("div", {
 				class: "choices-of-conflict",
-				children: [f(d, {
+				children: [t(e, {
 					small: !0,
-					onClick: () => n.keep(e, t),
-					children: c("conflict.mine", a)
-				}), f(d, {
+					onClick: () => i.keep(n, r),
+					children: u("conflict.mine", s)
+				}), t(e, {
 					small: !0,
-					onClick: () => n.revert(e, t),
-					children: c("conflict.theirs", i)
+					onClick: () => i.revert(n, r),
+					children: u("conflict.theirs", o)
 				})]
 			})
 		]
@@ -248,78 +248,78 @@ function lt({ entry: e, path: t }) {
 function ut(e) {
 	let { outcome: t, problem: n } = e.check.value ?? {};
 	if (e.applying.value !== "no") return {
-		Icon: x,
-		text: k(`change.${e.applying.value}`)
+		Icon: f,
+		text: C(`change.${e.applying.value}`)
 	};
 	if (!e.isChecked.value) return {
-		Icon: x,
-		text: k("change.checking")
+		Icon: f,
+		text: C("change.checking")
 	};
 	if (n) return {
-		Icon: a,
+		Icon: d,
 		text: j(n.details)
 	};
 	if (e.hasConflicts.value) return {
-		Icon: a,
-		text: k("change.conflicts")
+		Icon: d,
+		text: C("change.conflicts")
 	};
 	let r = e.errors.value.length, i = t ? t.warnings.length + t.retention.length + Number(t.removes_own_access) : 0;
 	return r > 0 ? {
-		Icon: a,
-		text: k("change.errors", { count: r })
+		Icon: d,
+		text: C("change.errors", { count: r })
 	} : t?.errors.length ? {
-		Icon: g,
-		text: k("change.incomplete"),
+		Icon: y,
+		text: C("change.incomplete"),
 		isIncomplete: !0
 	} : {
-		Icon: b,
-		text: i > 0 ? k("change.warnings", { count: i }) : k("change.valid"),
+		Icon: h,
+		text: i > 0 ? C("change.warnings", { count: i }) : C("change.valid"),
 		isValid: !0
 	};
 }
-function dt({ draft: e, children: t }) {
-	let { Icon: r, text: i, isValid: a, isIncomplete: o } = ut(e), s = y(!1), c = e.check.value?.outcome?.diff, l = e.applyProblem.value;
-	return f("form", {
-		onSubmit: (t) => {
-			t.preventDefault(), o && (e.showsMissing.value = !0), a && !E.value && e.apply();
+function dt({ draft: n, children: r }) {
+	let { Icon: i, text: a, isValid: o, isIncomplete: s } = ut(n), l = m(!1), u = n.check.value?.outcome?.diff, d = n.applyProblem.value;
+	return t("form", {
+		onSubmit: (e) => {
+			e.preventDefault(), s && (n.showsMissing.value = !0), o && !A.value && n.apply();
 		},
 		children: [
-			t,
-			f("p", {
+			r,
+			t("p", {
 				class: "verdict soft",
 				role: "status",
-				children: [f(r, { size: "small" }), i]
+				children: [t(i, { size: "small" }), a]
 			}),
-			f(n, { text: l ? j(l.details) : "" }),
-			f("div", {
+			t(c, { text: d ? j(d.details) : "" }),
+			t("div", {
 				class: "row wrap",
-				children: [E.value ? c && a && f(et, {
-					text: tt(c),
-					label: k("change.diff")
-				}) : f(d, {
+				children: [A.value ? u && o && t(et, {
+					text: tt(u),
+					label: C("change.diff")
+				}) : t(e, {
 					type: "submit",
 					primary: !0,
-					disabled: !a && !o,
-					children: k("change.apply", { version: O.value + 1 })
-				}), f(d, {
-					disabled: e.applying.value !== "no",
+					disabled: !o && !s,
+					children: C("change.apply", { version: D.value + 1 })
+				}), t(e, {
+					disabled: n.applying.value !== "no",
 					onClick: () => {
-						s.value && e.discard(), s.value = !0;
+						l.value && n.discard(), l.value = !0;
 					},
-					onBlur: () => s.value = !1,
-					children: k(s.value ? "change.discardAll" : "change.discard")
+					onBlur: () => l.value = !1,
+					children: C(l.value ? "change.discardAll" : "change.discard")
 				})]
 			})
 		]
 	});
 }
 function q({ note: e }) {
-	return ie.value < 3 ? null : f("label", {
+	return re.value < 3 ? null : t("label", {
 		class: "labelled",
-		children: [f("span", {
+		children: [t("span", {
 			class: "soft small-text",
-			children: k("change.note")
-		}), f("input", {
+			children: C("change.note")
+		}), t("input", {
 			class: "field",
 			dir: "auto",
 			maxLength: rt,
@@ -330,96 +330,96 @@ function q({ note: e }) {
 }
 // src/admin/parts/Pager.tsx
 function J() {
-	let e = y([]);
+	let e = m([]);
 	return {
 		cursors: e,
 		cursor: e.value.at(-1)
 	};
 }
-function Y({ pages: { cursors: e }, next: t }) {
-	return !t && e.value.length === 0 ? null : f("div", {
+function Y({ pages: { cursors: n }, next: r }) {
+	return !r && n.value.length === 0 ? null : t("div", {
 		class: "row",
 		children: [
-			f(d, {
+			t(e, {
 				small: !0,
-				"aria-disabled": e.value.length === 0,
-				onClick: () => e.value = e.value.slice(0, -1),
-				children: k("list.previous")
+				"aria-disabled": n.value.length === 0,
+				onClick: () => n.value = n.value.slice(0, -1),
+				children: C("list.previous")
 			}),
-			f("span", {
+			t("span", {
 				class: "soft",
 				role: "status",
-				children: k("list.page", { page: e.value.length + 1 })
+				children: C("list.page", { page: n.value.length + 1 })
 			}),
-			f(d, {
+			t(e, {
 				small: !0,
-				"aria-disabled": !t,
+				"aria-disabled": !r,
 				onClick: () => {
-					t && t !== e.value.at(-1) && (e.value = [...e.value, t]);
+					r && r !== n.value.at(-1) && (n.value = [...n.value, r]);
 				},
-				children: k("list.next")
+				children: C("list.next")
 			})
 		]
 	});
 }
 // src/admin/change/Restore.tsx
-function X({ kind: e, version: t, onClose: n }) {
-	let i = y(t).peek(), a = `POST /v1/admin/config/${e}`, u = O.value, d = {
+function X({ kind: e, version: n, onClose: r }) {
+	let s = m(n).peek(), c = `POST /v1/admin/config/${e}`, u = D.value, d = {
 		header: { "If-Match": String(u) },
-		timeoutMs: A
-	}, p = c(() => D(h(a, {
+		timeoutMs: k
+	}, f = o(() => T(v(c, {
 		...d,
 		query: { dry_run: !0 },
-		body: { version: i }
-	})), String(u)), m = y(""), { busy: g, error: _, run: v } = s(j), b = p.data.value, x = async () => {
+		body: { version: s }
+	})), String(u)), p = m(""), { busy: h, error: g, run: ee } = a(j), _ = f.data.value, y = async () => {
 		let e = {
 			...d.header,
-			"Idempotency-Key": r()
+			"Idempotency-Key": l()
 		}, t = {
-			version: i,
-			note: m.value.trim() || void 0
-		}, o = await D(ee(a, {
+			version: s,
+			note: p.value.trim() || void 0
+		}, n = await T(i(c, {
 			...d,
 			header: e,
 			body: t
 		}));
-		ae(o.version), n(), ce({
+		ie(n.version), r(), ce({
 			page: "versions",
-			version: String(o.version)
+			version: String(n.version)
 		});
 	};
-	return f(o, {
-		title: k(`restore.${e}`, { version: i }),
-		action: E.value ? void 0 : k("change.apply", { version: u + 1 }),
-		disabled: g.value || !b || b.errors.length > 0 || b.version === u,
-		error: _.value,
-		onSubmit: () => void v(x),
-		onClose: n,
+	return t(x, {
+		title: C(`restore.${e}`, { version: s }),
+		action: A.value ? void 0 : C("change.apply", { version: u + 1 }),
+		disabled: h.value || !_ || _.errors.length > 0 || _.version === u,
+		error: g.value,
+		onSubmit: () => void ee(y),
+		onClose: r,
 		children: [
-			e === "rollback" && f("p", {
+			e === "rollback" && t("p", {
 				class: "soft",
-				children: k("restore.explain")
+				children: C("restore.explain")
 			}),
-			f(L, {
-				resource: p,
-				children: (e) => f(l, { children: [
-					e.version === u && !e.errors.length && f("p", { children: k("change.same", { version: u }) }),
-					f(K, {
+			t(L, {
+				resource: f,
+				children: (e) => t(b, { children: [
+					e.version === u && !e.errors.length && t("p", { children: C("change.same", { version: u }) }),
+					t(K, {
 						changes: e.changes,
 						count: e.change_count
 					}),
-					f(U, { diff: e.diff }),
-					f(B, { outcome: e })
+					t(U, { diff: e.diff }),
+					t(B, { outcome: e })
 				] })
 			}),
-			E.value ? f(R, { children: k("readOnly") }) : f(q, { note: m })
+			A.value ? t(R, { children: C("readOnly") }) : t(q, { note: p })
 		]
 	});
 }
 // src/admin/change/Versions.tsx
-var Z = (e) => h("GET /v1/admin/config/versions/{version}", {
+var Z = (e) => v("GET /v1/admin/config/versions/{version}", {
 	path: { version: e },
-	timeoutMs: A
+	timeoutMs: k
 }), en = [
 	"seed",
 	"apply",
@@ -428,126 +428,126 @@ var Z = (e) => h("GET /v1/admin/config/versions/{version}", {
 	"rollback",
 	"reapply"
 ];
-function Q(e) {
+function tn(e) {
 	let t = en.find((t) => t === e);
-	return t ? k(`source.${t}`) : e;
+	return t ? C(`source.${t}`) : e;
 }
-var $ = (e = "") => e.replace(/^agent:/, "").replace(/^key:/, `${se("key")} `);
-function tn() {
-	let e = J(), { cursor: n } = e, r = c(() => h("GET /v1/admin/config/versions", { query: { cursor: n } }), n ?? "", O.value);
-	return f(z, {
-		title: k("page.versions"),
-		children: [f(L, {
+var Q = (e = "") => e.replace(/^agent:/, "").replace(/^key:/, `${se("key")} `);
+function nn() {
+	let e = J(), { cursor: n } = e, r = o(() => v("GET /v1/admin/config/versions", { query: { cursor: n } }), n ?? "", D.value);
+	return t(z, {
+		title: C("page.versions"),
+		children: [t(L, {
 			resource: r,
-			children: ({ versions: e }) => f("table", {
+			children: ({ versions: e }) => t("table", {
 				class: "admin-table",
-				children: [f("thead", { children: f("tr", { children: [
+				children: [t("thead", { children: t("tr", { children: [
 					"version",
 					"time",
 					"author",
 					"source",
 					"note"
-				].map((e) => f("th", { children: k(`versions.${e}`) }, e)) }) }), f("tbody", { children: e.map(({ version: e, time: n, author: r, source: i, note: a }) => f("tr", { children: [
-					f("td", { children: [
-						f(I, {
+				].map((e) => t("th", { children: C(`versions.${e}`) }, e)) }) }), t("tbody", { children: e.map(({ version: e, time: n, author: r, source: i, note: a }) => t("tr", { children: [
+					t("td", { children: [
+						t(I, {
 							to: {
 								page: "versions",
 								version: String(e)
 							},
-							children: k("versions.number", { version: e })
+							children: C("versions.number", { version: e })
 						}),
 						" ",
-						e === O.value && f("span", {
+						e === D.value && t("span", {
 							class: "chip",
-							children: k("versions.active")
+							children: C("versions.active")
 						})
 					] }),
-					f("td", { children: n && t(n) }),
-					f("td", { children: $(r) }),
-					f("td", { children: Q(i) }),
-					f("td", {
+					t("td", { children: n && _(n) }),
+					t("td", { children: Q(r) }),
+					t("td", { children: tn(i) }),
+					t("td", {
 						dir: "auto",
 						children: a
 					})
 				] }, e)) })]
 			})
-		}), f(Y, {
+		}), t(Y, {
 			pages: e,
 			next: r.data.value?.cursor
 		})]
 	});
 }
-function nn({ version: e }) {
-	let t = c(() => Z(e), String(e)), n = y(!1), r = e === O.value, a = r ? e - 1 : e, o = t.data.value && a > 0 && f(d, {
+function rn({ version: n }) {
+	let i = o(() => Z(n), String(n)), a = m(!1), s = n === D.value, c = s ? n - 1 : n, l = i.data.value && c > 0 && t(e, {
 		small: !0,
-		icon: u,
-		onClick: () => n.value = !0,
-		children: k("restore.rollback", { version: a })
+		icon: r,
+		onClick: () => a.value = !0,
+		children: C("restore.rollback", { version: c })
 	});
-	return f(z, {
-		title: k("versions.number", { version: e }),
-		parent: f(I, {
+	return t(z, {
+		title: C("versions.number", { version: n }),
+		parent: t(I, {
 			to: { page: "versions" },
-			children: k("page.versions")
+			children: C("page.versions")
 		}),
-		actions: o,
-		children: [f(L, {
-			resource: t,
-			children: (e) => f(l, { children: [
-				f("p", {
+		actions: l,
+		children: [t(L, {
+			resource: i,
+			children: (e) => t(b, { children: [
+				t("p", {
 					class: "soft",
 					children: [
-						r && k("versions.active"),
-						e.time && i(e.time),
-						$(e.author),
-						Q(e.source)
+						s && C("versions.active"),
+						e.time && u(e.time),
+						Q(e.author),
+						tn(e.source)
 					].filter(Boolean).join(" · ")
 				}),
-				e.note && f("p", {
+				e.note && t("p", {
 					dir: "auto",
 					children: e.note
 				}),
-				f(rn, { detail: e }),
-				f(K, {
+				t($, { detail: e }),
+				t(K, {
 					changes: e.changes,
 					count: e.change_count
 				}),
-				f(U, { diff: e.diff })
+				t(U, { diff: e.diff })
 			] })
-		}), n.value && f(X, {
+		}), a.value && t(X, {
 			kind: "rollback",
-			version: a,
-			onClose: () => n.value = !1
+			version: c,
+			onClose: () => a.value = !1
 		})]
 	});
 }
-function rn({ detail: { version: e, overwritten: t } }) {
-	let n = y(!1);
-	return t?.changes.length ? f(R, {
+function $({ detail: { version: n, overwritten: r } }) {
+	let i = m(!1);
+	return r?.changes.length ? t(R, {
 		kind: "warning",
-		children: [f("div", {
+		children: [t("div", {
 			class: "admin-rows",
 			children: [
-				f("p", { children: k("restore.overwritten", {
-					version: e,
-					versions: t.versions.map((e) => e.version).join(", "),
-					count: t.versions.length
+				t("p", { children: C("restore.overwritten", {
+					version: n,
+					versions: r.versions.map((e) => e.version).join(", "),
+					count: r.versions.length
 				}) }),
-				f(K, {
-					changes: t.changes,
-					count: t.change_count
+				t(K, {
+					changes: r.changes,
+					count: r.change_count
 				}),
-				f(d, {
+				t(e, {
 					small: !0,
-					onClick: () => n.value = !0,
-					children: k("restore.reapply")
+					onClick: () => i.value = !0,
+					children: C("restore.reapply")
 				})
 			]
-		}), n.value && f(X, {
+		}), i.value && t(X, {
 			kind: "reapply",
-			version: e,
-			onClose: () => n.value = !1
+			version: n,
+			onClose: () => i.value = !1
 		})]
 	}) : null;
 }
-export { Z as a, st as c, $ as i, it as l, nn as n, Y as o, tn as r, J as s, rn as t, K as u };
+export { Z as a, st as c, Q as i, it as l, rn as n, Y as o, nn as r, J as s, $ as t, K as u };

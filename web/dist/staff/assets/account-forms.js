@@ -1,29 +1,29 @@
-import { An as e, Cn as t, F as n, I as r, L as i, Ln as a, M as o, N as s, On as c, P as l, Q as u, Sn as d, Sr as f, Tn as p, Vn as m, Z as h, Zt as g, _n as _, _r as v, b as ee, gn as y, ht as te, ir as ne, rr as re, sr as b, vn as ie, vr as ae, xr as oe, yn as se } from "./shared.js";
+import { $ as e, $t as t, An as n, Cr as r, Dn as i, F as a, I as o, L as s, Mn as c, P as l, R as u, Tn as d, Un as f, _t as p, ar as m, bn as h, br as g, et as _, lr as v, or as y, vn as b, wn as x, wr as S, x as ee, xn as te, yn as C, yr as ne, z as w, zn as re } from "./shared.js";
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function x(e) {
+function T(e) {
 	"@babel/helpers - typeof";
-	return x = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return T = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, x(e);
+	}, T(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function ce(e, t) {
-	if (x(e) != "object" || !e) return e;
+function ie(e, t) {
+	if (T(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (x(r) != "object") return r;
+		if (T(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function S(e, t, n) {
+function E(e, t, n) {
 	return (t = function(e) {
-		var t = ce(e, "string");
-		return x(t) == "symbol" ? t : t + "";
+		var t = ie(e, "string");
+		return T(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -32,12 +32,12 @@ function S(e, t, n) {
 	}) : e[t] = n, e;
 }
 // node_modules/uqr/dist/index.mjs
-var C = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Function = 1] = "Function", e[e.Position = 2] = "Position", e[e.Timing = 3] = "Timing", e[e.Alignment = 4] = "Alignment", e))(C || {}), le = [0, 1], w = [1, 0], T = [2, 3], E = [3, 2], ue = {
-	L: le,
-	M: w,
-	Q: T,
-	H: E
-}, de = /^\d*$/, et = /^[A-Z0-9 $%*+./:-]*$/, D = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:", O = 1, k = 40, A = 3, tt = 3, j = 40, nt = 10, M = [
+var D = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Function = 1] = "Function", e[e.Position = 2] = "Position", e[e.Timing = 3] = "Timing", e[e.Alignment = 4] = "Alignment", e))(D || {}), ae = [0, 1], O = [1, 0], k = [2, 3], oe = [3, 2], se = {
+	L: ae,
+	M: O,
+	Q: k,
+	H: oe
+}, ce = /^\d*$/, le = /^[A-Z0-9 $%*+./:-]*$/, A = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:", j = 1, M = 40, ue = 3, de = 3, N = 40, et = 10, P = [
 	[
 		-1,
 		7,
@@ -210,7 +210,7 @@ var C = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		30,
 		30
 	]
-], N = [
+], F = [
 	[
 		-1,
 		1,
@@ -383,9 +383,9 @@ var C = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		77,
 		81
 	]
-], rt = class {
+], tt = class {
 	constructor(e, t, n, r) {
-		if (S(this, "size", void 0), S(this, "mask", void 0), S(this, "modules", []), S(this, "types", []), this.version = e, this.ecc = t, e < O || e > k) throw RangeError("Version value out of range");
+		if (E(this, "size", void 0), E(this, "mask", void 0), E(this, "modules", []), E(this, "types", []), this.version = e, this.ecc = t, e < j || e > M) throw RangeError("Version value out of range");
 		if (r < -1 || r > 7) throw RangeError("Mask value out of range");
 		this.size = e * 4 + 17;
 		let i = Array.from({ length: this.size }).fill(!1);
@@ -406,7 +406,7 @@ var C = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		return e >= 0 && e < this.size && t >= 0 && t < this.size && this.modules[t][e];
 	}
 	drawFunctionPatterns() {
-		for (let e = 0; e < this.size; e++) this.setFunctionModule(6, e, e % 2 == 0, C.Timing), this.setFunctionModule(e, 6, e % 2 == 0, C.Timing);
+		for (let e = 0; e < this.size; e++) this.setFunctionModule(6, e, e % 2 == 0, D.Timing), this.setFunctionModule(e, 6, e % 2 == 0, D.Timing);
 		this.drawFinderPattern(3, 3), this.drawFinderPattern(this.size - 4, 3), this.drawFinderPattern(3, this.size - 4);
 		let e = this.getAlignmentPatternPositions(), t = e.length;
 		for (let n = 0; n < t; n++) for (let r = 0; r < t; r++) n === 0 && r === 0 || n === 0 && r === t - 1 || n === t - 1 && r === 0 || this.drawAlignmentPattern(e[n], e[r]);
@@ -416,11 +416,11 @@ var C = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		let t = this.ecc[1] << 3 | e, n = t;
 		for (let e = 0; e < 10; e++) n = n << 1 ^ (n >>> 9) * 1335;
 		let r = (t << 10 | n) ^ 21522;
-		for (let e = 0; e <= 5; e++) this.setFunctionModule(8, e, F(r, e));
-		this.setFunctionModule(8, 7, F(r, 6)), this.setFunctionModule(8, 8, F(r, 7)), this.setFunctionModule(7, 8, F(r, 8));
-		for (let e = 9; e < 15; e++) this.setFunctionModule(14 - e, 8, F(r, e));
-		for (let e = 0; e < 8; e++) this.setFunctionModule(this.size - 1 - e, 8, F(r, e));
-		for (let e = 8; e < 15; e++) this.setFunctionModule(8, this.size - 15 + e, F(r, e));
+		for (let e = 0; e <= 5; e++) this.setFunctionModule(8, e, L(r, e));
+		this.setFunctionModule(8, 7, L(r, 6)), this.setFunctionModule(8, 8, L(r, 7)), this.setFunctionModule(7, 8, L(r, 8));
+		for (let e = 9; e < 15; e++) this.setFunctionModule(14 - e, 8, L(r, e));
+		for (let e = 0; e < 8; e++) this.setFunctionModule(this.size - 1 - e, 8, L(r, e));
+		for (let e = 8; e < 15; e++) this.setFunctionModule(8, this.size - 15 + e, L(r, e));
 		this.setFunctionModule(8, this.size - 8, !0);
 	}
 	drawVersion() {
@@ -429,30 +429,30 @@ var C = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		for (let t = 0; t < 12; t++) e = e << 1 ^ (e >>> 11) * 7973;
 		let t = this.version << 12 | e;
 		for (let e = 0; e < 18; e++) {
-			let n = F(t, e), r = this.size - 11 + e % 3, i = Math.floor(e / 3);
+			let n = L(t, e), r = this.size - 11 + e % 3, i = Math.floor(e / 3);
 			this.setFunctionModule(r, i, n), this.setFunctionModule(i, r, n);
 		}
 	}
 	drawFinderPattern(e, t) {
 		for (let n = -4; n <= 4; n++) for (let r = -4; r <= 4; r++) {
 			let i = Math.max(Math.abs(r), Math.abs(n)), a = e + r, o = t + n;
-			a >= 0 && a < this.size && o >= 0 && o < this.size && this.setFunctionModule(a, o, i !== 2 && i !== 4, C.Position);
+			a >= 0 && a < this.size && o >= 0 && o < this.size && this.setFunctionModule(a, o, i !== 2 && i !== 4, D.Position);
 		}
 	}
 	drawAlignmentPattern(e, t) {
-		for (let n = -2; n <= 2; n++) for (let r = -2; r <= 2; r++) this.setFunctionModule(e + r, t + n, Math.max(Math.abs(r), Math.abs(n)) !== 1, C.Alignment);
+		for (let n = -2; n <= 2; n++) for (let r = -2; r <= 2; r++) this.setFunctionModule(e + r, t + n, Math.max(Math.abs(r), Math.abs(n)) !== 1, D.Alignment);
 	}
-	setFunctionModule(e, t, n, r = C.Function) {
+	setFunctionModule(e, t, n, r = D.Function) {
 		this.modules[t][e] = n, this.types[t][e] = r;
 	}
 	addEccAndInterleave(e) {
 		let t = this.version, n = this.ecc;
-		if (e.length !== H(t, n)) throw RangeError("Invalid argument");
-		let r = N[n[0]][t], i = M[n[0]][t], a = Math.floor(V(t) / 8), o = r - a % r, s = Math.floor(a / r), c = [], l = dt(i);
+		if (e.length !== W(t, n)) throw RangeError("Invalid argument");
+		let r = F[n[0]][t], i = P[n[0]][t], a = Math.floor(U(t) / 8), o = r - a % r, s = Math.floor(a / r), c = [], l = lt(i);
 		for (let t = 0, n = 0; t < r; t++) {
 			let r = e.slice(n, n + s - i + (t < o ? 0 : 1));
 			n += r.length;
-			let a = en(r, l);
+			let a = ut(r, l);
 			t < o && r.push(0), c.push(r.concat(a));
 		}
 		let u = [];
@@ -462,13 +462,13 @@ var C = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		return u;
 	}
 	drawCodewords(e) {
-		if (e.length !== Math.floor(V(this.version) / 8)) throw RangeError("Invalid argument");
+		if (e.length !== Math.floor(U(this.version) / 8)) throw RangeError("Invalid argument");
 		let t = 0;
 		for (let n = this.size - 1; n >= 1; n -= 2) {
 			n === 6 && (n = 5);
 			for (let r = 0; r < this.size; r++) for (let i = 0; i < 2; i++) {
 				let a = n - i, o = n + 1 & 2 ? r : this.size - 1 - r;
-				!this.types[o][a] && t < e.length * 8 && (this.modules[o][a] = F(e[t >>> 3], 7 - (t & 7)), t++);
+				!this.types[o][a] && t < e.length * 8 && (this.modules[o][a] = L(e[t >>> 3], 7 - (t & 7)), t++);
 			}
 		}
 	}
@@ -518,8 +518,8 @@ var C = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 				0,
 				0
 			];
-			for (let a = 0; a < this.size; a++) this.modules[t][a] === n ? ++r === 5 ? e += A : r > 5 && e++ : (this.finderPenaltyAddHistory(r, i), n || (e += this.finderPenaltyCountPatterns(i) * j), n = this.modules[t][a], r = 1);
-			e += this.finderPenaltyTerminateAndCount(n, r, i) * j;
+			for (let a = 0; a < this.size; a++) this.modules[t][a] === n ? ++r === 5 ? e += ue : r > 5 && e++ : (this.finderPenaltyAddHistory(r, i), n || (e += this.finderPenaltyCountPatterns(i) * N), n = this.modules[t][a], r = 1);
+			e += this.finderPenaltyTerminateAndCount(n, r, i) * N;
 		}
 		for (let t = 0; t < this.size; t++) {
 			let n = !1, r = 0, i = [
@@ -531,17 +531,17 @@ var C = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 				0,
 				0
 			];
-			for (let a = 0; a < this.size; a++) this.modules[a][t] === n ? ++r === 5 ? e += A : r > 5 && e++ : (this.finderPenaltyAddHistory(r, i), n || (e += this.finderPenaltyCountPatterns(i) * j), n = this.modules[a][t], r = 1);
-			e += this.finderPenaltyTerminateAndCount(n, r, i) * j;
+			for (let a = 0; a < this.size; a++) this.modules[a][t] === n ? ++r === 5 ? e += ue : r > 5 && e++ : (this.finderPenaltyAddHistory(r, i), n || (e += this.finderPenaltyCountPatterns(i) * N), n = this.modules[a][t], r = 1);
+			e += this.finderPenaltyTerminateAndCount(n, r, i) * N;
 		}
 		for (let t = 0; t < this.size - 1; t++) for (let n = 0; n < this.size - 1; n++) {
 			let r = this.modules[t][n];
-			r === this.modules[t][n + 1] && r === this.modules[t + 1][n] && r === this.modules[t + 1][n + 1] && (e += tt);
+			r === this.modules[t][n + 1] && r === this.modules[t + 1][n] && r === this.modules[t + 1][n + 1] && (e += de);
 		}
 		let t = 0;
 		for (let e of this.modules) t = e.reduce((e, t) => e + +!!t, t);
 		let n = this.size * this.size, r = Math.ceil(Math.abs(t * 20 - n * 10) / n) - 1;
-		return e += r * nt;
+		return e += r * et;
 	}
 	getAlignmentPatternPositions() {
 		if (this.version === 1) return [];
@@ -562,14 +562,14 @@ var C = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		t[0] === 0 && (e += this.size), t.pop(), t.unshift(e);
 	}
 };
-function P(e, t, n) {
+function I(e, t, n) {
 	if (t < 0 || t > 31 || e >>> t) throw RangeError("Value out of range");
 	for (let r = t - 1; r >= 0; r--) n.push(e >>> r & 1);
 }
-function F(e, t) {
+function L(e, t) {
 	return !!(e >>> t & 1);
 }
-var I = class {
+var R = class {
 	constructor(e, t, n) {
 		if (this.mode = e, this.numChars = t, this.bitData = n, t < 0) throw RangeError("Invalid argument");
 		this.bitData = n.slice();
@@ -577,71 +577,71 @@ var I = class {
 	getData() {
 		return this.bitData.slice();
 	}
-}, it = [
+}, nt = [
 	1,
 	10,
 	12,
 	14
-], at = [
+], rt = [
 	2,
 	9,
 	11,
 	13
-], ot = [
+], it = [
 	4,
 	8,
 	16,
 	16
 ];
-function L(e, t) {
+function z(e, t) {
 	return e[Math.floor((t + 7) / 17) + 1];
 }
-function R(e) {
+function B(e) {
 	let t = [];
-	for (let n of e) P(n, 8, t);
-	return new I(ot, e.length, t);
+	for (let n of e) I(n, 8, t);
+	return new R(it, e.length, t);
 }
-function st(e) {
-	if (!z(e)) throw RangeError("String contains non-numeric characters");
+function at(e) {
+	if (!V(e)) throw RangeError("String contains non-numeric characters");
 	let t = [];
 	for (let n = 0; n < e.length;) {
 		let r = Math.min(e.length - n, 3);
-		P(Number.parseInt(e.substring(n, n + r), 10), r * 3 + 1, t), n += r;
+		I(Number.parseInt(e.substring(n, n + r), 10), r * 3 + 1, t), n += r;
 	}
-	return new I(it, e.length, t);
+	return new R(nt, e.length, t);
 }
-function ct(e) {
-	if (!B(e)) throw RangeError("String contains unencodable characters in alphanumeric mode");
+function ot(e) {
+	if (!H(e)) throw RangeError("String contains unencodable characters in alphanumeric mode");
 	let t = [], n = 0;
 	for (; n + 2 <= e.length; n += 2) {
-		let r = D.indexOf(e.charAt(n)) * 45;
-		r += D.indexOf(e.charAt(n + 1)), P(r, 11, t);
+		let r = A.indexOf(e.charAt(n)) * 45;
+		r += A.indexOf(e.charAt(n + 1)), I(r, 11, t);
 	}
-	return n < e.length && P(D.indexOf(e.charAt(n)), 6, t), new I(at, e.length, t);
+	return n < e.length && I(A.indexOf(e.charAt(n)), 6, t), new R(rt, e.length, t);
 }
-function z(e) {
-	return de.test(e);
+function V(e) {
+	return ce.test(e);
 }
-function B(e) {
-	return et.test(e);
+function H(e) {
+	return le.test(e);
 }
-function lt(e, t) {
+function st(e, t) {
 	let n = 0;
 	for (let r of e) {
-		let e = L(r.mode, t);
+		let e = z(r.mode, t);
 		if (r.numChars >= 1 << e) return 1e400;
 		n += 4 + e + r.bitData.length;
 	}
 	return n;
 }
-function ut(e) {
+function ct(e) {
 	e = encodeURI(e);
 	let t = [];
 	for (let n = 0; n < e.length; n++) e.charAt(n) === "%" ? (t.push(Number.parseInt(e.substring(n + 1, n + 3), 16)), n += 2) : t.push(e.charCodeAt(n));
 	return t;
 }
-function V(e) {
-	if (e < O || e > k) throw RangeError("Version number out of range");
+function U(e) {
+	if (e < j || e > M) throw RangeError("Version number out of range");
 	let t = (16 * e + 128) * e + 64;
 	if (e >= 2) {
 		let n = Math.floor(e / 7) + 2;
@@ -649,40 +649,40 @@ function V(e) {
 	}
 	return t;
 }
-function H(e, t) {
-	return Math.floor(V(e) / 8) - M[t[0]][e] * N[t[0]][e];
+function W(e, t) {
+	return Math.floor(U(e) / 8) - P[t[0]][e] * F[t[0]][e];
 }
-function dt(e) {
+function lt(e) {
 	if (e < 1 || e > 255) throw RangeError("Degree out of range");
 	let t = [];
 	for (let n = 0; n < e - 1; n++) t.push(0);
 	t.push(1);
 	let n = 1;
 	for (let r = 0; r < e; r++) {
-		for (let e = 0; e < t.length; e++) t[e] = U(t[e], n), e + 1 < t.length && (t[e] ^= t[e + 1]);
-		n = U(n, 2);
+		for (let e = 0; e < t.length; e++) t[e] = G(t[e], n), e + 1 < t.length && (t[e] ^= t[e + 1]);
+		n = G(n, 2);
 	}
 	return t;
 }
-function en(e, t) {
+function ut(e, t) {
 	let n = t.map((e) => 0);
 	for (let r of e) {
 		let e = r ^ n.shift();
-		n.push(0), t.forEach((t, r) => n[r] ^= U(t, e));
+		n.push(0), t.forEach((t, r) => n[r] ^= G(t, e));
 	}
 	return n;
 }
-function U(e, t) {
+function G(e, t) {
 	if (e >>> 8 || t >>> 8) throw RangeError("Byte out of range");
 	let n = 0;
 	for (let r = 7; r >= 0; r--) n = n << 1 ^ (n >>> 7) * 285, n ^= (t >>> r & 1) * e;
 	return n;
 }
-function tn(e, t, n = 1, r = 40, i = -1, a = !0) {
-	if (!(O <= n && n <= r && r <= k) || i < -1 || i > 7) throw RangeError("Invalid value");
+function dt(e, t, n = 1, r = 40, i = -1, a = !0) {
+	if (!(j <= n && n <= r && r <= M) || i < -1 || i > 7) throw RangeError("Invalid value");
 	let o, s;
 	for (o = n;; o++) {
-		let n = H(o, t) * 8, i = lt(e, o);
+		let n = W(o, t) * 8, i = st(e, o);
 		if (i <= n) {
 			s = i;
 			break;
@@ -690,25 +690,25 @@ function tn(e, t, n = 1, r = 40, i = -1, a = !0) {
 		if (o >= r) throw RangeError("Data too long");
 	}
 	for (let e of [
-		w,
-		T,
-		E
-	]) a && s <= H(o, e) * 8 && (t = e);
+		O,
+		k,
+		oe
+	]) a && s <= W(o, e) * 8 && (t = e);
 	let c = [];
 	for (let t of e) {
-		P(t.mode[0], 4, c), P(t.numChars, L(t.mode, o), c);
+		I(t.mode[0], 4, c), I(t.numChars, z(t.mode, o), c);
 		for (let e of t.getData()) c.push(e);
 	}
-	let l = H(o, t) * 8;
-	P(0, Math.min(4, l - c.length), c), P(0, (8 - c.length % 8) % 8, c);
-	for (let e = 236; c.length < l; e ^= 253) P(e, 8, c);
+	let l = W(o, t) * 8;
+	I(0, Math.min(4, l - c.length), c), I(0, (8 - c.length % 8) % 8, c);
+	for (let e = 236; c.length < l; e ^= 253) I(e, 8, c);
 	let u = Array.from({ length: Math.ceil(c.length / 8) }, () => 0);
-	return c.forEach((e, t) => u[t >>> 3] |= e << 7 - (t & 7)), new rt(o, t, u, i);
+	return c.forEach((e, t) => u[t >>> 3] |= e << 7 - (t & 7)), new tt(o, t, u, i);
 }
-function nn(e, t) {
-	let { ecc: n = "L", boostEcc: r = !1, minVersion: i = 1, maxVersion: a = 40, maskPattern: o = -1, border: s = 1 } = t || {}, c = typeof e == "string" ? e === "" ? [] : z(e) ? [st(e)] : B(e) ? [ct(e)] : [R(ut(e))] : Array.isArray(e) ? [R(e)] : void 0;
+function en(e, t) {
+	let { ecc: n = "L", boostEcc: r = !1, minVersion: i = 1, maxVersion: a = 40, maskPattern: o = -1, border: s = 1 } = t || {}, c = typeof e == "string" ? e === "" ? [] : V(e) ? [at(e)] : H(e) ? [ot(e)] : [B(ct(e))] : Array.isArray(e) ? [B(e)] : void 0;
 	if (!c) throw Error(`uqr only supports encoding string and binary data, but got: ${typeof e}`);
-	let l = tn(c, ue[n], i, a, o, r), u = rn({
+	let l = dt(c, se[n], i, a, o, r), u = tn({
 		version: l.version,
 		maskPattern: l.mask,
 		size: l.size,
@@ -717,14 +717,14 @@ function nn(e, t) {
 	}, s);
 	return t?.invert && (u.data = u.data.map((e) => e.map((e) => !e))), t?.onEncoded?.(u), u;
 }
-function rn(e, t = 1) {
+function tn(e, t = 1) {
 	if (!t) return e;
 	let { size: n } = e, r = n + t * 2;
 	e.size = r, e.data.forEach((e) => {
 		for (let n = 0; n < t; n++) e.unshift(!1), e.push(!1);
 	});
 	for (let n = 0; n < t; n++) e.data.unshift(Array.from({ length: r }, (e) => !1)), e.data.push(Array.from({ length: r }, (e) => !1));
-	let i = C.Border;
+	let i = D.Border;
 	e.types.forEach((e) => {
 		for (let n = 0; n < t; n++) e.unshift(i), e.push(i);
 	});
@@ -732,7 +732,7 @@ function rn(e, t = 1) {
 	return e;
 }
 // src/staff/account/i18n.ts
-var an = {
+var nn = {
 	back: "Back to sign-in",
 	continue: "Continue",
 	wait: {
@@ -755,6 +755,7 @@ var an = {
 	"code.enter": "Enter the code from your authenticator app, or a recovery code.",
 	"code.lost": "Lost both? An admin can reset two-step verification for you.",
 	"code.verify": "Verify",
+	"code.noKey": "The server cannot check codes from apps at the moment. Use a recovery code, or ask an admin.",
 	"code.wrong": "The code is incorrect or was already used. Try the next one.",
 	"factor.title": "Two-step verification",
 	"factor.off": "Two-step verification is off. With it, signing in also takes a code from an app on your phone.",
@@ -781,7 +782,7 @@ var an = {
 	"recovery.explain": "If you lose your phone, each code replaces the app once. Keep them in a safe place; they are not shown again.",
 	"recovery.download": "Download",
 	"recovery.saved": "I have saved them"
-}, on = {
+}, rn = {
 	back: "Zurück zur Anmeldung",
 	continue: "Weiter",
 	wait: {
@@ -804,6 +805,7 @@ var an = {
 	"code.enter": "Geben Sie den Code aus Ihrer Authenticator-App oder einen Wiederherstellungscode ein.",
 	"code.lost": "Beides verloren? Ein Administrator kann die zweistufige Anmeldung zurücksetzen.",
 	"code.verify": "Bestätigen",
+	"code.noKey": "Der Server kann App-Codes zurzeit nicht prüfen. Nutzen Sie einen Wiederherstellungscode oder fragen Sie einen Administrator.",
 	"code.wrong": "Der Code ist falsch oder wurde schon verwendet. Versuchen Sie den nächsten.",
 	"factor.title": "Zweistufige Anmeldung",
 	"factor.off": "Die zweistufige Anmeldung ist aus. Mit ihr brauchen Sie zum Anmelden auch einen Code aus einer App auf Ihrem Telefon.",
@@ -830,42 +832,42 @@ var an = {
 	"recovery.explain": "Wenn Sie Ihr Telefon verlieren, ersetzt jeder Code die App einmal. Bewahren Sie sie sicher auf; sie werden nicht noch einmal angezeigt.",
 	"recovery.download": "Herunterladen",
 	"recovery.saved": "Ich habe sie gesichert"
-}, W = re(an, { de: async () => ({ default: on }) });
-function G(e) {
-	return e.code === "too_many_attempts" ? W("wait", { count: Math.ceil((e.retry_ms || 1) / 6e4) }) : e.code === "link_invalid" ? W("link.invalid") : e.code === "wrong_code" ? W("code.wrong") : n(e);
+}, K = m(nn, { de: async () => ({ default: rn }) });
+function q(e) {
+	return e.code === "too_many_attempts" ? K("wait", { count: Math.ceil((e.retry_ms || 1) / 6e4) }) : e.code === "internal" && e.field === "code" ? K("code.noKey") : e.code === "link_invalid" ? K("link.invalid") : e.code === "wrong_code" ? K("code.wrong") : s(e);
 }
 // src/staff/account/parts.tsx
-var K = (e, t) => String(e.get(t) ?? "");
-function q({ title: e, action: t, disabled: n, error: i, isFinal: a, onSubmit: o, onClose: s, children: c }) {
-	let l = v(null);
-	return ae(() => {
-		l.current?.querySelector("input:not([hidden]), .button")?.focus({ preventScroll: !0 });
-	}, [e, t]), g("form", {
-		ref: l,
+var J = (e, t) => String(e.get(t) ?? "");
+function Y({ title: n, action: r, disabled: i, error: a, isFinal: o, onSubmit: s, onClose: c, children: l }) {
+	let d = ne(null);
+	return g(() => {
+		d.current?.querySelector("input:not([hidden]), .button")?.focus({ preventScroll: !0 });
+	}, [n, r]), t("form", {
+		ref: d,
 		id: "sign-in",
 		onSubmit: (e) => {
-			e.preventDefault(), n || o?.(new FormData(e.currentTarget));
+			e.preventDefault(), i || s?.(new FormData(e.currentTarget));
 		},
 		children: [
-			g("h1", { children: e }),
-			c,
-			g(r, { text: i }),
-			t && g(h, {
+			t("h1", { children: n }),
+			l,
+			t(u, { text: a }),
+			r && t(e, {
 				type: "submit",
 				primary: !0,
-				disabled: n,
-				children: t
+				disabled: i,
+				children: r
 			}),
-			!a && g(h, {
-				bare: !!t,
-				onClick: s,
-				children: W("back")
+			!o && t(e, {
+				bare: !!r,
+				onClick: c,
+				children: K("back")
 			})
 		]
 	});
 }
-var J = ({ name: e = "code", label: t = W("code.label") }) => g(u, {
-	label: t,
+var X = ({ name: e = "code", label: n = K("code.label") }) => t(_, {
+	label: n,
 	name: e,
 	autocomplete: "one-time-code",
 	autocapitalize: "none",
@@ -873,226 +875,226 @@ var J = ({ name: e = "code", label: t = W("code.label") }) => g(u, {
 	maxLength: 64,
 	required: !0
 });
-function Y({ Form: e, codes: t, onDone: n }) {
-	let r = `data:text/plain;charset=utf-8,${encodeURIComponent(`${t.join("\r\n")}\r
+function an({ Form: n, codes: r, onDone: i }) {
+	let a = `data:text/plain;charset=utf-8,${encodeURIComponent(`${r.join("\r\n")}\r
 `)}`;
-	return g(e, {
-		title: W("recovery.title"),
-		action: W("recovery.saved"),
+	return t(n, {
+		title: K("recovery.title"),
+		action: K("recovery.saved"),
 		isFinal: !0,
-		onSubmit: n,
-		onClose: n,
+		onSubmit: i,
+		onClose: i,
 		children: [
-			g("p", { children: W("recovery.explain") }),
-			g("ul", {
+			t("p", { children: K("recovery.explain") }),
+			t("ul", {
 				class: "recovery-codes",
-				children: t.map((e) => g("li", { children: e }, e))
+				children: r.map((e) => t("li", { children: e }, e))
 			}),
-			g(h, {
-				icon: te,
+			t(e, {
+				icon: p,
 				onClick: () => Object.assign(document.createElement("a"), {
-					href: r,
+					href: a,
 					download: "holdfast-recovery-codes.txt"
 				}).click(),
-				children: W("recovery.download")
+				children: K("recovery.download")
 			})
 		]
 	});
 }
 // src/staff/account/Enroll.tsx
-var X = (e) => y("POST /v1/sign-in/second-factor/secret", { body: {
+var on = (e) => b("POST /v1/sign-in/second-factor/secret", { body: {
 	...e,
-	device: ie()
+	device: h()
 } });
-function Z({ Form: e, credentials: n, secret: r, replaces: i, onDone: a, onClose: o }) {
-	let { busy: c, error: l, run: p } = s(G), m = b(r), h = b(null);
-	oe(() => {
-		r || p(async () => m.value = await X(n));
+function sn({ Form: e, credentials: n, secret: i, replaces: o, onDone: s, onClose: c }) {
+	let { busy: l, error: u, run: f } = a(q), p = v(i), m = v(null);
+	r(() => {
+		i || f(async () => p.value = await on(n));
 	}, []);
-	let _ = async (e) => {
-		let r = {
-			code: K(e, "code"),
-			current_code: K(e, "current") || null
-		}, i = {
+	let g = async (e) => {
+		let t = {
+			code: J(e, "code"),
+			current_code: J(e, "current") || null
+		}, r = {
 			...n,
-			...r,
-			secret: m.peek()?.secret ?? "",
-			device: ie()
-		}, a = y("POST /v1/sign-in/second-factor/enable", { body: i });
-		d.peek() && await t(a.then(({ signed_in: e }) => e)), h.value = await a;
-	}, { value: v } = h;
-	return v ? g(Y, {
+			...t,
+			secret: p.peek()?.secret ?? "",
+			device: h()
+		}, i = b("POST /v1/sign-in/second-factor/enable", { body: r });
+		x.peek() && await d(i.then(({ signed_in: e }) => e)), m.value = await i;
+	}, { value: y } = m;
+	return y ? t(an, {
 		Form: e,
-		codes: v.recovery_codes,
-		onDone: () => a(v.signed_in)
-	}) : g(e, {
-		title: W("enroll.title"),
-		action: m.value && W("code.verify"),
-		disabled: c.value,
-		error: l.value,
-		onSubmit: (e) => void p(() => _(e)),
-		onClose: o,
-		children: [g("p", { children: [
-			!d.value && W("factor.required"),
+		codes: y.recovery_codes,
+		onDone: () => s(y.signed_in)
+	}) : t(e, {
+		title: K("enroll.title"),
+		action: p.value && K("code.verify"),
+		disabled: l.value,
+		error: u.value,
+		onSubmit: (e) => void f(() => g(e)),
+		onClose: c,
+		children: [t("p", { children: [
+			!x.value && K("factor.required"),
 			" ",
-			W("enroll.scan")
-		] }), m.value && g(f, { children: [
-			g(sn, { text: m.value.uri }),
-			g("p", {
+			K("enroll.scan")
+		] }), p.value && t(S, { children: [
+			t(cn, { text: p.value.uri }),
+			t("p", {
 				class: "soft",
 				children: [
-					W("enroll.manual"),
+					K("enroll.manual"),
 					" ",
-					g("code", {
+					t("code", {
 						class: "setup-key",
-						children: m.value.secret.replace(/.{4}(?!$)/g, "$& ")
+						children: p.value.secret.replace(/.{4}(?!$)/g, "$& ")
 					})
 				]
 			}),
-			g(u, {
-				label: W("enroll.code"),
+			t(_, {
+				label: K("enroll.code"),
 				name: "code",
 				inputMode: "numeric",
 				autocomplete: "one-time-code",
 				maxLength: 8,
 				required: !0
 			}),
-			i && g(J, {
+			o && t(X, {
 				name: "current",
-				label: W("enroll.current")
+				label: K("enroll.current")
 			})
 		] })]
 	});
 }
-function sn({ text: e }) {
-	let { data: t, size: n } = nn(e, { border: 4 }), r = t.flatMap((e, t) => e.map((e, n) => e ? `M${n} ${t}h1v1h-1z` : ""));
-	return g("svg", {
+function cn({ text: e }) {
+	let { data: n, size: r } = en(e, { border: 4 }), i = n.flatMap((e, t) => e.map((e, n) => e ? `M${n} ${t}h1v1h-1z` : ""));
+	return t("svg", {
 		class: "qr-code",
-		viewBox: `0 0 ${n} ${n}`,
+		viewBox: `0 0 ${r} ${r}`,
 		"shape-rendering": "crispEdges",
 		role: "img",
-		"aria-label": W("enroll.qr"),
-		children: [g("rect", {
-			width: n,
-			height: n,
+		"aria-label": K("enroll.qr"),
+		children: [t("rect", {
+			width: r,
+			height: r,
 			fill: "#fff"
-		}), g("path", {
-			d: r.join(""),
+		}), t("path", {
+			d: i.join(""),
 			fill: "#000"
 		})]
 	});
 }
 // src/staff/account/Password.tsx
-var Q = 8;
-function cn(e) {
-	return e.code === "wrong_password" ? m("password.wrong") : e.code === "no_password" ? m("password.none") : n(e);
-}
+var Z = 8;
 function ln(e) {
-	let t = K(e, "new");
-	return [...t].length < Q ? m("password.short", { length: Q }) : t === e.get("again") ? "" : m("password.differs");
+	return e.code === "wrong_password" ? f("password.wrong") : e.code === "no_password" ? f("password.none") : s(e);
 }
-function un() {
-	let { busy: e, error: n, run: r } = s(cn);
+function un(e) {
+	let t = J(e, "new");
+	return [...t].length < Z ? f("password.short", { length: Z }) : t === e.get("again") ? "" : f("password.differs");
+}
+function dn() {
+	let { busy: e, error: t, run: n } = a(ln);
 	return {
 		busy: e,
-		error: n,
-		submit: async (e, i, a) => {
-			let o = {
-				current: i,
-				new: K(e, "new")
+		error: t,
+		submit: async (e, r, i) => {
+			let a = {
+				current: r,
+				new: J(e, "new")
 			};
-			return n.value = ln(e) || (o.new === i ? m("password.same") : ""), !n.value && r(() => t(y("POST /v1/agents/me/password", {
-				token: a,
-				body: o
+			return t.value = un(e) || (a.new === r ? f("password.same") : ""), !t.value && n(() => d(b("POST /v1/agents/me/password", {
+				token: i,
+				body: a
 			})));
 		}
 	};
 }
-var $ = ({ agent: e }) => g(f, { children: [
-	g("input", {
+var Q = ({ agent: e }) => t(S, { children: [
+	t("input", {
 		hidden: !0,
 		readOnly: !0,
 		name: "agent",
 		autocomplete: "username",
 		value: e
 	}),
-	g(u, {
-		label: m("password.new"),
-		hint: m("password.hint", { length: Q }),
+	t(_, {
+		label: f("password.new"),
+		hint: f("password.hint", { length: Z }),
 		name: "new",
 		type: "password",
 		autocomplete: "new-password",
 		required: !0
 	}),
-	g(u, {
-		label: m("password.again"),
+	t(_, {
+		label: f("password.again"),
 		name: "again",
 		type: "password",
 		autocomplete: "new-password",
 		required: !0
 	})
 ] });
-function dn({ onClose: e }) {
-	let { busy: t, error: n, submit: r } = un(), a = b(!1), o = async (e) => {
-		await r(e, String(e.get("current") ?? ""), d.peek()?.token ?? "") && (a.value = !0);
+function er({ onClose: e }) {
+	let { busy: n, error: r, submit: i } = dn(), a = v(!1), o = async (e) => {
+		await i(e, String(e.get("current") ?? ""), x.peek()?.token ?? "") && (a.value = !0);
 	};
-	return g(i, {
-		title: m("password.change"),
-		action: a.value ? void 0 : m("password.save"),
-		disabled: t.value,
-		error: n.value,
+	return t(w, {
+		title: f("password.change"),
+		action: a.value ? void 0 : f("password.save"),
+		disabled: n.value,
+		error: r.value,
 		onSubmit: (e) => void o(e),
 		onClose: e,
-		children: a.value ? g("p", {
+		children: a.value ? t("p", {
 			role: "status",
-			children: m("password.done")
-		}) : g(f, { children: [g(u, {
-			label: m("password.current"),
+			children: f("password.done")
+		}) : t(S, { children: [t(_, {
+			label: f("password.current"),
 			name: "current",
 			type: "password",
 			autocomplete: "current-password",
 			required: !0
-		}), g($, { agent: d.value?.agent ?? "" })] })
+		}), t(Q, { agent: x.value?.agent ?? "" })] })
 	}, a.value);
 }
-function er({ credentials: e, token: t }) {
-	let { busy: n, error: r, submit: i } = un();
-	return g(q, {
-		title: m("password.choose"),
-		action: m("password.save"),
-		disabled: n.value,
-		error: r.value,
-		onSubmit: (n) => void i(n, e.password, t),
-		onClose: _,
-		children: [g("p", { children: m("password.temporary") }), g($, { agent: e.agent })]
+function tr({ credentials: e, token: n }) {
+	let { busy: r, error: i, submit: a } = dn();
+	return t(Y, {
+		title: f("password.choose"),
+		action: f("password.save"),
+		disabled: r.value,
+		error: i.value,
+		onSubmit: (t) => void a(t, e.password, n),
+		onClose: C,
+		children: [t("p", { children: f("password.temporary") }), t(Q, { agent: e.agent })]
 	});
 }
 // src/staff/account/Links.tsx
-var tr = [
+var nr = [
 	300,
 	700,
 	1500,
 	3e3
 ];
-function nr() {
-	let { busy: e, error: t, run: n } = s(), r = b(!1), i = async (e) => {
-		await y("POST /v1/sign-in/forgot-password", { body: {
+function rr() {
+	let { busy: e, error: n, run: r } = a(), i = v(!1), o = async (e) => {
+		await b("POST /v1/sign-in/forgot-password", { body: {
 			agent: e,
 			language: ee()
-		} }), r.value = !0;
+		} }), i.value = !0;
 	};
-	return g(q, {
-		title: W(r.value ? "forgot.sentTitle" : "forgot.title"),
-		action: r.value ? void 0 : W("forgot.send"),
+	return t(Y, {
+		title: K(i.value ? "forgot.sentTitle" : "forgot.title"),
+		action: i.value ? void 0 : K("forgot.send"),
 		disabled: e.value,
-		error: t.value,
-		onSubmit: (e) => void n(() => i(K(e, "agent"))),
-		onClose: _,
-		children: [g("p", {
+		error: n.value,
+		onSubmit: (e) => void r(() => o(J(e, "agent"))),
+		onClose: C,
+		children: [t("p", {
 			role: "status",
-			children: W(r.value ? "forgot.sent" : "forgot.explain")
-		}), !r.value && g(u, {
-			label: m("signIn.name"),
+			children: K(i.value ? "forgot.sent" : "forgot.explain")
+		}), !i.value && t(_, {
+			label: f("signIn.name"),
 			name: "agent",
 			autocomplete: "username",
 			autocapitalize: "none",
@@ -1101,68 +1103,68 @@ function nr() {
 		})]
 	});
 }
-var rr = () => g(q, {
-	title: W("forgot.title"),
-	onClose: _,
-	children: g("p", { children: W("forgot.askAdmin") })
-}), ir = () => history.replaceState(null, "", location.pathname);
-async function ar(t, n) {
-	for (let r of tr) try {
-		return await p(t, n);
-	} catch (t) {
-		if (!(t instanceof e)) throw t;
-		await a(r);
+var ir = () => t(Y, {
+	title: K("forgot.title"),
+	onClose: C,
+	children: t("p", { children: K("forgot.askAdmin") })
+}), $ = () => history.replaceState(null, "", location.pathname);
+async function ar(e, t) {
+	for (let n of nr) try {
+		return await i(e, t);
+	} catch (e) {
+		if (!(e instanceof c)) throw e;
+		await re(n);
 	}
-	_();
+	C();
 }
 function or({ link: e }) {
-	let { data: t, problem: n } = l(() => y("POST /v1/sign-in/link", { body: e }), e.key), { busy: r, error: i, run: a } = s(G), o = async (t) => {
-		await y("POST /v1/sign-in/link/password", { body: {
+	let { data: r, problem: i } = o(() => b("POST /v1/sign-in/link", { body: e }), e.key), { busy: s, error: c, run: l } = a(q), u = async (t) => {
+		await b("POST /v1/sign-in/link/password", { body: {
 			link: e,
 			new: t
-		} }), ir(), await ar(e.account, t);
-	}, u = (e) => {
-		i.value = ln(e), i.value || a(() => o(K(e, "new")));
-	}, d = () => {
-		ir(), _();
-	}, { value: f } = t;
-	if (!f) return g(q, {
-		title: n.value ? W("link.invalidTitle") : m("password.choose"),
-		onClose: d,
-		children: g("p", {
+		} }), $(), await ar(e.account, t);
+	}, d = (e) => {
+		c.value = un(e), c.value || l(() => u(J(e, "new")));
+	}, p = () => {
+		$(), C();
+	}, { value: m } = r;
+	if (!m) return t(Y, {
+		title: i.value ? K("link.invalidTitle") : f("password.choose"),
+		onClose: p,
+		children: t("p", {
 			role: "status",
-			children: W(n.value ? "link.invalid" : "link.checking")
+			children: K(i.value ? "link.invalid" : "link.checking")
 		})
 	});
-	let p = c();
-	return g(q, {
-		title: f.invitation ? W("link.welcome", { name: ne(f.nick) }) : W("forgot.title"),
-		action: m("password.save"),
-		disabled: r.value,
-		error: i.value,
-		onSubmit: u,
-		onClose: d,
+	let h = n();
+	return t(Y, {
+		title: m.invitation ? K("link.welcome", { name: y(m.nick) }) : K("forgot.title"),
+		action: f("password.save"),
+		disabled: s.value,
+		error: c.value,
+		onSubmit: d,
+		onClose: p,
 		children: [
-			g("p", { children: W("link.choose", { name: e.account }) }),
-			p && p.agent !== e.account && g("p", {
+			t("p", { children: K("link.choose", { name: e.account }) }),
+			h && h.agent !== e.account && t("p", {
 				class: "soft",
-				children: W("link.replaces", { name: p.agent })
+				children: K("link.replaces", { name: h.agent })
 			}),
-			g($, { agent: e.account })
+			t(Q, { agent: e.account })
 		]
 	});
 }
 // src/staff/account/SecondFactor.tsx
 function sr({ onClose: e }) {
-	let t = b(null), n = () => t.value = null, { value: r } = t;
-	return r ? r === "add" || r === "replace" ? g(dr, {
-		replaces: r === "replace",
-		onClose: n
-	}) : g(ei, {
-		task: r,
-		onClose: n
-	}) : g(ur, {
-		onChoose: (e) => t.value = e,
+	let n = v(null), r = () => n.value = null, { value: i } = n;
+	return i ? i === "add" || i === "replace" ? t(dr, {
+		replaces: i === "replace",
+		onClose: r
+	}) : t(ei, {
+		task: i,
+		onClose: r
+	}) : t(ur, {
+		onChoose: (e) => n.value = e,
 		onClose: e
 	});
 }
@@ -1174,53 +1176,53 @@ function cr({ password: e, second_factor: t, second_factor_required: n }) {
 	] : ["add"];
 }
 function lr({ password: e, second_factor: t, recovery_codes: n }) {
-	return e === "none" ? W("factor.provider") : t ? W("factor.on", { count: n }) : W("factor.off");
+	return e === "none" ? K("factor.provider") : t ? K("factor.on", { count: n }) : K("factor.off");
 }
-function ur({ onChoose: e, onClose: t }) {
-	let { data: n, problem: r } = l(() => y("GET /v1/agents/me/account", {}), ""), { value: a } = n;
-	return g(i, {
-		title: W("factor.title"),
-		error: r.value ? o(r.value) : "",
-		onClose: t,
-		children: [g("p", {
+function ur({ onChoose: n, onClose: r }) {
+	let { data: i, problem: a } = o(() => b("GET /v1/agents/me/account", {}), ""), { value: s } = i;
+	return t(w, {
+		title: K("factor.title"),
+		error: a.value ? l(a.value) : "",
+		onClose: r,
+		children: [t("p", {
 			role: "status",
-			children: a && lr(a)
-		}), a && g("div", {
+			children: s && lr(s)
+		}), s && t("div", {
 			class: "factor-tasks",
-			children: cr(a).map((t) => g(h, {
-				primary: t === "add",
-				onClick: () => e(t),
-				children: W(`factor.${t}`)
-			}, t))
+			children: cr(s).map((r) => t(e, {
+				primary: r === "add",
+				onClick: () => n(r),
+				children: K(`factor.${r}`)
+			}, r))
 		})]
-	}, !a);
+	}, !s);
 }
-function dr({ replaces: e, onClose: t }) {
-	let { busy: n, error: r, run: a } = s((e) => e.code === "sign_in_failed" ? m("password.wrong") : G(e)), o = b(null), c = async (e) => {
+function dr({ replaces: e, onClose: n }) {
+	let { busy: r, error: i, run: o } = a((e) => e.code === "sign_in_failed" ? f("password.wrong") : q(e)), s = v(null), c = async (e) => {
 		let t = {
-			agent: d.peek()?.agent ?? "",
+			agent: x.peek()?.agent ?? "",
 			password: e
 		};
-		o.value = {
+		s.value = {
 			credentials: t,
-			secret: await X(t)
+			secret: await on(t)
 		};
 	};
-	return o.value ? g(Z, {
-		Form: i,
-		...o.value,
+	return s.value ? t(sn, {
+		Form: w,
+		...s.value,
 		replaces: e,
-		onDone: t,
-		onClose: t
-	}) : g(i, {
-		title: W("enroll.title"),
-		action: W("continue"),
-		disabled: n.value,
-		error: r.value,
-		onSubmit: (e) => void a(() => c(K(e, "password"))),
-		onClose: t,
-		children: [g("p", { children: W("enroll.password") }), g(u, {
-			label: m("password.current"),
+		onDone: n,
+		onClose: n
+	}) : t(w, {
+		title: K("enroll.title"),
+		action: K("continue"),
+		disabled: r.value,
+		error: i.value,
+		onSubmit: (e) => void o(() => c(J(e, "password"))),
+		onClose: n,
+		children: [t("p", { children: K("enroll.password") }), t(_, {
+			label: f("password.current"),
 			name: "password",
 			type: "password",
 			autocomplete: "current-password",
@@ -1228,64 +1230,64 @@ function dr({ replaces: e, onClose: t }) {
 		})]
 	});
 }
-function ei({ task: e, onClose: t }) {
-	let { busy: n, error: r, run: a } = s(G), o = b(null), c = async (n) => {
-		if (e === "remove") return y("POST /v1/agents/me/second-factor/remove", { body: n }).then(t);
-		o.value = (await y("POST /v1/agents/me/second-factor/recovery-codes", { body: n })).recovery_codes;
+function ei({ task: e, onClose: n }) {
+	let { busy: r, error: i, run: o } = a(q), s = v(null), c = async (t) => {
+		if (e === "remove") return b("POST /v1/agents/me/second-factor/remove", { body: t }).then(n);
+		s.value = (await b("POST /v1/agents/me/second-factor/recovery-codes", { body: t })).recovery_codes;
 	};
-	return o.value ? g(Y, {
-		Form: i,
-		codes: o.value,
-		onDone: t
-	}) : g(i, {
-		title: W("factor.title"),
-		action: W(`factor.${e}`),
-		disabled: n.value,
-		error: r.value,
-		onSubmit: (e) => void a(() => c({ code: K(e, "code") })),
-		onClose: t,
-		children: [g("p", { children: [
-			W(`factor.${e}Explain`),
+	return s.value ? t(an, {
+		Form: w,
+		codes: s.value,
+		onDone: n
+	}) : t(w, {
+		title: K("factor.title"),
+		action: K(`factor.${e}`),
+		disabled: r.value,
+		error: i.value,
+		onSubmit: (e) => void o(() => c({ code: J(e, "code") })),
+		onClose: n,
+		children: [t("p", { children: [
+			K(`factor.${e}Explain`),
 			" ",
-			W("code.enter")
-		] }), g(J, {})]
+			K("code.enter")
+		] }), t(X, {})]
 	});
 }
 // src/staff/account/forms.tsx
 function ti({ step: e }) {
 	switch (e.kind) {
-		case "forgot": return e.byEmail ? g(nr, {}) : g(rr, {});
-		case "link": return g(or, { link: e.link });
-		case "code": return g(ni, { credentials: e.credentials });
-		case "temporary": return g(er, {
+		case "forgot": return e.byEmail ? t(rr, {}) : t(ir, {});
+		case "link": return t(or, { link: e.link });
+		case "code": return t(ni, { credentials: e.credentials });
+		case "temporary": return t(tr, {
 			credentials: e.credentials,
 			token: e.token
 		});
-		case "setup": return g(Z, {
-			Form: q,
+		case "setup": return t(sn, {
+			Form: Y,
 			credentials: e.credentials,
-			onDone: (t) => se(t, e.credentials.password),
-			onClose: _
+			onDone: (t) => te(t, e.credentials.password),
+			onClose: C
 		});
 	}
 }
-function ni({ credentials: { agent: e, password: t } }) {
-	let { busy: n, error: r, run: i } = s(G);
-	return g(q, {
-		title: W("factor.title"),
-		action: W("code.verify"),
-		disabled: n.value,
-		error: r.value,
-		onSubmit: (n) => void i(() => p(e, t, K(n, "code"))),
-		onClose: _,
+function ni({ credentials: { agent: e, password: n } }) {
+	let { busy: r, error: o, run: s } = a(q);
+	return t(Y, {
+		title: K("factor.title"),
+		action: K("code.verify"),
+		disabled: r.value,
+		error: o.value,
+		onSubmit: (t) => void s(() => i(e, n, J(t, "code"))),
+		onClose: C,
 		children: [
-			g("p", { children: W("code.enter") }),
-			g(J, {}),
-			g("p", {
+			t("p", { children: K("code.enter") }),
+			t(X, {}),
+			t("p", {
 				class: "soft",
-				children: W("code.lost")
+				children: K("code.lost")
 			})
 		]
 	});
 }
-export { dn as PasswordDialog, sr as SecondFactorDialog, ti as Step };
+export { er as PasswordDialog, sr as SecondFactorDialog, ti as Step };

@@ -80,6 +80,7 @@ var e = {
 	"retention.deletes.agent_days": "Ab {time} werden Arbeitstage der Agenten endgültig gelöscht. Frist: {keep}.",
 	"retention.deletes.audit": "Ab {time} werden Audit-Einträge endgültig gelöscht. Frist: {keep}.",
 	"retention.estimate": "Derzeit betroffen (Schätzung): bis zu {count}.",
+	"retention.none": "Noch ist nichts so alt.",
 	"retention.capped": "Die Schätzung hat bei {count} aufgehört zu zählen; es können mehr betroffen sein.",
 	"retention.conversations": "Ab {time} werden Gespräche von {service} gelöscht. Frist: {keep}.",
 	"retention.contacts": "Ab {time} werden Kontakte ohne Gespräche gelöscht. Frist: {keep}.",
@@ -89,8 +90,8 @@ var e = {
 	"retention.review": "Frist ändern",
 	"retention.paused": "Die Löschung nach Frist ist angehalten, weil die Serveruhr gesprungen ist. Bestätigen Sie das Datum unter",
 	"agent.reset": {
-		one: "Passwort zurücksetzen",
-		other: "{count} Passwörter zurücksetzen"
+		one: "Vorläufiges Passwort vergeben",
+		other: "{count} vorläufige Passwörter vergeben"
 	},
 	"agent.resetExplain": {
 		one: "{name} wird abgemeldet und erhält ein vorläufiges Passwort, das bei der nächsten Anmeldung zu ändern ist. Dies gilt sofort.",
@@ -153,6 +154,9 @@ var e = {
 	"help.page:versions": "Der Verlauf der Änderungen: rückgängig machen oder zurücksetzen.",
 	"help.agent.password_hash": "Erforderlich, sofern der Agent nicht eingeladen wird oder Single Sign-on nutzt.",
 	"help.key.key_sha256": "Programme senden ihn als Bearer-Token.",
+	"help.messaging.public_url": "Die Internetadresse Ihres Holdfast, etwa `https://chat.example.com`. Die Person, die es installiert hat, kennt sie.",
+	"help.privacy.separate_units": "Ein Kunde hat in jeder Einheit einen eigenen Kontakt, außer eine liest die Kontakte der anderen oder `identity_realm` ist gleich.",
+	"help.queue.limit": "Wenn so viele Kunden warten, erfahren weitere, dass die Warteschlange voll ist.",
 	"help.hours.open": "Ein Tag kann mehrere Zeiträume haben. Ein Zeitraum darf über Mitternacht reichen.",
 	"help.hours.zone": "Geben Sie eine große Stadt ein, etwa Berlin, und wählen Sie aus der Liste.",
 	"help.service.title": "Kunden sehen ihn oben im Widget.",
@@ -246,6 +250,13 @@ var e = {
 	"new.taken": "„{name}“ gibt es schon. Wählen Sie einen anderen Namen.",
 	"new.dispositions": "gelöst, ungelöst, keine Antwort, Spam",
 	"new.continue": "Weiter",
+	"members.queue": "Agenten",
+	"members.unit": "Mitarbeitende",
+	"members.queue.about": "Ihnen werden die Kunden dieser Warteschlange angeboten.",
+	"members.unit.about": "Nur sie sehen die Gespräche und Berichte dieser Einheit. Für einen Chat braucht sie außerdem je einen Eintrag unter [queue] und [service].",
+	"members.none": "Es ist noch niemand ausgewählt.",
+	"members.search": "Team durchsuchen",
+	"members.more": "Es werden höchstens {count} angezeigt. Weitere finden Sie über die Suche.",
 	"entry.delete": "Löschen",
 	"entry.remove": "Einstellungen entfernen",
 	"entry.deleted": "Dies wird gelöscht, sobald Sie die Änderung anwenden.",

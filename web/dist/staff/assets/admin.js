@@ -1,109 +1,110 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./center.js","./Notice.js","./Sheet.js","./ImportPage.css","./audit-AuditPage.js","./Link.js","./Versions.js","./words.js","./Loaded.js","./Fold.js","./Consequences.js","./Copy.js","./Versions.css","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css","./accounts-Account.js","./requests.js","./Account.css","./accounts-Invite.js","./Invite.js","./flow-FlowEditor.js","./Fields.js","./Fields.css","./Tile.js","./Tile.css","./templates.js","./NewEntry.js","./FlowEditor.css","./channel-ChannelSetup.js","./EntryForm.js","./providers.js","./Advice.js","./ChannelSetup.css","./service-ServicePage.js","./Preview.js","./Preview.css","./setup-Checklist.js","./progress.js","./Checklist.css","./flow-FlowTemplates.js","./channel-ChannelTiles.js","./channels.js","./talk.js","./talk.css","./channels.css"])))=>i.map(i=>d[i]);
-import { At as e, Bn as t, Cr as n, Et as r, Gn as i, Ht as a, I as o, In as s, Jn as c, L as l, Mt as u, N as d, Nt as ee, P as f, Sn as p, Sr as m, St as h, Ut as te, Z as g, Zt as _, _ as ne, _r as re, bn as v, dr as ie, f as ae, gn as y, gt as oe, h as se, ht as ce, it as le, j as ue, kn as de, m as et, mr as tt, nr as b, or as nt, p as x, pr as rt, pt as it, qt as at, rt as ot, sr as S, v as C, vr as st, wn as ct, x as w, xr as T, zt as lt } from "./shared.js";
-import { a as ut, c as dt, i as en, l as tn, n as nn, o as rn, r as an, s as on, t as sn, u as cn } from "./Versions.js";
-import { C as ln, D as un, G as dn, K as er, P as tr, S as nr, _ as E, a as rr, b as D, c as ir, d as O, f as ar, h as k, i as A, l as j, m as or, n as M, p as sr, q as N, s as cr, t as lr, u as P, v as F, y as ur } from "./center.js";
-import { a as I, i as dr, n as ei, r as ti, t as L } from "./Link.js";
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./center.js","./Notice.js","./Sheet.js","./ImportPage.css","./audit-AuditPage.js","./Link.js","./Versions.js","./words.js","./Loaded.js","./Fold.js","./Consequences.js","./Copy.js","./Versions.css","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css","./accounts-Account.js","./LinkResult.js","./Account.css","./accounts-Invite.js","./Invite.js","./flow-FlowEditor.js","./Fields.js","./Fields.css","./catalog.js","./templates.js","./Tile.js","./Tile.css","./NewEntry.js","./FlowEditor.css","./channel-ChannelSetup.js","./EntryForm.js","./providers.js","./Advice.js","./ChannelSetup.css","./service-ServicePage.js","./Preview.js","./Preview.css","./setup-Checklist.js","./progress.js","./Checklist.css","./flow-FlowTemplates.js","./channel-ChannelTiles.js","./channels.js","./talk.js","./talk.css","./channels.css"])))=>i.map(i=>d[i]);
+import { $ as e, $t as t, C as n, Cr as r, En as i, F as a, Ft as o, Gt as s, Hn as c, I as l, Mt as u, N as d, Ot as f, Pt as p, R as m, Rn as h, Sn as g, Tr as _, Vt as v, Wt as ee, Xn as te, Xt as ne, Yt as re, _ as ie, _t as ae, at as oe, br as se, cr as ce, f as le, gr as ue, h as de, hr as et, ht as tt, ir as y, jn as nt, lr as b, m as rt, ot as it, p as x, pr as at, qn as S, v as C, vn as w, vt as ot, wn as st, wr as T, wt as ct, xr as lt, yr as ut, z as dt } from "./shared.js";
+import { a as en, c as tn, i as nn, l as rn, n as an, o as on, r as sn, s as cn, t as ln, u as un } from "./Versions.js";
+import { C as dn, F as er, J as E, K as tr, M as nr, O as rr, a as D, b as ir, c as ar, d as O, f as k, g as A, h as or, l as sr, m as cr, n as j, o as lr, p as ur, q as dr, t as ei, u as M, v as N, w as ti, x as P, y as F } from "./center.js";
+import { a as I, i as ni, n as ri, r as ii, t as L } from "./Link.js";
 import { t as R } from "./Loaded.js";
 import { t as z } from "./Notice.js";
 import { t as B } from "./Sheet.js";
-import { n as ni, r as ri, t as V } from "./EntryForm.js";
-import { a as H, c as ii, d as U, f as ai, i as W, l as G, r as K, s as oi, t as si, u as ci } from "./words.js";
-import { a as li, i as ui, n as di, o as ea, r as ta, s as na } from "./Fold.js";
-import { n as ra } from "./Copy.js";
+import { n as ai, r as oi, t as si } from "./EntryForm.js";
+import { a as V, c as ci, d as H, f as U, i as W, l as G, r as K, s as li, t as ui, u as di } from "./words.js";
+import { a as ea, i as ta, n as na, o as ra, r as ia, s as aa } from "./Fold.js";
+import { n as oa } from "./Copy.js";
 import { t as q } from "./Advice.js";
-import { n as ia } from "./progress.js";
-import { d as aa, n as oa, o as sa, s as ca } from "./Fields.js";
-import { t as la } from "./NewEntry.js";
+import { d as sa, n as ca, o as la, s as ua } from "./Fields.js";
+import { n as da, t as eo } from "./catalog.js";
+import { n as to } from "./progress.js";
+import { t as no } from "./NewEntry.js";
 // src/admin/pages.ts
-var ua = [
+var ro = [
 	{
 		name: "import",
 		title: "page.import",
-		load: () => b(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5,6]), import.meta.url)
+		load: () => y(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5,6]), import.meta.url)
 	},
 	{
 		name: "audit",
 		title: "page.audit",
-		load: () => b(() => import("./audit-AuditPage.js"), __vite__mapDeps([7,1,2,3,8,4,5,9,10,11,12,13,14,15,16]), import.meta.url)
+		load: () => y(() => import("./audit-AuditPage.js"), __vite__mapDeps([7,1,2,3,8,4,5,9,10,11,12,13,14,15,16]), import.meta.url)
 	},
 	{
 		name: "privacy",
 		title: "page.privacy",
-		load: () => b(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([17,1,2,3,5,4,10,18,9,8,11,12,13,14,15,19]), import.meta.url)
+		load: () => y(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([17,1,2,3,5,10,4,18,9,8,11,12,13,14,15,19]), import.meta.url)
 	}
 ];
 // src/admin/shell/Lazy.tsx
 function J(e, n) {
-	let r = rt(null), i = async () => {
-		let n = await e();
-		await nt(navigator.languages, t), r.value = n;
+	let i = et(null), a = async () => {
+		let t = await e();
+		await ce(navigator.languages, c), i.value = t;
 	};
 	return function(e) {
-		let { value: t } = r, a = t !== null && t !== "failed";
-		if (T(() => {
-			a || i().catch(() => r.value = "failed");
-		}, []), a) return _(t.default, { ...e });
-		let o = t ? _(z, {
+		let { value: o } = i, s = o !== null && o !== "failed";
+		if (r(() => {
+			s || a().catch(() => i.value = "failed");
+		}, []), s) return t(o.default, { ...e });
+		let c = o ? t(z, {
 			kind: "error",
-			children: N("page.failed")
-		}) : _("p", {
+			children: E("page.failed")
+		}) : t("p", {
 			class: "soft",
-			children: N("loading")
+			children: E("loading")
 		});
-		return n ? _(B, {
-			title: N(n),
-			children: o
-		}) : o;
+		return n ? t(B, {
+			title: E(n),
+			children: c
+		}) : c;
 	};
 }
 // src/admin/sections/Agent.tsx
-var da = J(() => b(() => import("./accounts-Account.js"), __vite__mapDeps([20,1,2,3,10,21,14,22]), import.meta.url)), eo = J(() => b(() => import("./accounts-Invite.js"), __vite__mapDeps([23,24,1,2,3,10,21,14]), import.meta.url));
-function to({ agent: e }) {
-	return _(m, { children: [
-		_(da, { agent: e }),
-		!j.value && _(no, { agents: [e] }),
-		_(ro, { agent: e })
+var io = J(() => y(() => import("./accounts-Account.js"), __vite__mapDeps([20,1,2,3,10,21,14,22]), import.meta.url)), ao = J(() => y(() => import("./accounts-Invite.js"), __vite__mapDeps([23,24,1,2,3,10,21,14]), import.meta.url));
+function oo({ agent: e }) {
+	return t(T, { children: [
+		t(io, { agent: e }),
+		!M.value && t(so, { agents: [e] }),
+		t(co, { agent: e })
 	] });
 }
-function no({ agents: e, onDone: t }) {
-	let n = S(!1), r = S(null), { busy: i, error: a, run: o } = d(H), c = {
-		count: e.length,
-		name: e[0] ?? ""
-	}, u = async () => {
-		let t = {
-			"If-Match": String(M.peek()),
-			"Idempotency-Key": s()
-		}, n = await or(ct("POST /v1/admin/config/password-resets", {
-			header: t,
-			body: { agents: e },
-			timeoutMs: lr
+function so({ agents: n, onDone: r }) {
+	let o = b(!1), s = b(null), { busy: c, error: l, run: u } = a(V), d = {
+		count: n.length,
+		name: n[0] ?? ""
+	}, f = async () => {
+		let e = {
+			"If-Match": String(j.peek()),
+			"Idempotency-Key": h()
+		}, t = await or(i("POST /v1/admin/config/password-resets", {
+			header: e,
+			body: { agents: n },
+			timeoutMs: ei
 		}));
-		r.value = n.passwords, sr(n.version);
-	}, ee = () => {
-		r.value && t?.(), n.value = !1, r.value = null;
-	}, [f, p] = r.value ?? [];
-	return _(m, { children: [_(g, {
+		s.value = t.passwords, cr(t.version);
+	}, p = () => {
+		s.value && r?.(), o.value = !1, s.value = null;
+	}, [m, g] = s.value ?? [];
+	return t(T, { children: [t(e, {
 		small: !0,
-		onClick: () => n.value = !0,
-		children: N("agent.reset", c)
-	}), n.value && _(l, {
-		title: N("agent.reset", c),
-		action: r.value ? void 0 : N("agent.resetNow"),
-		disabled: i.value,
-		error: a.value,
-		onSubmit: () => void o(u),
-		onClose: ee,
+		onClick: () => o.value = !0,
+		children: E("agent.reset", d)
+	}), o.value && t(dt, {
+		title: E("agent.reset", d),
+		action: s.value ? void 0 : E("agent.resetNow"),
+		disabled: c.value,
+		error: l.value,
+		onSubmit: () => void u(f),
+		onClose: p,
 		children: [
-			_("p", {
+			t("p", {
 				role: "status",
-				children: N(r.value ? "agent.resetDone" : "agent.resetExplain", c)
+				children: E(s.value ? "agent.resetDone" : "agent.resetExplain", d)
 			}),
-			f && !p && _(ra, {
-				text: f.password,
-				label: N("agent.temporary")
+			m && !g && t(oa, {
+				text: m.password,
+				label: E("agent.temporary")
 			}),
-			p && _(g, {
-				icon: ce,
+			g && t(e, {
+				icon: ae,
 				onClick: () => function(e) {
 					let t = e.map(({ name: e, password: t }) => `${e.replace(/^[+@-]/, "'$&")},${t}\r
 `), n = URL.createObjectURL(new Blob(["name,password\r\n", ...t], { type: "text/csv" }));
@@ -111,326 +112,392 @@ function no({ agents: e, onDone: t }) {
 						href: n,
 						download: "passwords.csv"
 					}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
-				}(r.value ?? []),
-				children: N("agent.download")
+				}(s.value ?? []),
+				children: E("agent.download")
 			})
 		]
 	})] });
 }
-function ro({ agent: e }) {
-	let t = S("closed"), { busy: n, error: r, run: i } = d(H), a = async () => {
-		await ct("POST /v1/admin/agents/{agent}/sign-out", { path: { agent: e } }), t.value = "done";
+function co({ agent: n }) {
+	let r = b("closed"), { busy: o, error: s, run: c } = a(V), l = async () => {
+		await i("POST /v1/admin/agents/{agent}/sign-out", { path: { agent: n } }), r.value = "done";
 	};
-	return _(m, { children: [_(g, {
+	return t(T, { children: [t(e, {
 		small: !0,
-		onClick: () => t.value = "asking",
-		children: N("agent.signOut")
-	}), t.value !== "closed" && _(l, {
-		title: N("agent.signOut"),
-		action: t.value === "asking" ? N("agent.signOutNow") : void 0,
-		disabled: n.value,
-		error: r.value,
-		onSubmit: () => void i(a),
-		onClose: () => t.value = "closed",
-		children: _("p", {
+		onClick: () => r.value = "asking",
+		children: E("agent.signOut")
+	}), r.value !== "closed" && t(dt, {
+		title: E("agent.signOut"),
+		action: r.value === "asking" ? E("agent.signOutNow") : void 0,
+		disabled: o.value,
+		error: s.value,
+		onSubmit: () => void c(l),
+		onClose: () => r.value = "closed",
+		children: t("p", {
 			role: "status",
-			children: N(t.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: e })
+			children: E(r.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: n })
 		})
 	})] });
 }
 // src/admin/sections/Integrations.tsx
-var io = 15e3, ao = 20, Y = new ue(async () => (await y("GET /v1/admin/integrations", {})).integrations), oo = ie(() => Y.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
-function so() {
-	return _(B, {
-		title: N("page.integrations"),
-		children: _(R, {
+var lo = 15e3, uo = 20, Y = new d(async () => (await w("GET /v1/admin/integrations", {})).integrations), es = at(() => Y.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
+function ts() {
+	return t(B, {
+		title: E("page.integrations"),
+		children: t(R, {
 			resource: Y,
-			children: (e) => e.length === 0 ? _("p", { children: N("health.none") }) : e.map((e) => {
-				let { kind: t, name: n } = e;
-				return _("div", {
+			children: (e) => e.length === 0 ? t("p", { children: E("health.none") }) : e.map((e) => {
+				let { kind: n, name: r } = e;
+				return t("div", {
 					class: "admin-status admin-rows",
-					children: [_("h2", { children: _(L, {
-						to: P(t) ? { section: t } : {
-							section: t,
-							name: n
+					children: [t("h2", { children: t(L, {
+						to: O(n) ? { section: n } : {
+							section: n,
+							name: r
 						},
 						children: W({
-							section: t,
-							name: n === t ? "" : n
+							section: n,
+							name: r === n ? "" : r
 						})
-					}) }), _(lo, { integration: e })]
-				}, `${t} ${n}`);
+					}) }), t(rs, { integration: e })]
+				}, `${n} ${r}`);
 			})
 		})
 	});
 }
-function co({ section: e, name: t }) {
-	let n = (Y.data.value ?? []).filter((n) => n.kind === e && (!t || n.name === t));
-	return n.length === 0 ? null : _("section", {
+function ns({ section: e, name: n }) {
+	let r = (Y.data.value ?? []).filter((t) => t.kind === e && (!n || t.name === n));
+	return r.length === 0 ? null : t("section", {
 		class: "admin-status admin-rows",
-		"aria-label": N("health.title"),
+		"aria-label": E("health.title"),
 		children: [
-			n.map((t) => _(lo, {
-				integration: t,
+			r.map((n) => t(rs, {
+				integration: n,
 				isNamed: e === "push"
-			}, t.name)),
-			e === "channel" && _(ts, { name: t }),
-			(e === "channel" || e === "webhook") && _(rs, { name: t })
+			}, n.name)),
+			e === "channel" && t(os, { name: n }),
+			(e === "channel" || e === "webhook") && t(cs, { name: n })
 		]
 	});
 }
-function lo({ integration: { kind: e, name: t, status: n, nodes: r }, isNamed: i }) {
-	let a = S(null), { busy: s, error: c, run: l } = d(H), u = async () => {
-		a.value = null, a.value = await y("POST /v1/admin/integrations/{kind}/{name}/test", {
+function rs({ integration: { kind: n, name: r, status: i, nodes: o }, isNamed: s }) {
+	let c = b(null), { busy: l, error: u, run: d } = a(V), f = async () => {
+		c.value = null, c.value = await w("POST /v1/admin/integrations/{kind}/{name}/test", {
 			path: {
-				kind: e,
-				name: t
+				kind: n,
+				name: r
 			},
-			timeoutMs: lr
+			timeoutMs: ei
 		}), Y.load();
 	};
-	return _(m, { children: [
-		_("div", {
+	return t(T, { children: [
+		t("div", {
 			class: "row",
-			children: [_("b", {
-				class: n === "failing" ? "failing" : "",
-				children: [i && `${t}: `, N(`health.${n}`)]
-			}), _(g, {
+			children: [t("b", {
+				class: i === "failing" ? "failing" : "",
+				children: [s && `${r}: `, E(`health.${i}`)]
+			}), t(e, {
 				small: !0,
-				"aria-disabled": s.value,
-				"aria-label": N("health.testLabel", { name: t }),
-				onClick: () => void l(u),
-				children: N("health.test")
+				"aria-disabled": l.value,
+				"aria-label": E("health.testLabel", { name: r }),
+				onClick: () => void d(f),
+				children: E("health.test")
 			})]
 		}),
-		r.map((t) => _(uo, {
-			section: e,
-			...t
-		}, t.node)),
-		_("div", {
+		o.map((e) => t(is, {
+			section: n,
+			...e
+		}, e.node)),
+		t("div", {
 			role: "status",
-			children: s.value ? N("health.testing") : a.value && _(es, {
-				section: e,
-				...a.value
+			children: l.value ? E("health.testing") : c.value && t(as, {
+				section: n,
+				...c.value
 			})
 		}),
-		_(o, { text: c.value })
+		t(m, { text: u.value })
 	] });
 }
-function uo({ node: e, last_success_at: t, last_error: n, circuit_open: r, section: a }) {
+function is({ node: e, last_success_at: n, last_error: r, circuit_open: i, section: a }) {
 	let o = [
 		e,
-		r && N("health.open"),
-		t && N("health.success", { time: i(t) }),
-		n && N("health.error", { time: i(n.at) })
+		i && E("health.open"),
+		n && E("health.success", { time: S(n) }),
+		r && E("health.error", { time: S(r.at) })
 	];
-	return _("p", {
+	return t("p", {
 		class: "soft",
 		children: [
 			o.filter(Boolean).join(" · "),
 			" ",
-			n && _(q, {
+			r && t(q, {
 				section: a,
-				text: `(${n.detail})`
+				text: `(${r.detail})`
 			})
 		]
 	});
 }
-function es({ stage: e, duration_ms: t, detail: n, findings: r, section: i }) {
-	return _(z, {
+function as({ stage: e, duration_ms: n, detail: r, findings: i, section: a }) {
+	return t(z, {
 		kind: e ? "warning" : "info",
 		children: [
-			e ? N(`health.stage.${e}`) : N("health.passed", { time: t }),
+			e ? E(`health.stage.${e}`) : E("health.passed", { time: n }),
 			" ",
-			_(q, {
-				section: i,
-				text: n
+			t(q, {
+				section: a,
+				text: r
 			}),
-			_("ul", {
+			t("ul", {
 				class: "admin-words",
-				children: r.map(({ text: e, fix: t }) => _("li", { children: _(q, { text: t ? `${e} ${t}` : e }) }, e))
+				children: i.map(({ text: e, fix: n }) => t("li", { children: t(q, { text: n ? `${e} ${n}` : e }) }, e))
 			})
 		]
 	});
 }
-function ts({ name: e }) {
-	let t = er(() => y("GET /v1/channels", {}), io, M.value).data.value?.channels.find((t) => t.name === e);
-	return t ? _(ns, { ...t }) : null;
+function os({ name: e }) {
+	let n = dr(() => w("GET /v1/channels", {}), lo, j.value).data.value?.channels.find((t) => t.name === e);
+	return n ? t(ss, { ...n }) : null;
 }
-function ns({ status: e, last_received_at: t, last_bad_signature_at: n, last_error: r }) {
-	return _(m, { children: [
-		e !== "ok" && _(z, {
+function ss({ status: e, last_received_at: n, last_bad_signature_at: r, last_error: i }) {
+	return t(T, { children: [
+		e !== "ok" && t(z, {
 			kind: "warning",
 			children: [
-				N(`channel.${e}`),
+				E(`channel.${e}`),
 				".",
 				" ",
-				r && _(q, { text: [r.detail, r.fix].filter(Boolean).join(" ") })
+				i && t(q, { text: [i.detail, i.fix].filter(Boolean).join(" ") })
 			]
 		}),
-		t && _("p", {
+		n && t("p", {
 			class: "soft",
-			children: N("channel.received", { time: i(t) })
+			children: E("channel.received", { time: S(n) })
 		}),
-		n && _("p", {
+		r && t("p", {
 			class: "soft",
-			children: N("channel.badSignature", { time: i(n) })
+			children: E("channel.badSignature", { time: S(r) })
 		})
 	] });
 }
-function rs({ name: e }) {
-	let t = S(!1);
-	return _(m, { children: [_(g, {
+function cs({ name: n }) {
+	let r = b(!1);
+	return t(T, { children: [t(e, {
 		small: !0,
-		"aria-expanded": t.value,
-		onClick: () => t.value = !t.value,
-		children: N("failed.title")
-	}), t.value && _(is, { name: e })] });
+		"aria-expanded": r.value,
+		onClick: () => r.value = !r.value,
+		children: E("failed.title")
+	}), r.value && t(ls, { name: n })] });
 }
-function is({ name: e }) {
-	let t = f(() => y("GET /v1/records", { query: {
+function ls({ name: e }) {
+	let n = l(() => w("GET /v1/records", { query: {
 		undelivered: e,
-		limit: ao
+		limit: uo
 	} }), e);
-	return t.problem.value?.status === 403 ? _("p", { children: N("failed.forbidden") }) : _(R, {
-		resource: t,
-		children: ({ records: e, cursor: t }) => _(m, { children: [
-			e.length === 0 && _("p", { children: N("failed.none") }),
-			_("ul", {
+	return n.problem.value?.status === 403 ? t("p", { children: E("failed.forbidden") }) : t(R, {
+		resource: n,
+		children: ({ records: e, cursor: n }) => t(T, { children: [
+			e.length === 0 && t("p", { children: E("failed.none") }),
+			t("ul", {
 				class: "admin-words",
-				children: e.map(({ session: e, service: t, started: n }) => _("li", { children: _("a", {
+				children: e.map(({ session: e, service: n, started: r }) => t("li", { children: t("a", {
 					href: `${C("history")}?session=${e}`,
-					children: `${i(n)} · ${t}`
+					children: `${S(r)} · ${n}`
 				}) }, e))
 			}),
-			t && e.length > 0 && _("p", {
+			n && e.length > 0 && t("p", {
 				class: "soft",
-				children: N("failed.newest", { count: e.length })
+				children: E("failed.newest", { count: e.length })
 			})
 		] })
 	});
 }
+// src/admin/sections/Members.tsx
+var X = 30;
+function us({ section: e, name: n }) {
+	let r = I(), i = lt(), a = b(""), o = D("agent") > X, s = l(() => da("agent", {
+		q: a.peek() || (D("agent") > X ? n : ""),
+		limit: X
+	}), n, `${j} ${a}`), c = ({ values: t }, n = `${e}s`) => nr(t[n]).map(String), u = (e) => c(e, "roles").some((e) => /^(agent|bot)$/i.test(e)), d = eo(s.data.value ?? [], r.entries.value)("agent"), f = e === "queue" ? d.filter(u) : d, p = (e) => c(e).includes(n), m = (t) => r.put(t, {
+		...t.values,
+		[`${e}s`]: sa(c(t), n)
+	}), h = s.data.value && !o && D("sign_in") === 0 && !f.some(p), g = E(`members.${e}`);
+	return t("div", {
+		class: "admin-fields",
+		children: t("div", {
+			class: "admin-field",
+			role: "group",
+			"aria-labelledby": i,
+			"aria-describedby": `${i}-notes`,
+			children: [t("span", {
+				class: "name",
+				id: i,
+				children: g
+			}), t("div", { children: [t("div", {
+				class: "control admin-rows",
+				children: [o && t(la, {
+					label: E("members.search"),
+					onSearch: (e) => a.value = e
+				}), t(R, {
+					resource: s,
+					children: () => t("div", {
+						class: "admin-checks",
+						children: f.map((e) => t(ua, {
+							checked: p(e),
+							onToggle: () => m(e),
+							children: [e.title, f.some((t) => t !== e && t.title === e.title) && ` (${e.name})`]
+						}, e.name))
+					})
+				})]
+			}), t("div", {
+				class: "admin-notes",
+				id: `${i}-notes`,
+				children: [h && t("p", {
+					class: "warning",
+					children: [
+						t(ne, { size: "small" }),
+						" ",
+						E("members.none")
+					]
+				}), t("p", { children: [
+					t(ia, {
+						text: E(`members.${e}.about`),
+						lang: document.documentElement.lang
+					}),
+					" ",
+					o && E("members.more", { count: X })
+				] })]
+			})] })]
+		})
+	});
+}
 // src/admin/sections/Retention.tsx
-var as = 5;
-function os() {
-	let e = on(), t = f(() => ar("service", {
-		limit: as,
+var ds = 5;
+function ec() {
+	let e = cn(), n = l(() => ur("service", {
+		limit: ds,
 		cursor: e.cursors.peek().at(-1)
-	}), "", `${M} ${e.cursor}`);
-	return _(m, { children: [
-		_(R, {
-			resource: t,
-			children: ({ version: e, entries: t }) => t.map(({ name: t, values: n }) => {
-				let r = {
+	}), "", `${j} ${e.cursor}`);
+	return t(T, { children: [
+		t(R, {
+			resource: n,
+			children: ({ version: e, entries: n }) => n.map(({ name: n, values: r }) => {
+				let i = {
 					section: "service",
-					name: t,
+					name: n,
 					version: e,
-					base: n
+					base: r
 				};
-				return _("div", {
+				return t("div", {
 					class: "admin-status admin-rows",
 					role: "group",
-					"aria-label": W(r),
-					children: [_("h2", {
+					"aria-label": W(i),
+					children: [t("h2", {
 						dir: "auto",
-						children: W(r)
-					}), _(V, {
-						stored: r,
+						children: W(i)
+					}), t(si, {
+						stored: i,
 						only: ["keep"]
 					})]
-				}, t);
+				}, n);
 			})
 		}),
-		_(rn, {
+		t(on, {
 			pages: e,
-			next: t.data.value?.cursor
+			next: n.data.value?.cursor
 		}),
-		_("h2", { children: N("retention.other") })
+		t("h2", { children: E("retention.other") })
 	] });
 }
 // src/admin/sections/Entry.tsx
-var ss = J(() => b(() => import("./flow-FlowEditor.js"), __vite__mapDeps([25,1,2,26,3,10,12,8,27,28,29,4,30,31,32]), import.meta.url)), cs = J(() => b(() => import("./channel-ChannelSetup.js"), __vite__mapDeps([33,1,2,8,3,4,34,26,10,12,27,35,14,36,11,37]), import.meta.url)), ls = J(() => b(() => import("./service-ServicePage.js"), __vite__mapDeps([38,1,2,26,3,10,12,8,27,34,11,4,31,39,14,40]), import.meta.url));
-function us({ section: e, name: t }) {
-	let n = I(), r = {
-		section: e,
-		name: t
-	}, i = ri(r), a = i.data.value, o = n.find(r), s = (o ? o.values : a?.base) && !(e === "unit" && ir.value) && _(m, { children: [e === "agent" && a?.base && _(to, { agent: t }), _(g, {
+var tc = J(() => y(() => import("./flow-FlowEditor.js"), __vite__mapDeps([25,1,2,26,3,10,12,8,27,28,4,29,30,31,32,33]), import.meta.url)), nc = J(() => y(() => import("./channel-ChannelSetup.js"), __vite__mapDeps([34,1,2,8,3,4,35,26,10,12,27,36,14,37,11,38]), import.meta.url)), rc = J(() => y(() => import("./service-ServicePage.js"), __vite__mapDeps([39,1,2,26,3,10,12,8,27,35,11,4,32,40,14,41]), import.meta.url));
+function ic({ section: n, name: r }) {
+	let i = I(), a = {
+		section: n,
+		name: r
+	}, o = oi(a), s = o.data.value, c = i.find(a), l = (c ? c.values : s?.base) && !(["unit", "privacy"].includes(n) && sr.value) && t(T, { children: [n === "agent" && s?.base && t(oo, { agent: r }), t(e, {
 		small: !0,
 		bare: !0,
 		onClick: () => {
-			a && n.put(a, void 0), t && !a?.base && ei({ section: e });
+			s && i.put(s, void 0), r && !s?.base && ri({ section: n });
 		},
-		children: N(t ? "entry.delete" : "entry.remove")
+		children: E(r ? "entry.delete" : "entry.remove")
 	})] });
-	return _(B, {
-		title: t ? K(o ?? a ?? r) : U(e),
-		parent: t && _(L, {
-			to: { section: e },
-			children: U(e)
+	return t(B, {
+		title: r ? K(c ?? s ?? a) : H(n),
+		parent: r && t(L, {
+			to: { section: n },
+			children: H(n)
 		}),
-		actions: s,
+		actions: l,
 		children: [
-			!t && _(di, {
-				section: e,
+			!r && t(na, {
+				section: n,
 				path: [],
-				schema: F(e)
+				schema: F(n)
 			}),
-			e === "privacy" && _(os, {}),
-			_(R, {
-				resource: i,
-				children: (e) => _(ds, { stored: e })
+			n === "privacy" && t(ec, {}),
+			t(R, {
+				resource: o,
+				children: (e) => t(ac, { stored: e })
 			})
 		]
 	});
 }
-function ds({ stored: e }) {
-	let t = I(), { section: n, name: r } = e, i = t.find(e), { base: a } = i ?? e, o = i ? i.values : a, s = ni(t, e);
-	if (!o) return _(ec, { stored: e });
-	if (n === "flow") return _(ss, {
+function ac({ stored: e }) {
+	let n = I(), { section: r, name: i } = e, a = n.find(e), { base: o } = a ?? e, s = a ? a.values : o, c = ai(n, e);
+	if (!s) return t(oc, { stored: e });
+	if (r === "flow") return t(tc, {
 		stored: e,
-		values: o,
-		...s
+		values: s,
+		...c
 	});
-	let c = _(m, { children: [e.base && _(co, {
-		section: n,
-		name: r
-	}), s.errors.filter(({ key: e }) => !e).map(({ message: e }) => _(z, {
+	let l = t(T, { children: [e.base && t(ns, {
+		section: r,
+		name: i
+	}), c.errors.filter(({ key: e }) => !e).map(({ message: e }) => t(z, {
 		kind: "error",
-		children: _(ta, {
+		children: t(ia, {
 			text: e,
-			section: n,
-			name: r
+			section: r,
+			name: i
 		})
 	}, e))] });
-	return n === "channel" ? _(cs, {
+	return r === "channel" ? t(nc, {
 		stored: e,
-		values: o,
-		status: c
-	}) : _(m, { children: [c, n === "service" ? _(ls, {
-		stored: e,
-		values: o
-	}) : _(V, { stored: e })] });
+		values: s,
+		status: l
+	}) : t(T, { children: [
+		l,
+		(r === "queue" || r === "unit" && !sr.value) && t(us, {
+			section: r,
+			name: i
+		}),
+		r === "service" ? t(rc, {
+			stored: e,
+			values: s
+		}) : t(si, { stored: e })
+	] });
 }
-function ec({ stored: e }) {
-	let t = I(), n = t.find(e) !== void 0;
-	return e.name && !n ? _("p", { children: N("entry.missing", { name: e.name }) }) : _("div", {
+function oc({ stored: n }) {
+	let r = I(), i = r.find(n) !== void 0;
+	return n.name && !i ? t("p", { children: E("entry.missing", { name: n.name }) }) : t("div", {
 		class: "admin-rows",
-		children: [_("p", { children: N(n ? "entry.deleted" : "entry.notSetUp") }), _(g, {
-			onClick: () => n ? t.revert(e, []) : t.put(e, {}),
-			children: N(n ? "entry.keep" : "entry.setUp")
+		children: [t("p", { children: E(i ? "entry.deleted" : "entry.notSetUp") }), t(e, {
+			onClick: () => i ? r.revert(n, []) : r.put(n, {}),
+			children: E(i ? "entry.keep" : "entry.setUp")
 		})]
 	});
 }
 // src/admin/shell/areas.ts
-var tc = [
+var sc = [
 	{
 		name: "home",
-		Icon: it,
+		Icon: tt,
 		ids: ["page:"]
 	},
 	{
 		name: "chat",
-		Icon: le,
+		Icon: it,
 		ids: [
 			"service",
 			"hours",
@@ -440,7 +507,7 @@ var tc = [
 	},
 	{
 		name: "channels",
-		Icon: u,
+		Icon: p,
 		ids: [
 			"channel",
 			"mail",
@@ -449,7 +516,7 @@ var tc = [
 	},
 	{
 		name: "team",
-		Icon: e,
+		Icon: u,
 		ids: [
 			"agent",
 			"page:import",
@@ -459,7 +526,7 @@ var tc = [
 	},
 	{
 		name: "routing",
-		Icon: te,
+		Icon: s,
 		ids: [
 			"queue",
 			"skill",
@@ -469,7 +536,7 @@ var tc = [
 	},
 	{
 		name: "automation",
-		Icon: ot,
+		Icon: oe,
 		ids: [
 			"flow",
 			"bot",
@@ -478,7 +545,7 @@ var tc = [
 	},
 	{
 		name: "content",
-		Icon: a,
+		Icon: ee,
 		ids: [
 			"tag",
 			"link:articles",
@@ -488,7 +555,7 @@ var tc = [
 	},
 	{
 		name: "integrations",
-		Icon: h,
+		Icon: ct,
 		ids: [
 			"page:integrations",
 			"webhook",
@@ -499,7 +566,7 @@ var tc = [
 	},
 	{
 		name: "privacy",
-		Icon: at,
+		Icon: re,
 		ids: [
 			"privacy",
 			"page:privacy",
@@ -509,7 +576,7 @@ var tc = [
 	},
 	{
 		name: "settings",
-		Icon: lt,
+		Icon: v,
 		ids: [
 			"page:versions",
 			"unit",
@@ -519,39 +586,39 @@ var tc = [
 		]
 	}
 ];
-function nc() {
+function cc() {
 	let e = (e, t) => ({
 		id: `page:${e}`,
-		title: N(t),
+		title: E(t),
 		to: e ? { page: e } : {}
 	});
 	return [
-		...(E.data.value?.["x-order"] ?? []).map((e) => ({
+		...(N.data.value?.["x-order"] ?? []).map((e) => ({
 			id: e,
-			title: U(e),
+			title: H(e),
 			to: { section: e }
 		})),
-		...ua.map(({ name: t, title: n }) => e(t, n)),
+		...ro.map(({ name: t, title: n }) => e(t, n)),
 		e("", "page.home"),
 		e("versions", "page.versions"),
 		e("integrations", "page.integrations"),
 		{
 			id: "link:articles",
-			title: N("nav.articles"),
+			title: E("nav.articles"),
 			to: {},
 			href: `${C("responses")}?tab=articles`
 		},
 		{
 			id: "link:responses",
-			title: N("nav.responses"),
+			title: E("nav.responses"),
 			to: {},
 			href: C("responses")
 		}
 	];
 }
-function X() {
-	let e = nc(), t = tc.flatMap(({ ids: e }) => e);
-	return tc.map(({ name: n, Icon: r, ids: i }) => {
+function Z() {
+	let e = cc(), t = sc.flatMap(({ ids: e }) => e);
+	return sc.map(({ name: n, Icon: r, ids: i }) => {
 		let a = n === "settings" ? e.filter(({ id: e }) => !t.includes(e)) : [];
 		return {
 			name: n,
@@ -560,489 +627,503 @@ function X() {
 		};
 	});
 }
-function Z({ id: e }) {
+function Q({ id: e }) {
 	let { page: t = "", section: n } = x.value;
 	return e === (t || !n ? `page:${t}` : n);
 }
 // src/admin/sections/Home.tsx
-var rc = J(() => b(() => import("./setup-Checklist.js"), __vite__mapDeps([41,1,2,3,10,8,11,4,13,12,26,27,31,42,24,21,14,39,40,43]), import.meta.url));
-function ic() {
-	let e = M.value, t = f(async () => e > 1 ? ut(e) : null, String(e)).data.value, n = !j.value && A("service") > 0, r = n ? ia.value !== null : !j.value, i = _(g, {
+var lc = J(() => y(() => import("./setup-Checklist.js"), __vite__mapDeps([42,1,2,3,10,8,11,4,13,12,26,27,32,43,24,21,14,40,41,44]), import.meta.url));
+function uc() {
+	let n = j.value, r = l(async () => n > 1 ? en(n) : null, String(n)).data.value, i = !M.value && D("service") > 0, a = i ? to.value !== null : !M.value, o = t(e, {
 		small: !0,
 		bare: !0,
-		onClick: () => ia.value = r ? null : "team",
-		children: N(r ? "home.hide" : "home.show")
+		onClick: () => to.value = a ? null : "team",
+		children: E(a ? "home.hide" : "home.show")
 	});
-	return _(B, {
-		title: N(r ? "home.steps" : "page.home"),
-		actions: n && i,
+	return t(B, {
+		title: E(a ? "home.steps" : "page.home"),
+		actions: i && o,
 		children: [
-			O.value < 4 && _(z, {
+			k.value < 4 && t(z, {
 				kind: "warning",
 				children: [
-					N(O.value < 3 ? "level.low" : "level.previous"),
+					E(k.value < 3 ? "level.low" : "level.previous"),
 					" ",
-					_(L, {
+					t(L, {
 						to: { section: "storage" },
-						children: U("storage")
+						children: H("storage")
 					})
 				]
 			}),
-			t && _(sn, { detail: t }),
-			_(r ? rc : ac, {}),
-			t && !r && _(m, { children: [
-				_("h2", { children: N("home.latest") }),
-				_("p", { children: [
-					_(L, {
+			r && t(ln, { detail: r }),
+			t(a ? lc : dc, {}),
+			r && !a && t(T, { children: [
+				t("h2", { children: E("home.latest") }),
+				t("p", { children: [
+					t(L, {
 						to: {
 							page: "versions",
-							version: String(e)
+							version: String(n)
 						},
-						children: N("versions.number", { version: e })
+						children: E("versions.number", { version: n })
 					}),
 					" ",
-					_("span", {
+					t("span", {
 						class: "soft",
-						children: [en(t.author), t.note].filter(Boolean).join(" · ")
+						children: [nn(r.author), r.note].filter(Boolean).join(" · ")
 					})
 				] }),
-				_(cn, {
-					changes: t.changes,
-					count: t.change_count
+				t(un, {
+					changes: r.changes,
+					count: r.change_count
 				})
 			] })
 		]
 	});
 }
-function ac() {
-	return _("ul", {
+function dc() {
+	return t("ul", {
 		class: "admin-tasks",
-		children: X().map(({ name: e, Icon: t, places: [n] }) => e !== "home" && n && _("li", { children: _(L, {
-			to: n.to,
+		children: Z().map(({ name: e, Icon: n, places: [r] }) => e !== "home" && r && t("li", { children: t(L, {
+			to: r.to,
 			children: [
-				_(t, { size: "large" }),
-				_("b", { children: N(`area.${e}`) }),
-				_("span", {
+				t(n, { size: "large" }),
+				t("b", { children: E(`area.${e}`) }),
+				t("span", {
 					class: "soft",
-					children: N(`area.${e}.about`)
+					children: E(`area.${e}.about`)
 				})
 			]
 		}) }, e))
 	});
 }
 // src/admin/sections/List.tsx
-var oc = {
-	flow: J(() => b(() => import("./flow-FlowTemplates.js"), __vite__mapDeps([44,1,2,28,3,8,29,31,10,30]), import.meta.url)),
-	channel: J(() => b(() => import("./channel-ChannelTiles.js"), __vite__mapDeps([45,1,2,46,47,48,49,28,3,8,29,10,31,35]), import.meta.url))
-}, sc = 10, cc = ({ base: e, values: t }) => N(t ? e ? "state.changed" : "state.new" : "state.deleted");
-function lc({ section: e }) {
-	let t = I(), n = S(""), r = S(!1), i = S([]), a = on(), o = f(() => ar(e, {
-		q: n.peek(),
-		cursor: a.cursors.peek().at(-1)
-	}), e, JSON.stringify([
-		M.value,
-		n.value,
-		a.cursor
-	])), s = t.entries.value.filter((t) => t.section === e && !t.base), { field: c } = x.value, l = o.data.value?.total === 1 && s.length === 0 && !n.value && o.data.value.entries[0]?.name;
-	T(() => {
-		c && l && ae({ name: l });
-	}, [c, l]);
-	let u = e === "agent" && !j.value, d = (e) => {
-		a.cursors.value = [], n.value = e;
-	}, p = oc[e], h = !p || n.value !== "" || A(e) > sc, te = !p && _(g, {
+var el = {
+	flow: J(() => y(() => import("./flow-FlowTemplates.js"), __vite__mapDeps([45,1,2,28,3,8,30,31,32,10,29]), import.meta.url)),
+	channel: J(() => y(() => import("./channel-ChannelTiles.js"), __vite__mapDeps([46,1,2,47,48,49,50,28,3,8,10,30,31,32,36]), import.meta.url))
+}, tl = 10, nl = ({ base: e, values: t }) => E(t ? e ? "state.changed" : "state.new" : "state.deleted");
+function rl({ section: n }) {
+	let i = I(), a = b(""), s = b(!1), c = b([]), u = cn(), d = l(() => ur(n, {
+		q: a.peek(),
+		cursor: u.cursors.peek().at(-1)
+	}), n, JSON.stringify([
+		j.value,
+		a.value,
+		u.cursor
+	])), f = i.entries.value.filter((e) => e.section === n && !e.base), { field: p } = x.value, m = d.data.value?.total === 1 && f.length === 0 && !a.value && d.data.value.entries[0]?.name;
+	r(() => {
+		p && m && le({ name: m });
+	}, [p, m]);
+	let h = n === "agent" && !M.value, g = (e) => {
+		u.cursors.value = [], a.value = e;
+	}, _ = el[n], v = !_ || a.value !== "" || D(n) > tl, ee = !_ && t(e, {
 		small: !0,
-		icon: ee,
-		onClick: () => r.value = !0,
-		children: N("list.new")
+		icon: o,
+		onClick: () => s.value = !0,
+		children: E("list.new")
 	});
-	return _(B, {
-		title: U(e),
-		actions: _(m, { children: [te, e === "agent" && _(eo, { primary: !0 })] }),
+	return t(B, {
+		title: H(n),
+		actions: t(T, { children: [ee, n === "agent" && t(ao, { primary: !0 })] }),
 		children: [
-			_(di, {
-				section: e,
+			t(na, {
+				section: n,
 				path: [],
-				schema: F(e)
+				schema: F(n)
 			}),
-			c && _(z, { children: N("list.choose", { label: G(e, c.split(".")) }) }),
-			h && _("div", {
+			p && t(z, { children: E("list.choose", { label: G(n, p.split(".")) }) }),
+			v && t("div", {
 				class: "row wrap admin-search",
 				children: [
-					_(sa, {
-						label: N("list.search"),
-						onSearch: d
+					t(la, {
+						label: E("list.search"),
+						onSearch: g
 					}),
-					_("span", {
+					t("span", {
 						class: "soft grow",
 						role: "status",
-						children: o.data.value && N("list.count", { count: o.data.value.total })
+						children: d.data.value && E("list.count", { count: d.data.value.total })
 					}),
-					i.value.length > 0 && _(no, {
-						agents: i.value,
-						onDone: () => i.value = []
+					c.value.length > 0 && t(so, {
+						agents: c.value,
+						onDone: () => c.value = []
 					})
 				]
 			}),
-			_(R, {
-				resource: o,
-				children: ({ entries: t }) => {
-					let r = [...s.filter(({ name: e }) => !t.some((t) => t.name === e)), ...t];
-					return r.length === 0 ? h && _("p", { children: N(n.value ? "list.noMatch" : "list.empty") }) : _(uc, {
-						section: e,
+			t(R, {
+				resource: d,
+				children: ({ entries: e }) => {
+					let r = [...f.filter(({ name: t }) => !e.some((e) => e.name === t)), ...e];
+					return r.length === 0 ? v && t("p", { children: E(a.value ? "list.noMatch" : "list.empty") }) : t(il, {
+						section: n,
 						rows: r,
-						selected: u ? i : void 0
+						selected: h ? c : void 0
 					});
 				}
 			}),
-			_(rn, {
-				pages: a,
-				next: o.data.value?.cursor
+			t(on, {
+				pages: u,
+				next: d.data.value?.cursor
 			}),
-			p && _(p, {}),
-			r.value && _(la, {
-				section: e,
-				onClose: () => r.value = !1
+			_ && t(_, {}),
+			s.value && t(no, {
+				section: n,
+				onClose: () => s.value = !1
 			})
 		]
 	});
 }
-function uc({ section: e, rows: t, selected: n }) {
-	let r = I(), i = rr(e), a = oa(i, un(i, void 0)).filter(({ name: t }) => !ii(e, [t])), { field: o } = x.value, s = t.map(({ name: e }) => e), c = new Set(n?.value), l = s.every((e) => c.has(e));
-	return _("table", {
+function il({ section: e, rows: n, selected: r }) {
+	let i = I(), a = lr(e), o = ca(a, rr(a, void 0)).filter(({ name: t }) => !ci(e, [t])), { field: s } = x.value, c = n.map(({ name: e }) => e), l = new Set(r?.value), u = c.every((e) => l.has(e));
+	return t("table", {
 		class: "admin-table admin-entries",
-		children: [_("thead", { children: _("tr", { children: [
-			n && _("td", { children: _("input", {
+		children: [t("thead", { children: t("tr", { children: [
+			r && t("td", { children: t("input", {
 				type: "checkbox",
-				"aria-label": N("list.selectAll"),
-				checked: l,
+				"aria-label": E("list.selectAll"),
+				checked: u,
 				onChange: () => {
-					let e = [...c].filter((e) => !s.includes(e));
-					n && (n.value = l ? e : [...e, ...s]);
+					let e = [...l].filter((e) => !c.includes(e));
+					r && (r.value = u ? e : [...e, ...c]);
 				}
 			}) }),
-			_("th", { children: N("list.name") }),
-			a.map(({ name: t }) => _("th", { children: G(e, [t]) }, t))
-		] }) }), _("tbody", { children: t.map(({ name: t, values: i }) => {
-			let s = r.find({
+			t("th", { children: E("list.name") }),
+			o.map(({ name: n }) => t("th", { children: G(e, [n]) }, n))
+		] }) }), t("tbody", { children: n.map(({ name: n, values: a }) => {
+			let c = i.find({
 				section: e,
-				name: t
+				name: n
 			});
-			return _("tr", { children: [
-				n && _("td", { children: _("input", {
+			return t("tr", { children: [
+				r && t("td", { children: t("input", {
 					type: "checkbox",
-					"aria-label": N("list.select", { name: t }),
-					checked: c.has(t),
-					onChange: () => n.value = aa(n.value, t)
+					"aria-label": E("list.select", { name: n }),
+					checked: l.has(n),
+					onChange: () => r.value = sa(r.value, n)
 				}) }),
-				_("th", {
+				t("th", {
 					scope: "row",
 					children: [
-						_(L, {
+						t(L, {
 							to: {
 								section: e,
-								name: t,
-								...o && { field: o }
+								name: n,
+								...s && { field: s }
 							},
-							children: K(s ?? {
+							children: K(c ?? {
 								section: e,
-								name: t,
-								values: i
+								name: n,
+								values: a
 							})
 						}),
 						" ",
-						s && _("span", {
+						c && t("span", {
 							class: "chip",
-							children: cc(s)
+							children: nl(c)
 						}),
-						e === "agent" && _("p", {
+						e === "agent" && t("p", {
 							class: "soft small-text",
-							children: [...new Set([t, i?.email ?? t])].join(" · ")
+							children: [...new Set([n, a?.email ?? n])].join(" · ")
 						})
 					]
 				}),
-				a.map(({ name: e, schema: t }) => {
-					let n = tr(s?.values ?? i, e) ?? ln(t);
-					return _("td", { children: n === void 0 ? "" : ai(t, n) }, e);
+				o.map(({ name: e, schema: n }) => {
+					let r = er(c?.values ?? a, e) ?? ti(n);
+					return t("td", { children: r === void 0 ? "" : U(n, r) }, e);
 				})
-			] }, t);
+			] }, n);
 		}) })]
 	});
 }
-// src/admin/shell/Search.tsx
-var dc = 12;
-function el() {
-	let e = E.data.value ?? {}, t = X().flatMap(({ name: e, places: t }) => t.map((t) => ({
+// src/admin/shell/synonyms.ts
+var al = {
+	unit: "business units divisions departments subsidiary tenants Geschäftsbereich Einheiten Abteilung Mandant",
+	queue: "departments groups Abteilung Gruppe",
+	flow: "menu buttons workflow chatbot Menü",
+	agent: "users staff colleagues invite Benutzer Mitarbeiter einladen",
+	hours: "business working office schedule Geschäftszeiten",
+	service: "website snippet embed install code Webseite einbinden",
+	channel: "WhatsApp Telegram SMS Twilio Facebook Messenger Instagram WeChat Apple mailbox Postfach",
+	"page:privacy": "erase forget remove delete customer GDPR Kunden löschen vergessen",
+	"service.appearance.accent": "colour theme",
+	"service.ask_rating": "CSAT feedback",
+	"service.leave_message": "offline away",
+	"accounts.second_factor": "2FA MFA two-factor",
+	sign_in: "SSO single sign-on"
+}, ol = 12;
+function sl() {
+	let e = N.data.value ?? {}, t = Z().flatMap(({ name: e, places: t }) => t.map((t) => ({
 		...t,
-		context: N(`area.${e}`),
+		context: E(`area.${e}`),
 		words: [
 			t.id,
-			li(t.id, []),
+			ea(t.id, []),
 			F(t.id).description
 		]
-	}))), n = ea(e).filter(({ section: e, path: t }) => !ii(e, t)).map((t) => {
-		let { section: n, path: r } = t, i = na(e, t), a = [n, ...r].join(".");
+	}))), n = ra(e).filter(({ section: e, path: t }) => !ci(e, t)).map((t) => {
+		let { section: n, path: r } = t, i = aa(e, t), a = [n, ...r].join(".");
 		return {
 			id: a,
 			title: G(n, r),
-			to: ui(t),
-			context: [U(n), ci(n, r.slice(0, -1))].filter(Boolean).join(" › "),
+			to: ta(t),
+			context: [H(n), di(n, r.slice(0, -1))].filter(Boolean).join(" › "),
 			words: [
 				a,
-				li(n, r),
+				ea(n, r),
 				i.description,
-				oi(i["x-group"] ?? ""),
-				...nr(i).map(si)
+				li(i["x-group"] ?? ""),
+				...dn(i).map(ui)
 			]
 		};
 	});
 	return [...t, ...n];
 }
-function tl(e) {
-	let t = w(e).trim(), n = (...e) => {
-		let n = w(e.join(" "));
-		return t.split(/\s+/).every((e) => n.includes(e));
-	}, r = ({ title: e, context: r }) => [
-		w(e) === t,
-		n(e),
-		n(e, r),
+function cl(e) {
+	let t = n(e).trim(), r = (...e) => {
+		let r = n(e.join(" "));
+		return t.split(/\s+/).every((e) => r.includes(e));
+	}, i = ({ id: e, title: i, context: a }) => [
+		n(i) === t,
+		r(i),
+		r(i, a, al[e]),
 		!0
 	].indexOf(!0);
-	return el().filter(({ title: e, context: t, words: r }) => n(e, t, ...r)).sort((e, t) => r(e) - r(t));
+	return sl().filter(({ id: e, title: t, context: n, words: i }) => r(t, n, al[e], ...i)).sort((e, t) => i(e) - i(t));
 }
-function nl({ query: e }) {
-	let t = tl(e);
-	return _(m, { children: [_("p", {
+function ll({ query: e }) {
+	let n = cl(e);
+	return t(T, { children: [t("p", {
 		class: "soft small-text",
 		role: "status",
-		children: t.length > 0 ? N("reference.found", {
-			shown: Math.min(dc, t.length),
-			count: t.length
-		}) : N("search.none")
-	}), _("ul", {
+		children: n.length > 0 ? E("reference.found", {
+			shown: Math.min(ol, n.length),
+			count: n.length
+		}) : E("search.none")
+	}), t("ul", {
 		class: "admin-results",
-		children: t.slice(0, dc).map(({ id: e, title: t, context: n, to: r, href: i }) => _("li", { children: _(L, {
-			to: i ?? r,
+		children: n.slice(0, ol).map(({ id: e, title: n, context: r, to: i, href: a }) => t("li", { children: t(L, {
+			to: a ?? i,
 			children: [
-				_("span", { children: t }),
+				t("span", { children: n }),
 				" ",
-				_("span", {
+				t("span", {
 					class: "soft small-text",
-					children: n
+					children: r
 				})
 			]
 		}) }, e))
 	})] });
 }
 // src/admin/shell/Navigation.tsx
-var rl = 100;
-function il() {
-	let e = S(!1), t = S(""), n = re(null);
-	return st(() => {
-		e.value = !1, t.value = "";
-	}, [x.value]), _("nav", {
-		ref: n,
-		class: `admin-nav ${e.value ? "expanded" : ""}`,
-		"aria-label": N("title"),
+var ul = 100;
+function dl() {
+	let n = b(!1), r = b(""), i = ut(null);
+	return se(() => {
+		n.value = !1, r.value = "";
+	}, [x.value]), t("nav", {
+		ref: i,
+		class: `admin-nav ${n.value ? "expanded" : ""}`,
+		"aria-label": E("title"),
 		onKeyDown: (e) => {
-			let r = [...n.current?.querySelectorAll("[type=search], .admin-results a") ?? []], i = r.indexOf(e.target);
-			if (!(i < 0 || e.isComposing)) {
-				if (e.key === "ArrowDown") r[i + 1]?.focus();
-				else if (e.key === "ArrowUp") r[i - 1]?.focus();
-				else if (e.key === "Enter" && i === 0) r[1]?.click();
-				else if (e.key === "Escape") t.value = "", r[0]?.focus();
+			let t = [...i.current?.querySelectorAll("[type=search], .admin-results a") ?? []], n = t.indexOf(e.target);
+			if (!(n < 0 || e.isComposing)) {
+				if (e.key === "ArrowDown") t[n + 1]?.focus();
+				else if (e.key === "ArrowUp") t[n - 1]?.focus();
+				else if (e.key === "Enter" && n === 0) t[1]?.click();
+				else if (e.key === "Escape") r.value = "", t[0]?.focus();
 				else return;
 				e.preventDefault();
 			}
 		},
 		children: [
-			_("div", {
+			t("div", {
 				class: "row",
-				children: [_(g, {
+				children: [t(e, {
 					bare: !0,
 					class: "admin-menu",
-					icon: r,
-					"aria-expanded": e.value,
-					onClick: () => e.value = !e.value,
-					children: N("nav.menu")
-				}), _("input", {
+					icon: f,
+					"aria-expanded": n.value,
+					onClick: () => n.value = !n.value,
+					children: E("nav.menu")
+				}), t("input", {
 					type: "search",
 					class: "field",
-					maxLength: rl,
-					"aria-label": N("search.label"),
-					placeholder: N("search.label"),
-					value: t.value,
-					onInput: ({ currentTarget: e }) => t.value = e.value
+					maxLength: ul,
+					"aria-label": E("search.label"),
+					placeholder: E("search.label"),
+					value: r.value,
+					onInput: ({ currentTarget: e }) => r.value = e.value
 				})]
 			}),
-			t.value.trim() ? _(nl, { query: t.value }) : _(al, {}),
-			_(ca, {
-				checked: D.value,
-				onToggle: () => D.value = !D.value,
-				children: N("nav.technical")
+			r.value.trim() ? t(ll, { query: r.value }) : t(eu, {}),
+			t(ua, {
+				checked: P.value,
+				onToggle: () => P.value = !P.value,
+				children: E("nav.technical")
 			})
 		]
 	});
 }
-function al() {
-	let e = oo.value;
-	return _("ul", {
+function eu() {
+	let e = es.value;
+	return t("ul", {
 		class: "admin-areas",
-		children: X().map(({ name: t, Icon: n, places: r }) => _("li", {
-			class: r.some(Z) ? "open" : "",
-			children: [_(L, {
-				to: r[0]?.to ?? {},
-				"aria-current": r.length === 1 && r.some(Z) ? "page" : void 0,
+		children: Z().map(({ name: n, Icon: r, places: i }) => t("li", {
+			class: i.some(Q) ? "open" : "",
+			children: [t(L, {
+				to: i[0]?.to ?? {},
+				"aria-current": i.length === 1 && i.some(Q) ? "page" : void 0,
 				children: [
-					_(n, {}),
-					_("span", {
+					t(r, {}),
+					t("span", {
 						class: "cut grow",
-						children: N(`area.${t}`)
+						children: E(`area.${n}`)
 					}),
 					" ",
-					t === "integrations" && e > 0 && _("b", {
+					n === "integrations" && e > 0 && t("b", {
 						class: "failing small-text",
-						children: N("health.count", { count: e })
+						children: E("health.count", { count: e })
 					})
 				]
-			}), r.length > 1 && _("ul", { children: r.map((e) => _(ol, { place: e }, e.id)) })]
-		}, t))
+			}), i.length > 1 && t("ul", { children: i.map((e) => t(tu, { place: e }, e.id)) })]
+		}, n))
 	});
 }
-function ol({ place: e }) {
-	let { id: t, title: n, to: r, href: i } = e, a = I().entries.value.some(({ section: e }) => e === t);
-	return _("li", { children: _(L, {
-		to: i ?? r,
-		"aria-current": Z(e) ? "page" : void 0,
+function tu({ place: e }) {
+	let { id: n, title: r, to: i, href: a } = e, o = I().entries.value.some(({ section: e }) => e === n);
+	return t("li", { children: t(L, {
+		to: a ?? i,
+		"aria-current": Q(e) ? "page" : void 0,
 		children: [
-			_("span", {
+			t("span", {
 				class: "cut grow",
-				children: n
+				children: r
 			}),
 			" ",
-			a && _("span", {
+			o && t("span", {
 				class: "unseen",
-				children: N("state.changed")
+				children: E("state.changed")
 			}),
-			a ? _(oe, { size: "small" }) : _("span", {
+			o ? t(ot, { size: "small" }) : t("span", {
 				class: "soft small-text",
-				children: !P(t) && A(t) || ""
+				children: !O(n) && D(n) || ""
 			})
 		]
 	}) });
 }
 // src/admin/shell/RetentionBanner.tsx
-var sl = 15e3, Q = 3;
-function cl() {
-	let e = er(() => y("GET /v1/admin/retention", {}), sl, M.value).data.value, t = (e?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
+var nu = 15e3, $ = 3;
+function ru() {
+	let e = dr(() => w("GET /v1/admin/retention", {}), nu, j.value).data.value, n = (e?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
 		...t,
 		...e
 	}] : []);
-	return t.length === 0 && !e?.paused ? null : _("section", {
+	return n.length === 0 && !e?.paused ? null : t("section", {
 		class: "admin-banner",
-		"aria-label": N("retention.title"),
+		"aria-label": E("retention.title"),
 		children: [
-			e?.paused && _("p", { children: [
-				N("retention.paused"),
+			e?.paused && t("p", { children: [
+				E("retention.paused"),
 				" ",
-				_(L, {
+				t(L, {
 					to: { page: "privacy" },
-					children: N("page.privacy")
+					children: E("page.privacy")
 				})
 			] }),
-			t.slice(0, Q).map(({ kind: e, service: t, keep: n, effective_at: r }) => _("p", { children: [
-				N(`retention.${e}`, {
+			n.slice(0, $).map(({ kind: e, service: n, keep: r, effective_at: i }) => t("p", { children: [
+				E(`retention.${e}`, {
 					service: K({
 						section: "service",
-						name: t ?? ""
+						name: n ?? ""
 					}),
-					keep: ai({ "x-kind": "duration" }, n),
-					time: c(r)
+					keep: U({ "x-kind": "duration" }, r),
+					time: te(i)
 				}),
 				" ",
-				_(L, {
-					to: t ? {
+				t(L, {
+					to: n ? {
 						section: "service",
-						name: t,
+						name: n,
 						field: "keep"
 					} : { section: "privacy" },
-					children: N("retention.review")
+					children: E("retention.review")
 				})
-			] }, `${e} ${t}`)),
-			t.length > Q && _(L, {
+			] }, `${e} ${n}`)),
+			n.length > $ && t(L, {
 				to: { page: "privacy" },
-				children: N("words.more", { count: t.length - Q })
+				children: E("words.more", { count: n.length - $ })
 			})
 		]
 	});
 }
 // src/admin/shell/Console.tsx
-var ll = new Map(ua.map(({ name: e, title: t, load: n }) => [e, J(n, t)]));
-function ul({ who: e }) {
-	let t = tt(() => new et(e, {
-		store: new de("sessionStorage", "holdfast.admin."),
+var iu = new Map(ro.map(({ name: e, title: t, load: n }) => [e, J(n, t)]));
+function au({ who: e }) {
+	let n = ue(() => new rt(e, {
+		store: new nt("sessionStorage", "holdfast.admin."),
 		onFrame() {}
-	}), []), n = tt(() => new ti(e.agent), []);
-	T(() => (t.start(), () => t.stop()), []), T(() => v.value ? cr() : void 0, [v.value]);
-	let r = v.value && k.problem.value?.status !== 403;
-	return _(dr.Provider, {
-		value: n,
-		children: _(ne, {
+	}), []), i = ue(() => new ii(e.agent), []);
+	r(() => (n.start(), () => n.stop()), []), r(() => g.value ? ar() : void 0, [g.value]);
+	let a = g.value && A.problem.value?.status !== 403;
+	return t(ni.Provider, {
+		value: i,
+		children: t(ie, {
 			page: "admin",
-			socket: t,
-			status: r && _(dl, {}),
-			children: r && k.data.value && E.data.value ? _(eu, {}) : _("main", {
+			socket: n,
+			status: a && t(ou, {}),
+			children: a && A.data.value && N.data.value ? t(su, {}) : t("main", {
 				class: "admin denied",
-				children: _(B, {
-					title: N("title"),
-					children: r ? _(R, {
-						resource: k.data.value ? E : k,
+				children: t(B, {
+					title: E("title"),
+					children: a ? t(R, {
+						resource: A.data.value ? N : A,
 						children: () => null
-					}) : _(z, {
+					}) : t(z, {
 						kind: "error",
-						children: N("notAdmin")
+						children: E("notAdmin")
 					})
 				})
 			})
 		})
 	});
 }
-function dl() {
-	return k.data.value ? _("span", {
+function ou() {
+	return A.data.value ? t("span", {
 		class: "cut",
-		children: [N("status.version", { version: M.value }), j.value && ` · ${N("status.readOnly")}`]
+		children: [E("status.version", { version: j.value }), M.value && ` · ${E("status.readOnly")}`]
 	}) : null;
 }
-function eu() {
+function su() {
 	let e = I();
-	return T(() => e.start(), []), T(() => void ur.load(), [M.value]), T(() => void Y.load(), [M.value]), T(() => dn(Y, io), []), _("main", {
+	return r(() => e.start(), []), r(() => void ir.load(), [j.value]), r(() => void Y.load(), [j.value]), r(() => tr(Y, lo), []), t("main", {
 		class: "admin",
 		children: [
-			_(il, {}),
-			_("div", {
+			t(dl, {}),
+			t("div", {
 				class: "admin-page",
 				children: [
-					O.value >= 3 && _(cl, {}),
-					_("div", {
+					k.value >= 3 && t(ru, {}),
+					t("div", {
 						class: "admin-work",
-						children: _(tu, {})
+						children: t(cu, {})
 					}),
-					_(tn, {})
+					t(rn, {})
 				]
 			}),
-			_(dt, {})
+			t(tn, {})
 		]
 	});
 }
-function tu() {
-	let { page: e, version: t, section: n, name: r = "" } = x.value, i = I().generation.value, a = ll.get(e ?? "");
-	return a ? _(a, {}) : e === "integrations" ? _(so, {}) : e === "versions" ? t ? _(nn, { version: Number(t) }, t) : _(an, {}) : !n || !F(n)["x-kind"] ? _(ic, {}) : !r && !P(n) ? _(lc, { section: n }, n) : _(us, {
-		section: n,
-		name: P(n) ? "" : r
-	}, `${n} ${r} ${i}`);
+function cu() {
+	let { page: e, version: n, section: r, name: i = "" } = x.value, a = I().generation.value, o = iu.get(e ?? "");
+	return o ? t(o, {}) : e === "integrations" ? t(ts, {}) : e === "versions" ? n ? t(an, { version: Number(n) }, n) : t(sn, {}) : !r || !F(r)["x-kind"] ? t(uc, {}) : !i && !O(r) ? t(rl, { section: r }, r) : t(ic, {
+		section: r,
+		name: O(r) ? "" : i
+	}, `${r} ${i} ${a}`);
 }
 // src/admin/main.tsx
-var $ = document.getElementById("page");
-await nt(navigator.languages, t), $ && n(_(function() {
-	let e = p.value;
-	return e ? _(ul, { who: e }, e.agent) : _(se, {});
-}, {}), $);
+var lu = document.getElementById("page");
+await ce(navigator.languages, c), lu && _(t(function() {
+	let e = st.value;
+	return e ? t(au, { who: e }, e.agent) : t(de, {});
+}, {}), lu);

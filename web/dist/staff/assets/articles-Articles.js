@@ -1,7 +1,7 @@
-import { F as e, Jn as t, M as n, N as r, Nt as i, P as a, Q as o, Qt as s, Rn as c, Sn as l, Sr as u, Yn as d, Z as f, Zt as p, _r as m, dt as h, f as g, gn as _, kn as v, l as y, mr as b, nr as x, p as S, rn as C, rr as w, sr as T, x as E, xr as D, zn as O } from "./shared.js";
-import { C as k, x as A } from "./talk.js";
+import { $ as e, $t as t, Bn as n, C as r, Cr as i, F as a, Ft as o, I as s, L as c, P as l, Vn as u, Xn as d, Zn as f, an as p, ar as m, en as h, et as g, f as _, gr as v, ir as y, jn as b, l as x, lr as S, p as C, pt as w, vn as T, wn as E, wr as D, yr as O } from "./shared.js";
+import { C as ee, x as te } from "./talk.js";
 // src/admin/articles/i18n.ts
-var j = w({
+var k = m({
 	title: "Articles",
 	intro: "Write or import your help articles. Then an admin can switch on the answer bot and agent assist for a service, under Automation.",
 	choose: "Select an article, or write a new one.",
@@ -52,7 +52,12 @@ var j = w({
 	},
 	"import.base": "Address of your help pages",
 	"import.base.hint": "optional; completes relative links",
+	"import.overwrite": "Overwrite Internal, units and example questions, even if the files do not set them",
+	"import.kept": "These stay internal, although their files do not say so",
+	public: "Public",
+	masked: "Customers will see a part of the text masked, such as an IBAN. An admin can add an exception to the masks.",
 	"import.prune": "Remove all articles that are not in these files",
+	"import.pruneUnits": "Remove all articles of the chosen units that are not in these files",
 	"import.check": "Show changes",
 	"import.tooLarge": "The files are larger than 24 MiB in total. Import them in parts. Nothing was changed.",
 	"import.unreadable": "{name} cannot be read. Nothing was changed.",
@@ -78,21 +83,21 @@ var j = w({
 	"versions.restore": "Restore version {version}",
 	"versions.older": "Older",
 	"versions.newest": "Newest"
-}, { de: () => x(() => import("./articles-de.js"), [], import.meta.url) }), M = 3e5, N = (t) => t.field && t.detail ? O(t.detail) : e(t), P = (e) => g({
+}, { de: () => y(() => import("./articles-de.js"), [], import.meta.url) }), A = 3e5, j = (e) => e.field && e.detail ? u(e.detail) : c(e), M = (e) => _({
 	article: "",
 	view: "",
 	...e
-}, { step: !0 }), F = (e) => ({ "If-Match": String(e) }), I = () => _("GET /v1/knowledge/articles", { timeoutMs: M }), L = (e, t) => _("GET /v1/knowledge/articles/{article}", {
+}, { step: !0 }), N = (e) => ({ "If-Match": String(e) }), P = () => T("GET /v1/knowledge/articles", { timeoutMs: A }), F = (e, t) => T("GET /v1/knowledge/articles/{article}", {
 	path: { article: e },
 	query: t ? { version: t } : {}
 });
-function R(e, t) {
+function ne(e, t) {
 	let n = [...e.toLowerCase()].slice(0, 30).join("").match(/[\p{L}\p{N}]+/gu)?.join("-") ?? "article", r = n;
 	for (let e = 2; t.includes(r); e += 1) r = `${n}-${e}`;
 	return r;
 }
 // src/admin/articles/parts.tsx
-var z = 500, B = [
+var I = 500, L = [
 	"title",
 	"text",
 	"language",
@@ -100,466 +105,487 @@ var z = 500, B = [
 	"units",
 	"questions",
 	"internal"
-], V = [
+], R = [
 	"removed",
 	"changed",
 	"added"
 ];
-function H({ title: e, children: t }) {
-	return p("div", {
+function z({ title: n, children: r }) {
+	return t("div", {
 		class: "row",
 		children: [
-			p("h2", {
+			t("h2", {
 				class: "grow cut",
 				dir: "auto",
-				children: e
+				children: n
 			}),
-			t,
-			p(f, {
+			r,
+			t(e, {
 				bare: !0,
-				icon: h,
-				iconLabel: j("back"),
-				onClick: () => P({})
+				icon: w,
+				iconLabel: k("back"),
+				onClick: () => M({})
 			})
 		]
 	});
 }
-var U = ({ text: e }) => e ? p("p", {
+var B = ({ text: e }) => e ? t("p", {
 	class: "refusal",
 	role: "alert",
 	children: e
 }) : null;
-function W({ label: e, checked: t, onChange: n }) {
-	return p("label", {
+function V({ label: e, checked: n, onChange: r }) {
+	return t("label", {
 		class: "row",
-		children: [p("input", {
+		children: [t("input", {
 			type: "checkbox",
-			checked: t,
-			onChange: ({ currentTarget: e }) => n(e.checked)
+			checked: n,
+			onChange: ({ currentTarget: e }) => r(e.checked)
 		}), e]
 	});
 }
-var G = ({ units: e, may_share: t }) => t && e.length > 1 ? [] : e;
-function K({ list: e, units: t, onChange: n }) {
-	let r = [...new Set([...e.units, ...t])];
-	return r.length < 2 ? null : p("fieldset", { children: [p("legend", { children: [
-		p("b", { children: j("field.units") }),
+var H = ({ units: e, may_share: t }) => t && e.length > 1 ? [] : e;
+function U({ list: e, units: r, onChange: i }) {
+	let a = [...new Set([...e.units, ...r])];
+	return a.length < 2 ? null : t("fieldset", { children: [t("legend", { children: [
+		t("b", { children: k("field.units") }),
 		" ",
-		e.may_share && p("span", {
+		e.may_share && t("span", {
 			class: "soft",
-			children: j("units.hint")
+			children: k("units.hint")
 		})
-	] }), p("div", {
+	] }), t("div", {
 		class: "row wraps",
-		children: r.map((e) => p(W, {
-			label: c(e, C.value?.units.find((t) => t.unit === e)?.title),
-			checked: t.includes(e),
-			onChange: (r) => n(r ? [...t, e] : t.filter((t) => t !== e))
+		children: a.map((e) => t(V, {
+			label: n(e, p.value?.units.find((t) => t.unit === e)?.title),
+			checked: r.includes(e),
+			onChange: (t) => i(t ? [...r, e] : r.filter((t) => t !== e))
 		}, e))
 	})] });
 }
-function q({ title: e, rows: t, open: n }) {
-	return t.length === 0 ? null : p("details", {
+function W({ title: e, rows: n, open: r }) {
+	return n.length === 0 ? null : t("details", {
 		class: "article-changes",
-		open: n,
-		children: [p("summary", { children: e }), p("ul", { children: [t.slice(0, z).map(([e, t], n) => p("li", { children: [
-			p("bdi", { children: e }),
+		open: r,
+		children: [t("summary", { children: e }), t("ul", { children: [n.slice(0, I).map(([e, n], r) => t("li", { children: [
+			t("bdi", { children: e }),
 			" ",
-			p("span", {
+			t("span", {
 				class: "soft",
-				children: t
+				children: n
 			})
-		] }, n)), t.length > z && p("li", {
+		] }, r)), n.length > I && t("li", {
 			class: "soft",
-			children: j("more", { count: t.length - z })
+			children: k("more", { count: n.length - I })
 		})] })]
 	});
 }
-function J({ result: { changes: e, skipped: t } }) {
-	let n = (e) => B.filter((t) => e.includes(t)).map((e) => j(`field.${e}`));
-	return p(u, { children: [
-		p(q, {
-			title: j("skipped", { count: t.length }),
-			rows: t.map(({ source: e, cause: t }) => [e, O(t)]),
-			open: t.some(({ error: e }) => e)
+function G({ result: { changes: e, skipped: n, kept_internal: r } }) {
+	let i = (e) => L.filter((t) => e.includes(t)).map((e) => k(`field.${e}`));
+	return t(D, { children: [
+		t(W, {
+			title: k("skipped", { count: n.length }),
+			rows: n.map(({ source: e, cause: t }) => [e, u(t)]),
+			open: n.some(({ error: e }) => e)
 		}),
-		V.map((t) => {
-			let r = e.filter(({ change: e }) => e === t), i = r.map(({ title: e, fields: t }) => [e, n(t).join(", ")]);
-			return p(q, {
-				title: j(t, { count: r.length }),
-				rows: i,
+		t(W, {
+			title: k("import.kept"),
+			rows: r.map((e) => [e, ""]),
+			open: !0
+		}),
+		t(W, {
+			title: k("masked"),
+			rows: e.filter(({ masked: e }) => e).map(({ title: e }) => [e, ""]),
+			open: !0
+		}),
+		R.map((n) => {
+			let r = e.filter(({ change: e }) => e === n), a = r.map(({ title: e, fields: t, internal: n }) => [e, [k(n ? "field.internal" : "public"), i(t).join(", ")].filter(Boolean).join(" · ")]);
+			return t(W, {
+				title: k(n, { count: r.length }),
+				rows: a,
 				open: r.length <= 20
-			}, t);
+			}, n);
 		}),
-		e.length === 0 && p("p", { children: j("same") })
+		e.length === 0 && t("p", { children: k("same") })
 	] });
 }
 // src/admin/articles/Editor.tsx
-function Y(e) {
-	let { id: t, list: r, reload: i } = e, o = a(async () => t ? L(t) : null, t, r.version), [s, c] = [o.data.value, o.problem.value];
-	return t && !s ? p(U, { text: c ? n(c, N) : "" }) : p(ee, {
+function K(e) {
+	let { id: n, list: r, reload: i } = e, a = s(async () => n ? F(n) : null, n, r.version), [o, c] = [a.data.value, a.problem.value];
+	return n && !o ? t(B, { text: c ? l(c, j) : "" }) : t(q, {
 		...e,
-		stored: s,
-		reload: () => i().then(() => o.load())
+		stored: o,
+		reload: () => i().then(() => a.load())
 	});
 }
-function ee({ id: e, list: t, reload: n, saved: i, stored: a }) {
-	let o = b(() => new v("sessionStorage", `holdfast.articles.${l.peek()?.agent}.`), []), s = T(o.get(e) ?? null), { content: c, from: u } = s.value ?? {
-		content: a ?? {
+function q({ id: n, list: r, reload: o, saved: s, stored: c }) {
+	let l = v(() => new b("sessionStorage", `holdfast.articles.${E.peek()?.agent}.`), []), u = S(l.get(n) ?? null), { content: d, from: f } = u.value ?? {
+		content: c ?? {
 			title: "",
 			text: "",
-			units: G(t)
+			units: H(r)
 		},
-		from: a
-	}, { busy: d, error: m, run: h } = r(N), g = T(!1), x = t.articles.find((t) => t.id === e)?.editable === !1, S = (t) => {
-		[s.value, i.value] = [t, ""], o.set(e, t);
-	}, C = (e) => S({
-		from: u,
+		from: c
+	}, { busy: p, error: m, run: h } = a(j), g = S(!1), _ = r.articles.find((e) => e.id === n)?.editable === !1, y = (e) => {
+		[u.value, s.value] = [e, null], l.set(n, e);
+	}, C = (e) => y({
+		from: f,
 		content: {
-			...c,
+			...d,
 			...e
 		}
 	});
-	D(() => {
-		let e = y();
-		e && !x && C({ questions: [...new Set([...c.questions ?? [], e])] });
+	i(() => {
+		let e = x();
+		e && !_ && C({ questions: [...new Set([...d.questions ?? [], e])] });
 	}, []);
-	let w = async (t) => {
-		let { version: r, articles: a } = await I(), o = a.map((e) => e.id), s = o.includes(e) ? await L(e, r) : null;
-		if (JSON.stringify(s) !== JSON.stringify(u)) return S({
-			content: c,
-			from: s
-		}), m.value = j("conflict"), n();
-		let l = e || R(c.title, o), d = {
-			path: { article: l },
-			header: F(r),
-			timeoutMs: M
-		};
-		t ? await _("PUT /v1/knowledge/articles/{article}", {
-			...d,
-			body: t
-		}) : await _("DELETE /v1/knowledge/articles/{article}", d), await n(), S(null), i.value = l, t && e || P(t ? { article: l } : {});
+	let w = async (e) => {
+		let { version: t, articles: r } = await P(), i = r.map((e) => e.id), a = i.includes(n) ? await F(n, t) : null;
+		if (JSON.stringify(a) !== JSON.stringify(f)) return y({
+			content: d,
+			from: a
+		}), m.value = k("conflict"), o();
+		let c = n || ne(d.title, i), l = {
+			path: { article: c },
+			header: N(t),
+			timeoutMs: A
+		}, { changes: u } = e ? await T("PUT /v1/knowledge/articles/{article}", {
+			...l,
+			body: e
+		}) : await T("DELETE /v1/knowledge/articles/{article}", l);
+		await o(), y(null), s.value = {
+			id: c,
+			isMasked: u.some(({ masked: e }) => e)
+		}, e && n || M(e ? { article: c } : {});
 	};
-	return p("form", {
+	return t("form", {
 		class: "article-form",
-		"aria-busy": d.value,
+		"aria-busy": p.value,
 		onSubmit: (e) => {
-			e.preventDefault(), h(() => w(c));
+			e.preventDefault(), h(() => w(d));
 		},
 		children: [
-			p(H, {
-				title: a?.title ?? j("new"),
-				children: e && p("span", {
+			t(z, {
+				title: c?.title ?? k("new"),
+				children: n && t("span", {
 					class: "soft small-text cut",
-					children: j("id", { id: e })
+					children: k("id", { id: n })
 				})
 			}),
-			p("fieldset", {
-				disabled: x || d.value,
-				children: p(te, {
-					list: t,
-					content: c,
+			t("fieldset", {
+				disabled: _ || p.value,
+				children: t(J, {
+					list: r,
+					content: d,
 					onChange: C
 				})
 			}),
-			p("p", {
+			t("p", {
 				class: "soft",
-				children: j(x ? "foreign" : "personal")
+				children: k(_ ? "foreign" : "personal")
 			}),
-			p(U, { text: m.value }),
-			p("div", {
+			t(B, { text: m.value }),
+			t("div", {
 				class: "row wraps",
-				hidden: x,
+				hidden: _,
 				children: [
-					p(f, {
+					t(e, {
 						primary: !0,
 						type: "submit",
-						children: j("save")
+						children: k("save")
 					}),
-					s.value && p(f, {
+					u.value && t(e, {
 						bare: !0,
-						onClick: () => S(null),
-						children: j("discard")
+						onClick: () => y(null),
+						children: k("discard")
 					}),
-					p("span", {
+					t("span", {
 						class: "grow soft",
 						role: "status",
-						children: e && i.value === e && j("saved")
+						children: s.value?.id === n && `${k("saved")} ${s.value.isMasked ? k("masked") : ""}`
 					}),
-					e && p(f, {
+					n && t(e, {
 						bare: !g.value,
 						onClick: () => {
 							g.value && h(() => w(null)), g.value = !g.value;
 						},
-						children: j(g.value ? "delete.sure" : "delete")
+						children: k(g.value ? "delete.sure" : "delete")
 					})
 				]
 			})
 		]
 	});
 }
-function te({ list: e, content: t, onChange: n }) {
-	let r = (e) => ({
-		label: j(`field.${e}`),
-		value: t[e] ?? "",
-		onInput: ({ currentTarget: t }) => n({ [e]: t.value })
+function J({ list: e, content: n, onChange: r }) {
+	let i = (e) => ({
+		label: k(`field.${e}`),
+		value: n[e] ?? "",
+		onInput: ({ currentTarget: t }) => r({ [e]: t.value })
 	});
-	return p(u, { children: [
-		p(o, {
-			...r("title"),
+	return t(D, { children: [
+		t(g, {
+			...i("title"),
 			required: !0,
 			maxLength: 300
 		}),
-		p("div", {
+		t("div", {
 			class: "pair",
-			children: [p(o, {
-				...r("text"),
+			children: [t(g, {
+				...i("text"),
 				hint: "Markdown",
 				required: !0,
 				lines: 10
-			}), p("section", {
+			}), t("section", {
 				class: "labelled article-preview",
-				"aria-label": j("preview"),
-				children: [p("span", {
+				"aria-label": k("preview"),
+				children: [t("span", {
 					class: "label",
-					children: j("preview")
-				}), p(A, {
-					text: t.text,
+					children: k("preview")
+				}), t(te, {
+					text: n.text,
 					markdown: !0
 				})]
 			})]
 		}),
-		p(o, {
-			label: j("field.questions"),
-			hint: j("questions.hint"),
+		t(g, {
+			label: k("field.questions"),
+			hint: k("questions.hint"),
 			lines: 3,
-			value: t.questions?.join("\n") ?? "",
-			onInput: ({ currentTarget: e }) => n({ questions: e.value.split("\n") })
+			value: n.questions?.join("\n") ?? "",
+			onInput: ({ currentTarget: e }) => r({ questions: e.value.split("\n") })
 		}),
-		p("div", {
+		t("div", {
 			class: "pair",
-			children: [p(o, {
-				...r("url"),
-				hint: j("optional"),
+			children: [t(g, {
+				...i("url"),
+				hint: k("optional"),
 				type: "url"
-			}), p(o, {
-				...r("language"),
-				hint: j("language.hint")
+			}), t(g, {
+				...i("language"),
+				hint: k("language.hint")
 			})]
 		}),
-		p(K, {
+		t(U, {
 			list: e,
-			units: t.units ?? [],
-			onChange: (e) => n({ units: e })
+			units: n.units ?? [],
+			onChange: (e) => r({ units: e })
 		}),
-		p(W, {
-			label: j("internal.long"),
-			checked: t.internal === !0,
-			onChange: (e) => n({ internal: e })
+		t(V, {
+			label: k("internal.long"),
+			checked: n.internal === !0,
+			onChange: (e) => r({ internal: e })
 		})
 	] });
 }
 // src/admin/articles/Import.tsx
-var ne = 24 << 20, X = /\.(md|markdown|mdx|txt|x?html?|[ct]sv|xlsx?|ods|(nd)?jsonl?)$/i, Z = (e) => e.webkitRelativePath.replace(/^[^/]*\//, "") || e.name;
+var Y = 24 << 20, X = /\.(md|markdown|mdx|txt|x?html?|[ct]sv|xlsx?|ods|(nd)?jsonl?)$/i, Z = (e) => e.webkitRelativePath.replace(/^[^/]*\//, "") || e.name;
 function re(e) {
 	return new Promise((t, n) => {
 		let r = new FileReader();
 		r.onload = () => t({
 			name: Z(e),
 			content: String(r.result).split("base64,")[1] ?? ""
-		}), r.onerror = () => n(j("import.unreadable", { name: Z(e) })), r.readAsDataURL(X.test(e.name) ? e : new Blob());
+		}), r.onerror = () => n(k("import.unreadable", { name: Z(e) })), r.readAsDataURL(X.test(e.name) ? e : new Blob());
 	});
 }
-function ie({ list: e, reload: t }) {
-	let n = T({
+function ie({ list: n, reload: r }) {
+	let i = S({
 		files: [],
-		units: G(e)
-	}), i = T(null), a = T(""), { busy: s, error: c, run: l } = r(N), { files: u, prune: d, units: m = [], base_url: h } = n.value, g = (e) => {
-		[n.value, i.value, a.value] = [
+		units: H(n)
+	}), o = S(null), s = S(""), { busy: c, error: l, run: u } = a(j), { files: d, prune: f, overwrite: p, units: m = [], base_url: h } = i.value, _ = (e) => {
+		[i.value, o.value, s.value] = [
 			{
-				...n.value,
+				...i.value,
 				...e
 			},
 			null,
 			""
 		];
 	}, v = async () => {
-		i.value = await _("POST /v1/knowledge/import", {
+		o.value = await T("POST /v1/knowledge/import", {
 			query: { dry_run: !0 },
-			body: n.value,
-			timeoutMs: M
+			body: i.value,
+			timeoutMs: A
 		});
 	}, y = async (e) => {
 		let t = e.filter((e) => !/(^|\/)\./.test(Z(e)));
-		g({ files: [] }), t.reduce((e, t) => e + (X.test(t.name) ? t.size : 0), 0) > ne ? c.value = j("import.tooLarge") : (g({ files: await Promise.all(t.map(re)) }), await v());
+		_({ files: [] }), t.reduce((e, t) => e + (X.test(t.name) ? t.size : 0), 0) > Y ? l.value = k("import.tooLarge") : (_({
+			files: await Promise.all(t.map(re)),
+			folder: e[0]?.webkitRelativePath.split("/")[0] ?? ""
+		}), await v());
 	}, b = async ({ version: e }) => {
-		i.value = null;
-		let r = await _("POST /v1/knowledge/import", {
-			header: F(e),
-			body: n.value,
-			timeoutMs: M
+		o.value = null;
+		let t = await T("POST /v1/knowledge/import", {
+			header: N(e),
+			body: i.value,
+			timeoutMs: A
 		});
-		g({ files: [] }), await t(), a.value = j("applied", {
-			count: r.changes.length,
-			version: r.version
+		_({ files: [] }), await r(), s.value = k("applied", {
+			count: t.changes.length,
+			version: t.version
 		});
-	}, x = i.value;
-	return p("form", {
-		"aria-busy": s.value,
+	}, x = o.value;
+	return t("form", {
+		"aria-busy": c.value,
 		onSubmit: (e) => {
-			e.preventDefault(), l(() => x ? b(x) : v());
+			e.preventDefault(), u(() => x ? b(x) : v());
 		},
 		children: [
-			p(H, { title: j("import.title") }),
-			p("p", {
+			t(z, { title: k("import.title") }),
+			t("p", {
 				class: "soft",
 				children: [
-					j("import.formats"),
+					k("import.formats"),
 					" ",
-					j("personal")
+					k("personal")
 				]
 			}),
-			p("fieldset", {
-				disabled: s.value,
+			t("fieldset", {
+				disabled: c.value,
 				children: [
-					p("div", {
+					t("div", {
 						class: "row wraps",
 						children: [
-							p(Q, {
-								label: j("import.files"),
-								onChoose: (e) => void l(() => y(e))
+							t(Q, {
+								label: k("import.files"),
+								onChoose: (e) => void u(() => y(e))
 							}),
-							p(Q, {
-								label: j("import.folder"),
-								onChoose: (e) => void l(() => y(e)),
+							t(Q, {
+								label: k("import.folder"),
+								onChoose: (e) => void u(() => y(e)),
 								isFolder: !0
 							}),
-							u.length > 0 && p("span", {
+							d.length > 0 && t("span", {
 								class: "soft",
-								children: j("import.chosen", { count: u.length })
+								children: k("import.chosen", { count: d.length })
 							})
 						]
 					}),
-					p(o, {
-						label: j("import.base"),
-						hint: j("import.base.hint"),
+					t(g, {
+						label: k("import.base"),
+						hint: k("import.base.hint"),
 						type: "url",
 						value: h ?? "",
-						onInput: ({ currentTarget: e }) => g({ base_url: e.value })
+						onInput: ({ currentTarget: e }) => _({ base_url: e.value })
 					}),
-					p(K, {
-						list: e,
+					t(U, {
+						list: n,
 						units: m,
-						onChange: (e) => g({ units: e })
+						onChange: (e) => _({ units: e })
 					}),
-					p(W, {
-						label: j("import.prune"),
-						checked: d === !0,
-						onChange: (e) => g({ prune: e })
+					t(V, {
+						label: k("import.overwrite"),
+						checked: p === !0,
+						onChange: (e) => _({ overwrite: e })
+					}),
+					t(V, {
+						label: k(m.length > 0 && m.length < n.units.length ? "import.pruneUnits" : "import.prune"),
+						checked: f === !0,
+						onChange: (e) => _({ prune: e })
 					})
 				]
 			}),
-			p(U, { text: c.value }),
-			x && p(J, { result: x }),
-			p("div", {
+			t(B, { text: l.value }),
+			x && t(G, { result: x }),
+			t("div", {
 				class: "row",
-				children: [u.length > 0 && x?.changes.length !== 0 && p(f, {
+				children: [d.length > 0 && x?.changes.length !== 0 && t(e, {
 					primary: !0,
 					type: "submit",
-					children: x ? j("apply", { count: x.changes.length }) : j("import.check")
-				}), p("span", {
+					children: x ? k("apply", { count: x.changes.length }) : k("import.check")
+				}), t("span", {
 					role: "status",
-					children: s.value ? j("working") : a.value
+					children: c.value ? k("working") : s.value
 				})]
 			})
 		]
 	});
 }
-function Q({ label: e, isFolder: t, onChoose: n }) {
-	let r = m(null);
-	return p(u, { children: [p(f, {
-		onClick: () => r.current?.click(),
-		children: e
-	}), p("input", {
-		ref: r,
+function Q({ label: n, isFolder: r, onChoose: i }) {
+	let a = O(null);
+	return t(D, { children: [t(e, {
+		onClick: () => a.current?.click(),
+		children: n
+	}), t("input", {
+		ref: a,
 		type: "file",
 		hidden: !0,
 		multiple: !0,
-		...t && { webkitdirectory: !0 },
+		...r && { webkitdirectory: !0 },
 		onChange: ({ currentTarget: e }) => {
-			n([...e.files ?? []]), e.value = "";
+			i([...e.files ?? []]), e.value = "";
 		}
 	})] });
 }
 // src/admin/articles/Versions.tsx
-function ae({ list: e, reload: n }) {
-	let i = T(0), o = { before: i.value || e.version + 1 }, { data: c } = a(() => _("GET /v1/knowledge/versions", { query: o }), String(o.before)), l = T(null), { busy: u, error: d, run: m } = r(N), h = async (e) => {
-		let t = await _("POST /v1/knowledge/restore", {
+function ae({ list: n, reload: r }) {
+	let i = S(0), o = { before: i.value || n.version + 1 }, { data: c } = s(() => T("GET /v1/knowledge/versions", { query: o }), String(o.before)), l = S(null), { busy: u, error: f, run: p } = a(j), m = async (e) => {
+		let t = await T("POST /v1/knowledge/restore", {
 			query: { dry_run: !0 },
 			body: { version: e },
-			timeoutMs: M
+			timeoutMs: A
 		});
 		l.value = {
 			version: e,
 			result: t
 		};
 	}, g = async (e, t) => {
-		await _("POST /v1/knowledge/restore", {
-			header: F(t),
+		await T("POST /v1/knowledge/restore", {
+			header: N(t),
 			body: { version: e },
-			timeoutMs: M
-		}), [l.value, i.value] = [null, 0], await n();
-	}, [v, y] = [l.value, c.value?.versions.at(-1)?.version ?? 0];
-	return p("form", {
+			timeoutMs: A
+		}), [l.value, i.value] = [null, 0], await r();
+	}, [_, v] = [l.value, c.value?.versions.at(-1)?.version ?? 0];
+	return t("form", {
 		"aria-busy": u.value,
 		children: [
-			p(H, { title: j("versions") }),
-			p(U, { text: d.value }),
-			e.version === 0 && p("p", {
+			t(z, { title: k("versions") }),
+			t(B, { text: f.value }),
+			n.version === 0 && t("p", {
 				class: "soft",
-				children: j("versions.none")
+				children: k("versions.none")
 			}),
-			p("ul", {
+			t("ul", {
 				class: "article-versions",
-				children: c.value?.versions.map(({ version: n, at: r, author: i }) => p("li", { children: [
-					p("div", {
+				children: c.value?.versions.map(({ version: r, at: i, author: a }) => t("li", { children: [
+					t("div", {
 						class: "row",
 						children: [
-							p("b", { children: j("version", { version: n }) }),
-							p("span", {
+							t("b", { children: k("version", { version: r }) }),
+							t("span", {
 								class: "grow soft",
 								children: [
-									t(r),
+									d(i),
 									" · ",
-									s(i.replace(/^\w+:/, ""))
+									h(a.replace(/^\w+:/, ""))
 								]
 							}),
-							n === e.version ? p("span", {
+							r === n.version ? t("span", {
 								class: "chip",
-								children: j("versions.active")
-							}) : p(f, {
+								children: k("versions.active")
+							}) : t(e, {
 								small: !0,
-								onClick: () => void m(() => h(n)),
-								children: j("versions.compare")
+								onClick: () => void p(() => m(r)),
+								children: k("versions.compare")
 							})
 						]
 					}),
-					v?.version === n && p(J, { result: v.result }),
-					v?.version === n && v.result.changes.length > 0 && p("div", { children: p(f, {
+					_?.version === r && t(G, { result: _.result }),
+					_?.version === r && _.result.changes.length > 0 && t("div", { children: t(e, {
 						primary: !0,
-						onClick: () => void m(() => g(n, v.result.version)),
-						children: j("versions.restore", { version: n })
+						onClick: () => void p(() => g(r, _.result.version)),
+						children: k("versions.restore", { version: r })
 					}) })
-				] }, n))
+				] }, r))
 			}),
-			p("div", {
+			t("div", {
 				class: "row",
-				children: [i.value > 0 && p(f, {
+				children: [i.value > 0 && t(e, {
 					onClick: () => i.value = 0,
-					children: j("versions.newest")
-				}), y > 1 && p(f, {
-					onClick: () => i.value = y,
-					children: j("versions.older")
+					children: k("versions.newest")
+				}), v > 1 && t(e, {
+					onClick: () => i.value = v,
+					children: k("versions.older")
 				})]
 			})
 		]
@@ -568,127 +594,127 @@ function ae({ list: e, reload: n }) {
 // src/admin/articles/Articles.tsx
 var $ = 200, oe = 5e3;
 function se({ tabs: e }) {
-	let t = a(I, ""), { article: r = "", view: i } = S.value, [o, s] = [t.data.value, t.problem.value], c = T(""), l = () => t.load();
-	return D(() => void k(), []), D(() => {
-		let e = o?.search === "indexing" || o?.search === "failing" ? setTimeout(l, oe) : void 0;
+	let n = s(P, ""), { article: r = "", view: a } = C.value, [o, c] = [n.data.value, n.problem.value], u = S(null), d = () => n.load();
+	return i(() => void ee(), []), i(() => {
+		let e = o?.search === "indexing" || o?.search === "failing" ? setTimeout(d, oe) : void 0;
 		return () => clearTimeout(e);
-	}, [o]), p("main", {
-		class: `library articles ${r || i ? "edits" : ""}`,
+	}, [o]), t("main", {
+		class: `library articles ${r || a ? "edits" : ""}`,
 		children: [
-			p("h1", {
+			t("h1", {
 				class: "unseen",
-				children: j("title")
+				children: k("title")
 			}),
-			p("div", {
+			t("div", {
 				class: "entries",
 				children: [
 					e,
-					o && p(ce, {
+					o && t(ce, {
 						list: o,
 						open: r
 					}),
-					s && p("p", {
+					c && t("p", {
 						class: "empty",
 						role: "alert",
-						children: n(s)
+						children: l(c)
 					})
 				]
 			}),
-			p("div", {
+			t("div", {
 				class: "leaf",
 				children: [
-					o && i === "import" && p(ie, {
+					o && a === "import" && t(ie, {
 						list: o,
-						reload: l
+						reload: d
 					}),
-					o && i === "versions" && p(ae, {
+					o && a === "versions" && t(ae, {
 						list: o,
-						reload: l
+						reload: d
 					}),
-					o && (r || i === "new") && p(Y, {
+					o && (r || a === "new") && t(K, {
 						id: r,
 						list: o,
-						reload: l,
-						saved: c
+						reload: d,
+						saved: u
 					}, r),
-					o && !r && !i && p("p", {
+					o && !r && !a && t("p", {
 						class: "empty",
-						children: j(o.articles.length ? "choose" : "intro")
+						children: k(o.articles.length ? "choose" : "intro")
 					})
 				]
 			})
 		]
 	});
 }
-function ce({ list: e, open: t }) {
-	let n = T(""), r = E(n.value), a = e.articles.filter(({ id: e, title: t }) => E(`${t} ${e}`).includes(r)).sort((e, t) => Number(t.embedding_failed) - Number(e.embedding_failed) || e.title.localeCompare(t.title));
-	return p(u, { children: [
-		p("div", {
+function ce({ list: n, open: i }) {
+	let a = S(""), s = r(a.value), c = n.articles.filter(({ id: e, title: t }) => r(`${t} ${e}`).includes(s)).sort((e, t) => Number(t.embedding_failed) - Number(e.embedding_failed) || e.title.localeCompare(t.title));
+	return t(D, { children: [
+		t("div", {
 			class: "row",
-			children: [p("input", {
+			children: [t("input", {
 				type: "search",
 				class: "field",
-				"aria-label": j("find"),
-				placeholder: j("find"),
-				onInput: ({ currentTarget: e }) => n.value = e.value
-			}), p(f, {
-				icon: i,
-				onClick: () => P({ view: "new" }),
-				children: j("new")
+				"aria-label": k("find"),
+				placeholder: k("find"),
+				onInput: ({ currentTarget: e }) => a.value = e.value
+			}), t(e, {
+				icon: o,
+				onClick: () => M({ view: "new" }),
+				children: k("new")
 			})]
 		}),
-		p("div", {
+		t("div", {
 			class: "row article-tools",
 			children: [
-				p("span", {
+				t("span", {
 					class: "grow soft small-text",
 					role: "status",
 					children: [
-						j("count", { count: a.length }),
+						k("count", { count: c.length }),
 						" · ",
-						j(`search.${e.search}`, { error: e.search_error ?? "" })
+						k(`search.${n.search}`, { error: n.search_error ?? "" })
 					]
 				}),
-				p(f, {
+				t(e, {
 					small: !0,
-					onClick: () => P({ view: "import" }),
-					children: j("import")
+					onClick: () => M({ view: "import" }),
+					children: k("import")
 				}),
-				p(f, {
+				t(e, {
 					small: !0,
-					onClick: () => P({ view: "versions" }),
-					children: j("versions")
+					onClick: () => M({ view: "versions" }),
+					children: k("versions")
 				})
 			]
 		}),
-		p("ul", { children: [a.slice(0, $).map(({ id: e, title: n, language: r, internal: i, embedding_failed: a }) => p("li", { children: p("button", {
+		t("ul", { children: [c.slice(0, $).map(({ id: e, title: n, language: r, internal: a, embedding_failed: o }) => t("li", { children: t("button", {
 			type: "button",
-			"aria-current": t === e || void 0,
-			onClick: () => P({ article: e }),
-			children: [p("span", {
+			"aria-current": i === e || void 0,
+			onClick: () => M({ article: e }),
+			children: [t("span", {
 				class: "row",
 				children: [
-					p("span", {
+					t("span", {
 						class: "cut grow",
 						dir: "auto",
 						children: n
 					}),
-					r && p("span", {
+					r && t("span", {
 						class: "soft small-text",
-						children: d(r)
+						children: f(r)
 					}),
-					i && p("span", {
+					a && t("span", {
 						class: "small-text article-internal",
-						children: j("field.internal")
+						children: k("field.internal")
 					})
 				]
-			}), a && p("span", {
+			}), o && t("span", {
 				class: "soft small-text",
-				children: j("search.rejected")
+				children: k("search.rejected")
 			})]
-		}) }, e)), a.length > $ && p("li", {
+		}) }, e)), c.length > $ && t("li", {
 			class: "empty",
-			children: j("narrow")
+			children: k("narrow")
 		})] })
 	] });
 }

@@ -1,8 +1,8 @@
-import { F as e, I as t, M as n, N as r, P as i, St as a, V as o, Yn as s, Z as c, Zt as l, _r as u, ar as d, dt as f, er as p, gn as m, mr as h, nr as g, pr as _, rr as v, sr as y, xr as b, yt as x } from "./shared.js";
-import { i as S } from "./channels.js";
+import { $ as e, $t as t, Cr as n, F as r, I as i, L as a, P as o, R as s, U as c, Zn as l, ar as u, gr as d, hr as f, ir as p, lr as m, nr as h, pt as g, sr as _, vn as v, wt as y, xt as b, yr as x } from "./shared.js";
+import { s as S } from "./channels.js";
 import { x as C } from "./talk.js";
 // src/desk/assist/i18n.ts
-var w = v({
+var w = u({
 	articles: "Articles",
 	"articles.search": "Search articles",
 	"articles.none": "No article matches.",
@@ -29,10 +29,10 @@ var w = v({
 	"translation.confirm": "Send translation",
 	"translation.empty": "There is nothing to translate.",
 	"translation.note": "Before translation: {text}"
-}, { de: () => g(() => import("./assist-de.js"), [], import.meta.url) }), T = 31e4, E = 3, D = () => ({
-	suggestion: _(null),
-	translatesIncoming: _(!1),
-	target: _(""),
+}, { de: () => p(() => import("./assist-de.js"), [], import.meta.url) }), T = 31e4, E = 3, D = () => ({
+	suggestion: f(null),
+	translatesIncoming: f(!1),
+	target: f(""),
 	incoming: new Map()
 }), O = new WeakMap();
 function k(e) {
@@ -49,13 +49,13 @@ async function M(e, t) {
 		e ? e() : --j;
 	}
 }
-var N = (t) => t.code === "model_failed" ? w("failed") : e(t), P = (e) => m("POST /v1/sessions/{session}/assist/draft", {
+var N = (e) => e.code === "model_failed" ? w("failed") : a(e), P = (e) => v("POST /v1/sessions/{session}/assist/draft", {
 	path: { session: e },
 	body: {},
 	timeoutMs: T
 });
 async function F(e) {
-	let t = { language: d.peek() }, { text: n, cut: r } = await m("POST /v1/sessions/{session}/assist/summary", {
+	let t = { language: _.peek() }, { text: n, cut: r } = await v("POST /v1/sessions/{session}/assist/summary", {
 		path: { session: e },
 		body: t,
 		timeoutMs: T
@@ -64,7 +64,7 @@ async function F(e) {
 ${w("summary.cut")}` : n;
 }
 async function I(e, t, n) {
-	return (await m("POST /v1/sessions/{session}/assist/translation", {
+	return (await v("POST /v1/sessions/{session}/assist/translation", {
 		path: { session: e },
 		body: {
 			text: t,
@@ -81,20 +81,20 @@ function R(e, t) {
 }
 // src/desk/assist/Articles.tsx
 var z = 8;
-function B({ one: e }) {
-	let r = y(""), { customer: a, audience: o } = e.facts.value, s = S(e.model).value.events.findLast((e) => e.type === "message" && e.by === a && e.audience === "all" && !e.answer), u = r.value || (s?.type === "message" ? s.text : ""), d = {
-		path: { session: e.session },
+function B({ one: n }) {
+	let r = m(""), { customer: a, audience: c } = n.facts.value, l = S(n.model).value.events.findLast((e) => e.type === "message" && e.by === a && e.audience === "all" && !e.answer), u = r.value || (l?.type === "message" ? l.text : ""), d = {
+		path: { session: n.session },
 		body: {
 			query: u,
 			limit: r.value ? z : null
 		}
-	}, { data: f, problem: p } = i(async () => u ? m("POST /v1/sessions/{session}/assist/articles", d) : null, JSON.stringify(d));
-	return l("section", {
+	}, { data: f, problem: p } = i(async () => u ? v("POST /v1/sessions/{session}/assist/articles", d) : null, JSON.stringify(d));
+	return t("section", {
 		class: "assist-articles",
 		"aria-label": w("articles"),
 		children: [
-			l("h2", { children: w("articles") }),
-			l("input", {
+			t("h2", { children: w("articles") }),
+			t("input", {
 				type: "search",
 				class: "field",
 				"aria-label": w("articles.search"),
@@ -104,103 +104,103 @@ function B({ one: e }) {
 					e.value || (r.value = "");
 				}
 			}),
-			f.value?.articles.map((t) => l(V, {
-				article: t,
-				children: t.message && o === "all" && l(c, {
+			f.value?.articles.map((r) => t(V, {
+				article: r,
+				children: r.message && c === "all" && t(e, {
 					small: !0,
-					onClick: () => R(e, t.message ?? ""),
+					onClick: () => R(n, r.message ?? ""),
 					children: w("insert")
 				})
-			}, t.id)),
-			f.value?.articles.length === 0 && l("p", {
+			}, r.id)),
+			f.value?.articles.length === 0 && t("p", {
 				class: "soft",
 				children: w("articles.none")
 			}),
-			p.value && l(t, { text: n(p.value) })
+			p.value && t(s, { text: o(p.value) })
 		]
 	});
 }
-function V({ article: e, children: t }) {
-	return l("details", {
+function V({ article: e, children: n }) {
+	return t("details", {
 		class: "assist-article",
 		children: [
-			l("summary", { children: [
-				l("bdi", { children: e.title }),
+			t("summary", { children: [
+				t("bdi", { children: e.title }),
 				" ",
-				e.internal && l("span", {
+				e.internal && t("span", {
 					class: "chip",
-					children: [l(x, { size: "small" }), w("internal")]
+					children: [t(b, { size: "small" }), w("internal")]
 				})
 			] }),
-			l(C, {
+			t(C, {
 				text: e.text,
 				markdown: !0
 			}),
-			t
+			n
 		]
 	});
 }
 // src/desk/assist/AssistBar.tsx
 var H = "bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi".split(" ");
-function U({ one: e, onSend: t }) {
-	let { suggestion: r, target: i, translatesIncoming: a } = k(e.model), { data: o, contact: s } = e.facts.value, u = e.draft("all").value, f = i.value || o["customer.language"] || s.language || d.value, p = async (e, t) => {
-		r.value = e;
-		let i = () => r.peek() === e, a = await M(i, t).catch((e) => ({ error: n(e, N) }));
-		i() && (r.value = {
+function U({ one: n, onSend: r }) {
+	let { suggestion: i, target: a, translatesIncoming: s } = k(n.model), { data: c, contact: l } = n.facts.value, u = n.draft("all").value, d = a.value || c["customer.language"] || l.language || _.value, f = async (e, t) => {
+		i.value = e;
+		let n = () => i.peek() === e, r = await M(n, t).catch((e) => ({ error: o(e, N) }));
+		n() && (i.value = {
 			...e,
-			...a
+			...r
 		});
-	}, m = async () => {
-		let { text: t, sources: n } = await P(e.session);
+	}, p = async () => {
+		let { text: e, sources: t } = await P(n.session);
 		return {
-			text: t ?? "",
-			sources: n
+			text: e ?? "",
+			sources: t
 		};
-	}, h = async () => ({ text: await F(e.session) }), g = async () => ({ text: await I(e.session, u, f) }), _ = r.value, v = _?.kind !== "translation" || _.original === u && t;
-	return l("div", {
+	}, m = async () => ({ text: await F(n.session) }), h = async () => ({ text: await I(n.session, u, d) }), g = i.value, v = g?.kind !== "translation" || g.original === u && r;
+	return t("div", {
 		class: "assist",
-		children: [_ && v && l(G, {
-			one: e,
-			onSend: t,
-			shown: _
-		}), l("div", {
+		children: [g && v && t(G, {
+			one: n,
+			onSend: r,
+			shown: g
+		}), t("div", {
 			class: "assist-bar",
 			children: [
-				t && l(c, {
+				r && t(e, {
 					bare: !0,
 					small: !0,
-					onClick: () => void p({ kind: "draft" }, m),
+					onClick: () => void f({ kind: "draft" }, p),
 					children: w("draft.go")
 				}),
-				l(c, {
+				t(e, {
 					bare: !0,
 					small: !0,
-					onClick: () => void p({ kind: "summary" }, h),
+					onClick: () => void f({ kind: "summary" }, m),
 					children: w("summary.go")
 				}),
-				l("label", {
+				t("label", {
 					class: "row grow",
-					children: [l("input", {
+					children: [t("input", {
 						type: "checkbox",
-						checked: a.value,
-						onChange: ({ currentTarget: e }) => a.value = e.checked
+						checked: s.value,
+						onChange: ({ currentTarget: e }) => s.value = e.checked
 					}), w("incoming")]
 				}),
-				t && l("span", {
+				r && t("span", {
 					class: "row",
-					children: [l(c, {
+					children: [t(e, {
 						bare: !0,
 						small: !0,
 						disabled: !u.trim(),
-						onClick: () => void p({
+						onClick: () => void f({
 							kind: "translation",
 							original: u
-						}, g),
+						}, h),
 						children: w("translation.go")
-					}), l(W, {
-						chosen: f,
+					}), t(W, {
+						chosen: d,
 						onChoose: (e) => {
-							i.value = e, _?.kind === "translation" && (r.value = null);
+							a.value = e, g?.kind === "translation" && (i.value = null);
 						}
 					})]
 				})
@@ -208,133 +208,133 @@ function U({ one: e, onSend: t }) {
 		})]
 	});
 }
-function W({ chosen: e, onChoose: t }) {
-	let n = h(() => [...new Set([
+function W({ chosen: e, onChoose: n }) {
+	let r = d(() => [...new Set([
 		e,
-		...p,
+		...h,
 		...H
 	])].map((e) => ({
 		code: e,
-		name: s(e)
+		name: l(e)
 	})).sort((e, t) => e.name.localeCompare(t.name)), [e]);
-	return l("select", {
+	return t("select", {
 		class: "field",
 		"aria-label": w("translation.language"),
 		value: e,
-		onChange: ({ currentTarget: e }) => t(e.value),
-		children: n.map(({ code: e, name: t }) => l("option", {
+		onChange: ({ currentTarget: e }) => n(e.value),
+		children: r.map(({ code: e, name: n }) => t("option", {
 			value: e,
-			children: t
+			children: n
 		}, e))
 	});
 }
-function G({ one: e, onSend: n, shown: { kind: r, text: i, error: a, sources: o, original: s = "" } }) {
-	let u = () => k(e.model).suggestion.value = null, d = (t) => {
-		if (u(), r === "draft") return R(e, t);
-		e.model.thread.post({
+function G({ one: n, onSend: r, shown: { kind: i, text: a, error: o, sources: c, original: l = "" } }) {
+	let u = () => k(n.model).suggestion.value = null, d = (e) => {
+		if (u(), i === "draft") return R(n, e);
+		n.model.thread.post({
 			op: "note",
-			text: r === "summary" ? t : w("translation.note", { text: s.trim() })
-		}), r !== "summary" && (e.draft("all").value = "", n?.(t), document.getElementById("write")?.focus());
+			text: i === "summary" ? e : w("translation.note", { text: l.trim() })
+		}), i !== "summary" && (n.draft("all").value = "", r?.(e), document.getElementById("write")?.focus());
 	};
-	return l("section", {
+	return t("section", {
 		class: "assist-card",
-		"aria-label": w(r),
+		"aria-label": w(i),
 		children: [
-			l("div", {
+			t("div", {
 				class: "row",
 				children: [
-					l("b", { children: w(r) }),
-					l("span", {
+					t("b", { children: w(i) }),
+					t("span", {
 						class: "grow soft small-text",
 						role: "status",
-						children: !a && w(i === void 0 ? "waiting" : i ? "check" : `${r}.empty`)
+						children: !o && w(a === void 0 ? "waiting" : a ? "check" : `${i}.empty`)
 					}),
-					i && l(c, {
+					a && t(e, {
 						small: !0,
-						onClick: () => d(i),
-						children: w(`${r}.confirm`)
+						onClick: () => d(a),
+						children: w(`${i}.confirm`)
 					}),
-					l(c, {
+					t(e, {
 						bare: !0,
 						small: !0,
-						icon: f,
+						icon: g,
 						iconLabel: w("discard"),
 						onClick: u
 					})
 				]
 			}),
-			l(t, { text: a }),
-			i && l(C, {
-				text: i,
+			t(s, { text: o }),
+			a && t(C, {
+				text: a,
 				markdown: !0
 			}),
-			o?.map((e) => l(V, { article: e }, e.id))
+			c?.map((e) => t(V, { article: e }, e.id))
 		]
 	});
 }
 // src/desk/assist/Summary.tsx
-function K({ session: e, note: t, isAutomatic: n, isTemporary: i }) {
-	let { busy: a, error: o, run: s } = r(N), d = u({
+function K({ session: i, note: a, isAutomatic: o, isTemporary: s }) {
+	let { busy: c, error: l, run: u } = r(N), d = x({
 		isShown: !0,
 		text: ""
-	}).current, f = async (n) => {
-		let r = await M(() => d.isShown, () => F(e)), i = t.peek() === d.text ? "" : t.peek();
-		r && d.isShown && (!i || n) && (d.text = r, t.value = L(i, r));
+	}).current, f = async (e) => {
+		let t = await M(() => d.isShown, () => F(i)), n = a.peek() === d.text ? "" : a.peek();
+		t && d.isShown && (!n || e) && (d.text = t, a.value = L(n, t));
 	};
-	return b(() => {
-		n && t.peek() === d.text && s(() => f(!1));
-	}, [n]), b(() => () => {
-		d.isShown = !1, i && t.peek() === d.text && (t.value = "");
-	}, []), l("div", {
+	return n(() => {
+		o && a.peek() === d.text && u(() => f(!1));
+	}, [o]), n(() => () => {
+		d.isShown = !1, s && a.peek() === d.text && (a.value = "");
+	}, []), t("div", {
 		class: "row assist-summary",
-		children: [l("span", {
+		children: [t("span", {
 			class: "grow soft small-text",
 			role: "status",
-			children: a.value ? w("waiting") : o.value || d.text && w("check")
-		}), l(c, {
+			children: c.value ? w("waiting") : l.value || d.text && w("check")
+		}), t(e, {
 			bare: !0,
 			small: !0,
-			disabled: a.value,
-			onClick: () => void s(() => f(!0)),
+			disabled: c.value,
+			onClick: () => void u(() => f(!0)),
 			children: w("summary.go")
 		})]
 	});
 }
 // src/desk/assist/Translation.tsx
-function q({ model: e, event: t }) {
-	let { translatesIncoming: n, incoming: r } = k(e), i = t.type === "message" && t.audience === "all" ? o(t) : "";
-	return r.get(t.seq)?.source !== i && r.delete(t.seq), !n.value || !/\p{L}/u.test(i) ? null : l(J, {
+function q({ model: e, event: n }) {
+	let { translatesIncoming: r, incoming: i } = k(e), a = n.type === "message" && n.audience === "all" ? c(n) : "";
+	return i.get(n.seq)?.source !== a && i.delete(n.seq), !r.value || !/\p{L}/u.test(a) ? null : t(J, {
 		model: e,
-		seq: t.seq,
-		source: i
-	}, i);
+		seq: n.seq,
+		source: a
+	}, a);
 }
-function J({ model: e, seq: t, source: n }) {
-	let { incoming: i } = k(e), { busy: o, error: s, run: f } = r(N), p = u(!0), m = async () => {
-		let r = await M(() => p.current, () => I(e.session, n, d.peek()));
-		r && p.current && i.set(t, {
-			source: n,
-			text: r
+function J({ model: i, seq: a, source: o }) {
+	let { incoming: s } = k(i), { busy: c, error: l, run: u } = r(N), d = x(!0), f = async () => {
+		let e = await M(() => d.current, () => I(i.session, o, _.peek()));
+		e && d.current && s.set(a, {
+			source: o,
+			text: e
 		});
 	};
-	return b(() => (i.has(t) || f(m), () => {
-		p.current = !1;
-	}), []), l("p", {
+	return n(() => (s.has(a) || u(f), () => {
+		d.current = !1;
+	}), []), t("p", {
 		class: "assist-translation",
 		children: [
-			l(a, { size: "small" }),
-			l("span", {
+			t(y, { size: "small" }),
+			t("span", {
 				class: "unseen",
 				children: [w("translation"), ": "]
 			}),
-			l("span", {
+			t("span", {
 				dir: "auto",
-				children: o.value ? w("waiting") : s.value || i.get(t)?.text
+				children: c.value ? w("waiting") : l.value || s.get(a)?.text
 			}),
-			s.value && l(c, {
+			l.value && t(e, {
 				bare: !0,
 				small: !0,
-				onClick: () => void f(m),
+				onClick: () => void u(f),
 				children: w("retry")
 			})
 		]

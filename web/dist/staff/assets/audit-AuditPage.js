@@ -1,11 +1,12 @@
-import { An as e, F as t, Fn as n, N as r, P as i, Q as a, Rn as o, Sn as s, Sr as c, Z as l, Zt as u, _r as d, ar as f, f as p, gn as m, nr as h, p as g, rr as _, s as v, sr as y, vr as b } from "./shared.js";
-import { b as x, q as S } from "./center.js";
-import { t as C } from "./Link.js";
-import { t as w } from "./Notice.js";
-import { t as T } from "./Sheet.js";
-import { i as E } from "./Versions.js";
+import { $ as e, $t as t, Bn as n, F as r, I as i, L as a, Ln as o, Mn as s, ar as c, br as l, et as u, f as d, ir as f, lr as p, p as m, s as h, sr as g, vn as _, wn as v, wr as y, yr as b } from "./shared.js";
+import { J as x, x as S, y as C } from "./center.js";
+import { t as w } from "./Link.js";
+import { t as T } from "./Notice.js";
+import { t as E } from "./Sheet.js";
+import { i as D } from "./Versions.js";
+import { i as O } from "./words.js";
 // src/admin/audit/i18n.ts
-var D = _({
+var k = c({
 	"filter.label": "Filters",
 	"filter.from": "From",
 	"filter.to": "Until",
@@ -33,7 +34,7 @@ var D = _({
 	more: "Show older entries",
 	export: "Export CSV",
 	level: "The audit log needs storage level 3. Raise it under Settings › Storage."
-}, { de: () => h(() => import("./audit-de.js"), [], import.meta.url) }), O = {
+}, { de: () => f(() => import("./audit-de.js"), [], import.meta.url) }), A = {
 	sign_in: "Signed in",
 	sign_out: "Signed out",
 	config_change: "Changed the configuration",
@@ -48,6 +49,7 @@ var D = _({
 	agent_state: "Changed an agent's availability",
 	customer_block: "Blocked a customer",
 	customer_unblock: "Unblocked a customer",
+	record_reopen: "Reopened a conversation",
 	follow_up_reply: "Replied to a follow-up",
 	follow_up_dismiss: "Dismissed a follow-up",
 	record_export: "Exported a list of conversations",
@@ -106,15 +108,18 @@ var D = _({
 	integration_test: "Tested an integration",
 	admin_request: "Requested admin access",
 	gap: "Entries were lost"
-}, k = _(O, { de: () => h(() => import("./audit-actions-de.js"), [], import.meta.url) }), A = Object.keys(O);
-function j(e) {
-	if (x.value) return e;
-	let t = A.find((t) => t === e);
-	return t ? k(t) : o(e);
-}
-var M = (e) => x.value ? e : E(e).replace(/\b[\da-f]{8}(?:-[\da-f]{4}){4}([\da-f]{8})\b/g, "…$1");
+}, j = c(A, { de: () => f(() => import("./audit-actions-de.js"), [], import.meta.url) }), M = Object.keys(A);
 function N(e) {
-	if (x.value) return e;
+	if (S.value) return e;
+	let t = M.find((t) => t === e);
+	return t ? j(t) : n(e);
+}
+var P = (e) => e.replace(/\b([a-z_]+):([^\s,]+)/g, (e, t, n) => C(t)["x-kind"] ? O({
+	section: t,
+	name: n
+}) : e), F = (e) => S.value ? e : P(D(e)).replace(/\b[\da-f]{8}(?:-[\da-f]{4}){4}([\da-f]{8})\b/g, "…$1");
+function I(e) {
+	if (S.value) return e;
 	let t = new Map();
 	return e.filter(({ node: e, request_id: n, actor: r, action: i, object: a, outcome: o }) => {
 		let s = JSON.stringify([
@@ -128,7 +133,7 @@ function N(e) {
 	});
 }
 // src/admin/audit/Entries.tsx
-var P = [
+var L = [
 	"time",
 	"actor",
 	"action",
@@ -136,235 +141,235 @@ var P = [
 	"outcome",
 	"origin"
 ];
-function F({ entries: e }) {
-	let t = new Intl.DateTimeFormat(f.value, {
+function R({ entries: e }) {
+	let n = new Intl.DateTimeFormat(g.value, {
 		dateStyle: "medium",
 		timeStyle: "medium"
 	});
-	return u("section", {
+	return t("section", {
 		class: "audit-entries",
 		tabIndex: 0,
-		"aria-label": D("entries"),
-		children: u("table", {
+		"aria-label": k("entries"),
+		children: t("table", {
 			class: "admin-table",
-			children: [u("thead", { children: u("tr", { children: P.map((e) => u("th", {
+			children: [t("thead", { children: t("tr", { children: L.map((e) => t("th", {
 				scope: "col",
-				children: D(e)
-			}, e)) }) }), u("tbody", { children: e.map((e, n) => u("tr", { children: [
-				u("td", { children: u("time", {
+				children: k(e)
+			}, e)) }) }), t("tbody", { children: e.map((e, r) => t("tr", { children: [
+				t("td", { children: t("time", {
 					dateTime: e.at,
-					children: t.format(new Date(e.at))
+					children: n.format(new Date(e.at))
 				}) }),
-				u("td", { children: u(I, {
+				t("td", { children: t(z, {
 					entry: e,
 					by: "actor"
 				}) }),
-				u("td", { children: u(I, {
+				t("td", { children: t(z, {
 					entry: e,
 					by: "action"
 				}) }),
-				u("td", {
+				t("td", {
 					class: "audit-object",
-					children: [u(I, {
+					children: [t(z, {
 						entry: e,
 						by: "object"
-					}), e.detail && u("p", {
+					}), e.detail && t("p", {
 						class: "soft small-text",
-						children: u("bdi", { children: M(e.detail) })
+						children: t("bdi", { children: F(e.detail) })
 					})]
 				}),
-				u("td", { children: u(L, { entry: e }) }),
-				u("td", {
+				t("td", { children: t(B, { entry: e }) }),
+				t("td", {
 					class: "soft small-text",
 					title: e.request_id,
 					children: [e.address, e.node].filter(Boolean).join(" · ")
 				})
-			] }, n)) })]
+			] }, r)) })]
 		})
 	});
 }
-function I({ entry: e, by: t }) {
-	let n = e[t];
-	return n ? u(C, {
+function z({ entry: e, by: n }) {
+	let r = e[n];
+	return r ? t(w, {
 		to: {
-			...g.value,
-			[t]: n
+			...m.value,
+			[n]: r
 		},
-		children: u("bdi", { children: t === "action" ? j(n) : M(n) })
+		children: t("bdi", { children: n === "action" ? N(r) : F(r) })
 	}) : null;
 }
-function L({ entry: { action: e, outcome: t, count: n } }) {
-	return e === "gap" ? u("span", {
+function B({ entry: { action: e, outcome: n, count: r } }) {
+	return e === "gap" ? t("span", {
 		class: "audit-outcome unknown",
-		children: D("lost", { number: n })
-	}) : u("span", {
-		class: `audit-outcome ${t}`,
-		children: [D(`outcome.${t}`), n > 1 && ` × ${n}`]
+		children: k("lost", { number: r })
+	}) : t("span", {
+		class: `audit-outcome ${n}`,
+		children: [k(`outcome.${n}`), r > 1 && ` × ${r}`]
 	});
 }
 // src/admin/audit/requests.ts
-var R = [
+var V = [
 	"from",
 	"to",
 	"actor",
 	"action",
 	"object"
-], z = 100, B = 20;
-function V(e, t) {
+], H = 100, U = 20;
+function W(e, t) {
 	let n = new Date(`${e}T00:00`);
 	return n.setDate(n.getDate() + t), Number.isNaN(n.getTime()) ? e : n.toISOString();
 }
-async function H(e, t) {
+async function G(e, t) {
 	let n = {
 		entries: [],
 		cursor: t ?? null
 	};
-	for (let t = 0; t < B; t += 1) {
+	for (let t = 0; t < U; t += 1) {
 		let t = {
-			limit: z - n.entries.length,
+			limit: H - n.entries.length,
 			...n.cursor && { cursor: n.cursor }
-		}, r = await m("GET /v1/admin/audit", { query: {
+		}, r = await _("GET /v1/admin/audit", { query: {
 			...e,
 			...t
 		} });
-		if (n.entries.push(...r.entries), n.cursor = r.cursor, !r.cursor || n.entries.length >= z) break;
+		if (n.entries.push(...r.entries), n.cursor = r.cursor, !r.cursor || n.entries.length >= H) break;
 	}
 	return n;
 }
-async function U(t) {
-	let r = 1.5.toLocaleString().includes(",") ? "semicolon" : "comma", i = new URL(`v1/admin/audit?${new URLSearchParams({
-		...t,
+async function K(e) {
+	let t = 1.5.toLocaleString().includes(",") ? "semicolon" : "comma", n = new URL(`v1/admin/audit?${new URLSearchParams({
+		...e,
 		format: "csv",
 		bom: "true",
-		separator: r
-	})}`, n), a = () => Promise.reject(new e(0)), o = await fetch(i, { headers: { Authorization: `Bearer ${s.peek()?.token ?? ""}` } }).catch(a);
-	if (!o.ok) throw new e(o.status, await o.json().catch(() => null));
-	return o.blob().catch(a);
+		separator: t
+	})}`, o), r = () => Promise.reject(new s(0)), i = await fetch(n, { headers: { Authorization: `Bearer ${v.peek()?.token ?? ""}` } }).catch(r);
+	if (!i.ok) throw new s(i.status, await i.json().catch(() => null));
+	return i.blob().catch(r);
 }
-function W(e) {
-	return e.code === "level_too_low" ? D("level") : e.code === "malformed_query" && e.detail || t(e);
+function q(e) {
+	return e.code === "level_too_low" ? k("level") : e.code === "malformed_query" && e.detail || a(e);
 }
 // src/admin/audit/AuditPage.tsx
-function G() {
-	let e = function(e) {
-		let t = Object.fromEntries(R.flatMap((t) => e[t] ? [[t, e[t]]] : []));
-		return t.from &&= V(t.from, 0), t.to &&= V(t.to, 1), t;
-	}(g.value), t = JSON.stringify(e), n = y(0), i = r(W), a = () => i.run(async () => v(await U(e), "audit.csv"));
-	return u(T, {
-		title: S("page.audit"),
+function J() {
+	let n = function(e) {
+		let t = Object.fromEntries(V.flatMap((t) => e[t] ? [[t, e[t]]] : []));
+		return t.from &&= W(t.from, 0), t.to &&= W(t.to, 1), t;
+	}(m.value), i = JSON.stringify(n), a = p(0), o = r(q), s = () => o.run(async () => h(await K(n), "audit.csv"));
+	return t(E, {
+		title: x("page.audit"),
 		class: "audit",
-		actions: u(l, {
-			disabled: i.busy.value,
-			onClick: () => void a(),
-			children: D("export")
+		actions: t(e, {
+			disabled: o.busy.value,
+			onClick: () => void s(),
+			children: k("export")
 		}),
 		children: [
-			u(K, {
-				isFiltered: Object.keys(e).length > 0,
-				onSearch: () => n.value += 1
+			t(Y, {
+				isFiltered: Object.keys(n).length > 0,
+				onSearch: () => a.value += 1
 			}),
-			i.error.value && u(w, {
+			o.error.value && t(T, {
 				kind: "error",
-				children: i.error.value
+				children: o.error.value
 			}),
-			u(q, { query: e }, `${n.value}${t}`)
+			t(X, { query: n }, `${a.value}${i}`)
 		]
 	});
 }
-function K({ isFiltered: e, onSearch: t }) {
-	let n = y(!1), r = (e) => {
-		let r = Object.fromEntries(R.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: i, to: a } = r;
-		n.value = !!i && !!a && a < i, n.value || (p(r, { step: !0 }), t());
-	}, i = (e) => ({
+function Y({ isFiltered: n, onSearch: r }) {
+	let i = p(!1), a = (e) => {
+		let t = Object.fromEntries(V.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: n, to: a } = t;
+		i.value = !!n && !!a && a < n, i.value || (d(t, { step: !0 }), r());
+	}, o = (e) => ({
 		name: e,
-		defaultValue: g.value[e] ?? "",
+		defaultValue: m.value[e] ?? "",
 		autocomplete: "off",
 		spellcheck: !1
-	}), o = d(null), { action: s = "" } = g.value;
-	b(() => {
-		o.current?.reset();
-		let e = o.current?.querySelector("select");
-		e && (e.value = s);
-	}, [g.value]);
-	let f = [...new Set([...A, s])].filter(Boolean).map((e) => ({
+	}), s = b(null), { action: c = "" } = m.value;
+	l(() => {
+		s.current?.reset();
+		let e = s.current?.querySelector("select");
+		e && (e.value = c);
+	}, [m.value]);
+	let f = [...new Set([...M, c])].filter(Boolean).map((e) => ({
 		value: e,
-		label: j(e)
+		label: N(e)
 	}));
-	return f.sort((e, t) => e.label.localeCompare(t.label)), u(c, { children: [u("form", {
-		ref: o,
+	return f.sort((e, t) => e.label.localeCompare(t.label)), t(y, { children: [t("form", {
+		ref: s,
 		class: "admin-toolbar",
-		"aria-label": D("filter.label"),
+		"aria-label": k("filter.label"),
 		onSubmit: (e) => {
-			e.preventDefault(), r(new FormData(e.currentTarget));
+			e.preventDefault(), a(new FormData(e.currentTarget));
 		},
 		children: [
-			u(a, {
-				label: D("filter.from"),
+			t(u, {
+				label: k("filter.from"),
 				type: "date",
 				min: "1970-01-02",
-				...i("from")
+				...o("from")
 			}),
-			u(a, {
-				label: D("filter.to"),
+			t(u, {
+				label: k("filter.to"),
 				type: "date",
 				min: "1970-01-02",
-				...i("to")
+				...o("to")
 			}),
-			u(a, {
-				label: D("actor"),
-				...i("actor")
+			t(u, {
+				label: k("actor"),
+				...o("actor")
 			}),
-			u(a, {
-				label: D("action"),
+			t(u, {
+				label: k("action"),
 				name: "action",
-				emptyLabel: D("action.all"),
+				emptyLabel: k("action.all"),
 				choices: f
 			}),
-			u(a, {
-				label: D("object"),
-				hint: D("object.hint"),
-				...i("object")
+			t(u, {
+				label: k("object"),
+				hint: k("object.hint"),
+				...o("object")
 			}),
-			u(l, {
+			t(e, {
 				type: "submit",
 				primary: !0,
-				children: D("filter.go")
+				children: k("filter.go")
 			}),
-			e && u(C, {
+			n && t(w, {
 				class: "button",
 				to: { page: "audit" },
-				children: D("filter.clear")
+				children: k("filter.clear")
 			})
 		]
-	}), n.value && u(w, {
+	}), i.value && t(T, {
 		kind: "error",
-		children: D("filter.order")
+		children: k("filter.order")
 	})] });
 }
-function q({ query: e }) {
-	let t = i(() => H(e), ""), n = y([]), a = r(W), o = t.data.value ? [t.data.value, ...n.value] : [], s = N(o.flatMap((e) => e.entries)), d = o.at(-1)?.cursor, f = (t) => a.run(async () => n.value = [...n.value, await H(e, t)]);
-	if (t.problem.value) return u(w, {
+function X({ query: n }) {
+	let a = i(() => G(n), ""), o = p([]), s = r(q), c = a.data.value ? [a.data.value, ...o.value] : [], l = I(c.flatMap((e) => e.entries)), u = c.at(-1)?.cursor, d = (e) => s.run(async () => o.value = [...o.value, await G(n, e)]);
+	if (a.problem.value) return t(T, {
 		kind: "error",
-		children: W(t.problem.value.details)
+		children: q(a.problem.value.details)
 	});
-	let p = D(o.length === 0 ? "loading" : d ? "noneYet" : "none");
-	return u(c, { children: [
-		s.length > 0 && u(F, { entries: s }),
-		a.error.value && u(w, {
+	let f = k(c.length === 0 ? "loading" : u ? "noneYet" : "none");
+	return t(y, { children: [
+		l.length > 0 && t(R, { entries: l }),
+		s.error.value && t(T, {
 			kind: "error",
-			children: a.error.value
+			children: s.error.value
 		}),
-		u("div", {
+		t("div", {
 			class: "row audit-end",
-			children: [d && u(l, {
-				onClick: () => void f(d),
-				children: D("more")
-			}), u("p", {
+			children: [u && t(e, {
+				onClick: () => void d(u),
+				children: k("more")
+			}), t("p", {
 				class: "soft",
 				role: "status",
-				children: a.busy.value ? D("loading") : s.length > 0 ? D("shown", { number: s.length }) : p
+				children: s.busy.value ? k("loading") : l.length > 0 ? k("shown", { number: l.length }) : f
 			})]
 		})
 	] });
 }
-export { G as default };
+export { J as default };

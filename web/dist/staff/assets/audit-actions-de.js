@@ -14,6 +14,7 @@ var e = {
 	agent_state: "Verfügbarkeit eines Agenten geändert",
 	customer_block: "Kunden gesperrt",
 	customer_unblock: "Kunden entsperrt",
+	record_reopen: "Gespräch wieder geöffnet",
 	follow_up_reply: "Rückmeldung gesendet",
 	follow_up_dismiss: "Rückmeldung verworfen",
 	record_export: "Gesprächsliste exportiert",

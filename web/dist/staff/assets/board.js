@@ -1,6 +1,6 @@
-import { J as e, Zt as t, dr as n, kn as r, nr as i, p as a, pr as o, qn as s, rn as c, rr as l, sn as u, x as d } from "./shared.js";
+import { $t as e, C as t, X as n, Yn as r, an as i, ar as a, hr as o, ir as s, jn as c, ln as l, p as u, pr as d } from "./shared.js";
 // src/watch/i18n.ts
-var f = l({
+var f = a({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -196,7 +196,7 @@ var f = l({
 	"outcome.declined": "Declined",
 	"outcome.timed_out": "Missed",
 	"outcome.withdrawn": "Withdrawn"
-}, { de: () => i(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => s(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function p(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -213,17 +213,17 @@ function m({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function h(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: s, unitOf: c, nameOf: l }) {
-	let u = d(o).split(/\s+/).filter(Boolean);
+function h(e, { state: n = "", unit: r = "", queue: i = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
+	let d = t(s).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let o = e.state === "waiting" && Date.parse(e.since) <= s, f = !t || e.state === t || t === "late" && o || t === "overdue" && !!e.overdue, p = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), m = d([
+		let s = e.state === "waiting" && Date.parse(e.since) <= c, f = !n || e.state === n || n === "late" && s || n === "overdue" && !!e.overdue, p = (!i || e.queue === i) && (!a || e.service === a) && (!o || e.agent === o), m = t([
 			e.nick,
 			e.queue,
 			e.service,
 			e.agent,
-			e.agent && l(e.agent)
+			e.agent && u(e.agent)
 		].filter(Boolean).join(" "));
-		return f && p && (!n || c(e.service) === n) && u.every((e) => m.includes(e));
+		return f && p && (!r || l(e.service) === r) && d.every((e) => m.includes(e));
 	});
 }
 function g(e) {
@@ -253,26 +253,26 @@ var y = [
 	300,
 	600,
 	1800
-], b = new r("localStorage", "holdfast.watch."), x = o(b.get("limit") ?? 120), S = n(() => {
-	let e = Number(a.value.limit);
+], b = new c("localStorage", "holdfast.watch."), x = o(b.get("limit") ?? 120), S = d(() => {
+	let e = Number(u.value.limit);
 	return e > 0 ? e : x.value;
 });
 function C(e) {
 	x.value = e, b.set("limit", e);
 }
-function w(t) {
-	if (!t) return {
+function w(e) {
+	if (!e) return {
 		seconds: 0,
 		part: 0,
 		heat: ""
 	};
-	let n = Math.max(0, Math.floor((e.value - Date.parse(t)) / 1e3));
+	let t = Math.max(0, Math.floor((n.value - Date.parse(e)) / 1e3));
 	return {
-		seconds: n,
-		part: Math.min(1, n / S.value),
+		seconds: t,
+		part: Math.min(1, t / S.value),
 		heat: function(e, t) {
 			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
-		}(n, S.value)
+		}(t, S.value)
 	};
 }
 var T = 6e4;
@@ -300,68 +300,68 @@ var O = class {
 	}
 };
 // src/watch/board/Tiles.tsx
-function k({ board: n, trend: r }) {
-	let { queues: i, agents: a, open: o, more: c } = n, l = i.reduce((e, t) => e + t.waiting, 0), d = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(d?.longest_since), m = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = i.map(({ queue: t }) => D(r, t, e.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return t("dl", {
+function k({ board: t, trend: i }) {
+	let { queues: a, agents: o, open: s, more: c } = t, u = a.reduce((e, t) => e + t.waiting, 0), d = a.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(d?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = a.map(({ queue: e }) => D(i, e, n.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return e("dl", {
 		class: "card tiles",
 		children: [
-			t(A, {
+			e(A, {
 				name: f("tile.line"),
-				value: String(l),
+				value: String(u),
 				more: y === void 0 ? "" : f("tile.hourAgo", { count: y })
 			}),
-			t(A, {
+			e(A, {
 				name: f("tile.longest"),
-				value: d ? s(p.seconds) : "–",
+				value: d ? r(p.seconds) : "–",
 				more: d ? f("tile.where", {
-					queue: u(d.queue),
-					time: s(S.value)
+					queue: l(d.queue),
+					time: r(S.value)
 				}) : f("tile.nobody"),
 				heat: p.heat
 			}),
-			t(A, {
+			e(A, {
 				name: f("tile.room"),
 				value: String(h.length),
 				more: f("tile.signedIn", { count: m.length }),
-				heat: l > 0 && h.length === 0 ? "hot" : ""
+				heat: u > 0 && h.length === 0 ? "hot" : ""
 			}),
-			t(A, {
+			e(A, {
 				name: f("tile.open"),
-				value: String(o.length + c.open),
+				value: String(s.length + c.open),
 				more: f("tile.more", { count: g })
 			}),
-			!!n.follow_ups && t(A, {
+			!!t.follow_ups && e(A, {
 				name: f("tile.followUps"),
-				value: String(n.follow_ups),
+				value: String(t.follow_ups),
 				more: f("tile.allUnits")
 			})
 		]
 	});
 }
-function A({ name: e, value: n, more: r, heat: i = "" }) {
-	return t("div", {
+function A({ name: t, value: n, more: r, heat: i = "" }) {
+	return e("div", {
 		class: `tile ${i}`,
 		children: [
-			t("dt", { children: e }),
-			t("dd", {
+			e("dt", { children: t }),
+			e("dd", {
 				class: "figure",
 				children: n
 			}),
-			t("dd", { children: r })
+			e("dd", { children: r })
 		]
 	});
 }
 // src/watch/board/unit.ts
 function j(e, t) {
-	let n = c.value;
+	let n = i.value;
 	if (!t || !n) return e;
-	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), o = ({ service: e }) => i.has(e);
+	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
 	return {
 		...e,
 		queues: e.queues.filter(({ queue: e }) => r.has(e)),
-		agents: e.agents.filter(({ agent: e }) => a.has(e)),
-		waiting: e.waiting.filter(o),
-		open: e.open.filter(o),
+		agents: e.agents.filter(({ agent: e }) => o.has(e)),
+		waiting: e.waiting.filter(s),
+		open: e.open.filter(s),
 		today: e.today && {
 			...e.today,
 			queues: e.today.queues.filter(({ queue: e }) => r.has(e))

@@ -1,6 +1,6 @@
-import { An as e, P as t, ar as n, dr as r, fr as i, gn as a, j as o, kn as s, nr as c, pr as l, rr as u, xr as ee } from "./shared.js";
+import { Cr as e, I as t, Mn as n, N as r, ar as i, hr as a, ir as o, jn as s, mr as c, pr as l, sr as ee, vn as u } from "./shared.js";
 // src/admin/i18n/changes-en.ts
-var d = {
+var te = {
 	"change.title": "What will change",
 	"change.pending": {
 		one: "Review {count} change",
@@ -81,6 +81,7 @@ var d = {
 	"retention.deletes.agent_days": "From {time}, agents' working days older than {keep} are permanently deleted.",
 	"retention.deletes.audit": "From {time}, audit entries older than {keep} are permanently deleted.",
 	"retention.estimate": "Estimated number affected now: up to {count}.",
+	"retention.none": "Nothing is that old yet.",
 	"retention.capped": "The estimate stopped counting at {count}; more may be affected.",
 	"retention.conversations": "From {time}, conversations of {service} are deleted after {keep}.",
 	"retention.contacts": "From {time}, contacts without conversations are deleted after {keep}.",
@@ -90,8 +91,8 @@ var d = {
 	"retention.review": "Change the period",
 	"retention.paused": "Retention is paused because the server's clock jumped. Confirm the date under",
 	"agent.reset": {
-		one: "Reset password",
-		other: "Reset {count} passwords"
+		one: "Set temporary password",
+		other: "Set {count} temporary passwords"
 	},
 	"agent.resetExplain": {
 		one: "{name} is signed out and gets a temporary password, to be changed at the next sign-in. This is applied at once.",
@@ -137,7 +138,7 @@ var d = {
 	"failed.newest": "These are the newest {count}.",
 	"failed.none": "No conversation that you can see has a failed delivery.",
 	"failed.forbidden": "Listing conversations requires the role supervisor."
-}, f = {
+}, d = {
 	"help.flow": "A flow decides what happens in a chat: it greets, asks questions and chooses a queue.",
 	"help.channel": "Customers write by email or in a messenger, and agents answer in the desk.",
 	"help.oneUnit:unit": "If parts of your company must not see each other's conversations, add an entry for each.",
@@ -154,6 +155,9 @@ var d = {
 	"help.page:versions": "The history of changes: undo or roll back.",
 	"help.agent.password_hash": "It is required unless the agent is invited or uses single sign-on.",
 	"help.key.key_sha256": "Programs send it as a bearer token.",
+	"help.messaging.public_url": "The internet address of your Holdfast, such as `https://chat.example.com`. The person who installed it can tell you.",
+	"help.privacy.separate_units": "Gives a customer a separate contact in each unit, unless one unit reads the other's contacts or both use the same `identity_realm`.",
+	"help.queue.limit": "When this many customers wait, new ones are told that the queue is full.",
 	"help.hours.open": "A day may have several time ranges, and a range may end after midnight.",
 	"help.hours.zone": "Type a large city, such as Berlin, and choose from the list.",
 	"help.service.title": "Customers see it at the top of the widget.",
@@ -171,9 +175,9 @@ var d = {
 	"help.appearance.accent": "Your brand color. It is adjusted where text would be hard to read.",
 	"help.appearance.headline": "By default a welcome in the customer's language.",
 	"help.appearance.side": "Where your website shows the chat button."
-}, te = {
+}, f = {
+	...te,
 	...d,
-	...f,
 	title: "Administration",
 	loading: "Loading…",
 	notAdmin: "Only admins can use the console. Ask an admin to give your account the role admin.",
@@ -247,6 +251,13 @@ var d = {
 	"new.taken": "“{name}” already exists. Choose another name.",
 	"new.dispositions": "solved, unsolved, no response, spam",
 	"new.continue": "Continue",
+	"members.queue": "Agents",
+	"members.unit": "Staff",
+	"members.queue.about": "They are offered the customers who wait in this queue.",
+	"members.unit.about": "Only they see this unit's conversations and reports. To offer a chat, also add an entry for it under [queue] and [service].",
+	"members.none": "Nobody is selected yet.",
+	"members.search": "Search the team",
+	"members.more": "At most {count} are shown. Search to find others.",
 	"entry.delete": "Delete",
 	"entry.remove": "Remove these settings",
 	"entry.deleted": "This will be deleted when you apply the change.",
@@ -611,7 +622,7 @@ var d = {
 	queues: "Queues",
 	rate: "Requests per second",
 	reads: "Also reads contacts of",
-	reasons: "Reasons for not ready",
+	reasons: "Reasons for being unavailable",
 	imap: "IMAP server",
 	since: "Read email since",
 	authentication_server: "Server that authenticates senders",
@@ -676,6 +687,9 @@ var d = {
 	template: "Templates",
 	"agent.email": "Email address",
 	second_factor: "Two-step verification required for",
+	share_sign_in: "One sign-in for all tabs",
+	encryption_key: "Encryption key",
+	previous_encryption_key: "Previous encryption key",
 	staff_url: "Address of the staff pages",
 	temporary_password: "Must change the password",
 	text: "Text",
@@ -712,12 +726,12 @@ var d = {
 	words: "Handover words",
 	wrap_up_max: "Longest wrap-up",
 	zone: "Time zone"
-}, ne = u(te, { de: () => c(() => import("./admin-de.js"), [], import.meta.url) }), re = u(p, { de: () => c(() => import("./admin-labels-de.js"), [], import.meta.url) }), m = l({});
-i(() => {
-	n.value.toLowerCase().startsWith("de") && c(() => import("./admin-help-de.js").then((e) => m.value = e.default, () => {}), [], import.meta.url);
+}, m = i(f, { de: () => o(() => import("./admin-de.js"), [], import.meta.url) }), ne = i(p, { de: () => o(() => import("./admin-labels-de.js"), [], import.meta.url) }), h = a({});
+c(() => {
+	ee.value.toLowerCase().startsWith("de") && o(() => import("./admin-help-de.js").then((e) => h.value = e.default, () => {}), [], import.meta.url);
 });
 // src/admin/parts/poll.ts
-function h(e, t) {
+function g(e, t) {
 	let n = !1, r = setInterval(async () => {
 		n || document.hidden || (n = !0, await e.load(), n = !1);
 	}, t);
@@ -725,15 +739,15 @@ function h(e, t) {
 		clearInterval(r), e.cancel();
 	};
 }
-function g(e, n, r = null) {
-	let i = t(e, "", r);
-	return ee(() => h(i, n), [i]), i;
+function _(n, r, i = null) {
+	let a = t(n, "", i);
+	return e(() => g(a, r), [a]), a;
 }
 // src/admin/model/values.ts
-var _ = (e) => typeof e == "object" && !Array.isArray(e), v = (e) => _(e) ? e : {}, y = (e) => e === void 0 ? [] : Array.isArray(e) ? e : [e], ie = (e) => /^\s*(true|yes)\s*$/i.test(String(e)), b = (e) => typeof e == "string" && e.startsWith("(hidden"), x = (e) => typeof e == "string" && e.startsWith("file:"), S = (e, t) => _(e) && Object.hasOwn(e, t) ? e[t] : void 0, C = (e, t) => t.reduce(S, e);
+var v = (e) => typeof e == "object" && !Array.isArray(e), y = (e) => v(e) ? e : {}, b = (e) => e === void 0 ? [] : Array.isArray(e) ? e : [e], re = (e) => /^\s*(true|yes)\s*$/i.test(String(e)), ie = (e) => typeof e == "string" && e.startsWith("(hidden"), x = (e) => typeof e == "string" && e.startsWith("file:"), S = (e, t) => v(e) && Object.hasOwn(e, t) ? e[t] : void 0, C = (e, t) => t.reduce(S, e);
 function w(e, t, n) {
 	let r = {
-		...v(e),
+		...y(e),
 		[t]: n ?? ""
 	};
 	return n === void 0 && delete r[t], r;
@@ -744,106 +758,109 @@ function T(e, t, n) {
 }
 var E = (e) => Object.keys(e).length === 0;
 function D(e, t) {
-	return Array.isArray(e) && Array.isArray(t) ? e.length === t.length && e.every((e, n) => D(e, t[n])) : !_(e) || !_(t) ? e === t : Object.keys({
+	return Array.isArray(e) && Array.isArray(t) ? e.length === t.length && e.every((e, n) => D(e, t[n])) : !v(e) || !v(t) ? e === t : Object.keys({
 		...e,
 		...t
 	}).every((n) => D(S(e, n), S(t, n)));
 }
 function O(e, t, n = []) {
-	return D(e, t) ? [] : _(t) && (_(e) || e === void 0 && !E(t)) ? Object.keys({
-		...v(e),
+	return D(e, t) ? [] : v(t) && (v(e) || e === void 0 && !E(t)) ? Object.keys({
+		...y(e),
 		...t
 	}).flatMap((r) => O(S(e, r), S(t, r), [...n, r])) : [n];
 }
-var k = (e) => e.map((e) => /^[\w-]+$/.test(e) ? e : JSON.stringify(e)).join("."), A = (e, t) => `${e}.`.startsWith(`${t}.`) || `${t}.`.startsWith(`${e}.`);
+var k = (e) => e.map((e) => /^[\w-]+$/.test(e) ? e : JSON.stringify(e)).join("."), ae = (e, t) => `${e}.`.startsWith(`${t}.`) || `${t}.`.startsWith(`${e}.`);
 // src/admin/model/schema.ts
-function j(e) {
+function A(e) {
 	return e["x-kind"] === "list" ? e.anyOf?.[1] ?? {} : e.items ?? (e.additionalProperties || e);
 }
-var M = (e) => e?.anyOf?.[0]?.enum ?? [], N = (e) => !!(e["x-secret"] ?? j(e)["x-secret"]);
-function P(e, t) {
+var oe = (e) => e?.anyOf?.[0]?.enum ?? [], j = (e) => !!(e["x-secret"] ?? A(e)["x-secret"]);
+function M(e, t) {
 	let n = e["x-tag"];
 	if (!n) return;
 	let r = String(S(t, n) ?? "").trim().toLowerCase();
 	return e.anyOf?.find(({ title: e }) => e === r) ?? e.anyOf?.[0];
 }
-var F = (e) => e["x-kind"] ? [e] : (e.anyOf ?? []).flatMap(F);
-function I(e, t, n) {
-	let r = F(e.properties?.[t] ?? {}), i = (e.anyOf ?? []).filter((e) => e["x-order"]?.includes(t)), a = n ? i.indexOf(n) - (i.length - r.length) : 0;
+var N = (e) => e["x-kind"] ? [e] : (e.anyOf ?? []).flatMap(N);
+function P(e, t, n) {
+	let r = N(e.properties?.[t] ?? {}), i = (e.anyOf ?? []).filter((e) => e["x-order"]?.includes(t)), a = n ? i.indexOf(n) - (i.length - r.length) : 0;
 	return r[Math.max(0, a)] ?? {};
 }
-function ae(e, t) {
-	let n = P(e, t);
+function se(e, t) {
+	let n = M(e, t);
 	return [e, ...n ? [n] : []].flatMap((t) => (t["x-order"] ?? []).map((r) => ({
 		name: r,
-		schema: I(e, r, n),
+		schema: P(e, r, n),
 		required: t.required?.includes(r) ?? !1,
 		ofVariant: t === n
 	})));
 }
-function L(e, t) {
-	return t.reduce((e, t) => e.properties ? I(e, t) : j(e), e);
+function F(e, t) {
+	return t.reduce((e, t) => e.properties ? P(e, t) : A(e), e);
 }
-function oe(e) {
+function ce(e) {
 	return e.default !== void 0 || e["x-kind"] !== "list" ? e.default : (/By default (`[^`]+`(?:(?:, | and )`[^`]+`)*)\.$/.exec(e.description ?? "")?.[1])?.split("`").filter((e, t) => t % 2 == 1);
 }
-function R(e, t, n) {
-	return N(e) ? y(t).some(n) : Array.isArray(t) ? t.some((t) => R(j(e), t, n)) : typeof t == "object" && Object.entries(t).some(([t, r]) => R(L(e, [t]), r, n));
+function I(e, t, n) {
+	return j(e) ? b(t).some(n) : Array.isArray(t) ? t.some((t) => I(A(e), t, n)) : typeof t == "object" && Object.entries(t).some(([t, r]) => I(F(e, [t]), r, n));
 }
 // src/admin/model/view.ts
-var z = new s("localStorage", "holdfast.admin."), B = l(z.get("technical") ?? !1);
-i(() => void z.set("technical", B.value));
+var L = new s("localStorage", "holdfast.admin."), R = a(L.get("technical") ?? !1);
+c(() => void L.set("technical", R.value));
 // src/admin/model/center.ts
-var V = 5e3, H = 6e4, U = new o(() => a("GET /v1/admin/config", { timeoutMs: H })), W = new o(async () => await a("GET /v1/admin/config/schema", {})), G = l(0), K = r(() => Math.max(G.value, U.data.value?.version ?? 0)), se = r(() => U.data.value?.mode === "read-only"), ce = r(() => U.data.value?.level ?? 0);
+var z = 5e3, B = 6e4, V, H = new r(async () => {
+	let e = await u("GET /v1/admin/config", { timeoutMs: B });
+	return V ??= e.public_url ?? "", e;
+}), U = l(() => H.data.value?.public_url === V), W = new r(async () => await u("GET /v1/admin/config/schema", {})), G = a(0), K = l(() => Math.max(G.value, H.data.value?.version ?? 0)), le = l(() => H.data.value?.mode === "read-only"), ue = l(() => H.data.value?.level ?? 0);
 function q(e) {
-	G.value = Math.max(G.peek(), e), U.load();
+	G.value = Math.max(G.peek(), e), H.load();
 }
-var le = (t) => t.catch((t) => {
-	throw t instanceof e && t.status === 412 && q(t.details.version), t;
+var de = (e) => e.catch((e) => {
+	throw e instanceof n && e.status === 412 && q(e.details.version), e;
 });
-function ue() {
-	return W.load(), U.load(), h(U, V);
+function J() {
+	return W.load(), H.load(), g(H, z);
 }
-var J = (e) => W.data.value?.properties?.[e] ?? {}, Y = (e) => J(e)["x-kind"] === "table", de = (e) => j(J(e)), X = (e, t = {}) => a("GET /v1/admin/config/{section}", {
+var Y = (e) => W.data.value?.properties?.[e] ?? {}, et = (e) => Y(e)["x-kind"] === "table", tt = (e) => A(Y(e)), X = (e, t = {}) => u("GET /v1/admin/config/{section}", {
 	path: { section: e },
 	query: t,
-	timeoutMs: H
+	timeoutMs: B
 });
-async function Z({ section: t, name: n }) {
-	if (!n) {
-		let { version: e, entries: r } = await X(t);
+async function Z({ section: e, name: t }) {
+	if (!t) {
+		let { version: n, entries: r } = await X(e);
 		return {
-			section: t,
-			name: n,
-			version: e,
+			section: e,
+			name: t,
+			version: n,
 			base: r[0]?.values
 		};
 	}
 	let r = K.peek();
 	try {
-		let e = await a("GET /v1/admin/config/{section}/{name}", {
+		let n = await u("GET /v1/admin/config/{section}/{name}", {
 			path: {
-				section: t,
-				name: n
+				section: e,
+				name: t
 			},
-			timeoutMs: H
-		}), r = t === "flow" ? { toml: e.toml } : e.values;
+			timeoutMs: B
+		}), r = e === "flow" ? { toml: n.toml } : n.values;
 		return {
-			section: t,
-			name: n,
-			version: e.version,
+			section: e,
+			name: t,
+			version: n.version,
 			base: r
 		};
 	} catch (i) {
-		if (i instanceof e && i.status === 404) return {
-			section: t,
-			name: n,
+		if (i instanceof n && i.status === 404) return {
+			section: e,
+			name: t,
 			version: r
 		};
 		throw i;
 	}
 }
-async function et(e) {
+async function nt(e) {
 	let { version: t, entries: n, cursor: r } = await X(e.section, { q: e.name });
 	return r || n.some(({ name: t }) => t === e.name) ? Z(e) : {
 		section: e.section,
@@ -851,5 +868,9 @@ async function et(e) {
 		version: t
 	};
 }
-var Q = l(!1), tt = r(() => $("unit") === 1 && !Q.value && !B.value), $ = (e) => U.data.value?.sections.find(({ name: t }) => t === e)?.count ?? 0, nt = new o(async () => new Map((await Promise.all(["service", "queue"].map(async (e) => (await X(e)).entries.map(({ name: t, values: n }) => [`${e} ${t}`, n.title])))).flat()));
-export { ie as A, D as B, oe as C, ae as D, N as E, E as F, h as G, C as H, x as I, re as J, g as K, b as L, v as M, O as N, L as O, S as P, _ as R, M as S, R as T, w as U, k as V, T as W, p as X, m as Y, f as Z, W as _, de as a, B as b, tt as c, ce as d, X as f, Z as g, U as h, $ as i, y as j, P as k, se as l, le as m, K as n, et as o, q as p, ne as q, Q as r, ue as s, H as t, Y as u, J as v, j as w, z as x, nt as y, A as z };
+var Q = a(!1), rt = l(() => $("unit") === 1 && !Q.value && !R.value), $ = (e) => H.data.value?.sections.find(({ name: t }) => t === e)?.count ?? 0, it = new r(async () => new Map((await Promise.all([
+	"service",
+	"queue",
+	"unit"
+].map(async (e) => (await X(e)).entries.map(({ name: t, values: n }) => [`${e} ${t}`, n.title])))).flat()));
+export { M as A, ae as B, oe as C, j as D, I as E, S as F, T as G, k as H, E as I, m as J, g as K, x as L, b as M, y as N, se as O, O as P, d as Q, ie as R, L as S, A as T, C as U, D as V, w as W, h as X, ne as Y, p as Z, Z as _, $ as a, it as b, J as c, et as d, ue as f, H as g, de as h, U as i, re as j, F as k, rt as l, q as m, K as n, tt as o, X as p, _ as q, Q as r, nt as s, B as t, le as u, W as v, ce as w, R as x, Y as y, v as z };

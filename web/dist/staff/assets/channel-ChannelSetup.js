@@ -1,17 +1,17 @@
-import { I as e, Jt as t, N as n, P as r, Q as i, Rn as a, Sr as o, Z as s, Zt as c, _r as l, f as u, gn as d, p as f, sr as p, st as m, ut as h, x as g, xr as _ } from "./shared.js";
+import { $ as e, $t as t, Bn as n, C as r, Cr as i, F as a, I as o, R as s, Xt as c, et as l, f as u, ft as d, lr as f, lt as p, p as m, vn as h, wr as g, yr as _ } from "./shared.js";
 import { a as v } from "./Link.js";
 import { t as y } from "./Notice.js";
 import { t as b } from "./EntryForm.js";
-import { D as x, F as S, G as C, M as w, P as T, U as E, a as D, b as O, n as k, t as A } from "./center.js";
-import { a as j, t as M } from "./words.js";
-import { t as N } from "./Fold.js";
-import { n as P, r as F } from "./providers.js";
-import { n as I } from "./Copy.js";
-import { t as L } from "./Advice.js";
-import { o as R, s as z } from "./Fields.js";
-import { t as B } from "./Loaded.js";
+import { F as x, I as S, K as C, N as w, O as T, W as E, n as D, o as O, t as k, x as A } from "./center.js";
+import { a as j, r as M, t as N } from "./words.js";
+import { t as P } from "./Fold.js";
+import { n as F, r as I } from "./providers.js";
+import { n as L } from "./Copy.js";
+import { t as R } from "./Advice.js";
+import { o as z, s as B } from "./Fields.js";
+import { t as V } from "./Loaded.js";
 // src/admin/sections/channel/Account.tsx
-var V = [
+var H = [
 	"api_url",
 	"media_hosts",
 	"paid",
@@ -19,347 +19,365 @@ var V = [
 	"share",
 	"template"
 ];
-function H({ stored: e, values: t, provider: n }) {
-	let r = v().find({
+function U({ stored: e, values: n, provider: r }) {
+	let i = v().find({
 		section: "messaging",
 		name: ""
-	}), i = (e) => e !== "kind" && (n !== "email" || e in t || !V.includes(e)), a = x(D("channel"), t).map(({ name: e }) => e);
-	return c(o, { children: [
-		n && c(N, {
-			title: `${M(n)}: ${F("guide")}`,
+	}), a = v().find({
+		section: "service",
+		name: String(n.service)
+	}), o = (e) => e !== "kind" && (r !== "email" || e in n || !H.includes(e)), s = T(O("channel"), n).map(({ name: e }) => e);
+	return t(g, { children: [
+		r && t(P, {
+			title: `${N(r)}: ${I("guide")}`,
 			reveal: !e.base,
-			children: c("ol", {
+			children: t("ol", {
 				class: "channel-guide",
-				children: F(`${n}.guide`).split("\n").map((e) => c("li", { children: e }, e))
+				children: I(`${r}.guide`).split("\n").map((e) => t("li", { children: e }, e))
 			})
 		}),
-		r && !r.base && c(b, {
-			stored: r,
+		i && !i.base && t(b, {
+			stored: i,
 			only: ["public_url"]
 		}),
-		c(b, {
+		t(b, {
 			stored: e,
-			only: O.value ? void 0 : a.filter(i)
-		})
+			only: A.value ? void 0 : s.filter(o)
+		}),
+		a && !a.base && t(g, { children: [
+			t("h2", { children: I("service.new", { name: M(a) }) }),
+			t("p", {
+				class: "soft",
+				children: I("service.about")
+			}),
+			t(b, {
+				stored: a,
+				only: [
+					"queue",
+					"hours",
+					"flow"
+				]
+			})
+		] })
 	] });
 }
 // src/admin/sections/channel/Connect.tsx
-var U = {
+var W = {
 	whatsapp: "meta",
 	messenger: "meta",
 	instagram: "meta",
 	telegram: "telegram"
-}, W = (e, t = !1) => d("POST /v1/admin/channels/{name}/check", {
+}, G = (e, t = !1) => h("POST /v1/admin/channels/{name}/check", {
 	path: { name: e },
 	body: { register: t },
-	timeoutMs: A
+	timeoutMs: k
 });
-function G({ state: e, children: n }) {
+function K({ state: e, children: n }) {
 	let r = {
-		passed: m,
-		failed: t,
-		pending: h
+		passed: p,
+		failed: c,
+		pending: d
 	}[e];
-	return c("div", {
+	return t("div", {
 		class: `channel-check is-${e}`,
-		children: [c(r, {}), c("div", { children: [c("span", {
+		children: [t(r, {}), t("div", { children: [t("span", {
 			class: "unseen",
-			children: [F(e), " "]
+			children: [I(e), " "]
 		}), n] })]
 	});
 }
-function K({ name: t, provider: i, onEdit: a }) {
-	let { data: o, problem: l } = r(() => W(t), `${t} ${k.value}`), { busy: u, error: d, run: f } = n(j), [p, m] = [o.value, i && U[i]], h = u.value || !p && !l.value, g = (e) => ({
+function q({ name: n, provider: r, onEdit: i }) {
+	let { data: c, problem: l } = o(() => G(n), `${n} ${D.value}`), { busy: u, error: d, run: f } = a(j), [p, m] = [c.value, r && W[r]], h = u.value || !p && !l.value, g = (e) => ({
 		"aria-disabled": h,
-		onClick: () => h || f(async () => o.value = await W(t, e))
+		onClick: () => h || f(async () => c.value = await G(n, e))
 	});
-	return c("div", {
+	return t("div", {
 		class: "channel-columns",
-		children: [c("div", { children: [
-			c("h2", { children: F("check") }),
-			c("div", {
+		children: [t("div", { children: [
+			t("h2", { children: I("check") }),
+			t("div", {
 				class: "admin-rows",
 				role: "status",
-				children: [p?.findings.map(({ text: e, fix: t }) => c(G, {
-					state: t ? "failed" : "passed",
-					children: [c(L, { text: e }), t && c("p", {
+				children: [p?.findings.map(({ text: e, fix: n }) => t(K, {
+					state: n ? "failed" : "passed",
+					children: [t(R, { text: e }), n && t("p", {
 						class: "soft",
-						children: c(L, { text: t })
+						children: t(R, { text: n })
 					})]
-				}, e)), h && c(G, {
+				}, e)), h && t(K, {
 					state: "pending",
-					children: F("checking")
+					children: I("checking")
 				})]
 			}),
-			c(e, { text: d.value || (!p && l.value ? j(l.value.details) : "") }),
-			c("div", {
+			t(s, { text: d.value || (!p && l.value ? j(l.value.details) : "") }),
+			t("div", {
 				class: "row wrap",
-				children: [c(s, {
+				children: [t(e, {
 					...g(!1),
-					children: F("check.again")
-				}), p?.usable === !1 && c(s, {
-					onClick: a,
-					children: F("check.edit")
+					children: I("check.again")
+				}), p?.usable === !1 && t(e, {
+					onClick: i,
+					children: I("check.edit")
 				})]
 			})
-		] }), p?.webhook && c("div", { children: [
-			c("h2", { children: F("webhook") }),
-			m && c("div", {
+		] }), p?.webhook && t("div", { children: [
+			t("h2", { children: I("webhook") }),
+			m && t("div", {
 				class: "admin-rows",
-				children: [c(s, {
+				children: [t(e, {
 					...g(!0),
-					children: F("register")
-				}), c("p", {
+					children: I("register")
+				}), t("p", {
 					class: "soft",
-					children: F(`register.${m}`)
+					children: I(`register.${m}`)
 				})]
 			}),
-			m !== "telegram" && c(q, { ...p.webhook })
+			m !== "telegram" && t(J, { ...p.webhook })
 		] })]
 	});
 }
-function q({ url: e, verify_token: t, fields: n, instructions: r }) {
-	let i = [
-		[F("webhook.url"), e],
-		[F("webhook.token"), t],
-		[F("webhook.fields"), n.join(", ")]
+function J({ url: e, verify_token: n, fields: r, instructions: i }) {
+	let a = [
+		[I("webhook.url"), e],
+		[I("webhook.token"), n],
+		[I("webhook.fields"), r.join(", ")]
 	];
-	return c(o, { children: [c("p", { children: c(L, { text: r }) }), i.map(([e, t]) => t && c("div", {
+	return t(g, { children: [t("p", { children: t(R, { text: i }) }), a.map(([e, n]) => n && t("div", {
 		class: "labelled",
-		children: [c("span", {
+		children: [t("span", {
 			class: "soft",
 			children: e
-		}), c(I, {
-			text: t,
+		}), t(L, {
+			text: n,
 			label: e
 		})]
 	}, e))] });
 }
 // src/admin/sections/channel/Templates.tsx
-var J = 30;
-function Y(e) {
-	let t = r(() => W(e.stored.name), e.stored.name), n = p("");
-	return c(B, {
-		resource: t,
-		children: ({ usable: t, findings: r, templates: i }) => {
-			if (!t) return c(y, {
+var Y = 30;
+function X(e) {
+	let i = o(() => G(e.stored.name), e.stored.name), a = f("");
+	return t(V, {
+		resource: i,
+		children: ({ usable: i, findings: o, templates: s }) => {
+			if (!i) return t(y, {
 				kind: "error",
-				children: c(L, { text: r[0]?.text ?? "" })
+				children: t(R, { text: o[0]?.text ?? "" })
 			});
-			let s = i.filter(({ name: e, text: t }) => g(`${e} ${a(e)} ${t}`).includes(g(n.value)));
-			return c(o, { children: [
-				c("p", { children: F(i.length > 0 ? "templates.help" : "templates.none") }),
-				i.length > J && c("div", {
+			let c = s.filter(({ name: e, text: t }) => r(`${e} ${n(e)} ${t}`).includes(r(a.value)));
+			return t(g, { children: [
+				t("p", { children: I(s.length > 0 ? "templates.help" : "templates.none") }),
+				s.length > Y && t("div", {
 					class: "row wrap admin-search",
-					children: [c(R, {
-						label: F("templates.search"),
-						onSearch: (e) => n.value = e
-					}), c("span", {
+					children: [t(z, {
+						label: I("templates.search"),
+						onSearch: (e) => a.value = e
+					}), t("span", {
 						class: "soft",
 						role: "status",
-						children: F("templates.shown", {
-							shown: Math.min(J, s.length),
-							count: i.length
+						children: I("templates.shown", {
+							shown: Math.min(Y, c.length),
+							count: s.length
 						})
 					})]
 				}),
-				s.slice(0, J).map((t) => c(X, {
+				c.slice(0, Y).map((n) => t(Z, {
 					...e,
-					template: t
-				}, t.key))
+					template: n
+				}, n.key))
 			] });
 		}
 	});
 }
-function X({ stored: e, values: t, template: n }) {
-	let r = v(), { name: o, language: s, text: l, parameters: u, header: d } = n, f = (e) => Object.entries(w(e?.template)).find(([e, t]) => (T(t, "name") ?? e) === o && (T(t, "language") ?? "en") === s), [p, m] = [f(t), f(e.base)], h = (n, i) => {
-		let a = E(t.template, n, i);
-		r.put(e, E(t, "template", S(a) ? void 0 : a));
+function Z({ stored: e, values: r, template: i }) {
+	let a = v(), { name: o, language: s, text: c, parameters: u, header: d } = i, f = (e) => Object.entries(w(e?.template)).find(([e, t]) => (x(t, "name") ?? e) === o && (x(t, "language") ?? "en") === s), [p, m] = [f(r), f(e.base)], h = (t, n) => {
+		let i = E(r.template, t, n);
+		a.put(e, E(r, "template", S(i) ? void 0 : i));
 	}, g = () => {
-		let e = m?.[0] ?? n.key;
-		for (let r = 2; T(t.template, e); r += 1) e = `${n.key}-${r}`;
+		let e = m?.[0] ?? i.key;
+		for (let t = 2; x(r.template, e); t += 1) e = `${i.key}-${t}`;
 		h(e, m?.[1] ?? {
 			name: o,
 			language: s,
-			text: l,
+			text: c,
 			...u.length > 0 && { parameters: u },
 			...d && { header: d }
 		});
 	};
-	return c("div", {
+	return t("div", {
 		class: "channel-template",
 		children: [
-			c(z, {
+			t(B, {
 				checked: p !== void 0,
 				onToggle: () => p ? h(p[0], void 0) : g(),
 				children: [
-					c("b", { children: a(o) }),
+					t("b", { children: n(o) }),
 					" (",
 					s.replace("_", "-"),
 					")"
 				]
 			}),
-			c("p", {
+			t("p", {
 				class: "soft",
 				dir: "auto",
-				children: l.replace(/\{\{(\d+)\}\}/g, (e, t) => F("templates.value", { number: t }))
+				children: c.replace(/\{\{(\d+)\}\}/g, (e, t) => I("templates.value", { number: t }))
 			}),
-			p && d && c(i, {
-				label: F("templates.header"),
+			p && d && t(l, {
+				label: I("templates.header"),
 				type: "url",
-				value: String(T(p[1], "header_url") ?? ""),
+				value: String(x(p[1], "header_url") ?? ""),
 				onInput: ({ currentTarget: e }) => h(p[0], E(p[1], "header_url", e.value || void 0))
 			})
 		]
 	});
 }
 // src/admin/sections/channel/TestMessage.tsx
-var Z = 1e3, Q = 600;
-function $(e) {
-	let t = p(0);
-	return c(o, { children: [c(ee, { ...e }, t.value), c(s, {
-		onClick: () => t.value += 1,
-		children: F("test.again")
+var Q = 1e3, $ = 600;
+function ee(n) {
+	let r = f(0);
+	return t(g, { children: [t(te, { ...n }, r.value), t(e, {
+		onClick: () => r.value += 1,
+		children: I("test.again")
 	})] });
 }
-function ee({ name: e, isEmail: t }) {
-	let n = l({}), i = p(0), a = r(async () => {
-		let t = await d("POST /v1/admin/channels/{name}/test", {
+function te({ name: e, isEmail: n }) {
+	let r = _({}), a = f(0), s = o(async () => {
+		let t = await h("POST /v1/admin/channels/{name}/test", {
 			path: { name: e },
-			body: n.current
+			body: r.current
 		});
-		return n.current = {
+		return r.current = {
 			phrase: t.phrase,
 			since: t.since
-		}, i.value += 1, t;
-	}, e), s = i.value > Q, u = !!a.data.value?.problem && !a.problem.value && !s;
-	return _(() => u ? C(a, Z) : void 0, [u]), c(B, {
-		resource: a,
-		children: (e) => c(o, { children: [
-			c("h2", { children: F(t ? "test.email" : "test.send") }),
-			c("div", {
+		}, a.value += 1, t;
+	}, e), c = a.value > $, l = !!s.data.value?.problem && !s.problem.value && !c;
+	return i(() => l ? C(s, Q) : void 0, [l]), t(V, {
+		resource: s,
+		children: (e) => t(g, { children: [
+			t("h2", { children: I(n ? "test.email" : "test.send") }),
+			t("div", {
 				class: "channel-phrase",
-				children: c(I, {
+				children: t(L, {
 					text: e.phrase,
-					label: F("step.test")
+					label: I("step.test")
 				})
 			}),
-			c("p", {
+			t("p", {
 				class: "soft",
-				children: F("test.help")
+				children: I("test.help")
 			}),
-			c(te, {
-				isEmail: t,
+			t(ne, {
+				isEmail: n,
 				...e,
-				failed: e.failed || s
+				failed: e.failed || c
 			})
 		] })
 	});
 }
-function te({ session: e, sent: t, delivered: n, failed: r, problem: i, isEmail: a }) {
-	let s = c("p", {
+function ne({ session: e, sent: n, delivered: r, failed: i, problem: a, isEmail: o }) {
+	let s = t("p", {
 		class: "soft",
 		children: [
-			c(L, { text: i?.fix ?? "" }),
+			t(R, { text: a?.fix ?? "" }),
 			" ",
-			a && !e && F("test.emailHint")
+			o && !e && I("test.emailHint")
 		]
 	});
-	return c(o, { children: [c("div", {
+	return t(g, { children: [t("div", {
 		class: "admin-rows",
 		role: "status",
 		children: [
-			e && c(G, {
+			e && t(K, {
 				state: "passed",
-				children: F("test.received")
+				children: I("test.received")
 			}),
-			t && c(G, {
+			n && t(K, {
 				state: "passed",
-				children: F("test.sent")
+				children: I("test.sent")
 			}),
-			n && c(G, {
+			r && t(K, {
 				state: "passed",
-				children: F("test.delivered")
+				children: I("test.delivered")
 			}),
-			i && !r && c(G, {
+			a && !i && t(K, {
 				state: "pending",
-				children: F(t ? "test.delivering" : e ? "test.sending" : "test.waiting")
+				children: I(n ? "test.delivering" : e ? "test.sending" : "test.waiting")
 			}),
-			i && r && c(G, {
+			a && i && t(K, {
 				state: "failed",
-				children: [c(L, { text: i.text }), s]
+				children: [t(R, { text: a.text }), s]
 			}),
-			!i && c(y, { children: [
-				c("b", { children: F("test.passed") }),
+			!a && t(y, { children: [
+				t("b", { children: I("test.passed") }),
 				" ",
-				!n && F("test.noReceipts")
+				!r && I("test.noReceipts")
 			] })
 		]
-	}), i && !r && c("details", { children: [c("summary", { children: F("test.stuck") }), s] })] });
+	}), a && !i && t("details", { children: [t("summary", { children: I("test.stuck") }), s] })] });
 }
 // src/admin/sections/channel/ChannelSetup.tsx
-var ne = [
+var re = [
 	"account",
 	"connect",
 	"templates",
 	"test"
 ];
-function re({ stored: e, values: t, status: n }) {
-	let r = v().find(e) !== void 0, i = l(null), [a, d] = [P(t.kind), !e.base], p = ne.filter((e) => e !== "templates" || a === "whatsapp"), m = !d && p.find((e) => e === f.value.step) || "account", h = p[p.indexOf(m) + 1];
-	_(() => {
-		d && u({ step: "connect" });
-	}, [d, f.value.step]);
-	let g = (e) => {
-		u({ step: e }, { step: !0 }), i.current?.focus();
+function ie({ stored: n, values: r, status: a }) {
+	let o = v().find(n) !== void 0, s = _(null), [c, l] = [F(r.kind), !n.base], d = re.filter((e) => e !== "templates" || c === "whatsapp"), f = !l && d.find((e) => e === m.value.step) || "account", p = d[d.indexOf(f) + 1];
+	i(() => {
+		l && u({ step: "connect" });
+	}, [l, m.value.step]);
+	let h = (e) => {
+		u({ step: e }, { step: !0 }), s.current?.focus();
 	};
-	return c(o, { children: [c("ol", {
+	return t(g, { children: [t("ol", {
 		class: "channel-steps",
-		"aria-label": F("steps"),
-		children: p.map((e, t) => c("li", { children: c("button", {
+		"aria-label": I("steps"),
+		children: d.map((e, n) => t("li", { children: t("button", {
 			type: "button",
-			"aria-current": e === m && "step",
-			disabled: d && t > 0,
-			onClick: () => g(e),
-			children: [c("span", {
+			"aria-current": e === f && "step",
+			disabled: l && n > 0,
+			onClick: () => h(e),
+			children: [t("span", {
 				"aria-hidden": "true",
-				children: t + 1
-			}), F(`step.${e}`)]
+				children: n + 1
+			}), I(`step.${e}`)]
 		}) }, e))
-	}), c("section", {
+	}), t("section", {
 		class: "channel-step",
-		"aria-label": F(`step.${m}`),
+		"aria-label": I(`step.${f}`),
 		tabIndex: -1,
-		ref: i,
+		ref: s,
 		children: [
-			m === "account" && n,
-			m === "account" && c(H, {
-				stored: e,
-				values: t,
-				provider: a
+			f === "account" && a,
+			f === "account" && t(U, {
+				stored: n,
+				values: r,
+				provider: c
 			}),
-			r && (m === "connect" || m === "test") && c(y, { children: F("unapplied") }),
-			m === "connect" && c(K, {
-				name: e.name,
-				provider: a,
-				onEdit: () => g("account")
+			o && (f === "connect" || f === "test") && t(y, { children: I("unapplied") }),
+			f === "connect" && t(q, {
+				name: n.name,
+				provider: c,
+				onEdit: () => h("account")
 			}),
-			m === "templates" && c(Y, {
-				stored: e,
-				values: t
+			f === "templates" && t(X, {
+				stored: n,
+				values: r
 			}),
-			m === "test" && c($, {
-				name: e.name,
-				isEmail: a === "email"
+			f === "test" && t(ee, {
+				name: n.name,
+				isEmail: c === "email"
 			}),
-			d ? c("p", {
+			l ? t("p", {
 				class: "soft",
-				children: F("applyFirst")
-			}) : h && c(s, {
-				primary: !r,
-				onClick: () => g(h),
-				children: F("next", { step: F(`step.${h}`) })
+				children: I("applyFirst")
+			}) : p && t(e, {
+				primary: !o,
+				onClick: () => h(p),
+				children: I("next", { step: I(`step.${p}`) })
 			})
 		]
 	})] });
 }
-export { re as default };
+export { ie as default };

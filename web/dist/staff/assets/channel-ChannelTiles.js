@@ -1,9 +1,10 @@
-import { Sr as e, Zt as t, sr as n } from "./shared.js";
-import { F as r } from "./channels.js";
-import { r as i, t as a } from "./Tile.js";
-import { A as o, U as s, a as c, h as l, n as u } from "./center.js";
-import { a as d } from "./Link.js";
-import { t as f } from "./words.js";
+import { $t as e, lr as t, wr as n } from "./shared.js";
+import { L as r } from "./channels.js";
+import { i } from "./catalog.js";
+import { W as a, g as o, j as s, n as c, o as l } from "./center.js";
+import { a as u } from "./Link.js";
+import { t as d } from "./words.js";
+import { t as f } from "./Tile.js";
 import { n as p, t as m } from "./NewEntry.js";
 import { n as h, r as g, t as _ } from "./providers.js";
 // src/admin/sections/channel/ChannelTiles.tsx
@@ -12,60 +13,60 @@ async function v(e, t) {
 		t("service"),
 		"service",
 		"messaging"
-	], a = n.find(({ values: e }) => o(e.async)) ?? n.find((e) => e.name === i), { unit: s, queue: c, hours: l, masks: d } = n[0]?.values ?? {};
-	if (a || !s || !c) return a?.name;
+	], a = n.find(({ values: e }) => s(e.async)) ?? n.find((e) => e.name === i), { unit: o, queue: l, hours: u, masks: d } = n[0]?.values ?? {};
+	if (a || !o || !l) return a?.name;
 	let f = {
 		...await p(e, r, i, g("service")),
-		unit: s,
-		queue: c,
+		unit: o,
+		queue: l,
 		async: !0
 	};
 	return e.put({
 		section: r,
 		name: i,
-		version: u.peek()
+		version: c.peek()
 	}, {
 		...f,
-		...l && { hours: l },
+		...u && { hours: u },
 		...d && { masks: d }
 	}), i;
 }
 async function y(e, t, n) {
-	let r = s({ kind: n }, "service", await v(e, t));
+	let r = a({ kind: n }, "service", await v(e, t));
 	return n === "email" ? {
 		...r,
 		since: `${new Date().toISOString().slice(0, 16)}:00Z`
-	} : (t("messaging").length > 0 || l.data.peek()?.public_url?.startsWith("https:") || e.put({
+	} : (t("messaging").length > 0 || o.data.peek()?.public_url?.startsWith("https:") || e.put({
 		section: "messaging",
 		name: "",
-		version: u.peek()
+		version: c.peek()
 	}, {}), r);
 }
 function b() {
-	let o = d(), s = i("service", "messaging"), l = n(""), u = (c("channel").anyOf ?? []).map(({ title: e = "" }) => e), p = [...new Set([..._, ...u])].filter((e) => u.includes(e));
-	if (!s) return null;
+	let a = u(), o = i("service", "messaging"), s = t(""), c = (l("channel").anyOf ?? []).map(({ title: e = "" }) => e), p = [...new Set([..._, ...c])].filter((e) => c.includes(e));
+	if (!o) return null;
 	let v = {
-		title: f(l.value),
-		values: () => y(o, s, l.value)
+		title: d(s.value),
+		values: () => y(a, o, s.value)
 	};
-	return t(e, { children: [
-		t("h2", { children: g("add") }),
-		t("div", {
+	return e(n, { children: [
+		e("h2", { children: g("add") }),
+		e("div", {
 			class: "admin-choice-tiles",
-			children: p.map((e) => {
-				let n = h(e);
-				return t(a, {
-					icon: r(e),
-					title: f(e),
+			children: p.map((t) => {
+				let n = h(t);
+				return e(f, {
+					icon: r(t),
+					title: d(t),
 					detail: n ? g(n) : "",
-					onSelect: () => l.value = e
-				}, e);
+					onSelect: () => s.value = t
+				}, t);
 			})
 		}),
-		l.value && t(m, {
+		s.value && e(m, {
 			section: "channel",
 			preset: v,
-			onClose: () => l.value = ""
+			onClose: () => s.value = ""
 		})
 	] });
 }

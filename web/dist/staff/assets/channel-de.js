@@ -2,6 +2,8 @@
 var e = {
 	add: "Kanal hinzufügen",
 	service: "Messaging",
+	"service.new": "Der neue Service „{name}“",
+	"service.about": "Anders als ein Website-Chat hält er Gespräche tagelang offen. Wählen Sie einen Ablauf, um Ihre Fragen auch hier zu stellen.",
 	steps: "Schritte der Einrichtung",
 	"step.account": "Konto",
 	"step.connect": "Verbinden",

@@ -1,37 +1,37 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./contact-NewMessage.js","./shared.js","./shared.css"])))=>i.map(i=>d[i]);
-import { $n as e, A as t, B as n, Bt as r, D as i, Dt as a, Gn as o, H as s, I as c, J as l, Jn as u, Jt as d, L as f, Mt as p, N as m, Nn as h, O as g, P as _, Pt as ee, Q as v, Rn as y, Sr as b, V as te, Yn as ne, Yt as re, Z as x, Zn as ie, Zt as S, _r as C, bn as ae, bt as oe, ct as w, dr as T, dt as se, en as E, ft as ce, gn as D, gr as le, hr as ue, in as de, ir as O, it as k, jt as et, ln as tt, mr as A, nn as nt, nr as j, nt as rt, ot as it, pr as at, rn as ot, rr as st, sr as M, st as ct, tn as N, ut as P, vr as lt, wn as ut, wr as dt, xn as en, xr as tn, yr as nn, yt as rn } from "./shared.js";
-import { C as an, O as on, S as sn, b as cn, d as ln, f as un, h as dn, l as er, o as tr, p as nr, s as rr, u as ir } from "./talk.js";
+import { $ as e, $n as t, $t as n, A as r, Bn as i, Cn as a, Cr as o, En as s, Er as c, F as l, Fn as u, H as d, Ht as f, I as p, It as m, M as h, Nt as g, Pn as _, Pt as v, R as ee, Sn as y, St as te, U as ne, W as re, X as ie, Xn as b, Xt as x, Zn as ae, Zt as oe, _r as se, an as ce, ar as le, br as ue, ct as de, dn as et, et as S, ft as C, gr as tt, hr as nt, in as rt, ir as it, it as at, k as ot, kt as st, lr as w, lt as ct, mt as lt, nn as T, on as ut, or as E, ot as D, pr as O, pt as dt, qn as en, rn as k, tr as tn, ut as A, vn as j, vr as nn, wr as M, xr as rn, xt as N, yr as P, z as F } from "./shared.js";
+import { C as an, O as I, S as on, b as sn, d as cn, f as ln, h as un, l as dn, o as er, p as tr, s as nr, u as rr } from "./talk.js";
 // src/channels/Badge.tsx
-var ar = new Map([
-	["whatsapp", et],
-	["twilio", r],
-	["smpp", r],
-	["email", a],
-	["telegram", p],
-	["instagram", it]
-]), or = (e) => ar.get(e) ?? k;
-function sr({ channel: e, ...t }) {
-	let n = e ? or(N(e)?.kind) : re;
-	return S(n, { ...t });
+var ir = new Map([
+	["whatsapp", g],
+	["twilio", f],
+	["smpp", f],
+	["email", st],
+	["telegram", v],
+	["instagram", de]
+]), ar = (e) => ir.get(e) ?? D;
+function or({ channel: e, ...t }) {
+	let r = e ? ar(k(e)?.kind) : oe;
+	return n(r, { ...t });
 }
-function cr({ channel: e, bare: t }) {
+function sr({ channel: e, bare: t }) {
 	if (!e) return null;
-	let n = nt(e);
-	return S("span", {
+	let r = rt(e);
+	return n("span", {
 		class: "channel-badge",
-		title: n,
-		children: [!t && S(sr, {
+		title: r,
+		children: [!t && n(or, {
 			channel: e,
 			size: "small"
-		}), S("span", {
+		}), n("span", {
 			class: "cut",
 			dir: "auto",
-			children: n
+			children: r
 		})]
 	});
 }
 // src/channels/email.ts
-var lr = "customer.subject", ur = "system.cc", F = (e) => e.replace(/^unverified:/, ""), I = {
+var cr = "customer.subject", lr = "system.cc", L = (e) => e.replace(/^unverified:/, ""), R = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -158,85 +158,85 @@ var lr = "customer.subject", ur = "system.cc", F = (e) => e.replace(/^unverified
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, L = st(I, { de: () => j(() => import("./channels-de.js"), [], import.meta.url) });
+}, z = le(R, { de: () => it(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/EmailHeader.tsx
-function dr({ channel: e, data: t }) {
-	let n = e?.kind === "email" ? e.address : "", [r, i] = [t[lr], t[ur]];
-	return S("p", {
+function ur({ channel: e, data: t }) {
+	let r = e?.kind === "email" ? e.address : "", [i, a] = [t[cr], t[lr]];
+	return n("p", {
 		class: "channel-status email-header",
 		children: [
-			n && S("span", {
+			r && n("span", {
 				class: "cut",
-				children: L("email.to", { address: O(F(n)) })
+				children: z("email.to", { address: E(L(r)) })
 			}),
-			n && r && S("span", {
+			r && i && n("span", {
 				class: "cut",
-				title: r,
-				children: L("email.subject", { subject: `Re: ${O(r)}` })
-			}),
-			n !== F(n) && S("span", {
-				class: "caution",
-				children: L("email.unverified")
-			}),
-			i && S("span", {
-				class: "caution cut",
 				title: i,
-				children: L("email.cc", { addresses: O(i) })
+				children: z("email.subject", { subject: `Re: ${E(i)}` })
+			}),
+			r !== L(r) && n("span", {
+				class: "caution",
+				children: z("email.unverified")
+			}),
+			a && n("span", {
+				class: "caution cut",
+				title: a,
+				children: z("email.cc", { addresses: E(a) })
 			})
 		]
 	});
 }
 // src/channels/composer/fallback.ts
-var R = (e) => e.filter((e) => e?.trim()).join("\n");
-function z(e, t, n) {
+var B = (e) => e.filter((e) => e?.trim()).join("\n");
+function V(e, t, n) {
 	let r = t?.items[0];
 	if (!t || !r) return null;
 	switch (t.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return ei(t, n) ? null : {
+		case "time": return dr(t, n) ? null : {
 			kind: "menu",
-			text: R([on(e, t), B(t.items)])
+			text: B([I(e, t), ti(t.items)])
 		};
-		case "cards": return ti(t, n) ? null : {
+		case "cards": return ei(t, n) ? null : {
 			kind: "cards",
-			text: ni(on(e, t), t)
+			text: ni(I(e, t), t)
 		};
-		case "link": return n.link && r.url ? null : V(e, r);
-		case "media": return r.file || ri(r.url) && n.files.length > 0 ? null : V(e, r);
+		case "link": return n.link && r.url ? null : H(e, r);
+		case "media": return r.file || ri(r.url) && n.files.length > 0 ? null : H(e, r);
 		case "form": return n.forms ? null : {
 			kind: "form",
 			text: e
 		};
 	}
 }
-function ei({ type: e, items: t, multiple: n }, r) {
+function dr({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function ti({ items: e }, { cards: t }) {
+function ei({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function B(e, t = 1) {
-	return R(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function ti(e, t = 1) {
+	return B(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
 function ni(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, R([
+		return n += a.length, B([
 			e,
 			t,
 			r,
 			...o,
-			B(a, n - a.length)
+			ti(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function V(e, { title: t, text: n, url: r }) {
+function H(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: R([e, ...[
+		text: B([e, ...[
 			t,
 			n,
 			r
@@ -251,19 +251,19 @@ function ii(e, t) {
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
 // src/channels/composer/markup.ts
-function H(e, t) {
-	return t === "open" ? e : (an(), sn(e, t === "whatsapp" ? "whatsapp" : "plain"));
+function U(e, t) {
+	return t === "open" ? e : (an(), on(e, t === "whatsapp" ? "whatsapp" : "plain"));
 }
 // src/channels/composer/sms.ts
-var ai = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, U = /[\f^{}\\[~\]|€]/, oi = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function si(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !ai.test(e) && !U.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => U.test(e)).length);
+var ai = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, oi = /[\f^{}\\[~\]|€]/, si = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function ci(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !ai.test(e) && !oi.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => oi.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of oi(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of si(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
@@ -271,28 +271,28 @@ function si(e) {
 }
 var W = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function ci({ obstacle: e, onTemplate: t }) {
-	let n = e === "optedOut";
-	return S("div", {
+function li({ obstacle: t, onTemplate: r }) {
+	let i = t === "optedOut";
+	return n("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			S(n ? d : P, {}),
-			S("p", { children: n ? L("closed.optedOut") : S(b, { children: [
-				S("b", { children: L(`closed.${e}`) }),
+			n(i ? x : C, {}),
+			n("p", { children: i ? z("closed.optedOut") : n(M, { children: [
+				n("b", { children: z(`closed.${t}`) }),
 				" ",
-				L(t ? "closed.useTemplate" : "closed.wait")
+				z(r ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!n && t && S(x, {
+			!i && r && n(e, {
 				small: !0,
-				onClick: t,
-				children: L("template.choose")
+				onClick: r,
+				children: z("template.choose")
 			})
 		]
 	});
 }
-function li({ channel: e, text: t, content: n }) {
-	let { window: r, quota: i, kind: a, capabilities: o } = e, s = H(t, a), c = r?.closes_at, d = c && function(e, t) {
+function ui({ channel: e, text: t, content: r }) {
+	let { window: i, quota: a, kind: o, capabilities: s } = e, c = U(t, o), l = i?.closes_at, u = l && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
 			unit: "days",
@@ -304,183 +304,183 @@ function li({ channel: e, text: t, content: n }) {
 			unit: "minutes",
 			count: Math.max(1, n)
 		};
-	}(c, l.value);
-	return S("p", {
+	}(l, ie.value);
+	return n("p", {
 		class: "channel-status",
 		children: [
-			c && d && S("span", {
-				class: d.unit === "minutes" ? "running-out" : "",
-				title: u(c),
-				children: L(`window.${d.unit}`, { count: d.count })
+			l && u && n("span", {
+				class: u.unit === "minutes" ? "running-out" : "",
+				title: b(l),
+				children: z(`window.${u.unit}`, { count: u.count })
 			}),
-			i && S("span", {
-				class: i.left <= 1 ? "running-out" : "",
-				children: L("window.quota", i)
+			a && n("span", {
+				class: a.left <= 1 ? "running-out" : "",
+				children: z("window.quota", a)
 			}),
-			W(a) && S(ui, { text: (o && z(s, n, o)?.text) ?? s })
+			W(o) && n(di, { text: (s && V(c, r, s)?.text) ?? c })
 		]
 	});
 }
-function ui({ text: e }) {
+function di({ text: e }) {
 	if (!e.trim()) return null;
-	let { segments: t, forcesUcs2: n } = si(e.trim());
-	return S(b, { children: [S("span", { children: L("sms.segments", { count: t }) }), n && S("span", { children: L("sms.ucs2", { character: O(function(e) {
+	let { segments: t, forcesUcs2: r } = ci(e.trim());
+	return n(M, { children: [n("span", { children: z("sms.segments", { count: t }) }), r && n("span", { children: z("sms.ucs2", { character: E(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
-	}(n)) }) })] });
+	}(r)) }) })] });
 }
-function di({ channel: e, text: t, content: n, hasFile: r }) {
-	let { capabilities: i, kind: a } = e, o = H(t, a), s = o === t ? null : {
-		kind: a === "whatsapp" ? "markup" : "plain",
-		text: o
-	}, c = (i && z(o, n, i)) ?? s;
-	return S(b, { children: [c && S("figure", {
+function ea({ channel: e, text: t, content: r, hasFile: i }) {
+	let { capabilities: a, kind: o } = e, s = U(t, o), c = s === t ? null : {
+		kind: o === "whatsapp" ? "markup" : "plain",
+		text: s
+	}, l = (a && V(s, r, a)) ?? c;
+	return n(M, { children: [l && n("figure", {
 		class: "channel-preview",
-		children: [S("figcaption", { children: L(`fallback.${c.kind}`) }), S("p", {
+		children: [n("figcaption", { children: z(`fallback.${l.kind}`) }), n("p", {
 			dir: "auto",
 			tabIndex: 0,
-			children: c.text
+			children: l.text
 		})]
-	}), r && i?.files.length === 0 && S("p", {
+	}), i && a?.files.length === 0 && n("p", {
 		class: "channel-status",
-		children: L("fallback.file")
+		children: z("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var ea = /\{\{\s*(\d+)\s*\}\}/g, ta = (e) => Math.max(0, ...Array.from(e.matchAll(ea), ([, e]) => Number(e))), na = (e, t) => e.replace(ea, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e);
-function ra(e, t) {
+var ta = /\{\{\s*(\d+)\s*\}\}/g, na = (e) => Math.max(0, ...Array.from(e.matchAll(ta), ([, e]) => Number(e))), ra = (e, t) => e.replace(ta, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e);
+function ia(e, t) {
 	let n = e.split(/\{\{\s*nick\s*\}\}/);
 	return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 }
 // src/channels/composer/Templates.tsx
-var ia = (e) => ({
+var aa = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function aa({ templates: e }) {
-	let t = M(""), n = M({}), r = e.find((e) => e.key === t.value) ?? e[0];
-	if (!r) return null;
-	let i = (e) => `${r.key} ${e}`, a = r.values.map((e, t) => n.value[i(t)] ?? e);
-	return S(b, { children: [
-		S(v, {
+function oa({ templates: e }) {
+	let t = w(""), r = w({}), a = e.find((e) => e.key === t.value) ?? e[0];
+	if (!a) return null;
+	let o = (e) => `${a.key} ${e}`, s = a.values.map((e, t) => r.value[o(t)] ?? e);
+	return n(M, { children: [
+		n(S, {
 			name: "template",
-			label: L("template.open"),
-			value: r.key,
+			label: z("template.open"),
+			value: a.key,
 			choices: e.map((e) => ({
 				value: e.key,
-				label: `${y(e.key)} (${ne(e.language.replace("_", "-"))})`
+				label: `${i(e.key)} (${ae(e.language.replace("_", "-"))})`
 			})),
 			onChange: ({ currentTarget: e }) => t.value = e.value
 		}),
-		a.map((e, t) => S(v, {
+		s.map((e, t) => n(S, {
 			name: "value",
-			label: L("template.value", { number: t + 1 }),
+			label: z("template.value", { number: t + 1 }),
 			value: e,
 			required: !0,
 			autocomplete: "off",
-			onInput: ({ currentTarget: e }) => n.value = {
-				...n.value,
-				[i(t)]: e.value
+			onInput: ({ currentTarget: e }) => r.value = {
+				...r.value,
+				[o(t)]: e.value
 			}
-		}, i(t))),
-		S("figure", {
+		}, o(t))),
+		n("figure", {
 			class: "channel-preview",
-			children: [S("figcaption", { children: L("template.preview") }), S("p", {
+			children: [n("figcaption", { children: z("template.preview") }), n("p", {
 				dir: "auto",
-				children: na(r.text, a)
+				children: ra(a.text, s)
 			})]
 		})
 	] });
 }
-function oa({ templates: e, onSend: t, onClose: n }) {
-	return S(f, {
-		title: L("template.title"),
-		action: L("template.send"),
+function sa({ templates: e, onSend: t, onClose: r }) {
+	return n(F, {
+		title: z("template.title"),
+		action: z("template.send"),
 		onSubmit: (e) => {
-			t(ia(e)), n();
+			t(aa(e)), r();
 		},
-		onClose: n,
-		children: S(aa, { templates: e })
+		onClose: r,
+		children: n(oa, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
-var sa = [
+var ca = [
 	1,
 	7,
 	30,
 	90,
 	365
-], ca = 7;
-function la({ session: e, name: t, isOnChannel: n, revision: r }) {
-	let i = { session: e }, a = _(() => D("GET /v1/sessions/{session}/block", { path: i }), e, r), s = M(!1), { busy: l, error: d, run: p } = m(), h = (e) => p(async () => {
+], la = 7;
+function ua({ session: t, name: r, isOnChannel: i, revision: a }) {
+	let o = { session: t }, c = p(() => j("GET /v1/sessions/{session}/block", { path: o }), t, a), u = w(!1), { busy: d, error: f, run: m } = l(), h = (e) => m(async () => {
 		let t = await e();
-		a.cancel(), a.data.value = t, s.value = !1;
+		c.cancel(), c.data.value = t, u.value = !1;
 	}), g = (e) => () => {
-		d.value = "", s.value = e;
-	}, ee = (e) => h(() => ut("PUT /v1/sessions/{session}/block", {
-		path: i,
+		f.value = "", u.value = e;
+	}, _ = (e) => h(() => s("PUT /v1/sessions/{session}/block", {
+		path: o,
 		body: { for: `${e.get("days")}d` }
-	})), v = () => h(() => ut("DELETE /v1/sessions/{session}/block", { path: i }));
-	if (!a.data.value) return null;
-	let { until: y } = a.data.value;
-	return S(b, { children: [S("div", {
+	})), v = () => h(() => s("DELETE /v1/sessions/{session}/block", { path: o }));
+	if (!c.data.value) return null;
+	let { until: y } = c.data.value;
+	return n(M, { children: [n("div", {
 		class: y ? "block-control blocked" : "block-control",
-		children: [y && S("span", {
+		children: [y && n("span", {
 			class: "grow",
-			title: u(y),
-			children: L("block.until", { time: o(y) })
-		}), S(x, {
+			title: b(y),
+			children: z("block.until", { time: en(y) })
+		}), n(e, {
 			small: !0,
-			...y ? {} : { icon: rt },
+			...y ? {} : { icon: at },
 			onClick: y ? v : g(!0),
-			children: L(y ? "block.lift" : "block.open")
+			children: z(y ? "block.lift" : "block.open")
 		})]
-	}), s.value ? S(f, {
-		title: L("block.title", { name: O(t) }),
-		action: L("block.open"),
-		disabled: l.value,
-		error: d.value,
-		onSubmit: ee,
+	}), u.value ? n(F, {
+		title: z("block.title", { name: E(r) }),
+		action: z("block.open"),
+		disabled: d.value,
+		error: f.value,
+		onSubmit: _,
 		onClose: g(!1),
-		children: [S("p", { children: L(n ? "block.channel" : "block.web") }), S(ua, {})]
-	}) : S(c, { text: d.value })] });
+		children: [n("p", { children: z(i ? "block.channel" : "block.web") }), n(da, {})]
+	}) : n(ee, { text: f.value })] });
 }
-function ua() {
-	let e = M(String(ca));
-	return S(v, {
+function da() {
+	let e = w(String(la));
+	return n(S, {
 		name: "days",
-		label: L("block.for"),
+		label: z("block.for"),
 		value: e.value,
-		choices: sa.map((e) => ({
+		choices: ca.map((e) => ({
 			value: String(e),
-			label: L("block.days", { count: e })
+			label: z("block.days", { count: e })
 		})),
 		onChange: ({ currentTarget: t }) => e.value = t.value
 	});
 }
 // src/channels/contact/recipient.ts
-var G = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, da = (e = [], t) => e.filter((e) => e.can_start || G(e, t));
-function eo(e, t) {
+var G = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, eo = (e = [], t) => e.filter((e) => e.can_start || G(e, t));
+function to(e, t) {
 	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
 	return G(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
 }
-var K = ({ kind: e }) => e === "whatsapp" || W(e), to = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => K(e) && eo(e, t)) ?? e.find((e) => G(e, t)) ?? e.find(K) ?? e[0];
+var K = ({ kind: e }) => e === "whatsapp" || W(e), no = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => K(e) && to(e, t)) ?? e.find((e) => G(e, t)) ?? e.find(K) ?? e[0];
 // src/channels/contact/NewMessageButton.tsx
-function no({ recipient: e, onOpen: t }) {
-	return !de() || da(ot.value?.channels, e).length === 0 ? null : S(x, {
+function ro({ recipient: t, onOpen: r }) {
+	return !ut() || eo(ce.value?.channels, t).length === 0 ? null : n(e, {
 		small: !0,
-		icon: k,
-		onClick: () => t(e),
-		children: L("new.title")
+		icon: D,
+		onClick: () => r(t),
+		children: z("new.title")
 	});
 }
 // src/channels/deferred.ts
-var ro = t(async () => (await j(async () => {
+var io = h(async () => (await it(async () => {
 	let { NewMessageDialog: e } = await import("./contact-NewMessage.js");
 	return { NewMessageDialog: e };
 }, __vite__mapDeps([0,1,2]), import.meta.url)).NewMessageDialog);
 // src/channels/redaction/ranges.ts
-function io(e, { from: t, to: n }) {
+function ao(e, { from: t, to: n }) {
 	if (t >= n) return [];
 	let r = (e.codePointAt(t - 1) ?? 0) > 65535;
 	return [{
@@ -488,12 +488,12 @@ function io(e, { from: t, to: n }) {
 		end: [...e.slice(0, n)].length
 	}];
 }
-function ao(e, t) {
+function oo(e, t) {
 	if (!t?.text) return {
 		from: 0,
 		to: 0
 	};
-	let { before: n, text: r } = t, i = oo(n + r, r).length - 1, a = oo(e, r)[i];
+	let { before: n, text: r } = t, i = so(n + r, r).length - 1, a = so(e, r)[i];
 	return a === void 0 ? {
 		from: 0,
 		to: 0
@@ -502,14 +502,14 @@ function ao(e, t) {
 		to: a + r.length
 	};
 }
-function oo(e, t) {
+function so(e, t) {
 	let n = [];
 	for (let r = e.indexOf(t); r >= 0; r = e.indexOf(t, r + 1)) n.push(r);
 	return n;
 }
 // src/channels/redaction/RedactDialog.tsx
-var so = at(0), co = (e) => e instanceof i && de() && (en.value || ae.value);
-function lo(e, t = "") {
+var co = nt(0), lo = (e) => e instanceof ot && ut() && (a.value || y.value);
+function uo(e, t = "") {
 	let n = getSelection();
 	if (!n?.rangeCount) return null;
 	let r = n.getRangeAt(0), i = [...e?.querySelectorAll(".message .text") ?? []].find((e) => e.contains(r.commonAncestorContainer));
@@ -520,14 +520,14 @@ function lo(e, t = "") {
 		text: r.toString()
 	};
 }
-async function uo(e, { versions: t, field: n }, r) {
+async function es(e, { versions: t, field: n }, r) {
 	let i = n ? { field: n } : {};
 	for (let n of t) {
 		let a = n === t.at(-1) ? r : [], o = {
 			session: e.session,
 			seq: n
 		};
-		await D("POST /v1/sessions/{session}/messages/{seq}/redact", {
+		await j("POST /v1/sessions/{session}/messages/{seq}/redact", {
 			path: o,
 			body: a.length ? {
 				...i,
@@ -537,36 +537,36 @@ async function uo(e, { versions: t, field: n }, r) {
 			...i,
 			of: n,
 			ranges: a
-		}), so.value += 1;
+		}), co.value += 1;
 	}
 }
-function es({ model: e, message: t, onClose: n }) {
-	let { versions: r, text: i, selected: a } = t, o = nn(), c = C(null), l = M(ao(i, a)), { busy: u, error: d, run: p } = m(), h = i.replaceAll("\r", " ");
-	lt(() => {
-		c.current?.focus(), c.current?.setSelectionRange(l.peek().from, l.peek().to);
+function ts({ model: e, message: t, onClose: r }) {
+	let { versions: i, text: a, selected: o } = t, s = rn(), c = P(null), u = w(oo(a, o)), { busy: d, error: f, run: p } = l(), m = a.replaceAll("\r", " ");
+	ue(() => {
+		c.current?.focus(), c.current?.setSelectionRange(u.peek().from, u.peek().to);
 	}, []);
-	let g = ({ currentTarget: e }) => {
-		l.value = {
+	let h = ({ currentTarget: e }) => {
+		u.value = {
 			from: e.selectionStart,
 			to: e.selectionEnd
 		};
-	}, _ = io(i, l.value);
-	return S(f, {
-		title: L(t.field ? "redact.titleField" : "redact.title"),
-		action: L(_.length ? "redact.selection" : t.field ? "redact.wholeField" : "redact.whole"),
-		disabled: u.value,
-		error: d.value,
-		onSubmit: () => void p(() => uo(e, t, _).then(n)),
-		onClose: n,
+	}, g = ao(a, u.value);
+	return n(F, {
+		title: z(t.field ? "redact.titleField" : "redact.title"),
+		action: z(g.length ? "redact.selection" : t.field ? "redact.wholeField" : "redact.whole"),
+		disabled: d.value,
+		error: f.value,
+		onSubmit: () => void p(() => es(e, t, g).then(r)),
+		onClose: r,
 		children: [
-			S("div", {
+			n("div", {
 				class: "labelled",
-				children: [S("label", {
+				children: [n("label", {
 					class: "label",
-					for: o,
-					children: L("redact.select")
-				}), S("textarea", {
-					id: o,
+					for: s,
+					children: z("redact.select")
+				}), n("textarea", {
+					id: s,
 					ref: c,
 					class: "field",
 					rows: 4,
@@ -574,35 +574,35 @@ function es({ model: e, message: t, onClose: n }) {
 					inputMode: "none",
 					spellcheck: !1,
 					"aria-readonly": "true",
-					value: h,
+					value: m,
 					onBeforeInput: (e) => e.preventDefault(),
-					onInput: ({ currentTarget: e }) => e.value = h,
-					onSelect: g,
-					onKeyUp: g,
-					onClick: g
+					onInput: ({ currentTarget: e }) => e.value = m,
+					onSelect: h,
+					onKeyUp: h,
+					onClick: h
 				})]
 			}),
-			S("div", {
+			n("div", {
 				class: "labelled",
-				children: [S("span", {
+				children: [n("span", {
 					class: "label",
-					children: L("redact.result")
-				}), S("p", {
+					children: z("redact.result")
+				}), n("p", {
 					class: "redacted-preview",
 					dir: "auto",
-					children: s(i, _)
+					children: re(a, g)
 				})]
 			}),
-			r.length > 1 && !t.field && S("p", { children: L("redact.versions") }),
-			S("p", {
+			i.length > 1 && !t.field && n("p", { children: z("redact.versions") }),
+			n("p", {
 				class: "soft",
-				children: L("redact.warning")
+				children: z("redact.warning")
 			})
 		]
 	});
 }
 // src/channels/redaction/targets.ts
-function ts(e, t, { edits: n = [], caption: r, file: i } = {}) {
+function ns(e, t, { edits: n = [], caption: r, file: i } = {}) {
 	let a = (t, n) => n ? {
 		versions: [e.seq],
 		text: n,
@@ -620,7 +620,7 @@ function ts(e, t, { edits: n = [], caption: r, file: i } = {}) {
 		field: "name"
 	} : a("name", e.name) : e.type === "notice" ? e.kind === "url" ? a("url", e.url) : e.kind === "file" ? a("name", e.name) : null : null : null;
 }
-function ns(e) {
+function rs(e) {
 	let t = (e, t, n = {}) => Object.entries(n).map(([n, r]) => ({
 		versions: [e],
 		text: r,
@@ -632,51 +632,51 @@ function ns(e) {
 	}).filter(({ text: e }) => /[^*]/.test(e));
 }
 // src/channels/redaction/RedactDataMenu.tsx
-function rs({ model: e }) {
-	let t = M(null);
-	if (!co(e) || !E()) return null;
-	let n = ns(e.events.value);
-	return S(b, { children: [n.length > 0 && S(g, {
-		label: L("redact.data"),
-		icon: rn,
-		children: S("div", {
+function is({ model: t }) {
+	let i = w(null);
+	if (!lo(t) || !T()) return null;
+	let a = rs(t.events.value);
+	return n(M, { children: [a.length > 0 && n(r, {
+		label: z("redact.data"),
+		icon: N,
+		children: n("div", {
 			class: "redact-values",
-			children: n.map((e) => S(x, {
+			children: a.map((t) => n(e, {
 				bare: !0,
-				onClick: () => t.value = e,
-				children: S("span", {
+				onClick: () => i.value = t,
+				children: n("span", {
 					class: "cut",
 					children: [
-						e.field.replace(/^\w+\./, ""),
+						t.field.replace(/^\w+\./, ""),
 						": ",
-						S("bdi", { children: e.text })
+						n("bdi", { children: t.text })
 					]
 				})
-			}, `${e.versions} ${e.field}`))
+			}, `${t.versions} ${t.field}`))
 		})
-	}), t.value && S(es, {
-		model: e,
+	}), i.value && n(ts, {
+		model: t,
 		message: {
-			...t.value,
+			...i.value,
 			selected: null
 		},
-		onClose: () => t.value = null
+		onClose: () => i.value = null
 	})] });
 }
 // src/channels/session.ts
-var is = ([e]) => e?.type === "created" && e.channel || "", q = (e) => D("GET /v1/sessions/{session}/channel", { path: { session: e } }), as = [
+var as = ([e]) => e?.type === "created" && e.channel || "", q = (e) => j("GET /v1/sessions/{session}/channel", { path: { session: e } }), os = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
-function os({ session: e, events: t, outbox: r }) {
-	let i = is(t.value), a = t.value.findLast((e) => n(e) !== null || as.includes(e.type)), o = r.value.findLast(({ state: e }) => e === "refused"), s = i && `${a?.seq} ${o?.n}`;
-	return _(async () => i ? q(e) : null, `${e} ${i}`, s).data.value;
+function ss({ session: e, events: t, outbox: n }) {
+	let r = as(t.value), i = t.value.findLast((e) => d(e) !== null || os.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
+	return p(async () => r ? q(e) : null, `${e} ${r}`, o).data.value;
 }
-var ss = (e) => A(() => T(() => ii(e, l.value)), [e]).value;
+var cs = (e) => tt(() => O(() => ii(e, ie.value)), [e]).value;
 // src/channels/timeline/amendments.ts
-function cs(e) {
+function ls(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
 		...n.get(e),
 		...t
@@ -700,14 +700,14 @@ function cs(e) {
 			seq: e,
 			at: t.get(e)?.at ?? o.at
 		});
-	} else o.type === "reaction" ? r(a(o.of), { reactions: ls(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
+	} else o.type === "reaction" ? r(a(o.of), { reactions: us(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
 	return {
 		events: [...t.values()].sort((e, t) => e.seq - t.seq),
 		bySeq: t,
 		amendments: n
 	};
 }
-function ls(e, { by: t, emoji: n }) {
+function us(e, { by: t, emoji: n }) {
 	let r = new Map(e?.reactions);
 	return n ? r.set(t, n) : r.delete(t), r;
 }
@@ -718,10 +718,10 @@ var J = [
 	"delivered",
 	"read"
 ], Y = (e, t) => e && J.indexOf(e) > J.indexOf(t) ? e : t;
-function us(e) {
+function ds(e) {
 	let t = new Map(), n;
 	for (let r of e) {
-		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ds(r, n.party) && t.set(r.seq, {
+		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ec(r, n.party) && t.set(r.seq, {
 			status: "sending",
 			position: r.seq
 		}), !("target" in r && "of" in r) || r.target !== n.target)) continue;
@@ -729,17 +729,17 @@ function us(e) {
 		r.type === "resend_requested" && t.set(r.of, {
 			status: "sending",
 			position: r.seq
-		}), r.type === "delivery_recorded" && e && t.set(r.of, ec(e, r)), r.type === "delivery_status" && tc(t, r);
+		}), r.type === "delivery_recorded" && e && t.set(r.of, tc(e, r)), r.type === "delivery_status" && nc(t, r);
 	}
 	let r = [...t.values()].find(({ status: e }) => e === "retrying");
 	for (let e of t.values()) r && e.status === "sending" && e.position > r.position && (e.isBlocked = !0);
 	return t;
 }
-function ds(e, t) {
+function ec(e, t) {
 	let n = e.type === "message" || e.type === "notice" && (e.kind === "url" || e.kind === "file"), r = "external" in e && e.external || "attachment" in e && e.attachment !== void 0, i = typeof e.audience == "object" ? e.audience.only === t : e.audience === "all";
 	return n && i && !r && e.by !== t;
 }
-function ec(e, t) {
+function tc(e, t) {
 	let { outcome: n, more: r, reason: i, code: a } = t, o = {
 		...e,
 		duplicated: e.duplicated || t.possibly_duplicated,
@@ -770,7 +770,7 @@ function ec(e, t) {
 		code: a
 	};
 }
-function tc(e, t) {
+function nc(e, t) {
 	let { of: n, status: r, reason: i, code: a } = t, o = e.get(n);
 	if (o) {
 		if (r === "failed") e.set(n, {
@@ -779,10 +779,10 @@ function tc(e, t) {
 			reason: i,
 			code: a
 		});
-		else if (e.set(n, nc(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, nc(n, r));
+		else if (e.set(n, rc(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, rc(n, r));
 	}
 }
-function nc(e, t) {
+function rc(e, t) {
 	let n = Y(e.reached, t);
 	return (e.status === "failed" || e.status === "skipped" ? !e.reached : J.some((t) => t === e.status)) ? {
 		...e,
@@ -796,21 +796,21 @@ function nc(e, t) {
 	};
 }
 // src/channels/timeline/view.ts
-var rc = new WeakMap();
+var ic = new WeakMap();
 function X(e) {
-	let t = rc.get(e) ?? T(() => {
+	let t = ic.get(e) ?? O(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
-			...cs(t),
-			channel: is(t),
+			...ls(t),
+			channel: as(t),
 			service: n,
-			deliveries: us(t)
+			deliveries: ds(t)
 		};
 	});
-	return rc.set(e, t), t;
+	return ic.set(e, t), t;
 }
 // src/channels/timeline/describe.ts
-var ic = [
+var ac = [
 	"referral_title",
 	"referral_text",
 	"referral_ref",
@@ -819,22 +819,22 @@ var ic = [
 	"referral_type",
 	"referral_id"
 ];
-function Z(e, t) {
+function oc(e, t) {
 	switch (e.type) {
-		case "message_deleted": return L("message.unsent");
-		case "attachment_pending": return e.name || L("file.unnamed");
+		case "message_deleted": return z("message.unsent");
+		case "attachment_pending": return e.name || z("file.unnamed");
 		case "data": {
-			let n = e.set[ur];
-			if (n) return `Cc: ${O(n)}`;
-			let r = e.set[lr];
-			if (r && N(X(t).peek().channel)?.kind === "email") return L("email.subject", { subject: O(r) });
-			let i = ic.flatMap((t) => e.set[`system.${t}`] ?? []).slice(0, 2);
-			return i.length > 0 ? L("event.entry", { entry: i.map(O).join(" · ") }) : void 0;
+			let n = e.set[lr];
+			if (n) return `Cc: ${E(n)}`;
+			let r = e.set[cr];
+			if (r && k(X(t).peek().channel)?.kind === "email") return z("email.subject", { subject: E(r) });
+			let i = ac.flatMap((t) => e.set[`system.${t}`] ?? []).slice(0, 2);
+			return i.length > 0 ? z("event.entry", { entry: i.map(E).join(" · ") }) : void 0;
 		}
-		case "opt_out_changed": return L(e.opted_out ? "event.optedOut" : "event.optedIn");
+		case "opt_out_changed": return z(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? L("event.emailed") : e.outcome === "retrying" ? L("event.emailDelayed") : e.reason === "unreachable" ? L("event.emailBounced") : e.outcome === "failed" ? L("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? z("event.emailed") : e.outcome === "retrying" ? z("event.emailDelayed") : e.reason === "unreachable" ? z("event.emailBounced") : e.outcome === "failed" ? z("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
@@ -848,83 +848,83 @@ function Z(e, t) {
 		default: e.type;
 	}
 }
-var ac = new Map([
+var sc = new Map([
 	["whatsapp", "WhatsApp"],
 	["messenger", "Messenger"],
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
-function Q(e, t) {
-	if (!("external" in e && e.external)) return tr(e, t);
-	let n = ac.get(N(X(t).peek().channel)?.kind);
-	return n ? L("message.fromApp", { app: n }) : L("message.fromOtherApp");
+function Z(e, t) {
+	if (!("external" in e && e.external)) return er(e, t);
+	let n = sc.get(k(X(t).peek().channel)?.kind);
+	return n ? z("message.fromApp", { app: n }) : z("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
-function oc({ model: e, seq: t }) {
+function cc({ model: e, seq: t }) {
 	let { bySeq: r, amendments: i } = X(e).value, a = r.get(t), o = a?.type === "attachment_pending" ? i.get(t)?.file ?? a : a, s = e.party(a?.by);
-	return S("blockquote", {
+	return n("blockquote", {
 		class: "quote",
 		children: [
-			S("span", {
+			n("span", {
 				class: "unseen",
-				children: [L("quote.label"), " "]
+				children: [z("quote.label"), " "]
 			}),
-			s?.nick && S("b", { children: dn(s) }),
-			S("span", {
+			s?.nick && n("b", { children: un(s) }),
+			n("span", {
 				class: "cut",
 				dir: "auto",
-				children: (o && (n(o) ?? Z(o, e))) ?? L("quote.missing")
+				children: (o && (d(o) ?? oc(o, e))) ?? z("quote.missing")
 			})
 		]
 	});
 }
 // src/channels/timeline/Files.tsx
-function sc({ event: t, failure: n }) {
-	let r = n && (`file.failed.${n}` in I ? n : "unavailable");
-	return S(b, { children: [S("p", {
+function lc({ event: e, failure: t }) {
+	let r = t && (`file.failed.${t}` in R ? t : "unavailable");
+	return n(M, { children: [n("p", {
 		class: "row",
 		children: [
-			S(oe, { size: "large" }),
-			S("span", {
+			n(te, { size: "large" }),
+			n("span", {
 				class: "cut",
 				dir: "auto",
-				children: t.name || L("file.unnamed")
+				children: e.name || z("file.unnamed")
 			}),
-			t.bytes !== void 0 && S("span", {
+			e.bytes !== void 0 && n("span", {
 				class: "soft",
-				children: e(t.bytes)
+				children: tn(e.bytes)
 			})
 		]
-	}), S("p", {
+	}), n("p", {
 		class: `small-text ${r ? "trouble" : "soft"}`,
-		children: L(r ? `file.failed.${r}` : "file.pending")
+		children: z(r ? `file.failed.${r}` : "file.pending")
 	})] });
 }
-function cc({ model: e, seq: t, name: n }) {
-	let r = M(""), i = M(!1), a = C(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
-	return tn(() => void o(!1), [t]), i.value ? S("p", {
+function uc({ model: e, seq: t, name: r }) {
+	let i = w(""), a = w(!1), s = P(null), c = (n) => e.files?.link(t, n).then((e) => i.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => i.value = "");
+	return o(() => void c(!1), [t]), a.value ? n("p", {
 		class: "small-text soft",
-		children: L("file.unplayable")
-	}) : r.value ? S("audio", {
+		children: z("file.unplayable")
+	}) : i.value ? n("audio", {
 		controls: !0,
 		preload: "metadata",
-		src: r.value,
-		"aria-label": n,
+		src: i.value,
+		"aria-label": r,
 		onError: ({ currentTarget: e }) => {
-			i.value = a.current !== null, a.current = {
+			a.value = s.current !== null, s.current = {
 				time: e.currentTime,
 				wasPlaying: !e.paused
-			}, i.value || o(!0);
+			}, a.value || c(!0);
 		},
 		onLoadedData: ({ currentTarget: e }) => {
-			let t = a.current;
-			a.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
+			let t = s.current;
+			s.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
 		}
 	}) : null;
 }
 // src/channels/timeline/Fold.tsx
-var lc = (e) => te(e) !== e.text, uc = (e) => e.type === "message" && e.new_text ? [...e.text].slice(0, e.new_text.start).join("") : "";
-function dc(e) {
+var dc = (e) => ne(e) !== e.text, el = (e) => e.type === "message" && e.new_text ? [...e.text].slice(0, e.new_text.start).join("") : "";
+function tl(e) {
 	if (e.kind !== "message" || e.event.type !== "message") return e;
 	let { new_text: t, ...n } = e.event;
 	return {
@@ -932,283 +932,316 @@ function dc(e) {
 		event: n
 	};
 }
-function el({ isUnfolded: e }) {
-	return S(x, {
+function nl({ isUnfolded: t }) {
+	return n(e, {
 		bare: !0,
 		small: !0,
 		class: "quote-toggle",
-		"aria-expanded": e.value,
-		onClick: () => e.value = !e.value,
-		children: L(e.value ? "email.fold" : "email.unfold")
+		"aria-expanded": t.value,
+		onClick: () => t.value = !t.value,
+		children: z(t.value ? "email.fold" : "email.unfold")
 	});
 }
 // src/channels/timeline/Status.tsx
-var tl = {
-	sending: P,
-	retrying: P,
+var rl = {
+	sending: C,
+	retrying: C,
 	sent: ct,
-	delivered: w,
-	read: w,
-	skipped: se,
-	failed: d
+	delivered: A,
+	read: A,
+	skipped: dt,
+	failed: x
 };
-function nl({ delivery: e, lacksReceipts: t, onResend: n, onCancel: r }) {
-	let { status: i, reached: a, reason: o, code: s, duplicated: c, fallback: l, isBlocked: u } = e, d = tl[i], f = i === "sent" && t, p = i === "failed", m = o && `reason.${o}` in I ? L(`reason.${o}`) : "";
-	return S(b, { children: [
-		l && S("span", { children: L("status.fallback") }),
-		c && a && S("span", { children: [
-			S(ce, { size: "small" }),
+function il({ delivery: t, lacksReceipts: r, hasSendDelay: i, onResend: a, onCancel: o }) {
+	let { status: s, reached: c, reason: l, code: u, duplicated: d, fallback: f, isBlocked: p } = t, m = rl[s], h = s === "sent" && r, g = s === "failed", _ = l && `reason.${l}` in R ? z(`reason.${l}`) : "";
+	return n(M, { children: [
+		f && n("span", { children: z("status.fallback") }),
+		d && c && n("span", { children: [
+			n(lt, { size: "small" }),
 			" ",
-			L("status.duplicated")
+			z("status.duplicated")
 		] }),
-		p && a && a !== "sent" && S("span", { children: L(`status.${a}`) }),
-		S("span", {
-			class: `delivery ${i}`,
-			title: f ? L("status.final") : s && L("status.code", { code: s }),
+		g && c && c !== "sent" && n("span", { children: z(`status.${c}`) }),
+		n("span", {
+			class: `delivery ${s}`,
+			title: h ? z("status.final") : u && z("status.code", { code: u }),
 			children: [
-				S(d, { size: "small" }),
+				n(m, { size: "small" }),
 				" ",
-				L(`status.${i}`),
-				m && `${i === "retrying" ? "." : ":"} ${m}`,
-				f && S("span", {
+				z(`status.${s}`),
+				_ && `${s === "retrying" ? "." : ":"} ${_}`,
+				h && n("span", {
 					class: "unseen",
-					children: [". ", L("status.final")]
+					children: [". ", z("status.final")]
 				})
 			]
 		}),
-		p && n && S(x, {
+		g && a && n(e, {
 			small: !0,
-			onClick: n,
-			children: L("status.resend")
+			onClick: a,
+			children: z("status.resend")
 		}),
-		(i === "retrying" || u) && r && S(x, {
+		(s === "retrying" || p || i && s === "sending") && o && n(e, {
 			small: !0,
-			onClick: r,
-			children: L("status.cancel")
+			onClick: o,
+			children: z("status.cancel")
 		})
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var rl = dt({});
-function il(e) {
-	let { row: t, model: n } = e, r = le(rl), i = M(!1), a = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
-	if (!("event" in t) || t.kind === "line" && !a && !(r.onRedact && ts(t.event, E()))) return S(un, { ...e });
-	let { event: o } = t, { amendments: s, deliveries: c, channel: l } = X(n).value, u = o.type === "message_deleted", d = !u && s.get(o.seq) || {}, f = c.get(o.seq), p = n.party(o.by)?.role === "customer" && !("external" in o && o.external), m = t.kind === "file" ? t.event : d.file, h = l !== "" && o.audience === "all", g = o.type === "message" && lc(o), _ = [
+var al = c({});
+function ol(t) {
+	let { row: r, model: i } = t, a = nn(al), o = w(!1), s = r.kind === "line" && (r.event.type === "attachment_pending" || r.event.type === "message_deleted");
+	if (!("event" in r) || r.kind === "line" && !s && !(a.onRedact && ns(r.event, T()))) return n(ln, { ...t });
+	let { event: c } = r, { amendments: l, deliveries: u, channel: d } = X(i).value, f = c.type === "message_deleted", p = !f && l.get(c.seq) || {}, h = u.get(c.seq), g = i.party(c.by)?.role === "customer" && !("external" in c && c.external), _ = r.kind === "file" ? r.event : p.file, v = d !== "" && c.audience === "all", ee = c.type === "message" && dc(c), y = [
 		"entry",
-		p ? "inbound" : "outbound",
-		h && "on-channel",
-		d.isRetracted && "retracted"
+		g ? "inbound" : "outbound",
+		v && "on-channel",
+		p.isRetracted && "retracted"
 	];
-	return S("div", {
-		class: _.filter(Boolean).join(" "),
-		"data-status": f?.status,
+	return n("div", {
+		class: y.filter(Boolean).join(" "),
+		"data-status": h?.status,
 		children: [
-			"reply_to" in o && o.reply_to !== void 0 && S(oc, {
-				model: n,
-				seq: o.reply_to
+			"reply_to" in c && c.reply_to !== void 0 && n(cc, {
+				model: i,
+				seq: c.reply_to
 			}),
-			S("div", {
+			n("div", {
 				class: "entry-row",
 				children: [
-					m ? S(al, {
-						file: m,
-						model: n,
-						isGone: d.isGone === !0
-					}) : a ? S(sl, {
-						event: o,
-						model: n,
-						amendment: d
-					}) : S(un, {
-						...e,
-						row: i.value ? dc(t) : t
+					_ ? n(sl, {
+						file: _,
+						model: i,
+						isGone: p.isGone === !0
+					}) : s ? n(ll, {
+						event: c,
+						model: i,
+						amendment: p
+					}) : n(ln, {
+						...t,
+						row: o.value ? tl(r) : r
 					}),
-					r.onQuote && h && !u && S(x, {
+					a.onQuote && v && !f && n(e, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: ee,
-						iconLabel: L("message.reply"),
-						onClick: () => r.onQuote?.(o.seq)
+						icon: m,
+						iconLabel: z("message.reply"),
+						onClick: () => a.onQuote?.(c.seq)
 					}),
-					r.canWrite && !l && !d.isRetracted && o.type === "message" && n.isMine(o.by) && S(ul, {
-						event: o,
-						model: n
+					a.canWrite && !d && !p.isRetracted && c.type === "message" && i.isMine(c.by) && n(eu, {
+						event: c,
+						model: i
 					}),
-					r.onRedact && S(ll, {
-						event: o,
-						amendment: d,
-						isUnfolded: i.value,
-						onRedact: r.onRedact
+					a.onRedact && n(dl, {
+						event: c,
+						amendment: p,
+						isUnfolded: o.value,
+						onRedact: a.onRedact
 					})
 				]
 			}),
-			d.caption && S(ol, { text: d.caption }),
-			r.Below && p && S(r.Below, {
-				model: n,
-				event: o
+			p.caption && n(cl, { text: p.caption }),
+			a.Below && g && n(a.Below, {
+				model: i,
+				event: c
 			}),
-			S("div", {
+			n("div", {
 				class: "entry-notes",
 				children: [
-					S(cl, {
-						event: o,
-						amendment: d
+					n(ul, {
+						event: c,
+						amendment: p
 					}),
-					!l && o.type === "message" && o.email && S("span", { children: L("email.by") }),
-					g && S(el, { isUnfolded: i }),
-					f && S(nl, {
-						delivery: f,
-						lacksReceipts: r.lacksReceipts === !0,
-						onResend: r.canWrite ? () => $(n, "resend", o.seq) : void 0,
-						onCancel: r.canWrite ? () => $(n, "retract", o.seq) : void 0
+					!d && c.type === "message" && c.email && n("span", { children: z("email.by") }),
+					ee && n(nl, { isUnfolded: o }),
+					h && n(il, {
+						delivery: h,
+						lacksReceipts: a.lacksReceipts === !0,
+						hasSendDelay: a.hasSendDelay === !0,
+						onResend: a.canWrite ? () => Q(i, "resend", c.seq) : void 0,
+						onCancel: a.canWrite ? () => Q(i, "retract", c.seq) : void 0
 					})
 				]
 			})
 		]
 	});
 }
-function $(e, t, n) {
+function Q(e, t, n) {
 	let r = e.thread.outbox.find(({ frame: e }) => e.op === t && e.seq === n);
 	r && r.state !== "refused" || (r && e.withdraw(r), e.thread.post({
 		op: t,
 		seq: n
 	}));
 }
-function al({ file: e, model: t, isGone: n }) {
-	return S(nr, {
+function sl({ file: e, model: t, isGone: r }) {
+	return n(tr, {
 		event: e,
 		model: t,
-		isGone: n,
+		isGone: r,
 		isStaff: !0,
-		author: Q(e, t),
-		whisper: ir(e, t),
-		children: !n && e.mime.startsWith("audio/") && S(cc, {
+		author: Z(e, t),
+		whisper: rr(e, t),
+		children: !r && e.mime.startsWith("audio/") && n(uc, {
 			model: t,
 			seq: e.seq,
 			name: e.name
 		})
 	});
 }
-function ol({ text: e }) {
-	return S("div", {
+function cl({ text: e }) {
+	return n("div", {
 		class: "entry-row",
-		children: S("div", {
+		children: n("div", {
 			class: "message theirs customer",
-			children: S("div", {
+			children: n("div", {
 				class: "what",
-				children: S("p", {
+				children: n("p", {
 					class: "text",
 					dir: "auto",
-					children: S(cn, { text: e })
+					children: n(sn, { text: e })
 				})
 			})
 		})
 	});
 }
-function sl({ event: e, model: t, amendment: n }) {
-	return S("div", {
-		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
+function ll({ event: e, model: r, amendment: i }) {
+	return n("div", {
+		class: `message placeholder last theirs ${r.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
-		children: [S("div", {
+		children: [n("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? S(b, { children: [S("p", {
+			children: e.type === "attachment_pending" ? n(M, { children: [n("p", {
 				class: "author",
-				children: Q(e, t)
-			}), S(sc, {
+				children: Z(e, r)
+			}), n(lc, {
 				event: e,
-				failure: n.failure
-			})] }) : S("p", {
+				failure: i.failure
+			})] }) : n("p", {
 				class: "text soft",
-				children: L("message.unsent")
+				children: z("message.unsent")
 			})
-		}), S("span", {
+		}), n("span", {
 			class: "at",
-			children: S("time", {
+			children: n("time", {
 				dateTime: e.at,
-				title: u(e.at),
-				children: ie(e.at)
+				title: b(e.at),
+				children: t(e.at)
 			})
 		})]
 	});
 }
-function cl({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
-	return S(b, { children: [
-		[...t ?? []].map(([e, t]) => S("span", {
+function ul({ event: e, amendment: { reactions: t, isEdited: r, isRetracted: a } }) {
+	return n(M, { children: [
+		[...t ?? []].map(([e, t]) => n("span", {
 			class: "reaction",
-			children: [S("span", {
+			children: [n("span", {
 				class: "unseen",
-				children: [L("message.reaction"), " "]
+				children: [z("message.reaction"), " "]
 			}), t]
 		}, e)),
-		n && S("span", { children: L("message.edited") }),
-		r && S("span", { children: L("message.retracted") }),
-		e.type === "message" && e.template && S("span", { children: L("message.template", { name: y(e.template.key) }) })
+		r && n("span", { children: z("message.edited") }),
+		a && n("span", { children: z("message.retracted") }),
+		e.type === "message" && e.template && n("span", { children: z("message.template", { name: i(e.template.key) }) })
 	] });
 }
-function ll({ event: e, amendment: t, isUnfolded: n, onRedact: r }) {
-	let i = ts(e, E(), t);
-	return i ? S(x, {
+function dl({ event: t, amendment: r, isUnfolded: i, onRedact: a }) {
+	let o = ns(t, T(), r);
+	return o ? n(e, {
 		bare: !0,
 		small: !0,
 		class: "entry-action",
-		icon: rn,
-		iconLabel: L("message.redact"),
+		icon: N,
+		iconLabel: z("message.redact"),
 		onMouseDown: (e) => e.preventDefault(),
-		onClick: ({ currentTarget: t }) => r({
-			...i,
-			selected: lo(t.closest(".entry"), n ? "" : uc(e))
+		onClick: ({ currentTarget: e }) => a({
+			...o,
+			selected: uo(e.closest(".entry"), i ? "" : el(t))
 		})
 	}) : null;
 }
-function ul({ event: e, model: t }) {
-	let n = M(!1), r = M(0), i = tt(X(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - h.now() : 0;
-	return tn(() => {
-		let e = o > 0 ? setTimeout(() => r.value = a, o) : void 0;
+function eu({ event: t, model: r }) {
+	let i = w(!1), a = w(0), s = et(X(r).peek().service)?.retract_within_s ?? 0, c = Date.parse(t.at) + s * 1e3, l = s > 0 && a.value !== c ? c - u.now() : 0;
+	return o(() => {
+		let e = l > 0 ? setTimeout(() => a.value = c, l) : void 0;
 		return () => clearTimeout(e);
-	}, [a]), o <= 0 ? null : S(x, {
-		bare: !n.value,
+	}, [c]), l <= 0 ? null : n(e, {
+		bare: !i.value,
 		small: !0,
 		class: "entry-action",
 		onClick: () => {
-			n.value && $(t, "retract", e.seq), n.value = !n.value;
+			i.value && Q(r, "retract", t.seq), i.value = !i.value;
 		},
-		onBlur: () => n.value = !1,
-		children: L(n.value ? "message.retractSure" : "message.retract")
+		onBlur: () => i.value = !1,
+		children: z(i.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function dl({ model: e, describe: t = rr, canWrite: n, onQuote: r, Below: i, ...a }) {
-	let { session: o } = e, { channel: s } = X(e).value, c = A(() => T(() => X(e).value.events), [e]), l = ue((e, n) => {
-		let r = Z(e, n);
+function tu({ model: e, describe: t = nr, canWrite: r, onQuote: i, Below: a, ...o }) {
+	let { session: s } = e, { channel: c } = X(e).value, l = tt(() => O(() => X(e).value.events), [e]), u = se((e, n) => {
+		let r = oc(e, n);
 		return r === void 0 ? t(e, n) : r;
-	}, [t]), { data: u } = _(async () => s ? q(o) : null, `${o} ${s}`), d = u.value?.capabilities != null && !u.value.receipts, f = M(null), p = co(e) ? (t) => f.value = {
+	}, [t]), { data: d } = p(async () => c ? q(s) : null, `${s} ${c}`), f = d.value?.capabilities != null && !d.value.receipts, m = d.value?.kind === "email", h = w(null), g = lo(e) ? (t) => h.value = {
 		model: e,
 		message: t
 	} : void 0;
-	return S(rl.Provider, {
+	return n(al.Provider, {
 		value: {
-			canWrite: n,
-			onQuote: r,
-			Below: i,
-			lacksReceipts: d,
-			onRedact: p
+			canWrite: r,
+			onQuote: i,
+			Below: a,
+			lacksReceipts: f,
+			hasSendDelay: m,
+			onRedact: g
 		},
-		children: [S(ln, {
-			...a,
+		children: [n(cn, {
+			...o,
 			model: e,
-			events: c,
-			Row: il,
-			describe: l,
-			author: Q,
-			whisper: (e, t) => ir(e.event, t),
-			original: er
-		}), f.value && S(es, {
-			...f.value,
-			onClose: () => f.value = null
+			events: l,
+			Row: ol,
+			describe: u,
+			author: Z,
+			whisper: (e, t) => rr(e.event, t),
+			original: dn
+		}), h.value && n(ts, {
+			...h.value,
+			onClose: () => h.value = null
 		})]
 	});
 }
-function eu({ frame: e }) {
-	return e.template ? L("message.template", { name: y(e.template) }) : e.op === "resend" ? L("status.resend") : e.op === "retract" ? L("message.retract") : void 0;
+function nu({ frame: e }) {
+	return e.template ? z("message.template", { name: i(e.template) }) : e.op === "resend" ? z("status.resend") : e.op === "retract" ? z("message.retract") : void 0;
 }
-export { dr as A, ci as C, W as D, ui as E, or as F, F as M, cr as N, H as O, sr as P, ta as S, di as T, la as _, cs as a, ia as b, os as c, ro as d, no as f, K as g, da as h, X as i, L as j, z as k, rs as l, to as m, eu as n, q as o, eo as p, oc as r, ss as s, dl as t, so as u, oa as v, li as w, ra as x, aa as y };
+// src/channels/timeline/sample.ts
+var ru = "system.sample", iu = nt(!1), au = (e) => e.some((e) => e.type === "created" && ru in e.data || e.type === "data" && ru in e.set), ou = 20, su = 5, cu = 3, lu = 200;
+function uu(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = ls(e).events.find((e) => d(e) && t.some(({ party: t }) => t === e.by)), r = ((n && d(n)) ?? "").slice(0, lu);
+	return {
+		nick: t[0]?.nick ?? "",
+		text: r,
+		isSample: au(e)
+	};
+}
+async function du(e, t) {
+	let n = [];
+	for (let r = 0, i = 0; r < su && t(); r += 1) {
+		let t = await j("GET /v1/sessions/{session}/events", {
+			path: { session: e },
+			query: {
+				from: i,
+				limit: ou,
+				wait: 0
+			}
+		});
+		if (n.push(...t.events), !t.more || uu(n).text) break;
+		i = t.next;
+	}
+	return uu(n);
+}
+var $ = [];
+function ed(e, t) {
+	let n = ($.length < cu ? Promise.resolve() : $.shift() ?? Promise.resolve()).then(() => _(() => du(e, t))).catch(() => null);
+	return $.push(n), n;
+}
+export { U as A, ia as C, ea as D, ui as E, sr as F, or as I, ar as L, ur as M, z as N, di as O, L as P, aa as S, li as T, eo as _, nu as a, sa as b, q as c, is as d, co as f, no as g, to as h, tu as i, V as j, W as k, cs as l, ro as m, au as n, cc as o, io as p, iu as r, X as s, ed as t, ss as u, K as v, na as w, oa as x, ua as y };

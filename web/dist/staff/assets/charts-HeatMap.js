@@ -1,4 +1,4 @@
-import { Zt as e, d as t, f as n, p as r } from "./shared.js";
+import { $t as e, d as t, f as n, p as r } from "./shared.js";
 import { C as i, b as a, g as o, i as s, r as c, u as l, w as u, y as d } from "./figures.js";
 import { r as f } from "./scales.js";
 // src/reports/charts/HeatMap.tsx

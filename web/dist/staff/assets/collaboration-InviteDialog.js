@@ -1,24 +1,24 @@
-import { In as e, L as t, N as n, Q as r, R as i, Sn as a, Vn as o, Zt as s, ir as c, rn as l, sr as u, wn as d } from "./shared.js";
+import { $t as e, B as t, En as n, F as r, Rn as i, Un as a, an as o, et as s, lr as c, or as l, wn as u, z as d } from "./shared.js";
 import { i as f } from "./talk.js";
 import { f as p, l as m, u as h, v as g } from "./work.js";
 // src/desk/collaboration/InviteDialog.tsx
 var _ = ["consult", "conference"], v = 50;
 function y({ one: y, onClose: b }) {
-	let x = u(""), S = u(""), C = u("consult"), w = y.draft("invite"), { busy: T, error: E, run: D } = n(m);
+	let x = c(""), S = c(""), C = c("consult"), w = y.draft("invite"), { busy: T, error: E, run: D } = r(m);
 	p();
-	let O = y.facts.value, k = f(h(l.value, O, a.value?.agent ?? ""), x.value).slice(0, v), A = k.filter(({ disabled: e }) => !e), j = A.find(({ value: e }) => e === S.value) ?? (x.value.trim() ? A[0] : void 0), M = async ({ target: t }) => {
-		let n = {
-			id: e(),
-			...t,
+	let O = y.facts.value, k = f(h(o.value, O, u.value?.agent ?? ""), x.value).slice(0, v), A = k.filter(({ disabled: e }) => !e), j = A.find(({ value: e }) => e === S.value) ?? (x.value.trim() ? A[0] : void 0), M = async ({ target: e }) => {
+		let t = {
+			id: i(),
+			...e,
 			mode: C.value,
 			...w.value.trim() ? { note: w.value.trim() } : {}
 		};
-		await D(() => d("POST /v1/sessions/{session}/consults", {
+		await D(() => n("POST /v1/sessions/{session}/consults", {
 			path: { session: y.session },
-			body: n
+			body: t
 		})) && (w.value = "", b());
 	};
-	return s(t, {
+	return e(d, {
 		title: g("invite.long"),
 		action: g("invite.go"),
 		disabled: !j || T.value,
@@ -26,45 +26,45 @@ function y({ one: y, onClose: b }) {
 		onSubmit: () => j && void M(j),
 		onClose: b,
 		children: [
-			s(r, {
+			e(s, {
 				label: g("invite.find"),
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => x.value = e.value
 			}),
-			s("fieldset", {
+			e("fieldset", {
 				class: "options",
-				children: [s("legend", {
+				children: [e("legend", {
 					class: "unseen",
 					children: g("invite.whom")
-				}), s("div", {
+				}), e("div", {
 					class: "scrolls",
-					children: [k.map((e) => s(i, {
+					children: [k.map((n) => e(t, {
 						name: "invitee",
-						value: e.value,
-						checked: e === j,
-						disabled: e.disabled,
-						detail: e.hint,
-						status: e.status,
-						onSelect: () => S.value = e.value,
-						children: e.label
-					}, e.value)), k.length === 0 && s("p", {
+						value: n.value,
+						checked: n === j,
+						disabled: n.disabled,
+						detail: n.hint,
+						status: n.status,
+						onSelect: () => S.value = n.value,
+						children: n.label
+					}, n.value)), k.length === 0 && e("p", {
 						class: "soft",
-						children: o("choose.none")
+						children: a("choose.none")
 					})]
 				})]
 			}),
-			s("fieldset", {
+			e("fieldset", {
 				class: "options",
-				children: [s("legend", { children: g("invite.mode") }), _.map((e) => s(i, {
+				children: [e("legend", { children: g("invite.mode") }), _.map((n) => e(t, {
 					name: "mode",
-					value: e,
-					checked: C.value === e,
-					detail: g(`invite.${e}Hint`, { name: c(y.name) }),
-					onSelect: () => C.value = e,
-					children: g(`invite.${e}`)
-				}, e))]
+					value: n,
+					checked: C.value === n,
+					detail: g(`invite.${n}Hint`, { name: l(y.name) }),
+					onSelect: () => C.value = n,
+					children: g(`invite.${n}`)
+				}, n))]
 			}),
-			s(r, {
+			e(s, {
 				label: g("invite.note"),
 				lines: 2,
 				value: w.value,

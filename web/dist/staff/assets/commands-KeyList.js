@@ -1,4 +1,4 @@
-import { $t as e, Z as t, Zt as n, in as r, on as i, rn as a, sr as o, z as s } from "./shared.js";
+import { $ as e, $t as t, V as n, an as r, cn as i, lr as a, on as o, tn as s } from "./shared.js";
 import { _ as c, g as l, h as u, m as d, p as f, v as p } from "./work.js";
 /* empty css        */
 // src/desk/commands/KeyList.tsx
@@ -22,12 +22,12 @@ var m = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function h(t) {
-	return t === "park" || t === "sendAndPark" ? a.value?.services.some(i) ?? !1 : t === "tag" ? e().length > 0 : t !== "invite" || r();
+function h(e) {
+	return e === "park" || e === "sendAndPark" ? r.value?.services.some(i) ?? !1 : e === "tag" ? s().length > 0 : e !== "invite" || o();
 }
-function g({ onClose: e }) {
-	let r = o(null), i = o(""), a = (e, t) => {
-		if (r.value !== t || [
+function g({ onClose: r }) {
+	let i = a(null), o = a(""), s = (e, t) => {
+		if (i.value !== t || [
 			"Control",
 			"Alt",
 			"Shift",
@@ -35,38 +35,38 @@ function g({ onClose: e }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let n = e.key === "Escape" ? null : c(e), a = n === null || /^(Ctrl|Alt) |^F\d+$/.test(n);
-		i.value = a && u(t, n) ? "" : p(a ? "keys.taken" : "keys.bare", { key: n ?? "" }), r.value = null;
+		let n = e.key === "Escape" ? null : c(e), r = n === null || /^(Ctrl|Alt) |^F\d+$/.test(n);
+		o.value = r && u(t, n) ? "" : p(r ? "keys.taken" : "keys.bare", { key: n ?? "" }), i.value = null;
 	};
-	return n(s, {
+	return t(n, {
 		label: p("keys.title"),
 		class: "key-list",
-		onClose: e,
+		onClose: r,
 		children: [
-			n("h2", { children: p("keys.title") }),
-			n("dl", { children: Object.keys(d).filter(h).map((e) => n("div", { children: [n("dt", { children: p(m[e]) }), n("dd", { children: f.includes(e) ? n("kbd", { children: l(e) }) : n("button", {
+			t("h2", { children: p("keys.title") }),
+			t("dl", { children: Object.keys(d).filter(h).map((e) => t("div", { children: [t("dt", { children: p(m[e]) }), t("dd", { children: f.includes(e) ? t("kbd", { children: l(e) }) : t("button", {
 				type: "button",
 				"aria-label": p("keys.change", {
 					command: p(m[e]),
 					key: l(e)
 				}),
-				onClick: () => r.value = e,
-				onKeyDown: (t) => a(t, e),
-				onBlur: () => r.value = null,
-				children: n("kbd", { children: r.value === e ? p("keys.press") : l(e) })
+				onClick: () => i.value = e,
+				onKeyDown: (t) => s(t, e),
+				onBlur: () => i.value = null,
+				children: t("kbd", { children: i.value === e ? p("keys.press") : l(e) })
 			}) })] }, e)) }),
-			n("p", {
+			t("p", {
 				class: "trouble",
 				role: "alert",
-				children: i.value
+				children: o.value
 			}),
-			n("div", {
+			t("div", {
 				class: "row",
-				children: [n("span", {
+				children: [t("span", {
 					class: "grow small-text soft",
 					children: p("keys.how")
-				}), n(t, {
-					onClick: e,
+				}), t(e, {
+					onClick: r,
 					children: p("keys.close")
 				})]
 			})

@@ -1,4 +1,4 @@
-import { At as e, It as t, Zt as n, _r as r, in as i, sr as a, x as o, xr as s, z as c } from "./shared.js";
+import { $t as e, C as t, Cr as n, Mt as r, Rt as i, V as a, lr as o, on as s, yr as c } from "./shared.js";
 import { t as l } from "./contacts.js";
 import { n as u, t as d } from "./labels.js";
 import { g as f, v as p } from "./work.js";
@@ -13,36 +13,36 @@ var m = [
 	all: 8,
 	found: 12
 };
-function g(e, t) {
-	let n = o(t).split(/\s+/).filter(Boolean);
+function g(e, n) {
+	let r = t(n).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = o(e).split(/[^\p{L}\p{N}]+/u);
-		return n.every((e) => t.some((t) => t.startsWith(e)));
+		let n = t(e).split(/[^\p{L}\p{N}]+/u);
+		return r.every((e) => n.some((t) => t.startsWith(e)));
 	});
 }
-function _({ all: o, customer: _, onContact: v, onClose: y }) {
-	let b = a(""), x = a(0), S = r(null), { contacts: C } = l(i() ? b.value : ""), w = C.map((t) => ({
+function _({ all: t, customer: _, onContact: v, onClose: y }) {
+	let b = o(""), x = o(0), S = c(null), { contacts: C } = l(s() ? b.value : ""), w = C.map((e) => ({
 		group: "contacts",
-		label: u(t),
-		detail: d(t),
-		icon: e,
-		run: () => v(t)
-	})), T = [...g(o, b.value), ...w], E = p(i() ? "commands.findContacts" : "commands.find"), D = m.map((e) => ({
+		label: u(e),
+		detail: d(e),
+		icon: r,
+		run: () => v(e)
+	})), T = [...g(t, b.value), ...w], E = p(s() ? "commands.findContacts" : "commands.find"), D = m.map((e) => ({
 		group: e,
 		rows: T.filter((t) => t.group === e).slice(0, b.value ? h.found : h.all)
 	})).filter(({ rows: e }) => e.length), O = D.flatMap((e) => e.rows), k = (e) => {
 		e && (y(), setTimeout(e.run));
 	};
-	return s(() => S.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [x.value]), n(c, {
+	return n(() => S.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [x.value]), e(a, {
 		label: p("commands.title"),
 		class: "palette",
 		onClose: y,
 		children: [
-			n("div", {
+			e("div", {
 				class: "ask",
 				children: [
-					n(t, {}),
-					n("input", {
+					e(i, {}),
+					e("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
@@ -64,65 +64,65 @@ function _({ all: o, customer: _, onContact: v, onClose: y }) {
 							e.preventDefault();
 						}
 					}),
-					n("kbd", { children: "Esc" })
+					e("kbd", { children: "Esc" })
 				]
 			}),
-			n("div", {
+			e("div", {
 				id: "commands",
 				ref: S,
 				role: "listbox",
 				"aria-label": p("commands.title"),
 				class: "found",
-				children: [D.map(({ group: e, rows: t }) => n("div", {
+				children: [D.map(({ group: t, rows: n }) => e("div", {
 					role: "group",
-					"aria-labelledby": `group-${e}`,
-					children: [n("p", {
-						id: `group-${e}`,
+					"aria-labelledby": `group-${t}`,
+					children: [e("p", {
+						id: `group-${t}`,
 						class: "group",
-						children: e === "here" ? p("commands.here", { name: _ }) : p(`commands.${e}`)
-					}), t.map((e) => {
-						let t = O.indexOf(e), { icon: r, key: i, label: a, detail: o } = e;
-						return n("div", {
-							id: `command-${t}`,
+						children: t === "here" ? p("commands.here", { name: _ }) : p(`commands.${t}`)
+					}), n.map((t) => {
+						let n = O.indexOf(t), { icon: r, key: i, label: a, detail: o } = t;
+						return e("div", {
+							id: `command-${n}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
-							"aria-selected": t === x.value,
-							onPointerMove: () => x.value = t,
-							onClick: () => k(e),
+							"aria-selected": n === x.value,
+							onPointerMove: () => x.value = n,
+							onClick: () => k(t),
 							children: [
-								n(r, {}),
-								n("span", {
+								e(r, {}),
+								e("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
 										a,
 										" ",
-										o && n("span", {
+										o && e("span", {
 											class: "soft small-text",
 											children: o
 										})
 									]
 								}),
-								i && n("kbd", { children: f(i) })
+								i && e("kbd", { children: f(i) })
 							]
-						}, t);
+						}, n);
 					})]
-				}, e)), O.length === 0 && n("p", {
+				}, t)), O.length === 0 && e("p", {
 					class: "group",
 					children: p("commands.none")
 				})]
 			}),
-			n("p", {
+			e("p", {
 				class: "how",
-				children: [n("span", { children: [
-					n("kbd", { children: "↑" }),
+				children: [e("span", { children: [
+					e("kbd", { children: "↑" }),
 					" ",
-					n("kbd", { children: "↓" }),
+					e("kbd", { children: "↓" }),
 					" ",
 					p("commands.choose")
-				] }), n("span", { children: [
-					n("kbd", { children: "Enter" }),
+				] }), e("span", { children: [
+					e("kbd", { children: "Enter" }),
 					" ",
 					p("commands.do")
 				] })]

@@ -1,54 +1,54 @@
-import { E as e, F as t, In as n, L as r, N as i, Q as a, Sr as o, Zt as s, _r as c, gn as l, nn as u, rn as d, sr as f } from "./shared.js";
-import { D as p, E as m, O as h, S as g, b as _, g as v, h as y, j as b, m as x, p as S, x as C, y as w } from "./channels.js";
+import { $t as e, F as t, L as n, O as r, Rn as i, an as a, et as o, in as s, lr as c, vn as l, wr as u, yr as d, z as f } from "./shared.js";
+import { A as p, C as m, N as h, O as g, S as _, _ as v, g as y, h as b, k as x, v as S, w as C, x as w } from "./channels.js";
 // src/channels/contact/NewMessage.tsx
 function T(e) {
-	return e.code === "session_open" ? b("new.open") : e.code === "not_allowed" && e.field === "to" ? b("new.blocked") : t(e);
+	return e.code === "session_open" ? h("new.open") : e.code === "not_allowed" && e.field === "to" ? h("new.blocked") : n(e);
 }
-function E({ recipient: t, onStarted: o, onClose: p }) {
-	let { busy: m, error: h, run: g } = i(T), C = y(d.value?.channels, t), w = f(""), E = f({}), D = f(e(t.name)), k = f(""), A = c({
+function E({ recipient: n, onStarted: u, onClose: p }) {
+	let { busy: m, error: g, run: x } = t(T), C = v(a.value?.channels, n), w = c(""), E = c({}), D = c(r(n.name)), k = c(""), A = d({
 		body: "",
 		key: ""
-	}), j = C.find((e) => e.channel === w.value) ?? x(C, t);
-	return j ? s(r, {
-		title: b("new.title"),
-		action: b("new.send"),
+	}), j = C.find((e) => e.channel === w.value) ?? y(C, n);
+	return j ? e(f, {
+		title: h("new.title"),
+		action: h("new.send"),
 		disabled: m.value,
-		error: h.value,
+		error: g.value,
 		onSubmit: async (e) => {
-			let t = e.has("template") ? _(e) : { text: k.value.trim() }, r = {
+			let t = e.has("template") ? _(e) : { text: k.value.trim() }, n = {
 				channel: j.channel,
 				to: String(e.get("to")),
 				nick: D.value.trim(),
 				...t
 			};
-			A.current.body !== JSON.stringify(r) && (A.current = {
-				body: JSON.stringify(r),
-				key: n()
-			}), await g(async () => {
+			A.current.body !== JSON.stringify(n) && (A.current = {
+				body: JSON.stringify(n),
+				key: i()
+			}), await x(async () => {
 				let { session: e } = await l("POST /v1/sessions", {
 					header: { "Idempotency-Key": A.current.key },
-					body: r
+					body: n
 				});
-				p(), o(e);
+				p(), u(e);
 			});
 		},
 		onClose: p,
 		children: [
-			s(a, {
-				label: b("new.channel"),
+			e(o, {
+				label: h("new.channel"),
 				value: j.channel,
 				choices: C.map((e) => ({
 					value: e.channel,
-					label: u(e.channel)
+					label: s(e.channel)
 				})),
 				onChange: ({ currentTarget: e }) => {
-					w.value = e.value, h.value = "";
+					w.value = e.value, g.value = "";
 				}
 			}),
-			s(a, {
+			e(o, {
 				name: "to",
-				label: b(v(j) ? "new.phone" : "new.address"),
-				value: E.value[j.channel] ?? S(j, t),
+				label: h(S(j) ? "new.phone" : "new.address"),
+				value: E.value[j.channel] ?? b(j, n),
 				required: !0,
 				dir: "ltr",
 				autocomplete: "off",
@@ -57,14 +57,14 @@ function E({ recipient: t, onStarted: o, onClose: p }) {
 					[j.channel]: e.value
 				}
 			}),
-			s(a, {
-				label: b("new.name"),
-				hint: b("new.optional"),
+			e(o, {
+				label: h("new.name"),
+				hint: h("new.optional"),
 				value: D.value,
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => D.value = e.value
 			}),
-			s(O, {
+			e(O, {
 				channel: j,
 				name: D.value.trim(),
 				text: k.value,
@@ -75,30 +75,30 @@ function E({ recipient: t, onStarted: o, onClose: p }) {
 }
 var D = ({ templates: e }, t) => e.map(({ defaults: e, ...n }) => ({
 	...n,
-	values: Array.from({ length: g(n.text) }, (n, r) => C(e[r] ?? "", t))
+	values: Array.from({ length: C(n.text) }, (n, r) => m(e[r] ?? "", t))
 }));
-function O({ channel: e, name: t, text: n, onText: r }) {
-	let i = e.templates.length > 0, c = f(i && e.has_window);
-	return s(o, { children: [i && s("fieldset", {
+function O({ channel: t, name: n, text: r, onText: i }) {
+	let a = t.templates.length > 0, s = c(a && t.has_window);
+	return e(u, { children: [a && e("fieldset", {
 		class: "switch first-message",
-		children: [s("legend", {
+		children: [e("legend", {
 			class: "unseen",
-			children: b("new.kind")
-		}), [!0, !1].map((e) => s("label", { children: [s("input", {
+			children: h("new.kind")
+		}), [!0, !1].map((t) => e("label", { children: [e("input", {
 			type: "radio",
 			name: "kind",
-			checked: c.value === e,
-			onChange: () => c.value = e
-		}), b(e ? "template.open" : "new.text")] }, e))]
-	}), c.value ? s(w, { templates: D(e, t) }) : s(o, { children: [s(a, {
-		label: b("new.message"),
+			checked: s.value === t,
+			onChange: () => s.value = t
+		}), h(t ? "template.open" : "new.text")] }, t))]
+	}), s.value ? e(w, { templates: D(t, n) }) : e(u, { children: [e(o, {
+		label: h("new.message"),
 		lines: 4,
-		value: n,
+		value: r,
 		required: !0,
-		onInput: ({ currentTarget: e }) => r(e.value)
-	}), s("p", {
+		onInput: ({ currentTarget: e }) => i(e.value)
+	}), e("p", {
 		class: "channel-status",
-		children: [e.has_window && s("span", { children: b("new.needsWindow") }), p(e.kind) && s(m, { text: h(n, e.kind) })]
+		children: [t.has_window && e("span", { children: h("new.needsWindow") }), x(t.kind) && e(g, { text: p(r, t.kind) })]
 	})] })] });
 }
 export { E as NewMessageDialog };

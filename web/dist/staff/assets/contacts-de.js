@@ -53,6 +53,7 @@ var e = {
 	"link.hint": "Nur dieses Gespräch wird verschoben. Der Kunde gilt danach als verifiziert; prüfen Sie vorher seine Identität.",
 	"link.go": "Zuordnen",
 	"link.named": "Gespräch mit {name} zuordnen",
+	replaced: "korrigiert von {value}",
 	"duplicates.title": "Mögliche Dubletten",
 	"members.title": "Zusammengeführte Kontakte",
 	"members.split": "Trennen",

@@ -1,19 +1,19 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./dialogs-ContactDialog.js","./shared.js","./shared.css","./labels.js","./dialogs-EditDialog.js","./dialogs-FindDialog.js","./dialogs-MergeDialog.js"])))=>i.map(i=>d[i]);
-import { $t as e, A as t, An as n, Ct as r, Dt as i, Gt as a, I as o, In as s, Jn as c, Jt as l, M as u, N as d, Nt as f, O as p, P as m, Qt as h, Sr as g, Vn as _, X as ee, Xn as v, Yn as y, Z as b, Zt as x, _r as S, _t as C, bn as w, bt as T, cn as E, dt as D, gn as O, gt as te, in as k, j as A, mr as ne, nr as j, qt as M, sr as N, un as re, wn as P, xr as F, y as ie } from "./shared.js";
-import { b as I, n as ae, x as oe } from "./talk.js";
-import { i as L, n as R, r as z, t as se } from "./labels.js";
-import { N as ce, P as le } from "./channels.js";
+import { $ as e, $t as t, A as n, Cr as r, En as i, F as a, Ft as o, I as s, M as c, Mn as l, N as u, P as d, Q as f, Qn as p, R as m, Rn as h, Sn as g, St as _, Tt as v, Un as y, Xn as b, Xt as x, Yt as S, Zn as C, b as w, en as T, fn as E, gr as D, ir as O, kt as ee, lr as k, on as te, pt as ne, qt as re, tn as ie, un as ae, vn as A, vt as oe, wr as j, yr as se, yt as ce } from "./shared.js";
+import { b as M, n as le, x as ue } from "./talk.js";
+import { i as N, n as P, r as F, t as de } from "./labels.js";
+import { F as I, I as L } from "./channels.js";
 // src/contacts/deferred.ts
-var ue = t(async () => (await j(async () => {
+var R = c(async () => (await O(async () => {
 	let { ContactDialog: e } = await import("./dialogs-ContactDialog.js");
 	return { ContactDialog: e };
-}, __vite__mapDeps([0,1,2,3]), import.meta.url)).ContactDialog), de = t(async () => (await j(async () => {
+}, __vite__mapDeps([0,1,2,3]), import.meta.url)).ContactDialog), z = c(async () => (await O(async () => {
 	let { EditDialog: e } = await import("./dialogs-EditDialog.js");
 	return { EditDialog: e };
-}, __vite__mapDeps([4,1,2,3]), import.meta.url)).EditDialog), B = t(async () => (await j(async () => {
+}, __vite__mapDeps([4,1,2,3]), import.meta.url)).EditDialog), B = c(async () => (await O(async () => {
 	let { FindDialog: e } = await import("./dialogs-FindDialog.js");
 	return { FindDialog: e };
-}, __vite__mapDeps([5,1,2,3]), import.meta.url)).FindDialog), V = t(async () => (await j(async () => {
+}, __vite__mapDeps([5,1,2,3]), import.meta.url)).FindDialog), V = c(async () => (await O(async () => {
 	let { MergeDialog: e } = await import("./dialogs-MergeDialog.js");
 	return { MergeDialog: e };
 }, __vite__mapDeps([6,1,2,3]), import.meta.url)).MergeDialog), H = 25, et = class {
@@ -23,7 +23,7 @@ var ue = t(async () => (await j(async () => {
 			path: { contact: e },
 			query: { through: t }
 		};
-		this.profile = new A(() => O("GET /v1/contacts/{contact}", n)), this.history = new A(() => this.readHistory(e, "")), this.notes = new A(() => O("GET /v1/contacts/{contact}/notes", n));
+		this.profile = new u(() => A("GET /v1/contacts/{contact}", n)), this.history = new u(() => this.readHistory(e, "")), this.notes = new u(() => A("GET /v1/contacts/{contact}/notes", n));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -54,11 +54,11 @@ var ue = t(async () => (await j(async () => {
 	async edit(e) {
 		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await P("PATCH /v1/contacts/{contact}", {
+			await i("PATCH /v1/contacts/{contact}", {
 				...this.target(),
 				header: t,
 				body: {
-					id: s(),
+					id: h(),
 					...e
 				}
 			});
@@ -67,24 +67,24 @@ var ue = t(async () => (await j(async () => {
 		}
 	}
 	async changeTags({ add: e = [], remove: t = [] }) {
-		let r = () => this.edit({
+		let n = () => this.edit({
 			add_tags: e,
 			remove_tags: t
 		});
-		await r().catch((e) => e instanceof n && e.status === 412 ? r() : Promise.reject(e));
+		await n().catch((e) => e instanceof l && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await P("POST /v1/contacts/{contact}/notes", {
+		await i("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: s(),
+				id: h(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
 		let { path: t, query: n } = this.target();
-		await P("DELETE /v1/contacts/{contact}/notes/{note}", {
+		await i("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
 				...t,
 				note: e
@@ -97,20 +97,20 @@ var ue = t(async () => (await j(async () => {
 			...this.target(),
 			path: { contact: e }
 		};
-		await P("POST /v1/contacts/{contact}/merge", {
+		await i("POST /v1/contacts/{contact}/merge", {
 			...r,
 			body: {
-				id: s(),
+				id: h(),
 				from: t,
 				values: n
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await P("POST /v1/contacts/{contact}/split", {
+		await i("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: s(),
+				id: h(),
 				member: e
 			}
 		}), await this.load();
@@ -127,21 +127,21 @@ var ue = t(async () => (await j(async () => {
 			cursor: t,
 			limit: H
 		};
-		return O("GET /v1/contacts/{contact}/history", {
+		return A("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
 function tt(e, t = "", n = null) {
-	let r = ne(() => new et(e, t), [e, t]);
-	return F(() => (r.load(), () => r.cancel()), [r, n]), r;
+	let i = D(() => new et(e, t), [e, t]);
+	return r(() => (i.load(), () => i.cancel()), [i, n]), i;
 }
 async function U(e, t) {
-	await P("POST /v1/sessions/{session}/identify", {
+	await i("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: s(),
+			id: h(),
 			contact_id: t
 		}
 	});
@@ -152,22 +152,22 @@ var nt = [
 	"export",
 	"erasure"
 ];
-function W({ of: e }) {
-	if (!w.value || !k()) return null;
-	let { href: t, target: n } = ie("", "admin");
-	return x(p, {
-		label: L("privacy.menu"),
-		icon: M,
+function W({ of: r }) {
+	if (!g.value || !te()) return null;
+	let { href: i, target: a } = w("", "admin");
+	return t(n, {
+		label: N("privacy.menu"),
+		icon: S,
 		worded: !0,
-		children: nt.map((r) => x(b, {
+		children: nt.map((n) => t(e, {
 			bare: !0,
-			onClick: () => open(`${t}?${new URLSearchParams({
+			onClick: () => open(`${i}?${new URLSearchParams({
 				page: "privacy",
-				tab: r,
-				...e
-			})}`, n),
-			children: L(`privacy.${r}`)
-		}, r))
+				tab: n,
+				...r
+			})}`, a),
+			children: N(`privacy.${n}`)
+		}, n))
 	});
 }
 // src/contacts/profile.ts
@@ -202,42 +202,43 @@ function ot(e, t = "") {
 	return [...n.filter(K), ...n.filter((e) => !K(e))];
 }
 // src/contacts/sections/Facts.tsx
-function q({ label: e, children: t }) {
-	return x("div", { children: [x("dt", { children: e }), x("dd", { children: t })] });
+function q({ label: e, children: n }) {
+	return t("div", { children: [t("dt", { children: e }), t("dd", { children: n })] });
 }
-function J({ name: e, value: t }) {
-	return e === "system.deferred" || e === "system.knowledge" ? null : x("div", { children: [x("dt", { children: z(e) }), x("dd", {
+function J({ name: e, value: n }) {
+	return e === "system.deferred" || e === "system.knowledge" ? null : t("div", { children: [t("dt", { children: F(e) }), t("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
-		title: t,
-		children: /(^|\.)language$/.test(e) ? y(t) : x(I, { text: t })
+		title: n,
+		children: /(^|\.)language$/.test(e) ? C(n) : t(M, { text: n })
 	})] });
 }
 function Y({ identifiers: e }) {
-	return x(g, { children: e.map(({ kind: e, value: t, scope: n, verified: r }) => x(q, {
-		label: z(e),
-		children: x("span", {
+	let n = e.filter(({ kind: e }) => e === "email").map(({ value: e }) => e), r = e.filter(({ kind: e, value: t }) => e !== "channel" || !n.includes(t));
+	return t(j, { children: r.map(({ kind: e, value: n, scope: r, verified: i }) => t(q, {
+		label: F(e),
+		children: t("span", {
 			class: "row",
-			children: [x("span", {
+			children: [t("span", {
 				class: "cut grow",
 				dir: "auto",
-				title: n ? `${t} (${n})` : t,
-				children: t
-			}), x(st, { verified: r })]
+				title: r ? `${n} (${r})` : n,
+				children: n
+			}), t(st, { verified: i })]
 		})
-	}, `${e} ${n} ${t}`)) });
+	}, `${e} ${r} ${n}`)) });
 }
 function st({ verified: e }) {
-	let t = L(e ? "verified" : "unverified");
-	return x("span", {
+	let n = N(e ? "verified" : "unverified");
+	return t("span", {
 		class: "row",
 		role: "img",
-		"aria-label": t,
-		title: t,
-		children: e ? x(M, {
+		"aria-label": n,
+		title: n,
+		children: e ? t(S, {
 			size: "small",
 			class: "proved"
-		}) : x(a, {
+		}) : t(re, {
 			size: "small",
 			class: "soft"
 		})
@@ -245,389 +246,389 @@ function st({ verified: e }) {
 }
 // src/contacts/sections/History.tsx
 var ct = 4;
-function lt({ contact: e, session: t, selected: n, onOpen: r }) {
-	let i = N(!1), { busy: a, error: s, run: c } = d(), { entries: l = [], cursor: u = null } = e.history.data.value ?? {}, f = ot(l, t);
-	if (f.length === 0 && !u) return null;
-	let p = i.value ? f : f.slice(0, ct);
-	return x("section", {
+function lt({ contact: n, session: r, selected: i, onOpen: o }) {
+	let s = k(!1), { busy: c, error: l, run: u } = a(), { entries: d = [], cursor: f = null } = n.history.data.value ?? {}, p = ot(d, r);
+	if (p.length === 0 && !f) return null;
+	let h = s.value ? p : p.slice(0, ct);
+	return t("section", {
 		class: "contact-section contact-history",
 		children: [
-			x("h2", { children: [L("history.title"), x("span", {
+			t("h2", { children: [N("history.title"), t("span", {
 				class: "small-text soft",
-				children: u ? `${f.length}+` : f.length
+				children: f ? `${p.length}+` : p.length
 			})] }),
-			x("ul", {
+			t("ul", {
 				class: "past",
-				children: p.map((e) => x("li", { children: [e.record && x(ut, {
+				children: h.map((e) => t("li", { children: [e.record && t(ut, {
 					entry: e,
 					record: e.record,
-					selected: n,
-					onOpen: r
-				}), e.item && x(X, {
+					selected: i,
+					onOpen: o
+				}), e.item && t(X, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(p.length < f.length || u) && x(b, {
+			(h.length < p.length || f) && t(e, {
 				bare: !0,
 				small: !0,
-				disabled: a.value,
+				disabled: c.value,
 				onClick: () => {
-					p.length === f.length && c(() => e.loadOlder()), i.value = !0;
+					h.length === p.length && u(() => n.loadOlder()), s.value = !0;
 				},
-				children: L("showMore")
+				children: N("showMore")
 			}),
-			x(o, { text: s.value })
+			t(m, { text: l.value })
 		]
 	});
 }
-function ut({ entry: e, record: t, selected: n, onOpen: r }) {
-	let { session: i, service: a, disposition: o, last_agent: s, channel: c } = t, l = [
-		re(a),
-		o && E(o),
-		s && h(s)
+function ut({ entry: e, record: n, selected: r, onOpen: i }) {
+	let { session: a, service: o, disposition: s, last_agent: c, channel: l } = n, u = [
+		E(o),
+		s && ae(s),
+		c && T(c)
 	].filter(Boolean).join(", ");
-	return x("button", {
+	return t("button", {
 		type: "button",
-		"aria-current": n === i ? "true" : void 0,
-		title: l,
-		onClick: () => r(t),
+		"aria-current": r === a ? "true" : void 0,
+		title: u,
+		onClick: () => i(n),
 		children: [
-			x(le, {
-				channel: c,
+			t(L, {
+				channel: l,
 				size: "small"
 			}),
-			x("span", {
+			t("span", {
 				class: "cut",
 				children: [
-					K(e) && x("b", { children: [L("history.open"), " "] }),
-					x(ce, {
-						channel: c,
+					K(e) && t("b", { children: [N("history.open"), " "] }),
+					t(I, {
+						channel: l,
 						bare: !0
 					}),
 					" ",
-					l
+					u
 				]
 			}),
-			x(Z, { at: e.at })
+			t(Z, { at: e.at })
 		]
 	});
 }
-var dt = new Map([["call", r], ["email", i]]);
-function X({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
-	let a = N(!1), o = dt.get(t) ?? T;
-	return x(g, { children: [x("button", {
+var dt = new Map([["call", v], ["email", ee]]);
+function X({ at: e, item: { kind: n, title: r, text: i, url: a } }) {
+	let o = k(!1), s = dt.get(n) ?? _;
+	return t(j, { children: [t("button", {
 		type: "button",
-		"aria-expanded": a.value,
-		onClick: () => a.value = !a.value,
+		"aria-expanded": o.value,
+		onClick: () => o.value = !o.value,
 		children: [
-			x(o, { size: "small" }),
-			x("span", {
+			t(s, { size: "small" }),
+			t("span", {
 				class: "cut",
 				dir: "auto",
-				children: n
+				children: r
 			}),
-			x(Z, { at: e })
+			t(Z, { at: e })
 		]
-	}), a.value && x("p", {
+	}), o.value && t("p", {
 		class: "contact-item",
 		dir: "auto",
-		children: x(I, { text: [
-			`${z(t)}: ${n}`,
-			r,
-			i
+		children: t(M, { text: [
+			`${F(n)}: ${r}`,
+			i,
+			a
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var Z = ({ at: e }) => x("time", {
+var Z = ({ at: e }) => t("time", {
 	dateTime: e,
-	title: c(e),
-	children: v(e)
+	title: b(e),
+	children: p(e)
 });
 // src/contacts/sections/Links.tsx
-function en({ session: e, revision: t }) {
-	let { data: n } = m(() => O("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
-	return n.value?.links.length ? x("div", {
+function en({ session: e, revision: n }) {
+	let { data: r } = s(() => A("GET /v1/sessions/{session}/links", { path: { session: e } }), e, n);
+	return r.value?.links.length ? t("div", {
 		class: "contact-links",
-		children: [n.value.links.map(({ name: e, title: t, url: n }) => x("a", {
+		children: [r.value.links.map(({ name: e, title: n, url: r }) => t("a", {
 			class: "button low",
-			href: n,
+			href: r,
 			target: "_blank",
 			rel: "noopener noreferrer",
-			children: [x(C, { size: "small" }), x("span", {
+			children: [t(ce, { size: "small" }), t("span", {
 				class: "cut",
-				children: t
+				children: n
 			})]
-		}, e)), !n.value.verified && x("p", {
+		}, e)), !r.value.verified && t("p", {
 			class: "row small-text",
-			children: [x(l, { size: "small" }), L("links.unverified")]
+			children: [t(x, { size: "small" }), N("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
 var tn = 2;
-function nn({ contact: e, readOnly: t }) {
-	let n = N(!1), r = N(!1), { busy: i, error: a, run: s } = d(), c = e.notes.data.value?.notes;
-	if (!c || t && c.length === 0) return null;
-	let l = r.value ? c : c.slice(0, tn);
-	return x("section", {
+function nn({ contact: n, readOnly: r }) {
+	let i = k(!1), s = k(!1), { busy: c, error: l, run: u } = a(), d = n.notes.data.value?.notes;
+	if (!d || r && d.length === 0) return null;
+	let f = s.value ? d : d.slice(0, tn);
+	return t("section", {
 		class: "contact-section contact-notes",
 		children: [
-			x("h2", { children: [L("notes.title"), !t && !n.value && x(b, {
+			t("h2", { children: [N("notes.title"), !r && !i.value && t(e, {
 				bare: !0,
 				small: !0,
-				icon: f,
-				"aria-label": L("notes.addLong"),
-				onClick: () => n.value = !0,
-				children: L("notes.add")
+				icon: o,
+				"aria-label": N("notes.addLong"),
+				onClick: () => i.value = !0,
+				children: N("notes.add")
 			})] }),
-			n.value && x(an, {
-				busy: i.value,
-				onSave: async (t) => {
-					(!t || await s(() => e.addNote(t))) && (n.value = !1);
+			i.value && t(an, {
+				busy: c.value,
+				onSave: async (e) => {
+					(!e || await u(() => n.addNote(e))) && (i.value = !1);
 				},
-				onCancel: () => n.value = !1
+				onCancel: () => i.value = !1
 			}),
-			x(o, { text: a.value }),
-			l.map((n) => x(rn, {
-				note: n,
-				onDelete: n.deletable && !t ? () => void s(() => e.deleteNote(n.note_id)) : null
-			}, n.note_id)),
-			l.length < c.length && x(b, {
+			t(m, { text: l.value }),
+			f.map((e) => t(rn, {
+				note: e,
+				onDelete: e.deletable && !r ? () => void u(() => n.deleteNote(e.note_id)) : null
+			}, e.note_id)),
+			f.length < d.length && t(e, {
 				bare: !0,
 				small: !0,
-				onClick: () => r.value = !0,
-				children: L("showMore")
+				onClick: () => s.value = !0,
+				children: N("showMore")
 			})
 		]
 	});
 }
-function rn({ note: { text: e, author: t, at: n }, onDelete: r }) {
-	let i = N(!1), a = t.startsWith("agent:") ? h(t.slice(6)) : t.replace(/^key:/, "");
-	return x("div", {
+function rn({ note: { text: n, author: r, at: i }, onDelete: a }) {
+	let o = k(!1), s = r.startsWith("agent:") ? T(r.slice(6)) : r.replace(/^key:/, "");
+	return t("div", {
 		class: "saved-note",
-		children: [x(oe, {
-			text: e,
+		children: [t(ue, {
+			text: n,
 			markdown: !0
-		}), x("div", {
+		}), t("div", {
 			class: "row",
-			children: [x("span", {
+			children: [t("span", {
 				class: "small-text soft grow",
 				children: [
-					a,
+					s,
 					", ",
-					v(n)
+					p(i)
 				]
-			}), r && x(b, {
+			}), a && t(e, {
 				small: !0,
-				...i.value ? {} : {
+				...o.value ? {} : {
 					bare: !0,
-					icon: D,
-					iconLabel: L("notes.delete")
+					icon: ne,
+					iconLabel: N("notes.delete")
 				},
-				onClick: i.value ? r : () => i.value = !0,
-				onBlur: () => i.value = !1,
-				children: i.value && L("notes.confirm")
+				onClick: o.value ? a : () => o.value = !0,
+				onBlur: () => o.value = !1,
+				children: o.value && N("notes.confirm")
 			})]
 		})]
 	});
 }
-function an({ busy: e, onSave: t, onCancel: n }) {
-	let r = S(null);
-	return F(() => r.current?.focus(), []), x("form", {
+function an({ busy: n, onSave: i, onCancel: a }) {
+	let o = se(null);
+	return r(() => o.current?.focus(), []), t("form", {
 		class: "new-note",
 		onSubmit: (e) => {
-			e.preventDefault(), t(r.current?.value.trim() ?? "");
+			e.preventDefault(), i(o.current?.value.trim() ?? "");
 		},
-		children: [x("textarea", {
-			ref: r,
+		children: [t("textarea", {
+			ref: o,
 			class: "field",
 			rows: 2,
 			dir: "auto",
-			"aria-label": L("notes.text")
-		}), x("div", {
+			"aria-label": N("notes.text")
+		}), t("div", {
 			class: "row",
-			children: [x(b, {
+			children: [t(e, {
 				type: "submit",
 				small: !0,
-				disabled: e,
-				children: L("save")
-			}), x(b, {
+				disabled: n,
+				children: N("save")
+			}), t(e, {
 				bare: !0,
 				small: !0,
-				onClick: n,
-				children: _("form.cancel")
+				onClick: a,
+				children: y("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
-function Q({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
-	return t.length === 0 ? null : x("section", {
+function Q({ title: n, contacts: r, action: i, onSelect: a, disabled: o }) {
+	return r.length === 0 ? null : t("section", {
 		class: "contact-section",
-		children: [x("h2", { children: e }), x("ul", {
+		children: [t("h2", { children: n }), t("ul", {
 			class: "contact-list",
-			"aria-label": e,
-			children: t.map((e) => x("li", {
+			"aria-label": n,
+			children: r.map((n) => t("li", {
 				class: "row",
-				children: [x("div", {
+				children: [t("div", {
 					class: "grow",
-					children: [x("p", {
+					children: [t("p", {
 						class: "cut",
 						dir: "auto",
-						children: R(e)
-					}), x("p", {
+						children: P(n)
+					}), t("p", {
 						class: "cut small-text soft",
-						children: se(e)
+						children: de(n)
 					})]
-				}), r && x(b, {
+				}), a && t(e, {
 					small: !0,
-					disabled: i,
-					"aria-label": `${n}: ${R(e)}`,
-					onClick: () => r(e),
-					children: n
+					disabled: o,
+					"aria-label": `${i}: ${P(n)}`,
+					onClick: () => a(n),
+					children: i
 				})]
-			}, e.contact_id))
+			}, n.contact_id))
 		})]
 	});
 }
 // src/contacts/ContactPanel.tsx
-function on({ contact: t, conversation: n, status: r, actions: i, rareActions: a, readOnly: s = !1, selected: c, onOpen: l, children: f }) {
-	let m = N(null), { busy: h, error: _, run: v } = d(), { value: y } = t.profile.data, { value: S } = t.profile.problem, C = y?.identifiers ?? [], w = y ? rt(y, n?.attributes) : n?.attributes ?? {}, T = y?.attributes.name ?? n?.name ?? (y ? R(y) : ""), E = Object.entries(w).filter(([e, t]) => (e !== "name" || t !== T) && !G(e, t, C)), D = !y && S?.code === "not_allowed" && S.details.field === "through", O = y !== null && !s, k = (e) => () => m.value = e;
-	return x(g, { children: [
-		x("section", {
+function on({ contact: r, conversation: i, status: o, actions: s, rareActions: c, readOnly: l = !1, selected: u, onOpen: p, children: h }) {
+	let g = k(null), { busy: _, error: v, run: y } = a(), { value: b } = r.profile.data, { value: x } = r.profile.problem, S = b?.identifiers ?? [], C = b ? rt(b, i?.attributes) : i?.attributes ?? {}, w = b?.attributes.name ?? i?.name ?? (b ? P(b) : ""), T = Object.entries(C).filter(([e, t]) => (e !== "name" || t !== w) && !G(e, t, S)), E = !b && x?.code === "not_allowed" && x.details.field === "through", D = b !== null && !l, O = (e) => () => g.value = e;
+	return t(j, { children: [
+		t("section", {
 			class: "contact-section contact-profile",
-			"data-contact": y?.contact_id,
+			"data-contact": b?.contact_id,
 			children: [
-				x("div", {
+				t("div", {
 					class: "row who",
 					children: [
-						x(ee, {
-							name: T,
+						t(f, {
+							name: w,
 							class: "big"
 						}),
-						x("div", {
+						t("div", {
 							class: "grow",
-							children: [x("h2", {
+							children: [t("h2", {
 								dir: "auto",
-								children: T
-							}), r]
+								children: w
+							}), o]
 						}),
-						O && x(p, {
-							label: L("menu"),
-							icon: te,
+						D && t(n, {
+							label: N("menu"),
+							icon: oe,
 							children: [
-								x(b, {
+								t(e, {
 									bare: !0,
-									onClick: k("edit"),
-									children: L("edit.title")
+									onClick: O("edit"),
+									children: N("edit.title")
 								}),
-								x(b, {
+								t(e, {
 									bare: !0,
-									onClick: k("find"),
-									children: L("merge.find")
+									onClick: O("find"),
+									children: N("merge.find")
 								}),
-								n && x(b, {
+								i && t(e, {
 									bare: !0,
-									onClick: k("link"),
-									children: L("link.title")
+									onClick: O("link"),
+									children: N("link.title")
 								})
 							]
 						})
 					]
 				}),
-				x("div", {
+				t("div", {
 					class: "contact-actions",
-					children: i
+					children: s
 				}),
-				x("dl", {
+				t("dl", {
 					class: "facts",
 					children: [
-						x(Y, { identifiers: C }),
-						E.map(([e, t]) => x(J, {
+						t(Y, { identifiers: S }),
+						T.map(([e, n]) => t(J, {
 							name: e,
-							value: t
+							value: n
 						}, e)),
-						f
+						h
 					]
 				}),
-				x(ae, {
-					label: L("tags.title"),
-					addLabel: L("tags.add"),
-					tags: y?.tags ?? [],
-					available: e(n?.unit),
-					onChange: O ? (e) => void v(() => t.changeTags(e)) : void 0
+				t(le, {
+					label: N("tags.title"),
+					addLabel: N("tags.add"),
+					tags: b?.tags ?? [],
+					available: ie(i?.unit),
+					onChange: D ? (e) => void y(() => r.changeTags(e)) : void 0
 				}),
-				n && x(en, {
-					session: n.session,
-					revision: n.revision
+				i && t(en, {
+					session: i.session,
+					revision: i.revision
 				}),
-				x("div", {
+				t("div", {
 					class: "contact-actions",
-					children: [a, y && x(W, { of: { contact: y.contact_id } })]
+					children: [c, b && t(W, { of: { contact: b.contact_id } })]
 				}),
-				D && !s && x("p", {
+				E && !l && t("p", {
 					class: "small-text soft",
-					children: L("notRouted")
+					children: N("notRouted")
 				}),
-				x(o, { text: _.value || (S && !s && !D ? u(S) : "") })
+				t(m, { text: v.value || (x && !l && !E ? d(x) : "") })
 			]
 		}),
-		x(Q, {
-			title: L("duplicates.title"),
-			contacts: y?.duplicates ?? [],
-			action: L("merge.go"),
-			onSelect: O ? (e) => m.value = { merge: e } : null
+		t(Q, {
+			title: N("duplicates.title"),
+			contacts: b?.duplicates ?? [],
+			action: N("merge.go"),
+			onSelect: D ? (e) => g.value = { merge: e } : null
 		}),
-		x(Q, {
-			title: L("members.title"),
-			contacts: y?.members ?? [],
-			action: L("members.split"),
-			disabled: h.value,
-			onSelect: O ? (e) => void v(() => t.split(e.contact_id)) : null
+		t(Q, {
+			title: N("members.title"),
+			contacts: b?.members ?? [],
+			action: N("members.split"),
+			disabled: _.value,
+			onSelect: D ? (e) => void y(() => r.split(e.contact_id)) : null
 		}),
-		x(lt, {
-			contact: t,
-			session: n?.session,
-			selected: c,
-			onOpen: l
+		t(lt, {
+			contact: r,
+			session: i?.session,
+			selected: u,
+			onOpen: p
 		}),
-		x(nn, {
-			contact: t,
-			readOnly: s
+		t(nn, {
+			contact: r,
+			readOnly: l
 		}),
-		x(sn, {
-			contact: t,
-			conversation: n,
-			open: m.value,
-			onChange: (e) => m.value = e
+		t(sn, {
+			contact: r,
+			conversation: i,
+			open: g.value,
+			onChange: (e) => g.value = e
 		})
 	] });
 }
-function sn({ contact: e, conversation: t, open: n, onChange: r }) {
-	let { value: i } = e.profile.data, a = () => r(null);
-	if (!n || !i) return null;
-	if (n === "edit") return x(de, {
+function sn({ contact: e, conversation: n, open: r, onChange: i }) {
+	let { value: a } = e.profile.data, o = () => i(null);
+	if (!r || !a) return null;
+	if (r === "edit") return t(z, {
 		contact: e,
-		profile: i,
-		onClose: a
+		profile: a,
+		onClose: o
 	});
-	if (typeof n == "object") return x(V, {
+	if (typeof r == "object") return t(V, {
 		contact: e,
-		profile: i,
-		other: n.merge,
-		onClose: a
+		profile: a,
+		other: r.merge,
+		onClose: o
 	});
-	let o = async ({ contact_id: e }) => {
-		t && await U(t.session, e), t?.onLinked?.(e), a();
-	}, s = n === "link";
-	return x(B, {
-		title: L(s ? "link.title" : "merge.find"),
-		hint: s ? L("link.hint") : "",
-		action: L(s ? "link.go" : "merge.next"),
-		except: i.contact_id,
-		onSelect: s ? o : async (e) => r({ merge: e }),
-		onClose: a
+	let s = async ({ contact_id: e }) => {
+		n && await U(n.session, e), n?.onLinked?.(e), o();
+	}, c = r === "link";
+	return t(B, {
+		title: N(c ? "link.title" : "merge.find"),
+		hint: c ? N("link.hint") : "",
+		action: N(c ? "link.go" : "merge.next"),
+		except: a.contact_id,
+		onSelect: c ? s : async (e) => i({ merge: e }),
+		onClose: o
 	});
 }
 // src/contacts/search.ts
@@ -637,21 +638,21 @@ var cn = 250, $ = {
 	isDone: !1
 };
 function ln(e, t = null) {
-	let n = e.trim(), r = N({
+	let n = e.trim(), i = k({
 		q: "",
 		...$
 	});
-	return F(() => {
+	return r(() => {
 		if (n.length < 2) return;
 		let e = !0, t = setTimeout(async () => {
-			let t = await O("GET /v1/contacts", { query: { q: n } }).then(({ contacts: e }) => ({
+			let t = await A("GET /v1/contacts", { query: { q: n } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
 			}), (e) => ({
 				contacts: [],
-				error: u(e)
+				error: d(e)
 			}));
-			e && (r.value = {
+			e && (i.value = {
 				q: n,
 				...t,
 				isDone: !0
@@ -660,6 +661,6 @@ function ln(e, t = null) {
 		return () => {
 			e = !1, clearTimeout(t);
 		};
-	}, [n, t]), r.value.q === n ? r.value : $;
+	}, [n, t]), i.value.q === n ? i.value : $;
 }
-export { Y as a, G as c, tt as d, ue as f, q as i, W as l, on as n, at as o, J as r, it as s, ln as t, U as u };
+export { Y as a, G as c, tt as d, R as f, q as i, W as l, on as n, at as o, J as r, it as s, ln as t, U as u };

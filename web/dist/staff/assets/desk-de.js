@@ -258,7 +258,7 @@ var e = {
 	"followUp.no_mail_server": "E-Mail ist nicht eingerichtet. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
 	"followUp.email_bounced": "Die E-Mail-Adresse wurde abgelehnt. Der Kunde sieht Ihre Antwort nur, wenn er zum Chat zurückkehrt.",
 	"followUp.email_failed": "Die letzte E-Mail ist gescheitert. Scheitert auch Ihre Antwort, erscheint das Gespräch wieder hier.",
-	"followUp.session_open": "Ein späteres Gespräch mit diesem Kunden ist offen. Eine Antwort dort erledigt diesen Eintrag.",
+	"followUp.session_open": "Ein späteres Gespräch mit diesem Kunden ist offen. Antworten Sie dort.",
 	"followUp.unconfigured": "Der Kunde ist nicht erreichbar: Den Kanal gibt es nicht mehr, oder es fehlt ein Dienst.",
 	"followUp.opted_out": "Der Kunde ist nicht erreichbar: Er hat Nachrichten auf diesem Kanal abbestellt.",
 	"followUp.blocked": "Der Kunde ist nicht erreichbar, solange er gesperrt ist.",

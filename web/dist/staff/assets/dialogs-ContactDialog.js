@@ -1,78 +1,78 @@
-import { I as e, N as t, Vn as n, X as r, Z as i, Zt as a, ir as o, xn as s, z as c } from "./shared.js";
+import { $ as e, $t as t, Cn as n, F as r, Q as i, R as a, Un as o, V as s, or as c } from "./shared.js";
 import { a as l, d as u, n as d, u as f } from "./contacts.js";
 import { i as p, n as m } from "./labels.js";
 // src/contacts/dialogs/ContactDialog.tsx
-function h({ summary: r, conversation: l, actions: u, onOpen: d, onClose: h }) {
-	let { busy: v, error: y, run: b } = t(), x = async (e) => {
-		await b(() => f(e, r.contact_id)) && h();
+function h({ summary: i, conversation: l, actions: u, onOpen: d, onClose: h }) {
+	let { busy: v, error: y, run: b } = r(), x = async (e) => {
+		await b(() => f(e, i.contact_id)) && h();
 	};
-	return a(c, {
-		label: m(r),
+	return t(s, {
+		label: m(i),
 		class: "form-dialog contact-dialog",
 		onClose: h,
-		children: [s.value ? a(g, {
-			id: r.contact_id,
+		children: [n.value ? t(g, {
+			id: i.contact_id,
 			actions: u,
 			onOpen: d
-		}) : a(_, {
-			summary: r,
+		}) : t(_, {
+			summary: i,
 			actions: u
-		}), a("div", {
+		}), t("div", {
 			class: "contact-section",
-			children: [a(e, { text: y.value }), a("div", {
+			children: [t(a, { text: y.value }), t("div", {
 				class: "row actions",
-				children: [a(i, {
+				children: [t(e, {
 					onClick: h,
-					children: n("form.close")
-				}), l && a(i, {
+					children: o("form.close")
+				}), l && t(e, {
 					disabled: v.value,
 					onClick: () => void x(l.session),
-					children: a("span", {
+					children: t("span", {
 						class: "cut",
-						children: p("link.named", { name: o(l.name) })
+						children: p("link.named", { name: c(l.name) })
 					})
 				})]
 			})]
 		})]
 	});
 }
-function g({ id: e, actions: t, onOpen: n }) {
-	return a(d, {
+function g({ id: e, actions: n, onOpen: r }) {
+	return t(d, {
 		contact: u(e),
-		actions: t,
-		onOpen: n
+		actions: n,
+		onOpen: r
 	});
 }
-function _({ summary: e, actions: t }) {
-	let n = m(e);
-	return a("section", {
+function _({ summary: e, actions: n }) {
+	let r = m(e);
+	return t("section", {
 		class: "contact-section",
 		children: [
-			a("div", {
+			t("div", {
 				class: "row who",
-				children: [a(r, {
-					name: n,
+				children: [t(i, {
+					name: r,
 					class: "big"
-				}), a("div", {
+				}), t("div", {
 					class: "grow",
-					children: [a("h2", {
+					children: [t("h2", {
 						dir: "auto",
-						children: n
-					}), a("p", {
+						children: r
+					}), t("p", {
 						class: "small-text soft",
-						children: e.names.slice(1).map(o).join(", ")
+						children: e.names.slice(1).map(c).join(", ")
 					})]
 				})]
 			}),
-			a("div", {
+			t("div", {
 				class: "contact-actions",
-				children: t
+				children: n
 			}),
-			a("dl", {
+			t("dl", {
 				class: "facts",
-				children: a(l, { identifiers: e.identifiers })
+				children: t(l, { identifiers: e.identifiers })
 			}),
-			a("p", {
+			t("p", {
 				class: "small-text soft",
 				children: p("summaryOnly")
 			})

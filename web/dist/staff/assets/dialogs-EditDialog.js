@@ -1,4 +1,4 @@
-import { L as e, N as t, Nt as n, Z as r, Zt as i, _r as a, dt as o, sr as s } from "./shared.js";
+import { $ as e, $t as t, F as n, Ft as r, lr as i, pt as a, yr as o, z as s } from "./shared.js";
 import { i as c, r as l } from "./labels.js";
 import { c as u, o as d } from "./contacts.js";
 // src/contacts/dialogs/EditDialog.tsx
@@ -23,105 +23,105 @@ function h({ attributes: e, conversation_attributes: t, identifiers: n }) {
 		inherited: r.get(e)
 	}));
 }
-function g({ contact: n, profile: r, onClose: o }) {
-	let { current: l } = a(r), u = l.identifiers.filter(({ kind: e }) => f.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+function g({ contact: e, profile: r, onClose: a }) {
+	let { current: l } = o(r), u = l.identifiers.filter(({ kind: e }) => f.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), p = s(u), g = s(h(l)), { busy: v, error: y, run: b } = t(), x = async () => {
-		let e = {
+	})), p = i(u), g = i(h(l)), { busy: v, error: y, run: b } = n(), x = async () => {
+		let t = {
 			...d(l.attributes, g.value),
 			add_identifiers: m(p.value, u),
 			remove_identifiers: m(u, p.value)
 		};
-		(Object.values(e).every((e) => Object.keys(e).length === 0) || await b(() => n.edit(e))) && o();
+		(Object.values(t).every((e) => Object.keys(e).length === 0) || await b(() => e.edit(t))) && a();
 	};
-	return i(e, {
+	return t(s, {
 		title: c("edit.title"),
 		action: c("save"),
 		disabled: v.value,
 		error: y.value,
 		onSubmit: () => void x(),
-		onClose: o,
-		children: [i(_, {
+		onClose: a,
+		children: [t(_, {
 			kind: "attribute",
 			rows: g.value,
 			onChange: (e) => g.value = e
-		}), i(_, {
+		}), t(_, {
 			kind: "identifier",
 			rows: p.value,
 			onChange: (e) => p.value = e
 		})]
 	});
 }
-function _({ kind: e, rows: t, onChange: s }) {
-	let u = a(null), d = (e, n) => s(t.map((t, r) => r === e ? {
-		...t,
-		...n
-	} : t));
-	return i("fieldset", {
+function _({ kind: n, rows: i, onChange: s }) {
+	let u = o(null), d = (e, t) => s(i.map((n, r) => r === e ? {
+		...n,
+		...t
+	} : n));
+	return t("fieldset", {
 		ref: u,
 		class: "options",
 		children: [
-			i("legend", { children: c(`edit.${e}s`) }),
-			t.map((n, a) => i("div", {
+			t("legend", { children: c(`edit.${n}s`) }),
+			i.map((r, o) => t("div", {
 				class: "contact-row",
 				children: [
-					i(v, {
-						kind: e,
-						row: n,
-						onChange: (e) => d(a, { key: e })
+					t(v, {
+						kind: n,
+						row: r,
+						onChange: (e) => d(o, { key: e })
 					}),
-					i("input", {
+					t("input", {
 						class: "field",
 						dir: "auto",
-						"aria-label": n.isStored ? l(n.key) : c(`edit.${e}Value`),
-						value: n.value,
-						placeholder: n.inherited,
-						onInput: ({ currentTarget: e }) => d(a, { value: e.value })
+						"aria-label": r.isStored ? l(r.key) : c(`edit.${n}Value`),
+						value: r.value,
+						placeholder: r.inherited,
+						onInput: ({ currentTarget: e }) => d(o, { value: e.value })
 					}),
-					i(r, {
+					t(e, {
 						bare: !0,
 						small: !0,
-						icon: o,
-						iconLabel: c("edit.remove", { name: n.value || l(n.key) }),
-						onClick: () => s(t.filter((e) => e !== n))
+						icon: a,
+						iconLabel: c("edit.remove", { name: r.value || l(r.key) }),
+						onClick: () => s(i.filter((e) => e !== r))
 					})
 				]
-			}, a)),
-			i(r, {
+			}, o)),
+			t(e, {
 				bare: !0,
 				small: !0,
-				icon: n,
+				icon: r,
 				onClick: () => {
-					s([...t, {
-						key: e === "identifier" ? f[0] : "",
+					s([...i, {
+						key: n === "identifier" ? f[0] : "",
 						value: ""
 					}]), setTimeout(() => u.current?.querySelector(".contact-row:last-of-type .field")?.focus());
 				},
-				children: c(`edit.${e}Add`)
+				children: c(`edit.${n}Add`)
 			})
 		]
 	});
 }
-function v({ kind: e, row: t, onChange: n }) {
-	if (t.isStored) return i("span", {
+function v({ kind: e, row: n, onChange: r }) {
+	if (n.isStored) return t("span", {
 		class: "cut soft",
-		children: l(t.key)
+		children: l(n.key)
 	});
-	let r = {
+	let i = {
 		class: "field",
 		"aria-label": c(`edit.${e}Key`),
-		value: t.key
+		value: n.key
 	};
-	return e === "attribute" ? i("input", {
-		...r,
-		required: t.value !== "",
-		onInput: ({ currentTarget: e }) => n(e.value)
-	}) : i("select", {
-		...r,
-		onChange: ({ currentTarget: e }) => n(e.value),
-		children: f.map((e) => i("option", {
+	return e === "attribute" ? t("input", {
+		...i,
+		required: n.value !== "",
+		onInput: ({ currentTarget: e }) => r(e.value)
+	}) : t("select", {
+		...i,
+		onChange: ({ currentTarget: e }) => r(e.value),
+		children: f.map((e) => t("option", {
 			value: e,
 			children: l(e)
 		}, e))

@@ -1,10 +1,10 @@
-import { L as e, N as t, Q as n, R as r, Zt as i, sr as a } from "./shared.js";
+import { $t as e, B as t, F as n, et as r, lr as i, z as a } from "./shared.js";
 import { i as o, n as s, t as c } from "./labels.js";
 import { t as l } from "./contacts.js";
 // src/contacts/dialogs/FindDialog.tsx
 function u({ title: u, hint: d, action: f, except: p, onSelect: m, onClose: h }) {
-	let g = a(""), _ = a(""), { busy: v, error: y, run: b } = t(), x = l(g.value), S = x.contacts.filter(({ contact_id: e }) => e !== p), C = S.find(({ contact_id: e }) => e === _.value);
-	return i(e, {
+	let g = i(""), _ = i(""), { busy: v, error: y, run: b } = n(), x = l(g.value), S = x.contacts.filter(({ contact_id: e }) => e !== p), C = S.find(({ contact_id: e }) => e === _.value);
+	return e(a, {
 		title: u,
 		action: f,
 		disabled: !C || v.value,
@@ -12,34 +12,34 @@ function u({ title: u, hint: d, action: f, except: p, onSelect: m, onClose: h })
 		onSubmit: () => C && void b(() => m(C)),
 		onClose: h,
 		children: [
-			d && i("p", {
+			d && e("p", {
 				class: "soft",
 				children: d
 			}),
-			i(n, {
+			e(r, {
 				label: o("find.label"),
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => g.value = e.value
 			}),
-			i("fieldset", {
+			e("fieldset", {
 				class: "options",
 				hidden: S.length === 0,
-				children: [i("legend", {
+				children: [e("legend", {
 					class: "unseen",
 					children: o("find.results")
-				}), i("div", {
+				}), e("div", {
 					class: "scrolls",
-					children: S.map((e) => i(r, {
+					children: S.map((n) => e(t, {
 						name: "contact",
-						value: e.contact_id,
-						checked: e === C,
-						detail: c(e),
-						onSelect: () => _.value = e.contact_id,
-						children: s(e)
-					}, e.contact_id))
+						value: n.contact_id,
+						checked: n === C,
+						detail: c(n),
+						onSelect: () => _.value = n.contact_id,
+						children: s(n)
+					}, n.contact_id))
 				})]
 			}),
-			i("p", {
+			e("p", {
 				class: "soft",
 				role: "status",
 				children: x.isDone && !x.error && o(S.length ? "find.count" : "find.none", { count: S.length })

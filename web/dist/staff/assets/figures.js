@@ -1,19 +1,19 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./charts-Breakdown.js","./Chart.js","./shared.js","./shared.css","./scales.js","./charts-HeatMap.js","./charts-Trends.js","./parts-Unanswered.js","./Unanswered.css","./parts-Comments.js","./Comments.css"])))=>i.map(i=>d[i]);
-import { A as e, An as t, F as n, Fn as r, Hn as i, Jt as a, N as o, Nn as s, O as c, P as l, Qt as u, Rn as d, Sn as f, Sr as p, Z as m, Zt as h, _ as g, _r as _, an as ee, ar as v, br as y, d as te, f as b, gn as ne, h as re, ht as ie, kn as ae, m as oe, mr as se, mt as ce, nn as le, nr as x, p as S, pn as ue, qn as de, rn as et, rr as tt, sn as nt, sr as rt, tn as it, u as at, un as ot, v as st, xn as C, xr as w, yr as ct, zn as lt } from "./shared.js";
+import { $ as e, $t as t, A as n, Bn as r, Cn as i, Cr as a, F as o, Fn as s, I as c, L as l, Ln as u, M as d, Mn as f, Sr as p, Vn as m, Wn as h, Xt as g, Yn as _, _ as ee, _t as v, an as y, ar as b, d as te, en as ne, f as x, fn as re, gr as ie, gt as ae, h as oe, hn as se, in as ce, ir as S, jn as le, ln as ue, lr as de, m as et, p as C, rn as tt, sn as nt, sr as rt, u as it, v as at, vn as ot, wn as st, wr as w, xr as T, yr as E } from "./shared.js";
 // src/reports/charts/deferred.ts
-var ut = e(async () => (await x(async () => {
+var ct = d(async () => (await S(async () => {
 	let { Breakdown: e } = await import("./charts-Breakdown.js");
 	return { Breakdown: e };
-}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).Breakdown), dt = e(async () => (await x(async () => {
+}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).Breakdown), lt = d(async () => (await S(async () => {
 	let { HeatMap: e } = await import("./charts-HeatMap.js");
 	return { HeatMap: e };
-}, __vite__mapDeps([5,2,3,4]), import.meta.url)).HeatMap), en = e(async () => (await x(async () => {
+}, __vite__mapDeps([5,2,3,4]), import.meta.url)).HeatMap), ut = d(async () => (await S(async () => {
 	let { Trend: e } = await import("./charts-Trends.js");
 	return { Trend: e };
-}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Trend), tn = e(async () => (await x(async () => {
+}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Trend), dt = d(async () => (await S(async () => {
 	let { Volume: e } = await import("./charts-Trends.js");
 	return { Volume: e };
-}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Volume), nn = {
+}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Volume), en = {
 	title: "Reports",
 	sample: "Sample data",
 	"tab.overview": "Overview",
@@ -107,6 +107,7 @@ var ut = e(async () => (await x(async () => {
 	"chart.cumulative": "Cumulative share",
 	"comments.title": "Survey comments",
 	"comments.score": "Score {score}",
+	"comments.loading": "Loading comments…",
 	"comments.none": "No comments in these ratings.",
 	"comments.read": {
 		one: "From the newest rating",
@@ -238,185 +239,185 @@ var ut = e(async () => (await x(async () => {
 	"metric.bot_lookups": "Article lookups",
 	"metric.bot_results": "Bot results",
 	"metric.not_ready_reasons": "Unavailable by reason"
-}, T = tt(nn, { de: () => x(() => import("./reports-de.js"), [], import.meta.url) }), rn = (e) => e in nn, an = Object.keys(nn).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), on = tt(Object.fromEntries(an.map((e) => [e, ""])), { de: () => x(() => import("./reports-definitions-de.js"), [], import.meta.url) }), E = 36e5, D = new Map();
-function sn(e, t) {
-	let n = `${v.value} ${JSON.stringify(t)}`;
-	return D.has(n) || D.set(n, new e(v.value, t)), D.get(n);
+}, D = b(en, { de: () => S(() => import("./reports-de.js"), [], import.meta.url) }), tn = (e) => e in en, nn = Object.keys(en).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), rn = b(Object.fromEntries(nn.map((e) => [e, ""])), { de: () => S(() => import("./reports-definitions-de.js"), [], import.meta.url) }), O = 36e5, an = new Map();
+function on(e, t) {
+	let n = `${rt.value} ${JSON.stringify(t)}`;
+	return an.has(n) || an.set(n, new e(rt.value, t)), an.get(n);
 }
-var O = (e, t, n = {}) => sn(Intl.NumberFormat, {
+var k = (e, t, n = {}) => on(Intl.NumberFormat, {
 	minimumFractionDigits: t,
 	maximumFractionDigits: t,
 	...n
 }).format(e);
-function k(e, t) {
-	return e === null ? "–" : t === "duration" ? de(Math.round(e / 1e3)) : t === "ratio" ? O(e, 1, { style: "percent" }) : O(e, t === "count" ? 0 : 2);
+function A(e, t) {
+	return e === null ? "–" : t === "duration" ? _(Math.round(e / 1e3)) : t === "ratio" ? k(e, 1, { style: "percent" }) : k(e, t === "count" ? 0 : 2);
 }
-var cn = (e) => k(e, "duration").padStart(7, "0:00:00");
-function ln(e, t) {
-	return t === "ratio" ? O(e, 0, { style: "percent" }) : t === "duration" && e >= E ? `${O(e / E, 0, { maximumFractionDigits: 1 })} h` : t === "duration" ? k(e, t) : O(e, 0, e < 1e4 ? {} : { notation: "compact" });
+var sn = (e) => A(e, "duration").padStart(7, "0:00:00");
+function j(e, t) {
+	return t === "ratio" ? k(e, 0, { style: "percent" }) : t === "duration" && e >= O ? `${k(e / O, 0, { maximumFractionDigits: 1 })} h` : t === "duration" ? A(e, t) : k(e, 0, e < 1e4 ? {} : { notation: "compact" });
 }
-function un(e, t, n) {
+function cn(e, t, n) {
 	if (e === null || t === null) return null;
 	let r = n === "count" || n === "duration", i = e - t;
 	if (r && t === 0 && i !== 0) return null;
-	let a = (e) => r ? k(e && e / t, "ratio") : n === "ratio" ? O(e * 100, 1) : O(e, 2), o = a(Math.abs(i));
+	let a = (e) => r ? A(e && e / t, "ratio") : n === "ratio" ? k(e * 100, 1) : k(e, 2), o = a(Math.abs(i));
 	return {
-		direction: o === a(0) || k(e, n) === k(t, n) ? "same" : i > 0 ? "up" : "down",
+		direction: o === a(0) || A(e, n) === A(t, n) ? "same" : i > 0 ? "up" : "down",
 		amount: o,
 		isPoints: n === "ratio"
 	};
 }
-var A = (e, t) => sn(Intl.DateTimeFormat, {
+var M = (e, t) => on(Intl.DateTimeFormat, {
 	timeZone: e,
 	...t
-}), j = {
+}), N = {
 	day: "numeric",
 	month: "short"
 };
-function dn({ from: e, to: t }, n) {
-	return (e.includes("T") ? A(n, {
-		...j,
-		...i
-	}) : A("UTC", {
-		...j,
+function ln({ from: e, to: t }, n) {
+	return (e.includes("T") ? M(n, {
+		...N,
+		...h
+	}) : M("UTC", {
+		...N,
 		year: "numeric"
 	})).formatRange(new Date(e), new Date(t));
 }
-var er = (e, t) => A(t, {
-	...j,
-	...i
+var un = (e, t) => M(t, {
+	...N,
+	...h
 }).format(e);
-function tr(e, t, n, r) {
-	if (n === "month") return A(r, {
+function dn(e, t, n, r) {
+	if (n === "month") return M(r, {
 		month: "long",
 		year: "numeric"
 	}).format(e);
-	if (n === "week") return A(r, j).formatRange(e, t - 1);
-	let a = n === "day" ? {} : {
-		...i,
+	if (n === "week") return M(r, N).formatRange(e, t - 1);
+	let i = n === "day" ? {} : {
+		...h,
 		timeZoneName: "shortOffset"
 	};
-	return A(r, {
+	return M(r, {
 		weekday: "short",
-		...j,
-		...a
+		...N,
+		...i
 	}).format(e);
 }
-var nr = (e) => A("UTC", i).format(e * E);
-function rr(e) {
-	let t = A("UTC", { hour: "numeric" });
-	return t.resolvedOptions().hour12 ? t.format(e * E) : String(e).padStart(2, "0");
+var er = (e) => M("UTC", h).format(e * O);
+function tr(e) {
+	let t = M("UTC", { hour: "numeric" });
+	return t.resolvedOptions().hour12 ? t.format(e * O) : String(e).padStart(2, "0");
 }
-function ir(e, t, n, r) {
-	if (t === "month") return A(n, {
+function nr(e, t, n, r) {
+	if (t === "month") return M(n, {
 		month: "short",
 		year: "numeric"
 	}).format(e);
-	let a = t === "hour" || t === "15m" ? A(n, i).format(e) : "";
-	return a && (r || a !== nr(0)) ? a : A(n, j).format(e);
+	let i = t === "hour" || t === "15m" ? M(n, h).format(e) : "";
+	return i && (r || i !== er(0)) ? i : M(n, N).format(e);
 }
-var ar = (e) => A("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e)), or = 6e4, M = 864e5, N = (e) => new Date(`${e}T00:00:00Z`), P = (e) => new Date(e).toISOString().slice(0, 10), F = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+N(e)) && P(+N(e)) === e, I = (e, t) => P(+N(e) + t * M), L = (e, t) => (+N(t) - N(e)) / M + 1, sr = (e) => I(e, -((N(e).getUTCDay() + 6) % 7));
-function R(e, t = 0) {
-	let n = N(e);
-	return P(Date.UTC(n.getUTCFullYear(), n.getUTCMonth() + t, 1));
+var rr = (e) => M("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e)), ir = 6e4, P = 864e5, F = (e) => new Date(`${e}T00:00:00Z`), I = (e) => new Date(e).toISOString().slice(0, 10), L = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+F(e)) && I(+F(e)) === e, R = (e, t) => I(+F(e) + t * P), z = (e, t) => (+F(t) - F(e)) / P + 1, ar = (e) => R(e, -((F(e).getUTCDay() + 6) % 7));
+function B(e, t = 0) {
+	let n = F(e);
+	return I(Date.UTC(n.getUTCFullYear(), n.getUTCMonth() + t, 1));
 }
-var cr = (e) => I(R(e, 1), -1), lr = new Map();
-function ur(e) {
+var or = (e) => R(B(e, 1), -1), sr = new Map();
+function cr(e) {
 	let t = "numeric", n = {
 		year: t,
 		month: t,
 		day: t,
 		hour: t,
 		minute: t
-	}, r = lr.get(e) ?? new Intl.DateTimeFormat("en-US", {
+	}, r = sr.get(e) ?? new Intl.DateTimeFormat("en-US", {
 		timeZone: e,
 		hourCycle: "h23",
 		...n
 	});
-	return lr.set(e, r), r;
+	return sr.set(e, r), r;
 }
-function dr(e) {
+function lr(e) {
 	try {
-		return ur(e), /^[a-z]/i.test(e);
+		return cr(e), /^[a-z]/i.test(e);
 	} catch {
 		return !1;
 	}
 }
-function ei(e, t) {
-	let n = ur(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
+function ur(e, t) {
+	let n = cr(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
 	return Date.UTC(r("year"), r("month") - 1, r("day"), r("hour"), r("minute"));
 }
-function ti(e, t) {
-	let n = ei(e, t);
+function dr(e, t) {
+	let n = ur(e, t);
 	return {
-		date: P(n),
-		minutes: n % M / or
+		date: I(n),
+		minutes: n % P / ir
 	};
 }
-function ni(e, t, n) {
-	let r = +N(e) + t * or, i = (e) => r - (ei(e, n) - e), a = i(r - M);
-	return [a, i(r + M)].find((e) => ei(e, n) === r) ?? a;
+function ei(e, t, n) {
+	let r = +F(e) + t * ir, i = (e) => r - (ur(e, n) - e), a = i(r - P);
+	return [a, i(r + P)].find((e) => ur(e, n) === r) ?? a;
 }
-var ri = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, z = 1100, B = (e) => (t) => ({
-	from: I(t, 1 - e),
+var ti = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, V = 1100, H = (e) => (t) => ({
+	from: R(t, 1 - e),
 	to: t,
 	back: { days: e }
-}), ii = {
-	today: B(1),
-	yesterday: (e) => B(1)(I(e, -1)),
-	"7d": B(7),
-	"30d": B(30),
-	"90d": B(90),
+}), ni = {
+	today: H(1),
+	yesterday: (e) => H(1)(R(e, -1)),
+	"7d": H(7),
+	"30d": H(30),
+	"90d": H(90),
 	week: (e) => ({
-		from: sr(e),
+		from: ar(e),
 		to: e,
 		back: { days: 7 }
 	}),
-	last_week: (e) => B(7)(I(sr(e), -1)),
+	last_week: (e) => H(7)(R(ar(e), -1)),
 	month: (e) => ({
-		from: R(e),
+		from: B(e),
 		to: e,
 		back: { months: 1 }
 	}),
-	last_month: (e) => si(R(e, -1), I(R(e), -1)),
+	last_month: (e) => ai(B(e, -1), R(B(e), -1)),
 	year: (e) => ({
 		from: `${e.slice(0, 4)}-01-01`,
 		to: e,
 		back: { months: 12 }
 	})
-}, ai = Object.keys(ii), oi = (e, t) => ii[e](t);
-function si(e, t) {
-	let n = L(e, t);
+}, ri = Object.keys(ni), ii = (e, t) => ni[e](t);
+function ai(e, t) {
+	let n = z(e, t);
 	return {
 		from: e,
 		to: t,
-		back: e === R(e) && t === cr(t) ? { months: Math.round(n / 30.44) } : { days: n }
+		back: e === B(e) && t === or(t) ? { months: Math.round(n / 30.44) } : { days: n }
 	};
 }
-function ci(e, t) {
-	return "days" in t ? I(e, -t.days) : I(R(e, -t.months), Number(e.slice(8)) - 1);
+function oi(e, t) {
+	return "days" in t ? R(e, -t.days) : R(B(e, -t.months), Number(e.slice(8)) - 1);
 }
-function li({ from: e, to: t, back: n }, r, i) {
-	let { date: a, minutes: o } = ti(r, i);
+function si({ from: e, to: t, back: n }, r, i) {
+	let { date: a, minutes: o } = dr(r, i);
 	if (a < e) return null;
 	let s = {
-		from: ci(e, n),
-		to: I(e, -1)
-	}, c = ci(a, n);
+		from: oi(e, n),
+		to: R(e, -1)
+	}, c = oi(a, n);
 	if (a > t || c > s.to) return s;
-	let l = ni(c, Math.max(15, Math.round(o / 15) * 15), i);
+	let l = ei(c, Math.max(15, Math.round(o / 15) * 15), i);
 	return {
-		from: ri(ni(s.from, 0, i)),
-		to: ri(l)
+		from: ti(ei(s.from, 0, i)),
+		to: ti(l)
 	};
 }
-var ui = [
+var ci = [
 	"15m",
 	"hour",
 	"day",
 	"week",
 	"month"
-], V = {
+], li = {
 	"15m": [
 		1,
 		0,
@@ -435,19 +436,19 @@ var ui = [
 	week: [
 		8,
 		366,
-		z
+		V
 	],
 	month: [
 		32,
-		z,
-		z
+		V,
+		V
 	]
 };
-function di({ from: e, to: t }) {
-	let n = L(e, t);
-	return ui.filter((e) => n >= V[e][0] && n <= V[e][2]);
+function ui({ from: e, to: t }) {
+	let n = z(e, t);
+	return ci.filter((e) => n >= li[e][0] && n <= li[e][2]);
 }
-var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", ta = 9e5, na = (e, t, n) => e <= n && t > n - ta, ra = [
+var di = ({ from: e, to: t }) => ci.find((n) => z(e, t) <= li[n][1]) ?? "month", ea = 9e5, ta = (e, t, n) => e <= n && t > n - ea, na = [
 	"unit",
 	"service",
 	"queue",
@@ -456,14 +457,14 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 	"bot",
 	"tag",
 	"missed_deadline"
-], H = [
+], U = [
 	"unit",
 	"service",
 	"queue",
 	"channel"
-], ia = {
+], ra = {
 	overview: {
-		filters: H,
+		filters: U,
 		groups: ["queue"],
 		activity: [
 			"started",
@@ -507,7 +508,7 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 		breakdowns: []
 	},
 	queues: {
-		filters: H,
+		filters: U,
 		groups: ["queue", "service"],
 		tilesFromTable: !0,
 		activity: [
@@ -556,7 +557,7 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 		breakdowns: ["wait_histogram"]
 	},
 	agents: {
-		filters: [...H, "agent"],
+		filters: [...U, "agent"],
 		groups: ["agent"],
 		tilesFromTable: !0,
 		activity: ["handled", "signed_in_time"],
@@ -654,7 +655,7 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 		]
 	},
 	channels: {
-		filters: H,
+		filters: U,
 		groups: ["channel"],
 		activity: [
 			"started",
@@ -699,7 +700,7 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 	},
 	satisfaction: {
 		filters: [
-			...H,
+			...U,
 			"agent",
 			"tag"
 		],
@@ -737,7 +738,7 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 	},
 	tags: {
 		filters: [
-			...H,
+			...U,
 			"tag",
 			"missed_deadline"
 		],
@@ -768,7 +769,7 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 		}],
 		breakdowns: ["dispositions"]
 	}
-}, U = ia, aa = (e) => e ? Object.keys(ia) : ["agents", "satisfaction"], W = [
+}, W = ra, ia = (e) => e ? Object.keys(ra) : ["agents", "satisfaction"], aa = [
 	"5",
 	"10",
 	"15",
@@ -781,27 +782,27 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 	"180",
 	"300",
 	"600"
-], G = (e, t) => e.find((e) => e === t) ?? e[0], oa = (e) => U[e].tiles.includes("service_level");
+], G = (e, t) => e.find((e) => e === t) ?? e[0], oa = (e) => W[e].tiles.includes("service_level");
 function sa({ from: e, to: t }) {
-	return !F(e) || !F(t) ? "dates" : t < e ? "reversed" : L(e, t) > 1100 ? "long" : null;
+	return !L(e) || !L(t) ? "dates" : t < e ? "reversed" : z(e, t) > 1100 ? "long" : null;
 }
 function ca(e, t) {
-	let n = G(aa(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = ti(t.now, dr(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : G(["7d", ...ai], e.range), c = {
+	let n = G(ia(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = dr(t.now, lr(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : G(["7d", ...ri], e.range), c = {
 		from: a ?? i,
 		to: o,
 		back: { days: 1 }
-	}, l = a ? sa(c) : null, u = s === "custom" ? l ? c : si(c.from, o) : oi(s, i), d = U[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
+	}, l = a ? sa(c) : null, u = s === "custom" ? l ? c : ai(c.from, o) : ii(s, i), d = W[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
 	return {
 		tab: n,
 		preset: s,
 		range: u,
 		zone: r,
-		step: G([ea(u), ...di(u)], e.step),
-		group: G(t.isSupervisor ? U[n].groups : ["agent", ...U[n].groups], e.by),
+		step: G([di(u), ...ui(u)], e.step),
+		group: G(t.isSupervisor ? W[n].groups : ["agent", ...W[n].groups], e.by),
 		time: G(["clock", "business"], e.time),
-		threshold: oa(n) ? G(["", ...W], e.service_level) : "",
+		threshold: oa(n) ? G(["", ...aa], e.service_level) : "",
 		filters: Object.fromEntries(d.map((t) => [t, e[t]])),
-		error: dr(r) ? l : "zone"
+		error: lr(r) ? l : "zone"
 	};
 }
 var K = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
@@ -823,25 +824,25 @@ var da = (e) => e.filter((e) => e !== "none").join() === "other";
 // src/reports/names.ts
 function J(e) {
 	let t = `name.${e}`;
-	return rn(t) ? T(t) : d(e);
+	return tn(t) ? D(t) : r(e);
 }
 var eo = [
 	"none",
 	"other",
 	"no_answer",
 	"external_work"
-], to = (e) => eo.includes(e) ? J(e) : d(e), no = (e) => J(`lookup.${e}`), ro = {
-	unit: (e) => d(e, et.value?.units.find(({ unit: t }) => t === e)?.title),
-	service: ot,
-	queue: nt,
-	channel: (e) => e === "web" && !it(e) ? J(e) : le(e),
-	agent: u,
-	bot: (e) => d(e, u(e)),
-	tag: ue,
+], to = (e) => eo.includes(e) ? J(e) : r(e), no = (e) => J(`lookup.${e}`), ro = {
+	unit: (e) => r(e, y.value?.units.find(({ unit: t }) => t === e)?.title),
+	service: re,
+	queue: ue,
+	channel: (e) => e === "web" && !tt(e) ? J(e) : ce(e),
+	agent: ne,
+	bot: (e) => r(e, ne(e)),
+	tag: se,
 	missed_deadline: J
 }, io = (e, t) => ro[e](t);
 function ao(e, t) {
-	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: o = [], tags: s = [] } = et.value ?? {}, c = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
+	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: o = [], tags: s = [] } = y.value ?? {}, c = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
 	return {
 		unit: () => n.map((e) => e.unit),
 		service: () => r.filter(c).map((e) => e.service),
@@ -855,38 +856,38 @@ function ao(e, t) {
 }
 // src/reports/parts/Defined.tsx
 var oo = 8;
-function Y({ definition: e, onClick: t, children: n }) {
-	let r = ct(), i = _(null), a = _(null), [o, s] = y(!1), c = () => s(!0), l = () => s(!1);
-	return w(() => {
-		let e = a.current;
-		if (!o || !e) return;
+function Y({ definition: e, onClick: n, children: r }) {
+	let i = T(), o = E(null), s = E(null), [c, l] = p(!1), u = () => l(!0), d = () => l(!1);
+	return a(() => {
+		let e = s.current;
+		if (!c || !e) return;
 		let t = () => {
-			let { left: t = 0, top: n = 0, bottom: r = 0 } = i.current?.getBoundingClientRect() ?? {}, a = n - e.offsetHeight > oo;
-			e.style.left = `${Math.max(oo, Math.min(t, innerWidth - e.offsetWidth - oo))}px`, e.style.top = `${a ? n - e.offsetHeight : r}px`;
+			let { left: t = 0, top: n = 0, bottom: r = 0 } = o.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > oo;
+			e.style.left = `${Math.max(oo, Math.min(t, innerWidth - e.offsetWidth - oo))}px`, e.style.top = `${i ? n - e.offsetHeight : r}px`;
 		};
 		e.showPopover(), t();
 		let n = new AbortController();
-		return addEventListener("keydown", ({ key: e }) => e === "Escape" && l(), { signal: n.signal }), addEventListener("scroll", t, {
+		return addEventListener("keydown", ({ key: e }) => e === "Escape" && d(), { signal: n.signal }), addEventListener("scroll", t, {
 			signal: n.signal,
 			capture: !0
 		}), () => {
 			n.abort(), e.isConnected && e.togglePopover(!1);
 		};
-	}, [o, e]), !e && !t ? h(p, { children: n }) : h("span", {
-		onPointerEnter: c,
-		onPointerLeave: l,
-		children: [h("button", {
-			ref: i,
+	}, [c, e]), !e && !n ? t(w, { children: r }) : t("span", {
+		onPointerEnter: u,
+		onPointerLeave: d,
+		children: [t("button", {
+			ref: o,
 			type: "button",
-			class: `term ${t ? "sorts" : ""}`,
-			"aria-describedby": e && r,
-			onFocus: c,
-			onBlur: l,
-			onClick: t ?? c,
-			children: n
-		}), e && h("span", {
-			ref: a,
-			id: r,
+			class: `term ${n ? "sorts" : ""}`,
+			"aria-describedby": e && i,
+			onFocus: u,
+			onBlur: d,
+			onClick: n ?? u,
+			children: r
+		}), e && t("span", {
+			ref: s,
+			id: i,
 			role: "tooltip",
 			popover: "manual",
 			children: e
@@ -894,186 +895,186 @@ function Y({ definition: e, onClick: t, children: n }) {
 	});
 }
 // src/reports/parts/Card.tsx
-function so({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
-	let o = ct();
-	return h("section", {
-		class: `report-card ${i ? "half" : ""}`,
-		"aria-labelledby": o,
-		children: [h("header", { children: [
-			h("h2", {
-				id: o,
-				children: h(Y, {
-					definition: t,
+function so({ title: e, definition: n, note: r, controls: i, half: a, children: o }) {
+	let s = T();
+	return t("section", {
+		class: `report-card ${a ? "half" : ""}`,
+		"aria-labelledby": s,
+		children: [t("header", { children: [
+			t("h2", {
+				id: s,
+				children: t(Y, {
+					definition: n,
 					children: e
 				})
 			}),
-			h("p", {
+			t("p", {
 				class: "grow soft small-text",
-				children: n
+				children: r
 			}),
-			r
-		] }), a]
+			i
+		] }), o]
 	});
 }
 // src/reports/parts/controls.tsx
-function X({ label: e, value: t, options: n, onChange: r, isActive: i }) {
-	return h("select", {
-		class: `field ${i ? "active" : ""}`,
+function X({ label: e, value: n, options: r, onChange: i, isActive: a }) {
+	return t("select", {
+		class: `field ${a ? "active" : ""}`,
 		"aria-label": e,
 		title: e,
-		value: t,
-		onChange: ({ currentTarget: e }) => r(e.value),
-		children: n.map(([e, t]) => h("option", {
+		value: n,
+		onChange: ({ currentTarget: e }) => i(e.value),
+		children: r.map(([e, n]) => t("option", {
 			value: e,
-			children: t
+			children: n
 		}, e))
 	});
 }
-function co({ label: e, value: t, options: n, onChange: r }) {
-	let i = ct();
-	return h("fieldset", {
+function co({ label: e, value: n, options: r, onChange: i }) {
+	let a = T();
+	return t("fieldset", {
 		class: "switch",
 		"aria-label": e,
-		children: n.map(([e, n]) => h("label", { children: [h("input", {
+		children: r.map(([e, r]) => t("label", { children: [t("input", {
 			type: "radio",
-			name: i,
-			checked: e === t,
-			onChange: () => r(e)
-		}), n] }, e))
+			name: a,
+			checked: e === n,
+			onChange: () => i(e)
+		}), r] }, e))
 	});
 }
 // src/reports/parts/Table.tsx
 var lo = 100;
-function uo({ cell: { text: e, href: t, heat: n } }) {
-	return h(t ? "a" : "span", {
-		class: `value ${n ?? ""}`,
-		href: t,
+function uo({ cell: { text: e, href: n, heat: r } }) {
+	return t(n ? "a" : "span", {
+		class: `value ${r ?? ""}`,
+		href: n,
 		children: [
-			n && h(a, { size: "small" }),
+			r && t(g, { size: "small" }),
 			e,
-			n && h("span", {
+			r && t("span", {
 				class: "unseen",
-				children: [", ", T("target.missed")]
+				children: [", ", D("target.missed")]
 			})
 		]
 	});
 }
-function es({ label: e, name: t, columns: n, rows: r, total: i, sort: a, bars: o }) {
-	let [s, c] = y(lo), l = a ? ua(r, n, a.order) : r, u = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), d = (e) => e.map((e, t) => h("td", {
-		"data-metric": n[t]?.key,
-		children: h(uo, { cell: e })
-	}, t)), f = ({ key: e, title: t, definition: n }) => {
-		let r = a?.order === e ? "ascending" : a?.order === `-${e}` ? "descending" : void 0;
-		return h("th", {
+function es({ label: n, name: r, columns: i, rows: a, total: o, sort: s, bars: c }) {
+	let [l, u] = p(lo), d = s ? ua(a, i, s.order) : a, f = a.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), m = (e) => e.map((e, n) => t("td", {
+		"data-metric": i[n]?.key,
+		children: t(uo, { cell: e })
+	}, n)), h = ({ key: e, title: n, definition: r }) => {
+		let i = s?.order === e ? "ascending" : s?.order === `-${e}` ? "descending" : void 0;
+		return t("th", {
 			scope: "col",
-			"aria-sort": r,
-			children: h(Y, {
-				definition: n,
-				onClick: a && (() => a.onOrder(function(e, t) {
+			"aria-sort": i,
+			children: t(Y, {
+				definition: r,
+				onClick: s && (() => s.onOrder(function(e, t) {
 					let [n, r] = t === "name" ? [t, `-${t}`] : [`-${t}`, t];
 					return e === n ? r : n;
-				}(a.order, e))),
-				children: [t, r && h(ce, { size: "small" })]
+				}(s.order, e))),
+				children: [n, i && t(ae, { size: "small" })]
 			})
 		}, e);
 	};
-	return h("div", {
+	return t("div", {
 		class: "scroller",
 		role: "group",
-		"aria-label": e,
+		"aria-label": n,
 		tabIndex: 0,
-		children: [h("table", {
-			class: o ? "with-bars" : "",
+		children: [t("table", {
+			class: c ? "with-bars" : "",
 			children: [
-				h("thead", { children: h("tr", { children: [
-					f({
+				t("thead", { children: t("tr", { children: [
+					h({
 						key: la,
-						title: t
+						title: r
 					}),
-					o && h("td", {}),
-					n.map(f)
+					c && t("td", {}),
+					i.map(h)
 				] }) }),
-				h("tbody", { children: l.slice(0, s).map((e) => h("tr", {
+				t("tbody", { children: d.slice(0, l).map((e) => t("tr", {
 					"data-id": e.key,
 					children: [
-						h("th", {
+						t("th", {
 							scope: "row",
-							children: h("bdi", { children: e.href ? h("a", {
+							children: t("bdi", { children: e.href ? t("a", {
 								href: e.href,
 								children: e.name
 							}) : e.name })
 						}),
-						o && h("td", {
+						c && t("td", {
 							class: "bar",
-							children: h("span", { style: { width: `${(e.cells[0]?.value ?? 0) / u * 100}%` } })
+							children: t("span", { style: { width: `${(e.cells[0]?.value ?? 0) / f * 100}%` } })
 						}),
-						d(e.cells)
+						m(e.cells)
 					]
 				}, e.key)) }),
-				i && h("tfoot", { children: h("tr", { children: [
-					h("th", {
+				o && t("tfoot", { children: t("tr", { children: [
+					t("th", {
 						scope: "row",
-						children: T("table.total")
+						children: D("table.total")
 					}),
-					o && h("td", {}),
-					d(i)
+					c && t("td", {}),
+					m(o)
 				] }) })
 			]
-		}), r.length > s && h(m, {
+		}), a.length > l && t(e, {
 			small: !0,
 			class: "more",
-			onClick: () => c(s + lo),
-			children: T("table.more", { count: r.length - s })
+			onClick: () => u(l + lo),
+			children: D("table.more", { count: a.length - l })
 		})]
 	});
 }
 // src/reports/parts/GroupTable.tsx
 var Z = "target";
-function ts({ view: e, layout: t, half: n }) {
-	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = T(a === "tag" ? "table.tagged" : t.title), l = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), u = i.rows.some((t) => e.targetOf(t) !== null), f = l.flatMap((e) => e === "service_level" && u ? [e, Z] : [e]), p = i.rows.filter((e) => l.some((t) => e.metrics[t])).map((t) => {
-		let { id: n = "" } = t, r = s.includes(a) && i.rows.length > 1;
+function ts({ view: e, layout: n, half: i }) {
+	let { selection: a, table: o } = e.data, { group: s } = a, { groups: c, filters: l } = e.tab, u = D(s === "tag" ? "table.tagged" : n.title), d = n.columns.filter((e) => e !== "turned_away" || s !== "queue"), f = o.rows.some((t) => e.targetOf(t) !== null), p = d.flatMap((e) => e === "service_level" && f ? [e, Z] : [e]), m = o.rows.filter((e) => d.some((t) => e.metrics[t])).map((t) => {
+		let { id: n = "" } = t, i = l.includes(s) && o.rows.length > 1;
 		return {
 			key: n,
-			name: t.name ? d(n, t.name) : io(a, n),
-			href: r ? `?${q({
-				...S.value,
-				[a]: n
+			name: t.name ? r(n, t.name) : io(s, n),
+			href: i ? `?${q({
+				...C.value,
+				[s]: n
 			})}` : void 0,
-			cells: f.map((r) => r === Z ? rs(e, t) : e.cell(r, t, ns(e, n), e.targetOf(t)))
+			cells: p.map((r) => r === Z ? rs(e, t) : e.cell(r, t, ns(e, n), e.targetOf(t)))
 		};
-	}), m = f.map((t) => t === Z ? {
+	}), h = p.map((t) => t === Z ? {
 		value: null,
 		text: ""
-	} : e.cell(t, i.total, { of: a })), g = [...f, la].flatMap((e) => [`-${e}`, e]), _ = t === e.tab.tables[0] ? "sort" : "sort2", ee = t.title === "table.time" && [
+	} : e.cell(t, o.total, { of: s })), g = [...p, la].flatMap((e) => [`-${e}`, e]), _ = n === e.tab.tables[0] ? "sort" : "sort2", ee = n.title === "table.time" && [
 		"service",
 		"queue",
 		"channel"
-	].some((e) => e in r.filters), v = !e.tab.tilesFromTable && !r.filters[a], y = [(a === "tag" || a === "missed_deadline") && T("table.overlap"), v && (a === "queue" || a === "agent" || a === "tag") && T(`table.without.${a}`)];
-	return h(so, {
-		title: c,
-		half: n,
+	].some((e) => e in a.filters), v = !e.tab.tilesFromTable && !a.filters[s], y = [(s === "tag" || s === "missed_deadline") && D("table.overlap"), v && (s === "queue" || s === "agent" || s === "tag") && D(`table.without.${s}`)];
+	return t(so, {
+		title: u,
+		half: i,
 		note: y.filter(Boolean).join(" "),
-		controls: o.length > 1 && h(co, {
-			label: T("by"),
-			value: G([a, ...o], S.value.by),
-			options: o.map((e) => [e, T(`one.${e}`)]),
-			onChange: (e) => b({ by: e })
+		controls: c.length > 1 && t(co, {
+			label: D("by"),
+			value: G([s, ...c], C.value.by),
+			options: c.map((e) => [e, D(`one.${e}`)]),
+			onChange: (e) => x({ by: e })
 		}),
-		children: p.length ? h(es, {
-			label: c,
-			name: T(`one.${a}`),
-			columns: f.map((t) => t === Z ? {
+		children: m.length ? t(es, {
+			label: u,
+			name: D(`one.${s}`),
+			columns: p.map((t) => t === Z ? {
 				key: t,
-				title: T(Z)
+				title: D(Z)
 			} : e.column(t)),
-			rows: p,
-			total: p.length > 1 ? m : void 0,
+			rows: m,
+			total: m.length > 1 ? h : void 0,
 			sort: {
-				order: G(g, S.value[_]),
-				onOrder: (e) => b({ [_]: e })
+				order: G(g, C.value[_]),
+				onOrder: (e) => x({ [_]: e })
 			},
-			bars: t.bars
-		}) : h("p", { children: T(ee ? "table.noTime" : "table.empty") })
+			bars: n.bars
+		}) : t("p", { children: D(ee ? "table.noTime" : "table.empty") })
 	});
 }
 function ns({ data: { selection: e } }, t) {
@@ -1086,11 +1087,11 @@ function rs(e, t) {
 		value: n,
 		text: ""
 	};
-	let r = k(t.service_level_ms ?? null, "duration");
+	let r = A(t.service_level_ms ?? null, "duration");
 	return {
 		value: n,
-		text: T("target.within", {
-			target: ln(n, "ratio"),
+		text: D("target.within", {
+			target: j(n, "ratio"),
 			time: r
 		})
 	};
@@ -1118,161 +1119,161 @@ var is = {
 };
 // src/reports/parts/Tiles.tsx
 function as({ view: e }) {
-	return h("dl", {
+	return t("dl", {
 		class: "report-tiles",
-		children: e.tab.tiles.map((t) => h(os, {
+		children: e.tab.tiles.map((n) => t(os, {
 			view: e,
-			metric: t
-		}, t))
+			metric: n
+		}, n))
 	});
 }
-function os({ view: e, metric: t }) {
-	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), o = t === "service_level" && e.target !== null && ln(e.target, a);
-	return h("div", {
-		class: i.heat,
-		"data-metric": t,
+function os({ view: e, metric: n }) {
+	let { title: r, definition: i } = e.column(n), a = e.cell(n, e.data.total, e.totalScope), o = e.kind(n), s = n === "service_level" && e.target !== null && j(e.target, o);
+	return t("div", {
+		class: a.heat,
+		"data-metric": n,
 		children: [
-			h("dt", { children: h(Y, {
-				definition: r,
-				children: n
+			t("dt", { children: t(Y, {
+				definition: i,
+				children: r
 			}) }),
-			h("dd", {
+			t("dd", {
 				class: "big",
-				children: [h(uo, { cell: i }), a === "duration" && i.value !== null && h("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
+				children: [t(uo, { cell: a }), o === "duration" && a.value !== null && t("small", { children: [" ", a.text.split(":").length > 2 ? "h" : "min"] })]
 			}),
-			h("dd", { children: h(ss, {
-				metric: t,
-				current: i.value,
-				previous: e.data.previousTotal?.metrics[t] ?? null,
-				kind: a
+			t("dd", { children: t(ss, {
+				metric: n,
+				current: a.value,
+				previous: e.data.previousTotal?.metrics[n] ?? null,
+				kind: o
 			}) }),
-			o && h("dd", { children: T(i.heat ? "target.below" : "target.is", { target: o }) })
+			s && t("dd", { children: D(a.heat ? "target.below" : "target.is", { target: s }) })
 		]
 	});
 }
-function ss({ metric: e, current: t, previous: n, kind: r }) {
-	if (n === null || n === 0 && r === "count" && t !== 0) return h(p, { children: T("change.none") });
-	let { direction: i, amount: a = "", isPoints: o } = un(t, n, r) ?? {};
-	if (i === "same") return h(p, { children: T("change.same") });
-	let s = i && function(e, t) {
+function ss({ metric: e, current: n, previous: r, kind: i }) {
+	if (r === null || r === 0 && i === "count" && n !== 0) return t(w, { children: D("change.none") });
+	let { direction: a, amount: o = "", isPoints: s } = cn(n, r, i) ?? {};
+	if (a === "same") return t(w, { children: D("change.same") });
+	let c = a && function(e, t) {
 		return is[t].includes(e) ? "better" : is[t === "up" ? "down" : "up"].includes(e) ? "worse" : void 0;
-	}(e, i);
-	return h(p, { children: [
-		i && h("b", {
-			class: s,
-			title: s && T(`change.${s}`),
+	}(e, a);
+	return t(w, { children: [
+		a && t("b", {
+			class: c,
+			title: c && D(`change.${c}`),
 			children: [
-				h("span", {
+				t("span", {
 					"aria-hidden": "true",
-					children: i === "up" ? "↑" : "↓"
+					children: a === "up" ? "↑" : "↓"
 				}),
-				h("span", {
+				t("span", {
 					class: "unseen",
-					children: T(`change.${i}`)
+					children: D(`change.${a}`)
 				}),
 				" ",
-				o ? T("change.points", { amount: a }) : a,
-				s && h("span", {
+				s ? D("change.points", { amount: o }) : o,
+				c && t("span", {
 					class: "unseen",
 					children: [
 						" (",
-						T(`change.${s}`),
+						D(`change.${c}`),
 						")"
 					]
 				})
 			]
 		}),
 		" ",
-		T("change.from", { value: k(n, r) })
+		D("change.from", { value: A(r, i) })
 	] });
 }
 // src/reports/Body.tsx
-var cs = e(async () => (await x(async () => {
+var cs = d(async () => (await S(async () => {
 	let { Unanswered: e } = await import("./parts-Unanswered.js");
 	return { Unanswered: e };
-}, __vite__mapDeps([7,2,3,8]), import.meta.url)).Unanswered), ls = e(async () => (await x(async () => {
+}, __vite__mapDeps([7,2,3,8]), import.meta.url)).Unanswered), ls = d(async () => (await S(async () => {
 	let { Comments: e } = await import("./parts-Comments.js");
 	return { Comments: e };
 }, __vite__mapDeps([9,2,3,10]), import.meta.url)).Comments), us = 9e5;
-function ds({ view: e, isBusy: t }) {
-	let { data: n, tab: r } = e, i = !r.activity.some((e) => n.total.metrics[e]);
-	return h("div", {
+function ds({ view: e, isBusy: n }) {
+	let { data: r, tab: i } = e, a = !i.activity.some((e) => r.total.metrics[e]);
+	return t("div", {
 		class: "report-body",
-		"aria-busy": t,
-		children: [h(tc, { data: n }), i ? h(Q, {
-			title: T("empty.title"),
-			text: T(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
-		}) : h(ec, { view: e }, n.selection.tab)]
+		"aria-busy": n,
+		children: [t(tc, { data: r }), a ? t(Q, {
+			title: D("empty.title"),
+			text: D(r.selection.tab === "bots" ? "empty.bots" : "empty.text")
+		}) : t(ec, { view: e }, r.selection.tab)]
 	});
 }
 function ec({ view: e }) {
-	let { volume: t, trends: n, heatMap: r, tables: i, breakdowns: a } = e.tab, o = n.length && !t ? 1 : 0, s = a.slice(o).filter((e) => e !== "bot_lookups"), { selection: c, total: l } = e.data, u = c.tab === "satisfaction";
-	return h(p, { children: [
-		h(as, { view: e }),
-		t && h(tn, {
+	let { volume: n, trends: r, heatMap: i, tables: a, breakdowns: o } = e.tab, s = r.length && !n ? 1 : 0, c = o.slice(s).filter((e) => e !== "bot_lookups"), { selection: l, total: u } = e.data, d = l.tab === "satisfaction";
+	return t(w, { children: [
+		t(as, { view: e }),
+		n && t(dt, {
 			view: e,
-			volume: t
+			volume: n
 		}),
-		n.length > 0 && h(en, { view: e }),
-		a.slice(0, o).map((t) => h(ut, {
+		r.length > 0 && t(ut, { view: e }),
+		o.slice(0, s).map((n) => t(ct, {
 			view: e,
-			metric: t,
+			metric: n,
 			half: !0
-		}, t)),
-		r && h(dt, {
+		}, n)),
+		i && t(lt, {
 			view: e,
-			metrics: r
+			metrics: i
 		}),
-		i.map((t) => h(ts, {
+		a.map((n) => t(ts, {
 			view: e,
-			layout: t,
-			half: u
-		}, t.title)),
-		s.map((t) => h(ut, {
+			layout: n,
+			half: d
+		}, n.title)),
+		c.map((n) => t(ct, {
 			view: e,
-			metric: t,
-			half: u || s.length > 1
-		}, t)),
-		Object.keys(l.breakdowns.bot_lookups ?? {}).length > 0 && h(p, { children: [h(ut, {
+			metric: n,
+			half: d || c.length > 1
+		}, n)),
+		Object.keys(u.breakdowns.bot_lookups ?? {}).length > 0 && t(w, { children: [t(ct, {
 			view: e,
 			metric: "bot_lookups",
 			half: !1
-		}), h(cs, { selection: c })] }),
-		c.tab === "satisfaction" && !!l.metrics.survey_answers && h(ls, { selection: c }, q(K(c)))
+		}), t(cs, { selection: l })] }),
+		l.tab === "satisfaction" && !!u.metrics.survey_answers && t(ls, { selection: l }, q(K(l)))
 	] });
 }
-function tc({ data: { selection: e, previous: t, series: n, now: r } }) {
-	let { range: i, zone: a } = e, o = dn(i, a), s = n.as_of ? Date.parse(n.as_of) : null, c = s === null ? "" : er(s, a), l = Date.parse(n.to), u = s !== null && s < l && r - s > us;
-	return h(p, { children: [
-		h("p", {
+function tc({ data: { selection: e, previous: n, series: r, now: i } }) {
+	let { range: a, zone: o } = e, s = ln(a, o), c = r.as_of ? Date.parse(r.as_of) : null, l = c === null ? "" : un(c, o), u = Date.parse(r.to), d = c !== null && c < u && i - c > us;
+	return t(w, { children: [
+		t("p", {
 			class: "report-period soft small-text",
-			children: [h("span", { children: t ? T("period.compared", {
-				period: o,
-				previous: dn(t, a)
-			}) : o }), h("span", { children: [
-				c && T("period.asOf", { time: c }),
+			children: [t("span", { children: n ? D("period.compared", {
+				period: s,
+				previous: ln(n, o)
+			}) : s }), t("span", { children: [
+				l && D("period.asOf", { time: l }),
 				" ",
-				na(Date.parse(n.from), l, r) && T("period.provisional")
+				ta(Date.parse(r.from), u, i) && D("period.provisional")
 			] })]
 		}),
-		n.backfilling && h("p", {
+		r.backfilling && t("p", {
 			class: "report-notice",
-			children: T("backfilling")
+			children: D("backfilling")
 		}),
-		u && h("p", {
+		d && t("p", {
 			class: "report-notice",
-			children: T("delayed", { time: c })
+			children: D("delayed", { time: l })
 		})
 	] });
 }
-function Q({ title: e, text: t, children: n }) {
-	return h("div", {
+function Q({ title: e, text: n, children: r }) {
+	return t("div", {
 		class: "report-state",
 		role: "status",
 		children: [
-			h("h2", { children: e }),
-			h("p", { children: t }),
-			n
+			t("h2", { children: e }),
+			t("p", { children: n }),
+			r
 		]
 	});
 }
@@ -1294,13 +1295,13 @@ var ac = (e) => ({
 	rows: e.rows.map(ic)
 }), oc = 6e4;
 async function sc(e, t) {
-	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: c, trends: l, tables: u, breakdowns: d, heatMap: f, tilesFromTable: p } = U[e.tab], m = li(n, t, r), h = (t, n) => {
+	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: c, trends: l, tables: u, breakdowns: d, heatMap: f, tilesFromTable: p } = W[e.tab], m = si(n, t, r), h = (t, n) => {
 		let r = {
 			...K(e),
 			...n,
 			metrics: [...new Set(rc(t))].join()
 		};
-		return ne("GET /v1/statistics", {
+		return ot("GET /v1/statistics", {
 			query: r,
 			timeoutMs: oc
 		}).then(ac);
@@ -1316,7 +1317,7 @@ async function sc(e, t) {
 		of: a,
 		service: "",
 		channel: ""
-	}, [v, y, te, b, re] = await Promise.all([
+	}, [v, y, b, te, ne] = await Promise.all([
 		h([...g, ...u.flatMap(({ columns: e }) => e)], ee),
 		h([...g, ..._], { step: i }),
 		m ? h([...o, ...l], {
@@ -1328,17 +1329,17 @@ async function sc(e, t) {
 			of: a
 		}) : null,
 		f ? h(f, { step: "weekday_hour" }) : null
-	]), [ie, ae] = p ? [v.total, b?.total] : [y.total, te?.total];
+	]), [x, re] = p ? [v.total, te?.total] : [y.total, b?.total];
 	return {
 		selection: e,
 		now: t,
 		previous: m,
 		table: v,
 		series: y,
-		previousSeries: te,
-		weekdays: re,
-		total: ie,
-		previousTotal: ae
+		previousSeries: b,
+		weekdays: ne,
+		total: x,
+		previousTotal: re
 	};
 }
 // src/reports/parts/Downloads.tsx
@@ -1351,146 +1352,146 @@ var cc = [
 	csv: "CSV",
 	parquet: "Parquet"
 };
-async function uc(e, n) {
-	let i = () => Promise.reject(new t(0)), a = { Authorization: `Bearer ${f.peek()?.token}` }, o = await fetch(new URL(e, r), { headers: a }).catch(i);
-	if (!o.ok) throw new t(o.status, await o.json().catch(() => null));
-	let s = URL.createObjectURL(await o.blob().catch(i));
+async function uc(e, t) {
+	let n = () => Promise.reject(new f(0)), r = { Authorization: `Bearer ${st.peek()?.token}` }, i = await fetch(new URL(e, u), { headers: r }).catch(n);
+	if (!i.ok) throw new f(i.status, await i.json().catch(() => null));
+	let a = URL.createObjectURL(await i.blob().catch(n));
 	Object.assign(document.createElement("a"), {
-		href: s,
-		download: n
-	}).click(), setTimeout(() => URL.revokeObjectURL(s), 6e4);
+		href: a,
+		download: t
+	}).click(), setTimeout(() => URL.revokeObjectURL(a), 6e4);
 }
-function dc({ selection: e, run: t }) {
-	let { range: n, zone: r, group: i, step: a, filters: o } = e, s = (e, r, i, a) => h("div", {
+function dc({ selection: r, run: a }) {
+	let { range: o, zone: s, group: c, step: l, filters: u } = r, d = (n, r, i, s) => t("div", {
 		class: "row",
-		children: [h("span", {
+		children: [t("span", {
 			class: "grow",
-			children: e
-		}), Object.entries(lc).map(([o, s]) => {
-			let c = `${i}?${q({
-				...a,
-				format: o,
-				bom: o === "csv" ? "true" : ""
-			})}`, l = () => uc(c, `${r}_${n.from}_${n.to}.${o}`);
-			return h(m, {
+			children: n
+		}), Object.entries(lc).map(([c, l]) => {
+			let u = `${i}?${q({
+				...s,
+				format: c,
+				bom: c === "csv" ? "true" : ""
+			})}`, d = () => uc(u, `${r}_${o.from}_${o.to}.${c}`);
+			return t(e, {
 				small: !0,
-				"aria-label": `${e}: ${s}`,
-				onClick: () => t(l),
-				children: s
-			}, o);
+				"aria-label": `${n}: ${l}`,
+				onClick: () => a(d),
+				children: l
+			}, c);
 		})]
-	}, r), l = (t, n, r) => s(t, `report-by-${n}`, "v1/statistics", {
-		...K(e),
-		...r
-	}), u = {
-		from: n.from,
-		to: n.to,
-		zone: r,
-		unit: o.unit
+	}, r), f = (e, t, n) => d(e, `report-by-${t}`, "v1/statistics", {
+		...K(r),
+		...n
+	}), p = {
+		from: o.from,
+		to: o.to,
+		zone: s,
+		unit: u.unit
 	};
-	return h(c, {
-		label: T("download"),
-		icon: ie,
+	return t(n, {
+		label: D("download"),
+		icon: v,
 		worded: !0,
 		children: [
-			h("p", { children: T("download.report") }),
-			l(T("download.table", { dimension: T(`one.${i}`) }), i, { of: i }),
-			l(T("download.series"), a, { step: a }),
-			C.value && h("p", { children: T("download.datasets") }),
-			C.value && cc.map((e) => s(T(`download.${e}`), e, "v1/statistics/export", {
-				...u,
+			t("p", { children: D("download.report") }),
+			f(D("download.table", { dimension: D(`one.${c}`) }), c, { of: c }),
+			f(D("download.series"), l, { step: l }),
+			i.value && t("p", { children: D("download.datasets") }),
+			i.value && cc.map((e) => d(D(`download.${e}`), e, "v1/statistics/export", {
+				...p,
 				dataset: e
 			}))
 		]
 	});
 }
 // src/reports/parts/Filters.tsx
-var $ = (e) => b(e, { step: !0 }), el = [
+var $ = (e) => x(e, { step: !0 }), el = [
 	Intl.DateTimeFormat().resolvedOptions().timeZone,
 	"UTC",
 	...Intl.supportedValuesOf("timeZone")
 ];
-function tl({ selection: e, defaultZone: t }) {
-	let { tab: n, zone: r, time: i, threshold: a, filters: o } = e, s = new Set([
-		t,
+function tl({ selection: n, defaultZone: r }) {
+	let { tab: i, zone: a, time: o, threshold: s, filters: c } = n, l = new Set([
+		r,
 		...el,
-		r
+		a
 	]);
-	return h("div", {
+	return t("div", {
 		class: "report-filters",
 		role: "group",
-		"aria-label": T("filters"),
+		"aria-label": D("filters"),
 		children: [
-			h(nl, { selection: e }),
-			U[n].filters.map((e) => h(rl, {
+			t(nl, { selection: n }),
+			W[i].filters.map((e) => t(rl, {
 				dimension: e,
-				filters: o
+				filters: c
 			}, e)),
-			Object.keys(o).length > 0 && h(m, {
+			Object.keys(c).length > 0 && t(e, {
 				small: !0,
 				bare: !0,
-				onClick: () => $(Object.fromEntries(ra.map((e) => [e, ""]))),
-				children: T("filters.clear")
+				onClick: () => $(Object.fromEntries(na.map((e) => [e, ""]))),
+				children: D("filters.clear")
 			}),
-			h("span", { class: "grow" }),
-			oa(n) && (n === "queues" || a) && h(X, {
-				label: T("threshold"),
-				value: a,
-				isActive: a !== "",
-				options: [["", T("threshold.configured")], ...W.map((e) => [e, T("threshold.within", { time: k(e * 1e3, "duration") })])],
+			t("span", { class: "grow" }),
+			oa(i) && (i === "queues" || s) && t(X, {
+				label: D("threshold"),
+				value: s,
+				isActive: s !== "",
+				options: [["", D("threshold.configured")], ...aa.map((e) => [e, D("threshold.within", { time: A(e * 1e3, "duration") })])],
 				onChange: (e) => $({ service_level: e })
 			}),
-			h(X, {
-				label: T("zone"),
-				value: r,
-				options: [...s].map((e) => [e, e.replaceAll("_", " ")]),
+			t(X, {
+				label: D("zone"),
+				value: a,
+				options: [...l].map((e) => [e, e.replaceAll("_", " ")]),
 				onChange: (e) => $({ zone: e })
 			}),
-			h(co, {
-				label: T("time"),
-				value: i,
-				options: [["clock", T("time.clock")], ["business", T("time.business")]],
+			t(co, {
+				label: D("time"),
+				value: o,
+				options: [["clock", D("time.clock")], ["business", D("time.business")]],
 				onChange: (e) => $({ time: e })
 			})
 		]
 	});
 }
-function nl({ selection: { preset: e, range: t } }) {
-	let n = {
+function nl({ selection: { preset: e, range: n } }) {
+	let r = {
 		range: "",
-		from: t.from,
-		to: t.to
-	}, r = (e) => h("input", {
+		from: n.from,
+		to: n.to
+	}, i = (e) => t("input", {
 		type: "date",
 		class: "field",
-		"aria-label": T(`range.${e}`),
-		value: t[e],
-		onChange: ({ currentTarget: { value: t } }) => F(t) && b({
-			...n,
+		"aria-label": D(`range.${e}`),
+		value: n[e],
+		onChange: ({ currentTarget: { value: t } }) => L(t) && x({
+			...r,
 			[e]: t
 		})
 	});
-	return h(p, { children: [h(X, {
-		label: T("range"),
+	return t(w, { children: [t(X, {
+		label: D("range"),
 		value: e,
-		options: [...ai, "custom"].map((e) => [e, T(`range.${e}`)]),
-		onChange: (e) => $(e === "custom" ? n : {
+		options: [...ri, "custom"].map((e) => [e, D(`range.${e}`)]),
+		onChange: (e) => $(e === "custom" ? r : {
 			range: e,
 			from: "",
 			to: "",
 			step: ""
 		})
-	}), e === "custom" && [r("from"), r("to")]] });
+	}), e === "custom" && [i("from"), i("to")]] });
 }
-function rl({ dimension: e, filters: t }) {
-	let n = t[e] ?? "", r = e === "agent" && !C.value ? [] : ao(e, t.unit);
-	if (!n && r.length < (e === "tag" ? 1 : 2)) return null;
-	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, io(e, t)]] : []);
-	return i.sort(([, e], [, t]) => e.localeCompare(t)), h(X, {
-		label: T(`one.${e}`),
-		value: n,
-		isActive: n !== "",
-		options: [["", T(`all.${e}`)], ...i],
+function rl({ dimension: e, filters: n }) {
+	let r = n[e] ?? "", a = e === "agent" && !i.value ? [] : ao(e, n.unit);
+	if (!r && a.length < (e === "tag" ? 1 : 2)) return null;
+	let o = [...new Set([...a, r])].flatMap((t) => t ? [[t, io(e, t)]] : []);
+	return o.sort(([, e], [, t]) => e.localeCompare(t)), t(X, {
+		label: D(`one.${e}`),
+		value: r,
+		isActive: r !== "",
+		options: [["", D(`all.${e}`)], ...o],
 		onChange: (t) => $({ [e]: t })
 	});
 }
@@ -1511,7 +1512,7 @@ var il = {
 	"not_ready_reasons"
 ], sl = class {
 	constructor(e, t) {
-		this.data = e, this.tab = U[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = at(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
+		this.data = e, this.tab = W[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = it(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
 	}
 	targetOf({ service_level_target: e }) {
 		return e === void 0 || this.data.selection.threshold ? null : e / 100;
@@ -1520,10 +1521,10 @@ var il = {
 		return il[this.metrics.get(e)?.unit ?? "number"];
 	}
 	column(e) {
-		let t = on(e) || this.metrics.get(e)?.definition;
+		let t = rn(e) || this.metrics.get(e)?.definition;
 		return {
 			key: e,
-			title: T(`metric.${e}`),
+			title: D(`metric.${e}`),
 			definition: t
 		};
 	}
@@ -1535,7 +1536,7 @@ var il = {
 		};
 	}
 	linked(e, t, n) {
-		let r = this.kind(e), i = al[e], a = t !== null && (t > 0 || r !== "count" && !i), o = T(`metric.${e}`), s = {
+		let r = this.kind(e), i = al[e], a = t !== null && (t > 0 || r !== "count" && !i), o = D(`metric.${e}`), s = {
 			metric: i ?? e,
 			label: o,
 			...K(this.data.selection),
@@ -1543,12 +1544,12 @@ var il = {
 		}, c = a && this.metrics.get(e)?.drill_down;
 		return {
 			value: t,
-			text: t !== null && ol.includes(e) ? cn(t) : k(t, r),
-			href: c ? `${st("history")}?${q(s)}` : void 0
+			text: t !== null && ol.includes(e) ? sn(t) : A(t, r),
+			href: c ? `${at("history")}?${q(s)}` : void 0
 		};
 	}
 	part(e, t, n) {
-		let r = `${T(`metric.${e}`)}: ${n}`;
+		let r = `${D(`metric.${e}`)}: ${n}`;
 		return this.linked(e, this.data.total.breakdowns[e]?.[t] ?? 0, {
 			...this.totalScope,
 			part: t,
@@ -1557,24 +1558,24 @@ var il = {
 	}
 }, cl = 6e4, ll = 1e4, ul = 31;
 function dl() {
-	let e = f.value;
-	return e ? h(eu, { who: e }, e.agent) : h(re, {});
+	let e = st.value;
+	return e ? t(eu, { who: e }, e.agent) : t(oe, {});
 }
 function eu({ who: e }) {
-	let t = se(() => new oe(e, {
-		store: new ae("sessionStorage", "holdfast.reports."),
+	let n = ie(() => new et(e, {
+		store: new le("sessionStorage", "holdfast.reports."),
 		onFrame: () => {},
-		onConnect: () => void ee()
+		onConnect: () => void nt()
 	}), []);
-	w(() => (t.start(), () => t.stop()), []);
-	let n = rt(!1), r = l(() => nu(n, ne("GET /v1/statistics/metrics", {})), "");
-	return h(g, {
+	a(() => (n.start(), () => n.stop()), []);
+	let r = de(!1), i = c(() => nu(r, ot("GET /v1/statistics/metrics", {})), "");
+	return t(ee, {
 		page: "reports",
-		socket: t,
-		children: h("main", {
+		socket: n,
+		children: t("main", {
 			class: "reports",
 			onClick: tu,
-			children: r.data.value ? h(iu, { catalog: r.data.value }) : h(p, { children: [h("h1", { children: T("title") }), r.problem.value ? h(su, { problem: r.problem.value }) : h(au, { isRetrying: n.value })] })
+			children: i.data.value ? t(iu, { catalog: i.data.value }) : t(w, { children: [t("h1", { children: D("title") }), i.problem.value ? t(su, { problem: i.problem.value }) : t(au, { isRetrying: r.value })] })
 		})
 	});
 }
@@ -1582,105 +1583,105 @@ function tu(e) {
 	let t = e.target.closest("a")?.getAttribute("href");
 	if (!t?.startsWith("?") || e.ctrlKey || e.metaKey || e.shiftKey) return;
 	e.preventDefault();
-	let n = Object.keys(S.value).map((e) => [e, ""]);
-	b(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
+	let n = Object.keys(C.value).map((e) => [e, ""]);
+	x(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
 }
-async function nu(e, n) {
+async function nu(e, t) {
 	try {
-		let t = await n;
-		return e.value = !1, t;
-	} catch (n) {
-		throw e.value = n instanceof t && n.retryable, n;
+		let n = await t;
+		return e.value = !1, n;
+	} catch (t) {
+		throw e.value = t instanceof f && t.retryable, t;
 	}
 }
 function ru(e) {
-	let t = rt(!1), [n, r] = y(0), { data: i, problem: a } = l(async () => e.error ? null : nu(t, sc(e, s.now())), JSON.stringify(e), n), o = _(null);
-	return (i.value || a.value) && (o.current = i.value), w(() => {
-		let { series: n, now: a = 0 } = i.value ?? {}, o = n && Date.parse(n.to) > a - 864e5, s = L(e.range.from, e.range.to) <= ul;
+	let t = de(!1), [n, r] = p(0), { data: i, problem: o } = c(async () => e.error ? null : nu(t, sc(e, s.now())), JSON.stringify(e), n), l = E(null);
+	return (i.value || o.value) && (l.current = i.value), a(() => {
+		let { series: n, now: a = 0 } = i.value ?? {}, o = n && Date.parse(n.to) > a - 864e5, s = z(e.range.from, e.range.to) <= ul;
 		if (!n?.backfilling && !(o && s)) return;
 		let c = setInterval(() => document.hidden || t.peek() || r((e) => e + 1), n?.backfilling && s ? ll : cl);
 		return () => clearInterval(c);
 	}, [i.value]), {
-		loaded: o.current,
+		loaded: l.current,
 		isBusy: !i.value,
-		problem: a.value,
+		problem: o.value,
 		isRetrying: t.value
 	};
 }
 function iu({ catalog: e }) {
-	let t = ca(S.value, {
+	let n = ca(C.value, {
 		zone: e.zone,
 		now: s.now(),
-		isSupervisor: C.value
-	}), { loaded: n, isBusy: r, problem: i, isRetrying: a } = ru(t), c = o(ou), l = () => t.error ? h(Q, {
-		title: T("error.title"),
-		text: T(`error.${t.error}`, { count: z })
-	}) : i ? h(su, { problem: i }) : n ? h(ds, {
-		view: new sl(n, e),
-		isBusy: r
-	}) : h(au, { isRetrying: a }), u = [n && a && T("retrying"), c.error.value && T("download.failed", { reason: c.error.value })];
-	return h(p, { children: [
-		h("header", { children: [
-			h("h1", { children: T("title") }),
-			h("nav", {
+		isSupervisor: i.value
+	}), { loaded: r, isBusy: a, problem: c, isRetrying: l } = ru(n), u = o(ou), d = () => n.error ? t(Q, {
+		title: D("error.title"),
+		text: D(`error.${n.error}`, { count: V })
+	}) : c ? t(su, { problem: c }) : r ? t(ds, {
+		view: new sl(r, e),
+		isBusy: a
+	}) : t(au, { isRetrying: l }), f = [r && l && D("retrying"), u.error.value && D("download.failed", { reason: u.error.value })];
+	return t(w, { children: [
+		t("header", { children: [
+			t("h1", { children: D("title") }),
+			t("nav", {
 				class: "report-tabs",
-				"aria-label": T("title"),
-				children: aa(C.value).map((e) => h("a", {
+				"aria-label": D("title"),
+				children: ia(i.value).map((e) => t("a", {
 					href: `?${q({
-						...S.value,
+						...C.value,
 						tab: e
 					})}`,
-					"aria-current": e === t.tab ? "page" : void 0,
-					children: T(e === "agents" && !C.value ? "tab.own" : `tab.${e}`)
+					"aria-current": e === n.tab ? "page" : void 0,
+					children: D(e === "agents" && !i.value ? "tab.own" : `tab.${e}`)
 				}, e))
 			}),
-			h("span", {
+			t("span", {
 				class: "soft",
 				role: "status",
-				children: c.busy.value && T("download.busy")
+				children: u.busy.value && D("download.busy")
 			}),
-			e.sample && h("span", {
+			e.sample && t("span", {
 				class: "chip",
-				children: T("sample")
+				children: D("sample")
 			}),
-			!t.error && h(dc, {
-				selection: t,
-				run: c.run
+			!n.error && t(dc, {
+				selection: n,
+				run: u.run
 			})
 		] }),
-		h(tl, {
-			selection: t,
+		t(tl, {
+			selection: n,
 			defaultZone: e.zone
 		}),
-		u.some(Boolean) && h("p", {
+		f.some(Boolean) && t("p", {
 			class: "report-notice",
 			role: "alert",
-			children: u.filter(Boolean).join(" ")
+			children: f.filter(Boolean).join(" ")
 		}),
-		l()
+		d()
 	] });
 }
 function au({ isRetrying: e }) {
-	return h("p", {
+	return t("p", {
 		class: "report-state",
 		role: "status",
-		children: T(e ? "retrying" : "loading")
+		children: D(e ? "retrying" : "loading")
 	});
 }
 function ou(e) {
-	return e.status === 403 ? T("error.forbidden") : e.code === "malformed_query" ? T("error.query", { detail: lt(e.detail ?? "") }) : n(e);
+	return e.status === 403 ? D("error.forbidden") : e.code === "malformed_query" ? D("error.query", { detail: m(e.detail ?? "") }) : l(e);
 }
 function su({ problem: e }) {
-	return e.code === "level_too_low" ? h(Q, {
-		title: T("level.title"),
-		text: T("level.text")
-	}) : h(Q, {
-		title: T("error.title"),
+	return e.code === "level_too_low" ? t(Q, {
+		title: D("level.title"),
+		text: D("level.text")
+	}) : t(Q, {
+		title: D("error.title"),
 		text: ou(e.details),
-		children: location.search && h("a", {
+		children: location.search && t("a", {
 			href: "?",
-			children: T("error.reset")
+			children: D("error.reset")
 		})
 	});
 }
-export { ar as C, k as S, er as _, Y as a, rr as b, da as c, q as d, W as f, nr as g, ri as h, so as i, K as l, di as m, es as n, no as o, na as p, X as r, to as s, dl as t, G as u, tr as v, T as w, ir as x, ln as y };
+export { rr as C, A as S, un as _, Y as a, tr as b, da as c, q as d, aa as f, er as g, ti as h, so as i, K as l, ui as m, es as n, no as o, ta as p, X as r, to as s, dl as t, G as u, dn as v, D as w, nr as x, j as y };

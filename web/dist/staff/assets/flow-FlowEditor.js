@@ -1,27 +1,28 @@
-import { Ct as e, Dt as t, Ht as n, Jt as r, Kt as i, L as a, Lt as o, Nt as s, O as c, P as l, Pt as u, Q as d, Rn as f, Sr as p, St as m, Ut as h, Yn as g, Z as _, Zt as v, _r as y, ar as b, er as x, gn as ee, gr as S, it as te, mt as ne, rt as C, sr as w, st as re, ut as ie, vr as T, wt as ae, xr as oe, yr as se, zn as ce } from "./shared.js";
-import { f as E, i as le, l as ue, p as de, r as et, s as tt } from "./Fields.js";
-import { B as D, F as nt, M as rt, O as it, P as O, R as at, U as k, a as ot, n as st, q as ct, t as lt, w as ut } from "./center.js";
-import { n as dt, r as en, t as tn } from "./Tile.js";
-import { a as A, c as nn } from "./Link.js";
-import { a as j, f as rn } from "./words.js";
-import { t as M } from "./Notice.js";
-import { C as an, D as N, E as P, O as on, S as sn, T as F, _ as cn, a as ln, b as I, c as L, d as un, f as dn, g as er, h as tr, k as R, l as z, m as nr, o as rr, p as ir, r as B, s as V, t as ar, u as or, v as H, w as U, x as sr, y as W } from "./templates.js";
-import { r as cr, t as lr } from "./Fold.js";
-import { r as G } from "./NewEntry.js";
+import { $ as e, $t as t, A as n, Bn as r, Cr as i, Et as a, Ft as o, Gt as s, I as c, It as l, Jt as u, Tt as d, Vn as f, Wt as p, Xt as m, Zn as h, at as g, br as _, et as v, ft as y, gt as b, kt as x, lr as S, lt as C, nr as ee, ot as te, sr as w, vn as ne, vr as T, wr as E, wt as re, xr as ie, yr as D, z as ae, zt as oe } from "./shared.js";
+import { f as O, i as se, l as ce, p as le, r as ue, s as de } from "./Fields.js";
+import { F as k, I as et, J as tt, N as nt, T as rt, V as A, W as j, k as it, n as at, o as ot, t as st, z as ct } from "./center.js";
+import { i as lt, r as ut } from "./catalog.js";
+import { a as M, c as dt } from "./Link.js";
+import { a as N, f as en } from "./words.js";
+import { t as P } from "./Notice.js";
+import { C as tn, D as nn, E as F, O as rn, S as an, T as I, _ as on, a as sn, b as L, c as R, d as cn, f as ln, g as un, h as z, k as B, l as V, m as dn, o as er, p as tr, r as nr, s as H, t as rr, u as ir, v as U, w as W, x as ar, y as G } from "./templates.js";
+import { t as or } from "./Tile.js";
+import { r as sr, t as cr } from "./Fold.js";
+import { r as K } from "./NewEntry.js";
 // src/admin/sections/flow/icons.ts
-var ur = {
+var lr = {
 	say: te,
-	ask: ae,
-	queue: e,
-	pass: h,
-	close: re,
-	bot: C,
-	set: n,
-	wait: ie,
-	call: m,
-	mail: t
-}, dr = 20, ei = 28, ti = 7, ni = 22, ri = 42, ii = 12;
-function ai(e) {
+	ask: a,
+	queue: d,
+	pass: s,
+	close: C,
+	bot: g,
+	set: p,
+	wait: y,
+	call: re,
+	mail: x
+}, ur = 20, dr = 28, ei = 7, ti = 22, ni = 42, ri = 12;
+function ii(e) {
 	let t = [], n = [], r = e.map(([e, t], n) => ({
 		index: n,
 		low: Math.min(e, t),
@@ -33,52 +34,52 @@ function ai(e) {
 	}
 	return n;
 }
-function oi(e) {
-	let t = ri, n = [`M120 0v${t - 1}`], r = [...e, void 0].map((r, i) => {
-		let a = r ? an(e, i) : [], o = r && !("next" in r) && H(r) !== "queue", s = a.find(({ kind: e }) => e === "next" && o), c = a.filter((e) => e !== s), l = r ? 1 + Number("if" in r) + Number(H(r) !== "pass") : 1, u = {
+function ai(e) {
+	let t = ni, n = [`M120 0v${t - 1}`], r = [...e, void 0].map((r, i) => {
+		let a = r ? tn(e, i) : [], o = r && !("next" in r) && U(r) !== "queue", s = a.find(({ kind: e }) => e === "next" && o), c = a.filter((e) => e !== s), l = r ? 1 + Number("if" in r) + Number(U(r) !== "pass") : 1, u = {
 			step: r,
 			top: t,
-			height: 14 + dr * l + ei * c.length,
+			height: 14 + ur * l + dr * c.length,
 			exits: c,
 			down: s
-		}, d = s ? ri : ni;
+		}, d = s ? ni : ti;
 		return a.some(({ to: e }) => e === i + 1) && n.push(`M120 ${t + u.height}v${d - 1}`), t += u.height + d, u;
 	}), i = r.flatMap((e) => e.exits.flatMap(({ from: t, to: n }, i) => {
-		let [a, o] = [r[n], e.top + e.height - ei * (e.exits.length - i - .5)];
-		return a && n !== t + 1 ? [[o, a.top + ti + dr / 2]] : [];
-	})), a = ai(i), o = (e) => 258 + ii * e, s = i.map(([e, t], n) => `M240 ${e}H${o(a[n] ?? 0)}V${t}H242`);
+		let [a, o] = [r[n], e.top + e.height - dr * (e.exits.length - i - .5)];
+		return a && n !== t + 1 ? [[o, a.top + ei + ur / 2]] : [];
+	})), a = ii(i), o = (e) => 258 + ri * e, s = i.map(([e, t], n) => `M240 ${e}H${o(a[n] ?? 0)}V${t}H242`);
 	return {
 		boxes: r,
 		arrows: [...n, ...s],
 		width: o(Math.max(2, ...a)) + 4,
-		height: t - ni + 1
+		height: t - ti + 1
 	};
 }
 // src/admin/sections/flow/Diagram.tsx
-var K = ({ label: e, onClick: t }) => v("button", {
+var q = ({ label: e, onClick: n }) => t("button", {
 	type: "button",
 	class: "flow-add",
 	"aria-label": e,
 	title: e,
-	onClick: t,
-	children: v(s, { size: "small" })
+	onClick: n,
+	children: t(o, { size: "small" })
 });
-function si(e) {
-	let { steps: t } = e.flow, { boxes: n, arrows: r, width: i, height: a } = oi(t);
-	return v("div", {
+function oi(e) {
+	let { steps: n } = e.flow, { boxes: r, arrows: i, width: a, height: o } = ai(n);
+	return t("div", {
 		class: "admin-diagram",
 		dir: "ltr",
 		style: {
-			width: `${i}px`,
-			height: `${a}px`,
+			width: `${a}px`,
+			height: `${o}px`,
 			"--box": "240px"
 		},
 		children: [
-			v("svg", {
-				width: i,
-				height: a,
+			t("svg", {
+				width: a,
+				height: o,
 				"aria-hidden": "true",
-				children: [v("marker", {
+				children: [t("marker", {
 					id: "arrow",
 					viewBox: "0 0 8 8",
 					refX: "7",
@@ -86,367 +87,367 @@ function si(e) {
 					markerWidth: "7",
 					markerHeight: "7",
 					orient: "auto",
-					children: v("path", { d: "M1 1l6 3-6 3" })
-				}), r.map((e) => v("path", {
+					children: t("path", { d: "M1 1l6 3-6 3" })
+				}), i.map((e) => t("path", {
 					d: e,
 					"marker-end": "url(#arrow)"
 				}, e))]
 			}),
-			v(K, {
-				label: R("add.first"),
-				onClick: () => e.onAdd(sn(t, -1))
+			t(q, {
+				label: B("add.first"),
+				onClick: () => e.onAdd(an(n, -1))
 			}),
-			v("ol", {
-				"aria-label": R("diagram"),
-				children: n.map((n, r) => v("li", {
-					class: n.step ? F(t, r) ? "after" : "" : "flow-end",
+			t("ol", {
+				"aria-label": B("diagram"),
+				children: r.map((r, i) => t("li", {
+					class: r.step ? I(n, i) ? "after" : "" : "flow-end",
 					style: {
-						top: `${n.top}px`,
-						height: `${n.height}px`
+						top: `${r.top}px`,
+						height: `${r.height}px`
 					},
-					children: n.step ? v(ci, {
+					children: r.step ? t(si, {
 						...e,
-						...n,
-						step: n.step,
-						index: r
-					}) : R("end")
-				}, r))
+						...r,
+						step: r.step,
+						index: i
+					}) : B("end")
+				}, i))
 			})
 		]
 	});
 }
-function ci({ flow: e, step: t, index: n, exits: i, down: a, selected: o, reached: s, hasError: c, onSelect: l, onAdd: u }) {
-	let d = c(n) ? r : ur[H(t)], [f, m] = [n + 1, tr(e, t)], h = "if" in t && R("if", { condition: rr(e).get(String(t.if)) ?? String(t.if) }), g = (t) => t < 0 ? "?" : t === e.steps.length ? R("end") : t + 1;
-	return v(p, { children: [
-		v("button", {
+function si({ flow: e, step: n, index: r, exits: i, down: a, selected: o, reached: s, hasError: c, onSelect: l, onAdd: u }) {
+	let d = c(r) ? m : lr[U(n)], [f, p] = [r + 1, z(e, n)], h = "if" in n && B("if", { condition: er(e).get(String(n.if)) ?? String(n.if) }), g = (t) => t < 0 ? "?" : t === e.steps.length ? B("end") : t + 1;
+	return t(E, { children: [
+		t("button", {
 			type: "button",
 			class: "flow-step",
-			"aria-current": n === o,
-			onClick: () => l(n),
+			"aria-current": r === o,
+			onClick: () => l(r),
 			children: [
-				v("span", {
-					class: `row ${c(n) ? "flow-error" : ""}`,
+				t("span", {
+					class: `row ${c(r) ? "flow-error" : ""}`,
 					children: [
-						v(d, { size: "small" }),
-						v("b", {
+						t(d, { size: "small" }),
+						t("b", {
 							class: "grow cut",
-							children: `${f}. ${z(t)}`
+							children: `${f}. ${V(n)}`
 						}),
-						c(n) ? v("span", { children: R("hasError") }) : s === P(t) ? v("span", {
+						c(r) ? t("span", { children: B("hasError") }) : s === F(n) ? t("span", {
 							class: "flow-reached",
-							children: R("reached")
-						}) : F(e.steps, n) && v("span", {
+							children: B("reached")
+						}) : I(e.steps, r) && t("span", {
 							class: "soft",
-							children: R("afterChat")
+							children: B("afterChat")
 						})
 					]
 				}),
-				h && v("span", {
+				h && t("span", {
 					class: "cut soft",
 					title: h,
 					children: h
 				}),
-				v("span", {
+				t("span", {
 					class: "cut",
 					dir: "auto",
-					title: m,
-					children: m
+					title: p,
+					children: p
 				})
 			]
 		}),
-		i.map((e) => v("div", {
+		i.map((e) => t("div", {
 			class: "flow-exit",
 			children: [
-				v("span", {
+				t("span", {
 					class: "grow cut",
-					children: V(t, e)
+					children: H(n, e)
 				}),
 				" ",
-				v("span", {
+				t("span", {
 					class: "soft",
 					children: ["→ ", g(e.to)]
 				}),
-				e.kind !== "closed" && v(K, {
-					label: R("add.branch", {
+				e.kind !== "closed" && t(q, {
+					label: B("add.branch", {
 						number: f,
-						branch: V(t, e)
+						branch: H(n, e)
 					}),
 					onClick: () => u(e)
 				})
 			]
 		}, `${e.kind} ${e.result}`)),
-		a && v(K, {
-			label: R("add.after", { number: f }),
+		a && t(q, {
+			label: B("add.after", { number: f }),
 			onClick: () => u(a)
 		})
 	] });
 }
 // src/admin/sections/flow/edit.ts
-function q(e, t) {
-	let n = H(t);
-	for (let r = 2; U(e, n) >= 0; r += 1) n = `${H(t)}-${r}`;
+function J(e, t) {
+	let n = U(t);
+	for (let r = 2; W(e, n) >= 0; r += 1) n = `${U(t)}-${r}`;
 	return {
 		step: n,
 		...t
 	};
 }
-function J(e, t, n) {
-	if (t === void 0) return k(e, "next", n);
-	let r = k(e.on, t, n);
-	return k(e, "on", nt(r) ? void 0 : r);
+function Y(e, t, n) {
+	if (t === void 0) return j(e, "next", n);
+	let r = j(e.on, t, n);
+	return j(e, "on", et(r) ? void 0 : r);
 }
-function li(e, { kind: t, result: n, from: r, to: i }, a, o) {
-	let s = e[r], c = (e) => H(a) === "close" || e === void 0 ? a : {
+function ci(e, { kind: t, result: n, from: r, to: i }, a, o) {
+	let s = e[r], c = (e) => U(a) === "close" || e === void 0 ? a : {
 		...a,
 		next: e
 	};
 	if (!s || t === "skipped") return e.toSpliced(r + 1, 0, a);
-	if (t === "next" && !("if" in s && "next" in s)) return e.toSpliced(r, 1, k(s, "next", H(s) === "pass" ? P(a) : void 0), c(s.next));
-	let l = J(s, n, P(a));
-	t === "result" && I(l) && !I(s) && (l = k(l, "next", void 0));
-	let u = Math.max(i, r + 1), d = [...e.with(r, l), ...u < e.length ? [] : [q([...e, a], o)]], f = function(e, t) {
-		let [n = {}, r] = [e[t - 1], P(e[t])];
-		return "if" in n ? e.toSpliced(t, 0, q(e, { next: r })) : sr(n) ? e.with(t - 1, {
+	if (t === "next" && !("if" in s && "next" in s)) return e.toSpliced(r, 1, j(s, "next", U(s) === "pass" ? F(a) : void 0), c(s.next));
+	let l = Y(s, n, F(a));
+	t === "result" && L(l) && !L(s) && (l = j(l, "next", void 0));
+	let u = Math.max(i, r + 1), d = [...e.with(r, l), ...u < e.length ? [] : [J([...e, a], o)]], f = function(e, t) {
+		let [n = {}, r] = [e[t - 1], F(e[t])];
+		return "if" in n ? e.toSpliced(t, 0, J(e, { next: r })) : ar(n) ? e.with(t - 1, {
 			...n,
 			next: r
 		}) : e;
 	}([...d, a], u).slice(0, -1);
 	return f.toSpliced(u + f.length - d.length, 0, c(i > r ? void 0 : e[i]?.step));
 }
-function ui(e, t, n) {
-	return e.map((e) => Object.keys(rt(e.on)).filter((n) => O(e.on, n) === t).reduce((e, t) => J(e, t, n), e.next === t ? k(e, "next", n) : e));
+function li(e, t, n) {
+	return e.map((e) => Object.keys(nt(e.on)).filter((n) => k(e.on, n) === t).reduce((e, t) => Y(e, t, n), e.next === t ? j(e, "next", n) : e));
 }
-function di(e, t, n) {
-	let r = e[t]?.renamed_from ?? P(e[t]), i = k({
+function ui(e, t, n) {
+	let r = e[t]?.renamed_from ?? F(e[t]), i = j({
 		...e[t],
 		step: n
 	}, "renamed_from", r === n ? void 0 : r);
-	return ui(e.with(t, i), P(e[t]), n);
+	return li(e.with(t, i), F(e[t]), n);
 }
-function ea(e, t) {
+function di(e, t) {
 	let [n, r = {}, i] = [
 		e[t - 1],
 		e[t],
 		e[t + 1]
 	], a = e.toSpliced(t, 1);
-	if (P(r) === "closed" && i) return di(a, t, cn);
+	if (F(r) === "closed" && i) return ui(a, t, on);
 	let o = r.next === r.step || "if" in r ? void 0 : r.next;
-	return n && o !== void 0 && sr(n) && (a[t - 1] = {
+	return n && o !== void 0 && ar(n) && (a[t - 1] = {
 		...n,
 		next: o
-	}), ui(a, P(r), H(r) === "close" ? void 0 : o ?? i?.step);
+	}), li(a, F(r), U(r) === "close" ? void 0 : o ?? i?.step);
 }
-function ta(e, t) {
-	let n = t.filter(({ text: e }) => e.trim()), r = W(e).reduce((e, t) => J(e, t, void 0), e), i = n.reduce((e, { text: t, target: n }) => J(e, t.trim(), n), r);
-	return n.length === 0 ? k(i, "choices", void 0) : {
-		...k(i, "expect", void 0),
+function ea(e, t) {
+	let n = t.filter(({ text: e }) => e.trim()), r = G(e).reduce((e, t) => Y(e, t, void 0), e), i = n.reduce((e, { text: t, target: n }) => Y(e, t.trim(), n), r);
+	return n.length === 0 ? j(i, "choices", void 0) : {
+		...j(i, "expect", void 0),
 		choices: n.map(({ text: e }) => e.trim())
 	};
 }
-function na(e, t) {
+function ta(e, t) {
 	let { next: n, ...r } = e[t] ?? {};
-	return n === void 0 || !("if" in r) || H(r) === "pass" ? e : e.toSpliced(t, 1, r, q(e, { next: n }));
+	return n === void 0 || !("if" in r) || U(r) === "pass" ? e : e.toSpliced(t, 1, r, J(e, { next: n }));
 }
-function ra(e, t, n) {
+function na(e, t, n) {
 	let r = e[t]?.next;
-	if (r !== void 0) return e.toSpliced(t + 1, 0, q(e, { next: r }));
-	let i = e[t + 1] ? e : [...e, q(e, n)];
+	if (r !== void 0) return e.toSpliced(t + 1, 0, J(e, { next: r }));
+	let i = e[t + 1] ? e : [...e, J(e, n)];
 	return i.with(t, {
 		...e[t],
-		next: P(i[t + 1])
+		next: F(i[t + 1])
 	});
 }
 // src/admin/sections/flow/StepField.tsx
-var Y = () => ut(ot("flow")), X = (e) => L(`key.${e}`) ?? f(e);
-function ia({ select: e, instead: t }) {
-	let { errors: n, warnings: i } = S(E), a = (e) => e.startsWith("has no action") ? R("noTarget") : e.replace(/`(\w+)`/g, (e, t) => `“${L(`key.${t}`) ?? t}”`);
-	return e([...n, ...i]).map((e) => v("p", {
-		class: n.includes(e) ? "error" : "warning",
-		children: [v(r, { size: "small" }), t ?? v(cr, { text: a(e.message) })]
+var X = () => rt(ot("flow")), Z = (e) => R(`key.${e}`) ?? r(e);
+function ra({ select: e, instead: n }) {
+	let { errors: r, warnings: i } = T(O), a = (e) => e.startsWith("has no action") ? B("noTarget") : e.replace(/`(\w+)`/g, (e, t) => `“${R(`key.${t}`) ?? t}”`);
+	return e([...r, ...i]).map((e) => t("p", {
+		class: r.includes(e) ? "error" : "warning",
+		children: [t(m, { size: "small" }), n ?? t(sr, { text: a(e.message) })]
 	}, e.message));
 }
-function Z({ index: e, step: t, name: n, isGroup: r, children: i }) {
-	let a = se(), o = (t) => de(t, [String(e + 1), n], !0), s = o(S(E).errors).length > 0, [c, l] = [{ "aria-describedby": `${a}-notes` }, L(`help.${n}`)];
-	return v("div", {
+function Q({ index: e, step: n, name: r, isGroup: i, children: a }) {
+	let o = ie(), s = (t) => le(t, [String(e + 1), r], !0), c = s(T(O).errors).length > 0, [l, u] = [{ "aria-describedby": `${o}-notes` }, R(`help.${r}`)];
+	return t("div", {
 		class: "admin-field wide",
-		...r && {
+		...i && {
 			role: "group",
-			"aria-labelledby": `${a}-label`,
-			...c
+			"aria-labelledby": `${o}-label`,
+			...l
 		},
-		children: [r ? v("span", {
-			id: `${a}-label`,
-			children: X(n)
-		}) : v("label", {
-			for: a,
-			children: X(n)
-		}), v("div", { children: [i({
-			id: a,
-			...c,
-			"aria-invalid": s || void 0
-		}), v("div", {
-			id: `${a}-notes`,
+		children: [i ? t("span", {
+			id: `${o}-label`,
+			children: Z(r)
+		}) : t("label", {
+			for: o,
+			children: Z(r)
+		}), t("div", { children: [a({
+			id: o,
+			...l,
+			"aria-invalid": c || void 0
+		}), t("div", {
+			id: `${o}-notes`,
 			class: "admin-notes",
-			children: [v(ia, {
-				select: o,
-				instead: t[n] === "" ? R("required") : void 0
-			}), l && v("p", { children: l })]
+			children: [t(ra, {
+				select: s,
+				instead: n[r] === "" ? B("required") : void 0
+			}), u && t("p", { children: u })]
 		})] })]
 	});
 }
-var aa = {
+var ia = {
 	save: "customer.",
 	set: "system.",
 	keep: "system."
-}, oa = /^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/, sa = (e, t) => at(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [t(e), n])) : t(String(e));
-function ca(e) {
-	let { flow: t, index: n, step: r, name: i, onChange: a } = e, [o, s] = [it(Y(), [i]), [String(n + 1), i]], [c = "", l, u] = [
-		aa[i],
-		r[i],
-		or(t.steps)
-	], d = (e) => e.startsWith(c) && f(e.slice(c.length)) === e ? e.slice(c.length) : e, f = (e) => oa.test(e) && (i !== "save" || e.includes(".")) ? e : c + e, p = l === void 0 ? void 0 : un(c ? sa(l, d) : l, t.steps), m = (e) => {
-		let t = k(r, i, e === void 0 ? void 0 : dn(c ? sa(e, f) : e, [...u])), n = H(r);
-		a(H(t) === n ? t : {
+}, aa = /^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/, oa = (e, t) => ct(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [t(e), n])) : t(String(e));
+function sa(e) {
+	let { flow: n, index: r, step: i, name: a, onChange: o } = e, [s, c] = [it(X(), [a]), [String(r + 1), a]], [l = "", u, d] = [
+		ia[a],
+		i[a],
+		ir(n.steps)
+	], f = (e) => e.startsWith(l) && p(e.slice(l.length)) === e ? e.slice(l.length) : e, p = (e) => aa.test(e) && (a !== "save" || e.includes(".")) ? e : l + e, m = u === void 0 ? void 0 : cn(l ? oa(u, f) : u, n.steps), h = (e) => {
+		let t = j(i, a, e === void 0 ? void 0 : ln(l ? oa(e, p) : e, [...d])), n = U(i);
+		o(U(t) === n ? t : {
 			...t,
 			[n]: n === "set" ? {} : ""
 		});
-	}, h = (e) => {
+	}, g = (e) => {
 		let t = (t = "") => `${String(t).trimEnd()} ${e}`.trimStart();
-		m(at(p) ? Object.fromEntries(Object.entries(p).map(([e, n]) => [e, t(n)])) : t(p));
-	}, g = X(i);
-	return v(Z, {
+		h(ct(m) ? Object.fromEntries(Object.entries(m).map(([e, n]) => [e, t(n)])) : t(m));
+	}, _ = Z(a);
+	return t(Q, {
 		...e,
-		isGroup: !le(o, s),
-		children: (e) => v("div", {
+		isGroup: !se(s, c),
+		children: (e) => t("div", {
 			class: "admin-rows flow-control",
-			children: [v(et, {
-				schema: o,
-				path: s,
-				value: p,
+			children: [t(ue, {
+				schema: s,
+				path: c,
+				value: m,
 				base: void 0,
-				label: g,
-				required: i === H(r),
+				label: _,
+				required: a === U(i),
 				input: e,
-				onChange: m
-			}), (o["x-kind"] === "localized" || i === "mail") && v("select", {
+				onChange: h
+			}), (s["x-kind"] === "localized" || a === "mail") && t("select", {
 				class: "field fit quiet",
-				"aria-label": R("placeholder.label", { label: g }),
+				"aria-label": B("placeholder.label", { label: _ }),
 				value: "",
-				onChange: ({ currentTarget: e }) => h(e.value),
-				children: [v("option", {
+				onChange: ({ currentTarget: e }) => g(e.value),
+				children: [t("option", {
 					value: "",
-					children: R("placeholder")
-				}), [...u.keys()].map((e) => v("option", { children: e }, e))]
+					children: B("placeholder")
+				}), [...d.keys()].map((e) => t("option", { children: e }, e))]
 			})]
 		})
 	});
 }
-var Q = "?";
-function la(e) {
-	let { flow: t, step: n, onChange: r } = e, [i, a] = [rr(t), String(n.if ?? "")], o = w(!1), s = o.value || a !== "" && !i.has(a), c = (e, t) => {
-		o.value = t, r(k(n, "if", e || void 0));
+var $ = "?";
+function ca(e) {
+	let { flow: n, step: r, onChange: i } = e, [a, o] = [er(n), String(r.if ?? "")], s = S(!1), c = s.value || o !== "" && !a.has(o), l = (e, t) => {
+		s.value = t, i(j(r, "if", e || void 0));
 	};
-	return v(Z, {
+	return t(Q, {
 		...e,
 		name: "if",
-		children: (e) => v("div", {
+		children: (e) => t("div", {
 			class: "admin-rows",
-			children: [v("select", {
+			children: [t("select", {
 				...e,
 				class: "field",
-				value: s ? Q : a,
-				onChange: ({ currentTarget: { value: e } }) => c(e === Q ? a : e, e === Q),
+				value: c ? $ : o,
+				onChange: ({ currentTarget: { value: e } }) => l(e === $ ? o : e, e === $),
 				children: [
-					v("option", {
+					t("option", {
 						value: "",
-						children: R("if.always")
+						children: B("if.always")
 					}),
-					[...i].map(([e, t]) => v("option", {
+					[...a].map(([e, n]) => t("option", {
 						value: e,
-						children: R("if", { condition: t })
+						children: B("if", { condition: n })
 					}, e)),
-					v("option", {
-						value: Q,
-						children: R("if.custom")
+					t("option", {
+						value: $,
+						children: B("if.custom")
 					})
 				]
-			}), s && v("input", {
+			}), c && t("input", {
 				class: "field",
-				"aria-label": R("if.custom"),
+				"aria-label": B("if.custom"),
 				spellcheck: !1,
-				value: a,
-				onInput: ({ currentTarget: e }) => c(e.value, !0)
+				value: o,
+				onInput: ({ currentTarget: e }) => l(e.value, !0)
 			})]
 		})
 	});
 }
 // src/admin/sections/flow/Branches.tsx
-var ua = 20, da = 40;
-function eo({ flow: e, index: t, step: n, result: r, onChange: i }) {
-	let { steps: a } = e, o = r === void 0 ? n.next : O(n.on, r), s = on(a, t), c = r === void 0 ? V(n, sn(a, t)) : ir(n, r), l = I(n) ? "jump.askAgain" : t + 1 < a.length ? "jump.below" : "end";
-	return v("label", {
+var la = 20, ua = 40, da = (e) => e.length > ua ? `${e.slice(0, ua)}…` : e;
+function eo({ flow: e, index: n, step: r, result: i, onChange: a }) {
+	let { steps: o } = e, s = i === void 0 ? r.next : k(r.on, i), c = rn(o, n), l = i === void 0 ? H(r, an(o, n)) : tr(r, i), u = L(r) ? "jump.askAgain" : n + 1 < o.length ? "jump.below" : "end";
+	return t("label", {
 		class: "flow-jump",
-		children: [v("span", {
+		children: [t("span", {
 			dir: "auto",
-			children: c
-		}), v("select", {
+			children: l
+		}), t("select", {
 			class: "field",
-			value: String(o ?? ""),
-			onChange: ({ currentTarget: e }) => i(J(n, r, e.value || void 0)),
+			value: String(s ?? ""),
+			onChange: ({ currentTarget: e }) => a(Y(r, i, e.value || void 0)),
 			children: [
-				v("option", {
+				t("option", {
 					value: "",
-					children: R(r === void 0 ? l : "jump.none")
+					children: B(i === void 0 ? u : "jump.none")
 				}),
-				o !== void 0 && !s.includes(U(a, o)) && v("option", { children: String(o) }),
-				s.map((t) => {
-					let n = a[t] ?? {};
-					return v("option", {
-						value: P(n),
-						children: [`${t + 1}. ${z(n)}`, tr(e, n).slice(0, da)].filter(Boolean).join(": ")
-					}, t);
+				s !== void 0 && !c.includes(W(o, s)) && t("option", { children: String(s) }),
+				c.map((n) => {
+					let r = o[n] ?? {};
+					return t("option", {
+						value: F(r),
+						children: [`${n + 1}. ${V(r)}`, da(z(e, r))].filter(Boolean).join(": ")
+					}, n);
 				})
 			]
 		})]
 	});
 }
-function to(e) {
-	let { step: t } = e, n = w(""), r = w([]), i = new Set([
-		...W(t),
-		...N(t),
-		...r.value
-	]), a = () => {
-		r.value = [...r.value, n.value.trim()].filter(Boolean), n.value = "";
+function to(n) {
+	let { step: r } = n, i = S(""), a = S([]), s = new Set([
+		...G(r),
+		...nn(r),
+		...a.value
+	]), c = () => {
+		a.value = [...a.value, i.value.trim()].filter(Boolean), i.value = "";
 	};
-	return v(Z, {
-		...e,
+	return t(Q, {
+		...n,
 		name: "next",
 		isGroup: !0,
-		children: () => v("div", {
+		children: () => t("div", {
 			class: "admin-rows",
 			children: [
-				[...i].map((t) => v(eo, {
-					...e,
-					result: t
-				}, t)),
-				v(eo, { ...e }),
-				H(t) === "bot" && v("div", {
+				[...s].map((e) => t(eo, {
+					...n,
+					result: e
+				}, e)),
+				t(eo, { ...n }),
+				U(r) === "bot" && t("div", {
 					class: "flow-custom",
-					children: [v("label", {
+					children: [t("label", {
 						class: "labelled grow",
-						children: [v("span", {
+						children: [t("span", {
 							class: "soft",
-							children: R("jump.custom")
-						}), v("input", {
+							children: B("jump.custom")
+						}), t("input", {
 							class: "field",
-							value: n.value,
-							onInput: ({ currentTarget: e }) => n.value = e.value,
-							onKeyDown: ({ key: e }) => e === "Enter" && a()
+							value: i.value,
+							onInput: ({ currentTarget: e }) => i.value = e.value,
+							onKeyDown: ({ key: e }) => e === "Enter" && c()
 						})]
-					}), v(_, {
-						icon: s,
-						iconLabel: R("jump.add"),
-						onClick: a
+					}), t(e, {
+						icon: o,
+						iconLabel: B("jump.add"),
+						onClick: c
 					})]
 				})
 			]
@@ -454,35 +455,35 @@ function to(e) {
 	});
 }
 function no(e) {
-	let { step: t, onChange: n } = e, r = W(t).map((e) => ({
+	let { step: n, onChange: r } = e, i = G(n).map((e) => ({
 		text: e,
-		target: O(t.on, e)
-	})), i = w(r), a = D(ta(t, i.value), t) ? i.value : r, o = (e) => {
-		i.value = e, n(ta(t, e));
-	}, s = a.at(-1)?.text === "" || a.length >= ua ? a : [...a, { text: "" }];
-	return v(Z, {
+		target: k(n.on, e)
+	})), a = S(i), o = A(ea(n, a.value), n) ? a.value : i, s = (e) => {
+		a.value = e, r(ea(n, e));
+	}, c = o.at(-1)?.text === "" || o.length >= la ? o : [...o, { text: "" }];
+	return t(Q, {
 		...e,
 		name: "choices",
 		isGroup: !0,
-		children: () => v("div", {
+		children: () => t("div", {
 			class: "admin-rows",
-			children: s.map((e, t) => v("div", {
+			children: c.map((e, n) => t("div", {
 				class: "row",
-				children: [v("input", {
+				children: [t("input", {
 					class: "field",
 					dir: "auto",
-					"aria-label": R("answer", { number: t + 1 }),
-					placeholder: R("answer.new"),
+					"aria-label": B("answer", { number: n + 1 }),
+					placeholder: B("answer.new"),
 					value: e.text,
-					onInput: ({ currentTarget: n }) => o(a.toSpliced(t, 1, {
+					onInput: ({ currentTarget: t }) => s(o.toSpliced(n, 1, {
 						...e,
-						text: n.value
+						text: t.value
 					}))
-				}), e.text && v(ue, {
+				}), e.text && t(ce, {
 					label: e.text,
-					onRemove: () => o(a.toSpliced(t, 1))
+					onRemove: () => s(o.toSpliced(n, 1))
 				})]
-			}, t))
+			}, n))
 		})
 	});
 }
@@ -503,638 +504,641 @@ var ro = [
 	"next"
 ];
 function ao(e) {
-	let t = Y().anyOf?.find(({ title: t }) => t === H(e)), n = (t) => t === "within" && N(e).length === 0 || t === "expect" && W(e).length > 0;
-	return [t, Y()].flatMap((e) => e?.["x-order"] ?? []).filter((t) => !io.includes(t) && (t in e || !n(t)));
+	let t = X().anyOf?.find(({ title: t }) => t === U(e)), n = (t) => t === "within" && nn(e).length === 0 || t === "expect" && G(e).length > 0;
+	return [t, X()].flatMap((e) => e?.["x-order"] ?? []).filter((t) => !io.includes(t) && (t in e || !n(t)));
 }
-function oo({ flow: e, index: t, onChange: n }) {
-	let { steps: r } = e, a = r[t] ?? {}, o = w(a).value, [s, c] = [H(a), ao(a)], l = {
-		flow: e,
-		index: t,
-		step: a,
-		onChange: (e) => n(r.with(t, e))
-	}, u = c.filter((e) => e === s || ro.includes(e) || e in o), d = (e) => e === "choices" ? v(no, { ...l }, e) : v(ca, {
-		...l,
+function oo({ flow: n, index: r, onChange: i }) {
+	let { steps: a } = n, o = a[r] ?? {}, s = S(o).value, [c, l] = [U(o), ao(o)], d = {
+		flow: n,
+		index: r,
+		step: o,
+		onChange: (e) => i(a.with(r, e))
+	}, f = l.filter((e) => e === c || ro.includes(e) || e in s), p = (e) => e === "choices" ? t(no, { ...d }, e) : t(sa, {
+		...d,
 		name: e
-	}, e), f = ({ key: e = "" }) => {
-		let [n, r = ""] = e.split(".");
-		return n === String(t + 1) && ![
-			...c,
+	}, e), m = ({ key: e = "" }) => {
+		let [t, n = ""] = e.split(".");
+		return t === String(r + 1) && ![
+			...l,
 			"if",
 			"next"
-		].includes(r);
-	}, m = (e) => ({
-		disabled: !r[e] || [a, r[e]].some((e) => P(e) === "closed"),
-		onClick: () => n(r.toSpliced(t, 1).toSpliced(e, 0, a), e)
+		].includes(n);
+	}, h = (e) => ({
+		disabled: !a[e] || [o, a[e]].some((e) => F(e) === "closed"),
+		onClick: () => i(a.toSpliced(r, 1).toSpliced(e, 0, o), e)
 	});
-	return v(p, { children: [
-		v("div", {
+	return t(E, { children: [
+		t("div", {
 			class: "row flow-head",
 			children: [
-				v("h2", {
+				t("h2", {
 					id: "flow-step-title",
 					class: "grow",
 					tabIndex: -1,
-					children: `${t + 1}. ${z(a)}`
+					children: `${r + 1}. ${V(o)}`
 				}),
-				v(_, {
+				t(e, {
 					bare: !0,
 					small: !0,
-					icon: i,
-					iconLabel: R("moveUp"),
-					...m(t - 1)
+					icon: u,
+					iconLabel: B("moveUp"),
+					...h(r - 1)
 				}),
-				v(_, {
+				t(e, {
 					bare: !0,
 					small: !0,
-					icon: i,
+					icon: u,
 					class: "flow-down",
-					iconLabel: R("moveDown"),
-					...m(t + 1)
+					iconLabel: B("moveDown"),
+					...h(r + 1)
 				}),
-				v(_, {
+				t(e, {
 					bare: !0,
 					small: !0,
-					disabled: r.length === 1,
-					onClick: () => n(ea(r, t), Math.max(0, t - 1)),
-					children: R("remove")
+					disabled: a.length === 1,
+					onClick: () => i(di(a, r), Math.max(0, r - 1)),
+					children: B("remove")
 				})
 			]
 		}),
-		v("div", {
+		t("div", {
 			class: "admin-notes",
-			children: v(ia, { select: (e) => e.filter(f) })
+			children: t(ra, { select: (e) => e.filter(m) })
 		}),
-		v("div", {
+		t("div", {
 			class: "admin-fields",
 			children: [
-				u.map(d),
-				v(la, {
-					...l,
-					onChange: "if" in a ? l.onChange : (e) => n(na(r.with(t, e), t))
+				f.map(p),
+				t(ca, {
+					...d,
+					onChange: "if" in o ? d.onChange : (e) => i(ta(a.with(r, e), r))
 				}),
-				s !== "close" && v(to, { ...l }),
-				v(lr, {
-					title: R("more"),
+				c !== "close" && t(to, { ...d }),
+				t(cr, {
+					title: B("more"),
 					reveal: !1,
-					children: [c.filter((e) => !u.includes(e)).map(d), P(a) !== "closed" && v(so, {
-						flow: e,
-						index: t,
-						onChange: n
+					children: [l.filter((e) => !f.includes(e)).map(p), F(o) !== "closed" && t(so, {
+						flow: n,
+						index: r,
+						onChange: i
 					})]
 				})
 			]
 		})
 	] });
 }
-function so({ flow: { steps: e }, index: t, onChange: n }) {
-	let r = w(P(e[t])), i = (n) => n !== "" && n !== "closed" && [-1, t].includes(U(e, n)), a = (a) => {
-		r.value = a, i(G("flow", a)) && n(di(e, t, G("flow", a)));
-	}, o = i(G("flow", r.value)) ? void 0 : R("nameTaken");
-	return v(d, {
-		label: R("key.step"),
-		value: r.value,
-		error: o,
-		onInput: ({ currentTarget: e }) => a(e.value)
+function so({ flow: { steps: e }, index: n, onChange: r }) {
+	let i = S(F(e[n])), a = (t) => t !== "" && t !== "closed" && [-1, n].includes(W(e, t)), o = (t) => {
+		i.value = t, a(K("flow", t)) && r(ui(e, n, K("flow", t)));
+	}, s = a(K("flow", i.value)) ? void 0 : B("nameTaken");
+	return t(v, {
+		label: B("key.step"),
+		value: i.value,
+		error: s,
+		onInput: ({ currentTarget: e }) => o(e.value)
 	});
 }
 // src/admin/sections/flow/StepEditor.tsx
-function co({ flow: e, selected: t, reached: n, onChange: r }) {
-	let { steps: i } = e, { errors: o } = S(E), c = w(null), l = w(0), [u, d] = [Math.min(t.value, i.length - 1), c.value];
-	T(() => {
-		l.value !== 0 && (document.querySelector(".flow-step[aria-current=true]")?.scrollIntoView({ block: "nearest" }), document.getElementById("flow-step-title")?.focus());
-	}, [l.value]);
-	let f = (e) => {
-		t.value = e, l.value += 1;
+function co({ flow: n, selected: r, reached: i, onChange: a }) {
+	let { steps: s } = n, { errors: c } = T(O), l = S(null), u = S(0), [d, f] = [Math.min(r.value, s.length - 1), l.value];
+	_(() => {
+		u.value !== 0 && (document.querySelector(".flow-step[aria-current=true]")?.scrollIntoView({ block: "nearest" }), document.getElementById("flow-step-title")?.focus());
+	}, [u.value]);
+	let p = (e) => {
+		r.value = e, u.value += 1;
 	}, m = (e, t) => {
-		r(e, t !== void 0), t !== void 0 && f(t);
-	}, h = d === "closed" || d !== null && F(i, d.from), g = (e, t) => {
+		a(e, t !== void 0), t !== void 0 && p(t);
+	}, h = f === "closed" || f !== null && I(s, f.from), g = (e, t) => {
 		let n = e === "closed" ? {
 			...t,
-			step: cn
-		} : q(i, t), r = e === "closed" ? [...i, n] : li(i, e, n, B(h)), a = U(r, P(n));
-		c.value = null, m(H(n) === "pass" ? ra(r, a, B(h)) : na(r, a), a);
+			step: on
+		} : J(s, t), r = e === "closed" ? [...s, n] : ci(s, e, n, nr(h)), i = W(r, F(n));
+		l.value = null, m(U(n) === "pass" ? na(r, i, nr(h)) : ta(r, i), i);
 	};
-	return v(p, { children: [
-		v("div", {
+	return t(E, { children: [
+		t("div", {
 			class: "flow-picture",
-			children: [v(si, {
-				flow: e,
-				selected: u,
-				reached: n,
-				hasError: (e) => de(o, [String(e + 1)], !0).length > 0,
-				onSelect: f,
-				onAdd: (e) => c.value = e
-			}), U(i, "closed") < 0 && v(_, {
+			children: [t(oi, {
+				flow: n,
+				selected: d,
+				reached: i,
+				hasError: (e) => le(c, [String(e + 1)], !0).length > 0,
+				onSelect: p,
+				onAdd: (e) => l.value = e
+			}), W(s, "closed") < 0 && t(e, {
 				small: !0,
 				bare: !0,
-				icon: s,
-				onClick: () => c.value = "closed",
-				children: R("add.afterChat")
+				icon: o,
+				onClick: () => l.value = "closed",
+				children: B("add.afterChat")
 			})]
 		}),
-		v("section", {
+		t("section", {
 			class: "flow-form",
 			"aria-labelledby": "flow-step-title",
-			children: v(oo, {
-				flow: e,
-				index: u,
+			children: t(oo, {
+				flow: n,
+				index: d,
 				onChange: m
-			}, `${l.value} ${u}`)
+			}, `${u.value} ${d}`)
 		}),
-		d && v(a, {
-			title: R("add"),
-			onClose: () => c.value = null,
-			children: v("div", {
+		f && t(ae, {
+			title: B("add"),
+			onClose: () => l.value = null,
+			children: t("div", {
 				class: "admin-choice-tiles",
-				children: er.filter((e) => !h || !["bot", "close"].includes(e)).map((t) => {
-					let n = ln(t, e), r = !n && L(`needs.${t}`) || R(`action.${t}.detail`);
-					return v(tn, {
-						icon: ur[t],
-						title: R(`action.${t}`),
-						detail: r,
-						onSelect: n && (() => g(d, n))
-					}, t);
+				children: un.filter((e) => !h || !["bot", "close"].includes(e)).map((e) => {
+					let r = sn(e, n), i = !r && R(`needs.${e}`) || B(`action.${e}.detail`);
+					return t(or, {
+						icon: lr[e],
+						title: B(`action.${e}`),
+						detail: i,
+						onSelect: r && (() => g(f, r))
+					}, e);
 				})
 			})
 		})
 	] });
 }
 // src/admin/sections/flow/TextEditor.tsx
-function lo({ text: e, onChange: t }) {
-	let { errors: n, warnings: r } = S(E), i = y(null), a = e.split("\n"), o = (e) => {
-		let t = a.slice(0, e - 1).reduce((e, t) => e + t.length + 1, 0);
-		i.current?.focus({ preventScroll: !0 }), i.current?.setSelectionRange(t, t + (a[e - 1]?.length ?? 0)), i.current?.previousElementSibling?.children[e - 1]?.scrollIntoView({ block: "nearest" });
-	}, s = [...n, ...r], c = (e) => e ? n.includes(e) ? "error" : "warning" : "";
-	return v("div", {
+function lo({ text: e, onChange: n }) {
+	let { errors: r, warnings: i } = T(O), a = D(null), o = e.split("\n"), s = (e) => {
+		let t = o.slice(0, e - 1).reduce((e, t) => e + t.length + 1, 0);
+		a.current?.focus({ preventScroll: !0 }), a.current?.setSelectionRange(t, t + (o[e - 1]?.length ?? 0)), a.current?.previousElementSibling?.children[e - 1]?.scrollIntoView({ block: "nearest" });
+	}, c = [...r, ...i], l = (e) => e ? r.includes(e) ? "error" : "warning" : "";
+	return t("div", {
 		class: "flow-wide",
-		children: [v("div", {
+		children: [t("div", {
 			class: "editor",
 			dir: "ltr",
-			children: [v("div", {
+			children: [t("div", {
 				class: "numbers",
 				"aria-hidden": "true",
-				children: a.map((e, t) => v("div", {
-					class: c(s.find(({ line: e }) => e === t + 1)),
-					children: t + 1
-				}, t))
-			}), v("textarea", {
-				ref: i,
-				"aria-label": R("text"),
+				children: o.map((e, n) => t("div", {
+					class: l(c.find(({ line: e }) => e === n + 1)),
+					children: n + 1
+				}, n))
+			}), t("textarea", {
+				ref: a,
+				"aria-label": B("text"),
 				"aria-describedby": "flow-findings",
-				"aria-invalid": n.length > 0 || void 0,
+				"aria-invalid": r.length > 0 || void 0,
 				wrap: "off",
 				spellcheck: !1,
 				autocapitalize: "off",
-				rows: a.length + 1,
+				rows: o.length + 1,
 				value: e,
-				onInput: ({ currentTarget: e }) => t(e.value)
+				onInput: ({ currentTarget: e }) => n(e.value)
 			})]
-		}), v("div", {
+		}), t("div", {
 			id: "flow-findings",
 			class: "admin-notes",
-			children: s.map((e, t) => v("p", {
-				class: c(e),
-				children: [e.line !== void 0 && v("button", {
+			children: c.map((e, n) => t("p", {
+				class: l(e),
+				children: [e.line !== void 0 && t("button", {
 					type: "button",
-					onClick: () => o(e.line ?? 1),
-					children: R("line", { line: e.line })
-				}), v("span", {
+					onClick: () => s(e.line ?? 1),
+					children: B("line", { line: e.line })
+				}), t("span", {
 					lang: "en",
-					children: ce(e.message)
+					children: f(e.message)
 				})]
-			}, t))
+			}, n))
 		})]
 	});
 }
 // src/admin/sections/flow/TrialForms.tsx
-var $ = (e) => (t) => {
+var uo = (e) => (t) => {
 	t.preventDefault();
 	let n = t.currentTarget, r = [...new FormData(n)].map(([e, t]) => [e, String(t).trim()]);
 	e(Object.fromEntries(r.filter(([, e]) => e)), n);
 };
-function uo() {
+function es() {
 	let e = new Date();
 	for (; e.getUTCDay() % 6 == 0;) e.setUTCDate(e.getUTCDate() + 1);
 	return `${e.toISOString().slice(0, 10)}T12:00`;
 }
-function es({ catalog: e, onStart: t }) {
-	let n = e("service").map(({ name: e, title: t }) => ({
+function ts({ catalog: n, onStart: r }) {
+	let i = n("service").map(({ name: e, title: t }) => ({
 		value: e,
 		label: t
-	})), r = [...new Set([b.value.slice(0, 2), ...x])];
-	return n.length === 0 ? v("p", {
+	})), a = [...new Set([w.value.slice(0, 2), ...ee])];
+	return i.length === 0 ? t("p", {
 		class: "soft",
-		children: R("needs.service")
-	}) : v("form", {
+		children: B("needs.service")
+	}) : t("form", {
 		class: "admin-rows",
-		onSubmit: $(({ service: e, unstaffed: n, signedIn: r, ...i }) => t({
+		onSubmit: uo(({ service: e, unstaffed: t, signedIn: n, ...i }) => r({
 			service: e,
-			unstaffed: !!n,
-			begin: r ? {
+			unstaffed: !!t,
+			begin: n ? {
 				...i,
 				identity: "trial"
 			} : i
 		})),
 		children: [
-			v("p", {
+			t("p", {
 				class: "soft",
-				children: R("trial.help")
+				children: B("trial.help")
 			}),
-			v(_, {
+			t(e, {
 				type: "submit",
-				children: R("trial.start")
+				children: B("trial.start")
 			}),
-			v("details", { children: [v("summary", { children: R("trial.circumstances") }), v("div", {
+			t("details", { children: [t("summary", { children: B("trial.circumstances") }), t("div", {
 				class: "admin-rows",
 				children: [
-					n.length > 1 && v(d, {
+					i.length > 1 && t(v, {
 						name: "service",
-						label: R("trial.service"),
-						choices: n,
-						emptyLabel: R("trial.anyService")
+						label: B("trial.service"),
+						choices: i,
+						emptyLabel: B("trial.anyService")
 					}),
-					v(d, {
+					t(v, {
 						name: "at",
 						type: "datetime-local",
-						label: R("trial.at"),
-						defaultValue: uo()
+						label: B("trial.at"),
+						defaultValue: es()
 					}),
-					v(d, {
+					t(v, {
 						name: "customer",
-						label: R("var.nick"),
+						label: B("var.nick"),
 						defaultValue: "Maria"
 					}),
-					v(d, {
+					t(v, {
 						name: "contact.email",
-						label: R("var.contact.email")
+						label: B("var.contact.email")
 					}),
-					v(d, {
+					t(v, {
 						name: "customer.language",
-						label: R("trial.language"),
-						choices: r.map((e) => ({
+						label: B("trial.language"),
+						choices: a.map((e) => ({
 							value: e,
-							label: g(e)
+							label: h(e)
 						}))
 					}),
-					["signedIn", "unstaffed"].map((e) => v("label", {
+					["signedIn", "unstaffed"].map((e) => t("label", {
 						class: "admin-check",
-						children: [v("input", {
+						children: [t("input", {
 							type: "checkbox",
 							name: e
-						}), R(`trial.${e}`)]
+						}), B(`trial.${e}`)]
 					}, e))
 				]
 			})] })
 		]
 	});
 }
-function ts({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }) {
-	let i = t.includes("say"), a = e.findLast(({ kind: e, choices: t }) => t.length > 0 || e !== "message"), s = (e) => $((t, n) => {
-		let i = e(t);
-		i && r(i), n.reset();
-	}), c = [
+function ns({ trial: { entries: n, possible: r, expected_values: i }, onAct: a }) {
+	let o = r.includes("say"), s = n.findLast(({ kind: e, choices: t }) => t.length > 0 || e !== "message"), c = (e) => uo((t, n) => {
+		let r = e(t);
+		r && a(r), n.reset();
+	}), l = [
 		"solved",
 		"agent",
 		"failed"
 	].map((e) => ({
 		value: e,
-		label: ir({}, e)
+		label: tr({}, e)
 	}));
-	return v(p, { children: [
-		v("div", {
+	return t(E, { children: [
+		t("div", {
 			class: "row wrap flow-answers",
-			children: i && a?.choices.map((e) => v(_, {
+			children: o && s?.choices.map((n) => t(e, {
 				small: !0,
-				onClick: () => r({
+				onClick: () => a({
 					kind: "say",
-					text: e
+					text: n
 				}),
-				children: e
-			}, e))
+				children: n
+			}, n))
 		}),
-		t.includes("bot") && v("form", {
+		r.includes("bot") && t("form", {
 			class: "admin-rows",
-			onSubmit: s(({ text: e, result: t }) => ({
+			onSubmit: c(({ text: e, result: t }) => ({
 				kind: "bot",
 				text: e,
 				result: t
 			})),
 			children: [
-				v(d, {
+				t(v, {
 					name: "text",
-					label: R("trial.botText"),
+					label: B("trial.botText"),
 					autocomplete: "off"
 				}),
-				v(d, {
+				t(v, {
 					name: "result",
-					label: R("trial.botResult"),
-					choices: c,
-					emptyLabel: R("trial.botContinues")
+					label: B("trial.botResult"),
+					choices: l,
+					emptyLabel: B("trial.botContinues")
 				}),
-				v(_, {
+				t(e, {
 					type: "submit",
 					small: !0,
-					children: R("trial.bot")
+					children: B("trial.bot")
 				})
 			]
 		}),
-		t.includes("respond") && v("form", {
+		r.includes("respond") && t("form", {
 			class: "admin-rows",
-			onSubmit: s((e) => ({
+			onSubmit: c((e) => ({
 				kind: "respond",
 				values: e
 			})),
-			children: [n.map((e) => v(d, {
+			children: [i.map((e) => t(v, {
 				name: e,
-				label: nr(e),
+				label: dn(e),
 				autocomplete: "off"
-			}, e)), v(_, {
+			}, e)), t(e, {
 				type: "submit",
 				small: !0,
-				children: R("trial.respond")
+				children: B("trial.respond")
 			})]
 		}),
-		v("form", {
+		t("form", {
 			class: "row flow-composer",
-			onSubmit: s(({ text: e }) => e && i ? {
+			onSubmit: c(({ text: e }) => e && o ? {
 				kind: "say",
 				text: e
 			} : void 0),
-			children: [v("input", {
+			children: [t("input", {
 				name: "text",
 				class: "field",
 				dir: "auto",
 				autocomplete: "off",
 				maxLength: 2e3,
-				readOnly: !i,
-				"aria-label": R("trial.write"),
-				placeholder: R(i ? "trial.write" : "trial.closed")
-			}), v(_, {
+				readOnly: !o,
+				"aria-label": B("trial.write"),
+				placeholder: B(o ? "trial.write" : "trial.closed")
+			}), t(e, {
 				type: "submit",
-				icon: o,
-				iconLabel: R("trial.send"),
-				"aria-disabled": !i
+				icon: oe,
+				iconLabel: B("trial.send"),
+				"aria-disabled": !o
 			})]
 		}),
-		v("div", {
+		t("div", {
 			class: "row wrap",
 			children: [
 				"accept",
 				"end",
 				"reject",
 				"wait"
-			].filter((e) => t.includes(e)).map((e) => v(_, {
+			].filter((e) => r.includes(e)).map((n) => t(e, {
 				small: !0,
-				onClick: () => r({ kind: e }),
-				children: R(`trial.${e}`)
-			}, e))
+				onClick: () => a({ kind: n }),
+				children: B(`trial.${n}`)
+			}, n))
 		})
 	] });
 }
 // src/admin/sections/flow/Trial.tsx
-function ns(e) {
-	let t = w(null), n = w(0), r = y(null), i = (e) => {
-		t.value = e, n.value += 1, r.current?.focus();
+function rs(n) {
+	let r = S(null), i = S(0), a = D(null), o = (e) => {
+		r.value = e, i.value += 1, a.current?.focus();
 	};
-	return v("section", {
+	return t("section", {
 		class: "flow-trial",
 		"aria-labelledby": "flow-trial-title",
 		children: [
-			v("div", {
+			t("div", {
 				class: "row flow-head",
 				children: [
-					v("h2", {
+					t("h2", {
 						id: "flow-trial-title",
 						class: "grow",
 						tabIndex: -1,
-						ref: r,
-						children: R("trial")
+						ref: a,
+						children: B("trial")
 					}),
-					t.value && v(_, {
+					r.value && t(e, {
 						small: !0,
 						bare: !0,
-						onClick: () => i(t.value),
-						children: R("trial.restart")
+						onClick: () => o(r.value),
+						children: B("trial.restart")
 					}),
-					t.value && v(_, {
+					r.value && t(e, {
 						small: !0,
 						bare: !0,
-						onClick: () => i(null),
-						children: R("trial.stop")
+						onClick: () => o(null),
+						children: B("trial.stop")
 					})
 				]
 			}),
-			v("div", {
-				hidden: t.value !== null,
-				children: v(es, {
-					catalog: e.catalog,
-					onStart: i
+			t("div", {
+				hidden: r.value !== null,
+				children: t(ts, {
+					catalog: n.catalog,
+					onStart: o
 				})
 			}),
-			t.value && v(rs, {
-				...e,
-				script: t.value
-			}, n.value)
+			r.value && t(is, {
+				...n,
+				script: r.value
+			}, i.value)
 		]
 	});
 }
-function rs({ name: e, catalog: t, reached: n, script: r }) {
-	let i = A(), a = w([]), o = y(null), s = y(null), c = () => !!i.check.value?.outcome?.errors.length, { data: u, problem: d } = l(async () => {
-		let [t, n] = [i.entries.peek().map(nn), a.peek()];
-		if (c() || t.length > 0 && !i.isChecked.peek()) return s.current;
-		let o = {
+function is({ name: e, catalog: n, reached: r, script: a }) {
+	let o = M(), s = S([]), l = D(null), u = D(null), d = () => !!o.check.value?.outcome?.errors.length, { data: f, problem: p } = c(async () => {
+		let [t, n] = [o.entries.peek().map(dt), s.peek()];
+		if (d() || t.length > 0 && !o.isChecked.peek()) return u.current;
+		let r = {
 			edits: t,
 			script: {
-				...r,
+				...a,
 				actions: n
 			}
 		};
 		return {
-			...await ee("POST /v1/admin/flows/{name}/trial", {
+			...await ne("POST /v1/admin/flows/{name}/trial", {
 				path: { name: e },
-				body: o,
-				timeoutMs: lt
+				body: r,
+				timeoutMs: st
 			}),
 			sent: n
 		};
 	}, e, JSON.stringify([
-		st.value,
-		i.isChecked.value && i.check.value?.input,
-		a.value
-	])), f = u.value;
-	s.current = f, T(() => o.current?.scrollTo(0, o.current.scrollHeight), [f]), oe(() => (n.value = f?.entries.findLast(({ kind: e }) => e === "step")?.name, () => n.value = void 0), [f]);
-	let m = (e) => {
-		a.value = [...a.value.slice(0, f?.sent === a.value ? f.played : void 0), e], document.activeElement?.closest(".flow-composer") || o.current?.focus();
-	}, h = f?.entries.filter(({ kind: e }) => e !== "step") ?? [];
-	return v(p, { children: [
-		v("div", {
+		at.value,
+		o.isChecked.value && o.check.value?.input,
+		s.value
+	])), m = f.value;
+	u.current = m, _(() => l.current?.scrollTo(0, l.current.scrollHeight), [m]), i(() => (r.value = m?.entries.findLast(({ kind: e }) => e === "step")?.name, () => r.value = void 0), [m]);
+	let h = (e) => {
+		s.value = [...s.value.slice(0, m?.sent === s.value ? m.played : void 0), e], document.activeElement?.closest(".flow-composer") || l.current?.focus();
+	}, g = m?.entries.filter(({ kind: e }) => e !== "step") ?? [];
+	return t(E, { children: [
+		t("div", {
 			class: "flow-log",
 			role: "log",
 			"aria-labelledby": "flow-trial-title",
 			tabIndex: 0,
-			ref: o,
-			children: h.map((e, n) => v(is, {
+			ref: l,
+			children: g.map((e, r) => t(as, {
 				entry: e,
-				catalog: t,
-				pause: e.after_ms - (h[n - 1]?.after_ms ?? 0)
-			}, n))
+				catalog: n,
+				pause: e.after_ms - (g[r - 1]?.after_ms ?? 0)
+			}, r))
 		}),
-		f?.template_errors.map((t) => v(M, {
+		m?.template_errors.map((n) => t(P, {
 			kind: "warning",
-			children: R("trial.templateFailed", { error: t.replace(`flow.${e}.`, "") })
-		}, t)),
-		c() ? v(M, {
+			children: B("trial.templateFailed", { error: n.replace(`flow.${e}.`, "") })
+		}, n)),
+		d() ? t(P, {
 			kind: "warning",
-			children: R("trial.invalid")
-		}) : d.value ? v(M, {
+			children: B("trial.invalid")
+		}) : p.value ? t(P, {
 			kind: "error",
-			children: j(d.value.details)
-		}) : f && v(ts, {
-			trial: f,
-			onAct: m
+			children: N(p.value.details)
+		}) : m && t(ns, {
+			trial: m,
+			onAct: h
 		})
 	] });
 }
-function is({ entry: { kind: e, name: t, text: n }, catalog: r, pause: i }) {
-	return e === "step" ? null : v(p, { children: [i > 0 && v("p", {
+function as({ entry: { kind: e, name: n, text: r }, catalog: i, pause: a }) {
+	return e === "step" ? null : t(E, { children: [a > 0 && t("p", {
 		class: "flow-event",
-		children: R("trial.later", { time: function(e) {
+		children: B("trial.later", { time: function(e) {
 			let [t, n] = e >= 1728e5 ? [864e5, "d"] : e >= 72e5 ? [36e5, "h"] : e >= 12e4 ? [6e4, "m"] : [1e3, "s"];
-			return rn({ "x-kind": "duration" }, `${Math.ceil(e / t)}${n}`);
-		}(i) })
-	}), e === "customer" || e === "message" || e === "note" ? v("p", {
+			return en({ "x-kind": "duration" }, `${Math.ceil(e / t)}${n}`);
+		}(a) })
+	}), e === "customer" || e === "message" || e === "note" ? t("p", {
 		class: `flow-bubble flow-${e}`,
 		dir: "auto",
-		children: [e === "note" ? v("b", { children: [R("trial.note"), " "] }) : v("span", {
+		children: [e === "note" ? t("b", { children: [B("trial.note"), " "] }) : t("span", {
 			class: "unseen",
-			children: [t, ": "]
-		}), n]
-	}) : v("p", {
+			children: [n, ": "]
+		}), r]
+	}) : t("p", {
 		class: "flow-event",
-		children: R(`trial.${e}`, {
-			name: e === "queued" ? dt(r, "queue", t) : t,
-			text: n
+		children: B(`trial.${e}`, {
+			name: e === "queued" ? ut(i, "queue", n) : n,
+			text: r
 		})
 	})] });
 }
 // src/admin/sections/flow/FlowEditor.tsx
-var as = 1e3;
-function os({ stored: e, values: t, errors: n, warnings: r }) {
-	let i = A(), a = en(...ar), o = w("diagram"), s = w(0), c = w(void 0), d = w([]), [f, p, m] = [
-		String(t.toml),
-		t.steps,
-		o.value === "text"
-	], { data: h, problem: g } = function(e, t) {
-		return l(async () => t && ee("POST /v1/admin/flows/{name}/convert", {
+var os = 1e3;
+function ss({ stored: n, values: r, errors: i, warnings: a }) {
+	let o = M(), s = lt(...rr), u = S("diagram"), d = S(0), f = S(void 0), p = S([]), [m, h, g] = [
+		String(r.toml),
+		r.steps,
+		u.value === "text"
+	], { data: _, problem: v } = function(e, t) {
+		return c(async () => t && ne("POST /v1/admin/flows/{name}/convert", {
 			path: { name: e },
 			body: t
 		}), JSON.stringify([e, t]));
-	}(e.name, m ? p && t : f ? { toml: f } : void 0), [y, b] = [p ?? h.value?.steps, p ? h.value?.toml : f], x = D(d.value.at(-1)?.after, t) ? d.value : [], S = x.at(-1), te = (n, r) => {
-		let a = k({ toml: f }, "steps", D(n, h.value?.steps) ? void 0 : n), o = r ? 0 : Date.now(), s = S && !r && o - S.at < as;
-		d.value = s ? x.with(-1, {
-			...S,
-			after: a,
-			at: o
+	}(n.name, g ? h && r : m ? { toml: m } : void 0), [y, b] = [h ?? _.value?.steps, h ? _.value?.toml : m], x = A(p.value.at(-1)?.after, r) ? p.value : [], C = x.at(-1), ee = (e, t) => {
+		let i = j({ toml: m }, "steps", A(e, _.value?.steps) ? void 0 : e), a = t ? 0 : Date.now(), s = C && !t && a - C.at < os;
+		p.value = s ? x.with(-1, {
+			...C,
+			after: i,
+			at: a
 		}) : [...x, {
-			before: t,
-			after: a,
-			at: o
-		}].slice(-50), i.put(e, a);
-	}, ne = () => {
-		d.value = x.slice(0, -1), S && i.put(e, S.before);
-	}, C = v("p", {
+			before: r,
+			after: i,
+			at: a
+		}].slice(-50), o.put(n, i);
+	}, te = () => {
+		p.value = x.slice(0, -1), C && o.put(n, C.before);
+	}, w = t("p", {
 		class: "soft flow-wide",
-		children: ct("loading")
+		children: tt("loading")
 	});
-	return a ? v("div", {
+	return s ? t("div", {
 		class: "admin-flow",
 		children: [
-			v("div", {
+			t("div", {
 				class: "row wrap flow-tools",
 				children: [
-					v("div", {
+					t("div", {
 						class: "flow-views",
 						role: "group",
-						"aria-label": R("view"),
-						children: ["diagram", "text"].map((e) => v(_, {
+						"aria-label": B("view"),
+						children: ["diagram", "text"].map((n) => t(e, {
 							small: !0,
 							bare: !0,
-							"aria-pressed": o.value === e,
-							onClick: () => o.value = e,
-							children: R(`view.${e}`)
-						}, e))
+							"aria-pressed": u.value === n,
+							onClick: () => u.value = n,
+							children: B(`view.${n}`)
+						}, n))
 					}),
-					!m && v(_, {
+					!g && t(e, {
 						small: !0,
 						bare: !0,
-						icon: u,
-						"aria-disabled": !S,
-						onClick: ne,
-						children: R("undo")
+						icon: l,
+						"aria-disabled": !C,
+						onClick: te,
+						children: B("undo")
 					}),
-					v("span", { class: "grow" }),
-					v(ss, {
-						name: e.name,
-						catalog: a
+					t("span", { class: "grow" }),
+					t(cs, {
+						name: n.name,
+						catalog: s
 					})
 				]
 			}),
-			v(E.Provider, {
+			t(O.Provider, {
 				value: {
 					section: "flow",
-					name: e.name,
+					name: n.name,
 					isNew: !0,
-					errors: n,
-					warnings: r
+					errors: i,
+					warnings: a
 				},
-				children: g.value ? v("div", {
+				children: v.value ? t("div", {
 					class: "flow-wide",
-					children: v(M, {
+					children: t(P, {
 						kind: "error",
-						children: g.value.status === 422 ? R("unreadable") : j(g.value.details)
+						children: v.value.status === 422 ? B("unreadable") : N(v.value.details)
 					})
-				}) : m ? b === void 0 ? C : v(lo, {
+				}) : g ? b === void 0 ? w : t(lo, {
 					text: b,
-					onChange: (t) => i.put(e, { toml: t })
-				}) : y ? v(co, {
+					onChange: (e) => o.put(n, { toml: e })
+				}) : y ? t(co, {
 					flow: {
 						steps: y,
-						catalog: a
+						catalog: s
 					},
-					selected: s,
-					reached: c.value,
-					onChange: te
-				}) : C
+					selected: d,
+					reached: f.value,
+					onChange: ee
+				}) : w
 			}),
-			v(ns, {
-				name: e.name,
-				catalog: a,
-				reached: c
+			t(rs, {
+				name: n.name,
+				catalog: s,
+				reached: f
 			})
 		]
-	}) : C;
+	}) : w;
 }
-function ss({ name: e, catalog: t }) {
-	let n = A(), r = t("service"), i = r.filter(({ values: t }) => t.flow === e), a = i.length > 0 ? R("usedBy", { services: i.map(({ title: e }) => e).join(", ") }) : R("unused");
-	return v(c, {
-		label: a,
-		icon: ne,
-		worded: !0,
-		form: !0,
-		children: v("div", {
-			class: "admin-rows flow-services",
-			children: [v("p", {
-				class: "soft",
-				children: R("usedBy.help")
-			}), r.map((t) => {
-				let r = t.base?.flow === e ? void 0 : t.base?.flow;
-				return v(tt, {
-					checked: i.includes(t),
-					onToggle: () => n.put(t, k(t.values, "flow", i.includes(t) ? r : e)),
-					children: t.title
-				}, t.name);
-			})]
+function cs({ name: e, catalog: r }) {
+	let i = M(), a = r("service"), o = a.filter(({ values: t }) => t.flow === e), s = o.length > 0 ? B("usedBy", { services: o.map(({ title: e }) => e).join(", ") }) : B("unused");
+	return t("div", {
+		class: o.length > 0 ? void 0 : "flow-unused",
+		children: t(n, {
+			label: s,
+			icon: o.length > 0 ? b : m,
+			worded: !0,
+			form: !0,
+			children: t("div", {
+				class: "admin-rows flow-services",
+				children: [t("p", {
+					class: "soft",
+					children: B("usedBy.help")
+				}), a.map((n) => {
+					let r = n.base?.flow === e ? void 0 : n.base?.flow;
+					return t(de, {
+						checked: o.includes(n),
+						onToggle: () => i.put(n, j(n.values, "flow", o.includes(n) ? r : e)),
+						children: n.title
+					}, n.name);
+				})]
+			})
 		})
 	});
 }
-export { os as default };
+export { ss as default };

@@ -1,44 +1,45 @@
-import { Dt as e, Sr as t, Vt as n, Zt as r, it as i, rt as a, sr as o, ut as s, wt as c } from "./shared.js";
-import { r as l, t as u } from "./Tile.js";
+import { $t as e, Et as t, Ut as n, at as r, ft as i, kt as a, lr as o, ot as s, wr as c } from "./shared.js";
+import { i as l } from "./catalog.js";
+import { t as u } from "./Tile.js";
 import { t as d } from "./NewEntry.js";
 import { i as f, k as p, n as m, t as h } from "./templates.js";
 // src/admin/sections/flow/FlowTemplates.tsx
 var g = {
-	simple: i,
-	topics: c,
-	hours: s,
-	email: e,
-	bot: a,
+	simple: s,
+	topics: t,
+	hours: i,
+	email: a,
+	bot: r,
 	survey: n
 };
 function _() {
-	let e = l(...h), n = o(null);
-	if (!e) return null;
-	let i = n.value;
-	return r(t, { children: [
-		r("h2", { children: p("templates") }),
-		r("div", {
+	let t = l(...h), n = o(null);
+	if (!t) return null;
+	let r = n.value;
+	return e(c, { children: [
+		e("h2", { children: p("templates") }),
+		e("div", {
 			class: "admin-choice-tiles",
-			children: m.map((t) => {
-				let [i, a] = [p(`template.${t}`), f(t, e)], o = e("queue").length > 0 && (t === "hours" || t === "bot") ? t : "queue", s = p(a ? `template.${t}.detail` : `needs.${o}`);
-				return r(u, {
-					icon: g[t],
+			children: m.map((r) => {
+				let [i, a] = [p(`template.${r}`), f(r, t)], o = t("queue").length > 0 && (r === "hours" || r === "bot") ? r : "queue", s = p(a ? `template.${r}.detail` : `needs.${o}`);
+				return e(u, {
+					icon: g[r],
 					title: i,
 					detail: s,
 					onSelect: a && (() => n.value = {
 						title: i,
 						steps: a
 					})
-				}, t);
+				}, r);
 			})
 		}),
-		i && r(d, {
+		r && e(d, {
 			section: "flow",
 			preset: {
-				title: i.title,
+				title: r.title,
 				values: async () => ({
 					toml: "",
-					steps: i.steps
+					steps: r.steps
 				})
 			},
 			onClose: () => n.value = null

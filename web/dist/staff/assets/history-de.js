@@ -61,6 +61,7 @@ var e = {
 	"sheet.erased": "Dieses Gespräch wurde gelöscht. Seine Nachrichten und Dateien existieren nicht mehr.",
 	"sheet.silent": "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	"sheet.again": "Noch einmal",
+	"sheet.inbox": "Im Eingang öffnen",
 	"sheet.back": "Zurück zur Liste",
 	"sheet.open": "Dieses Gespräch geht noch weiter. Sie sehen den Stand von {time}.",
 	"sheet.reread": "Neu lesen",

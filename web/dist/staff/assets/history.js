@@ -1,10 +1,10 @@
-import { $t as e, An as t, At as n, B as r, Bn as i, Cr as a, Dn as o, E as s, Fn as c, Ft as l, Gn as u, It as d, Jn as f, Kn as p, Ln as ee, Mn as te, Nt as ne, O as m, P as re, Q as h, Qt as g, Rn as ie, Sn as ae, Sr as _, T as oe, Un as se, Wn as v, Z as y, Zn as b, Zt as x, _ as ce, _r as le, an as ue, ar as S, cn as C, cr as de, dt as et, f as w, gn as T, h as tt, ht as nt, in as E, ir as D, kn as rt, m as it, mr as at, mt as ot, nn as st, nr as ct, or as lt, p as O, pn as k, pr as A, qn as j, rn as M, rr as ut, sn as N, sr as P, un as F, wt as dt, xn as I, xr as L } from "./shared.js";
-import { N as en, _ as tn, a as nn, l as rn, t as an, u as R } from "./channels.js";
-import { f as z, l as on, t as sn } from "./contacts.js";
-import { a as cn, b as ln, r as un, t as dn } from "./talk.js";
-import { n as er, r as tr, t as nr } from "./labels.js";
+import { $ as e, $n as t, $t as n, A as r, Bn as i, Cn as a, Cr as o, D as s, Et as c, Ft as l, Gn as u, Hn as d, I as f, Jn as p, Kn as m, Kt as ee, Ln as te, Lt as ne, Mn as h, Mt as g, O as _, Pn as v, Rt as re, Tr as ie, Xn as ae, Yn as y, _ as oe, _t as se, an as b, ar as ce, b as le, cr as ue, en as x, et as S, f as C, fn as w, gr as de, gt as et, h as tt, hn as T, hr as E, in as nt, ir as rt, jn as it, kn as at, ln as D, lr as O, m as ot, on as k, or as A, p as j, pt as st, qn as ct, sn as lt, sr as M, tn as ut, un as N, ur as dt, vn as P, wn as en, wr as F, y as tn, yr as nn, zn as rn } from "./shared.js";
+import { F as an, d as on, f as I, i as sn, n as cn, r as ln, t as un, y as dn } from "./channels.js";
+import { f as L, l as er, t as tr } from "./contacts.js";
+import { a as nr, b as rr, r as ir, t as ar } from "./talk.js";
+import { n as or, r as sr, t as cr } from "./labels.js";
 // src/history/contribution.ts
-function rr(e, t, n) {
+function lr(e, t, n) {
 	if (e.startsWith("longest_")) return t.numerator >= n.numerator ? t : n;
 	let r = t.numerator + n.numerator, i = (t.denominator ?? 0) + (n.denominator ?? 0);
 	return t.denominator === void 0 && n.denominator === void 0 ? { numerator: r } : {
@@ -12,19 +12,19 @@ function rr(e, t, n) {
 		denominator: i
 	};
 }
-function ir({ numerator: e, denominator: t = 1 }, n) {
+function ur({ numerator: e, denominator: t = 1 }, n) {
 	let r = e / t;
 	if (!n || !Number.isFinite(r) || n === "count" && r === 1) return "";
-	if (n === "milliseconds") return j(Math.round(r / 1e3));
+	if (n === "milliseconds") return y(Math.round(r / 1e3));
 	let i = n === "ratio" ? "percent" : "decimal";
-	return new Intl.NumberFormat(S.value, {
+	return new Intl.NumberFormat(M.value, {
 		style: i,
 		maximumFractionDigits: 1
 	}).format(r);
 }
-function ar(e, t) {
+function R(e, t) {
 	try {
-		return new Intl.DateTimeFormat(S.value, {
+		return new Intl.DateTimeFormat(M.value, {
 			dateStyle: "medium",
 			timeStyle: "short",
 			timeZone: t
@@ -34,7 +34,7 @@ function ar(e, t) {
 	}
 }
 // src/history/i18n.ts
-var B = ut({
+var z = ce({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -96,6 +96,7 @@ var B = ut({
 	"sheet.erased": "This conversation was erased. Its messages and files no longer exist.",
 	"sheet.silent": "The server is not responding. Try again in a moment.",
 	"sheet.again": "Retry",
+	"sheet.inbox": "Open in inbox",
 	"sheet.back": "Back to list",
 	"sheet.open": "This conversation is still active. Transcript as of {time}.",
 	"sheet.reread": "Refresh",
@@ -166,20 +167,20 @@ var B = ut({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => ct(() => import("./history-de.js"), [], import.meta.url) }), or = "system.sample", sr = A(!1), cr = (e) => e.some((e) => e.type === "created" && or in e.data || e.type === "data" && or in e.set), lr = [
+}, { de: () => rt(() => import("./history-de.js"), [], import.meta.url) }), dr = [
 	"agent",
 	"queue",
 	"service",
 	"channel",
 	"tag",
 	"missed_deadline"
-], V = {
+], B = {
 	conversations: [
 		"q",
 		"from",
 		"to",
 		"contact",
-		...lr,
+		...dr,
 		"state",
 		"disposition"
 	],
@@ -199,159 +200,159 @@ var B = ut({
 		"service_level",
 		"unit",
 		"bot",
-		...lr
+		...dr
 	]
-}, ur = [
+}, ei = [
 	"first",
 	"next",
 	"idle",
 	"none"
-], H = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", dr = (e) => H(e) === "figure" && e.zone || "", U = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
-function W(e) {
-	let t = (t) => t === "tag" ? U(e) : [e[t] ?? ""].filter(Boolean);
-	return V[H(e)].flatMap((e) => t(e).map((t) => [e, t]));
+], V = ({ metric: e, tab: t }) => e ? "figure" : t === "items" ? "items" : "conversations", ti = (e) => V(e) === "figure" && e.zone || "", H = ({ tag: e = "" }) => [...new Set(e.split(","))].filter(Boolean);
+function U(e) {
+	let t = (t) => t === "tag" ? H(e) : [e[t] ?? ""].filter(Boolean);
+	return B[V(e)].flatMap((e) => t(e).map((t) => [e, t]));
 }
-var ei = [
+var ni = [
 	"open",
 	"offline",
 	"closed"
-], G = /^\d{4}-\d{2}-\d{2}$/, ti = (e) => G.test(e);
-function ni(e, t = 0) {
-	if (!G.test(e)) return null;
+], W = /^\d{4}-\d{2}-\d{2}$/, ri = (e) => W.test(e);
+function ii(e, t = 0) {
+	if (!W.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function ri(e) {
+function ai(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function ii(e) {
+function oi(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${ri(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${ai(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+}
+function G(e, t) {
+	let n = ii(t, +(e === "to"));
+	return n ? oi(n) : "";
 }
 function K(e, t) {
-	let n = ni(t, +(e === "to"));
-	return n ? ii(n) : "";
-}
-function q(e, t) {
-	if (G.test(t)) return t;
+	if (W.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : ri(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : ai(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function ai(e) {
+function si(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function oi(e) {
-	let t = new URLSearchParams(), n = H(e) !== "figure";
-	for (let r of V[H(e)]) {
+function ci(e) {
+	let t = new URLSearchParams(), n = V(e) !== "figure";
+	for (let r of B[V(e)]) {
 		let i = e[r];
 		if (i) {
 			if (r === "contact") {
-				let [e, n] = ai(i);
+				let [e, n] = si(i);
 				t.set(`contact.${e}`, n);
-			} else n && G.test(i) && (r === "from" || r === "to") ? t.set(r, K(r, i)) : t.set(r, i);
+			} else n && W.test(i) && (r === "from" || r === "to") ? t.set(r, G(r, i)) : t.set(r, i);
 		}
 	}
 	return t;
 }
-function J({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(G.test(t) && t === e);
+function q({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(W.test(t) && t === e);
 }
 // src/history/finder/SearchField.tsx
-var si = 1e3, ci = () => M.value && !E() ? "contact" : "q";
-function li() {
-	let e = le(null), t = ci(), n = O.value[t] ?? "", r = t === "contact" ? "find" : H(O.value) === "items" ? "items" : "text";
-	L(() => {
-		e.current && e.current.value !== n && (e.current.value = n);
-	}, [n]);
-	let i = () => w({
-		[t]: e.current?.value.trim() ?? "",
+var li = 1e3, J = () => b.value && !k() ? "contact" : "q";
+function ui() {
+	let t = nn(null), r = J(), i = j.value[r] ?? "", a = r === "contact" ? "find" : V(j.value) === "items" ? "items" : "text";
+	o(() => {
+		t.current && t.current.value !== i && (t.current.value = i);
+	}, [i]);
+	let s = () => C({
+		[r]: t.current?.value.trim() ?? "",
 		session: "",
 		item: ""
 	}, { step: !0 });
-	return x("form", {
+	return n("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
-			e.preventDefault(), i();
+			e.preventDefault(), s();
 		},
 		children: [
-			x(d, {}),
-			x("input", {
-				ref: e,
+			n(re, {}),
+			n("input", {
+				ref: t,
 				type: "search",
 				dir: "auto",
-				maxLength: si,
-				"aria-label": B(`${r}.label`),
-				placeholder: B(`${r}.hint`),
+				maxLength: li,
+				"aria-label": z(`${a}.label`),
+				placeholder: z(`${a}.hint`),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && n && i();
+					!e.value && i && s();
 				}
 			}),
-			x(y, {
+			n(e, {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: B("find.go")
+				children: z("find.go")
 			}),
-			t === "q" && x(ui, {})
+			r === "q" && n(di, {})
 		]
 	});
 }
-function ui() {
-	return x(m, {
-		label: B("help.title"),
-		icon: dt,
+function di() {
+	return n(r, {
+		label: z("help.title"),
+		icon: c,
 		form: !0,
 		class: "bare",
-		children: x("div", {
+		children: n("div", {
 			class: "search-help",
-			children: [x("dl", { children: [
+			children: [n("dl", { children: [
 				"words",
 				"prefix",
 				"phrase"
-			].map((e) => x("div", { children: [x("dt", { children: x("code", { children: B(`help.${e}Example`) }) }), x("dd", { children: B(`help.${e}`) })] }, e)) }), x("p", {
+			].map((e) => n("div", { children: [n("dt", { children: n("code", { children: z(`help.${e}Example`) }) }), n("dd", { children: z(`help.${e}`) })] }, e)) }), n("p", {
 				class: "soft",
-				children: B("help.more")
+				children: z("help.more")
 			})]
 		})
 	});
 }
 // src/history/finder/Chips.tsx
-var di = (e, t) => {
-	let n = q(e, t);
+var ea = (e, t) => {
+	let n = K(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(S.value, i).format(r);
-}, ea = (e) => e === "web" ? B("filter.web") : st(e);
-function ta(e, t, n = "") {
+	return new Intl.DateTimeFormat(M.value, i).format(r);
+}, ta = (e) => e === "web" ? z("filter.web") : nt(e);
+function na(e, t, n = "") {
 	switch (e) {
 		case "from":
-		case "to": return B(`filter.${e}Is`, { day: n && !ti(t) ? ar(t, n) : di(e, t) });
+		case "to": return z(`filter.${e}Is`, { day: n && !ri(t) ? R(t, n) : ea(e, t) });
 		case "agent":
-		case "bot": return g(t);
-		case "queue": return N(t);
-		case "service": return F(t);
-		case "unit": return ie(t);
-		case "channel": return ea(t);
-		case "tag": return k(t);
+		case "bot": return x(t);
+		case "queue": return D(t);
+		case "service": return w(t);
+		case "unit": return i(t);
+		case "channel": return ta(t);
+		case "tag": return T(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? B(`state.${t}`) : t;
+		].includes(t) ? z(`state.${t}`) : t;
 		case "missed_deadline": {
-			let e = ur.find((e) => e === t);
-			return e ? B(`missed.${e}`) : t;
+			let e = ei.find((e) => e === t);
+			return e ? z(`missed.${e}`) : t;
 		}
-		case "disposition": return C(t);
-		case "time": return t === "business" ? B("figure.business") : "";
+		case "disposition": return N(t);
+		case "time": return t === "business" ? z("figure.business") : "";
 		case "metric":
 		case "part":
 		case "of":
@@ -361,92 +362,92 @@ function ta(e, t, n = "") {
 		case "zone": return t;
 	}
 }
-function na() {
-	let e = W(O.value).filter(([e]) => e !== ci());
-	return x(_, { children: e.map(([e, t]) => {
-		let n = ta(e, t), r = B("filter.away", { filter: `${B(`filter.${e}`)} ${D(n)}` });
-		return x("button", {
+function ra() {
+	let e = U(j.value).filter(([e]) => e !== J());
+	return n(F, { children: e.map(([e, t]) => {
+		let r = na(e, t), i = z("filter.away", { filter: `${z(`filter.${e}`)} ${A(r)}` });
+		return n("button", {
 			type: "button",
 			class: "chip",
-			"aria-label": r,
-			title: r,
-			onClick: () => w(function(e, t, n) {
-				let r = t === "tag" ? U(e).filter((e) => e !== n) : [];
+			"aria-label": i,
+			title: i,
+			onClick: () => C(function(e, t, n) {
+				let r = t === "tag" ? H(e).filter((e) => e !== n) : [];
 				return { [t]: r.join(",") };
-			}(O.value, e, t), { step: !0 }),
-			children: [x("span", {
+			}(j.value, e, t), { step: !0 }),
+			children: [n("span", {
 				dir: "auto",
-				children: n
-			}), x(et, { size: "small" })]
+				children: r
+			}), n(st, { size: "small" })]
 		}, `${e} ${t}`);
 	}) });
 }
 // src/history/finder/Contacts.tsx
-function ra({ text: e }) {
-	let { contacts: t } = sn(e), r = P(null), i = () => r.value = null;
-	return x(_, { children: [t.length > 0 && x("ul", {
+function ia({ text: e }) {
+	let { contacts: t } = tr(e), r = O(null), i = () => r.value = null;
+	return n(F, { children: [t.length > 0 && n("ul", {
 		class: "contact-hits",
-		"aria-label": B("contacts.title"),
-		children: t.map((e) => x("li", { children: x("button", {
+		"aria-label": z("contacts.title"),
+		children: t.map((e) => n("li", { children: n("button", {
 			type: "button",
 			class: "button bare",
 			onClick: () => r.value = e,
 			children: [
-				x(n, {}),
-				x("b", {
+				n(g, {}),
+				n("b", {
 					class: "cut",
 					dir: "auto",
-					children: er(e)
+					children: or(e)
 				}),
-				x("span", {
+				n("span", {
 					class: "cut soft",
 					dir: "auto",
-					children: nr(e)
+					children: cr(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), r.value && x(z, {
+	}), r.value && n(L, {
 		summary: r.value,
 		onOpen: ({ session: e }) => {
-			i(), w({ session: e }, { step: !0 });
+			i(), C({ session: e }, { step: !0 });
 		},
 		onClose: i
 	})] });
 }
 // src/history/finder/Figure.tsx
-function ia() {
-	let e = O.value;
-	return x(_, { children: [x("header", {
+function aa() {
+	let t = j.value;
+	return n(F, { children: [n("header", {
 		class: "figure-heading",
-		children: [x("div", {
+		children: [n("div", {
 			class: "grow",
-			children: [x("p", {
+			children: [n("p", {
 				class: "small-text soft",
-				children: B("figure.title")
-			}), x("h2", {
+				children: z("figure.title")
+			}), n("h2", {
 				dir: "auto",
-				children: e.label ?? ie(e.metric ?? "")
+				children: t.label ?? i(t.metric ?? "")
 			})]
-		}), x(y, {
+		}), n(e, {
 			small: !0,
-			onClick: () => w(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
-			children: B("figure.leave")
+			onClick: () => C(Object.fromEntries(Object.keys(t).map((e) => [e, ""])), { step: !0 }),
+			children: z("figure.leave")
 		})]
-	}), x("ul", {
+	}), n("ul", {
 		class: "chips",
-		"aria-label": B("figure.filters"),
-		children: W(e).map(([t, n]) => {
-			let r = ta(t, n, e.zone);
-			return r && x("li", {
+		"aria-label": z("figure.filters"),
+		children: U(t).map(([e, r]) => {
+			let i = na(e, r, t.zone);
+			return i && n("li", {
 				class: "chip",
 				dir: "auto",
-				children: r
-			}, `${t} ${n}`);
+				children: i
+			}, `${e} ${r}`);
 		})
 	})] });
 }
 // src/history/finder/Filters.tsx
-var aa = [
+var oa = [
 	"contact",
 	"queue",
 	"service",
@@ -454,313 +455,283 @@ var aa = [
 	"disposition",
 	"channel",
 	"missed_deadline"
-], oa = 8;
-function sa() {
-	return x(m, {
-		label: B("filter.add"),
-		icon: ne,
+], sa = 8;
+function ca() {
+	return n(r, {
+		label: z("filter.add"),
+		icon: l,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: x(ca, { held: O.value }, JSON.stringify(O.value))
+		children: n(la, { held: j.value }, JSON.stringify(j.value))
 	});
 }
-function ca({ held: e }) {
-	let t = P(e.agent ? g(e.agent) : ""), n = P(""), r = (M.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function la({ held: t }) {
+	let r = O(t.agent ? x(t.agent) : ""), i = O(""), o = (b.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), i = H(e) === "items", a = (t) => {
-		let a = new FormData(t), o = (e) => String(a.get(e) ?? "").trim(), s = o("agent"), c = cn(r, s);
-		if (s && r.length && !c) {
-			n.value = B("filter.unknown", { name: D(s) });
+	})), s = V(t) === "items", c = (e) => {
+		let n = new FormData(e), r = (e) => String(n.get(e) ?? "").trim(), a = r("agent"), c = nr(o, a);
+		if (a && o.length && !c) {
+			i.value = z("filter.unknown", { name: A(a) });
 			return;
 		}
-		t.closest("[popover]")?.hidePopover();
-		let l = aa.filter((e) => a.has(e)).map((e) => [e, o(e)]);
-		w({
+		e.closest("[popover]")?.hidePopover();
+		let l = oa.filter((e) => n.has(e)).map((e) => [e, r(e)]);
+		C({
 			...Object.fromEntries(l),
-			from: K("from", o("from")),
-			to: K("to", o("to")),
-			...i ? {} : { agent: c?.value ?? s },
-			tag: [...U(e), o("tag")].filter(Boolean).join(","),
+			from: G("from", r("from")),
+			to: G("to", r("to")),
+			...s ? {} : { agent: c?.value ?? a },
+			tag: [...H(t), r("tag")].filter(Boolean).join(","),
 			session: "",
 			item: ""
 		}, { step: !0 });
 	};
-	return x("form", {
-		"aria-label": B("filter.title"),
+	return n("form", {
+		"aria-label": z("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), a(e.currentTarget);
+			e.preventDefault(), c(e.currentTarget);
 		},
 		children: [
-			x("div", {
+			n("div", {
 				class: "two",
-				children: [x(h, {
-					label: B("filter.from"),
+				children: [n(S, {
+					label: z("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: q("from", e.from ?? "")
-				}), x(h, {
-					label: B("filter.to"),
+					defaultValue: K("from", t.from ?? "")
+				}), n(S, {
+					label: z("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: q("to", e.to ?? "")
+					defaultValue: K("to", t.to ?? "")
 				})]
 			}),
-			!i && ci() === "q" && x(h, {
-				label: B("filter.contact"),
-				hint: B("find.hint"),
+			!s && J() === "q" && n(S, {
+				label: z("filter.contact"),
+				hint: z("find.hint"),
 				name: "contact",
-				defaultValue: e.contact ?? ""
+				defaultValue: t.contact ?? ""
 			}),
-			!i && I.value && x(ua, {
-				agents: r,
-				text: t,
-				trouble: n
+			!s && a.value && n(da, {
+				agents: o,
+				text: r,
+				trouble: i
 			}),
-			!i && x(la, { held: e }),
-			x(y, {
+			!s && n(ua, { held: t }),
+			n(e, {
 				type: "submit",
 				primary: !0,
-				children: B("filter.go")
+				children: z("filter.go")
 			})
 		]
 	});
 }
-function la({ held: t }) {
-	let n = M.value, r = [...new Set(n?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(n?.channels ?? []).map(({ channel: e }) => e)], a = U(t), o = a.length < oa ? e().filter((e) => !a.includes(e)) : [], s = B("filter.any");
-	return x("div", {
+function ua({ held: e }) {
+	let t = b.value, r = [...new Set(t?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(t?.channels ?? []).map(({ channel: e }) => e)], a = H(e), o = a.length < sa ? ut().filter((e) => !a.includes(e)) : [], s = z("filter.any");
+	return n("div", {
 		class: "two",
 		children: [
-			x(Y, {
+			n(Y, {
 				name: "queue",
-				held: t,
+				held: e,
 				any: s,
-				all: n?.queues.map(({ queue: e }) => [e, N(e)])
+				all: t?.queues.map(({ queue: e }) => [e, D(e)])
 			}),
-			x(Y, {
+			n(Y, {
 				name: "service",
-				held: t,
+				held: e,
 				any: s,
-				all: n?.services.map(({ service: e }) => [e, F(e)])
+				all: t?.services.map(({ service: e }) => [e, w(e)])
 			}),
-			x(Y, {
+			n(Y, {
 				name: "state",
-				held: t,
+				held: e,
 				any: s,
-				all: ei.map((e) => [e, B(`state.${e}`)])
+				all: ni.map((e) => [e, z(`state.${e}`)])
 			}),
-			x(Y, {
+			n(Y, {
 				name: "disposition",
-				held: t,
+				held: e,
 				any: s,
-				all: r.length ? r.map((e) => [e, C(e)]) : void 0
+				all: r.length ? r.map((e) => [e, N(e)]) : void 0
 			}),
-			E() && x(_, { children: [x(Y, {
+			k() && n(F, { children: [n(Y, {
 				name: "channel",
-				held: t,
+				held: e,
 				any: s,
-				all: i.map((e) => [e, ea(e)])
-			}), x(Y, {
+				all: i.map((e) => [e, ta(e)])
+			}), n(Y, {
 				name: "missed_deadline",
-				held: t,
+				held: e,
 				any: s,
-				all: ur.map((e) => [e, B(`deadline.${e}`)])
+				all: ei.map((e) => [e, z(`deadline.${e}`)])
 			})] }),
-			o.length > 0 && x(Y, {
+			o.length > 0 && n(Y, {
 				name: "tag",
 				held: {},
 				any: s,
-				all: o.map((e) => [e, k(e)])
+				all: o.map((e) => [e, T(e)])
 			})
 		]
 	});
 }
-function ua({ agents: e, text: t, trouble: n }) {
-	return x(un, {
+function da({ agents: e, text: t, trouble: r }) {
+	return n(ir, {
 		name: "agent",
-		label: B("filter.agent"),
+		label: z("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
-			t.value = e, n.value = "";
+			t.value = e, r.value = "";
 		},
-		trouble: n.value
+		trouble: r.value
 	});
 }
-function Y({ name: e, held: t, any: n, all: r }) {
-	let i = t[e] ?? "", a = B(`filter.${e}`);
-	if (!r) return x(h, {
-		label: a,
+function Y({ name: e, held: t, any: r, all: i }) {
+	let a = t[e] ?? "", o = z(`filter.${e}`);
+	if (!i) return n(S, {
+		label: o,
 		name: e,
-		defaultValue: i
+		defaultValue: a
 	});
-	let o = r.map(([e = "", t = e]) => ({
+	let s = i.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
-	return i && !o.some((e) => e.value === i) && o.push({
-		value: i,
-		label: i
-	}), x(h, {
-		label: a,
+	return a && !s.some((e) => e.value === a) && s.push({
+		value: a,
+		label: a
+	}), n(S, {
+		label: o,
 		name: e,
-		choices: o,
-		emptyLabel: n,
-		value: i
-	}, o.length);
+		choices: s,
+		emptyLabel: r,
+		value: a
+	}, s.length);
 }
-// src/history/opening.ts
-var da = 20, eo = 5, to = 3, no = 200;
-function ro(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = nn(e).events.find((e) => r(e) && t.some(({ party: t }) => t === e.by)), i = ((n && r(n)) ?? "").slice(0, no);
-	return {
-		nick: t[0]?.nick ?? "",
-		text: i,
-		isSample: cr(e)
-	};
-}
-async function io(e, t) {
-	let n = [];
-	for (let r = 0, i = 0; r < eo && t(); r += 1) {
-		let t = await T("GET /v1/sessions/{session}/events", {
-			path: { session: e },
-			query: {
-				from: i,
-				limit: da,
-				wait: 0
-			}
-		});
-		if (n.push(...t.events), !t.more || ro(n).text) break;
-		i = t.next;
-	}
-	return ro(n);
-}
-var ao = [];
 // src/history/finder/ResultLink.tsx
-function oo({ parameter: e, id: t, title: n, at: r, children: i }) {
-	let a = O.value[e], o = p(r, Date.now()) < 2, s = dr(O.value);
-	return x("li", { children: x("a", {
+function eo({ parameter: e, id: r, title: i, at: a, children: o }) {
+	let s = j.value[e], c = p(a, Date.now()) < 2, l = ti(j.value);
+	return n("li", { children: n("a", {
 		class: "hit",
 		href: `?${new URLSearchParams({
-			...O.value,
-			[e]: t
+			...j.value,
+			[e]: r
 		})}`,
-		"aria-current": a === t ? "true" : void 0,
-		onClick: (n) => {
-			n.ctrlKey || n.metaKey || n.shiftKey || (n.preventDefault(), w({ [e]: t }, { step: !a }));
+		"aria-current": s === r ? "true" : void 0,
+		onClick: (t) => {
+			t.ctrlKey || t.metaKey || t.shiftKey || (t.preventDefault(), C({ [e]: r }, { step: !s }));
 		},
 		children: [
-			x("b", {
+			n("b", {
 				class: "cut",
 				dir: "auto",
-				children: n
+				children: i
 			}),
-			x("time", {
-				dateTime: r,
-				title: s || f(r),
-				children: s ? ar(r, s) : o ? `${v(r)}, ${b(r)}` : v(r)
+			n("time", {
+				dateTime: a,
+				title: l || ae(a),
+				children: l ? R(a, l) : c ? `${m(a)}, ${t(a)}` : m(a)
 			}),
-			i
+			o
 		]
 	}) });
 }
 // src/history/finder/Snippets.tsx
-function so({ snippets: e }) {
-	return x(_, { children: e.map(({ parts: e }, t) => x("span", {
+function to({ snippets: e }) {
+	return n(F, { children: e.map(({ parts: e }, t) => n("span", {
 		class: "snippet",
 		dir: "auto",
-		children: e.map(({ text: e, match: t }, n) => t ? x("mark", { children: e }, n) : e)
+		children: e.map(({ text: e, match: t }, r) => t ? n("mark", { children: e }, r) : e)
 	}, t)) });
 }
 // src/history/finder/Hit.tsx
-var co = ({ contact: e, identity: t, session: n }, r = "") => oe(e.name || s(r) || e.email || e.phone || t || Object.values(e)[0], n), lo = [
+var no = ({ contact: e, identity: t, session: n }, r = "") => s(e.name || _(r) || e.email || e.phone || t || Object.values(e)[0], n), ro = [
 	"new",
 	"open",
 	"offline"
 ];
-function uo({ head: e, contribution: t }) {
-	let { session: n, service: r, queue: i, agents: a, disposition: o, started: s, messages: c, state: l } = e, u = P(null);
-	L(() => {
+function io({ head: e, contribution: t }) {
+	let { session: r, service: i, queue: a, agents: s, disposition: c, started: l, messages: u, state: d } = e, f = O(null);
+	o(() => {
 		let e = !0;
-		return function(e, t) {
-			let n = (ao.length < to ? Promise.resolve() : ao.shift() ?? Promise.resolve()).then(() => te(() => io(e, t))).catch(() => null);
-			return ao.push(n), n;
-		}(n, () => e).then((t) => {
-			e && t && (u.value = t, t.isSample && (sr.value = !0));
+		return un(r, () => e).then((t) => {
+			e && t && (f.value = t, t.isSample && (ln.value = !0));
 		}), () => {
 			e = !1;
 		};
 	}, [
-		n,
-		c,
-		R.value
+		r,
+		u,
+		I.value
 	]);
-	let d = i ? N(i) : F(r), f = o && C(o) || (lo.includes(l) ? B(`state.${l}`) : ""), p = co(e, u.value?.nick);
-	return x(oo, {
+	let p = a ? D(a) : w(i), m = c && N(c) || (ro.includes(d) ? z(`state.${d}`) : ""), ee = no(e, f.value?.nick);
+	return n(eo, {
 		parameter: "session",
-		id: n,
-		title: p,
-		at: s,
+		id: r,
+		title: ee,
+		at: l,
 		children: [
-			e.snippets?.length ? x(so, { snippets: e.snippets }) : x("span", {
+			e.snippets?.length ? n(to, { snippets: e.snippets }) : n("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: u.value?.text
+				children: f.value?.text
 			}),
-			x("span", {
+			n("span", {
 				class: "cut",
 				children: [
-					x(en, { channel: e.channel }),
+					n(an, { channel: e.channel }),
 					" ",
-					[d, a.map(g).join(", ")].filter(Boolean).join(", ")
+					[p, s.map(x).join(", ")].filter(Boolean).join(", ")
 				]
 			}),
-			x("span", {
+			n("span", {
 				class: "end",
 				dir: "auto",
-				children: t ? x("b", { children: t }) : f || B("finds.messages", { count: c })
+				children: t ? n("b", { children: t }) : m || z("finds.messages", { count: u })
 			})
 		]
 	});
 }
 // src/history/finder/ItemHit.tsx
-function es({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
-	return x(oo, {
+function ao({ found: { item: e, at: t, contact_name: r, snippets: i } }) {
+	return n(eo, {
 		parameter: "item",
 		id: e.item_id,
 		title: e.title,
 		at: t,
 		children: [
-			r.length > 0 ? x(so, { snippets: r }) : x("span", {
+			i.length > 0 ? n(to, { snippets: i }) : n("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: e.text
 			}),
-			x("span", {
+			n("span", {
 				class: "cut",
 				dir: "auto",
-				children: n
+				children: r
 			}),
-			x("span", {
+			n("span", {
 				class: "end",
-				children: tr(e.kind)
+				children: sr(e.kind)
 			})
 		]
 	});
 }
 // src/history/save.ts
-var ts = 500, ns = 1e6, X = A(null);
+var oo = 500, so = 1e6, X = E(null);
 async function Z(e) {
-	for (let n = 1;; n += 1) {
-		let r = { Authorization: `Bearer ${ae.peek()?.token ?? ""}` }, i = await fetch(new URL(e, c), { headers: r }).catch(() => null);
-		if (i?.ok) return i;
-		if (i && i.status < 500 && i.status !== 429) throw new t(i.status, await i.json().catch(() => null));
-		if (n === 8) throw new t(i?.status ?? 0);
-		await ee(250 * 2 ** n);
+	for (let t = 1;; t += 1) {
+		let n = { Authorization: `Bearer ${en.peek()?.token ?? ""}` }, r = await fetch(new URL(e, te), { headers: n }).catch(() => null);
+		if (r?.ok) return r;
+		if (r && r.status < 500 && r.status !== 429) throw new h(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new h(r?.status ?? 0);
+		await rn(250 * 2 ** t);
 	}
 }
-var rs = (e) => Z(`${e}&bom=true`).catch((n) => n instanceof t && !n.retryable ? Z(e) : Promise.reject(n));
+var co = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof h && !t.retryable ? Z(e) : Promise.reject(t));
 function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -768,25 +739,25 @@ function Q(e, t, n) {
 		download: n
 	}).click(), setTimeout(() => URL.revokeObjectURL(r), 6e4);
 }
-var is = (e) => e.slice(e.indexOf("\n") + 1), as = (e) => e.split("\n").length - 1;
-async function os(e, t) {
+var lo = (e) => e.slice(e.indexOf("\n") + 1), uo = (e) => e.split("\n").length - 1;
+async function es(e, t) {
 	X.value = { rows: 0 };
-	let n = oi(e);
-	n.set("limit", String(ts)), n.set("format", t);
+	let n = ci(e);
+	n.set("limit", String(oo)), n.set("format", t);
 	let r = [];
 	try {
 		for (let e = null, i = !0; i || e; i = !1) {
 			e && n.set("cursor", e);
-			let a = await (i && t === "csv" ? rs : Z)(`v1/records?${n}`), o;
+			let a = await (i && t === "csv" ? co : Z)(`v1/records?${n}`), o;
 			if (X.value === null) return !1;
 			if (t === "csv") {
 				let t = await a.text();
-				r.push(i ? `﻿${t}` : is(t)), o = as(t) - 1, e = a.headers.get("x-next-cursor");
+				r.push(i ? `﻿${t}` : lo(t)), o = uo(t) - 1, e = a.headers.get("x-next-cursor");
 			} else {
 				let t = await a.json();
 				r.push(...t.records.map((e) => JSON.stringify(e))), o = t.records.length, e = t.cursor;
 			}
-			if (X.value = { rows: X.value.rows + o }, X.value.rows >= ns) break;
+			if (X.value = { rows: X.value.rows + o }, X.value.rows >= so) break;
 		}
 		return t === "csv" ? Q(r, "text/csv;charset=utf-8", "conversations.csv") : Q([
 			"[\n",
@@ -797,201 +768,201 @@ async function os(e, t) {
 		X.value = null;
 	}
 }
-async function ss(e, t) {
+async function ts(e, t) {
 	let n = await Z(`v1/records/${e}/transcript?format=${t}`);
 	Q([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
 }
 // src/history/finder/SaveList.tsx
-function cs() {
-	let e = P(!1), t = (t) => {
-		e.value = !1, os(O.value, t).catch(() => e.value = !0);
+function ns() {
+	let t = O(!1), i = (e) => {
+		t.value = !1, es(j.value, e).catch(() => t.value = !0);
 	};
-	return X.value ? x("span", {
+	return X.value ? n("span", {
 		class: "row",
 		role: "status",
-		children: [B("save.goes", { count: X.value.rows }), x(y, {
+		children: [z("save.goes", { count: X.value.rows }), n(e, {
 			bare: !0,
 			small: !0,
 			onClick: () => X.value = null,
-			children: B("save.stop")
+			children: z("save.stop")
 		})]
-	}) : x(_, { children: [e.value && x("span", {
+	}) : n(F, { children: [t.value && n("span", {
 		role: "alert",
-		children: B("save.failed")
-	}), x(m, {
-		label: B("save.title"),
-		icon: nt,
+		children: z("save.failed")
+	}), n(r, {
+		label: z("save.title"),
+		icon: se,
 		worded: !0,
-		children: [x(y, {
+		children: [n(e, {
 			bare: !0,
-			onClick: () => t("csv"),
-			children: B("save.csv")
-		}), x(y, {
+			onClick: () => i("csv"),
+			children: z("save.csv")
+		}), n(e, {
 			bare: !0,
-			onClick: () => t("json"),
-			children: B("save.json")
+			onClick: () => i("json"),
+			children: z("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Views.tsx
-function ls() {
-	return x("fieldset", {
+function rs() {
+	return n("fieldset", {
 		class: "switch views",
-		children: [x("legend", {
+		children: [n("legend", {
 			class: "unseen",
-			children: B("view.title")
-		}), ["conversations", "items"].map((e) => x("label", { children: [x("input", {
+			children: z("view.title")
+		}), ["conversations", "items"].map((e) => n("label", { children: [n("input", {
 			type: "radio",
 			name: "view",
-			checked: H(O.value) === e,
-			onChange: () => w({
+			checked: V(j.value) === e,
+			onChange: () => C({
 				tab: e === "items" ? e : "",
 				session: "",
 				item: ""
 			}, { step: !0 })
-		}), B(`view.${e}`)] }, e))]
+		}), z(`view.${e}`)] }, e))]
 	});
 }
 // src/history/finder/Finder.tsx
-function us({ finds: e }) {
-	let t = !J(O.value), n = t ? e.results.value : [], r = H(O.value), i = function(e) {
-		let t = re(async () => e ? T("GET /v1/statistics/metrics", {}) : null, e).data.value;
+function is({ finds: e }) {
+	let t = !q(j.value), r = t ? e.results.value : [], i = V(j.value), a = function(e) {
+		let t = f(async () => e ? P("GET /v1/statistics/metrics", {}) : null, e).data.value;
 		return t ? [...t.metrics, ...t.breakdowns].find(({ name: t }) => t === e)?.unit : void 0;
-	}(O.value.metric ?? "");
-	return x("section", {
+	}(j.value.metric ?? "");
+	return n("section", {
 		class: "finder",
-		"aria-label": B("finds.title"),
+		"aria-label": z("finds.title"),
 		children: [
-			x(r === "figure" ? ia : ds, {}),
-			x("div", {
+			n(i === "figure" ? aa : as, {}),
+			n("div", {
 				class: "count-line",
 				children: [
-					x("span", {
+					n("span", {
 						role: "status",
-						children: t && ec(e)
+						children: t && os(e)
 					}),
-					sr.value && x("span", {
+					ln.value && n("span", {
 						class: "chip sample",
-						children: B("sample")
+						children: z("sample")
 					}),
-					n.length > 0 && r === "conversations" && x(cs, {})
+					r.length > 0 && i === "conversations" && n(ns, {})
 				]
 			}),
-			x("div", {
+			n("div", {
 				role: "status",
-				children: [e.completeFrom.value && x("p", {
+				children: [e.completeFrom.value && n("p", {
 					class: "notice",
-					children: B("finds.incomplete", { time: u(e.completeFrom.value) })
-				}), e.unlisted.value > 0 && x("p", {
+					children: z("finds.incomplete", { time: ct(e.completeFrom.value) })
+				}), e.unlisted.value > 0 && n("p", {
 					class: "notice",
-					children: B("figure.unlisted", { count: e.unlisted.value })
+					children: z("figure.unlisted", { count: e.unlisted.value })
 				})]
 			}),
-			x("div", {
+			n("div", {
 				class: "roll-list",
 				children: [
-					x(tc, { finds: e }),
-					x("ul", { children: n.map((e) => "head" in e ? x(uo, {
+					n(ss, { finds: e }),
+					n("ul", { children: r.map((e) => "head" in e ? n(io, {
 						head: e.head,
-						contribution: e.share && ir(e.share, i)
-					}, e.id) : x(es, { found: e.found }, e.id)) }),
-					t && e.state.value === "more" && x(nc, { finds: e })
+						contribution: e.share && ur(e.share, a)
+					}, e.id) : n(ao, { found: e.found }, e.id)) }),
+					t && e.state.value === "more" && n(cs, { finds: e })
 				]
 			})
 		]
 	});
 }
-function ds() {
-	let { q: e, contact: t } = O.value, n = H(O.value) === "items";
-	return x(_, { children: [
-		x(li, {}),
-		(n || E() && I.value) && x(ls, {}),
-		E() && !n && x(ra, { text: t ?? e ?? "" }),
-		x("div", {
+function as() {
+	let { q: e, contact: t } = j.value, r = V(j.value) === "items";
+	return n(F, { children: [
+		n(ui, {}),
+		(r || k() && a.value) && n(rs, {}),
+		k() && !r && n(ia, { text: t ?? e ?? "" }),
+		n("div", {
 			class: "chips",
-			children: [x(na, {}), x(sa, {})]
+			children: [n(ra, {}), n(ca, {})]
 		})
 	] });
 }
-function ec({ state: e, results: t, total: n, isSlow: r }) {
+function os({ state: e, results: t, total: n, isSlow: r }) {
 	let i = t.value.length;
-	if (e.value === "asks") return B(r.value ? "finds.slow" : "finds.asks");
+	if (e.value === "asks") return z(r.value ? "finds.slow" : "finds.asks");
 	if (i === 0) return "";
 	let a = e.value === "all" ? i : n.value;
-	return a === null ? B("finds.some", { count: i }) : B(H(O.value) === "items" ? "items.all" : "finds.all", { count: a });
+	return a === null ? z("finds.some", { count: i }) : z(V(j.value) === "items" ? "items.all" : "finds.all", { count: a });
 }
-function tc({ finds: e }) {
-	let t = H(O.value), n = W(O.value).length > 0, r = n && t !== "figure" && x(y, {
-		onClick: () => w(Object.fromEntries(V[t].map((e) => [e, ""])), { step: !0 }),
-		children: B("filter.allAway")
+function ss({ finds: t }) {
+	let r = V(j.value), i = U(j.value).length > 0, a = i && r !== "figure" && n(e, {
+		onClick: () => C(Object.fromEntries(B[r].map((e) => [e, ""])), { step: !0 }),
+		children: z("filter.allAway")
 	});
-	if (J(O.value)) return x($, {
-		title: B("finds.backwards"),
-		how: B("finds.backwardsHow"),
-		more: r
+	if (q(j.value)) return n($, {
+		title: z("finds.backwards"),
+		how: z("finds.backwardsHow"),
+		more: a
 	});
-	if (e.state.value === "refused") {
-		let { detail: t = "", title: n = "", code: i, field: a } = e.refusal.value ?? {};
-		if (i === "search_unavailable") {
-			let t = x(y, {
-				onClick: () => void e.reload(),
-				children: B("sheet.again")
+	if (t.state.value === "refused") {
+		let { detail: r = "", title: i = "", code: o, field: s } = t.refusal.value ?? {};
+		if (o === "search_unavailable") {
+			let r = n(e, {
+				onClick: () => void t.reload(),
+				children: z("sheet.again")
 			});
-			return x($, {
-				title: B("finds.unavailable"),
-				how: B("finds.unavailableHow"),
-				more: t
+			return n($, {
+				title: z("finds.unavailable"),
+				how: z("finds.unavailableHow"),
+				more: r
 			});
 		}
-		let o = B("finds.refusedHow", { detail: D((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? B("finds.badText") : o;
-		return x($, {
-			title: B("finds.refused"),
-			how: s,
-			more: r
+		let c = z("finds.refusedHow", { detail: A((r || i).replace(/\.$/, "")) }), l = o === "malformed_query" && s === "q" ? z("finds.badText") : c;
+		return n($, {
+			title: z("finds.refused"),
+			how: l,
+			more: a
 		});
 	}
-	if (e.state.value !== "all" || e.results.value.length > 0) return null;
-	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : O.value.q ? "text.noneHow" : `${a}.${i}How`;
-	return x($, {
-		title: B(`${a}.${i}`),
-		how: B(o),
-		more: r
+	if (t.state.value !== "all" || t.results.value.length > 0) return null;
+	let o = i ? "none" : "empty", s = r === "items" ? "items" : "finds", c = r === "figure" ? "figure.noneHow" : j.value.q ? "text.noneHow" : `${s}.${o}How`;
+	return n($, {
+		title: z(`${s}.${o}`),
+		how: z(c),
+		more: a
 	});
 }
-function $({ title: e, how: t, more: n }) {
-	return x("div", {
+function $({ title: e, how: t, more: r }) {
+	return n("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			x("p", { children: x("b", { children: e }) }),
-			x("p", { children: t }),
-			n
+			n("p", { children: n("b", { children: e }) }),
+			n("p", { children: t }),
+			r
 		]
 	});
 }
-function nc({ finds: e }) {
-	let t = le(null);
-	return L(() => {
-		if (!t.current) return;
-		let n = new IntersectionObserver(([t]) => {
-			t?.isIntersecting && e.more();
+function cs({ finds: t }) {
+	let r = nn(null);
+	return o(() => {
+		if (!r.current) return;
+		let e = new IntersectionObserver(([e]) => {
+			e?.isIntersecting && t.more();
 		});
-		return n.observe(t.current), () => n.disconnect();
-	}, []), x("div", {
-		ref: t,
+		return e.observe(r.current), () => e.disconnect();
+	}, []), n("div", {
+		ref: r,
 		class: "more",
-		children: x(y, {
+		children: n(e, {
 			bare: !0,
-			onClick: () => void e.more(),
-			children: B("finds.more")
+			onClick: () => void t.more(),
+			children: z("finds.more")
 		})
 	});
 }
 // src/history/results.ts
-var rc = 50, ic = 20;
-async function ac(e, t, n) {
+var ls = 50, us = 20;
+async function ds(e, t, n) {
 	let r = {
-		limit: t.has("q") ? ic : rc,
+		limit: t.has("q") ? us : ls,
 		...n ? { cursor: n } : {}
 	}, i = {
 		...Object.fromEntries(t),
@@ -999,7 +970,7 @@ async function ac(e, t, n) {
 	};
 	switch (e) {
 		case "conversations": {
-			let { records: e, erased: t, ...n } = await T("GET /v1/records", { query: i });
+			let { records: e, erased: t, ...n } = await P("GET /v1/records", { query: i });
 			return {
 				...n,
 				results: e.map((e) => ({
@@ -1009,7 +980,7 @@ async function ac(e, t, n) {
 			};
 		}
 		case "items": {
-			let { items: e, ...t } = await T("GET /v1/contacts/items", { query: i });
+			let { items: e, ...t } = await P("GET /v1/contacts/items", { query: i });
 			return {
 				...t,
 				results: e.map((e) => ({
@@ -1024,7 +995,7 @@ async function ac(e, t, n) {
 				from: "",
 				to: "",
 				...i
-			}, { conversations: t, ...n } = await T("GET /v1/statistics/conversations", { query: e });
+			}, { conversations: t, ...n } = await P("GET /v1/statistics/conversations", { query: e });
 			return {
 				...n,
 				results: t.map(({ record: e, ...t }) => ({
@@ -1036,23 +1007,23 @@ async function ac(e, t, n) {
 		}
 	}
 }
-function oc(e, t, n) {
+function ec(e, t, n) {
 	let r = new Map(e.map((e) => [e.id, e]));
 	for (let e of t) {
 		let t = r.get(e.id);
 		t ? "head" in t && t.share && "head" in e && e.share && r.set(e.id, {
 			...t,
-			share: rr(n, t.share, e.share)
+			share: lr(n, t.share, e.share)
 		}) : r.set(e.id, e);
 	}
-	return n ? [...r.values()].sort((e, t) => sc(t) - sc(e)) : [...r.values()];
+	return n ? [...r.values()].sort((e, t) => tc(t) - tc(e)) : [...r.values()];
 }
-var sc = (e) => Date.parse("head" in e ? e.head.started : e.found.at), cc = class {
+var tc = (e) => Date.parse("head" in e ? e.head.started : e.found.at), nc = class {
 	constructor() {
-		this.results = A([]), this.state = A("asks"), this.refusal = A(null), this.total = A(null), this.completeFrom = A(""), this.unlisted = A(0), this.isSlow = A(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
+		this.results = E([]), this.state = E("asks"), this.refusal = E(null), this.total = E(null), this.completeFrom = E(""), this.unlisted = E(0), this.isSlow = E(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
 	}
 	async search(e) {
-		let [t, n] = [H(e), oi(e).toString()];
+		let [t, n] = [V(e), ci(e).toString()];
 		t === this.view && n === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (t !== this.view && (this.results.value = []), this.view = t, this.asked = n, await this.reload());
 	}
 	async reload() {
@@ -1063,55 +1034,55 @@ var sc = (e) => Date.parse("head" in e ? e.head.started : e.found.at), cc = clas
 	}
 	async load() {
 		this.turn += 1;
-		let { turn: e, cursor: n, view: r } = this, i = new URLSearchParams(this.asked);
+		let { turn: e, cursor: t, view: n } = this, r = new URLSearchParams(this.asked);
 		this.state.value = "asks";
 		try {
-			let t = await te(() => ac(r, i, n), (t) => {
+			let i = await v(() => ds(n, r, t), (t) => {
 				if (e !== this.turn || t.code === "search_unavailable") throw t;
 				this.isSlow.value = !0;
 			});
 			if (e !== this.turn) return;
-			this.results.value = oc(n ? this.results.peek() : [], t.results, i.get("metric") ?? ""), n || (this.total.value = t.total ?? null), this.unlisted.value = (n ? this.unlisted.peek() : 0) + (t.erased ?? 0) + (t.hidden ?? 0), this.completeFrom.value = t.complete_from ?? "", this.cursor = t.cursor, this.state.value = t.cursor ? "more" : "all", this.refusal.value = null;
-		} catch (n) {
-			if (!(n instanceof t) || e !== this.turn) return;
-			n.status === 401 && o(n.code), this.refusal.value = n.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
+			this.results.value = ec(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
+		} catch (t) {
+			if (!(t instanceof h) || e !== this.turn) return;
+			t.status === 401 && at(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
-}, lc = "search-match", uc = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, dc = /[\p{L}\p{M}]/u, el = /\p{N}/u, tl = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
-function nl(e = "", t = "") {
+}, rc = "search-match", ic = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}\p{sc=Khmer}\p{sc=Lao}\p{sc=Myanmar}]/u, ac = /[\p{L}\p{M}]/u, oc = /\p{N}/u, sc = ({ parts: e }) => e.filter(({ match: e }) => e).map(({ text: e }) => e);
+function cc(e = "", t = "") {
 	let n = (n) => n.test(e) && n.test(t);
-	return !uc.test(e + t) && (n(dc) || n(el));
+	return !ic.test(e + t) && (n(ac) || n(oc));
 }
-function rl(e, t) {
+function lc(e, t) {
 	let n = [];
 	for (let r = t ? e.indexOf(t) : -1; r >= 0; r = e.indexOf(t, r + t.length)) {
 		let i = r + t.length;
-		!nl(e[r - 1], e[r]) && !nl(e[i - 1], e[i]) && n.push([r, i]);
+		!cc(e[r - 1], e[r]) && !cc(e[i - 1], e[i]) && n.push([r, i]);
 	}
 	return n;
 }
-function il(e, t) {
+function uc(e, t) {
 	let n = [], r = document.createTreeWalker(e, NodeFilter.SHOW_TEXT);
 	for (let e = r.nextNode(); e; e = r.nextNode()) {
 		if (e.parentElement?.closest(".at, .author")) continue;
 		let r = e.nodeValue ?? "";
-		for (let [i, a] of [...new Set(t)].flatMap((e) => rl(r, e))) {
+		for (let [i, a] of [...new Set(t)].flatMap((e) => lc(r, e))) {
 			let t = new Range();
 			t.setStart(e, i), t.setEnd(e, a), n.push(t);
 		}
 	}
 	return n;
 }
-function al(e, t) {
-	L(() => {
+function dc(e, t) {
+	o(() => {
 		let n = document.querySelector("main > .sheet");
 		if (!n || !("highlights" in CSS)) return;
 		let r = () => {
 			let r = new Highlight();
-			for (let i of n.querySelectorAll(e)) for (let e of il(i, t)) r.add(e);
-			CSS.highlights.set(lc, r);
+			for (let i of n.querySelectorAll(e)) for (let e of uc(i, t)) r.add(e);
+			CSS.highlights.set(rc, r);
 		};
 		r();
 		let i = new MutationObserver(r);
@@ -1119,170 +1090,170 @@ function al(e, t) {
 			childList: !0,
 			subtree: !0
 		}), () => {
-			i.disconnect(), CSS.highlights.delete(lc);
+			i.disconnect(), CSS.highlights.delete(rc);
 		};
 	}, [e, t.join("\n")]);
 }
 // src/history/sheet/ItemSheet.tsx
-function ol({ found: e }) {
-	return x("section", {
+function el({ found: e }) {
+	return n("section", {
 		class: "sheet",
-		"aria-label": B("items.sheet"),
-		children: e ? x(sl, { found: e }, e.item.item_id) : x("div", {
+		"aria-label": z("items.sheet"),
+		children: e ? n(tl, { found: e }, e.item.item_id) : n("div", {
 			class: "empty",
 			role: "status",
-			children: x("p", { children: B("items.choose") })
+			children: n("p", { children: z("items.choose") })
 		})
 	});
 }
-function sl({ found: { item: e, at: t, contact_id: r, contact_name: i, snippets: a } }) {
-	let o = P(!1), s = () => o.value = !1;
-	return al(".item-text", a.flatMap(tl)), x(_, { children: [
-		x("header", { children: [
-			x(y, {
+function tl({ found: { item: r, at: i, contact_id: a, contact_name: o, snippets: s } }) {
+	let c = O(!1), l = () => c.value = !1;
+	return dc(".item-text", s.flatMap(sc)), n(F, { children: [
+		n("header", { children: [
+			n(e, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: B("sheet.back"),
-				onClick: () => w({ item: "" }),
-				children: x(l, { class: "back-arrow" })
+				iconLabel: z("sheet.back"),
+				onClick: () => C({ item: "" }),
+				children: n(ne, { class: "back-arrow" })
 			}),
-			x("h2", {
+			n("h2", {
 				class: "cut",
 				dir: "auto",
-				children: i || B("finds.customer")
+				children: o || z("finds.customer")
 			}),
-			x("span", {
+			n("span", {
 				class: "soft cut grow",
 				children: [
-					tr(e.kind),
-					v(t),
-					b(t)
+					sr(r.kind),
+					m(i),
+					t(i)
 				].join(", ")
 			}),
-			x(y, {
+			n(e, {
 				bare: !0,
-				icon: n,
-				onClick: () => o.value = !0,
-				children: B("contacts.open")
+				icon: g,
+				onClick: () => c.value = !0,
+				children: z("contacts.open")
 			})
 		] }),
-		x("article", {
+		n("article", {
 			class: "item-text",
 			tabIndex: 0,
-			children: [x("h3", {
+			children: [n("h3", {
 				dir: "auto",
-				children: e.title
-			}), x("p", {
+				children: r.title
+			}), n("p", {
 				dir: "auto",
-				children: x(ln, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
+				children: n(rr, { text: [r.text, r.url].filter(Boolean).join("\n\n") })
 			})]
 		}),
-		o.value && x(z, {
+		c.value && n(L, {
 			summary: {
-				contact_id: r,
-				names: i ? [i] : [],
+				contact_id: a,
+				names: o ? [o] : [],
 				identifiers: []
 			},
 			onOpen: ({ session: e }) => {
-				s(), w({
+				l(), C({
 					tab: "",
 					item: "",
 					session: e
 				}, { step: !0 });
 			},
-			onClose: s
+			onClose: l
 		})
 	] });
 }
 // src/history/sheet/ContactButton.tsx
-function cl({ head: e, name: t }) {
-	let r = P(!1), i = () => r.value = !1;
-	return x(_, { children: [x(y, {
+function nl({ head: t, name: r }) {
+	let i = O(!1), a = () => i.value = !1;
+	return n(F, { children: [n(e, {
 		bare: !0,
-		icon: n,
-		onClick: () => r.value = !0,
-		children: B("contacts.open")
-	}), r.value && x(z, {
+		icon: g,
+		onClick: () => i.value = !0,
+		children: z("contacts.open")
+	}), i.value && n(L, {
 		summary: {
-			contact_id: e.contact_id,
-			names: [t],
+			contact_id: t.contact_id,
+			names: [r],
 			identifiers: []
 		},
-		actions: x(tn, {
-			session: e.session,
-			name: t,
-			isOnChannel: !!e.channel
+		actions: n(dn, {
+			session: t.session,
+			name: r,
+			isOnChannel: !!t.channel
 		}),
 		onOpen: ({ session: e }) => {
-			i(), w({ session: e }, { step: !0 });
+			a(), C({ session: e }, { step: !0 });
 		},
-		onClose: i
+		onClose: a
 	})] });
 }
 // src/history/sheet/Matches.tsx
-var ll = [
+var rl = [
 	"message",
 	"note",
 	"notice"
 ];
-function ul(e, t) {
-	let { session: n } = e, { seqs: r = [], words: i = [] } = re(async () => t ? T("GET /v1/records/{session}/matches", {
+function il(e, t) {
+	let { session: n } = e, { seqs: r = [], words: i = [] } = f(async () => t ? P("GET /v1/records/{session}/matches", {
 		path: { session: n },
 		query: { q: t }
-	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => ll.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = P(0), c = o[s.value];
-	al([
+	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => rl.includes(e)).map(({ seq: e }) => e)), s = r.filter((e) => a.has(e)), c = O(0), l = s[c.value];
+	dc([
 		"header h2",
 		".figures dd",
-		...o.map((e) => `[data-seq="${e}"]`)
-	].join(), i), L(() => {
-		s.value = 0;
-	}, [t]), L(() => {
-		let e = document.querySelector(`.sheet [data-seq="${c}"]`);
+		...s.map((e) => `[data-seq="${e}"]`)
+	].join(), i), o(() => {
+		c.value = 0;
+	}, [t]), o(() => {
+		let e = document.querySelector(`.sheet [data-seq="${l}"]`);
 		return e?.setAttribute("aria-current", "true"), e?.scrollIntoView({ block: "center" }), () => e?.removeAttribute("aria-current");
-	}, [c]);
-	let l = (e) => s.value = (s.value + e + o.length) % o.length, [u = 1e400] = o, d = 2 * e.events.value.filter((e) => e.seq >= u).length;
+	}, [l]);
+	let u = (e) => c.value = (c.value + e + s.length) % s.length, [d = 1e400] = s, p = 2 * e.events.value.filter((e) => e.seq >= d).length;
 	return {
-		count: o.length,
-		index: s.value,
-		rows: d,
-		move: l
+		count: s.length,
+		index: c.value,
+		rows: p,
+		move: u
 	};
 }
-function dl({ steps: { count: e, index: t, move: n } }) {
-	return e === 0 ? null : x("div", {
+function al({ steps: { count: t, index: r, move: i } }) {
+	return t === 0 ? null : n("div", {
 		class: "match-steps",
 		children: [
-			x("span", {
+			n("span", {
 				role: "status",
-				children: B("match.position", {
-					index: t + 1,
-					count: e
+				children: z("match.position", {
+					index: r + 1,
+					count: t
 				})
 			}),
-			x(y, {
+			n(e, {
 				bare: !0,
 				small: !0,
 				class: "previous",
-				icon: ot,
-				iconLabel: B("match.previous"),
-				disabled: e < 2,
-				onClick: () => n(-1)
+				icon: et,
+				iconLabel: z("match.previous"),
+				disabled: t < 2,
+				onClick: () => i(-1)
 			}),
-			x(y, {
+			n(e, {
 				bare: !0,
 				small: !0,
-				icon: ot,
-				iconLabel: B("match.next"),
-				disabled: e < 2,
-				onClick: () => n(1)
+				icon: et,
+				iconLabel: z("match.next"),
+				disabled: t < 2,
+				onClick: () => i(1)
 			})
 		]
 	});
 }
 // src/history/sheet/sum.ts
-var eu = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function tu(e) {
+var ol = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function sl(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -1302,189 +1273,199 @@ function tu(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = eu(n, r || o)), r && (t.talked = eu(r, o)), t;
+	return n && (t.waited = ol(n, r || o)), r && (t.talked = ol(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function nu({ session: e }) {
-	let n = P(null), r = P(null), i = P(0);
-	L(() => {
-		let a = e !== "";
-		return r.value = null, n.peek()?.head.session !== e && (n.value = null), a && Promise.all([T("GET /v1/records/{session}", { path: { session: e } }), dn(e)]).then(([t, r]) => {
-			a && (n.value = {
-				head: t,
-				model: r,
+function cl({ session: t }) {
+	let r = O(null), i = O(null), a = O(0);
+	o(() => {
+		let e = t !== "";
+		return i.value = null, r.peek()?.head.session !== t && (r.value = null), e && Promise.all([P("GET /v1/records/{session}", { path: { session: t } }), ar(t)]).then(([n, i]) => {
+			e && (r.value = {
+				head: n,
+				model: i,
 				at: Date.now(),
-				key: `${e} ${i.peek()}`
+				key: `${t} ${a.peek()}`
 			});
-		}, (e) => {
-			let i = !(e instanceof t) || e.retryable;
-			a && (r.value = i ? "silent" : e.code === "session_erased" ? "erased" : "gone", i || (n.value = null));
+		}, (t) => {
+			let n = !(t instanceof h) || t.retryable;
+			e && (i.value = n ? "silent" : t.code === "session_erased" ? "erased" : "gone", n || (r.value = null));
 		}), () => {
-			a = !1;
+			e = !1;
 		};
 	}, [
-		e,
-		i.value,
-		R.value
+		t,
+		a.value,
+		I.value
 	]);
-	let a = () => i.value += 1, { value: o } = n;
-	return x("section", {
+	let s = () => a.value += 1, { value: c } = r;
+	return n("section", {
 		class: "sheet",
-		"aria-label": B("sheet.title"),
-		children: o ? x(ru, {
-			read: o,
-			onAgain: a
-		}, o.key) : x("div", {
+		"aria-label": z("sheet.title"),
+		children: c ? n(ll, {
+			read: c,
+			onAgain: s
+		}, c.key) : n("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && x(y, {
+				t && n(e, {
 					bare: !0,
 					class: "back",
-					onClick: () => w({ session: "" }),
-					children: B("sheet.back")
+					onClick: () => C({ session: "" }),
+					children: z("sheet.back")
 				}),
-				x("p", { children: B(r.value ? `sheet.${r.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				r.value === "silent" && x(y, {
-					onClick: a,
-					children: B("sheet.again")
+				n("p", { children: z(i.value ? `sheet.${i.value}` : t ? "sheet.loads" : "sheet.choose") }),
+				i.value === "silent" && n(e, {
+					onClick: s,
+					children: z("sheet.again")
 				})
 			]
 		})
 	});
 }
-function ru({ read: { head: e, model: t, at: n }, onAgain: r }) {
-	let { session: i, started: a, queue: o, service: s, state: c } = e, u = tu(t.events.value), d = co(e, u.nick), f = ul(t, O.value.q ?? ""), p = o ? N(o) : F(s);
-	return x(_, { children: [
-		x("header", { children: [
-			x(y, {
+function ll({ read: { head: i, model: o, at: s }, onAgain: c }) {
+	let { session: l, started: d, queue: f, service: p, state: te } = i, h = sl(o.events.value), g = no(i, h.nick), _ = le("history", "inbox", !1), v = il(o, j.value.q ?? ""), re = f ? D(f) : w(p);
+	return n(F, { children: [
+		n("header", { children: [
+			n(e, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: B("sheet.back"),
-				onClick: () => w({ session: "" }),
-				children: x(l, { class: "back-arrow" })
+				iconLabel: z("sheet.back"),
+				onClick: () => C({ session: "" }),
+				children: n(ne, { class: "back-arrow" })
 			}),
-			x("h2", {
+			n("h2", {
 				class: "cut",
 				dir: "auto",
-				children: d
+				children: g
 			}),
-			x(en, { channel: e.channel }),
-			x("span", {
+			n(an, { channel: i.channel }),
+			n("span", {
 				class: "soft cut grow",
 				children: [
-					p,
-					v(a),
-					b(a)
+					re,
+					m(d),
+					t(d)
 				].join(", ")
 			}),
-			cr(t.events.value) && x("span", {
+			cn(o.events.value) && n("span", {
 				class: "chip sample",
-				children: B("sample")
+				children: z("sample")
 			}),
-			E() && I.value && x(cl, {
-				head: e,
-				name: d
+			k() && a.value && n(nl, {
+				head: i,
+				name: g
 			}),
-			x(rn, { model: t }),
-			x(on, { of: { session: i } }),
-			x(m, {
-				label: B("save.title"),
-				icon: nt,
+			tn() && n("a", {
+				class: "button bare small",
+				..._,
+				href: `${_.href}/all/${l}`,
+				"aria-label": z("sheet.inbox"),
+				children: [n(ee, {}), n("span", {
+					class: "word",
+					children: z("sheet.inbox")
+				})]
+			}),
+			n(on, { model: o }),
+			n(er, { of: { session: l } }),
+			n(r, {
+				label: z("save.title"),
+				icon: se,
 				worded: !0,
-				children: ["json", "xml"].map((e) => x(y, {
+				children: ["json", "xml"].map((t) => n(e, {
 					bare: !0,
-					onClick: () => void ss(i, e).catch(r),
-					children: B("save.one", { kind: e.toUpperCase() })
-				}, e))
+					onClick: () => void ts(l, t).catch(c),
+					children: z("save.one", { kind: t.toUpperCase() })
+				}, t))
 			})
 		] }),
-		x(iu, {
-			head: e,
-			all: u
+		n(ul, {
+			head: i,
+			all: h
 		}),
-		c !== "closed" && x("p", {
+		te !== "closed" && n("p", {
 			class: "notice",
-			children: [x("span", {
+			children: [n("span", {
 				class: "grow",
-				children: B("sheet.open", { time: se(n) })
-			}), x(y, {
+				children: z("sheet.open", { time: u(s) })
+			}), n(e, {
 				small: !0,
-				onClick: r,
-				children: B("sheet.reread")
+				onClick: c,
+				children: z("sheet.reread")
 			})]
 		}),
-		x(dl, { steps: f }),
-		x(an, {
-			model: t,
-			pinned: f.rows
+		n(al, { steps: v }),
+		n(sn, {
+			model: o,
+			pinned: v.rows
 		})
 	] });
 }
-function iu({ head: e, all: t }) {
-	let n = (e) => e.map((e) => D(g(e))).join(", "), r = t.coaches.length ? B("sum.coached", {
-		agents: n(t.agents),
-		coaches: n(t.coaches)
-	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
-		["sum.waited", t.waited === null ? "" : j(t.waited)],
-		["sum.talked", t.talked === null ? "" : j(t.talked)],
-		["sum.result", C(e.disposition ?? t.result)],
-		["sum.by", r],
-		["sum.tags", (e.tags ?? []).map(k).join(", ")],
-		["sum.person", i.map(([, e]) => D(e)).join(", ")]
+function ul({ head: e, all: t }) {
+	let r = (e) => e.map((e) => A(x(e))).join(", "), i = t.coaches.length ? z("sum.coached", {
+		agents: r(t.agents),
+		coaches: r(t.coaches)
+	}) : r(t.agents), a = Object.entries(e.contact).filter(([e]) => e !== "name"), o = [
+		["sum.waited", t.waited === null ? "" : y(t.waited)],
+		["sum.talked", t.talked === null ? "" : y(t.talked)],
+		["sum.result", N(e.disposition ?? t.result)],
+		["sum.by", i],
+		["sum.tags", (e.tags ?? []).map(T).join(", ")],
+		["sum.person", a.map(([, e]) => A(e)).join(", ")]
 	];
-	return a.every(([, e]) => !e) ? null : x("dl", {
+	return o.every(([, e]) => !e) ? null : n("dl", {
 		class: "figures",
-		children: a.filter(([, e]) => e).map(([e, t]) => x("div", { children: [x("dt", { children: B(e) }), x("dd", {
+		children: o.filter(([, e]) => e).map(([e, t]) => n("div", { children: [n("dt", { children: z(e) }), n("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function au({ who: e }) {
-	let t = at(() => new it(e, {
-		store: new rt("sessionStorage", "holdfast.history."),
+function dl({ who: e }) {
+	let t = de(() => new ot(e, {
+		store: new it("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void ue()
-	}), []), n = at(() => new cc(), []);
-	L(() => (t.start(), () => t.stop()), []), de(() => {
-		J(O.value) || n.search(O.value);
-	}), L(() => {
-		R.peek() && O.peek().q && n.reload();
-	}, [R.value]);
-	let r = H(O.value) === "items", i = r ? "" : O.value.session ?? "", a = n.results.value.find(({ id: e }) => e === O.value.item), o = a && "found" in a ? a.found : void 0;
-	return x(ce, {
+		onConnect: () => void lt()
+	}), []), r = de(() => new nc(), []);
+	o(() => (t.start(), () => t.stop()), []), dt(() => {
+		q(j.value) || r.search(j.value);
+	}), o(() => {
+		I.peek() && j.peek().q && r.reload();
+	}, [I.value]);
+	let i = V(j.value) === "items", a = i ? "" : j.value.session ?? "", s = r.results.value.find(({ id: e }) => e === j.value.item), c = s && "found" in s ? s.found : void 0;
+	return n(oe, {
 		page: "history",
 		socket: t,
-		status: x("span", { children: ou() }),
-		children: x("main", {
-			class: `past ${i || o ? "reads" : ""}`,
+		status: n("span", { children: eu() }),
+		children: n("main", {
+			class: `past ${a || c ? "reads" : ""}`,
 			children: [
-				x("h1", {
+				n("h1", {
 					class: "unseen",
-					children: B("title")
+					children: z("title")
 				}),
-				x(us, { finds: n }),
-				r ? x(ol, { found: o }) : x(nu, { session: i })
+				n(is, { finds: r }),
+				i ? n(el, { found: c }) : n(cl, { session: a })
 			]
 		})
 	});
 }
-function ou() {
-	let e = new Intl.DateTimeFormat(S.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = dr(O.value);
-	return i && i !== n ? B("status.zones", {
+function eu() {
+	let e = new Intl.DateTimeFormat(M.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = ti(j.value);
+	return i && i !== n ? z("status.zones", {
 		list: i,
 		zone: r
-	}) : B("status.zone", { zone: r });
+	}) : z("status.zone", { zone: r });
 }
 // src/history/main.tsx
-var su = document.getElementById("page");
-await lt(navigator.languages, i), su && a(x(
+var tu = document.getElementById("page");
+await ue(navigator.languages, d), tu && ie(n(
 	// src/history/History.tsx
 	function() {
-		let e = ae.value;
-		return e ? x(au, { who: e }, e.agent) : x(tt, {});
+		let e = en.value;
+		return e ? n(dl, { who: e }, e.agent) : n(tt, {});
 	},
 	{}
-), su);
+), tu);

@@ -1,5 +1,5 @@
-import { An as e, In as t, M as n, Mn as r, Q as i, Sn as a, Sr as o, Z as s, Zt as c, _r as l, a as u, dr as d, fr as f, gn as p, ht as m, ir as h, jn as g, nr as _, o as v, pr as y, rr as b, sr as x, xr as S } from "./shared.js";
-import { c as C, q as w } from "./center.js";
+import { $ as e, $t as t, Cr as n, Mn as r, Nn as i, P as a, Pn as o, Rn as s, _t as c, a as l, ar as u, et as d, hr as f, ir as p, lr as m, mr as h, o as g, or as _, pr as v, vn as y, wn as b, wr as x, yr as S } from "./shared.js";
+import { J as C, l as w } from "./center.js";
 import { t as T } from "./Notice.js";
 import { t as E } from "./Sheet.js";
 // src/admin/import/i18n/en.ts
@@ -129,7 +129,7 @@ var D = {
 	"cause.several_contacts": "{message}",
 	"cause.unknown_name": "{message}",
 	"cause.invalid": "{message}"
-}, O = b(D, { de: () => _(() => import("./import-de.js"), [], import.meta.url) }), k = (e) => e in D;
+}, O = u(D, { de: () => p(() => import("./import-de.js"), [], import.meta.url) }), k = (e) => e in D;
 function A(e) {
 	let t = e.indexOf(".") + 1, n = `field.${t ? e.slice(0, t) : e}`;
 	return k(n) ? O(n, { name: e.slice(t) }) : e;
@@ -159,7 +159,7 @@ var j = {
 		"text.en": "Hello!",
 		"text.de": "Guten Tag!"
 	}
-}, M = (e) => !(C.value && /^units?$/.test(e)), N = [
+}, M = (e) => !(w.value && /^units?$/.test(e)), N = [
 	["utf-8", "UTF-8"],
 	["windows-1252", "Windows-1252 (ä, é, ñ)"],
 	["macintosh", "Macintosh (ä, é, ñ)"],
@@ -184,60 +184,60 @@ var j = {
 	"single_sign_on",
 	"reset"
 ];
-function F({ job: e, preview: t }) {
-	let n = e.choices.value, r = P.filter((e) => e !== "single_sign_on" || t.single_sign_on), a = t.sheet === void 0, o = t.separator === "	" ? O("format.tab") : `"${t.separator}"`;
-	return c("section", {
+function F({ job: e, preview: n }) {
+	let r = e.choices.value, i = P.filter((e) => e !== "single_sign_on" || n.single_sign_on), a = n.sheet === void 0, o = n.separator === "	" ? O("format.tab") : `"${n.separator}"`;
+	return t("section", {
 		"aria-labelledby": "import-format",
 		children: [
-			c("h2", {
+			t("h2", {
 				id: "import-format",
 				children: O("format")
 			}),
-			c("p", {
+			t("p", {
 				class: "soft",
 				children: O(a ? "format.found" : "format.header", {
-					row: t.header_row,
+					row: n.header_row,
 					separator: o
 				})
 			}),
-			c("div", {
+			t("div", {
 				class: "admin-toolbar",
 				children: [
-					a && c(i, {
+					a && t(d, {
 						label: O("encoding"),
 						choices: N.map(([e, t]) => ({
 							value: e,
 							label: t
 						})),
-						value: e.isReading.value ? n.encoding ?? t.encoding : t.encoding,
+						value: e.isReading.value ? r.encoding ?? n.encoding : n.encoding,
 						onChange: (t) => e.choose({ encoding: t.currentTarget.value })
 					}),
-					e.kind !== "responses" && t.units.length > 1 && c(i, {
+					e.kind !== "responses" && n.units.length > 1 && t(d, {
 						label: O("unit"),
-						choices: t.units.map((e) => ({
+						choices: n.units.map((e) => ({
 							value: e,
 							label: e
 						})),
-						value: n.unit ?? t.unit,
+						value: r.unit ?? n.unit,
 						onChange: (t) => e.choose({ unit: t.currentTarget.value })
 					}),
-					e.kind === "agents" && c(i, {
+					e.kind === "agents" && t(d, {
 						label: O("passwords"),
-						choices: r.map((e) => ({
+						choices: i.map((e) => ({
 							value: e,
 							label: O(`passwords.${e}`)
 						})),
-						value: n.passwords,
+						value: r.passwords,
 						onChange: (t) => e.choose({ passwords: t.currentTarget.value })
 					})
 				]
 			}),
-			a && t.samples.length > 0 && c(T, {
-				kind: t.encoding_guessed ? "warning" : "info",
-				children: [t.encoding_guessed && c("p", { children: O("encoding.guessed") }), c("p", { children: [
+			a && n.samples.length > 0 && t(T, {
+				kind: n.encoding_guessed ? "warning" : "info",
+				children: [n.encoding_guessed && t("p", { children: O("encoding.guessed") }), t("p", { children: [
 					O("encoding.samples"),
 					" ",
-					c("b", { children: t.samples.map(h).join(" · ") })
+					t("b", { children: n.samples.map(_).join(" · ") })
 				] })]
 			})
 		]
@@ -255,65 +255,65 @@ function I({ header: e, field: t }, { fields: n, columns: r }) {
 	}, o = n.filter(M).map((e) => e.endsWith(".") ? a(e) && e + a(e) : e);
 	return [...new Set([...o, t ?? ""])].filter(Boolean);
 }
-function L({ job: e, preview: t }) {
-	let { columns: n } = e.choices.value, r = t.columns.some(({ sample: e }) => e), i = t.columns.filter(({ sample: e }) => e || !r || t.errors.length > 0), a = i.filter(({ field: e }) => !e).length;
-	return c("section", {
+function L({ job: e, preview: n }) {
+	let { columns: r } = e.choices.value, i = n.columns.some(({ sample: e }) => e), a = n.columns.filter(({ sample: e }) => e || !i || n.errors.length > 0), o = a.filter(({ field: e }) => !e).length;
+	return t("section", {
 		"aria-labelledby": "import-columns",
 		children: [
-			c("h2", {
+			t("h2", {
 				id: "import-columns",
 				children: O("columns")
 			}),
-			a > 0 && c(T, {
+			o > 0 && t(T, {
 				kind: "warning",
-				children: O("columns.ignored", { count: a })
+				children: O("columns.ignored", { count: o })
 			}),
-			c("table", {
+			t("table", {
 				class: "admin-table import-columns",
-				children: [c("thead", { children: c("tr", { children: [
-					c("th", {
+				children: [t("thead", { children: t("tr", { children: [
+					t("th", {
 						scope: "col",
 						children: O("column")
 					}),
-					c("th", {
+					t("th", {
 						scope: "col",
 						children: O("column.header")
 					}),
-					c("th", {
+					t("th", {
 						scope: "col",
 						children: O("column.sample")
 					}),
-					c("th", {
+					t("th", {
 						scope: "col",
 						children: O("column.field")
 					})
-				] }) }), c("tbody", { children: i.map((r) => c("tr", { children: [
-					c("th", {
+				] }) }), t("tbody", { children: a.map((i) => t("tr", { children: [
+					t("th", {
 						scope: "row",
-						children: r.letter
+						children: i.letter
 					}),
-					c("td", { children: h(r.header) }),
-					c("td", {
+					t("td", { children: _(i.header) }),
+					t("td", {
 						class: "soft",
-						children: h(r.sample)
+						children: _(i.sample)
 					}),
-					c("td", { children: c("select", {
+					t("td", { children: t("select", {
 						class: "field",
-						"aria-label": O("column.fieldOf", { letter: r.letter }),
-						value: n[r.letter] ?? r.field ?? "",
+						"aria-label": O("column.fieldOf", { letter: i.letter }),
+						value: r[i.letter] ?? i.field ?? "",
 						onChange: (t) => e.choose({ columns: {
-							...n,
-							[r.letter]: t.currentTarget.value
+							...r,
+							[i.letter]: t.currentTarget.value
 						} }),
-						children: [c("option", {
+						children: [t("option", {
 							value: "",
 							children: O("column.ignore")
-						}), I(r, t).map((e) => c("option", {
+						}), I(i, n).map((e) => t("option", {
 							value: e,
 							children: A(e)
 						}, e))]
 					}) })
-				] }, r.letter)) })]
+				] }, i.letter)) })]
 			})
 		]
 	});
@@ -325,10 +325,10 @@ var R = [
 	"responses"
 ], z = 10 << 20, B = 500, V = 3e5, H = class {
 	constructor(e) {
-		this.choices = y({
+		this.choices = f({
 			passwords: "temporary",
 			columns: {}
-		}), this.preview = y(null), this.sheets = y([]), this.isReading = y(!1), this.skipsInvalid = y(!1), this.error = y(""), this.progress = y(null), this.isRetrying = y(!1), this.result = y(null), this.hasSavedPasswords = y(!1), this.rows = d(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = d(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = d(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = t(), this.kind = e;
+		}), this.preview = f(null), this.sheets = f([]), this.isReading = f(!1), this.skipsInvalid = f(!1), this.error = f(""), this.progress = f(null), this.isRetrying = f(!1), this.result = f(null), this.hasSavedPasswords = f(!1), this.rows = v(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = v(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = v(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = s(), this.kind = e;
 	}
 	async open(e) {
 		this.generation += 1, this.preview.value = null, this.sheets.value = [], this.isReading.value = !1, this.choices.value = {
@@ -347,31 +347,31 @@ var R = [
 	}
 	async read() {
 		this.generation += 1;
-		let { generation: e, kind: n, file: r } = this;
-		if (!r) return;
-		let { columns: i, ...o } = this.choices.peek(), s = Object.entries(i).map(([e, t]) => [`column.${e}`, t || " "]), c = {
-			...o,
-			...Object.fromEntries(s)
+		let { generation: e, kind: t, file: n } = this;
+		if (!n) return;
+		let { columns: r, ...a } = this.choices.peek(), o = Object.entries(r).map(([e, t]) => [`column.${e}`, t || " "]), c = {
+			...a,
+			...Object.fromEntries(o)
 		};
 		this.isReading.value = !0, this.error.value = "";
 		let l = {
-			token: a.peek()?.token ?? "",
-			path: { kind: n },
+			token: b.peek()?.token ?? "",
+			path: { kind: t },
 			query: c,
-			file: r,
+			file: n,
 			timeoutMs: V
-		}, u = await g("POST /v1/admin/import/{kind}/preview", l).catch((t) => (e === this.generation && (this.error.value = U(t)), null));
-		e === this.generation && (this.preview.value = u, u && (this.sheets.value = this.preview.value?.sheets ?? []), this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = t());
+		}, u = await i("POST /v1/admin/import/{kind}/preview", l).catch((t) => (e === this.generation && (this.error.value = U(t)), null));
+		e === this.generation && (this.preview.value = u, u && (this.sheets.value = this.preview.value?.sheets ?? []), this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = s());
 	}
 	async apply() {
-		let t = this.preview.peek();
-		if (t && this.progress.peek() === null) {
+		let e = this.preview.peek();
+		if (e && this.progress.peek() === null) {
 			this.error.value = "";
 			try {
-				this.result.value = await this.send(t.version);
-			} catch (t) {
-				let n = t instanceof e && t.code === "version_conflict";
-				n && await this.read(), this.error.value = n ? O("outdated") : U(t);
+				this.result.value = await this.send(e.version);
+			} catch (e) {
+				let t = e instanceof r && e.code === "version_conflict";
+				t && await this.read(), this.error.value = t ? O("outdated") : U(e);
 			} finally {
 				this.progress.value = null, this.isRetrying.value = !1;
 			}
@@ -381,34 +381,34 @@ var R = [
 		let t = this.rows.peek().map(({ row: e, values: t }) => ({
 			row: e,
 			values: t
-		})), n = this.kind === "contacts" ? B : t.length, i = {
+		})), n = this.kind === "contacts" ? B : t.length, r = {
 			imported: 0,
 			rejected: [],
 			passwords: []
 		};
-		for (let a = 0; a < t.length; a += n) {
-			this.progress.value = a;
-			let o = {
+		for (let i = 0; i < t.length; i += n) {
+			this.progress.value = i;
+			let a = {
 				path: { kind: this.kind },
 				header: {
 					"If-Match": String(e),
-					"Idempotency-Key": `${this.key}-${a}`
+					"Idempotency-Key": `${this.key}-${i}`
 				},
 				body: {
-					rows: t.slice(a, a + n),
+					rows: t.slice(i, i + n),
 					passwords: this.choices.peek().passwords
 				},
 				timeoutMs: V
-			}, s = await r(() => p("POST /v1/admin/import/{kind}/apply", o), () => this.isRetrying.value = !0);
-			this.isRetrying.value = !1, i = {
+			}, s = await o(() => y("POST /v1/admin/import/{kind}/apply", a), () => this.isRetrying.value = !0);
+			this.isRetrying.value = !1, r = {
 				...s,
-				imported: i.imported + s.imported,
-				rejected: [...i.rejected, ...s.rejected]
+				imported: r.imported + s.imported,
+				rejected: [...r.rejected, ...s.rejected]
 			};
 		}
-		return i;
+		return r;
 	}
-}, U = (t) => t instanceof e && !t.retryable && t.status !== 401 ? t.message : n(t), W = 50;
+}, U = (e) => e instanceof r && !e.retryable && e.status !== 401 ? e.message : a(e), W = 50;
 function G({ column: e, field: t, cause: n, value: r, message: i }) {
 	let a = t ? A(t) : "";
 	return `${e ? O(a ? "problem.column" : "problem.letter", {
@@ -419,73 +419,73 @@ function G({ column: e, field: t, cause: n, value: r, message: i }) {
 		message: i
 	})}`.trim();
 }
-function K({ rows: e, order: t, label: n }) {
-	let r = x(0), i = Math.min(r.value, Math.max(0, Math.ceil(e.length / W) - 1)) * W, a = e.slice(i, i + W), l = [...new Set([...t, ...a.flatMap(({ values: e }) => Object.keys(e)).filter(M)])], u = (e) => r.value = Math.max(0, i / W + e);
-	return e.length === 0 ? c("p", {
+function K({ rows: n, order: r, label: i }) {
+	let a = m(0), o = Math.min(a.value, Math.max(0, Math.ceil(n.length / W) - 1)) * W, s = n.slice(o, o + W), c = [...new Set([...r, ...s.flatMap(({ values: e }) => Object.keys(e)).filter(M)])], l = (e) => a.value = Math.max(0, o / W + e);
+	return n.length === 0 ? t("p", {
 		class: "soft",
 		children: O("preview.empty")
-	}) : c(o, { children: [c("section", {
+	}) : t(x, { children: [t("section", {
 		class: "import-rows",
 		tabIndex: 0,
-		"aria-label": n,
-		children: c("table", {
+		"aria-label": i,
+		children: t("table", {
 			class: "admin-table",
-			children: [c("thead", { children: c("tr", { children: [
-				c("th", {
+			children: [t("thead", { children: t("tr", { children: [
+				t("th", {
 					scope: "col",
 					children: O("row")
 				}),
-				c("th", {
+				t("th", {
 					scope: "col",
 					children: O("status")
 				}),
-				l.map((e) => c("th", {
+				c.map((e) => t("th", {
 					scope: "col",
 					children: A(e)
 				}, e))
-			] }) }), c("tbody", { children: a.map(({ row: e, status: t, values: n, changed: r, problems: i }) => c("tr", {
-				class: t,
+			] }) }), t("tbody", { children: s.map(({ row: e, status: n, values: r, changed: i, problems: a }) => t("tr", {
+				class: n,
 				children: [
-					c("th", {
+					t("th", {
 						scope: "row",
 						children: e
 					}),
-					c("td", {
+					t("td", {
 						class: "import-status",
 						children: [
-							c("b", { children: O(`status.${t}`) }),
-							t === "changed" && c("p", {
+							t("b", { children: O(`status.${n}`) }),
+							n === "changed" && t("p", {
 								class: "soft",
-								children: O("changes", { fields: r.map(A).join(", ") })
+								children: O("changes", { fields: i.map(A).join(", ") })
 							}),
-							i.map((e) => c("p", { children: G(e) }, G(e)))
+							a.map((e) => t("p", { children: G(e) }, G(e)))
 						]
 					}),
-					l.map((e) => c("td", { children: c("bdi", { children: /^(email|phone|mobile)/.test(e) ? n[e]?.replaceAll(" ::: ", ", ") : n[e] }) }, e))
+					c.map((e) => t("td", { children: t("bdi", { children: /^(email|phone|mobile)/.test(e) ? r[e]?.replaceAll(" ::: ", ", ") : r[e] }) }, e))
 				]
 			}, e)) })]
 		})
-	}), e.length > W && c("div", {
+	}), n.length > W && t("div", {
 		class: "import-pages",
 		children: [
-			c(s, {
+			t(e, {
 				small: !0,
-				"aria-disabled": i === 0,
-				onClick: () => u(-1),
+				"aria-disabled": o === 0,
+				onClick: () => l(-1),
 				children: O("pages.previous")
 			}),
-			c("span", {
+			t("span", {
 				role: "status",
 				children: O("pages.position", {
-					from: i + 1,
-					to: i + a.length,
-					count: e.length
+					from: o + 1,
+					to: o + s.length,
+					count: n.length
 				})
 			}),
-			c(s, {
+			t(e, {
 				small: !0,
-				"aria-disabled": i + W >= e.length,
-				onClick: () => u(1),
+				"aria-disabled": o + W >= n.length,
+				onClick: () => l(1),
 				children: O("pages.next")
 			})
 		]
@@ -497,201 +497,201 @@ var q = [
 	"changed",
 	"unchanged",
 	"invalid"
-], J = y(new H("agents")), Y = a.peek()?.agent;
-f(() => {
-	let e = a.value?.agent ?? Y;
+], J = f(new H("agents")), Y = b.peek()?.agent;
+h(() => {
+	let e = b.value?.agent ?? Y;
 	e !== Y && (J.value = new H("agents")), Y = e;
 }), addEventListener("beforeunload", (e) => J.peek().isUnfinished.peek() && e.preventDefault());
 function X() {
-	let e = J.value, [t, n] = [e.preview.value, e.result.value];
-	return c(E, {
-		title: w("page.import"),
+	let e = J.value, [n, r] = [e.preview.value, e.result.value];
+	return t(E, {
+		title: C("page.import"),
 		class: "import",
-		children: n ? c(ee, {
+		children: r ? t(ee, {
 			job: e,
-			result: n
-		}) : c(o, { children: [
-			c("fieldset", {
+			result: r
+		}) : t(x, { children: [
+			t("fieldset", {
 				disabled: e.progress.value !== null,
 				children: [
-					c(Z, { job: e }),
-					t && c(F, {
+					t(Z, { job: e }),
+					n && t(F, {
 						job: e,
-						preview: t
+						preview: n
 					}),
-					t && c(L, {
+					n && t(L, {
 						job: e,
-						preview: t
+						preview: n
 					})
 				]
 			}),
-			t && c(Q, {
+			n && t(Q, {
 				job: e,
-				preview: t
+				preview: n
 			}),
-			e.error.value && c(T, {
+			e.error.value && t(T, {
 				kind: "error",
 				children: e.error.value
 			}),
-			t && t.errors.length === 0 && c($, {
+			n && n.errors.length === 0 && t($, {
 				job: e,
-				invalid: t.counts.invalid
+				invalid: n.counts.invalid
 			})
 		] })
 	});
 }
-function Z({ job: e }) {
-	let t = Object.fromEntries(Object.entries(j[e.kind]).filter(([e]) => M(e))), n = e.preview.value?.counts;
-	return c("section", { children: [
-		c("p", { children: O("intro") }),
-		c("div", {
+function Z({ job: n }) {
+	let r = Object.fromEntries(Object.entries(j[n.kind]).filter(([e]) => M(e))), i = n.preview.value?.counts;
+	return t("section", { children: [
+		t("p", { children: O("intro") }),
+		t("div", {
 			class: "admin-toolbar",
 			children: [
-				c(i, {
+				t(d, {
 					label: O("kind"),
 					choices: R.map((e) => ({
 						value: e,
 						label: O(`kind.${e}`)
 					})),
-					value: e.kind,
+					value: n.kind,
 					onChange: (e) => J.value = new H(e.currentTarget.value)
 				}),
-				c(i, {
+				t(d, {
 					type: "file",
 					label: O("file"),
 					hint: O("file.hint"),
 					onClick: (e) => e.currentTarget.value = "",
-					onChange: ({ currentTarget: { files: t } }) => t?.[0] && e.open(t[0])
-				}, e.kind),
-				e.sheets.value.length > 1 && c(i, {
+					onChange: ({ currentTarget: { files: e } }) => e?.[0] && n.open(e[0])
+				}, n.kind),
+				n.sheets.value.length > 1 && t(d, {
 					label: O("sheet"),
-					choices: e.sheets.value.map((e) => ({
+					choices: n.sheets.value.map((e) => ({
 						value: e,
 						label: e
 					})),
-					value: e.choices.value.sheet ?? e.preview.value?.sheet ?? "",
-					onChange: (t) => e.choose({
-						sheet: t.currentTarget.value,
+					value: n.choices.value.sheet ?? n.preview.value?.sheet ?? "",
+					onChange: (e) => n.choose({
+						sheet: e.currentTarget.value,
 						columns: {}
 					})
 				}),
-				c(s, {
-					icon: m,
-					onClick: () => u(`${e.kind}.csv`, [Object.keys(t).map(A), Object.values(t)]),
+				t(e, {
+					icon: c,
+					onClick: () => l(`${n.kind}.csv`, [Object.keys(r).map(A), Object.values(r)]),
 					children: O("template")
 				})
 			]
 		}),
-		c("p", {
+		t("p", {
 			role: "status",
 			class: "import-counts",
-			children: e.isReading.value ? O("reading") : n && O("counts", n)
+			children: n.isReading.value ? O("reading") : i && O("counts", i)
 		})
 	] });
 }
-function Q({ job: e, preview: t }) {
-	let n = x(null), r = n.value ?? (t.counts.invalid > 0 ? "invalid" : "");
-	return c("section", {
+function Q({ job: e, preview: n }) {
+	let r = m(null), i = r.value ?? (n.counts.invalid > 0 ? "invalid" : "");
+	return t("section", {
 		"aria-labelledby": "import-preview",
 		"aria-busy": e.isReading.value,
 		children: [
-			c("h2", {
+			t("h2", {
 				id: "import-preview",
 				children: O("preview")
 			}),
-			t.errors.map((e) => c(T, {
+			n.errors.map((e) => t(T, {
 				kind: "error",
 				children: e
 			}, e)),
-			t.warnings.map((e) => c(T, {
+			n.warnings.map((e) => t(T, {
 				kind: "warning",
 				children: e
 			}, e)),
-			c("div", {
+			t("div", {
 				class: "admin-toolbar",
-				children: c(i, {
+				children: t(d, {
 					label: O("show"),
-					emptyLabel: `${O("show.all")} (${t.rows.length})`,
+					emptyLabel: `${O("show.all")} (${n.rows.length})`,
 					choices: q.map((e) => ({
 						value: e,
-						label: `${O(`status.${e}`)} (${t.counts[e]})`
+						label: `${O(`status.${e}`)} (${n.counts[e]})`
 					})),
-					value: r,
-					onChange: (e) => n.value = e.currentTarget.value
+					value: i,
+					onChange: (e) => r.value = e.currentTarget.value
 				})
 			}),
-			c(K, {
+			t(K, {
 				label: O(`kind.${e.kind}`),
-				rows: r ? t.rows.filter(({ status: e }) => e === r) : t.rows,
-				order: t.columns.flatMap(({ field: e, sample: t }) => e && t ? e : [])
-			}, r)
+				rows: i ? n.rows.filter(({ status: e }) => e === i) : n.rows,
+				order: n.columns.flatMap(({ field: e, sample: t }) => e && t ? e : [])
+			}, i)
 		]
 	});
 }
-function $({ job: e, invalid: t }) {
-	let [n, r] = [e.progress.value, e.rows.value.length];
-	return n === null ? c("section", { children: [t > 0 && c("label", {
+function $({ job: n, invalid: r }) {
+	let [i, a] = [n.progress.value, n.rows.value.length];
+	return i === null ? t("section", { children: [r > 0 && t("label", {
 		class: "import-skip",
-		children: [c("input", {
+		children: [t("input", {
 			type: "checkbox",
-			checked: e.skipsInvalid.value,
-			onChange: (t) => e.skipsInvalid.value = t.currentTarget.checked
-		}), O("skip", { count: t })]
-	}), c("div", {
+			checked: n.skipsInvalid.value,
+			onChange: (e) => n.skipsInvalid.value = e.currentTarget.checked
+		}), O("skip", { count: r })]
+	}), t("div", {
 		class: "import-pages",
-		children: [c(s, {
+		children: [t(e, {
 			primary: !0,
-			disabled: r === 0 || e.isBlocked.value || e.isReading.value,
-			onClick: () => e.apply(),
-			children: O("apply", { count: r })
-		}), e.isBlocked.value && c("span", {
+			disabled: a === 0 || n.isBlocked.value || n.isReading.value,
+			onClick: () => n.apply(),
+			children: O("apply", { count: a })
+		}), n.isBlocked.value && t("span", {
 			class: "soft",
 			children: O("skip.needed")
 		})]
-	})] }) : c("section", { children: [c("progress", {
+	})] }) : t("section", { children: [t("progress", {
 		"aria-labelledby": "import-progress",
-		max: r,
-		...e.kind === "contacts" ? { value: n } : {}
-	}), c("p", {
+		max: a,
+		...n.kind === "contacts" ? { value: i } : {}
+	}), t("p", {
 		id: "import-progress",
 		role: "status",
-		children: e.isRetrying.value ? O("progress.retrying") : O("progress", {
-			done: n,
-			count: r
+		children: n.isRetrying.value ? O("progress.retrying") : O("progress", {
+			done: i,
+			count: a
 		})
 	})] });
 }
-function ee({ job: e, result: t }) {
-	let { imported: n, version: r, passwords: i, rejected: a } = t, o = l(null);
-	return S(() => o.current?.focus(), []), c("section", { children: [
-		c("h2", {
-			ref: o,
+function ee({ job: r, result: i }) {
+	let { imported: a, version: o, passwords: s, rejected: l } = i, u = S(null);
+	return n(() => u.current?.focus(), []), t("section", { children: [
+		t("h2", {
+			ref: u,
 			tabIndex: -1,
-			children: O("done", { count: n })
+			children: O("done", { count: a })
 		}),
-		r !== void 0 && c("p", { children: O("done.version", { version: String(r) }) }),
-		i.length > 0 && c(T, {
+		o !== void 0 && t("p", { children: O("done.version", { version: String(o) }) }),
+		s.length > 0 && t(T, {
 			kind: "warning",
-			children: O("done.passwords", { count: i.length })
+			children: O("done.passwords", { count: s.length })
 		}),
-		a.length > 0 && c("h3", { children: O("done.rejected") }),
-		a.length > 0 && c(K, {
-			rows: a,
+		l.length > 0 && t("h3", { children: O("done.rejected") }),
+		l.length > 0 && t(K, {
+			rows: l,
 			order: [],
 			label: O("done.rejected")
 		}),
-		c("div", {
+		t("div", {
 			class: "admin-toolbar",
-			children: [i.length > 0 && c(s, {
+			children: [s.length > 0 && t(e, {
 				primary: !0,
-				icon: m,
+				icon: c,
 				onClick: () => {
-					v(i), e.hasSavedPasswords.value = !0;
+					g(s), r.hasSavedPasswords.value = !0;
 				},
 				children: O("done.download")
-			}), c(s, {
-				disabled: e.isUnfinished.value,
-				onClick: () => J.value = new H(e.kind),
+			}), t(e, {
+				disabled: r.isUnfinished.value,
+				onClick: () => J.value = new H(r.kind),
 				children: O("again")
 			})]
 		})

@@ -1,95 +1,110 @@
-import { I as e, M as t, P as n, Sr as r, Vn as i, Zt as a, ar as o, gn as s, sr as c, xn as l } from "./shared.js";
-import { t as u } from "./contacts.js";
-import { i as d, n as f } from "./labels.js";
-import { n as p, t as m } from "./Pager.js";
+import { $t as e, Cn as t, I as n, P as r, R as i, Un as a, lr as o, sr as s, vn as c, wr as l, yr as u } from "./shared.js";
+import { t as d } from "./contacts.js";
+import { i as f, n as p } from "./labels.js";
+import { r as m, t as h } from "./Pager.js";
+// src/desk/inbox/browse.ts
+var g = 20, _ = (e) => Number.parseInt(e.slice(0, 4), 16) / 65536;
+async function v(e, t, n) {
+	let r = await n(e), i = [...r.contacts], a = !e && _(r.cursor ?? "ffff") * g >= 1;
+	for (let e = 1; r.cursor && e < 40 && (a || i.length < t); e += 1) r = await n(r.cursor), i.push(...r.contacts);
+	return {
+		contacts: i,
+		cursor: r.cursor
+	};
+}
 // src/desk/inbox/Directory.tsx
-var h = 250, g = 50, _ = [
+var y = 250, b = 100, x = 50, S = [
 	"email",
 	"phone",
 	"customer"
 ];
-function v({ opened: e }) {
-	let t = c(""), n = t.value.trim().length >= 2;
-	return a("section", {
+function C({ opened: n }) {
+	let r = o(""), i = r.value.trim().length >= 2;
+	return e("section", {
 		class: "sheet wide list-sheet",
-		"aria-label": i("page.contacts"),
-		children: [a("header", { children: [a("h2", { children: i("page.contacts") }), a("label", {
+		"aria-label": a("page.contacts"),
+		children: [e("header", { children: [e("h2", { children: a("page.contacts") }), e("label", {
 			class: "row contact-search",
-			children: [p("contacts.search"), a("input", {
+			children: [m("contacts.search"), e("input", {
 				type: "search",
 				class: "field",
 				dir: "auto",
 				maxLength: 100,
-				placeholder: p("contacts.example"),
-				onInput: ({ currentTarget: e }) => t.value = e.value
+				placeholder: m("contacts.example"),
+				onInput: ({ currentTarget: e }) => r.value = e.value
 			})]
-		})] }), n ? a(y, {
-			text: t.value,
-			opened: e
-		}) : l.value ? a(S, { opened: e }) : a(C, {
+		})] }), i ? e(w, {
+			text: r.value,
+			opened: n
+		}) : t.value ? e(D, { opened: n }) : e(O, {
 			contacts: [],
-			status: p("contacts.type"),
-			opened: e
+			status: m("contacts.type"),
+			opened: n
 		})]
 	});
 }
-function y({ text: t, opened: n }) {
-	let { contacts: r, error: i, isDone: o } = u(t, n.value);
-	if (i) return a(e, { text: i });
+function w({ text: t, opened: n }) {
+	let { contacts: r, error: a, isDone: o } = d(t, n.value);
+	if (a) return e(i, { text: a });
 	let s = r.length;
-	return a(C, {
+	return e(O, {
 		contacts: r,
-		status: p(o ? s === 0 ? "contacts.none" : s < g ? "contacts.count" : "contacts.first" : "loading", { count: s }),
+		status: m(o ? s === 0 ? "contacts.none" : s < x ? "contacts.count" : "contacts.first" : "loading", { count: s }),
 		opened: n
 	});
 }
-async function b(e) {
-	let t = await s("GET /v1/contacts/directory", { query: {
+async function T(e) {
+	let t = await v(e, b, (e) => c("GET /v1/contacts/directory", { query: {
 		cursor: e,
-		limit: h
-	} }), { compare: n } = new Intl.Collator(o.peek(), { numeric: !0 });
-	return t.contacts.sort((e, t) => n(x(e), x(t))), t;
+		limit: y
+	} })), { compare: n } = new Intl.Collator(s.peek(), { numeric: !0 });
+	return t.contacts.sort((e, t) => n(E(e), E(t))), t;
 }
-var x = (e) => e.attributes?.name ?? f(e);
-function S({ opened: i }) {
-	let o = c([]), s = o.value.at(-1) ?? "", { data: l, problem: u } = n(() => b(s), s, i.value);
-	if (u.value) return a(e, { text: t(u.value) });
-	let { value: d } = l, f = d?.contacts.length ?? 0, [h, g] = s || d?.cursor ? ["contacts.paged", "page.empty"] : ["contacts.count", "contacts.empty"];
-	return a(r, { children: [a(C, {
-		contacts: d?.contacts ?? [],
-		status: d ? p(f ? h : g, { count: f }) : p("loading"),
-		opened: i
-	}), a(m, {
-		cursors: o,
-		next: d?.cursor
+var E = (e) => e.attributes?.name ?? p(e);
+function D({ opened: t }) {
+	let a = o([]), s = a.value.at(-1) ?? "", c = o([]), d = u({
+		isOpen: !1,
+		closed: 0
+	}).current;
+	d.isOpen && !t.value && (d.closed += 1), d.isOpen = !!t.value;
+	let { data: f, problem: p } = n(() => T(s), s, d.closed);
+	if (p.value) return e(i, { text: r(p.value) });
+	let { value: g } = f, _ = g?.contacts.length ?? 0, v = !!(s || g?.cursor), y = v ? 0 : Number(c.value.at(-1) ?? 0), x = v ? _ : y + b, [S, C] = v ? ["contacts.paged", "page.empty"] : ["contacts.count", "contacts.empty"];
+	return e(l, { children: [e(O, {
+		contacts: g?.contacts.slice(y, x) ?? [],
+		status: g ? m(_ ? S : C, { count: _ }) : m("loading"),
+		opened: t
+	}, y), e(h, {
+		cursors: v ? a : c,
+		next: x < _ ? String(x) : g?.cursor
 	})] });
 }
-function C({ contacts: e, status: t, opened: n }) {
-	return a("div", {
+function O({ contacts: t, status: n, opened: r }) {
+	return e("div", {
 		class: "list-rows",
-		children: [a("p", {
+		children: [e("p", {
 			role: "status",
-			children: t
-		}), e.length > 0 && a("table", {
+			children: n
+		}), t.length > 0 && e("table", {
 			class: "list-table",
-			children: [a("thead", { children: a("tr", { children: [a("th", {
+			children: [e("thead", { children: e("tr", { children: [e("th", {
 				scope: "col",
 				class: "cell-customer",
-				children: d("field.name")
-			}), _.map((e) => a("th", {
+				children: f("field.name")
+			}), S.map((t) => e("th", {
 				scope: "col",
-				class: `cell-of-${e}`,
-				children: d(`field.${e}`)
-			}, e))] }) }), a("tbody", { children: e.map((e) => a("tr", { children: [a("th", {
+				class: `cell-of-${t}`,
+				children: f(`field.${t}`)
+			}, t))] }) }), e("tbody", { children: t.map((t) => e("tr", { children: [e("th", {
 				scope: "row",
 				class: "cell-customer",
-				children: a("button", {
+				children: e("button", {
 					type: "button",
-					onClick: () => n.value = e,
-					children: a("bdi", { children: x(e) })
+					onClick: () => r.value = t,
+					children: e("bdi", { children: E(t) })
 				})
-			}), _.map((t) => a("td", { children: e.identifiers.find((e) => e.kind === t)?.value }, t))] }, e.contact_id)) })]
+			}), S.map((n) => e("td", { children: t.identifiers.find((e) => e.kind === n)?.value }, n))] }, t.contact_id)) })]
 		})]
 	});
 }
-export { v as Directory };
+export { C as Directory };

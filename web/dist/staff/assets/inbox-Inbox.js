@@ -1,42 +1,61 @@
-import { $t as e, F as t, Ft as n, Gn as r, I as i, In as a, J as o, Jt as s, L as c, M as l, N as u, Nn as d, P as f, Q as p, Qt as m, Sr as h, T as g, Vn as _, Y as v, Z as y, Zt as b, _r as x, cn as ee, dt as te, gn as S, ir as C, ln as w, mn as ne, mr as re, pn as T, pr as E, qn as D, rn as O, sn as k, sr as A, st as j, un as ie, vr as M, wn as N, xn as P, xr as F } from "./shared.js";
-import { c as ae, d as oe, f as I, n as L, r as R, s as z, v as B } from "./work.js";
-import { n as V, t as H } from "./Pager.js";
-import { a as U, r as W } from "./talk.js";
-import { N as G, o as K } from "./channels.js";
+import { $ as e, $t as t, Cn as n, Cr as r, D as i, En as a, F as o, Fn as s, I as c, L as l, Lt as u, Mn as d, P as f, R as p, Rn as m, Un as h, X as g, Xt as _, Yn as v, Z as y, an as b, br as x, dn as S, en as C, et as w, fn as ee, gn as T, gr as te, hn as E, hr as D, ln as O, lr as k, lt as A, or as j, pt as ne, qn as re, tn as M, un as ie, vn as N, wr as P, yr as F, z as I } from "./shared.js";
+import { F as L, f as ae, t as R } from "./channels.js";
+import { c as oe, d as se, f as ce, i as le, n as z, r as B, v as V } from "./work.js";
+import { n as H, r as U, t as W } from "./Pager.js";
+import { a as ue, r as de } from "./talk.js";
+import { n as et, t as tt } from "./FollowUpSheet.js";
 // src/desk/inbox/actions.ts
-var q = ({ session: e }, t) => ({
+var G = ({ session: e }, t) => ({
 	path: { session: e },
 	body: {
-		id: a(),
+		id: m(),
 		...t
 	}
-}), J = async (e) => (await N("POST /v1/sessions/{session}/pull", q(e, e.agent ? { from: e.agent } : {})), V("done.taken")), se = ({ target: e, label: t }) => async (n) => {
-	let r = C(t), i = "agent" in e && n.status === "parked" ? await ue(n) : null;
-	return "agent" in e && i ? (await N("POST /v1/sessions/{session}/park", q(n, {
-		...i,
-		workbin: `agent:${e.agent}`
-	})), V("done.moved", { name: r })) : (await N("POST /v1/sessions/{session}/transfer", q(n, e)), V("done.transferred", { name: r }));
-}, ce = (e) => async (t) => (await N("POST /v1/sessions/{session}/tags", q(t, { add: [e] })), V("done.tagged", { name: T(e) })), le = (e) => async (t) => {
-	if (t.status === "follow_up") return await N("POST /v1/follow-ups/{session}/dismiss", { path: { session: t.session } }), V("done.dismissed");
-	await N("POST /v1/sessions/{session}/conclude", q(t, e ? { disposition: e } : {}));
+}), K = async (e) => (await a("POST /v1/sessions/{session}/pull", G(e, e.agent ? { from: e.agent } : {})), U("done.taken"));
+async function q({ session: e, status: t, agent: n, readable: r }) {
+	if (!r || t === "follow_up") return;
+	let i = await N("GET /v1/inbox/{session}", { path: { session: e } });
+	if (i.status === "active" && i.agent !== n) throw new J(U("failed.taken", { name: j(C(i.agent ?? "")) }));
+	if (t === "parked" && i.status === "waiting") throw new J(U("failed.woken"));
+}
+var J = class extends Error {};
+async function nt(e, t, n) {
+	let r = n ? { due: new Date(s.now() + n).toISOString() } : null, i = e.status === "parked" ? await X(e) : r;
+	if (!i) return !1;
+	try {
+		return await a("POST /v1/sessions/{session}/park", G(e, {
+			...i,
+			workbin: `agent:${t}`
+		})), !0;
+	} catch (e) {
+		if (e instanceof d && e.code === "not_async") return !1;
+		throw e;
+	}
+}
+var rt = ({ target: e, label: t }, n) => async (r) => {
+	let i = j(t);
+	return await q(r), "agent" in e && await nt(r, e.agent, n) ? U("done.moved", { name: i }) : (await a("POST /v1/sessions/{session}/transfer", G(r, e)), U("agent" in e ? "done.offered" : "done.transferred", { name: i }));
+}, it = (e) => async (t) => (await a("POST /v1/sessions/{session}/tags", G(t, { add: [e] })), U("done.tagged", { name: E(e) })), at = (e) => async (t) => {
+	if (t.status === "follow_up") return await a("POST /v1/follow-ups/{session}/dismiss", { path: { session: t.session } }), U("done.dismissed");
+	await q(t), await a("POST /v1/sessions/{session}/conclude", G(t, e ? { disposition: e } : {}));
 	let n = await Y(t).catch(() => null);
-	return V(n?.state === "online" ? "done.left" : "done.closed");
-}, Y = ({ session: e }) => S("GET /v1/sessions/{session}", { path: { session: e } });
-async function ue(e) {
-	let { seq: t } = await Y(e), { parked: n } = await S("GET /v1/records/{session}", { path: { session: e.session } });
-	return n && Date.parse(n.due) > d.now() ? {
+	return U(n?.state === "online" ? "done.left" : "done.closed");
+}, Y = ({ session: e }) => N("GET /v1/sessions/{session}", { path: { session: e } });
+async function X(e) {
+	let { seq: t } = await Y(e), { parked: n } = await N("GET /v1/records/{session}", { path: { session: e.session } });
+	return n && Date.parse(n.due) > s.now() ? {
 		after: t,
 		due: n.due,
 		on_due: n.on_due
 	} : null;
 }
-function X(e) {
-	let { code: n } = e;
-	return n === "not_assigned" || n === "not_in_session" ? V("failed.notYours") : n === "session_closed" || n === "session_stopped" ? V("failed.ended") : n === "no_target" ? V("failed.target") : t(e);
+function Z(e) {
+	let { code: t } = e;
+	return t === "not_assigned" || t === "not_in_session" ? U("failed.notYours") : t === "session_closed" || t === "session_stopped" ? U("failed.ended") : t === "no_target" ? U("failed.target") : l(e);
 }
-var de = class {
+var ot = class {
 	constructor() {
-		this.selected = E([]), this.results = E([]), this.total = E(0);
+		this.selected = D([]), this.results = D([]), this.total = D(0);
 	}
 	get isRunning() {
 		return this.results.value.length < this.total.value;
@@ -55,328 +74,370 @@ var de = class {
 			}), (e) => ({
 				entry: n,
 				isDone: !1,
-				text: l(e, X)
+				text: e instanceof J ? e.message : f(e, Z)
 			}));
 			this.results.value = [...this.results.value, e], e.isDone && this.select([n.session], !1);
 		}
 	}
-}, et = {
-	assign: function({ entries: e, onRun: t, onClose: n }) {
-		I();
-		let r = A(""), i = oe(O.value), a = U(i, r.value), o = a && "agent" in a.target && e.every(({ status: e }) => e === "parked");
-		return b(c, {
-			title: V("assign.title", { count: e.length }),
-			action: V("assign"),
-			disabled: !a,
-			onSubmit: () => a && t(se(a)),
-			onClose: n,
+}, st = [
+	1,
+	4,
+	24
+], ct = 36e5, lt = {
+	assign: function({ entries: e, onRun: n, onClose: r }) {
+		ce();
+		let i = k(""), a = se(b.value), o = ue(a, i.value), s = b.value?.agents.find((e) => o && "agent" in o.target && e.agent === o.target.agent), c = e.filter(({ status: e }) => e !== "parked").length, l = k(null), u = s?.state === "ready" && s.load + c <= s.capacity, d = s && c > 0 ? l.value ?? (u ? 0 : 4) : 0;
+		return t(I, {
+			title: U("assign.title", { count: e.length }),
+			action: U("assign"),
+			disabled: !o,
+			onSubmit: () => o && n(rt(o, d * ct)),
+			onClose: r,
 			children: [
-				b("p", {
-					class: "soft",
-					children: V("assign.hint")
-				}),
-				b(W, {
+				t(de, {
 					name: "target",
-					label: B("transfer.to"),
-					choices: i,
-					text: r.value,
-					onText: (e) => r.value = e
+					label: V("transfer.to"),
+					choices: a,
+					text: i.value,
+					onText: (e) => i.value = e
 				}),
-				b("p", {
+				s && c > 0 && t(w, {
+					label: U("assign.how"),
+					value: String(d),
+					choices: [0, ...st].map((e) => ({
+						value: String(e),
+						label: U(e ? "assign.keep" : "assign.offer", { count: e })
+					})),
+					onChange: ({ currentTarget: e }) => l.value = Number(e.value)
+				}),
+				d > 0 && t("p", {
+					class: "soft",
+					children: U("assign.kept")
+				}),
+				s && c < e.length && t("p", {
+					class: "soft",
+					children: U("assign.hint")
+				}),
+				t("p", {
 					class: "availability",
 					role: "status",
-					children: !o && a?.warning
+					children: (!s || c > 0 && d === 0) && o?.warning
 				})
 			]
 		});
 	},
-	tag: function({ entries: t, onRun: n, onClose: r }) {
-		return b(c, {
-			title: V("tag.title", { count: t.length }),
-			action: B("tags.add"),
-			onSubmit: (e) => n(ce(String(e.get("tag")))),
+	tag: function({ entries: e, onRun: n, onClose: r }) {
+		return t(I, {
+			title: U("tag.title", { count: e.length }),
+			action: V("tags.add"),
+			onSubmit: (e) => n(it(String(e.get("tag")))),
 			onClose: r,
-			children: b(p, {
+			children: t(w, {
 				name: "tag",
-				label: V("tag.name"),
-				choices: e().map((e) => ({
+				label: U("tag.name"),
+				choices: M().map((e) => ({
 					value: e,
-					label: T(e)
+					label: E(e)
 				}))
 			})
 		});
 	},
-	close: function({ entries: e, onRun: t, onClose: n }) {
-		let r = e.filter(({ status: e }) => e !== "follow_up").map(({ service: e }) => w(e)?.dispositions ?? []), i = [...new Set(r.flat())].filter((e) => r.every((t) => t.length === 0 || t.includes(e)));
-		return b(c, {
-			title: V("close.title", { count: e.length }),
-			action: V("close"),
-			onSubmit: (e) => t(le(String(e.get("disposition") ?? ""))),
-			onClose: n,
-			children: [b("p", { children: V("close.hint") }), i.length > 0 && b(p, {
+	close: function({ entries: e, onRun: n, onClose: r }) {
+		let i = e.filter(({ status: e }) => e !== "follow_up").map(({ service: e }) => S(e)?.dispositions ?? []), a = [...new Set(i.flat())].filter((e) => i.every((t) => t.length === 0 || t.includes(e)));
+		return t(I, {
+			title: U("close.title", { count: e.length }),
+			action: U("close"),
+			onSubmit: (e) => n(at(String(e.get("disposition") ?? ""))),
+			onClose: r,
+			children: [t("p", { children: U("close.hint") }), a.length > 0 && t(w, {
 				name: "disposition",
-				label: B("finish.result"),
-				emptyLabel: V("close.none"),
-				choices: i.map((e) => ({
+				label: V("finish.result"),
+				emptyLabel: U("close.none"),
+				choices: a.map((e) => ({
 					value: e,
-					label: ee(e)
+					label: ie(e)
 				}))
 			})]
 		});
 	}
 };
-function tt({ entries: t, isBusy: n, onRun: r }) {
-	let i = A(null), a = i.value && et[i.value], o = !n && t.some(({ status: e }) => e !== "closed"), s = !n && t.some(({ status: e }) => e !== "closed" && e !== "follow_up"), c = (e) => {
-		i.value = null, r(e);
+function ut({ entries: n, isBusy: r, onRun: i }) {
+	let a = k(null), o = a.value && lt[a.value], s = !r && n.some(({ status: e }) => e !== "closed"), c = !r && n.some(({ status: e }) => e !== "closed" && e !== "follow_up"), l = (e) => {
+		a.value = null, i(e);
 	};
-	return b("div", {
+	return t("div", {
 		class: "row",
 		role: "group",
-		"aria-label": V("actions"),
+		"aria-label": U("actions"),
 		children: [
-			b(y, {
+			t(e, {
+				small: !0,
+				disabled: !c,
+				onClick: () => l(K),
+				children: U("take")
+			}),
+			t(e, {
+				small: !0,
+				disabled: !c,
+				onClick: () => a.value = "assign",
+				children: U("assign")
+			}),
+			M().length > 0 && t(e, {
+				small: !0,
+				disabled: !c,
+				onClick: () => a.value = "tag",
+				children: U("tag")
+			}),
+			t(e, {
 				small: !0,
 				disabled: !s,
-				onClick: () => c(J),
-				children: V("take")
+				onClick: () => a.value = "close",
+				children: U("close")
 			}),
-			b(y, {
-				small: !0,
-				disabled: !s,
-				onClick: () => i.value = "assign",
-				children: V("assign")
-			}),
-			e().length > 0 && b(y, {
-				small: !0,
-				disabled: !s,
-				onClick: () => i.value = "tag",
-				children: V("tag")
-			}),
-			b(y, {
-				small: !0,
-				disabled: !o,
-				onClick: () => i.value = "close",
-				children: V("close")
-			}),
-			a && b(a, {
-				entries: t,
-				onRun: c,
-				onClose: () => i.value = null
+			o && t(o, {
+				entries: n,
+				onRun: l,
+				onClose: () => a.value = null
 			})
 		]
 	});
 }
-function nt({ bulk: e }) {
-	let t = x(null), [n, r] = [e.total.value, e.results.value], [i, a] = [r.filter(({ isDone: e }) => e), r.filter(({ isDone: e }) => !e)];
-	return F(() => {
-		document.activeElement?.matches("body, .list-tools button") && t.current?.focus();
-	}, [r]), n === 0 ? null : b("section", {
-		ref: t,
+function dt({ bulk: n }) {
+	let a = F(null), [o, s] = [n.total.value, n.results.value], [c, l] = [s.filter(({ isDone: e }) => e), s.filter(({ isDone: e }) => !e)];
+	return r(() => {
+		document.activeElement?.matches("body, .list-tools button") && a.current?.focus();
+	}, [s]), o === 0 ? null : t("section", {
+		ref: a,
 		class: "bulk-results",
-		"aria-label": V("results"),
+		"aria-label": U("results"),
 		tabIndex: -1,
-		children: [b("div", {
+		children: [t("div", {
 			class: "row",
-			children: [b("b", {
+			children: [t("b", {
 				class: "grow",
 				role: "status",
-				children: e.isRunning ? V("results.running", {
-					number: r.length + 1,
-					total: n
-				}) : V("results.done", {
-					done: i.length,
-					total: n
+				children: n.isRunning ? U("results.running", {
+					number: s.length + 1,
+					total: o
+				}) : U("results.done", {
+					done: c.length,
+					total: o
 				})
-			}), b(y, {
+			}), t(e, {
 				bare: !0,
 				small: !0,
-				icon: te,
-				iconLabel: V("results.hide"),
-				disabled: e.isRunning,
-				onClick: () => e.total.value = 0
+				icon: ne,
+				iconLabel: U("results.hide"),
+				disabled: n.isRunning,
+				onClick: () => n.total.value = 0
 			})]
-		}), b("ul", { children: [...a, ...i].map(({ entry: { session: e, nick: t }, isDone: n, text: r }) => b("li", {
-			class: n ? "" : "failed",
-			children: [b(n ? j : s, {}), b("span", { children: [
-				b("bdi", { children: g(t, e) }),
+		}), t("ul", { children: [...l, ...c].map(({ entry: { session: e, nick: n }, isDone: r, text: a }) => t("li", {
+			class: r ? "" : "failed",
+			children: [t(r ? A : _, {}), t("span", { children: [
+				t("bdi", { children: i(n, e) }),
 				": ",
-				r
+				a
 			] })]
 		}, e)) })]
 	});
 }
 // src/desk/inbox/Entries.tsx
-var rt = [
+var en = [
 	"customer",
 	"status",
 	"owner",
 	"queue",
 	"time"
-];
-function Z({ entries: e, bulk: t, onOpen: n }) {
-	let r = e.map(({ session: e }) => e), i = r.filter((e) => t.selected.value.includes(e)).length;
-	return b("table", {
+], tn = 3600;
+function nn({ entries: e, bulk: n, onOpen: r }) {
+	let i = e.map(({ session: e }) => e), a = i.filter((e) => n.selected.value.includes(e)).length;
+	return t("table", {
 		class: "list-table selectable",
-		children: [b("thead", { children: b("tr", { children: [b("td", {
+		children: [t("thead", { children: t("tr", { children: [t("td", {
 			class: "cell-select",
-			children: b("label", { children: b("input", {
+			children: t("label", { children: t("input", {
 				type: "checkbox",
-				"aria-label": V("select.all"),
-				checked: i === r.length,
-				indeterminate: i > 0 && i < r.length,
-				onChange: ({ currentTarget: e }) => t.select(r, e.checked)
+				"aria-label": U("select.all"),
+				checked: a === i.length,
+				indeterminate: a > 0 && a < i.length,
+				onChange: ({ currentTarget: e }) => n.select(i, e.checked)
 			}) })
-		}), rt.map((e) => b("th", {
+		}), en.map((e) => t("th", {
 			scope: "col",
 			class: `cell-${e}`,
-			children: V(`column.${e}`)
-		}, e))] }) }), b("tbody", { children: e.map((e) => b(it, {
+			children: U(`column.${e}`)
+		}, e))] }) }), t("tbody", { children: e.map((e) => t(an, {
 			entry: e,
-			bulk: t,
-			onOpen: n
+			bulk: n,
+			onOpen: r
 		}, e.session)) })]
 	});
 }
-var Q = ({ agent: e, workbin: t }) => t ? ne(t) : m(e ?? "");
-function it({ entry: e, bulk: t, onOpen: n }) {
-	let { session: r, status: i, queue: a, channel: o, tags: s, overdue: c } = e, l = g(e.nick, r), u = t.selected.value.includes(r);
-	return b("tr", {
-		class: u ? "selected" : "",
+var Q = ({ agent: e, workbin: t }) => t ? T(t) : C(e ?? "");
+function rn({ session: e, readable: t, status: i }) {
+	let a = k(null);
+	return r(() => {
+		let r = t && (i !== "follow_up" || n.value);
+		return R(e, () => r).then((e) => {
+			r && (a.value = e);
+		}), () => {
+			r = !1;
+		};
+	}, [
+		e,
+		t,
+		i === "unassigned",
+		ae.value
+	]), a.value;
+}
+function an({ entry: e, bulk: n, onOpen: r }) {
+	let { session: a, status: o, queue: s, channel: c, tags: l, overdue: u } = e, d = rn(e), f = e.nick || (d?.nick ?? ""), p = i(f, a), m = n.selected.value.includes(a);
+	return t("tr", {
+		class: m ? "selected" : "",
 		children: [
-			b("td", {
+			t("td", {
 				class: "cell-select",
-				children: b("label", { children: b("input", {
+				children: t("label", { children: t("input", {
 					type: "checkbox",
-					"aria-label": V("select", { name: l }),
-					checked: u,
-					onChange: ({ currentTarget: e }) => t.select([r], e.checked)
+					"aria-label": U("select", { name: p }),
+					checked: m,
+					onChange: ({ currentTarget: e }) => n.select([a], e.checked)
 				}) })
 			}),
-			b("th", {
+			t("th", {
 				scope: "row",
 				class: "cell-customer",
-				children: b("div", {
+				children: [t("div", {
 					class: "row",
 					children: [
-						b("button", {
+						t("button", {
 							type: "button",
-							id: `entry-${r}`,
-							onClick: () => n(e),
-							children: b("bdi", { children: l })
+							id: `entry-${a}`,
+							onClick: () => r({
+								...e,
+								nick: f
+							}),
+							children: t("bdi", { children: p })
 						}),
-						b(G, {
-							channel: o ?? void 0,
+						t(L, {
+							channel: c ?? void 0,
 							bare: !0
 						}),
-						s.map((e) => b("span", {
+						l.map((e) => t("span", {
 							class: "chip",
-							children: T(e)
+							children: E(e)
 						}, e))
 					]
-				})
+				}), e.readable && t("p", {
+					class: "first-message cut",
+					dir: "auto",
+					children: d?.text
+				})]
 			}),
-			b("td", { children: [
-				V(`status.${i}`),
+			t("td", { children: [
+				U(`status.${o}`),
 				" ",
-				c && b("b", {
+				u && t("b", {
 					class: "failed",
-					children: B("line.overdue")
+					children: V("line.overdue")
 				})
 			] }),
-			b("td", { children: Q(e) || null }),
-			b("td", { children: a && k(a) }),
-			b("td", {
+			t("td", { children: Q(e) || null }),
+			t("td", { children: s && O(s) }),
+			t("td", {
 				class: "cell-time",
-				children: b(at, { entry: e })
+				children: t(on, { entry: e })
 			})
 		]
 	});
 }
-function at({ entry: { status: e, at: t } }) {
-	if (e === "waiting") return b(h, { children: V("waited", { time: D(v(t)) }) });
-	let n = r(t, o.value);
-	return b(h, { children: e === "parked" ? V("due", { time: n }) : n });
+function on({ entry: { status: e, at: n } }) {
+	if (e === "waiting" && y(n) < tn) return t(P, { children: U("waited", { time: v(y(n)) }) });
+	let r = re(n, g.value);
+	return t(P, { children: e === "parked" ? U("due", { time: r }) : e === "waiting" ? U("since", { time: r }) : r });
 }
 // src/desk/inbox/Reader.tsx
-var ot = (e) => e?.focus();
-function st({ desk: e, entry: t, onClose: r }) {
-	let { session: i, status: a, service: o, channel: s, readable: c } = t, l = g(t.nick, i), u = a === "follow_up", d = f(async () => u ? S("GET /v1/follow-ups/{session}", { path: { session: i } }) : null, i);
-	if (d.data.value) return b(ae, {
-		desk: e,
-		entry: d.data.value.entry,
-		onClose: r
+var sn = (e) => e?.focus();
+function cn({ desk: n, entry: r, onClose: a }) {
+	let { session: o, status: s, service: l, channel: d, readable: f } = r, p = i(r.nick, o), m = s === "follow_up", h = c(async () => m ? N("GET /v1/follow-ups/{session}", { path: { session: o } }) : null, o);
+	if (h.data.value) return t(tt, {
+		desk: n,
+		entry: h.data.value.entry,
+		onClose: a
 	});
-	let p = u ? B(d.problem.value ? "followUp.gone" : "past.loads") : V("unreadable");
-	return b("section", {
-		ref: ot,
+	let g = m ? V(h.problem.value ? "followUp.gone" : "past.loads") : U("unreadable");
+	return t("section", {
+		ref: sn,
 		tabIndex: -1,
 		class: "sheet wide preview-sheet inbox-reader",
-		"aria-label": B("sheet.title", { name: l }),
+		"aria-label": V("sheet.title", { name: p }),
 		children: [
-			b("header", { children: [
-				b(y, {
+			t("header", { children: [
+				t(e, {
 					bare: !0,
 					small: !0,
-					iconLabel: V("back"),
-					onClick: r,
-					children: b(n, { class: "back-arrow" })
+					iconLabel: U("back"),
+					onClick: a,
+					children: t(u, { class: "back-arrow" })
 				}),
-				b("h2", {
+				t("h2", {
 					class: "cut",
 					dir: "auto",
-					children: l
+					children: p
 				}),
-				b(G, { channel: s ?? void 0 }),
-				b("span", {
+				t(L, { channel: d ?? void 0 }),
+				t("span", {
 					class: "soft cut grow",
-					children: ie(o)
+					children: ee(l)
 				})
 			] }),
-			c && !u ? b(z, { session: i }) : b("div", {
+			f && !m ? t(oe, { session: o }) : t("div", {
 				class: "empty",
-				children: b("p", {
+				children: t("p", {
 					role: "status",
-					children: p
+					children: g
 				})
 			}),
-			!u && b(ct, {
-				desk: e,
-				entry: t
+			!m && t(ln, {
+				desk: n,
+				entry: r,
+				onClose: a
 			})
 		]
 	});
 }
-function ct({ desk: e, entry: t }) {
-	let { busy: n, error: r, run: a } = u(X), { session: o, status: s, channel: c, nick: l } = t, d = () => J(t).then(() => e.showAssigned(o)), f = async (t) => {
-		let { address: n } = await K(o);
-		e.newMessage.value = {
-			name: l,
-			channel: t,
-			identifiers: [{
-				kind: "channel",
-				scope: t,
-				value: n,
-				verified: !1
-			}]
-		};
-	}, p = s === "waiting" || s === "parked" || P.value && ["active", "unassigned"].includes(s), m = [V(`status.${s}`), Q(t)].filter(Boolean).join(" · ");
-	return b("div", {
+function ln({ desk: i, entry: a, onClose: s }) {
+	let { busy: c, error: l, run: u } = o(Z), { session: d, status: f } = a, m = k(null), h = () => K(a).then(() => i.showAssigned(d)), g = async () => {
+		m.value = await N("GET /v1/records/{session}/reach", { path: { session: d } });
+	};
+	if (r(() => {
+		m.value && document.querySelector(".inbox-reader form :is(textarea, select, button)")?.focus();
+	}, [m.value]), m.value) return t(et, {
+		desk: i,
+		session: d,
+		reach: m.value,
+		status: "",
+		isReopening: !0,
+		onClose: s
+	});
+	let _ = f === "waiting" || f === "parked" || n.value && ["active", "unassigned"].includes(f), v = [U(`status.${f}`), Q(a)].filter(Boolean).join(" · ");
+	return t("div", {
 		class: "done row",
 		children: [
-			b("div", {
+			t("div", {
 				class: "grow",
-				children: [s === "closed" && !c ? V("closed.web") : m, b(i, { text: r.value })]
+				children: [v, t(p, { text: l.value })]
 			}),
-			p && b(y, {
+			_ && t(e, {
 				primary: !0,
-				disabled: n.value,
-				onClick: () => void a(d),
-				children: s === "parked" ? B("workbin.resume") : V(s === "active" ? "takeOver" : "take")
+				disabled: c.value,
+				onClick: () => void u(h),
+				children: f === "parked" ? V("workbin.resume") : U(f === "active" ? "takeOver" : "take")
 			}),
-			s === "closed" && c && b(y, {
+			f === "closed" && t(e, {
 				primary: !0,
-				onClick: () => void a(() => f(c)),
-				children: V("reopen")
+				onClick: () => void u(g),
+				children: U("reopen")
 			})
 		]
 	});
@@ -388,93 +449,112 @@ var $ = [
 	"parked",
 	"follow_up",
 	"all"
-], lt = 5e3, ut = 1200;
-function dt({ desk: e }) {
-	let t = $.find((e) => e === L.value) ?? "mine", n = A(null), r = x(""), { value: i } = n;
-	M(() => {
-		i ? r.current = i.session : document.getElementById(`entry-${r.current}`)?.focus();
-	}, [i]), M(() => {
-		n.value = null;
-	}, [L.value]);
-	let a = function(e) {
-		let t = (e) => P.value || O.value?.queues.some(({ queue: t, pull: n }) => n && t === e);
+], un = 5e3, dn = 1200;
+function er({ desk: e }) {
+	let i = $.find((e) => e === z.value) ?? (n.value ? "waiting" : "mine"), a = k(null), s = F(""), { value: c } = a;
+	x(() => {
+		c ? s.current = c.session : document.getElementById(`entry-${s.current}`)?.focus();
+	}, [c]), x(() => {
+		a.value = null;
+	}, [z.value]);
+	let l = (t) => {
+		e.isActive(t.session) ? e.choose(t.session) : a.value = t;
+	}, u = o();
+	r(() => {
+		let { value: e } = B;
+		e && (location.replace(`#inbox/${i}`), u.run(async () => {
+			let t = await N("GET /v1/inbox/{session}", { path: { session: e } });
+			l({
+				...t,
+				nick: t.nick || ((await R(e, () => !0))?.nick ?? "")
+			});
+		}));
+	}, [B.value]);
+	let d = function(e) {
+		let t = (e) => n.value || b.value?.queues.some(({ queue: t, pull: n }) => n && t === e);
 		return {
 			waiting: (e?.queues ?? []).reduce((e, n) => e + (t(n.queue) ? n.waiting : 0), 0),
 			follow_up: e?.follow_ups ?? 0
 		};
 	}(e.board.value);
-	return b(h, { children: [i && b(st, {
+	return t(P, { children: [c && t(cn, {
 		desk: e,
-		entry: i,
-		onClose: () => n.value = null
-	}, i.session), b("section", {
+		entry: c,
+		onClose: () => a.value = null
+	}, c.session), t("section", {
 		class: "sheet wide list-sheet",
-		"aria-label": _("page.inbox"),
-		hidden: !!i,
-		children: [b("header", { children: [b("h2", { children: _("page.inbox") }), b("nav", {
-			"aria-label": V("views"),
-			children: $.map((e) => b("a", {
-				href: `#inbox/${e}`,
-				"aria-current": e === t ? "true" : void 0,
-				children: [
-					V(`view.${e}`),
-					" ",
-					!!a[e] && b("span", {
-						class: "count",
-						children: a[e]
-					})
-				]
-			}, e))
-		})] }), b(en, {
-			desk: e,
-			view: t,
-			opened: n,
-			hasAny: !!a[t]
-		}, t)]
+		"aria-label": h("page.inbox"),
+		hidden: !!c,
+		children: [
+			t("header", { children: [t("h2", { children: h("page.inbox") }), t("nav", {
+				"aria-label": U("views"),
+				children: $.map((e) => t("a", {
+					href: `#inbox/${e}`,
+					"aria-current": e === i ? "true" : void 0,
+					children: [
+						U(`view.${e}`),
+						" ",
+						!!d[e] && t("span", {
+							class: "count",
+							children: d[e]
+						})
+					]
+				}, e))
+			})] }),
+			t(p, { text: u.error.value }),
+			t(tr, {
+				desk: e,
+				view: i,
+				opened: a,
+				onOpen: l,
+				hasAny: !!d[i]
+			}, i)
+		]
 	})] });
 }
-function en({ desk: e, view: t, opened: n, hasAny: r }) {
-	let a = A(""), o = A([]), s = {
-		view: t,
-		agent: a.value,
-		cursor: o.value.at(-1) ?? ""
-	}, c = f(() => S("GET /v1/inbox", { query: s }), JSON.stringify(s), `${r} ${!n.value}`), u = re(() => new de(), [c]), d = () => c.data.value?.entries.filter(({ session: e }) => u.selected.value.includes(e)) ?? [];
-	F(() => R(() => d().length || n.value || void c.load(), lt), [c]);
-	let p = async (t) => {
-		await u.run(d(), t), e.workbins.refresh();
-		for (let e of [0, ut]) setTimeout(() => void c.load(), e);
-	}, m = (t) => {
-		e.isActive(t.session) ? e.choose(t.session) : n.value = t;
-	}, g = (e) => {
-		a.value = e, o.value = [];
-	}, [_, v, y] = [
-		c.data.value,
-		c.problem.value,
-		d()
+function tr({ desk: e, view: i, opened: a, onOpen: o, hasAny: s }) {
+	let l = k(""), u = k([]), d = {
+		view: i,
+		agent: l.value,
+		cursor: u.value.at(-1) ?? ""
+	}, m = (e) => N("GET /v1/inbox", { query: {
+		...d,
+		cursor: e
+	} }), h = c(() => H(d.cursor, m, ({ entries: e }) => e.length > 0), JSON.stringify(d), `${s} ${!a.value}`), g = te(() => new ot(), [h]), _ = () => h.data.value?.entries.filter(({ session: e }) => g.selected.value.includes(e)) ?? [];
+	r(() => le(() => _().length || a.value || void h.load(), un), [h]);
+	let v = async (t) => {
+		await g.run(_(), t), e.workbins.refresh();
+		for (let e of [0, dn]) setTimeout(() => void h.load(), e);
+	}, y = (e) => {
+		l.value = e, u.value = [];
+	}, [x, S, C] = [
+		h.data.value,
+		h.problem.value,
+		_()
 	];
-	return b(h, { children: [
-		b("div", {
+	return t(P, { children: [
+		t("div", {
 			class: "row list-tools",
 			children: [
-				b(tt, {
-					entries: y,
-					isBusy: u.isRunning,
-					onRun: (e) => void p(e)
+				t(ut, {
+					entries: C,
+					isBusy: g.isRunning,
+					onRun: (e) => void v(e)
 				}),
-				b("span", {
+				t("span", {
 					class: "soft grow",
-					children: y.length ? V("selected", { count: y.length }) : V(`order.${t}`)
+					children: C.length ? U("selected", { count: C.length }) : U(`order.${i}`)
 				}),
-				P.value && (t === "mine" || t === "all") && b("label", {
+				n.value && (i === "mine" || i === "all") && t("label", {
 					class: "row",
-					children: [V("agent"), b("select", {
+					children: [U("agent"), t("select", {
 						class: "field",
-						value: a.value,
-						onChange: ({ currentTarget: e }) => g(e.value),
-						children: [b("option", {
+						value: l.value,
+						onChange: ({ currentTarget: e }) => y(e.value),
+						children: [t("option", {
 							value: "",
-							children: V(`agent.${t}`)
-						}), O.value?.agents.map((e) => b("option", {
+							children: U(`agent.${i}`)
+						}), b.value?.agents.filter((t) => i === "all" || t.agent !== e.agent).map((e) => t("option", {
 							value: e.agent,
 							children: e.nick || e.agent
 						}, e.agent))]
@@ -482,27 +562,27 @@ function en({ desk: e, view: t, opened: n, hasAny: r }) {
 				})
 			]
 		}),
-		_?.partial && b("p", {
+		x?.partial && t("p", {
 			class: "notice",
-			children: V(t === "parked" ? "partial.parked" : "partial")
+			children: U(i === "parked" ? "partial.parked" : "partial")
 		}),
-		b(i, { text: v ? l(v) : "" }),
-		b("div", {
+		t(p, { text: S ? f(S) : "" }),
+		t("div", {
 			class: "list-rows",
-			children: _?.entries.length ? b(Z, {
-				entries: _.entries,
-				bulk: u,
-				onOpen: m
-			}) : b("p", {
+			children: x?.entries.length ? t(nn, {
+				entries: x.entries,
+				bulk: g,
+				onOpen: o
+			}) : t("p", {
 				role: "status",
-				children: _ ? V(_.cursor || s.cursor ? "page.empty" : `empty.${t}`) : !v && V("loading")
+				children: x ? U(x.cursor || d.cursor ? "page.empty" : `empty.${i}`) : !S && U("loading")
 			})
 		}),
-		b(nt, { bulk: u }),
-		b(H, {
-			cursors: o,
-			next: _?.cursor
+		t(dt, { bulk: g }),
+		t(W, {
+			cursors: u,
+			next: x?.cursor
 		})
 	] });
 }
-export { dt as Inbox };
+export { er as Inbox };

@@ -1,6 +1,6 @@
-import { ir as e, nr as t, rr as n } from "./shared.js";
+import { ar as e, ir as t, or as n } from "./shared.js";
 // src/contacts/i18n.ts
-var r = n({
+var r = e({
 	unnamed: "Unnamed contact",
 	verified: "Verified",
 	unverified: "Unverified",
@@ -54,6 +54,7 @@ var r = n({
 	"link.hint": "Only this conversation moves. Linking marks the customer as verified, so confirm their identity first.",
 	"link.go": "Link",
 	"link.named": "Link the conversation with {name}",
+	replaced: "corrected from {value}",
 	"duplicates.title": "Possible duplicates",
 	"members.title": "Merged contacts",
 	"members.split": "Split",
@@ -82,5 +83,5 @@ function a(e) {
 	let a = t.replace(/[._-]+/g, " ").trim();
 	return a.charAt(0).toLocaleUpperCase() + a.slice(1);
 }
-var o = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? r("unnamed"), s = ({ names: t, identifiers: n }) => n.slice(+!t.length, 3).map(({ value: t }) => e(t)).join(", ");
+var o = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? r("unnamed"), s = ({ names: e, identifiers: t, replaced_identifiers: i = [] }) => t.slice(+!e.length, 3).map(({ value: e }) => n(e)).concat(i.map(({ value: e }) => r("replaced", { value: e }))).join(", ");
 export { r as i, o as n, a as r, s as t };

@@ -1,12 +1,12 @@
-import { Gn as e, L as t, Nn as n, Q as r, Z as i, Zt as a, hn as o, ln as s, mn as c, mr as l, sr as u } from "./shared.js";
-import { a as d, i as f, o as p, v as m } from "./work.js";
+import { $ as e, $t as t, Fn as n, _n as r, dn as i, et as a, gn as o, gr as s, lr as c, qn as l, z as u } from "./shared.js";
+import { a as d, o as f, s as p, v as m } from "./work.js";
 // src/desk/parking/ParkDialog.tsx
 function h({ one: h, onClose: g }) {
-	let _ = l(() => n.now(), []), v = (s(h.facts.peek().service)?.park_for_s ?? 0) * 1e3, y = u(p(_ + v)), b = h.draft("park"), x = o.value.map(({ workbin: e }) => ({
+	let _ = s(() => n.now(), []), v = (i(h.facts.peek().service)?.park_for_s ?? 0) * 1e3, y = c(p(_ + v)), b = h.draft("park"), x = r.value.map(({ workbin: e }) => ({
 		value: e,
-		label: c(e)
+		label: o(e)
 	}));
-	return a(t, {
+	return t(u, {
 		title: m("park.long"),
 		action: m("park.go"),
 		onSubmit: (e) => {
@@ -20,29 +20,29 @@ function h({ one: h, onClose: g }) {
 		},
 		onClose: g,
 		children: [
-			a(r, {
+			t(a, {
 				label: m("park.due"),
 				type: "datetime-local",
 				required: !0,
 				min: p(_ + 6e4),
-				max: p(_ + f),
+				max: p(_ + d),
 				value: y.value,
 				onInput: ({ currentTarget: e }) => y.value = e.value
 			}),
-			a("div", {
+			t("div", {
 				class: "row presets",
-				children: d(_).map((t, n) => a(i, {
+				children: f(_).map((n, r) => t(e, {
 					small: !0,
-					onClick: () => y.value = p(t),
-					children: e(t, _)
-				}, n))
+					onClick: () => y.value = p(n),
+					children: l(n, _)
+				}, r))
 			}),
-			x.length > 0 && a(r, {
+			x.length > 0 && t(a, {
 				label: m("park.workbin"),
 				name: "workbin",
 				choices: x
 			}),
-			a(r, {
+			t(a, {
 				label: m("park.onDue"),
 				name: "on_due",
 				choices: [{
@@ -53,7 +53,7 @@ function h({ one: h, onClose: g }) {
 					label: m("park.close")
 				}]
 			}),
-			a(r, {
+			t(a, {
 				label: m("park.note"),
 				lines: 2,
 				value: b.value,

@@ -1,38 +1,38 @@
-import { N as e, Qt as t, Z as n, Zt as r, gn as i, sr as a, un as o, v as s, xr as c } from "./shared.js";
+import { $ as e, $t as t, Cr as n, F as r, en as i, fn as a, lr as o, v as s, vn as c } from "./shared.js";
 import { _ as l, i as u, l as d, w as f } from "./figures.js";
 // src/reports/parts/Comments.tsx
 function p({ selection: p }) {
-	let m = a([]), h = a(""), { busy: g, error: _, run: v } = e(), y = async () => {
+	let m = o([]), h = o(""), { busy: g, error: _, run: v } = r(), y = async () => {
 		let e = {
 			...d(p),
 			metric: "mean_score",
 			comments: !0,
 			cursor: h.value ?? ""
-		}, t = await i("GET /v1/statistics/conversations", {
+		}, t = await c("GET /v1/statistics/conversations", {
 			query: e,
 			timeoutMs: 6e4
 		});
 		m.value = [...m.value, ...t.conversations], h.value = t.cursor;
 	};
-	c(() => void v(y), []);
+	n(() => void v(y), []);
 	let b = m.value.length, x = m.value.filter(({ comment: e }) => e);
-	return r(u, {
+	return t(u, {
 		title: f("comments.title"),
 		note: b ? f("comments.read", { count: b }) : "",
 		children: [
-			r("ul", {
+			t("ul", {
 				class: "survey-comments",
 				"aria-busy": g.value,
-				children: x.map(({ record: e, comment: n, numerator: i }) => r("li", { children: [
-					r("b", { children: f("comments.score", { score: i }) }),
-					r("p", {
+				children: x.map(({ record: e, comment: n, numerator: r }) => t("li", { children: [
+					t("b", { children: f("comments.score", { score: r }) }),
+					t("p", {
 						dir: "auto",
 						children: n
 					}),
-					r("a", {
+					t("a", {
 						href: `${s("history")}?session=${e.session}`,
 						children: [
-							e.last_agent ? t(e.last_agent) : o(e.service),
+							e.last_agent ? i(e.last_agent) : a(e.service),
 							" ·",
 							" ",
 							l(Date.parse(e.ended ?? e.started), p.zone)
@@ -40,12 +40,16 @@ function p({ selection: p }) {
 					})
 				] }, e.session))
 			}),
-			h.value !== "" && x.length === 0 && r("p", { children: f("comments.none") }),
-			_.value && r("p", {
+			g.value && t("p", {
+				role: "status",
+				children: f("comments.loading")
+			}),
+			h.value !== "" && x.length === 0 && t("p", { children: f("comments.none") }),
+			_.value && t("p", {
 				role: "alert",
 				children: _.value
 			}),
-			(h.value || _.value) && r("p", { children: r(n, {
+			(h.value || _.value) && t("p", { children: t(e, {
 				small: !0,
 				onClick: () => void v(y),
 				children: f("comments.more")

@@ -1,4 +1,4 @@
-import { M as e, P as t, Z as n, Zt as r, a as i, c as a, gn as o, v as s } from "./shared.js";
+import { $ as e, $t as t, I as n, P as r, a as i, c as a, v as o, vn as s } from "./shared.js";
 import { _ as c, d as l, i as u, o as d, w as f } from "./figures.js";
 // src/reports/parts/Unanswered.tsx
 var p = [
@@ -6,16 +6,16 @@ var p = [
 	"service",
 	"channel"
 ];
-function m({ selection: { range: a, zone: s, filters: c } }) {
+function m({ selection: { range: a, zone: o, filters: c } }) {
 	let d = {
 		...Object.fromEntries(Object.entries(c).filter(([e]) => p.includes(e))),
 		from: a.from,
 		to: a.to,
-		zone: s
-	}, { data: m, problem: g } = t(() => o("GET /v1/knowledge/unanswered", {
+		zone: o
+	}, { data: m, problem: g } = n(() => s("GET /v1/knowledge/unanswered", {
 		query: d,
 		timeoutMs: 6e4
-	}), l(d)), _ = m.value?.questions ?? [], v = [...new Set(_.map(({ article: e }) => e))].map((e) => _.filter(({ article: t }) => t === e)).sort((e, t) => t.length - e.length), y = _.length > 0 && r(n, {
+	}), l(d)), _ = m.value?.questions ?? [], v = [...new Set(_.map(({ article: e }) => e))].map((e) => _.filter(({ article: t }) => t === e)).sort((e, t) => t.length - e.length), y = _.length > 0 && t(e, {
 		small: !0,
 		onClick: () => i("questions.csv", [[
 			"question",
@@ -28,50 +28,50 @@ function m({ selection: { range: a, zone: s, filters: c } }) {
 		])]),
 		children: f("unanswered.download")
 	});
-	return r(u, {
+	return t(u, {
 		title: f("unanswered.title"),
 		note: f("unanswered.note"),
 		controls: y,
 		children: [
-			g.value && r("p", {
+			g.value && t("p", {
 				role: "alert",
-				children: e(g.value)
+				children: r(g.value)
 			}),
-			m.value && _.length === 0 && r("p", { children: f("unanswered.none") }),
-			v.map((e) => r("div", {
+			m.value && _.length === 0 && t("p", { children: f("unanswered.none") }),
+			v.map((e) => t("div", {
 				class: "unanswered",
-				children: [r("h3", { children: e[0]?.title ? f("unanswered.near", { title: e[0].title }) : f("unanswered.far") }), r("ul", { children: e.map((e) => r(h, {
+				children: [t("h3", { children: e[0]?.title ? f("unanswered.near", { title: e[0].title }) : f("unanswered.far") }), t("ul", { children: e.map((e) => t(h, {
 					question: e,
-					zone: s
+					zone: o
 				}, `${e.session} ${e.seq}`)) })]
 			}, e[0]?.article))
 		]
 	});
 }
-function h({ question: { session: e, text: t, at: n, outcome: i, article: o }, zone: u }) {
-	let p = (e, n) => r("a", {
-		href: `${s("responses")}?${l({
+function h({ question: { session: e, text: n, at: r, outcome: i, article: s }, zone: u }) {
+	let p = (e, r) => t("a", {
+		href: `${o("responses")}?${l({
 			tab: "articles",
 			...e
 		})}`,
-		onClick: () => a(t),
-		children: n
+		onClick: () => a(n),
+		children: r
 	});
-	return r("li", { children: [
-		r("p", {
+	return t("li", { children: [
+		t("p", {
 			dir: "auto",
-			children: t
+			children: n
 		}),
-		r("span", {
+		t("span", {
 			class: "soft",
 			children: d(i)
 		}),
-		r("a", {
-			href: `${s("history")}?session=${e}`,
+		t("a", {
+			href: `${o("history")}?session=${e}`,
 			title: f("unanswered.open"),
-			children: c(Date.parse(n), u)
+			children: c(Date.parse(r), u)
 		}),
-		o && p({ article: o }, f("unanswered.improve")),
+		s && p({ article: s }, f("unanswered.improve")),
 		p({ view: "new" }, f("unanswered.write"))
 	] });
 }

@@ -1,13 +1,13 @@
-import { An as e, F as t, Fn as n, I as r, In as i, L as a, N as o, P as s, Q as c, Sn as l, Sr as u, Vn as d, Z as f, Zt as p, _r as m, ar as h, f as g, gn as _, ht as v, ir as ee, mr as y, nr as te, p as b, rr as ne, s as x, sr as S, v as re, xr as C, z as ie } from "./shared.js";
-import { b as ae, c as w, q as T } from "./center.js";
+import { $ as e, $t as t, Cn as n, Cr as r, F as i, I as a, L as o, Ln as s, Mn as c, R as l, Rn as u, Un as d, V as f, _t as p, ar as m, et as h, f as g, gr as ee, ir as te, lr as _, or as ne, p as v, s as y, sr as re, v as b, vn as x, wn as ie, wr as S, yr as C, z as w } from "./shared.js";
+import { J as T, l as E, x as ae } from "./center.js";
 import { t as oe } from "./Sheet.js";
-import { t as E } from "./Notice.js";
-import { f as se, r as ce } from "./words.js";
-import { n as D, t as O } from "./labels.js";
-import { i as k } from "./Versions.js";
-import { t as le } from "./Link.js";
+import { f as se, r as D } from "./words.js";
+import { t as O } from "./Notice.js";
+import { n as k, t as A } from "./labels.js";
+import { i as j } from "./Versions.js";
+import { t as ce } from "./Link.js";
 // src/admin/privacy/i18n.ts
-var A = ne({
+var M = m({
 	loading: "Loading…",
 	status: "Status",
 	subject: "Applies to",
@@ -32,12 +32,15 @@ var A = ne({
 		one: "{count} contact found",
 		other: "{count} contacts found"
 	},
+	"find.conversations": "Conversations without a contact that contain these words:",
+	"find.noContact": "Customers who gave only a name have no contact. Supervisors can find their conversations.",
+	"find.history": "See all matches in History",
 	"find.notAnId": "A conversation ID has 36 characters. It is in the address of the history page.",
 	"preview.title": "Conversations",
 	"preview.hint": "Exclude conversations of other people. Anyone could have typed the address of an unverified one.",
 	"preview.none": "There are no conversations.",
 	"preview.merged": "This covers {count} profiles of this person.",
-	"preview.duplicates": "These contacts may be the same person, and are not included. Merge them first, or make a request for each.",
+	"preview.duplicates": "These contacts may be the same person, and are not included. If they are, merge them first or make a request for each.",
 	"preview.include": "Include",
 	"preview.includeOne": "Include the conversation of {time}",
 	"preview.started": "Started",
@@ -138,20 +141,20 @@ var A = ne({
 	"error.changed": "The list of conversations has changed. Check it again.",
 	"error.backfill": "Earlier conversations are still being linked to contacts. Try again later.",
 	"error.level": "This requires storage level 3. Raise it under Settings › Storage."
-}, { de: () => te(() => import("./privacy-de.js"), [], import.meta.url) }), ue = 1e3, de = {
+}, { de: () => te(() => import("./privacy-de.js"), [], import.meta.url) }), le = 1e3, ue = {
 	no_session: "error.noSession",
 	erasure_changed: "error.changed",
 	backfill_running: "error.backfill",
 	level_too_low: "error.level"
 };
-function j(e) {
-	let n = e.code && de[e.code];
-	return n ? A(n) : t(e);
+function N(e) {
+	let t = e.code && ue[e.code];
+	return t ? M(t) : o(e);
 }
-var M = (...e) => ({ "Idempotency-Key": y(i, e) });
-function N(e, t) {
-	C(() => {
-		let n = t ? setTimeout(() => void e.load(), ue) : void 0;
+var P = (...e) => ({ "Idempotency-Key": ee(u, e) });
+function F(e, t) {
+	r(() => {
+		let n = t ? setTimeout(() => void e.load(), le) : void 0;
 		return () => clearTimeout(n);
 	}, [
 		e,
@@ -160,309 +163,361 @@ function N(e, t) {
 	]);
 }
 // src/admin/privacy/parts.tsx
-var P = (e) => new Intl.DateTimeFormat(h.value, {
+var I = (e) => new Intl.DateTimeFormat(re.value, {
 	dateStyle: "medium",
 	timeStyle: "short"
-}).format(new Date(e)), F = (e) => se({ "x-kind": "duration" }, e), I = ({ problem: e }) => e && p(E, {
+}).format(new Date(e)), L = (e) => se({ "x-kind": "duration" }, e), R = ({ problem: e }) => e && t(O, {
 	kind: "error",
-	children: j(e.details)
+	children: N(e.details)
 });
-function L({ label: e, columns: t, children: n }) {
-	return p("section", {
+function z({ label: e, columns: n, children: r }) {
+	return t("section", {
 		class: "privacy-table",
 		tabIndex: 0,
 		role: "group",
 		"aria-label": e,
-		children: p("table", {
+		children: t("table", {
 			class: "admin-table",
-			children: [p("thead", { children: p("tr", { children: t.map((e) => p("th", {
+			children: [t("thead", { children: t("tr", { children: n.map((e) => t("th", {
 				scope: "col",
 				children: e
-			}, e)) }) }), p("tbody", { children: n })]
+			}, e)) }) }), t("tbody", { children: r })]
 		})
 	});
 }
-var R = ({ session: e, children: t }) => p("a", {
-	href: `${re("history")}?session=${e}`,
-	children: t
+var B = ({ session: e, children: n }) => t("a", {
+	href: `${b("history")}?session=${e}`,
+	children: n
 });
-function z({ of: { session: e, contact_id: t, service: n } }) {
-	let r = e ?? t, i = p("span", {
-		title: r,
-		children: r && !ae.value ? `…${r.slice(-8)}` : r ?? n
+function V({ of: { session: e, contact_id: n, service: r } }) {
+	let i = e ?? n, a = t("span", {
+		title: i,
+		children: i && !ae.value ? `…${i.slice(-8)}` : i ?? r
 	});
-	return p(u, { children: [
-		A(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
+	return t(S, { children: [
+		M(e ? "kind.session" : n ? "kind.contact" : "kind.service"),
 		" ",
-		e ? p(R, {
+		e ? t(B, {
 			session: e,
-			children: i
-		}) : i
+			children: a
+		}) : a
 	] });
 }
-var B = ({ value: e, onInput: t }) => p(c, {
-	label: A("reference"),
-	hint: A("reference.hint"),
+var H = ({ value: e, onInput: n }) => t(h, {
+	label: M("reference"),
+	hint: M("reference.hint"),
 	required: !0,
 	maxLength: 100,
 	autocomplete: "off",
 	value: e,
-	onInput: ({ currentTarget: e }) => t(e.value)
-}), V = ["contact", "session"], H = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-function U(e) {
-	let { contact: t, session: n, service: r } = b.value;
+	onInput: ({ currentTarget: e }) => n(e.value)
+}), U = ["contact", "session"], de = 20, et = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+function W(e) {
+	let { contact: t, session: n, service: r } = v.value;
 	return t ? { contact_id: t } : n ? { session: n } : r && e.includes("service") ? { service: r } : null;
 }
-var W = (e = {}) => g({
+var G = (e = {}) => g({
 	contact: "",
 	session: "",
 	service: "",
 	...e
-}, { step: !0 }), G = async (e) => e ? (await _("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
-function K({ kinds: e }) {
-	let t = U(e), n = m(null), r = m(!0);
-	return C(() => {
-		r.current || n.current?.querySelector("input.field, button")?.focus(), r.current = !1;
-	}, [t === null]), p("div", {
-		ref: n,
-		children: t ? p(et, { subject: t }) : p(nt, { kinds: e })
+}, { step: !0 }), K = async (e) => e ? (await x("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
+function q({ kinds: e }) {
+	let n = W(e), i = C(null), a = C(!0);
+	return r(() => {
+		a.current || i.current?.querySelector("input.field, button")?.focus(), a.current = !1;
+	}, [n === null]), t("div", {
+		ref: i,
+		children: n ? t(tt, { subject: n }) : t(rt, { kinds: e })
 	});
 }
-function et({ subject: e }) {
-	let t = "contact_id" in e ? e.contact_id : "", n = s(() => G(t), t).data.value?.[0];
-	return p("div", {
+function tt({ subject: n }) {
+	let r = "contact_id" in n ? n.contact_id : "", i = a(() => K(r), r).data.value?.[0];
+	return t("div", {
 		class: "privacy-subject",
-		children: [p("div", {
+		children: [t("div", {
 			class: "grow",
-			children: [n && p("p", { children: [
-				p("b", {
+			children: [i && t("p", { children: [
+				t("b", {
 					dir: "auto",
-					children: D(n)
+					children: k(i)
 				}),
 				" ",
-				O(n)
-			] }), p("p", { children: p(z, { of: e }) })]
-		}), p(f, {
+				A(i)
+			] }), t("p", { children: t(V, { of: n }) })]
+		}), t(e, {
 			small: !0,
-			onClick: () => W(),
-			children: A("find.change")
+			onClick: () => G(),
+			children: M("find.change")
 		})]
 	});
 }
-function tt({ id: e }) {
-	let t = s(() => G(e), e).data.value?.[0];
-	return p(f, {
+function nt({ id: n }) {
+	let r = a(() => K(n), n).data.value?.[0];
+	return t(e, {
 		small: !0,
-		onClick: () => W({ contact: e }),
+		onClick: () => G({ contact: n }),
 		children: [
-			p("bdi", { children: t ? D(t) : e }),
+			t("bdi", { children: r ? k(r) : n }),
 			" ",
-			t && p("span", {
+			r && t("span", {
 				class: "soft",
-				children: O(t)
+				children: A(r)
 			})
 		]
 	});
 }
-function nt({ kinds: e }) {
-	let t = S("contact"), n = S(""), r = S(""), { data: i, problem: a } = s(() => G(n.value), n.value), o = (e) => {
-		let i = String(new FormData(e).get("subject")).trim();
-		r.value = t.value === "session" && !H.test(i) ? A("find.notAnId") : "", t.value === "contact" ? n.value = i : r.value || W({ [t.value]: i });
-	}, l = t.value === "contact" ? i.value : null;
-	return p("form", {
+function rt({ kinds: n }) {
+	let r = _("contact"), i = _(""), o = _(""), { data: s, problem: c } = a(() => K(i.value), i.value), l = (e) => {
+		let t = String(new FormData(e).get("subject")).trim();
+		o.value = r.value === "session" && !et.test(t) ? M("find.notAnId") : "", r.value === "contact" ? i.value = t : o.value || G({ [r.value]: t });
+	}, u = r.value === "contact" ? s.value : null;
+	return t("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), o(e.currentTarget);
+			e.preventDefault(), l(e.currentTarget);
 		},
 		children: [
-			p("div", {
+			t("div", {
 				class: "admin-toolbar",
 				children: [
-					p(c, {
-						label: A("find.kind"),
-						choices: e.map((e) => ({
+					t(h, {
+						label: M("find.kind"),
+						choices: n.map((e) => ({
 							value: e,
-							label: A(`kind.${e}`)
+							label: M(`kind.${e}`)
 						})),
-						value: t.value,
-						onChange: ({ currentTarget: e }) => t.value = e.value
+						value: r.value,
+						onChange: ({ currentTarget: e }) => r.value = e.value
 					}),
-					p("div", {
+					t("div", {
 						class: "grow",
-						children: p(c, {
-							label: A(`find.${t.value}`),
+						children: t(h, {
+							label: M(`find.${r.value}`),
 							name: "subject",
 							required: !0,
 							autocomplete: "off",
-							error: r.value
+							error: o.value
 						})
 					}),
-					p(f, {
+					t(e, {
 						type: "submit",
-						children: A(t.value === "contact" ? "find.search" : "find.select")
+						children: M(r.value === "contact" ? "find.search" : "find.select")
 					})
 				]
 			}),
-			p(I, { problem: a.value }),
-			p("p", {
+			t(R, { problem: c.value }),
+			t("p", {
 				class: "soft",
 				role: "status",
-				children: l && A("find.count", { count: l.length })
+				children: u && M("find.count", { count: u.length })
 			}),
-			l?.map((e) => p(f, {
+			u?.map((n) => t(e, {
 				class: "privacy-hit",
-				onClick: () => W({ contact: e.contact_id }),
+				onClick: () => G({ contact: n.contact_id }),
 				children: [
-					p("b", {
+					t("b", {
 						dir: "auto",
-						children: D(e)
+						children: k(n)
 					}),
 					" ",
-					p("span", {
+					t("span", {
 						class: "soft cut",
-						children: O(e)
+						children: A(n)
 					})
 				]
-			}, e.contact_id))
+			}, n.contact_id)),
+			u && t(it, { query: i.value })
 		]
 	});
 }
+function it({ query: r }) {
+	let i = `"${r.replaceAll("\"", " ")}"`, o = a(async () => n.peek() ? x("GET /v1/records", { query: {
+		q: i,
+		limit: de
+	} }) : null, i).data.value?.records.filter(({ contact_id: e, session: t }) => e === t) ?? [];
+	return t(S, { children: [
+		o.length > 0 && t("p", {
+			class: "soft",
+			children: M("find.conversations")
+		}),
+		o.map(({ session: n, contact: r, service: i, started: a }) => t(e, {
+			class: "privacy-hit",
+			onClick: () => G({ session: n }),
+			children: [
+				t("b", {
+					dir: "auto",
+					children: r.name ?? M("kind.session")
+				}),
+				" ",
+				t("span", {
+					class: "soft cut",
+					children: [
+						I(a),
+						" · ",
+						D({
+							section: "service",
+							name: i
+						})
+					]
+				})
+			]
+		}, n)),
+		t("p", {
+			class: "soft",
+			children: [
+				M("find.noContact"),
+				" ",
+				t("a", {
+					href: `${b("history")}?${new URLSearchParams({ q: i })}`,
+					children: M("find.history")
+				})
+			]
+		})
+	] });
+}
 // src/admin/privacy/Preview.tsx
-var rt = 6e4;
-function q(e) {
+var at = 6e4;
+function J(e) {
 	let t = {
 		query: { dry_run: !0 },
 		body: e,
-		timeoutMs: rt
-	}, n = s(() => _("POST /v1/admin/erasures", t), ""), r = S(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], a = i.filter((e) => r.value.has(e));
+		timeoutMs: at
+	}, n = a(() => x("POST /v1/admin/erasures", t), ""), r = _(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], o = i.filter((e) => r.value.has(e));
 	return {
 		resource: n,
 		excluded: r,
-		exclude: a,
+		exclude: o,
 		toggle: (e) => {
 			let t = new Set(r.value);
 			t.delete(e) || t.add(e), r.value = t;
 		},
-		count: i.length - a.length
+		count: i.length - o.length
 	};
 }
-var it = ({ verified: e, open: t, held: n }) => [
-	A(e ? "preview.verified" : "preview.unverified"),
-	t && A("preview.open"),
-	n && A("preview.held")
+var ot = ({ verified: e, open: t, held: n }) => [
+	M(e ? "preview.verified" : "preview.unverified"),
+	t && M("preview.open"),
+	n && M("preview.held")
 ].filter(Boolean).join(", ");
-function J({ preview: { resource: e, excluded: t, toggle: n } }) {
-	let { value: r } = e.data;
-	if (e.problem.value) return p(I, { problem: e.problem.value });
-	if (!r) return p("p", {
+function Y({ preview: { resource: e, excluded: n, toggle: r } }) {
+	let { value: i } = e.data;
+	if (e.problem.value) return t(R, { problem: e.problem.value });
+	if (!i) return t("p", {
 		class: "soft",
-		children: A("loading")
+		children: M("loading")
 	});
-	let i = [
+	let a = [
 		"preview.include",
 		"preview.started",
 		"preview.supplied",
 		"kind.service",
 		"preview.unit",
 		"status"
-	].filter((e) => e !== "preview.unit" || !w.value).map((e) => A(e));
-	return p(u, { children: [
-		r.contacts.length > 1 && p("p", { children: A("preview.merged", { count: r.contacts.length }) }),
-		r.duplicates?.length > 0 && p(E, {
+	].filter((e) => e !== "preview.unit" || !E.value).map((e) => M(e));
+	return t(S, { children: [
+		i.contacts.length > 1 && t("p", { children: M("preview.merged", { count: i.contacts.length }) }),
+		i.duplicates?.length > 0 && t(O, {
 			kind: "warning",
-			children: A("preview.duplicates")
+			children: M("preview.duplicates")
 		}),
-		r.duplicates?.map((e) => p("div", { children: p(tt, { id: e }) }, e)),
-		p("p", {
+		i.duplicates?.map((e) => t("div", { children: t(nt, { id: e }) }, e)),
+		t("p", {
 			class: "soft",
-			children: A(r.conversations.length ? "preview.hint" : "preview.none")
+			children: M(i.conversations.length ? "preview.hint" : "preview.none")
 		}),
-		r.conversations.length > 0 && p(L, {
-			label: A("preview.title"),
-			columns: i,
-			children: r.conversations.map((e) => {
-				let { session: r, started: i, service: a, unit: o } = e;
-				return p("tr", {
-					"data-session": r,
+		i.conversations.length > 0 && t(z, {
+			label: M("preview.title"),
+			columns: a,
+			children: i.conversations.map((e) => {
+				let { session: i, started: a, service: o, unit: s } = e;
+				return t("tr", {
+					"data-session": i,
 					children: [
-						p("td", { children: p("input", {
+						t("td", { children: t("input", {
 							type: "checkbox",
-							"aria-label": A("preview.includeOne", { time: P(i) }),
-							checked: !t.value.has(r),
-							onChange: () => n(r)
+							"aria-label": M("preview.includeOne", { time: I(a) }),
+							checked: !n.value.has(i),
+							onChange: () => r(i)
 						}) }),
-						p("td", { children: p(R, {
-							session: r,
-							children: P(i)
+						t("td", { children: t(B, {
+							session: i,
+							children: I(a)
 						}) }),
-						p("td", {
+						t("td", {
 							dir: "auto",
 							children: e.supplied?.join(", ")
 						}),
-						p("td", { children: a }),
-						!w.value && p("td", { children: o }),
-						p("td", { children: it(e) })
+						t("td", { children: D({
+							section: "service",
+							name: o
+						}) }),
+						!E.value && t("td", { children: D({
+							section: "unit",
+							name: s
+						}) }),
+						t("td", { children: ot(e) })
 					]
-				}, r);
+				}, i);
 			})
 		})
 	] });
 }
 // src/admin/privacy/AccessExport.tsx
-async function at(t) {
-	let r = {
-		Authorization: `Bearer ${l.peek()?.token ?? ""}`,
+async function st(e) {
+	let t = {
+		Authorization: `Bearer ${ie.peek()?.token ?? ""}`,
 		"Content-Type": "application/json"
-	}, i = () => Promise.reject(A("export.interrupted")), a = {
+	}, n = () => Promise.reject(M("export.interrupted")), r = {
 		method: "POST",
-		headers: r,
-		body: JSON.stringify(t)
-	}, o = await fetch(new URL("v1/admin/access-exports", n), a).catch(i);
-	if (!o.ok) throw new e(o.status, await o.json().catch(() => null));
-	x(await o.blob().catch(i), `access-export-${t.contact_id ?? t.session}.zip`);
+		headers: t,
+		body: JSON.stringify(e)
+	}, i = await fetch(new URL("v1/admin/access-exports", s), r).catch(n);
+	if (!i.ok) throw new c(i.status, await i.json().catch(() => null));
+	y(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
 }
-function ot({ subject: e }) {
-	let t = q(e), n = S(!1), { busy: i, error: a, run: s } = o(j);
-	return p(u, { children: [p(J, { preview: t }), t.resource.data.value && p(u, { children: [
-		p("label", {
+function ct({ subject: n }) {
+	let r = J(n), a = _(!1), { busy: o, error: s, run: c } = i(N);
+	return t(S, { children: [t(Y, { preview: r }), r.resource.data.value && t(S, { children: [
+		t("label", {
 			class: "row",
-			children: [p("input", {
+			children: [t("input", {
 				type: "checkbox",
-				checked: n.value,
-				onChange: () => n.value = !n.value
-			}), A("export.internal")]
+				checked: a.value,
+				onChange: () => a.value = !a.value
+			}), M("export.internal")]
 		}),
-		p("div", {
+		t("div", {
 			class: "row",
-			children: [p(f, {
+			children: [t(e, {
 				primary: !0,
-				icon: v,
-				"aria-disabled": i.value,
-				onClick: () => void s(() => at({
-					...e,
-					exclude: t.exclude,
-					internal: n.value
+				icon: p,
+				"aria-disabled": o.value,
+				onClick: () => void c(() => st({
+					...n,
+					exclude: r.exclude,
+					internal: a.value
 				})),
-				children: A("export.go")
-			}), p("span", {
+				children: M("export.go")
+			}), t("span", {
 				class: "soft",
 				role: "status",
-				children: i.value && A("export.running")
+				children: o.value && M("export.running")
 			})]
 		}),
-		p(r, { text: a.value })
+		t(l, { text: s.value })
 	] })] });
 }
-function st(e) {
-	let { conversations: t, events: n, files: r, session: i, contact_id: a, held_conversations: o, residual_period: s } = e, c = [o > 0 && A("erasure.heldCount", { count: o }), e.contact_held && A("erasure.contactHeld")];
+function lt(e) {
+	let { conversations: t, events: n, files: r, session: i, contact_id: a, held_conversations: o, residual_period: s } = e, c = [o > 0 && M("erasure.heldCount", { count: o }), e.contact_held && M("erasure.contactHeld")];
 	return [
 		["reference", e.reference],
-		["status", A(`erasure.${e.status}`)],
+		["status", M(`erasure.${e.status}`)],
 		[i ? "kind.session" : "kind.contact", i ?? a],
 		["certificate.request", e.request],
-		["erasure.requested", `${P(e.requested_at)} · ${k(e.requested_by)}`],
-		["certificate.issued", P(e.issued_at)],
-		["certificate.erased", A("certificate.counts", {
+		["erasure.requested", `${I(e.requested_at)} · ${j(e.requested_by)}`],
+		["certificate.issued", I(e.issued_at)],
+		["certificate.erased", M("certificate.counts", {
 			conversations: t,
 			events: n,
 			files: r
@@ -471,50 +526,50 @@ function st(e) {
 		["certificate.excluded", e.excluded_conversations],
 		["certificate.integrations", e.integrations.join(", ")],
 		["certificate.search", e.search_pending.join(", ")],
-		["certificate.residual", s && F(s)]
+		["certificate.residual", s && L(s)]
 	].filter(([, e]) => e);
 }
-function ct({ signed: e, onClose: t }) {
-	let n = function(e) {
+function ut({ signed: n, onClose: r }) {
+	let i = function(e) {
 		let t = atob((e.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/"));
 		return JSON.parse(new TextDecoder().decode(Uint8Array.from(t, (e) => e.charCodeAt(0))));
-	}(e.certificate);
-	return p(ie, {
-		label: A("certificate.title"),
+	}(n.certificate);
+	return t(f, {
+		label: M("certificate.title"),
 		class: "form-dialog privacy-certificate",
-		onClose: t,
-		children: p("form", { children: [
-			p("h2", { children: A("certificate.title") }),
-			p("dl", { children: st(n).map(([e, t]) => p("div", { children: [p("dt", {
+		onClose: r,
+		children: t("form", { children: [
+			t("h2", { children: M("certificate.title") }),
+			t("dl", { children: lt(i).map(([e, n]) => t("div", { children: [t("dt", {
 				class: "soft",
-				children: A(e)
-			}), p("dd", { children: t })] }, e)) }),
-			p("h3", { children: A("certificate.remains") }),
-			p("ul", {
+				children: M(e)
+			}), t("dd", { children: n })] }, e)) }),
+			t("h3", { children: M("certificate.remains") }),
+			t("ul", {
 				class: "admin-words",
 				lang: "en",
-				children: n.remains.map((e) => p("li", { children: e.replace("in search_pending", "above") }, e))
+				children: i.remains.map((e) => t("li", { children: e.replace("in search_pending", "above") }, e))
 			}),
-			p("p", {
+			t("p", {
 				class: "soft",
-				children: A("certificate.proof")
+				children: M("certificate.proof")
 			}),
-			p("div", {
+			t("div", {
 				class: "row wrap actions",
 				children: [
-					p(f, {
-						onClick: t,
+					t(e, {
+						onClick: r,
 						children: d("form.close")
 					}),
-					p(f, {
-						icon: v,
-						onClick: () => x(JSON.stringify(e, null, 2), `erasure-${n.request}.json`),
-						children: A("certificate.download")
+					t(e, {
+						icon: p,
+						onClick: () => y(JSON.stringify(n, null, 2), `erasure-${i.request}.json`),
+						children: M("certificate.download")
 					}),
-					p(f, {
+					t(e, {
 						primary: !0,
 						onClick: () => print(),
-						children: A("certificate.print")
+						children: M("certificate.print")
 					})
 				]
 			})
@@ -522,263 +577,263 @@ function ct({ signed: e, onClose: t }) {
 	});
 }
 // src/admin/privacy/ErasureList.tsx
-var lt = async () => x((await _("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
-function ut() {
-	let e = S([]), t = e.value.at(-1) ?? "", n = s(() => _("GET /v1/admin/erasures", { query: { cursor: t } }), t), { erasures: i, cursor: a } = n.data.value ?? {};
-	N(n, i?.some(({ status: e }) => e !== "complete") ?? !1);
-	let { error: c, run: l } = o(j), d = S(null), m = async (e) => {
-		d.value = await _("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
+var dt = async () => y((await x("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
+function en() {
+	let n = _([]), r = n.value.at(-1) ?? "", o = a(() => x("GET /v1/admin/erasures", { query: { cursor: r } }), r), { erasures: s, cursor: c } = o.data.value ?? {};
+	F(o, s?.some(({ status: e }) => e !== "complete") ?? !1);
+	let { error: u, run: d } = i(N), f = _(null), m = async (e) => {
+		f.value = await x("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
 	}, h = [
-		A("reference"),
-		A("subject"),
-		A("erasure.requested"),
-		A("status"),
-		A("erasure.certificate")
+		M("reference"),
+		M("subject"),
+		M("erasure.requested"),
+		M("status"),
+		M("erasure.certificate")
 	];
-	return p(u, { children: [
-		p("div", {
+	return t(S, { children: [
+		t("div", {
 			class: "row privacy-heading",
-			children: [p("h2", {
+			children: [t("h2", {
 				class: "grow",
-				children: A("erasure.requests")
-			}), p(f, {
+				children: M("erasure.requests")
+			}), t(e, {
 				small: !0,
-				icon: v,
-				onClick: () => void l(lt),
-				children: A("erasure.key")
+				icon: p,
+				onClick: () => void d(dt),
+				children: M("erasure.key")
 			})]
 		}),
-		d.value && p(ct, {
-			signed: d.value,
-			onClose: () => d.value = null
+		f.value && t(ut, {
+			signed: f.value,
+			onClose: () => f.value = null
 		}),
-		p(I, { problem: n.problem.value }),
-		p(r, { text: c.value }),
-		i?.length === 0 && p("p", {
+		t(R, { problem: o.problem.value }),
+		t(l, { text: u.value }),
+		s?.length === 0 && t("p", {
 			class: "soft",
-			children: A("erasure.none")
+			children: M("erasure.none")
 		}),
-		!!i?.length && p(L, {
-			label: A("erasure.requests"),
+		!!s?.length && t(z, {
+			label: M("erasure.requests"),
 			columns: h,
-			children: i.map((e) => p("tr", { children: [
-				p("td", {
+			children: s.map((n) => t("tr", { children: [
+				t("td", {
 					dir: "auto",
-					children: e.reference
+					children: n.reference
 				}),
-				p("td", { children: p(z, { of: e }) }),
-				p("td", { children: [P(e.requested_at), p("p", {
+				t("td", { children: t(V, { of: n }) }),
+				t("td", { children: [I(n.requested_at), t("p", {
 					class: "soft small-text",
-					children: k(e.requested_by)
+					children: j(n.requested_by)
 				})] }),
-				p("td", { children: p(dt, { erasure: e }) }),
-				p("td", { children: e.certificates > 0 && p(f, {
+				t("td", { children: t(tn, { erasure: n }) }),
+				t("td", { children: n.certificates > 0 && t(e, {
 					small: !0,
-					onClick: () => void l(() => m(e.id)),
-					children: A("erasure.certificate")
+					onClick: () => void d(() => m(n.id)),
+					children: M("erasure.certificate")
 				}) })
-			] }, e.id))
+			] }, n.id))
 		}),
-		(t || a) && p("div", {
+		(r || c) && t("div", {
 			class: "row",
-			children: [p(f, {
+			children: [t(e, {
 				small: !0,
-				disabled: !t,
-				onClick: () => e.value = e.value.slice(0, -1),
-				children: A("erasure.newer")
-			}), p(f, {
+				disabled: !r,
+				onClick: () => n.value = n.value.slice(0, -1),
+				children: M("erasure.newer")
+			}), t(e, {
 				small: !0,
-				disabled: !a,
-				onClick: () => e.value = [...e.value, a ?? ""],
-				children: A("erasure.older")
+				disabled: !c,
+				onClick: () => n.value = [...n.value, c ?? ""],
+				children: M("erasure.older")
 			})]
 		})
 	] });
 }
-function dt({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: i, last_error: a } }) {
-	let o = [
-		A("erasure.progress", {
-			erased: t,
-			count: n
+function tn({ erasure: { status: e, erased: n, conversations: r, held: i, contact_held: a, last_error: o } }) {
+	let s = [
+		M("erasure.progress", {
+			erased: n,
+			count: r
 		}),
-		r > 0 && A("erasure.heldCount", { count: r }),
-		i && A("erasure.contactHeld")
+		i > 0 && M("erasure.heldCount", { count: i }),
+		a && M("erasure.contactHeld")
 	];
-	return p(u, { children: [
-		p("b", {
+	return t(S, { children: [
+		t("b", {
 			role: "status",
-			children: A(`erasure.${e}`)
+			children: M(`erasure.${e}`)
 		}),
-		p("p", {
+		t("p", {
 			class: "soft small-text",
-			children: o.filter(Boolean).join(", ")
+			children: s.filter(Boolean).join(", ")
 		}),
-		a && p("p", {
+		o && t("p", {
 			class: "error-line small-text",
-			children: A("erasure.retrying", { error: a })
+			children: M("erasure.retrying", { error: o })
 		})
 	] });
 }
-function en({ subject: e, onAccepted: t }) {
-	let n = q(e), r = S(!1), { value: i } = n.resource.data, a = i?.contact_held || i?.conversations.some(({ held: e }) => e);
-	return p(u, { children: [
-		p(J, { preview: n }),
-		a && p(E, {
+function nn({ subject: n, onAccepted: r }) {
+	let i = J(n), a = _(!1), { value: o } = i.resource.data, s = o?.contact_held || o?.conversations.some(({ held: e }) => e);
+	return t(S, { children: [
+		t(Y, { preview: i }),
+		s && t(O, {
 			kind: "warning",
-			children: A("erasure.held")
+			children: M("erasure.held")
 		}),
-		i && p("div", { children: p(f, {
+		o && t("div", { children: t(e, {
 			primary: !0,
-			disabled: n.count === 0 && "session" in e,
-			onClick: () => r.value = !0,
-			children: A("erasure.start")
+			disabled: i.count === 0 && "session" in n,
+			onClick: () => a.value = !0,
+			children: M("erasure.start")
 		}) }),
-		r.value && p(tn, {
-			subject: e,
-			preview: n,
-			onAccepted: t,
-			onClose: () => r.value = !1
+		a.value && t(rn, {
+			subject: n,
+			preview: i,
+			onAccepted: r,
+			onClose: () => a.value = !1
 		})
 	] });
 }
-function tn({ subject: t, preview: { resource: n, exclude: r, count: i }, onAccepted: s, onClose: l }) {
-	let [u, d] = [S(""), S("")], { busy: f, error: m, run: h } = o(j), g = M(u.value, i), v = async () => {
-		let a = {
-			...t,
+function rn({ subject: e, preview: { resource: n, exclude: r, count: a }, onAccepted: o, onClose: s }) {
+	let [l, u] = [_(""), _("")], { busy: d, error: f, run: p } = i(N), m = P(l.value, a), g = async () => {
+		let t = {
+			...e,
 			exclude: r,
-			reference: u.value.trim(),
-			confirmed_count: i
+			reference: l.value.trim(),
+			confirmed_count: a
 		};
-		await _("POST /v1/admin/erasures", {
-			header: g,
-			body: a,
+		await x("POST /v1/admin/erasures", {
+			header: m,
+			body: t,
 			timeoutMs: 6e4
-		}).catch((t) => {
-			throw t instanceof e && t.code === "erasure_changed" && n.load(), t;
-		}), s();
+		}).catch((e) => {
+			throw e instanceof c && e.code === "erasure_changed" && n.load(), e;
+		}), o();
 	};
-	return p(a, {
-		title: A("erasure.confirm"),
-		action: A("erasure.go"),
-		disabled: f.value || d.value.trim() !== String(i),
-		error: m.value,
-		onSubmit: () => void h(v),
-		onClose: l,
+	return t(w, {
+		title: M("erasure.confirm"),
+		action: M("erasure.go"),
+		disabled: d.value || u.value.trim() !== String(a),
+		error: f.value,
+		onSubmit: () => void p(g),
+		onClose: s,
 		children: [
-			p("p", { children: A("session" in t ? "erasure.conversations" : "erasure.contact", { count: i }) }),
-			p(B, {
-				value: u.value,
-				onInput: (e) => u.value = e
+			t("p", { children: M("session" in e ? "erasure.conversations" : "erasure.contact", { count: a }) }),
+			t(H, {
+				value: l.value,
+				onInput: (e) => l.value = e
 			}),
-			p(c, {
-				label: A("erasure.type", { count: String(i) }),
+			t(h, {
+				label: M("erasure.type", { count: String(a) }),
 				inputMode: "numeric",
 				autocomplete: "off",
-				onInput: ({ currentTarget: e }) => d.value = e.value
+				onInput: ({ currentTarget: e }) => u.value = e.value
 			})
 		]
 	});
 }
 // src/admin/privacy/Holds.tsx
-var Y = [...V, "service"], X = 200;
-function Z({ subject: e, onPlaced: t }) {
-	let n = S(""), { busy: i, error: a, run: s } = o(j), c = M(n.value), l = async () => {
-		let r = {
-			...e,
-			reference: n.value.trim()
+var X = [...U, "service"], Z = 200;
+function an({ subject: n, onPlaced: r }) {
+	let a = _(""), { busy: o, error: s, run: c } = i(N), u = P(a.value), d = async () => {
+		let e = {
+			...n,
+			reference: a.value.trim()
 		};
-		t((await _("POST /v1/admin/holds", {
-			header: c,
-			body: r
+		r((await x("POST /v1/admin/holds", {
+			header: u,
+			body: e
 		})).already_erasing);
 	};
-	return p("form", {
+	return t("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), s(l);
+			e.preventDefault(), c(d);
 		},
-		children: [p("div", {
+		children: [t("div", {
 			class: "admin-toolbar",
-			children: [p("div", {
+			children: [t("div", {
 				class: "grow",
-				children: p(B, {
-					value: n.value,
-					onInput: (e) => n.value = e
+				children: t(H, {
+					value: a.value,
+					onInput: (e) => a.value = e
 				})
-			}), p(f, {
+			}), t(e, {
 				type: "submit",
 				primary: !0,
-				disabled: i.value,
-				children: A("holds.place")
+				disabled: o.value,
+				children: M("holds.place")
 			})]
-		}), p(r, { text: a.value })]
+		}), t(l, { text: s.value })]
 	});
 }
-function nn({ hold: { id: t, reference: n }, onClose: r }) {
-	let { busy: i, error: s, run: c } = o(j), l = async () => {
-		await _("DELETE /v1/admin/holds/{hold}", { path: { hold: t } }).catch((t) => {
-			if (!(t instanceof e && t.status === 404)) throw t;
+function on({ hold: { id: e, reference: n }, onClose: r }) {
+	let { busy: a, error: o, run: s } = i(N), l = async () => {
+		await x("DELETE /v1/admin/holds/{hold}", { path: { hold: e } }).catch((e) => {
+			if (!(e instanceof c && e.status === 404)) throw e;
 		}), r();
 	};
-	return p(a, {
-		title: A("holds.releaseTitle", { reference: ee(n) }),
-		action: A("holds.releaseGo"),
-		disabled: i.value,
-		error: s.value,
-		onSubmit: () => void c(l),
+	return t(w, {
+		title: M("holds.releaseTitle", { reference: ne(n) }),
+		action: M("holds.releaseGo"),
+		disabled: a.value,
+		error: o.value,
+		onSubmit: () => void s(l),
 		onClose: r,
-		children: p("p", { children: A("holds.releaseHint") })
+		children: t("p", { children: M("holds.releaseHint") })
 	});
 }
-function rn({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
-	return `${A(t ? "retention.finished" : "retention.running", { time: P(t ?? e) })} ${A("retention.counts", {
+function sn({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
+	return `${M(t ? "retention.finished" : "retention.running", { time: I(t ?? e) })} ${M("retention.counts", {
 		conversations: n,
 		contacts: r,
 		agent_days: i,
 		held: a
 	})}`;
 }
-function an({ rules: e }) {
-	return e.length === 0 ? p("p", { children: A("retention.none") }) : p(L, {
-		label: A("retention.title"),
+function cn({ rules: e }) {
+	return e.length === 0 ? t("p", { children: M("retention.none") }) : t(z, {
+		label: M("retention.title"),
 		columns: [
-			A("retention.data"),
-			A("retention.keep"),
-			A("retention.pending")
+			M("retention.data"),
+			M("retention.keep"),
+			M("retention.pending")
 		],
-		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => p("tr", { children: [
-			p("td", { children: A(`retention.${e}`, { service: ce({
+		children: e.map(({ kind: e, service: n = "", keep: r, pending: i }) => t("tr", { children: [
+			t("td", { children: M(`retention.${e}`, { service: D({
 				section: "service",
-				name: t
+				name: n
 			}) }) }),
-			p("td", { children: n ? F(n) : A("retention.forever") }),
-			p("td", { children: r && p("b", { children: A("retention.from", {
-				keep: F(r.keep),
-				time: P(r.effective_at)
+			t("td", { children: r ? L(r) : M("retention.forever") }),
+			t("td", { children: i && t("b", { children: M("retention.from", {
+				keep: L(i.keep),
+				time: I(i.effective_at)
 			}) }) })
-		] }, `${e} ${t}`))
+		] }, `${e} ${n}`))
 	});
 }
-function on({ now: e, onConfirm: t }) {
-	return p("form", {
+function ln({ now: n, onConfirm: r }) {
+	return t("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), t(String(new FormData(e.currentTarget).get("date")));
+			e.preventDefault(), r(String(new FormData(e.currentTarget).get("date")));
 		},
-		children: [p(E, {
+		children: [t(O, {
 			kind: "warning",
-			children: A("retention.paused", { time: P(e) })
-		}), p("div", {
+			children: M("retention.paused", { time: I(n) })
+		}), t("div", {
 			class: "admin-toolbar",
-			children: [p(c, {
-				label: A("retention.today"),
+			children: [t(h, {
+				label: M("retention.today"),
 				name: "date",
 				type: "date",
 				required: !0
-			}), p(f, {
+			}), t(e, {
 				type: "submit",
 				primary: !0,
-				children: A("retention.confirm")
+				children: M("retention.confirm")
 			})]
 		})]
 	});
@@ -788,107 +843,107 @@ var Q = {
 	erasure: 
 	// src/admin/privacy/Erasure.tsx
 	function() {
-		let e = U(V), t = S(0);
-		return p(u, { children: [
-			p("h2", { children: A("erasure.title") }),
-			p("p", {
+		let e = W(U), n = _(0);
+		return t(S, { children: [
+			t("h2", { children: M("erasure.title") }),
+			t("p", {
 				class: "soft",
-				children: A("erasure.intro")
+				children: M("erasure.intro")
 			}),
-			p(K, { kinds: V }),
-			e && p(en, {
+			t(q, { kinds: U }),
+			e && t(nn, {
 				subject: e,
 				onAccepted: () => {
-					t.value += 1, W();
+					n.value += 1, G();
 				}
 			}, JSON.stringify(e)),
-			p(ut, {}, t.value)
+			t(en, {}, n.value)
 		] });
 	},
 	export: function() {
-		let e = U(V);
-		return p(u, { children: [
-			p("h2", { children: A("export.title") }),
-			p("p", {
+		let e = W(U);
+		return t(S, { children: [
+			t("h2", { children: M("export.title") }),
+			t("p", {
 				class: "soft",
-				children: A("export.intro")
+				children: M("export.intro")
 			}),
-			p(K, { kinds: V }),
-			e && p(ot, { subject: e }, JSON.stringify(e))
+			t(q, { kinds: U }),
+			e && t(ct, { subject: e }, JSON.stringify(e))
 		] });
 	},
 	holds: function() {
-		let e = U(Y), t = s(() => _("GET /v1/admin/holds", {}), ""), n = S([]), r = S(null), i = (e) => {
-			n.value = e, W(), t.load();
-		}, a = t.data.value?.holds, o = S(""), l = o.value.trim().toLowerCase(), d = (a ?? []).filter((e) => [
+		let n = W(X), r = a(() => x("GET /v1/admin/holds", {}), ""), i = _([]), o = _(null), s = (e) => {
+			i.value = e, G(), r.load();
+		}, c = r.data.value?.holds, l = _(""), u = l.value.trim().toLowerCase(), d = (c ?? []).filter((e) => [
 			e.reference,
 			e.session,
 			e.contact_id,
 			e.service
-		].some((e) => e?.toLowerCase().includes(l)));
-		return p(u, { children: [
-			p("h2", { children: A("holds.title") }),
-			p("p", {
+		].some((e) => e?.toLowerCase().includes(u)));
+		return t(S, { children: [
+			t("h2", { children: M("holds.title") }),
+			t("p", {
 				class: "soft",
-				children: A("holds.intro")
+				children: M("holds.intro")
 			}),
-			p(K, { kinds: Y }),
-			e && p(Z, {
-				subject: e,
-				onPlaced: i
-			}, JSON.stringify(e)),
-			n.value.length > 0 && p(E, {
+			t(q, { kinds: X }),
+			n && t(an, {
+				subject: n,
+				onPlaced: s
+			}, JSON.stringify(n)),
+			i.value.length > 0 && t(O, {
 				kind: "error",
-				children: A("holds.tooLate", { ids: n.value.join(", ") })
+				children: M("holds.tooLate", { ids: i.value.join(", ") })
 			}),
-			p("h2", {
+			t("h2", {
 				class: "privacy-heading",
-				children: A("holds.active")
+				children: M("holds.active")
 			}),
-			p(I, { problem: t.problem.value }),
-			a?.length === 0 && p("p", {
+			t(R, { problem: r.problem.value }),
+			c?.length === 0 && t("p", {
 				class: "soft",
-				children: A("holds.none")
+				children: M("holds.none")
 			}),
-			a && (a.length > X || o.value) && p(c, {
+			c && (c.length > Z || l.value) && t(h, {
 				type: "search",
-				label: A("holds.filter"),
-				hint: A("holds.shown", {
-					shown: Math.min(d.length, X),
-					total: a.length
+				label: M("holds.filter"),
+				hint: M("holds.shown", {
+					shown: Math.min(d.length, Z),
+					total: c.length
 				}),
-				value: o.value,
-				onInput: ({ currentTarget: e }) => o.value = e.value
+				value: l.value,
+				onInput: ({ currentTarget: e }) => l.value = e.value
 			}),
-			d.length > 0 && p(L, {
-				label: A("holds.active"),
+			d.length > 0 && t(z, {
+				label: M("holds.active"),
 				columns: [
-					A("reference"),
-					A("subject"),
-					A("holds.placed"),
-					A("holds.action")
+					M("reference"),
+					M("subject"),
+					M("holds.placed"),
+					M("holds.action")
 				],
-				children: d.slice(0, X).map((e) => p("tr", { children: [
-					p("td", {
+				children: d.slice(0, Z).map((n) => t("tr", { children: [
+					t("td", {
 						dir: "auto",
-						children: e.reference
+						children: n.reference
 					}),
-					p("td", { children: p(z, { of: e }) }),
-					p("td", { children: [P(e.placed_at), p("p", {
+					t("td", { children: t(V, { of: n }) }),
+					t("td", { children: [I(n.placed_at), t("p", {
 						class: "soft small-text",
-						children: k(e.placed_by)
+						children: j(n.placed_by)
 					})] }),
-					p("td", { children: p(f, {
+					t("td", { children: t(e, {
 						small: !0,
-						onClick: () => r.value = e,
-						children: A("holds.release")
+						onClick: () => o.value = n,
+						children: M("holds.release")
 					}) })
-				] }, e.id))
+				] }, n.id))
 			}),
-			r.value && p(nn, {
-				hold: r.value,
+			o.value && t(on, {
+				hold: o.value,
 				onClose: () => {
-					r.value = null, t.load();
+					o.value = null, r.load();
 				}
 			})
 		] });
@@ -896,64 +951,64 @@ var Q = {
 	retention: 
 	// src/admin/privacy/Retention.tsx
 	function() {
-		let e = s(() => _("GET /v1/admin/retention", {}), ""), { value: t } = e.data, n = !!t && !t.paused && (t.pass_requested || !!t.pass && !t.pass.finished_at);
-		N(e, n);
-		let { error: i, run: a } = o(j), c = (t) => void a(() => t().then(() => e.load()));
-		return p(u, { children: [
-			p("h2", { children: A("retention.title") }),
-			p("p", {
+		let n = a(() => x("GET /v1/admin/retention", {}), ""), { value: r } = n.data, o = !!r && !r.paused && (r.pass_requested || !!r.pass && !r.pass.finished_at);
+		F(n, o);
+		let { error: s, run: c } = i(N), u = (e) => void c(() => e().then(() => n.load()));
+		return t(S, { children: [
+			t("h2", { children: M("retention.title") }),
+			t("p", {
 				class: "soft",
 				children: [
-					A("retention.intro"),
+					M("retention.intro"),
 					" ",
-					p(le, {
+					t(ce, {
 						to: { section: "privacy" },
 						children: T("retention.review")
 					})
 				]
 			}),
-			p(I, { problem: e.problem.value }),
-			t?.paused && p(on, {
-				now: t.now,
-				onConfirm: (e) => c(() => _("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
+			t(R, { problem: n.problem.value }),
+			r?.paused && t(ln, {
+				now: r.now,
+				onConfirm: (e) => u(() => x("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
 			}),
-			t && p(an, { rules: t.rules }),
-			t && p(u, { children: [p("div", {
+			r && t(cn, { rules: r.rules }),
+			r && t(S, { children: [t("div", {
 				class: "row privacy-heading",
-				children: [p("h2", {
+				children: [t("h2", {
 					class: "grow",
-					children: A("retention.pass")
-				}), p(f, {
+					children: M("retention.pass")
+				}), t(e, {
 					small: !0,
-					disabled: n || t.paused || !t.rules.some(({ keep: e }) => e),
-					onClick: () => c(() => _("POST /v1/admin/retention/passes", {})),
-					children: A("retention.run")
+					disabled: o || r.paused || !r.rules.some(({ keep: e }) => e),
+					onClick: () => u(() => x("POST /v1/admin/retention/passes", {})),
+					children: M("retention.run")
 				})]
-			}), p("p", {
+			}), t("p", {
 				role: "status",
-				children: t.pass ? rn(t.pass) : A("retention.noPass")
+				children: r.pass ? sn(r.pass) : M("retention.noPass")
 			})] }),
-			p(r, { text: i.value })
+			t(l, { text: s.value })
 		] });
 	}
 }, $ = Object.keys(Q);
-function sn() {
-	let e = $.find((e) => e === b.value.tab) ?? "erasure", t = Q[e];
-	return p(oe, {
+function un() {
+	let e = $.find((e) => e === v.value.tab) ?? "erasure", n = Q[e];
+	return t(oe, {
 		title: T("page.privacy"),
 		class: "privacy",
-		children: [p("fieldset", {
+		children: [t("fieldset", {
 			class: "switch",
-			children: [p("legend", {
+			children: [t("legend", {
 				class: "unseen",
-				children: A("tab.label")
-			}), $.map((t) => p("label", { children: [p("input", {
+				children: M("tab.label")
+			}), $.map((n) => t("label", { children: [t("input", {
 				type: "radio",
 				name: "privacy-tab",
-				checked: t === e,
-				onChange: () => g({ tab: t }, { step: !0 })
-			}), A(`tab.${t}`)] }, t))]
-		}), p(t, {})]
+				checked: n === e,
+				onChange: () => g({ tab: n }, { step: !0 })
+			}), M(`tab.${n}`)] }, n))]
+		}), t(n, {})]
 	});
 }
-export { sn as default };
+export { un as default };

@@ -1,8 +1,10 @@
-import { nr as e, rr as t } from "./shared.js";
+import { ar as e, ir as t } from "./shared.js";
 // src/admin/sections/channel/i18n.ts
-var n = t({
+var n = e({
 	add: "Add a channel",
 	service: "Messaging",
+	"service.new": "The new service “{name}”",
+	"service.about": "Unlike a website chat, it keeps conversations open for days. Choose a flow to ask your questions here too.",
 	steps: "Set-up steps",
 	"step.account": "Account",
 	"step.connect": "Connect",
@@ -68,7 +70,7 @@ var n = t({
 	"x.guide": "In the X Developer Console, create an app that may read and write direct messages.\nCopy its API key and secret, and generate an access token and secret. The token starts with the user ID.\nIn the account's settings, allow message requests from everyone.",
 	open: "Your own system, through signed requests.",
 	"open.guide": "Enter the URL at which your system receives messages.\nGenerate a secret below, and give it to that system."
-}, { de: () => e(() => import("./channel-de.js"), [], import.meta.url) }), r = [
+}, { de: () => t(() => import("./channel-de.js"), [], import.meta.url) }), r = [
 	"email",
 	"whatsapp",
 	"messenger",

@@ -93,6 +93,7 @@ var e = {
 	"chart.cumulative": "Kumulierter Anteil",
 	"comments.title": "Kommentare aus der Umfrage",
 	"comments.score": "Bewertung {score}",
+	"comments.loading": "Kommentare werden geladen…",
 	"comments.none": "Diese Bewertungen enthalten keine Kommentare.",
 	"comments.read": {
 		one: "Aus der neuesten Bewertung",

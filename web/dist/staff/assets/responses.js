@@ -1,7 +1,7 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./articles-Articles.js","./shared.js","./shared.css","./talk.js","./talk.css","./Articles.css"])))=>i.map(i=>d[i]);
-import { A as e, An as t, Bn as n, Cr as r, Et as i, F as a, Ln as o, Nt as s, Pn as c, Q as l, Sn as u, Sr as d, Yn as f, Z as p, Zt as m, _ as h, an as g, bn as _, dt as v, f as y, gn as b, h as ee, kn as x, lt as te, m as ne, mr as S, nr as C, or as re, p as ie, pr as w, rn as T, rr as ae, sr as E, x as D, xr as O, yr as oe, zn as se } from "./shared.js";
+import { $ as e, $t as t, C as n, Cr as r, Ft as i, Hn as a, In as o, L as s, M as c, Mn as l, Ot as ee, Sn as u, Tr as d, Vn as f, Zn as p, _ as m, an as h, ar as g, cr as te, dt as ne, et as _, f as re, gr as v, h as y, hr as b, ir as x, jn as S, lr as C, m as w, p as T, pt as E, sn as D, vn as O, wn as ie, wr as ae, xr as oe, zn as se } from "./shared.js";
 // src/admin/responses/i18n.ts
-var k = ae({
+var k = g({
 	articles: "Articles",
 	title: "Responses",
 	find: "Search responses",
@@ -40,7 +40,7 @@ var k = ae({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => C(() => import("./responses-de.js"), [], import.meta.url) }), A = [
+}, { de: () => x(() => import("./responses-de.js"), [], import.meta.url) }), A = [
 	"nick",
 	"agent",
 	"contact.email",
@@ -75,100 +75,100 @@ var F = (e) => [...e.matchAll(M)].map(([e]) => e).filter((e) => !/^\{[{%#]/.test
 	"tr",
 	"zh"
 ];
-function R({ wording: e, onChange: t }) {
-	let n = (n, r) => t({ text: {
+function R({ wording: e, onChange: n }) {
+	let r = (t, r) => n({ text: {
 		...e.text,
-		[n]: r
+		[t]: r
 	} });
-	return m(d, { children: [
-		Object.entries(e.text).map(([e, t]) => m(z, {
+	return t(ae, { children: [
+		Object.entries(e.text).map(([e, n]) => t(z, {
 			code: e,
-			template: t,
-			onChange: (t) => n(e, t)
+			template: n,
+			onChange: (t) => r(e, t)
 		}, e)),
-		m("div", {
+		t("div", {
 			class: "row wraps",
-			children: [m("select", {
+			children: [t("select", {
 				class: "field",
 				"aria-label": k("language.add"),
 				value: "",
-				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
-				children: [m("option", {
+				onChange: ({ currentTarget: e }) => e.value && r(e.value, ""),
+				children: [t("option", {
 					value: "",
 					children: k("language.add")
-				}), L.filter((t) => !(t in e.text)).map((e) => m("option", {
+				}), L.filter((t) => !(t in e.text)).map((e) => t("option", {
 					value: e,
-					children: f(e)
+					children: p(e)
 				}, e))]
-			}), m("p", {
+			}), t("p", {
 				class: "soft small-text grow",
 				children: k("placeholder.help", { name: j("nick") })
 			})]
 		}),
-		m("div", {
+		t("div", {
 			class: "pair",
-			children: [m(l, {
+			children: [t(_, {
 				label: k("shortcut"),
 				hint: k("shortcut.hint"),
 				value: e.shortcut ?? "",
-				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), m(l, {
+				onInput: ({ currentTarget: e }) => n({ shortcut: e.value })
+			}), t(_, {
 				label: k("category"),
 				hint: k("optional"),
 				value: e.category ?? "",
-				onInput: ({ currentTarget: e }) => t({ category: e.value })
+				onInput: ({ currentTarget: e }) => n({ category: e.value })
 			})]
 		}),
-		m(B, {
+		t(B, {
 			wording: e,
-			onChange: t
+			onChange: n
 		})
 	] });
 }
-function z({ code: e, template: t, onChange: n }) {
-	let r = oe(), [i] = F(t), a = (e) => {
-		let t = document.getElementById(r);
-		t.setRangeText(`{${e}}`, t.selectionStart, t.selectionEnd, "end"), t.focus(), n(P(t.value));
+function z({ code: n, template: r, onChange: a }) {
+	let o = oe(), [s] = F(r), c = (e) => {
+		let t = document.getElementById(o);
+		t.setRangeText(`{${e}}`, t.selectionStart, t.selectionEnd, "end"), t.focus(), a(P(t.value));
 	};
-	return m("div", { children: [m(l, {
-		id: r,
+	return t("div", { children: [t(_, {
+		id: o,
 		lines: 4,
-		label: e ? k("text.in", { language: f(e) }) : k("text"),
-		value: N(t),
-		error: i && k("placeholder.unknown", { text: i }),
-		onInput: ({ currentTarget: e }) => n(P(e.value))
-	}), m("div", {
+		label: n ? k("text.in", { language: p(n) }) : k("text"),
+		value: N(r),
+		error: s && k("placeholder.unknown", { text: s }),
+		onInput: ({ currentTarget: e }) => a(P(e.value))
+	}), t("div", {
 		class: "row wraps placeholders",
 		role: "group",
 		"aria-label": k("placeholder.insert"),
-		children: A.map(j).map((e) => m(p, {
+		children: A.map(j).map((n) => t(e, {
 			bare: !0,
 			small: !0,
-			icon: s,
-			onClick: () => a(e),
-			children: e
-		}, e))
+			icon: i,
+			onClick: () => c(n),
+			children: n
+		}, n))
 	})] });
 }
-function B({ wording: { units: e = [] }, onChange: t }) {
-	let n = new Map(T.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return m("fieldset", { children: [m("legend", { children: [
-		m("b", { children: k("units") }),
+function B({ wording: { units: e = [] }, onChange: n }) {
+	let r = new Map(h.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (t) => n({ units: e.includes(t) ? e.filter((e) => e !== t) : [...e, t] });
+	return t("fieldset", { children: [t("legend", { children: [
+		t("b", { children: k("units") }),
 		" ",
-		_.value && m("span", {
+		u.value && t("span", {
 			class: "soft",
 			children: k("units.all")
 		})
-	] }), m("div", {
+	] }), t("div", {
 		class: "row wraps",
-		children: [...new Set([...n.keys(), ...e])].map((t) => m("label", {
+		children: [...new Set([...r.keys(), ...e])].map((n) => t("label", {
 			class: "row",
-			children: [m("input", {
+			children: [t("input", {
 				type: "checkbox",
-				checked: e.includes(t),
-				onChange: () => r(t)
-			}), n.get(t) || t]
-		}, t))
+				checked: e.includes(n),
+				onChange: () => i(n)
+			}), r.get(n) || n]
+		}, n))
 	})] });
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
@@ -204,7 +204,7 @@ var de = 6, K = (e) => JSON.stringify(e && [
 	Object.entries(e.text).sort()
 ]), q = new WeakMap(), J = new WeakSet(), et = class {
 	constructor(e) {
-		H(this, J), U(this, q, void 0), this.entries = w(null), this.drafts = w(new Map()), ue(q, this, new x("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(G(q, this).get("drafts"));
+		H(this, J), U(this, q, void 0), this.entries = b(null), this.drafts = b(new Map()), ue(q, this, new S("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(G(q, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
@@ -214,17 +214,17 @@ var de = 6, K = (e) => JSON.stringify(e && [
 		t ? n.set(e, t) : n.delete(e), G(q, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await b("GET /v1/responses/entries", {});
+		let e = await O("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
-	async change(e, n, r) {
-		for (let i = 0;; i += 1) try {
+	async change(e, t, n) {
+		for (let r = 0;; r += 1) try {
 			await this.load();
-			let t = K(this.entry(e)?.wording ?? null);
-			return t === K(r) || t === K(n) && (await W(J, this, tt).call(this, e, r), !0);
+			let r = K(this.entry(e)?.wording ?? null);
+			return r === K(n) || r === K(t) && (await W(J, this, tt).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof t && (e.retryable || e.code === "version_conflict")) || i + 1 >= de) throw e;
-			await o(c(i));
+			if (!(e instanceof l && (e.retryable || e.code === "version_conflict")) || r + 1 >= de) throw e;
+			await se(o(r));
 		}
 	}
 };
@@ -235,10 +235,10 @@ async function tt(e, t) {
 	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? b("PUT /v1/responses/entries", {
+	}, { version: a } = await (t ? O("PUT /v1/responses/entries", {
 		...i,
 		body: t
-	}) : b("DELETE /v1/responses/entries", i)), o = t ? [{
+	}) : O("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -253,8 +253,8 @@ async function tt(e, t) {
 }
 // src/admin/responses/Editor.tsx
 function Y(e) {
-	if (!(e instanceof t)) throw e;
-	return e.code === "malformed_field" ? se(e.message) : a(e.details);
+	if (!(e instanceof l)) throw e;
+	return e.code === "malformed_field" ? f(e.message) : s(e.details);
 }
 var nt = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -264,12 +264,12 @@ var nt = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), rt = () => ({
 	shortcut: null,
 	category: null,
-	units: T.value?.units.map(({ unit: e }) => e) ?? [],
+	units: h.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
 async function it({ library: e, name: t, open: n, saved: r }, i, a) {
 	if (a && Object.keys(a.text).length === 0) return k("text.needed");
-	if (a && !a.units?.length && !_.value) return k("units.needed");
+	if (a && !a.units?.length && !u.value) return k("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
 	if (t === "") return k("name.taken", { name: o });
@@ -279,104 +279,104 @@ async function it({ library: e, name: t, open: n, saved: r }, i, a) {
 		from: s
 	}), s ? k("changed", { text: Object.values(s.text).map(I).join(" · ") }) : k("deleted");
 }
-function at(e) {
-	let { library: t, name: n, open: r, saved: a } = e, [o, s] = [t.entry(n), t.drafts.value.get(n)], c = s ?? {
-		name: n,
-		wording: o?.wording ?? rt(),
-		from: o?.wording ?? null
+function at(n) {
+	let { library: r, name: i, open: a, saved: o } = n, [s, c] = [r.entry(i), r.drafts.value.get(i)], l = c ?? {
+		name: i,
+		wording: s?.wording ?? rt(),
+		from: s?.wording ?? null
 	}, [u, d, f] = [
-		E(""),
-		E(!1),
-		E(!1)
-	], h = (e) => {
-		u.value = "", a.value = null, t.keep(n, e);
-	}, g = async (t) => {
-		d.value ||= (d.value = !0, u.value = await it(e, c, t).catch(Y), !1);
-	}, _ = () => {
-		f.value && g(null), f.value = !f.value;
-	}, y = o?.editable === !1;
-	return m("form", {
+		C(""),
+		C(!1),
+		C(!1)
+	], p = (e) => {
+		u.value = "", o.value = null, r.keep(i, e);
+	}, m = async (e) => {
+		d.value ||= (d.value = !0, u.value = await it(n, l, e).catch(Y), !1);
+	}, h = () => {
+		f.value && m(null), f.value = !f.value;
+	}, g = s?.editable === !1;
+	return t("form", {
 		"aria-busy": d,
 		onSubmit: (e) => {
-			e.preventDefault(), g(nt(c.wording));
+			e.preventDefault(), m(nt(l.wording));
 		},
 		children: [
-			m("div", {
+			t("div", {
 				class: "row",
 				children: [
-					m("h2", {
+					t("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: n || k("new")
+						children: i || k("new")
 					}),
-					o?.has_content && m("span", {
+					s?.has_content && t("span", {
 						class: "chip",
-						children: [m(i, {}), k("content")]
+						children: [t(ee, {}), k("content")]
 					}),
-					o?.file && m("span", {
+					s?.file && t("span", {
 						class: "chip",
-						children: [m(te, {}), o.file]
+						children: [t(ne, {}), s.file]
 					}),
-					m(p, {
+					t(e, {
 						bare: !0,
-						icon: v,
+						icon: E,
 						iconLabel: k("back"),
 						onClick: () => {
-							r.value = null;
+							a.value = null;
 						}
 					})
 				]
 			}),
-			m("fieldset", {
-				disabled: y || d.value,
-				children: [n === "" && m(l, {
+			t("fieldset", {
+				disabled: g || d.value,
+				children: [i === "" && t(_, {
 					label: k("name"),
 					required: !0,
-					value: c.name,
-					onInput: ({ currentTarget: e }) => h({
-						...c,
+					value: l.name,
+					onInput: ({ currentTarget: e }) => p({
+						...l,
 						name: e.value
 					})
-				}), m(R, {
-					wording: c.wording,
-					onChange: (e) => h({
-						...c,
+				}), t(R, {
+					wording: l.wording,
+					onChange: (e) => p({
+						...l,
 						wording: {
-							...c.wording,
+							...l.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			u.value && m("p", {
+			u.value && t("p", {
 				class: "refusal",
 				role: "alert",
 				children: u
 			}),
-			y ? m("p", {
+			g ? t("p", {
 				class: "soft",
 				children: k("foreign")
-			}) : m("div", {
+			}) : t("div", {
 				class: "row wraps",
 				children: [
-					m(p, {
+					t(e, {
 						primary: !0,
 						type: "submit",
 						children: k("save")
 					}),
-					s && m(p, {
+					c && t(e, {
 						bare: !0,
-						onClick: () => h(null),
+						onClick: () => p(null),
 						children: k("discard")
 					}),
-					m("span", {
+					t("span", {
 						class: "grow soft",
 						role: "status",
-						children: a.value === n && k("saved")
+						children: o.value === i && k("saved")
 					}),
-					o && m(p, {
+					s && t(e, {
 						bare: !f.value,
-						onClick: _,
+						onClick: h,
 						children: k(f.value ? "delete.sure" : "delete")
 					})
 				]
@@ -385,138 +385,138 @@ function at(e) {
 	});
 }
 // src/admin/responses/Responses.tsx
-var ot = e(async () => (await C(async () => {
+var ot = c(async () => (await x(async () => {
 	let { Articles: e } = await import("./articles-Articles.js");
 	return { Articles: e };
-}, __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)).Articles), X = () => ie.value.tab === "articles";
+}, __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)).Articles), X = () => T.value.tab === "articles";
 function Z({ who: e }) {
-	let t = S(() => new et(e.agent), []), n = E([...t.drafts.peek().keys()].at(-1) ?? null), r = E(null), i = E(""), a = async () => {
-		await g(), i.value = await t.load().then(() => "", Y);
-	}, o = S(() => new ne(e, {
-		store: new x("sessionStorage", "holdfast.responses."),
+	let n = v(() => new et(e.agent), []), i = C([...n.drafts.peek().keys()].at(-1) ?? null), a = C(null), o = C(""), s = async () => {
+		await D(), o.value = await n.load().then(() => "", Y);
+	}, c = v(() => new w(e, {
+		store: new S("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void a()
+		onConnect: () => void s()
 	}), []);
-	if (O(() => (o.start(), () => o.stop()), []), X()) return m(h, {
+	if (r(() => (c.start(), () => c.stop()), []), X()) return t(m, {
 		page: "responses",
-		socket: o,
-		children: m(ot, { tabs: m(Q, {}) })
+		socket: c,
+		children: t(ot, { tabs: t(Q, {}) })
 	});
-	let s = t.entries.value;
-	return m(h, {
+	let l = n.entries.value;
+	return t(m, {
 		page: "responses",
-		socket: o,
-		status: s && m("span", { children: k("version", { version: s.version }) }),
-		children: m("main", {
-			class: `library ${n.value === null ? "" : "edits"}`,
+		socket: c,
+		status: l && t("span", { children: k("version", { version: l.version }) }),
+		children: t("main", {
+			class: `library ${i.value === null ? "" : "edits"}`,
 			children: [
-				m("h1", {
+				t("h1", {
 					class: "unseen",
 					children: k("title")
 				}),
-				s ? m(lt, {
-					library: t,
-					open: n
-				}) : m("p", {
+				l ? t(lt, {
+					library: n,
+					open: i
+				}) : t("p", {
 					class: "empty",
 					role: "alert",
-					children: i
+					children: o
 				}),
-				m("div", {
+				t("div", {
 					class: "leaf",
-					children: s && (n.value === null ? m("p", {
+					children: l && (i.value === null ? t("p", {
 						class: "empty",
 						children: k("choose")
-					}) : m(at, {
-						library: t,
-						name: n.value,
-						open: n,
-						saved: r
-					}, n.value))
+					}) : t(at, {
+						library: n,
+						name: i.value,
+						open: i,
+						saved: a
+					}, i.value))
 				})
 			]
 		})
 	});
 }
 function Q() {
-	let e = (e, t) => m("button", {
+	let e = (e, n) => t("button", {
 		type: "button",
 		"aria-pressed": X() === (e !== ""),
-		onClick: () => y({ tab: e }, { step: !0 }),
-		children: t
+		onClick: () => re({ tab: e }, { step: !0 }),
+		children: n
 	});
-	return m("div", {
+	return t("div", {
 		class: "library-tabs",
 		children: [e("", k("title")), e("articles", k("articles"))]
 	});
 }
-var st = ({ name: e, wording: t }) => D([
+var st = ({ name: e, wording: t }) => n([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
 ].join(" ")), ct = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function lt({ library: e, open: t }) {
-	let n = E(""), r = D(n.value), i = (e.entries.value?.responses ?? []).filter((e) => st(e).includes(r)).sort(ct);
-	return m("div", {
+function lt({ library: r, open: a }) {
+	let o = C(""), s = n(o.value), c = (r.entries.value?.responses ?? []).filter((e) => st(e).includes(s)).sort(ct);
+	return t("div", {
 		class: "entries",
 		children: [
-			m(Q, {}),
-			m("div", {
+			t(Q, {}),
+			t("div", {
 				class: "row",
-				children: [m("input", {
+				children: [t("input", {
 					type: "search",
 					class: "field",
 					"aria-label": k("find"),
 					placeholder: k("find"),
 					onInput: ({ currentTarget: e }) => {
-						n.value = e.value;
+						o.value = e.value;
 					}
-				}), m(p, {
-					icon: s,
+				}), t(e, {
+					icon: i,
 					onClick: () => {
-						t.value = "";
+						a.value = "";
 					},
 					children: k("new")
 				})]
 			}),
-			i.length === 0 && m("p", {
+			c.length === 0 && t("p", {
 				class: "empty",
 				children: k("none")
 			}),
-			m("ul", { children: i.map(({ name: n, wording: r }) => m("li", { children: m("button", {
+			t("ul", { children: c.map(({ name: e, wording: n }) => t("li", { children: t("button", {
 				type: "button",
-				"aria-current": t.value === n || void 0,
+				"aria-current": a.value === e || void 0,
 				onClick: () => {
-					t.value = n;
+					a.value = e;
 				},
-				children: [m("span", {
+				children: [t("span", {
 					class: "row",
 					children: [
-						m("b", {
+						t("b", {
 							class: "cut",
 							dir: "auto",
-							children: n
+							children: e
 						}),
-						r.shortcut && m("kbd", { children: ["/", r.shortcut] }),
-						m("span", { class: "grow" }),
-						m("span", {
+						n.shortcut && t("kbd", { children: ["/", n.shortcut] }),
+						t("span", { class: "grow" }),
+						t("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(n) ? k("unsaved") : r.category
+							children: r.drafts.value.has(e) ? k("unsaved") : n.category
 						})
 					]
-				}), m("span", {
+				}), t("span", {
 					class: "soft cut",
 					dir: "auto",
-					children: I(r.text[""] ?? r.text.en ?? Object.values(r.text)[0] ?? "")
+					children: I(n.text[""] ?? n.text.en ?? Object.values(n.text)[0] ?? "")
 				})]
-			}) }, n)) })
+			}) }, e)) })
 		]
 	});
 }
 // src/admin/responses/main.tsx
 var $ = document.getElementById("page");
-await re(navigator.languages, n), $ && r(m(function() {
-	let e = u.value;
-	return e ? m(Z, { who: e }, e.agent) : m(ee, {});
+await te(navigator.languages, a), $ && d(t(function() {
+	let e = ie.value;
+	return e ? t(Z, { who: e }, e.agent) : t(y, {});
 }, {}), $);

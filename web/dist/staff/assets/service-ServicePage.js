@@ -1,4 +1,4 @@
-import { I as e, N as t, Nt as n, Z as r, Zt as i, _r as a, gr as o } from "./shared.js";
+import { $ as e, $t as t, F as n, Ft as r, R as i, vr as a, yr as o } from "./shared.js";
 import { a as s, c, f as l, t as u, u as d } from "./Fields.js";
 import { r as f, t as p } from "./EntryForm.js";
 import { a as m } from "./Link.js";
@@ -7,7 +7,7 @@ import { t as g } from "./Fold.js";
 import { t as _ } from "./Loaded.js";
 import { a as v, i as y, r as b } from "./NewEntry.js";
 import { c as x, n as S, o as C, r as w, s as T } from "./Preview.js";
-import { M as E, P as D, U as O, b as k, j as A, w as j } from "./center.js";
+import { F as E, M as D, N as O, T as k, W as A, x as j } from "./center.js";
 // src/admin/service/Questions.tsx
 var M = 60;
 function N(e, t) {
@@ -20,74 +20,74 @@ function N(e, t) {
 // src/admin/service/ServicePage.tsx
 var P = {
 	...T,
-	fields: function(e) {
-		let { schema: t, path: o, value: s, base: l } = e, f = a(null), p = A(s).map(E), m = (e) => A(l).find((t) => D(t, "name") === e.name), h = (e) => String(e.kind).toLowerCase() === "choice", g = (t, n) => {
-			let r = [...p.filter((e) => e !== t), ...A(l).map(E)], i = !m(t) && n.name === N(t.label, r) ? {
-				...n,
-				name: N(n.label, r)
-			} : n;
-			d(e, p.with(p.indexOf(t), h(i) ? i : O(i, "choices", void 0)));
-		}, _ = (t, n = N(t, [...p, ...A(l).map(E)]), r = "text") => {
-			d(e, [...p, {
-				name: n,
-				label: t,
+	fields: function(n) {
+		let { schema: i, path: a, value: s, base: l } = n, f = o(null), p = D(s).map(O), m = (e) => D(l).find((t) => E(t, "name") === e.name), h = (e) => String(e.kind).toLowerCase() === "choice", g = (e, t) => {
+			let r = [...p.filter((t) => t !== e), ...D(l).map(O)], i = !m(e) && t.name === N(e.label, r) ? {
+				...t,
+				name: N(t.label, r)
+			} : t;
+			d(n, p.with(p.indexOf(e), h(i) ? i : A(i, "choices", void 0)));
+		}, _ = (e, t = N(e, [...p, ...D(l).map(O)]), r = "text") => {
+			d(n, [...p, {
+				name: t,
+				label: e,
 				kind: r
 			}]), requestAnimationFrame(() => f.current?.children[p.length]?.querySelector("textarea")?.select());
 		}, v = ["email", "phone"].filter((e) => !p.some((t) => t.name === e));
-		return i("div", {
+		return t("div", {
 			class: "admin-rows service-questions",
 			ref: f,
-			children: [p.map((n, r) => i(c, {
+			children: [p.map((e, r) => t(c, {
 				title: x("question.number", { number: r + 1 }),
-				onRemove: () => d(e, p.toSpliced(r, 1)),
-				onMoveUp: r > 0 ? () => d(e, p.toSpliced(r, 1).toSpliced(r - 1, 0, n)) : void 0,
-				children: i(u, {
-					schema: j(t),
-					path: [...o, String(r + 1)],
-					only: k.value ? void 0 : [
+				onRemove: () => d(n, p.toSpliced(r, 1)),
+				onMoveUp: r > 0 ? () => d(n, p.toSpliced(r, 1).toSpliced(r - 1, 0, e)) : void 0,
+				children: t(u, {
+					schema: k(i),
+					path: [...a, String(r + 1)],
+					only: j.value ? void 0 : [
 						"label",
 						"kind",
 						"required",
-						...h(n) ? ["choices"] : []
+						...h(e) ? ["choices"] : []
 					],
-					value: n,
-					base: m(n) ?? n,
-					onChange: (e) => g(n, e)
+					value: e,
+					base: m(e) ?? e,
+					onChange: (t) => g(e, t)
 				})
-			}, r)), p.length < (t.maxItems ?? 0) && i("div", {
+			}, r)), p.length < (i.maxItems ?? 0) && t("div", {
 				class: "row wrap",
-				children: [i(r, {
-					icon: n,
+				children: [t(e, {
+					icon: r,
 					onClick: () => _(x("question.new")),
 					children: x("question.add")
-				}), v.map((e) => i(r, {
-					icon: n,
-					onClick: () => _(x(`question.${e}`), e, e),
-					children: x(`question.${e}`)
-				}, e))]
+				}), v.map((n) => t(e, {
+					icon: r,
+					onClick: () => _(x(`question.${n}`), n, n),
+					children: x(`question.${n}`)
+				}, n))]
 			})]
 		});
 	},
 	hours: function(c) {
-		let u = m(), { name: d = "" } = o(l), { error: f, run: p } = t(h), g = a(c.onChange);
+		let u = m(), { name: d = "" } = a(l), { error: f, run: p } = n(h), g = o(c.onChange);
 		g.current = c.onChange;
 		let _ = async () => {
 			let e = await v(u, "hours", d);
 			u.put(e, y()), g.current(e.name), document.getElementById(c.input.id ?? "")?.focus();
 		};
-		return i("div", {
+		return t("div", {
 			class: "admin-rows",
 			children: [
-				i(s, {
+				t(s, {
 					...c,
 					noneLabel: x("hours.always")
 				}),
-				c.value === void 0 ? i(r, {
-					icon: n,
+				c.value === void 0 ? t(e, {
+					icon: r,
 					onClick: () => void p(_),
 					children: x("hours.new")
-				}) : i(L, { name: String(c.value) }),
-				i(e, { text: f.value })
+				}) : t(L, { name: String(c.value) }),
+				t(i, { text: f.value })
 			]
 		});
 	}
@@ -95,30 +95,30 @@ var P = {
 	section: "service_defaults",
 	name: ""
 };
-function I({ stored: e, values: t }) {
-	let n = m().find(F);
-	return i(_, {
+function I({ stored: e, values: n }) {
+	let r = m().find(F);
+	return t(_, {
 		resource: f(F),
-		children: ({ base: r }) => {
+		children: ({ base: i }) => {
 			let a = {
 				leave_message: !1,
 				ask_rating: !1,
-				...n ? n.values : r
+				...r ? r.values : i
 			}, o = {
-				with_flow: t.leave_message ?? a.leave_message,
+				with_flow: n.leave_message ?? a.leave_message,
 				...a
 			};
-			return i("div", {
+			return t("div", {
 				class: "service-columns",
-				children: [i("div", { children: [e.base && i(w, { service: e.name }), i(p, {
+				children: [t("div", { children: [e.base && t(w, { service: e.name }), t(p, {
 					stored: e,
 					inherited: o,
 					controls: P
-				})] }), i(S, {
+				})] }), t(S, {
 					name: e.name,
 					values: {
 						...o,
-						...t
+						...n
 					}
 				})]
 			});
@@ -126,19 +126,19 @@ function I({ stored: e, values: t }) {
 	});
 }
 function L({ name: e }) {
-	let t = {
+	let n = {
 		section: "hours",
 		name: e
-	}, n = f(t);
-	return i(g, {
+	}, r = f(n);
+	return t(g, {
 		title: x("hours.edit"),
-		reveal: m().find(t) !== void 0,
-		children: [i("p", {
+		reveal: m().find(n) !== void 0,
+		children: [t("p", {
 			class: "soft",
 			children: x("hours.shared")
-		}), i(_, {
-			resource: n,
-			children: (e) => i(p, { stored: e })
+		}), t(_, {
+			resource: r,
+			children: (e) => t(p, { stored: e })
 		})]
 	});
 }

@@ -1,5 +1,5 @@
-import { I as e, In as t, N as n, P as r, Sn as i, Sr as a, X as o, Z as s, Zt as c, _r as l, _t as u, gn as d, nr as f, rr as p, sr as m, st as h, wn as g, xn as ee, xr as _, y as v } from "./shared.js";
-import { B as y, U as te, a as b, d as x, f as S, g as C, i as w, j as T, m as E, n as D, o as O, p as k, q as A, t as j } from "./center.js";
+import { $ as e, $t as t, Cn as n, Cr as r, En as i, F as a, I as o, Q as s, R as c, Rn as l, ar as u, b as d, ir as f, lr as p, lt as m, vn as h, wn as g, wr as _, yr as ee, yt as v } from "./shared.js";
+import { J as y, M as b, V as x, W as S, _ as C, a as w, f as T, h as E, m as D, n as O, o as k, p as A, s as j, t as te } from "./center.js";
 import { a as ne, r as M } from "./words.js";
 import { a as re, c as ie, t as N } from "./Link.js";
 import { t as P } from "./Loaded.js";
@@ -10,7 +10,7 @@ import { n as V, t as H } from "./progress.js";
 import { t as U } from "./Invite.js";
 import { a as W, i as G, n as K, r as q, s as J, t as ae } from "./Preview.js";
 // src/admin/setup/i18n.ts
-var Y = p({
+var Y = u({
 	note: "Set-up checklist",
 	save: "Save and continue",
 	continue: "Continue",
@@ -28,7 +28,7 @@ var Y = p({
 	"company.change": "Change the name or the hours of {name}",
 	team: "Team",
 	"team.title": "Who answers chats?",
-	"team.about": "Invite your colleagues now, or start alone and add them later.",
+	"team.about": "Invite your colleagues now, or start alone and add them later. Customers see these names; select one to change it.",
 	"team.import": "Import a spreadsheet",
 	widget: "Widget",
 	"widget.title": "Make the widget yours",
@@ -50,51 +50,51 @@ var Y = p({
 	conflicts: []
 });
 async function oe(e) {
-	let n = e.filter(({ base: e, values: t }) => !y(e, t)).map(ie);
-	if (n.length === 0) return [];
-	let r = { "If-Match": String(Math.min(...e.map(({ version: e }) => e))) }, i = {
-		header: r,
+	let t = e.filter(({ base: e, values: t }) => !x(e, t)).map(ie);
+	if (t.length === 0) return [];
+	let n = { "If-Match": String(Math.min(...e.map(({ version: e }) => e))) }, r = {
+		header: n,
 		body: {
-			edits: n,
+			edits: t,
 			note: Y("note")
 		},
-		timeoutMs: j
-	}, { errors: a } = await g("POST /v1/admin/config/changes", {
-		...i,
+		timeoutMs: te
+	}, { errors: a } = await i("POST /v1/admin/config/changes", {
+		...r,
 		query: { dry_run: !0 }
 	});
 	if (a.length > 0) return a;
-	let o = await g("POST /v1/admin/config/changes", {
-		...i,
+	let o = await i("POST /v1/admin/config/changes", {
+		...r,
 		header: {
-			...r,
-			"Idempotency-Key": t()
+			...n,
+			"Idempotency-Key": l()
 		}
 	});
-	return k(o.version), [];
+	return D(o.version), [];
 }
 function Z(e, t) {
-	let r = m([]), { busy: i, error: a, run: o } = n(ne);
+	let n = p([]), { busy: r, error: i, run: o } = a(ne);
 	return {
-		submit: (n) => {
-			n.preventDefault(), o(async () => {
-				r.value = await E(oe(await e())), r.value.length === 0 && (V.value = t);
+		submit: (r) => {
+			r.preventDefault(), o(async () => {
+				n.value = await E(oe(await e())), n.value.length === 0 && (V.value = t);
 			});
 		},
-		errors: r.value,
-		isBusy: i.value,
-		problem: a.value
+		errors: n.value,
+		isBusy: r.value,
+		problem: i.value
 	};
 }
 // src/admin/setup/Company.tsx
 var Q = "support";
 async function se(e, t, n, r) {
-	let [a, o, s, c, l, u] = await Promise.all([
-		O({
+	let [i, a, o, s, c, l] = await Promise.all([
+		j({
 			section: "agent",
-			name: i.peek()?.agent ?? ""
+			name: g.peek()?.agent ?? ""
 		}),
-		O({
+		j({
 			section: "queue",
 			name: Q
 		}),
@@ -104,122 +104,122 @@ async function se(e, t, n, r) {
 			section: "reports",
 			name: ""
 		}),
-		S("unit", { limit: 1 })
-	]), d = String(o.base?.unit ?? T(a.base?.units)[0] ?? u.entries[0]?.name), f = {
+		A("unit", { limit: 1 })
+	]), u = String(a.base?.unit ?? b(i.base?.units)[0] ?? l.entries[0]?.name), d = {
 		title: t,
-		unit: d,
+		unit: u,
 		queue: Q,
-		...r && { hours: c.name }
-	}, p = [X(o, o.base ?? {
-		unit: d,
-		title: Y("company.queue")
-	}), X(s, {
-		...await B(e, "service", s.name, t),
-		...f
+		...r && { hours: s.name }
+	}, f = [X(a, a.base ?? {
+		...await B(e, "queue", Q, Y("company.queue")),
+		unit: u
+	}), X(o, {
+		...await B(e, "service", o.name, t),
+		...d
 	})];
-	if (r && p.push(X(c, n)), x.peek() >= 3 && p.push(X(l, {
+	if (r && f.push(X(s, n)), T.peek() >= 3 && f.push(X(c, {
 		zone: n.zone ?? "UTC",
-		...l.base
+		...c.base
 	})), w("unit") === 1) {
 		let e = await C({
 			section: "unit",
-			name: d
+			name: u
 		});
-		p.push(X(e, {
+		f.push(X(e, {
 			...e.base,
 			title: t
 		}));
 	}
-	if (T(a.base?.roles).includes("agent")) {
-		let e = [...new Set([...T(a.base?.queues), Q])];
-		p.push(X(a, {
+	if (b(i.base?.roles).includes("agent")) {
+		let e = [...new Set([...b(i.base?.queues), Q])];
+		f.push(X(i, {
 			capacity: 3,
-			...a.base,
+			...i.base,
 			queues: e
 		}));
 	}
-	return p;
+	return f;
 }
 function ce() {
-	let t = re(), n = m(""), r = m(!1), i = m(z()), { submit: a, errors: o, isBusy: l, problem: u } = Z(() => se(t, n.value.trim(), i.value, r.value), "team"), d = [...new Map(o.map((e) => [e.key, e])).values()], f = (e) => c(I.Provider, {
+	let n = re(), r = p(""), i = p(!1), a = p(z()), { submit: o, errors: s, isBusy: l, problem: u } = Z(() => se(n, r.value.trim(), a.value, i.value), "team"), d = [...new Map(s.map((e) => [e.key, e])).values()], f = (e) => t(I.Provider, {
 		value: {
 			section: "hours",
 			isNew: !0,
 			errors: d,
 			warnings: []
 		},
-		children: c(L, {
-			schema: b("hours"),
+		children: t(L, {
+			schema: k("hours"),
 			path: [],
 			only: [e],
-			value: i.value,
+			value: a.value,
 			base: void 0,
-			onChange: (e) => i.value = e
+			onChange: (e) => a.value = e
 		})
 	});
-	return c("form", {
+	return t("form", {
 		class: "admin-fields",
-		onSubmit: a,
+		onSubmit: o,
 		children: [
-			c("div", {
+			t("div", {
 				class: "admin-field",
-				children: [c("div", {
+				children: [t("div", {
 					class: "name",
-					children: [c("label", {
+					children: [t("label", {
 						for: "company",
 						children: Y("company.name")
-					}), c("span", {
+					}), t("span", {
 						class: "soft small-text",
-						children: A("form.required")
+						children: y("form.required")
 					})]
-				}), c("div", { children: c("div", {
+				}), t("div", { children: t("div", {
 					class: "control",
-					children: c("input", {
+					children: t("input", {
 						id: "company",
 						class: "field",
 						dir: "auto",
 						required: !0,
 						pattern: ".*\\S.*",
 						autocomplete: "organization",
-						onInput: ({ currentTarget: e }) => n.value = e.value
+						onInput: ({ currentTarget: e }) => r.value = e.value
 					})
 				}) })]
 			}),
 			f("zone"),
-			c("div", {
+			t("div", {
 				class: "admin-field",
 				role: "radiogroup",
 				"aria-labelledby": "company-hours",
-				children: [c("span", {
+				children: [t("span", {
 					class: "name",
 					id: "company-hours",
 					children: Y("company.hours")
-				}), c("div", { children: [c("div", {
+				}), t("div", { children: [t("div", {
 					class: "admin-checks",
-					children: [!1, !0].map((e) => c("label", {
+					children: [!1, !0].map((e) => t("label", {
 						class: "admin-check",
-						children: [c("input", {
+						children: [t("input", {
 							type: "radio",
 							name: "hours",
-							checked: r.value === e,
-							onChange: () => r.value = e
+							checked: i.value === e,
+							onChange: () => i.value = e
 						}), Y(e ? "company.weekly" : "company.always")]
 					}, e))
-				}), c("p", {
+				}), t("p", {
 					class: "admin-notes",
 					children: Y("company.away")
 				})] })]
 			}),
-			r.value && f("open"),
-			c(F, {
+			i.value && f("open"),
+			t(F, {
 				kind: "error",
 				findings: d.filter(({ key: e }) => e !== "zone" && e !== "open"),
 				entries: []
 			}),
-			c(e, { text: u }),
-			c("div", {
+			t(c, { text: u }),
+			t("div", {
 				class: "row",
-				children: c(s, {
+				children: t(e, {
 					primary: !0,
 					type: "submit",
 					disabled: l,
@@ -231,53 +231,53 @@ function ce() {
 }
 // src/admin/setup/Steps.tsx
 var le = 8;
-function $({ service: e }) {
-	let { entries: t = [], total: n = 0 } = r(() => S("agent", { limit: le }), "", D.value).data.value ?? {};
-	return c(a, { children: [
-		c("ul", {
+function $({ service: n }) {
+	let { entries: r = [], total: i = 0 } = o(() => A("agent", { limit: le }), "", O.value).data.value ?? {};
+	return t(_, { children: [
+		t("ul", {
 			class: "admin-rows",
-			children: [t.map(({ name: e, values: t }) => {
-				let n = M({
+			children: [r.map(({ name: e, values: n }) => {
+				let r = M({
 					section: "agent",
 					name: e,
-					values: t
+					values: n
 				});
-				return c("li", {
+				return t("li", {
 					class: "row",
 					children: [
-						c(o, { name: n }),
-						c(N, {
+						t(s, { name: r }),
+						t(N, {
 							to: {
 								section: "agent",
 								name: e
 							},
-							children: n
+							children: r
 						}),
-						e !== n && c("span", {
+						e !== r && t("span", {
 							class: "soft cut",
 							children: e
 						})
 					]
 				}, e);
-			}), n > t.length && c("li", {
+			}), i > r.length && t("li", {
 				class: "soft",
-				children: A("words.more", { count: n - t.length })
+				children: y("words.more", { count: i - r.length })
 			})]
 		}),
-		c("div", {
+		t("div", {
 			class: "row wrap",
-			children: [c(U, { values: {
-				units: [String(e.base?.unit)],
-				queues: [String(e.base?.queue)]
-			} }), c(N, {
+			children: [t(U, { values: {
+				units: [String(n.base?.unit)],
+				queues: [String(n.base?.queue)]
+			} }), t(N, {
 				class: "button",
 				to: { page: "import" },
 				children: Y("team.import")
 			})]
 		}),
-		c("div", {
+		t("div", {
 			class: "row",
-			children: c(s, {
+			children: t(e, {
 				primary: !0,
 				onClick: () => V.value = "widget",
 				children: Y("continue")
@@ -285,115 +285,115 @@ function $({ service: e }) {
 		})
 	] });
 }
-function ue({ service: t }) {
-	let n = m(t.base?.appearance), r = te(t.base, "appearance", n.value), { submit: i, errors: a, isBusy: o, problem: l } = Z(async () => [X(t, r)], "test");
-	return c("div", {
+function ue({ service: n }) {
+	let r = p(n.base?.appearance), i = S(n.base, "appearance", r.value), { submit: a, errors: o, isBusy: s, problem: l } = Z(async () => [X(n, i)], "test");
+	return t("div", {
 		class: "service-columns",
-		children: [c("form", {
-			onSubmit: i,
+		children: [t("form", {
+			onSubmit: a,
 			children: [
-				c(I.Provider, {
+				t(I.Provider, {
 					value: {
 						section: "service",
 						isNew: !0,
-						errors: a,
+						errors: o,
 						warnings: [],
 						controls: J
 					},
-					children: c(L, {
-						schema: b("service"),
+					children: t(L, {
+						schema: k("service"),
 						path: [],
 						only: ["appearance"],
-						value: r,
-						base: t.base,
-						onChange: (e) => n.value = e.appearance
+						value: i,
+						base: n.base,
+						onChange: (e) => r.value = e.appearance
 					})
 				}),
-				c(F, {
+				t(F, {
 					kind: "error",
-					findings: a.filter(({ key: e }) => !e?.startsWith("appearance.")),
-					entries: [t]
+					findings: o.filter(({ key: e }) => !e?.startsWith("appearance.")),
+					entries: [n]
 				}),
-				c(e, { text: l }),
-				c("div", {
+				t(c, { text: l }),
+				t("div", {
 					class: "row",
-					children: c(s, {
+					children: t(e, {
 						primary: !0,
 						type: "submit",
-						disabled: o,
+						disabled: s,
 						children: Y("save")
 					})
 				})
 			]
-		}), c(K, {
-			name: t.name,
-			values: r
+		}), t(K, {
+			name: n.name,
+			values: i
 		})]
 	});
 }
-function de({ service: { name: e, base: t }, isDone: n }) {
-	let r = W(e);
-	return c("div", {
+function de({ service: { name: n, base: r }, isDone: i }) {
+	let a = W(n);
+	return t("div", {
 		class: "service-columns",
-		children: [c("div", { children: [
-			c("ol", {
+		children: [t("div", { children: [
+			t("ol", {
 				class: "setup-instructions",
 				children: [
-					c("li", { children: [c("p", { children: Y("test.available") }), c("a", {
+					t("li", { children: [t("p", { children: Y("test.available") }), t("a", {
 						class: "button",
-						href: v("admin", "").href,
+						href: d("admin", "").href,
 						target: "holdfast-desk",
-						children: [c(u, {}), Y("test.desk")]
+						children: [t(v, {}), Y("test.desk")]
 					})] }),
-					c("li", { children: [
+					t("li", { children: [
 						Y("test.ask"),
 						" ",
-						t?.hours && c(N, {
+						r?.hours && t(N, {
 							to: {
 								section: "service",
-								name: e,
+								name: n,
 								field: "hours"
 							},
 							children: Y("test.hours")
 						})
 					] }),
-					c("li", { children: Y("test.answer") })
+					t("li", { children: Y("test.answer") })
 				]
 			}),
-			c("p", {
+			t("p", {
 				class: "row",
 				role: "status",
-				children: [n && c(h, {}), n && c("b", { children: Y("test.done") })]
+				children: [i && t(m, {}), i && t("b", { children: Y("test.done") })]
 			}),
-			c("h3", { children: Y("test.website") }),
-			c(q, { service: e }),
-			c("div", {
+			t("h3", { children: Y("test.website") }),
+			t(q, { service: n }),
+			t("div", {
 				class: "row",
-				children: c(s, {
-					primary: n,
+				children: t(e, {
+					primary: i,
 					onClick: () => V.value = null,
 					children: Y("finish")
 				})
 			})
-		] }), r ? c("div", {
+		] }), a ? t("div", {
 			class: "service-preview",
-			children: [c("b", {
+			children: [t("b", {
 				class: "row",
 				children: Y("test.frame")
-			}), c(G, {
+			}), t(G, {
 				title: Y("test.frame"),
-				address: r,
+				address: a,
 				message: {
 					holdfast: "shown",
 					on: !0
 				}
 			})]
-		}) : c(ae, {})]
+		}) : t(ae, {})]
 	});
 }
 // src/admin/setup/Checklist.tsx
 async function et() {
-	let { version: e, entries: t } = await S("service"), n = t.find(({ name: e }) => e === "support") ?? t[0];
+	let { version: e, entries: t } = await A("service"), n = t.find(({ name: e }) => e === "support") ?? t[0];
 	return { service: n && {
 		section: "service",
 		name: n.name,
@@ -402,81 +402,81 @@ async function et() {
 	} };
 }
 function tt(e) {
-	let t = r(async () => {
-		if (!e || !ee.peek()) return !1;
-		let { records: t } = await d("GET /v1/records", { query: {
+	let t = o(async () => {
+		if (!e || !n.peek()) return !1;
+		let { records: t } = await h("GET /v1/records", { query: {
 			service: e,
 			limit: 20
 		} });
 		return t.some(({ agents: e }) => e.length > 0);
 	}, e);
-	return _(() => {
+	return r(() => {
 		let e = () => void (t.data.peek() || t.load()), n = ({ data: t }) => ["unread", "talking"].includes(t?.holdfast) && e(), r = new AbortController();
 		return document.addEventListener("visibilitychange", e, r), addEventListener("message", n, r), () => r.abort();
 	}, [t]), t.data.value ?? !1;
 }
 function nt() {
-	return c(P, {
-		resource: r(et, "", D.value),
-		children: ({ service: e }) => c(rt, { service: e })
+	return t(P, {
+		resource: o(et, "", O.value),
+		children: ({ service: e }) => t(rt, { service: e })
 	});
 }
 function rt({ service: e }) {
-	let t = e && V.value || "company", n = tt(e?.name ?? ""), r = (e) => H.indexOf(t) > e, i = {
+	let n = e && V.value || "company", i = tt(e?.name ?? ""), a = (e) => H.indexOf(n) > e, o = {
 		company: !!e,
-		team: w("agent") > 1 || r(1),
-		widget: !!e?.base?.appearance || r(2),
-		test: n
-	}, o = l(null);
-	return _(() => {
-		document.activeElement === document.body && o.current?.focus();
-	}, [t]), c(a, { children: [
-		c("ol", {
+		team: w("agent") > 1 || a(1),
+		widget: !!e?.base?.appearance || a(2),
+		test: i
+	}, s = ee(null);
+	return r(() => {
+		document.activeElement === document.body && s.current?.focus();
+	}, [n]), t(_, { children: [
+		t("ol", {
 			class: "setup-steps",
-			children: H.map((n, r) => c("li", { children: c("button", {
+			children: H.map((r, i) => t("li", { children: t("button", {
 				type: "button",
-				"aria-current": n === t ? "step" : void 0,
+				"aria-current": r === n ? "step" : void 0,
 				disabled: !e,
-				onClick: () => V.value = n,
+				onClick: () => V.value = r,
 				children: [
-					c("span", {
-						class: `face ${i[n] ? "ours" : ""}`,
+					t("span", {
+						class: `face ${o[r] ? "ours" : ""}`,
 						"aria-hidden": "true",
-						children: i[n] ? c(h, {}) : r + 1
+						children: o[r] ? t(m, {}) : i + 1
 					}),
-					Y(n),
+					Y(r),
 					" ",
-					i[n] && c("span", {
+					o[r] && t("span", {
 						class: "unseen",
 						children: Y("done")
 					})
 				]
-			}) }, n))
+			}) }, r))
 		}),
-		c("div", {
+		t("div", {
 			class: "setup-heading",
-			children: [c("h2", {
-				ref: o,
+			children: [t("h2", {
+				ref: s,
 				tabIndex: -1,
-				children: Y(`${t}.title`)
-			}), c("p", {
+				children: Y(`${n}.title`)
+			}), t("p", {
 				class: "soft",
-				children: Y(`${t}.about`)
+				children: Y(`${n}.about`)
 			})]
 		}),
-		!e && c(ce, {}),
-		e && t === "company" && c(N, {
+		!e && t(ce, {}),
+		e && n === "company" && t(N, {
 			to: {
 				section: "service",
 				name: e.name
 			},
 			children: Y("company.change", { name: M(e) })
 		}),
-		e && t === "team" && c($, { service: e }),
-		e && t === "widget" && c(ue, { service: e }),
-		e && t === "test" && c(de, {
+		e && n === "team" && t($, { service: e }),
+		e && n === "widget" && t(ue, { service: e }),
+		e && n === "test" && t(de, {
 			service: e,
-			isDone: n
+			isDone: i
 		})
 	] });
 }

@@ -17,7 +17,7 @@ var e = {
 	"company.change": "Namen oder Öffnungszeiten von {name} ändern",
 	team: "Team",
 	"team.title": "Wer beantwortet Chats?",
-	"team.about": "Laden Sie Ihr Team jetzt ein, oder beginnen Sie allein.",
+	"team.about": "Laden Sie Ihr Team jetzt ein, oder beginnen Sie allein. Kunden sehen diese Namen; wählen Sie einen, um ihn zu ändern.",
 	"team.import": "Tabelle importieren",
 	widget: "Widget",
 	"widget.title": "Gestalten Sie Ihr Widget",

@@ -1689,37 +1689,56 @@ function ac() {
 	return e.has("state") && (e.has("code") || e.has("error"));
 }
 // src/staff/storage.ts
-var G = new nc("sessionStorage", "holdfast.desk."), K = new nc("localStorage", "holdfast."), oc = "holdfast_open=1", sc = function() {
-	if (typeof window > "u" || window.parent !== window) return G;
-	let e = new nc("localStorage", "holdfast.desk.");
-	if (document.cookie.includes(oc) || e.remove("me"), document.cookie = `${oc}; Path=/; SameSite=Lax`, !document.cookie.includes(oc)) return G;
-	let t = G.get("me");
-	return t && !e.get("me") && e.set("me", t), G.remove("me"), e;
-}();
+var G = new nc("sessionStorage", "holdfast.desk."), K = new nc("localStorage", "holdfast."), oc = new nc("localStorage", "holdfast.desk."), sc = typeof window < "u" && window.parent === window;
 function cc() {
-	let e = sc.get("me");
-	return e?.token.slice(-12) === sc.get("rejected") ? null : e;
+	let [, e, t] = sc && /\bholdfast_open=(\w{32})(\w{32})/.exec(document.cookie) || [];
+	return e && t ? {
+		id: e,
+		mask: t
+	} : null;
 }
-function lc(e, t, n) {
+function lc(e, t) {
+	let n = e.length - t.length, r = [...t].map((t, r) => e.charCodeAt(n + r) ^ Number.parseInt(t, 16));
+	return e.slice(0, n) + String.fromCharCode(...r);
+}
+function uc() {
+	let [e, t] = [oc.get("me"), cc()];
+	if (!e || !t || e.session !== t.id) return null;
+	let n = lc(e.token, t.mask);
+	return n.slice(-12) === oc.get("rejected") ? null : {
+		...e,
+		token: n
+	};
+}
+function dc(e) {
+	let t = cc();
+	return t && oc.set("me", {
+		...e,
+		token: lc(e.token, t.mask),
+		session: t.id
+	}), uc()?.token === e.token;
+}
+var fc = () => G.get("me"), pc = () => fc() ?? uc(), mc = () => !fc() && cc() ? oc : G;
+function hc(e, t, n) {
 	typeof window < "u" && (window.addEventListener("storage", ({ key: r }) => (r === null || r === e.prefix + t) && n()), window.addEventListener("pageshow", ({ persisted: e }) => e && n()));
 }
 // src/staff/me.ts
-var uc = () => ic.peek() !== null || ac(), q = F(uc() ? null : cc()), dc = sr(() => q.value?.roles?.includes("supervisor") ?? q.value !== null), fc = sr(() => q.value?.roles?.includes("admin") ?? !1), pc = F(), mc = (e, t) => ns(e, {
+var gc = () => ic.peek() !== null || ac(), q = F(gc() ? null : pc()), _c = sr(() => q.value?.roles?.includes("supervisor") ?? q.value !== null), el = sr(() => q.value?.roles?.includes("admin") ?? !1), tl = F(), nl = (e, t) => ns(e, {
 	token: q.peek()?.token,
 	...t
-}), J = mc, hc = ((e, t) => rs(() => mc(e, t)));
-function gc() {
+}), J = nl, rl = ((e, t) => rs(() => nl(e, t)));
+function il() {
 	let e = K.get("device") ?? `desk-${H().slice(0, 8)}`;
 	return K.set("device", e), e;
 }
-async function _c(e, t, n) {
+async function al(e, t, n) {
 	let r = {
 		agent: e,
 		password: t,
-		device: gc()
+		device: il()
 	};
 	try {
-		el(await (n ? J("POST /v1/sign-in/second-factor", { body: {
+		ol(await (n ? J("POST /v1/sign-in/second-factor", { body: {
 			...r,
 			code: n
 		} }) : J("POST /v1/sign-in", { body: r })), t);
@@ -1735,7 +1754,7 @@ async function _c(e, t, n) {
 		};
 	}
 }
-function el(e, t) {
+function ol(e, t) {
 	let { agent: n, token: r, must_change_password: i } = e;
 	i ? ic.value = {
 		kind: "temporary",
@@ -1744,27 +1763,27 @@ function el(e, t) {
 			password: t
 		},
 		token: r
-	} : al(e);
+	} : dl(e);
 }
-function tl() {
-	ic.value = null, rl();
+function sl() {
+	ic.value = null, ll();
 }
 var Y = {
 	done: 0,
 	pending: null
 };
-async function nl(e) {
+async function cl(e) {
 	let t = e.then((e) => {
-		Y.done += 1, al(e);
+		Y.done += 1, dl(e);
 	});
 	Y.pending = t.catch(() => {}).then(() => Y.pending = null), await t;
 }
-function rl() {
-	let e = cc();
-	uc() || e?.token === q.peek()?.token || (Y.done += 1, pc.value = void 0, q.value = e);
+function ll() {
+	let e = pc();
+	gc() || e?.token === q.peek()?.token || (Y.done += 1, tl.value = void 0, q.value = e);
 }
-lc(sc, "me", rl);
-function il({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
+hc(oc, "me", ll);
+function ul({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	let a = JSON.parse(JSON.stringify({
 		token: e,
 		agent: t,
@@ -1772,20 +1791,25 @@ function il({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 		roles: r,
 		expires_at: i
 	}));
-	return q.peek()?.agent !== t && sc.remove("hasLanguage"), sc.set("me", a), a;
+	return function(e, t) {
+		t && G.remove("preferences"), (t || fc() || !dc(e)) && G.set("me", e);
+	}(a, q.peek()?.agent !== t), a;
 }
-function al(e) {
-	let t = il(e);
-	pc.value = void 0, ic.value = null, q.value = t;
+function dl(e) {
+	let t = ul(e);
+	tl.value = void 0, ic.value = null, q.value = t;
 }
-function ol(e) {
-	q.peek() && sc.set("rejected", q.peek()?.token.slice(-12)), pc.value = e, q.value = null;
+function fl(e) {
+	let t = q.peek();
+	t && function(e) {
+		mc() === G ? G.remove("me") : oc.set("rejected", e.slice(-12));
+	}(t.token), tl.value = e, q.value = null;
 }
-var sl = "sign_out_unconfirmed", cl = 6;
-async function ll() {
-	let { value: e } = q;
-	if (ol(), sc.remove("me"), K.set("signedOut", !0), e) {
-		for (let t = 0; t < cl && !q.peek(); t += 1) try {
+var pl = "sign_out_unconfirmed", ml = 6;
+async function hl() {
+	let { value: e } = q, t = mc();
+	if (fl(), t.remove("me"), K.set("signedOut", !0), e) {
+		for (let t = 0; t < ml && !q.peek(); t += 1) try {
 			await J("POST /v1/sign-out", {
 				token: e.token,
 				body: {}
@@ -1795,12 +1819,12 @@ async function ll() {
 			if (e instanceof W && e.status === 401) return;
 			await _o(go(t));
 		}
-		q.peek() || (pc.value = sl);
+		q.peek() || (tl.value = pl);
 	}
 }
 // src/staff/choices.ts
 var X = F(null);
-async function ul() {
+async function gl() {
 	try {
 		X.value = await J("GET /v1/choices", {});
 	} catch (e) {
@@ -1808,17 +1832,17 @@ async function ul() {
 	}
 	return X.value !== null;
 }
-var dl = (e) => B(e, X.value?.queues.find((t) => t.queue === e)?.title), fl = (e) => B(e, X.value?.services.find((t) => t.service === e)?.title), pl = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, ml = (e) => B(e), hl = (e) => X.value?.services.find((t) => t.service === e), gl = () => X.value?.contacts === !0, _l = () => X.value?.redact_fields === !0, eu = (e) => X.value?.channels?.find((t) => t.channel === e), tu = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
-function nu(e) {
-	let t = eu(e)?.title;
-	return B(e, t && t !== e ? t : tu.get(e));
-}
-var ru = (e, t) => B(e, hl(t)?.steps?.find((t) => t.step === e)?.title), iu = (e) => B(e, X.value?.tags?.find((t) => t.tag === e)?.title), au = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), ou = (e = {}) => Object.entries(e).map(([e, t]) => `${B(e)} ${t}`).join(", "), su = F([]);
+var _l = (e) => B(e, X.value?.queues.find((t) => t.queue === e)?.title), eu = (e) => B(e, X.value?.services.find((t) => t.service === e)?.title), tu = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, nu = (e) => B(e), ru = (e) => X.value?.services.find((t) => t.service === e), iu = () => X.value?.contacts === !0, au = () => X.value?.redact_fields === !0, ou = (e) => X.value?.channels?.find((t) => t.channel === e), su = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
 function cu(e) {
-	let t = e.match(/^agent:(.*)/)?.[1];
-	return t === void 0 ? B(e, su.value.find((t) => t.workbin === e)?.title) : t === q.value?.agent ? z("workbin.own") : z("workbin.personal", { name: pl(t) });
+	let t = ou(e)?.title;
+	return B(e, t && t !== e ? t : su.get(e));
 }
-var lu = (e) => e.async || e.leave_message, uu = Symbol.for("pv"), du = 0;
+var lu = (e, t) => B(e, ru(t)?.steps?.find((t) => t.step === e)?.title), uu = (e) => B(e, X.value?.tags?.find((t) => t.tag === e)?.title), du = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), fu = (e = {}) => Object.entries(e).map(([e, t]) => `${B(e)} ${t}`).join(", "), pu = F([]);
+function mu(e) {
+	let t = e.match(/^agent:(.*)/)?.[1];
+	return t === void 0 ? B(e, pu.value.find((t) => t.workbin === e)?.title) : t === q.value?.agent ? z("workbin.own") : z("workbin.personal", { name: tu(t) });
+}
+var hu = (e) => e.async || e.leave_message, gu = Symbol.for("pv"), _u = 0;
 function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1833,30 +1857,30 @@ function Z(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: uu,
-		__v: --du,
+		constructor: gu,
+		__v: --_u,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/logo.ts
-var fu = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
+var ed = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), pu = Q(() => Z("path", {
-	d: fu,
+}), td = Q(() => Z("path", {
+	d: ed,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), mu = Q(() => Z(S, { children: [Z("rect", {
+})), nd = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), hu = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), gu = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), _u = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), ed = Q(() => Z(S, { children: [
+}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), rd = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), id = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), ad = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), od = Q(() => Z(S, { children: [
 	Z("path", { d: "M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" }),
 	Z("circle", {
 		cx: "9.8",
@@ -1868,17 +1892,17 @@ var fu = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		cy: "11",
 		r: "1.8"
 	})
-] })), td = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), nd = Q(() => Z(S, { children: [Z("circle", {
+] })), sd = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), cd = Q(() => Z(S, { children: [Z("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), Z("path", { d: "M10.4 10.4 14 14" })] })), rd = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), id = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), ad = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M10.4 10.4 14 14" })] })), ld = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), ud = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), dd = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2 6.3h12" })] })), od = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), sd = Q(() => Z(S, { children: [
+}), Z("path", { d: "M2 6.3h12" })] })), fd = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), pd = Q(() => Z(S, { children: [
 	Z("rect", {
 		x: "2.5",
 		y: "2.5",
@@ -1892,17 +1916,17 @@ var fu = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		r: "2.4"
 	}),
 	Z("path", { d: "M11.2 4.8h0" })
-] })), cd = Q(() => Z(S, { children: [Z("rect", {
+] })), md = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3.5",
 	width: "12",
 	height: "9",
 	rx: "1.5"
-}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), ld = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), hd = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), ud = Q(() => Z(S, { children: [
+}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), gd = Q(() => Z(S, { children: [
 	Z("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
 	Z("rect", {
 		x: "2",
@@ -1918,61 +1942,61 @@ var fu = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		height: "4",
 		rx: "1"
 	})
-] })), dd = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), fd = Q(() => Z("path", {
+] })), _d = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), ef = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), pd = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), md = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), hd = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), gd = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
+})), tf = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), nf = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), rf = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), af = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), _d = Q(() => Z(S, { children: [Z("rect", {
+})] })), of = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "8",
 	height: "8",
 	rx: "1.5"
-}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), ef = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), tf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), sf = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), cf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), nf = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), rf = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), af = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), lf = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), uf = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), df = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), of = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), sf = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), cf = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), lf = Q(() => Z("path", {
+}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ff = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), pf = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), mf = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), hf = Q(() => Z("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), uf = Q(() => Z(S, { children: [Z("circle", {
+})), gf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "6.5",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), df = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), ff = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), _f = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), ep = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "3.5",
 	width: "11",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), pf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), tp = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), mf = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), hf = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), gf = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), _f = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ep = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), np = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), rp = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), ip = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), ap = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), op = Q(() => Z(S, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), tp = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), np = Q(() => Z("path", { d: "M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z" })), rp = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), ip = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), ap = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), sp = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), cp = Q(() => Z("path", { d: "M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z" })), lp = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), up = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), dp = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "6"
-}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), op = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), sp = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), cp = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), lp = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), up = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), fp = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), pp = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), mp = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), hp = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), gp = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), dp = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), fp = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), _p = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), em = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.75"
@@ -1997,7 +2021,7 @@ function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && Z(r, {}), a]
 	});
 }
-function pp({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+function tm({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
 	let l = gt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
@@ -2047,7 +2071,7 @@ function pp({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function mp({ name: e, highlighted: t, icon: n, class: r }) {
+function nm({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -2056,22 +2080,22 @@ function mp({ name: e, highlighted: t, icon: n, class: r }) {
 	});
 }
 // src/staff/time.ts
-var hp = 5e3, gp = F(U.now()), _p = F(!0), em = F(U.now());
-function tm(e) {
+var rm = 5e3, im = F(U.now()), am = F(!0), om = F(U.now());
+function sm(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		_p.value = Date.now() - (n || t) < hp, n && (em.value = n + U.skew), _p.value && (gp.value = U.now());
+		am.value = Date.now() - (n || t) < rm, n && (om.value = n + U.skew), am.value && (im.value = U.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var nm = (e) => Math.max(0, Math.floor((gp.value - Date.parse(e)) / 1e3));
+var cm = (e) => Math.max(0, Math.floor((im.value - Date.parse(e)) / 1e3));
 // src/conversation/events.ts
-function rm(e) {
-	return e.type === "message" ? cm(e) : e.type === "notice" && e.kind === "file" ? e.name : null;
+function lm(e) {
+	return e.type === "message" ? mm(e) : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-function im(e) {
+function um(e) {
 	let t = new Map(e.map((e) => [e.seq, e]));
 	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
 		...n,
@@ -2080,18 +2104,18 @@ function im(e) {
 	}));
 	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var am = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), om = {
+var dm = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), fm = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, sm = ({ kind: e }) => om[e] ?? !0;
-function cm({ text: e, new_text: t }) {
+}, pm = ({ kind: e }) => fm[e] ?? !0;
+function mm({ text: e, new_text: t }) {
 	return t ? [...e].slice(t.start, t.end).join("") : e;
 }
 // src/conversation/files/files.ts
-var lm = 4, um = 24e4, dm = ns, fm = class {
+var hm = 4, gm = 24e4, _m = ns, eh = class {
 	constructor(e, t, n = "") {
 		this.uploads = F([]), this.limits = F(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
 	}
@@ -2101,7 +2125,7 @@ var lm = 4, um = 24e4, dm = ns, fm = class {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await dm("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await _m("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2139,7 +2163,7 @@ var lm = 4, um = 24e4, dm = ns, fm = class {
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = dm("GET /v1/sessions/{session}/files/{seq}", {
+		let r = _m("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2152,11 +2176,11 @@ var lm = 4, um = 24e4, dm = ns, fm = class {
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + um
+			until: Date.now() + gm
 		}), r;
 	}
 	remove(e) {
-		return dm("DELETE /v1/sessions/{session}/files/{seq}", {
+		return _m("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2173,7 +2197,7 @@ var lm = 4, um = 24e4, dm = ns, fm = class {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= lm && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= hm && !!n?.status;
 				n && es(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -2195,7 +2219,7 @@ var lm = 4, um = 24e4, dm = ns, fm = class {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...pm(t),
+					...th(t),
 					status: e
 				});
 			}, this.current = {
@@ -2205,7 +2229,7 @@ var lm = 4, um = 24e4, dm = ns, fm = class {
 		});
 	}
 };
-function pm(e) {
+function th(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2213,11 +2237,11 @@ function pm(e) {
 	}
 }
 // src/conversation/model.ts
-var mm = 30, hm = 8e3, gm = class {
+var nh = 30, rh = 8e3, ih = class {
 	constructor(e) {
 		this.events = F([]), this.parties = F(new Map()), this.outbox = F([]), this.typists = F(new Map()), this.answers = F(new Map()), this.originals = F(new Map()), this.read = F(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new fm(t, e.token, e.through) : null, this.thread = new _s({
+		this.options = e, this.session = t, this.files = e.token ? new eh(t, e.token, e.through) : null, this.thread = new _s({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2255,10 +2279,10 @@ var mm = 30, hm = 8e3, gm = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), hm))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), rh))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => rm(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => lm(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2283,12 +2307,12 @@ var mm = 30, hm = 8e3, gm = class {
 			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
 			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
 				...s,
-				[c]: s[c] && am(s[c], t)
+				[c]: s[c] && dm(s[c], t)
 			};
 		});
 	}
 	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), rm(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), lm(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2309,7 +2333,7 @@ var mm = 30, hm = 8e3, gm = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= mm ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), mm - e);
+		e >= nh ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), nh - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), dn(() => {
@@ -2318,7 +2342,7 @@ var mm = 30, hm = 8e3, gm = class {
 	}
 };
 // src/staff/parts/Dialog.tsx
-function _m({ label: e, class: t, onClose: n, children: r }) {
+function ah({ label: e, class: t, onClose: n, children: r }) {
 	let i = ft(null), a = ft(!0);
 	return dt(() => {
 		let { current: e } = i;
@@ -2337,8 +2361,8 @@ function _m({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/staff/parts/FormDialog.tsx
-function eh({ title: e, action: t, disabled: n, error: r, isFinal: i, onSubmit: a, onClose: o, children: s }) {
-	return Z(_m, {
+function oh({ title: e, action: t, disabled: n, error: r, isFinal: i, onSubmit: a, onClose: o, children: s }) {
+	return Z(ah, {
 		label: e,
 		class: "form-dialog",
 		onClose: o,
@@ -2349,7 +2373,7 @@ function eh({ title: e, action: t, disabled: n, error: r, isFinal: i, onSubmit: 
 			children: [
 				Z("h2", { children: e }),
 				s,
-				Z(th, { text: r }),
+				Z(sh, { text: r }),
 				Z("div", {
 					class: "row actions",
 					children: [!i && Z($, {
@@ -2366,12 +2390,12 @@ function eh({ title: e, action: t, disabled: n, error: r, isFinal: i, onSubmit: 
 		})
 	});
 }
-var th = ({ text: e }) => e ? Z("p", {
+var sh = ({ text: e }) => e ? Z("p", {
 	class: "error-line",
 	role: "alert",
 	children: e
 }) : null;
-function nh({ onSelect: e, detail: t, status: n, children: r, ...i }) {
+function ch({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	return Z("label", {
 		class: "option",
 		children: [
@@ -2399,7 +2423,7 @@ function nh({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	});
 }
 // src/i18n/staff/errors.ts
-var rh = {
+var lh = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2437,12 +2461,12 @@ var rh = {
 	session_erased: "refused.erased",
 	level_too_low: "refused.levelTooLow"
 };
-function ih(e) {
-	let t = e.code && rh[e.code];
+function uh(e) {
+	let t = e.code && lh[e.code];
 	return t ? z(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || ha(e);
 }
 // src/staff/requests.ts
-var ah = (e, t = ih) => e instanceof W ? t(e.details) : String(e), oh = class {
+var dh = (e, t = uh) => e instanceof W ? t(e.details) : String(e), fh = class {
 	constructor(e) {
 		this.data = F(null), this.problem = F(null), this.generation = 0, this.read = e;
 	}
@@ -2467,11 +2491,11 @@ var ah = (e, t = ih) => e instanceof W ? t(e.details) : String(e), oh = class {
 		this.generation += 1;
 	}
 };
-function sh(e, t, n = null) {
-	let r = pt(() => new oh(e), [t]);
+function ph(e, t, n = null) {
+	let r = pt(() => new fh(e), [t]);
 	return ut(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-function ch(e = ih) {
+function mh(e = uh) {
 	let t = I(!1), n = I("");
 	return {
 		busy: t,
@@ -2482,7 +2506,7 @@ function ch(e = ih) {
 			try {
 				return await r(), !0;
 			} catch (t) {
-				return n.value = ah(t, e), !1;
+				return n.value = dh(t, e), !1;
 			} finally {
 				t.value = !1;
 			}
@@ -2490,7 +2514,7 @@ function ch(e = ih) {
 	};
 }
 // src/staff/parts/deferred.tsx
-function lh(e) {
+function hh(e) {
 	let t = F(null), n = !1, r = () => {
 		n || (n = !0, e().then((e) => t.value = e, () => t.value = "failed"));
 	};
@@ -2505,13 +2529,13 @@ function lh(e) {
 	};
 }
 // src/staff/parts/Menu.tsx
-var uh = 4, dh = 8;
-function fh({ label: e, icon: t, worded: n, form: r, id: i, class: a, onToggle: o, children: s }) {
+var gh = 4, _h = 8;
+function eg({ label: e, icon: t, worded: n, form: r, id: i, class: a, onToggle: o, children: s }) {
 	let c = gt(), l = i ?? `menu-${c}`, u = ft(null), d = (e) => {
 		let t = u.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + uh;
-		e.style.left = `${Math.max(dh, Math.min(i, innerWidth - n - dh))}px`, e.style.top = `${a + r > innerHeight - dh ? Math.max(dh, t.top - uh - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + gh;
+		e.style.left = `${Math.max(_h, Math.min(i, innerWidth - n - _h))}px`, e.style.top = `${a + r > innerHeight - _h ? Math.max(_h, t.top - gh - r) : a}px`;
 	};
 	return Z(S, { children: [Z("span", {
 		ref: u,
@@ -2536,7 +2560,7 @@ function fh({ label: e, icon: t, worded: n, form: r, id: i, class: a, onToggle: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			o?.(t.matches(":popover-open")), t.matches(":popover-open") && (d(t), ph(t));
+			o?.(t.matches(":popover-open")), t.matches(":popover-open") && (d(t), tg(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2549,15 +2573,15 @@ function fh({ label: e, icon: t, worded: n, form: r, id: i, class: a, onToggle: 
 		children: s
 	})] });
 }
-function ph(e) {
+function tg(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var mh = (e) => {
+var ng = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && ph(t);
-}, hh = 9e5;
-function gh(e, { field: t, ranges: n }) {
-	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? am(i, n) : i]));
+	t?.togglePopover() && tg(t);
+}, rg = 9e5;
+function ig(e, { field: t, ranges: n }) {
+	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? dm(i, n) : i]));
 	if (e.type === "message" && t !== "text") {
 		let { template: t, attributes: n, ...r } = e;
 		return r;
@@ -2566,7 +2590,7 @@ function gh(e, { field: t, ranges: n }) {
 		...e,
 		party: {
 			...e.party,
-			nick: am(e.party.nick, n)
+			nick: dm(e.party.nick, n)
 		}
 	} : e.type === "data" ? {
 		...e,
@@ -2577,7 +2601,7 @@ function gh(e, { field: t, ranges: n }) {
 		data: r("data", e.data)
 	} : e;
 }
-var _h = class extends gm {
+var ag = class extends ih {
 	constructor(...e) {
 		super(...e), this.originalTimers = new Map();
 	}
@@ -2607,30 +2631,30 @@ var _h = class extends gm {
 		super.dispose();
 	}
 	redact(e) {
-		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? gh(t, e) : t);
+		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? ig(t, e) : t);
 		for (let t of e.field === "nick" ? this.eventList : []) t.type === "joined" && this.addParty(t.party), t.type === "notice" && this.applyNotice(t);
 		this.hideOriginal(e.of);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), hh);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), rg);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
 	}
 	hideOriginal(e) {
 		let t = new Map(this.originals.value);
 		t.delete(e) && (this.originals.value = t);
 	}
-}, eg = (e) => e && e !== "Customer" ? e : "", tg = (e, t) => eg(e) || z("customer.visitor", { code: t.slice(-4).toUpperCase() }), ng = "system.deferred", rg = [
+}, og = (e) => e && e !== "Customer" ? e : "", sg = (e, t) => og(e) || z("customer.visitor", { code: t.slice(-4).toUpperCase() }), cg = "system.deferred", lg = [
 	"closed",
 	"unstaffed",
 	"full",
 	"slow"
-], ig = (e) => rg.find((t) => t === e[ng]), ag = (e) => ig(e) !== void 0;
-function og(e) {
-	let t = ig(e);
+], ug = (e) => lg.find((t) => t === e[cg]), dg = (e) => ug(e) !== void 0;
+function fg(e) {
+	let t = ug(e);
 	return t ? z(`deferred.${t}`) : null;
 }
 // src/i18n/fold.ts
-var sg = {
+var pg = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2639,38 +2663,43 @@ var sg = {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, cg = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => sg[e] ?? e).trim();
-// src/staff/language.ts
-async function lg(e) {
-	e !== fi.peek() && (fi.value = e, K.set("language", e), await na(navigator.languages, po));
+}, mg = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => pg[e] ?? e).trim(), hg = () => mc().get("preferences"), gg = () => (hg() ?? { language: K.get("language") }).language;
+async function _g(e) {
+	e !== fi.peek() && (fi.value = e, await na(navigator.languages, po));
 }
-fi.value = K.get("language"), lc(K, "language", () => void lg(K.get("language")));
-async function ug() {
-	if (sc.get("hasLanguage")) return;
-	let e = await J("GET /v1/agents/me/account", {}).catch(() => null);
-	e && (sc.set("hasLanguage", !0), await lg(e.language));
+function e_(e) {
+	return mc().set("preferences", { language: e }), K.set("language", e), _g(e);
 }
-var dg = Promise.resolve();
-async function fg(e) {
-	let t = () => lg(e).then(() => J("PUT /v1/agents/me/language", { body: { language: e } }));
-	await (dg = dg.then(t, t)).catch((e) => {
+fi.value = gg(), hc(oc, "preferences", () => void _g(gg()));
+async function t_() {
+	if (hg()) return;
+	let e = q.peek()?.agent, t = await rl("GET /v1/agents/me/account", {}).catch(() => null);
+	t && q.peek()?.agent === e && (t.share_sign_in && function() {
+		let e = fc();
+		e && sc && (cc() || (document.cookie = `holdfast_open=${H()}${H()}; Path=/; SameSite=Lax`), dc(e) && G.remove("me"));
+	}(), await e_(t.language));
+}
+var n_ = Promise.resolve();
+async function r_(e) {
+	let t = () => e_(e).then(() => J("PUT /v1/agents/me/language", { body: { language: e } }));
+	await (n_ = n_.then(t, t)).catch((e) => {
 		if (!(e instanceof W) || e.code !== "level_too_low") throw e;
 	});
 }
-var pg = () => document.documentElement.lang.startsWith("de") ? "de" : "en", mg = lh(async () => (await R(async () => {
+var i_ = () => document.documentElement.lang.startsWith("de") ? "de" : "en", a_ = hh(async () => (await R(async () => {
 	let { Step: e } = await import("./account-forms.js");
 	return { Step: e };
-}, __vite__mapDeps([0,1]), import.meta.url)).Step), hg = lh(async () => (await R(async () => {
+}, __vite__mapDeps([0,1]), import.meta.url)).Step), o_ = hh(async () => (await R(async () => {
 	let { PasswordDialog: e } = await import("./account-forms.js");
 	return { PasswordDialog: e };
-}, __vite__mapDeps([0,1]), import.meta.url)).PasswordDialog), gg = lh(async () => (await R(async () => {
+}, __vite__mapDeps([0,1]), import.meta.url)).PasswordDialog), s_ = hh(async () => (await R(async () => {
 	let { SecondFactorDialog: e } = await import("./account-forms.js");
 	return { SecondFactorDialog: e };
 }, __vite__mapDeps([0,1]), import.meta.url)).SecondFactorDialog);
 // src/staff/account/Menu.tsx
-function _g() {
+function c_() {
 	let e = q.value?.nick ?? q.value?.agent ?? "", t = I(!1), n = I(null), r = () => n.value = null;
-	return ut(() => void ug(), []), Z("div", {
+	return ut(() => void t_(), []), Z("div", {
 		class: "self",
 		children: [
 			Z("button", {
@@ -2678,7 +2707,7 @@ function _g() {
 				popovertarget: "self",
 				"aria-label": z("self.menu", { name: e }),
 				title: e,
-				children: Z(mp, {
+				children: Z(nm, {
 					name: e,
 					highlighted: !0
 				})
@@ -2693,7 +2722,7 @@ function _g() {
 						dir: "auto",
 						children: e
 					}) }),
-					t.value && Z(e_, {}),
+					t.value && Z(l_, {}),
 					Z($, {
 						small: !0,
 						popovertarget: "self",
@@ -2708,21 +2737,21 @@ function _g() {
 					}),
 					Z($, {
 						small: !0,
-						onClick: () => void ll(),
+						onClick: () => void hl(),
 						children: z("self.signOut")
 					})
 				]
 			}),
-			n.value === "password" && Z(hg, { onClose: r }),
-			n.value === "secondFactor" && Z(gg, { onClose: r })
+			n.value === "password" && Z(o_, { onClose: r }),
+			n.value === "secondFactor" && Z(s_, { onClose: r })
 		]
 	});
 }
-function e_() {
+function l_() {
 	let e = I(""), t = (t) => {
-		e.value = "", fg(t || null).catch((t) => e.value = ah(t));
+		e.value = "", r_(t || null).catch((t) => e.value = dh(t));
 	}, n = (e) => new Intl.DisplayNames(e, { type: "language" }).of(e) ?? e;
-	return Z(S, { children: [Z(pp, {
+	return Z(S, { children: [Z(tm, {
 		label: z("self.language"),
 		emptyLabel: z("self.browserLanguage"),
 		choices: po.map((e) => ({
@@ -2731,81 +2760,96 @@ function e_() {
 		})),
 		value: fi.value ?? "",
 		onChange: ({ currentTarget: { value: e } }) => t(e)
-	}), Z(th, { text: e.value })] });
+	}), Z(sh, { text: e.value })] });
 }
 // src/staff/Frame.tsx
-var t_ = (e) => e === "" || e === "inbox" || e === "contacts", n_ = () => dc.value || !!q.value?.roles?.includes("agent"), r_ = [
+var u_ = (e) => e === "" || e === "inbox" || e === "contacts", d_ = () => _c.value || !!q.value?.roles?.includes("agent"), f_ = [
 	{
 		page: "",
-		icon: mu,
+		icon: nd,
 		word: "page.desk"
 	},
 	{
 		page: "inbox",
-		icon: cp,
+		icon: mp,
 		word: "page.inbox",
-		isShown: n_
+		isShown: d_
 	},
 	{
 		page: "contacts",
-		icon: up,
+		icon: gp,
 		word: "page.contacts",
-		isShown: n_
+		isShown: d_
 	},
 	{
 		page: "watch",
-		icon: hu,
+		icon: rd,
 		word: "page.watch",
-		isShown: () => dc.value
+		isShown: () => _c.value
 	},
 	{
 		page: "history",
-		icon: gu,
+		icon: id,
 		word: "page.history"
 	},
 	{
 		page: "reports",
-		icon: _u,
+		icon: ad,
 		word: "page.reports"
 	},
 	{
 		page: "responses",
-		icon: af,
+		icon: df,
 		word: "page.responses",
-		isShown: () => dc.value || fc.value
+		isShown: () => _c.value || el.value
 	},
 	{
 		page: "admin",
-		icon: ed,
+		icon: od,
 		word: "page.admin",
-		isShown: () => fc.value
+		isShown: () => el.value
 	}
-], i_ = (e) => new URL(e || ".", V).href, a_ = "holdfast-desk", o_ = "holdfast-beside", s_ = (e, t) => ({
-	href: t_(t) ? `${t_(e) ? "" : i_("")}#${t}` : i_(t),
-	target: t_(e) === t_(t) ? void 0 : t_(t) ? a_ : o_
-});
-function c_({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return ut(() => tm(() => t.lastReceivedAt), [t]), ut(() => {
-		t_(e) && (window.name = a_);
+], p_ = (e) => new URL(e || ".", V).href, m_ = "holdfast-desk", h_ = "holdfast-beside";
+function g_(e, t, n = !0) {
+	return u_(t) ? u_(e) ? {
+		href: `#${t}`,
+		target: void 0
+	} : {
+		href: `${p_("")}#${t}`,
+		target: n || function() {
+			try {
+				return window.opener?.name === m_;
+			} catch {
+				return !1;
+			}
+		}() ? m_ : void 0
+	} : {
+		href: p_(t),
+		target: u_(e) && n ? h_ : void 0
+	};
+}
+function __({ page: e, socket: t, status: n, onKeys: r, isServing: i = !1, class: a, children: o }) {
+	return ut(() => sm(() => t.lastReceivedAt), [t]), ut(() => {
+		u_(e) && (window.name = m_);
 	}, [e]), Z("div", {
-		class: `staff ${i ?? ""}`,
+		class: `staff ${a ?? ""}`,
 		children: [
 			Z("nav", {
 				class: "rail",
 				"aria-label": z("page.all"),
 				children: [
-					Z(pu, { class: "mark" }),
-					r_.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...s_(e, t),
+					Z(td, { class: "mark" }),
+					f_.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...g_(e, t, i),
 						"aria-current": t === e ? "page" : void 0,
 						children: [Z(n, { size: "large" }), Z("span", { children: z(r) })]
 					}, t)),
-					Z(_g, {})
+					Z(c_, {})
 				]
 			}),
-			a,
+			o,
 			Z("footer", {
-				class: `status ${_p.value ? "" : "lost"}`,
+				class: `status ${am.value ? "" : "lost"}`,
 				children: [
 					n,
 					Z("span", { class: "grow" }),
@@ -2819,60 +2863,60 @@ function c_({ page: e, socket: t, status: n, onKeys: r, class: i, children: a })
 							Z("kbd", { children: "?" })
 						]
 					}),
-					Z(l_, { state: t.state.value })
+					Z(e1, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function l_({ state: e }) {
-	let t = ro(em.value);
+function e1({ state: e }) {
+	let t = ro(om.value);
 	return Z(S, { children: [Z("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [Z("span", { class: `dot ${_p.value ? "on" : ""}` }), z(_p.value ? "status.current" : "status.lost", { time: t })]
+		children: [Z("span", { class: `dot ${am.value ? "on" : ""}` }), z(am.value ? "status.current" : "status.lost", { time: t })]
 	}), Z("span", {
 		class: "unseen",
 		role: "status",
-		children: _p.value ? "" : z("status.away")
+		children: am.value ? "" : z("status.away")
 	})] });
 }
 // src/staff/sso/popup.ts
-var u_ = "popup-", d_ = 500, f_ = () => window.parent !== window, p_ = () => window.open("", "_blank", "popup,width=520,height=680");
-function m_(e) {
+var t1 = "popup-", n1 = 500, r1 = () => window.parent !== window, i1 = () => window.open("", "_blank", "popup,width=520,height=680");
+function a1(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), d_);
+		}, i = setInterval(() => e.closed && n(null), n1);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var h_ = 45e3, g_ = 1e3, __ = () => J("GET /v1/sign-in", { timeoutMs: h_ });
-async function e1(e) {
+var o1 = 45e3, s1 = 1e3, c1 = () => J("GET /v1/sign-in", { timeoutMs: o1 });
+async function l1(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function t1(e) {
+async function u1(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	if (f_()) return n1(e);
-	let t = await r1(e, H());
+	if (r1()) return d1(e);
+	let t = await f1(e, H());
 	return "reason" in t ? t : (G.set("sso", t.pending), location.assign(t.url), null);
 }
-async function n1(e) {
-	let t = p_();
+async function d1(e) {
+	let t = i1();
 	if (!t) return { reason: "blocked" };
-	let n = await r1(e, u_ + H());
+	let n = await f1(e, t1 + H());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await m_(t);
-	return r ? a1(r, n.pending, al) : { reason: "denied" };
+	let r = await a1(t);
+	return r ? m1(r, n.pending, dl) : { reason: "denied" };
 }
-async function r1(e, t) {
-	let n = await __().catch(() => null);
+async function f1(e, t) {
+	let n = await c1().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
@@ -2890,7 +2934,7 @@ async function r1(e, t) {
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await e1(a),
+		code_challenge: await l1(a),
 		code_challenge_method: "S256",
 		...K.get("signedOut") ? { max_age: "0" } : {}
 	};
@@ -2900,7 +2944,7 @@ async function r1(e, t) {
 		pending: o
 	};
 }
-async function i1() {
+async function p1() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
@@ -2908,16 +2952,16 @@ async function i1() {
 	}(e)) return;
 	let t = G.get("sso");
 	G.remove("sso"), history.replaceState(null, "", t?.page ?? V.href);
-	let n = await a1(e, t, il);
+	let n = await m1(e, t, ul);
 	n && G.set("ssoFailure", n), location.reload();
 }
-async function a1(e, t, n) {
+async function m1(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, g_)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, s1)
 	};
 	try {
 		return n(await J("POST /v1/sign-in", {
@@ -2927,9 +2971,9 @@ async function a1(e, t, n) {
 				verifier: a,
 				nonce: o,
 				redirect: V.href,
-				device: gc()
+				device: il()
 			},
-			timeoutMs: h_
+			timeoutMs: o1
 		})), K.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof W) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
@@ -2939,7 +2983,7 @@ async function a1(e, t, n) {
 	}
 }
 // src/staff/sso/i18n.ts
-var o1 = {
+var h1 = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2953,7 +2997,7 @@ var o1 = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, s1 = {
+}, g1 = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2967,48 +3011,48 @@ var o1 = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, c1 = _i(o1, { de: async () => ({ default: s1 }) }), l1 = (e) => e && {
-	text: c1(e.reason),
+}, _1 = _i(h1, { de: async () => ({ default: g1 }) }), e0 = (e) => e && {
+	text: _1(e.reason),
 	detail: e.detail
 };
-function u1() {
+function t0() {
 	let e = ic.value;
 	return Z("main", {
 		class: "sign-in",
 		children: Z("div", {
 			class: "methods",
 			children: [
-				Z(pu, { class: "mark" }),
+				Z(td, { class: "mark" }),
 				!e && Z("h1", { children: z("signIn.title") }),
-				e ? Z(mg, { step: e }) : Z(d1, {})
+				e ? Z(a_, { step: e }) : Z(n0, {})
 			]
 		})
 	});
 }
-function d1() {
+function n0() {
 	let { value: e } = I(ac());
 	return ut(() => {
-		e && i1();
+		e && p1();
 	}, [e]), e ? Z("p", {
 		role: "status",
-		children: c1("finishing")
-	}) : Z(f1, {});
+		children: _1("finishing")
+	}) : Z(r0, {});
 }
-function f1() {
+function r0() {
 	let e = I(K.get("methods")), t = I(null);
 	ut(() => {
-		t.value = l1(function() {
+		t.value = e0(function() {
 			let e = G.get("ssoFailure");
 			return G.remove("ssoFailure"), e;
-		}()), rs(__).then((t) => {
+		}()), rs(c1).then((t) => {
 			K.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = pc.value, i = r && (r === "sign_out_unconfirmed" ? c1("unconfirmed") : ih({ code: r })), a = Z(p1, {
+	let n = e.value?.providers ?? [], r = tl.value, i = r && (r === "sign_out_unconfirmed" ? _1("unconfirmed") : uh({ code: r })), a = Z(i0, {
 		onForgot: async () => {
 			ic.value = {
 				kind: "forgot",
-				byEmail: !!(await __().catch(() => e.peek()))?.password_reset
+				byEmail: !!(await c1().catch(() => e.peek()))?.password_reset
 			};
 		},
 		isMain: n.length === 0,
@@ -3025,27 +3069,27 @@ function f1() {
 		}),
 		n.map(({ provider: e, title: n }, r) => Z($, {
 			primary: r === 0,
-			onClick: async () => t.value = l1(await t1(e)),
-			children: c1("continue", { title: n })
+			onClick: async () => t.value = e0(await u1(e)),
+			children: _1("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Z("p", {
 			class: "or soft",
-			children: c1("or")
+			children: _1("or")
 		}),
 		o ? Z("details", { children: [Z("summary", {
 			class: "soft",
-			children: c1("admins")
+			children: _1("admins")
 		}), a] }) : a
 	] });
 }
-function p1({ isMain: e, onForgot: t, onTrouble: n }) {
+function i0({ isMain: e, onForgot: t, onTrouble: n }) {
 	let r = I(!1), i = async (e) => {
 		let t = new FormData(e), i = (e) => String(t.get(e) ?? "");
 		r.value = !0;
 		try {
-			await _c(i("agent").trim(), i("password"));
+			await al(i("agent").trim(), i("password"));
 		} catch (e) {
-			n(!(e instanceof W) || e.status === 0 ? z("signIn.silent") : ih(e.details)), r.value = !1;
+			n(!(e instanceof W) || e.status === 0 ? z("signIn.silent") : uh(e.details)), r.value = !1;
 		}
 	};
 	return Z("form", {
@@ -3054,7 +3098,7 @@ function p1({ isMain: e, onForgot: t, onTrouble: n }) {
 			e.preventDefault(), i(e.currentTarget);
 		},
 		children: [
-			Z(pp, {
+			Z(tm, {
 				label: z("signIn.name"),
 				id: "agent",
 				name: "agent",
@@ -3064,7 +3108,7 @@ function p1({ isMain: e, onForgot: t, onTrouble: n }) {
 				required: !0,
 				autofocus: e
 			}),
-			Z(pp, {
+			Z(tm, {
 				label: z("signIn.password"),
 				id: "password",
 				name: "password",
@@ -3087,10 +3131,10 @@ function p1({ isMain: e, onForgot: t, onTrouble: n }) {
 	});
 }
 // src/staff/socket.ts
-var m1 = {
+var a0 = {
 	before: 18e5,
 	retry: 6e4
-}, h1 = 1e3, g1 = 2 ** 31 - 1, _1 = class {
+}, o0 = 1e3, s0 = 2 ** 31 - 1, c0 = class {
 	constructor(e, t) {
 		this.state = F("connecting"), this.models = F(new Map()), this.tokenChangesAtAttempt = 0, this.resumedByServer = new Set(), this.unopened = new Set(), this.options = t, this.who = e, this.tokenChangesAtConnect = Y.done, this.socket = this.createSocket();
 	}
@@ -3107,7 +3151,7 @@ var m1 = {
 			onEnd: () => this.end("token_expired"),
 			onLost: (e) => this.isStillSignedIn(e),
 			busy: () => [...this.models.value.values()].some((e) => e.thread.busy),
-			pingAfterMs: h1
+			pingAfterMs: o0
 		});
 	}
 	start() {
@@ -3130,7 +3174,7 @@ var m1 = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new _h({
+		let a = new ag({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === q.value?.agent,
@@ -3184,7 +3228,7 @@ var m1 = {
 		this.options.onConnect?.();
 	}
 	receive(e) {
-		e.token && q.value?.agent === this.who.agent && (al({
+		e.token && q.value?.agent === this.who.agent && (dl({
 			...q.value,
 			...e.token
 		}), this.scheduleRenewal());
@@ -3201,13 +3245,13 @@ var m1 = {
 		return !0;
 	}
 	end(e) {
-		Y.pending ? Y.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : Y.done === this.tokenChangesAtConnect ? (this.stop(), ol(e)) : (this.tokenChangesAtConnect = Y.done, this.socket.stop(), this.socket = this.createSocket(), this.start());
+		Y.pending ? Y.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : Y.done === this.tokenChangesAtConnect ? (this.stop(), fl(e)) : (this.tokenChangesAtConnect = Y.done, this.socket.stop(), this.socket = this.createSocket(), this.start());
 	}
 	scheduleRenewal() {
 		clearTimeout(this.renewTimer);
 		let e = Date.parse(q.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(g1, Math.max(0, t - Math.min(m1.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(s0, Math.max(0, t - Math.min(a0.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
@@ -3215,49 +3259,49 @@ var m1 = {
 		if (e) {
 			try {
 				let t = await J("POST /v1/agents/me/token", { body: {} });
-				q.peek() === e && al({
+				q.peek() === e && dl({
 					...e,
 					...t
 				});
 			} catch (e) {
 				if (!(e instanceof W) || !e.retryable) return;
-				await _o(m1.retry);
+				await _o(a0.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/address.ts
-function e0() {
+function l0() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var t0 = F(e0());
-addEventListener("popstate", () => t0.value = e0());
-function n0(e, { step: t = !1 } = {}) {
+var u0 = F(l0());
+addEventListener("popstate", () => u0.value = l0());
+function d0(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...t0.peek(),
+		...u0.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), t0.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), u0.value = Object.fromEntries(n);
 }
 // src/staff/serviceLevel.ts
-function r0(e, t) {
+function f0(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function i0(e) {
+function p0(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
 // src/staff/articleQuestion.ts
-var a0 = new nc("sessionStorage", "holdfast.unanswered."), o0 = (e) => void a0.set("question", e.replace(/\s+/g, " "));
-function s0() {
-	let e = a0.get("question") ?? "";
-	return a0.remove("question"), e;
+var m0 = new nc("sessionStorage", "holdfast.unanswered."), h0 = (e) => void m0.set("question", e.replace(/\s+/g, " "));
+function g0() {
+	let e = m0.get("question") ?? "";
+	return m0.remove("question"), e;
 }
 // src/staff/saveFile.ts
-function c0(e, t) {
+function _0(e, t) {
 	let n = URL.createObjectURL(new Blob([e], { type: "application/octet-stream" }));
 	Object.assign(document.createElement("a"), {
 		href: n,
@@ -3265,27 +3309,27 @@ function c0(e, t) {
 	}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
 }
 // src/staff/csv.ts
-function l0(e, t) {
+function ev(e, t) {
 	let n = new Intl.NumberFormat(L.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {
 		let t = e.replace(/^[=+@-]/, "'$&");
 		return /[",;\r\n]/.test(t) ? `"${t.replaceAll("\"", "\"\"")}"` : t;
 	};
-	c0(`﻿${t.map((e) => `${e.map(r).join(n)}\r
+	_0(`﻿${t.map((e) => `${e.map(r).join(n)}\r
 `).join("")}`, e);
 }
-var u0 = (e) => l0("passwords.csv", [["name", "password"], ...e.map(({ name: e, password: t }) => [e, t])]);
+var tv = (e) => ev("passwords.csv", [["name", "password"], ...e.map(({ name: e, password: t }) => [e, t])]);
 // src/ui/color.ts
-function d0(e) {
+function nv(e) {
 	let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 	return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
 }
-var f0 = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function p0(e) {
+var rv = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function iv(e) {
 	let [t, n, r] = e.map((e) => {
 		let t = e / 255;
 		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
 	});
 	return .2126 * t + .7152 * n + .0722 * r;
 }
-var m0 = (e) => p0(e) > .179 ? "#000" : "#fff", h0 = "_preview";
-export { uf as $, pa as $n, au as $t, lh as A, W as An, up as At, rm as B, po as Bn, id as Bt, og as C, nl as Cn, k as Cr, ud as Ct, _h as D, ol as Dn, cd as Dt, eg as E, ll as En, sf as Et, ih as F, V as Fn, rf as Ft, em as G, lo as Gn, lf as Gt, am as H, to as Hn, op as Ht, th as I, H as In, nd as It, gp as J, io as Jn, rp as Jt, _p as K, ao as Kn, _f as Kt, eh as L, _o as Ln, cf as Lt, ah as M, rs as Mn, od as Mt, ch as N, U as Nn, df as Nt, fh as O, cc as On, fd as Ot, sh as P, go as Pn, dp as Pt, pp as Q, ha as Qn, pl as Qt, nh as R, B as Rn, af as Rt, ng as S, q as Sn, S as Sr, pf as St, tg as T, _c as Tn, b as Tr, gu as Tt, sm as U, ro as Un, dd as Ut, cm as V, z as Vn, np as Vt, im as W, so as Wn, cp as Wt, mp as X, co as Xn, fu as Xt, nm as Y, eo as Yn, ad as Yt, $ as Z, no as Zn, Z as Zt, c_ as _, tl as _n, ft as _r, lp as _t, l0 as a, ul as an, L as ar, ff as at, pg as b, fc as bn, ct as br, tp as bt, o0 as c, ml as cn, di as cr, ef as ct, r0 as d, ou as dn, sr as dr, hf as dt, _l as en, ua as er, ld as et, n0 as f, ru as fn, fr, _d as ft, l_ as g, J as gn, ht as gr, sp as gt, u1 as h, su as hn, mt as hr, mf as ht, f0 as i, gl as in, gi as ir, gf as it, oh as j, ns as jn, rd as jt, mh as k, nc as kn, nf as kt, s0 as l, hl as ln, pn as lr, of as lt, _1 as m, cu as mn, pt as mr, td as mt, d0 as n, nu as nn, R as nr, fp as nt, u0 as o, lu as on, na as or, sd as ot, t0 as p, iu as pn, F as pr, mu as pt, tm as q, uo as qn, pd as qt, m0 as r, X as rn, _i as rr, ep as rt, c0 as s, dl as sn, I as sr, md as st, h0 as t, eu as tn, da as tr, ip as tt, i0 as u, fl as un, dn as ur, tf as ut, i_ as v, gc as vn, dt as vr, gd as vt, ag as w, hc as wn, pe as wr, ap as wt, cg as x, dc as xn, ut as xr, hu as xt, s_ as y, el as yn, gt as yr, hd as yt, _m as z, mo as zn, ed as zt };
+var av = (e) => iv(e) > .179 ? "#000" : "#fff", ov = "_preview";
+export { $, no as $n, Z as $t, eg as A, uc as An, ef as At, ch as B, B as Bn, df as Bt, mg as C, _c as Cn, ut as Cr, rd as Ct, sg as D, al as Dn, b as Dr, id as Dt, dg as E, rl as En, pe as Er, dp as Et, mh as F, U as Fn, _f as Ft, pm as G, ro as Gn, _d as Gt, lm as H, po as Hn, ud as Ht, ph as I, go as In, _p as It, am as J, ao as Jn, ap as Jt, um as K, so as Kn, mp as Kt, uh as L, V as Ln, uf as Lt, hh as M, W as Mn, gp as Mt, fh as N, ns as Nn, ld as Nt, og as O, hl as On, pf as Ot, dh as P, rs as Pn, fd as Pt, nm as Q, co as Qn, ed as Qt, sh as R, H as Rn, cd as Rt, t_ as S, el as Sn, ct as Sr, sp as St, fg as T, cl as Tn, k as Tr, gd as Tt, mm as U, z as Un, cp as Ut, ah as V, mo as Vn, od as Vt, dm as W, to as Wn, fp as Wt, im as X, io as Xn, lp as Xt, sm as Y, uo as Yn, tf as Yt, cm as Z, eo as Zn, dd as Zt, __ as _, pu as _n, mt as _r, np as _t, ev as a, X as an, _i as ar, op as at, g_ as b, il as bn, dt as br, af as bt, h0 as c, hu as cn, na as cr, pd as ct, f0 as d, ru as dn, pn as dr, ff as dt, tu as en, ha as er, tm as et, d0 as f, eu as fn, dn as fr, cf as ft, e1 as g, mu as gn, pt as gr, sd as gt, t0 as h, uu as hn, F as hr, nd as ht, rv as i, cu as in, R as ir, em as it, ng as j, nc as jn, lf as jt, ag as k, fl as kn, md as kt, g0 as l, _l as ln, I as lr, nf as lt, c0 as m, lu as mn, fr as mr, of as mt, nv as n, au as nn, ua as nr, hd as nt, tv as o, iu as on, gi as or, ip as ot, u0 as p, fu as pn, sr as pr, rp as pt, om as q, lo as qn, hf as qt, av as r, ou as rn, da as rr, up as rt, _0 as s, gl as sn, L as sr, ep as st, ov as t, du as tn, pa as tr, gf as tt, p0 as u, nu as un, di as ur, sf as ut, p_ as v, J as vn, ht as vr, pp as vt, cg as w, q as wn, S as wr, tp as wt, i_ as x, ol as xn, gt as xr, rf as xt, d_ as y, sl as yn, ft as yr, hp as yt, oh as z, _o as zn, mf as zt };

@@ -1,24 +1,24 @@
-import { $n as e, C as t, D as n, E as r, Fn as i, Ft as a, Ht as o, Jn as s, Kn as c, Kt as l, Ln as u, O as d, Ot as f, Pn as p, Q as m, Qn as h, Qt as g, Rn as _, Sn as v, Sr as y, St as b, Tr as x, V as S, Vn as C, W as ee, Wn as te, X as w, Z as T, Zn as E, Zt as D, _r as O, bt as k, cn as ne, ct as re, dr as ie, dt as ae, fn as oe, fr as se, gn as ce, ht as le, ir as A, kn as ue, lt as de, mn as et, mr as j, pn as M, pr as tt, rt as nt, sn as rt, sr as N, st as it, tr as P, ut as at, vr as F, x as I, xr as L, yr as ot, yt as st } from "./shared.js";
+import { $ as e, $n as t, $t as n, A as r, At as i, Bn as a, C as o, Cr as s, Dr as c, In as l, Jn as u, Jt as d, K as f, Kn as p, Ln as m, Lt as h, O as g, Q as _, St as v, T as y, U as b, Un as x, Wt as S, Xn as C, _t as w, at as ee, br as T, dt as E, en as D, er as te, et as ne, ft as re, gn as ie, gr as O, hn as k, hr as A, jn as ae, k as oe, ln as se, lr as j, lt as ce, mn as le, mr as ue, or as M, pr as de, pt as et, rr as N, tr as P, un as tt, ut as nt, vn as rt, wn as it, wr as F, wt as at, xr as ot, xt as st, yr as I, zn as ct } from "./shared.js";
 // src/conversation/content/answers.ts
-function ct({ type: e, items: t }) {
+function lt({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function lt(e, { picked: t = [], values: n = {} }) {
-	let r = ct(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function ut(e, { picked: t = [], values: n = {} }) {
+	let r = lt(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var ut = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function R(e, { items: t }) {
+var dt = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function L(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function dt(e, t) {
+function en(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -27,17 +27,17 @@ function dt(e, t) {
 	return n;
 }
 // src/conversation/composer/keys.ts
-function en(e) {
+function tn(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/conversation/composer/typing.ts
-var tn = 1e3, nn = 5e3, rn = class {
+var nn = 1e3, rn = 5e3, an = class {
 	constructor(e) {
 		this.sentAt = -1e3, this.isOn = !1, this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), nn), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + tn - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), rn), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + nn - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -45,77 +45,77 @@ var tn = 1e3, nn = 5e3, rn = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, an = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function on(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = O(null), u = O(r);
-	u.current = r;
-	let d = j(() => new rn((e, t) => u.current?.(e, t)), []), f = t.value;
-	F(() => {
-		let { current: e } = c;
-		e && (e.value !== f && (e.value = f), an || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [f]), L(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => d.stop()), []);
-	let p = () => {
-		let e = c.current?.value.trimEnd() ?? "";
-		e.trim() && (t.value = "", d.stop(), n(e), c.current?.focus());
+}, on = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function sn(t) {
+	let { draft: r, onSend: i, onTyping: a, onKey: o, before: c, after: l, focus: u } = t, f = I(null), p = I(a);
+	p.current = a;
+	let m = O(() => new an((e, t) => p.current?.(e, t)), []), h = r.value;
+	T(() => {
+		let { current: e } = f;
+		e && (e.value !== h && (e.value = h), on || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [h]), s(() => (u && !document.activeElement?.closest("[popover]") && f.current?.focus(), () => m.stop()), []);
+	let g = () => {
+		let e = f.current?.value.trimEnd() ?? "";
+		e.trim() && (r.value = "", m.stop(), i(e), f.current?.focus());
 	};
-	return D("form", {
-		id: e.formId,
-		class: `composer ${e.class ?? ""}`,
+	return n("form", {
+		id: t.formId,
+		class: `composer ${t.class ?? ""}`,
 		onSubmit: (e) => {
-			e.preventDefault(), p();
+			e.preventDefault(), g();
 		},
 		children: [
-			a,
-			D("textarea", {
-				ref: c,
-				id: e.id,
-				name: e.name ?? "text",
+			c,
+			n("textarea", {
+				ref: f,
+				id: t.id,
+				name: t.name ?? "text",
 				rows: 1,
-				disabled: e.disabled,
+				disabled: t.disabled,
 				dir: "auto",
-				"aria-label": e.label ?? P("write.label"),
-				placeholder: e.hint ?? P("write.hint"),
+				"aria-label": t.label ?? N("write.label"),
+				placeholder: t.hint ?? N("write.hint"),
 				enterkeyhint: "send",
-				...e.list ? {
+				...t.list ? {
 					"aria-autocomplete": "list",
-					"aria-controls": e.list.id,
-					"aria-activedescendant": e.list.row
+					"aria-controls": t.list.id,
+					"aria-activedescendant": t.list.row
 				} : {},
 				onInput: ({ currentTarget: e }) => {
-					t.value = e.value, d.typed(e.value);
+					r.value = e.value, m.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!i?.(e) && en(e) && (e.preventDefault(), p());
+					!o?.(e) && tn(e) && (e.preventDefault(), g());
 				}
 			}),
-			o ?? D(T, {
+			l ?? n(e, {
 				type: "submit",
 				primary: !0,
-				iconLabel: P("write.send"),
-				icon: l,
+				iconLabel: N("write.send"),
+				icon: d,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var sn = new Map(), cn = new ue("sessionStorage", "holdfast.tab.");
-function ln(e, t) {
-	let n = e.prefix + t, r = sn.get(n);
+var cn = new Map(), ln = new ae("sessionStorage", "holdfast.tab.");
+function un(e, t) {
+	let n = e.prefix + t, r = cn.get(n);
 	if (r) return r;
-	let i = tt(cn.get(n) ?? e.get(t) ?? "");
-	return se(() => {
-		cn.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), sn.set(n, i), i;
+	let i = A(ln.get(n) ?? e.get(t) ?? "");
+	return ue(() => {
+		ln.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), cn.set(n, i), i;
 }
 // src/conversation/text/links.ts
-var un = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, z = String.raw`\p{sc=Latin}\d`, dn = `[${z}-]{1,63}`, er = String.raw`[${z}][${z}._%+'-]{0,63}@(?:${dn}\.){1,8}\p{sc=Latin}{2,24}`, B = RegExp(`(${un})|${er}`, "giu"), tr = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, nr = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${tr}`, "iu"), rr = 200, ir = {
+var dn = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, R = String.raw`\p{sc=Latin}\d`, er = `[${R}-]{1,63}`, tr = String.raw`[${R}][${R}._%+'-]{0,63}@(?:${er}\.){1,8}\p{sc=Latin}{2,24}`, z = RegExp(`(${dn})|${tr}`, "giu"), nr = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, rr = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${nr}`, "iu"), ir = 200, ar = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function ar(e) {
-	let t = nr.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function or(e) {
+	let t = rr.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -123,12 +123,12 @@ function ar(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : ir[r] && i.pop()?.bracket !== ir[r] && (n = t);
+		}) : ar[r] && i.pop()?.bracket !== ar[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function V(e) {
+function B(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -140,220 +140,220 @@ function V(e) {
 		return null;
 	}
 }
-var or = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, sr = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, H = (e) => new URL(V(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function cr(e, t) {
+var sr = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, cr = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, V = (e) => new URL(B(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function lr(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(er, "gu"))?.some((e) => e !== o)) return !0;
-	let s = H(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && lr(a).some((e) => typeof e != "string" && H(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(or) ?? []).some((e) => !sr.test(e) && !`.${s}`.endsWith(`.${H(`https://${e}`)}`));
+	if (i && a.match(new RegExp(tr, "gu"))?.some((e) => e !== o)) return !0;
+	let s = V(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && ur(a).some((e) => typeof e != "string" && V(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(sr) ?? []).some((e) => !cr.test(e) && !`.${s}`.endsWith(`.${V(`https://${e}`)}`));
 }
-function lr(e) {
+function ur(e) {
 	let t = [], n = 0;
-	B.lastIndex = 0;
-	for (let r = 0; r < rr; r += 1) {
-		let r = B.exec(e);
+	z.lastIndex = 0;
+	for (let r = 0; r < ir; r += 1) {
+		let r = z.exec(e);
 		if (!r) break;
-		let i = r[1] ? ar(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : V(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? or(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : B(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, B.lastIndex = n);
+		}), n = r.index + i.length, z.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var U = tt(null), ur = 8, dr;
-async function ei() {
-	for (let e = 0; e < ur && !U.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, i).href;
+var H = A(null), dr = 8, ei;
+async function ti() {
+	for (let e = 0; e < dr && !H.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, m).href;
 		try {
-			U.value = await import(t);
+			H.value = await import(t);
 		} catch {
-			await u(p(e));
+			await ct(l(e));
 		}
 	}
-	dr = void 0;
+	ei = void 0;
 }
-function ti() {
-	return U.peek() ? Promise.resolve() : dr ??= ei();
+function ni() {
+	return H.peek() ? Promise.resolve() : ei ??= ti();
 }
-function W({ href: e, dir: t, children: n }) {
-	return D("a", {
+function U({ href: e, dir: t, children: r }) {
+	return n("a", {
 		href: e,
 		title: e,
 		dir: t,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
-		children: n
+		children: r
 	});
 }
-function G({ text: e }) {
-	let t = j(() => lr(e), [e]);
-	return D(y, { children: t.map((e, t) => typeof e == "string" ? e : D(W, {
+function W({ text: e }) {
+	let t = O(() => ur(e), [e]);
+	return n(F, { children: t.map((e, t) => typeof e == "string" ? e : n(U, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function ni(e, t = !1) {
-	if (typeof e == "string") return t ? e : D(G, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? V(e.href ?? "") : null;
-	if (n === "hr") return D("hr", {});
-	if (a && cr(K(e), a)) {
-		let t = D(W, {
-			href: a,
+function ri(e, t = !1) {
+	if (typeof e == "string") return t ? e : n(W, { text: e });
+	let { tag: r, children: i, value: a } = e, o = r === "a" && !t ? B(e.href ?? "") : null;
+	if (r === "hr") return n("hr", {});
+	if (o && lr(G(e), o)) {
+		let t = n(U, {
+			href: o,
 			dir: "ltr",
-			children: a.replace(/^mailto:/, "")
+			children: o.replace(/^mailto:/, "")
 		});
 		return [
-			K(e),
+			G(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => ni(e, t || a !== null));
-	return a ? D(W, {
-		href: a,
-		children: o
-	}) : n === "a" ? t || !e.href || e.href === K(e) ? o : [o, ` (${e.href})`] : x(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	let s = i.map((e) => ri(e, t || o !== null));
+	return o ? n(U, {
+		href: o,
+		children: s
+	}) : r === "a" ? t || !e.href || e.href === G(e) ? s : [s, ` (${e.href})`] : c(r, r === "code" || r === "pre" ? { dir: "ltr" } : { value: a }, s);
 }
-function ri({ text: e, markdown: t }) {
-	let n = t ? U.value?.parse : void 0, r = j(() => n?.(e)?.map((e) => ni(e)) ?? D(G, { text: e }), [e, n]);
-	return D("div", {
+function ii({ text: e, markdown: t }) {
+	let r = t ? H.value?.parse : void 0, i = O(() => r?.(e)?.map((e) => ri(e)) ?? n(W, { text: e }), [e, r]);
+	return n("div", {
 		class: "text",
 		dir: "auto",
-		children: r
+		children: i
 	});
 }
-var K = (e) => typeof e == "string" ? e : e.children.map(K).join("") + ([
+var G = (e) => typeof e == "string" ? e : e.children.map(G).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), ii = (e) => U.value?.parse(e)?.map(K).join("").trim() ?? e, ai = (e, t) => U.value?.toMarkup?.(e, t) ?? e;
+].includes(e.tag) ? " " : ""), ai = (e) => H.value?.parse(e)?.map(G).join("").trim() ?? e, oi = (e, t) => H.value?.toMarkup?.(e, t) ?? e;
 // src/conversation/content/Choices.tsx
-function oi({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: o, button: s } = e, c = dt(i, ({ section: e = "" }) => e), l = (e) => c.map(([t, n]) => D("div", {
-		class: `picks ${r}`,
+function si({ content: t, given: r, pick: i }) {
+	let { type: a, items: o, multiple: s, button: c } = t, l = en(o, ({ section: e = "" }) => e), u = (e) => l.map(([t, r]) => n("div", {
+		class: `picks ${a}`,
 		...t ? {
 			role: "group",
 			"aria-label": t
 		} : {},
-		children: [t && D("b", {
+		children: [t && n("b", {
 			class: "section",
 			children: t
-		}), n.map(e)]
+		}), r.map(e)]
 	}, t));
-	return n ? o ? D("form", {
+	return i ? s ? n("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && J(() => n({ picked: t }))(e);
+			t.length && q(() => i({ picked: t }))(e);
 		},
-		children: [l((e) => D("label", {
+		children: [u((e) => n("label", {
 			class: "reply",
-			children: [D("input", {
+			children: [n("input", {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), D(si, { item: e })]
-		}, e.id)), D(T, {
+			}), n(ci, { item: e })]
+		}, e.id)), n(e, {
 			type: "submit",
 			primary: !0,
-			children: s || P("write.send")
+			children: c || N("write.send")
 		})]
-	}) : D("div", {
+	}) : n("div", {
 		class: "rich",
-		children: l((e) => D("button", {
+		children: u((e) => n("button", {
 			type: "button",
 			class: "reply",
-			onClick: J(() => n({ picked: [e.id ?? ""] })),
-			children: [D(si, { item: e }), D(a, { mirror: !0 })]
+			onClick: q(() => i({ picked: [e.id ?? ""] })),
+			children: [n(ci, { item: e }), n(h, { mirror: !0 })]
 		}, e.id))
-	}) : D(y, { children: l((e) => D(q, {
+	}) : n(F, { children: u((e) => n(K, {
 		item: e,
-		isPicked: !!t?.picked?.includes(e.id ?? "")
+		isPicked: !!r?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var si = ({ item: { title: e, text: t } }) => D("span", {
+var ci = ({ item: { title: e, text: t } }) => n("span", {
 	class: "grow",
 	dir: "auto",
-	children: [D("b", { children: e }), t && D("span", {
+	children: [n("b", { children: e }), t && n("span", {
 		class: "soft",
 		children: t
 	})]
 });
-function q({ item: e, isPicked: t }) {
-	return D("span", {
+function K({ item: e, isPicked: t }) {
+	return n("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && D(it, { size: "small" }), e.title]
+		children: [t && n(ce, { size: "small" }), e.title]
 	});
 }
-var J = (e) => ({ currentTarget: t }) => {
+var q = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/conversation/content/Links.tsx
-function ci({ content: e, pictures: t }) {
-	return D("div", {
+function li({ content: e, pictures: t }) {
+	return n("div", {
 		class: "rich",
-		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => D("div", {
+		children: e.items.map(({ title: r, text: i, image: a, url: o, file: s }, c) => n("div", {
 			class: "slide",
 			children: [
-				t && D(ea, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? D(di, {
-					url: a,
-					title: n || ui(a)
-				}) : D(li, {
-					title: n,
-					file: o
+				t && n(ta, { url: a ?? (e.type === "media" ? o : void 0) }),
+				o ? n(ea, {
+					url: o,
+					title: r || di(o)
+				}) : n(ui, {
+					title: r,
+					file: s
 				}),
-				r && D("span", {
+				i && n("span", {
 					class: "soft",
 					dir: "auto",
-					children: D(G, { text: r })
+					children: n(W, { text: i })
 				})
 			]
-		}, s))
+		}, c))
 	});
 }
-var li = ({ title: e, file: t }) => D("span", {
+var ui = ({ title: e, file: t }) => n("span", {
 	class: "row",
 	"data-file": t,
-	children: [D(k, {}), D("b", {
+	children: [n(v, {}), n("b", {
 		dir: "auto",
 		children: e
 	})]
-}), ui = (e) => {
-	let t = V(e);
+}), di = (e) => {
+	let t = B(e);
 	return t ? new URL(t).host : e;
 };
-function di({ url: e, title: t }) {
-	return /^https:\/\//i.test(e) ? D("a", {
+function ea({ url: e, title: t }) {
+	return /^https:\/\//i.test(e) ? n("a", {
 		class: "reply",
 		href: e,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			D(b, { size: "small" }),
-			D("span", {
+			n(at, { size: "small" }),
+			n("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			D(a, { mirror: !0 })
+			n(h, { mirror: !0 })
 		]
-	}) : D("span", {
+	}) : n("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function ea({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : D("img", {
+function ta({ url: e }) {
+	return !e || !/^https:\/\//i.test(e) ? null : n("img", {
 		src: e,
 		alt: "",
 		loading: "lazy",
@@ -364,34 +364,34 @@ function ea({ url: e }) {
 	});
 }
 // src/conversation/content/Fields.tsx
-var ta = {
+var na = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, na = {
+}, ra = {
 	email: "email",
 	phone: "tel"
-}, ra = ({ at: e = "", minutes: t }) => t ? `${E(e)} – ${E(Date.parse(e) + t * 6e4)}` : E(e), ia = {
-	quick_replies: oi,
-	list: oi,
-	time: function({ content: e, given: t, pick: n }) {
-		return D("div", {
+}, ia = ({ at: e = "", minutes: n }) => n ? `${t(e)} – ${t(Date.parse(e) + n * 6e4)}` : t(e), aa = {
+	quick_replies: si,
+	list: si,
+	time: function({ content: e, given: t, pick: r }) {
+		return n("div", {
 			class: "rich",
-			children: dt(e.items, ({ at: e = "" }) => te(e)).map(([e, r]) => D("div", {
+			children: en(e.items, ({ at: e = "" }) => p(e)).map(([e, i]) => n("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
-				children: [D("b", {
+				children: [n("b", {
 					class: "section",
 					children: e
-				}), r.map((e) => n ? D("button", {
+				}), i.map((e) => r ? n("button", {
 					type: "button",
 					class: "reply",
-					title: s(e.at ?? ""),
-					onClick: J(() => n({ picked: [e.id ?? ""] })),
-					children: ra(e)
-				}, e.id) : D(q, {
-					item: { title: ra(e) },
+					title: C(e.at ?? ""),
+					onClick: q(() => r({ picked: [e.id ?? ""] })),
+					children: ia(e)
+				}, e.id) : n(K, {
+					item: { title: ia(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -399,133 +399,133 @@ var ta = {
 	},
 	cards: 
 	// src/conversation/content/Cards.tsx
-	function({ content: e, given: t, pick: n, pictures: r }) {
-		return D("ul", {
+	function({ content: e, given: t, pick: r, pictures: i }) {
+		return n("ul", {
 			class: "deck",
-			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => D("li", {
+			children: e.items.map(({ title: e, text: a, image: o, actions: s = [] }, c) => n("li", {
 				class: "slide",
 				children: [
-					r && D(ea, { url: a }),
-					D("b", {
+					i && n(ta, { url: o }),
+					n("b", {
 						dir: "auto",
 						children: e
 					}),
-					i && D("span", {
+					a && n("span", {
 						class: "soft",
 						dir: "auto",
-						children: D(G, { text: i })
+						children: n(W, { text: a })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? D(di, {
-						url: i,
-						title: r
-					}, r) : n ? D("button", {
+					s.map(({ id: e = "", title: i = "", url: a }) => a ? n(ea, {
+						url: a,
+						title: i
+					}, i) : r ? n("button", {
 						type: "button",
 						class: "reply",
-						onClick: J(() => n({ picked: [e] })),
-						children: r
-					}, e) : D(q, {
-						item: { title: r },
+						onClick: q(() => r({ picked: [e] })),
+						children: i
+					}, e) : n(K, {
+						item: { title: i },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
 				]
-			}, s))
+			}, c))
 		});
 	},
-	form: function({ content: e, given: t, pick: n }) {
-		let { items: r, button: i } = e;
-		return n ? D("form", {
+	form: function({ content: t, given: r, pick: i }) {
+		let { items: a, button: o } = t;
+		return i ? n("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
-				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && J(() => n({ values: r }))(e);
+				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), n = Object.fromEntries(t.filter(([, e]) => e));
+				Object.keys(n).length && q(() => i({ values: n }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => D(m, {
+			children: [a.map(({ id: e = "", title: t, text: r, input: i = "text", required: a = !1, choices: o }) => n(ne, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : P("form.optional")),
-				required: i,
-				type: ta[r] ?? "text",
-				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: na[r] ?? "on",
-				choices: r === "choice" ? a?.map((e) => ({
+				hint: r ?? (a ? void 0 : N("form.optional")),
+				required: a,
+				type: na[i] ?? "text",
+				inputMode: i === "number" ? "decimal" : void 0,
+				autocomplete: ra[i] ?? "on",
+				choices: i === "choice" ? o?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: P("form.choose")
-			}, e)), D(T, {
+				emptyLabel: N("form.choose")
+			}, e)), n(e, {
 				type: "submit",
 				primary: !0,
-				children: i || P("write.send")
+				children: o || N("write.send")
 			})]
-		}) : D("dl", {
+		}) : n("dl", {
 			class: "filled",
-			children: r.map(({ id: e = "", title: n }) => D("div", { children: [D("dt", {
+			children: a.map(({ id: e = "", title: t }) => n("div", { children: [n("dt", {
 				dir: "auto",
-				children: n
-			}), D("dd", {
+				children: t
+			}), n("dd", {
 				dir: "auto",
-				children: t?.values?.[e] ?? "…"
+				children: r?.values?.[e] ?? "…"
 			})] }, e))
 		});
 	},
-	link: ci,
-	media: ci
+	link: li,
+	media: li
 };
-function aa({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = ia[e.type];
-	return i ? D(i, {
+function J({ content: e, given: t, pick: r, pictures: i = !1 }) {
+	let a = aa[e.type];
+	return a ? n(a, {
 		content: e,
 		given: t,
-		pick: n,
-		pictures: r
+		pick: r,
+		pictures: i
 	}) : null;
 }
-function oa({ event: e, model: t, customer: n }) {
-	let { content: r, seq: i } = e;
-	if (!r) return null;
-	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return D(aa, {
-		content: r,
-		given: o
+function oa({ event: e, model: t, customer: r }) {
+	let { content: i, seq: a } = e;
+	if (!i) return null;
+	let o = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === a && t !== "refused"), s = t.answers.value.get(a) ?? o?.frame.answer;
+	if (!r) return n(J, {
+		content: i,
+		given: s
 	});
-	let s = n === "over" || !!o || r.type === "quick_replies" && t.hasSentSince(i);
-	return s && ![
+	let c = r === "over" || !!s || i.type === "quick_replies" && t.hasSentSince(a);
+	return c && ![
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : D(aa, {
-		content: r,
-		given: o,
-		pick: s ? void 0 : (e) => n(lt(r, e), {
-			to: i,
+	].includes(i.type) ? null : n(J, {
+		content: i,
+		given: s,
+		pick: c ? void 0 : (e) => r(ut(i, e), {
+			to: a,
 			...e
 		}),
 		pictures: !0
 	});
 }
 // src/conversation/files/Attach.tsx
-function sa({ model: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = O(null), a = !!r?.limits.value?.allowed, o = O(t);
-	return o.current = t, L(() => void r?.loadLimits(), [r]), L(() => {
-		let e = i.current?.closest("section");
-		if (r && e && a) return la(e, (e) => r.add(e, o.current));
-	}, [r, a]), !r || !a ? null : D(y, { children: [D("input", {
-		ref: i,
+function sa({ model: t, audience: r = "all", low: i = !1 }) {
+	let { files: a } = t, o = I(null), c = !!a?.limits.value?.allowed, l = I(r);
+	return l.current = r, s(() => void a?.loadLimits(), [a]), s(() => {
+		let e = o.current?.closest("section");
+		if (a && e && c) return la(e, (e) => a.add(e, l.current));
+	}, [a, c]), !a || !c ? null : n(F, { children: [n("input", {
+		ref: o,
 		type: "file",
 		hidden: !0,
 		multiple: !0,
-		accept: r.limits.value?.types.join(","),
+		accept: a.limits.value?.types.join(","),
 		onChange: ({ currentTarget: e }) => {
-			r.add(e.files ?? [], t), e.value = "";
+			a.add(e.files ?? [], r), e.value = "";
 		}
-	}), D(T, {
+	}), n(e, {
 		bare: !0,
-		small: n,
+		small: i,
 		class: "attach",
-		iconLabel: P("file.send"),
-		icon: de,
-		onClick: () => i.current?.click()
+		iconLabel: N("file.send"),
+		icon: E,
+		onClick: () => o.current?.click()
 	})] });
 }
 var ca = (e) => [...e?.files ?? []];
@@ -555,121 +555,121 @@ var ua = [
 ];
 function da({ model: e }) {
 	let { files: t } = e;
-	return t?.uploads.value.length ? D("div", {
+	return t?.uploads.value.length ? n("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": P("file.pending"),
-		children: t.uploads.value.map((t) => D(eo, {
+		"aria-label": N("file.pending"),
+		children: t.uploads.value.map((t) => n(eo, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function eo({ upload: { id: t, file: n, sent: r, audience: i, error: a }, model: o }) {
-	let s = A(n.name), c = () => o.files?.cancel(t);
-	return D("div", {
-		class: `message mine last ${a ? "refused" : "sending"} ${i === "all" ? "" : "hushed"}`,
-		children: [D("div", {
+function eo({ upload: { id: t, file: r, sent: i, audience: a, error: o }, model: s }) {
+	let c = M(r.name), l = () => s.files?.cancel(t);
+	return n("div", {
+		class: `message mine last ${o ? "refused" : "sending"} ${a === "all" ? "" : "hushed"}`,
+		children: [n("div", {
 			class: "what file",
 			children: [
-				D(k, { size: "large" }),
-				D("span", {
+				n(v, { size: "large" }),
+				n("span", {
 					class: "cut grow",
 					dir: "auto",
-					children: n.name
+					children: r.name
 				}),
-				!a && D(T, {
+				!o && n(e, {
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: P("file.cancel", { file: s }),
-					icon: ae,
-					onClick: c
+					iconLabel: N("file.cancel", { file: c }),
+					icon: et,
+					onClick: l
 				}),
-				!a && D("progress", {
-					max: n.size || 1,
-					value: r,
-					"aria-label": P("file.progress", { file: s })
+				!o && n("progress", {
+					max: r.size || 1,
+					value: i,
+					"aria-label": N("file.progress", { file: c })
 				})
 			]
-		}), a ? D("div", {
+		}), o ? n("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				D("p", { children: h(a) }),
-				!ua.includes(a.status ?? 0) && D(T, {
-					onClick: () => o.files?.retry(t),
-					children: P("file.again")
+				n("p", { children: te(o) }),
+				!ua.includes(o.status ?? 0) && n(e, {
+					onClick: () => s.files?.retry(t),
+					children: N("file.again")
 				}),
-				D(T, {
+				n(e, {
 					bare: !0,
-					onClick: c,
-					children: P("talk.throwAway")
+					onClick: l,
+					children: N("talk.throwAway")
 				})
 			]
-		}) : D("span", {
+		}) : n("span", {
 			class: "at",
-			children: n.size > 0 && P("file.sent", {
-				sent: e(r),
-				all: e(n.size)
+			children: r.size > 0 && N("file.sent", {
+				sent: P(i),
+				all: P(r.size)
 			})
 		})]
 	});
 }
 // src/conversation/Pending.tsx
-function to({ model: e, onEdit: t, explain: n = h, describeWrite: r = () => "", actions: i, id: a }) {
-	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return D("div", {
+function to({ model: e, onEdit: t, explain: r = te, describeWrite: i = () => "", actions: a, id: o }) {
+	let s = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
+	return n("div", {
 		class: "pending",
-		id: a,
+		id: o,
 		role: "group",
-		"aria-label": P("talk.pending"),
-		children: o.map((a) => {
-			let o = a.frame.text ?? r(a), s = a.state === "refused";
-			return D("div", {
-				class: `message mine last ${a.state}`,
-				"data-id": a.frame.id,
+		"aria-label": N("talk.pending"),
+		children: s.map((o) => {
+			let s = o.frame.text ?? i(o), c = o.state === "refused";
+			return n("div", {
+				class: `message mine last ${o.state}`,
+				"data-id": o.frame.id,
 				children: [
-					D("div", {
+					n("div", {
 						class: "what",
-						...s ? { tabIndex: 0 } : {},
-						children: D("p", {
+						...c ? { tabIndex: 0 } : {},
+						children: n("p", {
 							class: "text",
 							dir: "auto",
-							children: D(G, { text: a.frame.content ? R(o, a.frame.content) : o })
+							children: n(W, { text: o.frame.content ? L(s, o.frame.content) : s })
 						})
 					}),
-					s ? D(no, {
-						entry: a,
-						reason: n(a.refusal ?? {}, a),
+					c ? n(no, {
+						entry: o,
+						reason: r(o.refusal ?? {}, o),
 						model: e,
 						onEdit: t
-					}) : D("span", {
+					}) : n("span", {
 						class: "at state",
-						children: [D(at, { size: "small" }), P("talk.sending")]
+						children: [n(re, { size: "small" }), N("talk.sending")]
 					}),
-					i?.(a)
+					a?.(o)
 				]
-			}, a.frame.id);
+			}, o.frame.id);
 		})
 	});
 }
-function no({ entry: e, reason: t, model: n, onEdit: r }) {
-	return D("div", {
+function no({ entry: t, reason: r, model: i, onEdit: a }) {
+	return n("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			D("p", { children: t }),
-			e.frame.text !== void 0 && D(T, {
+			n("p", { children: r }),
+			t.frame.text !== void 0 && n(e, {
 				class: "take-back",
-				onClick: () => r(n.withdraw(e), e),
-				children: P("talk.takeBack")
+				onClick: () => a(i.withdraw(t), t),
+				children: N("talk.takeBack")
 			}),
-			D(T, {
+			n(e, {
 				bare: !0,
 				class: "throw-away",
-				onClick: () => n.withdraw(e),
-				children: P("talk.throwAway")
+				onClick: () => i.withdraw(t),
+				children: N("talk.throwAway")
 			})
 		]
 	});
@@ -681,54 +681,54 @@ var ro = {
 	idle: "talk.endedIdle"
 };
 function Y(e) {
-	return A(e?.nick || P("talk.someone"));
+	return M(e?.nick || N("talk.someone"));
 }
 var io = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : P(e, { name: Y(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : N(e, { name: Y(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "message_deleted": return P("talk.retracted");
-		case "closed": return P(ro[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? P("talk.renamed", { name: A(e.nick) }) : e.kind === "file" ? P("talk.file", {
+		case "message_deleted": return N("talk.retracted");
+		case "closed": return N(ro[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? N("talk.renamed", { name: M(e.nick) }) : e.kind === "file" ? N("talk.file", {
 			name: Y(t.party(e.by)),
-			file: A(e.name)
+			file: M(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
 function ao({ model: e }) {
-	return D("div", {
+	return n("div", {
 		class: "writing",
-		children: [...e.typists.value].map(([t, n]) => {
-			let r = e.parties.value.get(t);
-			return D("div", {
+		children: [...e.typists.value].map(([t, r]) => {
+			let i = e.parties.value.get(t);
+			return n("div", {
 				class: "message theirs last",
-				children: [D(w, {
-					name: r?.nick ?? "",
-					highlighted: r?.role !== "customer"
-				}), D("div", {
+				children: [n(_, {
+					name: i?.nick ?? "",
+					highlighted: i?.role !== "customer"
+				}), n("div", {
 					class: "what",
-					children: [D("span", {
+					children: [n("span", {
 						class: "unseen",
-						children: P("talk.typing", { name: Y(r) })
-					}), n ? D("span", {
+						children: N("talk.typing", { name: Y(i) })
+					}), r ? n("span", {
 						class: "preview",
 						dir: "auto",
-						children: n
-					}) : D("span", {
+						children: r
+					}) : n("span", {
 						class: "dots",
 						"aria-hidden": "true",
 						children: [
-							D("i", {}),
-							D("i", {}),
-							D("i", {})
+							n("i", {}),
+							n("i", {}),
+							n("i", {})
 						]
 					})]
 				})]
@@ -737,127 +737,127 @@ function ao({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function oo({ label: e, by: t, model: n }) {
-	return e ? D("p", {
+function oo({ label: e, by: t, model: r }) {
+	return e ? n("p", {
 		class: "author",
 		children: e
-	}) : D("span", {
+	}) : n("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? P("talk.you") : Y(n.parties.value.get(t ?? 0)), ": "]
+		children: [r.isMine(t) ? N("talk.you") : Y(r.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/timeline/Message.tsx
-function so({ event: e, model: t, original: n, shown: r = e.text }) {
-	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return D(y, { children: [D(ri, {
-		text: i ? i.text : r || (e.type === "message" && e.email ? "…" : ""),
-		markdown: o
-	}), i && D("p", {
+function so({ event: e, model: t, original: r, shown: i = e.text }) {
+	let a = r && t.originals.value.get(e.seq), o = t.party(e.by)?.role, s = e.by === void 0 || o !== void 0 && o !== "customer";
+	return n(F, { children: [n(ii, {
+		text: a ? a.text : i || (e.type === "message" && e.email ? "…" : ""),
+		markdown: s
+	}), a && n("p", {
 		class: "original",
-		children: n(i.until)
+		children: r(a.until)
 	})] });
 }
-var co = ({ at: e }) => D("time", {
+var co = ({ at: e }) => n("time", {
 	dateTime: e,
-	title: s(e),
-	children: E(e)
+	title: C(e),
+	children: t(e)
 });
-function lo({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
-	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return D(es, {
-		event: o,
-		to: r,
+function lo({ row: e, model: t, customer: r, whisper: i, author: a, original: o }) {
+	let { event: s, mine: c, last: l } = e;
+	if (i !== null) return n(es, {
+		event: s,
+		to: i,
 		model: t,
-		original: a
+		original: o
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && D(oa, {
-		event: o,
+	let u = t.parties.value.get(s.by ?? 0), d = s.type === "message" ? s.content : void 0, f = s.type === "message" && n(oa, {
+		event: s,
 		model: t,
-		customer: n
-	}), f = !l || l.role === "bot" || l.role === "flow", p = s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`;
-	return D("div", {
-		class: `message ${p} ${c ? "last" : ""}`,
-		"data-seq": o.seq,
-		"data-id": o.id,
+		customer: r
+	}), p = !u || u.role === "bot" || u.role === "flow", m = c ? "mine" : `theirs ${!u || u.role === "flow" ? "system" : u.role}`;
+	return n("div", {
+		class: `message ${m} ${l ? "last" : ""}`,
+		"data-seq": s.seq,
+		"data-id": s.id,
 		children: [
-			!s && (c ? D(w, {
-				name: l?.nick ?? "",
-				highlighted: !f,
-				...f ? { icon: nt } : {}
-			}) : D("span", { class: "face none" })),
-			D("div", {
+			!c && (l ? n(_, {
+				name: u?.nick ?? "",
+				highlighted: !p,
+				...p ? { icon: ee } : {}
+			}) : n("span", { class: "face none" })),
+			n("div", {
 				class: "what",
 				children: [
-					D(oo, {
-						label: i,
-						by: o.by,
+					n(oo, {
+						label: a,
+						by: s.by,
 						model: t
 					}),
-					D(so, {
-						event: o,
+					n(so, {
+						event: s,
 						model: t,
-						original: a,
-						shown: u ? R(o.text, u) : S(o)
+						original: o,
+						shown: d ? L(s.text, d) : b(s)
 					}),
-					!n && d
+					!r && f
 				]
 			}),
-			n && d,
-			D("span", {
+			r && f,
+			n("span", {
 				class: "at",
-				children: [s && D(uo, {
-					seq: o.seq,
+				children: [c && n(uo, {
+					seq: s.seq,
 					model: t
-				}), D(co, { at: o.at })]
+				}), n(co, { at: s.at })]
 			})
 		]
 	});
 }
 function uo({ seq: e, model: t }) {
-	let n = t.read.value >= e;
-	return D(y, { children: [D(n ? re : it, { size: "small" }), D("span", {
+	let r = t.read.value >= e;
+	return n(F, { children: [n(r ? nt : ce, { size: "small" }), n("span", {
 		class: "mark",
-		children: P(n ? "talk.read" : "talk.sent")
+		children: N(r ? "talk.read" : "talk.sent")
 	})] });
 }
-function es({ event: e, to: t, ...n }) {
-	return D("div", {
+function es({ event: e, to: t, ...r }) {
+	return n("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			D(st, {}),
-			D("div", {
+			n(st, {}),
+			n("div", {
 				class: "what",
-				children: [D("b", { children: t }), D(so, {
+				children: [n("b", { children: t }), n(so, {
 					event: e,
-					...n
+					...r
 				})]
 			}),
-			D("span", {
+			n("span", {
 				class: "at",
-				children: D(co, { at: e.at })
+				children: n(co, { at: e.at })
 			})
 		]
 	});
 }
 function ts({ event: e, model: t }) {
-	let { url: n } = e;
-	return D("p", {
+	let { url: r } = e;
+	return n("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			P("talk.shared", { name: t.isMine(e.by) ? P("talk.you") : Y(t.parties.value.get(e.by ?? 0)) }),
+			N("talk.shared", { name: t.isMine(e.by) ? N("talk.you") : Y(t.parties.value.get(e.by ?? 0)) }),
 			" ",
-			/^https?:\/\//i.test(n) ? D("a", {
-				href: n,
+			/^https?:\/\//i.test(r) ? n("a", {
+				href: r,
 				target: "_blank",
 				rel: "noopener noreferrer nofollow",
 				dir: "auto",
-				children: n
-			}) : D("span", {
+				children: r
+			}) : n("span", {
 				dir: "auto",
-				children: n
+				children: r
 			})
 		]
 	});
@@ -869,143 +869,143 @@ var ns = [
 	"image/gif",
 	"image/webp"
 ];
-function rs({ event: t, model: n, isGone: r, whisper: i, author: a, isStaff: o, children: c }) {
-	let { name: l, bytes: u, mime: d, seq: f, by: p, at: m } = t, h = n.isMine(p), g = N(!1), _ = () => n.files?.link(f, !0).then(({ url: e }) => {
+function rs({ event: e, model: r, isGone: i, whisper: a, author: o, isStaff: s, children: c }) {
+	let { name: l, bytes: u, mime: d, seq: f, by: p, at: m } = e, h = r.isMine(p), g = j(!1), y = () => r.files?.link(f, !0).then(({ url: e }) => {
 		g.value = !1, location.assign(`${e}?download=1`);
-	}, () => g.value = !0), v = ns.includes(d) && !!n.files && !g.value;
-	return D("div", {
-		class: `message shared last ${i ? "whisper" : h ? "mine" : `theirs ${n.party(p)?.role ?? ""}`}`,
+	}, () => g.value = !0), b = ns.includes(d) && !!r.files && !g.value;
+	return n("div", {
+		class: `message shared last ${a ? "whisper" : h ? "mine" : `theirs ${r.party(p)?.role ?? ""}`}`,
 		"data-seq": f,
-		"data-id": t.id,
+		"data-id": e.id,
 		children: [
-			i && D(st, {}),
-			!i && !h && D(w, {
-				name: n.party(p)?.nick ?? "",
+			a && n(st, {}),
+			!a && !h && n(_, {
+				name: r.party(p)?.nick ?? "",
 				highlighted: !0
 			}),
-			D("div", {
-				class: `what ${v && !r ? "picture" : "file"}`,
+			n("div", {
+				class: `what ${b && !i ? "picture" : "file"}`,
 				children: [
-					i ? D("b", { children: i }) : D(oo, {
-						label: a,
+					a ? n("b", { children: a }) : n(oo, {
+						label: o,
 						by: p,
-						model: n
+						model: r
 					}),
-					r ? D("p", {
+					i ? n("p", {
 						class: "soft",
-						children: P("file.gone", { file: A(l) })
-					}) : v ? D(is, {
+						children: N("file.gone", { file: M(l) })
+					}) : b ? n(is, {
 						seq: f,
 						name: l,
-						model: n,
+						model: r,
 						onError: () => g.value = !0
-					}) : D("button", {
+					}) : n("button", {
 						type: "button",
 						class: "open",
-						onClick: _,
-						disabled: !n.files,
+						onClick: y,
+						disabled: !r.files,
 						children: [
-							D(k, { size: "large" }),
-							D("span", {
+							n(v, { size: "large" }),
+							n("span", {
 								class: "cut",
 								dir: "auto",
 								children: l
 							}),
-							D("span", {
+							n("span", {
 								class: "soft",
-								children: e(u)
+								children: P(u)
 							}),
-							n.files && D(le, {}),
-							n.files && D("span", {
+							r.files && n(w, {}),
+							r.files && n("span", {
 								class: "unseen",
-								children: P("file.save")
+								children: N("file.save")
 							})
 						]
 					}),
 					c,
-					g.value && !r && D("p", {
+					g.value && !i && n("p", {
 						class: "trouble",
-						children: P("file.trouble")
+						children: N("file.trouble")
 					})
 				]
 			}),
-			D("span", {
+			n("span", {
 				class: "at",
 				children: [
-					h && !i && !r && D(uo, {
+					h && !a && !i && n(uo, {
 						seq: f,
-						model: n
+						model: r
 					}),
-					D("time", {
+					n("time", {
 						dateTime: m,
-						title: s(m),
-						children: E(m)
+						title: C(m),
+						children: t(m)
 					}),
-					!r && n.files?.through === "" && (h || o) && D(as, {
+					!i && r.files?.through === "" && (h || s) && n(as, {
 						seq: f,
 						name: l,
-						model: n
+						model: r
 					})
 				]
 			})
 		]
 	});
 }
-function is({ seq: e, name: t, model: n, onError: r }) {
-	let i = N(""), a = N(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	L(() => void o(!1), [e]);
-	let s = (t) => {
+function is({ seq: e, name: t, model: r, onError: i }) {
+	let a = j(""), o = j(0), c = (t) => r.files?.link(e, t).then((e) => a.value = e.url, i);
+	s(() => void c(!1), [e]);
+	let l = (t) => {
 		if (t.button > 1) return;
 		t.preventDefault();
-		let i = window.open("about:blank");
-		i && (i.opener = null), n.files?.link(e, !0).then((e) => i ? i.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
-			i?.close(), r();
+		let n = window.open("about:blank");
+		n && (n.opener = null), r.files?.link(e, !0).then((e) => n ? n.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
+			n?.close(), i();
 		});
-	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
-	return D("a", {
-		href: i.value || void 0,
+	}, u = () => r.files?.link(e).then((e) => a.value = e.url, () => {});
+	return n("a", {
+		href: a.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
-		onClick: s,
-		onAuxClick: s,
-		onPointerEnter: c,
-		onFocus: c,
-		"aria-label": P("file.open", { file: A(t) }),
-		children: D("img", {
-			src: i.value || void 0,
+		onClick: l,
+		onAuxClick: l,
+		onPointerEnter: u,
+		onFocus: u,
+		"aria-label": N("file.open", { file: M(t) }),
+		children: n("img", {
+			src: a.value || void 0,
 			alt: t,
-			onLoad: () => a.value = 0,
+			onLoad: () => o.value = 0,
 			onError: () => {
-				i.value && (a.value += 1, a.value > 1 ? r() : o(!0));
+				a.value && (o.value += 1, o.value > 1 ? i() : c(!0));
 			}
 		})
 	});
 }
-function as({ seq: e, name: t, model: n }) {
-	let r = N(!1), i = () => r.value = !1;
-	return D(y, { children: [D(T, {
+function as({ seq: t, name: r, model: a }) {
+	let o = j(!1), s = () => o.value = !1;
+	return n(F, { children: [n(e, {
 		bare: !0,
 		small: !0,
-		iconLabel: P("file.options", { file: A(t) }),
-		icon: f,
-		"aria-expanded": r.value,
-		onClick: () => r.value = !r.value
-	}), r.value && D(T, {
+		iconLabel: N("file.options", { file: M(r) }),
+		icon: i,
+		"aria-expanded": o.value,
+		onClick: () => o.value = !o.value
+	}), o.value && n(e, {
 		small: !0,
 		class: "delete",
-		onClick: () => n.files?.remove(e).catch(i),
-		children: P("file.sure")
+		onClick: () => a.files?.remove(t).catch(s),
+		children: N("file.sure")
 	})] });
 }
 // src/conversation/timeline/Day.tsx
-var os = tt(Date.now());
+var os = A(Date.now());
 setInterval(() => {
 	new Date().getDate() !== new Date(os.value).getDate() && (os.value = Date.now());
 }, 3e4);
 function ss({ at: e }) {
-	return D("p", {
+	return n("p", {
 		class: "day",
-		children: te(e, os.value)
+		children: p(e, os.value)
 	});
 }
 // src/conversation/timeline/rows.ts
@@ -1014,7 +1014,7 @@ function cs(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
 		let e = ls(s, t, n, a);
-		e && (o && c(o.at, s.at) === 0 || i.push({
+		e && (o && u(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
@@ -1059,173 +1059,173 @@ function us(e, t) {
 }
 // src/conversation/timeline/Timeline.tsx
 var Z = 120, ds = 80;
-function ec({ model: e, events: t = e.events, Row: n = tc, describe: r = io, whisper: i, author: a, original: o, customer: s, unread: c, pinned: l = 0, id: u, children: d }) {
-	let f = O(null), p = O(!0), m = O(0), h = O(0), g = N(Z), _ = !!s, v = j(() => ie(() => (e.parties.value, cs(_ ? ee(t.value) : t.value, {
+function ec({ model: e, events: t = e.events, Row: r = tc, describe: i = io, whisper: a, author: o, original: c, customer: l, unread: u, pinned: d = 0, id: p, children: m }) {
+	let h = I(null), g = I(!0), _ = I(0), v = I(0), y = j(Z), b = !!l, x = O(() => de(() => (e.parties.value, cs(b ? f(t.value) : t.value, {
 		model: e,
-		describe: (t) => r(t, e),
-		unread: c
+		describe: (t) => i(t, e),
+		unread: u
 	}))), [
 		e,
 		t,
-		r,
-		c,
-		_
-	]), y = j(() => ie(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, b = v.value.slice(-g.value - l), x = b.length < v.value.length, S = () => {
-		let { current: e } = f;
-		e && p.current && !l && (e.scrollTop = e.scrollHeight);
-	}, C = () => {
-		let { current: e } = f;
-		e && x && (h.current = e.scrollHeight - e.scrollTop, g.value += Z);
+		i,
+		u,
+		b
+	]), S = O(() => de(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, C = x.value.slice(-y.value - d), w = C.length < x.value.length, ee = () => {
+		let { current: e } = h;
+		e && g.current && !d && (e.scrollTop = e.scrollHeight);
+	}, E = () => {
+		let { current: e } = h;
+		e && w && (v.current = e.scrollHeight - e.scrollTop, y.value += Z);
 	};
-	return F(() => {
-		f.current && h.current && (f.current.scrollTop = f.current.scrollHeight - h.current), h.current = 0;
-	}, [g.value]), F(() => {
-		y && (p.current = !0);
-	}, [y]), F(S), F(() => void ti(), []), L(() => {
-		let { current: e } = f;
+	return T(() => {
+		h.current && v.current && (h.current.scrollTop = h.current.scrollHeight - v.current), v.current = 0;
+	}, [y.value]), T(() => {
+		S && (g.current = !0);
+	}, [S]), T(ee), T(() => void ni(), []), s(() => {
+		let { current: e } = h;
 		if (!e) return;
-		let t = new ResizeObserver(S);
+		let t = new ResizeObserver(ee);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, [l]), D("section", {
+	}, [d]), n("section", {
 		class: "roll",
-		ref: f,
+		ref: h,
 		onScroll: () => {
-			let { current: e } = f;
+			let { current: e } = h;
 			if (!e) return;
-			let t = e.scrollTop < m.current;
-			m.current = e.scrollTop;
+			let t = e.scrollTop < _.current;
+			_.current = e.scrollTop;
 			let n = e.scrollHeight - e.scrollTop - e.clientHeight < ds;
-			p.current = n || p.current && !t, e.scrollTop < ds ? C() : p.current && g.value > Z && (g.value = Z);
+			g.current = n || g.current && !t, e.scrollTop < ds ? E() : g.current && y.value > Z && (y.value = Z);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": P("talk.messages"),
-		children: D("div", {
-			class: a ? "flow authored" : "flow",
+		"aria-label": N("talk.messages"),
+		children: n("div", {
+			class: o ? "flow authored" : "flow",
 			children: [
-				x && D("button", {
+				w && n("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: C,
-					children: P("talk.earlier")
+					onClick: E,
+					children: N("talk.earlier")
 				}),
-				D("div", {
+				n("div", {
 					class: "log",
-					id: u,
+					id: p,
 					role: "log",
-					"aria-label": P("talk.messages"),
+					"aria-label": N("talk.messages"),
 					"aria-relevant": "additions",
-					children: b.map((t) => D(n, {
+					children: C.map((t) => n(r, {
 						row: t,
 						model: e,
-						whisper: i,
-						author: a,
-						original: o,
-						customer: s
+						whisper: a,
+						author: o,
+						original: c,
+						customer: l
 					}, t.key))
 				}),
-				d
+				m
 			]
 		})
 	});
 }
-function tc({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function tc({ row: e, model: t, whisper: r, author: i, original: a, customer: o }) {
 	switch (e.kind) {
-		case "day": return D(ss, { at: e.at });
-		case "new": return D("p", {
+		case "day": return n(ss, { at: e.at });
+		case "new": return n("p", {
 			class: "fresh",
-			children: P("talk.new")
+			children: N("talk.new")
 		});
-		case "line": return D("p", {
+		case "line": return n("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return D(ts, {
+		case "link": return n(ts, {
 			event: e.event,
 			model: t
 		});
-		case "file": return D(rs, {
+		case "file": return n(rs, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
-			isStaff: !!n,
-			author: r?.(e.event, t),
-			whisper: n?.(e, t) ?? null
+			isStaff: !!r,
+			author: i?.(e.event, t),
+			whisper: r?.(e, t) ?? null
 		});
-		case "message": return D(lo, {
+		case "message": return n(lo, {
 			row: e,
 			model: t,
-			customer: a,
-			whisper: n?.(e, t) ?? null,
-			author: r?.(e.event, t),
-			original: i
+			customer: o,
+			whisper: r?.(e, t) ?? null,
+			author: i?.(e.event, t),
+			original: a
 		});
 	}
 }
 // src/conversation/staff.ts
 var nc = (e, t) => {
 	switch (e.type) {
-		case "queued": return C("event.queued", { queue: e.queue });
-		case "offered": return C("event.offered", { agent: e.agent });
-		case "assigned": return C("event.assigned", { agent: e.agent });
-		case "concluded": return C("event.concluded", { agent: e.agent });
-		case "transferred": return C("event.transferred", { to: Object.values(e.to).join() });
-		case "disposition": return C("event.disposition", { code: e.code });
-		case "data": return C("event.data", { data: rc(e.set) });
-		case "idle_alert": return C("event.idle");
-		case "stopped": return C("event.stopped");
+		case "queued": return x("event.queued", { queue: e.queue });
+		case "offered": return x("event.offered", { agent: e.agent });
+		case "assigned": return x("event.assigned", { agent: e.agent });
+		case "concluded": return x("event.concluded", { agent: e.agent });
+		case "transferred": return x("event.transferred", { to: Object.values(e.to).join() });
+		case "disposition": return x("event.disposition", { code: e.code });
+		case "data": return x("event.data", { data: rc(e.set) });
+		case "idle_alert": return x("event.idle");
+		case "stopped": return x("event.stopped");
 		default: return e.type, io(e, t);
 	}
 }, rc = (e = {}) => Object.entries(e).map(([e, t]) => `${function(e) {
-	let t = _(e.replace(/^(customer|system)\./, "").replace(/[.-]/g, " "));
-	return e.startsWith("customer.") ? C("event.customerData", { name: A(t) }) : t;
-}(e)} = ${A(String(t))}`).join(", "), ic = (e) => C("talk.original", { time: E(e) });
+	let t = a(e.replace(/^(customer|system)\./, "").replace(/[.-]/g, " "));
+	return e.startsWith("customer.") ? x("event.customerData", { name: M(t) }) : t;
+}(e)} = ${M(String(t))}`).join(", "), ic = (e) => x("talk.original", { time: t(e) });
 function ac(e, t) {
-	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? A(r) : Y(n);
-	return e.type === "note" ? n || r ? C("event.noteFrom", { name: i }) : C("event.note") : typeof e.audience == "object" ? C("event.toOne", {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? M(r) : Y(n);
+	return e.type === "note" ? n || r ? x("event.noteFrom", { name: i }) : x("event.note") : typeof e.audience == "object" ? x("event.toOne", {
 		name: i,
 		only: Y(t.party(e.audience.only))
-	}) : e.audience === "staff" ? C("event.toColleagues", { name: i }) : e.audience === "supervisors" ? C("event.toSupervisors", { name: i }) : null;
+	}) : e.audience === "staff" ? x("event.toColleagues", { name: i }) : e.audience === "supervisors" ? x("event.toSupervisors", { name: i }) : null;
 }
 // src/staff/describeCenter.ts
 function oc(e, t) {
 	switch (e.type) {
 		case "identified": return tl(e, t);
 		case "consult_requested": {
-			let n = lc(e, t), r = C(`event.invited.${e.mode}`, {
+			let n = lc(e, t), r = x(`event.invited.${e.mode}`, {
 				from: n,
 				to: cc(e.target)
 			});
-			return e.note ? `${r}: ${A(e.note)}` : r;
+			return e.note ? `${r}: ${M(e.note)}` : r;
 		}
 		case "consult_offered":
 		case "consult_offer_ended": return null;
-		case "consult_accepted": return uc(e, t)?.mode === "consult" ? C("event.consultBegan", { name: g(e.agent) }) : null;
+		case "consult_accepted": return uc(e, t)?.mode === "consult" ? x("event.consultBegan", { name: D(e.agent) }) : null;
 		case "consult_ended": return rl(e, t);
 		case "parked": {
-			let t = C(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: s(e.due) });
-			return e.workbin ? `${t} (${et(e.workbin)})` : t;
+			let t = x(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: C(e.due) });
+			return e.workbin ? `${t} (${ie(e.workbin)})` : t;
 		}
-		case "unparked": return e.why === "pull" ? null : C(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
+		case "unparked": return e.why === "pull" ? null : x(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
 		case "tags_changed": {
-			let t = [...e.added.map((e) => `+${M(e)}`), ...e.removed.map((e) => `−${M(e)}`)];
-			return C(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
+			let t = [...e.added.map((e) => `+${k(e)}`), ...e.removed.map((e) => `−${k(e)}`)];
+			return x(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
 		}
-		case "reply_deadline_missed": return C(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
-		case "follow_up_resolved": return e.replied_in ? C("event.followedUp") : C("event.followUpDismissed", { name: lc(e, t) });
+		case "reply_deadline_missed": return x(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
+		case "follow_up_resolved": return e.replied_in ? x("event.followedUp") : x("event.followUpDismissed", { name: lc(e, t) });
 		default: return e.type, sc(e, t);
 	}
 }
 function sc(e, t) {
-	if (e.type === "assigned" && e.via) return C(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: g(e.agent) });
+	if (e.type === "assigned" && e.via) return x(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: D(e.agent) });
 	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && dc(e, t)) || e.type === "joined" && el(e.party, t) || e.type === "left" && el(t.party(e.party), t)) return null;
 }
-var cc = (e) => A("agent" in e ? g(e.agent) : rt(e.queue));
+var cc = (e) => M("agent" in e ? D(e.agent) : se(e.queue));
 function lc({ by: e, by_staff: t, by_integration: n }, r) {
-	return A(r.party(e)?.nick || (t ? g(t) : n) || C("role.system"));
+	return M(r.party(e)?.nick || (t ? D(t) : n) || x("role.system"));
 }
 function Q(e, t, n) {
 	return e.events.peek().findLast((e) => e.type === t && n(e));
@@ -1233,7 +1233,7 @@ function Q(e, t, n) {
 var uc = ({ consult: e }, t) => Q(t, "consult_requested", ({ seq: t }) => t === e), dc = ({ seq: e }, t) => Q(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, el = (e, t) => e?.audience === "staff" && Q(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
 function tl(e, t) {
 	let n = Q(t, "identified", ({ seq: t }) => t < e.seq);
-	return n ? n.contact_id === e.contact_id ? null : C("event.relinked") : C(e.verified ? "event.identifiedVerified" : "event.identified");
+	return n ? n.contact_id === e.contact_id ? null : x("event.relinked") : x(e.verified ? "event.identifiedVerified" : "event.identified");
 }
 var nl = {
 	declined: "event.invitationDeclined",
@@ -1244,7 +1244,7 @@ function rl(e, t) {
 	let n = uc(e, t);
 	if (!n || e.why === "assigned" || e.why === "replaced") return null;
 	let r = Q(t, "consult_accepted", ({ consult: t }) => t === e.consult);
-	return r ? n.mode === "consult" ? C("event.consultEnded", { name: g(r.agent) }) : null : C(nl[e.why] ?? "event.invitationCancelled", { name: cc(n.target) });
+	return r ? n.mode === "consult" ? x("event.consultEnded", { name: D(r.agent) }) : null : x(nl[e.why] ?? "event.invitationCancelled", { name: cc(n.target) });
 }
 // src/staff/describe.ts
 var il = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
@@ -1252,197 +1252,197 @@ function al(e, t) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: rt(e.queue)
+			queue: se(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: g(e.agent)
+			agent: D(e.agent)
 		};
 		case "transferred": {
 			let { to: n } = e;
 			return "step" in n ? {
 				...e,
-				to: { step: oe(n.step, il(t)) }
+				to: { step: le(n.step, il(t)) }
 			} : {
 				...e,
-				to: "agent" in n ? { agent: g(n.agent) } : { queue: rt(n.queue) }
+				to: "agent" in n ? { agent: D(n.agent) } : { queue: se(n.queue) }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: ne(e.code)
+			code: tt(e.code)
 		};
 		default: return e;
 	}
 }
-var ol = ["offered", "assigned"], sl = (e, n) => {
-	let r = oc(e, n);
-	return r === void 0 ? e.type === "data" && e.set?.["system.deferred"] ? t(e.set) : e.type === "data" && e.set?.["system.knowledge"] || ol.includes(e.type) ? null : nc(al(e, n), n) : r;
+var ol = ["offered", "assigned"], sl = (e, t) => {
+	let n = oc(e, t);
+	return n === void 0 ? e.type === "data" && e.set?.["system.deferred"] ? y(e.set) : e.type === "data" && e.set?.["system.knowledge"] || ol.includes(e.type) ? null : nc(al(e, t), t) : n;
 };
-function cl({ by: e, by_staff: t, by_integration: n }, i) {
-	let a = i.parties.value.get(e ?? 0), o = a?.role ?? (t ? "agent" : n ? "integration" : "flow"), s = a?.nick || (t ? g(t) : n);
-	return [o !== "flow" && (o !== "customer" || r(s)) && s && A(s), C(`role.${o}`)].filter(Boolean).join(" · ");
+function cl({ by: e, by_staff: t, by_integration: n }, r) {
+	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? D(t) : n);
+	return [a !== "flow" && (a !== "customer" || g(o)) && o && M(o), x(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/parts/Choose.tsx
 var ll = 50;
 function $(e, t) {
-	let n = I(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = I(`${e} ${t} ${r}`);
+	let n = o(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = o(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = I(t), o = ({ label: e }) => I(e) === a ? 0 : 1, s = ({ label: e }) => +!I(e).startsWith(i);
-	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
+	}), [i = ""] = n, a = o(t), s = ({ label: e }) => o(e) === a ? 0 : 1, c = ({ label: e }) => +!o(e).startsWith(i);
+	return r.sort((e, t) => s(e) - s(t) || (e.group === t.group ? c(e) - c(t) : 0));
 }
-var ul = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => I(e) === I(t)));
-function dl({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = ot(), c = O(null), l = O(null), u = N(!1), d = N(0), f = N(!1), p = !f.value && ul(n, r) !== void 0, m = $(n, p ? "" : r).slice(0, ll), h = (e) => {
-		u.value = e && n.length > 0, d.value = Math.max(0, p ? m.findIndex(({ label: e }) => e === r) : 0);
-	}, g = (e) => e === r ? m[d.value] : $(n, e)[0], _ = (e) => {
-		e && i(e.label), f.value = !1, u.value = !1;
+var ul = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => o(e) === o(t)));
+function dl({ name: e, label: t, choices: r, text: i, onText: a, hint: o, trouble: s }) {
+	let c = ot(), l = I(null), u = I(null), d = j(!1), f = j(0), p = j(!1), m = !p.value && ul(r, i) !== void 0, h = $(r, m ? "" : i).slice(0, ll), g = (e) => {
+		d.value = e && r.length > 0, f.value = Math.max(0, m ? h.findIndex(({ label: e }) => e === i) : 0);
+	}, _ = (e) => e === i ? h[f.value] : $(r, e)[0], v = (e) => {
+		e && a(e.label), p.value = !1, d.value = !1;
 	};
-	return F(() => {
-		c.current && c.current.value !== r && (c.current.value = r);
-	}, [r]), F(() => {
-		let { current: e } = l, { current: t } = c;
-		if (!e || !t || (e.togglePopover(u.value), !u.value)) return;
+	return T(() => {
+		l.current && l.current.value !== i && (l.current.value = i);
+	}, [i]), T(() => {
+		let { current: e } = u, { current: t } = l;
+		if (!e || !t || (e.togglePopover(d.value), !d.value)) return;
 		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
 		Object.assign(e.style, {
 			left: `${n.left}px`,
 			width: `${n.width}px`,
 			top: `${r ? n.bottom + 4 : Math.max(8, n.top - e.offsetHeight - 4)}px`
 		}), e.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" });
-	}), D("div", {
+	}), n("div", {
 		class: "labelled choose",
 		children: [
-			D("label", {
+			n("label", {
 				class: "label",
-				for: s,
+				for: c,
 				children: t
 			}),
-			D("input", {
-				ref: c,
-				id: s,
+			n("input", {
+				ref: l,
+				id: c,
 				name: e,
 				class: "field",
 				role: "combobox",
 				autocomplete: "off",
 				dir: "auto",
-				placeholder: a,
-				"aria-expanded": u.value,
-				"aria-controls": `${s}-list`,
+				placeholder: o,
+				"aria-expanded": d.value,
+				"aria-controls": `${c}-list`,
 				"aria-autocomplete": "list",
-				"aria-activedescendant": u.value && m[d.value] ? `${s}-${d.value}` : void 0,
-				"aria-invalid": o ? !0 : void 0,
-				"aria-describedby": o ? `${s}-trouble` : void 0,
+				"aria-activedescendant": d.value && h[f.value] ? `${c}-${f.value}` : void 0,
+				"aria-invalid": s ? !0 : void 0,
+				"aria-describedby": s ? `${c}-trouble` : void 0,
 				onInput: ({ currentTarget: e }) => {
-					f.value = !0, i(e.value), h(!0), d.value = 0;
+					p.value = !0, a(e.value), g(!0), f.value = 0;
 				},
 				onClick: () => {
-					f.value = !1, h(!0);
+					p.value = !1, g(!0);
 				},
-				onBlur: () => h(!1),
+				onBlur: () => g(!1),
 				onKeyDown: (e) => {
 					let t = {
 						ArrowDown: 1,
 						ArrowUp: -1
 					}[e.key];
-					if (t) u.value ? d.value = (d.value + t + m.length) % Math.max(1, m.length) : h(!0);
-					else if (e.key === "Enter" && u.value && g(e.currentTarget.value)) _(g(e.currentTarget.value));
-					else if (e.key === "Escape" && u.value) u.value = !1;
+					if (t) d.value ? f.value = (f.value + t + h.length) % Math.max(1, h.length) : g(!0);
+					else if (e.key === "Enter" && d.value && _(e.currentTarget.value)) v(_(e.currentTarget.value));
+					else if (e.key === "Escape" && d.value) d.value = !1;
 					else return;
 					e.preventDefault(), e.stopPropagation();
 				}
 			}),
-			D("div", {
-				id: `${s}-list`,
-				ref: l,
+			n("div", {
+				id: `${c}-list`,
+				ref: u,
 				popover: "manual",
 				role: "listbox",
 				"aria-label": t,
 				class: "menu choices",
-				children: [m.map((e, t) => D("div", {
-					id: `${s}-${t}`,
+				children: [h.map((e, t) => n("div", {
+					id: `${c}-${t}`,
 					role: "option",
 					tabIndex: -1,
-					"aria-selected": t === d.value,
+					"aria-selected": t === f.value,
 					"data-value": e.value,
 					onPointerDown: (e) => e.preventDefault(),
-					onClick: () => _(e),
-					children: [D("span", {
+					onClick: () => v(e),
+					children: [n("span", {
 						class: "cut",
 						dir: "auto",
 						children: e.label
-					}), D("span", {
+					}), n("span", {
 						class: "soft small-text cut",
 						children: e.status || (e.hint ?? e.group)
 					})]
-				}, e.value + e.group)), m.length === 0 && D("div", {
+				}, e.value + e.group)), h.length === 0 && n("div", {
 					tabIndex: -1,
 					class: "soft",
 					role: "option",
 					"aria-selected": "false",
 					"aria-disabled": "true",
-					children: C("choose.none")
+					children: x("choose.none")
 				})]
 			}),
-			o && D("p", {
+			s && n("p", {
 				class: "trouble",
-				id: `${s}-trouble`,
+				id: `${c}-trouble`,
 				role: "alert",
-				children: o
+				children: s
 			})
 		]
 	});
 }
 // src/staff/parts/Tags.tsx
 var eu = 12;
-function tu({ label: e, addLabel: t, tags: n, available: r, onChange: i, id: a }) {
-	let s = N(""), c = r.filter((e) => !n.includes(e)).map((e) => ({
+function tu({ label: t, addLabel: i, tags: a, available: o, onChange: s, id: c }) {
+	let l = j(""), u = o.filter((e) => !a.includes(e)).map((e) => ({
 		value: e,
-		label: M(e)
-	})), l = i && c.length > 0;
-	if (n.length === 0 && !l) return null;
-	let u = $(c, s.value).slice(0, eu), f = (e, t) => {
-		e && (t.closest("[popover]")?.hidePopover(), s.value = "", i?.({ add: [e] }));
+		label: k(e)
+	})), d = s && u.length > 0;
+	if (a.length === 0 && !d) return null;
+	let f = $(u, l.value).slice(0, eu), p = (e, t) => {
+		e && (t.closest("[popover]")?.hidePopover(), l.value = "", s?.({ add: [e] }));
 	};
-	return D("div", {
+	return n("div", {
 		class: "tags",
 		role: "group",
-		"aria-label": e,
-		children: [n.map((e) => D("span", {
+		"aria-label": t,
+		children: [a.map((e) => n("span", {
 			class: "chip",
-			children: [M(e), i && D("button", {
+			children: [k(e), s && n("button", {
 				type: "button",
-				"aria-label": C("tags.remove", { tag: M(e) }),
-				onClick: () => i({ remove: [e] }),
-				children: D(ae, { size: "small" })
+				"aria-label": x("tags.remove", { tag: k(e) }),
+				onClick: () => s({ remove: [e] }),
+				children: n(et, { size: "small" })
 			})]
-		}, e)), l && D(d, {
-			...a ? { id: a } : {},
-			label: t,
-			icon: o,
+		}, e)), d && n(r, {
+			...c ? { id: c } : {},
+			label: i,
+			icon: S,
 			worded: !0,
 			children: [
-				D("input", {
+				n("input", {
 					class: "field",
-					"aria-label": C("tags.find"),
-					placeholder: C("tags.find"),
-					value: s.value,
-					onInput: ({ currentTarget: e }) => s.value = e.value,
+					"aria-label": x("tags.find"),
+					placeholder: x("tags.find"),
+					value: l.value,
+					onInput: ({ currentTarget: e }) => l.value = e.value,
 					onKeyDown: (e) => {
-						e.key !== "Enter" || e.isComposing || (e.preventDefault(), f($(c, e.currentTarget.value)[0]?.value, e.currentTarget));
+						e.key !== "Enter" || e.isComposing || (e.preventDefault(), p($(u, e.currentTarget.value)[0]?.value, e.currentTarget));
 					}
 				}),
-				u.map(({ value: e, label: t }) => D(T, {
+				f.map(({ value: t, label: r }) => n(e, {
 					bare: !0,
 					small: !0,
-					onClick: ({ currentTarget: t }) => f(e, t),
-					children: t
-				}, e)),
-				u.length === 0 && D("p", {
+					onClick: ({ currentTarget: e }) => p(t, e),
+					children: r
+				}, t)),
+				f.length === 0 && n("p", {
 					class: "soft",
-					children: C("choose.none")
+					children: x("choose.none")
 				})
 			]
 		})]
@@ -1450,20 +1450,20 @@ function tu({ label: e, addLabel: t, tags: n, available: r, onChange: i, id: a }
 }
 // src/staff/record.ts
 async function nu(e, t = "") {
-	let { events: r } = await ce("GET /v1/records/{session}/transcript", {
+	let { events: n } = await rt("GET /v1/records/{session}/transcript", {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
-	}), i = new n({
+	}), r = new oe({
 		session: e,
-		store: new ue("sessionStorage", "holdfast.past."),
-		isMe: (e) => e.agent === v.peek()?.agent,
-		token: () => v.peek()?.token ?? "",
+		store: new ae("sessionStorage", "holdfast.past."),
+		isMe: (e) => e.agent === it.peek()?.agent,
+		token: () => it.peek()?.token ?? "",
 		through: t,
 		transmit: () => {},
 		reconnect: () => {}
 	});
-	for (let e of r) i.receive({ event: e });
-	return i;
+	for (let e of n) r.receive({ event: e });
+	return r;
 }
-export { ti as C, en as D, on as E, R as O, ai as S, ln as T, da as _, ul as a, G as b, cc as c, ec as d, tc as f, to as g, Y as h, $ as i, ut as k, ic as l, ao as m, tu as n, cl as o, rs as p, dl as r, sl as s, nu as t, ac as u, sa as v, ii as w, ri as x, aa as y };
+export { ni as C, tn as D, sn as E, L as O, oi as S, un as T, da as _, ul as a, W as b, cc as c, ec as d, tc as f, to as g, Y as h, $ as i, dt as k, ic as l, ao as m, tu as n, cl as o, rs as p, dl as r, sl as s, nu as t, ac as u, sa as v, ai as w, ii as x, J as y };

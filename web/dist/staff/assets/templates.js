@@ -1,6 +1,6 @@
-import { ar as e, nr as t, rr as n } from "./shared.js";
-import { M as r, P as i, R as a, j as o } from "./center.js";
-import { n as s } from "./Tile.js";
+import { ar as e, ir as t, sr as n } from "./shared.js";
+import { F as r, M as i, N as a, z as o } from "./center.js";
+import { r as s } from "./catalog.js";
 import { f as c, t as l } from "./words.js";
 // src/admin/sections/flow/i18n/en.ts
 var u = {
@@ -152,9 +152,9 @@ var u = {
 	"template.simple": "Welcome",
 	"template.simple.detail": "Greets and queues the customer. A base for your own steps.",
 	"template.topics": "Route by topic",
-	"template.topics.detail": "Asks what it is about, and chooses a queue by the answer.",
+	"template.topics.detail": "A menu that chooses a queue by the answer.",
 	"template.hours": "Closed notice",
-	"template.hours.detail": "Ends the chat with a message outside your opening hours.",
+	"template.hours.detail": "Ends the chat outside your opening hours. For services that take no messages.",
 	"template.email": "Email address first",
 	"template.email.detail": "Asks for an address before the customer waits.",
 	"template.bot": "Bot first",
@@ -163,7 +163,7 @@ var u = {
 	"template.survey.detail": "Asks for a rating and your own questions after the chat.",
 	"sample.hello": "Hello {{ nick }}!",
 	"sample.moment": "One moment, please.",
-	"sample.topic": "What can we help you with?",
+	"sample.topic": "What is your question about?",
 	"sample.order": "An order",
 	"sample.invoice": "An invoice",
 	"sample.thanks": "Thank you.",
@@ -207,7 +207,7 @@ var u = {
 	"trial.botText": "The bot's message",
 	"trial.botResult": "The bot's result",
 	"trial.botContinues": "Keeps talking"
-}, d = n(u, { de: () => t(() => import("./flow-de.js"), [], import.meta.url) }), f = "closed", p = [
+}, d = e(u, { de: () => t(() => import("./flow-de.js"), [], import.meta.url) }), f = "closed", p = [
 	"say",
 	"ask",
 	"queue",
@@ -244,13 +244,13 @@ var u = {
 		"refused",
 		"timeout"
 	]
-}, g = (e) => String(e?.step ?? ""), _ = (e, t) => e.findIndex((e) => g(e) === String(t)), v = (e) => o(e.choices).map(String), y = (e) => p.find((t) => (m[t] ?? [t]).some((t) => t in e)) ?? "pass", b = (e, t) => _(e.slice(0, t + 1), f) >= 0;
+}, g = (e) => String(e?.step ?? ""), _ = (e, t) => e.findIndex((e) => g(e) === String(t)), v = (e) => i(e.choices).map(String), y = (e) => p.find((t) => (m[t] ?? [t]).some((t) => t in e)) ?? "pass", b = (e, t) => _(e.slice(0, t + 1), f) >= 0;
 function x(e) {
-	return [...new Set([...h[y(e)] ?? [], ...Object.keys(r(e.on))])].filter((t) => !v(e).includes(t));
+	return [...new Set([...h[y(e)] ?? [], ...Object.keys(a(e.on))])].filter((t) => !v(e).includes(t));
 }
-var S = (e) => v(e).length > 0 && v(e).every((t) => i(e.on, t) !== void 0), C = (e) => !("next" in e) && y(e) !== "close" && !S(e);
+var S = (e) => v(e).length > 0 && v(e).every((t) => r(e.on, t) !== void 0), C = (e) => !("next" in e) && y(e) !== "close" && !S(e);
 function w(e, t, n) {
-	let r = e[t] ?? {}, a = (n === void 0 ? void 0 : i(r.on, n)) ?? r.next;
+	let i = e[t] ?? {}, a = (n === void 0 ? void 0 : r(i.on, n)) ?? i.next;
 	return {
 		kind: n === void 0 ? "next" : "result",
 		result: n,
@@ -259,7 +259,7 @@ function w(e, t, n) {
 	};
 }
 function T(e, t) {
-	let n = e[t] ?? {}, i = "if" in n && !C(n) ? [{
+	let n = e[t] ?? {}, r = "if" in n && !C(n) ? [{
 		kind: "skipped",
 		from: t,
 		to: t + 1
@@ -270,13 +270,13 @@ function T(e, t) {
 			kind: "closed",
 			from: t,
 			to: n < 0 ? e.length : n
-		}, ...i];
+		}, ...r];
 	}
-	let a = new Set([...v(n), ...Object.keys(r(n.on))]), o = "next" in n || C(n) ? [w(e, t)] : [];
+	let i = new Set([...v(n), ...Object.keys(a(n.on))]), o = "next" in n || C(n) ? [w(e, t)] : [];
 	return [
-		...[...a].map((n) => w(e, t, n)),
+		...[...i].map((n) => w(e, t, n)),
 		...o,
-		...i
+		...r
 	];
 }
 function E(e, t) {
@@ -290,9 +290,9 @@ function D(...e) {
 }
 var O = (e) => String(e).replace(/^(customer|staff|system)\./, ""), k = (e) => /^\w+\.[a-z_]\w*$/i.test(e) ? e : `${e.split(".")[0]}[${JSON.stringify(O(e))}]`;
 function A(e) {
-	return e.flatMap(({ save: e, set: t, keep: n }) => [...o(e), ...Object.keys({
-		...r(t),
-		...r(n)
+	return e.flatMap(({ save: e, set: t, keep: n }) => [...i(e), ...Object.keys({
+		...a(t),
+		...a(n)
 	})]).map(String).filter((e) => e !== O(e));
 }
 function j(e) {
@@ -306,7 +306,7 @@ function j(e) {
 	return new Map([...t, ...n].map(([e, t]) => [`[${e}]`, `{{ ${t} }}`]));
 }
 function M(e, t) {
-	return a(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [e, M(n, t)])) : typeof e == "string" ? t.reduce((e, [t, n]) => e.split(t).join(n), e) : e;
+	return o(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [e, M(n, t)])) : typeof e == "string" ? t.reduce((e, [t, n]) => e.split(t).join(n), e) : e;
 }
 var N = (e, t) => M(e, [...j(t)].map(([e, t]) => [t, e]));
 function P({ steps: e, catalog: t }) {
@@ -326,17 +326,17 @@ function P({ steps: e, catalog: t }) {
 	return n;
 }
 var F = (e) => d(y(e) === "pass" && !("if" in e) ? "jump" : `action.${y(e)}`);
-function I({ steps: t, catalog: n }, i) {
-	let u = y(i), d = i[u] ?? i.url ?? "";
+function I({ steps: e, catalog: t }, r) {
+	let u = y(r), d = r[u] ?? r.url ?? "";
 	if ([
 		"queue",
 		"bot",
 		"call"
-	].includes(u)) return s(n, u === "call" ? "webhook" : u, String(d));
+	].includes(u)) return s(t, u === "call" ? "webhook" : u, String(d));
 	if (u === "wait") return d === "wrap-up" ? l(d) : c({ "x-kind": "duration" }, d);
-	if (u === "set") return [...Object.keys(r(d)).map(O), ...o(i.add_tags)].join(", ");
-	let f = a(d) ? d[e.value.slice(0, 2)] ?? Object.values(d)[0] ?? "" : d;
-	return String(N(f, t));
+	if (u === "set") return [...Object.keys(a(d)).map(O), ...i(r.add_tags)].join(", ");
+	let f = o(d) ? d[n.value.slice(0, 2)] ?? Object.values(d)[0] ?? "" : d;
+	return String(N(f, e));
 }
 var L = (e, t) => v(e).includes(t) ? t : D(`result.${y(e)}.${t}`, `result.${t}`) ?? t;
 function R(e, { kind: t, result: n = "" }) {
@@ -395,7 +395,7 @@ function U(e, t) {
 	}], c = {
 		step: "sorry",
 		close: d("sample.sorry")
-	}, [l, u] = [d("sample.order"), d("sample.invoice")];
+	}, l = t("queue").find(({ name: e }) => e === a), u = t("queue").find(({ title: e, values: t }) => e !== l?.title && t.unit === l?.values.unit), [p, m] = l && u ? [l.title, u.title] : [d("sample.order"), d("sample.invoice")];
 	switch (e) {
 		case "simple": return [
 			o,
@@ -406,21 +406,23 @@ function U(e, t) {
 			{
 				step: "topic",
 				ask: d("sample.topic"),
-				choices: [l, u],
+				choices: [p, m],
 				save: "customer.topic",
+				within: "2m",
 				on: {
-					[l]: "order",
-					[u]: "invoice"
+					[p]: "queue",
+					[m]: "queue-2",
+					timeout: "queue"
 				}
 			},
 			{
-				step: "order",
+				step: "queue",
 				queue: a,
 				next: "sorry"
 			},
 			{
-				step: "invoice",
-				queue: t("queue").find(({ name: e }) => e !== a)?.name ?? a
+				step: "queue-2",
+				queue: u?.name ?? a
 			},
 			c
 		];
@@ -440,7 +442,8 @@ function U(e, t) {
 				if: "not contact.email",
 				ask: d("sample.email"),
 				save: "customer.email",
-				expect: "email"
+				expect: "email",
+				within: "2m"
 			},
 			s,
 			c

@@ -1,86 +1,88 @@
-import { Bn as e, Cr as t, In as n, Jt as r, K as i, P as a, Sn as o, Sr as s, Zt as c, an as l, ar as u, d, g as f, gn as p, h as m, kn as h, m as g, mr as _, or as v, p as y, q as b, qn as x, rn as S, sn as C, sr as w, u as T, xr as E } from "./shared.js";
-import { c as D, m as O, n as k, p as A, t as j } from "./board.js";
+import { $t as e, Cr as t, Hn as n, I as r, J as i, Rn as a, S as o, Tr as s, Xt as c, Y as l, Yn as u, an as d, cr as f, d as p, g as m, gr as h, h as g, jn as _, ln as v, lr as y, m as b, p as x, sn as S, sr as C, u as w, vn as T, wn as E, wr as D } from "./shared.js";
+import { c as O, m as k, n as A, p as j, t as M } from "./board.js";
 // src/watch/wall/nightly.ts
-var M = 4, N = 432e5, P = (e, t) => t.getHours() === M && t.getTime() - e > N;
+var N = 4, P = 432e5, F = (e, t) => t.getHours() === N && t.getTime() - e > P;
 // src/watch/wall/totals.ts
-function F(e) {
+function I(e) {
 	let t = (t) => e.reduce((e, n) => e + n[t], 0), n = (e, t) => t ? e / t : null, r = e.filter((e) => e.service_level_base > 0);
 	return {
 		offered: t("offered"),
 		answered: t("answered"),
 		abandoned: t("abandoned"),
 		serviceLevel: n(t("answered_in_time"), t("service_level_base")),
-		target: T(r.map((e) => e.service_level_target / 100)),
+		target: w(r.map((e) => e.service_level_target / 100)),
 		asaMs: n(t("answered_wait_ms"), t("answered"))
 	};
 }
 // src/watch/wall/Today.tsx
-var I = (e, t) => e.toLocaleString(u.value, {
+var L = (e, t) => e.toLocaleString(C.value, {
 	style: "percent",
 	minimumFractionDigits: t
 });
-function L({ queues: e }) {
-	let t = F(e), { target: n, asaMs: r } = t, i = a(() => p("GET /v1/statistics/metrics", {}), "").data.value, o = (e) => c("div", {
-		"data-metric": e,
-		children: [c("dt", { children: O(`today.${e}`) }), c("dd", { children: t[e].toLocaleString(u.value) })]
+function R({ queues: t }) {
+	let n = I(t), { target: i, asaMs: a } = n, o = r(() => T("GET /v1/statistics/metrics", {}), "").data.value, s = (t) => e("div", {
+		"data-metric": t,
+		children: [e("dt", { children: k(`today.${t}`) }), e("dd", { children: n[t].toLocaleString(C.value) })]
 	});
-	return c("section", {
+	return e("section", {
 		class: "card today",
-		children: [c("h2", { children: [O("today.title"), i?.sample && c("small", { children: O("today.sample") })] }), c("dl", { children: [
-			o("offered"),
-			o("answered"),
-			o("abandoned"),
-			c("div", {
+		children: [e("h2", { children: [k("today.title"), o?.sample && e("small", { children: k("today.sample") })] }), e("dl", { children: [
+			s("offered"),
+			s("answered"),
+			s("abandoned"),
+			e("div", {
 				"data-metric": "service_level",
-				children: [c("dt", { children: n === null ? O("today.level") : O("today.levelTarget", { target: I(n, 0) }) }), c("dd", { children: c(R, { queues: e }) })]
+				children: [e("dt", { children: i === null ? k("today.level") : k("today.levelTarget", { target: L(i, 0) }) }), e("dd", { children: e(z, { queues: t }) })]
 			}),
-			c("div", {
+			e("div", {
 				"data-metric": "asa",
-				children: [c("dt", { children: O("today.asa") }), c("dd", { children: r === null ? "–" : x(Math.round(r / 1e3)) })]
+				children: [e("dt", { children: k("today.asa") }), e("dd", { children: a === null ? "–" : u(Math.round(a / 1e3)) })]
 			})
 		] })]
 	});
 }
-function R({ queues: e }) {
-	let { serviceLevel: t, target: n } = F(e), i = d(t, n);
-	return c("span", {
+function z({ queues: t }) {
+	let { serviceLevel: n, target: r } = I(t), i = p(n, r);
+	return e("span", {
 		class: `time ${i}`,
 		children: [
-			i && c(r, {}),
-			t === null ? "–" : I(t, 1),
-			i && c("span", {
+			i && e(c, {}),
+			n === null ? "–" : L(n, 1),
+			i && e("span", {
 				class: "unseen",
-				children: [", ", O("today.missed")]
+				children: [", ", k("today.missed")]
 			})
 		]
 	});
 }
 // src/watch/wall/Wall.tsx
-var z = 8;
-function B({ who: e }) {
-	let t = w(null), r = _(() => {
-		let r = new g(e, {
-			store: new h("sessionStorage", "holdfast.wall."),
+var B = 8;
+function V({ who: n }) {
+	let r = y(null);
+	t(() => void o(), []);
+	let s = h(() => {
+		let e = new b(n, {
+			store: new _("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (t.value = e.board);
+				e.board && (r.value = e.board);
 			},
 			onConnect: () => {
-				l(), r.send({
+				S(), e.send({
 					op: "follow",
-					id: n(),
+					id: a(),
 					what: "board"
 				});
 			}
 		});
-		return r;
+		return e;
 	}, []);
-	E(() => {
-		r.start();
+	t(() => {
+		s.start();
 		let e = [
-			b(() => r.lastReceivedAt),
+			l(() => s.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					P(e, new Date()) && await p("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					F(e, new Date()) && await T("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -92,116 +94,116 @@ function B({ who: e }) {
 			}()
 		];
 		return () => {
-			r.stop();
+			s.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let a = y.value.unit ?? "", o = S.value?.units.find((e) => e.unit === a)?.title || a;
-	return c("main", {
+	let c = x.value.unit ?? "", u = d.value?.units.find((e) => e.unit === c)?.title || c;
+	return e("main", {
 		class: `wall ${i.value ? "" : "lost"}`,
 		children: [
-			c("h1", {
+			e("h1", {
 				class: "unseen",
-				children: O("wall.title")
+				children: k("wall.title")
 			}),
-			t.value ? c(V, { board: j(t.value, a) }) : c("p", {
+			r.value ? e(H, { board: M(r.value, c) }) : e("p", {
 				role: "status",
-				children: O("board.waits")
+				children: k("board.waits")
 			}),
-			c("footer", { children: [
-				c(f, {}),
-				c("span", { class: "grow" }),
-				c("span", { children: o || O("wall.everything") })
+			e("footer", { children: [
+				e(m, {}),
+				e("span", { class: "grow" }),
+				e("span", { children: u || k("wall.everything") })
 			] })
 		]
 	});
 }
-function V({ board: e }) {
-	let t = e.today?.queues;
-	return c(s, { children: [
-		c(k, {
-			board: e,
+function H({ board: t }) {
+	let n = t.today?.queues;
+	return e(D, { children: [
+		e(A, {
+			board: t,
 			trend: {}
 		}),
-		t && c(L, { queues: t }),
-		c("section", {
+		n && e(R, { queues: n }),
+		e("section", {
 			class: "card",
-			children: c("table", { children: [c("thead", { children: c("tr", { children: [
-				c("th", {
+			children: e("table", { children: [e("thead", { children: e("tr", { children: [
+				e("th", {
 					scope: "col",
-					children: O("queues.name")
+					children: k("queues.name")
 				}),
-				c("th", {
+				e("th", {
 					scope: "col",
 					class: "n",
-					children: O("queues.line")
+					children: k("queues.line")
 				}),
-				c("th", {
+				e("th", {
 					scope: "col",
 					class: "n",
-					children: O("queues.longest")
+					children: k("queues.longest")
 				}),
-				c("th", {
+				e("th", {
 					scope: "col",
 					class: "n",
-					children: O("queues.room")
+					children: k("queues.room")
 				}),
-				t && c(s, { children: [c("th", {
+				n && e(D, { children: [e("th", {
 					scope: "col",
 					class: "n",
-					children: O("today.queueOffered")
-				}), c("th", {
+					children: k("today.queueOffered")
+				}), e("th", {
 					scope: "col",
 					class: "n",
-					children: O("today.queueLevel")
+					children: k("today.queueLevel")
 				})] })
-			] }) }), c("tbody", { children: A(e.queues).slice(0, z).map((e) => c(H, {
-				row: e,
-				today: t?.filter(({ queue: t }) => t === e.queue)
-			}, e.queue)) })] })
+			] }) }), e("tbody", { children: j(t.queues).slice(0, B).map((t) => e(U, {
+				row: t,
+				today: n?.filter(({ queue: e }) => e === t.queue)
+			}, t.queue)) })] })
 		})
 	] });
 }
-function H({ row: { queue: e, waiting: t, longest_since: n, ready: r }, today: i }) {
-	let a = D(n);
-	return c("tr", {
-		class: a.heat,
+function U({ row: { queue: t, waiting: n, longest_since: r, ready: i }, today: a }) {
+	let o = O(r);
+	return e("tr", {
+		class: o.heat,
 		children: [
-			c("th", {
+			e("th", {
 				scope: "row",
-				children: [c("span", {
-					class: `tide ${a.heat}`,
-					style: { "--t": a.part }
-				}), c("span", {
+				children: [e("span", {
+					class: `tide ${o.heat}`,
+					style: { "--t": o.part }
+				}), e("span", {
 					dir: "auto",
-					children: C(e)
+					children: v(t)
 				})]
 			}),
-			c("td", {
+			e("td", {
 				class: "n",
-				children: t
+				children: n
 			}),
-			c("td", {
+			e("td", {
 				class: "n time",
-				children: n ? x(a.seconds) : "–"
+				children: r ? u(o.seconds) : "–"
 			}),
-			c("td", {
-				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
-				children: r
+			e("td", {
+				class: `n ${n > 0 && i === 0 ? "bad" : ""}`,
+				children: i
 			}),
-			i && c(s, { children: [c("td", {
+			a && e(D, { children: [e("td", {
 				class: "n",
-				children: i[0]?.offered ?? 0
-			}), c("td", {
+				children: a[0]?.offered ?? 0
+			}), e("td", {
 				class: "n",
-				children: c(R, { queues: i })
+				children: e(z, { queues: a })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
-var U = document.getElementById("page");
-await v(navigator.languages, e), U && t(c(function() {
-	let e = o.value;
-	return e ? c(B, { who: e }, e.agent) : c(m, {});
-}, {}), U);
+var W = document.getElementById("page");
+await f(navigator.languages, n), W && s(e(function() {
+	let t = E.value;
+	return t ? e(V, { who: t }, t.agent) : e(g, {});
+}, {}), W);

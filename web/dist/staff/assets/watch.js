@@ -1,222 +1,222 @@
-import { An as e, Bn as t, Cr as n, F as r, In as i, It as a, J as o, Jt as s, L as c, Lt as l, M as u, O as d, Ot as f, P as p, Q as m, Qt as h, Sn as ee, Sr as g, T as _, Un as te, Y as ne, Z as v, Zt as y, _ as re, _r as b, an as x, cr as S, dn as C, dr as w, dt as T, f as E, fr as ie, gn as ae, h as oe, in as D, ir as O, kn as se, m as ce, mr as le, or as ue, p as k, pr as A, qn as j, rn as M, sn as N, sr as P, tr as F, un as I, v as de, vt as et, wn as L, xn as tt, xr as nt, xt as rt, y as R, yt as it, z } from "./shared.js";
-import { E as at, T as ot, a as st, g as ct, m as lt, r as ut } from "./talk.js";
-import { a as dt, c as B, d as en, f as V, i as tn, l as nn, m as H, n as rn, o as U, p as an, r as on, s as sn, t as cn, u as ln } from "./board.js";
-import { N as W, n as un, t as dn } from "./channels.js";
+import { $ as e, $t as t, A as n, At as r, Cn as i, Cr as a, Ct as o, D as s, En as c, Gn as l, Hn as u, I as d, L as f, Mn as p, P as m, Rn as h, Rt as g, Tr as _, V as v, X as y, Xt as ee, Yn as b, Z as te, _ as ne, an as x, b as re, bt as ie, cr as ae, en as S, et as oe, f as C, fn as w, gr as se, h as ce, hr as T, jn as le, ln as E, lr as D, m as ue, mr as de, on as O, or as k, p as A, pn as j, pr as M, pt as N, rr as P, sn as F, ur as I, v as et, vn as tt, wn as nt, wr as L, xt as rt, yr as R, z as it, zt as at } from "./shared.js";
+import { E as ot, T as st, a as ct, g as lt, m as ut, r as dt } from "./talk.js";
+import { a as en, c as z, d as tn, f as B, i as nn, l as rn, m as V, n as an, o as H, p as on, r as sn, s as cn, t as ln, u as un } from "./board.js";
+import { F as U, a as dn, i as er } from "./channels.js";
 // src/watch/board/Routing.tsx
-var er = 3e3;
-function tr({ session: e, name: t, onClose: n }) {
-	let { data: r, problem: i } = p(() => ae("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(o.value / er)), { value: a } = r, s = i.value ? u(i.value) : "";
-	return y(c, {
-		title: H("routing.title", { name: O(t) }),
+var tr = 3e3;
+function nr({ session: e, name: n, onClose: r }) {
+	let { data: i, problem: a } = d(() => tt("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(y.value / tr)), { value: o } = i, s = a.value ? m(a.value) : "";
+	return t(it, {
+		title: V("routing.title", { name: k(n) }),
 		error: s,
-		onClose: n,
+		onClose: r,
 		children: [
-			!a && !s && y("p", {
+			!o && !s && t("p", {
 				class: "soft",
-				children: H("board.waits")
+				children: V("board.waits")
 			}),
-			a?.waiting && y(nr, { wait: a.waiting }),
-			a && a.decisions.length > 0 && y("section", {
+			o?.waiting && t(rr, { wait: o.waiting }),
+			o && o.decisions.length > 0 && t("section", {
 				class: "routing",
-				children: [y("h3", { children: H("routing.whyAgent") }), a.decisions.toReversed().map((e) => y(rr, { decision: e }, e.seq))]
+				children: [t("h3", { children: V("routing.whyAgent") }), o.decisions.toReversed().map((e) => t(ir, { decision: e }, e.seq))]
 			}),
-			a && !a.waiting && a.decisions.length === 0 && y("p", { children: H("routing.none") })
+			o && !o.waiting && o.decisions.length === 0 && t("p", { children: V("routing.none") })
 		]
 	});
 }
-var G = ({ queue: e, skills: t }) => {
-	let n = C(t);
-	return O(n ? `${N(e)} (${n})` : N(e));
+var W = ({ queue: e, skills: t }) => {
+	let n = j(t);
+	return k(n ? `${E(e)} (${n})` : E(e));
 };
-function nr({ wait: e }) {
-	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, s = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
-	return y("section", {
+function rr({ wait: e }) {
+	let { position: n, queue: r, wait_s: i, prefer: a, next_tier: o, signed_in: s } = e, c = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
+	return t("section", {
 		class: "routing",
 		children: [
-			y("h3", { children: H("routing.whyWaiting") }),
-			y("p", { children: [
-				H("routing.position", {
-					position: t,
-					queue: O(N(n))
+			t("h3", { children: V("routing.whyWaiting") }),
+			t("p", { children: [
+				V("routing.position", {
+					position: n,
+					queue: k(E(r))
 				}),
 				" ",
-				r !== null && H("routing.estimate", { time: j(r) })
+				i !== null && V("routing.estimate", { time: b(i) })
 			] }),
-			i?.agent && y("p", { children: H("routing.prefers", {
-				name: O(h(i.agent)),
-				time: j(i.remaining_s)
+			a?.agent && t("p", { children: V("routing.prefers", {
+				name: k(S(a.agent)),
+				time: b(a.remaining_s)
 			}) }),
-			y("p", { children: [
-				H("routing.targets", { targets: s.map(G).join(", ") }),
+			t("p", { children: [
+				V("routing.targets", { targets: c.map(W).join(", ") }),
 				" ",
-				a && H("routing.next", {
-					target: G(a.tier),
-					time: j(a.in_s)
+				o && V("routing.next", {
+					target: W(o.tier),
+					time: b(o.in_s)
 				})
 			] }),
-			y("p", { children: y("b", { children: o ? H("routing.eligible", {
+			t("p", { children: t("b", { children: s ? V("routing.eligible", {
 				eligible: e.eligible,
-				signedIn: o
-			}) : H("routing.nobody") }) }),
-			e.excluded.map(({ cause: e, agents: t }) => y("p", {
+				signedIn: s
+			}) : V("routing.nobody") }) }),
+			e.excluded.map(({ cause: e, agents: n }) => t("p", {
 				class: "row",
 				children: [
-					y("span", {
+					t("span", {
 						class: "grow",
-						children: H(`cause.${e}`)
+						children: V(`cause.${e}`)
 					}),
-					y("span", {
+					t("span", {
 						class: "full",
-						style: { "--t": t / o }
+						style: { "--t": n / s }
 					}),
-					t
+					n
 				]
 			}, e))
 		]
 	});
 }
-function rr({ decision: e }) {
-	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = C(a?.levels), l = a?.tier ? [
-		H("routing.chosen", {
-			count: a.eligible,
-			idle: j(a.idle_s)
+function ir({ decision: e }) {
+	let { at: n, agent: r, queue: i, outcome: a, reasons: o, runner_up: s, skipped: c } = e, u = j(o?.levels), d = o?.tier ? [
+		V("routing.chosen", {
+			count: o.eligible,
+			idle: b(o.idle_s)
 		}),
-		c && H("routing.skills", { skills: c }),
-		H("routing.tier", {
-			tier: a.tier,
-			queue: O(N(r)),
-			ahead: a.ahead
+		u && V("routing.skills", { skills: u }),
+		V("routing.tier", {
+			tier: o.tier,
+			queue: k(E(i)),
+			ahead: o.ahead
 		}),
-		o && H("routing.runnerUp", { name: O(h(o)) })
-	] : [H(a ? "routing.preferred" : "routing.unknown")];
-	return y("div", {
+		s && V("routing.runnerUp", { name: k(S(s)) })
+	] : [V(o ? "routing.preferred" : "routing.unknown")];
+	return t("div", {
 		class: "decision",
 		children: [
-			y("p", {
+			t("p", {
 				class: "row",
-				children: [y("b", {
+				children: [t("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: h(n ?? "")
-				}), y("span", {
+					children: S(r ?? "")
+				}), t("span", {
 					class: "soft",
 					children: [
-						H(`outcome.${i}`),
+						V(`outcome.${a}`),
 						", ",
-						te(Date.parse(t))
+						l(Date.parse(n))
 					]
 				})]
 			}),
-			y("p", { children: l.filter(Boolean).join(" ") }),
-			s.map((e) => y("p", {
+			t("p", { children: d.filter(Boolean).join(" ") }),
+			c.map((e) => t("p", {
 				class: "soft",
-				children: H("routing.skipped", {
-					name: O(h(e.agent ?? "")),
-					cause: H(`cause.${e.cause}`)
+				children: V("routing.skipped", {
+					name: k(S(e.agent ?? "")),
+					cause: V(`cause.${e.cause}`)
 				})
 			}, e.agent))
 		]
 	});
 }
 // src/watch/Asks.tsx
-function ir({ supervisor: e }) {
-	let t = e.dialog.value;
-	return t ? t.what === "routing" ? y(tr, {
-		...t,
+function ar({ supervisor: e }) {
+	let n = e.dialog.value;
+	return n ? n.what === "routing" ? t(nr, {
+		...n,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? y(or, {
-		asks: t,
+	}) : n.what === "hand" ? t(sr, {
+		asks: n,
 		supervisor: e
-	}, t.session) : y(sr, {
-		asks: t,
+	}, n.session) : t(cr, {
+		asks: n,
 		supervisor: e
 	}) : null;
 }
-function ar() {
-	let e = M.value?.queues ?? [], t = M.value?.agents ?? [];
+function or() {
+	let e = x.value?.queues ?? [], t = x.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: N(e),
-		group: H("hand.queue")
+		label: E(e),
+		group: V("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(N).join(", "),
-		group: H("hand.colleague")
+		hint: n.map(E).join(", "),
+		group: V("hand.colleague")
 	}))];
 }
-function or({ asks: { session: e, name: t }, supervisor: n }) {
-	let r = P(""), i = P(""), a = ar(), o = () => n.dialog.value = null, s = (t) => {
-		let r = new FormData(t), s = String(r.get("target") ?? "").trim(), c = st(a, s);
-		if (!c) {
-			i.value = H("hand.unknown", { name: O(s) });
+function sr({ asks: { session: n, name: r }, supervisor: i }) {
+	let a = D(""), o = D(""), s = or(), c = () => i.dialog.value = null, l = (e) => {
+		let t = new FormData(e), r = String(t.get("target") ?? "").trim(), a = ct(s, r);
+		if (!a) {
+			o.value = V("hand.unknown", { name: k(r) });
 			return;
 		}
-		let [l = "", u = ""] = c.value.split(/ (.*)/s);
-		o(), n.transfer(e, l === "agent" ? { agent: u } : { queue: u }, c.label, String(r.get("word") ?? "").trim());
-	}, c = H("hand.title", { name: O(t) });
-	return y(z, {
-		label: c,
+		let [l = "", u = ""] = a.value.split(/ (.*)/s);
+		c(), i.transfer(n, l === "agent" ? { agent: u } : { queue: u }, a.label, String(t.get("word") ?? "").trim());
+	}, u = V("hand.title", { name: k(r) });
+	return t(v, {
+		label: u,
 		class: "ask",
-		onClose: o,
-		children: y("form", {
+		onClose: c,
+		children: t("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), s(e.currentTarget);
+				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				y("h2", { children: c }),
-				y(ut, {
+				t("h2", { children: u }),
+				t(dt, {
 					name: "target",
-					label: H("hand.to"),
-					choices: a,
-					text: r.value,
+					label: V("hand.to"),
+					choices: s,
+					text: a.value,
 					onText: (e) => {
-						r.value = e, i.value = "";
+						a.value = e, o.value = "";
 					},
-					trouble: i.value
+					trouble: o.value
 				}),
-				y(m, {
-					label: H("hand.note"),
+				t(oe, {
+					label: V("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				y("div", {
+				t("div", {
 					class: "row",
-					children: [y(v, {
+					children: [t(e, {
 						type: "submit",
 						primary: !0,
-						children: H("hand.go")
-					}), y(v, {
-						onClick: o,
-						children: H("dialog.cancel")
+						children: V("hand.go")
+					}), t(e, {
+						onClick: c,
+						children: V("dialog.cancel")
 					})]
 				})
 			]
 		})
 	});
 }
-function sr({ asks: { session: e, name: t }, supervisor: n }) {
-	let r = () => n.dialog.value = null, i = H("close.title", { name: O(t) });
-	return y(z, {
-		label: i,
+function cr({ asks: { session: n, name: r }, supervisor: i }) {
+	let a = () => i.dialog.value = null, o = V("close.title", { name: k(r) });
+	return t(v, {
+		label: o,
 		class: "ask",
-		onClose: r,
-		children: y("form", {
-			onSubmit: (t) => {
-				t.preventDefault(), r(), n.close(e);
+		onClose: a,
+		children: t("form", {
+			onSubmit: (e) => {
+				e.preventDefault(), a(), i.close(n);
 			},
 			children: [
-				y("h2", { children: i }),
-				y("p", { children: H("close.what") }),
-				y("div", {
+				t("h2", { children: o }),
+				t("p", { children: V("close.what") }),
+				t("div", {
 					class: "row",
-					children: [y(v, {
+					children: [t(e, {
 						type: "submit",
 						primary: !0,
-						children: H("act.close")
-					}), y(v, {
-						onClick: r,
-						children: H("dialog.cancel")
+						children: V("act.close")
+					}), t(e, {
+						onClick: a,
+						children: V("dialog.cancel")
 					})]
 				})
 			]
@@ -224,119 +224,119 @@ function sr({ asks: { session: e, name: t }, supervisor: n }) {
 	});
 }
 // src/watch/board/Agents.tsx
-function K({ agents: e, supervisor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...ln(e)].filter(([, e]) => e.length > 0);
-	return y("section", {
+function G({ agents: e, supervisor: n }) {
+	let r = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, i = [...un(e)].filter(([, e]) => e.length > 0);
+	return t("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			y("h2", {
+			t("h2", {
 				id: "agents",
 				children: [
-					H("agents.title"),
+					V("agents.title"),
 					" ",
-					y("span", { children: H("agents.signedIn", { count: n }) })
+					t("span", { children: V("agents.signedIn", { count: r }) })
 				]
 			}),
-			r.length === 0 && y("p", {
+			i.length === 0 && t("p", {
 				class: "none",
-				children: H("agents.none")
+				children: V("agents.none")
 			}),
-			r.map(([e, n]) => y("div", {
+			i.map(([e, r]) => t("div", {
 				class: "group",
-				children: [y("h3", { children: [
-					H(`agents.${e}`),
+				children: [t("h3", { children: [
+					V(`agents.${e}`),
 					" ",
-					y("span", { children: n.length })
-				] }), y("ul", {
+					t("span", { children: r.length })
+				] }), t("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => y(cr, {
-						row: n,
+					children: r.map((r) => t(lr, {
+						row: r,
 						group: e,
-						supervisor: t
-					}, n.agent))
+						supervisor: n
+					}, r.agent))
 				})]
 			}, e))
 		]
 	});
 }
-function cr({ row: e, group: t, supervisor: n }) {
-	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), u = O(i), p = en(e), m = e.state === "ready" ? "not_ready" : "ready", h = C(e.skills);
-	return y("li", { children: [
-		y("button", {
+function lr({ row: i, group: a, supervisor: o }) {
+	let { agent: s, nick: c, busy: l, capacity: u, reason: d, since: f } = i, p = o.followed.value.includes(s), m = k(c), h = tn(i), g = i.state === "ready" ? "not_ready" : "ready", _ = j(i.skills);
+	return t("li", { children: [
+		t("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": l,
-			title: H(l ? "agents.unfollow" : "agents.follow", { name: u }),
-			onClick: () => l ? n.unfollow(r) : n.follow(r),
-			children: [y("span", {
+			"aria-pressed": p,
+			title: V(p ? "agents.unfollow" : "agents.follow", { name: m }),
+			onClick: () => p ? o.unfollow(s) : o.follow(s),
+			children: [t("span", {
 				class: "cut",
 				dir: "auto",
-				children: i
-			}), y(et, { size: "small" })]
+				children: c
+			}), t(ie, { size: "small" })]
 		}),
-		t === "look" && y("span", {
+		a === "look" && t("span", {
 			class: "soft cut grow",
-			children: H("agents.lost", { count: a })
+			children: V("agents.lost", { count: l })
 		}),
-		t === "away" && y("span", {
+		a === "away" && t("span", {
 			class: "soft cut grow",
-			children: s === "no_answer" ? H("agents.noAnswer") : s
+			children: d === "no_answer" ? V("agents.noAnswer") : d
 		}),
-		t === "away" && p === 0 ? y("span", {
+		a === "away" && h === 0 ? t("span", {
 			class: "end soft",
-			children: c ? j(ne(c)) : ""
-		}) : y("button", {
+			children: f ? b(te(f)) : ""
+		}) : t("button", {
 			type: "button",
 			class: "load end",
-			title: H("agents.listOf", { name: u }),
-			onClick: () => E({ agent: r }),
-			children: [y("span", {
+			title: V("agents.listOf", { name: m }),
+			onClick: () => C({ agent: s }),
+			children: [t("span", {
 				class: "full",
-				style: { "--t": o ? Math.min(1, p / o) : 1 }
-			}), H("agents.load", {
-				busy: p,
-				capacity: o
+				style: { "--t": u ? Math.min(1, h / u) : 1 }
+			}), V("agents.load", {
+				busy: h,
+				capacity: u
 			})]
 		}),
-		t !== "look" && D() && y(d, {
-			label: H("agents.actions", { name: u }),
-			icon: f,
-			children: [h && y("p", {
+		a !== "look" && O() && t(n, {
+			label: V("agents.actions", { name: m }),
+			icon: r,
+			children: [_ && t("p", {
 				class: "soft",
-				children: H("routing.skills", { skills: h })
-			}), y(v, {
+				children: V("routing.skills", { skills: _ })
+			}), t(e, {
 				bare: !0,
-				onClick: () => void n.setAgentState(r, u, m),
-				children: H(`agents.${m}`)
+				onClick: () => void o.setAgentState(s, m, g),
+				children: V(`agents.${g}`)
 			})]
 		})
 	] });
 }
 // src/watch/board/Overdue.tsx
-function lr({ board: e }) {
-	let t = V(e).filter(({ overdue: e }) => e).length;
-	return y("div", {
+function ur({ board: n }) {
+	let r = B(n).filter(({ overdue: e }) => e).length;
+	return t("div", {
 		role: "alert",
-		class: t ? "news bad" : "news",
-		children: [t > 0 && y("span", {
+		class: r ? "news bad" : "news",
+		children: [r > 0 && t("span", {
 			class: "grow",
-			children: H("overdue.count", { count: t })
-		}), t > 0 && k.value.state !== "overdue" && y(v, {
+			children: V("overdue.count", { count: r })
+		}), r > 0 && A.value.state !== "overdue" && t(e, {
 			small: !0,
-			onClick: () => E({
+			onClick: () => C({
 				state: "overdue",
 				queue: "",
 				service: "",
 				agent: "",
 				text: ""
 			}),
-			children: H("overdue.show")
+			children: V("overdue.show")
 		})]
 	});
 }
 // src/watch/board/still.ts
-function ur(e, t, n) {
+function dr(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -349,10 +349,10 @@ function ur(e, t, n) {
 		gone: !1
 	}))];
 }
-function q(e, t, n = "") {
-	let r = P(!1), i = b(e), a = b(n), o = a.current === n;
+function K(e, t, n = "") {
+	let r = D(!1), i = R(e), a = R(n), o = a.current === n;
 	a.current = n;
-	let s = r.value && o ? ur(i.current, e, t) : e.map((e) => ({
+	let s = r.value && o ? dr(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
@@ -374,7 +374,7 @@ function q(e, t, n = "") {
 	};
 }
 // src/watch/board/People.tsx
-var J = 50, dr = [
+var q = 50, ei = [
 	"",
 	"late",
 	"overdue",
@@ -382,581 +382,581 @@ var J = 50, dr = [
 	"open",
 	"after"
 ];
-function ei({ supervisor: e, board: t }) {
-	let n = P(J), r = k.value, i = nn(V(t), r, {
-		late: o.value - U.value * 1e3,
-		unitOf: (e) => M.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: h
-	}), { list: a, hands: s } = q(i, ({ session: e }) => e, JSON.stringify(r)), c = [
+function ti({ supervisor: n, board: r }) {
+	let i = D(q), a = A.value, o = rn(B(r), a, {
+		late: y.value - H.value * 1e3,
+		unitOf: (e) => x.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: S
+	}), { list: s, hands: c } = K(o, ({ session: e }) => e, JSON.stringify(a)), l = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => r[e]), l = t.more.waiting + t.more.open;
-	return y("section", {
+	].some((e) => a[e]), u = r.more.waiting + r.more.open;
+	return t("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			y("h2", {
+			t("h2", {
 				id: "people",
 				children: [
-					H("people.title"),
+					V("people.title"),
 					" ",
-					y("span", { children: [
-						H("people.count", { count: i.length }),
+					t("span", { children: [
+						V("people.count", { count: o.length }),
 						" ",
-						l > 0 && H("people.more", { count: l })
+						u > 0 && V("people.more", { count: u })
 					] })
 				]
 			}),
-			y(ti, { board: t }),
-			a.length === 0 ? y("p", {
+			t(ni, { board: r }),
+			s.length === 0 ? t("p", {
 				class: "none",
 				children: [
-					H(c ? "people.noneFound" : "people.none"),
+					V(l ? "people.noneFound" : "people.none"),
 					" ",
-					c && y(v, {
+					l && t(e, {
 						small: !0,
-						onClick: () => E({
+						onClick: () => C({
 							state: "",
 							queue: "",
 							service: "",
 							agent: "",
 							text: ""
 						}),
-						children: H("people.clear")
+						children: V("people.clear")
 					})
 				]
-			}) : y("table", {
+			}) : t("table", {
 				class: "waits",
-				...s,
-				children: [y("thead", { children: y("tr", { children: [
+				...c,
+				children: [t("thead", { children: t("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => y("th", {
+				].map((e) => t("th", {
 					scope: "col",
 					class: e,
-					children: y("span", {
+					children: t("span", {
 						class: "unseen",
-						children: H(`people.${e}`)
+						children: V(`people.${e}`)
 					})
-				}, e)) }) }), y("tbody", { children: a.slice(0, n.value).map(({ row: t, gone: n }) => y(ri, {
-					row: t,
-					gone: n,
-					supervisor: e
-				}, t.session)) })]
+				}, e)) }) }), t("tbody", { children: s.slice(0, i.value).map(({ row: e, gone: r }) => t(ii, {
+					row: e,
+					gone: r,
+					supervisor: n
+				}, e.session)) })]
 			}),
-			a.length > n.value && y(v, {
+			s.length > i.value && t(e, {
 				bare: !0,
 				small: !0,
 				class: "rest",
-				onClick: () => n.value += J,
-				children: H("people.rest", { count: Math.min(J, a.length - n.value) })
+				onClick: () => i.value += q,
+				children: V("people.rest", { count: Math.min(q, s.length - i.value) })
 			})
 		]
 	});
 }
-function ti({ board: e }) {
-	let t = (e) => e === "late" ? H("people.late", { time: j(U.value) }) : H(e ? `people.${e}` : "people.all"), n = M.value?.services ?? [];
-	return y("div", {
+function ni({ board: e }) {
+	let n = (e) => e === "late" ? V("people.late", { time: b(H.value) }) : V(e ? `people.${e}` : "people.all"), r = x.value?.services ?? [];
+	return t("div", {
 		class: "filters",
 		role: "search",
-		"aria-label": H("people.title"),
+		"aria-label": V("people.title"),
 		children: [
-			y("label", {
+			t("label", {
 				class: "find",
-				children: [y(a, {}), y("input", {
+				children: [t(g, {}), t("input", {
 					type: "search",
 					dir: "auto",
-					placeholder: H("people.find"),
-					"aria-label": H("people.find"),
-					value: k.value.text ?? "",
-					onInput: ({ currentTarget: e }) => E({ text: e.value })
+					placeholder: V("people.find"),
+					"aria-label": V("people.find"),
+					value: A.value.text ?? "",
+					onInput: ({ currentTarget: e }) => C({ text: e.value })
 				})]
 			}),
-			y(Y, {
+			t(J, {
 				name: "state",
-				label: H("people.state"),
-				all: dr.map((e) => [e, t(e)])
+				label: V("people.state"),
+				all: ei.map((e) => [e, n(e)])
 			}),
-			y(Y, {
+			t(J, {
 				name: "queue",
-				label: H("people.queue"),
-				all: [["", H("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, N(e)])]
+				label: V("people.queue"),
+				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, E(e)])]
 			}),
-			n.length > 1 && y(Y, {
+			r.length > 1 && t(J, {
 				name: "service",
-				label: H("people.service"),
-				all: [["", H("people.anyService")], ...n.map(({ service: e }) => [e, I(e)])]
+				label: V("people.service"),
+				all: [["", V("people.anyService")], ...r.map(({ service: e }) => [e, w(e)])]
 			}),
-			y(Y, {
+			t(J, {
 				name: "agent",
-				label: H("people.agent"),
-				all: [["", H("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
+				label: V("people.agent"),
+				all: [["", V("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
 			})
 		]
 	});
 }
-function Y({ name: e, label: t, all: n }) {
-	let r = k.value[e] ?? "";
-	return y("select", {
-		class: `pick ${r ? "on" : ""}`,
-		"aria-label": t,
-		title: t,
-		value: r,
-		onChange: ({ currentTarget: t }) => E({ [e]: t.value }),
-		children: n.map(([e, t]) => y("option", {
+function J({ name: e, label: n, all: r }) {
+	let i = A.value[e] ?? "";
+	return t("select", {
+		class: `pick ${i ? "on" : ""}`,
+		"aria-label": n,
+		title: n,
+		value: i,
+		onChange: ({ currentTarget: t }) => C({ [e]: t.value }),
+		children: r.map(([e, n]) => t("option", {
 			value: e,
-			children: t
+			children: n
 		}, e))
 	});
 }
-function ni({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? H("people.inLine", { queue: O(N(t ?? "")) }) : n ? H(e === "after" ? "people.finishing" : "people.with", { agent: O(h(n)) }) : H("people.alone");
+function ri({ state: e, queue: t, agent: n }) {
+	return e === "waiting" ? V("people.inLine", { queue: k(E(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: k(S(n)) }) : V("people.alone");
 }
-function ri({ row: e, gone: t, supervisor: n }) {
-	let { session: r, nick: i, service: a, state: c, since: l } = e, u = _(i, r), d = c === "waiting" ? B(l) : null, f = d?.seconds ?? (o.value - Date.parse(l)) / 1e3;
-	return y("tr", {
-		class: t ? "gone" : "",
+function ii({ row: e, gone: n, supervisor: r }) {
+	let { session: i, nick: a, service: o, state: c, since: l } = e, u = s(a, i), d = c === "waiting" ? z(l) : null, f = d?.seconds ?? (y.value - Date.parse(l)) / 1e3;
+	return t("tr", {
+		class: n ? "gone" : "",
 		children: [
-			y("th", {
+			t("th", {
 				scope: "row",
-				children: y("button", {
+				children: t("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: H("act.lookAt", { name: O(u) }),
-					disabled: t,
-					onClick: () => n.monitor(r),
+					title: V("act.lookAt", { name: k(u) }),
+					disabled: n,
+					onClick: () => r.monitor(i),
 					children: u
 				})
 			}),
-			y("td", {
+			t("td", {
 				class: "middle",
-				children: [y("span", {
+				children: [t("span", {
 					class: "calm cut soft",
 					dir: "auto",
 					children: [
-						y(W, { channel: e.channel }),
+						t(U, { channel: e.channel }),
 						" ",
-						I(a)
+						w(o)
 					]
-				}), !t && y(ii, {
+				}), !n && t(ai, {
 					row: e,
 					name: u,
-					supervisor: n
+					supervisor: r
 				})]
 			}),
-			y("td", {
+			t("td", {
 				class: "cut",
-				title: e.overdue ? H("people.overdue") : void 0,
+				title: e.overdue ? V("people.overdue") : void 0,
 				children: [
-					e.overdue && !t && y(s, {
+					e.overdue && !n && t(ee, {
 						size: "small",
 						class: "overdue"
 					}),
-					e.overdue && !t && y("span", {
+					e.overdue && !n && t("span", {
 						class: "unseen",
-						children: H("people.overdue")
+						children: V("people.overdue")
 					}),
-					t ? H("people.gone") : ni(e)
+					n ? V("people.gone") : ri(e)
 				]
 			}),
-			y("td", {
+			t("td", {
 				class: `n time ${d?.heat ?? ""}`,
-				children: t ? "–" : j(f)
+				children: n ? "–" : b(f)
 			})
 		]
 	});
 }
-function ii({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
-	let { take: a } = i, o = a.wanted.value.has(e);
-	return y("span", {
+function ai({ row: { session: n, state: r, agent: i }, name: a, supervisor: o }) {
+	let { take: s } = o, c = s.wanted.value.has(n);
+	return t("span", {
 		class: "acts",
 		children: [
-			y(v, {
+			t(e, {
 				small: !0,
-				onClick: () => i.monitor(e),
-				children: H("act.look")
+				onClick: () => o.monitor(n),
+				children: V("act.look")
 			}),
-			y(v, {
+			t(e, {
 				small: !0,
-				title: H("act.routingLong"),
-				onClick: () => i.dialog.value = {
+				title: V("act.routingLong"),
+				onClick: () => o.dialog.value = {
 					what: "routing",
-					session: e,
-					name: r
+					session: n,
+					name: a
 				},
-				children: H("act.routing")
+				children: V("act.routing")
 			}),
-			t !== "after" && y(v, {
+			r !== "after" && t(e, {
 				small: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => o.dialog.value = {
 					what: "hand",
-					session: e,
-					name: r
+					session: n,
+					name: a
 				},
-				children: H("act.hand")
+				children: V("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && y(v, {
+			r !== "after" && i !== o.me && (c || s.isPossible) && t(e, {
 				small: !0,
-				disabled: o,
-				onClick: () => void a.go(e, n),
-				children: H(o ? "act.taking" : "act.take")
+				disabled: c,
+				onClick: () => void s.go(n, i),
+				children: V(c ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
-function ai({ queues: e, trend: t }) {
-	let { list: n, hands: r } = q(an(e), ({ queue: e }) => e);
-	return y("section", {
+function oi({ queues: e, trend: n }) {
+	let { list: r, hands: i } = K(on(e), ({ queue: e }) => e);
+	return t("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [y("h2", {
+		children: [t("h2", {
 			id: "queues",
 			children: [
-				H("queues.title"),
+				V("queues.title"),
 				" ",
-				y("span", { children: H("queues.order") })
+				t("span", { children: V("queues.order") })
 			]
-		}), e.length === 0 ? y("p", {
+		}), e.length === 0 ? t("p", {
 			class: "none",
-			children: H("queues.none")
-		}) : y("table", {
+			children: V("queues.none")
+		}) : t("table", {
 			class: "queues",
-			...r,
-			children: [y("thead", { children: y("tr", { children: [
-				y("th", {
+			...i,
+			children: [t("thead", { children: t("tr", { children: [
+				t("th", {
 					scope: "col",
-					children: y("span", {
+					children: t("span", {
 						class: "unseen",
-						children: H("queues.name")
+						children: V("queues.name")
 					})
 				}),
-				y("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.line")
+					children: V("queues.line")
 				}),
-				y("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.longest")
+					children: V("queues.longest")
 				}),
-				y("th", {
+				t("th", {
 					scope: "col",
 					class: "n estimate",
-					children: H("queues.estimate")
+					children: V("queues.estimate")
 				}),
-				y("th", {
+				t("th", {
 					scope: "col",
 					class: "hour",
-					children: H("queues.hour")
+					children: V("queues.hour")
 				}),
-				y("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.room")
+					children: V("queues.room")
 				}),
-				y("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
-					children: H("queues.staffed")
+					children: V("queues.staffed")
 				})
-			] }) }), y("tbody", { children: n.map(({ row: e }) => y(oi, {
+			] }) }), t("tbody", { children: r.map(({ row: e }) => t(si, {
 				row: e,
-				trend: t
+				trend: n
 			}, e.queue)) })]
 		})]
 	});
 }
-function oi({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: s } = e, c = B(i), l = N(n), u = k.value.queue === n;
-	return y("tr", {
+function si({ row: e, trend: n }) {
+	let { queue: r, waiting: i, longest_since: a, ready: o, staffed: s } = e, c = z(a), l = E(r), u = A.value.queue === r;
+	return t("tr", {
 		class: c.heat,
 		children: [
-			y("th", {
+			t("th", {
 				scope: "row",
-				children: [y("span", {
+				children: [t("span", {
 					class: `tide ${c.heat}`,
 					style: { "--t": c.part }
-				}), y("button", {
+				}), t("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: H("queues.show", { queue: l }),
+					title: V("queues.show", { queue: l }),
 					"aria-pressed": u,
-					onClick: () => E({ queue: u ? "" : n }),
+					onClick: () => C({ queue: u ? "" : r }),
 					children: l
 				})]
 			}),
-			y("td", {
+			t("td", {
 				class: "n",
-				children: r
+				children: i
 			}),
-			y("td", {
+			t("td", {
 				class: "n time",
-				children: i ? j(c.seconds) : "–"
+				children: a ? b(c.seconds) : "–"
 			}),
-			y("td", {
+			t("td", {
 				class: "n estimate",
-				children: r > 0 && typeof e.wait_s == "number" ? j(e.wait_s) : "–"
+				children: i > 0 && typeof e.wait_s == "number" ? b(e.wait_s) : "–"
 			}),
-			y("td", {
+			t("td", {
 				class: "hour",
-				children: y(ci, { counts: tn(t, n, o.value) })
+				children: t(li, { counts: nn(n, r, y.value) })
 			}),
-			y("td", {
-				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
-				children: a
+			t("td", {
+				class: `n ${i > 0 && o === 0 ? "bad" : ""}`,
+				children: o
 			}),
-			y("td", {
+			t("td", {
 				class: "n",
 				children: s
 			})
 		]
 	});
 }
-var X = 110, si = 20;
-function ci({ counts: e }) {
-	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = X / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return y("svg", {
+var Y = 110, ci = 20;
+function li({ counts: e }) {
+	let n = Math.max(0, ...e.map((e) => e ?? 0)), r = Y / (e.length - 1), i = (e, t) => `${(t * r).toFixed(1)} ${(18 - e / Math.max(4, n) * 16).toFixed(1)}`, a = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${i(t, n)}`).join("");
+	return t("svg", {
 		class: "spark",
-		viewBox: `0 0 ${X} ${si}`,
+		viewBox: `0 0 ${Y} ${ci}`,
 		role: "img",
-		"aria-label": H("queues.hourIs", { most: t }),
-		children: y("path", { d: i })
+		"aria-label": V("queues.hourIs", { most: n }),
+		children: t("path", { d: a })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function li({ chat: e, socket: t, name: n }) {
-	let r = e.summary.value.mode === "open", i = P("all"), a = r ? i.value : "staff", o = O(n);
-	return y(at, {
-		class: a === "staff" ? "whispers" : "",
-		draft: e.draft(a),
-		label: a === "staff" ? H("write.coach", { name: o }) : F("write.label"),
-		hint: a === "staff" ? H("write.coach", { name: o }) : F("write.hint"),
-		onSend: (t) => e.model.send(t, { audience: a }),
-		onTyping: (n) => {
-			a === "all" && t.send({
+function ui({ chat: n, socket: r, name: i }) {
+	let a = n.summary.value.mode === "open", o = D("all"), s = a ? o.value : "staff", c = k(i);
+	return t(ot, {
+		class: s === "staff" ? "whispers" : "",
+		draft: n.draft(s),
+		label: s === "staff" ? V("write.coach", { name: c }) : P("write.label"),
+		hint: s === "staff" ? V("write.coach", { name: c }) : P("write.hint"),
+		onSend: (e) => n.model.send(e, { audience: s }),
+		onTyping: (e) => {
+			s === "all" && r.send({
 				op: "typing",
-				session: e.session,
-				on: n
+				session: n.session,
+				on: e
 			});
 		},
-		before: r && y("fieldset", {
+		before: a && t("fieldset", {
 			class: "switch",
-			children: [y("legend", {
+			children: [t("legend", {
 				class: "unseen",
-				children: H("write.to")
-			}), ["all", "staff"].map((t) => y("label", { children: [
-				y("input", {
+				children: V("write.to")
+			}), ["all", "staff"].map((e) => t("label", { children: [
+				t("input", {
 					type: "radio",
-					name: `to-${e.session}`,
-					checked: a === t,
-					onChange: () => i.value = t
+					name: `to-${n.session}`,
+					checked: s === e,
+					onChange: () => o.value = e
 				}),
-				t === "staff" && y(it, { size: "small" }),
-				y("span", {
+				e === "staff" && t(rt, { size: "small" }),
+				t("span", {
 					class: "cut",
-					children: t === "staff" ? H("write.toColleagues") : H("write.toCustomer", { name: o })
+					children: e === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: c })
 				})
-			] }, t))]
+			] }, e))]
 		}),
-		after: y(v, {
+		after: t(e, {
 			type: "submit",
 			primary: !0,
-			iconLabel: F("write.send"),
-			icon: l,
+			iconLabel: P("write.send"),
+			icon: at,
 			class: "send"
 		})
-	}, a);
+	}, s);
 }
 // src/watch/monitored/ChatCard.tsx
-var ui = [
+var di = [
 	"unseen",
 	"coach",
 	"open"
-], di = {
+], ea = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ea({ chat: e, supervisor: t }) {
-	let { model: n } = e, i = e.summary.value, a = _(i.nick, e.session), o = B(i.waitingSince), s = n.events.value.length === 0, c = i.queue ? N(i.queue) : i.service && I(i.service), l = i.agent === t.me;
-	return y("article", {
+function ta({ chat: n, supervisor: r }) {
+	let { model: i } = n, a = n.summary.value, o = s(a.nick, n.session), c = z(a.waitingSince), l = i.events.value.length === 0, u = a.queue ? E(a.queue) : a.service && w(a.service), d = a.agent === r.me;
+	return t("article", {
 		class: "seat",
-		"aria-label": H("seat.title", { name: O(a) }),
+		"aria-label": V("seat.title", { name: k(o) }),
 		children: [
-			y("header", {
-				class: `tide ${o.heat}`,
-				style: { "--t": o.part },
+			t("header", {
+				class: `tide ${c.heat}`,
+				style: { "--t": c.part },
 				children: [
-					y("h3", {
+					t("h3", {
 						class: "cut",
 						dir: "auto",
-						children: s ? H("seat.loads") : a
+						children: l ? V("seat.loads") : o
 					}),
-					y(W, { channel: i.channel }),
-					y("span", {
+					t(U, { channel: a.channel }),
+					t("span", {
 						class: "soft cut grow small-text",
-						children: [c, i.agent && H("people.with", { agent: O(h(i.agent)) })].filter(Boolean).join(" · ")
+						children: [u, a.agent && V("people.with", { agent: k(S(a.agent)) })].filter(Boolean).join(" · ")
 					}),
-					i.waitingSince && y("span", {
+					a.waitingSince && t("span", {
 						class: "time",
-						title: H("seat.waits", { time: j(o.seconds) }),
-						children: j(o.seconds)
+						title: V("seat.waits", { time: b(c.seconds) }),
+						children: b(c.seconds)
 					}),
-					!i.isClosed && !s && y(na, {
-						chat: e,
-						name: a,
-						supervisor: t
+					!a.isClosed && !l && t(ra, {
+						chat: n,
+						name: o,
+						supervisor: r
 					}),
-					y(v, {
+					t(e, {
 						bare: !0,
 						small: !0,
-						iconLabel: H("seat.leave"),
-						icon: T,
-						onClick: () => t.leave(e)
+						iconLabel: V("seat.leave"),
+						icon: N,
+						onClick: () => r.leave(n)
 					})
 				]
 			}),
-			y(dn, {
-				model: n,
-				canWrite: i.mode === "open" && !i.isClosed,
-				children: [y(lt, { model: n }), y(ct, {
-					model: n,
-					explain: r,
-					describeWrite: (e) => un(e) ?? H(di[e.frame.op] ?? "seat.more"),
-					onEdit: (t, { frame: n }) => {
-						let r = e.draft(n.audience === "staff" ? "staff" : "all");
-						r.value = r.value ? `${t}
-${r.value}` : t;
+			t(er, {
+				model: i,
+				canWrite: a.mode === "open" && !a.isClosed,
+				children: [t(ut, { model: i }), t(lt, {
+					model: i,
+					explain: f,
+					describeWrite: (e) => dn(e) ?? V(ea[e.frame.op] ?? "seat.more"),
+					onEdit: (e, { frame: t }) => {
+						let r = n.draft(t.audience === "staff" ? "staff" : "all");
+						r.value = r.value ? `${e}
+${r.value}` : e;
 					}
 				})]
 			}),
-			i.isClosed ? y("p", {
+			a.isClosed ? t("p", {
 				class: "under",
-				children: H("seat.over")
-			}) : y("footer", { children: [l ? y("p", {
+				children: V("seat.over")
+			}) : t("footer", { children: [d ? t("p", {
 				class: "under",
 				children: [
-					H("seat.yours"),
+					V("seat.yours"),
 					" ",
-					y("a", {
-						...R("watch", ""),
-						children: H("seat.desk")
+					t("a", {
+						...re("watch", ""),
+						children: V("seat.desk")
 					})
 				]
-			}) : y(ta, {
-				chat: e,
-				supervisor: t
-			}), (i.mode === "coach" || i.mode === "open") && y(li, {
-				chat: e,
-				socket: t.socket,
-				name: a
+			}) : t(na, {
+				chat: n,
+				supervisor: r
+			}), (a.mode === "coach" || a.mode === "open") && t(ui, {
+				chat: n,
+				socket: r.socket,
+				name: o
 			})] })
 		]
 	});
 }
-function ta({ chat: e, supervisor: t }) {
-	let { mode: n } = e.summary.value;
-	return y("fieldset", {
+function na({ chat: e, supervisor: n }) {
+	let { mode: r } = e.summary.value;
+	return t("fieldset", {
 		class: "switch",
-		children: [y("legend", {
+		children: [t("legend", {
 			class: "unseen",
-			children: H("seat.part")
-		}), ui.map((r) => y("label", { children: [y("input", {
+			children: V("seat.part")
+		}), di.map((i) => t("label", { children: [t("input", {
 			type: "radio",
 			name: `part-${e.session}`,
-			checked: n === r,
-			onChange: () => t.join(e, r)
-		}), H(`seat.${r}`)] }, r))]
+			checked: r === i,
+			onChange: () => n.join(e, i)
+		}), V(`seat.${i}`)] }, i))]
 	});
 }
-function na({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
-	let { take: i } = r, a = i.wanted.value.has(e);
-	return y(d, {
-		label: H("seat.more"),
-		icon: f,
+function ra({ chat: { session: i, summary: a }, name: o, supervisor: s }) {
+	let { take: c } = s, l = c.wanted.value.has(i);
+	return t(n, {
+		label: V("seat.more"),
+		icon: r,
 		children: [
-			y(v, {
+			t(e, {
 				bare: !0,
-				onClick: () => r.dialog.value = {
+				onClick: () => s.dialog.value = {
 					what: "hand",
-					session: e,
-					name: n
+					session: i,
+					name: o
 				},
-				children: H("act.hand")
+				children: V("act.hand")
 			}),
-			t.value.agent !== r.me && (a || i.isPossible) && y(v, {
+			a.value.agent !== s.me && (l || c.isPossible) && t(e, {
 				bare: !0,
-				disabled: a,
-				onClick: () => void i.go(e, t.value.agent || null),
-				children: H(a ? "act.taking" : "act.take")
+				disabled: l,
+				onClick: () => void c.go(i, a.value.agent || null),
+				children: V(l ? "act.taking" : "act.take")
 			}),
-			y(v, {
+			t(e, {
 				bare: !0,
-				onClick: () => r.dialog.value = {
+				onClick: () => s.dialog.value = {
 					what: "routing",
-					session: e,
-					name: n
+					session: i,
+					name: o
 				},
-				children: H("act.routingLong")
+				children: V("act.routingLong")
 			}),
-			y(v, {
+			t(e, {
 				bare: !0,
-				onClick: () => r.dialog.value = {
+				onClick: () => s.dialog.value = {
 					what: "close",
-					session: e,
-					name: n
+					session: i,
+					name: o
 				},
-				children: H("act.close")
+				children: V("act.close")
 			})
 		]
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function ra({ supervisor: e }) {
-	let t = e.chats.value, n = t.filter(({ summary: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return y("section", {
+function ia({ supervisor: n }) {
+	let r = n.chats.value, i = r.filter(({ summary: e }) => e.value.isOver).length, a = n.followed.value.filter((e) => !r.some(({ followed: t }) => t === e));
+	return t("section", {
 		class: "seats",
-		"aria-label": H("seats.title"),
-		children: [(e.followed.value.length > 0 || n > 0) && y("header", { children: [
-			e.followed.value.map((t) => y("span", {
+		"aria-label": V("seats.title"),
+		children: [(n.followed.value.length > 0 || i > 0) && t("header", { children: [
+			n.followed.value.map((e) => t("span", {
 				class: "chip",
-				children: [H("seats.of", { name: O(h(t)) }), y("button", {
+				children: [V("seats.of", { name: k(S(e)) }), t("button", {
 					type: "button",
 					class: "link",
-					"aria-label": H("agents.unfollow", { name: h(t) }),
-					onClick: () => e.unfollow(t),
-					children: H("seats.stop")
+					"aria-label": V("agents.unfollow", { name: S(e) }),
+					onClick: () => n.unfollow(e),
+					children: V("seats.stop")
 				})]
-			}, t)),
-			y("span", { class: "grow" }),
-			n > 0 && y(v, {
+			}, e)),
+			t("span", { class: "grow" }),
+			i > 0 && t(e, {
 				bare: !0,
 				small: !0,
-				onClick: () => e.dismissEnded(),
-				children: H("seats.clear", { count: n })
+				onClick: () => n.dismissEnded(),
+				children: V("seats.clear", { count: i })
 			})
-		] }), y("div", {
+		] }), t("div", {
 			class: "grid",
-			children: [t.map((t) => y(ea, {
-				chat: t,
-				supervisor: e
-			}, t.session)), r.map((e) => y("p", {
+			children: [r.map((e) => t(ta, {
+				chat: e,
+				supervisor: n
+			}, e.session)), a.map((e) => t("p", {
 				class: "seat none",
-				children: H("seats.quiet", { name: O(h(e)) })
+				children: V("seats.quiet", { name: k(S(e)) })
 			}, e))]
 		})]
 	});
 }
 // src/watch/monitored/summary.ts
-var Z = {
+var X = {
 	nick: "",
 	customer: 0,
 	service: "",
@@ -968,12 +968,12 @@ var Z = {
 	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, ia = {
+}, aa = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function aa(e, t, n) {
+function oa(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -989,7 +989,7 @@ function aa(e, t, n) {
 			} : o === n ? {
 				...e,
 				ownParty: r,
-				mode: ia[String(s)] ?? "open"
+				mode: aa[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.ownParty ? {
@@ -1039,17 +1039,17 @@ function aa(e, t, n) {
 	}
 }
 // src/watch/monitored/chat.ts
-var Q = class {
+var Z = class {
 	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		this.next = Z, this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+		this.next = X, this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = aa(this.next, e, r);
+				this.next = oa(this.next, e, r);
 			}
-		}), this.summary = w(() => this.model.events.value.length ? this.next : Z);
+		}), this.summary = M(() => this.model.events.value.length ? this.next : X);
 	}
 	draft(e) {
-		return ot(this.store, `session.${this.session}.draft.${e}`);
+		return st(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -1066,48 +1066,48 @@ var Q = class {
 			}[e]
 		});
 	}
-}, oa = 3e4, sa = class {
+}, sa = 3e4, ca = class {
 	constructor(e) {
-		this.own = A(null), this.wanted = A(new Set()), this.before = null, this.supervisor = e;
+		this.own = T(null), this.wanted = T(new Set()), this.before = null, this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (D() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (O() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
-		await this.supervisor.report(H("take.done"), async () => {
+		await this.supervisor.report(V("take.done"), async () => {
 			let n = {
-				id: i(),
+				id: h(),
 				...t ? { from: t } : {}
 			};
-			await L("POST /v1/sessions/{session}/pull", {
+			await c("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
 		}), this.want(e, !1);
 	}
 	async transferToSelf(e) {
-		await this.supervisor.report(H("take.comes"), async () => {
+		await this.supervisor.report(V("take.comes"), async () => {
 			try {
 				let t = {
-					id: i(),
+					id: h(),
 					agent: this.supervisor.me
 				};
-				await L("POST /v1/sessions/{session}/transfer", {
+				await c("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), oa);
+			setTimeout(() => this.givesUp(e), sa);
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !D() && this.answer(t);
+		e && (this.own.value = e), t && !O() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1115,16 +1115,16 @@ var Q = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: i(),
+				id: h(),
 				session: t
 			}
 		};
-		if (!n) return void L("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(H("take.done"), () => L("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void c("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(V("take.done"), () => c("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
-			text: H("take.late"),
+			text: V("take.late"),
 			isError: !0
 		});
 	}
@@ -1134,30 +1134,30 @@ var Q = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await L("POST /v1/agents/me/state", { body: {
-			id: i(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await c("POST /v1/agents/me/state", { body: {
+			id: h(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await L("POST /v1/agents/me/state", { body: {
-			id: i(),
+		this.before = null, e && await c("POST /v1/agents/me/state", { body: {
+			id: h(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, ca = 200, $ = new se("sessionStorage", "holdfast.watch."), la = class {
+}, Q = 200, $ = new le("sessionStorage", "holdfast.watch."), la = class {
 	constructor(e) {
-		this.board = A(null), this.chats = A([]), this.followed = A($.get("followed") ?? []), this.feedback = A(null), this.dialog = A(null), this.trends = new on($), this.isUnsupported = A(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new ce(e, {
+		this.board = T(null), this.chats = T([]), this.followed = T($.get("followed") ?? []), this.feedback = T(null), this.dialog = T(null), this.trends = new sn($), this.isUnsupported = T(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new ue(e, {
 			store: $,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.take = new sa(this);
+		}), this.take = new ca(this);
 	}
 	start() {
-		let e = w(() => Math.floor(o.value / 6e4));
-		this.stopTrends = ie(() => {
+		let e = M(() => Math.floor(y.value / 6e4));
+		this.stopTrends = de(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of $.get("seats") ?? []) this.monitor(e);
@@ -1168,14 +1168,14 @@ var Q = class {
 	}
 	monitor(e) {
 		if (this.chats.value.some((t) => t.session === e)) return;
-		let t = new Q(e, {
+		let t = new Z(e, {
 			socket: this.socket,
 			store: $,
 			me: this.me
 		});
 		this.setChats([...this.chats.value, t]);
-		let n = ie(() => {
-			t.model.events.value.length && setTimeout(() => this.enter(t, n), ca);
+		let n = de(() => {
+			t.model.events.value.length && setTimeout(() => this.enter(t, n), Q);
 		});
 	}
 	enter(e, t, n = "none") {
@@ -1190,10 +1190,10 @@ var Q = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: i(),
+			id: h(),
 			then: "keep"
 		};
-		L("POST /v1/sessions/{session}/leave", {
+		c("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -1202,7 +1202,7 @@ var Q = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = i();
+		let t = h();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +1212,7 @@ var Q = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: i(),
+			id: h(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1221,18 +1221,18 @@ var Q = class {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
 	async transfer(e, t, n, r = "") {
-		await this.report(H("done.handed", { name: O(n) }), async () => {
+		await this.report(V("done.handed", { name: k(n) }), async () => {
 			let n = { session: e };
-			r && await L("POST /v1/sessions/{session}/notes", {
+			r && await c("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: i(),
+					id: h(),
 					text: r
 				}
-			}), await L("POST /v1/sessions/{session}/transfer", {
+			}), await c("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: i(),
+					id: h(),
 					...t
 				}
 			});
@@ -1241,36 +1241,36 @@ var Q = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: i() }
+			body: { id: h() }
 		};
-		await this.report(H("done.closed"), () => L("POST /v1/sessions/{session}/close", t));
+		await this.report(V("done.closed"), () => c("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: i(),
+				id: h(),
 				state: n
 			}
 		};
-		await this.report(H(`done.${n}`, { name: t }), () => L("POST /v1/agents/{agent}/state", r));
+		await this.report(V(`done.${n}`, { name: t }), () => c("POST /v1/agents/{agent}/state", r));
 	}
-	async report(t, n) {
+	async report(e, t) {
 		try {
-			await n(), this.feedback.value = {
-				text: t,
+			await t(), this.feedback.value = {
+				text: e,
 				isError: !1
 			};
-		} catch (t) {
-			if (!(t instanceof e)) throw t;
+		} catch (e) {
+			if (!(e instanceof p)) throw e;
 			this.feedback.value = {
-				text: r(t.details),
+				text: f(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		x(), this.boardRequestId = i(), this.socket.send({
+		F(), this.boardRequestId = h(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1279,7 +1279,7 @@ var Q = class {
 	}
 	receive(e) {
 		let { board: t, followed: n, refused: r } = e;
-		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new Q(n.session, {
+		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new Z(n.session, {
 			socket: this.socket,
 			store: $,
 			me: this.me,
@@ -1289,13 +1289,13 @@ var Q = class {
 	onRejected(e) {
 		let t = this.followRequests.get(e.id ?? "");
 		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: r(e),
+			text: f(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(M.value?.queues.map(({ queue: e }) => e));
-		M.value && e.some(({ queue: e }) => !t.has(e)) && x();
+		let t = new Set(x.value?.queues.map(({ queue: e }) => e));
+		x.value && e.some(({ queue: e }) => !t.has(e)) && F();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1304,7 +1304,7 @@ var Q = class {
 		let { mode: r } = n.summary.value;
 		this.socket.rewatch(e), setTimeout(() => {
 			n.summary.value.mode === "none" && this.enter(n, () => {}, r);
-		}, ca);
+		}, Q);
 	}
 	drop(e) {
 		this.socket.close(e), this.setChats(this.chats.value.filter((t) => t.session !== e));
@@ -1317,162 +1317,162 @@ var Q = class {
 	}
 };
 function ua({ who: e }) {
-	let t = le(() => new la(e), []);
-	nt(() => (t.start(), () => t.stop()), []);
-	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
-	return y(re, {
+	let n = se(() => new la(e), []);
+	a(() => (n.start(), () => n.stop()), []);
+	let r = n.board.value, s = n.chats.value.length > 0 || n.followed.value.length > 0;
+	return t(ne, {
 		page: "watch",
-		socket: t.socket,
-		status: y(ro, { supervisor: t }),
-		children: [y("main", {
-			class: `page ${r ? "watching" : ""}`,
+		socket: n.socket,
+		status: t(ro, { supervisor: n }),
+		children: [t("main", {
+			class: `page ${s ? "watching" : ""}`,
 			children: [
-				y("header", { children: [
-					y("h1", { children: H("title") }),
-					y(eo, {}),
-					y(to, {}),
-					y("span", { class: "grow" }),
-					y("a", {
+				t("header", { children: [
+					t("h1", { children: V("title") }),
+					t(eo, {}),
+					t(to, {}),
+					t("span", { class: "grow" }),
+					t("a", {
 						class: "button bare low",
 						href: function() {
-							let e = k.value.unit;
-							return `${de("watch/wall")}?${new URLSearchParams({
+							let e = A.value.unit;
+							return `${et("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
-								limit: String(U.value)
+								limit: String(H.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [y(rt, {}), H("wall.open")]
+						children: [t(o, {}), V("wall.open")]
 					})
 				] }),
-				y(no, { supervisor: t }),
-				tt.value ? n ? y(da, {
-					supervisor: t,
-					board: n
-				}) : y(io, { isOld: t.isUnsupported.value }) : y(ao, {})
+				t(no, { supervisor: n }),
+				i.value ? r ? t(da, {
+					supervisor: n,
+					board: r
+				}) : t(io, { isOld: n.isUnsupported.value }) : t(ao, {})
 			]
-		}), y(ir, { supervisor: t })]
+		}), t(ar, { supervisor: n })]
 	});
 }
-function da({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, r = cn(t, k.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return y(g, { children: [
-		t.partial && y("p", {
+function da({ supervisor: e, board: n }) {
+	let r = e.trends.trend.value, i = ln(n, A.value.unit ?? ""), a = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return t(L, { children: [
+		n.partial && t("p", {
 			class: "notice",
 			role: "status",
-			children: H("board.partial")
+			children: V("board.partial")
 		}),
-		y(lr, { board: t }),
-		y(rn, {
-			board: r,
-			trend: n
+		t(ur, { board: n }),
+		t(an, {
+			board: i,
+			trend: r
 		}),
-		y("div", {
+		t("div", {
 			class: "split",
-			children: [y("div", {
+			children: [t("div", {
 				class: "stack",
 				children: [
-					y(ai, {
-						queues: r.queues,
-						trend: n
+					t(oi, {
+						queues: i.queues,
+						trend: r
 					}),
-					y(ei, {
+					t(ti, {
 						supervisor: e,
-						board: t
+						board: n
 					}),
-					i && y(K, {
-						agents: r.agents,
+					a && t(G, {
+						agents: i.agents,
 						supervisor: e
 					})
 				]
-			}), i ? y(ra, { supervisor: e }) : y(K, {
-				agents: r.agents,
+			}), a ? t(ia, { supervisor: e }) : t(G, {
+				agents: i.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
 function eo() {
-	let e = M.value?.units ?? [];
+	let e = x.value?.units ?? [];
 	if (e.length < 2) return null;
-	let t = H("filter.unit");
-	return y("select", {
+	let n = V("filter.unit");
+	return t("select", {
 		class: "pick",
-		"aria-label": t,
-		title: t,
-		value: k.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => E({ unit: e.value }),
-		children: [y("option", {
+		"aria-label": n,
+		title: n,
+		value: A.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => C({ unit: e.value }),
+		children: [t("option", {
 			value: "",
-			children: H("filter.units")
-		}), e.map(({ unit: e, title: t }) => y("option", {
+			children: V("filter.units")
+		}), e.map(({ unit: e, title: n }) => t("option", {
 			value: e,
-			children: t || e
+			children: n || e
 		}, e))]
 	});
 }
 function to() {
-	let e = H("filter.limit"), t = [...new Set([...dt, U.value])].sort((e, t) => e - t);
-	return y("select", {
+	let e = V("filter.limit"), n = [...new Set([...en, H.value])].sort((e, t) => e - t);
+	return t("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
-		value: U.value,
+		value: H.value,
 		onChange: ({ currentTarget: e }) => {
-			sn(Number(e.value)), E({ limit: "" });
+			cn(Number(e.value)), C({ limit: "" });
 		},
-		children: t.map((e) => y("option", {
+		children: n.map((e) => t("option", {
 			value: e,
-			children: H("filter.limitIs", { time: j(e) })
+			children: V("filter.limitIs", { time: b(e) })
 		}, e))
 	});
 }
-function no({ supervisor: e }) {
-	let t = e.feedback.value, n = P(0);
-	return S(() => {
-		e.feedback.value && (n.value = o.peek());
-	}), S(() => {
-		o.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
-	}), y("div", {
-		role: t?.isError ? "alert" : "status",
-		class: `news ${t?.isError ? "bad" : ""}`,
-		children: t && y(g, { children: [y("span", {
+function no({ supervisor: n }) {
+	let r = n.feedback.value, i = D(0);
+	return I(() => {
+		n.feedback.value && (i.value = y.peek());
+	}), I(() => {
+		y.value - i.value > 8e3 && n.feedback.peek()?.isError === !1 && (n.feedback.value = null);
+	}), t("div", {
+		role: r?.isError ? "alert" : "status",
+		class: `news ${r?.isError ? "bad" : ""}`,
+		children: r && t(L, { children: [t("span", {
 			class: "grow",
-			children: t.text
-		}), y(v, {
+			children: r.text
+		}), t(e, {
 			bare: !0,
 			small: !0,
-			iconLabel: H("news.away"),
-			icon: T,
-			onClick: () => e.feedback.value = null
+			iconLabel: V("news.away"),
+			icon: N,
+			onClick: () => n.feedback.value = null
 		})] })
 	});
 }
 function ro({ supervisor: e }) {
-	let t = e.take.own.value?.busy ?? 0;
-	return y("span", { children: t ? H("status.own", { count: t }) : H("status.watch") });
+	let n = e.take.own.value?.busy ?? 0;
+	return t("span", { children: n ? V("status.own", { count: n }) : V("status.watch") });
 }
-var io = ({ isOld: e }) => y("p", {
+var io = ({ isOld: e }) => t("p", {
 	class: "empty",
 	role: "status",
-	children: H(e ? "board.old" : "board.waits")
-}), ao = () => y("div", {
+	children: V(e ? "board.old" : "board.waits")
+}), ao = () => t("div", {
 	class: "empty",
 	children: [
-		y("h2", { children: H("need.supervisor") }),
-		y("p", { children: H("need.how") }),
-		y("a", {
-			...R("watch", ""),
-			children: H("seat.desk")
+		t("h2", { children: V("need.supervisor") }),
+		t("p", { children: V("need.how") }),
+		t("a", {
+			...re("watch", ""),
+			children: V("seat.desk")
 		})
 	]
 }), oo = document.getElementById("page");
-await ue(navigator.languages, t), oo && n(y(
+await ae(navigator.languages, u), oo && _(t(
 	// src/watch/Watch.tsx
 	function() {
-		let e = ee.value;
-		return e ? y(ua, { who: e }, e.agent) : y(oe, {});
+		let e = nt.value;
+		return e ? t(ua, { who: e }, e.agent) : t(ce, {});
 	},
 	{}
 ), oo);

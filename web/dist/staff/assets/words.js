@@ -1,5 +1,5 @@
-import { F as e, Rn as t, Vn as n, ar as r } from "./shared.js";
-import { A as i, E as a, I as o, J as s, O as c, P as l, R as u, X as d, a as f, b as p, c as m, q as h, w as g, y as _ } from "./center.js";
+import { Bn as e, L as t, Un as n, sr as r } from "./shared.js";
+import { D as i, F as a, J as o, L as s, T as c, Y as l, Z as u, b as d, j as f, k as p, l as m, o as h, x as g, z as _ } from "./center.js";
 // src/admin/model/amounts.ts
 var v = [
 	{
@@ -83,25 +83,25 @@ function C(e, t, n) {
 	return `${i.count}${i.unit.symbol}`;
 }
 // src/admin/model/words.ts
-function w(e, ...n) {
-	let r = (m.value ? [...n.map((e) => `oneUnit:${e}`), ...n] : n).find((e) => Object.hasOwn(d, e));
-	return r ? s(r) : t(e);
+function w(t, ...n) {
+	let r = (m.value ? [...n.map((e) => `oneUnit:${e}`), ...n] : n).find((e) => Object.hasOwn(u, e));
+	return r ? l(r) : e(t);
 }
 var T = (e) => w(e, `[${e}]`), E = (e) => w(e, `[${e}.]`, `[${e}]`), D = (e) => w(e, `#${e}`);
 function O({ section: e, name: t, base: n, values: r = n }) {
-	let i = r ? r.title ?? r.nick : _.data.value?.get(`${e} ${t}`);
-	return typeof i == "string" && t ? p.value && i !== t ? `${i} (${t})` : i : p.value || e === "agent" ? t : w(t.replaceAll("-", " "), `[${e}.${t}]`);
+	let i = r ? r.title ?? r.nick : d.data.value?.get(`${e} ${t}`);
+	return typeof i == "string" && t ? g.value && i !== t ? `${i} (${t})` : i : g.value || e === "agent" ? t : w(t.replaceAll("-", " "), `[${e}.${t}]`);
 }
 var k = (e) => `${E(e.section)} ${O(e)}`.trim();
 function A(e, t) {
-	return !m.value || e === "key" || e === "sign_in" ? !1 : t[0] === "separate_units" || g(c(f(e), t))["x-section"] === "unit";
+	return !m.value || e === "key" || e === "sign_in" ? !1 : t[0] === "separate_units" || c(p(h(e), t))["x-section"] === "unit";
 }
 function j(e, t) {
 	let [n = "", r = e] = t.filter((e) => !/^\d+$/.test(e)).reverse();
 	return w(n, `${r}.${n}`, n);
 }
 function M(e, t) {
-	let n = (n) => c(f(e), t.slice(0, n)).properties;
+	let n = (n) => p(h(e), t.slice(0, n)).properties;
 	return t.map((r, i) => n(i) ? j(e, t.slice(0, i + 1)) : r).filter(Boolean).join(" › ");
 }
 var N = (e) => w(e, `=${e}`), P = (e, t) => new Intl.NumberFormat(r.value, {
@@ -111,20 +111,20 @@ var N = (e) => w(e, `=${e}`), P = (e, t) => new Intl.NumberFormat(r.value, {
 }).formatToParts(t), F = 160;
 function I(e, t) {
 	let n = e["x-kind"];
-	if (t === void 0) return e.default === void 0 ? h("value.unset") : I(e, e.default);
-	if (Array.isArray(t)) return t.map((t) => I(g(e), t)).join(", ") || h("value.none");
-	if (u(t)) {
-		let n = l(t, "label");
-		if (n !== void 0 && e.properties && !p.value) return I({}, n);
-		let r = (t) => t && `${e.properties ? w(t, t) : t}: `, i = Object.entries(t).map(([t, n]) => r(t) + I(c(e, [t]), n));
-		return i.length > 0 ? `(${i.join(", ")})` : h("value.none");
+	if (t === void 0) return e.default === void 0 ? o("value.unset") : I(e, e.default);
+	if (Array.isArray(t)) return t.map((t) => I(c(e), t)).join(", ") || o("value.none");
+	if (_(t)) {
+		let n = a(t, "label");
+		if (n !== void 0 && e.properties && !g.value) return I({}, n);
+		let r = (t) => t && `${e.properties ? w(t, t) : t}: `, i = Object.entries(t).map(([t, n]) => r(t) + I(p(e, [t]), n));
+		return i.length > 0 ? `(${i.join(", ")})` : o("value.none");
 	}
 	if (n === "reference") return O({
 		section: e["x-section"] ?? "",
 		name: String(t)
 	});
-	if (a(e) && !o(t)) return h("value.secret");
-	if (n === "boolean") return h(i(t) ? "value.yes" : "value.no");
+	if (i(e) && !s(t)) return o("value.secret");
+	if (n === "boolean") return o(f(t) ? "value.yes" : "value.no");
 	if (n === "choice") return N(String(t));
 	let r = [
 		"duration",
@@ -132,10 +132,10 @@ function I(e, t) {
 		"either"
 	].includes(n ?? "") && S(t, b(n));
 	if (r) return P(r.unit.name, r.count).reduce((e, t) => e + t.value, "");
-	let s = String(t);
-	return s.startsWith("data:image/") ? h("value.image") : s.length > F ? `${s.slice(0, F)}…` : s;
+	let l = String(t);
+	return l.startsWith("data:image/") ? o("value.image") : l.length > F ? `${l.slice(0, F)}…` : l;
 }
-function L(t) {
-	return t.code === "config_read_only" ? h("readOnly") : t.code === "version_conflict" ? h("change.stale") : t.code === "level_too_low" ? h("level.low") : t.status === 401 ? n("refused.signedOut") : t.code ? t.detail ?? t.title ?? e(t) : h("unreachable");
+function L(e) {
+	return e.code === "config_read_only" ? o("readOnly") : e.code === "version_conflict" ? o("change.stale") : e.code === "level_too_low" ? o("level.low") : e.status === 401 ? n("refused.signedOut") : e.code ? e.detail ?? e.title ?? t(e) : o("unreachable");
 }
 export { L as a, A as c, T as d, I as f, C as h, k as i, j as l, b as m, E as n, P as o, S as p, O as r, D as s, N as t, M as u };

@@ -1,10 +1,10 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./collaboration-InviteDialog.js","./shared.js","./shared.css","./talk.js","./talk.css","./assist-assist.js","./channels.js","./channels.css","./assist.css","./commands-KeyList.js","./palette.css","./commands-Palette.js","./contacts.js","./labels.js","./contacts.css","./followUps-FollowUpSheet.js","./FollowUpSheet.css","./parking-ParkDialog.js","./parking-Preview.js","./inbox-Inbox.js","./Pager.js","./Pager.css","./inbox-Directory.js"])))=>i.map(i=>d[i]);
-import { $ as e, $t as t, A as n, An as r, At as i, B as a, D as o, Dt as s, En as c, Et as l, F as u, Ft as d, G as f, Gn as p, Gt as m, H as h, Ht as g, In as _, It as v, J as y, Jt as b, K as x, Kn as S, Kt as C, Lt as ee, M as w, Nn as T, Nt as te, O as ne, Ot as re, P as ie, Q as ae, Qt as E, Rt as oe, Sn as se, Sr as D, T as O, U as ce, Un as le, Ut as ue, V as de, Wn as fe, Wt as k, X as pe, Xn as me, Xt as he, Y as ge, Yt as _e, Z as A, Zn as et, Zt as j, _ as tt, _r as nt, an as rt, at as it, bt as at, cn as M, cr as ot, dn as st, dr as N, dt as P, et as ct, fr as F, g as lt, gn as I, h as ut, hn as dt, hr as ft, in as pt, ir as L, it as mt, j as ht, k as gt, kn as _t, kt as en, ln as tn, lr as nn, m as rn, mn as an, mr as R, mt as on, nr as z, on as sn, pr as B, q as cn, qn as V, qt as ln, rn as H, rr as un, rt as dn, sn as U, sr as W, st as fn, tr as pn, tt as mn, un as hn, ur as gn, ut as G, v as _n, vr as er, w as tr, wn as nr, xr as K, yt as rr } from "./shared.js";
-import { A as ir, C as ar, M as or, N as q, P as sr, T as cr, _ as lr, c as ur, d as dr, f as fr, h as pr, j as mr, k as hr, n as gr, o as _r, r as ei, s as ti, t as ni, v as ri, w as ii } from "./channels.js";
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./collaboration-InviteDialog.js","./shared.js","./shared.css","./talk.js","./talk.css","./assist-assist.js","./channels.js","./channels.css","./assist.css","./commands-KeyList.js","./palette.css","./commands-Palette.js","./contacts.js","./labels.js","./contacts.css","./followUps-FollowUpSheet.js","./FollowUpSheet.js","./FollowUpSheet.css","./parking-ParkDialog.js","./parking-Preview.js","./inbox-Inbox.js","./Pager.js","./Pager.css","./inbox-Directory.js"])))=>i.map(i=>d[i]);
+import { $ as e, $n as t, $t as n, A as r, At as i, Bt as a, Cr as o, D as s, E as c, En as l, Fn as u, Ft as d, G as f, Gn as p, Gt as m, H as h, I as g, J as _, Jn as v, Jt as y, Kn as b, Kt as x, L as S, Lt as ee, M as C, Mn as w, Mt as T, N as E, On as te, Ot as ne, P as re, Q as ie, Qn as ae, Qt as oe, Rn as se, Rt as ce, St as le, U as ue, W as de, Wt as fe, X as D, Xt as pe, Y as me, Yn as O, Yt as he, Z as k, Zt as ge, _ as _e, _n as et, _r as tt, an as A, ar as nt, at as rt, br as it, cn as at, dn as ot, dr as st, en as j, et as ct, fn as lt, fr as ut, ft as dt, g as ft, gn as pt, gr as mt, gt as ht, h as gt, hr as M, ir as N, j as _t, jn as en, jt as tn, k as nn, kt as rn, ln as P, lr as F, lt as an, m as on, mr as I, nt as sn, on as L, or as R, ot as cn, pn as ln, pr as z, pt as B, q as un, qn as V, qt as dn, rr as fn, rt as pn, sn as mn, st as hn, tn as gn, tt as _n, un as H, ur as er, v as tr, vn as U, wn as W, wr as G, xt as nr, yr as K, zt as rr } from "./shared.js";
+import { D as ir, E as ar, F as q, I as or, M as sr, N as cr, P as lr, T as ur, _ as dr, a as fr, b as pr, c as mr, i as hr, j as gr, l as _r, m as ei, o as ti, p as ni, u as ri, y as ii } from "./channels.js";
 import { d as ai, f as oi, i as si, n as ci, r as li } from "./contacts.js";
 import { D as ui, E as di, O as fi, T as pi, _ as mi, a as hi, c as gi, g as _i, k as ea, m as ta, n as na, r as ra, s as ia, t as aa, v as oa, w as sa, x as ca, y as la } from "./talk.js";
 // src/desk/i18n.ts
-var J = un({
+var J = nt({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -263,7 +263,7 @@ var J = un({
 	"followUp.no_mail_server": "Email is not set up. The customer sees your reply only if they return to the chat.",
 	"followUp.email_bounced": "The email address was rejected. The customer sees your reply only if they return to the chat.",
 	"followUp.email_failed": "The last email could not be sent. If your reply fails too, the conversation is listed again.",
-	"followUp.session_open": "A later conversation with this customer is open. A reply there resolves this entry.",
+	"followUp.session_open": "A later conversation with this customer is open. Reply there.",
 	"followUp.unconfigured": "The customer cannot be reached: the channel no longer exists, or the unit has no service.",
 	"followUp.opted_out": "The customer cannot be reached: they have opted out of messages on this channel.",
 	"followUp.blocked": "The customer cannot be reached while they are blocked.",
@@ -282,7 +282,7 @@ var J = un({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => z(() => import("./desk-de.js"), [], import.meta.url) }), ua = {
+}, { de: () => N(() => import("./desk-de.js"), [], import.meta.url) }), Y = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -301,176 +301,176 @@ var J = un({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, da = [
+}, ua = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], fa = new _t("localStorage", "holdfast.desk."), pa = B(fa.get("keys") ?? {}), Y = (e) => pa.value[e] ?? ua[e];
-function ma(e, t) {
-	let n = Object.keys(ua);
-	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
-	let { [e]: r, ...i } = pa.value;
-	return pa.value = t && t !== ua[e] ? {
+], da = new en("localStorage", "holdfast.desk."), fa = M(da.get("keys") ?? {}), X = (e) => fa.value[e] ?? Y[e];
+function pa(e, t) {
+	let n = Object.keys(Y);
+	if (t && n.some((n) => n !== e && X(n) === t)) return !1;
+	let { [e]: r, ...i } = fa.value;
+	return fa.value = t && t !== Y[e] ? {
 		...i,
 		[e]: t
-	} : i, fa.set("keys", pa.value), !0;
+	} : i, da.set("keys", fa.value), !0;
 }
-var ha = {
+var ma = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function ga({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function ha({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ha[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ma[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function _a(e) {
-	let t = ga(e);
+function ga(e) {
+	let t = ha(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(ua).find((e) => Y(e) === t);
+	let r = Object.keys(Y).find((e) => X(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function eo({ tier: e, eligible: t, idle_s: n, levels: r }) {
+function _a({ tier: e, eligible: t, idle_s: n, levels: r }) {
 	if (e === 0) return J("why.preferred");
-	let i = st(r);
+	let i = ln(r);
 	return [
 		t > 1 ? J("why.first", {
 			count: t,
-			idle: V(n)
+			idle: O(n)
 		}) : J("why.only"),
 		i && J("why.skills", { skills: i }),
 		e > 1 && J("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function to({ mode: e, from: t, nick: n, session: r }, i) {
-	if (e) return J(`offer.${e}`, { name: t ? L(E(t)) : J("offer.colleague") });
-	let a = O(n, r);
-	return J(i, { name: i === "title.offer" ? a : L(a) });
+function eo({ mode: e, from: t, nick: n, session: r }, i) {
+	if (e) return J(`offer.${e}`, { name: t ? R(j(t)) : J("offer.colleague") });
+	let a = s(n, r);
+	return J(i, { name: i === "title.offer" ? a : R(a) });
 }
-function no({ offer: e, rings: t, onAccept: n, onDecline: r }) {
-	let { nick: i, service: a, queue: o, since: s, afterwards: c, agents: l = [], deadline: u, heard: d, mode: f, reasons: p, channel: m } = e, h = e.note || e.summary || e.first, g = Date.parse(u), _ = Math.max(0, Math.ceil((g - y.value) / 1e3)), v = O(i, e.session), b = [a && hn(a), U(o)].filter((e, t, n) => e && n.indexOf(e) === t), x = l.map(E).join(", "), S = j("span", {
+function to({ offer: t, rings: r, onAccept: i, onDecline: a }) {
+	let { nick: o, service: c, queue: l, since: u, afterwards: d, agents: f = [], deadline: p, heard: m, mode: h, reasons: g, channel: _ } = t, v = t.note || t.summary || t.first, y = Date.parse(p), b = Math.max(0, Math.ceil((y - D.value) / 1e3)), x = s(o, t.session), S = [c && lt(c), P(l)].filter((e, t, n) => e && n.indexOf(e) === t), ee = f.map(j).join(", "), C = n("span", {
 		class: "left",
-		children: [_, j("span", {
+		children: [b, n("span", {
 			class: "unseen",
 			children: [" ", J("offer.left")]
 		})]
-	}), C = j("div", {
+	}), w = n("div", {
 		class: "tide",
-		style: { "--t": (g - y.value) / Math.max(1, g - d) }
+		style: { "--t": (y - D.value) / Math.max(1, y - m) }
 	});
-	return t ? j("li", {
-		class: `offer rings ${f || p ? "explained" : ""}`,
-		"data-reservation": e.reservation,
+	return r ? n("li", {
+		class: `offer rings ${h || g ? "explained" : ""}`,
+		"data-reservation": t.reservation,
 		children: [
-			j("div", {
+			n("div", {
 				class: "row",
-				children: [j("div", {
+				children: [n("div", {
 					class: "grow",
-					children: [j("b", {
+					children: [n("b", {
 						dir: "auto",
-						children: v
-					}), j("p", {
+						children: x
+					}), n("p", {
 						class: "row small-text soft",
-						children: [m ? j(q, { channel: m }) : j(_e, { size: "small" }), j("span", {
+						children: [_ ? n(q, { channel: _ }) : n(ge, { size: "small" }), n("span", {
 							class: "cut",
-							children: b.join(", ")
+							children: S.join(", ")
 						})]
 					})]
-				}), S]
+				}), C]
 			}),
-			f && j("b", { children: to(e, "title.offer") }),
-			h && j("p", {
+			h && n("b", { children: eo(t, "title.offer") }),
+			v && n("p", {
 				class: "first",
 				dir: "auto",
-				title: h,
-				children: h
+				title: v,
+				children: v
 			}),
-			c && j("p", {
+			d && n("p", {
 				class: "small-text",
 				children: J("offer.afterwards")
 			}),
-			!c && !f && (s || x) && j("p", {
+			!d && !h && (u || ee) && n("p", {
 				class: "small-text soft",
 				children: [
-					s && J("offer.waits", { time: V(ge(s)) }),
+					u && J("offer.waits", { time: O(k(u)) }),
 					" ",
-					x && J("offer.before", { names: L(x) })
+					ee && J("offer.before", { names: R(ee) })
 				]
 			}),
-			p && !f && j("p", {
+			g && !h && n("p", {
 				class: "small-text soft why-me",
 				children: [
-					j("b", { children: J("why.title") }),
+					n("b", { children: J("why.title") }),
 					" ",
-					eo(p)
+					_a(g)
 				]
 			}),
-			j("div", {
+			n("div", {
 				class: "row",
-				children: [j(A, {
+				children: [n(e, {
 					primary: !0,
 					class: "grow",
-					onClick: n,
+					onClick: i,
 					children: [
 						J("offer.accept"),
 						" ",
-						j("kbd", { children: Y("accept") })
+						n("kbd", { children: X("accept") })
 					]
-				}), j(A, {
-					onClick: r,
+				}), n(e, {
+					onClick: a,
 					children: J("offer.decline")
 				})]
 			}),
-			C
+			w
 		]
-	}) : j("li", {
+	}) : n("li", {
 		class: "offer brief",
-		"data-reservation": e.reservation,
+		"data-reservation": t.reservation,
 		children: [
-			j("b", {
+			n("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [b.join(", "), h].filter(Boolean).join("\n"),
-				children: f ? `${J(`invite.${f}`)}: ${v}` : v
+				title: [S.join(", "), v].filter(Boolean).join("\n"),
+				children: h ? `${J(`invite.${h}`)}: ${x}` : x
 			}),
-			j(q, {
-				channel: m,
+			n(q, {
+				channel: _,
 				bare: !0
 			}),
-			S,
-			j(A, {
+			C,
+			n(e, {
 				small: !0,
-				"aria-label": J("offer.acceptWhom", { name: v }),
-				onClick: n,
+				"aria-label": J("offer.acceptWhom", { name: x }),
+				onClick: i,
 				children: J("offer.accept")
 			}),
-			j(A, {
+			n(e, {
 				bare: !0,
 				small: !0,
-				iconLabel: J("offer.declineWhom", { name: v }),
-				icon: P,
-				onClick: r
+				iconLabel: J("offer.declineWhom", { name: x }),
+				icon: B,
+				onClick: a
 			}),
-			C
+			w
 		]
 	});
 }
-function ro(e, t, n) {
+function no(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -501,7 +501,7 @@ function ro(e, t, n) {
 	}
 }
 // src/desk/state/facts.ts
-var io = {
+var ro = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -532,13 +532,13 @@ var io = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, X = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, ao = (e) => e.overdue !== null && X(e);
-function oo(e, t, n) {
+}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, io = (e) => e.overdue !== null && Z(e);
+function ao(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, channel: n = "", contact: r = {}, data: i = {}, identity: a = "", unit: o = "", thread: s = "" } = t;
 			return {
-				...io,
+				...ro,
 				service: e,
 				channel: n,
 				unit: o,
@@ -549,23 +549,23 @@ function oo(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return po(e, t.party, n);
-		case "left": return mo(e, t, n);
+		case "joined": return fo(e, t.party, n);
+		case "left": return po(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: es(e.here, t.party, { away: t.type === "away" })
+			here: _o(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return ho(e, t);
-		case "notice": return _o(e, t);
-		case "attachment_pending": return ho(e, {
+		case "message": return mo(e, t);
+		case "notice": return go(e, t);
+		case "attachment_pending": return mo(e, {
 			...t,
 			type: "message",
 			text: t.name ?? ""
 		});
-		case "message_edited": return co(e, t.of, t.text, t.seq);
-		case "message_deleted": return co(e, t.of, "");
-		case "message_redacted": return t.field ? e : lo(e, t);
+		case "message_edited": return so(e, t.of, t.text, t.seq);
+		case "message_deleted": return so(e, t.of, "");
+		case "message_redacted": return t.field ? e : co(e, t);
 		case "reaction": return t.emoji ? {
 			...e,
 			last: {
@@ -577,7 +577,7 @@ function oo(e, t, n) {
 		} : e;
 		case "data": return {
 			...e,
-			data: ts(e.data, t.set, t.removed)
+			data: es(e.data, t.set, t.removed)
 		};
 		case "delivery_target_added": return t.kind === "email" ? {
 			...e,
@@ -602,7 +602,7 @@ function oo(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return uo(e, t, n);
+		case "assigned": return lo(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -624,9 +624,9 @@ function oo(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? so(r, t.at) : r;
+			return t.agent === n ? oo(r, t.at) : r;
 		}
-		case "stopped": return so(e, t.at);
+		case "stopped": return oo(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -637,17 +637,17 @@ function oo(e, t, n) {
 		case "unparked":
 		case "tags_changed":
 		case "follow_up_resolved":
-		case "reply_deadline_missed": return fo(e, t, n);
+		case "reply_deadline_missed": return uo(e, t, n);
 		default: return t.type, e;
 	}
 }
-var so = (e, t) => e.phase === "done" ? e : {
+var oo = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
-}, co = (e, t, n, r) => e.last && e.last.seq === t ? {
+}, so = (e, t, n, r) => e.last && e.last.seq === t ? {
 	...e,
 	last: {
 		...e.last,
@@ -655,21 +655,21 @@ var so = (e, t) => e.phase === "done" ? e : {
 		...r && { edit: r }
 	}
 } : e;
-function lo(e, { of: t, ranges: n }) {
+function co(e, { of: t, ranges: n }) {
 	let r = e.notes.map((e) => e.seq === t ? {
 		...e,
-		text: h(e.text, n)
+		text: de(e.text, n)
 	} : e), { last: i } = e, a = i && (i.edit ?? i.seq) === t;
 	return {
 		...e,
 		notes: r,
 		last: a ? {
 			...i,
-			text: h(i.text, n)
+			text: de(i.text, n)
 		} : i
 	};
 }
-function uo(e, t, n) {
+function lo(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -679,10 +679,10 @@ function uo(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function fo(e, t, n) {
+function uo(e, t, n) {
 	let r = {
 		...e,
-		...ro(e, t, n)
+		...no(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -691,9 +691,9 @@ function fo(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? so(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? oo(r, t.at) : r;
 }
-function po(e, t, n) {
+function fo(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -711,17 +711,17 @@ function po(e, t, n) {
 		here: r
 	};
 }
-function mo(e, { party: t, reason: n, at: r }, i) {
+function po(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? so(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? oo(o, r) : o;
 }
-function ho(e, t) {
-	let n = go(e, t);
+function mo(e, t) {
+	let n = ho(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -739,7 +739,7 @@ function ho(e, t) {
 		since: i === e.me ? null : e.since ?? o
 	};
 }
-function go(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o, new_text: s }) {
+function ho(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o, new_text: s }) {
 	if (a !== void 0 && a !== "all") return e;
 	let c = e.here.get(n), l = {
 		...e,
@@ -761,37 +761,37 @@ function go(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o, ne
 		overdue: null
 	} : e;
 }
-function _o(e, t) {
+function go(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file" && t.attachment) return e.last?.text ? e : co(e, t.attachment, t.name);
-	if (t.kind === "file") return ho(e, {
+	if (t.kind === "file" && t.attachment) return e.last?.text ? e : so(e, t.attachment, t.name);
+	if (t.kind === "file") return mo(e, {
 		...t,
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return ce(t) ? {
+	if (t.kind !== "nick") return f(t) ? {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = es(e.here, n, { nick: r });
+	let { nick: r } = t, i = _o(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function es(e, t, n) {
+function _o(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function ts(e, t = {}, n = []) {
+function es(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -800,38 +800,38 @@ function ts(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var ns = B(document.hasFocus()), rs = () => {
-	ns.value = document.hasFocus();
+var ts = M(document.hasFocus()), ns = () => {
+	ts.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, rs);
-document.addEventListener("visibilitychange", rs);
+for (let e of ["focus", "blur"]) window.addEventListener(e, ns);
+document.addEventListener("visibilitychange", ns);
 // src/desk/alarm/bell.ts
-var is = 3, as = 120, os = [[659, 0], [880, .16]], ss = B(!1), Z = null;
-function cs() {
-	if (!(Z ??= typeof AudioContext > "u" ? null : new AudioContext()) || Z.state === "running") return;
-	let { state: e } = Z;
-	Z.resume().then(() => {
-		ss.value = !1;
-	}), ss.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+var rs = 3, is = 120, as = [[659, 0], [880, .16]], os = M(!1), Q = null;
+function ss() {
+	if (!(Q ??= typeof AudioContext > "u" ? null : new AudioContext()) || Q.state === "running") return;
+	let { state: e } = Q;
+	Q.resume().then(() => {
+		os.value = !1;
+	}), os.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function ls(e, t, n) {
-	if (!Z) return null;
-	let r = Z.createOscillator(), i = Z.createGain();
-	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Z.destination), r.start(e), r.stop(e + .5), r;
+function cs(e, t, n) {
+	if (!Q) return null;
+	let r = Q.createOscillator(), i = Q.createGain();
+	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Q.destination), r.start(e), r.stop(e + .5), r;
 }
-function us(e, t) {
-	cs();
-	let n = Z?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), as); i += is) for (let [e, a] of os) r.push(ls(n + i + a, e, t));
+function ls(e, t) {
+	ss();
+	let n = Q?.currentTime ?? 0, r = [];
+	for (let i = 0; i < Math.min(Math.max(e, 1), is); i += rs) for (let [e, a] of as) r.push(cs(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function ds(e) {
-	cs(), ls(Z?.currentTime ?? 0, 587, e / 2);
+function us(e) {
+	ss(), cs(Q?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/notifications.ts
-function fs(e, t, n) {
+function ds(e, t, n) {
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
 	try {
 		let r = new Notification(e, t);
@@ -842,7 +842,7 @@ function fs(e, t, n) {
 		return null;
 	}
 }
-function ps(e) {
+function fs(e) {
 	let t = [...e.conversations.value.values()].filter(({ unread: t, session: n }) => t.value > 0 && e.isActive(n)), n = e.workbins.unread.value.filter(({ session: t }) => !e.isActive(t));
 	return [...t.map(({ session: t, name: n, unread: r }) => ({
 		session: t,
@@ -851,45 +851,45 @@ function ps(e) {
 		open: () => e.choose(t)
 	})), ...n.map((t) => ({
 		session: t.session,
-		name: O(t.nick, t.session),
+		name: s(t.nick, t.session),
 		count: 1,
 		open: () => e.showPreview(t)
 	}))];
 }
-function ms(e, t) {
+function ps(e, t) {
 	let n = new Map(), r = (r) => {
 		for (let [e, { note: t }] of n) r.some((t) => t.session === e) || (t?.close(), n.delete(e));
 		let i = e.isSettled && t.isFirst && !t.isLookedAt;
 		for (let { session: e, name: t, count: a, open: o } of r) {
-			let r = n.get(e), s = i && a > (r?.count ?? 0) ? fs(J("notify.reply", { name: L(t) }), { tag: e }, o) : r?.note;
+			let r = n.get(e), s = i && a > (r?.count ?? 0) ? ds(J("notify.reply", { name: R(t) }), { tag: e }, o) : r?.note;
 			n.set(e, {
 				count: a,
 				note: s
 			});
 		}
-	}, i = F(() => {
-		let t = ps(e);
-		nn(() => r(t));
+	}, i = I(() => {
+		let t = fs(e);
+		st(() => r(t));
 	});
 	return () => {
 		i(), r([]);
 	};
 }
 // src/desk/alarm/sign.ts
-var hs = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${he}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, gs = {
-	calm: hs("#0b5f74", "#fff"),
-	unread: hs("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: hs("#d23a2b", "#fff")
+var ms = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${oe}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, hs = {
+	calm: ms("#0b5f74", "#fff"),
+	unread: ms("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: ms("#d23a2b", "#fff")
 };
-function _s(e, t) {
+function gs(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== gs[e] && (n.href = gs[e]);
+	n && n.href !== hs[e] && (n.href = hs[e]);
 }
 // src/desk/alarm/tabs.ts
-var ec = class {
+var _s = class {
 	constructor(e) {
-		this.isFirst = !navigator.locks, this.id = _(), this.looked = new Set(), this.ended = new AbortController();
+		this.isFirst = !navigator.locks, this.id = se(), this.looked = new Set(), this.ended = new AbortController();
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -911,39 +911,39 @@ var ec = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, tc = 1e4, nc = new _t("localStorage", "holdfast.desk."), rc = {
+}, ec = 1e4, tc = new en("localStorage", "holdfast.desk."), nc = {
 	off: 0,
 	low: .06,
 	full: .25
-}, Q = B(nc.get("loudness") ?? "full");
-function ic() {
+}, $ = M(tc.get("loudness") ?? "full");
+function rc() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function ac(e) {
-	let t = new ec(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, cs, { signal: r.signal });
+function ic(e) {
+	let t = new _s(e.agent), n = new Map(), r = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ss, { signal: r.signal });
 	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? us(r, rc[Q.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? fs(to(n, "notify.offer"), {
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ls(r, nc[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? ds(eo(n, "notify.offer"), {
 			body: n.service ?? n.queue,
 			tag: n.reservation
 		}) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = F(() => {
+	}, a = I(() => {
 		let t = e.offers.value;
 		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = N(() => [...e.conversations.value.values()].filter((t) => !ns.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = F(() => {
+	}), o = z(() => [...e.conversations.value.values()].filter((t) => !ts.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = I(() => {
 		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > tc && (c = Date.now(), ds(rc[Q.peek()])), s = n;
-	}), u = ms(e, t), d = N(() => [...e.conversations.value.values()].filter(({ facts: e }) => ao(e.value)).length), f = d.peek(), p = F(() => {
-		d.value > f && e.isSettled && t.isFirst && ds(rc[Q.peek()]), f = d.value;
-	}), m = F(() => {
+		n > s && e.isSettled && t.isFirst && Date.now() - c > ec && (c = Date.now(), us(nc[$.peek()])), s = n;
+	}), u = ps(e, t), d = z(() => [...e.conversations.value.values()].filter(({ facts: e }) => io(e.value)).length), f = d.peek(), p = I(() => {
+		d.value > f && e.isSettled && t.isFirst && us(nc[$.peek()]), f = d.value;
+	}), m = I(() => {
 		let [t] = e.offers.value;
-		if (t) return _s("rings", to(t, "title.offer"));
+		if (t) return gs("rings", eo(t, "title.offer"));
 		let n = o.value;
-		_s(n ? "unread" : "calm", n ? J("title.unread", { count: n }) : J("title.calm"));
+		gs(n ? "unread" : "calm", n ? J("title.unread", { count: n }) : J("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -958,13 +958,13 @@ function ac(e) {
 	};
 }
 // src/desk/list/Own.tsx
-var oc = [
+var ac = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function sc(e) {
+function oc(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -974,215 +974,215 @@ function sc(e) {
 	};
 	return Object.hasOwn(t, e) ? J(t[e]) : e;
 }
-var cc = () => H.value?.reasons.length ? H.value.reasons : oc;
-function lc({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? J("own.ready") : J("own.notReady")}${!i && n?.reason && !r ? `: ${sc(n.reason)}` : ""}`;
-	return j("header", { children: [
-		j("span", {
+var sc = () => A.value?.reasons.length ? A.value.reasons : ac;
+function cc({ desk: t, onCommands: i }) {
+	let { value: a } = t.own, { value: o } = t.wanted, s = a?.state === "ready", c = t.socket.state.value === "connected" && !o, l = `${(o ?? a?.state) === "ready" ? J("own.ready") : J("own.notReady")}${!s && a?.reason && !o ? `: ${oc(a.reason)}` : ""}`;
+	return n("header", { children: [
+		n("span", {
 			class: "own",
-			children: [j(A, {
+			children: [n(e, {
 				id: "ready",
 				small: !0,
-				"aria-pressed": i,
-				title: J(i ? "own.rest" : "own.go"),
+				"aria-pressed": s,
+				title: J(s ? "own.rest" : "own.go"),
 				onClick: () => {
-					ic(), e.go(i ? "not_ready" : "ready");
+					rc(), t.go(s ? "not_ready" : "ready");
 				},
-				children: [j("span", { class: `dot ${i && a ? "on" : ""}` }), j("span", {
+				children: [n("span", { class: `dot ${s && c ? "on" : ""}` }), n("span", {
 					class: "cut",
-					children: a || !n ? j("b", { children: o }) : J("own.unsure", { state: o })
+					children: c || !a ? n("b", { children: l }) : J("own.unsure", { state: l })
 				})]
-			}), j(ne, {
+			}), n(r, {
 				label: J("own.menu"),
-				icon: on,
-				children: [j(A, {
+				icon: ht,
+				children: [n(e, {
 					bare: !0,
-					onClick: () => void e.go("ready"),
+					onClick: () => void t.go("ready"),
 					children: J("own.ready")
-				}), cc().map((t) => j(A, {
+				}), sc().map((r) => n(e, {
 					bare: !0,
-					onClick: () => void e.go("not_ready", t),
+					onClick: () => void t.go("not_ready", r),
 					children: [
 						J("own.notReady"),
 						": ",
-						sc(t)
+						oc(r)
 					]
-				}, t))]
+				}, r))]
 			})]
 		}),
-		j("span", { class: "grow" }),
-		j(A, {
+		n("span", { class: "grow" }),
+		n(e, {
 			bare: !0,
 			small: !0,
 			class: "commands",
-			icon: v,
-			onClick: t,
-			children: [j("span", {
+			icon: ce,
+			onClick: i,
+			children: [n("span", {
 				class: "unseen",
 				children: J("commands.title")
-			}), j("kbd", { children: Y("commands") })]
+			}), n("kbd", { children: X("commands") })]
 		})
 	] });
 }
-function uc({ desk: e }) {
-	let { state: t, reason: n } = e.own.value ?? {};
-	return t !== "not_ready" || n !== "no_answer" ? null : j("div", {
+function lc({ desk: t }) {
+	let { state: r, reason: i } = t.own.value ?? {};
+	return r !== "not_ready" || i !== "no_answer" ? null : n("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [j("p", { children: J("own.noAnswer") }), j(A, {
+		children: [n("p", { children: J("own.noAnswer") }), n(e, {
 			small: !0,
-			disabled: e.wanted.value !== null,
-			onClick: () => void e.go("ready"),
+			disabled: t.wanted.value !== null,
+			onClick: () => void t.go("ready"),
 			children: J("own.go")
 		})]
 	});
 }
 // src/desk/collaboration/invitees.ts
-var dc = 3e3;
-function fc(e = !0) {
-	K(() => {
+var uc = 3e3;
+function dc(e = !0) {
+	o(() => {
 		if (!e) return;
-		rt();
-		let t = setInterval(rt, dc);
+		mn();
+		let t = setInterval(mn, uc);
 		return () => clearInterval(t);
 	}, [e]);
 }
-function pc(e, t = "") {
-	let n = (e?.agents ?? []).filter(({ agent: e }) => e !== t), r = (e?.queues ?? []).map(({ queue: e }) => tl(e, n));
-	return n.sort((e, t) => Number(hc(e)) - Number(hc(t))), [...r.map((e) => ({
+function fc(e, t = "") {
+	let n = (e?.agents ?? []).filter(({ agent: e }) => e !== t), r = (e?.queues ?? []).map(({ queue: e }) => el(e, n));
+	return n.sort((e, t) => Number(mc(e)) - Number(mc(t))), [...r.map((e) => ({
 		...e,
 		status: `${e.hint} · ${e.status}`
-	})), ...n.map(_c)];
+	})), ...n.map(gc)];
 }
-var mc = ({ state: e, load: t, capacity: n }) => e === "ready" ? t < n : e !== "not_ready" && e !== "signed_out", hc = ({ state: e }) => e === "signed_out";
-function gc(e, { unit: t, here: n }, r) {
+var pc = ({ state: e, load: t, capacity: n }) => e === "ready" ? t < n : e !== "not_ready" && e !== "signed_out", mc = ({ state: e }) => e === "signed_out";
+function hc(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !hc(e)).map(_c),
-		...o.map(({ queue: e }) => tl(e, a)),
-		...a.filter(hc).map(_c)
+		...a.filter((e) => !mc(e)).map(gc),
+		...o.map(({ queue: e }) => el(e, a)),
+		...a.filter(mc).map(gc)
 	];
 }
-function _c(e) {
+function gc(e) {
 	let { agent: t, nick: n, skills: r, queues: i } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [st(r), i.map(U).join(", ")].filter(Boolean).join(" · "),
+		hint: [ln(r), i.map(P).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: el(e),
-		disabled: hc(e),
-		warning: mc(e) ? "" : J("transfer.agentAway", { name: L(n || t) })
+		status: _c(e),
+		disabled: mc(e),
+		warning: pc(e) ? "" : J("transfer.agentAway", { name: R(n || t) })
 	};
 }
-function el({ state: e, load: t, capacity: n }) {
+function _c({ state: e, load: t, capacity: n }) {
 	return e === "signed_out" ? J("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${J(e === "ready" ? "own.ready" : "own.notReady")} · ${J("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function tl(e, t) {
+function el(e, t) {
 	let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 	return {
 		value: `queue ${e}`,
-		label: U(e),
+		label: P(e),
 		hint: J("transfer.queue"),
 		target: { queue: e },
 		status: J("invite.available", { count: n }),
 		disabled: !1,
-		warning: t.some((t) => t.queues.includes(e) && mc(t)) ? "" : J("transfer.queueAway")
+		warning: t.some((t) => t.queues.includes(e) && pc(t)) ? "" : J("transfer.queueAway")
 	};
 }
-function nl(e) {
-	return e.code === "not_signed_in" ? J("invite.notSignedIn") : e.code === "at_capacity" ? J("invite.atCapacity") : u(e);
+function tl(e) {
+	return e.code === "not_signed_in" ? J("invite.notSignedIn") : e.code === "at_capacity" ? J("invite.atCapacity") : S(e);
 }
 // src/desk/deferred.ts
-var rl = n(async () => (await z(async () => {
+var nl = C(async () => (await N(async () => {
 	let { InviteDialog: e } = await import("./collaboration-InviteDialog.js");
 	return { InviteDialog: e };
-}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).InviteDialog), il = n(async () => (await z(async () => {
+}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).InviteDialog), rl = C(async () => (await N(async () => {
 	let { Articles: e } = await import("./assist-assist.js");
 	return { Articles: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Articles), al = n(async () => (await z(async () => {
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Articles), il = C(async () => (await N(async () => {
 	let { AssistBar: e } = await import("./assist-assist.js");
 	return { AssistBar: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).AssistBar), ol = n(async () => (await z(async () => {
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).AssistBar), al = C(async () => (await N(async () => {
 	let { Summary: e } = await import("./assist-assist.js");
 	return { Summary: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Summary), sl = n(async () => (await z(async () => {
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Summary), ol = C(async () => (await N(async () => {
 	let { Translation: e } = await import("./assist-assist.js");
 	return { Translation: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Translation), cl = n(async () => (await z(async () => {
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Translation), sl = C(async () => (await N(async () => {
 	let { KeyList: e } = await import("./commands-KeyList.js");
 	return { KeyList: e };
-}, __vite__mapDeps([9,1,2,10]), import.meta.url)).KeyList), ll = n(async () => (await z(async () => {
+}, __vite__mapDeps([9,1,2,10]), import.meta.url)).KeyList), cl = C(async () => (await N(async () => {
 	let { Palette: e } = await import("./commands-Palette.js");
 	return { Palette: e };
-}, __vite__mapDeps([11,1,2,12,3,4,13,6,7,14,10]), import.meta.url)).Palette), ul = n(async () => (await z(async () => {
+}, __vite__mapDeps([11,1,2,12,3,4,13,6,7,14,10]), import.meta.url)).Palette), ll = C(async () => (await N(async () => {
 	let { FollowUpSheet: e } = await import("./followUps-FollowUpSheet.js");
 	return { FollowUpSheet: e };
-}, __vite__mapDeps([15,1,2,6,3,4,7,16]), import.meta.url)).FollowUpSheet), dl = n(async () => (await z(async () => {
+}, __vite__mapDeps([15,16,1,2,6,3,4,7,17]), import.meta.url)).FollowUpSheet), ul = C(async () => (await N(async () => {
 	let { ParkDialog: e } = await import("./parking-ParkDialog.js");
 	return { ParkDialog: e };
-}, __vite__mapDeps([17,1,2]), import.meta.url)).ParkDialog), fl = n(async () => (await z(async () => {
+}, __vite__mapDeps([18,1,2]), import.meta.url)).ParkDialog), dl = C(async () => (await N(async () => {
 	let { Preview: e } = await import("./parking-Preview.js");
 	return { Preview: e };
-}, __vite__mapDeps([18,6,1,2,3,4,7]), import.meta.url)).Preview), pl = n(async () => (await z(async () => {
+}, __vite__mapDeps([19,6,1,2,3,4,7]), import.meta.url)).Preview), fl = C(async () => (await N(async () => {
 	let { Inbox: e } = await import("./inbox-Inbox.js");
 	return { Inbox: e };
-}, __vite__mapDeps([19,1,2,20,21,3,4,6,7]), import.meta.url)).Inbox), ml = n(async () => (await z(async () => {
+}, __vite__mapDeps([20,1,2,6,3,4,7,21,22,16,17]), import.meta.url)).Inbox), pl = C(async () => (await N(async () => {
 	let { Directory: e } = await import("./inbox-Directory.js");
 	return { Directory: e };
-}, __vite__mapDeps([22,1,2,12,3,4,13,6,7,14,20,21]), import.meta.url)).Directory), hl = "agent ", gl = "queue ", _l = "step ", eu = (e) => (tn(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-	value: _l + e,
+}, __vite__mapDeps([23,1,2,12,3,4,13,6,7,14,21,22]), import.meta.url)).Directory), ml = "agent ", hl = "queue ", gl = "step ", _l = (e) => (ot(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+	value: gl + e,
 	label: t,
 	group: J("transfer.step")
-})), tu = "transfer";
-function nu({ one: e }) {
-	let t = W(""), n = W(""), r = e.draft("transfer"), i = W(!0), a = W(!1);
-	fc(a.value);
-	let o = pc(H.value, se.value?.agent), s = (e) => o.filter(({ value: t }) => t.startsWith(e)), c = [
-		...s(gl),
-		...eu(e.facts.value.service),
-		...s(hl)
-	], l = c.some(({ value: e }) => e.startsWith(_l)), u = (a) => {
-		let o = new FormData(a), s = String(o.get("target") ?? "").trim(), l = hi(c, s) ?? c.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
-		if (c.length && !l) {
-			let e = c.map(({ label: e }) => L(e)).slice(0, 8);
-			n.value = J("transfer.unknown", {
-				name: L(s),
+})), eu = "transfer";
+function tu({ one: t }) {
+	let i = F(""), a = F(""), o = t.draft("transfer"), s = F(!0), c = F(!1);
+	dc(c.value);
+	let l = fc(A.value, W.value?.agent), u = (e) => l.filter(({ value: t }) => t.startsWith(e)), d = [
+		...u(hl),
+		..._l(t.facts.value.service),
+		...u(ml)
+	], f = d.some(({ value: e }) => e.startsWith(gl)), p = (e) => {
+		let n = new FormData(e), r = String(n.get("target") ?? "").trim(), c = hi(d, r) ?? d.find(({ value: e }) => e.slice(6).toLowerCase() === r.toLowerCase());
+		if (d.length && !c) {
+			let e = d.map(({ label: e }) => R(e)).slice(0, 8);
+			a.value = J("transfer.unknown", {
+				name: R(r),
 				names: e.join(", ")
 			});
 			return;
 		}
-		let u = function(e, t) {
-			return e.startsWith(_l) ? {
+		let l = function(e, t) {
+			return e.startsWith(gl) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(hl) ? { agent: e.slice(6) } : { queue: e.slice(6) };
-		}(l?.value ?? `${o.get("kind")} ${s}`, i.value);
-		e.forget("transfer"), r.value.trim() && e.model.thread.post({
+			} : e.startsWith(ml) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+		}(c?.value ?? `${n.get("kind")} ${r}`, s.value);
+		t.forget("transfer"), o.value.trim() && t.model.thread.post({
 			op: "note",
-			text: r.value.trim()
-		}), e.model.thread.post({
+			text: o.value.trim()
+		}), t.model.thread.post({
 			op: "transfer",
-			...u
-		}), r.value = "", t.value = "", n.value = "", a.closest("[popover]")?.hidePopover();
+			...l
+		}), o.value = "", i.value = "", a.value = "", e.closest("[popover]")?.hidePopover();
 	};
-	return j(ne, {
-		id: tu,
+	return n(r, {
+		id: eu,
 		label: J("transfer.go"),
-		icon: ue,
+		icon: m,
 		worded: !0,
 		form: !0,
-		onToggle: (e) => a.value = e,
-		children: j("form", {
+		onToggle: (e) => c.value = e,
+		children: n("form", {
 			class: "transfer",
 			onSubmit: (e) => {
-				e.preventDefault(), u(e.currentTarget);
+				e.preventDefault(), p(e.currentTarget);
 			},
 			children: [
-				!H.value && j(ae, {
+				!A.value && n(ct, {
 					label: J("transfer.kind"),
 					name: "kind",
 					choices: [{
@@ -1193,43 +1193,43 @@ function nu({ one: e }) {
 						label: J("transfer.colleague")
 					}]
 				}),
-				j(ra, {
+				n(ra, {
 					name: "target",
-					label: J(l ? "transfer.toOrStep" : H.value ? "transfer.to" : "transfer.name"),
-					choices: c,
-					text: t.value,
+					label: J(f ? "transfer.toOrStep" : A.value ? "transfer.to" : "transfer.name"),
+					choices: d,
+					text: i.value,
 					onText: (e) => {
-						t.value = e, n.value = "";
+						i.value = e, a.value = "";
 					},
-					trouble: n.value
+					trouble: a.value
 				}),
-				j("p", {
+				n("p", {
 					class: "availability",
 					role: "status",
-					children: hi(o, t.value)?.warning
+					children: hi(l, i.value)?.warning
 				}),
-				hi(c, t.value)?.value.startsWith(_l) && j("label", {
+				hi(d, i.value)?.value.startsWith(gl) && n("label", {
 					class: "row",
-					children: [j("input", {
+					children: [n("input", {
 						type: "checkbox",
-						checked: i.value,
-						onChange: ({ currentTarget: e }) => i.value = e.checked
+						checked: s.value,
+						onChange: ({ currentTarget: e }) => s.value = e.checked
 					}), J("transfer.return")]
 				}),
-				j(ae, {
+				n(ct, {
 					label: J("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: r.value,
-					onInput: ({ currentTarget: e }) => r.value = e.value
+					value: o.value,
+					onInput: ({ currentTarget: e }) => o.value = e.value
 				}),
-				e.hasModel && a.value && j(ol, {
-					session: e.session,
-					note: r,
+				t.hasModel && c.value && n(al, {
+					session: t.session,
+					note: o,
 					isAutomatic: !0,
 					isTemporary: !0
 				}),
-				j(A, {
+				n(e, {
 					type: "submit",
 					primary: !0,
 					children: J("transfer.go")
@@ -1239,71 +1239,71 @@ function nu({ one: e }) {
 	});
 }
 // src/desk/side/Finish.tsx
-var ru = "finish";
-function iu({ one: e, hidden: t }) {
-	let { service: n, disposition: r, phase: i } = e.facts.value, a = W(""), o = function(e) {
-		return (H.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+var nu = "finish";
+function ru({ one: t, hidden: r }) {
+	let { service: i, disposition: a, phase: o } = t.facts.value, s = F(""), c = function(e) {
+		return (A.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: M(e)
+			label: H(e)
 		}));
-	}(n), s = e.draft("result"), c = e.draft("finish"), l = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = hi(o, n);
-		if (n && o.length && !r) {
-			let e = o.map(({ label: e }) => L(e)).slice(0, 8);
-			a.value = J("finish.unknown", {
-				name: L(n),
+	}(i), l = t.draft("result"), u = t.draft("finish"), d = t.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), f = (e) => {
+		let n = String(new FormData(e).get("disposition") ?? "").trim(), r = hi(c, n);
+		if (n && c.length && !r) {
+			let e = c.map(({ label: e }) => R(e)).slice(0, 8);
+			s.value = J("finish.unknown", {
+				name: R(n),
 				names: e.join(", ")
 			});
 			return;
 		}
-		e.forget("conclude");
-		let i = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
-		e.model.thread.post({
+		t.forget("conclude");
+		let i = r?.value ?? n, a = String(new FormData(e).get("note") ?? "").trim();
+		t.model.thread.post({
 			op: "conclude",
 			...i ? { disposition: i } : {},
-			...s ? { note: s } : {}
+			...a ? { note: a } : {}
 		});
 	};
-	return j("section", {
-		hidden: t,
-		children: [j("h2", { children: J("finish.title") }), j("form", {
-			id: ru,
+	return n("section", {
+		hidden: r,
+		children: [n("h2", { children: J("finish.title") }), n("form", {
+			id: nu,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), u(e.currentTarget);
+				e.preventDefault(), f(e.currentTarget);
 			},
 			children: [
-				j(ra, {
+				n(ra, {
 					name: "disposition",
 					label: J("finish.result"),
-					choices: o,
-					text: s.value,
-					hint: r && M(r),
+					choices: c,
+					text: l.value,
+					hint: a && H(a),
 					onText: (e) => {
-						s.value = e, a.value = "";
+						l.value = e, s.value = "";
 					},
-					trouble: a.value
+					trouble: s.value
 				}),
-				j(ae, {
+				n(ct, {
 					label: J("finish.note"),
 					name: "note",
 					lines: 2,
-					value: c.value,
-					onInput: ({ currentTarget: e }) => c.value = e.value
+					value: u.value,
+					onInput: ({ currentTarget: e }) => u.value = e.value
 				}),
-				e.hasModel && !t && j(ol, {
-					session: e.session,
-					note: c,
-					isAutomatic: i === "wrap-up"
+				t.hasModel && !r && n(al, {
+					session: t.session,
+					note: u,
+					isAutomatic: o === "wrap-up"
 				}),
-				j(A, {
+				n(e, {
 					type: "submit",
-					icon: fn,
-					disabled: l,
+					icon: an,
+					disabled: d,
 					children: [
-						l ? pn("talk.sending") : J("finish.go"),
+						d ? fn("talk.sending") : J("finish.go"),
 						" ",
-						j("kbd", { children: Y("finish") })
+						n("kbd", { children: X("finish") })
 					]
 				})
 			]
@@ -1311,10 +1311,10 @@ function iu({ one: e, hidden: t }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function au(e, { consult: t, mode: n, agent: r }) {
+function iu(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: J(`colleague.${e}Whom`, { name: E(r) }),
+		label: J(`colleague.${e}Whom`, { name: j(r) }),
 		run: t
 	});
 	return [
@@ -1333,121 +1333,121 @@ function au(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function ou({ one: e, consult: t }) {
-	let n = [
+function au({ one: t, consult: r }) {
+	let i = [
 		"consult",
 		"transfer",
 		"end_consult"
-	].some((t) => e.isPending(t));
-	return j("div", {
+	].some((e) => t.isPending(e));
+	return n("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": E(t.agent),
-		children: au(e, t).map(({ name: e, label: t, run: r }) => j(A, {
+		"aria-label": j(r.agent),
+		children: iu(t, r).map(({ name: t, label: r, run: a }) => n(e, {
 			small: !0,
-			title: t,
-			disabled: n,
-			onClick: r,
-			children: J(`colleague.${e}`)
-		}, e))
+			title: r,
+			disabled: i,
+			onClick: a,
+			children: J(`colleague.${t}`)
+		}, t))
 	});
 }
-function su({ one: e, consult: { consult: t, mode: n, target: r } }) {
-	let i = gi(r);
-	return j("li", { children: [
-		j(pe, { icon: G }),
-		j("span", {
+function ou({ one: t, consult: { consult: r, mode: i, target: a } }) {
+	let o = gi(a);
+	return n("li", { children: [
+		n(ie, { icon: dt }),
+		n("span", {
 			class: "grow cut",
-			children: i
+			children: o
 		}),
-		j("span", {
+		n("span", {
 			class: "small-text soft",
-			children: J(`people.invited.${n}`)
+			children: J(`people.invited.${i}`)
 		}),
-		X(e.facts.value) && j(A, {
+		Z(t.facts.value) && n(e, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("colleague.cancelWhom", { name: i }),
-			onClick: () => e.request({
+			"aria-label": J("colleague.cancelWhom", { name: o }),
+			onClick: () => t.request({
 				op: "end_consult",
-				consult: t
+				consult: r
 			}),
 			children: J("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var cu = 10;
-function lu(e) {
-	let t = H.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
+var su = 10;
+function cu(e) {
+	let t = A.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function uu({ desk: e }) {
-	let t = lu(e);
-	return j(D, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
-		let r = t.filter((e) => e.queue === n), i = J("pull.title", { queue: U(n) });
-		return j("section", {
-			"aria-label": i,
-			children: [j("h2", { children: [
-				j("b", { children: i }),
+function lu({ desk: e }) {
+	let t = cu(e);
+	return n(G, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((r) => {
+		let i = t.filter((e) => e.queue === r), a = J("pull.title", { queue: P(r) });
+		return n("section", {
+			"aria-label": a,
+			children: [n("h2", { children: [
+				n("b", { children: a }),
 				" ",
-				r.length,
+				i.length,
 				" ",
-				r.length > 1 && j("span", { children: J("list.longest") })
-			] }), j("ul", { children: r.slice(0, cu).map((t) => j(du, {
+				i.length > 1 && n("span", { children: J("list.longest") })
+			] }), n("ul", { children: i.slice(0, su).map((t) => n(uu, {
 				desk: e,
 				row: t
 			}, t.session)) })]
-		}, n);
+		}, r);
 	}) });
 }
-function du({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: a } }) {
-	let o = O(n, t);
-	return j("li", {
+function uu({ desk: t, row: { session: r, nick: i, since: a, overdue: o, channel: c } }) {
+	let l = s(i, r);
+	return n("li", {
 		class: "takeable",
-		children: [j("div", {
-			class: `line brief ${i ? "hot" : ""}`,
+		children: [n("div", {
+			class: `line brief ${o ? "hot" : ""}`,
 			children: [
-				j(G, {}),
-				j("span", {
+				n(dt, {}),
+				n("span", {
 					class: "name",
 					children: [
-						j("b", {
+						n("b", {
 							class: "cut",
 							dir: "auto",
-							children: o
+							children: l
 						}),
-						j(q, {
-							channel: a,
+						n(q, {
+							channel: c,
 							bare: !0
 						}),
-						i && j("span", {
+						o && n("span", {
 							class: "overdue",
 							children: J("line.overdue")
 						})
 					]
 				}),
-				j("span", {
+				n("span", {
 					class: "time",
-					children: V(ge(r))
+					children: O(k(a))
 				})
 			]
-		}), j(A, {
+		}), n(e, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("pull.takeWhom", { name: o }),
-			disabled: e.pulling.value.has(t),
-			onClick: () => void e.pull(t),
+			"aria-label": J("pull.takeWhom", { name: l }),
+			disabled: t.pulling.value.has(r),
+			onClick: () => void t.pull(r),
 			children: J("pull.take")
 		})]
 	});
 }
 // src/desk/parking/Thread.tsx
-var fu = 5;
-async function pu(e, t) {
+var du = 5;
+async function fu(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < fu && (i === 0 || r); i += 1) {
-		let i = await I("GET /v1/threads/{thread}", {
+	for (let i = 0; i < du && (i === 0 || r); i += 1) {
+		let i = await U("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -1459,82 +1459,82 @@ async function pu(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function mu({ one: e, thread: t }) {
-	let { data: n } = ie(() => pu(t, e.session), e.session);
-	return n.value?.length ? j("nav", {
+function pu({ one: r, thread: i }) {
+	let { data: a } = g(() => fu(i, r.session), r.session);
+	return a.value?.length ? n("nav", {
 		class: "thread row",
 		"aria-label": J("thread.title"),
-		children: [j("span", {
+		children: [n("span", {
 			class: "small-text soft",
 			children: J("thread.title")
-		}), n.value.map((t) => j(A, {
+		}), a.value.map((i) => n(e, {
 			bare: !0,
 			small: !0,
-			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
-			onClick: () => e.past.value = t,
+			"aria-current": r.past.value?.session === i.session ? "true" : void 0,
+			onClick: () => r.past.value = i,
 			children: [
-				me(t.started),
+				ae(i.started),
 				" ",
-				et(t.started)
+				t(i.started)
 			]
-		}, t.session))]
+		}, i.session))]
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function hu({ desk: e, one: t, name: n, onFinish: r }) {
-	let { phase: i } = t.facts.value;
-	return i === "taking" ? j("p", {
+function mu({ desk: t, one: r, name: i, onFinish: a }) {
+	let { phase: o } = r.facts.value;
+	return o === "taking" ? n("p", {
 		class: "done",
-		children: J("done.taking", { name: L(n) })
-	}) : i === "wrap-up" ? j("div", {
+		children: J("done.taking", { name: R(i) })
+	}) : o === "wrap-up" ? n("div", {
 		class: "done row",
-		children: [j("span", {
+		children: [n("span", {
 			class: "grow",
 			children: J("done.file")
-		}), j(A, {
+		}), n(e, {
 			primary: !0,
 			class: "fold",
-			onClick: r,
+			onClick: a,
 			children: J("finish.go")
 		})]
-	}) : j(gu, {
-		desk: e,
-		one: t
+	}) : n(hu, {
+		desk: t,
+		one: r
 	});
 }
-function gu({ desk: e, one: { session: t, facts: n } }) {
-	let { disposition: r, parked: i, nick: a } = n.value, o = e.workbins.find(t)?.unread, s = r ? J("done.as", { result: L(M(r)) }) : J("done.done"), c = nt(null);
-	K(() => {
-		document.activeElement === document.body && c.current?.querySelector("button")?.focus();
+function hu({ desk: t, one: { session: r, facts: i } }) {
+	let { disposition: a, parked: c, nick: l } = i.value, u = t.workbins.find(r)?.unread, d = a ? J("done.as", { result: R(H(a)) }) : J("done.done"), f = K(null);
+	o(() => {
+		document.activeElement === document.body && f.current?.querySelector("button")?.focus();
 	}, []);
-	let l = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return j("div", {
-		ref: c,
+	let p = t.conversations.value.get(t.order.value.waiting[0] ?? "");
+	return n("div", {
+		ref: f,
 		class: "done row",
 		children: [
-			j("span", {
+			n("span", {
 				class: "grow",
-				children: i ? J("done.parked", { due: p(i.due) }) : o ? J("workbin.wrote", { name: L(O(a, t)) }) : s
+				children: c ? J("done.parked", { due: V(c.due) }) : u ? J("workbin.wrote", { name: R(s(l, r)) }) : d
 			}),
-			l && j(A, {
+			p && n(e, {
 				primary: !0,
-				onClick: () => e.choose(l.session),
-				children: J("done.next", { name: L(l.name) })
+				onClick: () => t.choose(p.session),
+				children: J("done.next", { name: R(p.name) })
 			}),
-			j(A, {
-				onClick: () => e.close(t),
+			n(e, {
+				onClick: () => t.close(r),
 				children: J("done.close")
 			}),
-			(i || o) && j(A, {
-				disabled: e.pulling.value.has(t),
-				onClick: () => void e.pull(t),
+			(c || u) && n(e, {
+				disabled: t.pulling.value.has(r),
+				onClick: () => void t.pull(r),
 				children: J("workbin.resume")
 			})
 		]
 	});
 }
 // src/desk/sheet/describe.ts
-var _u = (e, t) => {
+var gu = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
@@ -1542,95 +1542,95 @@ var _u = (e, t) => {
 		case "back":
 		case "stopped": return null;
 		case "joined": return e.party.role === "customer" ? null : ia(e, t);
-		case "concluded": return e.agent === se.value?.agent ? null : ia(e, t);
+		case "concluded": return e.agent === W.value?.agent ? null : ia(e, t);
 		case "disposition": return ia({
 			...e,
-			code: M(e.code)
+			code: H(e.code)
 		}, t);
 		default: return ia(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function ed({ one: e, isServing: t }) {
-	return j(ne, {
+function _u({ one: t, isServing: a }) {
+	return n(r, {
 		label: J("more.title"),
-		icon: re,
-		children: [t && j(A, {
+		icon: i,
+		children: [a && n(e, {
 			bare: !0,
-			onClick: () => e.model.thread.post({ op: "close" }),
+			onClick: () => t.model.thread.post({ op: "close" }),
 			children: J("more.close")
-		}), j(A, {
+		}), n(e, {
 			bare: !0,
-			onClick: () => e.leave(),
-			children: J(t ? "more.leave" : "more.leaveCoaching")
+			onClick: () => t.leave(),
+			children: J(a ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
-function td({ one: e, past: t }) {
-	return j(D, { children: [j("p", {
+function ed({ one: t, past: r }) {
+	return n(G, { children: [n("p", {
 		class: "notice quiet",
-		children: [j("span", {
+		children: [n("span", {
 			class: "grow",
 			children: J("past.title", {
-				service: hn(t.service),
-				day: fe(t.started)
+				service: lt(r.service),
+				day: b(r.started)
 			})
-		}), j(A, {
+		}), n(e, {
 			small: !0,
-			onClick: () => e.past.value = null,
+			onClick: () => t.past.value = null,
 			children: J("past.back")
 		})]
-	}), j(nd, {
-		session: t.session,
-		through: e.session
-	}, t.session)] });
+	}), n(td, {
+		session: r.session,
+		through: t.session
+	}, r.session)] });
 }
-function nd({ session: e, through: t }) {
-	let n = W(null), i = W("");
-	return K(() => (aa(e, t).then((e) => n.value = e, (e) => i.value = e instanceof r ? u(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? j(ni, {
-		model: n.value,
-		describe: _u
-	}) : j("p", {
+function td({ session: e, through: t }) {
+	let r = F(null), i = F("");
+	return o(() => (aa(e, t).then((e) => r.value = e, (e) => i.value = e instanceof w ? S(e.details) : String(e)), () => r.peek()?.dispose()), [e]), r.value ? n(hr, {
+		model: r.value,
+		describe: gu
+	}) : n("p", {
 		class: "roll waits",
 		role: "status",
 		children: i.value || J("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
-var rd = (e) => JSON.parse(e);
-function id({ name: e }) {
-	return j("p", {
+var nd = (e) => JSON.parse(e);
+function rd({ name: e }) {
+	return n("p", {
 		class: "row grow",
-		children: [j(at, {}), j("span", {
+		children: [n(le, {}), n("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function ad({ file: e }) {
-	return e.value ? j("div", {
+function id({ file: t }) {
+	return t.value ? n("div", {
 		class: "row attached",
-		children: [j(id, { name: rd(e.value)[1] }), j(A, {
+		children: [n(rd, { name: nd(t.value)[1] }), n(e, {
 			bare: !0,
 			small: !0,
 			iconLabel: J("responses.noFile"),
-			icon: P,
-			onClick: () => e.value = ""
+			icon: B,
+			onClick: () => t.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var od = {
+var ad = {
 	choices: 5,
 	letters: 24
 };
-function sd(e, t) {
+function od(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= od.choices && n.every((e) => e.length <= od.letters) ? "quick_replies" : "list",
+		type: n.length <= ad.choices && n.every((e) => e.length <= ad.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1638,117 +1638,117 @@ function sd(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function cd({ shown: e, lines: t, isOpen: n }) {
-	let r = sd(e.value, t.value);
-	return !r && !n.value ? null : j("div", {
+function sd({ shown: t, lines: r, isOpen: i }) {
+	let a = od(t.value, r.value);
+	return !a && !i.value ? null : n("div", {
 		class: "beside",
-		children: [e.value && r ? j(la, { content: r }) : j("textarea", {
+		children: [t.value && a ? n(la, { content: a }) : n("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
 			"aria-label": J("choices.lines"),
 			placeholder: J("choices.lines"),
-			value: t.value,
+			value: r.value,
 			ref: (e) => {
-				e && !t.peek() && e.focus();
+				e && !r.peek() && e.focus();
 			},
 			onInput: ({ currentTarget: e }) => {
-				t.value = e.value;
+				r.value = e.value;
 			}
-		}), j(A, {
+		}), n(e, {
 			bare: !0,
 			small: !0,
 			iconLabel: J("choices.drop"),
-			icon: P,
+			icon: B,
 			onClick: () => {
-				e.value = "", t.value = "", n.value = !1;
+				t.value = "", r.value = "", i.value = !1;
 			}
 		})]
 	});
 }
 // src/desk/responses/Responses.tsx
-var ld = "responses";
-function ud({ finder: e, customer: t, channel: n, onTake: r }) {
-	let i = nt(null), a = e.found.value, o = e.at.value;
-	if (K(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
-	let s = a[o];
-	return j("div", {
+var cd = "responses";
+function ld({ finder: e, customer: t, channel: r, onTake: i }) {
+	let a = K(null), s = e.found.value, c = e.at.value;
+	if (o(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [c]), !s) return null;
+	let l = s[c];
+	return n("div", {
 		class: "responses",
-		children: [j("div", {
-			id: ld,
-			ref: i,
+		children: [n("div", {
+			id: cd,
+			ref: a,
 			role: "listbox",
 			"aria-label": J("responses.title"),
 			class: "found",
-			children: [a.map((t, n) => j("div", {
-				id: `${ld}-${n}`,
+			children: [s.map((t, r) => n("div", {
+				id: `${cd}-${r}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
-				"aria-selected": n === o,
-				onPointerMove: () => e.at.value = n,
+				"aria-selected": r === c,
+				onPointerMove: () => e.at.value = r,
 				onPointerDown: (e) => e.preventDefault(),
-				onClick: r,
-				children: [j("b", {
+				onClick: i,
+				children: [n("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), j("span", {
+				}), n("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !a.length && j("p", {
+			}, t.name)), !s.length && n("p", {
 				class: "soft",
 				children: J("responses.none")
 			})]
-		}), s && j(dd, {
-			one: s,
+		}), l && n(ud, {
+			one: l,
 			customer: t,
-			channel: n
+			channel: r
 		})]
 	});
 }
-function dd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
-	let a = i?.capabilities && hr(e, t, i.capabilities);
-	return j("div", {
+function ud({ one: { text: e, content: t, file: r }, customer: i, channel: a }) {
+	let o = a?.capabilities && gr(e, t, a.capabilities);
+	return n("div", {
 		class: "preview",
 		children: [
-			j("p", {
+			n("p", {
 				class: "small-text soft",
-				children: J("responses.seen", { name: r })
+				children: J("responses.seen", { name: i })
 			}),
-			!a && j("div", {
+			!o && n("div", {
 				class: "message mine last",
-				children: j("div", {
+				children: n("div", {
 					class: "what",
 					children: [
-						j(ca, {
+						n(ca, {
 							text: t ? fi(e, t) : e,
-							markdown: !i
+							markdown: !a
 						}),
-						t && j(la, { content: t }),
-						n && j(id, { name: n })
+						t && n(la, { content: t }),
+						r && n(rd, { name: r })
 					]
 				})
 			}),
-			i && j(cr, {
-				channel: i,
+			a && n(ir, {
+				channel: a,
 				text: e,
 				content: t,
-				hasFile: !!n
+				hasFile: !!r
 			}),
-			j("p", {
+			n("p", {
 				class: "small-text soft how",
 				children: [
-					j("kbd", { children: "↑" }),
+					n("kbd", { children: "↑" }),
 					" ",
-					j("kbd", { children: "↓" }),
+					n("kbd", { children: "↓" }),
 					" ",
 					J("commands.choose"),
 					" ",
-					j("kbd", { children: "Enter" }),
+					n("kbd", { children: "Enter" }),
 					" ",
 					J("responses.take")
 				]
@@ -1757,9 +1757,9 @@ function dd({ one: { text: e, content: t, file: n }, customer: r, channel: i }) 
 	});
 }
 // src/desk/responses/finder.ts
-var fd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, pd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), md = class {
+var dd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, fd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), pd = class {
 	constructor(e) {
-		this.found = B(null), this.at = B(0), this.typed = null, this.answer = Promise.resolve(), this.session = e;
+		this.found = M(null), this.at = M(0), this.typed = null, this.answer = Promise.resolve(), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1772,7 +1772,7 @@ var fd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, pd = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await I("GET /v1/responses", { query: {
+		let { responses: t } = await U("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1780,20 +1780,20 @@ var fd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, pd = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function hd(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = R(() => new md(e), [e]), o = i ? fd(t.value) : null;
-	return K(() => a.look(o), [a, o]), R(() => {
+function md(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = mt(() => new pd(e), [e]), s = i ? dd(t.value) : null;
+	return o(() => a.look(s), [a, s]), mt(() => {
 		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(fd(t.peek()));
+			e = !0, a.look(dd(t.peek()));
 			let i = await a.take();
-			i && (t.value = pd(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+			i && (t.value = fd(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
 			finder: a,
 			take: s,
 			onKey: (n) => {
 				let r = a.found.peek();
-				if (!i || fd(t.peek()) === null || r?.length === 0) return !1;
+				if (!i || dd(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
@@ -1813,226 +1813,226 @@ function hd(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function gd({ desk: e, one: t, name: n, channel: r }) {
-	let { audience: i } = t.facts.value, a = i !== "all", o = a ? "staff" : t.to.value, s = o === "staff", c = r?.kind === "email" && !s, u = L(n), d = W(!1), f = t.draft(o), [p, m, h] = [
-		t.draft("content"),
-		t.draft("choices"),
-		t.draft("file")
-	], { finder: g, take: _, onKey: v } = hd(t.session, {
-		text: f,
-		shown: p,
-		file: h,
-		isOn: !s
-	}), y = g.found.value, b = t.draft("quote"), x = ti(r), S = s ? null : x, C = r?.templates.length && !s ? () => t.dialog.value = "template" : void 0, w = s ? void 0 : sd(p.value, m.value), T = t.canPark && !s && !S, te = nt(!1), ne = () => {
+function hd({ desk: t, one: r, name: i, channel: o }) {
+	let { audience: s } = r.facts.value, c = s !== "all", l = c ? "staff" : r.to.value, u = l === "staff", d = o?.kind === "email" && !u, f = R(i), p = F(!1), m = r.draft(l), [h, g, _] = [
+		r.draft("content"),
+		r.draft("choices"),
+		r.draft("file")
+	], { finder: v, take: y, onKey: b } = md(r.session, {
+		text: m,
+		shown: h,
+		file: _,
+		isOn: !u
+	}), x = v.found.value, S = r.draft("quote"), ee = _r(o), C = u ? null : ee, w = o?.templates.length && !u ? () => r.dialog.value = "template" : void 0, T = u ? void 0 : od(h.value, g.value), E = r.canPark && !u && !C, te = K(!1), re = () => {
 		te.current = !0, document.querySelector("#write")?.form?.requestSubmit(), te.current = !1;
-	}, re = (e) => {
-		t.fresh.value = void 0;
-		let n = b.value && !s ? { reply_to: Number(b.value) } : {}, r = t.model.send(function(e, t) {
+	}, ie = (e) => {
+		r.fresh.value = void 0;
+		let t = S.value && !u ? { reply_to: Number(S.value) } : {}, n = r.model.send(function(e, t) {
 			return !t || !["quick_replies", "list"].includes(t.type) || fi(e, t) !== e ? e : `${e}
 ${ea(t.items.map(({ title: e = "" }) => e))}`;
-		}(e, w), {
-			audience: o,
-			...n,
-			...w ? { content: w } : {}
+		}(e, T), {
+			audience: l,
+			...t,
+			...T ? { content: T } : {}
 		});
-		s || (h.value && t.model.files?.addFromResponse(...rd(h.value)), te.current && t.parkAfter(r), b.value = "", h.value = "", p.value = "", m.value = "", d.value = !1);
+		u || (_.value && r.model.files?.addFromResponse(...nd(_.value)), te.current && r.parkAfter(n), S.value = "", _.value = "", h.value = "", g.value = "", p.value = !1);
 	};
-	return er(() => {
-		a && (t.to.value = t.draft("staff").value ? "staff" : "all");
-	}, [a, f.value]), j("div", {
+	return it(() => {
+		c && (r.to.value = r.draft("staff").value ? "staff" : "all");
+	}, [c, m.value]), n("div", {
 		class: "writes",
 		children: [
-			S && j(ar, {
-				obstacle: S,
-				onTemplate: C
+			C && n(ur, {
+				obstacle: C,
+				onTemplate: w
 			}),
-			t.hasModel && !y && j(al, {
-				one: t,
-				onSend: s || S ? void 0 : re
+			r.hasModel && !x && n(il, {
+				one: r,
+				onSend: u || C ? void 0 : ie
 			}),
-			y && j(ud, {
-				finder: g,
-				customer: u,
-				channel: r,
-				onTake: () => void _()
+			x && n(ld, {
+				finder: v,
+				customer: f,
+				channel: o,
+				onTake: () => void y()
 			}),
-			j(di, {
+			n(di, {
 				id: "write",
-				class: s ? "whispers" : "",
-				draft: f,
-				onKey: (e) => v(e) || c && !e.altKey && !e.ctrlKey && !e.metaKey ? !0 : S && ui(e) ? (e.preventDefault(), !0) : !T || e.isComposing || _a(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), ne(), !0),
-				list: y?.length ? {
-					id: ld,
-					row: `${ld}-${g.at.value}`
+				class: u ? "whispers" : "",
+				draft: m,
+				onKey: (e) => b(e) || d && !e.altKey && !e.ctrlKey && !e.metaKey ? !0 : C && ui(e) ? (e.preventDefault(), !0) : !E || e.isComposing || ga(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), re(), !0),
+				list: x?.length ? {
+					id: cd,
+					row: `${cd}-${v.at.value}`
 				} : void 0,
-				disabled: S === "optedOut",
-				focus: e.wantsToWrite,
-				hint: s ? J("write.whisperHint", { name: u }) : c ? mr("email.hint") : pn("write.hint"),
-				onSend: re,
-				onTyping: (n) => {
-					s || e.socket.send({
+				disabled: C === "optedOut",
+				focus: t.wantsToWrite,
+				hint: u ? J("write.whisperHint", { name: f }) : d ? cr("email.hint") : fn("write.hint"),
+				onSend: ie,
+				onTyping: (e) => {
+					u || t.socket.send({
 						op: "typing",
-						session: t.session,
-						on: n
+						session: r.session,
+						on: e
 					});
 				},
-				before: j(D, { children: [
-					j("div", {
+				before: n(G, { children: [
+					n("div", {
 						class: "row",
 						children: [
-							j("fieldset", {
+							n("fieldset", {
 								class: "switch",
 								children: [
-									j("legend", {
+									n("legend", {
 										class: "unseen",
 										children: J("write.to")
 									}),
-									!a && j(_d, {
-										one: t,
+									!c && n(gd, {
+										one: r,
 										to: "all",
-										label: J("write.toCustomer", { name: u })
+										label: J("write.toCustomer", { name: f })
 									}),
-									j(_d, {
-										one: t,
+									n(gd, {
+										one: r,
 										to: "staff",
 										label: J("write.toColleagues"),
-										isOnly: a
+										isOnly: c
 									})
 								]
 							}),
-							j("span", { class: "grow" }),
-							s && j("span", {
+							n("span", { class: "grow" }),
+							u && n("span", {
 								class: "small-text soft cut",
-								children: J("write.unseen", { name: u })
+								children: J("write.unseen", { name: f })
 							})
 						]
 					}),
-					!s && j(ir, {
-						channel: r,
-						data: t.facts.value.data
+					!u && n(sr, {
+						channel: o,
+						data: r.facts.value.data
 					}),
-					b.value && !s && j("div", {
+					S.value && !u && n("div", {
 						class: "row quoting",
-						children: [j(ei, {
-							model: t.model,
-							seq: Number(b.value)
-						}), j(A, {
+						children: [n(ti, {
+							model: r.model,
+							seq: Number(S.value)
+						}), n(e, {
 							bare: !0,
 							small: !0,
-							icon: P,
-							iconLabel: mr("quote.drop"),
-							onClick: () => b.value = ""
+							icon: B,
+							iconLabel: cr("quote.drop"),
+							onClick: () => S.value = ""
 						})]
 					})
 				] }),
-				after: j(D, { children: [
-					!s && j(cd, {
-						shown: p,
-						lines: m,
-						isOpen: d
+				after: n(G, { children: [
+					!u && n(sd, {
+						shown: h,
+						lines: g,
+						isOpen: p
 					}),
-					!s && j(ad, { file: h }),
-					r && !s && !S && j(D, { children: [j(cr, {
-						channel: r,
-						text: f.value,
-						content: w,
-						hasFile: h.value !== ""
-					}), j(ii, {
-						channel: r,
-						text: f.value,
-						content: w
+					!u && n(id, { file: _ }),
+					o && !u && !C && n(G, { children: [n(ir, {
+						channel: o,
+						text: m.value,
+						content: T,
+						hasFile: _.value !== ""
+					}), n(ar, {
+						channel: o,
+						text: m.value,
+						content: T
 					})] }),
-					j("div", {
+					n("div", {
 						class: "row",
 						children: [
-							!S && j(oa, {
-								model: t.model,
-								audience: o,
+							!C && n(oa, {
+								model: r.model,
+								audience: l,
 								low: !0
 							}),
-							!s && S !== "optedOut" && j(D, { children: [j(A, {
+							!u && C !== "optedOut" && n(G, { children: [n(e, {
 								bare: !0,
 								small: !0,
-								icon: oe,
+								icon: a,
 								onClick: () => {
-									y || (f.value += f.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+									x || (m.value += m.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 								},
 								children: J("responses.open")
-							}), j(A, {
+							}), n(e, {
 								bare: !0,
 								small: !0,
 								iconLabel: J("choices.open"),
-								icon: l,
-								"aria-pressed": d.value,
-								onClick: () => d.value = !d.value
+								icon: ne,
+								"aria-pressed": p.value,
+								onClick: () => p.value = !p.value
 							})] }),
-							C && !S && j(A, {
+							w && !C && n(e, {
 								bare: !0,
 								small: !0,
-								icon: at,
-								iconLabel: mr("template.title"),
-								onClick: C
+								icon: le,
+								iconLabel: cr("template.title"),
+								onClick: w
 							}),
-							j("span", {
+							n("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !a && !T && !S && J(s ? "write.back" : "write.how", { key: Y("whisper") })
+								children: !c && !E && !C && J(u ? "write.back" : "write.how", { key: X("whisper") })
 							}),
-							T && j(A, {
+							E && n(e, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
-								title: Y("sendAndPark"),
-								onClick: ne,
-								children: j("span", {
+								title: X("sendAndPark"),
+								onClick: re,
+								children: n("span", {
 									class: "cut",
 									children: J("park.send")
 								})
 							}),
-							j(A, {
+							n(e, {
 								type: "submit",
 								primary: !0,
 								small: !0,
 								class: "send",
-								disabled: S !== null,
+								disabled: C !== null,
 								children: [
-									s ? J("write.whisper") : pn("write.send"),
+									u ? J("write.whisper") : fn("write.send"),
 									" ",
-									j(ee, { mirror: !0 })
+									n(rr, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			r && t.dialog.value === "template" && j(ri, {
-				templates: r.templates,
-				onSend: (e) => t.model.thread.post({
+			o && r.dialog.value === "template" && n(pr, {
+				templates: o.templates,
+				onSend: (e) => r.model.thread.post({
 					op: "send",
 					...e
 				}),
-				onClose: () => t.dialog.value = null
+				onClose: () => r.dialog.value = null
 			})
 		]
 	});
 }
-function _d({ one: e, to: t, label: n, isOnly: r }) {
-	return j("label", { children: [
-		j("input", {
+function gd({ one: e, to: t, label: r, isOnly: i }) {
+	return n("label", { children: [
+		n("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
-			checked: r || e.to.value === t,
+			checked: i || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && j(rr, { size: "small" }),
-		j("span", {
+		t === "staff" && n(nr, { size: "small" }),
+		n("span", {
 			class: "cut",
-			children: n
+			children: r
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var ef = {
+var _d = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -2043,376 +2043,376 @@ var ef = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, tf = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? nl(e) : u(e);
-function nf(e) {
-	let t = ef[e.frame.op];
-	return gr(e) ?? (t ? J(t) : e.frame.op);
+}, ef = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? tl(e) : S(e);
+function tf(e) {
+	let t = _d[e.frame.op];
+	return fr(e) ?? (t ? J(t) : e.frame.op);
 }
-var rf = "conversation-tags";
-function af({ desk: t, one: n, onList: r, onPerson: i }) {
-	let { model: a } = n, { service: o, queue: s, phase: c, invitedAs: l, thread: u, audience: f, data: p } = n.facts.value, h = ur(a), g = c === "open" && f === "all", _ = (e) => {
-		n.to.value = "all", n.draft("quote").value = String(e), document.getElementById("write")?.focus();
-	}, { name: v } = n, y = X(n.facts.value), b = () => n.dialog.value = null, x = t.order.value.waiting.length, S = [o && hn(o), s && U(s)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return j("section", {
+var nf = "conversation-tags";
+function rf({ desk: t, one: r, onList: i, onPerson: a }) {
+	let { model: o } = r, { service: s, queue: l, phase: u, invitedAs: d, thread: f, audience: p, data: m } = r.facts.value, h = ri(o), g = u === "open" && p === "all", _ = (e) => {
+		r.to.value = "all", r.draft("quote").value = String(e), document.getElementById("write")?.focus();
+	}, { name: v } = r, y = Z(r.facts.value), b = () => r.dialog.value = null, S = t.order.value.waiting.length, C = [s && lt(s), l && P(l)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return n("section", {
 		class: "sheet",
 		"aria-label": J("sheet.title", { name: v }),
 		children: [
-			j("header", { children: [
-				r && j(A, {
+			n("header", { children: [
+				i && n(e, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": J("sheet.back", { count: x }),
-					onClick: r,
+					"aria-label": J("sheet.back", { count: S }),
+					onClick: i,
 					children: [
-						j(d, { class: "back-arrow" }),
+						n(ee, { class: "back-arrow" }),
 						" ",
-						x || ""
+						S || ""
 					]
 				}),
-				j("h2", {
+				n("h2", {
 					class: "cut",
 					dir: "auto",
 					children: v
 				}),
-				j(q, { channel: n.facts.value.channel }),
-				tr(p) && j("span", {
+				n(q, { channel: r.facts.value.channel }),
+				c(m) && n("span", {
 					class: "left-message",
 					children: J("sheet.leftMessage")
 				}),
-				j("span", {
+				n("span", {
 					class: "soft cut grow",
-					children: S.join(", ")
+					children: C.join(", ")
 				}),
-				y && pt() && j(A, {
+				y && L() && n(e, {
 					bare: !0,
 					small: !0,
-					icon: e,
+					icon: _n,
 					title: J("invite.long"),
-					onClick: () => n.dialog.value = "invite",
-					children: j("span", {
+					onClick: () => r.dialog.value = "invite",
+					children: n("span", {
 						class: "word extra",
 						children: J("invite.go")
 					})
 				}),
-				y && j(nu, { one: n }),
-				n.canPark && j(A, {
+				y && n(tu, { one: r }),
+				r.canPark && n(e, {
 					bare: !0,
 					small: !0,
-					icon: k,
+					icon: x,
 					title: J("park.long"),
-					onClick: () => n.dialog.value = "park",
-					children: j("span", {
+					onClick: () => r.dialog.value = "park",
+					children: n("span", {
 						class: "word extra",
 						children: J("park.go")
 					})
 				}),
-				c === "open" && l && j(A, {
+				u === "open" && d && n(e, {
 					small: !0,
-					onClick: () => n.leave(),
-					children: J(`colleague.leave.${l}`)
+					onClick: () => r.leave(),
+					children: J(`colleague.leave.${d}`)
 				}),
-				c === "open" && !l && j(ed, {
-					one: n,
+				u === "open" && !d && n(_u, {
+					one: r,
 					isServing: y
 				}),
-				j(A, {
+				n(e, {
 					small: !0,
 					class: "fold",
-					icon: m,
-					onClick: i,
+					icon: dn,
+					onClick: a,
 					children: J("person.title")
 				})
 			] }),
-			j(of, { one: n }),
-			u && j(mu, {
-				one: n,
-				thread: u
+			n(af, { one: r }),
+			f && n(pu, {
+				one: r,
+				thread: f
 			}),
-			n.past.value ? j(td, {
-				one: n,
-				past: n.past.value
-			}) : j(ni, {
-				model: a,
-				describe: _u,
+			r.past.value ? n(ed, {
+				one: r,
+				past: r.past.value
+			}) : n(hr, {
+				model: o,
+				describe: gu,
 				canWrite: g,
 				onQuote: g && h?.capabilities?.quotes ? _ : void 0,
-				Below: n.hasModel ? sl : void 0,
-				unread: n.fresh.value,
+				Below: r.hasModel ? ol : void 0,
+				unread: r.fresh.value,
 				children: [
-					j(ta, { model: a }),
-					j(_i, {
-						model: a,
-						explain: tf,
-						describeWrite: nf,
-						onEdit: (e, t) => n.writeAgain(e, t),
-						actions: (e) => j(cf, {
-							one: n,
+					n(ta, { model: o }),
+					n(_i, {
+						model: o,
+						explain: ef,
+						describeWrite: tf,
+						onEdit: (e, t) => r.writeAgain(e, t),
+						actions: (e) => n(sf, {
+							one: r,
 							entry: e
 						})
 					}),
-					j(mi, { model: a })
+					n(mi, { model: o })
 				]
 			}),
-			j(lf, { one: n }),
-			c === "open" ? j(gd, {
+			n(cf, { one: r }),
+			u === "open" ? n(hd, {
 				desk: t,
-				one: n,
+				one: r,
 				name: v,
 				channel: h
-			}) : j(hu, {
+			}) : n(mu, {
 				desk: t,
-				one: n,
+				one: r,
 				name: v,
-				onFinish: i
+				onFinish: a
 			}),
-			y && n.dialog.value === "invite" && j(rl, {
-				one: n,
+			y && r.dialog.value === "invite" && n(nl, {
+				one: r,
 				onClose: b
 			}),
-			y && n.dialog.value === "park" && j(dl, {
-				one: n,
+			y && r.dialog.value === "park" && n(ul, {
+				one: r,
 				onClose: b
 			})
 		]
 	});
 }
-function of({ one: e }) {
-	let { tags: n, unit: r, phase: i } = e.facts.value, a = i === "open" || i === "wrap-up";
-	return j(na, {
-		id: rf,
+function af({ one: e }) {
+	let { tags: t, unit: r, phase: i } = e.facts.value, a = i === "open" || i === "wrap-up";
+	return n(na, {
+		id: nf,
 		label: J("tags.title"),
 		addLabel: J("tags.add"),
-		tags: n,
-		available: t(r),
+		tags: t,
+		available: gn(r),
 		onChange: a ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
 	});
 }
-var sf = [
+var of = [
 	410,
 	413,
 	422
 ];
-function cf({ one: e, entry: t }) {
-	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !sf.includes(a?.status ?? 0) ? j(A, {
+function sf({ one: t, entry: r }) {
+	let { state: i, tried: a, frame: o, refusal: s } = r;
+	return o.op === "send" ? i === "refused" && !of.includes(s?.status ?? 0) ? n(e, {
 		small: !0,
-		onClick: () => e.model.resend(t),
+		onClick: () => t.model.resend(r),
 		children: J("pending.again")
-	}) : n !== "sending" || r ? null : j(A, {
+	}) : i !== "sending" || a ? null : n(e, {
 		bare: !0,
 		small: !0,
-		onClick: () => e.writeAgain(e.model.withdraw(t), t),
+		onClick: () => t.writeAgain(t.model.withdraw(r), r),
 		children: J("pending.back")
 	}) : null;
 }
-function lf({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: i, email: a } = e.facts.value, o = t ? Math.max(0, (Date.parse(t) - y.value) / 1e3) : 0;
-	return x.value ? n === "open" ? ao(e.facts.value) ? j("p", {
+function cf({ one: e }) {
+	let { closesAt: t, phase: r, here: i, customer: a, email: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - D.value) / 1e3) : 0;
+	return _.value ? r === "open" ? io(e.facts.value) ? n("p", {
 		class: "notice overdue",
-		children: [j(b, {}), J("sheet.overdue", { name: L(e.name) })]
-	}) : t ? j("p", {
+		children: [n(pe, {}), J("sheet.overdue", { name: R(e.name) })]
+	}) : t ? n("p", {
 		class: "notice",
-		children: J("sheet.closes", { time: V(o) })
-	}) : r.get(i)?.away ? j("p", {
+		children: J("sheet.closes", { time: O(s) })
+	}) : i.get(a)?.away ? n("p", {
 		class: "notice quiet",
-		children: [j(a ? s : rr, {}), J(a ? "sheet.awayEmail" : "sheet.away", {
-			name: L(e.name),
-			email: L(a?.address ?? "")
+		children: [n(o ? rn : nr, {}), J(o ? "sheet.awayEmail" : "sheet.away", {
+			name: R(e.name),
+			email: R(o?.address ?? "")
 		})]
-	}) : null : null : j("p", {
+	}) : null : null : n("p", {
 		class: "notice",
 		role: "status",
-		children: [j(en, {}), j("span", { children: [
-			j("b", { children: J("lost.since", { time: le(f.value) }) }),
+		children: [n(tn, {}), n("span", { children: [
+			n("b", { children: J("lost.since", { time: p(un.value) }) }),
 			" ",
 			J("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function uf(n) {
-	let { value: r } = n.facts, a = X(r) && pt(), o = (r.phase === "open" || r.phase === "wrap-up") && t(r.unit).length > 0, s = a ? r.consults.filter(({ agent: e }) => e) : [];
+function lf(e) {
+	let { value: t } = e.facts, n = Z(t) && L(), r = (t.phase === "open" || t.phase === "wrap-up") && gn(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
-		a && {
+		n && {
 			label: J("invite.long"),
-			icon: e,
+			icon: _n,
 			key: "invite",
-			run: () => n.dialog.value = "invite"
+			run: () => e.dialog.value = "invite"
 		},
-		n.canPark && {
+		e.canPark && {
 			label: J("park.long"),
-			icon: k,
+			icon: x,
 			key: "park",
-			run: () => n.dialog.value = "park"
+			run: () => e.dialog.value = "park"
 		},
-		o && {
+		r && {
 			label: J("tags.add"),
-			icon: g,
+			icon: fe,
 			key: "tag",
-			run: () => gt("conversation-tags")
+			run: () => _t("conversation-tags")
 		},
-		...s.flatMap((e) => au(n, e)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => iu(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: i
+			icon: T
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
 		group: "here"
 	}));
 }
-function df(e) {
+function uf(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: J(t, { name: O(i, r) }),
+		label: J(t, { name: s(i, r) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", k)), ...lu(e).map(n("pull.takeWhom", G))];
+	return [...t.map(n("workbin.resumeWhom", x)), ...cu(e).map(n("pull.takeWhom", dt))];
 }
 // src/desk/commands/commands.ts
-var ff = () => document.getElementById("write")?.focus();
-function pf(e, t) {
+var df = () => document.getElementById("write")?.focus();
+function ff(e, t) {
 	return [
+		...pf(e, t),
 		...mf(e, t),
-		...hf(e, t),
-		...gf(e),
+		...hf(e),
 		...function(e) {
 			let t = {
 				name: "",
 				identifiers: []
 			};
-			return !pt() || pr(H.value?.channels, t).length === 0 ? [] : [{
+			return !L() || dr(A.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
-				label: mr("new.title"),
-				icon: mt,
+				label: cr("new.title"),
+				icon: cn,
 				run: () => e.newMessage.value = t
 			}];
 		}(e),
-		...df(e)
+		...uf(e)
 	];
 }
-function mf(e, t) {
+function pf(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
-	let { phase: r } = n.facts.value, i = X(n.facts.value);
+	let { phase: r } = n.facts.value, i = Z(n.facts.value);
 	return [
 		i && {
 			group: "here",
 			label: J("transfer.long"),
-			icon: ue,
+			icon: m,
 			key: "transfer",
-			run: () => gt("transfer")
+			run: () => _t("transfer")
 		},
 		i && {
 			group: "here",
 			label: J("write.toColleagues"),
-			icon: rr,
+			icon: nr,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), ff();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), df();
 			}(e)
 		},
 		(i || r === "wrap-up") && {
 			group: "here",
 			label: J("finish.long"),
-			icon: fn,
+			icon: an,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${ru} [name="disposition"]`), n = document.getElementById(ru)?.contains(document.activeElement);
-				n ? document.querySelector(`#${ru}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+				let t = document.querySelector(`#${nu} [name="disposition"]`), n = document.getElementById(nu)?.contains(document.activeElement);
+				n ? document.querySelector(`#${nu}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		...uf(n),
+		...lf(n),
 		i && {
 			group: "here",
 			label: J("more.close"),
-			icon: P,
+			icon: B,
 			run: () => n.model.thread.post({ op: "close" })
 		},
 		r === "open" && {
 			group: "here",
 			label: J(i ? "more.leave" : "more.leaveCoaching"),
-			icon: ct,
+			icon: sn,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
 			label: J("person.long"),
-			icon: m,
+			icon: dn,
 			key: "person",
 			run: () => t.showPerson()
 		},
 		r === "done" && {
 			group: "here",
 			label: J("done.close"),
-			icon: P,
+			icon: B,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function hf(e, t) {
-	let [n] = e.offers.value, r = n ? O(n.nick, n.session) : "";
+function mf(e, t) {
+	let [n] = e.offers.value, r = n ? s(n.nick, n.session) : "";
 	return [
 		n !== void 0 && {
 			group: "self",
 			label: J("offer.acceptWhom", { name: r }),
-			icon: fn,
+			icon: an,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
 			label: J("offer.declineWhom", { name: r }),
-			icon: P,
+			icon: B,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
 			label: J("own.toggle"),
-			icon: G,
+			icon: dt,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...cc().map((t) => ({
+		...sc().map((t) => ({
 			group: "self",
-			label: `${J("own.notReady")}: ${sc(t)}`,
-			icon: G,
+			label: `${J("own.notReady")}: ${oc(t)}`,
+			icon: dt,
 			run: () => void e.go("not_ready", t)
 		})),
-		...Object.keys(rc).filter((e) => e !== Q.value).map((e) => ({
+		...Object.keys(nc).filter((e) => e !== $.value).map((e) => ({
 			group: "self",
 			label: J(`sound.${e}`),
-			icon: mn,
+			icon: pn,
 			run: () => function(e) {
-				Q.value = e, nc.set("loudness", e), ds(rc[e]);
+				$.value = e, tc.set("loudness", e), us(nc[e]);
 			}(e)
 		})),
 		{
 			group: "self",
 			label: J("keys.title"),
-			icon: l,
+			icon: ne,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
 			label: J("own.signOut"),
-			icon: ee,
-			run: () => void c()
+			icon: rr,
+			run: () => void te()
 		}
 	].filter((e) => e !== !1);
 }
-function gf(e) {
+function hf(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -2421,7 +2421,7 @@ function gf(e) {
 		return {
 			group: "others",
 			label: `${t.name}${r}`,
-			icon: _e,
+			icon: ge,
 			run: () => e.choose(t.session)
 		};
 	});
@@ -2429,35 +2429,35 @@ function gf(e) {
 		{
 			group: "others",
 			label: J("keys.next"),
-			icon: on,
+			icon: ht,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
 			label: J("keys.previous"),
-			icon: C,
+			icon: y,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function _f({ name: e, nth: t }, n, r) {
+function gf({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: ff,
-		part: ep
+		write: df,
+		part: _f
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = pf(n, r).find(({ key: t }) => t === e);
+	let a = ff(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function ep() {
+function _f() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -2467,34 +2467,34 @@ function ep() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/sheet/NewMessage.tsx
-function tp({ desk: e }) {
+function ep({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? j(dr, {
+	return t ? n(ni, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
 	}) : null;
 }
 // src/desk/sheet/Trouble.tsx
-function np({ desk: e }) {
-	return e.trouble.value ? j("p", {
+function tp({ desk: t }) {
+	return t.trouble.value ? n("p", {
 		class: "toast",
 		role: "alert",
-		children: [e.trouble.value, j(A, {
+		children: [t.trouble.value, n(e, {
 			bare: !0,
 			small: !0,
-			icon: P,
+			icon: B,
 			iconLabel: J("trouble.close"),
-			onClick: () => e.trouble.value = ""
+			onClick: () => t.trouble.value = ""
 		})]
 	}) : null;
 }
 // src/desk/parking/presets.ts
-var rp = 36e5, ip = 8, ap = 720 * rp;
-function op(e) {
-	let t = new Date(e + 2 * rp - 1).setMinutes(0, 0, 0), n = (t) => {
+var np = 36e5, rp = 8, ip = 720 * np;
+function ap(e) {
+	let t = new Date(e + 2 * np - 1).setMinutes(0, 0, 0), n = (t) => {
 		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(ip, 0, 0, 0);
+		return n.setDate(n.getDate() + t), n.setHours(rp, 0, 0, 0);
 	}, r = (8 - new Date(e).getDay()) % 7;
 	return [
 		t,
@@ -2502,243 +2502,243 @@ function op(e) {
 		n(r > 1 ? r : r + 7)
 	];
 }
-var sp = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+var op = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
 // src/desk/parking/Park.tsx
-function cp({ one: e }) {
-	let t = e.isPending("park");
-	return j("section", {
+function sp({ one: t }) {
+	let r = t.isPending("park");
+	return n("section", {
 		class: "park",
 		"aria-label": J("park.go"),
-		children: [j("p", {
+		children: [n("p", {
 			class: "small-text soft",
 			children: J("park.hint")
-		}), j("div", {
+		}), n("div", {
 			class: "row",
-			children: [op(y.value).slice(0, 2).map((n, r) => j(A, {
+			children: [ap(D.value).slice(0, 2).map((i, a) => n(e, {
 				small: !0,
 				class: "grow",
-				disabled: t,
-				"aria-label": J("park.until", { due: p(n, y.value) }),
-				onClick: () => e.park({ due: new Date(n).toISOString() }),
-				children: p(n, y.value)
-			}, r)), j(A, {
+				disabled: r,
+				"aria-label": J("park.until", { due: V(i, D.value) }),
+				onClick: () => t.park({ due: new Date(i).toISOString() }),
+				children: V(i, D.value)
+			}, a)), n(e, {
 				small: !0,
-				icon: it,
+				icon: hn,
 				iconLabel: J("park.options"),
-				onClick: () => e.dialog.value = "park"
+				onClick: () => t.dialog.value = "park"
 			})]
 		})]
 	});
 }
 // src/desk/side/Person.tsx
-function lp({ one: e }) {
-	let { nick: t, contact: n, data: r } = e.facts.value, { name: i } = e, a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
-	return j("section", {
+function cp({ one: e }) {
+	let { nick: t, contact: r, data: i } = e.facts.value, { name: a } = e, o = Object.entries(r).filter(([e, n]) => e !== "name" || n !== t);
+	return n("section", {
 		class: "contact-section",
-		children: [j("div", {
+		children: [n("div", {
 			class: "row who",
-			children: [j(pe, {
-				name: i,
+			children: [n(ie, {
+				name: a,
 				class: "big"
-			}), j("div", {
+			}), n("div", {
 				class: "grow",
-				children: [j("h2", {
+				children: [n("h2", {
 					dir: "auto",
-					children: i
-				}), j(up, { facts: e.facts.value })]
+					children: a
+				}), n(lp, { facts: e.facts.value })]
 			})]
-		}), j("dl", {
+		}), n("dl", {
 			class: "facts",
-			children: [...a, ...Object.entries(r)].map(([e, t]) => j(li, {
+			children: [...o, ...Object.entries(i)].map(([e, t]) => n(li, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function up({ facts: { identity: e, link: t } }) {
-	let n = e !== "" || t?.verified;
-	return j("p", {
+function lp({ facts: { identity: e, link: t } }) {
+	let r = e !== "" || t?.verified;
+	return n("p", {
 		class: "small-text soft row",
-		children: [n ? j(ln, {
+		children: [r ? n(he, {
 			size: "small",
 			class: "proved"
-		}) : j(m, { size: "small" }), j("span", {
+		}) : n(dn, { size: "small" }), n("span", {
 			class: "cut",
-			children: e ? J("person.proved", { identity: L(e) }) : J(n ? "person.verified" : "person.said")
+			children: e ? J("person.proved", { identity: R(e) }) : J(r ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
-function dp({ desk: e, one: t }) {
-	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = ai(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, h = c !== "" && !m && !!f.profile.problem.value, { data: g } = ie(async () => h ? _r(d) : null, `${d} ${h}`), _ = g.value?.address, v = _ ? [{
+function up({ desk: e, one: t }) {
+	let { link: r, nick: i, unit: a, contact: o, data: s, phase: c, channel: l, invitedAs: u, isClosed: d } = t.facts.value, { session: f } = t, p = ai(r?.contact_id ?? f, f, r?.seq), m = r?.previous, { value: h } = p.profile.data, _ = l !== "" && !h && !!p.profile.problem.value, { data: v } = g(async () => _ ? mr(f) : null, `${f} ${_}`), y = v.value?.address, b = y ? [{
 		kind: "channel",
-		scope: c,
-		value: _,
+		scope: l,
+		value: y,
 		verified: !1
-	}] : [], y = {
-		name: m?.attributes.name ?? r,
-		identifiers: m?.identifiers ?? v,
-		channel: c
+	}] : [], x = {
+		name: h?.attributes.name ?? i,
+		identifiers: h?.identifiers ?? b,
+		channel: l
 	};
-	return j(ci, {
-		contact: f,
+	return n(ci, {
+		contact: p,
 		conversation: {
-			session: d,
+			session: f,
 			name: t.name,
-			unit: i,
-			attributes: a,
+			unit: a,
+			attributes: o,
 			revision: JSON.stringify([
-				n?.seq,
-				f.profile.data.value?.version,
-				o
+				r?.seq,
+				p.profile.data.value?.version,
+				s
 			])
 		},
-		status: j(up, { facts: t.facts.value }),
-		actions: j(fr, {
-			recipient: y,
+		status: n(lp, { facts: t.facts.value }),
+		actions: n(ei, {
+			recipient: x,
 			onOpen: (t) => e.newMessage.value = t
 		}),
-		rareActions: !l && j(lr, {
-			session: d,
+		rareActions: !u && n(ii, {
+			session: f,
 			name: t.name,
-			isOnChannel: c !== "",
-			revision: u
+			isOnChannel: l !== "",
+			revision: d
 		}),
-		readOnly: s === "done",
+		readOnly: c === "done",
 		selected: t.past.value?.session,
 		onOpen: (e) => t.past.value = e,
 		children: [
-			_ && j(li, {
+			y && n(li, {
 				name: "channel",
-				value: or(_)
+				value: lr(y)
 			}),
-			Object.entries(o).map(([e, t]) => j(li, {
+			Object.entries(s).map(([e, t]) => n(li, {
 				name: e,
 				value: t
 			}, e)),
-			p && j(si, {
+			m && n(si, {
 				label: J("person.previous"),
 				children: [
-					E(p.agent),
+					j(m.agent),
 					", ",
-					me(p.at)
+					ae(m.at)
 				]
 			})
 		]
 	});
 }
 // src/desk/state/past.ts
-var fp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function pp(e, t) {
-	let { records: n } = await I("GET /v1/records", { query: {
+var dp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function fp(e, t) {
+	let { records: n } = await U("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && fp(t, n));
+	return n.filter((n) => n.session !== e && dp(t, n));
 }
 // src/desk/side/Earlier.tsx
-var mp = 5;
-function hp({ one: e }) {
-	let t = W([]), n = W(!1), { session: r } = e;
-	if (ot(() => {
-		let { contact: n, identity: i } = e.facts.value;
-		!H.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || pp(r, {
-			contact: n,
-			identity: i
+var pp = 5;
+function mp({ one: t }) {
+	let r = F([]), i = F(!1), { session: a } = t;
+	if (er(() => {
+		let { contact: e, identity: n } = t.facts.value;
+		!A.value || !n && Object.keys(e).every((e) => e === "name") || r.peek().length || fp(a, {
+			contact: e,
+			identity: n
 		}).then((e) => {
-			t.value = e;
+			r.value = e;
 		}).catch(() => {});
-	}), t.value.length === 0) return null;
-	let i = n.value ? t.value : t.value.slice(0, mp);
-	return j("section", { children: [
-		j("h2", { children: [
+	}), r.value.length === 0) return null;
+	let o = i.value ? r.value : r.value.slice(0, pp);
+	return n("section", { children: [
+		n("h2", { children: [
 			J("earlier.title"),
 			" ",
-			j("span", {
+			n("span", {
 				class: "small-text soft",
-				children: t.value.length
+				children: r.value.length
 			})
 		] }),
-		j("ul", {
+		n("ul", {
 			class: "past",
-			children: i.map((t) => j("li", { children: j("button", {
+			children: o.map((e) => n("li", { children: n("button", {
 				type: "button",
-				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
-				onClick: () => e.past.value = t,
+				"aria-current": t.past.value?.session === e.session ? "true" : void 0,
+				onClick: () => t.past.value = e,
 				children: [
-					j(_e, { size: "small" }),
-					j("span", {
+					n(ge, { size: "small" }),
+					n("span", {
 						class: "cut",
-						children: [hn(t.service), t.disposition && M(t.disposition)].filter(Boolean).join(", ")
+						children: [lt(e.service), e.disposition && H(e.disposition)].filter(Boolean).join(", ")
 					}),
-					j("time", {
-						dateTime: t.started,
-						children: fe(t.started)
+					n("time", {
+						dateTime: e.started,
+						children: b(e.started)
 					})
 				]
-			}) }, t.session))
+			}) }, e.session))
 		}),
-		i.length < t.value.length && j(A, {
+		o.length < r.value.length && n(e, {
 			bare: !0,
 			small: !0,
-			onClick: () => n.value = !0,
-			children: J("earlier.all", { count: t.value.length })
+			onClick: () => i.value = !0,
+			children: J("earlier.all", { count: r.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var gp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? J("people.you") : n.party(e)?.nick || (t ? E(t) : "");
-function _p({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, r = W(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
-	return !a && t.length === 0 ? null : j("section", { children: [
-		j("h2", { children: [J("notes.title"), a && !r.value && j(A, {
+var hp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? J("people.you") : n.party(e)?.nick || (t ? j(t) : "");
+function gp({ one: r }) {
+	let { notes: i, phase: a } = r.facts.value, o = F(!1), s = r.draft("note"), c = a === "open" || a === "wrap-up";
+	return !c && i.length === 0 ? null : n("section", { children: [
+		n("h2", { children: [J("notes.title"), c && !o.value && n(e, {
 			bare: !0,
 			small: !0,
-			icon: te,
-			onClick: () => r.value = !0,
+			icon: d,
+			onClick: () => o.value = !0,
 			children: J("notes.add")
 		})] }),
-		t.map((t) => j("div", {
+		i.map((e) => n("div", {
 			class: "saved-note",
-			children: [j(ca, {
-				text: t.text,
+			children: [n(ca, {
+				text: e.text,
 				markdown: !0
-			}), j("span", {
+			}), n("span", {
 				class: "small-text soft",
 				children: [
-					gp(t, e),
+					hp(e, r),
 					" ",
-					et(t.at)
+					t(e.at)
 				]
 			})]
-		}, t.seq)),
-		r.value && j("form", {
+		}, e.seq)),
+		o.value && n("form", {
 			class: "new-note",
-			onSubmit: (t) => {
-				t.preventDefault(), i.value.trim() && e.model.thread.post({
+			onSubmit: (e) => {
+				e.preventDefault(), s.value.trim() && r.model.thread.post({
 					op: "note",
-					text: i.value.trim()
-				}), i.value = "", r.value = !1;
+					text: s.value.trim()
+				}), s.value = "", o.value = !1;
 			},
-			children: [j("textarea", {
+			children: [n("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
 				"aria-label": J("notes.text"),
-				value: i.value,
+				value: s.value,
 				ref: (e) => e?.focus(),
-				onInput: ({ currentTarget: e }) => i.value = e.value
-			}), j("div", {
+				onInput: ({ currentTarget: e }) => s.value = e.value
+			}), n("div", {
 				class: "row",
-				children: [j(A, {
+				children: [n(e, {
 					type: "submit",
 					small: !0,
 					children: J("notes.save")
-				}), j(A, {
+				}), n(e, {
 					bare: !0,
 					small: !0,
-					onClick: () => r.value = !1,
+					onClick: () => o.value = !1,
 					children: J("notes.later")
 				})]
 			})]
@@ -2746,292 +2746,292 @@ function _p({ one: e }) {
 	] });
 }
 // src/desk/side/People.tsx
-function em({ one: e }) {
-	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
-	if (i.length === 0) return null;
-	let a = ({ role: t, nick: n }) => t === "customer" ? O(n, e.session) : n ?? "";
-	return j("section", { children: [j("h2", { children: J("people.title") }), j("ul", {
+function _p({ one: e }) {
+	let { here: t, me: r, consults: i } = e.facts.value, a = [...t.values()].filter(({ role: e }) => e !== "flow");
+	if (a.length === 0) return null;
+	let o = ({ role: t, nick: n }) => t === "customer" ? s(n, e.session) : n ?? "";
+	return n("section", { children: [n("h2", { children: J("people.title") }), n("ul", {
 		class: "people",
-		children: [i.map((t) => j("li", {
-			class: tm(t) ? "unseen-by-customer" : "",
+		children: [a.map((t) => n("li", {
+			class: em(t) ? "unseen-by-customer" : "",
 			children: [
-				j(pe, {
-					name: a(t),
-					highlighted: t.party === n,
-					...t.role === "bot" ? { icon: dn } : {}
+				n(ie, {
+					name: o(t),
+					highlighted: t.party === r,
+					...t.role === "bot" ? { icon: rt } : {}
 				}),
-				j("span", {
+				n("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? J("people.you") : a(t)
+					children: t.party === r ? J("people.you") : o(t)
 				}),
-				j("span", {
+				n("span", {
 					class: "small-text soft",
-					children: nm(t, e)
+					children: tm(t, e)
 				}),
-				X(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => j(ou, {
+				Z(e.facts.value) && i.filter(({ agent: e }) => e === t.agent).map((t) => n(au, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => j(su, {
+		}, t.party)), i.filter(({ agent: e }) => !e).map((t) => n(ou, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var tm = ({ audience: e = "all" }) => e !== "all";
-function nm(e, t) {
+var em = ({ audience: e = "all" }) => e !== "all";
+function tm(e, t) {
 	if (e.away) return J("people.away");
 	if (t.model.typists.value.has(e.party)) return J("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? J(`people.${n.mode}`) : e.audience === "supervisors" ? J("people.watches") : tm(e) ? J("people.coaches") : e.role === "customer" ? J("people.customer") : e.party === t.facts.value.me ? J("people.youAnswer") : J(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? J(`people.${n.mode}`) : e.audience === "supervisors" ? J("people.watches") : em(e) ? J("people.coaches") : e.role === "customer" ? J("people.customer") : e.party === t.facts.value.me ? J("people.youAnswer") : J(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function rm({ desk: e, one: t, isOpen: n, onClose: r }) {
-	let { phase: i, audience: a, invitedAs: o, service: s } = t.facts.value;
-	return j("aside", {
-		class: `side ${n ? "open" : ""}`,
+function nm({ desk: t, one: r, isOpen: i, onClose: a }) {
+	let { phase: o, audience: s, invitedAs: c, service: l } = r.facts.value;
+	return n("aside", {
+		class: `side ${i ? "open" : ""}`,
 		"aria-label": J("person.title"),
 		children: [
-			j(A, {
+			n(e, {
 				bare: !0,
 				small: !0,
 				class: "fold",
-				icon: P,
+				icon: B,
 				iconLabel: J("person.close"),
-				onClick: r
+				onClick: a
 			}),
-			pt() && i !== "taking" ? j(dp, {
-				desk: e,
-				one: t
-			}) : j(D, { children: [j(lp, { one: t }), !pt() && j(hp, { one: t }, t.session)] }),
-			i === "open" && tn(s)?.assist && j(il, { one: t }),
-			j(_p, { one: t }),
-			j(em, { one: t }),
-			a === "all" && !o && j(iu, {
-				one: t,
-				hidden: i === "done" || i === "taking"
+			L() && o !== "taking" ? n(up, {
+				desk: t,
+				one: r
+			}) : n(G, { children: [n(cp, { one: r }), !L() && n(mp, { one: r }, r.session)] }),
+			o === "open" && ot(l)?.assist && n(rl, { one: r }),
+			n(gp, { one: r }),
+			n(_p, { one: r }),
+			s === "all" && !c && n(ru, {
+				one: r,
+				hidden: o === "done" || o === "taking"
 			}),
-			t.canPark && j(cp, { one: t })
+			r.canPark && n(sp, { one: r })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var im = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, am = B(im());
-addEventListener("hashchange", () => am.value = im());
-function om({ desk: e, session: t }) {
-	K(() => cn(() => e.socket.lastReceivedAt), [e]);
-	let n = W(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
-	return j("div", {
+var rm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, im = M(rm());
+addEventListener("hashchange", () => im.value = rm());
+function am({ desk: e, session: t }) {
+	o(() => me(() => e.socket.lastReceivedAt), [e]);
+	let r = F(!1), { value: i } = e.current, a = e.offers.value.find((e) => e.session === t);
+	return n("div", {
 		class: "staff desk embedded",
 		children: [
-			j("main", { children: [r && !i ? j("div", {
+			n("main", { children: [i && !a ? n("div", {
 				class: "panel",
-				"data-phase": r.facts.value.phase,
+				"data-phase": i.facts.value.phase,
 				"data-session": t,
-				children: [j(af, {
+				children: [n(rf, {
 					desk: e,
-					one: r,
-					onPerson: () => n.value = !n.value
-				}), j(rm, {
+					one: i,
+					onPerson: () => r.value = !r.value
+				}), n(nm, {
 					desk: e,
-					one: r,
-					isOpen: n.value,
-					onClose: () => n.value = !1
+					one: i,
+					isOpen: r.value,
+					onClose: () => r.value = !1
 				})]
-			}) : j("section", {
+			}) : n("section", {
 				class: "sheet wide",
 				"aria-label": J("empty.title"),
-				children: j("div", {
+				children: n("div", {
 					class: "empty",
-					children: i ? j("ul", {
+					children: a ? n("ul", {
 						"aria-label": J("offer.title"),
-						children: j(no, {
-							offer: i,
+						children: n(to, {
+							offer: a,
 							rings: !0,
-							onAccept: () => e.accept(i),
-							onDecline: () => e.decline(i)
+							onAccept: () => e.accept(a),
+							onDecline: () => e.decline(a)
 						})
-					}) : j("p", {
+					}) : n("p", {
 						role: "status",
 						children: J("embedded.notYours")
 					})
 				})
-			}), j(np, { desk: e })] }),
-			j(tp, { desk: e }),
-			j("footer", {
-				class: `status ${x.value ? "" : "lost"}`,
+			}), n(tp, { desk: e })] }),
+			n(ep, { desk: e }),
+			n("footer", {
+				class: `status ${_.value ? "" : "lost"}`,
 				children: [
-					j("h1", {
+					n("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
-					j("span", { class: "grow" }),
-					j(lt, { state: e.socket.state.value })
+					n("span", { class: "grow" }),
+					n(ft, { state: e.socket.state.value })
 				]
 			})
 		]
 	});
 }
 // src/desk/followUps/FollowUpList.tsx
-function sm({ desk: e }) {
-	let { entries: t, count: n, hasMore: r } = e.followUps;
-	return t.value.length === 0 && !r.value ? null : j("section", {
+function om({ desk: t }) {
+	let { entries: r, count: i, hasMore: a } = t.followUps;
+	return r.value.length === 0 && !a.value ? null : n("section", {
 		class: "workbin",
 		"aria-label": J("followUp.title"),
 		children: [
-			j("h2", { children: [
-				j("b", { children: J("followUp.title") }),
+			n("h2", { children: [
+				n("b", { children: J("followUp.title") }),
 				" ",
-				n.value,
+				i.value,
 				" ",
-				n.value > 1 && j("span", { children: J("followUp.order") })
+				i.value > 1 && n("span", { children: J("followUp.order") })
 			] }),
-			j("ul", { children: t.value.map((t) => j(cm, {
-				desk: e,
-				entry: t
-			}, t.session)) }),
-			r.value && j(A, {
+			n("ul", { children: r.value.map((e) => n(sm, {
+				desk: t,
+				entry: e
+			}, e.session)) }),
+			a.value && n(e, {
 				bare: !0,
 				small: !0,
 				class: "more",
-				onClick: () => e.followUps.showMore(),
+				onClick: () => t.followUps.showMore(),
 				children: J("workbin.more")
 			})
 		]
 	});
 }
-function cm({ desk: e, entry: t }) {
-	let n = e.preview.value?.session === t.session;
-	return j("li", { children: j("button", {
+function sm({ desk: e, entry: t }) {
+	let r = e.preview.value?.session === t.session;
+	return n("li", { children: n("button", {
 		type: "button",
-		class: `line brief ${n ? "here" : ""}`,
-		"aria-current": n ? "true" : void 0,
+		class: `line brief ${r ? "here" : ""}`,
+		"aria-current": r ? "true" : void 0,
 		onClick: () => e.showPreview(t),
 		children: [
-			j(k, {}),
-			j("span", {
+			n(x, {}),
+			n("span", {
 				class: "name",
 				children: [
-					j("b", {
+					n("b", {
 						class: "cut",
 						dir: "auto",
-						children: O(t.nick, t.session)
+						children: s(t.nick, t.session)
 					}),
-					t.reason === "undelivered" && j("span", {
+					t.reason === "undelivered" && n("span", {
 						class: "count",
 						children: J("followUp.undelivered")
 					}),
-					j(q, {
+					n(q, {
 						channel: t.head.channel,
 						bare: !0
 					})
 				]
 			}),
-			j("span", {
+			n("span", {
 				class: "time",
-				children: p(t.since, y.value)
+				children: V(t.since, D.value)
 			})
 		]
 	}) });
 }
 // src/desk/parking/WorkbinLists.tsx
-function lm({ desk: e }) {
-	let t = dt.value.filter(({ personal: e, own: t }) => e && !t);
-	return j(D, { children: [e.workbins.listings.value.map((t) => j(um, {
+function cm({ desk: e }) {
+	let t = et.value.filter(({ personal: e, own: t }) => e && !t);
+	return n(G, { children: [e.workbins.listings.value.map((t) => n(lm, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && j("select", {
+	}, t.workbin)), t.length > 0 && n("select", {
 		class: "field colleague-workbin",
 		"aria-label": J("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [j("option", {
+		children: [n("option", {
 			value: "",
 			children: J("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => j("option", {
+		}), t.map(({ workbin: e, title: t }) => n("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function um({ desk: e, listing: t }) {
-	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
-	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
-	let a = an(n);
-	return j("section", {
+function lm({ desk: t, listing: r }) {
+	let { workbin: i, hasMore: a } = r, o = r.entries.filter(({ session: e }) => !t.isActive(e));
+	if (o.length === 0 && i !== t.workbins.colleague.value) return null;
+	let s = pt(i);
+	return n("section", {
 		class: "workbin",
-		"aria-label": a,
+		"aria-label": s,
 		children: [
-			j("h2", { children: [
-				j("b", { children: a }),
+			n("h2", { children: [
+				n("b", { children: s }),
 				" ",
-				i.length,
-				r && "+",
+				o.length,
+				a && "+",
 				" ",
-				j("span", { children: J("workbin.order") })
+				n("span", { children: J("workbin.order") })
 			] }),
-			j("ul", { children: i.map((t) => j(dm, {
-				desk: e,
-				entry: t
-			}, t.session)) }),
-			r && j(A, {
+			n("ul", { children: o.map((e) => n(um, {
+				desk: t,
+				entry: e
+			}, e.session)) }),
+			a && n(e, {
 				bare: !0,
 				small: !0,
 				class: "more",
-				onClick: () => e.workbins.showMore(n),
+				onClick: () => t.workbins.showMore(i),
 				children: J("workbin.more")
 			})
 		]
 	});
 }
-function dm({ desk: e, entry: t }) {
-	let { session: n, nick: r, due: i, unread: a, head: o } = t, s = O(r, n), c = e.preview.value?.session === n;
-	return j("li", {
+function um({ desk: t, entry: r }) {
+	let { session: i, nick: a, due: o, unread: c, head: l } = r, u = s(a, i), d = t.preview.value?.session === i;
+	return n("li", {
 		class: "takeable",
-		children: [j("button", {
+		children: [n("button", {
 			type: "button",
-			class: `line brief ${a ? "unread" : ""} ${c ? "here" : ""}`,
-			"aria-current": c ? "true" : void 0,
-			onClick: () => e.showPreview(t),
+			class: `line brief ${c ? "unread" : ""} ${d ? "here" : ""}`,
+			"aria-current": d ? "true" : void 0,
+			onClick: () => t.showPreview(r),
 			children: [
-				j(k, {}),
-				j("span", {
+				n(x, {}),
+				n("span", {
 					class: "name",
 					children: [
-						j("b", {
+						n("b", {
 							class: "cut",
 							dir: "auto",
-							children: s
+							children: u
 						}),
-						a && j("span", {
+						c && n("span", {
 							class: "count",
 							children: J("workbin.unread")
 						}),
-						j(q, {
-							channel: o.channel,
+						n(q, {
+							channel: l.channel,
 							bare: !0
 						})
 					]
 				}),
-				j("span", {
+				n("span", {
 					class: "time",
-					children: p(i, y.value)
+					children: V(o, D.value)
 				})
 			]
-		}), j(A, {
+		}), n(e, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("workbin.resumeWhom", { name: s }),
-			disabled: e.pulling.value.has(n),
-			onClick: () => void e.pull(n),
+			"aria-label": J("workbin.resumeWhom", { name: u }),
+			disabled: t.pulling.value.has(i),
+			onClick: () => void t.pull(i),
 			children: J("workbin.resume")
 		})]
 	});
 }
 // src/desk/state/order.ts
-var $ = [
+var dm = [
 	"waiting",
 	"answered",
 	"filing",
@@ -3057,13 +3057,13 @@ function hm(e) {
 }
 function gm(e) {
 	let t;
-	return N(() => {
+	return z(() => {
 		let n = e();
-		return t = t && $.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && dm.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
 function _m(e, t) {
-	let n = new Set($.flatMap((e) => t[e])), r = new Set($.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+	let n = new Set(dm.flatMap((e) => t[e])), r = new Set(dm.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3073,65 +3073,65 @@ function _m(e, t) {
 }
 // src/desk/list/Line.tsx
 var eh = 300;
-function th({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { last: i, since: a, phase: o, customer: s, invitedAs: c, channel: l } = e.facts.value, { value: u } = e.unread, { name: d } = e, f = e.model.typists.value.has(s), p = i?.by === e.facts.value.customer, m = R(() => i ? p ? de(i) : sa(i.text) : "", [i, p]), h = t || o === "done" ? "" : e.unsent, g = h || (f ? J("line.writes") : o === "taking" ? J("line.taking") : m), _ = j("span", {
-		class: `last cut ${f ? "writes" : ""}`,
+function th({ one: e, isHere: t, brief: r, onOpen: i }) {
+	let { last: a, since: o, phase: s, customer: c, invitedAs: l, channel: u } = e.facts.value, { value: d } = e.unread, { name: f } = e, p = e.model.typists.value.has(c), m = a?.by === e.facts.value.customer, h = mt(() => a ? m ? ue(a) : sa(a.text) : "", [a, m]), g = t || s === "done" ? "" : e.unsent, _ = g || (p ? J("line.writes") : s === "taking" ? J("line.taking") : h), v = n("span", {
+		class: `last cut ${p ? "writes" : ""}`,
 		dir: "auto",
-		children: [h && j("b", {
+		children: [g && n("b", {
 			class: "draft",
 			children: [J("line.draft"), " "]
-		}), g]
-	}), v = a && !n ? ge(a) : 0, y = ao(e.facts.value);
-	return j("li", { children: j("button", {
+		}), _]
+	}), y = o && !r ? k(o) : 0, b = io(e.facts.value);
+	return n("li", { children: n("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${y || v >= eh ? "hot" : v >= eh * 2 / 3 ? "warm" : ""}`} ${u ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${r ? "brief" : `tide ${b || y >= eh ? "hot" : y >= eh * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": y ? 1 : v / eh },
-		onClick: () => r(e.session),
+		style: { "--t": b ? 1 : y / eh },
+		onClick: () => i(e.session),
 		children: [
-			j(sr, { channel: l }),
-			j("span", {
+			n(or, { channel: u }),
+			n("span", {
 				class: "name",
 				children: [
-					j("b", {
+					n("b", {
 						class: "cut",
 						dir: "auto",
-						children: d
+						children: f
 					}),
-					u > 0 && j("span", {
+					d > 0 && n("span", {
 						class: "count",
-						children: [u, j("span", {
+						children: [d, n("span", {
 							class: "unseen",
-							children: [" ", J("line.unread", { count: u })]
+							children: [" ", J("line.unread", { count: d })]
 						})]
 					}),
-					j(q, {
-						channel: l,
+					n(q, {
+						channel: u,
 						bare: !0
 					}),
-					y && j("span", {
+					b && n("span", {
 						class: "overdue",
 						children: J("line.overdue")
 					}),
-					c && j("span", {
-						class: `invited ${c}`,
-						children: J(`invite.${c}`)
+					l && n("span", {
+						class: `invited ${l}`,
+						children: J(`invite.${l}`)
 					}),
-					n && _
+					r && v
 				]
 			}),
-			j("span", {
+			n("span", {
 				class: "time",
-				children: a && !n ? V(v) : i && j(nh, { at: i.at })
+				children: o && !r ? O(y) : a && n(nh, { at: a.at })
 			}),
-			!n && _
+			!r && v
 		]
 	}) });
 }
 function nh({ at: e }) {
-	let t = Math.floor(ge(e) / 60);
-	return t < 1 ? j(D, { children: J("line.now") }) : t < 60 ? j(D, { children: J("line.minutes", { minutes: t }) }) : j(D, { children: S(e, y.value) === 0 ? et(e) : fe(e, y.value) });
+	let r = Math.floor(k(e) / 60);
+	return r < 1 ? n(G, { children: J("line.now") }) : r < 60 ? n(G, { children: J("line.minutes", { minutes: r }) }) : n(G, { children: v(e, D.value) === 0 ? t(e) : b(e, D.value) });
 }
 // src/desk/list/Lines.tsx
 var rh = 8e3, ih = {
@@ -3140,98 +3140,98 @@ var rh = 8e3, ih = {
 	filing: "list.file",
 	finished: "list.newest"
 };
-function ah({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: r, onPointer: i, onRest: a } = ch(e), { value: o } = e.offers;
-	return j("aside", {
+function ah({ desk: e, onCommands: t, onOpen: r }) {
+	let { order: i, onPointer: a, onRest: o } = ch(e), { value: s } = e.offers;
+	return n("aside", {
 		class: "lines",
 		"aria-label": J("list.title"),
 		children: [
-			j("h1", {
+			n("h1", {
 				class: "unseen",
 				children: J("list.title")
 			}),
-			j(lc, {
+			n(cc, {
 				desk: e,
 				onCommands: t
 			}),
-			j("p", {
+			n("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && to(o[0], "notify.offer")
+				children: s[0] && eo(s[0], "notify.offer")
 			}),
-			j(oh, { desk: e }),
-			j(uc, { desk: e }),
-			j("ul", {
+			n(oh, { desk: e }),
+			n(lc, { desk: e }),
+			n("ul", {
 				class: "offers",
 				"aria-label": J("offer.title"),
-				children: o.map((t, n) => j(no, {
+				children: s.map((t, r) => n(to, {
 					offer: t,
-					rings: n === 0,
+					rings: r === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			j("div", {
+			n("div", {
 				class: "scroll",
-				onPointerMove: i,
-				onPointerLeave: a,
-				onFocusIn: i,
-				onFocusOut: a,
+				onPointerMove: a,
+				onPointerLeave: o,
+				onFocusIn: a,
+				onFocusOut: o,
 				children: [
-					$.map((t) => (t === "waiting" || r[t].length > 0) && j(sh, {
+					dm.map((t) => (t === "waiting" || i[t].length > 0) && n(sh, {
 						part: t,
-						order: r,
+						order: i,
 						desk: e,
-						onOpen: n
+						onOpen: r
 					}, t)),
-					j(uu, { desk: e }),
-					j(sm, { desk: e }),
-					j(lm, { desk: e })
+					n(lu, { desk: e }),
+					n(om, { desk: e }),
+					n(cm, { desk: e })
 				]
 			})
 		]
 	});
 }
 function oh({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].filter(({ facts: e }) => ao(e.value)).map(({ name: e }) => J("sheet.overdue", { name: L(e) })), ...e.workbins.unread.value.map(({ nick: e, session: t }) => J("workbin.wrote", { name: L(O(e, t)) }))];
-	return j("p", {
+	let t = [...[...e.conversations.value.values()].filter(({ facts: e }) => io(e.value)).map(({ name: e }) => J("sheet.overdue", { name: R(e) })), ...e.workbins.unread.value.map(({ nick: e, session: t }) => J("workbin.wrote", { name: R(s(e, t)) }))];
+	return n("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function sh({ part: e, order: t, desk: n, onOpen: r }) {
-	let i = `part-${e}`, { value: a } = n.conversations;
-	return j("section", {
-		"aria-labelledby": i,
+function sh({ part: e, order: t, desk: r, onOpen: i }) {
+	let a = `part-${e}`, { value: o } = r.conversations;
+	return n("section", {
+		"aria-labelledby": a,
 		class: e,
-		children: [j("h2", { children: [
-			j("b", {
-				id: i,
+		children: [n("h2", { children: [
+			n("b", {
+				id: a,
 				children: J(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && j("span", { children: J(ih[e]) })
-		] }), j("ul", { children: t[e].map((t) => {
-			let i = a.get(t);
-			return i ? j(th, {
-				one: i,
+			t[e].length > 1 && n("span", { children: J(ih[e]) })
+		] }), n("ul", { children: t[e].map((t) => {
+			let a = o.get(t);
+			return a ? n(th, {
+				one: a,
 				brief: e !== "waiting",
-				isHere: i === n.current.value,
-				onOpen: r
+				isHere: a === r.current.value,
+				onOpen: i
 			}, t) : null;
 		}) })]
 	});
 }
 function ch(e) {
-	let t = W(!1), n = nt(e.order.peek()), r = nt(void 0), { value: i } = e.order;
+	let t = F(!1), n = K(e.order.peek()), r = K(void 0), { value: i } = e.order;
 	n.current = t.value ? _m(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return K(() => a, []), {
+	return o(() => a, []), {
 		order: n.current,
 		onPointer: () => {
 			clearTimeout(r.current), r.current = setTimeout(a, rh), t.value = !0;
@@ -3242,65 +3242,65 @@ function ch(e) {
 // src/desk/list/Status.tsx
 var lh = 2, uh = ({ frame: e }) => e.op === "send" || e.op === "note";
 function dh({ desk: e }) {
-	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${L(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(uh).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, lh);
-	return j(D, { children: [
-		t && j("span", { children: [
-			j("b", { children: n }),
+	let { value: t } = e.own, r = t?.load ?? t?.busy ?? 0, i = t?.work?.map(({ work: e, weight: t }) => `${R(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(uh).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, lh);
+	return n(G, { children: [
+		t && n("span", { children: [
+			n("b", { children: r }),
 			" ",
-			J(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+			J(r === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		r && j("span", {
+		i && n("span", {
 			class: "cut",
-			children: J("status.external", { names: r })
+			children: J("status.external", { names: i })
 		}),
-		a.map(({ queue: e, waiting: t, longest_since: n }) => j("span", { children: [
-			U(e),
+		o.map(({ queue: e, waiting: t, longest_since: r }) => n("span", { children: [
+			P(e),
 			":",
 			" ",
 			t ? J("status.line", {
 				count: t,
-				time: n ? V(ge(n)) : ""
+				time: r ? O(k(r)) : ""
 			}) : J("status.nobody")
 		] }, e)),
-		!x.value && j(D, { children: [i > 0 && j("span", { children: J("status.unsent", { count: i }) }), j("button", {
+		!_.value && n(G, { children: [a > 0 && n("span", { children: J("status.unsent", { count: a }) }), n("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
 			children: J("status.try")
 		})] }),
-		ss.value && Q.value !== "off" && j("span", {
+		os.value && $.value !== "off" && n("span", {
 			class: "mute",
 			children: J("status.mute")
 		})
 	] });
 }
 // src/desk/sheet/Empty.tsx
-function fh({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? lu(e)[0], r = e.board.value?.queues.reduce((e, { waiting: t }) => e + t, 0), [i] = e.offers.value;
-	return i ? j("section", {
+function fh({ desk: t }) {
+	let r = t.own.value?.state === "ready", i = t.order.value.waiting[0] ?? t.workbins.unread.value[0] ?? cu(t)[0], a = t.board.value?.queues.reduce((e, { waiting: t }) => e + t, 0), [o] = t.offers.value;
+	return o ? n("section", {
 		class: "sheet wide",
 		"aria-label": J("empty.title"),
-		children: j("div", {
+		children: n("div", {
 			class: "empty",
 			children: [
-				j(ph, {}),
-				j("h2", { children: to(i, "title.offer") }),
-				j("p", { children: J("empty.offer", { key: Y("accept") }) })
+				n(ph, {}),
+				n("h2", { children: eo(o, "title.offer") }),
+				n("p", { children: J("empty.offer", { key: X("accept") }) })
 			]
 		})
-	}) : j("section", {
+	}) : n("section", {
 		class: "sheet wide",
 		"aria-label": J("empty.title"),
-		children: j("div", {
+		children: n("div", {
 			class: "empty",
 			children: [
-				j(ph, {}),
-				j("h2", { children: r ? J("empty.queued", { count: r }) : J(n || r === void 0 ? "empty.some" : "empty.nobody") }),
-				j("p", { children: J(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && j(A, {
+				n(ph, {}),
+				n("h2", { children: a ? J("empty.queued", { count: a }) : J(i || a === void 0 ? "empty.some" : "empty.nobody") }),
+				n("p", { children: J(r ? "empty.ready" : "empty.notReady") }),
+				!r && t.own.value && n(e, {
 					primary: !0,
 					onClick: () => {
-						ic(), e.go("ready");
+						rc(), t.go("ready");
 					},
 					children: J("own.go")
 				})
@@ -3308,30 +3308,30 @@ function fh({ desk: e }) {
 		})
 	});
 }
-var ph = () => j("svg", {
+var ph = () => n("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		j("path", {
+		n("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		j("path", {
+		n("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		j("path", {
+		n("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		j("path", {
+		n("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		j("path", {
+		n("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
@@ -3357,7 +3357,7 @@ function gh(e, t) {
 // src/desk/followUps/followUps.ts
 var _h = 10, eg = 3e4, tg = class {
 	constructor(e) {
-		this.resource = new ht(() => this.read()), this.entries = N(() => this.resource.data.value?.entries ?? []), this.count = N(() => this.resource.data.value?.count ?? 0), this.hasMore = N(() => !!this.resource.data.value?.cursor), this.pages = 1, this.stopPolling = () => {}, this.unsubscribe = () => {}, this.counted = N(() => e.value?.follow_ups ?? 0);
+		this.resource = new E(() => this.read()), this.entries = z(() => this.resource.data.value?.entries ?? []), this.count = z(() => this.resource.data.value?.count ?? 0), this.hasMore = z(() => !!this.resource.data.value?.cursor), this.pages = 1, this.stopPolling = () => {}, this.unsubscribe = () => {}, this.counted = z(() => e.value?.follow_ups ?? 0);
 	}
 	start() {
 		this.unsubscribe = this.counted.subscribe(() => void this.resource.load()), this.stopPolling = gh(() => void this.resource.load(), eg);
@@ -3383,7 +3383,7 @@ var _h = 10, eg = 3e4, tg = class {
 			cursor: ""
 		};
 		for (let t = this.counted.peek() > 0 ? this.pages : 0; t > 0; --t) {
-			let t = await I("GET /v1/follow-ups", { query: {
+			let t = await U("GET /v1/follow-ups", { query: {
 				cursor: e.cursor,
 				limit: _h
 			} });
@@ -3393,7 +3393,7 @@ var _h = 10, eg = 3e4, tg = class {
 	}
 }, ng = 10, rg = 3e4, ig = [200, 2e3], ag = class {
 	constructor() {
-		this.resource = new ht(() => this.read()), this.listings = N(() => this.resource.data.value ?? []), this.unread = N(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? []), this.colleague = B(""), this.pages = new Map(), this.timers = [], this.stopPolling = () => {};
+		this.resource = new E(() => this.read()), this.listings = z(() => this.resource.data.value ?? []), this.unread = z(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? []), this.colleague = M(""), this.pages = new Map(), this.timers = [], this.stopPolling = () => {};
 	}
 	start() {
 		this.stopPolling = gh(() => void this.resource.load(), rg);
@@ -3417,15 +3417,15 @@ var _h = 10, eg = 3e4, tg = class {
 		this.colleague.value = e, this.resource.load();
 	}
 	async read() {
-		if (!H.peek()?.services.some(sn)) return [];
-		dt.value = (await I("GET /v1/workbins", {})).workbins;
-		let e = dt.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		if (!A.peek()?.services.some(at)) return [];
+		et.value = (await U("GET /v1/workbins", {})).workbins;
+		let e = et.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await I("GET /v1/workbins/{workbin}", {
+			let e = await U("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
@@ -3443,7 +3443,7 @@ var _h = 10, eg = 3e4, tg = class {
 };
 // src/desk/state/board.ts
 async function og(e) {
-	await rt() && e.send({
+	await mn() && e.send({
 		op: "follow",
 		what: "board"
 	});
@@ -3451,23 +3451,23 @@ async function og(e) {
 // src/desk/state/conversation.ts
 var sg = class {
 	constructor(e, t, n) {
-		this.to = B("all"), this.fresh = B(void 0), this.past = B(null), this.dialog = B(null), this.seen = B(0), this.next = io, this.session = e, this.store = t.store, this.model = t.socket.open(e, {
+		this.to = M("all"), this.fresh = M(void 0), this.past = M(null), this.dialog = M(null), this.seen = M(0), this.next = ro, this.session = e, this.store = t.store, this.model = t.socket.open(e, {
 			serverStarts: n,
 			onEvent: (n) => {
 				n.type === "closed" && n.why === "asked" && n.by === void 0 && t.rechecks?.soon(e);
 				let r = n.type === "message_redacted" && n.field ? this.model.eventList : [n];
-				this.next = r.reduce((e, n) => oo(e, n, t.agent), this.next);
+				this.next = r.reduce((e, n) => ao(e, n, t.agent), this.next);
 			}
-		}), this.facts = N(() => this.model.events.value.length ? this.next : io), F(() => {
+		}), this.facts = z(() => this.model.events.value.length ? this.next : ro), I(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = N(() => this.news().length);
+		}), this.unread = z(() => this.news().length);
 	}
 	get name() {
-		return O(this.facts.value.nick, this.session);
+		return s(this.facts.value.nick, this.session);
 	}
 	draft(e) {
 		return pi(this.store, `session.${this.session}.draft.${e}`);
@@ -3492,11 +3492,11 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		return this.model.outbox.value.some(({ frame: t, state: n }) => t.op === e && n !== "refused");
 	}
 	get hasModel() {
-		return tn(this.facts.value.service)?.assist_model === !0;
+		return ot(this.facts.value.service)?.assist_model === !0;
 	}
 	get canPark() {
-		let { value: e } = this.facts, t = tn(e.service);
-		return X(e) && !!(t?.async || t?.leave_message && e.data["system.deferred"]);
+		let { value: e } = this.facts, t = ot(e.service);
+		return Z(e) && !!(t?.async || t?.leave_message && e.data["system.deferred"]);
 	}
 	park(e = {}) {
 		this.request({
@@ -3506,7 +3506,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let t = this.lastShown, n = F(() => {
+		let t = this.lastShown, n = I(() => {
 			this.model.outbox.value;
 			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
 			!a && (i || r.length > 0) || queueMicrotask(() => {
@@ -3530,26 +3530,26 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		this.fresh.value = this.news().at(-1);
 	}
 	news() {
-		let { customer: e, read: t, consults: n } = this.facts.value, r = Math.max(t, this.seen.value), { value: i } = this.model.events, o = [];
+		let { customer: e, read: t, consults: n } = this.facts.value, r = Math.max(t, this.seen.value), { value: i } = this.model.events, a = [];
 		for (let t = i.length - 1; t >= 0; --t) {
-			let s = i[t];
-			if (!s || s.seq <= r) break;
-			let c = n.some(({ consult: e }) => e < s.seq) && s.audience === "staff";
-			(s.type === "attachment_pending" || a(s) !== null && !("attachment" in s)) && (s.by === e || c && !this.model.isMine(s.by)) && o.push(s.seq);
+			let o = i[t];
+			if (!o || o.seq <= r) break;
+			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
+			(o.type === "attachment_pending" || h(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
-		return o;
+		return a;
 	}
 }, cg = 2e3, lg = class {
 	constructor() {
-		this.all = B([]), this.told = new Set();
+		this.all = M([]), this.told = new Set();
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? T.now()
+			heard: t?.heard ?? u.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - T.now() + cg);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - u.now() + cg);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3567,7 +3567,7 @@ async function mg(e) {
 	let t = { session: e.session };
 	try {
 		for (let n = 0, r = 0; n < dg; n += 1) {
-			let { events: n, more: i, next: a } = await I("GET /v1/sessions/{session}/events", {
+			let { events: n, more: i, next: a } = await U("GET /v1/sessions/{session}/events", {
 				path: t,
 				query: {
 					from: r,
@@ -3575,12 +3575,12 @@ async function mg(e) {
 					wait: 0
 				}
 			});
-			if (e instanceof o && e.showStored(n.filter((e) => "masked" in e)), !i) break;
+			if (e instanceof nn && e.showStored(n.filter((e) => "masked" in e)), !i) break;
 			r = a;
 		}
 		return !1;
 	} catch (e) {
-		return e instanceof r && e.code === "session_erased";
+		return e instanceof w && e.code === "session_erased";
 	}
 }
 var hg = class {
@@ -3614,16 +3614,16 @@ function e_(e, t) {
 	}, _g);
 }
 // src/desk/state/view.ts
-var t_ = B(location.hash);
+var t_ = M(location.hash);
 addEventListener("hashchange", () => t_.value = location.hash);
-var n_ = N(() => ["inbox", "contacts"].find((e) => t_.value.split("/")[0] === `#${e}`) ?? ""), r_ = N(() => t_.value.split("/")[1] ?? "");
-function i_() {
+var n_ = z(() => ["inbox", "contacts"].find((e) => t_.value.split("/")[0] === `#${e}`) ?? ""), r_ = z(() => t_.value.split("/")[1] ?? ""), i_ = z(() => t_.value.split("/")[2] ?? "");
+function a_() {
 	n_.peek() && (location.hash = "", t_.value = "");
 }
 // src/desk/state/desk.ts
-var a_ = 10, o_ = 3e3, s_ = 300, c_ = class {
+var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 	constructor(e, t = null) {
-		this.conversations = B(new Map()), this.own = B(null), this.wanted = B(null), this.board = B(null), this.trouble = B(""), this.chosen = B(null), this.current = N(() => n_.value ? null : this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new lg(), this.offers = this.offered.all, this.workbins = new ag(), this.followUps = new tg(this.board), this.preview = B(null), this.newMessage = B(null), this.pulling = B(new Set()), this.since = Date.now(), this.rechecks = new hg(this), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new _t("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new _t("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new rn(e, {
+		this.conversations = M(new Map()), this.own = M(null), this.wanted = M(null), this.board = M(null), this.trouble = M(""), this.chosen = M(null), this.current = z(() => n_.value ? null : this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new lg(), this.offers = this.offered.all, this.workbins = new ag(), this.followUps = new tg(this.board), this.preview = M(null), this.newMessage = M(null), this.pulling = M(new Set()), this.since = Date.now(), this.rechecks = new hg(this), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new en("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new en("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new on(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
@@ -3632,12 +3632,12 @@ var a_ = 10, o_ = 3e3, s_ = 300, c_ = class {
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(F(() => this.tab.set("chosen", this.chosen.value)), F(() => this.keepFinished(this.order.value.finished)), F(() => this.read()), ns.subscribe((e) => void (e && this.rechecks.allFinished())), F(() => {
-			ns.value && nn(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(I(() => this.tab.set("chosen", this.chosen.value)), I(() => this.keepFinished(this.order.value.finished)), I(() => this.read()), ts.subscribe((e) => void (e && this.rechecks.allFinished())), I(() => {
+			ts.value && st(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.only || this.followUps.start(), this.ends.push(this.chosen.subscribe((e) => void (e && rt()))), e_(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.only || this.followUps.start(), this.ends.push(this.chosen.subscribe((e) => void (e && mn()))), e_(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -3645,21 +3645,21 @@ var a_ = 10, o_ = 3e3, s_ = 300, c_ = class {
 		this.workbins.stop(), this.followUps.stop(), this.socket.stop();
 	}
 	time() {
-		return T.now();
+		return u.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > o_;
+		return Date.now() - this.since > s_;
 	}
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
-		gn(() => {
-			t && i_(), this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
+		ut(() => {
+			t && a_(), this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n), e && t && this.rechecks.now(e);
 	}
 	showPreview(e) {
-		gn(() => {
-			i_(), this.choose(null, !1), this.preview.value = e;
+		ut(() => {
+			a_(), this.choose(null, !1), this.preview.value = e;
 		});
 	}
 	isActive(e) {
@@ -3670,12 +3670,12 @@ var a_ = 10, o_ = 3e3, s_ = 300, c_ = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await nr("POST /v1/sessions/{session}/pull", {
+				await l("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: _() }
+					body: { id: se() }
 				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = w(e);
+				this.trouble.value = re(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
@@ -3685,7 +3685,7 @@ var a_ = 10, o_ = 3e3, s_ = 300, c_ = class {
 		this.open(e, !0), this.choose(e);
 	}
 	near(e, t = !1) {
-		let n = $.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = dm.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -3707,22 +3707,22 @@ var a_ = 10, o_ = 3e3, s_ = 300, c_ = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: _(),
+			id: se(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await nr("POST /v1/agents/me/state", { body: n });
+			await l("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof r && (this.trouble.value = u(e.details));
+			e instanceof w && (this.trouble.value = S(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), gn(() => {
+		t.delete(e), ut(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.socket.close(e);
 	}
@@ -3736,7 +3736,7 @@ var a_ = 10, o_ = 3e3, s_ = 300, c_ = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && ns.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), s_));
+		e && ts.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), c_));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
@@ -3745,17 +3745,17 @@ var a_ = 10, o_ = 3e3, s_ = 300, c_ = class {
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
-		let n = F(() => {
+		let n = I(() => {
 			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
 			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
-				n(), r && (this.trouble.value = u(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
+				n(), r && (this.trouble.value = S(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
 	onConnect() {
 		this.since = Date.now(), this.offered.proveAgain(), og(this.socket).then(() => this.workbins.refresh());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), o_);
+		setTimeout(() => this.settle(e), s_);
 	}
 	settle(e) {
 		if (this.socket.state.value === "connected") {
@@ -3775,111 +3775,112 @@ var a_ = 10, o_ = 3e3, s_ = 300, c_ = class {
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, a_));
-		for (let t of e.slice(a_)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, o_));
+		for (let t of e.slice(o_)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
 // src/desk/Page.tsx
-function l_() {
-	let e = se.value?.agent, { value: t } = am, n = R(() => se.value ? new c_(se.value, t) : null, [e, t]);
-	return K(() => {
-		if (!n) return;
-		n.start();
-		let e = t ? void 0 : ac(n);
+function u_() {
+	let e = W.value?.agent, { value: t } = im, r = mt(() => W.value ? new l_(W.value, t) : null, [e, t]);
+	return o(() => {
+		if (!r) return;
+		r.start();
+		let e = t ? void 0 : ic(r);
 		return () => {
-			e?.(), n.stop();
+			e?.(), r.stop();
 		};
-	}, [n]), n ? t ? j(om, {
-		desk: n,
+	}, [r]), r ? t ? n(am, {
+		desk: r,
 		session: t
-	}, t) : j(u_, { desk: n }, e) : j(ut, {});
+	}, t) : n(d_, { desk: r }, e) : n(gt, {});
 }
-function u_({ desk: e }) {
-	let t = W(null), n = W(!1), r = W(null), i = W(!1), a = W(!0), { value: o } = e.current, { value: s } = e.preview, { value: c } = n_, l = R(() => ({
-		showCommands: () => t.value = t.value ? null : pf(e, l),
-		showKeys: () => n.value = !0,
-		showPerson: (e) => i.value = e ?? !i.value
-	}), [e]), u = ft((t) => {
-		e.choose(t), a.value = !1;
+function d_({ desk: e }) {
+	let t = F(null), r = F(!1), i = F(null), a = F(!1), s = F(!0), { value: c } = e.current, { value: l } = e.preview, { value: u } = n_, d = mt(() => ({
+		showCommands: () => t.value = t.value ? null : ff(e, d),
+		showKeys: () => r.value = !0,
+		showPerson: (e) => a.value = e ?? !a.value
+	}), [e]), f = tt((t) => {
+		e.choose(t), s.value = !1;
 	}, [e]);
-	return K(() => {
+	return o(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : _a(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), _f(r, e, l) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ga(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), gf(r, e, d) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), K(() => {
-		i.value = !1, a.value = o === null && s === null;
-	}, [o, s]), j(tt, {
-		page: c,
+	}, [e]), o(() => {
+		a.value = !1, s.value = c === null && l === null;
+	}, [c, l]), n(_e, {
+		page: u,
 		socket: e.socket,
-		status: j(dh, { desk: e }),
-		onKeys: l.showKeys,
-		class: c || a.value ? "desk" : "desk full-width",
+		status: n(dh, { desk: e }),
+		isServing: e.own.value?.state !== "not_ready" || e.own.value.busy > 0 || e.wanted.value === "ready",
+		onKeys: d.showKeys,
+		class: u || s.value ? "desk" : "desk full-width",
 		children: [
-			j("main", {
-				class: a.value && !c ? "shows-list" : "",
+			n("main", {
+				class: s.value && !u ? "shows-list" : "",
 				children: [
-					j(ah, {
+					n(ah, {
 						desk: e,
-						onCommands: l.showCommands,
-						onOpen: u
+						onCommands: d.showCommands,
+						onOpen: f
 					}),
-					c === "inbox" ? j(pl, { desk: e }) : c === "contacts" ? j(ml, { opened: r }) : o ? j("div", {
+					u === "inbox" ? n(fl, { desk: e }) : u === "contacts" ? n(pl, { opened: i }) : c ? n("div", {
 						class: "panel",
-						"data-phase": o.facts.value.phase,
-						"data-session": o.session,
-						children: [j(af, {
+						"data-phase": c.facts.value.phase,
+						"data-session": c.session,
+						children: [n(rf, {
 							desk: e,
-							one: o,
-							onList: () => a.value = !0,
-							onPerson: () => l.showPerson()
-						}), j(rm, {
+							one: c,
+							onList: () => s.value = !0,
+							onPerson: () => d.showPerson()
+						}), n(nm, {
 							desk: e,
-							one: o,
-							isOpen: i.value,
-							onClose: () => i.value = !1
+							one: c,
+							isOpen: a.value,
+							onClose: () => a.value = !1
 						})]
-					}, o.session) : s && "reason" in s ? j(ul, {
+					}, c.session) : l && "reason" in l ? n(ll, {
 						desk: e,
-						entry: s,
+						entry: l,
 						onClose: () => e.choose(e.near(0) ?? null, !1)
-					}, s.session) : s ? j(fl, {
+					}, l.session) : l ? n(dl, {
 						desk: e,
-						entry: s
-					}, s.session) : j(fh, { desk: e }),
-					j(np, { desk: e })
+						entry: l
+					}, l.session) : n(fh, { desk: e }),
+					n(tp, { desk: e })
 				]
 			}),
-			t.value && j(ll, {
+			t.value && n(cl, {
 				all: t.value,
-				customer: o?.name ?? "",
+				customer: c?.name ?? "",
 				onContact: (e) => {
-					e.contact_id === o?.facts.value.link?.contact_id ? l.showPerson(!0) : r.value = e;
+					e.contact_id === c?.facts.value.link?.contact_id ? d.showPerson(!0) : i.value = e;
 				},
 				onClose: () => t.value = null
 			}),
-			r.value && j(oi, {
-				summary: r.value,
-				conversation: o && e.isActive(o.session) ? {
-					session: o.session,
-					name: o.name
+			i.value && n(oi, {
+				summary: i.value,
+				conversation: c && e.isActive(c.session) ? {
+					session: c.session,
+					name: c.name
 				} : void 0,
-				actions: j(fr, {
+				actions: n(ei, {
 					recipient: {
-						name: r.value.names[0] ?? "",
-						identifiers: r.value.identifiers
+						name: i.value.names[0] ?? "",
+						identifiers: i.value.identifiers
 					},
 					onOpen: (t) => {
-						r.value = null, e.newMessage.value = t;
+						i.value = null, e.newMessage.value = t;
 					}
 				}),
-				onOpen: ({ session: e }) => window.open(`${_n("history")}?session=${e}`),
-				onClose: () => r.value = null
+				onOpen: ({ session: e }) => window.open(`${tr("history")}?session=${e}`),
+				onClose: () => i.value = null
 			}),
-			j(tp, { desk: e }),
-			n.value && j(cl, { onClose: () => n.value = !1 })
+			n(ep, { desk: e }),
+			r.value && n(sl, { onClose: () => r.value = !1 })
 		]
 	});
 }
-export { ga as _, op as a, ul as c, pc as d, fc as f, Y as g, ma as h, ap as i, nl as l, ua as m, r_ as n, sp as o, da as p, gh as r, nd as s, l_ as t, gc as u, J as v };
+export { ha as _, ip as a, td as c, fc as d, dc as f, X as g, pa as h, gh as i, tl as l, Y as m, r_ as n, ap as o, ua as p, i_ as r, op as s, u_ as t, hc as u, J as v };

@@ -1,6 +1,6 @@
-import { Fn as e, In as t, Sr as n, Zt as r, ar as i, b as a, gn as o, rr as s, wn as c } from "./shared.js";
-import { f as l, m as u, p as d, t as f } from "./center.js";
-import { n as p } from "./Copy.js";
+import { $t as e, En as t, Ln as n, Rn as r, ar as i, sr as a, vn as o, wr as s, x as c } from "./shared.js";
+import { n as l } from "./Copy.js";
+import { h as u, m as d, p as f, t as p } from "./center.js";
 // src/admin/accounts/i18n.ts
 var m = {
 	"invite.title": "Invite a colleague",
@@ -21,6 +21,9 @@ var m = {
 	"password.none": "Signs in with a company account",
 	"password.temporary": "Not chosen yet",
 	"password.set": "Set",
+	"password.noEmail": "Without an email address, this colleague cannot use “Forgot password?”.",
+	"password.noResets": "“Forgot password?” needs a mail server under Channels, and the address of the staff pages under Account security.",
+	"link.local": "This link opens only on this computer. For other computers, enter the address of the staff pages under Account security, and create a new link.",
 	"link.invite": "Send invitation",
 	"link.reset": "Send reset link",
 	"link.sending": "Creating the link…",
@@ -54,6 +57,9 @@ var m = {
 	"password.none": "Meldet sich mit dem Firmenkonto an",
 	"password.temporary": "Noch nicht gewählt",
 	"password.set": "Festgelegt",
+	"password.noEmail": "Ohne E-Mail-Adresse kann diese Person „Passwort vergessen?“ nicht nutzen.",
+	"password.noResets": "„Passwort vergessen?“ braucht einen Mailserver unter „Kanäle“ und die Adresse der Teamseiten unter „Kontosicherheit“.",
+	"link.local": "Dieser Link funktioniert nur auf diesem Computer. Tragen Sie für andere die Adresse der Teamseiten unter „Kontosicherheit“ ein und erstellen Sie einen neuen Link.",
 	"link.invite": "Einladung senden",
 	"link.reset": "Link zum Zurücksetzen",
 	"link.sending": "Der Link wird erstellt…",
@@ -68,64 +74,63 @@ var m = {
 	"factor.reset": "Zurücksetzen",
 	"factor.resetTitle": "Zweistufige Anmeldung zurücksetzen",
 	"factor.resetExplain": "Dies entfernt die App und die Wiederherstellungscodes von {name} und meldet alle Geräte ab. Vergewissern Sie sich, dass die Bitte wirklich von dieser Person kommt."
-}, g = s(m, { de: async () => ({ default: h }) });
+}, g = i(m, { de: async () => ({ default: h }) }), _ = ({ hostname: e }) => /^(.*\.)?localhost$|^127\.|^\[::1]$/.test(e), v = (e) => o("POST /v1/admin/agents/{agent}/link", {
+	path: { agent: e },
+	body: {
+		staff_url: n.href,
+		language: c()
+	},
+	timeoutMs: p
+});
+async function y(e, i) {
+	let { version: a, entries: o } = await f("accounts"), s = [{
+		section: "agent",
+		name: e,
+		create: !0,
+		set: {
+			...i,
+			temporary_password: !0
+		},
+		password: r() + r()
+	}];
+	!_(n) && !o[0]?.values?.staff_url && s.push({
+		section: "accounts",
+		set: { staff_url: n.href }
+	});
+	let c = {
+		"If-Match": String(a),
+		"Idempotency-Key": r()
+	}, l = await u(t("POST /v1/admin/config/changes", {
+		header: c,
+		body: { edits: s },
+		timeoutMs: p
+	}));
+	d(l.version);
+}
 // src/admin/accounts/LinkResult.tsx
-function _({ link: { agent: e, url: t, expires_at: a, emailed_to: o, email_error: s } }) {
-	let c = new Date(a).toLocaleString(i.value, {
+function b({ link: { agent: t, url: n, expires_at: r, emailed_to: i, email_error: o } }) {
+	let c = new Date(r).toLocaleString(a.value, {
 		dateStyle: "medium",
 		timeStyle: "short"
 	});
-	return r(n, { children: [
-		r("p", {
+	return e(s, { children: [
+		e("p", {
 			role: "status",
-			children: o ? g("link.sent", { name: o }) : g("link.copy", { name: e })
+			children: i ? g("link.sent", { name: i }) : g("link.copy", { name: t })
 		}),
-		s && r("p", {
+		o && e("p", {
 			class: "error-line",
-			children: g("link.failed", { error: s })
+			children: g("link.failed", { error: o })
 		}),
-		r(p, {
-			text: t,
+		e(l, {
+			text: n,
 			label: g("link.label")
 		}),
-		r("p", {
+		_(new URL(n)) && e("p", { children: g("link.local") }),
+		e("p", {
 			class: "soft",
 			children: g("link.expires", { time: c })
 		})
 	] });
 }
-// src/admin/accounts/requests.ts
-var v = (t) => o("POST /v1/admin/agents/{agent}/link", {
-	path: { agent: t },
-	body: {
-		staff_url: e.href,
-		language: a()
-	},
-	timeoutMs: f
-});
-async function y(n, r) {
-	let { version: i, entries: a } = await l("accounts"), o = [{
-		section: "agent",
-		name: n,
-		create: !0,
-		set: {
-			...r,
-			temporary_password: !0
-		},
-		password: t() + t()
-	}];
-	!/^(.*\.)?localhost$|^127\.|^\[::1]$/.test(e.hostname) && !a[0]?.values?.staff_url && o.push({
-		section: "accounts",
-		set: { staff_url: e.href }
-	});
-	let s = {
-		"If-Match": String(i),
-		"Idempotency-Key": t()
-	}, p = await u(c("POST /v1/admin/config/changes", {
-		header: s,
-		body: { edits: o },
-		timeoutMs: f
-	}));
-	d(p.version);
-}
-export { g as i, v as n, _ as r, y as t };
+export { g as i, y as n, v as r, b as t };
