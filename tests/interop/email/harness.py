@@ -41,7 +41,7 @@ announce = "You are in the queue."
 """
 
 # The servers are in process groups of their own, and must be stopped in any case.
-signal.signal(signal.SIGTERM, lambda *_: signal.raise_signal(signal.SIGINT))
+signal.signal(signal.SIGTERM, signal.default_int_handler)
 
 
 def until(what, attempt, seconds=60):
