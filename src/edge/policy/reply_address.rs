@@ -52,8 +52,11 @@ fn replacement(current: &str, stated: &[String], held: &[String]) -> Option<Stri
 
 impl Caller {
     fn emailed_address(&self, summary: &Summary) -> Option<String> {
-        let center = self.shared.center();
-        let applies = center.level >= FOLLOW_UP_LEVEL && center.can_email() && summary.head.channel.is_none();
+        self.typed_address(summary).filter(|_| self.shared.center().can_email())
+    }
+
+    fn typed_address(&self, summary: &Summary) -> Option<String> {
+        let applies = self.shared.center().level >= FOLLOW_UP_LEVEL && summary.head.channel.is_none();
         Session::reply_address(&summary.data, &summary.head.contact)
             .filter(|_| applies)
             .map(str::to_lowercase)
@@ -78,7 +81,8 @@ impl Caller {
         let (added, removed) = (emails(&edit.add_identifiers), emails(&edit.remove_identifiers));
         let session = edit.through.filter(|_| !added.is_empty() || !removed.is_empty())?;
         let (summary, _) = own_summary(&self.shared, self, session).await.ok()?;
-        let current = self.emailed_address(&summary)?;
+        // Also without a mail server, because the new address moves the conversation out of another person's contact.
+        let current = self.typed_address(&summary)?;
         let linked = contact_id_of(&*self.router, session).await.ok()?;
         contact.profile(linked)?;
         let mut held = held_emails(contact, &current);
