@@ -105,10 +105,12 @@ class Node(launcher.Node):
         self.call(f"sessions/{self.add_waiting(n)['session']}/park", body)
 
     def add_agent(self, n):
+        # An agent without a socket is signed out soon, so the conversations are created first.
+        sessions = [self.add_waiting(n)["session"] for _ in range(CAPACITY)]
         body = {"agent": f"a{n}", "password": "holdfast-demo", "device": "bench"}
         token = self.call("sign-in", body, None)["token"]
-        for _ in range(CAPACITY):
-            self.call(f"sessions/{self.add_waiting(n)['session']}/pull", {}, token)
+        for session in sessions:
+            self.call(f"sessions/{session}/pull", {}, token)
 
 
 def repeat(add, count, clients=CLIENTS):
@@ -136,10 +138,10 @@ def measure(node, name, path, requests):
 def fill(node, options, agents):
     repeat(node.add_contact, options.contacts)
     parked = options.conversations * 3 // 10
+    repeat(node.add_agent, agents, clients=2)
     repeat(node.add_follow_up, max(1, options.conversations // 20))
     repeat(lambda n: node.add_parked(n, agents), parked)
     repeat(node.add_waiting, options.conversations - parked - agents * CAPACITY)
-    repeat(node.add_agent, agents, clients=2)
 
 
 def run(node, options):
