@@ -140,6 +140,8 @@ impl<'a> Reader<'a> {
         if let (_, Progress::Waiting { failed_fetches }) = entry {
             *failed_fetches = failed_fetches.saturating_add(1);
         }
+        // While the store fails, a batch takes minutes.
+        self.report_oldest();
         let wanted = if size > EMAIL_BYTES { HEADER_BYTES } else { EMAIL_BYTES + 1 };
         let raw =
             imap.fetch(uid, 0..wanted).await?.ok_or_else(|| unavailable("it did not return an email"))?;

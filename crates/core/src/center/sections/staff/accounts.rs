@@ -28,7 +28,7 @@ pub struct AccountRules {
     /// need it and a mail server to reset their passwords.
     #[key(base_url())]
     pub staff_url: Option<String>,
-    /// One sign-in serves all tabs of a browser until the browser is closed. Otherwise each tab has its own,
+    /// One sign-in serves all tabs of a browser until it is closed. Otherwise each tab has its own,
     /// which ends with the tab; that is safer on shared computers.
     #[key(Flag)]
     pub share_sign_in: bool,
