@@ -87,7 +87,10 @@ pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &A
         // A close frame would only wait behind the unread ones. Boxed to keep idle sockets small.
         () = Box::pin(account.evicted()) => Err(End::Gone),
         done = all => done.map_err(|_| End::Gone),
-        () = shared.runtime.sleep(Duration::from_millis(WRITE_WITHIN)) => Err(End::Resume),
+        () = shared.runtime.sleep(Duration::from_millis(WRITE_WITHIN)) => {
+            crate::edge::http::meter::shed("slow_reader");
+            Err(End::Resume)
+        }
     }
 }
 
