@@ -30,7 +30,8 @@ async function ok(cluster, ...request) {
 }
 
 async function everywhere(cluster, expected, ...request) {
-  for (const node of cluster.nodes) assert.equal((await send(node, ...request)).result, expected, `${request[0]} at ${node.name}`);
+  for (const node of cluster.nodes)
+    assert.equal((await send(node, ...request)).result, expected, `${request[0]} at ${node.name}`);
 }
 
 /** Sends a request several times at once, spread over the nodes, and counts each result. */
@@ -43,7 +44,11 @@ async function race(cluster, times, ...request) {
 
 async function ended(cluster, token) {
   for (const node of cluster.nodes) {
-    await until("the token ends", 15_000, async () => (await send(node, "POST /v1/agents/me/token", {}, token)).result === "token_expired");
+    await until(
+      "the token ends",
+      15_000,
+      async () => (await send(node, "POST /v1/agents/me/token", {}, token)).result === "token_expired",
+    );
   }
 }
 
@@ -53,7 +58,8 @@ function keyOf(url) {
 }
 
 async function invitation(cluster, mail) {
-  const invite = () => ok(cluster, "POST /v1/admin/agents/tim/link", { staff_url: "https://other.example.com", language: "de" }, KEY);
+  const invite = () =>
+    ok(cluster, "POST /v1/admin/agents/tim/link", { staff_url: "https://other.example.com", language: "de" }, KEY);
   const [first, second] = [await invite(), await invite()];
   await nextEmail(mail);
   const { to, subject, url } = await nextEmail(mail);
@@ -132,9 +138,13 @@ test("links and codes work once, at any node, and guesses are limited", async ({
   const replaced = await reset(cluster, mail, await secondFactor(cluster));
   await guesses(cluster, replaced);
   assert.deepEqual(mail.emails, [], "an account gets three reset emails, and other names get none");
-  const recorded = JSON.stringify([await ok(cluster, "GET /v1/admin/audit", undefined, KEY), cluster.nodes.map(({ log }) => log)]);
+  const recorded = JSON.stringify([
+    await ok(cluster, "GET /v1/admin/audit", undefined, KEY),
+    cluster.nodes.map(({ log }) => log),
+  ]);
   for (const action of ["account_link", "second_factor_change", "password+code"]) assert.ok(recorded.includes(action), action);
-  for (const secret of [NEW, replaced.body.secret, replaced.recovery_codes[0], "&key="]) assert.ok(!recorded.includes(secret), secret);
+  for (const secret of [NEW, replaced.body.secret, replaced.recovery_codes[0], "&key="])
+    assert.ok(!recorded.includes(secret), secret);
 });
 
 test("a link that cannot be emailed can be copied, and expires", async ({ startNode }) => {

@@ -46,12 +46,15 @@ async function menu(page, name) {
 /** Reads the pixels of the QR code, as a phone would. */
 async function scan(page) {
   const png = await page.getByRole("img", { name: /^QR.code/i }).screenshot();
-  const [pixels, width, height] = await page.evaluate(async (bytes) => {
-    const image = await createImageBitmap(new Blob([new Uint8Array(bytes)]));
-    const canvas = new OffscreenCanvas(image.width, image.height).getContext("2d");
-    canvas.drawImage(image, 0, 0);
-    return [canvas.getImageData(0, 0, image.width, image.height).data.join(), image.width, image.height];
-  }, [...png]);
+  const [pixels, width, height] = await page.evaluate(
+    async (bytes) => {
+      const image = await createImageBitmap(new Blob([new Uint8Array(bytes)]));
+      const canvas = new OffscreenCanvas(image.width, image.height).getContext("2d");
+      canvas.drawImage(image, 0, 0);
+      return [canvas.getImageData(0, 0, image.width, image.height).data.join(), image.width, image.height];
+    },
+    [...png],
+  );
   return authenticator(jsQR(Uint8ClampedArray.from(pixels.split(",")), width, height).data);
 }
 
@@ -89,7 +92,10 @@ async function addApp({ staff, kim, page }) {
   await review(page, "scan");
   await enter(page, "6-digit code", app());
   const [download] = await Promise.all([page.waitForEvent("download"), activate(page, "Download")]);
-  assert.deepEqual((await readFile(await download.path(), "utf8")).trim().split("\r\n"), await page.locator(".recovery-codes li").allTextContents());
+  assert.deepEqual(
+    (await readFile(await download.path(), "utf8")).trim().split("\r\n"),
+    await page.locator(".recovery-codes li").allTextContents(),
+  );
   await review(page, "recovery");
   await activate(page, "I have saved them");
   await page.getByText("You have 10 recovery codes left").waitFor();
@@ -149,7 +155,11 @@ async function losePhone({ cluster, staff, sue, kim, page }) {
   await kim.connected();
   await page.waitForFunction(() => !sessionStorage.getItem("holdfast.desk.me"));
   const { token } = await page.evaluate(() => JSON.parse(localStorage.getItem("holdfast.desk.me")));
-  await assert.rejects(cluster.ask("staff", "/v1/agents/me", { token: encodeURI(token) }), { status: 401 }, "a token is left on disk");
+  await assert.rejects(
+    cluster.ask("staff", "/v1/agents/me", { token: encodeURI(token) }),
+    { status: 401 },
+    "a token is left on disk",
+  );
   // A browser drops its session cookies when it closes.
   await page.context().clearCookies();
   await page.reload();

@@ -180,7 +180,11 @@ const STEPS = {
     await api.call("POST", `sessions/${first.session}/conclude`, {});
     await ann.go("Inbox");
     await ann.go("All");
-    await ann.list().getByRole("row", { name: /Lena.*Closed/ }).getByRole("button").press("Enter");
+    await ann
+      .list()
+      .getByRole("row", { name: /Lena.*Closed/ })
+      .getByRole("button")
+      .press("Enter");
     await ann.press("Reopen", ann.page);
     await ann.page.getByLabel("Your reply").fill("Did it arrive?");
     await ann.press("Send reply", ann.page);

@@ -15,7 +15,8 @@ const SUMMARY = `Uta asks about gift wrapping. ${MARKUP}`;
 const QUESTION = "Gibt es Geschenkpapier?";
 const FILES = {
   "returns.md": `---\nquestions: [How do I return an item?]\n---\n# Returns\nYou have **30 days**. ${MARKUP}`,
-  "faq.csv": "Title;Text;Internal\nShipping;Pay to DE89 3704 0044 0532 0130 00.;no\nLate returns;Accept an item for 45 days.;yes\n",
+  "faq.csv":
+    "Title;Text;Internal\nShipping;Pay to DE89 3704 0044 0532 0130 00.;no\nLate returns;Accept an item for 45 days.;yes\n",
   "broken.json": "[{",
 };
 const TRANSLATIONS = { [QUESTION]: "Is there gift wrap?", "Yes, write to {{1}}": "Ja, schreiben Sie an {{1}}" };
@@ -91,7 +92,9 @@ async function writeMissingArticle(page, staff) {
 
 test("articles, the answer bot and agent assist", async ({ startNode, person }) => {
   let state = "working";
-  const model = await serve(({ messages }) => ({ working: { choices: [{ message: { content: complete(messages) } }] }, failing: 400 })[state]);
+  const model = await serve(
+    ({ messages }) => ({ working: { choices: [{ message: { content: complete(messages) } }] }, failing: 400 })[state],
+  );
   const node = await startNode(
     `${SHOP}assist = true\nassist_model = "chat"\n[model.chat]\nurl = "${model}"\nmodel = "m"\nanswer_within = "5m"\n` +
       `${account("sue", "admin", "supervisor", "agent")}${account("ann", "agent")}`,
@@ -153,5 +156,8 @@ test("articles, the answer bot and agent assist", async ({ startNode, person }) 
   await press(sue.page, "Compare");
   await press(sue.page, "Restore version 1");
   await shows(sue.page, "3 articles");
-  assert.deepEqual([sue, ann, kim, uta].flatMap(({ errors }) => errors), []);
+  assert.deepEqual(
+    [sue, ann, kim, uta].flatMap(({ errors }) => errors),
+    [],
+  );
 });

@@ -20,7 +20,11 @@ async function publish(cluster, session, text) {
   const headers = { Authorization: `Bearer ${KEY}`, "Content-Type": "application/json" };
   for (const { name, staff } of cluster.nodes) {
     await until(`${name} finds the article`, 30_000, async () => {
-      const response = await fetch(`${staff}/v1/sessions/${session}/assist/articles`, { method: "POST", headers, body: '{"query":"zebra"}' });
+      const response = await fetch(`${staff}/v1/sessions/${session}/assist/articles`, {
+        method: "POST",
+        headers,
+        body: '{"query":"zebra"}',
+      });
       return (await response.json()).articles?.[0]?.text === text;
     });
   }

@@ -331,7 +331,9 @@ class AutomaticMail(unittest.TestCase):
         article = node.directory / "returns.md"
         article.write_text("# Return an item\nYou have 30 days.")
         environment = {"HOLDFAST_KEY": KEY, "HOLDFAST_OPS_URL": node.addresses["ops"]}
-        subprocess.run([BINARY, "knowledge", "import", article], env=environment, check=True, capture_output=True)
+        subprocess.run(
+            [BINARY, "knowledge", "import", article], env=environment, check=True, capture_output=True
+        )
         last = None
         for text, expected in [("Return an item", "1. Return an item"), ("1", "30 days"), ("No", "")]:
             signed = f"Hello,\n\n{text}\n\nKind regards\nKim Lee\nTravel Agent"
@@ -339,7 +341,9 @@ class AutomaticMail(unittest.TestCase):
             message.add_related(LOGO, "image", "gif", disposition="inline")
             message.add_attachment("BEGIN:VCARD", "vcard", filename="kim.vcf")
             deliver(message, mailbox="answers")
-            last = until(expected, lambda: [it for it in customers.emails("kim") if expected in text_of(it)])[0]
+            last = until(expected, lambda: [it for it in customers.emails("kim") if expected in text_of(it)])[
+                0
+            ]
         node.wait(node.session("kim"), type="queued")
         self.assertNotRegex(json.dumps(node.events(node.session("kim"))), "more detail|could not accept")
 

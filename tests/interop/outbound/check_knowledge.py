@@ -79,5 +79,7 @@ with (
         listed = request(f"{node.addresses['staff']}/v1/knowledge/articles", token=KEY)["articles"]
         assert [article["id"] for article in listed if article["embedding_failed"]] == ["overlong"]
     evaluate = [BINARY, "knowledge", "eval", "questions.csv", "--articles", ARTICLES, "--min-top3", "100"]
-    subprocess.run([*evaluate, "--threshold", "30", "--embeddings-url", search, "--chat-url", chat], **options)
+    subprocess.run(
+        [*evaluate, "--threshold", "30", "--embeddings-url", search, "--chat-url", chat], **options
+    )
 print("knowledge: found an article by meaning, reported an overlong one, and used the chat model")

@@ -18,7 +18,9 @@ def tour(documents):
 
 def link(staff):
     staff.request("POST /v1/sign-in/forgot-password", None, 204, json={"agent": "ann"})
-    created = staff.request("POST /v1/admin/agents/ann/link", KEY, json={"staff_url": "https://example.com"}).json()
+    created = staff.request(
+        "POST /v1/admin/agents/ann/link", KEY, json={"staff_url": "https://example.com"}
+    ).json()
     assert created["emailed_to"] is None
     key = dict(parse_qsl(urlsplit(created["url"]).fragment))
     key["expires"] = int(key["expires"])
