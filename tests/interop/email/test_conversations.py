@@ -341,9 +341,11 @@ class AutomaticMail(unittest.TestCase):
             message.add_related(LOGO, "image", "gif", disposition="inline")
             message.add_attachment("BEGIN:VCARD", "vcard", filename="kim.vcf")
             deliver(message, mailbox="answers")
-            last = until(expected, lambda: [it for it in customers.emails("kim") if expected in text_of(it)])[
-                0
-            ]
+
+            def replies(part=expected):
+                return [it for it in customers.emails("kim") if part in text_of(it)]
+
+            last = until(expected, replies)[0]
         node.wait(node.session("kim"), type="queued")
         self.assertNotRegex(json.dumps(node.events(node.session("kim"))), "more detail|could not accept")
 

@@ -73,13 +73,15 @@ with (
     Path(folder, "overlong.md").write_text("?!" * 400)
     with launcher.Node([BINARY], folder) as node:
         environment = launcher.environment({"HOLDFAST_KEY": KEY, "HOLDFAST_OPS_URL": node.addresses["ops"]})
-        options = {"cwd": folder, "env": environment, "check": True, "stdout": subprocess.DEVNULL}
-        subprocess.run([BINARY, "knowledge", "import", ARTICLES, "overlong.md"], **options)
+        options = {"cwd": folder, "env": environment, "stdout": subprocess.DEVNULL}
+        subprocess.run([BINARY, "knowledge", "import", ARTICLES, "overlong.md"], check=True, **options)
         converse(node.addresses)
         listed = request(f"{node.addresses['staff']}/v1/knowledge/articles", token=KEY)["articles"]
         assert [article["id"] for article in listed if article["embedding_failed"]] == ["overlong"]
     evaluate = [BINARY, "knowledge", "eval", "questions.csv", "--articles", ARTICLES, "--min-top3", "100"]
     subprocess.run(
-        [*evaluate, "--threshold", "30", "--embeddings-url", search, "--chat-url", chat], **options
+        [*evaluate, "--threshold", "30", "--embeddings-url", search, "--chat-url", chat],
+        check=True,
+        **options,
     )
 print("knowledge: found an article by meaning, reported an overlong one, and used the chat model")

@@ -79,9 +79,12 @@ async fn editing_or_choosing_the_contact_corrects_a_typo_but_not_a_second_addres
     let path = format!("/v1/contacts/{0}?through={0}", customer.session);
     let version = sue.ask("GET", &path).send().await.good()["version"].to_string();
     let edit = json!({"add_identifiers": identifiers(RIGHT), "remove_identifiers": identifiers(TYPO)});
-    let written = sue.ask("PATCH", &path).header("If-Match", &version).json(&edit).send().await.good();
+    sue.ask("PATCH", &path).header("If-Match", &version).json(&edit).send().await.good();
     assert_eq!(corrected(&node, &customer).await.as_deref(), Some(RIGHT));
-    for (given, expected) in [("alcie@example.com", Some(RIGHT)), ("alice@work.example.org", None)] {
+    let body = json!({"identifiers": identifiers("dora@example.com")});
+    let written = post(&sue, &leave_message(&node, "d@example.org").await, "identify", body).await;
+    for (given, expected) in [("droa@example.com", Some("dora@example.com")), ("dora@work.example.org", None)]
+    {
         let other = leave_message(&node, given).await;
         post(&sue, &other, "identify", json!({"contact_id": written["contact_id"]})).await;
         assert_eq!(corrected(&node, &other).await.as_deref(), expected);
