@@ -48,3 +48,9 @@ def follow_up(public, staff):
     public.request(f"POST /v1/sessions/{first}/follow-up", customers[0]["token"], 201)
     staff.request(f"POST /v1/follow-ups/{second}/dismiss", KEY, 204)
     staff.request(f"GET /v1/sessions/{second}/events?from=0", KEY)
+    staff.request("GET /v1/inbox?view=all", KEY)
+    staff.request(f"GET /v1/inbox/{second}", KEY)
+    staff.request("GET /v1/contacts/directory", KEY)
+    supervisor = staff.request("POST /v1/sign-in", json=credentials | {"agent": "sue"}).json()["token"]
+    staff.request(f"GET /v1/records/{second}/reach", supervisor)
+    staff.request(f"POST /v1/records/{second}/reopen", supervisor, 201, json={"text": "Did it arrive?"})
