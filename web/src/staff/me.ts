@@ -17,7 +17,7 @@ import {
 
 export { browserStore, type Me, staffStore } from "./storage.ts";
 
-/** A tab that follows a link or is in the middle of a sign-in must finish that, whoever else is signed in. */
+/** A tab that follows a link or is in the middle of a sign-in must finish that, even if another user is signed in. */
 const isSigningIn = () => signInStep.peek() !== null || isReturning();
 
 /** Null: nobody is signed in. */

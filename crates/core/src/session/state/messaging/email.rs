@@ -130,7 +130,7 @@ impl Session {
             return Some(Err(if self.has_pending_attachments() { busy } else { Refusal::NoMessage }));
         }
         let party = self.emailed_party().filter(|_| event.facts.contains_key(email::RESUMES))?;
-        // Whoever got the email at a mistyped address must not write or bounce after its correction.
+        // The recipient at a mistyped address must not write or bounce after its correction.
         let belongs = if let ChannelEventKind::Receipt(bounce) = &event.kind {
             bounce.correlation.is_some_and(|sent| sent.seq == self.last_emailed())
         } else {
