@@ -62,6 +62,8 @@ pub enum ContactChange {
     /// Without `until`, the block was lifted. `visitor` is a hash of whom it applies to.
     #[store(6)]
     Blocked { #[store(8)] unit: String, #[store(9)] visitor: String, #[store(10)] until: Option<Time> },
+    /// The address for replies changed. The log has no addresses, so a restore only stops using the old one.
+    #[store(7)] Readdressed { #[store(7)] session: SessionId },
 }
 
 /// A successful compare-and-set, or a stored article.

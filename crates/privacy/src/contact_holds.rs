@@ -70,6 +70,7 @@ impl ContactHolds {
             | Change::AddNoteThrough { .. }
             | Change::Merge { .. }
             | Change::AddItem { .. }
+            | Change::ReplyAddress { .. }
             | Change::Block { .. } => false,
         })
     }

@@ -32,7 +32,7 @@ async fn events(
 ) -> Result<Response, Problem> {
     let reader =
         Reader { who: caller.who(), session: caller.session, until: Some(caller.expires), staff: false };
-    stream::events(shared.0, reader, &headers, &params).await
+    stream::events_for(shared.0, reader, caller.recipient, &headers, &params).await
 }
 
 /// Get the transcript visible to the customer

@@ -16,9 +16,9 @@ use crate::json::errors::{Code, Problem};
 use crate::json::push::{PushRegistration, ResumeLink};
 use crate::json::responses::Entered;
 use crate::json::time::Moment;
-use crate::session::Refusal;
 use crate::session::event::{Actor, DeliveryTarget, RemoveDeliveryTarget, TargetKind, TargetRemoval};
 use crate::session::input::{Act, ActRequest};
+use crate::session::{PUSH_RECIPIENT, Refusal};
 use crate::shard::api::{Principal, RequestError};
 use crate::types::{PartyId, SessionId};
 
@@ -44,7 +44,8 @@ async fn register_device(
     Device(device): Device,
     Body(body): Body<PushRegistration>,
 ) -> Result<StatusCode, Problem> {
-    let target = push_target(&shared, caller.party, device, body)?;
+    let mut target = push_target(&shared, caller.party, device, body)?;
+    target.details.extend(caller.recipient.map(|it| (PUSH_RECIPIENT.to_owned(), it.address.to_string())));
     ask(&shared, caller.session, caller.party, Act::AddDeliveryTarget(Box::new(target))).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -35,6 +35,7 @@ async fn socket(
         only: Some(caller.session),
         agent: None,
         grant: None,
+        recipient: caller.recipient.map(Box::new),
         expires: Some(caller.expires),
     };
     Ok(accept(upgrade, shared.0, move |socket, shared| serve(Box::new(socket), shared, peer, from)))

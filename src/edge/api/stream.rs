@@ -11,6 +11,7 @@ use futures_util::stream::{self, Stream};
 
 use crate::edge::ApiState;
 use crate::edge::auth::access::expiry;
+use crate::edge::auth::links::Recipient;
 use crate::edge::http::unread::{self, Charge};
 use crate::edge::http::{Params, wants_stream};
 use crate::edge::live::follow::{Follower, News};
@@ -43,13 +44,27 @@ pub async fn events(
     headers: &HeaderMap,
     params: &Params,
 ) -> Result<Response, Problem> {
+    events_for(shared, reader, None, headers, params).await
+}
+
+/// Like [`events`], for a reader who may have come by an emailed link.
+pub(super) async fn events_for(
+    shared: Arc<ApiState>,
+    reader: Reader,
+    recipient: Option<Recipient>,
+    headers: &HeaderMap,
+    params: &Params,
+) -> Result<Response, Problem> {
     if wants_stream(headers) {
         let from = last_event_id(headers)?.map_or_else(|| params.from(), Ok)?;
-        return Ok(sse(shared, reader, from, max_duration(headers)));
+        return Ok(sse(shared, reader, recipient, from, max_duration(headers)));
     }
     let limit = params.number("limit")?.unwrap_or(PAGE_EVENTS).clamp(1, PAGE_EVENTS);
     let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
     let page = paging::fit(poll(&shared, &reader, params.from()?, limit, wait).await?);
+    if let Some(recipient) = recipient {
+        recipient.check(&shared).await?;
+    }
     let resume = shared.streams.requests.is_draining().then_some(Resume { within_ms: GOODBYE_WITHIN });
     Ok(Json(PageJson::new(&page, reader.staff, resume)).into_response())
 }
@@ -118,12 +133,18 @@ async fn next_events(follower: &mut Follower) -> Result<Vec<Arc<Event>>, Request
     }
 }
 
-fn sse(shared: Arc<ApiState>, reader: Reader, from: Seq, max_duration: Option<Duration>) -> Response {
+fn sse(
+    shared: Arc<ApiState>,
+    reader: Reader,
+    recipient: Option<Recipient>,
+    from: Seq,
+    max_duration: Option<Duration>,
+) -> Response {
     let follower = Follower::new(Arc::clone(&shared), reader.who, reader.session, from);
     let turn = Some(shared.runtime.random());
     let deadline =
         max_duration.map_or_else(|| Box::pin(std::future::pending()) as _, |wait| shared.runtime.sleep(wait));
-    let events = frames((shared, follower, turn, deadline), reader.until, reader.staff);
+    let events = frames((shared, follower, turn, deadline), reader.until, recipient, reader.staff);
     let alive = KeepAlive::new().interval(Duration::from_secs(15)).text("alive");
     let mut response = Sse::new(events).keep_alive(alive).into_response();
     // Proxies that buffer would hold events back.
@@ -140,7 +161,12 @@ type Queued = (SseEvent, Charge);
 type Source = (Arc<ApiState>, Follower, Option<u128>, Wait<()>);
 
 /// Each step yields a burst of frames; the last one yields `ended` or `refused`.
-fn frames(source: Source, until: Option<Time>, staff: bool) -> impl Stream<Item = Frame> {
+fn frames(
+    source: Source,
+    until: Option<Time>,
+    recipient: Option<Recipient>,
+    staff: bool,
+) -> impl Stream<Item = Frame> {
     use futures_util::StreamExt as _;
     stream::unfold(Some(source), move |state| async move {
         let (shared, mut follower, turn, mut deadline) = state?;
@@ -156,6 +182,12 @@ fn frames(source: Source, until: Option<Time>, staff: bool) -> impl Stream<Item 
             () = &mut deadline => return Some((vec![ended(true)], None)),
             news = follower.next() => news,
         };
+        if let Some(recipient) =
+            recipient.filter(|_| matches!(news, Ok(News::Events(_) | News::Typing { .. })))
+            && let Err(problem) = Box::pin(recipient.check(&shared)).await
+        {
+            return Some((vec![refused(&problem)], None));
+        }
         let proceed = |burst, follower| Some((burst, Some((shared, follower, turn, deadline))));
         match news {
             Ok(News::Events(events)) => {

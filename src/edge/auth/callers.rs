@@ -8,6 +8,7 @@ use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::request::Parts;
 
 use super::access::{Grant, Holder};
+use super::links::Recipient;
 use super::token::Claim;
 use super::{bearer, keys};
 use crate::center::{Agent, Center, StaffRole};
@@ -39,6 +40,8 @@ pub struct Customer {
     pub expires: Time,
     /// Whether the token came from a resume link, which opens only this conversation.
     pub is_resumed: bool,
+    /// Set if that link was emailed.
+    pub recipient: Option<Recipient>,
 }
 
 impl Customer {
@@ -66,12 +69,11 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
         if session != path {
             return Err(Code::WrongSession.into());
         }
-        let customer = Self { session, party, expires, is_resumed };
+        let mut customer = Self { session, party, expires, is_resumed, recipient: None };
         if let Claim::Emailed { address, .. } = claim {
-            super::links::check_recipient(
-                &shared.sessions().summary(customer.who(), session).await?,
-                address,
-            )?;
+            let recipient = Recipient { session, party, address };
+            recipient.check(shared).await?;
+            customer.recipient = Some(recipient);
         }
         Ok(customer)
     }

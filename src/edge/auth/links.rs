@@ -1,10 +1,12 @@
-//! Signs the tokens of links in outbound messages.
+//! Signs and checks the tokens of links in outbound messages.
 
 use super::token::{Claim, Signer};
-use crate::json::errors::Code;
+use crate::edge::ApiState;
+use crate::json::errors::{Code, Problem};
 use crate::outbound::link::Link;
-use crate::shard::api::Summary;
-use crate::types::Time;
+use crate::session::event::Actor;
+use crate::shard::api::{Principal, Summary};
+use crate::types::{PartyId, SessionId, Time};
 
 /// See [`SealLink`](crate::outbound::link::SealLink).
 #[must_use]
@@ -17,11 +19,25 @@ pub fn seal(secret: &[u8; 32], link: Link, expires: Time) -> String {
     Signer::new(secret).seal(&claim, expires)
 }
 
-/// Rejects a token that was emailed to an address which has since been replaced.
-pub(in crate::edge) fn check_recipient(summary: &Summary, address: u64) -> Result<(), Code> {
-    if summary.address_hash.is_none_or(|current| current == address) {
-        Ok(())
-    } else {
-        Err(Code::TokenExpired)
+/// The holder of a link that was emailed. Their access ends when the conversation's address changes.
+#[derive(Clone, Copy, Debug)]
+pub struct Recipient {
+    pub(in crate::edge) session: SessionId,
+    pub(in crate::edge) party: PartyId,
+    /// The hash of the address.
+    pub(in crate::edge) address: u64,
+}
+
+impl Recipient {
+    /// A stream calls this after it has got events and before it sends them, so none passes after a change.
+    pub(in crate::edge) async fn check(self, shared: &ApiState) -> Result<(), Problem> {
+        let who = Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new() };
+        let summary = shared.sessions().summary(who, self.session).await?;
+        Ok(check_recipient(&summary, self.address)?)
     }
+}
+
+/// Rejects a token that was emailed to an address which has since been replaced or removed.
+pub(in crate::edge) fn check_recipient(summary: &Summary, address: u64) -> Result<(), Code> {
+    if summary.address_hash == Some(address) { Ok(()) } else { Err(Code::TokenExpired) }
 }

@@ -22,9 +22,11 @@ use crate::edge::ApiState;
 use crate::edge::auth::access::{Grant, Lapse};
 use crate::edge::auth::callers::Renewal;
 use crate::edge::auth::callers::actor_name;
+use crate::edge::auth::links::Recipient;
 use crate::edge::http::meter::{Sent, Socket as Counted};
 use crate::edge::staff::admin::audit::{EVENTS_READ, Event, Outcome};
 use crate::edge::staff::sign_in::issue_token;
+use crate::json::errors::Code;
 use crate::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
 use crate::limits::{
     CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, PING_EVERY, SILENT_AFTER,
@@ -47,6 +49,8 @@ pub struct Peer {
     pub agent: Option<Box<AtWork>>,
     /// The rights that staff connected with.
     pub grant: Option<Box<Grant>>,
+    /// Set for a customer who came by an emailed link.
+    pub recipient: Option<Box<Recipient>>,
     /// Until when the token is good.
     pub expires: Option<Time>,
 }
@@ -271,6 +275,11 @@ impl Connection {
 
     /// What was rendered before an end is still written: it is a prefix of the truth.
     async fn write(&mut self, socket: &mut WebSocket) -> Result<(), End> {
+        if let Some(recipient) = self.peer.recipient.as_deref().filter(|_| !self.out.frames.is_empty()) {
+            // Boxed to keep idle sockets small.
+            let checked = Box::pin(recipient.check(&self.shared)).await;
+            checked.map_err(|it| if it.code == Code::TokenExpired { End::Token } else { End::Resume })?;
+        }
         let written = socket::write(socket, &mut self.out.frames, &self.shared).await;
         self.out.shrink();
         written

@@ -54,6 +54,9 @@ impl ContactLog<'_> {
                 let profile = reader.link(session).await?.map_or(survivor, |link| link.contact);
                 return Ok(vec![(profile, ContactChange::Linked { session })]);
             }
+            Change::ReplyAddress { conversation, .. } => {
+                return Ok(vec![(survivor, ContactChange::Readdressed { session: conversation.session })]);
+            }
             Change::Edit { edit, .. } if removes(edit) => ContactChange::Removed {
                 attributes: edit.remove.clone(),
                 identifiers: edit.remove_identifiers.iter().map(|one| self.hash(one, &one.scope)).collect(),
@@ -97,6 +100,14 @@ impl ContactLog<'_> {
         let change = match (logged, found) {
             (ContactChange::Linked { session }, found) => {
                 return self.link(*session, found.map(|_| id)).await;
+            }
+            (ContactChange::Readdressed { session }, _) => {
+                let reader = self.router.contacts();
+                let (head, link) = reader.head_and_link(*session).await.map_err(unavailable)?;
+                let Some(head) = head.filter(|_| link.is_some_and(|it| it.reply_address.is_none())) else {
+                    return Ok(());
+                };
+                Change::ReplyAddress { conversation: reader.conversation(&head), address: String::new() }
             }
             (_, None) => return Ok(()),
             (ContactChange::Removed { attributes, identifiers, tags }, Some(contact)) => {

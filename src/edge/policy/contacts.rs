@@ -358,16 +358,16 @@ impl ContactUser {
             }
             None => (None, None),
         };
-        let (head, address) =
-            (&summary.head, self.staff.address_after_link(summary, &identifiers, held.as_ref()));
+        let head = &summary.head;
         let conversation = supplied_by(&*self.router.journals(), &self.router.contacts(), head)
             .await
             .map_err(|_| Code::Unknown)?;
-        let written = self.change(id.clone(), Change::Relink { conversation, contact, identifiers }).await?;
+        let change = Change::Relink { conversation, contact, identifiers: identifiers.clone() };
+        let written = self.change(id.clone(), change).await?;
         if let Some(link) = written.link.clone().filter(|_| head.state != RecordState::Closed) {
             notify_session(&self.shared, head.id, link).await?;
         }
-        self.staff.redirect_replies(&id, address).await;
+        self.staff.redirect_after_link(&id, summary, &identifiers, held.as_ref()).await?;
         Ok(written)
     }
 }

@@ -52,7 +52,7 @@ impl Caller {
         };
         let (who, agent) = (self.acting(Permission::Connect)?, self.agent().ok().map(at_work));
         let grant = Some(Box::new(self.grant.clone().without_expiry()));
-        Ok(Peer { who, only: None, agent, grant, expires: self.expires })
+        Ok(Peer { who, only: None, agent, grant, recipient: None, expires: self.expires })
     }
 
     /// A group workbin belongs to everyone in its unit.

@@ -17,8 +17,7 @@ pub(super) use self::credentials::Credentials;
 use super::Shared;
 use super::link::Link;
 use crate::center::messaging::{Push, PushContent};
-use crate::session::event::{DeliveryReason, FOLLOW_UP_LEVEL, TargetKind};
-use crate::shard::api::address_hash;
+use crate::session::event::{DeliveryReason, FOLLOW_UP_LEVEL};
 use crate::shard::api::messaging::delivery::{Attempt, Notification, Outcome};
 
 /// Time for one attempt, including a request for an access token.
@@ -35,10 +34,9 @@ pub fn vapid_key(private: &str) -> Option<String> {
 /// The chat page's address relative to the public URL, with a token that opens the conversation.
 pub(super) fn resume_path(shared: &Shared, attempt: &Attempt, notification: &Notification) -> String {
     let (session, party, target) = (attempt.session, unread::customer(notification), &notification.target);
-    let link = if target.kind == TargetKind::Email && attempt.center.level >= FOLLOW_UP_LEVEL {
-        Link::Emailed(session, party, address_hash(session, &target.address))
-    } else {
-        Link::Resume(session, party)
+    let link = match target.recipient(session).filter(|_| attempt.center.level >= FOLLOW_UP_LEVEL) {
+        Some(address) => Link::Emailed(session, party, address),
+        None => Link::Resume(session, party),
     };
     let token = (shared.seal)(&notification.secret, link, shared.runtime.now().plus(RESUME_LINK));
     format!("{}&resume={token}", page_path(attempt, notification))

@@ -45,14 +45,14 @@ impl Received {
 
 /// Accepts everything, except that it responds once with each scripted status.
 #[derive(Clone, Default)]
-struct Receiver {
+pub(super) struct Receiver {
     host: String,
     received: Arc<Mutex<Vec<Received>>>,
     script: Arc<Mutex<Vec<(&'static str, StatusCode)>>>,
 }
 
 impl Receiver {
-    async fn start() -> Self {
+    pub(super) async fn start() -> Self {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let receiver =
             Self { host: listener.local_addr().expect("an address").to_string(), ..Self::default() };
@@ -77,19 +77,23 @@ impl Receiver {
         self.received.lock().iter().filter(|request| request.path.starts_with(prefix)).cloned().collect()
     }
 
+    pub(super) fn count(&self, prefix: &str) -> usize {
+        self.requests(prefix).len()
+    }
+
     async fn request(&self, prefix: &str, index: usize) -> Received {
         until(prefix, || std::future::ready(self.requests(prefix).into_iter().nth(index))).await
     }
 
     /// A browser's registration with this path at the receiver.
-    fn subscription(&self, path: &str) -> Value {
+    pub(super) fn subscription(&self, path: &str) -> Value {
         let p256dh = URL_SAFE_NO_PAD.encode(ec_key().public_key_raw());
         let keys = json!({ "p256dh": p256dh, "auth": URL_SAFE_NO_PAD.encode([1; 16]) });
         let endpoint = format!("http://{}{path}", self.host);
         json!({ "kind": "web", "endpoint": endpoint, "expirationTime": null, "keys": keys })
     }
 
-    fn web_table(&self, key: &rcgen::KeyPair) -> String {
+    pub(super) fn web_table(&self, key: &rcgen::KeyPair) -> String {
         let (key, host) = (key.serialize_pem(), &self.host);
         format!("[push.web]\nkey = {key:?}\nsubject = \"mailto:ops@example.com\"\nhosts = [\"{host}\"]\n")
     }
@@ -114,7 +118,7 @@ impl Receiver {
     }
 }
 
-fn ec_key() -> rcgen::KeyPair {
+pub(super) fn ec_key() -> rcgen::KeyPair {
     rcgen::KeyPair::generate().expect("a P-256 key")
 }
 
@@ -122,7 +126,7 @@ async fn start(tables: &str) -> Node {
     Plan::new().center(&format!("{}{SERVICE}{tables}", center())).start().await
 }
 
-async fn register(customer: &Customer, device: &str, body: &Value) -> Answer {
+pub(super) async fn register(customer: &Customer, device: &str, body: &Value) -> Answer {
     customer.ask("PUT", &format!("/push/{device}")).json(body).send().await
 }
 

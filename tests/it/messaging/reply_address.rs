@@ -3,11 +3,12 @@
 use serde_json::{Value, json};
 
 use super::leave_message::{PUBLIC_URL, TABLES};
-use super::push::{reply, wait_for};
+use super::push::{Receiver, ec_key, register, reply, wait_for};
 use super::resume::{Email, resume};
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::customer::texts;
 use crate::support::node::{Plan, center};
+use crate::support::socket::Next;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -15,10 +16,14 @@ const RIGHT: &str = "alice@example.com";
 const TYPO: &str = "alise@example.com";
 
 async fn start() -> (Node, SmtpServer, Agent) {
+    start_with("").await
+}
+
+async fn start_with(tables: &str) -> (Node, SmtpServer, Agent) {
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
     let mail =
         format!("[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\nfrom = 'chat@example.com'\n", smtp.port);
-    let node = Plan::new().center(&format!("{}{TABLES}{mail}{PUBLIC_URL}", center())).start().await;
+    let node = Plan::new().center(&format!("{}{TABLES}{mail}{PUBLIC_URL}{tables}", center())).start().await;
     let sue = Agent::sign_in(&node, "sue").await;
     (node, smtp, sue)
 }
@@ -72,6 +77,78 @@ async fn identifying_redirects_replies_and_revokes_emailed_links() {
     customer.ask("GET", "").send().await.good();
 }
 
+/// Leaves a message, and opens the link in the emailed answer as its wrong recipient.
+async fn misdirected(node: &Node, smtp: &SmtpServer, address: &str) -> (Customer, Customer) {
+    let customer = leave_message(node, address).await;
+    wait_for(node, &customer.session, "away", 1).await;
+    reply(node, &customer.session, json!({"text": "First answer"})).await;
+    let email = Email::parse(&smtp.first_message().await);
+    wait_for(node, &customer.session, "delivery_recorded", 1).await;
+    let entered = resume(node, &customer.session, email.token("resume")).await.good();
+    let token = entered["token"].as_str().expect("a token");
+    let other = Customer::known(node, &customer.session, customer.party, token);
+    (customer, other)
+}
+
+async fn edit_contact(agent: &Agent, customer: &Customer, edit: Value) {
+    let path = format!("/v1/contacts/{}", customer.session);
+    let version = agent.ask("GET", &path).send().await.good()["version"].to_string();
+    agent.ask("PATCH", &path).header("If-Match", &version).json(&edit).send().await.good();
+}
+
+#[tokio::test]
+async fn a_correction_ends_what_the_wrong_recipient_has_opened() {
+    let receiver = Receiver::start().await;
+    let (node, smtp, sue) = start_with(&receiver.web_table(&ec_key())).await;
+    let (customer, other) = misdirected(&node, &smtp, TYPO).await;
+    let mut socket = other.socket(0).await.expect("a socket");
+    socket.message("First answer").await;
+    wait_for(&node, &customer.session, "back", 1).await;
+    assert_eq!(register(&other, "other", &receiver.subscription("/other")).await.status, 204);
+    assert_eq!(register(&customer, "own", &receiver.subscription("/own")).await.status, 204);
+    let mut stream = other.ask("GET", "/events").header("accept", "text/event-stream").open().await;
+
+    post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
+    let mut seen = String::new();
+    while let Next::Frame(frame) = socket.next().await {
+        seen += &frame.to_string();
+    }
+    while !seen.contains("token_expired") {
+        seen += &String::from_utf8_lossy(&stream.part().await);
+    }
+    assert!(!seen.contains(RIGHT), "{seen}");
+    until("the customer's absence", || async {
+        let events = wait_for(&node, &customer.session, "away", 1).await;
+        let last = events.iter().rfind(|event| event["type"] == "away" || event["type"] == "back")?;
+        (last["type"] == "away").then_some(())
+    })
+    .await;
+    let before = (receiver.count("/own"), receiver.count("/other"));
+    reply(&node, &customer.session, json!({"text": "Second answer"})).await;
+    post(&sue, &customer, "close", json!({})).await;
+    wait_for(&node, &customer.session, "stopped", 1).await;
+    assert!(receiver.count("/own") > before.0);
+    assert_eq!(receiver.count("/other"), before.1);
+}
+
+#[tokio::test]
+async fn removing_an_address_revokes_its_links_before_and_after_the_close() {
+    for is_closed in [false, true] {
+        let (node, smtp, sue) = start().await;
+        let (customer, other) = misdirected(&node, &smtp, "vera@example.org").await;
+        if is_closed {
+            post(&sue, &customer, "close", json!({})).await;
+            wait_for(&node, &customer.session, "stopped", 1).await;
+        }
+        let address = identifiers("vera@example.org");
+        edit_contact(&sue, &customer, json!({"remove_identifiers": address})).await;
+        assert_eq!(other.ask("GET", "/transcript").send().await.code(), "token_expired");
+        customer.ask("GET", "/transcript").send().await.good();
+        edit_contact(&sue, &customer, json!({"add_identifiers": address})).await;
+        other.ask("GET", "/transcript").send().await.good();
+    }
+}
+
 #[tokio::test]
 async fn editing_or_choosing_the_contact_corrects_a_typo_but_not_a_second_address() {
     let (node, _smtp, sue) = start().await;
@@ -100,7 +177,7 @@ async fn editing_or_choosing_the_contact_corrects_a_typo_but_not_a_second_addres
 #[tokio::test]
 async fn a_follow_up_goes_to_the_address_that_was_corrected_after_the_close() {
     let (node, smtp, sue) = start().await;
-    let customer = leave_message(&node, TYPO).await;
+    let customer = leave_message(&node, "vera@example.org").await;
     post(&sue, &customer, "close", json!({})).await;
     wait_for(&node, &customer.session, "stopped", 1).await;
     post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;

@@ -26,6 +26,7 @@ pub mod disclosure;
 pub mod edit;
 mod identifier;
 pub mod import;
+mod joiners;
 pub mod limits;
 pub mod matching;
 pub mod merge;

@@ -248,7 +248,7 @@ fn remember(requests: &mut Vec<Applied>, request: Applied, limit: usize) {
 }
 
 /// The link from a conversation to its contact, stored beside the record's head.
-#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct Link {
     /// The profile that was selected, which may since have been merged into another.
     #[store(1)]
@@ -271,13 +271,25 @@ pub struct Link {
     /// The profile from which the conversation was first moved.
     #[store(7, level = 4)]
     pub first: Option<ContactId>,
+    /// The email address that staff gave the conversation after it had stopped; empty if they removed its address.
+    #[store(8, level = 4)]
+    pub reply_address: Option<String>,
 }
 
 impl Link {
     /// A link that is not stored yet.
     #[must_use]
     pub const fn new(contact: ContactId, verified: bool, decided: u128) -> Self {
-        Self { contact, verified, decided, stamp: 0, requests: Vec::new(), supplied: None, first: None }
+        Self {
+            contact,
+            verified,
+            decided,
+            stamp: 0,
+            requests: Vec::new(),
+            supplied: None,
+            first: None,
+            reply_address: None,
+        }
     }
 
     /// Its conversation, with the values that it had when it was linked, if those are known.

@@ -189,6 +189,9 @@ pub enum Change {
     /// Blocks the conversation's contact in its unit, or without `until` lifts the block.
     #[peer(9)]
     Block { #[peer(11)] conversation: Conversation, #[peer(13)] until: Option<Time> },
+    /// Sets the `reply_address` of a stopped conversation's link. Requires level 4.
+    #[peer(166)]
+    ReplyAddress { #[peer(11)] conversation: Conversation, #[peer(8)] address: String },
     /// Creates or updates the contact that a spreadsheet row describes.
     #[peer(253)]
     ImportRow(#[peer(14)] ContactRow),

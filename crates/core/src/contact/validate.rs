@@ -34,7 +34,11 @@ impl Change {
                 check_identifiers(identifiers)?;
                 check_item(item, now)
             }
-            Self::Relink { .. } | Self::DeleteNote { .. } | Self::Split { .. } | Self::Block { .. } => Ok(()),
+            Self::Relink { .. }
+            | Self::DeleteNote { .. }
+            | Self::Split { .. }
+            | Self::Block { .. }
+            | Self::ReplyAddress { .. } => Ok(()),
         }
     }
 }

@@ -57,7 +57,7 @@ pub use state::center::deferral::{DEFERRED, Deferral, ReplyOutlook};
 pub use state::center::park::{ParkStage, Parking};
 pub use state::messaging::attachments::PendingAttachment;
 pub use state::messaging::delivery::{NextSend, TargetState, Undelivered};
-pub use state::messaging::notify::PUSH_WHILE_PRESENT;
+pub use state::messaging::notify::{PUSH_RECIPIENT, PUSH_WHILE_PRESENT, WRONG_ADDRESS, address_hash};
 pub(crate) use state::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Present, QueueEntry, SharedFile,
     Work,

@@ -154,9 +154,9 @@ async fn edit_contact(
         let version = if_match(&headers).ok_or(Code::IfMatchRequired)?;
         let mut edit = Sanitizer::new(&user.center, &target.units).edit(body)?;
         edit.through = params.text("through").and_then(SessionId::parse);
-        let address = user.staff.address_after_edit(&target.contact, &edit).await;
-        let written = user.change(id.clone(), Change::Edit { contact: target.id, version, edit }).await?;
-        user.staff.redirect_replies(&id, address).await;
+        let change = Change::Edit { contact: target.id, version, edit: edit.clone() };
+        let written = user.change(id.clone(), change).await?;
+        user.staff.redirect_after_edit(&id, &target.contact, &edit).await?;
         Ok::<_, Problem>(written)
     };
     Ok(Json(user.audited("contact_edit", contact, outcome.await)?.into()))

@@ -257,3 +257,33 @@ async fn a_correction_by_staff_leaves_the_mistyped_address_to_its_owner() {
     assert_eq!(find(&node, "email=vera@example.com").await, [vera.contact.as_str()]);
     assert!(!exported(&node, &vera.contact, &[]).await.contains("bea@"));
 }
+
+#[tokio::test]
+async fn those_who_joined_through_a_mistyped_address_leave_when_it_is_corrected() {
+    let node = super::plan().start().await;
+    for (n, way) in ["customer", "edit", "identify"].into_iter().enumerate() {
+        let (hers, his) = (format!("cora{n}@example.com"), format!("stan{n}@example.com"));
+        let phone = format!("+493090182{n}");
+        let stan = chat(&node, "Stanley", json!({"sub": way}), json!({"email": hers})).await;
+        let first = chat(&node, "Cora", Value::Null, json!({"email": hers, "phone": phone})).await;
+        let second = chat(&node, "Cora", Value::Null, json!({"phone": phone})).await;
+        assert_eq!([&first.contact, &second.contact], [&stan.contact; 2]);
+        let emails = |address: &str| json!([{"kind": "email", "value": address}]);
+        let path = format!("/v1/contacts/{}", stan.contact);
+        if way == "customer" {
+            give_address(&node, &stan.session, &his).await;
+        } else if way == "edit" {
+            let version = get(&node, &path).await["version"].to_string();
+            let edit = json!({"add_identifiers": emails(&his), "remove_identifiers": emails(&hers)});
+            admin(&node, "PATCH", &path).header("if-match", &version).json(&edit).send().await.good();
+        } else {
+            let path = format!("/v1/sessions/{}/identify", stan.session);
+            post(&node, &path, json!({"identifiers": emails(&his)})).await;
+        }
+        let cora = find(&node, &format!("email={hers}")).await;
+        assert_ne!(cora[0], stan.contact, "{way}");
+        assert_eq!(history(&node, &cora[0]).await, [second.session, first.session], "{way}");
+        let profile = get(&node, &path).await.to_string();
+        assert!(!profile.contains("Cora") && !profile.contains(&phone), "{way}: {profile}");
+    }
+}

@@ -205,17 +205,8 @@ pub struct Summary {
     /// For staff, once the chat has closed. Earlier releases send none.
     #[show]
     pub recipient: Option<crate::session::Recipient>,
-    /// The [`address_hash`] of the customer's email address. Earlier releases send none.
+    /// The [`crate::session::address_hash`] of the customer's email address. Earlier releases send none.
     pub address_hash: Option<u64>,
-}
-
-/// Binds an emailed link to its recipient, without putting the address into the link.
-#[must_use]
-pub fn address_hash(session: SessionId, address: &str) -> u64 {
-    let address = address.to_lowercase();
-    let parts = [session.0.as_slice(), address.as_bytes()];
-    let hash = crate::store::contacts::Hasher::new(&[0; 32]).hash("reply address", &parts);
-    u64::try_from(hash >> 64).unwrap_or_default()
 }
 
 /// The filters and paging of a record list.

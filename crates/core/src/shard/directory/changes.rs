@@ -54,6 +54,9 @@ impl Directory {
             Change::AddItem { identifiers, item } => {
                 self.add_item(&scope(&item.unit), identifiers, item, applied).await
             }
+            Change::ReplyAddress { conversation, address } => {
+                self.set_reply_address(conversation, address).await
+            }
             Change::ImportRow(row) => self.import_row(row, applied).await,
             Change::Block { conversation, until } => self.block(conversation, *until, &request.author).await,
         }
@@ -104,6 +107,7 @@ impl Directory {
     }
 
     async fn edit(&self, id: ContactId, (version, edit): (u64, &Edit), request: Applied) -> Attempt<Written> {
+        let version = self.release_before_edit(id, version, edit).await?;
         let identifiers = [&edit.add_identifiers[..], &edit.remove_identifiers].concat();
         let _subjects = self.lock_subjects(&[id.0], &identifiers).await;
         let (_guard, [before]) = self.lock_contacts([id]).await?;

@@ -1,10 +1,13 @@
-//! Moves an unverified conversation out of someone else's contact when its customer corrects an identifier.
+//! Separates two people's conversations when the mistyped identifier that joined them is corrected.
 
 use super::selection::Selection;
 use super::{Attempt, Directory};
 use crate::contact::coincidence::{StatedBy, is_stranger};
 use crate::contact::provenance::Supplied;
-use crate::contact::{Contact, Conversation, Identify, Link, Profile, matching};
+use crate::contact::{
+    Contact, ContactError, Conversation, Edit, Identifier, Identify, Link, Profile, Written, edit, matching,
+};
+use crate::types::{ContactId, SessionId};
 
 impl Directory {
     /// Returns the link and contact that apply now. The writes follow rule C8, and a retry decides the same. The
@@ -14,13 +17,98 @@ impl Directory {
         request: &Identify,
         (old, contact): (Link, Contact),
     ) -> Attempt<(Link, Contact)> {
-        let (conversation, session) = (&request.conversation, request.conversation.session);
-        if !self.is_mislinked(conversation, &old, &contact).await? {
+        if !self.is_mislinked(&request.conversation, &old, &contact).await? {
             return Ok((old, contact));
         }
+        self.move_out(&request.conversation, request.author.as_deref(), old, contact.id()).await
+    }
+
+    /// Moves out the conversations that joined a contact through an identifier that `session` mistyped. It
+    /// precedes the correction, so that a retry completes it. The caller holds no lock. Returns whether any moved.
+    pub(super) async fn release_joiners(&self, session: SessionId, mistyped: &[Identifier]) -> Attempt<bool> {
+        let (reader, mut has_moved) = (self.services.contacts(), false);
+        for identifier in mistyped {
+            let Some(link) = reader.link(session).await? else { break };
+            let found = reader.contact(link.contact).await?;
+            let Some(contact) = found.filter(|it| it.typed_by(identifier) == Some(session)) else { continue };
+            let Some((_, typist)) = reader.visit(&contact, session).await? else { break };
+            // Conversations of other members are in the contact because staff merged them.
+            let Some(own) = contact.profile(link.contact).cloned().map(Contact::single) else { break };
+            let visits = reader.visits(&own, &[session]).await?;
+            for joiner in contact.joiners(identifier, &typist, &visits) {
+                has_moved |= self.release(joiner, &contact).await?;
+            }
+        }
+        Ok(has_moved)
+    }
+
+    /// Like [`Self::release_joiners`], for the identifiers that a valid edit removes. Returns the version to
+    /// which the edit then applies.
+    pub(super) async fn release_before_edit(
+        &self,
+        id: ContactId,
+        version: u64,
+        change: &Edit,
+    ) -> Attempt<u64> {
+        if change.remove_identifiers.is_empty() || !self.tracks_sources() {
+            return Ok(version);
+        }
+        let (reader, mut has_moved) = (self.services.contacts(), false);
+        let found = reader.contact(id).await?;
+        let Some(contact) = found.filter(|it| edit::apply(it, version, change).is_ok()) else {
+            return Ok(version);
+        };
+        for removed in &change.remove_identifiers {
+            if let Some(typist) = contact.typed_by(removed) {
+                has_moved |= self.release_joiners(typist, std::slice::from_ref(removed)).await?;
+            }
+        }
+        if !has_moved {
+            return Ok(version);
+        }
+        Ok(reader.contact(id).await?.map_or(version, |contact| contact.version()))
+    }
+
+    /// Does nothing if the conversation has been moved or verified meanwhile.
+    async fn release(&self, session: SessionId, from: &Contact) -> Attempt<bool> {
+        let reader = self.services.contacts();
+        let (Some(head), Some(link)) = reader.head_and_link(session).await? else { return Ok(false) };
+        let recorded = reader.conversation(&head);
+        let Supplied { identifiers, name } = link.visit(&recorded).supplied;
+        let conversation = Conversation { identifiers, name, ..recorded };
+        let _subjects = self.lock_subjects(&[session.0], &conversation.identifiers).await;
+        let current = reader.link(session).await?;
+        let Some(link) = current.filter(|link| !link.verified && from.profile(link.contact).is_some()) else {
+            return Ok(false);
+        };
+        self.move_out(&conversation, None, link, from.id()).await.map(|_| true)
+    }
+
+    /// A retry sets the same address again.
+    pub(super) async fn set_reply_address(
+        &self,
+        conversation: &Conversation,
+        address: &str,
+    ) -> Attempt<Written> {
+        let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
+        let (link, contact) =
+            self.ensure_link(conversation, None, None).await?.ok_or(ContactError::NoContact)?;
+        self.store_link(conversation, Link { reply_address: Some(address.to_owned()), ..link }).await?;
+        Ok(Written::of(&contact))
+    }
+
+    /// Links a conversation to the contact that its identifiers select, apart from the one that it leaves.
+    async fn move_out(
+        &self,
+        conversation: &Conversation,
+        author: Option<&str>,
+        old: Link,
+        from: ContactId,
+    ) -> Attempt<(Link, Contact)> {
+        let session = conversation.session;
         // A successor has confirmed the link if this fails, so its values must stay.
         self.next_stamp(old.stamp)?;
-        let scope = self.scope_of(conversation, request.author.as_deref()).except(contact.id());
+        let scope = self.scope_of(conversation, author).except(from);
         let applied =
             self.own_request("correct", session, xxhash_rust::xxh3::xxh3_64(&old.decided.to_be_bytes()));
         let fill =

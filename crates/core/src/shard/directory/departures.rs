@@ -22,6 +22,8 @@ impl Directory {
         request: Applied,
     ) -> Attempt<Written> {
         let session = conversation.session;
+        let replaced = Supplied::by(conversation).replaced_by(&Supplied::unnamed(identifiers));
+        self.release_joiners(session, &replaced.identifiers).await?;
         let locked = [identifiers, &conversation.identifiers].concat();
         let guard = self.lock_subjects(&[session.0, target.map_or(session.0, |id| id.0)], &locked).await;
         let (head, old) = self.services.contacts().stored_head_and_link(session).await?;

@@ -21,10 +21,17 @@ impl Directory {
     pub(super) async fn identify(&self, request: &Identify) -> Attempt<Identification> {
         let conversation = &request.conversation;
         let sessions = [conversation.session.0, request.inherits.unwrap_or(conversation.session).0];
-        let guard = self.lock_subjects(&sessions, &conversation.identifiers).await;
-        let Some(linked) =
-            self.ensure_link(conversation, request.inherits, request.author.as_deref()).await?
-        else {
+        let mut guard = self.lock_subjects(&sessions, &conversation.identifiers).await;
+        let mut linked = self.ensure_link(conversation, request.inherits, request.author.as_deref()).await?;
+        let known = linked.as_ref().and_then(|(link, _)| link.supplied.as_ref());
+        let replaced = known.map(|known| known.replaced_by(&Supplied::by(conversation))).unwrap_or_default();
+        if !replaced.identifiers.is_empty() {
+            drop(guard);
+            self.release_joiners(conversation.session, &replaced.identifiers).await?;
+            guard = self.lock_subjects(&sessions, &conversation.identifiers).await;
+            linked = self.ensure_link(conversation, request.inherits, request.author.as_deref()).await?;
+        }
+        let Some(linked) = linked else {
             let contact = conversation.session.into();
             return Ok(Identification {
                 contact,

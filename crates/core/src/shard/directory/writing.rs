@@ -131,7 +131,7 @@ impl Directory {
     pub(super) async fn store_link(&self, conversation: &Conversation, mut link: Link) -> Attempt<Link> {
         link.stamp = self.next_stamp(link.stamp)?;
         if !self.tracks_sources() {
-            (link.supplied, link.first) = (None, None);
+            (link.supplied, link.first, link.reply_address) = (None, None, None);
         }
         self.write(vec![rows::put_conversation(conversation, &link)]).await;
         self.write(vec![rows::put_link(conversation.session, &link)]).await;

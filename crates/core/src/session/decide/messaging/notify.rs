@@ -8,7 +8,7 @@ use crate::session::event::{
     Actor, DeliveryTarget, EventKind, MESSAGING_LEVEL, RemoveDeliveryTarget, TargetId, TargetKind,
     TargetRemoval,
 };
-use crate::session::state::messaging::notify::PUSH_PAYLOAD;
+use crate::session::state::messaging::notify::{PUSH_PAYLOAD, WRONG_ADDRESS};
 use crate::session::{Decision, DecisionContext, Deferral, Phase, Refusal, Session};
 use crate::text::email;
 use crate::types::{PartyId, Role, Seq, Time};
@@ -123,7 +123,8 @@ impl Session {
             contact.get("mail"),
         ];
         let mut addresses = given.into_iter().flatten().map(|address| email::unwrapped(address));
-        addresses.find(|address| email::is_recipient(address) && !is_placeholder(address))
+        let address = addresses.find(|address| email::is_recipient(address) && !is_placeholder(address));
+        address.filter(|address| data.get(WRONG_ADDRESS).is_none_or(|wrong| *wrong != address.to_lowercase()))
     }
 }
 

@@ -4,7 +4,7 @@ use super::delivery::TargetState;
 use crate::codec::Row;
 use crate::session::Session;
 use crate::session::event::{DeliveryTarget, TargetId, TargetKind};
-use crate::types::{PartyId, Seq, Time};
+use crate::types::{PartyId, Seq, SessionId, Time};
 
 /// Milliseconds between two resume emails.
 const EMAIL_INTERVAL: u64 = 15 * 60_000;
@@ -14,6 +14,16 @@ const EMAILS_MAX: u32 = 5;
 pub(crate) const PUSH_PAYLOAD: &str = "payload";
 /// In a push target's details: it receives chat events also while the customer is present.
 pub const PUSH_WHILE_PRESENT: &str = "while_present";
+/// In the details of a push target that was registered from an emailed link: the link's [`address_hash`].
+pub const PUSH_RECIPIENT: &str = "recipient";
+/// The userdata key of an address that staff removed from the contact, and that gets no more replies.
+pub const WRONG_ADDRESS: &str = "customer.removed_email";
+
+/// Binds a signed link to its recipient, without putting the address into the link.
+#[must_use]
+pub fn address_hash(session: SessionId, address: &str) -> u64 {
+    xxhash_rust::xxh3::xxh3_64(&[session.0.as_slice(), address.to_lowercase().as_bytes()].concat())
+}
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct NotifyState {
@@ -68,6 +78,15 @@ impl DeliveryTarget {
         matches!(self.kind, TargetKind::Push | TargetKind::Email) && self.party == Some(party)
     }
 
+    /// The hash of the email address through which the target reaches the customer, directly or by a link.
+    #[must_use]
+    pub fn recipient(&self, session: SessionId) -> Option<u64> {
+        if self.kind == TargetKind::Email {
+            return Some(address_hash(session, &self.address));
+        }
+        self.details.get(PUSH_RECIPIENT).filter(|_| self.kind == TargetKind::Push)?.parse().ok()
+    }
+
     /// Whether it is a device that receives each chat event instead of a notification.
     #[must_use]
     pub fn is_payload_push(&self) -> bool {
@@ -84,6 +103,10 @@ impl Session {
         self.messaging.notify.customers.iter().find(|customer| customer.party == party)
     }
 
+    pub(crate) fn address_hash(&self) -> Option<u64> {
+        self.given_address().map(|address| address_hash(self.id(), address))
+    }
+
     /// Whether the party has a push or email target.
     pub(crate) fn can_be_notified(&self, party: PartyId) -> bool {
         self.targets().any(|state| state.target.notifies(party))
@@ -91,7 +114,8 @@ impl Session {
 
     /// The earliest time for the next notification to a push or email target; `None` if it has none to send.
     pub(crate) fn notification_due(&self, state: &TargetState) -> Option<Time> {
-        if state.pending_seq <= state.sent_seq {
+        let is_replaced = |recipient| Some(recipient) != self.address_hash();
+        if state.pending_seq <= state.sent_seq || state.target.recipient(self.id()).is_some_and(is_replaced) {
             return None;
         }
         let emails =

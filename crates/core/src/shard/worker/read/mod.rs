@@ -2,6 +2,7 @@
 //! discloses an event that is in flight.
 
 mod authors;
+mod corrections;
 mod originals;
 mod published;
 
@@ -25,7 +26,7 @@ use crate::session::{Level, Phase, Reader, Refusal, Session};
 use crate::shard::api::messages::{Query, ToSession};
 use crate::shard::api::staffing::Staffing;
 use crate::shard::api::{
-    AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary, address_hash,
+    AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary,
 };
 use crate::store::rows::ReadError;
 use crate::types::{JournalId, Seq};
@@ -67,7 +68,7 @@ impl Worker {
                 if journal.window.published() < journal.window.last() && !journal.gauge.is_quarantined() {
                     self.reply_when_published(journal, AfterPublish::Summary(reply, Box::new(summary)));
                 } else {
-                    let _ = reply.send(summary);
+                    self.send_summary(summary, &reader, reply);
                 }
             }
         }
@@ -334,9 +335,9 @@ impl Worker {
                             asks: false,
                             reply: None,
                             recipient: session.recipient(&reader),
-                            address_hash: session.given_address().map(|it| address_hash(session.id(), it)),
+                            address_hash: session.address_hash(),
                         };
-                        let _ = reply.send(Ok(summary));
+                        self.send_summary(Ok(summary), &reader, reply);
                     }
                     (Query::Page { from, limit, reply }, Ok(reader)) => {
                         let (last, storage) = (session.seq(), Storage::Record(parts));
@@ -473,7 +474,7 @@ fn summary(journal: &OpenJournal, reader: &Reader, center: &Center) -> Result<Su
         asks: session.asks(center),
         reply: session.reply_outlook(center),
         recipient: session.recipient(reader),
-        address_hash: session.given_address().map(|it| address_hash(session.id(), it)),
+        address_hash: session.address_hash(),
     })
 }
 
