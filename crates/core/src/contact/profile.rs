@@ -258,6 +258,7 @@ pub struct Link {
     /// The directory's epoch in the upper half, and a count of its decisions in the lower. Decisions that
     /// share an identifier or a contact were made in this order.
     #[store(3)]
+    #[show]
     pub decided: u128,
     /// The stamp of the last write.
     #[store(4)]
