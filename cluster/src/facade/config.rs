@@ -1,4 +1,4 @@
-//! What a member must be told. Never holds bounds: those are in `limits`.
+//! A member's settings. Fixed bounds are in `limits`.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -10,27 +10,27 @@ use crate::ownership::NodeName;
 pub struct Config {
     /// The node's stable name.
     pub name: NodeName,
-    /// Where its peer port is, as others reach it.
+    /// The address at which other nodes reach its peer port.
     pub address: String,
-    /// How fast it notices and acts.
+    /// Raft's intervals and timeouts.
     pub timing: Timing,
-    /// How many members vote, once there are so many: 1, 3 or 5.
+    /// The target number of voters: 1, 3 or 5.
     pub voters: usize,
-    /// Who votes when they are up, others only in their place; empty: whoever comes first. For pools of nodes that come and go
-    /// with the load, and would take their votes with them.
+    /// The preferred voters; other nodes vote only as substitutes. Empty means no preference. This keeps votes
+    /// away from autoscaled nodes.
     pub electorate: BTreeSet<NodeName>,
-    /// How long a voter may be down before another node votes in its place.
+    /// How long a voter may be down before it is replaced.
     pub replace_after: Duration,
 }
 
-/// How fast a member notices and acts. All members of a cluster should have the same.
+/// Raft's intervals and timeouts, which should be the same on all members.
 #[derive(Clone, Debug)]
 pub struct Timing {
-    /// Between two heartbeats of the leader.
+    /// The interval of the leader's heartbeats.
     pub heartbeat: Duration,
-    /// The shortest time after which a silent leader is replaced.
+    /// The shortest election timeout.
     pub election_min: Duration,
-    /// The longest; also how long a follower trusts a leader that it heard.
+    /// The longest election timeout, and the duration of the leader's lease.
     pub election_max: Duration,
     /// Entries between two snapshots.
     pub snapshot_every: u64,
@@ -47,8 +47,22 @@ impl Default for Timing {
     }
 }
 
+impl Timing {
+    /// The defaults, raised where links with this round-trip time need more.
+    #[must_use]
+    pub fn for_round_trip(round_trip: Duration) -> Self {
+        let default = Self::default();
+        Self {
+            heartbeat: default.heartbeat.max(round_trip * 4),
+            election_min: default.election_min.max(round_trip * 12),
+            election_max: default.election_max.max(round_trip * 24),
+            ..default
+        }
+    }
+}
+
 impl Config {
-    /// The settings that are right for most, for a node of this name and address.
+    /// The default settings for a node with this name and address.
     #[must_use]
     pub fn new(name: &str, address: &str) -> Self {
         Self {
@@ -58,6 +72,20 @@ impl Config {
             voters: 3,
             electorate: BTreeSet::new(),
             replace_after: Duration::from_secs(60),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_round_trip_only_raises_timeouts() {
+        for (round_trip, expected) in [(0, [50, 150, 300]), (10, [50, 150, 300]), (40, [160, 480, 960])] {
+            let timing = Timing::for_round_trip(Duration::from_millis(round_trip));
+            let actual = [timing.heartbeat, timing.election_min, timing.election_max];
+            assert_eq!(actual, expected.map(Duration::from_millis));
         }
     }
 }

@@ -1,14 +1,20 @@
-//! The one thread that writes: it takes what has gathered while it wrote, and makes all of that durable at once. Never
-//! writes again after an error, because nobody knows what a failed sync has left.
+//! The log's writer thread, which commits all queued changes with one sync. It never writes again after an
+//! error, because a failed sync leaves the file in an unknown state.
 
 use std::io;
 use std::sync::mpsc::Receiver;
+use std::time::Duration;
+
+use tokio::time::Instant;
 
 use super::Op;
 use super::segments::Segments;
 use crate::limits;
 
-/// Changes, and whom to tell when they are durable.
+/// A commit that takes this long is logged, because elections and failovers wait for several of them.
+const SLOW_COMMIT: Duration = Duration::from_millis(100);
+
+/// Changes, and a callback for when they are durable.
 pub struct Job {
     /// In this order.
     pub ops: Vec<Op>,
@@ -22,13 +28,17 @@ impl std::fmt::Debug for Job {
     }
 }
 
-/// Writes until nobody can hand over any more.
+/// Writes until all senders are dropped.
 pub fn run(inbox: &Receiver<Job>, mut segments: Segments) {
     let mut broken: Option<io::Error> = None;
     while let Ok(first) = inbox.recv() {
         let (ops, waiting) = gather(first, inbox);
         if broken.is_none() {
+            let began = Instant::now();
             broken = segments.commit(&ops).err();
+            if began.elapsed() >= SLOW_COMMIT {
+                tracing::info!(millis = began.elapsed().as_millis(), "a Raft log sync was slow");
+            }
         }
         for done in waiting {
             done(
@@ -40,7 +50,7 @@ pub fn run(inbox: &Receiver<Job>, mut segments: Segments) {
 
 type Waiting = Vec<Box<dyn FnOnce(io::Result<()>) + Send>>;
 
-/// What has gathered, up to a bound.
+/// Takes the queued jobs, up to a limit.
 fn gather(first: Job, inbox: &Receiver<Job>) -> (Vec<Op>, Waiting) {
     let (mut ops, mut waiting) = (first.ops, vec![first.done]);
     while ops.len() < limits::WAL_GROUP {

@@ -1,5 +1,4 @@
-//! The one place where beats, link changes and ticks meet: asks [`Suspicion`] under a short lock and publishes what it
-//! says. Never waits.
+//! Passes heartbeats, link changes and ticks to [`Suspicion`] under a short lock, and publishes its findings.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,31 +15,31 @@ use crate::link::{LinkState, PeerId};
 /// Unreachable peers whose return is logged.
 const REMEMBERED_OUTAGES: usize = 1_024;
 
-/// The lives that should be deposed, by incarnation.
+/// The nodes that should be evicted, by incarnation.
 pub type Verdicts = Arc<BTreeMap<u64, (PeerId, Reason)>>;
 
-/// What the detector counts.
+/// The detector's statistics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct DetectorFigures {
-    /// Beats sent.
+    /// Heartbeats sent.
     pub beats_sent: u64,
-    /// Beats heard.
+    /// Heartbeats received.
     pub beats_heard: u64,
-    /// Lives named because their port refused.
+    /// Suspicions caused by a closed port.
     pub port_closed: u64,
-    /// Lives named because their host was unreachable.
+    /// Suspicions caused by an unreachable host.
     pub unreachable: u64,
-    /// Lives named because they fell silent.
+    /// Suspicions caused by a heartbeat timeout.
     pub silent: u64,
-    /// Lives named because they were never heard.
+    /// Suspicions of peers that never sent a heartbeat.
     pub never_heard: u64,
-    /// Names that were taken back.
+    /// Suspicions that were withdrawn.
     pub withdrawn: u64,
-    /// The longest time without a beat of some peer, lately.
+    /// The longest recent gap between the heartbeats of any peer.
     pub longest_gap: Duration,
-    /// The longest time that this node's detector stood still, lately.
+    /// The longest recent stall of this node's detector.
     pub longest_stall: Duration,
-    /// The silence that is suspicious now, of the peer that is allowed the longest.
+    /// The longest current timeout of any peer.
     pub suspect_after: Duration,
 }
 
@@ -83,6 +82,10 @@ impl DetectorTask {
         let mut suspicion = self.suspicion.lock();
         suspicion.watch(peers, self.began.elapsed());
         self.publish(&suspicion);
+    }
+
+    pub(super) fn set_round_trip(&self, round_trip: Duration) {
+        self.suspicion.lock().set_round_trip(round_trip);
     }
 
     pub(super) fn set_zones(&self, own_name: &str, zones: BTreeMap<String, String>) {

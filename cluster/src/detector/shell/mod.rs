@@ -1,5 +1,5 @@
-//! The detector's shell: a thread with a small runtime of its own, so that beats are sent, read and judged however busy
-//! the node is. Owns the clock; decides nothing.
+//! Runs the detector on a thread with its own runtime, so that heartbeats are sent, read and evaluated however
+//! busy the node is. It provides the clock; `suspicion` makes the decisions.
 
 mod beat;
 mod hearing;
@@ -36,7 +36,7 @@ pub struct Detector {
 }
 
 impl Detector {
-    /// Starts the thread. Beats go out through `dialer`, once its identity has an incarnation.
+    /// Starts the thread. It sends heartbeats through `dialer` once the dialer's identity has an incarnation.
     pub fn start(dialer: Dialer) -> io::Result<Self> {
         let judge = Arc::new(DetectorTask::new());
         let own = dialer.identity().id().name;
@@ -52,20 +52,25 @@ impl Detector {
         Ok(Self { own, judge, peers, intake, stop, thread: Mutex::new(Some(thread)) })
     }
 
-    /// Where the peer port brings the connections on which peers beat.
+    /// The channel to which the peer port passes incoming heartbeat connections.
     #[must_use]
     pub fn beats(&self) -> mpsc::Sender<Connection> {
         self.intake.clone()
     }
 
-    /// The lives that are up in the map: each is beaten to and judged from now on, all others no longer. The node itself is
-    /// left out; of more than [`limits::SUBJECTS`] the rest is.
+    /// Sets the incarnations that are monitored and receive heartbeats. This node itself is ignored, and so are
+    /// peers beyond [`limits::SUBJECTS`].
     pub fn set_peers(&self, peers: &[Peer]) {
         let others = peers.iter().filter(|peer| peer.name != self.own);
         let peers: Arc<[Peer]> = others.take(limits::SUBJECTS).cloned().collect();
-        let lives: Vec<PeerId> = peers.iter().map(Peer::id).collect();
-        self.judge.watch(&lives);
+        let incarnations: Vec<PeerId> = peers.iter().map(Peer::id).collect();
+        self.judge.watch(&incarnations);
         self.peers.send_replace(peers);
+    }
+
+    /// Raises the heartbeat timeout for links with this round-trip time. Call it before [`Self::set_peers`].
+    pub fn set_round_trip(&self, round_trip: Duration) {
+        self.judge.set_round_trip(round_trip);
     }
 
     /// Sets the zone of every node by name, including this one's; an empty zone is unknown. When all nodes of
@@ -74,24 +79,24 @@ impl Detector {
         self.judge.set_zones(&self.own, zones);
     }
 
-    /// A link changed; may be called on any thread, and judges at once.
+    /// Evaluates a change of a link immediately. May be called on any thread.
     pub fn link(&self, peer: &PeerId, state: LinkState) {
         self.judge.link(peer, state);
     }
 
-    /// The lives that should be deposed, as they stand: whoever reads this proposes those that the map still shows as up.
+    /// The current suspects. The reader proposes the eviction of those that are still up in the map.
     #[must_use]
     pub fn verdicts(&self) -> watch::Receiver<Verdicts> {
         self.judge.verdicts()
     }
 
-    /// What is counted; the longest gaps are those since the last call.
+    /// The counters, and the longest gaps since the last call.
     #[must_use]
     pub fn figures(&self) -> DetectorFigures {
         self.judge.figures()
     }
 
-    /// Ends the thread, and waits for it: a few milliseconds.
+    /// Stops and joins the thread, which takes a few milliseconds.
     pub fn stop(&self) {
         self.stop.cancel();
         let thread = self.thread.lock().take();
@@ -115,7 +120,7 @@ impl std::fmt::Debug for Detector {
     }
 }
 
-/// Everything that the thread does.
+/// The thread's main loop.
 async fn run(
     dialer: Dialer,
     judge: Arc<DetectorTask>,

@@ -28,6 +28,9 @@ use subject::Subject;
 use tokens::Tokens;
 use zones::Zones;
 
+/// Round trips without a heartbeat before a peer is suspected, so that TCP can retransmit several times.
+const TIMEOUT_ROUND_TRIPS: u32 = 25;
+
 /// A point in time, as the duration since the detector began.
 pub type Moment = Duration;
 
@@ -92,6 +95,7 @@ pub struct Suspicion {
     false_alarms: BTreeMap<Arc<str>, FalseAlarms>,
     tokens: Tokens,
     zones: Zones,
+    round_trip: Duration,
     last_active: Moment,
     /// The total time for which this node was stalled.
     total_stall: Duration,
@@ -130,12 +134,21 @@ impl Suspicion {
         while self.evicted.len() > limits::REMEMBERED {
             self.evicted.pop_first();
         }
-        let since = self.running_time(now);
+        let (since, min_timeout) = (self.running_time(now), self.min_timeout());
         for peer in peers.iter().filter(|peer| peer.incarnation != 0).take(limits::SUBJECTS) {
             let was_up = self.early.remove(&peer.incarnation);
-            let fresh = || Subject::new(peer.clone(), since, was_up);
+            let fresh = || Subject::new(peer.clone(), since, was_up, min_timeout);
             self.subjects.entry(peer.incarnation).or_insert_with(fresh);
         }
+    }
+
+    /// Applies to the peers that are added from now on.
+    pub(super) fn set_round_trip(&mut self, round_trip: Duration) {
+        self.round_trip = round_trip;
+    }
+
+    fn min_timeout(&self) -> Duration {
+        (self.round_trip * TIMEOUT_ROUND_TRIPS).clamp(limits::SUSPECT_AFTER, limits::SUSPECT_AT_MOST)
     }
 
     /// Sets the zone of every node by name, including this one's.
@@ -242,7 +255,7 @@ impl Suspicion {
             |name: &Arc<str>| self.false_alarms.get(name).map_or(0, |false_alarm| false_alarm.times);
         let each =
             self.subjects.values().map(|subject| subject.suspect_after(false_alarms(&subject.peer.name)));
-        each.max().unwrap_or(limits::SUSPECT_AFTER)
+        each.max().unwrap_or(self.min_timeout())
     }
 
     /// The detector's thread runs at every tick, so a longer pause means that this node was stalled.

@@ -19,6 +19,7 @@ pub(super) struct Subject {
     since: Moment,
     last_beat: Option<Moment>,
     gaps: Gaps,
+    min_timeout: Duration,
     /// Whether its link has ever been up.
     was_up: bool,
     /// When its link showed that it had failed.
@@ -26,7 +27,7 @@ pub(super) struct Subject {
 }
 
 impl Subject {
-    pub(super) fn new(peer: PeerId, since: Moment, was_up: bool) -> Self {
+    pub(super) fn new(peer: PeerId, since: Moment, was_up: bool, min_timeout: Duration) -> Self {
         Self {
             peer,
             suspected: None,
@@ -34,6 +35,7 @@ impl Subject {
             since,
             last_beat: None,
             gaps: Gaps::default(),
+            min_timeout,
             was_up,
             failed_at: None,
         }
@@ -92,7 +94,7 @@ impl Subject {
 
     /// The timeout after this many false alarms.
     pub(super) fn suspect_after(&self, false_alarms: u32) -> Duration {
-        let usual = (self.gaps.p99() * limits::GAPS).clamp(limits::SUSPECT_AFTER, limits::SUSPECT_AT_MOST);
+        let usual = (self.gaps.p99() * limits::GAPS).clamp(self.min_timeout, limits::SUSPECT_AT_MOST);
         usual * 2_u32.pow(false_alarms.min(limits::WRONGS))
     }
 
@@ -108,7 +110,7 @@ impl Subject {
         }
         let silence = self.silence(now);
         // Most checks end here, without sorting the gaps.
-        let long = silence > limits::SUSPECT_AFTER && silence > self.suspect_after(false_alarms);
+        let long = silence > self.min_timeout && silence > self.suspect_after(false_alarms);
         long.then_some(Reason::Silent)
     }
 

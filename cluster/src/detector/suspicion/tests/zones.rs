@@ -53,3 +53,16 @@ fn a_returning_zone_is_refunded_one_token_and_charged_for_its_next_outage() {
     world.run(2_000, |number| (3..6).contains(&number));
     assert_eq!(suspects(&world), [1, 2], "node 2 timed out first and took the only token");
 }
+
+#[test]
+fn a_distant_site_is_suspected_after_25_round_trips() {
+    let mut world = zoned("aaabbbccc");
+    world.suspicion.watch(&[], ms(world.now));
+    world.suspicion.set_round_trip(ms(40));
+    world.suspicion.watch(&world.peers, ms(world.now));
+    world.run(1_000, |_| true);
+    world.run(1_000, |number| number < 6);
+    assert!(suspects(&world).is_empty());
+    world.run(40, |number| number < 6);
+    assert_eq!(suspects(&world), [6, 7, 8]);
+}
