@@ -1,4 +1,4 @@
-//! How to reach the cluster: where it is, who we are, how patient. Never holds a connection.
+//! The addresses, credentials and timeouts of a Cassandra connection.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -10,26 +10,29 @@ use crate::limits;
 /// How to reach a Cassandra cluster.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// Some nodes of the cluster, `host:port`; the others are learned from them.
+    /// Initial servers as `host:port`; the others are discovered from them.
     pub contact_points: Vec<String>,
-    /// Where the tables are: lower-case letters, digits and `_`, a letter first.
+    /// The keyspace: lowercase letters, digits and `_`, starting with a letter.
     pub keyspace: String,
-    /// The one data centre whose nodes are asked. Another one's quorum does not meet this one's, so none stands in for it.
+    /// The only datacenter that receives requests. There is no failover to another one, because their quorums
+    /// do not overlap.
     pub datacenter: String,
-    /// Who we are; `None` for a cluster that asks nobody.
+    /// The rack whose replicas are preferred as coordinators.
+    pub rack: Option<String>,
+    /// `None` if the cluster requires no authentication.
     pub credentials: Option<Credentials>,
-    /// `None` for connections in the clear.
+    /// `None` for unencrypted connections.
     pub tls: Option<Tls>,
-    /// TCP connections to each node.
+    /// TCP connections to each server.
     pub connections_per_node: usize,
-    /// Write requests under way for one partition; what comes meanwhile travels together.
+    /// Write requests in flight per partition; further writes wait and are batched.
     pub lane_requests: usize,
-    /// Write requests under way for all partitions; what comes meanwhile travels together, whatever its partition.
+    /// Write requests in flight in total; further writes wait and are batched across partitions.
     pub write_requests: usize,
-    /// After this a request has no answer: a write is unknown, a read has failed.
+    /// After this time a read has failed, and the outcome of a write is unknown.
     pub request_timeout: Duration,
-    /// An idempotent request that is not answered after this is sent to a second node too; sooner or later by how fast the
-    /// store is as a whole, so that a store under load is not given twice the load.
+    /// The shortest delay before an idempotent request is also sent to a second server. The delay grows with
+    /// the median latency, so that a busy store does not get twice the load.
     pub speculate_after: Duration,
     /// Whether frames are compressed by LZ4.
     pub compress: bool,
@@ -40,7 +43,7 @@ pub struct Options {
 pub struct Credentials {
     /// The role's name.
     pub user: String,
-    /// Its password; does not print itself.
+    /// Its password, which `Debug` hides.
     pub password: SecretString,
 }
 
@@ -49,21 +52,22 @@ pub struct Credentials {
 pub struct Tls {
     /// PEM file of the authorities that may sign a server's certificate.
     pub ca: PathBuf,
-    /// PEM files of our own certificate and key, where the cluster asks for one.
+    /// PEM files of the client certificate and its key, if the cluster requires one.
     pub identity: Option<(PathBuf, PathBuf)>,
-    /// Whether a server's certificate may be for another name than the address it was reached at. Its signature counts
-    /// all the same. Certificates of Cassandra nodes often name hosts, and the driver knows addresses only.
+    /// Whether to skip host name verification; the signature is still verified. Cassandra's certificates
+    /// often name hosts, while the driver knows only addresses.
     pub any_name: bool,
 }
 
 impl Options {
-    /// The options for a cluster in the clear, everything else as the limits say.
+    /// The default options, without TLS or authentication.
     #[must_use]
     pub fn new(contact_points: Vec<String>, keyspace: &str, datacenter: &str) -> Self {
         Self {
             contact_points,
             keyspace: keyspace.to_owned(),
             datacenter: datacenter.to_owned(),
+            rack: None,
             credentials: None,
             tls: None,
             connections_per_node: limits::CASSANDRA_CONNECTIONS_PER_NODE,
@@ -75,7 +79,7 @@ impl Options {
         }
     }
 
-    /// Whether the keyspace's name can stand in a statement as it is.
+    /// Whether the keyspace's name can be used in a statement without quoting.
     #[must_use]
     pub fn keyspace_is_plain(&self) -> bool {
         let name = self.keyspace.as_bytes();

@@ -1,5 +1,4 @@
-//! How a session of the driver is made from [`Options`]. It tries once and says what went wrong; who tries again is
-//! [`life`]'s affair. Never reads or writes a table.
+//! Creates a driver session from [`Options`], in a single attempt. [`life`] retries.
 
 use std::num::NonZeroUsize;
 use std::sync::Arc;
@@ -25,13 +24,13 @@ pub mod listener;
 pub mod policy;
 pub(super) mod tls;
 
-/// Why there is no session.
+/// Why a session could not be created.
 #[derive(Debug, thiserror::Error)]
 pub enum ConnectError {
-    /// The options cannot be used.
+    /// The options are invalid.
     #[error("{0}")]
     Options(String),
-    /// A file of the TLS options cannot be used.
+    /// A TLS file is unreadable or invalid.
     #[error("{name}: {detail}")]
     Tls {
         /// The file.
@@ -39,46 +38,46 @@ pub enum ConnectError {
         /// What is wrong with it.
         detail: String,
     },
-    /// Nobody answered, or the cluster refused us.
+    /// No server responded, or the cluster rejected the connection.
     #[error("cannot connect to Cassandra at {points}: {source}")]
     Driver {
         /// The contact points.
         points: String,
-        /// What the driver said.
+        /// The driver's error.
         source: Box<NewSessionError>,
     },
-    /// The cluster has no node in the data centre of the options.
+    /// The configured datacenter has no server.
     #[error("no Cassandra server is in datacenter `{wanted}`; the cluster has {found:?}")]
     Datacenter {
-        /// What the options say.
+        /// The configured datacenter.
         wanted: String,
-        /// What the cluster has.
+        /// The cluster's datacenters.
         found: Vec<String>,
     },
-    /// The tables or their statements are not as this release needs them.
+    /// The schema does not match this release.
     #[error("{0}")]
     Schema(String),
-    /// A session, but no quorum.
+    /// The session is open, but no quorum responds.
     #[error("connected, but no quorum responds: {0}")]
     Silent(String),
 }
 
-/// A session for upkeep, such as schema changes: patient, never asking two nodes at once.
+/// Opens a session for maintenance, such as schema changes, with a long timeout and no speculative execution.
 ///
 /// # Errors
-/// When the options cannot be used, or nobody answers.
+/// If the options are invalid, or no server responds.
 pub async fn upkeep(options: &Options) -> Result<Session, ConnectError> {
-    let patient = Options {
+    let options = Options {
         request_timeout: Duration::from_millis(limits::CASSANDRA_UPKEEP_MS),
         connections_per_node: 1,
         ..options.clone()
     };
     let stats = Arc::new(Stats::default());
-    let profile = profile(&patient, &stats).speculative_execution_policy(None).build();
-    session(&patient, profile).await
+    let profile = profile(&options, &stats).speculative_execution_policy(None).build();
+    session(&options, profile).await
 }
 
-/// The session that the store works with; what it does is counted.
+/// Opens the store's session, which records statistics.
 pub(super) async fn working(options: &Options, stats: &Arc<Stats>) -> Result<Session, ConnectError> {
     session(options, profile(options, stats).build()).await
 }
@@ -122,7 +121,7 @@ fn builder(options: &Options, profile: ExecutionProfile) -> Result<SessionBuilde
     Ok(builder)
 }
 
-/// Every request's settings: the local quorum, and nobody else's.
+/// The settings of every request. Only the local quorum counts.
 fn profile(
     options: &Options,
     stats: &Arc<Stats>,
@@ -137,18 +136,18 @@ fn profile(
         .load_balancing_policy(balancing(options, true))
 }
 
-/// Replicas of the data centre first, then its other nodes, and none elsewhere. Compare and set asks the replicas in one
-/// order, so that contenders do not get in each other's way.
+/// Prefers the replicas in the configured rack, then the other replicas, then the rest of the datacenter.
+/// Compare-and-set does not shuffle them, which reduces Paxos contention.
 pub(super) fn balancing(options: &Options, shuffle: bool) -> Arc<dyn LoadBalancingPolicy> {
-    DefaultPolicy::builder()
-        .prefer_datacenter(options.datacenter.clone())
-        .token_aware(true)
-        .permit_dc_failover(false)
-        .enable_shuffling_replicas(shuffle)
-        .build()
+    let (builder, datacenter) = (DefaultPolicy::builder(), options.datacenter.clone());
+    let builder = match options.rack.clone() {
+        Some(rack) => builder.prefer_datacenter_and_rack(datacenter, rack),
+        None => builder.prefer_datacenter(datacenter),
+    };
+    builder.token_aware(true).permit_dc_failover(false).enable_shuffling_replicas(shuffle).build()
 }
 
-/// With a data centre that nobody is in, every request would fail with an empty plan.
+/// In a datacenter without servers, every request would fail with an empty plan.
 fn has_datacenter(session: &Session, wanted: &str) -> Result<(), ConnectError> {
     let state = session.get_cluster_state();
     let mut found: Vec<String> =

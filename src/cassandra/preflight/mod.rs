@@ -6,6 +6,7 @@ pub mod expected;
 pub mod facts;
 pub mod finding;
 pub mod gather;
+pub(crate) mod racks;
 #[cfg(test)]
 mod tests;
 

@@ -16,6 +16,7 @@ use super::watch::{self, Told};
 use super::{Running, cluster, figures, restore};
 use crate::cassandra::options::{Credentials, Options, Tls};
 use crate::cassandra::preflight::checks::QUORUM;
+use crate::cassandra::preflight::racks::Placement;
 use crate::cassandra::preflight::{self, ClusterConfig, Facts, Severity};
 use crate::cassandra::{Cassandra, Check, schema};
 use crate::limits;
@@ -23,6 +24,15 @@ use crate::metrics;
 use crate::runtime::Runtime;
 use crate::shard::fence::CheckPace;
 use crate::store::rows::Pending;
+
+/// Write requests in flight in a cluster that spans sites, where each spends most of its time on the network.
+const WRITE_REQUESTS_ACROSS_SITES: usize = 32;
+
+/// What the settings expect of Cassandra's racks.
+pub(in crate::node) fn placement(settings: &Settings) -> Placement {
+    let rack = settings.store.cassandra.rack.as_deref().or(settings.site());
+    Placement { rack: rack.map(str::to_owned), has_sites: settings.site().is_some() }
+}
 
 /// How the cluster is reached, as the settings say.
 #[must_use]
@@ -35,6 +45,10 @@ pub fn options(settings: &Settings) -> Options {
     let mut options = Options::new(given.contact_points.0.clone(), &given.keyspace, &datacenter);
     options.credentials = user.map(|(user, password)| Credentials { user, password });
     options.tls = tls;
+    options.rack = placement(settings).rack;
+    if settings.site().is_some() {
+        options.write_requests = WRITE_REQUESTS_ACROSS_SITES;
+    }
     options.connections_per_node = given.connections;
     options.request_timeout = Duration::from_millis(given.timeout_ms);
     options.speculate_after = Duration::from_millis(given.speculative_ms);
@@ -97,7 +111,13 @@ pub(super) async fn start(
         cluster::Ground { settings, runtime, rows: rows.clone(), life, peer, fence_checks, join_within };
     let member = cluster::start(ground).await?;
     watch::note(store.as_ref(), &facts).await;
-    let watching = watch::keep(Arc::downgrade(&store), runtime.clone(), facts.config, starting.told);
+    let watching = watch::keep(
+        Arc::downgrade(&store),
+        runtime.clone(),
+        facts.config,
+        placement(settings),
+        starting.told,
+    );
     runtime.spawn(Box::pin(watching));
     let cluster::Member { router, outside, admin, stop, relay, isolated } = member;
     let close = Box::new(move || close(store));
@@ -142,7 +162,8 @@ impl Starting<'_> {
         let session =
             self.store.session().ok_or_else(|| Trouble::Again("not connected to Cassandra".into()))?;
         let checked = preflight::check(&session, self.runtime, cluster_config(self.settings)).await;
-        let (facts, findings) = checked.map_err(|error| Trouble::Again(error.to_string()))?;
+        let (facts, mut findings) = checked.map_err(|error| Trouble::Again(error.to_string()))?;
+        findings.push(placement(self.settings).check(&session, &facts));
         watch::tell(&self.told, &findings);
         let refused = findings.iter().filter(|finding| finding.severity == Severity::Refuse);
         // A quorum that is away may come back; everything else is somebody's to mend.

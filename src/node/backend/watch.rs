@@ -8,6 +8,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 
 use crate::cassandra::Cassandra;
+use crate::cassandra::preflight::racks::Placement;
 use crate::cassandra::preflight::{self, ClusterConfig, Finding, Severity, worst};
 use crate::metrics;
 use crate::runtime::Runtime;
@@ -65,6 +66,7 @@ pub(super) async fn keep(
     store: std::sync::Weak<Cassandra>,
     runtime: Arc<dyn Runtime>,
     cluster_config: ClusterConfig,
+    placement: Placement,
     told: Told,
 ) {
     loop {
@@ -72,7 +74,8 @@ pub(super) async fn keep(
         let Some(store) = store.upgrade() else { return };
         let Some(session) = store.session() else { continue };
         match preflight::check(&session, &runtime, cluster_config.clone()).await {
-            Ok((facts, findings)) => {
+            Ok((facts, mut findings)) => {
+                findings.push(placement.check(&session, &facts));
                 tell(&told, &findings);
                 if worst(&findings) < Severity::Refuse {
                     note(store.as_ref(), &facts).await;

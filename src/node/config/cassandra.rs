@@ -19,6 +19,8 @@ pub struct Cassandra {
     pub keyspace: String,
     /// The one data centre whose quorum counts.
     pub datacenter: Option<String>,
+    /// The rack whose servers coordinate this node's requests; defaults to its site.
+    pub rack: Option<String>,
     /// Who signs in; nobody does without it.
     pub username: Option<String>,
     /// File that holds the password.
@@ -49,6 +51,7 @@ impl Default for Cassandra {
             contact_points: AddressList::default(),
             keyspace: "holdfast".into(),
             datacenter: None,
+            rack: None,
             username: None,
             password_file: None,
             tls_ca: None,
@@ -83,6 +86,9 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     }
     if given.datacenter.as_deref().is_some_and(|name| name.is_empty() || name.len() > 128) {
         problems.push(("store.cassandra.datacenter", "is not a valid datacenter name".to_owned()));
+    }
+    if given.rack.as_deref().is_some_and(|name| name.is_empty() || name.len() > 128) {
+        problems.push(("store.cassandra.rack", "is not a valid rack name".to_owned()));
     }
     sign_in(settings, problems);
     tls(given, problems);

@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// Every key.
-pub const KEYS: [Key; 81] = [
+pub const KEYS: [Key; 83] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -94,6 +94,12 @@ pub const KEYS: [Key; 81] = [
         "",
         "name of a datacenter, as `nodetool status` shows it",
         "Datacenter for quorum reads and writes. Must be the same on all nodes.",
+    ),
+    key(
+        "store.cassandra.rack",
+        "",
+        "name of a rack, as `nodetool status` shows it",
+        "Rack whose servers are tried first. With `cluster.round_trip`, the default is `node.zone`.",
     ),
     key(
         "store.cassandra.username",
@@ -288,6 +294,12 @@ pub const KEYS: [Key; 81] = [
         "",
         "names of nodes, comma-separated or a list; the same on every node",
         "Preferred voters, for autoscaled clusters. With `cluster.found = \"once\"` only they bootstrap.",
+    ),
+    key(
+        "cluster.round_trip",
+        "",
+        "a duration from 1ms to 100ms; the same on every node and edge",
+        "Longest round-trip time between sites. Makes each `node.zone` a site, and scales the timeouts.",
     ),
     key(
         "cluster.pods",

@@ -114,6 +114,16 @@ pub struct Messaging {
 }
 
 impl Settings {
+    /// This process's site; `None` unless the cluster spans sites.
+    pub(super) fn site(&self) -> Option<&str> {
+        self.cluster.round_trip.map(|_| self.node.zone.as_str())
+    }
+
+    /// The round-trip time between sites; `None` unless the cluster spans sites.
+    pub(super) fn round_trip(&self) -> Option<std::time::Duration> {
+        self.cluster.round_trip.map(Millis::duration)
+    }
+
     /// The settings that complete the contact center configuration.
     #[must_use]
     pub fn local(&self) -> crate::shard::LocalSettings {
@@ -300,6 +310,9 @@ pub struct Cluster {
     /// Whether each node is a pod of Kubernetes, whose API server is told of those that are deposed.
     #[serde(default)]
     pub pods: bool,
+    /// The longest round-trip time between two sites. If it is set, each zone is a site.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub round_trip: Option<Millis>,
 }
 
 /// Which nodes with an empty directory found a cluster.
@@ -411,6 +424,7 @@ impl Default for Cluster {
             voters: 3,
             electorate: Vec::new(),
             pods: false,
+            round_trip: None,
         }
     }
 }

@@ -56,6 +56,15 @@ fn check_cluster(settings: &Settings, problems: &mut Vec<Problem>) {
     if settings.cluster.advertise.as_deref().is_some_and(|address| !is_host_port(address)) {
         problems.push(("cluster.advertise", "is not a valid address".to_owned()));
     }
+    if let Some(round_trip) = settings.cluster.round_trip.filter(|millis| !(1..=100).contains(&millis.0)) {
+        problems.push(("cluster.round_trip", format!("{round_trip} is out of range")));
+    }
+    if is_node && settings.site() == Some("") {
+        problems.push((
+            "node.zone",
+            "is missing, but cluster.round_trip is set: name this node's site".to_owned(),
+        ));
+    }
     check_peer_tls(&settings.listen.peer, problems);
     if settings.node.zone.len() > 64 {
         problems.push(("node.zone", "is longer than 64 characters".to_owned()));

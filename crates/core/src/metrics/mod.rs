@@ -14,6 +14,7 @@ mod page;
 mod privacy;
 mod reports;
 mod restore;
+mod sites;
 pub mod table;
 #[cfg(test)]
 mod tests;
@@ -38,6 +39,7 @@ pub use privacy::Privacy;
 pub use prometheus::IntGauge;
 pub use reports::Reports;
 pub use restore::Restore;
+pub use sites::Sites;
 
 /// All handles, registered.
 struct All {
@@ -55,6 +57,7 @@ struct All {
     reports: Reports,
     privacy: Privacy,
     restore: Restore,
+    sites: Sites,
     process: Process,
     config_behind: IntGauge,
 }
@@ -79,6 +82,7 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         reports: Reports::register(&registry),
         privacy: Privacy::register(&registry),
         restore: Restore::register(&registry),
+        sites: Sites::register(&registry),
         process: Process::register(&registry),
         config_behind: held::gauge(&registry, table::CONFIG_BEHIND),
         registry,
@@ -173,6 +177,12 @@ pub fn reports() -> &'static Reports {
 #[must_use]
 pub fn privacy() -> &'static Privacy {
     &ALL.privacy
+}
+
+/// The metrics of zones and sites.
+#[must_use]
+pub fn sites() -> &'static Sites {
+    &ALL.sites
 }
 
 /// The metrics of backups, restores and the decision log.

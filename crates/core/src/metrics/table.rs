@@ -99,6 +99,18 @@ metrics! {
         "1 if this node is a Raft voter.";
     RAFT_VOTERS = Gauge "holdfast_raft_voters" ["state"] "nodes"
         "Raft voters as seen by this node, by state: up, down. Failover needs a quorum (more than half) up.";
+    ZONE_NODES_UP = Gauge "holdfast_zone_nodes_up" ["node_zone"] "nodes"
+        "Nodes that are up or draining in each zone or site, as seen by this node.";
+    ZONE_VOTERS = Gauge "holdfast_zone_voters" ["node_zone"] "nodes"
+        "Raft voters in each zone or site. Losing a zone with half of them or more stops failover.";
+    ZONE_SHARDS = Gauge "holdfast_zone_shards" ["node_zone"] "shards"
+        "Shards that are assigned to the nodes of each zone or site.";
+    ZONE_ROUND_TRIP = Gauge "holdfast_zone_round_trip_microseconds" ["node_zone"] "microseconds"
+        "Shortest round trip from this node to each site in ten probes. Requires `cluster.round_trip`.";
+    ROUND_TRIP_LIMIT = Gauge "holdfast_round_trip_limit_microseconds" [] "microseconds"
+        "The value of `cluster.round_trip`; 0 if it is not set.";
+    ISOLATED = Gauge "holdfast_isolated" [] "0 or 1"
+        "1 while this node is partitioned from its cluster and sends its clients elsewhere.";
     MAP_APPLIED = Gauge "holdfast_map_applied" [] "entries"
         "Index of the last Raft log entry applied to this node's ownership map.";
     PROPOSALS = Gauge "holdfast_proposals" ["outcome"] "proposals"

@@ -11,6 +11,9 @@ fn every_declared_metric_is_scraped() {
     sent("ok", 0.003);
     shard().queue_wait.with_label_values(&["support", "answered"]).observe(25.0);
     listeners().certificate_ends.with_label_values(&["public"]).set(1);
+    for gauges in [&sites().nodes_up, &sites().voters, &sites().shards, &sites().round_trip] {
+        gauges.with_label_values(&["east"]).set(1);
+    }
     cluster().voters.with_label_values(&["up"]).set(3);
     shard().queue_waiting.with_label_values(&["support"]).set(2);
     shard().follow_ups.with_label_values(&["demo"]).set(1);

@@ -6,6 +6,7 @@
 //! | module | what it is |
 //! |---|---|
 //! | `gate` | the tests |
+//! | `sites` | scripted tests of nine nodes in three sites |
 //! | `world` | seed, clock, order of tasks, lives of processes |
 //! | `store` | a quorum store that does its worst |
 //! | `log` | the agreement on the map, behind the product's own `apply` |
@@ -24,5 +25,6 @@ mod net;
 mod oracle;
 mod people;
 mod run;
+mod sites;
 mod store;
 mod world;

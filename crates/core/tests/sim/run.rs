@@ -68,11 +68,28 @@ struct Stage {
 /// Plays a seed.
 pub fn play(seed: u64, breaks: Breaks) -> Outcome {
     let chance = Chance::new(seed);
-    let (world, met) = (World::new(&chance), Met::default());
-    let oracle = Oracle::new(&world);
+    let world = World::new(&chance);
     let names: Vec<String> = ["a", "b", "c", "d", "e"].map(String::from).into();
     let names = names[..3 + chance.index(3)].to_vec();
-    let begun = begin(&world, (&chance, breaks), (&names, &met));
+    let stage = prepare(seed, world, (&chance, breaks), &names);
+    stage.talk(SESSIONS.0 + SESSIONS.1);
+    stage.rage((&chance, breaks), names);
+    stage.finish(seed)
+}
+
+/// Runs a script instead of random faults, with the same checks.
+pub fn scripted(names: &[String], sessions: u64, script: impl FnOnce(&World, &Cluster)) -> Outcome {
+    let seed = 1;
+    let chance = Chance::new(seed);
+    let stage = prepare(seed, World::new(&chance), (&chance, Breaks::default()), names);
+    stage.talk(sessions);
+    script(&stage.world, &stage.cluster);
+    stage.finish(seed)
+}
+
+fn prepare(seed: u64, world: World, (chance, breaks): (&Chance, Breaks), names: &[String]) -> Stage {
+    let (oracle, met) = (Oracle::new(&world), Met::default());
+    let begun = begin(&world, (chance, breaks), (names, &met));
     let cluster = begun.expect("a cluster begins on a store where nothing goes wrong");
     let ground = Ground {
         world: world.clone(),
@@ -80,21 +97,15 @@ pub fn play(seed: u64, breaks: Breaks) -> Outcome {
         nodes: cluster.nodes().clone(),
         log: cluster.log().clone(),
         oracle: oracle.clone(),
-        met: met.clone(),
+        met,
         seed,
         shards: SHARDS,
         inputs: Arc::default(),
         over: Arc::default(),
     };
-    let (talking, broken) = (Arc::new(AtomicU64::new(SESSIONS.0 + SESSIONS.1)), Arc::default());
+    let (talking, broken) = (Arc::default(), Arc::default());
     let consumer = Consumer::start(&cluster, &oracle);
-    let stage = Stage { world, oracle, cluster, ground, consumer, talking, broken };
-    stage.talk();
-    stage.rage((&chance, breaks), names);
-    stage.heal();
-    let outcome = stage.outcome(seed, &met);
-    stage.cluster.end();
-    outcome
+    Stage { world, oracle, cluster, ground, consumer, talking, broken }
 }
 
 /// The cluster is founded, its nodes join, and somebody configures the contact center.
@@ -124,9 +135,17 @@ fn begin(
 }
 
 impl Stage {
+    fn finish(self, seed: u64) -> Outcome {
+        self.heal();
+        let outcome = self.outcome(seed, &self.ground.met);
+        self.cluster.end();
+        outcome
+    }
+
     /// Everybody comes.
-    fn talk(&self) {
-        for number in 0..SESSIONS.0 + SESSIONS.1 {
+    fn talk(&self, sessions: u64) {
+        self.talking.store(sessions, Ordering::Relaxed);
+        for number in 0..sessions {
             let slow = number >= SESSIONS.0;
             let manner = Manner { number, sayings: if slow { SAYINGS.1 } else { SAYINGS.0 }, slow };
             let (person, talking) = (self.ground.person(), self.talking.clone());

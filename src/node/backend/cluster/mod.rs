@@ -9,6 +9,7 @@ mod founding_tests;
 mod levels;
 mod ownership_log;
 pub(super) mod peers;
+mod sites;
 mod threads;
 #[cfg(test)]
 mod tls_tests;
@@ -108,22 +109,20 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     let wires = wires((settings, apart), &secret, tls.as_deref())?;
     wires.port.serve(socket);
     let directory: PathBuf = settings.store.directory.join("raft");
-    let mut config = holdfast_cluster::Config::new(&settings.node.name, &address);
-    config.voters = settings.cluster.voters;
-    config.electorate =
-        settings.cluster.electorate.iter().map(|name| NodeName::from(name.as_str())).collect();
+    let config = raft_config(settings, &address);
     let transport = Arc::new(Linked::new(wires.dialer.clone(), ground.runtime.clone()));
     let log = founding::Log { directory, config, transport, pipes: &wires.pipes };
     let cluster = founding.enter(stored, &log).await?;
     ground.life.wait_for(None);
 
-    let edges =
-        settings.cluster.pods.then(|| pods::begin(ground.runtime, (&cluster, &settings.cluster.name)));
+    let edges = settings.cluster.pods.then(|| pods::begin(ground.runtime, &cluster, settings));
     let edges = edges.transpose()?;
     let takeover_log = TakeoverLog::new(ground.runtime.clone());
-    let watching = Watching::new((ground.runtime, &takeover_log), cluster.clone(), &wires);
+    let has_sites = settings.site().is_some();
+    let watching = Watching::new((ground.runtime, &takeover_log), cluster.clone(), &wires, has_sites);
     wires.observed.watched_by(watching.clone());
     watching.start();
+    sites::start(ground.runtime, &cluster, &wires.links, settings.round_trip());
     let (counted, detector, links) = (cluster.clone(), wires.detector.clone(), wires.links.clone());
     let (counters, port) = (wires.dialer.counters().clone(), wires.port.clone());
     metrics::before_scrape(move || {
@@ -131,7 +130,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         figures::edges(&port);
     });
     let ownership_log = Arc::new(Agreement::new(cluster.clone(), wires.detector.clone()));
-    let peers = Arc::new(LinkedPeers::new(wires.links.clone()));
+    let peers = Arc::new(LinkedPeers::new(wires.links.clone(), settings.round_trip()));
     let member = NodeIdentity {
         shards: limits::SHARDS,
         secret,
@@ -161,6 +160,15 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     Ok(Member { router, outside, admin, stop, relay, isolated })
 }
 
+fn raft_config(settings: &Settings, address: &str) -> holdfast_cluster::Config {
+    let mut config = holdfast_cluster::Config::new(&settings.node.name, address);
+    config.voters = settings.cluster.voters;
+    config.electorate =
+        settings.cluster.electorate.iter().map(|name| NodeName::from(name.as_str())).collect();
+    config.timing = holdfast_cluster::Timing::for_round_trip(settings.round_trip().unwrap_or_default());
+    config
+}
+
 fn wires(
     (settings, apart): (&Settings, Arc<Apart>),
     stored: &[u8; 32],
@@ -181,6 +189,7 @@ fn wires(
     let dialer = Dialer::new(identity.clone(), tls.map(Mutual::outward), counters.clone());
     let detector =
         Arc::new(Detector::start(dialer.clone()).context("cannot start the failure detector thread")?);
+    detector.set_round_trip(settings.round_trip().unwrap_or_default());
     let (served, served_edges) = (Arc::<Served>::default(), Arc::<Served>::default());
     let pipes = Arc::new(Pipes::new(apart));
     let observed = Arc::<watching::Observed>::default();

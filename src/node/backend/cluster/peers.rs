@@ -32,6 +32,8 @@ const RELAY: u16 = 3;
 const HERE: u16 = 4;
 /// A call: a search of this node's index, or a request for its state.
 const SEARCH: u16 = 370;
+/// A call that every release rejects immediately, which measures the round-trip time.
+pub(super) const PING: u16 = 0;
 
 /// The refusal of what is not understood, or not served yet.
 const NOT_SERVED: u16 = 1;
@@ -39,11 +41,12 @@ const NOT_SERVED: u16 = 1;
 /// The links as the router's transport to other nodes.
 pub(in crate::node::backend) struct LinkedPeers {
     links: Arc<Links>,
+    round_trip: Option<Duration>,
 }
 
 impl LinkedPeers {
-    pub(in crate::node::backend) fn new(links: Arc<Links>) -> Self {
-        Self { links }
+    pub(in crate::node::backend) fn new(links: Arc<Links>, round_trip: Option<Duration>) -> Self {
+        Self { links, round_trip }
     }
 }
 
@@ -74,6 +77,10 @@ impl Peers for LinkedPeers {
         let opened = self.links.open(node, LANE, open).map_err(|_| Lost)?;
         Ok(opened.into_stream().boxed())
     }
+
+    fn round_trip(&self) -> Option<Duration> {
+        self.round_trip
+    }
 }
 
 impl SearchPeers for LinkedPeers {
@@ -103,7 +110,7 @@ impl LinkedRelay {
     pub(in crate::node::backend) fn connect(self, api: &Arc<ApiState>) {
         // A node builds its API once.
         let _ = self.served.api.set(Arc::downgrade(api));
-        api.indexes.set_peers(Box::new(LinkedPeers::new(self.links.clone())));
+        api.indexes.set_peers(Box::new(LinkedPeers::new(self.links.clone(), None)));
         api.comet.relay_by(Box::new(self));
     }
 }

@@ -13,6 +13,7 @@ use parking_lot::Mutex;
 
 use super::Wires;
 use super::levels::Levels;
+use super::sites;
 use crate::limits;
 use crate::metrics;
 use crate::runtime::Runtime;
@@ -44,6 +45,7 @@ pub(super) struct Watching {
     detector: Arc<Detector>,
     takeover_log: Arc<TakeoverLog>,
     levels: Arc<Levels>,
+    has_sites: bool,
     /// Lives whose deposition this node is proposing.
     proposing: Mutex<BTreeSet<u64>>,
 }
@@ -53,12 +55,14 @@ impl Watching {
         (runtime, takeover_log): (&Arc<dyn Runtime>, &Arc<TakeoverLog>),
         cluster: Cluster,
         wires: &Wires,
+        has_sites: bool,
     ) -> Arc<Self> {
         Arc::new(Self {
             runtime: runtime.clone(),
             takeover_log: takeover_log.clone(),
             levels: Levels::new(runtime.clone(), cluster.clone()),
             cluster,
+            has_sites,
             identity: wires.identity.clone(),
             links: wires.links.clone(),
             detector: wires.detector.clone(),
@@ -108,7 +112,10 @@ impl Watching {
         self.detector.link(peer, state);
         let leader = self.cluster.status().leader;
         let (map, me) = (&self.cluster.map().map, self.identity.id());
-        if state != LinkState::Connected && is_missed(map, &me, peer, leader.as_ref()) {
+        // Between sites, a lost connection says more about the network than about the leader.
+        let is_lost =
+            if self.has_sites { state == LinkState::Refused } else { state != LinkState::Connected };
+        if is_lost && is_missed(map, &me, peer, leader.as_ref()) {
             let cluster = self.cluster.clone();
             self.runtime.spawn(Box::pin(async move { cluster.hurry_election().await }));
         }
@@ -162,7 +169,12 @@ impl Watching {
         };
         let (cluster, runtime) = (self.cluster.clone(), self.runtime.clone());
         let mut verdicts = self.detector.verdicts();
+        let yields =
+            self.has_sites && sites::yields_to(incarnation, Incarnation(self.identity.id().incarnation), why);
         self.runtime.spawn(Box::pin(async move {
+            if yields {
+                sites::wait_unless_leader(&cluster, &*runtime).await;
+            }
             let depose = Command::Depose { incarnation, reason };
             let within = Duration::from_millis(limits::PROPOSE_WITHIN);
             // Again for as long as it is suspected: without a leader nobody else can say it either.

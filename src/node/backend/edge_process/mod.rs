@@ -62,7 +62,8 @@ async fn start(
     life.wait_for(None);
     tracing::info!(shards, count = heard.count(), "the edge connected to its cluster");
 
-    let router = start_edge(runtime.clone(), shards, (&heard, Arc::new(LinkedPeers::new(links.clone()))));
+    let peers = LinkedPeers::new(links.clone(), settings.round_trip());
+    let router = start_edge(runtime.clone(), shards, (&heard, Arc::new(peers)));
     let key = heard.key().borrow().context("the cluster has not sent the customer token key")?;
     let signer = Signer::of_customers(&key).rotating(heard.status(), runtime.clone());
     let (audit, strangers) = (Arc::new(audit), strangers(settings));

@@ -17,6 +17,7 @@ use serde_json::json;
 
 use crate::limits;
 use crate::metrics;
+use crate::node::config::Settings;
 use crate::runtime::Runtime;
 
 pub(super) use edges::Edges;
@@ -34,9 +35,12 @@ const SILENT: Why = ("Silent", "The nodes receive no heartbeats from this edge."
 /// Begins to tell Kubernetes of pods that are lost; where edges that say they are there are noted.
 pub(super) fn begin(
     runtime: &Arc<dyn Runtime>,
-    (cluster, name): (&Cluster, &str),
+    cluster: &Cluster,
+    settings: &Settings,
 ) -> anyhow::Result<Arc<Edges>> {
-    let (pods, edges) = (Arc::new(Pods::here()?), Arc::new(Edges::of(name)));
+    let (name, site) = (&settings.cluster.name, settings.site().map(str::to_owned));
+    let release = site.as_ref().map_or_else(|| name.clone(), |site| format!("{name}-{site}"));
+    let (pods, edges) = (Arc::new(Pods { site, ..Pods::here()? }), Arc::new(Edges::of(&release)));
     let both = (runtime.clone(), cluster.clone());
     runtime.spawn(Box::pin(pods.clone().watch_nodes(both.clone())));
     runtime.spawn(Box::pin(pods.watch_edges(both, edges.clone())));
@@ -50,6 +54,8 @@ struct Pods {
     /// The address of all pods of the namespace.
     pods: String,
     account: PathBuf,
+    /// In a cluster that spans sites, the only site whose pods this API server knows.
+    site: Option<String>,
 }
 
 impl Pods {
@@ -75,7 +81,20 @@ impl Pods {
         let authorities = read("ca.crt")?;
         let namespace = String::from_utf8(read("namespace")?).context("cannot read the namespace name")?;
         let client = Mutex::new((authorities.clone(), client(&authorities)?));
-        Ok(Self { client, pods: format!("{server}/api/v1/namespaces/{}/pods", namespace.trim()), account })
+        Ok(Self {
+            client,
+            pods: format!("{server}/api/v1/namespaces/{}/pods", namespace.trim()),
+            account,
+            site: None,
+        })
+    }
+
+    /// Whether this node removes failed pods: the leader does, or else one node in each site.
+    fn is_responsible(&self, cluster: &Cluster) -> bool {
+        match &self.site {
+            Some(site) => oldest_in(&cluster.map().map, site) == Some(cluster.name()),
+            None => cluster.status().leads,
+        }
     }
 
     /// A client that believes the authorities of now.
@@ -96,7 +115,8 @@ impl Pods {
         loop {
             changed.mark_unchanged();
             let map = cluster.map();
-            let due = if cluster.status().leads { due(&map.map, &told) } else { Vec::new() };
+            let mut due = if self.is_responsible(&cluster) { due(&map.map, &told) } else { Vec::new() };
+            due.retain(|(name, _)| self.site.as_ref().is_none_or(|site| map.map.nodes()[name].zone == *site));
             told.retain(|life| map.map.state(*life).is_some());
             let mut is_done = true;
             for (node, life) in due {
@@ -129,7 +149,7 @@ impl Pods {
             runtime.sleep(Duration::from_millis(limits::EDGE_BEAT)).await;
             let silent = edges.silent();
             let mut is_done = true;
-            for edge in silent.into_iter().filter(|_| cluster.status().leads) {
+            for edge in silent.into_iter().filter(|_| self.is_responsible(&cluster)) {
                 if self.loses(&edge, SILENT, runtime.now().0).await {
                     edges.forget(&edge);
                 } else {
@@ -191,6 +211,13 @@ fn client(authorities: &[u8]) -> anyhow::Result<reqwest::Client> {
     Ok(client.build()?)
 }
 
+/// The active node of a site with the oldest incarnation.
+fn oldest_in<'a>(map: &'a Map, site: &str) -> Option<&'a NodeName> {
+    let nodes = map.nodes().iter().filter(|(_, node)| node.zone == site);
+    let active = nodes.filter(|(_, node)| map.state(node.incarnation).is_some_and(State::owns));
+    active.min_by_key(|(_, node)| node.incarnation).map(|(name, _)| name)
+}
+
 /// Nodes that the others have deposed and that have not come back, without those that were told of.
 fn due(map: &Map, told: &BTreeSet<Incarnation>) -> Vec<(NodeName, Incarnation)> {
     let gone = map.nodes().iter().filter(|(_, node)| {
@@ -218,6 +245,17 @@ mod tests {
         assert_eq!(due(&story.map, &BTreeSet::from([life])), []);
         story.join("b", 1);
         assert_eq!(due(&story.map, &BTreeSet::new()), []);
+    }
+
+    #[test]
+    fn the_oldest_active_node_of_a_site_removes_its_pods() {
+        let mut story = Story::begin();
+        let incarnation = story.join("b", 1);
+        story.join("a", 1);
+        assert_eq!(oldest_in(&story.map, ""), Some(&NodeName::from("b")));
+        story.tell(&Command::Depose { incarnation, reason: Reason::Silent });
+        assert_eq!(oldest_in(&story.map, ""), Some(&NodeName::from("a")));
+        assert_eq!(oldest_in(&story.map, "west"), None);
     }
 
     #[tokio::test]

@@ -1,18 +1,13 @@
 //! The progress of the contact backfill. There is no finding if it has not begun or cannot be read.
 
-use std::time::Duration;
-
 use scylla::client::session::Session;
 
-use super::machine::{PAGE, running};
+use super::machine::PAGE;
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::statements::columns;
 use crate::metrics::table::BACKFILL_REACHED;
-use crate::node::config::Settings;
 use crate::store::contacts::{Backfill, keys, rows};
 use crate::store::rows::Table;
-
-const SCRAPE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Reads the stored progress.
 pub(super) async fn of_cassandra(session: &Session, keyspace: &str) -> Option<Finding> {
@@ -29,16 +24,8 @@ pub(super) async fn of_cassandra(session: &Session, keyspace: &str) -> Option<Fi
     })
 }
 
-/// Asks the node that is running in the data directory, because only it can open the embedded store.
-pub(super) async fn of_running_node(settings: &Settings) -> Option<Finding> {
-    let node = running(&settings.store.directory)?;
-    let client =
-        crate::outbound::http_client::build(|builder| builder.timeout(SCRAPE_TIMEOUT).no_proxy()).ok()?;
-    let metrics = client.get(format!("{}/metrics", node.ops)).send().await.ok()?.text().await.ok()?;
-    of_metrics(&metrics)
-}
-
-fn of_metrics(metrics: &str) -> Option<Finding> {
+/// Uses the running node's metrics, because only that node can open the embedded store.
+pub(super) fn of_metrics(metrics: &str) -> Option<Finding> {
     let reached =
         metrics.lines().find_map(|line| line.strip_prefix(BACKFILL_REACHED.name)?.trim().parse().ok())?;
     if reached == 0 { Some(finding("no backfill is running".to_owned())) } else { in_progress(reached) }

@@ -4,16 +4,18 @@
 mod backfill;
 mod backups;
 mod machine;
+mod sites;
 #[cfg(test)]
 mod tests;
 
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::time::Duration;
 
 use clap::Args;
 use serde_json::json;
 
-use super::super::backend::cassandra::{cluster_config, options};
+use super::super::backend::cassandra::{cluster_config, options, placement};
 use super::super::config::{Role, Settings, Sources, StoreKind, load};
 use super::super::exit::Exit;
 use super::Wrong;
@@ -22,6 +24,8 @@ use super::schema::At;
 use crate::cassandra::connect;
 use crate::cassandra::preflight::{self, Finding, Severity, worst};
 use crate::runtime::Real;
+
+const SCRAPE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Options of `doctor`.
 #[derive(Debug, Args)]
@@ -34,7 +38,7 @@ Exit codes:
   1  a node would not start
   2  invalid configuration
 
-Each check is explained in node.md, cassandra.md or backup.md in docs/runbook.")]
+Each check is explained in node.md, cassandra.md, sites.md or backup.md in docs/runbook.")]
 pub struct Doctor {
     /// Print JSON: a list of objects with code, severity (ok, warn, refuse), sentence and runbook
     #[arg(long)]
@@ -60,16 +64,26 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
     let settings = load(&Sources::of_process(config, flags))
         .map_err(|findings| Wrong(format!("invalid configuration\n{findings}")))?;
     let mut findings = machine::look(&settings);
+    let metrics = block_on(async { Ok(scrape(&settings).await) })?.unwrap_or_default();
     if settings.store.kind == StoreKind::Cassandra {
         findings.extend(block_on(cluster(&settings))?);
+        findings.extend(sites::of_metrics(&metrics));
     } else {
-        findings.extend(block_on(async { Ok(backfill::of_running_node(&settings).await) })?);
+        findings.extend(backfill::of_metrics(&metrics));
     }
     if settings.node.role == Role::Node {
         findings.push(block_on(async { Ok(backups::decision_log(&settings).await) })?);
     }
     print!("{}", if asked.json { json(&findings) } else { text(&findings) });
     Ok(if worst(&findings) == Severity::Refuse { Exit::Failed } else { Exit::Stopped })
+}
+
+/// The metrics of the node that is running in the data directory.
+async fn scrape(settings: &Settings) -> Option<String> {
+    let node = machine::running(&settings.store.directory)?;
+    let client =
+        crate::outbound::http_client::build(|builder| builder.timeout(SCRAPE_TIMEOUT).no_proxy()).ok()?;
+    client.get(format!("{}/metrics", node.ops)).send().await.ok()?.text().await.ok()
 }
 
 /// What is assumed of the cluster; one finding when it cannot be asked.
@@ -81,7 +95,10 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     let connected = format!("connected to {}", settings.store.cassandra.contact_points);
     let mut findings = vec![Finding::ok("connection", connected)];
     match preflight::check(&session, &Real::start(), cluster_config(settings)).await {
-        Ok((_, found)) => findings.extend(found),
+        Ok((facts, found)) => {
+            findings.extend(found);
+            findings.push(placement(settings).check(&session, &facts));
+        }
         Err(error) => findings.push(Finding::refuse("connection", error.to_string())),
     }
     findings.extend(backfill::of_cassandra(&session, &options(settings).keyspace).await);

@@ -7,6 +7,7 @@ use bytes::Bytes;
 use futures_util::stream::BoxStream;
 
 use super::Wait;
+use crate::limits;
 
 /// Who owns a shard, as a node knows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,4 +58,35 @@ pub trait Peers: Send + Sync + 'static {
     /// # Errors
     /// When there is no way to the node now.
     fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, Lost>;
+
+    /// The configured round-trip time between sites; `None` if the cluster has one site.
+    fn round_trip(&self) -> Option<Duration> {
+        None
+    }
+}
+
+/// The timeouts that grow with the round-trip time between sites.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Timeout {
+    /// See [`limits::STORE_SILENT`].
+    StoreSilent,
+    /// See [`limits::STORE_ASKED`].
+    StoreAsked,
+    /// See [`limits::STORE_TURN`].
+    StoreTurn,
+    /// Until the owner has confirmed a new stream.
+    StreamOpen,
+}
+
+impl Timeout {
+    /// Its duration on these links.
+    pub(crate) fn on(self, peers: &dyn Peers) -> Duration {
+        let (millis, round_trips) = match self {
+            Self::StoreSilent => (limits::STORE_SILENT, 25),
+            Self::StoreAsked => (limits::STORE_ASKED, 15),
+            Self::StoreTurn => (limits::STORE_TURN, 10),
+            Self::StreamOpen => (limits::OWNER_AGAIN * 10, 15),
+        };
+        Duration::from_millis(millis).max(peers.round_trip().unwrap_or_default() * round_trips)
+    }
 }

@@ -13,6 +13,7 @@ use holdfast_ownership::{Answer, Command, Epoch, Incarnation, Map, Reason, Shard
 
 use super::Drain;
 use super::fences::Fences;
+use super::sites::{PARALLEL_HANDOVERS, Probation};
 use super::store_probe::{StoreHistory, StoreProbe, StoreReachability};
 use crate::limits;
 use crate::runtime::{mpsc, watch};
@@ -96,6 +97,7 @@ pub(super) struct RunningIncarnation {
     told: u64,
     pausing: bool,
     store_history: StoreHistory,
+    probation: Probation,
     over: Option<EndReason>,
 }
 
@@ -126,6 +128,7 @@ impl RunningIncarnation {
             told: 0,
             pausing: false,
             store_history: StoreHistory::default(),
+            probation: Probation::default(),
             over: None,
         }
     }
@@ -262,13 +265,23 @@ impl RunningIncarnation {
 
     /// Gives away what others should have, a few shards at a time.
     fn hand_over(&mut self, map: &Map) {
-        let room = limits::HANDED_OVER_AT_ONCE.saturating_sub(self.leaving.len());
+        let now = Duration::from_nanos(self.services.runtime.monotonic());
+        let at_once = if self.peers.round_trip().is_some() {
+            self.probation.observe(map, now);
+            PARALLEL_HANDOVERS
+        } else {
+            limits::HANDED_OVER_AT_ONCE
+        };
+        let room = at_once.saturating_sub(self.leaving.len());
         let gives_all = self.draining.is_some() || self.is_set_aside;
         if room == 0 || (!gives_all && !self.leaving.is_empty()) {
             return;
         }
         let others = map.in_state(State::Up).any(|life| life != self.me);
-        let surplus = if others { surplus(map, self.me) } else { Vec::new() };
+        let mut surplus = if others { surplus(map, self.me) } else { Vec::new() };
+        surplus.retain(|(shard, to)| {
+            !self.leaving.contains_key(shard) && (gives_all || self.probation.is_over(*to, now))
+        });
         for (shard, to) in surplus.into_iter().take(room) {
             if let Some(epoch) = self.working.remove(&shard) {
                 self.release((shard, epoch), Some(to));

@@ -7,11 +7,13 @@
 //! | `incarnation` | one incarnation, from its join to its end |
 //! | `fences` | which fences are stored, and which grants wait for them |
 //! | `owners` | the map as the router sees it |
+//! | `sites` | the additional rules of a cluster that spans sites |
 //! | `store_probe` | whether the store answers this node, or only others |
 
 mod fences;
 mod incarnation;
 mod owners;
+mod sites;
 mod store_probe;
 #[cfg(test)]
 mod tests;
@@ -25,9 +27,10 @@ use holdfast_ownership::{Answer, Command, Incarnation, Join, Nonce, Reason};
 pub use owners::MapOwners;
 
 use self::incarnation::{EndReason, RunningIncarnation};
+use self::sites::{Cause, Isolation, Reach};
 use crate::limits;
 use crate::runtime::{Runtime, mpsc, oneshot, watch};
-use crate::shard::api::nodes::Peers;
+use crate::shard::api::nodes::{Peers, Timeout};
 use crate::shard::api::ownership::OwnershipLog;
 use crate::shard::fence::CheckPace;
 use crate::shard::generation;
@@ -47,8 +50,7 @@ pub struct Membership {
     me: Join,
     fence_checks: CheckPace,
     orders: mpsc::Receiver<Drain>,
-    /// Whether this node has lost its incarnation and does not get another one.
-    isolated: watch::Sender<bool>,
+    isolated: Arc<Isolation>,
 }
 
 /// An order to give everything away and end; answered when that is done.
@@ -87,7 +89,7 @@ impl Membership {
         fence_checks: CheckPace,
     ) -> (Self, mpsc::Sender<Drain>) {
         let (order, orders) = mpsc::channel(1);
-        let isolated = watch::channel(false).0;
+        let isolated = Arc::default();
         (Self { services, ownership_log, owners, peers, me, fence_checks, orders, isolated }, order)
     }
 
@@ -98,7 +100,24 @@ impl Membership {
     }
 
     /// Lives one incarnation after the other until it is told to end.
-    pub async fn run(mut self) {
+    pub async fn run(self) {
+        let Some(reach) = self.reach() else { return self.run_incarnations().await };
+        let watching = reach.watch_for_minority(self.isolated.clone());
+        select(Box::pin(self.run_incarnations()), Box::pin(watching)).await;
+    }
+
+    /// `None` unless the cluster spans sites.
+    fn reach(&self) -> Option<Reach> {
+        self.peers.round_trip().map(|_| Reach {
+            services: self.services.clone(),
+            ownership_log: self.ownership_log.clone(),
+            peers: self.peers.clone(),
+            me: self.me.clone(),
+        })
+    }
+
+    async fn run_incarnations(mut self) {
+        // The first join never waits for links, because the previous process may still own shards.
         let (mut joined, mut rest) = (self.join(Duration::ZERO).await, RejoinBackoff::default());
         while let Some(incarnation) = joined {
             let began = self.services.runtime.monotonic();
@@ -136,15 +155,29 @@ impl Membership {
     async fn join_again(&mut self, rest: Duration) -> Option<Incarnation> {
         let isolated = self.isolated.clone();
         let hope = rejoin_grace_period(self.ownership_log.clone(), self.services.runtime.clone());
-        let joining = match select(Box::pin(self.join(rest)), Box::pin(hope)).await {
+        let joining = match select(Box::pin(self.join_when_connected(rest)), Box::pin(hope)).await {
             Either::Left((joined, _)) => return joined,
             Either::Right(((), joining)) => joining,
         };
         tracing::warn!("this node was evicted and cannot rejoin; sending its clients to other nodes");
-        isolated.send_replace(true);
+        isolated.set(Cause::Evicted, true);
         let joined = joining.await;
-        isolated.send_replace(false);
+        isolated.set(Cause::Evicted, false);
         joined
+    }
+
+    /// Joins, but not while a link between two sites is cut.
+    async fn join_when_connected(&mut self, rest: Duration) -> Option<Incarnation> {
+        while let Some(reach) = self.reach()
+            && reach.is_partial().await
+        {
+            if let Ok(order) = self.orders.try_recv() {
+                let _ = order.done.send(());
+                return None;
+            }
+            self.services.runtime.sleep(sites::CHECK_EVERY).await;
+        }
+        self.join(rest).await
     }
 
     /// Begins an incarnation after a rest; `None` when the node is told to end before.
@@ -221,7 +254,7 @@ impl Membership {
         let of = rows::FenceKey { generation, number: incarnation.0 };
         loop {
             let looked = self.services.rows.check_fence(of);
-            let late = self.services.runtime.sleep(Duration::from_millis(limits::STORE_SILENT));
+            let late = self.services.runtime.sleep(Timeout::StoreSilent.on(&*self.peers));
             if matches!(select(looked, late).await, Either::Left((Ok(_), _))) {
                 return true;
             }

@@ -8,7 +8,7 @@ use futures_util::future::{Either, join_all, select};
 
 use crate::limits;
 use crate::runtime::Runtime;
-use crate::shard::api::nodes::{Method, Peers};
+use crate::shard::api::nodes::{Method, Peers, Timeout};
 use crate::shard::api::request::{Request, Response};
 use crate::shard::wire::Answer;
 use crate::store::rows::{FenceKey, FenceState, Rows};
@@ -64,7 +64,7 @@ impl StoreProbe {
     /// has a moment for this node, too, after it was heard to answer another.
     pub(super) async fn run(self) -> StoreReachability {
         let mut answer = Box::pin(self.answer());
-        if let Some(look) = self.within(limits::STORE_SILENT, &mut answer).await {
+        if let Some(look) = self.within(Timeout::StoreSilent, &mut answer).await {
             return reach(look);
         }
         match select(&mut answer, Box::pin(self.others_reach_it())).await {
@@ -72,15 +72,20 @@ impl StoreProbe {
             Either::Right((false, _)) => return StoreReachability::Silent,
             Either::Right((true, _)) => {}
         }
-        self.within(limits::STORE_TURN, &mut answer).await.map_or(StoreReachability::Others, reach)
+        self.within(Timeout::StoreTurn, &mut answer).await.map_or(StoreReachability::Others, reach)
+    }
+
+    /// Whether the store responds to this node in time.
+    pub(super) async fn responds(&self) -> bool {
+        self.within(Timeout::StoreSilent, Box::pin(self.answer())).await.is_some()
     }
 
     async fn within(
         &self,
-        milliseconds: u64,
+        timeout: Timeout,
         answer: impl Future<Output = FenceState> + Unpin,
     ) -> Option<FenceState> {
-        let late = self.runtime.sleep(Duration::from_millis(milliseconds));
+        let late = self.runtime.sleep(timeout.on(&*self.peers));
         match select(answer, late).await {
             Either::Left((look, _)) => Some(look),
             Either::Right(_) => None,
@@ -98,7 +103,7 @@ impl StoreProbe {
     }
 
     async fn others_reach_it(&self) -> bool {
-        let within = Duration::from_millis(limits::STORE_ASKED);
+        let within = Timeout::StoreAsked.on(&*self.peers);
         let asked = self.others.iter().map(|node| {
             let call = self.peers.call(node, Method::Call, Request::StoreAnswers.encode(), within);
             async move {

@@ -16,7 +16,7 @@ use crate::limits;
 use crate::runtime::mpsc;
 use crate::session::refusal::Refusal;
 use crate::shard::api::messages::{ReplySink, ToSession};
-use crate::shard::api::nodes::{Lost, Method, Owner};
+use crate::shard::api::nodes::{Lost, Method, Owner, Timeout};
 use crate::shard::api::overview::SessionFilter;
 use crate::shard::api::place;
 use crate::shard::api::request::{Request, Response};
@@ -134,7 +134,7 @@ impl PeerServer {
     /// Whether the store answers now. Which fence is looked for does not matter: there is none of an incarnation that never was.
     async fn store(&self) -> Answer {
         let services = &self.services;
-        let late = services.runtime.sleep(std::time::Duration::from_millis(limits::STORE_ASKED));
+        let late = services.runtime.sleep(Timeout::StoreAsked.on(&*self.search.peers));
         match select(services.rows.check_fence(FenceKey { generation: 0, number: 0 }), late).await {
             Either::Left((Ok(_), _)) => Answer(Ok(Response::Yes)),
             Either::Left((Err(_), _)) | Either::Right(_) => Answer(Err(RequestError::Unknown.into())),

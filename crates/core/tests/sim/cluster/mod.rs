@@ -131,7 +131,7 @@ impl Cluster {
         let me = Join {
             node: NodeName::from(name),
             addresses: Addresses::default(),
-            zone: String::new(),
+            zone: crate::sites::site_of(name).unwrap_or_default().to_owned(),
             level: NEWEST,
             nonce: Nonce(0),
         };
@@ -155,6 +155,11 @@ impl Cluster {
             outside,
             local: holdfast_core::shard::LocalSettings::default(),
         }
+    }
+
+    /// Whether a running node sends its clients elsewhere.
+    pub fn is_isolated(&self, name: &str) -> bool {
+        self.0.running.lock().get(name).is_some_and(|many| *many.isolated.borrow())
     }
 
     /// A process ends in the middle of whatever it does.

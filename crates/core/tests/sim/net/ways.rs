@@ -42,6 +42,10 @@ async fn goes(net: &Net, from: &str, to: &str) -> bool {
 }
 
 impl Peers for Ways {
+    fn round_trip(&self) -> Option<Duration> {
+        crate::sites::site_of(&self.from).map(|_| crate::sites::ROUND_TRIP)
+    }
+
     fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>> {
         let (net, reached) = (self.net.clone(), self.to(node));
         let (from, to) = (self.from.clone(), node.to_owned());

@@ -12,8 +12,7 @@ use tokio::sync::Notify;
 
 use super::super::StreamOpen;
 use super::{Route, SessionStream, Target, Up};
-use crate::limits;
-use crate::shard::api::nodes::Owner;
+use crate::shard::api::nodes::{Owner, Timeout};
 use crate::shard::api::{Delivery, RequestError};
 use crate::shard::wire;
 use crate::types::SessionId;
@@ -162,7 +161,7 @@ impl SessionStream {
     async fn until_late(&self, is_open: bool, asked: &Notify) {
         let runtime = &self.search.runtime;
         if !is_open {
-            return runtime.sleep(Duration::from_millis(limits::OWNER_AGAIN * 10)).await;
+            return runtime.sleep(Timeout::StreamOpen.on(&*self.search.peers)).await;
         }
         let first = self.state.lock().unanswered.front().map(|first| first.until);
         match first {

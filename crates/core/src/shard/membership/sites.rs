@@ -1,0 +1,152 @@
+//! The membership rules of a cluster that spans sites. They affect availability only: fences keep the data
+//! safe whatever is decided here. None applies unless [`Peers::round_trip`] is set.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use holdfast_ownership::{Incarnation, Join, Map, Reason, State};
+use parking_lot::Mutex;
+
+use super::store_probe::StoreProbe;
+use crate::runtime::watch;
+use crate::shard::api::nodes::{Method, Peers, Timeout};
+use crate::shard::api::ownership::OwnershipLog;
+use crate::shard::api::request::Request;
+use crate::shard::services::NodeServices;
+use crate::store::rows::FenceKey;
+
+/// Shards that a node hands over at once. Each takes about eight round trips, so handing them over one by one
+/// could exceed the stop deadline.
+pub(super) const PARALLEL_HANDOVERS: usize = 8;
+/// How long a node must stay up after a network failure before shards are rebalanced to it.
+const PROBATION: Duration = Duration::from_secs(60);
+/// The interval of the checks for a partition.
+pub(super) const CHECK_EVERY: Duration = Duration::from_millis(500);
+
+/// Why a node sends its clients elsewhere.
+#[derive(Clone, Copy)]
+pub(super) enum Cause {
+    /// It was evicted and cannot rejoin.
+    Evicted,
+    /// It reaches neither the store nor another site, so it cannot learn of its eviction.
+    Minority,
+}
+
+/// Publishes whether any [`Cause`] applies.
+#[derive(Default)]
+pub(super) struct Isolation {
+    causes: Mutex<[bool; 2]>,
+    published: watch::Sender<bool>,
+}
+
+impl Isolation {
+    pub(super) fn subscribe(&self) -> watch::Receiver<bool> {
+        self.published.subscribe()
+    }
+
+    /// Returns whether this changed the cause.
+    pub(super) fn set(&self, cause: Cause, applies: bool) -> bool {
+        let mut causes = self.causes.lock();
+        let has_changed = std::mem::replace(&mut causes[cause as usize], applies) != applies;
+        if has_changed {
+            let is_isolated = causes.contains(&true);
+            crate::metrics::sites().isolated.set(i64::from(is_isolated));
+            self.published.send_replace(is_isolated);
+        }
+        has_changed
+    }
+}
+
+/// Tests which other nodes this one can reach.
+#[derive(Clone)]
+pub(super) struct Reach {
+    pub services: NodeServices,
+    pub ownership_log: Arc<dyn OwnershipLog>,
+    pub peers: Arc<dyn Peers>,
+    pub me: Join,
+}
+
+impl Reach {
+    /// Whether some active nodes respond and others do not. If this node rejoined now, it and those others
+    /// would evict each other again. If none responds, all may be dead, and only a join can replace them.
+    pub(super) async fn is_partial(&self) -> bool {
+        let responses = self.call_all(self.active_nodes(None)).await;
+        responses.contains(&true) && responses.contains(&false)
+    }
+
+    /// Keeps [`Cause::Minority`] up to date, until the future is dropped.
+    pub(super) async fn watch_for_minority(self, isolation: Arc<Isolation>) {
+        loop {
+            self.services.runtime.sleep(CHECK_EVERY).await;
+            let is_minority = self.is_minority().await;
+            if isolation.set(Cause::Minority, is_minority) && is_minority {
+                tracing::warn!("neither the store nor another site responds; sending clients to other sites");
+            }
+        }
+    }
+
+    async fn is_minority(&self) -> bool {
+        let store = StoreProbe {
+            runtime: self.services.runtime.clone(),
+            rows: self.services.rows.clone(),
+            peers: self.peers.clone(),
+            // Only the response matters, so any key will do.
+            of: FenceKey { generation: 0, number: 0 },
+            others: Vec::new(),
+        };
+        if store.responds().await {
+            return false;
+        }
+        let responses = self.call_all(self.active_nodes(Some(&self.me.zone))).await;
+        !responses.is_empty() && !responses.contains(&true)
+    }
+
+    fn active_nodes(&self, except_zone: Option<&str>) -> Vec<String> {
+        let map = self.ownership_log.view().map.clone();
+        let active = map.nodes().iter().filter(|(name, node)| {
+            **name != self.me.node
+                && except_zone != Some(node.zone.as_str())
+                && map.state(node.incarnation).is_some_and(State::owns)
+        });
+        active.map(|(name, _)| name.0.clone()).collect()
+    }
+
+    /// Whether each node responds, even if only to report that its own store timed out.
+    async fn call_all(&self, nodes: Vec<String>) -> Vec<bool> {
+        let within = Timeout::StoreAsked.on(&*self.peers) * 2;
+        let mut calls = Vec::new();
+        for node in &nodes {
+            calls.push(self.peers.call(node, Method::Call, Request::StoreAnswers.encode(), within));
+        }
+        join_all(calls).await.iter().map(Result::is_ok).collect()
+    }
+}
+
+/// The incarnations that followed a network failure, and when this node first saw each. A link that flaps
+/// would otherwise interrupt a third of all conversations every time.
+#[derive(Default)]
+pub(super) struct Probation(BTreeMap<Incarnation, Duration>);
+
+impl Probation {
+    pub(super) fn observe(&mut self, map: &Map, now: Duration) {
+        self.0.retain(|incarnation, _| map.state(*incarnation) == Some(State::Up));
+        for incarnation in map.in_state(State::Up).filter(|it| follows_network_failure(map, *it)) {
+            self.0.entry(incarnation).or_insert(now);
+        }
+    }
+
+    pub(super) fn is_over(&self, incarnation: Incarnation, now: Duration) -> bool {
+        self.0.get(&incarnation).is_none_or(|since| now >= *since + PROBATION)
+    }
+}
+
+fn follows_network_failure(map: &Map, incarnation: Incarnation) -> bool {
+    let Some(current) = map.incarnations().get(&incarnation) else { return false };
+    let previous = map.incarnations().range(..incarnation).rfind(|(_, info)| info.node == current.node);
+    match previous.and_then(|(_, info)| info.ended) {
+        Some(Reason::Silent | Reason::Unreachable | Reason::GaveUp) => true,
+        Some(Reason::PortRefuses | Reason::Rejoined | Reason::Stopped | Reason::Operator) | None => false,
+    }
+}

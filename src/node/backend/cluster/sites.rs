@@ -1,0 +1,169 @@
+//! Reports the nodes, voters and shards of each zone. In a cluster that spans sites, it also measures the
+//! round-trip times, and decides which side of a cut link stays in the cluster.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::future::join_all;
+use holdfast_cluster::Cluster;
+use holdfast_cluster::detector::Reason;
+use holdfast_cluster::link::{CallError, Links};
+use holdfast_cluster::ownership::{Incarnation, Map, Node, State};
+
+use super::peers::PING;
+use crate::metrics;
+use crate::runtime::Runtime;
+
+const PROBE_EVERY: Duration = Duration::from_millis(500);
+const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
+/// Only the fastest of this many probes counts, because a busy node does not indicate a slow link.
+const PROBES: usize = 10;
+/// How long the older side of a cut link has to evict the younger one.
+const HEAD_START: Duration = Duration::from_secs(2);
+/// How often a yielding node checks whether it has become the leader.
+const LEADER_POLL: Duration = Duration::from_millis(20);
+
+pub(super) fn start(
+    runtime: &Arc<dyn Runtime>,
+    cluster: &Cluster,
+    links: &Arc<Links>,
+    round_trip: Option<Duration>,
+) {
+    let scraped = cluster.clone();
+    metrics::before_scrape(move || report_zones(&scraped));
+    if let Some(limit) = round_trip {
+        let prober = Prober { runtime: runtime.clone(), cluster: cluster.clone(), links: links.clone() };
+        runtime.spawn(Box::pin(prober.run(limit)));
+    }
+}
+
+/// Whether this node delays the eviction of a suspect. When a link is cut, both ends suspect each other and
+/// both reach a quorum through the third site. Without an order, both would be evicted.
+pub(super) fn yields_to(suspect: Incarnation, me: Incarnation, reason: Reason) -> bool {
+    reason != Reason::PortClosed && suspect < me
+}
+
+/// The leader does not yield, so the loss of a node or a site is handled without this delay.
+pub(super) async fn wait_unless_leader(cluster: &Cluster, runtime: &dyn Runtime) {
+    for _ in 0..HEAD_START.as_millis() / LEADER_POLL.as_millis() {
+        if cluster.status().leads {
+            return;
+        }
+        runtime.sleep(LEADER_POLL).await;
+    }
+}
+
+fn is_active(map: &Map, node: &Node) -> bool {
+    map.state(node.incarnation).is_some_and(State::owns)
+}
+
+fn report_zones(cluster: &Cluster) {
+    let (map, voters, gauges) = (cluster.map().map.clone(), cluster.status().voters, metrics::sites());
+    let mut zones = BTreeMap::<&str, [usize; 3]>::new();
+    for (name, node) in map.nodes().iter().filter(|(_, node)| !node.zone.is_empty()) {
+        let [up, votes, shards] = zones.entry(node.zone.as_str()).or_default();
+        *up += usize::from(is_active(&map, node));
+        *votes += usize::from(voters.contains(name));
+        *shards += map.owned_by(node.incarnation).count();
+    }
+    for (index, gauge) in [&gauges.nodes_up, &gauges.voters, &gauges.shards].into_iter().enumerate() {
+        gauge.reset();
+        for (zone, counts) in &zones {
+            gauge.with_label_values(&[*zone]).set(i64::try_from(counts[index]).unwrap_or(i64::MAX));
+        }
+    }
+}
+
+fn micros(duration: Duration) -> i64 {
+    i64::try_from(duration.as_micros()).unwrap_or(i64::MAX)
+}
+
+struct Prober {
+    runtime: Arc<dyn Runtime>,
+    cluster: Cluster,
+    links: Arc<Links>,
+}
+
+impl Prober {
+    async fn run(self, limit: Duration) {
+        let (gauges, mut was_slow) = (metrics::sites(), false);
+        gauges.round_trip_limit.set(micros(limit));
+        loop {
+            let fastest = self.measure().await;
+            gauges.round_trip.reset();
+            for (zone, time) in &fastest {
+                gauges.round_trip.with_label_values(&[zone.as_str()]).set(micros(*time));
+            }
+            let longest = fastest.into_values().max().unwrap_or_default();
+            if longest > limit && !was_slow {
+                tracing::warn!(
+                    millis = longest.as_millis(),
+                    "the round-trip time to another site exceeds cluster.round_trip"
+                );
+            }
+            was_slow = longest > limit;
+        }
+    }
+
+    /// The round-trip time to each site that responds.
+    async fn measure(&self) -> BTreeMap<String, Duration> {
+        let mut fastest = BTreeMap::<String, Duration>::new();
+        for _ in 0..PROBES {
+            self.runtime.sleep(PROBE_EVERY).await;
+            for (zone, time) in self.probe_all().await {
+                let known = fastest.entry(zone).or_insert(time);
+                *known = time.min(*known);
+            }
+        }
+        fastest
+    }
+
+    async fn probe_all(&self) -> Vec<(String, Duration)> {
+        let map = self.cluster.map().map.clone();
+        let mut probes = Vec::new();
+        for (name, node) in map.nodes() {
+            if name != self.cluster.name() && is_active(&map, node) {
+                probes.push(self.probe(name.0.clone(), node.zone.clone()));
+            }
+        }
+        let sent = probes.len();
+        let responses: Vec<_> = join_all(probes).await.into_iter().flatten().collect();
+        // An evicted leader cannot evict the nodes that it does not reach, and they would never learn of the
+        // shards that they were given.
+        if (1..sent).contains(&responses.len()) && self.is_evicted() {
+            super::watching::hand_over_leadership(&self.cluster).await;
+        }
+        responses
+    }
+
+    fn is_evicted(&self) -> bool {
+        let map = self.cluster.map().map.clone();
+        map.nodes().get(self.cluster.name()).is_some_and(|node| !is_active(&map, node))
+    }
+
+    async fn probe(&self, node: String, zone: String) -> Option<(String, Duration)> {
+        let sent = self.runtime.monotonic();
+        match self.links.call(&node, PING, Bytes::new(), PROBE_TIMEOUT).await {
+            Ok(_) | Err(CallError::Refused(_)) => {
+                Some((zone, Duration::from_nanos(self.runtime.monotonic().saturating_sub(sent))))
+            }
+            Err(CallError::NotSent(_) | CallError::Unknown(_)) => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_younger_end_of_a_cut_link_yields() {
+        let (older, younger) = (Incarnation(3), Incarnation(8));
+        for reason in [Reason::Silent, Reason::NeverHeard, Reason::Unreachable] {
+            assert!(yields_to(older, younger, reason) && !yields_to(younger, older, reason));
+        }
+        assert!(!yields_to(older, younger, Reason::PortClosed), "a dead process evicts no node");
+    }
+}

@@ -1,0 +1,73 @@
+//! Checks the placement of the voters and the round-trip times, from the running node's metrics.
+
+use crate::cassandra::preflight::Finding;
+use crate::metrics::table::{ROUND_TRIP_LIMIT, ZONE_ROUND_TRIP, ZONE_VOTERS};
+
+const PAGE: &str = "docs/runbook/sites.md";
+
+/// There are no findings if the nodes have no zones.
+pub(super) fn of_metrics(metrics: &str) -> Vec<Finding> {
+    let limit: Option<u64> =
+        metrics.lines().find_map(|line| line.strip_prefix(ROUND_TRIP_LIMIT.name)?.trim().parse().ok());
+    let limit = limit.unwrap_or(0);
+    let findings = [
+        voters(&by_zone(metrics, ZONE_VOTERS.name), limit > 0),
+        round_trip(&by_zone(metrics, ZONE_ROUND_TRIP.name), limit),
+    ];
+    findings.into_iter().flatten().map(|finding| finding.on_page(PAGE)).collect()
+}
+
+fn by_zone<'a>(metrics: &'a str, name: &str) -> Vec<(u64, &'a str)> {
+    let samples = metrics.lines().filter_map(|line| {
+        let (zone, value) = line.strip_prefix(name)?.strip_prefix("{node_zone=\"")?.rsplit_once("\"} ")?;
+        Some((value.parse::<u64>().ok()?, zone))
+    });
+    samples.collect()
+}
+
+fn voters(zones: &[(u64, &str)], has_sites: bool) -> Option<Finding> {
+    let (most, zone) = *zones.iter().max()?;
+    let total: u64 = zones.iter().map(|(count, _)| count).sum();
+    if 2 * most < total {
+        return Some(Finding::ok("voters", "a Raft quorum survives the loss of any one zone"));
+    }
+    let message = format!("zone {zone} has {most} of {total} voters, so its loss stops failover");
+    // With fewer than three zones, no placement is better.
+    let is_avoidable = has_sites || zones.len() >= 3;
+    Some(if is_avoidable { Finding::warn("voters", message) } else { Finding::ok("voters", message) })
+}
+
+fn round_trip(zones: &[(u64, &str)], limit: u64) -> Option<Finding> {
+    let (longest, zone) = *zones.iter().max()?;
+    let (measured, configured) = (longest.div_ceil(1_000), limit / 1_000);
+    let message = format!("{measured} ms to site {zone}; cluster.round_trip is {configured} ms");
+    Some(if longest > limit {
+        Finding::warn("round_trip", message)
+    } else {
+        Finding::ok("round_trip", message)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn report(voters: &[u64], round_trip: u64) -> String {
+        let mut lines = vec![
+            format!("{} 20000", ROUND_TRIP_LIMIT.name),
+            format!("{}{{node_zone=\"b\"}} {round_trip}", ZONE_ROUND_TRIP.name),
+        ];
+        for (zone, count) in ["a", "b", "c"].iter().zip(voters) {
+            lines.push(format!("{}{{node_zone=\"{zone}\"}} {count}", ZONE_VOTERS.name));
+        }
+        of_metrics(&lines.join("\n")).iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
+    }
+
+    #[test]
+    fn a_crowded_or_distant_site_is_named() {
+        assert!(of_metrics("").is_empty());
+        assert!(!report(&[1, 1, 1], 20_000).contains("warn"));
+        assert!(report(&[1, 2, 0], 20_000).contains("warn   voters: zone b has 2 of 3 voters"));
+        assert!(report(&[1, 1, 1], 20_001).contains("warn   round_trip: 21 ms to site b"));
+    }
+}
