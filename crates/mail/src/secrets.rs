@@ -1,4 +1,4 @@
-//! Removes Holdfast's resume, unsubscribe and reply tokens from text, because a reader could act as the customer
+//! Removes Holdfast's signed tokens and reply tokens from text, because a reader could act as the customer
 //! with them. They are found by their shape, which survives when a link is wrapped or rewritten.
 
 use base64::Engine as _;
@@ -9,9 +9,11 @@ const REMOVED: &str = "[removed]";
 /// What a mail program may insert between two characters: a line break with quote marks, or a break hint.
 const GAP: &str = r"(?:[ =]?\n[>| \t]*|[\u{200b}\u{ad}])?";
 
-// A link's token has 82 characters. Its first bytes are its kind and the zeros of its expiry time.
+// A signed token starts with its kind, which is any lowercase letter, and the high bytes of its expiry time. It
+// has at least 82 characters, and 94 in an emailed link. The rest of a longer one is removed up to a line break.
 pattern!(
-    TOKEN = &r"(?:(?:c~g|d~Q)~A~A~A(?:~[0-9A-Za-z_%-]){77}|hf\.(?:~[0-9A-Za-z_-]){56})[0-9A-Za-z_-]*"
+    TOKEN = &r"(?:Z~Q~A~A~A~[Q-Za-v]#{88}|[YZa-e]~[AQgw]~A~A~A~[Q-Za-v]#{76}|h~f~\.#{56})[0-9A-Za-z_-]*"
+        .replace('#', "(?:~[0-9A-Za-z_%-])")
         .replace('~', GAP)
 );
 pattern!(BASE64 = r"[0-9A-Za-z_+-]{16}[0-9A-Za-z_+/-]{96,}");

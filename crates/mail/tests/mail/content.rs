@@ -75,13 +75,27 @@ fn inline_answers_forwards_and_lookalikes_stay_visible() {
     }
 }
 
+fn token(kind: u8, bytes: usize) -> String {
+    URL_SAFE_NO_PAD.encode([vec![kind, 0, 0, 1], vec![0xa7; bytes - 4]].concat())
+}
+
+#[test]
+fn tokens_of_any_kind_and_length_are_removed() {
+    for kind in b'a'..=b'z' {
+        for bytes in [61, 70, 200] {
+            assert_eq!(body("", format!("t={}&x", token(kind, bytes))).text, "t=[removed]&x");
+        }
+    }
+}
+
 #[test]
 fn our_tokens_are_removed_from_wrapped_rewritten_and_attached_links() {
-    let token = URL_SAFE_NO_PAD.encode([&b"r\0\0\x01"[..], &[0xa7; 57]].concat());
-    let link = format!("https://chat.example/chat#session=1&resume={token}");
-    for cut in 1..token.len() {
-        let wrapped = format!("resume%3D{}\n> {}\nNext", &token[..cut], &token[cut..]);
-        assert_eq!(body("", wrapped).text, "resume%3D[removed]\nNext");
+    let link = format!("https://chat.example/chat#session=1&resume={}", token(b'e', 70));
+    for token in [token(b'r', 61), token(b'e', 70), format!("hf.{}", "x".repeat(56))] {
+        for cut in 1..token.len() {
+            let wrapped = format!("resume%3D{}\n> {}\nNext", &token[..cut], &token[cut..]);
+            assert_eq!(body("", wrapped).text, "resume%3D[removed]\nNext");
+        }
     }
     let rewritten = format!("https://scan.example/?u={}&x", URL_SAFE_NO_PAD.encode(&link));
     assert_eq!(body("", rewritten).text, "https://scan.example/?u=[removed]&x");
