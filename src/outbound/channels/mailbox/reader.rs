@@ -22,8 +22,10 @@ use crate::shard::api::RequestError;
 use crate::shard::api::messaging::inbound::{Acknowledged, DropReason, InboundEvent, InboundKind};
 use crate::types::{MessageId, SessionId, Time};
 
-/// Emails that are listed, and then moved, with one command.
+/// Emails that are listed or moved with one command.
 const BATCH: usize = 100;
+/// Milliseconds of reading between two moves. After a failover, the next reader repeats that work.
+const MOVE_INTERVAL: u64 = 500;
 /// Failed fetches after which an email no longer delays the others, and the polls between its further attempts.
 const FETCH_ATTEMPTS: u32 = 3;
 const RETRY_POLLS: u32 = 30;
@@ -101,19 +103,30 @@ impl<'a> Reader<'a> {
         };
         let validity = imap.select(&self.mailbox.folder).await?;
         let uids = imap.search(&since(self.mailbox.starts_at())).await?;
+        let mut next_move = Time(0);
         for batch in self.begin_poll(validity, uids).chunks(BATCH) {
             for listed in imap.list(batch).await? {
                 self.read(&mut imap, listed).await?;
-            }
-            self.report_oldest();
-            match self.move_finished(&mut imap).await {
-                // A full folder must not stop the reading. The last attempt reports it.
-                Err(error) if is_rejection(&error) => {}
-                result => result?,
+                if self.channels.runtime.now() >= next_move {
+                    next_move = self.save_progress(&mut imap).await?;
+                }
             }
         }
         self.move_finished(&mut imap).await?;
         Ok(imap)
+    }
+
+    /// Moves the finished emails during a poll, and returns when to do so again.
+    async fn save_progress(&mut self, imap: &mut Connection) -> Result<Time, Reason> {
+        let started = self.channels.runtime.now();
+        match self.move_finished(imap).await {
+            // A full folder must not stop the reading. The poll's last attempt reports it.
+            Err(error) if is_rejection(&error) => {}
+            result => result?,
+        }
+        // With a slow server or many pending downloads, moving still takes at most a fifth of the time.
+        let now = self.channels.runtime.now();
+        Ok(now.plus(MOVE_INTERVAL.max(4 * now.since(started))))
     }
 
     /// Forgets the emails that have left the inbox, and returns those to read.
