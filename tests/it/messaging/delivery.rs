@@ -180,7 +180,9 @@ async fn a_complaint_in_a_whatsapp_survey_is_listed_without_waiting_for_receipts
         ann.ask("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good();
     }
     harness.simulator.inject_randomly(Kind::WhatsApp, Fault::NoReceipts, 1.0);
-    for (question, answer) in [("rate this chat", "1"), ("add a comment", "The parcel never arrived.")] {
+    for (question, answer) in
+        [("rate this conversation", "1"), ("add a comment", "The parcel never arrived.")]
+    {
         harness.received(&phone, |message| message.text.contains(question)).await;
         phone.text(answer).await;
     }

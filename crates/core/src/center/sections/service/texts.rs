@@ -106,7 +106,7 @@ pub struct Texts {
     #[key(message(), default = "Thank you. We will also send our reply by email.")]
     pub email_saved: Label,
     /// The first question of the built-in survey.
-    #[key(message(), default = "How would you rate this chat, from 1 (poor) to 5 (excellent)?")]
+    #[key(message(), default = "How would you rate this conversation, from 1 (poor) to 5 (excellent)?")]
     pub survey: Label,
     /// Its second question, after a rating.
     #[key(message(), default = "Thank you. If you like, add a comment about your rating.")]

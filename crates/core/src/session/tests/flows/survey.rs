@@ -10,7 +10,7 @@ use crate::session::event::{
 use crate::session::input::Act;
 use crate::session::tests::play::birth;
 
-const STARS: &str = "How would you rate this chat, from 1 (poor) to 5 (excellent)?\n1\n2\n3\n4\n5";
+const STARS: &str = "How would you rate this conversation, from 1 (poor) to 5 (excellent)?\n1\n2\n3\n4\n5";
 const COMMENT: &str = "Thank you. If you like, add a comment about your rating.";
 const THANKS: &str = "Thank you for your feedback. If you need more help, please write to us again.";
 const SERVE: &str =
