@@ -27,8 +27,6 @@ pub(super) const NEW_CHARS: &str = "email.new";
 pub const WEB_SESSION: &str = "email.session";
 /// The fact that allows that conversation to take it. Otherwise it only recognizes a duplicate.
 pub const RESUMES: &str = "email.resumes";
-/// The fact with the automatic emails of the sender's other thread: when their count began, and their number.
-pub(crate) const OTHER_THREAD: &str = "email.other_thread";
 /// The fact that marks a [`download_probe`].
 pub(super) const DOWNLOADS: &str = "email.downloads";
 /// The detail of a file with its channel, which a web conversation does not know.

@@ -9,7 +9,7 @@ use holdfast_mail::{Thread, TokenKey};
 
 use super::capabilities;
 use crate::center::Center;
-use crate::center::messaging::Mailbox;
+use crate::center::messaging::{ChannelKind, Mailbox};
 use crate::contact::ChannelAddress;
 use crate::outbound::channels::activity::ErrorSource;
 use crate::outbound::channels::outgoing::file_copy;
@@ -17,7 +17,7 @@ use crate::outbound::channels::send::outcome;
 use crate::outbound::channels::{Account, Channels, Topic, system};
 use crate::outbound::email::channel::{self, Parent, Reply};
 use crate::session::email;
-use crate::session::event::{DeliveryReason, Event, EventKind};
+use crate::session::event::{Actor, DeliveryReason, Event, EventKind};
 use crate::shard::api::RequestError;
 use crate::shard::api::messaging::delivery::{Outcome, OutgoingMessage, Sent};
 use crate::types::{Seq, SessionId};
@@ -72,15 +72,35 @@ impl Channels {
         let mut reply =
             Reply { to: to.to_owned(), token, parent, by_agent: message.by_agent, ..Reply::default() };
         let mut fallback = self.add_content(&mut reply, account, message).await?;
+        let is_from_key = |event: &Event| matches!(event.by, Actor::Integration(_));
+        let is_resent = message.position != message.event.seq;
+        let mut is_limited = !(message.by_agent || is_resent || is_from_key(&message.event));
         for seq in conversation.joined_messages(center).unwrap_or_default() {
             let event = self.event(conversation.id(), seq).await.map_err(|_| unavailable())?;
+            is_limited &= !is_from_key(&event);
             fallback |=
                 self.add_content(&mut reply, account, &OutgoingMessage { event, ..message.clone() }).await?;
         }
         if reply.paragraphs.is_empty() && reply.files.is_empty() {
             return Err(Outcome::Skipped(DeliveryReason::Cancelled));
         }
+        if is_limited && self.exceeds_limit(account, message).await.map_err(|_| unavailable())? {
+            return Err(Outcome::Skipped(DeliveryReason::AutomaticLimit));
+        }
         Ok((reply, fallback))
+    }
+
+    /// Each of a sender's threads publishes an automatic email before it reads the other's count here. Of two
+    /// simultaneous emails, at least one therefore counts both.
+    async fn exceeds_limit(
+        &self,
+        account: &Account,
+        message: &OutgoingMessage,
+    ) -> Result<bool, RequestError> {
+        let own = ChannelAddress::new(ChannelKind::Email, &message.address);
+        let Some(other) = own.and_then(|own| own.other_thread()) else { return Ok(false) };
+        let history = self.router.send_history(&account.name, other.key()).await?;
+        Ok(message.conversation.exceeds_email_limit(history, self.runtime.now()))
     }
 
     /// Returns whether the message was simplified.

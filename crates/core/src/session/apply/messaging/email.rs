@@ -1,10 +1,10 @@
 //! Applies events to the state of a conversation that receives email.
 
-use crate::session::event::{Event, EventKind, MessageMeta, Notice, StepState};
+use crate::session::event::{DeliveryReason, Event, EventKind, MessageMeta, Notice, StepState};
 use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::state::messaging::sending::Sender;
 use crate::session::{Session, email};
-use crate::types::{Audience, Time};
+use crate::types::Audience;
 
 /// Inline pictures that are recognized when they arrive again.
 const PICTURES_MAX: usize = 64;
@@ -20,10 +20,12 @@ impl Session {
             && self.sender(&event.by) == Sender::Agent;
         let Some(state) = self.messaging.email.as_deref_mut() else { return };
         state.has_skipped |= event.what.meta().is_some_and(|meta| meta.skip.is_some());
+        if let EventKind::DeliveryRecorded(record) = &event.what {
+            state.has_skipped |= state.awaits_agent && record.reason == Some(DeliveryReason::AutomaticLimit);
+        }
         state.has_skipped &= !is_reply && !matches!(event.what, EventKind::Assigned { .. });
         state.is_handed_over |= matches!(&event.what, EventKind::Step { state: StepState::Done(result), .. } if result == HANDED_OVER);
         if is_reply && std::mem::take(&mut state.awaits_agent) {
-            state.other_automatic = 0;
             self.allow_resume_emails();
         }
     }
@@ -36,7 +38,6 @@ impl Session {
         let state = self.messaging.email.get_or_insert_default();
         state.is_unattended = meta.facts.get(email::KIND).is_some_and(|kind| kind == email::UNATTENDED);
         (state.has_skipped, state.is_handed_over) = (false, false);
-        (state.other_since, state.other_automatic) = other_thread(meta).unwrap_or_default();
         if let EventKind::AttachmentPending(pending) = &event.what {
             state.pictures.extend(pending.media.details.get(email::PICTURE).cloned());
             let excess = state.pictures.len().saturating_sub(PICTURES_MAX);
@@ -53,11 +54,6 @@ impl Session {
             (emails.count, emails.skips_wait) = (0, true);
         }
     }
-}
-
-fn other_thread(meta: &MessageMeta) -> Option<(Time, u32)> {
-    let (since, count) = meta.facts.get(email::OTHER_THREAD)?.split_once(' ')?;
-    Some((Time(since.parse().ok()?), count.parse().ok()?))
 }
 
 /// The size that an event adds to an email; `None` if it is skipped.

@@ -3,7 +3,7 @@
 use super::delivery::QueuedMessage;
 use crate::codec::Row;
 use crate::contact::ChannelAddress;
-use crate::session::event::{ChannelEvent, ChannelEventKind, HOUR, Redirect};
+use crate::session::event::{ChannelEvent, ChannelEventKind, HOUR, Redirect, SendHistory};
 use crate::session::{Phase, Refusal, Session, email};
 use crate::types::{PartyId, Seq, Time};
 
@@ -15,6 +15,7 @@ pub(crate) const HANDED_OVER: &str = "handed_over";
 const BATCH_MESSAGES: usize = 16;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+#[store(reserved(6, 7))]
 pub(crate) struct EmailState {
     /// The hashes of the latest inline pictures.
     #[store(1)]
@@ -31,12 +32,6 @@ pub(crate) struct EmailState {
     /// Whether an email has arrived since an agent last wrote.
     #[store(5)]
     pub(crate) awaits_agent: bool,
-    /// The automatic emails of the sender's other thread, as of the latest email.
-    #[store(6, default)]
-    pub(crate) other_automatic: u32,
-    /// The start of the day in which they are counted.
-    #[store(7, default)]
-    pub(crate) other_since: Time,
 }
 
 /// Consecutive messages that are sent as one email.
@@ -100,16 +95,22 @@ impl Session {
 
     /// Milliseconds until an automatic email may be sent; `None` if it may be now.
     pub(crate) fn automatic_email_pause(&self, now: Time) -> Option<u64> {
-        let (state, (limit, period)) = (self.messaging.email.as_deref(), AUTOMATIC_EMAILS);
-        if state.is_some_and(|state| state.is_unattended) {
-            return Some(period);
+        if self.messaging.email.as_ref().is_some_and(|state| state.is_unattended) {
+            return Some(AUTOMATIC_EMAILS.1);
         }
-        let other = state.filter(|state| now < state.other_since.plus(period));
-        let pause = match limit.saturating_sub(other.map_or(0, |state| state.other_automatic)) {
-            0 => other.map(|state| state.other_since.plus(period).since(now)),
-            left => self.send_history().automatic_pause((left, period), now),
-        };
+        let pause = self.send_history().automatic_pause(AUTOMATIC_EMAILS, now);
         pause.filter(|_| !self.last_batch().is_some_and(|batch| batch.is_open(now)))
+    }
+
+    /// Whether its automatic emails, sent or waiting, and those of the sender's other thread exceed their common
+    /// limit. Never between an agent's reply and the next received email.
+    #[must_use]
+    pub fn exceeds_email_limit(&self, other: SendHistory, now: Time) -> bool {
+        let (limit, period) = AUTOMATIC_EMAILS;
+        let current =
+            [self.send_history(), other].into_iter().filter(|it| now < it.automatic_since.plus(period));
+        self.messaging.email.as_ref().is_some_and(|state| state.awaits_agent)
+            && current.map(|history| history.automatic).sum::<u32>() > limit
     }
 
     /// Whether the flow must hand over to an agent, because the customer does not get its messages.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::codec::Redacted;
 use crate::session::content::Answer;
-use crate::session::event::{DeliveryReason, MediaRef, ReceiptStatus, SessionInit};
+use crate::session::event::{DeliveryReason, MediaRef, ReceiptStatus, SendHistory, SessionInit};
 use crate::shard::api::{RequestError, Wait};
 pub use crate::store::addresses::{AddressFlags, Block};
 use crate::types::{Seq, SessionId, Time};
@@ -138,6 +138,11 @@ pub trait ChannelInbox {
 
     /// The flags of an address, including those of its alternative form.
     fn address_flags(&self, channel: &str, address: &str) -> Wait<Result<AddressFlags, RequestError>>;
+
+    /// What has been written to an address, across its conversations.
+    fn send_history(&self, _channel: &str, _address: &str) -> Wait<Result<SendHistory, RequestError>> {
+        Box::pin(std::future::ready(Err(RequestError::Unknown)))
+    }
 
     /// Blocks the addresses of one customer, or with `None` lifts their block.
     fn set_block(

@@ -3,7 +3,7 @@
 use super::Inbox;
 use super::thread::Submission;
 use crate::session::email;
-use crate::session::event::Actor;
+use crate::session::event::{Actor, SendHistory};
 use crate::shard::api::messaging::inbound::{Acknowledged, DropReason};
 use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, RequestError};
@@ -41,25 +41,28 @@ impl Inbox {
         self.amend_one(cursor.at.session, message).await.map(Some)
     }
 
-    /// Tells an email's conversation how much of the address's limit of automatic emails its other thread has used.
-    pub(super) async fn count_other_thread(&self, message: &mut Submission) -> Result<(), RequestError> {
-        let Some(other) = self.parse(&message.event.address).and_then(|own| own.other_thread()) else {
-            return Ok(());
+    /// The published history of a thread. Its `latest` row may not yet name a conversation that has just begun.
+    pub(super) async fn send_history(&self, address: String) -> Result<SendHistory, RequestError> {
+        let Some(start) = self.start(&self.read(&[address]).await?) else {
+            return Ok(SendHistory::default());
         };
-        let rows = self.book.read(&self.channel, &[other]).await?;
-        let Some(latest) = rows.first().and_then(|rows| rows.latest) else { return Ok(()) };
-        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
-        let state = match (self.send)(Request::Summary { session: latest.session, who }).await {
-            Ok(response) => response.into_summary()?.staffing.channel,
-            // It was erased.
-            Err(RequestError::Refused(_)) => None,
-            Err(error) => return Err(error),
-        };
-        if let Some(history) = state.map(|state| state.history).filter(|history| history.automatic > 0) {
-            let value = format!("{} {}", history.automatic_since.0, history.automatic);
-            message.event.facts.insert(email::OTHER_THREAD.to_owned(), value);
+        for session in [self.next(start.at).session, start.at.session] {
+            let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+            match (self.send)(Request::Summary { session, who }).await {
+                Ok(response) => {
+                    return Ok(response
+                        .into_summary()?
+                        .staffing
+                        .channel
+                        .map(|it| it.history)
+                        .unwrap_or_default());
+                }
+                // It does not exist, or was erased.
+                Err(RequestError::Refused(_)) => {}
+                Err(error) => return Err(error),
+            }
         }
-        Ok(())
+        Ok(SendHistory::default())
     }
 
     /// Adds the other thread of each email sender.

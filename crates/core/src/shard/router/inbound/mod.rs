@@ -21,7 +21,7 @@ use super::staff::{NodeRouter, Sender};
 use crate::center::messaging::ChannelKind;
 use crate::contact::ChannelAddress;
 use crate::session::Refusal;
-use crate::session::event::MESSAGING_LEVEL;
+use crate::session::event::{MESSAGING_LEVEL, SendHistory};
 use crate::shard::api::messaging::inbound::{
     Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
     ThreadState,
@@ -69,6 +69,11 @@ impl<R: NodeRouter> ChannelInbox for R {
         with_inbox(self, channel, |inbox| async move {
             Ok(inbox.book.flags((&inbox.channel, inbox.kind), &address, inbox.node.runtime.now()).await?)
         })
+    }
+
+    fn send_history(&self, channel: &str, address: &str) -> Wait<Result<SendHistory, RequestError>> {
+        let address = address.to_owned();
+        with_inbox(self, channel, |inbox| async move { inbox.send_history(address).await })
     }
 
     fn set_block(

@@ -98,7 +98,6 @@ impl Inbox {
         if let Some(acknowledged) = self.divert_email(&customer.rows, &mut message).await? {
             return Ok(acknowledged);
         }
-        self.count_other_thread(&mut message).await?;
         let (id, at, sent_at) = (message.id.clone(), self.time_of(&message), message.event.sent_at);
         // Except on SMS, a customer who writes again wants replies.
         let opts_in = customer.flags.opted_out

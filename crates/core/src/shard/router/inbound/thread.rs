@@ -230,7 +230,7 @@ impl Inbox {
         self.submit(session, &self.internal(ChannelEventKind::Supersede)).await.map(drop)
     }
 
-    fn next(&self, at: Latest) -> Latest {
+    pub(super) fn next(&self, at: Latest) -> Latest {
         Latest { session: successor(&self.node.hasher, at.session), position: at.position + 1, ..at }
     }
 
