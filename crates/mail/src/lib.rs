@@ -35,7 +35,7 @@ pub use self::authentication::{AuthenticationResults, Dmarc, TrustedServer};
 pub use self::body::{Attachment, Body, FileLocation};
 pub use self::classify::Kind;
 pub use self::headers::{Headers, Sender};
-pub use self::token::{ReplyToken, Thread, TokenKey};
+pub use self::token::{ReplyToken, ServiceHash, Thread, TokenKey};
 
 /// The largest email that is read.
 pub const EMAIL_BYTES: usize = 40 << 20;

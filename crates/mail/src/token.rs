@@ -2,7 +2,7 @@
 //! release must read this format.
 
 use aws_lc_rs::constant_time::verify_slices_are_equal;
-use aws_lc_rs::hmac;
+use aws_lc_rs::{digest, hmac};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
@@ -13,7 +13,7 @@ const MAC_BYTES: usize = 12;
 /// Candidates that are taken from one text.
 const CANDIDATES_MAX: usize = 200;
 
-pattern!(CANDIDATE = r"hf\.[0-9A-Za-z_-]{56}");
+pattern!(CANDIDATE = r"hf\.[0-9A-Za-z_-]{56}(?:[0-9A-Za-z_-]{8})?");
 
 /// Where a reply belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,6 +32,21 @@ pub struct ReplyToken {
     pub seq: u32,
     /// Seconds since the Unix epoch.
     pub issued: u32,
+    /// The service that gets the reply, unless it is the channel's.
+    pub service: Option<ServiceHash>,
+}
+
+/// A service's name in a fixed length.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ServiceHash([u8; 6]);
+
+impl ServiceHash {
+    /// The hash of a name.
+    #[must_use]
+    pub fn of(name: &str) -> Self {
+        let hash = digest::digest(&digest::SHA256, name.as_bytes());
+        Self(std::array::from_fn(|index| hash.as_ref()[index]))
+    }
 }
 
 /// Signs and verifies the tokens of one channel.
@@ -56,6 +71,7 @@ impl TokenKey {
         let (seq, issued) = (token.seq.to_be_bytes(), token.issued.to_be_bytes());
         let mut bytes =
             [&[token.thread as u8][..], &token.session, &seq, &issued, &self.hash(recipient)].concat();
+        bytes.extend(token.service.iter().flat_map(|service| service.0));
         let mac = hmac::sign(&self.0, &bytes);
         bytes.extend_from_slice(&mac.as_ref()[..MAC_BYTES]);
         format!("{PREFIX}{}", URL_SAFE_NO_PAD.encode(bytes))
@@ -75,10 +91,12 @@ impl TokenKey {
         let (thread, rest) = signed.split_first()?;
         let (session, rest) = rest.split_first_chunk()?;
         let (seq, rest) = rest.split_first_chunk()?;
-        let (issued, hash) = rest.split_first_chunk()?;
+        let (issued, rest) = rest.split_first_chunk()?;
+        let (hash, rest) = rest.split_at_checked(RECIPIENT_BYTES)?;
+        let service = rest.try_into().ok().map(ServiceHash);
         let thread = *[Thread::Verified, Thread::Unverified, Thread::Web].get(usize::from(*thread))?;
         let (seq, issued) = (u32::from_be_bytes(*seq), u32::from_be_bytes(*issued));
-        let token = ReplyToken { thread, session: *session, seq, issued };
+        let token = ReplyToken { thread, session: *session, seq, issued, service };
         recipient.is_none_or(|recipient| self.hash(recipient) == hash).then_some(token)
     }
 

@@ -15,7 +15,8 @@ pub struct SessionChannel<'a> {
     pub kind: &'a str,
     pub title: &'a str,
     /// The customer's address, to which replies go. A phone number starts with `+`. The email address of a
-    /// sender who is not authenticated starts with `unverified:`.
+    /// sender who is not authenticated starts with `unverified:`. In a thread of another service than the
+    /// channel's, `service=NAME:` directly precedes the email address.
     pub address: &'a str,
     /// Whether the provider bills each message.
     pub paid: bool,

@@ -3,7 +3,7 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use holdfast_channels::{ErrorClass, OutgoingFile, Reason};
-use holdfast_mail::{ReplyToken, Thread};
+use holdfast_mail::{ReplyToken, ServiceHash, Thread};
 use lettre::message::header::{ContentTransferEncoding, ContentType};
 use lettre::message::{Attachment, Body, Message, MultiPart, SinglePart};
 
@@ -37,9 +37,15 @@ pub(in crate::outbound) struct Parent {
 }
 
 /// The reply token of the email for an event.
-pub(in crate::outbound) fn token(thread: Thread, session: SessionId, seq: Seq, at: Time) -> ReplyToken {
+pub(in crate::outbound) fn token(
+    thread: Thread,
+    service: Option<&str>,
+    session: SessionId,
+    seq: Seq,
+    at: Time,
+) -> ReplyToken {
     let [seq, issued] = [seq.0, at.0 / 1_000].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
-    ReplyToken { thread, session: session.0, seq, issued }
+    ReplyToken { thread, session: session.0, seq, issued, service: service.map(ServiceHash::of) }
 }
 
 fn server(mailbox: &Mailbox) -> Result<Server, Failure> {

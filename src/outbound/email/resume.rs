@@ -75,9 +75,12 @@ fn reply_path<'a>(
         channel.mailbox().is_some_and(|mailbox| mailbox.address().eq_ignore_ascii_case(sender))
     });
     let name = service.asynchronous.email_channel.as_ref().or(default.map(|(name, _)| name))?;
-    let mailbox = center.configured_channel(name)?.mailbox()?;
-    let token =
-        channel::token(Thread::Web, notification.conversation.id(), notification.pending_seq, written);
+    let (configured, conversation) = (center.configured_channel(name)?, &notification.conversation);
+    let mailbox = configured.mailbox()?;
+    // A late reply quotes this email, so it must not reach another unit.
+    let is_other_unit = center.services.get(&configured.service)?.unit != service.unit;
+    let own = is_other_unit.then(|| conversation.service());
+    let token = channel::token(Thread::Web, own, conversation.id(), notification.pending_seq, written);
     let recipient = ascii_address(&notification.target.address);
     Some((&mailbox.mail, TokenKey::new(&notification.secret, name).seal(&token, &recipient)))
 }

@@ -7,6 +7,8 @@ use crate::text::phone;
 
 /// Precedes the email address of a sender who is not authenticated, which gives them a separate thread.
 const UNVERIFIED: &str = "unverified:";
+/// `service=NAME:` precedes the email address in a thread of another service than the channel's.
+const SERVICE: &str = "service=";
 
 /// A normalized address. A phone number has a `+`, and an email address is in lower case. Anything else is
 /// kept as the provider wrote it.
@@ -70,16 +72,29 @@ impl ChannelAddress {
         if is_verified { email.to_owned() } else { format!("{UNVERIFIED}{email}") }
     }
 
-    /// The arguments of [`Self::of_email`].
+    /// What replaces the email address in [`Self::of_email`] for the threads of this service.
     #[must_use]
-    pub fn split_email(address: &str) -> (&str, bool) {
-        address.strip_prefix(UNVERIFIED).map_or((address, true), |email| (email, false))
+    pub fn in_service(email: &str, service: &str) -> String {
+        format!("{SERVICE}{service}:{email}")
     }
 
-    /// The address of the same email sender's other thread.
+    /// The email address of a thread, and whether it is verified.
+    #[must_use]
+    pub fn split_email(address: &str) -> (&str, bool) {
+        let (rest, is_verified) = split_verified(address);
+        (split_service(rest).map_or(rest, |(_, email)| email), is_verified)
+    }
+
+    /// The service of an email thread, unless it is the channel's.
+    #[must_use]
+    pub fn email_service(address: &str) -> Option<&str> {
+        split_service(split_verified(address).0).map(|(service, _)| service)
+    }
+
+    /// The address of the same email sender's other thread in the same service.
     #[must_use]
     pub fn other_thread(&self) -> Option<Self> {
-        let (email, is_verified) = Self::split_email(&self.key);
+        let (email, is_verified) = split_verified(&self.key);
         self.is_email.then(|| Self {
             key: Self::of_email(email, !is_verified),
             is_phone: false,
@@ -95,9 +110,19 @@ impl ChannelAddress {
         // Normalization could turn a lookalike into another person's address.
         let email =
             email.flatten().map(|it| Identifier { verified: is_verified && it.value == address, ..it });
-        let own = (is_verified || !self.is_email).then(|| Identifier::channel(channel, &self.key));
+        let own = if self.is_email { is_verified.then_some(address) } else { Some(self.key()) };
+        let own = own.map(|key| Identifier::channel(channel, key));
         own.into_iter().chain(phone).chain(email)
     }
+}
+
+fn split_verified(address: &str) -> (&str, bool) {
+    address.strip_prefix(UNVERIFIED).map_or((address, true), |rest| (rest, false))
+}
+
+/// A sender cannot supply the prefix, because an email address with a colon is not accepted.
+fn split_service(address: &str) -> Option<(&str, &str)> {
+    address.strip_prefix(SERVICE)?.rsplit_once(':')
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Ids, authentication, tokens and automatic mail.
 
-use holdfast_mail::{Dmarc, Kind, ReplyToken, Thread, TokenKey, TrustedServer};
+use holdfast_mail::{Dmarc, Kind, ReplyToken, ServiceHash, Thread, TokenKey, TrustedServer};
 
 use crate::email;
 
@@ -43,12 +43,21 @@ fn only_the_topmost_result_of_the_trusted_server_authenticates() {
 #[test]
 fn a_token_is_valid_only_unchanged_and_for_its_channel_and_recipient() {
     let key = TokenKey::new(&[7; 32], "mail");
-    let token = ReplyToken { thread: Thread::Unverified, session: [1; 16], seq: 9, issued: 1_800_000_000 };
+    let token = ReplyToken {
+        thread: Thread::Unverified,
+        session: [1; 16],
+        seq: 9,
+        issued: 1_800_000_000,
+        service: None,
+    };
     let sealed = key.seal(&token, "Ann@example.com");
     assert_eq!(
         sealed, "hf.AQEBAQEBAQEBAQEBAQEBAQEAAAAJa0nSAL_lcIw9cCoeH0UUgmgqw73o",
         "sent tokens must stay valid"
     );
+    let routed = ReplyToken { service: Some(ServiceHash::of("billing")), ..token };
+    let header = format!("In-Reply-To: <{}@shop.example>\n", key.seal(&routed, "ann@example.com"));
+    assert_eq!(key.latest(&email(&header, "").tokens, Some("ann@example.com")), Some(routed));
     let older = key.seal(&ReplyToken { seq: 3, ..token }, "ann@example.com");
     let found =
         email(&format!("References: <{sealed}.ref@shop.example> <{older}@shop.example>\n"), "").tokens;

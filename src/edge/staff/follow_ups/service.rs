@@ -33,10 +33,12 @@ fn select<'a>(center: &'a Center, head: &'a Head, is_allowed: impl Fn(&str) -> b
 }
 
 fn own_service<'a>(center: &'a Center, head: &'a Head) -> Option<&'a str> {
-    match &head.channel {
-        Some(name) => center.configured_channel(name).map(|channel| channel.service.as_str()),
-        None => Some(&head.service),
-    }
+    let Some(name) = &head.channel else { return Some(&head.service) };
+    let channel = center.configured_channel(name)?;
+    // A mailbox also receives the replies to other units' web chats.
+    let is_other_unit =
+        channel.mailbox().is_some() && unit_of(center, &channel.service) != Some(head.unit.as_str());
+    Some(if is_other_unit { head.service.as_str() } else { channel.service.as_str() })
 }
 
 fn unit_of<'a>(center: &'a Center, service: &str) -> Option<&'a str> {

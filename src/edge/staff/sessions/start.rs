@@ -69,6 +69,9 @@ fn address(center: &Center, channel: &Channel, typed: &str) -> Result<String, Pr
     if ChannelAddress::new(kind, typed).is_none() {
         return Err(Problem::malformed("to", "`to` must be 1 to 320 bytes without control characters."));
     }
+    if kind == ChannelKind::Email && ChannelAddress::email_service(&typed.to_ascii_lowercase()).is_some() {
+        return Err(Problem::malformed("to", "`to` must not name a thread of another service."));
+    }
     let is_phone = match kind {
         // A business-scoped user id starts with a country's letters and a dot.
         ChannelKind::Whatsapp => !typed.split_once('.').is_some_and(|(country, _)| {

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_mail::{Body, Dmarc, Email, Kind, ReplyToken, Sender, Thread, TokenKey, Unreadable};
+use holdfast_mail::{
+    Body, Dmarc, Email, Kind, ReplyToken, Sender, ServiceHash, Thread, TokenKey, Unreadable,
+};
 
 use super::imap::Listed;
 use super::{download, trusted_server};
@@ -116,6 +118,15 @@ impl Arrival<'_> {
         Some(Origin { sender: from, is_verified, kind, token })
     }
 
+    /// Adds the service whose email this one answers. That holds for any sender, because it grants nothing.
+    fn with_service(&self, email: &Email, address: &str) -> String {
+        let token = TokenKey::new(&self.secret, self.channel).latest(&email.tokens, None);
+        let hash = token.and_then(|token| token.service);
+        let name =
+            hash.and_then(|hash| self.center.services.keys().find(|name| ServiceHash::of(name) == hash));
+        name.map_or_else(|| address.to_owned(), |name| ChannelAddress::in_service(address, name))
+    }
+
     fn is_own(&self, address: &str) -> bool {
         let channels = self.center.configured_channels().filter_map(|(_, channel)| channel.mailbox());
         let mut senders = channels.map(|mailbox| &mailbox.mail).chain(self.center.mail.as_ref());
@@ -172,7 +183,10 @@ impl Arrival<'_> {
             .filter(|it| !self.is_own(it) && !is_same(it, &address));
         let others = others.map(String::as_str).collect::<Vec<_>>().join(", ");
         let event = InboundEvent {
-            addresses: vec![ChannelAddress::of_email(&address, origin.is_verified)],
+            addresses: vec![ChannelAddress::of_email(
+                &self.with_service(email, &address),
+                origin.is_verified,
+            )],
             nick: origin.sender.name.clone().or(Some(address)),
             facts: self.facts(email, origin),
             data: present([(keys::SUBJECT, Some(headers.subject.clone())), (keys::CC, Some(others))]),

@@ -62,7 +62,8 @@ impl Channels {
             (&message.conversation, ChannelAddress::split_email(&message.address));
         let thread = if is_verified { Thread::Verified } else { Thread::Unverified };
         let written = conversation.next_send().map_or(message.event.at, |next| next.since);
-        let token = channel::token(thread, conversation.id(), message.position, written);
+        let service = ChannelAddress::email_service(&message.address);
+        let token = channel::token(thread, service, conversation.id(), message.position, written);
         let token = TokenKey::new(&self.router.secret(), &account.name).seal(&token, to);
         let parent = match self.parent(message).await {
             Ok(Some(parent)) => parent,

@@ -2,7 +2,7 @@
 
 import type { SessionChannel } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
-import { bareAddress, CC, SUBJECT } from "../email.ts";
+import { bareAddress, CC, isUnverified, SUBJECT } from "../email.ts";
 import { tChannel } from "../i18n.ts";
 
 import "../channels.css";
@@ -19,7 +19,7 @@ export function EmailHeader({ channel, data }: { channel: SessionChannel | null;
           {tChannel("email.subject", { subject: `Re: ${isolate(subject)}` })}
         </span>
       )}
-      {address !== bareAddress(address) && <span class="caution">{tChannel("email.unverified")}</span>}
+      {isUnverified(address) && <span class="caution">{tChannel("email.unverified")}</span>}
       {cc && (
         <span class="caution cut" title={cc}>
           {tChannel("email.cc", { addresses: isolate(cc) })}

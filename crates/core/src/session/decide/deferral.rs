@@ -212,7 +212,7 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    fn mark_deferred(&mut self, why: Deferral) {
+    pub(super) fn mark_deferred(&mut self, why: Deferral) {
         let set = BTreeMap::from([(DEFERRED.to_owned(), why.name().to_owned())]);
         self.push(Actor::System, Audience::All, EventKind::Data { set, removed: Vec::new() });
     }

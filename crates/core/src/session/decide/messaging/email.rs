@@ -3,13 +3,28 @@
 use std::ops::Range;
 
 use crate::center::messaging::Channel;
+use crate::contact::ChannelAddress;
 use crate::session::decide::DecisionBuilder;
-use crate::session::email;
 use crate::session::event::{
     ChannelReceipt, DeliveryOutcome, DeliveryRecorded, DeliveryTarget, EventKind, MediaRef, TargetKind,
 };
+use crate::session::{Deferral, Refusal, email};
 
 impl DecisionBuilder<'_> {
+    /// Adds the target of a new conversation on a channel. An email in a web service that is not asynchronous
+    /// waits like a left message.
+    pub(super) fn add_channel_target(&mut self, channel: &str, address: &str) -> Result<(), Refusal> {
+        let target = DeliveryTarget::new(TargetKind::Channel, channel, address);
+        self.add_target(DeliveryTarget { party: self.state.channel_party(), ..target })?;
+        if self.state.is_on_email()
+            && ChannelAddress::email_service(address).is_some()
+            && !self.rules.service.asynchronous.enabled
+        {
+            self.mark_deferred(Deferral::Reply);
+        }
+        Ok(())
+    }
+
     /// Marks the target of an email channel.
     pub(super) fn with_send_delay(&self, mut target: DeliveryTarget) -> DeliveryTarget {
         let mailbox = self.rules.center.configured_channel(&target.name).and_then(Channel::mailbox);

@@ -9,7 +9,7 @@ use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
     Actor, AttachmentPending, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, CloseWhy,
     DeliveryTarget, EventKind, MediaRef, MessageDeleted, MessageEdited, MessageMeta, Notice, OnDue,
-    OptOutChanged, Parked, Reaction, ReceiptStatus, TargetKind, following_id,
+    OptOutChanged, Parked, Reaction, ReceiptStatus, following_id,
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
@@ -137,8 +137,7 @@ impl DecisionBuilder<'_> {
         if let Some(birth) = event.birth.as_deref().filter(|_| self.state.phase == Phase::Unborn) {
             let nick = nick_of(event).unwrap_or_else(|| DEFAULT_NICK.to_owned());
             self.create(creator, birth, Some(&nick), None)?;
-            let target = DeliveryTarget::new(TargetKind::Channel, &event.channel, &event.address);
-            self.add_target(DeliveryTarget { party: self.state.channel_party(), ..target })?;
+            self.add_channel_target(&event.channel, &event.address)?;
         }
         if self.state.channel().is_none() {
             return self.state.emailed_party().ok_or(Refusal::NoParty);

@@ -4,8 +4,7 @@
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, DeliveryTarget, Demand, EventKind, OnDue, Parked, PullReservation, StartOnChannel, StepState,
-    TargetKind,
+    Actor, Demand, EventKind, OnDue, Parked, PullReservation, StartOnChannel, StepState,
 };
 use crate::session::input::ActRequest;
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
@@ -37,8 +36,7 @@ impl Session {
         let creator = if start.is_follow_up { &Actor::System } else { &request.by };
         builder.create(creator, &start.birth, Some(&start.nick), None)?;
         if let Some(origin) = origin {
-            let target = DeliveryTarget::new(TargetKind::Channel, &origin.name, &origin.address);
-            builder.add_target(DeliveryTarget { party: builder.state.channel_party(), ..target })?;
+            builder.add_channel_target(&origin.name, &origin.address)?;
         } else {
             builder.await_absent_customer();
         }

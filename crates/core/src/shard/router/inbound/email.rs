@@ -2,6 +2,8 @@
 
 use super::Inbox;
 use super::thread::Submission;
+use crate::center::messaging::ChannelKind;
+use crate::contact::ChannelAddress;
 use crate::session::email;
 use crate::session::event::{Actor, SendHistory};
 use crate::shard::api::messaging::inbound::{Acknowledged, DropReason};
@@ -63,6 +65,14 @@ impl Inbox {
             }
         }
         Ok(SendHistory::default())
+    }
+
+    /// Where the conversations of an address begin.
+    pub(super) fn service_and_unit(&self, address: &str) -> (String, String) {
+        let center = self.node.centers.current();
+        let name = ChannelAddress::email_service(address).filter(|_| self.kind == ChannelKind::Email);
+        name.and_then(|name| Some((name.to_owned(), center.services.get(name)?.unit.clone())))
+            .unwrap_or_else(|| (self.service.clone(), self.unit.clone()))
     }
 
     /// Adds the other thread of each email sender.

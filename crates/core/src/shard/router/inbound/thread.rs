@@ -69,6 +69,7 @@ impl Inbox {
         addresses: &[String],
     ) -> Option<Box<SessionInit>> {
         let (reopened, history) = cursor.inherits.clone()?;
+        let (service, unit) = self.service_and_unit(address);
         let origin = ChannelOrigin {
             name: self.channel.clone(),
             address: address.to_owned(),
@@ -77,8 +78,8 @@ impl Inbox {
             history,
         };
         Some(Box::new(SessionInit {
-            service: self.service.clone(),
-            unit: self.unit.clone(),
+            service,
+            unit,
             config: 0,
             contact: BTreeMap::new(),
             identity: None,
