@@ -133,7 +133,12 @@ impl Session {
         let party = self.emailed_party().filter(|_| event.facts.contains_key(email::RESUMES))?;
         // The recipient at a mistyped address must not write or bounce after its correction.
         let belongs = if let ChannelEventKind::Receipt(bounce) = &event.kind {
-            bounce.correlation.is_some_and(|sent| sent.seq == self.last_emailed())
+            let sent = bounce.correlation?.seq;
+            // A bounce can overtake the record of its email.
+            if event.may_wait && sent > self.last_emailed() {
+                return Some(Err(Refusal::Redirect(Box::new(Redirect::Sending))));
+            }
+            sent == self.last_emailed()
         } else {
             let (sender, _) = ChannelAddress::split_email(&event.address);
             self.phase == Phase::Online
