@@ -122,7 +122,8 @@ impl<'a> Reader<'a> {
         match self.move_finished(imap).await {
             // A full folder must not stop the reading. The poll's last attempt reports it.
             Err(error) if is_rejection(&error) => {}
-            result => result?,
+            Err(error) => return Err(error),
+            Ok(()) => self.report_health(None),
         }
         // With a slow server or many pending downloads, moving still takes at most a fifth of the time.
         let now = self.channels.runtime.now();
