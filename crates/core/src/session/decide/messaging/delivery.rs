@@ -282,7 +282,13 @@ impl DecisionBuilder<'_> {
             possibly_duplicated: next.is_repeated,
             ..record
         };
-        self.record_delivery(record, provider.map(|(_, id)| id));
+        let id = provider.map(|(_, id)| id);
+        if self.state.is_on_email() {
+            // A bounce concerns all messages of the email.
+            self.record_report(&record, id);
+        } else {
+            self.record_delivery(record, id);
+        }
     }
 
     /// Sends a failed message to the channel again.
