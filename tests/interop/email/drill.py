@@ -19,6 +19,8 @@ from servers import MailServers
 ROUNDS = 4
 # The emails of a round, and then its replies, are spread over at least this time, so that kills hit them.
 PHASE_SECONDS = 8
+# Each kill waits for its share of the emails and replies, so a slow machine gets no more kills than this.
+KILLS_MAX = 90
 
 
 def until(what, attempt):
@@ -79,10 +81,15 @@ class Cluster:
         node.start()
         self.settle(other)
 
-    def disturb(self, finished):
+    def progress(self):
+        return self.servers.count("help", "Processed") + self.servers.count("customers")
+
+    def disturb(self, finished, step):
         for turn in itertools.count():
-            if finished.wait(3):
-                return
+            due = self.progress() + step
+            while self.progress() < due:
+                if finished.wait(0.3):
+                    return
             if turn % 3 == 1:
                 with self.servers.dovecot_killed():
                     self.kills["Dovecot"] += 1
@@ -168,7 +175,7 @@ def main():
     with MailServers(["help"]) as servers, ThreadPoolExecutor() as pool:
         drill = Drill(servers, max(int(sys.argv[1] if sys.argv[1:] else 2000) // ROUNDS, 1))
         finished = threading.Event()
-        faults = pool.submit(drill.cluster.disturb, finished)
+        faults = pool.submit(drill.cluster.disturb, finished, 2 * ROUNDS * len(drill.names) // KILLS_MAX + 1)
         try:
             for turn in range(ROUNDS):
                 drill.round(turn)

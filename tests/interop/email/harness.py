@@ -28,7 +28,9 @@ CENTER = f"""
 [key.tests]
 key_sha256 = "{hashlib.sha256(KEY.encode()).hexdigest()}"
 roles = ["supervisor", "admin"]
-units = ["demo"]
+units = ["demo", "bank"]
+[unit.bank]
+title = "Bank"
 [service.mail]
 unit = "demo"
 queue = "support"

@@ -157,7 +157,10 @@ class OAuth(http.server.ThreadingHTTPServer):
 
 
 class Proxy(socketserver.ThreadingTCPServer):
-    """Forwards to a port. It closes a connection instead of forwarding data that matches `cut_at`."""
+    """Forwards to a port. It closes a connection instead of forwarding data that matches `cut_at`.
+
+    Data that contains `hold_at` waits for `released`.
+    """
 
     class Handler(socketserver.BaseRequestHandler):
         def handle(self):
@@ -171,12 +174,23 @@ class Proxy(socketserver.ThreadingTCPServer):
                     if not data or pattern and pattern.search(data):
                         self.server.cuts += bool(data)
                         return
+                    if self.server.hold_at and self.server.hold_at in data:
+                        self.server.released.wait()
                     (self.request if source is peer else peer).sendall(data)
 
     def __init__(self, target):
         super().__init__(("127.0.0.1", 0), self.Handler)
         self.target, self.cut_at, self.cuts = target, None, 0
+        self.hold_at, self.released = None, threading.Event()
         self.port = serve(self)
+
+
+def read_listed(path):
+    """Empty if a server has moved or deleted the file since it was listed."""
+    try:
+        return path.read_bytes()
+    except FileNotFoundError:
+        return b""
 
 
 def is_listening(port):
@@ -274,6 +288,9 @@ class MailServers(contextlib.ExitStack):
         with smtplib.SMTP("127.0.0.1", self.ports["smtp"], "customer.test") as client:
             for message in messages:
                 client.sendmail("sender@customer.test", f"{mailbox}@shop.test", bytes(message))
+
+    def has(self, mailbox, folder, part):
+        return any(part in read_listed(it) for it in self.files(mailbox, folder))
 
     def place(self, mailbox, message, arrived=None):
         """Puts an email into the inbox unchanged, with this time of arrival."""

@@ -8,6 +8,8 @@ import subprocess
 import threading
 import time
 import unittest
+import urllib.error
+import uuid
 
 from harness import (
     BINARY,
@@ -17,12 +19,13 @@ from harness import (
     attach,
     channel,
     compose,
+    having,
     new_text,
     parent_of,
     text_of,
     until,
 )
-from servers import MailServers
+from servers import MailServers, read_listed
 
 TABLES = """
 [messaging]
@@ -42,11 +45,23 @@ unit = "demo"
 queue = "support"
 async = true
 answer_bot = true
+[service.survey]
+unit = "demo"
+queue = "support"
+async = true
+flow = "mail"
+ask_rating = true
+[queue.bank]
+unit = "bank"
+[service.bank]
+unit = "bank"
+queue = "bank"
+leave_message = true
+timers.absent_after = "1s"
 [service.menu]
 unit = "demo"
 queue = "support"
 async = true
-ask_rating = true
 flow = "menu"
 timers.idle_alert_after = "1s"
 [[flow.menu]]
@@ -62,6 +77,12 @@ unit = "demo"
 queue = "support"
 async = true
 flow = "bot"
+[[flow.bot]]
+step = "remind"
+if = "customer.subject == 'Reminders'"
+ask = "Are you there?"
+within = "1s"
+on = { timeout = "remind" }
 [[flow.bot]]
 step = "hello"
 say = "Hello."
@@ -80,13 +101,14 @@ LOGO = base64.b64decode("R0lGODlhAQABAAAAACH5BAEKAAEALAAAAAABAAEAAAICTAEAOw==")
 
 def setUpModule():
     global servers, node, customers, ann
-    servers = unittest.enterModuleContext(MailServers(["help", "slow", "answers", "menu", "bot"]))
+    servers = unittest.enterModuleContext(MailServers(["help", "slow", "answers", "menu", "survey", "bot"]))
     tables = [
         TABLES.replace("PORT", str(servers.ports["smtp"])),
         channel(servers, "help", forms=["form@shop.test"]),
         channel(servers, "slow", send_delay="2s", signature="{{ agent }}\nShop"),
         channel(servers, "answers", service="answers"),
         channel(servers, "menu", service="menu"),
+        channel(servers, "survey", service="survey"),
         channel(servers, "bot", service="bot", imap=f"imap://127.0.0.1:{servers.ports['imap']}"),
     ]
     node, customers = unittest.enterModuleContext(Node(servers, "".join(tables))), Customers(servers)
@@ -106,11 +128,11 @@ def stay_signed_in(finished):
         node.call("/v1/agents/me/events?from=0&wait=1", token=ann)
 
 
-def deliver(*messages, mailbox="help", folder="Processed"):
-    """Sends emails, and waits until the node has moved them."""
-    expected = servers.count(mailbox, folder) + len(messages)
-    servers.send(mailbox, *messages)
-    until(f"the folder {folder}", lambda: servers.count(mailbox, folder) >= expected)
+def deliver(*messages, mailbox="help"):
+    """Sends emails, and waits until the node has moved these very copies."""
+    copies = {f"X-Copy: {uuid.uuid4().hex}".encode(): bytes(it) for it in messages}
+    servers.send(mailbox, *(mark + b"\r\n" + raw for mark, raw in copies.items()))
+    until("the move", lambda: all(servers.has(mailbox, "Processed", mark) for mark in copies))
 
 
 def answer(session, text="Our answer"):
@@ -210,7 +232,7 @@ class Receiving(unittest.TestCase):
         self.assertEqual(node.texts(node.session("archive")), ["New"])
         until(
             "only the old email",
-            lambda: [b"Old" in it.read_bytes() for it in servers.files("slow")] == [True],
+            lambda: [b"Old" in read_listed(it) for it in servers.files("slow")] == [True],
         )
 
 
@@ -251,14 +273,19 @@ class Senders(unittest.TestCase):
 
 class Sending(unittest.TestCase):
     def test_messages_and_files_form_one_reply_to_the_latest_email(self):
-        deliver(compose("rita", "First"), mailbox="slow")
-        latest = compose("rita", "Second", "Grüße aus 東京 " * 8 + "!", References="<root@customer.test>")
-        deliver(latest, mailbox="slow")
-        session = node.session("rita")
-        node.act(session, "pull", ann)
-        node.call(f"/v1/sessions/{session}/files?name=%C3%A4.txt&id=f", b"one\ntwo\n", ann)
-        node.act(session, "messages", ann, text="**Schön**\n.\nBye")
-        reply = customers.wait("rita")
+        # A stalled machine can miss the send delay, and two emails are then correct.
+        for name in (f"rita{number}" for number in range(5)):
+            deliver(compose(name, "First"), mailbox="slow")
+            latest = compose(name, "Second", "Grüße aus 東京 " * 8 + "!", References="<root@customer.test>")
+            deliver(latest, mailbox="slow")
+            session = node.session(name)
+            node.act(session, "pull", ann)
+            start = time.monotonic()
+            node.call(f"/v1/sessions/{session}/files?name=%C3%A4.txt&id=f", b"one\ntwo\n", ann)
+            node.act(session, "messages", ann, text="**Schön**\n.\nBye")
+            if time.monotonic() - start < 2:
+                break
+        reply = customers.wait(name)
         self.assertEqual(text_of(reply), "Schön\n.\nBye\n\n-- \nAnn\nShop")
         files = [(it.get_filename(), it.get_payload(decode=True)) for it in reply.iter_attachments()]
         self.assertEqual(files, [("ä.txt", b"one\ntwo\n")])
@@ -279,8 +306,8 @@ class Sending(unittest.TestCase):
 
     def test_a_bounce_fails_every_message_of_its_email(self):
         deliver(compose("ben@gone.test", "Question"), mailbox="bot")
-        failures = node.wait(node.session("ben@gone.test"), 2, type="delivery_status", status="failed")
-        self.assertEqual({(it["reason"], it["code"]) for it in failures}, {("unreachable", "5.1.1")})
+        failures = node.wait(node.session("ben@gone.test"), 2, reason="unreachable")
+        self.assertEqual([it["code"] for it in failures], ["5.1.1", "5.1.1"])
 
     def test_a_late_bounce_needs_a_follow_up_and_a_delay_does_not(self):
         session, reply = answered("late")
@@ -355,14 +382,16 @@ class AutomaticMail(unittest.TestCase):
         node.wait(node.session("silent"), type="queued")
 
     def test_a_signed_rating_counts_and_a_new_email_is_no_comment(self):
-        deliver(compose("rater", "Question"), mailbox="menu")
+        deliver(compose("rater", "Question"), mailbox="survey")
         session = node.session("rater")
         answer(session)
-        reply = customers.wait("rater")
+        customers.wait("rater")
         node.act(session, "close", ann)
-        deliver(compose("rater", quoting("5\n\nViele Grüße\nJörg", reply), parent=reply), mailbox="menu")
+        reply = customers.wait("rater", 2)
+        self.assertIn("rate this conversation", text_of(reply))
+        deliver(compose("rater", quoting("5\n\nViele Grüße\nJörg", reply), parent=reply), mailbox="survey")
         self.assertEqual(userdata(session)["customer.stars"], "5")
-        deliver(compose("rater", "The helmet is too small.", "Helmet"), mailbox="menu")
+        deliver(compose("rater", "The helmet is too small.", "Helmet"), mailbox="survey")
         following = until("the next conversation", lambda: (it := latest("rater")) != session and it)
         self.assertEqual(node.texts(following), ["The helmet is too small."])
 
@@ -379,14 +408,26 @@ class AutomaticMail(unittest.TestCase):
         self.assertEqual(userdata(session)["customer.answer"], "I am away")
         deliver(compose("loop", "The same address", dmarc="none"), mailbox="bot")
         node.wait(node.session("unverified:loop"), 1, outcome="skipped", reason="automatic_limit")
+        node.wait(node.session("unverified:loop"), type="queued")
         answer(session)
         self.assertEqual(text_of(customers.wait("loop", 6)), "Our answer")
+
+    def test_two_threads_that_send_at_the_same_time_share_the_limit(self):
+        deliver(*(compose("twice", "Start", "Reminders", it) for it in ("pass", "none")), mailbox="bot")
+        records = []
+        for session in (node.session("twice"), node.session("unverified:twice")):
+            node.wait(session, type="queued")
+            written = len(node.events(session, type="message")) - 1
+            records += node.wait(session, written, type="delivery_recorded")
+        self.assertLessEqual(len(having(records, outcome="sent")), 5)
+        self.assertTrue(having(records, reason="automatic_limit"))
 
 
 class ResumeEmails(unittest.TestCase):
     def test_a_reply_continues_the_web_conversation_while_that_is_open(self):
         session = absent_web_customer("wes@customer.test")
         resume = customers.wait("wes")
+        self.assertIn("Our answer", text_of(resume))
         self.assertEqual(resume["Reply-To"], "Shop <help@shop.test>")
         node.wait(session, outcome="sent")
         node.act(session, "park", ann)
@@ -396,6 +437,9 @@ class ResumeEmails(unittest.TestCase):
         self.assertEqual(
             (new_text(stored), stored["by"], stored["text"].count("[removed]")), ("By email", 1, 2)
         )
+        without_tokens = re.sub(r"(resume|unsubscribe)=[\w-]+", r"\1=[removed]", text_of(resume))
+        for ending in re.findall(r"&\w+=\[removed]\s*\w*", without_tokens):
+            self.assertIn("".join(ending.split()), re.sub(r"[>\s]", "", stored["text"]))
         self.assertTrue(node.events(session, type="unparked") and node.events(session, kind="file"))
         node.act(session, "pull", ann)
         answer(session, "Second answer")
@@ -410,6 +454,38 @@ class ResumeEmails(unittest.TestCase):
         stop(session)
         deliver(reply, compose("wes", "After the close", dmarc="none", parent=resume))
         self.assertEqual(node.texts(thread), ["Forged", "Expired", "After the close"])
+
+    def test_the_recipient_at_a_corrected_address_cannot_write_into_the_chat(self):
+        session = absent_web_customer("typo@customer.test")
+        resume = customers.wait("typo")
+        node.act(session, "data", ann, set={"customer.email": "right@customer.test"})
+        deliver(compose("typo", "Who is this?", parent=resume))
+        self.assertEqual((node.texts(session), node.texts(node.session("typo"))), ([], ["Who is this?"]))
+
+    def test_a_late_reply_stays_in_the_unit_of_its_chat(self):
+        deliver(compose("uma", "For the shop"))
+        body = {"service": "bank", "text": "Question", "contact": {"email": "uma@customer.test"}}
+        chat = node.call("/v1/sessions", body, None, "public")["session"]
+        node.wait(chat, type="away")
+        node.act(chat, "messages", text="Your balance")
+        resume = customers.wait("uma")
+        node.act(chat, "close")
+        late = compose("uma", quoting("Late", resume), parent=resume)
+        deliver(late, late, compose("alias", quoting("Forwarded", resume), dmarc="fail", parent=resume))
+        session = node.session("service=bank:uma")
+        for it in (session, node.session("unverified:service=bank:alias")):
+            status = node.call(f"/v1/sessions/{it}")
+            self.assertEqual((status["service"], status["async"]), ("bank", True))
+            with self.assertRaisesRegex(urllib.error.HTTPError, "404"):
+                node.call(f"/v1/sessions/{it}/transcript", token=ann)
+        node.act(session, "messages", text="Our answer")
+        (reply,) = until("the answer", lambda: [it for it in customers.emails("uma") if it["In-Reply-To"]])
+        deliver(compose("uma", "Thanks", dmarc="none", parent=reply))
+        self.assertEqual(node.texts(session), ["Late", "Thanks"])
+        self.assertEqual(node.texts(node.session("uma")), ["For the shop"])
+        start = {"channel": "help", "to": "Service=bank:uma@customer.test", "text": "Hello"}
+        with self.assertRaisesRegex(urllib.error.HTTPError, "400"):
+            node.call("/v1/sessions", start, ann)
 
     def test_a_bounce_is_recorded_in_the_web_conversation(self):
         node.wait(absent_web_customer("wes@gone.test"), outcome="failed", reason="unreachable")
