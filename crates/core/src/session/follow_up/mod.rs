@@ -17,8 +17,7 @@ use crate::center::flow::survey;
 use crate::center::{FieldKind, Service};
 use crate::codec::{Redacted, Row};
 use crate::session::event::{
-    Actor, CloseWhy, DeliveryReason, Event, EventKind, LeaveReason, MessageDeleted, Notice, StepState,
-    Verdict,
+    Actor, CloseWhy, Event, EventKind, LeaveReason, MessageDeleted, Notice, StepState, Verdict,
 };
 use crate::session::{Deferral, Phase, Session};
 use crate::types::{Audience, PartyId, Role, Seq, SessionId, Time};
@@ -32,6 +31,7 @@ const LOW_RATINGS: [&str; 2] = ["1", "2"];
 
 /// A conversation's entry in the list. It stays after it is resolved, so that its row can be deleted.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[store(reserved(7, 10))]
 pub struct FollowUp {
     #[store(1)]
     pub is_open: bool,
@@ -50,18 +50,12 @@ pub struct FollowUp {
     /// The first customer, who may read the reply.
     #[store(6)]
     pub customer: Option<PartyId>,
-    /// Whether that customer gave an email address that has not bounced, and has not unsubscribed.
-    #[store(7)]
-    pub has_email: bool,
     /// The previous conversation of the thread.
     #[store(8)]
     pub previous: Option<SessionId>,
     /// The later conversation of the thread in which a person replied.
     #[store(9)]
     pub replied_in: Option<SessionId>,
-    /// Why the latest email failed.
-    #[store(10)]
-    pub email_failure: Option<DeliveryReason>,
 }
 
 /// Why a conversation is listed.
@@ -256,12 +250,8 @@ impl Session {
         self.track_deliveries(event);
         self.track_email(event);
         let reason = self.follow_up_reason();
-        let has_email = reason.is_some() && self.may_email_customer();
         match (reason, self.follow_up.entry.as_deref_mut().filter(|entry| entry.is_open)) {
-            (Some(reason), Some(entry)) => {
-                (entry.reason, entry.has_email, entry.email_failure) =
-                    (reason, has_email, self.follow_up.email.failure);
-            }
+            (Some(reason), Some(entry)) => entry.reason = reason,
             (Some(reason), None) => self.follow_up.entry = Some(self.new_entry(event, reason)),
             (None, Some(entry)) => entry.is_open = false,
             (None, None) => {}
@@ -291,10 +281,8 @@ impl Session {
             seq: event.seq,
             nick: self.follow_up.nick.clone(),
             customer: self.follow_up.customer.filter(|_| !self.follow_up.exchange.is_removed),
-            has_email: self.may_email_customer(),
             previous: self.predecessor(),
             replied_in: None,
-            email_failure: self.follow_up.email.failure,
         })
     }
 

@@ -84,8 +84,6 @@ fn listed(number: u8, unit: &str, since: u64, is_open: bool) -> Head {
         seq: Seq(1),
         nick: String::new(),
         customer: None,
-        has_email: false,
-        email_failure: None,
         previous: None,
         replied_in: None,
     };

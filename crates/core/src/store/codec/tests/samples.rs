@@ -189,7 +189,19 @@ fn a_listed_conversation_matches_its_golden_lines() {
         session.apply(&event);
     }
     let head = [("resolved", session.head())];
-    assert_golden("record_head_follow_up_v1.hex", &head, encode_head, |row| decode_head(session.id(), row));
+    // The line has the retired key 7, between the seq and `replied_in`.
+    let without_retired_key = |mut line: Vec<u8>| {
+        let at = line.windows(4).position(|bytes| bytes == [4, 3, 7, 1]).expect("the retired key");
+        line.drain(at + 2..at + 4);
+        line
+    };
+    crate::codec::tests::assert_golden(
+        "tests/golden/record_head_follow_up_v1.hex",
+        &head,
+        encode_head,
+        |row| decode_head(session.id(), row),
+        without_retired_key,
+    );
 }
 
 /// Every sample. Add new ones here: `samples` also builds the golden checkpoint, and must not change.
