@@ -18,7 +18,7 @@ pub struct InProcess {
     pub shards: Shards,
     pub rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
-    _directory: TempDir,
+    _directory: Option<TempDir>,
 }
 
 impl InProcess {
@@ -29,13 +29,16 @@ impl InProcess {
     /// With a wrapper around the store.
     pub async fn start_behind(wrap: fn(Arc<dyn Rows>) -> Arc<dyn Rows>) -> Self {
         let directory = tempfile::tempdir().expect("a directory");
-        let runtime: Arc<dyn Runtime> = Real::start();
         let rows: Arc<dyn Rows> = embedded::open(embedded::Options::new(directory.path())).expect("a store");
-        let rows = wrap(rows);
+        Self { _directory: Some(directory), ..Self::start_on(Real::start(), wrap(rows)).await }
+    }
+
+    /// With another clock and store.
+    pub async fn start_on(runtime: Arc<dyn Runtime>, rows: Arc<dyn Rows>) -> Self {
         let options = Options { shards: 4, fence_checks: CheckPace::default() };
         let (outbound, local) = (Arc::new(NoOutbound), LocalSettings::default());
         let shards = shard::start_reaching(runtime.clone(), rows.clone(), options, outbound, local).await;
-        Self { shards: shards.expect("shards"), rows, runtime, _directory: directory }
+        Self { shards: shards.expect("shards"), rows, runtime, _directory: None }
     }
 
     /// The state of a new node or edge in front of these shards.

@@ -91,11 +91,11 @@ impl Worker {
 
     /// Sets the timer to the journal's earliest deadline. A timer that fires too early is harmless.
     pub(super) fn schedule(&mut self, journal: &mut OpenJournal) {
-        let backlog = self.backlog_resend(journal);
+        let queued = self.queued_wake(journal);
         let candidates = [
             self.machine_wake(journal),
-            backlog.or_else(|| self.next_resend(journal)),
-            self.unload_at(journal).filter(|_| backlog.is_none()),
+            queued.or_else(|| self.next_resend(journal)),
+            self.unload_at(journal).filter(|_| queued.is_none()),
             journal.deliveries.wake_at(),
             journal.feed.due(),
         ];

@@ -1,6 +1,7 @@
 //! The pages of the inbox and of the contact directory are complete, and take few consecutive store reads.
 
 mod rounds;
+mod waiting;
 
 use axum::Router;
 use axum::body::{Body, to_bytes};
@@ -67,9 +68,12 @@ fn sorted(mut ids: Vec<String>) -> Vec<String> {
 
 impl Api {
     async fn start() -> Self {
-        let node = InProcess::start_behind(rounds::lockstep).await;
+        Self::on(InProcess::start_behind(rounds::lockstep).await, TABLES).await
+    }
+
+    async fn on(node: InProcess, tables: &str) -> Self {
         let router = node.shards.router.clone();
-        router.apply_center(0, center() + TABLES).await.expect("a configuration");
+        router.apply_center(0, center() + tables).await.expect("a configuration");
         let state = node.api();
         Self { public: edge::public(state.clone()), staff: edge::staff(state, router, &[]), node }
     }

@@ -13,6 +13,10 @@ use crate::types::{Seq, SessionId, Time};
 
 /// The longest interval, in milliseconds, at which a conversation in a backlog repeats its request.
 const BACKLOG_RESEND_MAX: u64 = 60_000;
+/// A chat behind this queue position is part of the backlog.
+const BACKLOG_POSITION: u32 = 100;
+/// Opening hours begin and end on multiples of this many milliseconds.
+const MINUTE: u64 = 60_000;
 
 /// What a worker remembers about one session's dealings with the matchmaker.
 #[derive(Debug, Default)]
@@ -67,17 +71,25 @@ impl Worker {
         }
     }
 
-    /// When an email or a left message that only waits for an agent repeats its request; `None` for any other
-    /// journal. Thousands may wait for hours, so the interval doubles each time.
-    pub(in crate::shard::worker) fn backlog_resend(&self, journal: &OpenJournal) -> Option<Time> {
-        let (last, _) = journal.sent.get(&NoteTopic::Matchmaker).filter(|_| journal.is_idle())?;
-        let session = journal.session().filter(|it| it.is_on_email() || it.is_left_message())?;
+    /// When a conversation that only waits for an agent must wake, to repeat its request or to check the opening
+    /// hours; `None` for any other journal. Thousands may wait for hours, so in a backlog the interval doubles
+    /// each time.
+    pub(in crate::shard::worker) fn queued_wake(&self, journal: &OpenJournal) -> Option<Time> {
+        let (last, _) = journal.sent.get(&NoteTopic::Matchmaker).filter(|_| journal.has_no_work())?;
+        let session = journal.session().filter(|it| self.pending_identification(it).is_none())?;
         let effects = session.effects();
         let [only] = effects.as_slice() else { return None };
-        let only_waits = matches!(&only.what, Effect::Seek(request) if request.consult.is_none())
-            && self.pending_identification(session).is_none();
-        let interval = last.since(journal.registrations.unchanged_since);
-        only_waits.then(|| last.plus(interval.clamp(limits::ANNOUNCE_AFTER, BACKLOG_RESEND_MAX)))
+        if !matches!(&only.what, Effect::Seek(request) if request.consult.is_none()) {
+            return None;
+        }
+        let Registrations { estimate, unchanged_since, .. } = &journal.registrations;
+        let is_chat = !session.is_on_email() && !session.is_left_message();
+        let is_backlog = !is_chat || estimate.as_ref().is_some_and(|(_, it)| it.position > BACKLOG_POSITION);
+        let interval = if is_backlog { last.since(*unchanged_since) } else { 0 };
+        let resend = last.plus(interval.clamp(limits::ANNOUNCE_AFTER, BACKLOG_RESEND_MAX));
+        let has_hours = self.center.services.get(session.service()).is_some_and(|it| it.hours.is_some());
+        let next_minute = Time((self.wall_clock().0 / MINUTE + 1) * MINUTE).moved(-self.clock_offset);
+        Some(if is_chat && has_hours { resend.min(next_minute) } else { resend })
     }
 
     /// Withdraws the session's requests except those of `wanted`, where `None` is the conversation's own.

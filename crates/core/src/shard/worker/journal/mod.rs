@@ -403,8 +403,12 @@ impl OpenJournal {
     /// Whether neither the protocol nor a client keeps it in memory.
     #[must_use]
     pub fn is_idle(&self) -> bool {
+        self.followers.is_empty() && self.has_no_work()
+    }
+
+    /// Whether no input, write or delivery is in progress. It may have followers.
+    pub(super) fn has_no_work(&self) -> bool {
         self.is_settled()
-            && self.followers.is_empty()
             && self.due.is_empty()
             && self.held.is_empty()
             && self.flights.is_empty()
