@@ -3,7 +3,7 @@
 
 use futures_util::future::try_join_all;
 
-use super::{Caller, Permission};
+use super::{Caller, Permission, cursors};
 use crate::agent::event::Stage;
 use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::{Code, Problem};
@@ -11,6 +11,7 @@ use crate::session::{Head, RecordState};
 use crate::shard::api::overview::{SessionFilter, SessionOverview};
 use crate::shard::api::parking::Paging;
 use crate::shard::api::{RecordPage, RecordQuery};
+use crate::store::contacts::Hasher;
 use crate::types::{AgentId, SessionId, Time, WorkbinId};
 
 /// The most workbins that one page merges.
@@ -66,7 +67,10 @@ impl Caller {
             return Err(Problem::field(Code::NotAllowed, "agent", "Agents can see only their own inbox."));
         }
         self.audit_list("inbox");
-        match view {
+        let hasher = Hasher::new(&self.router.secret());
+        let cursor = paging.cursor.map(|text| cursors::decrypt(&hasher, &text).ok_or_else(invalid_cursor));
+        let paging = Paging { limit: paging.limit, cursor: cursor.transpose()? };
+        let mut page = match view {
             InboxView::Mine => self.work_of(agent.or_else(|| rights.account().cloned()), paging).await,
             InboxView::Waiting => self.waiting(paging).await,
             InboxView::Parked => self.parked(paging).await,
@@ -81,7 +85,10 @@ impl Caller {
                     self.router.short_record_page(rights.principal(Permission::ListRecords), query).await?;
                 Ok(self.with_live_state(page.into()).await)
             }
-        }
+        }?;
+        page.cursor =
+            page.cursor.map(|it| cursors::encrypt(&hasher, &it).ok_or(Code::Internal)).transpose()?;
+        Ok(page)
     }
 
     /// The current row of a conversation that the caller may read.
@@ -102,7 +109,7 @@ impl Caller {
             let summary = self.router.agent(agent.clone()).await?;
             held.extend(summary.held.values().filter(|it| it.stage == Stage::Engaged).map(|it| it.session));
         }
-        // The cursor of a workbin in another unit would reveal its conversations.
+        // The cursor of a workbin in another unit would reveal the number of its conversations.
         let may_open = center.agents.get(&agent).is_some_and(|found| self.may_open_personal(&agent, found));
         let workbins = if center.level >= 3 && may_open { vec![WorkbinId::Agent(agent)] } else { Vec::new() };
         let parked = self.router.workbins(workbins, self.who.units.clone(), paging);
@@ -205,5 +212,9 @@ impl Caller {
 fn position(cursor: &str) -> Result<(Time, SessionId), Problem> {
     let parsed =
         cursor.split_once('.').and_then(|(at, id)| Some((Time(at.parse().ok()?), SessionId::parse(id)?)));
-    parsed.ok_or_else(|| Problem::malformed("cursor", "`cursor` must be that of the previous page."))
+    parsed.ok_or_else(invalid_cursor)
+}
+
+fn invalid_cursor() -> Problem {
+    Problem::malformed("cursor", "`cursor` must be that of the previous page.")
 }

@@ -6,8 +6,11 @@ mod waiting;
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::http::Request;
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use futures_util::future::join_all;
 use holdfast::edge;
+use holdfast::types::SessionId;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
@@ -148,6 +151,29 @@ async fn all_skips_the_records_of_other_units_in_few_rounds() {
         join_all((0..30).map(|_| post(&api.public, "/v1/sessions", json!({"service": "other"})))).await;
     }
     assert_eq!(api.view("all", "session", 1).await, [own]);
+}
+
+#[tokio::test]
+async fn a_cursor_names_no_conversation() {
+    let api = Api::start().await;
+    let sessions = join_all((0..4).map(|_| api.customer())).await;
+    for session in &sessions[..2] {
+        post(&api.staff, &format!("/v1/sessions/{session}/park"), json!({"workbin": "returns"})).await;
+    }
+    for (view, count) in [("waiting", 2), ("parked", 2), ("all", 4)] {
+        api.view(&format!("{view}&limit=1"), "session", count).await;
+        let path = format!("/v1/inbox?view={view}&limit=1");
+        let cursor =
+            until("a cursor", || async { api.page(&path).await["cursor"].as_str().map(str::to_owned) }).await;
+        let decoded = URL_SAFE_NO_PAD.decode(&cursor).unwrap();
+        for session in &sessions {
+            let id = SessionId::parse(session).unwrap().0;
+            assert!(
+                !cursor.contains(session) && !cursor.contains(&format!("{:032x}", u128::from_be_bytes(id)))
+            );
+            assert!(decoded.windows(id.len()).all(|bytes| bytes != id), "{view}");
+        }
+    }
 }
 
 #[tokio::test]
