@@ -137,6 +137,7 @@ impl Profile {
             requests: Vec::new(),
             units: Vec::new(),
             years: Vec::new(),
+            merged_with: Vec::new(),
             sources: Vec::new(),
             tag_sources: Vec::new(),
             attribute_sources: Vec::new(),

@@ -38,6 +38,25 @@ pub fn merge(
     Ok(vec![parent, member])
 }
 
+/// Those of these profiles whose `merged_with` is outdated, with its current value.
+pub(crate) fn with_new_hints(profiles: &BTreeMap<ContactId, Profile>) -> Vec<Profile> {
+    let parent = |id: &ContactId| {
+        let named = profiles.get(&profiles.get(id)?.merged_into?)?;
+        named.has_member(*id).then_some(named.id)
+    };
+    let survivor = |id: ContactId| std::iter::successors(Some(id), parent).take(profiles.len()).last();
+    let updated = profiles.values().filter_map(|profile| {
+        let (own, mut merged_with) = (survivor(profile.id), Vec::from_iter(profiles.keys().copied()));
+        merged_with.retain(|id| *id != profile.id && survivor(*id) == own);
+        // Two profiles already name each other.
+        if merged_with.len() == 1 {
+            merged_with.clear();
+        }
+        (merged_with != profile.merged_with).then(|| Profile { merged_with, ..profile.clone() })
+    });
+    updated.collect()
+}
+
 /// The profiles that split `member` from the contact, in the order of writing. The second one ends the merge,
 /// and remembers the request.
 pub fn split(contact: &Contact, member: ContactId, request: Applied) -> Result<Vec<Profile>, ContactError> {

@@ -144,6 +144,10 @@ pub struct Profile {
     pub attribute_sources: Vec<AttributeSource>,
     #[store(166, level = 4)]
     pub replaced: Vec<Replaced>,
+    /// The other profiles of a contact that has three or more. It is only a hint, with which a reader fetches
+    /// them all at once.
+    #[store(180, level = 4)]
+    pub merged_with: Vec<ContactId>,
     /// Whether the contact was erased. The row then only reserves its id.
     #[store(244)]
     pub erased: bool,
@@ -166,6 +170,7 @@ impl Profile {
             years: Vec::new(),
             members: Vec::new(),
             merged_into: None,
+            merged_with: Vec::new(),
             requests: Vec::new(),
             blocks: Vec::new(),
             sources: Vec::new(),

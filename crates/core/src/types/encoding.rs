@@ -68,18 +68,19 @@ macro_rules! lists_of_values {
 
 lists_of_values!(ReservationId, Seq);
 
-/// The same between nodes.
+/// The same for ids.
 macro_rules! lists_of_ids {
-    ($($id:ty),+) => {$(
-        impl Field<Peer> for Vec<$id> {
-            fn put(&self, row: &mut Writer<'_, Peer>, key: u64) {
+    ($format:ty: $($id:ty),+) => {$(
+        impl Field<$format> for Vec<$id> {
+            fn put(&self, row: &mut Writer<'_, $format>, key: u64) {
                 row.rows(key, self.iter(), |row, id| row.put(1, id));
             }
-            fn get(row: &Fields<'_, Peer>, key: u64) -> Decoded<Self> {
+            fn get(row: &Fields<'_, $format>, key: u64) -> Decoded<Self> {
                 row.rows(key, |row| row.get(1))
             }
         }
     )+};
 }
 
-lists_of_ids!(super::ContactId, SessionId);
+lists_of_ids!(Peer: super::ContactId, SessionId);
+lists_of_ids!(Store: super::ContactId);

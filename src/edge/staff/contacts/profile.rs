@@ -127,8 +127,9 @@ async fn get_contact(
     params: Params,
 ) -> Result<Response, Problem> {
     let contact = user.read(id, &params).await?;
-    let duplicates = user.duplicates(&contact).await?;
-    let profile = Contact::new(&contact, newest_attributes(&user, &contact).await?, duplicates);
+    let (duplicates, attributes) =
+        tokio::try_join!(user.duplicates(&contact), newest_attributes(&user, &contact))?;
+    let profile = Contact::new(&contact, attributes, duplicates);
     Ok(([(header::ETAG, format!("\"{}\"", profile.version))], Json(profile)).into_response())
 }
 

@@ -193,6 +193,11 @@ impl Directory {
             let stored = self.store_profile(current.get(&profile.id), profile).await?;
             current.insert(stored.id, stored);
         }
+        if self.tracks_sources() {
+            for profile in merge::with_new_hints(&current) {
+                self.store_profile(current.get(&profile.id), profile).await?;
+            }
+        }
         let version =
             current.get(&contacts[0].id()).map_or(contacts[0].version(), |survivor| survivor.version);
         Ok(Written { version, ..Written::of(&contacts[0]) })

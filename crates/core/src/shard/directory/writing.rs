@@ -76,6 +76,7 @@ impl Directory {
             (after.sources, after.tag_sources, after.attribute_sources) =
                 (Vec::new(), Vec::new(), Vec::new());
             after.replaced.clear();
+            after.merged_with.clear();
         } else if let Some(stored) = stored.filter(|stored| **stored != after) {
             after.adopt_sources(stored);
         }

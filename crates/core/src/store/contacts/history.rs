@@ -18,6 +18,8 @@ use crate::types::{SessionId, Time};
 const EXAMINED: usize = 1_000;
 /// The fewest rows of one read.
 const BATCH: usize = 16;
+/// The years whose rows are read at once.
+const YEARS_AT_ONCE: usize = 8;
 
 /// The last entry of a page; the next page begins after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -116,13 +118,14 @@ impl ContactReader {
         }
         let limit = query.limit.clamp(1, limits::HISTORY_PAGE);
         let batch = BATCH.max(limit + 1);
-        let mut years = contact.years();
+        let mut years = Vec::from_iter(contact.years());
         years.retain(|year| query.cursor.is_none_or(|cursor| *year <= Year::of(cursor.at)));
         let (mut entries, mut after, mut examined) = (Vec::new(), query.cursor, 0);
-        while let Some(&year) = years.last() {
-            let rows = self.history_rows(contact, year, after, batch).await?;
+        while !years.is_empty() {
+            let older = years.len().saturating_sub(YEARS_AT_ONCE);
+            let rows = self.history_rows(contact, &years[older..], after, batch).await?;
             if rows.len() < batch {
-                years.pop_last();
+                years.truncate(older);
             }
             examined += rows.len();
             after = rows.last().map(|(cursor, _)| *cursor).or(after);
@@ -156,7 +159,7 @@ impl ContactReader {
         while rows.len() < limit
             && let Some(year) = years.pop_last()
         {
-            rows.extend(self.history_rows(contact, year, None, limit - rows.len()).await?);
+            rows.extend(self.history_rows(contact, &[year], None, limit - rows.len()).await?);
         }
         let session = |(row, unit): (HistoryCursor, String)| match row.subject {
             Subject::Conversation(session) => units.contains(&unit).then_some((row.at, session)),
@@ -173,18 +176,20 @@ impl ContactReader {
         Ok(HistoryPage { entries: entry.into_iter().collect(), cursor: None })
     }
 
-    /// The next `batch` history rows of all members in one year, each with its unit.
+    /// The next `batch` history rows of all members in these years, each with its unit.
     async fn history_rows(
         &self,
         contact: &Contact,
-        year: Year,
+        years: &[Year],
         after: Option<HistoryCursor>,
         batch: usize,
     ) -> Result<Vec<(HistoryCursor, String)>, ReadError> {
         let from = after.map(HistoryCursor::next_key).unwrap_or_default();
         let mut reads = Vec::new();
-        for profile in contact.profiles().iter().filter(|profile| profile.years.contains(&year)) {
-            reads.push(self.page(Table::Contacts, keys::history(profile.id, year), from.clone(), batch));
+        for profile in contact.profiles() {
+            for year in years.iter().filter(|year| profile.years.contains(year)) {
+                reads.push(self.page(Table::Contacts, keys::history(profile.id, *year), from.clone(), batch));
+            }
         }
         let mut merged = BTreeMap::new();
         for row in try_join_all(reads).await?.into_iter().flat_map(|page| page.rows) {

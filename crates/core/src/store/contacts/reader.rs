@@ -1,6 +1,7 @@
 //! Reads contacts, links and notes on any node. Rows that an unfinished write left behind are ignored.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bytes::Bytes;
@@ -17,6 +18,12 @@ use crate::store::journal::keys::journal;
 use crate::store::reading;
 use crate::store::rows::{Page, ReadError, Row, Rows, Slice, Table};
 use crate::types::{ContactId, JournalId, SessionId};
+
+/// The notes of each profile that are read at once. Longer lists are read in turn, which bounds the memory.
+const NOTES_AT_ONCE: usize = 100;
+
+/// The profile rows that one lookup has read.
+type Fetched = BTreeMap<ContactId, Option<Profile>>;
 
 /// Reads contacts from the store. It checks no access rights.
 #[derive(Clone)]
@@ -51,29 +58,43 @@ impl ContactReader {
 
     /// Like [`Self::stored_contact`], but also for an erased contact.
     pub async fn merged(&self, id: ContactId) -> Result<Option<Contact>, ReadError> {
-        let Some(survivor) = self.survivor(id).await? else { return Ok(None) };
-        let mut contact = Contact::single(survivor);
+        let Some(first) = self.profile(id).await? else { return Ok(None) };
+        if first.merged_into.is_none() && first.members.is_empty() {
+            return Ok(Some(Contact::single(first)));
+        }
+        let mut fetched = Fetched::from([(id, Some(first.clone()))]);
+        let hinted = &first.merged_with[..first.merged_with.len().min(limits::MEMBERS)];
+        self.fetch(hinted, &mut fetched).await?;
+        let mut contact = Contact::single(self.survivor(first, &mut fetched).await?);
         let mut next = 0;
         while let Some(parent) = contact.profiles().get(next) {
-            let members =
-                try_join_all(parent.members.iter().map(|member| self.profile(member.contact))).await?;
-            members.into_iter().flatten().for_each(|member| contact.admit(member));
+            let ids: Vec<ContactId> = parent.members.iter().map(|member| member.contact).collect();
+            let members = self.fetch(&ids, &mut fetched).await?;
+            members.into_iter().for_each(|member| contact.admit(member));
             next += 1;
         }
         Ok(Some(contact))
     }
 
+    /// Those of these profiles that exist. It reads only the ones that are not in `fetched`.
+    async fn fetch(&self, ids: &[ContactId], fetched: &mut Fetched) -> Result<Vec<Profile>, ReadError> {
+        let missing: Vec<ContactId> = ids.iter().copied().filter(|id| !fetched.contains_key(id)).collect();
+        let reads: Vec<_> = missing.iter().map(|id| self.profile(*id)).collect();
+        let profiles = try_join_all(reads).await?;
+        fetched.extend(missing.into_iter().zip(profiles));
+        Ok(ids.iter().filter_map(|id| fetched.get(id)?.clone()).collect())
+    }
+
     /// Follows `merged_into` as long as both rows agree.
-    async fn survivor(&self, id: ContactId) -> Result<Option<Profile>, ReadError> {
-        let Some(mut profile) = self.profile(id).await? else { return Ok(None) };
+    async fn survivor(&self, mut profile: Profile, fetched: &mut Fetched) -> Result<Profile, ReadError> {
         for _ in 0..2 * limits::MEMBERS {
             let Some(named) = profile.merged_into else { break };
-            match self.profile(named).await? {
+            match self.fetch(&[named], fetched).await?.pop() {
                 Some(parent) if parent.has_member(profile.id) => profile = parent,
                 Some(_) | None => break,
             }
         }
-        Ok(Some(profile))
+        Ok(profile)
     }
 
     /// One profile row.
@@ -89,7 +110,8 @@ impl ContactReader {
     /// A conversation's link, with the survivor as its contact.
     pub async fn contact_of(&self, session: SessionId) -> Result<Option<Link>, ReadError> {
         let Some(link) = self.link(session).await? else { return Ok(None) };
-        let contact = self.survivor(link.contact).await?.map_or(link.contact, |survivor| survivor.id);
+        let Some(profile) = self.profile(link.contact).await? else { return Ok(Some(link)) };
+        let contact = self.survivor(profile, &mut Fetched::new()).await?.id;
         Ok(Some(Link { contact, ..link }))
     }
 
@@ -132,8 +154,16 @@ impl ContactReader {
     /// The newest [`limits::NOTES`] notes of a contact and its members, newest first.
     pub async fn notes(&self, contact: &Contact) -> Result<Vec<Note>, ReadError> {
         let mut notes: Vec<Note> = Vec::new();
-        for profile in contact.profiles() {
-            for row in self.partition(keys::notes(profile.id)).await? {
+        let partitions: Vec<Bytes> =
+            contact.profiles().iter().map(|profile| keys::notes(profile.id)).collect();
+        let reads: Vec<_> = partitions
+            .iter()
+            .map(|it| self.page(Table::Contacts, it.clone(), Bytes::new(), NOTES_AT_ONCE))
+            .collect();
+        let pages = try_join_all(reads).await?;
+        for (partition, page) in partitions.into_iter().zip(pages) {
+            let rows = if page.more { self.partition(partition).await? } else { page.rows };
+            for row in rows {
                 notes.push(decode(&row.value)?);
             }
             notes.sort_by_key(|note| Reverse((note.at, note.id)));

@@ -19,8 +19,6 @@ const LISTED_TOTAL: usize = 600;
 const SCANNED_MAX: usize = 2_000;
 /// Reads in flight.
 const READS_AT_ONCE: usize = 64;
-/// Terms that are looked up at once, each with up to three reads per part of a name.
-const TERMS_AT_ONCE: usize = 4;
 
 impl ContactReader {
     /// The contacts of these units that hold one of the identifiers, then those that match `name` as a whole,
@@ -32,28 +30,27 @@ impl ContactReader {
         name: Option<&str>,
         units: &[String],
     ) -> Result<Vec<Contact>, ReadError> {
-        let has_prefixes = async { Ok(name.is_some() && self.prefix_progress().await?.is_finished()) };
-        let (listed, is_indexed) =
-            try_join(self.listed_under(identifiers, LISTED_PER_TERM), has_prefixes).await?;
-        let found = self.search_current(listed.clone(), is_indexed, identifiers, name, units).await?;
-        if !found.is_empty() {
-            return Ok(found);
-        }
-        self.collect(listed, |contact| contact.is_visible_in(units) && contact.has_replaced(identifiers))
-            .await
+        let is_former_holder =
+            |contact: &Contact| contact.is_visible_in(units) && contact.has_replaced(identifiers);
+        let former = async {
+            self.collect(self.listed_under(identifiers, LISTED_PER_TERM).await?, is_former_holder).await
+        };
+        let (found, former) = try_join(self.search_current(identifiers, name, units), former).await?;
+        Ok(if found.is_empty() { former } else { found })
     }
 
     async fn search_current(
         &self,
-        mut listed: Vec<ContactId>,
-        is_indexed: bool,
         identifiers: &[Identifier],
         name: Option<&str>,
         units: &[String],
     ) -> Result<Vec<Contact>, ReadError> {
+        let listed = self.listed_under(identifiers, LISTED_PER_TERM);
         let is_holder = |contact: &Contact| identifiers.iter().any(|one| contact.holds(one));
         let Some(name) = name else {
-            return self.collect(listed, |contact| contact.is_visible_in(units) && is_holder(contact)).await;
+            return self
+                .collect(listed.await?, |contact| contact.is_visible_in(units) && is_holder(contact))
+                .await;
         };
         let whole = SearchTerm::new(name, Vec::new());
         let mut words: Vec<_> =
@@ -63,9 +60,9 @@ impl ContactReader {
         if words[titles..].iter().flat_map(|word| &word.probes).any(|probe| !probe.is_initial()) {
             words.drain(..titles);
         }
-        let (of_whole, listings) =
-            try_join(self.listing(&whole, is_indexed), self.listings(&words, is_indexed)).await?;
-        listed.extend(of_whole.ids);
+        let terms: Vec<&SearchTerm> = words.iter().chain([&whole]).collect();
+        let (mut listed, (mut listings, is_indexed)) = try_join(listed, self.listings(&terms)).await?;
+        listed.extend(listings.pop().into_iter().flat_map(|of_whole| of_whole.ids));
         let is_possible = |id: &ContactId| listings.iter().all(|it| !it.is_complete || it.ids.contains(id));
         listed.extend(ranked(&listings).into_iter().filter(is_possible));
         let has_prefix = words.iter().flat_map(|word| &word.probes).any(|probe| !probe.is_initial());
@@ -91,8 +88,8 @@ impl ContactReader {
         let Some(term) = SearchTerm::national_number(typed).filter(|_| exact.is_empty()) else {
             return Ok(exact);
         };
-        let is_indexed = self.prefix_progress().await?.is_finished();
-        let listed = Vec::from_iter(self.listing(&term, is_indexed).await?.ids);
+        let (listings, is_indexed) = self.listings(&[&term]).await?;
+        let listed = ranked(&listings);
         let is_wanted = |contact: &Contact| contact.is_visible_in(units) && term.matches_phone(contact);
         self.collect_or_scan(listed, is_indexed, is_wanted).await
     }
@@ -103,12 +100,13 @@ impl ContactReader {
         terms: &[SearchTerm],
         units: &[String],
     ) -> Result<Vec<Contact>, ReadError> {
-        let is_indexed = self.prefix_progress().await?.is_finished();
-        let mut listings = self.listings(terms, is_indexed).await?;
-        if listings.iter().filter(|listing| !listing.is_complete).count() > 1 {
-            // Common words can make a rare full name.
-            let words: Vec<&str> = terms.iter().map(|term| term.typed.as_str()).collect();
-            listings.push(self.listing(&SearchTerm::new(&words.join(" "), Vec::new()), is_indexed).await?);
+        // Common words can make a rare full name.
+        let words: Vec<&str> = terms.iter().map(|term| term.typed.as_str()).collect();
+        let whole = (terms.len() > 1).then(|| SearchTerm::new(&words.join(" "), Vec::new()));
+        let all: Vec<&SearchTerm> = terms.iter().chain(&whole).collect();
+        let (mut listings, is_indexed) = self.listings(&all).await?;
+        if listings[..terms.len()].iter().filter(|listing| !listing.is_complete).count() < 2 {
+            listings.truncate(terms.len());
         }
         let is_wanted = |contact: &Contact| {
             contact.is_visible_in(units) && terms.iter().any(|term| term.matches(contact))
@@ -116,33 +114,41 @@ impl ContactReader {
         self.collect_or_scan(ranked(&listings), is_indexed, is_wanted).await
     }
 
-    async fn listings(&self, terms: &[SearchTerm], is_indexed: bool) -> Result<Vec<Listing>, ReadError> {
-        let mut listings = Vec::new();
-        for terms in terms.chunks(TERMS_AT_ONCE) {
-            let reads: Vec<_> = terms.iter().map(|term| self.listing(term, is_indexed)).collect();
-            listings.extend(try_join_all(reads).await?);
+    /// The listing of each term, in two rounds of reads, and whether all profiles have prefix rows.
+    async fn listings(&self, terms: &[&SearchTerm]) -> Result<(Vec<Listing>, bool), ReadError> {
+        let reads: Vec<_> = terms.iter().map(|term| self.listing(term)).collect();
+        let (progress, mut listings) = try_join(self.prefix_progress(), try_join_all(reads)).await?;
+        let mut reads = Vec::new();
+        for (term, listing) in terms.iter().zip(&mut listings) {
+            listing.is_complete &= progress.is_finished();
+            reads.push(self.add_exact(term, listing));
         }
-        Ok(listings)
+        try_join_all(reads).await?;
+        Ok((listings, progress.is_finished()))
     }
 
-    /// Where the prefix rows may omit profiles, it adds those that are listed under the exact name or word.
-    async fn listing(&self, term: &SearchTerm, is_indexed: bool) -> Result<Listing, ReadError> {
+    async fn listing(&self, term: &SearchTerm) -> Result<Listing, ReadError> {
         let probes: Vec<_> = term.probes.iter().map(|probe| self.listed_by_prefix(probe)).collect();
         let (holders, listings) =
             try_join(self.listed_under(&term.identifiers, LISTED_PER_TERM), try_join_all(probes)).await?;
         let mut ids = BTreeSet::from_iter(holders);
-        let mut is_complete = is_indexed && !term.probes.is_empty();
+        let mut is_complete = !term.probes.is_empty();
         for listing in listings {
             is_complete &= listing.is_complete;
             ids.extend(listing.ids);
         }
-        if !is_complete {
+        Ok(Listing { ids, is_complete })
+    }
+
+    /// Where the prefix rows may omit profiles, it adds those that are listed under the exact name or word.
+    async fn add_exact(&self, term: &SearchTerm, listing: &mut Listing) -> Result<(), ReadError> {
+        if !listing.is_complete {
             let exact = names::words(&term.typed).join(" ");
             let parts =
                 (0..NAME_PARTS).map(|digit| self.listed(self.hasher.name(&exact, digit), LISTED_PER_TERM));
-            ids.extend(try_join_all(parts).await?.into_iter().flatten());
+            listing.ids.extend(try_join_all(parts).await?.into_iter().flatten());
         }
-        Ok(Listing { ids, is_complete })
+        Ok(())
     }
 
     async fn collect_or_scan(
@@ -193,7 +199,9 @@ impl ContactReader {
     /// Other contacts of these units that share an identifier with this one.
     pub async fn duplicates(&self, contact: &Contact, units: &[String]) -> Result<Vec<Contact>, ReadError> {
         let identifiers = contact.usable_identifiers();
-        let listed = self.listed_under(&identifiers, limits::CANDIDATES + contact.profiles().len()).await?;
+        let mut listed =
+            self.listed_under(&identifiers, limits::CANDIDATES + contact.profiles().len()).await?;
+        listed.retain(|id| contact.profile(*id).is_none());
         let is_wanted = |other: &Contact| {
             other.id() != contact.id()
                 && other.is_visible_in(units)
@@ -209,7 +217,7 @@ impl ContactReader {
     ) -> Result<Vec<ContactId>, ReadError> {
         let terms: Vec<u128> = identifiers.iter().flat_map(|one| self.hasher.lookups(one)).collect();
         let mut listed = Vec::new();
-        for terms in terms.chunks(READS_AT_ONCE) {
+        for terms in terms.chunks(LISTED_TOTAL) {
             let ids = try_join_all(terms.iter().map(|term| self.listed(*term, per_term))).await?;
             listed.extend(ids.into_iter().flatten());
         }
@@ -236,7 +244,7 @@ impl ContactReader {
         let (mut found, mut survivors) = (Vec::new(), BTreeSet::new());
         let (first, rest) = listed.split_at(listed.len().min(READS_AT_ONCE));
         let mut rounds = vec![first];
-        rounds.extend(rest.chunks(LISTED_TOTAL / 2));
+        rounds.extend(rest.chunks(LISTED_TOTAL));
         for ids in rounds {
             let contacts = try_join_all(ids.iter().map(|id| self.stored_contact(*id))).await?;
             found.extend(

@@ -138,9 +138,13 @@ fn sources_match_their_golden_lines() {
     let mut profile = Profile { tags: vec!["vip".into()], tag_sources, ..Profile::new(id) };
     profile.contribute(&visit);
     let link = Link { supplied: Some(visit.supplied), first: Some(id), ..Link::new(id, true, 6) };
-    let samples =
-        [parts("profile", rows::put_profile(&profile)), parts("link", rows::put_link(SESSION, &link))]
-            .concat();
+    let merged = Profile { merged_with: vec![ContactId([6; 16]), ContactId([7; 16])], ..Profile::new(id) };
+    let samples = [
+        parts("profile", rows::put_profile(&profile)),
+        parts("link", rows::put_link(SESSION, &link)),
+        parts("merged", rows::put_profile(&merged)),
+    ]
+    .concat();
     assert_golden(
         "tests/golden/contact_sources_v1.hex",
         &samples,

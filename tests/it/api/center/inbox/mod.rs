@@ -112,6 +112,15 @@ impl Api {
         found
     }
 
+    /// Searches scan all contacts until the backfill of the prefix rows has finished.
+    async fn await_prefixes(&self) {
+        let reader = self.node.shards.router.contacts();
+        until("the prefix rows", || async {
+            reader.prefix_progress().await.ok().filter(|it| it.is_finished())
+        })
+        .await;
+    }
+
     /// Waits until a view has this many entries.
     async fn view(&self, view: &str, field: &str, count: usize) -> Vec<String> {
         let path = format!("/v1/inbox?view={view}");
@@ -217,6 +226,7 @@ async fn the_directory_lists_each_contact_once() {
         );
     }
     assert!(!contacts.contains(&text(&api.page("/v1/contacts/directory?limit=1").await["cursor"])));
+    api.await_prefixes().await;
     for (query, count) in [
         ("Ida%20Weber", 0),
         ("Murphy%20ida7@murphy.ie", 1),
@@ -228,6 +238,33 @@ async fn the_directory_lists_each_contact_once() {
         assert_eq!(found["contacts"].as_array().map(Vec::len), Some(count), "{query}");
     }
     api.page(&format!("/v1/contacts/{}", contacts[0])).await;
+}
+
+#[tokio::test]
+async fn merged_contacts_and_long_searches_take_few_rounds() {
+    let api = Api::start().await;
+    let contacts = join_all((0..9).map(|number| api.contact(number))).await;
+    for (number, pair) in contacts.windows(2).enumerate() {
+        let identifiers = json!([{"kind": "email", "value": format!("ida{number}@murphy.ie")}]);
+        let at = format!("201{number}-06-01T12:00:00Z");
+        let item =
+            json!({"identifiers": identifiers, "kind": "call", "title": "Call", "text": "Refund", "at": at});
+        post(&api.staff, "/v1/contacts/items", item).await;
+        post(&api.staff, &format!("/v1/contacts/{}/merge", pair[1]), json!({"from": pair[0]})).await;
+    }
+    api.await_prefixes().await;
+    for id in [&contacts[0], &contacts[8]] {
+        assert_eq!(api.page(&format!("/v1/contacts/{id}")).await["contact_id"], contacts[8]);
+        assert_eq!(api.all(&format!("/v1/contacts/{id}/history?limit=5"), "entries", "at").await.len(), 8);
+        api.page(&format!("/v1/contacts/{id}/notes")).await;
+    }
+    for query in ["ida0@murphy.ie", "Murph", "Ida+I+M+Mu+Mur+M+Murph+Murphy"] {
+        let found = api.page(&format!("/v1/contacts?q={query}")).await;
+        assert_eq!(found["contacts"][0]["contact_id"], contacts[8], "{query}");
+    }
+    post(&api.staff, &format!("/v1/contacts/{}/split", contacts[8]), json!({"member": contacts[4]})).await;
+    let listed = api.all("/v1/contacts/directory?limit=250", "contacts", "contact_id").await;
+    assert_eq!(listed, sorted(vec![contacts[4].clone(), contacts[8].clone()]));
 }
 
 #[tokio::test]

@@ -9,6 +9,8 @@ use holdfast::store::rows::{
 };
 use tokio::sync::{mpsc, oneshot};
 
+const READS_MAX: usize = 2_048;
+
 tokio::task_local! {
     static HELD: mpsc::Sender<Pending<()>>;
 }
@@ -59,7 +61,7 @@ impl Rows for Lockstep {
 
 /// The result of a request, and the number of reads in each of its rounds.
 pub async fn count<T>(request: impl Future<Output = T>) -> (T, Vec<usize>) {
-    let (sender, mut held) = mpsc::channel::<Pending<()>>(512);
+    let (sender, mut held) = mpsc::channel::<Pending<()>>(READS_MAX);
     let mut request = pin!(tokio::task::unconstrained(HELD.scope(sender, request)));
     let mut rounds = Vec::new();
     loop {
@@ -67,7 +69,7 @@ pub async fn count<T>(request: impl Future<Output = T>) -> (T, Vec<usize>) {
         tokio::select! {
             biased;
             result = &mut request => return (result, rounds),
-            count = held.recv_many(&mut reads, 512) => rounds.push(count),
+            count = held.recv_many(&mut reads, READS_MAX) => rounds.push(count),
         }
         futures_util::future::join_all(reads).await;
     }

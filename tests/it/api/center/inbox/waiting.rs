@@ -29,7 +29,7 @@ hours = "weekly"
 at_closing = "close"
 [hours.weekly]
 zone = "UTC"
-mon = ["09:00-17:00"]
+open = ["mon 09:00-17:00"]
 "#;
 
 /// Counts the timers that are set.
