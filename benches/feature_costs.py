@@ -6,7 +6,7 @@
 
 Starts one node on loopback and uses each feature through the API, from eight clients. It then waits until the
 background work has stopped writing, and prints the increase of the node's CPU time and store metrics for one
-use, less that of an idle node. Reads are counted only on Cassandra, where the node gets a new keyspace.
+use, less that of an idle node. On Cassandra, the node gets a new keyspace.
 Linux only.
 """
 
@@ -140,6 +140,7 @@ class Node(launcher.Node):
         reads = self.metric("cassandra_requests_total", 'kind="read"') + self.metric(
             "cassandra_read_together_total"
         )
+        reads += self.metric("store_reads_total")
         return [cpu, self.metric(f"{self.store}_rows_total"), self.metric(f"{self.store}_bytes_total"), reads]
 
     def settle(self):

@@ -22,7 +22,7 @@ mod tests;
 use std::sync::LazyLock;
 
 use parking_lot::Mutex;
-use prometheus::{Encoder, Registry, TextEncoder};
+use prometheus::{Encoder, IntCounter, Registry, TextEncoder};
 
 pub use backlog::BacklogEntry;
 pub use cassandra::Cassandra;
@@ -60,6 +60,7 @@ struct All {
     sites: Sites,
     process: Process,
     config_behind: IntGauge,
+    store_reads: IntCounter,
 }
 
 static ALL: LazyLock<All> = LazyLock::new(|| {
@@ -85,6 +86,7 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         sites: Sites::register(&registry),
         process: Process::register(&registry),
         config_behind: held::gauge(&registry, table::CONFIG_BEHIND),
+        store_reads: held::counter(&registry, table::STORE_READS),
         registry,
     }
 });
@@ -123,6 +125,11 @@ pub fn sockets(surface: &'static str, delta: i64) {
 /// The seconds for which polling the configuration has failed.
 pub(crate) fn config_behind() -> &'static IntGauge {
     &ALL.config_behind
+}
+
+/// The reads of the embedded store.
+pub(crate) fn store_reads() -> &'static IntCounter {
+    &ALL.store_reads
 }
 
 /// What shard workers count.

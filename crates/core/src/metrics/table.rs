@@ -285,6 +285,8 @@ metrics! {
         "Total time spent in checkpoints.";
     STORE_REFUSED = Counter "holdfast_store_refused_total" ["reason"] "batches"
         "Batches rejected before writing, by reason: full (no free space), busy (the queue is full).";
+    STORE_READS = Counter "holdfast_store_reads_total" [] "reads"
+        "Reads from the embedded store, each of one partition.";
     STORE_REOPENED = Counter "holdfast_store_reopened_total" [] "times"
         "Times the database file was reopened after a write error.";
     STORE_QUEUE = Gauge "holdfast_store_queue_depth" [] "changes"
