@@ -61,13 +61,10 @@ function Found({ text, opened }: Opened & { text: string }) {
   return <Contacts contacts={contacts} status={t(isDone ? found : "loading", { count })} opened={opened} />;
 }
 
-async function readPage(from: string) {
-  const page = await readContacts(from, PAGE_CONTACTS, (cursor) =>
-    callStaff("GET /v1/contacts/directory", { query: { cursor, limit: PER_REQUEST } }),
-  );
+function readPage(from: string) {
   const { compare } = new Intl.Collator(language.peek(), { numeric: true });
-  page.contacts.sort((a, b) => compare(nameOf(a), nameOf(b)));
-  return page;
+  const read = (cursor: string) => callStaff("GET /v1/contacts/directory", { query: { cursor, limit: PER_REQUEST } });
+  return readContacts(from, PAGE_CONTACTS, read, (a, b) => compare(nameOf(a), nameOf(b)));
 }
 
 const nameOf = (contact: ContactSummary): string => contact.attributes?.["name"] ?? contactName(contact);

@@ -8,11 +8,12 @@ const WHOLE_PAGES = 20;
 /** Ids are spread evenly, so a cursor shows the share of the directory that precedes it. */
 const share = (cursor: string): number => Number.parseInt(cursor.slice(0, 4), 16) / 0x10000;
 
-/** All contacts if they are few enough. Otherwise the next `wanted` or more, and a cursor. */
+/** All contacts in the order of `compare` if they are few enough. Otherwise the next `wanted` or more, unsorted. */
 export async function readContacts(
   from: string,
   wanted: number,
   read: (cursor: string) => Promise<ContactPage>,
+  compare: (a: ContactSummary, b: ContactSummary) => number,
 ): Promise<ContactPage> {
   let page = await read(from);
   const contacts: ContactSummary[] = [...page.contacts];
@@ -21,5 +22,7 @@ export async function readContacts(
     page = await read(page.cursor);
     contacts.push(...page.contacts);
   }
+  // A sorted part would look like the whole list, with people missing.
+  if (!from && !page.cursor) contacts.sort(compare);
   return { contacts, cursor: page.cursor };
 }

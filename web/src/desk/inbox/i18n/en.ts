@@ -87,7 +87,7 @@ const en = {
   "contacts.search": "Search",
   "contacts.example": "Name, email, phone or customer number",
   "contacts.count": { one: "{count} contact", other: "{count} contacts" },
-  "contacts.paged": "There are too many contacts to sort by name. Search to find a person.",
+  "contacts.paged": "This list is unsorted, because there are too many contacts. Search to find a person.",
   "contacts.first": "The first {count} matches. Type more to narrow them.",
   "contacts.none": "No contacts match.",
   "contacts.empty": "No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.",
