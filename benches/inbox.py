@@ -1,25 +1,26 @@
 #!/usr/bin/env python3
-"""Measures the pages of the inbox and of the contacts page.
+"""Measures the pages of the inbox and of the contacts page, and the store traffic of idle desks.
 
     benches/inbox.py target/release/holdfast
     HOLDFAST_CASSANDRA=127.0.0.1:9042 benches/inbox.py target/release/holdfast
 
-Starts one node on loopback and fills it through the API. Of the open conversations, a tenth are assigned,
-three tenths are parked and the rest wait; another twentieth has ended and needs a follow-up. A supervisor
-then pages through each list. Exits with 1 if the p95 of a list exceeds 200 ms. The CPU time is that of the
-whole node. With --keep, a later run reuses the embedded store and repeats only the measurement.
+docs/guides/inbox.md describes the method. Exits with 1 if a limit is exceeded. Linux only.
 """
 
 import argparse
+import contextlib
 import hashlib
 import http.client
+import itertools
 import json
 import os
 import re
+import socket
 import sys
 import tempfile
 import threading
 import time
+import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -29,8 +30,13 @@ sys.path.insert(0, str(ROOT / "tests"))
 import launcher
 
 LIMIT_MS = 200
-IDLE_LOAD = 0.1
 SETTLE_S = 180
+# Fewer reads per second than this mean that the statistics and the search index have caught up.
+SETTLED_READS = 100
+# One period of the agents' time accounting, and the reads and written rows that are allowed in it.
+IDLE_S = 300
+PER_DESK, PER_AGENT = 1, 15
+MERGED = 17
 CLIENTS = 16
 CAPACITY = 10
 KEY = "hk_" + "1" * 64
@@ -59,8 +65,54 @@ def center(agents):
     return text
 
 
+def open_desk(address, token):
+    """Behaves like an idle desk until the node stops: follows the board, and pings after a silent second."""
+    host, port = address.split("/")[-1].split(":")
+    wire = socket.create_connection((host, int(port)))
+    wire.sendall(
+        f"GET /v1/agents/me/ws HTTP/1.1\r\nhost: {host}\r\nconnection: upgrade\r\nupgrade: websocket\r\n"
+        f"sec-websocket-version: 13\r\nsec-websocket-key: {'A' * 22}==\r\n"
+        f"sec-websocket-protocol: holdfast.v1, bearer.{token}\r\n\r\n".encode()
+    )
+
+    def send(**frame):
+        payload = json.dumps(frame).encode()
+        wire.sendall(bytes([0x81, 0x80 | len(payload), 0, 0, 0, 0]) + payload)
+
+    def expect(text):
+        received = b""
+        while text not in received:
+            received += wire.recv(65536) or sys.exit(f"the desk's socket closed: {received}")
+
+    def stay():
+        with wire, contextlib.suppress(ConnectionError):
+            while True:
+                try:
+                    if not wire.recv(65536):
+                        return
+                except TimeoutError:
+                    send(op="ping")
+
+    wire.settimeout(60)
+    expect(b" 101 ")
+    send(op="follow", what="board")
+    expect(b'"board":')
+    wire.settimeout(1)
+    thread = threading.Thread(target=stay, daemon=True)
+    thread.start()
+    return thread
+
+
 class Node(launcher.Node):
-    connections = threading.local()
+    def __init__(self, stack, binary, agents):
+        directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        (directory / "center.toml").write_text(center(agents))
+        settings = {"HOLDFAST_CREATE__PER_ADDRESS": "0", "HOLDFAST_CREATE__PER_NODE": "0"}
+        if os.environ.get("HOLDFAST_CASSANDRA"):
+            settings |= launcher.cassandra(binary, "inbox")
+        self.connections, self.desks = threading.local(), []
+        super().__init__([binary], directory, settings)
+        stack.enter_context(self)
 
     def call(self, path, body=None, token=KEY, listener="staff"):
         """POSTs the body, or GETs without one, on this thread's connection."""
@@ -80,11 +132,24 @@ class Node(launcher.Node):
         fields = Path(f"/proc/{self.process.pid}/stat").read_text().rpartition(")")[2].split()
         return 1000 * (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
-    def load(self):
-        """The share of a core that the node uses without requests."""
-        before = self.cpu_ms()
-        time.sleep(5)
-        return (self.cpu_ms() - before) / 5000
+    def traffic(self):
+        """The store's reads and written rows so far."""
+        with urllib.request.urlopen(f"http://{self.addresses['ops'].split('/')[-1]}/metrics") as response:
+            text = response.read().decode()
+        reads = 'store_reads_total|cassandra_read_together_total|cassandra_requests_total.kind="read".*'
+        names = (reads, "store_rows_total|cassandra_rows_total")
+        return [sum(map(int, re.findall(rf"(?m)^holdfast_(?:{name}) (\d+)$", text))) for name in names]
+
+    def settle(self):
+        """Waits for background work, and returns the share of a core that the node then uses."""
+        for _ in range(SETTLE_S // 10):
+            cpu, reads = self.cpu_ms(), self.traffic()[0]
+            time.sleep(10)
+            if self.traffic()[0] - reads < 10 * SETTLED_READS:
+                break
+        # The node has closed idle connections by now.
+        self.connections = threading.local()
+        return (self.cpu_ms() - cpu) / 10_000
 
     def add_contact(self, n):
         name = f"{FIRST_NAMES[n % len(FIRST_NAMES)]} {LAST_NAMES[n % len(LAST_NAMES)]}"
@@ -104,13 +169,15 @@ class Node(launcher.Node):
         body = {"workbin": "shared" if n % 2 else f"agent:a{n // 2 % agents}", "due": due.isoformat()}
         self.call(f"sessions/{self.add_waiting(n)['session']}/park", body)
 
-    def add_agent(self, n):
-        # An agent without a socket is signed out soon, so the conversations are created first.
-        sessions = [self.add_waiting(n)["session"] for _ in range(CAPACITY)]
+    def add_agent(self, n, desks=1):
         body = {"agent": f"a{n}", "password": "holdfast-demo", "device": "bench"}
         token = self.call("sign-in", body, None)["token"]
-        for session in sessions:
-            self.call(f"sessions/{session}/pull", {}, token)
+        self.desks.extend([open_desk(self.addresses["staff"], token) for _ in range(desks)])
+        return token
+
+    def check_desks(self):
+        if not all(desk.is_alive() for desk in self.desks):
+            sys.exit("a desk was disconnected")
 
 
 def repeat(add, count, clients=CLIENTS):
@@ -118,40 +185,57 @@ def repeat(add, count, clients=CLIENTS):
         return list(pool.map(add, range(count)))
 
 
-def measure(node, name, path, requests):
-    """Follows the cursors, and starts again after the last page."""
-    times, cursor, before = [], None, node.cpu_ms()
-    for _ in range(requests):
+def measure(node, name, request, count):
+    times, before = [], node.cpu_ms()
+    for n in range(count):
         start = time.perf_counter()
-        page = node.call(f"{path}&cursor={cursor}" if cursor else path)
+        request(n)
         times.append(1000 * (time.perf_counter() - start))
-        if not cursor and not any(page.get(key) for key in ("entries", "contacts", "contact_id")):
-            sys.exit(f"{path}: the first page is empty")
-        cursor = page.get("cursor")
-    cpu = (node.cpu_ms() - before) / requests
+    cpu = (node.cpu_ms() - before) / count
     times.sort()
-    median, p95 = times[requests // 2], times[requests * 95 // 100]
+    median, p95 = times[count // 2], times[count * 95 // 100]
     print(f"| {name} | {median:.1f} | {p95:.1f} | {times[-1]:.1f} | {cpu:.1f} |", flush=True)
     return p95 <= LIMIT_MS
 
 
+def pager(node, path):
+    """Follows the cursors, and starts again after the last page."""
+    cursor = None
+
+    def request(_):
+        nonlocal cursor
+        page = node.call(f"{path}&cursor={cursor}" if cursor else path)
+        if not cursor and not any(page.get(key) for key in ("entries", "contacts", "contact_id")):
+            sys.exit(f"{path}: the first page is empty")
+        cursor = page.get("cursor")
+
+    return request
+
+
 def fill(node, options, agents):
-    repeat(node.add_contact, options.contacts)
+    """Adds everything but the assigned conversations, and returns the contacts."""
+    contacts = repeat(node.add_contact, options.contacts)
+    for source, survivor in itertools.pairwise(contacts[:MERGED]):
+        node.call(f"contacts/{survivor}/merge", {"from": source})
     parked = options.conversations * 3 // 10
-    repeat(node.add_agent, agents, clients=2)
     repeat(node.add_follow_up, max(1, options.conversations // 20))
     repeat(lambda n: node.add_parked(n, agents), parked)
     repeat(node.add_waiting, options.conversations - parked - agents * CAPACITY)
+    return contacts
 
 
-def run(node, options):
-    # Recovery, the statistics and the search index catch up first.
-    deadline = time.monotonic() + SETTLE_S
-    while (load := node.load()) > IDLE_LOAD and time.monotonic() < deadline:
-        pass
+def measure_pages(stack, options):
+    agents = max(1, options.conversations // 10 // CAPACITY)
+    node = Node(stack, options.binary, agents)
+    contacts = fill(node, options, agents)
+    tokens = repeat(node.add_agent, agents, clients=2)
+    load = node.settle()
     waiting = node.call("board")["queues"][0]["waiting"]
     print(f"{waiting} conversations are waiting. Without requests, the node uses {load:.0%} of a core.")
-    contact = node.call("contacts/directory?limit=1")["contacts"][0]["contact_id"]
+
+    def take(n):
+        node.call(f"sessions/{node.add_waiting(n)['session']}/pull", {}, tokens[n % agents])
+
     pages = {
         "Mine": "inbox?view=mine&agent=a0",
         "Waiting": "inbox?view=waiting",
@@ -160,13 +244,41 @@ def run(node, options):
         "All": "inbox?view=all",
         "250 contacts": "contacts/directory?limit=250",
         "Search by the start of a name": "contacts?q=Murph",
-        "Search by full name": "contacts?q=Ida%20Murphy",
-        "Search by email address": "contacts?q=person7@example.com",
-        "One contact": f"contacts/{contact}",
+        "Search by full name": "contacts?q=Ida+Murphy",
+        "Search with six words": "contacts?q=Mrs+Prof+Dr+Ida+M+Murphy",
+        "Search by email address": f"contacts?q=person{options.contacts - 1}@example.com",
+        "One contact": f"contacts/{contacts[-1]}",
+        f"A contact merged from {MERGED}": f"contacts/{contacts[0]}",
     }
-    print("| Page | Median, ms | p95, ms | Maximum, ms | CPU, ms |\n|---|---|---|---|---|")
-    passed = [measure(node, name, path, options.requests) for name, path in pages.items()]
+    print("| Request | Median, ms | p95, ms | Maximum, ms | CPU, ms |\n|---|---|---|---|---|")
+    passed = [measure(node, "Create and take a conversation", take, agents * CAPACITY)]
+    node.settle()
+    passed += [measure(node, name, pager(node, path), options.requests) for name, path in pages.items()]
+    node.check_desks()
+    print(f"Load average: {os.getloadavg()[0]:.1f} on {os.cpu_count()} cores.")
     return all(passed)
+
+
+def measure_desks(stack, options):
+    """Compares three empty nodes over the same five minutes."""
+    cases = [(1, 1), (1, options.desks), (options.desks, 1)]
+    nodes = [Node(stack, options.binary, options.desks) for _ in cases]
+    for node, (agents, desks) in zip(nodes, cases):
+        for n in range(agents):
+            node.call("agents/me/state", {"state": "ready"}, node.add_agent(n, desks))
+    for node in nodes:
+        node.settle()
+    before = [node.traffic() for node in nodes]
+    time.sleep(IDLE_S)
+    print("| Agents | Desks | Reads | Rows written |\n|---|---|---|---|")
+    totals = []
+    for node, (agents, desks), start in zip(nodes, cases, before):
+        node.check_desks()
+        reads, rows = (now - then for now, then in zip(node.traffic(), start))
+        print(f"| {agents} | {agents * desks} | {reads} | {rows} |")
+        totals.append(reads + rows)
+    per_desk, per_agent = ((total - totals[0]) / options.desks for total in totals[1:])
+    return per_desk < PER_DESK and per_agent < PER_AGENT
 
 
 def main():
@@ -175,22 +287,14 @@ def main():
     parser.add_argument("--conversations", type=int, default=10_000)
     parser.add_argument("--contacts", type=int, default=100_000)
     parser.add_argument("--requests", type=int, default=100, help="per list")
-    parser.add_argument("--keep", type=Path, metavar="DIRECTORY", help="where to keep the data")
+    parser.add_argument("--desks", type=int, default=100)
+    parts = {"pages": measure_pages, "desks": measure_desks}
+    parser.add_argument("--only", choices=parts)
     options = parser.parse_args()
-    agents = max(1, options.conversations // 10 // CAPACITY)
-    settings = {"HOLDFAST_CREATE__PER_ADDRESS": "0", "HOLDFAST_CREATE__PER_NODE": "0"}
-    if os.environ.get("HOLDFAST_CASSANDRA"):
-        settings |= launcher.cassandra(options.binary, "inbox")
-    with tempfile.TemporaryDirectory() as temporary:
-        directory = options.keep or Path(temporary)
-        directory.mkdir(parents=True, exist_ok=True)
-        (directory / "center.toml").write_text(center(agents))
-        with Node([options.binary], directory, settings) as node:
-            if os.environ.get("HOLDFAST_CASSANDRA") or not (directory / "filled").exists():
-                fill(node, options, agents)
-                (directory / "filled").touch()
-            passed = run(node, options)
-            node.stop()
+    passed = True
+    for name in [options.only] if options.only else parts:
+        with contextlib.ExitStack() as stack:
+            passed &= parts[name](stack, options)
     sys.exit(0 if passed else 1)
 
 
