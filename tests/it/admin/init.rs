@@ -11,7 +11,7 @@ use crate::support::http::ask;
 use crate::support::node::{holdfast, run};
 use crate::support::wait::until;
 
-const FILES: [&str; 3] = ["holdfast.toml", "center.toml", "admin.key"];
+const FILES: [&str; 4] = ["holdfast.toml", "center.toml", "admin.key", "holdfast-secrets/accounts-key"];
 const PASSWORD: &str = "a passwörd with spaces";
 
 async fn init(directory: &Path, arguments: &[&str], password: &[u8]) -> Output {
@@ -67,6 +67,8 @@ async fn the_printed_commands_start_a_center_that_the_console_can_complete() {
         "{exported}"
     );
     assert!(exported.contains("missed_max = 3"), "{exported}");
+    // The change above would have been rejected if the node could not read this file.
+    assert!(exported.contains("encryption_key = \"file:accounts-key\""), "{exported}");
 }
 
 #[tokio::test]
@@ -86,7 +88,7 @@ async fn init_overwrites_nothing_and_leaves_nothing_after_an_error() {
     fails(&[], PASSWORD, "center.toml already exists").await;
     assert_eq!(
         FILES.map(|file| std::fs::read_to_string(scratch.path().join(file)).ok()),
-        [None, Some("mine".into()), None]
+        [None, Some("mine".into()), None, None]
     );
 }
 

@@ -34,12 +34,17 @@ pub fn hash(password: &str) -> anyhow::Result<String> {
 
 /// A new API key and its hash.
 pub fn new_key() -> anyhow::Result<(String, String)> {
+    let key = format!("hk_{}", random_hex()?);
+    let hash = hex(digest(&SHA256, key.as_bytes()).as_ref());
+    Ok((key, hash))
+}
+
+/// 256 random bits.
+pub(super) fn random_hex() -> anyhow::Result<String> {
     let mut random = [0; 32];
     aws_lc_rs::rand::fill(&mut random)
         .map_err(|_| anyhow::anyhow!("the system's random number generator is unavailable"))?;
-    let key = format!("hk_{}", hex(&random));
-    let hash = hex(digest(&SHA256, key.as_bytes()).as_ref());
-    Ok((key, hash))
+    Ok(hex(&random))
 }
 
 /// Makes a key, prints it and its hash.

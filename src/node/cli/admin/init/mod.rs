@@ -1,8 +1,8 @@
 //! `init`: writes the files of a new contact center. It never overwrites a file.
 
-use std::fs::OpenOptions;
+use std::fs::{DirBuilder, OpenOptions};
 use std::io::{IsTerminal as _, Write as _};
-use std::os::unix::fs::OpenOptionsExt as _;
+use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail};
@@ -21,13 +21,15 @@ const SETTINGS: &str = include_str!("holdfast.toml");
 const DATA_DIRECTORY: &str = "holdfast-data";
 const CENTER_FILE: &str = "center.toml";
 const KEY_FILE: &str = "admin.key";
+const SECRET_DIRECTORY: &str = "holdfast-secrets";
+const ENCRYPTION_KEY_FILE: &str = "accounts-key";
 const DEFAULT_ADMIN: &str = "admin";
 
 /// Options of `init`.
 #[derive(Debug, Args)]
 #[command(after_help = "\
-Writes holdfast.toml, center.toml and admin.key, readable only by you. At a terminal it asks for what is
-missing. Otherwise the admin is named `admin`, and the password is read from standard input.
+Writes holdfast.toml, center.toml, admin.key and holdfast-secrets/, readable only by you. At a terminal it asks
+for what is missing. Otherwise the admin is named `admin`, and the password is read from standard input.
 
 Examples:
   holdfast init
@@ -50,7 +52,7 @@ pub struct Init {
 /// Writes and validates the files, and prints the next steps.
 pub fn run(options: &Init) -> anyhow::Result<Exit> {
     let directory = &options.directory;
-    let names = [DEFAULT_FILE, CENTER_FILE, KEY_FILE, DATA_DIRECTORY];
+    let names = [DEFAULT_FILE, CENTER_FILE, KEY_FILE, SECRET_DIRECTORY, DATA_DIRECTORY];
     if let Some(path) =
         names.iter().map(|name| directory.join(name)).find(|path| path.symlink_metadata().is_ok())
     {
@@ -64,18 +66,31 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     let center = center_text(&admin, &secrets::hash_new(&password(options)?)?, &key_hash) + &contacts;
     check(&center)?;
     std::fs::create_dir_all(directory).with_context(|| format!("cannot create {}", directory.display()))?;
+    let secret_directory = directory.canonicalize()?.join(SECRET_DIRECTORY);
+    let files = [
+        (directory.join(DEFAULT_FILE), settings_text(&secret_directory)),
+        (directory.join(CENTER_FILE), center),
+        (directory.join(KEY_FILE), format!("{key}\n")),
+        (secret_directory.join(ENCRYPTION_KEY_FILE), format!("{}\n", secrets::random_hex()?)),
+    ];
+    let cannot = || format!("cannot create {}", secret_directory.display());
+    DirBuilder::new().mode(0o700).create(&secret_directory).with_context(cannot)?;
     let mut written = Vec::new();
-    let files = [(DEFAULT_FILE, SETTINGS), (CENTER_FILE, &center), (KEY_FILE, &format!("{key}\n"))];
-    let result =
-        files.iter().try_for_each(|(name, text)| write_new(&directory.join(name), text, &mut written));
+    let result = files.iter().try_for_each(|(path, text)| write_new(path, text, &mut written));
     let settings = result.and_then(|()| {
         let sources = Sources::of_process(Some(directory.join(DEFAULT_FILE)), Flags::new());
         Ok(load(&sources).map_err(|findings| Wrong(format!("the settings are invalid\n{findings}")))?)
     });
     // A second attempt must not find half of the files.
-    let settings =
-        settings.inspect_err(|_| written.iter().for_each(|path| drop(std::fs::remove_file(path))))?;
-    println!("Created {DEFAULT_FILE}, {CENTER_FILE} and {KEY_FILE}. Start the server:\n");
+    let settings = settings.inspect_err(|_| {
+        for path in &written {
+            drop(std::fs::remove_file(path));
+        }
+        drop(std::fs::remove_dir(&secret_directory));
+    })?;
+    println!(
+        "Created {DEFAULT_FILE}, {CENTER_FILE}, {KEY_FILE} and {SECRET_DIRECTORY}/. Start the server:\n"
+    );
     if directory != Path::new(".") {
         println!("  cd {}", shell_word(directory));
     }
@@ -84,7 +99,18 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     println!(
         "Keep {KEY_FILE} safe. It authorizes commands, such as `holdfast export --key-file {KEY_FILE}`."
     );
+    println!(
+        "Back up {SECRET_DIRECTORY}/ separately from the data. Sign-in with an authenticator app needs it."
+    );
     Ok(Exit::Stopped)
+}
+
+/// The path is absolute, so that the server finds the secrets from any working directory.
+fn settings_text(secret_directory: &Path) -> String {
+    let path = toml::Value::from(secret_directory.display().to_string());
+    let comment =
+        "# The files that the configuration refers to as `file:NAME`. Update the path if you move them.";
+    format!("{SETTINGS}\n[secrets]\n{comment}\ndirectory = {path}\n")
 }
 
 fn admin_name(options: &Init) -> anyhow::Result<String> {
@@ -181,6 +207,8 @@ units = ["main"]
 [accounts]
 # One sign-in serves all tabs of a browser. Set it to false if staff share computers.
 share_sign_in = true
+# Encrypts the secrets of authenticator apps. Every node needs this file from {SECRET_DIRECTORY}/.
+encryption_key = "file:{ENCRYPTION_KEY_FILE}"
 
 [routing]
 # Offers go to the agent with the lowest share of capacity in use.
