@@ -25,7 +25,7 @@ export default defineConfig({
   // Each step has a shorter timeout of its own.
   timeout: 600_000,
   expect: { timeout: 15_000 },
-  reporter: "list",
+  reporter: [["list"], ["./support/reporter.mjs"]],
   outputDir: path.join(PICTURES, "results"),
   use: {
     launchOptions: LAUNCH_OPTIONS,

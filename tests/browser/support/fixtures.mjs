@@ -13,7 +13,7 @@ export const BINARY = path.resolve(process.env.HOLDFAST_BIN ?? path.join(import.
 /** Kills the nodes, and prints the end of their logs if the test failed. */
 async function stop(nodes, { status, expectedStatus }) {
   await Promise.all(nodes.map((node) => node.kill()));
-  if (status !== expectedStatus) console.error(...nodes.map(({ log }) => log.slice(-3000)));
+  if (status !== expectedStatus) console.error(...nodes.map(({ log }) => log.slice(-1500)));
 }
 
 export const test = base.extend({

@@ -18,6 +18,15 @@ pub fn install() -> anyhow::Result<()> {
         .map(drop)
 }
 
+/// Runs all tests. The error includes what `support/reporter.mjs` recorded about each failure.
+pub fn test(name: &str) -> anyhow::Result<()> {
+    install()?;
+    step::run(name, &mut playwright()).map(drop).map_err(|error| {
+        let failures = std::fs::read_to_string(step::root().join("target/browser/results/failures.txt"));
+        anyhow::anyhow!("{error:#}\n{}", failures.unwrap_or_default())
+    })
+}
+
 /// Playwright Test. Further arguments select files.
 pub fn playwright() -> Command {
     let mut playwright = command("node");

@@ -127,7 +127,7 @@ fn run_part(
         Part::EndToEnd => run(rust::end_to_end(filter)?),
         Part::OpenApi => run(Command::new(step::root().join("tests/openapi/run.sh"))),
         Part::Email => run(Command::new(step::root().join("tests/interop/email/run.sh"))),
-        Part::Browser => browser::install().and_then(|()| run(browser::playwright())),
+        Part::Browser => browser::test(part.name()),
         Part::Chart => chart::test(filter).map(drop),
         Part::Kubernetes => kubernetes::test(summary),
         Part::Cassandra => {

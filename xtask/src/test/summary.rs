@@ -38,6 +38,9 @@ impl Summary {
         for what in &self.skipped {
             eprintln!("!!! SKIPPED: {what}");
         }
+        for error in self.results.iter().filter_map(|(_, _, result)| result.as_ref().err()) {
+            eprintln!("!!! FAILED: {error:#}");
+        }
         ensure!(failed.is_empty(), "failed: {}", failed.join(", "));
         eprintln!(
             "all tests passed{}",
