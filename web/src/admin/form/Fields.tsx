@@ -93,13 +93,20 @@ function Notes({ id, schema, path, hasFields }: { id: string; schema: Schema; pa
   );
 }
 
-/** Scrolls to the field that a link leads to, and focuses it. */
+/** The address at which the user last typed or clicked. */
+let usedAddress: object | undefined;
+for (const type of ["keydown", "pointerdown", "input"]) addEventListener(type, () => (usedAddress = asked.peek()), true);
+
+/**
+ * Scrolls to the field that a link leads to, and focuses it, unless the user has moved on. A form may load late, and
+ * it loads again after each applied change.
+ */
 function useLinkTarget(link: object | false) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const field = box.current;
     // The effects of inner fields run first, and the innermost one wins.
-    if (!link || !field || field.querySelector(".linked")) return;
+    if (!link || link === usedAddress || !field || field.querySelector(".linked")) return;
     field.scrollIntoView({ block: field.offsetHeight > innerHeight / 2 ? "start" : "center" });
     (field.querySelector<HTMLElement>("input, select, textarea, button") ?? field).focus({ preventScroll: true });
   }, [link]);
