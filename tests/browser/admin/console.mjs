@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import http from "node:http";
+import { expect } from "@playwright/test";
 import { look } from "../support/browser.mjs";
 import { listen, SHOP } from "../support/cluster.mjs";
 import { test } from "../support/fixtures.mjs";
@@ -52,7 +53,7 @@ async function createEachKind(ann, cluster) {
   await ann.create("Masks", "Order number");
   await ann.field("Pattern").fill("(");
   await ann.page.locator('[data-key="pattern"] .error').waitFor();
-  assert.ok(await ann.page.getByRole("button", { name: /^Apply/ }).isDisabled());
+  await expect(ann.page.getByRole("button", { name: /^Apply/ })).toBeDisabled();
   await look(ann.page, "admin-error");
   await ann.field("Pattern").fill("ORD-[0-9]+");
   await ann.create("Queues", "Billing");
@@ -150,7 +151,7 @@ async function openEverySection(ann, cluster) {
     await ann.form();
     const folded = ann.page.locator('.admin-form .admin-fold > [aria-expanded="false"]');
     while ((await folded.count()) > 0) await folded.first().click();
-    assert.ok((await ann.page.locator(".admin-field").count()) > 0, name);
+    await expect(ann.page.locator(".admin-field").first(), name).toBeAttached();
     await ann.checkpoint(`section-${name}`, { oneUnit: false });
   }
   await ann.press("Discard");
@@ -254,6 +255,8 @@ async function readOnly(browser, cluster) {
   await page.getByLabel("Name").fill("ann");
   await page.getByLabel("Passwort").fill(PASSWORD);
   await page.keyboard.press("Enter");
+  await page.getByLabel("Priorität", { exact: true }).fill("99999999999");
+  await page.locator(".admin-notes").getByText("muss eine ganze Zahl von").waitFor();
   await page.getByLabel("Priorität", { exact: true }).fill("9");
   await page.getByText("Die Einheit, der die Warteschlange gehört.").waitFor();
   await page.getByLabel("Technische Details").check();

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { expect } from "@playwright/test";
 import { look } from "../support/browser.mjs";
 import { SHOP } from "../support/cluster.mjs";
 import { test } from "../support/fixtures.mjs";
@@ -31,8 +32,8 @@ async function agents(ann, cluster) {
   await sees(ann, "Jцrg");
   await page.getByLabel("Encoding").selectOption("windows-1252");
   await sees(ann, "Jörg <b>");
-  await page.getByRole("row", { name: /^6 Invalid Column C \(Queues\): unknown queue `dsek`/ }).waitFor();
-  assert.ok(await page.getByRole("button", { name: "Import 2 rows" }).isDisabled());
+  await page.getByRole("row", { name: /^6 Invalid Column C \(Queues\): unknown queue “dsek”/ }).waitFor();
+  await expect(page.getByRole("button", { name: "Import 2 rows" })).toBeDisabled();
   await page.getByLabel("Show").selectOption("");
   await page.getByLabel("Skip the invalid row").check();
   await look(page, "admin-import");
@@ -68,7 +69,7 @@ async function workbook(ann) {
   await ann.press("Import another file");
   await choose(ann, await readFile(new URL("../../../crates/spreadsheet/tests/workbooks/xlsxwriter.xlsx", import.meta.url)));
   await sees(ann, "ben@example.com, roth@example.org");
-  assert.equal(await ann.page.getByLabel("Encoding").count(), 0);
+  await expect(ann.page.getByLabel("Encoding")).toHaveCount(0);
   await look(ann.page, "admin-import-workbook");
   await ann.page.getByLabel("Sheet").selectOption("Empty");
   await sees(ann, "the file is empty");
@@ -80,6 +81,8 @@ async function workbook(ann) {
 async function germanTemplates(ann, cluster) {
   await ann.page.addInitScript(() => Object.defineProperty(navigator, "languages", { value: ["de"] }));
   await ann.page.goto(`${cluster.staff}/admin?page=import`);
+  await choose(ann, Buffer.from("PK\x03\x04"));
+  await sees(ann, "Die Datei lässt sich nicht importieren: sie ist");
   for (const kind of ["agents", "contacts", "responses"]) {
     await ann.page.getByLabel("Was wird importiert?").selectOption(kind);
     await choose(ann, await download(ann, "Vorlage herunterladen"));

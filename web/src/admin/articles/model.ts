@@ -2,6 +2,7 @@
 
 import type { ArticleContent, ProblemDetails } from "../../api/index.ts";
 import { quoteNames } from "../../i18n/names.ts";
+import { serverText } from "../../i18n/server/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { ask } from "../../staff/address.ts";
 import { callStaff } from "../../staff/index.ts";
@@ -11,7 +12,7 @@ export const timeoutMs = 300_000;
 
 /** Only the server knows which file, row or field is wrong. */
 export const explain = (problem: ProblemDetails): string =>
-  problem.field && problem.detail ? quoteNames(problem.detail) : staffErrorText(problem);
+  problem.field && problem.detail ? quoteNames(serverText(problem.detail)) : staffErrorText(problem);
 
 /** Opens an article, another view, or nothing. */
 export const show = (what: { article?: string; view?: "new" | "import" | "versions" }): void =>

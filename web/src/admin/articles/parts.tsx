@@ -3,6 +3,7 @@
 import type { ComponentChildren } from "preact";
 import type { ArticleChanges, ArticleList } from "../../api/index.ts";
 import { displayTitle, quoteNames } from "../../i18n/names.ts";
+import { serverText } from "../../i18n/server/index.ts";
 import { choices } from "../../staff/choices.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
 import { tArticles as t } from "./i18n.ts";
@@ -93,7 +94,7 @@ export function Changes({ result: { changes, skipped, kept_internal } }: { resul
     <>
       <Group
         title={t("skipped", { count: skipped.length })}
-        rows={skipped.map(({ source, cause }) => [source, quoteNames(cause)])}
+        rows={skipped.map(({ source, cause }) => [source, quoteNames(serverText(cause))])}
         open={skipped.some(({ error }) => error)}
       />
       <Group title={t("import.kept")} rows={kept_internal.map((title) => [title, ""])} open />

@@ -1,6 +1,7 @@
 /** Reads the audit log for the filters in the address. */
 
 import type { AuditPage, ProblemDetails } from "../../api/index.ts";
+import { serverText } from "../../i18n/server/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import type { Asked } from "../../staff/address.ts";
 import { callStaff, me } from "../../staff/me.ts";
@@ -53,5 +54,5 @@ export async function fetchCsv(query: Filters): Promise<Blob> {
 
 export function explain(problem: ProblemDetails): string {
   if (problem.code === "level_too_low") return t("level");
-  return (problem.code === "malformed_query" && problem.detail) || staffErrorText(problem);
+  return (problem.code === "malformed_query" && serverText(problem.detail ?? "")) || staffErrorText(problem);
 }

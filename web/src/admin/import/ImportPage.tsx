@@ -3,6 +3,8 @@
 import { effect, signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import type { ImportPreview, ImportResult } from "../../api/index.ts";
+import { quoteNames } from "../../i18n/names.ts";
+import { serverText } from "../../i18n/server/index.ts";
 import { saveCsv, savePasswords } from "../../staff/csv.ts";
 import { me } from "../../staff/index.ts";
 import { Button, DownloadIcon, Field } from "../../ui/index.tsx";
@@ -105,12 +107,12 @@ function Preview({ job, preview }: { job: Job; preview: ImportPreview }) {
       <h2 id="import-preview">{t("preview")}</h2>
       {preview.errors.map((error) => (
         <Notice key={error} kind="error">
-          {error}
+          {quoteNames(serverText(error))}
         </Notice>
       ))}
       {preview.warnings.map((warning) => (
         <Notice key={warning} kind="warning">
-          {warning}
+          {quoteNames(serverText(warning))}
         </Notice>
       ))}
       <div class="admin-toolbar">

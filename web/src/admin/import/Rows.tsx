@@ -2,6 +2,8 @@
 
 import { useSignal } from "@preact/signals";
 import type { ImportProblem, ImportRow } from "../../api/index.ts";
+import { quoteNames } from "../../i18n/names.ts";
+import { serverText } from "../../i18n/server/index.ts";
 import { Button } from "../../ui/index.tsx";
 import { fieldLabel, t } from "./i18n.ts";
 import { isRelevant } from "./templates.ts";
@@ -11,7 +13,7 @@ const PAGE_ROWS = 50;
 function describe({ column: letter, field, cause, value, message }: ImportProblem): string {
   const label = field ? fieldLabel(field) : "";
   const place = letter ? t(label ? "problem.column" : "problem.letter", { letter, field: label }) : label && `${label}:`;
-  return `${place} ${t(`cause.${cause}`, { value, message })}`.trim();
+  return `${place} ${t(`cause.${cause}`, { value, message: quoteNames(serverText(message)) })}`.trim();
 }
 
 /** `order` lists fields as the file has them; others follow. */

@@ -2,6 +2,7 @@
 
 import { computed, signal } from "@preact/signals";
 import type { ImportPasswords, ImportPreview, ImportResult } from "../../api/index.ts";
+import { serverText } from "../../i18n/server/index.ts";
 import { callStaff, me } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { Problem, request, uid, withRetry } from "../../transport/index.ts";
@@ -137,4 +138,4 @@ export class Job {
 
 /** The server's message names the cause, which a general text would hide. */
 const importProblem = (problem: unknown): string =>
-  problem instanceof Problem && !problem.retryable && problem.status !== 401 ? problem.message : problemText(problem);
+  problem instanceof Problem && !problem.retryable && problem.status !== 401 ? serverText(problem.message) : problemText(problem);

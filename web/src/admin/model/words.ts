@@ -3,6 +3,7 @@
 import type { ProblemDetails } from "../../api/index.ts";
 import { language } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
+import { serverText } from "../../i18n/server/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { tStaff } from "../../i18n/staff.ts";
 import labels from "../i18n/labels-en.ts";
@@ -99,5 +100,5 @@ export function errorText(problem: ProblemDetails): string {
   if (problem.code === "level_too_low") return t("level.low");
   if (problem.status === 401) return tStaff("refused.signedOut");
   if (!problem.code) return t("unreachable");
-  return problem.detail ?? problem.title ?? staffErrorText(problem);
+  return serverText(problem.detail ?? problem.title ?? "") || staffErrorText(problem);
 }

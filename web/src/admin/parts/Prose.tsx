@@ -1,5 +1,6 @@
 /** The server's descriptions and messages, with labels in place of keys. */
 
+import { serverLanguage, serverText } from "../../i18n/server/index.ts";
 import type { Asked } from "../../staff/address.ts";
 import help from "../i18n/forms-en.ts";
 import { tAdmin as t, translatedHelp } from "../i18n.ts";
@@ -20,7 +21,7 @@ export const addressOf = ({ section, path }: Setting, name = ""): Asked => ({
 
 interface ProseProps extends Partial<Setting> {
   text: string;
-  /** The server writes English. */
+  /** Without it, the text is a message of the server, and is translated here. */
   lang?: string;
   /** The entry that the text is about. */
   name?: string;
@@ -29,8 +30,8 @@ interface ProseProps extends Partial<Setting> {
 }
 
 /** Text in which backticks mark keys and other code. */
-export function Prose({ text, lang = "en", section = "", path = [], name, plain }: ProseProps) {
-  const written = text.replace(/\[([^\]]+)\]\([^)]+\)/g, "$1");
+export function Prose({ text, lang, section = "", path = [], name, plain }: ProseProps) {
+  const written = (lang ? text : serverText(text)).replace(/\[([^\]]+)\]\([^)]+\)/g, "$1");
   const parts = isTechnical.value
     ? written.split("`").map((part, index) => (index % 2 === 1 ? { code: part } : part))
     : mentions(root.data.value ?? {}, { section, path }, written);
@@ -41,7 +42,7 @@ export function Prose({ text, lang = "en", section = "", path = [], name, plain 
     const label = part.path.length > 0 ? keyLabel(part.section, part.path) : sectionTitle(part.section);
     return plain ? <q>{label}</q> : <Link to={addressOf(part, part.section === section ? name : "")}>{label}</Link>;
   };
-  return <span lang={lang}>{parts.map(render)}</span>;
+  return <span lang={lang ?? serverLanguage(text)}>{parts.map(render)}</span>;
 }
 
 /** The console's own description, where its control differs from the file, or else the translated one. */

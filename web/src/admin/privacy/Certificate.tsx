@@ -1,6 +1,7 @@
 /** A certificate of erasure for reading and printing. */
 
 import type { Erasure, ErasureCertificate } from "../../api/index.ts";
+import { serverLanguage, serverText } from "../../i18n/server/index.ts";
 import { tStaff } from "../../i18n/staff.ts";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
 import { Button, DownloadIcon } from "../../ui/index.tsx";
@@ -61,9 +62,11 @@ export function Certificate({ signed, onClose }: { signed: ErasureCertificate; o
           ))}
         </dl>
         <h3>{t("certificate.remains")}</h3>
-        <ul class="admin-words" lang="en">
+        <ul class="admin-words">
           {statement.remains.map((text) => (
-            <li key={text}>{text.replace("in search_pending", "above")}</li>
+            <li key={text} lang={serverLanguage(text)}>
+              {serverText(text).replace("in search_pending", "above")}
+            </li>
           ))}
         </ul>
         <p class="soft">{t("certificate.proof")}</p>

@@ -3,6 +3,7 @@
 import { type Signal, useSignal } from "@preact/signals";
 import type { Wording } from "../../api/index.ts";
 import { quoteNames } from "../../i18n/names.ts";
+import { serverText } from "../../i18n/server/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { choices } from "../../staff/choices.ts";
 import { isAdmin } from "../../staff/me.ts";
@@ -16,7 +17,7 @@ import { preview } from "./placeholders.ts";
 /** Why something was not done; of a mistake in a template only the server knows more. */
 export function reason(problem: unknown): string {
   if (!(problem instanceof Problem)) throw problem;
-  return problem.code === "malformed_field" ? quoteNames(problem.message) : staffErrorText(problem.details);
+  return problem.code === "malformed_field" ? quoteNames(serverText(problem.message)) : staffErrorText(problem.details);
 }
 
 /** Without what was left empty. */

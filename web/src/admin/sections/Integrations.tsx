@@ -117,7 +117,12 @@ function NodeHealth({ node, last_success_at, last_error, circuit_open, section }
   ];
   return (
     <p class="soft">
-      {facts.filter(Boolean).join(" · ")} {last_error && <Advice section={section} text={`(${last_error.detail})`} />}
+      {facts.filter(Boolean).join(" · ")}{" "}
+      {last_error && (
+        <>
+          (<Advice section={section} text={last_error.detail} />)
+        </>
+      )}
     </p>
   );
 }
@@ -129,7 +134,7 @@ function TestResult({ stage, duration_ms, detail, findings, section }: Integrati
       <ul class="admin-words">
         {findings.map(({ text, fix }) => (
           <li key={text}>
-            <Advice text={fix ? `${text} ${fix}` : text} />
+            <Advice text={text} /> {fix && <Advice text={fix} />}
           </li>
         ))}
       </ul>
@@ -148,8 +153,8 @@ function ChannelFacts({ status, last_received_at, last_bad_signature_at, last_er
     <>
       {status !== "ok" && (
         <Notice kind="warning">
-          {t(`channel.${status}`)}.{" "}
-          {last_error && <Advice text={[last_error.detail, last_error.fix].filter(Boolean).join(" ")} />}
+          {t(`channel.${status}`)}. {last_error && <Advice text={last_error.detail} />}{" "}
+          {last_error?.fix && <Advice text={last_error.fix} />}
         </Notice>
       )}
       {last_received_at && <p class="soft">{t("channel.received", { time: dayAndTime(last_received_at) })}</p>}

@@ -2,6 +2,7 @@
 
 import type { ErrorCode, ProblemDetails } from "../../api/index.ts";
 import { errorText } from "../errors.ts";
+import { serverText } from "../server/index.ts";
 import { tStaff } from "../staff.ts";
 
 const KEYS: Partial<Record<ErrorCode, Parameters<typeof tStaff>[0]>> = {
@@ -48,5 +49,5 @@ export function staffErrorText(problem: ProblemDetails): string {
   if (key) return tStaff(key);
   // The customer's texts for these two codes describe a message. Only the server knows the rule of another field.
   const isAboutField = problem.code === "malformed_field" || problem.code === "too_large";
-  return (isAboutField && problem.field && problem.field !== "text" && problem.detail) || errorText(problem);
+  return (isAboutField && problem.field && problem.field !== "text" && serverText(problem.detail ?? "")) || errorText(problem);
 }

@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useContext, useId } from "preact/hooks";
 import { displayTitle } from "../../../i18n/names.ts";
+import { serverLanguage, serverText } from "../../../i18n/server/index.ts";
 import { WarningIcon } from "../../../ui/index.tsx";
 import { Control, hasOneInput } from "../../form/Control.tsx";
 import { type ControlProps, FormContext, findingsAt } from "../../form/context.ts";
@@ -32,11 +33,11 @@ export function Findings({ select, instead }: { select: (all: Finding[]) => Find
   const labeled = (message: string) =>
     message.startsWith("has no action")
       ? t("noTarget")
-      : message.replace(/`(\w+)`/g, (_, key) => `“${firstText(`key.${key}`) ?? key}”`);
+      : serverText(message).replace(/`(\w+)`/g, (_, key) => `“${firstText(`key.${key}`) ?? key}”`);
   return select([...errors, ...warnings]).map((finding) => (
     <p key={finding.message} class={errors.includes(finding) ? "error" : "warning"}>
       <WarningIcon size="small" />
-      {instead ?? <Prose text={labeled(finding.message)} />}
+      {instead ?? <Prose text={labeled(finding.message)} lang={serverLanguage(finding.message)} />}
     </p>
   ));
 }

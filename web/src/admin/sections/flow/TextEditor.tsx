@@ -2,6 +2,7 @@
 
 import { useContext, useRef } from "preact/hooks";
 import { quoteNames } from "../../../i18n/names.ts";
+import { serverLanguage, serverText } from "../../../i18n/server/index.ts";
 import { FormContext } from "../../form/context.ts";
 import type { Finding } from "../../model/api.ts";
 import { tFlow as t } from "./i18n.ts";
@@ -49,7 +50,7 @@ export function TextEditor({ text, onChange }: { text: string; onChange: (text: 
                 {t("line", { line: finding.line })}
               </button>
             )}
-            <span lang="en">{quoteNames(finding.message)}</span>
+            <span lang={serverLanguage(finding.message)}>{quoteNames(serverText(finding.message))}</span>
           </p>
         ))}
       </div>
