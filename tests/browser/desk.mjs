@@ -1,5 +1,5 @@
 // The agent's desk in a real browser. Each test is a thing that people have suffered from at other desks. The
-// accessibility of every state is checked on the way, and how long a key takes on a desk that is full.
+// accessibility of every state is checked on the way, and how much work a key causes on a desk that is full.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -15,8 +15,8 @@ const ROOT = path.join(path.dirname(fileURLToPath(import.meta.url)), "../..");
 const PICTURES = path.join(ROOT, "target/browser");
 const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-/** Milliseconds from a key to the picture that shows it, on a desk with this many conversations and events. */
-const KEY = { most: 50, conversations: 30, events: 2000 };
+/** The most function calls that a key may cause on a desk with this many conversations and events. */
+const KEY = { calls: 2000, conversations: 30, events: 2000 };
 
 /** The demo center with more room, results to choose from, and no brake on those who write 2,000 events. */
 async function center() {
@@ -25,6 +25,23 @@ async function center() {
     .replaceAll("capacity = 5", "capacity = 40")
     .replace("[service.sales]", '[service.support.limits]\nevents_per_second = 10000\nburst = 10000\n\n[service.sales]')
     .replace('queue = "support"\ngreeting', 'queue = "support"\ndispositions = ["solved", "money_back"]\ngreeting');
+}
+
+/** Counts calls instead of time, which depends on the machine. Timers and frames only add calls, so the fewest count. */
+async function callsPerKey(page, text) {
+  const profiler = await page.context().newCDPSession(page);
+  await profiler.send("Profiler.enable");
+  await profiler.send("Profiler.startPreciseCoverage", { callCount: true });
+  const counts = [];
+  for (const key of text) {
+    await page.keyboard.type(key);
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+    const { result } = await profiler.send("Profiler.takePreciseCoverage");
+    const functions = result.filter(({ url }) => url.startsWith("http")).flatMap((script) => script.functions);
+    counts.push(functions.reduce((sum, { ranges }) => sum + ranges[0].count, 0));
+  }
+  await profiler.detach();
+  return Math.min(...counts);
 }
 
 /** Fails on whatever axe finds in the page as it is now, in light and in dark. */
@@ -182,11 +199,10 @@ const TESTS = {
     await agent.open("Leyla");
     await agent.sees(`Message ${KEY.events - 1}`);
     await agent.box().focus();
-    const times = await agent.keyTimes(() => agent.page.keyboard.type("The steel lid can leave today.", { delay: 100 }));
-    // What else runs on the machine makes some keys late and none quicker, so the quicker ones tell what the page costs.
-    const [usual, slowest] = [times[times.length >> 2], times.at(-1)];
-    console.log(`browser: a key takes ${usual} ms, the slowest ${slowest} ms, with ${KEY.conversations} conversations and ${KEY.events} events`);
-    assert.ok(usual <= KEY.most, `a key takes ${usual} ms`);
+    const calls = await callsPerKey(agent.page, "It ships today.");
+    const rows = (await agent.messages()).length;
+    console.log(`browser: a key makes ${calls} function calls, with ${rows} messages in the page`);
+    assert.ok(calls > 0 && calls <= KEY.calls, `a key makes ${calls} function calls`);
   },
 };
 

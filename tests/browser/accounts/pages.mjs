@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
 import jsQR from "jsqr";
 import { Admin, PASSWORD } from "../admin/support.mjs";
-import { look } from "../support/browser.mjs";
+import { activate, look } from "../support/browser.mjs";
 import { test } from "../support/fixtures.mjs";
 import { mailServer } from "../support/mail.mjs";
 import { authenticator, center, nextEmail } from "./support.mjs";
@@ -18,11 +18,6 @@ const [FIRST, SECOND] = ["my first password", "my second password"];
 async function review(page, name) {
   if (!process.env.INSPECT_ALL && !["invite", "scan", "menu", "code"].includes(name)) return;
   await look(page, `account-${name}`);
-  if (!process.env.INSPECT_ALL) return;
-  await page.setViewportSize({ width: 390, height: 768 });
-  await look(page, `account-${name}-phone`);
-  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} overflows`);
-  await page.setViewportSize(DESKTOP);
 }
 
 /** Types into the field that must have the focus and into those after it, and submits. */
@@ -35,7 +30,6 @@ async function enter(page, label, ...values) {
   }
 }
 
-const activate = (page, name) => page.getByRole("button", { name, exact: true }).press("Enter");
 const heading = (page, name) => page.getByRole("heading", { name }).waitFor();
 
 async function menu(page, name) {

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { expect } from "@playwright/test";
 import { look } from "../support/browser.mjs";
 import { SHOP } from "../support/cluster.mjs";
 import { test } from "../support/fixtures.mjs";
@@ -81,15 +82,15 @@ async function auditLog(cluster, page) {
 
   await page.getByRole("link", { name: "Changed their password" }).first().click();
   await shown(3);
-  assert.match(await rows.nth(1).innerText(), /Rejected/);
-  assert.equal(await page.getByLabel("Action").inputValue(), "password_change");
+  await expect(rows.nth(1)).toContainText("Rejected");
+  await expect(page.getByLabel("Action")).toHaveValue("password_change");
   await page.getByLabel("Until").fill("2020-01-02");
   await sue.press("Search");
   await page.getByText("No entry matches.").waitFor();
   await page.getByRole("link", { name: "Clear filters" }).click();
   // The two entries of the export share a row.
   await shown(99);
-  assert.equal(await page.getByLabel("Who").inputValue(), "");
+  await expect(page.getByLabel("Who")).toHaveValue("");
 }
 
 test("the audit log and passwords", async ({ startCluster, person }) => {

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
+import { activate } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { SHOP } from "../support/cluster.mjs";
 import { test } from "../support/fixtures.mjs";
@@ -34,7 +35,7 @@ const collect = (ann, check) => check.catch((error) => ann.errors.push(error.mes
 const view = (ann, name) => collect(ann, ann.checkpoint(name));
 
 /** Presses a button with the keyboard. */
-const enter = (ann, name) => ann.page.getByRole("button", { name, exact: true }).press("Enter");
+const enter = (ann, name) => activate(ann.page, name);
 
 async function addStep(ann, place, kind) {
   await enter(ann, `Add a step ${place}`);
@@ -44,7 +45,7 @@ async function addStep(ann, place, kind) {
 
 async function buildBranches(ann) {
   await ann.edit("Flows", "main");
-  assert.equal(await ann.field("Message").inputValue(), "Hello [Customer's name]!");
+  await expect(ann.field("Message")).toHaveValue("Hello [Customer's name]!");
   await ann.field("Message").fill("");
   await ann.page.getByText("Fill in this field.").waitFor();
   await ann.field("Message").fill("Welcome,");
@@ -95,8 +96,7 @@ test("a flow with a question and two branches", async ({ startNode, person }) =>
   const customer = await Caller.come(node, "Kim", "A bill");
   await until("a real customer is asked", 15_000, async () => String(await customer.texts()).includes("What is it about?"));
   await ann.press("Text");
-  assert.match(
-    await ann.field("Steps as TOML").inputValue(),
+  await expect(ann.field("Steps as TOML")).toHaveValue(
     /^# Approved by marketing\n.*\n.*\nsay = "Welcome, {{ nick }}" # keep it short/,
   );
 

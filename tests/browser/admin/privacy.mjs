@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { expect } from "@playwright/test";
 import { look } from "../support/browser.mjs";
 import { test } from "../support/fixtures.mjs";
 import { Agent, Customer } from "../support/pages.mjs";
@@ -33,12 +34,13 @@ async function redactOpen(kim, sue) {
   await look(page, "privacy-redact");
   await button(page, "Redact selection").click();
   await Promise.all([kim, sue].map((person) => person.sees("😀😀 pass ******* ok")));
-  assert.doesNotMatch(await page.locator("body").textContent(), /hunter2/);
+  await expect(page.locator("body")).not.toContainText("hunter2");
 
   console.log("privacy: by keyboard");
   await kim.say("My PIN 4711");
-  await redactButton(page, "4711").focus();
-  for (const key of ["Enter", "End", ...Array(4).fill("Shift+ArrowLeft"), "x", "Tab", "Tab", "Enter"])
+  await redactButton(page, "4711").press("Enter");
+  await page.getByRole("dialog").waitFor();
+  for (const key of ["End", ...Array(4).fill("Shift+ArrowLeft"), "x", "Tab", "Tab", "Enter"])
     await page.keyboard.press(key);
   await kim.sees("My PIN ****");
   await kim.say("Born in Bonn");

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { expect } from "@playwright/test";
 import { look } from "../support/browser.mjs";
 import { Agent } from "../support/pages.mjs";
 
@@ -80,6 +81,7 @@ export class Admin extends Agent {
 
   /** Fails if the page shows a key, a table header or a command, or with `oneUnit` the word "unit". */
   async seesNoKeys({ oneUnit = true } = {}) {
+    await expect(this.page.locator("main").getByText(/^Loading/)).toHaveCount(0);
     // These are claims of identity providers.
     const text = (await this.page.locator("main").innerText()).replace(/phone_number\b|realm_access/g, "");
     assert.deepEqual(text.match(/.*(\b[a-z]+_[a-z]|\[[a-z]|\w = |TOML|holdfast [a-z]).*/g), null);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
+import { activate } from "../support/browser.mjs";
 
 async function apply(ann, version) {
   await ann.checked();
@@ -129,7 +130,7 @@ export async function whatsApp(ann, node, { url, control }) {
   await control("nodes", [node.public]);
   const table = await control("config?service=any&channel=whatsapp");
   const value = (key) => new RegExp(`^${key} = "(.*)"`, "m").exec(table)[1];
-  const enter = (name) => ann.page.getByRole("button", { name, exact: true }).press("Enter");
+  const enter = (name) => activate(ann.page, name);
   const shows = (text) => ann.page.getByText(text).waitFor();
   await ann.go("Channels");
   await shows("Add a channel");

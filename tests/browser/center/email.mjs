@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { expect } from "@playwright/test";
 import { look } from "../support/browser.mjs";
 import { BINARY, test } from "../support/fixtures.mjs";
 import { DeskUser } from "./setup.mjs";
@@ -37,7 +38,7 @@ test("email on the desk", async ({ startNode, person }) => {
   await ann.setReady(true);
   servers.stdin.write(`${JSON.stringify(email(`${node.public}/tracker.png`))}\n`);
   const offer = ann.page.getByRole("list", { name: "Offers" }).getByText("The lid is broken.");
-  assert.doesNotMatch(await offer.textContent(), /wrote:/);
+  await expect(offer).not.toContainText("wrote:");
   await ann.accept();
 
   await ann
@@ -45,7 +46,7 @@ test("email on the desk", async ({ startNode, person }) => {
     .getByText(/Subject: .Order <b>1042/)
     .waitFor();
   await ann.log().getByText("The lid is broken.").waitFor();
-  assert.doesNotMatch(await ann.log().textContent(), /has shipped/);
+  await expect(ann.log()).not.toContainText("has shipped");
   await ann.button("Show quoted text").click();
   await ann.log().getByText("Your order has shipped").waitFor();
   await ann.page.getByText(/will not get your reply: .max@customer.test/).waitFor();

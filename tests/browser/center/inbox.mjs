@@ -56,7 +56,7 @@ class InboxUser extends DeskUser {
   }
 
   press(name, within = this.list()) {
-    return this.button(name, within).press("Enter");
+    return this.button(name, within).and(this.page.locator(":enabled")).press("Enter");
   }
 
   async act(action, ...names) {

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 
@@ -24,10 +25,21 @@ export const LAUNCH_OPTIONS = {
   args: ["--disable-gpu", `--disable-features=${DISABLED_FEATURES.join(",")}`],
 };
 
+/** Exposes races: most requests wait briefly, and a few for up to a second. */
+async function delayAtRandom(route) {
+  await sleep(1000 * Math.random() ** 3);
+  await route.continue();
+}
+
 /** Opens a page in a new context. `options` are those of Playwright, such as `locale`. */
 export async function openPage(browser, viewport = { width: 1280, height: 860 }, options = {}) {
-  return (await browser.newContext({ viewport, locale: "en", ...options })).newPage();
+  const context = await browser.newContext({ viewport, locale: "en", ...options });
+  if (process.env.JITTER) await context.route(/\/(v1|assets)\//, delayAtRandom);
+  return context.newPage();
 }
+
+/** Presses a button by keyboard. Unlike `click`, `press` alone does not wait until it is enabled. */
+export const activate = (within, name) => within.getByRole("button", { name, exact: true, disabled: false }).press("Enter");
 
 /** For commands outside the test runner: runs a story, which is given a function that opens the window of one more person. */
 export async function withBrowser(name, story) {

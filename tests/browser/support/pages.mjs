@@ -173,21 +173,4 @@ export class Agent extends ChatPage {
   sign() {
     return this.page.evaluate(() => [document.title, document.querySelector('link[rel="icon"]').href]);
   }
-
-  /** Milliseconds from each key to the picture that shows it, in order of length. */
-  async keyTimes(type) {
-    await this.page.evaluate(() => {
-      window.keyTimes = [];
-      window.addEventListener("keydown", ({ timeStamp }) => {
-        requestAnimationFrame(() => {
-          const { port1, port2 } = new MessageChannel();
-          port1.onmessage = () => window.keyTimes.push(Math.round(performance.now() - timeStamp));
-          port2.postMessage(null);
-        });
-      }, { capture: true });
-    });
-    await type();
-    await this.page.waitForFunction(() => window.keyTimes.length > 10);
-    return this.page.evaluate(() => window.keyTimes.toSorted((a, b) => a - b));
-  }
 }
