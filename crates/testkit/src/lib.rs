@@ -8,6 +8,7 @@ pub mod node;
 pub mod ports;
 pub mod process;
 pub mod programs;
+pub mod sites;
 pub mod step;
 pub mod tls;
 pub mod wait;

@@ -14,6 +14,7 @@ mod reports;
 mod scenario;
 pub mod scene;
 mod silent;
+mod site;
 pub mod stage;
 mod upgrade;
 
@@ -44,6 +45,8 @@ pub struct Args {
 enum What {
     /// Measure failover pauses while nodes are killed, frozen, restarted, added and removed
     Takeover(Takeover),
+    /// Lose, isolate and restore each of three sites, on links with a real delay; needs root
+    Site(site::Args),
     /// Verify messaging channels and event webhooks while nodes are killed and providers misbehave
     Channels(channels::Args),
     /// Verify reports, exports and search after conversations during which nodes were killed
@@ -132,6 +135,7 @@ fn folder() -> PathBuf {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let report = match &args.what {
         What::Takeover(args) => takeover(args)?,
+        What::Site(args) => return site::run(args),
         What::Channels(args) => channels::run(args)?,
         What::Reports(args) => reports::run(args)?,
         What::Erasure(args) => erasure::run(args)?,
@@ -183,6 +187,7 @@ fn tell(report: &mut Report, stage: &Stage, played: &Played) -> anyhow::Result<(
     if let Some(error) = &played.broken {
         report.note(format!("ABORTED: {ground}: {error:#}"));
     }
+    played.slow_rounds.iter().for_each(|timeline| report.note(timeline));
     played.skipped.iter().for_each(|skipped| report.note(format!("{ground}: {skipped}")));
     if let Some((is_ok, words)) = &played.verdict {
         report.note(format!("{ground}: {words}"));

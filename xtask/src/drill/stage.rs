@@ -17,6 +17,7 @@ use super::cut::Cuts;
 use super::observe::cpu_pressure::{CpuPressure, Sampler};
 use super::observe::history::History;
 use super::observe::logs;
+use super::observe::timeline::Timeline;
 use super::play::{People, Play};
 use super::report::analysis::RoundAnalysis;
 use super::scenario::{Ground, Scenario};
@@ -57,6 +58,8 @@ pub struct Played {
     pub verdict: Option<(bool, String)>,
     /// The side traffic that was skipped, and why.
     pub skipped: Vec<String>,
+    /// The explanation of each round with a long pause.
+    pub slow_rounds: Vec<String>,
     /// What ended it early.
     pub broken: Option<anyhow::Error>,
 }
@@ -126,6 +129,7 @@ impl Stage {
         let pressure = sampler.stop();
         let verdict = Some(scene.play.end()?);
         let entries = logs::read(&scene.guard.0)?;
+        let timeline = Timeline::read(&scene.guard.0, scene.servers.as_ref())?;
         drop((scene.address, scene.guard, scene.cuts));
         let mut history = History::read(&history)?;
         if one {
@@ -133,7 +137,12 @@ impl Stage {
         }
         let analyses =
             rounds.iter().map(|round| RoundAnalysis::of(round, (&history, &entries), &pressure)).collect();
-        Ok(Played { analyses, history, servers: least, verdict, skipped: side.skipped, broken })
+        let explain = |round: &Round| {
+            let name = format!("{}, round {}", round.scenario.name(), round.number);
+            timeline.explain((&name, round.fault, round.new_terms), &history, &pressure)
+        };
+        let slow_rounds = rounds.iter().filter_map(explain).collect();
+        Ok(Played { slow_rounds, analyses, history, servers: least, verdict, skipped: side.skipped, broken })
     }
 
     /// The people who come.
@@ -265,6 +274,7 @@ fn silence(args: &Takeover, (cluster, key): (&Cluster, &str)) -> Played {
         history: History::default(),
         servers: args.cassandra,
         verdict: None,
+        slow_rounds: Vec::new(),
         skipped: Vec::new(),
         broken,
     }
@@ -291,6 +301,7 @@ fn load(args: &Takeover, cluster: &Cluster, (people, history): (&People, &Path))
         history: History::default(),
         servers: args.cassandra,
         verdict: Some(verdict),
+        slow_rounds: Vec::new(),
         skipped: Vec::new(),
         broken,
     }

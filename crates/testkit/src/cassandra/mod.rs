@@ -15,5 +15,5 @@ pub use artifacts::{apt, ensure, is_root, jars, missing};
 pub use cluster::{Cluster, Guard};
 pub use cut::Cut;
 pub use server::packed;
-pub use settings::{ClusterLayout, Compilers, Settings, Version};
+pub use settings::{ClusterLayout, CommitLog, Compilers, Settings, Version};
 pub use there::{VARIABLE, named};

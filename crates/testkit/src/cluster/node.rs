@@ -12,6 +12,7 @@ use super::plan::{NodeSlot, Plan, Role};
 use super::tls;
 use crate::node::{Listeners, spawn};
 use crate::process::{Process, State};
+use crate::sites;
 use crate::wait::Wait;
 
 /// The default level, so that drills see the log that operators see.
@@ -100,7 +101,7 @@ impl Node<'_> {
             return Ok(());
         }
         std::fs::create_dir_all(self.folder())?;
-        let mut command = Command::new("setsid");
+        let mut command = sites::command(self.slot.site, "setsid");
         command.arg("setpriv");
         if self.plan.apart {
             command.args(["--regid", &self.slot.group().to_string(), "--clear-groups"]);
@@ -128,6 +129,8 @@ impl Node<'_> {
             Listeners { public: slot.public(), staff: slot.staff(), ops: slot.ops(), peer: slot.peer() };
         command.args(listeners.flags()).arg("--data").arg(self.data()).envs(plan.store.variables());
         command.env("HOLDFAST_CLUSTER__VOTERS", plan.voters.to_string());
+        command.envs(plan.variables.iter().cloned());
+        command.envs(slot.site.map(|site| ("HOLDFAST_NODE__ZONE", sites::name(site))));
         let others = plan.nodes.iter().filter(|other| other.number != slot.number);
         let others: Vec<_> = others.map(|other| other.peer().to_string()).collect();
         if !founds && !others.is_empty() {

@@ -7,7 +7,7 @@ use anyhow::{Context as _, bail, ensure};
 use serde_json::{Value, json};
 
 use super::store::Store;
-use crate::step;
+use crate::{sites, step};
 
 /// The first port that is tried: below those that the kernel gives to outgoing connections, so that the port of a node that
 /// is down is still free when it comes back.
@@ -45,12 +45,14 @@ pub struct NodeSlot {
     pub role: Role,
     /// Its number, from 1; its name is `n` and this, or `e` and this.
     pub number: u8,
+    /// The site in whose namespace it runs.
+    pub site: Option<u8>,
     port: u16,
 }
 
 impl NodeSlot {
     fn at(self, listener: u16) -> SocketAddr {
-        (Ipv4Addr::LOCALHOST, self.port + listener).into()
+        (self.site.map_or(Ipv4Addr::LOCALHOST, |site| sites::LAYOUT.ip(site)), self.port + listener).into()
     }
 
     /// For customers.
@@ -114,6 +116,8 @@ pub struct Plan {
     pub edges: Vec<NodeSlot>,
     /// Whether each node has a group id of its own.
     pub apart: bool,
+    /// Additional environment variables of the nodes. They are not stored.
+    pub variables: Vec<(&'static str, String)>,
     /// The first port of its block.
     first_port: u16,
 }
@@ -141,6 +145,7 @@ impl Plan {
             nodes,
             edges: Vec::new(),
             apart: false,
+            variables: Vec::new(),
             first_port,
         })
     }
@@ -238,18 +243,19 @@ impl Plan {
             nodes: value["nodes"].as_array()?.iter().map(number).collect::<Option<_>>()?,
             edges: edges.map(|number| edge(first_port, number)).collect(),
             apart: value["apart"].as_bool().unwrap_or(false),
+            variables: Vec::new(),
             first_port,
         })
     }
 }
 
 fn slot(first_port: u16, number: u8) -> NodeSlot {
-    NodeSlot { role: Role::Node, number, port: first_port + STRIDE * u16::from(number) }
+    NodeSlot { role: Role::Node, number, site: None, port: first_port + STRIDE * u16::from(number) }
 }
 
 fn edge(first_port: u16, number: u8) -> NodeSlot {
     let port = slot(first_port, NODES_MAX + 1 + number).port;
-    NodeSlot { role: Role::Edge, number, port }
+    NodeSlot { role: Role::Edge, number, site: None, port }
 }
 
 #[cfg(test)]

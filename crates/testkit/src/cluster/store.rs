@@ -90,6 +90,11 @@ impl Store {
         Ok(self.connect()?.run(&list, Consistency::One)?.concat())
     }
 
+    /// The name of its keyspace.
+    pub fn keyspace(&self) -> &str {
+        &self.keyspace
+    }
+
     /// The whole name of a table.
     pub fn table(&self, name: &str) -> String {
         format!("{}.{name}", self.keyspace)

@@ -3,5 +3,6 @@
 pub mod cpu_pressure;
 pub mod logs;
 pub mod owners;
+pub mod timeline;
 
 pub use holdfast_pauses::{history, window};

@@ -73,7 +73,8 @@ impl Scene {
         ready::wait(self.cluster())?;
         let before = if scenario.is_slowdown() { self.play.second_connections()? } else { None };
         let (plan, owners) = (self.cluster().plan.clone(), self.owners()?);
-        let mut round = side.during(&plan, &owners, || self.inject(scenario, number))?;
+        let (mut round, facts) = side.during(&plan, &owners, || self.inject(scenario, number))?;
+        round.facts.extend(facts);
         if let Some(before) = before {
             round.second_connections = self.play.second_connections()?.map(|after| after - before);
         } else if scenario.is_slowdown() {
@@ -110,7 +111,9 @@ impl Scene {
         round.settled = unix();
         round.fault.to = round.fault.to.max(at + micros(scenario.window(self.window)));
         self.let_pass(&round)?;
-        round.phases = phases::phases(&looks, &self.looks());
+        let after = self.looks();
+        round.phases = phases::phases(&looks, &after);
+        round.new_terms = phases::term(&after).saturating_sub(phases::term(&looks));
         Ok(round)
     }
 

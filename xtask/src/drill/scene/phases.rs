@@ -16,3 +16,8 @@ pub fn phases(before: &[(u8, Look)], after: &[(u8, Look)]) -> Vec<(String, f64)>
     }
     grown.into_iter().collect()
 }
+
+/// The highest Raft term of any node.
+pub fn term(looks: &[(u8, Look)]) -> usize {
+    looks.iter().map(|(_, look)| look.count("holdfast_raft_term")).max().unwrap_or(0)
+}

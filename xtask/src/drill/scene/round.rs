@@ -47,6 +47,8 @@ pub struct Round {
     pub second_connections: Option<usize>,
     /// Sums of phases of takeovers during it, by label, if nodes measure them: seconds and count.
     pub phases: Vec<(String, f64)>,
+    /// Raft terms that began during it.
+    pub new_terms: usize,
     /// What else was looked at.
     pub facts: Vec<Fact>,
 }
@@ -72,6 +74,7 @@ impl Round {
             suspect_after: 0.0,
             second_connections: None,
             phases: Vec::new(),
+            new_terms: 0,
             facts: Vec::new(),
         }
     }

@@ -6,6 +6,7 @@ use anyhow::Context as _;
 
 use crate::cassandra::settings::{ClusterLayout, CommitLog, Compilers, Settings, Switch, Version, write};
 use crate::cassandra::{artifacts, tls};
+use crate::sites;
 
 const YAML: &str = include_str!("../templates/cassandra.yaml");
 const LOGBACK: &str = include_str!("../templates/logback.xml");
@@ -21,7 +22,12 @@ pub fn write_all(layout: ClusterLayout, node: u8, settings: &Settings, library: 
     let folder = std::path::absolute(layout.node(node))?;
     std::fs::create_dir_all(folder.join("tmp"))
         .with_context(|| format!("cannot create {}", folder.display()))?;
-    write(&folder.join("cassandra.yaml"), &yaml(layout, node, settings))?;
+    let mut yaml = yaml(layout, node, settings);
+    if layout == sites::LAYOUT {
+        yaml = yaml.replace("SimpleSnitch", "GossipingPropertyFileSnitch") + "paxos_variant: v2\n";
+        write(&folder.join("rack.properties"), &format!("dc=datacenter1\nrack={}\n", sites::name(node)))?;
+    }
+    write(&folder.join("cassandra.yaml"), &yaml)?;
     write(&folder.join("logback.xml"), &logback("System.out", "INFO"))?;
     write(&folder.join("nodetool.xml"), &logback("System.err", "WARN"))?;
     let jars = artifacts::jars(library)?;

@@ -14,6 +14,7 @@ pub use files::packed;
 
 use super::settings::{ClusterLayout, LINK, Settings};
 use super::{artifacts, tls};
+use crate::sites;
 use crate::wait::{now, pause};
 
 /// Longest wait for a server that was asked to stop; then it is killed.
@@ -33,6 +34,10 @@ pub struct Server {
 impl Server {
     fn folder(self) -> PathBuf {
         self.layout.node(self.node)
+    }
+
+    fn site(self) -> Option<u8> {
+        (self.layout == sites::LAYOUT).then_some(self.node)
     }
 
     fn pid_file(self) -> PathBuf {
@@ -85,7 +90,7 @@ impl Server {
     /// What becomes Java in the same process: in a session of its own, in a group of its own, and as root without the right
     /// to pin memory, which would double what it takes.
     fn command(self, ours: bool) -> Command {
-        let mut command = Command::new("setsid");
+        let mut command = sites::command(self.site(), "setsid");
         command.arg("setpriv");
         if artifacts::is_root() {
             command.args(["--regid", &self.layout.group(self.node).to_string(), "--clear-groups"]);
@@ -97,7 +102,7 @@ impl Server {
 
     /// Fails when it does not run and somebody else has its ports.
     pub fn ports_are_free(self) -> anyhow::Result<()> {
-        if self.state() != State::Gone {
+        if self.state() != State::Gone || self.site().is_some() {
             return Ok(());
         }
         let (cql, link) = (self.layout.cql(self.node), (self.layout.ip(self.node), LINK).into());
@@ -167,7 +172,7 @@ impl Server {
     pub fn nodetool(self, arguments: &[String]) -> anyhow::Result<i32> {
         let java = artifacts::java().context("Java 17 is missing")?;
         let jmx = self.layout.jmx(self.node);
-        let mut tool = Command::new(java);
+        let mut tool = sites::command(self.site(), java);
         tool.arg(format!("@{}", std::path::absolute(self.folder().join("nodetool.args"))?.display()));
         tool.args(["-h", &jmx.ip().to_string(), "-p", &jmx.port().to_string()]).args(arguments);
         Ok(tool.stdin(Stdio::null()).status()?.code().unwrap_or(1))

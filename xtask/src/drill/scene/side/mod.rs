@@ -18,7 +18,7 @@ use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::plan::Plan;
 use serde_json::{Value, json};
 
-use super::round::Round;
+use super::round::Fact;
 use crate::cluster::Program;
 use crate::drill::channels::staff::Staff;
 use crate::drill::channels::{items, text};
@@ -111,13 +111,13 @@ impl Side {
         Ok(())
     }
 
-    /// Holds the conversations while `fault` runs, and adds to its round how many of them were correct.
-    pub fn during(
+    /// Holds the conversations while `fault` runs, and also returns how many of them were correct.
+    pub fn during<T>(
         &self,
         plan: &Plan,
         owners: &Owners,
-        fault: impl FnOnce() -> anyhow::Result<Round>,
-    ) -> anyhow::Result<Round> {
+        fault: impl FnOnce() -> anyhow::Result<T>,
+    ) -> anyhow::Result<(T, Vec<Fact>)> {
         let (public, staff): (Vec<_>, _) =
             plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
         if let Some(simulator) = &self.simulator {
@@ -136,17 +136,17 @@ impl Side {
                 (kind, chats.into_iter().map(|chat| scope.spawn(move || clients.run(kind, &chat))).collect())
             };
             let threads: Vec<_> = self.kinds.iter().zip(opened).map(spawn).collect();
-            let round = fault();
+            let result = fault();
             clients.is_over.store(true, Relaxed);
-            let mut round = round?;
+            let (result, mut facts) = (result?, Vec::new());
             for (kind, threads) in threads {
                 let all = Bound::Least(threads.len() as f64);
                 let correct =
                     threads.into_iter().filter_map(|thread| thread.join().ok()?.then_some(())).count();
                 let name = format!("{} verified in the worst round", kind.label());
-                round.fact(name, correct as f64, ("chats", all));
+                facts.push(Fact { name, value: correct as f64, unit: "chats", bound: all });
             }
-            Ok(round)
+            Ok((result, facts))
         })
     }
 }

@@ -1,0 +1,230 @@
+//! The faults of the site drill, and what is checked at the nodes during each.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use holdfast_testkit::cassandra::Cluster as Servers;
+use holdfast_testkit::cluster::look::Look;
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::wait::{Wait, now};
+use holdfast_testkit::{http, sites};
+use serde_json::Value;
+
+use super::Args;
+use super::files::Upload;
+use super::network::{Network, SITES, others};
+use crate::drill::channels::items;
+use crate::drill::observe::owners::Owners;
+use crate::drill::observe::window::Span;
+use crate::drill::play::Play;
+use crate::drill::scene::clock::unix;
+use crate::drill::scene::side::Side;
+use crate::drill::scene::{looks, phases};
+use crate::report::{Bound, Report};
+
+/// How long a site stays lost or isolated: enough for Cassandra to mark its server as down.
+const OUTAGE_SECONDS: u64 = 25;
+/// The time within which the Raft term must be stable, and an isolated node unready.
+const REACTION_SECONDS: u64 = 5;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+pub enum Scenario {
+    /// Reset the leader's connections, then inject nothing
+    Quiet,
+    /// Drop a site's packets, kill its node and server, restart them and repair
+    Lose,
+    /// Cut the leader's site off from the others, but not from its clients
+    Isolate,
+    /// Cut the link between the two followers' sites
+    Cut,
+    /// Drop the packets from the leader's site to one other
+    OneWay,
+    /// Restart each node in turn
+    Rolling,
+}
+
+pub struct Round {
+    pub name: String,
+    pub scenario: Scenario,
+    /// The time during which the fault lasted.
+    pub span: Span,
+    pub new_terms: usize,
+}
+
+pub struct Drill<'a> {
+    pub args: &'a Args,
+    pub network: &'a Network,
+    pub servers: &'a Servers,
+    pub cluster: &'a Cluster,
+    /// An admin's API key.
+    pub key: String,
+    pub side: &'a Side,
+    pub play: Play,
+    pub report: Report,
+    pub rounds: Vec<Round>,
+}
+
+impl Drill<'_> {
+    pub fn run(&mut self, scenario: Scenario) -> anyhow::Result<()> {
+        ready::wait(self.cluster)?;
+        let (leader, _) =
+            looks(self.cluster).into_iter().find(|(_, look)| look.leads()).context("no leader")?;
+        let [second, third] = others(leader);
+        match scenario {
+            Scenario::Quiet => self.quiet(leader),
+            Scenario::Lose => {
+                let mut sites = [leader, second, third].into_iter().take(self.args.sites.into());
+                sites.try_for_each(|site| self.lose(site))
+            }
+            Scenario::Isolate => self.round(scenario, "isolate", |drill| drill.isolate(leader)),
+            Scenario::Cut => self.cut(scenario, "cut", &[(second, third), (third, second)]),
+            Scenario::OneWay => self.cut(scenario, "one-way", &[(leader, second)]),
+            Scenario::Rolling => self.round(scenario, "rolling", |drill| drill.restart_each()),
+        }?;
+        ready::at_work(self.cluster).map(drop)
+    }
+
+    /// Runs a fault on a balanced cluster with the side traffic, and heals the network.
+    fn round(
+        &mut self,
+        scenario: Scenario,
+        name: &str,
+        fault: impl FnOnce(&mut Self) -> anyhow::Result<()>,
+    ) -> anyhow::Result<()> {
+        let (cluster, side) = (self.cluster, self.side);
+        ready::wait(cluster)?;
+        eprintln!("--- {name}");
+        let owners = Owners::fetch(cluster.plan.slot(1)?.ops(), &self.key)?;
+        let ((), facts) = side.during(&cluster.plan, &owners, || {
+            self.play.call_home()?;
+            let (term, from) = (self.term(), unix());
+            let outcome = fault(self).with_context(|| name.to_owned());
+            let span = Span { from, to: unix() };
+            self.network.heal()?;
+            let new_terms = self.term().saturating_sub(term);
+            self.rounds.push(Round { name: name.to_owned(), scenario, span, new_terms });
+            outcome
+        })?;
+        for fact in facts {
+            self.report.bounded(format!("{name}: {}", fact.name), fact.value, ("", fact.bound));
+        }
+        Ok(())
+    }
+
+    fn term(&self) -> usize {
+        phases::term(&looks(self.cluster))
+    }
+
+    fn look(&self, site: u8) -> anyhow::Result<Look> {
+        self.cluster.node(site)?.look()
+    }
+
+    fn wait(&mut self, seconds: u64) -> anyhow::Result<()> {
+        self.play.wait(Duration::from_secs(seconds))
+    }
+
+    fn quiet(&mut self, leader: u8) -> anyhow::Result<()> {
+        self.report.headline("cold start: Raft terms", self.term() as f64, "terms");
+        self.network.reset(leader, self.cluster.plan.nodes.iter().map(|slot| slot.peer().port()))?;
+        self.wait(REACTION_SECONDS)?;
+        let term = self.term();
+        self.round(Scenario::Quiet, "quiet", |drill| drill.wait(drill.args.quiet))?;
+        let new_terms = self.term().saturating_sub(term) as f64;
+        self.report.bounded("quiet: new Raft terms", new_terms, ("terms", Bound::Most(0.0)));
+        let micros = self.look(1)?.sum("holdfast_zone_round_trip_microseconds", &sites::name(2));
+        self.report.headline("quiet: measured round trip", micros / 1e3, "ms");
+        Ok(())
+    }
+
+    fn lose(&mut self, site: u8) -> anyhow::Result<()> {
+        let (cluster, name) = (self.cluster, format!("lose site {site}"));
+        let (here, elsewhere) =
+            (cluster.plan.slot(site)?.public(), cluster.plan.slot(others(site)[0])?.public());
+        let number = 2 * u32::try_from(self.rounds.len())?;
+        let before = Upload::send(here, number)?;
+        self.round(Scenario::Lose, &name, |drill| {
+            drill.network.black_out(site)?;
+            cluster.node(site)?.kill()?;
+            drill.servers.kill(site)?;
+            drill.wait(OUTAGE_SECONDS)
+        })?;
+        before.verify(elsewhere)?;
+        let during = Upload::send(elsewhere, number + 1)?;
+
+        eprintln!("--- restore and repair site {site}");
+        cluster.start(site)?;
+        self.servers.restart(&[site])?;
+        let repair = ["repair", "--full", cluster.plan.store.keyspace()].map(str::to_owned);
+        ensure!(self.servers.server(site).nodetool(&repair)? == 0, "the repair failed");
+        ready::wait(cluster)?;
+        let look = self.look(site)?;
+        let voters = look.lines("holdfast_zone_voters").filter(|(_, count)| *count == 1.0).count();
+        self.report.bounded(
+            format!("{name}: one voter afterwards"),
+            voters as f64,
+            ("sites", Bound::Least(3.0)),
+        );
+        during.verify(here)
+    }
+
+    fn isolate(&mut self, site: u8) -> anyhow::Result<()> {
+        let acknowledged = |look: &Look| look.sum("holdfast_sends_acknowledged_total", "");
+        self.network.isolate(site)?;
+        let began = now();
+        // A fence check that completed just before the cut may still be on its way to the node.
+        self.play.wait(Duration::from_millis(250))?;
+        let before = acknowledged(&self.look(site)?);
+        let unready = Wait::within(Duration::from_secs(OUTAGE_SECONDS))
+            .until("the site to be unready", || Ok((!self.look(site)?.is_ready).then(|| began.elapsed())))?;
+        self.wait(OUTAGE_SECONDS)?;
+        let look = self.look(site)?;
+        ensure!(!look.is_ready, "the isolated site became ready again");
+        for (name, value, unit, most) in [
+            ("unready after", unready.as_secs_f64(), "s", REACTION_SECONDS as f64),
+            ("acknowledged by the site", acknowledged(&look) - before, "sends", 0.0),
+            ("left open at the site", look.sum("holdfast_sockets", ""), "sockets", 0.0),
+        ] {
+            self.report.bounded(format!("isolate: {name}"), value, (unit, Bound::Most(most)));
+        }
+        Ok(())
+    }
+
+    fn cut(&mut self, scenario: Scenario, name: &str, directions: &[(u8, u8)]) -> anyhow::Result<()> {
+        let before = self.evicted()?;
+        self.round(scenario, name, |drill| {
+            directions.iter().try_for_each(|(from, to)| drill.network.cut(*from, *to))?;
+            drill.wait(drill.args.cut)
+        })?;
+        ready::at_work(self.cluster)?;
+        let evictions = self.evicted()?.difference(&before).count() as f64;
+        self.report.bounded(format!("{name}: evictions"), evictions, ("nodes", Bound::Most(2.0)));
+        Ok(())
+    }
+
+    /// The incarnations whose eviction any node has seen.
+    fn evicted(&self) -> anyhow::Result<BTreeSet<u64>> {
+        let mut evicted = BTreeSet::new();
+        for slot in &self.cluster.plan.nodes {
+            let status: Value =
+                serde_json::from_str(&http::get(slot.ops(), "/cluster.json", Some(&self.key))?.body)?;
+            let takeovers = items(&status["takeovers"]).iter().filter(|entry| entry["what"] == "takeover");
+            evicted.extend(takeovers.filter_map(|entry| entry["incarnation"].as_u64()));
+        }
+        Ok(evicted)
+    }
+
+    fn restart_each(&mut self) -> anyhow::Result<()> {
+        let mut longest = Duration::ZERO;
+        for site in SITES {
+            let began = now();
+            self.cluster.node(site)?.end()?;
+            longest = longest.max(began.elapsed());
+            self.cluster.start(site)?;
+            ready::wait(self.cluster)?;
+        }
+        self.report.headline("rolling: longest stop", longest.as_secs_f64(), "s");
+        Ok(())
+    }
+}
