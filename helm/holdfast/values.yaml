@@ -38,6 +38,21 @@ cassandra:
     # Whether a server's certificate must match its address.
     verifyHost: true
 
+# One cluster across three sites, with one release in each. See docs/runbook/sites.md.
+site:
+  # This release's site, which is also its Cassandra rack. All other values are the same in every site.
+  name: ""
+  # The cluster's name. Objects are named CLUSTER-SITE, so that node names are unique.
+  cluster: holdfast
+  # All three sites, each with the DNS name of its Service CLUSTER-SITE-peers as every site resolves it.
+  peers: {}
+  # The pod networks of all sites, which may reach the peer port.
+  cidrs: []
+  # The longest round-trip time between two sites, from 1ms to 100ms.
+  roundTrip: ""
+  # For tls.peer.from=certManager: a Secret with the shared CA's tls.crt and tls.key.
+  caSecretName: ""
+
 # The Job that creates and upgrades the tables.
 schema:
   enabled: true
@@ -153,7 +168,7 @@ stop:
 
 # Nodes own conversations. Some of them are Raft voters.
 nodes:
-  # null: 1 on the embedded store, 3 on Cassandra.
+  # null: 1 on the embedded store, 3 on Cassandra, 2 in a site.
   replicas: null
   # Number of voters: 1, 3 or 5. The first pods vote; another one does only to replace a lost voter.
   votes: 3
@@ -273,7 +288,7 @@ ingress:
   public: {host: "", tls: ""}
   staff: {host: "", tls: ""}
 
-# Who may connect. Only the nodes and edges of this release can reach the peer port.
+# Who may connect. Only the nodes and edges of this release, and site.cidrs, can reach the peer port.
 networkPolicy:
   enabled: true
   # Lists of NetworkPolicy peers. An empty list allows all sources.

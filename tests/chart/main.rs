@@ -10,5 +10,6 @@ mod process;
 mod refusals;
 mod search;
 mod shapes;
+mod sites;
 mod traffic;
 mod upgrades;

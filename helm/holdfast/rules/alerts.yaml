@@ -1,6 +1,7 @@
 # Alerts for current user impact come first, then early warnings. Each alert has a heading in
 # docs/runbook/alerts.md. `critical` should page; `warning` can wait for working hours.
-# A cluster is one namespace and one job: scrape its nodes and edges as a single job.
+# A cluster is one namespace and one job: scrape its nodes and edges as a single job. The sites of one cluster
+# share the job, and may have different namespaces.
 # The chart's monitoring.rules.overrides can replace the number that ends an expression, so put it last.
 groups:
   - name: holdfast-now
@@ -17,6 +18,10 @@ groups:
         expr: |-
           max by (namespace, job) (holdfast_raft_leads) == 0
           and max by (namespace, job) (holdfast_raft_term) > 0
+          unless on (namespace, job) (
+            holdfast_round_trip_limit_microseconds > 0
+            and on (job) (holdfast_raft_leads == 1 and holdfast_round_trip_limit_microseconds > 0)
+          )
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -29,6 +34,10 @@ groups:
           unless (
             max by (namespace, job) (holdfast_shards_owned) == 0
             and max by (namespace, job) (holdfast_edge_nodes_heard) > 0
+          )
+          unless on (namespace, job) (
+            holdfast_round_trip_limit_microseconds > 0
+            and on (job) sum by (job) (holdfast_shards_owned and holdfast_round_trip_limit_microseconds > 0) >= 256
           )
         for: 2m
         labels: {severity: critical}
@@ -128,6 +137,57 @@ groups:
           summary: A process is running but not ready.
           description: '{{ $labels.instance }} has not been ready for ten minutes; its /readyz gives the reason.'
           runbook_url: docs/runbook/alerts.md#holdfastnotready
+      - alert: HoldfastSiteDown
+        expr: |-
+          min by (namespace, job, node_zone) (holdfast_zone_nodes_up) == 0
+          and on (namespace, job) holdfast_round_trip_limit_microseconds > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: A site has no node in the cluster.
+          description: Site {{ $labels.node_zone }} of {{ $labels.job }} is down or cut off. No further site may fail.
+          runbook_url: docs/runbook/alerts.md#holdfastsitedown
+      - alert: HoldfastNodeIsolated
+        expr: holdfast_isolated == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: A node is partitioned from its cluster.
+          description: '{{ $labels.instance }} is not ready and sends its clients elsewhere.'
+          runbook_url: docs/runbook/alerts.md#holdfastnodeisolated
+      - alert: HoldfastZoneHoldsQuorum
+        expr: |-
+          max by (namespace, job, node_zone) (
+            2 * holdfast_zone_voters >= ignoring (node_zone) group_left () sum without (node_zone) (holdfast_zone_voters)
+            and ignoring (node_zone) (
+              count without (node_zone) (holdfast_zone_nodes_up > 0) >= 3 or holdfast_round_trip_limit_microseconds > 0
+            )
+          )
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Losing one zone would stop failover.
+          description: Zone {{ $labels.node_zone }} of {{ $labels.job }} has at least half of the Raft voters.
+          runbook_url: docs/runbook/alerts.md#holdfastzoneholdsquorum
+      - alert: HoldfastRacksMisplaced
+        expr: max by (namespace, job) (holdfast_store_assumption{code="racks"}) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Cassandra's racks do not match the sites.
+          description: Run holdfast doctor on a node of {{ $labels.job }}, which names the racks.
+          runbook_url: docs/runbook/alerts.md#holdfastracksmisplaced
+      - alert: HoldfastRoundTripHigh
+        expr: |-
+          max by (namespace, job, node_zone) (
+            holdfast_zone_round_trip_microseconds > ignoring (node_zone) group_left () (holdfast_round_trip_limit_microseconds > 0)
+          ) / 1e6
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: A link between sites is slower than cluster.round_trip.
+          description: The round trip to site {{ $labels.node_zone }} takes {{ $value | humanizeDuration }}.
+          runbook_url: docs/runbook/alerts.md#holdfastroundtriphigh
       - alert: HoldfastVoterDown
         expr: max by (namespace, job) (holdfast_raft_voters{state="down"}) > 0
         for: 10m

@@ -546,3 +546,92 @@ tests:
         exp_samples:
           - {labels: '{alertname="HoldfastCertificateEnds", severity="warning", job="bad"}', value: 1}
           - {labels: '{alertname="HoldfastCertificateEnds", severity="critical", job="bad"}', value: 1}
+  - name: a site without nodes, and a mere zone without nodes
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x20}
+      - {series: 'holdfast_round_trip_limit_microseconds{job="bad"}', values: 20000+0x20}
+      - {series: 'holdfast_round_trip_limit_microseconds{job="good"}', values: 0+0x20}
+      - {series: 'holdfast_zone_nodes_up{job="bad",node_zone="a"}', values: 2+0x20}
+      - {series: 'holdfast_zone_nodes_up{job="bad",node_zone="b"}', values: 0+0x20}
+      - {series: 'holdfast_zone_nodes_up{job="good",node_zone="a"}', values: 2+0x20}
+      - {series: 'holdfast_zone_nodes_up{job="good",node_zone="b"}', values: 0+0x20}
+    promql_expr_test:
+      - expr: count by (alertname, job, node_zone) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="HoldfastSiteDown", job="bad", node_zone="b"}', value: 1}
+  - name: an isolated node, and misplaced racks
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x20}
+      - {series: 'holdfast_isolated{job="bad"}', values: 1+0x20}
+      - {series: 'holdfast_isolated{job="good"}', values: 0+0x20}
+      - {series: 'holdfast_store_assumption{job="bad",code="racks"}', values: 1+0x20}
+      - {series: 'holdfast_store_assumption{job="good",code="hints"}', values: 1+0x20}
+    promql_expr_test:
+      - expr: count by (alertname, job, node_zone) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="HoldfastNodeIsolated", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastRacksMisplaced", job="bad"}', value: 1}
+  - name: two voters in one of three zones, an even spread, and a single zone
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x20}
+      - {series: 'holdfast_zone_voters{job="bad",node_zone="a"}', values: 1+0x20}
+      - {series: 'holdfast_zone_voters{job="bad",node_zone="b"}', values: 2+0x20}
+      - {series: 'holdfast_zone_voters{job="bad",node_zone="c"}', values: 0+0x20}
+      - {series: 'holdfast_zone_nodes_up{job="bad",node_zone="a"}', values: 1+0x20}
+      - {series: 'holdfast_zone_nodes_up{job="bad",node_zone="b"}', values: 2+0x20}
+      - {series: 'holdfast_zone_nodes_up{job="bad",node_zone="c"}', values: 1+0x20}
+      - {series: 'holdfast_round_trip_limit_microseconds{job="good"}', values: 20000+0x20}
+      - {series: 'holdfast_zone_voters{job="good",node_zone="a"}', values: 1+0x20}
+      - {series: 'holdfast_zone_voters{job="good",node_zone="b"}', values: 1+0x20}
+      - {series: 'holdfast_zone_voters{job="good",node_zone="c"}', values: 1+0x20}
+      - {series: 'holdfast_zone_voters{job="single",node_zone="a"}', values: 3+0x20}
+      - {series: 'holdfast_zone_nodes_up{job="single",node_zone="a"}', values: 3+0x20}
+    promql_expr_test:
+      - expr: count by (alertname, job, node_zone) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="HoldfastZoneHoldsQuorum", job="bad", node_zone="b"}', value: 1}
+  - name: a slow link to one site
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x20}
+      - {series: 'holdfast_round_trip_limit_microseconds{job="bad"}', values: 20000+0x20}
+      - {series: 'holdfast_zone_round_trip_microseconds{job="bad",node_zone="a"}', values: 300+0x20}
+      - {series: 'holdfast_zone_round_trip_microseconds{job="bad",node_zone="b"}', values: 20000+0x20}
+      - {series: 'holdfast_zone_round_trip_microseconds{job="bad",node_zone="c"}', values: 26000+0x20}
+    promql_expr_test:
+      - expr: count by (alertname, job, node_zone) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="HoldfastRoundTripHigh", job="bad", node_zone="c"}', value: 1}
+  - name: the leader and the shards are counted across the namespaces of sites
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x20}
+      - {series: 'holdfast_round_trip_limit_microseconds{job="good",namespace="a"}', values: 20000+0x20}
+      - {series: 'holdfast_raft_term{job="good",namespace="a"}', values: 3+0x20}
+      - {series: 'holdfast_raft_leads{job="good",namespace="a"}', values: 1+0x20}
+      - {series: 'holdfast_shards_owned{job="good",namespace="a"}', values: 128+0x20}
+      - {series: 'holdfast_round_trip_limit_microseconds{job="good",namespace="b"}', values: 20000+0x20}
+      - {series: 'holdfast_raft_term{job="good",namespace="b"}', values: 3+0x20}
+      - {series: 'holdfast_raft_leads{job="good",namespace="b"}', values: 0+0x20}
+      - {series: 'holdfast_shards_owned{job="good",namespace="b"}', values: 128+0x20}
+      - {series: 'holdfast_round_trip_limit_microseconds{job="bad",namespace="a"}', values: 20000+0x20}
+      - {series: 'holdfast_raft_term{job="bad",namespace="a"}', values: 3+0x20}
+      - {series: 'holdfast_raft_leads{job="bad",namespace="a"}', values: 0+0x20}
+      - {series: 'holdfast_shards_owned{job="bad",namespace="a"}', values: 128+0x20}
+      - {series: 'holdfast_round_trip_limit_microseconds{job="bad",namespace="b"}', values: 20000+0x20}
+      - {series: 'holdfast_raft_term{job="bad",namespace="b"}', values: 3+0x20}
+      - {series: 'holdfast_raft_leads{job="bad",namespace="b"}', values: 0+0x20}
+      - {series: 'holdfast_shards_owned{job="bad",namespace="b"}', values: 127+0x20}
+    promql_expr_test:
+      - expr: count by (alertname, job, node_zone) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="HoldfastNobodyLeads", job="bad"}', value: 2}
+          - {labels: '{alertname="HoldfastShardsWithoutOwner", job="bad"}', value: 2}

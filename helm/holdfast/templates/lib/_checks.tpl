@@ -49,7 +49,7 @@
 {{- $majority := add (div (int .Values.nodes.votes) 2) 1 -}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "holdfast.name" .) -}}
 {{- $wanted := int (include "holdfast.replicas" $) -}}
-{{- if and (lt $wanted (int .spec.replicas)) (lt $wanted (int $majority)) -}}
+{{- if and (not ($values.site).name) (lt $wanted (int .spec.replicas)) (lt $wanted (int $majority)) -}}
 {{- $found = append $found (printf "nodes.replicas: %d of %d nodes vote, so at least %d must remain for a quorum." (int $values.nodes.votes) (int .spec.replicas) $majority) -}}
 {{- end -}}
 {{- end -}}
@@ -70,6 +70,7 @@
 {{- end -}}
 {{- $found = concat $found (include "holdfast.checks.files" . | fromYamlArray) -}}
 {{- $found = concat $found (include "holdfast.checks.tls" . | fromYamlArray) -}}
+{{- $found = concat $found (include "holdfast.checks.site" . | fromYamlArray) -}}
 {{- if $found -}}
 {{- fail (printf "\n\n  - %s\n" (join "\n  - " $found)) -}}
 {{- end -}}

@@ -25,10 +25,15 @@
 {{- $root := .root -}}
 - name: HOLDFAST_NODE__NAME
   valueFrom: {fieldRef: {fieldPath: metadata.name}}
+{{ if ($root.Values.site).name -}}
+{{- include "holdfast.env" (list "node.zone" $root.Values.site.name) -}}
+{{- include "holdfast.env" (list "cluster.round_trip" $root.Values.site.roundTrip) -}}
+{{- else -}}
 - name: HOLDFAST_NODE__ZONE
   valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
-{{ include "holdfast.env" (list "store.directory" "/var/lib/holdfast") -}}
-{{- include "holdfast.env" (list "cluster.name" (include "holdfast.name" $root)) -}}
+{{ end -}}
+{{- include "holdfast.env" (list "store.directory" "/var/lib/holdfast") -}}
+{{- include "holdfast.env" (list "cluster.name" (include "holdfast.cluster" $root)) -}}
 {{- include "holdfast.env" (list "stop.notice" (printf "%ds" (int $root.Values.stop.notice))) -}}
 {{- include "holdfast.env" (list "stop.deadline" (printf "%ds" (int $root.Values.stop.deadline))) -}}
 {{- range $door, $port := .doors -}}
@@ -42,7 +47,7 @@
 {{- include "holdfast.env" (list "listen.peer.tls_certificate" "/etc/holdfast/peer/tls.crt") -}}
 {{- include "holdfast.env" (list "listen.peer.tls_key" "/etc/holdfast/peer/tls.key") -}}
 {{- include "holdfast.env" (list "listen.peer.tls_ca" "/etc/holdfast/peer/ca.crt") -}}
-{{- include "holdfast.env" (list "listen.peer.tls_name" (include "holdfast.peers" $root)) -}}
+{{- include "holdfast.env" (list "listen.peer.tls_name" (include "holdfast.peerName" $root)) -}}
 {{- end -}}
 {{- if $root.Values.edges.enabled -}}
 {{- include "holdfast.env" (list "cluster.edge_secret_file" "/etc/holdfast/edge/secret") -}}
@@ -75,13 +80,15 @@
 them founds the cluster, once. */}}
 {{- define "holdfast.env.member" -}}
 {{- $peers := include "holdfast.peers" . -}}
+{{- with (.Values.site).name }}{{ $peers = get $.Values.site.peers . }}{{ end -}}
+{{- $voters := include "holdfast.voters" . | fromYaml -}}
 {{- include "holdfast.env" (list "listen.peer.address" "[::]:7083") -}}
 - name: HOLDFAST_CLUSTER__IP
   valueFrom: {fieldRef: {fieldPath: status.podIP}}
 {{ include "holdfast.env" (list "cluster.advertise" (printf "$(HOLDFAST_NODE__NAME).%s:7083" $peers)) -}}
-{{- include "holdfast.env" (list "cluster.join" (include "holdfast.first" (dict "root" . "then" (printf ".%s:7083" $peers)))) -}}
+{{- include "holdfast.env" (list "cluster.join" (values $voters | sortAlpha | join ",")) -}}
 {{- include "holdfast.env" (list "cluster.voters" .Values.nodes.votes) -}}
-{{- include "holdfast.env" (list "cluster.electorate" (include "holdfast.first" (dict "root" . "then" ""))) -}}
+{{- include "holdfast.env" (list "cluster.electorate" (keys $voters | sortAlpha | join ",")) -}}
 {{- include "holdfast.env" (list "cluster.found" "once") -}}
 {{- if .Values.nodes.dropDeposed -}}
 {{- include "holdfast.env" (list "cluster.pods" true) -}}

@@ -3,6 +3,7 @@
 {{/* 40 characters leave room for what is added to it in names of pods and in labels. */}}
 {{- define "holdfast.name" -}}
 {{- $name := .Values.fullnameOverride | default (contains .Chart.Name .Release.Name | ternary .Release.Name (printf "%s-%s" .Release.Name .Chart.Name)) -}}
+{{- with (.Values.site).name }}{{ $name = printf "%s-%s" (include "holdfast.cluster" $) . }}{{ end -}}
 {{- $name | trunc 40 | trimSuffix "-" -}}
 {{- end }}
 
@@ -28,23 +29,14 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end -}}
 {{- end }}
 
-{{/* The name that leads to every node, ready or not; certificates between nodes are issued for it. */}}
+{{/* The name that leads to every node of this release, ready or not. */}}
 {{- define "holdfast.peers" -}}
 {{ include "holdfast.name" . }}-peers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
-{{/* The first nodes, as many as vote: a list with commas. `of` makes an address of a name. */}}
-{{- define "holdfast.first" -}}
-{{- $names := list -}}
-{{- range until (int .root.Values.nodes.votes) -}}
-{{- $names = append $names (printf "%s-%d%s" (include "holdfast.name" $.root) . $.then) -}}
-{{- end -}}
-{{- join "," $names -}}
-{{- end }}
-
 {{- define "holdfast.replicas" -}}
 {{- $given := .Values.nodes.replicas -}}
-{{- if kindIs "invalid" $given }}{{ eq .Values.store "cassandra" | ternary 3 1 }}{{ else }}{{ int $given }}{{ end -}}
+{{- if kindIs "invalid" $given }}{{ eq .Values.store "cassandra" | ternary (empty (.Values.site).name | ternary 3 2) 1 }}{{ else }}{{ int $given }}{{ end -}}
 {{- end }}
 
 {{/* Whether the node begins with the demo contact center: "true" or nothing. */}}

@@ -33,6 +33,10 @@ spec:
   endpoints:
     - port: ops
       interval: {{ $monitor.interval }}
+      {{- if (.Values.site).name }}
+      # The rules recognize the sites of one cluster by their common job.
+      relabelings: [{action: replace, targetLabel: job, replacement: {{ include "holdfast.cluster" . | quote }}}]
+      {{- end }}
       {{- if $tls }}
       scheme: https
       # The certificate names the door, not the pod.

@@ -31,6 +31,9 @@ spec:
               {{- include "holdfast.selector" $ | nindent 14 }}
               app.kubernetes.io/component: {{ . }}
         {{- end }}
+        {{- range ($.Values.site).cidrs }}
+        - ipBlock: {cidr: {{ quote . }}}
+        {{- end }}
     {{- end }}
   {{- if $egress.enabled }}
   egress:
@@ -42,6 +45,9 @@ spec:
             matchLabels:
               {{- include "holdfast.selector" $ | nindent 14 }}
               app.kubernetes.io/component: node
+        {{- range ($.Values.site).cidrs }}
+        - ipBlock: {cidr: {{ quote . }}}
+        {{- end }}
     {{- with index $egress (printf "%ss" $component) }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

@@ -1,7 +1,9 @@
 {{/* An authority that signs for this cluster alone, and the certificates that nodes and edges show each other. */}}
 {{- if and (include "holdfast.mutual" .) (eq .Values.tls.peer.from "certManager") }}
 {{- $name := include "holdfast.name" . }}
-{{- $peers := include "holdfast.peers" . }}
+{{- $peers := include "holdfast.peerName" . }}
+{{- $sharedCa := (.Values.site).caSecretName }}
+{{- if not $sharedCa }}
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:
@@ -25,6 +27,7 @@ spec:
   # With the same key, what it has signed stays good when it is renewed.
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Never}
   issuerRef: {name: {{ $name }}-self}
+{{- end }}
 ---
 apiVersion: cert-manager.io/v1
 kind: Issuer
@@ -33,7 +36,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels: {{- include "holdfast.labels" . | nindent 4 }}
 spec:
-  ca: {secretName: {{ $name }}-peer-ca}
+  ca: {secretName: {{ $sharedCa | default (printf "%s-peer-ca" $name) }}}
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate

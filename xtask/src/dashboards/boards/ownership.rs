@@ -96,6 +96,37 @@ pub const BOARD: Board = Board {
             ],
         },
         Row {
+            title: "Sites",
+            panels: &[
+                lines(
+                    ("Nodes and voters by site", "none"),
+                    "Nodes that are up, and Raft voters, in each site or zone. Each site should have one voter.",
+                    &[
+                        ("min by (node_zone) (holdfast_zone_nodes_up)", "{{node_zone}}: up"),
+                        ("max by (node_zone) (holdfast_zone_voters)", "{{node_zone}}: voters"),
+                    ],
+                ).quiet("the nodes have no zones"),
+                lines(
+                    ("Shards by site", "none"),
+                    "Shards assigned to each site. A site that returns gets its share after a minute.",
+                    &[("avg by (node_zone) (holdfast_zone_shards)", "{{node_zone}}")],
+                ).quiet("the nodes have no zones"),
+                lines(
+                    ("Round trip between sites", "s"),
+                    "The measured round trip to each site, which should stay below cluster.round_trip.",
+                    &[
+                        ("max by (node_zone) (holdfast_zone_round_trip_microseconds) / 1e6", "to {{node_zone}}"),
+                        ("max(holdfast_round_trip_limit_microseconds > 0) / 1e6", "cluster.round_trip"),
+                    ],
+                ).quiet("the cluster has one site"),
+                times(
+                    "Isolated nodes",
+                    "Nodes that are partitioned from the cluster and send their clients elsewhere.",
+                    &[("holdfast_isolated", "{{instance}}")],
+                ),
+            ],
+        },
+        Row {
             title: "Raft",
             panels: &[
                 lines(
