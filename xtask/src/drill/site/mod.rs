@@ -78,7 +78,6 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     }
     ensure!(cassandra::is_root(), "creating network namespaces needs root");
     // Nothing can be downloaded from inside.
-    args.program.simulator()?;
     cassandra::ensure(Version::V5_0)?;
     nft::program()?;
     let mut failed = Vec::new();
@@ -102,7 +101,8 @@ fn run_inside(args: &Args, binary: &Path, round_trip: u32) -> anyhow::Result<Rep
     let mut report = Report::new("site");
     machine::note_load(&mut report)?;
     let network = &Network::create(round_trip)?;
-    let side = &Side::start(&args.program, binary, &folder)?;
+    let side = &Side::start(None, binary, &folder)?;
+    report.note("SKIPPED channel conversations: the provider simulator sends webhooks only to 127.0.0.1");
     side.skipped.iter().for_each(|skipped| report.note(skipped));
     eprintln!("--- start a Cassandra server in each site");
     let settings = Settings { commitlog: CommitLog::Group, ..Settings::of(3, Version::V5_0) };

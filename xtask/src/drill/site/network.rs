@@ -1,8 +1,8 @@
 //! Three network namespaces with delayed links between them, and an undelayed link from each to the clients.
 //!
 //! The drill itself runs in private network and mount namespaces, so the host's network is never changed, and
-//! everything disappears with its processes. All addresses are in 127.0.0.0/8, so that nodes accept the
-//! simulators' `http://` URLs.
+//! everything disappears with its processes. All addresses are in 127.0.0.0/8, like those of the testkit's
+//! other clusters.
 
 use std::io::{BufRead as _, BufReader};
 use std::net::Ipv4Addr;

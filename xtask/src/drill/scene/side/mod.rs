@@ -19,7 +19,6 @@ use holdfast_testkit::cluster::plan::Plan;
 use serde_json::{Value, json};
 
 use super::round::Fact;
-use crate::cluster::Program;
 use crate::drill::channels::staff::Staff;
 use crate::drill::channels::{items, text};
 use crate::drill::observe::owners::{Owners, shard};
@@ -67,7 +66,7 @@ pub struct Side {
 impl Side {
     /// Starts the bot and the provider simulator. A kind of conversation that an older `binary` cannot
     /// configure is skipped.
-    pub fn start(program: &Program, binary: &Path, folder: &Path) -> anyhow::Result<Self> {
+    pub fn start(simulator: Option<&Path>, binary: &Path, folder: &Path) -> anyhow::Result<Self> {
         let ((key, hash), bot) = (key::generate(binary)?, Bot::start()?);
         let configuration = format!(
             "\n[unit.side]\ntitle = \"Side traffic\"\n\n[queue.side]\nunit = \"side\"\n\n\
@@ -77,11 +76,14 @@ impl Side {
             (Kind::Flow, bot.configuration() + flow::CONFIGURATION),
             (Kind::Parked, parked::CONFIGURATION.to_owned()),
         ];
-        let (path, mut skipped) = (program.simulator()?, Vec::new());
-        let simulator = path.is_file().then(|| Simulator::start(&path, 0, 1)).transpose()?;
-        match &simulator {
-            Some(simulator) => tables.push((Kind::Channel, channel::configuration(simulator)?)),
-            None => skipped.push(format!("SKIPPED {}: {} is missing", Kind::Channel.label(), path.display())),
+        let missing = simulator.into_iter().filter(|path| !path.is_file());
+        let skipped = missing
+            .map(|path| format!("SKIPPED {}: {} is missing", Kind::Channel.label(), path.display()))
+            .collect();
+        let simulator =
+            simulator.filter(|path| path.is_file()).map(|path| Simulator::start(path, 0, 1)).transpose()?;
+        if let Some(simulator) = &simulator {
+            tables.push((Kind::Channel, channel::configuration(simulator)?));
         }
         let (kinds, created) = Default::default();
         let mut side = Self { configuration, skipped, kinds, key, bot, simulator, created };
