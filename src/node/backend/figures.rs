@@ -25,6 +25,7 @@ pub(super) fn embedded(stats: &Stats) {
         (&store.refused_full, &stats.refused_full),
         (&store.refused_busy, &stats.refused_busy),
         (&store.reopened, &stats.reopened),
+        (metrics::store_reads(), &stats.reads),
     ] {
         metrics::Store::catch_up(counter, total.load(Relaxed));
     }

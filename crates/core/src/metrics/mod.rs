@@ -128,7 +128,8 @@ pub(crate) fn config_behind() -> &'static IntGauge {
 }
 
 /// The reads of the embedded store.
-pub(crate) fn store_reads() -> &'static IntCounter {
+#[must_use]
+pub fn store_reads() -> &'static IntCounter {
     &ALL.store_reads
 }
 

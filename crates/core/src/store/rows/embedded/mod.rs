@@ -390,7 +390,7 @@ impl Rows for Embedded {
     fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
         assert!(key::fits(&slice.partition), "a partition key is shorter than 64 KiB");
         let (reply, answer) = oneshot::channel();
-        crate::metrics::store_reads().inc();
+        self.shared.stats.reads.fetch_add(1, Ordering::Relaxed);
         let queued = self.shared.reads.push(Read { slice, reply }, Weight { ops: 1, bytes: 0 });
         Box::pin(async move {
             queued.map_err(|why| ReadError(why.to_string()))?;

@@ -38,6 +38,8 @@ pub struct Stats {
     pub refused_busy: AtomicU64,
     /// How often the file was opened again after it had refused a write.
     pub reopened: AtomicU64,
+    /// Reads, each of one partition.
+    pub reads: AtomicU64,
 }
 
 impl Stats {
