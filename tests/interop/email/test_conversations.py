@@ -484,7 +484,7 @@ class ResumeEmails(unittest.TestCase):
         self.assertEqual(node.texts(session), ["Late", "Thanks"])
         self.assertEqual(node.texts(node.session("uma")), ["For the shop"])
         start = {"channel": "help", "to": "Service=bank:uma@customer.test", "text": "Hello"}
-        with self.assertRaisesRegex(urllib.error.HTTPError, "400"):
+        with self.assertRaisesRegex(urllib.error.HTTPError, "422"):
             node.call("/v1/sessions", start, ann)
 
     def test_a_bounce_is_recorded_in_the_web_conversation(self):
