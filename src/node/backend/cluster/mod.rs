@@ -123,9 +123,11 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     wires.observed.watched_by(watching.clone());
     watching.start();
     sites::start(ground.runtime, &cluster, &wires.links, settings.round_trip());
-    let (counted, detector, links) = (cluster.clone(), wires.detector.clone(), wires.links.clone());
+    // The registry outlives the node, and must not keep the detector's thread running.
+    let (counted, detector, links) = (cluster.clone(), Arc::downgrade(&wires.detector), wires.links.clone());
     let (counters, port) = (wires.dialer.counters().clone(), wires.port.clone());
     metrics::before_scrape(move || {
+        let Some(detector) = detector.upgrade() else { return };
         figures::copy(&counted, (&detector, &links), &counters);
         figures::edges(&port);
     });
