@@ -138,10 +138,15 @@ fn sources_match_their_golden_lines() {
     let mut profile = Profile { tags: vec!["vip".into()], tag_sources, ..Profile::new(id) };
     profile.contribute(&visit);
     let link = Link { supplied: Some(visit.supplied), first: Some(id), ..Link::new(id, true, 6) };
+    let readdressed = Link { reply_address: Some("kim@example.com".into()), ..Link::new(id, true, 6) };
+    let mut corrected = Profile::new(id);
+    corrected.add_replaced(SESSION, &profile.identifiers);
     let merged = Profile { merged_with: vec![ContactId([6; 16]), ContactId([7; 16])], ..Profile::new(id) };
     let samples = [
         parts("profile", rows::put_profile(&profile)),
         parts("link", rows::put_link(SESSION, &link)),
+        parts("readdressed", rows::put_link(SESSION, &readdressed)),
+        parts("corrected", rows::put_profile(&corrected)),
         parts("merged", rows::put_profile(&merged)),
     ]
     .concat();

@@ -63,6 +63,7 @@ fn changes() -> Vec<(&'static str, Change)> {
             Change::Relink { conversation: conversation(), contact: Some(contact), identifiers: Vec::new() },
         ),
         ("contact-add-item", Change::AddItem { identifiers: identifiers(), item }),
+        ("contact-reply-address", Change::ReplyAddress { conversation: conversation(), address: "a".into() }),
         ("contact-block", Change::Block { conversation: conversation(), until: Some(Time(9)) }),
         (
             "contact-import-row",
