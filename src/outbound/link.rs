@@ -12,6 +12,8 @@ pub enum Link {
     Unsubscribe(SessionId, PartyId),
     /// Like `Resume`, while the conversation's email address has this hash. Requires level 4.
     Emailed(SessionId, PartyId, u64),
+    /// Like `Unsubscribe`, with the same condition.
+    UnsubscribeAddress(SessionId, PartyId, u64),
 }
 
 /// Signs a link's token with the cluster's secret, valid until the given time.

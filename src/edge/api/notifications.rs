@@ -7,8 +7,8 @@ use axum::http::request::Parts;
 use axum::response::{IntoResponse, Redirect, Response};
 
 use crate::edge::ApiState;
-use crate::edge::auth::links::check_recipient;
-use crate::edge::auth::token::Claim;
+use crate::edge::auth::links::{Recipient, check_recipient};
+use crate::edge::auth::token::{Claim, Purpose};
 use crate::edge::auth::{Customer, Session};
 use crate::edge::http::{Body, Params};
 use crate::edge::resource::{Routes, SharedState, handlers};
@@ -114,7 +114,8 @@ async fn resume(
     Body(body): Body<ResumeLink>,
 ) -> Result<Response, Problem> {
     let (claim, _) = shared.signer.open(&body.token, shared.runtime.patient())?;
-    let (Claim::Resume { session, party } | Claim::Emailed { session, party, is_link: true, .. }) = claim
+    let (Claim::Resume { session, party } | Claim::Emailed { session, party, purpose: Purpose::Resume, .. }) =
+        claim
     else {
         return Err(Code::TokenInvalid.into());
     };
@@ -134,7 +135,7 @@ pub(super) async fn resumed(
     let summary = shared.sessions().summary(customer(party), session).await?;
     let claim = if let Claim::Emailed { address, .. } = *presented {
         check_recipient(&summary, address)?;
-        Claim::Emailed { session, party, address, is_link: false }
+        Claim::Emailed { session, party, address, purpose: Purpose::Resumed }
     } else {
         Claim::Resumed { session, party }
     };
@@ -164,7 +165,15 @@ async fn unsubscribe(
     Session(session): Session,
     params: Params,
 ) -> Result<StatusCode, Problem> {
-    let (party, _) = subscriber(&shared, session, &params)?;
+    let (party, _, address) = subscriber(&shared, session, &params)?;
+    if let Some(address) = address {
+        let recipient = Recipient { session, party, address };
+        match recipient.check(&shared).await {
+            // This address gets no more emails, and the corrected one has not unsubscribed.
+            Err(problem) if problem.code == Code::TokenExpired => return Ok(StatusCode::NO_CONTENT),
+            checked => checked?,
+        }
+    }
     remove(&shared, session, party, TargetKind::Email, None).await
 }
 
@@ -182,25 +191,28 @@ async fn unsubscribe_page(
     Session(session): Session,
     params: Params,
 ) -> Result<Redirect, Problem> {
-    let (party, token) = subscriber(&shared, session, &params)?;
+    let (party, token, _) = subscriber(&shared, session, &params)?;
     let service = shared.sessions().summary(customer(party), session).await?.head.service;
     let service: String = form_urlencoded::byte_serialize(service.as_bytes()).collect();
     // Relative, so that it keeps a prefix that a proxy adds.
     Ok(Redirect::to(&format!("../../../chat?service={service}#session={session}&unsubscribe={token}")))
 }
 
-/// The party that a valid unsubscribe token names, and the token.
+/// The party that a valid unsubscribe token names, the token, and the hash of its recipient's address.
 fn subscriber<'a>(
     shared: &ApiState,
     addressed: SessionId,
     params: &'a Params,
-) -> Result<(PartyId, &'a str), Problem> {
+) -> Result<(PartyId, &'a str, Option<u64>), Problem> {
     let token = params.text("token").ok_or(Code::TokenMissing)?;
-    match shared.signer.open(token, shared.runtime.patient())?.0 {
-        Claim::Unsubscribe { session, party } if session == addressed => Ok((party, token)),
-        Claim::Unsubscribe { .. } => Err(Code::WrongSession.into()),
-        _ => Err(Code::TokenInvalid.into()),
-    }
+    let (session, party, address) = match shared.signer.open(token, shared.runtime.patient())?.0 {
+        Claim::Unsubscribe { session, party } => (session, party, None),
+        Claim::Emailed { session, party, address, purpose: Purpose::Unsubscribe } => {
+            (session, party, Some(address))
+        }
+        _ => return Err(Code::TokenInvalid.into()),
+    };
+    if session == addressed { Ok((party, token, address)) } else { Err(Code::WrongSession.into()) }
 }
 
 async fn remove(

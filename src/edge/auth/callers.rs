@@ -62,7 +62,7 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
         let is_resumed = matches!(claim, Claim::Resumed { .. } | Claim::Emailed { .. });
         let (Claim::Customer { session, party }
         | Claim::Resumed { session, party }
-        | Claim::Emailed { session, party, is_link: false, .. }) = claim
+        | Claim::Emailed { session, party, purpose: super::token::Purpose::Resumed, .. }) = claim
         else {
             return Err(Code::TokenInvalid.into());
         };

@@ -1,6 +1,6 @@
 //! Signs and checks the tokens of links in outbound messages.
 
-use super::token::{Claim, Signer};
+use super::token::{Claim, Purpose, Signer};
 use crate::edge::ApiState;
 use crate::json::errors::{Code, Problem};
 use crate::outbound::link::Link;
@@ -13,7 +13,12 @@ use crate::types::{PartyId, SessionId, Time};
 pub fn seal(secret: &[u8; 32], link: Link, expires: Time) -> String {
     let claim = match link {
         Link::Resume(session, party) => Claim::Resume { session, party },
-        Link::Emailed(session, party, address) => Claim::Emailed { session, party, address, is_link: true },
+        Link::Emailed(session, party, address) => {
+            Claim::Emailed { session, party, address, purpose: Purpose::Resume }
+        }
+        Link::UnsubscribeAddress(session, party, address) => {
+            Claim::Emailed { session, party, address, purpose: Purpose::Unsubscribe }
+        }
         Link::Unsubscribe(session, party) => Claim::Unsubscribe { session, party },
     };
     Signer::new(secret).seal(&claim, expires)

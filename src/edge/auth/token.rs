@@ -66,8 +66,16 @@ pub enum Claim {
     Resumed { session: SessionId, party: PartyId },
     /// The right to stop a conversation's resume emails.
     Unsubscribe { session: SessionId, party: PartyId },
-    /// An emailed resume link, or a token obtained from one. `address` is the hash of the email's recipient.
-    Emailed { session: SessionId, party: PartyId, address: u64, is_link: bool },
+    /// A token that is bound to an email's recipient. `address` is the hash of that address.
+    Emailed { session: SessionId, party: PartyId, address: u64, purpose: Purpose },
+}
+
+/// The claim that a [`Claim::Emailed`] stands for. The number is part of the token.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    Resumed = 0,
+    Resume = 1,
+    Unsubscribe = 2,
 }
 
 /// A file, as a link to it says.
@@ -276,11 +284,11 @@ fn write(claim: &Claim, expires: Time) -> Vec<u8> {
             out.extend_from_slice(&session.0);
             out.extend_from_slice(&party.0.to_be_bytes());
         }
-        Claim::Emailed { session, party, address, is_link } => {
+        Claim::Emailed { session, party, address, purpose } => {
             out.extend_from_slice(&session.0);
             out.extend_from_slice(&party.0.to_be_bytes());
             out.extend_from_slice(&address.to_be_bytes());
-            out.push(u8::from(*is_link));
+            out.push(*purpose as u8);
         }
         Claim::Staff { agent, device, password, until } => {
             out.extend_from_slice(&password.to_be_bytes());
@@ -363,7 +371,12 @@ fn read(body: &[u8]) -> Option<(Claim, Time)> {
             session: SessionId(take(&mut rest)?),
             party: PartyId(u32::from_be_bytes(take(&mut rest)?)),
             address: u64::from_be_bytes(take(&mut rest)?),
-            is_link: take::<1>(&mut rest)? == [1],
+            purpose: match take(&mut rest)? {
+                [0] => Purpose::Resumed,
+                [1] => Purpose::Resume,
+                [2] => Purpose::Unsubscribe,
+                [_] => return None,
+            },
         },
         STAFF => Claim::Staff {
             password: u64::from_be_bytes(take(&mut rest)?),

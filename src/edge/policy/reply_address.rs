@@ -1,16 +1,19 @@
 //! Makes emailed replies follow when staff correct a web customer's address through the contact.
 
-use super::contacts::contact_id_of;
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::conversation::own_summary;
 use super::{Caller, Permission};
 use crate::contact::provenance::{Source, Value};
-use crate::contact::{Change, Contact, Edit, Identifier, IdentifierKind, limits};
+use crate::contact::{Change, Contact, Edit, Identifier, IdentifierKind, Policy, limits};
 use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::Problem;
-use crate::session::event::FOLLOW_UP_LEVEL;
+use crate::limits::RECORDS_PAGE;
+use crate::session::event::{Actor, FOLLOW_UP_LEVEL};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{RecordState, Refusal, Session, WRONG_ADDRESS};
-use crate::shard::api::{RequestError, Summary};
+use crate::shard::api::parking::Paging;
+use crate::shard::api::{Principal, RequestError, Summary};
 use crate::store::contacts::{HistoryEntry, HistoryQuery};
 use crate::text::email::is_typo_of;
 use crate::types::{MessageId, SessionId};
@@ -52,21 +55,41 @@ fn typed_address(summary: &Summary) -> Option<String> {
     given.or(removed).filter(|_| summary.head.channel.is_none())
 }
 
-/// The address after an edit, if that changes it; empty if none is left. `is_certain` is whether the edit
-/// describes this conversation's customer.
-fn edited_address(current: &str, contact: &Contact, edit: &Edit, is_certain: bool) -> Option<String> {
+/// A conversation that an edit concerns.
+#[derive(Clone, Copy)]
+struct Concerned {
+    session: SessionId,
+    /// Whether the edit describes its customer.
+    is_certain: bool,
+    /// Whether the whole contact does.
+    owns_contact: bool,
+}
+
+/// The address after an edit, if that changes it; empty if none is left.
+fn edited_address(current: &str, contact: &Contact, edit: &Edit, concerned: Concerned) -> Option<String> {
     let (added, removed) = (emails(&edit.add_identifiers), emails(&edit.remove_identifiers));
     let mut held = held_emails(contact, current);
     held.retain(|address| !removed.contains(address));
     held.extend_from_slice(&added);
     let is_removed = removed.iter().any(|it| it == current) && !added.iter().any(|it| it == current);
-    let stated = match (is_removed, &held[..]) {
-        // Staff added the right address first.
-        (true, [_]) => held.clone(),
-        _ if is_removed || current.is_empty() => added,
-        _ => Vec::new(),
-    };
-    replacement(current, &stated, &held).filter(|_| is_certain).or_else(|| is_removed.then(String::new))
+    let mut stated = if is_removed || current.is_empty() { added } else { Vec::new() };
+    if is_removed {
+        // Staff may have added the right address, or merged its contact, before they removed the wrong one.
+        let mut own = contact.usable_identifiers();
+        let is_added = |one: &Identifier| contact.typed_by(one) == Some(concerned.session);
+        let owns_contact = concerned.owns_contact
+            || edit.remove_identifiers.iter().any(is_added) && contact.names().len() <= 1;
+        own.retain(|one| !removed.contains(&one.value) && (owns_contact || is_added(one)));
+        stated.extend(sole_email(&own));
+    }
+    replacement(current, &stated, &held)
+        .filter(|_| concerned.is_certain)
+        .or_else(|| is_removed.then(String::new))
+}
+
+fn sole_email(identifiers: &[Identifier]) -> Option<String> {
+    let mut all = emails(identifiers);
+    all.pop().filter(|_| all.is_empty())
 }
 
 impl Caller {
@@ -84,10 +107,25 @@ impl Caller {
         let summary = self.with_corrected_address(summary.clone()).await?;
         let Some(current) = typed_address(&summary) else { return Ok(()) };
         let held = contact.map(|contact| held_emails(contact, &current)).unwrap_or_default();
-        match replacement(&current, &emails(stated), &held) {
+        let mut stated = emails(stated);
+        if let Some(address) = contact.and_then(|contact| sole_email(&contact.usable_identifiers()))
+            && self.is_confirmed(&current).await?
+        {
+            stated.push(address);
+        }
+        match replacement(&current, &stated, &held) {
             Some(address) => self.redirect(id, &summary, address).await,
             None => Ok(()),
         }
+    }
+
+    /// Whether an address is known to belong to some contact, and so is not another customer's second one.
+    async fn is_confirmed(&self, address: &str) -> Result<bool, Problem> {
+        let parsed = Policy::new(&self.shared.center(), None).parse(IdentifierKind::Email, address);
+        let Ok(identifier) = parsed else { return Ok(false) };
+        let holders = self.router.contacts().holders(&[identifier]).await.map_err(unavailable)?;
+        let visible = holders.iter().filter(|holder| holder.is_visible_in(&self.who.units));
+        Ok(visible.flat_map(|holder| held_emails(holder, "")).any(|held| held == address))
     }
 
     /// Follows a stored edit. If this fails, the client's retry completes it.
@@ -103,60 +141,81 @@ impl Caller {
         if changed.is_empty() || !matters || self.shared.center().level < FOLLOW_UP_LEVEL {
             return Ok(());
         }
-        for (session, is_certain) in self.edited_conversations(contact, edit).await? {
-            let summary = match own_summary(&self.shared, self, session).await {
+        for concerned in self.edited_conversations(contact, edit).await? {
+            let summary = match own_summary(&self.shared, self, concerned.session).await {
                 Ok((summary, _)) => self.with_corrected_address(summary).await?,
                 // The caller may not read it, or it was erased.
                 Err(problem) if problem.code.spec().status < 500 => continue,
                 Err(problem) => return Err(problem),
             };
             let current = typed_address(&summary);
-            if let Some(address) = current.and_then(|it| edited_address(&it, contact, edit, is_certain)) {
+            if let Some(address) = current.and_then(|it| edited_address(&it, contact, edit, concerned)) {
                 self.redirect(id, &summary, address).await?;
             }
         }
         Ok(())
     }
 
-    /// The conversation through which an edit is made, or else the contact's latest ones, and whether the edit
-    /// surely describes the customer of each. Different names may be two people who typed the same address.
-    async fn edited_conversations(
-        &self,
-        contact: &Contact,
-        edit: &Edit,
-    ) -> Result<Vec<(SessionId, bool)>, Problem> {
+    /// The conversation through which an edit is made, or else the contact's latest ones. Those may be of two
+    /// people who typed the same address, unless they are one thread or all have the same name.
+    async fn edited_conversations(&self, contact: &Contact, edit: &Edit) -> Result<Vec<Concerned>, Problem> {
+        let reader = self.router.contacts();
         if let Some(session) = edit.through {
-            let linked = contact_id_of(&*self.router, session).await.ok();
-            return Ok(linked
-                .and_then(|id| contact.profile(id))
-                .map(|_| (session, true))
-                .into_iter()
+            let link = reader.link(session).await.map_err(unavailable)?;
+            let link = link.filter(|link| contact.profile(link.contact).is_some());
+            return Ok(link
+                .iter()
+                .map(|it| Concerned { session, is_certain: true, owns_contact: it.verified })
                 .collect());
         }
         let query =
             HistoryQuery { units: self.who.units.clone(), limit: limits::RECENT, cursor: None, items: false };
-        let page = self.router.contacts().history(contact, &query).await.map_err(unavailable)?;
-        let profiles = contact.profiles().iter();
-        let is_one_person = profiles.map(|profile| profile.names.len()).all(|names| names <= 1);
-        let conversation = |entry| match entry {
-            HistoryEntry::Conversation { head, verified } => Some((head.id, verified || is_one_person)),
-            HistoryEntry::Item(_) => None,
+        let (mut found, mut people) = (Vec::new(), BTreeSet::new());
+        for entry in reader.history(contact, &query).await.map_err(unavailable)?.entries {
+            let HistoryEntry::Conversation { head, verified } = entry else { continue };
+            let name = reader.link(head.id).await.map_err(unavailable)?.and_then(|link| link.supplied?.name);
+            people.insert(name.map(|name| name.to_lowercase()).ok_or(head.thread.unwrap_or(head.id)));
+            found.push((head.id, verified));
+        }
+        let concerned = |(session, verified): (SessionId, bool)| {
+            let is_certain = verified || people.len() == 1;
+            Concerned { session, is_certain, owns_contact: is_certain }
         };
-        Ok(page.entries.into_iter().filter_map(conversation).collect())
+        Ok(found.into_iter().map(concerned).collect())
+    }
+
+    /// Changes the address in a conversation and in the others of its thread, which are the same customer's. The
+    /// conversation itself is last, so that a retry still finds the old address.
+    async fn redirect(&self, id: &MessageId, summary: &Summary, address: String) -> Result<(), Problem> {
+        let Ok(who) = self.acting(Permission::Write) else { return Ok(()) };
+        let system = || Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        let (own, paging) = (&summary.head, Paging { limit: RECORDS_PAGE, cursor: None });
+        let mut others = self.router.thread(own.thread.unwrap_or(own.id), paging).await?.heads;
+        others.retain(|(session, _)| *session != own.id);
+        for (session, _) in others.split_off(others.len().saturating_sub(limits::RECENT)) {
+            let other = self.router.summary(system(), session).await?;
+            if typed_address(&other) == typed_address(summary) {
+                self.set_address(system(), id, &other, address.clone()).await?;
+            }
+        }
+        self.set_address(who, id, summary, address).await
     }
 
     /// Sets a conversation's address once per request `id`, or removes it if `address` is empty.
-    async fn redirect(&self, id: &MessageId, summary: &Summary, address: String) -> Result<(), Problem> {
-        let Ok(who) = self.acting(Permission::Write) else { return Ok(()) };
+    async fn set_address(
+        &self,
+        who: Principal,
+        id: &MessageId,
+        summary: &Summary,
+        address: String,
+    ) -> Result<(), Problem> {
         let hash = self.shared.signer.derive("reply address", &[id.0.as_str()]);
         let (id, session) = (MessageId(format!("address-{hash:032x}")), summary.head.id);
         if summary.head.state != RecordState::Closed {
-            let (entry, remove) = if address.is_empty() {
-                ((WRONG_ADDRESS.to_owned(), typed_address(summary).unwrap_or_default()), Vec::new())
-            } else {
-                ((ADDRESS_KEY.to_owned(), address.clone()), vec![WRONG_ADDRESS.to_owned()])
-            };
-            let act = Act::Data { set: [entry].into(), remove };
+            let mut set =
+                BTreeMap::from([(WRONG_ADDRESS.to_owned(), typed_address(summary).unwrap_or_default())]);
+            set.extend((!address.is_empty()).then(|| (ADDRESS_KEY.to_owned(), address.clone())));
+            let act = Act::Data { set, remove: Vec::new() };
             let request = ActRequest { by: who.by.clone(), id: id.clone(), after: None, act };
             match self.router.ask(who, session, request).await {
                 Ok(_) => return Ok(()),
@@ -175,22 +234,9 @@ impl Caller {
 
     /// A stopped conversation's userdata is final, so its link holds a later correction.
     pub(super) async fn with_corrected_address(&self, mut summary: Summary) -> Result<Summary, Problem> {
-        let is_final = summary.head.state == RecordState::Closed;
-        let Some(old) = typed_address(&summary).filter(|_| is_final) else { return Ok(summary) };
-        let link = self.router.contacts().link(summary.head.id).await.map_err(unavailable)?;
-        let Some(address) = link.and_then(|link| link.reply_address).filter(|it| *it != old) else {
-            return Ok(summary);
-        };
-        if let Some(customer) = &mut summary.recipient {
-            // A bounce or an unsubscription concerned the old address.
-            customer.has_email = !address.is_empty();
-            (customer.has_bounced, customer.has_email_failed) = (false, false);
-        }
-        if address.is_empty() {
-            summary.data.insert(WRONG_ADDRESS.to_owned(), old);
-        } else {
-            summary.data.remove(WRONG_ADDRESS);
-            summary.data.insert(ADDRESS_KEY.to_owned(), address);
+        if summary.may_be_readdressed() {
+            let link = self.router.contacts().link(summary.head.id).await.map_err(unavailable)?;
+            link.and_then(|link| link.reply_address).into_iter().for_each(|it| summary.readdress(it));
         }
         Ok(summary)
     }

@@ -11,7 +11,7 @@ use crate::center::flow::survey;
 use crate::center::integrations::Mail;
 use crate::center::{Center, Service, ServiceText};
 use crate::outbound::link::Link;
-use crate::outbound::push::{page_path, resume_path, unread};
+use crate::outbound::push::{link_recipient, page_path, resume_path, unread};
 use crate::outbound::{Failure, Shared};
 use crate::session::event::{DeliveryReason, EventKind, StepState};
 use crate::session::outbound::{Email, TranscriptEntry};
@@ -112,7 +112,11 @@ fn is_in_survey(notification: &Notification, seq: Seq) -> bool {
 
 impl Links {
     fn new(shared: &Shared, base: &str, attempt: &Attempt, notification: &Notification) -> Self {
-        let link = Link::Unsubscribe(attempt.session, unread::customer(notification));
+        let (session, party) = (attempt.session, unread::customer(notification));
+        let link = match link_recipient(attempt, notification) {
+            Some(address) => Link::UnsubscribeAddress(session, party, address),
+            None => Link::Unsubscribe(session, party),
+        };
         let token = (shared.seal)(&notification.secret, link, shared.runtime.now().plus(UNSUBSCRIBE_LINK));
         Self {
             resume: format!("{base}/{}", resume_path(shared, attempt, notification)),

@@ -31,10 +31,15 @@ pub fn vapid_key(private: &str) -> Option<String> {
     VapidKey::from_pem(private).ok().map(|key| key.public_key().to_owned())
 }
 
+/// The hash of the email address to which a notification's links are bound.
+pub(super) fn link_recipient(attempt: &Attempt, notification: &Notification) -> Option<u64> {
+    notification.target.recipient(attempt.session).filter(|_| attempt.center.level >= FOLLOW_UP_LEVEL)
+}
+
 /// The chat page's address relative to the public URL, with a token that opens the conversation.
 pub(super) fn resume_path(shared: &Shared, attempt: &Attempt, notification: &Notification) -> String {
-    let (session, party, target) = (attempt.session, unread::customer(notification), &notification.target);
-    let link = match target.recipient(session).filter(|_| attempt.center.level >= FOLLOW_UP_LEVEL) {
+    let (session, party) = (attempt.session, unread::customer(notification));
+    let link = match link_recipient(attempt, notification) {
         Some(address) => Link::Emailed(session, party, address),
         None => Link::Resume(session, party),
     };

@@ -7,6 +7,7 @@ use super::push::{Receiver, ec_key, register, reply, wait_for};
 use super::resume::{Email, resume};
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::customer::texts;
+use crate::support::http::ask;
 use crate::support::node::{Plan, center};
 use crate::support::socket::Next;
 use crate::support::wait::until;
@@ -123,12 +124,11 @@ async fn a_correction_ends_what_the_wrong_recipient_has_opened() {
         (last["type"] == "away").then_some(())
     })
     .await;
-    let before = (receiver.count("/own"), receiver.count("/other"));
     reply(&node, &customer.session, json!({"text": "Second answer"})).await;
     post(&sue, &customer, "close", json!({})).await;
     wait_for(&node, &customer.session, "stopped", 1).await;
-    assert!(receiver.count("/own") > before.0);
-    assert_eq!(receiver.count("/other"), before.1);
+    assert!(receiver.count("/own") > 0);
+    assert_eq!(receiver.count("/other"), 0);
 }
 
 #[tokio::test]
@@ -147,6 +147,67 @@ async fn removing_an_address_revokes_its_links_before_and_after_the_close() {
         edit_contact(&sue, &customer, json!({"add_identifiers": address})).await;
         other.ask("GET", "/transcript").send().await.good();
     }
+}
+
+async fn email_to(smtp: &SmtpServer, address: &str, text: &str) {
+    let is_wanted = |email: &Email| email.header("To") == address && email.body.contains(text);
+    let find = || smtp.record.lock().messages.iter().map(|it| Email::parse(it)).find(is_wanted);
+    until(text, || std::future::ready(find())).await;
+}
+
+#[tokio::test]
+async fn the_corrected_address_gets_the_answer_although_the_wrong_one_unsubscribed() {
+    let (node, smtp, sue) = start().await;
+    let (customer, _) = misdirected(&node, &smtp, "vera@example.org").await;
+    let token = Email::parse(&smtp.first_message().await).token("unsubscribe").to_owned();
+    let url = format!("{}/v1/sessions/{}/unsubscribe?token={token}", node.public(), customer.session);
+    assert_eq!(ask("POST", &url).send().await.status, 204);
+    edit_contact(&sue, &customer, json!({"add_identifiers": identifiers(RIGHT)})).await;
+    edit_contact(&sue, &customer, json!({"remove_identifiers": identifiers("vera@example.org")})).await;
+    email_to(&smtp, RIGHT, "First answer").await;
+    assert_eq!(ask("POST", &url).send().await.status, 204);
+    let events = wait_for(&node, &customer.session, "delivery_target_removed", 1).await;
+    assert_eq!(events.iter().filter(|event| event["type"] == "delivery_target_removed").count(), 1);
+}
+
+#[tokio::test]
+async fn a_reply_and_a_close_just_after_the_customer_left_are_emailed_also_after_a_correction() {
+    let service = "[service.patient]\nunit = 'demo'\nqueue = 'support'\nhours = 'never'\n";
+    let (node, smtp, sue) =
+        start_with(&format!("{service}timers = {{ absent_after = '5m', leave_after = '9m' }}\n")).await;
+    let body = json!({"service": "patient", "text": "Where is it?", "contact": {"email": TYPO}});
+    let customer = Customer::create_with(&node, &body).await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut desk = ann.ready().await;
+    ann.accept(&mut desk, &customer.session).await;
+    ann.say(&mut desk, &customer.session, ("m1", "Tomorrow")).await;
+    post(&ann, &customer, "close", json!({})).await;
+    email_to(&smtp, TYPO, "Tomorrow").await;
+    wait_for(&node, &customer.session, "delivery_recorded", 1).await;
+    post(&sue, &customer, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
+    email_to(&smtp, RIGHT, "Tomorrow").await;
+}
+
+#[tokio::test]
+async fn a_correction_covers_the_whole_thread() {
+    let (node, _smtp, sue) =
+        start_with("[service.later]\nunit = 'demo'\nqueue = 'support'\nasync = true\n").await;
+    let body = json!({"service": "later", "text": "Where is it?", "contact": {"email": TYPO}});
+    let first = Customer::create_with(&node, &body).await;
+    post(&sue, &first, "close", json!({})).await;
+    wait_for(&node, &first.session, "stopped", 1).await;
+    post(&sue, &first, "identify", json!({"identifiers": identifiers(RIGHT)})).await;
+    let entered = first.ask("POST", "/reopen").send().await.good();
+    let second = Customer::known(&node, entered["session"].as_str().unwrap(), 1, "");
+    let record = until("the record", || async {
+        let thread = sue.ask("GET", &format!("/v1/threads/{}", first.session)).send().await;
+        let record = sue.ask("GET", &format!("/v1/records/{}", second.session)).send().await;
+        thread.text.contains(&second.session).then(|| record.good())
+    })
+    .await;
+    assert_eq!(record["contact"]["email"], RIGHT);
+    post(&sue, &first, "identify", json!({"identifiers": identifiers("third@example.com")})).await;
+    assert_eq!(corrected(&node, &second).await.as_deref(), Some("third@example.com"));
 }
 
 #[tokio::test]

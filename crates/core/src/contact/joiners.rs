@@ -14,7 +14,8 @@ fn has_same_name(one: &Supplied, other: &Supplied) -> bool {
 
 impl Contact {
     /// The conversation that first typed an identifier which nobody has confirmed.
-    pub(crate) fn typed_by(&self, identifier: &Identifier) -> Option<SessionId> {
+    #[must_use]
+    pub fn typed_by(&self, identifier: &Identifier) -> Option<SessionId> {
         if self.confirmed_identifiers().into_iter().any(|held| identifier.finds(held)) {
             return None;
         }

@@ -209,6 +209,7 @@ fn first_message(
         let is_inherited = |key: &str| {
             key.starts_with(prefix)
                 && !signed::is_key(key)
+                && key != crate::session::WRONG_ADDRESS
                 && (customer.has_email || !EMAIL_KEYS.contains(&key))
         };
         values.clone().into_iter().filter(|(key, _)| is_inherited(key)).collect()

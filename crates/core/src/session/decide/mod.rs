@@ -27,7 +27,7 @@ use crate::session::{
     Decision, DecisionContext, Draft, Hidden, Phase, Presence, Present, Receipt, Refusal, Session,
     TemplateFailure,
 };
-use crate::types::{AgentId, Audience, PartyId, Role, Time};
+use crate::types::{AgentId, Audience, PartyId, Role, Seq, Time};
 
 /// A caller's privileges.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,6 +56,8 @@ struct DecisionBuilder<'a> {
     drafts: Vec<Draft>,
     receipt: Receipt,
     template_failures: Vec<TemplateFailure>,
+    /// The customer who is marked as away if the chat closes; see [`Session::unreached`].
+    unreached: Option<(PartyId, Seq)>,
 }
 
 impl Session {
@@ -111,7 +113,10 @@ impl Session {
                 presence.seen(here.party.id, now);
             }
             messages::check_rate(presence, &caller, &request.act, rules.service.rate, now)?;
-            self.dispatch(&caller, request, rules, now)?
+            let unreached = self
+                .unreached(presence, now)
+                .filter(|_| caller.rank != Rank::Customer && rules.features().leave_message);
+            self.dispatch(&caller, request, unreached, rules, now)?
         };
         // An act on a channel may have given its events their ids itself, and the worker's reports have none.
         if decision.drafts.iter().all(|draft| draft.id.is_none())
@@ -209,6 +214,7 @@ impl Session {
         &self,
         caller: &Caller<'_>,
         request: &ActRequest,
+        unreached: Option<(PartyId, Seq)>,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Refusal> {
@@ -219,7 +225,7 @@ impl Session {
             let decision = next::beside(decision);
             self.with_consequences(decision, request, rules, now)
         };
-        let mut builder = DecisionBuilder::new(self, rules, now);
+        let mut builder = DecisionBuilder { unreached, ..DecisionBuilder::new(self, rules, now) };
         if matches!(request.act, Act::Transfer { .. }) {
             // First, so that the wait in the new queue starts now.
             builder.unpark(&caller.by, UnparkWhy::Staff);
@@ -385,7 +391,15 @@ impl<'a> Caller<'a> {
 impl<'a> DecisionBuilder<'a> {
     fn new(state: &'a Session, rules: &'a DecisionContext<'a>, now: Time) -> Self {
         let (drafts, template_failures) = (Vec::new(), Vec::new());
-        Self { state: Cow::Borrowed(state), rules, now, drafts, receipt: Receipt::None, template_failures }
+        Self {
+            state: Cow::Borrowed(state),
+            rules,
+            now,
+            drafts,
+            receipt: Receipt::None,
+            template_failures,
+            unreached: None,
+        }
     }
 
     /// Adds an event, and applies it to the copy of the state.
@@ -395,7 +409,11 @@ impl<'a> DecisionBuilder<'a> {
         let event = Event { seq: state.seq.next(), at: self.now, by, audience, id: None, masked: 0, what };
         state.apply(&event);
         let Event { by, audience, id, what, .. } = event;
+        let unreached = self.unreached.take_if(|_| matches!(what, EventKind::Closed { .. }));
         self.drafts.push(Draft { by, audience, id, what, hidden: Hidden::default() });
+        if let Some((party, handed)) = unreached.filter(|(party, _)| self.state.find(*party).is_some()) {
+            self.mark_away(party, handed);
+        }
     }
 
     fn system(&mut self, audience: Audience, what: EventKind) {

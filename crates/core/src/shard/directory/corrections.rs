@@ -5,7 +5,8 @@ use super::{Attempt, Directory};
 use crate::contact::coincidence::{StatedBy, is_stranger};
 use crate::contact::provenance::Supplied;
 use crate::contact::{
-    Contact, ContactError, Conversation, Edit, Identifier, Identify, Link, Profile, Written, edit, matching,
+    Contact, ContactError, Conversation, Edit, Identifier, IdentifierKind, Identify, Link, Policy, Profile,
+    Written, edit, matching,
 };
 use crate::types::{ContactId, SessionId};
 
@@ -84,16 +85,24 @@ impl Directory {
         self.move_out(&conversation, None, link, from.id()).await.map(|_| true)
     }
 
-    /// A retry sets the same address again.
-    pub(super) async fn set_reply_address(
-        &self,
-        conversation: &Conversation,
-        address: &str,
-    ) -> Attempt<Written> {
-        let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
-        let (link, contact) =
-            self.ensure_link(conversation, None, None).await?.ok_or(ContactError::NoContact)?;
-        self.store_link(conversation, Link { reply_address: Some(address.to_owned()), ..link }).await?;
+    /// The link then follows the address, as that of an open conversation does. A retry sets the same again.
+    pub(super) async fn set_reply_address(&self, recorded: &Conversation, address: &str) -> Attempt<Written> {
+        let link = self.services.contacts().link(recorded.session).await?;
+        let parsed =
+            Policy::new(&self.services.centers.current(), None).parse(IdentifierKind::Email, address);
+        if let Some((Supplied { mut identifiers, name }, new)) =
+            link.and_then(|it| it.supplied).zip(parsed.ok())
+        {
+            if let Some(old) = identifiers.iter_mut().find(|old| !old.verified && old.is_comparable(&new)) {
+                *old = new;
+            }
+            let conversation = Conversation { identifiers, name, ..recorded.clone() };
+            Box::pin(self.identify(&Identify { conversation, inherits: None, tags: None, author: None }))
+                .await?;
+        }
+        let _subjects = self.lock_subjects(&[recorded.session.0], &recorded.identifiers).await;
+        let (link, contact) = self.ensure_link(recorded, None, None).await?.ok_or(ContactError::NoContact)?;
+        self.store_link(recorded, Link { reply_address: Some(address.to_owned()), ..link }).await?;
         Ok(Written::of(&contact))
     }
 

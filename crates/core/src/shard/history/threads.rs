@@ -8,9 +8,11 @@ use std::sync::Arc;
 use super::workbins::BAD_CURSOR;
 use crate::center::Center;
 use crate::limits;
-use crate::session::event::{Actor, Event, EventKind, LeaveReason, Notice, Reopened, SessionInit};
+use crate::session::event::{
+    Actor, Event, EventKind, FOLLOW_UP_LEVEL, LeaveReason, Notice, Reopened, SessionInit,
+};
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Head, Refusal};
+use crate::session::{Head, Refusal, Session};
 use crate::shard::api::parking::Paging;
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{Principal, Receipt, RecordPage, RequestError, Summary, Wait};
@@ -119,7 +121,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         if self.center.level < 3 {
             return Err(Refusal::LevelTooLow { required: 3 }.into());
         }
-        let mut last = self.summary(session).await?.head;
+        let mut last = self.inherited(self.summary(session).await?);
         if last.channel.is_some() {
             // Only the channel continues its threads, and no token is valid for its customer.
             return Err(Refusal::NoSession.into());
@@ -153,9 +155,13 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             if summary.head.ended.is_none() {
                 return rejoin(&summary);
             }
-            (next, last) = (successor(&self.hasher, next), summary.head);
+            (next, last) = (successor(&self.hasher, next), self.inherited(summary));
         }
         Err(Refusal::ReopenExpired.into())
+    }
+
+    fn inherited(&self, summary: Summary) -> Head {
+        if self.center.level >= FOLLOW_UP_LEVEL { readdressed(summary) } else { summary.head }
     }
 
     async fn summary(&self, session: SessionId) -> Result<Summary, RequestError> {
@@ -209,6 +215,19 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         let ask = ActRequest { by: by.clone(), id: MessageId("reopen".into()), after: None, act };
         (self.send)(Request::Change { who: principal(by), session, ask }).await?.into_receipt()
     }
+}
+
+/// A closed conversation's head, without an email address from its form that has since been corrected.
+fn readdressed(Summary { mut head, data, recipient, .. }: Summary) -> Head {
+    let current = Session::reply_address(&data, &head.contact).map(str::to_owned);
+    if Session::reply_address(&BTreeMap::new(), &head.contact)
+        .is_some_and(|it| Some(it) != current.as_deref())
+    {
+        head.contact.retain(|key, _| key != "email" && key != "mail");
+        let usable = current.filter(|_| recipient.is_some_and(|it| it.has_email));
+        head.contact.extend(usable.map(|address| ("email".to_owned(), address)));
+    }
+    head
 }
 
 /// The response for a successor that another request has created.

@@ -4,9 +4,9 @@ use crate::session::event::{
     Actor, DeliveryOutcome, DeliveryTargetAdded, Event, EventKind, LeaveReason, Notice, TargetKind,
     TargetRemoval,
 };
-use crate::session::state::messaging::notify::{Emails, Notified};
+use crate::session::state::messaging::notify::{Emails, Notified, WRONG_ADDRESS};
 use crate::session::{Phase, Session};
-use crate::types::{Audience, PartyId, Seq};
+use crate::types::{Audience, PartyId, Role, Seq};
 
 impl Session {
     pub(super) fn apply_notify(&mut self, event: &Event) {
@@ -17,6 +17,7 @@ impl Session {
             return;
         }
         self.count_emails(event);
+        self.forget_wrong_recipient(event);
         let mut customers = std::mem::take(&mut self.messaging.notify.customers);
         customers.retain_mut(|customer| {
             let stays = customer.follow(event);
@@ -46,7 +47,31 @@ impl Session {
                 is_unsubscribed: false,
                 skips_wait: false,
             };
-            self.messaging.notify.email.get_or_insert_with(|| Box::new(emails)).target = *id;
+            let emails = self.messaging.notify.email.get_or_insert_with(|| Box::new(emails));
+            let is_new = std::mem::replace(&mut emails.target, *id) != *id;
+            // A corrected address also gets what was written while there was no target.
+            if is_new && self.data.contains_key(WRONG_ADDRESS) {
+                let targets = self.messaging.delivery.targets.iter_mut();
+                targets.filter(|state| state.id == *id).for_each(|state| state.sent_seq = Seq(0));
+            }
+        }
+    }
+
+    /// When staff correct the address, what its owner received, read or unsubscribed from no longer counts.
+    fn forget_wrong_recipient(&mut self, event: &Event) {
+        if !matches!(&event.what, EventKind::Data { set, .. } if set.contains_key(WRONG_ADDRESS)) {
+            return;
+        }
+        let is_customer = |party| self.find(party).is_none_or(|here| here.party.role == Role::Customer);
+        if matches!(event.by, Actor::Party(party) if is_customer(party)) {
+            return;
+        }
+        let notify = &mut self.messaging.notify;
+        let Some(emails) = &mut notify.email else { return };
+        (emails.count, emails.is_unsubscribed, emails.skips_wait) = (0, false, true);
+        let customer = notify.customers.iter_mut().find(|customer| customer.party == emails.party);
+        if let Some(customer) = customer.filter(|_| emails.last_at.is_some()) {
+            (customer.seen, customer.last_message) = (Seq(0), event.seq);
         }
     }
 

@@ -9,7 +9,7 @@ use crate::session::event::{
     TargetRemoval,
 };
 use crate::session::state::messaging::notify::{PUSH_PAYLOAD, WRONG_ADDRESS};
-use crate::session::{Decision, DecisionContext, Deferral, Phase, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Deferral, Phase, Presence, Refusal, Session};
 use crate::text::email;
 use crate::types::{PartyId, Role, Seq, Time};
 
@@ -52,6 +52,9 @@ impl Session {
     }
 
     pub(in crate::session::decide) fn email_move(&self, rules: &DecisionContext<'_>) -> Option<EmailMove> {
+        if self.phase == Phase::Offline {
+            return self.corrected_after_close();
+        }
         let emails = self.messaging.notify.email.as_deref();
         // A node that cannot read the mail server's secret must not remove the target.
         let service = rules.service;
@@ -87,6 +90,33 @@ impl Session {
             }
             (_, state) => state.map(|state| EmailMove::Remove(state.id)),
         }
+    }
+
+    fn corrected_after_close(&self) -> Option<EmailMove> {
+        let emails = self
+            .messaging
+            .notify
+            .email
+            .as_deref()
+            .filter(|it| it.skips_wait && self.data.contains_key(WRONG_ADDRESS))?;
+        let address = self.email_address().filter(|_| self.may_email_customer())?;
+        let is_set = self.target(emails.target).is_some_and(|state| state.target.address == address);
+        (!is_set).then(|| EmailMove::Set(emails.party, address.to_owned()))
+    }
+
+    /// A customer who has disconnected and missed a message, but is not marked as away yet, and the last event
+    /// that they were handed. No timer marks them after the close, so they would never be notified.
+    pub(in crate::session::decide) fn unreached(
+        &self,
+        presence: &Presence,
+        now: Time,
+    ) -> Option<(PartyId, Seq)> {
+        self.messaging.notify.customers.iter().find_map(|customer| {
+            let here = self.find(customer.party).filter(|here| here.away.is_none())?;
+            let handed = presence.last_handed(customer.party);
+            let is_gone = presence.quiet_from(customer.party, here.since)? <= now;
+            (is_gone && customer.last_message > handed.max(here.read)).then_some((customer.party, handed))
+        })
     }
 
     /// Whether a later conversation may email the first customer.

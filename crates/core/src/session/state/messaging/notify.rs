@@ -16,7 +16,7 @@ pub(crate) const PUSH_PAYLOAD: &str = "payload";
 pub const PUSH_WHILE_PRESENT: &str = "while_present";
 /// In the details of a push target that was registered from an emailed link: the link's [`address_hash`].
 pub const PUSH_RECIPIENT: &str = "recipient";
-/// The userdata key of an address that staff removed from the contact, and that gets no more replies.
+/// The userdata key of an address that staff removed or replaced, and that gets no more replies.
 pub const WRONG_ADDRESS: &str = "customer.removed_email";
 
 /// Binds a signed link to its recipient, without putting the address into the link.
@@ -65,7 +65,7 @@ pub(crate) struct Emails {
     pub(crate) last_at: Option<Time>,
     #[store(4)]
     pub(crate) is_unsubscribed: bool,
-    /// Set from the close to the next email, so that the last answer is not delayed.
+    /// Set from the close or a corrected address to the next email, so that the last answer is not delayed.
     #[store(5)]
     pub(crate) skips_wait: bool,
     #[store(6)]

@@ -68,7 +68,7 @@ impl Worker {
                 if journal.window.published() < journal.window.last() && !journal.gauge.is_quarantined() {
                     self.reply_when_published(journal, AfterPublish::Summary(reply, Box::new(summary)));
                 } else {
-                    self.send_summary(summary, &reader, reply);
+                    self.send_summary(summary, &who.by, reply);
                 }
             }
         }
@@ -337,7 +337,7 @@ impl Worker {
                             recipient: session.recipient(&reader),
                             address_hash: session.address_hash(),
                         };
-                        self.send_summary(Ok(summary), &reader, reply);
+                        self.send_summary(Ok(summary), &who.by, reply);
                     }
                     (Query::Page { from, limit, reply }, Ok(reader)) => {
                         let (last, storage) = (session.seq(), Storage::Record(parts));
