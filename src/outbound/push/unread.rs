@@ -1,6 +1,7 @@
 //! The messages that a push notification or a resume email is about.
 
-use crate::session::event::{Actor, Event, EventKind, Notice};
+use crate::session::WRONG_ADDRESS;
+use crate::session::event::{Actor, Event, EventKind, Notice, TargetKind};
 use crate::session::outbound::{EntryKind, TranscriptEntry};
 use crate::shard::api::messaging::delivery::Notification;
 use crate::types::{PartyId, Role, Seq};
@@ -13,12 +14,15 @@ pub(in crate::outbound) fn customer(notification: &Notification) -> PartyId {
 /// All unread messages, files and URLs from others, without those that were retracted or deleted. It is empty
 /// if earlier notifications covered all of them.
 pub(in crate::outbound) fn entries(notification: &Notification) -> Vec<TranscriptEntry> {
-    let Notification { events, sent_seq, .. } = notification;
+    let Notification { events, sent_seq, conversation, target, .. } = notification;
+    // What went to a wrong address does not count.
+    let is_corrected = target.kind == TargetKind::Email && conversation.data().contains_key(WRONG_ADDRESS);
+    let covered = if is_corrected { conversation.last_emailed() } else { *sent_seq };
     let removed = removed(notification);
     let own = Actor::Party(customer(notification));
     let unread = events.iter().filter(|event| event.by != own && !removed.contains(&event.seq));
     let entries: Vec<_> = unread.filter_map(|event| entry(notification, event)).collect();
-    if entries.last().is_some_and(|latest| latest.seq > *sent_seq) { entries } else { Vec::new() }
+    if entries.last().is_some_and(|latest| latest.seq > covered) { entries } else { Vec::new() }
 }
 
 /// The messages that were retracted, and the files that were deleted.
