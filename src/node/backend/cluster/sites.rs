@@ -20,6 +20,8 @@ const PROBE_EVERY: Duration = Duration::from_millis(500);
 const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 /// Only the fastest of this many probes counts, because a busy node does not indicate a slow link.
 const PROBES: usize = 10;
+/// The shortest time between two warnings about a slow link.
+const WARN_EVERY: Duration = Duration::from_secs(600);
 /// How long the older side of a cut link has to evict the younger one.
 const HEAD_START: Duration = Duration::from_secs(2);
 /// How often a yielding node checks whether it has become the leader.
@@ -88,7 +90,7 @@ struct Prober {
 
 impl Prober {
     async fn run(self, limit: Duration) {
-        let (gauges, mut was_slow) = (metrics::sites(), false);
+        let (gauges, mut next_warning) = (metrics::sites(), Duration::ZERO);
         gauges.round_trip_limit.set(micros(limit));
         loop {
             let fastest = self.measure().await;
@@ -97,13 +99,14 @@ impl Prober {
                 gauges.round_trip.with_label_values(&[zone.as_str()]).set(micros(*time));
             }
             let longest = fastest.into_values().max().unwrap_or_default();
-            if longest > limit && !was_slow {
+            let now = Duration::from_nanos(self.runtime.monotonic());
+            if longest > limit && now >= next_warning {
+                next_warning = now + WARN_EVERY;
                 tracing::warn!(
                     millis = longest.as_millis(),
                     "the round-trip time to another site exceeds cluster.round_trip"
                 );
             }
-            was_slow = longest > limit;
         }
     }
 

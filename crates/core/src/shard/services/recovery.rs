@@ -23,6 +23,10 @@ const SENDERS_FIRST: u64 = 60;
 /// The reads in a row that open a journal. A list takes one.
 const READS_PER_JOURNAL: u64 = 3;
 
+/// The fewest permits in a cluster that spans sites, where a read mostly waits for the network. With two, the
+/// lists of 43 shards take over 20 round trips.
+const FEWEST_ACROSS_SITES: usize = 16;
+
 /// The turns of a node, shared by all its shards.
 pub struct RecoveryQueue {
     gate: Arc<Semaphore>,
@@ -63,6 +67,13 @@ impl RecoveryQueue {
         tell(width.now);
         let (width, few_until, deferred_until) = (Mutex::new(width), AtomicU64::new(0), AtomicU64::new(0));
         Arc::new(Self { gate, marks, repeats, woken, width, few_until, deferred_until, runtime })
+    }
+
+    /// Raises the minimum number of permits, for a cluster that spans sites.
+    pub(crate) fn widen_for_sites(&self) {
+        let mut width = self.width.lock();
+        width.fewest = width.fewest.max(FEWEST_ACROSS_SITES);
+        width.now = width.now.max(width.fewest);
     }
 
     /// Somebody asks the node for something, and is not to stand behind many who do not.

@@ -86,6 +86,9 @@ pub async fn start_many(
     let levels = Levels::of(services.runtime.clone(), ports.ownership_log.clone());
     let services =
         NodeServices { takeover_log: ports.takeover_log, outside: ports.outside, levels, ..services };
+    if ports.peers.round_trip().is_some() {
+        services.recovery.widen_for_sites();
+    }
     let services = poll::start(services);
     let stands = (runtime.clone(), services.local_shards.clone());
     let search = OwnerSearch::new(stands, Arc::new(owners.clone()), ports.peers.clone());
