@@ -38,6 +38,8 @@ inet_protocols = ipv4
 default_transport = error
 relay_transport = error
 in_flow_delay = 0
+# A login while Dovecot is down stops the submission service for this time.
+service_throttle_time = 1s
 message_size_limit = 0
 virtual_mailbox_limit = 0
 virtual_mailbox_domains = shop.test customer.test gone.test
