@@ -54,6 +54,7 @@ async function createEachKind(ann, cluster) {
   await ann.field("Pattern").fill("(");
   await ann.page.locator('[data-key="pattern"] .error').waitFor();
   await expect(ann.page.getByRole("button", { name: /^Apply/ })).toBeDisabled();
+  await ann.seesNoKeys();
   await look(ann.page, "admin-error");
   await ann.field("Pattern").fill("ORD-[0-9]+");
   await ann.create("Queues", "Billing");

@@ -3,11 +3,12 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
-import { look } from "../support/browser.mjs";
+import { LAPTOP, look } from "../support/browser.mjs";
 import { Agent } from "../support/pages.mjs";
 
 export const PASSWORD = "holdfast-demo";
-export const LAPTOP = { width: 1366, height: 768 };
+export { LAPTOP };
+
 const [HASH] = /password_hash = ".*"/.exec(await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8"));
 
 /** The table of a staff member of the unit and queue in `SHOP`, who signs in with `PASSWORD`. */

@@ -223,7 +223,7 @@ export function assertStored(text) {
     /ask_rating = false/,
     /"mon 09:00-18:30", "tue-fri 09:00-17:00"/,
     /hours = "repairs"/,
-    /dee@example\.com/,
+    /dee@example\.com"]\n(.+\n)*capacity = 3/,
     /\nkeep = "365d"/,
     /contacts_keep = "730d"/,
   ]) {

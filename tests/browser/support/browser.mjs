@@ -9,6 +9,8 @@ import { chromium } from "playwright-core";
 
 export const PICTURES = fileURLToPath(new URL("../../../target/browser", import.meta.url));
 const PHONE = { width: 390, height: 780 };
+export const LAPTOP = { width: 1366, height: 768 };
+const WINDOW = process.env.INSPECT_ALL ? LAPTOP : { width: 1280, height: 860 };
 const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 const DISABLED_FEATURES = [
@@ -32,7 +34,7 @@ async function delayAtRandom(route) {
 }
 
 /** Opens a page in a new context. `options` are those of Playwright, such as `locale`. */
-export async function openPage(browser, viewport = { width: 1280, height: 860 }, options = {}) {
+export async function openPage(browser, viewport = WINDOW, options = {}) {
   const context = await browser.newContext({ viewport, locale: "en", ...options });
   if (process.env.JITTER) await context.route(/\/(v1|assets)\//, delayAtRandom);
   return context.newPage();

@@ -33,7 +33,7 @@ export const describeForStaff: DescribeEvent = (event, model) => {
 };
 
 /** `customer.order-number` becomes "Order number (customer)", because customers can set such keys themselves. */
-function dataLabel(key: string): string {
+export function dataLabel(key: string): string {
   const name = displayTitle(key.replace(/^(customer|system)\./, "").replace(/[.-]/g, " "));
   return key.startsWith("customer.") ? tStaff("event.customerData", { name: isolate(name) }) : name;
 }

@@ -50,7 +50,7 @@ function Day({ name, ranges, onChange }: { name: string; ranges: Range[]; onChan
   );
   const added = { from: ranges.at(-1)?.to ?? "", to: "" };
   return (
-    <div class="day">
+    <div class="weekday">
       <Checkbox checked={ranges.length > 0} onToggle={() => onChange(ranges.length > 0 ? [] : [USUAL])}>
         {name}
       </Checkbox>

@@ -6,6 +6,8 @@ import { serverText } from "../../i18n/server/index.ts";
 import { callStaff, me } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { Problem, request, uid, withRetry } from "../../transport/index.ts";
+import { noteVersion } from "../model/center.ts";
+import { NEW_CAPACITY } from "../sections/NewEntry.tsx";
 import { t } from "./i18n.ts";
 
 export const KINDS = ["agents", "contacts", "responses"] as const;
@@ -90,7 +92,7 @@ export class Job {
       return null;
     });
     if (generation !== this.generation) return;
-    this.preview.value = preview as ImportPreview | null;
+    this.preview.value = preview ? withDefaults(kind, preview as ImportPreview) : null;
     if (preview) this.sheets.value = this.preview.value?.sheets ?? [];
     this.isReading.value = false;
     this.skipsInvalid.value = false;
@@ -102,7 +104,9 @@ export class Job {
     if (!preview || this.progress.peek() !== null) return;
     this.error.value = "";
     try {
-      this.result.value = await this.send(preview.version);
+      const result = await this.send(preview.version);
+      this.result.value = result;
+      if (this.kind === "agents" && result.version) noteVersion(result.version);
     } catch (problem) {
       const isOutdated = problem instanceof Problem && problem.code === "version_conflict";
       if (isOutdated) await this.read();
@@ -134,6 +138,15 @@ export class Job {
     }
     return total;
   }
+}
+
+/** A new agent gets the same capacity as one who is invited, unless the file has one. */
+function withDefaults(kind: Kind, preview: ImportPreview): ImportPreview {
+  if (kind !== "agents") return preview;
+  const rows = preview.rows.map((row) =>
+    row.status === "new" ? { ...row, values: { capacity: String(NEW_CAPACITY), ...row.values } } : row,
+  );
+  return { ...preview, rows };
 }
 
 /** The server's message names the cause, which a general text would hide. */

@@ -37,6 +37,8 @@ const REWRITES: [RegExp, string][] = [
   [/\] table/g, "] entry"],
   [/\bset (\w+) = true/g, "turn on `$1`"],
   [/ (\w+) = true/g, " `$1`"],
+  [/(, such as|: write) \w+ = [[{].*|; `\{\}` for none/g, ""],
+  [/\b(who is|set to) not ready/g, "$1 unavailable"],
   [/name of the table/g, "name of the entry"],
   [/Without this table/g, "Without these settings"],
   [/, which needs level \d,/g, ","],

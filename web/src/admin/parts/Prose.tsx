@@ -39,7 +39,9 @@ export function Prose({ text, lang, section = "", path = [], name, plain }: Pros
     if (typeof part === "string") return part;
     if ("code" in part) return <code>{part.code}</code>;
     if ("choice" in part) return <q>{choiceLabel(part.choice)}</q>;
-    const label = part.path.length > 0 ? keyLabel(part.section, part.path) : sectionTitle(part.section);
+    const own = part.path.length > 0 ? keyLabel(part.section, part.path) : sectionTitle(part.section);
+    const isNamesake = part.section !== section && path.length > 0 && part.path.at(-1) === path.at(-1);
+    const label = isNamesake ? `${sectionTitle(part.section)} › ${own}` : own;
     return plain ? <q>{label}</q> : <Link to={addressOf(part, part.section === section ? name : "")}>{label}</Link>;
   };
   return <span lang={lang ?? serverLanguage(text)}>{parts.map(render)}</span>;

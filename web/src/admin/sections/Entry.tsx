@@ -34,7 +34,10 @@ export function Entry({ section, name }: EntryId) {
     if (name && !entry?.base) go({ section });
   };
   // With one unit, the retention form hides `separate_units`, which must not be removed unseen.
-  const actions = exists && !(["unit", "privacy"].includes(section) && hasOneUnit.value) && (
+  const isImplicit = ["unit", "privacy"].includes(section) && hasOneUnit.value;
+  // Without this key, no authenticator app would work.
+  const holdsKey = section === "accounts" && entry?.base?.["encryption_key"] !== undefined;
+  const actions = exists && !isImplicit && !holdsKey && (
     <>
       {section === "agent" && entry?.base && <AgentActions agent={name} />}
       <Button small bare onClick={remove}>

@@ -53,7 +53,7 @@ export function BlockControl({ session, name, isOnChannel, revision }: BlockProp
           </span>
         )}
         {/* One element for both states, so that it keeps the focus. */}
-        <Button small {...(until ? {} : { icon: BlockIcon })} onClick={until ? unblock : ask(true)}>
+        <Button small {...(until ? {} : { bare: true, icon: BlockIcon })} onClick={until ? unblock : ask(true)}>
           {tChannel(until ? "block.lift" : "block.open")}
         </Button>
       </div>

@@ -2,6 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import type { ConversationModel } from "../../conversation/index.ts";
+import { dataLabel } from "../../conversation/staff.ts";
 import { canRedactFields } from "../../staff/choices.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, EyeOffIcon } from "../../ui/index.tsx";
@@ -21,7 +22,8 @@ export function RedactDataMenu({ model }: { model: ConversationModel }) {
             {targets.map((target) => (
               <Button key={`${target.versions} ${target.field}`} bare onClick={() => (chosen.value = target)}>
                 <span class="cut">
-                  {target.field.replace(/^\w+\./, "")}: <bdi>{target.text}</bdi>
+                  {target.field === "nick" ? tChannel("new.name") : dataLabel(target.field.replace(/^\w+\./, ""))}:{" "}
+                  <bdi>{target.text}</bdi>
                 </span>
               </Button>
             ))}

@@ -7,6 +7,7 @@ export default {
     "Dieser Knoten kann die Geheimnisdateien des Kanals nicht lesen. Sein Log nennt die Datei.",
   "Check that the channel's service is open, and that its flow does not close the conversation.":
     "Prüfen Sie, ob der Service des Kanals geöffnet ist und sein Ablauf das Gespräch nicht beendet.",
+  "Look up the code in the provider's documentation.": "Schlagen Sie den Code in der Dokumentation des Anbieters nach.",
   "The test message did not arrive.": "Die Testnachricht ist nicht angekommen.",
   "Look up the code in Meta's list of error codes.": "Schlagen Sie den Code in der Dokumentation des Anbieters nach.",
   "The reply was not delivered. {}": "Die Antwort wurde nicht zugestellt. {*}",

@@ -76,6 +76,10 @@ export default {
     "die Kundennummer „{}“ hat viele E-Mail-Adressen; leeren Sie diese Zellen, wenn sie niemanden bezeichnet",
   "a phone number or email address that other people share is ignored":
     "eine Telefonnummer oder E-Mail-Adresse, die mehrere Personen teilen, wird ignoriert",
+  "{}has no plus sign, which a spreadsheet may have removed; it is read as an international number":
+    "{}hat kein Pluszeichen und wird als internationale Nummer gelesen",
+  "{}is read as a national number, but a spreadsheet may have removed a plus sign":
+    "{}wird als nationale Nummer gelesen; vielleicht fehlt aber ein Pluszeichen",
   "it is a draft or archived": "Entwurf oder archiviert",
   "this kind of file is not imported; use .md, .txt, .html, .csv, .xlsx, .json or .jsonl":
     "dieser Dateityp wird nicht importiert; möglich sind .md, .txt, .html, .csv, .xlsx, .json und .jsonl",
