@@ -16,7 +16,7 @@ use super::window::{Span, UnixMicros};
 const SLOW_MS: f64 = 200.0;
 /// Shorter garbage collections are omitted.
 const GC_MS: f64 = 20.0;
-/// How far the listed events extend beyond the pause: a takeover is logged only after it has ended.
+/// How far the listed events extend beyond the pause.
 const MARGIN: UnixMicros = 1_000_000;
 /// The most events that are listed for a round.
 const EVENTS_MAX: usize = 16;
@@ -25,7 +25,7 @@ const EVENTS_MAX: usize = 16;
 const MESSAGES: [(&str, &str); 5] = [
     (EVICTION_PROPOSED, "proposed an eviction"),
     (JOINED, "joined"),
-    ("a node was deposed and its shards were taken over", "took over"),
+    ("a node was deposed and its shards were taken over", "began a takeover"),
     ("shards were handed over to this node", "received shards"),
     ("a Raft log sync was slow", "slow Raft sync"),
 ];
@@ -87,7 +87,11 @@ fn node_event(line: &str) -> Option<Event> {
     let entry: Value = serde_json::from_str(line).ok()?;
     let fields: String =
         FIELDS.iter().filter_map(|name| Some(format!(" {name}={}", entry.get(name)?))).collect();
-    Some((parse_timestamp(entry["timestamp"].as_str()?)?, format!("{label}{}", fields.replace('"', ""))))
+    // A takeover is logged after its last phase, which can end long after the pause.
+    let took =
+        ["read_ms", "acknowledged_ms"].iter().filter_map(|name| entry[name].as_f64()).fold(0.0, f64::max);
+    let at = parse_timestamp(entry["timestamp"].as_str()?)?.saturating_sub((took * 1e3) as u64);
+    Some((at, format!("{label}{}", fields.replace('"', ""))))
 }
 
 fn gc_event(line: &str) -> Option<Event> {
