@@ -1,11 +1,12 @@
-import { $t as e, p as t } from "./shared.js";
-import { r as n } from "./Fold.js";
+import { B as e, nn as t, p as n, z as r } from "./shared.js";
+import { r as i } from "./Fold.js";
 // src/admin/sections/channel/Advice.tsx
-function r({ text: r, section: i = "channel" }) {
-	return e(n, {
-		section: i,
-		name: t.value.name,
-		text: r.replace(/(run) `holdfast channel try NAME --register`/gi, (e, t) => `${t === "Run" ? "Choose" : "choose"} “Register at the provider” under Connect`)
+function a({ text: a, section: o = "channel" }) {
+	return t(i, {
+		section: o,
+		name: n.value.name,
+		lang: r(a),
+		text: e(a).replace(/(run) `holdfast channel try NAME --register`/gi, (e, t) => `${t === "Run" ? "Choose" : "choose"} “Register at the provider” under Connect`)
 	});
 }
-export { r as t };
+export { a as t };

@@ -1,12 +1,12 @@
-import { $ as e, $t as t, Ot as n, Sr as r, br as i, yr as a } from "./shared.js";
+import { Cr as e, Sr as t, Tr as n, jt as r, nn as i, nt as a } from "./shared.js";
 import { a as o, i as s, n as c, w as l, y as u } from "./figures.js";
 import { i as d, n as f, t as p } from "./scales.js";
 // src/reports/charts/Chart.tsx
-function m({ axis: i, controls: a, ...d }) {
-	let { slots: f, series: p, title: m, target: h, kind: g } = d, [_, v] = r(!1), [b, x] = r(-1), S = ({ name: e, isProvisional: t }) => t ? `${e} (${l("chart.provisional")})` : e, C = f[b], w = t(e, {
+function m({ axis: e, controls: t, ...d }) {
+	let { slots: f, series: p, title: m, target: h, kind: g } = d, [_, v] = n(!1), [b, x] = n(-1), S = ({ name: e, isProvisional: t }) => t ? `${e} (${l("chart.provisional")})` : e, C = f[b], w = i(a, {
 		small: !0,
 		bare: !0,
-		icon: n,
+		icon: r,
 		"aria-pressed": _,
 		onClick: () => v(!_),
 		children: l("chart.table")
@@ -15,37 +15,37 @@ function m({ axis: i, controls: a, ...d }) {
 		name: S(e),
 		cells: p.flatMap(({ cells: e }) => e[t] ?? [])
 	}));
-	return t(s, {
+	return i(s, {
 		...d,
 		note: C ? S(C) : d.note,
-		controls: [a, w],
-		children: _ ? t("div", {
+		controls: [t, w],
+		children: _ ? i("div", {
 			class: "chart",
-			children: t(c, {
+			children: i(c, {
 				label: m,
-				name: i,
+				name: e,
 				columns: p,
 				rows: T()
 			})
-		}) : t("div", {
+		}) : i("div", {
 			class: "chart",
-			children: [t("ul", {
+			children: [i("ul", {
 				class: "legend",
-				children: [p.map(({ key: e, title: n, definition: r, mark: i, color: a, cells: s }) => t("li", {
-					class: `key-${i} ${a}`,
+				children: [p.map(({ key: e, title: t, definition: n, mark: r, color: a, cells: s }) => i("li", {
+					class: `key-${r} ${a}`,
 					children: [
-						t(o, {
-							definition: r,
-							children: n
+						i(o, {
+							definition: n,
+							children: t
 						}),
 						" ",
-						t("b", { children: s[b]?.text })
+						i("b", { children: s[b]?.text })
 					]
-				}, e)), h != null && t("li", {
+				}, e)), h != null && i("li", {
 					class: "key-line target",
 					children: l("target.is", { target: u(h, g) })
 				})]
-			}), t(y, {
+			}), i(y, {
 				...d,
 				label: l("chart.image", { title: m }),
 				onHover: x
@@ -59,97 +59,97 @@ var h = 184, g = {
 	bottom: 22,
 	left: 44
 }, _ = 44, v = 12;
-function y(e) {
-	let { slots: n, series: o, kind: s, target: c, strides: l, labelWidth: m = 64, label: y, onHover: x } = e, S = a(null), [C, w] = r(600);
-	i(() => {
+function y(r) {
+	let { slots: a, series: o, kind: s, target: c, strides: l, labelWidth: m = 64, label: y, onHover: x } = r, S = t(null), [C, w] = n(600);
+	e(() => {
 		let e = new ResizeObserver(([e]) => e && w(e.contentRect.width));
 		return S.current && e.observe(S.current), () => e.disconnect();
 	}, []);
-	let T = o.filter(({ mark: e }) => e === "bar"), E = o.filter(({ mark: e }) => e === "line"), D = (e, t) => T.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), O = n.map((e, t) => Math.max(D(t, T.length), ...E.map(({ cells: e }) => e[t]?.value ?? 0))), k = d(Math.max(c ?? 0, ...O), s === "decimal" ? "count" : s), [A, j, M] = [
+	let T = o.filter(({ mark: e }) => e === "bar"), E = o.filter(({ mark: e }) => e === "line"), D = (e, t) => T.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), O = a.map((e, t) => Math.max(D(t, T.length), ...E.map(({ cells: e }) => e[t]?.value ?? 0))), k = d(Math.max(c ?? 0, ...O), s === "decimal" ? "count" : s), [A, j, M] = [
 		g.left,
 		C - g.right,
 		h - g.bottom
-	], N = Math.max(0, j - A) / n.length, P = Math.min(_, N * .72), F = (e) => A + (e + .5) * N, I = (e) => M - e / (k.at(-1) ?? 1) * (M - g.top), L = p(n.length, Math.floor((j - A) / m), l), R = ({ key: e, color: n, cells: r }, i, a) => {
-		let o = I(D(a, i + 1)), s = I(D(a, i)) - o;
-		return t(b, {
-			href: r[a]?.href,
-			children: t("rect", {
-				class: n,
+	], N = Math.max(0, j - A) / a.length, P = Math.min(_, N * .72), F = (e) => A + (e + .5) * N, I = (e) => M - e / (k.at(-1) ?? 1) * (M - g.top), L = p(a.length, Math.floor((j - A) / m), l), R = ({ key: e, color: t, cells: n }, r, a) => {
+		let o = I(D(a, r + 1)), s = I(D(a, r)) - o;
+		return i(b, {
+			href: n[a]?.href,
+			children: i("rect", {
+				class: t,
 				x: F(a) - P / 2,
 				y: o,
 				width: P,
 				height: s
 			})
 		}, e);
-	}, z = ({ key: e, color: r, cells: i }) => {
-		let a = i.map(({ value: e }, t) => e === null ? null : [F(t), I(e)]), o = (e) => N >= v && r !== "previous" || !(a[e - 1] || a[e + 1]);
-		return t("g", {
-			class: `trace ${r}`,
-			children: [t("path", { d: f(a) }), a.map((e, r) => e && o(r) && t("circle", {
-				class: `${i[r]?.heat} ${n[r]?.isProvisional ? "provisional" : ""}`,
+	}, z = ({ key: e, color: t, cells: n }) => {
+		let r = n.map(({ value: e }, t) => e === null ? null : [F(t), I(e)]), o = (e) => N >= v && t !== "previous" || !(r[e - 1] || r[e + 1]);
+		return i("g", {
+			class: `trace ${t}`,
+			children: [i("path", { d: f(r) }), r.map((e, t) => e && o(t) && i("circle", {
+				class: `${n[t]?.heat} ${a[t]?.isProvisional ? "provisional" : ""}`,
 				cx: e[0],
 				cy: e[1],
 				r: 3
-			}, r))]
+			}, t))]
 		}, e);
 	};
-	return t("div", {
+	return i("div", {
 		ref: S,
 		class: "plot",
 		role: "img",
 		"aria-label": y,
 		onPointerLeave: () => x(-1),
-		children: t("svg", {
+		children: i("svg", {
 			width: C,
 			height: h,
 			"aria-hidden": "true",
 			children: [
-				k.map((e) => t("g", {
+				k.map((e) => i("g", {
 					class: "grid",
-					children: [t("path", { d: `M${A} ${Math.round(I(e)) + .5}H${j}` }), t("text", {
+					children: [i("path", { d: `M${A} ${Math.round(I(e)) + .5}H${j}` }), i("text", {
 						x: A - 6,
 						y: I(e) + 4,
 						"text-anchor": "end",
 						children: u(e, s)
 					})]
 				}, e)),
-				n.map(({ tick: e, isProvisional: n }, r) => t("g", {
-					class: `slot ${n ? "provisional" : ""}`,
-					onPointerEnter: () => x(r),
+				a.map(({ tick: e, isProvisional: t }, n) => i("g", {
+					class: `slot ${t ? "provisional" : ""}`,
+					onPointerEnter: () => x(n),
 					children: [
-						t(b, {
-							href: o[0]?.cells[r]?.href,
-							children: t("rect", {
+						i(b, {
+							href: o[0]?.cells[n]?.href,
+							children: i("rect", {
 								class: "band",
-								x: F(r) - N / 2,
+								x: F(n) - N / 2,
 								y: g.top,
 								width: N,
 								height: M - g.top
 							})
 						}),
-						T.map((e, t) => R(e, t, r)),
-						r % L === 0 && t("text", {
-							x: F(r),
+						T.map((e, t) => R(e, t, n)),
+						n % L === 0 && i("text", {
+							x: F(n),
 							y: 179,
 							"text-anchor": "middle",
 							children: e
 						})
 					]
-				}, r)),
-				c != null && t("g", {
+				}, n)),
+				c != null && i("g", {
 					class: "trace target",
-					children: t("path", { d: `M${A} ${I(c)}H${j}` })
+					children: i("path", { d: `M${A} ${I(c)}H${j}` })
 				}),
 				[...E].reverse().map(z)
 			]
 		})
 	});
 }
-function b({ href: e, children: n }) {
-	return t("g", {
+function b({ href: e, children: t }) {
+	return i("g", {
 		class: e && "opens",
 		onClick: () => e && location.assign(e),
-		children: n
+		children: t
 	});
 }
 export { m as t };

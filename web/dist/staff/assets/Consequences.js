@@ -1,98 +1,97 @@
-import { $t as e, Xn as t, wr as n } from "./shared.js";
-import { J as r, d as i, o as a, x as o } from "./center.js";
-import { f as s, i as c, r as l, u } from "./words.js";
+import { $n as e, Dr as t, nn as n } from "./shared.js";
+import { E as r, I as i, f as a, i as o, lt as s, r as c, u as l, x as u } from "./words.js";
 import { t as d } from "./Link.js";
 import { t as f } from "./Notice.js";
 import { i as p, r as m } from "./Fold.js";
 // src/admin/change/Consequences.tsx
 var h = 20;
-function g({ outcome: i, entries: a = [] }) {
-	let { errors: o, warnings: u, regained_access: d, retention: p } = i;
-	return e(n, { children: [
-		e(b, {
+function g({ outcome: r, entries: i = [] }) {
+	let { errors: l, warnings: u, regained_access: d, retention: p } = r;
+	return n(t, { children: [
+		n(b, {
 			kind: "error",
-			findings: o,
-			entries: a
+			findings: l,
+			entries: i
 		}),
-		i.removes_own_access && e(f, {
+		r.removes_own_access && n(f, {
 			kind: "warning",
-			children: r("change.ownAccess")
+			children: s("change.ownAccess")
 		}),
-		p.map(({ kind: n, service: i = "", keep: a, count: o, capped: c, effective_at: u }) => e(f, {
+		p.map(({ kind: t, service: r = "", keep: i, count: o, capped: l, effective_at: u }) => n(f, {
 			kind: "warning",
 			children: [
-				r(`retention.deletes.${n}`, {
-					service: l({
+				s(`retention.deletes.${t}`, {
+					service: c({
 						section: "service",
-						name: i
+						name: r
 					}),
-					keep: s({ "x-kind": "duration" }, a),
-					time: t(u)
+					keep: a({ "x-kind": "duration" }, i),
+					time: e(u)
 				}),
 				" ",
-				r(c ? "retention.capped" : o > 0 ? "retention.estimate" : "retention.none", { count: o })
+				s(l ? "retention.capped" : o > 0 ? "retention.estimate" : "retention.none", { count: o })
 			]
-		}, `${n} ${i}`)),
-		d.length > 0 && e(f, {
+		}, `${t} ${r}`)),
+		d.length > 0 && n(f, {
 			kind: "warning",
-			children: [r("change.regained", { count: d.length }), e(_, {
+			children: [s("change.regained", { count: d.length }), n(_, {
 				items: d,
-				children: (e) => `${c(e)} (${e.roles.join(", ")})`
+				children: (e) => `${o(e)} (${e.roles.join(", ")})`
 			})]
 		}),
-		e(b, {
+		n(b, {
 			kind: "warning",
 			findings: u,
-			entries: a
+			entries: i
 		})
 	] });
 }
-function _({ items: t, children: n }) {
-	return e("ul", {
+function _({ items: e, children: t }) {
+	return n("ul", {
 		class: "admin-findings",
-		children: [t.slice(0, h).map((t, r) => e("li", { children: n(t) }, r)), t.length > h && e("li", { children: r("words.more", { count: t.length - h }) })]
+		children: [e.slice(0, h).map((e, r) => n("li", { children: t(e) }, r)), e.length > h && n("li", { children: s("words.more", { count: e.length - h }) })]
 	});
 }
-function v({ edit: e = -1, key: t, path: n }, r) {
-	let o = r[e];
-	if (o) return {
-		entry: o,
+function v({ edit: e = -1, key: t, path: n }, i) {
+	let a = i[e];
+	if (a) return {
+		entry: a,
 		path: t?.split(".") ?? []
 	};
-	let [s = "", ...c] = n.replaceAll("\"", "").split("."), l = c.findIndex((e, t) => t > 0 && a(s).properties?.[e]), u = i(s) ? 0 : s === "agent" ? l < 0 ? c.length : l : 1;
+	let [o = "", ...s] = n.replaceAll("\"", "").split("."), c = s.findIndex((e, t) => t > 0 && u(o).properties?.[e]), l = r(o) ? 0 : o === "agent" ? c < 0 ? s.length : c : 1;
 	return {
 		entry: {
-			section: s,
-			name: c.slice(0, u).join(".")
+			section: o,
+			name: s.slice(0, l).join(".")
 		},
-		path: c.slice(u)
+		path: s.slice(l)
 	};
 }
-function y({ finding: t, entries: i }) {
-	let { entry: a, path: s } = v(t, i), { section: l, name: f } = a, h = {
-		section: l,
-		path: l === "flow" ? [] : s
-	}, { line: g, message: _ } = t, y = g && o.value ? r("change.line", { line: g }) : u(l, h.path);
-	return e(n, { children: [
-		l && e(d, {
+function y({ finding: e, entries: r }) {
+	let { entry: a, path: c } = v(e, r), { section: u, name: f } = a, h = {
+		section: u,
+		path: u === "flow" ? [] : c
+	}, { line: g, message: _ } = e, y = g && i.value ? s("change.line", { line: g }) : l(u, h.path);
+	return n(t, { children: [
+		u && n(d, {
 			to: p(h, f),
-			children: [...new Set([c(a), y])].filter(Boolean).join(" · ")
+			children: [...new Set([o(a), y])].filter(Boolean).join(" · ")
 		}),
-		l && ": ",
-		e(m, {
+		u && ": ",
+		n(m, {
 			text: _,
 			name: f,
 			...h
 		})
 	] });
 }
-function b({ kind: t, findings: n, entries: r }) {
-	return n.length === 0 ? null : e("div", {
-		class: `admin-notice ${t}`,
-		children: e(_, {
-			items: n,
-			children: (t) => e(y, {
-				finding: t,
+function b({ kind: e, findings: t, entries: r }) {
+	return t.length === 0 ? null : n("div", {
+		class: `admin-notice ${e}`,
+		children: n(_, {
+			items: t,
+			children: (e) => n(y, {
+				finding: e,
 				entries: r
 			})
 		})

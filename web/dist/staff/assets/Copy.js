@@ -1,8 +1,8 @@
-import { $ as e, $t as t, lr as n, lt as r, mt as i } from "./shared.js";
-import { J as a } from "./center.js";
+import { _t as e, fr as t, ft as n, nn as r, nt as i } from "./shared.js";
+import { lt as a } from "./words.js";
 // src/admin/parts/Copy.tsx
 function o({ text: o, label: s }) {
-	let c = n(null);
+	let c = t(null);
 	if (!navigator.clipboard) return null;
 	let l = async () => {
 		let e = await navigator.clipboard.writeText(o).then(() => !0, () => !1);
@@ -11,28 +11,28 @@ function o({ text: o, label: s }) {
 			succeeded: e
 		};
 	}, u = c.value?.text === o ? c.value : null;
-	return t(e, {
+	return r(i, {
 		small: !0,
-		icon: u?.succeeded ? r : i,
+		icon: u?.succeeded ? n : e,
 		title: s,
 		onClick: () => void l(),
-		children: t("span", {
+		children: r("span", {
 			"aria-live": "polite",
 			children: a(u ? u.succeeded ? "copy.done" : "copy.failed" : "copy")
 		})
 	});
 }
-function s({ text: e, label: n }) {
-	return t("div", {
+function s({ text: e, label: t }) {
+	return r("div", {
 		class: "admin-copy",
 		role: "group",
-		"aria-label": n,
-		children: [t("code", {
+		"aria-label": t,
+		children: [r("code", {
 			class: "grow",
 			children: e
-		}), t(o, {
+		}), r(o, {
 			text: e,
-			label: n
+			label: t
 		})]
 	});
 }

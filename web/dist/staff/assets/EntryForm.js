@@ -1,11 +1,11 @@
-import { $t as e, I as t } from "./shared.js";
-import { _ as n, n as r, o as i, s as a } from "./center.js";
+import { I as e, nn as t } from "./shared.js";
+import { M as n, S as r, _ as i, x as a } from "./words.js";
 import { a as o, o as s } from "./Link.js";
 import { f as c, t as l } from "./Fields.js";
 // src/admin/form/EntryForm.tsx
-function u(e) {
-	let i = o();
-	return t(() => i.find(e) && !i.find(e)?.base ? a(e) : n(e), `${e.section} ${e.name}`, r.value);
+function u(t) {
+	let a = o();
+	return e(() => a.find(t) && !a.find(t)?.base ? r(t) : n(t), `${t.section} ${t.name}`, i.value);
 }
 function d(e, t) {
 	let { outcome: n, entries: r = [] } = e.check.value ?? {}, i = e.find(t) ? r.findIndex((e) => s(e, t)) : -1, a = (e = []) => e.filter(({ edit: e }) => e === i);
@@ -14,26 +14,26 @@ function d(e, t) {
 		warnings: a(n?.warnings)
 	};
 }
-function f({ stored: t, only: n, ...r }) {
-	let a = o(), { section: s, name: u } = t, f = a.find(t), { base: p } = f ?? t, m = f ? f.values : p;
-	return m ? e(c.Provider, {
+function f({ stored: e, only: n, ...r }) {
+	let i = o(), { section: s, name: u } = e, f = i.find(e), { base: p } = f ?? e, m = f ? f.values : p;
+	return m ? t(c.Provider, {
 		value: {
 			section: s,
 			name: u,
 			isNew: !p,
-			...d(a, t),
+			...d(i, e),
 			...r
 		},
-		children: e("fieldset", {
+		children: t("fieldset", {
 			class: "admin-form",
-			disabled: a.applying.value !== "no",
-			children: e(l, {
-				schema: i(s),
+			disabled: i.applying.value !== "no",
+			children: t(l, {
+				schema: a(s),
 				path: [],
 				value: m,
 				base: p,
 				only: n,
-				onChange: (e) => a.put(t, e)
+				onChange: (t) => i.put(e, t)
 			})
 		})
 	}) : null;

@@ -1,16 +1,15 @@
-import { $ as e, $t as t, Cr as n, Dr as r, Er as i, F as a, Ft as o, I as s, Jt as c, R as l, Xt as u, Zn as d, br as f, bt as p, gr as m, lr as h, mt as g, nr as _, p as v, pt as y, sr as b, vr as x, wr as S, xr as C, xt as w, yr as T } from "./shared.js";
-import { A as E, C as D, D as O, F as k, I as A, J as j, L as M, M as N, N as P, O as ee, R as F, T as I, V as L, W as R, f as te, j as z, n as ne, p as re, w as B, x as V, z as ie } from "./center.js";
-import { a as ae, c as oe, d as se, f as ce, h as le, l as ue, m as de, o as et, p as tt, r as nt, s as H, t as U } from "./words.js";
-import { n as rt, r as it, t as at } from "./Fold.js";
-import { a as ot, t as st } from "./Link.js";
+import { $t as e, Ar as t, Cr as n, Ct as r, Dr as i, Er as a, F as o, I as s, Rt as c, Sr as l, V as u, Zt as d, _t as f, ar as p, er as m, fr as h, gt as g, kr as _, nn as v, nt as y, p as b, ur as x, wr as S, wt as C, xr as w, yr as T } from "./shared.js";
+import { $ as E, B as D, D as O, G as k, H as A, I as j, J as M, K as N, O as ee, Q as te, R as P, U as ne, X as F, Z as I, _ as re, a as ie, at as L, c as ae, d as oe, et as se, f as ce, h as le, l as ue, lt as R, m as de, nt as z, o as et, p as tt, q as B, r as nt, s as V, t as rt, z as H } from "./words.js";
+import { n as it, r as at, t as ot } from "./Fold.js";
+import { a as st, t as ct } from "./Link.js";
 // src/admin/form/context.ts
-var W = i({
+var U = _({
 	section: "",
 	isNew: !1,
 	errors: [],
 	warnings: []
 });
-function G(e, t, n) {
+function W(e, t, n) {
 	let r = t.join(".");
 	return e.filter(({ key: e = "" }) => {
 		let t = e === "password" && r === "password_hash" ? r : e.replaceAll("\"", "");
@@ -18,244 +17,244 @@ function G(e, t, n) {
 	});
 }
 // src/admin/form/Collections.tsx
-var K = (e, t) => e.includes(t) ? e.filter((e) => e !== t) : [...e, t];
-function q({ schema: e, base: t, onChange: n }, r) {
-	let i = B(e);
-	L(r, N(t ?? i)) ? n(t) : n(r.length === 0 && i === void 0 ? void 0 : r);
+var G = (e, t) => e.includes(t) ? e.filter((e) => e !== t) : [...e, t];
+function K({ schema: e, base: t, onChange: n }, r) {
+	let i = H(e);
+	z(r, B(t ?? i)) ? n(t) : n(r.length === 0 && i === void 0 ? void 0 : r);
 }
-function J({ checked: e, onToggle: n, children: r }) {
-	return t("label", {
+function q({ checked: e, onToggle: t, children: n }) {
+	return v("label", {
 		class: "admin-check",
-		children: [t("input", {
+		children: [v("input", {
 			type: "checkbox",
 			checked: e,
-			onChange: n
-		}), t("span", {
+			onChange: t
+		}), v("span", {
 			dir: "auto",
-			children: r
+			children: n
 		})]
 	});
 }
-function Y({ label: n, onRemove: r }) {
-	return t(e, {
+function J({ label: e, onRemove: t }) {
+	return v(y, {
 		bare: !0,
 		small: !0,
-		icon: y,
-		iconLabel: j("form.removeLabel", { label: n }),
+		icon: g,
+		iconLabel: R("form.removeLabel", { label: e }),
 		onClick: ({ currentTarget: e }) => {
-			let t = e.closest(".admin-field");
-			r(), requestAnimationFrame(() => {
-				document.activeElement === document.body && [...t?.querySelectorAll("input, button, select") ?? []].pop()?.focus();
+			let n = e.closest(".admin-field");
+			t(), requestAnimationFrame(() => {
+				document.activeElement === document.body && [...n?.querySelectorAll("input, button, select") ?? []].pop()?.focus();
 			});
 		}
 	});
 }
-function ct(e) {
-	let { schema: n, path: r, value: i } = e, a = N(i ?? B(n)).map((e) => String(e).trim().toLowerCase()), o = (e) => r[0] === "identify" && a.includes(e) ? ` (${a.indexOf(e) + 1})` : "";
-	return t("div", {
+function lt(e) {
+	let { schema: t, path: n, value: r } = e, i = B(r ?? H(t)).map((e) => String(e).trim().toLowerCase()), a = (e) => n[0] === "identify" && i.includes(e) ? ` (${i.indexOf(e) + 1})` : "";
+	return v("div", {
 		class: "admin-checks",
-		children: D(I(n)).map((n) => t(J, {
-			checked: a.includes(n),
-			onToggle: () => q(e, K(a, n)),
-			children: U(n) + o(n)
-		}, n))
+		children: P(D(t)).map((t) => v(q, {
+			checked: i.includes(t),
+			onToggle: () => K(e, G(i, t)),
+			children: rt(t) + a(t)
+		}, t))
 	});
 }
-function lt(e) {
-	let { schema: n, path: r, value: i, label: a } = e, o = N(i ?? B(n)), s = h(o), c = (e) => e.filter((e) => e !== ""), l = L(c(s.value), o) ? s.value : o, u = (t) => {
-		s.value = t, q(e, c(t));
+function ut(e) {
+	let { schema: t, path: n, value: r, label: i } = e, a = B(r ?? H(t)), o = h(a), s = (e) => e.filter((e) => e !== ""), c = z(s(o.value), a) ? o.value : a, l = (t) => {
+		o.value = t, K(e, s(t));
 	};
-	return t("div", {
+	return v("div", {
 		class: "admin-rows",
-		children: (l.at(-1) === "" ? l : [...l, ""]).map((e, i) => t("div", {
+		children: (c.at(-1) === "" ? c : [...c, ""]).map((e, r) => v("div", {
 			class: "row",
-			children: [t(Q, {
-				schema: I(n),
-				path: [...r, String(i + 1)],
+			children: [v(Q, {
+				schema: D(t),
+				path: [...n, String(r + 1)],
 				value: e,
 				base: void 0,
-				label: a,
+				label: i,
 				required: !1,
-				input: { "aria-label": j("form.item", {
-					label: a,
-					number: i + 1
+				input: { "aria-label": R("form.item", {
+					label: i,
+					number: r + 1
 				}) },
-				onChange: (e) => u(l.toSpliced(i, 1, e ?? ""))
-			}), e !== "" && t(Y, {
+				onChange: (e) => l(c.toSpliced(r, 1, e ?? ""))
+			}), e !== "" && v(J, {
 				label: String(e),
-				onRemove: () => u(l.toSpliced(i, 1))
+				onRemove: () => l(c.toSpliced(r, 1))
 			})]
-		}, i))
+		}, r))
 	});
 }
-function ut({ schema: n, path: r, value: i, base: a, label: s, onChange: c }) {
-	let l = I(n), u = l["x-kind"] === "table", d = h(""), f = d.value.trim(), p = (e, t) => {
-		let n = R(i, e, t);
-		c(A(n) && !L(a, {}) ? void 0 : n);
-	}, m = f !== "" && k(i, f) === void 0, g = () => {
-		m && (p(f, u ? {} : ""), d.value = "");
+function dt({ schema: e, path: t, value: n, base: r, label: i, onChange: a }) {
+	let o = D(e), s = o["x-kind"] === "table", l = h(""), u = l.value.trim(), d = (e, t) => {
+		let i = L(n, e, t);
+		a(I(i) && !z(r, {}) ? void 0 : i);
+	}, f = u !== "" && F(n, u) === void 0, p = () => {
+		f && (d(u, s ? {} : ""), l.value = "");
 	};
-	return t("div", {
+	return v("div", {
 		class: "admin-rows",
-		children: [Object.entries(P(i)).map(([e, n]) => {
+		children: [Object.entries(M(n)).map(([e, n]) => {
 			let i = {
-				schema: l,
-				path: [...r, e],
+				schema: o,
+				path: [...t, e],
 				value: n,
-				base: k(a, e)
+				base: F(r, e)
 			};
-			return u ? t(X, {
+			return s ? v(Y, {
 				title: e,
-				onRemove: () => p(e, void 0),
-				children: t($, {
+				onRemove: () => d(e, void 0),
+				children: v($, {
 					...i,
-					onChange: (t) => p(e, t)
+					onChange: (t) => d(e, t)
 				})
-			}, e) : t("div", {
+			}, e) : v("div", {
 				class: "row",
 				children: [
-					t("span", {
+					v("span", {
 						class: "map-key",
 						dir: "auto",
 						children: e
 					}),
-					t(Q, {
+					v(Q, {
 						...i,
 						label: e,
 						required: !0,
 						input: { "aria-label": e },
-						onChange: (t) => p(e, t ?? "")
+						onChange: (t) => d(e, t ?? "")
 					}),
-					t(Y, {
+					v(J, {
 						label: e,
-						onRemove: () => p(e, void 0)
+						onRemove: () => d(e, void 0)
 					})
 				]
 			}, e);
-		}), t("div", {
+		}), v("div", {
 			class: "row",
-			children: [t("input", {
+			children: [v("input", {
 				class: "field",
 				dir: "auto",
-				"aria-label": j("form.newName", { label: s }),
-				value: d.value,
-				onInput: ({ currentTarget: e }) => d.value = e.value,
-				onKeyDown: ({ key: e }) => e === "Enter" && g()
-			}), t(e, {
-				icon: o,
-				"aria-label": j("form.addTo", { label: s }),
-				onClick: g,
-				children: j("form.add")
+				"aria-label": R("form.newName", { label: i }),
+				value: l.value,
+				onInput: ({ currentTarget: e }) => l.value = e.value,
+				onKeyDown: ({ key: e }) => e === "Enter" && p()
+			}), v(y, {
+				icon: c,
+				"aria-label": R("form.addTo", { label: i }),
+				onClick: p,
+				children: R("form.add")
 			})]
 		})]
 	});
 }
-function dt(n) {
-	let { schema: r, path: i, value: a, base: s, label: c } = n, l = N(a), u = (e) => l.toSpliced(e - 1, 2, ...l.slice(e - 1, e + 1).reverse());
-	return t("div", {
+function en(e) {
+	let { schema: t, path: n, value: r, base: i, label: a } = e, o = B(r), s = (e) => o.toSpliced(e - 1, 2, ...o.slice(e - 1, e + 1).reverse());
+	return v("div", {
 		class: "admin-rows",
-		children: [l.map((e, a) => t(X, {
-			title: j("form.item", {
-				label: c,
-				number: a + 1
+		children: [o.map((r, c) => v(Y, {
+			title: R("form.item", {
+				label: a,
+				number: c + 1
 			}),
-			onRemove: () => q(n, l.toSpliced(a, 1)),
-			onMoveUp: a > 0 ? () => q(n, u(a)) : void 0,
-			children: t($, {
-				schema: I(r),
-				path: [...i, String(a + 1)],
-				value: e,
-				base: N(s)[a],
-				onChange: (e) => q(n, l.with(a, e))
+			onRemove: () => K(e, o.toSpliced(c, 1)),
+			onMoveUp: c > 0 ? () => K(e, s(c)) : void 0,
+			children: v($, {
+				schema: D(t),
+				path: [...n, String(c + 1)],
+				value: r,
+				base: B(i)[c],
+				onChange: (t) => K(e, o.with(c, t))
 			})
-		}, a)), l.length < (r.maxItems ?? 1e400) && t(e, {
-			icon: o,
-			"aria-label": j("form.addTo", { label: c }),
-			onClick: () => q(n, [...l, {}]),
-			children: j("form.add")
+		}, c)), o.length < (t.maxItems ?? 1e400) && v(y, {
+			icon: c,
+			"aria-label": R("form.addTo", { label: a }),
+			onClick: () => K(e, [...o, {}]),
+			children: R("form.add")
 		})]
 	});
 }
-function X({ title: n, onRemove: r, onMoveUp: i, children: a }) {
-	return t("div", {
+function Y({ title: e, onRemove: t, onMoveUp: n, children: r }) {
+	return v("div", {
 		class: "admin-item",
 		role: "group",
-		"aria-label": n,
-		children: [t("div", {
+		"aria-label": e,
+		children: [v("div", {
 			class: "row",
 			children: [
-				t("b", {
+				v("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: n
+					children: e
 				}),
-				i && t(e, {
+				n && v(y, {
 					bare: !0,
 					small: !0,
-					icon: c,
-					iconLabel: j("form.moveUp", { label: n }),
-					onClick: i
+					icon: d,
+					iconLabel: R("form.moveUp", { label: e }),
+					onClick: n
 				}),
-				t(Y, {
-					label: n,
-					onRemove: r
+				v(J, {
+					label: e,
+					onRemove: t
 				})
 			]
-		}), a]
+		}), r]
 	});
 }
-function en({ schema: e, path: n, value: r, label: i, input: a, onChange: o }) {
-	let s = ie(r) ? r : R({}, "", r), c = h([]), l = [...new Set([...c.value, ...Object.keys(s)])].filter(Boolean).sort(), u = (e, t) => {
-		let n = R(s, e, t || void 0);
-		o(Object.keys(n).some(Boolean) ? n : n[""]);
-	}, f = (e, r) => t("textarea", {
-		...r,
+function tn({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
+	let o = se(n) ? n : L({}, "", n), s = h([]), c = [...new Set([...s.value, ...Object.keys(o)])].filter(Boolean).sort(), l = (e, t) => {
+		let n = L(o, e, t || void 0);
+		a(Object.keys(n).some(Boolean) ? n : n[""]);
+	}, u = (e, n) => v("textarea", {
+		...n,
 		class: "field",
-		rows: n.at(-1) === "label" || n.at(-1) === "headline" ? 1 : 2,
+		rows: t.at(-1) === "label" || t.at(-1) === "headline" ? 1 : 2,
 		dir: "auto",
-		value: String(k(s, e) ?? ""),
+		value: String(F(o, e) ?? ""),
 		onInput: ({ currentTarget: t }) => {
-			c.value = l, u(e, t.value);
+			s.value = c, l(e, t.value);
 		}
 	});
-	return t("div", {
+	return v("div", {
 		class: "admin-rows",
 		children: [
-			f("", {
-				...a,
+			u("", {
+				...i,
 				placeholder: typeof e.default == "string" ? e.default : ""
 			}),
-			l.map((e) => t("div", {
+			c.map((e) => v("div", {
 				class: "row",
-				children: [t("span", {
+				children: [v("span", {
 					class: "map-key",
-					children: d(e)
-				}), f(e, {
+					children: m(e)
+				}), u(e, {
 					lang: e,
-					"aria-label": j("form.translation", {
-						label: i,
-						language: d(e)
+					"aria-label": R("form.translation", {
+						label: r,
+						language: m(e)
 					})
 				})]
 			}, e)),
-			t("select", {
+			v("select", {
 				class: "field fit quiet",
-				"aria-label": j("form.translateLabel", { label: i }),
+				"aria-label": R("form.translateLabel", { label: r }),
 				value: "",
-				onChange: ({ currentTarget: e }) => c.value = [...l, e.value],
-				children: [t("option", {
+				onChange: ({ currentTarget: e }) => s.value = [...c, e.value],
+				children: [v("option", {
 					value: "",
-					children: j("form.translate")
-				}), _.filter((e) => !l.includes(e)).map((e) => t("option", {
+					children: R("form.translate")
+				}), p.filter((e) => !c.includes(e)).map((e) => v("option", {
 					value: e,
-					children: d(e)
+					children: m(e)
 				}, e))]
 			})
 		]
 	});
 }
 // src/admin/form/week.ts
-var Z = [
+var X = [
 	"mon",
 	"tue",
 	"wed",
@@ -263,13 +262,13 @@ var Z = [
 	"fri",
 	"sat",
 	"sun"
-], tn = `(${Z.join("|")})`, nn = RegExp(`^${tn}(?:-${tn})? (\\d\\d:\\d\\d)?-(\\d\\d:\\d\\d)?$`);
-function rn(e) {
-	let t = Z.map(() => []);
+], nn = `(${X.join("|")})`, rn = RegExp(`^${nn}(?:-${nn})? (\\d\\d:\\d\\d)?-(\\d\\d:\\d\\d)?$`);
+function an(e) {
+	let t = X.map(() => []);
 	for (let n of e) {
-		let e = nn.exec(n.trim().toLowerCase().replace(/^24\/7$/, "mon-sun 00:00-24:00"));
+		let e = rn.exec(n.trim().toLowerCase().replace(/^24\/7$/, "mon-sun 00:00-24:00"));
 		if (!e) return;
-		let [, r = "", i = r, a = "", o = ""] = e, s = Z.indexOf(r), c = (Z.indexOf(i) - s + 7) % 7 + 1;
+		let [, r = "", i = r, a = "", o = ""] = e, s = X.indexOf(r), c = (X.indexOf(i) - s + 7) % 7 + 1;
 		for (let e = s; e < s + c; e += 1) t[e % 7]?.push({
 			from: a,
 			to: o === "24:00" ? "00:00" : o
@@ -277,267 +276,267 @@ function rn(e) {
 	}
 	return t;
 }
-function an(e) {
+function on(e) {
 	let t = e.map((e) => e.map(({ from: e, to: t }) => `${e}-${t === "00:00" ? "24:00" : t}`));
 	return t.flatMap((e, n) => {
 		let r = (n) => t[n]?.join() === e.join();
 		if (r(n - 1)) return [];
 		let i = n;
 		for (; r(i + 1);) i += 1;
-		return e.map((e) => `${Z[n]}${i > n ? `-${Z[i]}` : ""} ${e}`);
+		return e.map((e) => `${X[n]}${i > n ? `-${X[i]}` : ""} ${e}`);
 	});
 }
 // src/admin/form/Hours.tsx
-var on = {
+var sn = {
 	from: "09:00",
 	to: "17:00"
-}, sn = (e) => new Intl.DateTimeFormat(b.value, { weekday: "long" }).format(new Date(2024, 0, 1 + e));
-function cn(n) {
-	let r = rn(N(n.value).map(String)), i = m(() => r !== void 0, []);
-	if (!r || !i) return t(lt, { ...n });
-	let a = (e) => q(n, an(e));
-	return t("div", {
+}, cn = (e) => new Intl.DateTimeFormat(x.value, { weekday: "long" }).format(new Date(2024, 0, 1 + e));
+function ln(e) {
+	let t = an(B(e.value).map(String)), n = T(() => t !== void 0, []);
+	if (!t || !n) return v(ut, { ...e });
+	let r = (t) => K(e, on(t));
+	return v("div", {
 		class: "admin-week",
-		children: [r.map((e, n) => t(ln, {
-			name: sn(n),
+		children: [t.map((e, n) => v(un, {
+			name: cn(n),
 			ranges: e,
-			onChange: (e) => a(r.with(n, e))
-		}, n)), t("div", {
+			onChange: (e) => r(t.with(n, e))
+		}, n)), v("div", {
 			class: "row wrap",
-			children: [t(e, {
+			children: [v(y, {
 				small: !0,
-				icon: g,
-				onClick: () => a(r.map((e, t) => t < 5 ? r[0] ?? [] : e)),
-				children: j("hours.copy")
-			}), t(e, {
+				icon: f,
+				onClick: () => r(t.map((e, n) => n < 5 ? t[0] ?? [] : e)),
+				children: R("hours.copy")
+			}), v(y, {
 				small: !0,
-				onClick: () => a(r.map(() => [{
+				onClick: () => r(t.map(() => [{
 					from: "00:00",
 					to: "00:00"
 				}])),
-				children: j("hours.always")
+				children: R("hours.always")
 			})]
 		})]
 	});
 }
-function ln({ name: n, ranges: r, onChange: i }) {
-	let a = (e, a, o) => t("input", {
+function un({ name: e, ranges: t, onChange: n }) {
+	let r = (r, i, a) => v("input", {
 		type: "time",
 		class: "field fit",
-		"aria-label": j(`hours.${o}`, { day: a === 0 ? n : `${n} ${a + 1}` }),
-		value: e[o],
-		onInput: ({ currentTarget: t }) => i(r.with(a, {
-			...e,
-			[o]: t.value
+		"aria-label": R(`hours.${a}`, { day: i === 0 ? e : `${e} ${i + 1}` }),
+		value: r[a],
+		onInput: ({ currentTarget: e }) => n(t.with(i, {
+			...r,
+			[a]: e.value
 		}))
-	}), s = {
-		from: r.at(-1)?.to ?? "",
+	}), i = {
+		from: t.at(-1)?.to ?? "",
 		to: ""
 	};
-	return t("div", {
-		class: "day",
-		children: [t(J, {
-			checked: r.length > 0,
-			onToggle: () => i(r.length > 0 ? [] : [on]),
-			children: n
-		}), t("div", {
+	return v("div", {
+		class: "weekday",
+		children: [v(q, {
+			checked: t.length > 0,
+			onToggle: () => n(t.length > 0 ? [] : [sn]),
+			children: e
+		}), v("div", {
 			class: "admin-rows",
-			children: [r.length === 0 && t("span", {
+			children: [t.length === 0 && v("span", {
 				class: "soft closed",
-				children: j("hours.closed")
-			}), r.map((c, l) => t("div", {
+				children: R("hours.closed")
+			}), t.map((a, o) => v("div", {
 				class: "row wrap",
 				children: [
-					a(c, l, "from"),
+					r(a, o, "from"),
 					"–",
-					a(c, l, "to"),
-					l === 0 ? t(e, {
+					r(a, o, "to"),
+					o === 0 ? v(y, {
 						bare: !0,
 						small: !0,
-						icon: o,
-						iconLabel: j("hours.add", { day: n }),
-						onClick: () => i([...r, s])
-					}) : t(Y, {
-						label: `${n} ${l + 1}`,
-						onRemove: () => i(r.toSpliced(l, 1))
+						icon: c,
+						iconLabel: R("hours.add", { day: e }),
+						onClick: () => n([...t, i])
+					}) : v(J, {
+						label: `${e} ${o + 1}`,
+						onRemove: () => n(t.toSpliced(o, 1))
 					}),
-					c.to && c.to <= c.from && t("span", {
+					a.to && a.to <= a.from && v("span", {
 						class: "soft small-text",
-						children: j(c.to === "00:00" ? "hours.midnight" : "hours.nextDay")
+						children: R(a.to === "00:00" ? "hours.midnight" : "hours.nextDay")
 					})
 				]
-			}, l))]
+			}, o))]
 		})]
 	});
 }
-function un(n) {
-	let r = N(n.value).map(String), i = h(""), a = () => {
-		i.value && q(n, [...new Set([...r, i.value])].sort()), i.value = "";
+function dn(e) {
+	let t = B(e.value).map(String), n = h(""), r = () => {
+		n.value && K(e, [...new Set([...t, n.value])].sort()), n.value = "";
 	};
-	return t("div", {
+	return v("div", {
 		class: "admin-rows",
-		children: [t("ul", {
+		children: [v("ul", {
 			class: "admin-checks",
-			children: r.map((e) => t("li", {
+			children: t.map((n) => v("li", {
 				class: "chip",
-				children: [e, t(Y, {
-					label: e,
-					onRemove: () => q(n, r.toSpliced(r.indexOf(e), 1))
+				children: [n, v(J, {
+					label: n,
+					onRemove: () => K(e, t.toSpliced(t.indexOf(n), 1))
 				})]
-			}, e))
-		}), t("div", {
+			}, n))
+		}), v("div", {
 			class: "row",
-			children: [t("input", {
+			children: [v("input", {
 				type: "date",
 				class: "field fit",
-				"aria-label": j("hours.date"),
-				value: i.value,
-				onInput: ({ currentTarget: e }) => i.value = e.value,
-				onKeyDown: ({ key: e }) => e === "Enter" && a()
-			}), t(e, {
-				icon: o,
-				"aria-label": j("form.addTo", { label: n.label }),
-				onClick: a,
-				children: j("form.add")
+				"aria-label": R("hours.date"),
+				value: n.value,
+				onInput: ({ currentTarget: e }) => n.value = e.value,
+				onKeyDown: ({ key: e }) => e === "Enter" && r()
+			}), v(y, {
+				icon: c,
+				"aria-label": R("form.addTo", { label: e.label }),
+				onClick: r,
+				children: R("form.add")
 			})]
 		})]
 	});
 }
 // src/admin/parts/SearchField.tsx
-var dn = 200;
-function er({ label: e, onSearch: r }) {
-	let i = T(void 0);
-	return n(() => () => clearTimeout(i.current), []), t("input", {
+var er = 200;
+function tr({ label: e, onSearch: t }) {
+	let n = l(void 0);
+	return a(() => () => clearTimeout(n.current), []), v("input", {
 		type: "search",
 		class: "field",
 		dir: "auto",
 		"aria-label": e,
 		placeholder: e,
 		onInput: ({ currentTarget: { value: e } }) => {
-			clearTimeout(i.current), i.current = setTimeout(() => r(e.trim()), dn);
+			clearTimeout(n.current), n.current = setTimeout(() => t(e.trim()), er);
 		}
 	});
 }
 // src/admin/form/References.tsx
-var tr = 20, nr = [
+var nr = 20, rr = [
 	1,
 	2,
 	3,
 	4,
 	5
 ];
-function rr(e, n, r) {
-	let i = ot(), a = h(""), o = s(() => re(e, {
+function Z(e, t, n) {
+	let r = st(), a = h(""), o = s(() => ee(e, {
 		q: a.peek(),
-		limit: tr
-	}), e, `${ne} ${a}`), c = m(() => n, []), { entries: u = [], built_in: d = [], total: f = 0 } = o.data.value ?? {}, p = i.entries.value.filter((t) => t.section === e), g = (t, n) => ({
+		limit: nr
+	}), e, `${re} ${a}`), c = T(() => t, []), { entries: l = [], built_in: d = [], total: f = 0 } = o.data.value ?? {}, p = r.entries.value.filter((t) => t.section === e), m = (t, n) => ({
 		name: t,
 		label: nt({
 			section: e,
 			name: t,
 			values: n
 		})
-	}), _ = x(W), v = (t) => _.section === e && _.name === t, y = [
-		...d.map((e) => g(e)),
-		...u.map(({ name: e, values: t }) => g(e, t)),
-		...p.map(({ name: e, values: t }) => g(e, t))
-	].filter(({ name: e }) => !v(e) && !p.some((t) => t.name === e && !t.values)), b = new Map(y.map((e) => [e.name, e])), C = [...new Set([
+	}), g = w(U), _ = (t) => g.section === e && g.name === t, y = [
+		...d.map((e) => m(e)),
+		...l.map(({ name: e, values: t }) => m(e, t)),
+		...p.map(({ name: e, values: t }) => m(e, t))
+	].filter(({ name: e }) => !_(e) && !p.some((t) => t.name === e && !t.values)), b = new Map(y.map((e) => [e.name, e])), x = [...new Set([
 		...c,
 		...b.keys(),
-		...n
-	])].map((e) => b.get(e) ?? g(e)), w = (e) => C.some((t) => t !== e && t.label === e.label), T = C.map((e) => w(e) ? {
+		...t
+	])].map((e) => b.get(e) ?? m(e)), S = (e) => x.some((t) => t !== e && t.label === e.label), C = x.map((e) => S(e) ? {
 		...e,
 		label: `${e.label} (${e.name})`
-	} : e), E = o.data.value !== null && T.length === 0 && !a.value;
+	} : e), E = o.data.value !== null && C.length === 0 && !a.value;
 	return {
-		options: T,
-		search: t(S, { children: [
-			(f > tr || a.value) && t(S, { children: [t(er, {
-				label: j("reference.search", { label: r }),
+		options: C,
+		search: v(i, { children: [
+			(f > nr || a.value) && v(i, { children: [v(tr, {
+				label: R("reference.search", { label: n }),
 				onSearch: (e) => a.value = e
-			}), t("span", {
+			}), v("span", {
 				class: "soft small-text",
 				role: "status",
-				children: j("reference.found", {
-					shown: u.length,
+				children: R("reference.found", {
+					shown: l.length,
 					count: f
 				})
 			})] }),
-			E && t("p", {
+			E && v("p", {
 				class: "soft",
 				children: [
-					j("reference.none"),
+					R("reference.none"),
 					" ",
-					t(st, {
+					v(ct, {
 						to: { section: e },
-						children: se(e)
+						children: oe(e)
 					})
 				]
 			}),
-			t(l, { text: o.problem.value ? ae(o.problem.value.details) : "" })
+			v(u, { text: o.problem.value ? ie(o.problem.value.details) : "" })
 		] }),
 		isNone: E
 	};
 }
-function ir({ schema: e, value: n, label: r, required: i, input: a, onChange: o, noneLabel: s }) {
-	let { options: c, search: l, isNone: u } = rr(e["x-section"] ?? "", N(n).map(String), r);
-	return t("div", {
+function ir({ schema: e, value: t, label: n, required: r, input: i, onChange: a, noneLabel: o }) {
+	let { options: s, search: c, isNone: l } = Z(e["x-section"] ?? "", B(t).map(String), n);
+	return v("div", {
 		class: "admin-rows",
-		children: [t("select", {
-			...a,
+		children: [v("select", {
+			...i,
 			class: "field",
-			value: String(n ?? ""),
-			onChange: ({ currentTarget: e }) => o(e.value || void 0),
-			children: [t("option", {
+			value: String(t ?? ""),
+			onChange: ({ currentTarget: e }) => a(e.value || void 0),
+			children: [v("option", {
 				value: "",
-				children: s ?? j(i ? "form.choose" : "form.none")
-			}), c.map(({ name: e, label: n }) => t("option", {
+				children: o ?? R(r ? "form.choose" : "form.none")
+			}), s.map(({ name: e, label: t }) => v("option", {
 				value: e,
-				children: n
+				children: t
 			}, e))]
-		}), !(s && u) && l]
+		}), !(o && l) && c]
 	});
 }
 function ar(e) {
-	let { schema: n, value: r, label: i } = e, a = N(r ?? B(n)).map(String), { options: o, search: s } = rr(I(n)["x-section"] ?? "", a, i);
-	return t("div", {
+	let { schema: t, value: n, label: r } = e, i = B(n ?? H(t)).map(String), { options: a, search: o } = Z(D(t)["x-section"] ?? "", i, r);
+	return v("div", {
 		class: "admin-rows",
-		children: [s, t("div", {
+		children: [o, v("div", {
 			class: "admin-checks",
-			children: o.map(({ name: n, label: r }) => t(J, {
-				checked: a.includes(n),
-				onToggle: () => q(e, K(a, n)),
-				children: r
-			}, n))
+			children: a.map(({ name: t, label: n }) => v(q, {
+				checked: i.includes(t),
+				onToggle: () => K(e, G(i, t)),
+				children: n
+			}, t))
 		})]
 	});
 }
-function or({ value: e, base: n, label: r, onChange: i }) {
-	let { options: a, search: o } = rr("skill", Object.keys(P(e)), r), s = (t, r) => {
-		let a = R(e, t, r);
-		i(A(a) && !L(n, {}) ? void 0 : a);
+function or({ value: e, base: t, label: n, onChange: r }) {
+	let { options: i, search: a } = Z("skill", Object.keys(M(e)), n), o = (n, i) => {
+		let a = L(e, n, i);
+		r(I(a) && !z(t, {}) ? void 0 : a);
 	};
-	return t("div", {
+	return v("div", {
 		class: "admin-rows",
-		children: [o, a.map(({ name: n, label: r }) => {
-			let i = k(e, n);
-			return t("div", {
+		children: [a, i.map(({ name: t, label: n }) => {
+			let r = F(e, t);
+			return v("div", {
 				class: "row skill",
-				children: [t(J, {
-					checked: i !== void 0,
-					onToggle: () => s(n, i === void 0 ? 1 : void 0),
-					children: r
-				}), i !== void 0 && t("select", {
+				children: [v(q, {
+					checked: r !== void 0,
+					onToggle: () => o(t, r === void 0 ? 1 : void 0),
+					children: n
+				}), r !== void 0 && v("select", {
 					class: "field fit",
-					"aria-label": j("skill.levelOf", { skill: r }),
-					value: String(Number(i)),
-					onChange: ({ currentTarget: e }) => s(n, Number(e.value)),
-					children: nr.map((e) => t("option", {
+					"aria-label": R("skill.levelOf", { skill: n }),
+					value: String(Number(r)),
+					onChange: ({ currentTarget: e }) => o(t, Number(e.value)),
+					children: rr.map((e) => v("option", {
 						value: e,
-						children: j("skill.level", { level: e })
+						children: R("skill.level", { level: e })
 					}, e))
 				})]
-			}, n);
+			}, t);
 		})]
 	});
 }
@@ -553,12 +552,12 @@ var sr = [
 	"concluded",
 	"note"
 ];
-function cr({ schema: e, path: n, value: r, base: i, input: a, onChange: o }) {
-	let s = C(), c = e["x-kind"] === "integer", l = n[0] === "zone" ? Intl.supportedValuesOf("timeZone") : n[0] === "events" ? sr : [], u = {
+function cr({ schema: e, path: t, value: n, base: r, input: a, onChange: o }) {
+	let s = S(), c = e["x-kind"] === "integer", l = t[0] === "zone" ? Intl.supportedValuesOf("timeZone") : t[0] === "events" ? sr : [], u = {
 		...a,
 		class: `field ${c ? "short" : ""}`,
 		dir: "auto",
-		value: String(r ?? ""),
+		value: String(n ?? ""),
 		placeholder: String(e.default ?? ""),
 		onInput: ({ currentTarget: { value: e } }) => o(c && /^(0|-?[1-9]\d{0,14})$/.test(e) ? Number(e) : e || void 0)
 	};
@@ -566,240 +565,240 @@ function cr({ schema: e, path: n, value: r, base: i, input: a, onChange: o }) {
 		"prompt",
 		"signature",
 		"text"
-	].includes(n.at(-1) ?? "") || String(i).includes("\n") ? t("textarea", {
+	].includes(t.at(-1) ?? "") || String(r).includes("\n") ? v("textarea", {
 		rows: 4,
 		...u
-	}) : l.length === 0 ? t("input", {
+	}) : l.length === 0 ? v("input", {
 		autocomplete: "off",
 		...u
-	}) : t(S, { children: [t("input", {
+	}) : v(i, { children: [v("input", {
 		autocomplete: "off",
 		list: s,
 		...u
-	}), t("datalist", {
+	}), v("datalist", {
 		id: s,
-		children: l.map((e) => t("option", { value: e }, e))
+		children: l.map((e) => v("option", { value: e }, e))
 	})] });
 }
-function lr({ schema: e, value: n, base: r, input: i, onChange: a }) {
-	return e.default === void 0 ? t("select", {
-		...i,
+function lr({ schema: e, value: t, base: n, input: r, onChange: i }) {
+	return e.default === void 0 ? v("select", {
+		...r,
 		class: "field",
-		value: n === void 0 ? "" : String(z(n)),
-		onChange: ({ currentTarget: e }) => a(e.value ? z(e.value) : void 0),
+		value: t === void 0 ? "" : String(N(t)),
+		onChange: ({ currentTarget: e }) => i(e.value ? N(e.value) : void 0),
 		children: [
-			t("option", {
+			v("option", {
 				value: "",
-				children: j("form.default")
+				children: R("form.default")
 			}),
-			t("option", {
+			v("option", {
 				value: "true",
-				children: j("value.yes")
+				children: R("value.yes")
 			}),
-			t("option", {
+			v("option", {
 				value: "false",
-				children: j("value.no")
+				children: R("value.no")
 			})
 		]
-	}) : t("input", {
-		...i,
+	}) : v("input", {
+		...r,
 		type: "checkbox",
 		class: "toggle",
-		checked: z(n ?? e.default),
-		onChange: ({ currentTarget: { checked: t } }) => a(t === z(r ?? e.default) ? r : t)
+		checked: N(t ?? e.default),
+		onChange: ({ currentTarget: { checked: t } }) => i(t === N(n ?? e.default) ? n : t)
 	});
 }
-function ur({ schema: e, value: n, base: r, required: i, input: a, onChange: o }) {
-	let s = (t) => String(t ?? e.default ?? "").trim().toLowerCase();
-	return t("select", {
-		...a,
+function ur({ schema: e, value: t, base: n, required: r, input: i, onChange: a }) {
+	let o = (t) => String(t ?? e.default ?? "").trim().toLowerCase();
+	return v("select", {
+		...i,
 		class: "field",
-		value: s(n),
-		onChange: ({ currentTarget: { value: e } }) => o(e === s(r) ? r : e || void 0),
-		children: [e.default === void 0 && t("option", {
+		value: o(t),
+		onChange: ({ currentTarget: { value: e } }) => a(e === o(n) ? n : e || void 0),
+		children: [e.default === void 0 && v("option", {
 			value: "",
-			children: j(i ? "form.choose" : "form.default")
-		}), D(e).map((e) => t("option", {
+			children: R(r ? "form.choose" : "form.default")
+		}), P(e).map((e) => v("option", {
 			value: e,
-			children: U(e)
+			children: rt(e)
 		}, e))]
 	});
 }
-function dr({ schema: e, path: n, value: r, label: i, input: a, onChange: o }) {
-	let s = de(e["x-kind"]), c = tt(e.default, s), l = h(null), u = tt(r, s), d = /keep$|period$/.test(n.at(-1) ?? ""), { text: f, unit: p } = l.value && l.value.value === r ? l.value : {
-		text: String(u?.count ?? r ?? ""),
-		unit: (u ?? c)?.unit ?? s[d ? 0 : 2]
-	}, m = s.filter((e, t) => e === p || V.value || t < (d ? 2 : 4)), g = (e, t) => {
-		l.value = {
+function dr({ schema: e, path: t, value: n, label: r, input: i, onChange: a }) {
+	let o = de(e["x-kind"]), s = tt(e.default, o), c = h(null), l = tt(n, o), u = /keep$|period$/.test(t.at(-1) ?? ""), { text: d, unit: f } = c.value && c.value.value === n ? c.value : {
+		text: String(l?.count ?? n ?? ""),
+		unit: (l ?? s)?.unit ?? o[u ? 0 : 2]
+	}, p = o.filter((e, t) => e === f || j.value || t < (u ? 2 : 4)), m = (e, t) => {
+		c.value = {
 			text: e,
 			unit: t,
-			value: le(e, t, s)
-		}, o(l.value.value);
+			value: le(e, t, o)
+		}, a(c.value.value);
 	};
-	return t("div", {
+	return v("div", {
 		class: "row",
-		children: [t("input", {
-			...a,
+		children: [v("input", {
+			...i,
 			class: "field short",
 			inputMode: "decimal",
 			autocomplete: "off",
-			value: f,
-			placeholder: c?.unit === p ? String(c.count) : "",
-			onInput: ({ currentTarget: e }) => g(e.value, p)
-		}), t("select", {
+			value: d,
+			placeholder: s?.unit === f ? String(s.count) : "",
+			onInput: ({ currentTarget: e }) => m(e.value, f)
+		}), v("select", {
 			class: "field fit",
-			"aria-label": j("form.unit", { label: i }),
-			value: p.symbol,
-			onChange: ({ currentTarget: e }) => g(f, m[e.selectedIndex] ?? p),
-			children: m.map(({ symbol: e, name: n }) => t("option", {
+			"aria-label": R("form.unit", { label: r }),
+			value: f.symbol,
+			onChange: ({ currentTarget: e }) => m(d, p[e.selectedIndex] ?? f),
+			children: p.map(({ symbol: e, name: t }) => v("option", {
 				value: e,
-				children: et(n, 5).find(({ type: e }) => e === "unit")?.value
+				children: et(t, 5).find(({ type: e }) => e === "unit")?.value
 			}, e))
 		})]
 	});
 }
 function ei(e) {
-	let { schema: n, value: r, base: i, onChange: a } = e, [o = ""] = D(n.anyOf?.[1]), s = (e) => String(e).trim().toLowerCase() === o;
-	return t("div", {
+	let { schema: t, value: n, base: r, onChange: i } = e, [a = ""] = P(t.anyOf?.[1]), o = (e) => String(e).trim().toLowerCase() === a;
+	return v("div", {
 		class: "row wrap",
-		children: [t(dr, {
+		children: [v(dr, {
 			...e,
 			schema: {
-				...n.anyOf?.[0],
-				default: n.default
+				...t.anyOf?.[0],
+				default: t.default
 			},
-			value: s(r) ? void 0 : r
-		}), t("label", {
+			value: o(n) ? void 0 : n
+		}), v("label", {
 			class: "admin-check",
-			children: [t("input", {
+			children: [v("input", {
 				type: "checkbox",
-				checked: s(r),
-				onChange: ({ currentTarget: { checked: e } }) => a(e ? o : s(i) ? void 0 : i)
-			}), U(o)]
+				checked: o(n),
+				onChange: ({ currentTarget: { checked: e } }) => i(e ? a : o(r) ? void 0 : r)
+			}), rt(a)]
 		})]
 	});
 }
 // src/admin/form/Secrets.tsx
 var ti = () => `whsec_${btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))))}`;
-function ni({ schema: n, path: r, value: i, base: a, label: o, required: s, input: c, onChange: l }) {
-	let u = T(null), d = h(!1), m = h(!1);
-	if (f(() => {
-		d.value && u.current?.querySelector(".field")?.focus();
-	}, [d.value]), F(i) && !d.value) {
-		let n = String(i).replace(/^\(hidden[^)]*\)\s*/, "");
-		return t("div", {
+function ni({ schema: e, path: t, value: i, base: a, label: o, required: s, input: c, onChange: u }) {
+	let d = l(null), f = h(!1), p = h(!1);
+	if (n(() => {
+		f.value && d.current?.querySelector(".field")?.focus();
+	}, [f.value]), E(i) && !f.value) {
+		let e = String(i).replace(/^\(hidden[^)]*\)\s*/, "");
+		return v("div", {
 			class: "row",
 			children: [
-				t("input", {
+				v("input", {
 					...c,
 					class: "field stored",
 					readOnly: !0,
-					value: n ? `${n}/…` : j("secret.stored")
+					value: e ? `${e}/…` : R("secret.stored")
 				}),
-				t(e, {
-					"aria-label": j("secret.replaceLabel", { label: o }),
-					onClick: () => d.value = !0,
-					children: j("secret.replace")
+				v(y, {
+					"aria-label": R("secret.replaceLabel", { label: o }),
+					onClick: () => f.value = !0,
+					children: R("secret.replace")
 				}),
-				!s && t(e, {
+				!s && v(y, {
 					bare: !0,
-					"aria-label": j("form.removeLabel", { label: o }),
-					onClick: () => l(void 0),
-					children: j("form.remove")
+					"aria-label": R("form.removeLabel", { label: o }),
+					onClick: () => u(void 0),
+					children: R("form.remove")
 				})
 			]
 		});
 	}
-	let g = n.description ?? "", _ = /\bPEM\b|JSON key|\.p8/.test(g), v = _ || M(i) || [
+	let m = e.description ?? "", g = /\bPEM\b|JSON key|\.p8/.test(m), _ = g || te(i) || [
 		"url",
 		"smtp",
 		"upstream"
-	].includes(r.at(-1) ?? ""), y = {
+	].includes(t.at(-1) ?? ""), b = {
 		...c,
 		class: "field",
 		spellcheck: !1,
-		value: F(i) ? "" : String(i ?? ""),
-		placeholder: F(i) ? j("secret.unchanged") : "",
-		onInput: ({ currentTarget: e }) => l(e.value || (d.value ? a : void 0))
-	}, b = () => {
-		m.value = !0, l(ti());
+		value: E(i) ? "" : String(i ?? ""),
+		placeholder: E(i) ? R("secret.unchanged") : "",
+		onInput: ({ currentTarget: e }) => u(e.value || (f.value ? a : void 0))
+	}, x = () => {
+		p.value = !0, u(ti());
 	};
-	return t("div", {
+	return v("div", {
 		class: "row",
-		ref: u,
+		ref: d,
 		children: [
-			_ ? t("textarea", {
+			g ? v("textarea", {
 				rows: 3,
-				...y
-			}) : v || m.value ? t("input", {
+				...b
+			}) : _ || p.value ? v("input", {
 				autocomplete: "off",
-				...y
-			}) : t("input", {
+				...b
+			}) : v("input", {
 				type: "password",
 				autocomplete: "new-password",
-				...y
+				...b
 			}),
-			!v && t(e, {
+			!_ && v(y, {
 				bare: !0,
-				icon: m.value ? w : p,
-				iconLabel: j(m.value ? "secret.hide" : "secret.show"),
-				onClick: () => m.value = !m.value
+				icon: p.value ? C : r,
+				iconLabel: R(p.value ? "secret.hide" : "secret.show"),
+				onClick: () => p.value = !p.value
 			}),
-			g.includes("whsec_") && t(e, {
-				onClick: b,
-				children: j("secret.generate")
+			m.includes("whsec_") && v(y, {
+				onClick: x,
+				children: R("secret.generate")
 			})
 		]
 	});
 }
-function ri(n) {
-	let { schema: i, value: a, base: o, label: s, input: c, onChange: l } = n, u = N(a), d = N(o), f = u.length > 0 ? u : [""];
-	return t("div", {
+function ri(e) {
+	let { schema: n, value: r, base: i, label: a, input: o, onChange: s } = e, c = B(r), l = B(i), u = c.length > 0 ? c : [""];
+	return v("div", {
 		class: "admin-rows",
-		children: [f.map((e, t) => r(ni, {
-			...n,
-			key: f.length - t,
+		children: [u.map((r, c) => t(ni, {
+			...e,
+			key: u.length - c,
 			schema: {
-				...I(i),
-				description: i.description
+				...D(n),
+				description: n.description
 			},
-			value: e,
-			base: d[t - (f.length - d.length)],
-			required: n.required && f.length === 1,
-			label: t === 0 ? s : j("secret.previous", { label: s }),
-			input: t === 0 ? c : { "aria-label": j("secret.previous", { label: s }) },
+			value: r,
+			base: l[c - (u.length - l.length)],
+			required: e.required && u.length === 1,
+			label: c === 0 ? a : R("secret.previous", { label: a }),
+			input: c === 0 ? o : { "aria-label": R("secret.previous", { label: a }) },
 			onChange: (e) => {
-				let n = e === void 0 ? f.toSpliced(t, 1) : f.with(t, e);
-				l(n.length > 1 || Array.isArray(o) ? n : n[0]);
+				let t = e === void 0 ? u.toSpliced(c, 1) : u.with(c, e);
+				s(t.length > 1 || Array.isArray(i) ? t : t[0]);
 			}
-		})), d.length === 1 && u.length === 1 && t(e, {
+		})), l.length === 1 && c.length === 1 && v(y, {
 			small: !0,
-			onClick: () => l(["", ...d]),
-			children: j("secret.rotate")
+			onClick: () => s(["", ...l]),
+			children: R("secret.rotate")
 		})]
 	});
 }
-function ii({ value: n, onChange: r }) {
-	let i = ot(), { busy: o, error: s, run: c } = a(ae), u = n === void 0 ? "key.none" : F(n) ? "key.stored" : "key.new";
-	return t("div", {
+function ii({ value: e, onChange: t }) {
+	let n = st(), { busy: r, error: i, run: a } = o(ie), s = e === void 0 ? "key.none" : E(e) ? "key.stored" : "key.new";
+	return v("div", {
 		class: "admin-rows",
 		children: [
-			t("p", {
+			v("p", {
 				role: "status",
-				children: j(u)
+				children: R(s)
 			}),
-			t(e, {
-				disabled: o.value,
-				onClick: () => void c(async () => r(await i.generateKey())),
-				children: j("key.generate")
+			v(y, {
+				disabled: r.value,
+				onClick: () => void a(async () => t(await n.generateKey())),
+				children: R("key.generate")
 			}),
-			t(l, { text: s.value })
+			v(u, { text: i.value })
 		]
 	});
 }
 // src/admin/form/Control.tsx
 function ai(e, t) {
-	return t.at(-1) === "key_sha256" ? !1 : O(e) || ![
+	return t.at(-1) === "key_sha256" ? !1 : A(e) || ![
 		"list",
 		"map",
 		"named",
@@ -807,31 +806,31 @@ function ai(e, t) {
 	].includes(e["x-kind"] ?? "");
 }
 function Q(e) {
-	let { section: n, controls: r } = x(W), { schema: i, path: a } = e, o = r?.[a.join(".")];
-	if (o) return t(o, { ...e });
-	let s = `${n}.${a.join(".")}`;
-	if (s === "hours.open") return t(cn, { ...e });
-	if (s === "hours.closed") return t(un, { ...e });
-	if (s === "key.key_sha256") return t(ii, { ...e });
-	if (O(i)) return i["x-kind"] === "list" ? t(ri, { ...e }) : t(ni, { ...e });
-	switch (i["x-kind"]) {
-		case "boolean": return t(lr, { ...e });
-		case "choice": return t(ur, { ...e });
+	let { section: t, controls: n } = w(U), { schema: r, path: i } = e, a = n?.[i.join(".")];
+	if (a) return v(a, { ...e });
+	let o = `${t}.${i.join(".")}`;
+	if (o === "hours.open") return v(ln, { ...e });
+	if (o === "hours.closed") return v(dn, { ...e });
+	if (o === "key.key_sha256") return v(ii, { ...e });
+	if (A(r)) return r["x-kind"] === "list" ? v(ri, { ...e }) : v(ni, { ...e });
+	switch (r["x-kind"]) {
+		case "boolean": return v(lr, { ...e });
+		case "choice": return v(ur, { ...e });
 		case "duration":
-		case "size": return t(dr, { ...e });
-		case "either": return t(ei, { ...e });
-		case "localized": return t(en, { ...e });
-		case "reference": return t(ir, { ...e });
-		case "list": return t(oi, { ...e });
-		case "map": return a.at(-1) === "skills" ? t(or, { ...e }) : t(ut, { ...e });
-		case "named": return t(ut, { ...e });
-		case "tables": return t(dt, { ...e });
-		default: return t(cr, { ...e });
+		case "size": return v(dr, { ...e });
+		case "either": return v(ei, { ...e });
+		case "localized": return v(tn, { ...e });
+		case "reference": return v(ir, { ...e });
+		case "list": return v(oi, { ...e });
+		case "map": return i.at(-1) === "skills" ? v(or, { ...e }) : v(dt, { ...e });
+		case "named": return v(dt, { ...e });
+		case "tables": return v(en, { ...e });
+		default: return v(cr, { ...e });
 	}
 }
 function oi(e) {
-	let n = I(e.schema)["x-kind"];
-	return t(n === "reference" ? ar : n === "choice" ? ct : lt, { ...e });
+	let t = D(e.schema)["x-kind"];
+	return v(t === "reference" ? ar : t === "choice" ? lt : ut, { ...e });
 }
 // src/admin/form/layout.ts
 var si = "basics", ci = "advanced", li = 8, ui = 256;
@@ -862,152 +861,158 @@ function ea(e, t) {
 }
 // src/admin/form/Fields.tsx
 function ta(e, t) {
-	let { section: n, field: r = "" } = v.value;
-	return n === e && `${r}.`.startsWith(`${t.join(".")}.`) && v.value;
+	let { section: n, field: r = "" } = b.value;
+	return n === e && `${r}.`.startsWith(`${t.join(".")}.`) && b.value;
 }
-function $({ schema: e, path: n, value: r, base: i, only: a, onChange: o }) {
-	let { section: s, isNew: c, errors: l } = x(W), u = ee(e, r), d = ({ name: e }) => G(l, [...n, e], !0).length > 0, f = ({ name: t }) => t === "url" && E(e, r)?.title === "knowledge", p = (e) => a ? a.includes(e.name) : !(oe(s, [...n, e.name]) || f(e)) || d(e), m = (t, n) => {
-		let i = R(r, t, n);
-		o((E(e, i) === E(e, r) ? [] : u.filter((e) => e.ofVariant && e.name !== t)).reduce((e, t) => R(e, t.name, void 0), i));
-	}, h = ({ name: a, schema: o, required: s }, c, l) => t(aa, {
-		schema: a === e["x-tag"] ? na(o, E(e, r)) : o,
-		path: [...n, a],
-		value: k(r, a),
-		base: k(i, a),
-		required: s,
-		isAlone: l.length === 1,
-		onChange: (e) => m(a, e)
-	}, a), g = ({ name: e }) => !c && !L(k(r, e), k(i, e)), _ = ({ name: e, keys: r }) => {
-		let i = r.map((e) => ta(s, [...n, e.name])).find(Boolean), a = r.map((e) => ue(s, [...n, e.name])).filter((t) => t !== H(e)), o = i || r.find(d)?.name || r.some(g) || e === "appearance";
-		return t(at, {
-			title: H(e),
-			summary: a.join(" · "),
-			reveal: o,
-			children: t("div", {
+function $({ schema: e, path: t, value: n, base: r, only: i, onChange: a }) {
+	let { section: o, isNew: s, errors: c } = w(U), l = ne(e, n), u = ({ name: e }) => W(c, [...t, e], !0).length > 0, d = ({ name: t }) => t === "url" && k(e, n)?.title === "knowledge", f = (e) => i ? i.includes(e.name) : !(ae(o, [...t, e.name]) || d(e)) || u(e), p = (t, r) => {
+		let i = L(n, t, r);
+		a((k(e, i) === k(e, n) ? [] : l.filter((e) => e.ofVariant && e.name !== t)).reduce((e, t) => L(e, t.name, void 0), i));
+	}, m = ({ name: i, schema: a, required: o }, s, c) => v(oa, {
+		schema: i === e["x-tag"] ? na(a, k(e, n)) : a,
+		path: [...t, i],
+		value: F(n, i),
+		base: F(r, i),
+		required: o,
+		isAlone: c.length === 1,
+		onChange: (e) => p(i, e)
+	}, i), h = ({ name: e }) => !s && !z(F(n, e), F(r, e)), g = ({ name: e, keys: n }) => {
+		let r = n.map((e) => ta(o, [...t, e.name])).find(Boolean), i = n.map((e) => ue(o, [...t, e.name])).filter((t) => t !== V(e)), a = r || n.find(u)?.name || n.some(h) || e === "appearance";
+		return v(ot, {
+			title: V(e),
+			summary: i.join(" · "),
+			reveal: a,
+			children: v("div", {
 				class: "admin-fields",
-				children: r.map(h)
+				children: n.map(m)
 			})
 		}, `#${e}`);
-	}, v = di(e, u.filter(p));
-	return t("div", {
+	}, _ = di(e, l.filter(f));
+	return v("div", {
 		class: "admin-fields",
-		children: v.flatMap((e) => e.name === "basics" ? e.keys.map(h) : _(e))
+		children: _.flatMap((e) => e.name === "basics" ? e.keys.map(m) : g(e))
 	});
 }
 var na = (e, t) => ({
 	...e,
 	"x-description": t?.["x-description"]
 });
-function ra({ id: e, schema: n, path: r, hasFields: i }) {
-	let { section: a, name: o, errors: s, warnings: c } = x(W);
-	return t("div", {
-		id: e,
+function ra({ id: t, schema: n, path: r, hasFields: i }) {
+	let { section: a, name: o, errors: s, warnings: c } = w(U);
+	return v("div", {
+		id: t,
 		class: "admin-notes",
 		children: [
-			G([...s, ...c], r, !i).map((e) => t("p", {
-				class: s.includes(e) ? "error" : "warning",
-				children: [t(u, { size: "small" }), t(it, {
-					text: e.message,
+			W([...s, ...c], r, !i).map((t) => v("p", {
+				class: s.includes(t) ? "error" : "warning",
+				children: [v(e, { size: "small" }), v(at, {
+					text: t.message,
 					section: a,
 					name: o,
 					path: r
 				})]
-			}, e.message)),
-			t(rt, {
+			}, t.message)),
+			v(it, {
 				section: a,
 				path: r,
 				schema: n
 			}),
-			(n["x-level"] ?? 0) > te.value && t("p", { children: j("form.level", { level: n["x-level"] ?? 0 }) })
+			(n["x-level"] ?? 0) > O.value && v("p", { children: R("form.level", { level: n["x-level"] ?? 0 }) })
 		]
 	});
 }
-function ia(e) {
-	let t = T(null);
-	return n(() => {
+var ia;
+for (let e of [
+	"keydown",
+	"pointerdown",
+	"input"
+]) addEventListener(e, () => ia = b.peek(), !0);
+function aa(e) {
+	let t = l(null);
+	return a(() => {
 		let n = t.current;
-		e && n && !n.querySelector(".linked") && (n.scrollIntoView({ block: n.offsetHeight > innerHeight / 2 ? "start" : "center" }), (n.querySelector("input, select, textarea, button") ?? n).focus({ preventScroll: !0 }));
+		e && e !== ia && n && !n.querySelector(".linked") && (n.scrollIntoView({ block: n.offsetHeight > innerHeight / 2 ? "start" : "center" }), (n.querySelector("input, select, textarea, button") ?? n).focus({ preventScroll: !0 }));
 	}, [e]), t;
 }
-function aa({ isAlone: e, ...n }) {
-	let { section: r, isNew: i, errors: a, inherited: o } = x(W), s = k(o, n.path.join(".")), c = s === void 0 ? n : {
-		...n,
+function oa({ isAlone: e, ...t }) {
+	let { section: n, isNew: r, errors: i, inherited: a } = w(U), o = F(a, t.path.join(".")), s = o === void 0 ? t : {
+		...t,
 		schema: {
-			...n.schema,
-			default: s
+			...t.schema,
+			default: o
 		}
-	}, { schema: l, path: u, value: d, base: f, required: p, onChange: m } = c, h = C(), g = ta(r, u), _ = ia(g), v = ue(r, u), y = l["x-kind"], b = !L(d, f), S = y === "table" || y === "tables" || y === "named", w = G(a, u, !0).length > 0, T = t(ra, {
-		id: `${h}-notes`,
-		schema: l,
-		path: u,
-		hasFields: S
+	}, { schema: c, path: l, value: u, base: d, required: f, onChange: p } = s, m = S(), h = ta(n, l), g = aa(h), _ = ue(n, l), y = c["x-kind"], b = !z(u, d), x = y === "table" || y === "tables" || y === "named", C = W(i, l, !0).length > 0, T = v(ra, {
+		id: `${m}-notes`,
+		schema: c,
+		path: l,
+		hasFields: x
 	});
 	if (y === "table") {
-		let n = t($, {
-			...c,
-			onChange: (e) => m(A(e) && !L(f, {}) ? void 0 : e)
+		let t = v($, {
+			...s,
+			onChange: (e) => p(I(e) && !z(d, {}) ? void 0 : e)
 		});
-		return t("div", {
-			ref: _,
-			children: e ? n : t(at, {
-				title: v,
-				reveal: g || b || w,
-				children: [T, n]
+		return v("div", {
+			ref: g,
+			children: e ? t : v(ot, {
+				title: _,
+				reveal: h || b || C,
+				children: [T, t]
 			})
 		});
 	}
-	let E = ai(l, u), D = E ? "label" : "span", M = { "aria-describedby": `${h}-notes` }, N = E ? {} : {
+	let E = ai(c, l), D = E ? "label" : "span", O = { "aria-describedby": `${m}-notes` }, k = E ? {} : {
 		role: "group",
-		"aria-labelledby": `${h}-label`,
-		...M
-	}, P = b && !i && !S, ee = [
+		"aria-labelledby": `${m}-label`,
+		...O
+	}, M = b && !r && !x, N = [
 		"admin-field",
-		S && "wide",
-		P && "changed",
-		g && "linked"
+		x && "wide",
+		M && "changed",
+		h && "linked"
 	].filter(Boolean).join(" ");
-	return t("div", {
-		ref: _,
-		class: ee,
-		tabIndex: g ? -1 : void 0,
-		"data-key": u.join("."),
-		...N,
-		children: [t("div", {
-			class: e && v === H(l["x-group"] ?? "") && !V.value ? "unseen" : "name",
+	return v("div", {
+		ref: g,
+		class: N,
+		tabIndex: h ? -1 : void 0,
+		"data-key": l.join("."),
+		...k,
+		children: [v("div", {
+			class: e && _ === V(c["x-group"] ?? "") && !j.value ? "unseen" : "name",
 			children: [
-				t(D, {
-					id: `${h}-label`,
-					...E && { for: h },
-					children: v
+				v(D, {
+					id: `${m}-label`,
+					...E && { for: m },
+					children: _
 				}),
-				V.value && t("code", {
+				j.value && v("code", {
 					class: "soft",
-					children: u.at(-1)
+					children: l.at(-1)
 				}),
-				p && t("span", {
+				f && v("span", {
 					class: "soft small-text",
-					children: j("form.required")
+					children: R("form.required")
 				})
 			]
-		}), t("div", { children: [
-			t("div", {
+		}), v("div", { children: [
+			v("div", {
 				class: "control",
-				children: t(Q, {
-					...c,
-					label: v,
+				children: v(Q, {
+					...s,
+					label: _,
 					input: {
-						id: h,
-						...M,
-						"aria-invalid": w || void 0
+						id: m,
+						...O,
+						"aria-invalid": C || void 0
 					}
 				})
 			}),
-			P && t("p", {
+			M && v("p", {
 				class: "was",
-				children: O(l) && f !== void 0 ? j("form.wasSecret") : j("form.was", { value: ce(l, f) })
+				children: A(c) && d !== void 0 ? R("form.wasSecret") : R("form.was", { value: ce(c, d) })
 			}),
 			T
 		] })]
 	});
 }
-export { ir as a, X as c, K as d, W as f, ai as i, Y as l, ea as n, er as o, G as p, Q as r, J as s, $ as t, q as u };
+export { ir as a, Y as c, G as d, U as f, ai as i, J as l, ea as n, tr as o, W as p, Q as r, q as s, $ as t, K as u };

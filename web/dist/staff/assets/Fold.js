@@ -1,19 +1,18 @@
-import { $t as e, Cr as t, Lt as n, lr as r } from "./shared.js";
-import { C as i, J as a, Q as o, T as s, X as c, k as l, l as u, v as d, x as f } from "./center.js";
-import { t as p } from "./Link.js";
-import { d as m, l as h, t as g } from "./words.js";
+import { B as e, Bt as t, Er as n, fr as r, nn as i, z as a } from "./shared.js";
+import { B as o, I as s, N as c, R as l, W as u, d, dt as f, l as p, lt as m, t as h, ut as g, w as _ } from "./words.js";
+import { t as v } from "./Link.js";
 // src/admin/model/settings.ts
-var _ = (e, { section: t, path: n }) => l(s(e.properties?.[t] ?? {}), n);
-function v(e) {
-	return Object.keys(e.properties ?? {}).flatMap((t) => [[t], ...v(l(e, [t])).map((e) => [t, ...e])]);
+var y = (e, { section: t, path: n }) => u(o(e.properties?.[t] ?? {}), n);
+function b(e) {
+	return Object.keys(e.properties ?? {}).flatMap((t) => [[t], ...b(u(e, [t])).map((e) => [t, ...e])]);
 }
-var y = (e) => (e["x-order"] ?? []).flatMap((t) => v(_(e, {
+var x = (e) => (e["x-order"] ?? []).flatMap((t) => b(y(e, {
 	section: t,
 	path: []
 })).map((e) => ({
 	section: t,
 	path: e
-}))), b = [
+}))), S = [
 	[/ \(or (false to keep it so|the setting [\w.]+)\)|, unless every node has the setting .*/g, ""],
 	[/\. [^.]*(empty table|`holdfast |process setting `[\w.]+`)[^.]*\./g, "."],
 	[/: `\{ [^`]*\}`\./, "."],
@@ -26,118 +25,120 @@ var y = (e) => (e["x-order"] ?? []).flatMap((t) => v(_(e, {
 	[/\] table/g, "] entry"],
 	[/\bset (\w+) = true/g, "turn on `$1`"],
 	[/ (\w+) = true/g, " `$1`"],
+	[/(, such as|: write) \w+ = [[{].*|; `\{\}` for none/g, ""],
+	[/\b(who is|set to) not ready/g, "$1 unavailable"],
 	[/name of the table/g, "name of the entry"],
 	[/Without this table/g, "Without these settings"],
 	[/, which needs level \d,/g, ","]
-], x = /\b(service|queue|step|flow|agent|template|channel|such as|, not) $/;
-function S(e, t, n) {
-	let r = s(_(e, t));
-	if ([r, r.anyOf?.[1]].some((e) => i(e).includes(n))) return { choice: n };
-	let a = n.split("."), [o = "", ...c] = a;
+], C = /\b(service|queue|step|flow|agent|template|channel|such as|, not) $/;
+function w(e, t, n) {
+	let r = o(y(e, t));
+	if ([r, r.anyOf?.[1]].some((e) => l(e).includes(n))) return { choice: n };
+	let i = n.split("."), [a = "", ...s] = i;
 	return [
 		{
 			section: t.section,
-			path: [...t.path.slice(0, -1), ...a]
+			path: [...t.path.slice(0, -1), ...i]
 		},
 		{
 			section: t.section,
-			path: a
+			path: i
 		},
-		...c.length > 0 ? [{
-			section: o,
-			path: c
+		...s.length > 0 ? [{
+			section: a,
+			path: s
 		}] : [],
 		{
 			section: "service",
-			path: a
+			path: i
 		}
-	].find(({ section: t, path: n }) => Object.hasOwn(_(e, {
+	].find(({ section: t, path: n }) => Object.hasOwn(y(e, {
 		section: t,
 		path: n.slice(0, -1)
-	}).properties ?? {}, n.at(-1) ?? "")) ?? (n.includes("_") ? y(e).find(({ path: e }) => e.at(-1) === n) : void 0) ?? { code: n };
+	}).properties ?? {}, n.at(-1) ?? "")) ?? (n.includes("_") ? x(e).find(({ path: e }) => e.at(-1) === n) : void 0) ?? { code: n };
 }
-function C(e, t, n) {
-	let r = b.reduce((e, [t, n]) => e.replace(t, n), n).split(/(`[^`]*`|\[\w+\])/);
+function T(e, t, n) {
+	let r = S.reduce((e, [t, n]) => e.replace(t, n), n).split(/(`[^`]*`|\[\w+\])/);
 	return r.map((n, i) => {
 		if (i % 2 == 0) return n;
 		let a = n.slice(1, -1);
 		return n.startsWith("[") ? e["x-order"]?.includes(a) ? {
 			section: a,
 			path: []
-		} : n : x.test(r[i - 1] ?? "") ? { code: a } : S(e, t, a);
+		} : n : C.test(r[i - 1] ?? "") ? { code: a } : w(e, t, a);
 	});
 }
 // src/admin/parts/Prose.tsx
-var w = ({ section: e, path: t }, n = "") => ({
+var E = ({ section: e, path: t }, n = "") => ({
 	section: e,
 	...n && { name: n },
 	...t.length > 0 && { field: t.join(".") }
 });
-function T({ text: t, lang: n = "en", section: r = "", path: i = [], name: a, plain: o }) {
-	let s = t.replace(/\[([^\]]+)\]\([^)]+\)/g, "$1"), c = f.value ? s.split("`").map((e, t) => t % 2 == 1 ? { code: e } : e) : C(d.data.value ?? {}, {
+function D({ text: t, lang: n, section: r = "", path: o = [], name: l, plain: u }) {
+	let f = (n ? t : e(t)).replace(/\[([^\]]+)\]\([^)]+\)/g, "$1"), m = s.value ? f.split("`").map((e, t) => t % 2 == 1 ? { code: e } : e) : T(c.data.value ?? {}, {
 		section: r,
-		path: i
-	}, s);
-	return e("span", {
-		lang: n,
-		children: c.map((t) => {
-			if (typeof t == "string") return t;
-			if ("code" in t) return e("code", { children: t.code });
-			if ("choice" in t) return e("q", { children: g(t.choice) });
-			let n = t.path.length > 0 ? h(t.section, t.path) : m(t.section);
-			return o ? e("q", { children: n }) : e(p, {
-				to: w(t, t.section === r ? a : ""),
+		path: o
+	}, f);
+	return i("span", {
+		lang: n ?? a(t),
+		children: m.map((e) => {
+			if (typeof e == "string") return e;
+			if ("code" in e) return i("code", { children: e.code });
+			if ("choice" in e) return i("q", { children: h(e.choice) });
+			let t = e.path.length > 0 ? p(e.section, e.path) : d(e.section), n = e.section !== r && o.length > 0 && e.path.at(-1) === o.at(-1) ? `${d(e.section)} › ${t}` : t;
+			return u ? i("q", { children: n }) : i(v, {
+				to: E(e, e.section === r ? l : ""),
 				children: n
 			});
 		})
 	});
 }
-function E(e, t) {
-	let [n, r = e === "service_defaults" ? "service" : e] = t.filter((e) => !/^\d+$/.test(e)).reverse(), i = n === void 0 ? e : `${r}.${n}`, s = [u.value && `oneUnit:${n ?? e}`, i].map((e) => `help.${e}`).find((e) => Object.hasOwn(o, e));
-	return s ? a(s) : c.value[i] ?? c.value[`*.${n}`];
+function O(e, t) {
+	let [n, r = e === "service_defaults" ? "service" : e] = t.filter((e) => !/^\d+$/.test(e)).reverse(), i = n === void 0 ? e : `${r}.${n}`, a = [_.value && `oneUnit:${n ?? e}`, i].map((e) => `help.${e}`).find((e) => Object.hasOwn(f, e));
+	return a ? m(a) : g.value[i] ?? g.value[`*.${n}`];
 }
-function D({ section: t, path: n, schema: r }) {
-	let i = E(t, n), a = r["x-description"], o = i ? document.documentElement.lang : "en";
-	return e("p", {
+function k({ section: e, path: t, schema: n }) {
+	let r = O(e, t), a = n["x-description"], o = r ? document.documentElement.lang : "en";
+	return i("p", {
 		class: "soft",
 		children: [
-			e(T, {
+			i(D, {
 				plain: !0,
-				section: t,
-				path: n,
-				text: i ?? r.description ?? "",
+				section: e,
+				path: t,
+				text: r ?? n.description ?? "",
 				lang: o
 			}),
 			" ",
-			a && e(T, {
+			a && i(D, {
 				plain: !0,
-				section: t,
+				section: e,
 				text: a
 			})
 		]
 	});
 }
 // src/admin/parts/Fold.tsx
-function O({ title: i, summary: a, reveal: o, children: s }) {
+function A({ title: e, summary: a, reveal: o, children: s }) {
 	let c = r(!!o);
-	return t(() => {
+	return n(() => {
 		o && (c.value = !0);
-	}, [o]), e("div", {
+	}, [o]), i("div", {
 		class: a === void 0 ? "admin-fold" : "admin-fold group",
-		children: [e("button", {
+		children: [i("button", {
 			type: "button",
 			"aria-expanded": c.value,
 			onClick: () => c.value = !c.value,
 			children: [
-				e(n, { size: "small" }),
-				e("b", { children: i }),
-				a && !c.value && e("span", {
+				i(t, { size: "small" }),
+				i("b", { children: e }),
+				a && !c.value && i("span", {
 					class: "soft cut",
 					"aria-hidden": "true",
 					children: a
 				})
 			]
-		}), c.value && e("div", { children: s })]
+		}), c.value && i("div", { children: s })]
 	});
 }
-export { E as a, w as i, D as n, y as o, T as r, _ as s, O as t };
+export { O as a, E as i, k as n, x as o, D as r, y as s, A as t };

@@ -1,96 +1,96 @@
-import { $ as e, $t as t, Bn as n, D as r, F as i, I as a, L as o, Rn as s, et as c, fn as l, vn as u, yr as d } from "./shared.js";
+import { D as e, F as t, I as n, L as r, Sr as i, Un as a, Vn as o, hn as s, nn as c, nt as l, rt as u, xn as d } from "./shared.js";
 import { F as f, S as p, x as m } from "./channels.js";
-import { T as h } from "./talk.js";
+import { E as h } from "./talk.js";
 import { c as g, v as _ } from "./work.js";
 // src/desk/followUps/FollowUpSheet.tsx
 function v(e) {
-	return e.code === "follow_up_resolved" ? _("followUp.gone") : e.code === "session_open" ? _("followUp.session_open") : o(e);
+	return e.code === "follow_up_resolved" ? _("followUp.gone") : e.code === "session_open" ? _("followUp.session_open") : r(e);
 }
 function y({ via: e, obstacle: t }) {
 	return _(e === "template" ? "followUp.template" : t ? `followUp.${t}` : e === "email" ? "followUp.email" : "followUp.channel");
 }
-function b({ desk: e, entry: i, onClose: o }) {
-	let { session: s, head: c, service: d } = i, p = r(i.nick, i.session), m = a(() => u("GET /v1/follow-ups/{session}", { path: { session: s } }), s, e.followUps.count.value), { value: h } = m.problem, y = h ? void 0 : m.data.value?.reach, b = Object.entries({
-		...c.contact,
+function b({ desk: t, entry: r, onClose: i }) {
+	let { session: o, head: l, service: u } = r, p = e(r.nick, r.session), m = n(() => d("GET /v1/follow-ups/{session}", { path: { session: o } }), o, t.followUps.count.value), { value: h } = m.problem, y = h ? void 0 : m.data.value?.reach, b = Object.entries({
+		...l.contact,
 		...m.data.value?.data
 	});
-	return t("section", {
+	return c("section", {
 		class: "sheet wide preview-sheet follow-up",
 		"aria-label": _("sheet.title", { name: p }),
 		children: [
-			t("header", { children: [
-				t("h2", {
+			c("header", { children: [
+				c("h2", {
 					class: "cut",
 					dir: "auto",
 					children: p
 				}),
-				t(f, { channel: c.channel }),
-				t("span", {
+				c(f, { channel: l.channel }),
+				c("span", {
 					class: "soft cut grow",
-					children: l(d)
+					children: s(u)
 				}),
-				t("span", {
+				c("span", {
 					class: "soft",
-					children: _(`followUp.${i.reason}`)
+					children: _(`followUp.${r.reason}`)
 				})
 			] }),
-			b.length > 0 && t("dl", {
+			b.length > 0 && c("dl", {
 				class: "entered",
 				tabIndex: 0,
-				children: b.map(([e, r]) => t("div", { children: [t("dt", {
+				children: b.map(([e, t]) => c("div", { children: [c("dt", {
 					class: "soft",
-					children: n(e.replace(/^customer\./, ""))
-				}), t("dd", {
+					children: a(e.replace(/^customer\./, ""))
+				}), c("dd", {
 					dir: "auto",
-					children: r
+					children: t
 				})] }, e))
 			}),
-			t(g, { session: s }),
-			t(x, {
-				onClose: o,
-				desk: e,
-				session: s,
+			c(g, { session: o }),
+			c(x, {
+				onClose: i,
+				desk: t,
+				session: o,
 				reach: y,
 				status: h ? v(h.details) : ""
 			})
 		]
 	});
 }
-function x({ desk: n, session: r, reach: a, status: o, isReopening: l, onClose: f }) {
-	let { busy: g, error: b, run: x } = i(v), S = h(n.store, `session.${r}.follow-up`), C = d({
+function x({ desk: e, session: n, reach: r, status: a, isReopening: s, onClose: f }) {
+	let { busy: g, error: b, run: x } = t(v), S = h(e.store, `session.${n}.follow-up`), C = i({
 		body: "",
 		key: ""
 	}), w = () => {
-		S.value = "", l || n.followUps.remove(r);
-	}, T = (e) => {
-		e.preventDefault();
-		let t = new FormData(e.currentTarget), i = t.has("template") ? p(t) : { text: S.value.trim() };
+		S.value = "", s || e.followUps.remove(n);
+	}, T = (t) => {
+		t.preventDefault();
+		let r = new FormData(t.currentTarget), i = r.has("template") ? p(r) : { text: S.value.trim() };
 		C.current.body !== JSON.stringify(i) && (C.current = {
 			body: JSON.stringify(i),
-			key: s()
+			key: o()
 		});
 		let a = { "Idempotency-Key": C.current.key };
 		x(async () => {
-			let e = await u(l ? "POST /v1/records/{session}/reopen" : "POST /v1/follow-ups/{session}/reply", {
-				path: { session: r },
+			let t = await d(s ? "POST /v1/records/{session}/reopen" : "POST /v1/follow-ups/{session}/reply", {
+				path: { session: n },
 				header: a,
 				body: i
 			});
-			w(), n.showAssigned(e.session);
+			w(), e.showAssigned(t.session);
 		});
 	}, E = async () => {
-		await u("POST /v1/follow-ups/{session}/dismiss", { path: { session: r } }), w(), f();
-	}, D = !!a && a.via !== "none";
-	return t("form", {
+		await d("POST /v1/follow-ups/{session}/dismiss", { path: { session: n } }), w(), f();
+	}, D = !!r && r.via !== "none";
+	return c("form", {
 		class: "done",
 		onSubmit: T,
 		children: [
-			t("p", {
+			c("p", {
 				role: "status",
-				children: a ? y(a) : o
+				children: r ? y(r) : a
 			}),
-			a?.via === "template" && t(m, { templates: a.templates }),
-			D && a.via !== "template" && t(c, {
+			r?.via === "template" && c(m, { templates: r.templates }),
+			D && r.via !== "template" && c(u, {
 				label: _("followUp.text"),
 				lines: 3,
 				dir: "auto",
@@ -98,27 +98,27 @@ function x({ desk: n, session: r, reach: a, status: o, isReopening: l, onClose: 
 				value: S.value,
 				onInput: ({ currentTarget: e }) => S.value = e.value
 			}),
-			b.value && b.value !== o && t("p", {
+			b.value && b.value !== a && c("p", {
 				class: "trouble",
 				role: "alert",
 				children: b.value
 			}),
-			t("div", {
+			c("div", {
 				class: "row",
 				children: [
-					D && t(e, {
+					D && c(l, {
 						type: "submit",
 						primary: !0,
 						disabled: g.value,
 						children: _("followUp.send")
 					}),
-					a && !l && t(e, {
+					r && !s && c(l, {
 						disabled: g.value,
 						onClick: () => void x(E),
 						children: _("followUp.dismiss")
 					}),
-					t("span", { class: "grow" }),
-					t(e, {
+					c("span", { class: "grow" }),
+					c(l, {
 						onClick: f,
 						children: _("followUp.close")
 					})

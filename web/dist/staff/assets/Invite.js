@@ -1,6 +1,5 @@
-import { $ as e, $t as t, F as n, I as r, et as i, lr as a, wr as o, z as s } from "./shared.js";
-import { f as c, p as l, u } from "./center.js";
-import { a as d, r as f } from "./words.js";
+import { Dr as e, F as t, H as n, I as r, fr as i, nn as a, nt as o, rt as s } from "./shared.js";
+import { D as c, O as l, T as u, a as d, r as f } from "./words.js";
 import { i as p, n as m, r as h, t as g } from "./LinkResult.js";
 // src/admin/accounts/Invite.tsx
 var _ = [
@@ -8,50 +7,50 @@ var _ = [
 	"supervisor",
 	"admin"
 ], v = 3, y = "[A-Za-z0-9][\\w.'+#\\-]*@[A-Za-z0-9.\\-]+";
-function b({ primary: n = !1, values: r }) {
-	let i = a(!1);
-	return u.value || c.value < 4 ? null : t(o, { children: [t(e, {
-		small: n,
-		primary: n,
-		onClick: () => i.value = !0,
+function b({ primary: t = !1, values: n }) {
+	let r = i(!1);
+	return u.value || c.value < 4 ? null : a(e, { children: [a(o, {
+		small: t,
+		primary: t,
+		onClick: () => r.value = !0,
 		children: p("invite.title")
-	}), i.value && t(x, {
-		values: r,
-		onClose: () => i.value = !1
+	}), r.value && a(x, {
+		values: n,
+		onClose: () => r.value = !1
 	})] });
 }
-function x({ values: e, onClose: c }) {
-	let { busy: u, error: f, run: b } = n(d), x = a(null), w = a(""), T = r(() => Promise.all([S("unit"), S("queue")]), ""), [E = [], D = []] = T.data.value ?? [], O = async (t) => {
-		let n = (e) => String(t.get(e) ?? "").trim(), r = n("email").toLowerCase();
-		if (w.peek() !== r) {
-			if ((await l("agent", { q: r })).entries.some((e) => e.name === r)) {
+function x({ values: o, onClose: c }) {
+	let { busy: u, error: f, run: b } = t(d), x = i(null), w = i(""), T = r(() => Promise.all([S("unit"), S("queue")]), ""), [E = [], D = []] = T.data.value ?? [], O = async (e) => {
+		let t = (t) => String(e.get(t) ?? "").trim(), n = t("email").toLowerCase();
+		if (w.peek() !== n) {
+			if ((await l("agent", { q: n })).entries.some((e) => e.name === n)) {
 				f.value = p("invite.exists");
 				return;
 			}
-			let i = {
-				units: [n("unit") || (E[0]?.value ?? "")],
-				queues: t.getAll("queue").map(String)
-			}, a = _.slice(0, Number(n("role")) + 1);
-			await m(r, {
+			let r = {
+				units: [t("unit") || (E[0]?.value ?? "")],
+				queues: e.getAll("queue").map(String)
+			}, i = _.slice(0, Number(t("role")) + 1);
+			await m(n, {
 				capacity: v,
-				...i,
-				...e,
-				nick: n("nick"),
-				email: r,
-				roles: a
-			}), w.value = r;
+				...r,
+				...o,
+				nick: t("nick"),
+				email: n,
+				roles: i
+			}), w.value = n;
 		}
-		x.value = await h(r);
+		x.value = await h(n);
 	};
-	return t(s, {
+	return a(n, {
 		title: p("invite.title"),
 		action: x.value ? void 0 : p("invite.send"),
 		disabled: u.value || !T.data.value,
 		error: f.value,
 		onSubmit: (e) => void b(() => O(e)),
 		onClose: c,
-		children: x.value ? t(g, { link: x.value }) : t(o, { children: [
-			t(i, {
+		children: x.value ? a(g, { link: x.value }) : a(e, { children: [
+			a(s, {
 				label: p("invite.email"),
 				name: "email",
 				type: "email",
@@ -60,7 +59,7 @@ function x({ values: e, onClose: c }) {
 				autocomplete: "off",
 				required: !0
 			}),
-			t(i, {
+			a(s, {
 				label: p("invite.nick"),
 				hint: p("invite.nickHint"),
 				name: "nick",
@@ -68,7 +67,7 @@ function x({ values: e, onClose: c }) {
 				autocomplete: "off",
 				required: !0
 			}),
-			t(i, {
+			a(s, {
 				label: p("invite.role"),
 				name: "role",
 				choices: _.map((e, t) => ({
@@ -76,7 +75,7 @@ function x({ values: e, onClose: c }) {
 					label: p(`role.${e}`)
 				}))
 			}),
-			!e?.queues && t(C, {
+			!o?.queues && a(C, {
 				units: E,
 				queues: D
 			})
@@ -98,27 +97,27 @@ async function S(e) {
 		};
 	});
 }
-function C({ units: e, queues: n }) {
-	let r = a(""), s = n.filter(({ unit: t }) => t === (r.value || e[0]?.value));
-	return t(o, { children: [e.length > 1 && t(i, {
+function C({ units: t, queues: n }) {
+	let r = i(""), o = n.filter(({ unit: e }) => e === (r.value || t[0]?.value));
+	return a(e, { children: [t.length > 1 && a(s, {
 		label: p("invite.unit"),
 		name: "unit",
-		choices: e,
+		choices: t,
 		onChange: ({ currentTarget: e }) => r.value = e.value
-	}), s.length > 0 && t("fieldset", {
+	}), o.length > 0 && a("fieldset", {
 		class: "options",
-		children: [t("legend", { children: p("invite.queues") }), t("div", {
+		children: [a("legend", { children: p("invite.queues") }), a("div", {
 			class: "scrolls",
-			children: s.map(({ value: e, label: n }) => t("label", {
+			children: o.map(({ value: e, label: t }) => a("label", {
 				class: "option",
-				children: [t("input", {
+				children: [a("input", {
 					type: "checkbox",
 					name: "queue",
 					value: e,
-					defaultChecked: s.length === 1
-				}), t("span", {
+					defaultChecked: o.length === 1
+				}), a("span", {
 					dir: "auto",
-					children: n
+					children: t
 				})]
 			}, e))
 		})]

@@ -1,11 +1,11 @@
-import { $t as e, Er as t, In as n, Mn as r, Pn as i, Rn as a, f as o, fr as s, hr as c, jn as l, mr as u, p as d, pr as f, vn as p, vr as m, zn as h } from "./shared.js";
-import { B as g, E as _, G as v, H as y, L as b, N as x, P as S, R as C, U as w, V as T, k as E, m as D, n as O, o as k, r as A, s as j, t as M, u as N, z as P } from "./center.js";
+import { Fn as e, Hn as t, Ln as n, Pn as r, Vn as i, _r as a, f as o, gr as s, hr as c, kr as l, nn as u, p as d, vr as f, xn as p, xr as m, zn as h } from "./shared.js";
+import { $ as g, J as _, Q as v, S as y, T as b, V as x, W as S, Y as C, _ as w, et as T, g as E, it as D, k as O, nt as k, ot as A, rt as j, tt as M, v as N, x as P } from "./words.js";
 // src/admin/model/edits.ts
-var F = "password_hash", I = (e, t) => e.section === t.section && e.name === t.name, L = ({ base: e, values: t }) => t ? S(e ?? {}, t) : [];
+var F = "password_hash", I = (e, t) => e.section === t.section && e.name === t.name, L = ({ base: e, values: t }) => t ? C(e ?? {}, t) : [];
 function R({ key: e, message: t }, { section: n, base: r, values: i }) {
 	if (!e || n === "flow") return !1;
 	let a = (n === "agent" && e === "password" ? F : e).split(".");
-	return w(r, a) === void 0 ? t.startsWith("is missing") || !r && w(i, a.slice(0, 1)) === void 0 : !1;
+	return D(r, a) === void 0 ? t.startsWith("is missing") || !r && D(i, a.slice(0, 1)) === void 0 : !1;
 }
 function z(e) {
 	let { section: t, name: n, base: r, values: i } = e, a = n ? {
@@ -29,7 +29,7 @@ function z(e) {
 		};
 	}
 	for (let n of L(e)) {
-		let [e, r] = [y(n), w(i, n)];
+		let [e, r] = [j(n), D(i, n)];
 		r === void 0 ? o.unset = [...o.unset ?? [], e] : t === "agent" && e === "password_hash" ? o.password = String(r) : o.set = {
 			...o.set,
 			[e]: r
@@ -40,11 +40,11 @@ function z(e) {
 function B(e, t) {
 	return {
 		...e,
-		values: v(e.values, t, w(e.base, t))
+		values: A(e.values, t, D(e.base, t))
 	};
 }
 function V(e, t) {
-	let n = (e) => e !== void 0 && !P(e), r = t.findIndex((r, i) => n(w(e, t.slice(0, i + 1))));
+	let n = (e) => e !== void 0 && !T(e), r = t.findIndex((r, i) => n(D(e, t.slice(0, i + 1))));
 	return r < 0 ? t : t.slice(0, r + 1);
 }
 function H(e, t, n) {
@@ -54,62 +54,62 @@ function H(e, t, n) {
 		base: t.base
 	};
 	if (!e.values || e.base && !t.base || e.section === "flow") {
-		let i = !T(e.base, t.base) || n.length > 0;
+		let i = !k(e.base, t.base) || n.length > 0;
 		return {
 			...r,
 			conflicts: i ? [[]] : e.conflicts
 		};
 	}
-	let i = t.base ?? {}, a = new Map(e.conflicts.map((e) => [y(e), e]));
+	let i = t.base ?? {}, a = new Map(e.conflicts.map((e) => [j(e), e]));
 	for (let r of L(e)) {
 		let o = V(t.base, r), [s, c, l] = [
 			e.base,
 			t.base,
 			e.values
-		].map((e) => w(e, o));
-		!n.some((e) => g(e, y(o))) && T(s, c) || T(c, l) || a.set(y(o), o), i = v(i, o, l);
+		].map((e) => D(e, o));
+		!n.some((e) => M(e, j(o))) && k(s, c) || k(c, l) || a.set(j(o), o), i = A(i, o, l);
 	}
 	return {
 		...r,
-		values: x(i),
+		values: _(i),
 		conflicts: [...a.values()]
 	};
 }
 function U(e, t) {
-	let n = (e) => !C(e) && !b(e);
+	let n = (e) => !g(e) && !v(e);
 	return L(e).filter((r) => {
-		let i = w(e.values, r);
-		return y(r) === "password_hash" ? i !== void 0 : _(E(t, r), i, n);
+		let i = D(e.values, r);
+		return j(r) === "password_hash" ? i !== void 0 : x(S(t, r), i, n);
 	}).reduce(B, e);
 }
 // src/admin/model/draft.ts
-var W = 300, G = (e) => e instanceof r && e.status === 412, K = class {
+var W = 300, G = (t) => t instanceof e && t.status === 412, K = class {
 	constructor(e) {
-		this.entries = c([]), this.note = c(""), this.lostSecrets = c(!1), this.intervening = c(null), this.applying = c("no"), this.applyProblem = c(null), this.applied = c(null), this.generation = c(0), this.check = c(null), this.base = f(() => Math.min(...this.entries.value.map(({ version: e }) => e))), this.edits = f(() => this.entries.value.map(z)), this.input = f(() => JSON.stringify([
+		this.entries = f([]), this.note = f(""), this.lostSecrets = f(!1), this.intervening = f(null), this.applying = f("no"), this.applyProblem = f(null), this.applied = f(null), this.generation = f(0), this.check = f(null), this.base = s(() => Math.min(...this.entries.value.map(({ version: e }) => e))), this.edits = s(() => this.entries.value.map(z)), this.input = s(() => JSON.stringify([
 			this.base.value,
-			O.value,
+			w.value,
 			this.edits.value
-		])), this.isChecked = f(() => this.check.value?.input === this.input.value), this.hasConflicts = f(() => this.entries.value.some(({ conflicts: e }) => e.length > 0)), this.hasSecrets = f(() => this.entries.value.some((e) => U(e, k(e.section)) !== e)), this.showsMissing = c(!1), this.errors = f(() => {
+		])), this.isChecked = s(() => this.check.value?.input === this.input.value), this.hasConflicts = s(() => this.entries.value.some(({ conflicts: e }) => e.length > 0)), this.hasSecrets = s(() => this.entries.value.some((e) => U(e, P(e.section)) !== e)), this.showsMissing = f(!1), this.errors = s(() => {
 			let { outcome: e, entries: t = [] } = this.check.value ?? {};
 			return (e?.errors ?? []).filter((e) => {
 				let n = t[e.edit ?? -1];
-				return this.showsMissing.value || N.value || !n || !R(e, n);
+				return this.showsMissing.value || b.value || !n || !R(e, n);
 			});
-		}), this.newKeys = new Map(), this.isChecking = !1, this.isStopped = !1, this.store = new l("sessionStorage", `holdfast.admin.${e}.`);
+		}), this.newKeys = new Map(), this.isChecking = !1, this.isStopped = !1, this.store = new r("sessionStorage", `holdfast.admin.${e}.`);
 		let t = this.store.get("draft");
 		this.entries.value = t?.entries ?? [], this.note.value = t?.note ?? "", this.lostSecrets.value = t?.hadSecrets ?? !1;
 	}
 	start() {
-		let e = u(() => {
-			let e = this.entries.value.map((e) => U(e, k(e.section)));
-			A.value = e.some(({ section: e, base: t }) => e === "unit" && !t);
-			let t = this.lostSecrets.value && e.length > 0 || this.hasSecrets.value, n = e.filter(({ base: e, values: t }) => !T(e, t));
+		let e = a(() => {
+			let e = this.entries.value.map((e) => U(e, P(e.section)));
+			N.value = e.some(({ section: e, base: t }) => e === "unit" && !t);
+			let t = this.lostSecrets.value && e.length > 0 || this.hasSecrets.value, n = e.filter(({ base: e, values: t }) => !k(e, t));
 			this.store.set("draft", {
 				entries: n,
 				note: this.note.value,
 				hadSecrets: t
 			});
-		}), t = u(() => {
+		}), t = a(() => {
 			if (this.isChecked.value || this.applying.value !== "no" || !this.input.value) return;
 			let e = setTimeout(() => void this.validate(), W);
 			return () => clearTimeout(e);
@@ -148,7 +148,7 @@ var W = 300, G = (e) => e instanceof r && e.status === 412, K = class {
 		});
 	}
 	discard() {
-		s(() => {
+		c(() => {
 			this.setEntries([]), this.note.value = "", this.lostSecrets.value = !1;
 		});
 	}
@@ -159,13 +159,13 @@ var W = 300, G = (e) => e instanceof r && e.status === 412, K = class {
 	async apply() {
 		if (this.applying.peek() !== "no") return;
 		this.applying.value = "sending", this.applyProblem.value = null;
-		let e = {
+		let t = {
 			"If-Match": String(this.base.peek()),
-			"Idempotency-Key": a()
-		}, t = {
+			"Idempotency-Key": i()
+		}, r = {
 			edits: this.edits.peek(),
 			note: this.note.peek().trim() || void 0
-		}, n = this.entries.peek().flatMap(({ name: e, values: t }) => {
+		}, a = this.entries.peek().flatMap(({ name: e, values: t }) => {
 			let n = this.newKeys.get(String(t?.key_sha256));
 			return n ? [{
 				name: e,
@@ -173,20 +173,20 @@ var W = 300, G = (e) => e instanceof r && e.status === 412, K = class {
 			}] : [];
 		});
 		try {
-			let r = await i(() => p("POST /v1/admin/config/changes", {
-				header: e,
-				body: t,
-				timeoutMs: M
+			let e = await n(() => p("POST /v1/admin/config/changes", {
+				header: t,
+				body: r,
+				timeoutMs: E
 			}), () => this.applying.value = "retrying");
-			this.newKeys.clear(), s(() => {
+			this.newKeys.clear(), c(() => {
 				this.discard(), this.applied.value = {
-					outcome: r,
-					keys: n
-				}, this.generation.value += 1, D(r.version);
+					outcome: e,
+					keys: a
+				}, this.generation.value += 1, O(e.version);
 			});
-		} catch (e) {
-			if (!(e instanceof r)) throw e;
-			this.check.value = null, this.applyProblem.value = e;
+		} catch (t) {
+			if (!(t instanceof e)) throw t;
+			this.check.value = null, this.applyProblem.value = t;
 		} finally {
 			this.applying.value = "no";
 		}
@@ -194,12 +194,12 @@ var W = 300, G = (e) => e instanceof r && e.status === 412, K = class {
 	replace(e) {
 		if (this.applying.peek() !== "no") return;
 		let t = this.entries.peek(), n = t.some((t) => I(t, e));
-		s(() => {
+		c(() => {
 			this.setEntries(n ? t.map((t) => I(t, e) ? e : t) : [...t, e]), !n && !e.base && (this.showsMissing.value = !1), this.applied.value = null, this.applyProblem.value = null;
 		});
 	}
 	setEntries(e) {
-		let t = ({ base: e, values: t }, n) => !T(w(e, n), w(t, n));
+		let t = ({ base: e, values: t }, n) => !k(D(e, n), D(t, n));
 		this.entries.value = e.filter((e) => t(e, [])).map((e) => ({
 			...e,
 			conflicts: e.conflicts.filter((n) => t(e, n))
@@ -208,20 +208,20 @@ var W = 300, G = (e) => e instanceof r && e.status === 412, K = class {
 	async validate() {
 		if (this.isChecking) return;
 		this.isChecking = !0;
-		let e = () => !this.isStopped && this.entries.peek().length > 0 && !this.isChecked.peek();
-		for (let t = 0; e() && this.applying.peek() === "no"; t += 1) {
-			let [e, i] = [this.input.peek(), this.entries.peek()];
+		let n = () => !this.isStopped && this.entries.peek().length > 0 && !this.isChecked.peek();
+		for (let r = 0; n() && this.applying.peek() === "no"; r += 1) {
+			let [n, i] = [this.input.peek(), this.entries.peek()];
 			try {
-				let r = await this.dryRun();
-				r && this.entries.peek().length > 0 ? this.check.value = {
-					input: e,
+				let e = await this.dryRun();
+				e && this.entries.peek().length > 0 ? this.check.value = {
+					input: n,
 					entries: i,
-					outcome: r
-				} : await h(n(t));
+					outcome: e
+				} : await t(h(r));
 			} catch (a) {
-				let o = a instanceof r ? a : new r(0);
-				o.retryable ? await h(Math.max(o.retryAfterMs, n(t))) : this.check.value = {
-					input: e,
+				let o = a instanceof e ? a : new e(0);
+				o.retryable ? await t(Math.max(o.retryAfterMs, h(r))) : this.check.value = {
+					input: n,
 					entries: i,
 					problem: o
 				};
@@ -236,7 +236,7 @@ var W = 300, G = (e) => e instanceof r && e.status === 412, K = class {
 				query: { dry_run: !0 },
 				header: { "If-Match": String(e) },
 				body: { edits: this.edits.peek() },
-				timeoutMs: M
+				timeoutMs: E
 			});
 		} catch (t) {
 			if (!G(t)) throw t;
@@ -244,22 +244,22 @@ var W = 300, G = (e) => e instanceof r && e.status === 412, K = class {
 		}
 	}
 	async rebase({ version: e, changes: t, conflicts: n }, r) {
-		D(e);
-		let i = await Promise.all(this.entries.peek().map(j)), a = this.entries.peek().map((r) => {
+		O(e);
+		let i = await Promise.all(this.entries.peek().map(y)), a = this.entries.peek().map((r) => {
 			let a = i.find((e) => I(e, r)), o = [...n, ...t].filter((e) => e.secret && I(e, r)).map(({ key: e = "" }) => e);
 			return a ? H(r, {
 				...a,
 				version: Math.min(e, a.version)
 			}, o) : r;
 		});
-		s(() => {
+		c(() => {
 			e > r && (this.intervening.value = {
 				version: e,
 				changes: [...this.intervening.peek()?.changes ?? [], ...t]
 			}), this.setEntries(a);
 		});
 	}
-}, q = t(null);
+}, q = l(null);
 function J() {
 	let e = m(q);
 	if (!e) throw Error("useDraft needs a DraftContext");
@@ -273,14 +273,14 @@ function Y(e) {
 		...e
 	}, { step: !0 });
 }
-function X({ to: t, children: n, ...r }) {
-	return e("a", {
-		...r,
-		href: typeof t == "string" ? t : `?${new URLSearchParams(t)}`,
-		onClick: (e) => {
-			typeof t == "string" || e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), Y(t));
+function X({ to: e, children: t, ...n }) {
+	return u("a", {
+		...n,
+		href: typeof e == "string" ? e : `?${new URLSearchParams(e)}`,
+		onClick: (t) => {
+			typeof e == "string" || t.ctrlKey || t.metaKey || t.shiftKey || (t.preventDefault(), Y(e));
 		},
-		children: n
+		children: t
 	});
 }
 export { J as a, z as c, q as i, Y as n, I as o, K as r, L as s, X as t };

@@ -1,6 +1,6 @@
-import { $t as e, En as t, Ln as n, Rn as r, ar as i, sr as a, vn as o, wr as s, x as c } from "./shared.js";
+import { Bn as e, Dr as t, Vn as n, cr as r, kn as i, nn as a, ur as o, x as s, xn as c } from "./shared.js";
 import { n as l } from "./Copy.js";
-import { h as u, m as d, p as f, t as p } from "./center.js";
+import { A as u, O as d, g as f, k as p } from "./words.js";
 // src/admin/accounts/i18n.ts
 var m = {
 	"invite.title": "Invite a colleague",
@@ -74,60 +74,60 @@ var m = {
 	"factor.reset": "Zurücksetzen",
 	"factor.resetTitle": "Zweistufige Anmeldung zurücksetzen",
 	"factor.resetExplain": "Dies entfernt die App und die Wiederherstellungscodes von {name} und meldet alle Geräte ab. Vergewissern Sie sich, dass die Bitte wirklich von dieser Person kommt."
-}, g = i(m, { de: async () => ({ default: h }) }), _ = ({ hostname: e }) => /^(.*\.)?localhost$|^127\.|^\[::1]$/.test(e), v = (e) => o("POST /v1/admin/agents/{agent}/link", {
-	path: { agent: e },
+}, g = r(m, { de: async () => ({ default: h }) }), _ = ({ hostname: e }) => /^(.*\.)?localhost$|^127\.|^\[::1]$/.test(e), v = (t) => c("POST /v1/admin/agents/{agent}/link", {
+	path: { agent: t },
 	body: {
-		staff_url: n.href,
-		language: c()
+		staff_url: e.href,
+		language: s()
 	},
-	timeoutMs: p
+	timeoutMs: f
 });
-async function y(e, i) {
-	let { version: a, entries: o } = await f("accounts"), s = [{
+async function y(t, r) {
+	let { version: a, entries: o } = await d("accounts"), s = [{
 		section: "agent",
-		name: e,
+		name: t,
 		create: !0,
 		set: {
-			...i,
+			...r,
 			temporary_password: !0
 		},
-		password: r() + r()
+		password: n() + n()
 	}];
-	!_(n) && !o[0]?.values?.staff_url && s.push({
+	!_(e) && !o[0]?.values?.staff_url && s.push({
 		section: "accounts",
-		set: { staff_url: n.href }
+		set: { staff_url: e.href }
 	});
 	let c = {
 		"If-Match": String(a),
-		"Idempotency-Key": r()
-	}, l = await u(t("POST /v1/admin/config/changes", {
+		"Idempotency-Key": n()
+	}, l = await u(i("POST /v1/admin/config/changes", {
 		header: c,
 		body: { edits: s },
-		timeoutMs: p
+		timeoutMs: f
 	}));
-	d(l.version);
+	p(l.version);
 }
 // src/admin/accounts/LinkResult.tsx
-function b({ link: { agent: t, url: n, expires_at: r, emailed_to: i, email_error: o } }) {
-	let c = new Date(r).toLocaleString(a.value, {
+function b({ link: { agent: e, url: n, expires_at: r, emailed_to: i, email_error: s } }) {
+	let c = new Date(r).toLocaleString(o.value, {
 		dateStyle: "medium",
 		timeStyle: "short"
 	});
-	return e(s, { children: [
-		e("p", {
+	return a(t, { children: [
+		a("p", {
 			role: "status",
-			children: i ? g("link.sent", { name: i }) : g("link.copy", { name: t })
+			children: i ? g("link.sent", { name: i }) : g("link.copy", { name: e })
 		}),
-		o && e("p", {
+		s && a("p", {
 			class: "error-line",
-			children: g("link.failed", { error: o })
+			children: g("link.failed", { error: s })
 		}),
-		e(l, {
+		a(l, {
 			text: n,
 			label: g("link.label")
 		}),
-		_(new URL(n)) && e("p", { children: g("link.local") }),
-		e("p", {
+		_(new URL(n)) && a("p", { children: g("link.local") }),
+		a("p", {
 			class: "soft",
 			children: g("link.expires", { time: c })
 		})

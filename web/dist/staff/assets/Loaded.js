@@ -1,16 +1,15 @@
-import { J as e } from "./center.js";
-import { a as t } from "./words.js";
+import { a as e, lt as t } from "./words.js";
 import { t as n } from "./Notice.js";
-import { $t as r } from "./shared.js";
+import { nn as r } from "./shared.js";
 // src/admin/parts/Loaded.tsx
 function i({ resource: i, children: a }) {
 	let [o, s] = [i.data.value, i.problem.value];
 	return s ? r(n, {
 		kind: "error",
-		children: t(s.details)
+		children: e(s.details)
 	}) : o === null ? r("p", {
 		class: "soft",
-		children: e("loading")
+		children: t("loading")
 	}) : a(o);
 }
 export { i as t };

@@ -1,10 +1,10 @@
-import { $t as e, Xt as t } from "./shared.js";
+import { $t as e, nn as t } from "./shared.js";
 // src/admin/parts/Notice.tsx
 function n({ kind: n = "info", children: r }) {
-	return e("div", {
+	return t("div", {
 		class: `admin-notice ${n}`,
 		role: n === "error" ? "alert" : void 0,
-		children: [n !== "info" && e(t, {}), e("div", {
+		children: [n !== "info" && t(e, {}), t("div", {
 			class: "grow",
 			children: r
 		})]

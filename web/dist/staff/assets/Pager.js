@@ -1,6 +1,6 @@
-import { $ as e, $t as t, ar as n, ir as r } from "./shared.js";
+import { cr as e, nn as t, nt as n, sr as r } from "./shared.js";
 // src/desk/inbox/i18n.ts
-var i = n({
+var i = e({
 	views: "Views",
 	"view.mine": "Mine",
 	"view.waiting": "Waiting",
@@ -101,7 +101,7 @@ var i = n({
 		one: "{count} contact",
 		other: "{count} contacts"
 	},
-	"contacts.paged": "There are too many contacts to sort by name. Search to find a person.",
+	"contacts.paged": "This list is unsorted, because there are too many contacts. Search to find a person.",
 	"contacts.first": "The first {count} matches. Type more to narrow them.",
 	"contacts.none": "No contacts match.",
 	"contacts.empty": "No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.",
@@ -112,8 +112,8 @@ async function o(e, t, n) {
 	for (let e = 1; e < a && r.cursor && !n(r); e += 1) r = await t(r.cursor);
 	return r;
 }
-function s({ cursors: n, next: r }) {
-	let { value: a } = n;
+function s({ cursors: e, next: r }) {
+	let { value: a } = e;
 	return t("nav", {
 		class: "row list-pager",
 		"aria-label": i("pages"),
@@ -123,16 +123,16 @@ function s({ cursors: n, next: r }) {
 				class: "soft grow",
 				children: i("page", { number: a.length + 1 })
 			}),
-			t(e, {
+			t(n, {
 				small: !0,
 				"aria-disabled": a.length === 0,
-				onClick: () => n.value = a.slice(0, -1),
+				onClick: () => e.value = a.slice(0, -1),
 				children: i("previous")
 			}),
-			t(e, {
+			t(n, {
 				small: !0,
 				"aria-disabled": !r,
-				onClick: () => n.value = r ? [...a, r] : a,
+				onClick: () => e.value = r ? [...a, r] : a,
 				children: i("next")
 			})
 		]

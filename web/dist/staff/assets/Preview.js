@@ -1,11 +1,11 @@
-import { $t as e, Bn as t, Cr as n, R as r, ar as i, br as a, i as o, ir as s, lr as c, n as l, ot as u, r as d, sr as f, t as p, wr as m, yr as h } from "./shared.js";
-import { M as g, N as _, U as v, a as y, g as b, i as x, j as S, z as C } from "./center.js";
+import { Cr as e, Dr as t, Er as n, Sr as r, Un as i, V as a, cr as o, fr as s, i as c, lt as l, n as u, nn as d, r as f, sr as p, t as m, ur as h } from "./shared.js";
+import { J as g, K as _, b as v, et as y, it as b, j as x, q as S, y as C } from "./words.js";
 import { a as w, t as T } from "./Link.js";
 import { n as E } from "./Copy.js";
 import { t as D } from "./Notice.js";
 import { l as O, s as k } from "./Fields.js";
 // src/admin/service/i18n.ts
-var A = i({
+var A = o({
 	snippet: "Widget snippet",
 	"snippet.explain": "Paste this line into each page that should offer the chat.",
 	"snippet.open": "Try it in a new tab",
@@ -31,7 +31,7 @@ var A = i({
 	"hours.new": "New opening hours",
 	"hours.edit": "Edit these hours",
 	"hours.shared": "Changes apply to every service and flow that uses these hours."
-}, { de: () => s(() => import("./service-de.js"), [], import.meta.url) }), j = 16384, [M, N] = [240, 72], P = (e) => new Promise((t, n) => {
+}, { de: () => p(() => import("./service-de.js"), [], import.meta.url) }), j = 16384, [M, N] = [240, 72], P = (e) => new Promise((t, n) => {
 	let r = new FileReader();
 	r.onload = () => t(String(r.result)), r.onerror = () => n(r.error), r.readAsDataURL(e);
 });
@@ -52,63 +52,63 @@ async function F(e) {
 }
 // src/admin/service/Appearance.tsx
 var I = "#0b5f74", L = {
-	"appearance.logo": function({ value: t, label: n, input: i, onChange: a }) {
-		let o = c(""), s = h(a);
-		s.current = a;
-		let l = ({ currentTarget: e }) => {
+	"appearance.logo": function({ value: e, label: n, input: i, onChange: o }) {
+		let c = s(""), l = r(o);
+		l.current = o;
+		let u = ({ currentTarget: e }) => {
 			let t = e.files?.[0];
-			e.value = "", o.value = t && t.size > 5e6 ? A("logo.tooLarge") : "", t && !o.value && F(t).then((e) => s.current(e), () => o.value = A("logo.invalid"));
-		}, u = String(t ?? "");
-		return e(m, { children: [e("div", {
+			e.value = "", c.value = t && t.size > 5e6 ? A("logo.tooLarge") : "", t && !c.value && F(t).then((e) => l.current(e), () => c.value = A("logo.invalid"));
+		}, f = String(e ?? "");
+		return d(t, { children: [d("div", {
 			class: "row wrap service-logo",
 			children: [
-				u.startsWith("data:") ? e("img", {
-					src: u,
+				f.startsWith("data:") ? d("img", {
+					src: f,
 					alt: A("logo.current")
-				}) : u && e("span", {
+				}) : f && d("span", {
 					class: "cut",
-					children: u
+					children: f
 				}),
-				e("span", {
+				d("span", {
 					class: "button",
-					children: [A(u ? "logo.replace" : "logo.choose"), e("input", {
+					children: [A(f ? "logo.replace" : "logo.choose"), d("input", {
 						...i,
 						type: "file",
 						accept: "image/*",
-						onChange: l
+						onChange: u
 					})]
 				}),
-				u && e(O, {
+				f && d(O, {
 					label: n,
-					onRemove: () => a(void 0)
+					onRemove: () => o(void 0)
 				})
 			]
-		}), e(r, { text: o.value })] });
+		}), d(a, { text: c.value })] });
 	},
-	"appearance.accent": function({ value: t, input: n, onChange: r }) {
-		let i = l(String(t)), a = ({ currentTarget: e }) => r(e.value.trim().replace(/^[\da-f]{6}$/i, "#$&") || void 0);
-		return e("div", {
+	"appearance.accent": function({ value: e, input: t, onChange: n }) {
+		let r = u(String(e)), i = ({ currentTarget: e }) => n(e.value.trim().replace(/^[\da-f]{6}$/i, "#$&") || void 0);
+		return d("div", {
 			class: "row",
-			children: [e("input", {
+			children: [d("input", {
 				type: "color",
 				class: "field service-color",
 				"aria-label": A("color.pick"),
-				value: i ? o(i) : I,
-				onInput: a
-			}), e("input", {
-				...n,
+				value: r ? c(r) : I,
+				onInput: i
+			}), d("input", {
+				...t,
 				class: "field short",
 				autocomplete: "off",
 				placeholder: I,
-				value: String(t ?? ""),
-				onInput: a
+				value: String(e ?? ""),
+				onInput: i
 			})]
 		});
 	}
 };
 // src/admin/service/shown.ts
 function R(e, t) {
-	if (!C(e)) return String(e ?? "");
+	if (!y(e)) return String(e ?? "");
 	let n = [
 		t.toLowerCase(),
 		t.slice(0, 2),
@@ -123,71 +123,71 @@ function z({ name: e = "", label: t = e, kind: n = "text", required: r, choices:
 		name: String(e),
 		label: R(t, a),
 		kind: String(n).toLowerCase(),
-		required: S(r),
-		choices: g(i).map(String)
+		required: _(r),
+		choices: S(i).map(String)
 	};
 }
-function B(e, n, r) {
-	let i = (e) => R(e, r) || null, { logo: a, accent: o, headline: s } = _(n.appearance);
+function B(e, t, n) {
+	let r = (e) => R(e, n) || null, { logo: a, accent: o, headline: s } = g(t.appearance);
 	return {
 		service: e,
-		title: t(e, i(n.title) ?? e),
+		title: i(e, r(t.title) ?? e),
 		appearance: {
-			logo: i(a),
-			accent: i(o),
-			headline: i(s)
+			logo: r(a),
+			accent: r(o),
+			headline: r(s)
 		},
-		fields: g(n.fields).map((e) => z(_(e), r)),
-		greeting: i(n.greeting)?.replace(/\{[{%].*?[%}]\}/gs, "") ?? null,
+		fields: S(t.fields).map((e) => z(g(e), n)),
+		greeting: r(t.greeting)?.replace(/\{[{%].*?[%}]\}/gs, "") ?? null,
 		open: !0,
 		opens_at: null,
 		identity: !1,
-		async: S(n.async),
-		leave_message: S(n.leave_message)
+		async: _(t.async),
+		leave_message: _(t.leave_message)
 	};
 }
 // src/admin/service/Preview.tsx
 var V = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])([:/]|$)/;
 function H(e) {
-	let t = b.data.value?.public_url;
+	let t = x.data.value?.public_url;
 	return t && `${t}/chat?${new URLSearchParams({
 		service: e,
-		language: f.value
+		language: h.value
 	})}`;
 }
-var U = () => e(D, { children: e(T, {
+var U = () => d(D, { children: d(T, {
 	to: {
 		section: "messaging",
 		field: "public_url"
 	},
 	children: A("noPublicUrl")
 }) });
-function W({ service: t }) {
-	let n = b.data.value?.public_url;
-	return n ? e("div", {
+function W({ service: e }) {
+	let t = x.data.value?.public_url;
+	return t ? d("div", {
 		class: "admin-rows",
 		children: [
-			e("p", {
+			d("p", {
 				class: "soft",
 				children: [
 					A("snippet.explain"),
 					" ",
-					e("a", {
-						href: H(t),
+					d("a", {
+						href: H(e),
 						target: "_blank",
 						rel: "noreferrer",
 						children: A("snippet.open")
 					})
 				]
 			}),
-			e(E, {
+			d(E, {
 				label: A("snippet"),
-				text: `<script src="${n}/chat.js" data-service="${t}" async><\/script>`
+				text: `<script src="${t}/chat.js" data-service="${e}" async><\/script>`
 			}),
-			V.test(n) && e(D, { children: [
+			V.test(t) && d(D, { children: [
 				A("snippet.local"),
 				" ",
-				e(T, {
+				d(T, {
 					to: {
 						section: "messaging",
 						field: "public_url"
@@ -198,77 +198,77 @@ function W({ service: t }) {
 		]
 	}) : null;
 }
-function G({ title: t, address: r, message: i }) {
-	let o = h(null), s = c(0);
-	a(() => {
+function G({ title: t, address: i, message: a }) {
+	let o = r(null), c = s(0);
+	e(() => {
 		let e = ({ source: e, data: t }) => {
-			e === o.current?.contentWindow && t?.holdfast === "ready" && (s.value += 1);
+			e === o.current?.contentWindow && t?.holdfast === "ready" && (c.value += 1);
 		};
 		return addEventListener("message", e), () => removeEventListener("message", e);
 	}, []), n(() => {
-		s.value > 0 && o.current?.contentWindow?.postMessage(i, r);
-	}, [s.value, JSON.stringify(i)]);
-	let { hasSecrets: l, applied: u } = w(), d = !x.value && !l.value && !u.value?.keys.length;
+		c.value > 0 && o.current?.contentWindow?.postMessage(a, i);
+	}, [c.value, JSON.stringify(a)]);
+	let { hasSecrets: l, applied: u } = w(), f = !C.value && !l.value && !u.value?.keys.length;
 	return n(() => {
-		d && location.reload();
-	}, [d]), x.value ? e("div", {
+		f && location.reload();
+	}, [f]), C.value ? d("div", {
 		class: "service-frame",
-		children: [s.value === 0 && e("p", {
+		children: [c.value === 0 && d("p", {
 			class: "soft",
-			children: A("preview.loading", { url: b.data.value?.public_url ?? "" })
-		}), e("iframe", {
+			children: A("preview.loading", { url: x.data.value?.public_url ?? "" })
+		}), d("iframe", {
 			ref: o,
 			title: t,
-			src: r,
-			hidden: s.value === 0
+			src: i,
+			hidden: c.value === 0
 		})]
-	}) : e("div", {
+	}) : d("div", {
 		class: "service-frame",
-		children: !d && e("p", {
+		children: !f && d("p", {
 			class: "soft",
 			children: A("preview.applyFirst")
 		})
 	});
 }
-function K({ name: t, values: n }) {
-	let r = c(!1), i = H(p), a = n.hours !== void 0, o = B(t, n, f.value), s = {
-		...o,
-		open: !(a && r.value),
-		reply_by_email: o.leave_message && y("mail") > 0
+function K({ name: e, values: t }) {
+	let n = s(!1), r = H(m), i = t.hours !== void 0, a = B(e, t, h.value), o = {
+		...a,
+		open: !(i && n.value),
+		reply_by_email: a.leave_message && v("mail") > 0
 	};
-	if (!i) return e(U, {});
-	let m = l(o.appearance?.accent ?? ""), h = v(n, ["appearance", "side"]) === "start";
-	return e("section", {
-		class: `service-preview ${h ? "start" : ""}`,
+	if (!r) return d(U, {});
+	let c = u(a.appearance?.accent ?? ""), p = b(t, ["appearance", "side"]) === "start";
+	return d("section", {
+		class: `service-preview ${p ? "start" : ""}`,
 		"aria-label": A("preview"),
 		children: [
-			e("div", {
+			d("div", {
 				class: "row",
-				children: [e("b", {
+				children: [d("b", {
 					class: "grow",
 					children: A("preview")
-				}), a && e(k, {
-					checked: r.value,
-					onToggle: () => r.value = !r.value,
+				}), i && d(k, {
+					checked: n.value,
+					onToggle: () => n.value = !n.value,
 					children: A("preview.closed")
 				})]
 			}),
-			e(G, {
+			d(G, {
 				title: A("preview"),
-				address: i,
+				address: r,
 				message: {
 					holdfast: "preview",
-					service: s
+					service: o
 				}
-			}, i),
-			e("span", {
+			}, r),
+			d("span", {
 				class: "face big ours",
 				"aria-hidden": "true",
-				style: m ? {
-					background: `rgb(${m})`,
-					color: d(m)
+				style: c ? {
+					background: `rgb(${c})`,
+					color: f(c)
 				} : {},
-				children: e(u, { size: "large" })
+				children: d(l, { size: "large" })
 			})
 		]
 	});

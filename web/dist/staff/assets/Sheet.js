@@ -1,21 +1,21 @@
-import { $t as e, Cr as t, Lt as n, yr as r } from "./shared.js";
-import { J as i } from "./center.js";
+import { Bt as e, Er as t, Sr as n, nn as r } from "./shared.js";
+import { lt as i } from "./words.js";
 // src/admin/parts/Sheet.tsx
 function a({ title: a, parent: o, actions: s, class: c, children: l }) {
-	let u = r(null);
+	let u = n(null);
 	return t(() => {
 		document.title = `${a} · ${i("title")}`, document.activeElement === document.body && u.current?.focus();
-	}, [a]), e("section", {
+	}, [a]), r("section", {
 		class: `admin-sheet ${c ?? ""}`,
 		"aria-labelledby": "sheet-title",
-		children: [e("header", { children: [
+		children: [r("header", { children: [
 			o,
-			o && e(n, {
+			o && r(e, {
 				size: "small",
 				class: "soft",
 				mirror: !0
 			}),
-			e("h1", {
+			r("h1", {
 				id: "sheet-title",
 				ref: u,
 				tabIndex: -1,
@@ -24,7 +24,7 @@ function a({ title: a, parent: o, actions: s, class: c, children: l }) {
 				children: a
 			}),
 			s
-		] }), e("div", {
+		] }), r("div", {
 			class: "admin-body",
 			children: l
 		})]

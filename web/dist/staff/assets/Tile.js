@@ -1,4 +1,4 @@
-import { $t as e, xr as t } from "./shared.js";
+import { nn as e, wr as t } from "./shared.js";
 // src/admin/parts/Tile.tsx
 function n({ icon: n, title: r, detail: i, onSelect: a }) {
 	let o = t();

@@ -1,6 +1,5 @@
-import { $ as e, $t as t, Cr as n, Dt as r, En as i, F as a, I as o, Ot as s, R as c, Rn as l, Xn as u, Xt as d, ft as f, gt as p, lr as m, lt as h, p as g, pt as ee, qn as _, vn as v, vt as y, wr as b, yr as te, z as x } from "./shared.js";
-import { D as ne, H as S, J as C, U as w, f as re, h as T, k as E, m as ie, n as D, o as O, t as k, u as A, x as ae } from "./center.js";
-import { a as j, c as oe, f as M, i as N, n as se, u as P } from "./words.js";
+import { $n as e, $t as t, At as n, Dr as r, Er as i, F as a, H as o, I as s, Sr as c, V as l, Vn as ee, Xn as u, fr as d, ft as f, gt as p, ht as m, jt as h, kn as te, nn as g, nt as _, p as v, xn as y, xt as b, yt as ne } from "./shared.js";
+import { A as x, D as re, H as S, I as ie, T as C, W as w, _ as T, a as E, c as ae, f as D, g as O, i as k, it as A, k as oe, lt as j, n as se, rt as M, u as N, x as P } from "./words.js";
 import { a as F, n as ce, s as le, t as I } from "./Link.js";
 import { t as L } from "./Loaded.js";
 import { t as R } from "./Notice.js";
@@ -18,7 +17,7 @@ var V = 400, H = {
 	return [`@@ -${e},${r("added")} +${t},${r("removed")} @@`, ...n.map(({ kind: e, text: t }) => H[e] + t)];
 }).join("\n");
 function U({ diff: e }) {
-	let n = e.hunks.flatMap(({ old_start: e, new_start: t, lines: n }) => {
+	let t = e.hunks.flatMap(({ old_start: e, new_start: t, lines: n }) => {
 		let [r, i] = [e, t];
 		return n.map(({ kind: e, text: t }, n) => {
 			let a = e === "removed" ? r : i;
@@ -30,48 +29,48 @@ function U({ diff: e }) {
 			};
 		});
 	});
-	return n.length === 0 ? null : t(ue, {
-		title: C("change.showText"),
-		reveal: ae.value,
-		children: t("figure", {
+	return t.length === 0 ? null : g(ue, {
+		title: j("change.showText"),
+		reveal: ie.value,
+		children: g("figure", {
 			class: "admin-diff",
 			tabIndex: 0,
 			dir: "ltr",
-			"aria-label": C("change.diff"),
-			children: [n.slice(0, V).map(({ kind: e, text: n, number: r, isFirst: i }, a) => t("div", {
-				class: `${e} ${i ? "first" : ""}`,
+			"aria-label": j("change.diff"),
+			children: [t.slice(0, V).map(({ kind: e, text: t, number: n, isFirst: r }, i) => g("div", {
+				class: `${e} ${r ? "first" : ""}`,
 				children: [
-					t("span", {
+					g("span", {
 						"aria-hidden": "true",
-						children: r
+						children: n
 					}),
-					t("span", { children: H[e] }),
-					t("code", { children: n })
+					g("span", { children: H[e] }),
+					g("code", { children: t })
 				]
-			}, a)), (e.truncated || n.length > V) && t("figcaption", { children: C("change.truncated") })]
+			}, i)), (e.truncated || t.length > V) && g("figcaption", { children: j("change.truncated") })]
 		})
 	});
 }
 // src/admin/change/Words.tsx
 var W = 50;
 function G({ section: e, path: t, from: n, to: r, only: i }) {
-	let a = E(O(e), t), o = {
-		label: P(e, t),
-		from: M(a, n),
-		to: M(a, r)
+	let a = w(P(e), t), o = {
+		label: N(e, t),
+		from: D(a, n),
+		to: D(a, r)
 	};
-	if (i === "fact" || ne(a) && o.from === o.to) return C("words.replaced", o);
-	if (r === void 0 && a.default === void 0) return C("words.removed", o);
-	if (i === "new" || n === void 0 && a.default === void 0) return C("words.set", o);
-	let s = !ne(a) && ["text", "localized"].includes(a["x-kind"] ?? "");
-	return C(s ? "words.changedText" : "words.changed", o);
+	if (i === "fact" || S(a) && o.from === o.to) return j("words.replaced", o);
+	if (r === void 0 && a.default === void 0) return j("words.removed", o);
+	if (i === "new" || n === void 0 && a.default === void 0) return j("words.set", o);
+	let s = !S(a) && ["text", "localized"].includes(a["x-kind"] ?? "");
+	return j(s ? "words.changedText" : "words.changed", o);
 }
 function nt({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o }) {
-	let s = N({
+	let s = k({
 		section: e,
 		name: t
 	});
-	if (!n) return C(`words.entry.${r}`, { entry: s });
+	if (!n) return j(`words.entry.${r}`, { entry: s });
 	let c = o || e === "flow" ? "fact" : void 0;
 	return `${s} · ${G({
 		section: e,
@@ -81,245 +80,245 @@ function nt({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o })
 		only: c
 	})}`;
 }
-function K({ changes: e, count: n = e.length }) {
-	return t("ul", {
+function K({ changes: e, count: t = e.length }) {
+	return g("ul", {
 		class: "admin-words",
-		children: [e.slice(0, W).map((e, n) => t("li", { children: nt(e) }, n)), n > W && t("li", { children: C("words.more", { count: n - W }) })]
+		children: [e.slice(0, W).map((e, t) => g("li", { children: nt(e) }, t)), t > W && g("li", { children: j("words.more", { count: t - W }) })]
 	});
 }
 // src/admin/change/Panel.tsx
 var rt = 400;
 function it() {
-	let e = F(), n = (e.applied.value?.outcome.version ?? -1) >= D.value && !g.value.page, r = e.entries.value.length > 0;
-	return !r && !n && !e.lostSecrets.value ? null : t("aside", {
+	let e = F(), t = (e.applied.value?.outcome.version ?? -1) >= T.value && !v.value.page, n = e.entries.value.length > 0;
+	return !n && !t && !e.lostSecrets.value ? null : g("aside", {
 		class: "admin-change",
 		id: "change",
-		"aria-label": C("change.title"),
-		children: [e.lostSecrets.value && t(R, {
+		"aria-label": j("change.title"),
+		children: [e.lostSecrets.value && g(R, {
 			kind: "warning",
-			children: C("change.lostSecrets")
-		}), t(r ? at : ot, { draft: e })]
+			children: j("change.lostSecrets")
+		}), g(n ? at : ot, { draft: e })]
 	});
 }
-function at({ draft: n }) {
-	let r = n.entries.value, { outcome: i, entries: a } = n.check.value ?? {}, o = n.intervening.value, c = m(!1), l = c.value || n.hasConflicts.value;
-	return t(b, { children: [t("div", {
-		class: `details ${l ? "open" : ""}`,
+function at({ draft: e }) {
+	let t = e.entries.value, { outcome: n, entries: i } = e.check.value ?? {}, a = e.intervening.value, o = d(!1), s = o.value || e.hasConflicts.value;
+	return g(r, { children: [g("div", {
+		class: `details ${s ? "open" : ""}`,
 		tabIndex: 0,
 		role: "group",
-		"aria-label": C("change.title"),
+		"aria-label": j("change.title"),
 		children: [
-			l && t("h2", { children: C("change.title") }),
-			i && t(B, {
+			s && g("h2", { children: j("change.title") }),
+			n && g(B, {
 				outcome: {
-					...i,
-					errors: n.errors.value
+					...n,
+					errors: e.errors.value
 				},
-				entries: a
+				entries: i
 			}),
-			l && r.map((e) => t(ct, { entry: e }, `${e.section} ${e.name}`)),
-			o && t(R, { children: [t("p", {
+			s && t.map((e) => g(ct, { entry: e }, `${e.section} ${e.name}`)),
+			a && g(R, { children: [g("p", {
 				role: "status",
-				children: C("change.intervening", { version: o.version })
-			}), l && t(K, { changes: o.changes })] }),
-			l && i && t(U, { diff: i.diff }),
-			A.value ? t(R, { children: C("readOnly") }) : l && t(q, { note: n.note })
+				children: j("change.intervening", { version: a.version })
+			}), s && g(K, { changes: a.changes })] }),
+			s && n && g(U, { diff: n.diff }),
+			C.value ? g(R, { children: j("readOnly") }) : s && g(q, { note: e.note })
 		]
-	}), t(dt, {
-		draft: n,
-		children: t(e, {
+	}), g(dt, {
+		draft: e,
+		children: g(_, {
 			bare: !0,
-			icon: l ? p : s,
-			"aria-expanded": l,
-			onClick: () => c.value = !c.value,
-			children: t("b", { children: C("change.pending", { count: r.length }) })
+			icon: s ? ne : h,
+			"aria-expanded": s,
+			onClick: () => o.value = !o.value,
+			children: g("b", { children: j("change.pending", { count: t.length }) })
 		})
 	})] });
 }
 function ot({ draft: e }) {
-	let r = e.applied.value, i = te(null);
-	if (n(() => {
-		document.activeElement === document.body && i.current?.focus();
-	}, [r]), !r) return null;
-	let { version: a, applied: o } = r.outcome;
-	return t("div", {
+	let t = e.applied.value, n = c(null);
+	if (i(() => {
+		document.activeElement === document.body && n.current?.focus();
+	}, [t]), !t) return null;
+	let { version: r, applied: a } = t.outcome;
+	return g("div", {
 		class: "row wrap",
-		children: [t("p", {
+		children: [g("p", {
 			class: "row",
 			role: "status",
 			tabIndex: -1,
-			ref: i,
-			children: [t(h, {}), C(o ? "change.applied" : "change.same", { version: a })]
-		}), t(I, {
+			ref: n,
+			children: [g(f, {}), j(a ? "change.applied" : "change.same", { version: r })]
+		}), g(I, {
 			to: {
 				page: "versions",
-				version: String(a)
+				version: String(r)
 			},
-			children: C("change.review")
+			children: j("change.review")
 		})]
 	});
 }
 function st() {
-	let e = F(), n = e.applied.value;
-	return n?.keys.length ? t(x, {
-		title: C("key.title"),
+	let e = F(), t = e.applied.value;
+	return t?.keys.length ? g(o, {
+		title: j("key.title"),
 		onClose: () => e.applied.value = {
-			...n,
+			...t,
 			keys: []
 		},
-		children: [t("p", { children: C("key.once") }), n.keys.map(({ name: e, key: n }) => t("div", {
+		children: [g("p", { children: j("key.once") }), t.keys.map(({ name: e, key: t }) => g("div", {
 			class: "labelled",
-			children: [t("b", { children: e }), t(de, {
-				text: n,
+			children: [g("b", { children: e }), g(de, {
+				text: t,
 				label: e
 			})]
 		}, e))]
 	}) : null;
 }
-function ct({ entry: n }) {
-	let r = F(), { section: i, name: a, base: o, values: s, conflicts: c } = n, l = N(n), u = (e) => i === "flow" ? C("words.steps") : G({
-		section: i,
+function ct({ entry: e }) {
+	let t = F(), { section: n, name: r, base: i, values: a, conflicts: o } = e, s = k(e), c = (e) => n === "flow" ? j("words.steps") : G({
+		section: n,
 		path: e,
-		from: w(o, e),
-		to: w(s, e),
-		only: o ? void 0 : "new"
+		from: A(i, e),
+		to: A(a, e),
+		only: i ? void 0 : "new"
 	});
-	return t("div", {
+	return g("div", {
 		class: "entry",
 		children: [
-			t("div", {
+			g("div", {
 				class: "row",
-				children: [t("h3", {
+				children: [g("h3", {
 					class: "grow",
-					children: t(I, {
-						to: a ? {
-							section: i,
-							name: a
-						} : { section: i },
-						children: C(`words.entry.${s ? o ? "changed" : "added" : "removed"}`, { entry: l })
+					children: g(I, {
+						to: r ? {
+							section: n,
+							name: r
+						} : { section: n },
+						children: j(`words.entry.${a ? i ? "changed" : "added" : "removed"}`, { entry: s })
 					})
-				}), t(e, {
+				}), g(_, {
 					bare: !0,
 					small: !0,
-					icon: ee,
-					iconLabel: C("change.undo", { entry: l }),
-					onClick: () => r.revert(n, [])
+					icon: p,
+					iconLabel: j("change.undo", { entry: s }),
+					onClick: () => t.revert(e, [])
 				})]
 			}),
-			t("ul", {
+			g("ul", {
 				class: "admin-words",
-				children: le(n).slice(0, i === "flow" ? 1 : void 0).filter((e) => !oe(i, e)).map((e) => t("li", { children: u(e) }, S(e)))
+				children: le(e).slice(0, n === "flow" ? 1 : void 0).filter((e) => !ae(n, e)).map((e) => g("li", { children: c(e) }, M(e)))
 			}),
-			c.map((e) => t(lt, {
-				entry: n,
-				path: e
-			}, S(e)))
+			o.map((t) => g(lt, {
+				entry: e,
+				path: t
+			}, M(t)))
 		]
 	});
 }
-function lt({ entry: n, path: r }) {
-	let i = F(), { section: a, base: o, values: s } = n, c = r.length > 0 && a !== "flow", l = E(O(a), r), u = (e, t) => c ? `${C(e)}: ${M(l, w(t, r))}` : C(e), d = c ? P(a, r) : N(n);
-	return t(R, {
+function lt({ entry: e, path: t }) {
+	let n = F(), { section: r, base: i, values: a } = e, o = t.length > 0 && r !== "flow", s = w(P(r), t), c = (e, n) => o ? `${j(e)}: ${D(s, A(n, t))}` : j(e), l = o ? N(r, t) : k(e);
+	return g(R, {
 		kind: "error",
 		children: [
-			t("p", { children: C(o ? "conflict.changed" : "conflict.deleted", { label: d }) }),
-			a === "flow" && o && t("textarea", {
+			g("p", { children: j(i ? "conflict.changed" : "conflict.deleted", { label: l }) }),
+			r === "flow" && i && g("textarea", {
 				class: "field",
 				readOnly: !0,
 				rows: 6,
-				"aria-label": C("conflict.theirText"),
-				value: String(o.toml)
+				"aria-label": j("conflict.theirText"),
+				value: String(i.toml)
 			}),
-			t("div", {
+			g("div", {
 				class: "choices-of-conflict",
-				children: [t(e, {
+				children: [g(_, {
 					small: !0,
-					onClick: () => i.keep(n, r),
-					children: u("conflict.mine", s)
-				}), t(e, {
+					onClick: () => n.keep(e, t),
+					children: c("conflict.mine", a)
+				}), g(_, {
 					small: !0,
-					onClick: () => i.revert(n, r),
-					children: u("conflict.theirs", o)
+					onClick: () => n.revert(e, t),
+					children: c("conflict.theirs", i)
 				})]
 			})
 		]
 	});
 }
 function ut(e) {
-	let { outcome: t, problem: n } = e.check.value ?? {};
+	let { outcome: n, problem: r } = e.check.value ?? {};
 	if (e.applying.value !== "no") return {
-		Icon: f,
-		text: C(`change.${e.applying.value}`)
+		Icon: m,
+		text: j(`change.${e.applying.value}`)
 	};
 	if (!e.isChecked.value) return {
-		Icon: f,
-		text: C("change.checking")
+		Icon: m,
+		text: j("change.checking")
 	};
-	if (n) return {
-		Icon: d,
-		text: j(n.details)
+	if (r) return {
+		Icon: t,
+		text: E(r.details)
 	};
 	if (e.hasConflicts.value) return {
-		Icon: d,
-		text: C("change.conflicts")
+		Icon: t,
+		text: j("change.conflicts")
 	};
-	let r = e.errors.value.length, i = t ? t.warnings.length + t.retention.length + Number(t.removes_own_access) : 0;
-	return r > 0 ? {
-		Icon: d,
-		text: C("change.errors", { count: r })
-	} : t?.errors.length ? {
-		Icon: y,
-		text: C("change.incomplete"),
+	let i = e.errors.value.length, a = n ? n.warnings.length + n.retention.length + Number(n.removes_own_access) : 0;
+	return i > 0 ? {
+		Icon: t,
+		text: j("change.errors", { count: i })
+	} : n?.errors.length ? {
+		Icon: b,
+		text: j("change.incomplete"),
 		isIncomplete: !0
 	} : {
-		Icon: h,
-		text: i > 0 ? C("change.warnings", { count: i }) : C("change.valid"),
+		Icon: f,
+		text: a > 0 ? j("change.warnings", { count: a }) : j("change.valid"),
 		isValid: !0
 	};
 }
-function dt({ draft: n, children: r }) {
-	let { Icon: i, text: a, isValid: o, isIncomplete: s } = ut(n), l = m(!1), u = n.check.value?.outcome?.diff, d = n.applyProblem.value;
-	return t("form", {
-		onSubmit: (e) => {
-			e.preventDefault(), s && (n.showsMissing.value = !0), o && !A.value && n.apply();
+function dt({ draft: e, children: t }) {
+	let { Icon: n, text: r, isValid: i, isIncomplete: a } = ut(e), o = d(!1), s = e.check.value?.outcome?.diff, c = e.applyProblem.value;
+	return g("form", {
+		onSubmit: (t) => {
+			t.preventDefault(), a && (e.showsMissing.value = !0), i && !C.value && e.apply();
 		},
 		children: [
-			r,
-			t("p", {
+			t,
+			g("p", {
 				class: "verdict soft",
 				role: "status",
-				children: [t(i, { size: "small" }), a]
+				children: [g(n, { size: "small" }), r]
 			}),
-			t(c, { text: d ? j(d.details) : "" }),
-			t("div", {
+			g(l, { text: c ? E(c.details) : "" }),
+			g("div", {
 				class: "row wrap",
-				children: [A.value ? u && o && t(et, {
-					text: tt(u),
-					label: C("change.diff")
-				}) : t(e, {
+				children: [C.value ? s && i && g(et, {
+					text: tt(s),
+					label: j("change.diff")
+				}) : g(_, {
 					type: "submit",
 					primary: !0,
-					disabled: !o && !s,
-					children: C("change.apply", { version: D.value + 1 })
-				}), t(e, {
-					disabled: n.applying.value !== "no",
+					disabled: !i && !a,
+					children: j("change.apply", { version: T.value + 1 })
+				}), g(_, {
+					disabled: e.applying.value !== "no",
 					onClick: () => {
-						l.value && n.discard(), l.value = !0;
+						o.value && e.discard(), o.value = !0;
 					},
-					onBlur: () => l.value = !1,
-					children: C(l.value ? "change.discardAll" : "change.discard")
+					onBlur: () => o.value = !1,
+					children: j(o.value ? "change.discardAll" : "change.discard")
 				})]
 			})
 		]
 	});
 }
 function q({ note: e }) {
-	return re.value < 3 ? null : t("label", {
+	return re.value < 3 ? null : g("label", {
 		class: "labelled",
-		children: [t("span", {
+		children: [g("span", {
 			class: "soft small-text",
-			children: C("change.note")
-		}), t("input", {
+			children: j("change.note")
+		}), g("input", {
 			class: "field",
 			dir: "auto",
 			maxLength: rt,
@@ -330,96 +329,96 @@ function q({ note: e }) {
 }
 // src/admin/parts/Pager.tsx
 function J() {
-	let e = m([]);
+	let e = d([]);
 	return {
 		cursors: e,
 		cursor: e.value.at(-1)
 	};
 }
-function Y({ pages: { cursors: n }, next: r }) {
-	return !r && n.value.length === 0 ? null : t("div", {
+function Y({ pages: { cursors: e }, next: t }) {
+	return !t && e.value.length === 0 ? null : g("div", {
 		class: "row",
 		children: [
-			t(e, {
+			g(_, {
 				small: !0,
-				"aria-disabled": n.value.length === 0,
-				onClick: () => n.value = n.value.slice(0, -1),
-				children: C("list.previous")
+				"aria-disabled": e.value.length === 0,
+				onClick: () => e.value = e.value.slice(0, -1),
+				children: j("list.previous")
 			}),
-			t("span", {
+			g("span", {
 				class: "soft",
 				role: "status",
-				children: C("list.page", { page: n.value.length + 1 })
+				children: j("list.page", { page: e.value.length + 1 })
 			}),
-			t(e, {
+			g(_, {
 				small: !0,
-				"aria-disabled": !r,
+				"aria-disabled": !t,
 				onClick: () => {
-					r && r !== n.value.at(-1) && (n.value = [...n.value, r]);
+					t && t !== e.value.at(-1) && (e.value = [...e.value, t]);
 				},
-				children: C("list.next")
+				children: j("list.next")
 			})
 		]
 	});
 }
 // src/admin/change/Restore.tsx
-function X({ kind: e, version: n, onClose: r }) {
-	let s = m(n).peek(), c = `POST /v1/admin/config/${e}`, u = D.value, d = {
-		header: { "If-Match": String(u) },
-		timeoutMs: k
-	}, f = o(() => T(v(c, {
-		...d,
+function X({ kind: e, version: t, onClose: n }) {
+	let i = d(t).peek(), c = `POST /v1/admin/config/${e}`, l = T.value, u = {
+		header: { "If-Match": String(l) },
+		timeoutMs: O
+	}, f = s(() => x(y(c, {
+		...u,
 		query: { dry_run: !0 },
-		body: { version: s }
-	})), String(u)), p = m(""), { busy: h, error: g, run: ee } = a(j), _ = f.data.value, y = async () => {
+		body: { version: i }
+	})), String(l)), p = d(""), { busy: m, error: h, run: _ } = a(E), v = f.data.value, b = async () => {
 		let e = {
-			...d.header,
-			"Idempotency-Key": l()
+			...u.header,
+			"Idempotency-Key": ee()
 		}, t = {
-			version: s,
+			version: i,
 			note: p.value.trim() || void 0
-		}, n = await T(i(c, {
-			...d,
+		}, r = await x(te(c, {
+			...u,
 			header: e,
 			body: t
 		}));
-		ie(n.version), r(), ce({
+		oe(r.version), n(), ce({
 			page: "versions",
-			version: String(n.version)
+			version: String(r.version)
 		});
 	};
-	return t(x, {
-		title: C(`restore.${e}`, { version: s }),
-		action: A.value ? void 0 : C("change.apply", { version: u + 1 }),
-		disabled: h.value || !_ || _.errors.length > 0 || _.version === u,
-		error: g.value,
-		onSubmit: () => void ee(y),
-		onClose: r,
+	return g(o, {
+		title: j(`restore.${e}`, { version: i }),
+		action: C.value ? void 0 : j("change.apply", { version: l + 1 }),
+		disabled: m.value || !v || v.errors.length > 0 || v.version === l,
+		error: h.value,
+		onSubmit: () => void _(b),
+		onClose: n,
 		children: [
-			e === "rollback" && t("p", {
+			e === "rollback" && g("p", {
 				class: "soft",
-				children: C("restore.explain")
+				children: j("restore.explain")
 			}),
-			t(L, {
+			g(L, {
 				resource: f,
-				children: (e) => t(b, { children: [
-					e.version === u && !e.errors.length && t("p", { children: C("change.same", { version: u }) }),
-					t(K, {
+				children: (e) => g(r, { children: [
+					e.version === l && !e.errors.length && g("p", { children: j("change.same", { version: l }) }),
+					g(K, {
 						changes: e.changes,
 						count: e.change_count
 					}),
-					t(U, { diff: e.diff }),
-					t(B, { outcome: e })
+					g(U, { diff: e.diff }),
+					g(B, { outcome: e })
 				] })
 			}),
-			A.value ? t(R, { children: C("readOnly") }) : t(q, { note: p })
+			C.value ? g(R, { children: j("readOnly") }) : g(q, { note: p })
 		]
 	});
 }
 // src/admin/change/Versions.tsx
-var Z = (e) => v("GET /v1/admin/config/versions/{version}", {
+var Z = (e) => y("GET /v1/admin/config/versions/{version}", {
 	path: { version: e },
-	timeoutMs: k
+	timeoutMs: O
 }), en = [
 	"seed",
 	"apply",
@@ -428,126 +427,126 @@ var Z = (e) => v("GET /v1/admin/config/versions/{version}", {
 	"rollback",
 	"reapply"
 ];
-function tn(e) {
+function Q(e) {
 	let t = en.find((t) => t === e);
-	return t ? C(`source.${t}`) : e;
+	return t ? j(`source.${t}`) : e;
 }
-var Q = (e = "") => e.replace(/^agent:/, "").replace(/^key:/, `${se("key")} `);
-function nn() {
-	let e = J(), { cursor: n } = e, r = o(() => v("GET /v1/admin/config/versions", { query: { cursor: n } }), n ?? "", D.value);
-	return t(z, {
-		title: C("page.versions"),
-		children: [t(L, {
-			resource: r,
-			children: ({ versions: e }) => t("table", {
+var $ = (e = "") => e.replace(/^agent:/, "").replace(/^key:/, `${se("key")} `);
+function tn() {
+	let e = J(), { cursor: t } = e, n = s(() => y("GET /v1/admin/config/versions", { query: { cursor: t } }), t ?? "", T.value);
+	return g(z, {
+		title: j("page.versions"),
+		children: [g(L, {
+			resource: n,
+			children: ({ versions: e }) => g("table", {
 				class: "admin-table",
-				children: [t("thead", { children: t("tr", { children: [
+				children: [g("thead", { children: g("tr", { children: [
 					"version",
 					"time",
 					"author",
 					"source",
 					"note"
-				].map((e) => t("th", { children: C(`versions.${e}`) }, e)) }) }), t("tbody", { children: e.map(({ version: e, time: n, author: r, source: i, note: a }) => t("tr", { children: [
-					t("td", { children: [
-						t(I, {
+				].map((e) => g("th", { children: j(`versions.${e}`) }, e)) }) }), g("tbody", { children: e.map(({ version: e, time: t, author: n, source: r, note: i }) => g("tr", { children: [
+					g("td", { children: [
+						g(I, {
 							to: {
 								page: "versions",
 								version: String(e)
 							},
-							children: C("versions.number", { version: e })
+							children: j("versions.number", { version: e })
 						}),
 						" ",
-						e === D.value && t("span", {
+						e === T.value && g("span", {
 							class: "chip",
-							children: C("versions.active")
+							children: j("versions.active")
 						})
 					] }),
-					t("td", { children: n && _(n) }),
-					t("td", { children: Q(r) }),
-					t("td", { children: tn(i) }),
-					t("td", {
+					g("td", { children: t && u(t) }),
+					g("td", { children: $(n) }),
+					g("td", { children: Q(r) }),
+					g("td", {
 						dir: "auto",
-						children: a
+						children: i
 					})
 				] }, e)) })]
 			})
-		}), t(Y, {
+		}), g(Y, {
 			pages: e,
-			next: r.data.value?.cursor
+			next: n.data.value?.cursor
 		})]
 	});
 }
-function rn({ version: n }) {
-	let i = o(() => Z(n), String(n)), a = m(!1), s = n === D.value, c = s ? n - 1 : n, l = i.data.value && c > 0 && t(e, {
+function nn({ version: t }) {
+	let i = s(() => Z(t), String(t)), a = d(!1), o = t === T.value, c = o ? t - 1 : t, l = i.data.value && c > 0 && g(_, {
 		small: !0,
-		icon: r,
+		icon: n,
 		onClick: () => a.value = !0,
-		children: C("restore.rollback", { version: c })
+		children: j("restore.rollback", { version: c })
 	});
-	return t(z, {
-		title: C("versions.number", { version: n }),
-		parent: t(I, {
+	return g(z, {
+		title: j("versions.number", { version: t }),
+		parent: g(I, {
 			to: { page: "versions" },
-			children: C("page.versions")
+			children: j("page.versions")
 		}),
 		actions: l,
-		children: [t(L, {
+		children: [g(L, {
 			resource: i,
-			children: (e) => t(b, { children: [
-				t("p", {
+			children: (t) => g(r, { children: [
+				g("p", {
 					class: "soft",
 					children: [
-						s && C("versions.active"),
-						e.time && u(e.time),
-						Q(e.author),
-						tn(e.source)
+						o && j("versions.active"),
+						t.time && e(t.time),
+						$(t.author),
+						Q(t.source)
 					].filter(Boolean).join(" · ")
 				}),
-				e.note && t("p", {
+				t.note && g("p", {
 					dir: "auto",
-					children: e.note
+					children: t.note
 				}),
-				t($, { detail: e }),
-				t(K, {
-					changes: e.changes,
-					count: e.change_count
+				g(rn, { detail: t }),
+				g(K, {
+					changes: t.changes,
+					count: t.change_count
 				}),
-				t(U, { diff: e.diff })
+				g(U, { diff: t.diff })
 			] })
-		}), a.value && t(X, {
+		}), a.value && g(X, {
 			kind: "rollback",
 			version: c,
 			onClose: () => a.value = !1
 		})]
 	});
 }
-function $({ detail: { version: n, overwritten: r } }) {
-	let i = m(!1);
-	return r?.changes.length ? t(R, {
+function rn({ detail: { version: e, overwritten: t } }) {
+	let n = d(!1);
+	return t?.changes.length ? g(R, {
 		kind: "warning",
-		children: [t("div", {
+		children: [g("div", {
 			class: "admin-rows",
 			children: [
-				t("p", { children: C("restore.overwritten", {
-					version: n,
-					versions: r.versions.map((e) => e.version).join(", "),
-					count: r.versions.length
+				g("p", { children: j("restore.overwritten", {
+					version: e,
+					versions: t.versions.map((e) => e.version).join(", "),
+					count: t.versions.length
 				}) }),
-				t(K, {
-					changes: r.changes,
-					count: r.change_count
+				g(K, {
+					changes: t.changes,
+					count: t.change_count
 				}),
-				t(e, {
+				g(_, {
 					small: !0,
-					onClick: () => i.value = !0,
-					children: C("restore.reapply")
+					onClick: () => n.value = !0,
+					children: j("restore.reapply")
 				})
 			]
-		}), i.value && t(X, {
+		}), n.value && g(X, {
 			kind: "reapply",
-			version: n,
-			onClose: () => i.value = !1
+			version: e,
+			onClose: () => n.value = !1
 		})]
 	}) : null;
 }
-export { Z as a, st as c, Q as i, it as l, rn as n, Y as o, nn as r, J as s, $ as t, K as u };
+export { Z as a, st as c, $ as i, it as l, nn as n, Y as o, tn as r, J as s, rn as t, K as u };

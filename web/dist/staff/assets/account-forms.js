@@ -1,29 +1,29 @@
-import { $ as e, $t as t, An as n, Cr as r, Dn as i, F as a, I as o, L as s, Mn as c, P as l, R as u, Tn as d, Un as f, _t as p, ar as m, bn as h, br as g, et as _, lr as v, or as y, vn as b, wn as x, wr as S, x as ee, xn as te, yn as C, yr as ne, z as w, zn as re } from "./shared.js";
+import { An as e, Cn as t, Cr as n, Dn as r, Dr as i, Er as a, F as o, Fn as s, H as c, Hn as l, I as u, Kn as d, L as f, Nn as p, On as m, P as h, Sn as g, Sr as _, V as v, bt as ee, cr as te, fr as y, lr as ne, nn as b, nt as x, rt as S, wn as re, x as ie, xn as C } from "./shared.js";
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function T(e) {
+function w(e) {
 	"@babel/helpers - typeof";
-	return T = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return w = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, T(e);
+	}, w(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function ie(e, t) {
-	if (T(e) != "object" || !e) return e;
+function ae(e, t) {
+	if (w(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (T(r) != "object") return r;
+		if (w(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function E(e, t, n) {
+function T(e, t, n) {
 	return (t = function(e) {
-		var t = ie(e, "string");
-		return T(t) == "symbol" ? t : t + "";
+		var t = ae(e, "string");
+		return w(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -32,11 +32,11 @@ function E(e, t, n) {
 	}) : e[t] = n, e;
 }
 // node_modules/uqr/dist/index.mjs
-var D = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Function = 1] = "Function", e[e.Position = 2] = "Position", e[e.Timing = 3] = "Timing", e[e.Alignment = 4] = "Alignment", e))(D || {}), ae = [0, 1], O = [1, 0], k = [2, 3], oe = [3, 2], se = {
-	L: ae,
-	M: O,
-	Q: k,
-	H: oe
+var E = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Function = 1] = "Function", e[e.Position = 2] = "Position", e[e.Timing = 3] = "Timing", e[e.Alignment = 4] = "Alignment", e))(E || {}), oe = [0, 1], D = [1, 0], O = [2, 3], k = [3, 2], se = {
+	L: oe,
+	M: D,
+	Q: O,
+	H: k
 }, ce = /^\d*$/, le = /^[A-Z0-9 $%*+./:-]*$/, A = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:", j = 1, M = 40, ue = 3, de = 3, N = 40, et = 10, P = [
 	[
 		-1,
@@ -385,7 +385,7 @@ var D = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 	]
 ], tt = class {
 	constructor(e, t, n, r) {
-		if (E(this, "size", void 0), E(this, "mask", void 0), E(this, "modules", []), E(this, "types", []), this.version = e, this.ecc = t, e < j || e > M) throw RangeError("Version value out of range");
+		if (T(this, "size", void 0), T(this, "mask", void 0), T(this, "modules", []), T(this, "types", []), this.version = e, this.ecc = t, e < j || e > M) throw RangeError("Version value out of range");
 		if (r < -1 || r > 7) throw RangeError("Mask value out of range");
 		this.size = e * 4 + 17;
 		let i = Array.from({ length: this.size }).fill(!1);
@@ -406,7 +406,7 @@ var D = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		return e >= 0 && e < this.size && t >= 0 && t < this.size && this.modules[t][e];
 	}
 	drawFunctionPatterns() {
-		for (let e = 0; e < this.size; e++) this.setFunctionModule(6, e, e % 2 == 0, D.Timing), this.setFunctionModule(e, 6, e % 2 == 0, D.Timing);
+		for (let e = 0; e < this.size; e++) this.setFunctionModule(6, e, e % 2 == 0, E.Timing), this.setFunctionModule(e, 6, e % 2 == 0, E.Timing);
 		this.drawFinderPattern(3, 3), this.drawFinderPattern(this.size - 4, 3), this.drawFinderPattern(3, this.size - 4);
 		let e = this.getAlignmentPatternPositions(), t = e.length;
 		for (let n = 0; n < t; n++) for (let r = 0; r < t; r++) n === 0 && r === 0 || n === 0 && r === t - 1 || n === t - 1 && r === 0 || this.drawAlignmentPattern(e[n], e[r]);
@@ -436,13 +436,13 @@ var D = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 	drawFinderPattern(e, t) {
 		for (let n = -4; n <= 4; n++) for (let r = -4; r <= 4; r++) {
 			let i = Math.max(Math.abs(r), Math.abs(n)), a = e + r, o = t + n;
-			a >= 0 && a < this.size && o >= 0 && o < this.size && this.setFunctionModule(a, o, i !== 2 && i !== 4, D.Position);
+			a >= 0 && a < this.size && o >= 0 && o < this.size && this.setFunctionModule(a, o, i !== 2 && i !== 4, E.Position);
 		}
 	}
 	drawAlignmentPattern(e, t) {
-		for (let n = -2; n <= 2; n++) for (let r = -2; r <= 2; r++) this.setFunctionModule(e + r, t + n, Math.max(Math.abs(r), Math.abs(n)) !== 1, D.Alignment);
+		for (let n = -2; n <= 2; n++) for (let r = -2; r <= 2; r++) this.setFunctionModule(e + r, t + n, Math.max(Math.abs(r), Math.abs(n)) !== 1, E.Alignment);
 	}
-	setFunctionModule(e, t, n, r = D.Function) {
+	setFunctionModule(e, t, n, r = E.Function) {
 		this.modules[t][e] = n, this.types[t][e] = r;
 	}
 	addEccAndInterleave(e) {
@@ -690,9 +690,9 @@ function dt(e, t, n = 1, r = 40, i = -1, a = !0) {
 		if (o >= r) throw RangeError("Data too long");
 	}
 	for (let e of [
+		D,
 		O,
-		k,
-		oe
+		k
 	]) a && s <= W(o, e) * 8 && (t = e);
 	let c = [];
 	for (let t of e) {
@@ -724,7 +724,7 @@ function tn(e, t = 1) {
 		for (let n = 0; n < t; n++) e.unshift(!1), e.push(!1);
 	});
 	for (let n = 0; n < t; n++) e.data.unshift(Array.from({ length: r }, (e) => !1)), e.data.push(Array.from({ length: r }, (e) => !1));
-	let i = D.Border;
+	let i = E.Border;
 	e.types.forEach((e) => {
 		for (let n = 0; n < t; n++) e.unshift(i), e.push(i);
 	});
@@ -832,42 +832,42 @@ var nn = {
 	"recovery.explain": "Wenn Sie Ihr Telefon verlieren, ersetzt jeder Code die App einmal. Bewahren Sie sie sicher auf; sie werden nicht noch einmal angezeigt.",
 	"recovery.download": "Herunterladen",
 	"recovery.saved": "Ich habe sie gesichert"
-}, K = m(nn, { de: async () => ({ default: rn }) });
+}, K = te(nn, { de: async () => ({ default: rn }) });
 function q(e) {
-	return e.code === "too_many_attempts" ? K("wait", { count: Math.ceil((e.retry_ms || 1) / 6e4) }) : e.code === "internal" && e.field === "code" ? K("code.noKey") : e.code === "link_invalid" ? K("link.invalid") : e.code === "wrong_code" ? K("code.wrong") : s(e);
+	return e.code === "too_many_attempts" ? K("wait", { count: Math.ceil((e.retry_ms || 1) / 6e4) }) : e.code === "internal" && e.field === "code" ? K("code.noKey") : e.code === "link_invalid" ? K("link.invalid") : e.code === "wrong_code" ? K("code.wrong") : f(e);
 }
 // src/staff/account/parts.tsx
 var J = (e, t) => String(e.get(t) ?? "");
-function Y({ title: n, action: r, disabled: i, error: a, isFinal: o, onSubmit: s, onClose: c, children: l }) {
-	let d = ne(null);
-	return g(() => {
-		d.current?.querySelector("input:not([hidden]), .button")?.focus({ preventScroll: !0 });
-	}, [n, r]), t("form", {
-		ref: d,
+function Y({ title: e, action: t, disabled: r, error: i, isFinal: a, onSubmit: o, onClose: s, children: c }) {
+	let l = _(null);
+	return n(() => {
+		l.current?.querySelector("input:not([hidden]), .button")?.focus({ preventScroll: !0 });
+	}, [e, t]), b("form", {
+		ref: l,
 		id: "sign-in",
 		onSubmit: (e) => {
-			e.preventDefault(), i || s?.(new FormData(e.currentTarget));
+			e.preventDefault(), r || o?.(new FormData(e.currentTarget));
 		},
 		children: [
-			t("h1", { children: n }),
-			l,
-			t(u, { text: a }),
-			r && t(e, {
+			b("h1", { children: e }),
+			c,
+			b(v, { text: i }),
+			t && b(x, {
 				type: "submit",
 				primary: !0,
-				disabled: i,
-				children: r
+				disabled: r,
+				children: t
 			}),
-			!o && t(e, {
-				bare: !!r,
-				onClick: c,
+			!a && b(x, {
+				bare: !!t,
+				onClick: s,
 				children: K("back")
 			})
 		]
 	});
 }
-var X = ({ name: e = "code", label: n = K("code.label") }) => t(_, {
-	label: n,
+var X = ({ name: e = "code", label: t = K("code.label") }) => b(S, {
+	label: t,
 	name: e,
 	autocomplete: "one-time-code",
 	autocapitalize: "none",
@@ -875,25 +875,25 @@ var X = ({ name: e = "code", label: n = K("code.label") }) => t(_, {
 	maxLength: 64,
 	required: !0
 });
-function an({ Form: n, codes: r, onDone: i }) {
-	let a = `data:text/plain;charset=utf-8,${encodeURIComponent(`${r.join("\r\n")}\r
+function an({ Form: e, codes: t, onDone: n }) {
+	let r = `data:text/plain;charset=utf-8,${encodeURIComponent(`${t.join("\r\n")}\r
 `)}`;
-	return t(n, {
+	return b(e, {
 		title: K("recovery.title"),
 		action: K("recovery.saved"),
 		isFinal: !0,
-		onSubmit: i,
-		onClose: i,
+		onSubmit: n,
+		onClose: n,
 		children: [
-			t("p", { children: K("recovery.explain") }),
-			t("ul", {
+			b("p", { children: K("recovery.explain") }),
+			b("ul", {
 				class: "recovery-codes",
-				children: r.map((e) => t("li", { children: e }, e))
+				children: t.map((e) => b("li", { children: e }, e))
 			}),
-			t(e, {
-				icon: p,
+			b(x, {
+				icon: ee,
 				onClick: () => Object.assign(document.createElement("a"), {
-					href: a,
+					href: r,
 					download: "holdfast-recovery-codes.txt"
 				}).click(),
 				children: K("recovery.download")
@@ -902,56 +902,56 @@ function an({ Form: n, codes: r, onDone: i }) {
 	});
 }
 // src/staff/account/Enroll.tsx
-var on = (e) => b("POST /v1/sign-in/second-factor/secret", { body: {
+var on = (e) => C("POST /v1/sign-in/second-factor/secret", { body: {
 	...e,
-	device: h()
+	device: t()
 } });
-function sn({ Form: e, credentials: n, secret: i, replaces: o, onDone: s, onClose: c }) {
-	let { busy: l, error: u, run: f } = a(q), p = v(i), m = v(null);
-	r(() => {
-		i || f(async () => p.value = await on(n));
+function sn({ Form: e, credentials: n, secret: s, replaces: c, onDone: l, onClose: u }) {
+	let { busy: d, error: f, run: p } = o(q), h = y(s), g = y(null);
+	a(() => {
+		s || p(async () => h.value = await on(n));
 	}, []);
-	let g = async (e) => {
-		let t = {
+	let _ = async (e) => {
+		let i = {
 			code: J(e, "code"),
 			current_code: J(e, "current") || null
-		}, r = {
+		}, a = {
 			...n,
-			...t,
-			secret: p.peek()?.secret ?? "",
-			device: h()
-		}, i = b("POST /v1/sign-in/second-factor/enable", { body: r });
-		x.peek() && await d(i.then(({ signed_in: e }) => e)), m.value = await i;
-	}, { value: y } = m;
-	return y ? t(an, {
+			...i,
+			secret: h.peek()?.secret ?? "",
+			device: t()
+		}, o = C("POST /v1/sign-in/second-factor/enable", { body: a });
+		r.peek() && await m(o.then(({ signed_in: e }) => e)), g.value = await o;
+	}, { value: v } = g;
+	return v ? b(an, {
 		Form: e,
-		codes: y.recovery_codes,
-		onDone: () => s(y.signed_in)
-	}) : t(e, {
+		codes: v.recovery_codes,
+		onDone: () => l(v.signed_in)
+	}) : b(e, {
 		title: K("enroll.title"),
-		action: p.value && K("code.verify"),
-		disabled: l.value,
-		error: u.value,
-		onSubmit: (e) => void f(() => g(e)),
-		onClose: c,
-		children: [t("p", { children: [
-			!x.value && K("factor.required"),
+		action: h.value && K("code.verify"),
+		disabled: d.value,
+		error: f.value,
+		onSubmit: (e) => void p(() => _(e)),
+		onClose: u,
+		children: [b("p", { children: [
+			!r.value && K("factor.required"),
 			" ",
 			K("enroll.scan")
-		] }), p.value && t(S, { children: [
-			t(cn, { text: p.value.uri }),
-			t("p", {
+		] }), h.value && b(i, { children: [
+			b(cn, { text: h.value.uri }),
+			b("p", {
 				class: "soft",
 				children: [
 					K("enroll.manual"),
 					" ",
-					t("code", {
+					b("code", {
 						class: "setup-key",
-						children: p.value.secret.replace(/.{4}(?!$)/g, "$& ")
+						children: h.value.secret.replace(/.{4}(?!$)/g, "$& ")
 					})
 				]
 			}),
-			t(_, {
+			b(S, {
 				label: K("enroll.code"),
 				name: "code",
 				inputMode: "numeric",
@@ -959,7 +959,7 @@ function sn({ Form: e, credentials: n, secret: i, replaces: o, onDone: s, onClos
 				maxLength: 8,
 				required: !0
 			}),
-			o && t(X, {
+			c && b(X, {
 				name: "current",
 				label: K("enroll.current")
 			})
@@ -967,19 +967,19 @@ function sn({ Form: e, credentials: n, secret: i, replaces: o, onDone: s, onClos
 	});
 }
 function cn({ text: e }) {
-	let { data: n, size: r } = en(e, { border: 4 }), i = n.flatMap((e, t) => e.map((e, n) => e ? `M${n} ${t}h1v1h-1z` : ""));
-	return t("svg", {
+	let { data: t, size: n } = en(e, { border: 4 }), r = t.flatMap((e, t) => e.map((e, n) => e ? `M${n} ${t}h1v1h-1z` : ""));
+	return b("svg", {
 		class: "qr-code",
-		viewBox: `0 0 ${r} ${r}`,
+		viewBox: `0 0 ${n} ${n}`,
 		"shape-rendering": "crispEdges",
 		role: "img",
 		"aria-label": K("enroll.qr"),
-		children: [t("rect", {
-			width: r,
-			height: r,
+		children: [b("rect", {
+			width: n,
+			height: n,
 			fill: "#fff"
-		}), t("path", {
-			d: i.join(""),
+		}), b("path", {
+			d: r.join(""),
 			fill: "#000"
 		})]
 	});
@@ -987,14 +987,14 @@ function cn({ text: e }) {
 // src/staff/account/Password.tsx
 var Z = 8;
 function ln(e) {
-	return e.code === "wrong_password" ? f("password.wrong") : e.code === "no_password" ? f("password.none") : s(e);
+	return e.code === "wrong_password" ? d("password.wrong") : e.code === "no_password" ? d("password.none") : f(e);
 }
 function un(e) {
 	let t = J(e, "new");
-	return [...t].length < Z ? f("password.short", { length: Z }) : t === e.get("again") ? "" : f("password.differs");
+	return [...t].length < Z ? d("password.short", { length: Z }) : t === e.get("again") ? "" : d("password.differs");
 }
 function dn() {
-	let { busy: e, error: t, run: n } = a(ln);
+	let { busy: e, error: t, run: n } = o(ln);
 	return {
 		busy: e,
 		error: t,
@@ -1003,31 +1003,31 @@ function dn() {
 				current: r,
 				new: J(e, "new")
 			};
-			return t.value = un(e) || (a.new === r ? f("password.same") : ""), !t.value && n(() => d(b("POST /v1/agents/me/password", {
+			return t.value = un(e) || (a.new === r ? d("password.same") : ""), !t.value && n(() => m(C("POST /v1/agents/me/password", {
 				token: i,
 				body: a
 			})));
 		}
 	};
 }
-var Q = ({ agent: e }) => t(S, { children: [
-	t("input", {
+var Q = ({ agent: e }) => b(i, { children: [
+	b("input", {
 		hidden: !0,
 		readOnly: !0,
 		name: "agent",
 		autocomplete: "username",
 		value: e
 	}),
-	t(_, {
-		label: f("password.new"),
-		hint: f("password.hint", { length: Z }),
+	b(S, {
+		label: d("password.new"),
+		hint: d("password.hint", { length: Z }),
 		name: "new",
 		type: "password",
 		autocomplete: "new-password",
 		required: !0
 	}),
-	t(_, {
-		label: f("password.again"),
+	b(S, {
+		label: d("password.again"),
 		name: "again",
 		type: "password",
 		autocomplete: "new-password",
@@ -1035,38 +1035,38 @@ var Q = ({ agent: e }) => t(S, { children: [
 	})
 ] });
 function er({ onClose: e }) {
-	let { busy: n, error: r, submit: i } = dn(), a = v(!1), o = async (e) => {
-		await i(e, String(e.get("current") ?? ""), x.peek()?.token ?? "") && (a.value = !0);
+	let { busy: t, error: n, submit: a } = dn(), o = y(!1), s = async (e) => {
+		await a(e, String(e.get("current") ?? ""), r.peek()?.token ?? "") && (o.value = !0);
 	};
-	return t(w, {
-		title: f("password.change"),
-		action: a.value ? void 0 : f("password.save"),
-		disabled: n.value,
-		error: r.value,
-		onSubmit: (e) => void o(e),
+	return b(c, {
+		title: d("password.change"),
+		action: o.value ? void 0 : d("password.save"),
+		disabled: t.value,
+		error: n.value,
+		onSubmit: (e) => void s(e),
 		onClose: e,
-		children: a.value ? t("p", {
+		children: o.value ? b("p", {
 			role: "status",
-			children: f("password.done")
-		}) : t(S, { children: [t(_, {
-			label: f("password.current"),
+			children: d("password.done")
+		}) : b(i, { children: [b(S, {
+			label: d("password.current"),
 			name: "current",
 			type: "password",
 			autocomplete: "current-password",
 			required: !0
-		}), t(Q, { agent: x.value?.agent ?? "" })] })
-	}, a.value);
+		}), b(Q, { agent: r.value?.agent ?? "" })] })
+	}, o.value);
 }
-function tr({ credentials: e, token: n }) {
-	let { busy: r, error: i, submit: a } = dn();
-	return t(Y, {
-		title: f("password.choose"),
-		action: f("password.save"),
-		disabled: r.value,
-		error: i.value,
-		onSubmit: (t) => void a(t, e.password, n),
-		onClose: C,
-		children: [t("p", { children: f("password.temporary") }), t(Q, { agent: e.agent })]
+function tr({ credentials: e, token: t }) {
+	let { busy: n, error: r, submit: i } = dn();
+	return b(Y, {
+		title: d("password.choose"),
+		action: d("password.save"),
+		disabled: n.value,
+		error: r.value,
+		onSubmit: (n) => void i(n, e.password, t),
+		onClose: g,
+		children: [b("p", { children: d("password.temporary") }), b(Q, { agent: e.agent })]
 	});
 }
 // src/staff/account/Links.tsx
@@ -1077,24 +1077,24 @@ var nr = [
 	3e3
 ];
 function rr() {
-	let { busy: e, error: n, run: r } = a(), i = v(!1), o = async (e) => {
-		await b("POST /v1/sign-in/forgot-password", { body: {
+	let { busy: e, error: t, run: n } = o(), r = y(!1), i = async (e) => {
+		await C("POST /v1/sign-in/forgot-password", { body: {
 			agent: e,
-			language: ee()
-		} }), i.value = !0;
+			language: ie()
+		} }), r.value = !0;
 	};
-	return t(Y, {
-		title: K(i.value ? "forgot.sentTitle" : "forgot.title"),
-		action: i.value ? void 0 : K("forgot.send"),
+	return b(Y, {
+		title: K(r.value ? "forgot.sentTitle" : "forgot.title"),
+		action: r.value ? void 0 : K("forgot.send"),
 		disabled: e.value,
-		error: n.value,
-		onSubmit: (e) => void r(() => o(J(e, "agent"))),
-		onClose: C,
-		children: [t("p", {
+		error: t.value,
+		onSubmit: (e) => void n(() => i(J(e, "agent"))),
+		onClose: g,
+		children: [b("p", {
 			role: "status",
-			children: K(i.value ? "forgot.sent" : "forgot.explain")
-		}), !i.value && t(_, {
-			label: f("signIn.name"),
+			children: K(r.value ? "forgot.sent" : "forgot.explain")
+		}), !r.value && b(S, {
+			label: d("signIn.name"),
 			name: "agent",
 			autocomplete: "username",
 			autocapitalize: "none",
@@ -1103,68 +1103,68 @@ function rr() {
 		})]
 	});
 }
-var ir = () => t(Y, {
+var ir = () => b(Y, {
 	title: K("forgot.title"),
-	onClose: C,
-	children: t("p", { children: K("forgot.askAdmin") })
+	onClose: g,
+	children: b("p", { children: K("forgot.askAdmin") })
 }), $ = () => history.replaceState(null, "", location.pathname);
-async function ar(e, t) {
-	for (let n of nr) try {
-		return await i(e, t);
+async function ar(t, n) {
+	for (let r of nr) try {
+		return await e(t, n);
 	} catch (e) {
-		if (!(e instanceof c)) throw e;
-		await re(n);
+		if (!(e instanceof s)) throw e;
+		await l(r);
 	}
-	C();
+	g();
 }
 function or({ link: e }) {
-	let { data: r, problem: i } = o(() => b("POST /v1/sign-in/link", { body: e }), e.key), { busy: s, error: c, run: l } = a(q), u = async (t) => {
-		await b("POST /v1/sign-in/link/password", { body: {
+	let { data: t, problem: n } = u(() => C("POST /v1/sign-in/link", { body: e }), e.key), { busy: r, error: i, run: a } = o(q), s = async (t) => {
+		await C("POST /v1/sign-in/link/password", { body: {
 			link: e,
 			new: t
 		} }), $(), await ar(e.account, t);
-	}, d = (e) => {
-		c.value = un(e), c.value || l(() => u(J(e, "new")));
-	}, p = () => {
-		$(), C();
-	}, { value: m } = r;
-	if (!m) return t(Y, {
-		title: i.value ? K("link.invalidTitle") : f("password.choose"),
-		onClose: p,
-		children: t("p", {
+	}, c = (e) => {
+		i.value = un(e), i.value || a(() => s(J(e, "new")));
+	}, l = () => {
+		$(), g();
+	}, { value: f } = t;
+	if (!f) return b(Y, {
+		title: n.value ? K("link.invalidTitle") : d("password.choose"),
+		onClose: l,
+		children: b("p", {
 			role: "status",
-			children: K(i.value ? "link.invalid" : "link.checking")
+			children: K(n.value ? "link.invalid" : "link.checking")
 		})
 	});
-	let h = n();
-	return t(Y, {
-		title: m.invitation ? K("link.welcome", { name: y(m.nick) }) : K("forgot.title"),
-		action: f("password.save"),
-		disabled: s.value,
-		error: c.value,
-		onSubmit: d,
-		onClose: p,
+	let m = p();
+	return b(Y, {
+		title: f.invitation ? K("link.welcome", { name: ne(f.nick) }) : K("forgot.title"),
+		action: d("password.save"),
+		disabled: r.value,
+		error: i.value,
+		onSubmit: c,
+		onClose: l,
 		children: [
-			t("p", { children: K("link.choose", { name: e.account }) }),
-			h && h.agent !== e.account && t("p", {
+			b("p", { children: K("link.choose", { name: e.account }) }),
+			m && m.agent !== e.account && b("p", {
 				class: "soft",
-				children: K("link.replaces", { name: h.agent })
+				children: K("link.replaces", { name: m.agent })
 			}),
-			t(Q, { agent: e.account })
+			b(Q, { agent: e.account })
 		]
 	});
 }
 // src/staff/account/SecondFactor.tsx
 function sr({ onClose: e }) {
-	let n = v(null), r = () => n.value = null, { value: i } = n;
-	return i ? i === "add" || i === "replace" ? t(dr, {
-		replaces: i === "replace",
-		onClose: r
-	}) : t(ei, {
-		task: i,
-		onClose: r
-	}) : t(ur, {
-		onChoose: (e) => n.value = e,
+	let t = y(null), n = () => t.value = null, { value: r } = t;
+	return r ? r === "add" || r === "replace" ? b(dr, {
+		replaces: r === "replace",
+		onClose: n
+	}) : b(ei, {
+		task: r,
+		onClose: n
+	}) : b(ur, {
+		onChoose: (e) => t.value = e,
 		onClose: e
 	});
 }
@@ -1178,29 +1178,29 @@ function cr({ password: e, second_factor: t, second_factor_required: n }) {
 function lr({ password: e, second_factor: t, recovery_codes: n }) {
 	return e === "none" ? K("factor.provider") : t ? K("factor.on", { count: n }) : K("factor.off");
 }
-function ur({ onChoose: n, onClose: r }) {
-	let { data: i, problem: a } = o(() => b("GET /v1/agents/me/account", {}), ""), { value: s } = i;
-	return t(w, {
+function ur({ onChoose: e, onClose: t }) {
+	let { data: n, problem: r } = u(() => C("GET /v1/agents/me/account", {}), ""), { value: i } = n;
+	return b(c, {
 		title: K("factor.title"),
-		error: a.value ? l(a.value) : "",
-		onClose: r,
-		children: [t("p", {
+		error: r.value ? h(r.value) : "",
+		onClose: t,
+		children: [b("p", {
 			role: "status",
-			children: s && lr(s)
-		}), s && t("div", {
+			children: i && lr(i)
+		}), i && b("div", {
 			class: "factor-tasks",
-			children: cr(s).map((r) => t(e, {
-				primary: r === "add",
-				onClick: () => n(r),
-				children: K(`factor.${r}`)
-			}, r))
+			children: cr(i).map((t) => b(x, {
+				primary: t === "add",
+				onClick: () => e(t),
+				children: K(`factor.${t}`)
+			}, t))
 		})]
-	}, !s);
+	}, !i);
 }
-function dr({ replaces: e, onClose: n }) {
-	let { busy: r, error: i, run: o } = a((e) => e.code === "sign_in_failed" ? f("password.wrong") : q(e)), s = v(null), c = async (e) => {
+function dr({ replaces: e, onClose: t }) {
+	let { busy: n, error: i, run: a } = o((e) => e.code === "sign_in_failed" ? d("password.wrong") : q(e)), s = y(null), l = async (e) => {
 		let t = {
-			agent: x.peek()?.agent ?? "",
+			agent: r.peek()?.agent ?? "",
 			password: e
 		};
 		s.value = {
@@ -1208,21 +1208,21 @@ function dr({ replaces: e, onClose: n }) {
 			secret: await on(t)
 		};
 	};
-	return s.value ? t(sn, {
-		Form: w,
+	return s.value ? b(sn, {
+		Form: c,
 		...s.value,
 		replaces: e,
-		onDone: n,
-		onClose: n
-	}) : t(w, {
+		onDone: t,
+		onClose: t
+	}) : b(c, {
 		title: K("enroll.title"),
 		action: K("continue"),
-		disabled: r.value,
+		disabled: n.value,
 		error: i.value,
-		onSubmit: (e) => void o(() => c(J(e, "password"))),
-		onClose: n,
-		children: [t("p", { children: K("enroll.password") }), t(_, {
-			label: f("password.current"),
+		onSubmit: (e) => void a(() => l(J(e, "password"))),
+		onClose: t,
+		children: [b("p", { children: K("enroll.password") }), b(S, {
+			label: d("password.current"),
 			name: "password",
 			type: "password",
 			autocomplete: "current-password",
@@ -1230,60 +1230,60 @@ function dr({ replaces: e, onClose: n }) {
 		})]
 	});
 }
-function ei({ task: e, onClose: n }) {
-	let { busy: r, error: i, run: o } = a(q), s = v(null), c = async (t) => {
-		if (e === "remove") return b("POST /v1/agents/me/second-factor/remove", { body: t }).then(n);
-		s.value = (await b("POST /v1/agents/me/second-factor/recovery-codes", { body: t })).recovery_codes;
+function ei({ task: e, onClose: t }) {
+	let { busy: n, error: r, run: i } = o(q), a = y(null), s = async (n) => {
+		if (e === "remove") return C("POST /v1/agents/me/second-factor/remove", { body: n }).then(t);
+		a.value = (await C("POST /v1/agents/me/second-factor/recovery-codes", { body: n })).recovery_codes;
 	};
-	return s.value ? t(an, {
-		Form: w,
-		codes: s.value,
-		onDone: n
-	}) : t(w, {
+	return a.value ? b(an, {
+		Form: c,
+		codes: a.value,
+		onDone: t
+	}) : b(c, {
 		title: K("factor.title"),
 		action: K(`factor.${e}`),
-		disabled: r.value,
-		error: i.value,
-		onSubmit: (e) => void o(() => c({ code: J(e, "code") })),
-		onClose: n,
-		children: [t("p", { children: [
+		disabled: n.value,
+		error: r.value,
+		onSubmit: (e) => void i(() => s({ code: J(e, "code") })),
+		onClose: t,
+		children: [b("p", { children: [
 			K(`factor.${e}Explain`),
 			" ",
 			K("code.enter")
-		] }), t(X, {})]
+		] }), b(X, {})]
 	});
 }
 // src/staff/account/forms.tsx
 function ti({ step: e }) {
 	switch (e.kind) {
-		case "forgot": return e.byEmail ? t(rr, {}) : t(ir, {});
-		case "link": return t(or, { link: e.link });
-		case "code": return t(ni, { credentials: e.credentials });
-		case "temporary": return t(tr, {
+		case "forgot": return e.byEmail ? b(rr, {}) : b(ir, {});
+		case "link": return b(or, { link: e.link });
+		case "code": return b(ni, { credentials: e.credentials });
+		case "temporary": return b(tr, {
 			credentials: e.credentials,
 			token: e.token
 		});
-		case "setup": return t(sn, {
+		case "setup": return b(sn, {
 			Form: Y,
 			credentials: e.credentials,
-			onDone: (t) => te(t, e.credentials.password),
-			onClose: C
+			onDone: (t) => re(t, e.credentials.password),
+			onClose: g
 		});
 	}
 }
-function ni({ credentials: { agent: e, password: n } }) {
-	let { busy: r, error: o, run: s } = a(q);
-	return t(Y, {
+function ni({ credentials: { agent: t, password: n } }) {
+	let { busy: r, error: i, run: a } = o(q);
+	return b(Y, {
 		title: K("factor.title"),
 		action: K("code.verify"),
 		disabled: r.value,
-		error: o.value,
-		onSubmit: (t) => void s(() => i(e, n, J(t, "code"))),
-		onClose: C,
+		error: i.value,
+		onSubmit: (r) => void a(() => e(t, n, J(r, "code"))),
+		onClose: g,
 		children: [
-			t("p", { children: K("code.enter") }),
-			t(X, {}),
-			t("p", {
+			b("p", { children: K("code.enter") }),
+			b(X, {}),
+			b("p", {
 				class: "soft",
 				children: K("code.lost")
 			})

@@ -1,72 +1,71 @@
-import { $ as e, $t as t, En as n, F as r, I as i, P as a, lr as o, vn as s, wr as c, z as l } from "./shared.js";
-import { f as u } from "./center.js";
-import { a as d } from "./words.js";
+import { Dr as e, F as t, H as n, I as r, P as i, fr as a, kn as o, nn as s, nt as c, xn as l } from "./shared.js";
+import { D as u, a as d } from "./words.js";
 import { i as f, r as p, t as m } from "./LinkResult.js";
 // src/admin/accounts/Account.tsx
-function h({ agent: n }) {
-	let r = o(!1);
-	return u.value < 4 ? null : t(c, { children: [t(e, {
+function h({ agent: t }) {
+	let n = a(!1);
+	return u.value < 4 ? null : s(e, { children: [s(c, {
 		small: !0,
-		onClick: () => r.value = !0,
+		onClick: () => n.value = !0,
 		children: f("account.title")
-	}), r.value && t(g, {
-		agent: n,
-		onClose: () => r.value = !1
+	}), n.value && s(g, {
+		agent: t,
+		onClose: () => n.value = !1
 	})] });
 }
-function g({ agent: c, onClose: u }) {
-	let h = i(() => s("GET /v1/admin/agents/{agent}/account", { path: { agent: c } }), c), { busy: g, error: _, run: v } = r(d), y = o(null), b = o(!1), x = async () => {
-		await n("DELETE /v1/admin/agents/{agent}/second-factor", { path: { agent: c } }), await h.load(), b.value = !1;
+function g({ agent: e, onClose: u }) {
+	let h = r(() => l("GET /v1/admin/agents/{agent}/account", { path: { agent: e } }), e), { busy: g, error: _, run: v } = t(d), y = a(null), b = a(!1), x = async () => {
+		await o("DELETE /v1/admin/agents/{agent}/second-factor", { path: { agent: e } }), await h.load(), b.value = !1;
 	}, S = {
 		disabled: g.value,
-		error: h.problem.value ? a(h.problem.value) : _.value,
+		error: h.problem.value ? i(h.problem.value) : _.value,
 		onClose: u
 	};
-	if (b.value) return t(l, {
+	if (b.value) return s(n, {
 		...S,
 		title: f("factor.resetTitle"),
 		action: f("factor.reset"),
 		onSubmit: () => void v(x),
-		children: t("p", { children: f("factor.resetExplain", { name: c }) })
+		children: s("p", { children: f("factor.resetExplain", { name: e }) })
 	}, "reset");
 	let { value: C } = h.data;
-	return t(l, {
+	return s(n, {
 		...S,
 		title: f("account.title"),
 		children: [
-			C && t("div", {
+			C && s("div", {
 				class: "admin-account",
-				children: [t("p", {
+				children: [s("p", {
 					class: "grow",
 					children: [
-						t("b", { children: f("account.password") }),
+						s("b", { children: f("account.password") }),
 						" ",
 						f(`password.${C.password}`)
 					]
-				}), C.password !== "none" && t(e, {
+				}), C.password !== "none" && s(c, {
 					small: !0,
-					onClick: () => void v(async () => y.value = await p(c)),
+					onClick: () => void v(async () => y.value = await p(e)),
 					children: f(C.password === "temporary" ? "link.invite" : "link.reset")
 				})]
 			}),
-			C?.password === "set" && !C.password_reset && !y.value && t("p", {
+			C?.password === "set" && !C.password_reset && !y.value && s("p", {
 				class: "soft",
 				children: f(C.email ? "password.noResets" : "password.noEmail")
 			}),
-			g.value ? t("p", {
+			g.value ? s("p", {
 				role: "status",
 				children: f("link.sending")
-			}) : y.value && t(m, { link: y.value }),
-			C && C.password !== "none" && t("div", {
+			}) : y.value && s(m, { link: y.value }),
+			C && C.password !== "none" && s("div", {
 				class: "admin-account",
-				children: [t("p", {
+				children: [s("p", {
 					class: "grow",
 					children: [
-						t("b", { children: f("account.factor") }),
+						s("b", { children: f("account.factor") }),
 						" ",
 						f(C.second_factor ? "factor.on" : C.second_factor_required ? "factor.due" : "factor.off")
 					]
-				}), C.second_factor && t(e, {
+				}), C.second_factor && s(c, {
 					small: !0,
 					onClick: () => b.value = !0,
 					children: f("factor.reset")

@@ -1,110 +1,109 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./center.js","./Notice.js","./Sheet.js","./ImportPage.css","./audit-AuditPage.js","./Link.js","./Versions.js","./words.js","./Loaded.js","./Fold.js","./Consequences.js","./Copy.js","./Versions.css","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css","./accounts-Account.js","./LinkResult.js","./Account.css","./accounts-Invite.js","./Invite.js","./flow-FlowEditor.js","./Fields.js","./Fields.css","./catalog.js","./templates.js","./Tile.js","./Tile.css","./NewEntry.js","./FlowEditor.css","./channel-ChannelSetup.js","./EntryForm.js","./providers.js","./Advice.js","./ChannelSetup.css","./service-ServicePage.js","./Preview.js","./Preview.css","./setup-Checklist.js","./progress.js","./Checklist.css","./flow-FlowTemplates.js","./channel-ChannelTiles.js","./channels.js","./talk.js","./talk.css","./channels.css"])))=>i.map(i=>d[i]);
-import { $ as e, $t as t, C as n, Cr as r, En as i, F as a, Ft as o, Gt as s, Hn as c, I as l, Mt as u, N as d, Ot as f, Pt as p, R as m, Rn as h, Sn as g, Tr as _, Vt as v, Wt as ee, Xn as te, Xt as ne, Yt as re, _ as ie, _t as ae, at as oe, br as se, cr as ce, f as le, gr as ue, h as de, hr as et, ht as tt, ir as y, jn as nt, lr as b, m as rt, ot as it, p as x, pr as at, qn as S, v as C, vn as w, vt as ot, wn as st, wr as T, wt as ct, xr as lt, yr as ut, z as dt } from "./shared.js";
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./words.js","./Notice.js","./Sheet.js","./NewEntry.js","./Link.js","./ImportPage.css","./audit-AuditPage.js","./Versions.js","./Loaded.js","./Fold.js","./Consequences.js","./Copy.js","./Versions.css","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css","./accounts-Account.js","./LinkResult.js","./Account.css","./accounts-Invite.js","./Invite.js","./flow-FlowEditor.js","./Fields.js","./Fields.css","./catalog.js","./templates.js","./Tile.js","./Tile.css","./FlowEditor.css","./channel-ChannelSetup.js","./EntryForm.js","./providers.js","./Advice.js","./ChannelSetup.css","./service-ServicePage.js","./Preview.js","./Preview.css","./setup-Checklist.js","./progress.js","./Checklist.css","./flow-FlowTemplates.js","./channel-ChannelTiles.js","./channels.js","./talk.js","./talk.css","./channels.css"])))=>i.map(i=>d[i]);
+import { $n as e, $t as t, C as n, Cr as r, Dn as i, Dr as a, Dt as o, Er as s, F as c, Ft as l, Gn as u, H as d, I as f, Jt as p, Lt as m, N as h, Or as g, Pn as ee, Qt as te, Rt as ne, Sr as re, Tn as _, V as ie, Vn as ae, Wt as oe, Xn as v, _ as se, bt as ce, ct as le, dr as ue, f as de, fr as y, gr as et, h as tt, jt as nt, kn as rt, lt as it, m as at, nn as b, nt as x, p as S, qt as ot, sr as C, v as w, vr as st, vt as ct, wr as lt, xn as T, xt as ut, yr as dt } from "./shared.js";
 import { a as en, c as tn, i as nn, l as rn, n as an, o as on, r as sn, s as cn, t as ln, u as un } from "./Versions.js";
-import { C as dn, F as er, J as E, K as tr, M as nr, O as rr, a as D, b as ir, c as ar, d as O, f as k, g as A, h as or, l as sr, m as cr, n as j, o as lr, p as ur, q as dr, t as ei, u as M, v as N, w as ti, x as P, y as F } from "./center.js";
-import { a as I, i as ni, n as ri, r as ii, t as L } from "./Link.js";
-import { t as R } from "./Loaded.js";
-import { t as z } from "./Notice.js";
-import { t as B } from "./Sheet.js";
-import { n as ai, r as oi, t as si } from "./EntryForm.js";
-import { a as V, c as ci, d as H, f as U, i as W, l as G, r as K, s as li, t as ui, u as di } from "./words.js";
-import { a as ea, i as ta, n as na, o as ra, r as ia, s as aa } from "./Fold.js";
-import { n as oa } from "./Copy.js";
-import { t as q } from "./Advice.js";
-import { d as sa, n as ca, o as la, s as ua } from "./Fields.js";
-import { n as da, t as eo } from "./catalog.js";
-import { n as to } from "./progress.js";
-import { t as no } from "./NewEntry.js";
+import { A as dn, C as er, D as E, E as D, F as tr, I as O, N as k, O as nr, P as A, R as rr, T as j, U as ir, X as ar, _ as M, a as N, b as P, c as or, ct as sr, d as F, f as cr, g as lr, i as I, j as L, k as ur, l as R, lt as z, q as dr, r as B, s as ei, st as ti, t as ni, u as ri, w as ii, x as ai, z as oi } from "./words.js";
+import { a as V, i as si, n as ci, r as li, t as H } from "./Link.js";
+import { t as U } from "./Loaded.js";
+import { t as W } from "./Notice.js";
+import { t as G } from "./Sheet.js";
+import { n as ui, r as di, t as ea } from "./EntryForm.js";
+import { a as ta, i as na, n as ra, o as ia, r as aa, s as oa } from "./Fold.js";
+import { n as sa } from "./Copy.js";
+import { t as K } from "./Advice.js";
+import { d as ca, n as la, o as ua, s as da } from "./Fields.js";
+import { n as eo, t as to } from "./catalog.js";
+import { n as no } from "./progress.js";
+import { t as ro } from "./NewEntry.js";
 // src/admin/pages.ts
-var ro = [
+var io = [
 	{
 		name: "import",
 		title: "page.import",
-		load: () => y(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5,6]), import.meta.url)
+		load: () => C(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5,6,7,8]), import.meta.url)
 	},
 	{
 		name: "audit",
 		title: "page.audit",
-		load: () => y(() => import("./audit-AuditPage.js"), __vite__mapDeps([7,1,2,3,8,4,5,9,10,11,12,13,14,15,16]), import.meta.url)
+		load: () => C(() => import("./audit-AuditPage.js"), __vite__mapDeps([9,1,2,3,7,4,5,10,11,12,13,14,15,16]), import.meta.url)
 	},
 	{
 		name: "privacy",
 		title: "page.privacy",
-		load: () => y(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([17,1,2,3,5,10,4,18,9,8,11,12,13,14,15,19]), import.meta.url)
+		load: () => C(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([17,1,2,3,5,4,18,10,7,11,12,13,14,15,19]), import.meta.url)
 	}
 ];
 // src/admin/shell/Lazy.tsx
-function J(e, n) {
-	let i = et(null), a = async () => {
+function q(e, t) {
+	let n = st(null), r = async () => {
 		let t = await e();
-		await ce(navigator.languages, c), i.value = t;
+		await ue(navigator.languages, u), n.value = t;
 	};
 	return function(e) {
-		let { value: o } = i, s = o !== null && o !== "failed";
-		if (r(() => {
-			s || a().catch(() => i.value = "failed");
-		}, []), s) return t(o.default, { ...e });
-		let c = o ? t(z, {
+		let { value: i } = n, a = i !== null && i !== "failed";
+		if (s(() => {
+			a || r().catch(() => n.value = "failed");
+		}, []), a) return b(i.default, { ...e });
+		let o = i ? b(W, {
 			kind: "error",
-			children: E("page.failed")
-		}) : t("p", {
+			children: z("page.failed")
+		}) : b("p", {
 			class: "soft",
-			children: E("loading")
+			children: z("loading")
 		});
-		return n ? t(B, {
-			title: E(n),
-			children: c
-		}) : c;
+		return t ? b(G, {
+			title: z(t),
+			children: o
+		}) : o;
 	};
 }
 // src/admin/sections/Agent.tsx
-var io = J(() => y(() => import("./accounts-Account.js"), __vite__mapDeps([20,1,2,3,10,21,14,22]), import.meta.url)), ao = J(() => y(() => import("./accounts-Invite.js"), __vite__mapDeps([23,24,1,2,3,10,21,14]), import.meta.url));
-function oo({ agent: e }) {
-	return t(T, { children: [
-		t(io, { agent: e }),
-		!M.value && t(so, { agents: [e] }),
-		t(co, { agent: e })
+var ao = q(() => C(() => import("./accounts-Account.js"), __vite__mapDeps([20,1,2,3,21,14,22]), import.meta.url)), oo = q(() => C(() => import("./accounts-Invite.js"), __vite__mapDeps([23,24,1,2,3,21,14]), import.meta.url));
+function so({ agent: e }) {
+	return b(a, { children: [
+		b(ao, { agent: e }),
+		!j.value && b(co, { agents: [e] }),
+		b(lo, { agent: e })
 	] });
 }
-function so({ agents: n, onDone: r }) {
-	let o = b(!1), s = b(null), { busy: c, error: l, run: u } = a(V), d = {
-		count: n.length,
-		name: n[0] ?? ""
-	}, f = async () => {
-		let e = {
-			"If-Match": String(j.peek()),
-			"Idempotency-Key": h()
-		}, t = await or(i("POST /v1/admin/config/password-resets", {
-			header: e,
-			body: { agents: n },
-			timeoutMs: ei
+function co({ agents: e, onDone: t }) {
+	let n = y(!1), r = y(null), { busy: i, error: o, run: s } = c(N), l = {
+		count: e.length,
+		name: e[0] ?? ""
+	}, u = async () => {
+		let t = {
+			"If-Match": String(M.peek()),
+			"Idempotency-Key": ae()
+		}, n = await dn(rt("POST /v1/admin/config/password-resets", {
+			header: t,
+			body: { agents: e },
+			timeoutMs: lr
 		}));
-		s.value = t.passwords, cr(t.version);
-	}, p = () => {
-		s.value && r?.(), o.value = !1, s.value = null;
-	}, [m, g] = s.value ?? [];
-	return t(T, { children: [t(e, {
+		r.value = n.passwords, ur(n.version);
+	}, f = () => {
+		r.value && t?.(), n.value = !1, r.value = null;
+	}, [p, m] = r.value ?? [];
+	return b(a, { children: [b(x, {
 		small: !0,
-		onClick: () => o.value = !0,
-		children: E("agent.reset", d)
-	}), o.value && t(dt, {
-		title: E("agent.reset", d),
-		action: s.value ? void 0 : E("agent.resetNow"),
-		disabled: c.value,
-		error: l.value,
-		onSubmit: () => void u(f),
-		onClose: p,
+		onClick: () => n.value = !0,
+		children: z("agent.reset", l)
+	}), n.value && b(d, {
+		title: z("agent.reset", l),
+		action: r.value ? void 0 : z("agent.resetNow"),
+		disabled: i.value,
+		error: o.value,
+		onSubmit: () => void s(u),
+		onClose: f,
 		children: [
-			t("p", {
+			b("p", {
 				role: "status",
-				children: E(s.value ? "agent.resetDone" : "agent.resetExplain", d)
+				children: z(r.value ? "agent.resetDone" : "agent.resetExplain", l)
 			}),
-			m && !g && t(oa, {
-				text: m.password,
-				label: E("agent.temporary")
+			p && !m && b(sa, {
+				text: p.password,
+				label: z("agent.temporary")
 			}),
-			g && t(e, {
-				icon: ae,
+			m && b(x, {
+				icon: ce,
 				onClick: () => function(e) {
 					let t = e.map(({ name: e, password: t }) => `${e.replace(/^[+@-]/, "'$&")},${t}\r
 `), n = URL.createObjectURL(new Blob(["name,password\r\n", ...t], { type: "text/csv" }));
@@ -112,387 +111,396 @@ function so({ agents: n, onDone: r }) {
 						href: n,
 						download: "passwords.csv"
 					}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
-				}(s.value ?? []),
-				children: E("agent.download")
+				}(r.value ?? []),
+				children: z("agent.download")
 			})
 		]
 	})] });
 }
-function co({ agent: n }) {
-	let r = b("closed"), { busy: o, error: s, run: c } = a(V), l = async () => {
-		await i("POST /v1/admin/agents/{agent}/sign-out", { path: { agent: n } }), r.value = "done";
+function lo({ agent: e }) {
+	let t = y("closed"), { busy: n, error: r, run: i } = c(N), o = async () => {
+		await rt("POST /v1/admin/agents/{agent}/sign-out", { path: { agent: e } }), t.value = "done";
 	};
-	return t(T, { children: [t(e, {
+	return b(a, { children: [b(x, {
 		small: !0,
-		onClick: () => r.value = "asking",
-		children: E("agent.signOut")
-	}), r.value !== "closed" && t(dt, {
-		title: E("agent.signOut"),
-		action: r.value === "asking" ? E("agent.signOutNow") : void 0,
-		disabled: o.value,
-		error: s.value,
-		onSubmit: () => void c(l),
-		onClose: () => r.value = "closed",
-		children: t("p", {
+		onClick: () => t.value = "asking",
+		children: z("agent.signOut")
+	}), t.value !== "closed" && b(d, {
+		title: z("agent.signOut"),
+		action: t.value === "asking" ? z("agent.signOutNow") : void 0,
+		disabled: n.value,
+		error: r.value,
+		onSubmit: () => void i(o),
+		onClose: () => t.value = "closed",
+		children: b("p", {
 			role: "status",
-			children: E(r.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: n })
+			children: z(t.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: e })
 		})
 	})] });
 }
 // src/admin/sections/Integrations.tsx
-var lo = 15e3, uo = 20, Y = new d(async () => (await w("GET /v1/admin/integrations", {})).integrations), es = at(() => Y.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
-function ts() {
-	return t(B, {
-		title: E("page.integrations"),
-		children: t(R, {
-			resource: Y,
-			children: (e) => e.length === 0 ? t("p", { children: E("health.none") }) : e.map((e) => {
-				let { kind: n, name: r } = e;
-				return t("div", {
+var uo = 15e3, es = 20, J = new h(async () => (await T("GET /v1/admin/integrations", {})).integrations), ts = et(() => J.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
+function ns() {
+	return b(G, {
+		title: z("page.integrations"),
+		children: b(U, {
+			resource: J,
+			children: (e) => e.length === 0 ? b("p", { children: z("health.none") }) : e.map((e) => {
+				let { kind: t, name: n } = e;
+				return b("div", {
 					class: "admin-status admin-rows",
-					children: [t("h2", { children: t(L, {
-						to: O(n) ? { section: n } : {
-							section: n,
-							name: r
+					children: [b("h2", { children: b(H, {
+						to: D(t) ? { section: t } : {
+							section: t,
+							name: n
 						},
-						children: W({
-							section: n,
-							name: r === n ? "" : r
+						children: I({
+							section: t,
+							name: n === t ? "" : n
 						})
-					}) }), t(rs, { integration: e })]
-				}, `${n} ${r}`);
+					}) }), b(is, { integration: e })]
+				}, `${t} ${n}`);
 			})
 		})
 	});
 }
-function ns({ section: e, name: n }) {
-	let r = (Y.data.value ?? []).filter((t) => t.kind === e && (!n || t.name === n));
-	return r.length === 0 ? null : t("section", {
+function rs({ section: e, name: t }) {
+	let n = (J.data.value ?? []).filter((n) => n.kind === e && (!t || n.name === t));
+	return n.length === 0 ? null : b("section", {
 		class: "admin-status admin-rows",
-		"aria-label": E("health.title"),
+		"aria-label": z("health.title"),
 		children: [
-			r.map((n) => t(rs, {
-				integration: n,
+			n.map((t) => b(is, {
+				integration: t,
 				isNamed: e === "push"
-			}, n.name)),
-			e === "channel" && t(os, { name: n }),
-			(e === "channel" || e === "webhook") && t(cs, { name: n })
+			}, t.name)),
+			e === "channel" && b(ss, { name: t }),
+			(e === "channel" || e === "webhook") && b(ls, { name: t })
 		]
 	});
 }
-function rs({ integration: { kind: n, name: r, status: i, nodes: o }, isNamed: s }) {
-	let c = b(null), { busy: l, error: u, run: d } = a(V), f = async () => {
-		c.value = null, c.value = await w("POST /v1/admin/integrations/{kind}/{name}/test", {
+function is({ integration: { kind: e, name: t, status: n, nodes: r }, isNamed: i }) {
+	let o = y(null), { busy: s, error: l, run: u } = c(N), d = async () => {
+		o.value = null, o.value = await T("POST /v1/admin/integrations/{kind}/{name}/test", {
 			path: {
-				kind: n,
-				name: r
+				kind: e,
+				name: t
 			},
-			timeoutMs: ei
-		}), Y.load();
+			timeoutMs: lr
+		}), J.load();
 	};
-	return t(T, { children: [
-		t("div", {
+	return b(a, { children: [
+		b("div", {
 			class: "row",
-			children: [t("b", {
-				class: i === "failing" ? "failing" : "",
-				children: [s && `${r}: `, E(`health.${i}`)]
-			}), t(e, {
+			children: [b("b", {
+				class: n === "failing" ? "failing" : "",
+				children: [i && `${t}: `, z(`health.${n}`)]
+			}), b(x, {
 				small: !0,
-				"aria-disabled": l.value,
-				"aria-label": E("health.testLabel", { name: r }),
-				onClick: () => void d(f),
-				children: E("health.test")
+				"aria-disabled": s.value,
+				"aria-label": z("health.testLabel", { name: t }),
+				onClick: () => void u(d),
+				children: z("health.test")
 			})]
 		}),
-		o.map((e) => t(is, {
-			section: n,
-			...e
-		}, e.node)),
-		t("div", {
+		r.map((t) => b(as, {
+			section: e,
+			...t
+		}, t.node)),
+		b("div", {
 			role: "status",
-			children: l.value ? E("health.testing") : c.value && t(as, {
-				section: n,
-				...c.value
+			children: s.value ? z("health.testing") : o.value && b(os, {
+				section: e,
+				...o.value
 			})
 		}),
-		t(m, { text: u.value })
+		b(ie, { text: l.value })
 	] });
 }
-function is({ node: e, last_success_at: n, last_error: r, circuit_open: i, section: a }) {
+function as({ node: e, last_success_at: t, last_error: n, circuit_open: r, section: i }) {
 	let o = [
 		e,
-		i && E("health.open"),
-		n && E("health.success", { time: S(n) }),
-		r && E("health.error", { time: S(r.at) })
+		r && z("health.open"),
+		t && z("health.success", { time: v(t) }),
+		n && z("health.error", { time: v(n.at) })
 	];
-	return t("p", {
+	return b("p", {
 		class: "soft",
 		children: [
 			o.filter(Boolean).join(" · "),
 			" ",
-			r && t(q, {
-				section: a,
-				text: `(${r.detail})`
-			})
+			n && b(a, { children: [
+				"(",
+				b(K, {
+					section: i,
+					text: n.detail
+				}),
+				")"
+			] })
 		]
 	});
 }
-function as({ stage: e, duration_ms: n, detail: r, findings: i, section: a }) {
-	return t(z, {
+function os({ stage: e, duration_ms: t, detail: n, findings: r, section: i }) {
+	return b(W, {
 		kind: e ? "warning" : "info",
 		children: [
-			e ? E(`health.stage.${e}`) : E("health.passed", { time: n }),
+			e ? z(`health.stage.${e}`) : z("health.passed", { time: t }),
 			" ",
-			t(q, {
-				section: a,
-				text: r
+			b(K, {
+				section: i,
+				text: n
 			}),
-			t("ul", {
+			b("ul", {
 				class: "admin-words",
-				children: i.map(({ text: e, fix: n }) => t("li", { children: t(q, { text: n ? `${e} ${n}` : e }) }, e))
+				children: r.map(({ text: e, fix: t }) => b("li", { children: [
+					b(K, { text: e }),
+					" ",
+					t && b(K, { text: t })
+				] }, e))
 			})
 		]
 	});
 }
-function os({ name: e }) {
-	let n = dr(() => w("GET /v1/channels", {}), lo, j.value).data.value?.channels.find((t) => t.name === e);
-	return n ? t(ss, { ...n }) : null;
+function ss({ name: e }) {
+	let t = sr(() => T("GET /v1/channels", {}), uo, M.value).data.value?.channels.find((t) => t.name === e);
+	return t ? b(cs, { ...t }) : null;
 }
-function ss({ status: e, last_received_at: n, last_bad_signature_at: r, last_error: i }) {
-	return t(T, { children: [
-		e !== "ok" && t(z, {
+function cs({ status: e, last_received_at: t, last_bad_signature_at: n, last_error: r }) {
+	return b(a, { children: [
+		e !== "ok" && b(W, {
 			kind: "warning",
 			children: [
-				E(`channel.${e}`),
-				".",
+				z(`channel.${e}`),
+				". ",
+				r && b(K, { text: r.detail }),
 				" ",
-				i && t(q, { text: [i.detail, i.fix].filter(Boolean).join(" ") })
+				r?.fix && b(K, { text: r.fix })
 			]
 		}),
-		n && t("p", {
+		t && b("p", {
 			class: "soft",
-			children: E("channel.received", { time: S(n) })
+			children: z("channel.received", { time: v(t) })
 		}),
-		r && t("p", {
+		n && b("p", {
 			class: "soft",
-			children: E("channel.badSignature", { time: S(r) })
+			children: z("channel.badSignature", { time: v(n) })
 		})
 	] });
 }
-function cs({ name: n }) {
-	let r = b(!1);
-	return t(T, { children: [t(e, {
-		small: !0,
-		"aria-expanded": r.value,
-		onClick: () => r.value = !r.value,
-		children: E("failed.title")
-	}), r.value && t(ls, { name: n })] });
-}
 function ls({ name: e }) {
-	let n = l(() => w("GET /v1/records", { query: {
+	let t = y(!1);
+	return b(a, { children: [b(x, {
+		small: !0,
+		"aria-expanded": t.value,
+		onClick: () => t.value = !t.value,
+		children: z("failed.title")
+	}), t.value && b(us, { name: e })] });
+}
+function us({ name: e }) {
+	let t = f(() => T("GET /v1/records", { query: {
 		undelivered: e,
-		limit: uo
+		limit: es
 	} }), e);
-	return n.problem.value?.status === 403 ? t("p", { children: E("failed.forbidden") }) : t(R, {
-		resource: n,
-		children: ({ records: e, cursor: n }) => t(T, { children: [
-			e.length === 0 && t("p", { children: E("failed.none") }),
-			t("ul", {
+	return t.problem.value?.status === 403 ? b("p", { children: z("failed.forbidden") }) : b(U, {
+		resource: t,
+		children: ({ records: e, cursor: t }) => b(a, { children: [
+			e.length === 0 && b("p", { children: z("failed.none") }),
+			b("ul", {
 				class: "admin-words",
-				children: e.map(({ session: e, service: n, started: r }) => t("li", { children: t("a", {
-					href: `${C("history")}?session=${e}`,
-					children: `${S(r)} · ${n}`
+				children: e.map(({ session: e, service: t, started: n }) => b("li", { children: b("a", {
+					href: `${w("history")}?session=${e}`,
+					children: `${v(n)} · ${t}`
 				}) }, e))
 			}),
-			n && e.length > 0 && t("p", {
+			t && e.length > 0 && b("p", {
 				class: "soft",
-				children: E("failed.newest", { count: e.length })
+				children: z("failed.newest", { count: e.length })
 			})
 		] })
 	});
 }
 // src/admin/sections/Members.tsx
-var X = 30;
-function us({ section: e, name: n }) {
-	let r = I(), i = lt(), a = b(""), o = D("agent") > X, s = l(() => da("agent", {
-		q: a.peek() || (D("agent") > X ? n : ""),
-		limit: X
-	}), n, `${j} ${a}`), c = ({ values: t }, n = `${e}s`) => nr(t[n]).map(String), u = (e) => c(e, "roles").some((e) => /^(agent|bot)$/i.test(e)), d = eo(s.data.value ?? [], r.entries.value)("agent"), f = e === "queue" ? d.filter(u) : d, p = (e) => c(e).includes(n), m = (t) => r.put(t, {
+var Y = 30;
+function ds({ section: e, name: n }) {
+	let r = V(), i = lt(), a = y(""), o = P("agent") > Y, s = f(() => eo("agent", {
+		q: a.peek() || (P("agent") > Y ? n : ""),
+		limit: Y
+	}), n, `${M} ${a}`), c = ({ values: t }, n = `${e}s`) => dr(t[n]).map(String), l = (e) => c(e, "roles").some((e) => /^(agent|bot)$/i.test(e)), u = to(s.data.value ?? [], r.entries.value)("agent"), d = e === "queue" ? u.filter(l) : u, p = (e) => c(e).includes(n), m = (t) => r.put(t, {
 		...t.values,
-		[`${e}s`]: sa(c(t), n)
-	}), h = s.data.value && !o && D("sign_in") === 0 && !f.some(p), g = E(`members.${e}`);
-	return t("div", {
+		[`${e}s`]: ca(c(t), n)
+	}), h = s.data.value && !o && P("sign_in") === 0 && !d.some(p), g = z(`members.${e}`);
+	return b("div", {
 		class: "admin-fields",
-		children: t("div", {
+		children: b("div", {
 			class: "admin-field",
 			role: "group",
 			"aria-labelledby": i,
 			"aria-describedby": `${i}-notes`,
-			children: [t("span", {
+			children: [b("span", {
 				class: "name",
 				id: i,
 				children: g
-			}), t("div", { children: [t("div", {
+			}), b("div", { children: [b("div", {
 				class: "control admin-rows",
-				children: [o && t(la, {
-					label: E("members.search"),
+				children: [o && b(ua, {
+					label: z("members.search"),
 					onSearch: (e) => a.value = e
-				}), t(R, {
+				}), b(U, {
 					resource: s,
-					children: () => t("div", {
+					children: () => b("div", {
 						class: "admin-checks",
-						children: f.map((e) => t(ua, {
+						children: d.map((e) => b(da, {
 							checked: p(e),
 							onToggle: () => m(e),
-							children: [e.title, f.some((t) => t !== e && t.title === e.title) && ` (${e.name})`]
+							children: [e.title, d.some((t) => t !== e && t.title === e.title) && ` (${e.name})`]
 						}, e.name))
 					})
 				})]
-			}), t("div", {
+			}), b("div", {
 				class: "admin-notes",
 				id: `${i}-notes`,
-				children: [h && t("p", {
+				children: [h && b("p", {
 					class: "warning",
 					children: [
-						t(ne, { size: "small" }),
+						b(t, { size: "small" }),
 						" ",
-						E("members.none")
+						z("members.none")
 					]
-				}), t("p", { children: [
-					t(ia, {
-						text: E(`members.${e}.about`),
+				}), b("p", { children: [
+					b(aa, {
+						text: z(`members.${e}.about`),
 						lang: document.documentElement.lang
 					}),
 					" ",
-					o && E("members.more", { count: X })
+					o && z("members.more", { count: Y })
 				] })]
 			})] })]
 		})
 	});
 }
 // src/admin/sections/Retention.tsx
-var ds = 5;
-function ec() {
-	let e = cn(), n = l(() => ur("service", {
-		limit: ds,
+var ec = 5;
+function tc() {
+	let e = cn(), t = f(() => nr("service", {
+		limit: ec,
 		cursor: e.cursors.peek().at(-1)
-	}), "", `${j} ${e.cursor}`);
-	return t(T, { children: [
-		t(R, {
-			resource: n,
-			children: ({ version: e, entries: n }) => n.map(({ name: n, values: r }) => {
-				let i = {
+	}), "", `${M} ${e.cursor}`);
+	return b(a, { children: [
+		b(U, {
+			resource: t,
+			children: ({ version: e, entries: t }) => t.map(({ name: t, values: n }) => {
+				let r = {
 					section: "service",
-					name: n,
+					name: t,
 					version: e,
-					base: r
+					base: n
 				};
-				return t("div", {
+				return b("div", {
 					class: "admin-status admin-rows",
 					role: "group",
-					"aria-label": W(i),
-					children: [t("h2", {
+					"aria-label": I(r),
+					children: [b("h2", {
 						dir: "auto",
-						children: W(i)
-					}), t(si, {
-						stored: i,
+						children: I(r)
+					}), b(ea, {
+						stored: r,
 						only: ["keep"]
 					})]
-				}, n);
+				}, t);
 			})
 		}),
-		t(on, {
+		b(on, {
 			pages: e,
-			next: n.data.value?.cursor
+			next: t.data.value?.cursor
 		}),
-		t("h2", { children: E("retention.other") })
+		b("h2", { children: z("retention.other") })
 	] });
 }
 // src/admin/sections/Entry.tsx
-var tc = J(() => y(() => import("./flow-FlowEditor.js"), __vite__mapDeps([25,1,2,26,3,10,12,8,27,28,4,29,30,31,32,33]), import.meta.url)), nc = J(() => y(() => import("./channel-ChannelSetup.js"), __vite__mapDeps([34,1,2,8,3,4,35,26,10,12,27,36,14,37,11,38]), import.meta.url)), rc = J(() => y(() => import("./service-ServicePage.js"), __vite__mapDeps([39,1,2,26,3,10,12,8,27,35,11,4,32,40,14,41]), import.meta.url));
-function ic({ section: n, name: r }) {
-	let i = I(), a = {
-		section: n,
-		name: r
-	}, o = oi(a), s = o.data.value, c = i.find(a), l = (c ? c.values : s?.base) && !(["unit", "privacy"].includes(n) && sr.value) && t(T, { children: [n === "agent" && s?.base && t(oo, { agent: r }), t(e, {
+var nc = q(() => C(() => import("./flow-FlowEditor.js"), __vite__mapDeps([25,1,2,26,3,12,7,27,28,4,29,30,31,6,32]), import.meta.url)), rc = q(() => C(() => import("./channel-ChannelSetup.js"), __vite__mapDeps([33,1,2,7,3,4,34,26,12,27,35,14,36,11,37]), import.meta.url)), ic = q(() => C(() => import("./service-ServicePage.js"), __vite__mapDeps([38,1,2,26,3,12,7,27,34,11,4,6,39,14,40]), import.meta.url));
+function ac({ section: e, name: t }) {
+	let n = V(), r = {
+		section: e,
+		name: t
+	}, i = di(r), o = i.data.value, s = n.find(r), c = s ? s.values : o?.base, l = () => {
+		o && n.put(o, void 0), t && !o?.base && ci({ section: e });
+	}, u = ["unit", "privacy"].includes(e) && ii.value, d = e === "accounts" && o?.base?.encryption_key !== void 0, f = c && !u && !d && b(a, { children: [e === "agent" && o?.base && b(so, { agent: t }), b(x, {
 		small: !0,
 		bare: !0,
-		onClick: () => {
-			s && i.put(s, void 0), r && !s?.base && ri({ section: n });
-		},
-		children: E(r ? "entry.delete" : "entry.remove")
+		onClick: l,
+		children: z(t ? "entry.delete" : "entry.remove")
 	})] });
-	return t(B, {
-		title: r ? K(c ?? s ?? a) : H(n),
-		parent: r && t(L, {
-			to: { section: n },
-			children: H(n)
+	return b(G, {
+		title: t ? B(s ?? o ?? r) : F(e),
+		parent: t && b(H, {
+			to: { section: e },
+			children: F(e)
 		}),
-		actions: l,
+		actions: f,
 		children: [
-			!r && t(na, {
-				section: n,
+			!t && b(ra, {
+				section: e,
 				path: [],
-				schema: F(n)
+				schema: A(e)
 			}),
-			n === "privacy" && t(ec, {}),
-			t(R, {
-				resource: o,
-				children: (e) => t(ac, { stored: e })
+			e === "privacy" && b(tc, {}),
+			b(U, {
+				resource: i,
+				children: (e) => b(oc, { stored: e })
 			})
 		]
 	});
 }
-function ac({ stored: e }) {
-	let n = I(), { section: r, name: i } = e, a = n.find(e), { base: o } = a ?? e, s = a ? a.values : o, c = ai(n, e);
-	if (!s) return t(oc, { stored: e });
-	if (r === "flow") return t(tc, {
+function oc({ stored: e }) {
+	let t = V(), { section: n, name: r } = e, i = t.find(e), { base: o } = i ?? e, s = i ? i.values : o, c = ui(t, e);
+	if (!s) return b(sc, { stored: e });
+	if (n === "flow") return b(nc, {
 		stored: e,
 		values: s,
 		...c
 	});
-	let l = t(T, { children: [e.base && t(ns, {
-		section: r,
-		name: i
-	}), c.errors.filter(({ key: e }) => !e).map(({ message: e }) => t(z, {
+	let l = b(a, { children: [e.base && b(rs, {
+		section: n,
+		name: r
+	}), c.errors.filter(({ key: e }) => !e).map(({ message: e }) => b(W, {
 		kind: "error",
-		children: t(ia, {
+		children: b(aa, {
 			text: e,
-			section: r,
-			name: i
+			section: n,
+			name: r
 		})
 	}, e))] });
-	return r === "channel" ? t(nc, {
+	return n === "channel" ? b(rc, {
 		stored: e,
 		values: s,
 		status: l
-	}) : t(T, { children: [
+	}) : b(a, { children: [
 		l,
-		(r === "queue" || r === "unit" && !sr.value) && t(us, {
-			section: r,
-			name: i
+		(n === "queue" || n === "unit" && !ii.value) && b(ds, {
+			section: n,
+			name: r
 		}),
-		r === "service" ? t(rc, {
+		n === "service" ? b(ic, {
 			stored: e,
 			values: s
-		}) : t(si, { stored: e })
+		}) : b(ea, { stored: e })
 	] });
 }
-function oc({ stored: n }) {
-	let r = I(), i = r.find(n) !== void 0;
-	return n.name && !i ? t("p", { children: E("entry.missing", { name: n.name }) }) : t("div", {
+function sc({ stored: e }) {
+	let t = V(), n = t.find(e) !== void 0;
+	return e.name && !n ? b("p", { children: z("entry.missing", { name: e.name }) }) : b("div", {
 		class: "admin-rows",
-		children: [t("p", { children: E(i ? "entry.deleted" : "entry.notSetUp") }), t(e, {
-			onClick: () => i ? r.revert(n, []) : r.put(n, {}),
-			children: E(i ? "entry.keep" : "entry.setUp")
+		children: [b("p", { children: z(n ? "entry.deleted" : "entry.notSetUp") }), b(x, {
+			onClick: () => n ? t.revert(e, []) : t.put(e, {}),
+			children: z(n ? "entry.keep" : "entry.setUp")
 		})]
 	});
 }
 // src/admin/shell/areas.ts
-var sc = [
+var X = [
 	{
 		name: "home",
-		Icon: tt,
+		Icon: ct,
 		ids: ["page:"]
 	},
 	{
@@ -507,7 +515,7 @@ var sc = [
 	},
 	{
 		name: "channels",
-		Icon: p,
+		Icon: m,
 		ids: [
 			"channel",
 			"mail",
@@ -516,7 +524,7 @@ var sc = [
 	},
 	{
 		name: "team",
-		Icon: u,
+		Icon: l,
 		ids: [
 			"agent",
 			"page:import",
@@ -526,7 +534,7 @@ var sc = [
 	},
 	{
 		name: "routing",
-		Icon: s,
+		Icon: p,
 		ids: [
 			"queue",
 			"skill",
@@ -536,7 +544,7 @@ var sc = [
 	},
 	{
 		name: "automation",
-		Icon: oe,
+		Icon: le,
 		ids: [
 			"flow",
 			"bot",
@@ -545,7 +553,7 @@ var sc = [
 	},
 	{
 		name: "content",
-		Icon: ee,
+		Icon: ot,
 		ids: [
 			"tag",
 			"link:articles",
@@ -555,7 +563,7 @@ var sc = [
 	},
 	{
 		name: "integrations",
-		Icon: ct,
+		Icon: o,
 		ids: [
 			"page:integrations",
 			"webhook",
@@ -566,7 +574,7 @@ var sc = [
 	},
 	{
 		name: "privacy",
-		Icon: re,
+		Icon: te,
 		ids: [
 			"privacy",
 			"page:privacy",
@@ -576,7 +584,7 @@ var sc = [
 	},
 	{
 		name: "settings",
-		Icon: v,
+		Icon: oe,
 		ids: [
 			"page:versions",
 			"unit",
@@ -589,36 +597,36 @@ var sc = [
 function cc() {
 	let e = (e, t) => ({
 		id: `page:${e}`,
-		title: E(t),
+		title: z(t),
 		to: e ? { page: e } : {}
 	});
 	return [
-		...(N.data.value?.["x-order"] ?? []).map((e) => ({
+		...(k.data.value?.["x-order"] ?? []).map((e) => ({
 			id: e,
-			title: H(e),
+			title: F(e),
 			to: { section: e }
 		})),
-		...ro.map(({ name: t, title: n }) => e(t, n)),
+		...io.map(({ name: t, title: n }) => e(t, n)),
 		e("", "page.home"),
 		e("versions", "page.versions"),
 		e("integrations", "page.integrations"),
 		{
 			id: "link:articles",
-			title: E("nav.articles"),
+			title: z("nav.articles"),
 			to: {},
-			href: `${C("responses")}?tab=articles`
+			href: `${w("responses")}?tab=articles`
 		},
 		{
 			id: "link:responses",
-			title: E("nav.responses"),
+			title: z("nav.responses"),
 			to: {},
-			href: C("responses")
+			href: w("responses")
 		}
 	];
 }
 function Z() {
-	let e = cc(), t = sc.flatMap(({ ids: e }) => e);
-	return sc.map(({ name: n, Icon: r, ids: i }) => {
+	let e = cc(), t = X.flatMap(({ ids: e }) => e);
+	return X.map(({ name: n, Icon: r, ids: i }) => {
 		let a = n === "settings" ? e.filter(({ id: e }) => !t.includes(e)) : [];
 		return {
 			name: n,
@@ -628,70 +636,70 @@ function Z() {
 	});
 }
 function Q({ id: e }) {
-	let { page: t = "", section: n } = x.value;
+	let { page: t = "", section: n } = S.value;
 	return e === (t || !n ? `page:${t}` : n);
 }
 // src/admin/sections/Home.tsx
-var lc = J(() => y(() => import("./setup-Checklist.js"), __vite__mapDeps([42,1,2,3,10,8,11,4,13,12,26,27,32,43,24,21,14,40,41,44]), import.meta.url));
+var lc = q(() => C(() => import("./setup-Checklist.js"), __vite__mapDeps([41,1,2,3,7,11,4,13,12,26,27,6,42,24,21,14,39,40,43]), import.meta.url));
 function uc() {
-	let n = j.value, r = l(async () => n > 1 ? en(n) : null, String(n)).data.value, i = !M.value && D("service") > 0, a = i ? to.value !== null : !M.value, o = t(e, {
+	let e = M.value, t = f(async () => e > 1 ? en(e) : null, String(e)).data.value, n = !j.value && P("service") > 0, r = n ? no.value !== null : !j.value, i = b(x, {
 		small: !0,
 		bare: !0,
-		onClick: () => to.value = a ? null : "team",
-		children: E(a ? "home.hide" : "home.show")
+		onClick: () => no.value = r ? null : "team",
+		children: z(r ? "home.hide" : "home.show")
 	});
-	return t(B, {
-		title: E(a ? "home.steps" : "page.home"),
-		actions: i && o,
+	return b(G, {
+		title: z(r ? "home.steps" : "page.home"),
+		actions: n && i,
 		children: [
-			k.value < 4 && t(z, {
+			E.value < 4 && b(W, {
 				kind: "warning",
 				children: [
-					E(k.value < 3 ? "level.low" : "level.previous"),
+					z(E.value < 3 ? "level.low" : "level.previous"),
 					" ",
-					t(L, {
+					b(H, {
 						to: { section: "storage" },
-						children: H("storage")
+						children: F("storage")
 					})
 				]
 			}),
-			r && t(ln, { detail: r }),
-			t(a ? lc : dc, {}),
-			r && !a && t(T, { children: [
-				t("h2", { children: E("home.latest") }),
-				t("p", { children: [
-					t(L, {
+			t && b(ln, { detail: t }),
+			b(r ? lc : dc, {}),
+			t && !r && b(a, { children: [
+				b("h2", { children: z("home.latest") }),
+				b("p", { children: [
+					b(H, {
 						to: {
 							page: "versions",
-							version: String(n)
+							version: String(e)
 						},
-						children: E("versions.number", { version: n })
+						children: z("versions.number", { version: e })
 					}),
 					" ",
-					t("span", {
+					b("span", {
 						class: "soft",
-						children: [nn(r.author), r.note].filter(Boolean).join(" · ")
+						children: [nn(t.author), t.note].filter(Boolean).join(" · ")
 					})
 				] }),
-				t(un, {
-					changes: r.changes,
-					count: r.change_count
+				b(un, {
+					changes: t.changes,
+					count: t.change_count
 				})
 			] })
 		]
 	});
 }
 function dc() {
-	return t("ul", {
+	return b("ul", {
 		class: "admin-tasks",
-		children: Z().map(({ name: e, Icon: n, places: [r] }) => e !== "home" && r && t("li", { children: t(L, {
-			to: r.to,
+		children: Z().map(({ name: e, Icon: t, places: [n] }) => e !== "home" && n && b("li", { children: b(H, {
+			to: n.to,
 			children: [
-				t(n, { size: "large" }),
-				t("b", { children: E(`area.${e}`) }),
-				t("span", {
+				b(t, { size: "large" }),
+				b("b", { children: z(`area.${e}`) }),
+				b("span", {
 					class: "soft",
-					children: E(`area.${e}.about`)
+					children: z(`area.${e}.about`)
 				})
 			]
 		}) }, e))
@@ -699,139 +707,139 @@ function dc() {
 }
 // src/admin/sections/List.tsx
 var el = {
-	flow: J(() => y(() => import("./flow-FlowTemplates.js"), __vite__mapDeps([45,1,2,28,3,8,30,31,32,10,29]), import.meta.url)),
-	channel: J(() => y(() => import("./channel-ChannelTiles.js"), __vite__mapDeps([46,1,2,47,48,49,50,28,3,8,10,30,31,32,36]), import.meta.url))
-}, tl = 10, nl = ({ base: e, values: t }) => E(t ? e ? "state.changed" : "state.new" : "state.deleted");
-function rl({ section: n }) {
-	let i = I(), a = b(""), s = b(!1), c = b([]), u = cn(), d = l(() => ur(n, {
-		q: a.peek(),
-		cursor: u.cursors.peek().at(-1)
-	}), n, JSON.stringify([
-		j.value,
-		a.value,
-		u.cursor
-	])), f = i.entries.value.filter((e) => e.section === n && !e.base), { field: p } = x.value, m = d.data.value?.total === 1 && f.length === 0 && !a.value && d.data.value.entries[0]?.name;
-	r(() => {
-		p && m && le({ name: m });
-	}, [p, m]);
-	let h = n === "agent" && !M.value, g = (e) => {
-		u.cursors.value = [], a.value = e;
-	}, _ = el[n], v = !_ || a.value !== "" || D(n) > tl, ee = !_ && t(e, {
+	flow: q(() => C(() => import("./flow-FlowTemplates.js"), __vite__mapDeps([44,1,2,28,3,7,30,31,6,29]), import.meta.url)),
+	channel: q(() => C(() => import("./channel-ChannelTiles.js"), __vite__mapDeps([45,1,2,46,47,48,49,28,3,7,30,31,6,35]), import.meta.url))
+}, tl = 10, nl = ({ base: e, values: t }) => z(t ? e ? "state.changed" : "state.new" : "state.deleted");
+function rl({ section: e }) {
+	let t = V(), n = y(""), r = y(!1), i = y([]), o = cn(), c = f(() => nr(e, {
+		q: n.peek(),
+		cursor: o.cursors.peek().at(-1)
+	}), e, JSON.stringify([
+		M.value,
+		n.value,
+		o.cursor
+	])), l = t.entries.value.filter((t) => t.section === e && !t.base), { field: u } = S.value, d = c.data.value?.total === 1 && l.length === 0 && !n.value && c.data.value.entries[0]?.name;
+	s(() => {
+		u && d && de({ name: d });
+	}, [u, d]);
+	let p = e === "agent" && !j.value, m = (e) => {
+		o.cursors.value = [], n.value = e;
+	}, h = el[e], g = !h || n.value !== "" || P(e) > tl, ee = !h && b(x, {
 		small: !0,
-		icon: o,
-		onClick: () => s.value = !0,
-		children: E("list.new")
+		icon: ne,
+		onClick: () => r.value = !0,
+		children: z("list.new")
 	});
-	return t(B, {
-		title: H(n),
-		actions: t(T, { children: [ee, n === "agent" && t(ao, { primary: !0 })] }),
+	return b(G, {
+		title: F(e),
+		actions: b(a, { children: [ee, e === "agent" && b(oo, { primary: !0 })] }),
 		children: [
-			t(na, {
-				section: n,
+			b(ra, {
+				section: e,
 				path: [],
-				schema: F(n)
+				schema: A(e)
 			}),
-			p && t(z, { children: E("list.choose", { label: G(n, p.split(".")) }) }),
-			v && t("div", {
+			u && b(W, { children: z("list.choose", { label: R(e, u.split(".")) }) }),
+			g && b("div", {
 				class: "row wrap admin-search",
 				children: [
-					t(la, {
-						label: E("list.search"),
-						onSearch: g
+					b(ua, {
+						label: z("list.search"),
+						onSearch: m
 					}),
-					t("span", {
+					b("span", {
 						class: "soft grow",
 						role: "status",
-						children: d.data.value && E("list.count", { count: d.data.value.total })
+						children: c.data.value && z("list.count", { count: c.data.value.total })
 					}),
-					c.value.length > 0 && t(so, {
-						agents: c.value,
-						onDone: () => c.value = []
+					i.value.length > 0 && b(co, {
+						agents: i.value,
+						onDone: () => i.value = []
 					})
 				]
 			}),
-			t(R, {
-				resource: d,
-				children: ({ entries: e }) => {
-					let r = [...f.filter(({ name: t }) => !e.some((e) => e.name === t)), ...e];
-					return r.length === 0 ? v && t("p", { children: E(a.value ? "list.noMatch" : "list.empty") }) : t(il, {
-						section: n,
+			b(U, {
+				resource: c,
+				children: ({ entries: t }) => {
+					let r = [...l.filter(({ name: e }) => !t.some((t) => t.name === e)), ...t];
+					return r.length === 0 ? g && b("p", { children: z(n.value ? "list.noMatch" : "list.empty") }) : b(il, {
+						section: e,
 						rows: r,
-						selected: h ? c : void 0
+						selected: p ? i : void 0
 					});
 				}
 			}),
-			t(on, {
-				pages: u,
-				next: d.data.value?.cursor
+			b(on, {
+				pages: o,
+				next: c.data.value?.cursor
 			}),
-			_ && t(_, {}),
-			s.value && t(no, {
-				section: n,
-				onClose: () => s.value = !1
+			h && b(h, {}),
+			r.value && b(ro, {
+				section: e,
+				onClose: () => r.value = !1
 			})
 		]
 	});
 }
-function il({ section: e, rows: n, selected: r }) {
-	let i = I(), a = lr(e), o = ca(a, rr(a, void 0)).filter(({ name: t }) => !ci(e, [t])), { field: s } = x.value, c = n.map(({ name: e }) => e), l = new Set(r?.value), u = c.every((e) => l.has(e));
-	return t("table", {
+function il({ section: e, rows: t, selected: n }) {
+	let r = V(), i = ai(e), a = la(i, ir(i, void 0)).filter(({ name: t }) => !or(e, [t])), { field: o } = S.value, s = t.map(({ name: e }) => e), c = new Set(n?.value), l = s.every((e) => c.has(e));
+	return b("table", {
 		class: "admin-table admin-entries",
-		children: [t("thead", { children: t("tr", { children: [
-			r && t("td", { children: t("input", {
+		children: [b("thead", { children: b("tr", { children: [
+			n && b("td", { children: b("input", {
 				type: "checkbox",
-				"aria-label": E("list.selectAll"),
-				checked: u,
+				"aria-label": z("list.selectAll"),
+				checked: l,
 				onChange: () => {
-					let e = [...l].filter((e) => !c.includes(e));
-					r && (r.value = u ? e : [...e, ...c]);
+					let e = [...c].filter((e) => !s.includes(e));
+					n && (n.value = l ? e : [...e, ...s]);
 				}
 			}) }),
-			t("th", { children: E("list.name") }),
-			o.map(({ name: n }) => t("th", { children: G(e, [n]) }, n))
-		] }) }), t("tbody", { children: n.map(({ name: n, values: a }) => {
-			let c = i.find({
+			b("th", { children: z("list.name") }),
+			a.map(({ name: t }) => b("th", { children: R(e, [t]) }, t))
+		] }) }), b("tbody", { children: t.map(({ name: t, values: i }) => {
+			let s = r.find({
 				section: e,
-				name: n
+				name: t
 			});
-			return t("tr", { children: [
-				r && t("td", { children: t("input", {
+			return b("tr", { children: [
+				n && b("td", { children: b("input", {
 					type: "checkbox",
-					"aria-label": E("list.select", { name: n }),
-					checked: l.has(n),
-					onChange: () => r.value = sa(r.value, n)
+					"aria-label": z("list.select", { name: t }),
+					checked: c.has(t),
+					onChange: () => n.value = ca(n.value, t)
 				}) }),
-				t("th", {
+				b("th", {
 					scope: "row",
 					children: [
-						t(L, {
+						b(H, {
 							to: {
 								section: e,
-								name: n,
-								...s && { field: s }
+								name: t,
+								...o && { field: o }
 							},
-							children: K(c ?? {
+							children: B(s ?? {
 								section: e,
-								name: n,
-								values: a
+								name: t,
+								values: i
 							})
 						}),
 						" ",
-						c && t("span", {
+						s && b("span", {
 							class: "chip",
-							children: nl(c)
+							children: nl(s)
 						}),
-						e === "agent" && t("p", {
+						e === "agent" && b("p", {
 							class: "soft small-text",
-							children: [...new Set([n, a?.email ?? n])].join(" · ")
+							children: [...new Set([t, i?.email ?? t])].join(" · ")
 						})
 					]
 				}),
-				o.map(({ name: e, schema: n }) => {
-					let r = er(c?.values ?? a, e) ?? ti(n);
-					return t("td", { children: r === void 0 ? "" : U(n, r) }, e);
+				a.map(({ name: e, schema: t }) => {
+					let n = ar(s?.values ?? i, e) ?? oi(t);
+					return b("td", { children: n === void 0 ? "" : cr(t, n) }, e);
 				})
-			] }, n);
+			] }, t);
 		}) })]
 	});
 }
@@ -852,27 +860,27 @@ var al = {
 	sign_in: "SSO single sign-on"
 }, ol = 12;
 function sl() {
-	let e = N.data.value ?? {}, t = Z().flatMap(({ name: e, places: t }) => t.map((t) => ({
+	let e = k.data.value ?? {}, t = Z().flatMap(({ name: e, places: t }) => t.map((t) => ({
 		...t,
-		context: E(`area.${e}`),
+		context: z(`area.${e}`),
 		words: [
 			t.id,
-			ea(t.id, []),
-			F(t.id).description
+			ta(t.id, []),
+			A(t.id).description
 		]
-	}))), n = ra(e).filter(({ section: e, path: t }) => !ci(e, t)).map((t) => {
-		let { section: n, path: r } = t, i = aa(e, t), a = [n, ...r].join(".");
+	}))), n = ia(e).filter(({ section: e, path: t }) => !or(e, t)).map((t) => {
+		let { section: n, path: r } = t, i = oa(e, t), a = [n, ...r].join(".");
 		return {
 			id: a,
-			title: G(n, r),
-			to: ta(t),
-			context: [H(n), di(n, r.slice(0, -1))].filter(Boolean).join(" › "),
+			title: R(n, r),
+			to: na(t),
+			context: [F(n), ri(n, r.slice(0, -1))].filter(Boolean).join(" › "),
 			words: [
 				a,
-				ea(n, r),
+				ta(n, r),
 				i.description,
-				li(i["x-group"] ?? ""),
-				...dn(i).map(ui)
+				ei(i["x-group"] ?? ""),
+				...rr(i).map(ni)
 			]
 		};
 	});
@@ -891,24 +899,24 @@ function cl(e) {
 	return sl().filter(({ id: e, title: t, context: n, words: i }) => r(t, n, al[e], ...i)).sort((e, t) => i(e) - i(t));
 }
 function ll({ query: e }) {
-	let n = cl(e);
-	return t(T, { children: [t("p", {
+	let t = cl(e);
+	return b(a, { children: [b("p", {
 		class: "soft small-text",
 		role: "status",
-		children: n.length > 0 ? E("reference.found", {
-			shown: Math.min(ol, n.length),
-			count: n.length
-		}) : E("search.none")
-	}), t("ul", {
+		children: t.length > 0 ? z("reference.found", {
+			shown: Math.min(ol, t.length),
+			count: t.length
+		}) : z("search.none")
+	}), b("ul", {
 		class: "admin-results",
-		children: n.slice(0, ol).map(({ id: e, title: n, context: r, to: i, href: a }) => t("li", { children: t(L, {
-			to: a ?? i,
+		children: t.slice(0, ol).map(({ id: e, title: t, context: n, to: r, href: i }) => b("li", { children: b(H, {
+			to: i ?? r,
 			children: [
-				t("span", { children: n }),
+				b("span", { children: t }),
 				" ",
-				t("span", {
+				b("span", {
 					class: "soft small-text",
-					children: r
+					children: n
 				})
 			]
 		}) }, e))
@@ -917,96 +925,96 @@ function ll({ query: e }) {
 // src/admin/shell/Navigation.tsx
 var ul = 100;
 function dl() {
-	let n = b(!1), r = b(""), i = ut(null);
-	return se(() => {
-		n.value = !1, r.value = "";
-	}, [x.value]), t("nav", {
-		ref: i,
-		class: `admin-nav ${n.value ? "expanded" : ""}`,
-		"aria-label": E("title"),
+	let e = y(!1), t = y(""), n = re(null);
+	return r(() => {
+		e.value = !1, t.value = "";
+	}, [S.value]), b("nav", {
+		ref: n,
+		class: `admin-nav ${e.value ? "expanded" : ""}`,
+		"aria-label": z("title"),
 		onKeyDown: (e) => {
-			let t = [...i.current?.querySelectorAll("[type=search], .admin-results a") ?? []], n = t.indexOf(e.target);
-			if (!(n < 0 || e.isComposing)) {
-				if (e.key === "ArrowDown") t[n + 1]?.focus();
-				else if (e.key === "ArrowUp") t[n - 1]?.focus();
-				else if (e.key === "Enter" && n === 0) t[1]?.click();
-				else if (e.key === "Escape") r.value = "", t[0]?.focus();
+			let r = [...n.current?.querySelectorAll("[type=search], .admin-results a") ?? []], i = r.indexOf(e.target);
+			if (!(i < 0 || e.isComposing)) {
+				if (e.key === "ArrowDown") r[i + 1]?.focus();
+				else if (e.key === "ArrowUp") r[i - 1]?.focus();
+				else if (e.key === "Enter" && i === 0) r[1]?.click();
+				else if (e.key === "Escape") t.value = "", r[0]?.focus();
 				else return;
 				e.preventDefault();
 			}
 		},
 		children: [
-			t("div", {
+			b("div", {
 				class: "row",
-				children: [t(e, {
+				children: [b(x, {
 					bare: !0,
 					class: "admin-menu",
-					icon: f,
-					"aria-expanded": n.value,
-					onClick: () => n.value = !n.value,
-					children: E("nav.menu")
-				}), t("input", {
+					icon: nt,
+					"aria-expanded": e.value,
+					onClick: () => e.value = !e.value,
+					children: z("nav.menu")
+				}), b("input", {
 					type: "search",
 					class: "field",
 					maxLength: ul,
-					"aria-label": E("search.label"),
-					placeholder: E("search.label"),
-					value: r.value,
-					onInput: ({ currentTarget: e }) => r.value = e.value
+					"aria-label": z("search.label"),
+					placeholder: z("search.label"),
+					value: t.value,
+					onInput: ({ currentTarget: e }) => t.value = e.value
 				})]
 			}),
-			r.value.trim() ? t(ll, { query: r.value }) : t(eu, {}),
-			t(ua, {
-				checked: P.value,
-				onToggle: () => P.value = !P.value,
-				children: E("nav.technical")
+			t.value.trim() ? b(ll, { query: t.value }) : b(eu, {}),
+			b(da, {
+				checked: O.value,
+				onToggle: () => O.value = !O.value,
+				children: z("nav.technical")
 			})
 		]
 	});
 }
 function eu() {
-	let e = es.value;
-	return t("ul", {
+	let e = ts.value;
+	return b("ul", {
 		class: "admin-areas",
-		children: Z().map(({ name: n, Icon: r, places: i }) => t("li", {
-			class: i.some(Q) ? "open" : "",
-			children: [t(L, {
-				to: i[0]?.to ?? {},
-				"aria-current": i.length === 1 && i.some(Q) ? "page" : void 0,
+		children: Z().map(({ name: t, Icon: n, places: r }) => b("li", {
+			class: r.some(Q) ? "open" : "",
+			children: [b(H, {
+				to: r[0]?.to ?? {},
+				"aria-current": r.length === 1 && r.some(Q) ? "page" : void 0,
 				children: [
-					t(r, {}),
-					t("span", {
+					b(n, {}),
+					b("span", {
 						class: "cut grow",
-						children: E(`area.${n}`)
+						children: z(`area.${t}`)
 					}),
 					" ",
-					n === "integrations" && e > 0 && t("b", {
+					t === "integrations" && e > 0 && b("b", {
 						class: "failing small-text",
-						children: E("health.count", { count: e })
+						children: z("health.count", { count: e })
 					})
 				]
-			}), i.length > 1 && t("ul", { children: i.map((e) => t(tu, { place: e }, e.id)) })]
-		}, n))
+			}), r.length > 1 && b("ul", { children: r.map((e) => b(tu, { place: e }, e.id)) })]
+		}, t))
 	});
 }
 function tu({ place: e }) {
-	let { id: n, title: r, to: i, href: a } = e, o = I().entries.value.some(({ section: e }) => e === n);
-	return t("li", { children: t(L, {
-		to: a ?? i,
+	let { id: t, title: n, to: r, href: i } = e, a = V().entries.value.some(({ section: e }) => e === t);
+	return b("li", { children: b(H, {
+		to: i ?? r,
 		"aria-current": Q(e) ? "page" : void 0,
 		children: [
-			t("span", {
+			b("span", {
 				class: "cut grow",
-				children: r
+				children: n
 			}),
 			" ",
-			o && t("span", {
+			a && b("span", {
 				class: "unseen",
-				children: E("state.changed")
+				children: z("state.changed")
 			}),
-			o ? t(ot, { size: "small" }) : t("span", {
+			a ? b(ut, { size: "small" }) : b("span", {
 				class: "soft small-text",
-				children: !O(n) && D(n) || ""
+				children: !D(t) && P(t) || ""
 			})
 		]
 	}) });
@@ -1014,73 +1022,73 @@ function tu({ place: e }) {
 // src/admin/shell/RetentionBanner.tsx
 var nu = 15e3, $ = 3;
 function ru() {
-	let e = dr(() => w("GET /v1/admin/retention", {}), nu, j.value).data.value, n = (e?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
+	let t = sr(() => T("GET /v1/admin/retention", {}), nu, M.value).data.value, n = (t?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
 		...t,
 		...e
 	}] : []);
-	return n.length === 0 && !e?.paused ? null : t("section", {
+	return n.length === 0 && !t?.paused ? null : b("section", {
 		class: "admin-banner",
-		"aria-label": E("retention.title"),
+		"aria-label": z("retention.title"),
 		children: [
-			e?.paused && t("p", { children: [
-				E("retention.paused"),
+			t?.paused && b("p", { children: [
+				z("retention.paused"),
 				" ",
-				t(L, {
+				b(H, {
 					to: { page: "privacy" },
-					children: E("page.privacy")
+					children: z("page.privacy")
 				})
 			] }),
-			n.slice(0, $).map(({ kind: e, service: n, keep: r, effective_at: i }) => t("p", { children: [
-				E(`retention.${e}`, {
-					service: K({
+			n.slice(0, $).map(({ kind: t, service: n, keep: r, effective_at: i }) => b("p", { children: [
+				z(`retention.${t}`, {
+					service: B({
 						section: "service",
 						name: n ?? ""
 					}),
-					keep: U({ "x-kind": "duration" }, r),
-					time: te(i)
+					keep: cr({ "x-kind": "duration" }, r),
+					time: e(i)
 				}),
 				" ",
-				t(L, {
+				b(H, {
 					to: n ? {
 						section: "service",
 						name: n,
 						field: "keep"
 					} : { section: "privacy" },
-					children: E("retention.review")
+					children: z("retention.review")
 				})
-			] }, `${e} ${n}`)),
-			n.length > $ && t(L, {
+			] }, `${t} ${n}`)),
+			n.length > $ && b(H, {
 				to: { page: "privacy" },
-				children: E("words.more", { count: n.length - $ })
+				children: z("words.more", { count: n.length - $ })
 			})
 		]
 	});
 }
 // src/admin/shell/Console.tsx
-var iu = new Map(ro.map(({ name: e, title: t, load: n }) => [e, J(n, t)]));
+var iu = new Map(io.map(({ name: e, title: t, load: n }) => [e, q(n, t)]));
 function au({ who: e }) {
-	let n = ue(() => new rt(e, {
-		store: new nt("sessionStorage", "holdfast.admin."),
+	let t = dt(() => new at(e, {
+		store: new ee("sessionStorage", "holdfast.admin."),
 		onFrame() {}
-	}), []), i = ue(() => new ii(e.agent), []);
-	r(() => (n.start(), () => n.stop()), []), r(() => g.value ? ar() : void 0, [g.value]);
-	let a = g.value && A.problem.value?.status !== 403;
-	return t(ni.Provider, {
-		value: i,
-		children: t(ie, {
+	}), []), n = dt(() => new li(e.agent), []);
+	s(() => (t.start(), () => t.stop()), []), s(() => _.value ? er() : void 0, [_.value]);
+	let r = _.value && L.problem.value?.status !== 403;
+	return b(si.Provider, {
+		value: n,
+		children: b(se, {
 			page: "admin",
-			socket: n,
-			status: a && t(ou, {}),
-			children: a && A.data.value && N.data.value ? t(su, {}) : t("main", {
+			socket: t,
+			status: r && b(ou, {}),
+			children: r && L.data.value && k.data.value ? b(su, {}) : b("main", {
 				class: "admin denied",
-				children: t(B, {
-					title: E("title"),
-					children: a ? t(R, {
-						resource: A.data.value ? N : A,
+				children: b(G, {
+					title: z("title"),
+					children: r ? b(U, {
+						resource: L.data.value ? k : L,
 						children: () => null
-					}) : t(z, {
+					}) : b(W, {
 						kind: "error",
-						children: E("notAdmin")
+						children: z("notAdmin")
 					})
 				})
 			})
@@ -1088,42 +1096,42 @@ function au({ who: e }) {
 	});
 }
 function ou() {
-	return A.data.value ? t("span", {
+	return L.data.value ? b("span", {
 		class: "cut",
-		children: [E("status.version", { version: j.value }), M.value && ` · ${E("status.readOnly")}`]
+		children: [z("status.version", { version: M.value }), j.value && ` · ${z("status.readOnly")}`]
 	}) : null;
 }
 function su() {
-	let e = I();
-	return r(() => e.start(), []), r(() => void ir.load(), [j.value]), r(() => void Y.load(), [j.value]), r(() => tr(Y, lo), []), t("main", {
+	let e = V();
+	return s(() => e.start(), []), s(() => void tr.load(), [M.value]), s(() => void J.load(), [M.value]), s(() => ti(J, uo), []), b("main", {
 		class: "admin",
 		children: [
-			t(dl, {}),
-			t("div", {
+			b(dl, {}),
+			b("div", {
 				class: "admin-page",
 				children: [
-					k.value >= 3 && t(ru, {}),
-					t("div", {
+					E.value >= 3 && b(ru, {}),
+					b("div", {
 						class: "admin-work",
-						children: t(cu, {})
+						children: b(cu, {})
 					}),
-					t(rn, {})
+					b(rn, {})
 				]
 			}),
-			t(tn, {})
+			b(tn, {})
 		]
 	});
 }
 function cu() {
-	let { page: e, version: n, section: r, name: i = "" } = x.value, a = I().generation.value, o = iu.get(e ?? "");
-	return o ? t(o, {}) : e === "integrations" ? t(ts, {}) : e === "versions" ? n ? t(an, { version: Number(n) }, n) : t(sn, {}) : !r || !F(r)["x-kind"] ? t(uc, {}) : !i && !O(r) ? t(rl, { section: r }, r) : t(ic, {
-		section: r,
-		name: O(r) ? "" : i
-	}, `${r} ${i} ${a}`);
+	let { page: e, version: t, section: n, name: r = "" } = S.value, i = V().generation.value, a = iu.get(e ?? "");
+	return a ? b(a, {}) : e === "integrations" ? b(ns, {}) : e === "versions" ? t ? b(an, { version: Number(t) }, t) : b(sn, {}) : !n || !A(n)["x-kind"] ? b(uc, {}) : !r && !D(n) ? b(rl, { section: n }, n) : b(ac, {
+		section: n,
+		name: D(n) ? "" : r
+	}, `${n} ${r} ${i}`);
 }
 // src/admin/main.tsx
 var lu = document.getElementById("page");
-await ce(navigator.languages, c), lu && _(t(function() {
-	let e = st.value;
-	return e ? t(au, { who: e }, e.agent) : t(de, {});
+await ue(navigator.languages, u), lu && g(b(function() {
+	let e = i.value;
+	return e ? b(au, { who: e }, e.agent) : b(tt, {});
 }, {}), lu);

@@ -1,7 +1,7 @@
-import { $ as e, $t as t, Bn as n, C as r, Cr as i, F as a, Ft as o, I as s, L as c, P as l, Vn as u, Xn as d, Zn as f, an as p, ar as m, en as h, et as g, f as _, gr as v, ir as y, jn as b, l as x, lr as S, p as C, pt as w, vn as T, wn as E, wr as D, yr as O } from "./shared.js";
-import { C as ee, x as te } from "./talk.js";
+import { $n as e, B as t, C as n, Dn as r, Dr as i, Er as a, F as o, I as s, L as c, P as l, Pn as u, Rt as d, Sr as f, Un as p, Wn as m, cn as h, cr as g, er as _, f as v, fr as y, gt as b, l as x, nn as S, nt as C, p as w, rn as T, rt as E, sr as D, xn as O, yr as k } from "./shared.js";
+import { S as A, w as j } from "./talk.js";
 // src/admin/articles/i18n.ts
-var k = m({
+var M = g({
 	title: "Articles",
 	intro: "Write or import your help articles. Then an admin can switch on the answer bot and agent assist for a service, under Automation.",
 	choose: "Select an article, or write a new one.",
@@ -83,21 +83,21 @@ var k = m({
 	"versions.restore": "Restore version {version}",
 	"versions.older": "Older",
 	"versions.newest": "Newest"
-}, { de: () => y(() => import("./articles-de.js"), [], import.meta.url) }), A = 3e5, j = (e) => e.field && e.detail ? u(e.detail) : c(e), M = (e) => _({
+}, { de: () => D(() => import("./articles-de.js"), [], import.meta.url) }), N = 3e5, P = (e) => e.field && e.detail ? m(t(e.detail)) : c(e), F = (e) => v({
 	article: "",
 	view: "",
 	...e
-}, { step: !0 }), N = (e) => ({ "If-Match": String(e) }), P = () => T("GET /v1/knowledge/articles", { timeoutMs: A }), F = (e, t) => T("GET /v1/knowledge/articles/{article}", {
+}, { step: !0 }), I = (e) => ({ "If-Match": String(e) }), L = () => O("GET /v1/knowledge/articles", { timeoutMs: N }), R = (e, t) => O("GET /v1/knowledge/articles/{article}", {
 	path: { article: e },
 	query: t ? { version: t } : {}
 });
-function ne(e, t) {
+function z(e, t) {
 	let n = [...e.toLowerCase()].slice(0, 30).join("").match(/[\p{L}\p{N}]+/gu)?.join("-") ?? "article", r = n;
 	for (let e = 2; t.includes(r); e += 1) r = `${n}-${e}`;
 	return r;
 }
 // src/admin/articles/parts.tsx
-var I = 500, L = [
+var B = 500, V = [
 	"title",
 	"text",
 	"language",
@@ -105,617 +105,617 @@ var I = 500, L = [
 	"units",
 	"questions",
 	"internal"
-], R = [
+], H = [
 	"removed",
 	"changed",
 	"added"
 ];
-function z({ title: n, children: r }) {
-	return t("div", {
+function U({ title: e, children: t }) {
+	return S("div", {
 		class: "row",
 		children: [
-			t("h2", {
+			S("h2", {
 				class: "grow cut",
 				dir: "auto",
-				children: n
+				children: e
 			}),
-			r,
-			t(e, {
+			t,
+			S(C, {
 				bare: !0,
-				icon: w,
-				iconLabel: k("back"),
-				onClick: () => M({})
+				icon: b,
+				iconLabel: M("back"),
+				onClick: () => F({})
 			})
 		]
 	});
 }
-var B = ({ text: e }) => e ? t("p", {
+var W = ({ text: e }) => e ? S("p", {
 	class: "refusal",
 	role: "alert",
 	children: e
 }) : null;
-function V({ label: e, checked: n, onChange: r }) {
-	return t("label", {
+function G({ label: e, checked: t, onChange: n }) {
+	return S("label", {
 		class: "row",
-		children: [t("input", {
+		children: [S("input", {
 			type: "checkbox",
-			checked: n,
-			onChange: ({ currentTarget: e }) => r(e.checked)
+			checked: t,
+			onChange: ({ currentTarget: e }) => n(e.checked)
 		}), e]
 	});
 }
-var H = ({ units: e, may_share: t }) => t && e.length > 1 ? [] : e;
-function U({ list: e, units: r, onChange: i }) {
-	let a = [...new Set([...e.units, ...r])];
-	return a.length < 2 ? null : t("fieldset", { children: [t("legend", { children: [
-		t("b", { children: k("field.units") }),
+var K = ({ units: e, may_share: t }) => t && e.length > 1 ? [] : e;
+function q({ list: e, units: t, onChange: n }) {
+	let r = [...new Set([...e.units, ...t])];
+	return r.length < 2 ? null : S("fieldset", { children: [S("legend", { children: [
+		S("b", { children: M("field.units") }),
 		" ",
-		e.may_share && t("span", {
+		e.may_share && S("span", {
 			class: "soft",
-			children: k("units.hint")
+			children: M("units.hint")
 		})
-	] }), t("div", {
+	] }), S("div", {
 		class: "row wraps",
-		children: a.map((e) => t(V, {
-			label: n(e, p.value?.units.find((t) => t.unit === e)?.title),
-			checked: r.includes(e),
-			onChange: (t) => i(t ? [...r, e] : r.filter((t) => t !== e))
+		children: r.map((e) => S(G, {
+			label: p(e, h.value?.units.find((t) => t.unit === e)?.title),
+			checked: t.includes(e),
+			onChange: (r) => n(r ? [...t, e] : t.filter((t) => t !== e))
 		}, e))
 	})] });
 }
-function W({ title: e, rows: n, open: r }) {
-	return n.length === 0 ? null : t("details", {
+function J({ title: e, rows: t, open: n }) {
+	return t.length === 0 ? null : S("details", {
 		class: "article-changes",
-		open: r,
-		children: [t("summary", { children: e }), t("ul", { children: [n.slice(0, I).map(([e, n], r) => t("li", { children: [
-			t("bdi", { children: e }),
+		open: n,
+		children: [S("summary", { children: e }), S("ul", { children: [t.slice(0, B).map(([e, t], n) => S("li", { children: [
+			S("bdi", { children: e }),
 			" ",
-			t("span", {
+			S("span", {
 				class: "soft",
-				children: n
+				children: t
 			})
-		] }, r)), n.length > I && t("li", {
+		] }, n)), t.length > B && S("li", {
 			class: "soft",
-			children: k("more", { count: n.length - I })
+			children: M("more", { count: t.length - B })
 		})] })]
 	});
 }
-function G({ result: { changes: e, skipped: n, kept_internal: r } }) {
-	let i = (e) => L.filter((t) => e.includes(t)).map((e) => k(`field.${e}`));
-	return t(D, { children: [
-		t(W, {
-			title: k("skipped", { count: n.length }),
-			rows: n.map(({ source: e, cause: t }) => [e, u(t)]),
+function Y({ result: { changes: e, skipped: n, kept_internal: r } }) {
+	let a = (e) => V.filter((t) => e.includes(t)).map((e) => M(`field.${e}`));
+	return S(i, { children: [
+		S(J, {
+			title: M("skipped", { count: n.length }),
+			rows: n.map(({ source: e, cause: n }) => [e, m(t(n))]),
 			open: n.some(({ error: e }) => e)
 		}),
-		t(W, {
-			title: k("import.kept"),
+		S(J, {
+			title: M("import.kept"),
 			rows: r.map((e) => [e, ""]),
 			open: !0
 		}),
-		t(W, {
-			title: k("masked"),
+		S(J, {
+			title: M("masked"),
 			rows: e.filter(({ masked: e }) => e).map(({ title: e }) => [e, ""]),
 			open: !0
 		}),
-		R.map((n) => {
-			let r = e.filter(({ change: e }) => e === n), a = r.map(({ title: e, fields: t, internal: n }) => [e, [k(n ? "field.internal" : "public"), i(t).join(", ")].filter(Boolean).join(" · ")]);
-			return t(W, {
-				title: k(n, { count: r.length }),
-				rows: a,
-				open: r.length <= 20
-			}, n);
+		H.map((t) => {
+			let n = e.filter(({ change: e }) => e === t), r = n.map(({ title: e, fields: t, internal: n }) => [e, [M(n ? "field.internal" : "public"), a(t).join(", ")].filter(Boolean).join(" · ")]);
+			return S(J, {
+				title: M(t, { count: n.length }),
+				rows: r,
+				open: n.length <= 20
+			}, t);
 		}),
-		e.length === 0 && t("p", { children: k("same") })
+		e.length === 0 && S("p", { children: M("same") })
 	] });
 }
 // src/admin/articles/Editor.tsx
-function K(e) {
-	let { id: n, list: r, reload: i } = e, a = s(async () => n ? F(n) : null, n, r.version), [o, c] = [a.data.value, a.problem.value];
-	return n && !o ? t(B, { text: c ? l(c, j) : "" }) : t(q, {
+function ee(e) {
+	let { id: t, list: n, reload: r } = e, i = s(async () => t ? R(t) : null, t, n.version), [a, o] = [i.data.value, i.problem.value];
+	return t && !a ? S(W, { text: o ? l(o, P) : "" }) : S(te, {
 		...e,
-		stored: o,
-		reload: () => i().then(() => a.load())
+		stored: a,
+		reload: () => r().then(() => i.load())
 	});
 }
-function q({ id: n, list: r, reload: o, saved: s, stored: c }) {
-	let l = v(() => new b("sessionStorage", `holdfast.articles.${E.peek()?.agent}.`), []), u = S(l.get(n) ?? null), { content: d, from: f } = u.value ?? {
-		content: c ?? {
+function te({ id: e, list: t, reload: n, saved: i, stored: s }) {
+	let c = k(() => new u("sessionStorage", `holdfast.articles.${r.peek()?.agent}.`), []), l = y(c.get(e) ?? null), { content: d, from: f } = l.value ?? {
+		content: s ?? {
 			title: "",
 			text: "",
-			units: H(r)
+			units: K(t)
 		},
-		from: c
-	}, { busy: p, error: m, run: h } = a(j), g = S(!1), _ = r.articles.find((e) => e.id === n)?.editable === !1, y = (e) => {
-		[u.value, s.value] = [e, null], l.set(n, e);
-	}, C = (e) => y({
+		from: s
+	}, { busy: p, error: m, run: h } = o(P), g = y(!1), _ = t.articles.find((t) => t.id === e)?.editable === !1, v = (t) => {
+		[l.value, i.value] = [t, null], c.set(e, t);
+	}, b = (e) => v({
 		from: f,
 		content: {
 			...d,
 			...e
 		}
 	});
-	i(() => {
+	a(() => {
 		let e = x();
-		e && !_ && C({ questions: [...new Set([...d.questions ?? [], e])] });
+		e && !_ && b({ questions: [...new Set([...d.questions ?? [], e])] });
 	}, []);
-	let w = async (e) => {
-		let { version: t, articles: r } = await P(), i = r.map((e) => e.id), a = i.includes(n) ? await F(n, t) : null;
-		if (JSON.stringify(a) !== JSON.stringify(f)) return y({
+	let w = async (t) => {
+		let { version: r, articles: a } = await L(), o = a.map((e) => e.id), s = o.includes(e) ? await R(e, r) : null;
+		if (JSON.stringify(s) !== JSON.stringify(f)) return v({
 			content: d,
-			from: a
-		}), m.value = k("conflict"), o();
-		let c = n || ne(d.title, i), l = {
+			from: s
+		}), m.value = M("conflict"), n();
+		let c = e || z(d.title, o), l = {
 			path: { article: c },
-			header: N(t),
-			timeoutMs: A
-		}, { changes: u } = e ? await T("PUT /v1/knowledge/articles/{article}", {
+			header: I(r),
+			timeoutMs: N
+		}, { changes: u } = t ? await O("PUT /v1/knowledge/articles/{article}", {
 			...l,
-			body: e
-		}) : await T("DELETE /v1/knowledge/articles/{article}", l);
-		await o(), y(null), s.value = {
+			body: t
+		}) : await O("DELETE /v1/knowledge/articles/{article}", l);
+		await n(), v(null), i.value = {
 			id: c,
 			isMasked: u.some(({ masked: e }) => e)
-		}, e && n || M(e ? { article: c } : {});
+		}, t && e || F(t ? { article: c } : {});
 	};
-	return t("form", {
+	return S("form", {
 		class: "article-form",
 		"aria-busy": p.value,
 		onSubmit: (e) => {
 			e.preventDefault(), h(() => w(d));
 		},
 		children: [
-			t(z, {
-				title: c?.title ?? k("new"),
-				children: n && t("span", {
+			S(U, {
+				title: s?.title ?? M("new"),
+				children: e && S("span", {
 					class: "soft small-text cut",
-					children: k("id", { id: n })
+					children: M("id", { id: e })
 				})
 			}),
-			t("fieldset", {
+			S("fieldset", {
 				disabled: _ || p.value,
-				children: t(J, {
-					list: r,
+				children: S(ne, {
+					list: t,
 					content: d,
-					onChange: C
+					onChange: b
 				})
 			}),
-			t("p", {
+			S("p", {
 				class: "soft",
-				children: k(_ ? "foreign" : "personal")
+				children: M(_ ? "foreign" : "personal")
 			}),
-			t(B, { text: m.value }),
-			t("div", {
+			S(W, { text: m.value }),
+			S("div", {
 				class: "row wraps",
 				hidden: _,
 				children: [
-					t(e, {
+					S(C, {
 						primary: !0,
 						type: "submit",
-						children: k("save")
+						children: M("save")
 					}),
-					u.value && t(e, {
+					l.value && S(C, {
 						bare: !0,
-						onClick: () => y(null),
-						children: k("discard")
+						onClick: () => v(null),
+						children: M("discard")
 					}),
-					t("span", {
+					S("span", {
 						class: "grow soft",
 						role: "status",
-						children: s.value?.id === n && `${k("saved")} ${s.value.isMasked ? k("masked") : ""}`
+						children: i.value?.id === e && `${M("saved")} ${i.value.isMasked ? M("masked") : ""}`
 					}),
-					n && t(e, {
+					e && S(C, {
 						bare: !g.value,
 						onClick: () => {
 							g.value && h(() => w(null)), g.value = !g.value;
 						},
-						children: k(g.value ? "delete.sure" : "delete")
+						children: M(g.value ? "delete.sure" : "delete")
 					})
 				]
 			})
 		]
 	});
 }
-function J({ list: e, content: n, onChange: r }) {
-	let i = (e) => ({
-		label: k(`field.${e}`),
-		value: n[e] ?? "",
-		onInput: ({ currentTarget: t }) => r({ [e]: t.value })
+function ne({ list: e, content: t, onChange: n }) {
+	let r = (e) => ({
+		label: M(`field.${e}`),
+		value: t[e] ?? "",
+		onInput: ({ currentTarget: t }) => n({ [e]: t.value })
 	});
-	return t(D, { children: [
-		t(g, {
-			...i("title"),
+	return S(i, { children: [
+		S(E, {
+			...r("title"),
 			required: !0,
 			maxLength: 300
 		}),
-		t("div", {
+		S("div", {
 			class: "pair",
-			children: [t(g, {
-				...i("text"),
+			children: [S(E, {
+				...r("text"),
 				hint: "Markdown",
 				required: !0,
 				lines: 10
-			}), t("section", {
+			}), S("section", {
 				class: "labelled article-preview",
-				"aria-label": k("preview"),
-				children: [t("span", {
+				"aria-label": M("preview"),
+				children: [S("span", {
 					class: "label",
-					children: k("preview")
-				}), t(te, {
-					text: n.text,
+					children: M("preview")
+				}), S(A, {
+					text: t.text,
 					markdown: !0
 				})]
 			})]
 		}),
-		t(g, {
-			label: k("field.questions"),
-			hint: k("questions.hint"),
+		S(E, {
+			label: M("field.questions"),
+			hint: M("questions.hint"),
 			lines: 3,
-			value: n.questions?.join("\n") ?? "",
-			onInput: ({ currentTarget: e }) => r({ questions: e.value.split("\n") })
+			value: t.questions?.join("\n") ?? "",
+			onInput: ({ currentTarget: e }) => n({ questions: e.value.split("\n") })
 		}),
-		t("div", {
+		S("div", {
 			class: "pair",
-			children: [t(g, {
-				...i("url"),
-				hint: k("optional"),
+			children: [S(E, {
+				...r("url"),
+				hint: M("optional"),
 				type: "url"
-			}), t(g, {
-				...i("language"),
-				hint: k("language.hint")
+			}), S(E, {
+				...r("language"),
+				hint: M("language.hint")
 			})]
 		}),
-		t(U, {
+		S(q, {
 			list: e,
-			units: n.units ?? [],
-			onChange: (e) => r({ units: e })
+			units: t.units ?? [],
+			onChange: (e) => n({ units: e })
 		}),
-		t(V, {
-			label: k("internal.long"),
-			checked: n.internal === !0,
-			onChange: (e) => r({ internal: e })
+		S(G, {
+			label: M("internal.long"),
+			checked: t.internal === !0,
+			onChange: (e) => n({ internal: e })
 		})
 	] });
 }
 // src/admin/articles/Import.tsx
-var Y = 24 << 20, X = /\.(md|markdown|mdx|txt|x?html?|[ct]sv|xlsx?|ods|(nd)?jsonl?)$/i, Z = (e) => e.webkitRelativePath.replace(/^[^/]*\//, "") || e.name;
-function re(e) {
+var re = 24 << 20, X = /\.(md|markdown|mdx|txt|x?html?|[ct]sv|xlsx?|ods|(nd)?jsonl?)$/i, Z = (e) => e.webkitRelativePath.replace(/^[^/]*\//, "") || e.name;
+function ie(e) {
 	return new Promise((t, n) => {
 		let r = new FileReader();
 		r.onload = () => t({
 			name: Z(e),
 			content: String(r.result).split("base64,")[1] ?? ""
-		}), r.onerror = () => n(k("import.unreadable", { name: Z(e) })), r.readAsDataURL(X.test(e.name) ? e : new Blob());
+		}), r.onerror = () => n(M("import.unreadable", { name: Z(e) })), r.readAsDataURL(X.test(e.name) ? e : new Blob());
 	});
 }
-function ie({ list: n, reload: r }) {
-	let i = S({
+function ae({ list: e, reload: t }) {
+	let n = y({
 		files: [],
-		units: H(n)
-	}), o = S(null), s = S(""), { busy: c, error: l, run: u } = a(j), { files: d, prune: f, overwrite: p, units: m = [], base_url: h } = i.value, _ = (e) => {
-		[i.value, o.value, s.value] = [
+		units: K(e)
+	}), r = y(null), i = y(""), { busy: a, error: s, run: c } = o(P), { files: l, prune: u, overwrite: d, units: f = [], base_url: p } = n.value, m = (e) => {
+		[n.value, r.value, i.value] = [
 			{
-				...i.value,
+				...n.value,
 				...e
 			},
 			null,
 			""
 		];
-	}, v = async () => {
-		o.value = await T("POST /v1/knowledge/import", {
+	}, h = async () => {
+		r.value = await O("POST /v1/knowledge/import", {
 			query: { dry_run: !0 },
-			body: i.value,
-			timeoutMs: A
+			body: n.value,
+			timeoutMs: N
 		});
-	}, y = async (e) => {
+	}, g = async (e) => {
 		let t = e.filter((e) => !/(^|\/)\./.test(Z(e)));
-		_({ files: [] }), t.reduce((e, t) => e + (X.test(t.name) ? t.size : 0), 0) > Y ? l.value = k("import.tooLarge") : (_({
-			files: await Promise.all(t.map(re)),
+		m({ files: [] }), t.reduce((e, t) => e + (X.test(t.name) ? t.size : 0), 0) > re ? s.value = M("import.tooLarge") : (m({
+			files: await Promise.all(t.map(ie)),
 			folder: e[0]?.webkitRelativePath.split("/")[0] ?? ""
-		}), await v());
-	}, b = async ({ version: e }) => {
-		o.value = null;
-		let t = await T("POST /v1/knowledge/import", {
-			header: N(e),
-			body: i.value,
-			timeoutMs: A
+		}), await h());
+	}, _ = async ({ version: e }) => {
+		r.value = null;
+		let a = await O("POST /v1/knowledge/import", {
+			header: I(e),
+			body: n.value,
+			timeoutMs: N
 		});
-		_({ files: [] }), await r(), s.value = k("applied", {
-			count: t.changes.length,
-			version: t.version
+		m({ files: [] }), await t(), i.value = M("applied", {
+			count: a.changes.length,
+			version: a.version
 		});
-	}, x = o.value;
-	return t("form", {
-		"aria-busy": c.value,
+	}, v = r.value;
+	return S("form", {
+		"aria-busy": a.value,
 		onSubmit: (e) => {
-			e.preventDefault(), u(() => x ? b(x) : v());
+			e.preventDefault(), c(() => v ? _(v) : h());
 		},
 		children: [
-			t(z, { title: k("import.title") }),
-			t("p", {
+			S(U, { title: M("import.title") }),
+			S("p", {
 				class: "soft",
 				children: [
-					k("import.formats"),
+					M("import.formats"),
 					" ",
-					k("personal")
+					M("personal")
 				]
 			}),
-			t("fieldset", {
-				disabled: c.value,
+			S("fieldset", {
+				disabled: a.value,
 				children: [
-					t("div", {
+					S("div", {
 						class: "row wraps",
 						children: [
-							t(Q, {
-								label: k("import.files"),
-								onChoose: (e) => void u(() => y(e))
+							S(Q, {
+								label: M("import.files"),
+								onChoose: (e) => void c(() => g(e))
 							}),
-							t(Q, {
-								label: k("import.folder"),
-								onChoose: (e) => void u(() => y(e)),
+							S(Q, {
+								label: M("import.folder"),
+								onChoose: (e) => void c(() => g(e)),
 								isFolder: !0
 							}),
-							d.length > 0 && t("span", {
+							l.length > 0 && S("span", {
 								class: "soft",
-								children: k("import.chosen", { count: d.length })
+								children: M("import.chosen", { count: l.length })
 							})
 						]
 					}),
-					t(g, {
-						label: k("import.base"),
-						hint: k("import.base.hint"),
+					S(E, {
+						label: M("import.base"),
+						hint: M("import.base.hint"),
 						type: "url",
-						value: h ?? "",
-						onInput: ({ currentTarget: e }) => _({ base_url: e.value })
+						value: p ?? "",
+						onInput: ({ currentTarget: e }) => m({ base_url: e.value })
 					}),
-					t(U, {
-						list: n,
-						units: m,
-						onChange: (e) => _({ units: e })
+					S(q, {
+						list: e,
+						units: f,
+						onChange: (e) => m({ units: e })
 					}),
-					t(V, {
-						label: k("import.overwrite"),
-						checked: p === !0,
-						onChange: (e) => _({ overwrite: e })
+					S(G, {
+						label: M("import.overwrite"),
+						checked: d === !0,
+						onChange: (e) => m({ overwrite: e })
 					}),
-					t(V, {
-						label: k(m.length > 0 && m.length < n.units.length ? "import.pruneUnits" : "import.prune"),
-						checked: f === !0,
-						onChange: (e) => _({ prune: e })
+					S(G, {
+						label: M(f.length > 0 && f.length < e.units.length ? "import.pruneUnits" : "import.prune"),
+						checked: u === !0,
+						onChange: (e) => m({ prune: e })
 					})
 				]
 			}),
-			t(B, { text: l.value }),
-			x && t(G, { result: x }),
-			t("div", {
+			S(W, { text: s.value }),
+			v && S(Y, { result: v }),
+			S("div", {
 				class: "row",
-				children: [d.length > 0 && x?.changes.length !== 0 && t(e, {
+				children: [l.length > 0 && v?.changes.length !== 0 && S(C, {
 					primary: !0,
 					type: "submit",
-					children: x ? k("apply", { count: x.changes.length }) : k("import.check")
-				}), t("span", {
+					children: v ? M("apply", { count: v.changes.length }) : M("import.check")
+				}), S("span", {
 					role: "status",
-					children: c.value ? k("working") : s.value
+					children: a.value ? M("working") : i.value
 				})]
 			})
 		]
 	});
 }
-function Q({ label: n, isFolder: r, onChoose: i }) {
-	let a = O(null);
-	return t(D, { children: [t(e, {
-		onClick: () => a.current?.click(),
-		children: n
-	}), t("input", {
-		ref: a,
+function Q({ label: e, isFolder: t, onChoose: n }) {
+	let r = f(null);
+	return S(i, { children: [S(C, {
+		onClick: () => r.current?.click(),
+		children: e
+	}), S("input", {
+		ref: r,
 		type: "file",
 		hidden: !0,
 		multiple: !0,
-		...r && { webkitdirectory: !0 },
+		...t && { webkitdirectory: !0 },
 		onChange: ({ currentTarget: e }) => {
-			i([...e.files ?? []]), e.value = "";
+			n([...e.files ?? []]), e.value = "";
 		}
 	})] });
 }
 // src/admin/articles/Versions.tsx
-function ae({ list: n, reload: r }) {
-	let i = S(0), o = { before: i.value || n.version + 1 }, { data: c } = s(() => T("GET /v1/knowledge/versions", { query: o }), String(o.before)), l = S(null), { busy: u, error: f, run: p } = a(j), m = async (e) => {
-		let t = await T("POST /v1/knowledge/restore", {
+function oe({ list: t, reload: n }) {
+	let r = y(0), i = { before: r.value || t.version + 1 }, { data: a } = s(() => O("GET /v1/knowledge/versions", { query: i }), String(i.before)), c = y(null), { busy: l, error: u, run: d } = o(P), f = async (e) => {
+		let t = await O("POST /v1/knowledge/restore", {
 			query: { dry_run: !0 },
 			body: { version: e },
-			timeoutMs: A
+			timeoutMs: N
 		});
-		l.value = {
+		c.value = {
 			version: e,
 			result: t
 		};
-	}, g = async (e, t) => {
-		await T("POST /v1/knowledge/restore", {
-			header: N(t),
+	}, p = async (e, t) => {
+		await O("POST /v1/knowledge/restore", {
+			header: I(t),
 			body: { version: e },
-			timeoutMs: A
-		}), [l.value, i.value] = [null, 0], await r();
-	}, [_, v] = [l.value, c.value?.versions.at(-1)?.version ?? 0];
-	return t("form", {
-		"aria-busy": u.value,
+			timeoutMs: N
+		}), [c.value, r.value] = [null, 0], await n();
+	}, [m, h] = [c.value, a.value?.versions.at(-1)?.version ?? 0];
+	return S("form", {
+		"aria-busy": l.value,
 		children: [
-			t(z, { title: k("versions") }),
-			t(B, { text: f.value }),
-			n.version === 0 && t("p", {
+			S(U, { title: M("versions") }),
+			S(W, { text: u.value }),
+			t.version === 0 && S("p", {
 				class: "soft",
-				children: k("versions.none")
+				children: M("versions.none")
 			}),
-			t("ul", {
+			S("ul", {
 				class: "article-versions",
-				children: c.value?.versions.map(({ version: r, at: i, author: a }) => t("li", { children: [
-					t("div", {
+				children: a.value?.versions.map(({ version: n, at: r, author: i }) => S("li", { children: [
+					S("div", {
 						class: "row",
 						children: [
-							t("b", { children: k("version", { version: r }) }),
-							t("span", {
+							S("b", { children: M("version", { version: n }) }),
+							S("span", {
 								class: "grow soft",
 								children: [
-									d(i),
+									e(r),
 									" · ",
-									h(a.replace(/^\w+:/, ""))
+									T(i.replace(/^\w+:/, ""))
 								]
 							}),
-							r === n.version ? t("span", {
+							n === t.version ? S("span", {
 								class: "chip",
-								children: k("versions.active")
-							}) : t(e, {
+								children: M("versions.active")
+							}) : S(C, {
 								small: !0,
-								onClick: () => void p(() => m(r)),
-								children: k("versions.compare")
+								onClick: () => void d(() => f(n)),
+								children: M("versions.compare")
 							})
 						]
 					}),
-					_?.version === r && t(G, { result: _.result }),
-					_?.version === r && _.result.changes.length > 0 && t("div", { children: t(e, {
+					m?.version === n && S(Y, { result: m.result }),
+					m?.version === n && m.result.changes.length > 0 && S("div", { children: S(C, {
 						primary: !0,
-						onClick: () => void p(() => g(r, _.result.version)),
-						children: k("versions.restore", { version: r })
+						onClick: () => void d(() => p(n, m.result.version)),
+						children: M("versions.restore", { version: n })
 					}) })
-				] }, r))
+				] }, n))
 			}),
-			t("div", {
+			S("div", {
 				class: "row",
-				children: [i.value > 0 && t(e, {
-					onClick: () => i.value = 0,
-					children: k("versions.newest")
-				}), v > 1 && t(e, {
-					onClick: () => i.value = v,
-					children: k("versions.older")
+				children: [r.value > 0 && S(C, {
+					onClick: () => r.value = 0,
+					children: M("versions.newest")
+				}), h > 1 && S(C, {
+					onClick: () => r.value = h,
+					children: M("versions.older")
 				})]
 			})
 		]
 	});
 }
 // src/admin/articles/Articles.tsx
-var $ = 200, oe = 5e3;
-function se({ tabs: e }) {
-	let n = s(P, ""), { article: r = "", view: a } = C.value, [o, c] = [n.data.value, n.problem.value], u = S(null), d = () => n.load();
-	return i(() => void ee(), []), i(() => {
-		let e = o?.search === "indexing" || o?.search === "failing" ? setTimeout(d, oe) : void 0;
+var $ = 200, se = 5e3;
+function ce({ tabs: e }) {
+	let t = s(L, ""), { article: n = "", view: r } = w.value, [i, o] = [t.data.value, t.problem.value], c = y(null), u = () => t.load();
+	return a(() => void j(), []), a(() => {
+		let e = i?.search === "indexing" || i?.search === "failing" ? setTimeout(u, se) : void 0;
 		return () => clearTimeout(e);
-	}, [o]), t("main", {
-		class: `library articles ${r || a ? "edits" : ""}`,
+	}, [i]), S("main", {
+		class: `library articles ${n || r ? "edits" : ""}`,
 		children: [
-			t("h1", {
+			S("h1", {
 				class: "unseen",
-				children: k("title")
+				children: M("title")
 			}),
-			t("div", {
+			S("div", {
 				class: "entries",
 				children: [
 					e,
-					o && t(ce, {
-						list: o,
-						open: r
+					i && S(le, {
+						list: i,
+						open: n
 					}),
-					c && t("p", {
+					o && S("p", {
 						class: "empty",
 						role: "alert",
-						children: l(c)
+						children: l(o)
 					})
 				]
 			}),
-			t("div", {
+			S("div", {
 				class: "leaf",
 				children: [
-					o && a === "import" && t(ie, {
-						list: o,
-						reload: d
+					i && r === "import" && S(ae, {
+						list: i,
+						reload: u
 					}),
-					o && a === "versions" && t(ae, {
-						list: o,
-						reload: d
+					i && r === "versions" && S(oe, {
+						list: i,
+						reload: u
 					}),
-					o && (r || a === "new") && t(K, {
-						id: r,
-						list: o,
-						reload: d,
-						saved: u
-					}, r),
-					o && !r && !a && t("p", {
+					i && (n || r === "new") && S(ee, {
+						id: n,
+						list: i,
+						reload: u,
+						saved: c
+					}, n),
+					i && !n && !r && S("p", {
 						class: "empty",
-						children: k(o.articles.length ? "choose" : "intro")
+						children: M(i.articles.length ? "choose" : "intro")
 					})
 				]
 			})
 		]
 	});
 }
-function ce({ list: n, open: i }) {
-	let a = S(""), s = r(a.value), c = n.articles.filter(({ id: e, title: t }) => r(`${t} ${e}`).includes(s)).sort((e, t) => Number(t.embedding_failed) - Number(e.embedding_failed) || e.title.localeCompare(t.title));
-	return t(D, { children: [
-		t("div", {
+function le({ list: e, open: t }) {
+	let r = y(""), a = n(r.value), o = e.articles.filter(({ id: e, title: t }) => n(`${t} ${e}`).includes(a)).sort((e, t) => Number(t.embedding_failed) - Number(e.embedding_failed) || e.title.localeCompare(t.title));
+	return S(i, { children: [
+		S("div", {
 			class: "row",
-			children: [t("input", {
+			children: [S("input", {
 				type: "search",
 				class: "field",
-				"aria-label": k("find"),
-				placeholder: k("find"),
-				onInput: ({ currentTarget: e }) => a.value = e.value
-			}), t(e, {
-				icon: o,
-				onClick: () => M({ view: "new" }),
-				children: k("new")
+				"aria-label": M("find"),
+				placeholder: M("find"),
+				onInput: ({ currentTarget: e }) => r.value = e.value
+			}), S(C, {
+				icon: d,
+				onClick: () => F({ view: "new" }),
+				children: M("new")
 			})]
 		}),
-		t("div", {
+		S("div", {
 			class: "row article-tools",
 			children: [
-				t("span", {
+				S("span", {
 					class: "grow soft small-text",
 					role: "status",
 					children: [
-						k("count", { count: c.length }),
+						M("count", { count: o.length }),
 						" · ",
-						k(`search.${n.search}`, { error: n.search_error ?? "" })
+						M(`search.${e.search}`, { error: e.search_error ?? "" })
 					]
 				}),
-				t(e, {
+				S(C, {
 					small: !0,
-					onClick: () => M({ view: "import" }),
-					children: k("import")
+					onClick: () => F({ view: "import" }),
+					children: M("import")
 				}),
-				t(e, {
+				S(C, {
 					small: !0,
-					onClick: () => M({ view: "versions" }),
-					children: k("versions")
+					onClick: () => F({ view: "versions" }),
+					children: M("versions")
 				})
 			]
 		}),
-		t("ul", { children: [c.slice(0, $).map(({ id: e, title: n, language: r, internal: a, embedding_failed: o }) => t("li", { children: t("button", {
+		S("ul", { children: [o.slice(0, $).map(({ id: e, title: n, language: r, internal: i, embedding_failed: a }) => S("li", { children: S("button", {
 			type: "button",
-			"aria-current": i === e || void 0,
-			onClick: () => M({ article: e }),
-			children: [t("span", {
+			"aria-current": t === e || void 0,
+			onClick: () => F({ article: e }),
+			children: [S("span", {
 				class: "row",
 				children: [
-					t("span", {
+					S("span", {
 						class: "cut grow",
 						dir: "auto",
 						children: n
 					}),
-					r && t("span", {
+					r && S("span", {
 						class: "soft small-text",
-						children: f(r)
+						children: _(r)
 					}),
-					a && t("span", {
+					i && S("span", {
 						class: "small-text article-internal",
-						children: k("field.internal")
+						children: M("field.internal")
 					})
 				]
-			}), o && t("span", {
+			}), a && S("span", {
 				class: "soft small-text",
-				children: k("search.rejected")
+				children: M("search.rejected")
 			})]
-		}) }, e)), c.length > $ && t("li", {
+		}) }, e)), o.length > $ && S("li", {
 			class: "empty",
-			children: k("narrow")
+			children: M("narrow")
 		})] })
 	] });
 }
-export { se as Articles };
+export { ce as Articles };

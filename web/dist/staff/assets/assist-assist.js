@@ -1,6 +1,6 @@
-import { $ as e, $t as t, Cr as n, F as r, I as i, L as a, P as o, R as s, U as c, Zn as l, ar as u, gr as d, hr as f, ir as p, lr as m, nr as h, pt as g, sr as _, vn as v, wt as y, xt as b, yr as x } from "./shared.js";
+import { Dt as e, Er as t, F as n, I as r, K as i, L as a, P as o, Sr as s, V as c, ar as l, cr as u, er as d, fr as f, gt as p, nn as m, nt as h, sr as g, ur as _, vr as v, wt as y, xn as b, yr as x } from "./shared.js";
 import { s as S } from "./channels.js";
-import { x as C } from "./talk.js";
+import { S as C } from "./talk.js";
 // src/desk/assist/i18n.ts
 var w = u({
 	articles: "Articles",
@@ -29,10 +29,10 @@ var w = u({
 	"translation.confirm": "Send translation",
 	"translation.empty": "There is nothing to translate.",
 	"translation.note": "Before translation: {text}"
-}, { de: () => p(() => import("./assist-de.js"), [], import.meta.url) }), T = 31e4, E = 3, D = () => ({
-	suggestion: f(null),
-	translatesIncoming: f(!1),
-	target: f(""),
+}, { de: () => g(() => import("./assist-de.js"), [], import.meta.url) }), T = 31e4, E = 3, D = () => ({
+	suggestion: v(null),
+	translatesIncoming: v(!1),
+	target: v(""),
 	incoming: new Map()
 }), O = new WeakMap();
 function k(e) {
@@ -49,13 +49,13 @@ async function M(e, t) {
 		e ? e() : --j;
 	}
 }
-var N = (e) => e.code === "model_failed" ? w("failed") : a(e), P = (e) => v("POST /v1/sessions/{session}/assist/draft", {
+var N = (e) => e.code === "model_failed" ? w("failed") : a(e), P = (e) => b("POST /v1/sessions/{session}/assist/draft", {
 	path: { session: e },
 	body: {},
 	timeoutMs: T
 });
 async function F(e) {
-	let t = { language: _.peek() }, { text: n, cut: r } = await v("POST /v1/sessions/{session}/assist/summary", {
+	let t = { language: _.peek() }, { text: n, cut: r } = await b("POST /v1/sessions/{session}/assist/summary", {
 		path: { session: e },
 		body: t,
 		timeoutMs: T
@@ -64,7 +64,7 @@ async function F(e) {
 ${w("summary.cut")}` : n;
 }
 async function I(e, t, n) {
-	return (await v("POST /v1/sessions/{session}/assist/translation", {
+	return (await b("POST /v1/sessions/{session}/assist/translation", {
 		path: { session: e },
 		body: {
 			text: t,
@@ -81,126 +81,126 @@ function R(e, t) {
 }
 // src/desk/assist/Articles.tsx
 var z = 8;
-function B({ one: n }) {
-	let r = m(""), { customer: a, audience: c } = n.facts.value, l = S(n.model).value.events.findLast((e) => e.type === "message" && e.by === a && e.audience === "all" && !e.answer), u = r.value || (l?.type === "message" ? l.text : ""), d = {
-		path: { session: n.session },
+function B({ one: e }) {
+	let t = f(""), { customer: n, audience: i } = e.facts.value, a = S(e.model).value.events.findLast((e) => e.type === "message" && e.by === n && e.audience === "all" && !e.answer), s = t.value || (a?.type === "message" ? a.text : ""), l = {
+		path: { session: e.session },
 		body: {
-			query: u,
-			limit: r.value ? z : null
+			query: s,
+			limit: t.value ? z : null
 		}
-	}, { data: f, problem: p } = i(async () => u ? v("POST /v1/sessions/{session}/assist/articles", d) : null, JSON.stringify(d));
-	return t("section", {
+	}, { data: u, problem: d } = r(async () => s ? b("POST /v1/sessions/{session}/assist/articles", l) : null, JSON.stringify(l));
+	return m("section", {
 		class: "assist-articles",
 		"aria-label": w("articles"),
 		children: [
-			t("h2", { children: w("articles") }),
-			t("input", {
+			m("h2", { children: w("articles") }),
+			m("input", {
 				type: "search",
 				class: "field",
 				"aria-label": w("articles.search"),
 				placeholder: w("articles.search"),
-				onChange: ({ currentTarget: e }) => r.value = e.value.trim(),
+				onChange: ({ currentTarget: e }) => t.value = e.value.trim(),
 				onInput: ({ currentTarget: e }) => {
-					e.value || (r.value = "");
+					e.value || (t.value = "");
 				}
 			}),
-			f.value?.articles.map((r) => t(V, {
-				article: r,
-				children: r.message && c === "all" && t(e, {
+			u.value?.articles.map((t) => m(V, {
+				article: t,
+				children: t.message && i === "all" && m(h, {
 					small: !0,
-					onClick: () => R(n, r.message ?? ""),
+					onClick: () => R(e, t.message ?? ""),
 					children: w("insert")
 				})
-			}, r.id)),
-			f.value?.articles.length === 0 && t("p", {
+			}, t.id)),
+			u.value?.articles.length === 0 && m("p", {
 				class: "soft",
 				children: w("articles.none")
 			}),
-			p.value && t(s, { text: o(p.value) })
+			d.value && m(c, { text: o(d.value) })
 		]
 	});
 }
-function V({ article: e, children: n }) {
-	return t("details", {
+function V({ article: e, children: t }) {
+	return m("details", {
 		class: "assist-article",
 		children: [
-			t("summary", { children: [
-				t("bdi", { children: e.title }),
+			m("summary", { children: [
+				m("bdi", { children: e.title }),
 				" ",
-				e.internal && t("span", {
+				e.internal && m("span", {
 					class: "chip",
-					children: [t(b, { size: "small" }), w("internal")]
+					children: [m(y, { size: "small" }), w("internal")]
 				})
 			] }),
-			t(C, {
+			m(C, {
 				text: e.text,
 				markdown: !0
 			}),
-			n
+			t
 		]
 	});
 }
 // src/desk/assist/AssistBar.tsx
 var H = "bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi".split(" ");
-function U({ one: n, onSend: r }) {
-	let { suggestion: i, target: a, translatesIncoming: s } = k(n.model), { data: c, contact: l } = n.facts.value, u = n.draft("all").value, d = a.value || c["customer.language"] || l.language || _.value, f = async (e, t) => {
-		i.value = e;
-		let n = () => i.peek() === e, r = await M(n, t).catch((e) => ({ error: o(e, N) }));
-		n() && (i.value = {
+function U({ one: e, onSend: t }) {
+	let { suggestion: n, target: r, translatesIncoming: i } = k(e.model), { data: a, contact: s } = e.facts.value, c = e.draft("all").value, l = r.value || a["customer.language"] || s.language || _.value, u = async (e, t) => {
+		n.value = e;
+		let r = () => n.peek() === e, i = await M(r, t).catch((e) => ({ error: o(e, N) }));
+		r() && (n.value = {
 			...e,
-			...r
+			...i
 		});
-	}, p = async () => {
-		let { text: e, sources: t } = await P(n.session);
+	}, d = async () => {
+		let { text: t, sources: n } = await P(e.session);
 		return {
-			text: e ?? "",
-			sources: t
+			text: t ?? "",
+			sources: n
 		};
-	}, m = async () => ({ text: await F(n.session) }), h = async () => ({ text: await I(n.session, u, d) }), g = i.value, v = g?.kind !== "translation" || g.original === u && r;
-	return t("div", {
+	}, f = async () => ({ text: await F(e.session) }), p = async () => ({ text: await I(e.session, c, l) }), g = n.value, v = g?.kind !== "translation" || g.original === c && t;
+	return m("div", {
 		class: "assist",
-		children: [g && v && t(G, {
-			one: n,
-			onSend: r,
+		children: [g && v && m(G, {
+			one: e,
+			onSend: t,
 			shown: g
-		}), t("div", {
+		}), m("div", {
 			class: "assist-bar",
 			children: [
-				r && t(e, {
+				t && m(h, {
 					bare: !0,
 					small: !0,
-					onClick: () => void f({ kind: "draft" }, p),
+					onClick: () => void u({ kind: "draft" }, d),
 					children: w("draft.go")
 				}),
-				t(e, {
+				m(h, {
 					bare: !0,
 					small: !0,
-					onClick: () => void f({ kind: "summary" }, m),
+					onClick: () => void u({ kind: "summary" }, f),
 					children: w("summary.go")
 				}),
-				t("label", {
+				m("label", {
 					class: "row grow",
-					children: [t("input", {
+					children: [m("input", {
 						type: "checkbox",
-						checked: s.value,
-						onChange: ({ currentTarget: e }) => s.value = e.checked
+						checked: i.value,
+						onChange: ({ currentTarget: e }) => i.value = e.checked
 					}), w("incoming")]
 				}),
-				r && t("span", {
+				t && m("span", {
 					class: "row",
-					children: [t(e, {
+					children: [m(h, {
 						bare: !0,
 						small: !0,
-						disabled: !u.trim(),
-						onClick: () => void f({
+						disabled: !c.trim(),
+						onClick: () => void u({
 							kind: "translation",
-							original: u
-						}, h),
+							original: c
+						}, p),
 						children: w("translation.go")
-					}), t(W, {
-						chosen: d,
+					}), m(W, {
+						chosen: l,
 						onChoose: (e) => {
-							a.value = e, g?.kind === "translation" && (i.value = null);
+							r.value = e, g?.kind === "translation" && (n.value = null);
 						}
 					})]
 				})
@@ -208,130 +208,130 @@ function U({ one: n, onSend: r }) {
 		})]
 	});
 }
-function W({ chosen: e, onChoose: n }) {
-	let r = d(() => [...new Set([
+function W({ chosen: e, onChoose: t }) {
+	let n = x(() => [...new Set([
 		e,
-		...h,
+		...l,
 		...H
 	])].map((e) => ({
 		code: e,
-		name: l(e)
+		name: d(e)
 	})).sort((e, t) => e.name.localeCompare(t.name)), [e]);
-	return t("select", {
+	return m("select", {
 		class: "field",
 		"aria-label": w("translation.language"),
 		value: e,
-		onChange: ({ currentTarget: e }) => n(e.value),
-		children: r.map(({ code: e, name: n }) => t("option", {
+		onChange: ({ currentTarget: e }) => t(e.value),
+		children: n.map(({ code: e, name: t }) => m("option", {
 			value: e,
-			children: n
+			children: t
 		}, e))
 	});
 }
-function G({ one: n, onSend: r, shown: { kind: i, text: a, error: o, sources: c, original: l = "" } }) {
-	let u = () => k(n.model).suggestion.value = null, d = (e) => {
-		if (u(), i === "draft") return R(n, e);
-		n.model.thread.post({
+function G({ one: e, onSend: t, shown: { kind: n, text: r, error: i, sources: a, original: o = "" } }) {
+	let s = () => k(e.model).suggestion.value = null, l = (r) => {
+		if (s(), n === "draft") return R(e, r);
+		e.model.thread.post({
 			op: "note",
-			text: i === "summary" ? e : w("translation.note", { text: l.trim() })
-		}), i !== "summary" && (n.draft("all").value = "", r?.(e), document.getElementById("write")?.focus());
+			text: n === "summary" ? r : w("translation.note", { text: o.trim() })
+		}), n !== "summary" && (e.draft("all").value = "", t?.(r), document.getElementById("write")?.focus());
 	};
-	return t("section", {
+	return m("section", {
 		class: "assist-card",
-		"aria-label": w(i),
+		"aria-label": w(n),
 		children: [
-			t("div", {
+			m("div", {
 				class: "row",
 				children: [
-					t("b", { children: w(i) }),
-					t("span", {
+					m("b", { children: w(n) }),
+					m("span", {
 						class: "grow soft small-text",
 						role: "status",
-						children: !o && w(a === void 0 ? "waiting" : a ? "check" : `${i}.empty`)
+						children: !i && w(r === void 0 ? "waiting" : r ? "check" : `${n}.empty`)
 					}),
-					a && t(e, {
+					r && m(h, {
 						small: !0,
-						onClick: () => d(a),
-						children: w(`${i}.confirm`)
+						onClick: () => l(r),
+						children: w(`${n}.confirm`)
 					}),
-					t(e, {
+					m(h, {
 						bare: !0,
 						small: !0,
-						icon: g,
+						icon: p,
 						iconLabel: w("discard"),
-						onClick: u
+						onClick: s
 					})
 				]
 			}),
-			t(s, { text: o }),
-			a && t(C, {
-				text: a,
+			m(c, { text: i }),
+			r && m(C, {
+				text: r,
 				markdown: !0
 			}),
-			c?.map((e) => t(V, { article: e }, e.id))
+			a?.map((e) => m(V, { article: e }, e.id))
 		]
 	});
 }
 // src/desk/assist/Summary.tsx
-function K({ session: i, note: a, isAutomatic: o, isTemporary: s }) {
-	let { busy: c, error: l, run: u } = r(N), d = x({
+function K({ session: e, note: r, isAutomatic: i, isTemporary: a }) {
+	let { busy: o, error: c, run: l } = n(N), u = s({
 		isShown: !0,
 		text: ""
-	}).current, f = async (e) => {
-		let t = await M(() => d.isShown, () => F(i)), n = a.peek() === d.text ? "" : a.peek();
-		t && d.isShown && (!n || e) && (d.text = t, a.value = L(n, t));
+	}).current, d = async (t) => {
+		let n = await M(() => u.isShown, () => F(e)), i = r.peek() === u.text ? "" : r.peek();
+		n && u.isShown && (!i || t) && (u.text = n, r.value = L(i, n));
 	};
-	return n(() => {
-		o && a.peek() === d.text && u(() => f(!1));
-	}, [o]), n(() => () => {
-		d.isShown = !1, s && a.peek() === d.text && (a.value = "");
-	}, []), t("div", {
+	return t(() => {
+		i && r.peek() === u.text && l(() => d(!1));
+	}, [i]), t(() => () => {
+		u.isShown = !1, a && r.peek() === u.text && (r.value = "");
+	}, []), m("div", {
 		class: "row assist-summary",
-		children: [t("span", {
+		children: [m("span", {
 			class: "grow soft small-text",
 			role: "status",
-			children: c.value ? w("waiting") : l.value || d.text && w("check")
-		}), t(e, {
+			children: o.value ? w("waiting") : c.value || u.text && w("check")
+		}), m(h, {
 			bare: !0,
 			small: !0,
-			disabled: c.value,
-			onClick: () => void u(() => f(!0)),
+			disabled: o.value,
+			onClick: () => void l(() => d(!0)),
 			children: w("summary.go")
 		})]
 	});
 }
 // src/desk/assist/Translation.tsx
-function q({ model: e, event: n }) {
-	let { translatesIncoming: r, incoming: i } = k(e), a = n.type === "message" && n.audience === "all" ? c(n) : "";
-	return i.get(n.seq)?.source !== a && i.delete(n.seq), !r.value || !/\p{L}/u.test(a) ? null : t(J, {
+function q({ model: e, event: t }) {
+	let { translatesIncoming: n, incoming: r } = k(e), a = t.type === "message" && t.audience === "all" ? i(t) : "";
+	return r.get(t.seq)?.source !== a && r.delete(t.seq), !n.value || !/\p{L}/u.test(a) ? null : m(J, {
 		model: e,
-		seq: n.seq,
+		seq: t.seq,
 		source: a
 	}, a);
 }
-function J({ model: i, seq: a, source: o }) {
-	let { incoming: s } = k(i), { busy: c, error: l, run: u } = r(N), d = x(!0), f = async () => {
-		let e = await M(() => d.current, () => I(i.session, o, _.peek()));
-		e && d.current && s.set(a, {
-			source: o,
+function J({ model: r, seq: i, source: a }) {
+	let { incoming: o } = k(r), { busy: c, error: l, run: u } = n(N), d = s(!0), f = async () => {
+		let e = await M(() => d.current, () => I(r.session, a, _.peek()));
+		e && d.current && o.set(i, {
+			source: a,
 			text: e
 		});
 	};
-	return n(() => (s.has(a) || u(f), () => {
+	return t(() => (o.has(i) || u(f), () => {
 		d.current = !1;
-	}), []), t("p", {
+	}), []), m("p", {
 		class: "assist-translation",
 		children: [
-			t(y, { size: "small" }),
-			t("span", {
+			m(e, { size: "small" }),
+			m("span", {
 				class: "unseen",
 				children: [w("translation"), ": "]
 			}),
-			t("span", {
+			m("span", {
 				dir: "auto",
-				children: c.value ? w("waiting") : l.value || s.get(a)?.text
+				children: c.value ? w("waiting") : l.value || o.get(i)?.text
 			}),
-			l.value && t(e, {
+			l.value && m(h, {
 				bare: !0,
 				small: !0,
 				onClick: () => void u(f),

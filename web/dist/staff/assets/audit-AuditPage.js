@@ -1,12 +1,11 @@
-import { $ as e, $t as t, Bn as n, F as r, I as i, L as a, Ln as o, Mn as s, ar as c, br as l, et as u, f as d, ir as f, lr as p, p as m, s as h, sr as g, vn as _, wn as v, wr as y, yr as b } from "./shared.js";
-import { J as x, x as S, y as C } from "./center.js";
-import { t as w } from "./Link.js";
-import { t as T } from "./Notice.js";
-import { t as E } from "./Sheet.js";
-import { i as D } from "./Versions.js";
-import { i as O } from "./words.js";
+import { B as e, Bn as t, Cr as n, Dn as r, Dr as i, F as a, Fn as o, I as s, L as c, Sr as l, Un as u, cr as d, f, fr as p, nn as m, nt as h, p as g, rt as _, s as v, sr as y, ur as b, xn as x } from "./shared.js";
+import { I as S, P as C, i as w, lt as T } from "./words.js";
+import { t as E } from "./Link.js";
+import { t as D } from "./Notice.js";
+import { t as O } from "./Sheet.js";
+import { i as k } from "./Versions.js";
 // src/admin/audit/i18n.ts
-var k = c({
+var A = d({
 	"filter.label": "Filters",
 	"filter.from": "From",
 	"filter.to": "Until",
@@ -34,7 +33,7 @@ var k = c({
 	more: "Show older entries",
 	export: "Export CSV",
 	level: "The audit log needs storage level 3. Raise it under Settings › Storage."
-}, { de: () => f(() => import("./audit-de.js"), [], import.meta.url) }), A = {
+}, { de: () => y(() => import("./audit-de.js"), [], import.meta.url) }), j = {
 	sign_in: "Signed in",
 	sign_out: "Signed out",
 	config_change: "Changed the configuration",
@@ -108,17 +107,17 @@ var k = c({
 	integration_test: "Tested an integration",
 	admin_request: "Requested admin access",
 	gap: "Entries were lost"
-}, j = c(A, { de: () => f(() => import("./audit-actions-de.js"), [], import.meta.url) }), M = Object.keys(A);
-function N(e) {
+}, M = d(j, { de: () => y(() => import("./audit-actions-de.js"), [], import.meta.url) }), N = Object.keys(j);
+function P(e) {
 	if (S.value) return e;
-	let t = M.find((t) => t === e);
-	return t ? j(t) : n(e);
+	let t = N.find((t) => t === e);
+	return t ? M(t) : u(e);
 }
-var P = (e) => e.replace(/\b([a-z_]+):([^\s,]+)/g, (e, t, n) => C(t)["x-kind"] ? O({
+var F = (e) => e.replace(/\b([a-z_]+):([^\s,]+)/g, (e, t, n) => C(t)["x-kind"] ? w({
 	section: t,
 	name: n
-}) : e), F = (e) => S.value ? e : P(D(e)).replace(/\b[\da-f]{8}(?:-[\da-f]{4}){4}([\da-f]{8})\b/g, "…$1");
-function I(e) {
+}) : e), I = (e) => S.value ? e : F(k(e)).replace(/\b[\da-f]{8}(?:-[\da-f]{4}){4}([\da-f]{8})\b/g, "…$1");
+function L(e) {
 	if (S.value) return e;
 	let t = new Map();
 	return e.filter(({ node: e, request_id: n, actor: r, action: i, object: a, outcome: o }) => {
@@ -133,7 +132,7 @@ function I(e) {
 	});
 }
 // src/admin/audit/Entries.tsx
-var L = [
+var R = [
 	"time",
 	"actor",
 	"action",
@@ -141,235 +140,235 @@ var L = [
 	"outcome",
 	"origin"
 ];
-function R({ entries: e }) {
-	let n = new Intl.DateTimeFormat(g.value, {
+function z({ entries: e }) {
+	let t = new Intl.DateTimeFormat(b.value, {
 		dateStyle: "medium",
 		timeStyle: "medium"
 	});
-	return t("section", {
+	return m("section", {
 		class: "audit-entries",
 		tabIndex: 0,
-		"aria-label": k("entries"),
-		children: t("table", {
+		"aria-label": A("entries"),
+		children: m("table", {
 			class: "admin-table",
-			children: [t("thead", { children: t("tr", { children: L.map((e) => t("th", {
+			children: [m("thead", { children: m("tr", { children: R.map((e) => m("th", {
 				scope: "col",
-				children: k(e)
-			}, e)) }) }), t("tbody", { children: e.map((e, r) => t("tr", { children: [
-				t("td", { children: t("time", {
+				children: A(e)
+			}, e)) }) }), m("tbody", { children: e.map((e, n) => m("tr", { children: [
+				m("td", { children: m("time", {
 					dateTime: e.at,
-					children: n.format(new Date(e.at))
+					children: t.format(new Date(e.at))
 				}) }),
-				t("td", { children: t(z, {
+				m("td", { children: m(B, {
 					entry: e,
 					by: "actor"
 				}) }),
-				t("td", { children: t(z, {
+				m("td", { children: m(B, {
 					entry: e,
 					by: "action"
 				}) }),
-				t("td", {
+				m("td", {
 					class: "audit-object",
-					children: [t(z, {
+					children: [m(B, {
 						entry: e,
 						by: "object"
-					}), e.detail && t("p", {
+					}), e.detail && m("p", {
 						class: "soft small-text",
-						children: t("bdi", { children: F(e.detail) })
+						children: m("bdi", { children: I(e.detail) })
 					})]
 				}),
-				t("td", { children: t(B, { entry: e }) }),
-				t("td", {
+				m("td", { children: m(V, { entry: e }) }),
+				m("td", {
 					class: "soft small-text",
 					title: e.request_id,
 					children: [e.address, e.node].filter(Boolean).join(" · ")
 				})
-			] }, r)) })]
+			] }, n)) })]
 		})
 	});
 }
-function z({ entry: e, by: n }) {
-	let r = e[n];
-	return r ? t(w, {
+function B({ entry: e, by: t }) {
+	let n = e[t];
+	return n ? m(E, {
 		to: {
-			...m.value,
-			[n]: r
+			...g.value,
+			[t]: n
 		},
-		children: t("bdi", { children: n === "action" ? N(r) : F(r) })
+		children: m("bdi", { children: t === "action" ? P(n) : I(n) })
 	}) : null;
 }
-function B({ entry: { action: e, outcome: n, count: r } }) {
-	return e === "gap" ? t("span", {
+function V({ entry: { action: e, outcome: t, count: n } }) {
+	return e === "gap" ? m("span", {
 		class: "audit-outcome unknown",
-		children: k("lost", { number: r })
-	}) : t("span", {
-		class: `audit-outcome ${n}`,
-		children: [k(`outcome.${n}`), r > 1 && ` × ${r}`]
+		children: A("lost", { number: n })
+	}) : m("span", {
+		class: `audit-outcome ${t}`,
+		children: [A(`outcome.${t}`), n > 1 && ` × ${n}`]
 	});
 }
 // src/admin/audit/requests.ts
-var V = [
+var H = [
 	"from",
 	"to",
 	"actor",
 	"action",
 	"object"
-], H = 100, U = 20;
-function W(e, t) {
+], U = 100, W = 20;
+function G(e, t) {
 	let n = new Date(`${e}T00:00`);
 	return n.setDate(n.getDate() + t), Number.isNaN(n.getTime()) ? e : n.toISOString();
 }
-async function G(e, t) {
+async function K(e, t) {
 	let n = {
 		entries: [],
 		cursor: t ?? null
 	};
-	for (let t = 0; t < U; t += 1) {
+	for (let t = 0; t < W; t += 1) {
 		let t = {
-			limit: H - n.entries.length,
+			limit: U - n.entries.length,
 			...n.cursor && { cursor: n.cursor }
-		}, r = await _("GET /v1/admin/audit", { query: {
+		}, r = await x("GET /v1/admin/audit", { query: {
 			...e,
 			...t
 		} });
-		if (n.entries.push(...r.entries), n.cursor = r.cursor, !r.cursor || n.entries.length >= H) break;
+		if (n.entries.push(...r.entries), n.cursor = r.cursor, !r.cursor || n.entries.length >= U) break;
 	}
 	return n;
 }
-async function K(e) {
-	let t = 1.5.toLocaleString().includes(",") ? "semicolon" : "comma", n = new URL(`v1/admin/audit?${new URLSearchParams({
+async function q(e) {
+	let n = 1.5.toLocaleString().includes(",") ? "semicolon" : "comma", i = new URL(`v1/admin/audit?${new URLSearchParams({
 		...e,
 		format: "csv",
 		bom: "true",
-		separator: t
-	})}`, o), r = () => Promise.reject(new s(0)), i = await fetch(n, { headers: { Authorization: `Bearer ${v.peek()?.token ?? ""}` } }).catch(r);
-	if (!i.ok) throw new s(i.status, await i.json().catch(() => null));
-	return i.blob().catch(r);
+		separator: n
+	})}`, t), a = () => Promise.reject(new o(0)), s = await fetch(i, { headers: { Authorization: `Bearer ${r.peek()?.token ?? ""}` } }).catch(a);
+	if (!s.ok) throw new o(s.status, await s.json().catch(() => null));
+	return s.blob().catch(a);
 }
-function q(e) {
-	return e.code === "level_too_low" ? k("level") : e.code === "malformed_query" && e.detail || a(e);
+function J(t) {
+	return t.code === "level_too_low" ? A("level") : t.code === "malformed_query" && e(t.detail ?? "") || c(t);
 }
 // src/admin/audit/AuditPage.tsx
-function J() {
-	let n = function(e) {
-		let t = Object.fromEntries(V.flatMap((t) => e[t] ? [[t, e[t]]] : []));
-		return t.from &&= W(t.from, 0), t.to &&= W(t.to, 1), t;
-	}(m.value), i = JSON.stringify(n), a = p(0), o = r(q), s = () => o.run(async () => h(await K(n), "audit.csv"));
-	return t(E, {
-		title: x("page.audit"),
+function Y() {
+	let e = function(e) {
+		let t = Object.fromEntries(H.flatMap((t) => e[t] ? [[t, e[t]]] : []));
+		return t.from &&= G(t.from, 0), t.to &&= G(t.to, 1), t;
+	}(g.value), t = JSON.stringify(e), n = p(0), r = a(J), i = () => r.run(async () => v(await q(e), "audit.csv"));
+	return m(O, {
+		title: T("page.audit"),
 		class: "audit",
-		actions: t(e, {
-			disabled: o.busy.value,
-			onClick: () => void s(),
-			children: k("export")
+		actions: m(h, {
+			disabled: r.busy.value,
+			onClick: () => void i(),
+			children: A("export")
 		}),
 		children: [
-			t(Y, {
-				isFiltered: Object.keys(n).length > 0,
-				onSearch: () => a.value += 1
+			m(X, {
+				isFiltered: Object.keys(e).length > 0,
+				onSearch: () => n.value += 1
 			}),
-			o.error.value && t(T, {
+			r.error.value && m(D, {
 				kind: "error",
-				children: o.error.value
+				children: r.error.value
 			}),
-			t(X, { query: n }, `${a.value}${i}`)
+			m(Z, { query: e }, `${n.value}${t}`)
 		]
 	});
 }
-function Y({ isFiltered: n, onSearch: r }) {
-	let i = p(!1), a = (e) => {
-		let t = Object.fromEntries(V.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: n, to: a } = t;
-		i.value = !!n && !!a && a < n, i.value || (d(t, { step: !0 }), r());
+function X({ isFiltered: e, onSearch: t }) {
+	let r = p(!1), a = (e) => {
+		let n = Object.fromEntries(H.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: i, to: a } = n;
+		r.value = !!i && !!a && a < i, r.value || (f(n, { step: !0 }), t());
 	}, o = (e) => ({
 		name: e,
-		defaultValue: m.value[e] ?? "",
+		defaultValue: g.value[e] ?? "",
 		autocomplete: "off",
 		spellcheck: !1
-	}), s = b(null), { action: c = "" } = m.value;
-	l(() => {
+	}), s = l(null), { action: c = "" } = g.value;
+	n(() => {
 		s.current?.reset();
 		let e = s.current?.querySelector("select");
 		e && (e.value = c);
-	}, [m.value]);
-	let f = [...new Set([...M, c])].filter(Boolean).map((e) => ({
+	}, [g.value]);
+	let u = [...new Set([...N, c])].filter(Boolean).map((e) => ({
 		value: e,
-		label: N(e)
+		label: P(e)
 	}));
-	return f.sort((e, t) => e.label.localeCompare(t.label)), t(y, { children: [t("form", {
+	return u.sort((e, t) => e.label.localeCompare(t.label)), m(i, { children: [m("form", {
 		ref: s,
 		class: "admin-toolbar",
-		"aria-label": k("filter.label"),
+		"aria-label": A("filter.label"),
 		onSubmit: (e) => {
 			e.preventDefault(), a(new FormData(e.currentTarget));
 		},
 		children: [
-			t(u, {
-				label: k("filter.from"),
+			m(_, {
+				label: A("filter.from"),
 				type: "date",
 				min: "1970-01-02",
 				...o("from")
 			}),
-			t(u, {
-				label: k("filter.to"),
+			m(_, {
+				label: A("filter.to"),
 				type: "date",
 				min: "1970-01-02",
 				...o("to")
 			}),
-			t(u, {
-				label: k("actor"),
+			m(_, {
+				label: A("actor"),
 				...o("actor")
 			}),
-			t(u, {
-				label: k("action"),
+			m(_, {
+				label: A("action"),
 				name: "action",
-				emptyLabel: k("action.all"),
-				choices: f
+				emptyLabel: A("action.all"),
+				choices: u
 			}),
-			t(u, {
-				label: k("object"),
-				hint: k("object.hint"),
+			m(_, {
+				label: A("object"),
+				hint: A("object.hint"),
 				...o("object")
 			}),
-			t(e, {
+			m(h, {
 				type: "submit",
 				primary: !0,
-				children: k("filter.go")
+				children: A("filter.go")
 			}),
-			n && t(w, {
+			e && m(E, {
 				class: "button",
 				to: { page: "audit" },
-				children: k("filter.clear")
+				children: A("filter.clear")
 			})
 		]
-	}), i.value && t(T, {
+	}), r.value && m(D, {
 		kind: "error",
-		children: k("filter.order")
+		children: A("filter.order")
 	})] });
 }
-function X({ query: n }) {
-	let a = i(() => G(n), ""), o = p([]), s = r(q), c = a.data.value ? [a.data.value, ...o.value] : [], l = I(c.flatMap((e) => e.entries)), u = c.at(-1)?.cursor, d = (e) => s.run(async () => o.value = [...o.value, await G(n, e)]);
-	if (a.problem.value) return t(T, {
+function Z({ query: e }) {
+	let t = s(() => K(e), ""), n = p([]), r = a(J), o = t.data.value ? [t.data.value, ...n.value] : [], c = L(o.flatMap((e) => e.entries)), l = o.at(-1)?.cursor, u = (t) => r.run(async () => n.value = [...n.value, await K(e, t)]);
+	if (t.problem.value) return m(D, {
 		kind: "error",
-		children: q(a.problem.value.details)
+		children: J(t.problem.value.details)
 	});
-	let f = k(c.length === 0 ? "loading" : u ? "noneYet" : "none");
-	return t(y, { children: [
-		l.length > 0 && t(R, { entries: l }),
-		s.error.value && t(T, {
+	let d = A(o.length === 0 ? "loading" : l ? "noneYet" : "none");
+	return m(i, { children: [
+		c.length > 0 && m(z, { entries: c }),
+		r.error.value && m(D, {
 			kind: "error",
-			children: s.error.value
+			children: r.error.value
 		}),
-		t("div", {
+		m("div", {
 			class: "row audit-end",
-			children: [u && t(e, {
-				onClick: () => void d(u),
-				children: k("more")
-			}), t("p", {
+			children: [l && m(h, {
+				onClick: () => void u(l),
+				children: A("more")
+			}), m("p", {
 				class: "soft",
 				role: "status",
-				children: s.busy.value ? k("loading") : l.length > 0 ? k("shown", { number: l.length }) : f
+				children: r.busy.value ? A("loading") : c.length > 0 ? A("shown", { number: c.length }) : d
 			})]
 		})
 	] });
 }
-export { J as default };
+export { Y as default };

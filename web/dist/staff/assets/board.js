@@ -1,4 +1,4 @@
-import { $t as e, C as t, X as n, Yn as r, an as i, ar as a, hr as o, ir as s, jn as c, ln as l, p as u, pr as d } from "./shared.js";
+import { $ as e, C as t, Pn as n, Qn as r, cn as i, cr as a, fn as o, gr as s, nn as c, p as l, sr as u, vr as d } from "./shared.js";
 // src/watch/i18n.ts
 var f = a({
 	title: "Monitor",
@@ -60,6 +60,7 @@ var f = a({
 	"people.inLine": "In queue: {queue}",
 	"people.with": "With {agent}",
 	"people.finishing": "Wrap-up: {agent}",
+	"people.ended": "Ended",
 	"people.alone": "Unassigned",
 	"people.gone": "Ended",
 	"people.rest": {
@@ -196,7 +197,7 @@ var f = a({
 	"outcome.declined": "Declined",
 	"outcome.timed_out": "Missed",
 	"outcome.withdrawn": "Withdrawn"
-}, { de: () => s(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => u(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function p(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -253,26 +254,26 @@ var y = [
 	300,
 	600,
 	1800
-], b = new c("localStorage", "holdfast.watch."), x = o(b.get("limit") ?? 120), S = d(() => {
-	let e = Number(u.value.limit);
+], b = new n("localStorage", "holdfast.watch."), x = d(b.get("limit") ?? 120), S = s(() => {
+	let e = Number(l.value.limit);
 	return e > 0 ? e : x.value;
 });
 function C(e) {
 	x.value = e, b.set("limit", e);
 }
-function w(e) {
-	if (!e) return {
+function w(t) {
+	if (!t) return {
 		seconds: 0,
 		part: 0,
 		heat: ""
 	};
-	let t = Math.max(0, Math.floor((n.value - Date.parse(e)) / 1e3));
+	let n = Math.max(0, Math.floor((e.value - Date.parse(t)) / 1e3));
 	return {
-		seconds: t,
-		part: Math.min(1, t / S.value),
+		seconds: n,
+		part: Math.min(1, n / S.value),
 		heat: function(e, t) {
 			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
-		}(t, S.value)
+		}(n, S.value)
 	};
 }
 var T = 6e4;
@@ -293,44 +294,44 @@ function D(e, t, n) {
 }
 var O = class {
 	constructor(e) {
-		this.trend = o({}), this.store = e, this.trend.value = e.get("trend") ?? {};
+		this.trend = d({}), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function k({ board: t, trend: i }) {
-	let { queues: a, agents: o, open: s, more: c } = t, u = a.reduce((e, t) => e + t.waiting, 0), d = a.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(d?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = a.map(({ queue: e }) => D(i, e, n.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return e("dl", {
+function k({ board: t, trend: n }) {
+	let { queues: i, agents: a, open: s, more: l } = t, u = i.reduce((e, t) => e + t.waiting, 0), d = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(d?.longest_since), m = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = i.map(({ queue: t }) => D(n, t, e.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return c("dl", {
 		class: "card tiles",
 		children: [
-			e(A, {
+			c(A, {
 				name: f("tile.line"),
 				value: String(u),
 				more: y === void 0 ? "" : f("tile.hourAgo", { count: y })
 			}),
-			e(A, {
+			c(A, {
 				name: f("tile.longest"),
 				value: d ? r(p.seconds) : "–",
 				more: d ? f("tile.where", {
-					queue: l(d.queue),
+					queue: o(d.queue),
 					time: r(S.value)
 				}) : f("tile.nobody"),
 				heat: p.heat
 			}),
-			e(A, {
+			c(A, {
 				name: f("tile.room"),
 				value: String(h.length),
 				more: f("tile.signedIn", { count: m.length }),
 				heat: u > 0 && h.length === 0 ? "hot" : ""
 			}),
-			e(A, {
+			c(A, {
 				name: f("tile.open"),
-				value: String(s.length + c.open),
+				value: String(s.length + l.open),
 				more: f("tile.more", { count: g })
 			}),
-			!!t.follow_ups && e(A, {
+			!!t.follow_ups && c(A, {
 				name: f("tile.followUps"),
 				value: String(t.follow_ups),
 				more: f("tile.allUnits")
@@ -338,16 +339,16 @@ function k({ board: t, trend: i }) {
 		]
 	});
 }
-function A({ name: t, value: n, more: r, heat: i = "" }) {
-	return e("div", {
-		class: `tile ${i}`,
+function A({ name: e, value: t, more: n, heat: r = "" }) {
+	return c("div", {
+		class: `tile ${r}`,
 		children: [
-			e("dt", { children: t }),
-			e("dd", {
+			c("dt", { children: e }),
+			c("dd", {
 				class: "figure",
-				children: n
+				children: t
 			}),
-			e("dd", { children: r })
+			c("dd", { children: n })
 		]
 	});
 }

@@ -1,9 +1,8 @@
-import { $ as e, $t as t, Bn as n, C as r, Cr as i, F as a, I as o, R as s, Xt as c, et as l, f as u, ft as d, lr as f, lt as p, p as m, vn as h, wr as g, yr as _ } from "./shared.js";
+import { $t as e, C as t, Dr as n, Er as r, F as i, I as a, Sr as o, Un as s, V as c, f as l, fr as u, ft as d, ht as f, nn as p, nt as m, p as h, rt as g, xn as _ } from "./shared.js";
 import { a as v } from "./Link.js";
 import { t as y } from "./Notice.js";
 import { t as b } from "./EntryForm.js";
-import { F as x, I as S, K as C, N as w, O as T, W as E, n as D, o as O, t as k, x as A } from "./center.js";
-import { a as j, r as M, t as N } from "./words.js";
+import { I as x, J as S, U as C, X as w, Z as T, _ as E, a as D, at as O, g as k, r as A, st as j, t as M, x as N } from "./words.js";
 import { t as P } from "./Fold.js";
 import { n as F, r as I } from "./providers.js";
 import { n as L } from "./Copy.js";
@@ -19,38 +18,38 @@ var H = [
 	"share",
 	"template"
 ];
-function U({ stored: e, values: n, provider: r }) {
+function U({ stored: e, values: t, provider: r }) {
 	let i = v().find({
 		section: "messaging",
 		name: ""
 	}), a = v().find({
 		section: "service",
-		name: String(n.service)
-	}), o = (e) => e !== "kind" && (r !== "email" || e in n || !H.includes(e)), s = T(O("channel"), n).map(({ name: e }) => e);
-	return t(g, { children: [
-		r && t(P, {
-			title: `${N(r)}: ${I("guide")}`,
+		name: String(t.service)
+	}), o = (e) => e !== "kind" && (r !== "email" || e in t || !H.includes(e)), s = C(N("channel"), t).map(({ name: e }) => e);
+	return p(n, { children: [
+		r && p(P, {
+			title: `${M(r)}: ${I("guide")}`,
 			reveal: !e.base,
-			children: t("ol", {
+			children: p("ol", {
 				class: "channel-guide",
-				children: I(`${r}.guide`).split("\n").map((e) => t("li", { children: e }, e))
+				children: I(`${r}.guide`).split("\n").map((e) => p("li", { children: e }, e))
 			})
 		}),
-		i && !i.base && t(b, {
+		i && !i.base && p(b, {
 			stored: i,
 			only: ["public_url"]
 		}),
-		t(b, {
+		p(b, {
 			stored: e,
-			only: A.value ? void 0 : s.filter(o)
+			only: x.value ? void 0 : s.filter(o)
 		}),
-		a && !a.base && t(g, { children: [
-			t("h2", { children: I("service.new", { name: M(a) }) }),
-			t("p", {
+		a && !a.base && p(n, { children: [
+			p("h2", { children: I("service.new", { name: A(a) }) }),
+			p("p", {
 				class: "soft",
 				children: I("service.about")
 			}),
-			t(b, {
+			p(b, {
 				stored: a,
 				only: [
 					"queue",
@@ -67,88 +66,88 @@ var W = {
 	messenger: "meta",
 	instagram: "meta",
 	telegram: "telegram"
-}, G = (e, t = !1) => h("POST /v1/admin/channels/{name}/check", {
+}, G = (e, t = !1) => _("POST /v1/admin/channels/{name}/check", {
 	path: { name: e },
 	body: { register: t },
 	timeoutMs: k
 });
-function K({ state: e, children: n }) {
+function K({ state: t, children: n }) {
 	let r = {
-		passed: p,
-		failed: c,
-		pending: d
-	}[e];
-	return t("div", {
-		class: `channel-check is-${e}`,
-		children: [t(r, {}), t("div", { children: [t("span", {
+		passed: d,
+		failed: e,
+		pending: f
+	}[t];
+	return p("div", {
+		class: `channel-check is-${t}`,
+		children: [p(r, {}), p("div", { children: [p("span", {
 			class: "unseen",
-			children: [I(e), " "]
+			children: [I(t), " "]
 		}), n] })]
 	});
 }
-function q({ name: n, provider: r, onEdit: i }) {
-	let { data: c, problem: l } = o(() => G(n), `${n} ${D.value}`), { busy: u, error: d, run: f } = a(j), [p, m] = [c.value, r && W[r]], h = u.value || !p && !l.value, g = (e) => ({
+function q({ name: e, provider: t, onEdit: n }) {
+	let { data: r, problem: o } = a(() => G(e), `${e} ${E.value}`), { busy: s, error: l, run: u } = i(D), [d, f] = [r.value, t && W[t]], h = s.value || !d && !o.value, g = (t) => ({
 		"aria-disabled": h,
-		onClick: () => h || f(async () => c.value = await G(n, e))
+		onClick: () => h || u(async () => r.value = await G(e, t))
 	});
-	return t("div", {
+	return p("div", {
 		class: "channel-columns",
-		children: [t("div", { children: [
-			t("h2", { children: I("check") }),
-			t("div", {
+		children: [p("div", { children: [
+			p("h2", { children: I("check") }),
+			p("div", {
 				class: "admin-rows",
 				role: "status",
-				children: [p?.findings.map(({ text: e, fix: n }) => t(K, {
-					state: n ? "failed" : "passed",
-					children: [t(R, { text: e }), n && t("p", {
+				children: [d?.findings.map(({ text: e, fix: t }) => p(K, {
+					state: t ? "failed" : "passed",
+					children: [p(R, { text: e }), t && p("p", {
 						class: "soft",
-						children: t(R, { text: n })
+						children: p(R, { text: t })
 					})]
-				}, e)), h && t(K, {
+				}, e)), h && p(K, {
 					state: "pending",
 					children: I("checking")
 				})]
 			}),
-			t(s, { text: d.value || (!p && l.value ? j(l.value.details) : "") }),
-			t("div", {
+			p(c, { text: l.value || (!d && o.value ? D(o.value.details) : "") }),
+			p("div", {
 				class: "row wrap",
-				children: [t(e, {
+				children: [p(m, {
 					...g(!1),
 					children: I("check.again")
-				}), p?.usable === !1 && t(e, {
-					onClick: i,
+				}), d?.usable === !1 && p(m, {
+					onClick: n,
 					children: I("check.edit")
 				})]
 			})
-		] }), p?.webhook && t("div", { children: [
-			t("h2", { children: I("webhook") }),
-			m && t("div", {
+		] }), d?.webhook && p("div", { children: [
+			p("h2", { children: I("webhook") }),
+			f && p("div", {
 				class: "admin-rows",
-				children: [t(e, {
+				children: [p(m, {
 					...g(!0),
 					children: I("register")
-				}), t("p", {
+				}), p("p", {
 					class: "soft",
-					children: I(`register.${m}`)
+					children: I(`register.${f}`)
 				})]
 			}),
-			m !== "telegram" && t(J, { ...p.webhook })
+			f !== "telegram" && p(J, { ...d.webhook })
 		] })]
 	});
 }
-function J({ url: e, verify_token: n, fields: r, instructions: i }) {
+function J({ url: e, verify_token: t, fields: r, instructions: i }) {
 	let a = [
 		[I("webhook.url"), e],
-		[I("webhook.token"), n],
+		[I("webhook.token"), t],
 		[I("webhook.fields"), r.join(", ")]
 	];
-	return t(g, { children: [t("p", { children: t(R, { text: i }) }), a.map(([e, n]) => n && t("div", {
+	return p(n, { children: [p("p", { children: p(R, { text: i }) }), a.map(([e, t]) => t && p("div", {
 		class: "labelled",
-		children: [t("span", {
+		children: [p("span", {
 			class: "soft",
 			children: e
-		}), t(L, {
-			text: n,
+		}), p(L, {
+			text: t,
 			label: e
 		})]
 	}, e))] });
@@ -156,164 +155,164 @@ function J({ url: e, verify_token: n, fields: r, instructions: i }) {
 // src/admin/sections/channel/Templates.tsx
 var Y = 30;
 function X(e) {
-	let i = o(() => G(e.stored.name), e.stored.name), a = f("");
-	return t(V, {
-		resource: i,
-		children: ({ usable: i, findings: o, templates: s }) => {
-			if (!i) return t(y, {
+	let r = a(() => G(e.stored.name), e.stored.name), i = u("");
+	return p(V, {
+		resource: r,
+		children: ({ usable: r, findings: a, templates: o }) => {
+			if (!r) return p(y, {
 				kind: "error",
-				children: t(R, { text: o[0]?.text ?? "" })
+				children: p(R, { text: a[0]?.text ?? "" })
 			});
-			let c = s.filter(({ name: e, text: t }) => r(`${e} ${n(e)} ${t}`).includes(r(a.value)));
-			return t(g, { children: [
-				t("p", { children: I(s.length > 0 ? "templates.help" : "templates.none") }),
-				s.length > Y && t("div", {
+			let c = o.filter(({ name: e, text: n }) => t(`${e} ${s(e)} ${n}`).includes(t(i.value)));
+			return p(n, { children: [
+				p("p", { children: I(o.length > 0 ? "templates.help" : "templates.none") }),
+				o.length > Y && p("div", {
 					class: "row wrap admin-search",
-					children: [t(z, {
+					children: [p(z, {
 						label: I("templates.search"),
-						onSearch: (e) => a.value = e
-					}), t("span", {
+						onSearch: (e) => i.value = e
+					}), p("span", {
 						class: "soft",
 						role: "status",
 						children: I("templates.shown", {
 							shown: Math.min(Y, c.length),
-							count: s.length
+							count: o.length
 						})
 					})]
 				}),
-				c.slice(0, Y).map((n) => t(Z, {
+				c.slice(0, Y).map((t) => p(Z, {
 					...e,
-					template: n
-				}, n.key))
+					template: t
+				}, t.key))
 			] });
 		}
 	});
 }
-function Z({ stored: e, values: r, template: i }) {
-	let a = v(), { name: o, language: s, text: c, parameters: u, header: d } = i, f = (e) => Object.entries(w(e?.template)).find(([e, t]) => (x(t, "name") ?? e) === o && (x(t, "language") ?? "en") === s), [p, m] = [f(r), f(e.base)], h = (t, n) => {
-		let i = E(r.template, t, n);
-		a.put(e, E(r, "template", S(i) ? void 0 : i));
-	}, g = () => {
-		let e = m?.[0] ?? i.key;
-		for (let t = 2; x(r.template, e); t += 1) e = `${i.key}-${t}`;
-		h(e, m?.[1] ?? {
-			name: o,
-			language: s,
-			text: c,
-			...u.length > 0 && { parameters: u },
-			...d && { header: d }
+function Z({ stored: e, values: t, template: n }) {
+	let r = v(), { name: i, language: a, text: o, parameters: c, header: l } = n, u = (e) => Object.entries(S(e?.template)).find(([e, t]) => (w(t, "name") ?? e) === i && (w(t, "language") ?? "en") === a), [d, f] = [u(t), u(e.base)], m = (n, i) => {
+		let a = O(t.template, n, i);
+		r.put(e, O(t, "template", T(a) ? void 0 : a));
+	}, h = () => {
+		let e = f?.[0] ?? n.key;
+		for (let r = 2; w(t.template, e); r += 1) e = `${n.key}-${r}`;
+		m(e, f?.[1] ?? {
+			name: i,
+			language: a,
+			text: o,
+			...c.length > 0 && { parameters: c },
+			...l && { header: l }
 		});
 	};
-	return t("div", {
+	return p("div", {
 		class: "channel-template",
 		children: [
-			t(B, {
-				checked: p !== void 0,
-				onToggle: () => p ? h(p[0], void 0) : g(),
+			p(B, {
+				checked: d !== void 0,
+				onToggle: () => d ? m(d[0], void 0) : h(),
 				children: [
-					t("b", { children: n(o) }),
+					p("b", { children: s(i) }),
 					" (",
-					s.replace("_", "-"),
+					a.replace("_", "-"),
 					")"
 				]
 			}),
-			t("p", {
+			p("p", {
 				class: "soft",
 				dir: "auto",
-				children: c.replace(/\{\{(\d+)\}\}/g, (e, t) => I("templates.value", { number: t }))
+				children: o.replace(/\{\{(\d+)\}\}/g, (e, t) => I("templates.value", { number: t }))
 			}),
-			p && d && t(l, {
+			d && l && p(g, {
 				label: I("templates.header"),
 				type: "url",
-				value: String(x(p[1], "header_url") ?? ""),
-				onInput: ({ currentTarget: e }) => h(p[0], E(p[1], "header_url", e.value || void 0))
+				value: String(w(d[1], "header_url") ?? ""),
+				onInput: ({ currentTarget: e }) => m(d[0], O(d[1], "header_url", e.value || void 0))
 			})
 		]
 	});
 }
 // src/admin/sections/channel/TestMessage.tsx
 var Q = 1e3, $ = 600;
-function ee(n) {
-	let r = f(0);
-	return t(g, { children: [t(te, { ...n }, r.value), t(e, {
-		onClick: () => r.value += 1,
+function ee(e) {
+	let t = u(0);
+	return p(n, { children: [p(te, { ...e }, t.value), p(m, {
+		onClick: () => t.value += 1,
 		children: I("test.again")
 	})] });
 }
-function te({ name: e, isEmail: n }) {
-	let r = _({}), a = f(0), s = o(async () => {
-		let t = await h("POST /v1/admin/channels/{name}/test", {
+function te({ name: e, isEmail: t }) {
+	let i = o({}), s = u(0), c = a(async () => {
+		let t = await _("POST /v1/admin/channels/{name}/test", {
 			path: { name: e },
-			body: r.current
+			body: i.current
 		});
-		return r.current = {
+		return i.current = {
 			phrase: t.phrase,
 			since: t.since
-		}, a.value += 1, t;
-	}, e), c = a.value > $, l = !!s.data.value?.problem && !s.problem.value && !c;
-	return i(() => l ? C(s, Q) : void 0, [l]), t(V, {
-		resource: s,
-		children: (e) => t(g, { children: [
-			t("h2", { children: I(n ? "test.email" : "test.send") }),
-			t("div", {
+		}, s.value += 1, t;
+	}, e), l = s.value > $, d = !!c.data.value?.problem && !c.problem.value && !l;
+	return r(() => d ? j(c, Q) : void 0, [d]), p(V, {
+		resource: c,
+		children: (e) => p(n, { children: [
+			p("h2", { children: I(t ? "test.email" : "test.send") }),
+			p("div", {
 				class: "channel-phrase",
-				children: t(L, {
+				children: p(L, {
 					text: e.phrase,
 					label: I("step.test")
 				})
 			}),
-			t("p", {
+			p("p", {
 				class: "soft",
 				children: I("test.help")
 			}),
-			t(ne, {
-				isEmail: n,
+			p(ne, {
+				isEmail: t,
 				...e,
-				failed: e.failed || c
+				failed: e.failed || l
 			})
 		] })
 	});
 }
-function ne({ session: e, sent: n, delivered: r, failed: i, problem: a, isEmail: o }) {
-	let s = t("p", {
+function ne({ session: e, sent: t, delivered: r, failed: i, problem: a, isEmail: o }) {
+	let s = p("p", {
 		class: "soft",
 		children: [
-			t(R, { text: a?.fix ?? "" }),
+			p(R, { text: a?.fix ?? "" }),
 			" ",
 			o && !e && I("test.emailHint")
 		]
 	});
-	return t(g, { children: [t("div", {
+	return p(n, { children: [p("div", {
 		class: "admin-rows",
 		role: "status",
 		children: [
-			e && t(K, {
+			e && p(K, {
 				state: "passed",
 				children: I("test.received")
 			}),
-			n && t(K, {
+			t && p(K, {
 				state: "passed",
 				children: I("test.sent")
 			}),
-			r && t(K, {
+			r && p(K, {
 				state: "passed",
 				children: I("test.delivered")
 			}),
-			a && !i && t(K, {
+			a && !i && p(K, {
 				state: "pending",
-				children: I(n ? "test.delivering" : e ? "test.sending" : "test.waiting")
+				children: I(t ? "test.delivering" : e ? "test.sending" : "test.waiting")
 			}),
-			a && i && t(K, {
+			a && i && p(K, {
 				state: "failed",
-				children: [t(R, { text: a.text }), s]
+				children: [p(R, { text: a.text }), s]
 			}),
-			!a && t(y, { children: [
-				t("b", { children: I("test.passed") }),
+			!a && p(y, { children: [
+				p("b", { children: I("test.passed") }),
 				" ",
 				!r && I("test.noReceipts")
 			] })
 		]
-	}), a && !i && t("details", { children: [t("summary", { children: I("test.stuck") }), s] })] });
+	}), a && !i && p("details", { children: [p("summary", { children: I("test.stuck") }), s] })] });
 }
 // src/admin/sections/channel/ChannelSetup.tsx
 var re = [
@@ -322,60 +321,60 @@ var re = [
 	"templates",
 	"test"
 ];
-function ie({ stored: n, values: r, status: a }) {
-	let o = v().find(n) !== void 0, s = _(null), [c, l] = [F(r.kind), !n.base], d = re.filter((e) => e !== "templates" || c === "whatsapp"), f = !l && d.find((e) => e === m.value.step) || "account", p = d[d.indexOf(f) + 1];
-	i(() => {
-		l && u({ step: "connect" });
-	}, [l, m.value.step]);
-	let h = (e) => {
-		u({ step: e }, { step: !0 }), s.current?.focus();
+function ie({ stored: e, values: t, status: i }) {
+	let a = v().find(e) !== void 0, s = o(null), [c, u] = [F(t.kind), !e.base], d = re.filter((e) => e !== "templates" || c === "whatsapp"), f = !u && d.find((e) => e === h.value.step) || "account", g = d[d.indexOf(f) + 1];
+	r(() => {
+		u && l({ step: "connect" });
+	}, [u, h.value.step]);
+	let _ = (e) => {
+		l({ step: e }, { step: !0 }), s.current?.focus();
 	};
-	return t(g, { children: [t("ol", {
+	return p(n, { children: [p("ol", {
 		class: "channel-steps",
 		"aria-label": I("steps"),
-		children: d.map((e, n) => t("li", { children: t("button", {
+		children: d.map((e, t) => p("li", { children: p("button", {
 			type: "button",
 			"aria-current": e === f && "step",
-			disabled: l && n > 0,
-			onClick: () => h(e),
-			children: [t("span", {
+			disabled: u && t > 0,
+			onClick: () => _(e),
+			children: [p("span", {
 				"aria-hidden": "true",
-				children: n + 1
+				children: t + 1
 			}), I(`step.${e}`)]
 		}) }, e))
-	}), t("section", {
+	}), p("section", {
 		class: "channel-step",
 		"aria-label": I(`step.${f}`),
 		tabIndex: -1,
 		ref: s,
 		children: [
-			f === "account" && a,
-			f === "account" && t(U, {
-				stored: n,
-				values: r,
+			f === "account" && i,
+			f === "account" && p(U, {
+				stored: e,
+				values: t,
 				provider: c
 			}),
-			o && (f === "connect" || f === "test") && t(y, { children: I("unapplied") }),
-			f === "connect" && t(q, {
-				name: n.name,
+			a && (f === "connect" || f === "test") && p(y, { children: I("unapplied") }),
+			f === "connect" && p(q, {
+				name: e.name,
 				provider: c,
-				onEdit: () => h("account")
+				onEdit: () => _("account")
 			}),
-			f === "templates" && t(X, {
-				stored: n,
-				values: r
+			f === "templates" && p(X, {
+				stored: e,
+				values: t
 			}),
-			f === "test" && t(ee, {
-				name: n.name,
+			f === "test" && p(ee, {
+				name: e.name,
 				isEmail: c === "email"
 			}),
-			l ? t("p", {
+			u ? p("p", {
 				class: "soft",
 				children: I("applyFirst")
-			}) : p && t(e, {
-				primary: !o,
-				onClick: () => h(p),
-				children: I("next", { step: I(`step.${p}`) })
+			}) : g && p(m, {
+				primary: !a,
+				onClick: () => _(g),
+				children: I("next", { step: I(`step.${g}`) })
 			})
 		]
 	})] });

@@ -1,37 +1,37 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./contact-NewMessage.js","./shared.js","./shared.css"])))=>i.map(i=>d[i]);
-import { $ as e, $n as t, $t as n, A as r, Bn as i, Cn as a, Cr as o, En as s, Er as c, F as l, Fn as u, H as d, Ht as f, I as p, It as m, M as h, Nt as g, Pn as _, Pt as v, R as ee, Sn as y, St as te, U as ne, W as re, X as ie, Xn as b, Xt as x, Zn as ae, Zt as oe, _r as se, an as ce, ar as le, br as ue, ct as de, dn as et, et as S, ft as C, gr as tt, hr as nt, in as rt, ir as it, it as at, k as ot, kt as st, lr as w, lt as ct, mt as lt, nn as T, on as ut, or as E, ot as D, pr as O, pt as dt, qn as en, rn as k, tr as tn, ut as A, vn as j, vr as nn, wr as M, xr as rn, xt as N, yr as P, z as F } from "./shared.js";
-import { C as an, O as I, S as on, b as sn, d as cn, f as ln, h as un, l as dn, o as er, p as tr, s as nr, u as rr } from "./talk.js";
+import { $ as e, $n as t, $t as n, A as r, Cr as i, Dr as a, En as o, Er as s, F as c, G as l, Gt as u, H as d, I as f, It as p, K as m, Ln as h, Lt as g, M as _, Mt as v, Rn as y, Sr as b, Tn as ee, Tt as te, Un as x, V as ne, Xn as re, _t as ie, an as S, br as ae, cn as oe, cr as se, dt as ce, en as le, er as ue, fr as C, ft as de, gr as w, gt as et, ht as T, ir as tt, k as nt, kn as E, kr as rt, ln as D, lr as O, lt as it, mn as at, nn as k, nr as ot, nt as A, on as j, pt as M, q as st, rt as N, sn as ct, sr as lt, st as ut, vr as dt, wr as en, wt as tn, xn as P, xr as nn, yr as rn, zt as an } from "./shared.js";
+import { C as on, d as sn, f as cn, g as ln, k as un, l as dn, m as er, o as tr, p as nr, s as rr, u as ir, w as ar, x as or } from "./talk.js";
 // src/channels/Badge.tsx
-var ir = new Map([
-	["whatsapp", g],
-	["twilio", f],
-	["smpp", f],
-	["email", st],
-	["telegram", v],
-	["instagram", de]
-]), ar = (e) => ir.get(e) ?? D;
-function or({ channel: e, ...t }) {
-	let r = e ? ar(k(e)?.kind) : oe;
-	return n(r, { ...t });
+var sr = new Map([
+	["whatsapp", p],
+	["twilio", u],
+	["smpp", u],
+	["email", v],
+	["telegram", g],
+	["instagram", ce]
+]), cr = (e) => sr.get(e) ?? it;
+function lr({ channel: e, ...t }) {
+	let n = e ? cr(j(e)?.kind) : le;
+	return k(n, { ...t });
 }
-function sr({ channel: e, bare: t }) {
+function ur({ channel: e, bare: t }) {
 	if (!e) return null;
-	let r = rt(e);
-	return n("span", {
+	let n = ct(e);
+	return k("span", {
 		class: "channel-badge",
-		title: r,
-		children: [!t && n(or, {
+		title: n,
+		children: [!t && k(lr, {
 			channel: e,
 			size: "small"
-		}), n("span", {
+		}), k("span", {
 			class: "cut",
 			dir: "auto",
-			children: r
+			children: n
 		})]
 	});
 }
 // src/channels/email.ts
-var cr = "customer.subject", lr = "system.cc", L = (e) => e.replace(/^unverified:/, ""), R = {
+var dr = "customer.subject", ei = "system.cc", ti = (e) => e.startsWith("unverified:"), ni = (e) => e.replace(/^(unverified:)?(service=.*:)?/, ""), F = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -158,141 +158,141 @@ var cr = "customer.subject", lr = "system.cc", L = (e) => e.replace(/^unverified
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, z = le(R, { de: () => it(() => import("./channels-de.js"), [], import.meta.url) });
+}, I = se(F, { de: () => lt(() => import("./channels-de.js"), [], import.meta.url) });
 // src/channels/composer/EmailHeader.tsx
-function ur({ channel: e, data: t }) {
-	let r = e?.kind === "email" ? e.address : "", [i, a] = [t[cr], t[lr]];
-	return n("p", {
+function ri({ channel: e, data: t }) {
+	let n = e?.kind === "email" ? e.address : "", [r, i] = [t[dr], t[ei]];
+	return k("p", {
 		class: "channel-status email-header",
 		children: [
-			r && n("span", {
+			n && k("span", {
 				class: "cut",
-				children: z("email.to", { address: E(L(r)) })
+				children: I("email.to", { address: O(ni(n)) })
 			}),
-			r && i && n("span", {
+			n && r && k("span", {
 				class: "cut",
-				title: i,
-				children: z("email.subject", { subject: `Re: ${E(i)}` })
+				title: r,
+				children: I("email.subject", { subject: `Re: ${O(r)}` })
 			}),
-			r !== L(r) && n("span", {
+			ti(n) && k("span", {
 				class: "caution",
-				children: z("email.unverified")
+				children: I("email.unverified")
 			}),
-			a && n("span", {
+			i && k("span", {
 				class: "caution cut",
-				title: a,
-				children: z("email.cc", { addresses: E(a) })
+				title: i,
+				children: I("email.cc", { addresses: O(i) })
 			})
 		]
 	});
 }
 // src/channels/composer/fallback.ts
-var B = (e) => e.filter((e) => e?.trim()).join("\n");
-function V(e, t, n) {
+var L = (e) => e.filter((e) => e?.trim()).join("\n");
+function R(e, t, n) {
 	let r = t?.items[0];
 	if (!t || !r) return null;
 	switch (t.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return dr(t, n) ? null : {
+		case "time": return ii(t, n) ? null : {
 			kind: "menu",
-			text: B([I(e, t), ti(t.items)])
+			text: L([un(e, t), z(t.items)])
 		};
-		case "cards": return ei(t, n) ? null : {
+		case "cards": return ai(t, n) ? null : {
 			kind: "cards",
-			text: ni(I(e, t), t)
+			text: oi(un(e, t), t)
 		};
-		case "link": return n.link && r.url ? null : H(e, r);
-		case "media": return r.file || ri(r.url) && n.files.length > 0 ? null : H(e, r);
+		case "link": return n.link && r.url ? null : B(e, r);
+		case "media": return r.file || si(r.url) && n.files.length > 0 ? null : B(e, r);
 		case "form": return n.forms ? null : {
 			kind: "form",
 			text: e
 		};
 	}
 }
-function dr({ type: e, items: t, multiple: n }, r) {
+function ii({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function ei({ items: e }, { cards: t }) {
+function ai({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function ti(e, t = 1) {
-	return B(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function z(e, t = 1) {
+	return L(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
-function ni(e, { items: t }) {
+function oi(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, B([
+		return n += a.length, L([
 			e,
 			t,
 			r,
 			...o,
-			ti(a, n - a.length)
+			z(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function H(e, { title: t, text: n, url: r }) {
+function B(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: B([e, ...[
+		text: L([e, ...[
 			t,
 			n,
 			r
 		].filter((t) => t && !e.includes(t))])
 	};
 }
-var ri = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e);
+var si = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e);
 // src/channels/composer/limits.ts
-function ii(e, t) {
+function ci(e, t) {
 	if (!e) return null;
 	let { window: n, quota: r, opted_out: i } = e;
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
 // src/channels/composer/markup.ts
-function U(e, t) {
-	return t === "open" ? e : (an(), on(e, t === "whatsapp" ? "whatsapp" : "plain"));
+function V(e, t) {
+	return t === "open" ? e : (ar(), on(e, t === "whatsapp" ? "whatsapp" : "plain"));
 }
 // src/channels/composer/sms.ts
-var ai = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, oi = /[\f^{}\\[~\]|€]/, si = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function ci(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !ai.test(e) && !oi.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => oi.test(e)).length);
+var li = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, H = /[\f^{}\\[~\]|€]/, ui = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function di(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !li.test(e) && !H.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => H.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of si(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of ui(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
 	};
 }
-var W = (e) => e === "twilio" || e === "smpp";
+var U = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function li({ obstacle: t, onTemplate: r }) {
-	let i = t === "optedOut";
-	return n("div", {
+function ea({ obstacle: e, onTemplate: t }) {
+	let r = e === "optedOut";
+	return k("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			n(i ? x : C, {}),
-			n("p", { children: i ? z("closed.optedOut") : n(M, { children: [
-				n("b", { children: z(`closed.${t}`) }),
+			k(r ? n : T, {}),
+			k("p", { children: r ? I("closed.optedOut") : k(a, { children: [
+				k("b", { children: I(`closed.${e}`) }),
 				" ",
-				z(r ? "closed.useTemplate" : "closed.wait")
+				I(t ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!i && r && n(e, {
+			!r && t && k(A, {
 				small: !0,
-				onClick: r,
-				children: z("template.choose")
+				onClick: t,
+				children: I("template.choose")
 			})
 		]
 	});
 }
-function ui({ channel: e, text: t, content: r }) {
-	let { window: i, quota: a, kind: o, capabilities: s } = e, c = U(t, o), l = i?.closes_at, u = l && function(e, t) {
+function ta({ channel: n, text: r, content: i }) {
+	let { window: a, quota: o, kind: s, capabilities: c } = n, l = V(r, s), u = a?.closes_at, d = u && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
 			unit: "days",
@@ -304,183 +304,186 @@ function ui({ channel: e, text: t, content: r }) {
 			unit: "minutes",
 			count: Math.max(1, n)
 		};
-	}(l, ie.value);
-	return n("p", {
+	}(u, e.value);
+	return k("p", {
 		class: "channel-status",
 		children: [
-			l && u && n("span", {
-				class: u.unit === "minutes" ? "running-out" : "",
-				title: b(l),
-				children: z(`window.${u.unit}`, { count: u.count })
+			u && d && k("span", {
+				class: d.unit === "minutes" ? "running-out" : "",
+				title: t(u),
+				children: I(`window.${d.unit}`, { count: d.count })
 			}),
-			a && n("span", {
-				class: a.left <= 1 ? "running-out" : "",
-				children: z("window.quota", a)
+			o && k("span", {
+				class: o.left <= 1 ? "running-out" : "",
+				children: I("window.quota", o)
 			}),
-			W(o) && n(di, { text: (s && V(c, r, s)?.text) ?? c })
+			U(s) && k(na, { text: (c && R(l, i, c)?.text) ?? l })
 		]
 	});
 }
-function di({ text: e }) {
+function na({ text: e }) {
 	if (!e.trim()) return null;
-	let { segments: t, forcesUcs2: r } = ci(e.trim());
-	return n(M, { children: [n("span", { children: z("sms.segments", { count: t }) }), r && n("span", { children: z("sms.ucs2", { character: E(function(e) {
+	let { segments: t, forcesUcs2: n } = di(e.trim());
+	return k(a, { children: [k("span", { children: I("sms.segments", { count: t }) }), n && k("span", { children: I("sms.ucs2", { character: O(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
-	}(r)) }) })] });
+	}(n)) }) })] });
 }
-function ea({ channel: e, text: t, content: r, hasFile: i }) {
-	let { capabilities: a, kind: o } = e, s = U(t, o), c = s === t ? null : {
+function ra({ channel: e, text: t, content: n, hasFile: r }) {
+	let { capabilities: i, kind: o } = e, s = V(t, o), c = s === t ? null : {
 		kind: o === "whatsapp" ? "markup" : "plain",
 		text: s
-	}, l = (a && V(s, r, a)) ?? c;
-	return n(M, { children: [l && n("figure", {
+	}, l = (i && R(s, n, i)) ?? c;
+	return k(a, { children: [l && k("figure", {
 		class: "channel-preview",
-		children: [n("figcaption", { children: z(`fallback.${l.kind}`) }), n("p", {
+		children: [k("figcaption", { children: I(`fallback.${l.kind}`) }), k("p", {
 			dir: "auto",
 			tabIndex: 0,
 			children: l.text
 		})]
-	}), i && a?.files.length === 0 && n("p", {
+	}), r && i?.files.length === 0 && k("p", {
 		class: "channel-status",
-		children: z("fallback.file")
+		children: I("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var ta = /\{\{\s*(\d+)\s*\}\}/g, na = (e) => Math.max(0, ...Array.from(e.matchAll(ta), ([, e]) => Number(e))), ra = (e, t) => e.replace(ta, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e);
-function ia(e, t) {
+var ia = /\{\{\s*(\d+)\s*\}\}/g, aa = (e) => Math.max(0, ...Array.from(e.matchAll(ia), ([, e]) => Number(e))), oa = (e, t) => e.replace(ia, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e);
+function sa(e, t) {
 	let n = e.split(/\{\{\s*nick\s*\}\}/);
 	return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 }
 // src/channels/composer/Templates.tsx
-var aa = (e) => ({
+var ca = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function oa({ templates: e }) {
-	let t = w(""), r = w({}), a = e.find((e) => e.key === t.value) ?? e[0];
-	if (!a) return null;
-	let o = (e) => `${a.key} ${e}`, s = a.values.map((e, t) => r.value[o(t)] ?? e);
-	return n(M, { children: [
-		n(S, {
+function la({ templates: e }) {
+	let t = C(""), n = C({}), r = e.find((e) => e.key === t.value) ?? e[0];
+	if (!r) return null;
+	let i = (e) => `${r.key} ${e}`, o = r.values.map((e, t) => n.value[i(t)] ?? e);
+	return k(a, { children: [
+		k(N, {
 			name: "template",
-			label: z("template.open"),
-			value: a.key,
+			label: I("template.open"),
+			value: r.key,
 			choices: e.map((e) => ({
 				value: e.key,
-				label: `${i(e.key)} (${ae(e.language.replace("_", "-"))})`
+				label: `${x(e.key)} (${ue(e.language.replace("_", "-"))})`
 			})),
 			onChange: ({ currentTarget: e }) => t.value = e.value
 		}),
-		s.map((e, t) => n(S, {
+		o.map((e, t) => k(N, {
 			name: "value",
-			label: z("template.value", { number: t + 1 }),
+			label: I("template.value", { number: t + 1 }),
 			value: e,
 			required: !0,
 			autocomplete: "off",
-			onInput: ({ currentTarget: e }) => r.value = {
-				...r.value,
-				[o(t)]: e.value
+			onInput: ({ currentTarget: e }) => n.value = {
+				...n.value,
+				[i(t)]: e.value
 			}
-		}, o(t))),
-		n("figure", {
+		}, i(t))),
+		k("figure", {
 			class: "channel-preview",
-			children: [n("figcaption", { children: z("template.preview") }), n("p", {
+			children: [k("figcaption", { children: I("template.preview") }), k("p", {
 				dir: "auto",
-				children: ra(a.text, s)
+				children: oa(r.text, o)
 			})]
 		})
 	] });
 }
-function sa({ templates: e, onSend: t, onClose: r }) {
-	return n(F, {
-		title: z("template.title"),
-		action: z("template.send"),
+function ua({ templates: e, onSend: t, onClose: n }) {
+	return k(d, {
+		title: I("template.title"),
+		action: I("template.send"),
 		onSubmit: (e) => {
-			t(aa(e)), r();
+			t(ca(e)), n();
 		},
-		onClose: r,
-		children: n(oa, { templates: e })
+		onClose: n,
+		children: k(la, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
-var ca = [
+var da = [
 	1,
 	7,
 	30,
 	90,
 	365
-], la = 7;
-function ua({ session: t, name: r, isOnChannel: i, revision: a }) {
-	let o = { session: t }, c = p(() => j("GET /v1/sessions/{session}/block", { path: o }), t, a), u = w(!1), { busy: d, error: f, run: m } = l(), h = (e) => m(async () => {
+], eo = 7;
+function to({ session: e, name: n, isOnChannel: r, revision: i }) {
+	let o = { session: e }, s = f(() => P("GET /v1/sessions/{session}/block", { path: o }), e, i), l = C(!1), { busy: u, error: p, run: m } = c(), h = (e) => m(async () => {
 		let t = await e();
-		c.cancel(), c.data.value = t, u.value = !1;
+		s.cancel(), s.data.value = t, l.value = !1;
 	}), g = (e) => () => {
-		f.value = "", u.value = e;
-	}, _ = (e) => h(() => s("PUT /v1/sessions/{session}/block", {
+		p.value = "", l.value = e;
+	}, _ = (e) => h(() => E("PUT /v1/sessions/{session}/block", {
 		path: o,
 		body: { for: `${e.get("days")}d` }
-	})), v = () => h(() => s("DELETE /v1/sessions/{session}/block", { path: o }));
-	if (!c.data.value) return null;
-	let { until: y } = c.data.value;
-	return n(M, { children: [n("div", {
+	})), v = () => h(() => E("DELETE /v1/sessions/{session}/block", { path: o }));
+	if (!s.data.value) return null;
+	let { until: y } = s.data.value;
+	return k(a, { children: [k("div", {
 		class: y ? "block-control blocked" : "block-control",
-		children: [y && n("span", {
+		children: [y && k("span", {
 			class: "grow",
-			title: b(y),
-			children: z("block.until", { time: en(y) })
-		}), n(e, {
+			title: t(y),
+			children: I("block.until", { time: re(y) })
+		}), k(A, {
 			small: !0,
-			...y ? {} : { icon: at },
+			...y ? {} : {
+				bare: !0,
+				icon: ut
+			},
 			onClick: y ? v : g(!0),
-			children: z(y ? "block.lift" : "block.open")
+			children: I(y ? "block.lift" : "block.open")
 		})]
-	}), u.value ? n(F, {
-		title: z("block.title", { name: E(r) }),
-		action: z("block.open"),
-		disabled: d.value,
-		error: f.value,
+	}), l.value ? k(d, {
+		title: I("block.title", { name: O(n) }),
+		action: I("block.open"),
+		disabled: u.value,
+		error: p.value,
 		onSubmit: _,
 		onClose: g(!1),
-		children: [n("p", { children: z(i ? "block.channel" : "block.web") }), n(da, {})]
-	}) : n(ee, { text: f.value })] });
+		children: [k("p", { children: I(r ? "block.channel" : "block.web") }), k(no, {})]
+	}) : k(ne, { text: p.value })] });
 }
-function da() {
-	let e = w(String(la));
-	return n(S, {
+function no() {
+	let e = C(String(eo));
+	return k(N, {
 		name: "days",
-		label: z("block.for"),
+		label: I("block.for"),
 		value: e.value,
-		choices: ca.map((e) => ({
+		choices: da.map((e) => ({
 			value: String(e),
-			label: z("block.days", { count: e })
+			label: I("block.days", { count: e })
 		})),
 		onChange: ({ currentTarget: t }) => e.value = t.value
 	});
 }
 // src/channels/contact/recipient.ts
-var G = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, eo = (e = [], t) => e.filter((e) => e.can_start || G(e, t));
-function to(e, t) {
+var W = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, ro = (e = [], t) => e.filter((e) => e.can_start || W(e, t));
+function io(e, t) {
 	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
-	return G(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
+	return W(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
 }
-var K = ({ kind: e }) => e === "whatsapp" || W(e), no = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => K(e) && to(e, t)) ?? e.find((e) => G(e, t)) ?? e.find(K) ?? e[0];
+var G = ({ kind: e }) => e === "whatsapp" || U(e), ao = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => G(e) && io(e, t)) ?? e.find((e) => W(e, t)) ?? e.find(G) ?? e[0];
 // src/channels/contact/NewMessageButton.tsx
-function ro({ recipient: t, onOpen: r }) {
-	return !ut() || eo(ce.value?.channels, t).length === 0 ? null : n(e, {
+function oo({ recipient: e, onOpen: t }) {
+	return !D() || ro(oe.value?.channels, e).length === 0 ? null : k(A, {
 		small: !0,
-		icon: D,
-		onClick: () => r(t),
-		children: z("new.title")
+		icon: it,
+		onClick: () => t(e),
+		children: I("new.title")
 	});
 }
 // src/channels/deferred.ts
-var io = h(async () => (await it(async () => {
+var so = _(async () => (await lt(async () => {
 	let { NewMessageDialog: e } = await import("./contact-NewMessage.js");
 	return { NewMessageDialog: e };
 }, __vite__mapDeps([0,1,2]), import.meta.url)).NewMessageDialog);
 // src/channels/redaction/ranges.ts
-function ao(e, { from: t, to: n }) {
+function co(e, { from: t, to: n }) {
 	if (t >= n) return [];
 	let r = (e.codePointAt(t - 1) ?? 0) > 65535;
 	return [{
@@ -488,12 +491,12 @@ function ao(e, { from: t, to: n }) {
 		end: [...e.slice(0, n)].length
 	}];
 }
-function oo(e, t) {
+function lo(e, t) {
 	if (!t?.text) return {
 		from: 0,
 		to: 0
 	};
-	let { before: n, text: r } = t, i = so(n + r, r).length - 1, a = so(e, r)[i];
+	let { before: n, text: r } = t, i = uo(n + r, r).length - 1, a = uo(e, r)[i];
 	return a === void 0 ? {
 		from: 0,
 		to: 0
@@ -502,14 +505,14 @@ function oo(e, t) {
 		to: a + r.length
 	};
 }
-function so(e, t) {
+function uo(e, t) {
 	let n = [];
 	for (let r = e.indexOf(t); r >= 0; r = e.indexOf(t, r + 1)) n.push(r);
 	return n;
 }
 // src/channels/redaction/RedactDialog.tsx
-var co = nt(0), lo = (e) => e instanceof ot && ut() && (a.value || y.value);
-function uo(e, t = "") {
+var es = dt(0), ts = (e) => e instanceof nt && D() && (o.value || ee.value);
+function ns(e, t = "") {
 	let n = getSelection();
 	if (!n?.rangeCount) return null;
 	let r = n.getRangeAt(0), i = [...e?.querySelectorAll(".message .text") ?? []].find((e) => e.contains(r.commonAncestorContainer));
@@ -520,14 +523,14 @@ function uo(e, t = "") {
 		text: r.toString()
 	};
 }
-async function es(e, { versions: t, field: n }, r) {
+async function rs(e, { versions: t, field: n }, r) {
 	let i = n ? { field: n } : {};
 	for (let n of t) {
 		let a = n === t.at(-1) ? r : [], o = {
 			session: e.session,
 			seq: n
 		};
-		await j("POST /v1/sessions/{session}/messages/{seq}/redact", {
+		await P("POST /v1/sessions/{session}/messages/{seq}/redact", {
 			path: o,
 			body: a.length ? {
 				...i,
@@ -537,72 +540,72 @@ async function es(e, { versions: t, field: n }, r) {
 			...i,
 			of: n,
 			ranges: a
-		}), co.value += 1;
+		}), es.value += 1;
 	}
 }
-function ts({ model: e, message: t, onClose: r }) {
-	let { versions: i, text: a, selected: o } = t, s = rn(), c = P(null), u = w(oo(a, o)), { busy: d, error: f, run: p } = l(), m = a.replaceAll("\r", " ");
-	ue(() => {
-		c.current?.focus(), c.current?.setSelectionRange(u.peek().from, u.peek().to);
+function is({ model: e, message: t, onClose: n }) {
+	let { versions: r, text: a, selected: o } = t, s = en(), l = b(null), u = C(lo(a, o)), { busy: f, error: p, run: m } = c(), h = a.replaceAll("\r", " ");
+	i(() => {
+		l.current?.focus(), l.current?.setSelectionRange(u.peek().from, u.peek().to);
 	}, []);
-	let h = ({ currentTarget: e }) => {
+	let g = ({ currentTarget: e }) => {
 		u.value = {
 			from: e.selectionStart,
 			to: e.selectionEnd
 		};
-	}, g = ao(a, u.value);
-	return n(F, {
-		title: z(t.field ? "redact.titleField" : "redact.title"),
-		action: z(g.length ? "redact.selection" : t.field ? "redact.wholeField" : "redact.whole"),
-		disabled: d.value,
-		error: f.value,
-		onSubmit: () => void p(() => es(e, t, g).then(r)),
-		onClose: r,
+	}, _ = co(a, u.value);
+	return k(d, {
+		title: I(t.field ? "redact.titleField" : "redact.title"),
+		action: I(_.length ? "redact.selection" : t.field ? "redact.wholeField" : "redact.whole"),
+		disabled: f.value,
+		error: p.value,
+		onSubmit: () => void m(() => rs(e, t, _).then(n)),
+		onClose: n,
 		children: [
-			n("div", {
+			k("div", {
 				class: "labelled",
-				children: [n("label", {
+				children: [k("label", {
 					class: "label",
 					for: s,
-					children: z("redact.select")
-				}), n("textarea", {
+					children: I("redact.select")
+				}), k("textarea", {
 					id: s,
-					ref: c,
+					ref: l,
 					class: "field",
 					rows: 4,
 					dir: "auto",
 					inputMode: "none",
 					spellcheck: !1,
 					"aria-readonly": "true",
-					value: m,
+					value: h,
 					onBeforeInput: (e) => e.preventDefault(),
-					onInput: ({ currentTarget: e }) => e.value = m,
-					onSelect: h,
-					onKeyUp: h,
-					onClick: h
+					onInput: ({ currentTarget: e }) => e.value = h,
+					onSelect: g,
+					onKeyUp: g,
+					onClick: g
 				})]
 			}),
-			n("div", {
+			k("div", {
 				class: "labelled",
-				children: [n("span", {
+				children: [k("span", {
 					class: "label",
-					children: z("redact.result")
-				}), n("p", {
+					children: I("redact.result")
+				}), k("p", {
 					class: "redacted-preview",
 					dir: "auto",
-					children: re(a, g)
+					children: st(a, _)
 				})]
 			}),
-			i.length > 1 && !t.field && n("p", { children: z("redact.versions") }),
-			n("p", {
+			r.length > 1 && !t.field && k("p", { children: I("redact.versions") }),
+			k("p", {
 				class: "soft",
-				children: z("redact.warning")
+				children: I("redact.warning")
 			})
 		]
 	});
 }
 // src/channels/redaction/targets.ts
-function ns(e, t, { edits: n = [], caption: r, file: i } = {}) {
+function as(e, t, { edits: n = [], caption: r, file: i } = {}) {
 	let a = (t, n) => n ? {
 		versions: [e.seq],
 		text: n,
@@ -620,7 +623,7 @@ function ns(e, t, { edits: n = [], caption: r, file: i } = {}) {
 		field: "name"
 	} : a("name", e.name) : e.type === "notice" ? e.kind === "url" ? a("url", e.url) : e.kind === "file" ? a("name", e.name) : null : null : null;
 }
-function rs(e) {
+function os(e) {
 	let t = (e, t, n = {}) => Object.entries(n).map(([n, r]) => ({
 		versions: [e],
 		text: r,
@@ -632,51 +635,52 @@ function rs(e) {
 	}).filter(({ text: e }) => /[^*]/.test(e));
 }
 // src/channels/redaction/RedactDataMenu.tsx
-function is({ model: t }) {
-	let i = w(null);
-	if (!lo(t) || !T()) return null;
-	let a = rs(t.events.value);
-	return n(M, { children: [a.length > 0 && n(r, {
-		label: z("redact.data"),
-		icon: N,
-		children: n("div", {
+function ss({ model: e }) {
+	let t = C(null);
+	if (!ts(e) || !S()) return null;
+	let n = os(e.events.value);
+	return k(a, { children: [n.length > 0 && k(r, {
+		label: I("redact.data"),
+		icon: tn,
+		children: k("div", {
 			class: "redact-values",
-			children: a.map((t) => n(e, {
+			children: n.map((e) => k(A, {
 				bare: !0,
-				onClick: () => i.value = t,
-				children: n("span", {
+				onClick: () => t.value = e,
+				children: k("span", {
 					class: "cut",
 					children: [
-						t.field.replace(/^\w+\./, ""),
-						": ",
-						n("bdi", { children: t.text })
+						e.field === "nick" ? I("new.name") : dn(e.field.replace(/^\w+\./, "")),
+						":",
+						" ",
+						k("bdi", { children: e.text })
 					]
 				})
-			}, `${t.versions} ${t.field}`))
+			}, `${e.versions} ${e.field}`))
 		})
-	}), i.value && n(ts, {
-		model: t,
+	}), t.value && k(is, {
+		model: e,
 		message: {
-			...i.value,
+			...t.value,
 			selected: null
 		},
-		onClose: () => i.value = null
+		onClose: () => t.value = null
 	})] });
 }
 // src/channels/session.ts
-var as = ([e]) => e?.type === "created" && e.channel || "", q = (e) => j("GET /v1/sessions/{session}/channel", { path: { session: e } }), os = [
+var cs = ([e]) => e?.type === "created" && e.channel || "", K = (e) => P("GET /v1/sessions/{session}/channel", { path: { session: e } }), ls = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
 ];
-function ss({ session: e, events: t, outbox: n }) {
-	let r = as(t.value), i = t.value.findLast((e) => d(e) !== null || os.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
-	return p(async () => r ? q(e) : null, `${e} ${r}`, o).data.value;
+function us({ session: e, events: t, outbox: n }) {
+	let r = cs(t.value), i = t.value.findLast((e) => l(e) !== null || ls.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
+	return f(async () => r ? K(e) : null, `${e} ${r}`, o).data.value;
 }
-var cs = (e) => tt(() => O(() => ii(e, ie.value)), [e]).value;
+var ds = (t) => rn(() => w(() => ci(t, e.value)), [t]).value;
 // src/channels/timeline/amendments.ts
-function ls(e) {
+function ec(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
 		...n.get(e),
 		...t
@@ -700,28 +704,28 @@ function ls(e) {
 			seq: e,
 			at: t.get(e)?.at ?? o.at
 		});
-	} else o.type === "reaction" ? r(a(o.of), { reactions: us(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
+	} else o.type === "reaction" ? r(a(o.of), { reactions: tc(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
 	return {
 		events: [...t.values()].sort((e, t) => e.seq - t.seq),
 		bySeq: t,
 		amendments: n
 	};
 }
-function us(e, { by: t, emoji: n }) {
+function tc(e, { by: t, emoji: n }) {
 	let r = new Map(e?.reactions);
 	return n ? r.set(t, n) : r.delete(t), r;
 }
 // src/channels/timeline/delivery.ts
-var J = [
+var q = [
 	void 0,
 	"sent",
 	"delivered",
 	"read"
-], Y = (e, t) => e && J.indexOf(e) > J.indexOf(t) ? e : t;
-function ds(e) {
+], J = (e, t) => e && q.indexOf(e) > q.indexOf(t) ? e : t;
+function nc(e) {
 	let t = new Map(), n;
 	for (let r of e) {
-		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ec(r, n.party) && t.set(r.seq, {
+		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (rc(r, n.party) && t.set(r.seq, {
 			status: "sending",
 			position: r.seq
 		}), !("target" in r && "of" in r) || r.target !== n.target)) continue;
@@ -729,22 +733,22 @@ function ds(e) {
 		r.type === "resend_requested" && t.set(r.of, {
 			status: "sending",
 			position: r.seq
-		}), r.type === "delivery_recorded" && e && t.set(r.of, tc(e, r)), r.type === "delivery_status" && nc(t, r);
+		}), r.type === "delivery_recorded" && e && t.set(r.of, ic(e, r)), r.type === "delivery_status" && ac(t, r);
 	}
 	let r = [...t.values()].find(({ status: e }) => e === "retrying");
 	for (let e of t.values()) r && e.status === "sending" && e.position > r.position && (e.isBlocked = !0);
 	return t;
 }
-function ec(e, t) {
+function rc(e, t) {
 	let n = e.type === "message" || e.type === "notice" && (e.kind === "url" || e.kind === "file"), r = "external" in e && e.external || "attachment" in e && e.attachment !== void 0, i = typeof e.audience == "object" ? e.audience.only === t : e.audience === "all";
 	return n && i && !r && e.by !== t;
 }
-function tc(e, t) {
+function ic(e, t) {
 	let { outcome: n, more: r, reason: i, code: a } = t, o = {
 		...e,
 		duplicated: e.duplicated || t.possibly_duplicated,
 		fallback: e.fallback || t.fallback
-	}, s = n === "sent" ? Y(e.reached, "sent") : e.reached;
+	}, s = n === "sent" ? J(e.reached, "sent") : e.reached;
 	if (e.status === "failed") return {
 		...o,
 		reached: s
@@ -756,7 +760,7 @@ function tc(e, t) {
 		reason: "timeout"
 	};
 	let l = {
-		sent: r ? "sending" : Y(s, "sent"),
+		sent: r ? "sending" : J(s, "sent"),
 		unknown: "sending",
 		retrying: "retrying",
 		failed: "failed",
@@ -770,7 +774,7 @@ function tc(e, t) {
 		code: a
 	};
 }
-function nc(e, t) {
+function ac(e, t) {
 	let { of: n, status: r, reason: i, code: a } = t, o = e.get(n);
 	if (o) {
 		if (r === "failed") e.set(n, {
@@ -779,12 +783,12 @@ function nc(e, t) {
 			reason: i,
 			code: a
 		});
-		else if (e.set(n, rc(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, rc(n, r));
+		else if (e.set(n, oc(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, oc(n, r));
 	}
 }
-function rc(e, t) {
-	let n = Y(e.reached, t);
-	return (e.status === "failed" || e.status === "skipped" ? !e.reached : J.some((t) => t === e.status)) ? {
+function oc(e, t) {
+	let n = J(e.reached, t);
+	return (e.status === "failed" || e.status === "skipped" ? !e.reached : q.some((t) => t === e.status)) ? {
 		...e,
 		status: n,
 		reached: n,
@@ -796,21 +800,21 @@ function rc(e, t) {
 	};
 }
 // src/channels/timeline/view.ts
-var ic = new WeakMap();
-function X(e) {
-	let t = ic.get(e) ?? O(() => {
+var sc = new WeakMap();
+function Y(e) {
+	let t = sc.get(e) ?? w(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
-			...ls(t),
-			channel: as(t),
+			...ec(t),
+			channel: cs(t),
 			service: n,
-			deliveries: ds(t)
+			deliveries: nc(t)
 		};
 	});
-	return ic.set(e, t), t;
+	return sc.set(e, t), t;
 }
 // src/channels/timeline/describe.ts
-var ac = [
+var cc = [
 	"referral_title",
 	"referral_text",
 	"referral_ref",
@@ -819,22 +823,22 @@ var ac = [
 	"referral_type",
 	"referral_id"
 ];
-function oc(e, t) {
+function X(e, t) {
 	switch (e.type) {
-		case "message_deleted": return z("message.unsent");
-		case "attachment_pending": return e.name || z("file.unnamed");
+		case "message_deleted": return I("message.unsent");
+		case "attachment_pending": return e.name || I("file.unnamed");
 		case "data": {
-			let n = e.set[lr];
-			if (n) return `Cc: ${E(n)}`;
-			let r = e.set[cr];
-			if (r && k(X(t).peek().channel)?.kind === "email") return z("email.subject", { subject: E(r) });
-			let i = ac.flatMap((t) => e.set[`system.${t}`] ?? []).slice(0, 2);
-			return i.length > 0 ? z("event.entry", { entry: i.map(E).join(" · ") }) : void 0;
+			let n = e.set[ei];
+			if (n) return `Cc: ${O(n)}`;
+			let r = e.set[dr];
+			if (r && j(Y(t).peek().channel)?.kind === "email") return I("email.subject", { subject: O(r) });
+			let i = cc.flatMap((t) => e.set[`system.${t}`] ?? []).slice(0, 2);
+			return i.length > 0 ? I("event.entry", { entry: i.map(O).join(" · ") }) : void 0;
 		}
-		case "opt_out_changed": return z(e.opted_out ? "event.optedOut" : "event.optedIn");
+		case "opt_out_changed": return I(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? z("event.emailed") : e.outcome === "retrying" ? z("event.emailDelayed") : e.reason === "unreachable" ? z("event.emailBounced") : e.outcome === "failed" ? z("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? I("event.emailed") : e.outcome === "retrying" ? I("event.emailDelayed") : e.reason === "unreachable" ? I("event.emailBounced") : e.outcome === "failed" ? I("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
@@ -848,83 +852,83 @@ function oc(e, t) {
 		default: e.type;
 	}
 }
-var sc = new Map([
+var lc = new Map([
 	["whatsapp", "WhatsApp"],
 	["messenger", "Messenger"],
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
 function Z(e, t) {
-	if (!("external" in e && e.external)) return er(e, t);
-	let n = sc.get(k(X(t).peek().channel)?.kind);
-	return n ? z("message.fromApp", { app: n }) : z("message.fromOtherApp");
+	if (!("external" in e && e.external)) return tr(e, t);
+	let n = lc.get(j(Y(t).peek().channel)?.kind);
+	return n ? I("message.fromApp", { app: n }) : I("message.fromOtherApp");
 }
 // src/channels/timeline/Quote.tsx
-function cc({ model: e, seq: t }) {
-	let { bySeq: r, amendments: i } = X(e).value, a = r.get(t), o = a?.type === "attachment_pending" ? i.get(t)?.file ?? a : a, s = e.party(a?.by);
-	return n("blockquote", {
+function uc({ model: e, seq: t }) {
+	let { bySeq: n, amendments: r } = Y(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
+	return k("blockquote", {
 		class: "quote",
 		children: [
-			n("span", {
+			k("span", {
 				class: "unseen",
-				children: [z("quote.label"), " "]
+				children: [I("quote.label"), " "]
 			}),
-			s?.nick && n("b", { children: un(s) }),
-			n("span", {
+			o?.nick && k("b", { children: ln(o) }),
+			k("span", {
 				class: "cut",
 				dir: "auto",
-				children: (o && (d(o) ?? oc(o, e))) ?? z("quote.missing")
+				children: (a && (l(a) ?? X(a, e))) ?? I("quote.missing")
 			})
 		]
 	});
 }
 // src/channels/timeline/Files.tsx
-function lc({ event: e, failure: t }) {
-	let r = t && (`file.failed.${t}` in R ? t : "unavailable");
-	return n(M, { children: [n("p", {
+function dc({ event: e, failure: t }) {
+	let n = t && (`file.failed.${t}` in F ? t : "unavailable");
+	return k(a, { children: [k("p", {
 		class: "row",
 		children: [
-			n(te, { size: "large" }),
-			n("span", {
+			k(te, { size: "large" }),
+			k("span", {
 				class: "cut",
 				dir: "auto",
-				children: e.name || z("file.unnamed")
+				children: e.name || I("file.unnamed")
 			}),
-			e.bytes !== void 0 && n("span", {
+			e.bytes !== void 0 && k("span", {
 				class: "soft",
-				children: tn(e.bytes)
+				children: tt(e.bytes)
 			})
 		]
-	}), n("p", {
-		class: `small-text ${r ? "trouble" : "soft"}`,
-		children: z(r ? `file.failed.${r}` : "file.pending")
+	}), k("p", {
+		class: `small-text ${n ? "trouble" : "soft"}`,
+		children: I(n ? `file.failed.${n}` : "file.pending")
 	})] });
 }
-function uc({ model: e, seq: t, name: r }) {
-	let i = w(""), a = w(!1), s = P(null), c = (n) => e.files?.link(t, n).then((e) => i.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => i.value = "");
-	return o(() => void c(!1), [t]), a.value ? n("p", {
+function el({ model: e, seq: t, name: n }) {
+	let r = C(""), i = C(!1), a = b(null), o = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
+	return s(() => void o(!1), [t]), i.value ? k("p", {
 		class: "small-text soft",
-		children: z("file.unplayable")
-	}) : i.value ? n("audio", {
+		children: I("file.unplayable")
+	}) : r.value ? k("audio", {
 		controls: !0,
 		preload: "metadata",
-		src: i.value,
-		"aria-label": r,
+		src: r.value,
+		"aria-label": n,
 		onError: ({ currentTarget: e }) => {
-			a.value = s.current !== null, s.current = {
+			i.value = a.current !== null, a.current = {
 				time: e.currentTime,
 				wasPlaying: !e.paused
-			}, a.value || c(!0);
+			}, i.value || o(!0);
 		},
 		onLoadedData: ({ currentTarget: e }) => {
-			let t = s.current;
-			s.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
+			let t = a.current;
+			a.current = null, t && (e.currentTime = t.time), t?.wasPlaying && e.play().catch(() => {});
 		}
 	}) : null;
 }
 // src/channels/timeline/Fold.tsx
-var dc = (e) => ne(e) !== e.text, el = (e) => e.type === "message" && e.new_text ? [...e.text].slice(0, e.new_text.start).join("") : "";
-function tl(e) {
+var tl = (e) => m(e) !== e.text, nl = (e) => e.type === "message" && e.new_text ? [...e.text].slice(0, e.new_text.start).join("") : "";
+function rl(e) {
 	if (e.kind !== "message" || e.event.type !== "message") return e;
 	let { new_text: t, ...n } = e.event;
 	return {
@@ -932,136 +936,136 @@ function tl(e) {
 		event: n
 	};
 }
-function nl({ isUnfolded: t }) {
-	return n(e, {
+function il({ isUnfolded: e }) {
+	return k(A, {
 		bare: !0,
 		small: !0,
 		class: "quote-toggle",
-		"aria-expanded": t.value,
-		onClick: () => t.value = !t.value,
-		children: z(t.value ? "email.fold" : "email.unfold")
+		"aria-expanded": e.value,
+		onClick: () => e.value = !e.value,
+		children: I(e.value ? "email.fold" : "email.unfold")
 	});
 }
 // src/channels/timeline/Status.tsx
-var rl = {
-	sending: C,
-	retrying: C,
-	sent: ct,
-	delivered: A,
-	read: A,
-	skipped: dt,
-	failed: x
+var al = {
+	sending: T,
+	retrying: T,
+	sent: de,
+	delivered: M,
+	read: M,
+	skipped: et,
+	failed: n
 };
-function il({ delivery: t, lacksReceipts: r, hasSendDelay: i, onResend: a, onCancel: o }) {
-	let { status: s, reached: c, reason: l, code: u, duplicated: d, fallback: f, isBlocked: p } = t, m = rl[s], h = s === "sent" && r, g = s === "failed", _ = l && `reason.${l}` in R ? z(`reason.${l}`) : "";
-	return n(M, { children: [
-		f && n("span", { children: z("status.fallback") }),
-		d && c && n("span", { children: [
-			n(lt, { size: "small" }),
+function ol({ delivery: e, lacksReceipts: t, hasSendDelay: n, onResend: r, onCancel: i }) {
+	let { status: o, reached: s, reason: c, code: l, duplicated: u, fallback: d, isBlocked: f } = e, p = al[o], m = o === "sent" && t, h = o === "failed", g = c && `reason.${c}` in F ? I(`reason.${c}`) : "";
+	return k(a, { children: [
+		d && k("span", { children: I("status.fallback") }),
+		u && s && k("span", { children: [
+			k(ie, { size: "small" }),
 			" ",
-			z("status.duplicated")
+			I("status.duplicated")
 		] }),
-		g && c && c !== "sent" && n("span", { children: z(`status.${c}`) }),
-		n("span", {
-			class: `delivery ${s}`,
-			title: h ? z("status.final") : u && z("status.code", { code: u }),
+		h && s && s !== "sent" && k("span", { children: I(`status.${s}`) }),
+		k("span", {
+			class: `delivery ${o}`,
+			title: m ? I("status.final") : l && I("status.code", { code: l }),
 			children: [
-				n(m, { size: "small" }),
+				k(p, { size: "small" }),
 				" ",
-				z(`status.${s}`),
-				_ && `${s === "retrying" ? "." : ":"} ${_}`,
-				h && n("span", {
+				I(`status.${o}`),
+				g && `${o === "retrying" ? "." : ":"} ${g}`,
+				m && k("span", {
 					class: "unseen",
-					children: [". ", z("status.final")]
+					children: [". ", I("status.final")]
 				})
 			]
 		}),
-		g && a && n(e, {
+		h && r && k(A, {
 			small: !0,
-			onClick: a,
-			children: z("status.resend")
+			onClick: r,
+			children: I("status.resend")
 		}),
-		(s === "retrying" || p || i && s === "sending") && o && n(e, {
+		(o === "retrying" || f || n && o === "sending") && i && k(A, {
 			small: !0,
-			onClick: o,
-			children: z("status.cancel")
+			onClick: i,
+			children: I("status.cancel")
 		})
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var al = c({});
-function ol(t) {
-	let { row: r, model: i } = t, a = nn(al), o = w(!1), s = r.kind === "line" && (r.event.type === "attachment_pending" || r.event.type === "message_deleted");
-	if (!("event" in r) || r.kind === "line" && !s && !(a.onRedact && ns(r.event, T()))) return n(ln, { ...t });
-	let { event: c } = r, { amendments: l, deliveries: u, channel: d } = X(i).value, f = c.type === "message_deleted", p = !f && l.get(c.seq) || {}, h = u.get(c.seq), g = i.party(c.by)?.role === "customer" && !("external" in c && c.external), _ = r.kind === "file" ? r.event : p.file, v = d !== "" && c.audience === "all", ee = c.type === "message" && dc(c), y = [
+var sl = rt({});
+function cl(e) {
+	let { row: t, model: n } = e, r = nn(sl), i = C(!1), a = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
+	if (!("event" in t) || t.kind === "line" && !a && !(r.onRedact && as(t.event, S()))) return k(nr, { ...e });
+	let { event: o } = t, { amendments: s, deliveries: c, channel: l } = Y(n).value, u = o.type === "message_deleted", d = !u && s.get(o.seq) || {}, f = c.get(o.seq), p = n.party(o.by)?.role === "customer" && !("external" in o && o.external), m = t.kind === "file" ? t.event : d.file, h = l !== "" && o.audience === "all", g = o.type === "message" && tl(o), _ = [
 		"entry",
-		g ? "inbound" : "outbound",
-		v && "on-channel",
-		p.isRetracted && "retracted"
+		p ? "inbound" : "outbound",
+		h && "on-channel",
+		d.isRetracted && "retracted"
 	];
-	return n("div", {
-		class: y.filter(Boolean).join(" "),
-		"data-status": h?.status,
+	return k("div", {
+		class: _.filter(Boolean).join(" "),
+		"data-status": f?.status,
 		children: [
-			"reply_to" in c && c.reply_to !== void 0 && n(cc, {
-				model: i,
-				seq: c.reply_to
+			"reply_to" in o && o.reply_to !== void 0 && k(uc, {
+				model: n,
+				seq: o.reply_to
 			}),
-			n("div", {
+			k("div", {
 				class: "entry-row",
 				children: [
-					_ ? n(sl, {
-						file: _,
-						model: i,
-						isGone: p.isGone === !0
-					}) : s ? n(ll, {
-						event: c,
-						model: i,
-						amendment: p
-					}) : n(ln, {
-						...t,
-						row: o.value ? tl(r) : r
+					m ? k(ll, {
+						file: m,
+						model: n,
+						isGone: d.isGone === !0
+					}) : a ? k(dl, {
+						event: o,
+						model: n,
+						amendment: d
+					}) : k(nr, {
+						...e,
+						row: i.value ? rl(t) : t
 					}),
-					a.onQuote && v && !f && n(e, {
+					r.onQuote && h && !u && k(A, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: m,
-						iconLabel: z("message.reply"),
-						onClick: () => a.onQuote?.(c.seq)
+						icon: an,
+						iconLabel: I("message.reply"),
+						onClick: () => r.onQuote?.(o.seq)
 					}),
-					a.canWrite && !d && !p.isRetracted && c.type === "message" && i.isMine(c.by) && n(eu, {
-						event: c,
-						model: i
+					r.canWrite && !l && !d.isRetracted && o.type === "message" && n.isMine(o.by) && k(nu, {
+						event: o,
+						model: n
 					}),
-					a.onRedact && n(dl, {
-						event: c,
-						amendment: p,
-						isUnfolded: o.value,
-						onRedact: a.onRedact
+					r.onRedact && k(tu, {
+						event: o,
+						amendment: d,
+						isUnfolded: i.value,
+						onRedact: r.onRedact
 					})
 				]
 			}),
-			p.caption && n(cl, { text: p.caption }),
-			a.Below && g && n(a.Below, {
-				model: i,
-				event: c
+			d.caption && k(ul, { text: d.caption }),
+			r.Below && p && k(r.Below, {
+				model: n,
+				event: o
 			}),
-			n("div", {
+			k("div", {
 				class: "entry-notes",
 				children: [
-					n(ul, {
-						event: c,
-						amendment: p
+					k(eu, {
+						event: o,
+						amendment: d
 					}),
-					!d && c.type === "message" && c.email && n("span", { children: z("email.by") }),
-					ee && n(nl, { isUnfolded: o }),
-					h && n(il, {
-						delivery: h,
-						lacksReceipts: a.lacksReceipts === !0,
-						hasSendDelay: a.hasSendDelay === !0,
-						onResend: a.canWrite ? () => Q(i, "resend", c.seq) : void 0,
-						onCancel: a.canWrite ? () => Q(i, "retract", c.seq) : void 0
+					!l && o.type === "message" && o.email && k("span", { children: I("email.by") }),
+					g && k(il, { isUnfolded: i }),
+					f && k(ol, {
+						delivery: f,
+						lacksReceipts: r.lacksReceipts === !0,
+						hasSendDelay: r.hasSendDelay === !0,
+						onResend: r.canWrite ? () => Q(n, "resend", o.seq) : void 0,
+						onCancel: r.canWrite ? () => Q(n, "retract", o.seq) : void 0
 					})
 				]
 			})
@@ -1075,173 +1079,173 @@ function Q(e, t, n) {
 		seq: n
 	}));
 }
-function sl({ file: e, model: t, isGone: r }) {
-	return n(tr, {
+function ll({ file: e, model: t, isGone: n }) {
+	return k(er, {
 		event: e,
 		model: t,
-		isGone: r,
+		isGone: n,
 		isStaff: !0,
 		author: Z(e, t),
-		whisper: rr(e, t),
-		children: !r && e.mime.startsWith("audio/") && n(uc, {
+		whisper: sn(e, t),
+		children: !n && e.mime.startsWith("audio/") && k(el, {
 			model: t,
 			seq: e.seq,
 			name: e.name
 		})
 	});
 }
-function cl({ text: e }) {
-	return n("div", {
+function ul({ text: e }) {
+	return k("div", {
 		class: "entry-row",
-		children: n("div", {
+		children: k("div", {
 			class: "message theirs customer",
-			children: n("div", {
+			children: k("div", {
 				class: "what",
-				children: n("p", {
+				children: k("p", {
 					class: "text",
 					dir: "auto",
-					children: n(sn, { text: e })
+					children: k(or, { text: e })
 				})
 			})
 		})
 	});
 }
-function ll({ event: e, model: r, amendment: i }) {
-	return n("div", {
-		class: `message placeholder last theirs ${r.party(e.by)?.role ?? "system"}`,
+function dl({ event: e, model: n, amendment: r }) {
+	return k("div", {
+		class: `message placeholder last theirs ${n.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
-		children: [n("div", {
+		children: [k("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? n(M, { children: [n("p", {
+			children: e.type === "attachment_pending" ? k(a, { children: [k("p", {
 				class: "author",
-				children: Z(e, r)
-			}), n(lc, {
+				children: Z(e, n)
+			}), k(dc, {
 				event: e,
-				failure: i.failure
-			})] }) : n("p", {
+				failure: r.failure
+			})] }) : k("p", {
 				class: "text soft",
-				children: z("message.unsent")
+				children: I("message.unsent")
 			})
-		}), n("span", {
+		}), k("span", {
 			class: "at",
-			children: n("time", {
+			children: k("time", {
 				dateTime: e.at,
-				title: b(e.at),
-				children: t(e.at)
+				title: t(e.at),
+				children: ot(e.at)
 			})
 		})]
 	});
 }
-function ul({ event: e, amendment: { reactions: t, isEdited: r, isRetracted: a } }) {
-	return n(M, { children: [
-		[...t ?? []].map(([e, t]) => n("span", {
+function eu({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
+	return k(a, { children: [
+		[...t ?? []].map(([e, t]) => k("span", {
 			class: "reaction",
-			children: [n("span", {
+			children: [k("span", {
 				class: "unseen",
-				children: [z("message.reaction"), " "]
+				children: [I("message.reaction"), " "]
 			}), t]
 		}, e)),
-		r && n("span", { children: z("message.edited") }),
-		a && n("span", { children: z("message.retracted") }),
-		e.type === "message" && e.template && n("span", { children: z("message.template", { name: i(e.template.key) }) })
+		n && k("span", { children: I("message.edited") }),
+		r && k("span", { children: I("message.retracted") }),
+		e.type === "message" && e.template && k("span", { children: I("message.template", { name: x(e.template.key) }) })
 	] });
 }
-function dl({ event: t, amendment: r, isUnfolded: i, onRedact: a }) {
-	let o = ns(t, T(), r);
-	return o ? n(e, {
+function tu({ event: e, amendment: t, isUnfolded: n, onRedact: r }) {
+	let i = as(e, S(), t);
+	return i ? k(A, {
 		bare: !0,
 		small: !0,
 		class: "entry-action",
-		icon: N,
-		iconLabel: z("message.redact"),
+		icon: tn,
+		iconLabel: I("message.redact"),
 		onMouseDown: (e) => e.preventDefault(),
-		onClick: ({ currentTarget: e }) => a({
-			...o,
-			selected: uo(e.closest(".entry"), i ? "" : el(t))
+		onClick: ({ currentTarget: t }) => r({
+			...i,
+			selected: ns(t.closest(".entry"), n ? "" : nl(e))
 		})
 	}) : null;
 }
-function eu({ event: t, model: r }) {
-	let i = w(!1), a = w(0), s = et(X(r).peek().service)?.retract_within_s ?? 0, c = Date.parse(t.at) + s * 1e3, l = s > 0 && a.value !== c ? c - u.now() : 0;
-	return o(() => {
-		let e = l > 0 ? setTimeout(() => a.value = c, l) : void 0;
+function nu({ event: e, model: t }) {
+	let n = C(!1), r = C(0), i = at(Y(t).peek().service)?.retract_within_s ?? 0, a = Date.parse(e.at) + i * 1e3, o = i > 0 && r.value !== a ? a - y.now() : 0;
+	return s(() => {
+		let e = o > 0 ? setTimeout(() => r.value = a, o) : void 0;
 		return () => clearTimeout(e);
-	}, [c]), l <= 0 ? null : n(e, {
-		bare: !i.value,
+	}, [a]), o <= 0 ? null : k(A, {
+		bare: !n.value,
 		small: !0,
 		class: "entry-action",
 		onClick: () => {
-			i.value && Q(r, "retract", t.seq), i.value = !i.value;
+			n.value && Q(t, "retract", e.seq), n.value = !n.value;
 		},
-		onBlur: () => i.value = !1,
-		children: z(i.value ? "message.retractSure" : "message.retract")
+		onBlur: () => n.value = !1,
+		children: I(n.value ? "message.retractSure" : "message.retract")
 	});
 }
 // src/channels/timeline/StaffTimeline.tsx
-function tu({ model: e, describe: t = nr, canWrite: r, onQuote: i, Below: a, ...o }) {
-	let { session: s } = e, { channel: c } = X(e).value, l = tt(() => O(() => X(e).value.events), [e]), u = se((e, n) => {
-		let r = oc(e, n);
+function ru({ model: e, describe: t = rr, canWrite: n, onQuote: r, Below: i, ...a }) {
+	let { session: o } = e, { channel: s } = Y(e).value, c = rn(() => w(() => Y(e).value.events), [e]), l = ae((e, n) => {
+		let r = X(e, n);
 		return r === void 0 ? t(e, n) : r;
-	}, [t]), { data: d } = p(async () => c ? q(s) : null, `${s} ${c}`), f = d.value?.capabilities != null && !d.value.receipts, m = d.value?.kind === "email", h = w(null), g = lo(e) ? (t) => h.value = {
+	}, [t]), { data: u } = f(async () => s ? K(o) : null, `${o} ${s}`), d = u.value?.capabilities != null && !u.value.receipts, p = u.value?.kind === "email", m = C(null), h = ts(e) ? (t) => m.value = {
 		model: e,
 		message: t
 	} : void 0;
-	return n(al.Provider, {
+	return k(sl.Provider, {
 		value: {
-			canWrite: r,
-			onQuote: i,
-			Below: a,
-			lacksReceipts: f,
-			hasSendDelay: m,
-			onRedact: g
+			canWrite: n,
+			onQuote: r,
+			Below: i,
+			lacksReceipts: d,
+			hasSendDelay: p,
+			onRedact: h
 		},
-		children: [n(cn, {
-			...o,
+		children: [k(cn, {
+			...a,
 			model: e,
-			events: l,
-			Row: ol,
-			describe: u,
+			events: c,
+			Row: cl,
+			describe: l,
 			author: Z,
-			whisper: (e, t) => rr(e.event, t),
-			original: dn
-		}), h.value && n(ts, {
-			...h.value,
-			onClose: () => h.value = null
+			whisper: (e, t) => sn(e.event, t),
+			original: ir
+		}), m.value && k(is, {
+			...m.value,
+			onClose: () => m.value = null
 		})]
 	});
 }
-function nu({ frame: e }) {
-	return e.template ? z("message.template", { name: i(e.template) }) : e.op === "resend" ? z("status.resend") : e.op === "retract" ? z("message.retract") : void 0;
+function iu({ frame: e }) {
+	return e.template ? I("message.template", { name: x(e.template) }) : e.op === "resend" ? I("status.resend") : e.op === "retract" ? I("message.retract") : void 0;
 }
 // src/channels/timeline/sample.ts
-var ru = "system.sample", iu = nt(!1), au = (e) => e.some((e) => e.type === "created" && ru in e.data || e.type === "data" && ru in e.set), ou = 20, su = 5, cu = 3, lu = 200;
-function uu(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = ls(e).events.find((e) => d(e) && t.some(({ party: t }) => t === e.by)), r = ((n && d(n)) ?? "").slice(0, lu);
+var au = "system.sample", ou = dt(!1), su = (e) => e.some((e) => e.type === "created" && au in e.data || e.type === "data" && au in e.set), cu = 20, lu = 5, uu = 3, du = 200;
+function ed(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = ec(e).events.find((e) => l(e) && t.some(({ party: t }) => t === e.by)), r = ((n && l(n)) ?? "").slice(0, du);
 	return {
 		nick: t[0]?.nick ?? "",
 		text: r,
-		isSample: au(e)
+		isSample: su(e)
 	};
 }
-async function du(e, t) {
+async function td(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < su && t(); r += 1) {
-		let t = await j("GET /v1/sessions/{session}/events", {
+	for (let r = 0, i = 0; r < lu && t(); r += 1) {
+		let t = await P("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: ou,
+				limit: cu,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || uu(n).text) break;
+		if (n.push(...t.events), !t.more || ed(n).text) break;
 		i = t.next;
 	}
-	return uu(n);
+	return ed(n);
 }
 var $ = [];
-function ed(e, t) {
-	let n = ($.length < cu ? Promise.resolve() : $.shift() ?? Promise.resolve()).then(() => _(() => du(e, t))).catch(() => null);
+function nd(e, t) {
+	let n = ($.length < uu ? Promise.resolve() : $.shift() ?? Promise.resolve()).then(() => h(() => td(e, t))).catch(() => null);
 	return $.push(n), n;
 }
-export { U as A, ia as C, ea as D, ui as E, sr as F, or as I, ar as L, ur as M, z as N, di as O, L as P, aa as S, li as T, eo as _, nu as a, sa as b, q as c, is as d, co as f, no as g, to as h, tu as i, V as j, W as k, cs as l, ro as m, au as n, cc as o, io as p, iu as r, X as s, ed as t, ss as u, K as v, na as w, oa as x, ua as y };
+export { V as A, sa as C, ra as D, ta as E, ur as F, lr as I, cr as L, ri as M, I as N, na as O, ni as P, ca as S, ea as T, ro as _, iu as a, ua as b, K as c, ss as d, es as f, ao as g, io as h, ru as i, R as j, U as k, ds as l, oo as m, su as n, uc as o, so as p, ou as r, Y as s, nd as t, us as u, G as v, aa as w, la as x, to as y };

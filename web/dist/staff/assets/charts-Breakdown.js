@@ -1,6 +1,6 @@
 import { S as e, c as t, f as n, i as r, n as i, o as a, s as o, w as s } from "./figures.js";
 import { t as c } from "./Chart.js";
-import { $t as l } from "./shared.js";
+import { nn as l } from "./shared.js";
 // src/reports/charts/Breakdown.tsx
 var u = (e) => e.reduce((e, t) => e + t, 0);
 function d(t, n) {

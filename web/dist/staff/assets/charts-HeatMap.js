@@ -1,4 +1,4 @@
-import { $t as e, d as t, f as n, p as r } from "./shared.js";
+import { d as e, f as t, nn as n, p as r } from "./shared.js";
 import { C as i, b as a, g as o, i as s, r as c, u as l, w as u, y as d } from "./figures.js";
 import { r as f } from "./scales.js";
 // src/reports/charts/HeatMap.tsx
@@ -19,13 +19,13 @@ function h({ view: h, metrics: g }) {
 			hour: t,
 			value: r
 		};
-	}), b = _ === "service_level", x = (e) => b ? 1 - e : e, [S] = [...y].sort((e, t) => x(t.value) - x(e.value)), C = b ? h.target : null, w = (n, r) => {
-		let i = y.find((e) => e.weekday === n && e.hour === r)?.value;
-		if (i === void 0 || !S) return e("td", { class: "shade-0" }, r);
-		let a = t(i, C);
-		return e("td", {
+	}), b = _ === "service_level", x = (e) => b ? 1 - e : e, [S] = [...y].sort((e, t) => x(t.value) - x(e.value)), C = b ? h.target : null, w = (t, r) => {
+		let i = y.find((e) => e.weekday === t && e.hour === r)?.value;
+		if (i === void 0 || !S) return n("td", { class: "shade-0" }, r);
+		let a = e(i, C);
+		return n("td", {
 			class: a || `shade-${C === null ? f(x(i), x(S.value)) : 0}`,
-			children: [d(i, v), a && e("span", {
+			children: [d(i, v), a && n("span", {
 				class: "unseen",
 				children: [", ", u("target.missed")]
 			})]
@@ -35,36 +35,36 @@ function h({ view: h, metrics: g }) {
 		day: i(S.weekday),
 		hour: o(S.hour)
 	}, E = [T && u(b ? "heat.low" : "heat.peak", T), C && u("target.is", { target: d(C, v) })], D = g.map((e) => [e, u(`metric.${e}`)]);
-	return e(s, {
+	return n(s, {
 		title: u("heat.title"),
 		definition: h.column(_).definition,
 		note: E.filter(Boolean).join(" · "),
-		controls: e(c, {
+		controls: n(c, {
 			label: u("heat.metric"),
 			value: _,
 			options: D,
-			onChange: (e) => n({ heat: e })
+			onChange: (e) => t({ heat: e })
 		}),
-		children: e("div", {
+		children: n("div", {
 			class: "scroller",
 			role: "group",
 			"aria-label": u("heat.title"),
 			tabIndex: 0,
-			children: e("table", {
+			children: n("table", {
 				class: "heat-map",
-				children: [e("thead", { children: e("tr", { children: [e("th", {
+				children: [n("thead", { children: n("tr", { children: [n("th", {
 					scope: "col",
-					children: e("span", {
+					children: n("span", {
 						class: "unseen",
 						children: u("heat.day")
 					})
-				}), m.map((t) => e("th", {
+				}), m.map((e) => n("th", {
 					scope: "col",
-					children: a(t)
-				}, t))] }) }), e("tbody", { children: p.map((t) => e("tr", { children: [e("th", {
+					children: a(e)
+				}, e))] }) }), n("tbody", { children: p.map((e) => n("tr", { children: [n("th", {
 					scope: "row",
-					children: i(t)
-				}), m.map((e) => w(t, e))] }, t)) })]
+					children: i(e)
+				}), m.map((t) => w(e, t))] }, e)) })]
 			})
 		})
 	});

@@ -1,4 +1,4 @@
-import { $t as e, f as t, p as n, wr as r } from "./shared.js";
+import { Dr as e, f as t, nn as n, p as r } from "./shared.js";
 import { h as i, m as a, p as o, r as s, u as c, v as l, w as u, x as d } from "./figures.js";
 import { t as f } from "./Chart.js";
 // src/reports/charts/Trends.tsx
@@ -55,46 +55,46 @@ function _(e, t, n) {
 		});
 	});
 }
-function v({ view: t, ...n }) {
-	let { selection: r, series: i, now: a } = t.data, { step: s, zone: c, range: m } = r, h = g(i).map(({ start: e, end: t }) => ({
+function v({ view: e, ...t }) {
+	let { selection: r, series: i, now: a } = e.data, { step: s, zone: c, range: m } = r, h = g(i).map(({ start: e, end: t }) => ({
 		name: l(e, t, s, c),
 		tick: d(e, s, c, m.from === m.to),
 		isProvisional: o(e, t, a)
 	}));
-	return e(f, {
+	return n(f, {
 		half: !0,
 		slots: h,
 		strides: p[s],
 		axis: u("step"),
-		...n
+		...t
 	});
 }
-function y({ view: r }) {
-	let { range: i, step: o } = r.data.selection, l = a(i), d = l.map((e) => [e, u(`step.${e}`)]), f = c([o, ...l], n.value.step);
-	return e(s, {
+function y({ view: e }) {
+	let { range: i, step: o } = e.data.selection, l = a(i), d = l.map((e) => [e, u(`step.${e}`)]), f = c([o, ...l], r.value.step);
+	return n(s, {
 		label: u("step"),
 		value: f,
 		options: d,
 		onChange: (e) => t({ step: e })
 	});
 }
-function b({ view: t, volume: { title: n, bars: r, more: i = [] } }) {
-	let a = [...r, ...i].map((e, n) => ({
-		...t.column(e),
-		mark: r.includes(e) ? "bar" : "none",
+function b({ view: e, volume: { title: t, bars: r, more: i = [] } }) {
+	let a = [...r, ...i].map((t, n) => ({
+		...e.column(t),
+		mark: r.includes(t) ? "bar" : "none",
 		color: m[n] ?? "",
-		cells: _(t, e, t.data.series)
+		cells: _(e, t, e.data.series)
 	}));
-	return e(v, {
-		view: t,
-		title: u(n),
+	return n(v, {
+		view: e,
+		title: u(t),
 		series: a,
-		kind: t.kind(c(r, "")),
-		controls: e(y, { view: t })
+		kind: e.kind(c(r, "")),
+		controls: n(y, { view: e })
 	});
 }
 function x({ view: i }) {
-	let { trends: a, volume: o } = i.tab, l = c(a, n.value.trend), d = [{
+	let { trends: a, volume: o } = i.tab, l = c(a, r.value.trend), d = [{
 		...i.column(l),
 		mark: "line",
 		color: "current",
@@ -111,18 +111,18 @@ function x({ view: i }) {
 		cells: f
 	});
 	let p = a.map((e) => [e, u(`metric.${e}`)]);
-	return e(v, {
+	return n(v, {
 		view: i,
 		title: u("chart.trend"),
 		series: d,
 		kind: i.kind(l),
 		target: l === "service_level" ? i.target : null,
-		controls: e(r, { children: [e(s, {
+		controls: n(e, { children: [n(s, {
 			label: u("chart.metric"),
 			value: l,
 			options: p,
 			onChange: (e) => t({ trend: e })
-		}), !o && e(y, { view: i })] })
+		}), !o && n(y, { view: i })] })
 	});
 }
 export { x as Trend, b as Volume };

@@ -1,4 +1,4 @@
-import { $ as e, $t as t, V as n, an as r, cn as i, lr as a, on as o, tn as s } from "./shared.js";
+import { W as e, cn as t, dn as n, fr as r, in as i, ln as a, nn as o, nt as s } from "./shared.js";
 import { _ as c, g as l, h as u, m as d, p as f, v as p } from "./work.js";
 /* empty css        */
 // src/desk/commands/KeyList.tsx
@@ -23,11 +23,11 @@ var m = {
 	sendAndPark: "park.send"
 };
 function h(e) {
-	return e === "park" || e === "sendAndPark" ? r.value?.services.some(i) ?? !1 : e === "tag" ? s().length > 0 : e !== "invite" || o();
+	return e === "park" || e === "sendAndPark" ? t.value?.services.some(n) ?? !1 : e === "tag" ? i().length > 0 : e !== "invite" || a();
 }
-function g({ onClose: r }) {
-	let i = a(null), o = a(""), s = (e, t) => {
-		if (i.value !== t || [
+function g({ onClose: t }) {
+	let n = r(null), i = r(""), a = (e, t) => {
+		if (n.value !== t || [
 			"Control",
 			"Alt",
 			"Shift",
@@ -35,38 +35,38 @@ function g({ onClose: r }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let n = e.key === "Escape" ? null : c(e), r = n === null || /^(Ctrl|Alt) |^F\d+$/.test(n);
-		o.value = r && u(t, n) ? "" : p(r ? "keys.taken" : "keys.bare", { key: n ?? "" }), i.value = null;
+		let r = e.key === "Escape" ? null : c(e), a = r === null || /^(Ctrl|Alt) |^F\d+$/.test(r);
+		i.value = a && u(t, r) ? "" : p(a ? "keys.taken" : "keys.bare", { key: r ?? "" }), n.value = null;
 	};
-	return t(n, {
+	return o(e, {
 		label: p("keys.title"),
 		class: "key-list",
-		onClose: r,
+		onClose: t,
 		children: [
-			t("h2", { children: p("keys.title") }),
-			t("dl", { children: Object.keys(d).filter(h).map((e) => t("div", { children: [t("dt", { children: p(m[e]) }), t("dd", { children: f.includes(e) ? t("kbd", { children: l(e) }) : t("button", {
+			o("h2", { children: p("keys.title") }),
+			o("dl", { children: Object.keys(d).filter(h).map((e) => o("div", { children: [o("dt", { children: p(m[e]) }), o("dd", { children: f.includes(e) ? o("kbd", { children: l(e) }) : o("button", {
 				type: "button",
 				"aria-label": p("keys.change", {
 					command: p(m[e]),
 					key: l(e)
 				}),
-				onClick: () => i.value = e,
-				onKeyDown: (t) => s(t, e),
-				onBlur: () => i.value = null,
-				children: t("kbd", { children: i.value === e ? p("keys.press") : l(e) })
+				onClick: () => n.value = e,
+				onKeyDown: (t) => a(t, e),
+				onBlur: () => n.value = null,
+				children: o("kbd", { children: n.value === e ? p("keys.press") : l(e) })
 			}) })] }, e)) }),
-			t("p", {
+			o("p", {
 				class: "trouble",
 				role: "alert",
-				children: o.value
+				children: i.value
 			}),
-			t("div", {
+			o("div", {
 				class: "row",
-				children: [t("span", {
+				children: [o("span", {
 					class: "grow small-text soft",
 					children: p("keys.how")
-				}), t(e, {
-					onClick: r,
+				}), o(s, {
+					onClick: t,
 					children: p("keys.close")
 				})]
 			})

@@ -1,4 +1,4 @@
-import { $t as e, C as t, Cr as n, Mt as r, Rt as i, V as a, lr as o, on as s, yr as c } from "./shared.js";
+import { C as e, Er as t, Ft as n, Sr as r, Vt as i, W as a, fr as o, ln as s, nn as c } from "./shared.js";
 import { t as l } from "./contacts.js";
 import { n as u, t as d } from "./labels.js";
 import { g as f, v as p } from "./work.js";
@@ -13,36 +13,36 @@ var m = [
 	all: 8,
 	found: 12
 };
-function g(e, n) {
-	let r = t(n).split(/\s+/).filter(Boolean);
-	return e.filter(({ label: e }) => {
-		let n = t(e).split(/[^\p{L}\p{N}]+/u);
+function g(t, n) {
+	let r = e(n).split(/\s+/).filter(Boolean);
+	return t.filter(({ label: t }) => {
+		let n = e(t).split(/[^\p{L}\p{N}]+/u);
 		return r.every((e) => n.some((t) => t.startsWith(e)));
 	});
 }
-function _({ all: t, customer: _, onContact: v, onClose: y }) {
-	let b = o(""), x = o(0), S = c(null), { contacts: C } = l(s() ? b.value : ""), w = C.map((e) => ({
+function _({ all: e, customer: _, onContact: v, onClose: y }) {
+	let b = o(""), x = o(0), S = r(null), { contacts: C } = l(s() ? b.value : ""), w = C.map((e) => ({
 		group: "contacts",
 		label: u(e),
 		detail: d(e),
-		icon: r,
+		icon: n,
 		run: () => v(e)
-	})), T = [...g(t, b.value), ...w], E = p(s() ? "commands.findContacts" : "commands.find"), D = m.map((e) => ({
+	})), T = [...g(e, b.value), ...w], E = p(s() ? "commands.findContacts" : "commands.find"), D = m.map((e) => ({
 		group: e,
 		rows: T.filter((t) => t.group === e).slice(0, b.value ? h.found : h.all)
 	})).filter(({ rows: e }) => e.length), O = D.flatMap((e) => e.rows), k = (e) => {
 		e && (y(), setTimeout(e.run));
 	};
-	return n(() => S.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [x.value]), e(a, {
+	return t(() => S.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [x.value]), c(a, {
 		label: p("commands.title"),
 		class: "palette",
 		onClose: y,
 		children: [
-			e("div", {
+			c("div", {
 				class: "ask",
 				children: [
-					e(i, {}),
-					e("input", {
+					c(i, {}),
+					c("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
@@ -64,65 +64,65 @@ function _({ all: t, customer: _, onContact: v, onClose: y }) {
 							e.preventDefault();
 						}
 					}),
-					e("kbd", { children: "Esc" })
+					c("kbd", { children: "Esc" })
 				]
 			}),
-			e("div", {
+			c("div", {
 				id: "commands",
 				ref: S,
 				role: "listbox",
 				"aria-label": p("commands.title"),
 				class: "found",
-				children: [D.map(({ group: t, rows: n }) => e("div", {
+				children: [D.map(({ group: e, rows: t }) => c("div", {
 					role: "group",
-					"aria-labelledby": `group-${t}`,
-					children: [e("p", {
-						id: `group-${t}`,
+					"aria-labelledby": `group-${e}`,
+					children: [c("p", {
+						id: `group-${e}`,
 						class: "group",
-						children: t === "here" ? p("commands.here", { name: _ }) : p(`commands.${t}`)
-					}), n.map((t) => {
-						let n = O.indexOf(t), { icon: r, key: i, label: a, detail: o } = t;
-						return e("div", {
-							id: `command-${n}`,
+						children: e === "here" ? p("commands.here", { name: _ }) : p(`commands.${e}`)
+					}), t.map((e) => {
+						let t = O.indexOf(e), { icon: n, key: r, label: i, detail: a } = e;
+						return c("div", {
+							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
-							"aria-selected": n === x.value,
-							onPointerMove: () => x.value = n,
-							onClick: () => k(t),
+							"aria-selected": t === x.value,
+							onPointerMove: () => x.value = t,
+							onClick: () => k(e),
 							children: [
-								e(r, {}),
-								e("span", {
+								c(n, {}),
+								c("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
-										a,
+										i,
 										" ",
-										o && e("span", {
+										a && c("span", {
 											class: "soft small-text",
-											children: o
+											children: a
 										})
 									]
 								}),
-								i && e("kbd", { children: f(i) })
+								r && c("kbd", { children: f(r) })
 							]
-						}, n);
+						}, t);
 					})]
-				}, t)), O.length === 0 && e("p", {
+				}, e)), O.length === 0 && c("p", {
 					class: "group",
 					children: p("commands.none")
 				})]
 			}),
-			e("p", {
+			c("p", {
 				class: "how",
-				children: [e("span", { children: [
-					e("kbd", { children: "↑" }),
+				children: [c("span", { children: [
+					c("kbd", { children: "↑" }),
 					" ",
-					e("kbd", { children: "↓" }),
+					c("kbd", { children: "↓" }),
 					" ",
 					p("commands.choose")
-				] }), e("span", { children: [
-					e("kbd", { children: "Enter" }),
+				] }), c("span", { children: [
+					c("kbd", { children: "Enter" }),
 					" ",
 					p("commands.do")
 				] })]

@@ -1,19 +1,19 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./dialogs-ContactDialog.js","./shared.js","./shared.css","./labels.js","./dialogs-EditDialog.js","./dialogs-FindDialog.js","./dialogs-MergeDialog.js"])))=>i.map(i=>d[i]);
-import { $ as e, $t as t, A as n, Cr as r, En as i, F as a, Ft as o, I as s, M as c, Mn as l, N as u, P as d, Q as f, Qn as p, R as m, Rn as h, Sn as g, St as _, Tt as v, Un as y, Xn as b, Xt as x, Yt as S, Zn as C, b as w, en as T, fn as E, gr as D, ir as O, kt as ee, lr as k, on as te, pt as ne, qt as re, tn as ie, un as ae, vn as A, vt as oe, wr as j, yr as se, yt as ce } from "./shared.js";
-import { b as M, n as le, x as ue } from "./talk.js";
-import { i as N, n as P, r as F, t as de } from "./labels.js";
-import { F as I, I as L } from "./channels.js";
+import { $n as e, $t as t, A as n, Dr as r, Er as i, F as a, Fn as o, I as s, Kn as c, M as l, Mt as u, N as d, Ot as f, P as p, Qt as m, Rt as h, Sr as g, St as _, Tn as v, Tt as y, V as b, Vn as x, Xt as S, b as C, er as w, fr as T, gt as E, hn as D, in as ee, kn as O, ln as te, nn as k, nt as A, pn as ne, rn as j, sr as M, tr as N, tt as re, xn as P, xt as ie, yr as ae } from "./shared.js";
+import { S as oe, n as se, x as F } from "./talk.js";
+import { i as I, n as L, r as R, t as ce } from "./labels.js";
+import { F as le, I as ue } from "./channels.js";
 // src/contacts/deferred.ts
-var R = c(async () => (await O(async () => {
+var de = l(async () => (await M(async () => {
 	let { ContactDialog: e } = await import("./dialogs-ContactDialog.js");
 	return { ContactDialog: e };
-}, __vite__mapDeps([0,1,2,3]), import.meta.url)).ContactDialog), z = c(async () => (await O(async () => {
+}, __vite__mapDeps([0,1,2,3]), import.meta.url)).ContactDialog), z = l(async () => (await M(async () => {
 	let { EditDialog: e } = await import("./dialogs-EditDialog.js");
 	return { EditDialog: e };
-}, __vite__mapDeps([4,1,2,3]), import.meta.url)).EditDialog), B = c(async () => (await O(async () => {
+}, __vite__mapDeps([4,1,2,3]), import.meta.url)).EditDialog), B = l(async () => (await M(async () => {
 	let { FindDialog: e } = await import("./dialogs-FindDialog.js");
 	return { FindDialog: e };
-}, __vite__mapDeps([5,1,2,3]), import.meta.url)).FindDialog), V = c(async () => (await O(async () => {
+}, __vite__mapDeps([5,1,2,3]), import.meta.url)).FindDialog), V = l(async () => (await M(async () => {
 	let { MergeDialog: e } = await import("./dialogs-MergeDialog.js");
 	return { MergeDialog: e };
 }, __vite__mapDeps([6,1,2,3]), import.meta.url)).MergeDialog), H = 25, et = class {
@@ -23,7 +23,7 @@ var R = c(async () => (await O(async () => {
 			path: { contact: e },
 			query: { through: t }
 		};
-		this.profile = new u(() => A("GET /v1/contacts/{contact}", n)), this.history = new u(() => this.readHistory(e, "")), this.notes = new u(() => A("GET /v1/contacts/{contact}/notes", n));
+		this.profile = new d(() => P("GET /v1/contacts/{contact}", n)), this.history = new d(() => this.readHistory(e, "")), this.notes = new d(() => P("GET /v1/contacts/{contact}/notes", n));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -54,11 +54,11 @@ var R = c(async () => (await O(async () => {
 	async edit(e) {
 		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await i("PATCH /v1/contacts/{contact}", {
+			await O("PATCH /v1/contacts/{contact}", {
 				...this.target(),
 				header: t,
 				body: {
-					id: h(),
+					id: x(),
 					...e
 				}
 			});
@@ -71,20 +71,20 @@ var R = c(async () => (await O(async () => {
 			add_tags: e,
 			remove_tags: t
 		});
-		await n().catch((e) => e instanceof l && e.status === 412 ? n() : Promise.reject(e));
+		await n().catch((e) => e instanceof o && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await i("POST /v1/contacts/{contact}/notes", {
+		await O("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: h(),
+				id: x(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
 		let { path: t, query: n } = this.target();
-		await i("DELETE /v1/contacts/{contact}/notes/{note}", {
+		await O("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
 				...t,
 				note: e
@@ -97,20 +97,20 @@ var R = c(async () => (await O(async () => {
 			...this.target(),
 			path: { contact: e }
 		};
-		await i("POST /v1/contacts/{contact}/merge", {
+		await O("POST /v1/contacts/{contact}/merge", {
 			...r,
 			body: {
-				id: h(),
+				id: x(),
 				from: t,
 				values: n
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await i("POST /v1/contacts/{contact}/split", {
+		await O("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: h(),
+				id: x(),
 				member: e
 			}
 		}), await this.load();
@@ -127,21 +127,21 @@ var R = c(async () => (await O(async () => {
 			cursor: t,
 			limit: H
 		};
-		return A("GET /v1/contacts/{contact}/history", {
+		return P("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
 function tt(e, t = "", n = null) {
-	let i = D(() => new et(e, t), [e, t]);
-	return r(() => (i.load(), () => i.cancel()), [i, n]), i;
+	let r = ae(() => new et(e, t), [e, t]);
+	return i(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
 async function U(e, t) {
-	await i("POST /v1/sessions/{session}/identify", {
+	await O("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: h(),
+			id: x(),
 			contact_id: t
 		}
 	});
@@ -152,21 +152,21 @@ var nt = [
 	"export",
 	"erasure"
 ];
-function W({ of: r }) {
-	if (!g.value || !te()) return null;
-	let { href: i, target: a } = w("", "admin");
-	return t(n, {
-		label: N("privacy.menu"),
-		icon: S,
+function W({ of: e }) {
+	if (!v.value || !te()) return null;
+	let { href: t, target: r } = C("", "admin");
+	return k(n, {
+		label: I("privacy.menu"),
+		icon: m,
 		worded: !0,
-		children: nt.map((n) => t(e, {
+		children: nt.map((n) => k(A, {
 			bare: !0,
-			onClick: () => open(`${i}?${new URLSearchParams({
+			onClick: () => open(`${t}?${new URLSearchParams({
 				page: "privacy",
 				tab: n,
-				...r
-			})}`, a),
-			children: N(`privacy.${n}`)
+				...e
+			})}`, r),
+			children: I(`privacy.${n}`)
 		}, n))
 	});
 }
@@ -202,43 +202,43 @@ function ot(e, t = "") {
 	return [...n.filter(K), ...n.filter((e) => !K(e))];
 }
 // src/contacts/sections/Facts.tsx
-function q({ label: e, children: n }) {
-	return t("div", { children: [t("dt", { children: e }), t("dd", { children: n })] });
+function q({ label: e, children: t }) {
+	return k("div", { children: [k("dt", { children: e }), k("dd", { children: t })] });
 }
-function J({ name: e, value: n }) {
-	return e === "system.deferred" || e === "system.knowledge" ? null : t("div", { children: [t("dt", { children: F(e) }), t("dd", {
+function J({ name: e, value: t }) {
+	return e === "system.deferred" || e === "system.knowledge" ? null : k("div", { children: [k("dt", { children: R(e) }), k("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
-		title: n,
-		children: /(^|\.)language$/.test(e) ? C(n) : t(M, { text: n })
+		title: t,
+		children: /(^|\.)language$/.test(e) ? w(t) : k(F, { text: t })
 	})] });
 }
 function Y({ identifiers: e }) {
-	let n = e.filter(({ kind: e }) => e === "email").map(({ value: e }) => e), r = e.filter(({ kind: e, value: t }) => e !== "channel" || !n.includes(t));
-	return t(j, { children: r.map(({ kind: e, value: n, scope: r, verified: i }) => t(q, {
-		label: F(e),
-		children: t("span", {
+	let t = e.filter(({ kind: e }) => e === "email").map(({ value: e }) => e), n = e.filter(({ kind: e, value: n }) => e !== "channel" || !t.includes(n));
+	return k(r, { children: n.map(({ kind: e, value: t, scope: n, verified: r }) => k(q, {
+		label: R(e),
+		children: k("span", {
 			class: "row",
-			children: [t("span", {
+			children: [k("span", {
 				class: "cut grow",
 				dir: "auto",
-				title: r ? `${n} (${r})` : n,
-				children: n
-			}), t(st, { verified: i })]
+				title: n ? `${t} (${n})` : t,
+				children: t
+			}), k(st, { verified: r })]
 		})
-	}, `${e} ${r} ${n}`)) });
+	}, `${e} ${n} ${t}`)) });
 }
 function st({ verified: e }) {
-	let n = N(e ? "verified" : "unverified");
-	return t("span", {
+	let t = I(e ? "verified" : "unverified");
+	return k("span", {
 		class: "row",
 		role: "img",
-		"aria-label": n,
-		title: n,
-		children: e ? t(S, {
+		"aria-label": t,
+		title: t,
+		children: e ? k(m, {
 			size: "small",
 			class: "proved"
-		}) : t(re, {
+		}) : k(S, {
 			size: "small",
 			class: "soft"
 		})
@@ -246,389 +246,389 @@ function st({ verified: e }) {
 }
 // src/contacts/sections/History.tsx
 var ct = 4;
-function lt({ contact: n, session: r, selected: i, onOpen: o }) {
-	let s = k(!1), { busy: c, error: l, run: u } = a(), { entries: d = [], cursor: f = null } = n.history.data.value ?? {}, p = ot(d, r);
-	if (p.length === 0 && !f) return null;
-	let h = s.value ? p : p.slice(0, ct);
-	return t("section", {
+function lt({ contact: e, session: t, selected: n, onOpen: r }) {
+	let i = T(!1), { busy: o, error: s, run: c } = a(), { entries: l = [], cursor: u = null } = e.history.data.value ?? {}, d = ot(l, t);
+	if (d.length === 0 && !u) return null;
+	let f = i.value ? d : d.slice(0, ct);
+	return k("section", {
 		class: "contact-section contact-history",
 		children: [
-			t("h2", { children: [N("history.title"), t("span", {
+			k("h2", { children: [I("history.title"), k("span", {
 				class: "small-text soft",
-				children: f ? `${p.length}+` : p.length
+				children: u ? `${d.length}+` : d.length
 			})] }),
-			t("ul", {
+			k("ul", {
 				class: "past",
-				children: h.map((e) => t("li", { children: [e.record && t(ut, {
+				children: f.map((e) => k("li", { children: [e.record && k(ut, {
 					entry: e,
 					record: e.record,
-					selected: i,
-					onOpen: o
-				}), e.item && t(X, {
+					selected: n,
+					onOpen: r
+				}), e.item && k(X, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(h.length < p.length || f) && t(e, {
+			(f.length < d.length || u) && k(A, {
 				bare: !0,
 				small: !0,
-				disabled: c.value,
+				disabled: o.value,
 				onClick: () => {
-					h.length === p.length && u(() => n.loadOlder()), s.value = !0;
+					f.length === d.length && c(() => e.loadOlder()), i.value = !0;
 				},
-				children: N("showMore")
+				children: I("showMore")
 			}),
-			t(m, { text: l.value })
+			k(b, { text: s.value })
 		]
 	});
 }
-function ut({ entry: e, record: n, selected: r, onOpen: i }) {
-	let { session: a, service: o, disposition: s, last_agent: c, channel: l } = n, u = [
-		E(o),
-		s && ae(s),
-		c && T(c)
+function ut({ entry: e, record: t, selected: n, onOpen: r }) {
+	let { session: i, service: a, disposition: o, last_agent: s, channel: c } = t, l = [
+		D(a),
+		o && ne(o),
+		s && j(s)
 	].filter(Boolean).join(", ");
-	return t("button", {
+	return k("button", {
 		type: "button",
-		"aria-current": r === a ? "true" : void 0,
-		title: u,
-		onClick: () => i(n),
+		"aria-current": n === i ? "true" : void 0,
+		title: l,
+		onClick: () => r(t),
 		children: [
-			t(L, {
-				channel: l,
+			k(ue, {
+				channel: c,
 				size: "small"
 			}),
-			t("span", {
+			k("span", {
 				class: "cut",
 				children: [
-					K(e) && t("b", { children: [N("history.open"), " "] }),
-					t(I, {
-						channel: l,
+					K(e) && k("b", { children: [I("history.open"), " "] }),
+					k(le, {
+						channel: c,
 						bare: !0
 					}),
 					" ",
-					u
+					l
 				]
 			}),
-			t(Z, { at: e.at })
+			k(Z, { at: e.at })
 		]
 	});
 }
-var dt = new Map([["call", v], ["email", ee]]);
-function X({ at: e, item: { kind: n, title: r, text: i, url: a } }) {
-	let o = k(!1), s = dt.get(n) ?? _;
-	return t(j, { children: [t("button", {
+var dt = new Map([["call", f], ["email", u]]);
+function X({ at: e, item: { kind: t, title: n, text: i, url: a } }) {
+	let o = T(!1), s = dt.get(t) ?? y;
+	return k(r, { children: [k("button", {
 		type: "button",
 		"aria-expanded": o.value,
 		onClick: () => o.value = !o.value,
 		children: [
-			t(s, { size: "small" }),
-			t("span", {
+			k(s, { size: "small" }),
+			k("span", {
 				class: "cut",
 				dir: "auto",
-				children: r
+				children: n
 			}),
-			t(Z, { at: e })
+			k(Z, { at: e })
 		]
-	}), o.value && t("p", {
+	}), o.value && k("p", {
 		class: "contact-item",
 		dir: "auto",
-		children: t(M, { text: [
-			`${F(n)}: ${r}`,
+		children: k(F, { text: [
+			`${R(t)}: ${n}`,
 			i,
 			a
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var Z = ({ at: e }) => t("time", {
-	dateTime: e,
-	title: b(e),
-	children: p(e)
+var Z = ({ at: t }) => k("time", {
+	dateTime: t,
+	title: e(t),
+	children: N(t)
 });
 // src/contacts/sections/Links.tsx
 function en({ session: e, revision: n }) {
-	let { data: r } = s(() => A("GET /v1/sessions/{session}/links", { path: { session: e } }), e, n);
-	return r.value?.links.length ? t("div", {
+	let { data: r } = s(() => P("GET /v1/sessions/{session}/links", { path: { session: e } }), e, n);
+	return r.value?.links.length ? k("div", {
 		class: "contact-links",
-		children: [r.value.links.map(({ name: e, title: n, url: r }) => t("a", {
+		children: [r.value.links.map(({ name: e, title: t, url: n }) => k("a", {
 			class: "button low",
-			href: r,
+			href: n,
 			target: "_blank",
 			rel: "noopener noreferrer",
-			children: [t(ce, { size: "small" }), t("span", {
+			children: [k(_, { size: "small" }), k("span", {
 				class: "cut",
-				children: n
+				children: t
 			})]
-		}, e)), !r.value.verified && t("p", {
+		}, e)), !r.value.verified && k("p", {
 			class: "row small-text",
-			children: [t(x, { size: "small" }), N("links.unverified")]
+			children: [k(t, { size: "small" }), I("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
 var tn = 2;
-function nn({ contact: n, readOnly: r }) {
-	let i = k(!1), s = k(!1), { busy: c, error: l, run: u } = a(), d = n.notes.data.value?.notes;
-	if (!d || r && d.length === 0) return null;
-	let f = s.value ? d : d.slice(0, tn);
-	return t("section", {
+function nn({ contact: e, readOnly: t }) {
+	let n = T(!1), r = T(!1), { busy: i, error: o, run: s } = a(), c = e.notes.data.value?.notes;
+	if (!c || t && c.length === 0) return null;
+	let l = r.value ? c : c.slice(0, tn);
+	return k("section", {
 		class: "contact-section contact-notes",
 		children: [
-			t("h2", { children: [N("notes.title"), !r && !i.value && t(e, {
+			k("h2", { children: [I("notes.title"), !t && !n.value && k(A, {
 				bare: !0,
 				small: !0,
-				icon: o,
-				"aria-label": N("notes.addLong"),
-				onClick: () => i.value = !0,
-				children: N("notes.add")
+				icon: h,
+				"aria-label": I("notes.addLong"),
+				onClick: () => n.value = !0,
+				children: I("notes.add")
 			})] }),
-			i.value && t(an, {
-				busy: c.value,
-				onSave: async (e) => {
-					(!e || await u(() => n.addNote(e))) && (i.value = !1);
+			n.value && k(an, {
+				busy: i.value,
+				onSave: async (t) => {
+					(!t || await s(() => e.addNote(t))) && (n.value = !1);
 				},
-				onCancel: () => i.value = !1
+				onCancel: () => n.value = !1
 			}),
-			t(m, { text: l.value }),
-			f.map((e) => t(rn, {
-				note: e,
-				onDelete: e.deletable && !r ? () => void u(() => n.deleteNote(e.note_id)) : null
-			}, e.note_id)),
-			f.length < d.length && t(e, {
+			k(b, { text: o.value }),
+			l.map((n) => k(rn, {
+				note: n,
+				onDelete: n.deletable && !t ? () => void s(() => e.deleteNote(n.note_id)) : null
+			}, n.note_id)),
+			l.length < c.length && k(A, {
 				bare: !0,
 				small: !0,
-				onClick: () => s.value = !0,
-				children: N("showMore")
+				onClick: () => r.value = !0,
+				children: I("showMore")
 			})
 		]
 	});
 }
-function rn({ note: { text: n, author: r, at: i }, onDelete: a }) {
-	let o = k(!1), s = r.startsWith("agent:") ? T(r.slice(6)) : r.replace(/^key:/, "");
-	return t("div", {
+function rn({ note: { text: e, author: t, at: n }, onDelete: r }) {
+	let i = T(!1), a = t.startsWith("agent:") ? j(t.slice(6)) : t.replace(/^key:/, "");
+	return k("div", {
 		class: "saved-note",
-		children: [t(ue, {
-			text: n,
+		children: [k(oe, {
+			text: e,
 			markdown: !0
-		}), t("div", {
+		}), k("div", {
 			class: "row",
-			children: [t("span", {
+			children: [k("span", {
 				class: "small-text soft grow",
 				children: [
-					s,
+					a,
 					", ",
-					p(i)
+					N(n)
 				]
-			}), a && t(e, {
+			}), r && k(A, {
 				small: !0,
-				...o.value ? {} : {
+				...i.value ? {} : {
 					bare: !0,
-					icon: ne,
-					iconLabel: N("notes.delete")
+					icon: E,
+					iconLabel: I("notes.delete")
 				},
-				onClick: o.value ? a : () => o.value = !0,
-				onBlur: () => o.value = !1,
-				children: o.value && N("notes.confirm")
+				onClick: i.value ? r : () => i.value = !0,
+				onBlur: () => i.value = !1,
+				children: i.value && I("notes.confirm")
 			})]
 		})]
 	});
 }
-function an({ busy: n, onSave: i, onCancel: a }) {
-	let o = se(null);
-	return r(() => o.current?.focus(), []), t("form", {
+function an({ busy: e, onSave: t, onCancel: n }) {
+	let r = g(null);
+	return i(() => r.current?.focus(), []), k("form", {
 		class: "new-note",
 		onSubmit: (e) => {
-			e.preventDefault(), i(o.current?.value.trim() ?? "");
+			e.preventDefault(), t(r.current?.value.trim() ?? "");
 		},
-		children: [t("textarea", {
-			ref: o,
+		children: [k("textarea", {
+			ref: r,
 			class: "field",
 			rows: 2,
 			dir: "auto",
-			"aria-label": N("notes.text")
-		}), t("div", {
+			"aria-label": I("notes.text")
+		}), k("div", {
 			class: "row",
-			children: [t(e, {
+			children: [k(A, {
 				type: "submit",
 				small: !0,
-				disabled: n,
-				children: N("save")
-			}), t(e, {
+				disabled: e,
+				children: I("save")
+			}), k(A, {
 				bare: !0,
 				small: !0,
-				onClick: a,
-				children: y("form.cancel")
+				onClick: n,
+				children: c("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
-function Q({ title: n, contacts: r, action: i, onSelect: a, disabled: o }) {
-	return r.length === 0 ? null : t("section", {
+function Q({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
+	return t.length === 0 ? null : k("section", {
 		class: "contact-section",
-		children: [t("h2", { children: n }), t("ul", {
+		children: [k("h2", { children: e }), k("ul", {
 			class: "contact-list",
-			"aria-label": n,
-			children: r.map((n) => t("li", {
+			"aria-label": e,
+			children: t.map((e) => k("li", {
 				class: "row",
-				children: [t("div", {
+				children: [k("div", {
 					class: "grow",
-					children: [t("p", {
+					children: [k("p", {
 						class: "cut",
 						dir: "auto",
-						children: P(n)
-					}), t("p", {
+						children: L(e)
+					}), k("p", {
 						class: "cut small-text soft",
-						children: de(n)
+						children: ce(e)
 					})]
-				}), a && t(e, {
+				}), r && k(A, {
 					small: !0,
-					disabled: o,
-					"aria-label": `${i}: ${P(n)}`,
-					onClick: () => a(n),
-					children: i
+					disabled: i,
+					"aria-label": `${n}: ${L(e)}`,
+					onClick: () => r(e),
+					children: n
 				})]
-			}, n.contact_id))
+			}, e.contact_id))
 		})]
 	});
 }
 // src/contacts/ContactPanel.tsx
-function on({ contact: r, conversation: i, status: o, actions: s, rareActions: c, readOnly: l = !1, selected: u, onOpen: p, children: h }) {
-	let g = k(null), { busy: _, error: v, run: y } = a(), { value: b } = r.profile.data, { value: x } = r.profile.problem, S = b?.identifiers ?? [], C = b ? rt(b, i?.attributes) : i?.attributes ?? {}, w = b?.attributes.name ?? i?.name ?? (b ? P(b) : ""), T = Object.entries(C).filter(([e, t]) => (e !== "name" || t !== w) && !G(e, t, S)), E = !b && x?.code === "not_allowed" && x.details.field === "through", D = b !== null && !l, O = (e) => () => g.value = e;
-	return t(j, { children: [
-		t("section", {
+function on({ contact: e, conversation: t, status: i, actions: o, rareActions: s, readOnly: c = !1, selected: l, onOpen: u, children: d }) {
+	let f = T(null), { busy: m, error: h, run: g } = a(), { value: _ } = e.profile.data, { value: v } = e.profile.problem, y = _?.identifiers ?? [], x = _ ? rt(_, t?.attributes) : t?.attributes ?? {}, S = _?.attributes.name ?? t?.name ?? (_ ? L(_) : ""), C = Object.entries(x).filter(([e, t]) => (e !== "name" || t !== S) && !G(e, t, y)), w = !_ && v?.code === "not_allowed" && v.details.field === "through", E = _ !== null && !c, D = (e) => () => f.value = e;
+	return k(r, { children: [
+		k("section", {
 			class: "contact-section contact-profile",
-			"data-contact": b?.contact_id,
+			"data-contact": _?.contact_id,
 			children: [
-				t("div", {
+				k("div", {
 					class: "row who",
 					children: [
-						t(f, {
-							name: w,
+						k(re, {
+							name: S,
 							class: "big"
 						}),
-						t("div", {
+						k("div", {
 							class: "grow",
-							children: [t("h2", {
+							children: [k("h2", {
 								dir: "auto",
-								children: w
-							}), o]
+								children: S
+							}), i]
 						}),
-						D && t(n, {
-							label: N("menu"),
-							icon: oe,
+						E && k(n, {
+							label: I("menu"),
+							icon: ie,
 							children: [
-								t(e, {
+								k(A, {
 									bare: !0,
-									onClick: O("edit"),
-									children: N("edit.title")
+									onClick: D("edit"),
+									children: I("edit.title")
 								}),
-								t(e, {
+								k(A, {
 									bare: !0,
-									onClick: O("find"),
-									children: N("merge.find")
+									onClick: D("find"),
+									children: I("merge.find")
 								}),
-								i && t(e, {
+								t && k(A, {
 									bare: !0,
-									onClick: O("link"),
-									children: N("link.title")
+									onClick: D("link"),
+									children: I("link.title")
 								})
 							]
 						})
 					]
 				}),
-				t("div", {
+				k("div", {
 					class: "contact-actions",
-					children: s
+					children: o
 				}),
-				t("dl", {
+				k("dl", {
 					class: "facts",
 					children: [
-						t(Y, { identifiers: S }),
-						T.map(([e, n]) => t(J, {
+						k(Y, { identifiers: y }),
+						C.map(([e, t]) => k(J, {
 							name: e,
-							value: n
+							value: t
 						}, e)),
-						h
+						d
 					]
 				}),
-				t(le, {
-					label: N("tags.title"),
-					addLabel: N("tags.add"),
-					tags: b?.tags ?? [],
-					available: ie(i?.unit),
-					onChange: D ? (e) => void y(() => r.changeTags(e)) : void 0
+				k(se, {
+					label: I("tags.title"),
+					addLabel: I("tags.add"),
+					tags: _?.tags ?? [],
+					available: ee(t?.unit),
+					onChange: E ? (t) => void g(() => e.changeTags(t)) : void 0
 				}),
-				i && t(en, {
-					session: i.session,
-					revision: i.revision
+				t && k(en, {
+					session: t.session,
+					revision: t.revision
 				}),
-				t("div", {
+				k("div", {
 					class: "contact-actions",
-					children: [c, b && t(W, { of: { contact: b.contact_id } })]
+					children: [s, _ && k(W, { of: { contact: _.contact_id } })]
 				}),
-				E && !l && t("p", {
+				w && !c && k("p", {
 					class: "small-text soft",
-					children: N("notRouted")
+					children: I("notRouted")
 				}),
-				t(m, { text: v.value || (x && !l && !E ? d(x) : "") })
+				k(b, { text: h.value || (v && !c && !w ? p(v) : "") })
 			]
 		}),
-		t(Q, {
-			title: N("duplicates.title"),
-			contacts: b?.duplicates ?? [],
-			action: N("merge.go"),
-			onSelect: D ? (e) => g.value = { merge: e } : null
+		k(Q, {
+			title: I("duplicates.title"),
+			contacts: _?.duplicates ?? [],
+			action: I("merge.go"),
+			onSelect: E ? (e) => f.value = { merge: e } : null
 		}),
-		t(Q, {
-			title: N("members.title"),
-			contacts: b?.members ?? [],
-			action: N("members.split"),
-			disabled: _.value,
-			onSelect: D ? (e) => void y(() => r.split(e.contact_id)) : null
+		k(Q, {
+			title: I("members.title"),
+			contacts: _?.members ?? [],
+			action: I("members.split"),
+			disabled: m.value,
+			onSelect: E ? (t) => void g(() => e.split(t.contact_id)) : null
 		}),
-		t(lt, {
-			contact: r,
-			session: i?.session,
-			selected: u,
-			onOpen: p
+		k(lt, {
+			contact: e,
+			session: t?.session,
+			selected: l,
+			onOpen: u
 		}),
-		t(nn, {
-			contact: r,
-			readOnly: l
+		k(nn, {
+			contact: e,
+			readOnly: c
 		}),
-		t(sn, {
-			contact: r,
-			conversation: i,
-			open: g.value,
-			onChange: (e) => g.value = e
+		k(sn, {
+			contact: e,
+			conversation: t,
+			open: f.value,
+			onChange: (e) => f.value = e
 		})
 	] });
 }
-function sn({ contact: e, conversation: n, open: r, onChange: i }) {
-	let { value: a } = e.profile.data, o = () => i(null);
-	if (!r || !a) return null;
-	if (r === "edit") return t(z, {
+function sn({ contact: e, conversation: t, open: n, onChange: r }) {
+	let { value: i } = e.profile.data, a = () => r(null);
+	if (!n || !i) return null;
+	if (n === "edit") return k(z, {
 		contact: e,
-		profile: a,
-		onClose: o
+		profile: i,
+		onClose: a
 	});
-	if (typeof r == "object") return t(V, {
+	if (typeof n == "object") return k(V, {
 		contact: e,
-		profile: a,
-		other: r.merge,
-		onClose: o
+		profile: i,
+		other: n.merge,
+		onClose: a
 	});
-	let s = async ({ contact_id: e }) => {
-		n && await U(n.session, e), n?.onLinked?.(e), o();
-	}, c = r === "link";
-	return t(B, {
-		title: N(c ? "link.title" : "merge.find"),
-		hint: c ? N("link.hint") : "",
-		action: N(c ? "link.go" : "merge.next"),
-		except: a.contact_id,
-		onSelect: c ? s : async (e) => i({ merge: e }),
-		onClose: o
+	let o = async ({ contact_id: e }) => {
+		t && await U(t.session, e), t?.onLinked?.(e), a();
+	}, s = n === "link";
+	return k(B, {
+		title: I(s ? "link.title" : "merge.find"),
+		hint: s ? I("link.hint") : "",
+		action: I(s ? "link.go" : "merge.next"),
+		except: i.contact_id,
+		onSelect: s ? o : async (e) => r({ merge: e }),
+		onClose: a
 	});
 }
 // src/contacts/search.ts
@@ -638,21 +638,21 @@ var cn = 250, $ = {
 	isDone: !1
 };
 function ln(e, t = null) {
-	let n = e.trim(), i = k({
+	let n = e.trim(), r = T({
 		q: "",
 		...$
 	});
-	return r(() => {
+	return i(() => {
 		if (n.length < 2) return;
 		let e = !0, t = setTimeout(async () => {
-			let t = await A("GET /v1/contacts", { query: { q: n } }).then(({ contacts: e }) => ({
+			let t = await P("GET /v1/contacts", { query: { q: n } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
 			}), (e) => ({
 				contacts: [],
-				error: d(e)
+				error: p(e)
 			}));
-			e && (i.value = {
+			e && (r.value = {
 				q: n,
 				...t,
 				isDone: !0
@@ -661,6 +661,6 @@ function ln(e, t = null) {
 		return () => {
 			e = !1, clearTimeout(t);
 		};
-	}, [n, t]), i.value.q === n ? i.value : $;
+	}, [n, t]), r.value.q === n ? r.value : $;
 }
-export { Y as a, G as c, tt as d, R as f, q as i, W as l, on as n, at as o, J as r, it as s, ln as t, U as u };
+export { Y as a, G as c, tt as d, de as f, q as i, W as l, on as n, at as o, J as r, it as s, ln as t, U as u };

@@ -1,78 +1,78 @@
-import { $ as e, $t as t, Cn as n, F as r, Q as i, R as a, Un as o, V as s, or as c } from "./shared.js";
+import { En as e, F as t, Kn as n, V as r, W as i, lr as a, nn as o, nt as s, tt as c } from "./shared.js";
 import { a as l, d as u, n as d, u as f } from "./contacts.js";
 import { i as p, n as m } from "./labels.js";
 // src/contacts/dialogs/ContactDialog.tsx
-function h({ summary: i, conversation: l, actions: u, onOpen: d, onClose: h }) {
-	let { busy: v, error: y, run: b } = r(), x = async (e) => {
-		await b(() => f(e, i.contact_id)) && h();
+function h({ summary: c, conversation: l, actions: u, onOpen: d, onClose: h }) {
+	let { busy: v, error: y, run: b } = t(), x = async (e) => {
+		await b(() => f(e, c.contact_id)) && h();
 	};
-	return t(s, {
-		label: m(i),
+	return o(i, {
+		label: m(c),
 		class: "form-dialog contact-dialog",
 		onClose: h,
-		children: [n.value ? t(g, {
-			id: i.contact_id,
+		children: [e.value ? o(g, {
+			id: c.contact_id,
 			actions: u,
 			onOpen: d
-		}) : t(_, {
-			summary: i,
+		}) : o(_, {
+			summary: c,
 			actions: u
-		}), t("div", {
+		}), o("div", {
 			class: "contact-section",
-			children: [t(a, { text: y.value }), t("div", {
+			children: [o(r, { text: y.value }), o("div", {
 				class: "row actions",
-				children: [t(e, {
+				children: [o(s, {
 					onClick: h,
-					children: o("form.close")
-				}), l && t(e, {
+					children: n("form.close")
+				}), l && o(s, {
 					disabled: v.value,
 					onClick: () => void x(l.session),
-					children: t("span", {
+					children: o("span", {
 						class: "cut",
-						children: p("link.named", { name: c(l.name) })
+						children: p("link.named", { name: a(l.name) })
 					})
 				})]
 			})]
 		})]
 	});
 }
-function g({ id: e, actions: n, onOpen: r }) {
-	return t(d, {
+function g({ id: e, actions: t, onOpen: n }) {
+	return o(d, {
 		contact: u(e),
-		actions: n,
-		onOpen: r
+		actions: t,
+		onOpen: n
 	});
 }
-function _({ summary: e, actions: n }) {
-	let r = m(e);
-	return t("section", {
+function _({ summary: e, actions: t }) {
+	let n = m(e);
+	return o("section", {
 		class: "contact-section",
 		children: [
-			t("div", {
+			o("div", {
 				class: "row who",
-				children: [t(i, {
-					name: r,
+				children: [o(c, {
+					name: n,
 					class: "big"
-				}), t("div", {
+				}), o("div", {
 					class: "grow",
-					children: [t("h2", {
+					children: [o("h2", {
 						dir: "auto",
-						children: r
-					}), t("p", {
+						children: n
+					}), o("p", {
 						class: "small-text soft",
-						children: e.names.slice(1).map(c).join(", ")
+						children: e.names.slice(1).map(a).join(", ")
 					})]
 				})]
 			}),
-			t("div", {
+			o("div", {
 				class: "contact-actions",
-				children: n
+				children: t
 			}),
-			t("dl", {
+			o("dl", {
 				class: "facts",
-				children: t(l, { identifiers: e.identifiers })
+				children: o(l, { identifiers: e.identifiers })
 			}),
-			t("p", {
+			o("p", {
 				class: "small-text soft",
 				children: p("summaryOnly")
 			})

@@ -1,4 +1,4 @@
-import { $ as e, $t as t, F as n, Ft as r, lr as i, pt as a, yr as o, z as s } from "./shared.js";
+import { F as e, H as t, Rt as n, Sr as r, fr as i, gt as a, nn as o, nt as s } from "./shared.js";
 import { i as c, r as l } from "./labels.js";
 import { c as u, o as d } from "./contacts.js";
 // src/contacts/dialogs/EditDialog.tsx
@@ -23,105 +23,105 @@ function h({ attributes: e, conversation_attributes: t, identifiers: n }) {
 		inherited: r.get(e)
 	}));
 }
-function g({ contact: e, profile: r, onClose: a }) {
-	let { current: l } = o(r), u = l.identifiers.filter(({ kind: e }) => f.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+function g({ contact: n, profile: a, onClose: s }) {
+	let { current: l } = r(a), u = l.identifiers.filter(({ kind: e }) => f.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), p = i(u), g = i(h(l)), { busy: v, error: y, run: b } = n(), x = async () => {
-		let t = {
+	})), p = i(u), g = i(h(l)), { busy: v, error: y, run: b } = e(), x = async () => {
+		let e = {
 			...d(l.attributes, g.value),
 			add_identifiers: m(p.value, u),
 			remove_identifiers: m(u, p.value)
 		};
-		(Object.values(t).every((e) => Object.keys(e).length === 0) || await b(() => e.edit(t))) && a();
+		(Object.values(e).every((e) => Object.keys(e).length === 0) || await b(() => n.edit(e))) && s();
 	};
-	return t(s, {
+	return o(t, {
 		title: c("edit.title"),
 		action: c("save"),
 		disabled: v.value,
 		error: y.value,
 		onSubmit: () => void x(),
-		onClose: a,
-		children: [t(_, {
+		onClose: s,
+		children: [o(_, {
 			kind: "attribute",
 			rows: g.value,
 			onChange: (e) => g.value = e
-		}), t(_, {
+		}), o(_, {
 			kind: "identifier",
 			rows: p.value,
 			onChange: (e) => p.value = e
 		})]
 	});
 }
-function _({ kind: n, rows: i, onChange: s }) {
-	let u = o(null), d = (e, t) => s(i.map((n, r) => r === e ? {
-		...n,
-		...t
-	} : n));
-	return t("fieldset", {
+function _({ kind: e, rows: t, onChange: i }) {
+	let u = r(null), d = (e, n) => i(t.map((t, r) => r === e ? {
+		...t,
+		...n
+	} : t));
+	return o("fieldset", {
 		ref: u,
 		class: "options",
 		children: [
-			t("legend", { children: c(`edit.${n}s`) }),
-			i.map((r, o) => t("div", {
+			o("legend", { children: c(`edit.${e}s`) }),
+			t.map((n, r) => o("div", {
 				class: "contact-row",
 				children: [
-					t(v, {
-						kind: n,
-						row: r,
-						onChange: (e) => d(o, { key: e })
+					o(v, {
+						kind: e,
+						row: n,
+						onChange: (e) => d(r, { key: e })
 					}),
-					t("input", {
+					o("input", {
 						class: "field",
 						dir: "auto",
-						"aria-label": r.isStored ? l(r.key) : c(`edit.${n}Value`),
-						value: r.value,
-						placeholder: r.inherited,
-						onInput: ({ currentTarget: e }) => d(o, { value: e.value })
+						"aria-label": n.isStored ? l(n.key) : c(`edit.${e}Value`),
+						value: n.value,
+						placeholder: n.inherited,
+						onInput: ({ currentTarget: e }) => d(r, { value: e.value })
 					}),
-					t(e, {
+					o(s, {
 						bare: !0,
 						small: !0,
 						icon: a,
-						iconLabel: c("edit.remove", { name: r.value || l(r.key) }),
-						onClick: () => s(i.filter((e) => e !== r))
+						iconLabel: c("edit.remove", { name: n.value || l(n.key) }),
+						onClick: () => i(t.filter((e) => e !== n))
 					})
 				]
-			}, o)),
-			t(e, {
+			}, r)),
+			o(s, {
 				bare: !0,
 				small: !0,
-				icon: r,
+				icon: n,
 				onClick: () => {
-					s([...i, {
-						key: n === "identifier" ? f[0] : "",
+					i([...t, {
+						key: e === "identifier" ? f[0] : "",
 						value: ""
 					}]), setTimeout(() => u.current?.querySelector(".contact-row:last-of-type .field")?.focus());
 				},
-				children: c(`edit.${n}Add`)
+				children: c(`edit.${e}Add`)
 			})
 		]
 	});
 }
-function v({ kind: e, row: n, onChange: r }) {
-	if (n.isStored) return t("span", {
+function v({ kind: e, row: t, onChange: n }) {
+	if (t.isStored) return o("span", {
 		class: "cut soft",
-		children: l(n.key)
+		children: l(t.key)
 	});
-	let i = {
+	let r = {
 		class: "field",
 		"aria-label": c(`edit.${e}Key`),
-		value: n.key
+		value: t.key
 	};
-	return e === "attribute" ? t("input", {
-		...i,
-		required: n.value !== "",
-		onInput: ({ currentTarget: e }) => r(e.value)
-	}) : t("select", {
-		...i,
-		onChange: ({ currentTarget: e }) => r(e.value),
-		children: f.map((e) => t("option", {
+	return e === "attribute" ? o("input", {
+		...r,
+		required: t.value !== "",
+		onInput: ({ currentTarget: e }) => n(e.value)
+	}) : o("select", {
+		...r,
+		onChange: ({ currentTarget: e }) => n(e.value),
+		children: f.map((e) => o("option", {
 			value: e,
 			children: l(e)
 		}, e))

@@ -1,10 +1,10 @@
-import { $t as e, B as t, F as n, et as r, lr as i, z as a } from "./shared.js";
+import { F as e, H as t, U as n, fr as r, nn as i, rt as a } from "./shared.js";
 import { i as o, n as s, t as c } from "./labels.js";
 import { t as l } from "./contacts.js";
 // src/contacts/dialogs/FindDialog.tsx
 function u({ title: u, hint: d, action: f, except: p, onSelect: m, onClose: h }) {
-	let g = i(""), _ = i(""), { busy: v, error: y, run: b } = n(), x = l(g.value), S = x.contacts.filter(({ contact_id: e }) => e !== p), C = S.find(({ contact_id: e }) => e === _.value);
-	return e(a, {
+	let g = r(""), _ = r(""), { busy: v, error: y, run: b } = e(), x = l(g.value), S = x.contacts.filter(({ contact_id: e }) => e !== p), C = S.find(({ contact_id: e }) => e === _.value);
+	return i(t, {
 		title: u,
 		action: f,
 		disabled: !C || v.value,
@@ -12,34 +12,34 @@ function u({ title: u, hint: d, action: f, except: p, onSelect: m, onClose: h })
 		onSubmit: () => C && void b(() => m(C)),
 		onClose: h,
 		children: [
-			d && e("p", {
+			d && i("p", {
 				class: "soft",
 				children: d
 			}),
-			e(r, {
+			i(a, {
 				label: o("find.label"),
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => g.value = e.value
 			}),
-			e("fieldset", {
+			i("fieldset", {
 				class: "options",
 				hidden: S.length === 0,
-				children: [e("legend", {
+				children: [i("legend", {
 					class: "unseen",
 					children: o("find.results")
-				}), e("div", {
+				}), i("div", {
 					class: "scrolls",
-					children: S.map((n) => e(t, {
+					children: S.map((e) => i(n, {
 						name: "contact",
-						value: n.contact_id,
-						checked: n === C,
-						detail: c(n),
-						onSelect: () => _.value = n.contact_id,
-						children: s(n)
-					}, n.contact_id))
+						value: e.contact_id,
+						checked: e === C,
+						detail: c(e),
+						onSelect: () => _.value = e.contact_id,
+						children: s(e)
+					}, e.contact_id))
 				})]
 			}),
-			e("p", {
+			i("p", {
 				class: "soft",
 				role: "status",
 				children: x.isDone && !x.error && o(S.length ? "find.count" : "find.none", { count: S.length })

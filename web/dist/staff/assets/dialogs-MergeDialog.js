@@ -1,9 +1,9 @@
-import { $t as e, B as t, F as n, lr as r, z as i } from "./shared.js";
+import { F as e, H as t, U as n, fr as r, nn as i } from "./shared.js";
 import { i as a, n as o, r as s, t as c } from "./labels.js";
 import { s as l } from "./contacts.js";
 // src/contacts/dialogs/MergeDialog.tsx
 function u({ contact: u, profile: d, other: f, onClose: p }) {
-	let m = r(!1), h = r(new Map()), { busy: g, error: _, run: v } = n(), [y, b] = m.value ? [f, d] : [d, f], x = l(d.attributes, f.attributes ?? {}).map(({ key: e, values: t }) => ({
+	let m = r(!1), h = r(new Map()), { busy: g, error: _, run: v } = e(), [y, b] = m.value ? [f, d] : [d, f], x = l(d.attributes, f.attributes ?? {}).map(({ key: e, values: t }) => ({
 		key: e,
 		values: t,
 		kept: h.value.get(e) ?? t[+!!m.value]
@@ -11,7 +11,7 @@ function u({ contact: u, profile: d, other: f, onClose: p }) {
 		let e = Object.fromEntries(x.map(({ key: e, kept: t }) => [e, t]));
 		await v(() => u.merge(y.contact_id, b.contact_id, e)) && p();
 	};
-	return e(i, {
+	return i(t, {
 		title: a("merge.title"),
 		action: a("merge.go"),
 		disabled: g.value,
@@ -19,32 +19,32 @@ function u({ contact: u, profile: d, other: f, onClose: p }) {
 		onSubmit: () => void S(),
 		onClose: p,
 		children: [
-			e("p", {
+			i("p", {
 				class: "soft",
 				children: a("merge.hint")
 			}),
-			e("fieldset", {
+			i("fieldset", {
 				class: "options",
-				children: [e("legend", { children: a("merge.survivor") }), [d, f].map((n) => e(t, {
+				children: [i("legend", { children: a("merge.survivor") }), [d, f].map((e) => i(n, {
 					name: "survivor",
-					value: n.contact_id,
-					checked: n === y,
-					detail: c(n),
-					status: n === d && a("merge.current"),
-					onSelect: () => m.value = n === f,
-					children: o(n)
-				}, n.contact_id))]
+					value: e.contact_id,
+					checked: e === y,
+					detail: c(e),
+					status: e === d && a("merge.current"),
+					onSelect: () => m.value = e === f,
+					children: o(e)
+				}, e.contact_id))]
 			}),
-			x.map(({ key: n, values: r, kept: i }) => e("fieldset", {
+			x.map(({ key: e, values: t, kept: r }) => i("fieldset", {
 				class: "options",
-				children: [e("legend", { children: a("merge.value", { name: s(n) }) }), r.map((r) => e(t, {
-					name: `value.${n}`,
-					value: r,
-					checked: r === i,
-					onSelect: () => h.value = new Map(h.value).set(n, r),
-					children: r
-				}, r))]
-			}, n))
+				children: [i("legend", { children: a("merge.value", { name: s(e) }) }), t.map((t) => i(n, {
+					name: `value.${e}`,
+					value: t,
+					checked: t === r,
+					onSelect: () => h.value = new Map(h.value).set(e, t),
+					children: t
+				}, t))]
+			}, e))
 		]
 	});
 }

@@ -1,19 +1,19 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./charts-Breakdown.js","./Chart.js","./shared.js","./shared.css","./scales.js","./charts-HeatMap.js","./charts-Trends.js","./parts-Unanswered.js","./Unanswered.css","./parts-Comments.js","./Comments.css"])))=>i.map(i=>d[i]);
-import { $ as e, $t as t, A as n, Bn as r, Cn as i, Cr as a, F as o, Fn as s, I as c, L as l, Ln as u, M as d, Mn as f, Sr as p, Vn as m, Wn as h, Xt as g, Yn as _, _ as ee, _t as v, an as y, ar as b, d as te, en as ne, f as x, fn as re, gr as ie, gt as ae, h as oe, hn as se, in as ce, ir as S, jn as le, ln as ue, lr as de, m as et, p as C, rn as tt, sn as nt, sr as rt, u as it, v as at, vn as ot, wn as st, wr as w, xr as T, yr as E } from "./shared.js";
+import { $t as e, A as t, Bn as n, Dn as r, Dr as i, En as a, Er as o, F as s, Fn as c, I as l, L as u, M as d, Pn as f, Qn as p, Rn as m, Sr as h, Tr as g, Un as _, Wn as ee, _ as v, bt as te, cn as y, cr as ne, d as re, f as b, fn as ie, fr as ae, h as oe, hn as se, m as ce, nn as x, nt as le, on as ue, p as S, qn as C, rn as de, sn as et, sr as w, u as tt, un as nt, ur as rt, v as it, vn as at, wr as T, xn as ot, yr as st, yt as ct } from "./shared.js";
 // src/reports/charts/deferred.ts
-var ct = d(async () => (await S(async () => {
+var E = d(async () => (await w(async () => {
 	let { Breakdown: e } = await import("./charts-Breakdown.js");
 	return { Breakdown: e };
-}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).Breakdown), lt = d(async () => (await S(async () => {
+}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).Breakdown), lt = d(async () => (await w(async () => {
 	let { HeatMap: e } = await import("./charts-HeatMap.js");
 	return { HeatMap: e };
-}, __vite__mapDeps([5,2,3,4]), import.meta.url)).HeatMap), ut = d(async () => (await S(async () => {
+}, __vite__mapDeps([5,2,3,4]), import.meta.url)).HeatMap), ut = d(async () => (await w(async () => {
 	let { Trend: e } = await import("./charts-Trends.js");
 	return { Trend: e };
-}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Trend), dt = d(async () => (await S(async () => {
+}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Trend), dt = d(async () => (await w(async () => {
 	let { Volume: e } = await import("./charts-Trends.js");
 	return { Volume: e };
-}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Volume), en = {
+}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Volume), D = {
 	title: "Reports",
 	sample: "Sample data",
 	"tab.overview": "Overview",
@@ -239,35 +239,35 @@ var ct = d(async () => (await S(async () => {
 	"metric.bot_lookups": "Article lookups",
 	"metric.bot_results": "Bot results",
 	"metric.not_ready_reasons": "Unavailable by reason"
-}, D = b(en, { de: () => S(() => import("./reports-de.js"), [], import.meta.url) }), tn = (e) => e in en, nn = Object.keys(en).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), rn = b(Object.fromEntries(nn.map((e) => [e, ""])), { de: () => S(() => import("./reports-definitions-de.js"), [], import.meta.url) }), O = 36e5, an = new Map();
-function on(e, t) {
+}, O = ne(D, { de: () => w(() => import("./reports-de.js"), [], import.meta.url) }), en = (e) => e in D, tn = Object.keys(D).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), nn = ne(Object.fromEntries(tn.map((e) => [e, ""])), { de: () => w(() => import("./reports-definitions-de.js"), [], import.meta.url) }), k = 36e5, rn = new Map();
+function an(e, t) {
 	let n = `${rt.value} ${JSON.stringify(t)}`;
-	return an.has(n) || an.set(n, new e(rt.value, t)), an.get(n);
+	return rn.has(n) || rn.set(n, new e(rt.value, t)), rn.get(n);
 }
-var k = (e, t, n = {}) => on(Intl.NumberFormat, {
+var A = (e, t, n = {}) => an(Intl.NumberFormat, {
 	minimumFractionDigits: t,
 	maximumFractionDigits: t,
 	...n
 }).format(e);
-function A(e, t) {
-	return e === null ? "–" : t === "duration" ? _(Math.round(e / 1e3)) : t === "ratio" ? k(e, 1, { style: "percent" }) : k(e, t === "count" ? 0 : 2);
-}
-var sn = (e) => A(e, "duration").padStart(7, "0:00:00");
 function j(e, t) {
-	return t === "ratio" ? k(e, 0, { style: "percent" }) : t === "duration" && e >= O ? `${k(e / O, 0, { maximumFractionDigits: 1 })} h` : t === "duration" ? A(e, t) : k(e, 0, e < 1e4 ? {} : { notation: "compact" });
+	return e === null ? "–" : t === "duration" ? p(Math.round(e / 1e3)) : t === "ratio" ? A(e, 1, { style: "percent" }) : A(e, t === "count" ? 0 : 2);
+}
+var on = (e) => j(e, "duration").padStart(7, "0:00:00");
+function sn(e, t) {
+	return t === "ratio" ? A(e, 0, { style: "percent" }) : t === "duration" && e >= k ? `${A(e / k, 0, { maximumFractionDigits: 1 })} h` : t === "duration" ? j(e, t) : A(e, 0, e < 1e4 ? {} : { notation: "compact" });
 }
 function cn(e, t, n) {
 	if (e === null || t === null) return null;
 	let r = n === "count" || n === "duration", i = e - t;
 	if (r && t === 0 && i !== 0) return null;
-	let a = (e) => r ? A(e && e / t, "ratio") : n === "ratio" ? k(e * 100, 1) : k(e, 2), o = a(Math.abs(i));
+	let a = (e) => r ? j(e && e / t, "ratio") : n === "ratio" ? A(e * 100, 1) : A(e, 2), o = a(Math.abs(i));
 	return {
-		direction: o === a(0) || A(e, n) === A(t, n) ? "same" : i > 0 ? "up" : "down",
+		direction: o === a(0) || j(e, n) === j(t, n) ? "same" : i > 0 ? "up" : "down",
 		amount: o,
 		isPoints: n === "ratio"
 	};
 }
-var M = (e, t) => on(Intl.DateTimeFormat, {
+var M = (e, t) => an(Intl.DateTimeFormat, {
 	timeZone: e,
 	...t
 }), N = {
@@ -277,7 +277,7 @@ var M = (e, t) => on(Intl.DateTimeFormat, {
 function ln({ from: e, to: t }, n) {
 	return (e.includes("T") ? M(n, {
 		...N,
-		...h
+		...C
 	}) : M("UTC", {
 		...N,
 		year: "numeric"
@@ -285,7 +285,7 @@ function ln({ from: e, to: t }, n) {
 }
 var un = (e, t) => M(t, {
 	...N,
-	...h
+	...C
 }).format(e);
 function dn(e, t, n, r) {
 	if (n === "month") return M(r, {
@@ -294,7 +294,7 @@ function dn(e, t, n, r) {
 	}).format(e);
 	if (n === "week") return M(r, N).formatRange(e, t - 1);
 	let i = n === "day" ? {} : {
-		...h,
+		...C,
 		timeZoneName: "shortOffset"
 	};
 	return M(r, {
@@ -303,17 +303,17 @@ function dn(e, t, n, r) {
 		...i
 	}).format(e);
 }
-var er = (e) => M("UTC", h).format(e * O);
+var er = (e) => M("UTC", C).format(e * k);
 function tr(e) {
 	let t = M("UTC", { hour: "numeric" });
-	return t.resolvedOptions().hour12 ? t.format(e * O) : String(e).padStart(2, "0");
+	return t.resolvedOptions().hour12 ? t.format(e * k) : String(e).padStart(2, "0");
 }
 function nr(e, t, n, r) {
 	if (t === "month") return M(n, {
 		month: "short",
 		year: "numeric"
 	}).format(e);
-	let i = t === "hour" || t === "15m" ? M(n, h).format(e) : "";
+	let i = t === "hour" || t === "15m" ? M(n, C).format(e) : "";
 	return i && (r || i !== er(0)) ? i : M(n, N).format(e);
 }
 var rr = (e) => M("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e)), ir = 6e4, P = 864e5, F = (e) => new Date(`${e}T00:00:00Z`), I = (e) => new Date(e).toISOString().slice(0, 10), L = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+F(e)) && I(+F(e)) === e, R = (e, t) => I(+F(e) + t * P), z = (e, t) => (+F(t) - F(e)) / P + 1, ar = (e) => R(e, -((F(e).getUTCDay() + 6) % 7));
@@ -824,21 +824,21 @@ var da = (e) => e.filter((e) => e !== "none").join() === "other";
 // src/reports/names.ts
 function J(e) {
 	let t = `name.${e}`;
-	return tn(t) ? D(t) : r(e);
+	return en(t) ? O(t) : _(e);
 }
 var eo = [
 	"none",
 	"other",
 	"no_answer",
 	"external_work"
-], to = (e) => eo.includes(e) ? J(e) : r(e), no = (e) => J(`lookup.${e}`), ro = {
-	unit: (e) => r(e, y.value?.units.find(({ unit: t }) => t === e)?.title),
-	service: re,
-	queue: ue,
-	channel: (e) => e === "web" && !tt(e) ? J(e) : ce(e),
-	agent: ne,
-	bot: (e) => r(e, ne(e)),
-	tag: se,
+], to = (e) => eo.includes(e) ? J(e) : _(e), no = (e) => J(`lookup.${e}`), ro = {
+	unit: (e) => _(e, y.value?.units.find(({ unit: t }) => t === e)?.title),
+	service: se,
+	queue: ie,
+	channel: (e) => e === "web" && !ue(e) ? J(e) : et(e),
+	agent: de,
+	bot: (e) => _(e, de(e)),
+	tag: at,
 	missed_deadline: J
 }, io = (e, t) => ro[e](t);
 function ao(e, t) {
@@ -856,13 +856,13 @@ function ao(e, t) {
 }
 // src/reports/parts/Defined.tsx
 var oo = 8;
-function Y({ definition: e, onClick: n, children: r }) {
-	let i = T(), o = E(null), s = E(null), [c, l] = p(!1), u = () => l(!0), d = () => l(!1);
-	return a(() => {
+function Y({ definition: e, onClick: t, children: n }) {
+	let r = T(), a = h(null), s = h(null), [c, l] = g(!1), u = () => l(!0), d = () => l(!1);
+	return o(() => {
 		let e = s.current;
 		if (!c || !e) return;
 		let t = () => {
-			let { left: t = 0, top: n = 0, bottom: r = 0 } = o.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > oo;
+			let { left: t = 0, top: n = 0, bottom: r = 0 } = a.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > oo;
 			e.style.left = `${Math.max(oo, Math.min(t, innerWidth - e.offsetWidth - oo))}px`, e.style.top = `${i ? n - e.offsetHeight : r}px`;
 		};
 		e.showPopover(), t();
@@ -873,21 +873,21 @@ function Y({ definition: e, onClick: n, children: r }) {
 		}), () => {
 			n.abort(), e.isConnected && e.togglePopover(!1);
 		};
-	}, [c, e]), !e && !n ? t(w, { children: r }) : t("span", {
+	}, [c, e]), !e && !t ? x(i, { children: n }) : x("span", {
 		onPointerEnter: u,
 		onPointerLeave: d,
-		children: [t("button", {
-			ref: o,
+		children: [x("button", {
+			ref: a,
 			type: "button",
-			class: `term ${n ? "sorts" : ""}`,
-			"aria-describedby": e && i,
+			class: `term ${t ? "sorts" : ""}`,
+			"aria-describedby": e && r,
 			onFocus: u,
 			onBlur: d,
-			onClick: n ?? u,
-			children: r
-		}), e && t("span", {
+			onClick: t ?? u,
+			children: n
+		}), e && x("span", {
 			ref: s,
-			id: i,
+			id: r,
 			role: "tooltip",
 			popover: "manual",
 			children: e
@@ -895,186 +895,186 @@ function Y({ definition: e, onClick: n, children: r }) {
 	});
 }
 // src/reports/parts/Card.tsx
-function so({ title: e, definition: n, note: r, controls: i, half: a, children: o }) {
-	let s = T();
-	return t("section", {
-		class: `report-card ${a ? "half" : ""}`,
-		"aria-labelledby": s,
-		children: [t("header", { children: [
-			t("h2", {
-				id: s,
-				children: t(Y, {
-					definition: n,
+function so({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
+	let o = T();
+	return x("section", {
+		class: `report-card ${i ? "half" : ""}`,
+		"aria-labelledby": o,
+		children: [x("header", { children: [
+			x("h2", {
+				id: o,
+				children: x(Y, {
+					definition: t,
 					children: e
 				})
 			}),
-			t("p", {
+			x("p", {
 				class: "grow soft small-text",
-				children: r
+				children: n
 			}),
-			i
-		] }), o]
+			r
+		] }), a]
 	});
 }
 // src/reports/parts/controls.tsx
-function X({ label: e, value: n, options: r, onChange: i, isActive: a }) {
-	return t("select", {
-		class: `field ${a ? "active" : ""}`,
+function X({ label: e, value: t, options: n, onChange: r, isActive: i }) {
+	return x("select", {
+		class: `field ${i ? "active" : ""}`,
 		"aria-label": e,
 		title: e,
-		value: n,
-		onChange: ({ currentTarget: e }) => i(e.value),
-		children: r.map(([e, n]) => t("option", {
+		value: t,
+		onChange: ({ currentTarget: e }) => r(e.value),
+		children: n.map(([e, t]) => x("option", {
 			value: e,
-			children: n
+			children: t
 		}, e))
 	});
 }
-function co({ label: e, value: n, options: r, onChange: i }) {
-	let a = T();
-	return t("fieldset", {
+function co({ label: e, value: t, options: n, onChange: r }) {
+	let i = T();
+	return x("fieldset", {
 		class: "switch",
 		"aria-label": e,
-		children: r.map(([e, r]) => t("label", { children: [t("input", {
+		children: n.map(([e, n]) => x("label", { children: [x("input", {
 			type: "radio",
-			name: a,
-			checked: e === n,
-			onChange: () => i(e)
-		}), r] }, e))
+			name: i,
+			checked: e === t,
+			onChange: () => r(e)
+		}), n] }, e))
 	});
 }
 // src/reports/parts/Table.tsx
 var lo = 100;
-function uo({ cell: { text: e, href: n, heat: r } }) {
-	return t(n ? "a" : "span", {
+function uo({ cell: { text: t, href: n, heat: r } }) {
+	return x(n ? "a" : "span", {
 		class: `value ${r ?? ""}`,
 		href: n,
 		children: [
-			r && t(g, { size: "small" }),
-			e,
-			r && t("span", {
+			r && x(e, { size: "small" }),
+			t,
+			r && x("span", {
 				class: "unseen",
-				children: [", ", D("target.missed")]
+				children: [", ", O("target.missed")]
 			})
 		]
 	});
 }
-function es({ label: n, name: r, columns: i, rows: a, total: o, sort: s, bars: c }) {
-	let [l, u] = p(lo), d = s ? ua(a, i, s.order) : a, f = a.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), m = (e) => e.map((e, n) => t("td", {
-		"data-metric": i[n]?.key,
-		children: t(uo, { cell: e })
-	}, n)), h = ({ key: e, title: n, definition: r }) => {
-		let i = s?.order === e ? "ascending" : s?.order === `-${e}` ? "descending" : void 0;
-		return t("th", {
+function es({ label: e, name: t, columns: n, rows: r, total: i, sort: a, bars: o }) {
+	let [s, c] = g(lo), l = a ? ua(r, n, a.order) : r, u = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), d = (e) => e.map((e, t) => x("td", {
+		"data-metric": n[t]?.key,
+		children: x(uo, { cell: e })
+	}, t)), f = ({ key: e, title: t, definition: n }) => {
+		let r = a?.order === e ? "ascending" : a?.order === `-${e}` ? "descending" : void 0;
+		return x("th", {
 			scope: "col",
-			"aria-sort": i,
-			children: t(Y, {
-				definition: r,
-				onClick: s && (() => s.onOrder(function(e, t) {
+			"aria-sort": r,
+			children: x(Y, {
+				definition: n,
+				onClick: a && (() => a.onOrder(function(e, t) {
 					let [n, r] = t === "name" ? [t, `-${t}`] : [`-${t}`, t];
 					return e === n ? r : n;
-				}(s.order, e))),
-				children: [n, i && t(ae, { size: "small" })]
+				}(a.order, e))),
+				children: [t, r && x(ct, { size: "small" })]
 			})
 		}, e);
 	};
-	return t("div", {
+	return x("div", {
 		class: "scroller",
 		role: "group",
-		"aria-label": n,
+		"aria-label": e,
 		tabIndex: 0,
-		children: [t("table", {
-			class: c ? "with-bars" : "",
+		children: [x("table", {
+			class: o ? "with-bars" : "",
 			children: [
-				t("thead", { children: t("tr", { children: [
-					h({
+				x("thead", { children: x("tr", { children: [
+					f({
 						key: la,
-						title: r
+						title: t
 					}),
-					c && t("td", {}),
-					i.map(h)
+					o && x("td", {}),
+					n.map(f)
 				] }) }),
-				t("tbody", { children: d.slice(0, l).map((e) => t("tr", {
+				x("tbody", { children: l.slice(0, s).map((e) => x("tr", {
 					"data-id": e.key,
 					children: [
-						t("th", {
+						x("th", {
 							scope: "row",
-							children: t("bdi", { children: e.href ? t("a", {
+							children: x("bdi", { children: e.href ? x("a", {
 								href: e.href,
 								children: e.name
 							}) : e.name })
 						}),
-						c && t("td", {
+						o && x("td", {
 							class: "bar",
-							children: t("span", { style: { width: `${(e.cells[0]?.value ?? 0) / f * 100}%` } })
+							children: x("span", { style: { width: `${(e.cells[0]?.value ?? 0) / u * 100}%` } })
 						}),
-						m(e.cells)
+						d(e.cells)
 					]
 				}, e.key)) }),
-				o && t("tfoot", { children: t("tr", { children: [
-					t("th", {
+				i && x("tfoot", { children: x("tr", { children: [
+					x("th", {
 						scope: "row",
-						children: D("table.total")
+						children: O("table.total")
 					}),
-					c && t("td", {}),
-					m(o)
+					o && x("td", {}),
+					d(i)
 				] }) })
 			]
-		}), a.length > l && t(e, {
+		}), r.length > s && x(le, {
 			small: !0,
 			class: "more",
-			onClick: () => u(l + lo),
-			children: D("table.more", { count: a.length - l })
+			onClick: () => c(s + lo),
+			children: O("table.more", { count: r.length - s })
 		})]
 	});
 }
 // src/reports/parts/GroupTable.tsx
 var Z = "target";
-function ts({ view: e, layout: n, half: i }) {
-	let { selection: a, table: o } = e.data, { group: s } = a, { groups: c, filters: l } = e.tab, u = D(s === "tag" ? "table.tagged" : n.title), d = n.columns.filter((e) => e !== "turned_away" || s !== "queue"), f = o.rows.some((t) => e.targetOf(t) !== null), p = d.flatMap((e) => e === "service_level" && f ? [e, Z] : [e]), m = o.rows.filter((e) => d.some((t) => e.metrics[t])).map((t) => {
-		let { id: n = "" } = t, i = l.includes(s) && o.rows.length > 1;
+function ts({ view: e, layout: t, half: n }) {
+	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = O(a === "tag" ? "table.tagged" : t.title), l = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), u = i.rows.some((t) => e.targetOf(t) !== null), d = l.flatMap((e) => e === "service_level" && u ? [e, Z] : [e]), f = i.rows.filter((e) => l.some((t) => e.metrics[t])).map((t) => {
+		let { id: n = "" } = t, r = s.includes(a) && i.rows.length > 1;
 		return {
 			key: n,
-			name: t.name ? r(n, t.name) : io(s, n),
-			href: i ? `?${q({
-				...C.value,
-				[s]: n
+			name: t.name ? _(n, t.name) : io(a, n),
+			href: r ? `?${q({
+				...S.value,
+				[a]: n
 			})}` : void 0,
-			cells: p.map((r) => r === Z ? rs(e, t) : e.cell(r, t, ns(e, n), e.targetOf(t)))
+			cells: d.map((r) => r === Z ? rs(e, t) : e.cell(r, t, ns(e, n), e.targetOf(t)))
 		};
-	}), h = p.map((t) => t === Z ? {
+	}), p = d.map((t) => t === Z ? {
 		value: null,
 		text: ""
-	} : e.cell(t, o.total, { of: s })), g = [...p, la].flatMap((e) => [`-${e}`, e]), _ = n === e.tab.tables[0] ? "sort" : "sort2", ee = n.title === "table.time" && [
+	} : e.cell(t, i.total, { of: a })), m = [...d, la].flatMap((e) => [`-${e}`, e]), h = t === e.tab.tables[0] ? "sort" : "sort2", g = t.title === "table.time" && [
 		"service",
 		"queue",
 		"channel"
-	].some((e) => e in a.filters), v = !e.tab.tilesFromTable && !a.filters[s], y = [(s === "tag" || s === "missed_deadline") && D("table.overlap"), v && (s === "queue" || s === "agent" || s === "tag") && D(`table.without.${s}`)];
-	return t(so, {
-		title: u,
-		half: i,
-		note: y.filter(Boolean).join(" "),
-		controls: c.length > 1 && t(co, {
-			label: D("by"),
-			value: G([s, ...c], C.value.by),
-			options: c.map((e) => [e, D(`one.${e}`)]),
-			onChange: (e) => x({ by: e })
+	].some((e) => e in r.filters), ee = !e.tab.tilesFromTable && !r.filters[a], v = [(a === "tag" || a === "missed_deadline") && O("table.overlap"), ee && (a === "queue" || a === "agent" || a === "tag") && O(`table.without.${a}`)];
+	return x(so, {
+		title: c,
+		half: n,
+		note: v.filter(Boolean).join(" "),
+		controls: o.length > 1 && x(co, {
+			label: O("by"),
+			value: G([a, ...o], S.value.by),
+			options: o.map((e) => [e, O(`one.${e}`)]),
+			onChange: (e) => b({ by: e })
 		}),
-		children: m.length ? t(es, {
-			label: u,
-			name: D(`one.${s}`),
-			columns: p.map((t) => t === Z ? {
+		children: f.length ? x(es, {
+			label: c,
+			name: O(`one.${a}`),
+			columns: d.map((t) => t === Z ? {
 				key: t,
-				title: D(Z)
+				title: O(Z)
 			} : e.column(t)),
-			rows: m,
-			total: m.length > 1 ? h : void 0,
+			rows: f,
+			total: f.length > 1 ? p : void 0,
 			sort: {
-				order: G(g, C.value[_]),
-				onOrder: (e) => x({ [_]: e })
+				order: G(m, S.value[h]),
+				onOrder: (e) => b({ [h]: e })
 			},
-			bars: n.bars
-		}) : t("p", { children: D(ee ? "table.noTime" : "table.empty") })
+			bars: t.bars
+		}) : x("p", { children: O(g ? "table.noTime" : "table.empty") })
 	});
 }
 function ns({ data: { selection: e } }, t) {
@@ -1087,11 +1087,11 @@ function rs(e, t) {
 		value: n,
 		text: ""
 	};
-	let r = A(t.service_level_ms ?? null, "duration");
+	let r = j(t.service_level_ms ?? null, "duration");
 	return {
 		value: n,
-		text: D("target.within", {
-			target: j(n, "ratio"),
+		text: O("target.within", {
+			target: sn(n, "ratio"),
 			time: r
 		})
 	};
@@ -1119,161 +1119,161 @@ var is = {
 };
 // src/reports/parts/Tiles.tsx
 function as({ view: e }) {
-	return t("dl", {
+	return x("dl", {
 		class: "report-tiles",
-		children: e.tab.tiles.map((n) => t(os, {
+		children: e.tab.tiles.map((t) => x(os, {
 			view: e,
-			metric: n
-		}, n))
+			metric: t
+		}, t))
 	});
 }
-function os({ view: e, metric: n }) {
-	let { title: r, definition: i } = e.column(n), a = e.cell(n, e.data.total, e.totalScope), o = e.kind(n), s = n === "service_level" && e.target !== null && j(e.target, o);
-	return t("div", {
-		class: a.heat,
-		"data-metric": n,
+function os({ view: e, metric: t }) {
+	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), o = t === "service_level" && e.target !== null && sn(e.target, a);
+	return x("div", {
+		class: i.heat,
+		"data-metric": t,
 		children: [
-			t("dt", { children: t(Y, {
-				definition: i,
-				children: r
+			x("dt", { children: x(Y, {
+				definition: r,
+				children: n
 			}) }),
-			t("dd", {
+			x("dd", {
 				class: "big",
-				children: [t(uo, { cell: a }), o === "duration" && a.value !== null && t("small", { children: [" ", a.text.split(":").length > 2 ? "h" : "min"] })]
+				children: [x(uo, { cell: i }), a === "duration" && i.value !== null && x("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
 			}),
-			t("dd", { children: t(ss, {
-				metric: n,
-				current: a.value,
-				previous: e.data.previousTotal?.metrics[n] ?? null,
-				kind: o
+			x("dd", { children: x(ss, {
+				metric: t,
+				current: i.value,
+				previous: e.data.previousTotal?.metrics[t] ?? null,
+				kind: a
 			}) }),
-			s && t("dd", { children: D(a.heat ? "target.below" : "target.is", { target: s }) })
+			o && x("dd", { children: O(i.heat ? "target.below" : "target.is", { target: o }) })
 		]
 	});
 }
-function ss({ metric: e, current: n, previous: r, kind: i }) {
-	if (r === null || r === 0 && i === "count" && n !== 0) return t(w, { children: D("change.none") });
-	let { direction: a, amount: o = "", isPoints: s } = cn(n, r, i) ?? {};
-	if (a === "same") return t(w, { children: D("change.same") });
+function ss({ metric: e, current: t, previous: n, kind: r }) {
+	if (n === null || n === 0 && r === "count" && t !== 0) return x(i, { children: O("change.none") });
+	let { direction: a, amount: o = "", isPoints: s } = cn(t, n, r) ?? {};
+	if (a === "same") return x(i, { children: O("change.same") });
 	let c = a && function(e, t) {
 		return is[t].includes(e) ? "better" : is[t === "up" ? "down" : "up"].includes(e) ? "worse" : void 0;
 	}(e, a);
-	return t(w, { children: [
-		a && t("b", {
+	return x(i, { children: [
+		a && x("b", {
 			class: c,
-			title: c && D(`change.${c}`),
+			title: c && O(`change.${c}`),
 			children: [
-				t("span", {
+				x("span", {
 					"aria-hidden": "true",
 					children: a === "up" ? "↑" : "↓"
 				}),
-				t("span", {
+				x("span", {
 					class: "unseen",
-					children: D(`change.${a}`)
+					children: O(`change.${a}`)
 				}),
 				" ",
-				s ? D("change.points", { amount: o }) : o,
-				c && t("span", {
+				s ? O("change.points", { amount: o }) : o,
+				c && x("span", {
 					class: "unseen",
 					children: [
 						" (",
-						D(`change.${c}`),
+						O(`change.${c}`),
 						")"
 					]
 				})
 			]
 		}),
 		" ",
-		D("change.from", { value: A(r, i) })
+		O("change.from", { value: j(n, r) })
 	] });
 }
 // src/reports/Body.tsx
-var cs = d(async () => (await S(async () => {
+var cs = d(async () => (await w(async () => {
 	let { Unanswered: e } = await import("./parts-Unanswered.js");
 	return { Unanswered: e };
-}, __vite__mapDeps([7,2,3,8]), import.meta.url)).Unanswered), ls = d(async () => (await S(async () => {
+}, __vite__mapDeps([7,2,3,8]), import.meta.url)).Unanswered), ls = d(async () => (await w(async () => {
 	let { Comments: e } = await import("./parts-Comments.js");
 	return { Comments: e };
 }, __vite__mapDeps([9,2,3,10]), import.meta.url)).Comments), us = 9e5;
-function ds({ view: e, isBusy: n }) {
-	let { data: r, tab: i } = e, a = !i.activity.some((e) => r.total.metrics[e]);
-	return t("div", {
+function ds({ view: e, isBusy: t }) {
+	let { data: n, tab: r } = e, i = !r.activity.some((e) => n.total.metrics[e]);
+	return x("div", {
 		class: "report-body",
-		"aria-busy": n,
-		children: [t(tc, { data: r }), a ? t(Q, {
-			title: D("empty.title"),
-			text: D(r.selection.tab === "bots" ? "empty.bots" : "empty.text")
-		}) : t(ec, { view: e }, r.selection.tab)]
+		"aria-busy": t,
+		children: [x(tc, { data: n }), i ? x(Q, {
+			title: O("empty.title"),
+			text: O(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
+		}) : x(ec, { view: e }, n.selection.tab)]
 	});
 }
 function ec({ view: e }) {
-	let { volume: n, trends: r, heatMap: i, tables: a, breakdowns: o } = e.tab, s = r.length && !n ? 1 : 0, c = o.slice(s).filter((e) => e !== "bot_lookups"), { selection: l, total: u } = e.data, d = l.tab === "satisfaction";
-	return t(w, { children: [
-		t(as, { view: e }),
-		n && t(dt, {
+	let { volume: t, trends: n, heatMap: r, tables: a, breakdowns: o } = e.tab, s = n.length && !t ? 1 : 0, c = o.slice(s).filter((e) => e !== "bot_lookups"), { selection: l, total: u } = e.data, d = l.tab === "satisfaction";
+	return x(i, { children: [
+		x(as, { view: e }),
+		t && x(dt, {
 			view: e,
-			volume: n
+			volume: t
 		}),
-		r.length > 0 && t(ut, { view: e }),
-		o.slice(0, s).map((n) => t(ct, {
+		n.length > 0 && x(ut, { view: e }),
+		o.slice(0, s).map((t) => x(E, {
 			view: e,
-			metric: n,
+			metric: t,
 			half: !0
-		}, n)),
-		i && t(lt, {
+		}, t)),
+		r && x(lt, {
 			view: e,
-			metrics: i
+			metrics: r
 		}),
-		a.map((n) => t(ts, {
+		a.map((t) => x(ts, {
 			view: e,
-			layout: n,
+			layout: t,
 			half: d
-		}, n.title)),
-		c.map((n) => t(ct, {
+		}, t.title)),
+		c.map((t) => x(E, {
 			view: e,
-			metric: n,
+			metric: t,
 			half: d || c.length > 1
-		}, n)),
-		Object.keys(u.breakdowns.bot_lookups ?? {}).length > 0 && t(w, { children: [t(ct, {
+		}, t)),
+		Object.keys(u.breakdowns.bot_lookups ?? {}).length > 0 && x(i, { children: [x(E, {
 			view: e,
 			metric: "bot_lookups",
 			half: !1
-		}), t(cs, { selection: l })] }),
-		l.tab === "satisfaction" && !!u.metrics.survey_answers && t(ls, { selection: l }, q(K(l)))
+		}), x(cs, { selection: l })] }),
+		l.tab === "satisfaction" && !!u.metrics.survey_answers && x(ls, { selection: l }, q(K(l)))
 	] });
 }
-function tc({ data: { selection: e, previous: n, series: r, now: i } }) {
-	let { range: a, zone: o } = e, s = ln(a, o), c = r.as_of ? Date.parse(r.as_of) : null, l = c === null ? "" : un(c, o), u = Date.parse(r.to), d = c !== null && c < u && i - c > us;
-	return t(w, { children: [
-		t("p", {
+function tc({ data: { selection: e, previous: t, series: n, now: r } }) {
+	let { range: a, zone: o } = e, s = ln(a, o), c = n.as_of ? Date.parse(n.as_of) : null, l = c === null ? "" : un(c, o), u = Date.parse(n.to), d = c !== null && c < u && r - c > us;
+	return x(i, { children: [
+		x("p", {
 			class: "report-period soft small-text",
-			children: [t("span", { children: n ? D("period.compared", {
+			children: [x("span", { children: t ? O("period.compared", {
 				period: s,
-				previous: ln(n, o)
-			}) : s }), t("span", { children: [
-				l && D("period.asOf", { time: l }),
+				previous: ln(t, o)
+			}) : s }), x("span", { children: [
+				l && O("period.asOf", { time: l }),
 				" ",
-				ta(Date.parse(r.from), u, i) && D("period.provisional")
+				ta(Date.parse(n.from), u, r) && O("period.provisional")
 			] })]
 		}),
-		r.backfilling && t("p", {
+		n.backfilling && x("p", {
 			class: "report-notice",
-			children: D("backfilling")
+			children: O("backfilling")
 		}),
-		d && t("p", {
+		d && x("p", {
 			class: "report-notice",
-			children: D("delayed", { time: l })
+			children: O("delayed", { time: l })
 		})
 	] });
 }
-function Q({ title: e, text: n, children: r }) {
-	return t("div", {
+function Q({ title: e, text: t, children: n }) {
+	return x("div", {
 		class: "report-state",
 		role: "status",
 		children: [
-			t("h2", { children: e }),
-			t("p", { children: n }),
-			r
+			x("h2", { children: e }),
+			x("p", { children: t }),
+			n
 		]
 	});
 }
@@ -1317,7 +1317,7 @@ async function sc(e, t) {
 		of: a,
 		service: "",
 		channel: ""
-	}, [v, y, b, te, ne] = await Promise.all([
+	}, [v, te, y, ne, re] = await Promise.all([
 		h([...g, ...u.flatMap(({ columns: e }) => e)], ee),
 		h([...g, ..._], { step: i }),
 		m ? h([...o, ...l], {
@@ -1329,17 +1329,17 @@ async function sc(e, t) {
 			of: a
 		}) : null,
 		f ? h(f, { step: "weekday_hour" }) : null
-	]), [x, re] = p ? [v.total, te?.total] : [y.total, b?.total];
+	]), [b, ie] = p ? [v.total, ne?.total] : [te.total, y?.total];
 	return {
 		selection: e,
 		now: t,
 		previous: m,
 		table: v,
-		series: y,
-		previousSeries: b,
-		weekdays: ne,
-		total: x,
-		previousTotal: re
+		series: te,
+		previousSeries: y,
+		weekdays: re,
+		total: b,
+		previousTotal: ie
 	};
 }
 // src/reports/parts/Downloads.tsx
@@ -1353,145 +1353,145 @@ var cc = [
 	parquet: "Parquet"
 };
 async function uc(e, t) {
-	let n = () => Promise.reject(new f(0)), r = { Authorization: `Bearer ${st.peek()?.token}` }, i = await fetch(new URL(e, u), { headers: r }).catch(n);
-	if (!i.ok) throw new f(i.status, await i.json().catch(() => null));
-	let a = URL.createObjectURL(await i.blob().catch(n));
+	let i = () => Promise.reject(new c(0)), a = { Authorization: `Bearer ${r.peek()?.token}` }, o = await fetch(new URL(e, n), { headers: a }).catch(i);
+	if (!o.ok) throw new c(o.status, await o.json().catch(() => null));
+	let s = URL.createObjectURL(await o.blob().catch(i));
 	Object.assign(document.createElement("a"), {
-		href: a,
+		href: s,
 		download: t
-	}).click(), setTimeout(() => URL.revokeObjectURL(a), 6e4);
+	}).click(), setTimeout(() => URL.revokeObjectURL(s), 6e4);
 }
-function dc({ selection: r, run: a }) {
-	let { range: o, zone: s, group: c, step: l, filters: u } = r, d = (n, r, i, s) => t("div", {
+function dc({ selection: e, run: n }) {
+	let { range: r, zone: i, group: o, step: s, filters: c } = e, l = (e, t, i, a) => x("div", {
 		class: "row",
-		children: [t("span", {
+		children: [x("span", {
 			class: "grow",
-			children: n
-		}), Object.entries(lc).map(([c, l]) => {
-			let u = `${i}?${q({
-				...s,
-				format: c,
-				bom: c === "csv" ? "true" : ""
-			})}`, d = () => uc(u, `${r}_${o.from}_${o.to}.${c}`);
-			return t(e, {
+			children: e
+		}), Object.entries(lc).map(([o, s]) => {
+			let c = `${i}?${q({
+				...a,
+				format: o,
+				bom: o === "csv" ? "true" : ""
+			})}`, l = () => uc(c, `${t}_${r.from}_${r.to}.${o}`);
+			return x(le, {
 				small: !0,
-				"aria-label": `${n}: ${l}`,
-				onClick: () => a(d),
-				children: l
-			}, c);
+				"aria-label": `${e}: ${s}`,
+				onClick: () => n(l),
+				children: s
+			}, o);
 		})]
-	}, r), f = (e, t, n) => d(e, `report-by-${t}`, "v1/statistics", {
-		...K(r),
-		...n
-	}), p = {
-		from: o.from,
-		to: o.to,
-		zone: s,
-		unit: u.unit
+	}, t), u = (t, n, r) => l(t, `report-by-${n}`, "v1/statistics", {
+		...K(e),
+		...r
+	}), d = {
+		from: r.from,
+		to: r.to,
+		zone: i,
+		unit: c.unit
 	};
-	return t(n, {
-		label: D("download"),
-		icon: v,
+	return x(t, {
+		label: O("download"),
+		icon: te,
 		worded: !0,
 		children: [
-			t("p", { children: D("download.report") }),
-			f(D("download.table", { dimension: D(`one.${c}`) }), c, { of: c }),
-			f(D("download.series"), l, { step: l }),
-			i.value && t("p", { children: D("download.datasets") }),
-			i.value && cc.map((e) => d(D(`download.${e}`), e, "v1/statistics/export", {
-				...p,
+			x("p", { children: O("download.report") }),
+			u(O("download.table", { dimension: O(`one.${o}`) }), o, { of: o }),
+			u(O("download.series"), s, { step: s }),
+			a.value && x("p", { children: O("download.datasets") }),
+			a.value && cc.map((e) => l(O(`download.${e}`), e, "v1/statistics/export", {
+				...d,
 				dataset: e
 			}))
 		]
 	});
 }
 // src/reports/parts/Filters.tsx
-var $ = (e) => x(e, { step: !0 }), el = [
+var $ = (e) => b(e, { step: !0 }), el = [
 	Intl.DateTimeFormat().resolvedOptions().timeZone,
 	"UTC",
 	...Intl.supportedValuesOf("timeZone")
 ];
-function tl({ selection: n, defaultZone: r }) {
-	let { tab: i, zone: a, time: o, threshold: s, filters: c } = n, l = new Set([
-		r,
+function tl({ selection: e, defaultZone: t }) {
+	let { tab: n, zone: r, time: i, threshold: a, filters: o } = e, s = new Set([
+		t,
 		...el,
-		a
+		r
 	]);
-	return t("div", {
+	return x("div", {
 		class: "report-filters",
 		role: "group",
-		"aria-label": D("filters"),
+		"aria-label": O("filters"),
 		children: [
-			t(nl, { selection: n }),
-			W[i].filters.map((e) => t(rl, {
+			x(nl, { selection: e }),
+			W[n].filters.map((e) => x(rl, {
 				dimension: e,
-				filters: c
+				filters: o
 			}, e)),
-			Object.keys(c).length > 0 && t(e, {
+			Object.keys(o).length > 0 && x(le, {
 				small: !0,
 				bare: !0,
 				onClick: () => $(Object.fromEntries(na.map((e) => [e, ""]))),
-				children: D("filters.clear")
+				children: O("filters.clear")
 			}),
-			t("span", { class: "grow" }),
-			oa(i) && (i === "queues" || s) && t(X, {
-				label: D("threshold"),
-				value: s,
-				isActive: s !== "",
-				options: [["", D("threshold.configured")], ...aa.map((e) => [e, D("threshold.within", { time: A(e * 1e3, "duration") })])],
+			x("span", { class: "grow" }),
+			oa(n) && (n === "queues" || a) && x(X, {
+				label: O("threshold"),
+				value: a,
+				isActive: a !== "",
+				options: [["", O("threshold.configured")], ...aa.map((e) => [e, O("threshold.within", { time: j(e * 1e3, "duration") })])],
 				onChange: (e) => $({ service_level: e })
 			}),
-			t(X, {
-				label: D("zone"),
-				value: a,
-				options: [...l].map((e) => [e, e.replaceAll("_", " ")]),
+			x(X, {
+				label: O("zone"),
+				value: r,
+				options: [...s].map((e) => [e, e.replaceAll("_", " ")]),
 				onChange: (e) => $({ zone: e })
 			}),
-			t(co, {
-				label: D("time"),
-				value: o,
-				options: [["clock", D("time.clock")], ["business", D("time.business")]],
+			x(co, {
+				label: O("time"),
+				value: i,
+				options: [["clock", O("time.clock")], ["business", O("time.business")]],
 				onChange: (e) => $({ time: e })
 			})
 		]
 	});
 }
-function nl({ selection: { preset: e, range: n } }) {
-	let r = {
+function nl({ selection: { preset: e, range: t } }) {
+	let n = {
 		range: "",
-		from: n.from,
-		to: n.to
-	}, i = (e) => t("input", {
+		from: t.from,
+		to: t.to
+	}, r = (e) => x("input", {
 		type: "date",
 		class: "field",
-		"aria-label": D(`range.${e}`),
-		value: n[e],
-		onChange: ({ currentTarget: { value: t } }) => L(t) && x({
-			...r,
+		"aria-label": O(`range.${e}`),
+		value: t[e],
+		onChange: ({ currentTarget: { value: t } }) => L(t) && b({
+			...n,
 			[e]: t
 		})
 	});
-	return t(w, { children: [t(X, {
-		label: D("range"),
+	return x(i, { children: [x(X, {
+		label: O("range"),
 		value: e,
-		options: [...ri, "custom"].map((e) => [e, D(`range.${e}`)]),
-		onChange: (e) => $(e === "custom" ? r : {
+		options: [...ri, "custom"].map((e) => [e, O(`range.${e}`)]),
+		onChange: (e) => $(e === "custom" ? n : {
 			range: e,
 			from: "",
 			to: "",
 			step: ""
 		})
-	}), e === "custom" && [i("from"), i("to")]] });
+	}), e === "custom" && [r("from"), r("to")]] });
 }
-function rl({ dimension: e, filters: n }) {
-	let r = n[e] ?? "", a = e === "agent" && !i.value ? [] : ao(e, n.unit);
-	if (!r && a.length < (e === "tag" ? 1 : 2)) return null;
-	let o = [...new Set([...a, r])].flatMap((t) => t ? [[t, io(e, t)]] : []);
-	return o.sort(([, e], [, t]) => e.localeCompare(t)), t(X, {
-		label: D(`one.${e}`),
-		value: r,
-		isActive: r !== "",
-		options: [["", D(`all.${e}`)], ...o],
+function rl({ dimension: e, filters: t }) {
+	let n = t[e] ?? "", r = e === "agent" && !a.value ? [] : ao(e, t.unit);
+	if (!n && r.length < (e === "tag" ? 1 : 2)) return null;
+	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, io(e, t)]] : []);
+	return i.sort(([, e], [, t]) => e.localeCompare(t)), x(X, {
+		label: O(`one.${e}`),
+		value: n,
+		isActive: n !== "",
+		options: [["", O(`all.${e}`)], ...i],
 		onChange: (t) => $({ [e]: t })
 	});
 }
@@ -1512,7 +1512,7 @@ var il = {
 	"not_ready_reasons"
 ], sl = class {
 	constructor(e, t) {
-		this.data = e, this.tab = W[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = it(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
+		this.data = e, this.tab = W[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = tt(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
 	}
 	targetOf({ service_level_target: e }) {
 		return e === void 0 || this.data.selection.threshold ? null : e / 100;
@@ -1521,10 +1521,10 @@ var il = {
 		return il[this.metrics.get(e)?.unit ?? "number"];
 	}
 	column(e) {
-		let t = rn(e) || this.metrics.get(e)?.definition;
+		let t = nn(e) || this.metrics.get(e)?.definition;
 		return {
 			key: e,
-			title: D(`metric.${e}`),
+			title: O(`metric.${e}`),
 			definition: t
 		};
 	}
@@ -1532,11 +1532,11 @@ var il = {
 		let i = t?.metrics[e] ?? null;
 		return {
 			...this.linked(e, i, n),
-			heat: e === "service_level" ? te(i, r) : ""
+			heat: e === "service_level" ? re(i, r) : ""
 		};
 	}
 	linked(e, t, n) {
-		let r = this.kind(e), i = al[e], a = t !== null && (t > 0 || r !== "count" && !i), o = D(`metric.${e}`), s = {
+		let r = this.kind(e), i = al[e], a = t !== null && (t > 0 || r !== "count" && !i), o = O(`metric.${e}`), s = {
 			metric: i ?? e,
 			label: o,
 			...K(this.data.selection),
@@ -1544,12 +1544,12 @@ var il = {
 		}, c = a && this.metrics.get(e)?.drill_down;
 		return {
 			value: t,
-			text: t !== null && ol.includes(e) ? sn(t) : A(t, r),
-			href: c ? `${at("history")}?${q(s)}` : void 0
+			text: t !== null && ol.includes(e) ? on(t) : j(t, r),
+			href: c ? `${it("history")}?${q(s)}` : void 0
 		};
 	}
 	part(e, t, n) {
-		let r = `${D(`metric.${e}`)}: ${n}`;
+		let r = `${O(`metric.${e}`)}: ${n}`;
 		return this.linked(e, this.data.total.breakdowns[e]?.[t] ?? 0, {
 			...this.totalScope,
 			part: t,
@@ -1558,24 +1558,24 @@ var il = {
 	}
 }, cl = 6e4, ll = 1e4, ul = 31;
 function dl() {
-	let e = st.value;
-	return e ? t(eu, { who: e }, e.agent) : t(oe, {});
+	let e = r.value;
+	return e ? x(eu, { who: e }, e.agent) : x(oe, {});
 }
 function eu({ who: e }) {
-	let n = ie(() => new et(e, {
-		store: new le("sessionStorage", "holdfast.reports."),
+	let t = st(() => new ce(e, {
+		store: new f("sessionStorage", "holdfast.reports."),
 		onFrame: () => {},
 		onConnect: () => void nt()
 	}), []);
-	a(() => (n.start(), () => n.stop()), []);
-	let r = de(!1), i = c(() => nu(r, ot("GET /v1/statistics/metrics", {})), "");
-	return t(ee, {
+	o(() => (t.start(), () => t.stop()), []);
+	let n = ae(!1), r = l(() => nu(n, ot("GET /v1/statistics/metrics", {})), "");
+	return x(v, {
 		page: "reports",
-		socket: n,
-		children: t("main", {
+		socket: t,
+		children: x("main", {
 			class: "reports",
 			onClick: tu,
-			children: i.data.value ? t(iu, { catalog: i.data.value }) : t(w, { children: [t("h1", { children: D("title") }), i.problem.value ? t(su, { problem: i.problem.value }) : t(au, { isRetrying: r.value })] })
+			children: r.data.value ? x(iu, { catalog: r.data.value }) : x(i, { children: [x("h1", { children: O("title") }), r.problem.value ? x(su, { problem: r.problem.value }) : x(au, { isRetrying: n.value })] })
 		})
 	});
 }
@@ -1583,105 +1583,105 @@ function tu(e) {
 	let t = e.target.closest("a")?.getAttribute("href");
 	if (!t?.startsWith("?") || e.ctrlKey || e.metaKey || e.shiftKey) return;
 	e.preventDefault();
-	let n = Object.keys(C.value).map((e) => [e, ""]);
-	x(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
+	let n = Object.keys(S.value).map((e) => [e, ""]);
+	b(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
 }
 async function nu(e, t) {
 	try {
 		let n = await t;
 		return e.value = !1, n;
 	} catch (t) {
-		throw e.value = t instanceof f && t.retryable, t;
+		throw e.value = t instanceof c && t.retryable, t;
 	}
 }
 function ru(e) {
-	let t = de(!1), [n, r] = p(0), { data: i, problem: o } = c(async () => e.error ? null : nu(t, sc(e, s.now())), JSON.stringify(e), n), l = E(null);
-	return (i.value || o.value) && (l.current = i.value), a(() => {
+	let t = ae(!1), [n, r] = g(0), { data: i, problem: a } = l(async () => e.error ? null : nu(t, sc(e, m.now())), JSON.stringify(e), n), s = h(null);
+	return (i.value || a.value) && (s.current = i.value), o(() => {
 		let { series: n, now: a = 0 } = i.value ?? {}, o = n && Date.parse(n.to) > a - 864e5, s = z(e.range.from, e.range.to) <= ul;
 		if (!n?.backfilling && !(o && s)) return;
 		let c = setInterval(() => document.hidden || t.peek() || r((e) => e + 1), n?.backfilling && s ? ll : cl);
 		return () => clearInterval(c);
 	}, [i.value]), {
-		loaded: l.current,
+		loaded: s.current,
 		isBusy: !i.value,
-		problem: o.value,
+		problem: a.value,
 		isRetrying: t.value
 	};
 }
 function iu({ catalog: e }) {
-	let n = ca(C.value, {
+	let t = ca(S.value, {
 		zone: e.zone,
-		now: s.now(),
-		isSupervisor: i.value
-	}), { loaded: r, isBusy: a, problem: c, isRetrying: l } = ru(n), u = o(ou), d = () => n.error ? t(Q, {
-		title: D("error.title"),
-		text: D(`error.${n.error}`, { count: V })
-	}) : c ? t(su, { problem: c }) : r ? t(ds, {
-		view: new sl(r, e),
-		isBusy: a
-	}) : t(au, { isRetrying: l }), f = [r && l && D("retrying"), u.error.value && D("download.failed", { reason: u.error.value })];
-	return t(w, { children: [
-		t("header", { children: [
-			t("h1", { children: D("title") }),
-			t("nav", {
+		now: m.now(),
+		isSupervisor: a.value
+	}), { loaded: n, isBusy: r, problem: o, isRetrying: c } = ru(t), l = s(ou), u = () => t.error ? x(Q, {
+		title: O("error.title"),
+		text: O(`error.${t.error}`, { count: V })
+	}) : o ? x(su, { problem: o }) : n ? x(ds, {
+		view: new sl(n, e),
+		isBusy: r
+	}) : x(au, { isRetrying: c }), d = [n && c && O("retrying"), l.error.value && O("download.failed", { reason: l.error.value })];
+	return x(i, { children: [
+		x("header", { children: [
+			x("h1", { children: O("title") }),
+			x("nav", {
 				class: "report-tabs",
-				"aria-label": D("title"),
-				children: ia(i.value).map((e) => t("a", {
+				"aria-label": O("title"),
+				children: ia(a.value).map((e) => x("a", {
 					href: `?${q({
-						...C.value,
+						...S.value,
 						tab: e
 					})}`,
-					"aria-current": e === n.tab ? "page" : void 0,
-					children: D(e === "agents" && !i.value ? "tab.own" : `tab.${e}`)
+					"aria-current": e === t.tab ? "page" : void 0,
+					children: O(e === "agents" && !a.value ? "tab.own" : `tab.${e}`)
 				}, e))
 			}),
-			t("span", {
+			x("span", {
 				class: "soft",
 				role: "status",
-				children: u.busy.value && D("download.busy")
+				children: l.busy.value && O("download.busy")
 			}),
-			e.sample && t("span", {
+			e.sample && x("span", {
 				class: "chip",
-				children: D("sample")
+				children: O("sample")
 			}),
-			!n.error && t(dc, {
-				selection: n,
-				run: u.run
+			!t.error && x(dc, {
+				selection: t,
+				run: l.run
 			})
 		] }),
-		t(tl, {
-			selection: n,
+		x(tl, {
+			selection: t,
 			defaultZone: e.zone
 		}),
-		f.some(Boolean) && t("p", {
+		d.some(Boolean) && x("p", {
 			class: "report-notice",
 			role: "alert",
-			children: f.filter(Boolean).join(" ")
+			children: d.filter(Boolean).join(" ")
 		}),
-		d()
+		u()
 	] });
 }
 function au({ isRetrying: e }) {
-	return t("p", {
+	return x("p", {
 		class: "report-state",
 		role: "status",
-		children: D(e ? "retrying" : "loading")
+		children: O(e ? "retrying" : "loading")
 	});
 }
 function ou(e) {
-	return e.status === 403 ? D("error.forbidden") : e.code === "malformed_query" ? D("error.query", { detail: m(e.detail ?? "") }) : l(e);
+	return e.status === 403 ? O("error.forbidden") : e.code === "malformed_query" ? O("error.query", { detail: ee(e.detail ?? "") }) : u(e);
 }
 function su({ problem: e }) {
-	return e.code === "level_too_low" ? t(Q, {
-		title: D("level.title"),
-		text: D("level.text")
-	}) : t(Q, {
-		title: D("error.title"),
+	return e.code === "level_too_low" ? x(Q, {
+		title: O("level.title"),
+		text: O("level.text")
+	}) : x(Q, {
+		title: O("error.title"),
 		text: ou(e.details),
-		children: location.search && t("a", {
+		children: location.search && x("a", {
 			href: "?",
-			children: D("error.reset")
+			children: O("error.reset")
 		})
 	});
 }
-export { rr as C, A as S, un as _, Y as a, tr as b, da as c, q as d, aa as f, er as g, ti as h, so as i, K as l, ui as m, es as n, no as o, ta as p, X as r, to as s, dl as t, G as u, dn as v, D as w, nr as x, j as y };
+export { rr as C, j as S, un as _, Y as a, tr as b, da as c, q as d, aa as f, er as g, ti as h, so as i, K as l, ui as m, es as n, no as o, ta as p, X as r, to as s, dl as t, G as u, dn as v, O as w, nr as x, sn as y };

@@ -1,28 +1,27 @@
-import { $ as e, $t as t, A as n, Bn as r, Cr as i, Et as a, Ft as o, Gt as s, I as c, It as l, Jt as u, Tt as d, Vn as f, Wt as p, Xt as m, Zn as h, at as g, br as _, et as v, ft as y, gt as b, kt as x, lr as S, lt as C, nr as ee, ot as te, sr as w, vn as ne, vr as T, wr as E, wt as re, xr as ie, yr as D, z as ae, zt as oe } from "./shared.js";
-import { f as O, i as se, l as ce, p as le, r as ue, s as de } from "./Fields.js";
-import { F as k, I as et, J as tt, N as nt, T as rt, V as A, W as j, k as it, n as at, o as ot, t as st, z as ct } from "./center.js";
-import { i as lt, r as ut } from "./catalog.js";
-import { a as M, c as dt } from "./Link.js";
-import { a as N, f as en } from "./words.js";
-import { t as P } from "./Notice.js";
-import { C as tn, D as nn, E as F, O as rn, S as an, T as I, _ as on, a as sn, b as L, c as R, d as cn, f as ln, g as un, h as z, k as B, l as V, m as dn, o as er, p as tr, r as nr, s as H, t as rr, u as ir, v as U, w as W, x as ar, y as G } from "./templates.js";
-import { t as or } from "./Tile.js";
-import { r as sr, t as cr } from "./Fold.js";
-import { r as K } from "./NewEntry.js";
+import { $t as e, A as t, B as n, Cr as r, Dr as i, Dt as a, Er as o, H as s, Ht as c, I as l, Jt as u, Mt as d, Ot as f, Rt as p, Sr as m, Un as h, Wn as g, Zt as _, ar as v, ct as y, er as ee, fr as b, ft as te, ht as x, kt as ne, lt as re, nn as S, nt as C, qt as ie, rt as w, ur as ae, wr as oe, xn as T, xr as E, yt as se, z as ce, zt as le } from "./shared.js";
+import { f as D, i as ue, l as de, p as et, r as tt, s as nt } from "./Fields.js";
+import { B as rt, J as it, W as at, X as O, Z as ot, _ as st, a as ct, at as k, et as lt, f as ut, g as dt, lt as en, nt as A, x as tn } from "./words.js";
+import { i as nn, r as rn } from "./catalog.js";
+import { a as j, c as an } from "./Link.js";
+import { t as M } from "./Notice.js";
+import { C as on, D as N, E as P, O as sn, S as cn, T as F, _ as ln, a as un, b as I, c as L, d as dn, f as er, g as tr, h as nr, k as R, l as z, m as rr, o as ir, p as B, r as ar, s as V, t as or, u as sr, v as H, w as U, x as cr, y as W } from "./templates.js";
+import { t as lr } from "./Tile.js";
+import { r as ur, t as dr } from "./Fold.js";
+import { r as G } from "./NewEntry.js";
 // src/admin/sections/flow/icons.ts
-var lr = {
-	say: te,
-	ask: a,
-	queue: d,
-	pass: s,
-	close: C,
-	bot: g,
-	set: p,
-	wait: y,
-	call: re,
-	mail: x
-}, ur = 20, dr = 28, ei = 7, ti = 22, ni = 42, ri = 12;
-function ii(e) {
+var ei = {
+	say: re,
+	ask: ne,
+	queue: f,
+	pass: u,
+	close: te,
+	bot: y,
+	set: ie,
+	wait: x,
+	call: a,
+	mail: d
+}, ti = 20, ni = 28, ri = 7, ii = 22, ai = 42, oi = 12;
+function si(e) {
 	let t = [], n = [], r = e.map(([e, t], n) => ({
 		index: n,
 		low: Math.min(e, t),
@@ -34,52 +33,52 @@ function ii(e) {
 	}
 	return n;
 }
-function ai(e) {
-	let t = ni, n = [`M120 0v${t - 1}`], r = [...e, void 0].map((r, i) => {
-		let a = r ? tn(e, i) : [], o = r && !("next" in r) && U(r) !== "queue", s = a.find(({ kind: e }) => e === "next" && o), c = a.filter((e) => e !== s), l = r ? 1 + Number("if" in r) + Number(U(r) !== "pass") : 1, u = {
+function ci(e) {
+	let t = ai, n = [`M120 0v${t - 1}`], r = [...e, void 0].map((r, i) => {
+		let a = r ? on(e, i) : [], o = r && !("next" in r) && H(r) !== "queue", s = a.find(({ kind: e }) => e === "next" && o), c = a.filter((e) => e !== s), l = r ? 1 + Number("if" in r) + Number(H(r) !== "pass") : 1, u = {
 			step: r,
 			top: t,
-			height: 14 + ur * l + dr * c.length,
+			height: 14 + ti * l + ni * c.length,
 			exits: c,
 			down: s
-		}, d = s ? ni : ti;
+		}, d = s ? ai : ii;
 		return a.some(({ to: e }) => e === i + 1) && n.push(`M120 ${t + u.height}v${d - 1}`), t += u.height + d, u;
 	}), i = r.flatMap((e) => e.exits.flatMap(({ from: t, to: n }, i) => {
-		let [a, o] = [r[n], e.top + e.height - dr * (e.exits.length - i - .5)];
-		return a && n !== t + 1 ? [[o, a.top + ei + ur / 2]] : [];
-	})), a = ii(i), o = (e) => 258 + ri * e, s = i.map(([e, t], n) => `M240 ${e}H${o(a[n] ?? 0)}V${t}H242`);
+		let [a, o] = [r[n], e.top + e.height - ni * (e.exits.length - i - .5)];
+		return a && n !== t + 1 ? [[o, a.top + ri + ti / 2]] : [];
+	})), a = si(i), o = (e) => 258 + oi * e, s = i.map(([e, t], n) => `M240 ${e}H${o(a[n] ?? 0)}V${t}H242`);
 	return {
 		boxes: r,
 		arrows: [...n, ...s],
 		width: o(Math.max(2, ...a)) + 4,
-		height: t - ti + 1
+		height: t - ii + 1
 	};
 }
 // src/admin/sections/flow/Diagram.tsx
-var q = ({ label: e, onClick: n }) => t("button", {
+var K = ({ label: e, onClick: t }) => S("button", {
 	type: "button",
 	class: "flow-add",
 	"aria-label": e,
 	title: e,
-	onClick: n,
-	children: t(o, { size: "small" })
+	onClick: t,
+	children: S(p, { size: "small" })
 });
-function oi(e) {
-	let { steps: n } = e.flow, { boxes: r, arrows: i, width: a, height: o } = ai(n);
-	return t("div", {
+function li(e) {
+	let { steps: t } = e.flow, { boxes: n, arrows: r, width: i, height: a } = ci(t);
+	return S("div", {
 		class: "admin-diagram",
 		dir: "ltr",
 		style: {
-			width: `${a}px`,
-			height: `${o}px`,
+			width: `${i}px`,
+			height: `${a}px`,
 			"--box": "240px"
 		},
 		children: [
-			t("svg", {
-				width: a,
-				height: o,
+			S("svg", {
+				width: i,
+				height: a,
 				"aria-hidden": "true",
-				children: [t("marker", {
+				children: [S("marker", {
 					id: "arrow",
 					viewBox: "0 0 8 8",
 					refX: "7",
@@ -87,408 +86,411 @@ function oi(e) {
 					markerWidth: "7",
 					markerHeight: "7",
 					orient: "auto",
-					children: t("path", { d: "M1 1l6 3-6 3" })
-				}), i.map((e) => t("path", {
+					children: S("path", { d: "M1 1l6 3-6 3" })
+				}), r.map((e) => S("path", {
 					d: e,
 					"marker-end": "url(#arrow)"
 				}, e))]
 			}),
-			t(q, {
-				label: B("add.first"),
-				onClick: () => e.onAdd(an(n, -1))
+			S(K, {
+				label: R("add.first"),
+				onClick: () => e.onAdd(cn(t, -1))
 			}),
-			t("ol", {
-				"aria-label": B("diagram"),
-				children: r.map((r, i) => t("li", {
-					class: r.step ? I(n, i) ? "after" : "" : "flow-end",
+			S("ol", {
+				"aria-label": R("diagram"),
+				children: n.map((n, r) => S("li", {
+					class: n.step ? F(t, r) ? "after" : "" : "flow-end",
 					style: {
-						top: `${r.top}px`,
-						height: `${r.height}px`
+						top: `${n.top}px`,
+						height: `${n.height}px`
 					},
-					children: r.step ? t(si, {
+					children: n.step ? S(ui, {
 						...e,
-						...r,
-						step: r.step,
-						index: i
-					}) : B("end")
-				}, i))
+						...n,
+						step: n.step,
+						index: r
+					}) : R("end")
+				}, r))
 			})
 		]
 	});
 }
-function si({ flow: e, step: n, index: r, exits: i, down: a, selected: o, reached: s, hasError: c, onSelect: l, onAdd: u }) {
-	let d = c(r) ? m : lr[U(n)], [f, p] = [r + 1, z(e, n)], h = "if" in n && B("if", { condition: er(e).get(String(n.if)) ?? String(n.if) }), g = (t) => t < 0 ? "?" : t === e.steps.length ? B("end") : t + 1;
-	return t(E, { children: [
-		t("button", {
+function ui({ flow: t, step: n, index: r, exits: a, down: o, selected: s, reached: c, hasError: l, onSelect: u, onAdd: d }) {
+	let f = l(r) ? e : ei[H(n)], [p, m] = [r + 1, nr(t, n)], h = "if" in n && R("if", { condition: ir(t).get(String(n.if)) ?? String(n.if) }), g = (e) => e < 0 ? "?" : e === t.steps.length ? R("end") : e + 1;
+	return S(i, { children: [
+		S("button", {
 			type: "button",
 			class: "flow-step",
-			"aria-current": r === o,
-			onClick: () => l(r),
+			"aria-current": r === s,
+			onClick: () => u(r),
 			children: [
-				t("span", {
-					class: `row ${c(r) ? "flow-error" : ""}`,
+				S("span", {
+					class: `row ${l(r) ? "flow-error" : ""}`,
 					children: [
-						t(d, { size: "small" }),
-						t("b", {
+						S(f, { size: "small" }),
+						S("b", {
 							class: "grow cut",
-							children: `${f}. ${V(n)}`
+							children: `${p}. ${z(n)}`
 						}),
-						c(r) ? t("span", { children: B("hasError") }) : s === F(n) ? t("span", {
+						l(r) ? S("span", { children: R("hasError") }) : c === P(n) ? S("span", {
 							class: "flow-reached",
-							children: B("reached")
-						}) : I(e.steps, r) && t("span", {
+							children: R("reached")
+						}) : F(t.steps, r) && S("span", {
 							class: "soft",
-							children: B("afterChat")
+							children: R("afterChat")
 						})
 					]
 				}),
-				h && t("span", {
+				h && S("span", {
 					class: "cut soft",
 					title: h,
 					children: h
 				}),
-				t("span", {
+				S("span", {
 					class: "cut",
 					dir: "auto",
-					title: p,
-					children: p
+					title: m,
+					children: m
 				})
 			]
 		}),
-		i.map((e) => t("div", {
+		a.map((e) => S("div", {
 			class: "flow-exit",
 			children: [
-				t("span", {
+				S("span", {
 					class: "grow cut",
-					children: H(n, e)
+					children: V(n, e)
 				}),
 				" ",
-				t("span", {
+				S("span", {
 					class: "soft",
 					children: ["→ ", g(e.to)]
 				}),
-				e.kind !== "closed" && t(q, {
-					label: B("add.branch", {
-						number: f,
-						branch: H(n, e)
+				e.kind !== "closed" && S(K, {
+					label: R("add.branch", {
+						number: p,
+						branch: V(n, e)
 					}),
-					onClick: () => u(e)
+					onClick: () => d(e)
 				})
 			]
 		}, `${e.kind} ${e.result}`)),
-		a && t(q, {
-			label: B("add.after", { number: f }),
-			onClick: () => u(a)
+		o && S(K, {
+			label: R("add.after", { number: p }),
+			onClick: () => d(o)
 		})
 	] });
 }
 // src/admin/sections/flow/edit.ts
-function J(e, t) {
-	let n = U(t);
-	for (let r = 2; W(e, n) >= 0; r += 1) n = `${U(t)}-${r}`;
+function q(e, t) {
+	let n = H(t);
+	for (let r = 2; U(e, n) >= 0; r += 1) n = `${H(t)}-${r}`;
 	return {
 		step: n,
 		...t
 	};
 }
-function Y(e, t, n) {
-	if (t === void 0) return j(e, "next", n);
-	let r = j(e.on, t, n);
-	return j(e, "on", et(r) ? void 0 : r);
+function J(e, t, n) {
+	if (t === void 0) return k(e, "next", n);
+	let r = k(e.on, t, n);
+	return k(e, "on", ot(r) ? void 0 : r);
 }
-function ci(e, { kind: t, result: n, from: r, to: i }, a, o) {
-	let s = e[r], c = (e) => U(a) === "close" || e === void 0 ? a : {
+function di(e, { kind: t, result: n, from: r, to: i }, a, o) {
+	let s = e[r], c = (e) => H(a) === "close" || e === void 0 ? a : {
 		...a,
 		next: e
 	};
 	if (!s || t === "skipped") return e.toSpliced(r + 1, 0, a);
-	if (t === "next" && !("if" in s && "next" in s)) return e.toSpliced(r, 1, j(s, "next", U(s) === "pass" ? F(a) : void 0), c(s.next));
-	let l = Y(s, n, F(a));
-	t === "result" && L(l) && !L(s) && (l = j(l, "next", void 0));
-	let u = Math.max(i, r + 1), d = [...e.with(r, l), ...u < e.length ? [] : [J([...e, a], o)]], f = function(e, t) {
-		let [n = {}, r] = [e[t - 1], F(e[t])];
-		return "if" in n ? e.toSpliced(t, 0, J(e, { next: r })) : ar(n) ? e.with(t - 1, {
+	if (t === "next" && !("if" in s && "next" in s)) return e.toSpliced(r, 1, k(s, "next", H(s) === "pass" ? P(a) : void 0), c(s.next));
+	let l = J(s, n, P(a));
+	t === "result" && I(l) && !I(s) && (l = k(l, "next", void 0));
+	let u = Math.max(i, r + 1), d = [...e.with(r, l), ...u < e.length ? [] : [q([...e, a], o)]], f = function(e, t) {
+		let [n = {}, r] = [e[t - 1], P(e[t])];
+		return "if" in n ? e.toSpliced(t, 0, q(e, { next: r })) : cr(n) ? e.with(t - 1, {
 			...n,
 			next: r
 		}) : e;
 	}([...d, a], u).slice(0, -1);
 	return f.toSpliced(u + f.length - d.length, 0, c(i > r ? void 0 : e[i]?.step));
 }
-function li(e, t, n) {
-	return e.map((e) => Object.keys(nt(e.on)).filter((n) => k(e.on, n) === t).reduce((e, t) => Y(e, t, n), e.next === t ? j(e, "next", n) : e));
+function ea(e, t, n) {
+	return e.map((e) => Object.keys(it(e.on)).filter((n) => O(e.on, n) === t).reduce((e, t) => J(e, t, n), e.next === t ? k(e, "next", n) : e));
 }
-function ui(e, t, n) {
-	let r = e[t]?.renamed_from ?? F(e[t]), i = j({
+function ta(e, t, n) {
+	let r = e[t]?.renamed_from ?? P(e[t]), i = k({
 		...e[t],
 		step: n
 	}, "renamed_from", r === n ? void 0 : r);
-	return li(e.with(t, i), F(e[t]), n);
+	return ea(e.with(t, i), P(e[t]), n);
 }
-function di(e, t) {
+function na(e, t) {
 	let [n, r = {}, i] = [
 		e[t - 1],
 		e[t],
 		e[t + 1]
 	], a = e.toSpliced(t, 1);
-	if (F(r) === "closed" && i) return ui(a, t, on);
+	if (P(r) === "closed" && i) return ta(a, t, ln);
 	let o = r.next === r.step || "if" in r ? void 0 : r.next;
-	return n && o !== void 0 && ar(n) && (a[t - 1] = {
+	return n && o !== void 0 && cr(n) && (a[t - 1] = {
 		...n,
 		next: o
-	}), li(a, F(r), U(r) === "close" ? void 0 : o ?? i?.step);
+	}), ea(a, P(r), H(r) === "close" ? void 0 : o ?? i?.step);
 }
-function ea(e, t) {
-	let n = t.filter(({ text: e }) => e.trim()), r = G(e).reduce((e, t) => Y(e, t, void 0), e), i = n.reduce((e, { text: t, target: n }) => Y(e, t.trim(), n), r);
-	return n.length === 0 ? j(i, "choices", void 0) : {
-		...j(i, "expect", void 0),
+function ra(e, t) {
+	let n = t.filter(({ text: e }) => e.trim()), r = W(e).reduce((e, t) => J(e, t, void 0), e), i = n.reduce((e, { text: t, target: n }) => J(e, t.trim(), n), r);
+	return n.length === 0 ? k(i, "choices", void 0) : {
+		...k(i, "expect", void 0),
 		choices: n.map(({ text: e }) => e.trim())
 	};
 }
-function ta(e, t) {
+function ia(e, t) {
 	let { next: n, ...r } = e[t] ?? {};
-	return n === void 0 || !("if" in r) || U(r) === "pass" ? e : e.toSpliced(t, 1, r, J(e, { next: n }));
+	return n === void 0 || !("if" in r) || H(r) === "pass" ? e : e.toSpliced(t, 1, r, q(e, { next: n }));
 }
-function na(e, t, n) {
+function aa(e, t, n) {
 	let r = e[t]?.next;
-	if (r !== void 0) return e.toSpliced(t + 1, 0, J(e, { next: r }));
-	let i = e[t + 1] ? e : [...e, J(e, n)];
+	if (r !== void 0) return e.toSpliced(t + 1, 0, q(e, { next: r }));
+	let i = e[t + 1] ? e : [...e, q(e, n)];
 	return i.with(t, {
 		...e[t],
-		next: F(i[t + 1])
+		next: P(i[t + 1])
 	});
 }
 // src/admin/sections/flow/StepField.tsx
-var X = () => rt(ot("flow")), Z = (e) => R(`key.${e}`) ?? r(e);
-function ra({ select: e, instead: n }) {
-	let { errors: r, warnings: i } = T(O), a = (e) => e.startsWith("has no action") ? B("noTarget") : e.replace(/`(\w+)`/g, (e, t) => `“${R(`key.${t}`) ?? t}”`);
-	return e([...r, ...i]).map((e) => t("p", {
-		class: r.includes(e) ? "error" : "warning",
-		children: [t(m, { size: "small" }), n ?? t(sr, { text: a(e.message) })]
-	}, e.message));
+var Y = () => rt(tn("flow")), X = (e) => L(`key.${e}`) ?? h(e);
+function oa({ select: t, instead: r }) {
+	let { errors: i, warnings: a } = E(D), o = (e) => e.startsWith("has no action") ? R("noTarget") : n(e).replace(/`(\w+)`/g, (e, t) => `“${L(`key.${t}`) ?? t}”`);
+	return t([...i, ...a]).map((t) => S("p", {
+		class: i.includes(t) ? "error" : "warning",
+		children: [S(e, { size: "small" }), r ?? S(ur, {
+			text: o(t.message),
+			lang: ce(t.message)
+		})]
+	}, t.message));
 }
-function Q({ index: e, step: n, name: r, isGroup: i, children: a }) {
-	let o = ie(), s = (t) => le(t, [String(e + 1), r], !0), c = s(T(O).errors).length > 0, [l, u] = [{ "aria-describedby": `${o}-notes` }, R(`help.${r}`)];
-	return t("div", {
+function Z({ index: e, step: t, name: n, isGroup: r, children: i }) {
+	let a = oe(), o = (t) => et(t, [String(e + 1), n], !0), s = o(E(D).errors).length > 0, [c, l] = [{ "aria-describedby": `${a}-notes` }, L(`help.${n}`)];
+	return S("div", {
 		class: "admin-field wide",
-		...i && {
+		...r && {
 			role: "group",
-			"aria-labelledby": `${o}-label`,
-			...l
+			"aria-labelledby": `${a}-label`,
+			...c
 		},
-		children: [i ? t("span", {
-			id: `${o}-label`,
-			children: Z(r)
-		}) : t("label", {
-			for: o,
-			children: Z(r)
-		}), t("div", { children: [a({
-			id: o,
-			...l,
-			"aria-invalid": c || void 0
-		}), t("div", {
-			id: `${o}-notes`,
+		children: [r ? S("span", {
+			id: `${a}-label`,
+			children: X(n)
+		}) : S("label", {
+			for: a,
+			children: X(n)
+		}), S("div", { children: [i({
+			id: a,
+			...c,
+			"aria-invalid": s || void 0
+		}), S("div", {
+			id: `${a}-notes`,
 			class: "admin-notes",
-			children: [t(ra, {
-				select: s,
-				instead: n[r] === "" ? B("required") : void 0
-			}), u && t("p", { children: u })]
+			children: [S(oa, {
+				select: o,
+				instead: t[n] === "" ? R("required") : void 0
+			}), l && S("p", { children: l })]
 		})] })]
 	});
 }
-var ia = {
+var sa = {
 	save: "customer.",
 	set: "system.",
 	keep: "system."
-}, aa = /^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/, oa = (e, t) => ct(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [t(e), n])) : t(String(e));
-function sa(e) {
-	let { flow: n, index: r, step: i, name: a, onChange: o } = e, [s, c] = [it(X(), [a]), [String(r + 1), a]], [l = "", u, d] = [
-		ia[a],
-		i[a],
-		ir(n.steps)
-	], f = (e) => e.startsWith(l) && p(e.slice(l.length)) === e ? e.slice(l.length) : e, p = (e) => aa.test(e) && (a !== "save" || e.includes(".")) ? e : l + e, m = u === void 0 ? void 0 : cn(l ? oa(u, f) : u, n.steps), h = (e) => {
-		let t = j(i, a, e === void 0 ? void 0 : ln(l ? oa(e, p) : e, [...d])), n = U(i);
-		o(U(t) === n ? t : {
+}, ca = /^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/, la = (e, t) => lt(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [t(e), n])) : t(String(e));
+function ua(e) {
+	let { flow: t, index: n, step: r, name: i, onChange: a } = e, [o, s] = [at(Y(), [i]), [String(n + 1), i]], [c = "", l, u] = [
+		sa[i],
+		r[i],
+		sr(t.steps)
+	], d = (e) => e.startsWith(c) && f(e.slice(c.length)) === e ? e.slice(c.length) : e, f = (e) => ca.test(e) && (i !== "save" || e.includes(".")) ? e : c + e, p = l === void 0 ? void 0 : dn(c ? la(l, d) : l, t.steps), m = (e) => {
+		let t = k(r, i, e === void 0 ? void 0 : er(c ? la(e, f) : e, [...u])), n = H(r);
+		a(H(t) === n ? t : {
 			...t,
 			[n]: n === "set" ? {} : ""
 		});
-	}, g = (e) => {
+	}, h = (e) => {
 		let t = (t = "") => `${String(t).trimEnd()} ${e}`.trimStart();
-		h(ct(m) ? Object.fromEntries(Object.entries(m).map(([e, n]) => [e, t(n)])) : t(m));
-	}, _ = Z(a);
-	return t(Q, {
+		m(lt(p) ? Object.fromEntries(Object.entries(p).map(([e, n]) => [e, t(n)])) : t(p));
+	}, g = X(i);
+	return S(Z, {
 		...e,
-		isGroup: !se(s, c),
-		children: (e) => t("div", {
+		isGroup: !ue(o, s),
+		children: (e) => S("div", {
 			class: "admin-rows flow-control",
-			children: [t(ue, {
-				schema: s,
-				path: c,
-				value: m,
+			children: [S(tt, {
+				schema: o,
+				path: s,
+				value: p,
 				base: void 0,
-				label: _,
-				required: a === U(i),
+				label: g,
+				required: i === H(r),
 				input: e,
-				onChange: h
-			}), (s["x-kind"] === "localized" || a === "mail") && t("select", {
+				onChange: m
+			}), (o["x-kind"] === "localized" || i === "mail") && S("select", {
 				class: "field fit quiet",
-				"aria-label": B("placeholder.label", { label: _ }),
+				"aria-label": R("placeholder.label", { label: g }),
 				value: "",
-				onChange: ({ currentTarget: e }) => g(e.value),
-				children: [t("option", {
+				onChange: ({ currentTarget: e }) => h(e.value),
+				children: [S("option", {
 					value: "",
-					children: B("placeholder")
-				}), [...d.keys()].map((e) => t("option", { children: e }, e))]
+					children: R("placeholder")
+				}), [...u.keys()].map((e) => S("option", { children: e }, e))]
 			})]
 		})
 	});
 }
-var $ = "?";
-function ca(e) {
-	let { flow: n, step: r, onChange: i } = e, [a, o] = [er(n), String(r.if ?? "")], s = S(!1), c = s.value || o !== "" && !a.has(o), l = (e, t) => {
-		s.value = t, i(j(r, "if", e || void 0));
+var Q = "?";
+function da(e) {
+	let { flow: t, step: n, onChange: r } = e, [i, a] = [ir(t), String(n.if ?? "")], o = b(!1), s = o.value || a !== "" && !i.has(a), c = (e, t) => {
+		o.value = t, r(k(n, "if", e || void 0));
 	};
-	return t(Q, {
+	return S(Z, {
 		...e,
 		name: "if",
-		children: (e) => t("div", {
+		children: (e) => S("div", {
 			class: "admin-rows",
-			children: [t("select", {
+			children: [S("select", {
 				...e,
 				class: "field",
-				value: c ? $ : o,
-				onChange: ({ currentTarget: { value: e } }) => l(e === $ ? o : e, e === $),
+				value: s ? Q : a,
+				onChange: ({ currentTarget: { value: e } }) => c(e === Q ? a : e, e === Q),
 				children: [
-					t("option", {
+					S("option", {
 						value: "",
-						children: B("if.always")
+						children: R("if.always")
 					}),
-					[...a].map(([e, n]) => t("option", {
+					[...i].map(([e, t]) => S("option", {
 						value: e,
-						children: B("if", { condition: n })
+						children: R("if", { condition: t })
 					}, e)),
-					t("option", {
-						value: $,
-						children: B("if.custom")
+					S("option", {
+						value: Q,
+						children: R("if.custom")
 					})
 				]
-			}), c && t("input", {
+			}), s && S("input", {
 				class: "field",
-				"aria-label": B("if.custom"),
+				"aria-label": R("if.custom"),
 				spellcheck: !1,
-				value: o,
-				onInput: ({ currentTarget: e }) => l(e.value, !0)
+				value: a,
+				onInput: ({ currentTarget: e }) => c(e.value, !0)
 			})]
 		})
 	});
 }
 // src/admin/sections/flow/Branches.tsx
-var la = 20, ua = 40, da = (e) => e.length > ua ? `${e.slice(0, ua)}…` : e;
-function eo({ flow: e, index: n, step: r, result: i, onChange: a }) {
-	let { steps: o } = e, s = i === void 0 ? r.next : k(r.on, i), c = rn(o, n), l = i === void 0 ? H(r, an(o, n)) : tr(r, i), u = L(r) ? "jump.askAgain" : n + 1 < o.length ? "jump.below" : "end";
-	return t("label", {
+var eo = 20, to = 40, no = (e) => e.length > to ? `${e.slice(0, to)}…` : e;
+function ro({ flow: e, index: t, step: n, result: r, onChange: i }) {
+	let { steps: a } = e, o = r === void 0 ? n.next : O(n.on, r), s = sn(a, t), c = r === void 0 ? V(n, cn(a, t)) : B(n, r), l = I(n) ? "jump.askAgain" : t + 1 < a.length ? "jump.below" : "end";
+	return S("label", {
 		class: "flow-jump",
-		children: [t("span", {
+		children: [S("span", {
 			dir: "auto",
-			children: l
-		}), t("select", {
+			children: c
+		}), S("select", {
 			class: "field",
-			value: String(s ?? ""),
-			onChange: ({ currentTarget: e }) => a(Y(r, i, e.value || void 0)),
+			value: String(o ?? ""),
+			onChange: ({ currentTarget: e }) => i(J(n, r, e.value || void 0)),
 			children: [
-				t("option", {
+				S("option", {
 					value: "",
-					children: B(i === void 0 ? u : "jump.none")
+					children: R(r === void 0 ? l : "jump.none")
 				}),
-				s !== void 0 && !c.includes(W(o, s)) && t("option", { children: String(s) }),
-				c.map((n) => {
-					let r = o[n] ?? {};
-					return t("option", {
-						value: F(r),
-						children: [`${n + 1}. ${V(r)}`, da(z(e, r))].filter(Boolean).join(": ")
-					}, n);
+				o !== void 0 && !s.includes(U(a, o)) && S("option", { children: String(o) }),
+				s.map((t) => {
+					let n = a[t] ?? {};
+					return S("option", {
+						value: P(n),
+						children: [`${t + 1}. ${z(n)}`, no(nr(e, n))].filter(Boolean).join(": ")
+					}, t);
 				})
 			]
 		})]
 	});
 }
-function to(n) {
-	let { step: r } = n, i = S(""), a = S([]), s = new Set([
-		...G(r),
-		...nn(r),
-		...a.value
-	]), c = () => {
-		a.value = [...a.value, i.value.trim()].filter(Boolean), i.value = "";
+function io(e) {
+	let { step: t } = e, n = b(""), r = b([]), i = new Set([
+		...W(t),
+		...N(t),
+		...r.value
+	]), a = () => {
+		r.value = [...r.value, n.value.trim()].filter(Boolean), n.value = "";
 	};
-	return t(Q, {
-		...n,
+	return S(Z, {
+		...e,
 		name: "next",
 		isGroup: !0,
-		children: () => t("div", {
+		children: () => S("div", {
 			class: "admin-rows",
 			children: [
-				[...s].map((e) => t(eo, {
-					...n,
-					result: e
-				}, e)),
-				t(eo, { ...n }),
-				U(r) === "bot" && t("div", {
+				[...i].map((t) => S(ro, {
+					...e,
+					result: t
+				}, t)),
+				S(ro, { ...e }),
+				H(t) === "bot" && S("div", {
 					class: "flow-custom",
-					children: [t("label", {
+					children: [S("label", {
 						class: "labelled grow",
-						children: [t("span", {
+						children: [S("span", {
 							class: "soft",
-							children: B("jump.custom")
-						}), t("input", {
+							children: R("jump.custom")
+						}), S("input", {
 							class: "field",
-							value: i.value,
-							onInput: ({ currentTarget: e }) => i.value = e.value,
-							onKeyDown: ({ key: e }) => e === "Enter" && c()
+							value: n.value,
+							onInput: ({ currentTarget: e }) => n.value = e.value,
+							onKeyDown: ({ key: e }) => e === "Enter" && a()
 						})]
-					}), t(e, {
-						icon: o,
-						iconLabel: B("jump.add"),
-						onClick: c
+					}), S(C, {
+						icon: p,
+						iconLabel: R("jump.add"),
+						onClick: a
 					})]
 				})
 			]
 		})
 	});
 }
-function no(e) {
-	let { step: n, onChange: r } = e, i = G(n).map((e) => ({
+function ao(e) {
+	let { step: t, onChange: n } = e, r = W(t).map((e) => ({
 		text: e,
-		target: k(n.on, e)
-	})), a = S(i), o = A(ea(n, a.value), n) ? a.value : i, s = (e) => {
-		a.value = e, r(ea(n, e));
-	}, c = o.at(-1)?.text === "" || o.length >= la ? o : [...o, { text: "" }];
-	return t(Q, {
+		target: O(t.on, e)
+	})), i = b(r), a = A(ra(t, i.value), t) ? i.value : r, o = (e) => {
+		i.value = e, n(ra(t, e));
+	}, s = a.at(-1)?.text === "" || a.length >= eo ? a : [...a, { text: "" }];
+	return S(Z, {
 		...e,
 		name: "choices",
 		isGroup: !0,
-		children: () => t("div", {
+		children: () => S("div", {
 			class: "admin-rows",
-			children: c.map((e, n) => t("div", {
+			children: s.map((e, t) => S("div", {
 				class: "row",
-				children: [t("input", {
+				children: [S("input", {
 					class: "field",
 					dir: "auto",
-					"aria-label": B("answer", { number: n + 1 }),
-					placeholder: B("answer.new"),
+					"aria-label": R("answer", { number: t + 1 }),
+					placeholder: R("answer.new"),
 					value: e.text,
-					onInput: ({ currentTarget: t }) => s(o.toSpliced(n, 1, {
+					onInput: ({ currentTarget: n }) => o(a.toSpliced(t, 1, {
 						...e,
-						text: t.value
+						text: n.value
 					}))
-				}), e.text && t(ce, {
+				}), e.text && S(de, {
 					label: e.text,
-					onRemove: () => s(o.toSpliced(n, 1))
+					onRemove: () => o(a.toSpliced(t, 1))
 				})]
-			}, n))
+			}, t))
 		})
 	});
 }
 // src/admin/sections/flow/StepForm.tsx
-var ro = [
+var oo = [
 	"choices",
 	"expect",
 	"save",
@@ -497,190 +499,190 @@ var ro = [
 	"send",
 	"keep",
 	"subject"
-], io = [
+], so = [
 	"step",
 	"if",
 	"on",
 	"next"
 ];
-function ao(e) {
-	let t = X().anyOf?.find(({ title: t }) => t === U(e)), n = (t) => t === "within" && nn(e).length === 0 || t === "expect" && G(e).length > 0;
-	return [t, X()].flatMap((e) => e?.["x-order"] ?? []).filter((t) => !io.includes(t) && (t in e || !n(t)));
+function co(e) {
+	let t = Y().anyOf?.find(({ title: t }) => t === H(e)), n = (t) => t === "within" && N(e).length === 0 || t === "expect" && W(e).length > 0;
+	return [t, Y()].flatMap((e) => e?.["x-order"] ?? []).filter((t) => !so.includes(t) && (t in e || !n(t)));
 }
-function oo({ flow: n, index: r, onChange: i }) {
-	let { steps: a } = n, o = a[r] ?? {}, s = S(o).value, [c, l] = [U(o), ao(o)], d = {
-		flow: n,
-		index: r,
-		step: o,
-		onChange: (e) => i(a.with(r, e))
-	}, f = l.filter((e) => e === c || ro.includes(e) || e in s), p = (e) => e === "choices" ? t(no, { ...d }, e) : t(sa, {
-		...d,
+function lo({ flow: e, index: t, onChange: n }) {
+	let { steps: r } = e, a = r[t] ?? {}, o = b(a).value, [s, c] = [H(a), co(a)], l = {
+		flow: e,
+		index: t,
+		step: a,
+		onChange: (e) => n(r.with(t, e))
+	}, u = c.filter((e) => e === s || oo.includes(e) || e in o), d = (e) => e === "choices" ? S(ao, { ...l }, e) : S(ua, {
+		...l,
 		name: e
-	}, e), m = ({ key: e = "" }) => {
-		let [t, n = ""] = e.split(".");
-		return t === String(r + 1) && ![
-			...l,
+	}, e), f = ({ key: e = "" }) => {
+		let [n, r = ""] = e.split(".");
+		return n === String(t + 1) && ![
+			...c,
 			"if",
 			"next"
-		].includes(n);
-	}, h = (e) => ({
-		disabled: !a[e] || [o, a[e]].some((e) => F(e) === "closed"),
-		onClick: () => i(a.toSpliced(r, 1).toSpliced(e, 0, o), e)
+		].includes(r);
+	}, p = (e) => ({
+		disabled: !r[e] || [a, r[e]].some((e) => P(e) === "closed"),
+		onClick: () => n(r.toSpliced(t, 1).toSpliced(e, 0, a), e)
 	});
-	return t(E, { children: [
-		t("div", {
+	return S(i, { children: [
+		S("div", {
 			class: "row flow-head",
 			children: [
-				t("h2", {
+				S("h2", {
 					id: "flow-step-title",
 					class: "grow",
 					tabIndex: -1,
-					children: `${r + 1}. ${V(o)}`
+					children: `${t + 1}. ${z(a)}`
 				}),
-				t(e, {
+				S(C, {
 					bare: !0,
 					small: !0,
-					icon: u,
-					iconLabel: B("moveUp"),
-					...h(r - 1)
+					icon: _,
+					iconLabel: R("moveUp"),
+					...p(t - 1)
 				}),
-				t(e, {
+				S(C, {
 					bare: !0,
 					small: !0,
-					icon: u,
+					icon: _,
 					class: "flow-down",
-					iconLabel: B("moveDown"),
-					...h(r + 1)
+					iconLabel: R("moveDown"),
+					...p(t + 1)
 				}),
-				t(e, {
+				S(C, {
 					bare: !0,
 					small: !0,
-					disabled: a.length === 1,
-					onClick: () => i(di(a, r), Math.max(0, r - 1)),
-					children: B("remove")
+					disabled: r.length === 1,
+					onClick: () => n(na(r, t), Math.max(0, t - 1)),
+					children: R("remove")
 				})
 			]
 		}),
-		t("div", {
+		S("div", {
 			class: "admin-notes",
-			children: t(ra, { select: (e) => e.filter(m) })
+			children: S(oa, { select: (e) => e.filter(f) })
 		}),
-		t("div", {
+		S("div", {
 			class: "admin-fields",
 			children: [
-				f.map(p),
-				t(ca, {
-					...d,
-					onChange: "if" in o ? d.onChange : (e) => i(ta(a.with(r, e), r))
+				u.map(d),
+				S(da, {
+					...l,
+					onChange: "if" in a ? l.onChange : (e) => n(ia(r.with(t, e), t))
 				}),
-				c !== "close" && t(to, { ...d }),
-				t(cr, {
-					title: B("more"),
+				s !== "close" && S(io, { ...l }),
+				S(dr, {
+					title: R("more"),
 					reveal: !1,
-					children: [l.filter((e) => !f.includes(e)).map(p), F(o) !== "closed" && t(so, {
-						flow: n,
-						index: r,
-						onChange: i
+					children: [c.filter((e) => !u.includes(e)).map(d), P(a) !== "closed" && S(uo, {
+						flow: e,
+						index: t,
+						onChange: n
 					})]
 				})
 			]
 		})
 	] });
 }
-function so({ flow: { steps: e }, index: n, onChange: r }) {
-	let i = S(F(e[n])), a = (t) => t !== "" && t !== "closed" && [-1, n].includes(W(e, t)), o = (t) => {
-		i.value = t, a(K("flow", t)) && r(ui(e, n, K("flow", t)));
-	}, s = a(K("flow", i.value)) ? void 0 : B("nameTaken");
-	return t(v, {
-		label: B("key.step"),
-		value: i.value,
-		error: s,
-		onInput: ({ currentTarget: e }) => o(e.value)
+function uo({ flow: { steps: e }, index: t, onChange: n }) {
+	let r = b(P(e[t])), i = (n) => n !== "" && n !== "closed" && [-1, t].includes(U(e, n)), a = (a) => {
+		r.value = a, i(G("flow", a)) && n(ta(e, t, G("flow", a)));
+	}, o = i(G("flow", r.value)) ? void 0 : R("nameTaken");
+	return S(w, {
+		label: R("key.step"),
+		value: r.value,
+		error: o,
+		onInput: ({ currentTarget: e }) => a(e.value)
 	});
 }
 // src/admin/sections/flow/StepEditor.tsx
-function co({ flow: n, selected: r, reached: i, onChange: a }) {
-	let { steps: s } = n, { errors: c } = T(O), l = S(null), u = S(0), [d, f] = [Math.min(r.value, s.length - 1), l.value];
-	_(() => {
+function es({ flow: e, selected: t, reached: n, onChange: a }) {
+	let { steps: o } = e, { errors: c } = E(D), l = b(null), u = b(0), [d, f] = [Math.min(t.value, o.length - 1), l.value];
+	r(() => {
 		u.value !== 0 && (document.querySelector(".flow-step[aria-current=true]")?.scrollIntoView({ block: "nearest" }), document.getElementById("flow-step-title")?.focus());
 	}, [u.value]);
-	let p = (e) => {
-		r.value = e, u.value += 1;
-	}, m = (e, t) => {
-		a(e, t !== void 0), t !== void 0 && p(t);
-	}, h = f === "closed" || f !== null && I(s, f.from), g = (e, t) => {
+	let m = (e) => {
+		t.value = e, u.value += 1;
+	}, h = (e, t) => {
+		a(e, t !== void 0), t !== void 0 && m(t);
+	}, g = f === "closed" || f !== null && F(o, f.from), _ = (e, t) => {
 		let n = e === "closed" ? {
 			...t,
-			step: on
-		} : J(s, t), r = e === "closed" ? [...s, n] : ci(s, e, n, nr(h)), i = W(r, F(n));
-		l.value = null, m(U(n) === "pass" ? na(r, i, nr(h)) : ta(r, i), i);
+			step: ln
+		} : q(o, t), r = e === "closed" ? [...o, n] : di(o, e, n, ar(g)), i = U(r, P(n));
+		l.value = null, h(H(n) === "pass" ? aa(r, i, ar(g)) : ia(r, i), i);
 	};
-	return t(E, { children: [
-		t("div", {
+	return S(i, { children: [
+		S("div", {
 			class: "flow-picture",
-			children: [t(oi, {
-				flow: n,
+			children: [S(li, {
+				flow: e,
 				selected: d,
-				reached: i,
-				hasError: (e) => le(c, [String(e + 1)], !0).length > 0,
-				onSelect: p,
+				reached: n,
+				hasError: (e) => et(c, [String(e + 1)], !0).length > 0,
+				onSelect: m,
 				onAdd: (e) => l.value = e
-			}), W(s, "closed") < 0 && t(e, {
+			}), U(o, "closed") < 0 && S(C, {
 				small: !0,
 				bare: !0,
-				icon: o,
+				icon: p,
 				onClick: () => l.value = "closed",
-				children: B("add.afterChat")
+				children: R("add.afterChat")
 			})]
 		}),
-		t("section", {
+		S("section", {
 			class: "flow-form",
 			"aria-labelledby": "flow-step-title",
-			children: t(oo, {
-				flow: n,
+			children: S(lo, {
+				flow: e,
 				index: d,
-				onChange: m
+				onChange: h
 			}, `${u.value} ${d}`)
 		}),
-		f && t(ae, {
-			title: B("add"),
+		f && S(s, {
+			title: R("add"),
 			onClose: () => l.value = null,
-			children: t("div", {
+			children: S("div", {
 				class: "admin-choice-tiles",
-				children: un.filter((e) => !h || !["bot", "close"].includes(e)).map((e) => {
-					let r = sn(e, n), i = !r && R(`needs.${e}`) || B(`action.${e}.detail`);
-					return t(or, {
-						icon: lr[e],
-						title: B(`action.${e}`),
-						detail: i,
-						onSelect: r && (() => g(f, r))
-					}, e);
+				children: tr.filter((e) => !g || !["bot", "close"].includes(e)).map((t) => {
+					let n = un(t, e), r = !n && L(`needs.${t}`) || R(`action.${t}.detail`);
+					return S(lr, {
+						icon: ei[t],
+						title: R(`action.${t}`),
+						detail: r,
+						onSelect: n && (() => _(f, n))
+					}, t);
 				})
 			})
 		})
 	] });
 }
 // src/admin/sections/flow/TextEditor.tsx
-function lo({ text: e, onChange: n }) {
-	let { errors: r, warnings: i } = T(O), a = D(null), o = e.split("\n"), s = (e) => {
+function ts({ text: e, onChange: t }) {
+	let { errors: r, warnings: i } = E(D), a = m(null), o = e.split("\n"), s = (e) => {
 		let t = o.slice(0, e - 1).reduce((e, t) => e + t.length + 1, 0);
 		a.current?.focus({ preventScroll: !0 }), a.current?.setSelectionRange(t, t + (o[e - 1]?.length ?? 0)), a.current?.previousElementSibling?.children[e - 1]?.scrollIntoView({ block: "nearest" });
 	}, c = [...r, ...i], l = (e) => e ? r.includes(e) ? "error" : "warning" : "";
-	return t("div", {
+	return S("div", {
 		class: "flow-wide",
-		children: [t("div", {
+		children: [S("div", {
 			class: "editor",
 			dir: "ltr",
-			children: [t("div", {
+			children: [S("div", {
 				class: "numbers",
 				"aria-hidden": "true",
-				children: o.map((e, n) => t("div", {
-					class: l(c.find(({ line: e }) => e === n + 1)),
-					children: n + 1
-				}, n))
-			}), t("textarea", {
+				children: o.map((e, t) => S("div", {
+					class: l(c.find(({ line: e }) => e === t + 1)),
+					children: t + 1
+				}, t))
+			}), S("textarea", {
 				ref: a,
-				"aria-label": B("text"),
+				"aria-label": R("text"),
 				"aria-describedby": "flow-findings",
 				"aria-invalid": r.length > 0 || void 0,
 				wrap: "off",
@@ -688,261 +690,261 @@ function lo({ text: e, onChange: n }) {
 				autocapitalize: "off",
 				rows: o.length + 1,
 				value: e,
-				onInput: ({ currentTarget: e }) => n(e.value)
+				onInput: ({ currentTarget: e }) => t(e.value)
 			})]
-		}), t("div", {
+		}), S("div", {
 			id: "flow-findings",
 			class: "admin-notes",
-			children: c.map((e, n) => t("p", {
+			children: c.map((e, t) => S("p", {
 				class: l(e),
-				children: [e.line !== void 0 && t("button", {
+				children: [e.line !== void 0 && S("button", {
 					type: "button",
 					onClick: () => s(e.line ?? 1),
-					children: B("line", { line: e.line })
-				}), t("span", {
-					lang: "en",
-					children: f(e.message)
+					children: R("line", { line: e.line })
+				}), S("span", {
+					lang: ce(e.message),
+					children: g(n(e.message))
 				})]
-			}, n))
+			}, t))
 		})]
 	});
 }
 // src/admin/sections/flow/TrialForms.tsx
-var uo = (e) => (t) => {
+var $ = (e) => (t) => {
 	t.preventDefault();
 	let n = t.currentTarget, r = [...new FormData(n)].map(([e, t]) => [e, String(t).trim()]);
 	e(Object.fromEntries(r.filter(([, e]) => e)), n);
 };
-function es() {
+function ns() {
 	let e = new Date();
 	for (; e.getUTCDay() % 6 == 0;) e.setUTCDate(e.getUTCDate() + 1);
 	return `${e.toISOString().slice(0, 10)}T12:00`;
 }
-function ts({ catalog: n, onStart: r }) {
-	let i = n("service").map(({ name: e, title: t }) => ({
+function rs({ catalog: e, onStart: t }) {
+	let n = e("service").map(({ name: e, title: t }) => ({
 		value: e,
 		label: t
-	})), a = [...new Set([w.value.slice(0, 2), ...ee])];
-	return i.length === 0 ? t("p", {
+	})), r = [...new Set([ae.value.slice(0, 2), ...v])];
+	return n.length === 0 ? S("p", {
 		class: "soft",
-		children: B("needs.service")
-	}) : t("form", {
+		children: R("needs.service")
+	}) : S("form", {
 		class: "admin-rows",
-		onSubmit: uo(({ service: e, unstaffed: t, signedIn: n, ...i }) => r({
+		onSubmit: $(({ service: e, unstaffed: n, signedIn: r, ...i }) => t({
 			service: e,
-			unstaffed: !!t,
-			begin: n ? {
+			unstaffed: !!n,
+			begin: r ? {
 				...i,
 				identity: "trial"
 			} : i
 		})),
 		children: [
-			t("p", {
+			S("p", {
 				class: "soft",
-				children: B("trial.help")
+				children: R("trial.help")
 			}),
-			t(e, {
+			S(C, {
 				type: "submit",
-				children: B("trial.start")
+				children: R("trial.start")
 			}),
-			t("details", { children: [t("summary", { children: B("trial.circumstances") }), t("div", {
+			S("details", { children: [S("summary", { children: R("trial.circumstances") }), S("div", {
 				class: "admin-rows",
 				children: [
-					i.length > 1 && t(v, {
+					n.length > 1 && S(w, {
 						name: "service",
-						label: B("trial.service"),
-						choices: i,
-						emptyLabel: B("trial.anyService")
+						label: R("trial.service"),
+						choices: n,
+						emptyLabel: R("trial.anyService")
 					}),
-					t(v, {
+					S(w, {
 						name: "at",
 						type: "datetime-local",
-						label: B("trial.at"),
-						defaultValue: es()
+						label: R("trial.at"),
+						defaultValue: ns()
 					}),
-					t(v, {
+					S(w, {
 						name: "customer",
-						label: B("var.nick"),
+						label: R("var.nick"),
 						defaultValue: "Maria"
 					}),
-					t(v, {
+					S(w, {
 						name: "contact.email",
-						label: B("var.contact.email")
+						label: R("var.contact.email")
 					}),
-					t(v, {
+					S(w, {
 						name: "customer.language",
-						label: B("trial.language"),
-						choices: a.map((e) => ({
+						label: R("trial.language"),
+						choices: r.map((e) => ({
 							value: e,
-							label: h(e)
+							label: ee(e)
 						}))
 					}),
-					["signedIn", "unstaffed"].map((e) => t("label", {
+					["signedIn", "unstaffed"].map((e) => S("label", {
 						class: "admin-check",
-						children: [t("input", {
+						children: [S("input", {
 							type: "checkbox",
 							name: e
-						}), B(`trial.${e}`)]
+						}), R(`trial.${e}`)]
 					}, e))
 				]
 			})] })
 		]
 	});
 }
-function ns({ trial: { entries: n, possible: r, expected_values: i }, onAct: a }) {
-	let o = r.includes("say"), s = n.findLast(({ kind: e, choices: t }) => t.length > 0 || e !== "message"), c = (e) => uo((t, n) => {
-		let r = e(t);
-		r && a(r), n.reset();
+function is({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }) {
+	let a = t.includes("say"), o = e.findLast(({ kind: e, choices: t }) => t.length > 0 || e !== "message"), s = (e) => $((t, n) => {
+		let i = e(t);
+		i && r(i), n.reset();
 	}), l = [
 		"solved",
 		"agent",
 		"failed"
 	].map((e) => ({
 		value: e,
-		label: tr({}, e)
+		label: B({}, e)
 	}));
-	return t(E, { children: [
-		t("div", {
+	return S(i, { children: [
+		S("div", {
 			class: "row wrap flow-answers",
-			children: o && s?.choices.map((n) => t(e, {
+			children: a && o?.choices.map((e) => S(C, {
 				small: !0,
-				onClick: () => a({
+				onClick: () => r({
 					kind: "say",
-					text: n
+					text: e
 				}),
-				children: n
-			}, n))
+				children: e
+			}, e))
 		}),
-		r.includes("bot") && t("form", {
+		t.includes("bot") && S("form", {
 			class: "admin-rows",
-			onSubmit: c(({ text: e, result: t }) => ({
+			onSubmit: s(({ text: e, result: t }) => ({
 				kind: "bot",
 				text: e,
 				result: t
 			})),
 			children: [
-				t(v, {
+				S(w, {
 					name: "text",
-					label: B("trial.botText"),
+					label: R("trial.botText"),
 					autocomplete: "off"
 				}),
-				t(v, {
+				S(w, {
 					name: "result",
-					label: B("trial.botResult"),
+					label: R("trial.botResult"),
 					choices: l,
-					emptyLabel: B("trial.botContinues")
+					emptyLabel: R("trial.botContinues")
 				}),
-				t(e, {
+				S(C, {
 					type: "submit",
 					small: !0,
-					children: B("trial.bot")
+					children: R("trial.bot")
 				})
 			]
 		}),
-		r.includes("respond") && t("form", {
+		t.includes("respond") && S("form", {
 			class: "admin-rows",
-			onSubmit: c((e) => ({
+			onSubmit: s((e) => ({
 				kind: "respond",
 				values: e
 			})),
-			children: [i.map((e) => t(v, {
+			children: [n.map((e) => S(w, {
 				name: e,
-				label: dn(e),
+				label: rr(e),
 				autocomplete: "off"
-			}, e)), t(e, {
+			}, e)), S(C, {
 				type: "submit",
 				small: !0,
-				children: B("trial.respond")
+				children: R("trial.respond")
 			})]
 		}),
-		t("form", {
+		S("form", {
 			class: "row flow-composer",
-			onSubmit: c(({ text: e }) => e && o ? {
+			onSubmit: s(({ text: e }) => e && a ? {
 				kind: "say",
 				text: e
 			} : void 0),
-			children: [t("input", {
+			children: [S("input", {
 				name: "text",
 				class: "field",
 				dir: "auto",
 				autocomplete: "off",
 				maxLength: 2e3,
-				readOnly: !o,
-				"aria-label": B("trial.write"),
-				placeholder: B(o ? "trial.write" : "trial.closed")
-			}), t(e, {
+				readOnly: !a,
+				"aria-label": R("trial.write"),
+				placeholder: R(a ? "trial.write" : "trial.closed")
+			}), S(C, {
 				type: "submit",
-				icon: oe,
-				iconLabel: B("trial.send"),
-				"aria-disabled": !o
+				icon: c,
+				iconLabel: R("trial.send"),
+				"aria-disabled": !a
 			})]
 		}),
-		t("div", {
+		S("div", {
 			class: "row wrap",
 			children: [
 				"accept",
 				"end",
 				"reject",
 				"wait"
-			].filter((e) => r.includes(e)).map((n) => t(e, {
+			].filter((e) => t.includes(e)).map((e) => S(C, {
 				small: !0,
-				onClick: () => a({ kind: n }),
-				children: B(`trial.${n}`)
-			}, n))
+				onClick: () => r({ kind: e }),
+				children: R(`trial.${e}`)
+			}, e))
 		})
 	] });
 }
 // src/admin/sections/flow/Trial.tsx
-function rs(n) {
-	let r = S(null), i = S(0), a = D(null), o = (e) => {
-		r.value = e, i.value += 1, a.current?.focus();
+function as(e) {
+	let t = b(null), n = b(0), r = m(null), i = (e) => {
+		t.value = e, n.value += 1, r.current?.focus();
 	};
-	return t("section", {
+	return S("section", {
 		class: "flow-trial",
 		"aria-labelledby": "flow-trial-title",
 		children: [
-			t("div", {
+			S("div", {
 				class: "row flow-head",
 				children: [
-					t("h2", {
+					S("h2", {
 						id: "flow-trial-title",
 						class: "grow",
 						tabIndex: -1,
-						ref: a,
-						children: B("trial")
+						ref: r,
+						children: R("trial")
 					}),
-					r.value && t(e, {
+					t.value && S(C, {
 						small: !0,
 						bare: !0,
-						onClick: () => o(r.value),
-						children: B("trial.restart")
+						onClick: () => i(t.value),
+						children: R("trial.restart")
 					}),
-					r.value && t(e, {
+					t.value && S(C, {
 						small: !0,
 						bare: !0,
-						onClick: () => o(null),
-						children: B("trial.stop")
+						onClick: () => i(null),
+						children: R("trial.stop")
 					})
 				]
 			}),
-			t("div", {
-				hidden: r.value !== null,
-				children: t(ts, {
-					catalog: n.catalog,
-					onStart: o
+			S("div", {
+				hidden: t.value !== null,
+				children: S(rs, {
+					catalog: e.catalog,
+					onStart: i
 				})
 			}),
-			r.value && t(is, {
-				...n,
-				script: r.value
-			}, i.value)
+			t.value && S(os, {
+				...e,
+				script: t.value
+			}, n.value)
 		]
 	});
 }
-function is({ name: e, catalog: n, reached: r, script: a }) {
-	let o = M(), s = S([]), l = D(null), u = D(null), d = () => !!o.check.value?.outcome?.errors.length, { data: f, problem: p } = c(async () => {
-		let [t, n] = [o.entries.peek().map(dt), s.peek()];
-		if (d() || t.length > 0 && !o.isChecked.peek()) return u.current;
+function os({ name: e, catalog: t, reached: n, script: a }) {
+	let s = j(), c = b([]), u = m(null), d = m(null), f = () => !!s.check.value?.outcome?.errors.length, { data: p, problem: h } = l(async () => {
+		let [t, n] = [s.entries.peek().map(an), c.peek()];
+		if (f() || t.length > 0 && !s.isChecked.peek()) return d.current;
 		let r = {
 			edits: t,
 			script: {
@@ -951,194 +953,194 @@ function is({ name: e, catalog: n, reached: r, script: a }) {
 			}
 		};
 		return {
-			...await ne("POST /v1/admin/flows/{name}/trial", {
+			...await T("POST /v1/admin/flows/{name}/trial", {
 				path: { name: e },
 				body: r,
-				timeoutMs: st
+				timeoutMs: dt
 			}),
 			sent: n
 		};
 	}, e, JSON.stringify([
-		at.value,
-		o.isChecked.value && o.check.value?.input,
-		s.value
-	])), m = f.value;
-	u.current = m, _(() => l.current?.scrollTo(0, l.current.scrollHeight), [m]), i(() => (r.value = m?.entries.findLast(({ kind: e }) => e === "step")?.name, () => r.value = void 0), [m]);
-	let h = (e) => {
-		s.value = [...s.value.slice(0, m?.sent === s.value ? m.played : void 0), e], document.activeElement?.closest(".flow-composer") || l.current?.focus();
-	}, g = m?.entries.filter(({ kind: e }) => e !== "step") ?? [];
-	return t(E, { children: [
-		t("div", {
+		st.value,
+		s.isChecked.value && s.check.value?.input,
+		c.value
+	])), g = p.value;
+	d.current = g, r(() => u.current?.scrollTo(0, u.current.scrollHeight), [g]), o(() => (n.value = g?.entries.findLast(({ kind: e }) => e === "step")?.name, () => n.value = void 0), [g]);
+	let _ = (e) => {
+		c.value = [...c.value.slice(0, g?.sent === c.value ? g.played : void 0), e], document.activeElement?.closest(".flow-composer") || u.current?.focus();
+	}, v = g?.entries.filter(({ kind: e }) => e !== "step") ?? [];
+	return S(i, { children: [
+		S("div", {
 			class: "flow-log",
 			role: "log",
 			"aria-labelledby": "flow-trial-title",
 			tabIndex: 0,
-			ref: l,
-			children: g.map((e, r) => t(as, {
+			ref: u,
+			children: v.map((e, n) => S(ss, {
 				entry: e,
-				catalog: n,
-				pause: e.after_ms - (g[r - 1]?.after_ms ?? 0)
-			}, r))
+				catalog: t,
+				pause: e.after_ms - (v[n - 1]?.after_ms ?? 0)
+			}, n))
 		}),
-		m?.template_errors.map((n) => t(P, {
+		g?.template_errors.map((t) => S(M, {
 			kind: "warning",
-			children: B("trial.templateFailed", { error: n.replace(`flow.${e}.`, "") })
-		}, n)),
-		d() ? t(P, {
+			children: R("trial.templateFailed", { error: t.replace(`flow.${e}.`, "") })
+		}, t)),
+		f() ? S(M, {
 			kind: "warning",
-			children: B("trial.invalid")
-		}) : p.value ? t(P, {
+			children: R("trial.invalid")
+		}) : h.value ? S(M, {
 			kind: "error",
-			children: N(p.value.details)
-		}) : m && t(ns, {
-			trial: m,
-			onAct: h
+			children: ct(h.value.details)
+		}) : g && S(is, {
+			trial: g,
+			onAct: _
 		})
 	] });
 }
-function as({ entry: { kind: e, name: n, text: r }, catalog: i, pause: a }) {
-	return e === "step" ? null : t(E, { children: [a > 0 && t("p", {
+function ss({ entry: { kind: e, name: t, text: n }, catalog: r, pause: a }) {
+	return e === "step" ? null : S(i, { children: [a > 0 && S("p", {
 		class: "flow-event",
-		children: B("trial.later", { time: function(e) {
+		children: R("trial.later", { time: function(e) {
 			let [t, n] = e >= 1728e5 ? [864e5, "d"] : e >= 72e5 ? [36e5, "h"] : e >= 12e4 ? [6e4, "m"] : [1e3, "s"];
-			return en({ "x-kind": "duration" }, `${Math.ceil(e / t)}${n}`);
+			return ut({ "x-kind": "duration" }, `${Math.ceil(e / t)}${n}`);
 		}(a) })
-	}), e === "customer" || e === "message" || e === "note" ? t("p", {
+	}), e === "customer" || e === "message" || e === "note" ? S("p", {
 		class: `flow-bubble flow-${e}`,
 		dir: "auto",
-		children: [e === "note" ? t("b", { children: [B("trial.note"), " "] }) : t("span", {
+		children: [e === "note" ? S("b", { children: [R("trial.note"), " "] }) : S("span", {
 			class: "unseen",
-			children: [n, ": "]
-		}), r]
-	}) : t("p", {
+			children: [t, ": "]
+		}), n]
+	}) : S("p", {
 		class: "flow-event",
-		children: B(`trial.${e}`, {
-			name: e === "queued" ? ut(i, "queue", n) : n,
-			text: r
+		children: R(`trial.${e}`, {
+			name: e === "queued" ? rn(r, "queue", t) : t,
+			text: n
 		})
 	})] });
 }
 // src/admin/sections/flow/FlowEditor.tsx
-var os = 1e3;
-function ss({ stored: n, values: r, errors: i, warnings: a }) {
-	let o = M(), s = lt(...rr), u = S("diagram"), d = S(0), f = S(void 0), p = S([]), [m, h, g] = [
-		String(r.toml),
-		r.steps,
-		u.value === "text"
-	], { data: _, problem: v } = function(e, t) {
-		return c(async () => t && ne("POST /v1/admin/flows/{name}/convert", {
+var cs = 1e3;
+function ls({ stored: e, values: t, errors: n, warnings: r }) {
+	let i = j(), a = nn(...or), o = b("diagram"), s = b(0), c = b(void 0), u = b([]), [d, f, p] = [
+		String(t.toml),
+		t.steps,
+		o.value === "text"
+	], { data: m, problem: h } = function(e, t) {
+		return l(async () => t && T("POST /v1/admin/flows/{name}/convert", {
 			path: { name: e },
 			body: t
 		}), JSON.stringify([e, t]));
-	}(n.name, g ? h && r : m ? { toml: m } : void 0), [y, b] = [h ?? _.value?.steps, h ? _.value?.toml : m], x = A(p.value.at(-1)?.after, r) ? p.value : [], C = x.at(-1), ee = (e, t) => {
-		let i = j({ toml: m }, "steps", A(e, _.value?.steps) ? void 0 : e), a = t ? 0 : Date.now(), s = C && !t && a - C.at < os;
-		p.value = s ? x.with(-1, {
-			...C,
-			after: i,
-			at: a
-		}) : [...x, {
-			before: r,
-			after: i,
-			at: a
-		}].slice(-50), o.put(n, i);
+	}(e.name, p ? f && t : d ? { toml: d } : void 0), [g, _] = [f ?? m.value?.steps, f ? m.value?.toml : d], v = A(u.value.at(-1)?.after, t) ? u.value : [], y = v.at(-1), ee = (n, r) => {
+		let a = k({ toml: d }, "steps", A(n, m.value?.steps) ? void 0 : n), o = r ? 0 : Date.now(), s = y && !r && o - y.at < cs;
+		u.value = s ? v.with(-1, {
+			...y,
+			after: a,
+			at: o
+		}) : [...v, {
+			before: t,
+			after: a,
+			at: o
+		}].slice(-50), i.put(e, a);
 	}, te = () => {
-		p.value = x.slice(0, -1), C && o.put(n, C.before);
-	}, w = t("p", {
+		u.value = v.slice(0, -1), y && i.put(e, y.before);
+	}, x = S("p", {
 		class: "soft flow-wide",
-		children: tt("loading")
+		children: en("loading")
 	});
-	return s ? t("div", {
+	return a ? S("div", {
 		class: "admin-flow",
 		children: [
-			t("div", {
+			S("div", {
 				class: "row wrap flow-tools",
 				children: [
-					t("div", {
+					S("div", {
 						class: "flow-views",
 						role: "group",
-						"aria-label": B("view"),
-						children: ["diagram", "text"].map((n) => t(e, {
+						"aria-label": R("view"),
+						children: ["diagram", "text"].map((e) => S(C, {
 							small: !0,
 							bare: !0,
-							"aria-pressed": u.value === n,
-							onClick: () => u.value = n,
-							children: B(`view.${n}`)
-						}, n))
+							"aria-pressed": o.value === e,
+							onClick: () => o.value = e,
+							children: R(`view.${e}`)
+						}, e))
 					}),
-					!g && t(e, {
+					!p && S(C, {
 						small: !0,
 						bare: !0,
-						icon: l,
-						"aria-disabled": !C,
+						icon: le,
+						"aria-disabled": !y,
 						onClick: te,
-						children: B("undo")
+						children: R("undo")
 					}),
-					t("span", { class: "grow" }),
-					t(cs, {
-						name: n.name,
-						catalog: s
+					S("span", { class: "grow" }),
+					S(us, {
+						name: e.name,
+						catalog: a
 					})
 				]
 			}),
-			t(O.Provider, {
+			S(D.Provider, {
 				value: {
 					section: "flow",
-					name: n.name,
+					name: e.name,
 					isNew: !0,
-					errors: i,
-					warnings: a
+					errors: n,
+					warnings: r
 				},
-				children: v.value ? t("div", {
+				children: h.value ? S("div", {
 					class: "flow-wide",
-					children: t(P, {
+					children: S(M, {
 						kind: "error",
-						children: v.value.status === 422 ? B("unreadable") : N(v.value.details)
+						children: h.value.status === 422 ? R("unreadable") : ct(h.value.details)
 					})
-				}) : g ? b === void 0 ? w : t(lo, {
-					text: b,
-					onChange: (e) => o.put(n, { toml: e })
-				}) : y ? t(co, {
+				}) : p ? _ === void 0 ? x : S(ts, {
+					text: _,
+					onChange: (t) => i.put(e, { toml: t })
+				}) : g ? S(es, {
 					flow: {
-						steps: y,
-						catalog: s
+						steps: g,
+						catalog: a
 					},
-					selected: d,
-					reached: f.value,
+					selected: s,
+					reached: c.value,
 					onChange: ee
-				}) : w
+				}) : x
 			}),
-			t(rs, {
-				name: n.name,
-				catalog: s,
-				reached: f
+			S(as, {
+				name: e.name,
+				catalog: a,
+				reached: c
 			})
 		]
-	}) : w;
+	}) : x;
 }
-function cs({ name: e, catalog: r }) {
-	let i = M(), a = r("service"), o = a.filter(({ values: t }) => t.flow === e), s = o.length > 0 ? B("usedBy", { services: o.map(({ title: e }) => e).join(", ") }) : B("unused");
-	return t("div", {
+function us({ name: n, catalog: r }) {
+	let i = j(), a = r("service"), o = a.filter(({ values: e }) => e.flow === n), s = o.length > 0 ? R("usedBy", { services: o.map(({ title: e }) => e).join(", ") }) : R("unused");
+	return S("div", {
 		class: o.length > 0 ? void 0 : "flow-unused",
-		children: t(n, {
+		children: S(t, {
 			label: s,
-			icon: o.length > 0 ? b : m,
+			icon: o.length > 0 ? se : e,
 			worded: !0,
 			form: !0,
-			children: t("div", {
+			children: S("div", {
 				class: "admin-rows flow-services",
-				children: [t("p", {
+				children: [S("p", {
 					class: "soft",
-					children: B("usedBy.help")
-				}), a.map((n) => {
-					let r = n.base?.flow === e ? void 0 : n.base?.flow;
-					return t(de, {
-						checked: o.includes(n),
-						onToggle: () => i.put(n, j(n.values, "flow", o.includes(n) ? r : e)),
-						children: n.title
-					}, n.name);
+					children: R("usedBy.help")
+				}), a.map((e) => {
+					let t = e.base?.flow === n ? void 0 : e.base?.flow;
+					return S(nt, {
+						checked: o.includes(e),
+						onToggle: () => i.put(e, k(e.values, "flow", o.includes(e) ? t : n)),
+						children: e.title
+					}, e.name);
 				})]
 			})
 		})
 	});
 }
-export { ss as default };
+export { ls as default };

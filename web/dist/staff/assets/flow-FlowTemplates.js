@@ -1,4 +1,4 @@
-import { $t as e, Et as t, Ut as n, at as r, ft as i, kt as a, lr as o, ot as s, wr as c } from "./shared.js";
+import { Dr as e, Kt as t, Mt as n, ct as r, fr as i, ht as a, kt as o, lt as s, nn as c } from "./shared.js";
 import { i as l } from "./catalog.js";
 import { t as u } from "./Tile.js";
 import { t as d } from "./NewEntry.js";
@@ -6,34 +6,34 @@ import { i as f, k as p, n as m, t as h } from "./templates.js";
 // src/admin/sections/flow/FlowTemplates.tsx
 var g = {
 	simple: s,
-	topics: t,
-	hours: i,
-	email: a,
+	topics: o,
+	hours: a,
+	email: n,
 	bot: r,
-	survey: n
+	survey: t
 };
 function _() {
-	let t = l(...h), n = o(null);
+	let t = l(...h), n = i(null);
 	if (!t) return null;
 	let r = n.value;
-	return e(c, { children: [
-		e("h2", { children: p("templates") }),
-		e("div", {
+	return c(e, { children: [
+		c("h2", { children: p("templates") }),
+		c("div", {
 			class: "admin-choice-tiles",
-			children: m.map((r) => {
-				let [i, a] = [p(`template.${r}`), f(r, t)], o = t("queue").length > 0 && (r === "hours" || r === "bot") ? r : "queue", s = p(a ? `template.${r}.detail` : `needs.${o}`);
-				return e(u, {
-					icon: g[r],
-					title: i,
-					detail: s,
-					onSelect: a && (() => n.value = {
-						title: i,
-						steps: a
+			children: m.map((e) => {
+				let [r, i] = [p(`template.${e}`), f(e, t)], a = t("queue").length > 0 && (e === "hours" || e === "bot") ? e : "queue", o = p(i ? `template.${e}.detail` : `needs.${a}`);
+				return c(u, {
+					icon: g[e],
+					title: r,
+					detail: o,
+					onSelect: i && (() => n.value = {
+						title: r,
+						steps: i
 					})
-				}, r);
+				}, e);
 			})
 		}),
-		r && e(d, {
+		r && c(d, {
 			section: "flow",
 			preset: {
 				title: r.title,

@@ -1,10 +1,10 @@
-import { $ as e, $n as t, $t as n, A as r, Bn as i, Cn as a, Cr as o, D as s, Et as c, Ft as l, Gn as u, Hn as d, I as f, Jn as p, Kn as m, Kt as ee, Ln as te, Lt as ne, Mn as h, Mt as g, O as _, Pn as v, Rt as re, Tr as ie, Xn as ae, Yn as y, _ as oe, _t as se, an as b, ar as ce, b as le, cr as ue, en as x, et as S, f as C, fn as w, gr as de, gt as et, h as tt, hn as T, hr as E, in as nt, ir as rt, jn as it, kn as at, ln as D, lr as O, m as ot, on as k, or as A, p as j, pt as st, qn as ct, sn as lt, sr as M, tn as ut, un as N, ur as dt, vn as P, wn as en, wr as F, y as tn, yr as nn, zn as rn } from "./shared.js";
-import { F as an, d as on, f as I, i as sn, n as cn, r as ln, t as un, y as dn } from "./channels.js";
-import { f as L, l as er, t as tr } from "./contacts.js";
-import { a as nr, b as rr, r as ir, t as ar } from "./talk.js";
-import { n as or, r as sr, t as cr } from "./labels.js";
+import { $n as e, A as t, Bn as n, Bt as r, D as i, Dn as a, Dr as o, En as s, Er as c, Fn as l, Ft as u, Gn as d, Hn as f, I as p, Jn as ee, Ln as m, Mn as h, O as g, Or as te, Pn as ne, Qn as _, Rt as re, Sr as ie, Un as ae, Vt as oe, Xn as se, Yn as v, Yt as ce, Zn as le, _ as ue, b as de, bt as et, cn as y, cr as tt, dr as nt, f as b, fn as x, fr as S, gt as rt, h as it, hn as C, in as at, kt as ot, ln as w, lr as T, m as st, nn as E, nr as D, nt as O, p as k, pn as A, pr as ct, rn as j, rt as M, sn as lt, sr as ut, un as dt, ur as N, vn as P, vr as F, xn as I, y as en, yr as tn, yt as nn } from "./shared.js";
+import { F as rn, d as an, f as L, i as on, n as sn, r as cn, t as ln, y as un } from "./channels.js";
+import { f as R, l as dn, t as er } from "./contacts.js";
+import { a as tr, r as nr, t as rr, x as ir } from "./talk.js";
+import { n as ar, r as or, t as sr } from "./labels.js";
 // src/history/contribution.ts
-function lr(e, t, n) {
+function cr(e, t, n) {
 	if (e.startsWith("longest_")) return t.numerator >= n.numerator ? t : n;
 	let r = t.numerator + n.numerator, i = (t.denominator ?? 0) + (n.denominator ?? 0);
 	return t.denominator === void 0 && n.denominator === void 0 ? { numerator: r } : {
@@ -12,19 +12,19 @@ function lr(e, t, n) {
 		denominator: i
 	};
 }
-function ur({ numerator: e, denominator: t = 1 }, n) {
+function lr({ numerator: e, denominator: t = 1 }, n) {
 	let r = e / t;
 	if (!n || !Number.isFinite(r) || n === "count" && r === 1) return "";
-	if (n === "milliseconds") return y(Math.round(r / 1e3));
+	if (n === "milliseconds") return _(Math.round(r / 1e3));
 	let i = n === "ratio" ? "percent" : "decimal";
-	return new Intl.NumberFormat(M.value, {
+	return new Intl.NumberFormat(N.value, {
 		style: i,
 		maximumFractionDigits: 1
 	}).format(r);
 }
-function R(e, t) {
+function ur(e, t) {
 	try {
-		return new Intl.DateTimeFormat(M.value, {
+		return new Intl.DateTimeFormat(N.value, {
 			dateStyle: "medium",
 			timeStyle: "short",
 			timeZone: t
@@ -34,7 +34,7 @@ function R(e, t) {
 	}
 }
 // src/history/i18n.ts
-var z = ce({
+var z = tt({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -167,7 +167,7 @@ var z = ce({
 		one: "{count} more conversation counts toward this figure, but it was erased or you cannot open it.",
 		other: "{count} more conversations count toward this figure, but they were erased or you cannot open them."
 	}
-}, { de: () => rt(() => import("./history-de.js"), [], import.meta.url) }), dr = [
+}, { de: () => ut(() => import("./history-de.js"), [], import.meta.url) }), dr = [
 	"agent",
 	"queue",
 	"service",
@@ -260,59 +260,59 @@ function q({ from: e, to: t }) {
 	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(W.test(t) && t === e);
 }
 // src/history/finder/SearchField.tsx
-var li = 1e3, J = () => b.value && !k() ? "contact" : "q";
+var li = 1e3, J = () => y.value && !w() ? "contact" : "q";
 function ui() {
-	let t = nn(null), r = J(), i = j.value[r] ?? "", a = r === "contact" ? "find" : V(j.value) === "items" ? "items" : "text";
-	o(() => {
-		t.current && t.current.value !== i && (t.current.value = i);
-	}, [i]);
-	let s = () => C({
-		[r]: t.current?.value.trim() ?? "",
+	let e = ie(null), t = J(), n = k.value[t] ?? "", r = t === "contact" ? "find" : V(k.value) === "items" ? "items" : "text";
+	c(() => {
+		e.current && e.current.value !== n && (e.current.value = n);
+	}, [n]);
+	let i = () => b({
+		[t]: e.current?.value.trim() ?? "",
 		session: "",
 		item: ""
 	}, { step: !0 });
-	return n("form", {
+	return E("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
-			e.preventDefault(), s();
+			e.preventDefault(), i();
 		},
 		children: [
-			n(re, {}),
-			n("input", {
-				ref: t,
+			E(oe, {}),
+			E("input", {
+				ref: e,
 				type: "search",
 				dir: "auto",
 				maxLength: li,
-				"aria-label": z(`${a}.label`),
-				placeholder: z(`${a}.hint`),
+				"aria-label": z(`${r}.label`),
+				placeholder: z(`${r}.hint`),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && i && s();
+					!e.value && n && i();
 				}
 			}),
-			n(e, {
+			E(O, {
 				type: "submit",
 				bare: !0,
 				small: !0,
 				children: z("find.go")
 			}),
-			r === "q" && n(di, {})
+			t === "q" && E(di, {})
 		]
 	});
 }
 function di() {
-	return n(r, {
+	return E(t, {
 		label: z("help.title"),
-		icon: c,
+		icon: ot,
 		form: !0,
 		class: "bare",
-		children: n("div", {
+		children: E("div", {
 			class: "search-help",
-			children: [n("dl", { children: [
+			children: [E("dl", { children: [
 				"words",
 				"prefix",
 				"phrase"
-			].map((e) => n("div", { children: [n("dt", { children: n("code", { children: z(`help.${e}Example`) }) }), n("dd", { children: z(`help.${e}`) })] }, e)) }), n("p", {
+			].map((e) => E("div", { children: [E("dt", { children: E("code", { children: z(`help.${e}Example`) }) }), E("dd", { children: z(`help.${e}`) })] }, e)) }), E("p", {
 				class: "soft",
 				children: z("help.more")
 			})]
@@ -328,19 +328,19 @@ var ea = (e, t) => {
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(M.value, i).format(r);
-}, ta = (e) => e === "web" ? z("filter.web") : nt(e);
+	return new Intl.DateTimeFormat(N.value, i).format(r);
+}, ta = (e) => e === "web" ? z("filter.web") : lt(e);
 function na(e, t, n = "") {
 	switch (e) {
 		case "from":
-		case "to": return z(`filter.${e}Is`, { day: n && !ri(t) ? R(t, n) : ea(e, t) });
+		case "to": return z(`filter.${e}Is`, { day: n && !ri(t) ? ur(t, n) : ea(e, t) });
 		case "agent":
-		case "bot": return x(t);
-		case "queue": return D(t);
-		case "service": return w(t);
-		case "unit": return i(t);
+		case "bot": return j(t);
+		case "queue": return x(t);
+		case "service": return C(t);
+		case "unit": return ae(t);
 		case "channel": return ta(t);
-		case "tag": return T(t);
+		case "tag": return P(t);
 		case "state": return [
 			"new",
 			"open",
@@ -351,7 +351,7 @@ function na(e, t, n = "") {
 			let e = ei.find((e) => e === t);
 			return e ? z(`missed.${e}`) : t;
 		}
-		case "disposition": return N(t);
+		case "disposition": return A(t);
 		case "time": return t === "business" ? z("figure.business") : "";
 		case "metric":
 		case "part":
@@ -363,86 +363,86 @@ function na(e, t, n = "") {
 	}
 }
 function ra() {
-	let e = U(j.value).filter(([e]) => e !== J());
-	return n(F, { children: e.map(([e, t]) => {
-		let r = na(e, t), i = z("filter.away", { filter: `${z(`filter.${e}`)} ${A(r)}` });
-		return n("button", {
+	let e = U(k.value).filter(([e]) => e !== J());
+	return E(o, { children: e.map(([e, t]) => {
+		let n = na(e, t), r = z("filter.away", { filter: `${z(`filter.${e}`)} ${T(n)}` });
+		return E("button", {
 			type: "button",
 			class: "chip",
-			"aria-label": i,
-			title: i,
-			onClick: () => C(function(e, t, n) {
+			"aria-label": r,
+			title: r,
+			onClick: () => b(function(e, t, n) {
 				let r = t === "tag" ? H(e).filter((e) => e !== n) : [];
 				return { [t]: r.join(",") };
-			}(j.value, e, t), { step: !0 }),
-			children: [n("span", {
+			}(k.value, e, t), { step: !0 }),
+			children: [E("span", {
 				dir: "auto",
-				children: r
-			}), n(st, { size: "small" })]
+				children: n
+			}), E(rt, { size: "small" })]
 		}, `${e} ${t}`);
 	}) });
 }
 // src/history/finder/Contacts.tsx
 function ia({ text: e }) {
-	let { contacts: t } = tr(e), r = O(null), i = () => r.value = null;
-	return n(F, { children: [t.length > 0 && n("ul", {
+	let { contacts: t } = er(e), n = S(null), r = () => n.value = null;
+	return E(o, { children: [t.length > 0 && E("ul", {
 		class: "contact-hits",
 		"aria-label": z("contacts.title"),
-		children: t.map((e) => n("li", { children: n("button", {
+		children: t.map((e) => E("li", { children: E("button", {
 			type: "button",
 			class: "button bare",
-			onClick: () => r.value = e,
+			onClick: () => n.value = e,
 			children: [
-				n(g, {}),
-				n("b", {
+				E(u, {}),
+				E("b", {
 					class: "cut",
 					dir: "auto",
-					children: or(e)
+					children: ar(e)
 				}),
-				n("span", {
+				E("span", {
 					class: "cut soft",
 					dir: "auto",
-					children: cr(e)
+					children: sr(e)
 				})
 			]
 		}) }, e.contact_id))
-	}), r.value && n(L, {
-		summary: r.value,
+	}), n.value && E(R, {
+		summary: n.value,
 		onOpen: ({ session: e }) => {
-			i(), C({ session: e }, { step: !0 });
+			r(), b({ session: e }, { step: !0 });
 		},
-		onClose: i
+		onClose: r
 	})] });
 }
 // src/history/finder/Figure.tsx
 function aa() {
-	let t = j.value;
-	return n(F, { children: [n("header", {
+	let e = k.value;
+	return E(o, { children: [E("header", {
 		class: "figure-heading",
-		children: [n("div", {
+		children: [E("div", {
 			class: "grow",
-			children: [n("p", {
+			children: [E("p", {
 				class: "small-text soft",
 				children: z("figure.title")
-			}), n("h2", {
+			}), E("h2", {
 				dir: "auto",
-				children: t.label ?? i(t.metric ?? "")
+				children: e.label ?? ae(e.metric ?? "")
 			})]
-		}), n(e, {
+		}), E(O, {
 			small: !0,
-			onClick: () => C(Object.fromEntries(Object.keys(t).map((e) => [e, ""])), { step: !0 }),
+			onClick: () => b(Object.fromEntries(Object.keys(e).map((e) => [e, ""])), { step: !0 }),
 			children: z("figure.leave")
 		})]
-	}), n("ul", {
+	}), E("ul", {
 		class: "chips",
 		"aria-label": z("figure.filters"),
-		children: U(t).map(([e, r]) => {
-			let i = na(e, r, t.zone);
-			return i && n("li", {
+		children: U(e).map(([t, n]) => {
+			let r = na(t, n, e.zone);
+			return r && E("li", {
 				class: "chip",
 				dir: "auto",
-				children: i
-			}, `${e} ${r}`);
+				children: r
+			}, `${t} ${n}`);
 		})
 	})] });
 }
@@ -457,70 +457,70 @@ var oa = [
 	"missed_deadline"
 ], sa = 8;
 function ca() {
-	return n(r, {
+	return E(t, {
 		label: z("filter.add"),
-		icon: l,
+		icon: re,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: n(la, { held: j.value }, JSON.stringify(j.value))
+		children: E(la, { held: k.value }, JSON.stringify(k.value))
 	});
 }
-function la({ held: t }) {
-	let r = O(t.agent ? x(t.agent) : ""), i = O(""), o = (b.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function la({ held: e }) {
+	let t = S(e.agent ? j(e.agent) : ""), n = S(""), r = (y.value?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), s = V(t) === "items", c = (e) => {
-		let n = new FormData(e), r = (e) => String(n.get(e) ?? "").trim(), a = r("agent"), c = nr(o, a);
-		if (a && o.length && !c) {
-			i.value = z("filter.unknown", { name: A(a) });
+	})), i = V(e) === "items", a = (t) => {
+		let a = new FormData(t), o = (e) => String(a.get(e) ?? "").trim(), s = o("agent"), c = tr(r, s);
+		if (s && r.length && !c) {
+			n.value = z("filter.unknown", { name: T(s) });
 			return;
 		}
-		e.closest("[popover]")?.hidePopover();
-		let l = oa.filter((e) => n.has(e)).map((e) => [e, r(e)]);
-		C({
+		t.closest("[popover]")?.hidePopover();
+		let l = oa.filter((e) => a.has(e)).map((e) => [e, o(e)]);
+		b({
 			...Object.fromEntries(l),
-			from: G("from", r("from")),
-			to: G("to", r("to")),
-			...s ? {} : { agent: c?.value ?? a },
-			tag: [...H(t), r("tag")].filter(Boolean).join(","),
+			from: G("from", o("from")),
+			to: G("to", o("to")),
+			...i ? {} : { agent: c?.value ?? s },
+			tag: [...H(e), o("tag")].filter(Boolean).join(","),
 			session: "",
 			item: ""
 		}, { step: !0 });
 	};
-	return n("form", {
+	return E("form", {
 		"aria-label": z("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), c(e.currentTarget);
+			e.preventDefault(), a(e.currentTarget);
 		},
 		children: [
-			n("div", {
+			E("div", {
 				class: "two",
-				children: [n(S, {
+				children: [E(M, {
 					label: z("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: K("from", t.from ?? "")
-				}), n(S, {
+					defaultValue: K("from", e.from ?? "")
+				}), E(M, {
 					label: z("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: K("to", t.to ?? "")
+					defaultValue: K("to", e.to ?? "")
 				})]
 			}),
-			!s && J() === "q" && n(S, {
+			!i && J() === "q" && E(M, {
 				label: z("filter.contact"),
 				hint: z("find.hint"),
 				name: "contact",
-				defaultValue: t.contact ?? ""
+				defaultValue: e.contact ?? ""
 			}),
-			!s && a.value && n(da, {
-				agents: o,
-				text: r,
-				trouble: i
+			!i && s.value && E(da, {
+				agents: r,
+				text: t,
+				trouble: n
 			}),
-			!s && n(ua, { held: t }),
-			n(e, {
+			!i && E(ua, { held: e }),
+			E(O, {
 				type: "submit",
 				primary: !0,
 				children: z("filter.go")
@@ -529,209 +529,209 @@ function la({ held: t }) {
 	});
 }
 function ua({ held: e }) {
-	let t = b.value, r = [...new Set(t?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), i = ["web", ...(t?.channels ?? []).map(({ channel: e }) => e)], a = H(e), o = a.length < sa ? ut().filter((e) => !a.includes(e)) : [], s = z("filter.any");
-	return n("div", {
+	let t = y.value, n = [...new Set(t?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), r = ["web", ...(t?.channels ?? []).map(({ channel: e }) => e)], i = H(e), a = i.length < sa ? at().filter((e) => !i.includes(e)) : [], s = z("filter.any");
+	return E("div", {
 		class: "two",
 		children: [
-			n(Y, {
+			E(Y, {
 				name: "queue",
 				held: e,
 				any: s,
-				all: t?.queues.map(({ queue: e }) => [e, D(e)])
+				all: t?.queues.map(({ queue: e }) => [e, x(e)])
 			}),
-			n(Y, {
+			E(Y, {
 				name: "service",
 				held: e,
 				any: s,
-				all: t?.services.map(({ service: e }) => [e, w(e)])
+				all: t?.services.map(({ service: e }) => [e, C(e)])
 			}),
-			n(Y, {
+			E(Y, {
 				name: "state",
 				held: e,
 				any: s,
 				all: ni.map((e) => [e, z(`state.${e}`)])
 			}),
-			n(Y, {
+			E(Y, {
 				name: "disposition",
 				held: e,
 				any: s,
-				all: r.length ? r.map((e) => [e, N(e)]) : void 0
+				all: n.length ? n.map((e) => [e, A(e)]) : void 0
 			}),
-			k() && n(F, { children: [n(Y, {
+			w() && E(o, { children: [E(Y, {
 				name: "channel",
 				held: e,
 				any: s,
-				all: i.map((e) => [e, ta(e)])
-			}), n(Y, {
+				all: r.map((e) => [e, ta(e)])
+			}), E(Y, {
 				name: "missed_deadline",
 				held: e,
 				any: s,
 				all: ei.map((e) => [e, z(`deadline.${e}`)])
 			})] }),
-			o.length > 0 && n(Y, {
+			a.length > 0 && E(Y, {
 				name: "tag",
 				held: {},
 				any: s,
-				all: o.map((e) => [e, T(e)])
+				all: a.map((e) => [e, P(e)])
 			})
 		]
 	});
 }
-function da({ agents: e, text: t, trouble: r }) {
-	return n(ir, {
+function da({ agents: e, text: t, trouble: n }) {
+	return E(nr, {
 		name: "agent",
 		label: z("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
-			t.value = e, r.value = "";
+			t.value = e, n.value = "";
 		},
-		trouble: r.value
+		trouble: n.value
 	});
 }
-function Y({ name: e, held: t, any: r, all: i }) {
-	let a = t[e] ?? "", o = z(`filter.${e}`);
-	if (!i) return n(S, {
-		label: o,
+function Y({ name: e, held: t, any: n, all: r }) {
+	let i = t[e] ?? "", a = z(`filter.${e}`);
+	if (!r) return E(M, {
+		label: a,
 		name: e,
-		defaultValue: a
+		defaultValue: i
 	});
-	let s = i.map(([e = "", t = e]) => ({
+	let o = r.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
-	return a && !s.some((e) => e.value === a) && s.push({
-		value: a,
-		label: a
-	}), n(S, {
-		label: o,
+	return i && !o.some((e) => e.value === i) && o.push({
+		value: i,
+		label: i
+	}), E(M, {
+		label: a,
 		name: e,
-		choices: s,
-		emptyLabel: r,
-		value: a
-	}, s.length);
+		choices: o,
+		emptyLabel: n,
+		value: i
+	}, o.length);
 }
 // src/history/finder/ResultLink.tsx
-function eo({ parameter: e, id: r, title: i, at: a, children: o }) {
-	let s = j.value[e], c = p(a, Date.now()) < 2, l = ti(j.value);
-	return n("li", { children: n("a", {
+function eo({ parameter: t, id: n, title: r, at: i, children: a }) {
+	let o = k.value[t], s = le(i, Date.now()) < 2, c = ti(k.value);
+	return E("li", { children: E("a", {
 		class: "hit",
 		href: `?${new URLSearchParams({
-			...j.value,
-			[e]: r
+			...k.value,
+			[t]: n
 		})}`,
-		"aria-current": s === r ? "true" : void 0,
-		onClick: (t) => {
-			t.ctrlKey || t.metaKey || t.shiftKey || (t.preventDefault(), C({ [e]: r }, { step: !s }));
+		"aria-current": o === n ? "true" : void 0,
+		onClick: (e) => {
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), b({ [t]: n }, { step: !o }));
 		},
 		children: [
-			n("b", {
+			E("b", {
 				class: "cut",
 				dir: "auto",
-				children: i
+				children: r
 			}),
-			n("time", {
-				dateTime: a,
-				title: l || ae(a),
-				children: l ? R(a, l) : c ? `${m(a)}, ${t(a)}` : m(a)
+			E("time", {
+				dateTime: i,
+				title: c || e(i),
+				children: c ? ur(i, c) : s ? `${v(i)}, ${D(i)}` : v(i)
 			}),
-			o
+			a
 		]
 	}) });
 }
 // src/history/finder/Snippets.tsx
 function to({ snippets: e }) {
-	return n(F, { children: e.map(({ parts: e }, t) => n("span", {
+	return E(o, { children: e.map(({ parts: e }, t) => E("span", {
 		class: "snippet",
 		dir: "auto",
-		children: e.map(({ text: e, match: t }, r) => t ? n("mark", { children: e }, r) : e)
+		children: e.map(({ text: e, match: t }, n) => t ? E("mark", { children: e }, n) : e)
 	}, t)) });
 }
 // src/history/finder/Hit.tsx
-var no = ({ contact: e, identity: t, session: n }, r = "") => s(e.name || _(r) || e.email || e.phone || t || Object.values(e)[0], n), ro = [
+var no = ({ contact: e, identity: t, session: n }, r = "") => i(e.name || g(r) || e.email || e.phone || t || Object.values(e)[0], n), ro = [
 	"new",
 	"open",
 	"offline"
 ];
 function io({ head: e, contribution: t }) {
-	let { session: r, service: i, queue: a, agents: s, disposition: c, started: l, messages: u, state: d } = e, f = O(null);
-	o(() => {
+	let { session: n, service: r, queue: i, agents: a, disposition: o, started: s, messages: l, state: u } = e, d = S(null);
+	c(() => {
 		let e = !0;
-		return un(r, () => e).then((t) => {
-			e && t && (f.value = t, t.isSample && (ln.value = !0));
+		return ln(n, () => e).then((t) => {
+			e && t && (d.value = t, t.isSample && (cn.value = !0));
 		}), () => {
 			e = !1;
 		};
 	}, [
-		r,
-		u,
-		I.value
+		n,
+		l,
+		L.value
 	]);
-	let p = a ? D(a) : w(i), m = c && N(c) || (ro.includes(d) ? z(`state.${d}`) : ""), ee = no(e, f.value?.nick);
-	return n(eo, {
+	let f = i ? x(i) : C(r), p = o && A(o) || (ro.includes(u) ? z(`state.${u}`) : ""), ee = no(e, d.value?.nick);
+	return E(eo, {
 		parameter: "session",
-		id: r,
+		id: n,
 		title: ee,
-		at: l,
+		at: s,
 		children: [
-			e.snippets?.length ? n(to, { snippets: e.snippets }) : n("span", {
+			e.snippets?.length ? E(to, { snippets: e.snippets }) : E("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: f.value?.text
+				children: d.value?.text
 			}),
-			n("span", {
+			E("span", {
 				class: "cut",
 				children: [
-					n(an, { channel: e.channel }),
+					E(rn, { channel: e.channel }),
 					" ",
-					[p, s.map(x).join(", ")].filter(Boolean).join(", ")
+					[f, a.map(j).join(", ")].filter(Boolean).join(", ")
 				]
 			}),
-			n("span", {
+			E("span", {
 				class: "end",
 				dir: "auto",
-				children: t ? n("b", { children: t }) : m || z("finds.messages", { count: u })
+				children: t ? E("b", { children: t }) : p || z("finds.messages", { count: l })
 			})
 		]
 	});
 }
 // src/history/finder/ItemHit.tsx
-function ao({ found: { item: e, at: t, contact_name: r, snippets: i } }) {
-	return n(eo, {
+function ao({ found: { item: e, at: t, contact_name: n, snippets: r } }) {
+	return E(eo, {
 		parameter: "item",
 		id: e.item_id,
 		title: e.title,
 		at: t,
 		children: [
-			i.length > 0 ? n(to, { snippets: i }) : n("span", {
+			r.length > 0 ? E(to, { snippets: r }) : E("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: e.text
 			}),
-			n("span", {
+			E("span", {
 				class: "cut",
 				dir: "auto",
-				children: r
+				children: n
 			}),
-			n("span", {
+			E("span", {
 				class: "end",
-				children: sr(e.kind)
+				children: or(e.kind)
 			})
 		]
 	});
 }
 // src/history/save.ts
-var oo = 500, so = 1e6, X = E(null);
+var oo = 500, so = 1e6, X = F(null);
 async function Z(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${en.peek()?.token ?? ""}` }, r = await fetch(new URL(e, te), { headers: n }).catch(() => null);
-		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new h(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new h(r?.status ?? 0);
-		await rn(250 * 2 ** t);
+		let r = { Authorization: `Bearer ${a.peek()?.token ?? ""}` }, i = await fetch(new URL(e, n), { headers: r }).catch(() => null);
+		if (i?.ok) return i;
+		if (i && i.status < 500 && i.status !== 429) throw new l(i.status, await i.json().catch(() => null));
+		if (t === 8) throw new l(i?.status ?? 0);
+		await f(250 * 2 ** t);
 	}
 }
-var co = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof h && !t.retryable ? Z(e) : Promise.reject(t));
+var co = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof l && !t.retryable ? Z(e) : Promise.reject(t));
 function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -774,48 +774,48 @@ async function ts(e, t) {
 }
 // src/history/finder/SaveList.tsx
 function ns() {
-	let t = O(!1), i = (e) => {
-		t.value = !1, es(j.value, e).catch(() => t.value = !0);
+	let e = S(!1), n = (t) => {
+		e.value = !1, es(k.value, t).catch(() => e.value = !0);
 	};
-	return X.value ? n("span", {
+	return X.value ? E("span", {
 		class: "row",
 		role: "status",
-		children: [z("save.goes", { count: X.value.rows }), n(e, {
+		children: [z("save.goes", { count: X.value.rows }), E(O, {
 			bare: !0,
 			small: !0,
 			onClick: () => X.value = null,
 			children: z("save.stop")
 		})]
-	}) : n(F, { children: [t.value && n("span", {
+	}) : E(o, { children: [e.value && E("span", {
 		role: "alert",
 		children: z("save.failed")
-	}), n(r, {
+	}), E(t, {
 		label: z("save.title"),
-		icon: se,
+		icon: et,
 		worded: !0,
-		children: [n(e, {
+		children: [E(O, {
 			bare: !0,
-			onClick: () => i("csv"),
+			onClick: () => n("csv"),
 			children: z("save.csv")
-		}), n(e, {
+		}), E(O, {
 			bare: !0,
-			onClick: () => i("json"),
+			onClick: () => n("json"),
 			children: z("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Views.tsx
 function rs() {
-	return n("fieldset", {
+	return E("fieldset", {
 		class: "switch views",
-		children: [n("legend", {
+		children: [E("legend", {
 			class: "unseen",
 			children: z("view.title")
-		}), ["conversations", "items"].map((e) => n("label", { children: [n("input", {
+		}), ["conversations", "items"].map((e) => E("label", { children: [E("input", {
 			type: "radio",
 			name: "view",
-			checked: V(j.value) === e,
-			onChange: () => C({
+			checked: V(k.value) === e,
+			onChange: () => b({
 				tab: e === "items" ? e : "",
 				session: "",
 				item: ""
@@ -825,62 +825,62 @@ function rs() {
 }
 // src/history/finder/Finder.tsx
 function is({ finds: e }) {
-	let t = !q(j.value), r = t ? e.results.value : [], i = V(j.value), a = function(e) {
-		let t = f(async () => e ? P("GET /v1/statistics/metrics", {}) : null, e).data.value;
+	let t = !q(k.value), n = t ? e.results.value : [], r = V(k.value), i = function(e) {
+		let t = p(async () => e ? I("GET /v1/statistics/metrics", {}) : null, e).data.value;
 		return t ? [...t.metrics, ...t.breakdowns].find(({ name: t }) => t === e)?.unit : void 0;
-	}(j.value.metric ?? "");
-	return n("section", {
+	}(k.value.metric ?? "");
+	return E("section", {
 		class: "finder",
 		"aria-label": z("finds.title"),
 		children: [
-			n(i === "figure" ? aa : as, {}),
-			n("div", {
+			E(r === "figure" ? aa : as, {}),
+			E("div", {
 				class: "count-line",
 				children: [
-					n("span", {
+					E("span", {
 						role: "status",
 						children: t && os(e)
 					}),
-					ln.value && n("span", {
+					cn.value && E("span", {
 						class: "chip sample",
 						children: z("sample")
 					}),
-					r.length > 0 && i === "conversations" && n(ns, {})
+					n.length > 0 && r === "conversations" && E(ns, {})
 				]
 			}),
-			n("div", {
+			E("div", {
 				role: "status",
-				children: [e.completeFrom.value && n("p", {
+				children: [e.completeFrom.value && E("p", {
 					class: "notice",
-					children: z("finds.incomplete", { time: ct(e.completeFrom.value) })
-				}), e.unlisted.value > 0 && n("p", {
+					children: z("finds.incomplete", { time: se(e.completeFrom.value) })
+				}), e.unlisted.value > 0 && E("p", {
 					class: "notice",
 					children: z("figure.unlisted", { count: e.unlisted.value })
 				})]
 			}),
-			n("div", {
+			E("div", {
 				class: "roll-list",
 				children: [
-					n(ss, { finds: e }),
-					n("ul", { children: r.map((e) => "head" in e ? n(io, {
+					E(ss, { finds: e }),
+					E("ul", { children: n.map((e) => "head" in e ? E(io, {
 						head: e.head,
-						contribution: e.share && ur(e.share, a)
-					}, e.id) : n(ao, { found: e.found }, e.id)) }),
-					t && e.state.value === "more" && n(cs, { finds: e })
+						contribution: e.share && lr(e.share, i)
+					}, e.id) : E(ao, { found: e.found }, e.id)) }),
+					t && e.state.value === "more" && E(cs, { finds: e })
 				]
 			})
 		]
 	});
 }
 function as() {
-	let { q: e, contact: t } = j.value, r = V(j.value) === "items";
-	return n(F, { children: [
-		n(ui, {}),
-		(r || k() && a.value) && n(rs, {}),
-		k() && !r && n(ia, { text: t ?? e ?? "" }),
-		n("div", {
+	let { q: e, contact: t } = k.value, n = V(k.value) === "items";
+	return E(o, { children: [
+		E(ui, {}),
+		(n || w() && s.value) && E(rs, {}),
+		w() && !n && E(ia, { text: t ?? e ?? "" }),
+		E("div", {
 			class: "chips",
-			children: [n(ra, {}), n(ca, {})]
+			children: [E(ra, {}), E(ca, {})]
 		})
 	] });
 }
@@ -889,71 +889,71 @@ function os({ state: e, results: t, total: n, isSlow: r }) {
 	if (e.value === "asks") return z(r.value ? "finds.slow" : "finds.asks");
 	if (i === 0) return "";
 	let a = e.value === "all" ? i : n.value;
-	return a === null ? z("finds.some", { count: i }) : z(V(j.value) === "items" ? "items.all" : "finds.all", { count: a });
+	return a === null ? z("finds.some", { count: i }) : z(V(k.value) === "items" ? "items.all" : "finds.all", { count: a });
 }
-function ss({ finds: t }) {
-	let r = V(j.value), i = U(j.value).length > 0, a = i && r !== "figure" && n(e, {
-		onClick: () => C(Object.fromEntries(B[r].map((e) => [e, ""])), { step: !0 }),
+function ss({ finds: e }) {
+	let t = V(k.value), n = U(k.value).length > 0, r = n && t !== "figure" && E(O, {
+		onClick: () => b(Object.fromEntries(B[t].map((e) => [e, ""])), { step: !0 }),
 		children: z("filter.allAway")
 	});
-	if (q(j.value)) return n($, {
+	if (q(k.value)) return E($, {
 		title: z("finds.backwards"),
 		how: z("finds.backwardsHow"),
-		more: a
+		more: r
 	});
-	if (t.state.value === "refused") {
-		let { detail: r = "", title: i = "", code: o, field: s } = t.refusal.value ?? {};
-		if (o === "search_unavailable") {
-			let r = n(e, {
-				onClick: () => void t.reload(),
+	if (e.state.value === "refused") {
+		let { detail: t = "", title: n = "", code: i, field: a } = e.refusal.value ?? {};
+		if (i === "search_unavailable") {
+			let t = E(O, {
+				onClick: () => void e.reload(),
 				children: z("sheet.again")
 			});
-			return n($, {
+			return E($, {
 				title: z("finds.unavailable"),
 				how: z("finds.unavailableHow"),
-				more: r
+				more: t
 			});
 		}
-		let c = z("finds.refusedHow", { detail: A((r || i).replace(/\.$/, "")) }), l = o === "malformed_query" && s === "q" ? z("finds.badText") : c;
-		return n($, {
+		let o = z("finds.refusedHow", { detail: T((t || n).replace(/\.$/, "")) }), s = i === "malformed_query" && a === "q" ? z("finds.badText") : o;
+		return E($, {
 			title: z("finds.refused"),
-			how: l,
-			more: a
+			how: s,
+			more: r
 		});
 	}
-	if (t.state.value !== "all" || t.results.value.length > 0) return null;
-	let o = i ? "none" : "empty", s = r === "items" ? "items" : "finds", c = r === "figure" ? "figure.noneHow" : j.value.q ? "text.noneHow" : `${s}.${o}How`;
-	return n($, {
-		title: z(`${s}.${o}`),
-		how: z(c),
-		more: a
+	if (e.state.value !== "all" || e.results.value.length > 0) return null;
+	let i = n ? "none" : "empty", a = t === "items" ? "items" : "finds", o = t === "figure" ? "figure.noneHow" : k.value.q ? "text.noneHow" : `${a}.${i}How`;
+	return E($, {
+		title: z(`${a}.${i}`),
+		how: z(o),
+		more: r
 	});
 }
-function $({ title: e, how: t, more: r }) {
-	return n("div", {
+function $({ title: e, how: t, more: n }) {
+	return E("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			n("p", { children: n("b", { children: e }) }),
-			n("p", { children: t }),
-			r
+			E("p", { children: E("b", { children: e }) }),
+			E("p", { children: t }),
+			n
 		]
 	});
 }
-function cs({ finds: t }) {
-	let r = nn(null);
-	return o(() => {
-		if (!r.current) return;
-		let e = new IntersectionObserver(([e]) => {
-			e?.isIntersecting && t.more();
+function cs({ finds: e }) {
+	let t = ie(null);
+	return c(() => {
+		if (!t.current) return;
+		let n = new IntersectionObserver(([t]) => {
+			t?.isIntersecting && e.more();
 		});
-		return e.observe(r.current), () => e.disconnect();
-	}, []), n("div", {
-		ref: r,
+		return n.observe(t.current), () => n.disconnect();
+	}, []), E("div", {
+		ref: t,
 		class: "more",
-		children: n(e, {
+		children: E(O, {
 			bare: !0,
-			onClick: () => void t.more(),
+			onClick: () => void e.more(),
 			children: z("finds.more")
 		})
 	});
@@ -970,7 +970,7 @@ async function ds(e, t, n) {
 	};
 	switch (e) {
 		case "conversations": {
-			let { records: e, erased: t, ...n } = await P("GET /v1/records", { query: i });
+			let { records: e, erased: t, ...n } = await I("GET /v1/records", { query: i });
 			return {
 				...n,
 				results: e.map((e) => ({
@@ -980,7 +980,7 @@ async function ds(e, t, n) {
 			};
 		}
 		case "items": {
-			let { items: e, ...t } = await P("GET /v1/contacts/items", { query: i });
+			let { items: e, ...t } = await I("GET /v1/contacts/items", { query: i });
 			return {
 				...t,
 				results: e.map((e) => ({
@@ -995,7 +995,7 @@ async function ds(e, t, n) {
 				from: "",
 				to: "",
 				...i
-			}, { conversations: t, ...n } = await P("GET /v1/statistics/conversations", { query: e });
+			}, { conversations: t, ...n } = await I("GET /v1/statistics/conversations", { query: e });
 			return {
 				...n,
 				results: t.map(({ record: e, ...t }) => ({
@@ -1013,14 +1013,14 @@ function ec(e, t, n) {
 		let t = r.get(e.id);
 		t ? "head" in t && t.share && "head" in e && e.share && r.set(e.id, {
 			...t,
-			share: lr(n, t.share, e.share)
+			share: cr(n, t.share, e.share)
 		}) : r.set(e.id, e);
 	}
 	return n ? [...r.values()].sort((e, t) => tc(t) - tc(e)) : [...r.values()];
 }
 var tc = (e) => Date.parse("head" in e ? e.head.started : e.found.at), nc = class {
 	constructor() {
-		this.results = E([]), this.state = E("asks"), this.refusal = E(null), this.total = E(null), this.completeFrom = E(""), this.unlisted = E(0), this.isSlow = E(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
+		this.results = F([]), this.state = F("asks"), this.refusal = F(null), this.total = F(null), this.completeFrom = F(""), this.unlisted = F(0), this.isSlow = F(!1), this.view = "conversations", this.asked = "", this.cursor = null, this.turn = 0;
 	}
 	async search(e) {
 		let [t, n] = [V(e), ci(e).toString()];
@@ -1037,15 +1037,15 @@ var tc = (e) => Date.parse("head" in e ? e.head.started : e.found.at), nc = clas
 		let { turn: e, cursor: t, view: n } = this, r = new URLSearchParams(this.asked);
 		this.state.value = "asks";
 		try {
-			let i = await v(() => ds(n, r, t), (t) => {
+			let i = await m(() => ds(n, r, t), (t) => {
 				if (e !== this.turn || t.code === "search_unavailable") throw t;
 				this.isSlow.value = !0;
 			});
 			if (e !== this.turn) return;
 			this.results.value = ec(t ? this.results.peek() : [], i.results, r.get("metric") ?? ""), t || (this.total.value = i.total ?? null), this.unlisted.value = (t ? this.unlisted.peek() : 0) + (i.erased ?? 0) + (i.hidden ?? 0), this.completeFrom.value = i.complete_from ?? "", this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
-			if (!(t instanceof h) || e !== this.turn) return;
-			t.status === 401 && at(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
+			if (!(t instanceof l) || e !== this.turn) return;
+			t.status === 401 && h(t.code), this.refusal.value = t.details, this.results.value = [], this.completeFrom.value = "", this.unlisted.value = 0, this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
@@ -1076,7 +1076,7 @@ function uc(e, t) {
 	return n;
 }
 function dc(e, t) {
-	o(() => {
+	c(() => {
 		let n = document.querySelector("main > .sheet");
 		if (!n || !("highlights" in CSS)) return;
 		let r = () => {
@@ -1096,99 +1096,99 @@ function dc(e, t) {
 }
 // src/history/sheet/ItemSheet.tsx
 function el({ found: e }) {
-	return n("section", {
+	return E("section", {
 		class: "sheet",
 		"aria-label": z("items.sheet"),
-		children: e ? n(tl, { found: e }, e.item.item_id) : n("div", {
+		children: e ? E(tl, { found: e }, e.item.item_id) : E("div", {
 			class: "empty",
 			role: "status",
-			children: n("p", { children: z("items.choose") })
+			children: E("p", { children: z("items.choose") })
 		})
 	});
 }
-function tl({ found: { item: r, at: i, contact_id: a, contact_name: o, snippets: s } }) {
-	let c = O(!1), l = () => c.value = !1;
-	return dc(".item-text", s.flatMap(sc)), n(F, { children: [
-		n("header", { children: [
-			n(e, {
+function tl({ found: { item: e, at: t, contact_id: n, contact_name: i, snippets: a } }) {
+	let s = S(!1), c = () => s.value = !1;
+	return dc(".item-text", a.flatMap(sc)), E(o, { children: [
+		E("header", { children: [
+			E(O, {
 				bare: !0,
 				small: !0,
 				class: "back",
 				iconLabel: z("sheet.back"),
-				onClick: () => C({ item: "" }),
-				children: n(ne, { class: "back-arrow" })
+				onClick: () => b({ item: "" }),
+				children: E(r, { class: "back-arrow" })
 			}),
-			n("h2", {
+			E("h2", {
 				class: "cut",
 				dir: "auto",
-				children: o || z("finds.customer")
+				children: i || z("finds.customer")
 			}),
-			n("span", {
+			E("span", {
 				class: "soft cut grow",
 				children: [
-					sr(r.kind),
-					m(i),
-					t(i)
+					or(e.kind),
+					v(t),
+					D(t)
 				].join(", ")
 			}),
-			n(e, {
+			E(O, {
 				bare: !0,
-				icon: g,
-				onClick: () => c.value = !0,
+				icon: u,
+				onClick: () => s.value = !0,
 				children: z("contacts.open")
 			})
 		] }),
-		n("article", {
+		E("article", {
 			class: "item-text",
 			tabIndex: 0,
-			children: [n("h3", {
+			children: [E("h3", {
 				dir: "auto",
-				children: r.title
-			}), n("p", {
+				children: e.title
+			}), E("p", {
 				dir: "auto",
-				children: n(rr, { text: [r.text, r.url].filter(Boolean).join("\n\n") })
+				children: E(ir, { text: [e.text, e.url].filter(Boolean).join("\n\n") })
 			})]
 		}),
-		c.value && n(L, {
+		s.value && E(R, {
 			summary: {
-				contact_id: a,
-				names: o ? [o] : [],
+				contact_id: n,
+				names: i ? [i] : [],
 				identifiers: []
 			},
 			onOpen: ({ session: e }) => {
-				l(), C({
+				c(), b({
 					tab: "",
 					item: "",
 					session: e
 				}, { step: !0 });
 			},
-			onClose: l
+			onClose: c
 		})
 	] });
 }
 // src/history/sheet/ContactButton.tsx
-function nl({ head: t, name: r }) {
-	let i = O(!1), a = () => i.value = !1;
-	return n(F, { children: [n(e, {
+function nl({ head: e, name: t }) {
+	let n = S(!1), r = () => n.value = !1;
+	return E(o, { children: [E(O, {
 		bare: !0,
-		icon: g,
-		onClick: () => i.value = !0,
+		icon: u,
+		onClick: () => n.value = !0,
 		children: z("contacts.open")
-	}), i.value && n(L, {
+	}), n.value && E(R, {
 		summary: {
-			contact_id: t.contact_id,
-			names: [r],
+			contact_id: e.contact_id,
+			names: [t],
 			identifiers: []
 		},
-		actions: n(dn, {
-			session: t.session,
-			name: r,
-			isOnChannel: !!t.channel
+		actions: E(un, {
+			session: e.session,
+			name: t,
+			isOnChannel: !!e.channel
 		}),
 		onOpen: ({ session: e }) => {
-			a(), C({ session: e }, { step: !0 });
+			r(), b({ session: e }, { step: !0 });
 		},
-		onClose: a
+		onClose: r
 	})] });
 }
 // src/history/sheet/Matches.tsx
@@ -1198,55 +1198,55 @@ var rl = [
 	"notice"
 ];
 function il(e, t) {
-	let { session: n } = e, { seqs: r = [], words: i = [] } = f(async () => t ? P("GET /v1/records/{session}/matches", {
+	let { session: n } = e, { seqs: r = [], words: i = [] } = p(async () => t ? I("GET /v1/records/{session}/matches", {
 		path: { session: n },
 		query: { q: t }
-	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => rl.includes(e)).map(({ seq: e }) => e)), s = r.filter((e) => a.has(e)), c = O(0), l = s[c.value];
+	}) : null, `${n} ${t}`).data.value ?? {}, a = new Set(e.events.value.filter(({ type: e }) => rl.includes(e)).map(({ seq: e }) => e)), o = r.filter((e) => a.has(e)), s = S(0), l = o[s.value];
 	dc([
 		"header h2",
 		".figures dd",
-		...s.map((e) => `[data-seq="${e}"]`)
-	].join(), i), o(() => {
-		c.value = 0;
-	}, [t]), o(() => {
+		...o.map((e) => `[data-seq="${e}"]`)
+	].join(), i), c(() => {
+		s.value = 0;
+	}, [t]), c(() => {
 		let e = document.querySelector(`.sheet [data-seq="${l}"]`);
 		return e?.setAttribute("aria-current", "true"), e?.scrollIntoView({ block: "center" }), () => e?.removeAttribute("aria-current");
 	}, [l]);
-	let u = (e) => c.value = (c.value + e + s.length) % s.length, [d = 1e400] = s, p = 2 * e.events.value.filter((e) => e.seq >= d).length;
+	let u = (e) => s.value = (s.value + e + o.length) % o.length, [d = 1e400] = o, f = 2 * e.events.value.filter((e) => e.seq >= d).length;
 	return {
-		count: s.length,
-		index: c.value,
-		rows: p,
+		count: o.length,
+		index: s.value,
+		rows: f,
 		move: u
 	};
 }
-function al({ steps: { count: t, index: r, move: i } }) {
-	return t === 0 ? null : n("div", {
+function al({ steps: { count: e, index: t, move: n } }) {
+	return e === 0 ? null : E("div", {
 		class: "match-steps",
 		children: [
-			n("span", {
+			E("span", {
 				role: "status",
 				children: z("match.position", {
-					index: r + 1,
-					count: t
+					index: t + 1,
+					count: e
 				})
 			}),
-			n(e, {
+			E(O, {
 				bare: !0,
 				small: !0,
 				class: "previous",
-				icon: et,
+				icon: nn,
 				iconLabel: z("match.previous"),
-				disabled: t < 2,
-				onClick: () => i(-1)
+				disabled: e < 2,
+				onClick: () => n(-1)
 			}),
-			n(e, {
+			E(O, {
 				bare: !0,
 				small: !0,
-				icon: et,
+				icon: nn,
 				iconLabel: z("match.next"),
-				disabled: t < 2,
-				onClick: () => i(1)
+				disabled: e < 2,
+				onClick: () => n(1)
 			})
 		]
 	});
@@ -1276,184 +1276,184 @@ function sl(e) {
 	return n && (t.waited = ol(n, r || o)), r && (t.talked = ol(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function cl({ session: t }) {
-	let r = O(null), i = O(null), a = O(0);
-	o(() => {
-		let e = t !== "";
-		return i.value = null, r.peek()?.head.session !== t && (r.value = null), e && Promise.all([P("GET /v1/records/{session}", { path: { session: t } }), ar(t)]).then(([n, i]) => {
-			e && (r.value = {
+function cl({ session: e }) {
+	let t = S(null), n = S(null), r = S(0);
+	c(() => {
+		let i = e !== "";
+		return n.value = null, t.peek()?.head.session !== e && (t.value = null), i && Promise.all([I("GET /v1/records/{session}", { path: { session: e } }), rr(e)]).then(([n, a]) => {
+			i && (t.value = {
 				head: n,
-				model: i,
+				model: a,
 				at: Date.now(),
-				key: `${t} ${a.peek()}`
+				key: `${e} ${r.peek()}`
 			});
-		}, (t) => {
-			let n = !(t instanceof h) || t.retryable;
-			e && (i.value = n ? "silent" : t.code === "session_erased" ? "erased" : "gone", n || (r.value = null));
+		}, (e) => {
+			let r = !(e instanceof l) || e.retryable;
+			i && (n.value = r ? "silent" : e.code === "session_erased" ? "erased" : "gone", r || (t.value = null));
 		}), () => {
-			e = !1;
+			i = !1;
 		};
 	}, [
-		t,
-		a.value,
-		I.value
+		e,
+		r.value,
+		L.value
 	]);
-	let s = () => a.value += 1, { value: c } = r;
-	return n("section", {
+	let i = () => r.value += 1, { value: a } = t;
+	return E("section", {
 		class: "sheet",
 		"aria-label": z("sheet.title"),
-		children: c ? n(ll, {
-			read: c,
-			onAgain: s
-		}, c.key) : n("div", {
+		children: a ? E(ll, {
+			read: a,
+			onAgain: i
+		}, a.key) : E("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				t && n(e, {
+				e && E(O, {
 					bare: !0,
 					class: "back",
-					onClick: () => C({ session: "" }),
+					onClick: () => b({ session: "" }),
 					children: z("sheet.back")
 				}),
-				n("p", { children: z(i.value ? `sheet.${i.value}` : t ? "sheet.loads" : "sheet.choose") }),
-				i.value === "silent" && n(e, {
-					onClick: s,
+				E("p", { children: z(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				n.value === "silent" && E(O, {
+					onClick: i,
 					children: z("sheet.again")
 				})
 			]
 		})
 	});
 }
-function ll({ read: { head: i, model: o, at: s }, onAgain: c }) {
-	let { session: l, started: d, queue: f, service: p, state: te } = i, h = sl(o.events.value), g = no(i, h.nick), _ = le("history", "inbox", !1), v = il(o, j.value.q ?? ""), re = f ? D(f) : w(p);
-	return n(F, { children: [
-		n("header", { children: [
-			n(e, {
+function ll({ read: { head: e, model: n, at: i }, onAgain: a }) {
+	let { session: c, started: l, queue: u, service: d, state: f } = e, p = sl(n.events.value), m = no(e, p.nick), h = de("history", "inbox", !1), g = il(n, k.value.q ?? ""), te = u ? x(u) : C(d);
+	return E(o, { children: [
+		E("header", { children: [
+			E(O, {
 				bare: !0,
 				small: !0,
 				class: "back",
 				iconLabel: z("sheet.back"),
-				onClick: () => C({ session: "" }),
-				children: n(ne, { class: "back-arrow" })
+				onClick: () => b({ session: "" }),
+				children: E(r, { class: "back-arrow" })
 			}),
-			n("h2", {
+			E("h2", {
 				class: "cut",
 				dir: "auto",
-				children: g
+				children: m
 			}),
-			n(an, { channel: i.channel }),
-			n("span", {
+			E(rn, { channel: e.channel }),
+			E("span", {
 				class: "soft cut grow",
 				children: [
-					re,
-					m(d),
-					t(d)
+					te,
+					v(l),
+					D(l)
 				].join(", ")
 			}),
-			cn(o.events.value) && n("span", {
+			sn(n.events.value) && E("span", {
 				class: "chip sample",
 				children: z("sample")
 			}),
-			k() && a.value && n(nl, {
-				head: i,
-				name: g
+			w() && s.value && E(nl, {
+				head: e,
+				name: m
 			}),
-			tn() && n("a", {
+			en() && E("a", {
 				class: "button bare small",
-				..._,
-				href: `${_.href}/all/${l}`,
+				...h,
+				href: `${h.href}/all/${c}`,
 				"aria-label": z("sheet.inbox"),
-				children: [n(ee, {}), n("span", {
+				children: [E(ce, {}), E("span", {
 					class: "word",
 					children: z("sheet.inbox")
 				})]
 			}),
-			n(on, { model: o }),
-			n(er, { of: { session: l } }),
-			n(r, {
+			E(an, { model: n }),
+			E(dn, { of: { session: c } }),
+			E(t, {
 				label: z("save.title"),
-				icon: se,
+				icon: et,
 				worded: !0,
-				children: ["json", "xml"].map((t) => n(e, {
+				children: ["json", "xml"].map((e) => E(O, {
 					bare: !0,
-					onClick: () => void ts(l, t).catch(c),
-					children: z("save.one", { kind: t.toUpperCase() })
-				}, t))
+					onClick: () => void ts(c, e).catch(a),
+					children: z("save.one", { kind: e.toUpperCase() })
+				}, e))
 			})
 		] }),
-		n(ul, {
-			head: i,
-			all: h
+		E(ul, {
+			head: e,
+			all: p
 		}),
-		te !== "closed" && n("p", {
+		f !== "closed" && E("p", {
 			class: "notice",
-			children: [n("span", {
+			children: [E("span", {
 				class: "grow",
-				children: z("sheet.open", { time: u(s) })
-			}), n(e, {
+				children: z("sheet.open", { time: ee(i) })
+			}), E(O, {
 				small: !0,
-				onClick: c,
+				onClick: a,
 				children: z("sheet.reread")
 			})]
 		}),
-		n(al, { steps: v }),
-		n(sn, {
-			model: o,
-			pinned: v.rows
+		E(al, { steps: g }),
+		E(on, {
+			model: n,
+			pinned: g.rows
 		})
 	] });
 }
 function ul({ head: e, all: t }) {
-	let r = (e) => e.map((e) => A(x(e))).join(", "), i = t.coaches.length ? z("sum.coached", {
-		agents: r(t.agents),
-		coaches: r(t.coaches)
-	}) : r(t.agents), a = Object.entries(e.contact).filter(([e]) => e !== "name"), o = [
-		["sum.waited", t.waited === null ? "" : y(t.waited)],
-		["sum.talked", t.talked === null ? "" : y(t.talked)],
-		["sum.result", N(e.disposition ?? t.result)],
-		["sum.by", i],
-		["sum.tags", (e.tags ?? []).map(T).join(", ")],
-		["sum.person", a.map(([, e]) => A(e)).join(", ")]
+	let n = (e) => e.map((e) => T(j(e))).join(", "), r = t.coaches.length ? z("sum.coached", {
+		agents: n(t.agents),
+		coaches: n(t.coaches)
+	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
+		["sum.waited", t.waited === null ? "" : _(t.waited)],
+		["sum.talked", t.talked === null ? "" : _(t.talked)],
+		["sum.result", A(e.disposition ?? t.result)],
+		["sum.by", r],
+		["sum.tags", (e.tags ?? []).map(P).join(", ")],
+		["sum.person", i.map(([, e]) => T(e)).join(", ")]
 	];
-	return o.every(([, e]) => !e) ? null : n("dl", {
+	return a.every(([, e]) => !e) ? null : E("dl", {
 		class: "figures",
-		children: o.filter(([, e]) => e).map(([e, t]) => n("div", { children: [n("dt", { children: z(e) }), n("dd", {
+		children: a.filter(([, e]) => e).map(([e, t]) => E("div", { children: [E("dt", { children: z(e) }), E("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
 function dl({ who: e }) {
-	let t = de(() => new ot(e, {
-		store: new it("sessionStorage", "holdfast.history."),
+	let t = tn(() => new st(e, {
+		store: new ne("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void lt()
-	}), []), r = de(() => new nc(), []);
-	o(() => (t.start(), () => t.stop()), []), dt(() => {
-		q(j.value) || r.search(j.value);
-	}), o(() => {
-		I.peek() && j.peek().q && r.reload();
-	}, [I.value]);
-	let i = V(j.value) === "items", a = i ? "" : j.value.session ?? "", s = r.results.value.find(({ id: e }) => e === j.value.item), c = s && "found" in s ? s.found : void 0;
-	return n(oe, {
+		onConnect: () => void dt()
+	}), []), n = tn(() => new nc(), []);
+	c(() => (t.start(), () => t.stop()), []), ct(() => {
+		q(k.value) || n.search(k.value);
+	}), c(() => {
+		L.peek() && k.peek().q && n.reload();
+	}, [L.value]);
+	let r = V(k.value) === "items", i = r ? "" : k.value.session ?? "", a = n.results.value.find(({ id: e }) => e === k.value.item), o = a && "found" in a ? a.found : void 0;
+	return E(ue, {
 		page: "history",
 		socket: t,
-		status: n("span", { children: eu() }),
-		children: n("main", {
-			class: `past ${a || c ? "reads" : ""}`,
+		status: E("span", { children: eu() }),
+		children: E("main", {
+			class: `past ${i || o ? "reads" : ""}`,
 			children: [
-				n("h1", {
+				E("h1", {
 					class: "unseen",
 					children: z("title")
 				}),
-				n(is, { finds: r }),
-				i ? n(el, { found: c }) : n(cl, { session: a })
+				E(is, { finds: n }),
+				r ? E(el, { found: o }) : E(cl, { session: i })
 			]
 		})
 	});
 }
 function eu() {
-	let e = new Intl.DateTimeFormat(M.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = ti(j.value);
+	let e = new Intl.DateTimeFormat(N.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions(), r = n === t ? t : `${n} (${t})`, i = ti(k.value);
 	return i && i !== n ? z("status.zones", {
 		list: i,
 		zone: r
@@ -1461,11 +1461,11 @@ function eu() {
 }
 // src/history/main.tsx
 var tu = document.getElementById("page");
-await ue(navigator.languages, d), tu && ie(n(
+await nt(navigator.languages, d), tu && te(E(
 	// src/history/History.tsx
 	function() {
-		let e = en.value;
-		return e ? n(dl, { who: e }, e.agent) : n(tt, {});
+		let e = a.value;
+		return e ? E(dl, { who: e }, e.agent) : E(it, {});
 	},
 	{}
 ), tu);

@@ -1,9 +1,10 @@
-import { $ as e, $t as t, Cr as n, Mn as r, Nn as i, P as a, Pn as o, Rn as s, _t as c, a as l, ar as u, et as d, hr as f, ir as p, lr as m, mr as h, o as g, or as _, pr as v, vn as y, wn as b, wr as x, yr as S } from "./shared.js";
-import { J as C, l as w } from "./center.js";
-import { t as T } from "./Notice.js";
-import { t as E } from "./Sheet.js";
+import { B as e, Dn as t, Dr as n, Er as r, Fn as i, In as a, Ln as o, P as s, Sr as c, Vn as l, Wn as u, _r as d, a as f, bt as p, cr as m, fr as h, gr as g, lr as _, nn as v, nt as y, o as b, rt as x, sr as S, vr as C, xn as w } from "./shared.js";
+import { k as T, lt as E, w as D } from "./words.js";
+import { t as O } from "./Notice.js";
+import { t as k } from "./Sheet.js";
+import "./NewEntry.js";
 // src/admin/import/i18n/en.ts
-var D = {
+var A = {
 	kind: "What to import",
 	"kind.agents": "Agents",
 	"kind.contacts": "Contacts",
@@ -129,13 +130,13 @@ var D = {
 	"cause.several_contacts": "{message}",
 	"cause.unknown_name": "{message}",
 	"cause.invalid": "{message}"
-}, O = u(D, { de: () => p(() => import("./import-de.js"), [], import.meta.url) }), k = (e) => e in D;
-function A(e) {
+}, j = m(A, { de: () => S(() => import("./import-de.js"), [], import.meta.url) }), M = (e) => e in A;
+function N(e) {
 	let t = e.indexOf(".") + 1, n = `field.${t ? e.slice(0, t) : e}`;
-	return k(n) ? O(n, { name: e.slice(t) }) : e;
+	return M(n) ? j(n, { name: e.slice(t) }) : e;
 }
 // src/admin/import/templates.ts
-var j = {
+var P = {
 	agents: {
 		name: "ann.lee",
 		nick: "Ann",
@@ -159,7 +160,7 @@ var j = {
 		"text.en": "Hello!",
 		"text.de": "Guten Tag!"
 	}
-}, M = (e) => !(w.value && /^units?$/.test(e)), N = [
+}, F = (e) => !(D.value && /^units?$/.test(e)), I = [
 	["utf-8", "UTF-8"],
 	["windows-1252", "Windows-1252 (ä, é, ñ)"],
 	["macintosh", "Macintosh (ä, é, ñ)"],
@@ -179,71 +180,71 @@ var j = {
 	["euc-kr", "EUC-KR (한국어)"],
 	["utf-16le", "UTF-16 LE"],
 	["utf-16be", "UTF-16 BE"]
-], P = [
+], L = [
 	"temporary",
 	"single_sign_on",
 	"reset"
 ];
-function F({ job: e, preview: n }) {
-	let r = e.choices.value, i = P.filter((e) => e !== "single_sign_on" || n.single_sign_on), a = n.sheet === void 0, o = n.separator === "	" ? O("format.tab") : `"${n.separator}"`;
-	return t("section", {
+function R({ job: e, preview: t }) {
+	let n = e.choices.value, r = L.filter((e) => e !== "single_sign_on" || t.single_sign_on), i = t.sheet === void 0, a = t.separator === "	" ? j("format.tab") : `"${t.separator}"`;
+	return v("section", {
 		"aria-labelledby": "import-format",
 		children: [
-			t("h2", {
+			v("h2", {
 				id: "import-format",
-				children: O("format")
+				children: j("format")
 			}),
-			t("p", {
+			v("p", {
 				class: "soft",
-				children: O(a ? "format.found" : "format.header", {
-					row: n.header_row,
-					separator: o
+				children: j(i ? "format.found" : "format.header", {
+					row: t.header_row,
+					separator: a
 				})
 			}),
-			t("div", {
+			v("div", {
 				class: "admin-toolbar",
 				children: [
-					a && t(d, {
-						label: O("encoding"),
-						choices: N.map(([e, t]) => ({
+					i && v(x, {
+						label: j("encoding"),
+						choices: I.map(([e, t]) => ({
 							value: e,
 							label: t
 						})),
-						value: e.isReading.value ? r.encoding ?? n.encoding : n.encoding,
+						value: e.isReading.value ? n.encoding ?? t.encoding : t.encoding,
 						onChange: (t) => e.choose({ encoding: t.currentTarget.value })
 					}),
-					e.kind !== "responses" && n.units.length > 1 && t(d, {
-						label: O("unit"),
-						choices: n.units.map((e) => ({
+					e.kind !== "responses" && t.units.length > 1 && v(x, {
+						label: j("unit"),
+						choices: t.units.map((e) => ({
 							value: e,
 							label: e
 						})),
-						value: r.unit ?? n.unit,
+						value: n.unit ?? t.unit,
 						onChange: (t) => e.choose({ unit: t.currentTarget.value })
 					}),
-					e.kind === "agents" && t(d, {
-						label: O("passwords"),
-						choices: i.map((e) => ({
+					e.kind === "agents" && v(x, {
+						label: j("passwords"),
+						choices: r.map((e) => ({
 							value: e,
-							label: O(`passwords.${e}`)
+							label: j(`passwords.${e}`)
 						})),
-						value: r.passwords,
+						value: n.passwords,
 						onChange: (t) => e.choose({ passwords: t.currentTarget.value })
 					})
 				]
 			}),
-			a && n.samples.length > 0 && t(T, {
-				kind: n.encoding_guessed ? "warning" : "info",
-				children: [n.encoding_guessed && t("p", { children: O("encoding.guessed") }), t("p", { children: [
-					O("encoding.samples"),
+			i && t.samples.length > 0 && v(O, {
+				kind: t.encoding_guessed ? "warning" : "info",
+				children: [t.encoding_guessed && v("p", { children: j("encoding.guessed") }), v("p", { children: [
+					j("encoding.samples"),
 					" ",
-					t("b", { children: n.samples.map(_).join(" · ") })
+					v("b", { children: t.samples.map(_).join(" · ") })
 				] })]
 			})
 		]
 	});
 }
-function I({ header: e, field: t }, { fields: n, columns: r }) {
+function z({ header: e, field: t }, { fields: n, columns: r }) {
 	let i = [...e.replace(/^attribute?[.:]/i, "")].slice(0, 64).join("").trim(), a = (e) => {
 		if (e === "attribute.") return i;
 		if (e === "email." || e === "phone.") {
@@ -252,92 +253,92 @@ function I({ header: e, field: t }, { fields: n, columns: r }) {
 		}
 		let n = i.toLowerCase();
 		return (e === "text." ? /^[a-z]{2,3}(-[a-z0-9]+)*$/ : /^[a-z0-9-]+$/).test(n) ? n : "";
-	}, o = n.filter(M).map((e) => e.endsWith(".") ? a(e) && e + a(e) : e);
+	}, o = n.filter(F).map((e) => e.endsWith(".") ? a(e) && e + a(e) : e);
 	return [...new Set([...o, t ?? ""])].filter(Boolean);
 }
-function L({ job: e, preview: n }) {
-	let { columns: r } = e.choices.value, i = n.columns.some(({ sample: e }) => e), a = n.columns.filter(({ sample: e }) => e || !i || n.errors.length > 0), o = a.filter(({ field: e }) => !e).length;
-	return t("section", {
+function B({ job: e, preview: t }) {
+	let { columns: n } = e.choices.value, r = t.columns.some(({ sample: e }) => e), i = t.columns.filter(({ sample: e }) => e || !r || t.errors.length > 0), a = i.filter(({ field: e }) => !e).length;
+	return v("section", {
 		"aria-labelledby": "import-columns",
 		children: [
-			t("h2", {
+			v("h2", {
 				id: "import-columns",
-				children: O("columns")
+				children: j("columns")
 			}),
-			o > 0 && t(T, {
+			a > 0 && v(O, {
 				kind: "warning",
-				children: O("columns.ignored", { count: o })
+				children: j("columns.ignored", { count: a })
 			}),
-			t("table", {
+			v("table", {
 				class: "admin-table import-columns",
-				children: [t("thead", { children: t("tr", { children: [
-					t("th", {
+				children: [v("thead", { children: v("tr", { children: [
+					v("th", {
 						scope: "col",
-						children: O("column")
+						children: j("column")
 					}),
-					t("th", {
+					v("th", {
 						scope: "col",
-						children: O("column.header")
+						children: j("column.header")
 					}),
-					t("th", {
+					v("th", {
 						scope: "col",
-						children: O("column.sample")
+						children: j("column.sample")
 					}),
-					t("th", {
+					v("th", {
 						scope: "col",
-						children: O("column.field")
+						children: j("column.field")
 					})
-				] }) }), t("tbody", { children: a.map((i) => t("tr", { children: [
-					t("th", {
+				] }) }), v("tbody", { children: i.map((r) => v("tr", { children: [
+					v("th", {
 						scope: "row",
-						children: i.letter
+						children: r.letter
 					}),
-					t("td", { children: _(i.header) }),
-					t("td", {
+					v("td", { children: _(r.header) }),
+					v("td", {
 						class: "soft",
-						children: _(i.sample)
+						children: _(r.sample)
 					}),
-					t("td", { children: t("select", {
+					v("td", { children: v("select", {
 						class: "field",
-						"aria-label": O("column.fieldOf", { letter: i.letter }),
-						value: r[i.letter] ?? i.field ?? "",
+						"aria-label": j("column.fieldOf", { letter: r.letter }),
+						value: n[r.letter] ?? r.field ?? "",
 						onChange: (t) => e.choose({ columns: {
-							...r,
-							[i.letter]: t.currentTarget.value
+							...n,
+							[r.letter]: t.currentTarget.value
 						} }),
-						children: [t("option", {
+						children: [v("option", {
 							value: "",
-							children: O("column.ignore")
-						}), I(i, n).map((e) => t("option", {
+							children: j("column.ignore")
+						}), z(r, t).map((e) => v("option", {
 							value: e,
-							children: A(e)
+							children: N(e)
 						}, e))]
 					}) })
-				] }, i.letter)) })]
+				] }, r.letter)) })]
 			})
 		]
 	});
 }
 // src/admin/import/job.ts
-var R = [
+var V = [
 	"agents",
 	"contacts",
 	"responses"
-], z = 10 << 20, B = 500, V = 3e5, H = class {
+], H = 10 << 20, U = 500, W = 3e5, G = class {
 	constructor(e) {
-		this.choices = f({
+		this.choices = C({
 			passwords: "temporary",
 			columns: {}
-		}), this.preview = f(null), this.sheets = f([]), this.isReading = f(!1), this.skipsInvalid = f(!1), this.error = f(""), this.progress = f(null), this.isRetrying = f(!1), this.result = f(null), this.hasSavedPasswords = f(!1), this.rows = v(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = v(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = v(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = s(), this.kind = e;
+		}), this.preview = C(null), this.sheets = C([]), this.isReading = C(!1), this.skipsInvalid = C(!1), this.error = C(""), this.progress = C(null), this.isRetrying = C(!1), this.result = C(null), this.hasSavedPasswords = C(!1), this.rows = g(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = g(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = g(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = l(), this.kind = e;
 	}
 	async open(e) {
 		this.generation += 1, this.preview.value = null, this.sheets.value = [], this.isReading.value = !1, this.choices.value = {
 			passwords: this.choices.peek().passwords,
 			columns: {}
 		};
-		let t = e.size > z, n = t ? null : await e.arrayBuffer().catch(() => null);
+		let t = e.size > H, n = t ? null : await e.arrayBuffer().catch(() => null);
 		if (this.file = n && new Blob([n], { type: "application/octet-stream" }), this.file) return this.read();
-		this.error.value = O(t ? "file.tooLarge" : "file.unreadable");
+		this.error.value = j(t ? "file.tooLarge" : "file.unreadable");
 	}
 	choose(e) {
 		return this.choices.value = {
@@ -347,31 +348,32 @@ var R = [
 	}
 	async read() {
 		this.generation += 1;
-		let { generation: e, kind: t, file: n } = this;
-		if (!n) return;
-		let { columns: r, ...a } = this.choices.peek(), o = Object.entries(r).map(([e, t]) => [`column.${e}`, t || " "]), c = {
-			...a,
-			...Object.fromEntries(o)
+		let { generation: e, kind: n, file: r } = this;
+		if (!r) return;
+		let { columns: i, ...o } = this.choices.peek(), s = Object.entries(i).map(([e, t]) => [`column.${e}`, t || " "]), c = {
+			...o,
+			...Object.fromEntries(s)
 		};
 		this.isReading.value = !0, this.error.value = "";
-		let l = {
-			token: b.peek()?.token ?? "",
-			path: { kind: t },
+		let u = {
+			token: t.peek()?.token ?? "",
+			path: { kind: n },
 			query: c,
-			file: n,
-			timeoutMs: V
-		}, u = await i("POST /v1/admin/import/{kind}/preview", l).catch((t) => (e === this.generation && (this.error.value = U(t)), null));
-		e === this.generation && (this.preview.value = u, u && (this.sheets.value = this.preview.value?.sheets ?? []), this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = s());
+			file: r,
+			timeoutMs: W
+		}, d = await a("POST /v1/admin/import/{kind}/preview", u).catch((t) => (e === this.generation && (this.error.value = q(t)), null));
+		e === this.generation && (this.preview.value = d ? K(n, d) : null, d && (this.sheets.value = this.preview.value?.sheets ?? []), this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = l());
 	}
 	async apply() {
 		let e = this.preview.peek();
 		if (e && this.progress.peek() === null) {
 			this.error.value = "";
 			try {
-				this.result.value = await this.send(e.version);
+				let t = await this.send(e.version);
+				this.result.value = t, this.kind === "agents" && t.version && T(t.version);
 			} catch (e) {
-				let t = e instanceof r && e.code === "version_conflict";
-				t && await this.read(), this.error.value = t ? O("outdated") : U(e);
+				let t = e instanceof i && e.code === "version_conflict";
+				t && await this.read(), this.error.value = t ? j("outdated") : q(e);
 			} finally {
 				this.progress.value = null, this.isRetrying.value = !1;
 			}
@@ -381,7 +383,7 @@ var R = [
 		let t = this.rows.peek().map(({ row: e, values: t }) => ({
 			row: e,
 			values: t
-		})), n = this.kind === "contacts" ? B : t.length, r = {
+		})), n = this.kind === "contacts" ? U : t.length, r = {
 			imported: 0,
 			rejected: [],
 			passwords: []
@@ -398,8 +400,8 @@ var R = [
 					rows: t.slice(i, i + n),
 					passwords: this.choices.peek().passwords
 				},
-				timeoutMs: V
-			}, s = await o(() => y("POST /v1/admin/import/{kind}/apply", a), () => this.isRetrying.value = !0);
+				timeoutMs: W
+			}, s = await o(() => w("POST /v1/admin/import/{kind}/apply", a), () => this.isRetrying.value = !0);
 			this.isRetrying.value = !1, r = {
 				...s,
 				imported: r.imported + s.imported,
@@ -408,293 +410,308 @@ var R = [
 		}
 		return r;
 	}
-}, U = (e) => e instanceof r && !e.retryable && e.status !== 401 ? e.message : a(e), W = 50;
-function G({ column: e, field: t, cause: n, value: r, message: i }) {
-	let a = t ? A(t) : "";
-	return `${e ? O(a ? "problem.column" : "problem.letter", {
-		letter: e,
-		field: a
-	}) : a && `${a}:`} ${O(`cause.${n}`, {
-		value: r,
-		message: i
+};
+function K(e, t) {
+	if (e !== "agents") return t;
+	let n = t.rows.map((e) => e.status === "new" ? {
+		...e,
+		values: {
+			capacity: "3",
+			...e.values
+		}
+	} : e);
+	return {
+		...t,
+		rows: n
+	};
+}
+var q = (t) => t instanceof i && !t.retryable && t.status !== 401 ? e(t.message) : s(t), J = 50;
+function Y({ column: t, field: n, cause: r, value: i, message: a }) {
+	let o = n ? N(n) : "";
+	return `${t ? j(o ? "problem.column" : "problem.letter", {
+		letter: t,
+		field: o
+	}) : o && `${o}:`} ${j(`cause.${r}`, {
+		value: i,
+		message: u(e(a))
 	})}`.trim();
 }
-function K({ rows: n, order: r, label: i }) {
-	let a = m(0), o = Math.min(a.value, Math.max(0, Math.ceil(n.length / W) - 1)) * W, s = n.slice(o, o + W), c = [...new Set([...r, ...s.flatMap(({ values: e }) => Object.keys(e)).filter(M)])], l = (e) => a.value = Math.max(0, o / W + e);
-	return n.length === 0 ? t("p", {
+function X({ rows: e, order: t, label: r }) {
+	let i = h(0), a = Math.min(i.value, Math.max(0, Math.ceil(e.length / J) - 1)) * J, o = e.slice(a, a + J), s = [...new Set([...t, ...o.flatMap(({ values: e }) => Object.keys(e)).filter(F)])], c = (e) => i.value = Math.max(0, a / J + e);
+	return e.length === 0 ? v("p", {
 		class: "soft",
-		children: O("preview.empty")
-	}) : t(x, { children: [t("section", {
+		children: j("preview.empty")
+	}) : v(n, { children: [v("section", {
 		class: "import-rows",
 		tabIndex: 0,
-		"aria-label": i,
-		children: t("table", {
+		"aria-label": r,
+		children: v("table", {
 			class: "admin-table",
-			children: [t("thead", { children: t("tr", { children: [
-				t("th", {
+			children: [v("thead", { children: v("tr", { children: [
+				v("th", {
 					scope: "col",
-					children: O("row")
+					children: j("row")
 				}),
-				t("th", {
+				v("th", {
 					scope: "col",
-					children: O("status")
+					children: j("status")
 				}),
-				c.map((e) => t("th", {
+				s.map((e) => v("th", {
 					scope: "col",
-					children: A(e)
+					children: N(e)
 				}, e))
-			] }) }), t("tbody", { children: s.map(({ row: e, status: n, values: r, changed: i, problems: a }) => t("tr", {
-				class: n,
+			] }) }), v("tbody", { children: o.map(({ row: e, status: t, values: n, changed: r, problems: i }) => v("tr", {
+				class: t,
 				children: [
-					t("th", {
+					v("th", {
 						scope: "row",
 						children: e
 					}),
-					t("td", {
+					v("td", {
 						class: "import-status",
 						children: [
-							t("b", { children: O(`status.${n}`) }),
-							n === "changed" && t("p", {
+							v("b", { children: j(`status.${t}`) }),
+							t === "changed" && v("p", {
 								class: "soft",
-								children: O("changes", { fields: i.map(A).join(", ") })
+								children: j("changes", { fields: r.map(N).join(", ") })
 							}),
-							a.map((e) => t("p", { children: G(e) }, G(e)))
+							i.map((e) => v("p", { children: Y(e) }, Y(e)))
 						]
 					}),
-					c.map((e) => t("td", { children: t("bdi", { children: /^(email|phone|mobile)/.test(e) ? r[e]?.replaceAll(" ::: ", ", ") : r[e] }) }, e))
+					s.map((e) => v("td", { children: v("bdi", { children: /^(email|phone|mobile)/.test(e) ? n[e]?.replaceAll(" ::: ", ", ") : n[e] }) }, e))
 				]
 			}, e)) })]
 		})
-	}), n.length > W && t("div", {
+	}), e.length > J && v("div", {
 		class: "import-pages",
 		children: [
-			t(e, {
+			v(y, {
 				small: !0,
-				"aria-disabled": o === 0,
-				onClick: () => l(-1),
-				children: O("pages.previous")
+				"aria-disabled": a === 0,
+				onClick: () => c(-1),
+				children: j("pages.previous")
 			}),
-			t("span", {
+			v("span", {
 				role: "status",
-				children: O("pages.position", {
-					from: o + 1,
-					to: o + s.length,
-					count: n.length
+				children: j("pages.position", {
+					from: a + 1,
+					to: a + o.length,
+					count: e.length
 				})
 			}),
-			t(e, {
+			v(y, {
 				small: !0,
-				"aria-disabled": o + W >= n.length,
-				onClick: () => l(1),
-				children: O("pages.next")
+				"aria-disabled": a + J >= e.length,
+				onClick: () => c(1),
+				children: j("pages.next")
 			})
 		]
 	})] });
 }
 // src/admin/import/ImportPage.tsx
-var q = [
+var Z = [
 	"new",
 	"changed",
 	"unchanged",
 	"invalid"
-], J = f(new H("agents")), Y = b.peek()?.agent;
-h(() => {
-	let e = b.value?.agent ?? Y;
-	e !== Y && (J.value = new H("agents")), Y = e;
-}), addEventListener("beforeunload", (e) => J.peek().isUnfinished.peek() && e.preventDefault());
-function X() {
-	let e = J.value, [n, r] = [e.preview.value, e.result.value];
-	return t(E, {
-		title: C("page.import"),
+], Q = C(new G("agents")), $ = t.peek()?.agent;
+d(() => {
+	let e = t.value?.agent ?? $;
+	e !== $ && (Q.value = new G("agents")), $ = e;
+}), addEventListener("beforeunload", (e) => Q.peek().isUnfinished.peek() && e.preventDefault());
+function ee() {
+	let e = Q.value, [t, r] = [e.preview.value, e.result.value];
+	return v(k, {
+		title: E("page.import"),
 		class: "import",
-		children: r ? t(ee, {
+		children: r ? v(ie, {
 			job: e,
 			result: r
-		}) : t(x, { children: [
-			t("fieldset", {
+		}) : v(n, { children: [
+			v("fieldset", {
 				disabled: e.progress.value !== null,
 				children: [
-					t(Z, { job: e }),
-					n && t(F, {
+					v(te, { job: e }),
+					t && v(R, {
 						job: e,
-						preview: n
+						preview: t
 					}),
-					n && t(L, {
+					t && v(B, {
 						job: e,
-						preview: n
+						preview: t
 					})
 				]
 			}),
-			n && t(Q, {
+			t && v(ne, {
 				job: e,
-				preview: n
+				preview: t
 			}),
-			e.error.value && t(T, {
+			e.error.value && v(O, {
 				kind: "error",
 				children: e.error.value
 			}),
-			n && n.errors.length === 0 && t($, {
+			t && t.errors.length === 0 && v(re, {
 				job: e,
-				invalid: n.counts.invalid
+				invalid: t.counts.invalid
 			})
 		] })
 	});
 }
-function Z({ job: n }) {
-	let r = Object.fromEntries(Object.entries(j[n.kind]).filter(([e]) => M(e))), i = n.preview.value?.counts;
-	return t("section", { children: [
-		t("p", { children: O("intro") }),
-		t("div", {
+function te({ job: e }) {
+	let t = Object.fromEntries(Object.entries(P[e.kind]).filter(([e]) => F(e))), n = e.preview.value?.counts;
+	return v("section", { children: [
+		v("p", { children: j("intro") }),
+		v("div", {
 			class: "admin-toolbar",
 			children: [
-				t(d, {
-					label: O("kind"),
-					choices: R.map((e) => ({
+				v(x, {
+					label: j("kind"),
+					choices: V.map((e) => ({
 						value: e,
-						label: O(`kind.${e}`)
+						label: j(`kind.${e}`)
 					})),
-					value: n.kind,
-					onChange: (e) => J.value = new H(e.currentTarget.value)
+					value: e.kind,
+					onChange: (e) => Q.value = new G(e.currentTarget.value)
 				}),
-				t(d, {
+				v(x, {
 					type: "file",
-					label: O("file"),
-					hint: O("file.hint"),
+					label: j("file"),
+					hint: j("file.hint"),
 					onClick: (e) => e.currentTarget.value = "",
-					onChange: ({ currentTarget: { files: e } }) => e?.[0] && n.open(e[0])
-				}, n.kind),
-				n.sheets.value.length > 1 && t(d, {
-					label: O("sheet"),
-					choices: n.sheets.value.map((e) => ({
+					onChange: ({ currentTarget: { files: t } }) => t?.[0] && e.open(t[0])
+				}, e.kind),
+				e.sheets.value.length > 1 && v(x, {
+					label: j("sheet"),
+					choices: e.sheets.value.map((e) => ({
 						value: e,
 						label: e
 					})),
-					value: n.choices.value.sheet ?? n.preview.value?.sheet ?? "",
-					onChange: (e) => n.choose({
-						sheet: e.currentTarget.value,
+					value: e.choices.value.sheet ?? e.preview.value?.sheet ?? "",
+					onChange: (t) => e.choose({
+						sheet: t.currentTarget.value,
 						columns: {}
 					})
 				}),
-				t(e, {
-					icon: c,
-					onClick: () => l(`${n.kind}.csv`, [Object.keys(r).map(A), Object.values(r)]),
-					children: O("template")
+				v(y, {
+					icon: p,
+					onClick: () => f(`${e.kind}.csv`, [Object.keys(t).map(N), Object.values(t)]),
+					children: j("template")
 				})
 			]
 		}),
-		t("p", {
+		v("p", {
 			role: "status",
 			class: "import-counts",
-			children: n.isReading.value ? O("reading") : i && O("counts", i)
+			children: e.isReading.value ? j("reading") : n && j("counts", n)
 		})
 	] });
 }
-function Q({ job: e, preview: n }) {
-	let r = m(null), i = r.value ?? (n.counts.invalid > 0 ? "invalid" : "");
-	return t("section", {
+function ne({ job: t, preview: n }) {
+	let r = h(null), i = r.value ?? (n.counts.invalid > 0 ? "invalid" : "");
+	return v("section", {
 		"aria-labelledby": "import-preview",
-		"aria-busy": e.isReading.value,
+		"aria-busy": t.isReading.value,
 		children: [
-			t("h2", {
+			v("h2", {
 				id: "import-preview",
-				children: O("preview")
+				children: j("preview")
 			}),
-			n.errors.map((e) => t(T, {
+			n.errors.map((t) => v(O, {
 				kind: "error",
-				children: e
-			}, e)),
-			n.warnings.map((e) => t(T, {
+				children: u(e(t))
+			}, t)),
+			n.warnings.map((t) => v(O, {
 				kind: "warning",
-				children: e
-			}, e)),
-			t("div", {
+				children: u(e(t))
+			}, t)),
+			v("div", {
 				class: "admin-toolbar",
-				children: t(d, {
-					label: O("show"),
-					emptyLabel: `${O("show.all")} (${n.rows.length})`,
-					choices: q.map((e) => ({
+				children: v(x, {
+					label: j("show"),
+					emptyLabel: `${j("show.all")} (${n.rows.length})`,
+					choices: Z.map((e) => ({
 						value: e,
-						label: `${O(`status.${e}`)} (${n.counts[e]})`
+						label: `${j(`status.${e}`)} (${n.counts[e]})`
 					})),
 					value: i,
 					onChange: (e) => r.value = e.currentTarget.value
 				})
 			}),
-			t(K, {
-				label: O(`kind.${e.kind}`),
+			v(X, {
+				label: j(`kind.${t.kind}`),
 				rows: i ? n.rows.filter(({ status: e }) => e === i) : n.rows,
 				order: n.columns.flatMap(({ field: e, sample: t }) => e && t ? e : [])
 			}, i)
 		]
 	});
 }
-function $({ job: n, invalid: r }) {
-	let [i, a] = [n.progress.value, n.rows.value.length];
-	return i === null ? t("section", { children: [r > 0 && t("label", {
+function re({ job: e, invalid: t }) {
+	let [n, r] = [e.progress.value, e.rows.value.length];
+	return n === null ? v("section", { children: [t > 0 && v("label", {
 		class: "import-skip",
-		children: [t("input", {
+		children: [v("input", {
 			type: "checkbox",
-			checked: n.skipsInvalid.value,
-			onChange: (e) => n.skipsInvalid.value = e.currentTarget.checked
-		}), O("skip", { count: r })]
-	}), t("div", {
+			checked: e.skipsInvalid.value,
+			onChange: (t) => e.skipsInvalid.value = t.currentTarget.checked
+		}), j("skip", { count: t })]
+	}), v("div", {
 		class: "import-pages",
-		children: [t(e, {
+		children: [v(y, {
 			primary: !0,
-			disabled: a === 0 || n.isBlocked.value || n.isReading.value,
-			onClick: () => n.apply(),
-			children: O("apply", { count: a })
-		}), n.isBlocked.value && t("span", {
+			disabled: r === 0 || e.isBlocked.value || e.isReading.value,
+			onClick: () => e.apply(),
+			children: j("apply", { count: r })
+		}), e.isBlocked.value && v("span", {
 			class: "soft",
-			children: O("skip.needed")
+			children: j("skip.needed")
 		})]
-	})] }) : t("section", { children: [t("progress", {
+	})] }) : v("section", { children: [v("progress", {
 		"aria-labelledby": "import-progress",
-		max: a,
-		...n.kind === "contacts" ? { value: i } : {}
-	}), t("p", {
+		max: r,
+		...e.kind === "contacts" ? { value: n } : {}
+	}), v("p", {
 		id: "import-progress",
 		role: "status",
-		children: n.isRetrying.value ? O("progress.retrying") : O("progress", {
-			done: i,
-			count: a
+		children: e.isRetrying.value ? j("progress.retrying") : j("progress", {
+			done: n,
+			count: r
 		})
 	})] });
 }
-function ee({ job: r, result: i }) {
-	let { imported: a, version: o, passwords: s, rejected: l } = i, u = S(null);
-	return n(() => u.current?.focus(), []), t("section", { children: [
-		t("h2", {
-			ref: u,
+function ie({ job: e, result: t }) {
+	let { imported: n, version: i, passwords: a, rejected: o } = t, s = c(null);
+	return r(() => s.current?.focus(), []), v("section", { children: [
+		v("h2", {
+			ref: s,
 			tabIndex: -1,
-			children: O("done", { count: a })
+			children: j("done", { count: n })
 		}),
-		o !== void 0 && t("p", { children: O("done.version", { version: String(o) }) }),
-		s.length > 0 && t(T, {
+		i !== void 0 && v("p", { children: j("done.version", { version: String(i) }) }),
+		a.length > 0 && v(O, {
 			kind: "warning",
-			children: O("done.passwords", { count: s.length })
+			children: j("done.passwords", { count: a.length })
 		}),
-		l.length > 0 && t("h3", { children: O("done.rejected") }),
-		l.length > 0 && t(K, {
-			rows: l,
+		o.length > 0 && v("h3", { children: j("done.rejected") }),
+		o.length > 0 && v(X, {
+			rows: o,
 			order: [],
-			label: O("done.rejected")
+			label: j("done.rejected")
 		}),
-		t("div", {
+		v("div", {
 			class: "admin-toolbar",
-			children: [s.length > 0 && t(e, {
+			children: [a.length > 0 && v(y, {
 				primary: !0,
-				icon: c,
+				icon: p,
 				onClick: () => {
-					g(s), r.hasSavedPasswords.value = !0;
+					b(a), e.hasSavedPasswords.value = !0;
 				},
-				children: O("done.download")
-			}), t(e, {
-				disabled: r.isUnfinished.value,
-				onClick: () => J.value = new H(r.kind),
-				children: O("again")
+				children: j("done.download")
+			}), v(y, {
+				disabled: e.isUnfinished.value,
+				onClick: () => Q.value = new G(e.kind),
+				children: j("again")
 			})]
 		})
 	] });
 }
-export { X as default };
+export { ee as default };

@@ -1,15 +1,15 @@
-import { $t as e, Cn as t, I as n, P as r, R as i, Un as a, lr as o, sr as s, vn as c, wr as l, yr as u } from "./shared.js";
+import { Dr as e, En as t, I as n, Kn as r, P as i, Sr as a, V as o, fr as s, nn as c, ur as l, xn as u } from "./shared.js";
 import { t as d } from "./contacts.js";
 import { i as f, n as p } from "./labels.js";
 import { r as m, t as h } from "./Pager.js";
 // src/desk/inbox/browse.ts
 var g = 20, _ = (e) => Number.parseInt(e.slice(0, 4), 16) / 65536;
-async function v(e, t, n) {
-	let r = await n(e), i = [...r.contacts], a = !e && _(r.cursor ?? "ffff") * g >= 1;
-	for (let e = 1; r.cursor && e < 40 && (a || i.length < t); e += 1) r = await n(r.cursor), i.push(...r.contacts);
-	return {
-		contacts: i,
-		cursor: r.cursor
+async function v(e, t, n, r) {
+	let i = await n(e), a = [...i.contacts], o = !e && _(i.cursor ?? "ffff") * g >= 1;
+	for (let e = 1; i.cursor && e < 40 && (o || a.length < t); e += 1) i = await n(i.cursor), a.push(...i.contacts);
+	return !e && !i.cursor && a.sort(r), {
+		contacts: a,
+		cursor: i.cursor
 	};
 }
 // src/desk/inbox/Directory.tsx
@@ -18,92 +18,91 @@ var y = 250, b = 100, x = 50, S = [
 	"phone",
 	"customer"
 ];
-function C({ opened: n }) {
-	let r = o(""), i = r.value.trim().length >= 2;
-	return e("section", {
+function C({ opened: e }) {
+	let n = s(""), i = n.value.trim().length >= 2;
+	return c("section", {
 		class: "sheet wide list-sheet",
-		"aria-label": a("page.contacts"),
-		children: [e("header", { children: [e("h2", { children: a("page.contacts") }), e("label", {
+		"aria-label": r("page.contacts"),
+		children: [c("header", { children: [c("h2", { children: r("page.contacts") }), c("label", {
 			class: "row contact-search",
-			children: [m("contacts.search"), e("input", {
+			children: [m("contacts.search"), c("input", {
 				type: "search",
 				class: "field",
 				dir: "auto",
 				maxLength: 100,
 				placeholder: m("contacts.example"),
-				onInput: ({ currentTarget: e }) => r.value = e.value
+				onInput: ({ currentTarget: e }) => n.value = e.value
 			})]
-		})] }), i ? e(w, {
-			text: r.value,
-			opened: n
-		}) : t.value ? e(D, { opened: n }) : e(O, {
+		})] }), i ? c(w, {
+			text: n.value,
+			opened: e
+		}) : t.value ? c(E, { opened: e }) : c(D, {
 			contacts: [],
 			status: m("contacts.type"),
-			opened: n
+			opened: e
 		})]
 	});
 }
-function w({ text: t, opened: n }) {
-	let { contacts: r, error: a, isDone: o } = d(t, n.value);
-	if (a) return e(i, { text: a });
-	let s = r.length;
-	return e(O, {
-		contacts: r,
-		status: m(o ? s === 0 ? "contacts.none" : s < x ? "contacts.count" : "contacts.first" : "loading", { count: s }),
-		opened: n
+function w({ text: e, opened: t }) {
+	let { contacts: n, error: r, isDone: i } = d(e, t.value);
+	if (r) return c(o, { text: r });
+	let a = n.length;
+	return c(D, {
+		contacts: n,
+		status: m(i ? a === 0 ? "contacts.none" : a < x ? "contacts.count" : "contacts.first" : "loading", { count: a }),
+		opened: t
 	});
 }
-async function T(e) {
-	let t = await v(e, b, (e) => c("GET /v1/contacts/directory", { query: {
-		cursor: e,
-		limit: y
-	} })), { compare: n } = new Intl.Collator(s.peek(), { numeric: !0 });
-	return t.contacts.sort((e, t) => n(E(e), E(t))), t;
-}
-var E = (e) => e.attributes?.name ?? p(e);
-function D({ opened: t }) {
-	let a = o([]), s = a.value.at(-1) ?? "", c = o([]), d = u({
+var T = (e) => e.attributes?.name ?? p(e);
+function E({ opened: t }) {
+	let r = s([]), d = r.value.at(-1) ?? "", f = s([]), p = a({
 		isOpen: !1,
 		closed: 0
 	}).current;
-	d.isOpen && !t.value && (d.closed += 1), d.isOpen = !!t.value;
-	let { data: f, problem: p } = n(() => T(s), s, d.closed);
-	if (p.value) return e(i, { text: r(p.value) });
-	let { value: g } = f, _ = g?.contacts.length ?? 0, v = !!(s || g?.cursor), y = v ? 0 : Number(c.value.at(-1) ?? 0), x = v ? _ : y + b, [S, C] = v ? ["contacts.paged", "page.empty"] : ["contacts.count", "contacts.empty"];
-	return e(l, { children: [e(O, {
-		contacts: g?.contacts.slice(y, x) ?? [],
-		status: g ? m(_ ? S : C, { count: _ }) : m("loading"),
+	p.isOpen && !t.value && (p.closed += 1), p.isOpen = !!t.value;
+	let { data: g, problem: _ } = n(() => function(e) {
+		let { compare: t } = new Intl.Collator(l.peek(), { numeric: !0 });
+		return v(e, b, (e) => u("GET /v1/contacts/directory", { query: {
+			cursor: e,
+			limit: y
+		} }), (e, n) => t(T(e), T(n)));
+	}(d), d, p.closed);
+	if (_.value) return c(o, { text: i(_.value) });
+	let { value: x } = g, S = x?.contacts.length ?? 0, C = !!(d || x?.cursor), w = C ? 0 : Number(f.value.at(-1) ?? 0), E = C ? S : w + b, [O, k] = C ? ["contacts.paged", "page.empty"] : ["contacts.count", "contacts.empty"];
+	return c(e, { children: [c(D, {
+		contacts: x?.contacts.slice(w, E) ?? [],
+		status: x ? m(S ? O : k, { count: S }) : m("loading"),
 		opened: t
-	}, y), e(h, {
-		cursors: v ? a : c,
-		next: x < _ ? String(x) : g?.cursor
+	}, w), c(h, {
+		cursors: C ? r : f,
+		next: E < S ? String(E) : x?.cursor
 	})] });
 }
-function O({ contacts: t, status: n, opened: r }) {
-	return e("div", {
+function D({ contacts: e, status: t, opened: n }) {
+	return c("div", {
 		class: "list-rows",
-		children: [e("p", {
+		children: [c("p", {
 			role: "status",
-			children: n
-		}), t.length > 0 && e("table", {
+			children: t
+		}), e.length > 0 && c("table", {
 			class: "list-table",
-			children: [e("thead", { children: e("tr", { children: [e("th", {
+			children: [c("thead", { children: c("tr", { children: [c("th", {
 				scope: "col",
 				class: "cell-customer",
 				children: f("field.name")
-			}), S.map((t) => e("th", {
+			}), S.map((e) => c("th", {
 				scope: "col",
-				class: `cell-of-${t}`,
-				children: f(`field.${t}`)
-			}, t))] }) }), e("tbody", { children: t.map((t) => e("tr", { children: [e("th", {
+				class: `cell-of-${e}`,
+				children: f(`field.${e}`)
+			}, e))] }) }), c("tbody", { children: e.map((e) => c("tr", { children: [c("th", {
 				scope: "row",
 				class: "cell-customer",
-				children: e("button", {
+				children: c("button", {
 					type: "button",
-					onClick: () => r.value = t,
-					children: e("bdi", { children: E(t) })
+					onClick: () => n.value = e,
+					children: c("bdi", { children: T(e) })
 				})
-			}), S.map((n) => e("td", { children: t.identifiers.find((e) => e.kind === n)?.value }, n))] }, t.contact_id)) })]
+			}), S.map((t) => c("td", { children: e.identifiers.find((e) => e.kind === t)?.value }, t))] }, e.contact_id)) })]
 		})]
 	});
 }

@@ -1,4 +1,4 @@
-import { $ as e, $t as t, Cn as n, Cr as r, D as i, En as a, F as o, Fn as s, I as c, L as l, Lt as u, Mn as d, P as f, R as p, Rn as m, Un as h, X as g, Xt as _, Yn as v, Z as y, an as b, br as x, dn as S, en as C, et as w, fn as ee, gn as T, gr as te, hn as E, hr as D, ln as O, lr as k, lt as A, or as j, pt as ne, qn as re, tn as M, un as ie, vn as N, wr as P, yr as F, z as I } from "./shared.js";
+import { $ as e, $t as t, Bt as n, Cr as r, D as i, Dr as a, En as o, Er as s, F as c, Fn as l, H as u, I as d, Kn as f, L as p, P as m, Qn as h, Rn as g, Sr as _, V as v, Vn as y, Xn as b, cn as x, et as S, fn as C, fr as w, ft as T, gt as E, hn as ee, in as D, kn as O, lr as k, mn as te, nn as A, nt as j, pn as ne, rn as M, rt as N, vn as P, vr as F, xn as I, yn as re, yr as ie } from "./shared.js";
 import { F as L, f as ae, t as R } from "./channels.js";
 import { c as oe, d as se, f as ce, i as le, n as z, r as B, v as V } from "./work.js";
 import { n as H, r as U, t as W } from "./Pager.js";
@@ -8,54 +8,54 @@ import { n as et, t as tt } from "./FollowUpSheet.js";
 var G = ({ session: e }, t) => ({
 	path: { session: e },
 	body: {
-		id: m(),
+		id: y(),
 		...t
 	}
-}), K = async (e) => (await a("POST /v1/sessions/{session}/pull", G(e, e.agent ? { from: e.agent } : {})), U("done.taken"));
+}), K = async (e) => (await O("POST /v1/sessions/{session}/pull", G(e, e.agent ? { from: e.agent } : {})), U("done.taken"));
 async function q({ session: e, status: t, agent: n, readable: r }) {
 	if (!r || t === "follow_up") return;
-	let i = await N("GET /v1/inbox/{session}", { path: { session: e } });
-	if (i.status === "active" && i.agent !== n) throw new J(U("failed.taken", { name: j(C(i.agent ?? "")) }));
+	let i = await I("GET /v1/inbox/{session}", { path: { session: e } });
+	if (i.status === "active" && i.agent !== n) throw new J(U("failed.taken", { name: k(M(i.agent ?? "")) }));
 	if (t === "parked" && i.status === "waiting") throw new J(U("failed.woken"));
 }
 var J = class extends Error {};
 async function nt(e, t, n) {
-	let r = n ? { due: new Date(s.now() + n).toISOString() } : null, i = e.status === "parked" ? await X(e) : r;
+	let r = n ? { due: new Date(g.now() + n).toISOString() } : null, i = e.status === "parked" ? await ot(e) : r;
 	if (!i) return !1;
 	try {
-		return await a("POST /v1/sessions/{session}/park", G(e, {
+		return await O("POST /v1/sessions/{session}/park", G(e, {
 			...i,
 			workbin: `agent:${t}`
 		})), !0;
 	} catch (e) {
-		if (e instanceof d && e.code === "not_async") return !1;
+		if (e instanceof l && e.code === "not_async") return !1;
 		throw e;
 	}
 }
 var rt = ({ target: e, label: t }, n) => async (r) => {
-	let i = j(t);
-	return await q(r), "agent" in e && await nt(r, e.agent, n) ? U("done.moved", { name: i }) : (await a("POST /v1/sessions/{session}/transfer", G(r, e)), U("agent" in e ? "done.offered" : "done.transferred", { name: i }));
-}, it = (e) => async (t) => (await a("POST /v1/sessions/{session}/tags", G(t, { add: [e] })), U("done.tagged", { name: E(e) })), at = (e) => async (t) => {
-	if (t.status === "follow_up") return await a("POST /v1/follow-ups/{session}/dismiss", { path: { session: t.session } }), U("done.dismissed");
-	await q(t), await a("POST /v1/sessions/{session}/conclude", G(t, e ? { disposition: e } : {}));
+	let i = k(t);
+	return await q(r), "agent" in e && await nt(r, e.agent, n) ? U("done.moved", { name: i }) : (await O("POST /v1/sessions/{session}/transfer", G(r, e)), U("agent" in e ? "done.offered" : "done.transferred", { name: i }));
+}, it = (e) => async (t) => (await O("POST /v1/sessions/{session}/tags", G(t, { add: [e] })), U("done.tagged", { name: P(e) })), at = (e) => async (t) => {
+	if (t.status === "follow_up") return await O("POST /v1/follow-ups/{session}/dismiss", { path: { session: t.session } }), U("done.dismissed");
+	await q(t), await O("POST /v1/sessions/{session}/conclude", G(t, e ? { disposition: e } : {}));
 	let n = await Y(t).catch(() => null);
 	return U(n?.state === "online" ? "done.left" : "done.closed");
-}, Y = ({ session: e }) => N("GET /v1/sessions/{session}", { path: { session: e } });
-async function X(e) {
-	let { seq: t } = await Y(e), { parked: n } = await N("GET /v1/records/{session}", { path: { session: e.session } });
-	return n && Date.parse(n.due) > s.now() ? {
+}, Y = ({ session: e }) => I("GET /v1/sessions/{session}", { path: { session: e } });
+async function ot(e) {
+	let { seq: t } = await Y(e), { parked: n } = await I("GET /v1/records/{session}", { path: { session: e.session } });
+	return n && Date.parse(n.due) > g.now() ? {
 		after: t,
 		due: n.due,
 		on_due: n.on_due
 	} : null;
 }
-function Z(e) {
+function X(e) {
 	let { code: t } = e;
-	return t === "not_assigned" || t === "not_in_session" ? U("failed.notYours") : t === "session_closed" || t === "session_stopped" ? U("failed.ended") : t === "no_target" ? U("failed.target") : l(e);
+	return t === "not_assigned" || t === "not_in_session" ? U("failed.notYours") : t === "session_closed" || t === "session_stopped" ? U("failed.ended") : t === "no_target" ? U("failed.target") : p(e);
 }
-var ot = class {
+var st = class {
 	constructor() {
-		this.selected = D([]), this.results = D([]), this.total = D(0);
+		this.selected = F([]), this.results = F([]), this.total = F(0);
 	}
 	get isRunning() {
 		return this.results.value.length < this.total.value;
@@ -74,167 +74,167 @@ var ot = class {
 			}), (e) => ({
 				entry: n,
 				isDone: !1,
-				text: e instanceof J ? e.message : f(e, Z)
+				text: e instanceof J ? e.message : m(e, X)
 			}));
 			this.results.value = [...this.results.value, e], e.isDone && this.select([n.session], !1);
 		}
 	}
-}, st = [
+}, ct = [
 	1,
 	4,
 	24
-], ct = 36e5, lt = {
-	assign: function({ entries: e, onRun: n, onClose: r }) {
+], lt = 36e5, ut = {
+	assign: function({ entries: e, onRun: t, onClose: n }) {
 		ce();
-		let i = k(""), a = se(b.value), o = ue(a, i.value), s = b.value?.agents.find((e) => o && "agent" in o.target && e.agent === o.target.agent), c = e.filter(({ status: e }) => e !== "parked").length, l = k(null), u = s?.state === "ready" && s.load + c <= s.capacity, d = s && c > 0 ? l.value ?? (u ? 0 : 4) : 0;
-		return t(I, {
+		let r = w(""), i = se(x.value), a = ue(i, r.value), o = x.value?.agents.find((e) => a && "agent" in a.target && e.agent === a.target.agent), s = e.filter(({ status: e }) => e !== "parked").length, c = w(null), l = o?.state === "ready" && o.load + s <= o.capacity, d = o && s > 0 ? c.value ?? (l ? 0 : 4) : 0;
+		return A(u, {
 			title: U("assign.title", { count: e.length }),
 			action: U("assign"),
-			disabled: !o,
-			onSubmit: () => o && n(rt(o, d * ct)),
-			onClose: r,
+			disabled: !a,
+			onSubmit: () => a && t(rt(a, d * lt)),
+			onClose: n,
 			children: [
-				t(de, {
+				A(de, {
 					name: "target",
 					label: V("transfer.to"),
-					choices: a,
-					text: i.value,
-					onText: (e) => i.value = e
+					choices: i,
+					text: r.value,
+					onText: (e) => r.value = e
 				}),
-				s && c > 0 && t(w, {
+				o && s > 0 && A(N, {
 					label: U("assign.how"),
 					value: String(d),
-					choices: [0, ...st].map((e) => ({
+					choices: [0, ...ct].map((e) => ({
 						value: String(e),
 						label: U(e ? "assign.keep" : "assign.offer", { count: e })
 					})),
-					onChange: ({ currentTarget: e }) => l.value = Number(e.value)
+					onChange: ({ currentTarget: e }) => c.value = Number(e.value)
 				}),
-				d > 0 && t("p", {
+				d > 0 && A("p", {
 					class: "soft",
 					children: U("assign.kept")
 				}),
-				s && c < e.length && t("p", {
+				o && s < e.length && A("p", {
 					class: "soft",
 					children: U("assign.hint")
 				}),
-				t("p", {
+				A("p", {
 					class: "availability",
 					role: "status",
-					children: (!s || c > 0 && d === 0) && o?.warning
+					children: (!o || s > 0 && d === 0) && a?.warning
 				})
 			]
 		});
 	},
-	tag: function({ entries: e, onRun: n, onClose: r }) {
-		return t(I, {
+	tag: function({ entries: e, onRun: t, onClose: n }) {
+		return A(u, {
 			title: U("tag.title", { count: e.length }),
 			action: V("tags.add"),
-			onSubmit: (e) => n(it(String(e.get("tag")))),
-			onClose: r,
-			children: t(w, {
+			onSubmit: (e) => t(it(String(e.get("tag")))),
+			onClose: n,
+			children: A(N, {
 				name: "tag",
 				label: U("tag.name"),
-				choices: M().map((e) => ({
+				choices: D().map((e) => ({
 					value: e,
-					label: E(e)
+					label: P(e)
 				}))
 			})
 		});
 	},
-	close: function({ entries: e, onRun: n, onClose: r }) {
-		let i = e.filter(({ status: e }) => e !== "follow_up").map(({ service: e }) => S(e)?.dispositions ?? []), a = [...new Set(i.flat())].filter((e) => i.every((t) => t.length === 0 || t.includes(e)));
-		return t(I, {
+	close: function({ entries: e, onRun: t, onClose: n }) {
+		let r = e.filter(({ status: e }) => e !== "follow_up").map(({ service: e }) => te(e)?.dispositions ?? []), i = [...new Set(r.flat())].filter((e) => r.every((t) => t.length === 0 || t.includes(e)));
+		return A(u, {
 			title: U("close.title", { count: e.length }),
 			action: U("close"),
-			onSubmit: (e) => n(at(String(e.get("disposition") ?? ""))),
-			onClose: r,
-			children: [t("p", { children: U("close.hint") }), a.length > 0 && t(w, {
+			onSubmit: (e) => t(at(String(e.get("disposition") ?? ""))),
+			onClose: n,
+			children: [A("p", { children: U("close.hint") }), i.length > 0 && A(N, {
 				name: "disposition",
 				label: V("finish.result"),
 				emptyLabel: U("close.none"),
-				choices: a.map((e) => ({
+				choices: i.map((e) => ({
 					value: e,
-					label: ie(e)
+					label: ne(e)
 				}))
 			})]
 		});
 	}
 };
-function ut({ entries: n, isBusy: r, onRun: i }) {
-	let a = k(null), o = a.value && lt[a.value], s = !r && n.some(({ status: e }) => e !== "closed"), c = !r && n.some(({ status: e }) => e !== "closed" && e !== "follow_up"), l = (e) => {
-		a.value = null, i(e);
+function dt({ entries: e, isBusy: t, onRun: n }) {
+	let r = w(null), i = r.value && ut[r.value], a = !t && e.some(({ status: e }) => e !== "closed"), o = !t && e.some(({ status: e }) => e !== "closed" && e !== "follow_up"), s = (e) => {
+		r.value = null, n(e);
 	};
-	return t("div", {
+	return A("div", {
 		class: "row",
 		role: "group",
 		"aria-label": U("actions"),
 		children: [
-			t(e, {
+			A(j, {
 				small: !0,
-				disabled: !c,
-				onClick: () => l(K),
+				disabled: !o,
+				onClick: () => s(K),
 				children: U("take")
 			}),
-			t(e, {
+			A(j, {
 				small: !0,
-				disabled: !c,
-				onClick: () => a.value = "assign",
+				disabled: !o,
+				onClick: () => r.value = "assign",
 				children: U("assign")
 			}),
-			M().length > 0 && t(e, {
+			D().length > 0 && A(j, {
 				small: !0,
-				disabled: !c,
-				onClick: () => a.value = "tag",
+				disabled: !o,
+				onClick: () => r.value = "tag",
 				children: U("tag")
 			}),
-			t(e, {
+			A(j, {
 				small: !0,
-				disabled: !s,
-				onClick: () => a.value = "close",
+				disabled: !a,
+				onClick: () => r.value = "close",
 				children: U("close")
 			}),
-			o && t(o, {
-				entries: n,
-				onRun: l,
-				onClose: () => a.value = null
+			i && A(i, {
+				entries: e,
+				onRun: s,
+				onClose: () => r.value = null
 			})
 		]
 	});
 }
-function dt({ bulk: n }) {
-	let a = F(null), [o, s] = [n.total.value, n.results.value], [c, l] = [s.filter(({ isDone: e }) => e), s.filter(({ isDone: e }) => !e)];
-	return r(() => {
-		document.activeElement?.matches("body, .list-tools button") && a.current?.focus();
-	}, [s]), o === 0 ? null : t("section", {
-		ref: a,
+function en({ bulk: e }) {
+	let n = _(null), [r, a] = [e.total.value, e.results.value], [o, c] = [a.filter(({ isDone: e }) => e), a.filter(({ isDone: e }) => !e)];
+	return s(() => {
+		document.activeElement?.matches("body, .list-tools button") && n.current?.focus();
+	}, [a]), r === 0 ? null : A("section", {
+		ref: n,
 		class: "bulk-results",
 		"aria-label": U("results"),
 		tabIndex: -1,
-		children: [t("div", {
+		children: [A("div", {
 			class: "row",
-			children: [t("b", {
+			children: [A("b", {
 				class: "grow",
 				role: "status",
-				children: n.isRunning ? U("results.running", {
-					number: s.length + 1,
-					total: o
+				children: e.isRunning ? U("results.running", {
+					number: a.length + 1,
+					total: r
 				}) : U("results.done", {
-					done: c.length,
-					total: o
+					done: o.length,
+					total: r
 				})
-			}), t(e, {
+			}), A(j, {
 				bare: !0,
 				small: !0,
-				icon: ne,
+				icon: E,
 				iconLabel: U("results.hide"),
-				disabled: n.isRunning,
-				onClick: () => n.total.value = 0
+				disabled: e.isRunning,
+				onClick: () => e.total.value = 0
 			})]
-		}), t("ul", { children: [...l, ...c].map(({ entry: { session: e, nick: n }, isDone: r, text: a }) => t("li", {
+		}), A("ul", { children: [...c, ...o].map(({ entry: { session: e, nick: n }, isDone: r, text: a }) => A("li", {
 			class: r ? "" : "failed",
-			children: [t(r ? A : _, {}), t("span", { children: [
-				t("bdi", { children: i(n, e) }),
+			children: [A(r ? T : t, {}), A("span", { children: [
+				A("bdi", { children: i(n, e) }),
 				": ",
 				a
 			] })]
@@ -242,201 +242,201 @@ function dt({ bulk: n }) {
 	});
 }
 // src/desk/inbox/Entries.tsx
-var en = [
+var tn = [
 	"customer",
 	"status",
 	"owner",
 	"queue",
 	"time"
-], tn = 3600;
-function nn({ entries: e, bulk: n, onOpen: r }) {
-	let i = e.map(({ session: e }) => e), a = i.filter((e) => n.selected.value.includes(e)).length;
-	return t("table", {
+], nn = 3600;
+function Z({ entries: e, bulk: t, onOpen: n }) {
+	let r = e.map(({ session: e }) => e), i = r.filter((e) => t.selected.value.includes(e)).length;
+	return A("table", {
 		class: "list-table selectable",
-		children: [t("thead", { children: t("tr", { children: [t("td", {
+		children: [A("thead", { children: A("tr", { children: [A("td", {
 			class: "cell-select",
-			children: t("label", { children: t("input", {
+			children: A("label", { children: A("input", {
 				type: "checkbox",
 				"aria-label": U("select.all"),
-				checked: a === i.length,
-				indeterminate: a > 0 && a < i.length,
-				onChange: ({ currentTarget: e }) => n.select(i, e.checked)
+				checked: i === r.length,
+				indeterminate: i > 0 && i < r.length,
+				onChange: ({ currentTarget: e }) => t.select(r, e.checked)
 			}) })
-		}), en.map((e) => t("th", {
+		}), tn.map((e) => A("th", {
 			scope: "col",
 			class: `cell-${e}`,
 			children: U(`column.${e}`)
-		}, e))] }) }), t("tbody", { children: e.map((e) => t(an, {
+		}, e))] }) }), A("tbody", { children: e.map((e) => A(an, {
 			entry: e,
-			bulk: n,
-			onOpen: r
+			bulk: t,
+			onOpen: n
 		}, e.session)) })]
 	});
 }
-var Q = ({ agent: e, workbin: t }) => t ? T(t) : C(e ?? "");
-function rn({ session: e, readable: t, status: i }) {
-	let a = k(null);
-	return r(() => {
-		let r = t && (i !== "follow_up" || n.value);
-		return R(e, () => r).then((e) => {
-			r && (a.value = e);
+var Q = ({ agent: e, workbin: t }) => t ? re(t) : M(e ?? "");
+function rn({ session: e, readable: t, status: n }) {
+	let r = w(null);
+	return s(() => {
+		let i = t && (n !== "follow_up" || o.value);
+		return R(e, () => i).then((e) => {
+			i && (r.value = e);
 		}), () => {
-			r = !1;
+			i = !1;
 		};
 	}, [
 		e,
 		t,
-		i === "unassigned",
+		n === "unassigned",
 		ae.value
-	]), a.value;
+	]), r.value;
 }
-function an({ entry: e, bulk: n, onOpen: r }) {
-	let { session: a, status: o, queue: s, channel: c, tags: l, overdue: u } = e, d = rn(e), f = e.nick || (d?.nick ?? ""), p = i(f, a), m = n.selected.value.includes(a);
-	return t("tr", {
-		class: m ? "selected" : "",
+function an({ entry: e, bulk: t, onOpen: n }) {
+	let { session: r, status: a, queue: o, channel: s, tags: c, overdue: l } = e, u = rn(e), d = e.nick || (u?.nick ?? ""), f = i(d, r), p = t.selected.value.includes(r);
+	return A("tr", {
+		class: p ? "selected" : "",
 		children: [
-			t("td", {
+			A("td", {
 				class: "cell-select",
-				children: t("label", { children: t("input", {
+				children: A("label", { children: A("input", {
 					type: "checkbox",
-					"aria-label": U("select", { name: p }),
-					checked: m,
-					onChange: ({ currentTarget: e }) => n.select([a], e.checked)
+					"aria-label": U("select", { name: f }),
+					checked: p,
+					onChange: ({ currentTarget: e }) => t.select([r], e.checked)
 				}) })
 			}),
-			t("th", {
+			A("th", {
 				scope: "row",
 				class: "cell-customer",
-				children: [t("div", {
+				children: [A("div", {
 					class: "row",
 					children: [
-						t("button", {
+						A("button", {
 							type: "button",
-							id: `entry-${a}`,
-							onClick: () => r({
+							id: `entry-${r}`,
+							onClick: () => n({
 								...e,
-								nick: f
+								nick: d
 							}),
-							children: t("bdi", { children: p })
+							children: A("bdi", { children: f })
 						}),
-						t(L, {
-							channel: c ?? void 0,
+						A(L, {
+							channel: s ?? void 0,
 							bare: !0
 						}),
-						l.map((e) => t("span", {
+						c.map((e) => A("span", {
 							class: "chip",
-							children: E(e)
+							children: P(e)
 						}, e))
 					]
-				}), e.readable && t("p", {
+				}), e.readable && A("p", {
 					class: "first-message cut",
 					dir: "auto",
-					children: d?.text
+					children: u?.text
 				})]
 			}),
-			t("td", { children: [
-				U(`status.${o}`),
+			A("td", { children: [
+				U(`status.${a}`),
 				" ",
-				u && t("b", {
+				l && A("b", {
 					class: "failed",
 					children: V("line.overdue")
 				})
 			] }),
-			t("td", { children: Q(e) || null }),
-			t("td", { children: s && O(s) }),
-			t("td", {
+			A("td", { children: Q(e) || null }),
+			A("td", { children: o && C(o) }),
+			A("td", {
 				class: "cell-time",
-				children: t(on, { entry: e })
+				children: A(on, { entry: e })
 			})
 		]
 	});
 }
-function on({ entry: { status: e, at: n } }) {
-	if (e === "waiting" && y(n) < tn) return t(P, { children: U("waited", { time: v(y(n)) }) });
-	let r = re(n, g.value);
-	return t(P, { children: e === "parked" ? U("due", { time: r }) : e === "waiting" ? U("since", { time: r }) : r });
+function on({ entry: { status: t, at: n } }) {
+	if (t === "waiting" && S(n) < nn) return A(a, { children: U("waited", { time: h(S(n)) }) });
+	let r = b(n, e.value);
+	return A(a, { children: t === "parked" ? U("due", { time: r }) : t === "waiting" ? U("since", { time: r }) : r });
 }
 // src/desk/inbox/Reader.tsx
 var sn = (e) => e?.focus();
-function cn({ desk: n, entry: r, onClose: a }) {
-	let { session: o, status: s, service: l, channel: d, readable: f } = r, p = i(r.nick, o), m = s === "follow_up", h = c(async () => m ? N("GET /v1/follow-ups/{session}", { path: { session: o } }) : null, o);
-	if (h.data.value) return t(tt, {
-		desk: n,
-		entry: h.data.value.entry,
-		onClose: a
+function cn({ desk: e, entry: t, onClose: r }) {
+	let { session: a, status: o, service: s, channel: c, readable: l } = t, u = i(t.nick, a), f = o === "follow_up", p = d(async () => f ? I("GET /v1/follow-ups/{session}", { path: { session: a } }) : null, a);
+	if (p.data.value) return A(tt, {
+		desk: e,
+		entry: p.data.value.entry,
+		onClose: r
 	});
-	let g = m ? V(h.problem.value ? "followUp.gone" : "past.loads") : U("unreadable");
-	return t("section", {
+	let m = f ? V(p.problem.value ? "followUp.gone" : "past.loads") : U("unreadable");
+	return A("section", {
 		ref: sn,
 		tabIndex: -1,
 		class: "sheet wide preview-sheet inbox-reader",
-		"aria-label": V("sheet.title", { name: p }),
+		"aria-label": V("sheet.title", { name: u }),
 		children: [
-			t("header", { children: [
-				t(e, {
+			A("header", { children: [
+				A(j, {
 					bare: !0,
 					small: !0,
 					iconLabel: U("back"),
-					onClick: a,
-					children: t(u, { class: "back-arrow" })
+					onClick: r,
+					children: A(n, { class: "back-arrow" })
 				}),
-				t("h2", {
+				A("h2", {
 					class: "cut",
 					dir: "auto",
-					children: p
+					children: u
 				}),
-				t(L, { channel: d ?? void 0 }),
-				t("span", {
+				A(L, { channel: c ?? void 0 }),
+				A("span", {
 					class: "soft cut grow",
-					children: ee(l)
+					children: ee(s)
 				})
 			] }),
-			f && !m ? t(oe, { session: o }) : t("div", {
+			l && !f ? A(oe, { session: a }) : A("div", {
 				class: "empty",
-				children: t("p", {
+				children: A("p", {
 					role: "status",
-					children: g
+					children: m
 				})
 			}),
-			!m && t(ln, {
-				desk: n,
-				entry: r,
-				onClose: a
+			!f && A(ln, {
+				desk: e,
+				entry: t,
+				onClose: r
 			})
 		]
 	});
 }
-function ln({ desk: i, entry: a, onClose: s }) {
-	let { busy: c, error: l, run: u } = o(Z), { session: d, status: f } = a, m = k(null), h = () => K(a).then(() => i.showAssigned(d)), g = async () => {
-		m.value = await N("GET /v1/records/{session}/reach", { path: { session: d } });
+function ln({ desk: e, entry: t, onClose: n }) {
+	let { busy: r, error: i, run: a } = c(X), { session: l, status: u } = t, d = w(null), f = () => K(t).then(() => e.showAssigned(l)), p = async () => {
+		d.value = await I("GET /v1/records/{session}/reach", { path: { session: l } });
 	};
-	if (r(() => {
-		m.value && document.querySelector(".inbox-reader form :is(textarea, select, button)")?.focus();
-	}, [m.value]), m.value) return t(et, {
-		desk: i,
-		session: d,
-		reach: m.value,
+	if (s(() => {
+		d.value && document.querySelector(".inbox-reader form :is(textarea, select, button)")?.focus();
+	}, [d.value]), d.value) return A(et, {
+		desk: e,
+		session: l,
+		reach: d.value,
 		status: "",
 		isReopening: !0,
-		onClose: s
+		onClose: n
 	});
-	let _ = f === "waiting" || f === "parked" || n.value && ["active", "unassigned"].includes(f), v = [U(`status.${f}`), Q(a)].filter(Boolean).join(" · ");
-	return t("div", {
+	let m = u === "waiting" || u === "parked" || o.value && ["active", "unassigned"].includes(u), h = [U(`status.${u}`), Q(t)].filter(Boolean).join(" · ");
+	return A("div", {
 		class: "done row",
 		children: [
-			t("div", {
+			A("div", {
 				class: "grow",
-				children: [v, t(p, { text: l.value })]
+				children: [h, A(v, { text: i.value })]
 			}),
-			_ && t(e, {
+			m && A(j, {
 				primary: !0,
-				disabled: c.value,
-				onClick: () => void u(h),
-				children: f === "parked" ? V("workbin.resume") : U(f === "active" ? "takeOver" : "take")
+				disabled: r.value,
+				onClick: () => void a(f),
+				children: u === "parked" ? V("workbin.resume") : U(u === "active" ? "takeOver" : "take")
 			}),
-			f === "closed" && t(e, {
+			u === "closed" && A(j, {
 				primary: !0,
-				onClick: () => void u(g),
+				onClick: () => void a(p),
 				children: U("reopen")
 			})
 		]
@@ -451,110 +451,110 @@ var $ = [
 	"all"
 ], un = 5e3, dn = 1200;
 function er({ desk: e }) {
-	let i = $.find((e) => e === z.value) ?? (n.value ? "waiting" : "mine"), a = k(null), s = F(""), { value: c } = a;
-	x(() => {
-		c ? s.current = c.session : document.getElementById(`entry-${s.current}`)?.focus();
-	}, [c]), x(() => {
-		a.value = null;
-	}, [z.value]);
-	let l = (t) => {
-		e.isActive(t.session) ? e.choose(t.session) : a.value = t;
-	}, u = o();
+	let t = $.find((e) => e === z.value) ?? (o.value ? "waiting" : "mine"), n = w(null), i = _(""), { value: l } = n;
 	r(() => {
+		l ? i.current = l.session : document.getElementById(`entry-${i.current}`)?.focus();
+	}, [l]), r(() => {
+		n.value = null;
+	}, [z.value]);
+	let u = (t) => {
+		e.isActive(t.session) ? e.choose(t.session) : n.value = t;
+	}, d = c();
+	s(() => {
 		let { value: e } = B;
-		e && (location.replace(`#inbox/${i}`), u.run(async () => {
-			let t = await N("GET /v1/inbox/{session}", { path: { session: e } });
-			l({
+		e && (location.replace(`#inbox/${t}`), d.run(async () => {
+			let t = await I("GET /v1/inbox/{session}", { path: { session: e } });
+			u({
 				...t,
 				nick: t.nick || ((await R(e, () => !0))?.nick ?? "")
 			});
 		}));
 	}, [B.value]);
-	let d = function(e) {
-		let t = (e) => n.value || b.value?.queues.some(({ queue: t, pull: n }) => n && t === e);
+	let p = function(e) {
+		let t = (e) => o.value || x.value?.queues.some(({ queue: t, pull: n }) => n && t === e);
 		return {
 			waiting: (e?.queues ?? []).reduce((e, n) => e + (t(n.queue) ? n.waiting : 0), 0),
 			follow_up: e?.follow_ups ?? 0
 		};
 	}(e.board.value);
-	return t(P, { children: [c && t(cn, {
+	return A(a, { children: [l && A(cn, {
 		desk: e,
-		entry: c,
-		onClose: () => a.value = null
-	}, c.session), t("section", {
+		entry: l,
+		onClose: () => n.value = null
+	}, l.session), A("section", {
 		class: "sheet wide list-sheet",
-		"aria-label": h("page.inbox"),
-		hidden: !!c,
+		"aria-label": f("page.inbox"),
+		hidden: !!l,
 		children: [
-			t("header", { children: [t("h2", { children: h("page.inbox") }), t("nav", {
+			A("header", { children: [A("h2", { children: f("page.inbox") }), A("nav", {
 				"aria-label": U("views"),
-				children: $.map((e) => t("a", {
+				children: $.map((e) => A("a", {
 					href: `#inbox/${e}`,
-					"aria-current": e === i ? "true" : void 0,
+					"aria-current": e === t ? "true" : void 0,
 					children: [
 						U(`view.${e}`),
 						" ",
-						!!d[e] && t("span", {
+						!!p[e] && A("span", {
 							class: "count",
-							children: d[e]
+							children: p[e]
 						})
 					]
 				}, e))
 			})] }),
-			t(p, { text: u.error.value }),
-			t(tr, {
+			A(v, { text: d.error.value }),
+			A(tr, {
 				desk: e,
-				view: i,
-				opened: a,
-				onOpen: l,
-				hasAny: !!d[i]
-			}, i)
+				view: t,
+				opened: n,
+				onOpen: u,
+				hasAny: !!p[t]
+			}, t)
 		]
 	})] });
 }
-function tr({ desk: e, view: i, opened: a, onOpen: o, hasAny: s }) {
-	let l = k(""), u = k([]), d = {
-		view: i,
-		agent: l.value,
-		cursor: u.value.at(-1) ?? ""
-	}, m = (e) => N("GET /v1/inbox", { query: {
-		...d,
+function tr({ desk: e, view: t, opened: n, onOpen: r, hasAny: i }) {
+	let c = w(""), l = w([]), u = {
+		view: t,
+		agent: c.value,
+		cursor: l.value.at(-1) ?? ""
+	}, f = (e) => I("GET /v1/inbox", { query: {
+		...u,
 		cursor: e
-	} }), h = c(() => H(d.cursor, m, ({ entries: e }) => e.length > 0), JSON.stringify(d), `${s} ${!a.value}`), g = te(() => new ot(), [h]), _ = () => h.data.value?.entries.filter(({ session: e }) => g.selected.value.includes(e)) ?? [];
-	r(() => le(() => _().length || a.value || void h.load(), un), [h]);
-	let v = async (t) => {
-		await g.run(_(), t), e.workbins.refresh();
-		for (let e of [0, dn]) setTimeout(() => void h.load(), e);
+	} }), p = d(() => H(u.cursor, f, ({ entries: e }) => e.length > 0), JSON.stringify(u), `${i} ${!n.value}`), h = ie(() => new st(), [p]), g = () => p.data.value?.entries.filter(({ session: e }) => h.selected.value.includes(e)) ?? [];
+	s(() => le(() => g().length || n.value || void p.load(), un), [p]);
+	let _ = async (t) => {
+		await h.run(g(), t), e.workbins.refresh();
+		for (let e of [0, dn]) setTimeout(() => void p.load(), e);
 	}, y = (e) => {
-		l.value = e, u.value = [];
-	}, [x, S, C] = [
-		h.data.value,
-		h.problem.value,
-		_()
+		c.value = e, l.value = [];
+	}, [b, S, C] = [
+		p.data.value,
+		p.problem.value,
+		g()
 	];
-	return t(P, { children: [
-		t("div", {
+	return A(a, { children: [
+		A("div", {
 			class: "row list-tools",
 			children: [
-				t(ut, {
+				A(dt, {
 					entries: C,
-					isBusy: g.isRunning,
-					onRun: (e) => void v(e)
+					isBusy: h.isRunning,
+					onRun: (e) => void _(e)
 				}),
-				t("span", {
+				A("span", {
 					class: "soft grow",
-					children: C.length ? U("selected", { count: C.length }) : U(`order.${i}`)
+					children: C.length ? U("selected", { count: C.length }) : U(`order.${t}`)
 				}),
-				n.value && (i === "mine" || i === "all") && t("label", {
+				o.value && (t === "mine" || t === "all") && A("label", {
 					class: "row",
-					children: [U("agent"), t("select", {
+					children: [U("agent"), A("select", {
 						class: "field",
-						value: l.value,
+						value: c.value,
 						onChange: ({ currentTarget: e }) => y(e.value),
-						children: [t("option", {
+						children: [A("option", {
 							value: "",
-							children: U(`agent.${i}`)
-						}), b.value?.agents.filter((t) => i === "all" || t.agent !== e.agent).map((e) => t("option", {
+							children: U(`agent.${t}`)
+						}), x.value?.agents.filter((n) => t === "all" || n.agent !== e.agent).map((e) => A("option", {
 							value: e.agent,
 							children: e.nick || e.agent
 						}, e.agent))]
@@ -562,26 +562,26 @@ function tr({ desk: e, view: i, opened: a, onOpen: o, hasAny: s }) {
 				})
 			]
 		}),
-		x?.partial && t("p", {
+		b?.partial && A("p", {
 			class: "notice",
-			children: U(i === "parked" ? "partial.parked" : "partial")
+			children: U(t === "parked" ? "partial.parked" : "partial")
 		}),
-		t(p, { text: S ? f(S) : "" }),
-		t("div", {
+		A(v, { text: S ? m(S) : "" }),
+		A("div", {
 			class: "list-rows",
-			children: x?.entries.length ? t(nn, {
-				entries: x.entries,
-				bulk: g,
-				onOpen: o
-			}) : t("p", {
+			children: b?.entries.length ? A(Z, {
+				entries: b.entries,
+				bulk: h,
+				onOpen: r
+			}) : A("p", {
 				role: "status",
-				children: x ? U(x.cursor || d.cursor ? "page.empty" : `empty.${i}`) : !S && U("loading")
+				children: b ? U(b.cursor || u.cursor ? "page.empty" : `empty.${t}`) : !S && U("loading")
 			})
 		}),
-		t(dt, { bulk: g }),
-		t(W, {
-			cursors: u,
-			next: x?.cursor
+		A(en, { bulk: h }),
+		A(W, {
+			cursors: l,
+			next: b?.cursor
 		})
 	] });
 }

@@ -100,7 +100,7 @@ var e = {
 		one: "{count} Kontakt",
 		other: "{count} Kontakte"
 	},
-	"contacts.paged": "Es sind zu viele Kontakte, um sie nach Namen zu sortieren. Eine Person finden Sie über die Suche.",
+	"contacts.paged": "Diese Liste ist unsortiert, weil es zu viele Kontakte sind. Eine Person finden Sie über die Suche.",
 	"contacts.first": "Die ersten {count} Treffer. Tippen Sie weiter, um sie einzugrenzen.",
 	"contacts.none": "Keine passenden Kontakte.",
 	"contacts.empty": "Noch keine Kontakte. Kunden erscheinen hier, sobald sie sich identifizieren oder importiert werden.",

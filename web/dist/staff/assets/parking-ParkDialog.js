@@ -1,12 +1,12 @@
-import { $ as e, $t as t, Fn as n, _n as r, dn as i, et as a, gn as o, gr as s, lr as c, qn as l, z as u } from "./shared.js";
+import { H as e, Rn as t, Xn as n, bn as r, fr as i, mn as a, nn as o, nt as s, rt as c, yn as l, yr as u } from "./shared.js";
 import { a as d, o as f, s as p, v as m } from "./work.js";
 // src/desk/parking/ParkDialog.tsx
 function h({ one: h, onClose: g }) {
-	let _ = s(() => n.now(), []), v = (i(h.facts.peek().service)?.park_for_s ?? 0) * 1e3, y = c(p(_ + v)), b = h.draft("park"), x = r.value.map(({ workbin: e }) => ({
+	let _ = u(() => t.now(), []), v = (a(h.facts.peek().service)?.park_for_s ?? 0) * 1e3, y = i(p(_ + v)), b = h.draft("park"), x = r.value.map(({ workbin: e }) => ({
 		value: e,
-		label: o(e)
+		label: l(e)
 	}));
-	return t(u, {
+	return o(e, {
 		title: m("park.long"),
 		action: m("park.go"),
 		onSubmit: (e) => {
@@ -20,7 +20,7 @@ function h({ one: h, onClose: g }) {
 		},
 		onClose: g,
 		children: [
-			t(a, {
+			o(c, {
 				label: m("park.due"),
 				type: "datetime-local",
 				required: !0,
@@ -29,20 +29,20 @@ function h({ one: h, onClose: g }) {
 				value: y.value,
 				onInput: ({ currentTarget: e }) => y.value = e.value
 			}),
-			t("div", {
+			o("div", {
 				class: "row presets",
-				children: f(_).map((n, r) => t(e, {
+				children: f(_).map((e, t) => o(s, {
 					small: !0,
-					onClick: () => y.value = p(n),
-					children: l(n, _)
-				}, r))
+					onClick: () => y.value = p(e),
+					children: n(e, _)
+				}, t))
 			}),
-			x.length > 0 && t(a, {
+			x.length > 0 && o(c, {
 				label: m("park.workbin"),
 				name: "workbin",
 				choices: x
 			}),
-			t(a, {
+			o(c, {
 				label: m("park.onDue"),
 				name: "on_due",
 				choices: [{
@@ -53,7 +53,7 @@ function h({ one: h, onClose: g }) {
 					label: m("park.close")
 				}]
 			}),
-			t(a, {
+			o(c, {
 				label: m("park.note"),
 				lines: 2,
 				value: b.value,

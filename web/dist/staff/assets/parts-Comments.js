@@ -1,8 +1,8 @@
-import { $ as e, $t as t, Cr as n, F as r, en as i, fn as a, lr as o, v as s, vn as c } from "./shared.js";
+import { Er as e, F as t, fr as n, hn as r, nn as i, nt as a, rn as o, v as s, xn as c } from "./shared.js";
 import { _ as l, i as u, l as d, w as f } from "./figures.js";
 // src/reports/parts/Comments.tsx
 function p({ selection: p }) {
-	let m = o([]), h = o(""), { busy: g, error: _, run: v } = r(), y = async () => {
+	let m = n([]), h = n(""), { busy: g, error: _, run: v } = t(), y = async () => {
 		let e = {
 			...d(p),
 			metric: "mean_score",
@@ -14,25 +14,25 @@ function p({ selection: p }) {
 		});
 		m.value = [...m.value, ...t.conversations], h.value = t.cursor;
 	};
-	n(() => void v(y), []);
+	e(() => void v(y), []);
 	let b = m.value.length, x = m.value.filter(({ comment: e }) => e);
-	return t(u, {
+	return i(u, {
 		title: f("comments.title"),
 		note: b ? f("comments.read", { count: b }) : "",
 		children: [
-			t("ul", {
+			i("ul", {
 				class: "survey-comments",
 				"aria-busy": g.value,
-				children: x.map(({ record: e, comment: n, numerator: r }) => t("li", { children: [
-					t("b", { children: f("comments.score", { score: r }) }),
-					t("p", {
+				children: x.map(({ record: e, comment: t, numerator: n }) => i("li", { children: [
+					i("b", { children: f("comments.score", { score: n }) }),
+					i("p", {
 						dir: "auto",
-						children: n
+						children: t
 					}),
-					t("a", {
+					i("a", {
 						href: `${s("history")}?session=${e.session}`,
 						children: [
-							e.last_agent ? i(e.last_agent) : a(e.service),
+							e.last_agent ? o(e.last_agent) : r(e.service),
 							" ·",
 							" ",
 							l(Date.parse(e.ended ?? e.started), p.zone)
@@ -40,16 +40,16 @@ function p({ selection: p }) {
 					})
 				] }, e.session))
 			}),
-			g.value && t("p", {
+			g.value && i("p", {
 				role: "status",
 				children: f("comments.loading")
 			}),
-			h.value !== "" && x.length === 0 && t("p", { children: f("comments.none") }),
-			_.value && t("p", {
+			h.value !== "" && x.length === 0 && i("p", { children: f("comments.none") }),
+			_.value && i("p", {
 				role: "alert",
 				children: _.value
 			}),
-			(h.value || _.value) && t("p", { children: t(e, {
+			(h.value || _.value) && i("p", { children: i(a, {
 				small: !0,
 				onClick: () => void v(y),
 				children: f("comments.more")

@@ -1,4 +1,4 @@
-import { $ as e, $t as t, I as n, P as r, a as i, c as a, v as o, vn as s } from "./shared.js";
+import { I as e, P as t, a as n, c as r, nn as i, nt as a, v as o, xn as s } from "./shared.js";
 import { _ as c, d as l, i as u, o as d, w as f } from "./figures.js";
 // src/reports/parts/Unanswered.tsx
 var p = [
@@ -6,18 +6,18 @@ var p = [
 	"service",
 	"channel"
 ];
-function m({ selection: { range: a, zone: o, filters: c } }) {
+function m({ selection: { range: r, zone: o, filters: c } }) {
 	let d = {
 		...Object.fromEntries(Object.entries(c).filter(([e]) => p.includes(e))),
-		from: a.from,
-		to: a.to,
+		from: r.from,
+		to: r.to,
 		zone: o
-	}, { data: m, problem: g } = n(() => s("GET /v1/knowledge/unanswered", {
+	}, { data: m, problem: g } = e(() => s("GET /v1/knowledge/unanswered", {
 		query: d,
 		timeoutMs: 6e4
-	}), l(d)), _ = m.value?.questions ?? [], v = [...new Set(_.map(({ article: e }) => e))].map((e) => _.filter(({ article: t }) => t === e)).sort((e, t) => t.length - e.length), y = _.length > 0 && t(e, {
+	}), l(d)), _ = m.value?.questions ?? [], v = [...new Set(_.map(({ article: e }) => e))].map((e) => _.filter(({ article: t }) => t === e)).sort((e, t) => t.length - e.length), y = _.length > 0 && i(a, {
 		small: !0,
-		onClick: () => i("questions.csv", [[
+		onClick: () => n("questions.csv", [[
 			"question",
 			"articles",
 			"nearest"
@@ -28,19 +28,19 @@ function m({ selection: { range: a, zone: o, filters: c } }) {
 		])]),
 		children: f("unanswered.download")
 	});
-	return t(u, {
+	return i(u, {
 		title: f("unanswered.title"),
 		note: f("unanswered.note"),
 		controls: y,
 		children: [
-			g.value && t("p", {
+			g.value && i("p", {
 				role: "alert",
-				children: r(g.value)
+				children: t(g.value)
 			}),
-			m.value && _.length === 0 && t("p", { children: f("unanswered.none") }),
-			v.map((e) => t("div", {
+			m.value && _.length === 0 && i("p", { children: f("unanswered.none") }),
+			v.map((e) => i("div", {
 				class: "unanswered",
-				children: [t("h3", { children: e[0]?.title ? f("unanswered.near", { title: e[0].title }) : f("unanswered.far") }), t("ul", { children: e.map((e) => t(h, {
+				children: [i("h3", { children: e[0]?.title ? f("unanswered.near", { title: e[0].title }) : f("unanswered.far") }), i("ul", { children: e.map((e) => i(h, {
 					question: e,
 					zone: o
 				}, `${e.session} ${e.seq}`)) })]
@@ -48,28 +48,28 @@ function m({ selection: { range: a, zone: o, filters: c } }) {
 		]
 	});
 }
-function h({ question: { session: e, text: n, at: r, outcome: i, article: s }, zone: u }) {
-	let p = (e, r) => t("a", {
+function h({ question: { session: e, text: t, at: n, outcome: a, article: s }, zone: u }) {
+	let p = (e, n) => i("a", {
 		href: `${o("responses")}?${l({
 			tab: "articles",
 			...e
 		})}`,
-		onClick: () => a(n),
-		children: r
+		onClick: () => r(t),
+		children: n
 	});
-	return t("li", { children: [
-		t("p", {
+	return i("li", { children: [
+		i("p", {
 			dir: "auto",
-			children: n
+			children: t
 		}),
-		t("span", {
+		i("span", {
 			class: "soft",
-			children: d(i)
+			children: d(a)
 		}),
-		t("a", {
+		i("a", {
 			href: `${o("history")}?session=${e}`,
 			title: f("unanswered.open"),
-			children: c(Date.parse(r), u)
+			children: c(Date.parse(n), u)
 		}),
 		s && p({ article: s }, f("unanswered.improve")),
 		p({ view: "new" }, f("unanswered.write"))

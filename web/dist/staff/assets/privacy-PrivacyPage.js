@@ -1,13 +1,12 @@
-import { $ as e, $t as t, Cn as n, Cr as r, F as i, I as a, L as o, Ln as s, Mn as c, R as l, Rn as u, Un as d, V as f, _t as p, ar as m, et as h, f as g, gr as ee, ir as te, lr as _, or as ne, p as v, s as y, sr as re, v as b, vn as x, wn as ie, wr as S, yr as C, z as w } from "./shared.js";
-import { J as T, l as E, x as ae } from "./center.js";
-import { t as oe } from "./Sheet.js";
-import { f as se, r as D } from "./words.js";
-import { t as O } from "./Notice.js";
-import { n as k, t as A } from "./labels.js";
-import { i as j } from "./Versions.js";
-import { t as ce } from "./Link.js";
+import { B as e, Bn as t, Dn as n, Dr as r, En as i, Er as a, F as o, Fn as s, H as c, I as l, Kn as u, L as d, Sr as f, V as p, Vn as m, W as h, bt as g, cr as ee, f as _, fr as v, lr as te, nn as y, nt as b, p as x, rt as S, s as C, sr as ne, ur as re, v as w, xn as T, yr as ie, z as ae } from "./shared.js";
+import { I as oe, f as se, lt as E, r as D, w as O } from "./words.js";
+import { t as ce } from "./Sheet.js";
+import { t as k } from "./Notice.js";
+import { n as A, t as j } from "./labels.js";
+import { i as M } from "./Versions.js";
+import { t as le } from "./Link.js";
 // src/admin/privacy/i18n.ts
-var M = m({
+var N = ee({
 	loading: "Loading…",
 	status: "Status",
 	subject: "Applies to",
@@ -141,20 +140,20 @@ var M = m({
 	"error.changed": "The list of conversations has changed. Check it again.",
 	"error.backfill": "Earlier conversations are still being linked to contacts. Try again later.",
 	"error.level": "This requires storage level 3. Raise it under Settings › Storage."
-}, { de: () => te(() => import("./privacy-de.js"), [], import.meta.url) }), le = 1e3, ue = {
+}, { de: () => ne(() => import("./privacy-de.js"), [], import.meta.url) }), ue = 1e3, de = {
 	no_session: "error.noSession",
 	erasure_changed: "error.changed",
 	backfill_running: "error.backfill",
 	level_too_low: "error.level"
 };
-function N(e) {
-	let t = e.code && ue[e.code];
-	return t ? M(t) : o(e);
+function P(e) {
+	let t = e.code && de[e.code];
+	return t ? N(t) : d(e);
 }
-var P = (...e) => ({ "Idempotency-Key": ee(u, e) });
-function F(e, t) {
-	r(() => {
-		let n = t ? setTimeout(() => void e.load(), le) : void 0;
+var F = (...e) => ({ "Idempotency-Key": ie(m, e) });
+function I(e, t) {
+	a(() => {
+		let n = t ? setTimeout(() => void e.load(), ue) : void 0;
 		return () => clearTimeout(n);
 	}, [
 		e,
@@ -163,249 +162,249 @@ function F(e, t) {
 	]);
 }
 // src/admin/privacy/parts.tsx
-var I = (e) => new Intl.DateTimeFormat(re.value, {
+var L = (e) => new Intl.DateTimeFormat(re.value, {
 	dateStyle: "medium",
 	timeStyle: "short"
-}).format(new Date(e)), L = (e) => se({ "x-kind": "duration" }, e), R = ({ problem: e }) => e && t(O, {
+}).format(new Date(e)), R = (e) => se({ "x-kind": "duration" }, e), z = ({ problem: e }) => e && y(k, {
 	kind: "error",
-	children: N(e.details)
+	children: P(e.details)
 });
-function z({ label: e, columns: n, children: r }) {
-	return t("section", {
+function B({ label: e, columns: t, children: n }) {
+	return y("section", {
 		class: "privacy-table",
 		tabIndex: 0,
 		role: "group",
 		"aria-label": e,
-		children: t("table", {
+		children: y("table", {
 			class: "admin-table",
-			children: [t("thead", { children: t("tr", { children: n.map((e) => t("th", {
+			children: [y("thead", { children: y("tr", { children: t.map((e) => y("th", {
 				scope: "col",
 				children: e
-			}, e)) }) }), t("tbody", { children: r })]
+			}, e)) }) }), y("tbody", { children: n })]
 		})
 	});
 }
-var B = ({ session: e, children: n }) => t("a", {
-	href: `${b("history")}?session=${e}`,
-	children: n
+var V = ({ session: e, children: t }) => y("a", {
+	href: `${w("history")}?session=${e}`,
+	children: t
 });
-function V({ of: { session: e, contact_id: n, service: r } }) {
-	let i = e ?? n, a = t("span", {
+function H({ of: { session: e, contact_id: t, service: n } }) {
+	let i = e ?? t, a = y("span", {
 		title: i,
-		children: i && !ae.value ? `…${i.slice(-8)}` : i ?? r
+		children: i && !oe.value ? `…${i.slice(-8)}` : i ?? n
 	});
-	return t(S, { children: [
-		M(e ? "kind.session" : n ? "kind.contact" : "kind.service"),
+	return y(r, { children: [
+		N(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
 		" ",
-		e ? t(B, {
+		e ? y(V, {
 			session: e,
 			children: a
 		}) : a
 	] });
 }
-var H = ({ value: e, onInput: n }) => t(h, {
-	label: M("reference"),
-	hint: M("reference.hint"),
+var U = ({ value: e, onInput: t }) => y(S, {
+	label: N("reference"),
+	hint: N("reference.hint"),
 	required: !0,
 	maxLength: 100,
 	autocomplete: "off",
 	value: e,
-	onInput: ({ currentTarget: e }) => n(e.value)
-}), U = ["contact", "session"], de = 20, et = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-function W(e) {
-	let { contact: t, session: n, service: r } = v.value;
+	onInput: ({ currentTarget: e }) => t(e.value)
+}), W = ["contact", "session"], et = 20, tt = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+function G(e) {
+	let { contact: t, session: n, service: r } = x.value;
 	return t ? { contact_id: t } : n ? { session: n } : r && e.includes("service") ? { service: r } : null;
 }
-var G = (e = {}) => g({
+var K = (e = {}) => _({
 	contact: "",
 	session: "",
 	service: "",
 	...e
-}, { step: !0 }), K = async (e) => e ? (await x("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
-function q({ kinds: e }) {
-	let n = W(e), i = C(null), a = C(!0);
-	return r(() => {
-		a.current || i.current?.querySelector("input.field, button")?.focus(), a.current = !1;
-	}, [n === null]), t("div", {
-		ref: i,
-		children: n ? t(tt, { subject: n }) : t(rt, { kinds: e })
+}, { step: !0 }), q = async (e) => e ? (await T("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
+function J({ kinds: e }) {
+	let t = G(e), n = f(null), r = f(!0);
+	return a(() => {
+		r.current || n.current?.querySelector("input.field, button")?.focus(), r.current = !1;
+	}, [t === null]), y("div", {
+		ref: n,
+		children: t ? y(nt, { subject: t }) : y(it, { kinds: e })
 	});
 }
-function tt({ subject: n }) {
-	let r = "contact_id" in n ? n.contact_id : "", i = a(() => K(r), r).data.value?.[0];
-	return t("div", {
+function nt({ subject: e }) {
+	let t = "contact_id" in e ? e.contact_id : "", n = l(() => q(t), t).data.value?.[0];
+	return y("div", {
 		class: "privacy-subject",
-		children: [t("div", {
+		children: [y("div", {
 			class: "grow",
-			children: [i && t("p", { children: [
-				t("b", {
+			children: [n && y("p", { children: [
+				y("b", {
 					dir: "auto",
-					children: k(i)
+					children: A(n)
 				}),
 				" ",
-				A(i)
-			] }), t("p", { children: t(V, { of: n }) })]
-		}), t(e, {
+				j(n)
+			] }), y("p", { children: y(H, { of: e }) })]
+		}), y(b, {
 			small: !0,
-			onClick: () => G(),
-			children: M("find.change")
+			onClick: () => K(),
+			children: N("find.change")
 		})]
 	});
 }
-function nt({ id: n }) {
-	let r = a(() => K(n), n).data.value?.[0];
-	return t(e, {
+function rt({ id: e }) {
+	let t = l(() => q(e), e).data.value?.[0];
+	return y(b, {
 		small: !0,
-		onClick: () => G({ contact: n }),
+		onClick: () => K({ contact: e }),
 		children: [
-			t("bdi", { children: r ? k(r) : n }),
+			y("bdi", { children: t ? A(t) : e }),
 			" ",
-			r && t("span", {
+			t && y("span", {
 				class: "soft",
-				children: A(r)
+				children: j(t)
 			})
 		]
 	});
 }
-function rt({ kinds: n }) {
-	let r = _("contact"), i = _(""), o = _(""), { data: s, problem: c } = a(() => K(i.value), i.value), l = (e) => {
-		let t = String(new FormData(e).get("subject")).trim();
-		o.value = r.value === "session" && !et.test(t) ? M("find.notAnId") : "", r.value === "contact" ? i.value = t : o.value || G({ [r.value]: t });
-	}, u = r.value === "contact" ? s.value : null;
-	return t("form", {
+function it({ kinds: e }) {
+	let t = v("contact"), n = v(""), r = v(""), { data: i, problem: a } = l(() => q(n.value), n.value), o = (e) => {
+		let i = String(new FormData(e).get("subject")).trim();
+		r.value = t.value === "session" && !tt.test(i) ? N("find.notAnId") : "", t.value === "contact" ? n.value = i : r.value || K({ [t.value]: i });
+	}, s = t.value === "contact" ? i.value : null;
+	return y("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), l(e.currentTarget);
+			e.preventDefault(), o(e.currentTarget);
 		},
 		children: [
-			t("div", {
+			y("div", {
 				class: "admin-toolbar",
 				children: [
-					t(h, {
-						label: M("find.kind"),
-						choices: n.map((e) => ({
+					y(S, {
+						label: N("find.kind"),
+						choices: e.map((e) => ({
 							value: e,
-							label: M(`kind.${e}`)
+							label: N(`kind.${e}`)
 						})),
-						value: r.value,
-						onChange: ({ currentTarget: e }) => r.value = e.value
+						value: t.value,
+						onChange: ({ currentTarget: e }) => t.value = e.value
 					}),
-					t("div", {
+					y("div", {
 						class: "grow",
-						children: t(h, {
-							label: M(`find.${r.value}`),
+						children: y(S, {
+							label: N(`find.${t.value}`),
 							name: "subject",
 							required: !0,
 							autocomplete: "off",
-							error: o.value
+							error: r.value
 						})
 					}),
-					t(e, {
+					y(b, {
 						type: "submit",
-						children: M(r.value === "contact" ? "find.search" : "find.select")
+						children: N(t.value === "contact" ? "find.search" : "find.select")
 					})
 				]
 			}),
-			t(R, { problem: c.value }),
-			t("p", {
+			y(z, { problem: a.value }),
+			y("p", {
 				class: "soft",
 				role: "status",
-				children: u && M("find.count", { count: u.length })
+				children: s && N("find.count", { count: s.length })
 			}),
-			u?.map((n) => t(e, {
+			s?.map((e) => y(b, {
 				class: "privacy-hit",
-				onClick: () => G({ contact: n.contact_id }),
+				onClick: () => K({ contact: e.contact_id }),
 				children: [
-					t("b", {
+					y("b", {
 						dir: "auto",
-						children: k(n)
+						children: A(e)
 					}),
 					" ",
-					t("span", {
+					y("span", {
 						class: "soft cut",
-						children: A(n)
+						children: j(e)
 					})
 				]
-			}, n.contact_id)),
-			u && t(it, { query: i.value })
+			}, e.contact_id)),
+			s && y(at, { query: n.value })
 		]
 	});
 }
-function it({ query: r }) {
-	let i = `"${r.replaceAll("\"", " ")}"`, o = a(async () => n.peek() ? x("GET /v1/records", { query: {
-		q: i,
-		limit: de
-	} }) : null, i).data.value?.records.filter(({ contact_id: e, session: t }) => e === t) ?? [];
-	return t(S, { children: [
-		o.length > 0 && t("p", {
+function at({ query: e }) {
+	let t = `"${e.replaceAll("\"", " ")}"`, n = l(async () => i.peek() ? T("GET /v1/records", { query: {
+		q: t,
+		limit: et
+	} }) : null, t).data.value?.records.filter(({ contact_id: e, session: t }) => e === t) ?? [];
+	return y(r, { children: [
+		n.length > 0 && y("p", {
 			class: "soft",
-			children: M("find.conversations")
+			children: N("find.conversations")
 		}),
-		o.map(({ session: n, contact: r, service: i, started: a }) => t(e, {
+		n.map(({ session: e, contact: t, service: n, started: r }) => y(b, {
 			class: "privacy-hit",
-			onClick: () => G({ session: n }),
+			onClick: () => K({ session: e }),
 			children: [
-				t("b", {
+				y("b", {
 					dir: "auto",
-					children: r.name ?? M("kind.session")
+					children: t.name ?? N("kind.session")
 				}),
 				" ",
-				t("span", {
+				y("span", {
 					class: "soft cut",
 					children: [
-						I(a),
+						L(r),
 						" · ",
 						D({
 							section: "service",
-							name: i
+							name: n
 						})
 					]
 				})
 			]
-		}, n)),
-		t("p", {
+		}, e)),
+		y("p", {
 			class: "soft",
 			children: [
-				M("find.noContact"),
+				N("find.noContact"),
 				" ",
-				t("a", {
-					href: `${b("history")}?${new URLSearchParams({ q: i })}`,
-					children: M("find.history")
+				y("a", {
+					href: `${w("history")}?${new URLSearchParams({ q: t })}`,
+					children: N("find.history")
 				})
 			]
 		})
 	] });
 }
 // src/admin/privacy/Preview.tsx
-var at = 6e4;
-function J(e) {
+var ot = 6e4;
+function Y(e) {
 	let t = {
 		query: { dry_run: !0 },
 		body: e,
-		timeoutMs: at
-	}, n = a(() => x("POST /v1/admin/erasures", t), ""), r = _(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], o = i.filter((e) => r.value.has(e));
+		timeoutMs: ot
+	}, n = l(() => T("POST /v1/admin/erasures", t), ""), r = v(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], a = i.filter((e) => r.value.has(e));
 	return {
 		resource: n,
 		excluded: r,
-		exclude: o,
+		exclude: a,
 		toggle: (e) => {
 			let t = new Set(r.value);
 			t.delete(e) || t.add(e), r.value = t;
 		},
-		count: i.length - o.length
+		count: i.length - a.length
 	};
 }
-var ot = ({ verified: e, open: t, held: n }) => [
-	M(e ? "preview.verified" : "preview.unverified"),
-	t && M("preview.open"),
-	n && M("preview.held")
+var st = ({ verified: e, open: t, held: n }) => [
+	N(e ? "preview.verified" : "preview.unverified"),
+	t && N("preview.open"),
+	n && N("preview.held")
 ].filter(Boolean).join(", ");
-function Y({ preview: { resource: e, excluded: n, toggle: r } }) {
+function X({ preview: { resource: e, excluded: t, toggle: n } }) {
 	let { value: i } = e.data;
-	if (e.problem.value) return t(R, { problem: e.problem.value });
-	if (!i) return t("p", {
+	if (e.problem.value) return y(z, { problem: e.problem.value });
+	if (!i) return y("p", {
 		class: "soft",
-		children: M("loading")
+		children: N("loading")
 	});
 	let a = [
 		"preview.include",
@@ -414,110 +413,110 @@ function Y({ preview: { resource: e, excluded: n, toggle: r } }) {
 		"kind.service",
 		"preview.unit",
 		"status"
-	].filter((e) => e !== "preview.unit" || !E.value).map((e) => M(e));
-	return t(S, { children: [
-		i.contacts.length > 1 && t("p", { children: M("preview.merged", { count: i.contacts.length }) }),
-		i.duplicates?.length > 0 && t(O, {
+	].filter((e) => e !== "preview.unit" || !O.value).map((e) => N(e));
+	return y(r, { children: [
+		i.contacts.length > 1 && y("p", { children: N("preview.merged", { count: i.contacts.length }) }),
+		i.duplicates?.length > 0 && y(k, {
 			kind: "warning",
-			children: M("preview.duplicates")
+			children: N("preview.duplicates")
 		}),
-		i.duplicates?.map((e) => t("div", { children: t(nt, { id: e }) }, e)),
-		t("p", {
+		i.duplicates?.map((e) => y("div", { children: y(rt, { id: e }) }, e)),
+		y("p", {
 			class: "soft",
-			children: M(i.conversations.length ? "preview.hint" : "preview.none")
+			children: N(i.conversations.length ? "preview.hint" : "preview.none")
 		}),
-		i.conversations.length > 0 && t(z, {
-			label: M("preview.title"),
+		i.conversations.length > 0 && y(B, {
+			label: N("preview.title"),
 			columns: a,
 			children: i.conversations.map((e) => {
-				let { session: i, started: a, service: o, unit: s } = e;
-				return t("tr", {
-					"data-session": i,
+				let { session: r, started: i, service: a, unit: o } = e;
+				return y("tr", {
+					"data-session": r,
 					children: [
-						t("td", { children: t("input", {
+						y("td", { children: y("input", {
 							type: "checkbox",
-							"aria-label": M("preview.includeOne", { time: I(a) }),
-							checked: !n.value.has(i),
-							onChange: () => r(i)
+							"aria-label": N("preview.includeOne", { time: L(i) }),
+							checked: !t.value.has(r),
+							onChange: () => n(r)
 						}) }),
-						t("td", { children: t(B, {
-							session: i,
-							children: I(a)
+						y("td", { children: y(V, {
+							session: r,
+							children: L(i)
 						}) }),
-						t("td", {
+						y("td", {
 							dir: "auto",
 							children: e.supplied?.join(", ")
 						}),
-						t("td", { children: D({
+						y("td", { children: D({
 							section: "service",
+							name: a
+						}) }),
+						!O.value && y("td", { children: D({
+							section: "unit",
 							name: o
 						}) }),
-						!E.value && t("td", { children: D({
-							section: "unit",
-							name: s
-						}) }),
-						t("td", { children: ot(e) })
+						y("td", { children: st(e) })
 					]
-				}, i);
+				}, r);
 			})
 		})
 	] });
 }
 // src/admin/privacy/AccessExport.tsx
-async function st(e) {
-	let t = {
-		Authorization: `Bearer ${ie.peek()?.token ?? ""}`,
+async function ct(e) {
+	let r = {
+		Authorization: `Bearer ${n.peek()?.token ?? ""}`,
 		"Content-Type": "application/json"
-	}, n = () => Promise.reject(M("export.interrupted")), r = {
+	}, i = () => Promise.reject(N("export.interrupted")), a = {
 		method: "POST",
-		headers: t,
+		headers: r,
 		body: JSON.stringify(e)
-	}, i = await fetch(new URL("v1/admin/access-exports", s), r).catch(n);
-	if (!i.ok) throw new c(i.status, await i.json().catch(() => null));
-	y(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
+	}, o = await fetch(new URL("v1/admin/access-exports", t), a).catch(i);
+	if (!o.ok) throw new s(o.status, await o.json().catch(() => null));
+	C(await o.blob().catch(i), `access-export-${e.contact_id ?? e.session}.zip`);
 }
-function ct({ subject: n }) {
-	let r = J(n), a = _(!1), { busy: o, error: s, run: c } = i(N);
-	return t(S, { children: [t(Y, { preview: r }), r.resource.data.value && t(S, { children: [
-		t("label", {
+function lt({ subject: e }) {
+	let t = Y(e), n = v(!1), { busy: i, error: a, run: s } = o(P);
+	return y(r, { children: [y(X, { preview: t }), t.resource.data.value && y(r, { children: [
+		y("label", {
 			class: "row",
-			children: [t("input", {
+			children: [y("input", {
 				type: "checkbox",
-				checked: a.value,
-				onChange: () => a.value = !a.value
-			}), M("export.internal")]
+				checked: n.value,
+				onChange: () => n.value = !n.value
+			}), N("export.internal")]
 		}),
-		t("div", {
+		y("div", {
 			class: "row",
-			children: [t(e, {
+			children: [y(b, {
 				primary: !0,
-				icon: p,
-				"aria-disabled": o.value,
-				onClick: () => void c(() => st({
-					...n,
-					exclude: r.exclude,
-					internal: a.value
+				icon: g,
+				"aria-disabled": i.value,
+				onClick: () => void s(() => ct({
+					...e,
+					exclude: t.exclude,
+					internal: n.value
 				})),
-				children: M("export.go")
-			}), t("span", {
+				children: N("export.go")
+			}), y("span", {
 				class: "soft",
 				role: "status",
-				children: o.value && M("export.running")
+				children: i.value && N("export.running")
 			})]
 		}),
-		t(l, { text: s.value })
+		y(p, { text: a.value })
 	] })] });
 }
-function lt(e) {
-	let { conversations: t, events: n, files: r, session: i, contact_id: a, held_conversations: o, residual_period: s } = e, c = [o > 0 && M("erasure.heldCount", { count: o }), e.contact_held && M("erasure.contactHeld")];
+function ut(e) {
+	let { conversations: t, events: n, files: r, session: i, contact_id: a, held_conversations: o, residual_period: s } = e, c = [o > 0 && N("erasure.heldCount", { count: o }), e.contact_held && N("erasure.contactHeld")];
 	return [
 		["reference", e.reference],
-		["status", M(`erasure.${e.status}`)],
+		["status", N(`erasure.${e.status}`)],
 		[i ? "kind.session" : "kind.contact", i ?? a],
 		["certificate.request", e.request],
-		["erasure.requested", `${I(e.requested_at)} · ${j(e.requested_by)}`],
-		["certificate.issued", I(e.issued_at)],
-		["certificate.erased", M("certificate.counts", {
+		["erasure.requested", `${L(e.requested_at)} · ${M(e.requested_by)}`],
+		["certificate.issued", L(e.issued_at)],
+		["certificate.erased", N("certificate.counts", {
 			conversations: t,
 			events: n,
 			files: r
@@ -526,50 +525,52 @@ function lt(e) {
 		["certificate.excluded", e.excluded_conversations],
 		["certificate.integrations", e.integrations.join(", ")],
 		["certificate.search", e.search_pending.join(", ")],
-		["certificate.residual", s && L(s)]
+		["certificate.residual", s && R(s)]
 	].filter(([, e]) => e);
 }
-function ut({ signed: n, onClose: r }) {
-	let i = function(e) {
+function dt({ signed: t, onClose: n }) {
+	let r = function(e) {
 		let t = atob((e.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/"));
 		return JSON.parse(new TextDecoder().decode(Uint8Array.from(t, (e) => e.charCodeAt(0))));
-	}(n.certificate);
-	return t(f, {
-		label: M("certificate.title"),
+	}(t.certificate);
+	return y(h, {
+		label: N("certificate.title"),
 		class: "form-dialog privacy-certificate",
-		onClose: r,
-		children: t("form", { children: [
-			t("h2", { children: M("certificate.title") }),
-			t("dl", { children: lt(i).map(([e, n]) => t("div", { children: [t("dt", {
+		onClose: n,
+		children: y("form", { children: [
+			y("h2", { children: N("certificate.title") }),
+			y("dl", { children: ut(r).map(([e, t]) => y("div", { children: [y("dt", {
 				class: "soft",
-				children: M(e)
-			}), t("dd", { children: n })] }, e)) }),
-			t("h3", { children: M("certificate.remains") }),
-			t("ul", {
+				children: N(e)
+			}), y("dd", { children: t })] }, e)) }),
+			y("h3", { children: N("certificate.remains") }),
+			y("ul", {
 				class: "admin-words",
-				lang: "en",
-				children: i.remains.map((e) => t("li", { children: e.replace("in search_pending", "above") }, e))
+				children: r.remains.map((t) => y("li", {
+					lang: ae(t),
+					children: e(t).replace("in search_pending", "above")
+				}, t))
 			}),
-			t("p", {
+			y("p", {
 				class: "soft",
-				children: M("certificate.proof")
+				children: N("certificate.proof")
 			}),
-			t("div", {
+			y("div", {
 				class: "row wrap actions",
 				children: [
-					t(e, {
-						onClick: r,
-						children: d("form.close")
+					y(b, {
+						onClick: n,
+						children: u("form.close")
 					}),
-					t(e, {
-						icon: p,
-						onClick: () => y(JSON.stringify(n, null, 2), `erasure-${i.request}.json`),
-						children: M("certificate.download")
+					y(b, {
+						icon: g,
+						onClick: () => C(JSON.stringify(t, null, 2), `erasure-${r.request}.json`),
+						children: N("certificate.download")
 					}),
-					t(e, {
+					y(b, {
 						primary: !0,
 						onClick: () => print(),
-						children: M("certificate.print")
+						children: N("certificate.print")
 					})
 				]
 			})
@@ -577,156 +578,156 @@ function ut({ signed: n, onClose: r }) {
 	});
 }
 // src/admin/privacy/ErasureList.tsx
-var dt = async () => y((await x("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
-function en() {
-	let n = _([]), r = n.value.at(-1) ?? "", o = a(() => x("GET /v1/admin/erasures", { query: { cursor: r } }), r), { erasures: s, cursor: c } = o.data.value ?? {};
-	F(o, s?.some(({ status: e }) => e !== "complete") ?? !1);
-	let { error: u, run: d } = i(N), f = _(null), m = async (e) => {
-		f.value = await x("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
-	}, h = [
-		M("reference"),
-		M("subject"),
-		M("erasure.requested"),
-		M("status"),
-		M("erasure.certificate")
+var en = async () => C((await T("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
+function tn() {
+	let e = v([]), t = e.value.at(-1) ?? "", n = l(() => T("GET /v1/admin/erasures", { query: { cursor: t } }), t), { erasures: i, cursor: a } = n.data.value ?? {};
+	I(n, i?.some(({ status: e }) => e !== "complete") ?? !1);
+	let { error: s, run: c } = o(P), u = v(null), d = async (e) => {
+		u.value = await T("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
+	}, f = [
+		N("reference"),
+		N("subject"),
+		N("erasure.requested"),
+		N("status"),
+		N("erasure.certificate")
 	];
-	return t(S, { children: [
-		t("div", {
+	return y(r, { children: [
+		y("div", {
 			class: "row privacy-heading",
-			children: [t("h2", {
+			children: [y("h2", {
 				class: "grow",
-				children: M("erasure.requests")
-			}), t(e, {
+				children: N("erasure.requests")
+			}), y(b, {
 				small: !0,
-				icon: p,
-				onClick: () => void d(dt),
-				children: M("erasure.key")
+				icon: g,
+				onClick: () => void c(en),
+				children: N("erasure.key")
 			})]
 		}),
-		f.value && t(ut, {
-			signed: f.value,
-			onClose: () => f.value = null
+		u.value && y(dt, {
+			signed: u.value,
+			onClose: () => u.value = null
 		}),
-		t(R, { problem: o.problem.value }),
-		t(l, { text: u.value }),
-		s?.length === 0 && t("p", {
+		y(z, { problem: n.problem.value }),
+		y(p, { text: s.value }),
+		i?.length === 0 && y("p", {
 			class: "soft",
-			children: M("erasure.none")
+			children: N("erasure.none")
 		}),
-		!!s?.length && t(z, {
-			label: M("erasure.requests"),
-			columns: h,
-			children: s.map((n) => t("tr", { children: [
-				t("td", {
+		!!i?.length && y(B, {
+			label: N("erasure.requests"),
+			columns: f,
+			children: i.map((e) => y("tr", { children: [
+				y("td", {
 					dir: "auto",
-					children: n.reference
+					children: e.reference
 				}),
-				t("td", { children: t(V, { of: n }) }),
-				t("td", { children: [I(n.requested_at), t("p", {
+				y("td", { children: y(H, { of: e }) }),
+				y("td", { children: [L(e.requested_at), y("p", {
 					class: "soft small-text",
-					children: j(n.requested_by)
+					children: M(e.requested_by)
 				})] }),
-				t("td", { children: t(tn, { erasure: n }) }),
-				t("td", { children: n.certificates > 0 && t(e, {
+				y("td", { children: y(nn, { erasure: e }) }),
+				y("td", { children: e.certificates > 0 && y(b, {
 					small: !0,
-					onClick: () => void d(() => m(n.id)),
-					children: M("erasure.certificate")
+					onClick: () => void c(() => d(e.id)),
+					children: N("erasure.certificate")
 				}) })
-			] }, n.id))
+			] }, e.id))
 		}),
-		(r || c) && t("div", {
+		(t || a) && y("div", {
 			class: "row",
-			children: [t(e, {
+			children: [y(b, {
 				small: !0,
-				disabled: !r,
-				onClick: () => n.value = n.value.slice(0, -1),
-				children: M("erasure.newer")
-			}), t(e, {
+				disabled: !t,
+				onClick: () => e.value = e.value.slice(0, -1),
+				children: N("erasure.newer")
+			}), y(b, {
 				small: !0,
-				disabled: !c,
-				onClick: () => n.value = [...n.value, c ?? ""],
-				children: M("erasure.older")
+				disabled: !a,
+				onClick: () => e.value = [...e.value, a ?? ""],
+				children: N("erasure.older")
 			})]
 		})
 	] });
 }
-function tn({ erasure: { status: e, erased: n, conversations: r, held: i, contact_held: a, last_error: o } }) {
+function nn({ erasure: { status: e, erased: t, conversations: n, held: i, contact_held: a, last_error: o } }) {
 	let s = [
-		M("erasure.progress", {
-			erased: n,
-			count: r
+		N("erasure.progress", {
+			erased: t,
+			count: n
 		}),
-		i > 0 && M("erasure.heldCount", { count: i }),
-		a && M("erasure.contactHeld")
+		i > 0 && N("erasure.heldCount", { count: i }),
+		a && N("erasure.contactHeld")
 	];
-	return t(S, { children: [
-		t("b", {
+	return y(r, { children: [
+		y("b", {
 			role: "status",
-			children: M(`erasure.${e}`)
+			children: N(`erasure.${e}`)
 		}),
-		t("p", {
+		y("p", {
 			class: "soft small-text",
 			children: s.filter(Boolean).join(", ")
 		}),
-		o && t("p", {
+		o && y("p", {
 			class: "error-line small-text",
-			children: M("erasure.retrying", { error: o })
+			children: N("erasure.retrying", { error: o })
 		})
 	] });
 }
-function nn({ subject: n, onAccepted: r }) {
-	let i = J(n), a = _(!1), { value: o } = i.resource.data, s = o?.contact_held || o?.conversations.some(({ held: e }) => e);
-	return t(S, { children: [
-		t(Y, { preview: i }),
-		s && t(O, {
+function rn({ subject: e, onAccepted: t }) {
+	let n = Y(e), i = v(!1), { value: a } = n.resource.data, o = a?.contact_held || a?.conversations.some(({ held: e }) => e);
+	return y(r, { children: [
+		y(X, { preview: n }),
+		o && y(k, {
 			kind: "warning",
-			children: M("erasure.held")
+			children: N("erasure.held")
 		}),
-		o && t("div", { children: t(e, {
+		a && y("div", { children: y(b, {
 			primary: !0,
-			disabled: i.count === 0 && "session" in n,
-			onClick: () => a.value = !0,
-			children: M("erasure.start")
+			disabled: n.count === 0 && "session" in e,
+			onClick: () => i.value = !0,
+			children: N("erasure.start")
 		}) }),
-		a.value && t(rn, {
-			subject: n,
-			preview: i,
-			onAccepted: r,
-			onClose: () => a.value = !1
+		i.value && y(an, {
+			subject: e,
+			preview: n,
+			onAccepted: t,
+			onClose: () => i.value = !1
 		})
 	] });
 }
-function rn({ subject: e, preview: { resource: n, exclude: r, count: a }, onAccepted: o, onClose: s }) {
-	let [l, u] = [_(""), _("")], { busy: d, error: f, run: p } = i(N), m = P(l.value, a), g = async () => {
-		let t = {
+function an({ subject: e, preview: { resource: t, exclude: n, count: r }, onAccepted: i, onClose: a }) {
+	let [l, u] = [v(""), v("")], { busy: d, error: f, run: p } = o(P), m = F(l.value, r), h = async () => {
+		let a = {
 			...e,
-			exclude: r,
+			exclude: n,
 			reference: l.value.trim(),
-			confirmed_count: a
+			confirmed_count: r
 		};
-		await x("POST /v1/admin/erasures", {
+		await T("POST /v1/admin/erasures", {
 			header: m,
-			body: t,
+			body: a,
 			timeoutMs: 6e4
 		}).catch((e) => {
-			throw e instanceof c && e.code === "erasure_changed" && n.load(), e;
-		}), o();
+			throw e instanceof s && e.code === "erasure_changed" && t.load(), e;
+		}), i();
 	};
-	return t(w, {
-		title: M("erasure.confirm"),
-		action: M("erasure.go"),
-		disabled: d.value || u.value.trim() !== String(a),
+	return y(c, {
+		title: N("erasure.confirm"),
+		action: N("erasure.go"),
+		disabled: d.value || u.value.trim() !== String(r),
 		error: f.value,
-		onSubmit: () => void p(g),
-		onClose: s,
+		onSubmit: () => void p(h),
+		onClose: a,
 		children: [
-			t("p", { children: M("session" in e ? "erasure.conversations" : "erasure.contact", { count: a }) }),
-			t(H, {
+			y("p", { children: N("session" in e ? "erasure.conversations" : "erasure.contact", { count: r }) }),
+			y(U, {
 				value: l.value,
 				onInput: (e) => l.value = e
 			}),
-			t(h, {
-				label: M("erasure.type", { count: String(a) }),
+			y(S, {
+				label: N("erasure.type", { count: String(r) }),
 				inputMode: "numeric",
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => u.value = e.value
@@ -735,215 +736,215 @@ function rn({ subject: e, preview: { resource: n, exclude: r, count: a }, onAcce
 	});
 }
 // src/admin/privacy/Holds.tsx
-var X = [...U, "service"], Z = 200;
-function an({ subject: n, onPlaced: r }) {
-	let a = _(""), { busy: o, error: s, run: c } = i(N), u = P(a.value), d = async () => {
-		let e = {
-			...n,
-			reference: a.value.trim()
+var Z = [...W, "service"], Q = 200;
+function on({ subject: e, onPlaced: t }) {
+	let n = v(""), { busy: r, error: i, run: a } = o(P), s = F(n.value), c = async () => {
+		let r = {
+			...e,
+			reference: n.value.trim()
 		};
-		r((await x("POST /v1/admin/holds", {
-			header: u,
-			body: e
+		t((await T("POST /v1/admin/holds", {
+			header: s,
+			body: r
 		})).already_erasing);
 	};
-	return t("form", {
+	return y("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), c(d);
+			e.preventDefault(), a(c);
 		},
-		children: [t("div", {
+		children: [y("div", {
 			class: "admin-toolbar",
-			children: [t("div", {
+			children: [y("div", {
 				class: "grow",
-				children: t(H, {
-					value: a.value,
-					onInput: (e) => a.value = e
+				children: y(U, {
+					value: n.value,
+					onInput: (e) => n.value = e
 				})
-			}), t(e, {
+			}), y(b, {
 				type: "submit",
 				primary: !0,
-				disabled: o.value,
-				children: M("holds.place")
+				disabled: r.value,
+				children: N("holds.place")
 			})]
-		}), t(l, { text: s.value })]
+		}), y(p, { text: i.value })]
 	});
 }
-function on({ hold: { id: e, reference: n }, onClose: r }) {
-	let { busy: a, error: o, run: s } = i(N), l = async () => {
-		await x("DELETE /v1/admin/holds/{hold}", { path: { hold: e } }).catch((e) => {
-			if (!(e instanceof c && e.status === 404)) throw e;
-		}), r();
+function sn({ hold: { id: e, reference: t }, onClose: n }) {
+	let { busy: r, error: i, run: a } = o(P), l = async () => {
+		await T("DELETE /v1/admin/holds/{hold}", { path: { hold: e } }).catch((e) => {
+			if (!(e instanceof s && e.status === 404)) throw e;
+		}), n();
 	};
-	return t(w, {
-		title: M("holds.releaseTitle", { reference: ne(n) }),
-		action: M("holds.releaseGo"),
-		disabled: a.value,
-		error: o.value,
-		onSubmit: () => void s(l),
-		onClose: r,
-		children: t("p", { children: M("holds.releaseHint") })
+	return y(c, {
+		title: N("holds.releaseTitle", { reference: te(t) }),
+		action: N("holds.releaseGo"),
+		disabled: r.value,
+		error: i.value,
+		onSubmit: () => void a(l),
+		onClose: n,
+		children: y("p", { children: N("holds.releaseHint") })
 	});
 }
-function sn({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
-	return `${M(t ? "retention.finished" : "retention.running", { time: I(t ?? e) })} ${M("retention.counts", {
+function cn({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
+	return `${N(t ? "retention.finished" : "retention.running", { time: L(t ?? e) })} ${N("retention.counts", {
 		conversations: n,
 		contacts: r,
 		agent_days: i,
 		held: a
 	})}`;
 }
-function cn({ rules: e }) {
-	return e.length === 0 ? t("p", { children: M("retention.none") }) : t(z, {
-		label: M("retention.title"),
+function ln({ rules: e }) {
+	return e.length === 0 ? y("p", { children: N("retention.none") }) : y(B, {
+		label: N("retention.title"),
 		columns: [
-			M("retention.data"),
-			M("retention.keep"),
-			M("retention.pending")
+			N("retention.data"),
+			N("retention.keep"),
+			N("retention.pending")
 		],
-		children: e.map(({ kind: e, service: n = "", keep: r, pending: i }) => t("tr", { children: [
-			t("td", { children: M(`retention.${e}`, { service: D({
+		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => y("tr", { children: [
+			y("td", { children: N(`retention.${e}`, { service: D({
 				section: "service",
-				name: n
+				name: t
 			}) }) }),
-			t("td", { children: r ? L(r) : M("retention.forever") }),
-			t("td", { children: i && t("b", { children: M("retention.from", {
-				keep: L(i.keep),
-				time: I(i.effective_at)
+			y("td", { children: n ? R(n) : N("retention.forever") }),
+			y("td", { children: r && y("b", { children: N("retention.from", {
+				keep: R(r.keep),
+				time: L(r.effective_at)
 			}) }) })
-		] }, `${e} ${n}`))
+		] }, `${e} ${t}`))
 	});
 }
-function ln({ now: n, onConfirm: r }) {
-	return t("form", {
+function un({ now: e, onConfirm: t }) {
+	return y("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), r(String(new FormData(e.currentTarget).get("date")));
+			e.preventDefault(), t(String(new FormData(e.currentTarget).get("date")));
 		},
-		children: [t(O, {
+		children: [y(k, {
 			kind: "warning",
-			children: M("retention.paused", { time: I(n) })
-		}), t("div", {
+			children: N("retention.paused", { time: L(e) })
+		}), y("div", {
 			class: "admin-toolbar",
-			children: [t(h, {
-				label: M("retention.today"),
+			children: [y(S, {
+				label: N("retention.today"),
 				name: "date",
 				type: "date",
 				required: !0
-			}), t(e, {
+			}), y(b, {
 				type: "submit",
 				primary: !0,
-				children: M("retention.confirm")
+				children: N("retention.confirm")
 			})]
 		})]
 	});
 }
 // src/admin/privacy/PrivacyPage.tsx
-var Q = {
+var $ = {
 	erasure: 
 	// src/admin/privacy/Erasure.tsx
 	function() {
-		let e = W(U), n = _(0);
-		return t(S, { children: [
-			t("h2", { children: M("erasure.title") }),
-			t("p", {
+		let e = G(W), t = v(0);
+		return y(r, { children: [
+			y("h2", { children: N("erasure.title") }),
+			y("p", {
 				class: "soft",
-				children: M("erasure.intro")
+				children: N("erasure.intro")
 			}),
-			t(q, { kinds: U }),
-			e && t(nn, {
+			y(J, { kinds: W }),
+			e && y(rn, {
 				subject: e,
 				onAccepted: () => {
-					n.value += 1, G();
+					t.value += 1, K();
 				}
 			}, JSON.stringify(e)),
-			t(en, {}, n.value)
+			y(tn, {}, t.value)
 		] });
 	},
 	export: function() {
-		let e = W(U);
-		return t(S, { children: [
-			t("h2", { children: M("export.title") }),
-			t("p", {
+		let e = G(W);
+		return y(r, { children: [
+			y("h2", { children: N("export.title") }),
+			y("p", {
 				class: "soft",
-				children: M("export.intro")
+				children: N("export.intro")
 			}),
-			t(q, { kinds: U }),
-			e && t(ct, { subject: e }, JSON.stringify(e))
+			y(J, { kinds: W }),
+			e && y(lt, { subject: e }, JSON.stringify(e))
 		] });
 	},
 	holds: function() {
-		let n = W(X), r = a(() => x("GET /v1/admin/holds", {}), ""), i = _([]), o = _(null), s = (e) => {
-			i.value = e, G(), r.load();
-		}, c = r.data.value?.holds, l = _(""), u = l.value.trim().toLowerCase(), d = (c ?? []).filter((e) => [
+		let e = G(Z), t = l(() => T("GET /v1/admin/holds", {}), ""), n = v([]), i = v(null), a = (e) => {
+			n.value = e, K(), t.load();
+		}, o = t.data.value?.holds, s = v(""), c = s.value.trim().toLowerCase(), u = (o ?? []).filter((e) => [
 			e.reference,
 			e.session,
 			e.contact_id,
 			e.service
-		].some((e) => e?.toLowerCase().includes(u)));
-		return t(S, { children: [
-			t("h2", { children: M("holds.title") }),
-			t("p", {
+		].some((e) => e?.toLowerCase().includes(c)));
+		return y(r, { children: [
+			y("h2", { children: N("holds.title") }),
+			y("p", {
 				class: "soft",
-				children: M("holds.intro")
+				children: N("holds.intro")
 			}),
-			t(q, { kinds: X }),
-			n && t(an, {
-				subject: n,
-				onPlaced: s
-			}, JSON.stringify(n)),
-			i.value.length > 0 && t(O, {
+			y(J, { kinds: Z }),
+			e && y(on, {
+				subject: e,
+				onPlaced: a
+			}, JSON.stringify(e)),
+			n.value.length > 0 && y(k, {
 				kind: "error",
-				children: M("holds.tooLate", { ids: i.value.join(", ") })
+				children: N("holds.tooLate", { ids: n.value.join(", ") })
 			}),
-			t("h2", {
+			y("h2", {
 				class: "privacy-heading",
-				children: M("holds.active")
+				children: N("holds.active")
 			}),
-			t(R, { problem: r.problem.value }),
-			c?.length === 0 && t("p", {
+			y(z, { problem: t.problem.value }),
+			o?.length === 0 && y("p", {
 				class: "soft",
-				children: M("holds.none")
+				children: N("holds.none")
 			}),
-			c && (c.length > Z || l.value) && t(h, {
+			o && (o.length > Q || s.value) && y(S, {
 				type: "search",
-				label: M("holds.filter"),
-				hint: M("holds.shown", {
-					shown: Math.min(d.length, Z),
-					total: c.length
+				label: N("holds.filter"),
+				hint: N("holds.shown", {
+					shown: Math.min(u.length, Q),
+					total: o.length
 				}),
-				value: l.value,
-				onInput: ({ currentTarget: e }) => l.value = e.value
+				value: s.value,
+				onInput: ({ currentTarget: e }) => s.value = e.value
 			}),
-			d.length > 0 && t(z, {
-				label: M("holds.active"),
+			u.length > 0 && y(B, {
+				label: N("holds.active"),
 				columns: [
-					M("reference"),
-					M("subject"),
-					M("holds.placed"),
-					M("holds.action")
+					N("reference"),
+					N("subject"),
+					N("holds.placed"),
+					N("holds.action")
 				],
-				children: d.slice(0, Z).map((n) => t("tr", { children: [
-					t("td", {
+				children: u.slice(0, Q).map((e) => y("tr", { children: [
+					y("td", {
 						dir: "auto",
-						children: n.reference
+						children: e.reference
 					}),
-					t("td", { children: t(V, { of: n }) }),
-					t("td", { children: [I(n.placed_at), t("p", {
+					y("td", { children: y(H, { of: e }) }),
+					y("td", { children: [L(e.placed_at), y("p", {
 						class: "soft small-text",
-						children: j(n.placed_by)
+						children: M(e.placed_by)
 					})] }),
-					t("td", { children: t(e, {
+					y("td", { children: y(b, {
 						small: !0,
-						onClick: () => o.value = n,
-						children: M("holds.release")
+						onClick: () => i.value = e,
+						children: N("holds.release")
 					}) })
-				] }, n.id))
+				] }, e.id))
 			}),
-			o.value && t(on, {
-				hold: o.value,
+			i.value && y(sn, {
+				hold: i.value,
 				onClose: () => {
-					o.value = null, r.load();
+					i.value = null, t.load();
 				}
 			})
 		] });
@@ -951,64 +952,64 @@ var Q = {
 	retention: 
 	// src/admin/privacy/Retention.tsx
 	function() {
-		let n = a(() => x("GET /v1/admin/retention", {}), ""), { value: r } = n.data, o = !!r && !r.paused && (r.pass_requested || !!r.pass && !r.pass.finished_at);
-		F(n, o);
-		let { error: s, run: c } = i(N), u = (e) => void c(() => e().then(() => n.load()));
-		return t(S, { children: [
-			t("h2", { children: M("retention.title") }),
-			t("p", {
+		let e = l(() => T("GET /v1/admin/retention", {}), ""), { value: t } = e.data, n = !!t && !t.paused && (t.pass_requested || !!t.pass && !t.pass.finished_at);
+		I(e, n);
+		let { error: i, run: a } = o(P), s = (t) => void a(() => t().then(() => e.load()));
+		return y(r, { children: [
+			y("h2", { children: N("retention.title") }),
+			y("p", {
 				class: "soft",
 				children: [
-					M("retention.intro"),
+					N("retention.intro"),
 					" ",
-					t(ce, {
+					y(le, {
 						to: { section: "privacy" },
-						children: T("retention.review")
+						children: E("retention.review")
 					})
 				]
 			}),
-			t(R, { problem: n.problem.value }),
-			r?.paused && t(ln, {
-				now: r.now,
-				onConfirm: (e) => u(() => x("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
+			y(z, { problem: e.problem.value }),
+			t?.paused && y(un, {
+				now: t.now,
+				onConfirm: (e) => s(() => T("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
 			}),
-			r && t(cn, { rules: r.rules }),
-			r && t(S, { children: [t("div", {
+			t && y(ln, { rules: t.rules }),
+			t && y(r, { children: [y("div", {
 				class: "row privacy-heading",
-				children: [t("h2", {
+				children: [y("h2", {
 					class: "grow",
-					children: M("retention.pass")
-				}), t(e, {
+					children: N("retention.pass")
+				}), y(b, {
 					small: !0,
-					disabled: o || r.paused || !r.rules.some(({ keep: e }) => e),
-					onClick: () => u(() => x("POST /v1/admin/retention/passes", {})),
-					children: M("retention.run")
+					disabled: n || t.paused || !t.rules.some(({ keep: e }) => e),
+					onClick: () => s(() => T("POST /v1/admin/retention/passes", {})),
+					children: N("retention.run")
 				})]
-			}), t("p", {
+			}), y("p", {
 				role: "status",
-				children: r.pass ? sn(r.pass) : M("retention.noPass")
+				children: t.pass ? cn(t.pass) : N("retention.noPass")
 			})] }),
-			t(l, { text: s.value })
+			y(p, { text: i.value })
 		] });
 	}
-}, $ = Object.keys(Q);
-function un() {
-	let e = $.find((e) => e === v.value.tab) ?? "erasure", n = Q[e];
-	return t(oe, {
-		title: T("page.privacy"),
+}, dn = Object.keys($);
+function er() {
+	let e = dn.find((e) => e === x.value.tab) ?? "erasure", t = $[e];
+	return y(ce, {
+		title: E("page.privacy"),
 		class: "privacy",
-		children: [t("fieldset", {
+		children: [y("fieldset", {
 			class: "switch",
-			children: [t("legend", {
+			children: [y("legend", {
 				class: "unseen",
-				children: M("tab.label")
-			}), $.map((n) => t("label", { children: [t("input", {
+				children: N("tab.label")
+			}), dn.map((t) => y("label", { children: [y("input", {
 				type: "radio",
 				name: "privacy-tab",
-				checked: n === e,
-				onChange: () => g({ tab: n }, { step: !0 })
-			}), M(`tab.${n}`)] }, n))]
-		}), t(n, {})]
+				checked: t === e,
+				onChange: () => _({ tab: t }, { step: !0 })
+			}), N(`tab.${t}`)] }, t))]
+		}), y(t, {})]
 	});
 }
-export { un as default };
+export { er as default };

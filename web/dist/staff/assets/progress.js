@@ -1,11 +1,11 @@
-import { hr as e, mr as t } from "./shared.js";
-import { S as n } from "./center.js";
+import { _r as e, vr as t } from "./shared.js";
+import { L as n } from "./words.js";
 // src/admin/setup/progress.ts
 var r = [
 	"company",
 	"team",
 	"widget",
 	"test"
-], i = e(r.find((e) => e === n.get("step")) ?? null);
-t(() => void n.set("step", i.value));
+], i = t(r.find((e) => e === n.get("step")) ?? null);
+e(() => void n.set("step", i.value));
 export { i as n, r as t };

@@ -1,4 +1,4 @@
-import { ar as e, ir as t } from "./shared.js";
+import { cr as e, sr as t } from "./shared.js";
 // src/admin/sections/channel/i18n.ts
 var n = e({
 	add: "Add a channel",

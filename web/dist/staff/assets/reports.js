@@ -1,5 +1,5 @@
-import { $t as e, Hn as t, Tr as n, cr as r } from "./shared.js";
+import { Gn as e, Or as t, dr as n, nn as r } from "./shared.js";
 import { t as i } from "./figures.js";
 // src/reports/main.tsx
 var a = document.getElementById("page");
-await r(navigator.languages, t), a && n(e(i, {}), a);
+await n(navigator.languages, e), a && t(r(i, {}), a);

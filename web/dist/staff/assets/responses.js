@@ -1,7 +1,7 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./articles-Articles.js","./shared.js","./shared.css","./talk.js","./talk.css","./Articles.css"])))=>i.map(i=>d[i]);
-import { $ as e, $t as t, C as n, Cr as r, Ft as i, Hn as a, In as o, L as s, M as c, Mn as l, Ot as ee, Sn as u, Tr as d, Vn as f, Zn as p, _ as m, an as h, ar as g, cr as te, dt as ne, et as _, f as re, gr as v, h as y, hr as b, ir as x, jn as S, lr as C, m as w, p as T, pt as E, sn as D, vn as O, wn as ie, wr as ae, xr as oe, zn as se } from "./shared.js";
+import { B as e, C as t, Dn as n, Dr as r, Er as i, Fn as a, Gn as o, Hn as s, L as c, M as l, Or as u, Pn as d, Rt as f, Tn as p, Wn as m, _ as h, cn as g, cr as ee, dr as te, er as _, f as ne, fr as v, gt as y, h as re, jt as ie, m as b, mt as ae, nn as x, nt as S, p as C, rt as w, sr as T, un as oe, vr as E, wr as D, xn as O, yr as k, zn as se } from "./shared.js";
 // src/admin/responses/i18n.ts
-var k = g({
+var A = ee({
 	articles: "Articles",
 	title: "Responses",
 	find: "Search responses",
@@ -40,28 +40,28 @@ var k = g({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => x(() => import("./responses-de.js"), [], import.meta.url) }), A = [
+}, { de: () => T(() => import("./responses-de.js"), [], import.meta.url) }), j = [
 	"nick",
 	"agent",
 	"contact.email",
 	"contact.phone"
-], j = (e) => k(`placeholder.${e}`), ce = /^([\w.]+)(?: or (?:'([^'\\{}\n]*)'|"([^"\\{}\n]*)"))?$/, le = /^'([ ,:]+)' ~ ([\w.]+) if \2$/, M = /\{\{.*?\}\}|\{([ ,:]*)([^{}|\n]+)(?:\|([^\\{}\n]*))?\}/g;
-function N(e) {
+], M = (e) => A(`placeholder.${e}`), ce = /^([\w.]+)(?: or (?:'([^'\\{}\n]*)'|"([^"\\{}\n]*)"))?$/, le = /^'([ ,:]+)' ~ ([\w.]+) if \2$/, N = /\{\{.*?\}\}|\{([ ,:]*)([^{}|\n]+)(?:\|([^\\{}\n]*))?\}/g;
+function P(e) {
 	return e.replace(/\{\{([^{}]*)\}\}/g, (e, t) => {
-		let [, n, r, i] = ce.exec(t.trim()) ?? [], [, a = "", o] = le.exec(t.trim()) ?? [], s = A.find((e) => e === (n ?? o)), c = r ?? i;
-		return s ? `{${a}${j(s)}${c === void 0 ? "" : `|${c}`}}` : e;
+		let [, n, r, i] = ce.exec(t.trim()) ?? [], [, a = "", o] = le.exec(t.trim()) ?? [], s = j.find((e) => e === (n ?? o)), c = r ?? i;
+		return s ? `{${a}${M(s)}${c === void 0 ? "" : `|${c}`}}` : e;
 	});
 }
-function P(e) {
-	return e.replace(M, (e, t, n, r) => {
-		let i = A.find((e) => j(e) === n);
+function F(e) {
+	return e.replace(N, (e, t, n, r) => {
+		let i = j.find((e) => M(e) === n);
 		if (!i) return e;
 		if (r === void 0) return t ? `{{ '${t}' ~ ${i} if ${i} }}` : `{{ ${i} }}`;
 		let a = ["'", "\""].find((e) => !r.includes(e));
 		return a ? `${t}{{ ${i} or ${a}${r}${a} }}` : e;
 	});
 }
-var F = (e) => [...e.matchAll(M)].map(([e]) => e).filter((e) => !/^\{[{%#]/.test(e)), I = (e) => N(e).replace(M, (e, t, n) => A.some((e) => j(e) === n) ? `${t}[${n}]` : e), L = [
+var I = (e) => [...e.matchAll(N)].map(([e]) => e).filter((e) => !/^\{[{%#]/.test(e)), L = (e) => P(e).replace(N, (e, t, n) => j.some((e) => M(e) === n) ? `${t}[${n}]` : e), R = [
 	"ar",
 	"de",
 	"en",
@@ -75,143 +75,143 @@ var F = (e) => [...e.matchAll(M)].map(([e]) => e).filter((e) => !/^\{[{%#]/.test
 	"tr",
 	"zh"
 ];
-function R({ wording: e, onChange: n }) {
-	let r = (t, r) => n({ text: {
+function z({ wording: e, onChange: t }) {
+	let n = (n, r) => t({ text: {
 		...e.text,
-		[t]: r
+		[n]: r
 	} });
-	return t(ae, { children: [
-		Object.entries(e.text).map(([e, n]) => t(z, {
+	return x(r, { children: [
+		Object.entries(e.text).map(([e, t]) => x(B, {
 			code: e,
-			template: n,
-			onChange: (t) => r(e, t)
+			template: t,
+			onChange: (t) => n(e, t)
 		}, e)),
-		t("div", {
+		x("div", {
 			class: "row wraps",
-			children: [t("select", {
+			children: [x("select", {
 				class: "field",
-				"aria-label": k("language.add"),
+				"aria-label": A("language.add"),
 				value: "",
-				onChange: ({ currentTarget: e }) => e.value && r(e.value, ""),
-				children: [t("option", {
+				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
+				children: [x("option", {
 					value: "",
-					children: k("language.add")
-				}), L.filter((t) => !(t in e.text)).map((e) => t("option", {
+					children: A("language.add")
+				}), R.filter((t) => !(t in e.text)).map((e) => x("option", {
 					value: e,
-					children: p(e)
+					children: _(e)
 				}, e))]
-			}), t("p", {
+			}), x("p", {
 				class: "soft small-text grow",
-				children: k("placeholder.help", { name: j("nick") })
+				children: A("placeholder.help", { name: M("nick") })
 			})]
 		}),
-		t("div", {
+		x("div", {
 			class: "pair",
-			children: [t(_, {
-				label: k("shortcut"),
-				hint: k("shortcut.hint"),
+			children: [x(w, {
+				label: A("shortcut"),
+				hint: A("shortcut.hint"),
 				value: e.shortcut ?? "",
-				onInput: ({ currentTarget: e }) => n({ shortcut: e.value })
-			}), t(_, {
-				label: k("category"),
-				hint: k("optional"),
+				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
+			}), x(w, {
+				label: A("category"),
+				hint: A("optional"),
 				value: e.category ?? "",
-				onInput: ({ currentTarget: e }) => n({ category: e.value })
+				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		t(B, {
+		x(V, {
 			wording: e,
-			onChange: n
+			onChange: t
 		})
 	] });
 }
-function z({ code: n, template: r, onChange: a }) {
-	let o = oe(), [s] = F(r), c = (e) => {
-		let t = document.getElementById(o);
-		t.setRangeText(`{${e}}`, t.selectionStart, t.selectionEnd, "end"), t.focus(), a(P(t.value));
+function B({ code: e, template: t, onChange: n }) {
+	let r = D(), [i] = I(t), a = (e) => {
+		let t = document.getElementById(r);
+		t.setRangeText(`{${e}}`, t.selectionStart, t.selectionEnd, "end"), t.focus(), n(F(t.value));
 	};
-	return t("div", { children: [t(_, {
-		id: o,
+	return x("div", { children: [x(w, {
+		id: r,
 		lines: 4,
-		label: n ? k("text.in", { language: p(n) }) : k("text"),
-		value: N(r),
-		error: s && k("placeholder.unknown", { text: s }),
-		onInput: ({ currentTarget: e }) => a(P(e.value))
-	}), t("div", {
+		label: e ? A("text.in", { language: _(e) }) : A("text"),
+		value: P(t),
+		error: i && A("placeholder.unknown", { text: i }),
+		onInput: ({ currentTarget: e }) => n(F(e.value))
+	}), x("div", {
 		class: "row wraps placeholders",
 		role: "group",
-		"aria-label": k("placeholder.insert"),
-		children: A.map(j).map((n) => t(e, {
+		"aria-label": A("placeholder.insert"),
+		children: j.map(M).map((e) => x(S, {
 			bare: !0,
 			small: !0,
-			icon: i,
-			onClick: () => c(n),
-			children: n
-		}, n))
+			icon: f,
+			onClick: () => a(e),
+			children: e
+		}, e))
 	})] });
 }
-function B({ wording: { units: e = [] }, onChange: n }) {
-	let r = new Map(h.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (t) => n({ units: e.includes(t) ? e.filter((e) => e !== t) : [...e, t] });
-	return t("fieldset", { children: [t("legend", { children: [
-		t("b", { children: k("units") }),
+function V({ wording: { units: e = [] }, onChange: t }) {
+	let n = new Map(g.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return x("fieldset", { children: [x("legend", { children: [
+		x("b", { children: A("units") }),
 		" ",
-		u.value && t("span", {
+		p.value && x("span", {
 			class: "soft",
-			children: k("units.all")
+			children: A("units.all")
 		})
-	] }), t("div", {
+	] }), x("div", {
 		class: "row wraps",
-		children: [...new Set([...r.keys(), ...e])].map((n) => t("label", {
+		children: [...new Set([...n.keys(), ...e])].map((t) => x("label", {
 			class: "row",
-			children: [t("input", {
+			children: [x("input", {
 				type: "checkbox",
-				checked: e.includes(n),
-				onChange: () => i(n)
-			}), r.get(n) || n]
-		}, n))
+				checked: e.includes(t),
+				onChange: () => r(t)
+			}), n.get(t) || t]
+		}, t))
 	})] });
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
-function V(e, t) {
+function H(e, t) {
 	if (t.has(e)) throw TypeError("Cannot initialize the same private elements twice on an object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateMethodInitSpec.js
-function H(e, t) {
-	V(e, t), t.add(e);
+function U(e, t) {
+	H(e, t), t.add(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldInitSpec.js
-function U(e, t, n) {
-	V(e, t), t.set(e, n);
+function W(e, t, n) {
+	H(e, t), t.set(e, n);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/assertClassBrand.js
-function W(e, t, n) {
+function G(e, t, n) {
 	if (typeof e == "function" ? e === t : e.has(t)) return arguments.length < 3 ? t : n;
 	throw TypeError("Private element is not present on this object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldSet2.js
 function ue(e, t, n) {
-	return e.set(W(e, t), n), n;
+	return e.set(G(e, t), n), n;
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldGet2.js
-function G(e, t) {
-	return e.get(W(e, t));
+function K(e, t) {
+	return e.get(G(e, t));
 }
 // src/admin/responses/library.ts
-var de = 6, K = (e) => JSON.stringify(e && [
+var de = 6, q = (e) => JSON.stringify(e && [
 	e.shortcut,
 	e.category,
 	e.units,
 	Object.entries(e.text).sort()
-]), q = new WeakMap(), J = new WeakSet(), et = class {
+]), J = new WeakMap(), Y = new WeakSet(), et = class {
 	constructor(e) {
-		H(this, J), U(this, q, void 0), this.entries = b(null), this.drafts = b(new Map()), ue(q, this, new S("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(G(q, this).get("drafts"));
+		U(this, Y), W(this, J, void 0), this.entries = E(null), this.drafts = E(new Map()), ue(J, this, new d("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(K(J, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
 	}
 	keep(e, t) {
 		let n = new Map(this.drafts.value);
-		t ? n.set(e, t) : n.delete(e), G(q, this).set("drafts", [...n]), this.drafts.value = n;
+		t ? n.set(e, t) : n.delete(e), K(J, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
 		let e = await O("GET /v1/responses/entries", {});
@@ -220,11 +220,11 @@ var de = 6, K = (e) => JSON.stringify(e && [
 	async change(e, t, n) {
 		for (let r = 0;; r += 1) try {
 			await this.load();
-			let r = K(this.entry(e)?.wording ?? null);
-			return r === K(n) || r === K(t) && (await W(J, this, tt).call(this, e, n), !0);
+			let r = q(this.entry(e)?.wording ?? null);
+			return r === q(n) || r === q(t) && (await G(Y, this, tt).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof l && (e.retryable || e.code === "version_conflict")) || r + 1 >= de) throw e;
-			await se(o(r));
+			if (!(e instanceof a && (e.retryable || e.code === "version_conflict")) || r + 1 >= de) throw e;
+			await s(se(r));
 		}
 	}
 };
@@ -252,9 +252,9 @@ async function tt(e, t) {
 	};
 }
 // src/admin/responses/Editor.tsx
-function Y(e) {
-	if (!(e instanceof l)) throw e;
-	return e.code === "malformed_field" ? f(e.message) : s(e.details);
+function X(t) {
+	if (!(t instanceof a)) throw t;
+	return t.code === "malformed_field" ? m(e(t.message)) : c(t.details);
 }
 var nt = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -264,120 +264,120 @@ var nt = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), rt = () => ({
 	shortcut: null,
 	category: null,
-	units: h.value?.units.map(({ unit: e }) => e) ?? [],
+	units: g.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
 async function it({ library: e, name: t, open: n, saved: r }, i, a) {
-	if (a && Object.keys(a.text).length === 0) return k("text.needed");
-	if (a && !a.units?.length && !u.value) return k("units.needed");
+	if (a && Object.keys(a.text).length === 0) return A("text.needed");
+	if (a && !a.units?.length && !p.value) return A("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
-	if (t === "") return k("name.taken", { name: o });
+	if (t === "") return A("name.taken", { name: o });
 	let s = e.entry(t)?.wording ?? null;
 	return e.keep(t, {
 		...i,
 		from: s
-	}), s ? k("changed", { text: Object.values(s.text).map(I).join(" · ") }) : k("deleted");
+	}), s ? A("changed", { text: Object.values(s.text).map(L).join(" · ") }) : A("deleted");
 }
-function at(n) {
-	let { library: r, name: i, open: a, saved: o } = n, [s, c] = [r.entry(i), r.drafts.value.get(i)], l = c ?? {
-		name: i,
-		wording: s?.wording ?? rt(),
-		from: s?.wording ?? null
-	}, [u, d, f] = [
-		C(""),
-		C(!1),
-		C(!1)
-	], p = (e) => {
-		u.value = "", o.value = null, r.keep(i, e);
-	}, m = async (e) => {
-		d.value ||= (d.value = !0, u.value = await it(n, l, e).catch(Y), !1);
-	}, h = () => {
-		f.value && m(null), f.value = !f.value;
-	}, g = s?.editable === !1;
-	return t("form", {
-		"aria-busy": d,
+function at(e) {
+	let { library: t, name: n, open: r, saved: i } = e, [a, o] = [t.entry(n), t.drafts.value.get(n)], s = o ?? {
+		name: n,
+		wording: a?.wording ?? rt(),
+		from: a?.wording ?? null
+	}, [c, l, u] = [
+		v(""),
+		v(!1),
+		v(!1)
+	], d = (e) => {
+		c.value = "", i.value = null, t.keep(n, e);
+	}, f = async (t) => {
+		l.value ||= (l.value = !0, c.value = await it(e, s, t).catch(X), !1);
+	}, p = () => {
+		u.value && f(null), u.value = !u.value;
+	}, m = a?.editable === !1;
+	return x("form", {
+		"aria-busy": l,
 		onSubmit: (e) => {
-			e.preventDefault(), m(nt(l.wording));
+			e.preventDefault(), f(nt(s.wording));
 		},
 		children: [
-			t("div", {
+			x("div", {
 				class: "row",
 				children: [
-					t("h2", {
+					x("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: i || k("new")
+						children: n || A("new")
 					}),
-					s?.has_content && t("span", {
+					a?.has_content && x("span", {
 						class: "chip",
-						children: [t(ee, {}), k("content")]
+						children: [x(ie, {}), A("content")]
 					}),
-					s?.file && t("span", {
+					a?.file && x("span", {
 						class: "chip",
-						children: [t(ne, {}), s.file]
+						children: [x(ae, {}), a.file]
 					}),
-					t(e, {
+					x(S, {
 						bare: !0,
-						icon: E,
-						iconLabel: k("back"),
+						icon: y,
+						iconLabel: A("back"),
 						onClick: () => {
-							a.value = null;
+							r.value = null;
 						}
 					})
 				]
 			}),
-			t("fieldset", {
-				disabled: g || d.value,
-				children: [i === "" && t(_, {
-					label: k("name"),
+			x("fieldset", {
+				disabled: m || l.value,
+				children: [n === "" && x(w, {
+					label: A("name"),
 					required: !0,
-					value: l.name,
-					onInput: ({ currentTarget: e }) => p({
-						...l,
+					value: s.name,
+					onInput: ({ currentTarget: e }) => d({
+						...s,
 						name: e.value
 					})
-				}), t(R, {
-					wording: l.wording,
-					onChange: (e) => p({
-						...l,
+				}), x(z, {
+					wording: s.wording,
+					onChange: (e) => d({
+						...s,
 						wording: {
-							...l.wording,
+							...s.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			u.value && t("p", {
+			c.value && x("p", {
 				class: "refusal",
 				role: "alert",
-				children: u
+				children: c
 			}),
-			g ? t("p", {
+			m ? x("p", {
 				class: "soft",
-				children: k("foreign")
-			}) : t("div", {
+				children: A("foreign")
+			}) : x("div", {
 				class: "row wraps",
 				children: [
-					t(e, {
+					x(S, {
 						primary: !0,
 						type: "submit",
-						children: k("save")
+						children: A("save")
 					}),
-					c && t(e, {
+					o && x(S, {
 						bare: !0,
-						onClick: () => p(null),
-						children: k("discard")
+						onClick: () => d(null),
+						children: A("discard")
 					}),
-					t("span", {
+					x("span", {
 						class: "grow soft",
 						role: "status",
-						children: o.value === i && k("saved")
+						children: i.value === n && A("saved")
 					}),
-					s && t(e, {
-						bare: !f.value,
-						onClick: h,
-						children: k(f.value ? "delete.sure" : "delete")
+					a && x(S, {
+						bare: !u.value,
+						onClick: p,
+						children: A(u.value ? "delete.sure" : "delete")
 					})
 				]
 			})
@@ -385,138 +385,138 @@ function at(n) {
 	});
 }
 // src/admin/responses/Responses.tsx
-var ot = c(async () => (await x(async () => {
+var ot = l(async () => (await T(async () => {
 	let { Articles: e } = await import("./articles-Articles.js");
 	return { Articles: e };
-}, __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)).Articles), X = () => T.value.tab === "articles";
-function Z({ who: e }) {
-	let n = v(() => new et(e.agent), []), i = C([...n.drafts.peek().keys()].at(-1) ?? null), a = C(null), o = C(""), s = async () => {
-		await D(), o.value = await n.load().then(() => "", Y);
-	}, c = v(() => new w(e, {
-		store: new S("sessionStorage", "holdfast.responses."),
+}, __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)).Articles), Z = () => C.value.tab === "articles";
+function st({ who: e }) {
+	let t = k(() => new et(e.agent), []), n = v([...t.drafts.peek().keys()].at(-1) ?? null), r = v(null), a = v(""), o = async () => {
+		await oe(), a.value = await t.load().then(() => "", X);
+	}, s = k(() => new b(e, {
+		store: new d("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void s()
+		onConnect: () => void o()
 	}), []);
-	if (r(() => (c.start(), () => c.stop()), []), X()) return t(m, {
+	if (i(() => (s.start(), () => s.stop()), []), Z()) return x(h, {
 		page: "responses",
-		socket: c,
-		children: t(ot, { tabs: t(Q, {}) })
+		socket: s,
+		children: x(ot, { tabs: x(Q, {}) })
 	});
-	let l = n.entries.value;
-	return t(m, {
+	let c = t.entries.value;
+	return x(h, {
 		page: "responses",
-		socket: c,
-		status: l && t("span", { children: k("version", { version: l.version }) }),
-		children: t("main", {
-			class: `library ${i.value === null ? "" : "edits"}`,
+		socket: s,
+		status: c && x("span", { children: A("version", { version: c.version }) }),
+		children: x("main", {
+			class: `library ${n.value === null ? "" : "edits"}`,
 			children: [
-				t("h1", {
+				x("h1", {
 					class: "unseen",
-					children: k("title")
+					children: A("title")
 				}),
-				l ? t(lt, {
-					library: n,
-					open: i
-				}) : t("p", {
+				c ? x(ut, {
+					library: t,
+					open: n
+				}) : x("p", {
 					class: "empty",
 					role: "alert",
-					children: o
+					children: a
 				}),
-				t("div", {
+				x("div", {
 					class: "leaf",
-					children: l && (i.value === null ? t("p", {
+					children: c && (n.value === null ? x("p", {
 						class: "empty",
-						children: k("choose")
-					}) : t(at, {
-						library: n,
-						name: i.value,
-						open: i,
-						saved: a
-					}, i.value))
+						children: A("choose")
+					}) : x(at, {
+						library: t,
+						name: n.value,
+						open: n,
+						saved: r
+					}, n.value))
 				})
 			]
 		})
 	});
 }
 function Q() {
-	let e = (e, n) => t("button", {
+	let e = (e, t) => x("button", {
 		type: "button",
-		"aria-pressed": X() === (e !== ""),
-		onClick: () => re({ tab: e }, { step: !0 }),
-		children: n
+		"aria-pressed": Z() === (e !== ""),
+		onClick: () => ne({ tab: e }, { step: !0 }),
+		children: t
 	});
-	return t("div", {
+	return x("div", {
 		class: "library-tabs",
-		children: [e("", k("title")), e("articles", k("articles"))]
+		children: [e("", A("title")), e("articles", A("articles"))]
 	});
 }
-var st = ({ name: e, wording: t }) => n([
+var ct = ({ name: e, wording: n }) => t([
 	e,
-	`/${t.shortcut ?? ""}`,
-	t.category,
-	...Object.values(t.text)
-].join(" ")), ct = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function lt({ library: r, open: a }) {
-	let o = C(""), s = n(o.value), c = (r.entries.value?.responses ?? []).filter((e) => st(e).includes(s)).sort(ct);
-	return t("div", {
+	`/${n.shortcut ?? ""}`,
+	n.category,
+	...Object.values(n.text)
+].join(" ")), lt = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
+function ut({ library: e, open: n }) {
+	let r = v(""), i = t(r.value), a = (e.entries.value?.responses ?? []).filter((e) => ct(e).includes(i)).sort(lt);
+	return x("div", {
 		class: "entries",
 		children: [
-			t(Q, {}),
-			t("div", {
+			x(Q, {}),
+			x("div", {
 				class: "row",
-				children: [t("input", {
+				children: [x("input", {
 					type: "search",
 					class: "field",
-					"aria-label": k("find"),
-					placeholder: k("find"),
+					"aria-label": A("find"),
+					placeholder: A("find"),
 					onInput: ({ currentTarget: e }) => {
-						o.value = e.value;
+						r.value = e.value;
 					}
-				}), t(e, {
-					icon: i,
+				}), x(S, {
+					icon: f,
 					onClick: () => {
-						a.value = "";
+						n.value = "";
 					},
-					children: k("new")
+					children: A("new")
 				})]
 			}),
-			c.length === 0 && t("p", {
+			a.length === 0 && x("p", {
 				class: "empty",
-				children: k("none")
+				children: A("none")
 			}),
-			t("ul", { children: c.map(({ name: e, wording: n }) => t("li", { children: t("button", {
+			x("ul", { children: a.map(({ name: t, wording: r }) => x("li", { children: x("button", {
 				type: "button",
-				"aria-current": a.value === e || void 0,
+				"aria-current": n.value === t || void 0,
 				onClick: () => {
-					a.value = e;
+					n.value = t;
 				},
-				children: [t("span", {
+				children: [x("span", {
 					class: "row",
 					children: [
-						t("b", {
+						x("b", {
 							class: "cut",
 							dir: "auto",
-							children: e
+							children: t
 						}),
-						n.shortcut && t("kbd", { children: ["/", n.shortcut] }),
-						t("span", { class: "grow" }),
-						t("span", {
+						r.shortcut && x("kbd", { children: ["/", r.shortcut] }),
+						x("span", { class: "grow" }),
+						x("span", {
 							class: "soft small-text cut",
-							children: r.drafts.value.has(e) ? k("unsaved") : n.category
+							children: e.drafts.value.has(t) ? A("unsaved") : r.category
 						})
 					]
-				}), t("span", {
+				}), x("span", {
 					class: "soft cut",
 					dir: "auto",
-					children: I(n.text[""] ?? n.text.en ?? Object.values(n.text)[0] ?? "")
+					children: L(r.text[""] ?? r.text.en ?? Object.values(r.text)[0] ?? "")
 				})]
-			}) }, e)) })
+			}) }, t)) })
 		]
 	});
 }
 // src/admin/responses/main.tsx
 var $ = document.getElementById("page");
-await te(navigator.languages, a), $ && d(t(function() {
-	let e = ie.value;
-	return e ? t(Z, { who: e }, e.agent) : t(y, {});
+await te(navigator.languages, o), $ && u(x(function() {
+	let e = n.value;
+	return e ? x(st, { who: e }, e.agent) : x(re, {});
 }, {}), $);

@@ -1,17 +1,16 @@
-import { $ as e, $t as t, F as n, Ft as r, R as i, vr as a, yr as o } from "./shared.js";
+import { F as e, Rt as t, Sr as n, V as r, nn as i, nt as a, xr as o } from "./shared.js";
 import { a as s, c, f as l, t as u, u as d } from "./Fields.js";
 import { r as f, t as p } from "./EntryForm.js";
 import { a as m } from "./Link.js";
-import { a as h } from "./words.js";
-import { t as g } from "./Fold.js";
-import { t as _ } from "./Loaded.js";
-import { a as v, i as y, r as b } from "./NewEntry.js";
-import { c as x, n as S, o as C, r as w, s as T } from "./Preview.js";
-import { F as E, M as D, N as O, T as k, W as A, x as j } from "./center.js";
+import { B as h, I as g, J as _, X as v, a as y, at as b, q as x } from "./words.js";
+import { t as S } from "./Fold.js";
+import { t as C } from "./Loaded.js";
+import { a as w, i as T, r as E } from "./NewEntry.js";
+import { c as D, n as O, o as k, r as A, s as j } from "./Preview.js";
 // src/admin/service/Questions.tsx
 var M = 60;
 function N(e, t) {
-	let n = b("service", C(e, "")).slice(0, M) || "question";
+	let n = E("service", k(e, "")).slice(0, M) || "question";
 	for (let e = 1;; e += 1) {
 		let r = e === 1 ? n : `${n}-${e}`;
 		if (!t.some((e) => e.name === r)) return r;
@@ -19,75 +18,75 @@ function N(e, t) {
 }
 // src/admin/service/ServicePage.tsx
 var P = {
-	...T,
-	fields: function(n) {
-		let { schema: i, path: a, value: s, base: l } = n, f = o(null), p = D(s).map(O), m = (e) => D(l).find((t) => E(t, "name") === e.name), h = (e) => String(e.kind).toLowerCase() === "choice", g = (e, t) => {
-			let r = [...p.filter((t) => t !== e), ...D(l).map(O)], i = !m(e) && t.name === N(e.label, r) ? {
-				...t,
-				name: N(t.label, r)
-			} : t;
-			d(n, p.with(p.indexOf(e), h(i) ? i : A(i, "choices", void 0)));
-		}, _ = (e, t = N(e, [...p, ...D(l).map(O)]), r = "text") => {
-			d(n, [...p, {
-				name: t,
-				label: e,
+	...j,
+	fields: function(e) {
+		let { schema: r, path: o, value: s, base: l } = e, f = n(null), p = x(s).map(_), m = (e) => x(l).find((t) => v(t, "name") === e.name), y = (e) => String(e.kind).toLowerCase() === "choice", S = (t, n) => {
+			let r = [...p.filter((e) => e !== t), ...x(l).map(_)], i = !m(t) && n.name === N(t.label, r) ? {
+				...n,
+				name: N(n.label, r)
+			} : n;
+			d(e, p.with(p.indexOf(t), y(i) ? i : b(i, "choices", void 0)));
+		}, C = (t, n = N(t, [...p, ...x(l).map(_)]), r = "text") => {
+			d(e, [...p, {
+				name: n,
+				label: t,
 				kind: r
 			}]), requestAnimationFrame(() => f.current?.children[p.length]?.querySelector("textarea")?.select());
-		}, v = ["email", "phone"].filter((e) => !p.some((t) => t.name === e));
-		return t("div", {
+		}, w = ["email", "phone"].filter((e) => !p.some((t) => t.name === e));
+		return i("div", {
 			class: "admin-rows service-questions",
 			ref: f,
-			children: [p.map((e, r) => t(c, {
-				title: x("question.number", { number: r + 1 }),
-				onRemove: () => d(n, p.toSpliced(r, 1)),
-				onMoveUp: r > 0 ? () => d(n, p.toSpliced(r, 1).toSpliced(r - 1, 0, e)) : void 0,
-				children: t(u, {
-					schema: k(i),
-					path: [...a, String(r + 1)],
-					only: j.value ? void 0 : [
+			children: [p.map((t, n) => i(c, {
+				title: D("question.number", { number: n + 1 }),
+				onRemove: () => d(e, p.toSpliced(n, 1)),
+				onMoveUp: n > 0 ? () => d(e, p.toSpliced(n, 1).toSpliced(n - 1, 0, t)) : void 0,
+				children: i(u, {
+					schema: h(r),
+					path: [...o, String(n + 1)],
+					only: g.value ? void 0 : [
 						"label",
 						"kind",
 						"required",
-						...h(e) ? ["choices"] : []
+						...y(t) ? ["choices"] : []
 					],
-					value: e,
-					base: m(e) ?? e,
-					onChange: (t) => g(e, t)
+					value: t,
+					base: m(t) ?? t,
+					onChange: (e) => S(t, e)
 				})
-			}, r)), p.length < (i.maxItems ?? 0) && t("div", {
+			}, n)), p.length < (r.maxItems ?? 0) && i("div", {
 				class: "row wrap",
-				children: [t(e, {
-					icon: r,
-					onClick: () => _(x("question.new")),
-					children: x("question.add")
-				}), v.map((n) => t(e, {
-					icon: r,
-					onClick: () => _(x(`question.${n}`), n, n),
-					children: x(`question.${n}`)
-				}, n))]
+				children: [i(a, {
+					icon: t,
+					onClick: () => C(D("question.new")),
+					children: D("question.add")
+				}), w.map((e) => i(a, {
+					icon: t,
+					onClick: () => C(D(`question.${e}`), e, e),
+					children: D(`question.${e}`)
+				}, e))]
 			})]
 		});
 	},
 	hours: function(c) {
-		let u = m(), { name: d = "" } = a(l), { error: f, run: p } = n(h), g = o(c.onChange);
-		g.current = c.onChange;
-		let _ = async () => {
-			let e = await v(u, "hours", d);
-			u.put(e, y()), g.current(e.name), document.getElementById(c.input.id ?? "")?.focus();
+		let u = m(), { name: d = "" } = o(l), { error: f, run: p } = e(y), h = n(c.onChange);
+		h.current = c.onChange;
+		let g = async () => {
+			let e = await w(u, "hours", d);
+			u.put(e, T()), h.current(e.name), document.getElementById(c.input.id ?? "")?.focus();
 		};
-		return t("div", {
+		return i("div", {
 			class: "admin-rows",
 			children: [
-				t(s, {
+				i(s, {
 					...c,
-					noneLabel: x("hours.always")
+					noneLabel: D("hours.always")
 				}),
-				c.value === void 0 ? t(e, {
-					icon: r,
-					onClick: () => void p(_),
-					children: x("hours.new")
-				}) : t(L, { name: String(c.value) }),
-				t(i, { text: f.value })
+				c.value === void 0 ? i(a, {
+					icon: t,
+					onClick: () => void p(g),
+					children: D("hours.new")
+				}) : i(L, { name: String(c.value) }),
+				i(r, { text: f.value })
 			]
 		});
 	}
@@ -95,30 +94,30 @@ var P = {
 	section: "service_defaults",
 	name: ""
 };
-function I({ stored: e, values: n }) {
-	let r = m().find(F);
-	return t(_, {
+function I({ stored: e, values: t }) {
+	let n = m().find(F);
+	return i(C, {
 		resource: f(F),
-		children: ({ base: i }) => {
+		children: ({ base: r }) => {
 			let a = {
 				leave_message: !1,
 				ask_rating: !1,
-				...r ? r.values : i
+				...n ? n.values : r
 			}, o = {
-				with_flow: n.leave_message ?? a.leave_message,
+				with_flow: t.leave_message ?? a.leave_message,
 				...a
 			};
-			return t("div", {
+			return i("div", {
 				class: "service-columns",
-				children: [t("div", { children: [e.base && t(w, { service: e.name }), t(p, {
+				children: [i("div", { children: [e.base && i(A, { service: e.name }), i(p, {
 					stored: e,
 					inherited: o,
 					controls: P
-				})] }), t(S, {
+				})] }), i(O, {
 					name: e.name,
 					values: {
 						...o,
-						...n
+						...t
 					}
 				})]
 			});
@@ -126,19 +125,19 @@ function I({ stored: e, values: n }) {
 	});
 }
 function L({ name: e }) {
-	let n = {
+	let t = {
 		section: "hours",
 		name: e
-	}, r = f(n);
-	return t(g, {
-		title: x("hours.edit"),
-		reveal: m().find(n) !== void 0,
-		children: [t("p", {
+	}, n = f(t);
+	return i(S, {
+		title: D("hours.edit"),
+		reveal: m().find(t) !== void 0,
+		children: [i("p", {
 			class: "soft",
-			children: x("hours.shared")
-		}), t(_, {
-			resource: r,
-			children: (e) => t(p, { stored: e })
+			children: D("hours.shared")
+		}), i(C, {
+			resource: n,
+			children: (e) => i(p, { stored: e })
 		})]
 	});
 }

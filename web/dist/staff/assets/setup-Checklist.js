@@ -1,6 +1,5 @@
-import { $ as e, $t as t, Cn as n, Cr as r, En as i, F as a, I as o, Q as s, R as c, Rn as l, ar as u, b as d, ir as f, lr as p, lt as m, vn as h, wn as g, wr as _, yr as ee, yt as v } from "./shared.js";
-import { J as y, M as b, V as x, W as S, _ as C, a as w, f as T, h as E, m as D, n as O, o as k, p as A, s as j, t as te } from "./center.js";
-import { a as ne, r as M } from "./words.js";
+import { Dn as e, Dr as t, En as n, Er as r, F as i, I as a, Sr as o, St as s, V as c, Vn as l, b as u, cr as d, fr as f, ft as p, kn as m, nn as h, nt as g, sr as _, tt as v, xn as ee } from "./shared.js";
+import { A as te, D as y, M as b, O as x, S, _ as C, a as ne, at as w, b as T, g as E, k as D, lt as O, nt as k, q as A, r as j, x as M } from "./words.js";
 import { a as re, c as ie, t as N } from "./Link.js";
 import { t as P } from "./Loaded.js";
 import { n as F } from "./Consequences.js";
@@ -10,7 +9,7 @@ import { n as V, t as H } from "./progress.js";
 import { t as U } from "./Invite.js";
 import { a as W, i as G, n as K, r as q, s as J, t as ae } from "./Preview.js";
 // src/admin/setup/i18n.ts
-var Y = u({
+var Y = d({
 	note: "Set-up checklist",
 	save: "Save and continue",
 	continue: "Continue",
@@ -44,13 +43,13 @@ var Y = u({
 	"test.done": "Your first chat has reached an agent.",
 	"test.frame": "Your widget",
 	"test.website": "Add it to your website"
-}, { de: () => f(() => import("./setup-de.js"), [], import.meta.url) }), X = (e, t) => ({
+}, { de: () => _(() => import("./setup-de.js"), [], import.meta.url) }), X = (e, t) => ({
 	...e,
 	values: t,
 	conflicts: []
 });
 async function oe(e) {
-	let t = e.filter(({ base: e, values: t }) => !x(e, t)).map(ie);
+	let t = e.filter(({ base: e, values: t }) => !k(e, t)).map(ie);
 	if (t.length === 0) return [];
 	let n = { "If-Match": String(Math.min(...e.map(({ version: e }) => e))) }, r = {
 		header: n,
@@ -58,171 +57,171 @@ async function oe(e) {
 			edits: t,
 			note: Y("note")
 		},
-		timeoutMs: te
-	}, { errors: a } = await i("POST /v1/admin/config/changes", {
+		timeoutMs: E
+	}, { errors: i } = await m("POST /v1/admin/config/changes", {
 		...r,
 		query: { dry_run: !0 }
 	});
-	if (a.length > 0) return a;
-	let o = await i("POST /v1/admin/config/changes", {
+	if (i.length > 0) return i;
+	let a = await m("POST /v1/admin/config/changes", {
 		...r,
 		header: {
 			...n,
 			"Idempotency-Key": l()
 		}
 	});
-	return D(o.version), [];
+	return D(a.version), [];
 }
 function Z(e, t) {
-	let n = p([]), { busy: r, error: i, run: o } = a(ne);
+	let n = f([]), { busy: r, error: a, run: o } = i(ne);
 	return {
 		submit: (r) => {
 			r.preventDefault(), o(async () => {
-				n.value = await E(oe(await e())), n.value.length === 0 && (V.value = t);
+				n.value = await te(oe(await e())), n.value.length === 0 && (V.value = t);
 			});
 		},
 		errors: n.value,
 		isBusy: r.value,
-		problem: i.value
+		problem: a.value
 	};
 }
 // src/admin/setup/Company.tsx
 var Q = "support";
-async function se(e, t, n, r) {
-	let [i, a, o, s, c, l] = await Promise.all([
-		j({
+async function se(t, n, r, i) {
+	let [a, o, s, c, l, u] = await Promise.all([
+		S({
 			section: "agent",
-			name: g.peek()?.agent ?? ""
+			name: e.peek()?.agent ?? ""
 		}),
-		j({
+		S({
 			section: "queue",
 			name: Q
 		}),
-		R(e, "service", Q),
-		R(e, "hours", "office"),
-		C({
+		R(t, "service", Q),
+		R(t, "hours", "office"),
+		b({
 			section: "reports",
 			name: ""
 		}),
-		A("unit", { limit: 1 })
-	]), u = String(a.base?.unit ?? b(i.base?.units)[0] ?? l.entries[0]?.name), d = {
-		title: t,
-		unit: u,
+		x("unit", { limit: 1 })
+	]), d = String(o.base?.unit ?? A(a.base?.units)[0] ?? u.entries[0]?.name), f = {
+		title: n,
+		unit: d,
 		queue: Q,
-		...r && { hours: s.name }
-	}, f = [X(a, a.base ?? {
-		...await B(e, "queue", Q, Y("company.queue")),
-		unit: u
-	}), X(o, {
-		...await B(e, "service", o.name, t),
-		...d
+		...i && { hours: c.name }
+	}, p = [X(o, o.base ?? {
+		...await B(t, "queue", Q, Y("company.queue")),
+		unit: d
+	}), X(s, {
+		...await B(t, "service", s.name, n),
+		...f
 	})];
-	if (r && f.push(X(s, n)), T.peek() >= 3 && f.push(X(c, {
-		zone: n.zone ?? "UTC",
-		...c.base
-	})), w("unit") === 1) {
-		let e = await C({
+	if (i && p.push(X(c, r)), y.peek() >= 3 && p.push(X(l, {
+		zone: r.zone ?? "UTC",
+		...l.base
+	})), T("unit") === 1) {
+		let e = await b({
 			section: "unit",
-			name: u
+			name: d
 		});
-		f.push(X(e, {
+		p.push(X(e, {
 			...e.base,
-			title: t
+			title: n
 		}));
 	}
-	if (b(i.base?.roles).includes("agent")) {
-		let e = [...new Set([...b(i.base?.queues), Q])];
-		f.push(X(i, {
+	if (A(a.base?.roles).includes("agent")) {
+		let e = [...new Set([...A(a.base?.queues), Q])];
+		p.push(X(a, {
 			capacity: 3,
-			...i.base,
+			...a.base,
 			queues: e
 		}));
 	}
-	return f;
+	return p;
 }
 function ce() {
-	let n = re(), r = p(""), i = p(!1), a = p(z()), { submit: o, errors: s, isBusy: l, problem: u } = Z(() => se(n, r.value.trim(), a.value, i.value), "team"), d = [...new Map(s.map((e) => [e.key, e])).values()], f = (e) => t(I.Provider, {
+	let e = re(), t = f(""), n = f(!1), r = f(z()), { submit: i, errors: a, isBusy: o, problem: s } = Z(() => se(e, t.value.trim(), r.value, n.value), "team"), l = [...new Map(a.map((e) => [e.key, e])).values()], u = (e) => h(I.Provider, {
 		value: {
 			section: "hours",
 			isNew: !0,
-			errors: d,
+			errors: l,
 			warnings: []
 		},
-		children: t(L, {
-			schema: k("hours"),
+		children: h(L, {
+			schema: M("hours"),
 			path: [],
 			only: [e],
-			value: a.value,
+			value: r.value,
 			base: void 0,
-			onChange: (e) => a.value = e
+			onChange: (e) => r.value = e
 		})
 	});
-	return t("form", {
+	return h("form", {
 		class: "admin-fields",
-		onSubmit: o,
+		onSubmit: i,
 		children: [
-			t("div", {
+			h("div", {
 				class: "admin-field",
-				children: [t("div", {
+				children: [h("div", {
 					class: "name",
-					children: [t("label", {
+					children: [h("label", {
 						for: "company",
 						children: Y("company.name")
-					}), t("span", {
+					}), h("span", {
 						class: "soft small-text",
-						children: y("form.required")
+						children: O("form.required")
 					})]
-				}), t("div", { children: t("div", {
+				}), h("div", { children: h("div", {
 					class: "control",
-					children: t("input", {
+					children: h("input", {
 						id: "company",
 						class: "field",
 						dir: "auto",
 						required: !0,
 						pattern: ".*\\S.*",
 						autocomplete: "organization",
-						onInput: ({ currentTarget: e }) => r.value = e.value
+						onInput: ({ currentTarget: e }) => t.value = e.value
 					})
 				}) })]
 			}),
-			f("zone"),
-			t("div", {
+			u("zone"),
+			h("div", {
 				class: "admin-field",
 				role: "radiogroup",
 				"aria-labelledby": "company-hours",
-				children: [t("span", {
+				children: [h("span", {
 					class: "name",
 					id: "company-hours",
 					children: Y("company.hours")
-				}), t("div", { children: [t("div", {
+				}), h("div", { children: [h("div", {
 					class: "admin-checks",
-					children: [!1, !0].map((e) => t("label", {
+					children: [!1, !0].map((e) => h("label", {
 						class: "admin-check",
-						children: [t("input", {
+						children: [h("input", {
 							type: "radio",
 							name: "hours",
-							checked: i.value === e,
-							onChange: () => i.value = e
+							checked: n.value === e,
+							onChange: () => n.value = e
 						}), Y(e ? "company.weekly" : "company.always")]
 					}, e))
-				}), t("p", {
+				}), h("p", {
 					class: "admin-notes",
 					children: Y("company.away")
 				})] })]
 			}),
-			i.value && f("open"),
-			t(F, {
+			n.value && u("open"),
+			h(F, {
 				kind: "error",
-				findings: d.filter(({ key: e }) => e !== "zone" && e !== "open"),
+				findings: l.filter(({ key: e }) => e !== "zone" && e !== "open"),
 				entries: []
 			}),
-			t(c, { text: u }),
-			t("div", {
+			h(c, { text: s }),
+			h("div", {
 				class: "row",
-				children: t(e, {
+				children: h(g, {
 					primary: !0,
 					type: "submit",
-					disabled: l,
+					disabled: o,
 					children: Y("save")
 				})
 			})
@@ -231,53 +230,53 @@ function ce() {
 }
 // src/admin/setup/Steps.tsx
 var le = 8;
-function $({ service: n }) {
-	let { entries: r = [], total: i = 0 } = o(() => A("agent", { limit: le }), "", O.value).data.value ?? {};
-	return t(_, { children: [
-		t("ul", {
+function $({ service: e }) {
+	let { entries: n = [], total: r = 0 } = a(() => x("agent", { limit: le }), "", C.value).data.value ?? {};
+	return h(t, { children: [
+		h("ul", {
 			class: "admin-rows",
-			children: [r.map(({ name: e, values: n }) => {
-				let r = M({
+			children: [n.map(({ name: e, values: t }) => {
+				let n = j({
 					section: "agent",
 					name: e,
-					values: n
+					values: t
 				});
-				return t("li", {
+				return h("li", {
 					class: "row",
 					children: [
-						t(s, { name: r }),
-						t(N, {
+						h(v, { name: n }),
+						h(N, {
 							to: {
 								section: "agent",
 								name: e
 							},
-							children: r
+							children: n
 						}),
-						e !== r && t("span", {
+						e !== n && h("span", {
 							class: "soft cut",
 							children: e
 						})
 					]
 				}, e);
-			}), i > r.length && t("li", {
+			}), r > n.length && h("li", {
 				class: "soft",
-				children: y("words.more", { count: i - r.length })
+				children: O("words.more", { count: r - n.length })
 			})]
 		}),
-		t("div", {
+		h("div", {
 			class: "row wrap",
-			children: [t(U, { values: {
-				units: [String(n.base?.unit)],
-				queues: [String(n.base?.queue)]
-			} }), t(N, {
+			children: [h(U, { values: {
+				units: [String(e.base?.unit)],
+				queues: [String(e.base?.queue)]
+			} }), h(N, {
 				class: "button",
 				to: { page: "import" },
 				children: Y("team.import")
 			})]
 		}),
-		t("div", {
+		h("div", {
 			class: "row",
-			children: t(e, {
+			children: h(g, {
 				primary: !0,
 				onClick: () => V.value = "widget",
 				children: Y("continue")
@@ -285,115 +284,115 @@ function $({ service: n }) {
 		})
 	] });
 }
-function ue({ service: n }) {
-	let r = p(n.base?.appearance), i = S(n.base, "appearance", r.value), { submit: a, errors: o, isBusy: s, problem: l } = Z(async () => [X(n, i)], "test");
-	return t("div", {
+function ue({ service: e }) {
+	let t = f(e.base?.appearance), n = w(e.base, "appearance", t.value), { submit: r, errors: i, isBusy: a, problem: o } = Z(async () => [X(e, n)], "test");
+	return h("div", {
 		class: "service-columns",
-		children: [t("form", {
-			onSubmit: a,
+		children: [h("form", {
+			onSubmit: r,
 			children: [
-				t(I.Provider, {
+				h(I.Provider, {
 					value: {
 						section: "service",
 						isNew: !0,
-						errors: o,
+						errors: i,
 						warnings: [],
 						controls: J
 					},
-					children: t(L, {
-						schema: k("service"),
+					children: h(L, {
+						schema: M("service"),
 						path: [],
 						only: ["appearance"],
-						value: i,
-						base: n.base,
-						onChange: (e) => r.value = e.appearance
+						value: n,
+						base: e.base,
+						onChange: (e) => t.value = e.appearance
 					})
 				}),
-				t(F, {
+				h(F, {
 					kind: "error",
-					findings: o.filter(({ key: e }) => !e?.startsWith("appearance.")),
-					entries: [n]
+					findings: i.filter(({ key: e }) => !e?.startsWith("appearance.")),
+					entries: [e]
 				}),
-				t(c, { text: l }),
-				t("div", {
+				h(c, { text: o }),
+				h("div", {
 					class: "row",
-					children: t(e, {
+					children: h(g, {
 						primary: !0,
 						type: "submit",
-						disabled: s,
+						disabled: a,
 						children: Y("save")
 					})
 				})
 			]
-		}), t(K, {
-			name: n.name,
-			values: i
+		}), h(K, {
+			name: e.name,
+			values: n
 		})]
 	});
 }
-function de({ service: { name: n, base: r }, isDone: i }) {
-	let a = W(n);
-	return t("div", {
+function de({ service: { name: e, base: t }, isDone: n }) {
+	let r = W(e);
+	return h("div", {
 		class: "service-columns",
-		children: [t("div", { children: [
-			t("ol", {
+		children: [h("div", { children: [
+			h("ol", {
 				class: "setup-instructions",
 				children: [
-					t("li", { children: [t("p", { children: Y("test.available") }), t("a", {
+					h("li", { children: [h("p", { children: Y("test.available") }), h("a", {
 						class: "button",
-						href: d("admin", "").href,
+						href: u("admin", "").href,
 						target: "holdfast-desk",
-						children: [t(v, {}), Y("test.desk")]
+						children: [h(s, {}), Y("test.desk")]
 					})] }),
-					t("li", { children: [
+					h("li", { children: [
 						Y("test.ask"),
 						" ",
-						r?.hours && t(N, {
+						t?.hours && h(N, {
 							to: {
 								section: "service",
-								name: n,
+								name: e,
 								field: "hours"
 							},
 							children: Y("test.hours")
 						})
 					] }),
-					t("li", { children: Y("test.answer") })
+					h("li", { children: Y("test.answer") })
 				]
 			}),
-			t("p", {
+			h("p", {
 				class: "row",
 				role: "status",
-				children: [i && t(m, {}), i && t("b", { children: Y("test.done") })]
+				children: [n && h(p, {}), n && h("b", { children: Y("test.done") })]
 			}),
-			t("h3", { children: Y("test.website") }),
-			t(q, { service: n }),
-			t("div", {
+			h("h3", { children: Y("test.website") }),
+			h(q, { service: e }),
+			h("div", {
 				class: "row",
-				children: t(e, {
-					primary: i,
+				children: h(g, {
+					primary: n,
 					onClick: () => V.value = null,
 					children: Y("finish")
 				})
 			})
-		] }), a ? t("div", {
+		] }), r ? h("div", {
 			class: "service-preview",
-			children: [t("b", {
+			children: [h("b", {
 				class: "row",
 				children: Y("test.frame")
-			}), t(G, {
+			}), h(G, {
 				title: Y("test.frame"),
-				address: a,
+				address: r,
 				message: {
 					holdfast: "shown",
 					on: !0
 				}
 			})]
-		}) : t(ae, {})]
+		}) : h(ae, {})]
 	});
 }
 // src/admin/setup/Checklist.tsx
 async function et() {
-	let { version: e, entries: t } = await A("service"), n = t.find(({ name: e }) => e === "support") ?? t[0];
+	let { version: e, entries: t } = await x("service"), n = t.find(({ name: e }) => e === "support") ?? t[0];
 	return { service: n && {
 		section: "service",
 		name: n.name,
@@ -402,9 +401,9 @@ async function et() {
 	} };
 }
 function tt(e) {
-	let t = o(async () => {
+	let t = a(async () => {
 		if (!e || !n.peek()) return !1;
-		let { records: t } = await h("GET /v1/records", { query: {
+		let { records: t } = await ee("GET /v1/records", { query: {
 			service: e,
 			limit: 20
 		} });
@@ -416,65 +415,65 @@ function tt(e) {
 	}, [t]), t.data.value ?? !1;
 }
 function nt() {
-	return t(P, {
-		resource: o(et, "", O.value),
-		children: ({ service: e }) => t(rt, { service: e })
+	return h(P, {
+		resource: a(et, "", C.value),
+		children: ({ service: e }) => h(rt, { service: e })
 	});
 }
 function rt({ service: e }) {
-	let n = e && V.value || "company", i = tt(e?.name ?? ""), a = (e) => H.indexOf(n) > e, o = {
+	let n = e && V.value || "company", i = tt(e?.name ?? ""), a = (e) => H.indexOf(n) > e, s = {
 		company: !!e,
-		team: w("agent") > 1 || a(1),
+		team: T("agent") > 1 || a(1),
 		widget: !!e?.base?.appearance || a(2),
 		test: i
-	}, s = ee(null);
+	}, c = o(null);
 	return r(() => {
-		document.activeElement === document.body && s.current?.focus();
-	}, [n]), t(_, { children: [
-		t("ol", {
+		document.activeElement === document.body && c.current?.focus();
+	}, [n]), h(t, { children: [
+		h("ol", {
 			class: "setup-steps",
-			children: H.map((r, i) => t("li", { children: t("button", {
+			children: H.map((t, r) => h("li", { children: h("button", {
 				type: "button",
-				"aria-current": r === n ? "step" : void 0,
+				"aria-current": t === n ? "step" : void 0,
 				disabled: !e,
-				onClick: () => V.value = r,
+				onClick: () => V.value = t,
 				children: [
-					t("span", {
-						class: `face ${o[r] ? "ours" : ""}`,
+					h("span", {
+						class: `face ${s[t] ? "ours" : ""}`,
 						"aria-hidden": "true",
-						children: o[r] ? t(m, {}) : i + 1
+						children: s[t] ? h(p, {}) : r + 1
 					}),
-					Y(r),
+					Y(t),
 					" ",
-					o[r] && t("span", {
+					s[t] && h("span", {
 						class: "unseen",
 						children: Y("done")
 					})
 				]
-			}) }, r))
+			}) }, t))
 		}),
-		t("div", {
+		h("div", {
 			class: "setup-heading",
-			children: [t("h2", {
-				ref: s,
+			children: [h("h2", {
+				ref: c,
 				tabIndex: -1,
 				children: Y(`${n}.title`)
-			}), t("p", {
+			}), h("p", {
 				class: "soft",
 				children: Y(`${n}.about`)
 			})]
 		}),
-		!e && t(ce, {}),
-		e && n === "company" && t(N, {
+		!e && h(ce, {}),
+		e && n === "company" && h(N, {
 			to: {
 				section: "service",
 				name: e.name
 			},
-			children: Y("company.change", { name: M(e) })
+			children: Y("company.change", { name: j(e) })
 		}),
-		e && n === "team" && t($, { service: e }),
-		e && n === "widget" && t(ue, { service: e }),
-		e && n === "test" && t(de, {
+		e && n === "team" && h($, { service: e }),
+		e && n === "widget" && h(ue, { service: e }),
+		e && n === "test" && h(de, {
 			service: e,
 			isDone: i
 		})

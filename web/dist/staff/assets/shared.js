@@ -2422,8 +2422,31 @@ function ch({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 		]
 	});
 }
-// src/i18n/staff/errors.ts
-var lh = {
+// src/i18n/server/patterns.ts
+var lh = 600, uh = (e) => e.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+function dh(e) {
+	let t = Object.entries(e).sort(([e], [t]) => t.length - e.length).map(([e, t]) => ({
+		pattern: RegExp(`^${e.split("{}").map(uh).join("(.*?)")}$`, "s"),
+		text: t
+	}));
+	return function e(n) {
+		if (n.length > lh) return n;
+		for (let { pattern: r, text: i } of t) {
+			let t = r.exec(n)?.slice(1);
+			if (t) return i.replace(/\{([*-]?)\}/g, (n, r) => {
+				let i = t.shift() ?? "";
+				return r === "*" ? e(i) : r ? "" : i;
+			});
+		}
+		return n;
+	};
+}
+// src/i18n/server/index.ts
+var fh = F((e) => e), ph = () => L.value.toLowerCase().startsWith("de");
+fr(() => {
+	ph() && R(() => import("./server-de.js").then((e) => fh.value = dh(e.default), () => {}), [], import.meta.url);
+});
+var mh = (e) => ph() ? fh.value(e) : e, hh = (e) => mh(e) === e ? "en" : L.value, gh = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2461,12 +2484,12 @@ var lh = {
 	session_erased: "refused.erased",
 	level_too_low: "refused.levelTooLow"
 };
-function uh(e) {
-	let t = e.code && lh[e.code];
-	return t ? z(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || ha(e);
+function _h(e) {
+	let t = e.code && gh[e.code];
+	return t ? z(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && mh(e.detail ?? "") || ha(e);
 }
 // src/staff/requests.ts
-var dh = (e, t = uh) => e instanceof W ? t(e.details) : String(e), fh = class {
+var eg = (e, t = _h) => e instanceof W ? t(e.details) : String(e), tg = class {
 	constructor(e) {
 		this.data = F(null), this.problem = F(null), this.generation = 0, this.read = e;
 	}
@@ -2491,11 +2514,11 @@ var dh = (e, t = uh) => e instanceof W ? t(e.details) : String(e), fh = class {
 		this.generation += 1;
 	}
 };
-function ph(e, t, n = null) {
-	let r = pt(() => new fh(e), [t]);
+function ng(e, t, n = null) {
+	let r = pt(() => new tg(e), [t]);
 	return ut(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-function mh(e = uh) {
+function rg(e = _h) {
 	let t = I(!1), n = I("");
 	return {
 		busy: t,
@@ -2506,7 +2529,7 @@ function mh(e = uh) {
 			try {
 				return await r(), !0;
 			} catch (t) {
-				return n.value = dh(t, e), !1;
+				return n.value = eg(t, e), !1;
 			} finally {
 				t.value = !1;
 			}
@@ -2514,7 +2537,7 @@ function mh(e = uh) {
 	};
 }
 // src/staff/parts/deferred.tsx
-function hh(e) {
+function ig(e) {
 	let t = F(null), n = !1, r = () => {
 		n || (n = !0, e().then((e) => t.value = e, () => t.value = "failed"));
 	};
@@ -2529,13 +2552,13 @@ function hh(e) {
 	};
 }
 // src/staff/parts/Menu.tsx
-var gh = 4, _h = 8;
-function eg({ label: e, icon: t, worded: n, form: r, id: i, class: a, onToggle: o, children: s }) {
+var ag = 4, og = 8;
+function sg({ label: e, icon: t, worded: n, form: r, id: i, class: a, onToggle: o, children: s }) {
 	let c = gt(), l = i ?? `menu-${c}`, u = ft(null), d = (e) => {
 		let t = u.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + gh;
-		e.style.left = `${Math.max(_h, Math.min(i, innerWidth - n - _h))}px`, e.style.top = `${a + r > innerHeight - _h ? Math.max(_h, t.top - gh - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + ag;
+		e.style.left = `${Math.max(og, Math.min(i, innerWidth - n - og))}px`, e.style.top = `${a + r > innerHeight - og ? Math.max(og, t.top - ag - r) : a}px`;
 	};
 	return Z(S, { children: [Z("span", {
 		ref: u,
@@ -2560,7 +2583,7 @@ function eg({ label: e, icon: t, worded: n, form: r, id: i, class: a, onToggle: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			o?.(t.matches(":popover-open")), t.matches(":popover-open") && (d(t), tg(t));
+			o?.(t.matches(":popover-open")), t.matches(":popover-open") && (d(t), cg(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2573,14 +2596,14 @@ function eg({ label: e, icon: t, worded: n, form: r, id: i, class: a, onToggle: 
 		children: s
 	})] });
 }
-function tg(e) {
+function cg(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var ng = (e) => {
+var lg = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && tg(t);
-}, rg = 9e5;
-function ig(e, { field: t, ranges: n }) {
+	t?.togglePopover() && cg(t);
+}, ug = 9e5;
+function dg(e, { field: t, ranges: n }) {
 	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? dm(i, n) : i]));
 	if (e.type === "message" && t !== "text") {
 		let { template: t, attributes: n, ...r } = e;
@@ -2601,7 +2624,7 @@ function ig(e, { field: t, ranges: n }) {
 		data: r("data", e.data)
 	} : e;
 }
-var ag = class extends ih {
+var fg = class extends ih {
 	constructor(...e) {
 		super(...e), this.originalTimers = new Map();
 	}
@@ -2631,30 +2654,30 @@ var ag = class extends ih {
 		super.dispose();
 	}
 	redact(e) {
-		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? ig(t, e) : t);
+		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? dg(t, e) : t);
 		for (let t of e.field === "nick" ? this.eventList : []) t.type === "joined" && this.addParty(t.party), t.type === "notice" && this.applyNotice(t);
 		this.hideOriginal(e.of);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), rg);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), ug);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
 	}
 	hideOriginal(e) {
 		let t = new Map(this.originals.value);
 		t.delete(e) && (this.originals.value = t);
 	}
-}, og = (e) => e && e !== "Customer" ? e : "", sg = (e, t) => og(e) || z("customer.visitor", { code: t.slice(-4).toUpperCase() }), cg = "system.deferred", lg = [
+}, pg = (e) => e && e !== "Customer" ? e : "", mg = (e, t) => pg(e) || z("customer.visitor", { code: t.slice(-4).toUpperCase() }), hg = "system.deferred", gg = [
 	"closed",
 	"unstaffed",
 	"full",
 	"slow"
-], ug = (e) => lg.find((t) => t === e[cg]), dg = (e) => ug(e) !== void 0;
-function fg(e) {
-	let t = ug(e);
+], _g = (e) => gg.find((t) => t === e[hg]), e_ = (e) => _g(e) !== void 0;
+function t_(e) {
+	let t = _g(e);
 	return t ? z(`deferred.${t}`) : null;
 }
 // src/i18n/fold.ts
-var pg = {
+var n_ = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2663,43 +2686,43 @@ var pg = {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, mg = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => pg[e] ?? e).trim(), hg = () => mc().get("preferences"), gg = () => (hg() ?? { language: K.get("language") }).language;
-async function _g(e) {
+}, r_ = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => n_[e] ?? e).trim(), i_ = () => mc().get("preferences"), a_ = () => (i_() ?? { language: K.get("language") }).language;
+async function o_(e) {
 	e !== fi.peek() && (fi.value = e, await na(navigator.languages, po));
 }
-function e_(e) {
-	return mc().set("preferences", { language: e }), K.set("language", e), _g(e);
+function s_(e) {
+	return mc().set("preferences", { language: e }), K.set("language", e), o_(e);
 }
-fi.value = gg(), hc(oc, "preferences", () => void _g(gg()));
-async function t_() {
-	if (hg()) return;
+fi.value = a_(), hc(oc, "preferences", () => void o_(a_()));
+async function c_() {
+	if (i_()) return;
 	let e = q.peek()?.agent, t = await rl("GET /v1/agents/me/account", {}).catch(() => null);
 	t && q.peek()?.agent === e && (t.share_sign_in && function() {
 		let e = fc();
 		e && sc && (cc() || (document.cookie = `holdfast_open=${H()}${H()}; Path=/; SameSite=Lax`), dc(e) && G.remove("me"));
-	}(), await e_(t.language));
+	}(), await s_(t.language));
 }
-var n_ = Promise.resolve();
-async function r_(e) {
-	let t = () => e_(e).then(() => J("PUT /v1/agents/me/language", { body: { language: e } }));
-	await (n_ = n_.then(t, t)).catch((e) => {
+var l_ = Promise.resolve();
+async function u_(e) {
+	let t = () => s_(e).then(() => J("PUT /v1/agents/me/language", { body: { language: e } }));
+	await (l_ = l_.then(t, t)).catch((e) => {
 		if (!(e instanceof W) || e.code !== "level_too_low") throw e;
 	});
 }
-var i_ = () => document.documentElement.lang.startsWith("de") ? "de" : "en", a_ = hh(async () => (await R(async () => {
+var d_ = () => document.documentElement.lang.startsWith("de") ? "de" : "en", f_ = ig(async () => (await R(async () => {
 	let { Step: e } = await import("./account-forms.js");
 	return { Step: e };
-}, __vite__mapDeps([0,1]), import.meta.url)).Step), o_ = hh(async () => (await R(async () => {
+}, __vite__mapDeps([0,1]), import.meta.url)).Step), p_ = ig(async () => (await R(async () => {
 	let { PasswordDialog: e } = await import("./account-forms.js");
 	return { PasswordDialog: e };
-}, __vite__mapDeps([0,1]), import.meta.url)).PasswordDialog), s_ = hh(async () => (await R(async () => {
+}, __vite__mapDeps([0,1]), import.meta.url)).PasswordDialog), m_ = ig(async () => (await R(async () => {
 	let { SecondFactorDialog: e } = await import("./account-forms.js");
 	return { SecondFactorDialog: e };
 }, __vite__mapDeps([0,1]), import.meta.url)).SecondFactorDialog);
 // src/staff/account/Menu.tsx
-function c_() {
+function h_() {
 	let e = q.value?.nick ?? q.value?.agent ?? "", t = I(!1), n = I(null), r = () => n.value = null;
-	return ut(() => void t_(), []), Z("div", {
+	return ut(() => void c_(), []), Z("div", {
 		class: "self",
 		children: [
 			Z("button", {
@@ -2722,7 +2745,7 @@ function c_() {
 						dir: "auto",
 						children: e
 					}) }),
-					t.value && Z(l_, {}),
+					t.value && Z(g_, {}),
 					Z($, {
 						small: !0,
 						popovertarget: "self",
@@ -2742,14 +2765,14 @@ function c_() {
 					})
 				]
 			}),
-			n.value === "password" && Z(o_, { onClose: r }),
-			n.value === "secondFactor" && Z(s_, { onClose: r })
+			n.value === "password" && Z(p_, { onClose: r }),
+			n.value === "secondFactor" && Z(m_, { onClose: r })
 		]
 	});
 }
-function l_() {
+function g_() {
 	let e = I(""), t = (t) => {
-		e.value = "", r_(t || null).catch((t) => e.value = dh(t));
+		e.value = "", u_(t || null).catch((t) => e.value = eg(t));
 	}, n = (e) => new Intl.DisplayNames(e, { type: "language" }).of(e) ?? e;
 	return Z(S, { children: [Z(tm, {
 		label: z("self.language"),
@@ -2763,7 +2786,7 @@ function l_() {
 	}), Z(sh, { text: e.value })] });
 }
 // src/staff/Frame.tsx
-var u_ = (e) => e === "" || e === "inbox" || e === "contacts", d_ = () => _c.value || !!q.value?.roles?.includes("agent"), f_ = [
+var __ = (e) => e === "" || e === "inbox" || e === "contacts", e1 = () => _c.value || !!q.value?.roles?.includes("agent"), t1 = [
 	{
 		page: "",
 		icon: nd,
@@ -2773,13 +2796,13 @@ var u_ = (e) => e === "" || e === "inbox" || e === "contacts", d_ = () => _c.val
 		page: "inbox",
 		icon: mp,
 		word: "page.inbox",
-		isShown: d_
+		isShown: e1
 	},
 	{
 		page: "contacts",
 		icon: gp,
 		word: "page.contacts",
-		isShown: d_
+		isShown: e1
 	},
 	{
 		page: "watch",
@@ -2809,28 +2832,28 @@ var u_ = (e) => e === "" || e === "inbox" || e === "contacts", d_ = () => _c.val
 		word: "page.admin",
 		isShown: () => el.value
 	}
-], p_ = (e) => new URL(e || ".", V).href, m_ = "holdfast-desk", h_ = "holdfast-beside";
-function g_(e, t, n = !0) {
-	return u_(t) ? u_(e) ? {
+], n1 = (e) => new URL(e || ".", V).href, r1 = "holdfast-desk", i1 = "holdfast-beside";
+function a1(e, t, n = !0) {
+	return __(t) ? __(e) ? {
 		href: `#${t}`,
 		target: void 0
 	} : {
-		href: `${p_("")}#${t}`,
+		href: `${n1("")}#${t}`,
 		target: n || function() {
 			try {
-				return window.opener?.name === m_;
+				return window.opener?.name === r1;
 			} catch {
 				return !1;
 			}
-		}() ? m_ : void 0
+		}() ? r1 : void 0
 	} : {
-		href: p_(t),
-		target: u_(e) && n ? h_ : void 0
+		href: n1(t),
+		target: __(e) && n ? i1 : void 0
 	};
 }
-function __({ page: e, socket: t, status: n, onKeys: r, isServing: i = !1, class: a, children: o }) {
+function o1({ page: e, socket: t, status: n, onKeys: r, isServing: i = !1, class: a, children: o }) {
 	return ut(() => sm(() => t.lastReceivedAt), [t]), ut(() => {
-		u_(e) && (window.name = m_);
+		__(e) && (window.name = r1);
 	}, [e]), Z("div", {
 		class: `staff ${a ?? ""}`,
 		children: [
@@ -2839,12 +2862,12 @@ function __({ page: e, socket: t, status: n, onKeys: r, isServing: i = !1, class
 				"aria-label": z("page.all"),
 				children: [
 					Z(td, { class: "mark" }),
-					f_.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...g_(e, t, i),
+					t1.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...a1(e, t, i),
 						"aria-current": t === e ? "page" : void 0,
 						children: [Z(n, { size: "large" }), Z("span", { children: z(r) })]
 					}, t)),
-					Z(c_, {})
+					Z(h_, {})
 				]
 			}),
 			o,
@@ -2863,13 +2886,13 @@ function __({ page: e, socket: t, status: n, onKeys: r, isServing: i = !1, class
 							Z("kbd", { children: "?" })
 						]
 					}),
-					Z(e1, { state: t.state.value })
+					Z(s1, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function e1({ state: e }) {
+function s1({ state: e }) {
 	let t = ro(om.value);
 	return Z(S, { children: [Z("span", {
 		id: "line",
@@ -2883,40 +2906,40 @@ function e1({ state: e }) {
 	})] });
 }
 // src/staff/sso/popup.ts
-var t1 = "popup-", n1 = 500, r1 = () => window.parent !== window, i1 = () => window.open("", "_blank", "popup,width=520,height=680");
-function a1(e) {
+var c1 = "popup-", l1 = 500, u1 = () => window.parent !== window, d1 = () => window.open("", "_blank", "popup,width=520,height=680");
+function f1(e) {
 	return new Promise((t) => {
 		let n = (n) => {
 			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
 		}, r = ({ source: t, origin: r, data: i }) => {
 			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), n1);
+		}, i = setInterval(() => e.closed && n(null), l1);
 		addEventListener("message", r);
 	});
 }
 // src/staff/sso/flow.ts
-var o1 = 45e3, s1 = 1e3, c1 = () => J("GET /v1/sign-in", { timeoutMs: o1 });
-async function l1(e) {
+var p1 = 45e3, m1 = 1e3, h1 = () => J("GET /v1/sign-in", { timeoutMs: p1 });
+async function g1(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function u1(e) {
+async function _1(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	if (r1()) return d1(e);
-	let t = await f1(e, H());
+	if (u1()) return e0(e);
+	let t = await t0(e, H());
 	return "reason" in t ? t : (G.set("sso", t.pending), location.assign(t.url), null);
 }
-async function d1(e) {
-	let t = i1();
+async function e0(e) {
+	let t = d1();
 	if (!t) return { reason: "blocked" };
-	let n = await f1(e, t1 + H());
+	let n = await t0(e, c1 + H());
 	if ("reason" in n) return t.close(), n;
 	t.location.href = n.url.href;
-	let r = await a1(t);
-	return r ? m1(r, n.pending, dl) : { reason: "denied" };
+	let r = await f1(t);
+	return r ? r0(r, n.pending, dl) : { reason: "denied" };
 }
-async function f1(e, t) {
-	let n = await c1().catch(() => null);
+async function t0(e, t) {
+	let n = await h1().catch(() => null);
 	if (!n) return { reason: "silent" };
 	let r = n.providers.find((t) => t.provider === e);
 	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
@@ -2934,7 +2957,7 @@ async function f1(e, t) {
 		scope: r.scope,
 		state: t,
 		nonce: i,
-		code_challenge: await l1(a),
+		code_challenge: await g1(a),
 		code_challenge_method: "S256",
 		...K.get("signedOut") ? { max_age: "0" } : {}
 	};
@@ -2944,7 +2967,7 @@ async function f1(e, t) {
 		pending: o
 	};
 }
-async function p1() {
+async function n0() {
 	let e = new URLSearchParams(location.search);
 	if (function(e) {
 		let t = window.opener;
@@ -2952,16 +2975,16 @@ async function p1() {
 	}(e)) return;
 	let t = G.get("sso");
 	G.remove("sso"), history.replaceState(null, "", t?.page ?? V.href);
-	let n = await m1(e, t, ul);
+	let n = await r0(e, t, ul);
 	n && G.set("ssoFailure", n), location.reload();
 }
-async function m1(e, t, n) {
+async function r0(e, t, n) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
 	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!c) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, s1)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, m1)
 	};
 	try {
 		return n(await J("POST /v1/sign-in", {
@@ -2973,7 +2996,7 @@ async function m1(e, t, n) {
 				redirect: V.href,
 				device: il()
 			},
-			timeoutMs: o1
+			timeoutMs: p1
 		})), K.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof W) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
@@ -2983,7 +3006,7 @@ async function m1(e, t, n) {
 	}
 }
 // src/staff/sso/i18n.ts
-var h1 = {
+var i0 = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2997,7 +3020,7 @@ var h1 = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, g1 = {
+}, a0 = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -3011,11 +3034,11 @@ var h1 = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, _1 = _i(h1, { de: async () => ({ default: g1 }) }), e0 = (e) => e && {
-	text: _1(e.reason),
+}, o0 = _i(i0, { de: async () => ({ default: a0 }) }), s0 = (e) => e && {
+	text: o0(e.reason),
 	detail: e.detail
 };
-function t0() {
+function c0() {
 	let e = ic.value;
 	return Z("main", {
 		class: "sign-in",
@@ -3024,35 +3047,35 @@ function t0() {
 			children: [
 				Z(td, { class: "mark" }),
 				!e && Z("h1", { children: z("signIn.title") }),
-				e ? Z(a_, { step: e }) : Z(n0, {})
+				e ? Z(f_, { step: e }) : Z(l0, {})
 			]
 		})
 	});
 }
-function n0() {
+function l0() {
 	let { value: e } = I(ac());
 	return ut(() => {
-		e && p1();
+		e && n0();
 	}, [e]), e ? Z("p", {
 		role: "status",
-		children: _1("finishing")
-	}) : Z(r0, {});
+		children: o0("finishing")
+	}) : Z(u0, {});
 }
-function r0() {
+function u0() {
 	let e = I(K.get("methods")), t = I(null);
 	ut(() => {
-		t.value = e0(function() {
+		t.value = s0(function() {
 			let e = G.get("ssoFailure");
 			return G.remove("ssoFailure"), e;
-		}()), rs(c1).then((t) => {
+		}()), rs(h1).then((t) => {
 			K.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = tl.value, i = r && (r === "sign_out_unconfirmed" ? _1("unconfirmed") : uh({ code: r })), a = Z(i0, {
+	let n = e.value?.providers ?? [], r = tl.value, i = r && (r === "sign_out_unconfirmed" ? o0("unconfirmed") : _h({ code: r })), a = Z(d0, {
 		onForgot: async () => {
 			ic.value = {
 				kind: "forgot",
-				byEmail: !!(await c1().catch(() => e.peek()))?.password_reset
+				byEmail: !!(await h1().catch(() => e.peek()))?.password_reset
 			};
 		},
 		isMain: n.length === 0,
@@ -3069,27 +3092,27 @@ function r0() {
 		}),
 		n.map(({ provider: e, title: n }, r) => Z($, {
 			primary: r === 0,
-			onClick: async () => t.value = e0(await u1(e)),
-			children: _1("continue", { title: n })
+			onClick: async () => t.value = s0(await _1(e)),
+			children: o0("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && Z("p", {
 			class: "or soft",
-			children: _1("or")
+			children: o0("or")
 		}),
 		o ? Z("details", { children: [Z("summary", {
 			class: "soft",
-			children: _1("admins")
+			children: o0("admins")
 		}), a] }) : a
 	] });
 }
-function i0({ isMain: e, onForgot: t, onTrouble: n }) {
+function d0({ isMain: e, onForgot: t, onTrouble: n }) {
 	let r = I(!1), i = async (e) => {
 		let t = new FormData(e), i = (e) => String(t.get(e) ?? "");
 		r.value = !0;
 		try {
 			await al(i("agent").trim(), i("password"));
 		} catch (e) {
-			n(!(e instanceof W) || e.status === 0 ? z("signIn.silent") : uh(e.details)), r.value = !1;
+			n(!(e instanceof W) || e.status === 0 ? z("signIn.silent") : _h(e.details)), r.value = !1;
 		}
 	};
 	return Z("form", {
@@ -3131,10 +3154,10 @@ function i0({ isMain: e, onForgot: t, onTrouble: n }) {
 	});
 }
 // src/staff/socket.ts
-var a0 = {
+var f0 = {
 	before: 18e5,
 	retry: 6e4
-}, o0 = 1e3, s0 = 2 ** 31 - 1, c0 = class {
+}, p0 = 1e3, m0 = 2 ** 31 - 1, h0 = class {
 	constructor(e, t) {
 		this.state = F("connecting"), this.models = F(new Map()), this.tokenChangesAtAttempt = 0, this.resumedByServer = new Set(), this.unopened = new Set(), this.options = t, this.who = e, this.tokenChangesAtConnect = Y.done, this.socket = this.createSocket();
 	}
@@ -3151,7 +3174,7 @@ var a0 = {
 			onEnd: () => this.end("token_expired"),
 			onLost: (e) => this.isStillSignedIn(e),
 			busy: () => [...this.models.value.values()].some((e) => e.thread.busy),
-			pingAfterMs: o0
+			pingAfterMs: p0
 		});
 	}
 	start() {
@@ -3174,7 +3197,7 @@ var a0 = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new ag({
+		let a = new fg({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === q.value?.agent,
@@ -3251,7 +3274,7 @@ var a0 = {
 		clearTimeout(this.renewTimer);
 		let e = Date.parse(q.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(s0, Math.max(0, t - Math.min(a0.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(m0, Math.max(0, t - Math.min(f0.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
@@ -3265,43 +3288,43 @@ var a0 = {
 				});
 			} catch (e) {
 				if (!(e instanceof W) || !e.retryable) return;
-				await _o(a0.retry);
+				await _o(f0.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
 };
 // src/staff/address.ts
-function l0() {
+function g0() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var u0 = F(l0());
-addEventListener("popstate", () => u0.value = l0());
-function d0(e, { step: t = !1 } = {}) {
+var _0 = F(g0());
+addEventListener("popstate", () => _0.value = g0());
+function ev(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...u0.peek(),
+		..._0.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), u0.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), _0.value = Object.fromEntries(n);
 }
 // src/staff/serviceLevel.ts
-function f0(e, t) {
+function tv(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function p0(e) {
+function nv(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
 // src/staff/articleQuestion.ts
-var m0 = new nc("sessionStorage", "holdfast.unanswered."), h0 = (e) => void m0.set("question", e.replace(/\s+/g, " "));
-function g0() {
-	let e = m0.get("question") ?? "";
-	return m0.remove("question"), e;
+var rv = new nc("sessionStorage", "holdfast.unanswered."), iv = (e) => void rv.set("question", e.replace(/\s+/g, " "));
+function av() {
+	let e = rv.get("question") ?? "";
+	return rv.remove("question"), e;
 }
 // src/staff/saveFile.ts
-function _0(e, t) {
+function ov(e, t) {
 	let n = URL.createObjectURL(new Blob([e], { type: "application/octet-stream" }));
 	Object.assign(document.createElement("a"), {
 		href: n,
@@ -3309,27 +3332,27 @@ function _0(e, t) {
 	}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
 }
 // src/staff/csv.ts
-function ev(e, t) {
+function sv(e, t) {
 	let n = new Intl.NumberFormat(L.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {
 		let t = e.replace(/^[=+@-]/, "'$&");
 		return /[",;\r\n]/.test(t) ? `"${t.replaceAll("\"", "\"\"")}"` : t;
 	};
-	_0(`﻿${t.map((e) => `${e.map(r).join(n)}\r
+	ov(`﻿${t.map((e) => `${e.map(r).join(n)}\r
 `).join("")}`, e);
 }
-var tv = (e) => ev("passwords.csv", [["name", "password"], ...e.map(({ name: e, password: t }) => [e, t])]);
+var cv = (e) => sv("passwords.csv", [["name", "password"], ...e.map(({ name: e, password: t }) => [e, t])]);
 // src/ui/color.ts
-function nv(e) {
+function lv(e) {
 	let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 	return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
 }
-var rv = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function iv(e) {
+var uv = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function dv(e) {
 	let [t, n, r] = e.map((e) => {
 		let t = e / 255;
 		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
 	});
 	return .2126 * t + .7152 * n + .0722 * r;
 }
-var av = (e) => iv(e) > .179 ? "#000" : "#fff", ov = "_preview";
-export { $, no as $n, Z as $t, eg as A, uc as An, ef as At, ch as B, B as Bn, df as Bt, mg as C, _c as Cn, ut as Cr, rd as Ct, sg as D, al as Dn, b as Dr, id as Dt, dg as E, rl as En, pe as Er, dp as Et, mh as F, U as Fn, _f as Ft, pm as G, ro as Gn, _d as Gt, lm as H, po as Hn, ud as Ht, ph as I, go as In, _p as It, am as J, ao as Jn, ap as Jt, um as K, so as Kn, mp as Kt, uh as L, V as Ln, uf as Lt, hh as M, W as Mn, gp as Mt, fh as N, ns as Nn, ld as Nt, og as O, hl as On, pf as Ot, dh as P, rs as Pn, fd as Pt, nm as Q, co as Qn, ed as Qt, sh as R, H as Rn, cd as Rt, t_ as S, el as Sn, ct as Sr, sp as St, fg as T, cl as Tn, k as Tr, gd as Tt, mm as U, z as Un, cp as Ut, ah as V, mo as Vn, od as Vt, dm as W, to as Wn, fp as Wt, im as X, io as Xn, lp as Xt, sm as Y, uo as Yn, tf as Yt, cm as Z, eo as Zn, dd as Zt, __ as _, pu as _n, mt as _r, np as _t, ev as a, X as an, _i as ar, op as at, g_ as b, il as bn, dt as br, af as bt, h0 as c, hu as cn, na as cr, pd as ct, f0 as d, ru as dn, pn as dr, ff as dt, tu as en, ha as er, tm as et, d0 as f, eu as fn, dn as fr, cf as ft, e1 as g, mu as gn, pt as gr, sd as gt, t0 as h, uu as hn, F as hr, nd as ht, rv as i, cu as in, R as ir, em as it, ng as j, nc as jn, lf as jt, ag as k, fl as kn, md as kt, g0 as l, _l as ln, I as lr, nf as lt, c0 as m, lu as mn, fr as mr, of as mt, nv as n, au as nn, ua as nr, hd as nt, tv as o, iu as on, gi as or, ip as ot, u0 as p, fu as pn, sr as pr, rp as pt, om as q, lo as qn, hf as qt, av as r, ou as rn, da as rr, up as rt, _0 as s, gl as sn, L as sr, ep as st, ov as t, du as tn, pa as tr, gf as tt, p0 as u, nu as un, di as ur, sf as ut, p_ as v, J as vn, ht as vr, pp as vt, cg as w, q as wn, S as wr, tp as wt, i_ as x, ol as xn, gt as xr, rf as xt, d_ as y, sl as yn, ft as yr, hp as yt, oh as z, _o as zn, mf as zt };
+var fv = (e) => dv(e) > .179 ? "#000" : "#fff", pv = "_preview";
+export { im as $, io as $n, lp as $t, sg as A, al as An, b as Ar, id as At, mh as B, V as Bn, uf as Bt, r_ as C, il as Cn, dt as Cr, af as Ct, mg as D, q as Dn, S as Dr, tp as Dt, e_ as E, _c as En, ut as Er, rd as Et, rg as F, W as Fn, gp as Ft, lm as G, po as Gn, ud as Gt, oh as H, _o as Hn, mf as Ht, ng as I, ns as In, ld as It, pm as J, ro as Jn, _d as Jt, mm as K, z as Kn, cp as Kt, _h as L, rs as Ln, fd as Lt, ig as M, fl as Mn, md as Mt, tg as N, uc as Nn, ef as Nt, pg as O, cl as On, k as Or, gd as Ot, eg as P, nc as Pn, lf as Pt, sm as Q, uo as Qn, tf as Qt, ph as R, U as Rn, _f as Rt, c_ as S, sl as Sn, ft as Sr, hp as St, t_ as T, el as Tn, ct as Tr, sp as Tt, ch as U, B as Un, df as Ut, sh as V, H as Vn, cd as Vt, ah as W, mo as Wn, od as Wt, om as X, lo as Xn, hf as Xt, um as Y, so as Yn, mp as Yt, am as Z, ao as Zn, ap as Zt, o1 as _, lu as _n, fr as _r, of as _t, sv as a, au as an, ua as ar, hd as at, a1 as b, pu as bn, mt as br, np as bt, iv as c, X as cn, _i as cr, op as ct, tv as d, hu as dn, na as dr, pd as dt, dd as en, eo as er, cm as et, ev as f, _l as fn, I as fr, nf as ft, s1 as g, fu as gn, sr as gr, rp as gt, c0 as h, eu as hn, dn as hr, cf as ht, uv as i, du as in, pa as ir, gf as it, lg as j, hl as jn, pf as jt, fg as k, rl as kn, pe as kr, dp as kt, av as l, iu as ln, gi as lr, ip as lt, h0 as m, ru as mn, pn as mr, ff as mt, lv as n, Z as nn, no as nr, $ as nt, cv as o, ou as on, da as or, up as ot, _0 as p, nu as pn, di as pr, sf as pt, dm as q, to as qn, fp as qt, fv as r, tu as rn, ha as rr, tm as rt, ov as s, cu as sn, R as sr, em as st, pv as t, ed as tn, co as tr, nm as tt, nv as u, gl as un, L as ur, ep as ut, n1 as v, uu as vn, F as vr, nd as vt, hg as w, ol as wn, gt as wr, rf as wt, d_ as x, J as xn, ht as xr, pp as xt, e1 as y, mu as yn, pt as yr, sd as yt, hh as z, go as zn, _p as zt };

@@ -1,4 +1,4 @@
-import { $ as e, $n as t, $t as n, A as r, At as i, Bn as a, C as o, Cr as s, Dr as c, In as l, Jn as u, Jt as d, K as f, Kn as p, Ln as m, Lt as h, O as g, Q as _, St as v, T as y, U as b, Un as x, Wt as S, Xn as C, _t as w, at as ee, br as T, dt as E, en as D, er as te, et as ne, ft as re, gn as ie, gr as O, hn as k, hr as A, jn as ae, k as oe, ln as se, lr as j, lt as ce, mn as le, mr as ue, or as M, pr as de, pt as et, rr as N, tr as P, un as tt, ut as nt, vn as rt, wn as it, wr as F, wt as at, xr as ot, xt as st, yr as I, zn as ct } from "./shared.js";
+import { $n as e, A as t, Ar as n, Bn as r, Bt as i, C as a, Cr as o, Dn as s, Dr as c, Dt as l, Er as u, Hn as d, K as f, Kn as p, Nt as m, O as h, Pn as g, Sr as _, T as v, Tt as y, Un as b, Y as ee, Yn as x, Zn as S, Zt as te, _n as ne, _r as C, bt as re, ct as ie, fn as w, fr as T, ft as ae, gr as oe, gt as se, ht as ce, ir as E, k as le, lr as D, mt as ue, nn as O, nr as k, nt as A, or as j, pn as de, pt as et, qt as tt, rn as M, rr as nt, rt, tt as N, vn as P, vr as F, wr as it, wt as at, xn as ot, yn as st, yr as I, zn as ct } from "./shared.js";
 // src/conversation/content/answers.ts
 function lt({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
@@ -46,65 +46,65 @@ var nn = 1e3, rn = 5e3, an = class {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
 }, on = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function sn(t) {
-	let { draft: r, onSend: i, onTyping: a, onKey: o, before: c, after: l, focus: u } = t, f = I(null), p = I(a);
-	p.current = a;
-	let m = O(() => new an((e, t) => p.current?.(e, t)), []), h = r.value;
-	T(() => {
-		let { current: e } = f;
-		e && (e.value !== h && (e.value = h), on || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [h]), s(() => (u && !document.activeElement?.closest("[popover]") && f.current?.focus(), () => m.stop()), []);
-	let g = () => {
-		let e = f.current?.value.trimEnd() ?? "";
-		e.trim() && (r.value = "", m.stop(), i(e), f.current?.focus());
+function sn(e) {
+	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: s, focus: c } = e, l = _(null), d = _(r);
+	d.current = r;
+	let f = I(() => new an((e, t) => d.current?.(e, t)), []), p = t.value;
+	o(() => {
+		let { current: e } = l;
+		e && (e.value !== p && (e.value = p), on || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [p]), u(() => (c && !document.activeElement?.closest("[popover]") && l.current?.focus(), () => f.stop()), []);
+	let m = () => {
+		let e = l.current?.value.trimEnd() ?? "";
+		e.trim() && (t.value = "", f.stop(), n(e), l.current?.focus());
 	};
-	return n("form", {
-		id: t.formId,
-		class: `composer ${t.class ?? ""}`,
+	return O("form", {
+		id: e.formId,
+		class: `composer ${e.class ?? ""}`,
 		onSubmit: (e) => {
-			e.preventDefault(), g();
+			e.preventDefault(), m();
 		},
 		children: [
-			c,
-			n("textarea", {
-				ref: f,
-				id: t.id,
-				name: t.name ?? "text",
+			a,
+			O("textarea", {
+				ref: l,
+				id: e.id,
+				name: e.name ?? "text",
 				rows: 1,
-				disabled: t.disabled,
+				disabled: e.disabled,
 				dir: "auto",
-				"aria-label": t.label ?? N("write.label"),
-				placeholder: t.hint ?? N("write.hint"),
+				"aria-label": e.label ?? j("write.label"),
+				placeholder: e.hint ?? j("write.hint"),
 				enterkeyhint: "send",
-				...t.list ? {
+				...e.list ? {
 					"aria-autocomplete": "list",
-					"aria-controls": t.list.id,
-					"aria-activedescendant": t.list.row
+					"aria-controls": e.list.id,
+					"aria-activedescendant": e.list.row
 				} : {},
 				onInput: ({ currentTarget: e }) => {
-					r.value = e.value, m.typed(e.value);
+					t.value = e.value, f.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!o?.(e) && tn(e) && (e.preventDefault(), g());
+					!i?.(e) && tn(e) && (e.preventDefault(), m());
 				}
 			}),
-			l ?? n(e, {
+			s ?? O(A, {
 				type: "submit",
 				primary: !0,
-				iconLabel: N("write.send"),
-				icon: d,
+				iconLabel: j("write.send"),
+				icon: te,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/composer/draft.ts
-var cn = new Map(), ln = new ae("sessionStorage", "holdfast.tab.");
+var cn = new Map(), ln = new g("sessionStorage", "holdfast.tab.");
 function un(e, t) {
 	let n = e.prefix + t, r = cn.get(n);
 	if (r) return r;
-	let i = A(ln.get(n) ?? e.get(t) ?? "");
-	return ue(() => {
+	let i = F(ln.get(n) ?? e.get(t) ?? "");
+	return C(() => {
 		ln.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
 	}), cn.set(n, i), i;
 }
@@ -162,14 +162,14 @@ function ur(e) {
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var H = A(null), dr = 8, ei;
+var H = F(null), dr = 8, ei;
 async function ti() {
 	for (let e = 0; e < dr && !H.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, m).href;
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, r).href;
 		try {
 			H.value = await import(t);
 		} catch {
-			await ct(l(e));
+			await d(ct(e));
 		}
 	}
 	ei = void 0;
@@ -177,30 +177,30 @@ async function ti() {
 function ni() {
 	return H.peek() ? Promise.resolve() : ei ??= ti();
 }
-function U({ href: e, dir: t, children: r }) {
-	return n("a", {
+function U({ href: e, dir: t, children: n }) {
+	return O("a", {
 		href: e,
 		title: e,
 		dir: t,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
-		children: r
+		children: n
 	});
 }
 function W({ text: e }) {
-	let t = O(() => ur(e), [e]);
-	return n(F, { children: t.map((e, t) => typeof e == "string" ? e : n(U, {
+	let t = I(() => ur(e), [e]);
+	return O(c, { children: t.map((e, t) => typeof e == "string" ? e : O(U, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
 function ri(e, t = !1) {
-	if (typeof e == "string") return t ? e : n(W, { text: e });
+	if (typeof e == "string") return t ? e : O(W, { text: e });
 	let { tag: r, children: i, value: a } = e, o = r === "a" && !t ? B(e.href ?? "") : null;
-	if (r === "hr") return n("hr", {});
+	if (r === "hr") return O("hr", {});
 	if (o && lr(G(e), o)) {
-		let t = n(U, {
+		let t = O(U, {
 			href: o,
 			dir: "ltr",
 			children: o.replace(/^mailto:/, "")
@@ -213,17 +213,17 @@ function ri(e, t = !1) {
 		];
 	}
 	let s = i.map((e) => ri(e, t || o !== null));
-	return o ? n(U, {
+	return o ? O(U, {
 		href: o,
 		children: s
-	}) : r === "a" ? t || !e.href || e.href === G(e) ? s : [s, ` (${e.href})`] : c(r, r === "code" || r === "pre" ? { dir: "ltr" } : { value: a }, s);
+	}) : r === "a" ? t || !e.href || e.href === G(e) ? s : [s, ` (${e.href})`] : n(r, r === "code" || r === "pre" ? { dir: "ltr" } : { value: a }, s);
 }
 function ii({ text: e, markdown: t }) {
-	let r = t ? H.value?.parse : void 0, i = O(() => r?.(e)?.map((e) => ri(e)) ?? n(W, { text: e }), [e, r]);
-	return n("div", {
+	let n = t ? H.value?.parse : void 0, r = I(() => n?.(e)?.map((e) => ri(e)) ?? O(W, { text: e }), [e, n]);
+	return O("div", {
 		class: "text",
 		dir: "auto",
-		children: i
+		children: r
 	});
 }
 var G = (e) => typeof e == "string" ? e : e.children.map(G).join("") + ([
@@ -232,64 +232,64 @@ var G = (e) => typeof e == "string" ? e : e.children.map(G).join("") + ([
 	"pre"
 ].includes(e.tag) ? " " : ""), ai = (e) => H.value?.parse(e)?.map(G).join("").trim() ?? e, oi = (e, t) => H.value?.toMarkup?.(e, t) ?? e;
 // src/conversation/content/Choices.tsx
-function si({ content: t, given: r, pick: i }) {
-	let { type: a, items: o, multiple: s, button: c } = t, l = en(o, ({ section: e = "" }) => e), u = (e) => l.map(([t, r]) => n("div", {
-		class: `picks ${a}`,
+function si({ content: e, given: t, pick: n }) {
+	let { type: r, items: a, multiple: o, button: s } = e, l = en(a, ({ section: e = "" }) => e), u = (e) => l.map(([t, n]) => O("div", {
+		class: `picks ${r}`,
 		...t ? {
 			role: "group",
 			"aria-label": t
 		} : {},
-		children: [t && n("b", {
+		children: [t && O("b", {
 			class: "section",
 			children: t
-		}), r.map(e)]
+		}), n.map(e)]
 	}, t));
-	return i ? s ? n("form", {
+	return n ? o ? O("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && q(() => i({ picked: t }))(e);
+			t.length && q(() => n({ picked: t }))(e);
 		},
-		children: [u((e) => n("label", {
+		children: [u((e) => O("label", {
 			class: "reply",
-			children: [n("input", {
+			children: [O("input", {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), n(ci, { item: e })]
-		}, e.id)), n(e, {
+			}), O(ci, { item: e })]
+		}, e.id)), O(A, {
 			type: "submit",
 			primary: !0,
-			children: c || N("write.send")
+			children: s || j("write.send")
 		})]
-	}) : n("div", {
+	}) : O("div", {
 		class: "rich",
-		children: u((e) => n("button", {
+		children: u((e) => O("button", {
 			type: "button",
 			class: "reply",
-			onClick: q(() => i({ picked: [e.id ?? ""] })),
-			children: [n(ci, { item: e }), n(h, { mirror: !0 })]
+			onClick: q(() => n({ picked: [e.id ?? ""] })),
+			children: [O(ci, { item: e }), O(i, { mirror: !0 })]
 		}, e.id))
-	}) : n(F, { children: u((e) => n(K, {
+	}) : O(c, { children: u((e) => O(K, {
 		item: e,
-		isPicked: !!r?.picked?.includes(e.id ?? "")
+		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var ci = ({ item: { title: e, text: t } }) => n("span", {
+var ci = ({ item: { title: e, text: t } }) => O("span", {
 	class: "grow",
 	dir: "auto",
-	children: [n("b", { children: e }), t && n("span", {
+	children: [O("b", { children: e }), t && O("span", {
 		class: "soft",
 		children: t
 	})]
 });
 function K({ item: e, isPicked: t }) {
-	return n("span", {
+	return O("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && n(ce, { size: "small" }), e.title]
+		children: [t && O(ae, { size: "small" }), e.title]
 	});
 }
 var q = (e) => ({ currentTarget: t }) => {
@@ -298,32 +298,32 @@ var q = (e) => ({ currentTarget: t }) => {
 };
 // src/conversation/content/Links.tsx
 function li({ content: e, pictures: t }) {
-	return n("div", {
+	return O("div", {
 		class: "rich",
-		children: e.items.map(({ title: r, text: i, image: a, url: o, file: s }, c) => n("div", {
+		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => O("div", {
 			class: "slide",
 			children: [
-				t && n(ta, { url: a ?? (e.type === "media" ? o : void 0) }),
-				o ? n(ea, {
-					url: o,
-					title: r || di(o)
-				}) : n(ui, {
-					title: r,
-					file: s
+				t && O(ta, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? O(ea, {
+					url: a,
+					title: n || di(a)
+				}) : O(ui, {
+					title: n,
+					file: o
 				}),
-				i && n("span", {
+				r && O("span", {
 					class: "soft",
 					dir: "auto",
-					children: n(W, { text: i })
+					children: O(W, { text: r })
 				})
 			]
-		}, c))
+		}, s))
 	});
 }
-var ui = ({ title: e, file: t }) => n("span", {
+var ui = ({ title: e, file: t }) => O("span", {
 	class: "row",
 	"data-file": t,
-	children: [n(v, {}), n("b", {
+	children: [O(y, {}), O("b", {
 		dir: "auto",
 		children: e
 	})]
@@ -332,28 +332,28 @@ var ui = ({ title: e, file: t }) => n("span", {
 	return t ? new URL(t).host : e;
 };
 function ea({ url: e, title: t }) {
-	return /^https:\/\//i.test(e) ? n("a", {
+	return /^https:\/\//i.test(e) ? O("a", {
 		class: "reply",
 		href: e,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			n(at, { size: "small" }),
-			n("span", {
+			O(l, { size: "small" }),
+			O("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			n(h, { mirror: !0 })
+			O(i, { mirror: !0 })
 		]
-	}) : n("span", {
+	}) : O("span", {
 		dir: "auto",
 		children: t
 	});
 }
 function ta({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : n("img", {
+	return !e || !/^https:\/\//i.test(e) ? null : O("img", {
 		src: e,
 		alt: "",
 		loading: "lazy",
@@ -371,161 +371,161 @@ var na = {
 }, ra = {
 	email: "email",
 	phone: "tel"
-}, ia = ({ at: e = "", minutes: n }) => n ? `${t(e)} – ${t(Date.parse(e) + n * 6e4)}` : t(e), aa = {
+}, ia = ({ at: e = "", minutes: t }) => t ? `${k(e)} – ${k(Date.parse(e) + t * 6e4)}` : k(e), aa = {
 	quick_replies: si,
 	list: si,
-	time: function({ content: e, given: t, pick: r }) {
-		return n("div", {
+	time: function({ content: t, given: n, pick: r }) {
+		return O("div", {
 			class: "rich",
-			children: en(e.items, ({ at: e = "" }) => p(e)).map(([e, i]) => n("div", {
+			children: en(t.items, ({ at: e = "" }) => x(e)).map(([t, i]) => O("div", {
 				class: "picks times",
 				role: "group",
-				"aria-label": e,
-				children: [n("b", {
+				"aria-label": t,
+				children: [O("b", {
 					class: "section",
-					children: e
-				}), i.map((e) => r ? n("button", {
+					children: t
+				}), i.map((t) => r ? O("button", {
 					type: "button",
 					class: "reply",
-					title: C(e.at ?? ""),
-					onClick: q(() => r({ picked: [e.id ?? ""] })),
-					children: ia(e)
-				}, e.id) : n(K, {
-					item: { title: ia(e) },
-					isPicked: !!t?.picked?.includes(e.id ?? "")
-				}, e.id))]
-			}, e))
+					title: e(t.at ?? ""),
+					onClick: q(() => r({ picked: [t.id ?? ""] })),
+					children: ia(t)
+				}, t.id) : O(K, {
+					item: { title: ia(t) },
+					isPicked: !!n?.picked?.includes(t.id ?? "")
+				}, t.id))]
+			}, t))
 		});
 	},
 	cards: 
 	// src/conversation/content/Cards.tsx
-	function({ content: e, given: t, pick: r, pictures: i }) {
-		return n("ul", {
+	function({ content: e, given: t, pick: n, pictures: r }) {
+		return O("ul", {
 			class: "deck",
-			children: e.items.map(({ title: e, text: a, image: o, actions: s = [] }, c) => n("li", {
+			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => O("li", {
 				class: "slide",
 				children: [
-					i && n(ta, { url: o }),
-					n("b", {
+					r && O(ta, { url: a }),
+					O("b", {
 						dir: "auto",
 						children: e
 					}),
-					a && n("span", {
+					i && O("span", {
 						class: "soft",
 						dir: "auto",
-						children: n(W, { text: a })
+						children: O(W, { text: i })
 					}),
-					s.map(({ id: e = "", title: i = "", url: a }) => a ? n(ea, {
-						url: a,
-						title: i
-					}, i) : r ? n("button", {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? O(ea, {
+						url: i,
+						title: r
+					}, r) : n ? O("button", {
 						type: "button",
 						class: "reply",
-						onClick: q(() => r({ picked: [e] })),
-						children: i
-					}, e) : n(K, {
-						item: { title: i },
+						onClick: q(() => n({ picked: [e] })),
+						children: r
+					}, e) : O(K, {
+						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
 				]
-			}, c))
+			}, s))
 		});
 	},
-	form: function({ content: t, given: r, pick: i }) {
-		let { items: a, button: o } = t;
-		return i ? n("form", {
+	form: function({ content: e, given: t, pick: n }) {
+		let { items: r, button: i } = e;
+		return n ? O("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
-				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), n = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(n).length && q(() => i({ values: n }))(e);
+				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
+				Object.keys(r).length && q(() => n({ values: r }))(e);
 			},
-			children: [a.map(({ id: e = "", title: t, text: r, input: i = "text", required: a = !1, choices: o }) => n(ne, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => O(rt, {
 				name: e,
 				label: t,
-				hint: r ?? (a ? void 0 : N("form.optional")),
-				required: a,
-				type: na[i] ?? "text",
-				inputMode: i === "number" ? "decimal" : void 0,
-				autocomplete: ra[i] ?? "on",
-				choices: i === "choice" ? o?.map((e) => ({
+				hint: n ?? (i ? void 0 : j("form.optional")),
+				required: i,
+				type: na[r] ?? "text",
+				inputMode: r === "number" ? "decimal" : void 0,
+				autocomplete: ra[r] ?? "on",
+				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: N("form.choose")
-			}, e)), n(e, {
+				emptyLabel: j("form.choose")
+			}, e)), O(A, {
 				type: "submit",
 				primary: !0,
-				children: o || N("write.send")
+				children: i || j("write.send")
 			})]
-		}) : n("dl", {
+		}) : O("dl", {
 			class: "filled",
-			children: a.map(({ id: e = "", title: t }) => n("div", { children: [n("dt", {
+			children: r.map(({ id: e = "", title: n }) => O("div", { children: [O("dt", {
 				dir: "auto",
-				children: t
-			}), n("dd", {
+				children: n
+			}), O("dd", {
 				dir: "auto",
-				children: r?.values?.[e] ?? "…"
+				children: t?.values?.[e] ?? "…"
 			})] }, e))
 		});
 	},
 	link: li,
 	media: li
 };
-function J({ content: e, given: t, pick: r, pictures: i = !1 }) {
-	let a = aa[e.type];
-	return a ? n(a, {
+function J({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = aa[e.type];
+	return i ? O(i, {
 		content: e,
 		given: t,
-		pick: r,
-		pictures: i
+		pick: n,
+		pictures: r
 	}) : null;
 }
-function oa({ event: e, model: t, customer: r }) {
-	let { content: i, seq: a } = e;
-	if (!i) return null;
-	let o = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === a && t !== "refused"), s = t.answers.value.get(a) ?? o?.frame.answer;
-	if (!r) return n(J, {
-		content: i,
-		given: s
+function oa({ event: e, model: t, customer: n }) {
+	let { content: r, seq: i } = e;
+	if (!r) return null;
+	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
+	if (!n) return O(J, {
+		content: r,
+		given: o
 	});
-	let c = r === "over" || !!s || i.type === "quick_replies" && t.hasSentSince(a);
-	return c && ![
+	let s = n === "over" || !!o || r.type === "quick_replies" && t.hasSentSince(i);
+	return s && ![
 		"cards",
 		"link",
 		"media"
-	].includes(i.type) ? null : n(J, {
-		content: i,
-		given: s,
-		pick: c ? void 0 : (e) => r(ut(i, e), {
-			to: a,
+	].includes(r.type) ? null : O(J, {
+		content: r,
+		given: o,
+		pick: s ? void 0 : (e) => n(ut(r, e), {
+			to: i,
 			...e
 		}),
 		pictures: !0
 	});
 }
 // src/conversation/files/Attach.tsx
-function sa({ model: t, audience: r = "all", low: i = !1 }) {
-	let { files: a } = t, o = I(null), c = !!a?.limits.value?.allowed, l = I(r);
-	return l.current = r, s(() => void a?.loadLimits(), [a]), s(() => {
-		let e = o.current?.closest("section");
-		if (a && e && c) return la(e, (e) => a.add(e, l.current));
-	}, [a, c]), !a || !c ? null : n(F, { children: [n("input", {
-		ref: o,
+function sa({ model: e, audience: t = "all", low: n = !1 }) {
+	let { files: r } = e, i = _(null), a = !!r?.limits.value?.allowed, o = _(t);
+	return o.current = t, u(() => void r?.loadLimits(), [r]), u(() => {
+		let e = i.current?.closest("section");
+		if (r && e && a) return la(e, (e) => r.add(e, o.current));
+	}, [r, a]), !r || !a ? null : O(c, { children: [O("input", {
+		ref: i,
 		type: "file",
 		hidden: !0,
 		multiple: !0,
-		accept: a.limits.value?.types.join(","),
+		accept: r.limits.value?.types.join(","),
 		onChange: ({ currentTarget: e }) => {
-			a.add(e.files ?? [], r), e.value = "";
+			r.add(e.files ?? [], t), e.value = "";
 		}
-	}), n(e, {
+	}), O(A, {
 		bare: !0,
-		small: i,
+		small: n,
 		class: "attach",
-		iconLabel: N("file.send"),
-		icon: E,
-		onClick: () => o.current?.click()
+		iconLabel: j("file.send"),
+		icon: ue,
+		onClick: () => i.current?.click()
 	})] });
 }
 var ca = (e) => [...e?.files ?? []];
@@ -555,121 +555,121 @@ var ua = [
 ];
 function da({ model: e }) {
 	let { files: t } = e;
-	return t?.uploads.value.length ? n("div", {
+	return t?.uploads.value.length ? O("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": N("file.pending"),
-		children: t.uploads.value.map((t) => n(eo, {
+		"aria-label": j("file.pending"),
+		children: t.uploads.value.map((t) => O(eo, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
-function eo({ upload: { id: t, file: r, sent: i, audience: a, error: o }, model: s }) {
-	let c = M(r.name), l = () => s.files?.cancel(t);
-	return n("div", {
-		class: `message mine last ${o ? "refused" : "sending"} ${a === "all" ? "" : "hushed"}`,
-		children: [n("div", {
+function eo({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+	let o = D(t.name), s = () => a.files?.cancel(e);
+	return O("div", {
+		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
+		children: [O("div", {
 			class: "what file",
 			children: [
-				n(v, { size: "large" }),
-				n("span", {
+				O(y, { size: "large" }),
+				O("span", {
 					class: "cut grow",
 					dir: "auto",
-					children: r.name
+					children: t.name
 				}),
-				!o && n(e, {
+				!i && O(A, {
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: N("file.cancel", { file: c }),
-					icon: et,
-					onClick: l
+					iconLabel: j("file.cancel", { file: o }),
+					icon: se,
+					onClick: s
 				}),
-				!o && n("progress", {
-					max: r.size || 1,
-					value: i,
-					"aria-label": N("file.progress", { file: c })
+				!i && O("progress", {
+					max: t.size || 1,
+					value: n,
+					"aria-label": j("file.progress", { file: o })
 				})
 			]
-		}), o ? n("div", {
+		}), i ? O("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				n("p", { children: te(o) }),
-				!ua.includes(o.status ?? 0) && n(e, {
-					onClick: () => s.files?.retry(t),
-					children: N("file.again")
+				O("p", { children: nt(i) }),
+				!ua.includes(i.status ?? 0) && O(A, {
+					onClick: () => a.files?.retry(e),
+					children: j("file.again")
 				}),
-				n(e, {
+				O(A, {
 					bare: !0,
-					onClick: l,
-					children: N("talk.throwAway")
+					onClick: s,
+					children: j("talk.throwAway")
 				})
 			]
-		}) : n("span", {
+		}) : O("span", {
 			class: "at",
-			children: r.size > 0 && N("file.sent", {
-				sent: P(i),
-				all: P(r.size)
+			children: t.size > 0 && j("file.sent", {
+				sent: E(n),
+				all: E(t.size)
 			})
 		})]
 	});
 }
 // src/conversation/Pending.tsx
-function to({ model: e, onEdit: t, explain: r = te, describeWrite: i = () => "", actions: a, id: o }) {
-	let s = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return n("div", {
+function to({ model: e, onEdit: t, explain: n = nt, describeWrite: r = () => "", actions: i, id: a }) {
+	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
+	return O("div", {
 		class: "pending",
-		id: o,
+		id: a,
 		role: "group",
-		"aria-label": N("talk.pending"),
-		children: s.map((o) => {
-			let s = o.frame.text ?? i(o), c = o.state === "refused";
-			return n("div", {
-				class: `message mine last ${o.state}`,
-				"data-id": o.frame.id,
+		"aria-label": j("talk.pending"),
+		children: o.map((a) => {
+			let o = a.frame.text ?? r(a), s = a.state === "refused";
+			return O("div", {
+				class: `message mine last ${a.state}`,
+				"data-id": a.frame.id,
 				children: [
-					n("div", {
+					O("div", {
 						class: "what",
-						...c ? { tabIndex: 0 } : {},
-						children: n("p", {
+						...s ? { tabIndex: 0 } : {},
+						children: O("p", {
 							class: "text",
 							dir: "auto",
-							children: n(W, { text: o.frame.content ? L(s, o.frame.content) : s })
+							children: O(W, { text: a.frame.content ? L(o, a.frame.content) : o })
 						})
 					}),
-					c ? n(no, {
-						entry: o,
-						reason: r(o.refusal ?? {}, o),
+					s ? O(no, {
+						entry: a,
+						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
-					}) : n("span", {
+					}) : O("span", {
 						class: "at state",
-						children: [n(re, { size: "small" }), N("talk.sending")]
+						children: [O(ce, { size: "small" }), j("talk.sending")]
 					}),
-					a?.(o)
+					i?.(a)
 				]
-			}, o.frame.id);
+			}, a.frame.id);
 		})
 	});
 }
-function no({ entry: t, reason: r, model: i, onEdit: a }) {
-	return n("div", {
+function no({ entry: e, reason: t, model: n, onEdit: r }) {
+	return O("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			n("p", { children: r }),
-			t.frame.text !== void 0 && n(e, {
+			O("p", { children: t }),
+			e.frame.text !== void 0 && O(A, {
 				class: "take-back",
-				onClick: () => a(i.withdraw(t), t),
-				children: N("talk.takeBack")
+				onClick: () => r(n.withdraw(e), e),
+				children: j("talk.takeBack")
 			}),
-			n(e, {
+			O(A, {
 				bare: !0,
 				class: "throw-away",
-				onClick: () => i.withdraw(t),
-				children: N("talk.throwAway")
+				onClick: () => n.withdraw(e),
+				children: j("talk.throwAway")
 			})
 		]
 	});
@@ -681,54 +681,54 @@ var ro = {
 	idle: "talk.endedIdle"
 };
 function Y(e) {
-	return M(e?.nick || N("talk.someone"));
+	return D(e?.nick || j("talk.someone"));
 }
 var io = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : N(e, { name: Y(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : j(e, { name: Y(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "message_deleted": return N("talk.retracted");
-		case "closed": return N(ro[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? N("talk.renamed", { name: M(e.nick) }) : e.kind === "file" ? N("talk.file", {
+		case "message_deleted": return j("talk.retracted");
+		case "closed": return j(ro[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? j("talk.renamed", { name: D(e.nick) }) : e.kind === "file" ? j("talk.file", {
 			name: Y(t.party(e.by)),
-			file: M(e.name)
+			file: D(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
 function ao({ model: e }) {
-	return n("div", {
+	return O("div", {
 		class: "writing",
-		children: [...e.typists.value].map(([t, r]) => {
-			let i = e.parties.value.get(t);
-			return n("div", {
+		children: [...e.typists.value].map(([t, n]) => {
+			let r = e.parties.value.get(t);
+			return O("div", {
 				class: "message theirs last",
-				children: [n(_, {
-					name: i?.nick ?? "",
-					highlighted: i?.role !== "customer"
-				}), n("div", {
+				children: [O(N, {
+					name: r?.nick ?? "",
+					highlighted: r?.role !== "customer"
+				}), O("div", {
 					class: "what",
-					children: [n("span", {
+					children: [O("span", {
 						class: "unseen",
-						children: N("talk.typing", { name: Y(i) })
-					}), r ? n("span", {
+						children: j("talk.typing", { name: Y(r) })
+					}), n ? O("span", {
 						class: "preview",
 						dir: "auto",
-						children: r
-					}) : n("span", {
+						children: n
+					}) : O("span", {
 						class: "dots",
 						"aria-hidden": "true",
 						children: [
-							n("i", {}),
-							n("i", {}),
-							n("i", {})
+							O("i", {}),
+							O("i", {}),
+							O("i", {})
 						]
 					})]
 				})]
@@ -737,127 +737,127 @@ function ao({ model: e }) {
 	});
 }
 // src/conversation/timeline/Author.tsx
-function oo({ label: e, by: t, model: r }) {
-	return e ? n("p", {
+function oo({ label: e, by: t, model: n }) {
+	return e ? O("p", {
 		class: "author",
 		children: e
-	}) : n("span", {
+	}) : O("span", {
 		class: "unseen",
-		children: [r.isMine(t) ? N("talk.you") : Y(r.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? j("talk.you") : Y(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/conversation/timeline/Message.tsx
-function so({ event: e, model: t, original: r, shown: i = e.text }) {
-	let a = r && t.originals.value.get(e.seq), o = t.party(e.by)?.role, s = e.by === void 0 || o !== void 0 && o !== "customer";
-	return n(F, { children: [n(ii, {
-		text: a ? a.text : i || (e.type === "message" && e.email ? "…" : ""),
-		markdown: s
-	}), a && n("p", {
+function so({ event: e, model: t, original: n, shown: r = e.text }) {
+	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
+	return O(c, { children: [O(ii, {
+		text: i ? i.text : r || (e.type === "message" && e.email ? "…" : ""),
+		markdown: o
+	}), i && O("p", {
 		class: "original",
-		children: r(a.until)
+		children: n(i.until)
 	})] });
 }
-var co = ({ at: e }) => n("time", {
-	dateTime: e,
-	title: C(e),
-	children: t(e)
+var co = ({ at: t }) => O("time", {
+	dateTime: t,
+	title: e(t),
+	children: k(t)
 });
-function lo({ row: e, model: t, customer: r, whisper: i, author: a, original: o }) {
-	let { event: s, mine: c, last: l } = e;
-	if (i !== null) return n(es, {
-		event: s,
-		to: i,
+function lo({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+	let { event: o, mine: s, last: c } = e;
+	if (r !== null) return O(es, {
+		event: o,
+		to: r,
 		model: t,
-		original: o
+		original: a
 	});
-	let u = t.parties.value.get(s.by ?? 0), d = s.type === "message" ? s.content : void 0, f = s.type === "message" && n(oa, {
-		event: s,
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && O(oa, {
+		event: o,
 		model: t,
-		customer: r
-	}), p = !u || u.role === "bot" || u.role === "flow", m = c ? "mine" : `theirs ${!u || u.role === "flow" ? "system" : u.role}`;
-	return n("div", {
-		class: `message ${m} ${l ? "last" : ""}`,
-		"data-seq": s.seq,
-		"data-id": s.id,
+		customer: n
+	}), p = !l || l.role === "bot" || l.role === "flow", m = s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`;
+	return O("div", {
+		class: `message ${m} ${c ? "last" : ""}`,
+		"data-seq": o.seq,
+		"data-id": o.id,
 		children: [
-			!c && (l ? n(_, {
-				name: u?.nick ?? "",
+			!s && (c ? O(N, {
+				name: l?.nick ?? "",
 				highlighted: !p,
-				...p ? { icon: ee } : {}
-			}) : n("span", { class: "face none" })),
-			n("div", {
+				...p ? { icon: ie } : {}
+			}) : O("span", { class: "face none" })),
+			O("div", {
 				class: "what",
 				children: [
-					n(oo, {
-						label: a,
-						by: s.by,
+					O(oo, {
+						label: i,
+						by: o.by,
 						model: t
 					}),
-					n(so, {
-						event: s,
+					O(so, {
+						event: o,
 						model: t,
-						original: o,
-						shown: d ? L(s.text, d) : b(s)
+						original: a,
+						shown: u ? L(o.text, u) : f(o)
 					}),
-					!r && f
+					!n && d
 				]
 			}),
-			r && f,
-			n("span", {
+			n && d,
+			O("span", {
 				class: "at",
-				children: [c && n(uo, {
-					seq: s.seq,
+				children: [s && O(uo, {
+					seq: o.seq,
 					model: t
-				}), n(co, { at: s.at })]
+				}), O(co, { at: o.at })]
 			})
 		]
 	});
 }
 function uo({ seq: e, model: t }) {
-	let r = t.read.value >= e;
-	return n(F, { children: [n(r ? nt : ce, { size: "small" }), n("span", {
+	let n = t.read.value >= e;
+	return O(c, { children: [O(n ? et : ae, { size: "small" }), O("span", {
 		class: "mark",
-		children: N(r ? "talk.read" : "talk.sent")
+		children: j(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function es({ event: e, to: t, ...r }) {
-	return n("div", {
+function es({ event: e, to: t, ...n }) {
+	return O("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			n(st, {}),
-			n("div", {
+			O(at, {}),
+			O("div", {
 				class: "what",
-				children: [n("b", { children: t }), n(so, {
+				children: [O("b", { children: t }), O(so, {
 					event: e,
-					...r
+					...n
 				})]
 			}),
-			n("span", {
+			O("span", {
 				class: "at",
-				children: n(co, { at: e.at })
+				children: O(co, { at: e.at })
 			})
 		]
 	});
 }
 function ts({ event: e, model: t }) {
-	let { url: r } = e;
-	return n("p", {
+	let { url: n } = e;
+	return O("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			N("talk.shared", { name: t.isMine(e.by) ? N("talk.you") : Y(t.parties.value.get(e.by ?? 0)) }),
+			j("talk.shared", { name: t.isMine(e.by) ? j("talk.you") : Y(t.parties.value.get(e.by ?? 0)) }),
 			" ",
-			/^https?:\/\//i.test(r) ? n("a", {
-				href: r,
+			/^https?:\/\//i.test(n) ? O("a", {
+				href: n,
 				target: "_blank",
 				rel: "noopener noreferrer nofollow",
 				dir: "auto",
-				children: r
-			}) : n("span", {
+				children: n
+			}) : O("span", {
 				dir: "auto",
-				children: r
+				children: n
 			})
 		]
 	});
@@ -869,143 +869,143 @@ var ns = [
 	"image/gif",
 	"image/webp"
 ];
-function rs({ event: e, model: r, isGone: i, whisper: a, author: o, isStaff: s, children: c }) {
-	let { name: l, bytes: u, mime: d, seq: f, by: p, at: m } = e, h = r.isMine(p), g = j(!1), y = () => r.files?.link(f, !0).then(({ url: e }) => {
-		g.value = !1, location.assign(`${e}?download=1`);
-	}, () => g.value = !0), b = ns.includes(d) && !!r.files && !g.value;
-	return n("div", {
-		class: `message shared last ${a ? "whisper" : h ? "mine" : `theirs ${r.party(p)?.role ?? ""}`}`,
-		"data-seq": f,
-		"data-id": e.id,
+function rs({ event: t, model: n, isGone: r, whisper: i, author: a, isStaff: o, children: s }) {
+	let { name: c, bytes: l, mime: u, seq: d, by: f, at: p } = t, m = n.isMine(f), h = T(!1), g = () => n.files?.link(d, !0).then(({ url: e }) => {
+		h.value = !1, location.assign(`${e}?download=1`);
+	}, () => h.value = !0), _ = ns.includes(u) && !!n.files && !h.value;
+	return O("div", {
+		class: `message shared last ${i ? "whisper" : m ? "mine" : `theirs ${n.party(f)?.role ?? ""}`}`,
+		"data-seq": d,
+		"data-id": t.id,
 		children: [
-			a && n(st, {}),
-			!a && !h && n(_, {
-				name: r.party(p)?.nick ?? "",
+			i && O(at, {}),
+			!i && !m && O(N, {
+				name: n.party(f)?.nick ?? "",
 				highlighted: !0
 			}),
-			n("div", {
-				class: `what ${b && !i ? "picture" : "file"}`,
+			O("div", {
+				class: `what ${_ && !r ? "picture" : "file"}`,
 				children: [
-					a ? n("b", { children: a }) : n(oo, {
-						label: o,
-						by: p,
-						model: r
+					i ? O("b", { children: i }) : O(oo, {
+						label: a,
+						by: f,
+						model: n
 					}),
-					i ? n("p", {
+					r ? O("p", {
 						class: "soft",
-						children: N("file.gone", { file: M(l) })
-					}) : b ? n(is, {
-						seq: f,
-						name: l,
-						model: r,
-						onError: () => g.value = !0
-					}) : n("button", {
+						children: j("file.gone", { file: D(c) })
+					}) : _ ? O(is, {
+						seq: d,
+						name: c,
+						model: n,
+						onError: () => h.value = !0
+					}) : O("button", {
 						type: "button",
 						class: "open",
-						onClick: y,
-						disabled: !r.files,
+						onClick: g,
+						disabled: !n.files,
 						children: [
-							n(v, { size: "large" }),
-							n("span", {
+							O(y, { size: "large" }),
+							O("span", {
 								class: "cut",
 								dir: "auto",
-								children: l
+								children: c
 							}),
-							n("span", {
+							O("span", {
 								class: "soft",
-								children: P(u)
+								children: E(l)
 							}),
-							r.files && n(w, {}),
-							r.files && n("span", {
+							n.files && O(re, {}),
+							n.files && O("span", {
 								class: "unseen",
-								children: N("file.save")
+								children: j("file.save")
 							})
 						]
 					}),
-					c,
-					g.value && !i && n("p", {
+					s,
+					h.value && !r && O("p", {
 						class: "trouble",
-						children: N("file.trouble")
+						children: j("file.trouble")
 					})
 				]
 			}),
-			n("span", {
+			O("span", {
 				class: "at",
 				children: [
-					h && !a && !i && n(uo, {
-						seq: f,
-						model: r
+					m && !i && !r && O(uo, {
+						seq: d,
+						model: n
 					}),
-					n("time", {
-						dateTime: m,
-						title: C(m),
-						children: t(m)
+					O("time", {
+						dateTime: p,
+						title: e(p),
+						children: k(p)
 					}),
-					!i && r.files?.through === "" && (h || s) && n(as, {
-						seq: f,
-						name: l,
-						model: r
+					!r && n.files?.through === "" && (m || o) && O(as, {
+						seq: d,
+						name: c,
+						model: n
 					})
 				]
 			})
 		]
 	});
 }
-function is({ seq: e, name: t, model: r, onError: i }) {
-	let a = j(""), o = j(0), c = (t) => r.files?.link(e, t).then((e) => a.value = e.url, i);
-	s(() => void c(!1), [e]);
-	let l = (t) => {
+function is({ seq: e, name: t, model: n, onError: r }) {
+	let i = T(""), a = T(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+	u(() => void o(!1), [e]);
+	let s = (t) => {
 		if (t.button > 1) return;
 		t.preventDefault();
-		let n = window.open("about:blank");
-		n && (n.opener = null), r.files?.link(e, !0).then((e) => n ? n.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
-			n?.close(), i();
+		let i = window.open("about:blank");
+		i && (i.opener = null), n.files?.link(e, !0).then((e) => i ? i.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
+			i?.close(), r();
 		});
-	}, u = () => r.files?.link(e).then((e) => a.value = e.url, () => {});
-	return n("a", {
-		href: a.value || void 0,
+	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
+	return O("a", {
+		href: i.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
-		onClick: l,
-		onAuxClick: l,
-		onPointerEnter: u,
-		onFocus: u,
-		"aria-label": N("file.open", { file: M(t) }),
-		children: n("img", {
-			src: a.value || void 0,
+		onClick: s,
+		onAuxClick: s,
+		onPointerEnter: c,
+		onFocus: c,
+		"aria-label": j("file.open", { file: D(t) }),
+		children: O("img", {
+			src: i.value || void 0,
 			alt: t,
-			onLoad: () => o.value = 0,
+			onLoad: () => a.value = 0,
 			onError: () => {
-				a.value && (o.value += 1, o.value > 1 ? i() : c(!0));
+				i.value && (a.value += 1, a.value > 1 ? r() : o(!0));
 			}
 		})
 	});
 }
-function as({ seq: t, name: r, model: a }) {
-	let o = j(!1), s = () => o.value = !1;
-	return n(F, { children: [n(e, {
+function as({ seq: e, name: t, model: n }) {
+	let r = T(!1), i = () => r.value = !1;
+	return O(c, { children: [O(A, {
 		bare: !0,
 		small: !0,
-		iconLabel: N("file.options", { file: M(r) }),
-		icon: i,
-		"aria-expanded": o.value,
-		onClick: () => o.value = !o.value
-	}), o.value && n(e, {
+		iconLabel: j("file.options", { file: D(t) }),
+		icon: m,
+		"aria-expanded": r.value,
+		onClick: () => r.value = !r.value
+	}), r.value && O(A, {
 		small: !0,
 		class: "delete",
-		onClick: () => a.files?.remove(t).catch(s),
-		children: N("file.sure")
+		onClick: () => n.files?.remove(e).catch(i),
+		children: j("file.sure")
 	})] });
 }
 // src/conversation/timeline/Day.tsx
-var os = A(Date.now());
+var os = F(Date.now());
 setInterval(() => {
 	new Date().getDate() !== new Date(os.value).getDate() && (os.value = Date.now());
 }, 3e4);
 function ss({ at: e }) {
-	return n("p", {
+	return O("p", {
 		class: "day",
-		children: p(e, os.value)
+		children: x(e, os.value)
 	});
 }
 // src/conversation/timeline/rows.ts
@@ -1014,7 +1014,7 @@ function cs(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
 		let e = ls(s, t, n, a);
-		e && (o && u(o.at, s.at) === 0 || i.push({
+		e && (o && S(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
@@ -1059,251 +1059,253 @@ function us(e, t) {
 }
 // src/conversation/timeline/Timeline.tsx
 var Z = 120, ds = 80;
-function ec({ model: e, events: t = e.events, Row: r = tc, describe: i = io, whisper: a, author: o, original: c, customer: l, unread: u, pinned: d = 0, id: p, children: m }) {
-	let h = I(null), g = I(!0), _ = I(0), v = I(0), y = j(Z), b = !!l, x = O(() => de(() => (e.parties.value, cs(b ? f(t.value) : t.value, {
+function ec({ model: e, events: t = e.events, Row: n = tc, describe: r = io, whisper: i, author: a, original: s, customer: c, unread: l, pinned: d = 0, id: f, children: p }) {
+	let m = _(null), h = _(!0), g = _(0), v = _(0), y = T(Z), b = !!c, x = I(() => oe(() => (e.parties.value, cs(b ? ee(t.value) : t.value, {
 		model: e,
-		describe: (t) => i(t, e),
-		unread: u
+		describe: (t) => r(t, e),
+		unread: l
 	}))), [
 		e,
 		t,
-		i,
-		u,
+		r,
+		l,
 		b
-	]), S = O(() => de(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, C = x.value.slice(-y.value - d), w = C.length < x.value.length, ee = () => {
-		let { current: e } = h;
-		e && g.current && !d && (e.scrollTop = e.scrollHeight);
-	}, E = () => {
-		let { current: e } = h;
-		e && w && (v.current = e.scrollHeight - e.scrollTop, y.value += Z);
+	]), S = I(() => oe(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, te = x.value.slice(-y.value - d), ne = te.length < x.value.length, C = () => {
+		let { current: e } = m;
+		e && h.current && !d && (e.scrollTop = e.scrollHeight);
+	}, re = () => {
+		let { current: e } = m;
+		e && ne && (v.current = e.scrollHeight - e.scrollTop, y.value += Z);
 	};
-	return T(() => {
-		h.current && v.current && (h.current.scrollTop = h.current.scrollHeight - v.current), v.current = 0;
-	}, [y.value]), T(() => {
-		S && (g.current = !0);
-	}, [S]), T(ee), T(() => void ni(), []), s(() => {
-		let { current: e } = h;
+	return o(() => {
+		m.current && v.current && (m.current.scrollTop = m.current.scrollHeight - v.current), v.current = 0;
+	}, [y.value]), o(() => {
+		S && (h.current = !0);
+	}, [S]), o(C), o(() => void ni(), []), u(() => {
+		let { current: e } = m;
 		if (!e) return;
-		let t = new ResizeObserver(ee);
+		let t = new ResizeObserver(C);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, [d]), n("section", {
+	}, [d]), O("section", {
 		class: "roll",
-		ref: h,
+		ref: m,
 		onScroll: () => {
-			let { current: e } = h;
+			let { current: e } = m;
 			if (!e) return;
-			let t = e.scrollTop < _.current;
-			_.current = e.scrollTop;
+			let t = e.scrollTop < g.current;
+			g.current = e.scrollTop;
 			let n = e.scrollHeight - e.scrollTop - e.clientHeight < ds;
-			g.current = n || g.current && !t, e.scrollTop < ds ? E() : g.current && y.value > Z && (y.value = Z);
+			h.current = n || h.current && !t, e.scrollTop < ds ? re() : h.current && y.value > Z && (y.value = Z);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": N("talk.messages"),
-		children: n("div", {
-			class: o ? "flow authored" : "flow",
+		"aria-label": j("talk.messages"),
+		children: O("div", {
+			class: a ? "flow authored" : "flow",
 			children: [
-				w && n("button", {
+				ne && O("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: E,
-					children: N("talk.earlier")
+					onClick: re,
+					children: j("talk.earlier")
 				}),
-				n("div", {
+				O("div", {
 					class: "log",
-					id: p,
+					id: f,
 					role: "log",
-					"aria-label": N("talk.messages"),
+					"aria-label": j("talk.messages"),
 					"aria-relevant": "additions",
-					children: C.map((t) => n(r, {
+					children: te.map((t) => O(n, {
 						row: t,
 						model: e,
-						whisper: a,
-						author: o,
-						original: c,
-						customer: l
+						whisper: i,
+						author: a,
+						original: s,
+						customer: c
 					}, t.key))
 				}),
-				m
+				p
 			]
 		})
 	});
 }
-function tc({ row: e, model: t, whisper: r, author: i, original: a, customer: o }) {
+function tc({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return n(ss, { at: e.at });
-		case "new": return n("p", {
+		case "day": return O(ss, { at: e.at });
+		case "new": return O("p", {
 			class: "fresh",
-			children: N("talk.new")
+			children: j("talk.new")
 		});
-		case "line": return n("p", {
+		case "line": return O("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return n(ts, {
+		case "link": return O(ts, {
 			event: e.event,
 			model: t
 		});
-		case "file": return n(rs, {
+		case "file": return O(rs, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
-			isStaff: !!r,
-			author: i?.(e.event, t),
-			whisper: r?.(e, t) ?? null
+			isStaff: !!n,
+			author: r?.(e.event, t),
+			whisper: n?.(e, t) ?? null
 		});
-		case "message": return n(lo, {
+		case "message": return O(lo, {
 			row: e,
 			model: t,
-			customer: o,
-			whisper: r?.(e, t) ?? null,
-			author: i?.(e.event, t),
-			original: a
+			customer: a,
+			whisper: n?.(e, t) ?? null,
+			author: r?.(e.event, t),
+			original: i
 		});
 	}
 }
 // src/conversation/staff.ts
 var nc = (e, t) => {
 	switch (e.type) {
-		case "queued": return x("event.queued", { queue: e.queue });
-		case "offered": return x("event.offered", { agent: e.agent });
-		case "assigned": return x("event.assigned", { agent: e.agent });
-		case "concluded": return x("event.concluded", { agent: e.agent });
-		case "transferred": return x("event.transferred", { to: Object.values(e.to).join() });
-		case "disposition": return x("event.disposition", { code: e.code });
-		case "data": return x("event.data", { data: rc(e.set) });
-		case "idle_alert": return x("event.idle");
-		case "stopped": return x("event.stopped");
+		case "queued": return p("event.queued", { queue: e.queue });
+		case "offered": return p("event.offered", { agent: e.agent });
+		case "assigned": return p("event.assigned", { agent: e.agent });
+		case "concluded": return p("event.concluded", { agent: e.agent });
+		case "transferred": return p("event.transferred", { to: Object.values(e.to).join() });
+		case "disposition": return p("event.disposition", { code: e.code });
+		case "data": return p("event.data", { data: ic(e.set) });
+		case "idle_alert": return p("event.idle");
+		case "stopped": return p("event.stopped");
 		default: return e.type, io(e, t);
 	}
-}, rc = (e = {}) => Object.entries(e).map(([e, t]) => `${function(e) {
-	let t = a(e.replace(/^(customer|system)\./, "").replace(/[.-]/g, " "));
-	return e.startsWith("customer.") ? x("event.customerData", { name: M(t) }) : t;
-}(e)} = ${M(String(t))}`).join(", "), ic = (e) => x("talk.original", { time: t(e) });
-function ac(e, t) {
-	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? M(r) : Y(n);
-	return e.type === "note" ? n || r ? x("event.noteFrom", { name: i }) : x("event.note") : typeof e.audience == "object" ? x("event.toOne", {
+};
+function rc(e) {
+	let t = b(e.replace(/^(customer|system)\./, "").replace(/[.-]/g, " "));
+	return e.startsWith("customer.") ? p("event.customerData", { name: D(t) }) : t;
+}
+var ic = (e = {}) => Object.entries(e).map(([e, t]) => `${rc(e)} = ${D(String(t))}`).join(", "), ac = (e) => p("talk.original", { time: k(e) });
+function oc(e, t) {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? D(r) : Y(n);
+	return e.type === "note" ? n || r ? p("event.noteFrom", { name: i }) : p("event.note") : typeof e.audience == "object" ? p("event.toOne", {
 		name: i,
 		only: Y(t.party(e.audience.only))
-	}) : e.audience === "staff" ? x("event.toColleagues", { name: i }) : e.audience === "supervisors" ? x("event.toSupervisors", { name: i }) : null;
+	}) : e.audience === "staff" ? p("event.toColleagues", { name: i }) : e.audience === "supervisors" ? p("event.toSupervisors", { name: i }) : null;
 }
 // src/staff/describeCenter.ts
-function oc(e, t) {
-	switch (e.type) {
-		case "identified": return tl(e, t);
+function sc(t, n) {
+	switch (t.type) {
+		case "identified": return nl(t, n);
 		case "consult_requested": {
-			let n = lc(e, t), r = x(`event.invited.${e.mode}`, {
-				from: n,
-				to: cc(e.target)
+			let e = uc(t, n), r = p(`event.invited.${t.mode}`, {
+				from: e,
+				to: lc(t.target)
 			});
-			return e.note ? `${r}: ${M(e.note)}` : r;
+			return t.note ? `${r}: ${D(t.note)}` : r;
 		}
 		case "consult_offered":
 		case "consult_offer_ended": return null;
-		case "consult_accepted": return uc(e, t)?.mode === "consult" ? x("event.consultBegan", { name: D(e.agent) }) : null;
-		case "consult_ended": return rl(e, t);
+		case "consult_accepted": return dc(t, n)?.mode === "consult" ? p("event.consultBegan", { name: M(t.agent) }) : null;
+		case "consult_ended": return il(t, n);
 		case "parked": {
-			let t = x(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: C(e.due) });
-			return e.workbin ? `${t} (${ie(e.workbin)})` : t;
+			let n = p(t.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: e(t.due) });
+			return t.workbin ? `${n} (${st(t.workbin)})` : n;
 		}
-		case "unparked": return e.why === "pull" ? null : x(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
+		case "unparked": return t.why === "pull" ? null : p(t.why === "message" || t.why === "due" ? `event.unparked.${t.why}` : "event.unparked");
 		case "tags_changed": {
-			let t = [...e.added.map((e) => `+${k(e)}`), ...e.removed.map((e) => `−${k(e)}`)];
-			return x(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
+			let e = [...t.added.map((e) => `+${P(e)}`), ...t.removed.map((e) => `−${P(e)}`)];
+			return p(t.of === "contact" ? "event.contactTags" : "event.tags", { changes: e.join(", ") });
 		}
-		case "reply_deadline_missed": return x(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
-		case "follow_up_resolved": return e.replied_in ? x("event.followedUp") : x("event.followUpDismissed", { name: lc(e, t) });
-		default: return e.type, sc(e, t);
+		case "reply_deadline_missed": return p(t.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
+		case "follow_up_resolved": return t.replied_in ? p("event.followedUp") : p("event.followUpDismissed", { name: uc(t, n) });
+		default: return t.type, cc(t, n);
 	}
 }
-function sc(e, t) {
-	if (e.type === "assigned" && e.via) return x(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: D(e.agent) });
-	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && dc(e, t)) || e.type === "joined" && el(e.party, t) || e.type === "left" && el(t.party(e.party), t)) return null;
+function cc(e, t) {
+	if (e.type === "assigned" && e.via) return p(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: M(e.agent) });
+	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && el(e, t)) || e.type === "joined" && tl(e.party, t) || e.type === "left" && tl(t.party(e.party), t)) return null;
 }
-var cc = (e) => M("agent" in e ? D(e.agent) : se(e.queue));
-function lc({ by: e, by_staff: t, by_integration: n }, r) {
-	return M(r.party(e)?.nick || (t ? D(t) : n) || x("role.system"));
+var lc = (e) => D("agent" in e ? M(e.agent) : w(e.queue));
+function uc({ by: e, by_staff: t, by_integration: n }, r) {
+	return D(r.party(e)?.nick || (t ? M(t) : n) || p("role.system"));
 }
 function Q(e, t, n) {
 	return e.events.peek().findLast((e) => e.type === t && n(e));
 }
-var uc = ({ consult: e }, t) => Q(t, "consult_requested", ({ seq: t }) => t === e), dc = ({ seq: e }, t) => Q(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, el = (e, t) => e?.audience === "staff" && Q(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
-function tl(e, t) {
+var dc = ({ consult: e }, t) => Q(t, "consult_requested", ({ seq: t }) => t === e), el = ({ seq: e }, t) => Q(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, tl = (e, t) => e?.audience === "staff" && Q(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
+function nl(e, t) {
 	let n = Q(t, "identified", ({ seq: t }) => t < e.seq);
-	return n ? n.contact_id === e.contact_id ? null : x("event.relinked") : x(e.verified ? "event.identifiedVerified" : "event.identified");
+	return n ? n.contact_id === e.contact_id ? null : p("event.relinked") : p(e.verified ? "event.identifiedVerified" : "event.identified");
 }
-var nl = {
+var rl = {
 	declined: "event.invitationDeclined",
 	timed_out: "event.invitationTimedOut",
 	unavailable: "event.invitationUnavailable"
 };
-function rl(e, t) {
-	let n = uc(e, t);
+function il(e, t) {
+	let n = dc(e, t);
 	if (!n || e.why === "assigned" || e.why === "replaced") return null;
 	let r = Q(t, "consult_accepted", ({ consult: t }) => t === e.consult);
-	return r ? n.mode === "consult" ? x("event.consultEnded", { name: D(r.agent) }) : null : x(nl[e.why] ?? "event.invitationCancelled", { name: cc(n.target) });
+	return r ? n.mode === "consult" ? p("event.consultEnded", { name: M(r.agent) }) : null : p(rl[e.why] ?? "event.invitationCancelled", { name: lc(n.target) });
 }
 // src/staff/describe.ts
-var il = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
-function al(e, t) {
+var al = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
+function ol(e, t) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: se(e.queue)
+			queue: w(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: D(e.agent)
+			agent: M(e.agent)
 		};
 		case "transferred": {
 			let { to: n } = e;
 			return "step" in n ? {
 				...e,
-				to: { step: le(n.step, il(t)) }
+				to: { step: ne(n.step, al(t)) }
 			} : {
 				...e,
-				to: "agent" in n ? { agent: D(n.agent) } : { queue: se(n.queue) }
+				to: "agent" in n ? { agent: M(n.agent) } : { queue: w(n.queue) }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: tt(e.code)
+			code: de(e.code)
 		};
 		default: return e;
 	}
 }
-var ol = ["offered", "assigned"], sl = (e, t) => {
-	let n = oc(e, t);
-	return n === void 0 ? e.type === "data" && e.set?.["system.deferred"] ? y(e.set) : e.type === "data" && e.set?.["system.knowledge"] || ol.includes(e.type) ? null : nc(al(e, t), t) : n;
+var sl = ["offered", "assigned"], cl = (e, t) => {
+	let n = sc(e, t);
+	return n === void 0 ? e.type === "data" && e.set?.["system.deferred"] ? v(e.set) : e.type === "data" && e.set?.["system.knowledge"] || sl.includes(e.type) ? null : nc(ol(e, t), t) : n;
 };
-function cl({ by: e, by_staff: t, by_integration: n }, r) {
-	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? D(t) : n);
-	return [a !== "flow" && (a !== "customer" || g(o)) && o && M(o), x(`role.${a}`)].filter(Boolean).join(" · ");
+function ll({ by: e, by_staff: t, by_integration: n }, r) {
+	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? M(t) : n);
+	return [a !== "flow" && (a !== "customer" || h(o)) && o && D(o), p(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/parts/Choose.tsx
-var ll = 50;
+var ul = 50;
 function $(e, t) {
-	let n = o(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = o(`${e} ${t} ${r}`);
+	let n = a(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = a(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = o(t), s = ({ label: e }) => o(e) === a ? 0 : 1, c = ({ label: e }) => +!o(e).startsWith(i);
+	}), [i = ""] = n, o = a(t), s = ({ label: e }) => a(e) === o ? 0 : 1, c = ({ label: e }) => +!a(e).startsWith(i);
 	return r.sort((e, t) => s(e) - s(t) || (e.group === t.group ? c(e) - c(t) : 0));
 }
-var ul = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => o(e) === o(t)));
-function dl({ name: e, label: t, choices: r, text: i, onText: a, hint: o, trouble: s }) {
-	let c = ot(), l = I(null), u = I(null), d = j(!1), f = j(0), p = j(!1), m = !p.value && ul(r, i) !== void 0, h = $(r, m ? "" : i).slice(0, ll), g = (e) => {
-		d.value = e && r.length > 0, f.value = Math.max(0, m ? h.findIndex(({ label: e }) => e === i) : 0);
-	}, _ = (e) => e === i ? h[f.value] : $(r, e)[0], v = (e) => {
-		e && a(e.label), p.value = !1, d.value = !1;
+var dl = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => a(e) === a(t)));
+function eu({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: s }) {
+	let c = it(), l = _(null), u = _(null), d = T(!1), f = T(0), m = T(!1), h = !m.value && dl(n, r) !== void 0, g = $(n, h ? "" : r).slice(0, ul), v = (e) => {
+		d.value = e && n.length > 0, f.value = Math.max(0, h ? g.findIndex(({ label: e }) => e === r) : 0);
+	}, y = (e) => e === r ? g[f.value] : $(n, e)[0], b = (e) => {
+		e && i(e.label), m.value = !1, d.value = !1;
 	};
-	return T(() => {
-		l.current && l.current.value !== i && (l.current.value = i);
-	}, [i]), T(() => {
+	return o(() => {
+		l.current && l.current.value !== r && (l.current.value = r);
+	}, [r]), o(() => {
 		let { current: e } = u, { current: t } = l;
 		if (!e || !t || (e.togglePopover(d.value), !d.value)) return;
 		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
@@ -1312,15 +1314,15 @@ function dl({ name: e, label: t, choices: r, text: i, onText: a, hint: o, troubl
 			width: `${n.width}px`,
 			top: `${r ? n.bottom + 4 : Math.max(8, n.top - e.offsetHeight - 4)}px`
 		}), e.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" });
-	}), n("div", {
+	}), O("div", {
 		class: "labelled choose",
 		children: [
-			n("label", {
+			O("label", {
 				class: "label",
 				for: c,
 				children: t
 			}),
-			n("input", {
+			O("input", {
 				ref: l,
 				id: c,
 				name: e,
@@ -1328,65 +1330,65 @@ function dl({ name: e, label: t, choices: r, text: i, onText: a, hint: o, troubl
 				role: "combobox",
 				autocomplete: "off",
 				dir: "auto",
-				placeholder: o,
+				placeholder: a,
 				"aria-expanded": d.value,
 				"aria-controls": `${c}-list`,
 				"aria-autocomplete": "list",
-				"aria-activedescendant": d.value && h[f.value] ? `${c}-${f.value}` : void 0,
+				"aria-activedescendant": d.value && g[f.value] ? `${c}-${f.value}` : void 0,
 				"aria-invalid": s ? !0 : void 0,
 				"aria-describedby": s ? `${c}-trouble` : void 0,
 				onInput: ({ currentTarget: e }) => {
-					p.value = !0, a(e.value), g(!0), f.value = 0;
+					m.value = !0, i(e.value), v(!0), f.value = 0;
 				},
 				onClick: () => {
-					p.value = !1, g(!0);
+					m.value = !1, v(!0);
 				},
-				onBlur: () => g(!1),
+				onBlur: () => v(!1),
 				onKeyDown: (e) => {
 					let t = {
 						ArrowDown: 1,
 						ArrowUp: -1
 					}[e.key];
-					if (t) d.value ? f.value = (f.value + t + h.length) % Math.max(1, h.length) : g(!0);
-					else if (e.key === "Enter" && d.value && _(e.currentTarget.value)) v(_(e.currentTarget.value));
+					if (t) d.value ? f.value = (f.value + t + g.length) % Math.max(1, g.length) : v(!0);
+					else if (e.key === "Enter" && d.value && y(e.currentTarget.value)) b(y(e.currentTarget.value));
 					else if (e.key === "Escape" && d.value) d.value = !1;
 					else return;
 					e.preventDefault(), e.stopPropagation();
 				}
 			}),
-			n("div", {
+			O("div", {
 				id: `${c}-list`,
 				ref: u,
 				popover: "manual",
 				role: "listbox",
 				"aria-label": t,
 				class: "menu choices",
-				children: [h.map((e, t) => n("div", {
+				children: [g.map((e, t) => O("div", {
 					id: `${c}-${t}`,
 					role: "option",
 					tabIndex: -1,
 					"aria-selected": t === f.value,
 					"data-value": e.value,
 					onPointerDown: (e) => e.preventDefault(),
-					onClick: () => v(e),
-					children: [n("span", {
+					onClick: () => b(e),
+					children: [O("span", {
 						class: "cut",
 						dir: "auto",
 						children: e.label
-					}), n("span", {
+					}), O("span", {
 						class: "soft small-text cut",
 						children: e.status || (e.hint ?? e.group)
 					})]
-				}, e.value + e.group)), h.length === 0 && n("div", {
+				}, e.value + e.group)), g.length === 0 && O("div", {
 					tabIndex: -1,
 					class: "soft",
 					role: "option",
 					"aria-selected": "false",
 					"aria-disabled": "true",
-					children: x("choose.none")
+					children: p("choose.none")
 				})]
 			}),
-			s && n("p", {
+			s && O("p", {
 				class: "trouble",
 				id: `${c}-trouble`,
 				role: "alert",
@@ -1396,69 +1398,69 @@ function dl({ name: e, label: t, choices: r, text: i, onText: a, hint: o, troubl
 	});
 }
 // src/staff/parts/Tags.tsx
-var eu = 12;
-function tu({ label: t, addLabel: i, tags: a, available: o, onChange: s, id: c }) {
-	let l = j(""), u = o.filter((e) => !a.includes(e)).map((e) => ({
+var tu = 12;
+function nu({ label: e, addLabel: n, tags: r, available: i, onChange: a, id: o }) {
+	let s = T(""), c = i.filter((e) => !r.includes(e)).map((e) => ({
 		value: e,
-		label: k(e)
-	})), d = s && u.length > 0;
-	if (a.length === 0 && !d) return null;
-	let f = $(u, l.value).slice(0, eu), p = (e, t) => {
-		e && (t.closest("[popover]")?.hidePopover(), l.value = "", s?.({ add: [e] }));
+		label: P(e)
+	})), l = a && c.length > 0;
+	if (r.length === 0 && !l) return null;
+	let u = $(c, s.value).slice(0, tu), d = (e, t) => {
+		e && (t.closest("[popover]")?.hidePopover(), s.value = "", a?.({ add: [e] }));
 	};
-	return n("div", {
+	return O("div", {
 		class: "tags",
 		role: "group",
-		"aria-label": t,
-		children: [a.map((e) => n("span", {
+		"aria-label": e,
+		children: [r.map((e) => O("span", {
 			class: "chip",
-			children: [k(e), s && n("button", {
+			children: [P(e), a && O("button", {
 				type: "button",
-				"aria-label": x("tags.remove", { tag: k(e) }),
-				onClick: () => s({ remove: [e] }),
-				children: n(et, { size: "small" })
+				"aria-label": p("tags.remove", { tag: P(e) }),
+				onClick: () => a({ remove: [e] }),
+				children: O(se, { size: "small" })
 			})]
-		}, e)), d && n(r, {
-			...c ? { id: c } : {},
-			label: i,
-			icon: S,
+		}, e)), l && O(t, {
+			...o ? { id: o } : {},
+			label: n,
+			icon: tt,
 			worded: !0,
 			children: [
-				n("input", {
+				O("input", {
 					class: "field",
-					"aria-label": x("tags.find"),
-					placeholder: x("tags.find"),
-					value: l.value,
-					onInput: ({ currentTarget: e }) => l.value = e.value,
+					"aria-label": p("tags.find"),
+					placeholder: p("tags.find"),
+					value: s.value,
+					onInput: ({ currentTarget: e }) => s.value = e.value,
 					onKeyDown: (e) => {
-						e.key !== "Enter" || e.isComposing || (e.preventDefault(), p($(u, e.currentTarget.value)[0]?.value, e.currentTarget));
+						e.key !== "Enter" || e.isComposing || (e.preventDefault(), d($(c, e.currentTarget.value)[0]?.value, e.currentTarget));
 					}
 				}),
-				f.map(({ value: t, label: r }) => n(e, {
+				u.map(({ value: e, label: t }) => O(A, {
 					bare: !0,
 					small: !0,
-					onClick: ({ currentTarget: e }) => p(t, e),
-					children: r
-				}, t)),
-				f.length === 0 && n("p", {
+					onClick: ({ currentTarget: t }) => d(e, t),
+					children: t
+				}, e)),
+				u.length === 0 && O("p", {
 					class: "soft",
-					children: x("choose.none")
+					children: p("choose.none")
 				})
 			]
 		})]
 	});
 }
 // src/staff/record.ts
-async function nu(e, t = "") {
-	let { events: n } = await rt("GET /v1/records/{session}/transcript", {
+async function ru(e, t = "") {
+	let { events: n } = await ot("GET /v1/records/{session}/transcript", {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
-	}), r = new oe({
+	}), r = new le({
 		session: e,
-		store: new ae("sessionStorage", "holdfast.past."),
-		isMe: (e) => e.agent === it.peek()?.agent,
-		token: () => it.peek()?.token ?? "",
+		store: new g("sessionStorage", "holdfast.past."),
+		isMe: (e) => e.agent === s.peek()?.agent,
+		token: () => s.peek()?.token ?? "",
 		through: t,
 		transmit: () => {},
 		reconnect: () => {}
@@ -1466,4 +1468,4 @@ async function nu(e, t = "") {
 	for (let e of n) r.receive({ event: e });
 	return r;
 }
-export { ni as C, tn as D, sn as E, L as O, oi as S, un as T, da as _, ul as a, W as b, cc as c, ec as d, tc as f, to as g, Y as h, $ as i, dt as k, ic as l, ao as m, tu as n, cl as o, rs as p, dl as r, sl as s, nu as t, ac as u, sa as v, ai as w, ii as x, J as y };
+export { dt as A, oi as C, sn as D, un as E, tn as O, ii as S, ai as T, to as _, dl as a, J as b, lc as c, oc as d, ec as f, Y as g, ao as h, $ as i, L as k, rc as l, rs as m, nu as n, ll as o, tc as p, eu as r, cl as s, ru as t, ac as u, da as v, ni as w, W as x, sa as y };

@@ -1,7 +1,6 @@
-import { ar as e, ir as t, sr as n } from "./shared.js";
-import { F as r, M as i, N as a, z as o } from "./center.js";
-import { r as s } from "./catalog.js";
-import { f as c, t as l } from "./words.js";
+import { cr as e, sr as t, ur as n } from "./shared.js";
+import { J as r, X as i, et as a, f as o, q as s, t as c } from "./words.js";
+import { r as l } from "./catalog.js";
 // src/admin/sections/flow/i18n/en.ts
 var u = {
 	view: "View",
@@ -244,13 +243,13 @@ var u = {
 		"refused",
 		"timeout"
 	]
-}, g = (e) => String(e?.step ?? ""), _ = (e, t) => e.findIndex((e) => g(e) === String(t)), v = (e) => i(e.choices).map(String), y = (e) => p.find((t) => (m[t] ?? [t]).some((t) => t in e)) ?? "pass", b = (e, t) => _(e.slice(0, t + 1), f) >= 0;
+}, g = (e) => String(e?.step ?? ""), _ = (e, t) => e.findIndex((e) => g(e) === String(t)), v = (e) => s(e.choices).map(String), y = (e) => p.find((t) => (m[t] ?? [t]).some((t) => t in e)) ?? "pass", b = (e, t) => _(e.slice(0, t + 1), f) >= 0;
 function x(e) {
-	return [...new Set([...h[y(e)] ?? [], ...Object.keys(a(e.on))])].filter((t) => !v(e).includes(t));
+	return [...new Set([...h[y(e)] ?? [], ...Object.keys(r(e.on))])].filter((t) => !v(e).includes(t));
 }
-var S = (e) => v(e).length > 0 && v(e).every((t) => r(e.on, t) !== void 0), C = (e) => !("next" in e) && y(e) !== "close" && !S(e);
+var S = (e) => v(e).length > 0 && v(e).every((t) => i(e.on, t) !== void 0), C = (e) => !("next" in e) && y(e) !== "close" && !S(e);
 function w(e, t, n) {
-	let i = e[t] ?? {}, a = (n === void 0 ? void 0 : r(i.on, n)) ?? i.next;
+	let r = e[t] ?? {}, a = (n === void 0 ? void 0 : i(r.on, n)) ?? r.next;
 	return {
 		kind: n === void 0 ? "next" : "result",
 		result: n,
@@ -259,7 +258,7 @@ function w(e, t, n) {
 	};
 }
 function T(e, t) {
-	let n = e[t] ?? {}, r = "if" in n && !C(n) ? [{
+	let n = e[t] ?? {}, i = "if" in n && !C(n) ? [{
 		kind: "skipped",
 		from: t,
 		to: t + 1
@@ -270,13 +269,13 @@ function T(e, t) {
 			kind: "closed",
 			from: t,
 			to: n < 0 ? e.length : n
-		}, ...r];
+		}, ...i];
 	}
-	let i = new Set([...v(n), ...Object.keys(a(n.on))]), o = "next" in n || C(n) ? [w(e, t)] : [];
+	let a = new Set([...v(n), ...Object.keys(r(n.on))]), o = "next" in n || C(n) ? [w(e, t)] : [];
 	return [
-		...[...i].map((n) => w(e, t, n)),
+		...[...a].map((n) => w(e, t, n)),
 		...o,
-		...r
+		...i
 	];
 }
 function E(e, t) {
@@ -290,9 +289,9 @@ function D(...e) {
 }
 var O = (e) => String(e).replace(/^(customer|staff|system)\./, ""), k = (e) => /^\w+\.[a-z_]\w*$/i.test(e) ? e : `${e.split(".")[0]}[${JSON.stringify(O(e))}]`;
 function A(e) {
-	return e.flatMap(({ save: e, set: t, keep: n }) => [...i(e), ...Object.keys({
-		...a(t),
-		...a(n)
+	return e.flatMap(({ save: e, set: t, keep: n }) => [...s(e), ...Object.keys({
+		...r(t),
+		...r(n)
 	})]).map(String).filter((e) => e !== O(e));
 }
 function j(e) {
@@ -306,7 +305,7 @@ function j(e) {
 	return new Map([...t, ...n].map(([e, t]) => [`[${e}]`, `{{ ${t} }}`]));
 }
 function M(e, t) {
-	return o(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [e, M(n, t)])) : typeof e == "string" ? t.reduce((e, [t, n]) => e.split(t).join(n), e) : e;
+	return a(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [e, M(n, t)])) : typeof e == "string" ? t.reduce((e, [t, n]) => e.split(t).join(n), e) : e;
 }
 var N = (e, t) => M(e, [...j(t)].map(([e, t]) => [t, e]));
 function P({ steps: e, catalog: t }) {
@@ -326,16 +325,16 @@ function P({ steps: e, catalog: t }) {
 	return n;
 }
 var F = (e) => d(y(e) === "pass" && !("if" in e) ? "jump" : `action.${y(e)}`);
-function I({ steps: e, catalog: t }, r) {
-	let u = y(r), d = r[u] ?? r.url ?? "";
+function I({ steps: e, catalog: t }, i) {
+	let u = y(i), d = i[u] ?? i.url ?? "";
 	if ([
 		"queue",
 		"bot",
 		"call"
-	].includes(u)) return s(t, u === "call" ? "webhook" : u, String(d));
-	if (u === "wait") return d === "wrap-up" ? l(d) : c({ "x-kind": "duration" }, d);
-	if (u === "set") return [...Object.keys(a(d)).map(O), ...i(r.add_tags)].join(", ");
-	let f = o(d) ? d[n.value.slice(0, 2)] ?? Object.values(d)[0] ?? "" : d;
+	].includes(u)) return l(t, u === "call" ? "webhook" : u, String(d));
+	if (u === "wait") return d === "wrap-up" ? c(d) : o({ "x-kind": "duration" }, d);
+	if (u === "set") return [...Object.keys(r(d)).map(O), ...s(i.add_tags)].join(", ");
+	let f = a(d) ? d[n.value.slice(0, 2)] ?? Object.values(d)[0] ?? "" : d;
 	return String(N(f, e));
 }
 var L = (e, t) => v(e).includes(t) ? t : D(`result.${y(e)}.${t}`, `result.${t}`) ?? t;

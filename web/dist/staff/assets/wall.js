@@ -1,4 +1,4 @@
-import { $t as e, Cr as t, Hn as n, I as r, J as i, Rn as a, S as o, Tr as s, Xt as c, Y as l, Yn as u, an as d, cr as f, d as p, g as m, gr as h, h as g, jn as _, ln as v, lr as y, m as b, p as x, sn as S, sr as C, u as w, vn as T, wn as E, wr as D } from "./shared.js";
+import { $t as e, Dn as t, Dr as n, Er as r, Gn as i, I as a, Or as o, Pn as s, Q as c, Qn as l, S as u, Vn as d, Z as f, cn as p, d as m, dr as h, fn as g, fr as _, g as v, h as y, m as b, nn as x, p as S, u as C, un as w, ur as T, xn as E, yr as D } from "./shared.js";
 import { c as O, m as k, n as A, p as j, t as M } from "./board.js";
 // src/watch/wall/nightly.ts
 var N = 4, P = 432e5, F = (e, t) => t.getHours() === N && t.getTime() - e > P;
@@ -10,45 +10,45 @@ function I(e) {
 		answered: t("answered"),
 		abandoned: t("abandoned"),
 		serviceLevel: n(t("answered_in_time"), t("service_level_base")),
-		target: w(r.map((e) => e.service_level_target / 100)),
+		target: C(r.map((e) => e.service_level_target / 100)),
 		asaMs: n(t("answered_wait_ms"), t("answered"))
 	};
 }
 // src/watch/wall/Today.tsx
-var L = (e, t) => e.toLocaleString(C.value, {
+var L = (e, t) => e.toLocaleString(T.value, {
 	style: "percent",
 	minimumFractionDigits: t
 });
-function R({ queues: t }) {
-	let n = I(t), { target: i, asaMs: a } = n, o = r(() => T("GET /v1/statistics/metrics", {}), "").data.value, s = (t) => e("div", {
-		"data-metric": t,
-		children: [e("dt", { children: k(`today.${t}`) }), e("dd", { children: n[t].toLocaleString(C.value) })]
+function R({ queues: e }) {
+	let t = I(e), { target: n, asaMs: r } = t, i = a(() => E("GET /v1/statistics/metrics", {}), "").data.value, o = (e) => x("div", {
+		"data-metric": e,
+		children: [x("dt", { children: k(`today.${e}`) }), x("dd", { children: t[e].toLocaleString(T.value) })]
 	});
-	return e("section", {
+	return x("section", {
 		class: "card today",
-		children: [e("h2", { children: [k("today.title"), o?.sample && e("small", { children: k("today.sample") })] }), e("dl", { children: [
-			s("offered"),
-			s("answered"),
-			s("abandoned"),
-			e("div", {
+		children: [x("h2", { children: [k("today.title"), i?.sample && x("small", { children: k("today.sample") })] }), x("dl", { children: [
+			o("offered"),
+			o("answered"),
+			o("abandoned"),
+			x("div", {
 				"data-metric": "service_level",
-				children: [e("dt", { children: i === null ? k("today.level") : k("today.levelTarget", { target: L(i, 0) }) }), e("dd", { children: e(z, { queues: t }) })]
+				children: [x("dt", { children: n === null ? k("today.level") : k("today.levelTarget", { target: L(n, 0) }) }), x("dd", { children: x(z, { queues: e }) })]
 			}),
-			e("div", {
+			x("div", {
 				"data-metric": "asa",
-				children: [e("dt", { children: k("today.asa") }), e("dd", { children: a === null ? "–" : u(Math.round(a / 1e3)) })]
+				children: [x("dt", { children: k("today.asa") }), x("dd", { children: r === null ? "–" : l(Math.round(r / 1e3)) })]
 			})
 		] })]
 	});
 }
 function z({ queues: t }) {
-	let { serviceLevel: n, target: r } = I(t), i = p(n, r);
-	return e("span", {
+	let { serviceLevel: n, target: r } = I(t), i = m(n, r);
+	return x("span", {
 		class: `time ${i}`,
 		children: [
-			i && e(c, {}),
+			i && x(e, {}),
 			n === null ? "–" : L(n, 1),
-			i && e("span", {
+			i && x("span", {
 				class: "unseen",
 				children: [", ", k("today.missed")]
 			})
@@ -57,32 +57,32 @@ function z({ queues: t }) {
 }
 // src/watch/wall/Wall.tsx
 var B = 8;
-function V({ who: n }) {
-	let r = y(null);
-	t(() => void o(), []);
-	let s = h(() => {
-		let e = new b(n, {
-			store: new _("sessionStorage", "holdfast.wall."),
+function V({ who: e }) {
+	let t = _(null);
+	r(() => void u(), []);
+	let n = D(() => {
+		let n = new b(e, {
+			store: new s("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (r.value = e.board);
+				e.board && (t.value = e.board);
 			},
 			onConnect: () => {
-				S(), e.send({
+				w(), n.send({
 					op: "follow",
-					id: a(),
+					id: d(),
 					what: "board"
 				});
 			}
 		});
-		return e;
+		return n;
 	}, []);
-	t(() => {
-		s.start();
+	r(() => {
+		n.start();
 		let e = [
-			l(() => s.lastReceivedAt),
+			c(() => n.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					F(e, new Date()) && await T("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					F(e, new Date()) && await E("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -94,116 +94,116 @@ function V({ who: n }) {
 			}()
 		];
 		return () => {
-			s.stop();
+			n.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let c = x.value.unit ?? "", u = d.value?.units.find((e) => e.unit === c)?.title || c;
-	return e("main", {
-		class: `wall ${i.value ? "" : "lost"}`,
+	let i = S.value.unit ?? "", a = p.value?.units.find((e) => e.unit === i)?.title || i;
+	return x("main", {
+		class: `wall ${f.value ? "" : "lost"}`,
 		children: [
-			e("h1", {
+			x("h1", {
 				class: "unseen",
 				children: k("wall.title")
 			}),
-			r.value ? e(H, { board: M(r.value, c) }) : e("p", {
+			t.value ? x(H, { board: M(t.value, i) }) : x("p", {
 				role: "status",
 				children: k("board.waits")
 			}),
-			e("footer", { children: [
-				e(m, {}),
-				e("span", { class: "grow" }),
-				e("span", { children: u || k("wall.everything") })
+			x("footer", { children: [
+				x(v, {}),
+				x("span", { class: "grow" }),
+				x("span", { children: a || k("wall.everything") })
 			] })
 		]
 	});
 }
-function H({ board: t }) {
-	let n = t.today?.queues;
-	return e(D, { children: [
-		e(A, {
-			board: t,
+function H({ board: e }) {
+	let t = e.today?.queues;
+	return x(n, { children: [
+		x(A, {
+			board: e,
 			trend: {}
 		}),
-		n && e(R, { queues: n }),
-		e("section", {
+		t && x(R, { queues: t }),
+		x("section", {
 			class: "card",
-			children: e("table", { children: [e("thead", { children: e("tr", { children: [
-				e("th", {
+			children: x("table", { children: [x("thead", { children: x("tr", { children: [
+				x("th", {
 					scope: "col",
 					children: k("queues.name")
 				}),
-				e("th", {
+				x("th", {
 					scope: "col",
 					class: "n",
 					children: k("queues.line")
 				}),
-				e("th", {
+				x("th", {
 					scope: "col",
 					class: "n",
 					children: k("queues.longest")
 				}),
-				e("th", {
+				x("th", {
 					scope: "col",
 					class: "n",
 					children: k("queues.room")
 				}),
-				n && e(D, { children: [e("th", {
+				t && x(n, { children: [x("th", {
 					scope: "col",
 					class: "n",
 					children: k("today.queueOffered")
-				}), e("th", {
+				}), x("th", {
 					scope: "col",
 					class: "n",
 					children: k("today.queueLevel")
 				})] })
-			] }) }), e("tbody", { children: j(t.queues).slice(0, B).map((t) => e(U, {
-				row: t,
-				today: n?.filter(({ queue: e }) => e === t.queue)
-			}, t.queue)) })] })
+			] }) }), x("tbody", { children: j(e.queues).slice(0, B).map((e) => x(U, {
+				row: e,
+				today: t?.filter(({ queue: t }) => t === e.queue)
+			}, e.queue)) })] })
 		})
 	] });
 }
-function U({ row: { queue: t, waiting: n, longest_since: r, ready: i }, today: a }) {
+function U({ row: { queue: e, waiting: t, longest_since: r, ready: i }, today: a }) {
 	let o = O(r);
-	return e("tr", {
+	return x("tr", {
 		class: o.heat,
 		children: [
-			e("th", {
+			x("th", {
 				scope: "row",
-				children: [e("span", {
+				children: [x("span", {
 					class: `tide ${o.heat}`,
 					style: { "--t": o.part }
-				}), e("span", {
+				}), x("span", {
 					dir: "auto",
-					children: v(t)
+					children: g(e)
 				})]
 			}),
-			e("td", {
+			x("td", {
 				class: "n",
-				children: n
+				children: t
 			}),
-			e("td", {
+			x("td", {
 				class: "n time",
-				children: r ? u(o.seconds) : "–"
+				children: r ? l(o.seconds) : "–"
 			}),
-			e("td", {
-				class: `n ${n > 0 && i === 0 ? "bad" : ""}`,
+			x("td", {
+				class: `n ${t > 0 && i === 0 ? "bad" : ""}`,
 				children: i
 			}),
-			a && e(D, { children: [e("td", {
+			a && x(n, { children: [x("td", {
 				class: "n",
 				children: a[0]?.offered ?? 0
-			}), e("td", {
+			}), x("td", {
 				class: "n",
-				children: e(z, { queues: a })
+				children: x(z, { queues: a })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var W = document.getElementById("page");
-await f(navigator.languages, n), W && s(e(function() {
-	let t = E.value;
-	return t ? e(V, { who: t }, t.agent) : e(g, {});
+await h(navigator.languages, i), W && o(x(function() {
+	let e = t.value;
+	return e ? x(V, { who: e }, e.agent) : x(y, {});
 }, {}), W);

@@ -1,222 +1,222 @@
-import { $ as e, $t as t, A as n, At as r, Cn as i, Cr as a, Ct as o, D as s, En as c, Gn as l, Hn as u, I as d, L as f, Mn as p, P as m, Rn as h, Rt as g, Tr as _, V as v, X as y, Xt as ee, Yn as b, Z as te, _ as ne, an as x, b as re, bt as ie, cr as ae, en as S, et as oe, f as C, fn as w, gr as se, h as ce, hr as T, jn as le, ln as E, lr as D, m as ue, mr as de, on as O, or as k, p as A, pn as j, pr as M, pt as N, rr as P, sn as F, ur as I, v as et, vn as tt, wn as nt, wr as L, xt as rt, yr as R, z as it, zt as at } from "./shared.js";
-import { E as ot, T as st, a as ct, g as lt, m as ut, r as dt } from "./talk.js";
-import { a as en, c as z, d as tn, f as B, i as nn, l as rn, m as V, n as an, o as H, p as on, r as sn, s as cn, t as ln, u as un } from "./board.js";
-import { F as U, a as dn, i as er } from "./channels.js";
+import { $ as e, $t as t, A as n, Ct as r, D as i, Dn as a, Dr as o, En as s, Er as c, Et as l, Fn as u, Gn as d, H as f, Ht as p, I as m, Jn as h, L as g, Nt as ee, Or as te, P as ne, Pn as re, Qn as _, Sr as v, Vn as y, Vt as ie, W as b, _ as ae, _r as x, b as S, cn as C, dr as oe, et as se, f as w, fn as T, fr as E, gn as D, gr as O, gt as k, h as ce, hn as A, kn as j, ln as M, lr as N, m as le, nn as P, nt as F, or as I, p as L, pr as R, rn as z, rt as ue, un as de, v as et, vr as B, wt as tt, xn as nt, yr as rt } from "./shared.js";
+import { D as it, E as at, _ as ot, a as st, h as ct, r as lt } from "./talk.js";
+import { a as ut, c as V, d as dt, f as H, i as en, l as tn, m as U, n as nn, o as W, p as rn, r as an, s as on, t as sn, u as cn } from "./board.js";
+import { F as G, a as ln, i as un } from "./channels.js";
 // src/watch/board/Routing.tsx
-var tr = 3e3;
-function nr({ session: e, name: n, onClose: r }) {
-	let { data: i, problem: a } = d(() => tt("GET /v1/sessions/{session}/routing", { path: { session: e } }), e, Math.floor(y.value / tr)), { value: o } = i, s = a.value ? m(a.value) : "";
-	return t(it, {
-		title: V("routing.title", { name: k(n) }),
+var dn = 3e3;
+function er({ session: t, name: n, onClose: r }) {
+	let { data: i, problem: a } = m(() => nt("GET /v1/sessions/{session}/routing", { path: { session: t } }), t, Math.floor(e.value / dn)), { value: o } = i, s = a.value ? ne(a.value) : "";
+	return P(f, {
+		title: U("routing.title", { name: N(n) }),
 		error: s,
 		onClose: r,
 		children: [
-			!o && !s && t("p", {
+			!o && !s && P("p", {
 				class: "soft",
-				children: V("board.waits")
+				children: U("board.waits")
 			}),
-			o?.waiting && t(rr, { wait: o.waiting }),
-			o && o.decisions.length > 0 && t("section", {
+			o?.waiting && P(tr, { wait: o.waiting }),
+			o && o.decisions.length > 0 && P("section", {
 				class: "routing",
-				children: [t("h3", { children: V("routing.whyAgent") }), o.decisions.toReversed().map((e) => t(ir, { decision: e }, e.seq))]
+				children: [P("h3", { children: U("routing.whyAgent") }), o.decisions.toReversed().map((e) => P(nr, { decision: e }, e.seq))]
 			}),
-			o && !o.waiting && o.decisions.length === 0 && t("p", { children: V("routing.none") })
+			o && !o.waiting && o.decisions.length === 0 && P("p", { children: U("routing.none") })
 		]
 	});
 }
-var W = ({ queue: e, skills: t }) => {
-	let n = j(t);
-	return k(n ? `${E(e)} (${n})` : E(e));
+var K = ({ queue: e, skills: t }) => {
+	let n = D(t);
+	return N(n ? `${T(e)} (${n})` : T(e));
 };
-function rr({ wait: e }) {
-	let { position: n, queue: r, wait_s: i, prefer: a, next_tier: o, signed_in: s } = e, c = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
-	return t("section", {
+function tr({ wait: e }) {
+	let { position: t, queue: n, wait_s: r, prefer: i, next_tier: a, signed_in: o } = e, s = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
+	return P("section", {
 		class: "routing",
 		children: [
-			t("h3", { children: V("routing.whyWaiting") }),
-			t("p", { children: [
-				V("routing.position", {
-					position: n,
-					queue: k(E(r))
+			P("h3", { children: U("routing.whyWaiting") }),
+			P("p", { children: [
+				U("routing.position", {
+					position: t,
+					queue: N(T(n))
 				}),
 				" ",
-				i !== null && V("routing.estimate", { time: b(i) })
+				r !== null && U("routing.estimate", { time: _(r) })
 			] }),
-			a?.agent && t("p", { children: V("routing.prefers", {
-				name: k(S(a.agent)),
-				time: b(a.remaining_s)
+			i?.agent && P("p", { children: U("routing.prefers", {
+				name: N(z(i.agent)),
+				time: _(i.remaining_s)
 			}) }),
-			t("p", { children: [
-				V("routing.targets", { targets: c.map(W).join(", ") }),
+			P("p", { children: [
+				U("routing.targets", { targets: s.map(K).join(", ") }),
 				" ",
-				o && V("routing.next", {
-					target: W(o.tier),
-					time: b(o.in_s)
+				a && U("routing.next", {
+					target: K(a.tier),
+					time: _(a.in_s)
 				})
 			] }),
-			t("p", { children: t("b", { children: s ? V("routing.eligible", {
+			P("p", { children: P("b", { children: o ? U("routing.eligible", {
 				eligible: e.eligible,
-				signedIn: s
-			}) : V("routing.nobody") }) }),
-			e.excluded.map(({ cause: e, agents: n }) => t("p", {
+				signedIn: o
+			}) : U("routing.nobody") }) }),
+			e.excluded.map(({ cause: e, agents: t }) => P("p", {
 				class: "row",
 				children: [
-					t("span", {
+					P("span", {
 						class: "grow",
-						children: V(`cause.${e}`)
+						children: U(`cause.${e}`)
 					}),
-					t("span", {
+					P("span", {
 						class: "full",
-						style: { "--t": n / s }
+						style: { "--t": t / o }
 					}),
-					n
+					t
 				]
 			}, e))
 		]
 	});
 }
-function ir({ decision: e }) {
-	let { at: n, agent: r, queue: i, outcome: a, reasons: o, runner_up: s, skipped: c } = e, u = j(o?.levels), d = o?.tier ? [
-		V("routing.chosen", {
-			count: o.eligible,
-			idle: b(o.idle_s)
+function nr({ decision: e }) {
+	let { at: t, agent: n, queue: r, outcome: i, reasons: a, runner_up: o, skipped: s } = e, c = D(a?.levels), l = a?.tier ? [
+		U("routing.chosen", {
+			count: a.eligible,
+			idle: _(a.idle_s)
 		}),
-		u && V("routing.skills", { skills: u }),
-		V("routing.tier", {
-			tier: o.tier,
-			queue: k(E(i)),
-			ahead: o.ahead
+		c && U("routing.skills", { skills: c }),
+		U("routing.tier", {
+			tier: a.tier,
+			queue: N(T(r)),
+			ahead: a.ahead
 		}),
-		s && V("routing.runnerUp", { name: k(S(s)) })
-	] : [V(o ? "routing.preferred" : "routing.unknown")];
-	return t("div", {
+		o && U("routing.runnerUp", { name: N(z(o)) })
+	] : [U(a ? "routing.preferred" : "routing.unknown")];
+	return P("div", {
 		class: "decision",
 		children: [
-			t("p", {
+			P("p", {
 				class: "row",
-				children: [t("b", {
+				children: [P("b", {
 					class: "grow cut",
 					dir: "auto",
-					children: S(r ?? "")
-				}), t("span", {
+					children: z(n ?? "")
+				}), P("span", {
 					class: "soft",
 					children: [
-						V(`outcome.${a}`),
+						U(`outcome.${i}`),
 						", ",
-						l(Date.parse(n))
+						h(Date.parse(t))
 					]
 				})]
 			}),
-			t("p", { children: d.filter(Boolean).join(" ") }),
-			c.map((e) => t("p", {
+			P("p", { children: l.filter(Boolean).join(" ") }),
+			s.map((e) => P("p", {
 				class: "soft",
-				children: V("routing.skipped", {
-					name: k(S(e.agent ?? "")),
-					cause: V(`cause.${e.cause}`)
+				children: U("routing.skipped", {
+					name: N(z(e.agent ?? "")),
+					cause: U(`cause.${e.cause}`)
 				})
 			}, e.agent))
 		]
 	});
 }
 // src/watch/Asks.tsx
-function ar({ supervisor: e }) {
-	let n = e.dialog.value;
-	return n ? n.what === "routing" ? t(nr, {
-		...n,
+function rr({ supervisor: e }) {
+	let t = e.dialog.value;
+	return t ? t.what === "routing" ? P(er, {
+		...t,
 		onClose: () => e.dialog.value = null
-	}) : n.what === "hand" ? t(sr, {
-		asks: n,
+	}) : t.what === "hand" ? P(ar, {
+		asks: t,
 		supervisor: e
-	}, n.session) : t(cr, {
-		asks: n,
+	}, t.session) : P(or, {
+		asks: t,
 		supervisor: e
 	}) : null;
 }
-function or() {
-	let e = x.value?.queues ?? [], t = x.value?.agents ?? [];
+function ir() {
+	let e = C.value?.queues ?? [], t = C.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: E(e),
-		group: V("hand.queue")
+		label: T(e),
+		group: U("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(E).join(", "),
-		group: V("hand.colleague")
+		hint: n.map(T).join(", "),
+		group: U("hand.colleague")
 	}))];
 }
-function sr({ asks: { session: n, name: r }, supervisor: i }) {
-	let a = D(""), o = D(""), s = or(), c = () => i.dialog.value = null, l = (e) => {
-		let t = new FormData(e), r = String(t.get("target") ?? "").trim(), a = ct(s, r);
-		if (!a) {
-			o.value = V("hand.unknown", { name: k(r) });
+function ar({ asks: { session: e, name: t }, supervisor: n }) {
+	let r = E(""), i = E(""), a = ir(), o = () => n.dialog.value = null, s = (t) => {
+		let r = new FormData(t), s = String(r.get("target") ?? "").trim(), c = st(a, s);
+		if (!c) {
+			i.value = U("hand.unknown", { name: N(s) });
 			return;
 		}
-		let [l = "", u = ""] = a.value.split(/ (.*)/s);
-		c(), i.transfer(n, l === "agent" ? { agent: u } : { queue: u }, a.label, String(t.get("word") ?? "").trim());
-	}, u = V("hand.title", { name: k(r) });
-	return t(v, {
-		label: u,
+		let [l = "", u = ""] = c.value.split(/ (.*)/s);
+		o(), n.transfer(e, l === "agent" ? { agent: u } : { queue: u }, c.label, String(r.get("word") ?? "").trim());
+	}, c = U("hand.title", { name: N(t) });
+	return P(b, {
+		label: c,
 		class: "ask",
-		onClose: c,
-		children: t("form", {
+		onClose: o,
+		children: P("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), l(e.currentTarget);
+				e.preventDefault(), s(e.currentTarget);
 			},
 			children: [
-				t("h2", { children: u }),
-				t(dt, {
+				P("h2", { children: c }),
+				P(lt, {
 					name: "target",
-					label: V("hand.to"),
-					choices: s,
-					text: a.value,
+					label: U("hand.to"),
+					choices: a,
+					text: r.value,
 					onText: (e) => {
-						a.value = e, o.value = "";
+						r.value = e, i.value = "";
 					},
-					trouble: o.value
+					trouble: i.value
 				}),
-				t(oe, {
-					label: V("hand.note"),
+				P(ue, {
+					label: U("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				t("div", {
+				P("div", {
 					class: "row",
-					children: [t(e, {
+					children: [P(F, {
 						type: "submit",
 						primary: !0,
-						children: V("hand.go")
-					}), t(e, {
-						onClick: c,
-						children: V("dialog.cancel")
+						children: U("hand.go")
+					}), P(F, {
+						onClick: o,
+						children: U("dialog.cancel")
 					})]
 				})
 			]
 		})
 	});
 }
-function cr({ asks: { session: n, name: r }, supervisor: i }) {
-	let a = () => i.dialog.value = null, o = V("close.title", { name: k(r) });
-	return t(v, {
-		label: o,
+function or({ asks: { session: e, name: t }, supervisor: n }) {
+	let r = () => n.dialog.value = null, i = U("close.title", { name: N(t) });
+	return P(b, {
+		label: i,
 		class: "ask",
-		onClose: a,
-		children: t("form", {
-			onSubmit: (e) => {
-				e.preventDefault(), a(), i.close(n);
+		onClose: r,
+		children: P("form", {
+			onSubmit: (t) => {
+				t.preventDefault(), r(), n.close(e);
 			},
 			children: [
-				t("h2", { children: o }),
-				t("p", { children: V("close.what") }),
-				t("div", {
+				P("h2", { children: i }),
+				P("p", { children: U("close.what") }),
+				P("div", {
 					class: "row",
-					children: [t(e, {
+					children: [P(F, {
 						type: "submit",
 						primary: !0,
-						children: V("act.close")
-					}), t(e, {
-						onClick: a,
-						children: V("dialog.cancel")
+						children: U("act.close")
+					}), P(F, {
+						onClick: r,
+						children: U("dialog.cancel")
 					})]
 				})
 			]
@@ -224,119 +224,119 @@ function cr({ asks: { session: n, name: r }, supervisor: i }) {
 	});
 }
 // src/watch/board/Agents.tsx
-function G({ agents: e, supervisor: n }) {
-	let r = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, i = [...un(e)].filter(([, e]) => e.length > 0);
-	return t("section", {
+function q({ agents: e, supervisor: t }) {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...cn(e)].filter(([, e]) => e.length > 0);
+	return P("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			t("h2", {
+			P("h2", {
 				id: "agents",
 				children: [
-					V("agents.title"),
+					U("agents.title"),
 					" ",
-					t("span", { children: V("agents.signedIn", { count: r }) })
+					P("span", { children: U("agents.signedIn", { count: n }) })
 				]
 			}),
-			i.length === 0 && t("p", {
+			r.length === 0 && P("p", {
 				class: "none",
-				children: V("agents.none")
+				children: U("agents.none")
 			}),
-			i.map(([e, r]) => t("div", {
+			r.map(([e, n]) => P("div", {
 				class: "group",
-				children: [t("h3", { children: [
-					V(`agents.${e}`),
+				children: [P("h3", { children: [
+					U(`agents.${e}`),
 					" ",
-					t("span", { children: r.length })
-				] }), t("ul", {
+					P("span", { children: n.length })
+				] }), P("ul", {
 					class: e === "look" ? "one" : "",
-					children: r.map((r) => t(lr, {
-						row: r,
+					children: n.map((n) => P(sr, {
+						row: n,
 						group: e,
-						supervisor: n
-					}, r.agent))
+						supervisor: t
+					}, n.agent))
 				})]
 			}, e))
 		]
 	});
 }
-function lr({ row: i, group: a, supervisor: o }) {
-	let { agent: s, nick: c, busy: l, capacity: u, reason: d, since: f } = i, p = o.followed.value.includes(s), m = k(c), h = tn(i), g = i.state === "ready" ? "not_ready" : "ready", _ = j(i.skills);
-	return t("li", { children: [
-		t("button", {
+function sr({ row: e, group: t, supervisor: i }) {
+	let { agent: a, nick: o, busy: s, capacity: c, reason: l, since: u } = e, d = i.followed.value.includes(a), f = N(o), p = dt(e), m = e.state === "ready" ? "not_ready" : "ready", h = D(e.skills);
+	return P("li", { children: [
+		P("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": p,
-			title: V(p ? "agents.unfollow" : "agents.follow", { name: m }),
-			onClick: () => p ? o.unfollow(s) : o.follow(s),
-			children: [t("span", {
+			"aria-pressed": d,
+			title: U(d ? "agents.unfollow" : "agents.follow", { name: f }),
+			onClick: () => d ? i.unfollow(a) : i.follow(a),
+			children: [P("span", {
 				class: "cut",
 				dir: "auto",
-				children: c
-			}), t(ie, { size: "small" })]
+				children: o
+			}), P(r, { size: "small" })]
 		}),
-		a === "look" && t("span", {
+		t === "look" && P("span", {
 			class: "soft cut grow",
-			children: V("agents.lost", { count: l })
+			children: U("agents.lost", { count: s })
 		}),
-		a === "away" && t("span", {
+		t === "away" && P("span", {
 			class: "soft cut grow",
-			children: d === "no_answer" ? V("agents.noAnswer") : d
+			children: l === "no_answer" ? U("agents.noAnswer") : l
 		}),
-		a === "away" && h === 0 ? t("span", {
+		t === "away" && p === 0 ? P("span", {
 			class: "end soft",
-			children: f ? b(te(f)) : ""
-		}) : t("button", {
+			children: u ? _(se(u)) : ""
+		}) : P("button", {
 			type: "button",
 			class: "load end",
-			title: V("agents.listOf", { name: m }),
-			onClick: () => C({ agent: s }),
-			children: [t("span", {
+			title: U("agents.listOf", { name: f }),
+			onClick: () => w({ agent: a }),
+			children: [P("span", {
 				class: "full",
-				style: { "--t": u ? Math.min(1, h / u) : 1 }
-			}), V("agents.load", {
-				busy: h,
-				capacity: u
+				style: { "--t": c ? Math.min(1, p / c) : 1 }
+			}), U("agents.load", {
+				busy: p,
+				capacity: c
 			})]
 		}),
-		a !== "look" && O() && t(n, {
-			label: V("agents.actions", { name: m }),
-			icon: r,
-			children: [_ && t("p", {
+		t !== "look" && M() && P(n, {
+			label: U("agents.actions", { name: f }),
+			icon: ee,
+			children: [h && P("p", {
 				class: "soft",
-				children: V("routing.skills", { skills: _ })
-			}), t(e, {
+				children: U("routing.skills", { skills: h })
+			}), P(F, {
 				bare: !0,
-				onClick: () => void o.setAgentState(s, m, g),
-				children: V(`agents.${g}`)
+				onClick: () => void i.setAgentState(a, f, m),
+				children: U(`agents.${m}`)
 			})]
 		})
 	] });
 }
 // src/watch/board/Overdue.tsx
-function ur({ board: n }) {
-	let r = B(n).filter(({ overdue: e }) => e).length;
-	return t("div", {
+function cr({ board: e }) {
+	let t = H(e).filter(({ overdue: e }) => e).length;
+	return P("div", {
 		role: "alert",
-		class: r ? "news bad" : "news",
-		children: [r > 0 && t("span", {
+		class: t ? "news bad" : "news",
+		children: [t > 0 && P("span", {
 			class: "grow",
-			children: V("overdue.count", { count: r })
-		}), r > 0 && A.value.state !== "overdue" && t(e, {
+			children: U("overdue.count", { count: t })
+		}), t > 0 && L.value.state !== "overdue" && P(F, {
 			small: !0,
-			onClick: () => C({
+			onClick: () => w({
 				state: "overdue",
 				queue: "",
 				service: "",
 				agent: "",
 				text: ""
 			}),
-			children: V("overdue.show")
+			children: U("overdue.show")
 		})]
 	});
 }
 // src/watch/board/still.ts
-function dr(e, t, n) {
+function lr(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -349,10 +349,10 @@ function dr(e, t, n) {
 		gone: !1
 	}))];
 }
-function K(e, t, n = "") {
-	let r = D(!1), i = R(e), a = R(n), o = a.current === n;
+function J(e, t, n = "") {
+	let r = E(!1), i = v(e), a = v(n), o = a.current === n;
 	a.current = n;
-	let s = r.value && o ? dr(i.current, e, t) : e.map((e) => ({
+	let s = r.value && o ? lr(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
@@ -374,7 +374,7 @@ function K(e, t, n = "") {
 	};
 }
 // src/watch/board/People.tsx
-var q = 50, ei = [
+var Y = 50, ur = [
 	"",
 	"late",
 	"overdue",
@@ -382,581 +382,581 @@ var q = 50, ei = [
 	"open",
 	"after"
 ];
-function ti({ supervisor: n, board: r }) {
-	let i = D(q), a = A.value, o = rn(B(r), a, {
-		late: y.value - H.value * 1e3,
-		unitOf: (e) => x.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: S
-	}), { list: s, hands: c } = K(o, ({ session: e }) => e, JSON.stringify(a)), l = [
+function dr({ supervisor: t, board: n }) {
+	let r = E(Y), i = L.value, a = tn(H(n), i, {
+		late: e.value - W.value * 1e3,
+		unitOf: (e) => C.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: z
+	}), { list: o, hands: s } = J(a, ({ session: e }) => e, JSON.stringify(i)), c = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => a[e]), u = r.more.waiting + r.more.open;
-	return t("section", {
+	].some((e) => i[e]), l = n.more.waiting + n.more.open;
+	return P("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			t("h2", {
+			P("h2", {
 				id: "people",
 				children: [
-					V("people.title"),
+					U("people.title"),
 					" ",
-					t("span", { children: [
-						V("people.count", { count: o.length }),
+					P("span", { children: [
+						U("people.count", { count: a.length }),
 						" ",
-						u > 0 && V("people.more", { count: u })
+						l > 0 && U("people.more", { count: l })
 					] })
 				]
 			}),
-			t(ni, { board: r }),
-			s.length === 0 ? t("p", {
+			P(ei, { board: n }),
+			o.length === 0 ? P("p", {
 				class: "none",
 				children: [
-					V(l ? "people.noneFound" : "people.none"),
+					U(c ? "people.noneFound" : "people.none"),
 					" ",
-					l && t(e, {
+					c && P(F, {
 						small: !0,
-						onClick: () => C({
+						onClick: () => w({
 							state: "",
 							queue: "",
 							service: "",
 							agent: "",
 							text: ""
 						}),
-						children: V("people.clear")
+						children: U("people.clear")
 					})
 				]
-			}) : t("table", {
+			}) : P("table", {
 				class: "waits",
-				...c,
-				children: [t("thead", { children: t("tr", { children: [
+				...s,
+				children: [P("thead", { children: P("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => t("th", {
+				].map((e) => P("th", {
 					scope: "col",
 					class: e,
-					children: t("span", {
+					children: P("span", {
 						class: "unseen",
-						children: V(`people.${e}`)
+						children: U(`people.${e}`)
 					})
-				}, e)) }) }), t("tbody", { children: s.slice(0, i.value).map(({ row: e, gone: r }) => t(ii, {
+				}, e)) }) }), P("tbody", { children: o.slice(0, r.value).map(({ row: e, gone: n }) => P(ni, {
 					row: e,
-					gone: r,
-					supervisor: n
+					gone: n,
+					supervisor: t
 				}, e.session)) })]
 			}),
-			s.length > i.value && t(e, {
+			o.length > r.value && P(F, {
 				bare: !0,
 				small: !0,
 				class: "rest",
-				onClick: () => i.value += q,
-				children: V("people.rest", { count: Math.min(q, s.length - i.value) })
+				onClick: () => r.value += Y,
+				children: U("people.rest", { count: Math.min(Y, o.length - r.value) })
 			})
 		]
 	});
 }
-function ni({ board: e }) {
-	let n = (e) => e === "late" ? V("people.late", { time: b(H.value) }) : V(e ? `people.${e}` : "people.all"), r = x.value?.services ?? [];
-	return t("div", {
+function ei({ board: e }) {
+	let t = (e) => e === "late" ? U("people.late", { time: _(W.value) }) : U(e ? `people.${e}` : "people.all"), n = C.value?.services ?? [];
+	return P("div", {
 		class: "filters",
 		role: "search",
-		"aria-label": V("people.title"),
+		"aria-label": U("people.title"),
 		children: [
-			t("label", {
+			P("label", {
 				class: "find",
-				children: [t(g, {}), t("input", {
+				children: [P(ie, {}), P("input", {
 					type: "search",
 					dir: "auto",
-					placeholder: V("people.find"),
-					"aria-label": V("people.find"),
-					value: A.value.text ?? "",
-					onInput: ({ currentTarget: e }) => C({ text: e.value })
+					placeholder: U("people.find"),
+					"aria-label": U("people.find"),
+					value: L.value.text ?? "",
+					onInput: ({ currentTarget: e }) => w({ text: e.value })
 				})]
 			}),
-			t(J, {
+			P(X, {
 				name: "state",
-				label: V("people.state"),
-				all: ei.map((e) => [e, n(e)])
+				label: U("people.state"),
+				all: ur.map((e) => [e, t(e)])
 			}),
-			t(J, {
+			P(X, {
 				name: "queue",
-				label: V("people.queue"),
-				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, E(e)])]
+				label: U("people.queue"),
+				all: [["", U("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, T(e)])]
 			}),
-			r.length > 1 && t(J, {
+			n.length > 1 && P(X, {
 				name: "service",
-				label: V("people.service"),
-				all: [["", V("people.anyService")], ...r.map(({ service: e }) => [e, w(e)])]
+				label: U("people.service"),
+				all: [["", U("people.anyService")], ...n.map(({ service: e }) => [e, A(e)])]
 			}),
-			t(J, {
+			P(X, {
 				name: "agent",
-				label: V("people.agent"),
-				all: [["", V("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
+				label: U("people.agent"),
+				all: [["", U("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
 			})
 		]
 	});
 }
-function J({ name: e, label: n, all: r }) {
-	let i = A.value[e] ?? "";
-	return t("select", {
-		class: `pick ${i ? "on" : ""}`,
-		"aria-label": n,
-		title: n,
-		value: i,
-		onChange: ({ currentTarget: t }) => C({ [e]: t.value }),
-		children: r.map(([e, n]) => t("option", {
+function X({ name: e, label: t, all: n }) {
+	let r = L.value[e] ?? "";
+	return P("select", {
+		class: `pick ${r ? "on" : ""}`,
+		"aria-label": t,
+		title: t,
+		value: r,
+		onChange: ({ currentTarget: t }) => w({ [e]: t.value }),
+		children: n.map(([e, t]) => P("option", {
 			value: e,
-			children: n
+			children: t
 		}, e))
 	});
 }
-function ri({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? V("people.inLine", { queue: k(E(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: k(S(n)) }) : V("people.alone");
+function ti({ state: e, queue: t, agent: n }) {
+	return e === "waiting" ? U("people.inLine", { queue: N(T(t ?? "")) }) : n ? U(e === "after" ? "people.finishing" : "people.with", { agent: N(z(n)) }) : U(e === "after" ? "people.ended" : "people.alone");
 }
-function ii({ row: e, gone: n, supervisor: r }) {
-	let { session: i, nick: a, service: o, state: c, since: l } = e, u = s(a, i), d = c === "waiting" ? z(l) : null, f = d?.seconds ?? (y.value - Date.parse(l)) / 1e3;
-	return t("tr", {
-		class: n ? "gone" : "",
+function ni({ row: n, gone: r, supervisor: a }) {
+	let { session: o, nick: s, service: c, state: l, since: u } = n, d = i(s, o), f = l === "waiting" ? V(u) : null, p = f?.seconds ?? (e.value - Date.parse(u)) / 1e3;
+	return P("tr", {
+		class: r ? "gone" : "",
 		children: [
-			t("th", {
+			P("th", {
 				scope: "row",
-				children: t("button", {
+				children: P("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("act.lookAt", { name: k(u) }),
-					disabled: n,
-					onClick: () => r.monitor(i),
-					children: u
+					title: U("act.lookAt", { name: N(d) }),
+					disabled: r,
+					onClick: () => a.monitor(o),
+					children: d
 				})
 			}),
-			t("td", {
+			P("td", {
 				class: "middle",
-				children: [t("span", {
+				children: [P("span", {
 					class: "calm cut soft",
 					dir: "auto",
 					children: [
-						t(U, { channel: e.channel }),
+						P(G, { channel: n.channel }),
 						" ",
-						w(o)
+						A(c)
 					]
-				}), !n && t(ai, {
-					row: e,
-					name: u,
-					supervisor: r
+				}), !r && P(ri, {
+					row: n,
+					name: d,
+					supervisor: a
 				})]
 			}),
-			t("td", {
+			P("td", {
 				class: "cut",
-				title: e.overdue ? V("people.overdue") : void 0,
+				title: n.overdue ? U("people.overdue") : void 0,
 				children: [
-					e.overdue && !n && t(ee, {
+					n.overdue && !r && P(t, {
 						size: "small",
 						class: "overdue"
 					}),
-					e.overdue && !n && t("span", {
+					n.overdue && !r && P("span", {
 						class: "unseen",
-						children: V("people.overdue")
+						children: U("people.overdue")
 					}),
-					n ? V("people.gone") : ri(e)
+					r ? U("people.gone") : ti(n)
 				]
 			}),
-			t("td", {
-				class: `n time ${d?.heat ?? ""}`,
-				children: n ? "–" : b(f)
+			P("td", {
+				class: `n time ${f?.heat ?? ""}`,
+				children: r ? "–" : _(p)
 			})
 		]
 	});
 }
-function ai({ row: { session: n, state: r, agent: i }, name: a, supervisor: o }) {
-	let { take: s } = o, c = s.wanted.value.has(n);
-	return t("span", {
+function ri({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
+	let { take: a } = i, o = a.wanted.value.has(e);
+	return P("span", {
 		class: "acts",
 		children: [
-			t(e, {
+			P(F, {
 				small: !0,
-				onClick: () => o.monitor(n),
-				children: V("act.look")
+				onClick: () => i.monitor(e),
+				children: U("act.look")
 			}),
-			t(e, {
+			P(F, {
 				small: !0,
-				title: V("act.routingLong"),
-				onClick: () => o.dialog.value = {
+				title: U("act.routingLong"),
+				onClick: () => i.dialog.value = {
 					what: "routing",
-					session: n,
-					name: a
+					session: e,
+					name: r
 				},
-				children: V("act.routing")
+				children: U("act.routing")
 			}),
-			r !== "after" && t(e, {
+			t !== "after" && P(F, {
 				small: !0,
-				onClick: () => o.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "hand",
-					session: n,
-					name: a
+					session: e,
+					name: r
 				},
-				children: V("act.hand")
+				children: U("act.hand")
 			}),
-			r !== "after" && i !== o.me && (c || s.isPossible) && t(e, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && P(F, {
 				small: !0,
-				disabled: c,
-				onClick: () => void s.go(n, i),
-				children: V(c ? "act.taking" : "act.take")
+				disabled: o,
+				onClick: () => void a.go(e, n),
+				children: U(o ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
-function oi({ queues: e, trend: n }) {
-	let { list: r, hands: i } = K(on(e), ({ queue: e }) => e);
-	return t("section", {
+function ii({ queues: e, trend: t }) {
+	let { list: n, hands: r } = J(rn(e), ({ queue: e }) => e);
+	return P("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [t("h2", {
+		children: [P("h2", {
 			id: "queues",
 			children: [
-				V("queues.title"),
+				U("queues.title"),
 				" ",
-				t("span", { children: V("queues.order") })
+				P("span", { children: U("queues.order") })
 			]
-		}), e.length === 0 ? t("p", {
+		}), e.length === 0 ? P("p", {
 			class: "none",
-			children: V("queues.none")
-		}) : t("table", {
+			children: U("queues.none")
+		}) : P("table", {
 			class: "queues",
-			...i,
-			children: [t("thead", { children: t("tr", { children: [
-				t("th", {
+			...r,
+			children: [P("thead", { children: P("tr", { children: [
+				P("th", {
 					scope: "col",
-					children: t("span", {
+					children: P("span", {
 						class: "unseen",
-						children: V("queues.name")
+						children: U("queues.name")
 					})
 				}),
-				t("th", {
+				P("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.line")
+					children: U("queues.line")
 				}),
-				t("th", {
+				P("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.longest")
+					children: U("queues.longest")
 				}),
-				t("th", {
+				P("th", {
 					scope: "col",
 					class: "n estimate",
-					children: V("queues.estimate")
+					children: U("queues.estimate")
 				}),
-				t("th", {
+				P("th", {
 					scope: "col",
 					class: "hour",
-					children: V("queues.hour")
+					children: U("queues.hour")
 				}),
-				t("th", {
+				P("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.room")
+					children: U("queues.room")
 				}),
-				t("th", {
+				P("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.staffed")
+					children: U("queues.staffed")
 				})
-			] }) }), t("tbody", { children: r.map(({ row: e }) => t(si, {
+			] }) }), P("tbody", { children: n.map(({ row: e }) => P(ai, {
 				row: e,
-				trend: n
+				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function si({ row: e, trend: n }) {
-	let { queue: r, waiting: i, longest_since: a, ready: o, staffed: s } = e, c = z(a), l = E(r), u = A.value.queue === r;
-	return t("tr", {
+function ai({ row: t, trend: n }) {
+	let { queue: r, waiting: i, longest_since: a, ready: o, staffed: s } = t, c = V(a), l = T(r), u = L.value.queue === r;
+	return P("tr", {
 		class: c.heat,
 		children: [
-			t("th", {
+			P("th", {
 				scope: "row",
-				children: [t("span", {
+				children: [P("span", {
 					class: `tide ${c.heat}`,
 					style: { "--t": c.part }
-				}), t("button", {
+				}), P("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("queues.show", { queue: l }),
+					title: U("queues.show", { queue: l }),
 					"aria-pressed": u,
-					onClick: () => C({ queue: u ? "" : r }),
+					onClick: () => w({ queue: u ? "" : r }),
 					children: l
 				})]
 			}),
-			t("td", {
+			P("td", {
 				class: "n",
 				children: i
 			}),
-			t("td", {
+			P("td", {
 				class: "n time",
-				children: a ? b(c.seconds) : "–"
+				children: a ? _(c.seconds) : "–"
 			}),
-			t("td", {
+			P("td", {
 				class: "n estimate",
-				children: i > 0 && typeof e.wait_s == "number" ? b(e.wait_s) : "–"
+				children: i > 0 && typeof t.wait_s == "number" ? _(t.wait_s) : "–"
 			}),
-			t("td", {
+			P("td", {
 				class: "hour",
-				children: t(li, { counts: nn(n, r, y.value) })
+				children: P(si, { counts: en(n, r, e.value) })
 			}),
-			t("td", {
+			P("td", {
 				class: `n ${i > 0 && o === 0 ? "bad" : ""}`,
 				children: o
 			}),
-			t("td", {
+			P("td", {
 				class: "n",
 				children: s
 			})
 		]
 	});
 }
-var Y = 110, ci = 20;
-function li({ counts: e }) {
-	let n = Math.max(0, ...e.map((e) => e ?? 0)), r = Y / (e.length - 1), i = (e, t) => `${(t * r).toFixed(1)} ${(18 - e / Math.max(4, n) * 16).toFixed(1)}`, a = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${i(t, n)}`).join("");
-	return t("svg", {
+var Z = 110, oi = 20;
+function si({ counts: e }) {
+	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = Z / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
+	return P("svg", {
 		class: "spark",
-		viewBox: `0 0 ${Y} ${ci}`,
+		viewBox: `0 0 ${Z} ${oi}`,
 		role: "img",
-		"aria-label": V("queues.hourIs", { most: n }),
-		children: t("path", { d: a })
+		"aria-label": U("queues.hourIs", { most: t }),
+		children: P("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function ui({ chat: n, socket: r, name: i }) {
-	let a = n.summary.value.mode === "open", o = D("all"), s = a ? o.value : "staff", c = k(i);
-	return t(ot, {
-		class: s === "staff" ? "whispers" : "",
-		draft: n.draft(s),
-		label: s === "staff" ? V("write.coach", { name: c }) : P("write.label"),
-		hint: s === "staff" ? V("write.coach", { name: c }) : P("write.hint"),
-		onSend: (e) => n.model.send(e, { audience: s }),
-		onTyping: (e) => {
-			s === "all" && r.send({
+function ci({ chat: e, socket: t, name: n }) {
+	let r = e.summary.value.mode === "open", i = E("all"), a = r ? i.value : "staff", o = N(n);
+	return P(it, {
+		class: a === "staff" ? "whispers" : "",
+		draft: e.draft(a),
+		label: a === "staff" ? U("write.coach", { name: o }) : I("write.label"),
+		hint: a === "staff" ? U("write.coach", { name: o }) : I("write.hint"),
+		onSend: (t) => e.model.send(t, { audience: a }),
+		onTyping: (n) => {
+			a === "all" && t.send({
 				op: "typing",
-				session: n.session,
-				on: e
+				session: e.session,
+				on: n
 			});
 		},
-		before: a && t("fieldset", {
+		before: r && P("fieldset", {
 			class: "switch",
-			children: [t("legend", {
+			children: [P("legend", {
 				class: "unseen",
-				children: V("write.to")
-			}), ["all", "staff"].map((e) => t("label", { children: [
-				t("input", {
+				children: U("write.to")
+			}), ["all", "staff"].map((t) => P("label", { children: [
+				P("input", {
 					type: "radio",
-					name: `to-${n.session}`,
-					checked: s === e,
-					onChange: () => o.value = e
+					name: `to-${e.session}`,
+					checked: a === t,
+					onChange: () => i.value = t
 				}),
-				e === "staff" && t(rt, { size: "small" }),
-				t("span", {
+				t === "staff" && P(tt, { size: "small" }),
+				P("span", {
 					class: "cut",
-					children: e === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: c })
+					children: t === "staff" ? U("write.toColleagues") : U("write.toCustomer", { name: o })
 				})
-			] }, e))]
+			] }, t))]
 		}),
-		after: t(e, {
+		after: P(F, {
 			type: "submit",
 			primary: !0,
-			iconLabel: P("write.send"),
-			icon: at,
+			iconLabel: I("write.send"),
+			icon: p,
 			class: "send"
 		})
-	}, s);
+	}, a);
 }
 // src/watch/monitored/ChatCard.tsx
-var di = [
+var li = [
 	"unseen",
 	"coach",
 	"open"
-], ea = {
+], ui = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ta({ chat: n, supervisor: r }) {
-	let { model: i } = n, a = n.summary.value, o = s(a.nick, n.session), c = z(a.waitingSince), l = i.events.value.length === 0, u = a.queue ? E(a.queue) : a.service && w(a.service), d = a.agent === r.me;
-	return t("article", {
+function di({ chat: e, supervisor: t }) {
+	let { model: n } = e, r = e.summary.value, a = i(r.nick, e.session), o = V(r.waitingSince), s = n.events.value.length === 0, c = r.queue ? T(r.queue) : r.service && A(r.service), l = r.agent === t.me;
+	return P("article", {
 		class: "seat",
-		"aria-label": V("seat.title", { name: k(o) }),
+		"aria-label": U("seat.title", { name: N(a) }),
 		children: [
-			t("header", {
-				class: `tide ${c.heat}`,
-				style: { "--t": c.part },
+			P("header", {
+				class: `tide ${o.heat}`,
+				style: { "--t": o.part },
 				children: [
-					t("h3", {
+					P("h3", {
 						class: "cut",
 						dir: "auto",
-						children: l ? V("seat.loads") : o
+						children: s ? U("seat.loads") : a
 					}),
-					t(U, { channel: a.channel }),
-					t("span", {
+					P(G, { channel: r.channel }),
+					P("span", {
 						class: "soft cut grow small-text",
-						children: [u, a.agent && V("people.with", { agent: k(S(a.agent)) })].filter(Boolean).join(" · ")
+						children: [c, r.agent && U("people.with", { agent: N(z(r.agent)) })].filter(Boolean).join(" · ")
 					}),
-					a.waitingSince && t("span", {
+					r.waitingSince && P("span", {
 						class: "time",
-						title: V("seat.waits", { time: b(c.seconds) }),
-						children: b(c.seconds)
+						title: U("seat.waits", { time: _(o.seconds) }),
+						children: _(o.seconds)
 					}),
-					!a.isClosed && !l && t(ra, {
-						chat: n,
-						name: o,
-						supervisor: r
+					!r.isClosed && !s && P(ta, {
+						chat: e,
+						name: a,
+						supervisor: t
 					}),
-					t(e, {
+					P(F, {
 						bare: !0,
 						small: !0,
-						iconLabel: V("seat.leave"),
-						icon: N,
-						onClick: () => r.leave(n)
+						iconLabel: U("seat.leave"),
+						icon: k,
+						onClick: () => t.leave(e)
 					})
 				]
 			}),
-			t(er, {
-				model: i,
-				canWrite: a.mode === "open" && !a.isClosed,
-				children: [t(ut, { model: i }), t(lt, {
-					model: i,
-					explain: f,
-					describeWrite: (e) => dn(e) ?? V(ea[e.frame.op] ?? "seat.more"),
-					onEdit: (e, { frame: t }) => {
-						let r = n.draft(t.audience === "staff" ? "staff" : "all");
-						r.value = r.value ? `${e}
-${r.value}` : e;
+			P(un, {
+				model: n,
+				canWrite: r.mode === "open" && !r.isClosed,
+				children: [P(ct, { model: n }), P(ot, {
+					model: n,
+					explain: g,
+					describeWrite: (e) => ln(e) ?? U(ui[e.frame.op] ?? "seat.more"),
+					onEdit: (t, { frame: n }) => {
+						let r = e.draft(n.audience === "staff" ? "staff" : "all");
+						r.value = r.value ? `${t}
+${r.value}` : t;
 					}
 				})]
 			}),
-			a.isClosed ? t("p", {
+			r.isClosed ? P("p", {
 				class: "under",
-				children: V("seat.over")
-			}) : t("footer", { children: [d ? t("p", {
+				children: U("seat.over")
+			}) : P("footer", { children: [l ? P("p", {
 				class: "under",
 				children: [
-					V("seat.yours"),
+					U("seat.yours"),
 					" ",
-					t("a", {
-						...re("watch", ""),
-						children: V("seat.desk")
+					P("a", {
+						...S("watch", ""),
+						children: U("seat.desk")
 					})
 				]
-			}) : t(na, {
-				chat: n,
-				supervisor: r
-			}), (a.mode === "coach" || a.mode === "open") && t(ui, {
-				chat: n,
-				socket: r.socket,
-				name: o
+			}) : P(ea, {
+				chat: e,
+				supervisor: t
+			}), (r.mode === "coach" || r.mode === "open") && P(ci, {
+				chat: e,
+				socket: t.socket,
+				name: a
 			})] })
 		]
 	});
 }
-function na({ chat: e, supervisor: n }) {
-	let { mode: r } = e.summary.value;
-	return t("fieldset", {
+function ea({ chat: e, supervisor: t }) {
+	let { mode: n } = e.summary.value;
+	return P("fieldset", {
 		class: "switch",
-		children: [t("legend", {
+		children: [P("legend", {
 			class: "unseen",
-			children: V("seat.part")
-		}), di.map((i) => t("label", { children: [t("input", {
+			children: U("seat.part")
+		}), li.map((r) => P("label", { children: [P("input", {
 			type: "radio",
 			name: `part-${e.session}`,
-			checked: r === i,
-			onChange: () => n.join(e, i)
-		}), V(`seat.${i}`)] }, i))]
+			checked: n === r,
+			onChange: () => t.join(e, r)
+		}), U(`seat.${r}`)] }, r))]
 	});
 }
-function ra({ chat: { session: i, summary: a }, name: o, supervisor: s }) {
-	let { take: c } = s, l = c.wanted.value.has(i);
-	return t(n, {
-		label: V("seat.more"),
-		icon: r,
+function ta({ chat: { session: e, summary: t }, name: r, supervisor: i }) {
+	let { take: a } = i, o = a.wanted.value.has(e);
+	return P(n, {
+		label: U("seat.more"),
+		icon: ee,
 		children: [
-			t(e, {
+			P(F, {
 				bare: !0,
-				onClick: () => s.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "hand",
-					session: i,
-					name: o
+					session: e,
+					name: r
 				},
-				children: V("act.hand")
+				children: U("act.hand")
 			}),
-			a.value.agent !== s.me && (l || c.isPossible) && t(e, {
+			t.value.agent !== i.me && (o || a.isPossible) && P(F, {
 				bare: !0,
-				disabled: l,
-				onClick: () => void c.go(i, a.value.agent || null),
-				children: V(l ? "act.taking" : "act.take")
+				disabled: o,
+				onClick: () => void a.go(e, t.value.agent || null),
+				children: U(o ? "act.taking" : "act.take")
 			}),
-			t(e, {
+			P(F, {
 				bare: !0,
-				onClick: () => s.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "routing",
-					session: i,
-					name: o
+					session: e,
+					name: r
 				},
-				children: V("act.routingLong")
+				children: U("act.routingLong")
 			}),
-			t(e, {
+			P(F, {
 				bare: !0,
-				onClick: () => s.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "close",
-					session: i,
-					name: o
+					session: e,
+					name: r
 				},
-				children: V("act.close")
+				children: U("act.close")
 			})
 		]
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function ia({ supervisor: n }) {
-	let r = n.chats.value, i = r.filter(({ summary: e }) => e.value.isOver).length, a = n.followed.value.filter((e) => !r.some(({ followed: t }) => t === e));
-	return t("section", {
+function na({ supervisor: e }) {
+	let t = e.chats.value, n = t.filter(({ summary: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
+	return P("section", {
 		class: "seats",
-		"aria-label": V("seats.title"),
-		children: [(n.followed.value.length > 0 || i > 0) && t("header", { children: [
-			n.followed.value.map((e) => t("span", {
+		"aria-label": U("seats.title"),
+		children: [(e.followed.value.length > 0 || n > 0) && P("header", { children: [
+			e.followed.value.map((t) => P("span", {
 				class: "chip",
-				children: [V("seats.of", { name: k(S(e)) }), t("button", {
+				children: [U("seats.of", { name: N(z(t)) }), P("button", {
 					type: "button",
 					class: "link",
-					"aria-label": V("agents.unfollow", { name: S(e) }),
-					onClick: () => n.unfollow(e),
-					children: V("seats.stop")
+					"aria-label": U("agents.unfollow", { name: z(t) }),
+					onClick: () => e.unfollow(t),
+					children: U("seats.stop")
 				})]
-			}, e)),
-			t("span", { class: "grow" }),
-			i > 0 && t(e, {
+			}, t)),
+			P("span", { class: "grow" }),
+			n > 0 && P(F, {
 				bare: !0,
 				small: !0,
-				onClick: () => n.dismissEnded(),
-				children: V("seats.clear", { count: i })
+				onClick: () => e.dismissEnded(),
+				children: U("seats.clear", { count: n })
 			})
-		] }), t("div", {
+		] }), P("div", {
 			class: "grid",
-			children: [r.map((e) => t(ta, {
-				chat: e,
-				supervisor: n
-			}, e.session)), a.map((e) => t("p", {
+			children: [t.map((t) => P(di, {
+				chat: t,
+				supervisor: e
+			}, t.session)), r.map((e) => P("p", {
 				class: "seat none",
-				children: V("seats.quiet", { name: k(S(e)) })
+				children: U("seats.quiet", { name: N(z(e)) })
 			}, e))]
 		})]
 	});
 }
 // src/watch/monitored/summary.ts
-var X = {
+var Q = {
 	nick: "",
 	customer: 0,
 	service: "",
@@ -968,12 +968,12 @@ var X = {
 	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, aa = {
+}, ra = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function oa(e, t, n) {
+function ia(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -989,7 +989,7 @@ function oa(e, t, n) {
 			} : o === n ? {
 				...e,
 				ownParty: r,
-				mode: aa[String(s)] ?? "open"
+				mode: ra[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.ownParty ? {
@@ -1039,17 +1039,17 @@ function oa(e, t, n) {
 	}
 }
 // src/watch/monitored/chat.ts
-var Z = class {
+var aa = class {
 	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		this.next = X, this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+		this.next = Q, this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = oa(this.next, e, r);
+				this.next = ia(this.next, e, r);
 			}
-		}), this.summary = M(() => this.model.events.value.length ? this.next : X);
+		}), this.summary = O(() => this.model.events.value.length ? this.next : Q);
 	}
 	draft(e) {
-		return st(this.store, `session.${this.session}.draft.${e}`);
+		return at(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -1066,48 +1066,48 @@ var Z = class {
 			}[e]
 		});
 	}
-}, sa = 3e4, ca = class {
+}, oa = 3e4, sa = class {
 	constructor(e) {
-		this.own = T(null), this.wanted = T(new Set()), this.before = null, this.supervisor = e;
+		this.own = B(null), this.wanted = B(new Set()), this.before = null, this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
 		return n + this.wanted.value.size < e;
 	}
 	async go(e, t) {
-		this.want(e, !0), await (O() ? this.pull(e, t) : this.transferToSelf(e));
+		this.want(e, !0), await (M() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
-		await this.supervisor.report(V("take.done"), async () => {
+		await this.supervisor.report(U("take.done"), async () => {
 			let n = {
-				id: h(),
+				id: y(),
 				...t ? { from: t } : {}
 			};
-			await c("POST /v1/sessions/{session}/pull", {
+			await j("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
 		}), this.want(e, !1);
 	}
 	async transferToSelf(e) {
-		await this.supervisor.report(V("take.comes"), async () => {
+		await this.supervisor.report(U("take.comes"), async () => {
 			try {
 				let t = {
-					id: h(),
+					id: y(),
 					agent: this.supervisor.me
 				};
-				await c("POST /v1/sessions/{session}/transfer", {
+				await j("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), sa);
+			setTimeout(() => this.givesUp(e), oa);
 		});
 	}
 	receive({ agent: e, offer: t }) {
-		e && (this.own.value = e), t && !O() && this.answer(t);
+		e && (this.own.value = e), t && !M() && this.answer(t);
 	}
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
@@ -1115,16 +1115,16 @@ var Z = class {
 		let r = {
 			path: { reservation: e },
 			body: {
-				id: h(),
+				id: y(),
 				session: t
 			}
 		};
-		if (!n) return void c("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(V("take.done"), () => c("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void j("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(U("take.done"), () => j("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
-			text: V("take.late"),
+			text: U("take.late"),
 			isError: !0
 		});
 	}
@@ -1134,31 +1134,31 @@ var Z = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await c("POST /v1/agents/me/state", { body: {
-			id: h(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await j("POST /v1/agents/me/state", { body: {
+			id: y(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await c("POST /v1/agents/me/state", { body: {
-			id: h(),
+		this.before = null, e && await j("POST /v1/agents/me/state", { body: {
+			id: y(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, Q = 200, $ = new le("sessionStorage", "holdfast.watch."), la = class {
+}, ca = 200, $ = new re("sessionStorage", "holdfast.watch."), la = class {
 	constructor(e) {
-		this.board = T(null), this.chats = T([]), this.followed = T($.get("followed") ?? []), this.feedback = T(null), this.dialog = T(null), this.trends = new sn($), this.isUnsupported = T(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new ue(e, {
+		this.board = B(null), this.chats = B([]), this.followed = B($.get("followed") ?? []), this.feedback = B(null), this.dialog = B(null), this.trends = new an($), this.isUnsupported = B(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new le(e, {
 			store: $,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.take = new ca(this);
+		}), this.take = new sa(this);
 	}
 	start() {
-		let e = M(() => Math.floor(y.value / 6e4));
-		this.stopTrends = de(() => {
-			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
+		let t = O(() => Math.floor(e.value / 6e4));
+		this.stopTrends = x(() => {
+			this.board.value && this.trends.add(this.board.value.queues, t.value * 6e4);
 		});
 		for (let e of $.get("seats") ?? []) this.monitor(e);
 		this.socket.start();
@@ -1168,14 +1168,14 @@ var Z = class {
 	}
 	monitor(e) {
 		if (this.chats.value.some((t) => t.session === e)) return;
-		let t = new Z(e, {
+		let t = new aa(e, {
 			socket: this.socket,
 			store: $,
 			me: this.me
 		});
 		this.setChats([...this.chats.value, t]);
-		let n = de(() => {
-			t.model.events.value.length && setTimeout(() => this.enter(t, n), Q);
+		let n = x(() => {
+			t.model.events.value.length && setTimeout(() => this.enter(t, n), ca);
 		});
 	}
 	enter(e, t, n = "none") {
@@ -1190,10 +1190,10 @@ var Z = class {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
 		let r = {
-			id: h(),
+			id: y(),
 			then: "keep"
 		};
-		c("POST /v1/sessions/{session}/leave", {
+		j("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
 			body: r
 		}).catch(() => null);
@@ -1202,7 +1202,7 @@ var Z = class {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = h();
+		let t = y();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +1212,7 @@ var Z = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: h(),
+			id: y(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1221,18 +1221,18 @@ var Z = class {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
 	async transfer(e, t, n, r = "") {
-		await this.report(V("done.handed", { name: k(n) }), async () => {
+		await this.report(U("done.handed", { name: N(n) }), async () => {
 			let n = { session: e };
-			r && await c("POST /v1/sessions/{session}/notes", {
+			r && await j("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: h(),
+					id: y(),
 					text: r
 				}
-			}), await c("POST /v1/sessions/{session}/transfer", {
+			}), await j("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: h(),
+					id: y(),
 					...t
 				}
 			});
@@ -1241,19 +1241,19 @@ var Z = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: h() }
+			body: { id: y() }
 		};
-		await this.report(V("done.closed"), () => c("POST /v1/sessions/{session}/close", t));
+		await this.report(U("done.closed"), () => j("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
 		let r = {
 			path: { agent: e },
 			body: {
-				id: h(),
+				id: y(),
 				state: n
 			}
 		};
-		await this.report(V(`done.${n}`, { name: t }), () => c("POST /v1/agents/{agent}/state", r));
+		await this.report(U(`done.${n}`, { name: t }), () => j("POST /v1/agents/{agent}/state", r));
 	}
 	async report(e, t) {
 		try {
@@ -1262,15 +1262,15 @@ var Z = class {
 				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof p)) throw e;
+			if (!(e instanceof u)) throw e;
 			this.feedback.value = {
-				text: f(e.details),
+				text: g(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		F(), this.boardRequestId = h(), this.socket.send({
+		de(), this.boardRequestId = y(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1279,7 +1279,7 @@ var Z = class {
 	}
 	receive(e) {
 		let { board: t, followed: n, refused: r } = e;
-		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new Z(n.session, {
+		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new aa(n.session, {
 			socket: this.socket,
 			store: $,
 			me: this.me,
@@ -1289,13 +1289,13 @@ var Z = class {
 	onRejected(e) {
 		let t = this.followRequests.get(e.id ?? "");
 		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: f(e),
+			text: g(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(x.value?.queues.map(({ queue: e }) => e));
-		x.value && e.some(({ queue: e }) => !t.has(e)) && F();
+		let t = new Set(C.value?.queues.map(({ queue: e }) => e));
+		C.value && e.some(({ queue: e }) => !t.has(e)) && de();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1304,7 +1304,7 @@ var Z = class {
 		let { mode: r } = n.summary.value;
 		this.socket.rewatch(e), setTimeout(() => {
 			n.summary.value.mode === "none" && this.enter(n, () => {}, r);
-		}, Q);
+		}, ca);
 	}
 	drop(e) {
 		this.socket.close(e), this.setChats(this.chats.value.filter((t) => t.session !== e));
@@ -1317,162 +1317,162 @@ var Z = class {
 	}
 };
 function ua({ who: e }) {
-	let n = se(() => new la(e), []);
-	a(() => (n.start(), () => n.stop()), []);
-	let r = n.board.value, s = n.chats.value.length > 0 || n.followed.value.length > 0;
-	return t(ne, {
+	let t = rt(() => new la(e), []);
+	c(() => (t.start(), () => t.stop()), []);
+	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
+	return P(ae, {
 		page: "watch",
-		socket: n.socket,
-		status: t(ro, { supervisor: n }),
-		children: [t("main", {
-			class: `page ${s ? "watching" : ""}`,
+		socket: t.socket,
+		status: P(ro, { supervisor: t }),
+		children: [P("main", {
+			class: `page ${r ? "watching" : ""}`,
 			children: [
-				t("header", { children: [
-					t("h1", { children: V("title") }),
-					t(eo, {}),
-					t(to, {}),
-					t("span", { class: "grow" }),
-					t("a", {
+				P("header", { children: [
+					P("h1", { children: U("title") }),
+					P(eo, {}),
+					P(to, {}),
+					P("span", { class: "grow" }),
+					P("a", {
 						class: "button bare low",
 						href: function() {
-							let e = A.value.unit;
+							let e = L.value.unit;
 							return `${et("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
-								limit: String(H.value)
+								limit: String(W.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [t(o, {}), V("wall.open")]
+						children: [P(l, {}), U("wall.open")]
 					})
 				] }),
-				t(no, { supervisor: n }),
-				i.value ? r ? t(da, {
-					supervisor: n,
-					board: r
-				}) : t(io, { isOld: n.isUnsupported.value }) : t(ao, {})
+				P(no, { supervisor: t }),
+				s.value ? n ? P(da, {
+					supervisor: t,
+					board: n
+				}) : P(io, { isOld: t.isUnsupported.value }) : P(ao, {})
 			]
-		}), t(ar, { supervisor: n })]
+		}), P(rr, { supervisor: t })]
 	});
 }
-function da({ supervisor: e, board: n }) {
-	let r = e.trends.trend.value, i = ln(n, A.value.unit ?? ""), a = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return t(L, { children: [
-		n.partial && t("p", {
+function da({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, r = sn(t, L.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return P(o, { children: [
+		t.partial && P("p", {
 			class: "notice",
 			role: "status",
-			children: V("board.partial")
+			children: U("board.partial")
 		}),
-		t(ur, { board: n }),
-		t(an, {
-			board: i,
-			trend: r
+		P(cr, { board: t }),
+		P(nn, {
+			board: r,
+			trend: n
 		}),
-		t("div", {
+		P("div", {
 			class: "split",
-			children: [t("div", {
+			children: [P("div", {
 				class: "stack",
 				children: [
-					t(oi, {
-						queues: i.queues,
-						trend: r
+					P(ii, {
+						queues: r.queues,
+						trend: n
 					}),
-					t(ti, {
+					P(dr, {
 						supervisor: e,
-						board: n
+						board: t
 					}),
-					a && t(G, {
-						agents: i.agents,
+					i && P(q, {
+						agents: r.agents,
 						supervisor: e
 					})
 				]
-			}), a ? t(ia, { supervisor: e }) : t(G, {
-				agents: i.agents,
+			}), i ? P(na, { supervisor: e }) : P(q, {
+				agents: r.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
 function eo() {
-	let e = x.value?.units ?? [];
+	let e = C.value?.units ?? [];
 	if (e.length < 2) return null;
-	let n = V("filter.unit");
-	return t("select", {
+	let t = U("filter.unit");
+	return P("select", {
 		class: "pick",
-		"aria-label": n,
-		title: n,
-		value: A.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => C({ unit: e.value }),
-		children: [t("option", {
+		"aria-label": t,
+		title: t,
+		value: L.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => w({ unit: e.value }),
+		children: [P("option", {
 			value: "",
-			children: V("filter.units")
-		}), e.map(({ unit: e, title: n }) => t("option", {
+			children: U("filter.units")
+		}), e.map(({ unit: e, title: t }) => P("option", {
 			value: e,
-			children: n || e
+			children: t || e
 		}, e))]
 	});
 }
 function to() {
-	let e = V("filter.limit"), n = [...new Set([...en, H.value])].sort((e, t) => e - t);
-	return t("select", {
+	let e = U("filter.limit"), t = [...new Set([...ut, W.value])].sort((e, t) => e - t);
+	return P("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
-		value: H.value,
+		value: W.value,
 		onChange: ({ currentTarget: e }) => {
-			cn(Number(e.value)), C({ limit: "" });
+			on(Number(e.value)), w({ limit: "" });
 		},
-		children: n.map((e) => t("option", {
+		children: t.map((e) => P("option", {
 			value: e,
-			children: V("filter.limitIs", { time: b(e) })
+			children: U("filter.limitIs", { time: _(e) })
 		}, e))
 	});
 }
-function no({ supervisor: n }) {
-	let r = n.feedback.value, i = D(0);
-	return I(() => {
-		n.feedback.value && (i.value = y.peek());
-	}), I(() => {
-		y.value - i.value > 8e3 && n.feedback.peek()?.isError === !1 && (n.feedback.value = null);
-	}), t("div", {
-		role: r?.isError ? "alert" : "status",
-		class: `news ${r?.isError ? "bad" : ""}`,
-		children: r && t(L, { children: [t("span", {
+function no({ supervisor: t }) {
+	let n = t.feedback.value, r = E(0);
+	return R(() => {
+		t.feedback.value && (r.value = e.peek());
+	}), R(() => {
+		e.value - r.value > 8e3 && t.feedback.peek()?.isError === !1 && (t.feedback.value = null);
+	}), P("div", {
+		role: n?.isError ? "alert" : "status",
+		class: `news ${n?.isError ? "bad" : ""}`,
+		children: n && P(o, { children: [P("span", {
 			class: "grow",
-			children: r.text
-		}), t(e, {
+			children: n.text
+		}), P(F, {
 			bare: !0,
 			small: !0,
-			iconLabel: V("news.away"),
-			icon: N,
-			onClick: () => n.feedback.value = null
+			iconLabel: U("news.away"),
+			icon: k,
+			onClick: () => t.feedback.value = null
 		})] })
 	});
 }
 function ro({ supervisor: e }) {
-	let n = e.take.own.value?.busy ?? 0;
-	return t("span", { children: n ? V("status.own", { count: n }) : V("status.watch") });
+	let t = e.take.own.value?.busy ?? 0;
+	return P("span", { children: t ? U("status.own", { count: t }) : U("status.watch") });
 }
-var io = ({ isOld: e }) => t("p", {
+var io = ({ isOld: e }) => P("p", {
 	class: "empty",
 	role: "status",
-	children: V(e ? "board.old" : "board.waits")
-}), ao = () => t("div", {
+	children: U(e ? "board.old" : "board.waits")
+}), ao = () => P("div", {
 	class: "empty",
 	children: [
-		t("h2", { children: V("need.supervisor") }),
-		t("p", { children: V("need.how") }),
-		t("a", {
-			...re("watch", ""),
-			children: V("seat.desk")
+		P("h2", { children: U("need.supervisor") }),
+		P("p", { children: U("need.how") }),
+		P("a", {
+			...S("watch", ""),
+			children: U("seat.desk")
 		})
 	]
 }), oo = document.getElementById("page");
-await ae(navigator.languages, u), oo && _(t(
+await oe(navigator.languages, d), oo && te(P(
 	// src/watch/Watch.tsx
 	function() {
-		let e = nt.value;
-		return e ? t(ua, { who: e }, e.agent) : t(ce, {});
+		let e = a.value;
+		return e ? P(ua, { who: e }, e.agent) : P(ce, {});
 	},
 	{}
 ), oo);

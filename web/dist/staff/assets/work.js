@@ -1,10 +1,10 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./collaboration-InviteDialog.js","./shared.js","./shared.css","./talk.js","./talk.css","./assist-assist.js","./channels.js","./channels.css","./assist.css","./commands-KeyList.js","./palette.css","./commands-Palette.js","./contacts.js","./labels.js","./contacts.css","./followUps-FollowUpSheet.js","./FollowUpSheet.js","./FollowUpSheet.css","./parking-ParkDialog.js","./parking-Preview.js","./inbox-Inbox.js","./Pager.js","./Pager.css","./inbox-Directory.js"])))=>i.map(i=>d[i]);
-import { $ as e, $n as t, $t as n, A as r, At as i, Bt as a, Cr as o, D as s, E as c, En as l, Fn as u, Ft as d, G as f, Gn as p, Gt as m, H as h, I as g, J as _, Jn as v, Jt as y, Kn as b, Kt as x, L as S, Lt as ee, M as C, Mn as w, Mt as T, N as E, On as te, Ot as ne, P as re, Q as ie, Qn as ae, Qt as oe, Rn as se, Rt as ce, St as le, U as ue, W as de, Wt as fe, X as D, Xt as pe, Y as me, Yn as O, Yt as he, Z as k, Zt as ge, _ as _e, _n as et, _r as tt, an as A, ar as nt, at as rt, br as it, cn as at, dn as ot, dr as st, en as j, et as ct, fn as lt, fr as ut, ft as dt, g as ft, gn as pt, gr as mt, gt as ht, h as gt, hr as M, ir as N, j as _t, jn as en, jt as tn, k as nn, kt as rn, ln as P, lr as F, lt as an, m as on, mr as I, nt as sn, on as L, or as R, ot as cn, pn as ln, pr as z, pt as B, q as un, qn as V, qt as dn, rr as fn, rt as pn, sn as mn, st as hn, tn as gn, tt as _n, un as H, ur as er, v as tr, vn as U, wn as W, wr as G, xt as nr, yr as K, zt as rr } from "./shared.js";
-import { D as ir, E as ar, F as q, I as or, M as sr, N as cr, P as lr, T as ur, _ as dr, a as fr, b as pr, c as mr, i as hr, j as gr, l as _r, m as ei, o as ti, p as ni, u as ri, y as ii } from "./channels.js";
-import { d as ai, f as oi, i as si, n as ci, r as li } from "./contacts.js";
-import { D as ui, E as di, O as fi, T as pi, _ as mi, a as hi, c as gi, g as _i, k as ea, m as ta, n as na, r as ra, s as ia, t as aa, v as oa, w as sa, x as ca, y as la } from "./talk.js";
+import { $ as e, $t as t, A as n, Bt as r, Cr as i, D as a, Dn as o, Dr as s, E as c, Er as l, Fn as u, Ft as d, G as f, Ht as p, I as m, J as h, Jn as g, Jt as _, K as v, L as y, M as b, Mt as x, N as S, Nt as ee, P as C, Pn as w, Pt as T, Q as te, Qn as E, Qt as ne, Rn as D, Rt as re, Sr as ie, Tt as ae, Ut as oe, Vn as se, Vt as ce, X as le, Xn as O, Xt as ue, Yn as de, Yt as k, Z as fe, Zn as pe, Zt as me, _ as he, _r as A, at as ge, bn as _e, br as et, cn as j, cr as tt, ct as nt, dn as rt, en as it, et as M, fn as N, fr as P, ft as at, g as ot, gn as st, gr as F, gt as I, h as ct, hn as lt, hr as ut, ht as dt, in as ft, it as pt, j as mt, jn as ht, jt as gt, k as _t, kn as en, ln as tn, lr as L, lt as nn, m as rn, mn as an, mr as on, nn as R, nr as sn, nt as z, or as cn, ot as ln, pn as B, pr as un, q as dn, qt as fn, rn as V, rt as pn, sr as H, tn as mn, tr as hn, tt as gn, un as _n, ut as er, v as tr, vr as U, wt as nr, xn as W, yn as rr, yr as ir, yt as ar } from "./shared.js";
+import { D as or, E as sr, F as G, I as cr, M as lr, N as ur, P as dr, T as fr, _ as pr, a as mr, b as hr, c as gr, i as _r, j as ei, l as ti, m as ni, o as ri, p as ii, u as ai, y as oi } from "./channels.js";
+import { d as si, f as ci, i as li, n as ui, r as di } from "./contacts.js";
+import { A as fi, D as pi, E as mi, O as hi, S as gi, T as _i, _ as ea, a as ta, b as na, c as ra, h as ia, k as aa, n as oa, r as sa, s as ca, t as la, v as ua, y as da } from "./talk.js";
 // src/desk/i18n.ts
-var J = nt({
+var K = tt({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -282,7 +282,7 @@ var J = nt({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => N(() => import("./desk-de.js"), [], import.meta.url) }), Y = {
+}, { de: () => H(() => import("./desk-de.js"), [], import.meta.url) }), q = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -301,176 +301,176 @@ var J = nt({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, ua = [
+}, fa = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], da = new en("localStorage", "holdfast.desk."), fa = M(da.get("keys") ?? {}), X = (e) => fa.value[e] ?? Y[e];
-function pa(e, t) {
-	let n = Object.keys(Y);
-	if (t && n.some((n) => n !== e && X(n) === t)) return !1;
-	let { [e]: r, ...i } = fa.value;
-	return fa.value = t && t !== Y[e] ? {
+], pa = new w("localStorage", "holdfast.desk."), ma = U(pa.get("keys") ?? {}), J = (e) => ma.value[e] ?? q[e];
+function ha(e, t) {
+	let n = Object.keys(q);
+	if (t && n.some((n) => n !== e && J(n) === t)) return !1;
+	let { [e]: r, ...i } = ma.value;
+	return ma.value = t && t !== q[e] ? {
 		...i,
 		[e]: t
-	} : i, da.set("keys", fa.value), !0;
+	} : i, pa.set("keys", ma.value), !0;
 }
-var ma = {
+var ga = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function ha({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function _a({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ma[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ga[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function ga(e) {
-	let t = ha(e);
+function eo(e) {
+	let t = _a(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(Y).find((e) => X(e) === t);
+	let r = Object.keys(q).find((e) => J(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function _a({ tier: e, eligible: t, idle_s: n, levels: r }) {
-	if (e === 0) return J("why.preferred");
-	let i = ln(r);
+function to({ tier: e, eligible: t, idle_s: n, levels: r }) {
+	if (e === 0) return K("why.preferred");
+	let i = st(r);
 	return [
-		t > 1 ? J("why.first", {
+		t > 1 ? K("why.first", {
 			count: t,
-			idle: O(n)
-		}) : J("why.only"),
-		i && J("why.skills", { skills: i }),
-		e > 1 && J("why.expanded", { tier: e })
+			idle: E(n)
+		}) : K("why.only"),
+		i && K("why.skills", { skills: i }),
+		e > 1 && K("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function eo({ mode: e, from: t, nick: n, session: r }, i) {
-	if (e) return J(`offer.${e}`, { name: t ? R(j(t)) : J("offer.colleague") });
-	let a = s(n, r);
-	return J(i, { name: i === "title.offer" ? a : R(a) });
+function Y({ mode: e, from: t, nick: n, session: r }, i) {
+	if (e) return K(`offer.${e}`, { name: t ? L(V(t)) : K("offer.colleague") });
+	let o = a(n, r);
+	return K(i, { name: i === "title.offer" ? o : L(o) });
 }
-function to({ offer: t, rings: r, onAccept: i, onDecline: a }) {
-	let { nick: o, service: c, queue: l, since: u, afterwards: d, agents: f = [], deadline: p, heard: m, mode: h, reasons: g, channel: _ } = t, v = t.note || t.summary || t.first, y = Date.parse(p), b = Math.max(0, Math.ceil((y - D.value) / 1e3)), x = s(o, t.session), S = [c && lt(c), P(l)].filter((e, t, n) => e && n.indexOf(e) === t), ee = f.map(j).join(", "), C = n("span", {
+function no({ offer: t, rings: n, onAccept: r, onDecline: i }) {
+	let { nick: o, service: s, queue: c, since: l, afterwards: u, agents: d = [], deadline: f, heard: p, mode: m, reasons: h, channel: g } = t, _ = t.note || t.summary || t.first, v = Date.parse(f), y = Math.max(0, Math.ceil((v - e.value) / 1e3)), b = a(o, t.session), x = [s && lt(s), N(c)].filter((e, t, n) => e && n.indexOf(e) === t), S = d.map(V).join(", "), ee = R("span", {
 		class: "left",
-		children: [b, n("span", {
+		children: [y, R("span", {
 			class: "unseen",
-			children: [" ", J("offer.left")]
+			children: [" ", K("offer.left")]
 		})]
-	}), w = n("div", {
+	}), C = R("div", {
 		class: "tide",
-		style: { "--t": (y - D.value) / Math.max(1, y - m) }
+		style: { "--t": (v - e.value) / Math.max(1, v - p) }
 	});
-	return r ? n("li", {
-		class: `offer rings ${h || g ? "explained" : ""}`,
+	return n ? R("li", {
+		class: `offer rings ${m || h ? "explained" : ""}`,
 		"data-reservation": t.reservation,
 		children: [
-			n("div", {
+			R("div", {
 				class: "row",
-				children: [n("div", {
+				children: [R("div", {
 					class: "grow",
-					children: [n("b", {
+					children: [R("b", {
 						dir: "auto",
-						children: x
-					}), n("p", {
+						children: b
+					}), R("p", {
 						class: "row small-text soft",
-						children: [_ ? n(q, { channel: _ }) : n(ge, { size: "small" }), n("span", {
+						children: [g ? R(G, { channel: g }) : R(it, { size: "small" }), R("span", {
 							class: "cut",
-							children: S.join(", ")
+							children: x.join(", ")
 						})]
 					})]
-				}), C]
+				}), ee]
 			}),
-			h && n("b", { children: eo(t, "title.offer") }),
-			v && n("p", {
+			m && R("b", { children: Y(t, "title.offer") }),
+			_ && R("p", {
 				class: "first",
 				dir: "auto",
-				title: v,
-				children: v
+				title: _,
+				children: _
 			}),
-			d && n("p", {
+			u && R("p", {
 				class: "small-text",
-				children: J("offer.afterwards")
+				children: K("offer.afterwards")
 			}),
-			!d && !h && (u || ee) && n("p", {
+			!u && !m && (l || S) && R("p", {
 				class: "small-text soft",
 				children: [
-					u && J("offer.waits", { time: O(k(u)) }),
+					l && K("offer.waits", { time: E(M(l)) }),
 					" ",
-					ee && J("offer.before", { names: R(ee) })
+					S && K("offer.before", { names: L(S) })
 				]
 			}),
-			g && !h && n("p", {
+			h && !m && R("p", {
 				class: "small-text soft why-me",
 				children: [
-					n("b", { children: J("why.title") }),
+					R("b", { children: K("why.title") }),
 					" ",
-					_a(g)
+					to(h)
 				]
 			}),
-			n("div", {
+			R("div", {
 				class: "row",
-				children: [n(e, {
+				children: [R(z, {
 					primary: !0,
 					class: "grow",
-					onClick: i,
+					onClick: r,
 					children: [
-						J("offer.accept"),
+						K("offer.accept"),
 						" ",
-						n("kbd", { children: X("accept") })
+						R("kbd", { children: J("accept") })
 					]
-				}), n(e, {
-					onClick: a,
-					children: J("offer.decline")
+				}), R(z, {
+					onClick: i,
+					children: K("offer.decline")
 				})]
 			}),
-			w
+			C
 		]
-	}) : n("li", {
+	}) : R("li", {
 		class: "offer brief",
 		"data-reservation": t.reservation,
 		children: [
-			n("b", {
+			R("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [S.join(", "), v].filter(Boolean).join("\n"),
-				children: h ? `${J(`invite.${h}`)}: ${x}` : x
+				title: [x.join(", "), _].filter(Boolean).join("\n"),
+				children: m ? `${K(`invite.${m}`)}: ${b}` : b
 			}),
-			n(q, {
-				channel: _,
+			R(G, {
+				channel: g,
 				bare: !0
 			}),
-			C,
-			n(e, {
+			ee,
+			R(z, {
 				small: !0,
-				"aria-label": J("offer.acceptWhom", { name: x }),
-				onClick: i,
-				children: J("offer.accept")
+				"aria-label": K("offer.acceptWhom", { name: b }),
+				onClick: r,
+				children: K("offer.accept")
 			}),
-			n(e, {
+			R(z, {
 				bare: !0,
 				small: !0,
-				iconLabel: J("offer.declineWhom", { name: x }),
-				icon: B,
-				onClick: a
+				iconLabel: K("offer.declineWhom", { name: b }),
+				icon: I,
+				onClick: i
 			}),
-			w
+			C
 		]
 	});
 }
-function no(e, t, n) {
+function ro(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -501,7 +501,7 @@ function no(e, t, n) {
 	}
 }
 // src/desk/state/facts.ts
-var ro = {
+var io = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -532,13 +532,13 @@ var ro = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, io = (e) => e.overdue !== null && Z(e);
-function ao(e, t, n) {
+}, X = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, ao = (e) => e.overdue !== null && X(e);
+function oo(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, channel: n = "", contact: r = {}, data: i = {}, identity: a = "", unit: o = "", thread: s = "" } = t;
 			return {
-				...ro,
+				...io,
 				service: e,
 				channel: n,
 				unit: o,
@@ -549,23 +549,23 @@ function ao(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return fo(e, t.party, n);
-		case "left": return po(e, t, n);
+		case "joined": return po(e, t.party, n);
+		case "left": return mo(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: _o(e.here, t.party, { away: t.type === "away" })
+			here: es(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return mo(e, t);
-		case "notice": return go(e, t);
-		case "attachment_pending": return mo(e, {
+		case "message": return ho(e, t);
+		case "notice": return _o(e, t);
+		case "attachment_pending": return ho(e, {
 			...t,
 			type: "message",
 			text: t.name ?? ""
 		});
-		case "message_edited": return so(e, t.of, t.text, t.seq);
-		case "message_deleted": return so(e, t.of, "");
-		case "message_redacted": return t.field ? e : co(e, t);
+		case "message_edited": return co(e, t.of, t.text, t.seq);
+		case "message_deleted": return co(e, t.of, "");
+		case "message_redacted": return t.field ? e : lo(e, t);
 		case "reaction": return t.emoji ? {
 			...e,
 			last: {
@@ -577,7 +577,7 @@ function ao(e, t, n) {
 		} : e;
 		case "data": return {
 			...e,
-			data: es(e.data, t.set, t.removed)
+			data: ts(e.data, t.set, t.removed)
 		};
 		case "delivery_target_added": return t.kind === "email" ? {
 			...e,
@@ -602,7 +602,7 @@ function ao(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return lo(e, t, n);
+		case "assigned": return uo(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -624,9 +624,9 @@ function ao(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? oo(r, t.at) : r;
+			return t.agent === n ? so(r, t.at) : r;
 		}
-		case "stopped": return oo(e, t.at);
+		case "stopped": return so(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -637,17 +637,17 @@ function ao(e, t, n) {
 		case "unparked":
 		case "tags_changed":
 		case "follow_up_resolved":
-		case "reply_deadline_missed": return uo(e, t, n);
+		case "reply_deadline_missed": return fo(e, t, n);
 		default: return t.type, e;
 	}
 }
-var oo = (e, t) => e.phase === "done" ? e : {
+var so = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
-}, so = (e, t, n, r) => e.last && e.last.seq === t ? {
+}, co = (e, t, n, r) => e.last && e.last.seq === t ? {
 	...e,
 	last: {
 		...e.last,
@@ -655,21 +655,21 @@ var oo = (e, t) => e.phase === "done" ? e : {
 		...r && { edit: r }
 	}
 } : e;
-function co(e, { of: t, ranges: n }) {
+function lo(e, { of: t, ranges: n }) {
 	let r = e.notes.map((e) => e.seq === t ? {
 		...e,
-		text: de(e.text, n)
+		text: dn(e.text, n)
 	} : e), { last: i } = e, a = i && (i.edit ?? i.seq) === t;
 	return {
 		...e,
 		notes: r,
 		last: a ? {
 			...i,
-			text: de(i.text, n)
+			text: dn(i.text, n)
 		} : i
 	};
 }
-function lo(e, t, n) {
+function uo(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -679,10 +679,10 @@ function lo(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function uo(e, t, n) {
+function fo(e, t, n) {
 	let r = {
 		...e,
-		...no(e, t, n)
+		...ro(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -691,9 +691,9 @@ function uo(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? oo(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? so(r, t.at) : r;
 }
-function fo(e, t, n) {
+function po(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -711,17 +711,17 @@ function fo(e, t, n) {
 		here: r
 	};
 }
-function po(e, { party: t, reason: n, at: r }, i) {
+function mo(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? oo(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? so(o, r) : o;
 }
-function mo(e, t) {
-	let n = ho(e, t);
+function ho(e, t) {
+	let n = go(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -739,7 +739,7 @@ function mo(e, t) {
 		since: i === e.me ? null : e.since ?? o
 	};
 }
-function ho(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o, new_text: s }) {
+function go(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o, new_text: s }) {
 	if (a !== void 0 && a !== "all") return e;
 	let c = e.here.get(n), l = {
 		...e,
@@ -761,37 +761,37 @@ function ho(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o, ne
 		overdue: null
 	} : e;
 }
-function go(e, t) {
+function _o(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file" && t.attachment) return e.last?.text ? e : so(e, t.attachment, t.name);
-	if (t.kind === "file") return mo(e, {
+	if (t.kind === "file" && t.attachment) return e.last?.text ? e : co(e, t.attachment, t.name);
+	if (t.kind === "file") return ho(e, {
 		...t,
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return f(t) ? {
+	if (t.kind !== "nick") return h(t) ? {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = _o(e.here, n, { nick: r });
+	let { nick: r } = t, i = es(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function _o(e, t, n) {
+function es(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function es(e, t = {}, n = []) {
+function ts(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -800,13 +800,13 @@ function es(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var ts = M(document.hasFocus()), ns = () => {
-	ts.value = document.hasFocus();
+var Z = U(document.hasFocus()), ns = () => {
+	Z.value = document.hasFocus();
 };
 for (let e of ["focus", "blur"]) window.addEventListener(e, ns);
 document.addEventListener("visibilitychange", ns);
 // src/desk/alarm/bell.ts
-var rs = 3, is = 120, as = [[659, 0], [880, .16]], os = M(!1), Q = null;
+var rs = 3, is = 120, as = [[659, 0], [880, .16]], os = U(!1), Q = null;
 function ss() {
 	if (!(Q ??= typeof AudioContext > "u" ? null : new AudioContext()) || Q.state === "running") return;
 	let { state: e } = Q;
@@ -851,7 +851,7 @@ function fs(e) {
 		open: () => e.choose(t)
 	})), ...n.map((t) => ({
 		session: t.session,
-		name: s(t.nick, t.session),
+		name: a(t.nick, t.session),
 		count: 1,
 		open: () => e.showPreview(t)
 	}))];
@@ -861,22 +861,22 @@ function ps(e, t) {
 		for (let [e, { note: t }] of n) r.some((t) => t.session === e) || (t?.close(), n.delete(e));
 		let i = e.isSettled && t.isFirst && !t.isLookedAt;
 		for (let { session: e, name: t, count: a, open: o } of r) {
-			let r = n.get(e), s = i && a > (r?.count ?? 0) ? ds(J("notify.reply", { name: R(t) }), { tag: e }, o) : r?.note;
+			let r = n.get(e), s = i && a > (r?.count ?? 0) ? ds(K("notify.reply", { name: L(t) }), { tag: e }, o) : r?.note;
 			n.set(e, {
 				count: a,
 				note: s
 			});
 		}
-	}, i = I(() => {
+	}, i = A(() => {
 		let t = fs(e);
-		st(() => r(t));
+		on(() => r(t));
 	});
 	return () => {
 		i(), r([]);
 	};
 }
 // src/desk/alarm/sign.ts
-var ms = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${oe}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, hs = {
+var ms = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${mn}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, hs = {
 	calm: ms("#0b5f74", "#fff"),
 	unread: ms("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
 	rings: ms("#d23a2b", "#fff")
@@ -911,11 +911,11 @@ var _s = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, ec = 1e4, tc = new en("localStorage", "holdfast.desk."), nc = {
+}, ec = 1e4, tc = new w("localStorage", "holdfast.desk."), nc = {
 	off: 0,
 	low: .06,
 	full: .25
-}, $ = M(tc.get("loudness") ?? "full");
+}, $ = U(tc.get("loudness") ?? "full");
 function rc() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
@@ -923,27 +923,27 @@ function ic(e) {
 	let t = new _s(e.agent), n = new Map(), r = new AbortController();
 	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ss, { signal: r.signal });
 	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ls(r, nc[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? ds(eo(n, "notify.offer"), {
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ls(r, nc[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? ds(Y(n, "notify.offer"), {
 			body: n.service ?? n.queue,
 			tag: n.reservation
 		}) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = I(() => {
+	}, a = A(() => {
 		let t = e.offers.value;
 		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = z(() => [...e.conversations.value.values()].filter((t) => !ts.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = I(() => {
+	}), o = F(() => [...e.conversations.value.values()].filter((t) => !Z.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = A(() => {
 		let n = o.value;
 		n > s && e.isSettled && t.isFirst && Date.now() - c > ec && (c = Date.now(), us(nc[$.peek()])), s = n;
-	}), u = ps(e, t), d = z(() => [...e.conversations.value.values()].filter(({ facts: e }) => io(e.value)).length), f = d.peek(), p = I(() => {
+	}), u = ps(e, t), d = F(() => [...e.conversations.value.values()].filter(({ facts: e }) => ao(e.value)).length), f = d.peek(), p = A(() => {
 		d.value > f && e.isSettled && t.isFirst && us(nc[$.peek()]), f = d.value;
-	}), m = I(() => {
+	}), m = A(() => {
 		let [t] = e.offers.value;
-		if (t) return gs("rings", eo(t, "title.offer"));
+		if (t) return gs("rings", Y(t, "title.offer"));
 		let n = o.value;
-		gs(n ? "unread" : "calm", n ? J("title.unread", { count: n }) : J("title.calm"));
+		gs(n ? "unread" : "calm", n ? K("title.unread", { count: n }) : K("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -972,78 +972,78 @@ function oc(e) {
 		training: "reason.training",
 		no_answer: "reason.noAnswer"
 	};
-	return Object.hasOwn(t, e) ? J(t[e]) : e;
+	return Object.hasOwn(t, e) ? K(t[e]) : e;
 }
-var sc = () => A.value?.reasons.length ? A.value.reasons : ac;
-function cc({ desk: t, onCommands: i }) {
-	let { value: a } = t.own, { value: o } = t.wanted, s = a?.state === "ready", c = t.socket.state.value === "connected" && !o, l = `${(o ?? a?.state) === "ready" ? J("own.ready") : J("own.notReady")}${!s && a?.reason && !o ? `: ${oc(a.reason)}` : ""}`;
-	return n("header", { children: [
-		n("span", {
+var sc = () => j.value?.reasons.length ? j.value.reasons : ac;
+function cc({ desk: e, onCommands: t }) {
+	let { value: r } = e.own, { value: i } = e.wanted, a = r?.state === "ready", o = e.socket.state.value === "connected" && !i, s = `${(i ?? r?.state) === "ready" ? K("own.ready") : K("own.notReady")}${!a && r?.reason && !i ? `: ${oc(r.reason)}` : ""}`;
+	return R("header", { children: [
+		R("span", {
 			class: "own",
-			children: [n(e, {
+			children: [R(z, {
 				id: "ready",
 				small: !0,
-				"aria-pressed": s,
-				title: J(s ? "own.rest" : "own.go"),
+				"aria-pressed": a,
+				title: K(a ? "own.rest" : "own.go"),
 				onClick: () => {
-					rc(), t.go(s ? "not_ready" : "ready");
+					rc(), e.go(a ? "not_ready" : "ready");
 				},
-				children: [n("span", { class: `dot ${s && c ? "on" : ""}` }), n("span", {
+				children: [R("span", { class: `dot ${a && o ? "on" : ""}` }), R("span", {
 					class: "cut",
-					children: c || !a ? n("b", { children: l }) : J("own.unsure", { state: l })
+					children: o || !r ? R("b", { children: s }) : K("own.unsure", { state: s })
 				})]
-			}), n(r, {
-				label: J("own.menu"),
-				icon: ht,
-				children: [n(e, {
+			}), R(n, {
+				label: K("own.menu"),
+				icon: ar,
+				children: [R(z, {
 					bare: !0,
-					onClick: () => void t.go("ready"),
-					children: J("own.ready")
-				}), sc().map((r) => n(e, {
+					onClick: () => void e.go("ready"),
+					children: K("own.ready")
+				}), sc().map((t) => R(z, {
 					bare: !0,
-					onClick: () => void t.go("not_ready", r),
+					onClick: () => void e.go("not_ready", t),
 					children: [
-						J("own.notReady"),
+						K("own.notReady"),
 						": ",
-						oc(r)
+						oc(t)
 					]
-				}, r))]
+				}, t))]
 			})]
 		}),
-		n("span", { class: "grow" }),
-		n(e, {
+		R("span", { class: "grow" }),
+		R(z, {
 			bare: !0,
 			small: !0,
 			class: "commands",
 			icon: ce,
-			onClick: i,
-			children: [n("span", {
+			onClick: t,
+			children: [R("span", {
 				class: "unseen",
-				children: J("commands.title")
-			}), n("kbd", { children: X("commands") })]
+				children: K("commands.title")
+			}), R("kbd", { children: J("commands") })]
 		})
 	] });
 }
-function lc({ desk: t }) {
-	let { state: r, reason: i } = t.own.value ?? {};
-	return r !== "not_ready" || i !== "no_answer" ? null : n("div", {
+function lc({ desk: e }) {
+	let { state: t, reason: n } = e.own.value ?? {};
+	return t !== "not_ready" || n !== "no_answer" ? null : R("div", {
 		class: "no-answer",
 		role: "alert",
-		children: [n("p", { children: J("own.noAnswer") }), n(e, {
+		children: [R("p", { children: K("own.noAnswer") }), R(z, {
 			small: !0,
-			disabled: t.wanted.value !== null,
-			onClick: () => void t.go("ready"),
-			children: J("own.go")
+			disabled: e.wanted.value !== null,
+			onClick: () => void e.go("ready"),
+			children: K("own.go")
 		})]
 	});
 }
 // src/desk/collaboration/invitees.ts
 var uc = 3e3;
 function dc(e = !0) {
-	o(() => {
+	l(() => {
 		if (!e) return;
-		mn();
-		let t = setInterval(mn, uc);
+		_n();
+		let t = setInterval(_n, uc);
 		return () => clearInterval(t);
 	}, [e]);
 }
@@ -1068,15 +1068,15 @@ function gc(e) {
 	return {
 		value: `agent ${t}`,
 		label: n || t,
-		hint: [ln(r), i.map(P).join(", ")].filter(Boolean).join(" · "),
+		hint: [st(r), i.map(N).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
 		status: _c(e),
 		disabled: mc(e),
-		warning: pc(e) ? "" : J("transfer.agentAway", { name: R(n || t) })
+		warning: pc(e) ? "" : K("transfer.agentAway", { name: L(n || t) })
 	};
 }
 function _c({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? J("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${J(e === "ready" ? "own.ready" : "own.notReady")} · ${J("invite.load", {
+	return e === "signed_out" ? K("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${K(e === "ready" ? "own.ready" : "own.notReady")} · ${K("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
@@ -1085,72 +1085,72 @@ function el(e, t) {
 	let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 	return {
 		value: `queue ${e}`,
-		label: P(e),
-		hint: J("transfer.queue"),
+		label: N(e),
+		hint: K("transfer.queue"),
 		target: { queue: e },
-		status: J("invite.available", { count: n }),
+		status: K("invite.available", { count: n }),
 		disabled: !1,
-		warning: t.some((t) => t.queues.includes(e) && pc(t)) ? "" : J("transfer.queueAway")
+		warning: t.some((t) => t.queues.includes(e) && pc(t)) ? "" : K("transfer.queueAway")
 	};
 }
 function tl(e) {
-	return e.code === "not_signed_in" ? J("invite.notSignedIn") : e.code === "at_capacity" ? J("invite.atCapacity") : S(e);
+	return e.code === "not_signed_in" ? K("invite.notSignedIn") : e.code === "at_capacity" ? K("invite.atCapacity") : y(e);
 }
 // src/desk/deferred.ts
-var nl = C(async () => (await N(async () => {
+var nl = b(async () => (await H(async () => {
 	let { InviteDialog: e } = await import("./collaboration-InviteDialog.js");
 	return { InviteDialog: e };
-}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).InviteDialog), rl = C(async () => (await N(async () => {
+}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).InviteDialog), rl = b(async () => (await H(async () => {
 	let { Articles: e } = await import("./assist-assist.js");
 	return { Articles: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Articles), il = C(async () => (await N(async () => {
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Articles), il = b(async () => (await H(async () => {
 	let { AssistBar: e } = await import("./assist-assist.js");
 	return { AssistBar: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).AssistBar), al = C(async () => (await N(async () => {
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).AssistBar), al = b(async () => (await H(async () => {
 	let { Summary: e } = await import("./assist-assist.js");
 	return { Summary: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Summary), ol = C(async () => (await N(async () => {
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Summary), ol = b(async () => (await H(async () => {
 	let { Translation: e } = await import("./assist-assist.js");
 	return { Translation: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Translation), sl = C(async () => (await N(async () => {
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Translation), sl = b(async () => (await H(async () => {
 	let { KeyList: e } = await import("./commands-KeyList.js");
 	return { KeyList: e };
-}, __vite__mapDeps([9,1,2,10]), import.meta.url)).KeyList), cl = C(async () => (await N(async () => {
+}, __vite__mapDeps([9,1,2,10]), import.meta.url)).KeyList), cl = b(async () => (await H(async () => {
 	let { Palette: e } = await import("./commands-Palette.js");
 	return { Palette: e };
-}, __vite__mapDeps([11,1,2,12,3,4,13,6,7,14,10]), import.meta.url)).Palette), ll = C(async () => (await N(async () => {
+}, __vite__mapDeps([11,1,2,12,3,4,13,6,7,14,10]), import.meta.url)).Palette), ll = b(async () => (await H(async () => {
 	let { FollowUpSheet: e } = await import("./followUps-FollowUpSheet.js");
 	return { FollowUpSheet: e };
-}, __vite__mapDeps([15,16,1,2,6,3,4,7,17]), import.meta.url)).FollowUpSheet), ul = C(async () => (await N(async () => {
+}, __vite__mapDeps([15,16,1,2,6,3,4,7,17]), import.meta.url)).FollowUpSheet), ul = b(async () => (await H(async () => {
 	let { ParkDialog: e } = await import("./parking-ParkDialog.js");
 	return { ParkDialog: e };
-}, __vite__mapDeps([18,1,2]), import.meta.url)).ParkDialog), dl = C(async () => (await N(async () => {
+}, __vite__mapDeps([18,1,2]), import.meta.url)).ParkDialog), dl = b(async () => (await H(async () => {
 	let { Preview: e } = await import("./parking-Preview.js");
 	return { Preview: e };
-}, __vite__mapDeps([19,6,1,2,3,4,7]), import.meta.url)).Preview), fl = C(async () => (await N(async () => {
+}, __vite__mapDeps([19,6,1,2,3,4,7]), import.meta.url)).Preview), fl = b(async () => (await H(async () => {
 	let { Inbox: e } = await import("./inbox-Inbox.js");
 	return { Inbox: e };
-}, __vite__mapDeps([20,1,2,6,3,4,7,21,22,16,17]), import.meta.url)).Inbox), pl = C(async () => (await N(async () => {
+}, __vite__mapDeps([20,1,2,6,3,4,7,21,22,16,17]), import.meta.url)).Inbox), pl = b(async () => (await H(async () => {
 	let { Directory: e } = await import("./inbox-Directory.js");
 	return { Directory: e };
-}, __vite__mapDeps([23,1,2,12,3,4,13,6,7,14,21,22]), import.meta.url)).Directory), ml = "agent ", hl = "queue ", gl = "step ", _l = (e) => (ot(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+}, __vite__mapDeps([23,1,2,12,3,4,13,6,7,14,21,22]), import.meta.url)).Directory), ml = "agent ", hl = "queue ", gl = "step ", _l = (e) => (an(e)?.steps ?? []).map(({ step: e, title: t }) => ({
 	value: gl + e,
 	label: t,
-	group: J("transfer.step")
+	group: K("transfer.step")
 })), eu = "transfer";
-function tu({ one: t }) {
-	let i = F(""), a = F(""), o = t.draft("transfer"), s = F(!0), c = F(!1);
-	dc(c.value);
-	let l = fc(A.value, W.value?.agent), u = (e) => l.filter(({ value: t }) => t.startsWith(e)), d = [
-		...u(hl),
-		..._l(t.facts.value.service),
-		...u(ml)
-	], f = d.some(({ value: e }) => e.startsWith(gl)), p = (e) => {
-		let n = new FormData(e), r = String(n.get("target") ?? "").trim(), c = hi(d, r) ?? d.find(({ value: e }) => e.slice(6).toLowerCase() === r.toLowerCase());
-		if (d.length && !c) {
-			let e = d.map(({ label: e }) => R(e)).slice(0, 8);
-			a.value = J("transfer.unknown", {
-				name: R(r),
+function tu({ one: e }) {
+	let t = P(""), r = P(""), i = e.draft("transfer"), a = P(!0), s = P(!1);
+	dc(s.value);
+	let c = fc(j.value, o.value?.agent), l = (e) => c.filter(({ value: t }) => t.startsWith(e)), u = [
+		...l(hl),
+		..._l(e.facts.value.service),
+		...l(ml)
+	], d = u.some(({ value: e }) => e.startsWith(gl)), f = (n) => {
+		let o = new FormData(n), s = String(o.get("target") ?? "").trim(), c = ta(u, s) ?? u.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
+		if (u.length && !c) {
+			let e = u.map(({ label: e }) => L(e)).slice(0, 8);
+			r.value = K("transfer.unknown", {
+				name: L(s),
 				names: e.join(", ")
 			});
 			return;
@@ -1160,79 +1160,79 @@ function tu({ one: t }) {
 				step: e.slice(5),
 				return: t
 			} : e.startsWith(ml) ? { agent: e.slice(6) } : { queue: e.slice(6) };
-		}(c?.value ?? `${n.get("kind")} ${r}`, s.value);
-		t.forget("transfer"), o.value.trim() && t.model.thread.post({
+		}(c?.value ?? `${o.get("kind")} ${s}`, a.value);
+		e.forget("transfer"), i.value.trim() && e.model.thread.post({
 			op: "note",
-			text: o.value.trim()
-		}), t.model.thread.post({
+			text: i.value.trim()
+		}), e.model.thread.post({
 			op: "transfer",
 			...l
-		}), o.value = "", i.value = "", a.value = "", e.closest("[popover]")?.hidePopover();
+		}), i.value = "", t.value = "", r.value = "", n.closest("[popover]")?.hidePopover();
 	};
-	return n(r, {
+	return R(n, {
 		id: eu,
-		label: J("transfer.go"),
-		icon: m,
+		label: K("transfer.go"),
+		icon: _,
 		worded: !0,
 		form: !0,
-		onToggle: (e) => c.value = e,
-		children: n("form", {
+		onToggle: (e) => s.value = e,
+		children: R("form", {
 			class: "transfer",
 			onSubmit: (e) => {
-				e.preventDefault(), p(e.currentTarget);
+				e.preventDefault(), f(e.currentTarget);
 			},
 			children: [
-				!A.value && n(ct, {
-					label: J("transfer.kind"),
+				!j.value && R(pn, {
+					label: K("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: J("transfer.queue")
+						label: K("transfer.queue")
 					}, {
 						value: "agent",
-						label: J("transfer.colleague")
+						label: K("transfer.colleague")
 					}]
 				}),
-				n(ra, {
+				R(sa, {
 					name: "target",
-					label: J(f ? "transfer.toOrStep" : A.value ? "transfer.to" : "transfer.name"),
-					choices: d,
-					text: i.value,
+					label: K(d ? "transfer.toOrStep" : j.value ? "transfer.to" : "transfer.name"),
+					choices: u,
+					text: t.value,
 					onText: (e) => {
-						i.value = e, a.value = "";
+						t.value = e, r.value = "";
 					},
-					trouble: a.value
+					trouble: r.value
 				}),
-				n("p", {
+				R("p", {
 					class: "availability",
 					role: "status",
-					children: hi(l, i.value)?.warning
+					children: ta(c, t.value)?.warning
 				}),
-				hi(d, i.value)?.value.startsWith(gl) && n("label", {
+				ta(u, t.value)?.value.startsWith(gl) && R("label", {
 					class: "row",
-					children: [n("input", {
+					children: [R("input", {
 						type: "checkbox",
-						checked: s.value,
-						onChange: ({ currentTarget: e }) => s.value = e.checked
-					}), J("transfer.return")]
+						checked: a.value,
+						onChange: ({ currentTarget: e }) => a.value = e.checked
+					}), K("transfer.return")]
 				}),
-				n(ct, {
-					label: J("transfer.note"),
+				R(pn, {
+					label: K("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: o.value,
-					onInput: ({ currentTarget: e }) => o.value = e.value
+					value: i.value,
+					onInput: ({ currentTarget: e }) => i.value = e.value
 				}),
-				t.hasModel && c.value && n(al, {
-					session: t.session,
-					note: o,
+				e.hasModel && s.value && R(al, {
+					session: e.session,
+					note: i,
 					isAutomatic: !0,
 					isTemporary: !0
 				}),
-				n(e, {
+				R(z, {
 					type: "submit",
 					primary: !0,
-					children: J("transfer.go")
+					children: K("transfer.go")
 				})
 			]
 		})
@@ -1240,70 +1240,70 @@ function tu({ one: t }) {
 }
 // src/desk/side/Finish.tsx
 var nu = "finish";
-function ru({ one: t, hidden: r }) {
-	let { service: i, disposition: a, phase: o } = t.facts.value, s = F(""), c = function(e) {
-		return (A.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+function ru({ one: e, hidden: t }) {
+	let { service: n, disposition: r, phase: i } = e.facts.value, a = P(""), o = function(e) {
+		return (j.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: H(e)
+			label: B(e)
 		}));
-	}(i), l = t.draft("result"), u = t.draft("finish"), d = t.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), f = (e) => {
-		let n = String(new FormData(e).get("disposition") ?? "").trim(), r = hi(c, n);
-		if (n && c.length && !r) {
-			let e = c.map(({ label: e }) => R(e)).slice(0, 8);
-			s.value = J("finish.unknown", {
-				name: R(n),
+	}(n), s = e.draft("result"), c = e.draft("finish"), l = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (t) => {
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ta(o, n);
+		if (n && o.length && !r) {
+			let e = o.map(({ label: e }) => L(e)).slice(0, 8);
+			a.value = K("finish.unknown", {
+				name: L(n),
 				names: e.join(", ")
 			});
 			return;
 		}
-		t.forget("conclude");
-		let i = r?.value ?? n, a = String(new FormData(e).get("note") ?? "").trim();
-		t.model.thread.post({
+		e.forget("conclude");
+		let i = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
+		e.model.thread.post({
 			op: "conclude",
 			...i ? { disposition: i } : {},
-			...a ? { note: a } : {}
+			...s ? { note: s } : {}
 		});
 	};
-	return n("section", {
-		hidden: r,
-		children: [n("h2", { children: J("finish.title") }), n("form", {
+	return R("section", {
+		hidden: t,
+		children: [R("h2", { children: K("finish.title") }), R("form", {
 			id: nu,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), f(e.currentTarget);
+				e.preventDefault(), u(e.currentTarget);
 			},
 			children: [
-				n(ra, {
+				R(sa, {
 					name: "disposition",
-					label: J("finish.result"),
-					choices: c,
-					text: l.value,
-					hint: a && H(a),
+					label: K("finish.result"),
+					choices: o,
+					text: s.value,
+					hint: r && B(r),
 					onText: (e) => {
-						l.value = e, s.value = "";
+						s.value = e, a.value = "";
 					},
-					trouble: s.value
+					trouble: a.value
 				}),
-				n(ct, {
-					label: J("finish.note"),
+				R(pn, {
+					label: K("finish.note"),
 					name: "note",
 					lines: 2,
-					value: u.value,
-					onInput: ({ currentTarget: e }) => u.value = e.value
+					value: c.value,
+					onInput: ({ currentTarget: e }) => c.value = e.value
 				}),
-				t.hasModel && !r && n(al, {
-					session: t.session,
-					note: u,
-					isAutomatic: o === "wrap-up"
+				e.hasModel && !t && R(al, {
+					session: e.session,
+					note: c,
+					isAutomatic: i === "wrap-up"
 				}),
-				n(e, {
+				R(z, {
 					type: "submit",
-					icon: an,
-					disabled: d,
+					icon: at,
+					disabled: l,
 					children: [
-						d ? fn("talk.sending") : J("finish.go"),
+						l ? cn("talk.sending") : K("finish.go"),
 						" ",
-						n("kbd", { children: X("finish") })
+						R("kbd", { children: J("finish") })
 					]
 				})
 			]
@@ -1314,7 +1314,7 @@ function ru({ one: t, hidden: r }) {
 function iu(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: J(`colleague.${e}Whom`, { name: j(r) }),
+		label: K(`colleague.${e}Whom`, { name: V(r) }),
 		run: t
 	});
 	return [
@@ -1333,112 +1333,112 @@ function iu(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function au({ one: t, consult: r }) {
-	let i = [
+function au({ one: e, consult: t }) {
+	let n = [
 		"consult",
 		"transfer",
 		"end_consult"
-	].some((e) => t.isPending(e));
-	return n("div", {
+	].some((t) => e.isPending(t));
+	return R("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": j(r.agent),
-		children: iu(t, r).map(({ name: t, label: r, run: a }) => n(e, {
+		"aria-label": V(t.agent),
+		children: iu(e, t).map(({ name: e, label: t, run: r }) => R(z, {
 			small: !0,
-			title: r,
-			disabled: i,
-			onClick: a,
-			children: J(`colleague.${t}`)
-		}, t))
+			title: t,
+			disabled: n,
+			onClick: r,
+			children: K(`colleague.${e}`)
+		}, e))
 	});
 }
-function ou({ one: t, consult: { consult: r, mode: i, target: a } }) {
-	let o = gi(a);
-	return n("li", { children: [
-		n(ie, { icon: dt }),
-		n("span", {
+function ou({ one: e, consult: { consult: t, mode: n, target: r } }) {
+	let i = ra(r);
+	return R("li", { children: [
+		R(gn, { icon: dt }),
+		R("span", {
 			class: "grow cut",
-			children: o
+			children: i
 		}),
-		n("span", {
+		R("span", {
 			class: "small-text soft",
-			children: J(`people.invited.${i}`)
+			children: K(`people.invited.${n}`)
 		}),
-		Z(t.facts.value) && n(e, {
+		X(e.facts.value) && R(z, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("colleague.cancelWhom", { name: o }),
-			onClick: () => t.request({
+			"aria-label": K("colleague.cancelWhom", { name: i }),
+			onClick: () => e.request({
 				op: "end_consult",
-				consult: r
+				consult: t
 			}),
-			children: J("notes.later")
+			children: K("notes.later")
 		})
 	] });
 }
 // src/desk/list/PullQueues.tsx
 var su = 10;
 function cu(e) {
-	let t = A.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
+	let t = j.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
 function lu({ desk: e }) {
 	let t = cu(e);
-	return n(G, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((r) => {
-		let i = t.filter((e) => e.queue === r), a = J("pull.title", { queue: P(r) });
-		return n("section", {
-			"aria-label": a,
-			children: [n("h2", { children: [
-				n("b", { children: a }),
+	return R(s, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
+		let r = t.filter((e) => e.queue === n), i = K("pull.title", { queue: N(n) });
+		return R("section", {
+			"aria-label": i,
+			children: [R("h2", { children: [
+				R("b", { children: i }),
 				" ",
-				i.length,
+				r.length,
 				" ",
-				i.length > 1 && n("span", { children: J("list.longest") })
-			] }), n("ul", { children: i.slice(0, su).map((t) => n(uu, {
+				r.length > 1 && R("span", { children: K("list.longest") })
+			] }), R("ul", { children: r.slice(0, su).map((t) => R(uu, {
 				desk: e,
 				row: t
 			}, t.session)) })]
-		}, r);
+		}, n);
 	}) });
 }
-function uu({ desk: t, row: { session: r, nick: i, since: a, overdue: o, channel: c } }) {
-	let l = s(i, r);
-	return n("li", {
+function uu({ desk: e, row: { session: t, nick: n, since: r, overdue: i, channel: o } }) {
+	let s = a(n, t);
+	return R("li", {
 		class: "takeable",
-		children: [n("div", {
-			class: `line brief ${o ? "hot" : ""}`,
+		children: [R("div", {
+			class: `line brief ${i ? "hot" : ""}`,
 			children: [
-				n(dt, {}),
-				n("span", {
+				R(dt, {}),
+				R("span", {
 					class: "name",
 					children: [
-						n("b", {
+						R("b", {
 							class: "cut",
 							dir: "auto",
-							children: l
+							children: s
 						}),
-						n(q, {
-							channel: c,
+						R(G, {
+							channel: o,
 							bare: !0
 						}),
-						o && n("span", {
+						i && R("span", {
 							class: "overdue",
-							children: J("line.overdue")
+							children: K("line.overdue")
 						})
 					]
 				}),
-				n("span", {
+				R("span", {
 					class: "time",
-					children: O(k(a))
+					children: E(M(r))
 				})
 			]
-		}), n(e, {
+		}), R(z, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("pull.takeWhom", { name: l }),
-			disabled: t.pulling.value.has(r),
-			onClick: () => void t.pull(r),
-			children: J("pull.take")
+			"aria-label": K("pull.takeWhom", { name: s }),
+			disabled: e.pulling.value.has(t),
+			onClick: () => void e.pull(t),
+			children: K("pull.take")
 		})]
 	});
 }
@@ -1447,7 +1447,7 @@ var du = 5;
 async function fu(e, t) {
 	let n = [], r = "";
 	for (let i = 0; i < du && (i === 0 || r); i += 1) {
-		let i = await U("GET /v1/threads/{thread}", {
+		let i = await W("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
 				through: t,
@@ -1459,76 +1459,76 @@ async function fu(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function pu({ one: r, thread: i }) {
-	let { data: a } = g(() => fu(i, r.session), r.session);
-	return a.value?.length ? n("nav", {
+function pu({ one: e, thread: t }) {
+	let { data: n } = m(() => fu(t, e.session), e.session);
+	return n.value?.length ? R("nav", {
 		class: "thread row",
-		"aria-label": J("thread.title"),
-		children: [n("span", {
+		"aria-label": K("thread.title"),
+		children: [R("span", {
 			class: "small-text soft",
-			children: J("thread.title")
-		}), a.value.map((i) => n(e, {
+			children: K("thread.title")
+		}), n.value.map((t) => R(z, {
 			bare: !0,
 			small: !0,
-			"aria-current": r.past.value?.session === i.session ? "true" : void 0,
-			onClick: () => r.past.value = i,
+			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
+			onClick: () => e.past.value = t,
 			children: [
-				ae(i.started),
+				hn(t.started),
 				" ",
-				t(i.started)
+				sn(t.started)
 			]
-		}, i.session))]
+		}, t.session))]
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function mu({ desk: t, one: r, name: i, onFinish: a }) {
-	let { phase: o } = r.facts.value;
-	return o === "taking" ? n("p", {
+function mu({ desk: e, one: t, name: n, onFinish: r }) {
+	let { phase: i } = t.facts.value;
+	return i === "taking" ? R("p", {
 		class: "done",
-		children: J("done.taking", { name: R(i) })
-	}) : o === "wrap-up" ? n("div", {
+		children: K("done.taking", { name: L(n) })
+	}) : i === "wrap-up" ? R("div", {
 		class: "done row",
-		children: [n("span", {
+		children: [R("span", {
 			class: "grow",
-			children: J("done.file")
-		}), n(e, {
+			children: K("done.file")
+		}), R(z, {
 			primary: !0,
 			class: "fold",
-			onClick: a,
-			children: J("finish.go")
+			onClick: r,
+			children: K("finish.go")
 		})]
-	}) : n(hu, {
-		desk: t,
-		one: r
+	}) : R(hu, {
+		desk: e,
+		one: t
 	});
 }
-function hu({ desk: t, one: { session: r, facts: i } }) {
-	let { disposition: a, parked: c, nick: l } = i.value, u = t.workbins.find(r)?.unread, d = a ? J("done.as", { result: R(H(a)) }) : J("done.done"), f = K(null);
-	o(() => {
-		document.activeElement === document.body && f.current?.querySelector("button")?.focus();
+function hu({ desk: e, one: { session: t, facts: n } }) {
+	let { disposition: r, parked: i, nick: o } = n.value, s = e.workbins.find(t)?.unread, c = r ? K("done.as", { result: L(B(r)) }) : K("done.done"), u = ie(null);
+	l(() => {
+		document.activeElement === document.body && u.current?.querySelector("button")?.focus();
 	}, []);
-	let p = t.conversations.value.get(t.order.value.waiting[0] ?? "");
-	return n("div", {
-		ref: f,
+	let d = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	return R("div", {
+		ref: u,
 		class: "done row",
 		children: [
-			n("span", {
+			R("span", {
 				class: "grow",
-				children: c ? J("done.parked", { due: V(c.due) }) : u ? J("workbin.wrote", { name: R(s(l, r)) }) : d
+				children: i ? K("done.parked", { due: O(i.due) }) : s ? K("workbin.wrote", { name: L(a(o, t)) }) : c
 			}),
-			p && n(e, {
+			d && R(z, {
 				primary: !0,
-				onClick: () => t.choose(p.session),
-				children: J("done.next", { name: R(p.name) })
+				onClick: () => e.choose(d.session),
+				children: K("done.next", { name: L(d.name) })
 			}),
-			n(e, {
-				onClick: () => t.close(r),
-				children: J("done.close")
+			R(z, {
+				onClick: () => e.close(t),
+				children: K("done.close")
 			}),
-			(c || u) && n(e, {
-				disabled: t.pulling.value.has(r),
-				onClick: () => void t.pull(r),
-				children: J("workbin.resume")
+			(i || s) && R(z, {
+				disabled: e.pulling.value.has(t),
+				onClick: () => void e.pull(t),
+				children: K("workbin.resume")
 			})
 		]
 	});
@@ -1541,83 +1541,83 @@ var gu = (e, t) => {
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : ia(e, t);
-		case "concluded": return e.agent === W.value?.agent ? null : ia(e, t);
-		case "disposition": return ia({
+		case "joined": return e.party.role === "customer" ? null : ca(e, t);
+		case "concluded": return e.agent === o.value?.agent ? null : ca(e, t);
+		case "disposition": return ca({
 			...e,
-			code: H(e.code)
+			code: B(e.code)
 		}, t);
-		default: return ia(e, t);
+		default: return ca(e, t);
 	}
 };
 // src/desk/sheet/More.tsx
-function _u({ one: t, isServing: a }) {
-	return n(r, {
-		label: J("more.title"),
-		icon: i,
-		children: [a && n(e, {
+function _u({ one: e, isServing: t }) {
+	return R(n, {
+		label: K("more.title"),
+		icon: ee,
+		children: [t && R(z, {
 			bare: !0,
-			onClick: () => t.model.thread.post({ op: "close" }),
-			children: J("more.close")
-		}), n(e, {
+			onClick: () => e.model.thread.post({ op: "close" }),
+			children: K("more.close")
+		}), R(z, {
 			bare: !0,
-			onClick: () => t.leave(),
-			children: J(a ? "more.leave" : "more.leaveCoaching")
+			onClick: () => e.leave(),
+			children: K(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/Past.tsx
-function ed({ one: t, past: r }) {
-	return n(G, { children: [n("p", {
+function ed({ one: e, past: t }) {
+	return R(s, { children: [R("p", {
 		class: "notice quiet",
-		children: [n("span", {
+		children: [R("span", {
 			class: "grow",
-			children: J("past.title", {
-				service: lt(r.service),
-				day: b(r.started)
+			children: K("past.title", {
+				service: lt(t.service),
+				day: de(t.started)
 			})
-		}), n(e, {
+		}), R(z, {
 			small: !0,
-			onClick: () => t.past.value = null,
-			children: J("past.back")
+			onClick: () => e.past.value = null,
+			children: K("past.back")
 		})]
-	}), n(td, {
-		session: r.session,
-		through: t.session
-	}, r.session)] });
+	}), R(td, {
+		session: t.session,
+		through: e.session
+	}, t.session)] });
 }
 function td({ session: e, through: t }) {
-	let r = F(null), i = F("");
-	return o(() => (aa(e, t).then((e) => r.value = e, (e) => i.value = e instanceof w ? S(e.details) : String(e)), () => r.peek()?.dispose()), [e]), r.value ? n(hr, {
-		model: r.value,
+	let n = P(null), r = P("");
+	return l(() => (la(e, t).then((e) => n.value = e, (e) => r.value = e instanceof u ? y(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? R(_r, {
+		model: n.value,
 		describe: gu
-	}) : n("p", {
+	}) : R("p", {
 		class: "roll waits",
 		role: "status",
-		children: i.value || J("past.loads")
+		children: r.value || K("past.loads")
 	});
 }
 // src/desk/responses/Attached.tsx
 var nd = (e) => JSON.parse(e);
 function rd({ name: e }) {
-	return n("p", {
+	return R("p", {
 		class: "row grow",
-		children: [n(le, {}), n("span", {
+		children: [R(ae, {}), R("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function id({ file: t }) {
-	return t.value ? n("div", {
+function id({ file: e }) {
+	return e.value ? R("div", {
 		class: "row attached",
-		children: [n(rd, { name: nd(t.value)[1] }), n(e, {
+		children: [R(rd, { name: nd(e.value)[1] }), R(z, {
 			bare: !0,
 			small: !0,
-			iconLabel: J("responses.noFile"),
-			icon: B,
-			onClick: () => t.value = ""
+			iconLabel: K("responses.noFile"),
+			icon: I,
+			onClick: () => e.value = ""
 		})]
 	}) : null;
 }
@@ -1638,119 +1638,119 @@ function od(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function sd({ shown: t, lines: r, isOpen: i }) {
-	let a = od(t.value, r.value);
-	return !a && !i.value ? null : n("div", {
+function sd({ shown: e, lines: t, isOpen: n }) {
+	let r = od(e.value, t.value);
+	return !r && !n.value ? null : R("div", {
 		class: "beside",
-		children: [t.value && a ? n(la, { content: a }) : n("textarea", {
+		children: [e.value && r ? R(na, { content: r }) : R("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": J("choices.lines"),
-			placeholder: J("choices.lines"),
-			value: r.value,
+			"aria-label": K("choices.lines"),
+			placeholder: K("choices.lines"),
+			value: t.value,
 			ref: (e) => {
-				e && !r.peek() && e.focus();
+				e && !t.peek() && e.focus();
 			},
 			onInput: ({ currentTarget: e }) => {
-				r.value = e.value;
+				t.value = e.value;
 			}
-		}), n(e, {
+		}), R(z, {
 			bare: !0,
 			small: !0,
-			iconLabel: J("choices.drop"),
-			icon: B,
+			iconLabel: K("choices.drop"),
+			icon: I,
 			onClick: () => {
-				t.value = "", r.value = "", i.value = !1;
+				e.value = "", t.value = "", n.value = !1;
 			}
 		})]
 	});
 }
 // src/desk/responses/Responses.tsx
 var cd = "responses";
-function ld({ finder: e, customer: t, channel: r, onTake: i }) {
-	let a = K(null), s = e.found.value, c = e.at.value;
-	if (o(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [c]), !s) return null;
-	let l = s[c];
-	return n("div", {
+function ld({ finder: e, customer: t, channel: n, onTake: r }) {
+	let i = ie(null), a = e.found.value, o = e.at.value;
+	if (l(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
+	let s = a[o];
+	return R("div", {
 		class: "responses",
-		children: [n("div", {
+		children: [R("div", {
 			id: cd,
-			ref: a,
+			ref: i,
 			role: "listbox",
-			"aria-label": J("responses.title"),
+			"aria-label": K("responses.title"),
 			class: "found",
-			children: [s.map((t, r) => n("div", {
-				id: `${cd}-${r}`,
+			children: [a.map((t, n) => R("div", {
+				id: `${cd}-${n}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
-				"aria-selected": r === c,
-				onPointerMove: () => e.at.value = r,
+				"aria-selected": n === o,
+				onPointerMove: () => e.at.value = n,
 				onPointerDown: (e) => e.preventDefault(),
-				onClick: i,
-				children: [n("b", {
+				onClick: r,
+				children: [R("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), n("span", {
+				}), R("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !s.length && n("p", {
+			}, t.name)), !a.length && R("p", {
 				class: "soft",
-				children: J("responses.none")
+				children: K("responses.none")
 			})]
-		}), l && n(ud, {
-			one: l,
+		}), s && R(ud, {
+			one: s,
 			customer: t,
-			channel: r
+			channel: n
 		})]
 	});
 }
-function ud({ one: { text: e, content: t, file: r }, customer: i, channel: a }) {
-	let o = a?.capabilities && gr(e, t, a.capabilities);
-	return n("div", {
+function ud({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
+	let a = i?.capabilities && ei(e, t, i.capabilities);
+	return R("div", {
 		class: "preview",
 		children: [
-			n("p", {
+			R("p", {
 				class: "small-text soft",
-				children: J("responses.seen", { name: i })
+				children: K("responses.seen", { name: r })
 			}),
-			!o && n("div", {
+			!a && R("div", {
 				class: "message mine last",
-				children: n("div", {
+				children: R("div", {
 					class: "what",
 					children: [
-						n(ca, {
-							text: t ? fi(e, t) : e,
-							markdown: !a
+						R(gi, {
+							text: t ? aa(e, t) : e,
+							markdown: !i
 						}),
-						t && n(la, { content: t }),
-						r && n(rd, { name: r })
+						t && R(na, { content: t }),
+						n && R(rd, { name: n })
 					]
 				})
 			}),
-			a && n(ir, {
-				channel: a,
+			i && R(or, {
+				channel: i,
 				text: e,
 				content: t,
-				hasFile: !!r
+				hasFile: !!n
 			}),
-			n("p", {
+			R("p", {
 				class: "small-text soft how",
 				children: [
-					n("kbd", { children: "↑" }),
+					R("kbd", { children: "↑" }),
 					" ",
-					n("kbd", { children: "↓" }),
+					R("kbd", { children: "↓" }),
 					" ",
-					J("commands.choose"),
+					K("commands.choose"),
 					" ",
-					n("kbd", { children: "Enter" }),
+					R("kbd", { children: "Enter" }),
 					" ",
-					J("responses.take")
+					K("responses.take")
 				]
 			})
 		]
@@ -1759,7 +1759,7 @@ function ud({ one: { text: e, content: t, file: r }, customer: i, channel: a }) 
 // src/desk/responses/finder.ts
 var dd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, fd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), pd = class {
 	constructor(e) {
-		this.found = M(null), this.at = M(0), this.typed = null, this.answer = Promise.resolve(), this.session = e;
+		this.found = U(null), this.at = U(0), this.typed = null, this.answer = Promise.resolve(), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1772,7 +1772,7 @@ var dd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, fd = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await U("GET /v1/responses", { query: {
+		let { responses: t } = await W("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1781,8 +1781,8 @@ var dd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, fd = (e, t) => e.r
 };
 // src/desk/responses/search.ts
 function md(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = mt(() => new pd(e), [e]), s = i ? dd(t.value) : null;
-	return o(() => a.look(s), [a, s]), mt(() => {
+	let a = ir(() => new pd(e), [e]), o = i ? dd(t.value) : null;
+	return l(() => a.look(o), [a, o]), ir(() => {
 		let e = !1, o = !1, s = async () => {
 			e = !0, a.look(dd(t.peek()));
 			let i = await a.take();
@@ -1799,7 +1799,7 @@ function md(e, { text: t, shown: n, file: r, isOn: i }) {
 					ArrowUp: -1
 				}[n.key];
 				if (c) a.move(c);
-				else if (ui(n)) e ? o = !0 : s();
+				else if (hi(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
@@ -1813,221 +1813,221 @@ function md(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function hd({ desk: t, one: r, name: i, channel: o }) {
-	let { audience: s } = r.facts.value, c = s !== "all", l = c ? "staff" : r.to.value, u = l === "staff", d = o?.kind === "email" && !u, f = R(i), p = F(!1), m = r.draft(l), [h, g, _] = [
-		r.draft("content"),
-		r.draft("choices"),
-		r.draft("file")
-	], { finder: v, take: y, onKey: b } = md(r.session, {
+function hd({ desk: e, one: t, name: n, channel: r }) {
+	let { audience: a } = t.facts.value, o = a !== "all", c = o ? "staff" : t.to.value, l = c === "staff", u = r?.kind === "email" && !l, d = L(n), f = P(!1), m = t.draft(c), [h, g, _] = [
+		t.draft("content"),
+		t.draft("choices"),
+		t.draft("file")
+	], { finder: v, take: y, onKey: b } = md(t.session, {
 		text: m,
 		shown: h,
 		file: _,
-		isOn: !u
-	}), x = v.found.value, S = r.draft("quote"), ee = _r(o), C = u ? null : ee, w = o?.templates.length && !u ? () => r.dialog.value = "template" : void 0, T = u ? void 0 : od(h.value, g.value), E = r.canPark && !u && !C, te = K(!1), re = () => {
-		te.current = !0, document.querySelector("#write")?.form?.requestSubmit(), te.current = !1;
-	}, ie = (e) => {
-		r.fresh.value = void 0;
-		let t = S.value && !u ? { reply_to: Number(S.value) } : {}, n = r.model.send(function(e, t) {
-			return !t || !["quick_replies", "list"].includes(t.type) || fi(e, t) !== e ? e : `${e}
-${ea(t.items.map(({ title: e = "" }) => e))}`;
+		isOn: !l
+	}), x = v.found.value, S = t.draft("quote"), ee = ti(r), C = l ? null : ee, w = r?.templates.length && !l ? () => t.dialog.value = "template" : void 0, T = l ? void 0 : od(h.value, g.value), te = t.canPark && !l && !C, E = ie(!1), ne = () => {
+		E.current = !0, document.querySelector("#write")?.form?.requestSubmit(), E.current = !1;
+	}, D = (e) => {
+		t.fresh.value = void 0;
+		let n = S.value && !l ? { reply_to: Number(S.value) } : {}, r = t.model.send(function(e, t) {
+			return !t || !["quick_replies", "list"].includes(t.type) || aa(e, t) !== e ? e : `${e}
+${fi(t.items.map(({ title: e = "" }) => e))}`;
 		}(e, T), {
-			audience: l,
-			...t,
+			audience: c,
+			...n,
 			...T ? { content: T } : {}
 		});
-		u || (_.value && r.model.files?.addFromResponse(...nd(_.value)), te.current && r.parkAfter(n), S.value = "", _.value = "", h.value = "", g.value = "", p.value = !1);
+		l || (_.value && t.model.files?.addFromResponse(...nd(_.value)), E.current && t.parkAfter(r), S.value = "", _.value = "", h.value = "", g.value = "", f.value = !1);
 	};
-	return it(() => {
-		c && (r.to.value = r.draft("staff").value ? "staff" : "all");
-	}, [c, m.value]), n("div", {
+	return i(() => {
+		o && (t.to.value = t.draft("staff").value ? "staff" : "all");
+	}, [o, m.value]), R("div", {
 		class: "writes",
 		children: [
-			C && n(ur, {
+			C && R(fr, {
 				obstacle: C,
 				onTemplate: w
 			}),
-			r.hasModel && !x && n(il, {
-				one: r,
-				onSend: u || C ? void 0 : ie
+			t.hasModel && !x && R(il, {
+				one: t,
+				onSend: l || C ? void 0 : D
 			}),
-			x && n(ld, {
+			x && R(ld, {
 				finder: v,
-				customer: f,
-				channel: o,
+				customer: d,
+				channel: r,
 				onTake: () => void y()
 			}),
-			n(di, {
+			R(pi, {
 				id: "write",
-				class: u ? "whispers" : "",
+				class: l ? "whispers" : "",
 				draft: m,
-				onKey: (e) => b(e) || d && !e.altKey && !e.ctrlKey && !e.metaKey ? !0 : C && ui(e) ? (e.preventDefault(), !0) : !E || e.isComposing || ga(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), re(), !0),
+				onKey: (e) => b(e) || u && !e.altKey && !e.ctrlKey && !e.metaKey ? !0 : C && hi(e) ? (e.preventDefault(), !0) : !te || e.isComposing || eo(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), ne(), !0),
 				list: x?.length ? {
 					id: cd,
 					row: `${cd}-${v.at.value}`
 				} : void 0,
 				disabled: C === "optedOut",
-				focus: t.wantsToWrite,
-				hint: u ? J("write.whisperHint", { name: f }) : d ? cr("email.hint") : fn("write.hint"),
-				onSend: ie,
-				onTyping: (e) => {
-					u || t.socket.send({
+				focus: e.wantsToWrite,
+				hint: l ? K("write.whisperHint", { name: d }) : u ? ur("email.hint") : cn("write.hint"),
+				onSend: D,
+				onTyping: (n) => {
+					l || e.socket.send({
 						op: "typing",
-						session: r.session,
-						on: e
+						session: t.session,
+						on: n
 					});
 				},
-				before: n(G, { children: [
-					n("div", {
+				before: R(s, { children: [
+					R("div", {
 						class: "row",
 						children: [
-							n("fieldset", {
+							R("fieldset", {
 								class: "switch",
 								children: [
-									n("legend", {
+									R("legend", {
 										class: "unseen",
-										children: J("write.to")
+										children: K("write.to")
 									}),
-									!c && n(gd, {
-										one: r,
+									!o && R(gd, {
+										one: t,
 										to: "all",
-										label: J("write.toCustomer", { name: f })
+										label: K("write.toCustomer", { name: d })
 									}),
-									n(gd, {
-										one: r,
+									R(gd, {
+										one: t,
 										to: "staff",
-										label: J("write.toColleagues"),
-										isOnly: c
+										label: K("write.toColleagues"),
+										isOnly: o
 									})
 								]
 							}),
-							n("span", { class: "grow" }),
-							u && n("span", {
+							R("span", { class: "grow" }),
+							l && R("span", {
 								class: "small-text soft cut",
-								children: J("write.unseen", { name: f })
+								children: K("write.unseen", { name: d })
 							})
 						]
 					}),
-					!u && n(sr, {
-						channel: o,
-						data: r.facts.value.data
+					!l && R(lr, {
+						channel: r,
+						data: t.facts.value.data
 					}),
-					S.value && !u && n("div", {
+					S.value && !l && R("div", {
 						class: "row quoting",
-						children: [n(ti, {
-							model: r.model,
+						children: [R(ri, {
+							model: t.model,
 							seq: Number(S.value)
-						}), n(e, {
+						}), R(z, {
 							bare: !0,
 							small: !0,
-							icon: B,
-							iconLabel: cr("quote.drop"),
+							icon: I,
+							iconLabel: ur("quote.drop"),
 							onClick: () => S.value = ""
 						})]
 					})
 				] }),
-				after: n(G, { children: [
-					!u && n(sd, {
+				after: R(s, { children: [
+					!l && R(sd, {
 						shown: h,
 						lines: g,
-						isOpen: p
+						isOpen: f
 					}),
-					!u && n(id, { file: _ }),
-					o && !u && !C && n(G, { children: [n(ir, {
-						channel: o,
+					!l && R(id, { file: _ }),
+					r && !l && !C && R(s, { children: [R(or, {
+						channel: r,
 						text: m.value,
 						content: T,
 						hasFile: _.value !== ""
-					}), n(ar, {
-						channel: o,
+					}), R(sr, {
+						channel: r,
 						text: m.value,
 						content: T
 					})] }),
-					n("div", {
+					R("div", {
 						class: "row",
 						children: [
-							!C && n(oa, {
-								model: r.model,
-								audience: l,
+							!C && R(da, {
+								model: t.model,
+								audience: c,
 								low: !0
 							}),
-							!u && C !== "optedOut" && n(G, { children: [n(e, {
+							!l && C !== "optedOut" && R(s, { children: [R(z, {
 								bare: !0,
 								small: !0,
-								icon: a,
+								icon: oe,
 								onClick: () => {
 									x || (m.value += m.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 								},
-								children: J("responses.open")
-							}), n(e, {
+								children: K("responses.open")
+							}), R(z, {
 								bare: !0,
 								small: !0,
-								iconLabel: J("choices.open"),
-								icon: ne,
-								"aria-pressed": p.value,
-								onClick: () => p.value = !p.value
+								iconLabel: K("choices.open"),
+								icon: gt,
+								"aria-pressed": f.value,
+								onClick: () => f.value = !f.value
 							})] }),
-							w && !C && n(e, {
+							w && !C && R(z, {
 								bare: !0,
 								small: !0,
-								icon: le,
-								iconLabel: cr("template.title"),
+								icon: ae,
+								iconLabel: ur("template.title"),
 								onClick: w
 							}),
-							n("span", {
+							R("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !c && !E && !C && J(u ? "write.back" : "write.how", { key: X("whisper") })
+								children: !o && !te && !C && K(l ? "write.back" : "write.how", { key: J("whisper") })
 							}),
-							E && n(e, {
+							te && R(z, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
-								title: X("sendAndPark"),
-								onClick: re,
-								children: n("span", {
+								title: J("sendAndPark"),
+								onClick: ne,
+								children: R("span", {
 									class: "cut",
-									children: J("park.send")
+									children: K("park.send")
 								})
 							}),
-							n(e, {
+							R(z, {
 								type: "submit",
 								primary: !0,
 								small: !0,
 								class: "send",
 								disabled: C !== null,
 								children: [
-									u ? J("write.whisper") : fn("write.send"),
+									l ? K("write.whisper") : cn("write.send"),
 									" ",
-									n(rr, { mirror: !0 })
+									R(p, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			o && r.dialog.value === "template" && n(pr, {
-				templates: o.templates,
-				onSend: (e) => r.model.thread.post({
+			r && t.dialog.value === "template" && R(hr, {
+				templates: r.templates,
+				onSend: (e) => t.model.thread.post({
 					op: "send",
 					...e
 				}),
-				onClose: () => r.dialog.value = null
+				onClose: () => t.dialog.value = null
 			})
 		]
 	});
 }
-function gd({ one: e, to: t, label: r, isOnly: i }) {
-	return n("label", { children: [
-		n("input", {
+function gd({ one: e, to: t, label: n, isOnly: r }) {
+	return R("label", { children: [
+		R("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
-			checked: i || e.to.value === t,
+			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && n(nr, { size: "small" }),
-		n("span", {
+		t === "staff" && R(nr, { size: "small" }),
+		R("span", {
 			class: "cut",
-			children: r
+			children: n
 		})
 	] });
 }
@@ -2043,149 +2043,149 @@ var _d = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, ef = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? tl(e) : S(e);
+}, ef = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? tl(e) : y(e);
 function tf(e) {
 	let t = _d[e.frame.op];
-	return fr(e) ?? (t ? J(t) : e.frame.op);
+	return mr(e) ?? (t ? K(t) : e.frame.op);
 }
 var nf = "conversation-tags";
-function rf({ desk: t, one: r, onList: i, onPerson: a }) {
-	let { model: o } = r, { service: s, queue: l, phase: u, invitedAs: d, thread: f, audience: p, data: m } = r.facts.value, h = ri(o), g = u === "open" && p === "all", _ = (e) => {
-		r.to.value = "all", r.draft("quote").value = String(e), document.getElementById("write")?.focus();
-	}, { name: v } = r, y = Z(r.facts.value), b = () => r.dialog.value = null, S = t.order.value.waiting.length, C = [s && lt(s), l && P(l)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return n("section", {
+function rf({ desk: e, one: t, onList: n, onPerson: i }) {
+	let { model: a } = t, { service: o, queue: s, phase: l, invitedAs: u, thread: d, audience: f, data: p } = t.facts.value, m = ai(a), h = l === "open" && f === "all", g = (e) => {
+		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
+	}, { name: _ } = t, v = X(t.facts.value), y = () => t.dialog.value = null, b = e.order.value.waiting.length, x = [o && lt(o), s && N(s)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return R("section", {
 		class: "sheet",
-		"aria-label": J("sheet.title", { name: v }),
+		"aria-label": K("sheet.title", { name: _ }),
 		children: [
-			n("header", { children: [
-				i && n(e, {
+			R("header", { children: [
+				n && R(z, {
 					bare: !0,
 					small: !0,
 					class: "back",
-					"aria-label": J("sheet.back", { count: S }),
-					onClick: i,
+					"aria-label": K("sheet.back", { count: b }),
+					onClick: n,
 					children: [
-						n(ee, { class: "back-arrow" }),
+						R(r, { class: "back-arrow" }),
 						" ",
-						S || ""
+						b || ""
 					]
 				}),
-				n("h2", {
+				R("h2", {
 					class: "cut",
 					dir: "auto",
-					children: v
+					children: _
 				}),
-				n(q, { channel: r.facts.value.channel }),
-				c(m) && n("span", {
+				R(G, { channel: t.facts.value.channel }),
+				c(p) && R("span", {
 					class: "left-message",
-					children: J("sheet.leftMessage")
+					children: K("sheet.leftMessage")
 				}),
-				n("span", {
+				R("span", {
 					class: "soft cut grow",
-					children: C.join(", ")
+					children: x.join(", ")
 				}),
-				y && L() && n(e, {
+				v && tn() && R(z, {
 					bare: !0,
 					small: !0,
-					icon: _n,
-					title: J("invite.long"),
-					onClick: () => r.dialog.value = "invite",
-					children: n("span", {
+					icon: pt,
+					title: K("invite.long"),
+					onClick: () => t.dialog.value = "invite",
+					children: R("span", {
 						class: "word extra",
-						children: J("invite.go")
+						children: K("invite.go")
 					})
 				}),
-				y && n(tu, { one: r }),
-				r.canPark && n(e, {
+				v && R(tu, { one: t }),
+				t.canPark && R(z, {
 					bare: !0,
 					small: !0,
-					icon: x,
-					title: J("park.long"),
-					onClick: () => r.dialog.value = "park",
-					children: n("span", {
+					icon: k,
+					title: K("park.long"),
+					onClick: () => t.dialog.value = "park",
+					children: R("span", {
 						class: "word extra",
-						children: J("park.go")
+						children: K("park.go")
 					})
 				}),
-				u === "open" && d && n(e, {
+				l === "open" && u && R(z, {
 					small: !0,
-					onClick: () => r.leave(),
-					children: J(`colleague.leave.${d}`)
+					onClick: () => t.leave(),
+					children: K(`colleague.leave.${u}`)
 				}),
-				u === "open" && !d && n(_u, {
-					one: r,
-					isServing: y
+				l === "open" && !u && R(_u, {
+					one: t,
+					isServing: v
 				}),
-				n(e, {
+				R(z, {
 					small: !0,
 					class: "fold",
-					icon: dn,
-					onClick: a,
-					children: J("person.title")
+					icon: ue,
+					onClick: i,
+					children: K("person.title")
 				})
 			] }),
-			n(af, { one: r }),
-			f && n(pu, {
-				one: r,
-				thread: f
+			R(af, { one: t }),
+			d && R(pu, {
+				one: t,
+				thread: d
 			}),
-			r.past.value ? n(ed, {
-				one: r,
-				past: r.past.value
-			}) : n(hr, {
-				model: o,
+			t.past.value ? R(ed, {
+				one: t,
+				past: t.past.value
+			}) : R(_r, {
+				model: a,
 				describe: gu,
-				canWrite: g,
-				onQuote: g && h?.capabilities?.quotes ? _ : void 0,
-				Below: r.hasModel ? ol : void 0,
-				unread: r.fresh.value,
+				canWrite: h,
+				onQuote: h && m?.capabilities?.quotes ? g : void 0,
+				Below: t.hasModel ? ol : void 0,
+				unread: t.fresh.value,
 				children: [
-					n(ta, { model: o }),
-					n(_i, {
-						model: o,
+					R(ia, { model: a }),
+					R(ea, {
+						model: a,
 						explain: ef,
 						describeWrite: tf,
-						onEdit: (e, t) => r.writeAgain(e, t),
-						actions: (e) => n(sf, {
-							one: r,
+						onEdit: (e, n) => t.writeAgain(e, n),
+						actions: (e) => R(sf, {
+							one: t,
 							entry: e
 						})
 					}),
-					n(mi, { model: o })
+					R(ua, { model: a })
 				]
 			}),
-			n(cf, { one: r }),
-			u === "open" ? n(hd, {
-				desk: t,
-				one: r,
-				name: v,
-				channel: h
-			}) : n(mu, {
-				desk: t,
-				one: r,
-				name: v,
-				onFinish: a
+			R(cf, { one: t }),
+			l === "open" ? R(hd, {
+				desk: e,
+				one: t,
+				name: _,
+				channel: m
+			}) : R(mu, {
+				desk: e,
+				one: t,
+				name: _,
+				onFinish: i
 			}),
-			y && r.dialog.value === "invite" && n(nl, {
-				one: r,
-				onClose: b
+			v && t.dialog.value === "invite" && R(nl, {
+				one: t,
+				onClose: y
 			}),
-			y && r.dialog.value === "park" && n(ul, {
-				one: r,
-				onClose: b
+			v && t.dialog.value === "park" && R(ul, {
+				one: t,
+				onClose: y
 			})
 		]
 	});
 }
 function af({ one: e }) {
-	let { tags: t, unit: r, phase: i } = e.facts.value, a = i === "open" || i === "wrap-up";
-	return n(na, {
+	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
+	return R(oa, {
 		id: nf,
-		label: J("tags.title"),
-		addLabel: J("tags.add"),
+		label: K("tags.title"),
+		addLabel: K("tags.add"),
 		tags: t,
-		available: gn(r),
-		onChange: a ? (t) => e.request({
+		available: ft(n),
+		onChange: i ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
@@ -2196,69 +2196,69 @@ var of = [
 	413,
 	422
 ];
-function sf({ one: t, entry: r }) {
-	let { state: i, tried: a, frame: o, refusal: s } = r;
-	return o.op === "send" ? i === "refused" && !of.includes(s?.status ?? 0) ? n(e, {
+function sf({ one: e, entry: t }) {
+	let { state: n, tried: r, frame: i, refusal: a } = t;
+	return i.op === "send" ? n === "refused" && !of.includes(a?.status ?? 0) ? R(z, {
 		small: !0,
-		onClick: () => t.model.resend(r),
-		children: J("pending.again")
-	}) : i !== "sending" || a ? null : n(e, {
+		onClick: () => e.model.resend(t),
+		children: K("pending.again")
+	}) : n !== "sending" || r ? null : R(z, {
 		bare: !0,
 		small: !0,
-		onClick: () => t.writeAgain(t.model.withdraw(r), r),
-		children: J("pending.back")
+		onClick: () => e.writeAgain(e.model.withdraw(t), t),
+		children: K("pending.back")
 	}) : null;
 }
-function cf({ one: e }) {
-	let { closesAt: t, phase: r, here: i, customer: a, email: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - D.value) / 1e3) : 0;
-	return _.value ? r === "open" ? io(e.facts.value) ? n("p", {
+function cf({ one: n }) {
+	let { closesAt: r, phase: i, here: a, customer: o, email: s } = n.facts.value, c = r ? Math.max(0, (Date.parse(r) - e.value) / 1e3) : 0;
+	return fe.value ? i === "open" ? ao(n.facts.value) ? R("p", {
 		class: "notice overdue",
-		children: [n(pe, {}), J("sheet.overdue", { name: R(e.name) })]
-	}) : t ? n("p", {
+		children: [R(t, {}), K("sheet.overdue", { name: L(n.name) })]
+	}) : r ? R("p", {
 		class: "notice",
-		children: J("sheet.closes", { time: O(s) })
-	}) : i.get(a)?.away ? n("p", {
+		children: K("sheet.closes", { time: E(c) })
+	}) : a.get(o)?.away ? R("p", {
 		class: "notice quiet",
-		children: [n(o ? rn : nr, {}), J(o ? "sheet.awayEmail" : "sheet.away", {
-			name: R(e.name),
-			email: R(o?.address ?? "")
+		children: [R(s ? x : nr, {}), K(s ? "sheet.awayEmail" : "sheet.away", {
+			name: L(n.name),
+			email: L(s?.address ?? "")
 		})]
-	}) : null : null : n("p", {
+	}) : null : null : R("p", {
 		class: "notice",
 		role: "status",
-		children: [n(tn, {}), n("span", { children: [
-			n("b", { children: J("lost.since", { time: p(un.value) }) }),
+		children: [R(T, {}), R("span", { children: [
+			R("b", { children: K("lost.since", { time: g(le.value) }) }),
 			" ",
-			J("lost.writeOn")
+			K("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
 function lf(e) {
-	let { value: t } = e.facts, n = Z(t) && L(), r = (t.phase === "open" || t.phase === "wrap-up") && gn(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
+	let { value: t } = e.facts, n = X(t) && tn(), r = (t.phase === "open" || t.phase === "wrap-up") && ft(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
-			label: J("invite.long"),
-			icon: _n,
+			label: K("invite.long"),
+			icon: pt,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: J("park.long"),
-			icon: x,
+			label: K("park.long"),
+			icon: k,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
 		r && {
-			label: J("tags.add"),
-			icon: fe,
+			label: K("tags.add"),
+			icon: fn,
 			key: "tag",
-			run: () => _t("conversation-tags")
+			run: () => mt("conversation-tags")
 		},
 		...i.flatMap((t) => iu(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: T
+			icon: d
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
@@ -2268,11 +2268,11 @@ function lf(e) {
 function uf(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
-		label: J(t, { name: s(i, r) }),
+		label: K(t, { name: a(i, r) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", x)), ...cu(e).map(n("pull.takeWhom", dt))];
+	return [...t.map(n("workbin.resumeWhom", k)), ...cu(e).map(n("pull.takeWhom", dt))];
 }
 // src/desk/commands/commands.ts
 var df = () => document.getElementById("write")?.focus();
@@ -2286,10 +2286,10 @@ function ff(e, t) {
 				name: "",
 				identifiers: []
 			};
-			return !L() || dr(A.value?.channels, t).length === 0 ? [] : [{
+			return !tn() || pr(j.value?.channels, t).length === 0 ? [] : [{
 				group: "others",
-				label: cr("new.title"),
-				icon: cn,
+				label: ur("new.title"),
+				icon: nn,
 				run: () => e.newMessage.value = t
 			}];
 		}(e),
@@ -2299,18 +2299,18 @@ function ff(e, t) {
 function pf(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
-	let { phase: r } = n.facts.value, i = Z(n.facts.value);
+	let { phase: r } = n.facts.value, i = X(n.facts.value);
 	return [
 		i && {
 			group: "here",
-			label: J("transfer.long"),
-			icon: m,
+			label: K("transfer.long"),
+			icon: _,
 			key: "transfer",
-			run: () => _t("transfer")
+			run: () => mt("transfer")
 		},
 		i && {
 			group: "here",
-			label: J("write.toColleagues"),
+			label: K("write.toColleagues"),
 			icon: nr,
 			key: "whisper",
 			run: () => function(e) {
@@ -2320,8 +2320,8 @@ function pf(e, t) {
 		},
 		(i || r === "wrap-up") && {
 			group: "here",
-			label: J("finish.long"),
-			icon: an,
+			label: K("finish.long"),
+			icon: at,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
@@ -2332,51 +2332,51 @@ function pf(e, t) {
 		...lf(n),
 		i && {
 			group: "here",
-			label: J("more.close"),
-			icon: B,
+			label: K("more.close"),
+			icon: I,
 			run: () => n.model.thread.post({ op: "close" })
 		},
 		r === "open" && {
 			group: "here",
-			label: J(i ? "more.leave" : "more.leaveCoaching"),
-			icon: sn,
+			label: K(i ? "more.leave" : "more.leaveCoaching"),
+			icon: ge,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: J("person.long"),
-			icon: dn,
+			label: K("person.long"),
+			icon: ue,
 			key: "person",
 			run: () => t.showPerson()
 		},
 		r === "done" && {
 			group: "here",
-			label: J("done.close"),
-			icon: B,
+			label: K("done.close"),
+			icon: I,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
 function mf(e, t) {
-	let [n] = e.offers.value, r = n ? s(n.nick, n.session) : "";
+	let [n] = e.offers.value, r = n ? a(n.nick, n.session) : "";
 	return [
 		n !== void 0 && {
 			group: "self",
-			label: J("offer.acceptWhom", { name: r }),
-			icon: an,
+			label: K("offer.acceptWhom", { name: r }),
+			icon: at,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
-			label: J("offer.declineWhom", { name: r }),
-			icon: B,
+			label: K("offer.declineWhom", { name: r }),
+			icon: I,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
-			label: J("own.toggle"),
+			label: K("own.toggle"),
 			icon: dt,
 			key: "ready",
 			run: () => function(e) {
@@ -2385,30 +2385,30 @@ function mf(e, t) {
 		},
 		...sc().map((t) => ({
 			group: "self",
-			label: `${J("own.notReady")}: ${oc(t)}`,
+			label: `${K("own.notReady")}: ${oc(t)}`,
 			icon: dt,
 			run: () => void e.go("not_ready", t)
 		})),
 		...Object.keys(nc).filter((e) => e !== $.value).map((e) => ({
 			group: "self",
-			label: J(`sound.${e}`),
-			icon: pn,
+			label: K(`sound.${e}`),
+			icon: ln,
 			run: () => function(e) {
 				$.value = e, tc.set("loudness", e), us(nc[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: J("keys.title"),
-			icon: ne,
+			label: K("keys.title"),
+			icon: gt,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
-			label: J("own.signOut"),
-			icon: rr,
-			run: () => void te()
+			label: K("own.signOut"),
+			icon: p,
+			run: () => void ht()
 		}
 	].filter((e) => e !== !1);
 }
@@ -2421,22 +2421,22 @@ function hf(e) {
 		return {
 			group: "others",
 			label: `${t.name}${r}`,
-			icon: ge,
+			icon: it,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: J("keys.next"),
-			icon: ht,
+			label: K("keys.next"),
+			icon: ar,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: J("keys.previous"),
-			icon: y,
+			label: K("keys.previous"),
+			icon: me,
 			key: "previous",
 			run: t(-1)
 		},
@@ -2469,23 +2469,23 @@ function _f() {
 // src/desk/sheet/NewMessage.tsx
 function ep({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? n(ni, {
+	return t ? R(ii, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
 	}) : null;
 }
 // src/desk/sheet/Trouble.tsx
-function tp({ desk: t }) {
-	return t.trouble.value ? n("p", {
+function tp({ desk: e }) {
+	return e.trouble.value ? R("p", {
 		class: "toast",
 		role: "alert",
-		children: [t.trouble.value, n(e, {
+		children: [e.trouble.value, R(z, {
 			bare: !0,
 			small: !0,
-			icon: B,
-			iconLabel: J("trouble.close"),
-			onClick: () => t.trouble.value = ""
+			icon: I,
+			iconLabel: K("trouble.close"),
+			onClick: () => e.trouble.value = ""
 		})]
 	}) : null;
 }
@@ -2505,26 +2505,26 @@ function ap(e) {
 var op = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
 // src/desk/parking/Park.tsx
 function sp({ one: t }) {
-	let r = t.isPending("park");
-	return n("section", {
+	let n = t.isPending("park");
+	return R("section", {
 		class: "park",
-		"aria-label": J("park.go"),
-		children: [n("p", {
+		"aria-label": K("park.go"),
+		children: [R("p", {
 			class: "small-text soft",
-			children: J("park.hint")
-		}), n("div", {
+			children: K("park.hint")
+		}), R("div", {
 			class: "row",
-			children: [ap(D.value).slice(0, 2).map((i, a) => n(e, {
+			children: [ap(e.value).slice(0, 2).map((r, i) => R(z, {
 				small: !0,
 				class: "grow",
-				disabled: r,
-				"aria-label": J("park.until", { due: V(i, D.value) }),
-				onClick: () => t.park({ due: new Date(i).toISOString() }),
-				children: V(i, D.value)
-			}, a)), n(e, {
+				disabled: n,
+				"aria-label": K("park.until", { due: O(r, e.value) }),
+				onClick: () => t.park({ due: new Date(r).toISOString() }),
+				children: O(r, e.value)
+			}, i)), R(z, {
 				small: !0,
-				icon: hn,
-				iconLabel: J("park.options"),
+				icon: er,
+				iconLabel: K("park.options"),
 				onClick: () => t.dialog.value = "park"
 			})]
 		})]
@@ -2532,24 +2532,24 @@ function sp({ one: t }) {
 }
 // src/desk/side/Person.tsx
 function cp({ one: e }) {
-	let { nick: t, contact: r, data: i } = e.facts.value, { name: a } = e, o = Object.entries(r).filter(([e, n]) => e !== "name" || n !== t);
-	return n("section", {
+	let { nick: t, contact: n, data: r } = e.facts.value, { name: i } = e, a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
+	return R("section", {
 		class: "contact-section",
-		children: [n("div", {
+		children: [R("div", {
 			class: "row who",
-			children: [n(ie, {
-				name: a,
+			children: [R(gn, {
+				name: i,
 				class: "big"
-			}), n("div", {
+			}), R("div", {
 				class: "grow",
-				children: [n("h2", {
+				children: [R("h2", {
 					dir: "auto",
-					children: a
-				}), n(lp, { facts: e.facts.value })]
+					children: i
+				}), R(lp, { facts: e.facts.value })]
 			})]
-		}), n("dl", {
+		}), R("dl", {
 			class: "facts",
-			children: [...o, ...Object.entries(i)].map(([e, t]) => n(li, {
+			children: [...a, ...Object.entries(r)].map(([e, t]) => R(di, {
 				name: e,
 				value: t
 			}, e))
@@ -2557,72 +2557,72 @@ function cp({ one: e }) {
 	});
 }
 function lp({ facts: { identity: e, link: t } }) {
-	let r = e !== "" || t?.verified;
-	return n("p", {
+	let n = e !== "" || t?.verified;
+	return R("p", {
 		class: "small-text soft row",
-		children: [r ? n(he, {
+		children: [n ? R(ne, {
 			size: "small",
 			class: "proved"
-		}) : n(dn, { size: "small" }), n("span", {
+		}) : R(ue, { size: "small" }), R("span", {
 			class: "cut",
-			children: e ? J("person.proved", { identity: R(e) }) : J(r ? "person.verified" : "person.said")
+			children: e ? K("person.proved", { identity: L(e) }) : K(n ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
 function up({ desk: e, one: t }) {
-	let { link: r, nick: i, unit: a, contact: o, data: s, phase: c, channel: l, invitedAs: u, isClosed: d } = t.facts.value, { session: f } = t, p = ai(r?.contact_id ?? f, f, r?.seq), m = r?.previous, { value: h } = p.profile.data, _ = l !== "" && !h && !!p.profile.problem.value, { data: v } = g(async () => _ ? mr(f) : null, `${f} ${_}`), y = v.value?.address, b = y ? [{
+	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = si(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: h } = f.profile.data, g = c !== "" && !h && !!f.profile.problem.value, { data: _ } = m(async () => g ? gr(d) : null, `${d} ${g}`), v = _.value?.address, y = v ? [{
 		kind: "channel",
-		scope: l,
-		value: y,
+		scope: c,
+		value: v,
 		verified: !1
-	}] : [], x = {
-		name: h?.attributes.name ?? i,
-		identifiers: h?.identifiers ?? b,
-		channel: l
+	}] : [], b = {
+		name: h?.attributes.name ?? r,
+		identifiers: h?.identifiers ?? y,
+		channel: c
 	};
-	return n(ci, {
-		contact: p,
+	return R(ui, {
+		contact: f,
 		conversation: {
-			session: f,
+			session: d,
 			name: t.name,
-			unit: a,
-			attributes: o,
+			unit: i,
+			attributes: a,
 			revision: JSON.stringify([
-				r?.seq,
-				p.profile.data.value?.version,
-				s
+				n?.seq,
+				f.profile.data.value?.version,
+				o
 			])
 		},
-		status: n(lp, { facts: t.facts.value }),
-		actions: n(ei, {
-			recipient: x,
+		status: R(lp, { facts: t.facts.value }),
+		actions: R(ni, {
+			recipient: b,
 			onOpen: (t) => e.newMessage.value = t
 		}),
-		rareActions: !u && n(ii, {
-			session: f,
+		rareActions: !l && R(oi, {
+			session: d,
 			name: t.name,
-			isOnChannel: l !== "",
-			revision: d
+			isOnChannel: c !== "",
+			revision: u
 		}),
-		readOnly: c === "done",
+		readOnly: s === "done",
 		selected: t.past.value?.session,
 		onOpen: (e) => t.past.value = e,
 		children: [
-			y && n(li, {
+			v && R(di, {
 				name: "channel",
-				value: lr(y)
+				value: dr(v)
 			}),
-			Object.entries(s).map(([e, t]) => n(li, {
+			Object.entries(o).map(([e, t]) => R(di, {
 				name: e,
 				value: t
 			}, e)),
-			m && n(si, {
-				label: J("person.previous"),
+			p && R(li, {
+				label: K("person.previous"),
 				children: [
-					j(m.agent),
+					V(p.agent),
 					", ",
-					ae(m.at)
+					hn(p.at)
 				]
 			})
 		]
@@ -2631,7 +2631,7 @@ function up({ desk: e, one: t }) {
 // src/desk/state/past.ts
 var dp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
 async function fp(e, t) {
-	let { records: n } = await U("GET /v1/records", { query: {
+	let { records: n } = await W("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
@@ -2639,107 +2639,107 @@ async function fp(e, t) {
 }
 // src/desk/side/Earlier.tsx
 var pp = 5;
-function mp({ one: t }) {
-	let r = F([]), i = F(!1), { session: a } = t;
-	if (er(() => {
-		let { contact: e, identity: n } = t.facts.value;
-		!A.value || !n && Object.keys(e).every((e) => e === "name") || r.peek().length || fp(a, {
-			contact: e,
-			identity: n
+function mp({ one: e }) {
+	let t = P([]), n = P(!1), { session: r } = e;
+	if (un(() => {
+		let { contact: n, identity: i } = e.facts.value;
+		!j.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || fp(r, {
+			contact: n,
+			identity: i
 		}).then((e) => {
-			r.value = e;
+			t.value = e;
 		}).catch(() => {});
-	}), r.value.length === 0) return null;
-	let o = i.value ? r.value : r.value.slice(0, pp);
-	return n("section", { children: [
-		n("h2", { children: [
-			J("earlier.title"),
+	}), t.value.length === 0) return null;
+	let i = n.value ? t.value : t.value.slice(0, pp);
+	return R("section", { children: [
+		R("h2", { children: [
+			K("earlier.title"),
 			" ",
-			n("span", {
+			R("span", {
 				class: "small-text soft",
-				children: r.value.length
+				children: t.value.length
 			})
 		] }),
-		n("ul", {
+		R("ul", {
 			class: "past",
-			children: o.map((e) => n("li", { children: n("button", {
+			children: i.map((t) => R("li", { children: R("button", {
 				type: "button",
-				"aria-current": t.past.value?.session === e.session ? "true" : void 0,
-				onClick: () => t.past.value = e,
+				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
+				onClick: () => e.past.value = t,
 				children: [
-					n(ge, { size: "small" }),
-					n("span", {
+					R(it, { size: "small" }),
+					R("span", {
 						class: "cut",
-						children: [lt(e.service), e.disposition && H(e.disposition)].filter(Boolean).join(", ")
+						children: [lt(t.service), t.disposition && B(t.disposition)].filter(Boolean).join(", ")
 					}),
-					n("time", {
-						dateTime: e.started,
-						children: b(e.started)
+					R("time", {
+						dateTime: t.started,
+						children: de(t.started)
 					})
 				]
-			}) }, e.session))
+			}) }, t.session))
 		}),
-		o.length < r.value.length && n(e, {
+		i.length < t.value.length && R(z, {
 			bare: !0,
 			small: !0,
-			onClick: () => i.value = !0,
-			children: J("earlier.all", { count: r.value.length })
+			onClick: () => n.value = !0,
+			children: K("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var hp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? J("people.you") : n.party(e)?.nick || (t ? j(t) : "");
-function gp({ one: r }) {
-	let { notes: i, phase: a } = r.facts.value, o = F(!1), s = r.draft("note"), c = a === "open" || a === "wrap-up";
-	return !c && i.length === 0 ? null : n("section", { children: [
-		n("h2", { children: [J("notes.title"), c && !o.value && n(e, {
+var hp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? K("people.you") : n.party(e)?.nick || (t ? V(t) : "");
+function gp({ one: e }) {
+	let { notes: t, phase: n } = e.facts.value, r = P(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
+	return !a && t.length === 0 ? null : R("section", { children: [
+		R("h2", { children: [K("notes.title"), a && !r.value && R(z, {
 			bare: !0,
 			small: !0,
-			icon: d,
-			onClick: () => o.value = !0,
-			children: J("notes.add")
+			icon: re,
+			onClick: () => r.value = !0,
+			children: K("notes.add")
 		})] }),
-		i.map((e) => n("div", {
+		t.map((t) => R("div", {
 			class: "saved-note",
-			children: [n(ca, {
-				text: e.text,
+			children: [R(gi, {
+				text: t.text,
 				markdown: !0
-			}), n("span", {
+			}), R("span", {
 				class: "small-text soft",
 				children: [
-					hp(e, r),
+					hp(t, e),
 					" ",
-					t(e.at)
+					sn(t.at)
 				]
 			})]
-		}, e.seq)),
-		o.value && n("form", {
+		}, t.seq)),
+		r.value && R("form", {
 			class: "new-note",
-			onSubmit: (e) => {
-				e.preventDefault(), s.value.trim() && r.model.thread.post({
+			onSubmit: (t) => {
+				t.preventDefault(), i.value.trim() && e.model.thread.post({
 					op: "note",
-					text: s.value.trim()
-				}), s.value = "", o.value = !1;
+					text: i.value.trim()
+				}), i.value = "", r.value = !1;
 			},
-			children: [n("textarea", {
+			children: [R("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": J("notes.text"),
-				value: s.value,
+				"aria-label": K("notes.text"),
+				value: i.value,
 				ref: (e) => e?.focus(),
-				onInput: ({ currentTarget: e }) => s.value = e.value
-			}), n("div", {
+				onInput: ({ currentTarget: e }) => i.value = e.value
+			}), R("div", {
 				class: "row",
-				children: [n(e, {
+				children: [R(z, {
 					type: "submit",
 					small: !0,
-					children: J("notes.save")
-				}), n(e, {
+					children: K("notes.save")
+				}), R(z, {
 					bare: !0,
 					small: !0,
-					onClick: () => o.value = !1,
-					children: J("notes.later")
+					onClick: () => r.value = !1,
+					children: K("notes.later")
 				})]
 			})]
 		})
@@ -2747,34 +2747,34 @@ function gp({ one: r }) {
 }
 // src/desk/side/People.tsx
 function _p({ one: e }) {
-	let { here: t, me: r, consults: i } = e.facts.value, a = [...t.values()].filter(({ role: e }) => e !== "flow");
-	if (a.length === 0) return null;
-	let o = ({ role: t, nick: n }) => t === "customer" ? s(n, e.session) : n ?? "";
-	return n("section", { children: [n("h2", { children: J("people.title") }), n("ul", {
+	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
+	if (i.length === 0) return null;
+	let o = ({ role: t, nick: n }) => t === "customer" ? a(n, e.session) : n ?? "";
+	return R("section", { children: [R("h2", { children: K("people.title") }), R("ul", {
 		class: "people",
-		children: [a.map((t) => n("li", {
+		children: [i.map((t) => R("li", {
 			class: em(t) ? "unseen-by-customer" : "",
 			children: [
-				n(ie, {
+				R(gn, {
 					name: o(t),
-					highlighted: t.party === r,
-					...t.role === "bot" ? { icon: rt } : {}
+					highlighted: t.party === n,
+					...t.role === "bot" ? { icon: nt } : {}
 				}),
-				n("span", {
+				R("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === r ? J("people.you") : o(t)
+					children: t.party === n ? K("people.you") : o(t)
 				}),
-				n("span", {
+				R("span", {
 					class: "small-text soft",
 					children: tm(t, e)
 				}),
-				Z(e.facts.value) && i.filter(({ agent: e }) => e === t.agent).map((t) => n(au, {
+				X(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => R(au, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), i.filter(({ agent: e }) => !e).map((t) => n(ou, {
+		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => R(ou, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
@@ -2782,251 +2782,251 @@ function _p({ one: e }) {
 }
 var em = ({ audience: e = "all" }) => e !== "all";
 function tm(e, t) {
-	if (e.away) return J("people.away");
-	if (t.model.typists.value.has(e.party)) return J("people.writes");
+	if (e.away) return K("people.away");
+	if (t.model.typists.value.has(e.party)) return K("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? J(`people.${n.mode}`) : e.audience === "supervisors" ? J("people.watches") : em(e) ? J("people.coaches") : e.role === "customer" ? J("people.customer") : e.party === t.facts.value.me ? J("people.youAnswer") : J(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? K(`people.${n.mode}`) : e.audience === "supervisors" ? K("people.watches") : em(e) ? K("people.coaches") : e.role === "customer" ? K("people.customer") : e.party === t.facts.value.me ? K("people.youAnswer") : K(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function nm({ desk: t, one: r, isOpen: i, onClose: a }) {
-	let { phase: o, audience: s, invitedAs: c, service: l } = r.facts.value;
-	return n("aside", {
-		class: `side ${i ? "open" : ""}`,
-		"aria-label": J("person.title"),
+function nm({ desk: e, one: t, isOpen: n, onClose: r }) {
+	let { phase: i, audience: a, invitedAs: o, service: c } = t.facts.value;
+	return R("aside", {
+		class: `side ${n ? "open" : ""}`,
+		"aria-label": K("person.title"),
 		children: [
-			n(e, {
+			R(z, {
 				bare: !0,
 				small: !0,
 				class: "fold",
-				icon: B,
-				iconLabel: J("person.close"),
-				onClick: a
+				icon: I,
+				iconLabel: K("person.close"),
+				onClick: r
 			}),
-			L() && o !== "taking" ? n(up, {
-				desk: t,
-				one: r
-			}) : n(G, { children: [n(cp, { one: r }), !L() && n(mp, { one: r }, r.session)] }),
-			o === "open" && ot(l)?.assist && n(rl, { one: r }),
-			n(gp, { one: r }),
-			n(_p, { one: r }),
-			s === "all" && !c && n(ru, {
-				one: r,
-				hidden: o === "done" || o === "taking"
+			tn() && i !== "taking" ? R(up, {
+				desk: e,
+				one: t
+			}) : R(s, { children: [R(cp, { one: t }), !tn() && R(mp, { one: t }, t.session)] }),
+			i === "open" && an(c)?.assist && R(rl, { one: t }),
+			R(gp, { one: t }),
+			R(_p, { one: t }),
+			a === "all" && !o && R(ru, {
+				one: t,
+				hidden: i === "done" || i === "taking"
 			}),
-			r.canPark && n(sp, { one: r })
+			t.canPark && R(sp, { one: t })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var rm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, im = M(rm());
+var rm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, im = U(rm());
 addEventListener("hashchange", () => im.value = rm());
 function am({ desk: e, session: t }) {
-	o(() => me(() => e.socket.lastReceivedAt), [e]);
-	let r = F(!1), { value: i } = e.current, a = e.offers.value.find((e) => e.session === t);
-	return n("div", {
+	l(() => te(() => e.socket.lastReceivedAt), [e]);
+	let n = P(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
+	return R("div", {
 		class: "staff desk embedded",
 		children: [
-			n("main", { children: [i && !a ? n("div", {
+			R("main", { children: [r && !i ? R("div", {
 				class: "panel",
-				"data-phase": i.facts.value.phase,
+				"data-phase": r.facts.value.phase,
 				"data-session": t,
-				children: [n(rf, {
+				children: [R(rf, {
 					desk: e,
-					one: i,
-					onPerson: () => r.value = !r.value
-				}), n(nm, {
+					one: r,
+					onPerson: () => n.value = !n.value
+				}), R(nm, {
 					desk: e,
-					one: i,
-					isOpen: r.value,
-					onClose: () => r.value = !1
+					one: r,
+					isOpen: n.value,
+					onClose: () => n.value = !1
 				})]
-			}) : n("section", {
+			}) : R("section", {
 				class: "sheet wide",
-				"aria-label": J("empty.title"),
-				children: n("div", {
+				"aria-label": K("empty.title"),
+				children: R("div", {
 					class: "empty",
-					children: a ? n("ul", {
-						"aria-label": J("offer.title"),
-						children: n(to, {
-							offer: a,
+					children: i ? R("ul", {
+						"aria-label": K("offer.title"),
+						children: R(no, {
+							offer: i,
 							rings: !0,
-							onAccept: () => e.accept(a),
-							onDecline: () => e.decline(a)
+							onAccept: () => e.accept(i),
+							onDecline: () => e.decline(i)
 						})
-					}) : n("p", {
+					}) : R("p", {
 						role: "status",
-						children: J("embedded.notYours")
+						children: K("embedded.notYours")
 					})
 				})
-			}), n(tp, { desk: e })] }),
-			n(ep, { desk: e }),
-			n("footer", {
-				class: `status ${_.value ? "" : "lost"}`,
+			}), R(tp, { desk: e })] }),
+			R(ep, { desk: e }),
+			R("footer", {
+				class: `status ${fe.value ? "" : "lost"}`,
 				children: [
-					n("h1", {
+					R("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
-					n("span", { class: "grow" }),
-					n(ft, { state: e.socket.state.value })
+					R("span", { class: "grow" }),
+					R(ot, { state: e.socket.state.value })
 				]
 			})
 		]
 	});
 }
 // src/desk/followUps/FollowUpList.tsx
-function om({ desk: t }) {
-	let { entries: r, count: i, hasMore: a } = t.followUps;
-	return r.value.length === 0 && !a.value ? null : n("section", {
+function om({ desk: e }) {
+	let { entries: t, count: n, hasMore: r } = e.followUps;
+	return t.value.length === 0 && !r.value ? null : R("section", {
 		class: "workbin",
-		"aria-label": J("followUp.title"),
+		"aria-label": K("followUp.title"),
 		children: [
-			n("h2", { children: [
-				n("b", { children: J("followUp.title") }),
+			R("h2", { children: [
+				R("b", { children: K("followUp.title") }),
 				" ",
-				i.value,
+				n.value,
 				" ",
-				i.value > 1 && n("span", { children: J("followUp.order") })
+				n.value > 1 && R("span", { children: K("followUp.order") })
 			] }),
-			n("ul", { children: r.value.map((e) => n(sm, {
-				desk: t,
-				entry: e
-			}, e.session)) }),
-			a.value && n(e, {
+			R("ul", { children: t.value.map((t) => R(sm, {
+				desk: e,
+				entry: t
+			}, t.session)) }),
+			r.value && R(z, {
 				bare: !0,
 				small: !0,
 				class: "more",
-				onClick: () => t.followUps.showMore(),
-				children: J("workbin.more")
+				onClick: () => e.followUps.showMore(),
+				children: K("workbin.more")
 			})
 		]
 	});
 }
-function sm({ desk: e, entry: t }) {
-	let r = e.preview.value?.session === t.session;
-	return n("li", { children: n("button", {
+function sm({ desk: t, entry: n }) {
+	let r = t.preview.value?.session === n.session;
+	return R("li", { children: R("button", {
 		type: "button",
 		class: `line brief ${r ? "here" : ""}`,
 		"aria-current": r ? "true" : void 0,
-		onClick: () => e.showPreview(t),
+		onClick: () => t.showPreview(n),
 		children: [
-			n(x, {}),
-			n("span", {
+			R(k, {}),
+			R("span", {
 				class: "name",
 				children: [
-					n("b", {
+					R("b", {
 						class: "cut",
 						dir: "auto",
-						children: s(t.nick, t.session)
+						children: a(n.nick, n.session)
 					}),
-					t.reason === "undelivered" && n("span", {
+					n.reason === "undelivered" && R("span", {
 						class: "count",
-						children: J("followUp.undelivered")
+						children: K("followUp.undelivered")
 					}),
-					n(q, {
-						channel: t.head.channel,
+					R(G, {
+						channel: n.head.channel,
 						bare: !0
 					})
 				]
 			}),
-			n("span", {
+			R("span", {
 				class: "time",
-				children: V(t.since, D.value)
+				children: O(n.since, e.value)
 			})
 		]
 	}) });
 }
 // src/desk/parking/WorkbinLists.tsx
 function cm({ desk: e }) {
-	let t = et.value.filter(({ personal: e, own: t }) => e && !t);
-	return n(G, { children: [e.workbins.listings.value.map((t) => n(lm, {
+	let t = _e.value.filter(({ personal: e, own: t }) => e && !t);
+	return R(s, { children: [e.workbins.listings.value.map((t) => R(lm, {
 		desk: e,
 		listing: t
-	}, t.workbin)), t.length > 0 && n("select", {
+	}, t.workbin)), t.length > 0 && R("select", {
 		class: "field colleague-workbin",
-		"aria-label": J("workbin.colleague"),
+		"aria-label": K("workbin.colleague"),
 		value: e.workbins.colleague.value,
 		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [n("option", {
+		children: [R("option", {
 			value: "",
-			children: J("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => n("option", {
+			children: K("workbin.colleague")
+		}), t.map(({ workbin: e, title: t }) => R("option", {
 			value: e,
 			children: t
 		}, e))]
 	})] });
 }
-function lm({ desk: t, listing: r }) {
-	let { workbin: i, hasMore: a } = r, o = r.entries.filter(({ session: e }) => !t.isActive(e));
-	if (o.length === 0 && i !== t.workbins.colleague.value) return null;
-	let s = pt(i);
-	return n("section", {
+function lm({ desk: e, listing: t }) {
+	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
+	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
+	let a = rr(n);
+	return R("section", {
 		class: "workbin",
-		"aria-label": s,
+		"aria-label": a,
 		children: [
-			n("h2", { children: [
-				n("b", { children: s }),
+			R("h2", { children: [
+				R("b", { children: a }),
 				" ",
-				o.length,
-				a && "+",
+				i.length,
+				r && "+",
 				" ",
-				n("span", { children: J("workbin.order") })
+				R("span", { children: K("workbin.order") })
 			] }),
-			n("ul", { children: o.map((e) => n(um, {
-				desk: t,
-				entry: e
-			}, e.session)) }),
-			a && n(e, {
+			R("ul", { children: i.map((t) => R(um, {
+				desk: e,
+				entry: t
+			}, t.session)) }),
+			r && R(z, {
 				bare: !0,
 				small: !0,
 				class: "more",
-				onClick: () => t.workbins.showMore(i),
-				children: J("workbin.more")
+				onClick: () => e.workbins.showMore(n),
+				children: K("workbin.more")
 			})
 		]
 	});
 }
-function um({ desk: t, entry: r }) {
-	let { session: i, nick: a, due: o, unread: c, head: l } = r, u = s(a, i), d = t.preview.value?.session === i;
-	return n("li", {
+function um({ desk: t, entry: n }) {
+	let { session: r, nick: i, due: o, unread: s, head: c } = n, l = a(i, r), u = t.preview.value?.session === r;
+	return R("li", {
 		class: "takeable",
-		children: [n("button", {
+		children: [R("button", {
 			type: "button",
-			class: `line brief ${c ? "unread" : ""} ${d ? "here" : ""}`,
-			"aria-current": d ? "true" : void 0,
-			onClick: () => t.showPreview(r),
+			class: `line brief ${s ? "unread" : ""} ${u ? "here" : ""}`,
+			"aria-current": u ? "true" : void 0,
+			onClick: () => t.showPreview(n),
 			children: [
-				n(x, {}),
-				n("span", {
+				R(k, {}),
+				R("span", {
 					class: "name",
 					children: [
-						n("b", {
+						R("b", {
 							class: "cut",
 							dir: "auto",
-							children: u
+							children: l
 						}),
-						c && n("span", {
+						s && R("span", {
 							class: "count",
-							children: J("workbin.unread")
+							children: K("workbin.unread")
 						}),
-						n(q, {
-							channel: l.channel,
+						R(G, {
+							channel: c.channel,
 							bare: !0
 						})
 					]
 				}),
-				n("span", {
+				R("span", {
 					class: "time",
-					children: V(o, D.value)
+					children: O(o, e.value)
 				})
 			]
-		}), n(e, {
+		}), R(z, {
 			bare: !0,
 			small: !0,
-			"aria-label": J("workbin.resumeWhom", { name: u }),
-			disabled: t.pulling.value.has(i),
-			onClick: () => void t.pull(i),
-			children: J("workbin.resume")
+			"aria-label": K("workbin.resumeWhom", { name: l }),
+			disabled: t.pulling.value.has(r),
+			onClick: () => void t.pull(r),
+			children: K("workbin.resume")
 		})]
 	});
 }
@@ -3057,7 +3057,7 @@ function hm(e) {
 }
 function gm(e) {
 	let t;
-	return z(() => {
+	return F(() => {
 		let n = e();
 		return t = t && dm.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
@@ -3073,65 +3073,65 @@ function _m(e, t) {
 }
 // src/desk/list/Line.tsx
 var eh = 300;
-function th({ one: e, isHere: t, brief: r, onOpen: i }) {
-	let { last: a, since: o, phase: s, customer: c, invitedAs: l, channel: u } = e.facts.value, { value: d } = e.unread, { name: f } = e, p = e.model.typists.value.has(c), m = a?.by === e.facts.value.customer, h = mt(() => a ? m ? ue(a) : sa(a.text) : "", [a, m]), g = t || s === "done" ? "" : e.unsent, _ = g || (p ? J("line.writes") : s === "taking" ? J("line.taking") : h), v = n("span", {
-		class: `last cut ${p ? "writes" : ""}`,
+function th({ one: e, isHere: t, brief: n, onOpen: r }) {
+	let { last: i, since: a, phase: o, customer: s, invitedAs: c, channel: l } = e.facts.value, { value: u } = e.unread, { name: d } = e, f = e.model.typists.value.has(s), p = i?.by === e.facts.value.customer, m = ir(() => i ? p ? v(i) : _i(i.text) : "", [i, p]), h = t || o === "done" ? "" : e.unsent, g = h || (f ? K("line.writes") : o === "taking" ? K("line.taking") : m), _ = R("span", {
+		class: `last cut ${f ? "writes" : ""}`,
 		dir: "auto",
-		children: [g && n("b", {
+		children: [h && R("b", {
 			class: "draft",
-			children: [J("line.draft"), " "]
-		}), _]
-	}), y = o && !r ? k(o) : 0, b = io(e.facts.value);
-	return n("li", { children: n("button", {
+			children: [K("line.draft"), " "]
+		}), g]
+	}), y = a && !n ? M(a) : 0, b = ao(e.facts.value);
+	return R("li", { children: R("button", {
 		type: "button",
-		class: `line ${r ? "brief" : `tide ${b || y >= eh ? "hot" : y >= eh * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${b || y >= eh ? "hot" : y >= eh * 2 / 3 ? "warm" : ""}`} ${u ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
 		style: { "--t": b ? 1 : y / eh },
-		onClick: () => i(e.session),
+		onClick: () => r(e.session),
 		children: [
-			n(or, { channel: u }),
-			n("span", {
+			R(cr, { channel: l }),
+			R("span", {
 				class: "name",
 				children: [
-					n("b", {
+					R("b", {
 						class: "cut",
 						dir: "auto",
-						children: f
+						children: d
 					}),
-					d > 0 && n("span", {
+					u > 0 && R("span", {
 						class: "count",
-						children: [d, n("span", {
+						children: [u, R("span", {
 							class: "unseen",
-							children: [" ", J("line.unread", { count: d })]
+							children: [" ", K("line.unread", { count: u })]
 						})]
 					}),
-					n(q, {
-						channel: u,
+					R(G, {
+						channel: l,
 						bare: !0
 					}),
-					b && n("span", {
+					b && R("span", {
 						class: "overdue",
-						children: J("line.overdue")
+						children: K("line.overdue")
 					}),
-					l && n("span", {
-						class: `invited ${l}`,
-						children: J(`invite.${l}`)
+					c && R("span", {
+						class: `invited ${c}`,
+						children: K(`invite.${c}`)
 					}),
-					r && v
+					n && _
 				]
 			}),
-			n("span", {
+			R("span", {
 				class: "time",
-				children: o && !r ? O(y) : a && n(nh, { at: a.at })
+				children: a && !n ? E(y) : i && R(nh, { at: i.at })
 			}),
-			!r && v
+			!n && _
 		]
 	}) });
 }
-function nh({ at: e }) {
-	let r = Math.floor(k(e) / 60);
-	return r < 1 ? n(G, { children: J("line.now") }) : r < 60 ? n(G, { children: J("line.minutes", { minutes: r }) }) : n(G, { children: v(e, D.value) === 0 ? t(e) : b(e, D.value) });
+function nh({ at: t }) {
+	let n = Math.floor(M(t) / 60);
+	return n < 1 ? R(s, { children: K("line.now") }) : n < 60 ? R(s, { children: K("line.minutes", { minutes: n }) }) : R(s, { children: pe(t, e.value) === 0 ? sn(t) : de(t, e.value) });
 }
 // src/desk/list/Lines.tsx
 var rh = 8e3, ih = {
@@ -3140,98 +3140,98 @@ var rh = 8e3, ih = {
 	filing: "list.file",
 	finished: "list.newest"
 };
-function ah({ desk: e, onCommands: t, onOpen: r }) {
-	let { order: i, onPointer: a, onRest: o } = ch(e), { value: s } = e.offers;
-	return n("aside", {
+function ah({ desk: e, onCommands: t, onOpen: n }) {
+	let { order: r, onPointer: i, onRest: a } = ch(e), { value: o } = e.offers;
+	return R("aside", {
 		class: "lines",
-		"aria-label": J("list.title"),
+		"aria-label": K("list.title"),
 		children: [
-			n("h1", {
+			R("h1", {
 				class: "unseen",
-				children: J("list.title")
+				children: K("list.title")
 			}),
-			n(cc, {
+			R(cc, {
 				desk: e,
 				onCommands: t
 			}),
-			n("p", {
+			R("p", {
 				class: "unseen",
 				role: "alert",
-				children: s[0] && eo(s[0], "notify.offer")
+				children: o[0] && Y(o[0], "notify.offer")
 			}),
-			n(oh, { desk: e }),
-			n(lc, { desk: e }),
-			n("ul", {
+			R(oh, { desk: e }),
+			R(lc, { desk: e }),
+			R("ul", {
 				class: "offers",
-				"aria-label": J("offer.title"),
-				children: s.map((t, r) => n(to, {
+				"aria-label": K("offer.title"),
+				children: o.map((t, n) => R(no, {
 					offer: t,
-					rings: r === 0,
+					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			n("div", {
+			R("div", {
 				class: "scroll",
-				onPointerMove: a,
-				onPointerLeave: o,
-				onFocusIn: a,
-				onFocusOut: o,
+				onPointerMove: i,
+				onPointerLeave: a,
+				onFocusIn: i,
+				onFocusOut: a,
 				children: [
-					dm.map((t) => (t === "waiting" || i[t].length > 0) && n(sh, {
+					dm.map((t) => (t === "waiting" || r[t].length > 0) && R(sh, {
 						part: t,
-						order: i,
+						order: r,
 						desk: e,
-						onOpen: r
+						onOpen: n
 					}, t)),
-					n(lu, { desk: e }),
-					n(om, { desk: e }),
-					n(cm, { desk: e })
+					R(lu, { desk: e }),
+					R(om, { desk: e }),
+					R(cm, { desk: e })
 				]
 			})
 		]
 	});
 }
 function oh({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].filter(({ facts: e }) => io(e.value)).map(({ name: e }) => J("sheet.overdue", { name: R(e) })), ...e.workbins.unread.value.map(({ nick: e, session: t }) => J("workbin.wrote", { name: R(s(e, t)) }))];
-	return n("p", {
+	let t = [...[...e.conversations.value.values()].filter(({ facts: e }) => ao(e.value)).map(({ name: e }) => K("sheet.overdue", { name: L(e) })), ...e.workbins.unread.value.map(({ nick: e, session: t }) => K("workbin.wrote", { name: L(a(e, t)) }))];
+	return R("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function sh({ part: e, order: t, desk: r, onOpen: i }) {
-	let a = `part-${e}`, { value: o } = r.conversations;
-	return n("section", {
-		"aria-labelledby": a,
+function sh({ part: e, order: t, desk: n, onOpen: r }) {
+	let i = `part-${e}`, { value: a } = n.conversations;
+	return R("section", {
+		"aria-labelledby": i,
 		class: e,
-		children: [n("h2", { children: [
-			n("b", {
-				id: a,
-				children: J(`list.${e}`)
+		children: [R("h2", { children: [
+			R("b", {
+				id: i,
+				children: K(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && n("span", { children: J(ih[e]) })
-		] }), n("ul", { children: t[e].map((t) => {
-			let a = o.get(t);
-			return a ? n(th, {
-				one: a,
+			t[e].length > 1 && R("span", { children: K(ih[e]) })
+		] }), R("ul", { children: t[e].map((t) => {
+			let i = a.get(t);
+			return i ? R(th, {
+				one: i,
 				brief: e !== "waiting",
-				isHere: a === r.current.value,
-				onOpen: i
+				isHere: i === n.current.value,
+				onOpen: r
 			}, t) : null;
 		}) })]
 	});
 }
 function ch(e) {
-	let t = F(!1), n = K(e.order.peek()), r = K(void 0), { value: i } = e.order;
+	let t = P(!1), n = ie(e.order.peek()), r = ie(void 0), { value: i } = e.order;
 	n.current = t.value ? _m(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return o(() => a, []), {
+	return l(() => a, []), {
 		order: n.current,
 		onPointer: () => {
 			clearTimeout(r.current), r.current = setTimeout(a, rh), t.value = !0;
@@ -3242,96 +3242,96 @@ function ch(e) {
 // src/desk/list/Status.tsx
 var lh = 2, uh = ({ frame: e }) => e.op === "send" || e.op === "note";
 function dh({ desk: e }) {
-	let { value: t } = e.own, r = t?.load ?? t?.busy ?? 0, i = t?.work?.map(({ work: e, weight: t }) => `${R(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(uh).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, lh);
-	return n(G, { children: [
-		t && n("span", { children: [
-			n("b", { children: r }),
+	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${L(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(uh).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, lh);
+	return R(s, { children: [
+		t && R("span", { children: [
+			R("b", { children: n }),
 			" ",
-			J(r === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
+			K(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		i && n("span", {
+		r && R("span", {
 			class: "cut",
-			children: J("status.external", { names: i })
+			children: K("status.external", { names: r })
 		}),
-		o.map(({ queue: e, waiting: t, longest_since: r }) => n("span", { children: [
-			P(e),
+		a.map(({ queue: e, waiting: t, longest_since: n }) => R("span", { children: [
+			N(e),
 			":",
 			" ",
-			t ? J("status.line", {
+			t ? K("status.line", {
 				count: t,
-				time: r ? O(k(r)) : ""
-			}) : J("status.nobody")
+				time: n ? E(M(n)) : ""
+			}) : K("status.nobody")
 		] }, e)),
-		!_.value && n(G, { children: [a > 0 && n("span", { children: J("status.unsent", { count: a }) }), n("button", {
+		!fe.value && R(s, { children: [i > 0 && R("span", { children: K("status.unsent", { count: i }) }), R("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: J("status.try")
+			children: K("status.try")
 		})] }),
-		os.value && $.value !== "off" && n("span", {
+		os.value && $.value !== "off" && R("span", {
 			class: "mute",
-			children: J("status.mute")
+			children: K("status.mute")
 		})
 	] });
 }
 // src/desk/sheet/Empty.tsx
-function fh({ desk: t }) {
-	let r = t.own.value?.state === "ready", i = t.order.value.waiting[0] ?? t.workbins.unread.value[0] ?? cu(t)[0], a = t.board.value?.queues.reduce((e, { waiting: t }) => e + t, 0), [o] = t.offers.value;
-	return o ? n("section", {
+function fh({ desk: e }) {
+	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? cu(e)[0], r = e.board.value?.queues.reduce((e, { waiting: t }) => e + t, 0), [i] = e.offers.value;
+	return i ? R("section", {
 		class: "sheet wide",
-		"aria-label": J("empty.title"),
-		children: n("div", {
+		"aria-label": K("empty.title"),
+		children: R("div", {
 			class: "empty",
 			children: [
-				n(ph, {}),
-				n("h2", { children: eo(o, "title.offer") }),
-				n("p", { children: J("empty.offer", { key: X("accept") }) })
+				R(ph, {}),
+				R("h2", { children: Y(i, "title.offer") }),
+				R("p", { children: K("empty.offer", { key: J("accept") }) })
 			]
 		})
-	}) : n("section", {
+	}) : R("section", {
 		class: "sheet wide",
-		"aria-label": J("empty.title"),
-		children: n("div", {
+		"aria-label": K("empty.title"),
+		children: R("div", {
 			class: "empty",
 			children: [
-				n(ph, {}),
-				n("h2", { children: a ? J("empty.queued", { count: a }) : J(i || a === void 0 ? "empty.some" : "empty.nobody") }),
-				n("p", { children: J(r ? "empty.ready" : "empty.notReady") }),
-				!r && t.own.value && n(e, {
+				R(ph, {}),
+				R("h2", { children: r ? K("empty.queued", { count: r }) : K(n || r === void 0 ? "empty.some" : "empty.nobody") }),
+				R("p", { children: K(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && R(z, {
 					primary: !0,
 					onClick: () => {
-						rc(), t.go("ready");
+						rc(), e.go("ready");
 					},
-					children: J("own.go")
+					children: K("own.go")
 				})
 			]
 		})
 	});
 }
-var ph = () => n("svg", {
+var ph = () => R("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		n("path", {
+		R("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		n("path", {
+		R("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		n("path", {
+		R("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		n("path", {
+		R("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		n("path", {
+		R("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
@@ -3357,7 +3357,7 @@ function gh(e, t) {
 // src/desk/followUps/followUps.ts
 var _h = 10, eg = 3e4, tg = class {
 	constructor(e) {
-		this.resource = new E(() => this.read()), this.entries = z(() => this.resource.data.value?.entries ?? []), this.count = z(() => this.resource.data.value?.count ?? 0), this.hasMore = z(() => !!this.resource.data.value?.cursor), this.pages = 1, this.stopPolling = () => {}, this.unsubscribe = () => {}, this.counted = z(() => e.value?.follow_ups ?? 0);
+		this.resource = new S(() => this.read()), this.entries = F(() => this.resource.data.value?.entries ?? []), this.count = F(() => this.resource.data.value?.count ?? 0), this.hasMore = F(() => !!this.resource.data.value?.cursor), this.pages = 1, this.stopPolling = () => {}, this.unsubscribe = () => {}, this.counted = F(() => e.value?.follow_ups ?? 0);
 	}
 	start() {
 		this.unsubscribe = this.counted.subscribe(() => void this.resource.load()), this.stopPolling = gh(() => void this.resource.load(), eg);
@@ -3383,7 +3383,7 @@ var _h = 10, eg = 3e4, tg = class {
 			cursor: ""
 		};
 		for (let t = this.counted.peek() > 0 ? this.pages : 0; t > 0; --t) {
-			let t = await U("GET /v1/follow-ups", { query: {
+			let t = await W("GET /v1/follow-ups", { query: {
 				cursor: e.cursor,
 				limit: _h
 			} });
@@ -3393,7 +3393,7 @@ var _h = 10, eg = 3e4, tg = class {
 	}
 }, ng = 10, rg = 3e4, ig = [200, 2e3], ag = class {
 	constructor() {
-		this.resource = new E(() => this.read()), this.listings = z(() => this.resource.data.value ?? []), this.unread = z(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? []), this.colleague = M(""), this.pages = new Map(), this.timers = [], this.stopPolling = () => {};
+		this.resource = new S(() => this.read()), this.listings = F(() => this.resource.data.value ?? []), this.unread = F(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? []), this.colleague = U(""), this.pages = new Map(), this.timers = [], this.stopPolling = () => {};
 	}
 	start() {
 		this.stopPolling = gh(() => void this.resource.load(), rg);
@@ -3417,15 +3417,15 @@ var _h = 10, eg = 3e4, tg = class {
 		this.colleague.value = e, this.resource.load();
 	}
 	async read() {
-		if (!A.peek()?.services.some(at)) return [];
-		et.value = (await U("GET /v1/workbins", {})).workbins;
-		let e = et.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
+		if (!j.peek()?.services.some(rt)) return [];
+		_e.value = (await W("GET /v1/workbins", {})).workbins;
+		let e = _e.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
 		return Promise.all(e.map((e) => this.readOne(e)));
 	}
 	async readOne(e) {
 		let { workbin: t } = e, n = [], r = "";
 		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await U("GET /v1/workbins/{workbin}", {
+			let e = await W("GET /v1/workbins/{workbin}", {
 				path: { workbin: t },
 				query: {
 					cursor: r,
@@ -3443,7 +3443,7 @@ var _h = 10, eg = 3e4, tg = class {
 };
 // src/desk/state/board.ts
 async function og(e) {
-	await mn() && e.send({
+	await _n() && e.send({
 		op: "follow",
 		what: "board"
 	});
@@ -3451,26 +3451,26 @@ async function og(e) {
 // src/desk/state/conversation.ts
 var sg = class {
 	constructor(e, t, n) {
-		this.to = M("all"), this.fresh = M(void 0), this.past = M(null), this.dialog = M(null), this.seen = M(0), this.next = ro, this.session = e, this.store = t.store, this.model = t.socket.open(e, {
+		this.to = U("all"), this.fresh = U(void 0), this.past = U(null), this.dialog = U(null), this.seen = U(0), this.next = io, this.session = e, this.store = t.store, this.model = t.socket.open(e, {
 			serverStarts: n,
 			onEvent: (n) => {
 				n.type === "closed" && n.why === "asked" && n.by === void 0 && t.rechecks?.soon(e);
 				let r = n.type === "message_redacted" && n.field ? this.model.eventList : [n];
-				this.next = r.reduce((e, n) => ao(e, n, t.agent), this.next);
+				this.next = r.reduce((e, n) => oo(e, n, t.agent), this.next);
 			}
-		}), this.facts = z(() => this.model.events.value.length ? this.next : ro), I(() => {
+		}), this.facts = F(() => this.model.events.value.length ? this.next : io), A(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = z(() => this.news().length);
+		}), this.unread = F(() => this.news().length);
 	}
 	get name() {
-		return s(this.facts.value.nick, this.session);
+		return a(this.facts.value.nick, this.session);
 	}
 	draft(e) {
-		return pi(this.store, `session.${this.session}.draft.${e}`);
+		return mi(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -3492,11 +3492,11 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		return this.model.outbox.value.some(({ frame: t, state: n }) => t.op === e && n !== "refused");
 	}
 	get hasModel() {
-		return ot(this.facts.value.service)?.assist_model === !0;
+		return an(this.facts.value.service)?.assist_model === !0;
 	}
 	get canPark() {
-		let { value: e } = this.facts, t = ot(e.service);
-		return Z(e) && !!(t?.async || t?.leave_message && e.data["system.deferred"]);
+		let { value: e } = this.facts, t = an(e.service);
+		return X(e) && !!(t?.async || t?.leave_message && e.data["system.deferred"]);
 	}
 	park(e = {}) {
 		this.request({
@@ -3506,7 +3506,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	parkAfter(e) {
-		let t = this.lastShown, n = I(() => {
+		let t = this.lastShown, n = A(() => {
 			this.model.outbox.value;
 			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
 			!a && (i || r.length > 0) || queueMicrotask(() => {
@@ -3535,21 +3535,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			let o = i[t];
 			if (!o || o.seq <= r) break;
 			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
-			(o.type === "attachment_pending" || h(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
+			(o.type === "attachment_pending" || f(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
 		return a;
 	}
 }, cg = 2e3, lg = class {
 	constructor() {
-		this.all = M([]), this.told = new Set();
+		this.all = U([]), this.told = new Set();
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? u.now()
+			heard: t?.heard ?? D.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - u.now() + cg);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - D.now() + cg);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3567,7 +3567,7 @@ async function mg(e) {
 	let t = { session: e.session };
 	try {
 		for (let n = 0, r = 0; n < dg; n += 1) {
-			let { events: n, more: i, next: a } = await U("GET /v1/sessions/{session}/events", {
+			let { events: n, more: i, next: a } = await W("GET /v1/sessions/{session}/events", {
 				path: t,
 				query: {
 					from: r,
@@ -3575,12 +3575,12 @@ async function mg(e) {
 					wait: 0
 				}
 			});
-			if (e instanceof nn && e.showStored(n.filter((e) => "masked" in e)), !i) break;
+			if (e instanceof _t && e.showStored(n.filter((e) => "masked" in e)), !i) break;
 			r = a;
 		}
 		return !1;
 	} catch (e) {
-		return e instanceof w && e.code === "session_erased";
+		return e instanceof u && e.code === "session_erased";
 	}
 }
 var hg = class {
@@ -3614,16 +3614,16 @@ function e_(e, t) {
 	}, _g);
 }
 // src/desk/state/view.ts
-var t_ = M(location.hash);
+var t_ = U(location.hash);
 addEventListener("hashchange", () => t_.value = location.hash);
-var n_ = z(() => ["inbox", "contacts"].find((e) => t_.value.split("/")[0] === `#${e}`) ?? ""), r_ = z(() => t_.value.split("/")[1] ?? ""), i_ = z(() => t_.value.split("/")[2] ?? "");
+var n_ = F(() => ["inbox", "contacts"].find((e) => t_.value.split("/")[0] === `#${e}`) ?? ""), r_ = F(() => t_.value.split("/")[1] ?? ""), i_ = F(() => t_.value.split("/")[2] ?? "");
 function a_() {
 	n_.peek() && (location.hash = "", t_.value = "");
 }
 // src/desk/state/desk.ts
 var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 	constructor(e, t = null) {
-		this.conversations = M(new Map()), this.own = M(null), this.wanted = M(null), this.board = M(null), this.trouble = M(""), this.chosen = M(null), this.current = z(() => n_.value ? null : this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new lg(), this.offers = this.offered.all, this.workbins = new ag(), this.followUps = new tg(this.board), this.preview = M(null), this.newMessage = M(null), this.pulling = M(new Set()), this.since = Date.now(), this.rechecks = new hg(this), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new en("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new en("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new on(e, {
+		this.conversations = U(new Map()), this.own = U(null), this.wanted = U(null), this.board = U(null), this.trouble = U(""), this.chosen = U(null), this.current = F(() => n_.value ? null : this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new lg(), this.offers = this.offered.all, this.workbins = new ag(), this.followUps = new tg(this.board), this.preview = U(null), this.newMessage = U(null), this.pulling = U(new Set()), this.since = Date.now(), this.rechecks = new hg(this), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new w("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new w("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new rn(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
@@ -3632,12 +3632,12 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(I(() => this.tab.set("chosen", this.chosen.value)), I(() => this.keepFinished(this.order.value.finished)), I(() => this.read()), ts.subscribe((e) => void (e && this.rechecks.allFinished())), I(() => {
-			ts.value && st(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(A(() => this.tab.set("chosen", this.chosen.value)), A(() => this.keepFinished(this.order.value.finished)), A(() => this.read()), Z.subscribe((e) => void (e && this.rechecks.allFinished())), A(() => {
+			Z.value && on(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.only || this.followUps.start(), this.ends.push(this.chosen.subscribe((e) => void (e && mn()))), e_(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.only || this.followUps.start(), this.ends.push(this.chosen.subscribe((e) => void (e && _n()))), e_(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -3645,7 +3645,7 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 		this.workbins.stop(), this.followUps.stop(), this.socket.stop();
 	}
 	time() {
-		return u.now();
+		return D.now();
 	}
 	get isSettled() {
 		return Date.now() - this.since > s_;
@@ -3670,12 +3670,12 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await l("POST /v1/sessions/{session}/pull", {
+				await en("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
 					body: { id: se() }
 				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = re(e);
+				this.trouble.value = C(e);
 			} finally {
 				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
 			}
@@ -3713,9 +3713,9 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 		};
 		this.wanted.value = e;
 		try {
-			await l("POST /v1/agents/me/state", { body: n });
+			await en("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof w && (this.trouble.value = S(e.details));
+			e instanceof u && (this.trouble.value = y(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
@@ -3736,7 +3736,7 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && ts.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), c_));
+		e && Z.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), c_));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
@@ -3745,10 +3745,10 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
-		let n = I(() => {
+		let n = A(() => {
 			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
 			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
-				n(), r && (this.trouble.value = S(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
+				n(), r && (this.trouble.value = y(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
@@ -3781,106 +3781,106 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 };
 // src/desk/Page.tsx
 function u_() {
-	let e = W.value?.agent, { value: t } = im, r = mt(() => W.value ? new l_(W.value, t) : null, [e, t]);
-	return o(() => {
-		if (!r) return;
-		r.start();
-		let e = t ? void 0 : ic(r);
+	let e = o.value?.agent, { value: t } = im, n = ir(() => o.value ? new l_(o.value, t) : null, [e, t]);
+	return l(() => {
+		if (!n) return;
+		n.start();
+		let e = t ? void 0 : ic(n);
 		return () => {
-			e?.(), r.stop();
+			e?.(), n.stop();
 		};
-	}, [r]), r ? t ? n(am, {
-		desk: r,
+	}, [n]), n ? t ? R(am, {
+		desk: n,
 		session: t
-	}, t) : n(d_, { desk: r }, e) : n(gt, {});
+	}, t) : R(d_, { desk: n }, e) : R(ct, {});
 }
 function d_({ desk: e }) {
-	let t = F(null), r = F(!1), i = F(null), a = F(!1), s = F(!0), { value: c } = e.current, { value: l } = e.preview, { value: u } = n_, d = mt(() => ({
-		showCommands: () => t.value = t.value ? null : ff(e, d),
-		showKeys: () => r.value = !0,
-		showPerson: (e) => a.value = e ?? !a.value
-	}), [e]), f = tt((t) => {
-		e.choose(t), s.value = !1;
+	let t = P(null), n = P(!1), r = P(null), i = P(!1), a = P(!0), { value: o } = e.current, { value: s } = e.preview, { value: c } = n_, u = ir(() => ({
+		showCommands: () => t.value = t.value ? null : ff(e, u),
+		showKeys: () => n.value = !0,
+		showPerson: (e) => i.value = e ?? !i.value
+	}), [e]), d = et((t) => {
+		e.choose(t), a.value = !1;
 	}, [e]);
-	return o(() => {
+	return l(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ga(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), gf(r, e, d) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : eo(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), gf(r, e, u) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), o(() => {
-		a.value = !1, s.value = c === null && l === null;
-	}, [c, l]), n(_e, {
-		page: u,
+	}, [e]), l(() => {
+		i.value = !1, a.value = o === null && s === null;
+	}, [o, s]), R(he, {
+		page: c,
 		socket: e.socket,
-		status: n(dh, { desk: e }),
+		status: R(dh, { desk: e }),
 		isServing: e.own.value?.state !== "not_ready" || e.own.value.busy > 0 || e.wanted.value === "ready",
-		onKeys: d.showKeys,
-		class: u || s.value ? "desk" : "desk full-width",
+		onKeys: u.showKeys,
+		class: c || a.value ? "desk" : "desk full-width",
 		children: [
-			n("main", {
-				class: s.value && !u ? "shows-list" : "",
+			R("main", {
+				class: a.value && !c ? "shows-list" : "",
 				children: [
-					n(ah, {
+					R(ah, {
 						desk: e,
-						onCommands: d.showCommands,
-						onOpen: f
+						onCommands: u.showCommands,
+						onOpen: d
 					}),
-					u === "inbox" ? n(fl, { desk: e }) : u === "contacts" ? n(pl, { opened: i }) : c ? n("div", {
+					c === "inbox" ? R(fl, { desk: e }) : c === "contacts" ? R(pl, { opened: r }) : o ? R("div", {
 						class: "panel",
-						"data-phase": c.facts.value.phase,
-						"data-session": c.session,
-						children: [n(rf, {
+						"data-phase": o.facts.value.phase,
+						"data-session": o.session,
+						children: [R(rf, {
 							desk: e,
-							one: c,
-							onList: () => s.value = !0,
-							onPerson: () => d.showPerson()
-						}), n(nm, {
+							one: o,
+							onList: () => a.value = !0,
+							onPerson: () => u.showPerson()
+						}), R(nm, {
 							desk: e,
-							one: c,
-							isOpen: a.value,
-							onClose: () => a.value = !1
+							one: o,
+							isOpen: i.value,
+							onClose: () => i.value = !1
 						})]
-					}, c.session) : l && "reason" in l ? n(ll, {
+					}, o.session) : s && "reason" in s ? R(ll, {
 						desk: e,
-						entry: l,
+						entry: s,
 						onClose: () => e.choose(e.near(0) ?? null, !1)
-					}, l.session) : l ? n(dl, {
+					}, s.session) : s ? R(dl, {
 						desk: e,
-						entry: l
-					}, l.session) : n(fh, { desk: e }),
-					n(tp, { desk: e })
+						entry: s
+					}, s.session) : R(fh, { desk: e }),
+					R(tp, { desk: e })
 				]
 			}),
-			t.value && n(cl, {
+			t.value && R(cl, {
 				all: t.value,
-				customer: c?.name ?? "",
+				customer: o?.name ?? "",
 				onContact: (e) => {
-					e.contact_id === c?.facts.value.link?.contact_id ? d.showPerson(!0) : i.value = e;
+					e.contact_id === o?.facts.value.link?.contact_id ? u.showPerson(!0) : r.value = e;
 				},
 				onClose: () => t.value = null
 			}),
-			i.value && n(oi, {
-				summary: i.value,
-				conversation: c && e.isActive(c.session) ? {
-					session: c.session,
-					name: c.name
+			r.value && R(ci, {
+				summary: r.value,
+				conversation: o && e.isActive(o.session) ? {
+					session: o.session,
+					name: o.name
 				} : void 0,
-				actions: n(ei, {
+				actions: R(ni, {
 					recipient: {
-						name: i.value.names[0] ?? "",
-						identifiers: i.value.identifiers
+						name: r.value.names[0] ?? "",
+						identifiers: r.value.identifiers
 					},
 					onOpen: (t) => {
-						i.value = null, e.newMessage.value = t;
+						r.value = null, e.newMessage.value = t;
 					}
 				}),
 				onOpen: ({ session: e }) => window.open(`${tr("history")}?session=${e}`),
-				onClose: () => i.value = null
+				onClose: () => r.value = null
 			}),
-			n(ep, { desk: e }),
-			r.value && n(sl, { onClose: () => r.value = !1 })
+			R(ep, { desk: e }),
+			n.value && R(sl, { onClose: () => n.value = !1 })
 		]
 	});
 }
-export { ha as _, ip as a, td as c, fc as d, dc as f, X as g, pa as h, gh as i, tl as l, Y as m, r_ as n, ap as o, ua as p, i_ as r, op as s, u_ as t, hc as u, J as v };
+export { _a as _, ip as a, td as c, fc as d, dc as f, J as g, ha as h, gh as i, tl as l, q as m, r_ as n, ap as o, fa as p, i_ as r, op as s, u_ as t, hc as u, K as v };
