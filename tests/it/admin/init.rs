@@ -24,7 +24,7 @@ async fn init(directory: &Path, arguments: &[&str], password: &[u8]) -> Output {
 #[tokio::test]
 async fn the_printed_commands_start_a_center_that_the_console_can_complete() {
     let scratch = tempfile::tempdir().expect("a directory");
-    let arguments = ["Ann's center", "--admin", "ann.lee@example.com"];
+    let arguments = ["Ann's center", "--admin", "ann.lee@example.com", "--encryption-key"];
     let output = init(scratch.path(), &arguments, format!("\u{feff}{PASSWORD}\r\n \r\n").as_bytes()).await;
     let (printed, directory) = (String::from_utf8_lossy(&output.stdout), scratch.path().join(arguments[0]));
     assert!(output.status.success() && printed.contains("http://127.0.0.1:7081/admin"), "{output:?}");
@@ -100,5 +100,6 @@ async fn the_phone_region_is_checked_and_written() {
     let output = init(scratch.path(), &["--phone-region", "gb"], PASSWORD.as_bytes()).await;
     assert!(output.status.success(), "{output:?}");
     let center = std::fs::read_to_string(scratch.path().join("center.toml")).expect("it exists");
+    assert!(!center.contains("\nencryption_key"), "a script's configuration needs no further file");
     assert!(center.contains("\n[contacts]\nphone_region = \"GB\"\n"), "{center}");
 }

@@ -28,8 +28,8 @@ const DEFAULT_ADMIN: &str = "admin";
 /// Options of `init`.
 #[derive(Debug, Args)]
 #[command(after_help = "\
-Writes holdfast.toml, center.toml, admin.key and holdfast-secrets/, readable only by you. At a terminal it asks
-for what is missing. Otherwise the admin is named `admin`, and the password is read from standard input.
+Writes holdfast.toml, center.toml and admin.key, readable only by you. At a terminal it asks for what is
+missing. Otherwise the admin is named `admin`, and the password is read from standard input.
 
 Examples:
   holdfast init
@@ -47,12 +47,18 @@ pub struct Init {
     /// Country of the phone numbers that customers write without a country code, such as DE
     #[arg(long, value_name = "COUNTRY", value_parser = region)]
     phone_region: Option<String>,
+    /// Also write a key for authenticator secrets to holdfast-secrets/; the default if it asks for the password
+    #[arg(long)]
+    encryption_key: bool,
 }
 
 /// Writes and validates the files, and prints the next steps.
 pub fn run(options: &Init) -> anyhow::Result<Exit> {
     let directory = &options.directory;
-    let names = [DEFAULT_FILE, CENTER_FILE, KEY_FILE, SECRET_DIRECTORY, DATA_DIRECTORY];
+    // An existing script may copy the three files elsewhere, or have a secrets directory of its own.
+    let has_key = options.encryption_key || options.password_file.is_none() && std::io::stdin().is_terminal();
+    let mut names = vec![DEFAULT_FILE, CENTER_FILE, KEY_FILE, DATA_DIRECTORY];
+    names.extend(has_key.then_some(SECRET_DIRECTORY));
     if let Some(path) =
         names.iter().map(|name| directory.join(name)).find(|path| path.symlink_metadata().is_ok())
     {
@@ -61,20 +67,24 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     let admin = admin_name(options)?;
     let (key, key_hash) = secrets::new_key()?;
     // The name is checked before the password is typed, with a hash that is never written.
-    check(&center_text(&admin, &temporary(0).hash, &key_hash))?;
+    check(&center_text(&admin, &temporary(0).hash, &key_hash, has_key))?;
     let contacts = contacts_text(phone_region(options)?.as_deref());
-    let center = center_text(&admin, &secrets::hash_new(&password(options)?)?, &key_hash) + &contacts;
+    let center =
+        center_text(&admin, &secrets::hash_new(&password(options)?)?, &key_hash, has_key) + &contacts;
     check(&center)?;
     std::fs::create_dir_all(directory).with_context(|| format!("cannot create {}", directory.display()))?;
     let secret_directory = directory.canonicalize()?.join(SECRET_DIRECTORY);
-    let files = [
-        (directory.join(DEFAULT_FILE), settings_text(&secret_directory)),
+    let settings = if has_key { settings_text(&secret_directory) } else { SETTINGS.to_owned() };
+    let mut files = vec![
+        (directory.join(DEFAULT_FILE), settings),
         (directory.join(CENTER_FILE), center),
         (directory.join(KEY_FILE), format!("{key}\n")),
-        (secret_directory.join(ENCRYPTION_KEY_FILE), format!("{}\n", secrets::random_hex()?)),
     ];
-    let cannot = || format!("cannot create {}", secret_directory.display());
-    DirBuilder::new().mode(0o700).create(&secret_directory).with_context(cannot)?;
+    if has_key {
+        files.push((secret_directory.join(ENCRYPTION_KEY_FILE), format!("{}\n", secrets::random_hex()?)));
+        let cannot = || format!("cannot create {}", secret_directory.display());
+        DirBuilder::new().mode(0o700).create(&secret_directory).with_context(cannot)?;
+    }
     let mut written = Vec::new();
     let result = files.iter().try_for_each(|(path, text)| write_new(path, text, &mut written));
     let settings = result.and_then(|()| {
@@ -86,11 +96,11 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
         for path in &written {
             drop(std::fs::remove_file(path));
         }
-        drop(std::fs::remove_dir(&secret_directory));
+        if has_key {
+            drop(std::fs::remove_dir(&secret_directory));
+        }
     })?;
-    println!(
-        "Created {DEFAULT_FILE}, {CENTER_FILE}, {KEY_FILE} and {SECRET_DIRECTORY}/. Start the server:\n"
-    );
+    println!("Created {DEFAULT_FILE}, {CENTER_FILE} and {KEY_FILE}. Start the server:\n");
     if directory != Path::new(".") {
         println!("  cd {}", shell_word(directory));
     }
@@ -99,9 +109,9 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     println!(
         "Keep {KEY_FILE} safe. It authorizes commands, such as `holdfast export --key-file {KEY_FILE}`."
     );
-    println!(
-        "Back up {SECRET_DIRECTORY}/ separately from the data. Sign-in with an authenticator app needs it."
-    );
+    if has_key {
+        println!("Back up {SECRET_DIRECTORY}/ apart from the data. Authenticator apps need its key.");
+    }
     Ok(Exit::Stopped)
 }
 
@@ -181,7 +191,8 @@ fn password(options: &Init) -> anyhow::Result<String> {
     Ok(password.to_owned())
 }
 
-fn center_text(admin: &str, password_hash: &str, key_hash: &str) -> String {
+fn center_text(admin: &str, password_hash: &str, key_hash: &str, has_key: bool) -> String {
+    let disabled = if has_key { "" } else { "# " };
     let nick = toml::Value::from(admin.split('@').next().unwrap_or(admin));
     format!(
         r#"# The contact center. This file only seeds an empty store; afterwards, make changes in the console at
@@ -207,8 +218,8 @@ units = ["main"]
 [accounts]
 # One sign-in serves all tabs of a browser. Set it to false if staff share computers.
 share_sign_in = true
-# Encrypts the secrets of authenticator apps. Every node needs this file from {SECRET_DIRECTORY}/.
-encryption_key = "file:{ENCRYPTION_KEY_FILE}"
+# Encrypts the secrets of authenticator apps. Every node needs this file in its secrets directory.
+{disabled}encryption_key = "file:{ENCRYPTION_KEY_FILE}"
 
 [routing]
 # Offers go to the agent with the lowest share of capacity in use.
