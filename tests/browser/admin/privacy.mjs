@@ -40,8 +40,7 @@ async function redactOpen(kim, sue) {
   await kim.say("My PIN 4711");
   await redactButton(page, "4711").press("Enter");
   await page.getByRole("dialog").waitFor();
-  for (const key of ["End", ...Array(4).fill("Shift+ArrowLeft"), "x", "Tab", "Tab", "Enter"])
-    await page.keyboard.press(key);
+  for (const key of ["End", ...Array(4).fill("Shift+ArrowLeft"), "x", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   await kim.sees("My PIN ****");
   await kim.say("Born in Bonn");
   await sue.sees("Born in Bonn");
