@@ -160,29 +160,38 @@ impl RareTurns<'_> {
 }
 
 /// Serves a socket until either side ends it. `first` is where a customer's stream begins.
-/// The socket is boxed, for a future holds its arguments twice.
-pub async fn serve(mut socket: Box<WebSocket>, shared: Arc<ApiState>, peer: Peer, first: Seq) {
-    let _counted = Counted::open(if peer.only.is_some() { "public" } else { "staff" });
-    let (mailbox, mut inbox) = Inbox::open();
-    let mut connection = Connection {
-        shared: Arc::clone(&shared),
-        peer,
-        mailbox,
-        asked: VecDeque::new(),
-        next_tag: 1,
-        watches: Subscriptions::default(),
-        jobs: Jobs::new(),
-        held: VecDeque::new(),
-        out: Out::default(),
-        malformed: 0,
-        leaving: Leaving::No,
-    };
-    connection.begin(first);
-    let end = connection.run(&mut socket, &mut inbox).await;
-    // The mailbox is gone before the goodbye, so that nothing gathers behind a client that does not listen.
-    drop(inbox);
-    drop(connection);
-    socket::close(&mut socket, end, &shared).await;
+/// A future keeps room for its arguments for as long as it lives, so the large ones are boxed.
+pub fn serve(
+    mut socket: Box<WebSocket>,
+    shared: Arc<ApiState>,
+    peer: Peer,
+    first: Seq,
+) -> impl Future<Output = ()> {
+    let peer = Box::new(peer);
+    async move {
+        let _counted = Counted::open(if peer.only.is_some() { "public" } else { "staff" });
+        let (mailbox, mut inbox) = Inbox::open();
+        let mut connection = Connection {
+            shared: Arc::clone(&shared),
+            // Moving the box first frees it now, instead of when the socket ends.
+            peer: *std::convert::identity(peer),
+            mailbox,
+            asked: VecDeque::new(),
+            next_tag: 1,
+            watches: Subscriptions::default(),
+            jobs: Jobs::new(),
+            held: VecDeque::new(),
+            out: Out::default(),
+            malformed: 0,
+            leaving: Leaving::No,
+        };
+        connection.begin(first);
+        let end = connection.run(&mut socket, &mut inbox).await;
+        // The mailbox is gone before the goodbye, so that nothing gathers behind a client that does not listen.
+        drop(inbox);
+        drop(connection);
+        socket::close(&mut socket, end, &shared).await;
+    }
 }
 
 impl Connection {
