@@ -114,7 +114,9 @@ impl Session {
 
     /// The earliest time for the next notification to a push or email target; `None` if it has none to send.
     pub(crate) fn notification_due(&self, state: &TargetState) -> Option<Time> {
-        let is_replaced = |recipient| Some(recipient) != self.address_hash();
+        // A waiting email still goes to its address, unless staff have called that wrong.
+        let is_bound = state.target.kind == TargetKind::Push || self.data.contains_key(WRONG_ADDRESS);
+        let is_replaced = |recipient| is_bound && Some(recipient) != self.address_hash();
         if state.pending_seq <= state.sent_seq || state.target.recipient(self.id()).is_some_and(is_replaced) {
             return None;
         }
