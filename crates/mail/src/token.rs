@@ -81,7 +81,8 @@ impl TokenKey {
     #[must_use]
     pub fn latest(&self, candidates: &[String], recipient: Option<&str>) -> Option<ReplyToken> {
         let valid = candidates.iter().filter_map(|candidate| self.open(candidate, recipient));
-        valid.max_by_key(|token| (token.issued, token.seq))
+        // A resume email starts its thread, and its `seq` counts the events of another conversation.
+        valid.max_by_key(|token| (token.issued, token.thread != Thread::Web, token.seq))
     }
 
     fn open(&self, text: &str, recipient: Option<&str>) -> Option<ReplyToken> {

@@ -70,6 +70,16 @@ fn a_token_is_valid_only_unchanged_and_for_its_channel_and_recipient() {
 }
 
 #[test]
+fn an_answer_in_the_same_second_is_later_than_the_resume_email() {
+    let key = TokenKey::new(&[7; 32], "mail");
+    let resume = ReplyToken { thread: Thread::Web, session: [1; 16], seq: 14, issued: 100, service: None };
+    let answer = ReplyToken { thread: Thread::Verified, session: [2; 16], seq: 12, ..resume };
+    for tokens in [[resume, answer], [answer, resume]] {
+        assert_eq!(key.latest(&tokens.map(|token| key.seal(&token, "ann@example.com")), None), Some(answer));
+    }
+}
+
+#[test]
 fn automatic_mail_is_classified() {
     let report = "Return-Path: <>\nContent-Type: message/delivery-status\n";
     for (headers, text, expected) in [
