@@ -6,11 +6,12 @@ mod machines;
 mod pods;
 pub mod product;
 mod release;
+mod sites;
 mod step;
 mod told;
 
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
@@ -46,12 +47,16 @@ the admin console, a messaging channel and an erasure. target/k8s holds all figu
 
 Examples:
   cargo xtask k8s test
+  cargo xtask k8s test --sites
   cargo xtask k8s test --step kill-leader,freeze --keep
   cargo xtask k8s test --binary target/release/holdfast --later target/release/holdfast-next")]
 pub struct Args {
     /// Steps to run under load [default: all]
     #[arg(long, value_enum, value_delimiter = ',', value_name = "STEP")]
     step: Vec<Step>,
+    /// Instead of the steps, install one release for each of three sites, and lose a site
+    #[arg(long, conflicts_with = "step")]
+    sites: bool,
     /// Concurrent sessions
     #[arg(long, default_value_t = 100, value_name = "N")]
     sessions: u32,
@@ -80,7 +85,14 @@ pub struct Args {
 
 impl Args {
     fn steps(&self) -> &[Step] {
-        if self.step.is_empty() { Step::value_variants() } else { &self.step }
+        if self.step.is_empty() && !self.sites { Step::value_variants() } else { &self.step }
+    }
+
+    /// Makes a load run continue at the requested size until it is stopped.
+    fn add_load(&self, load: &mut Command, agents: u32) {
+        load.args(["--sessions", &self.sessions.to_string(), "--rate", &self.rate.to_string()]);
+        load.args(["--agents-count", &agents.to_string(), "--duration", "86400"]);
+        eprintln!("--- {} sessions, {} sends/s", self.sessions, self.rate);
     }
 
     /// The image to install, and the one to upgrade to if a step needs it.
@@ -131,8 +143,14 @@ fn test(args: &Args) -> anyhow::Result<Report> {
     }
     let agents = args.sessions.div_ceil(10);
     let release = Release::prepare(&binary, &folder, (args.helm, (args.sessions, agents)))?;
+    if args.sites {
+        sites::test(args, &release, (&binary, &folder, agents), &mut report)?;
+        report.finish(&folder, args.verbose)?;
+        return Ok(report);
+    }
     let began = now();
-    report.figure("helm install", release.install()?.as_secs_f64(), "s");
+    let took = release.install_as(release::NAME, &serde_json::json!({}))?;
+    report.figure("helm install", took.as_secs_f64(), "s");
     chat(&binary, &folder)?;
     let first = began.elapsed().as_secs_f64();
     report.bounded("from helm install to the first conversation", first, ("s", Bound::Most(FIRST_CHAT)));
@@ -158,10 +176,14 @@ fn record(report: &mut Report, what: &str, result: anyhow::Result<()>) {
     }
 }
 
-/// A load run through the Services.
-fn people(binary: &Path) -> anyhow::Result<std::process::Command> {
+/// A load run through the Services of one or more releases. A prefix precedes the listener in a Service's name.
+fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
     let mut load = cluster::beside(binary)?;
-    load.args(["load", "--url", &release::address("public")?, "--staff-url", &release::address("staff")?]);
+    load.arg("load");
+    for prefix in prefixes {
+        load.args(["--url", &release::address(&format!("{prefix}public"))?]);
+        load.args(["--staff-url", &release::address(&format!("{prefix}staff"))?]);
+    }
     load.args(["--synthetic", "--agents-prefix", center::PREFIX]);
     load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
     Ok(load)
@@ -169,7 +191,7 @@ fn people(binary: &Path) -> anyhow::Result<std::process::Command> {
 
 /// One conversation, from the first word to its end.
 fn chat(binary: &Path, folder: &Path) -> anyhow::Result<()> {
-    let mut load = people(binary)?;
+    let mut load = load_command(binary, &[String::new()])?;
     load.args(["--sessions", "1", "--conversations", "1", "--duration", "1", "--agents-count", "1"]);
     load.arg("--history").arg(folder.join("first.jsonl")).stdin(Stdio::null()).stdout(Stdio::null());
     crate::step::run("the first conversation", &mut load).map(drop)
@@ -182,10 +204,8 @@ fn live(
     (binary, folder, agents): (&Path, &Path, u32),
     report: &mut Report,
 ) -> anyhow::Result<Vec<Done>> {
-    let mut load = people(binary)?;
-    load.args(["--sessions", &args.sessions.to_string(), "--rate", &args.rate.to_string()]);
-    load.args(["--agents-count", &agents.to_string(), "--duration", "86400"]);
-    eprintln!("--- {} sessions, {} sends/s", args.sessions, args.rate);
+    let mut load = load_command(binary, &[String::new()])?;
+    args.add_load(&mut load, agents);
     // A program that is not optimised is slow enough for alerts of its own.
     let pods = pods::nodes()?.len() + pods::edges()?.len();
     let watch = (!args.debug).then(|| Watch::start(folder, pods)).transpose()?.flatten();

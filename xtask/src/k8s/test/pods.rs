@@ -15,7 +15,7 @@ use crate::k8s::cluster::ready::read;
 /// Edges of the release.
 const EDGES: usize = 2;
 /// Longest wait until everything is well again; a node that comes back takes half a minute.
-const PATIENCE: Duration = Duration::from_secs(180);
+pub const PATIENCE: Duration = Duration::from_secs(180);
 /// Longest time until a lost machine is in no Service any more: Kubernetes by itself takes longer than it waits for a machine, which
 /// is 16 seconds here.
 const SOON: Duration = Duration::from_secs(10);
@@ -126,13 +126,13 @@ pub fn taken_over(gone: &Pod, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> 
     })
 }
 
-fn owned(nodes: &[Pod]) -> anyhow::Result<()> {
+pub fn owned(nodes: &[Pod]) -> anyhow::Result<()> {
     let owned: usize = nodes.iter().filter_map(|pod| Some(pod.look().ok()?.owned())).sum();
     ensure!(owned == SHARDS, "{owned} of {SHARDS} shards are owned");
     Ok(())
 }
 
-fn until(
+pub fn until(
     (what, patience): (&str, Duration),
     alive: &mut dyn FnMut() -> anyhow::Result<()>,
     mut look: impl FnMut() -> anyhow::Result<()>,

@@ -80,20 +80,27 @@ impl Release {
         let word = self.folder.join("edge");
         std::fs::write(&word, EDGE_SECRET)?;
         secret("holdfast-edge", &[("secret", &word)])?;
-        self.certificate("peer", &format!("{NAME}-peers.{NAMESPACE}.svc.cluster.local"))?;
-        self.certificate("edge-peer", "edge")
+        // Sites verify the short name.
+        let peers = format!("{NAME}-peers");
+        self.certificate("peer", &[&format!("{peers}.{NAMESPACE}.svc.cluster.local"), &peers])?;
+        self.certificate("edge-peer", &["edge"])
     }
 
-    fn certificate(&self, of: &str, name: &str) -> anyhow::Result<()> {
-        let files = tls::ensure_for(&self.folder.join("tls"), of, &[name])?;
+    fn certificate(&self, of: &str, names: &[&str]) -> anyhow::Result<()> {
+        let files = tls::ensure_for(&self.folder.join("tls"), of, names)?;
         let entries = [("ca.crt", &files.ca), ("tls.crt", &files.certificate), ("tls.key", &files.key)];
         secret(&format!("holdfast-{of}"), &entries.map(|(key, file)| (key, file.as_path())))
     }
 
     /// Holds that a cluster was founded once on this store, as its nodes tell an admin.
     pub fn is_one_cluster(&self) -> anyhow::Result<()> {
+        self.has_first_generation("ops")
+    }
+
+    /// Fails if the nodes behind this Service report that the cluster was bootstrapped more than once.
+    pub fn has_first_generation(&self, ops: &str) -> anyhow::Result<()> {
         let mut ask = cluster::beside(&self.binary)?;
-        ask.args(["cluster", "status", "--ops", &address("ops")?])
+        ask.args(["cluster", "status", "--ops", &address(ops)?])
             .arg("--key-file")
             .arg(self.folder.join("key"));
         let said = ask.output()?;
@@ -119,11 +126,13 @@ impl Release {
         helm
     }
 
-    /// Installs it; answers after how long its nodes were ready.
-    pub fn install(&self) -> anyhow::Result<Duration> {
-        let chart = step::root().join("helm/holdfast");
-        let mut helm = self.helm(&["install", NAME, "--wait", "--timeout", PATIENCE]);
-        step::run("helm install", silent(helm.arg(chart).arg("--values").arg(self.values())))
+    /// Installs a release with additional values, and returns the time until its nodes were ready.
+    pub fn install_as(&self, name: &str, values: &serde_json::Value) -> anyhow::Result<Duration> {
+        let file = self.folder.join(format!("values-{name}.json"));
+        std::fs::write(&file, format!("{values:#}\n"))?;
+        let mut helm = self.helm(&["install", name, "--wait", "--timeout", PATIENCE]);
+        helm.arg(step::root().join("helm/holdfast")).arg("--values").arg(self.values());
+        step::run(&format!("helm install {name}"), silent(helm.arg("--values").arg(file)))
     }
 
     /// The tests that it brings.

@@ -1,0 +1,110 @@
+//! `cargo xtask k8s test --sites`: three releases of the chart form one cluster, and survive the loss of one.
+//! Each site is one machine. They share one Cassandra server; `drill site` covers the store.
+
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::ready::SHARDS;
+use serde_json::{Map, Value, json};
+
+use super::pods::{self, Pod};
+use super::release::{self, NAME, NAMESPACE, Release};
+use super::{Args, load_command, record};
+use crate::drill::observe::history::History;
+use crate::drill::observe::window::{Percentiles, Span, fault_pauses};
+use crate::drill::play::Play;
+use crate::drill::scene::clock::unix;
+use crate::k8s::cluster::node::Node;
+use crate::k8s::cluster::place;
+use crate::report::{Bound, Report};
+
+const SITES: [(&str, Node); 3] = [("east", Node(1)), ("north", Node(2)), ("west", Node(3))];
+const NODES_PER_SITE: usize = 2;
+/// How long the load runs before the loss, and without the site.
+const STEADY: Duration = Duration::from_secs(20);
+
+pub fn test(
+    args: &Args,
+    release: &Release,
+    (binary, folder, agents): (&Path, &Path, u32),
+    report: &mut Report,
+) -> anyhow::Result<()> {
+    // In turn and with `--wait`, as an operator would: the first site must start without the others.
+    for (site, machine) in SITES {
+        let took = release.install_as(site, &values(site, machine))?;
+        report.headline(format!("helm install of {site}"), took.as_secs_f64(), "s");
+    }
+    wait_for_one_cluster(&mut || Ok(()))?;
+
+    let mut load = load_command(binary, &SITES.map(|(site, _)| format!("{site}-")))?;
+    args.add_load(&mut load, agents);
+    let history = folder.join("history.jsonl");
+    let mut play = Play::of(load, Vec::new(), &history)?;
+    play.wait(STEADY)?;
+    let from = unix();
+    record(report, "the loss and return of a site", lose_site(&mut play));
+    let span = Span { from, to: unix() };
+    let (is_ok, verdict) = play.end()?;
+    report.note(verdict);
+    report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), ("", Bound::Least(1.0)));
+    let pauses = fault_pauses(&History::read(&history)?.messages, span);
+    report.headline("p99 pause", Percentiles::of(pauses.into_values()).p99, "ms");
+    SITES.iter().try_for_each(|(site, _)| release.has_first_generation(&format!("{site}-ops")))?;
+    if args.keep { Ok(()) } else { release::remove() }
+}
+
+/// What a site adds to the values of the ordinary test.
+fn values(site: &str, machine: Node) -> Value {
+    let peers: Map<_, _> = SITES
+        .iter()
+        .map(|(name, _)| {
+            ((*name).to_owned(), json!(format!("{NAME}-{name}-peers.{NAMESPACE}.svc.cluster.local")))
+        })
+        .collect();
+    let cidrs = SITES.map(|(_, machine)| place::pods(machine.0));
+    let selector = json!({"kubernetes.io/hostname": machine.machine().0});
+    json!({
+        "site": {"name": site, "peers": peers, "cidrs": cidrs, "roundTrip": "20ms"},
+        "nodes": {"nodeSelector": selector},
+        "edges": {"nodeSelector": selector},
+    })
+}
+
+fn nodes() -> anyhow::Result<Vec<Pod>> {
+    pods::all("app.kubernetes.io/component=node")
+}
+
+fn lose_site(play: &mut Play) -> anyhow::Result<()> {
+    let store: Vec<_> = pods::all("app=cassandra")?.into_iter().filter_map(|pod| pod.node).collect();
+    let (site, machine) = SITES
+        .into_iter()
+        .find(|(_, machine)| !store.contains(machine))
+        .context("Cassandra is in every site")?;
+    eprintln!("--- cut the power of {site}");
+    machine.kill()?;
+    let outage =
+        pods::until(("the other sites own every shard", pods::PATIENCE), &mut || play.alive(), || {
+            pods::owned(&nodes()?.into_iter().filter(|pod| pod.node != Some(machine)).collect::<Vec<_>>())
+        });
+    let outage = outage.and_then(|()| play.wait(STEADY));
+    machine.start()?;
+    outage?;
+    wait_for_one_cluster(&mut || play.alive())
+}
+
+fn wait_for_one_cluster(alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
+    let count = SITES.len() * NODES_PER_SITE;
+    pods::until(("all nodes own shards, and each site has one voter", pods::PATIENCE), alive, || {
+        let nodes = nodes()?;
+        ensure!(nodes.len() == count, "there are {} nodes", nodes.len());
+        for pod in &nodes {
+            let (look, name) = (pod.look()?, &pod.name);
+            ensure!(look.is_ready, "{name} is not ready");
+            ensure!(look.owned() >= SHARDS / count / 2, "{name} owns {} shards", look.owned());
+            let voters: Vec<_> = look.lines("holdfast_zone_voters").map(|(_, voters)| voters).collect();
+            ensure!(voters == [1.0; 3], "{name} counts these voters by site: {voters:?}");
+        }
+        pods::owned(&nodes)
+    })
+}
