@@ -14,12 +14,17 @@ use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::wait::now;
 
 use super::channels::staff::Staff;
+use super::observe::cpu_pressure::Sampler;
 use super::observe::history::History;
 use super::observe::logs;
+use super::observe::timeline::Timeline;
+use super::observe::window::Span;
 use super::play::{People, Play};
 use super::reports::figures::Figures;
 use super::reports::traffic::{self, Record, Tally, Traffic};
 use super::reports::{expect_none, search};
+use super::scene::clock::unix;
+use super::scene::{looks, phases};
 use super::{folder, stage};
 use crate::cluster::Program;
 use crate::load::center;
@@ -73,7 +78,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let (previous, current) = (std::path::absolute(&args.from)?, args.program.get()?);
     let (began, home) = (now(), folder().join("upgrade"));
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
-    let (store, _cassandra) = match Store::named("upgrade") {
+    let (store, cassandra) = match Store::named("upgrade") {
         Some(store) => (store, None),
         None => stage::store(1, Duration::ZERO)?,
     };
@@ -92,13 +97,21 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         records: Records::new(&cluster.plan, &key),
         report: Report::new("upgrade"),
         history: history.ended(),
+        restarts: Vec::new(),
     };
+    let sampler = Sampler::start();
     drill.play.acknowledges(cluster, f64::from(args.sessions))?;
     let traffic = Traffic::continuous(&cluster.plan, args.conversations, SPACING);
     tally.add(traffic.run_during(|| drill.follow_runbook(&traffic))?);
 
-    let Drill { mut operator, play, mut records, mut report, history: old } = drill;
-    judge_load(play, &load_history, &mut report)?;
+    let Drill { mut operator, play, mut records, mut report, history: old, restarts } = drill;
+    let (pressure, load) = (sampler.stop(), judge_load(play, &load_history, &mut report)?);
+    let timeline = Timeline::read(operator.cluster(), cassandra.as_deref())?;
+    for (name, span, new_terms) in &restarts {
+        if let Some(text) = timeline.explain((name, *span, *new_terms), &load, &pressure) {
+            report.note(text);
+        }
+    }
     expect_none(&mut report, "failed scripted requests", &[history.errors(), traffic.errors()].concat());
     let all = [old, traffic.ended()].concat();
     report.headline("scripted conversations", all.len() as f64, "conversations");
@@ -137,6 +150,8 @@ struct Drill {
     report: Report,
     /// The conversations that ended before the load started.
     history: Vec<Record>,
+    /// The name, time span and new Raft terms of each node's replacement.
+    restarts: Vec<(String, Span, usize)>,
 }
 
 impl Drill {
@@ -166,7 +181,11 @@ impl Drill {
     }
 
     fn replace(&mut self, number: u8, release: Release) -> anyhow::Result<()> {
+        let term = |operator: &Operator| phases::term(&looks(operator.cluster()));
+        let (before, from) = (term(&self.operator), unix());
         self.operator.replace(number, release)?;
+        let name = format!("restart {} (n{number})", self.restarts.len() + 1);
+        self.restarts.push((name, Span { from, to: unix() }, term(&self.operator).saturating_sub(before)));
         // Otherwise the next node to stop would have more than its share of the clients, and this one none.
         self.play.call_home()
     }
@@ -180,7 +199,7 @@ impl Drill {
     }
 }
 
-fn judge_load(play: Play, history: &Path, report: &mut Report) -> anyhow::Result<()> {
+fn judge_load(play: Play, history: &Path, report: &mut Report) -> anyhow::Result<History> {
     let (is_ok, verdict) = play.end()?;
     report.note(verdict);
     report.bounded("load verdict is ok", f64::from(u8::from(is_ok)), ("", Bound::Least(1.0)));
@@ -188,7 +207,7 @@ fn judge_load(play: Play, history: &Path, report: &mut Report) -> anyhow::Result
     report.headline("messages of the load", history.messages.len() as f64, "messages");
     let failed: Vec<_> = history.failures.iter().map(|failure| format!("{failure:?}")).collect();
     expect_none(report, "failed requests of the load", &failed);
-    Ok(())
+    Ok(history)
 }
 
 fn judge_reports(cluster: &Cluster, (key, tally): (&str, &Tally), report: &mut Report) -> anyhow::Result<()> {
