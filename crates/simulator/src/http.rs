@@ -134,7 +134,10 @@ pub(crate) fn form(bytes: &[u8]) -> Vec<(String, String)> {
 
 pub(crate) fn is_loopback(url: &str) -> bool {
     let url = reqwest::Url::parse(url).ok().filter(|url| url.scheme() == "http");
-    url.is_some_and(|url| matches!(url.host_str(), Some("127.0.0.1" | "localhost" | "[::1]")))
+    url.as_ref().and_then(reqwest::Url::host_str).is_some_and(|host| {
+        matches!(host, "localhost" | "[::1]")
+            || host.parse().is_ok_and(|ip: std::net::Ipv4Addr| ip.is_loopback())
+    })
 }
 
 pub(crate) fn respond(status: u16, body: Value) -> Response {

@@ -100,7 +100,7 @@ impl Stage {
             let (guard, _) = self.settle(plan, people, "")?;
             return Ok(load(args, &guard.0, (people, &history)));
         }
-        let side = Side::start(Some(&args.program.simulator()?), binary, &folder)?;
+        let side = Side::start(&args.program.simulator()?, binary, &folder)?;
         let (guard, key) = self.settle(plan, people, &side.configuration)?;
         let servers = servers.as_deref().cloned();
         ensure!(

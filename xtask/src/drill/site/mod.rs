@@ -25,7 +25,7 @@ use crate::cluster::Program;
 use crate::load::center;
 use crate::machine;
 use crate::report::{Bound, Report};
-use network::{CLIENTS, Network};
+use network::Network;
 use scenarios::{Drill, Round, Scenario};
 
 const SESSIONS: u32 = 50;
@@ -80,6 +80,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     // Nothing can be downloaded from inside.
     cassandra::ensure(Version::V5_0)?;
     nft::program()?;
+    args.program.simulator()?;
     let mut failed = Vec::new();
     for round_trip in &args.round_trip {
         eprintln!("=== three sites with a round trip of {round_trip} ms");
@@ -101,8 +102,8 @@ fn run_inside(args: &Args, binary: &Path, round_trip: u32) -> anyhow::Result<Rep
     let mut report = Report::new("site");
     machine::note_load(&mut report)?;
     let network = &Network::create(round_trip)?;
-    let side = &Side::start(None, binary, &folder)?;
-    report.note("SKIPPED channel conversations: the provider simulator sends webhooks only to 127.0.0.1");
+    let side = &Side::start(&args.program.simulator()?, binary, &folder)?;
+    side.ports().try_for_each(|port| network.forward(port))?;
     side.skipped.iter().for_each(|skipped| report.note(skipped));
     eprintln!("--- start a Cassandra server in each site");
     let settings = Settings { commitlog: CommitLog::Group, ..Settings::of(3, Version::V5_0) };
@@ -152,8 +153,7 @@ fn start_nodes(
     ];
     let file = folder.join("center.toml");
     center::write(binary, &file, (SESSIONS, AGENTS))?;
-    let tables = side.configuration.replace("127.0.0.1", &CLIENTS.to_string());
-    std::fs::write(&file, std::fs::read_to_string(&file)? + &tables + files::CONFIGURATION)?;
+    std::fs::write(&file, std::fs::read_to_string(&file)? + &side.configuration + files::CONFIGURATION)?;
     stage::settle(plan, &file)
 }
 

@@ -13,7 +13,7 @@ use holdfast_testkit::sites::{self, LAYOUT};
 
 pub const SITES: [u8; 3] = [1, 2, 3];
 /// The address at which the sites reach the clients' 127.0.0.1.
-pub const CLIENTS: Ipv4Addr = Ipv4Addr::new(127, 0, 0, 240);
+const CLIENTS: Ipv4Addr = Ipv4Addr::new(127, 0, 0, 240);
 
 /// Makes all of 127.0.0.0/8 routable, except 127.0.0.1.
 const LOOPBACK: &str = "echo 1 > /proc/sys/net/ipv4/conf/all/route_localnet
@@ -58,6 +58,18 @@ impl Network {
         shell(None, &script)?;
         SITES.into_iter().try_for_each(create_site)?;
         Ok(network)
+    }
+
+    /// Forwards a port of each site's 127.0.0.1 to the clients, because a channel may use plain HTTP only there.
+    pub fn forward(&self, port: u16) -> anyhow::Result<()> {
+        let script = format!(
+            "nft add table ip ports
+            nft 'add chain ip ports target {{ type nat hook output priority -100; }}'
+            nft 'add chain ip ports source {{ type nat hook postrouting priority 100; }}'
+            nft add rule ip ports target ip daddr 127.0.0.1 tcp dport {port} dnat to {CLIENTS}
+            nft add rule ip ports source ip daddr {CLIENTS} tcp dport {port} snat to"
+        );
+        SITES.into_iter().try_for_each(|site| shell(Some(site), &format!("{script} {}", LAYOUT.ip(site))))
     }
 
     /// Silently drops the packets from one site to another. The receiver drops them, because a sender's

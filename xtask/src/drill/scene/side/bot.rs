@@ -33,7 +33,7 @@ struct State {
 
 /// Serves on loopback until it is dropped.
 pub struct Bot {
-    address: SocketAddr,
+    pub address: SocketAddr,
     state: Arc<State>,
 }
 

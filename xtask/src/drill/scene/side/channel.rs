@@ -63,9 +63,7 @@ pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
     let (mut evidence, mut written) = (Evidence::default(), Vec::new());
     for number in (1..=TURNS_MAX).take_while(|_| !clients.is_over.load(Relaxed)) {
         if number == TURNS_MAX {
-            wait_until(
-                || Ok((!clients.is_over.load(Relaxed)).then(|| "the round has not ended".to_owned())),
-            )?;
+            clients.wait_for_recovery();
         }
         let (word, reply) = (format!("in:{phone}:{number}"), format!("out:{phone}:{number}"));
         write(simulator, phone, &word)?;

@@ -12,10 +12,12 @@ use std::path::Path;
 use std::process::Command;
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::atomic::{AtomicBool, AtomicU32};
+use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
 use super::round::Fact;
@@ -66,7 +68,7 @@ pub struct Side {
 impl Side {
     /// Starts the bot and the provider simulator. A kind of conversation that an older `binary` cannot
     /// configure is skipped.
-    pub fn start(simulator: Option<&Path>, binary: &Path, folder: &Path) -> anyhow::Result<Self> {
+    pub fn start(simulator: &Path, binary: &Path, folder: &Path) -> anyhow::Result<Self> {
         let ((key, hash), bot) = (key::generate(binary)?, Bot::start()?);
         let configuration = format!(
             "\n[unit.side]\ntitle = \"Side traffic\"\n\n[queue.side]\nunit = \"side\"\n\n\
@@ -76,12 +78,9 @@ impl Side {
             (Kind::Flow, bot.configuration() + flow::CONFIGURATION),
             (Kind::Parked, parked::CONFIGURATION.to_owned()),
         ];
-        let missing = simulator.into_iter().filter(|path| !path.is_file());
-        let skipped = missing
-            .map(|path| format!("SKIPPED {}: {} is missing", Kind::Channel.label(), path.display()))
-            .collect();
-        let simulator =
-            simulator.filter(|path| path.is_file()).map(|path| Simulator::start(path, 0, 1)).transpose()?;
+        let missing = format!("SKIPPED {}: {} is missing", Kind::Channel.label(), simulator.display());
+        let simulator = simulator.is_file().then(|| Simulator::start(simulator, 0, 1)).transpose()?;
+        let skipped = simulator.is_none().then_some(missing).into_iter().collect();
         if let Some(simulator) = &simulator {
             tables.push((Kind::Channel, channel::configuration(simulator)?));
         }
@@ -91,6 +90,11 @@ impl Side {
             side.enable(kind, &tables, binary, &folder.join("side.toml"))?;
         }
         Ok(side)
+    }
+
+    /// The ports of 127.0.0.1 that the nodes must reach.
+    pub fn ports(&self) -> impl Iterator<Item = u16> {
+        self.simulator.iter().map(|simulator| simulator.address.port()).chain([self.bot.address.port()])
     }
 
     fn enable(&mut self, kind: Kind, tables: &str, binary: &Path, file: &Path) -> anyhow::Result<()> {
@@ -201,6 +205,13 @@ impl Clients<'_> {
             Kind::Channel => channel::run(self, chat),
         };
         result.inspect_err(|error| eprintln!("    {}: {}: {error:#}", kind.label(), chat.session)).is_ok()
+    }
+
+    /// The fault bounds this wait.
+    fn wait_for_recovery(&self) {
+        while !self.is_over.load(Relaxed) {
+            pause(Duration::from_millis(250));
+        }
     }
 
     fn next_number(&self) -> u32 {

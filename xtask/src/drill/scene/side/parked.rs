@@ -1,10 +1,6 @@
 //! A chat that is parked before the fault, and woken by its customer afterwards.
 
-use std::sync::atomic::Ordering::Relaxed;
-use std::time::Duration;
-
 use anyhow::ensure;
-use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
 use super::{Chat, Clients};
@@ -29,9 +25,7 @@ pub fn open(clients: &Clients<'_>) -> anyhow::Result<Chat> {
 }
 
 pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
-    while !clients.is_over.load(Relaxed) {
-        pause(Duration::from_millis(250));
-    }
+    clients.wait_for_recovery();
     wait_for_entries(clients, chat, 1)?;
     clients.as_customer(chat).post(&chat.path("messages"), &json!({"id": "wake", "text": "Any news?"}))?;
     wait_for_entries(clients, chat, 0)?;
