@@ -15,6 +15,8 @@ use crate::types::Time;
 
 /// Wrong codes for one account, on all nodes together.
 const WRONG_CODES: Failures = Failures { at_once: 5, each_ms: 300_000 };
+/// How far a request's time may lag behind that of a request which was stored before it.
+const TIME_SKEW_MS: u64 = 30_000;
 const RECOVERY_CODES: usize = 10;
 /// 160 bits, and their length in Base32.
 const SECRET_BYTES: usize = 20;
@@ -94,7 +96,7 @@ pub fn remove(row: &mut AccountSecurity, now: Time) {
 /// Counts one event against a stored rate limit, and returns the new value of `until`.
 pub fn count(until: Time, limit: Failures, now: Time) -> Result<Time, Problem> {
     match until.since(now.plus((limit.at_once - 1) * limit.each_ms)) {
-        0 => Ok(until.max(now).plus(limit.each_ms)),
+        0..=TIME_SKEW_MS => Ok(until.max(now).plus(limit.each_ms)),
         wait => Err(Problem::retry_after(Code::TooManyAttempts, wait)),
     }
 }
@@ -110,4 +112,17 @@ fn normalize(code: &str) -> String {
         .filter(char::is_ascii_alphanumeric)
         .map(|c| c.to_ascii_lowercase())
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_burst_is_admitted_whole_when_the_latest_request_is_stored_first() {
+        let mut until = Time(0);
+        let times = (0..10).map(|index| Time(1_000_000 - index));
+        let admitted = times.filter(|now| count(until, WRONG_CODES, *now).map(|next| until = next).is_ok());
+        assert_eq!(admitted.count(), 5);
+    }
 }
