@@ -62,6 +62,9 @@ pub enum ConnectError {
     Silent(String),
 }
 
+/// How long maintenance waits for a silent server. It leaves time to retry the request at another one.
+const UPKEEP_SILENCE: Duration = Duration::from_secs(10);
+
 /// Opens a session for maintenance, such as schema changes, with a long timeout and no speculative execution.
 ///
 /// # Errors
@@ -74,15 +77,22 @@ pub async fn upkeep(options: &Options) -> Result<Session, ConnectError> {
     };
     let stats = Arc::new(Stats::default());
     let profile = profile(&options, &stats).speculative_execution_policy(None).build();
-    session(&options, profile).await
+    // A server's GC pause must not end a command that may have no other server to fail over to.
+    session(&options, profile, UPKEEP_SILENCE).await
 }
 
 /// Opens the store's session, which records statistics.
 pub(super) async fn working(options: &Options, stats: &Arc<Stats>) -> Result<Session, ConnectError> {
-    session(options, profile(options, stats).build()).await
+    let silence = Duration::from_millis(limits::CASSANDRA_KEEPALIVE_MS);
+    session(options, profile(options, stats).build(), silence).await
 }
 
-async fn session(options: &Options, profile: ExecutionProfile) -> Result<Session, ConnectError> {
+/// A connection is closed when a keepalive request gets no response within `silence`.
+async fn session(
+    options: &Options,
+    profile: ExecutionProfile,
+    silence: Duration,
+) -> Result<Session, ConnectError> {
     if !options.keyspace_is_plain() {
         let name = &options.keyspace;
         return Err(ConnectError::Options(format!(
@@ -90,7 +100,7 @@ async fn session(options: &Options, profile: ExecutionProfile) -> Result<Session
              a letter"
         )));
     }
-    let session = builder(options, profile)?.build().await;
+    let session = builder(options, profile)?.keepalive_timeout(silence).build().await;
     let session = session.map_err(|source| ConnectError::Driver {
         points: options.contact_points.join(", "),
         source: Box::new(source),
@@ -107,7 +117,6 @@ fn builder(options: &Options, profile: ExecutionProfile) -> Result<SessionBuilde
         .disallow_shard_aware_port(true)
         .connection_timeout(Duration::from_millis(limits::CASSANDRA_CONNECT_MS))
         .keepalive_interval(Duration::from_millis(limits::CASSANDRA_KEEPALIVE_MS))
-        .keepalive_timeout(Duration::from_millis(limits::CASSANDRA_KEEPALIVE_MS))
         .compression(options.compress.then_some(Compression::Lz4))
         .keyspaces_to_fetch([&options.keyspace])
         .fetch_full_schema_metadata(false)

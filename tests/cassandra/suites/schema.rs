@@ -4,6 +4,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use holdfast::cassandra::connect;
+use holdfast::cassandra::options::Options;
 use holdfast::cassandra::schema::notes::{Book, Lease};
 use holdfast::cassandra::schema::runner::Progress;
 use holdfast::cassandra::schema::steps::{STEPS, WHOLE, named, statements};
@@ -11,6 +13,7 @@ use holdfast::cassandra::schema::{self, SchemaError, SchemaStatus};
 use uuid::Uuid;
 
 use super::fresh::Fresh;
+use crate::proxy;
 
 /// Number of statements of all steps.
 fn all() -> usize {
@@ -69,6 +72,30 @@ async fn steps_and_whole_give_the_same_and_applying_twice_changes_nothing() {
     assert_eq!(status, Ok(SchemaStatus::Current { step: newest() }));
     whole.run("ALTER TABLE @.fences WITH default_time_to_live = 60").await;
     assert_ne!(by_steps, described(&whole).await, "a difference would be seen");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_maintenance_request_outlasts_a_pause_of_the_servers() {
+    let Some(fresh) = Fresh::of("paused").await else { return };
+    let servers: Vec<_> =
+        fresh.options.contact_points.iter().map(|it| it.parse().expect("an address")).collect();
+    let proxies = proxy::before(&servers).await;
+    let contact_points = proxies.iter().map(|proxy| proxy.address().to_string()).collect();
+    let session =
+        connect::upkeep(&Options { contact_points, ..fresh.options.clone() }).await.expect("connected");
+    let freeze = |is_frozen| {
+        for proxy in &proxies {
+            proxy.freeze(is_frozen);
+        }
+    };
+    freeze(true);
+    let pause = async {
+        // A node's own connections are closed after two seconds at most.
+        fresh.runtime.sleep(Duration::from_secs(3)).await;
+        freeze(false);
+    };
+    let (response, ()) = tokio::join!(session.query_unpaged("SELECT key FROM system.local", ()), pause);
+    response.expect("the request survives the pause");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
