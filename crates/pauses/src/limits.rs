@@ -94,7 +94,7 @@ fn takeover(scenario: &str) -> Option<&'static [Check]> {
         }
         "zone-kill" => &[Median(Disrupted, AboveBaseline(100.0)), P99(Disrupted, AboveBaseline(500.0))],
         "stop" => &[
-            P99(Affected, Absolute(1_500.0)),
+            P99(Affected, Absolute(600.0)),
             P99(OwnerFailed, AboveTimeout(500.0)),
             P99(ClientNodeFailed, Absolute(1_500.0)),
             Rejoins,

@@ -11,14 +11,14 @@ use probe::{BASELINE, HEARTBEAT_TIMEOUT_MS, HOMES, OWNERS, Run, WINDOWS, describ
 const TIGHTENED: [&str; 10] = [
     "takeover kill-follower owned=50 client=50 other=any reconnected=50 all=50 fails: no-ack",
     "takeover kill-leader owned=50 client=50 other=50 reconnected=50 all=50 fails: other-failure no-ack",
-    "takeover stop owned=900 client=1500 other=any reconnected=any all=900 fails: no-ack no-rejoin no-victim",
+    "takeover stop owned=600 client=600 other=any reconnected=any all=600 fails: no-ack no-rejoin no-victim",
     "takeover busy owned=any client=any other=any reconnected=any all=any fails: no-ack eviction storm",
     "takeover store-hangs owned=any client=any other=any reconnected=any all=any fails: no-ack eviction \
      storm",
     "takeover-3-servers kill-follower owned=50 client=50 other=any reconnected=50 all=50 fails: no-ack",
     "takeover-3-servers kill-leader owned=50 client=50 other=57 reconnected=50 all=50 fails: other-failure \
      no-ack",
-    "takeover-3-servers stop owned=907 client=1500 other=any reconnected=any all=907 fails: no-ack no-rejoin \
+    "takeover-3-servers stop owned=600 client=600 other=any reconnected=any all=600 fails: no-ack no-rejoin \
      no-victim",
     "takeover-3-servers busy owned=any client=any other=any reconnected=any all=any fails: no-ack eviction \
      storm",
@@ -77,7 +77,7 @@ fn a_long_heartbeat_timeout_does_not_excuse_a_hung_node() {
         rounds[0].fault.heartbeat_timeout_ms = 4_000.0;
         passes(&Evaluator::new(Suite::Takeover), "stop", &rounds)
     };
-    assert_eq!([1_500, 1_501].map(passes), [true, false]);
+    assert_eq!([600, 601].map(passes), [true, false]);
 }
 
 #[test]

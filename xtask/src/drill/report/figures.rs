@@ -205,8 +205,8 @@ mod tests {
         assert!(is_missed(Scenario::KillFollower, 51_000, 3));
         assert!(is_missed(Scenario::ZoneKill, 502_000, 1));
         assert!(!is_missed(Scenario::ZoneKill, 502_000, 3));
-        assert!(!is_missed(Scenario::Stop, 1_500_000, 1));
-        assert!(is_missed(Scenario::Stop, 1_501_000, 1));
+        assert!(!is_missed(Scenario::Stop, 600_000, 1));
+        assert!(is_missed(Scenario::Stop, 601_000, 1));
     }
 
     #[test]
