@@ -1,14 +1,14 @@
-//! The rows port on Apache Cassandra, by the driver `scylla`. It knows no rule of the protocol and no chat.
+//! The [`Rows`] store on Apache Cassandra, using the `scylla` driver. It knows no protocol rules.
 //!
-//! [`options`] say how to reach the cluster, [`connect`] makes the session and keeps it alive in the background. A write is cut
-//! into groups of one partition ([`mod@write`]), whose queues make few requests of what waits together; a [`read`] goes page by
-//! page, or in company; a [`claim`] is a lightweight transaction. The [`connect::circuit`] holds requests back while no quorum answers.
+//! [`options`] describe the cluster, and [`connect`] opens the session and maintains it in the background.
+//! [`mod@write`] batches concurrent writes, [`read`] pages through slices and combines similar reads, and a
+//! [`claim`] is a lightweight transaction. The [`connect::circuit`] breaker holds requests back while no quorum
+//! responds.
 //!
-//! What a write costs here, beside the driver's own work: a lock of the queues at its start and one at its end, a handful of
-//! small allocations, no task and no channel when its queue is free. Keys and values are copied by the driver only, into
-//! the request. A row that finds its queue busy costs a channel, and mostly no request of its own.
+//! A write to one partition that is sent at once takes the queues' lock twice, and needs no task or channel.
+//! Only the driver copies keys and values. A queued write needs a channel, but usually shares a request.
 //!
-//! A write that timed out is [`WriteError::Unknown`], and its owner repeats it; the driver is told not to.
+//! A write that times out is [`WriteError::Unknown`]. Its owner retries it; the driver does not.
 
 use std::future::Future;
 use std::sync::Arc;
@@ -95,7 +95,8 @@ impl Cassandra {
     /// The store of these options. It never fails: whoever asks before there is a session waits a little and is refused.
     #[must_use]
     pub fn open(runtime: Arc<dyn Runtime>, options: Options, check: Check) -> Arc<Self> {
-        let bounds = Bounds { of_lane: options.lane_requests.max(1), of_all: options.write_requests.max(1) };
+        let bounds =
+            Bounds { per_partition: options.lane_requests.max(1), total: options.write_requests.max(1) };
         let shared = Arc::new(Shared {
             runtime,
             options,
@@ -315,13 +316,13 @@ impl Rows for Cassandra {
         if self.shared.open() {
             return eager(async move {
                 let _hold = hold;
-                write::ended(write::hand_over(&shared, batch.mutations)).await
+                write::batch(&shared, batch.mutations).await
             });
         }
         Box::pin(async move {
             let _hold = hold;
             match shared.reach().await {
-                Ok(_) => write::ended(write::hand_over(&shared, batch.mutations)).await,
+                Ok(_) => write::batch(&shared, batch.mutations).await,
                 Err(Unavailable::Closing) => Err(WriteError::Refused(Refused::Closing)),
                 Err(Unavailable::Silent) => {
                     shared.stats.refused_busy.fetch_add(1, Relaxed);

@@ -1,4 +1,4 @@
-//! What travels when, and together with what.
+//! When writes are sent, and which of them share a request.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,145 +14,151 @@ use crate::store::rows::contract::put;
 
 const STORED: Completion = Completion { was_late: false, is_stored: true };
 
-fn item(partition: u8, row: u32, rows: usize) -> Item {
-    let partition = Bytes::from(vec![partition]);
-    let puts = (0..rows).map(|i| {
-        put(Table::Journal, &partition, &(row + u32::try_from(i).expect("few")).to_be_bytes(), b"v")
-    });
-    let group = split(puts.collect()).into_iter().next().expect("one group");
-    Item { group, ticket: None }
+fn queues(per_partition: usize, total: usize) -> WriteQueues {
+    WriteQueues::new(Bounds { per_partition, total })
 }
 
-/// What waits in a queue travels together when a request comes home.
-#[test]
-fn waiting_rows_travel_together() {
-    let mut queues = WriteQueues::new(Bounds { of_lane: 1, of_all: 10 });
-    let first = queues.offer(item(1, 0, 1)).expect("the lane is free");
-    for row in 1..=5 {
-        assert!(queues.offer(item(1, row, 1)).is_none(), "the lane is busy");
-    }
-    assert!(queues.offer(item(2, 0, 1)).is_some(), "another lane is free");
-    assert_eq!(queues.waiting(), 5);
-    let second = queues.arrived(&first, STORED).expect("five wait");
-    assert_eq!((second.items.len(), second.rows, queues.waiting()), (5, 5, 0), "all in one request");
-    assert!(queues.arrived(&second, STORED).is_none(), "nothing waits");
+fn item(table: Table, partition: u8, rows: usize, value: &[u8]) -> Item {
+    let puts = (0..rows).map(|row| put(table, &Bytes::from(vec![partition]), &row.to_be_bytes(), value));
+    Item { group: split(puts.collect()).remove(0), ticket: None }
 }
 
-/// A request holds no more rows than a request may.
-#[test]
-fn parcels_are_bounded() {
-    let mut queues = WriteQueues::new(Bounds { of_lane: 1, of_all: 10 });
-    let first = queues.offer(item(1, 0, 1)).expect("the lane is free");
-    for row in 0..3 {
-        assert!(queues.offer(item(1, row * 1_000, CASSANDRA_BATCH_ROWS / 2)).is_none());
-    }
-    let second = queues.arrived(&first, STORED).expect("three wait");
-    assert_eq!((second.items.len(), second.rows), (2, CASSANDRA_BATCH_ROWS), "two fit");
-    let third = queues.arrived(&second, STORED).expect("one waits");
-    assert_eq!(third.items.len(), 1);
+fn urgent(partition: u8) -> Item {
+    item(Table::Journal, partition, 1, b"v")
 }
 
-/// With all places taken, whatever waits travels together when one is free again, whatever its queue.
-#[test]
-fn lanes_travel_together() {
-    let mut queues = WriteQueues::new(Bounds { of_lane: 2, of_all: 1 });
-    let first = queues.offer(item(1, 0, 1)).expect("the place is free");
-    for queue in [2, 3, 1, 2] {
-        assert!(queues.offer(item(queue, 9, 1)).is_none(), "the place is taken");
-    }
-    let second = queues.arrived(&first, STORED).expect("four wait");
-    let partitions: Vec<u8> = second.items.iter().map(|item| item.group.key.partition[0]).collect();
-    assert_eq!(partitions, [2, 2, 3, 1], "in the order in which the lanes began to wait, each side by side");
-    assert_eq!((second.queues, queues.waiting()), (3, 0));
-    assert!(queues.arrived(&second, STORED).is_none());
-    assert!(queues.is_idle());
+fn background(partition: u8) -> Item {
+    item(Table::RecordIndex, partition, 1, b"v")
 }
 
-/// Nothing waits for company that has enough.
-#[test]
-fn a_full_request_leaves_at_once() {
-    let mut queues = WriteQueues::new(Bounds { of_lane: 2, of_all: 1 });
-    let _away = queues.offer(item(0, 0, 1)).expect("the place is free");
-    let most = u8::try_from(CASSANDRA_TOGETHER_LANES).expect("few");
-    for queue in 1..most {
-        assert!(queues.offer(item(queue, 0, 1)).is_none(), "there is room for more");
-    }
-    let full = queues.offer(item(most, 0, 1)).expect("as many as one request may carry");
-    assert_eq!((full.queues, queues.waiting()), (CASSANDRA_TOGETHER_LANES, 0));
-
-    let large = vec![0; CASSANDRA_TOGETHER_BYTES];
-    let group = split(vec![put(Table::Journal, &Bytes::from_static(b"large"), b"1", &large)]).remove(0);
-    assert!(queues.offer(Item { group, ticket: None }).is_some(), "a large row is a full request");
+fn large(partition: u8) -> Item {
+    item(Table::Records, partition, 1, &[0; CASSANDRA_TOGETHER_BYTES])
 }
 
-/// A server that stands still holds up its own request only.
-#[test]
-fn a_late_request_keeps_nobody_waiting() {
-    let mut queues = WriteQueues::new(Bounds { of_lane: 1, of_all: 1 });
-    let stuck = queues.offer(item(1, 0, 1)).expect("the place is free");
-    assert!(queues.offer(item(1, 1, 1)).is_none() && queues.offer(item(2, 0, 1)).is_none());
-    let next = queues.late().expect("its place is free");
-    assert_eq!(next.items[0].group.key.partition[0], 2, "its own lane waits for it");
-    let last = queues.arrived(&next, STORED);
-    assert!(last.is_none(), "the lane that is left is still busy");
-    let last = queues.arrived(&stuck, Completion { was_late: true, ..STORED }).expect("now it is free");
-    assert!(queues.arrived(&last, STORED).is_none() && queues.is_idle());
+fn partitions(request: &WriteRequest) -> Vec<u8> {
+    request.items.iter().map(|item| item.group.key.partition[0]).collect()
 }
 
-/// A row that no server takes holds up nobody else's.
+/// Asserts that there is one request, with items of these partitions.
+#[track_caller]
+fn sent(mut requests: Vec<WriteRequest>, expected: &[u8]) -> WriteRequest {
+    assert_eq!(requests.iter().map(partitions).collect::<Vec<_>>(), [expected]);
+    requests.remove(0)
+}
+
 #[test]
-fn who_failed_travels_alone() {
-    let mut queues = WriteQueues::new(Bounds { of_lane: 1, of_all: 1 });
-    let first = queues.offer(item(1, 0, 1)).expect("the place is free");
-    let both = [2, 3].map(|queue| queues.offer(item(queue, 0, 1)).is_none());
-    assert_eq!(both, [true; 2]);
-    let failed = queues.arrived(&first, STORED).expect("two wait");
-    assert!(queues.offer(item(4, 0, 1)).is_none());
-    let other = queues.arrived(&failed, Completion { is_stored: false, ..STORED }).expect("one waits");
-    assert_eq!((failed.queues, other.queues), (2, 1));
-    let again =
-        [2, 3].map(|queue| queues.offer(item(queue, 0, 1)).expect("at once, though the place is taken"));
-    assert_eq!(again.each_ref().map(|request| request.queues), [1, 1]);
-    again.iter().for_each(|request| assert!(queues.arrived(request, STORED).is_none()));
-    assert!(queues.offer(item(2, 1, 1)).is_none() && queues.offer(item(3, 1, 1)).is_none(), "as all others");
-    let together = queues.arrived(&other, STORED).expect("two wait");
-    assert_eq!(together.queues, 2);
+fn the_waiting_rows_of_a_partition_share_a_request() {
+    let mut queues = queues(1, 10);
+    let first = sent(queues.push([urgent(1)]), &[1]);
+    (0..3).for_each(|_| assert!(queues.push([urgent(1)]).is_empty()));
+    sent(queues.push([urgent(2)]), &[2]);
+    assert_eq!(queues.waiting(), 3);
+    let second = sent(queues.complete(&first, STORED), &[1, 1, 1]);
+    assert!(queues.complete(&second, STORED).is_empty());
+}
+
+#[test]
+fn the_rows_of_a_request_are_limited() {
+    let mut queues = queues(1, 10);
+    let halves = [1; 3].map(|partition| item(Table::Journal, partition, CASSANDRA_BATCH_ROWS / 2, b"v"));
+    let first = sent(queues.push(halves), &[1, 1]);
+    assert_eq!(first.rows, CASSANDRA_BATCH_ROWS);
+    sent(queues.complete(&first, STORED), &[1]);
+}
+
+#[test]
+fn the_partitions_of_a_batch_share_a_request() {
+    sent(queues(2, 4).push([1, 2, 3].map(urgent)), &[1, 2, 3]);
+}
+
+#[test]
+fn partitions_that_wait_for_the_total_limit_share_a_request() {
+    let mut queues = queues(2, 1);
+    let first = sent(queues.push([urgent(1)]), &[1]);
+    assert!(queues.push([2, 3, 1, 2].map(urgent)).is_empty());
+    let second = sent(queues.complete(&first, STORED), &[2, 2, 3, 1]);
+    assert!(queues.complete(&second, STORED).is_empty() && queues.is_idle());
+}
+
+#[test]
+fn background_writes_wait_for_an_urgent_one_or_an_idle_node() {
+    let mut queues = queues(2, 4);
+    let first = sent(queues.push([background(1)]), &[1]);
+    assert!(queues.push([background(2)]).is_empty() && queues.push([background(3)]).is_empty());
+    assert!(queues.try_alone(urgent(4).group).is_err(), "it would overtake them");
+    let second = sent(queues.push([urgent(4)]), &[2, 3, 4]);
+    assert!(queues.push([background(5)]).is_empty() && queues.complete(&first, STORED).is_empty());
+    sent(queues.complete(&second, STORED), &[5]);
+    assert!(queues.push([background(6)]).is_empty());
+    sent(queues.flush(), &[6]);
+}
+
+#[test]
+fn a_full_request_is_sent_at_once() {
+    let mut queues = queues(2, 1);
+    sent(queues.push([urgent(0)]), &[0]);
+    let last = u8::try_from(CASSANDRA_TOGETHER_LANES).unwrap();
+    assert!(queues.push((1..last).map(background)).is_empty());
+    sent(queues.push([background(last)]), &(1..=last).collect::<Vec<_>>());
+    sent(queues.push([large(99)]), &[99]);
+}
+
+#[test]
+fn a_late_request_delays_only_its_own_partitions() {
+    let mut queues = queues(1, 1);
+    let hung = sent(queues.push([urgent(1)]), &[1]);
+    assert!(queues.push([urgent(1), background(2)]).is_empty());
+    let next = sent(queues.late(), &[2]);
+    assert!(queues.complete(&next, STORED).is_empty());
+    let last = sent(queues.complete(&hung, Completion { was_late: true, ..STORED }), &[1]);
+    assert!(queues.complete(&last, STORED).is_empty() && queues.is_idle());
+}
+
+#[test]
+fn partitions_share_no_request_after_a_failure_until_they_succeed() {
+    let mut queues = queues(1, 1);
+    let failed = sent(queues.push([2, 3].map(urgent)), &[2, 3]);
+    assert!(queues.push([urgent(4)]).is_empty());
+    let other = sent(queues.complete(&failed, Completion { is_stored: false, ..STORED }), &[4]);
+    let retries = queues.push([5, 2, 3].map(urgent));
+    assert_eq!(retries.iter().map(partitions).collect::<Vec<_>>(), [[5], [2], [3]]);
+    retries.iter().for_each(|request| assert!(queues.complete(request, STORED).is_empty()));
+    assert!(queues.push([2, 3].map(urgent)).is_empty());
+    sent(queues.complete(&other, STORED), &[2, 3]);
 }
 
 proptest! {
-    /// Whatever comes and goes: bounds hold, every item travels once, and nothing is left behind.
     #[test]
-    fn everything_arrives(
-        steps in proptest::collection::vec((any::<bool>(), 0_u8..4), 1..200),
-        of_lane in 1_usize..4, of_all in 1_usize..6,
+    fn every_item_is_sent_once_and_within_the_limits(
+        steps in proptest::collection::vec((any::<bool>(), 0_u8..6), 1..200),
+        per_partition in 1_usize..4, total in 1_usize..6,
     ) {
-        let mut queues = WriteQueues::new(Bounds { of_lane, of_all });
-        let (mut away, mut sent, mut offered) = (Vec::new(), 0, 0);
-        for (offer, queue) in steps {
-            let go = if offer || away.is_empty() {
-                offered += 1;
-                queues.offer(item(queue, offered, 1))
+        let mut queues = queues(per_partition, total);
+        let (mut in_flight, mut completed, mut pushed) = (Vec::<WriteRequest>::new(), 0, 0);
+        for (is_push, partition) in steps {
+            let due = if is_push || in_flight.is_empty() {
+                pushed += 1;
+                let item = if partition < 3 { urgent(partition) } else { background(partition) };
+                let alone = queues.try_alone(item.group);
+                alone.map_or_else(|group| queues.push([Item { group, ticket: None }]), |request| vec![request])
             } else {
-                let home: WriteRequest = away.swap_remove(usize::from(queue) % away.len());
-                queues.arrived(&home, STORED)
+                let request = in_flight.swap_remove(usize::from(partition) % in_flight.len());
+                completed += request.items.len();
+                queues.complete(&request, STORED)
             };
-            sent += go.iter().map(|request| request.items.len()).sum::<usize>();
-            away.extend(go);
-            let mut by_lane = BTreeMap::new();
-            for request in &away {
-                let partitions = request.items.iter().map(|item| &item.group.key.partition);
-                for partition in partitions.collect::<BTreeSet<_>>() {
-                    *by_lane.entry(partition.clone()).or_insert(0) += 1;
-                }
+            in_flight.extend(due);
+            let mut counts = BTreeMap::new();
+            for partition in in_flight.iter().flat_map(|request| BTreeSet::from_iter(partitions(request))) {
+                *counts.entry(partition).or_insert(0) += 1;
             }
-            prop_assert!(away.len() <= of_all && by_lane.values().all(|count| *count <= of_lane));
-            prop_assert_eq!(sent + queues.waiting(), offered as usize);
+            prop_assert!(in_flight.len() <= total && counts.values().all(|count| *count <= per_partition));
+            let unconfirmed: usize = in_flight.iter().map(|request| request.items.len()).sum();
+            prop_assert_eq!(completed + unconfirmed + queues.waiting(), pushed);
         }
-        while let Some(home) = away.pop() {
-            let next = queues.arrived(&home, STORED);
-            sent += next.iter().map(|request| request.items.len()).sum::<usize>();
-            away.extend(next);
+        while let Some(request) = in_flight.pop() {
+            completed += request.items.len();
+            in_flight.extend(queues.complete(&request, STORED));
         }
-        prop_assert_eq!((sent, queues.waiting(), queues.is_idle()), (offered as usize, 0, true));
+        prop_assert_eq!((completed, queues.waiting(), queues.is_idle()), (pushed, 0, true));
     }
 }

@@ -1,4 +1,4 @@
-//! Cuts a batch into groups of one partition. Pure: no lock, no clock, no request.
+//! Splits a batch into groups of one partition.
 
 use bytes::Bytes;
 
@@ -20,7 +20,7 @@ pub(in super::super) enum Change {
     DeletePartition,
 }
 
-/// Changes of one partition that travel in one request.
+/// Changes of one partition that are sent in one request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in super::super) struct PartitionWrites {
     pub key: Key,
@@ -29,8 +29,32 @@ pub(in super::super) struct PartitionWrites {
     pub bytes: usize,
 }
 
-/// The groups of a batch, each within what one request may carry unless a single row is larger. Most batches touch one
-/// partition, or three, so that a search from the last group on is the shortest way.
+impl PartitionWrites {
+    /// Whether an acknowledgement or a response usually waits for them. The others archive a journal, or are
+    /// derived from its published events.
+    pub(super) fn is_urgent(&self) -> bool {
+        match self.key.table {
+            Table::Journal | Table::Heads => self.changes != [Change::DeletePartition],
+            Table::RecordHeads | Table::Records | Table::RecordIndex | Table::Changes | Table::Statistics => {
+                false
+            }
+            Table::Cluster
+            | Table::Fences
+            | Table::ActiveSessions
+            | Table::Wakeups
+            | Table::Config
+            | Table::Contacts
+            | Table::Workbins
+            | Table::ChannelAddresses
+            | Table::SmsParts
+            | Table::Privacy
+            | Table::Audit => true,
+        }
+    }
+}
+
+/// The groups of a batch, each within the limits of one request unless a single row exceeds them. Most batches
+/// have one to three partitions, so a linear search is the fastest.
 pub(in super::super) fn split(mutations: Vec<Mutation>) -> Vec<PartitionWrites> {
     let mut groups: Vec<PartitionWrites> = Vec::with_capacity(1);
     for mutation in mutations {

@@ -28,19 +28,11 @@ pub(in super::super) struct InFlight {
     late: AtomicBool,
 }
 
-/// Sends a request in a new task, followed by each request that a completion releases.
-pub(super) fn spawn(shared: &Arc<Shared>, request: Option<WriteRequest>) {
-    let Some(request) = request else { return };
-    let runtime = shared.runtime.clone();
-    let mut write = InFlight::new(shared, request);
-    runtime.spawn(Box::pin(async move {
-        loop {
-            let result = write.run().await;
-            let Some(next) = write.complete(&result) else { return };
-            write.request = Some(next);
-            write.late = AtomicBool::new(false);
-        }
-    }));
+/// Sends each request in a new task.
+pub(super) fn spawn(shared: &Arc<Shared>, requests: Vec<WriteRequest>) {
+    for request in requests {
+        shared.runtime.spawn(Box::pin(InFlight::new(shared, request).run_chain()));
+    }
 }
 
 impl InFlight {
@@ -48,7 +40,17 @@ impl InFlight {
         Self { shared: shared.clone(), request: Some(request), late: AtomicBool::new(false) }
     }
 
-    /// Sends the request in the caller's task. A request that its completion releases is spawned.
+    /// Sends the request, and continues with one that its completion releases, which saves a task.
+    async fn run_chain(mut self) {
+        while self.request.is_some() {
+            let result = self.run().await;
+            let mut next = self.complete(&result);
+            (self.request, self.late) = (next.pop(), AtomicBool::new(false));
+            spawn(&self.shared, next);
+        }
+    }
+
+    /// Sends the request in the caller's task. Requests that its completion releases are spawned.
     pub(super) async fn run_inline(mut self) -> Result<(), WriteError> {
         let result = self.run().await;
         let next = self.complete(&result);
@@ -73,12 +75,12 @@ impl InFlight {
         sending.await
     }
 
-    /// Notifies the waiting callers and releases the queues. Returns the next request to send.
-    fn complete(&mut self, result: &Result<(), WriteError>) -> Option<WriteRequest> {
-        let request = self.request.take()?;
+    /// Notifies the waiting callers and releases the queues. Returns the requests to send.
+    fn complete(&mut self, result: &Result<(), WriteError>) -> Vec<WriteRequest> {
+        let Some(request) = self.request.take() else { return Vec::new() };
         request.items.iter().filter_map(|item| item.ticket.as_ref()).for_each(|ticket| ticket.ended(result));
         let completion = Completion { was_late: self.late.load(Relaxed), is_stored: result.is_ok() };
-        with_queues(&self.shared, |queues| queues.arrived(&request, completion))
+        with_queues(&self.shared, |queues| queues.complete(&request, completion))
     }
 }
 

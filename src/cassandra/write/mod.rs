@@ -5,12 +5,12 @@
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::AcqRel;
+use std::time::Duration;
 
 use parking_lot::Mutex;
 
 use self::group::PartitionWrites;
 use self::in_flight::InFlight;
-use self::queues::WriteRequest;
 use super::Shared;
 use crate::runtime::oneshot;
 use crate::store::rows::{Mutation, WriteError};
@@ -19,14 +19,18 @@ pub(super) mod group;
 mod in_flight;
 pub(super) mod queues;
 
-/// A group that waits or travels, and who wants to know; nobody, when its own caller carries it.
+/// How long a background write waits for an urgent one. It cannot rely on the request in flight to release it,
+/// because an inline request completes only when its caller polls it.
+const BACKGROUND_WAIT: Duration = Duration::from_millis(50);
+
+/// A group that is waiting or in flight. It has no ticket if its caller sends it.
 #[derive(Debug)]
 pub(super) struct Item {
     pub group: PartitionWrites,
     pub ticket: Option<Arc<Ticket>>,
 }
 
-/// One caller's write: answered when the last of its groups is.
+/// One caller's batch, which completes with the last of its groups.
 #[derive(Debug)]
 pub(super) struct Ticket {
     left: AtomicUsize,
@@ -35,11 +39,11 @@ pub(super) struct Ticket {
 }
 
 impl Ticket {
-    /// A ticket for so many groups, and where its answer comes.
+    /// A ticket for this number of groups, and the receiver of its result.
     fn new(groups: usize) -> (Arc<Self>, oneshot::Receiver<Result<(), WriteError>>) {
-        let (reply, answer) = oneshot::channel();
+        let (reply, result) = oneshot::channel();
         let left = AtomicUsize::new(groups);
-        (Arc::new(Self { left, failed: Mutex::default(), reply: Mutex::new(Some(reply)) }), answer)
+        (Arc::new(Self { left, failed: Mutex::default(), reply: Mutex::new(Some(reply)) }), result)
     }
 
     fn ended(&self, result: &Result<(), WriteError>) {
@@ -49,80 +53,60 @@ impl Ticket {
         if self.left.fetch_sub(1, AcqRel) == 1 {
             let result = self.failed.lock().take().map_or(Ok(()), Err);
             let reply = self.reply.lock().take();
-            // A caller who has gone away needs no answer.
+            // The caller may have been canceled.
             let _ = reply.map(|reply| reply.send(result));
         }
     }
 }
 
-/// A batch that was handed over.
-pub(super) enum Handed {
-    /// It held nothing.
-    Empty,
-    /// It travels alone, with its caller.
-    Alone(InFlight),
-    /// Its answer comes from others.
-    Beside(oneshot::Receiver<Result<(), WriteError>>),
+/// A batch whose result is pending.
+enum Submitted {
+    /// Its caller sends it, which costs neither a task nor a channel.
+    Inline(InFlight),
+    /// Other tasks send it.
+    Queued(oneshot::Receiver<Result<(), WriteError>>),
 }
 
-/// Hands a batch over. One group that finds its queue free travels with its caller, which costs neither a task nor a channel;
-/// everything else travels beside.
-pub(super) fn hand_over(shared: &Arc<Shared>, mutations: Vec<Mutation>) -> Handed {
-    let mut groups = group::split(mutations);
-    match (groups.pop(), groups.is_empty()) {
-        (None, _) => Handed::Empty,
-        (Some(only), true) => alone(shared, only),
-        (Some(last), false) => {
-            groups.push(last);
-            let (ticket, answer) = Ticket::new(groups.len());
-            for group in groups {
-                let item = Item { group, ticket: Some(ticket.clone()) };
-                in_flight::spawn(shared, with_queues(shared, |queues| queues.offer(item)));
+/// Writes a batch.
+pub(super) async fn batch(shared: &Arc<Shared>, mutations: Vec<Mutation>) -> Result<(), WriteError> {
+    if mutations.is_empty() {
+        return Ok(());
+    }
+    let groups = group::split(mutations);
+    let is_urgent = groups.iter().all(PartitionWrites::is_urgent);
+    let result = match submit(shared, groups) {
+        Submitted::Inline(write) => return write.run_inline().await,
+        Submitted::Queued(result) if is_urgent => result.await,
+        Submitted::Queued(mut result) => loop {
+            tokio::select! {
+                biased;
+                result = &mut result => break result,
+                () = shared.runtime.sleep(BACKGROUND_WAIT) => {}
             }
-            Handed::Beside(answer)
-        }
-    }
+            in_flight::spawn(shared, with_queues(shared, queues::WriteQueues::flush));
+        },
+    };
+    result.unwrap_or_else(|_| Err(WriteError::Unknown("the request was canceled".into())))
 }
 
-fn alone(shared: &Arc<Shared>, group: PartitionWrites) -> Handed {
-    let mut answer = None;
-    let go = with_queues(shared, |queues| {
-        if queues.is_free(&group.key) {
-            return queues.offer(Item { group, ticket: None });
-        }
-        let (ticket, receiver) = Ticket::new(1);
-        answer = Some(receiver);
-        queues.offer(Item { group, ticket: Some(ticket) })
-    });
-    match (go, answer) {
-        (Some(request), None) => Handed::Alone(InFlight::new(shared, request)),
-        (go, answer) => {
-            in_flight::spawn(shared, go);
-            Handed::Beside(answer.expect("what found its lane busy has a ticket"))
+fn submit(shared: &Arc<Shared>, mut groups: Vec<PartitionWrites>) -> Submitted {
+    if groups.len() == 1 {
+        match with_queues(shared, |queues| queues.try_alone(groups.remove(0))) {
+            Ok(request) => return Submitted::Inline(InFlight::new(shared, request)),
+            Err(group) => groups.push(group),
         }
     }
+    let (ticket, result) = Ticket::new(groups.len());
+    let items = groups.into_iter().map(|group| Item { group, ticket: Some(ticket.clone()) });
+    in_flight::spawn(shared, with_queues(shared, |queues| queues.push(items)));
+    Submitted::Queued(result)
 }
 
-/// Does something to the queues, and notes how much waits.
-fn with_queues(
-    shared: &Shared,
-    work: impl FnOnce(&mut queues::WriteQueues) -> Option<WriteRequest>,
-) -> Option<WriteRequest> {
+/// Changes the queues, and updates the gauge of waiting writes.
+fn with_queues<T>(shared: &Shared, change: impl FnOnce(&mut queues::WriteQueues) -> T) -> T {
     let mut queues = shared.queues.lock();
-    let go = work(&mut queues);
+    let result = change(&mut queues);
     let waiting = i64::try_from(queues.waiting()).unwrap_or(i64::MAX);
     shared.stats.queued.store(waiting, std::sync::atomic::Ordering::Relaxed);
-    go
-}
-
-/// The end of a batch that was handed over.
-pub(super) async fn ended(handed: Handed) -> Result<(), WriteError> {
-    match handed {
-        Handed::Empty => Ok(()),
-        Handed::Alone(write) => write.run_inline().await,
-        Handed::Beside(answer) => {
-            let answer = answer.await;
-            answer.unwrap_or_else(|_| Err(WriteError::Unknown("the request was canceled".into())))
-        }
-    }
+    result
 }

@@ -1,172 +1,194 @@
-//! Which groups travel now, which wait, and which travel together. Each partition has a queue with room for a request or two;
-//! what comes while they are under way waits and then travels as one request. A request leaves at once while few others are
-//! on their way, and afterwards when it is full, whatever queues its rows are of: a busy server spends more on being asked
-//! than on a row. Pure: no lock, no clock, no request.
+//! Decides which writes are sent now and which share a request, because a busy server spends more CPU time on
+//! a request than on a row. It has no lock, clock or I/O.
+//!
+//! Each partition has a queue with a limit on its requests in flight. A queue that has writes and is below
+//! that limit is *ready*. The ready queues are sent in order, several to a request:
+//!
+//! - at once, if no request is in flight or they fill one;
+//! - while few requests are in flight, if one of their writes is urgent.
+//!
+//! Background writes therefore join the next urgent one, and never wait on an idle node.
 
-use std::collections::hash_map::Entry;
 use std::collections::{HashMap, HashSet, VecDeque};
 
 use super::Item;
-use super::group::Key;
+use super::group::{Key, PartitionWrites};
 use crate::limits;
 
-/// Items that travel in one request, those of one queue side by side.
-#[derive(Debug)]
+/// The items of one request. Those of the same partition are adjacent.
+#[derive(Debug, Default)]
 pub(in super::super) struct WriteRequest {
     pub items: Vec<Item>,
-    pub queues: usize,
+    pub partitions: usize,
     pub rows: usize,
     pub bytes: usize,
 }
 
-/// All queues.
+/// The queues of all partitions that have writes waiting or in flight.
 #[derive(Debug)]
 pub(in super::super) struct WriteQueues {
-    queues: HashMap<Key, Lane>,
-    /// Lanes that could send, and wait for company or for a request to come home.
+    queues: HashMap<Key, Queue>,
     ready: VecDeque<Key>,
-    /// Requests that are neither home nor late.
+    /// Requests that are neither complete nor late.
     in_flight: usize,
     waiting: usize,
-    /// Lanes whose last request failed. They travel alone until one of theirs arrives, for a row that no server takes must not
-    /// hold up those of others for ever.
-    apart: HashSet<Key>,
+    /// Partitions whose last request failed. They share no request until one succeeds, so that a row that the
+    /// server always rejects cannot block other partitions.
+    failed: HashSet<Key>,
     bounds: Bounds,
 }
 
 /// How a request completed.
 #[derive(Clone, Copy, Debug)]
 pub(in super::super) struct Completion {
-    /// Whether it was late, and others had stopped waiting for it.
+    /// Whether [`WriteQueues::late`] was called for it.
     pub was_late: bool,
     pub is_stored: bool,
 }
 
-/// How much may be under way.
+/// The limits on requests in flight.
 #[derive(Clone, Copy, Debug)]
 pub(in super::super) struct Bounds {
-    /// Requests of one partition.
-    pub of_lane: usize,
-    /// Requests of all that are not full.
-    pub of_all: usize,
+    pub per_partition: usize,
+    /// Full requests may exceed it.
+    pub total: usize,
 }
 
 #[derive(Debug, Default)]
-struct Lane {
+struct Queue {
     in_flight: usize,
     waiting: VecDeque<Item>,
-    /// Bytes that wait.
+    /// The size of the waiting items.
     bytes: usize,
-    /// Whether it stands in `ready`.
-    ready: bool,
+    is_ready: bool,
 }
 
 impl WriteQueues {
     pub(in super::super) fn new(bounds: Bounds) -> Self {
-        let (queues, ready, apart) = (HashMap::new(), VecDeque::new(), HashSet::new());
-        Self { queues, ready, in_flight: 0, waiting: 0, apart, bounds }
+        let (queues, ready, failed) = (HashMap::new(), VecDeque::new(), HashSet::new());
+        Self { queues, ready, in_flight: 0, waiting: 0, failed, bounds }
     }
 
-    /// Items that wait.
+    /// The number of items that have not been sent.
     pub(in super::super) fn waiting(&self) -> usize {
         self.waiting
     }
 
-    /// Whether nothing waits and nothing is under way.
+    /// Whether nothing is waiting or in flight.
     #[cfg(test)]
     pub(in super::super) fn is_idle(&self) -> bool {
         self.queues.is_empty() && self.ready.is_empty() && self.in_flight == 0
     }
 
-    /// Whether an item of this queue would travel at once.
-    pub(super) fn is_free(&self, key: &Key) -> bool {
-        let queue = self.queues.get(key);
-        self.in_flight < self.bounds.of_all
-            && queue.is_none_or(|queue| queue.in_flight < self.bounds.of_lane && queue.waiting.is_empty())
+    /// Makes a request of a group that would be sent at once and by itself; otherwise returns the group.
+    pub(in super::super) fn try_alone(
+        &mut self,
+        group: PartitionWrites,
+    ) -> Result<WriteRequest, PartitionWrites> {
+        let has_room = |queue: &Queue| queue.in_flight < self.bounds.per_partition;
+        if !self.ready.is_empty()
+            || !self.may_send(group.is_urgent())
+            || !self.queues.get(&group.key).is_none_or(has_room)
+        {
+            return Err(group);
+        }
+        self.queues.entry(group.key.clone()).or_default().in_flight += 1;
+        self.in_flight += 1;
+        let (rows, bytes) = (group.changes.len(), group.bytes);
+        Ok(WriteRequest { items: vec![Item { group, ticket: None }], partitions: 1, rows, bytes })
     }
 
-    /// Takes an item in, and returns what may travel now.
-    pub(in super::super) fn offer(&mut self, item: Item) -> Option<WriteRequest> {
-        let (rows, bytes) = (item.group.changes.len(), item.group.bytes);
-        let is_alone = bytes >= limits::CASSANDRA_TOGETHER_BYTES || self.apart.contains(&item.group.key);
-        let room = self.in_flight < self.bounds.of_all || is_alone;
-        let mut entry = match self.queues.entry(item.group.key.clone()) {
-            Entry::Occupied(entry) => entry,
-            Entry::Vacant(vacant) => vacant.insert_entry(Lane::default()),
-        };
-        let queue = entry.get_mut();
-        let open = queue.in_flight < self.bounds.of_lane;
-        if room && open && queue.waiting.is_empty() {
-            queue.in_flight += 1;
-            self.in_flight += 1;
-            return Some(WriteRequest { items: vec![item], queues: 1, rows, bytes });
-        }
-        queue.waiting.push_back(item);
-        queue.bytes += bytes;
-        self.waiting += 1;
-        if open && !std::mem::replace(&mut queue.ready, true) {
-            self.ready.push_back(entry.key().clone());
-        }
-        self.next()
-    }
-
-    /// Notes that a request has come home, and returns what may travel in its place.
-    pub(in super::super) fn arrived(&mut self, home: &WriteRequest, how: Completion) -> Option<WriteRequest> {
-        self.in_flight -= usize::from(!how.was_late);
-        for key in home.queues() {
-            if how.is_stored {
-                self.apart.remove(key);
-            } else if self.apart.len() < limits::CASSANDRA_APART {
-                self.apart.insert(key.clone());
+    /// Queues the items of one batch, and returns the requests to send.
+    pub(in super::super) fn push(&mut self, items: impl IntoIterator<Item = Item>) -> Vec<WriteRequest> {
+        for item in items {
+            let queue = self.queues.entry(item.group.key.clone()).or_default();
+            if queue.in_flight < self.bounds.per_partition && !std::mem::replace(&mut queue.is_ready, true) {
+                self.ready.push_back(item.group.key.clone());
             }
+            queue.bytes += item.group.bytes;
+            queue.waiting.push_back(item);
+            self.waiting += 1;
         }
-        home.queues().for_each(|key| self.left(key));
-        self.next()
+        self.take_due()
     }
 
-    /// Notes that a request takes long, and returns what need not wait for it.
-    pub(in super::super) fn late(&mut self) -> Option<WriteRequest> {
+    /// Records the end of a request, and returns the requests to send.
+    pub(in super::super) fn complete(
+        &mut self,
+        request: &WriteRequest,
+        how: Completion,
+    ) -> Vec<WriteRequest> {
+        self.in_flight -= usize::from(!how.was_late);
+        for key in request.keys() {
+            if how.is_stored {
+                self.failed.remove(key);
+            } else if self.failed.len() < limits::CASSANDRA_APART {
+                self.failed.insert(key.clone());
+            }
+            self.release(key);
+        }
+        self.take_due()
+    }
+
+    /// Stops counting a slow request toward the total, and returns the requests to send.
+    pub(in super::super) fn late(&mut self) -> Vec<WriteRequest> {
         self.in_flight -= 1;
-        self.next()
+        self.take_due()
     }
 
-    /// Notes that a request of this queue is no longer under way.
-    fn left(&mut self, key: &Key) {
-        let queue = self.queues.get_mut(key).expect("a lane stays while a request of it is under way");
+    /// Returns the requests to send if all ready writes were urgent.
+    pub(in super::super) fn flush(&mut self) -> Vec<WriteRequest> {
+        std::iter::from_fn(|| (!self.ready.is_empty() && self.may_send(true)).then(|| self.take_request()))
+            .collect()
+    }
+
+    fn release(&mut self, key: &Key) {
+        let queue = self.queues.get_mut(key).expect("a queue exists while it has a request in flight");
         queue.in_flight -= 1;
         if queue.waiting.is_empty() {
             if queue.in_flight == 0 {
                 self.queues.remove(key);
             }
-        } else if !std::mem::replace(&mut queue.ready, true) {
+        } else if !std::mem::replace(&mut queue.is_ready, true) {
             self.ready.push_back(key.clone());
         }
     }
 
-    /// Whether what could travel fills a request.
-    fn is_full(&self) -> bool {
-        let waits = |key| self.queues.get(key).map_or(0, |queue| queue.bytes);
-        self.ready.len() >= limits::CASSANDRA_TOGETHER_LANES
-            || self.ready.iter().map(waits).sum::<usize>() >= limits::CASSANDRA_TOGETHER_BYTES
+    fn take_due(&mut self) -> Vec<WriteRequest> {
+        std::iter::from_fn(|| self.is_due().then(|| self.take_request())).collect()
     }
 
-    /// What waits in the first queue that is ready, and in those behind it as far as it fits.
-    fn next(&mut self) -> Option<WriteRequest> {
-        if self.ready.is_empty() || (self.in_flight >= self.bounds.of_all && !self.is_full()) {
-            return None;
-        }
-        let mut request = WriteRequest { items: Vec::new(), queues: 0, rows: 0, bytes: 0 };
+    /// Whether a request that is not full may be sent.
+    fn may_send(&self, is_urgent: bool) -> bool {
+        self.in_flight == 0 || (is_urgent && self.in_flight < self.bounds.total)
+    }
+
+    fn is_due(&self) -> bool {
+        let queues = || self.ready.iter().filter_map(|key| self.queues.get(key));
+        // The count is checked first, which bounds the loops.
+        self.ready.len() >= limits::CASSANDRA_TOGETHER_LANES
+            || queues().map(|queue| queue.bytes).sum::<usize>() >= limits::CASSANDRA_TOGETHER_BYTES
+            || self.ready.iter().any(|key| self.failed.contains(key))
+            || (self.may_send(true)
+                && queues()
+                    .flat_map(|queue| &queue.waiting)
+                    .any(|item| self.may_send(item.group.is_urgent())))
+    }
+
+    /// Takes the items of the first ready queue, and of the following ones while they fit.
+    fn take_request(&mut self) -> WriteRequest {
+        let mut request = WriteRequest::default();
         while let Some(key) = self.ready.pop_front() {
-            let is_apart = self.apart.contains(&key);
-            let queue = self.queues.get_mut(&key).expect("a lane that waits is there");
-            let taken = if is_apart && request.queues > 0 { 0 } else { request.pack(queue) };
+            let has_failed = self.failed.contains(&key);
+            let queue = self.queues.get_mut(&key).expect("a ready queue exists");
+            let taken = if has_failed && request.partitions > 0 { 0 } else { request.pack(queue) };
             self.waiting -= taken;
             queue.in_flight += usize::from(taken > 0);
-            queue.ready = !queue.waiting.is_empty() && queue.in_flight < self.bounds.of_lane;
-            if queue.waiting.is_empty() && !is_apart {
+            queue.is_ready = !queue.waiting.is_empty() && queue.in_flight < self.bounds.per_partition;
+            if queue.waiting.is_empty() && !has_failed {
                 continue;
             }
-            match (queue.ready, taken) {
+            match (queue.is_ready, taken) {
                 (false, _) => {}
                 (true, 0) => self.ready.push_front(key),
                 (true, _) => self.ready.push_back(key),
@@ -174,19 +196,20 @@ impl WriteQueues {
             break;
         }
         self.in_flight += 1;
-        Some(request)
+        request
     }
 }
 
 impl WriteRequest {
-    /// The queues that it comes from, each once.
-    fn queues(&self) -> impl Iterator<Item = &Key> {
-        self.items.chunk_by(|a, b| a.group.key == b.group.key).map(|of_lane| &of_lane[0].group.key)
+    /// Its partitions, each once.
+    fn keys(&self) -> impl Iterator<Item = &Key> {
+        self.items.chunk_by(|a, b| a.group.key == b.group.key).map(|items| &items[0].group.key)
     }
 
-    /// Takes as many of a queue's first items as one request may carry, one at least if it is empty; how many.
-    fn pack(&mut self, queue: &mut Lane) -> usize {
-        let (most_rows, most_bytes) = match self.queues {
+    /// Takes the first items of a queue while they fit, and returns their number. An empty request takes at
+    /// least one.
+    fn pack(&mut self, queue: &mut Queue) -> usize {
+        let (max_rows, max_bytes) = match self.partitions {
             0 => (limits::CASSANDRA_BATCH_ROWS, limits::CASSANDRA_BATCH_BYTES),
             limits::CASSANDRA_TOGETHER_LANES.. => return 0,
             _ => (limits::CASSANDRA_TOGETHER_ROWS, limits::CASSANDRA_TOGETHER_BYTES),
@@ -194,7 +217,7 @@ impl WriteRequest {
         let before = self.items.len();
         while let Some(first) = queue.waiting.front() {
             let (rows, bytes) = (self.rows + first.group.changes.len(), self.bytes + first.group.bytes);
-            if !self.items.is_empty() && (rows > most_rows || bytes > most_bytes) {
+            if !self.items.is_empty() && (rows > max_rows || bytes > max_bytes) {
                 break;
             }
             queue.bytes -= first.group.bytes;
@@ -202,7 +225,7 @@ impl WriteRequest {
             self.items.extend(queue.waiting.pop_front());
         }
         let taken = self.items.len() - before;
-        self.queues += usize::from(taken > 0);
+        self.partitions += usize::from(taken > 0);
         taken
     }
 }

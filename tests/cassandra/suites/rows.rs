@@ -3,6 +3,7 @@
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast::runtime::Real;
 use holdfast::store::rows::contract::{self, Ground};
+use holdfast::store::rows::{Batch, Table};
 
 use crate::{contact_points, keyspace};
 
@@ -15,5 +16,12 @@ async fn contract() {
     let salt = format!("{:032x}", runtime.random());
     let store = Cassandra::open(runtime, options, unchecked());
     store.reachable().await;
-    contract::all(&Ground { rows: store, salt }).await;
+    let ground = Ground { rows: store, salt };
+    contract::all(&ground).await;
+
+    // A background write must not depend on an earlier write whose caller does not poll it.
+    let row = |table| vec![contract::put(table, &ground.partition("unpolled"), b"key", b"value")];
+    let unpolled = ground.rows.write(Batch { mutations: row(Table::Journal) });
+    ground.write(row(Table::RecordIndex)).await;
+    drop(unpolled);
 }
