@@ -8,7 +8,7 @@ use crate::codec::{Decoded, Fields, Row, Store, Writer};
 use crate::contact::EntryId;
 use crate::session::event::{CharRange, TargetId, TargetKind};
 use crate::store::rows::{Mutation, Table};
-use crate::types::{ContactId, MessageId, Seq, SessionId, Time};
+use crate::types::{ContactId, MessageId, PartyId, Seq, SessionId, Time};
 
 const VERSION: u8 = 1;
 
@@ -41,6 +41,9 @@ pub enum Decision {
         #[store(14)] author: String,
         #[store(15)] change: ContactChange,
     },
+    #[store(8)] PartyRemoved { #[store(5)] session: SessionId, #[store(16)] party: PartyId },
+    /// The conversation was closed because its customer was blocked.
+    #[store(9)] ClosedByBlock { #[store(5)] session: SessionId },
 }
 
 /// A change to a contact. It holds none of the contact's values, because erasure does not reach the log.

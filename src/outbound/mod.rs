@@ -39,7 +39,8 @@ use crate::session::outbound::OutboundRequest;
 use crate::shard::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
 use crate::shard::api::outbound::{Answer, Download, OutboundPort, Request};
 use crate::store::rows::Pending;
-use crate::types::{MessageId, SessionId};
+use crate::store::status::StatusCell;
+use crate::types::{MessageId, SessionId, Time};
 
 /// Concurrent requests to one bot or webhook. There is no limit across destinations, which stalled ones could
 /// exhaust.
@@ -61,6 +62,7 @@ struct Shared {
     knowledge: watch::Sender<Weak<knowledge::Knowledge>>,
     health: HealthLog,
     decisions: OnceLock<DecisionLog>,
+    status: OnceLock<StatusCell>,
     aws_credentials: bots::lex::EnvironmentCredentials,
     smtp_token: email::oauth::TokenCache,
     push_credentials: push::Credentials,
@@ -92,6 +94,7 @@ impl Outbound {
             channels: channels::ChannelsSlot::default(),
             destinations: Mutex::default(),
             decisions: OnceLock::new(),
+            status: OnceLock::new(),
             deliveries: delivery::Destinations::default(),
             models: Mutex::default(),
             knowledge: watch::Sender::default(),
@@ -105,6 +108,11 @@ impl Outbound {
     /// Logs the unsubscriptions and unsends that pass through this node.
     pub(crate) fn log_to(&self, log: &DecisionLog) {
         self.0.decisions.get_or_init(|| log.clone());
+    }
+
+    /// Keeps the ids of requests unique across restores.
+    pub(crate) fn follow_restores(&self, status: StatusCell) {
+        self.0.status.get_or_init(|| status);
     }
 
     /// The results of this node's requests.
@@ -159,6 +167,11 @@ impl OutboundPort for Outbound {
 }
 
 impl Shared {
+    /// The id for a receiver that drops duplicates, of something that was written at this time.
+    fn unique_id(&self, id: &str, written: Time) -> String {
+        self.status.get().map_or_else(|| id.to_owned(), |status| status.get().unique_id(id, written))
+    }
+
     async fn send(&self, request: &Request) -> Answer {
         let started = self.clock();
         let destination = self.destination(&request.what);

@@ -18,7 +18,7 @@ use crate::rows::{ATTEMPTS, HOLDS, Hold, HoldChange, State, decode, encode};
 use crate::{Privacy, PrivacyError, Result};
 
 /// The storage level of the numbered rows.
-const ROWS_LEVEL: u32 = 4;
+pub(crate) const ROWS_LEVEL: u32 = 4;
 /// The most active holds in the `state` row.
 const INLINE_HOLDS_MAX: usize = 1_000;
 /// The most active holds. Every node keeps them in memory, and the API lists them in one response.

@@ -13,7 +13,7 @@ use holdfast_core::types::{ContactId, JournalId, SessionId};
 use tokio::sync::{Mutex, OnceCell};
 
 use crate::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
-use crate::hold_list::ActiveHolds;
+use crate::hold_list::{ActiveHolds, ROWS_LEVEL};
 use crate::rows::{Hold, HoldChange, HoldTarget, Rule, Scope, State, Subject};
 use crate::threads::{End, Member, thread_of};
 use crate::{Privacy, PrivacyError, Requester, Result, text, try_concurrently};
@@ -75,9 +75,11 @@ impl Privacy {
             reference: text::label("reference", &new.reference)?,
             placed_by: requester.name.to_owned(),
             placed_at: self.now(),
+            thread: None,
         };
         if self.active_holds().await?.iter().all(|known| known.id != hold.id) {
-            self.require_target(&hold.target).await?;
+            let thread = self.require_target(&hold.target).await?;
+            hold.thread = thread.filter(|_| self.source.center().level >= ROWS_LEVEL);
         }
         let state = self.add_hold(&hold).await?;
         if let Some(stored) = self.holds_after(&state).await?.iter().find(|known| known.id == hold.id) {
@@ -97,17 +99,19 @@ impl Privacy {
         self.change_hold(&HoldChange { id, hold: None }).await.map(drop)
     }
 
-    /// A mistyped id must not pass for a hold.
-    async fn require_target(&self, target: &HoldTarget) -> Result<()> {
+    /// A mistyped id must not pass for a hold. Returns the thread that a conversation continues.
+    pub(crate) async fn require_target(&self, target: &HoldTarget) -> Result<Option<SessionId>> {
         match target {
-            HoldTarget::Session { session } => self.require_head(*session).await.map(drop),
+            HoldTarget::Session { session } => Ok(self.require_head(*session).await?.thread),
             HoldTarget::Contact { contact } => {
-                self.contacts().contact(*contact).await?.map(drop).ok_or(PrivacyError::NoContact)
+                self.contacts().contact(*contact).await?.map(|_| None).ok_or(PrivacyError::NoContact)
             }
-            HoldTarget::Service { service } if self.source.center().services.contains_key(service) => Ok(()),
+            HoldTarget::Service { service } if self.source.center().services.contains_key(service) => {
+                Ok(None)
+            }
             HoldTarget::Service { service } => {
                 let rule = self.read::<Rule>(Scope::Service(service.clone()).key()).await?;
-                rule.map(drop).ok_or(PrivacyError::NoService)
+                rule.map(|_| None).ok_or(PrivacyError::NoService)
             }
         }
     }
@@ -213,6 +217,7 @@ impl<'a> Coverage<'a> {
             return self.covers_contact_of(session, None).await;
         };
         if self.names(&HoldTarget::Service { service: head.service.clone() })
+            || self.holds.iter().any(|hold| hold.thread == Some(thread_of(&head)))
             || self.covers_contact_of(session, Some(&head)).await?
         {
             return Ok(true);

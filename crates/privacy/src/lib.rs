@@ -25,6 +25,7 @@ pub mod export_file;
 mod hold_list;
 mod holds;
 mod job;
+mod orphaned_holds;
 mod requests;
 mod retention;
 mod rows;
@@ -44,6 +45,7 @@ pub use contact_holds::ContactHolds;
 pub use error::PrivacyError;
 pub use hold_list::HoldCache;
 pub use job::{JobEvent, JobPorts, PrivacyJob};
+pub use orphaned_holds::ContactAdditions;
 pub use requests::{Restore, Restored};
 pub use rows::{fuzzed as fuzz_row, has_decisions, request_to_repeat};
 

@@ -43,7 +43,12 @@ impl Placement {
         if 2 * most >= replicas {
             let message =
                 format!("rack {any} can hold a majority of the replicas, so its loss stops the store");
-            return if self.has_sites { Finding::warn(CODE, message) } else { Finding::ok(CODE, message) };
+            return if self.has_sites {
+                Finding::warn(CODE, message)
+            } else {
+                let advice = "to survive the loss of a site, see docs/runbook/sites.md";
+                Finding::ok(CODE, format!("no sites are configured; {message} ({advice})"))
+            };
         }
         if self.has_sites && count > replicas {
             let message =

@@ -7,6 +7,7 @@ use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
 
+use crate::decisions::Decision;
 use crate::edge::ApiState;
 use crate::edge::api::ops;
 use crate::edge::auth::{Customer, Party, Session};
@@ -111,7 +112,11 @@ pub async fn remove(
     Body(body): Body<bodies::Bare>,
 ) -> Result {
     let id = key.id(&shared, body.id.as_deref())?;
-    ops::write(&shared, author.who, author.session, (id, None), Act::Remove { party }).await
+    let written = ops::write(&shared, author.who, author.session, (id, None), Act::Remove { party }).await?;
+    if let Some(log) = shared.decisions.get() {
+        log.record(&Decision::PartyRemoved { session: author.session, party }).await;
+    }
+    Ok(written)
 }
 
 /// Cancel or end a consult or conference

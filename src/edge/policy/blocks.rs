@@ -4,6 +4,7 @@ use super::contacts::require_level;
 use super::conversation::own_summary;
 use super::{Caller, Permission};
 use crate::contact::Change;
+use crate::decisions::Decision;
 use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::{Actor, ChannelOrigin, EventKind};
@@ -101,9 +102,13 @@ async fn close(caller: &Caller, session: SessionId) -> Result<(), Problem> {
         result = ask(Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() }).await;
     }
     match result {
-        Ok(_) | Err(RequestError::Refused(Refusal::Closed | Refusal::Stopped)) => Ok(()),
-        Err(error) => Err(error.into()),
+        Ok(_) | Err(RequestError::Refused(Refusal::Closed | Refusal::Stopped)) => {}
+        Err(error) => return Err(error.into()),
     }
+    if let Some(log) = caller.shared.decisions.get() {
+        log.record(&Decision::ClosedByBlock { session }).await;
+    }
+    Ok(())
 }
 
 /// These requests set a state, so a client's retry needs no id of its own.

@@ -7,10 +7,12 @@ use std::time::Duration;
 use anyhow::{Context as _, anyhow, bail};
 use holdfast_audit::{Class, Event, Outcome};
 use holdfast_privacy::api::ErasureStatus;
-use holdfast_privacy::{Privacy, PrivacyError};
+use holdfast_privacy::{ContactAdditions, Privacy, PrivacyError};
 
 use crate::contact::EntryId;
-use crate::decisions::{Backlog, Decision, DecisionLog, Location, LoggedTable, StoreLog, is_store_behind};
+use crate::decisions::{
+    Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog, is_store_behind,
+};
 use crate::edge::ApiState;
 use crate::edge::files::repeat_removal;
 use crate::edge::policy::contact_log::ContactLog;
@@ -27,9 +29,9 @@ use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, RemoveDeliver
 use crate::session::input::{Act, ActRequest};
 use crate::shard::api::background::{Lease, MaintenanceJob};
 use crate::shard::api::{Principal, RequestError, StaffRouter, Wait};
-use crate::shard::generation;
+use crate::shard::{generation, stored_level};
 use crate::store::rows::Rows;
-use crate::store::status::{Phase, StatusCell, StoreStatus};
+use crate::store::status::{self, Phase, StatusCell, StoreStatus};
 use crate::types::{MessageId, SessionId};
 
 /// How long a starting node tries to compare the store with the log.
@@ -105,7 +107,15 @@ pub(super) async fn logged(
 async fn is_unprepared(location: &Location, rows: &dyn Rows) -> anyhow::Result<bool> {
     let Some(cluster) = generation::stored(rows).await? else { return Ok(false) };
     let status = StoreStatus::read(rows).await?;
-    Ok(is_store_behind(&location.of_store(&cluster.secret), rows, &status).await?)
+    let log = location.of_store(&cluster.secret);
+    // A log that was lost together with the store cannot be told from a new location.
+    if !status.is_held() && log.days().await?.is_empty() && stored_level(rows).await? >= status::LEVEL {
+        tracing::warn!(
+            "the decision log has no entry of this store; if the store is from a backup, stop this node and run \
+             `holdfast store restore` with the original log"
+        );
+    }
+    Ok(is_store_behind(&log, rows, &status).await?)
 }
 
 /// Starts logging, and registers the job that replays the log.
@@ -115,6 +125,7 @@ pub(super) fn connect(
     router: &Arc<dyn StaffRouter>,
     outbound: &Outbound,
 ) {
+    outbound.follow_restores(router.journals().status());
     let Some(log) = log else { return };
     outbound.log_to(&log);
     shared.decisions.get_or_init(|| log.clone());
@@ -198,6 +209,8 @@ impl Replay {
     async fn run(&self, log: &StoreLog) -> anyhow::Result<()> {
         let rows = self.router.journals().rows();
         let backlog = Backlog::read(log, &*rows, self.status.get().replay_from).await?;
+        let privacy = self.shared.privacy(&*self.router);
+        privacy.extend_orphaned_holds(&additions(&backlog)).await?;
         let mut requests = BTreeSet::<EntryId>::new();
         for decision in backlog.decisions() {
             if let Decision::RowChanged { change } = decision
@@ -207,7 +220,7 @@ impl Replay {
             }
             self.repeat(decision).await?;
         }
-        let (privacy, requests) = (self.shared.privacy(&*self.router), Vec::from_iter(requests));
+        let requests = Vec::from_iter(requests);
         for window in requests.chunks(WINDOW) {
             self.erase(&privacy, window).await?;
         }
@@ -232,6 +245,8 @@ impl Replay {
             Decision::Unsubscribed { session, .. }
             | Decision::Unsent { session, .. }
             | Decision::FileRemoved { session, .. }
+            | Decision::PartyRemoved { session, .. }
+            | Decision::ClosedByBlock { session }
                 if self.lacks(*session).await =>
             {
                 return Ok(());
@@ -254,6 +269,12 @@ impl Replay {
                 let event = ChannelEvent::new(channel, ChannelEventKind::Unsend { of: of.clone() });
                 let act = Act::ReceiveChannelEvent(Box::new(ChannelEvent { search_all: true, ..event }));
                 (*session, self.act(*session, id.clone(), act).await)
+            }
+            Decision::PartyRemoved { session, party } => {
+                (*session, self.act(*session, self.shared.draw_id(), Act::Remove { party: *party }).await)
+            }
+            Decision::ClosedByBlock { session } => {
+                (*session, self.act(*session, self.shared.draw_id(), Act::Close).await)
             }
             Decision::FileRemoved { session, seq, key } => {
                 let copy = FileCopy { session: *session, key: *key };
@@ -299,6 +320,20 @@ impl Replay {
         }
         Ok(())
     }
+}
+
+/// What the logged merges and moves added to contacts.
+fn additions(backlog: &Backlog) -> ContactAdditions {
+    let mut additions = ContactAdditions::default();
+    for decision in backlog.decisions() {
+        let Decision::ContactChanged { contact, change, .. } = decision else { continue };
+        if let ContactChange::Merged { member } = change {
+            additions.merges.push([*contact, *member]);
+        } else if let ContactChange::Linked { session } = change {
+            additions.moves.insert(*session, *contact);
+        }
+    }
+    additions
 }
 
 fn system() -> Principal {

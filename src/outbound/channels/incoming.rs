@@ -33,7 +33,14 @@ impl Channels {
     pub async fn receive(&self, account: &Account, event: adapter::InboundEvent) -> Result<(), RequestError> {
         let count =
             |outcome| metrics::messaging().inbound.with_label_values(&[account.name.as_str(), outcome]).inc();
-        let event = self.resolve(account, event).await.inspect_err(|_| count("failed"))?;
+        let mut event = self.resolve(account, event).await.inspect_err(|_| count("failed"))?;
+        if let adapter::InboundKind::Receipt(adapter::Receipt { correlation: id, .. })
+        | adapter::InboundKind::Echo(adapter::Echo { correlation: id, .. }) = &mut event.kind
+        {
+            // An id from before a restore may name the seq of another message. The provider's id remains.
+            let restored = self.router.journals().status().get().restored_at;
+            id.take_if(|id| id.split('.').nth(3).and_then(|at| at.parse().ok()).map(Time) != restored);
+        }
         let sender = account.provider.profile_lookup.then(|| event.clone());
         let failure = failure(&event);
         let Some(event) = convert(event) else {
@@ -203,10 +210,11 @@ fn receipt(receipt: adapter::Receipt) -> InboundReceipt {
     }
 }
 
-/// Reads `SESSION.SEQ.PART`. Another application that shares the account may use the same field.
+/// Reads `SESSION.SEQ.PART[.RESTORE]`. Another application that shares the account may use the same field.
 fn correlation(id: &str) -> Option<CorrelationId> {
     let (session, rest) = id.split_once('.')?;
-    let (seq, part) = rest.split_once('.')?;
+    let (seq, rest) = rest.split_once('.')?;
+    let part = rest.split_once('.').map_or(rest, |(part, _)| part);
     Some(CorrelationId {
         session: SessionId::parse(session)?,
         seq: Seq(seq.parse().ok()?),

@@ -89,10 +89,11 @@ impl Channels {
         }
         let deferred = |wait| Outcome::Deferred { cause: Deferral::Busy, wait };
         account.admit(&message.address, self.clock()).map_err(deferred)?;
+        let status = self.router.journals().status().get();
         let delivery = Delivery {
             to: adapters::address(account.config.kind(), &message.address),
             part,
-            correlation: message.correlation_id(),
+            correlation: status.unique_id(&message.correlation_id(), status.restored_at.unwrap_or_default()),
             written_at: adapter::Time(message.event.at.0),
             human: message.by_agent,
             conversation,

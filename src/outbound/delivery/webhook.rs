@@ -55,7 +55,7 @@ async fn send(
     let unreadable = || Failure::invalid_request("this node cannot read the webhook's secrets");
     let webhook = attempt.center.webhooks.get(&attempt.name).ok_or_else(unreadable)?;
     let session = attempt.session.to_string();
-    let id = format!("{session}.{}", event.seq);
+    let id = shared.unique_id(&format!("{session}.{}", event.seq), event.at);
     let envelope = Envelope {
         r#type: format!("session.{}", event.what.type_name().unwrap_or_default()),
         timestamp: Moment(event.at),

@@ -45,7 +45,9 @@ pub(in crate::outbound) async fn send(
         return Outcome::Skipped(DeliveryReason::Cancelled);
     };
     let (reply_to, token) = reply_path(center, service, notification, last.at).unzip();
-    let id = token.unwrap_or_else(|| format!("{}.{}-{}", attempt.session, first.seq, last.seq));
+    let id = token.unwrap_or_else(|| {
+        shared.unique_id(&format!("{}.{}-{}", attempt.session, first.seq, last.seq), last.at)
+    });
     let language = notification.conversation.language();
     let email = Email {
         by: mail.clone(),

@@ -99,6 +99,8 @@ impl Delivery<'_> {
         mut request: push::Request,
     ) -> Result<Outcome, Outcome> {
         let id = format!("{}.{seq}.{}", self.attempt.session, self.notification.target_id.0);
+        let event = self.notification.events.iter().rfind(|event| event.seq <= seq);
+        let id = self.shared.unique_id(&id, event.map(|event| event.at).unwrap_or_default());
         sign_custom(settings, (&id, self.now()), &mut request).map_err(misconfigured)?;
         let response = exchange::send(self.shared, request).await?;
         Ok(response.outcome(custom::classify(response.status)))

@@ -7,7 +7,7 @@ use holdfast::session::event::{CharRange, TargetId, TargetKind};
 use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::rows::{Rows as _, Table};
 use holdfast::store::status::{LostPeriod, StoreStatus};
-use holdfast::types::{ContactId, MessageId, Seq, SessionId, Time};
+use holdfast::types::{ContactId, MessageId, PartyId, Seq, SessionId, Time};
 
 use super::story::get;
 use crate::support::node::Plan;
@@ -25,6 +25,9 @@ fn the_status_row_and_decisions_keep_their_format() {
     status.begin_restore([1; 32], LostPeriod { from: Time(2), to: Time(3) }, false);
     status.customer_keys.rotate([2; 32], Time(4), 2);
     assert_eq!(status.to_bytes().to_vec(), golden("status"));
+    let mut restored = StoreStatus::default();
+    restored.customer_keys.add_after_restore([2; 32]);
+    assert_eq!(restored.to_bytes().to_vec(), golden("restored-keys"));
 
     let [partition, clustering, value] = ["p", "c", "v"].map(Bytes::from);
     let change = RowChange { table: LoggedTable::Privacy, partition, clustering, value, replaces: Some(5) };
@@ -55,6 +58,8 @@ fn removals_and_contact_changes_keep_their_format() {
                 of: MessageId("o".into()),
             },
         ),
+        ("party-removed", Decision::PartyRemoved { session, party: PartyId(2) }),
+        ("closed-by-block", Decision::ClosedByBlock { session }),
         ("file-removed", Decision::FileRemoved { session, seq: Seq(2), key }),
         (
             "removed",
@@ -78,8 +83,10 @@ fn removals_and_contact_changes_keep_their_format() {
 async fn a_stored_hold_row_is_read() {
     let plan = Plan::new();
     let rows = embedded::open(Options::new(plan.data())).unwrap();
-    let key = (Bytes::from("holds"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
-    rows.compare_and_set(Table::Privacy, key, None, golden("hold-placed").into()).await.unwrap();
+    for (revision, name) in [(1_u64, "hold-in-thread"), (2, "hold-placed")] {
+        let key = (Bytes::from("holds"), Bytes::copy_from_slice(&revision.to_be_bytes()));
+        rows.compare_and_set(Table::Privacy, key, None, golden(name).into()).await.unwrap();
+    }
     rows.close();
     drop(rows);
     let node = plan.start().await;

@@ -61,6 +61,26 @@ async fn an_article_that_the_log_lacks_is_dropped_and_a_deleted_one_stays_delete
 }
 
 #[tokio::test]
+async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_is_reported() {
+    let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
+    back_up(&mut node, "backup").await;
+    let (log, config) = (node.scratch().join(LOG), node.admin("GET", "/v1/config").send().await);
+    let longer = format!("{}\n{}", config.text, "# A comment.\n".repeat(100));
+    node.admin("PUT", "/v1/config").header("if-match", &config.tag).text(longer).send().await.good();
+    until("the log", || async { has_metric(&node, "holdfast_decisions_pending 0").await.then_some(()) })
+        .await;
+    fs::remove_file(entries(&log).into_iter().max_by_key(|path| path.metadata().unwrap().len()).unwrap())
+        .unwrap();
+    put_back(&mut node, "backup");
+    command(&node, "store restore", 1, "newest configuration cannot be read").await;
+
+    fs::remove_dir_all(&log).unwrap();
+    put_back(&mut node, "backup");
+    node.start_again().await;
+    until("the warning", || ready(node.log().contains("no entry of this store").then_some(()))).await;
+}
+
+#[tokio::test]
 async fn mailboxes_and_smpp_binds_wait_for_the_release() {
     let servers = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
     let [imap, smpp] = servers.each_ref().map(|server| server.local_addr().unwrap());

@@ -1,5 +1,6 @@
 //! Restores on the embedded store, the decision log, `holdfast store verify` and key rotation.
 
+mod continuation;
 mod formats;
 mod keys;
 mod log;

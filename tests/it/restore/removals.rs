@@ -14,7 +14,7 @@ use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
 
-fn staff(node: &Node, method: &str, path: &str) -> Ask {
+pub fn staff(node: &Node, method: &str, path: &str) -> Ask {
     Agent::with_token(node, KEY).ask(method, &format!("/v1/{path}"))
 }
 
@@ -24,7 +24,7 @@ async fn edit(node: &Node, path: &str, body: Value) {
 }
 
 /// A conversation and its contact.
-async fn visitor(node: &Node, name: &str) -> (String, String) {
+pub async fn visitor(node: &Node, name: &str) -> (String, String) {
     let session = chat(node, "support", name).await.0.session;
     let contact = contact_of(node, &session).await;
     (session, contact)
@@ -66,7 +66,7 @@ async fn contacts_keep_their_removals_blocks_and_corrections() {
 }
 
 /// The conversation on the channel whose events have this text.
-async fn conversation_with(node: &Node, message: &str) -> String {
+pub async fn conversation_with(node: &Node, message: &str) -> String {
     until("the conversation", || async {
         let newest = get(node, "records?service=inbox&limit=1").await.good();
         let session = newest["records"][0]["session"].as_str()?.to_owned();

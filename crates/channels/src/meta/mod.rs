@@ -92,11 +92,12 @@ fn is_served_here(forward: &Forward, event: &InboundEvent) -> bool {
     event.known_addresses().any(|address| forward.served_here.contains(address))
 }
 
-/// Data that came back with a receipt or echo, if it is our `SESSION.SEQ.PART` and not another system's.
+/// Data that came back with a receipt or echo, if it is our correlation id and not another system's.
 fn correlation(data: &Value) -> Option<String> {
     let pieces: Vec<&str> = data.text().split('.').collect();
     let is_number = |text: &str| text.parse::<u64>().is_ok();
-    matches!(pieces[..], [_, seq, part] if is_number(seq) && is_number(part)).then(|| data.text().to_owned())
+    (matches!(pieces.len(), 3 | 4) && pieces[1..].iter().copied().all(is_number))
+        .then(|| data.text().to_owned())
 }
 
 /// The body of a successful response.

@@ -187,6 +187,7 @@ fn parse_hold(hold: &LegalHold) -> Result<Hold> {
         reference: text::label("reference", &hold.reference)?,
         placed_by: text::label("placed_by", &hold.placed_by)?,
         placed_at: text::time("placed_at", &hold.placed_at)?,
+        thread: None,
     })
 }
 

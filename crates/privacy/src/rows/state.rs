@@ -61,6 +61,10 @@ pub struct Hold {
     pub placed_by: String,
     #[store(5)]
     pub placed_at: Time,
+    /// The thread of a held conversation that is not its first, in case a restore loses that conversation. From
+    /// level 4 on.
+    #[store(6)]
+    pub thread: Option<SessionId>,
 }
 
 /// What a hold names.

@@ -96,6 +96,10 @@ impl Restore {
             }
             let backlog = Backlog::read(&log, rows, StoreStatus::read(rows).await?.replay_from).await?;
             print_summary(&backlog, backlog.restore_rows(rows).await?);
+            stored_level(rows).await.context(
+                "the log's newest configuration cannot be read; put the backup in place again, and run this \
+                 command with the complete log or with --without-log",
+            )?;
         }
         let (now, has_log) = (Real::start().now(), location.is_some());
         match drop_lost_articles(rows, now.0).await {
@@ -106,7 +110,10 @@ impl Restore {
             Err(error) => eprintln!("warning: cannot check the articles: {error}"),
         }
         let lost = LostPeriod { from: self.backup_started.unwrap_or(now), to: now };
-        let begin = move |status: &mut StoreStatus| status.begin_restore(random_secret(), lost, has_log);
+        let begin = move |status: &mut StoreStatus| {
+            status.begin_restore(random_secret(), lost, has_log);
+            status.customer_keys.add_after_restore(random_secret());
+        };
         StatusCell::default().update(rows, now, begin).await?;
         Ok(cluster.fenced_below)
     }

@@ -79,7 +79,11 @@ impl Worker {
             OutboundId::Turn(party, seq) => (party.0, seq),
         };
         let request = Request {
-            id: format!("{}.{party}.{seq}", session.id()),
+            id: self
+                .shared
+                .status
+                .get()
+                .unique_id(&format!("{}.{party}.{seq}", session.id()), session.last_at()),
             session: session.id(),
             service: session.service().to_owned(),
             within: Duration::from_millis(within),

@@ -10,7 +10,7 @@ use super::{AttemptResult, Plan, Sender, Situation, meter, record};
 use crate::center::messaging::{Channel, OnUnknown};
 use crate::limits;
 use crate::session::event::{
-    Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, EventKind, TargetKind,
+    Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, EventKind, TargetKind,
 };
 use crate::session::input::Input;
 use crate::session::{Decision, NextSend, Reader, Session};
@@ -23,7 +23,7 @@ use crate::shard::worker::{Completion, Worker};
 use crate::store::addresses;
 use crate::store::journal::Epoch;
 use crate::store::rows::{Pending, ReadError};
-use crate::types::{Audience, Role, Seq};
+use crate::types::{Audience, Role, Seq, Time};
 
 /// Milliseconds for which a receipt or echo may resolve an unknown outcome.
 const UNKNOWN_WAIT: u64 = 5_000;
@@ -67,6 +67,17 @@ fn plan_unknown(at: &Situation<'_>, channel: &Channel, next: &NextSend) -> Plan 
     })
 }
 
+/// Rule B5: fails the next message if it was waiting in a restored backup. It may have been sent or canceled since.
+pub(super) fn fail_restored(at: &Situation<'_>, restored: Time) -> Option<Box<Input>> {
+    let next = at.session.next_send().filter(|next| next.target == at.state.id && next.since < restored)?;
+    Some(report(&next, DeliveryOutcome::Failed, DeliveryReason::Timeout))
+}
+
+/// Rule B5: whether the conversation is from a backup, and its customer has not written since the restore.
+fn may_be_outdated(session: &Session, restored: Time) -> bool {
+    session.born_at < restored && session.send_history().last_inbound.is_none_or(|at| at < restored)
+}
+
 fn last_inbound(session: &Session) -> LastInbound {
     let known = session.last_inbound_message();
     known.map_or_else(LastInbound::default, |(id, facts)| LastInbound {
@@ -91,7 +102,7 @@ async fn provider_id(source: &EventSource, message: Seq) -> Result<Option<String
 async fn send(
     (source, sender): (EventSource, Sender),
     (conversation, address): (Arc<Session>, String),
-    next: NextSend,
+    (next, restored): (NextSend, Option<Time>),
 ) -> Result<Outcome, ReadError> {
     let mut event = source.event(next.message).await?;
     let mut events = vec![event.clone()];
@@ -124,6 +135,16 @@ async fn send(
                 .is_some_and(|author| matches!(author.role, Role::Agent | Role::Supervisor))
     });
     let (author, by_agent) = (author_of(&agents_event.unwrap_or(&event).by), agents_event.is_some());
+    let is_by_flow = |event: &Arc<Event>| {
+        event.by == Actor::System
+            || author_of(&event.by).is_some_and(|author| matches!(author.role, Role::Flow | Role::System))
+    };
+    if restored.is_some_and(|restored| may_be_outdated(&conversation, restored))
+        && next.position == next.message
+        && events.iter().all(is_by_flow)
+    {
+        return Ok(Outcome::Skipped(DeliveryReason::Cancelled));
+    }
     let message = OutgoingMessage {
         last_inbound: last_inbound(&conversation),
         conversation,
@@ -194,7 +215,8 @@ impl Worker {
     ) -> Option<Pending<AttemptResult>> {
         let next = at.session.next_send()?;
         let conversation = (Arc::new(at.session.clone()), at.state.target.address.clone());
-        let attempt = send((self.event_source(at.journal), sender), conversation, next);
+        let restored = self.shared.status.get().restored_at;
+        let attempt = send((self.event_source(at.journal), sender), conversation, (next, restored));
         Some(Box::pin(async move {
             AttemptResult::Channel(next, attempt.await.unwrap_or_else(|error| unreadable(&error)))
         }))

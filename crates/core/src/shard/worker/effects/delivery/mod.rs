@@ -191,7 +191,11 @@ impl Worker {
         let Some(at) = self.situation(journal, run.target) else { return Plan::Idle };
         let pending = at.session.pending_deliveries().find(|(state, _)| state.id == run.target);
         let Some((state, not_before)) = pending else { return Plan::Idle };
-        if self.shared.status.get().is_held() {
+        let status = self.shared.status.get();
+        if let Some(failure) = status.restored_at.and_then(|restored| channel::fail_restored(&at, restored)) {
+            return Plan::Report(failure);
+        }
+        if status.is_held() {
             return Plan::Hold(at.now.plus(limits::REPEAT_AFTER));
         }
         if at.center.version < at.session.config() {

@@ -1,0 +1,178 @@
+//! Conversations continue after a restore, although their seqs and party numbers were already used.
+
+use std::future::ready;
+
+use holdfast_simulator::{Fault, Kind, Phone, Simulator};
+use serde_json::json;
+
+use super::removals::{conversation_with, staff, visitor};
+use super::story::{chat, contact_of, get, hold, post, text};
+use super::{LOG, LOG_VARIABLE, back_up, command, restore};
+use crate::support::http::ask;
+use crate::support::node::{Plan, center};
+use crate::support::wait::until;
+use crate::support::{Customer, Node};
+
+const INBOX: &str = "[service.inbox]\nunit = 'demo'\nqueue = 'support'\nasync = true\nreopen_within = '1h'\n";
+
+/// `more` continues the table of the service.
+async fn start(kind: Kind, more: &str) -> (Simulator, Node) {
+    let simulator = Simulator::start(0, 1).await.expect("a simulator");
+    let tables = [
+        center(),
+        format!("{INBOX}{more}"),
+        simulator.messaging_toml(),
+        simulator.channel_toml(kind, "inbox"),
+        simulator.consumer_toml() + "events = ['message']\n",
+    ];
+    let node = Plan::new().center(&tables.join("\n")).set(LOG_VARIABLE, LOG).start().await;
+    simulator.connect(&[node.public()]).expect("connected");
+    (simulator, node)
+}
+
+/// Returns the message's seq.
+async fn reply(node: &Node, session: &str, text: &str) -> u64 {
+    let sent = post(node, &format!("sessions/{session}/messages"), json!({"text": text})).await.good();
+    sent["seq"].as_u64().expect("a seq")
+}
+
+fn has(phone: &Phone, text: &str) -> bool {
+    phone.received().iter().any(|message| message.text.contains(text))
+}
+
+async fn await_event(node: &Node, session: &str, part: &str) {
+    let path = format!("sessions/{session}/events");
+    until(part, || async { get(node, &path).await.text.contains(part).then_some(()) }).await;
+}
+
+#[tokio::test]
+async fn receivers_do_not_take_new_messages_for_lost_ones() {
+    let (simulator, mut node) = start(Kind::Open, "").await;
+    let phone = simulator.phone(Kind::Open, 1);
+    phone.text("Hello").await;
+    let session = conversation_with(&node, "Hello").await;
+    let has_arrived = |text: &str| {
+        let is_consumed = simulator.consumed().iter().any(|body| body["data"]["event"]["text"] == text);
+        ready((is_consumed && has(&phone, text)).then_some(()))
+    };
+    back_up(&mut node, "backup").await;
+    for text in ["Lost reply", "Second reply", "Third reply"] {
+        reply(&node, &session, text).await;
+        until(text, || has_arrived(text)).await;
+        restore(&mut node, "backup").await;
+        command(&node, "store release", 0, "running").await;
+    }
+    assert_eq!(
+        simulator.consumed().iter().filter(|body| body["data"]["event"]["text"] == "Hello").count(),
+        1
+    );
+}
+
+#[tokio::test]
+async fn messages_that_waited_in_the_backup_are_left_to_staff() {
+    let (simulator, mut node) = start(Kind::WhatsApp, "").await;
+    let phone = simulator.phone(Kind::WhatsApp, 1);
+    phone.text("Hello").await;
+    let session = conversation_with(&node, "Hello").await;
+    simulator.inject(Kind::WhatsApp, Fault::ServerError, u32::MAX);
+    let waiting = reply(&node, &session, "Refund approved").await;
+    back_up(&mut node, "backup").await;
+    restore(&mut node, "backup").await;
+    simulator.clear_faults();
+    command(&node, "store release", 0, "running").await;
+
+    reply(&node, &session, "We are back").await;
+    until("the new reply", || ready(has(&phone, "We are back").then_some(()))).await;
+    assert!(!has(&phone, "Refund"));
+    post(&node, &format!("sessions/{session}/messages/{waiting}/resend"), json!({})).await.good();
+    until("the resend", || ready(has(&phone, "Refund").then_some(()))).await;
+    let path = format!("sessions/{session}/events");
+    until("its receipt", || async {
+        let page = get(&node, &path).await.good();
+        page["events"]
+            .as_array()?
+            .iter()
+            .any(|it| it["type"] == "delivery_status" && it["of"] == waiting)
+            .then_some(())
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_flow_sends_no_timeout_to_a_customer_whose_answer_may_be_lost() {
+    let flow = "flow = 'topic'\n[[flow.topic]]\nstep = 'topic'\nask = 'Topic?'\nwithin = '5s'\n\
+                save = 'customer.topic'\non = { timeout = 'bye' }\n[[flow.topic]]\nstep = 'bye'\nclose = 'No answer'\n";
+    let (simulator, mut node) = start(Kind::WhatsApp, flow).await;
+    let phone = simulator.phone(Kind::WhatsApp, 1);
+    simulator.inject(Kind::WhatsApp, Fault::ServerError, u32::MAX);
+    phone.text("Hello").await;
+    let session = conversation_with(&node, "Hello").await;
+    back_up(&mut node, "backup").await;
+    restore(&mut node, "backup").await;
+    simulator.clear_faults();
+    command(&node, "store release", 0, "running").await;
+
+    await_event(&node, &session, "\"type\":\"stopped\"").await;
+    assert!(!has(&phone, "No answer"));
+    phone.text("Hello again").await;
+    until("the new conversation's flow", || ready((!phone.received().is_empty()).then_some(()))).await;
+}
+
+/// Returns the guest's token.
+async fn invite(node: &Node, session: &str) -> String {
+    let invited = post(node, &format!("sessions/{session}/invitations"), json!({})).await.good();
+    let join = ask("POST", &format!("{}/v1/sessions/{session}/join", node.public()));
+    text(
+        &join.json(&json!({"invitation": invited["invitation"], "nick": "Guest"})).send().await.good()["token"],
+    )
+}
+
+#[tokio::test]
+async fn removed_blocked_and_lost_parties_cannot_write() {
+    let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
+    let (host, removed) = (chat(&node, "support", "ada").await.0, chat(&node, "support", "bob").await.0);
+    let blocked = chat(&node, "support", "cyd").await.0;
+    contact_of(&node, &blocked.session).await;
+    back_up(&mut node, "backup").await;
+    let lost = invite(&node, &host.session).await;
+    post(&node, &format!("sessions/{}/parties/{}/remove", removed.session, removed.party), json!({}))
+        .await
+        .good();
+    staff(&node, "PUT", &format!("sessions/{}/block", blocked.session)).json(&json!({})).send().await.good();
+    restore(&mut node, "backup").await;
+
+    for customer in [removed, blocked] {
+        assert!((400..500).contains(&customer.send("m2", "I am back").await.status));
+    }
+    let url = format!("{}/v1/sessions/{}/messages", node.public(), host.session);
+    for (token, status) in [(invite(&node, &host.session).await, 200), (host.token, 200), (lost, 401)] {
+        assert_eq!(ask("POST", &url).bearer(&token).json(&json!({"text": "Hi"})).send().await.status, status);
+    }
+}
+
+#[tokio::test]
+async fn holds_on_lost_conversations_and_contacts_still_cover_the_restored_ones() {
+    let mut node = Plan::new().center(&format!("{}\n{INBOX}", center())).set(LOG_VARIABLE, LOG).start().await;
+    let first = Customer::create(&node, "inbox").await;
+    first.send("m1", "Evidence").await.good();
+    first.ask("POST", "/close").json(&json!({})).send().await.good();
+    await_event(&node, &first.session, "\"type\":\"stopped\"").await;
+    let (merged, moved, free) =
+        (visitor(&node, "ada").await, visitor(&node, "bob").await, visitor(&node, "cyd").await);
+    back_up(&mut node, "backup").await;
+    hold(&node, &text(&first.ask("POST", "/reopen").json(&json!({})).send().await.good()["session"])).await;
+    let contact = visitor(&node, "dee").await.1;
+    post(&node, &format!("contacts/{contact}/merge"), json!({"from": merged.1})).await.good();
+    post(&node, &format!("sessions/{}/identify", moved.0), json!({"contact_id": contact})).await.good();
+    post(&node, "admin/holds", json!({"contact_id": contact, "reference": "LIT-2"})).await.good();
+    restore(&mut node, "backup").await;
+
+    for (session, is_held) in [(first.session, true), (merged.0, true), (moved.0, true), (free.0, false)] {
+        let preview = until("the contact backfill", || async {
+            Some(post(&node, "admin/erasures?dry_run=true", json!({"session": session})).await)
+                .filter(|it| it.status != 409)
+        });
+        let preview = preview.await.good().to_string();
+        assert_eq!(preview.contains("\"held\":true"), is_held, "{preview}");
+    }
+}
