@@ -242,9 +242,11 @@ pub async fn turn(
     ops::write(&shared, who, session, (id, None), Act::Turn { party, seq, acts, done }).await
 }
 
-/// Parses `SESSION.PARTY.SEQ`.
+/// Parses `SESSION.PARTY.SEQ[.RESTORE]`.
 fn parse_turn(turn: &str) -> Option<(SessionId, PartyId, Seq)> {
     let (session, rest) = turn.split_once('.')?;
-    let (party, seq) = rest.split_once('.')?;
+    let (party, rest) = rest.split_once('.')?;
+    let restored = rest.split_once('.').filter(|(_, restore)| restore.parse::<u64>().is_ok());
+    let seq = restored.map_or(rest, |(seq, _)| seq);
     Some((SessionId::parse(session)?, PartyId(party.parse().ok()?), Seq(seq.parse().ok()?)))
 }

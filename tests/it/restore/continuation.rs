@@ -144,6 +144,10 @@ async fn removed_blocked_and_lost_parties_cannot_write() {
     for customer in [removed, blocked] {
         assert!((400..500).contains(&customer.send("m2", "I am back").await.status));
     }
+    let turn = format!("turns/{}.2.5", host.session);
+    let (plain, restored) =
+        (post(&node, &turn, json!({})).await, post(&node, &format!("{turn}.17"), json!({})).await);
+    assert_eq!((restored.status, &restored.json()["detail"]), (plain.status, &plain.json()["detail"]));
     let url = format!("{}/v1/sessions/{}/messages", node.public(), host.session);
     for (token, status) in [(invite(&node, &host.session).await, 200), (host.token, 200), (lost, 401)] {
         assert_eq!(ask("POST", &url).bearer(&token).json(&json!({"text": "Hi"})).send().await.status, status);

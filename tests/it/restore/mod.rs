@@ -169,7 +169,7 @@ async fn level_3_gets_no_new_rows_and_its_holds_survive_the_raise() {
     let node = Plan::new().at_level_3().set(LOG_VARIABLE, LOG).start().await;
     let (customer, _) = chat(&node, "support", "quokka").await;
     let (kept, released) = (hold(&node, &customer.session).await, hold(&node, &customer.session).await);
-    command(&node, "store rotate-keys", 1, "409").await;
+    command(&node, "store rotate-keys", 1, "requires storage level 4").await;
     assert_eq!(fs::read_dir(node.scratch().join(LOG)).unwrap().count(), 0);
 
     let config = node.admin("GET", "/v1/config").send().await;

@@ -32,9 +32,12 @@ fn voters(zones: &[(u64, &str)], has_sites: bool) -> Option<Finding> {
         return Some(Finding::ok("voters", "a Raft quorum survives the loss of any one zone"));
     }
     let message = format!("zone {zone} has {most} of {total} voters, so its loss stops failover");
-    // With fewer than three zones, no placement is better.
-    let is_avoidable = has_sites || zones.len() >= 3;
-    Some(if is_avoidable { Finding::warn("voters", message) } else { Finding::ok("voters", message) })
+    // A cluster in one zone is not meant to survive its loss.
+    Some(if has_sites || zones.len() > 1 {
+        Finding::warn("voters", message)
+    } else {
+        Finding::ok("voters", message)
+    })
 }
 
 fn round_trip(zones: &[(u64, &str)], limit: u64) -> Option<Finding> {
@@ -66,6 +69,7 @@ mod tests {
     #[test]
     fn a_crowded_or_distant_site_is_named() {
         assert!(of_metrics("").is_empty());
+        assert!(voters(&[(2, "a"), (1, "b")], false).unwrap().to_string().contains("warn"));
         assert!(!report(&[1, 1, 1], 20_000).contains("warn"));
         assert!(report(&[1, 2, 0], 20_000).contains("warn   voters: zone b has 2 of 3 voters"));
         assert!(report(&[1, 1, 1], 20_001).contains("warn   round_trip: 21 ms to site b"));

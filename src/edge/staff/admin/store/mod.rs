@@ -89,7 +89,9 @@ async fn update(
     change: impl Fn(&mut StoreStatus) + Send,
 ) -> Result<Json<StoreReport>, Problem> {
     if shared.center().level < status::LEVEL {
-        return Err(RequestError::Refused(Refusal::LevelTooLow { required: status::LEVEL }).into());
+        let detail = format!("This requires storage level {}; see docs/runbook/upgrade.md.", status::LEVEL);
+        let problem = Problem::from(RequestError::Refused(Refusal::LevelTooLow { required: status::LEVEL }));
+        return Err(Problem { detail: detail.into(), ..problem });
     }
     let (cell, rows) = (router.journals().status(), router.journals().rows());
     let work = async { cell.update(&*rows, shared.runtime.now(), change).await.map_err(unavailable) };
