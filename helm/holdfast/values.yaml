@@ -119,6 +119,8 @@ restore:
   backupStarted: ""
   # Abandons all decisions since the backup.
   withoutLog: false
+  # Use a log that is known to lack entries: the decisions that it lacks are undone.
+  incompleteLog: false
 
 # The nightly Parquet export of statistics, which is off until it has a location.
 export:

@@ -31,6 +31,18 @@ async fn receipts(rows: &dyn Rows, day: &str) -> Result<BTreeSet<Name>, ReadErro
     Ok(found.iter().filter_map(|row| Name::parse(std::str::from_utf8(&row.clustering).ok()?)).collect())
 }
 
+/// Whether the store has logged anything in the last year.
+pub async fn has_logged(rows: &dyn Rows, now: Time) -> Result<bool, ReadError> {
+    for days in 0..=365 {
+        let name =
+            Name { at: Time(now.0.saturating_sub(days * 86_400_000)), restored_at: Time(0), random: 0 };
+        if !receipts(rows, &name.day()).await?.is_empty() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 /// Whether the store lacks the newest decision that it has logged itself. Entries of restored copies do not
 /// count, so that a rehearsal cannot keep production from starting.
 pub async fn is_store_behind(

@@ -11,7 +11,8 @@ use holdfast_privacy::{ContactAdditions, Privacy, PrivacyError};
 
 use crate::contact::EntryId;
 use crate::decisions::{
-    Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog, is_store_behind,
+    Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog, has_logged,
+    is_store_behind,
 };
 use crate::edge::ApiState;
 use crate::edge::files::repeat_removal;
@@ -21,7 +22,7 @@ use crate::files::FileCopy;
 use crate::files::backend::{Bucket, open_bucket, open_directory};
 use crate::json::errors::{Code, Problem};
 use crate::metrics;
-use crate::node::config::{ExportAt, Settings};
+use crate::node::config::{ExportAt, Settings, StoreKind};
 use crate::node::lifecycle::Lifecycle;
 use crate::outbound::Outbound;
 use crate::runtime::Runtime;
@@ -43,6 +44,31 @@ const PAUSE: Duration = Duration::from_secs(2);
 const WINDOW: usize = 100;
 /// The polls after which a failing request is left to an admin, who needs the API to resolve it.
 const FAILING_POLLS: u32 = 600;
+
+/// Why a relative path does not suit a cluster.
+pub(in crate::node) const NOT_SHARED: &str = "decision_log.url is a relative path, so each node logs to its own \
+     disk; copy the entries of all nodes into one shared directory or bucket, and set its full path or URL";
+
+fn is_relative(settings: &Settings) -> bool {
+    matches!(settings.decision_log.at(), Some(ExportAt::Directory(path)) if path.is_relative())
+}
+
+/// Whether [`NOT_SHARED`] applies.
+pub(in crate::node) fn is_per_node(settings: &Settings) -> bool {
+    settings.store.kind == StoreKind::Cassandra && is_relative(settings)
+}
+
+/// The error for a directory with an absolute path that does not exist, as on a share that is not mounted.
+pub(in crate::node) fn missing_directory(settings: &Settings) -> Option<anyhow::Error> {
+    let Some(ExportAt::Directory(path)) = settings.decision_log.at() else { return None };
+    (path.is_absolute() && !path.exists()).then(|| {
+        anyhow!(
+            "the decision log {} does not exist; mount it, or create the directory to begin a new log \
+             (docs/runbook/backup.md#restore)",
+            path.display()
+        )
+    })
+}
 
 /// The configured location. A directory is created, and a bucket is not contacted yet.
 pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Option<Location>> {
@@ -72,13 +98,21 @@ pub(super) async fn logged(
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
 ) -> anyhow::Result<(Arc<dyn Rows>, Option<DecisionLog>)> {
-    let is_relative =
-        matches!(settings.decision_log.at(), Some(ExportAt::Directory(path)) if path.is_relative());
+    if is_per_node(settings) {
+        tracing::warn!("{NOT_SHARED}");
+    }
+    // Only the log shows that an embedded store is a backup.
+    if settings.store.kind == StoreKind::Embedded
+        && let Some(error) = missing_directory(settings)
+        && has_logged(&*rows, runtime.now()).await?
+    {
+        return Err(error);
+    }
     let location = match location(settings) {
         Ok(Some(location)) => location,
         Ok(None) => return Ok((rows, None)),
         // The settings from `holdfast init` must also work where only the store's directory is writable.
-        Err(error) if is_relative => {
+        Err(error) if is_relative(settings) => {
             let error = format!("{error:#}");
             tracing::error!(%error, "starting without a decision log; set decision_log.url to a writable location");
             return Ok((rows, None));

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use serde_json::json;
 
 use super::story::{closed_chat, get, put_article};
-use super::{LOG, LOG_VARIABLE, back_up, command, has_metric, put_back};
+use super::{LOG, LOG_VARIABLE, back_up, command, copy, has_metric, put_back};
 use crate::support::Agent;
 use crate::support::node::{KEY, Plan, center, holdfast, run};
 use crate::support::wait::until;
@@ -78,6 +78,34 @@ async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_is_rep
     put_back(&mut node, "backup");
     node.start_again().await;
     until("the warning", || ready(node.log().contains("no entry of this store").then_some(()))).await;
+}
+
+#[tokio::test]
+async fn a_missing_share_stops_the_start_and_a_partial_log_stops_the_restore() {
+    let share = tempfile::tempdir().unwrap();
+    let log = share.path().join(LOG);
+    let mut node = Plan::new().set(LOG_VARIABLE, &log.display().to_string()).start().await;
+    put_article(&node, "logged", false).await;
+    until("the log", || async { has_metric(&node, "holdfast_decisions_pending 0").await.then_some(()) })
+        .await;
+    assert!(node.stop().await.success());
+    fs::remove_file(entries(&log).last().unwrap()).unwrap();
+    copy(&log, &node.scratch().join(LOG));
+    fs::remove_dir_all(&log).unwrap();
+    node.spawn();
+    assert!(!node.ended().await.success() && !log.exists());
+    assert!(node.log().contains("mount it"), "{}", node.log());
+    command(&node, "store restore", 1, "the log lacks 1 entries").await;
+
+    let mut on_cassandra = holdfast();
+    on_cassandra.args(["store", "restore"]).current_dir(node.scratch()).envs([
+        (LOG_VARIABLE, LOG),
+        ("HOLDFAST_STORE__KIND", "cassandra"),
+        ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", node.ops().trim_start_matches("http://")),
+        ("HOLDFAST_STORE__CASSANDRA__DATACENTER", "dc1"),
+    ]);
+    let error = String::from_utf8(run(on_cassandra).await.stderr).unwrap();
+    assert!(error.contains("each node logs to its own disk"), "{error}");
 }
 
 #[tokio::test]

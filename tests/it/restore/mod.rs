@@ -159,7 +159,7 @@ async fn decisions_are_accepted_while_the_log_is_unavailable_and_logged_afterwar
         .await;
 
     put_back(&mut node, "backup");
-    command(&node, "store restore", 0, "rows written back: 1").await;
+    command(&node, "store restore --incomplete-log", 0, "rows written back: 1").await;
     node.start_again().await;
     assert_eq!(get(&node, "admin/holds").await.good()["holds"][0]["id"], placed);
 }

@@ -36,6 +36,8 @@ spec:
             {{- end }}
             {{- if .Values.restore.withoutLog }}
             - --without-log
+            {{- else if .Values.restore.incompleteLog }}
+            - --incomplete-log
             {{- end }}
           env:
             {{- include "holdfast.env" (list "store.kind" .Values.store) | trim | nindent 12 }}

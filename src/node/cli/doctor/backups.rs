@@ -7,7 +7,7 @@ use scylla::client::session::Session;
 
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::statements::columns;
-use crate::node::backend::restore::location;
+use crate::node::backend::restore::{NOT_SHARED, is_per_node, location};
 use crate::node::config::{ExportAt, Settings};
 use crate::runtime::Real;
 use crate::store::rows::Table;
@@ -30,6 +30,9 @@ pub(super) async fn decision_log(settings: &Settings) -> Finding {
 }
 
 async fn check_log(settings: &Settings) -> Result<(), String> {
+    if is_per_node(settings) {
+        return Err(NOT_SHARED.into());
+    }
     let empty = "it has no entries yet; running nodes write them from storage level 4 on";
     let resolved =
         |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).unwrap_or_default();

@@ -9,7 +9,7 @@ use crate::decisions::{Backlog, Location};
 use crate::edge::auth::token::random_secret;
 use crate::json::time;
 use crate::node::backend::cassandra::options;
-use crate::node::backend::restore::location;
+use crate::node::backend::restore::{NOT_SHARED, is_per_node, location, missing_directory};
 use crate::node::cli::Wrong;
 use crate::node::cli::schema::store;
 use crate::node::config::StoreKind;
@@ -35,6 +35,9 @@ pub struct Restore {
     /// Abandon all decisions since the backup: erased data, old passwords and removed keys return
     #[arg(long)]
     without_log: bool,
+    /// Use a log that is known to lack entries: the decisions that it lacks are undone
+    #[arg(long, conflicts_with = "without_log")]
+    incomplete_log: bool,
     #[command(flatten)]
     local: Local,
 }
@@ -46,6 +49,10 @@ fn parse_time(text: &str) -> Result<Time, String> {
 impl Restore {
     pub(super) async fn run(self) -> anyhow::Result<Exit> {
         let settings = self.local.settings()?;
+        if !self.without_log {
+            missing_directory(&settings).map_or(Ok(()), Err)?;
+            ensure!(self.incomplete_log || !is_per_node(&settings), "{NOT_SHARED}, or pass --incomplete-log");
+        }
         let location = if self.without_log { None } else { location(&settings)? };
         if location.is_none() && !self.without_log {
             return Err(Wrong(
@@ -95,6 +102,12 @@ impl Restore {
                 );
             }
             let backlog = Backlog::read(&log, rows, StoreStatus::read(rows).await?.replay_from).await?;
+            ensure!(
+                self.incomplete_log || backlog.unlogged() == 0,
+                "the log lacks {} entries from before the backup, and may lack later ones; if nodes wrote to other \
+                 locations, copy their entries here, or else pass --incomplete-log",
+                backlog.unlogged()
+            );
             print_summary(&backlog, backlog.restore_rows(rows).await?);
             stored_level(rows).await.context(
                 "the log's newest configuration cannot be read; put the backup in place again, and run this \
@@ -123,12 +136,5 @@ fn print_summary(backlog: &Backlog, written: usize) {
     println!("Log entries since the backup: {}; rows written back: {written}", backlog.decisions().len());
     if let Some(newest) = backlog.newest() {
         println!("Newest entry: {}", String::from_utf8_lossy(&time::Moment(newest).text()));
-    }
-    if backlog.unlogged() > 0 {
-        eprintln!(
-            "warning: the log lacks {} entries from before the backup, and may lack later ones; check that all \
-             nodes wrote to this location",
-            backlog.unlogged()
-        );
     }
 }
