@@ -75,7 +75,8 @@ async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_is_rep
     command(&node, "store restore", 1, "newest configuration cannot be read").await;
 
     fs::remove_dir_all(&log).unwrap();
-    put_back(&mut node, "backup");
+    fs::remove_dir_all(node.data()).unwrap();
+    copy(&node.scratch().join("backup"), &node.data());
     node.start_again().await;
     until("the warning", || ready(node.log().contains("no entry of this store").then_some(()))).await;
 }
