@@ -212,7 +212,8 @@ impl On {
         if is_plain && filter.is_empty() {
             self.drills(&cluster)?;
             if extras.cluster {
-                self.clients(&cluster, summary)?;
+                drop(cluster);
+                self.clients(summary)?;
             } else {
                 eprintln!("--- backup, runbooks, clients and bots: skipped; enable with --cluster");
             }
@@ -234,15 +235,20 @@ impl On {
     }
 
     /// Other makers' clients and bots, behind a balancer in front of three nodes that are killed.
-    fn clients(&self, cluster: &Cluster, summary: &mut Summary) -> anyhow::Result<()> {
+    fn clients(&self, summary: &mut Summary) -> anyhow::Result<()> {
         if let Some(reason) = super::web::missing() {
             summary.skip(format!("clients and bots on a cluster: {reason}"));
             return Ok(());
         }
         browser::install()?;
+        // Every test leaves a keyspace, which keeps 10 to 25 MB of the server's small heap.
+        let start = || Cluster::ours(ClusterLayout { first: FIRST }, self.settings.clone());
+        let cluster = start()?;
         let mut comet = browser::playwright();
         comet.args(["genesys/comet.mjs", "accounts/", "flows/answers.mjs"]).envs(cluster.variables()?);
         step::run_within("CometD clients and staff accounts", &mut comet, self.limit)?;
+        drop(cluster);
+        let cluster = start()?;
         for file in ["genesys/pollers.mjs", "flows/kills.mjs", "flows/contacts.mjs", "edge.mjs"] {
             step::run_within(file, browser::script(file).envs(cluster.variables()?), self.limit)?;
         }
