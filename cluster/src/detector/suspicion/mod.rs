@@ -124,11 +124,12 @@ impl Suspicion {
             match subject.suspected {
                 // This node was the isolated one, so its suspicions evicted no peer.
                 Some(_) if peers.is_empty() => self.tokens.refund(subject.token),
-                Some(_) => {
+                // No timeout would have avoided this eviction, however soon the process restarts.
+                Some(Reason::PortClosed) | None => {}
+                Some(Reason::Unreachable | Reason::Silent | Reason::NeverHeard) => {
                     let until = subject.longest_wait_ends();
                     self.evicted.insert(subject.peer.incarnation, (subject.peer.name, until));
                 }
-                None => {}
             }
         }
         while self.evicted.len() > limits::REMEMBERED {

@@ -282,6 +282,10 @@ fn a_restarted_process_starts_without_history() {
     world.link(2, LinkState::Connected);
     world.run(5_000, |_| true);
     world.link(2, LinkState::Refused);
+    // Until the new process learns of its eviction, its heartbeats name the old incarnation.
+    world.suspicion.watch(&[peer(1)], ms(world.now));
+    world.run(1_000, |number| number == 1);
+    world.beat(&peer(2));
     let rejoined = PeerId::new("node-2", 3);
     world.suspicion.watch(&[peer(1), rejoined.clone()], ms(world.now));
     world.peers[1] = rejoined;
