@@ -163,6 +163,8 @@ async fn a_blocked_senders_messages_are_acknowledged_and_dropped() {
     let ann = harness.agent(&session).await;
     let path = format!("/v1/sessions/{session}/messages");
     let seq = ann.ask("POST", &path).json(&json!({"text": "Hi"})).send().await.good()["seq"].clone();
+    // Until then, a retraction would cancel the message.
+    harness.event(&session, |event| event["outcome"] == "sent" && event["of"] == seq).await;
     let retraction = ann.ask("POST", &format!("{path}/{seq}/retract")).json(&json!({})).send().await;
     assert_eq!(retraction.code(), "already_sent");
 
