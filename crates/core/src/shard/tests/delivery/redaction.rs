@@ -1,9 +1,12 @@
 //! Redactions through real workers: old events, pending deliveries, archiving and the rewrite of a record.
 
+use std::time::Duration;
+
 use futures_util::future::join_all;
 
 use super::super::life::{Node, accepted, auditor, customer, live, session};
-use super::{WEBHOOK, World, accept, is_archived};
+use super::channel::reply;
+use super::{CHANNEL, WEBHOOK, World, accept, is_archived, is_listed, open_on_channel};
 use crate::session::Refusal;
 use crate::session::event::{CharRange, DeliveryReason, MessageRedacted};
 use crate::session::input::Act;
@@ -78,6 +81,25 @@ fn a_pending_webhook_and_the_record_get_redacted_text_also_after_a_restart() {
             record_contains(&node, id, "recent ******").await && !record_contains(&node, id, "secret").await
         );
         assert_eq!(say(&node, id, "recent secret").await, (recent, true));
+    });
+}
+
+#[test]
+fn loading_a_dormant_session_for_a_redaction_does_not_send_the_original() {
+    let world = World::new();
+    let after = Some(Duration::from_secs(600));
+    world.receiver.respond(move |_| Outcome::Retry { cause: DeliveryReason::Unavailable.into(), after });
+    live(async {
+        let (node, _) = world.start(CHANNEL).await;
+        let id = open_on_channel(&*node.router, 1).await;
+        let seq = reply(&node, id, "PIN 1234").await;
+        world.calls(1, 0).await;
+        world.until("dormancy", 200, async || !is_listed(&node, id).await).await;
+        world.receiver.respond(accept);
+        assert_eq!(text(&node, id, seq).await, "PIN 1234");
+        accepted(&redact((&node, &auditor()), id, seq, (4, 8)).await);
+        world.calls(2, 500).await;
+        assert_eq!(world.receiver.texts(), ["PIN 1234", "PIN ****"]);
     });
 }
 

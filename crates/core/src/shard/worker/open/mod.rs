@@ -201,6 +201,9 @@ impl Worker {
         {
             self.begin_day(&mut journal, held);
         }
+        if !waiting.is_empty() {
+            self.postpone_channel_retry(&mut journal);
+        }
         if journal.window.last() > Seq(0) {
             self.tick(&mut journal);
         }

@@ -25,6 +25,8 @@ use crate::store::journal::Epoch;
 use crate::store::rows::{Pending, ReadError};
 use crate::types::{Audience, Role, Seq, Time};
 
+/// Milliseconds for which a retry waits after a request has loaded its session.
+const LOADED_WAIT: u64 = 5_000;
 /// Milliseconds for which a receipt or echo may resolve an unknown outcome.
 const UNKNOWN_WAIT: u64 = 5_000;
 /// Milliseconds after an ambiguous error of a request that was certainly not accepted.
@@ -168,6 +170,17 @@ impl OpenJournal {
 }
 
 impl Worker {
+    /// Rule D5: the request that loads a session may be about to cancel or redact the message that waits.
+    pub(crate) fn postpone_channel_retry(&self, journal: &mut OpenJournal) {
+        let Machine::Session(session, _) = &journal.machine else { return };
+        let Some(next) = session.next_send().filter(|next| next.is_retrying) else { return };
+        journal.deliveries.match_targets(session);
+        if let Some(run) = journal.deliveries.channel() {
+            run.channel.retried = (next.position, next.part);
+            run.retry_at = self.now().plus(LOADED_WAIT);
+        }
+    }
+
     pub(super) fn plan_channel(&self, at: &Situation<'_>, run: &Run) -> Plan {
         let Some(next) = at.session.next_send() else { return Plan::Idle };
         if !at.is_published() {
