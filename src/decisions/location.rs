@@ -33,9 +33,14 @@ impl Location {
     /// The log of the store with this secret.
     #[must_use]
     pub fn of_store(&self, secret: &[u8; 32]) -> StoreLog {
-        let hasher = Hasher::new(secret);
-        let prefix = format!("{}/{:032x}", self.prefix, hasher.hash("decision log", &[]));
-        StoreLog { root: Self::new(self.objects.clone(), &prefix), hasher }
+        let prefix = format!("{}/{}", self.prefix, Self::folder_of(secret));
+        StoreLog { root: Self::new(self.objects.clone(), &prefix), hasher: Hasher::new(secret) }
+    }
+
+    /// The name of that store's folder.
+    #[must_use]
+    pub fn folder_of(secret: &[u8; 32]) -> String {
+        format!("{:032x}", Hasher::new(secret).hash("decision log", &[]))
     }
 
     /// The names of its folders, sorted.

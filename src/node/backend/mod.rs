@@ -123,7 +123,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     export::start(settings, &*router)?;
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     shared.audit_log.get_or_init(|| audit_log.clone());
-    restore::connect(decisions, &shared, &router, &outside);
+    restore::connect(settings, decisions, &shared, &router, &outside);
     configure_console(settings, &shared.console);
     if let Some(indexer) = indexer {
         shared.indexes.set_local(indexer);

@@ -1,6 +1,7 @@
 //! Opens the decision log, and finishes a restore before the node serves clients.
 
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
@@ -33,7 +34,7 @@ use crate::shard::api::{Principal, RequestError, StaffRouter, Wait};
 use crate::shard::{generation, stored_level};
 use crate::store::rows::Rows;
 use crate::store::status::{self, Phase, StatusCell, StoreStatus};
-use crate::types::{MessageId, SessionId};
+use crate::types::{MessageId, SessionId, Time};
 
 /// How long a starting node tries to compare the store with the log.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
@@ -62,11 +63,7 @@ pub(in crate::node) fn is_per_node(settings: &Settings) -> bool {
 pub(in crate::node) fn missing_directory(settings: &Settings) -> Option<anyhow::Error> {
     let Some(ExportAt::Directory(path)) = settings.decision_log.at() else { return None };
     (path.is_absolute() && !path.exists()).then(|| {
-        anyhow!(
-            "the decision log {} does not exist; mount it, or create the directory to begin a new log \
-             (docs/runbook/backup.md#restore)",
-            path.display()
-        )
+        anyhow!("the decision log {} does not exist; mount it, or pass --without-log", path.display())
     })
 }
 
@@ -101,13 +98,7 @@ pub(super) async fn logged(
     if is_per_node(settings) {
         tracing::warn!("{NOT_SHARED}");
     }
-    // Only the log shows that an embedded store is a backup.
-    if settings.store.kind == StoreKind::Embedded
-        && let Some(error) = missing_directory(settings)
-        && has_logged(&*rows, runtime.now()).await?
-    {
-        return Err(error);
-    }
+    require_own_log(settings, &*rows, runtime.now()).await?;
     let location = match location(settings) {
         Ok(Some(location)) => location,
         Ok(None) => return Ok((rows, None)),
@@ -138,6 +129,33 @@ pub(super) async fn logged(
     Ok((rows, Some(log)))
 }
 
+/// An embedded store's folder in the log's directory.
+fn own_folder(settings: &Settings, secret: &[u8; 32]) -> Option<PathBuf> {
+    let Some(ExportAt::Directory(path)) = settings.decision_log.at() else { return None };
+    (settings.store.kind == StoreKind::Embedded)
+        .then(|| settings.decision_log_directory(path).join(Location::folder_of(secret)))
+}
+
+/// Fails if an embedded store has lost its log, which alone would show that the store is a backup.
+async fn require_own_log(settings: &Settings, rows: &dyn Rows, now: Time) -> anyhow::Result<()> {
+    if settings.store.kind != StoreKind::Embedded {
+        return Ok(());
+    }
+    let folder = generation::stored(rows).await?.and_then(|cluster| own_folder(settings, &cluster.secret));
+    let Some(folder) = folder.filter(|folder| !folder.is_dir()) else { return Ok(()) };
+    let status = StoreStatus::read(rows).await?;
+    let is_log_abandoned = status.is_held() && status.restored_at == Some(status.replay_from);
+    if !is_log_abandoned && has_logged(rows, now).await? {
+        bail!(
+            "this store's decision log {} does not exist; mount it or copy it there. If it is lost and the store \
+             is a backup, run `holdfast store restore --without-log`. If the store is current, create that \
+             directory to begin a new log (docs/runbook/backup.md#the-decision-log)",
+            folder.display()
+        );
+    }
+    Ok(())
+}
+
 async fn is_unprepared(location: &Location, rows: &dyn Rows) -> anyhow::Result<bool> {
     let Some(cluster) = generation::stored(rows).await? else { return Ok(false) };
     let status = StoreStatus::read(rows).await?;
@@ -154,6 +172,7 @@ async fn is_unprepared(location: &Location, rows: &dyn Rows) -> anyhow::Result<b
 
 /// Starts logging, and registers the job that replays the log.
 pub(super) fn connect(
+    settings: &Settings,
     log: Option<DecisionLog>,
     shared: &Arc<ApiState>,
     router: &Arc<dyn StaffRouter>,
@@ -161,6 +180,10 @@ pub(super) fn connect(
 ) {
     outbound.follow_restores(router.journals().status());
     let Some(log) = log else { return };
+    // It must exist before the first receipt, or a crash in between would look like a lost log.
+    if let Some(Err(error)) = own_folder(settings, &router.secret()).map(|folder| open_directory(&folder)) {
+        tracing::error!(%error, "cannot create this store's folder in the decision log");
+    }
     outbound.log_to(&log);
     shared.decisions.get_or_init(|| log.clone());
     let job = ReplayJob {

@@ -20,7 +20,7 @@ fn entries(path: &Path) -> BTreeSet<PathBuf> {
 }
 
 #[tokio::test]
-async fn a_relative_log_is_beside_the_store_and_never_prevents_a_start() {
+async fn a_relative_log_is_beside_the_store_and_a_new_store_starts_without_it() {
     let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
     for (url, expected) in [(LOG, "ok     decision_log"), ("data/log", "must be outside store.directory")] {
         let mut doctor = holdfast();
@@ -33,6 +33,7 @@ async fn a_relative_log_is_beside_the_store_and_never_prevents_a_start() {
     node.kill();
     fs::remove_dir_all(node.scratch().join(LOG)).unwrap();
     fs::write(node.scratch().join(LOG), "not a directory").unwrap();
+    fs::remove_dir_all(node.data()).unwrap();
     node.start_again().await;
     assert_eq!(node.admin("GET", "/v1/admin/store").send().await.good()["decision_log"], false);
 }
@@ -61,7 +62,7 @@ async fn an_article_that_the_log_lacks_is_dropped_and_a_deleted_one_stays_delete
 }
 
 #[tokio::test]
-async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_is_reported() {
+async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_stops_the_start() {
     let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
     back_up(&mut node, "backup").await;
     let (log, config) = (node.scratch().join(LOG), node.admin("GET", "/v1/config").send().await);
@@ -74,11 +75,23 @@ async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_is_rep
     put_back(&mut node, "backup");
     command(&node, "store restore", 1, "newest configuration cannot be read").await;
 
-    fs::remove_dir_all(&log).unwrap();
-    fs::remove_dir_all(node.data()).unwrap();
-    copy(&node.scratch().join("backup"), &node.data());
-    node.start_again().await;
-    until("the warning", || ready(node.log().contains("no entry of this store").then_some(()))).await;
+    let folder =
+        fs::read_dir(&log).unwrap().flatten().find(|entry| entry.file_name().len() == 32).unwrap().path();
+    for is_backup in [true, false] {
+        fs::remove_dir_all(&folder).unwrap();
+        fs::remove_dir_all(node.data()).unwrap();
+        copy(&node.scratch().join("backup"), &node.data());
+        node.spawn();
+        assert!(!node.ended().await.success());
+        assert!(node.log().contains(&format!("{} does not exist", folder.display())), "{}", node.log());
+        if is_backup {
+            command(&node, "store restore --without-log", 0, "signed out").await;
+        } else {
+            fs::create_dir(&folder).unwrap();
+        }
+        node.start_again().await;
+        node.kill();
+    }
 }
 
 #[tokio::test]
