@@ -114,6 +114,7 @@ impl Story {
             queue,
             open: true,
             closed_at: holdfast::types::Time(0),
+            restored_at: None,
             staffed: true,
             waiting: 0,
             center,

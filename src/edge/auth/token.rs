@@ -220,28 +220,7 @@ impl Signer {
             return Err(Code::TokenInvalid);
         }
         let (claim, expires) = read(body).ok_or(Code::TokenInvalid)?;
-        if let Some((status, runtime)) = self.rotation.as_ref().filter(|_| names_later_party(&claim)) {
-            let verify = |secret| self.with_secret(kind, secret, |key| hmac::verify(key, body, tag).is_ok());
-            if !status.get().customer_keys.accepts_since_restore(runtime.now(), verify) {
-                return Err(Code::TokenInvalid);
-            }
-        }
         if expires <= now { Err(Code::TokenExpired) } else { Ok((claim, expires)) }
-    }
-}
-
-/// Whether a token acts as any party but the first. If a restore has lost that party, its number goes to the next
-/// guest who joins. An emailed token is checked against its recipient instead.
-const fn names_later_party(claim: &Claim) -> bool {
-    match claim {
-        Claim::Customer { party, .. } | Claim::Resume { party, .. } | Claim::Resumed { party, .. } => {
-            party.0 > 1
-        }
-        Claim::Staff { .. }
-        | Claim::Invitation { .. }
-        | Claim::File(_)
-        | Claim::Unsubscribe { .. }
-        | Claim::Emailed { .. } => false,
     }
 }
 

@@ -179,6 +179,7 @@ impl<'a> Play<'a> {
             queue: &self.center.queues[&service.queue],
             open: hours.is_none_or(|hours| hours.is_open(self.now)),
             closed_at: Time(0),
+            restored_at: None,
             staffed,
             waiting,
             center: self.center,

@@ -97,6 +97,7 @@ fn session_replay(bytes: &[u8]) {
         queue,
         open: true,
         closed_at: holdfast::types::Time(0),
+        restored_at: None,
         staffed: true,
         waiting: 0,
         center: &CENTER,

@@ -133,6 +133,7 @@ async fn removed_blocked_and_lost_parties_cannot_write() {
     let (host, removed) = (chat(&node, "support", "ada").await.0, chat(&node, "support", "bob").await.0);
     let blocked = chat(&node, "support", "cyd").await.0;
     contact_of(&node, &blocked.session).await;
+    let kept = invite(&node, &host.session).await;
     back_up(&mut node, "backup").await;
     let lost = invite(&node, &host.session).await;
     post(&node, &format!("sessions/{}/parties/{}/remove", removed.session, removed.party), json!({}))
@@ -149,8 +150,10 @@ async fn removed_blocked_and_lost_parties_cannot_write() {
         (post(&node, &turn, json!({})).await, post(&node, &format!("{turn}.17"), json!({})).await);
     assert_eq!((restored.status, &restored.json()["detail"]), (plain.status, &plain.json()["detail"]));
     let url = format!("{}/v1/sessions/{}/messages", node.public(), host.session);
-    for (token, status) in [(invite(&node, &host.session).await, 200), (host.token, 200), (lost, 401)] {
-        assert_eq!(ask("POST", &url).bearer(&token).json(&json!({"text": "Hi"})).send().await.status, status);
+    let new = invite(&node, &host.session).await;
+    for (token, code) in [(new, ""), (host.token, ""), (kept, ""), (lost, "not_in_session")] {
+        assert_eq!(ask("POST", &url).bearer(&token).json(&json!({"text": "Hi"})).send().await.code(), code);
+        assert_eq!(ask("GET", &url.replace("/messages", "/events")).bearer(&token).send().await.code(), code);
     }
 }
 

@@ -25,9 +25,6 @@ fn the_status_row_and_decisions_keep_their_format() {
     status.begin_restore([1; 32], LostPeriod { from: Time(2), to: Time(3) }, false);
     status.customer_keys.rotate([2; 32], Time(4), 2);
     assert_eq!(status.to_bytes().to_vec(), golden("status"));
-    let mut restored = StoreStatus::default();
-    restored.customer_keys.add_after_restore([2; 32]);
-    assert_eq!(restored.to_bytes().to_vec(), golden("restored-keys"));
 
     let [partition, clustering, value] = ["p", "c", "v"].map(Bytes::from);
     let change = RowChange { table: LoggedTable::Privacy, partition, clustering, value, replaces: Some(5) };

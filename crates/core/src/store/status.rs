@@ -91,14 +91,11 @@ struct SigningKey {
     signs_from: Time,
     #[store(3)]
     retires_at: Option<Time>,
-    /// Whether it may have signed tokens of parties that a restore has lost.
-    #[store(4)]
-    predates_restore: bool,
 }
 
 impl SigningKey {
     fn new(secret: [u8; 32], signs_from: Time) -> Self {
-        Self { secret: Bytes::copy_from_slice(&secret), signs_from, ..Self::default() }
+        Self { secret: Bytes::copy_from_slice(&secret), signs_from, retires_at: None }
     }
 
     fn secret(&self) -> Option<[u8; 32]> {
@@ -115,26 +112,8 @@ impl KeyRing {
 
     /// Whether `verify` accepts any secret that is not retired.
     pub fn accepts(&self, now: Time, verify: impl Fn(Option<[u8; 32]>) -> bool) -> bool {
-        if self.keys.is_empty() { verify(None) } else { self.active(now).any(|key| verify(key.secret())) }
-    }
-
-    /// The same for the secrets since the last restore.
-    pub fn accepts_since_restore(&self, now: Time, verify: impl Fn(Option<[u8; 32]>) -> bool) -> bool {
-        let mut newer = self.active(now).filter(|key| !key.predates_restore);
-        if self.keys.is_empty() { verify(None) } else { newer.any(|key| verify(key.secret())) }
-    }
-
-    fn active(&self, now: Time) -> impl Iterator<Item = &SigningKey> {
-        self.keys.iter().rev().filter(move |key| key.retires_at.is_none_or(|at| now < at))
-    }
-
-    /// Adds the key that signs after a restore. The earlier ones stay valid.
-    pub fn add_after_restore(&mut self, secret: [u8; 32]) {
-        if self.keys.is_empty() {
-            self.keys.push(SigningKey::default());
-        }
-        self.keys.iter_mut().for_each(|key| key.predates_restore = true);
-        push_bounded(&mut self.keys, SigningKey::new(secret, Time(0)));
+        let mut active = self.keys.iter().rev().filter(|key| key.retires_at.is_none_or(|at| now < at));
+        if self.keys.is_empty() { verify(None) } else { active.any(|key| verify(key.secret())) }
     }
 
     /// When the last of the earlier keys retires.

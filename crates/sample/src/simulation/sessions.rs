@@ -186,6 +186,7 @@ impl<'a> Simulation<'a> {
             queue: &self.center.queues[&service.queue],
             open: self.is_open_at(self.now),
             closed_at: Time(0),
+            restored_at: None,
             staffed: true,
             waiting: 0,
             center: self.center,

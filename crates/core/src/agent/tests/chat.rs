@@ -23,6 +23,7 @@ impl Chat {
             queue: &self.center.queues["q"],
             open: true,
             closed_at: Time(0),
+            restored_at: None,
             staffed: true,
             waiting: 0,
             center: &self.center,

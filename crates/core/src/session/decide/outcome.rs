@@ -21,6 +21,8 @@ pub struct DecisionContext<'a> {
     pub open: bool,
     /// When the opening hours last ended, if that was observed.
     pub closed_at: Time,
+    /// When the store was last restored from a backup.
+    pub restored_at: Option<Time>,
     /// Whether an agent is signed in for the queue, as far as routing knows.
     pub staffed: bool,
     /// The number of other sessions in the queue.

@@ -22,6 +22,7 @@ impl Worker {
             queue: place.queue(),
             open: place.open(),
             closed_at: place.closed_at(clock_offset - self.clock_offset),
+            restored_at: self.shared.status.get().restored_at,
             staffed: queue_now.staffed,
             waiting: queue_now.waiting,
             center: place.center(),

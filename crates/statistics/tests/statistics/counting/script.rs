@@ -291,6 +291,7 @@ impl<'a> Chat<'a> {
             queue: &center.queues["support"],
             open: service.hours.as_ref().is_none_or(|name| center.hours[name].is_open(self.now)),
             closed_at: Time(0),
+            restored_at: None,
             staffed: true,
             waiting: backlog.0,
             center,

@@ -123,10 +123,7 @@ impl Restore {
             Err(error) => eprintln!("warning: cannot check the articles: {error}"),
         }
         let lost = LostPeriod { from: self.backup_started.unwrap_or(now), to: now };
-        let begin = move |status: &mut StoreStatus| {
-            status.begin_restore(random_secret(), lost, has_log);
-            status.customer_keys.add_after_restore(random_secret());
-        };
+        let begin = move |status: &mut StoreStatus| status.begin_restore(random_secret(), lost, has_log);
         StatusCell::default().update(rows, now, begin).await?;
         Ok(cluster.fenced_below)
     }

@@ -115,8 +115,19 @@ impl DecisionBuilder<'_> {
             return Err(Refusal::TooLarge { field: "parties", limit: limits::PARTIES as u64 });
         }
         let party = self.new_party(role, nick.to_owned(), agent, audience);
-        self.add_party(&caller.by, Party { holder: holder.cloned(), ..party });
+        let id = if role == Role::Customer { party.id.max(self.lowest_guest_id()) } else { party.id };
+        self.add_party(&caller.by, Party { id, holder: holder.cloned(), ..party });
         Ok(())
+    }
+
+    /// Rule B6: a guest whom a restore has lost still has a token, so no other guest may get that number. The
+    /// restore's time grows faster than parties join, and differs for each restore of the same backup.
+    fn lowest_guest_id(&self) -> PartyId {
+        /// 2026-01-01 in Unix seconds, which keeps the number within the 31 bits that some clients have.
+        const ORIGIN: u64 = 1_767_225_600;
+        let restored = self.rules.restored_at.filter(|restored| self.state.born_at < *restored);
+        let seconds = restored.map_or(0, |restored| (restored.0 / 1_000).saturating_sub(ORIGIN));
+        PartyId(u32::try_from(seconds).unwrap_or(u32::MAX / 2))
     }
 
     fn may_join(

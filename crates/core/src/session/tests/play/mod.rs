@@ -218,6 +218,7 @@ impl Play {
             queue: &self.queue,
             open: self.open,
             closed_at: self.closed_at,
+            restored_at: None,
             staffed: self.staffed,
             waiting: self.waiting,
             center: &self.center,
