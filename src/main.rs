@@ -1,5 +1,8 @@
 //! The `holdfast` binary: reads the command line and hands over. Never holds logic.
 
+#[cfg(all(target_os = "linux", target_env = "gnu"))]
+mod resolver;
+
 use std::process::ExitCode;
 
 use clap::Parser as _;
@@ -10,6 +13,10 @@ use holdfast::node::cli::{self, Cli};
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
+    #[cfg(all(target_os = "linux", target_env = "gnu"))]
+    if cfg!(target_feature = "crt-static") {
+        resolver::use_built_in_services();
+    }
     let installed = rustls::crypto::aws_lc_rs::default_provider().install_default();
     debug_assert!(installed.is_ok(), "nothing can have installed a provider before main");
     // A panic's own words may hold what people wrote: the place is enough to find it.
