@@ -9,8 +9,9 @@
 # see docs/runbook/cluster.md, or the Helm chart.
 
 x-node: &node
-  build: .
+  # Only `schema` builds the image, because concurrent builds of one tag can collide.
   image: holdfast
+  pull_policy: never
   restart: unless-stopped
   depends_on:
     schema: {condition: service_completed_successfully}

@@ -6,6 +6,7 @@ mod tidy {
     mod arrows;
     mod bans;
     mod center;
+    mod copies;
     mod dead;
     mod dependencies;
     mod documents;

@@ -34,6 +34,10 @@ jobs:
     needs: tag
     uses: ./.github/workflows/nightly.yml
 
+  compose:
+    needs: tag
+    uses: ./.github/workflows/compose.yml
+
   build:
     needs: tag
     strategy:
@@ -56,7 +60,7 @@ jobs:
           retention-days: 7
 
   publish:
-    needs: [ci, nightly, build]
+    needs: [ci, nightly, compose, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:

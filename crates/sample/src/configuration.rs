@@ -5,7 +5,7 @@ use holdfast_core::center::{self, Center, Source, level};
 use crate::{Plan, SampleError};
 
 /// The demo's configuration: queues and agents, a custom flow, and the contact-center features.
-/// The files are symbolic links to the repository's `config`, because a package holds only its own folder.
+/// The files are copies from the repository's `config`, because a package holds only its own folder.
 pub const DEMO_CENTER: &str = concat!(
     include_str!("../config/demo.toml"),
     include_str!("../config/demo-flow.toml"),

@@ -22,6 +22,7 @@ struct Compose {
 
 #[derive(Deserialize)]
 struct Service {
+    build: Option<String>,
     #[serde(default)]
     command: Vec<String>,
     #[serde(default)]
@@ -91,6 +92,12 @@ async fn the_nodes_of_compose_found_one_cluster_and_share_its_shards() {
         (owned.iter().sum::<u32>() == 256 && owned.iter().all(|owned| *owned > 0)).then_some(())
     })
     .await;
+}
+
+#[test]
+fn only_one_service_builds_the_image() {
+    let file: Compose = serde_saphyr::from_str(FILE).unwrap();
+    assert_eq!(file.services.values().filter(|service| service.build.is_some()).count(), 1);
 }
 
 #[tokio::test]

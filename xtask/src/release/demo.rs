@@ -33,7 +33,14 @@ pub fn check(binary: &Path) -> anyhow::Result<()> {
     serve.env_clear().current_dir(&directory.0);
     let node = Node::start(serve, directory.0.join("log"), TIMEOUT, || {})?;
     let Listeners { public, staff, .. } = node.listeners;
-    http::get(public, "/chat.js", None)?;
+    check_running(public, staff)
+}
+
+/// Waits until both listeners serve the demo, and fails unless it works.
+pub fn check_running(public: SocketAddr, staff: SocketAddr) -> anyhow::Result<()> {
+    for (listener, path) in [(public, "/chat.js"), (staff, "/")] {
+        Wait::within(TIMEOUT).until("the demo's pages", || Ok(http::get(listener, path, None).ok()))?;
+    }
     let pages = [(public, "/"), (public, "/docs"), (staff, "/"), (staff, "/admin"), (staff, "/reports")];
     for (listener, path) in pages {
         check_page(listener, path)?;

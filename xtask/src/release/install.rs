@@ -79,7 +79,7 @@ fn cargo(directory: &Path, arguments: &[&str]) -> Command {
 /// directory of the server's package.
 fn unpack_packages(clone: &Path, directory: &Path) -> anyhow::Result<PathBuf> {
     let mut package = cargo(clone, &["package", "--quiet", "--locked", "--no-verify", "--workspace"]);
-    package.args(["--exclude=xtask", "--exclude=holdfast-simulator", "--exclude=holdfast-ports"]);
+    package.args(["--exclude=xtask", "--exclude=holdfast-simulator", "--exclude=holdfast-testkit"]);
     package.args(["--target-dir", "target"]);
     step::run("cargo package", &mut package)?;
     std::fs::create_dir_all(directory)?;

@@ -7,6 +7,7 @@ mod install;
 mod publish;
 mod registry;
 
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
@@ -40,6 +41,15 @@ enum Action {
     },
     /// Install the last commit from Git and from its packaged crates, and run the demo with each binary
     CheckInstall(install::Args),
+    /// Wait for a demo that is starting elsewhere, such as in Compose, and hold a chat in it
+    CheckDemo {
+        /// The public listener of a node
+        #[arg(long, default_value = "127.0.0.1:7080")]
+        public: SocketAddr,
+        /// The staff listener of the same or another node
+        #[arg(long, default_value = "127.0.0.1:7081")]
+        staff: SocketAddr,
+    },
     /// Build the static binary, run the demo with it, and write its archive, SBOM and image
     Build(build::Args),
     /// Write the checksums and release notes, and push the multi-architecture image and the chart
@@ -57,6 +67,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
             Ok(())
         }
         Action::CheckInstall(args) => install::run(args),
+        Action::CheckDemo { public, staff } => demo::check_running(*public, *staff),
         Action::Build(args) => build::run(args),
         Action::Publish(args) => publish::run(args),
     }
