@@ -35,11 +35,13 @@ async fn verify_deletes_rows_beneath_a_marker_and_reports_damaged_records() {
     let damaged = closed_chat(&node, "damaged").await.0.session;
     let erased = closed_chat(&node, "erased").await.0.session;
     erase(&node, &erased).await;
+    // A restart repeats a request that has only just completed. After the next one, it has left the queue.
+    erase(&node, &closed_chat(&node, "next").await.0.session).await;
 
     overwrite_part(&mut node, &erased).await;
     command(&node, "store verify", 1, &format!("{erased}: it is erased, but rows remained in records")).await;
     command(&node, "store verify --repair", 0, "1 repaired").await;
-    command(&node, "store verify", 0, "2 intact, 1 erased").await;
+    command(&node, "store verify", 0, "2 intact, 2 erased").await;
 
     overwrite_part(&mut node, &damaged).await;
     command(&node, "store verify --repair", 1, &format!("Conversation {damaged}:")).await;
