@@ -94,6 +94,7 @@ fn loading_a_dormant_session_for_a_redaction_does_not_send_the_original() {
         let id = open_on_channel(&*node.router, 1).await;
         let seq = reply(&node, id, "PIN 1234").await;
         world.calls(1, 0).await;
+        accepted(&node.ask(&auditor(), id, ("close", None, Act::Close)).await);
         world.until("dormancy", 200, async || !is_listed(&node, id).await).await;
         world.receiver.respond(accept);
         assert_eq!(text(&node, id, seq).await, "PIN 1234");
