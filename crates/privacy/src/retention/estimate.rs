@@ -9,7 +9,7 @@ use super::lists::{MonthList, months};
 use super::{cutoff, kind_and_service, rules};
 use crate::api::RetentionEstimate;
 use crate::rows::{Rule, Scope};
-use crate::{Privacy, Result, concurrently, text, try_concurrently};
+use crate::{CONCURRENCY, Privacy, Result, concurrently, text, try_concurrently};
 
 /// The most conversations of one service that are counted.
 const CONVERSATIONS_MAX: u64 = 100_000;
@@ -53,11 +53,18 @@ impl Privacy {
 
     async fn count_conversations(&self, service: &str, range: (Option<Time>, Time)) -> Result<Count> {
         let (rows, mut count, mut pages) = (self.source.rows(), 0, 0);
-        for month in months(range.1).into_iter().rev() {
-            let mut list = MonthList::new(service, month, range, STORE_PAGE_ROWS);
-            while let Some(page) = list.next(&*rows).await? {
-                count += page.len() as u64;
-                pages += usize::from(!page.is_empty());
+        let list_of = |month| MonthList::new(service, month, range, STORE_PAGE_ROWS);
+        let mut lists: Vec<MonthList> = months(range.1).into_iter().rev().map(list_of).collect();
+        // Most months are empty, and each would otherwise cost a round trip.
+        for lists in lists.chunks_mut(CONCURRENCY) {
+            loop {
+                let reads: Vec<_> = lists.iter_mut().map(|list| list.next(&*rows)).collect();
+                let found: Vec<_> = try_concurrently(reads).await?.into_iter().flatten().collect();
+                if found.is_empty() {
+                    break;
+                }
+                count += found.iter().map(|page| page.len() as u64).sum::<u64>();
+                pages += found.iter().filter(|page| !page.is_empty()).count();
                 if count >= CONVERSATIONS_MAX || pages >= PAGES_MAX {
                     return Ok((count.min(CONVERSATIONS_MAX), true));
                 }
