@@ -249,6 +249,7 @@ async fn the_estimate_counts_what_a_new_or_shorter_period_adds() {
 }
 
 #[tokio::test(start_paused = true)]
+#[expect(clippy::disallowed_methods, reason = "the paused clock counts the round trips")]
 async fn the_estimate_does_not_take_a_round_trip_for_each_month() {
     let world = World::new().await;
     let store = Arc::new(Faulty::new(world.store.copy()));
