@@ -129,10 +129,14 @@ pub async fn deletes(
 ) -> Result<Vec<Mutation>, ReadError> {
     let has_bucket = exists(rows, &month, &pointer(&key)).await?;
     let mut partitions = vec![bucket(&month, pointer(&key))];
-    for partition in std::iter::once(month).chain(clear) {
-        if !has_bucket || exists(rows, &partition, &key).await? {
-            partitions.push(partition);
-        }
+    if !has_bucket || exists(rows, &month, &key).await? {
+        partitions.push(month);
+    }
+    // A tombstone would store the erased value in its partition key.
+    if let Some(clear) = clear
+        && exists(rows, &clear, &key).await?
+    {
+        partitions.push(clear);
     }
     let table = Table::RecordIndex;
     let delete = |partition| Mutation::Delete { table, partition, clustering: key.clone(), timestamp };
