@@ -1,5 +1,9 @@
-//! Revoked staff tokens in the store: a fixed number of rows, and a revision row that nodes poll. Every write drops
-//! the expired entries of its row, so the size depends on the sign-outs of one token lifetime. Never holds a token.
+//! Revoked staff tokens in the store: a fixed number of rows, and a revision row that nodes poll. Every write
+//! condenses the expired entries of its row, so the size depends on the agents and on the sign-outs of one token
+//! lifetime. Never holds a token.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use bytes::Bytes;
 
@@ -24,6 +28,8 @@ const BUCKETS: u8 = 64;
 const ENTRIES_PER_AGENT: usize = 512;
 /// Milliseconds that an entry outlives its tokens, for nodes whose clocks are behind.
 const GRACE: u64 = 3_600_000;
+/// The agents of a row whose expired entries are remembered. The oldest are dropped.
+const EXPIRED_PER_BUCKET: usize = 256;
 
 /// Updates this node's copy; a single read when nothing has changed.
 ///
@@ -85,11 +91,21 @@ async fn append(rows: &dyn Rows, new: &Revocation, now: Time) -> Result<(), Requ
     Err(CONTENDED)
 }
 
-/// Adds an entry to a bucket, drops expired ones and keeps the agent within the limit.
-fn merge(mut entries: Vec<Revocation>, new: Revocation, now: Time) -> Vec<Revocation> {
-    entries.retain(|entry| entry.cutoff.plus(GRACE) > now);
+/// Replaces each agent's expired entries by one for all devices, which ends only sign-ins that have expired too.
+/// They cannot be dropped: a node that has seen its clock step forward still accepts their tokens.
+fn condense(mut entries: Vec<Revocation>, now: Time) -> Vec<Revocation> {
+    let mut expired: Vec<_> = entries.extract_if(.., |entry| entry.cutoff.plus(GRACE) <= now).collect();
+    expired.sort_by_key(|entry| Reverse(entry.cutoff));
+    let mut seen = BTreeSet::new();
+    let newest = expired.into_iter().filter(|entry| seen.insert(entry.agent.clone()));
+    entries.extend(newest.take(EXPIRED_PER_BUCKET).map(|entry| Revocation { device: None, ..entry }));
+    entries
+}
+
+/// Adds an entry to a bucket, condenses expired ones and keeps the agent within the limit.
+fn merge(entries: Vec<Revocation>, new: Revocation, now: Time) -> Vec<Revocation> {
     let (mut own, mut others): (Vec<_>, Vec<_>) =
-        entries.into_iter().partition(|entry| entry.agent == new.agent);
+        condense(entries, now).into_iter().partition(|entry| entry.agent == new.agent);
     match own.iter_mut().find(|entry| entry.device == new.device) {
         Some(entry) => entry.cutoff = entry.cutoff.max(new.cutoff),
         None => own.push(new),
@@ -126,7 +142,16 @@ mod tests {
         }
         assert_eq!(access.cutoff(&AgentId("ben".into()), "d6"), None, "other agents are not affected");
 
-        let later = entry("ann", 2 * GRACE);
-        assert_eq!(merge(entries, later.clone(), Time(GRACE + 2_000)), [later]);
+        assert_eq!(merge(entries, entry("ann", 2 * GRACE), Time(GRACE + 2_000)).len(), 3);
+        let former = (0..1_000).map(|number| entry(&format!("a{number}"), number)).collect();
+        assert_eq!(condense(former, Time(2 * GRACE)).len(), EXPIRED_PER_BUCKET);
+    }
+
+    #[test]
+    fn a_writer_whose_clock_is_ahead_revives_no_token() {
+        let (access, ann) = (Access::default(), AgentId("ann".into()));
+        let entries = vec![entry("ann", 5), entry("ann", 9)];
+        access.replace(1, merge(entries, entry("ben", 100 * GRACE), Time(99 * GRACE)));
+        assert_eq!(["d5", "d9"].map(|device| access.cutoff(&ann, device)), [Some(Time(9)); 2]);
     }
 }
