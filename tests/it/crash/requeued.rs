@@ -1,4 +1,4 @@
-//! A load run in which the server requeues conversations.
+//! Load runs that follow each other, or in which the server requeues conversations.
 
 use std::time::Duration;
 
@@ -32,4 +32,22 @@ async fn a_requeued_conversation_no_longer_counts_against_its_agent() {
         }
     }
     panic!("no conversation was requeued");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_repeated_run_makes_its_agent_ready_again() {
+    let node = Plan::new().start().await;
+    for _ in 0..3 {
+        let mut options = Options {
+            sessions: 1,
+            conversations: 1,
+            duration: None,
+            expect: 1.into(),
+            ..kills::options(&node)
+        };
+        options.agents.truncate(1);
+        options.transfer_every = 0;
+        let report = load::run(options).await.expect("the load was played");
+        assert!(report.verdict.is_ok(), "{}", report.verdict);
+    }
 }

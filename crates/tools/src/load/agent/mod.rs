@@ -240,7 +240,7 @@ impl Desk {
             all.into_iter().for_each(|session| self.wake(session, now));
         }
         if self.ready_at.take_if(|at| *at <= now).is_some() {
-            link.write(json(&Op::State { id: &ready_id(link.number), state: "ready" }));
+            link.write(json(&Op::State { id: &ready_id(&self.run, link.number), state: "ready" }));
         }
         while let Some(&Reverse((at, session))) = self.wakes.peek() {
             if at > now {
@@ -328,7 +328,7 @@ impl Desk {
     /// A refusal of something that is about no session.
     fn refused_at_all(&mut self, refused: &Refused<'_>, connection: u32) {
         self.run.counts.refused("an agent's request", refused.code());
-        if refused.id.as_ref().is_some_and(|id| id.0 == ready_id(connection)) {
+        if refused.id.as_ref().is_some_and(|id| id.0 == ready_id(&self.run, connection)) {
             self.ready_at = Some(self.run.now() + micros(LOAD_REPEAT_WAIT));
         }
     }
@@ -427,7 +427,7 @@ impl Desk {
     }
 }
 
-/// The id of "ready" on a connection.
-fn ready_id(connection: u32) -> String {
-    format!("ready-{connection}")
+/// The id of "ready" on a connection. The server would take an earlier run's id for a retry.
+fn ready_id(run: &Run, connection: u32) -> String {
+    format!("ready-{}-{connection}", run.name)
 }
