@@ -51,6 +51,21 @@ async fn every_page_of_a_sparse_history_takes_six_round_trips_at_most() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn erased_records_and_contacts_add_no_round_trip_to_a_page() {
+    let cluster = Cluster::start(NEWEST).await;
+    let mut expected = vec![cluster.converse(&cluster.sign_in().await, "support", 100).await];
+    cluster.pass(10_000).await;
+    for number in 1..=120 {
+        let head = Head { erased: number % 5 == 0, ..head(number, Time(START.0 - u64::from(number))) };
+        let session = list_directly(&cluster, &head);
+        expected.extend((!head.erased).then_some(session));
+    }
+    let page = cluster.get_within(3, "/v1/records").await;
+    assert_eq!(sessions(&page), expected[..50]);
+    assert!(page["records"][0]["contact_id"].is_string());
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_list_skips_empty_months_until_an_import_fills_one() {
     let cluster = Cluster::start(NEWEST).await;
     cluster.get("/v1/records").await;

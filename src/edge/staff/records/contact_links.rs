@@ -33,7 +33,7 @@ pub async fn link_head(router: &dyn StaffRouter, head: &mut Head) -> Result<Opti
     if center.level < LEVEL {
         return Ok(None);
     }
-    let link = router.contacts().contact_of(head.id).await.map_err(unavailable)?;
+    let link = router.contacts().contact_with_hint(head.id, head.contact_id).await.map_err(unavailable)?;
     head.contact_id = link.as_ref().map(|link| link.contact);
     head.contact_verified = link.as_ref().is_some_and(|link| link.verified);
     Ok(link.map(|link| link.decided))

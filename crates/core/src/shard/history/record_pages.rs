@@ -43,7 +43,8 @@ impl RecordLists {
         let (list, mut walk) = (self.list(query).await?, Walk::begin(query, self.runtime.now()));
         let limit = query.limit.clamp(1, limits::RECORDS_PAGE);
         let is_filtered = query.queue.is_some() || query.disposition.is_some() || !query.states.is_empty();
-        let mut wanted = if is_filtered { limits::RECORDS_PAGE } else { limit };
+        // Erased records keep their entries, and replacing them must not cost another read of the list.
+        let mut wanted = if is_filtered { limits::RECORDS_PAGE } else { limits::RECORDS_PAGE.min(2 * limit) };
         let (mut page, mut examined) = (RecordPage::default(), 0);
         while !walk.is_finished() {
             if examined >= limits::RECORDS_LOOKED {
@@ -61,19 +62,34 @@ impl RecordLists {
                 None => BTreeSet::new(),
             };
             entries.retain(|entry| !excluded.contains(&entry.id));
-            let reads: Vec<_> = entries.iter().map(|entry| self.contacts.head(entry.id)).collect();
-            let mut heads = stream::iter(reads).buffered(CONCURRENT_HEADS.min(wanted));
-            for entry in &entries {
-                let head = heads.try_next().await?.flatten();
-                page.heads.extend(head.filter(|head| matches(query, who, head)).map(|head| (entry.id, head)));
-                if page.heads.len() >= limit {
-                    page.cursor = Some(cursor(entry.month, &entry.next_key()));
+            for round in entries.chunks(CONCURRENT_HEADS) {
+                if let Some(last) = self.fill((&mut page, limit), round, (who, query)).await? {
+                    page.cursor = Some(cursor(last.month, &last.next_key()));
                     return Ok(page);
                 }
             }
             wanted = limits::RECORDS_PAGE;
         }
         Ok(page)
+    }
+
+    /// Adds the matching heads in one round trip, and returns the entry that completed the page.
+    async fn fill<'a>(
+        &self,
+        (page, limit): (&mut RecordPage, usize),
+        entries: &'a [Entry],
+        (who, query): (&Principal, &RecordQuery),
+    ) -> Result<Option<&'a Entry>, ReadError> {
+        let reads: Vec<_> = entries.iter().map(|entry| self.contacts.head(entry.id)).collect();
+        let mut heads = stream::iter(reads).buffered(CONCURRENT_HEADS);
+        for entry in entries {
+            let head = heads.try_next().await?.flatten();
+            page.heads.extend(head.filter(|head| matches(query, who, head)).map(|head| (entry.id, head)));
+            if page.heads.len() >= limit {
+                return Ok(Some(entry));
+            }
+        }
+        Ok(None)
     }
 
     /// Like [`Self::page`], but it reads the list once and heads in two rounds, even if the page stays short.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use futures_util::future::try_join_all;
+use futures_util::future::{try_join, try_join_all};
 
 use super::rows::{Backfill, decode};
 use super::{Hasher, keys};
@@ -109,9 +109,22 @@ impl ContactReader {
 
     /// A conversation's link, with the survivor as its contact.
     pub async fn contact_of(&self, session: SessionId) -> Result<Option<Link>, ReadError> {
-        let Some(link) = self.link(session).await? else { return Ok(None) };
-        let Some(profile) = self.profile(link.contact).await? else { return Ok(Some(link)) };
-        let contact = self.survivor(profile, &mut Fetched::new()).await?.id;
+        self.contact_with_hint(session, None).await
+    }
+
+    /// Like [`Self::contact_of`], with one round trip less if the link names the `hint`.
+    pub async fn contact_with_hint(
+        &self,
+        session: SessionId,
+        hint: Option<ContactId>,
+    ) -> Result<Option<Link>, ReadError> {
+        let mut fetched = Fetched::new();
+        let (link, _) = try_join(self.link(session), self.fetch(hint.as_slice(), &mut fetched)).await?;
+        let Some(link) = link else { return Ok(None) };
+        let Some(profile) = self.fetch(&[link.contact], &mut fetched).await?.pop() else {
+            return Ok(Some(link));
+        };
+        let contact = self.survivor(profile, &mut fetched).await?.id;
         Ok(Some(Link { contact, ..link }))
     }
 
