@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use futures_util::future::try_join_all;
 
-use super::entry::{Decision, Name, RowChange, fingerprint, receipts_partition};
+use super::entry::{Decision, MARKER_PARTITION, Name, RowChange, fingerprint, receipts_partition};
 use super::{LogError, StoreLog};
 use crate::store::reading;
 use crate::store::rows::{Batch, ReadError, Rows, Swap, Table};
@@ -31,16 +31,9 @@ async fn receipts(rows: &dyn Rows, day: &str) -> Result<BTreeSet<Name>, ReadErro
     Ok(found.iter().filter_map(|row| Name::parse(std::str::from_utf8(&row.clustering).ok()?)).collect())
 }
 
-/// Whether the store has logged anything in the last year.
-pub async fn has_logged(rows: &dyn Rows, now: Time) -> Result<bool, ReadError> {
-    for days in 0..=365 {
-        let name =
-            Name { at: Time(now.0.saturating_sub(days * 86_400_000)), restored_at: Time(0), random: 0 };
-        if !receipts(rows, &name.day()).await?.is_empty() {
-            return Ok(true);
-        }
-    }
-    Ok(false)
+/// Whether an entry of this store has ever reached a log.
+pub async fn has_logged(rows: &dyn Rows) -> Result<bool, ReadError> {
+    Ok(!reading::partition(rows, Table::Audit, MARKER_PARTITION, Bytes::new()).await?.is_empty())
 }
 
 /// Whether the store lacks the newest decision that it has logged itself. Entries of restored copies do not

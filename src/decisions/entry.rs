@@ -17,7 +17,7 @@ const VERSION: u8 = 1;
 #[derive(Clone, PartialEq, Eq, Row)]
 #[store(tag = 1)]
 pub enum Decision {
-    /// A node has started. It shows that the log belongs to the store.
+    /// A node has started, or is still running. It shows that the log belongs to the store.
     #[store(1)] Started { #[store(2)] node: String },
     #[store(2)] RowChanged { #[store(3)] change: RowChange },
     #[store(3)] Redacted { #[store(4)] redaction: Redaction },
@@ -199,4 +199,17 @@ impl Name {
 
 pub(super) fn receipts_partition(day: &str) -> Bytes {
     format!("decisions:{day}").into()
+}
+
+pub(super) const MARKER_PARTITION: Bytes = Bytes::from_static(b"decisions");
+
+/// The row that says that the store has a log. It follows an entry, so an empty log has then been lost.
+pub(super) const fn marker() -> Mutation {
+    Mutation::Put {
+        table: Table::Audit,
+        partition: MARKER_PARTITION,
+        clustering: Bytes::from_static(b"logged"),
+        value: Bytes::from_static(&[VERSION]),
+        timestamp: 1,
+    }
 }

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use aws_lc_rs::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
+use futures_util::TryStreamExt as _;
 use object_store::path::Path as Key;
 use object_store::{ObjectStore, ObjectStoreExt as _};
 
@@ -65,6 +66,16 @@ pub struct StoreLog {
 }
 
 impl StoreLog {
+    /// Whether its folder contains anything.
+    pub async fn exists(&self) -> Result<bool, LogError> {
+        match self.root.objects.list(Some(&self.root.key(""))).try_next().await {
+            Ok(first) => Ok(first.is_some()),
+            // The client has no typed error for a failed listing.
+            Err(error) if error.to_string().contains("NoSuchBucket") => Ok(false),
+            Err(error) => Err(error.into()),
+        }
+    }
+
     /// The days that have entries, oldest first.
     pub async fn days(&self) -> Result<Vec<String>, LogError> {
         self.root.folders().await

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 
-use super::entry::{Decision, Name};
+use super::entry::{Decision, Name, marker};
 use super::{Location, LogError, StoreLog};
 use crate::metrics;
 use crate::runtime::{Runtime, oneshot, watch};
@@ -36,6 +36,7 @@ pub(super) struct Shared {
     pending_bytes: watch::Sender<usize>,
     /// While it is set, callers do not wait.
     is_slow: AtomicBool,
+    has_marker: AtomicBool,
     /// Closes when the last ordered entry is written, so that a crash leaves none without those before it.
     last_ordered: Mutex<Option<oneshot::Receiver<()>>>,
 }
@@ -59,6 +60,7 @@ impl DecisionLog {
             node: OnceLock::new(),
             pending_bytes,
             is_slow,
+            has_marker: AtomicBool::new(false),
             last_ordered: Mutex::default(),
         }))
     }
@@ -160,7 +162,12 @@ impl Shared {
             self.rows.write(Batch { mutations: vec![name.receipt()] }).await?;
             *has_receipt = true;
         }
-        log.put(name, content.to_vec()).await
+        log.put(name, content.to_vec()).await?;
+        if !self.has_marker.load(Relaxed) {
+            self.rows.write(Batch { mutations: vec![marker()] }).await?;
+            self.has_marker.store(true, Relaxed);
+        }
+        Ok(())
     }
 }
 

@@ -1,7 +1,6 @@
 //! Opens the decision log, and finishes a restore before the node serves clients.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
@@ -11,10 +10,7 @@ use holdfast_privacy::api::ErasureStatus;
 use holdfast_privacy::{ContactAdditions, Privacy, PrivacyError};
 
 use crate::contact::EntryId;
-use crate::decisions::{
-    Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog, has_logged,
-    is_store_behind,
-};
+use crate::decisions::{Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog};
 use crate::edge::ApiState;
 use crate::edge::files::repeat_removal;
 use crate::edge::policy::contact_log::ContactLog;
@@ -31,13 +27,12 @@ use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, RemoveDeliver
 use crate::session::input::{Act, ActRequest};
 use crate::shard::api::background::{Lease, MaintenanceJob};
 use crate::shard::api::{Principal, RequestError, StaffRouter, Wait};
-use crate::shard::{generation, stored_level};
 use crate::store::rows::Rows;
-use crate::store::status::{self, Phase, StatusCell, StoreStatus};
-use crate::types::{MessageId, SessionId, Time};
+use crate::store::status::{Phase, StatusCell, StoreStatus};
+use crate::types::{MessageId, SessionId};
 
-/// How long a starting node tries to compare the store with the log.
-const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
+/// How often an idle cluster writes an entry, so that a bucket's lifecycle rule never empties the log.
+const HEARTBEAT: Duration = Duration::from_secs(6 * 3_600);
 const POLL: Duration = Duration::from_millis(100);
 /// The pause of the job while it is idle, and after a failure.
 const PAUSE: Duration = Duration::from_secs(2);
@@ -98,7 +93,7 @@ pub(super) async fn logged(
     if is_per_node(settings) {
         tracing::warn!("{NOT_SHARED}");
     }
-    require_own_log(settings, &*rows, runtime.now()).await?;
+    super::unprepared::check_at_start(settings, &**runtime, &*rows).await?;
     let location = match location(settings) {
         Ok(Some(location)) => location,
         Ok(None) => return Ok((rows, None)),
@@ -110,64 +105,9 @@ pub(super) async fn logged(
         }
         Err(error) => return Err(error),
     };
-    let checked = tokio::select! {
-        checked = is_unprepared(&location, &*rows) => checked,
-        () = runtime.sleep(CHECK_TIMEOUT) => Err(anyhow!("timed out")),
-    };
-    match checked {
-        Ok(true) => bail!(
-            "the store is older than its decision log, so it was restored from a backup; run `holdfast store \
-             restore` before you start a node (docs/runbook/backup.md#restore)"
-        ),
-        Ok(false) => {}
-        Err(error) => {
-            tracing::warn!(%error, "cannot compare the store with the decision log; starting anyway")
-        }
-    }
     let log = DecisionLog::new(location, rows, runtime.clone());
     let rows: Arc<dyn Rows> = Arc::new(log.clone());
     Ok((rows, Some(log)))
-}
-
-/// An embedded store's folder in the log's directory.
-fn own_folder(settings: &Settings, secret: &[u8; 32]) -> Option<PathBuf> {
-    let Some(ExportAt::Directory(path)) = settings.decision_log.at() else { return None };
-    (settings.store.kind == StoreKind::Embedded)
-        .then(|| settings.decision_log_directory(path).join(Location::folder_of(secret)))
-}
-
-/// Fails if an embedded store has lost its log, which alone would show that the store is a backup.
-async fn require_own_log(settings: &Settings, rows: &dyn Rows, now: Time) -> anyhow::Result<()> {
-    if settings.store.kind != StoreKind::Embedded {
-        return Ok(());
-    }
-    let folder = generation::stored(rows).await?.and_then(|cluster| own_folder(settings, &cluster.secret));
-    let Some(folder) = folder.filter(|folder| !folder.is_dir()) else { return Ok(()) };
-    let status = StoreStatus::read(rows).await?;
-    let is_log_abandoned = status.is_held() && status.restored_at == Some(status.replay_from);
-    if !is_log_abandoned && has_logged(rows, now).await? {
-        bail!(
-            "this store's decision log {} does not exist; mount it or copy it there. If it is lost and the store \
-             is a backup, run `holdfast store restore --without-log`. If the store is current, create that \
-             directory to begin a new log (docs/runbook/backup.md#the-decision-log)",
-            folder.display()
-        );
-    }
-    Ok(())
-}
-
-async fn is_unprepared(location: &Location, rows: &dyn Rows) -> anyhow::Result<bool> {
-    let Some(cluster) = generation::stored(rows).await? else { return Ok(false) };
-    let status = StoreStatus::read(rows).await?;
-    let log = location.of_store(&cluster.secret);
-    // A log that was lost together with the store cannot be told from a new location.
-    if !status.is_held() && log.days().await?.is_empty() && stored_level(rows).await? >= status::LEVEL {
-        tracing::warn!(
-            "the decision log has no entry of this store; if the store is from a backup, stop this node and run \
-             `holdfast store restore` with the original log"
-        );
-    }
-    Ok(is_store_behind(&log, rows, &status).await?)
 }
 
 /// Starts logging, and registers the job that replays the log.
@@ -180,10 +120,6 @@ pub(super) fn connect(
 ) {
     outbound.follow_restores(router.journals().status());
     let Some(log) = log else { return };
-    // It must exist before the first receipt, or a crash in between would look like a lost log.
-    if let Some(Err(error)) = own_folder(settings, &router.secret()).map(|folder| open_directory(&folder)) {
-        tracing::error!(%error, "cannot create this store's folder in the decision log");
-    }
     outbound.log_to(&log);
     shared.decisions.get_or_init(|| log.clone());
     let job = ReplayJob {
@@ -192,6 +128,28 @@ pub(super) fn connect(
         router: Arc::downgrade(router),
     };
     router.maintain(Arc::new(job));
+    let node = settings.node.name.clone();
+    router.maintain(Arc::new(HeartbeatJob { log, node, runtime: shared.runtime.clone() }));
+}
+
+#[derive(Clone)]
+struct HeartbeatJob {
+    log: DecisionLog,
+    node: String,
+    runtime: Arc<dyn Runtime>,
+}
+
+impl MaintenanceJob for HeartbeatJob {
+    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+        let Self { log, node, runtime } = self.clone();
+        Box::pin(async move {
+            let entry = Decision::Started { node };
+            loop {
+                runtime.sleep(HEARTBEAT).await;
+                log.record(&entry).await;
+            }
+        })
+    }
 }
 
 /// Completes when no logged decision is left to replay.

@@ -126,9 +126,18 @@ impl Operator {
         fresh.run("DROP KEYSPACE @").await;
         std::fs::remove_dir_all(self.data.join(&fresh.options.keyspace)).expect("removed");
         std::fs::remove_dir_all(node.data()).expect("removed");
-        for step in [Step::Schema, Step::Import, Step::Prepare] {
-            self.run(step).await;
-        }
+        self.run(Step::Schema).await;
+        self.run(Step::Import).await;
+        let [log, away] = ["decisions", "away"].map(|name| self.desk.folder().join(name));
+        std::fs::rename(&log, &away).expect("moved");
+        node.spawn();
+        assert!(
+            !node.ended().await.success() && node.log().contains("is missing or empty"),
+            "{}",
+            node.log()
+        );
+        std::fs::rename(&away, &log).expect("moved");
+        self.run(Step::Prepare).await;
         std::fs::remove_dir_all(self.desk.folder().join("backup")).expect("removed");
         node.start_again().await;
     }

@@ -5,7 +5,11 @@ use std::fs;
 use std::future::ready;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
+use axum::http::StatusCode;
+use axum::routing;
+use parking_lot::Mutex;
 use serde_json::json;
 
 use super::story::{closed_chat, get, put_article};
@@ -83,15 +87,46 @@ async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_stops_
         copy(&node.scratch().join("backup"), &node.data());
         node.spawn();
         assert!(!node.ended().await.success());
-        assert!(node.log().contains(&format!("{} does not exist", folder.display())), "{}", node.log());
+        assert!(node.log().contains(&format!("{} is missing or empty", folder.display())), "{}", node.log());
         if is_backup {
             command(&node, "store restore --without-log", 0, "signed out").await;
         } else {
             fs::create_dir(&folder).unwrap();
+            fs::write(folder.join("new"), "").unwrap();
         }
         node.start_again().await;
         node.kill();
     }
+}
+
+#[tokio::test]
+async fn an_empty_or_deleted_bucket_stops_the_start_but_an_unavailable_one_does_not() {
+    let empty = (StatusCode::OK, "<ListBucketResult></ListBucketResult>");
+    let listing = Arc::new(Mutex::new(empty));
+    let listed = listing.clone();
+    let s3 = routing::get(move || ready(*listed.lock())).put(|| ready([("etag", "\"1\"")]));
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let endpoint = format!("http://{}", listener.local_addr().unwrap());
+    #[expect(clippy::disallowed_methods, reason = "the test's own server")]
+    tokio::spawn(axum::serve(listener, axum::Router::new().fallback_service(s3)).into_future());
+    let plan = Plan::new().set(LOG_VARIABLE, "s3://log/a").set("HOLDFAST_DECISION_LOG__ENDPOINT", &endpoint);
+    let key = plan.data().with_file_name("bucket-key");
+    fs::write(&key, "test-key test-secret").unwrap();
+    let mut node = plan.set("HOLDFAST_DECISION_LOG__KEY_FILE", &key.display().to_string()).start().await;
+    until("the log", || async { has_metric(&node, "holdfast_decisions_pending 0").await.then_some(()) })
+        .await;
+    node.kill();
+    for lost in [empty, (StatusCode::NOT_FOUND, "<Error><Code>NoSuchBucket</Code></Error>")] {
+        *listing.lock() = lost;
+        node.spawn();
+        assert!(
+            !node.ended().await.success() && node.log().contains("is missing or empty"),
+            "{}",
+            node.log()
+        );
+    }
+    *listing.lock() = (StatusCode::SERVICE_UNAVAILABLE, "");
+    node.start_again().await;
 }
 
 #[tokio::test]

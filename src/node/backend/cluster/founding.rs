@@ -19,6 +19,7 @@ use super::super::super::config::{Found, Settings};
 use super::super::super::lifecycle::Lifecycle;
 use super::transport::{Linked, Pipes};
 use crate::limits;
+use crate::node::backend::unprepared::check_before_bootstrap;
 use crate::runtime::Runtime;
 use crate::shard::generation::{self, GenerationError};
 use crate::shard::{Many, NodeIdentity, Ports, StartError, start_many};
@@ -129,6 +130,10 @@ impl Founding<'_> {
 
     /// Begins the agreement, and finishes the generation. False: somebody else was faster.
     async fn found(&self, cluster: &Cluster, stored: &mut Stored) -> anyhow::Result<bool> {
+        while let Err(error) = check_before_bootstrap(self.settings, &**self.runtime, &*self.rows).await {
+            self.wait_for(format!("{error:#}"));
+            self.runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.1)).await;
+        }
         let generation = stored.row.generation;
         cluster.bootstrap(generation, limits::SHARDS, Duration::from_millis(limits::FOUND_WITHIN)).await?;
         let is_in = self.is_in_force(generation, stored).await?;

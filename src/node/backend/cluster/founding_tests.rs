@@ -14,13 +14,14 @@ use tempfile::TempDir;
 use super::super::begin_with;
 use super::super::edge_process::tests::{Process, port, until};
 use super::*;
+use crate::decisions::Location;
 use crate::node::cli::demo;
 use crate::node::config::Found;
 use crate::node::temporary_store::store;
 use crate::runtime::Real;
 use crate::shard::generation;
 use crate::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Slice, Swap, Table, WriteError,
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Slice, Swap, Table, WriteError,
 };
 
 /// A try to join where nobody shall be overtaken, however busy this machine is.
@@ -88,6 +89,7 @@ impl Seat {
         settings.cluster.found = Found::Once;
         settings.cluster.electorate = all.iter().map(|seat| seat.name.to_owned()).collect();
         settings.store.directory = self.folder.path().to_owned();
+        settings.decision_log.url = Some(self.folder.path().join("decisions").display().to_string());
         let (address, rows) = (self.port.address(), rows.clone());
         Process::start(async move {
             let (life, started) = (Lifecycle::default(), Started::default());
@@ -170,6 +172,23 @@ async fn three_that_start_at_once_from_nothing_found_one_cluster() {
         let nodes = start_from(0, &rows, &seats, PATIENT).await;
         assert_eq!(one(&nodes, &rows).await, 1);
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_bootstrap_waits_for_the_decision_log_of_its_store() {
+    let (rows, seats) = (store(), seats());
+    let (partition, clustering, value) = ("decisions".into(), "logged".into(), Bytes::from_static(&[1]));
+    let marker = Mutation::Put { table: Table::Audit, partition, clustering, value, timestamp: 1 };
+    rows.write(Batch { mutations: vec![marker] }).await.unwrap();
+    let node = seats[0].start(&rows, &seats, PATIENT).await;
+    until("it waits", || node.what.waits_for("is missing or empty")).await;
+    assert_eq!(taken(&rows).await, (1, 0));
+
+    let secret = generation::stored(&*rows).await.unwrap().unwrap().secret;
+    let folder = seats[0].folder.path().join("decisions").join(Location::folder_of(&secret));
+    std::fs::create_dir_all(&folder).unwrap();
+    std::fs::write(folder.join("new"), "").unwrap();
+    assert_eq!(one([&node], &rows).await, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
