@@ -1,5 +1,5 @@
-# The tests that are too slow for every push: three Cassandra servers, backups, the full model and the drills.
-# A release requires them too.
+# The tests that are too slow for every push: three Cassandra servers, backups, the full model, the drills
+# and the soak test. A release requires them too.
 name: Nightly
 
 on:
@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        parts: [tools cluster, tools prove]
+        parts: [tools cluster, tools prove, tools soak]
     uses: ./.github/workflows/parts.yml
     with:
       parts: ${{ matrix.parts }}

@@ -57,6 +57,8 @@ enum Task {
     Drill(drill::Args),
     /// Inject random faults into a cluster under load and verify every conversation.
     Nemesis(drill::nemesis::Args),
+    /// Run weeks of mixed traffic, faults and maintenance on a fast clock, and check for ageing.
+    Soak(drill::soak::Args),
     /// Run deterministic cluster simulations with fault injection.
     Sim(test::sim::Args),
     /// Fuzz the parsers of stored rows, frames, request bodies and configuration.
@@ -86,6 +88,7 @@ fn main() -> anyhow::Result<()> {
         Task::Cluster(args) => cluster::run(&args),
         Task::Drill(args) => drill::run(&args),
         Task::Nemesis(args) => drill::nemesis::run(&args),
+        Task::Soak(args) => drill::soak::run(&args),
         Task::Sim(args) => test::sim::run(&args),
         Task::Fuzz(args) => test::fuzz::run(&args),
         Task::Prove(args) => test::prove::run(&args),

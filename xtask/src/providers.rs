@@ -61,14 +61,29 @@ pub struct Simulator {
 impl Simulator {
     /// Port 0 chooses a free one.
     pub fn start(binary: &Path, port: u16, seed: u64) -> anyhow::Result<Self> {
+        Self::start_with(binary, port, seed, &[])
+    }
+
+    /// The same with additional environment variables.
+    pub fn start_with(
+        binary: &Path,
+        port: u16,
+        seed: u64,
+        variables: &[(&str, String)],
+    ) -> anyhow::Result<Self> {
         ensure!(binary.is_file(), "{} is missing; build it with cargo's --bin {BINARY}", binary.display());
         let mut command = Command::new(binary);
         command.args(["--until-stdin-closes", "--port", &port.to_string(), "--seed", &seed.to_string()]);
+        command.envs(variables.iter().cloned());
         let mut process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
         let mut url = String::new();
         BufReader::new(process.stdout.take().context("no output")?).read_line(&mut url)?;
         let address = url.trim().trim_start_matches("http://").parse();
         Ok(Self { process, address: address.context("the simulator did not start")? })
+    }
+
+    pub fn pid(&self) -> u32 {
+        self.process.id()
     }
 
     /// A request to the control API: a `POST` if there is a body.

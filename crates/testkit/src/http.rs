@@ -14,7 +14,7 @@ const BODY_BYTES: u64 = 1 << 30;
 /// The longest outage that a request to [`Nodes`] survives.
 const OUTAGE: Wait = Wait::within(Duration::from_secs(120)).every(50);
 
-/// The headers and the JSON body of a request.
+/// The headers and the body of a request. The body is JSON unless there is a `content-type` header.
 pub type Content<'a> = (&'a [(&'a str, &'a str)], Option<&'a str>);
 
 /// A response of any status.
@@ -88,6 +88,9 @@ impl Client {
             ureq::http::Request::builder().method(method).uri(format!("http://{}{path}", self.address));
         let request = headers.iter().fold(request, |request, (name, value)| request.header(*name, *value));
         let mut response = match json {
+            Some(body) if headers.iter().any(|(name, _)| *name == "content-type") => {
+                self.agent.run(request.body(body)?)
+            }
             Some(json) => self.agent.run(request.header("content-type", "application/json").body(json)?),
             None if matches!(method, "POST" | "PUT") => self.agent.run(request.body("")?),
             None => self.agent.run(request.body(())?),

@@ -1,4 +1,4 @@
-"""Runs the mail servers for a browser test, until standard input closes.
+"""Runs the mail servers for a browser test or the soak test, until standard input closes.
 
 It prints a channel's table and the servers' directory, and delivers each line of input, a JSON string, as an email.
 """

@@ -237,7 +237,7 @@ class MailServers(contextlib.ExitStack):
         )
         for name, options in (("ca", ""), ("server", leaf)):
             key = f"-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout {name}.key"
-            command = f"openssl req -x509 {key} -out {name}.pem -subj /CN={name} {options}"
+            command = f"openssl req -x509 -days 999 {key} -out {name}.pem -subj /CN={name} {options}"
             subprocess.run(command.split(), cwd=self.root, check=True, capture_output=True)
 
     def configure(self, mailboxes):

@@ -3,7 +3,7 @@
 
 mod boards;
 mod known;
-mod live;
+pub mod live;
 mod panel;
 mod promtool;
 mod query;

@@ -15,6 +15,7 @@ mod scenario;
 pub mod scene;
 mod silent;
 mod site;
+pub mod soak;
 pub mod stage;
 mod upgrade;
 

@@ -96,6 +96,9 @@ pub struct Settings {
     /// Commit log sync mode
     #[arg(long, value_enum, default_value = "periodic")]
     pub commitlog: CommitLog,
+    /// Tombstones at which a read fails; a hundredth of them causes a warning
+    #[arg(long, default_value_t = 100_000, value_name = "N")]
+    pub tombstones: u32,
     /// Require a password: user cassandra, password cassandra
     #[arg(long)]
     pub auth: bool,
@@ -129,13 +132,14 @@ impl Settings {
             value.map_or(String::new(), |value| value.get_name().to_owned())
         };
         let mut flags = format!(
-            "--nodes {} --version {} --heap {} --compilers {} --hints {} --commitlog {}",
+            "--nodes {} --version {} --heap {} --compilers {} --hints {} --commitlog {} --tombstones {}",
             self.nodes,
             name(self.version.to_possible_value()),
             self.heap,
             name(self.compilers.to_possible_value()),
             name(self.hints.to_possible_value()),
             name(self.commitlog.to_possible_value()),
+            self.tombstones,
         );
         flags.push_str(if self.auth { " --auth" } else { "" });
         flags.push_str(if self.tls { " --tls" } else { "" });

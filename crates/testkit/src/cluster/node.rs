@@ -136,8 +136,10 @@ impl Node<'_> {
         if !founds && !others.is_empty() {
             command.args(["--join", &others.join(",")]);
         }
-        if founds {
+        if founds && plan.sample.is_empty() {
             command.arg("--center").arg(&plan.center);
+        } else if founds {
+            command.args(&plan.sample);
         }
     }
 

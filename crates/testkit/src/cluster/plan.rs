@@ -118,6 +118,8 @@ pub struct Plan {
     pub apart: bool,
     /// Additional environment variables of the nodes. They are not stored.
     pub variables: Vec<(&'static str, String)>,
+    /// The `--sample-data` options that the first node gets instead of `center`. They are not stored.
+    pub sample: Vec<String>,
     /// The first port of its block.
     first_port: u16,
 }
@@ -146,6 +148,7 @@ impl Plan {
             edges: Vec::new(),
             apart: false,
             variables: Vec::new(),
+            sample: Vec::new(),
             first_port,
         })
     }
@@ -244,6 +247,7 @@ impl Plan {
             edges: edges.map(|number| edge(first_port, number)).collect(),
             apart: value["apart"].as_bool().unwrap_or(false),
             variables: Vec::new(),
+            sample: Vec::new(),
             first_port,
         })
     }

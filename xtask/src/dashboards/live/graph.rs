@@ -18,6 +18,7 @@ pub struct Frame {
     pub width: f64,
     pub height: f64,
     pub time: (f64, f64),
+    pub time_unit: &'static str,
 }
 
 impl Frame {
@@ -174,13 +175,13 @@ fn scale(out: &mut String, (highest, unit): (f64, &str), inner: Frame) -> f64 {
     step * 4.0
 }
 
-/// Seconds since the beginning.
+/// The time since the beginning.
 fn clock(out: &mut String, inner: Frame) {
     let length = inner.time.1 - inner.time.0;
     for part in 0..4 {
         let time = length * f64::from(part) / 4.0;
         let x = inner.x + inner.width * f64::from(part) / 4.0;
-        text(out, (x, inner.y + inner.height + 14.0), (10, DIM), &format!("{time:.0} s"));
+        text(out, (x, inner.y + inner.height + 14.0), (10, DIM), &format!("{time:.0} {}", inner.time_unit));
     }
 }
 

@@ -1,11 +1,11 @@
 //! Each panel's query against a real Prometheus that scrapes a real cluster, while people chat and a node is killed. Judges
 //! whether there is data; whether a figure is right is the tests' part.
 
-mod graph;
+pub mod graph;
 mod messaging;
-mod picture;
-mod prometheus;
-mod seen;
+pub mod picture;
+pub mod prometheus;
+pub mod seen;
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -66,7 +66,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     simulator.connect(cluster.0.edges().map(|edge| edge.slot.public()))?;
     let nodes = cluster.0.nodes().chain(cluster.0.edges());
     let targets: Vec<_> = nodes.map(|node| (node.slot.name(), node.slot.ops())).collect();
-    let prometheus = Prometheus::start(&folder, &targets)?;
+    let prometheus = Prometheus::start(&folder, &targets, 1)?;
     let from = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
     converse(args, &cluster.0, (&people, &folder), &simulator)?;
     prometheus.comes("holdfast:slo_budget:left30d")?;

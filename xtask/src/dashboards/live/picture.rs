@@ -26,7 +26,8 @@ pub fn draw(seen: &Seen, time: (f64, f64)) -> String {
         let width = (WIDTH - GAP) / row.panels.len() as f64;
         let height = if row.panels.iter().all(|panel| panel.shape == Shape::Number) { NUMBER } else { GRAPH };
         for (at, (panel, lines)) in row.panels.iter().zip(panels.by_ref()).enumerate() {
-            let frame = Frame { x: GAP + width * at as f64, y, width: width - GAP, height, time };
+            let frame =
+                Frame { x: GAP + width * at as f64, y, width: width - GAP, height, time, time_unit: "s" };
             one(&mut body, panel, lines, frame);
         }
         y += height + GAP;

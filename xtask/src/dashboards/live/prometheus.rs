@@ -37,7 +37,7 @@ pub type Series = (Value, Vec<Point>);
 
 impl Prometheus {
     /// Starts one on `targets` and waits until each of them has been scraped.
-    pub fn start(folder: &Path, targets: &[Target]) -> anyhow::Result<Self> {
+    pub fn start(folder: &Path, targets: &[Target], scrape_seconds: u32) -> anyhow::Result<Self> {
         let data = folder.join("prometheus");
         if data.exists() {
             std::fs::remove_dir_all(&data)
@@ -46,7 +46,7 @@ impl Prometheus {
         std::fs::create_dir_all(&data)?;
         let address = ports::free();
         let config = data.join("prometheus.yml");
-        std::fs::write(&config, settings(targets))?;
+        std::fs::write(&config, settings(targets, scrape_seconds))?;
         let log = File::create(folder.join("prometheus.log"))?;
         eprintln!(
             "--- start Prometheus at http://{address}; its log is {}",
@@ -122,15 +122,17 @@ fn number(value: &Value) -> Option<f64> {
     value.as_str()?.parse().ok().filter(|number: &f64| number.is_finite())
 }
 
-fn settings(targets: &[Target]) -> String {
+fn settings(targets: &[Target], scrape_seconds: u32) -> String {
     let one = |(name, address): &Target| {
         format!("      - {{targets: [\"{address}\"], labels: {{instance: {name}}}}}\n")
     };
     let (rules, targets) = (super::super::rules(), targets.iter().map(one).collect::<String>());
     format!(
-        "global: {{scrape_interval: 1s, evaluation_interval: 2s}}\nrule_files: [\"{0}/alerts.yaml\", \"{0}/objectives.yaml\"]\n\
+        "global: {{scrape_interval: {scrape_seconds}s, evaluation_interval: {1}s}}\n\
+         rule_files: [\"{0}/alerts.yaml\", \"{0}/objectives.yaml\"]\n\
          scrape_configs:\n  - job_name: {JOB}\n    static_configs:\n{targets}",
-        rules.display()
+        rules.display(),
+        2 * scrape_seconds
     )
 }
 

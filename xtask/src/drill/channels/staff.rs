@@ -53,6 +53,10 @@ impl Staff {
         self.call(method, path, &[header], body.as_deref())
     }
 
+    pub fn has_key(&self) -> bool {
+        !self.key.is_empty()
+    }
+
     /// The value of the `Authorization` header.
     pub fn bearer(&self) -> String {
         format!("Bearer {}", self.key)

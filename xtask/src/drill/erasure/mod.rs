@@ -2,7 +2,7 @@
 //! canaries before must then be free of them, and nothing else may have changed.
 
 mod people;
-mod places;
+pub(super) mod places;
 mod request;
 
 use std::path::Path;
@@ -209,7 +209,7 @@ impl Drill<'_> {
         expect_none(
             report,
             &format!("index segments that may keep {name}"),
-            &places::unpurged_segments(self)?,
+            &places::unpurged_segments(self.cluster)?,
         );
         Ok(())
     }

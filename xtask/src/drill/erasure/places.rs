@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::cql::Consistency;
 use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::http::get;
 use serde_json::Value;
 
@@ -32,7 +33,7 @@ pub fn names(places: &[Place]) -> Vec<String> {
     places.iter().map(|place| format!("{} ({} hits)", place.name, place.hits)).collect()
 }
 
-pub fn scan(drill: &Drill<'_>, canaries: &[&str]) -> anyhow::Result<Vec<Place>> {
+pub(super) fn scan(drill: &Drill<'_>, canaries: &[&str]) -> anyhow::Result<Vec<Place>> {
     let (store, mut places) = (&drill.cluster.plan.store, Vec::new());
     let mut add = |name: String, hits: u64, is_expected: bool| places.push(Place { name, hits, is_expected });
     let is_embedded = *store == Store::embedded();
@@ -78,7 +79,7 @@ pub fn scan(drill: &Drill<'_>, canaries: &[&str]) -> anyhow::Result<Vec<Place>> 
 }
 
 /// The number of conversations that each node's search finds.
-pub fn search_hits(drill: &Drill<'_>, word: &str) -> anyhow::Result<Vec<u64>> {
+pub(super) fn search_hits(drill: &Drill<'_>, word: &str) -> anyhow::Result<Vec<u64>> {
     let path = format!("/v1/records?q={word}&limit=1");
     let search = |address| {
         let page: Value = serde_json::from_str(&get(address, &path, Some(drill.key))?.body)?;
@@ -89,9 +90,9 @@ pub fn search_hits(drill: &Drill<'_>, word: &str) -> anyhow::Result<Vec<u64>> {
 
 /// Index files are compressed, so a scan cannot see their terms. They are clean if no listed segment has deleted
 /// documents, and no file belongs to an unlisted segment.
-pub fn unpurged_segments(drill: &Drill<'_>) -> anyhow::Result<Vec<String>> {
+pub fn unpurged_segments(cluster: &Cluster) -> anyhow::Result<Vec<String>> {
     let mut found = Vec::new();
-    for node in drill.cluster.nodes() {
+    for node in cluster.nodes() {
         let files = files_under(&node.data().join("search"))?;
         let list =
             files.iter().find(|file| file.ends_with("meta.json")).context("the index has no meta.json")?;
@@ -116,7 +117,7 @@ fn scan_table(store: &Store, table: &str, canaries: &[&str]) -> anyhow::Result<u
 }
 
 /// Counts the files whose name or bytes have a canary.
-fn scan_files(path: &Path, canaries: &[&str]) -> anyhow::Result<u64> {
+pub fn scan_files(path: &Path, canaries: &[&str]) -> anyhow::Result<u64> {
     let mut hits = 0;
     for file in files_under(path)? {
         let bytes = match std::fs::read(&file) {
@@ -130,7 +131,7 @@ fn scan_files(path: &Path, canaries: &[&str]) -> anyhow::Result<u64> {
     Ok(hits)
 }
 
-fn files_under(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
+pub fn files_under(path: &Path) -> anyhow::Result<Vec<PathBuf>> {
     if !path.is_dir() {
         return Ok(vec![path.to_owned()]);
     }

@@ -104,6 +104,8 @@ fn fill((name, address): (&str, &str), seeds: &[String], node: u8, settings: &Se
             "%AUTHENTICATOR%",
             if settings.auth { "PasswordAuthenticator" } else { "AllowAllAuthenticator" },
         )
+        .replace("%TOMBSTONES_WARN%", &(settings.tombstones / 100).to_string())
+        .replace("%TOMBSTONES_FAIL%", &settings.tombstones.to_string())
         .replace("%COMMITLOG%", commitlog(settings.commitlog))
 }
 

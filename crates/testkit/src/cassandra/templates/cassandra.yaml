@@ -24,6 +24,8 @@ authorizer: AllowAllAuthorizer
 %COMMITLOG%
 # The largest mutation is half a segment.
 commitlog_segment_size: 8MiB
+tombstone_warn_threshold: %TOMBSTONES_WARN%
+tombstone_failure_threshold: %TOMBSTONES_FAIL%
 disk_failure_policy: die
 commit_failure_policy: die
 # Tests drop many tables; a snapshot of each would fill the disk.

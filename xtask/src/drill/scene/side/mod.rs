@@ -1,7 +1,7 @@
 //! Light traffic beside the load: in each round, every node owns one conversation in a bot flow, one parked
 //! chat and one channel conversation. Each is verified after the fault.
 
-mod bot;
+pub mod bot;
 mod channel;
 mod flow;
 mod parked;

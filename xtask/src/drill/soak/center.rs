@@ -1,0 +1,183 @@
+//! The preloaded history, the contact center's configuration, and its daily change.
+
+use std::fmt::Write as _;
+
+use anyhow::{anyhow, ensure};
+use holdfast_testkit::cluster::key;
+use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::cluster::whole::{Cluster, Guard};
+use holdfast_testkit::process::State;
+use serde_json::{Value, json};
+
+use super::schedule::Schedule;
+use super::{BULK, STEP, Soak, holdfast, lock, post_once};
+use crate::drill::Staff;
+use crate::drill::channels::{items, text};
+use crate::load::center as load;
+
+/// The retention period of new conversations. It is short, so that the second week is a steady state.
+pub const KEEP_DAYS: u32 = 3;
+/// The sessions and agents of `holdfast load`.
+pub const LOAD: (u32, u32) = (6, 1);
+
+/// Each service with its queue and its other keys.
+const SERVICES: [(&str, &str, &str); 7] = [
+    ("web", "front", ""),
+    ("bot", "front", "flow = \"triage\""),
+    ("inbox", "front", "async = true\npark_for = \"7d\"\nwake_prefer_for = \"0s\""),
+    ("mail", "front", "async = true"),
+    ("unstaffed", "unstaffed", ""),
+    ("early", "early", "hours = \"early\"\nleave_message = true"),
+    ("late", "late", "hours = \"late\"\nleave_message = true"),
+];
+
+const TABLES: &str = r#"
+[unit.soak]
+title = "Soak"
+
+[workbin.soak]
+unit = "soak"
+title = "Soak"
+
+[hours.early]
+zone = "UTC"
+open = ["mon-sun 06:00-14:00"]
+
+[hours.late]
+zone = "UTC"
+open = ["mon-sun 14:00-22:00"]
+
+[[flow.triage]]
+step = "talk"
+bot = "echo"
+
+[[flow.triage]]
+step = "agents"
+queue = "front"
+
+[gms]
+"#;
+
+/// Starts the cluster, whose first node generates the history.
+pub fn preload(mut plan: Plan, schedule: &Schedule) -> anyhow::Result<Guard> {
+    let (conversations, days) = (schedule.preload, schedule.history_days());
+    eprintln!("--- preload {conversations} conversations; logs: {}/n*/node.log", plan.folder.display());
+    let options = format!("--sample-data --sample-conversations {conversations} --sample-days {days}");
+    plan.sample = options.split(' ').map(str::to_owned).collect();
+    let guard = Guard(Cluster::of(plan, true));
+    guard.0.start_founder(1)?;
+    let first = guard.0.node(1)?;
+    BULK.poll("the preload", || {
+        ensure!(first.state() != State::Gone, "node 1 exited: {}", first.last_words());
+        Ok(first.look().and_then(|metrics| {
+            let rows = metrics.count("holdfast_cassandra_rows_total");
+            metrics.is_ready.then_some(()).ok_or_else(|| anyhow!("{rows} rows written"))
+        }))
+    })?;
+    guard.0.up()?;
+    Ok(guard)
+}
+
+/// Extends the sample's configuration. Returns the keys of the supervisor and the outsider.
+pub fn configure(
+    cluster: &Cluster,
+    staff: &Staff,
+    schedule: &Schedule,
+    tables: &str,
+) -> anyhow::Result<[String; 2]> {
+    let (binary, file) = (&cluster.plan.binary, cluster.plan.folder.with_file_name("center.toml"));
+    let admin =
+        post_once(staff, "/v1/sign-in", "admin", &json!({"agent": "sue", "password": "holdfast-demo"}))?;
+    let token = text(&admin["token"]);
+    load::write(binary, &file, LOAD)?;
+    let mut center =
+        [&holdfast(cluster, token, &["export"])?, &std::fs::read_to_string(&file)?, TABLES, tables]
+            .join("\n");
+    center += &routing(schedule.desks, &load::hash(binary)?)?;
+    let mut add_key = |name: &str, roles: &[&str], units: &[&str]| {
+        let ((key, hash), roles, units) = (key::generate(binary)?, json!(roles), json!(units));
+        writeln!(center, "[key.{name}]\nroles = {roles}\nunits = {units}\nkey_sha256 = \"{hash}\"")?;
+        anyhow::Ok(key)
+    };
+    let keys = [
+        add_key("soak", &["supervisor", "admin"], &["soak"])?,
+        add_key("outsider", &["supervisor"], &["demo"])?,
+    ];
+    add_key("rotated", &["supervisor"], &["soak", "demo", "load"])?;
+    std::fs::write(&file, center)?;
+    holdfast(cluster, token, &["apply", &file.to_string_lossy()])?;
+    wait_for_key(cluster, &keys[0])?;
+
+    let (admin, keep, history) =
+        (staff.with_key(token), format!("{KEEP_DAYS}d"), format!("{}d", schedule.history_days()));
+    let privacy = json!({
+        "retention_delay": "0s", "audit_keep": keep, "contacts_keep": history, "agent_days_keep": history,
+    });
+    let mut edits = vec![
+        json!({"section": "service_defaults", "set": {"leave_message": false, "ask_rating": false}}),
+        json!({"section": "channel", "name": "help", "set": {"send_delay": "0s", "poll_every": "1s"}}),
+        json!({"section": "privacy", "set": privacy}),
+    ];
+    for service in items(&admin.get("/v1/admin/config/service?limit=100")?["entries"]) {
+        let keep = if service["values"]["unit"] == "demo" { &history } else { &keep };
+        edits.push(json!({"section": "service", "name": service["name"], "set": {"keep": keep}}));
+    }
+    edit(&admin, &edits)?;
+    Ok(keys)
+}
+
+/// The queues, services and agents. Every fifth desk, from the second on, takes transfers only.
+fn routing(desks: u32, password_hash: &str) -> anyhow::Result<String> {
+    let mut tables = String::new();
+    for queue in ["front", "experts", "unstaffed", "early", "late"] {
+        writeln!(tables, "[queue.{queue}]\nunit = \"soak\"")?;
+    }
+    for (name, queue, keys) in SERVICES {
+        writeln!(tables, "[service.{name}]\nunit = \"soak\"\nqueue = \"{queue}\"\n{keys}")?;
+        // The scripted clients keep no connection open.
+        tables += "timers = { absent_after = \"10m\", leave_after = \"20m\" }\n";
+    }
+    for (shift, desk) in (1..=desks).flat_map(|desk| [("early", desk), ("late", desk)]) {
+        let queues = if desk % 5 == 2 { json!(["experts"]) } else { json!(["front", shift]) };
+        writeln!(
+            tables,
+            "[agent.{shift}-{desk}]\nnick = \"Agent\"\nunits = [\"soak\"]\nroles = [\"agent\"]\n\
+             queues = {queues}\ncapacity = 40\npassword_hash = \"{password_hash}\""
+        )?;
+    }
+    Ok(tables)
+}
+
+fn edit(admin: &Staff, edits: &[Value]) -> anyhow::Result<()> {
+    let (version, bearer) = (admin.get("/v1/admin/config")?["version"].to_string(), admin.bearer());
+    let key = format!("soak-configuration-{version:0>8}");
+    let headers = [("authorization", &*bearer), ("if-match", &version), ("idempotency-key", &key)];
+    let body = json!({"edits": edits}).to_string();
+    let response = admin.call("POST", "/v1/admin/config/changes", &headers, Some(&body))?;
+    ensure!(response.status < 300, "cannot change the configuration: {} {}", response.status, response.body);
+    Ok(())
+}
+
+fn wait_for_key(cluster: &Cluster, key: &str) -> anyhow::Result<()> {
+    for node in &cluster.plan.nodes {
+        let client = Staff::new(vec![node.staff()], key.to_owned());
+        STEP.retry("the new configuration", || client.get("/v1/choices"))?;
+    }
+    Ok(())
+}
+
+/// Rotates an API key, and changes a service that has open conversations.
+pub fn change(soak: &Soak) -> anyhow::Result<()> {
+    let (key, hash) = key::generate(&soak.cluster.0.plan.binary)?;
+    let greeting = format!("Welcome on day {}.", soak.clock.day());
+    let edits = [
+        json!({"section": "key", "name": "rotated", "set": {"key_sha256": hash}}),
+        json!({"section": "service", "name": "inbox", "set": {"greeting": greeting}}),
+    ];
+    edit(&soak.supervisor, &edits)?;
+    wait_for_key(&soak.cluster.0, &key)?;
+    let mut ledger = lock(&soak.ledger);
+    let previous = ledger.rotated_key.replace(key);
+    ledger.revoked.extend(previous);
+    Ok(())
+}

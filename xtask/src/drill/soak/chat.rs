@@ -1,0 +1,226 @@
+//! One conversation on any channel. Each message has a unique word, `KIND:CONVERSATION:POSITION`, by which
+//! the transcript and the customer's device are compared with what was sent.
+
+use anyhow::{Context as _, ensure};
+use serde_json::{Value, json};
+
+use super::{STEP, Soak, lock, post_once};
+use crate::drill::Staff;
+use crate::drill::channels::{items, received_words, text};
+
+/// The canary in staff notes, which no customer may receive.
+pub const INTERNAL: &str = "qzinternal";
+/// The canary of customers who are erased on request.
+pub const ERASED: &str = "qzerased";
+
+/// The canary in the other conversations that start on a day.
+pub fn canary(day: u32) -> String {
+    format!("qzday{day}x")
+}
+
+/// The customer's channel, with their token or address.
+#[derive(Clone)]
+pub enum Customer {
+    Web(String),
+    Gms(String),
+    WhatsApp(String),
+    Email(String),
+}
+
+#[derive(Clone)]
+pub struct Chat {
+    pub number: u32,
+    /// Empty on a messaging channel until an agent has accepted it.
+    pub session: String,
+    pub customer: Customer,
+    pub canary: String,
+    /// The words of both sides, in order.
+    pub words: Vec<String>,
+}
+
+impl Chat {
+    /// Counts a conversation that is about to start. `customer` gets its number.
+    pub fn new(soak: &Soak, canary: &str, customer: impl FnOnce(u32) -> Customer) -> Self {
+        let mut ledger = lock(&soak.ledger);
+        ledger.count("started");
+        *ledger.canaries.entry(canary.to_owned()).or_default() += 1;
+        let number = ledger.next_number();
+        Self {
+            number,
+            session: String::new(),
+            customer: customer(number),
+            canary: canary.to_owned(),
+            words: Vec::new(),
+        }
+    }
+
+    /// Starts a web chat with a question.
+    pub fn web(soak: &Soak, service: &str, canary: &str, contact: &Value) -> anyhow::Result<Self> {
+        let mut chat = Self::new(soak, canary, |_| Customer::Web(String::new()));
+        let body =
+            json!({"service": service, "nick": "Kim", "contact": contact, "text": chat.next_text("ask")});
+        chat.adopt(&post_once(&soak.public, "/v1/sessions", &chat.id(), &body)?);
+        lock(&soak.ledger).count("customer_messages");
+        Ok(chat)
+    }
+
+    /// Takes the session and the web customer's token from a response.
+    pub fn adopt(&mut self, created: &Value) {
+        self.session = text(&created["session"]).to_owned();
+        self.customer = Customer::Web(text(&created["token"]).to_owned());
+    }
+
+    /// Starts a chat through the Genesys API.
+    pub fn gms(soak: &Soak, canary: &str) -> anyhow::Result<Self> {
+        let mut chat = Self::new(soak, canary, |_| Customer::Gms(String::new()));
+        let created = chat.post_form(soak, "", "nickname=Kim")?;
+        chat.session = text(&created["chatId"]).to_owned();
+        chat.customer = Customer::Gms(text(&created["secureKey"]).to_owned());
+        Ok(chat)
+    }
+
+    fn post_form(&self, soak: &Soak, path: &str, form: &str) -> anyhow::Result<Value> {
+        let (path, key) = (format!("/genesys/2/chat/web{path}"), format!("soak-{:->27}", self.id()));
+        let headers = [("content-type", "application/x-www-form-urlencoded"), ("idempotency-key", &key)];
+        STEP.until("a GMS response", || {
+            let body: Value =
+                serde_json::from_str(&soak.public.call("POST", &path, &headers, Some(form))?.body)?;
+            // 1 asks the client to retry.
+            ensure!(body["statusCode"] == 0 || body["statusCode"] == 1, "POST {path}: {body}");
+            Ok((body["statusCode"] == 0).then_some(body))
+        })
+    }
+
+    /// An id that changes with each message.
+    pub fn id(&self) -> String {
+        format!("{}-{}", self.number, self.words.len())
+    }
+
+    pub fn path(&self, route: &str) -> String {
+        format!("/v1/sessions/{}/{route}", self.session)
+    }
+
+    /// Records the next message, and returns its text.
+    pub fn next_text(&mut self, kind: &str) -> String {
+        let word = format!("{kind}:{}:{}", self.number, self.words.len());
+        self.words.push(word.clone());
+        format!("{word} {}", self.canary)
+    }
+
+    pub fn act(&self, client: &Staff, act: &str, mut body: Value) -> anyhow::Result<()> {
+        body["id"] = format!("{act}-{}", self.id()).into();
+        client.post(&self.path(act), &body).map(drop)
+    }
+
+    pub fn web_client(&self, soak: &Soak) -> anyhow::Result<Staff> {
+        let Customer::Web(token) = &self.customer else {
+            anyhow::bail!("{} is not a web chat", self.session)
+        };
+        Ok(soak.public.with_key(token))
+    }
+
+    /// Sends the customer's next message.
+    pub fn write(&mut self, soak: &Soak) -> anyhow::Result<()> {
+        let message = self.next_text("in");
+        lock(&soak.ledger).count("customer_messages");
+        match &self.customer {
+            Customer::Web(_) => self.act(&self.web_client(soak)?, "messages", json!({"text": message})),
+            Customer::Gms(key) => {
+                let form = format!("secureKey={key}&message={}", message.replace(' ', "+"));
+                self.post_form(soak, &format!("/{}/send", self.session), &form).map(drop)
+            }
+            Customer::WhatsApp(phone) => {
+                let action = json!({"type": "text", "text": message});
+                soak.simulator.text(&format!("phones/{phone}"), Some(&action)).map(drop)
+            }
+            Customer::Email(address) => {
+                soak.mail.send(address, &self.id(), &message, soak.clock.now())?;
+                // An email has no acknowledgement. The first one shows as an offer.
+                if !self.session.is_empty() {
+                    STEP.retry("an email to be stored", || self.verify_stored(soak))?;
+                }
+                Ok(())
+            }
+        }
+    }
+
+    /// Sends the agent's next message.
+    pub fn reply(&mut self, soak: &Soak, agent: &Staff) -> anyhow::Result<()> {
+        let message = self.next_text("out");
+        lock(&soak.ledger).count("agent_messages");
+        self.act(agent, "messages", json!({"text": message}))
+    }
+
+    /// Waits until the customer has every reply, once and in order, and checks that they have no staff note.
+    pub fn verify_received(&self, soak: &Soak) -> anyhow::Result<()> {
+        let sent: Vec<_> =
+            self.words.iter().map(String::as_str).filter(|word| word.starts_with("out:")).collect();
+        let last = sent.last().context("no reply was sent")?;
+        let seen = STEP.until(&format!("the delivery of {last} in {}", self.session), || {
+            Ok(Some(self.seen(soak)?).filter(|seen| seen.contains(last)))
+        })?;
+        ensure!(!seen.contains(INTERNAL), "the customer of {} received a staff note", self.session);
+        let received: Vec<_> = seen.split([' ', '"', '\n']).filter(|word| word.starts_with("out:")).collect();
+        if received == sent {
+            return Ok(());
+        }
+        STEP.retry("a duplicate to be marked", || {
+            let received = without_marked_duplicates(&received, items(&self.verify_stored(soak)?["events"]));
+            ensure!(received == sent, "the customer of {} has {received:?}, not {sent:?}", self.session);
+            Ok(())
+        })
+    }
+
+    /// Everything that the customer's device has.
+    fn seen(&self, soak: &Soak) -> anyhow::Result<String> {
+        Ok(match &self.customer {
+            Customer::Web(_) => self.web_client(soak)?.get(&self.path("events?from=0"))?.to_string(),
+            Customer::Gms(key) => {
+                let form = format!("secureKey={key}&transcriptPosition=1");
+                self.post_form(soak, &format!("/{}/refresh", self.session), &form)?.to_string()
+            }
+            Customer::WhatsApp(phone) => received_words(&soak.simulator, phone)?.join(" "),
+            Customer::Email(address) => soak.mail.received(address)?,
+        })
+    }
+
+    pub fn transcript_path(&self) -> String {
+        format!("/v1/records/{}/transcript", self.session)
+    }
+
+    /// Returns the transcript, which must have every message once and in order.
+    pub fn verify_stored(&self, soak: &Soak) -> anyhow::Result<Value> {
+        let transcript = soak.supervisor.get(&self.transcript_path())?;
+        let messages = items(&transcript["events"]).iter().filter(|event| event["type"] == "message");
+        let stored: Vec<_> = messages.map(first_word).filter(|word| word.contains(':')).collect();
+        ensure!(stored == self.words, "{} has {stored:?}, not {:?}", self.session, self.words);
+        Ok(transcript)
+    }
+}
+
+fn first_word(event: &Value) -> &str {
+    text(&event["text"]).split(' ').next().unwrap_or_default()
+}
+
+/// After a failover, a channel may send a reply again if it marks it as possibly duplicated.
+fn without_marked_duplicates<'a>(received: &[&'a str], events: &[Value]) -> Vec<&'a str> {
+    let is_marked = |message: &&Value| {
+        events.iter().any(|event| event["of"] == message["seq"] && event["possibly_duplicated"] == true)
+    };
+    let marked: Vec<_> = events.iter().filter(is_marked).map(first_word).collect();
+    let mut received = received.to_vec();
+    received.dedup_by(|one, other| one == other && marked.contains(one));
+    received
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_marked_reply_may_arrive_twice() {
+        let mark = json!({"seq": 3, "of": 1, "possibly_duplicated": true});
+        let events = [json!({"seq": 1, "text": "a x"}), json!({"seq": 2, "text": "b x"}), mark];
+        assert_eq!(without_marked_duplicates(&["a", "a", "b", "b"], &events), ["a", "b", "b"]);
+    }
+}

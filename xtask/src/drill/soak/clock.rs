@@ -1,0 +1,100 @@
+//! The simulated calendar. libfaketime adds the offset in a file to the wall clock of the nodes and the
+//! provider simulator. Their monotonic clocks, and Cassandra, stay in real time.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::atomic::{AtomicU32, AtomicU64};
+use std::time::Duration;
+
+use anyhow::Context as _;
+
+use super::output;
+use crate::drill::scene::clock::unix;
+
+pub const DAY: u64 = 86_400;
+/// libfaketime rereads the file within two seconds, and a node follows a step after five more.
+pub const FOLLOWED_AFTER: Duration = Duration::from_millis(7_500);
+/// The shifts take turns, so each day one of their two services is closed. With each name is its UTC hour.
+const SHIFTS: [(&str, u64); 2] = [("late", 18), ("early", 10)];
+
+/// The shift that works on a day.
+pub fn shift(day: u32) -> &'static str {
+    SHIFTS[day as usize % 2].0
+}
+
+/// The real Unix time in seconds.
+pub fn real_time() -> u64 {
+    unix() / 1_000_000
+}
+
+pub struct Clock {
+    /// The environment of a process that follows this clock.
+    pub variables: Vec<(&'static str, String)>,
+    /// The real Unix time at which the run began.
+    pub started: u64,
+    file: PathBuf,
+    /// The start of day 0, on which the history is preloaded.
+    midnight: u64,
+    day: AtomicU32,
+    offset: AtomicU64,
+}
+
+impl Clock {
+    pub fn start(home: &Path) -> anyhow::Result<Self> {
+        let debian = format!("/usr/lib/{}-linux-gnu", std::env::consts::ARCH);
+        let paths =
+            [&debian, "/usr/lib64", "/usr/lib"].map(|folder| format!("{folder}/faketime/libfaketimeMT.so.1"));
+        let library = paths.into_iter().find(|path| Path::new(path).exists());
+        let file = home.join("clock");
+        let mut variables = vec![
+            ("LD_PRELOAD", library.context("the soak test needs libfaketime (package libfaketime)")?),
+            ("FAKETIME_TIMESTAMP_FILE", file.display().to_string()),
+        ];
+        let ones = ["FAKETIME_CACHE_DURATION", "FAKETIME_DONT_FAKE_MONOTONIC", "NO_FAKE_STAT"];
+        variables.extend(ones.map(|name| (name, "1".to_owned())));
+        let midnight = real_time().next_multiple_of(DAY);
+        let clock = Self { variables, started: real_time(), file, midnight, day: 0.into(), offset: 0.into() };
+        clock.set(0)?;
+        Ok(clock)
+    }
+
+    /// Steps to the start of a day's shift.
+    pub fn set(&self, day: u32) -> anyhow::Result<()> {
+        let offset = self.midnight + u64::from(day) * DAY + SHIFTS[day as usize % 2].1 * 3_600 - real_time();
+        let next = self.file.with_extension("next");
+        std::fs::write(&next, format!("+{offset}\n"))?;
+        std::fs::rename(next, &self.file)?;
+        self.day.store(day, Relaxed);
+        self.offset.store(offset, Relaxed);
+        Ok(())
+    }
+
+    pub fn day(&self) -> u32 {
+        self.day.load(Relaxed)
+    }
+
+    /// The simulated Unix time in seconds.
+    pub fn now(&self) -> u64 {
+        real_time() + self.offset.load(Relaxed)
+    }
+
+    /// The UTC date of a day. Those of the preloaded history are negative.
+    pub fn date(&self, day: impl Into<i64>) -> anyhow::Result<String> {
+        format(self.midnight.saturating_add_signed(day.into() * DAY as i64), "+%F")
+    }
+}
+
+/// Unlinks what libfaketime shares with a running process's children. A killed process would leave it behind,
+/// and a later one with the same id could not start.
+pub fn unlink_shared_memory(pid: u32) {
+    for name in ["faketime_shm", "sem.faketime_sem"] {
+        // It may be unlinked already.
+        let _ = std::fs::remove_file(format!("/dev/shm/{name}_{pid}"));
+    }
+}
+
+/// Formats a Unix time with an option of `date`.
+pub fn format(time: u64, option: &str) -> anyhow::Result<String> {
+    Ok(output(Command::new("date").args(["-u", "-d", &format!("@{time}"), option]))?.trim().to_owned())
+}

@@ -1,0 +1,77 @@
+//! Measures the operations of `docs/runbook/store-costs.md` on the aged store.
+
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use holdfast_testkit::wait::{now, pause};
+
+use super::chat::ERASED;
+use super::day::{Job, run_jobs};
+use super::desks::Desks;
+use super::measures::{Usage, record};
+use super::scripts::TEN_MESSAGES;
+use super::trends::Measure;
+use super::{Soak, checks, lock};
+use crate::report::{Bound, Report};
+
+/// The best of so many requests counts, two on each node.
+const PROBES: usize = 6;
+/// A busy machine inflates the count, so a result above its limit gets up to so many requests.
+const PROBES_MAX: usize = 30;
+/// After a sign-out, nodes read the configuration through Paxos for ten seconds.
+const SETTLE: Duration = Duration::from_secs(12);
+const MINUTE: Duration = Duration::from_secs(60);
+const CONVERSATIONS: u32 = 50;
+
+/// Records the consecutive reads of the requests that have a budget for them.
+pub fn round_trips(soak: &Soak) -> anyhow::Result<()> {
+    let day = soak.clock.day();
+    // The budget is that of an unfiltered list, and only this key has all units.
+    let manager = soak.supervisor.with_key(lock(&soak.ledger).rotated_key.as_deref().unwrap_or_default());
+    let ended = lock(&soak.ledger).ended.get(&day).cloned().unwrap_or_default();
+    let archived = ended.iter().find(|chat| chat.canary != ERASED).context("no conversation ended today")?;
+    let (from, to) = (soak.clock.date(i64::from(day) - 364)?, soak.clock.date(day)?);
+    for (measure, client, path) in [
+        (Measure::HistoryPage, &manager, "/v1/records".to_owned()),
+        (Measure::Transcript, &soak.supervisor, archived.transcript_path()),
+        (
+            Measure::YearReport,
+            &soak.outsider,
+            format!("/v1/statistics?from={from}&to={to}&step=day&metrics=started"),
+        ),
+    ] {
+        let mut fewest = f64::MAX;
+        for probe in 1..=PROBES_MAX {
+            fewest = fewest.min(soak.servers.link.round_trips(|| client.get(&path))? as f64);
+            if probe >= PROBES && matches!(measure.limit(), Bound::Most(limit) if fewest <= limit) {
+                break;
+            }
+        }
+        record(soak, day, measure, fewest);
+    }
+    Ok(())
+}
+
+/// Counts the statements of an idle minute, and those that a ten-message conversation adds.
+pub fn statements(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
+    eprintln!("--- count the statements of an idle minute and of {CONVERSATIONS} conversations");
+    pause(SETTLE);
+    let before = Usage::read(soak)?;
+    pause(MINUTE);
+    let after = Usage::read(soak)?;
+    let (idle, paxos) = (after.statements - before.statements, after.paxos - before.paxos);
+    ensure!(idle > 0.0 && paxos > 0.0, "the statements of the idle minute were not counted");
+    let all = idle + after.fence_checks - before.fence_checks;
+    report.bounded("idle minute", all, ("stmts", Bound::Most(1_700.0)));
+    report.bounded("idle minute, with Paxos", paxos, ("stmts", Bound::Most(30.0)));
+    let each = Desks::during(soak, 1, |desks| {
+        let (began, before) = (now(), Usage::read(soak)?);
+        let jobs = (0..CONVERSATIONS).map(|_| Job::Start(TEN_MESSAGES)).collect();
+        run_jobs(soak, desks, jobs, Duration::ZERO, || Ok(()))?;
+        checks::background_work(soak);
+        let added = Usage::read(soak)?.statements - before.statements;
+        Ok((added - idle * began.elapsed().div_duration_f64(MINUTE)) / f64::from(CONVERSATIONS))
+    })?;
+    report.bounded("ten-message conversation", each, ("stmts", Bound::Most(120.0)));
+    Ok(())
+}

@@ -1,0 +1,156 @@
+//! The course of a run: each day's shift, its checks and maintenance, and the night in which the clock steps.
+
+use std::sync::Mutex;
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering::Relaxed;
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use holdfast_testkit::wait::{now, pause};
+
+use super::chat::Chat;
+use super::desks::Desks;
+use super::scripts::{BOUNCE, Kind, MIX, Scripts, Sequel, TO_ERASE};
+use super::{STEP, Soak, center, checks, clock, costs, faults, lock, measures, plot, privacy};
+use crate::drill::channels::text;
+use crate::drill::play::{self, Play};
+use crate::report::Report;
+
+/// The most scripts that run at once.
+const CONCURRENCY: usize = 16;
+/// The part of a day in which conversations start. The rest is for checks and maintenance.
+const SHIFT: f64 = 0.6;
+
+/// One script to run.
+pub enum Job {
+    Start(Kind),
+    Resume(Sequel, Chat),
+}
+
+pub fn run_all(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
+    night(soak, || faults::accept_elections(soak))?;
+    for day in 1..=soak.schedule.days {
+        run_day(soak, day, report).with_context(|| format!("on day {day}"))?;
+    }
+    eprintln!("=== closing day: finish the open conversations");
+    let jobs = std::iter::once(Job::Start(TO_ERASE)).chain(sequels(soak)).collect();
+    Desks::during(soak, soak.schedule.desks, |desks| run_jobs(soak, desks, jobs, Duration::ZERO, || Ok(())))?;
+    checks::after_shift(soak);
+    costs::statements(soak, report)?;
+    privacy::erase_and_expire(soak);
+    checks::at_end(soak)?;
+    faults::repair(soak)?;
+    soak.check("no erased text in SSTables", privacy::scan_sstables(soak));
+    faults::check_elections(soak)?;
+    soak.check("no alert without a fault", faults::check_alerts(soak, report));
+    Ok(())
+}
+
+fn run_day(soak: &Soak, day: u32, report: &mut Report) -> anyhow::Result<()> {
+    let (schedule, began) = (&soak.schedule, now());
+    eprintln!("=== day {day} of {}: {}, {} shift", schedule.days, soak.clock.date(day)?, clock::shift(day));
+    let before = measures::Usage::read(soak)?;
+    shift(soak, day)?;
+    checks::after_shift(soak);
+    measures::record_day(soak, &before)?;
+    if schedule.restores(day) {
+        faults::back_up_and_restore(soak)?;
+    } else {
+        privacy::erase_and_expire(soak);
+    }
+    costs::round_trips(soak)?;
+    if schedule.outage().contains(&day) && !schedule.outage().contains(&(day + 1)) {
+        faults::end_outage(soak, report)?;
+    } else if schedule.repairs(day) {
+        faults::repair(soak)?;
+    }
+    night(soak, || {
+        soak.servers.on_each(&["flush"])?;
+        measures::record_tables(soak, day)
+    })?;
+    pause(schedule.day.saturating_sub(began.elapsed()));
+    faults::check_elections(soak)?;
+    let series = &lock(&soak.measures).series;
+    eprintln!("    {:.0} s; {}", began.elapsed().as_secs_f64(), plot::latest(series));
+    plot::write(&soak.home, schedule.days, series)
+}
+
+/// Steps the clock to the next day, and runs `work` while the nodes follow.
+fn night(soak: &Soak, work: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<()> {
+    let (began, day) = (now(), soak.clock.day() + 1);
+    soak.clock.set(day)?;
+    work()?;
+    pause(clock::FOLLOWED_AFTER.saturating_sub(began.elapsed()));
+    let date = soak.clock.date(day)?;
+    STEP.retry("the nodes to follow the clock, which needs a dynamically linked binary", || {
+        let report = soak.supervisor.get(&format!("/v1/statistics?from={date}&to={date}&metrics=started"))?;
+        ensure!(text(&report["as_of"]).starts_with(&date), "reports are as of {}", report["as_of"]);
+        Ok(())
+    })
+}
+
+fn sequels(soak: &Soak) -> impl Iterator<Item = Job> {
+    let mut pending = std::mem::take(&mut lock(&soak.ledger).pending);
+    pending.sort_by_key(|(sequel, _)| *sequel);
+    pending.into_iter().map(|(sequel, chat)| Job::Resume(sequel, chat))
+}
+
+/// The day's conversations, with a configuration change and the day's fault in their midst.
+fn shift(soak: &Soak, day: u32) -> anyhow::Result<()> {
+    let (schedule, mut sequels) = (&soak.schedule, sequels(soak));
+    let mut jobs = vec![Job::Start(TO_ERASE), Job::Start(BOUNCE)];
+    for kind in MIX.into_iter().cycle().take(schedule.conversations as usize) {
+        jobs.extend(sequels.next().into_iter().chain([Job::Start(kind)]));
+    }
+    // `holdfast load` adds the streaming transports, and ends with the verdict of `holdfast check`.
+    let (mut load, (sessions, agents)) = (play::load(&soak.cluster.0, None), center::LOAD);
+    load.args(["--synthetic", "--rate", "3", "--transport", "mixed"]);
+    load.args(["--sessions", &sessions.to_string(), "--agents-count", &agents.to_string()]);
+    let folder = soak.home.join(format!("load/{day}"));
+    std::fs::create_dir_all(&folder)?;
+    let load = Play::of(load, Vec::new(), &folder.join("history.jsonl"))?;
+    let length = schedule.day.mul_f64(SHIFT);
+    let disturb = || {
+        pause(length / 4);
+        center::change(soak)?;
+        pause(length / 8);
+        faults::inject(soak, day)
+    };
+    Desks::during(soak, schedule.desks, |desks| run_jobs(soak, desks, jobs, length, disturb))?;
+    let (is_ok, verdict) = load.end()?;
+    soak.check("holdfast check", checks::none((!is_ok).then_some(verdict).as_slice()));
+    Ok(())
+}
+
+/// Starts the jobs evenly over `length`. `disturb` runs on this thread, because a node dies with the thread
+/// that started it.
+pub fn run_jobs(
+    soak: &Soak,
+    desks: &Desks,
+    jobs: Vec<Job>,
+    length: Duration,
+    disturb: impl FnOnce() -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
+    let (began, spacing, has_failed) = (now(), length / jobs.len().max(1) as u32, AtomicBool::new(false));
+    let (jobs, scripts) = (Mutex::new((0_u32..).zip(jobs)), Scripts { soak, desks });
+    let next = || lock(&jobs).next().filter(|_| !has_failed.load(Relaxed));
+    let work = || {
+        while let Some((position, job)) = next() {
+            pause((spacing * position).saturating_sub(began.elapsed()));
+            let (name, result) = match job {
+                Job::Start((name, script)) => (name, script(&scripts)),
+                Job::Resume(sequel, chat) => (sequel.name(), scripts.resume(sequel, chat)),
+            };
+            has_failed.fetch_or(result.is_err(), Relaxed);
+            soak.check(name, result);
+        }
+    };
+    std::thread::scope(|scope| {
+        for _ in 0..CONCURRENCY {
+            scope.spawn(work);
+        }
+        disturb().inspect_err(|_| has_failed.store(true, Relaxed))
+    })?;
+    ensure!(!has_failed.load(Relaxed), "a conversation failed, so the expected totals are unknown");
+    Ok(())
+}

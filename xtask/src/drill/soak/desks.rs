@@ -1,0 +1,112 @@
+//! The agents of a shift. Each desk accepts whatever routing offers it, and polls the lists that a real desk
+//! shows. The script of a conversation then acts as the agent who got it.
+
+use std::collections::BTreeSet;
+use std::sync::Mutex;
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering::Relaxed;
+use std::time::{Duration, Instant};
+
+use anyhow::{Context as _, ensure};
+use holdfast_testkit::wait::now;
+use serde_json::{Value, json};
+
+use super::{STEP, Soak, clock, lock, post_once};
+use crate::drill::Staff;
+use crate::drill::channels::{items, text};
+use crate::load::center::PASSWORD;
+
+const LISTS: [&str; 3] = ["/v1/workbins/soak", "/v1/follow-ups", "/v1/inbox?view=mine"];
+const LISTS_EVERY: Duration = Duration::from_secs(30);
+
+/// An accepted offer that no script has taken yet.
+struct Assignment {
+    session: String,
+    events: String,
+    desk: usize,
+}
+
+pub struct Desks {
+    pub agents: Vec<Staff>,
+    assignments: Mutex<Vec<Assignment>>,
+    is_over: AtomicBool,
+}
+
+impl Desks {
+    /// Signs in so many agents of today's shift, runs `work` on this thread, and signs them out.
+    pub fn during<T>(
+        soak: &Soak,
+        count: u32,
+        work: impl FnOnce(&Self) -> anyhow::Result<T>,
+    ) -> anyhow::Result<T> {
+        let tokens = (1..=count).map(|desk| sign_in(soak, desk)).collect::<anyhow::Result<Vec<_>>>()?;
+        let agents = tokens.iter().map(|token| soak.supervisor.with_key(token)).collect();
+        let desks = &Self { agents, assignments: Mutex::default(), is_over: false.into() };
+        let result = std::thread::scope(|scope| {
+            for desk in 0..tokens.len() {
+                scope.spawn(move || soak.check("agents' shifts", desks.serve(soak, desk)));
+            }
+            let result = work(desks);
+            desks.is_over.store(true, Relaxed);
+            result
+        })?;
+        for agent in &desks.agents {
+            // A retry finds the token revoked.
+            let (status, body) = agent.request("/v1/sign-out", Some(&json!({})))?;
+            ensure!(matches!(status, 204 | 401), "cannot sign out: {status} {body}");
+        }
+        lock(&soak.ledger).revoked.extend(tokens.into_iter().next());
+        let unexpected: Vec<_> = lock(&desks.assignments).drain(..).map(|left| left.session).collect();
+        soak.check("no unexpected offers", super::checks::none(&unexpected));
+        Ok(result)
+    }
+
+    fn serve(&self, soak: &Soak, desk: usize) -> anyhow::Result<()> {
+        let (agent, id) = (&self.agents[desk], lock(&soak.ledger).next_number());
+        agent.post("/v1/agents/me/state", &json!({"id": format!("ready-{id}"), "state": "ready"}))?;
+        let (mut seq, mut polled, mut seen) = (Value::from(0), None::<Instant>, BTreeSet::new());
+        while !self.is_over.load(Relaxed) {
+            if polled.is_none_or(|polled| polled.elapsed() >= LISTS_EVERY) {
+                polled = Some(now());
+                LISTS.iter().try_for_each(|list| agent.get(list).map(drop))?;
+            }
+            let state = agent.get(&format!("/v1/agents/me/events?from={seq}&wait=2"))?;
+            seq = state["seq"].clone();
+            for offer in items(&state["offers"]) {
+                let (session, reservation) = (text(&offer["session"]), text(&offer["reservation"]));
+                if seen.insert(reservation.to_owned()) {
+                    self.accept(desk, session, reservation)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn accept(&self, desk: usize, session: &str, reservation: &str) -> anyhow::Result<()> {
+        let (agent, body) = (&self.agents[desk], json!({"id": reservation, "session": session}));
+        let (status, body) = agent.request(&format!("/v1/offers/{reservation}/accept"), Some(&body))?;
+        if body["code"] != "offer_over" {
+            ensure!(status < 300, "cannot accept {session}: {status} {body}");
+            let events = agent.get(&format!("/v1/sessions/{session}/events?from=0"))?.to_string();
+            lock(&self.assignments).push(Assignment { session: session.to_owned(), events, desk });
+        }
+        Ok(())
+    }
+
+    /// Waits until an agent has the conversation with this id or word. Returns its id and the agent.
+    pub fn assigned(&self, session: &str, word: &str) -> anyhow::Result<(String, &Staff)> {
+        STEP.every(20).retry("an agent", || {
+            let mut all = lock(&self.assignments);
+            let found = all.iter().position(|one| one.session == session || one.events.contains(word));
+            let found = all.remove(found.with_context(|| format!("nobody has accepted {word} {session}"))?);
+            Ok((found.session, &self.agents[found.desk]))
+        })
+    }
+}
+
+fn sign_in(soak: &Soak, desk: u32) -> anyhow::Result<String> {
+    let agent = format!("{}-{desk}", clock::shift(soak.clock.day()));
+    let body = json!({"agent": agent, "password": PASSWORD, "device": "desk"});
+    let name = lock(&soak.ledger).next_number().to_string();
+    Ok(text(&post_once(&soak.supervisor.with_key(""), "/v1/sign-in", &name, &body)?["token"]).to_owned())
+}

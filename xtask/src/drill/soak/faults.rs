@@ -1,0 +1,156 @@
+//! Faults, the runbooks' responses to them, and the checks that the cluster is quiet in between.
+
+use std::collections::BTreeSet;
+
+use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::ready;
+use serde_json::json;
+
+use super::clock::{self, real_time};
+use super::measures::{self, total};
+use super::schedule::GRACE_DAYS;
+use super::{SCRAPE_SECONDS, STEP, Soak, center, checks, lock, post_once, privacy};
+use crate::drill::channels::text;
+use crate::report::{Bound, Report};
+
+/// The Cassandra server that fails.
+const SERVER: u8 = 3;
+/// Seconds after a fault in which Prometheus may first notice it: a scrape, a recording rule and the alert.
+const NOTICED_WITHIN: u64 = 5 * SCRAPE_SECONDS as u64;
+/// The alert that always fires.
+const WATCHDOG: &str = "HoldfastWatchdog";
+
+/// Injects the faults of a day's shift. Node 1 is spared, so that a leak has weeks to show.
+pub fn inject(soak: &Soak, day: u32) -> anyhow::Result<()> {
+    let (schedule, cluster) = (&soak.schedule, &soak.cluster.0);
+    if schedule.outage().next() == Some(day) {
+        eprintln!("--- kill Cassandra server {SERVER}");
+        lock(&soak.measures).outage_began = real_time();
+        soak.servers.cluster.kill(SERVER)?;
+    }
+    let loses_volume = schedule.replaces_volume(day);
+    if !schedule.kills(day) && !loses_volume {
+        return Ok(());
+    }
+    let node = cluster.node(2 + (day % 2) as u8)?;
+    eprintln!("--- kill {}{}", node.slot.name(), if loses_volume { " and replace its volume" } else { "" });
+    as_fault(soak, || {
+        node.kill()?;
+        if loses_volume {
+            std::fs::remove_dir_all(node.data())?;
+        }
+        STEP.retry("the eviction", || {
+            (cluster.node(1)?.look()?.up() == 2).then_some(()).context("three nodes are up")
+        })?;
+        cluster.start(node.slot.number)?;
+        ready::wait(cluster)?;
+        checks::wait_for_history(cluster, &soak.outsider)
+    })
+}
+
+/// Runs something that explains elections, evictions and alerts.
+fn as_fault(soak: &Soak, fault: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<()> {
+    check_elections(soak)?;
+    let began = real_time();
+    fault()?;
+    lock(&soak.measures).faults.push(began..real_time() + NOTICED_WITHIN);
+    accept_elections(soak)
+}
+
+/// Takes the current Raft term and count of evictions as the expected ones.
+pub fn accept_elections(soak: &Soak) -> anyhow::Result<()> {
+    let term = measures::scrape(soak)?.iter().map(|node| node.count("holdfast_raft_term")).max();
+    let term = term.filter(|term| *term > 0).context("no node reports a Raft term")?;
+    let evictions = total(soak, "holdfast_depositions_total", "") as usize;
+    lock(&soak.measures).term_and_evictions = (term, evictions);
+    Ok(())
+}
+
+pub fn check_elections(soak: &Soak) -> anyhow::Result<()> {
+    let before = lock(&soak.measures).term_and_evictions;
+    accept_elections(soak)?;
+    let after = lock(&soak.measures).term_and_evictions;
+    let change = (before != after).then(|| format!("term and evictions went from {before:?} to {after:?}"));
+    soak.check("no election or eviction without a fault", checks::none(change.as_slice()));
+    Ok(())
+}
+
+/// The condition of every alert that fired must have begun during a fault.
+pub fn check_alerts(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
+    // The value is the time at which the condition began.
+    let query = r#"ALERTS_FOR_STATE and ignoring (alertstate) ALERTS{alertstate="firing"}"#;
+    let period = (soak.clock.started as f64, real_time() as f64, 2 * SCRAPE_SECONDS);
+    let alerts = STEP.retry("Prometheus", || soak.prometheus.range(query, period))?;
+    let (faults, mut all, mut unexplained) = (&lock(&soak.measures).faults, BTreeSet::new(), Vec::new());
+    for (labels, points) in &alerts {
+        all.insert(text(&labels["alertname"]));
+        let is_explained =
+            points.iter().all(|(_, began)| faults.iter().any(|fault| fault.contains(&(*began as u64))));
+        unexplained.extend((!is_explained && labels["alertname"] != WATCHDOG).then(|| labels.to_string()));
+    }
+    ensure!(all.remove(WATCHDOG), "{WATCHDOG} did not fire, so the rules were not evaluated");
+    report.note(format!("alerts that fired: {all:?}"));
+    checks::none(&unexplained)
+}
+
+/// The steps of "Erased data" in `docs/runbook/cassandra.md`.
+pub fn repair(soak: &Soak) -> anyhow::Result<()> {
+    eprintln!("--- repair, flush and compact");
+    for step in [&["repair", "-pr"][..], &["flush"], &["compact", "--split-output"]] {
+        soak.servers.on_each(step)?;
+    }
+    soak.holdfast(&["store", "record", "repair"]).map(drop)
+}
+
+/// Restarts the server with its old data, which can bring deleted rows back.
+pub fn end_outage(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
+    let began = lock(&soak.measures).outage_began;
+    let days = (real_time() - began) as f64 / soak.schedule.day.as_secs_f64();
+    let is_long = soak.schedule.outage().len() > GRACE_DAYS as usize;
+    let bound = if is_long { Bound::Least(GRACE_DAYS.into()) } else { Bound::None };
+    report.bounded("outage of a Cassandra server", days, ("days", bound));
+    eprintln!("--- purge expired tombstones, and restart Cassandra server {SERVER}");
+    soak.servers.on_each(&["compact"])?;
+    soak.servers.cluster.restart(&[SERVER])?;
+    repair(soak)?;
+    let expired = privacy::expired_day(soak);
+    soak.check("retention", privacy::verify_gone(soak, |day, _| day <= expired));
+    soak.check("erasure", privacy::verify_erased(soak));
+    soak.check("holdfast store verify", soak.holdfast(&["store", "verify", "--repair"]));
+    lock(&soak.measures).faults.push(began..real_time() + NOTICED_WITHIN);
+    Ok(())
+}
+
+/// Follows `docs/runbook/backup.md`. The restore must lose a chat that began after the backup, but keep an
+/// erasure and a key rotation of that time.
+pub fn back_up_and_restore(soak: &Soak) -> anyhow::Result<()> {
+    let (cluster, day) = (&soak.cluster.0, soak.clock.day());
+    let (name, date) = (format!("backup-{day}"), soak.clock.date(day)?);
+    eprintln!("--- back up");
+    // The backup's own file `started` has Cassandra's time, which is not simulated.
+    let started = clock::format(soak.clock.now(), "+%FT%TZ")?;
+    soak.servers.back_up(&name)?;
+    soak.holdfast(&["store", "record", "backup"])?;
+    privacy::erase(soak)?;
+    center::change(soak)?;
+    let lost = post_once(&soak.public, "/v1/sessions", &name, &json!({"service": "web", "nick": "Kim"}))?;
+    as_fault(soak, || {
+        eprintln!("--- lose all nodes and the keyspace, and restore");
+        cluster.kill_all()?;
+        cluster.nodes().try_for_each(|node| std::fs::remove_dir_all(node.data()))?;
+        soak.servers.create_schema(&cluster.plan.binary, soak.schedule.day)?;
+        soak.servers.import(&name)?;
+        soak.holdfast(&["store", "restore", "--backup-started", &started])?;
+        cluster.up()?;
+        soak.check("holdfast store verify", soak.holdfast(&["store", "verify", "--repair"]));
+        soak.holdfast(&["store", "release"])?;
+        soak.holdfast(&["statistics", "rebuild", "--from", &date, "--to", &date])?;
+        checks::wait_for_history(cluster, &soak.outsider)
+    })?;
+    let (status, _) = soak.supervisor.request(&format!("/v1/sessions/{}", text(&lost["session"])), None)?;
+    ensure!(status == 404, "a chat from after the backup gets {status}, not 404");
+    soak.check("erasure after a restore", privacy::verify_erased(soak));
+    checks::after_shift(soak);
+    soak.check("retention", privacy::expire(soak));
+    Ok(())
+}

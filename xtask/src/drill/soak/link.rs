@@ -1,0 +1,101 @@
+//! A proxy in front of each Cassandra server, which delays CQL requests and counts the serial reads. The
+//! driver reaches every server on the port of its contact points, so nothing bypasses the proxies.
+
+use std::io::{self, BufReader, Read as _, Write as _};
+use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::atomic::{AtomicBool, AtomicU64};
+use std::sync::{Arc, mpsc};
+use std::time::{Duration, Instant};
+
+use anyhow::Context as _;
+use holdfast_testkit::wait::{now, pause};
+
+use crate::drill::scene::clock::unix;
+
+const PORT: u16 = 9043;
+/// The round-trip time of the store.
+const DELAY: Duration = Duration::from_millis(2);
+/// Microseconds between ticks. It is below the delay of the driver's speculative retry.
+const TICK: u64 = 50_000;
+/// The most delayed requests of one connection.
+const QUEUE: usize = 4_096;
+const HEADER_BYTES: usize = 9;
+const EXECUTE: u8 = 0x0a;
+const LOCAL_SERIAL: [u8; 2] = [0, 9];
+
+#[derive(Default)]
+pub struct Link {
+    /// Whether requests are held until the next tick.
+    is_ticking: AtomicBool,
+    pub serial_reads: AtomicU64,
+}
+
+impl Link {
+    /// Starts a server's proxy, and returns its address.
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "the threads end with the process; no simulation runs them"
+    )]
+    pub fn listen(self: Arc<Self>, server: SocketAddr) -> anyhow::Result<SocketAddr> {
+        let address = SocketAddr::new(server.ip(), PORT);
+        let listener = TcpListener::bind(address).with_context(|| format!("cannot listen on {address}"))?;
+        std::thread::spawn(move || {
+            for client in listener.incoming().flatten() {
+                let link = Arc::clone(&self);
+                // The client sees any error as a closed connection.
+                std::thread::spawn(move || drop(link.forward(&client, server)));
+            }
+        });
+        Ok(address)
+    }
+
+    /// Counts the ticks that an operation takes while each of its round trips must wait for one. A busy
+    /// machine can only raise the result.
+    pub fn round_trips<T>(&self, operation: impl FnOnce() -> anyhow::Result<T>) -> anyhow::Result<u64> {
+        self.is_ticking.store(true, Relaxed);
+        let (first, result) = (unix() / TICK, operation());
+        self.is_ticking.store(false, Relaxed);
+        result.map(|_| (unix() / TICK).saturating_sub(first))
+    }
+
+    fn forward(&self, client: &TcpStream, server: SocketAddr) -> io::Result<()> {
+        let server = &TcpStream::connect(server)?;
+        client.set_nodelay(true)?;
+        server.set_nodelay(true)?;
+        let (sender, requests) = mpsc::sync_channel(QUEUE);
+        std::thread::scope(|scope| {
+            scope.spawn(move || self.read_requests(client, &sender));
+            scope.spawn(move || io::copy(&mut &*server, &mut &*client).and(client.shutdown(Shutdown::Both)));
+            let sent = requests.into_iter().try_for_each(|(due, frame)| {
+                pause(due.saturating_duration_since(now()));
+                (&*server).write_all(&frame)
+            });
+            sent.and(server.shutdown(Shutdown::Both))
+        })
+    }
+
+    fn read_requests(
+        &self,
+        client: &TcpStream,
+        queue: &mpsc::SyncSender<(Instant, Vec<u8>)>,
+    ) -> anyhow::Result<()> {
+        let (mut client, mut header) = (BufReader::new(client), [0; HEADER_BYTES]);
+        loop {
+            client.read_exact(&mut header)?;
+            let ([_, _, _, _, opcode, length @ ..], mut frame) = (header, header.to_vec());
+            (&mut client).take(u32::from_be_bytes(length).into()).read_to_end(&mut frame)?;
+            if opcode == EXECUTE && consistency(&frame[HEADER_BYTES..]) == Some(&LOCAL_SERIAL) {
+                self.serial_reads.fetch_add(1, Relaxed);
+            }
+            let held = if self.is_ticking.load(Relaxed) { TICK - unix() % TICK } else { 0 };
+            queue.send((now() + DELAY + Duration::from_micros(held), frame))?;
+        }
+    }
+}
+
+/// In version 4 of the protocol, the consistency follows the id of the prepared statement.
+fn consistency(execute: &[u8]) -> Option<&[u8; 2]> {
+    let (length, rest) = execute.split_first_chunk()?;
+    rest.get(usize::from(u16::from_be_bytes(*length))..)?.first_chunk()
+}

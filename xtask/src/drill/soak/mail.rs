@@ -1,0 +1,80 @@
+//! The customers' side of the email channel, on the mail servers of `tests/interop/email`.
+
+use std::fs::File;
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::os::unix::fs::{MetadataExt as _, fchown};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::sync::Mutex;
+use std::time::{Duration, UNIX_EPOCH};
+
+use anyhow::Context as _;
+use serde_json::Value;
+
+use super::{clock, lock};
+use crate::drill::channels::text;
+use crate::step;
+
+pub struct Mail {
+    /// The channel's table for `center.toml`.
+    pub table: String,
+    process: Child,
+    root: PathBuf,
+    /// The emails to customers, in order of arrival.
+    received: Mutex<Vec<String>>,
+}
+
+impl Mail {
+    pub fn start(binary: &Path) -> anyhow::Result<Self> {
+        let mut command = Command::new(step::root().join("tests/interop/email/run.sh"));
+        command.arg("serve").env("HOLDFAST_BIN", binary).stdin(Stdio::piped()).stdout(Stdio::piped());
+        let (mut process, mut line) = (command.spawn()?, String::new());
+        BufReader::new(process.stdout.take().context("no output")?).read_line(&mut line)?;
+        let started: Value = serde_json::from_str(&line)
+            .context("the mail servers did not start (packages postfix and dovecot-imapd)")?;
+        let (table, root) = (text(&started["table"]).to_owned(), text(&started["root"]).into());
+        Ok(Self { table, process, root, received: Mutex::default() })
+    }
+
+    /// The CA of the servers' certificates.
+    pub fn certificate(&self) -> PathBuf {
+        self.root.join("ca.pem")
+    }
+
+    /// Puts an email into the channel's inbox, as if it had arrived at this Unix time.
+    pub fn send(&self, from: &str, id: &str, body: &str, time: u64) -> anyhow::Result<()> {
+        let (draft, inbox) = (self.root.join(id), self.root.join("mail/help/new"));
+        let (domain, date) = (from.rsplit('@').next().unwrap_or_default(), clock::format(time, "-R")?);
+        let mut file = File::create(&draft)?;
+        write!(
+            file,
+            "Authentication-Results: mx.shop.test; dmarc=pass header.from={domain}\r\nFrom: {from}\r\n\
+             To: help@shop.test\r\nSubject: Order\r\nDate: {date}\r\nMessage-ID: <{id}@{domain}>\r\n\r\n\
+             {body}\r\n"
+        )?;
+        file.set_modified(UNIX_EPOCH + Duration::from_secs(time))?;
+        fchown(&file, Some(inbox.metadata().context("no node has opened the mailbox")?.uid()), None)?;
+        Ok(std::fs::rename(draft, inbox.join(id))?)
+    }
+
+    /// The text of all emails to an address.
+    pub fn received(&self, address: &str) -> anyhow::Result<String> {
+        let mut received = lock(&self.received);
+        // Postfix creates the folder with the first email.
+        let folder = std::fs::read_dir(self.root.join("mail/customers/new"));
+        let mut files: Vec<_> = folder.into_iter().flatten().flatten().map(|file| file.path()).collect();
+        files.sort_by_cached_key(|file| file.metadata().and_then(|file| file.modified()).ok());
+        for file in files {
+            received.push(std::fs::read_to_string(&file)?);
+            std::fs::remove_file(file)?;
+        }
+        Ok(received.iter().filter(|email| email.contains(address)).map(String::as_str).collect())
+    }
+}
+
+impl Drop for Mail {
+    fn drop(&mut self) {
+        // Waiting closes its standard input, which stops the servers.
+        let _ = self.process.wait();
+    }
+}

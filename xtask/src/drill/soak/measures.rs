@@ -1,0 +1,129 @@
+//! Reads the daily measures from the nodes' metrics, the kernel and Cassandra.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::path::PathBuf;
+use std::sync::atomic::Ordering::Relaxed;
+
+use anyhow::Context as _;
+use holdfast_testkit::cluster::look::Look;
+
+use super::trends::{Measure, Series};
+use super::{STEP, Soak, clock, lock};
+use crate::drill::erasure::places::files_under;
+use crate::machine;
+use crate::report::{Bound, Report};
+
+/// The tables whose rows are inserted and soon deleted.
+const QUEUE_TABLES: [&str; 4] = ["active_sessions", "wakeups", "workbins", "sms_parts"];
+/// A node's memory limit in the Helm chart, in MiB.
+const MEMORY_LIMIT: f64 = 1_024.0;
+const KIB: f64 = 1_024.0;
+const MIB: f64 = KIB * KIB;
+
+#[derive(Default)]
+pub struct Measures {
+    pub series: Series,
+    /// The last metrics of every process that has been a node, so that counters survive restarts.
+    metrics: BTreeMap<u32, Look>,
+    peak_memory: f64,
+    pub term_and_evictions: (usize, usize),
+    /// The periods of the faults, in real Unix seconds.
+    pub faults: Vec<Range<u64>>,
+    pub outage_began: u64,
+}
+
+pub fn record(soak: &Soak, day: u32, measure: Measure, value: f64) {
+    lock(&soak.measures).series.entry(measure).or_default().insert(day, value);
+}
+
+/// Reads the metrics of all nodes, which must be running.
+pub fn scrape(soak: &Soak) -> anyhow::Result<Vec<Look>> {
+    let mut all = Vec::new();
+    for node in soak.cluster.0.nodes() {
+        let (pid, _) = node.about().with_context(|| format!("a node has exited: {}", node.last_words()))?;
+        let (metrics, mut measures) = (STEP.retry("metrics", || node.look())?, lock(&soak.measures));
+        measures.peak_memory = measures.peak_memory.max(machine::peak_memory(pid)?);
+        if measures.metrics.insert(pid, metrics.clone()).is_none() {
+            clock::unlink_shared_memory(pid);
+        }
+        all.push(metrics);
+    }
+    Ok(all)
+}
+
+/// A counter's sum over the whole run, as of the last scrape.
+pub fn total(soak: &Soak, name: &str, label: &str) -> f64 {
+    lock(&soak.measures).metrics.values().map(|metrics| metrics.sum(name, label)).sum()
+}
+
+/// The store's work so far.
+pub struct Usage {
+    /// Without fence checks.
+    pub statements: f64,
+    pub fence_checks: f64,
+    pub paxos: f64,
+    /// CPU seconds of each running server.
+    cpu: BTreeMap<u32, f64>,
+    conversations: u64,
+}
+
+impl Usage {
+    pub fn read(soak: &Soak) -> anyhow::Result<Self> {
+        scrape(soak)?;
+        let sent = |kind: &str| total(soak, "holdfast_cassandra_requests_total", &format!("kind=\"{kind}\""));
+        let servers = &soak.servers;
+        let processes = servers.running().filter_map(|server| servers.cluster.server(server).about());
+        Ok(Self {
+            statements: sent("read") + sent("claim") + total(soak, "holdfast_cassandra_rows_total", ""),
+            fence_checks: sent("look"),
+            paxos: sent("claim") + servers.link.serial_reads.load(Relaxed) as f64,
+            cpu: processes.map(|(pid, _)| Ok((pid, machine::cpu(pid)?))).collect::<anyhow::Result<_>>()?,
+            conversations: lock(&soak.ledger).totals.get("started").copied().unwrap_or(0),
+        })
+    }
+}
+
+/// Records the cost of a shift and its checks, and the resources of the node that uses most.
+pub fn record_day(soak: &Soak, before: &Usage) -> anyhow::Result<()> {
+    let (day, after) = (soak.clock.day(), Usage::read(soak)?);
+    let conversations = (after.conversations - before.conversations) as f64;
+    let cpu: f64 = after.cpu.iter().map(|(pid, cpu)| cpu - before.cpu.get(pid).unwrap_or(&0.0)).sum();
+    record(soak, day, Measure::Statements, (after.statements - before.statements) / conversations);
+    record(soak, day, Measure::StoreCpu, cpu * 1e3 / conversations);
+    let (mut memory, mut descriptors, mut raft) = (0.0_f64, 0, 0.0_f64);
+    for node in soak.cluster.0.nodes() {
+        let (pid, _) = node.about().context("a node has exited")?;
+        memory = memory.max(machine::anonymous_memory(pid)?);
+        descriptors = descriptors.max(std::fs::read_dir(format!("/proc/{pid}/fd"))?.count());
+        raft = raft.max(size(&files_under(&node.raft())?));
+    }
+    record(soak, day, Measure::Memory, memory / MIB);
+    record(soak, day, Measure::Descriptors, descriptors as f64);
+    record(soak, day, Measure::RaftDirectory, raft / KIB);
+    Ok(())
+}
+
+/// Records the state of the first server, which never fails.
+pub fn record_tables(soak: &Soak, day: u32) -> anyhow::Result<()> {
+    record(soak, day, Measure::Sstables, soak.servers.sstables_per_read()?);
+    let sizes = QUEUE_TABLES.iter().map(|table| Ok(size(&soak.servers.sstables(1, table)?)));
+    record(soak, day, Measure::QueueTables, sizes.sum::<anyhow::Result<f64>>()? / KIB);
+    Ok(())
+}
+
+/// A file may have been deleted since it was listed.
+fn size(files: &[PathBuf]) -> f64 {
+    files.iter().filter_map(|file| file.metadata().ok()).map(|file| file.len() as f64).sum()
+}
+
+pub fn report_totals(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
+    let failed = total(soak, "holdfast_cassandra_requests_total", "kind=\"read\",outcome=\"failure\"");
+    let rejected = failed.max(total(soak, "holdfast_cassandra_halved_total", ""));
+    report.bounded("reads that Cassandra rejected", rejected, ("reads", Bound::Most(0.0)));
+    let peak = lock(&soak.measures).peak_memory / MIB;
+    report.bounded("peak memory of a node", peak, ("MiB", Bound::Most(MEMORY_LIMIT)));
+    let retried = [soak.public.errors(), soak.supervisor.errors()].concat();
+    report.headline("error responses and timeouts that clients retried", retried.len() as f64, "errors");
+    Ok(std::fs::write(soak.home.join("retried.log"), retried.join("\n"))?)
+}

@@ -1,0 +1,237 @@
+//! `cargo xtask soak`: weeks of a contact center's traffic, faults and maintenance on a fast clock. It finds
+//! faults that lie between features or appear with age.
+
+mod center;
+mod chat;
+mod checks;
+mod clock;
+mod costs;
+mod day;
+mod desks;
+mod faults;
+mod ledger;
+mod link;
+mod mail;
+mod measures;
+mod plot;
+mod privacy;
+mod schedule;
+mod scripts;
+mod servers;
+mod trends;
+
+use std::path::PathBuf;
+use std::process::Command;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use holdfast_testkit::cassandra::is_root;
+use holdfast_testkit::cluster::whole::{Cluster, Guard};
+use holdfast_testkit::wait::{Wait, now};
+use serde_json::Value;
+
+use super::scene::side::bot::Bot;
+use super::{Staff, folder, stage};
+use crate::cluster::Program;
+use crate::dashboards::live::prometheus::{PROMETHEUS, Prometheus};
+use crate::providers::Simulator;
+use crate::report::{Bound, Report};
+use crate::{machine, step};
+use clock::Clock;
+use ledger::Ledger;
+use mail::Mail;
+use measures::Measures;
+use schedule::Schedule;
+use servers::Servers;
+
+/// The wait for one step of a conversation or a check, which may span a failover.
+const STEP: Wait = Wait::within(Duration::from_secs(60)).every(200);
+/// The wait for work that grows with the history, such as rebuilding an index.
+const BULK: Wait = Wait::within(Duration::from_secs(3_600)).every(500);
+const SCRAPE_SECONDS: u32 = 10;
+
+/// The size of a run.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "\
+It needs root (for its mail servers), Postfix, Dovecot, libfaketime and Prometheus. The binary
+must be dynamically linked, with the provider simulator beside it. The plots (days.svg), their values
+(days.json) and the logs are in target/drill/soak. Growth is checked in runs of at least 28 days. Exits with 1
+if a check fails or a limit is missed.
+
+Examples:
+  cargo xtask soak                 # an hour or more for 30 days, plus the preload and the maintenance
+  cargo xtask soak --short         # about ten minutes, with one kill and one restore
+  cargo xtask soak --days 60 --binary target/release/holdfast
+  cargo xtask soak --short --days 2 --preload 100 --debug")]
+pub struct Args {
+    /// Use smaller defaults, and no faults but one kill and one restore
+    #[arg(long)]
+    short: bool,
+    /// Simulated days [default: 30, or 6 with --short]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(2..=365))]
+    days: Option<u32>,
+    /// Minimum real duration of a day [default: 120, or 30 with --short]
+    #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(5..=600))]
+    day_seconds: Option<u64>,
+    /// New customers per day [default: 300, or 60 with --short]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(15..=1_000))]
+    conversations: Option<u32>,
+    /// Generated conversations of up to 36 months before the run [default: 100000, or 2000 with --short]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(100..=1_000_000))]
+    preload: Option<u32>,
+    /// Cassandra servers; the server outage needs three [default: 3, or 1 with --short]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=3))]
+    cassandra: Option<u8>,
+    #[command(flatten)]
+    program: Program,
+}
+
+/// The running installation, and what the run has recorded. The nodes are dropped before their servers.
+struct Soak {
+    schedule: Schedule,
+    home: PathBuf,
+    cluster: Guard,
+    servers: Servers,
+    clock: Clock,
+    simulator: Simulator,
+    mail: Mail,
+    _bot: Bot,
+    prometheus: Prometheus,
+    /// An admin, and a supervisor of the unit that has the scripted conversations.
+    supervisor: Staff,
+    /// A supervisor of the preloaded history only.
+    outsider: Staff,
+    /// The public listeners, without a token.
+    public: Staff,
+    ledger: Mutex<Ledger>,
+    measures: Mutex<Measures>,
+}
+
+/// Runs the soak test, and exits with 1 if it fails.
+pub fn run(args: &Args) -> anyhow::Result<()> {
+    ensure!(is_root(), "the soak test needs root, because it starts private Postfix and Dovecot instances");
+    ensure!(step::installed(PROMETHEUS), "the soak test needs Prometheus (package prometheus)");
+    let programs = (args.program.get()?, args.program.simulator()?);
+    let (began, mut report) = (now(), Report::new("soak"));
+    machine::note_load(&mut report)?;
+    let soak = Soak::start(Schedule::of(args), programs)?;
+    report.note(soak.schedule.to_string());
+    report.headline("start and preload", began.elapsed().as_secs_f64(), "s");
+    let result = day::run_all(&soak, &mut report);
+    if let Err(error) = &result {
+        report.note(format!("ABORTED: {error:#}"));
+    }
+    report.bounded("the run completed", f64::from(u8::from(result.is_ok())), ("", Bound::Least(1.0)));
+    lock(&soak.ledger).report(&mut report);
+    measures::report_totals(&soak, &mut report)?;
+    trends::report(&soak.schedule, &lock(&soak.measures).series, &mut report);
+    report.headline("duration", began.elapsed().as_secs_f64(), "s");
+    eprintln!("plots: {}", soak.home.join(plot::FILE).display());
+    drop(soak);
+    report.finish(&folder(), false)?;
+    if report.is_missed() {
+        std::process::exit(1);
+    }
+    Ok(())
+}
+
+impl Soak {
+    fn start(schedule: Schedule, (binary, simulator): (PathBuf, PathBuf)) -> anyhow::Result<Self> {
+        let home = std::path::absolute(folder().join("soak"))?;
+        if home.exists() {
+            std::fs::remove_dir_all(&home).context("cannot remove the previous run")?;
+        }
+        let decisions = home.join("decisions");
+        std::fs::create_dir_all(&decisions).context("cannot write to the build directory")?;
+        let (clock, mail, bot) = (Clock::start(&home)?, Mail::start(&binary)?, Bot::start()?);
+        let simulator = Simulator::start_with(&simulator, 0, 1, &clock.variables)?;
+        clock::unlink_shared_memory(simulator.pid());
+        let servers = Servers::start(&schedule, &home)?;
+        servers.create_schema(&binary, schedule.day)?;
+
+        let mut plan = stage::draw(home.join("cluster"), (binary, servers.store.clone()), 3)?;
+        plan.variables.clone_from(&clock.variables);
+        plan.variables.push(("HOLDFAST_DECISION_LOG__URL", decisions.display().to_string()));
+        plan.variables.push(("SSL_CERT_FILE", mail.certificate().display().to_string()));
+        let (public, staff): (Vec<_>, Vec<_>) =
+            plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
+        let targets: Vec<_> = plan.nodes.iter().map(|node| (node.name(), node.ops())).collect();
+        simulator.connect(public.iter().copied())?;
+        let mut cluster = center::preload(plan, &schedule)?;
+
+        let whatsapp = simulator.text("config?service=inbox&channel=whatsapp", None)?;
+        let messaging = format!("[messaging]\npublic_url = \"http://{}\"\n", simulator.address);
+        let tables = [messaging, whatsapp, mail.table.clone(), bot.configuration()].join("\n");
+        let staff = Staff::new(staff, String::new());
+        let [key, outsider] = center::configure(&cluster.0, &staff, &schedule, &tables)?;
+        let (supervisor, outsider) = (staff.with_key(&key), staff.with_key(&outsider));
+        cluster.0.plan.key = Some(key);
+        checks::wait_for_history(&cluster.0, &outsider)?;
+        Ok(Self {
+            prometheus: Prometheus::start(&home, &targets, SCRAPE_SECONDS)?,
+            public: Staff::new(public, String::new()),
+            ledger: Mutex::default(),
+            measures: Mutex::default(),
+            _bot: bot,
+            schedule,
+            home,
+            cluster,
+            servers,
+            clock,
+            simulator,
+            mail,
+            supervisor,
+            outsider,
+        })
+    }
+
+    fn key(&self) -> &str {
+        self.cluster.0.plan.key.as_deref().unwrap_or_default()
+    }
+
+    /// Runs `holdfast` as an admin.
+    fn holdfast(&self, arguments: &[&str]) -> anyhow::Result<String> {
+        holdfast(&self.cluster.0, self.key(), arguments)
+    }
+
+    /// Records the result of a check. The run continues after a failure.
+    fn check<T>(&self, name: &'static str, result: anyhow::Result<T>) {
+        let failure = result.err().map(|error| format!("day {}: {error:#}", self.clock.day()));
+        if let Some(failure) = &failure {
+            eprintln!("!!! {name}: {failure}");
+        }
+        lock(&self.ledger).checks.entry(name).or_default().push(failure);
+    }
+}
+
+/// Runs `holdfast` with the nodes' settings and clock.
+fn holdfast(cluster: &Cluster, key: &str, arguments: &[&str]) -> anyhow::Result<String> {
+    let (plan, mut command) = (&cluster.plan, Command::new(&cluster.plan.binary));
+    command.args(arguments).envs(plan.store.variables()).envs(plan.variables.iter().cloned());
+    command.env("HOLDFAST_OPS_URL", format!("http://{}", plan.slot(1)?.ops())).env("HOLDFAST_KEY", key);
+    output(command.current_dir(&plan.folder))
+}
+
+/// The standard output of a command that must succeed.
+fn output(command: &mut Command) -> anyhow::Result<String> {
+    let name = format!("{} {:?}", command.get_program().display(), command.get_args().collect::<Vec<_>>());
+    let done = command.output().with_context(|| format!("cannot run {name}"))?;
+    let [stdout, stderr] = [&done.stdout, &done.stderr].map(|bytes| String::from_utf8_lossy(bytes));
+    ensure!(done.status.success(), "{name} failed ({}): {stdout:.2000}{stderr:.2000}", done.status);
+    Ok(stdout.into_owned())
+}
+
+/// A POST whose retries share an idempotency key, which `name` makes unique.
+fn post_once(client: &Staff, path: &str, name: &str, body: &Value) -> anyhow::Result<Value> {
+    let (bearer, key) = (client.bearer(), format!("soak-{name:->27}"));
+    let mut headers = vec![("idempotency-key", key.as_str())];
+    headers.extend(client.has_key().then_some(("authorization", bearer.as_str())));
+    let response = client.call("POST", path, &headers, Some(&body.to_string()))?;
+    ensure!(response.status < 300, "POST {path}: {} {}", response.status, response.body);
+    Ok(serde_json::from_str(&response.body)?)
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}

@@ -1,0 +1,46 @@
+//! Shows the daily measures: as plots, as JSON, and in the progress output.
+
+use std::path::Path;
+
+use serde_json::json;
+
+use super::trends::Series;
+use crate::dashboards::live::graph::{self, Frame};
+use crate::dashboards::live::picture::text;
+use crate::dashboards::live::seen::Line;
+
+pub const FILE: &str = "days.svg";
+const COLUMNS: usize = 2;
+/// The size of one plot.
+const WIDTH: f64 = 600.0;
+const HEIGHT: f64 = 200.0;
+
+pub fn write(home: &Path, days: u32, series: &Series) -> anyhow::Result<()> {
+    let (width, height) = (WIDTH * COLUMNS as f64, HEIGHT * series.len().div_ceil(COLUMNS) as f64);
+    let mut svg = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" \
+         font-family=\"sans-serif\">\n<rect width=\"100%\" height=\"100%\" fill=\"#111217\"/>\n"
+    );
+    // The axis has a label at each quarter.
+    let (time, mut all) = ((0.0, days.next_multiple_of(4).into()), Vec::new());
+    for (position, (measure, values)) in series.iter().enumerate() {
+        let (name, unit) = measure.name_and_unit();
+        let (x, y) = (WIDTH * (position % COLUMNS) as f64, HEIGHT * (position / COLUMNS) as f64);
+        let frame = Frame { x, y, width: WIDTH, height: HEIGHT, time, time_unit: "days" };
+        let points = values.iter().map(|(day, value)| (f64::from(*day), *value)).collect();
+        text(&mut svg, (x + 10.0, y + 20.0), (13, "#ffffff"), name);
+        graph::lines(&mut svg, &[Line { name: unit.to_owned(), points }], ("none", frame));
+        all.push(json!({"name": name, "unit": unit, "days": values.values().collect::<Vec<_>>()}));
+    }
+    std::fs::write(home.join(FILE), svg + "</svg>\n")?;
+    Ok(std::fs::write(home.join("days.json"), format!("{:#}\n", json!(all)))?)
+}
+
+/// The last value of each measure, four on a line.
+pub fn latest(series: &Series) -> String {
+    let values = series.iter().filter_map(|(measure, values)| {
+        let (name, unit) = measure.name_and_unit();
+        Some(format!("{name} {:.0} {unit}", values.last_key_value()?.1))
+    });
+    values.collect::<Vec<_>>().chunks(4).map(|line| line.join("; ")).collect::<Vec<_>>().join("\n    ")
+}

@@ -1,0 +1,102 @@
+//! Erasure requests and retention passes, and the checks that their data is gone.
+
+use std::time::Duration;
+
+use anyhow::ensure;
+use holdfast_testkit::wait::Wait;
+use serde_json::json;
+
+use super::center::KEEP_DAYS;
+use super::chat::{ERASED, canary};
+use super::checks::{none, search};
+use super::{STEP, Soak, lock, post_once};
+use crate::drill::channels::text;
+
+/// The first pass reads every month of every service. Polling is slow, because its Paxos reads contend with
+/// the pass.
+const PASS: Wait = Wait::within(Duration::from_secs(600)).every(2_000);
+
+pub fn erase_and_expire(soak: &Soak) {
+    soak.check("retention", expire(soak));
+    soak.check("erasure", erase(soak).and_then(|()| verify_erased(soak)));
+}
+
+pub fn erase(soak: &Soak) -> anyhow::Result<()> {
+    // This shows that the search can find the canary.
+    search(soak, ERASED)?;
+    let contacts = std::mem::take(&mut lock(&soak.ledger).to_erase);
+    for contact in contacts {
+        let request = json!({"contact_id": contact, "reference": "soak", "confirmed_count": 2});
+        let request = post_once(&soak.supervisor, "/v1/admin/erasures", &contact, &request)?;
+        STEP.retry("the erasure", || {
+            let progress = soak.supervisor.get(&format!("/v1/admin/erasures/{}", text(&request["id"])))?;
+            ensure!(progress["status"] == "complete", "{progress}");
+            Ok(())
+        })?;
+    }
+    lock(&soak.ledger).canaries.remove(ERASED);
+    Ok(())
+}
+
+/// Checks everyone who was erased since the first day.
+pub fn verify_erased(soak: &Soak) -> anyhow::Result<()> {
+    let contacts = soak.supervisor.get(&format!("/v1/contacts?q={ERASED}"))?.to_string();
+    ensure!(!contacts.contains(ERASED), "an erased contact is found: {contacts}");
+    verify_gone(soak, |_, canary| canary == ERASED)?;
+    search(soak, ERASED)
+}
+
+/// Checks the conversations that are selected by their last day and their canary.
+pub fn verify_gone(soak: &Soak, is_selected: impl Fn(u32, &str) -> bool) -> anyhow::Result<()> {
+    let mut readable = Vec::new();
+    for (day, chats) in &lock(&soak.ledger).ended {
+        for chat in chats.iter().filter(|chat| is_selected(*day, &chat.canary)) {
+            let (status, _) = soak.supervisor.request(&chat.transcript_path(), None)?;
+            readable.extend((status != 410).then(|| format!("{} of day {day} gets {status}", chat.session)));
+        }
+    }
+    none(&readable)
+}
+
+/// The latest day whose ended conversations have all expired, or 0.
+pub fn expired_day(soak: &Soak) -> u32 {
+    soak.clock.day().saturating_sub(KEEP_DAYS + 1)
+}
+
+/// Requests the pass, because a node schedules none in its first real hour.
+pub fn expire(soak: &Soak) -> anyhow::Result<()> {
+    soak.supervisor.post("/v1/admin/retention/passes", &json!({}))?;
+    let pass = PASS.retry("the retention pass", || {
+        let state = soak.supervisor.get("/v1/admin/retention")?;
+        ensure!(state["pass_requested"] == false, "{}", state["pass"]);
+        Ok(state["pass"].clone())
+    })?;
+    ensure!(pass["failed"] == 0, "the pass skipped data: {pass}");
+    verify_gone(soak, |day, _| day == expired_day(soak))?;
+    let oldest_kept = soak.clock.day().saturating_sub(KEEP_DAYS - 1);
+    let mut kept = lock(&soak.ledger).ended.get(&oldest_kept).cloned().unwrap_or_default();
+    kept.retain(|chat| chat.canary == canary(oldest_kept));
+    kept.iter().try_for_each(|chat| chat.verify_stored(soak).map(drop))
+}
+
+/// No server may have an erased or expired canary. Each must have today's, or the scan proves nothing.
+pub fn scan_sstables(soak: &Soak) -> anyhow::Result<()> {
+    let kept = canary(soak.clock.day());
+    // A conversation may end on the day after its start.
+    let expired: Vec<_> = (1..expired_day(soak)).map(canary).collect();
+    let words: Vec<_> = expired.iter().map(String::as_str).chain([ERASED, &kept]).collect();
+    let mut wrong = Vec::new();
+    soak.servers.on_each(&["disableautocompaction"])?;
+    for server in soak.servers.running() {
+        let (files, mut has_kept) = (soak.servers.sstables(server, "")?, false);
+        eprintln!("--- search {} SSTables of server {server} for erased text", files.len());
+        for file in files {
+            let found = soak.servers.find_in_dump(&file, &words)?;
+            has_kept |= found.contains(&&*kept);
+            let erased = found.into_iter().filter(|word| *word != kept);
+            wrong.extend(erased.map(|word| format!("{word} is in {}", file.display())));
+        }
+        ensure!(has_kept, "the dump of server {server} lacks {kept}, which was not erased");
+    }
+    none(&wrong)
+}

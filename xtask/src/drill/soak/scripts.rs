@@ -1,0 +1,262 @@
+//! What customers and agents do in each kind of conversation.
+
+use anyhow::{bail, ensure};
+use serde_json::json;
+
+use super::chat::{Chat, Customer, ERASED, INTERNAL, canary};
+use super::desks::Desks;
+use super::{STEP, Soak, clock, lock, post_once};
+use crate::drill::Staff;
+use crate::drill::channels::{items, text};
+use crate::drill::scene::side::bot;
+
+/// The web customers, who return again and again.
+const REGULARS: u32 = 200;
+
+/// The name of a kind of conversation, and its script.
+pub type Kind = (&'static str, fn(&Scripts<'_>) -> anyhow::Result<()>);
+
+const PARKED: Kind = ("parking", |scripts| scripts.park());
+/// A day's customers repeat this sequence. A third of them are parked.
+pub const MIX: [Kind; 15] = [
+    ("email", |scripts| scripts.on_channel(|number| Customer::Email(format!("c{number}@customer.test")))),
+    ("bot with handover", |scripts| scripts.bot()),
+    PARKED,
+    TEN_MESSAGES,
+    ("WhatsApp", |scripts| scripts.on_channel(|number| Customer::WhatsApp(format!("whatsapp/{number}")))),
+    PARKED,
+    ("GMS", |scripts| scripts.ask(Chat::gms(scripts.soak, &scripts.canary())?)),
+    ("transfer", |scripts| scripts.transfer()),
+    PARKED,
+    ("merge", |scripts| scripts.merge(&scripts.canary()).map(drop)),
+    ("closed hours", |scripts| scripts.leave_message()),
+    PARKED,
+    ("abandoned question", |scripts| scripts.abandon()),
+    TEN_MESSAGES,
+    PARKED,
+];
+/// The conversation for which `docs/runbook/store-costs.md` has a budget.
+pub const TEN_MESSAGES: Kind = ("web chat", |scripts| scripts.ten_messages());
+/// It runs once a day, because many bounces rightly raise an alert.
+pub const BOUNCE: Kind = ("bounced email", |scripts| scripts.bounce());
+/// A customer with two merged contacts, who then asks to be erased.
+pub const TO_ERASE: Kind = ("merge", |scripts| {
+    let contact = scripts.merge(ERASED)?;
+    lock(&scripts.soak.ledger).to_erase.push(contact);
+    Ok(())
+});
+
+/// What happens to a conversation on the next day, in this order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Sequel {
+    Answer,
+    Reply,
+    Dismiss,
+    Wake,
+}
+
+impl Sequel {
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Answer => "answer to a left message",
+            Self::Reply => "reply to a follow-up",
+            Self::Dismiss => "dismissal of a follow-up",
+            Self::Wake => "waking a parked chat",
+        }
+    }
+}
+
+pub struct Scripts<'a> {
+    pub soak: &'a Soak,
+    pub desks: &'a Desks,
+}
+
+impl Scripts<'_> {
+    fn canary(&self) -> String {
+        canary(self.soak.clock.day())
+    }
+
+    fn count(&self, metric: &'static str) {
+        lock(&self.soak.ledger).count(metric);
+    }
+
+    fn number(&self) -> u32 {
+        lock(&self.soak.ledger).next_number()
+    }
+
+    fn web(&self, service: &str) -> anyhow::Result<Chat> {
+        let email = format!("regular{}@example.com", self.number() % REGULARS);
+        Chat::web(self.soak, service, &self.canary(), &json!({"email": email}))
+    }
+
+    fn assigned(&self, chat: &mut Chat) -> anyhow::Result<&Staff> {
+        let (session, agent) = self.desks.assigned(&chat.session, &chat.words[0])?;
+        chat.session = session;
+        self.count("answered");
+        Ok(agent)
+    }
+
+    /// An agent accepts, writes a note, and replies.
+    fn answer(&self, chat: &mut Chat) -> anyhow::Result<&Staff> {
+        let agent = self.assigned(chat)?;
+        chat.act(agent, "notes", json!({"text": format!("{INTERNAL} {}", chat.canary)}))?;
+        chat.reply(self.soak, agent)?;
+        chat.verify_received(self.soak)?;
+        Ok(agent)
+    }
+
+    fn close(&self, chat: &Chat, agent: &Staff) -> anyhow::Result<()> {
+        chat.act(agent, "close", json!({}))?;
+        self.count("closed");
+        chat.act(agent, "conclude", json!({"disposition": "solved"}))
+    }
+
+    /// One more question and its reply, and the close.
+    fn finish(&self, mut chat: Chat, agent: &Staff) -> anyhow::Result<()> {
+        chat.write(self.soak)?;
+        chat.reply(self.soak, agent)?;
+        chat.verify_received(self.soak)?;
+        self.close(&chat, agent)?;
+        self.record_end(chat);
+        Ok(())
+    }
+
+    fn record_end(&self, chat: Chat) {
+        lock(&self.soak.ledger).ended.entry(self.soak.clock.day()).or_default().push(chat);
+    }
+
+    fn postpone(&self, sequel: Sequel, chat: Chat) {
+        lock(&self.soak.ledger).pending.push((sequel, chat));
+    }
+
+    fn serve(&self, mut chat: Chat) -> anyhow::Result<()> {
+        let agent = self.answer(&mut chat)?;
+        self.finish(chat, agent)
+    }
+
+    fn ask(&self, mut chat: Chat) -> anyhow::Result<()> {
+        chat.write(self.soak)?;
+        self.serve(chat)
+    }
+
+    fn on_channel(&self, customer: fn(u32) -> Customer) -> anyhow::Result<()> {
+        self.ask(Chat::new(self.soak, &self.canary(), customer))
+    }
+
+    fn ten_messages(&self) -> anyhow::Result<()> {
+        let contact = json!({"name": "Kim Lee", "email": format!("new{}@example.com", self.number())});
+        let mut chat = Chat::web(self.soak, "web", &self.canary(), &contact)?;
+        let agent = self.assigned(&mut chat)?;
+        chat.reply(self.soak, agent)?;
+        for _ in 0..3 {
+            chat.write(self.soak)?;
+            chat.reply(self.soak, agent)?;
+        }
+        self.finish(chat, agent)
+    }
+
+    fn bot(&self) -> anyhow::Result<()> {
+        let mut chat = self.web("bot")?;
+        chat.write(self.soak)?;
+        chat.words.push(chat.words[1].replace("in:", "out:"));
+        chat.verify_received(self.soak)?;
+        chat.web_client(self.soak)?.post(&chat.path("messages"), &json!({"id": "end", "text": bot::END}))?;
+        self.count("customer_messages");
+        self.serve(chat)
+    }
+
+    fn transfer(&self) -> anyhow::Result<()> {
+        let mut chat = self.web("web")?;
+        let agent = self.answer(&mut chat)?;
+        chat.act(agent, "transfer", json!({"queue": "experts"}))?;
+        self.count("transfers");
+        self.serve(chat)
+    }
+
+    fn park(&self) -> anyhow::Result<()> {
+        let mut chat = self.web("inbox")?;
+        let agent = self.answer(&mut chat)?;
+        let status = agent.get(&format!("/v1/sessions/{}", chat.session))?;
+        chat.act(agent, "park", json!({"workbin": "soak", "after": status["seq"]}))?;
+        self.postpone(Sequel::Wake, chat);
+        Ok(())
+    }
+
+    /// Writes to the service of tomorrow's shift.
+    fn leave_message(&self) -> anyhow::Result<()> {
+        let chat = self.web(clock::shift(self.soak.clock.day() + 1))?;
+        STEP.retry("the notice that the service is closed", || {
+            let status = chat.web_client(self.soak)?.get(&format!("/v1/sessions/{}", chat.session))?;
+            ensure!(status["reply"]["deferred"] == "closed", "the status is {status}");
+            Ok(())
+        })?;
+        self.postpone(Sequel::Answer, chat);
+        Ok(())
+    }
+
+    fn abandon(&self) -> anyhow::Result<()> {
+        let chat = self.web("unstaffed")?;
+        chat.act(&chat.web_client(self.soak)?, "close", json!({}))?;
+        self.count("closed");
+        self.count("follow_ups");
+        self.postpone(Sequel::Reply, chat);
+        Ok(())
+    }
+
+    fn bounce(&self) -> anyhow::Result<()> {
+        let mut chat =
+            Chat::new(self.soak, &self.canary(), |number| Customer::Email(format!("c{number}@gone.test")));
+        chat.write(self.soak)?;
+        let agent = self.assigned(&mut chat)?;
+        chat.reply(self.soak, agent)?;
+        self.close(&chat, agent)?;
+        self.count("follow_ups");
+        self.postpone(Sequel::Dismiss, chat);
+        Ok(())
+    }
+
+    /// A customer chats under two addresses, and a supervisor merges the contacts. Returns the survivor.
+    fn merge(&self, canary: &str) -> anyhow::Result<String> {
+        let supervisor = &self.soak.supervisor;
+        let visit = || {
+            let name = if canary == ERASED { ERASED } else { "twin" };
+            let email = format!("{name}.{}@example.com", self.number());
+            let chat = Chat::web(self.soak, "web", canary, &json!({"email": email}))?;
+            let session = chat.session.clone();
+            self.serve(chat)?;
+            STEP.retry("a new contact", || {
+                let found = supervisor.get(&format!("/v1/contacts?email={email}"))?;
+                let [contact] = items(&found["contacts"]) else { bail!("{email} finds {found}") };
+                Ok((text(&contact["contact_id"]).to_owned(), session.clone()))
+            })
+        };
+        let ((contact, first), (other, second)) = (visit()?, visit()?);
+        supervisor.post(&format!("/v1/contacts/{contact}/merge"), &json!({"id": other, "from": other}))?;
+        STEP.retry("the merged history", || {
+            let history = supervisor.get(&format!("/v1/contacts/{contact}/history"))?.to_string();
+            ensure!(history.contains(&first) && history.contains(&second), "{contact} has {history}");
+            Ok(contact.clone())
+        })
+    }
+
+    /// Continues one of yesterday's conversations.
+    pub fn resume(&self, sequel: Sequel, chat: Chat) -> anyhow::Result<()> {
+        let agent = &self.desks.agents[chat.number as usize % self.desks.agents.len()];
+        let entry = format!("/v1/follow-ups/{}", chat.session);
+        match sequel {
+            Sequel::Answer => return self.serve(chat),
+            Sequel::Wake => return self.ask(chat),
+            Sequel::Dismiss => drop(agent.post(&format!("{entry}/dismiss"), &json!({}))?),
+            Sequel::Reply => {
+                let mut next = Chat::new(self.soak, &self.canary(), |_| chat.customer.clone());
+                let body = json!({"text": next.next_text("out")});
+                post_once(agent, &format!("{entry}/reply"), &next.id(), &body)?;
+                self.count("agent_messages");
+                next.adopt(&chat.web_client(self.soak)?.post(&chat.path("follow-up"), &json!({}))?);
+                self.finish(next, agent)?;
+            }
+        }
+        self.record_end(chat);
+        Ok(())
+    }
+}

@@ -1,0 +1,179 @@
+//! The Cassandra servers, scaled to short days, and the tools that an operator runs on them.
+
+use std::fmt::Write as _;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use holdfast_testkit::cassandra::cql::Consistency;
+use holdfast_testkit::cassandra::{self, Cluster, ClusterLayout, Compilers, Settings, Version};
+use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::process::State;
+
+use super::clock::DAY;
+use super::link::Link;
+use super::output;
+use super::schedule::Schedule;
+use crate::drill::erasure::places::files_under;
+use crate::step;
+
+const LAYOUT: ClusterLayout = ClusterLayout { first: 231 };
+/// A hundredth of Cassandra's default.
+const TOMBSTONES: u32 = 1_000;
+/// The start of a wrapper for `nodetool`. `holdfast-backup` names a server with -h, but these differ in their
+/// JMX port. A class archive shortens the hundreds of Java starts.
+const NODETOOL: &str = r#"if [ "$1" = -h ]; then SERVER=$2; shift 2; fi
+classes=-XX:SharedArchiveFile=$0.jsa
+[ -e "$0.jsa" ] || classes=-XX:ArchiveClassesAtExit=$0.jsa
+case $SERVER in
+"#;
+
+pub struct Servers {
+    pub cluster: cassandra::Guard,
+    pub store: Store,
+    pub link: Arc<Link>,
+    home: PathBuf,
+    java: PathBuf,
+}
+
+impl Servers {
+    pub fn start(schedule: &Schedule, home: &Path) -> anyhow::Result<Self> {
+        eprintln!("--- start {} server(s) of Apache Cassandra", schedule.servers);
+        // The second compiler would work for much of the run, and its gains would hide growing CPU use.
+        let (compilers, heap) = (Compilers::First, "768m".to_owned());
+        let settings = Settings {
+            compilers,
+            heap,
+            tombstones: TOMBSTONES,
+            ..Settings::of(schedule.servers, Version::V5_0)
+        };
+        let (java, _) = cassandra::ensure(settings.version)?;
+        let (cluster, link) = (Cluster::ours(LAYOUT, settings)?, Arc::<Link>::default());
+        let mut points = Vec::new();
+        let mut script = NODETOOL.to_owned();
+        for server in cluster.nodes() {
+            points.push(Arc::clone(&link).listen(LAYOUT.cql(server))?.to_string());
+            let arguments = std::path::absolute(LAYOUT.node(server).join("nodetool.args"))?;
+            let (java, arguments, port) = (java.display(), arguments.display(), LAYOUT.jmx(server).port());
+            writeln!(script, "{server}) exec '{java}' \"$classes\" '@{arguments}' -p {port} \"$@\" ;;")?;
+        }
+        std::fs::write(home.join("nodetool"), script + "esac\nexit 2\n")?;
+        let store = Store::at(points.join(","), schedule.servers, "soak");
+        Ok(Self { cluster, store, link, home: home.to_owned(), java })
+    }
+
+    /// Replaces the keyspace with an empty one, whose grace periods count in days of this length.
+    pub fn create_schema(&self, binary: &Path, day: Duration) -> anyhow::Result<()> {
+        self.store.prepare(binary, true)?;
+        let (mut client, keyspace) = (self.store.connect()?, self.store.keyspace());
+        let tables = "SELECT table_name, gc_grace_seconds FROM system_schema.tables";
+        for row in client.run(&format!("{tables} WHERE keyspace_name = '{keyspace}'"), Consistency::One)? {
+            let grace = (row[1].parse::<u64>()? * day.as_secs()).div_ceil(DAY);
+            let alter = format!("ALTER TABLE {keyspace}.{} WITH gc_grace_seconds = {grace}", row[0]);
+            client.run(&alter, Consistency::One)?;
+        }
+        // Waits for schema agreement.
+        self.cluster.mend()
+    }
+
+    pub fn running(&self) -> impl Iterator<Item = u8> {
+        self.cluster.nodes().filter(|server| self.cluster.server(*server).state() == State::Running)
+    }
+
+    fn nodetool(&self, server: u8, arguments: &[&str]) -> anyhow::Result<String> {
+        output(
+            Command::new("sh")
+                .arg(self.home.join("nodetool"))
+                .args(["-h", &server.to_string()])
+                .args(arguments),
+        )
+    }
+
+    /// Runs `nodetool` for the keyspace on one running server after another.
+    pub fn on_each(&self, arguments: &[&str]) -> anyhow::Result<()> {
+        let arguments = [arguments, &[self.store.keyspace()]].concat();
+        self.running().try_for_each(|server| self.nodetool(server, &arguments).map(drop))
+    }
+
+    fn backup_script(&self, server: u8) -> anyhow::Result<Command> {
+        let mut script = Command::new(step::root().join("deploy/holdfast-backup"));
+        script.current_dir(&self.home).env("NODETOOL", "sh nodetool").env("SERVER", server.to_string());
+        script.env("KEYSPACE", self.store.keyspace()).env("DATA", data(server)?);
+        Ok(script)
+    }
+
+    pub fn back_up(&self, name: &str) -> anyhow::Result<()> {
+        let all = self.cluster.nodes().map(|server| server.to_string());
+        output(self.backup_script(1)?.args(["snapshot", name]).args(all))?;
+        for server in self.cluster.nodes() {
+            output(self.backup_script(server)?.args(["copy", name, &format!("{name}/{server}")]))?;
+        }
+        Ok(())
+    }
+
+    /// Imports a backup, and deletes it.
+    pub fn import(&self, name: &str) -> anyhow::Result<()> {
+        for server in self.cluster.nodes() {
+            output(self.backup_script(server)?.args(["import", &format!("{name}/{server}")]))?;
+        }
+        Ok(std::fs::remove_dir_all(self.home.join(name))?)
+    }
+
+    /// The p99 of SSTables per recent read on the first server, for the table in which it is highest.
+    pub fn sstables_per_read(&self) -> anyhow::Result<f64> {
+        let histograms = self.nodetool(1, &["tablehistograms"])?;
+        highest_p99(&histograms, self.store.keyspace()).context("nodetool tablehistograms printed no p99")
+    }
+
+    /// The data files of the tables whose folder starts with `prefix`.
+    pub fn sstables(&self, server: u8, prefix: &str) -> anyhow::Result<Vec<PathBuf>> {
+        let keyspace = data(server)?.join(self.store.keyspace());
+        let (mut files, start) = (files_under(&keyspace)?, format!("{}/{prefix}", keyspace.display()));
+        files.retain(|file| {
+            file.to_str().is_some_and(|file| file.starts_with(&start) && file.ends_with("-Data.db"))
+        });
+        Ok(files)
+    }
+
+    /// Those of the words that `sstabledump` finds in a data file.
+    pub fn find_in_dump<'a>(&self, file: &Path, words: &[&'a str]) -> anyhow::Result<Vec<&'a str>> {
+        let arguments = self.home.join("sstabledump.args");
+        let nodetool = std::fs::read_to_string(LAYOUT.node(1).join("nodetool.args"))?;
+        std::fs::write(&arguments, nodetool.replace("tools.NodeTool", "tools.SSTableExport"))?;
+        let hex = |word: &&str| word.bytes().map(|byte| format!("{byte:02x}")).collect::<String>();
+        let script = r#"set -o pipefail; "$0" "@$1" "$2" | { grep -oF "$3" || [ $? = 1 ]; } | sort -u"#;
+        let mut dump = Command::new("bash");
+        dump.args(["-c", script]).args([&self.java, &arguments]).arg(file);
+        let found = output(dump.arg(words.iter().map(hex).collect::<Vec<_>>().join("\n")))?;
+        Ok(words.iter().copied().filter(|word| found.contains(&hex(word))).collect())
+    }
+}
+
+fn data(server: u8) -> std::io::Result<PathBuf> {
+    std::path::absolute(LAYOUT.node(server).join("data/data"))
+}
+
+fn highest_p99(histograms: &str, keyspace: &str) -> Option<f64> {
+    let p99 = |table: &str| {
+        let line = |start| table.lines().find(|line| line.starts_with(start));
+        let mut headings = line("Percentile")?.split("  ").map(str::trim).filter(|name| !name.is_empty());
+        line("99%")?.split_whitespace().nth(headings.position(|name| name == "SSTables")?)?.parse().ok()
+    };
+    histograms.split(&format!("{keyspace}/")).skip(1).filter_map(p99).reduce(f64::max)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_p99_is_read_from_the_sstables_column_of_the_keyspace() {
+        let table = |(name, p99)| {
+            format!("{name} histograms\nPercentile   Read Latency   SSTables\n99%  88.15  {p99}\n")
+        };
+        let text = [("own/a", 2), ("system/b", 9), ("own/c", 7)].map(table).concat();
+        assert_eq!([highest_p99(&text, "own"), highest_p99(&text, "none")], [Some(7.0), None]);
+    }
+}
