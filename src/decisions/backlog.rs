@@ -9,7 +9,7 @@ use super::entry::{Decision, MARKER_PARTITION, Name, RowChange, fingerprint, rec
 use super::{LogError, StoreLog};
 use crate::store::reading;
 use crate::store::rows::{Batch, ReadError, Rows, Swap, Table};
-use crate::store::status::StoreStatus;
+use crate::store::status::{Phase, StoreStatus};
 use crate::types::Time;
 
 /// Milliseconds by which the clocks of two nodes may differ, as for the change feed.
@@ -36,22 +36,39 @@ pub async fn has_logged(rows: &dyn Rows) -> Result<bool, ReadError> {
     Ok(!reading::partition(rows, Table::Audit, MARKER_PARTITION, Bytes::new()).await?.is_empty())
 }
 
-/// Whether the store lacks the newest decision that it has logged itself. Entries of restored copies do not
-/// count, so that a rehearsal cannot keep production from starting.
+/// Whether the store lacks the newest decision that it has logged itself, or the newest that its last restore
+/// should have replayed. Later entries of restored copies do not count, so that a rehearsal cannot keep production
+/// from starting.
 pub async fn is_store_behind(
     log: &StoreLog,
     rows: &dyn Rows,
     status: &StoreStatus,
 ) -> Result<bool, LogError> {
-    let restored_at = status.restored_at.unwrap_or_default();
-    for day in log.days().await?.into_iter().rev() {
-        let names = log.names(&day).await?;
-        let newest = names.iter().filter(|name| name.restored_at == restored_at).max().copied();
+    let (days, restored_at) = (log.days().await?, status.restored_at.unwrap_or_default());
+    let day_of = |at| Name { at, restored_at, random: 0 }.day();
+    let (first, last) = (day_of(Time(restored_at.0.saturating_sub(CLOCK_SKEW))), day_of(restored_at));
+    let since = &days[days.partition_point(|day| *day < first)..];
+    if lacks_newest(log, rows, since, |name| name.restored_at == restored_at).await? {
+        return Ok(true);
+    }
+    let replayed = status.replay_from..restored_at;
+    if status.phase == Phase::Replaying || replayed.is_empty() {
+        return Ok(false);
+    }
+    let before = &days[..days.partition_point(|day| *day <= last)];
+    lacks_newest(log, rows, before, |name| replayed.contains(&name.at)).await
+}
+
+async fn lacks_newest(
+    log: &StoreLog,
+    rows: &dyn Rows,
+    days: &[String],
+    counts: impl Fn(&Name) -> bool,
+) -> Result<bool, LogError> {
+    for day in days.iter().rev() {
+        let newest = log.names(day).await?.into_iter().filter(&counts).max();
         if let Some(newest) = newest {
-            return Ok(!receipts(rows, &day).await?.contains(&newest));
-        }
-        if names.iter().any(|name| name.at < restored_at) {
-            break;
+            return Ok(!receipts(rows, day).await?.contains(&newest));
         }
     }
     Ok(false)

@@ -37,6 +37,7 @@ pub(super) struct Shared {
     /// While it is set, callers do not wait.
     is_slow: AtomicBool,
     has_marker: AtomicBool,
+    is_suspended: AtomicBool,
     /// Closes when the last ordered entry is written, so that a crash leaves none without those before it.
     last_ordered: Mutex<Option<oneshot::Receiver<()>>>,
 }
@@ -61,6 +62,7 @@ impl DecisionLog {
             pending_bytes,
             is_slow,
             has_marker: AtomicBool::new(false),
+            is_suspended: AtomicBool::new(false),
             last_ordered: Mutex::default(),
         }))
     }
@@ -76,6 +78,11 @@ impl DecisionLog {
     pub fn is_active(&self) -> bool {
         let router = self.0.node.get().and_then(|node| node.router.upgrade());
         router.is_some_and(|router| router.center().level >= status::LEVEL)
+    }
+
+    /// While it is suspended, entries wait as they do during an outage.
+    pub fn set_suspended(&self, is_suspended: bool) {
+        self.0.is_suspended.store(is_suspended, Relaxed);
     }
 
     /// Logs a decision that the store already has.
@@ -158,6 +165,9 @@ impl Shared {
         (name, content): (Name, &[u8]),
         has_receipt: &mut bool,
     ) -> Result<(), LogError> {
+        if self.is_suspended.load(Relaxed) {
+            return Err(LogError::Unavailable("it could not be listed since the node started".into()));
+        }
         if !*has_receipt {
             self.rows.write(Batch { mutations: vec![name.receipt()] }).await?;
             *has_receipt = true;

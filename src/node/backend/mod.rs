@@ -16,7 +16,7 @@ mod pods;
 mod privacy;
 pub(super) mod restore;
 mod sample;
-mod unprepared;
+pub(super) mod unprepared;
 mod watch;
 
 use std::sync::Arc;

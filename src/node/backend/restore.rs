@@ -9,6 +9,7 @@ use holdfast_audit::{Class, Event, Outcome};
 use holdfast_privacy::api::ErasureStatus;
 use holdfast_privacy::{ContactAdditions, Privacy, PrivacyError};
 
+use super::unprepared;
 use crate::contact::EntryId;
 use crate::decisions::{Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog};
 use crate::edge::ApiState;
@@ -93,7 +94,10 @@ pub(super) async fn logged(
     if is_per_node(settings) {
         tracing::warn!("{NOT_SHARED}");
     }
-    super::unprepared::check_at_start(settings, &**runtime, &*rows).await?;
+    let checked = unprepared::check(settings, &**runtime, &*rows).await;
+    if let Ok(Some(found)) = checked {
+        return Err(found.into());
+    }
     let location = match location(settings) {
         Ok(Some(location)) => location,
         Ok(None) => return Ok((rows, None)),
@@ -106,6 +110,11 @@ pub(super) async fn logged(
         Err(error) => return Err(error),
     };
     let log = DecisionLog::new(location, rows, runtime.clone());
+    // An outage of the bucket must not prevent a restart.
+    if let Err(error) = checked {
+        tracing::warn!(%error, "cannot compare the store with the decision log; retrying in the background");
+        unprepared::check_later(settings, runtime, &log);
+    }
     let rows: Arc<dyn Rows> = Arc::new(log.clone());
     Ok((rows, Some(log)))
 }

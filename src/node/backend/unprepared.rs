@@ -1,46 +1,79 @@
 //! Keeps a node from serving a backup on which `holdfast store restore` has not run.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, anyhow};
 
 use super::restore::{is_per_node, location};
-use crate::decisions::{Location, has_logged, is_store_behind};
+use crate::decisions::{DecisionLog, Location, has_logged, is_store_behind};
 use crate::node::config::{ExportAt, Settings};
 use crate::runtime::Runtime;
 use crate::shard::generation;
 use crate::store::rows::Rows;
 use crate::store::status::StoreStatus;
 
-/// How long a node tries to compare the store with the log.
-const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
+/// How long the comparison may delay a start.
+const START_TIMEOUT: Duration = Duration::from_secs(5);
+/// The limit of a comparison that is retried, and the pause before the retry.
+const RETRY_TIMEOUT: Duration = Duration::from_secs(60);
+const RETRY_PAUSE: Duration = Duration::from_secs(2);
 
-/// Fails if the log is newer than the store, or lost. An outage of its bucket must not prevent a restart.
-pub(super) async fn check_at_start(
+/// Why the store may be a backup that was not prepared.
+#[derive(Debug, thiserror::Error)]
+pub(in crate::node) enum Unprepared {
+    #[error(
+        "the store is older than its decision log, so it was restored from a backup; run `holdfast store \
+         restore` before you start a node (docs/runbook/backup.md#restore)"
+    )]
+    Behind,
+    #[error(
+        "this store's decision log {0} is missing or empty; mount it or copy it there. If it is lost and the \
+         store is a backup, run `holdfast store restore --without-log`; erased data and removed staff then \
+         return. If the store is current, create the empty file {0}/new to begin a new log \
+         (docs/runbook/backup.md#the-decision-log)"
+    )]
+    LogLost(String),
+    #[error(
+        "this store has a decision log, but decision_log.url is not set; set it as before. To run without the \
+         log, set it to an empty string (docs/runbook/backup.md#the-decision-log)"
+    )]
+    LogNotSet,
+}
+
+/// What would stop a start. An error means that the store and the log could not be compared.
+pub(in crate::node) async fn check(
     settings: &Settings,
     runtime: &dyn Runtime,
     rows: &dyn Rows,
-) -> anyhow::Result<()> {
-    match timed(runtime, compare(settings, rows)).await {
-        // A node that joins with a new disk has no part of such a log.
-        Ok(Some(Unprepared::LogLost(_))) if is_per_node(settings) && !settings.cluster.join.is_empty() => {}
-        Ok(Some(doubt)) => return Err(doubt.into()),
-        Ok(None) => {}
-        Err(error) => {
-            tracing::warn!(%error, "cannot compare the store with the decision log; starting anyway")
-        }
-    }
-    Ok(())
+) -> anyhow::Result<Option<Unprepared>> {
+    let found = compare_within(START_TIMEOUT, settings, runtime, rows).await?;
+    Ok(found.filter(|found| stops_a_member(settings, found)))
 }
 
-async fn timed<T>(
-    runtime: &dyn Runtime,
-    check: impl Future<Output = anyhow::Result<T>>,
-) -> anyhow::Result<T> {
-    tokio::select! {
-        checked = check => checked,
-        () = runtime.sleep(CHECK_TIMEOUT) => Err(anyhow!("timed out")),
-    }
+/// If each node has a part of the log, one that joins with a new disk has none.
+fn stops_a_member(settings: &Settings, found: &Unprepared) -> bool {
+    !(matches!(found, Unprepared::LogLost(_)) && is_per_node(settings) && !settings.cluster.join.is_empty())
+}
+
+/// Repeats a failed [`check`] in the background, and stops the node if it finds something. Until then the log is
+/// not written, because a new entry would hide that the store is behind.
+pub(super) fn check_later(settings: &Settings, runtime: &Arc<dyn Runtime>, log: &DecisionLog) {
+    log.set_suspended(true);
+    let (settings, own, log) = (settings.clone(), runtime.clone(), log.clone());
+    runtime.spawn(Box::pin(async move {
+        let found = loop {
+            own.sleep(RETRY_PAUSE).await;
+            match compare_within(RETRY_TIMEOUT, &settings, &*own, &log).await {
+                Ok(found) => break found,
+                Err(error) => tracing::debug!(%error, "cannot compare the store with the decision log"),
+            }
+        };
+        match found.filter(|found| stops_a_member(&settings, found)) {
+            Some(found) => own.give_up(&found.to_string()),
+            None => log.set_suspended(false),
+        }
+    }));
 }
 
 /// Fails unless the log shows that the store is current. A restored keyspace is first used by a bootstrap, so
@@ -50,12 +83,13 @@ pub(super) async fn check_before_bootstrap(
     runtime: &dyn Runtime,
     rows: &dyn Rows,
 ) -> anyhow::Result<()> {
-    if settings.decision_log.at().is_none() || !needs_log(rows, &StoreStatus::read(rows).await?).await? {
+    if !needs_log(rows, &StoreStatus::read(rows).await?).await? {
         return Ok(());
     }
-    let compared = timed(runtime, compare(settings, rows)).await;
-    let doubt = compared.context("cannot compare the store with the decision log")?;
-    doubt.map_or(Ok(()), |doubt| Err(doubt.into()))
+    let found = compare_within(RETRY_TIMEOUT, settings, runtime, rows).await.context(
+        "the bootstrap waits until decision_log.url can be read (docs/runbook/backup.md#the-decision-log)",
+    )?;
+    found.map_or(Ok(()), |found| Err(found.into()))
 }
 
 /// Whether the store has a log that no restore has just abandoned.
@@ -64,25 +98,25 @@ async fn needs_log(rows: &dyn Rows, status: &StoreStatus) -> anyhow::Result<bool
     Ok(!is_abandoned && has_logged(rows).await?)
 }
 
-/// Why the store may be a backup that was not prepared.
-#[derive(Debug, thiserror::Error)]
-enum Unprepared {
-    #[error(
-        "the store is older than its decision log, so it was restored from a backup; run `holdfast store \
-         restore` before you start a node (docs/runbook/backup.md#restore)"
-    )]
-    Behind,
-    #[error(
-        "this store's decision log {0} is missing or empty; mount it or copy it there. If it is lost and the \
-         store is a backup, run `holdfast store restore --without-log`. If the store is current, create the \
-         empty file {0}/new to begin a new log (docs/runbook/backup.md#the-decision-log)"
-    )]
-    LogLost(String),
+async fn compare_within(
+    timeout: Duration,
+    settings: &Settings,
+    runtime: &dyn Runtime,
+    rows: &dyn Rows,
+) -> anyhow::Result<Option<Unprepared>> {
+    tokio::select! {
+        found = compare(settings, rows) => found,
+        () = runtime.sleep(timeout) => Err(anyhow!("timed out")),
+    }
 }
 
 async fn compare(settings: &Settings, rows: &dyn Rows) -> anyhow::Result<Option<Unprepared>> {
+    let status = StoreStatus::read(rows).await?;
+    let needs_log = needs_log(rows, &status).await?;
     let (url, is_absent) = match settings.decision_log.at() {
-        None => return Ok(None),
+        None => {
+            return Ok((needs_log && settings.decision_log.url.is_none()).then_some(Unprepared::LogNotSet));
+        }
         Some(ExportAt::Directory(path)) => {
             let path = settings.decision_log_directory(path);
             (path.display().to_string(), !path.is_dir())
@@ -90,13 +124,12 @@ async fn compare(settings: &Settings, rows: &dyn Rows) -> anyhow::Result<Option<
         Some(ExportAt::Bucket { name, prefix }) => (format!("s3://{name}/{prefix}"), false),
     };
     let Some(cluster) = generation::stored(rows).await? else { return Ok(None) };
-    let status = StoreStatus::read(rows).await?;
     let folder = format!("{}/{}", url.trim_end_matches('/'), Location::folder_of(&cluster.secret));
-    let lost = needs_log(rows, &status).await?.then_some(Unprepared::LogLost(folder));
+    let lost = needs_log.then_some(Unprepared::LogLost(folder));
     // Opening would create the directory of a share that is not mounted.
     let Some(location) = (if is_absent { None } else { location(settings)? }) else { return Ok(lost) };
     let log = location.of_store(&cluster.secret);
-    if lost.is_some() && !log.exists().await? {
+    if !log.exists().await? {
         return Ok(lost);
     }
     Ok(is_store_behind(&log, rows, &status).await?.then_some(Unprepared::Behind))

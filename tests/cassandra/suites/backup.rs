@@ -136,6 +136,7 @@ impl Operator {
             "{}",
             node.log()
         );
+        self.desk.runs("{ holdfast doctor || true; } | grep 'is missing or empty'").await;
         std::fs::rename(&away, &log).expect("moved");
         self.run(Step::Prepare).await;
         std::fs::remove_dir_all(self.desk.folder().join("backup")).expect("removed");

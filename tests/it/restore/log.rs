@@ -14,13 +14,17 @@ use serde_json::json;
 
 use super::story::{closed_chat, get, put_article};
 use super::{LOG, LOG_VARIABLE, back_up, command, copy, has_metric, put_back};
-use crate::support::Agent;
 use crate::support::node::{KEY, Plan, center, holdfast, run};
 use crate::support::wait::until;
+use crate::support::{Agent, Node};
 
 fn entries(path: &Path) -> BTreeSet<PathBuf> {
     let Ok(listed) = fs::read_dir(path) else { return BTreeSet::from([path.to_owned()]) };
     listed.flatten().flat_map(|entry| entries(&entry.path())).collect()
+}
+
+async fn all_logged(node: &Node) {
+    until("the log", || async { has_metric(node, "holdfast_decisions_pending 0").await.then_some(()) }).await;
 }
 
 #[tokio::test]
@@ -52,8 +56,7 @@ async fn an_article_that_the_log_lacks_is_dropped_and_a_deleted_one_stays_delete
     let long = json!({"title": "Lost", "text": "Long text. ".repeat(300), "units": ["demo"]});
     key.ask("PUT", "/v1/knowledge/articles/lost").header("if-match", "*").json(&long).send().await.good();
     put_article(&node, "kept", false).await;
-    until("the log", || async { has_metric(&node, "holdfast_decisions_pending 0").await.then_some(()) })
-        .await;
+    all_logged(&node).await;
     let largest = entries(&log).into_iter().max_by_key(|path| path.metadata().unwrap().len());
     fs::remove_file(largest.unwrap()).unwrap();
 
@@ -72,8 +75,7 @@ async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_stops_
     let (log, config) = (node.scratch().join(LOG), node.admin("GET", "/v1/config").send().await);
     let longer = format!("{}\n{}", config.text, "# A comment.\n".repeat(100));
     node.admin("PUT", "/v1/config").header("if-match", &config.tag).text(longer).send().await.good();
-    until("the log", || async { has_metric(&node, "holdfast_decisions_pending 0").await.then_some(()) })
-        .await;
+    all_logged(&node).await;
     fs::remove_file(entries(&log).into_iter().max_by_key(|path| path.metadata().unwrap().len()).unwrap())
         .unwrap();
     put_back(&mut node, "backup");
@@ -100,7 +102,7 @@ async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_stops_
 }
 
 #[tokio::test]
-async fn an_empty_or_deleted_bucket_stops_the_start_but_an_unavailable_one_does_not() {
+async fn an_empty_or_deleted_bucket_stops_the_start_and_an_unavailable_one_is_checked_later() {
     let empty = (StatusCode::OK, "<ListBucketResult></ListBucketResult>");
     let listing = Arc::new(Mutex::new(empty));
     let listed = listing.clone();
@@ -113,8 +115,7 @@ async fn an_empty_or_deleted_bucket_stops_the_start_but_an_unavailable_one_does_
     let key = plan.data().with_file_name("bucket-key");
     fs::write(&key, "test-key test-secret").unwrap();
     let mut node = plan.set("HOLDFAST_DECISION_LOG__KEY_FILE", &key.display().to_string()).start().await;
-    until("the log", || async { has_metric(&node, "holdfast_decisions_pending 0").await.then_some(()) })
-        .await;
+    all_logged(&node).await;
     node.kill();
     for lost in [empty, (StatusCode::NOT_FOUND, "<Error><Code>NoSuchBucket</Code></Error>")] {
         *listing.lock() = lost;
@@ -127,6 +128,54 @@ async fn an_empty_or_deleted_bucket_stops_the_start_but_an_unavailable_one_does_
     }
     *listing.lock() = (StatusCode::SERVICE_UNAVAILABLE, "");
     node.start_again().await;
+    assert!(!has_metric(&node, "holdfast_decisions_pending 0").await, "an entry would hide the loss");
+    *listing.lock() = empty;
+    assert!(!node.ended().await.success());
+
+    *listing.lock() = (StatusCode::FORBIDDEN, "");
+    node.start_again().await;
+    let one = "<ListBucketResult><Contents><Key>new</Key><Size>0</Size>\
+               <LastModified>2026-01-01T00:00:00Z</LastModified></Contents></ListBucketResult>";
+    *listing.lock() = (StatusCode::OK, one);
+    all_logged(&node).await;
+}
+
+#[tokio::test]
+async fn a_forgotten_setting_stops_the_start_and_an_empty_one_turns_the_log_off() {
+    let plan = Plan::new();
+    let settings = plan.data().with_file_name("holdfast.toml");
+    fs::write(&settings, "decision_log.url = 'decisions'").unwrap();
+    let mut node = plan.start().await;
+    all_logged(&node).await;
+    node.kill();
+    fs::remove_file(&settings).unwrap();
+    node.spawn();
+    assert!(!node.ended().await.success() && node.log().contains("decision_log.url is not set"));
+    fs::write(&settings, "decision_log.url = ''").unwrap();
+    node.start_again().await;
+}
+
+#[tokio::test]
+async fn a_restore_from_an_outdated_copy_of_the_log_is_noticed_with_the_complete_log() {
+    let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
+    back_up(&mut node, "backup").await;
+    let [log, outdated, complete] = [LOG, "outdated", "complete"].map(|name| node.scratch().join(name));
+    all_logged(&node).await;
+    copy(&log, &outdated);
+    put_article(&node, "later", false).await;
+    all_logged(&node).await;
+    fs::rename(&log, &complete).unwrap();
+    fs::rename(&outdated, &log).unwrap();
+    super::restore(&mut node, "backup").await;
+    all_logged(&node).await;
+    node.kill();
+
+    copy(&complete.join("."), &log);
+    node.spawn();
+    assert!(!node.ended().await.success() && node.log().contains("older than its decision log"));
+    command(&node, "store restore", 0, "signed out").await;
+    node.start_again().await;
+    get(&node, "knowledge/articles/later").await.good();
 }
 
 #[tokio::test]
@@ -135,8 +184,7 @@ async fn a_missing_share_stops_the_start_and_a_partial_log_stops_the_restore() {
     let log = share.path().join(LOG);
     let mut node = Plan::new().set(LOG_VARIABLE, &log.display().to_string()).start().await;
     put_article(&node, "logged", false).await;
-    until("the log", || async { has_metric(&node, "holdfast_decisions_pending 0").await.then_some(()) })
-        .await;
+    all_logged(&node).await;
     assert!(node.stop().await.success());
     fs::remove_file(entries(&log).last().unwrap()).unwrap();
     copy(&log, &node.scratch().join(LOG));

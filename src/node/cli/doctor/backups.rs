@@ -7,7 +7,10 @@ use scylla::client::session::Session;
 
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::statements::columns;
+use crate::node::backend::cassandra::options;
 use crate::node::backend::restore::{NOT_SHARED, is_per_node, location};
+use crate::node::backend::unprepared;
+use crate::node::cli::schema::store;
 use crate::node::config::{ExportAt, Settings};
 use crate::runtime::Real;
 use crate::store::rows::Table;
@@ -57,6 +60,19 @@ async fn check_log(settings: &Settings) -> Result<(), String> {
         () = runtime.sleep(LIST_TIMEOUT) => return Err("its location does not respond".into()),
     };
     if folders.is_empty() { Err(empty.into()) } else { Ok(()) }
+}
+
+/// The check that stops a node on Cassandra. Other findings report a store or log that cannot be read.
+pub(super) async fn unprepared_backup(settings: &Settings) -> Option<Finding> {
+    // `doctor` is often given only Cassandra's address, and then knows nothing of the nodes' log.
+    settings.decision_log.at()?;
+    let runtime = Real::start();
+    let rows = tokio::select! {
+        rows = store(options(settings)) => rows,
+        () = runtime.sleep(LIST_TIMEOUT) => return None,
+    };
+    let found = unprepared::check(settings, &*runtime, &*rows).await.ok()??;
+    Some(Finding::refuse("decision_log", found.to_string()).on_page(PAGE))
 }
 
 /// There are no findings if the store cannot be read, which other checks report.

@@ -71,7 +71,7 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
     } else {
         findings.extend(backfill::of_metrics(&metrics));
     }
-    if settings.node.role == Role::Node {
+    if settings.node.role == Role::Node && findings.iter().all(|finding| finding.code != "decision_log") {
         findings.push(block_on(async { Ok(backups::decision_log(&settings).await) })?);
     }
     print!("{}", if asked.json { json(&findings) } else { text(&findings) });
@@ -103,6 +103,9 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     }
     findings.extend(backfill::of_cassandra(&session, &options(settings).keyspace).await);
     findings.extend(backups::of_cassandra(&session, &options(settings).keyspace).await);
+    if worst(&findings) != Severity::Refuse {
+        findings.extend(backups::unprepared_backup(settings).await);
+    }
     Ok(findings)
 }
 

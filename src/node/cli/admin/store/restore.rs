@@ -82,6 +82,12 @@ impl Restore {
                 generation::abandon(&*rows, founded).await?;
             }
         }
+        if self.without_log {
+            eprintln!(
+                "warning: erased data, removed staff and old passwords are back. Before you admit users, follow \
+                 docs/runbook/backup.md#without-a-decision-log"
+            );
+        }
         println!(
             "All staff are signed out. Start the nodes, then run `holdfast store verify` and `holdfast store release`."
         );
@@ -96,12 +102,20 @@ impl Restore {
         }
         if let Some(location) = &location {
             let log = location.of_store(&cluster.secret);
-            if log.days().await?.is_empty() {
+            if !log.exists().await? || log.days().await?.is_empty() {
                 bail!(
                     "the decision log has no entry of this store; check decision_log.url, or pass --without-log"
                 );
             }
-            let backlog = Backlog::read(&log, rows, StoreStatus::read(rows).await?.replay_from).await?;
+            let replay_from = StoreStatus::read(rows).await?.replay_from;
+            if replay_from > Time(0) {
+                eprintln!(
+                    "warning: a restore with --without-log abandoned the entries before {}; to apply them, put that \
+                     restore's backup in place again first",
+                    String::from_utf8_lossy(&time::Moment(replay_from).text())
+                );
+            }
+            let backlog = Backlog::read(&log, rows, replay_from).await?;
             ensure!(
                 self.incomplete_log || backlog.unlogged() == 0,
                 "the log lacks {} entries from before the backup, and may lack later ones; if nodes wrote to other \
