@@ -7,6 +7,7 @@ use futures_util::future::try_join_all;
 
 use super::entry::{Decision, MARKER_PARTITION, Name, RowChange, fingerprint, receipts_partition};
 use super::{LogError, StoreLog};
+use crate::store::journal::keys::number;
 use crate::store::reading;
 use crate::store::rows::{Batch, ReadError, Rows, Swap, Table};
 use crate::store::status::{Phase, StoreStatus};
@@ -31,9 +32,10 @@ async fn receipts(rows: &dyn Rows, day: &str) -> Result<BTreeSet<Name>, ReadErro
     Ok(found.iter().filter_map(|row| Name::parse(std::str::from_utf8(&row.clustering).ok()?)).collect())
 }
 
-/// Whether an entry of this store has ever reached a log.
-pub async fn has_logged(rows: &dyn Rows) -> Result<bool, ReadError> {
-    Ok(!reading::partition(rows, Table::Audit, MARKER_PARTITION, Bytes::new()).await?.is_empty())
+/// When a node last served this store; `None` if none of its entries has ever reached a log.
+pub async fn last_served(rows: &dyn Rows) -> Result<Option<Time>, ReadError> {
+    let found = reading::partition(rows, Table::Audit, MARKER_PARTITION, Bytes::new()).await?;
+    Ok(found.first().map(|row| Time(number(&row.value))))
 }
 
 /// Whether the store lacks the newest decision that it has logged itself, or the newest that its last restore

@@ -203,13 +203,14 @@ pub(super) fn receipts_partition(day: &str) -> Bytes {
 
 pub(super) const MARKER_PARTITION: Bytes = Bytes::from_static(b"decisions");
 
-/// The row that says that the store has a log. It follows an entry, so an empty log has then been lost.
-pub(super) const fn marker() -> Mutation {
+/// The row that says that the store has a log, and when a node last served it. It follows an entry, so an empty
+/// log has then been lost.
+pub(super) fn marker(now: Time) -> Mutation {
     Mutation::Put {
         table: Table::Audit,
         partition: MARKER_PARTITION,
         clustering: Bytes::from_static(b"logged"),
-        value: Bytes::from_static(&[VERSION]),
-        timestamp: 1,
+        value: Bytes::copy_from_slice(&now.0.to_be_bytes()),
+        timestamp: now.0.cast_signed(),
     }
 }

@@ -8,7 +8,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 
 use super::entry::{Decision, Name, marker};
-use super::{Location, LogError, StoreLog};
+use super::{Location, LogError, StoreLog, last_served};
 use crate::metrics;
 use crate::runtime::{Runtime, oneshot, watch};
 use crate::shard::api::StaffRouter;
@@ -83,6 +83,14 @@ impl DecisionLog {
     /// While it is suspended, entries wait as they do during an outage.
     pub fn set_suspended(&self, is_suspended: bool) {
         self.0.is_suspended.store(is_suspended, Relaxed);
+    }
+
+    /// Advances [`last_served`].
+    pub async fn note_serving(&self) -> Result<(), LogError> {
+        if last_served(&*self.0.rows).await?.is_some() {
+            self.0.rows.write(Batch { mutations: vec![marker(self.0.runtime.now())] }).await?;
+        }
+        Ok(())
     }
 
     /// Logs a decision that the store already has.
@@ -174,7 +182,7 @@ impl Shared {
         }
         log.put(name, content.to_vec()).await?;
         if !self.has_marker.load(Relaxed) {
-            self.rows.write(Batch { mutations: vec![marker()] }).await?;
+            self.rows.write(Batch { mutations: vec![marker(self.runtime.now())] }).await?;
             self.has_marker.store(true, Relaxed);
         }
         Ok(())

@@ -105,7 +105,7 @@ pub(super) async fn start(
     let apart = Duration::from_millis(settings.store.cassandra.look_pace_ms);
     let fence_checks = CheckPace { apart, in_flight: settings.store.cassandra.looks_in_flight };
     let rows = FaultyStore::around(store.clone(), runtime.clone(), settings.node.drills);
-    let (rows, decisions) = restore::logged(settings, runtime, rows).await?;
+    let (rows, decisions) = restore::logged(settings, runtime, rows, life).await?;
     let join_within = Duration::from_millis(limits::JOIN_WITHIN);
     let ground =
         cluster::Ground { settings, runtime, rows: rows.clone(), life, peer, fence_checks, join_within };

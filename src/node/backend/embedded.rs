@@ -1,4 +1,4 @@
-//! A node on the embedded store: files of this one process. Never waits for anybody else.
+//! A node on the embedded store: files of this one process.
 
 use std::sync::Arc;
 
@@ -9,6 +9,7 @@ use super::super::ops::drill::store::FaultyStore;
 use super::{Running, figures, restore};
 use crate::limits;
 use crate::metrics;
+use crate::node::lifecycle::Lifecycle;
 use crate::outbound::Outbound;
 use crate::runtime::Runtime;
 use crate::shard;
@@ -17,13 +18,17 @@ use crate::store::rows::Pending;
 use crate::store::rows::embedded::{self, Embedded, Options};
 
 /// Opens the store and starts all shards.
-pub(super) async fn start(settings: &Settings, runtime: &Arc<dyn Runtime>) -> anyhow::Result<Running> {
+pub(super) async fn start(
+    settings: &Settings,
+    runtime: &Arc<dyn Runtime>,
+    life: &Lifecycle,
+) -> anyhow::Result<Running> {
     let mut options = Options::new(&settings.store.directory);
     options.cache_bytes = usize::try_from(settings.store.cache.0)?;
     options.reserve_bytes = settings.store.reserve.0;
     let store = open(runtime, options).await?;
     let rows = FaultyStore::around(store.clone(), runtime.clone(), settings.node.drills);
-    let (rows, decisions) = restore::logged(settings, runtime, rows).await?;
+    let (rows, decisions) = restore::logged(settings, runtime, rows, life).await?;
     let outside = Arc::new(Outbound::new(runtime.clone(), crate::edge::auth::links::seal));
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
     let shards =

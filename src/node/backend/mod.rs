@@ -89,7 +89,7 @@ impl Build for Inside {
         Box::pin(async move {
             let running = match settings.store.kind {
                 // A store of one process has no peers; the port is closed.
-                StoreKind::Embedded => embedded::start(&settings, &runtime).await?,
+                StoreKind::Embedded => embedded::start(&settings, &runtime, &life).await?,
                 StoreKind::Cassandra => cassandra::start(&settings, &runtime, (&life, peer)).await?,
             };
             initialize(running.router.as_ref(), &runtime, self.initial).await?;

@@ -32,8 +32,9 @@ use crate::store::rows::Rows;
 use crate::store::status::{Phase, StatusCell, StoreStatus};
 use crate::types::{MessageId, SessionId};
 
-/// How often an idle cluster writes an entry, so that a bucket's lifecycle rule never empties the log.
-const HEARTBEAT: Duration = Duration::from_secs(6 * 3_600);
+const HEARTBEAT: Duration = Duration::from_secs(60);
+/// An idle cluster also writes entries, so that a bucket's lifecycle rule never empties the log.
+const HEARTBEATS_PER_ENTRY: u64 = 360;
 const POLL: Duration = Duration::from_millis(100);
 /// The pause of the job while it is idle, and after a failure.
 const PAUSE: Duration = Duration::from_secs(2);
@@ -90,11 +91,12 @@ pub(super) async fn logged(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
+    life: &Lifecycle,
 ) -> anyhow::Result<(Arc<dyn Rows>, Option<DecisionLog>)> {
     if is_per_node(settings) {
         tracing::warn!("{NOT_SHARED}");
     }
-    let checked = unprepared::check(settings, &**runtime, &*rows).await;
+    let checked = unprepared::check_at_start(settings, &**runtime, &*rows, life).await;
     if let Ok(Some(found)) = checked {
         return Err(found.into());
     }
@@ -110,7 +112,6 @@ pub(super) async fn logged(
         Err(error) => return Err(error),
     };
     let log = DecisionLog::new(location, rows, runtime.clone());
-    // An outage of the bucket must not prevent a restart.
     if let Err(error) = checked {
         tracing::warn!(%error, "cannot compare the store with the decision log; retrying in the background");
         unprepared::check_later(settings, runtime, &log);
@@ -153,9 +154,14 @@ impl MaintenanceJob for HeartbeatJob {
         let Self { log, node, runtime } = self.clone();
         Box::pin(async move {
             let entry = Decision::Started { node };
-            loop {
+            for beat in 1..u64::MAX {
                 runtime.sleep(HEARTBEAT).await;
-                log.record(&entry).await;
+                if let Err(error) = log.note_serving().await {
+                    tracing::warn!(%error, "cannot record that the store is in use");
+                }
+                if beat % HEARTBEATS_PER_ENTRY == 0 {
+                    log.record(&entry).await;
+                }
             }
         })
     }

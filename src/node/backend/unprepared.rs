@@ -6,8 +6,9 @@ use std::time::Duration;
 use anyhow::{Context as _, anyhow};
 
 use super::restore::{is_per_node, location};
-use crate::decisions::{DecisionLog, Location, has_logged, is_store_behind};
+use crate::decisions::{DecisionLog, Location, is_store_behind, last_served};
 use crate::node::config::{ExportAt, Settings};
+use crate::node::lifecycle::Lifecycle;
 use crate::runtime::Runtime;
 use crate::shard::generation;
 use crate::store::rows::Rows;
@@ -18,6 +19,10 @@ const START_TIMEOUT: Duration = Duration::from_secs(5);
 /// The limit of a comparison that is retried, and the pause before the retry.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(60);
 const RETRY_PAUSE: Duration = Duration::from_secs(2);
+/// Milliseconds within which a store that was served counts as current. A backup and its restore take longer.
+const RECENT: u64 = 5 * 60_000;
+const WAITING: &str = "the store could be a backup, so this node waits until decision_log.url can be read \
+     (docs/runbook/backup.md#the-decision-log)";
 
 /// Why the store may be a backup that was not prepared.
 #[derive(Debug, thiserror::Error)]
@@ -47,7 +52,45 @@ pub(in crate::node) async fn check(
     runtime: &dyn Runtime,
     rows: &dyn Rows,
 ) -> anyhow::Result<Option<Unprepared>> {
-    let found = compare_within(START_TIMEOUT, settings, runtime, rows).await?;
+    check_within(START_TIMEOUT, settings, runtime, rows).await
+}
+
+/// Retries a failed [`check`] unless the store was served just now: an outage of the bucket must not keep a node
+/// from restarting or joining.
+pub(super) async fn check_at_start(
+    settings: &Settings,
+    runtime: &dyn Runtime,
+    rows: &dyn Rows,
+    life: &Lifecycle,
+) -> anyhow::Result<Option<Unprepared>> {
+    let mut checked = check(settings, runtime, rows).await;
+    while let Err(error) = &checked
+        && settings.decision_log.at().is_some()
+        && !matches!(may_start_unchecked(runtime, rows).await, Ok(true))
+    {
+        if life.waits_for().as_deref() != Some(WAITING) {
+            tracing::warn!(%error, "{WAITING}");
+            life.wait_for(Some(WAITING.into()));
+        }
+        runtime.sleep(RETRY_PAUSE).await;
+        checked = check_within(RETRY_TIMEOUT, settings, runtime, rows).await;
+    }
+    life.wait_for(None);
+    checked
+}
+
+async fn may_start_unchecked(runtime: &dyn Runtime, rows: &dyn Rows) -> anyhow::Result<bool> {
+    let is_recent = last_served(rows).await?.is_some_and(|at| at.0.abs_diff(runtime.now().0) < RECENT);
+    Ok(is_recent || !needs_log(rows, &StoreStatus::read(rows).await?).await?)
+}
+
+async fn check_within(
+    timeout: Duration,
+    settings: &Settings,
+    runtime: &dyn Runtime,
+    rows: &dyn Rows,
+) -> anyhow::Result<Option<Unprepared>> {
+    let found = compare_within(timeout, settings, runtime, rows).await?;
     Ok(found.filter(|found| stops_a_member(settings, found)))
 }
 
@@ -64,12 +107,12 @@ pub(super) fn check_later(settings: &Settings, runtime: &Arc<dyn Runtime>, log: 
     runtime.spawn(Box::pin(async move {
         let found = loop {
             own.sleep(RETRY_PAUSE).await;
-            match compare_within(RETRY_TIMEOUT, &settings, &*own, &log).await {
+            match check_within(RETRY_TIMEOUT, &settings, &*own, &log).await {
                 Ok(found) => break found,
                 Err(error) => tracing::debug!(%error, "cannot compare the store with the decision log"),
             }
         };
-        match found.filter(|found| stops_a_member(&settings, found)) {
+        match found {
             Some(found) => own.give_up(&found.to_string()),
             None => log.set_suspended(false),
         }
@@ -86,16 +129,14 @@ pub(super) async fn check_before_bootstrap(
     if !needs_log(rows, &StoreStatus::read(rows).await?).await? {
         return Ok(());
     }
-    let found = compare_within(RETRY_TIMEOUT, settings, runtime, rows).await.context(
-        "the bootstrap waits until decision_log.url can be read (docs/runbook/backup.md#the-decision-log)",
-    )?;
+    let found = compare_within(RETRY_TIMEOUT, settings, runtime, rows).await.context(WAITING)?;
     found.map_or(Ok(()), |found| Err(found.into()))
 }
 
 /// Whether the store has a log that no restore has just abandoned.
 async fn needs_log(rows: &dyn Rows, status: &StoreStatus) -> anyhow::Result<bool> {
     let is_abandoned = status.is_held() && status.restored_at == Some(status.replay_from);
-    Ok(!is_abandoned && has_logged(rows).await?)
+    Ok(!is_abandoned && last_served(rows).await?.is_some())
 }
 
 async fn compare_within(

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use axum::http::StatusCode;
 use axum::routing;
+use holdfast::store::rows::{Batch, Mutation, Rows as _, Table, embedded};
 use parking_lot::Mutex;
 use serde_json::json;
 
@@ -138,6 +139,23 @@ async fn an_empty_or_deleted_bucket_stops_the_start_and_an_unavailable_one_is_ch
                <LastModified>2026-01-01T00:00:00Z</LastModified></Contents></ListBucketResult>";
     *listing.lock() = (StatusCode::OK, one);
     all_logged(&node).await;
+
+    node.kill();
+    age(&node).await;
+    *listing.lock() = (StatusCode::FORBIDDEN, "");
+    node.spawn();
+    until("the wait", || ready(node.log().contains("this node waits").then_some(()))).await;
+    *listing.lock() = empty;
+    assert_eq!(node.ended().await.code(), Some(1), "it fails before it serves");
+}
+
+/// Makes a stopped node's store look as if it was last served long ago.
+async fn age(node: &Node) {
+    let rows = embedded::open(embedded::Options::new(node.data())).expect("the store");
+    let (partition, clustering, value) = ("decisions".into(), "logged".into(), vec![0; 8].into());
+    let marker = Mutation::Put { table: Table::Audit, partition, clustering, value, timestamp: 1 << 60 };
+    rows.write(Batch { mutations: vec![marker] }).await.expect("written");
+    rows.close();
 }
 
 #[tokio::test]

@@ -177,7 +177,7 @@ async fn three_that_start_at_once_from_nothing_found_one_cluster() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_bootstrap_waits_for_the_decision_log_of_its_store() {
     let (rows, seats) = (store(), seats());
-    let (partition, clustering, value) = ("decisions".into(), "logged".into(), Bytes::from_static(&[1]));
+    let (partition, clustering, value) = ("decisions".into(), "logged".into(), Bytes::from_static(&[0; 8]));
     let marker = Mutation::Put { table: Table::Audit, partition, clustering, value, timestamp: 1 };
     rows.write(Batch { mutations: vec![marker] }).await.unwrap();
     let node = seats[0].start(&rows, &seats, PATIENT).await;

@@ -147,5 +147,9 @@ fn print_summary(backlog: &Backlog, written: usize) {
     println!("Log entries since the backup: {}; rows written back: {written}", backlog.decisions().len());
     if let Some(newest) = backlog.newest() {
         println!("Newest entry: {}", String::from_utf8_lossy(&time::Moment(newest).text()));
+    } else {
+        eprintln!(
+            "warning: the log has nothing newer than the backup; check that it is not an outdated copy"
+        );
     }
 }
