@@ -31,7 +31,8 @@ pub fn round(workload: Workload) -> anyhow::Result<Round> {
     let settings = format!("{SETTINGS}port {}\nrequirepass {}\n", login.port, login.password);
     std::fs::write(home.path().join("redis.conf"), settings)?;
     let mut server = home.command("redis-server");
-    server.arg("redis.conf");
+    // Cargo sets this for the compiler, and Redis has the same allocator.
+    server.arg("redis.conf").env_remove("MALLOC_CONF");
     let is_ready = || login.call(&["ping"]).is_ok_and(|reply| reply.trim() == "PONG");
     let daemon = Daemon::start(home, server, is_ready)?;
     machine::flush_disk()?;
