@@ -77,7 +77,7 @@ pub fn read(service: &Service, jwt: &str, now: Time) -> Result<Identity, Problem
     validation.set_required_spec_claims(&["exp", "sub"]);
     let claims = decode::<Claims>(jwt, &key, &validation)
         .map_err(|_| {
-            refuse("the identity must be a JWT with `sub` and `exp`, signed with the service's key")
+            refuse("the identity must be a JWT with `exp` and a string `sub`, signed with the service's key")
         })?
         .claims;
     let now = now.0 as f64 / 1_000.0;
