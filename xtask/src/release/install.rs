@@ -36,6 +36,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         Command::new("git").args(["clone", "--quiet"]).arg(step::root()).arg(&clone),
     )?;
     let package = unpack_packages(&clone, &sources.join("packages"))?;
+    forget_own_crates(&target.join(if args.debug { "debug" } else { "release" }))?;
 
     let install = |root: &Path| {
         let mut install = cargo(&scratch.0, &["install", "--locked"]);
@@ -66,6 +67,18 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     }
     println!("verdict: ok");
     Ok(())
+}
+
+/// Cargo takes Git checkouts for immutable, so it would reuse the crates that an earlier commit left here.
+fn forget_own_crates(profile: &Path) -> anyhow::Result<()> {
+    let fingerprints = profile.join(".fingerprint");
+    if !fingerprints.is_dir() {
+        return Ok(());
+    }
+    let is_own = |path: &&PathBuf| {
+        path.file_name().is_some_and(|name| name.to_string_lossy().starts_with("holdfast-"))
+    };
+    entries(&fingerprints)?.iter().filter(is_own).try_for_each(|path| remove(path))
 }
 
 /// Cargo as a user runs it: without the environment from this repository's `.cargo/config.toml`.
