@@ -23,7 +23,7 @@ const CHART: &str = "helm/holdfast";
 /// Check, build and publish a release.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
-  cargo xtask release check-tag v0.3.0
+  cargo xtask release check-tag v0.4.0
   cargo xtask release check-install --debug
   cargo xtask release build
   cargo xtask release publish --registry registry.example.com/chat --source https://example.com/chat --dry-run")]
