@@ -13,6 +13,7 @@ use super::events::CUSTOM;
 use super::files;
 use super::form::Form;
 use super::position;
+use crate::center::flow::survey;
 use crate::center::{Center, Repeats, Service, meant};
 use crate::edge::ApiState;
 use crate::edge::api::sessions::{begin as begin_session, no_service};
@@ -96,7 +97,11 @@ pub async fn begin(
     check_person(service, form)?;
     let session = key.session(shared, name, &Caller::Anonymous)?;
     shared.creations.count(address)?;
-    let (nick, birth) = birth((name, service), center.version, form);
+    let (nick, mut birth) = birth((name, service), center.version, form);
+    if center.features(service).ask_rating {
+        // The survey follows the close, and GMS clients accept no input after `chatEnded`.
+        birth.data.entry(survey::ASK_KEY.to_owned()).or_insert_with(|| "false".to_owned());
+    }
     let by = birth.creator.clone();
     let id = key.create(&(&nick, &birth.contact, &birth.data));
     let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: None }.normalized();

@@ -5,6 +5,7 @@ mod beside;
 mod codes;
 mod comet;
 mod consults;
+mod endings;
 mod limits;
 mod many;
 mod masking;

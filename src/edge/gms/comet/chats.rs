@@ -105,6 +105,13 @@ async fn in_chat(
     }
     match perform(shared, &chat, operation, (&form, &key)).await {
         Ok(answer) if reads => line.say(&answer),
+        Ok(answer) if operation == Operation::Disconnect => {
+            // A left message stays open, so no event ends the chat for this client.
+            if !chat.standing(shared).await.is_ok_and(|now| now.chat_ended) {
+                line.client.cancel_chat(chat.session);
+                line.say(&answer);
+            }
+        }
         // It comes with everything else.
         Ok(_) => {}
         Err(problem) => line.say(&chat.answer(from.unwrap_or(1)).refused(&problem)),

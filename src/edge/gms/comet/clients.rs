@@ -345,6 +345,14 @@ impl Client {
         Some(chat)
     }
 
+    /// Stops the notifications of a conversation.
+    pub fn cancel_chat(&self, session: SessionId) {
+        let chat = self.waiting.lock().chats.remove(&session);
+        if let Some(chat) = chat {
+            chat.cancel();
+        }
+    }
+
     /// A conversation has ended by itself.
     pub fn end_chat(&self, session: SessionId, chat: &CancellationToken) {
         // One that was replaced is another's.

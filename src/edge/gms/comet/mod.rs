@@ -17,8 +17,8 @@ use std::time::Duration;
 use axum::body::Body;
 use axum::extract::FromRequestParts as _;
 use axum::extract::ws::WebSocketUpgrade;
-use axum::http::header;
 use axum::http::request::Parts;
+use axum::http::{HeaderValue, header};
 use axum::response::Response;
 
 use self::clients::Client;
@@ -79,7 +79,12 @@ pub async fn answer(
     }
     let cookie = begins.then(|| envelope::identify_browser(&mut parts.headers, shared.runtime.random()));
     let answers = hear(shared, messages, Caller { address, headers: old.map(|_| &parts.headers) }).await;
-    Ok(envelope::seal(&answers, envelope.callback, cookie.flatten()))
+    let mut response = envelope::seal(&answers, envelope.callback, cookie.flatten());
+    if protocol::is_unavailable(shared) {
+        // A new connection lets the load balancer choose another node.
+        response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+    }
+    Ok(response)
 }
 
 async fn upgrade(
@@ -135,7 +140,8 @@ async fn wait(shared: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut V
             biased;
             () = come => {}
             () = shared.runtime.sleep(Duration::from_secs(POLL_SECONDS)) => {}
-            () = shared.streams.ended() => {}
+            // After a successful reply the client would poll again without a pause.
+            () = shared.streams.ended() => shared.comet.forget(&client),
         }
     }
     // An older poll gives way, and takes nothing with it.

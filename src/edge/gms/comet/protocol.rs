@@ -21,6 +21,8 @@ use crate::limits::POLL_SECONDS;
 const MESSAGES: usize = 64;
 /// Clients look for exactly this text.
 const UNKNOWN: &str = "402::Unknown client";
+/// How long a client waits after a rejected handshake, in milliseconds.
+const HANDSHAKE_RETRY_MS: u64 = 1_000;
 
 /// Prefix of the channels of the chat API; the service name follows.
 pub const CHAT_CHANNEL: &str = "/service/chatV2/";
@@ -176,11 +178,14 @@ fn handshake(
     caller: Caller<'_>,
     mut answer: Map<String, Value>,
 ) -> Value {
+    if is_unavailable(shared) {
+        return retry_handshake(answer, "503::node_unavailable");
+    }
     let wanted = &message["ext"]["ack"];
     let acknowledges = *wanted == true || wanted["enabled"] == true;
     let credentials = caller.headers.map(|headers| bridge::credentials(headers, message));
     let Some(client) = shared.comet.begin(&*shared.runtime, acknowledges, credentials) else {
-        return failed(answer, "503::too_many_clients");
+        return retry_handshake(answer, "503::too_many_clients");
     };
     if caller.headers.is_some_and(|headers| headers.contains_key("gms_user")) {
         bridge::open_for_user(shared, &client);
@@ -196,6 +201,16 @@ fn handshake(
         answer.insert("ext".into(), json!({"ack": true}));
     }
     Value::Object(answer)
+}
+
+/// Whether this node is draining or isolated, and would end a new Bayeux session at once.
+pub fn is_unavailable(shared: &ApiState) -> bool {
+    shared.streams.requests.is_draining() || shared.streams.has_ended()
+}
+
+fn retry_handshake(mut answer: Map<String, Value>, error: &str) -> Value {
+    answer.insert("advice".into(), json!({"reconnect": "handshake", "interval": HANDSHAKE_RETRY_MS}));
+    failed(answer, error)
 }
 
 fn failed(mut answer: Map<String, Value>, error: &str) -> Value {

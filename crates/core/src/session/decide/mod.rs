@@ -19,7 +19,7 @@ use std::borrow::Cow;
 use self::chat::messages;
 use crate::center::StaffRole;
 use crate::contact::signed;
-use crate::session::event::{Actor, Event, EventKind, Notice, Target, UnparkWhy};
+use crate::session::event::{Actor, AfterLeave, Event, EventKind, Notice, Target, UnparkWhy};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
@@ -288,8 +288,14 @@ impl Session {
         Ok(builder.finish())
     }
 
-    /// Leaving twice or closing twice succeeds without events.
+    /// Leaving twice or closing twice succeeds without events. So does leaving a left message with `Keep`:
+    /// the chat would close without its customer, who stays a party in order to get the reply.
     fn changes_nothing(&self, request: &ActRequest) -> bool {
+        if let (Actor::Party(party), Act::Leave { then: AfterLeave::Keep }) = (&request.by, &request.act)
+            && self.awaits_promised_reply(*party)
+        {
+            return true;
+        }
         let was_here = match &request.by {
             Actor::Party(party) => party.0 > 0 && party.0 < self.next_party && self.find(*party).is_none(),
             Actor::Staff(agent) => {

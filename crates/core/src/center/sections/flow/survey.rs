@@ -16,6 +16,8 @@ pub const COMMENT: &str = "survey.comment";
 const THANKS: &str = "survey.thanks";
 /// The userdata key of the comment.
 pub const COMMENT_KEY: &str = "customer.comment";
+/// The userdata key that a client sets to `false` if it cannot show the survey.
+pub const ASK_KEY: &str = "customer.ask_rating";
 /// How long a customer who has rated the chat may add a comment, in milliseconds.
 const COMMENT_WITHIN: u64 = 600_000;
 

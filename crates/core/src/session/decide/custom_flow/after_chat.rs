@@ -57,6 +57,7 @@ impl Session {
         let is_blocked = self.contact.link.as_ref().is_some_and(|link| link.blocked);
         rules.features().ask_rating
             && self.surveyed().is_some()
+            && self.data.get(survey::ASK_KEY).is_none_or(|value| value != "false")
             && !is_blocked
             && self.was_served()
             && !self.has_closed_without_answer()

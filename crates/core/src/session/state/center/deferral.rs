@@ -6,7 +6,7 @@ use crate::center::flow::steps::Step;
 use crate::center::{Center, Service};
 use crate::codec::Row;
 use crate::session::{Phase, Session};
-use crate::types::{Role, Seq};
+use crate::types::{PartyId, Role, Seq};
 
 /// The userdata key that holds the name of a [`Deferral`]. It stays for the rest of the conversation.
 pub const DEFERRED: &str = "system.deferred";
@@ -99,6 +99,15 @@ impl Session {
     /// Whether it is deferred and kept, whether or not the customer stays.
     pub(crate) fn is_left_message(&self) -> bool {
         self.deferral().is_some() && !self.needs_message()
+    }
+
+    /// Whether this party is the only customer, and has left a message that is queued or has no reply yet.
+    pub(crate) fn awaits_promised_reply(&self, party: PartyId) -> bool {
+        let customers = self.present.iter().filter(|here| here.party.role == Role::Customer);
+        self.phase == Phase::Online
+            && self.is_left_message()
+            && (self.line.waiting || !self.deadlines.replied)
+            && customers.map(|here| here.party.id).eq([party])
     }
 
     /// Whether the rules of asynchronous chat apply, because of the service or of this conversation.

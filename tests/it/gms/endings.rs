@@ -1,0 +1,165 @@
+//! How chats and Bayeux sessions end, with the service defaults of `holdfast init`.
+
+use rustix::process::Signal;
+use serde_json::{Value, json};
+
+use super::comet::Client;
+use super::{Chat, Plan, center, post, said};
+use crate::support::http::ask;
+use crate::support::node::KEY;
+use crate::support::wait::{PATIENCE, until};
+use crate::support::{Agent, Customer, Node};
+
+const TABLES: &str = r#"
+[service_defaults]
+leave_message = true
+with_flow = true
+ask_rating = true
+[gms]
+service = { "Customer Support" = "night" }
+[hours.never]
+zone = "UTC"
+open = []
+[service.night]
+unit = "demo"
+queue = "support"
+hours = "never"
+timers = { absent_after = "1s" }
+"#;
+const QUESTION: &str = "Where is my parcel?";
+const REPLY: &str = "It comes tomorrow.";
+
+async fn start() -> Node {
+    Plan::new().center(&format!("{}{TABLES}", center())).start().await
+}
+
+fn chat_of(node: &Node, begun: &Value) -> Chat {
+    let base = format!("{}/genesys/2/chat/night", node.public());
+    let text = |name: &str| begun[name].as_str().expect(name).to_owned();
+    let (id, user, key, alias) = (text("chatId"), text("userId"), text("secureKey"), text("alias"));
+    Chat { base, id, user, key, alias, next: 1 }
+}
+
+async fn leave_by_rest(node: &Node) -> Chat {
+    let url = format!("{}/genesys/2/chat/night", node.public());
+    let mut chat = chat_of(node, &post(&url, &[("nickname", "Ada")]).await.good());
+    chat.does("send", &[("message", QUESTION)]).await;
+    chat
+}
+
+async fn leave_by_comet(node: &Node) -> (Client, Chat) {
+    let client = Client::begin(node).await;
+    client.publish(json!({"operation": "requestChat", "nickname": "Ada"})).await;
+    let chat = chat_of(node, &client.data().await);
+    client.publish(json!({"operation": "sendMessage", "message": QUESTION, "secureKey": chat.key})).await;
+    (client, chat)
+}
+
+/// Polls until a notification has `chatEnded`.
+async fn wait_for_end(client: &Client) {
+    let poll = json!({"channel": "/meta/connect", "clientId": client.id});
+    let has_ended = |replies: Value| {
+        replies.as_array().into_iter().flatten().any(|reply| reply["data"]["chatEnded"] == true)
+    };
+    let ended = async { while !has_ended(client.raw("", &poll).await) {} };
+    tokio::time::timeout(PATIENCE, ended).await.expect("chatEnded");
+}
+
+async fn read_as_staff(node: &Node, path: &str) -> Value {
+    ask("GET", &format!("{}/v1/sessions/{path}", node.staff())).bearer(KEY).send().await.good()
+}
+
+/// An agent is offered the chat, replies and concludes it.
+async fn serve(node: &Node, session: &str) {
+    let ann = Agent::sign_in(node, "ann").await;
+    let mut desk = ann.ready().await;
+    ann.accept(&mut desk, session).await;
+    ann.say(&mut desk, session, ("m1", REPLY)).await;
+    ann.ask("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.good();
+}
+
+async fn assert_ended_without_survey(node: &Node, chat: &mut Chat) {
+    let last = chat.does("refresh", &[]).await;
+    assert_eq!(last["chatEnded"], true);
+    assert_eq!(said(&last).last(), Some(&REPLY), "{last}");
+    assert_eq!(read_as_staff(node, &chat.id).await.get("asks"), None);
+}
+
+#[tokio::test]
+async fn a_rest_client_gets_no_survey() {
+    let node = start().await;
+    let mut chat = leave_by_rest(&node).await;
+    serve(&node, &chat.id).await;
+    assert_ended_without_survey(&node, &mut chat).await;
+}
+
+#[tokio::test]
+async fn a_cometd_client_gets_no_survey() {
+    let node = start().await;
+    let (client, mut chat) = leave_by_comet(&node).await;
+    tokio::join!(serve(&node, &chat.id), wait_for_end(&client));
+    assert_ended_without_survey(&node, &mut chat).await;
+}
+
+#[tokio::test]
+async fn a_left_message_stays_queued_after_a_rest_disconnect() {
+    let node = start().await;
+    let mut chat = leave_by_rest(&node).await;
+    assert_eq!(chat.does("disconnect", &[]).await["chatEnded"], true);
+    assert_eq!(read_as_staff(&node, &chat.id).await["state"], "online");
+
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut desk = ann.ready().await;
+    ann.accept(&mut desk, &chat.id).await;
+    ann.say(&mut desk, &chat.id, ("m1", REPLY)).await;
+    chat.does("disconnect", &[]).await;
+    assert_eq!(chat.does("refresh", &[]).await["chatEnded"], true, "after the reply, the customer leaves");
+}
+
+#[tokio::test]
+async fn a_left_message_stays_queued_after_a_cometd_disconnect() {
+    let node = start().await;
+    let (client, chat) = leave_by_comet(&node).await;
+    client.publish(json!({"operation": "disconnect", "secureKey": chat.key})).await;
+    wait_for_end(&client).await;
+    assert_eq!(read_as_staff(&node, &chat.id).await["state"], "online");
+    let path = format!("{}/events?from=0", chat.id);
+    until("the customer to be away", || async {
+        let page = read_as_staff(&node, &path).await;
+        page["events"].as_array()?.iter().any(|event| event["type"] == "away").then_some(())
+    })
+    .await;
+    serve(&node, &chat.id).await;
+}
+
+#[tokio::test]
+async fn the_public_leave_keeps_a_left_message_only_with_keep() {
+    let node = start().await;
+    for (then, stays) in [("keep", true), ("close_if_no_agent", false), ("close", false)] {
+        let customer = Customer::create_with(&node, &json!({"service": "night", "text": QUESTION})).await;
+        customer.ask("POST", "/leave").json(&json!({"id": "bye", "then": then})).send().await.good();
+        let status = read_as_staff(&node, &customer.session).await;
+        assert_eq!(status["state"] == "online", stays, "{then}: {status}");
+    }
+}
+
+#[tokio::test]
+async fn a_draining_node_rejects_handshakes_with_a_retry_interval() {
+    let node = start().await;
+    let url = format!("{}/genesys/cometd", node.public());
+    // An open event stream keeps the node draining.
+    let customer = Customer::create(&node, "support").await;
+    let events = customer.ask("GET", "/events?from=0").header("accept", "text/event-stream");
+    let mut stream = events.open().await;
+    let mut received = String::from_utf8_lossy(&stream.part().await).into_owned();
+    node.signal(Signal::TERM);
+    while !received.contains("event: resume") {
+        received.push_str(&String::from_utf8_lossy(&stream.part().await));
+    }
+
+    let (status, headers, body) = ask("POST", &url).json(&json!({"channel": "/meta/handshake"})).raw().await;
+    let replies: Value = serde_json::from_slice(&body).expect("JSON");
+    assert_eq!((status, &replies[0]["successful"]), (200, &json!(false)), "{replies}");
+    assert_eq!(replies[0]["advice"], json!({"reconnect": "handshake", "interval": 1000}));
+    assert_eq!(headers["connection"], "close");
+}
