@@ -13,7 +13,7 @@ use crate::hold_list::ActiveHolds;
 use crate::holds::Coverage;
 use crate::retention::lists::{MonthList, months};
 use crate::rows::{Cause, FinishedMonth, Rule, Scope, Subject};
-use crate::{DAY, Privacy, PrivacyError, Result, concurrently};
+use crate::{CONCURRENCY, DAY, Privacy, PrivacyError, Result, concurrently};
 
 /// List rows per read.
 const PAGE: usize = 500;
@@ -157,17 +157,18 @@ impl<'a> Walk<'a> {
         // Until then, a contact can appear to have no conversations.
         self.job.privacy.require_backfill().await?;
         let reader = self.job.privacy.contacts();
-        for bucket in 0..=u8::MAX {
-            let mut after = None;
-            loop {
-                let (contacts, next) = reader.changed_before(bucket, after, cutoff).await?;
+        let mut unread: Vec<(u8, Option<ContactId>)> = (0..=u8::MAX).map(|bucket| (bucket, None)).collect();
+        while !unread.is_empty() {
+            let round = unread.split_off(unread.len().saturating_sub(CONCURRENCY));
+            let reads: Vec<_> =
+                round.iter().map(|(bucket, after)| reader.changed_before(*bucket, *after, cutoff)).collect();
+            let pages = concurrently(reads).await;
+            for ((bucket, _), page) in round.into_iter().zip(pages) {
+                let (contacts, next) = page?;
                 if !contacts.is_empty() && !self.contact_page(&contacts, cutoff).await? {
                     return Ok(());
                 }
-                after = next;
-                if after.is_none() {
-                    break;
-                }
+                unread.extend(next.map(|after| (bucket, Some(after))));
             }
         }
         Ok(())

@@ -22,7 +22,7 @@ use holdfast_core::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
 use holdfast_core::contact::EntryId;
 use holdfast_core::limits;
 use holdfast_core::store::revisions::Watch;
-use holdfast_core::store::rows::{self, Slice, Swap, Table};
+use holdfast_core::store::rows::{self, Slice, Swap, Table, WriteError};
 use holdfast_core::types::SessionId;
 
 pub use request::{Place, Request, RequestTarget, SessionList, Status};
@@ -46,6 +46,8 @@ pub const RULES: Bytes = Bytes::from_static(b"retention");
 /// Attempts of one change while other writers win, and the longest pause between them in milliseconds.
 pub const ATTEMPTS: u64 = 24;
 const PAUSE_MAX: u64 = 200;
+/// The pauses, in milliseconds, before each retry of a compare-and-set whose outcome is unknown.
+const RESEND_PAUSES: [u64; 3] = [50, 200, 800];
 
 /// A partition and a clustering key.
 pub type Key = (Bytes, Bytes);
@@ -141,13 +143,14 @@ impl Privacy {
     }
 
     /// Applies `change` to a row, again whenever another writer was faster, and returns what is then stored.
-    /// Nothing is written if `change` returns `None` or the same value.
+    /// Nothing is written if `change` returns `None` or the same value. After a timeout, `change` may be
+    /// applied to a row that already includes it, so repeating it must be harmless.
     pub(crate) async fn update<T: Row<Store>>(
         &self,
         key: Key,
         mut change: impl FnMut(Option<T>) -> Result<Option<T>>,
     ) -> Result<Option<T>> {
-        let (rows, runtime) = (self.source.rows(), self.source.runtime());
+        let runtime = self.source.runtime();
         let mut stored = self.read_bytes(key.clone()).await?;
         for attempt in 1..=ATTEMPTS {
             let current = || stored.as_deref().map(decode).transpose();
@@ -156,7 +159,7 @@ impl Privacy {
             if stored.as_ref() == Some(&value) {
                 return Ok(Some(changed));
             }
-            match rows.compare_and_set(Table::Privacy, key.clone(), stored, value).await? {
+            match self.swap(&key, stored, value).await? {
                 Swap::Won => return Ok(Some(changed)),
                 Swap::Lost(found) if attempt == 1 => stored = found,
                 Swap::Lost(_) => {
@@ -167,6 +170,26 @@ impl Privacy {
             }
         }
         Err(PrivacyError::Unavailable("too many concurrent changes of holds and erasure requests".into()))
+    }
+
+    /// A compare-and-set that resolves an unknown outcome by sending the same write again. A read could not
+    /// resolve it, because the write may still take effect afterwards.
+    async fn swap(&self, key: &Key, expected: Option<Bytes>, value: Bytes) -> Result<Swap> {
+        let (rows, runtime) = (self.source.rows(), self.source.runtime());
+        let send = || rows.compare_and_set(Table::Privacy, key.clone(), expected.clone(), value.clone());
+        let mut result = send().await;
+        for pause in RESEND_PAUSES {
+            // The decision log resolves its rows by a later read, which a quick further change would defeat.
+            if !matches!(result, Err(WriteError::Unknown(_))) || has_decisions(&key.0) {
+                break;
+            }
+            runtime.sleep(Duration::from_millis(pause)).await;
+            result = match send().await {
+                Ok(Swap::Lost(Some(found))) if found == value => Ok(Swap::Won),
+                other => other,
+            };
+        }
+        Ok(result?)
     }
 
     /// Writes a row unless it exists.

@@ -27,15 +27,40 @@ use super::world::{World, by, center, contact_hold, of_contact, service_hold, se
 
 const SEEDS: u8 = 50;
 
+/// The outcomes of a call. Any higher number is a success too.
+const REQUEST_LOST: u64 = 0;
+const RESPONSE_LOST: u64 = 1;
+const SUCCESS: u64 = 2;
+
 /// A node's view of the store: every call takes a while, and one in 40 fails, before or after it takes
 /// effect.
 #[derive(Clone)]
 struct Flaky {
     source: Arc<dyn JournalSource>,
     random: Arc<Mutex<TestRng>>,
+    /// If set, compare-and-set calls cycle through these outcomes, and reads succeed.
+    script: Option<Arc<Mutex<Vec<u64>>>>,
+}
+
+fn scripted(world: &World, outcomes: &[u64]) -> Privacy {
+    let random = Arc::new(Mutex::new(TestRng::from_seed(RngAlgorithm::ChaCha, &[0; 32])));
+    let script = Some(Arc::new(Mutex::new(outcomes.to_vec())));
+    Privacy::new(Arc::new(Flaky { source: world.router.journals(), random, script }), &world.router.secret())
 }
 
 impl Flaky {
+    fn read_outcome(&self) -> u64 {
+        if self.script.is_some() { SUCCESS } else { self.below(80) }
+    }
+
+    fn swap_outcome(&self) -> u64 {
+        let Some(script) = &self.script else { return self.below(80) };
+        let mut script = script.lock();
+        let outcome = script[0];
+        script.rotate_left(1);
+        outcome
+    }
+
     fn below(&self, limit: u64) -> u64 {
         self.random.lock().next_u64() % limit
     }
@@ -46,18 +71,19 @@ impl Flaky {
 
     fn call<T: Send + 'static, E: Send + 'static>(
         &self,
+        outcome: u64,
         error: E,
         work: impl FnOnce(&dyn Rows) -> Pending<Result<T, E>> + Send + 'static,
     ) -> Pending<Result<T, E>> {
-        let (this, fault) = (self.clone(), self.below(80));
+        let this = self.clone();
         Box::pin(async move {
             this.pause(8).await;
-            if fault == 0 {
+            if outcome == REQUEST_LOST {
                 return Err(error);
             }
             let result = work(&*this.source.rows()).await;
             this.pause(8).await;
-            if fault == 1 { Err(error) } else { result }
+            if outcome == RESPONSE_LOST { Err(error) } else { result }
         })
     }
 }
@@ -76,7 +102,7 @@ impl Rows for Flaky {
         if slice.table == Table::RecordIndex {
             return self.source.rows().read(slice);
         }
-        self.call(ReadError("lost".into()), |rows| rows.read(slice))
+        self.call(self.read_outcome(), ReadError("lost".into()), |rows| rows.read(slice))
     }
 
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
@@ -94,7 +120,7 @@ impl Rows for Flaky {
         expected: Option<Bytes>,
         value: Bytes,
     ) -> Pending<Result<Swap, WriteError>> {
-        self.call(WriteError::Unknown("lost".into()), move |rows| {
+        self.call(self.swap_outcome(), WriteError::Unknown("lost".into()), move |rows| {
             rows.compare_and_set(table, key, expected, value)
         })
     }
@@ -174,7 +200,7 @@ async fn race(
 async fn run(seed: u8, races: &Mutex<Races>) {
     let world = World::new().await;
     let random = Arc::new(Mutex::new(TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32])));
-    let flaky = Flaky { source: world.router.journals(), random };
+    let flaky = Flaky { source: world.router.journals(), random, script: None };
     let privacy = Privacy::new(Arc::new(flaky.clone()), &world.router.secret());
     let requested = [world.chat("sales", "ada").await, world.open_chat("sales", "ada").await];
     let expired = [world.chat("support", "bob").await, world.chat("support", "cy").await];
@@ -239,4 +265,39 @@ async fn a_hold_wins_or_says_that_it_lost_and_a_successor_finishes_the_rest() {
     }
     let Races { won, lost } = races.into_inner();
     assert!(won >= 5 && lost >= 5, "the holds won {won} and lost {lost} races");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_pass_skips_nothing_when_writes_time_out() {
+    for fault in [REQUEST_LOST, RESPONSE_LOST] {
+        let world = World::new().await;
+        let session = world.chat("support", "ada").await;
+        world.wait(2).await;
+        world.configure(center("keep = '1s'", "retention_delay = '0s'")).await;
+        let _job = world.start_job_with(scripted(&world, &[fault, SUCCESS]));
+        let pass = world.finished_pass().await;
+        assert_eq!((pass.conversations, pass.failed, world.erased([session]).await), (1, 0, [true]));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_write_that_keeps_timing_out_fails() {
+    let world = World::new().await;
+    let result = scripted(&world, &[REQUEST_LOST]).request_pass().await;
+    assert!(matches!(result, Err(PrivacyError::Unavailable(_))), "{result:?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_pass_does_not_take_a_round_trip_for_each_contact_bucket() {
+    let world = World::new().await;
+    world.configure(center("", "retention_delay = '0s'\ncontacts_keep = '1m'")).await;
+    let job = world.start_job();
+    world.finished_pass().await;
+    drop(job);
+
+    world.privacy.request_pass().await.unwrap();
+    let (began, _job) = (world.clock.now(), world.start_job_with(scripted(&world, &[SUCCESS])));
+    assert_eq!(world.finished_pass().await.failed, 0);
+    let elapsed = world.clock.now().since(began);
+    assert!(elapsed < 1_500, "{elapsed} ms for 256 reads of about 7 ms");
 }
