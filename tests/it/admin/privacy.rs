@@ -307,3 +307,20 @@ async fn holds_and_erasure_need_level_3() {
         assert_eq!(post(&node, path, body).await.code(), "level_too_low", "{path}");
     }
 }
+
+#[tokio::test]
+async fn the_change_feed_lists_erased_conversations_without_personal_data() {
+    let node = start("").await;
+    let (stopped, contact) = chat(&node, "support", "quokka").await;
+    let (open, _) = open_chat(&node, "support", "quokka").await;
+    let first = get(&key(&node), "/v1/records?changed_since=2100-01-01").await;
+    let path = format!("/v1/records?changed_since={}", first["next_changed_since"].as_str().expect("a time"));
+    reaches(&node, &erase(&node, json!({"contact_id": contact})).await, "complete").await;
+
+    let page = get(&key(&node), &path).await;
+    let erased = page["erased"].as_array().expect("a list");
+    for session in [&stopped, &open.session] {
+        assert!(erased.contains(&json!({"session": session, "state": "erased"})), "{page}");
+    }
+    assert!(!page.to_string().contains("quokka"), "{page}");
+}
