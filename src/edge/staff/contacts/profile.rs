@@ -1,5 +1,7 @@
 //! Searching, creating, reading and editing contacts.
 
+use std::collections::BTreeSet;
+
 use axum::Json;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
@@ -51,7 +53,10 @@ pub async fn find_contacts(
     units: &[String],
 ) -> Result<Vec<crate::contact::Contact>, Problem> {
     let (kind, term) = search_term(params)?;
-    let identifiers = typed_identifiers(center, kind, term);
+    let mut identifiers = typed_identifiers(center, kind, term);
+    if kind.is_none() {
+        identifiers.extend(signed_subjects(center, term));
+    }
     if kind == Some(IdentifierKind::Phone) {
         return reader.search_phone(&identifiers, &term.typed, units).await.map_err(unavailable);
     }
@@ -66,6 +71,18 @@ pub async fn find_contacts(
         tokio::try_join!(search, reader.matching_any(&terms, units)).map_err(unavailable)?;
     combined.retain(|contact| SearchTerm::matching(&terms, contact).len() == terms.len());
     Ok(if found.is_empty() { combined } else { found })
+}
+
+/// The term as the `sub` of a signed identity, in each configured realm.
+fn signed_subjects(center: &Center, term: &Given) -> Vec<Identifier> {
+    let mut subjects = BTreeSet::new();
+    for (name, service) in &center.services {
+        if service.identity_key.is_some() || service.identity_realm.is_some() {
+            let realm = service.identity_realm.as_deref().unwrap_or(name.as_str());
+            subjects.extend([(realm, term.typed.trim()), (realm, term.form.trim())]);
+        }
+    }
+    subjects.into_iter().map(|(realm, subject)| Identifier::identity(realm, subject)).collect()
 }
 
 /// The identifiers that a query parameter may stand for.

@@ -44,13 +44,15 @@ pub struct PublicService {
     pub leave_message: bool,
     /// Whether the reply to such a message can be emailed.
     pub reply_by_email: bool,
+    /// Whether it trusts the identifiers in a signed identity.
+    pub identity_claims: bool,
 }
 
 nested!(Peer: Appearance, Gms, Hours, PublicPush, Upstream);
 
 /// Older releases read only the default greeting (6), so translations have their own key (16).
 impl Row<Peer> for PublicService {
-    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 220]);
+    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 220]);
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(1, &self.name);
@@ -68,6 +70,7 @@ impl Row<Peer> for PublicService {
         row.put(17, &self.appearance);
         row.put(110, &self.leave_message);
         row.put(111, &self.reply_by_email);
+        row.put(112, &self.identity_claims);
         row.put(220, &self.reopen_within);
     }
 
@@ -86,6 +89,7 @@ impl Row<Peer> for PublicService {
             reopen_within: row.get(220)?,
             leave_message: row.get(110)?,
             reply_by_email: row.get(111)?,
+            identity_claims: row.get(112)?,
         })
     }
 }

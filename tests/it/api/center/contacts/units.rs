@@ -2,9 +2,10 @@
 
 use serde_json::{Value, json};
 
+use super::search::found;
 use super::{
-    AUDIT_KEY, IDENTITY_KEY, OTHER_KEY, center, contact_of, create, customer, expect_history, finish, get,
-    post,
+    ADMIN_KEY, AUDIT_KEY, IDENTITY_KEY, OTHER_KEY, center, contact_of, create, customer, expect_history,
+    finish, get, post,
 };
 use crate::support::node::{KEY, Plan};
 use crate::support::{Agent, Customer, Node};
@@ -136,4 +137,25 @@ async fn a_customer_number_alone_shares_no_contact_between_units() {
     let identity = token(json!({"sub": "berta", "customer": "KD-31688"}));
     let berta = Customer::create_with(&node, &json!({"service": "other-portal", "identity": identity})).await;
     assert_ne!(contact_of(&other, &berta.session).await, alma);
+}
+
+#[tokio::test]
+async fn a_signed_in_customer_is_found_by_subject_and_by_a_confirmed_address() {
+    let text = configuration() + "[service_defaults]\nidentity_claims = true\n";
+    let node = Plan::new().center(&text).start().await;
+    let ([staff, other, _], admin) = (supervisors(&node), Agent::with_token(&node, ADMIN_KEY));
+    let mut contacts = Vec::new();
+    for claims in [
+        json!({"sub": "auth0|Ab81", "email": "cora@example.com"}),
+        json!({"sub": "auth0|ab81", "email": "cora@example.com", "email_verified": false}),
+    ] {
+        let body = json!({"service": "portal", "identity": token(claims)});
+        contacts.push(contact_of(&staff, &Customer::create_with(&node, &body).await.session).await);
+    }
+    assert_ne!(contacts[0], contacts[1]);
+    for (term, index) in [("cora@example.com", 0), ("auth0|Ab81", 0), ("auth0|ab81", 1)] {
+        assert_eq!(found(&staff, "/v1/contacts", term).await, [contacts[index].as_str()], "{term}");
+        assert_eq!(found(&admin, "/v1/admin/contacts", term).await, [contacts[index].as_str()], "{term}");
+        assert!(found(&other, "/v1/contacts", term).await.is_empty(), "{term}");
+    }
 }

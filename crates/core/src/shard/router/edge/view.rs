@@ -309,6 +309,7 @@ fn center(public: &PublicCenter) -> Center {
             gms: known.gms.clone(),
             features: FeatureKeys {
                 leave_message: known.leave_message.then_some(true),
+                identity_claims: known.identity_claims.then_some(true),
                 ..FeatureKeys::default()
             },
             asynchronous: Asynchronous {

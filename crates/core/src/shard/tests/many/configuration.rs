@@ -105,3 +105,16 @@ fn an_edge_follows_a_rotated_key_although_one_node_lacks_the_file() {
         until(|| edge_key().is_none()).await;
     });
 }
+
+#[test]
+fn an_edge_learns_that_a_service_trusts_signed_claims() {
+    play(async {
+        let mut fleet = Fleet::found(store()).await;
+        let (node, _directory) = join(&mut fleet, "a", None).await;
+        let edge = fleet.edge("dmz").await;
+        apply(&node, with_service_key("identity_claims = true")).await.unwrap();
+        until(|| edge.router.center().version == 1).await;
+        let relayed = edge.router.center();
+        assert!(relayed.features(&relayed.services["support"]).identity_claims);
+    });
+}
