@@ -59,8 +59,7 @@ async fn create(
     let mut legacy_id = key.create(&(&customer, &contact, &data, &body.text));
     let text = body.text.as_deref().map(lines);
     let mut id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));
-    if let Some(claims) =
-        claims.filter(|claims| !claims.is_empty() && center.features(service).identity_claims)
+    if let Some(claims) = claims.filter(|claims| !claims.is_empty() && service.identity_claims == Some(true))
     {
         if data.keys().any(|key| signed::is_key(key)) {
             return Err(Refusal::WrongNamespace.into());

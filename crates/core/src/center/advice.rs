@@ -23,7 +23,7 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
             ("hours", turned_away(center, service)),
             ("leave_message", missing_email(center, service).filter(|_| !has_warned_of_email)),
             ("ask_rating", unused_survey(center, service)),
-            ("identity_claims", ignored_claims(center, service)),
+            ("identity_claims", ignored_claims(service)),
         ];
         has_warned_of_email |= center.features(service).leave_message;
         problems.extend(warnings.into_iter().filter_map(|(key, message)| {
@@ -66,8 +66,8 @@ fn ignored_settings(center: &Center, service: &Service) -> Option<String> {
     })
 }
 
-fn ignored_claims(center: &Center, service: &Service) -> Option<String> {
-    (service.identity_key.is_some() && center.feature_keys(service).identity_claims.is_none()).then(|| {
+fn ignored_claims(service: &Service) -> Option<String> {
+    (service.identity_key.is_some() && service.identity_claims.is_none()).then(|| {
         "a search by email address, such as for an erasure, misses customers whose address is only in their \
          identity token; if your site confirms what it signs, set identity_claims = true (or false to keep \
          it so)"

@@ -163,7 +163,6 @@ impl Center {
             leave_message: keys.leave_message == Some(true) && (with_flow || service.flow.is_none()),
             with_flow,
             ask_rating: keys.ask_rating == Some(true) && !has_own_survey(),
-            identity_claims: keys.identity_claims == Some(true),
         }
     }
 

@@ -82,8 +82,7 @@ export default {
   "service.anonymous": "Ob Kunden ohne signierte Identität chatten dürfen.",
   "service.identity_key":
     "Prüft signierte Identitäten: ein HS256-Geheimnis oder ein öffentlicher ES256-Schlüssel als PEM. Ohne ihn werden sie abgelehnt.",
-  "*.identity_claims":
-    "Erkennt Kunden an E-Mail, Telefon und Kundennummer ihrer signierten Identität. Ihre Website muss diese Werte bestätigt haben.",
+  "service.identity_claims": "E-Mail, Telefon und Kundennummer einer signierten Identität öffnen importierte Kontakte.",
   "service.identity_realm":
     "Das Anmeldesystem, das die Identitäten ausstellt. Services mit demselben Bereich teilen Kontakte. Standardmäßig der Name des Service.",
   "service.phone_region": "Hat Vorrang vor dem Land unter „Kontakterkennung“.",

@@ -19,8 +19,7 @@ fn a_service_overrides_the_defaults() {
     let center = good(&format!(
         "{BASE}ask_rating = false\n[service_defaults]\nleave_message = true\nask_rating = true"
     ));
-    let expected =
-        Features { leave_message: true, with_flow: true, ask_rating: false, identity_claims: false };
+    let expected = Features { leave_message: true, with_flow: true, ask_rating: false };
     assert_eq!(center.features(&center.services["s"]), expected);
     assert_eq!(good(&export(&center)), center);
 }
@@ -40,7 +39,7 @@ fn warnings_name_the_better_setting() {
         (format!("{hours}{}", flow("if = \"open('office')\", queue = \"q\"")), ""),
         ("identity_key = 'file:key'".to_owned(), "set identity_claims = true"),
         ("identity_key = 'file:key'\nidentity_claims = false".to_owned(), ""),
-        ("identity_key = 'file:key'\n[service_defaults]\nidentity_claims = true".to_owned(), ""),
+        ("identity_key = 'file:key'\nidentity_claims = true".to_owned(), ""),
         ("leave_message = true".to_owned(), "add [mail]"),
         (
             "leave_message = true\n[mail]\nsmtp = 'smtp://mail.example'\nfrom = 'a@example.com'".to_owned(),

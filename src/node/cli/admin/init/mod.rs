@@ -234,9 +234,6 @@ missed_max = 3
 leave_message = true
 with_flow = true
 ask_rating = true
-# Identifies signed-in customers by the email, phone_number and customer claims of their identity token.
-# Set it to false if your site signs values that it has not confirmed.
-identity_claims = true
 
 # Retention periods go here and into each service. Nothing is deleted without one.
 [privacy]

@@ -141,7 +141,7 @@ async fn a_customer_number_alone_shares_no_contact_between_units() {
 
 #[tokio::test]
 async fn a_signed_in_customer_is_found_by_subject_and_by_a_confirmed_address() {
-    let text = configuration() + "[service_defaults]\nidentity_claims = true\n";
+    let text = configuration().replace("[service.portal]", "[service.portal]\nidentity_claims = true");
     let node = Plan::new().center(&text).start().await;
     let ([staff, other, _], admin) = (supervisors(&node), Agent::with_token(&node, ADMIN_KEY));
     let mut contacts = Vec::new();

@@ -19,10 +19,6 @@ pub struct FeatureKeys {
     /// `[service_defaults]`.
     #[key(Flag, on_for_new, group = AfterChat)]
     pub ask_rating: Option<bool>,
-    /// Identifies a customer by the signed claims `email`, `phone_number` and `customer`. Your site must have
-    /// confirmed them. Inherited from `[service_defaults]`.
-    #[key(Flag, on_for_new, group = Identity)]
-    pub identity_claims: Option<bool>,
 }
 
 impl FeatureKeys {
@@ -33,7 +29,6 @@ impl FeatureKeys {
             leave_message: self.leave_message.or(defaults.leave_message),
             with_flow: self.with_flow.or(defaults.with_flow),
             ask_rating: self.ask_rating.or(defaults.ask_rating),
-            identity_claims: self.identity_claims.or(defaults.identity_claims),
         }
     }
 }
@@ -47,6 +42,4 @@ pub struct Features {
     pub with_flow: bool,
     /// Whether it runs the built-in survey.
     pub ask_rating: bool,
-    /// Whether it trusts the identifiers in a signed identity.
-    pub identity_claims: bool,
 }

@@ -98,6 +98,10 @@ pub struct Service {
     /// subject. By default the name of the service.
     #[key(TITLE, group = Identity)]
     pub identity_realm: Option<String>,
+    /// Trusts the claims `email`, `phone_number` and `customer` of a signed identity, so that searches find
+    /// them and they open an imported contact. Off by default.
+    #[key(Flag, group = Identity)]
+    pub identity_claims: Option<bool>,
     /// Overrides `phone_region` of `[contacts]`.
     #[key(phone_region(), group = Identity)]
     pub phone_region: Option<String>,

@@ -118,7 +118,7 @@ fn public_center(center: &Center, vapid_key: DeriveVapidKey) -> PublicCenter {
         reopen_within: service.asynchronous.enabled.then_some(service.asynchronous.reopen_within),
         leave_message: center.features(service).leave_message,
         reply_by_email: center.features(service).leave_message && center.can_email(),
-        identity_claims: center.features(service).identity_claims,
+        identity_claims: service.identity_claims == Some(true),
     });
     let push = center.push.is_some().then(|| center.public_push(vapid_key));
     PublicCenter { version: center.version, services: services.collect(), gms: center.gms.clone(), push }

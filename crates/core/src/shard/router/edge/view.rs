@@ -307,9 +307,9 @@ fn center(public: &PublicCenter) -> Center {
             identity_key: known.identity_key.clone(),
             fields: known.fields.clone(),
             gms: known.gms.clone(),
+            identity_claims: known.identity_claims.then_some(true),
             features: FeatureKeys {
                 leave_message: known.leave_message.then_some(true),
-                identity_claims: known.identity_claims.then_some(true),
                 ..FeatureKeys::default()
             },
             asynchronous: Asynchronous {

@@ -115,6 +115,6 @@ fn an_edge_learns_that_a_service_trusts_signed_claims() {
         apply(&node, with_service_key("identity_claims = true")).await.unwrap();
         until(|| edge.router.center().version == 1).await;
         let relayed = edge.router.center();
-        assert!(relayed.features(&relayed.services["support"]).identity_claims);
+        assert_eq!(relayed.services["support"].identity_claims, Some(true));
     });
 }
