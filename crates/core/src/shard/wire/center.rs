@@ -46,13 +46,17 @@ pub struct PublicService {
     pub reply_by_email: bool,
     /// Whether it trusts the identifiers in a signed identity.
     pub identity_claims: bool,
+    /// Whether it runs the built-in survey.
+    pub ask_rating: bool,
+    /// Whether the widget reports the current page.
+    pub track_page: bool,
 }
 
 nested!(Peer: Appearance, Gms, Hours, PublicPush, Upstream);
 
 /// Older releases read only the default greeting (6), so translations have their own key (16).
 impl Row<Peer> for PublicService {
-    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 220]);
+    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 113, 114, 220]);
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(1, &self.name);
@@ -71,6 +75,8 @@ impl Row<Peer> for PublicService {
         row.put(110, &self.leave_message);
         row.put(111, &self.reply_by_email);
         row.put(112, &self.identity_claims);
+        row.put(113, &self.ask_rating);
+        row.put(114, &self.track_page);
         row.put(220, &self.reopen_within);
     }
 
@@ -90,6 +96,8 @@ impl Row<Peer> for PublicService {
             leave_message: row.get(110)?,
             reply_by_email: row.get(111)?,
             identity_claims: row.get(112)?,
+            ask_rating: row.get(113)?,
+            track_page: row.get(114)?,
         })
     }
 }

@@ -119,6 +119,8 @@ fn public_center(center: &Center, vapid_key: DeriveVapidKey) -> PublicCenter {
         leave_message: center.features(service).leave_message,
         reply_by_email: center.features(service).leave_message && center.can_email(),
         identity_claims: service.identity_claims == Some(true),
+        ask_rating: center.features(service).ask_rating,
+        track_page: service.track_page,
     });
     let push = center.push.is_some().then(|| center.public_push(vapid_key));
     PublicCenter { version: center.version, services: services.collect(), gms: center.gms.clone(), push }

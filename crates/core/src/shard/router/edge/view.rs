@@ -307,9 +307,11 @@ fn center(public: &PublicCenter) -> Center {
             identity_key: known.identity_key.clone(),
             fields: known.fields.clone(),
             gms: known.gms.clone(),
+            track_page: known.track_page,
             identity_claims: known.identity_claims.then_some(true),
             features: FeatureKeys {
                 leave_message: known.leave_message.then_some(true),
+                ask_rating: known.ask_rating.then_some(true),
                 ..FeatureKeys::default()
             },
             asynchronous: Asynchronous {

@@ -107,14 +107,18 @@ fn an_edge_follows_a_rotated_key_although_one_node_lacks_the_file() {
 }
 
 #[test]
-fn an_edge_learns_that_a_service_trusts_signed_claims() {
+fn an_edge_learns_the_keys_that_its_routes_read() {
     play(async {
         let mut fleet = Fleet::found(store()).await;
         let (node, _directory) = join(&mut fleet, "a", None).await;
         let edge = fleet.edge("dmz").await;
-        apply(&node, with_service_key("identity_claims = true")).await.unwrap();
+        apply(&node, with_service_key("identity_claims = true\nask_rating = true\ntrack_page = true"))
+            .await
+            .unwrap();
         until(|| edge.router.center().version == 1).await;
         let relayed = edge.router.center();
         assert_eq!(relayed.services["support"].identity_claims, Some(true));
+        assert!(relayed.features(&relayed.services["support"]).ask_rating);
+        assert!(relayed.services["support"].track_page);
     });
 }

@@ -317,6 +317,7 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         ("summary-data", Response::Summary(Summary { data, ..a_summary() }.into())),
         ("page-voices", Response::Page(a_page_with_voices())),
         ("receipt-masked", Response::Receipt(Receipt { masked: 2, ..a_receipt() })),
+        ("summary-address", Response::Summary(Summary { address_hash: Some(7), ..a_summary() }.into())),
         ("summary-asks", Response::Summary(Summary { asks: true, ..a_summary() }.into())),
     ];
     let named = |why: PeerError| {

@@ -69,6 +69,18 @@ fn with_appearance() -> Feed {
     Feed::Center(PublicCenter { version: 6, services, ..PublicCenter::default() })
 }
 
+fn with_features() -> Feed {
+    let service = PublicService {
+        leave_message: true,
+        reply_by_email: true,
+        identity_claims: true,
+        ask_rating: true,
+        track_page: true,
+        ..PublicService::default()
+    };
+    Feed::Center(PublicCenter { version: 7, services: vec![service], ..PublicCenter::default() })
+}
+
 /// One of each kind.
 pub(super) fn samples() -> Vec<(String, Feed)> {
     let nodes = vec![("n1".into(), "n1:7083".into()), ("n2".into(), "n2:7083".into())];
@@ -117,7 +129,12 @@ pub(super) fn samples() -> Vec<(String, Feed)> {
     let beside = PublicService { gms: Some(old), ..support };
     let gms = Feed::Center(PublicCenter { version: 5, services: vec![beside], gms: Some(gms), push: None });
     let feeds = feeds.map(|feed| (kind(&feed).to_owned(), feed));
-    let centers = [("center-shown", shown), ("center-gms", gms), ("center-appearance", with_appearance())];
+    let centers = [
+        ("center-shown", shown),
+        ("center-gms", gms),
+        ("center-appearance", with_appearance()),
+        ("center-features", with_features()),
+    ];
     feeds.into_iter().chain(centers.map(|(name, feed)| (name.to_owned(), feed))).collect()
 }
 
