@@ -94,6 +94,47 @@ async fn the_service_level_uses_the_waits_and_target_of_each_queue() {
     assert!(value(&text, "holdfast_search_free_bytes") > 0.0, "{text}");
 }
 
+/// Waits until one scrape has all these values for the queue `support`. `Q` stands for that label.
+async fn expect_support(node: &Node, lines: &[&str]) {
+    let expand = |line: &str| format!("holdfast_{}\n", line.replace('Q', "queue=\"support\""));
+    until(&lines.join(", "), || async {
+        let text = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        lines.iter().all(|line| text.contains(&expand(line))).then_some(())
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_left_message_is_not_a_live_wait_but_a_slow_wait_is_missed_once() {
+    let tables = "[service_defaults]\nleave_message = true\n[hours.never]\nzone = 'UTC'\nopen = []\n\
+                  [service.night]\nunit = 'demo'\nqueue = 'support'\nhours = 'never'\n\
+                  [service.day]\nunit = 'demo'\nqueue = 'support'\ntimers.leave_message_after = '1s'\n";
+    let node = Plan::new().center(&(center() + tables)).start().await;
+    let night =
+        Customer::create_with(&node, &json!({"service": "night", "text": "Where is my order?"})).await;
+    expect_support(&node, &["queue_waiting{Q} 1", "queue_messages{Q} 1"]).await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut desk = ann.ready().await;
+    ann.accept(&mut desk, &night.session).await;
+    expect_support(&node, &["queue_waiting{Q} 0", "queue_messages{Q} 0"]).await;
+
+    ann.ask("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
+    let slow = Customer::create_with(&node, &json!({"service": "day", "text": "Where is my refund?"})).await;
+    let deferred = "queue_wait_seconds_count{outcome=\"deferred\",Q} 1";
+    expect_support(&node, &[deferred, "queue_waiting{Q} 1", "queue_messages{Q} 0"]).await;
+
+    ann.ask("POST", "/v1/agents/me/state").json(&json!({"state": "ready"})).send().await.good();
+    ann.accept(&mut desk, &slow.session).await;
+    let totals = [
+        deferred,
+        "queue_wait_seconds_count{outcome=\"answered\",Q} 0",
+        "message_waits_total{outcome=\"answered\",Q} 2",
+        "live_waits_total{Q,result=\"missed\"} 1",
+        "live_waits_total{Q,result=\"in_time\"} 0",
+    ];
+    expect_support(&node, &totals).await;
+}
+
 #[tokio::test]
 async fn no_content_is_logged() {
     let node = Plan::new().set("HOLDFAST_LOG__LEVEL", "trace").start().await;

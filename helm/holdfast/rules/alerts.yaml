@@ -66,8 +66,10 @@ groups:
           description: '{{ $labels.instance }} rejects new messages until space is freed.'
           runbook_url: docs/runbook/alerts.md#holdfaststorefull
       - alert: HoldfastQueueStuck
+        # Nodes before 0.4.0 have no holdfast_queue_messages.
         expr: |-
-          (sum by (namespace, job, queue) (holdfast_queue_waiting)
+          (sum by (namespace, job, queue) (holdfast_queue_waiting - holdfast_queue_messages or holdfast_queue_waiting)
+            unless sum by (namespace, job, queue) (increase(holdfast_message_waits_total{outcome="answered"}[15m])) > 0
             unless sum by (namespace, job, queue) (increase(holdfast_queue_wait_seconds_count{outcome="answered"}[15m])) > 0
           ) > 0
         for: 15m
@@ -77,12 +79,21 @@ groups:
           description: '{{ $value }} waiting in {{ $labels.queue }}; none was accepted for 15 minutes.'
           runbook_url: docs/runbook/alerts.md#holdfastqueuestuck
       - alert: HoldfastServiceLevelLow
-        # The range bridges a failover of the maintenance task.
+        # The reports' figure covers up to 75 minutes. While it includes a left message or an email, the live
+        # waits replace it. The 2m range bridges a failover of the maintenance task.
         expr: |-
-          100 * sum by (namespace, job, queue) (last_over_time(holdfast_service_level_waits{result="in_time"}[2m]))
-            / sum by (namespace, job, queue) (last_over_time(holdfast_service_level_waits[2m]))
-            < max by (namespace, job, queue) (last_over_time(holdfast_service_level_target_percent[2m]))
-          and sum by (namespace, job, queue) (max by (namespace, job, queue, result) (last_over_time(holdfast_service_level_waits[2m]))) >= 20
+          100 * (
+            sum by (namespace, job, queue) (increase(holdfast_live_waits_total{result="in_time"}[1h]))
+              / sum by (namespace, job, queue) (increase(holdfast_live_waits_total[1h]))
+              and sum by (namespace, job, queue) (increase(holdfast_message_waits_total[80m])) > 0
+            or sum by (namespace, job, queue) (last_over_time(holdfast_service_level_waits{result="in_time"}[2m]))
+              / sum by (namespace, job, queue) (last_over_time(holdfast_service_level_waits[2m]))
+          ) < max by (namespace, job, queue) (last_over_time(holdfast_service_level_target_percent[2m]))
+          and (
+            sum by (namespace, job, queue) (increase(holdfast_live_waits_total[1h]))
+              and sum by (namespace, job, queue) (increase(holdfast_message_waits_total[80m])) > 0
+            or sum by (namespace, job, queue) (max by (namespace, job, queue, result) (last_over_time(holdfast_service_level_waits[2m])))
+          ) >= 20
         for: 15m
         labels: {severity: warning}
         annotations:

@@ -96,6 +96,51 @@ tests:
         eval_time: 58m
         exp_samples:
           - {labels: '{alertname="HoldfastQueueStuck", severity="warning", job="bad"}', value: 1}
+  - name: a live customer is stuck behind messages; only messages wait, or agents are accepting them
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_queue_waiting{job="bad",queue="q"}', values: 6+0x60}
+      - {series: 'holdfast_queue_messages{job="bad",queue="q"}', values: 5+0x60}
+      - {series: 'holdfast_message_waits_total{job="bad",queue="q",outcome="answered"}', values: 0+0x60}
+      - {series: 'holdfast_queue_waiting{job="night",queue="q"}', values: 5+0x60}
+      - {series: 'holdfast_queue_messages{job="night",queue="q"}', values: 5+0x60}
+      - {series: 'holdfast_message_waits_total{job="night",queue="q",outcome="answered"}', values: 0+0x60}
+      - {series: 'holdfast_queue_waiting{job="morning",queue="q"}', values: 6+0x60}
+      - {series: 'holdfast_queue_messages{job="morning",queue="q"}', values: 5+0x60}
+      - {series: 'holdfast_message_waits_total{job="morning",queue="q",outcome="answered"}', values: 0+1x60}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 58m
+        exp_samples:
+          - {labels: '{alertname="HoldfastQueueStuck", severity="warning", job="bad"}', value: 1}
+  - name: after overnight messages were answered, only live waits decide the service level
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_ready{job="other"}', values: 1+0x200}
+      - {series: 'holdfast_service_level_waits{job="bad",queue="q",result="in_time"}', values: 60+0x60}
+      - {series: 'holdfast_service_level_waits{job="bad",queue="q",result="missed"}', values: 90+0x60}
+      - {series: 'holdfast_service_level_target_percent{job="bad",queue="q"}', values: 80+0x60}
+      - {series: 'holdfast_message_waits_total{job="bad",queue="q",outcome="answered"}', values: 0 30+0x60}
+      - {series: 'holdfast_live_waits_total{job="bad",queue="q",result="in_time"}', values: 0+1x60}
+      - {series: 'holdfast_live_waits_total{job="bad",queue="q",result="missed"}', values: 0+1x60}
+      - {series: 'holdfast_service_level_waits{job="good",queue="q",result="in_time"}', values: 60+0x60}
+      - {series: 'holdfast_service_level_waits{job="good",queue="q",result="missed"}', values: 90+0x60}
+      - {series: 'holdfast_service_level_target_percent{job="good",queue="q"}', values: 80+0x60}
+      - {series: 'holdfast_message_waits_total{job="good",queue="q",outcome="answered"}', values: 0 30+0x60}
+      - {series: 'holdfast_live_waits_total{job="good",queue="q",result="in_time"}', values: 0+1x60}
+      - {series: 'holdfast_live_waits_total{job="good",queue="q",result="missed"}', values: 0+0x60}
+      - {series: 'holdfast_service_level_waits{job="few",queue="q",result="in_time"}', values: 60+0x60}
+      - {series: 'holdfast_service_level_waits{job="few",queue="q",result="missed"}', values: 90+0x60}
+      - {series: 'holdfast_service_level_target_percent{job="few",queue="q"}', values: 80+0x60}
+      - {series: 'holdfast_message_waits_total{job="few",queue="q",outcome="answered"}', values: 0 30+0x60}
+      - {series: 'holdfast_live_waits_total{job="few",queue="q",result="in_time"}', values: 0+0x60}
+      - {series: 'holdfast_live_waits_total{job="few",queue="q",result="missed"}', values: 0 3+0x60}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})
+        eval_time: 58m
+        exp_samples:
+          - {labels: '{alertname="HoldfastServiceLevelLow", severity="warning", job="bad"}', value: 1}
   - name: a process that is not ready
     interval: 1m
     input_series:

@@ -61,6 +61,12 @@ pub struct Shard {
     pub queue_waiting: IntGaugeVec,
     /// How long they waited, by queue and outcome.
     pub queue_wait: HistogramVec,
+    /// Waiting left messages and emails, by queue.
+    pub queue_messages: IntGaugeVec,
+    /// Their ended waits, by queue and outcome.
+    pub message_waits: IntCounterVec,
+    /// Ended waits of live customers, by queue and result.
+    pub live_waits: IntCounterVec,
     /// Requests to systems outside, by whom and result.
     pub outside_seconds: HistogramVec,
     /// Steps that were entered, by flow and name.
@@ -228,6 +234,9 @@ impl Shard {
             consults_total: counters(registry, table::CONSULTS),
             queue_waiting: gauges(registry, table::QUEUE_WAITING),
             queue_wait: histograms(registry, table::QUEUE_WAIT),
+            queue_messages: gauges(registry, table::QUEUE_MESSAGES),
+            message_waits: counters(registry, table::MESSAGE_WAITS),
+            live_waits: counters(registry, table::LIVE_WAITS),
             outside_seconds: histograms(registry, table::OUTSIDE_SECONDS),
             flow_steps: counters(registry, table::FLOW_STEPS),
             template_failures,
@@ -242,6 +251,11 @@ impl Shard {
     pub fn knows(&self, queue: &str) {
         for outcome in ["answered", "abandoned"] {
             self.queue_wait.with_label_values(&[queue, outcome]);
+            self.message_waits.with_label_values(&[queue, outcome]);
+        }
+        self.queue_wait.with_label_values(&[queue, "deferred"]);
+        for result in ["in_time", "missed"] {
+            self.live_waits.with_label_values(&[queue, result]);
         }
     }
 }

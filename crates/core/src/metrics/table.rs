@@ -151,7 +151,16 @@ metrics! {
     QUEUE_WAITING = Gauge "holdfast_queue_waiting" ["queue"] "sessions"
         "Sessions waiting for an agent.";
     QUEUE_WAIT = Waits "holdfast_queue_wait_seconds" ["queue", "outcome"] "seconds"
-        "Time in queue until an agent accepted (answered) or the chat ended without one (abandoned).";
+        "Time in queue until an agent accepted (answered), the chat ended (abandoned) or a message was taken \
+         (deferred). Omits left messages and emails.";
+    QUEUE_MESSAGES = Gauge "holdfast_queue_messages" ["queue"] "sessions"
+        "Waiting sessions that are left messages or emails. An unanswered chat that was deferred as `slow` \
+         counts only outside opening hours.";
+    MESSAGE_WAITS = Counter "holdfast_message_waits_total" ["queue", "outcome"] "waits"
+        "Ended waits of left messages and emails, by outcome: answered, abandoned.";
+    LIVE_WAITS = Counter "holdfast_live_waits_total" ["queue", "result"] "waits"
+        "Ended waits of live customers, compared with the queue's `service_level`: in_time, missed. A wait \
+         that becomes a left message is missed.";
     OUTSIDE_SECONDS = Histogram "holdfast_outside_seconds" ["to", "result"] "seconds"
         "Duration of calls to external systems, including retries, by bot or webhook name (`mail` for \
          email) and result: `ok`, `refused`, `timeout`.";

@@ -16,6 +16,8 @@ fn every_declared_metric_is_scraped() {
     }
     cluster().voters.with_label_values(&["up"]).set(3);
     shard().queue_waiting.with_label_values(&["support"]).set(2);
+    shard().queue_messages.with_label_values(&["support"]).set(1);
+    shard().knows("support");
     shard().follow_ups.with_label_values(&["demo"]).set(1);
     shard().outside_seconds.with_label_values(&["crm", "ok"]).observe(0.2);
     shard().flow_steps.with_label_values(&["support", "hello"]).inc();

@@ -55,6 +55,16 @@ impl AnswerRates {
         log.answers.push_back(Answer { session, at: now, clock });
     }
 
+    /// Drops the answers if none is recent. Messages keep the clock running overnight, and the night must not
+    /// count as an interval between answers.
+    pub(super) fn forget_stale(&mut self, queue: &str, now: Time) {
+        if let Some(log) = self.0.get_mut(queue)
+            && log.answers.back().is_some_and(|last| now.since(last.at) > RECENT)
+        {
+            log.answers.clear();
+        }
+    }
+
     pub(super) fn retract(&mut self, queue: &str, session: SessionId) {
         let Some(log) = self.0.get_mut(queue) else { return };
         if let Some(index) = log.answers.iter().rposition(|answer| answer.session == session) {

@@ -110,7 +110,11 @@ impl Matchmaker {
     pub fn withdraw(&mut self, id: RequestId, now: Time) {
         let Some(waiting) = self.remove(id, now) else { return };
         if waiting.proposal.is_some() && id.consult.is_none() {
-            self.rates.record(&waiting.request.queue, id.session, now);
+            let queue = &waiting.request.queue;
+            if waiting.request.is_message || self.waiting_messages(queue) > 0 {
+                self.rates.forget_stale(queue, now);
+            }
+            self.rates.record(queue, id.session, now);
         }
     }
 
@@ -195,6 +199,12 @@ impl Matchmaker {
     #[must_use]
     pub fn waiting(&self, queue: &str) -> u32 {
         count(self.queues.length(queue))
+    }
+
+    /// The part of [`Self::waiting`] that is left messages and emails.
+    #[must_use]
+    pub fn waiting_messages(&self, queue: &str) -> u32 {
+        count(self.queues.message_count(queue))
     }
 
     /// Whether an agent of the queue is signed in.

@@ -25,6 +25,8 @@ pub(super) struct WaitQueues {
     requests: BTreeMap<RequestId, Box<Waiting>>,
     /// The conversations of each queue, with the estimate that their owner was last sent. No consults.
     by_queue: BTreeMap<String, BTreeMap<Rank, Option<Estimate>>>,
+    /// Those of them that are left messages or emails.
+    messages: BTreeMap<String, BTreeSet<Rank>>,
     /// The classes of each queue.
     classes: BTreeMap<QueueKey, BTreeMap<Arc<Class>, BTreeSet<Rank>>>,
     /// Also holds the requests whose preference does not apply at present.
@@ -47,12 +49,16 @@ impl WaitQueues {
         waiting.advance(now);
         if waiting.id().consult.is_none() {
             self.by_queue.entry(waiting.request.queue.clone()).or_default().insert(waiting.rank, None);
+            if waiting.request.is_message {
+                self.messages.entry(waiting.request.queue.clone()).or_default().insert(waiting.rank);
+            }
         }
         self.index(Box::new(waiting), roster);
     }
 
     pub(super) fn remove(&mut self, id: RequestId) -> Option<Waiting> {
         let waiting = self.unindex(id)?;
+        remove_rank(&mut self.messages, &waiting.request.queue, waiting.rank);
         if let Some(ranks) = self.by_queue.get_mut(&waiting.request.queue) {
             ranks.remove(&waiting.rank);
             if ranks.is_empty() {
@@ -179,6 +185,10 @@ impl WaitQueues {
 
     pub(super) fn length(&self, queue: &str) -> usize {
         self.by_queue.get(queue).map_or(0, BTreeMap::len)
+    }
+
+    pub(super) fn message_count(&self, queue: &str) -> usize {
+        self.messages.get(queue).map_or(0, BTreeSet::len)
     }
 
     /// Walks each queue once. Returns the estimates that differ from the last walk's, or all of them.

@@ -101,6 +101,9 @@ pub struct RoutingRequest {
     /// Agents who are never asked, such as those who are already in the conversation.
     #[peer(164)]
     pub exclude: Vec<AgentId>,
+    /// A left message or an email, which may wait overnight. It does not affect matching.
+    #[peer(165)]
+    pub is_message: bool,
 }
 
 impl RoutingRequest {

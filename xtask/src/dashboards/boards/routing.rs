@@ -30,7 +30,7 @@ pub const BOARD: Board = Board {
                 QUEUES_BELOW_TARGET,
                 number(
                     ("Answered within a minute", "percentunit"),
-                    "Share of all waits in the selected range, including abandoned ones.",
+                    "Share of live waits in the selected range, including abandoned ones.",
                     &[(
                         r#"sum(increase(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[$__range])) / sum(increase(holdfast_queue_wait_seconds_count[$__range]))"#,
                         "",
@@ -38,7 +38,7 @@ pub const BOARD: Board = Board {
                 ),
                 number(
                     ("Abandoned", "percentunit"),
-                    "Share of all waits in the selected range that ended before an agent joined.",
+                    "Share of live waits in the selected range that ended before an agent joined.",
                     &[(
                         r#"sum(increase(holdfast_queue_wait_seconds_count{outcome="abandoned"}[$__range])) / sum(increase(holdfast_queue_wait_seconds_count[$__range]))"#,
                         "",
@@ -107,7 +107,7 @@ pub const BOARD: Board = Board {
             panels: &[
                 stack(
                     ("Answered and abandoned", "cpm"),
-                    "Waits that ended per minute, by outcome.",
+                    "Live waits that ended per minute, by outcome.",
                     &[(
                         "sum by (outcome) (rate(holdfast_queue_wait_seconds_count[$__rate_interval])) * 60",
                         "{{outcome}}",

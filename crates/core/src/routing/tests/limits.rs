@@ -1,4 +1,4 @@
-//! The bounds on requests, on proposals per call and on reasons.
+//! The bounds on requests, on proposals per call, on reasons and on the age of answers.
 
 use std::collections::BTreeMap;
 
@@ -32,6 +32,26 @@ fn a_large_backlog_is_matched_in_order_over_several_calls() {
     assert!(load.values().all(|count| *count == 2));
     assert_eq!(order, (0..800).map(session).collect::<Vec<_>>());
     assert_eq!(matchmaker.estimate(session(2_999), now).unwrap().position, 150);
+}
+
+#[test]
+fn the_night_during_which_messages_waited_is_not_part_of_the_estimate() {
+    let (mut matchmaker, mut generated) = (Run::new().matchmaker, 0);
+    for number in 0..4 {
+        let mut message = request("q", &[], Time(u64::from(number)));
+        message.is_message = true;
+        assert!(matchmaker.register(session(number), message, Time(10)));
+    }
+    let morning = Time(15 * 3_600_000);
+    for now in [Time(20_000), morning, morning.plus(60_000)] {
+        let name = agent(&format!("agent{}", now.0));
+        matchmaker.announce(&name, availability("q", 1, now));
+        let proposal = matches(&mut matchmaker, &mut generated, now).remove(0);
+        matchmaker.withdraw(proposal.session.into(), now);
+        matchmaker.gone(&name);
+    }
+    assert_eq!(matchmaker.waiting_messages("q"), 1);
+    assert_eq!(matchmaker.queue_wait("q", morning.plus(60_000)), Some(120));
 }
 
 #[test]

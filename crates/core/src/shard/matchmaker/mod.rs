@@ -200,7 +200,7 @@ impl MatchmakerTask {
         };
         let queues: BTreeMap<_, _> = center.queues.keys().map(|name| (name.clone(), status(name))).collect();
         for (name, queue) in &queues {
-            set_waiting_gauge(name, queue.waiting);
+            set_waiting_gauges(name, queue.waiting, self.matchmaker.waiting_messages(name));
         }
         self.queue_stats.set(queues);
     }
@@ -232,12 +232,13 @@ impl MatchmakerTask {
 impl Drop for MatchmakerTask {
     /// The next matchmaker may run on another node, so this node's gauges must not keep their values.
     fn drop(&mut self) {
-        self.centers.current().queues.keys().for_each(|name| set_waiting_gauge(name, 0));
+        self.centers.current().queues.keys().for_each(|name| set_waiting_gauges(name, 0, 0));
     }
 }
 
-fn set_waiting_gauge(queue: &str, waiting: u32) {
+fn set_waiting_gauges(queue: &str, waiting: u32, messages: u32) {
     crate::metrics::shard().queue_waiting.with_label_values(&[queue]).set(i64::from(waiting));
+    crate::metrics::shard().queue_messages.with_label_values(&[queue]).set(i64::from(messages));
 }
 
 fn log_ignored(ignored: &Ignored) {

@@ -60,6 +60,7 @@ impl Worker {
             first.get_or_insert((event.seq, event.at));
             let id_hash = event_hash(session, &event);
             record_metrics(session, &event);
+            super::wait_metrics::record(session, &event, &self.center);
             if let EventKind::DeliveryTargetRemoved(removed) = &event.what
                 && removed.why == TargetRemoval::Requested
                 && let Some(state) = session.target(removed.target)
@@ -253,41 +254,32 @@ impl Worker {
     }
 }
 
-/// Records the metrics of flows, offers and queues. Call it before the event is applied.
+/// Records the metrics of flows and offers. Call it before the event is applied.
 #[expect(clippy::wildcard_enum_match_arm, reason = "other events have no metric")]
 pub(super) fn record_metrics(session: &Session, event: &Event) {
     let shard = crate::metrics::shard();
     let offers = &shard.offers_total;
-    let outcome = match &event.what {
+    match &event.what {
         EventKind::Step { step, state: StepState::Entered(entered) } => {
-            return shard.flow_steps.with_label_values(&[entered.flow.as_str(), step]).inc();
+            shard.flow_steps.with_label_values(&[entered.flow.as_str(), step]).inc();
         }
-        EventKind::Assigned { via: Via::Offer, .. } => {
-            offers.accepted.inc();
-            "answered"
-        }
-        EventKind::Assigned { .. } => "answered",
+        EventKind::Assigned { via: Via::Offer, .. } => offers.accepted.inc(),
         EventKind::ConsultAccepted(_) | EventKind::ConsultEnded(_) => {
-            return super::consult_metrics::record(session, &event.what);
+            super::consult_metrics::record(session, &event.what);
         }
         EventKind::DeliveryRecorded(record) => {
-            return super::effects::delivery::record_delivery_metrics(session, record);
+            super::effects::delivery::record_delivery_metrics(session, record);
         }
         EventKind::DeliveryStatus(receipt) => {
-            return super::effects::delivery::record_receipt_metrics(session, receipt);
+            super::effects::delivery::record_receipt_metrics(session, receipt);
         }
-        EventKind::Parked(_) => return shard.parked.inc(),
+        EventKind::Parked(_) => shard.parked.inc(),
         EventKind::Unparked(unparked) => {
-            return shard.unparked.with_label_values(&[unparked.why.label()]).inc();
+            shard.unparked.with_label_values(&[unparked.why.label()]).inc();
         }
-        EventKind::Closed { .. } => "abandoned",
-        EventKind::OfferEnded { why: OfferEnd::Declined, .. } => return offers.declined.inc(),
-        EventKind::OfferEnded { why: OfferEnd::TimedOut, .. } => return offers.expired.inc(),
-        EventKind::OfferEnded { .. } => return offers.withdrawn.inc(),
-        _ => return,
-    };
-    if let Some((queue, since)) = session.waits_since() {
-        let waited = Duration::from_millis(event.at.since(since)).as_secs_f64();
-        shard.queue_wait.with_label_values(&[queue, outcome]).observe(waited);
+        EventKind::OfferEnded { why: OfferEnd::Declined, .. } => offers.declined.inc(),
+        EventKind::OfferEnded { why: OfferEnd::TimedOut, .. } => offers.expired.inc(),
+        EventKind::OfferEnded { .. } => offers.withdrawn.inc(),
+        _ => {}
     }
 }

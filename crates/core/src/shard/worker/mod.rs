@@ -28,6 +28,7 @@ mod read;
 mod requests;
 mod stop;
 mod timers;
+mod wait_metrics;
 pub mod workers;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};

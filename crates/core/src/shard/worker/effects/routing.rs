@@ -7,7 +7,7 @@ use crate::session::{Effect, Queues};
 use crate::shard::api::messages::ToMatchmaker;
 use crate::shard::api::queues::QueueStats;
 use crate::shard::worker::journal::{Journals, Machine, NoteContent, NoteTopic, OpenJournal};
-use crate::shard::worker::{Key, Worker};
+use crate::shard::worker::{Key, Worker, wait_metrics};
 use crate::types::routing::{Estimate, RequestId, RoutingRequest};
 use crate::types::{Seq, SessionId, Time};
 
@@ -55,6 +55,11 @@ impl Worker {
         mut request: Box<RoutingRequest>,
     ) {
         request.shift(self.clock_offset - journal.clock_offset);
+        request.is_message = request.consult.is_none()
+            && self.center.level >= 4
+            && journal
+                .session()
+                .is_some_and(|it| wait_metrics::waits_as_message(it, &self.center, self.wall_clock()));
         let content = NoteContent::Seek(request.clone());
         let Some(consult) = request.consult else {
             if journal.sent.get(&NoteTopic::Matchmaker).is_none_or(|(_, sent)| *sent != content) {

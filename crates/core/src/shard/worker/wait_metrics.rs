@@ -1,0 +1,53 @@
+//! The metrics of waits in a queue. Left messages and emails may wait overnight, so they are counted apart
+//! from customers who wait live.
+
+use std::time::Duration;
+
+use crate::center::Center;
+use crate::session::event::{Event, EventKind};
+use crate::session::{DEFERRED, Deferral, Phase, Session};
+use crate::types::Time;
+
+fn is_live(session: &Session) -> bool {
+    session.deferral().is_none() && !session.is_on_email()
+}
+
+/// Whether a queued conversation may wait without its queue being stuck. One that was deferred because its
+/// live wait was too long may not, as long as it is unanswered and the service is open.
+pub(super) fn waits_as_message(session: &Session, center: &Center, now: Time) -> bool {
+    if session.deferral() != Some(Deferral::Slow) || session.is_on_email() || session.first_reply().is_some()
+    {
+        return !is_live(session);
+    }
+    let hours = center.services.get(session.service()).and_then(|service| center.hours_of(service));
+    hours.is_some_and(|hours| !hours.is_open(now))
+}
+
+/// Records the wait that the event ends, if any. Call it before the event is applied.
+#[expect(clippy::wildcard_enum_match_arm, reason = "other events end no wait")]
+pub(super) fn record(session: &Session, event: &Event, center: &Center) {
+    let Some((name, since)) = session.waits_since() else { return };
+    let (waited, queue) = (event.at.since(since), center.queues.get(name));
+    // As in reports, the service level omits bots' answers and short abandons.
+    let (outcome, is_in_time) = match &event.what {
+        EventKind::Assigned { agent, .. } => {
+            let is_bot = center.agents.get(agent).is_some_and(|agent| agent.is_bot);
+            ("answered", queue.filter(|_| !is_bot).map(|queue| waited <= queue.service_level))
+        }
+        EventKind::Closed { .. } => {
+            ("abandoned", queue.is_some_and(|queue| waited > queue.short_abandon).then_some(false))
+        }
+        EventKind::Data { set, .. } if set.contains_key(DEFERRED) && is_live(session) => {
+            ("deferred", Some(false))
+        }
+        _ => return,
+    };
+    let shard = crate::metrics::shard();
+    if !is_live(session) {
+        return shard.message_waits.with_label_values(&[name, outcome]).inc();
+    }
+    shard.queue_wait.with_label_values(&[name, outcome]).observe(Duration::from_millis(waited).as_secs_f64());
+    if let Some(is_in_time) = is_in_time.filter(|_| session.phase() == Phase::Online) {
+        shard.live_waits.with_label_values(&[name, if is_in_time { "in_time" } else { "missed" }]).inc();
+    }
+}
