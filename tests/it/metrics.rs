@@ -136,6 +136,18 @@ async fn a_left_message_is_not_a_live_wait_but_a_slow_wait_is_missed_once() {
 }
 
 #[tokio::test]
+async fn an_unstaffed_queue_is_stuck_only_within_opening_hours() {
+    let tables = "[service_defaults]\nleave_message = true\n\
+                  [hours.always]\nzone = 'UTC'\nopen = ['mon-sun 00:00-24:00']\n\
+                  [service.open]\nunit = 'demo'\nqueue = 'support'\nhours = 'always'\n";
+    let node = Plan::new().center(&(center() + tables)).start().await;
+    for (service, waiting) in [("support", "queue_waiting{Q} 1"), ("open", "queue_waiting{Q} 2")] {
+        Customer::create_with(&node, &json!({"service": service, "text": "Where is my order?"})).await;
+        expect_support(&node, &[waiting, "queue_messages{Q} 1"]).await;
+    }
+}
+
+#[tokio::test]
 async fn no_content_is_logged() {
     let node = Plan::new().set("HOLDFAST_LOG__LEVEL", "trace").start().await;
     let customer = Customer::create(&node, "support").await;

@@ -154,8 +154,8 @@ metrics! {
         "Time in queue until an agent accepted (answered), the chat ended (abandoned) or a message was taken \
          (deferred). Omits left messages and emails.";
     QUEUE_MESSAGES = Gauge "holdfast_queue_messages" ["queue"] "sessions"
-        "Waiting sessions that are left messages or emails. An unanswered chat that was deferred as `slow` \
-         counts only outside opening hours.";
+        "Waiting sessions that are left messages or emails. During opening hours, omits chats that were \
+         deferred for lack of agents.";
     MESSAGE_WAITS = Counter "holdfast_message_waits_total" ["queue", "outcome"] "waits"
         "Ended waits of left messages and emails, by outcome: answered, abandoned.";
     LIVE_WAITS = Counter "holdfast_live_waits_total" ["queue", "result"] "waits"

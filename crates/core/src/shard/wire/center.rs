@@ -23,6 +23,7 @@ pub struct PublicCenter {
 
 /// The part of a service that the public API needs. The first release sends only its name and access rules.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "independent keys of a service")]
 pub struct PublicService {
     pub name: String,
     /// Whether anonymous customers may create sessions.

@@ -12,14 +12,15 @@ fn is_live(session: &Session) -> bool {
     session.deferral().is_none() && !session.is_on_email()
 }
 
-/// Whether a queued conversation may wait without its queue being stuck. One that was deferred because its
-/// live wait was too long may not, as long as it is unanswered and the service is open.
+/// Whether a queued conversation may wait without its queue being stuck. While the service is open, an
+/// unanswered one may not if its live wait was too long, or if nobody was signed in despite the opening hours.
 pub(super) fn waits_as_message(session: &Session, center: &Center, now: Time) -> bool {
-    if session.deferral() != Some(Deferral::Slow) || session.is_on_email() || session.first_reply().is_some()
-    {
+    let hours = center.services.get(session.service()).and_then(|service| center.hours_of(service));
+    let is_overdue = session.deferral() == Some(Deferral::Slow)
+        || session.deferral() == Some(Deferral::Unstaffed) && hours.is_some();
+    if !is_overdue || session.is_on_email() || session.first_reply().is_some() {
         return !is_live(session);
     }
-    let hours = center.services.get(session.service()).and_then(|service| center.hours_of(service));
     hours.is_some_and(|hours| !hours.is_open(now))
 }
 
