@@ -188,6 +188,7 @@ var e = {
 }, n = {
 	"a customer of this channel who types their phone number without its country code is not recognized; set `phone_region` in [contacts], for example to \"DE\"": "Kunden dieses Kanals, die ihre Telefonnummer ohne Ländervorwahl angeben, werden nicht erkannt; setzen Sie `contacts.phone_region`, etwa auf „DE“",
 	"with a flow, the service ignores {}; set with_flow = true (or false to keep it so)": "mit einem Ablauf ignoriert der Service {*}; schalten Sie `with_flow` ein",
+	"a search by email address, such as for an erasure, misses customers whose address is only in their identity token; if your site confirms what it signs, set identity_claims = true (or false to keep it so)": "eine Suche nach der E-Mail-Adresse, etwa für eine Löschung, übersieht Kunden, deren Adresse nur in der signierten Identität steht; schalten Sie `identity_claims` ein, wenn Ihre Website nur bestätigte Werte signiert",
 	"`{}` and `{}`": "`{}` und `{}`",
 	"has no effect with a `flow`; add a step with a bot of the kind `knowledge`": "wirkt nicht zusammen mit einem Ablauf; fügen Sie dort einen Bot hinzu, der aus Artikeln antwortet",
 	"has no effect unless `assist` is on": "wirkt nur, wenn `assist` eingeschaltet ist",
