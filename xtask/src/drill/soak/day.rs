@@ -51,8 +51,10 @@ fn run_day(soak: &Soak, day: u32, report: &mut Report) -> anyhow::Result<()> {
     eprintln!("=== day {day} of {}: {}, {} shift", schedule.days, soak.clock.date(day)?, clock::shift(day));
     let before = measures::Usage::read(soak)?;
     shift(soak, day)?;
-    checks::after_shift(soak);
+    checks::background_work(soak);
+    // The other checks read more each day, because they try every revoked credential.
     measures::record_day(soak, &before)?;
+    checks::after_shift(soak);
     if schedule.restores(day) {
         faults::back_up_and_restore(soak)?;
     } else {

@@ -84,7 +84,7 @@ impl Usage {
     }
 }
 
-/// Records the cost of a shift and its checks, and the resources of the node that uses most.
+/// Records the cost of a shift, and the resources of the node that uses most.
 pub fn record_day(soak: &Soak, before: &Usage) -> anyhow::Result<()> {
     let (day, after) = (soak.clock.day(), Usage::read(soak)?);
     let conversations = (after.conversations - before.conversations) as f64;
