@@ -7,7 +7,7 @@ import { Button, PlusIcon } from "../../../ui/index.tsx";
 import { FormContext, findingsAt } from "../../form/context.ts";
 import { Tile } from "../../parts/Tile.tsx";
 import { Diagram } from "./Diagram.tsx";
-import { forked, insert, named, skippable } from "./edit.ts";
+import { closedWhenSolved, forked, insert, named, skippable } from "./edit.ts";
 import { tFlow as t } from "./i18n.ts";
 import { ACTION_ICONS } from "./icons.ts";
 import { StepForm } from "./StepForm.tsx";
@@ -48,7 +48,8 @@ export function StepEditor({ flow, selected, reached, onChange }: StepEditorProp
     const all = at === CLOSED ? [...steps, step] : insert(steps, at, step, ending(isAfter));
     const added = indexOf(all, nameOf(step));
     adding.value = null;
-    change(actionOf(step) === "pass" ? forked(all, added, ending(isAfter)) : skippable(all, added), added);
+    const linked = actionOf(step) === "pass" ? forked(all, added, ending(isAfter)) : skippable(all, added);
+    change(closedWhenSolved(linked, added, ending(isAfter)), added);
   };
   return (
     <>

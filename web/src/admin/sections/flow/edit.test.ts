@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { insert, remove, rename, skippable, withAnswers } from "./edit.ts";
+import { closedWhenSolved, insert, remove, rename, skippable, withAnswers } from "./edit.ts";
 import { exitOf, exitsOf, nameOf, type Step } from "./steps.ts";
 
 const QUESTION = { step: "topic", ask: "Why?", choices: ["A", "B"] };
@@ -50,4 +50,16 @@ test("jumps follow a renamed step and a reworded answer", () => {
 test("the steps after the chat stay there when the first of them is removed", () => {
   const steps = remove([QUEUE, { step: "closed", ask: "Happy?" }, { step: "thanks", say: "Thanks" }], 1);
   expect(steps[1]).toEqual({ step: "closed", say: "Thanks", renamed_from: "thanks" });
+});
+
+test("a new bot ends a solved chat, and leaves the other paths as they were", () => {
+  const bot = { step: "bot", bot: "help" };
+  const first = closedWhenSolved([bot, QUESTION, QUEUE], 0, { close: "Bye" });
+  expect([path(first, "solved"), path(first, "next")]).toEqual(["bot close", "bot topic agents"]);
+  const branch = closedWhenSolved([{ ...bot, next: "agents" }, { step: "b", say: "Hi" }, QUEUE], 0, { close: "Bye" });
+  expect([path(branch, "solved"), path(branch, "next"), path(branch, "next", 1)]).toEqual([
+    "bot close",
+    "bot agents",
+    "b agents",
+  ]);
 });

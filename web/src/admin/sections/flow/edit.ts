@@ -11,6 +11,7 @@ import {
   CLOSED,
   continuesBelow,
   type Exit,
+  exitOf,
   indexOf,
   nameOf,
   type Step,
@@ -106,4 +107,11 @@ export function forked(steps: Step[], index: number, ending: Step): Step[] {
   if (next !== undefined) return steps.toSpliced(index + 1, 0, named(steps, { next }));
   const all = steps[index + 1] ? steps : [...steps, named(steps, ending)];
   return all.with(index, { ...steps[index], next: nameOf(all[index + 1]) });
+}
+
+/** Ends the chat when a newly inserted bot has solved it, so that the customer is not queued afterward. */
+export function closedWhenSolved(steps: Step[], index: number, ending: Step): Step[] {
+  if (actionOf(steps[index] ?? {}) !== "bot") return steps;
+  const exit = exitOf(steps, index, "solved");
+  return steps[exit.to] ? insert(steps, exit, named(steps, ending), ending) : steps;
 }
