@@ -29,6 +29,34 @@ export function newStep(action: Action, flow: Flow): Step | undefined {
   return all[action];
 }
 
+const TOPICS_MAX = 5;
+
+/** A question with an answer for the service's queue and for each other queue of its unit. */
+function menu(queue: string, catalog: Catalog): Step[] {
+  const own = catalog("queue").find(({ name }) => name === queue);
+  const inUnit = own ? [own, ...catalog("queue").filter(({ values }) => values["unit"] === own.values["unit"])] : [];
+  const distinct = inUnit.filter(({ title }, index) => inUnit.findIndex((one) => one.title === title) === index);
+  const samples = [t("sample.order"), t("sample.invoice")].map((title) => ({ title, name: queue }));
+  const topics = distinct.length > 1 ? distinct.slice(0, TOPICS_MAX) : samples;
+  const stepOf = (index: number) => (index === 0 ? "queue" : `queue-${index + 1}`);
+  return [
+    {
+      step: "topic",
+      ask: t("sample.topic"),
+      choices: topics.map(({ title }) => title),
+      save: "customer.topic",
+      // A customer who ignores the menu must still reach an agent.
+      within: "2m",
+      on: { ...Object.fromEntries(topics.map(({ title }, index) => [title, stepOf(index)])), timeout: "queue" },
+    },
+    ...topics.map(({ name }, index) => ({
+      step: stepOf(index),
+      queue: name,
+      ...(index < topics.length - 1 && { next: "sorry" }),
+    })),
+  ];
+}
+
 export function newFlow(template: Template, catalog: Catalog): Step[] | undefined {
   const [first, hours, bot] = ["queue", "hours", "bot"].map((section) => catalog(section)[0]?.name);
   const queue = catalog("service")[0]?.values["queue"] ?? first;
@@ -38,27 +66,11 @@ export function newFlow(template: Template, catalog: Catalog): Step[] | undefine
     { step: "agents", queue },
   ];
   const sorry = { step: "sorry", close: t("sample.sorry") };
-  const own = catalog("queue").find(({ name }) => name === queue);
-  const other = catalog("queue").find(({ title, values }) => title !== own?.title && values["unit"] === own?.values["unit"]);
-  const [one, two] = own && other ? [own.title, other.title] : [t("sample.order"), t("sample.invoice")];
   switch (template) {
     case "simple":
       return [hello, agents, sorry];
     case "topics":
-      return [
-        {
-          step: "topic",
-          ask: t("sample.topic"),
-          choices: [one, two],
-          save: "customer.topic",
-          // A customer who ignores the menu must still reach an agent.
-          within: "2m",
-          on: { [one]: "queue", [two]: "queue-2", timeout: "queue" },
-        },
-        { step: "queue", queue, next: "sorry" },
-        { step: "queue-2", queue: other?.name ?? queue },
-        sorry,
-      ];
+      return [...menu(String(queue), catalog), sorry];
     case "hours":
       return hours ? [{ step: "night", if: `not open('${hours}')`, close: t("sample.closed") }, hello, agents, sorry] : undefined;
     case "email":
