@@ -132,7 +132,7 @@ function Pick({ name, label, all }: { name: string; label: string; all: readonly
 
 function where({ state, queue, agent }: Person): string {
   if (state === "waiting") return tWatch("people.inLine", { queue: isolate(queueTitle(queue ?? "")) });
-  if (!agent) return tWatch(state === "after" ? "people.ended" : "people.alone");
+  if (!agent) return tWatch("people.alone");
   return tWatch(state === "after" ? "people.finishing" : "people.with", { agent: isolate(agentName(agent)) });
 }
 

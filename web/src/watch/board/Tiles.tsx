@@ -5,7 +5,7 @@ import { duration } from "../../i18n/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
 import { tWatch } from "../i18n.ts";
-import { loadOf } from "./board.ts";
+import { isActive, loadOf } from "./board.ts";
 import { type Heat, limit, waitOf } from "./limit.ts";
 import { minutes, type Trend } from "./trend.ts";
 
@@ -44,7 +44,11 @@ export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
         more={tWatch("tile.signedIn", { count: here.length })}
         heat={waiting > 0 && ready.length === 0 ? "hot" : ""}
       />
-      <Tile name={tWatch("tile.open")} value={String(open.length + more.open)} more={tWatch("tile.more", { count: room })} />
+      <Tile
+        name={tWatch("tile.open")}
+        value={String(open.filter(isActive).length + more.open)}
+        more={tWatch("tile.more", { count: room })}
+      />
       {!!board.follow_ups && (
         <Tile name={tWatch("tile.followUps")} value={String(board.follow_ups)} more={tWatch("tile.allUnits")} />
       )}

@@ -103,3 +103,12 @@ test("the last hour has a number for each minute in which the page looked", () =
   expect(minutes(trend, "web", start + 2 * 60_000).slice(-4)).toEqual([undefined, 3, undefined, 5]);
   expect(minutes(grow(trend, [queue("web", 0, null)], start + 3_600_000), "web", start + 3_600_000)[0]).toBeUndefined();
 });
+
+test("a completed conversation that waits for its rating is not listed", () => {
+  const open: Board["open"] = [
+    { ...row("survey", "Nina"), agent: null, state: "offline" },
+    { ...row("menu", "Omar"), agent: null, state: "online" },
+    { ...row("wrap-up", "Pat"), agent: "ann", state: "offline" },
+  ];
+  expect(people({ ...board, waiting: [], open }).map(({ session }) => session)).toEqual(["menu", "wrap-up"]);
+});

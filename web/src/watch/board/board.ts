@@ -28,9 +28,14 @@ export function worstFirst(queues: readonly QueueRow[]): QueueRow[] {
   );
 }
 
+/** A closed conversation without an agent only waits for its survey, which is no work for the team. */
+export const isActive = ({ state, agent }: OpenRow): boolean => state === "online" || !!agent;
+
 /** Everybody who is served or wants to be: those in line first, the longest wait on top. */
 export function people({ waiting, open }: Board): Person[] {
-  const served = open.map(({ state, ...row }): Person => ({ ...row, state: state === "online" ? "open" : "after" }));
+  const served = open
+    .filter(isActive)
+    .map(({ state, ...row }): Person => ({ ...row, state: state === "online" ? "open" : "after" }));
   return [...waiting.map((row): Person => ({ ...row, state: "waiting", agent: null })), ...served];
 }
 

@@ -62,7 +62,6 @@ const de: WatchTexts = {
   "people.inLine": "wartet, {queue}",
   "people.with": "bei {agent}",
   "people.finishing": "{agent} schließt ab",
-  "people.ended": "beendet",
   "people.alone": "bei niemandem",
   "people.gone": "nicht mehr hier",
   "people.rest": { one: "{count} weitere zeigen", other: "{count} weitere zeigen" },

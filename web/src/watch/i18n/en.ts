@@ -59,7 +59,6 @@ const en = {
   "people.inLine": "In queue: {queue}",
   "people.with": "With {agent}",
   "people.finishing": "Wrap-up: {agent}",
-  "people.ended": "Ended",
   "people.alone": "Unassigned",
   "people.gone": "Ended",
   "people.rest": { one: "Show {count} more", other: "Show {count} more" },
