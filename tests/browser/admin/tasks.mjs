@@ -219,6 +219,7 @@ export function assertStored(text) {
     /units = \["main", "rentals"]/,
     /queues = \["support", "queue"]/,
     /dispositions = \["solved"/,
+    /\[service\.messaging]\n(.+\n)*dispositions = \["solved"/,
     /name = "order-number"/,
     /ask_rating = false/,
     /"mon 09:00-18:30", "tue-fri 09:00-17:00"/,

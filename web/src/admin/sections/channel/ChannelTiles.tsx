@@ -16,10 +16,11 @@ import { PROVIDERS, providerOf } from "./providers.ts";
 async function serviceFor(draft: Draft, catalog: Catalog): Promise<string | undefined> {
   const [services, section, name] = [catalog("service"), "service", "messaging"];
   const found = services.find(({ values }) => asFlag(values["async"])) ?? services.find((service) => service.name === name);
-  const { unit, queue, hours, masks } = services[0]?.values ?? {};
+  const { unit, queue, hours, masks, dispositions } = services[0]?.values ?? {};
   if (found || !unit || !queue) return found?.name;
   const values = { ...(await firstValues(draft, section, name, t("service"))), unit, queue, async: true };
-  draft.put({ section, name, version: activeVersion.peek() }, { ...values, ...(hours && { hours }), ...(masks && { masks }) });
+  const copied = { ...(hours && { hours }), ...(masks && { masks }), ...(dispositions && { dispositions }) };
+  draft.put({ section, name, version: activeVersion.peek() }, { ...values, ...copied });
   return name;
 }
 
