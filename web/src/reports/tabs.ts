@@ -101,6 +101,7 @@ const tabs = {
           "agent_first_response_time",
           "response_time",
           "acceptance_rate",
+          "offers_missed",
           "transfer_rate",
           "missed_deadlines",
           "csat",

@@ -205,6 +205,7 @@ const en = {
   "metric.handled": "Handled",
   "metric.aht": "Handle time",
   "metric.wrap_up_time": "Wrap-up",
+  "metric.offers_missed": "Offers missed",
   "metric.acceptance_rate": "Acceptance rate",
   "metric.transfer_rate": "Transfer rate",
   "metric.signed_in_time": "Signed in",
