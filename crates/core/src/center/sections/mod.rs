@@ -66,7 +66,7 @@ pub struct Center {
     /// The steps of a custom flow, in order. Each step has the keys of at most one action.
     #[key(Flows, name = "flow", read_last)]
     pub flows: BTreeMap<String, Flow>,
-    /// An HTTP service that talks with customers during a flow step.
+    /// A bot that answers customers during a flow step, from your articles or through an HTTP service.
     #[key(named(), name = "bot")]
     pub bots: BTreeMap<String, integrations::Bot>,
     /// A chat or embedding model behind an OpenAI-compatible API, for the answer bot and agent assist.

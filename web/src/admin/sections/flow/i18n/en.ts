@@ -52,7 +52,7 @@ export default {
   "action.mail.detail": "Sends the transcript.",
   "needs.queue": "Add a queue first.",
   "needs.hours": "Add opening hours first.",
-  "needs.bot": "Add a bot first.",
+  "needs.bot": "Add a bot first, under Bots. It can answer from your articles.",
   "needs.call": "Add a webhook first.",
   "needs.mail": "Set up a mail server first.",
   "needs.service": "Add a service first.",
