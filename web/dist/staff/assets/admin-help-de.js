@@ -7,7 +7,7 @@ var e = {
 	sign_in: "Ein OpenID-Connect-Anbieter für das Single Sign-on der Mitarbeitenden.",
 	gms: "Aktiviert die Chat-API von Genesys Mobile Services (GMS). Weitere Angaben sind nicht nötig.",
 	flow: "Die Schritte eines eigenen Ablaufs. Jeder Schritt hat höchstens eine Aktion.",
-	bot: "Ein HTTP-Dienst, der während eines Ablaufschritts mit Kunden spricht.",
+	bot: "Ein Bot, der Kunden in einem Ablaufschritt antwortet: aus Ihren Artikeln oder über einen HTTP-Dienst.",
 	webhook: "Ein Endpunkt, den Ablaufschritte aufrufen oder der die Ereignisse von Gesprächen erhält.",
 	contacts: "Wie wiederkehrende Kunden erkannt werden. Das Einrichten hebt die Speicherstufe auf 3.",
 	routing: "Routing-Regeln für alle Warteschlangen.",

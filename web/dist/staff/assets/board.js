@@ -60,7 +60,6 @@ var f = a({
 	"people.inLine": "In queue: {queue}",
 	"people.with": "With {agent}",
 	"people.finishing": "Wrap-up: {agent}",
-	"people.ended": "Ended",
 	"people.alone": "Unassigned",
 	"people.gone": "Ended",
 	"people.rest": {
@@ -203,8 +202,9 @@ function p(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
 	return [...e].sort((e, t) => r(e, t) || n(e) - n(t) || t.waiting - e.waiting || e.queue.localeCompare(t.queue));
 }
-function m({ waiting: e, open: t }) {
-	let n = t.map(({ state: e, ...t }) => ({
+var m = ({ state: e, agent: t }) => e === "online" || !!t;
+function h({ waiting: e, open: t }) {
+	let n = t.filter(m).map(({ state: e, ...t }) => ({
 		...t,
 		state: e === "online" ? "open" : "after"
 	}));
@@ -214,7 +214,7 @@ function m({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function h(e, { state: n = "", unit: r = "", queue: i = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
+function g(e, { state: n = "", unit: r = "", queue: i = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
 	let d = t(s).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
 		let s = e.state === "waiting" && Date.parse(e.since) <= c, f = !n || e.state === n || n === "late" && s || n === "overdue" && !!e.overdue, p = (!i || e.queue === i) && (!a || e.service === a) && (!o || e.agent === o), m = t([
@@ -227,7 +227,7 @@ function h(e, { state: n = "", unit: r = "", queue: i = "", service: a = "", age
 		return f && p && (!r || l(e.service) === r) && d.every((e) => m.includes(e));
 	});
 }
-function g(e) {
+function _(e) {
 	let t = new Map([
 		["look", []],
 		["room", []],
@@ -235,33 +235,33 @@ function g(e) {
 		["away", []]
 	]);
 	for (let n of e) {
-		let e = v(n);
+		let e = y(n);
 		e && t.get(e)?.push(n);
 	}
 	for (let e of t.values()) e.sort((e, t) => e.nick.localeCompare(t.nick));
 	return t;
 }
-var _ = ({ load: e, busy: t }) => e ?? t;
-function v(e) {
+var v = ({ load: e, busy: t }) => e ?? t;
+function y(e) {
 	let { state: t, busy: n, capacity: r } = e;
-	return t === "signed_out" || t === "unknown" ? n > 0 ? "look" : null : t === "not_ready" ? "away" : _(e) < r ? "room" : "full";
+	return t === "signed_out" || t === "unknown" ? n > 0 ? "look" : null : t === "not_ready" ? "away" : v(e) < r ? "room" : "full";
 }
 // src/watch/board/limit.ts
-var y = [
+var b = [
 	30,
 	60,
 	120,
 	300,
 	600,
 	1800
-], b = new n("localStorage", "holdfast.watch."), x = d(b.get("limit") ?? 120), S = s(() => {
+], x = new n("localStorage", "holdfast.watch."), S = d(x.get("limit") ?? 120), C = s(() => {
 	let e = Number(l.value.limit);
-	return e > 0 ? e : x.value;
+	return e > 0 ? e : S.value;
 });
-function C(e) {
-	x.value = e, b.set("limit", e);
+function w(e) {
+	S.value = e, x.set("limit", e);
 }
-function w(t) {
+function T(t) {
 	if (!t) return {
 		seconds: 0,
 		part: 0,
@@ -270,15 +270,15 @@ function w(t) {
 	let n = Math.max(0, Math.floor((e.value - Date.parse(t)) / 1e3));
 	return {
 		seconds: n,
-		part: Math.min(1, n / S.value),
+		part: Math.min(1, n / C.value),
 		heat: function(e, t) {
 			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
-		}(n, S.value)
+		}(n, C.value)
 	};
 }
-var T = 6e4;
-function E(e, t, n) {
-	let r = Math.floor(n / T), i = {};
+var E = 6e4;
+function D(e, t, n) {
+	let r = Math.floor(n / E), i = {};
 	for (let { queue: n, waiting: a } of t) {
 		let t = Object.entries(e[n] ?? {}).filter(([e]) => Number(e) > r - 60);
 		i[n] = {
@@ -288,50 +288,50 @@ function E(e, t, n) {
 	}
 	return i;
 }
-function D(e, t, n) {
-	let r = Math.floor(n / T) - 60 + 1;
+function O(e, t, n) {
+	let r = Math.floor(n / E) - 60 + 1;
 	return Array.from({ length: 60 }, (n, i) => e[t]?.[r + i]);
 }
-var O = class {
+var k = class {
 	constructor(e) {
 		this.trend = d({}), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
-		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
+		this.trend.value = D(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function k({ board: t, trend: n }) {
-	let { queues: i, agents: a, open: s, more: l } = t, u = i.reduce((e, t) => e + t.waiting, 0), d = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(d?.longest_since), m = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter((e) => e.state === "ready" && _(e) < e.capacity), g = h.reduce((e, t) => e + t.capacity - _(t), 0), v = i.map(({ queue: t }) => D(n, t, e.value)[0]), y = v.every((e) => e !== void 0) ? v.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+function A({ board: t, trend: n }) {
+	let { queues: i, agents: a, open: s, more: l } = t, u = i.reduce((e, t) => e + t.waiting, 0), d = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = T(d?.longest_since), h = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), g = h.filter((e) => e.state === "ready" && v(e) < e.capacity), _ = g.reduce((e, t) => e + t.capacity - v(t), 0), y = i.map(({ queue: t }) => O(n, t, e.value)[0]), b = y.every((e) => e !== void 0) ? y.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
 	return c("dl", {
 		class: "card tiles",
 		children: [
-			c(A, {
+			c(j, {
 				name: f("tile.line"),
 				value: String(u),
-				more: y === void 0 ? "" : f("tile.hourAgo", { count: y })
+				more: b === void 0 ? "" : f("tile.hourAgo", { count: b })
 			}),
-			c(A, {
+			c(j, {
 				name: f("tile.longest"),
 				value: d ? r(p.seconds) : "–",
 				more: d ? f("tile.where", {
 					queue: o(d.queue),
-					time: r(S.value)
+					time: r(C.value)
 				}) : f("tile.nobody"),
 				heat: p.heat
 			}),
-			c(A, {
+			c(j, {
 				name: f("tile.room"),
-				value: String(h.length),
-				more: f("tile.signedIn", { count: m.length }),
-				heat: u > 0 && h.length === 0 ? "hot" : ""
+				value: String(g.length),
+				more: f("tile.signedIn", { count: h.length }),
+				heat: u > 0 && g.length === 0 ? "hot" : ""
 			}),
-			c(A, {
+			c(j, {
 				name: f("tile.open"),
-				value: String(s.length + l.open),
-				more: f("tile.more", { count: g })
+				value: String(s.filter(m).length + l.open),
+				more: f("tile.more", { count: _ })
 			}),
-			!!t.follow_ups && c(A, {
+			!!t.follow_ups && c(j, {
 				name: f("tile.followUps"),
 				value: String(t.follow_ups),
 				more: f("tile.allUnits")
@@ -339,7 +339,7 @@ function k({ board: t, trend: n }) {
 		]
 	});
 }
-function A({ name: e, value: t, more: n, heat: r = "" }) {
+function j({ name: e, value: t, more: n, heat: r = "" }) {
 	return c("div", {
 		class: `tile ${r}`,
 		children: [
@@ -353,7 +353,7 @@ function A({ name: e, value: t, more: n, heat: r = "" }) {
 	});
 }
 // src/watch/board/unit.ts
-function j(e, t) {
+function M(e, t) {
 	let n = i.value;
 	if (!t || !n) return e;
 	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
@@ -369,4 +369,4 @@ function j(e, t) {
 		}
 	};
 }
-export { y as a, w as c, _ as d, m as f, D as i, h as l, f as m, k as n, S as o, p, O as r, C as s, j as t, g as u };
+export { b as a, T as c, v as d, h as f, O as i, g as l, f as m, A as n, C as o, p, k as r, w as s, M as t, _ as u };

@@ -12,22 +12,25 @@ async function v(e, t) {
 		t("service"),
 		"service",
 		"messaging"
-	], s = n.find(({ values: e }) => a(e.async)) ?? n.find((e) => e.name === i), { unit: c, queue: l, hours: u, masks: d } = n[0]?.values ?? {};
+	], s = n.find(({ values: e }) => a(e.async)) ?? n.find((e) => e.name === i), { unit: c, queue: l, hours: u, masks: d, dispositions: f } = n[0]?.values ?? {};
 	if (s || !c || !l) return s?.name;
-	let f = {
+	let m = {
 		...await p(e, r, i, g("service")),
 		unit: c,
 		queue: l,
 		async: !0
+	}, h = {
+		...u && { hours: u },
+		...d && { masks: d },
+		...f && { dispositions: f }
 	};
 	return e.put({
 		section: r,
 		name: i,
 		version: o.peek()
 	}, {
-		...f,
-		...u && { hours: u },
-		...d && { masks: d }
+		...m,
+		...h
 	}), i;
 }
 async function y(e, t, n) {

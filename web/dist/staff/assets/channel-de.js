@@ -3,7 +3,7 @@ var e = {
 	add: "Kanal hinzufügen",
 	service: "Messaging",
 	"service.new": "Der neue Service „{name}“",
-	"service.about": "Anders als ein Website-Chat hält er Gespräche tagelang offen. Wählen Sie einen Ablauf, um Ihre Fragen auch hier zu stellen.",
+	"service.about": "Anders als ein Website-Chat hält er Gespräche tagelang offen. Wählen Sie Ihren Ablauf, um auch hier zu fragen und zu verteilen; sonst landen alle Kunden in dieser Warteschlange.",
 	steps: "Schritte der Einrichtung",
 	"step.account": "Konto",
 	"step.connect": "Verbinden",

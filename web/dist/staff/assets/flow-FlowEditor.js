@@ -1,10 +1,10 @@
-import { $t as e, A as t, B as n, Cr as r, Dr as i, Dt as a, Er as o, H as s, Ht as c, I as l, Jt as u, Mt as d, Ot as f, Rt as p, Sr as m, Un as h, Wn as g, Zt as _, ar as v, ct as y, er as ee, fr as b, ft as te, ht as x, kt as ne, lt as re, nn as S, nt as C, qt as ie, rt as w, ur as ae, wr as oe, xn as T, xr as E, yt as se, z as ce, zt as le } from "./shared.js";
-import { f as D, i as ue, l as de, p as et, r as tt, s as nt } from "./Fields.js";
-import { B as rt, J as it, W as at, X as O, Z as ot, _ as st, a as ct, at as k, et as lt, f as ut, g as dt, lt as en, nt as A, x as tn } from "./words.js";
-import { i as nn, r as rn } from "./catalog.js";
-import { a as j, c as an } from "./Link.js";
-import { t as M } from "./Notice.js";
-import { C as on, D as N, E as P, O as sn, S as cn, T as F, _ as ln, a as un, b as I, c as L, d as dn, f as er, g as tr, h as nr, k as R, l as z, m as rr, o as ir, p as B, r as ar, s as V, t as or, u as sr, v as H, w as U, x as cr, y as W } from "./templates.js";
+import { $t as e, A as t, B as n, Cr as r, Dr as i, Dt as a, Er as o, H as s, Ht as c, I as l, Jt as u, Mt as d, Ot as f, Rt as p, Sr as m, Un as h, Wn as g, Zt as _, ar as v, ct as y, er as ee, fr as b, ft as te, ht as x, kt as ne, lt as re, nn as S, nt as C, qt as ie, rt as w, ur as ae, wr as oe, xn as se, xr as T, yt as ce, z as le, zt as ue } from "./shared.js";
+import { f as E, i as de, l as et, p as tt, r as nt, s as rt } from "./Fields.js";
+import { B as it, J as at, W as ot, X as D, Z as st, _ as ct, a as lt, at as O, et as ut, f as dt, g as en, lt as tn, nt as k, x as nn } from "./words.js";
+import { i as rn, r as an } from "./catalog.js";
+import { a as A, c as on } from "./Link.js";
+import { t as j } from "./Notice.js";
+import { C as sn, D as cn, E as M, O as ln, S as N, T as P, _ as un, a as dn, b as F, c as I, d as er, f as tr, g as nr, h as rr, k as L, l as R, m as ir, o as ar, p as z, r as B, s as V, t as or, u as sr, v as H, w as U, x as cr, y as W } from "./templates.js";
 import { t as lr } from "./Tile.js";
 import { r as ur, t as dr } from "./Fold.js";
 import { r as G } from "./NewEntry.js";
@@ -35,7 +35,7 @@ function si(e) {
 }
 function ci(e) {
 	let t = ai, n = [`M120 0v${t - 1}`], r = [...e, void 0].map((r, i) => {
-		let a = r ? on(e, i) : [], o = r && !("next" in r) && H(r) !== "queue", s = a.find(({ kind: e }) => e === "next" && o), c = a.filter((e) => e !== s), l = r ? 1 + Number("if" in r) + Number(H(r) !== "pass") : 1, u = {
+		let a = r ? sn(e, i) : [], o = r && !("next" in r) && H(r) !== "queue", s = a.find(({ kind: e }) => e === "next" && o), c = a.filter((e) => e !== s), l = r ? 1 + Number("if" in r) + Number(H(r) !== "pass") : 1, u = {
 			step: r,
 			top: t,
 			height: 14 + ti * l + ni * c.length,
@@ -93,13 +93,13 @@ function li(e) {
 				}, e))]
 			}),
 			S(K, {
-				label: R("add.first"),
-				onClick: () => e.onAdd(cn(t, -1))
+				label: L("add.first"),
+				onClick: () => e.onAdd(N(t, -1))
 			}),
 			S("ol", {
-				"aria-label": R("diagram"),
+				"aria-label": L("diagram"),
 				children: n.map((n, r) => S("li", {
-					class: n.step ? F(t, r) ? "after" : "" : "flow-end",
+					class: n.step ? P(t, r) ? "after" : "" : "flow-end",
 					style: {
 						top: `${n.top}px`,
 						height: `${n.height}px`
@@ -109,14 +109,14 @@ function li(e) {
 						...n,
 						step: n.step,
 						index: r
-					}) : R("end")
+					}) : L("end")
 				}, r))
 			})
 		]
 	});
 }
 function ui({ flow: t, step: n, index: r, exits: a, down: o, selected: s, reached: c, hasError: l, onSelect: u, onAdd: d }) {
-	let f = l(r) ? e : ei[H(n)], [p, m] = [r + 1, nr(t, n)], h = "if" in n && R("if", { condition: ir(t).get(String(n.if)) ?? String(n.if) }), g = (e) => e < 0 ? "?" : e === t.steps.length ? R("end") : e + 1;
+	let f = l(r) ? e : ei[H(n)], [p, m] = [r + 1, rr(t, n)], h = "if" in n && L("if", { condition: ar(t).get(String(n.if)) ?? String(n.if) }), g = (e) => e < 0 ? "?" : e === t.steps.length ? L("end") : e + 1;
 	return S(i, { children: [
 		S("button", {
 			type: "button",
@@ -130,14 +130,14 @@ function ui({ flow: t, step: n, index: r, exits: a, down: o, selected: s, reache
 						S(f, { size: "small" }),
 						S("b", {
 							class: "grow cut",
-							children: `${p}. ${z(n)}`
+							children: `${p}. ${R(n)}`
 						}),
-						l(r) ? S("span", { children: R("hasError") }) : c === P(n) ? S("span", {
+						l(r) ? S("span", { children: L("hasError") }) : c === M(n) ? S("span", {
 							class: "flow-reached",
-							children: R("reached")
-						}) : F(t.steps, r) && S("span", {
+							children: L("reached")
+						}) : P(t.steps, r) && S("span", {
 							class: "soft",
-							children: R("afterChat")
+							children: L("afterChat")
 						})
 					]
 				}),
@@ -167,7 +167,7 @@ function ui({ flow: t, step: n, index: r, exits: a, down: o, selected: s, reache
 					children: ["→ ", g(e.to)]
 				}),
 				e.kind !== "closed" && S(K, {
-					label: R("add.branch", {
+					label: L("add.branch", {
 						number: p,
 						branch: V(n, e)
 					}),
@@ -176,7 +176,7 @@ function ui({ flow: t, step: n, index: r, exits: a, down: o, selected: s, reache
 			]
 		}, `${e.kind} ${e.result}`)),
 		o && S(K, {
-			label: R("add.after", { number: p }),
+			label: L("add.after", { number: p }),
 			onClick: () => d(o)
 		})
 	] });
@@ -191,9 +191,9 @@ function q(e, t) {
 	};
 }
 function J(e, t, n) {
-	if (t === void 0) return k(e, "next", n);
-	let r = k(e.on, t, n);
-	return k(e, "on", ot(r) ? void 0 : r);
+	if (t === void 0) return O(e, "next", n);
+	let r = O(e.on, t, n);
+	return O(e, "on", st(r) ? void 0 : r);
 }
 function di(e, { kind: t, result: n, from: r, to: i }, a, o) {
 	let s = e[r], c = (e) => H(a) === "close" || e === void 0 ? a : {
@@ -201,11 +201,11 @@ function di(e, { kind: t, result: n, from: r, to: i }, a, o) {
 		next: e
 	};
 	if (!s || t === "skipped") return e.toSpliced(r + 1, 0, a);
-	if (t === "next" && !("if" in s && "next" in s)) return e.toSpliced(r, 1, k(s, "next", H(s) === "pass" ? P(a) : void 0), c(s.next));
-	let l = J(s, n, P(a));
-	t === "result" && I(l) && !I(s) && (l = k(l, "next", void 0));
+	if (t === "next" && !("if" in s && "next" in s)) return e.toSpliced(r, 1, O(s, "next", H(s) === "pass" ? M(a) : void 0), c(s.next));
+	let l = J(s, n, M(a));
+	t === "result" && F(l) && !F(s) && (l = O(l, "next", void 0));
 	let u = Math.max(i, r + 1), d = [...e.with(r, l), ...u < e.length ? [] : [q([...e, a], o)]], f = function(e, t) {
-		let [n = {}, r] = [e[t - 1], P(e[t])];
+		let [n = {}, r] = [e[t - 1], M(e[t])];
 		return "if" in n ? e.toSpliced(t, 0, q(e, { next: r })) : cr(n) ? e.with(t - 1, {
 			...n,
 			next: r
@@ -214,14 +214,14 @@ function di(e, { kind: t, result: n, from: r, to: i }, a, o) {
 	return f.toSpliced(u + f.length - d.length, 0, c(i > r ? void 0 : e[i]?.step));
 }
 function ea(e, t, n) {
-	return e.map((e) => Object.keys(it(e.on)).filter((n) => O(e.on, n) === t).reduce((e, t) => J(e, t, n), e.next === t ? k(e, "next", n) : e));
+	return e.map((e) => Object.keys(at(e.on)).filter((n) => D(e.on, n) === t).reduce((e, t) => J(e, t, n), e.next === t ? O(e, "next", n) : e));
 }
 function ta(e, t, n) {
-	let r = e[t]?.renamed_from ?? P(e[t]), i = k({
+	let r = e[t]?.renamed_from ?? M(e[t]), i = O({
 		...e[t],
 		step: n
 	}, "renamed_from", r === n ? void 0 : r);
-	return ea(e.with(t, i), P(e[t]), n);
+	return ea(e.with(t, i), M(e[t]), n);
 }
 function na(e, t) {
 	let [n, r = {}, i] = [
@@ -229,17 +229,17 @@ function na(e, t) {
 		e[t],
 		e[t + 1]
 	], a = e.toSpliced(t, 1);
-	if (P(r) === "closed" && i) return ta(a, t, ln);
+	if (M(r) === "closed" && i) return ta(a, t, un);
 	let o = r.next === r.step || "if" in r ? void 0 : r.next;
 	return n && o !== void 0 && cr(n) && (a[t - 1] = {
 		...n,
 		next: o
-	}), ea(a, P(r), H(r) === "close" ? void 0 : o ?? i?.step);
+	}), ea(a, M(r), H(r) === "close" ? void 0 : o ?? i?.step);
 }
 function ra(e, t) {
 	let n = t.filter(({ text: e }) => e.trim()), r = W(e).reduce((e, t) => J(e, t, void 0), e), i = n.reduce((e, { text: t, target: n }) => J(e, t.trim(), n), r);
-	return n.length === 0 ? k(i, "choices", void 0) : {
-		...k(i, "expect", void 0),
+	return n.length === 0 ? O(i, "choices", void 0) : {
+		...O(i, "expect", void 0),
 		choices: n.map(({ text: e }) => e.trim())
 	};
 }
@@ -253,23 +253,28 @@ function aa(e, t, n) {
 	let i = e[t + 1] ? e : [...e, q(e, n)];
 	return i.with(t, {
 		...e[t],
-		next: P(i[t + 1])
+		next: M(i[t + 1])
 	});
 }
+function oa(e, t, n) {
+	if (H(e[t] ?? {}) !== "bot") return e;
+	let r = N(e, t, "solved");
+	return e[r.to] ? di(e, r, q(e, n), n) : e;
+}
 // src/admin/sections/flow/StepField.tsx
-var Y = () => rt(tn("flow")), X = (e) => L(`key.${e}`) ?? h(e);
-function oa({ select: t, instead: r }) {
-	let { errors: i, warnings: a } = E(D), o = (e) => e.startsWith("has no action") ? R("noTarget") : n(e).replace(/`(\w+)`/g, (e, t) => `“${L(`key.${t}`) ?? t}”`);
+var Y = () => it(nn("flow")), X = (e) => I(`key.${e}`) ?? h(e);
+function sa({ select: t, instead: r }) {
+	let { errors: i, warnings: a } = T(E), o = (e) => e.startsWith("has no action") ? L("noTarget") : n(e).replace(/`(\w+)`/g, (e, t) => `“${I(`key.${t}`) ?? t}”`);
 	return t([...i, ...a]).map((t) => S("p", {
 		class: i.includes(t) ? "error" : "warning",
 		children: [S(e, { size: "small" }), r ?? S(ur, {
 			text: o(t.message),
-			lang: ce(t.message)
+			lang: le(t.message)
 		})]
 	}, t.message));
 }
 function Z({ index: e, step: t, name: n, isGroup: r, children: i }) {
-	let a = oe(), o = (t) => et(t, [String(e + 1), n], !0), s = o(E(D).errors).length > 0, [c, l] = [{ "aria-describedby": `${a}-notes` }, L(`help.${n}`)];
+	let a = oe(), o = (t) => tt(t, [String(e + 1), n], !0), s = o(T(E).errors).length > 0, [c, l] = [{ "aria-describedby": `${a}-notes` }, I(`help.${n}`)];
 	return S("div", {
 		class: "admin-field wide",
 		...r && {
@@ -290,39 +295,39 @@ function Z({ index: e, step: t, name: n, isGroup: r, children: i }) {
 		}), S("div", {
 			id: `${a}-notes`,
 			class: "admin-notes",
-			children: [S(oa, {
+			children: [S(sa, {
 				select: o,
-				instead: t[n] === "" ? R("required") : void 0
+				instead: t[n] === "" ? L("required") : void 0
 			}), l && S("p", { children: l })]
 		})] })]
 	});
 }
-var sa = {
+var ca = {
 	save: "customer.",
 	set: "system.",
 	keep: "system."
-}, ca = /^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/, la = (e, t) => lt(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [t(e), n])) : t(String(e));
-function ua(e) {
-	let { flow: t, index: n, step: r, name: i, onChange: a } = e, [o, s] = [at(Y(), [i]), [String(n + 1), i]], [c = "", l, u] = [
-		sa[i],
+}, la = /^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/, ua = (e, t) => ut(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [t(e), n])) : t(String(e));
+function da(e) {
+	let { flow: t, index: n, step: r, name: i, onChange: a } = e, [o, s] = [ot(Y(), [i]), [String(n + 1), i]], [c = "", l, u] = [
+		ca[i],
 		r[i],
 		sr(t.steps)
-	], d = (e) => e.startsWith(c) && f(e.slice(c.length)) === e ? e.slice(c.length) : e, f = (e) => ca.test(e) && (i !== "save" || e.includes(".")) ? e : c + e, p = l === void 0 ? void 0 : dn(c ? la(l, d) : l, t.steps), m = (e) => {
-		let t = k(r, i, e === void 0 ? void 0 : er(c ? la(e, f) : e, [...u])), n = H(r);
+	], d = (e) => e.startsWith(c) && f(e.slice(c.length)) === e ? e.slice(c.length) : e, f = (e) => la.test(e) && (i !== "save" || e.includes(".")) ? e : c + e, p = l === void 0 ? void 0 : er(c ? ua(l, d) : l, t.steps), m = (e) => {
+		let t = O(r, i, e === void 0 ? void 0 : tr(c ? ua(e, f) : e, [...u])), n = H(r);
 		a(H(t) === n ? t : {
 			...t,
 			[n]: n === "set" ? {} : ""
 		});
 	}, h = (e) => {
 		let t = (t = "") => `${String(t).trimEnd()} ${e}`.trimStart();
-		m(lt(p) ? Object.fromEntries(Object.entries(p).map(([e, n]) => [e, t(n)])) : t(p));
+		m(ut(p) ? Object.fromEntries(Object.entries(p).map(([e, n]) => [e, t(n)])) : t(p));
 	}, g = X(i);
 	return S(Z, {
 		...e,
-		isGroup: !ue(o, s),
+		isGroup: !de(o, s),
 		children: (e) => S("div", {
 			class: "admin-rows flow-control",
-			children: [S(tt, {
+			children: [S(nt, {
 				schema: o,
 				path: s,
 				value: p,
@@ -333,21 +338,21 @@ function ua(e) {
 				onChange: m
 			}), (o["x-kind"] === "localized" || i === "mail") && S("select", {
 				class: "field fit quiet",
-				"aria-label": R("placeholder.label", { label: g }),
+				"aria-label": L("placeholder.label", { label: g }),
 				value: "",
 				onChange: ({ currentTarget: e }) => h(e.value),
 				children: [S("option", {
 					value: "",
-					children: R("placeholder")
+					children: L("placeholder")
 				}), [...u.keys()].map((e) => S("option", { children: e }, e))]
 			})]
 		})
 	});
 }
 var Q = "?";
-function da(e) {
-	let { flow: t, step: n, onChange: r } = e, [i, a] = [ir(t), String(n.if ?? "")], o = b(!1), s = o.value || a !== "" && !i.has(a), c = (e, t) => {
-		o.value = t, r(k(n, "if", e || void 0));
+function eo(e) {
+	let { flow: t, step: n, onChange: r } = e, [i, a] = [ar(t), String(n.if ?? "")], o = b(!1), s = o.value || a !== "" && !i.has(a), c = (e, t) => {
+		o.value = t, r(O(n, "if", e || void 0));
 	};
 	return S(Z, {
 		...e,
@@ -362,20 +367,20 @@ function da(e) {
 				children: [
 					S("option", {
 						value: "",
-						children: R("if.always")
+						children: L("if.always")
 					}),
 					[...i].map(([e, t]) => S("option", {
 						value: e,
-						children: R("if", { condition: t })
+						children: L("if", { condition: t })
 					}, e)),
 					S("option", {
 						value: Q,
-						children: R("if.custom")
+						children: L("if.custom")
 					})
 				]
 			}), s && S("input", {
 				class: "field",
-				"aria-label": R("if.custom"),
+				"aria-label": L("if.custom"),
 				spellcheck: !1,
 				value: a,
 				onInput: ({ currentTarget: e }) => c(e.value, !0)
@@ -384,9 +389,9 @@ function da(e) {
 	});
 }
 // src/admin/sections/flow/Branches.tsx
-var eo = 20, to = 40, no = (e) => e.length > to ? `${e.slice(0, to)}…` : e;
-function ro({ flow: e, index: t, step: n, result: r, onChange: i }) {
-	let { steps: a } = e, o = r === void 0 ? n.next : O(n.on, r), s = sn(a, t), c = r === void 0 ? V(n, cn(a, t)) : B(n, r), l = I(n) ? "jump.askAgain" : t + 1 < a.length ? "jump.below" : "end";
+var to = 20, no = 40, ro = (e) => e.length > no ? `${e.slice(0, no)}…` : e;
+function io({ flow: e, index: t, step: n, result: r, onChange: i }) {
+	let { steps: a } = e, o = r === void 0 ? n.next : D(n.on, r), s = ln(a, t), c = r === void 0 ? V(n, N(a, t)) : z(n, r), l = F(n) ? "jump.askAgain" : t + 1 < a.length ? "jump.below" : "end";
 	return S("label", {
 		class: "flow-jump",
 		children: [S("span", {
@@ -399,24 +404,24 @@ function ro({ flow: e, index: t, step: n, result: r, onChange: i }) {
 			children: [
 				S("option", {
 					value: "",
-					children: R(r === void 0 ? l : "jump.none")
+					children: L(r === void 0 ? l : "jump.none")
 				}),
 				o !== void 0 && !s.includes(U(a, o)) && S("option", { children: String(o) }),
 				s.map((t) => {
 					let n = a[t] ?? {};
 					return S("option", {
-						value: P(n),
-						children: [`${t + 1}. ${z(n)}`, no(nr(e, n))].filter(Boolean).join(": ")
+						value: M(n),
+						children: [`${t + 1}. ${R(n)}`, ro(rr(e, n))].filter(Boolean).join(": ")
 					}, t);
 				})
 			]
 		})]
 	});
 }
-function io(e) {
+function ao(e) {
 	let { step: t } = e, n = b(""), r = b([]), i = new Set([
 		...W(t),
-		...N(t),
+		...cn(t),
 		...r.value
 	]), a = () => {
 		r.value = [...r.value, n.value.trim()].filter(Boolean), n.value = "";
@@ -428,18 +433,18 @@ function io(e) {
 		children: () => S("div", {
 			class: "admin-rows",
 			children: [
-				[...i].map((t) => S(ro, {
+				[...i].map((t) => S(io, {
 					...e,
 					result: t
 				}, t)),
-				S(ro, { ...e }),
+				S(io, { ...e }),
 				H(t) === "bot" && S("div", {
 					class: "flow-custom",
 					children: [S("label", {
 						class: "labelled grow",
 						children: [S("span", {
 							class: "soft",
-							children: R("jump.custom")
+							children: L("jump.custom")
 						}), S("input", {
 							class: "field",
 							value: n.value,
@@ -448,7 +453,7 @@ function io(e) {
 						})]
 					}), S(C, {
 						icon: p,
-						iconLabel: R("jump.add"),
+						iconLabel: L("jump.add"),
 						onClick: a
 					})]
 				})
@@ -456,13 +461,13 @@ function io(e) {
 		})
 	});
 }
-function ao(e) {
+function oo(e) {
 	let { step: t, onChange: n } = e, r = W(t).map((e) => ({
 		text: e,
-		target: O(t.on, e)
-	})), i = b(r), a = A(ra(t, i.value), t) ? i.value : r, o = (e) => {
+		target: D(t.on, e)
+	})), i = b(r), a = k(ra(t, i.value), t) ? i.value : r, o = (e) => {
 		i.value = e, n(ra(t, e));
-	}, s = a.at(-1)?.text === "" || a.length >= eo ? a : [...a, { text: "" }];
+	}, s = a.at(-1)?.text === "" || a.length >= to ? a : [...a, { text: "" }];
 	return S(Z, {
 		...e,
 		name: "choices",
@@ -474,14 +479,14 @@ function ao(e) {
 				children: [S("input", {
 					class: "field",
 					dir: "auto",
-					"aria-label": R("answer", { number: t + 1 }),
-					placeholder: R("answer.new"),
+					"aria-label": L("answer", { number: t + 1 }),
+					placeholder: L("answer.new"),
 					value: e.text,
 					onInput: ({ currentTarget: n }) => o(a.toSpliced(t, 1, {
 						...e,
 						text: n.value
 					}))
-				}), e.text && S(de, {
+				}), e.text && S(et, {
 					label: e.text,
 					onRemove: () => o(a.toSpliced(t, 1))
 				})]
@@ -490,7 +495,7 @@ function ao(e) {
 	});
 }
 // src/admin/sections/flow/StepForm.tsx
-var oo = [
+var so = [
 	"choices",
 	"expect",
 	"save",
@@ -499,23 +504,23 @@ var oo = [
 	"send",
 	"keep",
 	"subject"
-], so = [
+], co = [
 	"step",
 	"if",
 	"on",
 	"next"
 ];
-function co(e) {
-	let t = Y().anyOf?.find(({ title: t }) => t === H(e)), n = (t) => t === "within" && N(e).length === 0 || t === "expect" && W(e).length > 0;
-	return [t, Y()].flatMap((e) => e?.["x-order"] ?? []).filter((t) => !so.includes(t) && (t in e || !n(t)));
+function lo(e) {
+	let t = Y().anyOf?.find(({ title: t }) => t === H(e)), n = (t) => t === "within" && cn(e).length === 0 || t === "expect" && W(e).length > 0;
+	return [t, Y()].flatMap((e) => e?.["x-order"] ?? []).filter((t) => !co.includes(t) && (t in e || !n(t)));
 }
-function lo({ flow: e, index: t, onChange: n }) {
-	let { steps: r } = e, a = r[t] ?? {}, o = b(a).value, [s, c] = [H(a), co(a)], l = {
+function uo({ flow: e, index: t, onChange: n }) {
+	let { steps: r } = e, a = r[t] ?? {}, o = b(a).value, [s, c] = [H(a), lo(a)], l = {
 		flow: e,
 		index: t,
 		step: a,
 		onChange: (e) => n(r.with(t, e))
-	}, u = c.filter((e) => e === s || oo.includes(e) || e in o), d = (e) => e === "choices" ? S(ao, { ...l }, e) : S(ua, {
+	}, u = c.filter((e) => e === s || so.includes(e) || e in o), d = (e) => e === "choices" ? S(oo, { ...l }, e) : S(da, {
 		...l,
 		name: e
 	}, e), f = ({ key: e = "" }) => {
@@ -526,7 +531,7 @@ function lo({ flow: e, index: t, onChange: n }) {
 			"next"
 		].includes(r);
 	}, p = (e) => ({
-		disabled: !r[e] || [a, r[e]].some((e) => P(e) === "closed"),
+		disabled: !r[e] || [a, r[e]].some((e) => M(e) === "closed"),
 		onClick: () => n(r.toSpliced(t, 1).toSpliced(e, 0, a), e)
 	});
 	return S(i, { children: [
@@ -537,13 +542,13 @@ function lo({ flow: e, index: t, onChange: n }) {
 					id: "flow-step-title",
 					class: "grow",
 					tabIndex: -1,
-					children: `${t + 1}. ${z(a)}`
+					children: `${t + 1}. ${R(a)}`
 				}),
 				S(C, {
 					bare: !0,
 					small: !0,
 					icon: _,
-					iconLabel: R("moveUp"),
+					iconLabel: L("moveUp"),
 					...p(t - 1)
 				}),
 				S(C, {
@@ -551,7 +556,7 @@ function lo({ flow: e, index: t, onChange: n }) {
 					small: !0,
 					icon: _,
 					class: "flow-down",
-					iconLabel: R("moveDown"),
+					iconLabel: L("moveDown"),
 					...p(t + 1)
 				}),
 				S(C, {
@@ -559,27 +564,27 @@ function lo({ flow: e, index: t, onChange: n }) {
 					small: !0,
 					disabled: r.length === 1,
 					onClick: () => n(na(r, t), Math.max(0, t - 1)),
-					children: R("remove")
+					children: L("remove")
 				})
 			]
 		}),
 		S("div", {
 			class: "admin-notes",
-			children: S(oa, { select: (e) => e.filter(f) })
+			children: S(sa, { select: (e) => e.filter(f) })
 		}),
 		S("div", {
 			class: "admin-fields",
 			children: [
 				u.map(d),
-				S(da, {
+				S(eo, {
 					...l,
 					onChange: "if" in a ? l.onChange : (e) => n(ia(r.with(t, e), t))
 				}),
-				s !== "close" && S(io, { ...l }),
+				s !== "close" && S(ao, { ...l }),
 				S(dr, {
-					title: R("more"),
+					title: L("more"),
 					reveal: !1,
-					children: [c.filter((e) => !u.includes(e)).map(d), P(a) !== "closed" && S(uo, {
+					children: [c.filter((e) => !u.includes(e)).map(d), M(a) !== "closed" && S(es, {
 						flow: e,
 						index: t,
 						onChange: n
@@ -589,20 +594,20 @@ function lo({ flow: e, index: t, onChange: n }) {
 		})
 	] });
 }
-function uo({ flow: { steps: e }, index: t, onChange: n }) {
-	let r = b(P(e[t])), i = (n) => n !== "" && n !== "closed" && [-1, t].includes(U(e, n)), a = (a) => {
+function es({ flow: { steps: e }, index: t, onChange: n }) {
+	let r = b(M(e[t])), i = (n) => n !== "" && n !== "closed" && [-1, t].includes(U(e, n)), a = (a) => {
 		r.value = a, i(G("flow", a)) && n(ta(e, t, G("flow", a)));
-	}, o = i(G("flow", r.value)) ? void 0 : R("nameTaken");
+	}, o = i(G("flow", r.value)) ? void 0 : L("nameTaken");
 	return S(w, {
-		label: R("key.step"),
+		label: L("key.step"),
 		value: r.value,
 		error: o,
 		onInput: ({ currentTarget: e }) => a(e.value)
 	});
 }
 // src/admin/sections/flow/StepEditor.tsx
-function es({ flow: e, selected: t, reached: n, onChange: a }) {
-	let { steps: o } = e, { errors: c } = E(D), l = b(null), u = b(0), [d, f] = [Math.min(t.value, o.length - 1), l.value];
+function ts({ flow: e, selected: t, reached: n, onChange: a }) {
+	let { steps: o } = e, { errors: c } = T(E), l = b(null), u = b(0), [d, f] = [Math.min(t.value, o.length - 1), l.value];
 	r(() => {
 		u.value !== 0 && (document.querySelector(".flow-step[aria-current=true]")?.scrollIntoView({ block: "nearest" }), document.getElementById("flow-step-title")?.focus());
 	}, [u.value]);
@@ -610,12 +615,14 @@ function es({ flow: e, selected: t, reached: n, onChange: a }) {
 		t.value = e, u.value += 1;
 	}, h = (e, t) => {
 		a(e, t !== void 0), t !== void 0 && m(t);
-	}, g = f === "closed" || f !== null && F(o, f.from), _ = (e, t) => {
+	}, g = f === "closed" || f !== null && P(o, f.from), _ = (e, t) => {
 		let n = e === "closed" ? {
 			...t,
-			step: ln
-		} : q(o, t), r = e === "closed" ? [...o, n] : di(o, e, n, ar(g)), i = U(r, P(n));
-		l.value = null, h(H(n) === "pass" ? aa(r, i, ar(g)) : ia(r, i), i);
+			step: un
+		} : q(o, t), r = e === "closed" ? [...o, n] : di(o, e, n, B(g)), i = U(r, M(n));
+		l.value = null;
+		let a = H(n) === "pass" ? aa(r, i, B(g)) : ia(r, i);
+		h(oa(a, i, B(g)), i);
 	};
 	return S(i, { children: [
 		S("div", {
@@ -624,7 +631,7 @@ function es({ flow: e, selected: t, reached: n, onChange: a }) {
 				flow: e,
 				selected: d,
 				reached: n,
-				hasError: (e) => et(c, [String(e + 1)], !0).length > 0,
+				hasError: (e) => tt(c, [String(e + 1)], !0).length > 0,
 				onSelect: m,
 				onAdd: (e) => l.value = e
 			}), U(o, "closed") < 0 && S(C, {
@@ -632,28 +639,28 @@ function es({ flow: e, selected: t, reached: n, onChange: a }) {
 				bare: !0,
 				icon: p,
 				onClick: () => l.value = "closed",
-				children: R("add.afterChat")
+				children: L("add.afterChat")
 			})]
 		}),
 		S("section", {
 			class: "flow-form",
 			"aria-labelledby": "flow-step-title",
-			children: S(lo, {
+			children: S(uo, {
 				flow: e,
 				index: d,
 				onChange: h
 			}, `${u.value} ${d}`)
 		}),
 		f && S(s, {
-			title: R("add"),
+			title: L("add"),
 			onClose: () => l.value = null,
 			children: S("div", {
 				class: "admin-choice-tiles",
-				children: tr.filter((e) => !g || !["bot", "close"].includes(e)).map((t) => {
-					let n = un(t, e), r = !n && L(`needs.${t}`) || R(`action.${t}.detail`);
+				children: nr.filter((e) => !g || !["bot", "close"].includes(e)).map((t) => {
+					let n = dn(t, e), r = !n && I(`needs.${t}`) || L(`action.${t}.detail`);
 					return S(lr, {
 						icon: ei[t],
-						title: R(`action.${t}`),
+						title: L(`action.${t}`),
 						detail: r,
 						onSelect: n && (() => _(f, n))
 					}, t);
@@ -663,8 +670,8 @@ function es({ flow: e, selected: t, reached: n, onChange: a }) {
 	] });
 }
 // src/admin/sections/flow/TextEditor.tsx
-function ts({ text: e, onChange: t }) {
-	let { errors: r, warnings: i } = E(D), a = m(null), o = e.split("\n"), s = (e) => {
+function ns({ text: e, onChange: t }) {
+	let { errors: r, warnings: i } = T(E), a = m(null), o = e.split("\n"), s = (e) => {
 		let t = o.slice(0, e - 1).reduce((e, t) => e + t.length + 1, 0);
 		a.current?.focus({ preventScroll: !0 }), a.current?.setSelectionRange(t, t + (o[e - 1]?.length ?? 0)), a.current?.previousElementSibling?.children[e - 1]?.scrollIntoView({ block: "nearest" });
 	}, c = [...r, ...i], l = (e) => e ? r.includes(e) ? "error" : "warning" : "";
@@ -682,7 +689,7 @@ function ts({ text: e, onChange: t }) {
 				}, t))
 			}), S("textarea", {
 				ref: a,
-				"aria-label": R("text"),
+				"aria-label": L("text"),
 				"aria-describedby": "flow-findings",
 				"aria-invalid": r.length > 0 || void 0,
 				wrap: "off",
@@ -700,9 +707,9 @@ function ts({ text: e, onChange: t }) {
 				children: [e.line !== void 0 && S("button", {
 					type: "button",
 					onClick: () => s(e.line ?? 1),
-					children: R("line", { line: e.line })
+					children: L("line", { line: e.line })
 				}), S("span", {
-					lang: ce(e.message),
+					lang: le(e.message),
 					children: g(n(e.message))
 				})]
 			}, t))
@@ -715,19 +722,19 @@ var $ = (e) => (t) => {
 	let n = t.currentTarget, r = [...new FormData(n)].map(([e, t]) => [e, String(t).trim()]);
 	e(Object.fromEntries(r.filter(([, e]) => e)), n);
 };
-function ns() {
+function rs() {
 	let e = new Date();
 	for (; e.getUTCDay() % 6 == 0;) e.setUTCDate(e.getUTCDate() + 1);
 	return `${e.toISOString().slice(0, 10)}T12:00`;
 }
-function rs({ catalog: e, onStart: t }) {
+function is({ catalog: e, onStart: t }) {
 	let n = e("service").map(({ name: e, title: t }) => ({
 		value: e,
 		label: t
 	})), r = [...new Set([ae.value.slice(0, 2), ...v])];
 	return n.length === 0 ? S("p", {
 		class: "soft",
-		children: R("needs.service")
+		children: L("needs.service")
 	}) : S("form", {
 		class: "admin-rows",
 		onSubmit: $(({ service: e, unstaffed: n, signedIn: r, ...i }) => t({
@@ -741,39 +748,39 @@ function rs({ catalog: e, onStart: t }) {
 		children: [
 			S("p", {
 				class: "soft",
-				children: R("trial.help")
+				children: L("trial.help")
 			}),
 			S(C, {
 				type: "submit",
-				children: R("trial.start")
+				children: L("trial.start")
 			}),
-			S("details", { children: [S("summary", { children: R("trial.circumstances") }), S("div", {
+			S("details", { children: [S("summary", { children: L("trial.circumstances") }), S("div", {
 				class: "admin-rows",
 				children: [
 					n.length > 1 && S(w, {
 						name: "service",
-						label: R("trial.service"),
+						label: L("trial.service"),
 						choices: n,
-						emptyLabel: R("trial.anyService")
+						emptyLabel: L("trial.anyService")
 					}),
 					S(w, {
 						name: "at",
 						type: "datetime-local",
-						label: R("trial.at"),
-						defaultValue: ns()
+						label: L("trial.at"),
+						defaultValue: rs()
 					}),
 					S(w, {
 						name: "customer",
-						label: R("var.nick"),
+						label: L("var.nick"),
 						defaultValue: "Maria"
 					}),
 					S(w, {
 						name: "contact.email",
-						label: R("var.contact.email")
+						label: L("var.contact.email")
 					}),
 					S(w, {
 						name: "customer.language",
-						label: R("trial.language"),
+						label: L("trial.language"),
 						choices: r.map((e) => ({
 							value: e,
 							label: ee(e)
@@ -784,14 +791,14 @@ function rs({ catalog: e, onStart: t }) {
 						children: [S("input", {
 							type: "checkbox",
 							name: e
-						}), R(`trial.${e}`)]
+						}), L(`trial.${e}`)]
 					}, e))
 				]
 			})] })
 		]
 	});
 }
-function is({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }) {
+function as({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }) {
 	let a = t.includes("say"), o = e.findLast(({ kind: e, choices: t }) => t.length > 0 || e !== "message"), s = (e) => $((t, n) => {
 		let i = e(t);
 		i && r(i), n.reset();
@@ -801,7 +808,7 @@ function is({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }
 		"failed"
 	].map((e) => ({
 		value: e,
-		label: B({}, e)
+		label: z({}, e)
 	}));
 	return S(i, { children: [
 		S("div", {
@@ -825,19 +832,19 @@ function is({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }
 			children: [
 				S(w, {
 					name: "text",
-					label: R("trial.botText"),
+					label: L("trial.botText"),
 					autocomplete: "off"
 				}),
 				S(w, {
 					name: "result",
-					label: R("trial.botResult"),
+					label: L("trial.botResult"),
 					choices: l,
-					emptyLabel: R("trial.botContinues")
+					emptyLabel: L("trial.botContinues")
 				}),
 				S(C, {
 					type: "submit",
 					small: !0,
-					children: R("trial.bot")
+					children: L("trial.bot")
 				})
 			]
 		}),
@@ -849,12 +856,12 @@ function is({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }
 			})),
 			children: [n.map((e) => S(w, {
 				name: e,
-				label: rr(e),
+				label: ir(e),
 				autocomplete: "off"
 			}, e)), S(C, {
 				type: "submit",
 				small: !0,
-				children: R("trial.respond")
+				children: L("trial.respond")
 			})]
 		}),
 		S("form", {
@@ -870,12 +877,12 @@ function is({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }
 				autocomplete: "off",
 				maxLength: 2e3,
 				readOnly: !a,
-				"aria-label": R("trial.write"),
-				placeholder: R(a ? "trial.write" : "trial.closed")
+				"aria-label": L("trial.write"),
+				placeholder: L(a ? "trial.write" : "trial.closed")
 			}), S(C, {
 				type: "submit",
 				icon: c,
-				iconLabel: R("trial.send"),
+				iconLabel: L("trial.send"),
 				"aria-disabled": !a
 			})]
 		}),
@@ -889,13 +896,13 @@ function is({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }
 			].filter((e) => t.includes(e)).map((e) => S(C, {
 				small: !0,
 				onClick: () => r({ kind: e }),
-				children: R(`trial.${e}`)
+				children: L(`trial.${e}`)
 			}, e))
 		})
 	] });
 }
 // src/admin/sections/flow/Trial.tsx
-function as(e) {
+function os(e) {
 	let t = b(null), n = b(0), r = m(null), i = (e) => {
 		t.value = e, n.value += 1, r.current?.focus();
 	};
@@ -911,39 +918,39 @@ function as(e) {
 						class: "grow",
 						tabIndex: -1,
 						ref: r,
-						children: R("trial")
+						children: L("trial")
 					}),
 					t.value && S(C, {
 						small: !0,
 						bare: !0,
 						onClick: () => i(t.value),
-						children: R("trial.restart")
+						children: L("trial.restart")
 					}),
 					t.value && S(C, {
 						small: !0,
 						bare: !0,
 						onClick: () => i(null),
-						children: R("trial.stop")
+						children: L("trial.stop")
 					})
 				]
 			}),
 			S("div", {
 				hidden: t.value !== null,
-				children: S(rs, {
+				children: S(is, {
 					catalog: e.catalog,
 					onStart: i
 				})
 			}),
-			t.value && S(os, {
+			t.value && S(ss, {
 				...e,
 				script: t.value
 			}, n.value)
 		]
 	});
 }
-function os({ name: e, catalog: t, reached: n, script: a }) {
-	let s = j(), c = b([]), u = m(null), d = m(null), f = () => !!s.check.value?.outcome?.errors.length, { data: p, problem: h } = l(async () => {
-		let [t, n] = [s.entries.peek().map(an), c.peek()];
+function ss({ name: e, catalog: t, reached: n, script: a }) {
+	let s = A(), c = b([]), u = m(null), d = m(null), f = () => !!s.check.value?.outcome?.errors.length, { data: p, problem: h } = l(async () => {
+		let [t, n] = [s.entries.peek().map(on), c.peek()];
 		if (f() || t.length > 0 && !s.isChecked.peek()) return d.current;
 		let r = {
 			edits: t,
@@ -953,15 +960,15 @@ function os({ name: e, catalog: t, reached: n, script: a }) {
 			}
 		};
 		return {
-			...await T("POST /v1/admin/flows/{name}/trial", {
+			...await se("POST /v1/admin/flows/{name}/trial", {
 				path: { name: e },
 				body: r,
-				timeoutMs: dt
+				timeoutMs: en
 			}),
 			sent: n
 		};
 	}, e, JSON.stringify([
-		st.value,
+		ct.value,
 		s.isChecked.value && s.check.value?.input,
 		c.value
 	])), g = p.value;
@@ -976,64 +983,64 @@ function os({ name: e, catalog: t, reached: n, script: a }) {
 			"aria-labelledby": "flow-trial-title",
 			tabIndex: 0,
 			ref: u,
-			children: v.map((e, n) => S(ss, {
+			children: v.map((e, n) => S(cs, {
 				entry: e,
 				catalog: t,
 				pause: e.after_ms - (v[n - 1]?.after_ms ?? 0)
 			}, n))
 		}),
-		g?.template_errors.map((t) => S(M, {
+		g?.template_errors.map((t) => S(j, {
 			kind: "warning",
-			children: R("trial.templateFailed", { error: t.replace(`flow.${e}.`, "") })
+			children: L("trial.templateFailed", { error: t.replace(`flow.${e}.`, "") })
 		}, t)),
-		f() ? S(M, {
+		f() ? S(j, {
 			kind: "warning",
-			children: R("trial.invalid")
-		}) : h.value ? S(M, {
+			children: L("trial.invalid")
+		}) : h.value ? S(j, {
 			kind: "error",
-			children: ct(h.value.details)
-		}) : g && S(is, {
+			children: lt(h.value.details)
+		}) : g && S(as, {
 			trial: g,
 			onAct: _
 		})
 	] });
 }
-function ss({ entry: { kind: e, name: t, text: n }, catalog: r, pause: a }) {
+function cs({ entry: { kind: e, name: t, text: n }, catalog: r, pause: a }) {
 	return e === "step" ? null : S(i, { children: [a > 0 && S("p", {
 		class: "flow-event",
-		children: R("trial.later", { time: function(e) {
+		children: L("trial.later", { time: function(e) {
 			let [t, n] = e >= 1728e5 ? [864e5, "d"] : e >= 72e5 ? [36e5, "h"] : e >= 12e4 ? [6e4, "m"] : [1e3, "s"];
-			return ut({ "x-kind": "duration" }, `${Math.ceil(e / t)}${n}`);
+			return dt({ "x-kind": "duration" }, `${Math.ceil(e / t)}${n}`);
 		}(a) })
 	}), e === "customer" || e === "message" || e === "note" ? S("p", {
 		class: `flow-bubble flow-${e}`,
 		dir: "auto",
-		children: [e === "note" ? S("b", { children: [R("trial.note"), " "] }) : S("span", {
+		children: [e === "note" ? S("b", { children: [L("trial.note"), " "] }) : S("span", {
 			class: "unseen",
 			children: [t, ": "]
 		}), n]
 	}) : S("p", {
 		class: "flow-event",
-		children: R(`trial.${e}`, {
-			name: e === "queued" ? rn(r, "queue", t) : t,
+		children: L(`trial.${e}`, {
+			name: e === "queued" ? an(r, "queue", t) : t,
 			text: n
 		})
 	})] });
 }
 // src/admin/sections/flow/FlowEditor.tsx
-var cs = 1e3;
-function ls({ stored: e, values: t, errors: n, warnings: r }) {
-	let i = j(), a = nn(...or), o = b("diagram"), s = b(0), c = b(void 0), u = b([]), [d, f, p] = [
+var ls = 1e3;
+function us({ stored: e, values: t, errors: n, warnings: r }) {
+	let i = A(), a = rn(...or), o = b("diagram"), s = b(0), c = b(void 0), u = b([]), [d, f, p] = [
 		String(t.toml),
 		t.steps,
 		o.value === "text"
 	], { data: m, problem: h } = function(e, t) {
-		return l(async () => t && T("POST /v1/admin/flows/{name}/convert", {
+		return l(async () => t && se("POST /v1/admin/flows/{name}/convert", {
 			path: { name: e },
 			body: t
 		}), JSON.stringify([e, t]));
-	}(e.name, p ? f && t : d ? { toml: d } : void 0), [g, _] = [f ?? m.value?.steps, f ? m.value?.toml : d], v = A(u.value.at(-1)?.after, t) ? u.value : [], y = v.at(-1), ee = (n, r) => {
-		let a = k({ toml: d }, "steps", A(n, m.value?.steps) ? void 0 : n), o = r ? 0 : Date.now(), s = y && !r && o - y.at < cs;
+	}(e.name, p ? f && t : d ? { toml: d } : void 0), [g, _] = [f ?? m.value?.steps, f ? m.value?.toml : d], v = k(u.value.at(-1)?.after, t) ? u.value : [], y = v.at(-1), ee = (n, r) => {
+		let a = O({ toml: d }, "steps", k(n, m.value?.steps) ? void 0 : n), o = r ? 0 : Date.now(), s = y && !r && o - y.at < ls;
 		u.value = s ? v.with(-1, {
 			...y,
 			after: a,
@@ -1047,7 +1054,7 @@ function ls({ stored: e, values: t, errors: n, warnings: r }) {
 		u.value = v.slice(0, -1), y && i.put(e, y.before);
 	}, x = S("p", {
 		class: "soft flow-wide",
-		children: en("loading")
+		children: tn("loading")
 	});
 	return a ? S("div", {
 		class: "admin-flow",
@@ -1058,31 +1065,31 @@ function ls({ stored: e, values: t, errors: n, warnings: r }) {
 					S("div", {
 						class: "flow-views",
 						role: "group",
-						"aria-label": R("view"),
+						"aria-label": L("view"),
 						children: ["diagram", "text"].map((e) => S(C, {
 							small: !0,
 							bare: !0,
 							"aria-pressed": o.value === e,
 							onClick: () => o.value = e,
-							children: R(`view.${e}`)
+							children: L(`view.${e}`)
 						}, e))
 					}),
 					!p && S(C, {
 						small: !0,
 						bare: !0,
-						icon: le,
+						icon: ue,
 						"aria-disabled": !y,
 						onClick: te,
-						children: R("undo")
+						children: L("undo")
 					}),
 					S("span", { class: "grow" }),
-					S(us, {
+					S(ds, {
 						name: e.name,
 						catalog: a
 					})
 				]
 			}),
-			S(D.Provider, {
+			S(E.Provider, {
 				value: {
 					section: "flow",
 					name: e.name,
@@ -1092,14 +1099,14 @@ function ls({ stored: e, values: t, errors: n, warnings: r }) {
 				},
 				children: h.value ? S("div", {
 					class: "flow-wide",
-					children: S(M, {
+					children: S(j, {
 						kind: "error",
-						children: h.value.status === 422 ? R("unreadable") : ct(h.value.details)
+						children: h.value.status === 422 ? L("unreadable") : lt(h.value.details)
 					})
-				}) : p ? _ === void 0 ? x : S(ts, {
+				}) : p ? _ === void 0 ? x : S(ns, {
 					text: _,
 					onChange: (t) => i.put(e, { toml: t })
-				}) : g ? S(es, {
+				}) : g ? S(ts, {
 					flow: {
 						steps: g,
 						catalog: a
@@ -1109,7 +1116,7 @@ function ls({ stored: e, values: t, errors: n, warnings: r }) {
 					onChange: ee
 				}) : x
 			}),
-			S(as, {
+			S(os, {
 				name: e.name,
 				catalog: a,
 				reached: c
@@ -1117,25 +1124,25 @@ function ls({ stored: e, values: t, errors: n, warnings: r }) {
 		]
 	}) : x;
 }
-function us({ name: n, catalog: r }) {
-	let i = j(), a = r("service"), o = a.filter(({ values: e }) => e.flow === n), s = o.length > 0 ? R("usedBy", { services: o.map(({ title: e }) => e).join(", ") }) : R("unused");
+function ds({ name: n, catalog: r }) {
+	let i = A(), a = r("service"), o = a.filter(({ values: e }) => e.flow === n), s = o.length > 0 ? L("usedBy", { services: o.map(({ title: e }) => e).join(", ") }) : L("unused");
 	return S("div", {
 		class: o.length > 0 ? void 0 : "flow-unused",
 		children: S(t, {
 			label: s,
-			icon: o.length > 0 ? se : e,
+			icon: o.length > 0 ? ce : e,
 			worded: !0,
 			form: !0,
 			children: S("div", {
 				class: "admin-rows flow-services",
 				children: [S("p", {
 					class: "soft",
-					children: R("usedBy.help")
+					children: L("usedBy.help")
 				}), a.map((e) => {
 					let t = e.base?.flow === n ? void 0 : e.base?.flow;
-					return S(nt, {
+					return S(rt, {
 						checked: o.includes(e),
-						onToggle: () => i.put(e, k(e.values, "flow", o.includes(e) ? t : n)),
+						onToggle: () => i.put(e, O(e.values, "flow", o.includes(e) ? t : n)),
 						children: e.title
 					}, e.name);
 				})]
@@ -1143,4 +1150,4 @@ function us({ name: n, catalog: r }) {
 		})
 	});
 }
-export { ls as default };
+export { us as default };

@@ -53,7 +53,7 @@ var e = {
 	"action.mail.detail": "Sendet den Chatverlauf.",
 	"needs.queue": "Legen Sie zuerst eine Warteschlange an.",
 	"needs.hours": "Legen Sie zuerst Öffnungszeiten an.",
-	"needs.bot": "Legen Sie zuerst einen Bot an.",
+	"needs.bot": "Legen Sie zuerst unter Bots einen Bot an. Er kann aus Ihren Artikeln antworten.",
 	"needs.call": "Legen Sie zuerst einen Webhook an.",
 	"needs.mail": "Richten Sie zuerst einen Mailserver ein.",
 	"needs.service": "Legen Sie zuerst einen Service an.",

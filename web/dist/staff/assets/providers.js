@@ -4,7 +4,7 @@ var n = e({
 	add: "Add a channel",
 	service: "Messaging",
 	"service.new": "The new service “{name}”",
-	"service.about": "Unlike a website chat, it keeps conversations open for days. Choose a flow to ask your questions here too.",
+	"service.about": "Unlike a website chat, it keeps conversations open for days. Choose your flow to ask and route here too; otherwise only the agents of this queue get these customers.",
 	steps: "Set-up steps",
 	"step.account": "Account",
 	"step.connect": "Connect",

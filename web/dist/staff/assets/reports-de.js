@@ -198,6 +198,7 @@ var e = {
 	"metric.handled": "Bearbeitet",
 	"metric.aht": "Bearbeitungszeit",
 	"metric.wrap_up_time": "Nacharbeit",
+	"metric.offers_missed": "Verpasste Angebote",
 	"metric.acceptance_rate": "Annahmequote",
 	"metric.transfer_rate": "Weitergeleitet",
 	"metric.signed_in_time": "Angemeldet",

@@ -23,6 +23,7 @@ var e = {
 	handled: "Abgeschlossene Bearbeitungen durch Agenten, ohne Rückfragen und Konferenzen.",
 	aht: "Durchschnittliche Zeit von der Zuweisung bis zum Abschluss, mit Nachbearbeitung und ohne Parkzeit (AHT).",
 	wrap_up_time: "Durchschnittliche Zeit vom Ende des Gesprächs, oder vom früheren Verlassen durch den Agenten, bis zum Abschluss (ACW).",
+	offers_missed: "Angebote, die ohne Reaktion abgelaufen sind.",
 	acceptance_rate: "Angenommene ÷ (angenommene + abgelehnte + verpasste) Angebote. Zurückgezogene Angebote zählen nicht.",
 	transfer_rate: "Bearbeitungen, die mit einer Weiterleitung endeten ÷ bearbeitet.",
 	signed_in_time: "Die gesamte angemeldete Zeit: beschäftigt, bereit und nicht bereit.",

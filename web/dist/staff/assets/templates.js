@@ -56,7 +56,7 @@ var u = {
 	"action.mail.detail": "Sends the transcript.",
 	"needs.queue": "Add a queue first.",
 	"needs.hours": "Add opening hours first.",
-	"needs.bot": "Add a bot first.",
+	"needs.bot": "Add a bot first, under Bots. It can answer from your articles.",
 	"needs.call": "Add a webhook first.",
 	"needs.mail": "Set up a mail server first.",
 	"needs.service": "Add a service first.",
@@ -378,7 +378,29 @@ function H(e, t) {
 		}
 	}[e];
 }
-function U(e, t) {
+var U = 5;
+function W(e, t) {
+	let n = t("queue").find(({ name: t }) => t === e), r = n ? [n, ...t("queue").filter(({ values: e }) => e.unit === n.values.unit)] : [], i = r.filter(({ title: e }, t) => r.findIndex((t) => t.title === e) === t), a = [d("sample.order"), d("sample.invoice")].map((t) => ({
+		title: t,
+		name: e
+	})), o = i.length > 1 ? i.slice(0, U) : a, s = (e) => e === 0 ? "queue" : `queue-${e + 1}`;
+	return [{
+		step: "topic",
+		ask: d("sample.topic"),
+		choices: o.map(({ title: e }) => e),
+		save: "customer.topic",
+		within: "2m",
+		on: {
+			...Object.fromEntries(o.map(({ title: e }, t) => [e, s(t)])),
+			timeout: "queue"
+		}
+	}, ...o.map(({ name: e }, t) => ({
+		step: s(t),
+		queue: e,
+		...t < o.length - 1 && { next: "sorry" }
+	}))];
+}
+function G(e, t) {
 	let [n, r, i] = [
 		"queue",
 		"hours",
@@ -394,37 +416,14 @@ function U(e, t) {
 	}], c = {
 		step: "sorry",
 		close: d("sample.sorry")
-	}, l = t("queue").find(({ name: e }) => e === a), u = t("queue").find(({ title: e, values: t }) => e !== l?.title && t.unit === l?.values.unit), [p, m] = l && u ? [l.title, u.title] : [d("sample.order"), d("sample.invoice")];
+	};
 	switch (e) {
 		case "simple": return [
 			o,
 			s,
 			c
 		];
-		case "topics": return [
-			{
-				step: "topic",
-				ask: d("sample.topic"),
-				choices: [p, m],
-				save: "customer.topic",
-				within: "2m",
-				on: {
-					[p]: "queue",
-					[m]: "queue-2",
-					timeout: "queue"
-				}
-			},
-			{
-				step: "queue",
-				queue: a,
-				next: "sorry"
-			},
-			{
-				step: "queue-2",
-				queue: u?.name ?? a
-			},
-			c
-		];
+		case "topics": return [...W(String(a), t), c];
 		case "hours": return r ? [
 			{
 				step: "night",
@@ -485,4 +484,4 @@ function U(e, t) {
 		];
 	}
 }
-export { T as C, x as D, g as E, E as O, w as S, b as T, f as _, H as a, S as b, D as c, N as d, M as f, p as g, I as h, U as i, d as k, F as l, O as m, B as n, P as o, L as p, V as r, R as s, z as t, j as u, y as v, _ as w, C as x, v as y };
+export { T as C, x as D, g as E, E as O, w as S, b as T, f as _, H as a, S as b, D as c, N as d, M as f, p as g, I as h, G as i, d as k, F as l, O as m, B as n, P as o, L as p, V as r, R as s, z as t, j as u, y as v, _ as w, C as x, v as y };

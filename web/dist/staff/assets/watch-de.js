@@ -59,7 +59,6 @@ var e = {
 	"people.inLine": "wartet, {queue}",
 	"people.with": "bei {agent}",
 	"people.finishing": "{agent} schließt ab",
-	"people.ended": "beendet",
 	"people.alone": "bei niemandem",
 	"people.gone": "nicht mehr hier",
 	"people.rest": {

@@ -515,7 +515,7 @@ function X({ name: e, label: t, all: n }) {
 	});
 }
 function ti({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? U("people.inLine", { queue: N(T(t ?? "")) }) : n ? U(e === "after" ? "people.finishing" : "people.with", { agent: N(z(n)) }) : U(e === "after" ? "people.ended" : "people.alone");
+	return e === "waiting" ? U("people.inLine", { queue: N(T(t ?? "")) }) : n ? U(e === "after" ? "people.finishing" : "people.with", { agent: N(z(n)) }) : U("people.alone");
 }
 function ni({ row: n, gone: r, supervisor: a }) {
 	let { session: o, nick: s, service: c, state: l, since: u } = n, d = i(s, o), f = l === "waiting" ? V(u) : null, p = f?.seconds ?? (e.value - Date.parse(u)) / 1e3;

@@ -3562,8 +3562,8 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, ug = 500, dg = 20, fg = 6e4, pg = 5e3;
-async function mg(e) {
+}, ug = 500, dg = 20, fg = 6e4, pg = 6e5, mg = 5e3;
+async function hg(e) {
 	let t = { session: e.session };
 	try {
 		for (let n = 0, r = 0; n < dg; n += 1) {
@@ -3583,16 +3583,19 @@ async function mg(e) {
 		return e instanceof u && e.code === "session_erased";
 	}
 }
-var hg = class {
+var gg = class {
 	constructor(e) {
 		this.allAt = Date.now(), this.desk = e;
 	}
+	start() {
+		return gh(() => this.allFinished(), pg);
+	}
 	async now(e) {
 		let t = this.desk.conversations.peek().get(e);
-		t?.facts.peek().phase === "done" && await mg(t.model) && this.desk.closeErased(e);
+		t?.facts.peek().phase === "done" && await hg(t.model) && this.desk.closeErased(e);
 	}
 	soon(e) {
-		setTimeout(() => void this.now(e), pg);
+		setTimeout(() => void this.now(e), mg);
 	}
 	allFinished() {
 		if (!(Date.now() - this.allAt < fg)) {
@@ -3600,30 +3603,30 @@ var hg = class {
 			for (let e of this.desk.order.peek().finished) this.now(e);
 		}
 	}
-}, gg = 6048e5, _g = 3e4;
-function e_(e, t) {
+}, _g = 6048e5, e_ = 3e4;
+function t_(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > gg && e.remove(t);
+			n[i] ??= r, r - n[i] > _g && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, _g);
+	}, e_);
 }
 // src/desk/state/view.ts
-var t_ = U(location.hash);
-addEventListener("hashchange", () => t_.value = location.hash);
-var n_ = F(() => ["inbox", "contacts"].find((e) => t_.value.split("/")[0] === `#${e}`) ?? ""), r_ = F(() => t_.value.split("/")[1] ?? ""), i_ = F(() => t_.value.split("/")[2] ?? "");
-function a_() {
-	n_.peek() && (location.hash = "", t_.value = "");
+var n_ = U(location.hash);
+addEventListener("hashchange", () => n_.value = location.hash);
+var r_ = F(() => ["inbox", "contacts"].find((e) => n_.value.split("/")[0] === `#${e}`) ?? ""), i_ = F(() => n_.value.split("/")[1] ?? ""), a_ = F(() => n_.value.split("/")[2] ?? "");
+function o_() {
+	r_.peek() && (location.hash = "", n_.value = "");
 }
 // src/desk/state/desk.ts
-var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
+var s_ = 10, c_ = 3e3, l_ = 300, u_ = class {
 	constructor(e, t = null) {
-		this.conversations = U(new Map()), this.own = U(null), this.wanted = U(null), this.board = U(null), this.trouble = U(""), this.chosen = U(null), this.current = F(() => n_.value ? null : this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new lg(), this.offers = this.offered.all, this.workbins = new ag(), this.followUps = new tg(this.board), this.preview = U(null), this.newMessage = U(null), this.pulling = U(new Set()), this.since = Date.now(), this.rechecks = new hg(this), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new w("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new w("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new rn(e, {
+		this.conversations = U(new Map()), this.own = U(null), this.wanted = U(null), this.board = U(null), this.trouble = U(""), this.chosen = U(null), this.current = F(() => r_.value ? null : this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new lg(), this.offers = this.offered.all, this.workbins = new ag(), this.followUps = new tg(this.board), this.preview = U(null), this.newMessage = U(null), this.pulling = U(new Set()), this.since = Date.now(), this.rechecks = new gg(this), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new w("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new w("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new rn(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
@@ -3637,7 +3640,7 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.only || this.followUps.start(), this.ends.push(this.chosen.subscribe((e) => void (e && _n()))), e_(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), this.ends.push(this.rechecks.start()), this.only || this.followUps.start(), this.ends.push(this.chosen.subscribe((e) => void (e && _n()))), t_(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -3648,18 +3651,18 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 		return D.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > s_;
+		return Date.now() - this.since > c_;
 	}
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
 		let n = this.current.peek();
 		ut(() => {
-			t && a_(), this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
+			t && o_(), this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n), e && t && this.rechecks.now(e);
 	}
 	showPreview(e) {
 		ut(() => {
-			a_(), this.choose(null, !1), this.preview.value = e;
+			o_(), this.choose(null, !1), this.preview.value = e;
 		});
 	}
 	isActive(e) {
@@ -3736,7 +3739,7 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && Z.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), c_));
+		e && Z.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), l_));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
@@ -3755,7 +3758,7 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 	onConnect() {
 		this.since = Date.now(), this.offered.proveAgain(), og(this.socket).then(() => this.workbins.refresh());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), s_);
+		setTimeout(() => this.settle(e), c_);
 	}
 	settle(e) {
 		if (this.socket.state.value === "connected") {
@@ -3775,13 +3778,13 @@ var o_ = 10, s_ = 3e3, c_ = 300, l_ = class {
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, o_));
-		for (let t of e.slice(o_)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, s_));
+		for (let t of e.slice(s_)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
 // src/desk/Page.tsx
-function u_() {
-	let e = o.value?.agent, { value: t } = im, n = ir(() => o.value ? new l_(o.value, t) : null, [e, t]);
+function d_() {
+	let e = o.value?.agent, { value: t } = im, n = ir(() => o.value ? new u_(o.value, t) : null, [e, t]);
 	return l(() => {
 		if (!n) return;
 		n.start();
@@ -3792,10 +3795,10 @@ function u_() {
 	}, [n]), n ? t ? R(am, {
 		desk: n,
 		session: t
-	}, t) : R(d_, { desk: n }, e) : R(ct, {});
+	}, t) : R(f_, { desk: n }, e) : R(ct, {});
 }
-function d_({ desk: e }) {
-	let t = P(null), n = P(!1), r = P(null), i = P(!1), a = P(!0), { value: o } = e.current, { value: s } = e.preview, { value: c } = n_, u = ir(() => ({
+function f_({ desk: e }) {
+	let t = P(null), n = P(!1), r = P(null), i = P(!1), a = P(!0), { value: o } = e.current, { value: s } = e.preview, { value: c } = r_, u = ir(() => ({
 		showCommands: () => t.value = t.value ? null : ff(e, u),
 		showKeys: () => n.value = !0,
 		showPerson: (e) => i.value = e ?? !i.value
@@ -3883,4 +3886,4 @@ function d_({ desk: e }) {
 		]
 	});
 }
-export { _a as _, ip as a, td as c, fc as d, dc as f, J as g, ha as h, gh as i, tl as l, q as m, r_ as n, ap as o, fa as p, i_ as r, op as s, u_ as t, hc as u, K as v };
+export { _a as _, ip as a, td as c, fc as d, dc as f, J as g, ha as h, gh as i, tl as l, q as m, i_ as n, ap as o, fa as p, a_ as r, op as s, d_ as t, hc as u, K as v };

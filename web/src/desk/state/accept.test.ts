@@ -89,3 +89,14 @@ test("a conversation that an erasure has stopped leaves the desk with its draft"
   await vi.waitFor(() => expect([desk.conversations.value.size, desk.store.keys("session.s.")]).toEqual([0, []]));
   desk.stop();
 });
+
+test("a conversation that is erased later leaves a desk that is in use", async () => {
+  const desk = await withFinished({ events: [], more: false }, 200);
+  await vi.advanceTimersByTimeAsync(590_000);
+  expect(desk.conversations.value.size).toBe(1);
+  vi.stubGlobal("fetch", async () => Response.json({ status: 410, code: "session_erased" }, { status: 410 }));
+  dispatchEvent(new Event("keydown"));
+  await vi.advanceTimersByTimeAsync(10_000);
+  await vi.waitFor(() => expect(desk.conversations.value.size).toBe(0));
+  desk.stop();
+});

@@ -91,6 +91,7 @@ export class Desk {
   start(): void {
     this.socket.start();
     this.workbins.start();
+    this.ends.push(this.rechecks.start());
     if (!this.only) this.followUps.start();
     // The configuration may have changed since the connection opened, so each conversation reloads it.
     this.ends.push(this.chosen.subscribe((session) => void (session && learnChoices())));

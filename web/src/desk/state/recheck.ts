@@ -5,11 +5,14 @@ import { StaffConversationModel } from "../../conversation/staffModel.ts";
 import { callStaff } from "../../staff/index.ts";
 import { Problem } from "../../transport/index.ts";
 import type { Desk } from "./desk.ts";
+import { pollWhileActive } from "./polling.ts";
 
 const PAGE_EVENTS = 500;
 const PAGES_MAX = 20;
 /** The least milliseconds between two reads of all finished conversations. */
 const ALL_EVERY = 60_000;
+/** The same while the agent works in this window without leaving it. */
+const POLL_EVERY = 600_000;
 /** An erasure stops an open conversation first, and has deleted it after so many milliseconds. */
 const ERASED_AFTER = 5000;
 
@@ -36,6 +39,11 @@ export class Rechecks {
 
   constructor(desk: Desk) {
     this.desk = desk;
+  }
+
+  /** Returns the function that ends the polling. */
+  start(): () => void {
+    return pollWhileActive(() => this.allFinished(), POLL_EVERY);
   }
 
   async now(session: string): Promise<void> {
