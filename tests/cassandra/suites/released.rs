@@ -1,5 +1,7 @@
 //! Tables that an earlier release wrote, loaded as they were: a node of this one opens them, and what was said in them goes on.
 
+#[path = "../../it/released/mail.rs"]
+mod mail;
 #[path = "../../it/released/story.rs"]
 mod story;
 
@@ -9,17 +11,22 @@ use std::path::{Path, PathBuf};
 use holdfast::cassandra::statements::columns;
 use holdfast::store::rows::Table;
 
-use self::story::{Played, Story, kept, names, plan, read, releases};
+use self::story::{
+    Names, Played, Story, extract, kept, log_beside, names, pack, plan, read, releases, restore, save_names,
+};
 use super::documents::store;
 use super::fresh::Fresh;
-use crate::support::Node;
+use crate::support::node::Plan;
 
 /// Each row as a statement, `@` for the keyspace.
 const TABLES: &str = "tables.cql";
 const OPENED: &str = "opened-cassandra.jsonl";
+const LOG: &str = "decisions-cassandra.tar.gz";
+/// The ids and secrets of this recording, some of which differ from those of the embedded store.
+const NAMES: &str = "names-cassandra.json";
 
-async fn node(folder: &Path, fresh: &Fresh) -> Node {
-    store(fresh).iter().fold(plan(folder), |plan, (name, value)| plan.set(name, value)).start().await
+fn plan_on(folder: &Path, fresh: &Fresh) -> Plan {
+    store(fresh).iter().fold(plan(folder), |plan, (name, value)| plan.set(name, value))
 }
 
 /// Opens the tables of a release; `None` after saying that there is no Cassandra.
@@ -29,8 +36,13 @@ async fn open(folder: &Path, (test, story): (&str, &Story)) -> Option<Played> {
     for row in read(folder, TABLES).lines() {
         fresh.run(row).await;
     }
-    let node = node(folder, &fresh).await;
-    Some(story.play(node.addresses(), &mut kept(folder)).await)
+    let (plan, mut known) = (plan_on(folder, &fresh), kept(folder));
+    if folder.join(LOG).exists() {
+        extract(&folder.join(LOG), &log_beside(&plan.data()));
+        known.extend(serde_json::from_str::<Names>(&read(folder, NAMES)).expect("names"));
+    }
+    let node = plan.start().await;
+    Some(story.play(node.addresses(), &mut known).await)
 }
 
 #[tokio::test]
@@ -49,14 +61,17 @@ async fn record_tables() {
     let folder: PathBuf = releases().pop().expect("there is one");
     let Some(fresh) = Fresh::of("recorded").await else { return };
     fresh.tables().await;
-    let mut node = node(&folder, &fresh).await;
+    let mut node = plan_on(&folder, &fresh).start().await;
     let mut known = names();
     Story::read(&folder, "requests.jsonl").play(node.addresses(), &mut known).await;
-    let mut data = Story::read(&folder, "data.jsonl");
-    // Who sleeps is counted otherwise in a cluster.
-    data.lines.retain(|line| !line.ask.ends_with("/metrics"));
-    data.play(node.addresses(), &mut known).await;
     node.kill();
+    restore(&node.data(), &store(&fresh)).await;
+    std::fs::remove_dir_all(node.data()).expect("removed");
+    node.start_again().await;
+    Story::read(&folder, "data.jsonl").play(node.addresses(), &mut known).await.expect_accepted();
+    node.kill();
+    pack(&folder.join(LOG), &log_beside(&node.data()));
+    save_names(&folder.join(NAMES), known);
     std::fs::write(folder.join(TABLES), rows(&fresh).await).expect("written");
     let opened = Story::read(&folder, "opened.jsonl").without_answers();
     let first = open(&folder, ("recorded_1", &opened)).await.expect("a cluster");

@@ -1,6 +1,6 @@
 //! Sets a node's clock back to the time of a recording, so that nothing in its data ever expires.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::support::node::Plan;
 
@@ -13,13 +13,20 @@ pub fn library() -> Option<PathBuf> {
 
 /// Starts the clock just after the last write to the unpacked store. Without libfaketime, it shows today.
 pub fn rewind(plan: Plan) -> Plan {
-    let Some(library) = library() else { return plan };
-    let written = plan.data().join("store.log").metadata().and_then(|file| file.modified());
+    variables(&plan.data(), 2).iter().fold(plan, |plan, (name, value)| plan.set(name, value))
+}
+
+/// The environment of a process whose clock starts this many seconds after that write.
+pub fn variables(data: &Path, seconds: i64) -> Vec<(&'static str, String)> {
+    let Some(library) = library() else { return Vec::new() };
+    let written = data.join("store.log").metadata().and_then(|file| file.modified());
     let written = jiff::Timestamp::try_from(written.expect("an unpacked store")).expect("a time");
     // Both times are rounded down to seconds.
-    let offset = written.as_second() + 2 - jiff::Timestamp::now().as_second();
-    plan.set("LD_PRELOAD", library.to_str().expect("UTF-8"))
-        .set("FAKETIME", &format!("{offset:+}"))
-        .set("FAKETIME_DONT_FAKE_MONOTONIC", "1")
-        .set("NO_FAKE_STAT", "1")
+    let offset = written.as_second() + seconds - jiff::Timestamp::now().as_second();
+    vec![
+        ("LD_PRELOAD", library.display().to_string()),
+        ("FAKETIME", format!("{offset:+}")),
+        ("FAKETIME_DONT_FAKE_MONOTONIC", "1".to_owned()),
+        ("NO_FAKE_STAT", "1".to_owned()),
+    ]
 }

@@ -6,34 +6,34 @@ mod clock;
 mod file_modes;
 mod first_release;
 mod lists;
+mod mail;
 mod record;
 mod reports;
+mod restore;
 mod rust_api;
 mod statistics;
 mod story;
 mod unfinished;
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
-use self::story::{Story, kept, names, plan, read, releases};
+use self::story::{Story, extract, kept, log_beside, names, plan, read, releases};
 use crate::support::Node;
+
+const DATA: &str = "data.tar.gz";
+const LOG: &str = "decisions.tar.gz";
 
 /// The releases whose stores must be raised to level 3.
 pub fn below_level_3() -> Vec<PathBuf> {
     releases().into_iter().take_while(|folder| !folder.ends_with("format-3")).collect()
 }
 
-/// The directory that a release has written.
+/// The directory that a release has written, and its decision log.
 fn unpack(folder: &Path, data: &Path) {
-    extract(&folder.join("data.tar.gz"), data);
-}
-
-fn extract(archive: &Path, data: &Path) {
-    std::fs::create_dir_all(data).expect("made");
-    let mut tar = Command::new("tar");
-    tar.arg("-xzf").arg(archive).arg("-C").arg(data);
-    assert!(tar.status().expect("tar runs").success());
+    extract(&folder.join(DATA), data);
+    if folder.join(LOG).exists() {
+        extract(&folder.join(LOG), &log_beside(data));
+    }
 }
 
 #[tokio::test]

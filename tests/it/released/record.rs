@@ -2,14 +2,16 @@
 //! and only its kind is kept.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
-use super::story::{Line, SECRETS, Story, kept, names, plan, releases};
-use super::{lists, unpack};
+use super::restore::RESTORED;
+use super::story::{
+    DECIDED, Line, SECRETS, Story, kept, log_beside, names, pack, plan, releases, restore, save_names,
+};
+use super::{DATA, LOG, lists, unpack};
 use crate::support::Node;
 
 /// What a release begins with: the stories and contact centers of the one before.
-const GIVEN: [&str; 7] = [
+const GIVEN: [&str; 9] = [
     "center.toml",
     "center-2.toml",
     "responses.toml",
@@ -17,6 +19,8 @@ const GIVEN: [&str; 7] = [
     "requests.jsonl",
     "data.jsonl",
     "opened.jsonl",
+    DECIDED,
+    RESTORED,
 ];
 
 fn write(folder: &Path, file: &str, lines: impl IntoIterator<Item = String>) {
@@ -24,7 +28,7 @@ fn write(folder: &Path, file: &str, lines: impl IntoIterator<Item = String>) {
     std::fs::write(folder.join(file), text).expect("written");
 }
 
-fn story(folder: &Path, file: &str, lines: &[Line]) {
+pub fn story(folder: &Path, file: &str, lines: &[Line]) {
     write(folder, file, lines.iter().map(|line| serde_json::to_string(line).expect("JSON")));
 }
 
@@ -53,14 +57,17 @@ async fn record() {
     let log: Vec<_> = log.lines().filter(|line| line.contains(r#""level":"INFO""#)).collect();
     write(&folder, "log-fields.txt", lists::log_fields(&log.join("\n")));
 
-    Story::read(&folder, "data.jsonl").play(node.addresses(), &mut known).await;
+    // The store gets the rows of a restore. The next story releases it.
+    assert!(node.stop().await.success());
+    restore(&node.data(), &[]).await;
+    node.start_again().await;
+    Story::read(&folder, "data.jsonl").play(node.addresses(), &mut known).await.expect_accepted();
     // As a power cut leaves it: some of it is in the log only.
     node.kill();
-    pack(&folder.join("data.tar.gz"), &node.data());
-    // Sessions alone: tokens expire.
-    known.retain(|_, value| value.as_str().is_some_and(|text| text.len() == 36));
-    std::fs::write(folder.join("names.json"), serde_json::to_string_pretty(&known).expect("JSON"))
-        .expect("written");
+    pack(&folder.join(DATA), &node.data());
+    pack(&folder.join(LOG), &log_beside(&node.data()));
+    save_names(&folder.join("names.json"), known.clone());
+    super::restore::record(&folder, node, &mut known).await;
     let opened = Story::read(&folder, "opened.jsonl").without_answers();
     let mut twice = Vec::new();
     for _ in 0..2 {
@@ -75,11 +82,4 @@ async fn record() {
     write(&folder, "flags.txt", lists::flags(&program));
     write(&folder, "settings.txt", lists::lines_of_settings(&program));
     write(&folder, "chart-values.txt", lists::chart_values());
-}
-
-/// The directory of a store without what belongs to its process.
-pub fn pack(archive: &Path, data: &Path) {
-    let mut tar = Command::new("tar");
-    tar.args(["--exclude=./lock", "--exclude=./addresses.json", "-czf"]).arg(archive);
-    assert!(tar.arg("-C").arg(data).arg(".").status().expect("tar runs").success());
 }

@@ -2,17 +2,22 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use holdfast::node::addresses::Addresses;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
+use super::mail;
 use crate::support::http::{Answer, ask};
-use crate::support::node::{KEY, Plan};
+use crate::support::node::{self, KEY, Plan};
 use crate::support::wait::{PATIENCE, until_within};
 
 /// The secret files by name. A stored configuration refers to URLs in this way, so it holds no port.
 pub const SECRETS: &str = "secrets.json";
+/// The story that follows the archived store. A release with this file runs with a decision log.
+pub const DECIDED: &str = "decided.jsonl";
+const LOG_VARIABLE: &str = "HOLDFAST_DECISION_LOG__URL";
 
 /// What answers were kept for later requests, by name.
 pub type Names = BTreeMap<String, Value>;
@@ -43,12 +48,55 @@ pub fn kept(folder: &Path) -> Names {
     kept.into_iter().chain(names()).collect()
 }
 
-/// A node that has the contact center of a release, and the secrets that it refers to.
-pub fn plan(folder: &Path) -> Plan {
-    plan_with_receiver(folder, axum::Router::new().fallback(|_body: axum::body::Bytes| async {}))
+/// Saves the ids, and the names that begin with `saved_`. Other tokens expire.
+pub fn save_names(file: &Path, mut names: Names) {
+    names.retain(|name, value| {
+        name.starts_with("saved_") || value.as_str().is_some_and(|text| text.len() == 36)
+    });
+    std::fs::write(file, serde_json::to_string_pretty(&names).expect("JSON")).expect("written");
 }
 
-/// The same, with routes that receive the node's deliveries.
+/// Archives a directory without the files that belong to a node's process.
+pub fn pack(archive: &Path, directory: &Path) {
+    let mut tar = Command::new("tar");
+    tar.args(["--exclude=./lock", "--exclude=./addresses.json", "-czf"]).arg(archive);
+    assert!(tar.arg("-C").arg(directory).arg(".").status().expect("tar runs").success());
+}
+
+pub fn extract(archive: &Path, directory: &Path) {
+    std::fs::create_dir_all(directory).expect("made");
+    let mut tar = Command::new("tar");
+    tar.arg("-xzf").arg(archive).arg("-C").arg(directory);
+    assert!(tar.status().expect("tar runs").success());
+}
+
+/// The decision log of the node with this data directory.
+pub fn log_beside(data: &Path) -> PathBuf {
+    data.with_file_name("decisions")
+}
+
+/// Runs `holdfast store restore` for a stopped node.
+pub async fn restore(data: &Path, variables: &[(&str, String)]) {
+    let mut command = node::holdfast();
+    command.args(["store", "restore"]).current_dir(data.parent().expect("a parent"));
+    command.env("HOLDFAST_STORE__DIRECTORY", data).env(LOG_VARIABLE, log_beside(data));
+    command.envs(variables.iter().cloned());
+    let output = node::run(command).await;
+    assert!(output.status.success(), "{output:?}");
+}
+
+/// A node that has the contact center of a release, the secrets that it refers to, and its decision log.
+pub fn plan(folder: &Path) -> Plan {
+    let routes = axum::Router::new().route("/embeddings", axum::routing::post(embeddings));
+    let plan = plan_with_receiver(folder, routes.fallback(|_body: axum::body::Bytes| async {}));
+    if !folder.join(DECIDED).exists() {
+        return plan;
+    }
+    let log = log_beside(&plan.data());
+    plan.set(LOG_VARIABLE, log.to_str().expect("UTF-8"))
+}
+
+/// The same without a log, and with routes that receive the node's deliveries.
 pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
     let plan = Plan::new().center(&read(folder, "center.toml"));
     if !folder.join(SECRETS).exists() {
@@ -63,9 +111,20 @@ pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
     plan.set("HOLDFAST_SECRETS__DIRECTORY", directory.to_str().expect("UTF-8"))
 }
 
+/// An embedding model that knows one meaning: a text is about money, or it is not.
+async fn embeddings(body: String) -> String {
+    let request: Value = serde_json::from_str(&body).expect("JSON");
+    let embed = |text: &Value| {
+        let is_money = ["refund", "money"].iter().any(|word| text.to_string().contains(*word));
+        serde_json::json!({"embedding": [u8::from(is_money), u8::from(!is_money)]})
+    };
+    let data: Vec<Value> = request["input"].as_array().expect("texts").iter().map(embed).collect();
+    serde_json::json!({"data": data}).to_string()
+}
+
 /// Starts a server, and returns its URL.
 #[expect(clippy::disallowed_methods, reason = "it ends with the test's runtime")]
-fn start_receiver(routes: axum::Router) -> String {
+pub fn start_receiver(routes: axum::Router) -> String {
     let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
     let url = format!("http://{}/", listener.local_addr().expect("an address"));
     listener.set_nonblocking(true).expect("a non-blocking socket");
@@ -78,7 +137,7 @@ fn start_receiver(routes: axum::Router) -> String {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Line {
-    /// Which listener: public, staff, ops.
+    /// Which listener: public, staff, ops, or that of the `mail` servers.
     pub to: String,
     /// Method and path; `{name}` is what an earlier answer was kept as.
     pub ask: String,
@@ -161,7 +220,10 @@ impl Story {
 
     /// Asks everything, one after the other.
     pub async fn play(&self, node: &Addresses, names: &mut Names) -> Played {
-        let today = date_of(node).await;
+        let today = time_of(node).await.to_string();
+        if self.lines.iter().any(|line| line.to == "mail") {
+            mail::start(names);
+        }
         let mut played = Vec::new();
         for line in &self.lines {
             if !line.before.is_empty() && today >= line.before {
@@ -178,6 +240,10 @@ impl Story {
     }
 
     async fn one(&self, line: &Line, node: &Addresses, names: &mut Names) -> (u16, Value) {
+        if line.body["code"] == "{app_code}" {
+            let code = app_code(&names["saved_app_secret"], time_of(node).await);
+            names.insert("app_code".into(), code.into());
+        }
         let asked = || async {
             let answer = self.request(line, node, names).await;
             let json: Value =
@@ -199,9 +265,10 @@ impl Story {
     async fn request(&self, line: &Line, node: &Addresses, names: &Names) -> Answer {
         let (method, path) = line.ask.split_once(' ').expect("a method and a path");
         let door = match line.to.as_str() {
-            "public" => &node.public,
-            "staff" => &node.staff,
-            _ => &node.ops,
+            "public" => node.public.as_str(),
+            "staff" => node.staff.as_str(),
+            "mail" => names["mail"].as_str().expect("a URL"),
+            _ => node.ops.as_str(),
         };
         let mut request = ask(method, &format!("{door}{}", fill(path, names)));
         if let Some(token) = names.get(&line.who) {
@@ -221,6 +288,13 @@ impl Story {
 }
 
 impl Played {
+    /// Fails if a request got an error status that its line does not name.
+    pub fn expect_accepted(&self) {
+        for (line, status, answer) in &self.0 {
+            assert!(*status < 400 || *status == line.status, "{}: {status}: {answer}", line.ask);
+        }
+    }
+
     /// Fails with everything that is other than it was.
     pub fn expect_as_told(&self) {
         let mut wrong = Vec::new();
@@ -249,10 +323,17 @@ impl Played {
 }
 
 /// The time on the node's clock, which a test may have set back.
-async fn date_of(node: &Addresses) -> String {
+async fn time_of(node: &Addresses) -> jiff::Timestamp {
     let headers = ask("GET", &format!("{}/livez", node.ops)).headers().await;
     let date = jiff::fmt::rfc2822::parse(headers["date"].to_str().expect("ASCII"));
-    date.expect("an HTTP date").timestamp().to_string()
+    date.expect("an HTTP date").timestamp()
+}
+
+/// What an authenticator app shows.
+fn app_code(secret: &Value, now: jiff::Timestamp) -> String {
+    let secret = totp_rs::Secret::try_from_base32(secret.as_str().expect("a secret")).expect("Base32");
+    let app = totp_rs::Builder::new().with_secret(secret).build().expect("a valid secret");
+    app.generate(now.as_second().unsigned_abs()).to_string()
 }
 
 /// What is at a dotted path.

@@ -11,7 +11,7 @@ use holdfast_simulator::{Action, Kind, Simulator};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 
-use super::story::{SECRETS, plan_with_receiver, read, releases};
+use super::story::{SECRETS, pack, plan_with_receiver, read, releases};
 use super::{clock, extract};
 use crate::support::http::ask;
 use crate::support::node::{KEY, Plan};
@@ -90,14 +90,17 @@ async fn deliver_sms_part(node: &Node, folder: &Path, part: usize) {
     assert_eq!(simulator.post(&parts[part]).await, Some(200));
 }
 
-/// Lists one conversation in the month, one in both the month and a bucket, and two in a bucket. Each change of
-/// a tag rewrites the list entries, so the lists become busy while the store stays small.
+/// Lists one conversation in the month, one in both the month and a bucket, and two in a bucket. Each redaction
+/// in an archived record rewrites its list entries, so the lists become busy while the store stays small.
 async fn fill_buckets(node: &Node) {
     Customer::create(node, "support").await;
     let (staff, busy) = (Agent::with_token(node, KEY), Customer::create(node, "support").await);
-    let path = format!("/v1/sessions/{}/tags", busy.session);
-    for change in ["add", "remove"].into_iter().cycle().take(BUSY_AFTER as usize + 100) {
-        staff.ask("POST", &path).json(&json!({change: ["refund"]})).send().await.good();
+    let sent = busy.send("m1", "A secret").await.good();
+    busy.ask("POST", "/close").json(&json!({})).send().await.good();
+    until("the record", || async { list(node, "service=support&state=closed").await.pop() }).await;
+    let path = format!("/v1/sessions/{}/messages/{}/redact", busy.session, sent["seq"]);
+    for _ in 0..BUSY_AFTER + 100 {
+        staff.ask("POST", &path).json(&json!({})).send().await.good();
     }
     Customer::create(node, "support").await;
     Customer::create(node, "support").await;
@@ -130,8 +133,11 @@ async fn leave_deliveries_pending(node: &Node, folder: &Path, received: &Receive
     received.position(&[DEVICE]).await;
 }
 
-/// Writes the archive with the binary under test.
+/// Writes the archive with the binary under test, unless it exists: it is slow, and depends on no story.
 pub async fn record(folder: &Path) {
+    if folder.join(ARCHIVE).exists() {
+        return;
+    }
     let received = Received::default();
     let mut node = received.plan(folder, StatusCode::SERVICE_UNAVAILABLE).start().await;
     fill_buckets(&node).await;
@@ -140,7 +146,7 @@ pub async fn record(folder: &Path) {
     apply(&node, center(folder)).await;
     leave_deliveries_pending(&node, folder, &received).await;
     node.kill();
-    super::record::pack(&folder.join(ARCHIVE), &node.data());
+    pack(&folder.join(ARCHIVE), &node.data());
 }
 
 async fn for_each_release(check: impl AsyncFn(&Node, &Path, &Received)) {

@@ -1,0 +1,118 @@
+//! Minimal IMAP and SMTP servers for stories. `POST /inbox` delivers an email, which is a JSON string, and
+//! `GET /sent` returns the `Message-ID` of the last email to each recipient, by the address's local part.
+
+use std::collections::BTreeMap;
+use std::future::ready;
+use std::io::{self, BufRead as _, BufReader, Write as _};
+use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::sync::Arc;
+
+use axum::routing::{get, post};
+use parking_lot::Mutex;
+
+use super::story::{Names, start_receiver};
+
+#[derive(Default)]
+struct Mail {
+    /// By UID.
+    inbox: BTreeMap<u32, String>,
+    last_uid: u32,
+    sent: BTreeMap<String, String>,
+}
+
+/// Starts the servers, and adds their URLs as `imap`, `smtp` and `mail`.
+pub fn start(names: &mut Names) {
+    let mail = Arc::new(Mutex::new(Mail::default()));
+    names.insert("imap".into(), format!("imap://{}?tls=none", listen(mail.clone(), imap)).into());
+    names.insert("smtp".into(), format!("smtp://{}?tls=none", listen(mail.clone(), smtp)).into());
+    let outbox = mail.clone();
+    let sent = move || ready(serde_json::to_string(&outbox.lock().sent).expect("JSON"));
+    let deliver = move |body: String| {
+        let mut mail = mail.lock();
+        mail.last_uid += 1;
+        let uid = mail.last_uid;
+        mail.inbox.insert(uid, serde_json::from_str(&body).expect("a JSON string"));
+        ready(())
+    };
+    let url = start_receiver(axum::Router::new().route("/inbox", post(deliver)).route("/sent", get(sent)));
+    names.insert("mail".into(), url.trim_end_matches('/').into());
+}
+
+#[expect(clippy::disallowed_methods, reason = "the threads end with the test's process")]
+fn listen(mail: Arc<Mutex<Mail>>, serve: fn(&TcpStream, &Mutex<Mail>) -> io::Result<()>) -> SocketAddr {
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
+    let address = listener.local_addr().expect("an address");
+    std::thread::spawn(move || {
+        for stream in listener.incoming().map_while(Result::ok) {
+            let mail = mail.clone();
+            std::thread::spawn(move || serve(&stream, &mail));
+        }
+    });
+    address
+}
+
+fn imap(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
+    stream.write_all(b"* OK ready\r\n")?;
+    for line in BufReader::new(stream).lines() {
+        let line = line?;
+        let words: Vec<&str> = line.split(' ').collect();
+        let data = imap_data(&words[1..], &mut mail.lock().inbox);
+        stream.write_all(format!("{data}{} OK done\r\n", words[0]).as_bytes())?;
+    }
+    Ok(())
+}
+
+/// The untagged responses to a command.
+fn imap_data(command: &[&str], inbox: &mut BTreeMap<u32, String>) -> String {
+    let is_in = |set: &str, uid: u32| set.split(',').any(|item| item.parse::<u32>() == Ok(uid));
+    match command {
+        ["CAPABILITY"] => "* CAPABILITY IMAP4rev1 MOVE\r\n".to_owned(),
+        ["SELECT", ..] => "* OK [UIDVALIDITY 1] selected\r\n".to_owned(),
+        ["UID", "SEARCH", ..] => {
+            let uids: Vec<String> = inbox.keys().map(|uid| format!(" {uid}")).collect();
+            format!("* SEARCH{}\r\n", uids.concat())
+        }
+        ["UID", "FETCH", set, ..] => {
+            let emails = inbox.iter().filter(|(uid, _)| is_in(set, **uid));
+            emails.map(|(uid, email)| fetched(*uid, email)).collect()
+        }
+        ["UID", "MOVE", set, ..] => {
+            inbox.retain(|uid, _| !is_in(set, *uid));
+            String::new()
+        }
+        _ => String::new(),
+    }
+}
+
+fn fetched(uid: u32, email: &str) -> String {
+    let date = jiff::Timestamp::now().strftime("%d-%b-%Y %H:%M:%S +0000").to_string();
+    let size = email.len();
+    let attributes = format!("UID {uid} INTERNALDATE \"{date}\" RFC822.SIZE {size}");
+    format!("* {uid} FETCH ({attributes} BODY[]<0> {{{size}}}\r\n{email})\r\n")
+}
+
+/// Rejects the recipient `unknown`.
+fn smtp(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
+    stream.write_all(b"220 ready\r\n")?;
+    let (mut lines, mut recipient) = (BufReader::new(stream).lines().map_while(Result::ok), String::new());
+    while let Some(line) = lines.next() {
+        if let Some(address) = line.strip_prefix("RCPT TO:<") {
+            recipient = address.chars().take_while(|c| *c != '@').collect();
+        }
+        let reply = match line.split(' ').next() {
+            Some("RCPT") if recipient == "unknown" => "550 5.1.1 no such user\r\n",
+            Some("DATA") => {
+                stream.write_all(b"354 continue\r\n")?;
+                let email: Vec<String> = lines.by_ref().take_while(|line| line != ".").collect();
+                let mut words = email.iter().flat_map(|line| line.split_whitespace());
+                words.find(|word| word.eq_ignore_ascii_case("Message-ID:"));
+                mail.lock().sent.insert(recipient.clone(), words.next().unwrap_or_default().to_owned());
+                "250 queued\r\n"
+            }
+            Some("QUIT") => "221 bye\r\n",
+            _ => "250 ok\r\n",
+        };
+        stream.write_all(reply.as_bytes())?;
+    }
+    Ok(())
+}
