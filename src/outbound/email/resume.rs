@@ -1,7 +1,7 @@
 //! One attempt to send a resume email: the unread messages, a link to the conversation and an unsubscribe link.
 //! The links need a configured public URL, because a customer could forge the host of a request.
 
-use holdfast_mail::{Thread, TokenKey};
+use holdfast_mail::Thread;
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message};
 
@@ -10,6 +10,7 @@ use super::{ATTEMPT_MAX, ascii_address, channel, message};
 use crate::center::flow::survey;
 use crate::center::integrations::Mail;
 use crate::center::{Center, Service, ServiceText};
+use crate::outbound::channels::Channels;
 use crate::outbound::link::Link;
 use crate::outbound::push::{link_recipient, page_path, resume_path, unread};
 use crate::outbound::{Failure, Shared};
@@ -44,7 +45,10 @@ pub(in crate::outbound) async fn send(
     let (Some(first), Some(last)) = (transcript.first(), transcript.last()) else {
         return Outcome::Skipped(DeliveryReason::Cancelled);
     };
-    let (reply_to, token) = reply_path(center, service, notification, last.at).unzip();
+    let Some(channels) = shared.channels.get().await else {
+        return Outcome::retry(DeliveryReason::Unavailable);
+    };
+    let (reply_to, token) = reply_path(&channels, center, service, notification, last.at).unzip();
     let id = token.unwrap_or_else(|| {
         shared.unique_id(&format!("{}.{}-{}", attempt.session, first.seq, last.seq), last.at)
     });
@@ -67,6 +71,7 @@ pub(in crate::outbound) async fn send(
 
 /// The mailbox that receives a reply, and the token with which that continues the conversation.
 fn reply_path<'a>(
+    channels: &Channels,
     center: &'a Center,
     service: &Service,
     notification: &Notification,
@@ -84,7 +89,7 @@ fn reply_path<'a>(
     let own = is_other_unit.then(|| conversation.service());
     let token = channel::token(Thread::Web, own, conversation.id(), notification.pending_seq, written);
     let recipient = ascii_address(&notification.target.address);
-    Some((&mailbox.mail, TokenKey::new(&notification.secret, name).seal(&token, &recipient)))
+    Some((&mailbox.mail, channels.reply_key(name).seal(&token, &recipient)))
 }
 
 /// The messages of the next email; empty if none is needed.

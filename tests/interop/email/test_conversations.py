@@ -112,6 +112,8 @@ def setUpModule():
         channel(servers, "bot", service="bot", imap=f"imap://127.0.0.1:{servers.ports['imap']}"),
     ]
     node, customers = unittest.enterModuleContext(Node(servers, "".join(tables))), Customers(servers)
+    # Links are signed with the rotated keys, but reply tokens must not be.
+    node.call("/v1/admin/store/key-rotations", {"overlap": "0s"}, KEY, "ops")
     ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "test"}, None)[
         "token"
     ]

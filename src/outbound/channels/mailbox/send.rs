@@ -26,6 +26,11 @@ use crate::types::{Seq, SessionId};
 const EARLIER_MAX: usize = 8;
 
 impl Channels {
+    /// The key of a mailbox's reply tokens. It is not rotated, because customers reply to old emails.
+    pub(in crate::outbound) fn reply_key(&self, channel: &str) -> TokenKey {
+        TokenKey::new(&self.router.secret(), channel)
+    }
+
     /// One attempt. The record gets no provider id, because staff must not see the reply token.
     pub(in crate::outbound::channels) async fn send_email(
         &self,
@@ -64,7 +69,7 @@ impl Channels {
         let written = conversation.next_send().map_or(message.event.at, |next| next.since);
         let service = ChannelAddress::email_service(&message.address);
         let token = channel::token(thread, service, conversation.id(), message.position, written);
-        let token = TokenKey::new(&self.router.secret(), &account.name).seal(&token, to);
+        let token = self.reply_key(&account.name).seal(&token, to);
         let parent = match self.parent(message).await {
             Ok(Some(parent)) => parent,
             Ok(None) | Err(RequestError::Refused(_)) => parent_from(&BTreeMap::new(), conversation.data()),
