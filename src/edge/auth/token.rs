@@ -165,7 +165,7 @@ impl Signer {
     /// Whether [`Self::derive`] gave this value, under any key that is still accepted.
     #[must_use]
     pub fn has_derived(&self, value: u128, purpose: &'static str, parts: &[&str]) -> bool {
-        self.any_key(STAFF, |key| {
+        self.any_key(STAFF, 0, |key| {
             verify_slices_are_equal(&derive_with(key, purpose, parts).to_be_bytes(), &value.to_be_bytes())
                 .is_ok()
         })
@@ -180,11 +180,10 @@ impl Signer {
         self.with_secret(kind, rotated, run)
     }
 
-    /// Whether `verify` accepts one of the keys that are valid for a kind of token.
-    fn any_key(&self, kind: u8, verify: impl Fn(&hmac::Key) -> bool) -> bool {
+    /// Whether `verify` accepts one of the keys that are valid for a kind of token, or were `grace`
+    /// milliseconds ago.
+    fn any_key(&self, kind: u8, grace: u64, verify: impl Fn(&hmac::Key) -> bool) -> bool {
         let Some((status, runtime)) = &self.rotation else { return self.with_secret(kind, None, verify) };
-        // Unsubscribing is harmless, and must work from any old email.
-        let grace = if kind == UNSUBSCRIBE { RETIRED_KEYS_KEPT } else { 0 };
         let now = Time(runtime.now().0.saturating_sub(grace));
         ring(&status.get(), kind).accepts(now, |rotated| self.with_secret(kind, rotated, &verify))
     }
@@ -216,7 +215,11 @@ impl Signer {
         let cut = bytes.len().checked_sub(TAG).ok_or(Code::TokenInvalid)?;
         let (body, tag) = bytes.split_at(cut);
         let kind = *body.first().ok_or(Code::TokenInvalid)?;
-        if !self.any_key(kind, |key| hmac::verify(key, body, tag).is_ok()) {
+        // Unsubscribing is harmless, and must work from any old email.
+        let unsubscribes =
+            kind == UNSUBSCRIBE || kind == EMAILED && body.ends_with(&[Purpose::Unsubscribe as u8]);
+        let grace = if unsubscribes { RETIRED_KEYS_KEPT } else { 0 };
+        if !self.any_key(kind, grace, |key| hmac::verify(key, body, tag).is_ok()) {
             return Err(Code::TokenInvalid);
         }
         let (claim, expires) = read(body).ok_or(Code::TokenInvalid)?;

@@ -1,6 +1,6 @@
 //! Rotation of the keys that sign tokens.
 
-use holdfast::edge::auth::token::{Claim, Signer};
+use holdfast::edge::auth::token::{Claim, Purpose, Signer};
 use holdfast::runtime::Real;
 use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::status::{KeyRing, LostPeriod, StatusCell, StoreStatus};
@@ -51,11 +51,18 @@ async fn only_unsubscribe_links_outlive_their_key() {
     let (status, runtime) = (StatusCell::default(), Real::start());
     let (now, signer) = (runtime.now(), Signer::new(&[7; 32]).rotating(status.clone(), runtime));
     let (session, party) = (SessionId([1; 16]), PartyId(1));
-    let claims = [Claim::Resume { session, party }, Claim::Unsubscribe { session, party }];
+    let emailed = |purpose| Claim::Emailed { session, party, address: 2, purpose };
+    let claims = [
+        Claim::Resume { session, party },
+        Claim::Unsubscribe { session, party },
+        emailed(Purpose::Resume),
+        emailed(Purpose::Resumed),
+        emailed(Purpose::Unsubscribe),
+    ];
     let links = claims.map(|claim| signer.seal(&claim, now.plus(1)));
     let rotate = |status: &mut StoreStatus| status.customer_keys.rotate([8; 32], now, 0);
     status.update(&*rows, now, rotate).await.unwrap();
-    assert_eq!(links.map(|link| signer.open(&link, now).is_ok()), [false, true]);
+    assert_eq!(links.map(|link| signer.open(&link, now).is_ok()), [false, true, false, false, true]);
     rows.close();
 }
 
