@@ -24,10 +24,10 @@ pub async fn write(
     act: Act,
 ) -> Result<Response, Problem> {
     let (id, after) = id;
-    // An owner of an older release would ignore these fields.
+    // An owner of an older release would ignore these fields. An edge does not know the level, and has 0.
     if let Act::Send { rich, reply_to, .. } = &act
         && (reply_to.is_some() || matches!(rich.as_deref(), Some(Rich::Template(_))))
-        && shared.center().level < MESSAGING_LEVEL
+        && (1..MESSAGING_LEVEL).contains(&shared.center().level)
     {
         return Err(Code::LevelTooLow.into());
     }

@@ -410,6 +410,19 @@ async fn a_webhook_goes_through_the_tunnel_to_a_node() {
     assert_eq!((status, problem["code"].as_str()), (StatusCode::NOT_FOUND, Some("no_channel")));
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn a_customer_quotes_a_message_through_an_edge() {
+    let node = node(store(), "a", Vec::new()).await;
+    let edge = edge("dmz", vec![node.what.address.clone()]).await;
+    let cleo = Customer::create(&edge.what.public).await;
+    let path = format!("/v1/sessions/{}/messages", cleo.session);
+    let send = |body| answered(&edge.what.public, ("POST", &path), &cleo.token, Some(body));
+    let (_, first) = send(json!({"id": "m0", "text": "First"})).await;
+    let seq = first["seq"].as_u64().expect("a seq");
+    let (status, response) = send(json!({"id": "m1", "text": "Second", "reply_to": seq})).await;
+    assert_eq!(status, StatusCode::OK, "{response}");
+}
+
 /// Repeats a search until its response passes a check.
 #[expect(clippy::disallowed_methods, reason = "a test waits for a condition")]
 async fn search_until(staff: &Router, token: &str, check: impl Fn(&Value) -> bool) {
