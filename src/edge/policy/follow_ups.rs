@@ -14,7 +14,9 @@ use crate::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
 use crate::session::input::{Act, ActRequest};
 use crate::shard::api::parking::Paging;
 use crate::shard::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
+use crate::shard::thread_following;
 use crate::store::addresses::AddressFlags;
+use crate::store::contacts::Hasher;
 use crate::types::{MessageId, SessionId};
 
 /// The most later conversations of a thread that one request skips.
@@ -168,8 +170,8 @@ impl ListedConversation<'_> {
     /// Follows its thread to the end.
     pub async fn thread_end(&self) -> Result<ThreadEnd, Problem> {
         let router = &self.caller.router;
-        let successor = |session| router.successor(session).ok_or(Code::ReopenExpired);
-        let mut end = ThreadEnd { last: self.summary.clone(), next: successor(self.summary.head.id)? };
+        let mut end =
+            ThreadEnd { last: self.summary.clone(), next: self.next_in_thread(self.summary.head.id).await? };
         for _ in 0..LATER_MAX {
             match router.summary(reader(self.caller), end.next).await {
                 Ok(summary) => end.last = summary,
@@ -177,9 +179,18 @@ impl ListedConversation<'_> {
                 Err(RequestError::Refused(Refusal::NoSession)) => return Ok(end),
                 Err(error) => return Err(error.into()),
             }
-            end.next = successor(end.next)?;
+            end.next = self.next_in_thread(end.next).await?;
         }
         Err(Code::ReopenExpired.into())
+    }
+
+    /// The id after `session`. An imported one was derived from another store's secret, so it is looked up.
+    async fn next_in_thread(&self, session: SessionId) -> Result<SessionId, Problem> {
+        let router = &self.caller.router;
+        let (head, _) = router.contacts().stored_head_and_link(session).await.map_err(unavailable)?;
+        let Some(head) = head else { return Ok(router.successor(session).ok_or(Code::ReopenExpired)?) };
+        let (rows, hasher) = (router.journals().rows(), Hasher::new(&router.secret()));
+        thread_following(&*rows, &hasher, &head).await.map_err(unavailable)
     }
 
     /// The flags of the customer's address on a channel.

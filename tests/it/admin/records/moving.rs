@@ -177,6 +177,27 @@ async fn first_run(source: &Node, target: &Node, archive: &Path, content: &Conte
 }
 
 #[tokio::test]
+async fn reopening_an_imported_conversation_continues_the_end_of_its_thread() {
+    let source = start(TABLES).await;
+    let (first, target) = tokio::join!(visit(&source, "kim"), target_of(&source, KEY, ""));
+    first.ask("POST", "/close").json(&json!({})).send().await.good();
+    let entered = first.ask("POST", "/reopen").send().await.good();
+    close(Customer::known(&source, &text(&entered["session"]), 1, &text(&entered["token"]))).await;
+    let archive = source.scratch().join("archive");
+    export_with(&source, &archive, &["Conversations: 2"]).await;
+    expect(&target, &archive, "import", 0, &["Conversations: 2 added"]).await;
+
+    let sue = Agent::sign_in(&target, "sue").await;
+    let reopen = format!("/v1/records/{}/reopen", first.session);
+    let third = sue.ask("POST", &reopen).json(&json!({"text": "Hello"})).send().await.good();
+    let thread = format!("/v1/threads/{}", first.session);
+    until("the third conversation of the thread", || async {
+        (get(&target, &thread).await["records"][2]["session"] == third["session"]).then_some(())
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn a_center_moves_in_two_runs_while_the_old_node_serves() {
     let source = start(TABLES).await;
     let (content, target) = tokio::join!(fill(&source), target_of(&source, KEY, ""));
