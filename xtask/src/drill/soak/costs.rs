@@ -16,7 +16,7 @@ use crate::report::{Bound, Report};
 
 /// The best of so many requests counts, two on each node.
 const PROBES: usize = 6;
-/// A busy machine inflates the count, so a result above its limit gets up to so many requests.
+/// A busy machine inflates the count, so a result above the limit or an earlier day's gets up to so many.
 const PROBES_MAX: usize = 30;
 /// After a sign-out, nodes read the configuration through Paxos for ten seconds.
 const SETTLE: Duration = Duration::from_secs(12);
@@ -40,10 +40,12 @@ pub fn round_trips(soak: &Soak) -> anyhow::Result<()> {
             format!("/v1/statistics?from={from}&to={to}&step=day&metrics=started"),
         ),
     ] {
-        let mut fewest = f64::MAX;
+        let limit = if let Bound::Most(limit) = measure.limit() { limit } else { f64::MAX };
+        let earlier = lock(&soak.measures).series.get(&measure).cloned().unwrap_or_default();
+        let (expected, mut fewest) = (earlier.into_values().fold(limit, f64::min), f64::MAX);
         for probe in 1..=PROBES_MAX {
             fewest = fewest.min(soak.servers.link.round_trips(|| client.get(&path))? as f64);
-            if probe >= PROBES && matches!(measure.limit(), Bound::Most(limit) if fewest <= limit) {
+            if probe >= PROBES && fewest <= expected {
                 break;
             }
         }
