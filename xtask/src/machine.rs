@@ -55,6 +55,17 @@ pub fn cpu(pid: u32) -> anyhow::Result<f64> {
     Ok(ticks as f64 / TICKS)
 }
 
+/// CPU seconds of a process's running threads whose name, which Linux cuts to 15 bytes, contains this text.
+pub fn thread_cpu(pid: u32, name: &str) -> anyhow::Result<f64> {
+    let ticks = |thread: std::fs::DirEntry| {
+        let text = std::fs::read_to_string(thread.path().join("stat")).ok()?;
+        let (_, fields) = text.rsplit_once(')').filter(|(start, _)| start.contains(name))?;
+        fields.split_whitespace().skip(11).take(2).map(|ticks| ticks.parse::<u64>().ok()).sum::<Option<u64>>()
+    };
+    Ok(std::fs::read_dir(format!("/proc/{pid}/task"))?.flatten().filter_map(ticks).sum::<u64>() as f64
+        / TICKS)
+}
+
 /// CPU seconds of a process and all its descendants, including those that have exited.
 pub fn tree_cpu(pid: u32) -> anyhow::Result<f64> {
     Ok(tree_ticks(pid).with_context(|| format!("process {pid} is gone"))? as f64 / TICKS)

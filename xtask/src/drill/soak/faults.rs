@@ -9,12 +9,11 @@ use serde_json::json;
 use super::clock::{self, real_time};
 use super::measures::{self, total};
 use super::schedule::GRACE_DAYS;
+use super::servers::FAILING;
 use super::{SCRAPE_SECONDS, STEP, Soak, center, checks, lock, post_once, privacy};
 use crate::drill::channels::text;
 use crate::report::{Bound, Report};
 
-/// The Cassandra server that fails.
-const SERVER: u8 = 3;
 /// Seconds after a fault in which Prometheus may first notice it: a scrape, a recording rule and the alert.
 const NOTICED_WITHIN: u64 = 5 * SCRAPE_SECONDS as u64;
 /// The alert that always fires.
@@ -24,9 +23,9 @@ const WATCHDOG: &str = "HoldfastWatchdog";
 pub fn inject(soak: &Soak, day: u32) -> anyhow::Result<()> {
     let (schedule, cluster) = (&soak.schedule, &soak.cluster.0);
     if schedule.outage().next() == Some(day) {
-        eprintln!("--- kill Cassandra server {SERVER}");
+        eprintln!("--- kill Cassandra server {FAILING}");
         lock(&soak.measures).outage_began = real_time();
-        soak.servers.cluster.kill(SERVER)?;
+        soak.servers.cluster.kill(FAILING)?;
     }
     let loses_volume = schedule.replaces_volume(day);
     if !schedule.kills(day) && !loses_volume {
@@ -96,9 +95,9 @@ pub fn check_alerts(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
 /// The steps of "Erased data" in `docs/runbook/cassandra.md`.
 pub fn repair(soak: &Soak) -> anyhow::Result<()> {
     eprintln!("--- repair, flush and compact");
-    for step in [&["repair", "-pr"][..], &["flush"], &["compact", "--split-output"]] {
-        soak.servers.on_each(step)?;
-    }
+    soak.servers.repair()?;
+    soak.servers.on_each(&["flush"])?;
+    soak.servers.on_each(&["compact", "--split-output"])?;
     soak.holdfast(&["store", "record", "repair"]).map(drop)
 }
 
@@ -109,9 +108,9 @@ pub fn end_outage(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
     let is_long = soak.schedule.outage().len() > GRACE_DAYS as usize;
     let bound = if is_long { Bound::Least(GRACE_DAYS.into()) } else { Bound::None };
     report.bounded("outage of a Cassandra server", days, ("days", bound));
-    eprintln!("--- purge expired tombstones, and restart Cassandra server {SERVER}");
+    eprintln!("--- purge expired tombstones, and restart Cassandra server {FAILING}");
     soak.servers.on_each(&["compact"])?;
-    soak.servers.cluster.restart(&[SERVER])?;
+    soak.servers.cluster.restart(&[FAILING])?;
     repair(soak)?;
     let expired = privacy::expired_day(soak);
     soak.check("retention", privacy::verify_gone(soak, |day, _| day <= expired));

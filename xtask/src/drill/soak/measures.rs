@@ -8,6 +8,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use anyhow::Context as _;
 use holdfast_testkit::cluster::look::Look;
 
+use super::servers::FAILING;
 use super::trends::{Measure, Series};
 use super::{STEP, Soak, clock, lock};
 use crate::drill::erasure::places::files_under;
@@ -63,7 +64,7 @@ pub struct Usage {
     pub statements: f64,
     pub fence_checks: f64,
     pub paxos: f64,
-    /// CPU seconds of each running server.
+    /// CPU seconds of each server that never fails, because a restart discards its compiled code.
     cpu: BTreeMap<u32, f64>,
     conversations: u64,
 }
@@ -73,15 +74,21 @@ impl Usage {
         scrape(soak)?;
         let sent = |kind: &str| total(soak, "holdfast_cassandra_requests_total", &format!("kind=\"{kind}\""));
         let servers = &soak.servers;
-        let processes = servers.running().filter_map(|server| servers.cluster.server(server).about());
+        let lasting = servers.running().filter(|server| *server != FAILING);
+        let processes = lasting.filter_map(|server| servers.cluster.server(server).about());
         Ok(Self {
             statements: sent("read") + sent("claim") + total(soak, "holdfast_cassandra_rows_total", ""),
             fence_checks: sent("look"),
             paxos: sent("claim") + servers.link.serial_reads.load(Relaxed) as f64,
-            cpu: processes.map(|(pid, _)| Ok((pid, machine::cpu(pid)?))).collect::<anyhow::Result<_>>()?,
+            cpu: processes.map(|(pid, _)| Ok((pid, cpu_without_jit(pid)?))).collect::<anyhow::Result<_>>()?,
             conversations: lock(&soak.ledger).totals.get("started").copied().unwrap_or(0),
         })
     }
+}
+
+/// The CPU seconds of a Java process without its compiler threads, whose declining work would hide growth.
+fn cpu_without_jit(pid: u32) -> anyhow::Result<f64> {
+    Ok(machine::cpu(pid)? - machine::thread_cpu(pid, "CompilerThre")?)
 }
 
 /// Records the cost of a shift, and the resources of the node that uses most.
@@ -90,7 +97,7 @@ pub fn record_day(soak: &Soak, before: &Usage) -> anyhow::Result<()> {
     let conversations = (after.conversations - before.conversations) as f64;
     let cpu: f64 = after.cpu.iter().map(|(pid, cpu)| cpu - before.cpu.get(pid).unwrap_or(&0.0)).sum();
     record(soak, day, Measure::Statements, (after.statements - before.statements) / conversations);
-    record(soak, day, Measure::StoreCpu, cpu * 1e3 / conversations);
+    record(soak, day, Measure::StoreCpu, cpu * 1e3 / conversations / after.cpu.len() as f64);
     let (mut memory, mut descriptors, mut raft) = (0.0_f64, 0, 0.0_f64);
     for node in soak.cluster.0.nodes() {
         let (pid, _) = node.about().context("a node has exited")?;

@@ -85,10 +85,9 @@ pub fn scan_sstables(soak: &Soak) -> anyhow::Result<()> {
     // A conversation may end on the day after its start.
     let expired: Vec<_> = (1..expired_day(soak)).map(canary).collect();
     let words: Vec<_> = expired.iter().map(String::as_str).chain([ERASED, &kept]).collect();
-    let mut wrong = Vec::new();
     soak.servers.on_each(&["disableautocompaction"])?;
-    for server in soak.servers.running() {
-        let (files, mut has_kept) = (soak.servers.sstables(server, "")?, false);
+    soak.servers.in_parallel(|server| {
+        let (files, mut has_kept, mut wrong) = (soak.servers.sstables(server, "")?, false, Vec::new());
         eprintln!("--- search {} SSTables of server {server} for erased text", files.len());
         for file in files {
             let found = soak.servers.find_in_dump(&file, &words)?;
@@ -97,6 +96,6 @@ pub fn scan_sstables(soak: &Soak) -> anyhow::Result<()> {
             wrong.extend(erased.map(|word| format!("{word} is in {}", file.display())));
         }
         ensure!(has_kept, "the dump of server {server} lacks {kept}, which was not erased");
-    }
-    none(&wrong)
+        none(&wrong)
+    })
 }

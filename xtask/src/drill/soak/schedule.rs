@@ -8,7 +8,7 @@ use super::Args;
 
 /// The days for which the schema keeps most tombstones.
 pub const GRACE_DAYS: u32 = 10;
-const FULL_PRELOAD: u32 = 100_000;
+pub const FULL_PRELOAD: u32 = 100_000;
 
 pub struct Schedule {
     pub days: u32,

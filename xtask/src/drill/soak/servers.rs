@@ -15,11 +15,14 @@ use holdfast_testkit::process::State;
 use super::clock::DAY;
 use super::link::Link;
 use super::output;
-use super::schedule::Schedule;
+use super::schedule::{FULL_PRELOAD, Schedule};
 use crate::drill::erasure::places::files_under;
 use crate::step;
 
 const LAYOUT: ClusterLayout = ClusterLayout { first: 231 };
+/// The server that fails.
+pub const FAILING: u8 = 3;
+const DUMP_ARGUMENTS: &str = "sstabledump.args";
 /// A hundredth of Cassandra's default.
 const TOMBSTONES: u32 = 1_000;
 /// The start of a wrapper for `nodetool`. `holdfast-backup` names a server with -h, but these differ in their
@@ -41,11 +44,12 @@ pub struct Servers {
 impl Servers {
     pub fn start(schedule: &Schedule, home: &Path) -> anyhow::Result<Self> {
         eprintln!("--- start {} server(s) of Apache Cassandra", schedule.servers);
-        // The second compiler would work for much of the run, and its gains would hide growing CPU use.
-        let (compilers, heap) = (Compilers::First, "768m".to_owned());
+        // The optimizing compiler pays off only after a large preload, which also warms it up. Otherwise its
+        // gains during the run would hide growing CPU use.
+        let compilers = if schedule.preload >= FULL_PRELOAD { Compilers::Both } else { Compilers::First };
         let settings = Settings {
             compilers,
-            heap,
+            heap: "768m".to_owned(),
             tombstones: TOMBSTONES,
             ..Settings::of(schedule.servers, Version::V5_0)
         };
@@ -60,8 +64,13 @@ impl Servers {
             writeln!(script, "{server}) exec '{java}' \"$classes\" '@{arguments}' -p {port} \"$@\" ;;")?;
         }
         std::fs::write(home.join("nodetool"), script + "esac\nexit 2\n")?;
+        let nodetool = std::fs::read_to_string(LAYOUT.node(1).join("nodetool.args"))?;
+        std::fs::write(home.join(DUMP_ARGUMENTS), nodetool.replace("tools.NodeTool", "tools.SSTableExport"))?;
         let store = Store::at(points.join(","), schedule.servers, "soak");
-        Ok(Self { cluster, store, link, home: home.to_owned(), java })
+        let servers = Self { cluster, store, link, home: home.to_owned(), java };
+        // The first call writes the class archive, so it must run alone.
+        servers.nodetool(1, &["flush", "system"])?;
+        Ok(servers)
     }
 
     /// Replaces the keyspace with an empty one, whose grace periods count in days of this length.
@@ -91,10 +100,25 @@ impl Servers {
         )
     }
 
-    /// Runs `nodetool` for the keyspace on one running server after another.
+    /// Does the work for all running servers at once.
+    pub fn in_parallel(&self, work: impl Fn(u8) -> anyhow::Result<()> + Sync) -> anyhow::Result<()> {
+        let work = &work;
+        std::thread::scope(|scope| {
+            let threads: Vec<_> = self.running().map(|server| scope.spawn(move || work(server))).collect();
+            threads.into_iter().try_for_each(|thread| thread.join().ok().context("a thread panicked")?)
+        })
+    }
+
+    /// Repairs one server's ranges after another's, because concurrent repairs conflict.
+    pub fn repair(&self) -> anyhow::Result<()> {
+        let arguments = ["repair", "-pr", self.store.keyspace()];
+        self.running().try_for_each(|server| self.nodetool(server, &arguments).map(drop))
+    }
+
+    /// Runs `nodetool` for the keyspace on every running server.
     pub fn on_each(&self, arguments: &[&str]) -> anyhow::Result<()> {
         let arguments = [arguments, &[self.store.keyspace()]].concat();
-        self.running().try_for_each(|server| self.nodetool(server, &arguments).map(drop))
+        self.in_parallel(|server| self.nodetool(server, &arguments).map(drop))
     }
 
     fn backup_script(&self, server: u8) -> anyhow::Result<Command> {
@@ -115,9 +139,9 @@ impl Servers {
 
     /// Imports a backup, and deletes it.
     pub fn import(&self, name: &str) -> anyhow::Result<()> {
-        for server in self.cluster.nodes() {
-            output(self.backup_script(server)?.args(["import", &format!("{name}/{server}")]))?;
-        }
+        self.in_parallel(|server| {
+            output(self.backup_script(server)?.args(["import", &format!("{name}/{server}")])).map(drop)
+        })?;
         Ok(std::fs::remove_dir_all(self.home.join(name))?)
     }
 
@@ -139,9 +163,7 @@ impl Servers {
 
     /// Those of the words that `sstabledump` finds in a data file.
     pub fn find_in_dump<'a>(&self, file: &Path, words: &[&'a str]) -> anyhow::Result<Vec<&'a str>> {
-        let arguments = self.home.join("sstabledump.args");
-        let nodetool = std::fs::read_to_string(LAYOUT.node(1).join("nodetool.args"))?;
-        std::fs::write(&arguments, nodetool.replace("tools.NodeTool", "tools.SSTableExport"))?;
+        let arguments = self.home.join(DUMP_ARGUMENTS);
         let hex = |word: &&str| word.bytes().map(|byte| format!("{byte:02x}")).collect::<String>();
         let script = r#"set -o pipefail; "$0" "@$1" "$2" | { grep -oF "$3" || [ $? = 1 ]; } | sort -u"#;
         let mut dump = Command::new("bash");

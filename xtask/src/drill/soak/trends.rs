@@ -30,7 +30,7 @@ impl Measure {
     pub fn name_and_unit(self) -> (&'static str, &'static str) {
         match self {
             Self::Statements => ("statements per conversation", "stmts"),
-            Self::StoreCpu => ("Cassandra CPU per conversation", "ms"),
+            Self::StoreCpu => ("a Cassandra server's CPU per conversation", "ms"),
             Self::Memory => ("node memory", "MiB"),
             Self::Descriptors => ("file descriptors", "files"),
             Self::RaftDirectory => ("Raft directory", "KiB"),
