@@ -5,7 +5,7 @@ use holdfast_testkit::cluster::whole::Cluster;
 
 use super::chat::{Chat, ERASED, INTERNAL, canary};
 use super::scripts::Sequel;
-use super::{BULK, STEP, Soak, lock};
+use super::{BULK, STEP, Soak, concurrently, lock};
 use crate::drill::Staff;
 use crate::drill::erasure::places::{scan_files, unpurged_segments};
 
@@ -36,9 +36,7 @@ pub fn after_shift(soak: &Soak) {
     soak.check("workbin", STEP.retry("the workbin", parked));
     background_work(soak);
     let chats = recent(soak);
-    for chat in &chats {
-        soak.check("transcripts", chat.verify_stored(soak));
-    }
+    soak.check("transcripts", concurrently(&chats, |chat| chat.verify_stored(soak).map(drop)));
     soak.check("access canaries", access(soak, &chats));
     soak.check("revoked credentials", credentials(soak));
 }

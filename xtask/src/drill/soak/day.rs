@@ -51,6 +51,7 @@ fn run_day(soak: &Soak, day: u32, report: &mut Report) -> anyhow::Result<()> {
     eprintln!("=== day {day} of {}: {}, {} shift", schedule.days, soak.clock.date(day)?, clock::shift(day));
     let before = measures::Usage::read(soak)?;
     shift(soak, day)?;
+    faults::finish_recovery(soak, day)?;
     checks::background_work(soak);
     // The other checks read more each day, because they try every revoked credential.
     measures::record_day(soak, &before)?;

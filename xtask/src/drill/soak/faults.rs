@@ -42,9 +42,20 @@ pub fn inject(soak: &Soak, day: u32) -> anyhow::Result<()> {
             (cluster.node(1)?.look()?.up() == 2).then_some(()).context("three nodes are up")
         })?;
         cluster.start(node.slot.number)?;
-        ready::wait(cluster)?;
-        checks::wait_for_history(cluster, &soak.outsider)
+        ready::wait(cluster).map(drop)
     })
+}
+
+/// Waits for the search index on a new volume, whose rebuild would distort the next day's measures.
+pub fn finish_recovery(soak: &Soak, day: u32) -> anyhow::Result<()> {
+    if !soak.schedule.replaces_volume(day) {
+        return Ok(());
+    }
+    checks::wait_for_history(&soak.cluster.0, &soak.outsider)?;
+    if let Some(fault) = lock(&soak.measures).faults.last_mut() {
+        fault.end = real_time() + NOTICED_WITHIN;
+    }
+    Ok(())
 }
 
 /// Runs something that explains elections, evictions and alerts.

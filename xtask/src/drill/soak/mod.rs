@@ -60,7 +60,7 @@ must be dynamically linked, with the provider simulator beside it. The plots (da
 if a check fails or a limit is missed.
 
 Examples:
-  cargo xtask soak                 # an hour or more for 30 days, plus the preload and the maintenance
+  cargo xtask soak                 # an hour for 30 days; with preload and maintenance, over two on two cores
   cargo xtask soak --short         # about ten minutes, with one kill and one restore
   cargo xtask soak --days 60 --binary target/release/holdfast
   cargo xtask soak --short --days 2 --preload 100 --debug")]
@@ -230,6 +230,16 @@ fn post_once(client: &Staff, path: &str, name: &str, body: &Value) -> anyhow::Re
     let response = client.call("POST", path, &headers, Some(&body.to_string()))?;
     ensure!(response.status < 300, "POST {path}: {} {}", response.status, response.body);
     Ok(serde_json::from_str(&response.body)?)
+}
+
+/// Does the work for every item, on several threads.
+fn concurrently<T: Sync>(items: &[T], work: impl Fn(&T) -> anyhow::Result<()> + Sync) -> anyhow::Result<()> {
+    const THREADS: usize = 12;
+    let (work, parts) = (&work, items.chunks(items.len().div_ceil(THREADS).max(1)));
+    std::thread::scope(|scope| {
+        let threads: Vec<_> = parts.map(|part| scope.spawn(move || part.iter().try_for_each(work))).collect();
+        threads.into_iter().try_for_each(|thread| thread.join().ok().context("a thread panicked")?)
+    })
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {

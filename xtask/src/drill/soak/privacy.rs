@@ -9,7 +9,7 @@ use serde_json::json;
 use super::center::KEEP_DAYS;
 use super::chat::{ERASED, canary};
 use super::checks::{none, search};
-use super::{STEP, Soak, lock, post_once};
+use super::{STEP, Soak, concurrently, lock, post_once};
 use crate::drill::channels::text;
 
 /// The first pass reads every month of every service. Polling is slow, because its Paxos reads contend with
@@ -48,14 +48,14 @@ pub fn verify_erased(soak: &Soak) -> anyhow::Result<()> {
 
 /// Checks the conversations that are selected by their last day and their canary.
 pub fn verify_gone(soak: &Soak, is_selected: impl Fn(u32, &str) -> bool) -> anyhow::Result<()> {
-    let mut readable = Vec::new();
-    for (day, chats) in &lock(&soak.ledger).ended {
-        for chat in chats.iter().filter(|chat| is_selected(*day, &chat.canary)) {
-            let (status, _) = soak.supervisor.request(&chat.transcript_path(), None)?;
-            readable.extend((status != 410).then(|| format!("{} of day {day} gets {status}", chat.session)));
-        }
-    }
-    none(&readable)
+    let ledger = lock(&soak.ledger);
+    let ended = ledger.ended.iter().flat_map(|(day, chats)| chats.iter().map(move |chat| (*day, chat)));
+    let selected: Vec<_> = ended.filter(|(day, chat)| is_selected(*day, &chat.canary)).collect();
+    concurrently(&selected, |(day, chat)| {
+        let (status, _) = soak.supervisor.request(&chat.transcript_path(), None)?;
+        ensure!(status == 410, "{} of day {day} gets {status}, not 410", chat.session);
+        Ok(())
+    })
 }
 
 /// The latest day whose ended conversations have all expired, or 0.
@@ -76,7 +76,7 @@ pub fn expire(soak: &Soak) -> anyhow::Result<()> {
     let oldest_kept = soak.clock.day().saturating_sub(KEEP_DAYS - 1);
     let mut kept = lock(&soak.ledger).ended.get(&oldest_kept).cloned().unwrap_or_default();
     kept.retain(|chat| chat.canary == canary(oldest_kept));
-    kept.iter().try_for_each(|chat| chat.verify_stored(soak).map(drop))
+    concurrently(&kept, |chat| chat.verify_stored(soak).map(drop))
 }
 
 /// No server may have an erased or expired canary. Each must have today's, or the scan proves nothing.

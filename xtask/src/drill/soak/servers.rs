@@ -14,8 +14,8 @@ use holdfast_testkit::process::State;
 
 use super::clock::DAY;
 use super::link::Link;
-use super::output;
 use super::schedule::{FULL_PRELOAD, Schedule};
+use super::{concurrently, output};
 use crate::drill::erasure::places::files_under;
 use crate::step;
 
@@ -102,11 +102,7 @@ impl Servers {
 
     /// Does the work for all running servers at once.
     pub fn in_parallel(&self, work: impl Fn(u8) -> anyhow::Result<()> + Sync) -> anyhow::Result<()> {
-        let work = &work;
-        std::thread::scope(|scope| {
-            let threads: Vec<_> = self.running().map(|server| scope.spawn(move || work(server))).collect();
-            threads.into_iter().try_for_each(|thread| thread.join().ok().context("a thread panicked")?)
-        })
+        concurrently(&self.running().collect::<Vec<_>>(), |server| work(*server))
     }
 
     /// Repairs one server's ranges after another's, because concurrent repairs conflict.
