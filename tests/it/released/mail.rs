@@ -1,5 +1,7 @@
 //! Minimal IMAP and SMTP servers for stories. `POST /inbox` delivers an email, which is a JSON string, and
 //! `GET /sent` returns the `Message-ID` of the last email to each recipient, by the address's local part.
+//! `GET /text` returns all sent emails. `POST /fault` takes `"downloads"`, which fails the download of
+//! attachments, or `"search"`, after which an email is found only by its UID.
 
 use std::collections::BTreeMap;
 use std::future::ready;
@@ -18,6 +20,8 @@ struct Mail {
     inbox: BTreeMap<u32, String>,
     last_uid: u32,
     sent: BTreeMap<String, String>,
+    text: String,
+    fault: String,
 }
 
 /// Starts the servers, and adds their URLs as `imap`, `smtp` and `mail`.
@@ -25,7 +29,12 @@ pub fn start(names: &mut Names) {
     let mail = Arc::new(Mutex::new(Mail::default()));
     names.insert("imap".into(), format!("imap://{}?tls=none", listen(mail.clone(), imap)).into());
     names.insert("smtp".into(), format!("smtp://{}?tls=none", listen(mail.clone(), smtp)).into());
-    let outbox = mail.clone();
+    let (outbox, texts, faulty) = (mail.clone(), mail.clone(), mail.clone());
+    let text = move || ready(texts.lock().text.clone());
+    let fault = move |body: String| {
+        faulty.lock().fault = serde_json::from_str(&body).expect("a JSON string");
+        ready(())
+    };
     let sent = move || ready(serde_json::to_string(&outbox.lock().sent).expect("JSON"));
     let deliver = move |body: String| {
         let mut mail = mail.lock();
@@ -34,7 +43,8 @@ pub fn start(names: &mut Names) {
         mail.inbox.insert(uid, serde_json::from_str(&body).expect("a JSON string"));
         ready(())
     };
-    let url = start_receiver(axum::Router::new().route("/inbox", post(deliver)).route("/sent", get(sent)));
+    let routes = axum::Router::new().route("/inbox", post(deliver)).route("/sent", get(sent));
+    let url = start_receiver(routes.route("/text", get(text)).route("/fault", post(fault)));
     names.insert("mail".into(), url.trim_end_matches('/').into());
 }
 
@@ -56,25 +66,37 @@ fn imap(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
     for line in BufReader::new(stream).lines() {
         let line = line?;
         let words: Vec<&str> = line.split(' ').collect();
-        let data = imap_data(&words[1..], &mut mail.lock().inbox);
+        if mail.lock().fault == "downloads" && range(&words).is_some_and(|(start, _)| start > 0) {
+            break;
+        }
+        let data = imap_data(&words[1..], &mut mail.lock());
         stream.write_all(format!("{data}{} OK done\r\n", words[0]).as_bytes())?;
     }
     Ok(())
 }
 
+/// The start and length of a partial fetch.
+fn range(command: &[&str]) -> Option<(usize, usize)> {
+    let (start, length) =
+        command.last()?.strip_prefix("(BODY.PEEK[]<")?.strip_suffix(">)")?.split_once('.')?;
+    Some((start.parse().ok()?, length.parse().ok()?))
+}
+
 /// The untagged responses to a command.
-fn imap_data(command: &[&str], inbox: &mut BTreeMap<u32, String>) -> String {
+fn imap_data(command: &[&str], mail: &mut Mail) -> String {
+    let inbox = &mut mail.inbox;
     let is_in = |set: &str, uid: u32| set.split(',').any(|item| item.parse::<u32>() == Ok(uid));
     match command {
         ["CAPABILITY"] => "* CAPABILITY IMAP4rev1 MOVE\r\n".to_owned(),
         ["SELECT", ..] => "* OK [UIDVALIDITY 1] selected\r\n".to_owned(),
+        ["UID", "SEARCH", ..] if mail.fault == "search" => "* SEARCH\r\n".to_owned(),
         ["UID", "SEARCH", ..] => {
             let uids: Vec<String> = inbox.keys().map(|uid| format!(" {uid}")).collect();
             format!("* SEARCH{}\r\n", uids.concat())
         }
         ["UID", "FETCH", set, ..] => {
             let emails = inbox.iter().filter(|(uid, _)| is_in(set, **uid));
-            emails.map(|(uid, email)| fetched(*uid, email)).collect()
+            emails.map(|(uid, email)| fetched(*uid, email, range(command))).collect()
         }
         ["UID", "MOVE", set, ..] => {
             inbox.retain(|uid, _| !is_in(set, *uid));
@@ -84,11 +106,13 @@ fn imap_data(command: &[&str], inbox: &mut BTreeMap<u32, String>) -> String {
     }
 }
 
-fn fetched(uid: u32, email: &str) -> String {
+fn fetched(uid: u32, email: &str, range: Option<(usize, usize)>) -> String {
     let date = jiff::Timestamp::now().strftime("%d-%b-%Y %H:%M:%S +0000").to_string();
     let size = email.len();
     let attributes = format!("UID {uid} INTERNALDATE \"{date}\" RFC822.SIZE {size}");
-    format!("* {uid} FETCH ({attributes} BODY[]<0> {{{size}}}\r\n{email})\r\n")
+    let (start, length) = range.unwrap_or((0, size));
+    let part = &email[start..size.min(start + length)];
+    format!("* {uid} FETCH ({attributes} BODY[]<{start}> {{{}}}\r\n{part})\r\n", part.len())
 }
 
 /// Rejects the recipient `unknown`.
@@ -104,6 +128,7 @@ fn smtp(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
             Some("DATA") => {
                 stream.write_all(b"354 continue\r\n")?;
                 let email: Vec<String> = lines.by_ref().take_while(|line| line != ".").collect();
+                mail.lock().text.push_str(&email.join("\n"));
                 let mut words = email.iter().flat_map(|line| line.split_whitespace());
                 words.find(|word| word.eq_ignore_ascii_case("Message-ID:"));
                 mail.lock().sent.insert(recipient.clone(), words.next().unwrap_or_default().to_owned());

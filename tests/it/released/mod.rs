@@ -5,6 +5,7 @@
 mod clock;
 mod file_modes;
 mod first_release;
+mod job_rows;
 mod lists;
 mod mail;
 mod record;
@@ -12,6 +13,7 @@ mod reports;
 mod restore;
 mod rust_api;
 mod statistics;
+mod stores;
 mod story;
 mod unfinished;
 

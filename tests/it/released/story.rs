@@ -221,7 +221,7 @@ impl Story {
     /// Asks everything, one after the other.
     pub async fn play(&self, node: &Addresses, names: &mut Names) -> Played {
         let today = time_of(node).await.to_string();
-        if self.lines.iter().any(|line| line.to == "mail") {
+        if !names.contains_key("mail") && self.lines.iter().any(|line| line.to == "mail") {
             mail::start(names);
         }
         let mut played = Vec::new();
