@@ -257,7 +257,10 @@ fn down(erase: bool) -> anyhow::Result<()> {
         return Ok(());
     };
     let cluster = Cluster::of(plan, false);
-    eprintln!("--- stop {} nodes", cluster.numbers().len());
+    eprintln!(
+        "--- stop {} nodes, and any Cassandra servers that were started for them",
+        cluster.numbers().len()
+    );
     cluster.end()?;
     cluster.plan.store.stop()?;
     if erase {
@@ -288,6 +291,10 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
             State::Gone => "is not running".to_owned(),
         };
         println!("edge {} {} {state}, {}", edge.slot.number, edge.slot.public(), edge.log().display());
+    }
+    if cluster.nodes().all(|node| node.state() == State::Gone) {
+        println!("the cluster is down; `cargo xtask cluster up` starts it");
+        return Ok(());
     }
     match ready::settled(cluster) {
         Ok(()) => println!("settled"),

@@ -24,6 +24,11 @@ pub struct Args {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     use std::os::unix::process::CommandExt as _;
     let history = args.history.clone().unwrap_or_else(super::history);
+    anyhow::ensure!(
+        history.exists(),
+        "there is no history at {}; `cargo xtask load` writes one",
+        history.display()
+    );
     let mut check = std::process::Command::new(args.program.get()?);
     check.arg("check").arg(history).args(["--expect", &args.expect.to_string()]);
     Err(check.exec().into())
