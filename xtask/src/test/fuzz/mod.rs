@@ -162,6 +162,22 @@ fn told(said: &str) -> String {
 mod tests {
     use super::*;
 
+    /// CI compiles the readers only as a test of the workspace, where every crate is available.
+    #[test]
+    fn the_engine_depends_on_every_crate_that_the_readers_use() {
+        let folder = step::root().join("tests/fuzz");
+        let manifest = std::fs::read_to_string(folder.join("engine/Cargo.toml")).unwrap().replace('-', "_");
+        let mut grep = Command::new("grep");
+        let used = grep.args(["-rohE", r"\bholdfast_\w+::"]).arg(folder.join("readers")).output().unwrap();
+        assert!(used.status.success());
+        for path in String::from_utf8(used.stdout).unwrap().lines() {
+            assert!(
+                manifest.contains(&path.replace("::", " = ")),
+                "tests/fuzz/engine/Cargo.toml lacks {path}"
+            );
+        }
+    }
+
     #[test]
     fn the_last_words_of_a_fuzzer_are_a_line() {
         let said = "INFO: a\n#2\tINITED cov: 5 ft: 6 corp: 1/1b\n#1048576\tDONE   cov: 912 ft: 3021 corp: 402/31Kb lim: 4096\nDone";
