@@ -186,8 +186,9 @@ mod tests {
         };
         let (store, repeat) = ("HoldfastStoreAway", "HoldfastElectionsRepeat");
         assert_eq!(wrong(&[store], Step::Freeze, 9.0), [store]);
-        assert_eq!(wrong(&[], Step::HangStore, 0.0), ["no HoldfastStoreAway"]);
-        assert!(wrong(&[store], Step::HangStore, 0.0).is_empty());
+        let stale = "HoldfastRevocationsStale";
+        assert_eq!(wrong(&[stale], Step::HangStore, 0.0), ["no HoldfastStoreAway"]);
+        assert!(wrong(&[store, stale], Step::HangStore, 0.0).is_empty());
         assert_eq!(wrong(&[repeat], Step::Drain, 3.0), [repeat]);
         assert!(wrong(&[repeat], Step::Drain, 4.0).is_empty());
     }

@@ -77,7 +77,7 @@ impl Step {
     pub fn alerts(self) -> &'static [&'static str] {
         match self {
             // Who waits sends nothing, so that misses are few, and no month's budget is gone.
-            Self::HangStore => &["HoldfastStoreAway"],
+            Self::HangStore => &["HoldfastStoreAway", "HoldfastRevocationsStale"],
             _ => &[],
         }
     }
