@@ -251,6 +251,8 @@ async fn nodes_that_lost_their_directories_found_anew_when_they_are_told_to() {
         generation::abandon(&*rows, 1).await.expect("answered");
     }
     assert!(one(&nodes, &rows).await > 2);
+    let level = || Some(nodes[0].what.started.lock().as_ref()?.as_ref().ok()?.admin.report().level);
+    until("the new map has the store's level", || level() == Some(center::level::NEWEST)).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

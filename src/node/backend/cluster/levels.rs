@@ -1,8 +1,8 @@
-//! The first level of the map, which every release understands: whoever leads raises it to that. A higher one is raised by a configuration
-//! that needs it (`shard/config/levels.rs`), for no older release joins from then on.
+//! The leader gives a new map the level of the store, so that no older release joins, also after a restore or a
+//! new bootstrap. A higher level is raised by a configuration that needs it (`shard/config/levels.rs`).
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::Duration;
 
 use holdfast_cluster::Cluster;
@@ -17,16 +17,31 @@ pub(super) struct Levels {
     cluster: Cluster,
     /// Whether a proposal is on its way.
     raising: AtomicBool,
+    /// The store's level when this node started.
+    stored: AtomicU32,
 }
 
 impl Levels {
     pub(super) fn new(runtime: Arc<dyn Runtime>, cluster: Cluster) -> Arc<Self> {
-        Arc::new(Self { runtime, cluster, raising: AtomicBool::new(false) })
+        Arc::new(Self { runtime, cluster, raising: AtomicBool::new(false), stored: AtomicU32::new(FIRST) })
+    }
+
+    /// Sets the level of the store, which is known once the configuration has been read.
+    pub(super) fn set_stored(self: &Arc<Self>, level: u32) {
+        self.stored.fetch_max(level, Ordering::AcqRel);
+        self.heed(&self.cluster.map().map);
+    }
+
+    fn due(&self, map: &Map) -> Option<u32> {
+        due(map, self.stored.load(Ordering::Acquire))
     }
 
     /// Looks at a map that has changed; a node that has begun to lead finds an entry of its own there.
     pub(super) fn heed(self: &Arc<Self>, map: &Map) {
-        if due(map).is_some() && self.cluster.status().leads && !self.raising.swap(true, Ordering::AcqRel) {
+        if self.due(map).is_some()
+            && self.cluster.status().leads
+            && !self.raising.swap(true, Ordering::AcqRel)
+        {
             let levels = self.clone();
             self.runtime.spawn(Box::pin(async move {
                 levels.raise().await;
@@ -38,7 +53,7 @@ impl Levels {
     /// Proposes it for as long as it is due and this node leads.
     async fn raise(&self) {
         let within = Duration::from_millis(limits::PROPOSE_WITHIN);
-        while let Some(level) = due(&self.cluster.map().map).filter(|_| self.cluster.status().leads) {
+        while let Some(level) = self.due(&self.cluster.map().map).filter(|_| self.cluster.status().leads) {
             match self.cluster.propose(Command::SetLevel { level }, within).await {
                 Ok(_) => {
                     tracing::info!(map_level = level, "set the cluster's initial storage level")
@@ -55,10 +70,10 @@ impl Levels {
 /// What a map has as soon as it has nodes.
 const FIRST: u32 = 1;
 
-/// The first level, when all nodes understand it and the map does not have it yet.
-fn due(map: &Map) -> Option<u32> {
+/// The store's level, or the highest below it that all nodes support, if the map does not have it yet.
+fn due(map: &Map, stored: u32) -> Option<u32> {
     let all = map.nodes().values().map(|node| node.level).min()?;
-    (all >= FIRST && map.level() < FIRST).then_some(FIRST)
+    Some(all.min(stored)).filter(|level| *level > map.level())
 }
 
 #[cfg(test)]
@@ -68,13 +83,14 @@ mod tests {
 
     #[test]
     fn only_the_first_level_is_raised_without_a_need() {
-        assert_eq!(due(&Map::default()), None);
+        assert_eq!(due(&Map::default(), 1), None);
         let mut story = Story::begin();
         story.join("old", 1);
         story.join("new", 2);
-        assert_eq!(due(&story.map), Some(1));
+        assert_eq!(due(&story.map, 1), Some(1));
+        assert_eq!(due(&story.map, 2), Some(1));
         story.tell(&Command::SetLevel { level: 1 });
         story.join("old", 2);
-        assert_eq!(due(&story.map), None, "all understand 2, and the older release may still come back");
+        assert_eq!(due(&story.map, 1), None, "all understand 2, and the older release may still come back");
     }
 }

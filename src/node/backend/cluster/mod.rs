@@ -152,6 +152,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     let ports =
         Ports { ownership_log, peers, takeover_log, outside: outside.clone(), local: settings.local() };
     let many = founding.start_shards(ports, member).await?;
+    watching.levels.set_stored(many.router.journals().center().level);
     wires.served.serves(many.serve.clone(), None);
     let edge_feed = many.edge_feed.clone().with_vapid_key(crate::outbound::push::vapid_key);
     wires.served_edges.serves(many.serve.for_edges(), Some(ForEdges { edge_feed, edges }));

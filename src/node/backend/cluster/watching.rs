@@ -44,7 +44,7 @@ pub(super) struct Watching {
     links: Arc<Links>,
     detector: Arc<Detector>,
     takeover_log: Arc<TakeoverLog>,
-    levels: Arc<Levels>,
+    pub(super) levels: Arc<Levels>,
     has_sites: bool,
     /// Lives whose deposition this node is proposing.
     proposing: Mutex<BTreeSet<u64>>,
