@@ -198,7 +198,7 @@ impl Desk {
                 return End::Left;
             }
         }
-        link.write(json(&Op::State { id: "not-ready", state: "not_ready" }));
+        run.set_unavailable(&self.token, self.index).await;
         link.leave().await;
         End::Left
     }

@@ -80,6 +80,18 @@ impl Run {
         serde_json::from_str::<Me>(&answer.body).ok()?.capacity
     }
 
+    /// Stops offers to an agent whose run is over, so that no real customer waits for them.
+    pub(crate) async fn set_unavailable(&self, token: &str, index: usize) {
+        let body = json!({ "id": format!("not-ready-{}", self.name), "state": "not_ready" });
+        let set =
+            |base: &str| self.http.post(format!("{base}/v1/agents/me/state")).bearer_auth(token).json(&body);
+        match self.until_answered(&self.options.staff_urls, index, set).await {
+            Ok(answer) if answer.status < 300 => {}
+            Ok(answer) => self.counts.refused("an agent's status", &answer.says()),
+            Err(error) => self.counts.refused("an agent's status", &error.to_string()),
+        }
+    }
+
     /// A transcript as JSON, from the first of `paths` that knows it; `None` if none does.
     pub async fn transcript(&self, urls: &[String], paths: &[String], token: &str) -> Option<String> {
         for path in paths {
