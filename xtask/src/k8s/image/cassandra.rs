@@ -20,7 +20,7 @@ const HOME: &str = "/cassandra";
 const HEAP: &str = "384m";
 /// What Cassandra and its libraries use of Java.
 const MODULES: &str = "java.se,jdk.attach,jdk.crypto.ec,jdk.management,jdk.management.agent,jdk.naming.dns,\
-                       jdk.unsupported,jdk.zipfs";
+                       jdk.naming.rmi,jdk.unsupported,jdk.zipfs";
 
 /// Makes it, and returns the archive; one that is there is taken as it is.
 pub fn make() -> anyhow::Result<PathBuf> {

@@ -91,7 +91,7 @@ impl Args {
     /// Makes a load run continue at the requested size until it is stopped.
     fn add_load(&self, load: &mut Command, agents: u32) {
         load.args(["--sessions", &self.sessions.to_string(), "--rate", &self.rate.to_string()]);
-        load.args(["--agents-count", &agents.to_string(), "--duration", "86400"]);
+        load.args(["--synthetic", "--agents-count", &agents.to_string(), "--duration", "86400"]);
         eprintln!("--- {} sessions, {} sends/s", self.sessions, self.rate);
     }
 
@@ -184,7 +184,7 @@ fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
         load.args(["--url", &release::address(&format!("{prefix}public"))?]);
         load.args(["--staff-url", &release::address(&format!("{prefix}staff"))?]);
     }
-    load.args(["--synthetic", "--agents-prefix", center::PREFIX]);
+    load.args(["--agents-prefix", center::PREFIX]);
     load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
     Ok(load)
 }
@@ -192,7 +192,8 @@ fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
 /// One conversation, from the first word to its end.
 fn chat(binary: &Path, folder: &Path) -> anyhow::Result<()> {
     let mut load = load_command(binary, &[String::new()])?;
-    load.args(["--sessions", "1", "--conversations", "1", "--duration", "1", "--agents-count", "1"]);
+    load.args(["--sessions", "1", "--conversations", "1", "--pace", "fast", "--agents-count", "1"]);
+    load.arg("--corpus").arg(crate::step::root().join("tests/it/crash/corpus.jsonl"));
     load.arg("--history").arg(folder.join("first.jsonl")).stdin(Stdio::null()).stdout(Stdio::null());
     crate::step::run("the first conversation", &mut load).map(drop)
 }
