@@ -1,13 +1,19 @@
 //! Compares the server's transcripts, lists, reports, search results and permissions with the ledger.
 
+use std::time::Duration;
+
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::wait::Wait;
 
 use super::chat::{Chat, ERASED, INTERNAL, canary};
 use super::scripts::Sequel;
 use super::{BULK, STEP, Soak, concurrently, lock};
 use crate::drill::Staff;
 use crate::drill::erasure::places::{scan_files, unpurged_segments};
+
+/// A new owner announces a quiet conversation within five minutes (rule H1 in `docs/protocol.md`).
+const AFTER_FAILOVER: Wait = Wait::within(Duration::from_secs(360));
 
 /// Fails with the items, if there are any.
 pub fn none(found: &[String]) -> anyhow::Result<()> {
@@ -43,7 +49,8 @@ pub fn after_shift(soak: &Soak) {
 
 /// Waits for the reports and the search indexes, and checks them.
 pub fn background_work(soak: &Soak) {
-    soak.check("report totals", STEP.every(1_000).retry("the reports", || totals(soak)));
+    let wait = if soak.schedule.is_calm(soak.clock.day()) { STEP } else { AFTER_FAILOVER };
+    soak.check("report totals", wait.every(1_000).retry("the reports", || totals(soak)));
     soak.check("search on every node", search(soak, &canary(soak.clock.day())));
 }
 
