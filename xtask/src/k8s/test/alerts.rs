@@ -30,6 +30,8 @@ const WATCHDOG: &str = "HoldfastWatchdog";
 const ELECTIONS: (&str, f64) = ("HoldfastElectionsRepeat", 4.0);
 /// Its reason is a failover of any earlier step: one slow failover in so few exceeds the error budget.
 const SLOW_FAILOVERS: &str = "HoldfastTakeoversSlow";
+/// A hung store exceeds its error budget only if few sends came before, as when the step runs alone.
+const FAILED_SENDS: &str = "HoldfastSendsNotAcknowledged";
 
 /// One that runs; killed when this value goes.
 pub struct Watch(Child);
@@ -141,6 +143,7 @@ fn wrong(fired: &BTreeSet<String>, step: Step, elections: f64, slow_failovers: f
     let due: BTreeSet<_> = step.alerts().iter().map(|name| (*name).to_owned()).collect();
     let missing = due.difference(fired).map(|name| format!("no {name}"));
     let is_wrong = |name: &&String| match name.as_str() {
+        FAILED_SENDS => step != Step::HangStore,
         SLOW_FAILOVERS => slow_failovers < 1.0,
         name => name != ELECTIONS.0 || elections < ELECTIONS.1,
     };
@@ -189,6 +192,8 @@ mod tests {
         let stale = "HoldfastRevocationsStale";
         assert_eq!(wrong(&[stale], Step::HangStore, 0.0), ["no HoldfastStoreAway"]);
         assert!(wrong(&[store, stale], Step::HangStore, 0.0).is_empty());
+        assert!(wrong(&[store, stale, FAILED_SENDS], Step::HangStore, 0.0).is_empty());
+        assert_eq!(wrong(&[FAILED_SENDS], Step::Drain, 0.0), [FAILED_SENDS]);
         assert_eq!(wrong(&[repeat], Step::Drain, 3.0), [repeat]);
         assert!(wrong(&[repeat], Step::Drain, 4.0).is_empty());
     }
