@@ -5,7 +5,7 @@ mod cluster;
 pub mod cql;
 mod cut;
 pub mod nft;
-mod ready;
+pub(crate) mod ready;
 mod server;
 mod settings;
 pub mod there;

@@ -9,7 +9,7 @@ use anyhow::{Context as _, bail, ensure};
 use super::cluster::Cluster;
 use super::cql::{Client, Consistency};
 use crate::process::State;
-use crate::wait::{now, pause};
+use crate::wait::{Wait, now, pause};
 
 /// Longest wait: three servers on a busy machine of two cores take a minute.
 const PATIENCE: Duration = Duration::from_secs(240);
@@ -100,11 +100,22 @@ fn look(cluster: &Cluster, nodes: &[u8], known: &mut bool) -> anyhow::Result<()>
 
 /// Whether a node knows all others, and all have the same schema.
 fn peers(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
+    let others = agreeing_peers(client)?;
+    ensure!(others + 1 == usize::from(nodes), "sees {others} of {} others", nodes - 1);
+    Ok(())
+}
+
+/// Waits until all servers have applied a schema change.
+pub fn wait_for_schema(client: &mut Client) -> anyhow::Result<()> {
+    Wait::within(PATIENCE).every(200).retry("schema agreement", || agreeing_peers(client).map(drop))
+}
+
+/// The number of a server's peers, which must all have its schema.
+fn agreeing_peers(client: &mut Client) -> anyhow::Result<usize> {
     let own = client.run("SELECT schema_version FROM system.local", Consistency::One)?;
     let others = client.run("SELECT schema_version FROM system.peers", Consistency::One)?;
-    ensure!(others.len() + 1 == usize::from(nodes), "sees {} of {} others", others.len(), nodes - 1);
     ensure!(others.iter().all(|other| Some(other) == own.first()), "has not reached schema agreement");
-    Ok(())
+    Ok(others.len())
 }
 
 fn create(client: &mut Client, nodes: u8) -> anyhow::Result<()> {

@@ -9,7 +9,7 @@ use anyhow::{Context as _, ensure};
 use serde_json::{Value, json};
 
 use crate::cassandra::cql::{Client, ConnectOptions, Consistency};
-use crate::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, named};
+use crate::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, named, ready};
 
 /// The last number of the first address of servers that `cluster up` starts.
 const FIRST: u8 = 161;
@@ -109,7 +109,8 @@ impl Store {
         let mut client = self.connect()?;
         let drop = format!("DROP KEYSPACE IF EXISTS {}", self.keyspace);
         client.run(&drop, Consistency::One).context("cannot drop the keyspace of the previous run")?;
-        Ok(())
+        // A server that spends seconds on deleting the tables drops the next schema change as overdue.
+        ready::wait_for_schema(&mut client)
     }
 
     /// What a node is told of it.
