@@ -158,18 +158,30 @@ impl<'a> Walk<'a> {
         self.job.privacy.require_backfill().await?;
         let reader = self.job.privacy.contacts();
         let mut unread: Vec<(u8, Option<ContactId>)> = (0..=u8::MAX).map(|bucket| (bucket, None)).collect();
+        let mut found = Vec::new();
         while !unread.is_empty() {
             let round = unread.split_off(unread.len().saturating_sub(CONCURRENCY));
             let reads: Vec<_> =
                 round.iter().map(|(bucket, after)| reader.changed_before(*bucket, *after, cutoff)).collect();
             let pages = concurrently(reads).await;
             for ((bucket, _), page) in round.into_iter().zip(pages) {
-                let (contacts, next) = page?;
-                if !contacts.is_empty() && !self.contact_page(&contacts, cutoff).await? {
+                let (contacts, next) = match page {
+                    Ok(page) => page,
+                    Err(error) => {
+                        self.contact_page(&found, cutoff).await?;
+                        return Err(error.into());
+                    }
+                };
+                // A batch takes several Paxos rounds, and a bucket often has only one expired contact.
+                found.extend(contacts);
+                if found.len() >= BATCH && !self.contact_page(&std::mem::take(&mut found), cutoff).await? {
                     return Ok(());
                 }
                 unread.extend(next.map(|after| (bucket, Some(after))));
             }
+        }
+        if !found.is_empty() {
+            self.contact_page(&found, cutoff).await?;
         }
         Ok(())
     }

@@ -193,6 +193,24 @@ async fn a_contact_expires_only_without_conversations_and_holds() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn expired_contacts_share_their_batches() {
+    let world = World::new().await;
+    for number in 0..60 {
+        world.contact_of(world.chat("support", &format!("customer{number}")).await).await;
+    }
+    world.wait(70).await;
+    world.configure(center("keep = '1s'", AT_ONCE)).await;
+    let _job = world.start_job();
+    assert_eq!(world.finished_pass().await.conversations, 60);
+
+    world.ports.batches.store(0, SeqCst);
+    world.configure(center("keep = '1s'", &format!("{AT_ONCE}\ncontacts_keep = '1m'"))).await;
+    assert_eq!(world.finished_pass().await.contacts, 60);
+    let batches = world.ports.batches.load(SeqCst);
+    assert!(batches <= 3, "{batches} batches");
+}
+
+#[tokio::test(start_paused = true)]
 async fn agents_days_expire_except_the_newest_and_so_do_audit_entries() {
     let (world, ann) = (World::new().await, AgentId("ann".into()));
     let day = async |run| world.proof(JournalId::Agent(ann.clone(), run)).await;

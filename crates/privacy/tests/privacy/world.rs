@@ -51,10 +51,13 @@ pub struct Ports {
     pub events: Mutex<Vec<JobEvent>>,
     pub audit_cutoff: Mutex<Option<Time>>,
     pub purges: AtomicUsize,
+    /// The job finalizes statistics once for each batch.
+    pub batches: AtomicUsize,
 }
 
 impl JobPorts for Ports {
     fn finalize_statistics(&self, journals: Vec<JournalId>) -> Wait<BTreeSet<JournalId>> {
+        self.batches.fetch_add(1, SeqCst);
         let done = &BTreeSet::from_iter(journals) - &self.stuck.lock();
         self.finalized.lock().extend(done.clone());
         Box::pin(ready(done))
