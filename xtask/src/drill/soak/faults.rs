@@ -1,10 +1,11 @@
 //! Faults, the runbooks' responses to them, and the checks that the cluster is quiet in between.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cluster::ready;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::clock::{self, real_time};
 use super::measures::{self, total};
@@ -16,6 +17,8 @@ use crate::report::{Bound, Report};
 
 /// Seconds after a fault in which Prometheus may first notice it: a scrape, a recording rule and the alert.
 const NOTICED_WITHIN: u64 = 5 * SCRAPE_SECONDS as u64;
+/// Further seconds for an objective's alert, whose long windows are evaluated every two minutes.
+const OBJECTIVE_DELAY: u64 = 120;
 /// The alert that always fires.
 const WATCHDOG: &str = "HoldfastWatchdog";
 
@@ -94,13 +97,17 @@ pub fn check_alerts(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
     let (faults, mut all, mut unexplained) = (&lock(&soak.measures).faults, BTreeSet::new(), Vec::new());
     for (labels, points) in &alerts {
         all.insert(text(&labels["alertname"]));
-        let is_explained =
-            points.iter().all(|(_, began)| faults.iter().any(|fault| fault.contains(&(*began as u64))));
+        let is_explained = points.iter().all(|(_, began)| explains(faults, labels, *began as u64));
         unexplained.extend((!is_explained && labels["alertname"] != WATCHDOG).then(|| labels.to_string()));
     }
     ensure!(all.remove(WATCHDOG), "{WATCHDOG} did not fire, so the rules were not evaluated");
     report.note(format!("alerts that fired: {all:?}"));
     checks::none(&unexplained)
+}
+
+fn explains(faults: &[Range<u64>], alert_labels: &Value, began: u64) -> bool {
+    let delay = if alert_labels["slo"].is_string() { OBJECTIVE_DELAY } else { 0 };
+    faults.iter().any(|fault| (fault.start..fault.end + delay).contains(&began))
 }
 
 /// The steps of "Erased data" in `docs/runbook/cassandra.md`.
@@ -163,4 +170,17 @@ pub fn back_up_and_restore(soak: &Soak) -> anyhow::Result<()> {
     checks::after_shift(soak);
     soak.check("retention", privacy::expire(soak));
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_objectives_alert_may_begin_two_minutes_after_a_fault() {
+        let explained =
+            |labels| [99, 150, 183, 280].map(|began| explains(&[0..10, 100..160], &labels, began));
+        assert_eq!(explained(json!({"slo": "takeover"})), [true, true, true, false]);
+        assert_eq!(explained(json!({})), [false, true, false, false]);
+    }
 }
