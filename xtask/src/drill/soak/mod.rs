@@ -62,8 +62,7 @@ if a check fails or a limit is missed.
 Examples:
   cargo xtask soak                 # an hour for 30 days; with preload and maintenance, over two on two cores
   cargo xtask soak --short         # about ten minutes, with one kill and one restore
-  cargo xtask soak --days 60 --binary target/release/holdfast
-  cargo xtask soak --short --days 2 --preload 100 --debug")]
+  cargo xtask soak --days 60 --binary target/release/holdfast")]
 pub struct Args {
     /// Use smaller defaults, and no faults but one kill and one restore
     #[arg(long)]
