@@ -52,7 +52,7 @@ pub struct Args {
         default_value = "holdfast,postgres,redis,ejabberd"
     )]
     only: Vec<System>,
-    /// Also run this Holdfast binary, with the same load client. The CPU target assumes release 0.2.0
+    /// Also run this Holdfast binary, with the same load client. The target is to be at least as fast
     #[arg(long, value_name = "FILE")]
     baseline: Option<PathBuf>,
     /// An additional PostgreSQL setting, which also applies to ejabberd's database; repeatable

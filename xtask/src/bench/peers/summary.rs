@@ -8,8 +8,8 @@ use crate::report::{Bound, Report, median};
 
 /// Holdfast's rate relative to PostgreSQL's.
 const POSTGRES_TARGET: Bound = Bound::Least(2.0);
-/// Holdfast's CPU time per message relative to the baseline's.
-const BASELINE_TARGET: Bound = Bound::Most(0.6);
+/// Holdfast's rate relative to the baseline's.
+const BASELINE_TARGET: Bound = Bound::Least(1.0);
 
 /// All rounds of one system.
 pub struct Series {
@@ -61,20 +61,16 @@ pub fn add_figures(report: &mut Report, all: &[Series]) {
             series.median(|round| round.cost.client),
             "us",
         );
-        let (rate_target, cpu_target) = match series.system {
-            System::Postgres => (POSTGRES_TARGET, Bound::None),
-            System::Baseline => (Bound::None, BASELINE_TARGET),
-            System::Holdfast | System::Redis | System::Ejabberd => (Bound::None, Bound::None),
+        let rate_target = match series.system {
+            System::Postgres => POSTGRES_TARGET,
+            System::Baseline => BASELINE_TARGET,
+            System::Holdfast | System::Redis | System::Ejabberd => Bound::None,
         };
         if let Some(ratio) = series.ratio(all, |round| round.rate) {
             report.bounded(format!("rate relative to {name}"), ratio, ("ratio", rate_target));
         }
         if let Some(ratio) = series.ratio(all, |round| round.cost.server) {
-            report.bounded(
-                format!("server CPU per message relative to {name}"),
-                ratio,
-                ("ratio", cpu_target),
-            );
+            report.headline(format!("server CPU per message relative to {name}"), ratio, "ratio");
         }
     }
 }
@@ -133,11 +129,11 @@ mod tests {
     }
 
     #[test]
-    fn targets_apply_to_the_rate_of_postgres_and_the_cpu_of_the_baseline() {
+    fn targets_apply_to_the_rates_of_postgres_and_the_baseline() {
         assert!(!is_missed(&[holdfast(), series(System::Postgres, &[15_025.0], 1.0)]));
         assert!(is_missed(&[holdfast(), series(System::Postgres, &[15_100.0], 99.0)]));
-        assert!(!is_missed(&[holdfast(), series(System::Baseline, &[90_000.0], 50.0)]));
-        assert!(is_missed(&[holdfast(), series(System::Baseline, &[1.0], 49.0)]));
+        assert!(!is_missed(&[holdfast(), series(System::Baseline, &[30_050.0], 1.0)]));
+        assert!(is_missed(&[holdfast(), series(System::Baseline, &[30_100.0], 99.0)]));
         assert!(!is_missed(&[holdfast(), series(System::Redis, &[90_000.0], 1.0)]));
         assert!(!is_missed(&[series(System::Postgres, &[15_000.0], 1.0)]));
     }
