@@ -10,7 +10,7 @@ export function sampleReport(release) {
     peer: `10.0.0.${number}:7083`,
     votes: true,
     shards: 128,
-    level: 3,
+    level: 4,
     ...more,
   });
   const owner = (shard) => `n${shard % 3 === 2 ? 1 + (shard % 2) : 1 + (shard % 3)}`;
@@ -26,7 +26,7 @@ export function sampleReport(release) {
     release,
     at,
     generation: 1,
-    level: 3,
+    level: 4,
     raft: { term: 1, leader: "n1", last_log: 357, applied: 357, quorum_silent_ms: 44 },
     nodes: [
       node(1, { leads: true, shards: count("n1") }),
