@@ -15,6 +15,7 @@ mod reports;
 mod sends;
 pub mod server;
 mod sockets;
+pub mod training;
 mod webhooks;
 
 use std::path::PathBuf;
@@ -24,6 +25,7 @@ use std::sync::OnceLock;
 use anyhow::Context as _;
 
 use crate::binaries::Profile;
+use crate::report::Report;
 use crate::{machine, providers, step};
 
 /// The value of `--binary`.
@@ -66,7 +68,7 @@ pub struct Args {
     what: What,
 }
 
-#[derive(Debug, clap::Subcommand)]
+#[derive(Debug, clap::Parser)]
 enum What {
     /// Durable sends per second at 100 sessions, compared with raw fsync and PostgreSQL
     Sends(sends::Args),
@@ -108,8 +110,17 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     if !args.no_build && matches!(args.what, What::Inbound(_) | What::DeadWebhook(_)) {
         providers::build(Profile::Release)?;
     }
+    let report = measure(&args.what)?;
+    report.finish(&folder(), args.verbose)?;
+    if report.is_missed() {
+        std::process::exit(1);
+    }
+    Ok(())
+}
+
+fn measure(what: &What) -> anyhow::Result<Report> {
     std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
-    let report = match &args.what {
+    match what {
         What::Sends(args) => sends::run(args),
         What::Peers(args) => peers::run(args),
         What::Conversations(args) => conversations::run(args),
@@ -122,12 +133,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Long(args) => long::run(args),
         What::Floor(args) => floor::run(args),
         What::Pace(args) => pace::run(args),
-    }?;
-    report.finish(&folder(), args.verbose)?;
-    if report.is_missed() {
-        std::process::exit(1);
     }
-    Ok(())
 }
 
 /// Where benches put their files.

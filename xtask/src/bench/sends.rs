@@ -64,8 +64,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     }
     let (mut rounds, mut disk, mut inserts) = (Vec::new(), Vec::new(), Vec::new());
     for number in 1..=args.rounds {
-        let node =
-            measure(&Server::start(&folder().join("sends"), &center, true)?, workload, args.outstanding)?;
+        let server = Server::start(&folder().join("sends"), &center, true)?;
+        let node = measure(&server, workload, args.outstanding)?;
+        server.stop()?;
         let appends = fsync::rate(&folder(), Duration::from_secs(3))?;
         let short = Workload { time: Duration::from_secs(5), ..workload };
         let insert = with_postgres.then(|| postgres::round(short, &[])).transpose()?;

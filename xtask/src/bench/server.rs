@@ -156,6 +156,13 @@ impl Server {
         self.node.kill()
     }
 
+    /// Sends SIGTERM, and waits for a clean exit.
+    pub fn stop(mut self) -> anyhow::Result<()> {
+        let status = self.node.stop(PATIENCE)?;
+        anyhow::ensure!(status.success(), "the node did not shut down cleanly ({status})");
+        Ok(())
+    }
+
     /// A counter or gauge without labels.
     pub fn metric(&self, name: &str) -> anyhow::Result<f64> {
         let page = http::get(self.ops, "/metrics", None)?;

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Context as _, ensure};
 
-use super::{Output, VERSION, demo, stem, write};
+use super::{Output, VERSION, demo, optimize, stem, write};
 use crate::k8s::image::archive::{self, Entry};
 use crate::k8s::image::elf::{Architecture, Elf};
 use crate::k8s::image::program;
@@ -20,6 +20,9 @@ pub struct Args {
     /// Accept a dynamically linked binary, for a trial
     #[arg(long, requires = "binary")]
     allow_dynamic: bool,
+    /// Use link-time and profile-guided optimization; builds twice, and needs llvm-profdata, Java 17 and Maven
+    #[arg(long, conflicts_with = "binary")]
+    pgo: bool,
     #[command(flatten)]
     output: Output,
 }
@@ -28,6 +31,7 @@ pub struct Args {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let binary = match &args.binary {
         Some(given) => std::path::absolute(given)?,
+        None if args.pgo => optimize::binary()?,
         None => program::binary(&program::Args::default())?,
     };
     let Elf { architecture, is_static } = Elf::read(&binary)?;

@@ -4,6 +4,7 @@ mod build;
 mod changelog;
 mod demo;
 mod install;
+mod optimize;
 mod publish;
 mod registry;
 
@@ -26,6 +27,7 @@ const CHART: &str = "helm/holdfast";
   cargo xtask release check-tag v0.4.0
   cargo xtask release check-install --debug
   cargo xtask release build
+  cargo xtask release build --pgo
   cargo xtask release publish --registry registry.example.com/chat --source https://example.com/chat --dry-run")]
 pub struct Args {
     #[command(subcommand)]

@@ -132,6 +132,7 @@ fn round(args: &Args, binary: &Path, servers: &cassandra::Cluster) -> anyhow::Re
     nodes.catch_up(count as u64)?;
     let after = nodes.counters(servers)?;
     eprintln!("    {count} conversations in {:.0} s", began.elapsed().as_secs_f64());
+    nodes.cluster.0.end()?;
     Ok(std::array::from_fn(|at| (after[at] - before[at]) / count as f64))
 }
 

@@ -63,7 +63,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         report.headline("backfill of statistics", backfill.as_secs_f64(), "s");
         report.figure("anonymous memory after the backfill", node.memory()? / 1e6, "MB");
     }
-    node.server.kill()?;
+    node.server.stop()?;
     if !args.keep_index {
         remove(&store.index)?;
         report.figure("store size", size(&store.data) / 1e6, "MB");
@@ -75,6 +75,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     requests::searches(&node, args.rounds, &mut report)?;
     requests::reports(&node, args.rounds, &mut report)?;
     report.figure("anonymous memory after all requests", node.memory()? / 1e6, "MB");
+    node.server.stop()?;
     Ok(report)
 }
 
@@ -119,7 +120,7 @@ impl Store {
             (peak - baseline) / 1e6,
             ("MB", Bound::Most(256.0)),
         );
-        node.server.kill()
+        node.server.stop()
     }
 }
 

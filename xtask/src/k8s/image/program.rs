@@ -79,9 +79,9 @@ pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
     }
     match (args.debug, args.next) {
         (true, next) => plain::binary(next),
-        (false, false) => build(&target()?, &[]),
+        (false, false) => build("release", &[], &[]),
         (false, true) => {
-            let built = build(&target()?, &["--features", "next"])?;
+            let built = build("release", &["--features", "next"], &[])?;
             let next = built.with_file_name("holdfast-next");
             // Both are built under one name.
             std::fs::rename(built, &next).context("the later release cannot be kept")?;
@@ -163,12 +163,13 @@ fn target() -> anyhow::Result<String> {
 }
 
 /// Builds the program. Naming the target keeps the flags away from what only the build runs.
-fn build(target: &str, features: &[&str]) -> anyhow::Result<PathBuf> {
-    let mut cargo = step::cargo(&["build", "--locked", "--release", "--bin", "holdfast", "--target", target]);
-    cargo.args(features);
-    cargo.env("CARGO_ENCODED_RUSTFLAGS", flags()?.join("\u{1f}"));
+pub fn build(profile: &str, features: &[&str], extra_flags: &[String]) -> anyhow::Result<PathBuf> {
+    let target = target()?;
+    let mut cargo = step::cargo(&["build", "--locked", "--bin", "holdfast", "--target", &target]);
+    cargo.args(["--profile", profile]).args(features);
+    cargo.env("CARGO_ENCODED_RUSTFLAGS", [&flags()?, extra_flags].concat().join("\u{1f}"));
     step::run("build holdfast for its image", &mut cargo)?;
-    Ok(std::path::absolute(step::target().join(target).join("release/holdfast"))?)
+    Ok(std::path::absolute(step::target().join(target).join(profile).join("holdfast"))?)
 }
 
 /// No library beside the program, and no path of this machine in it.
