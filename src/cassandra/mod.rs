@@ -208,10 +208,15 @@ impl Shared {
         }
     }
 
-    /// Notes the end of a request: its time, its fault, and what both say about the store.
-    fn ended(&self, kind: Kind, began: u64, fault: Option<Fault>) {
+    /// Adds a finished request to the metrics.
+    fn record(&self, kind: Kind, began: u64, fault: Option<Fault>) {
         let took = Duration::from_nanos(self.runtime.monotonic().saturating_sub(began));
         self.stats.ended(kind, took, fault);
+    }
+
+    /// Adds a finished request to the metrics and to the circuit breaker.
+    fn ended(&self, kind: Kind, began: u64, fault: Option<Fault>) {
+        self.record(kind, began, fault);
         let now = self.now();
         let mut circuit = self.circuit.lock();
         let changed = match fault {
@@ -337,6 +342,14 @@ impl Rows for Cassandra {
         Box::pin(async move {
             let link = shared.reach().await.map_err(|away| shared.away(&away))?;
             read::slice(&shared, &link, slice).await
+        })
+    }
+
+    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        let shared = self.shared.clone();
+        Box::pin(async move {
+            let link = shared.reach().await.map_err(|away| shared.away(&away))?;
+            read::all_replicas(&shared, &link, slice).await
         })
     }
 

@@ -9,6 +9,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use scylla::errors::ExecutionError;
 use scylla::response::{PagingState, PagingStateResponse};
+use scylla::statement::Consistency;
 use tokio::sync::SemaphorePermit;
 
 use self::combined::Way;
@@ -21,32 +22,53 @@ use crate::store::rows::{FenceKey, FenceState, Page, ReadError, Row, Slice, Tabl
 pub(super) mod combined;
 pub(super) mod smaller;
 
+/// Which replicas must respond to a read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Replicas {
+    Quorum,
+    All,
+}
+
 /// Reads a slice, by itself or combined with similar reads.
 pub(super) async fn slice(shared: &Arc<Shared>, link: &Link, slice: Slice) -> Result<Page, ReadError> {
-    let _permit = permit(shared).await.ok_or_else(|| ReadError("too many reads in flight".into()))?;
+    let _permit = permit(shared).await?;
     match combined::way(shared, &slice) {
-        Way::Alone(None) => read_paged(shared, link, slice).await,
-        Way::Alone(Some(turn)) => combined::in_turn(turn, read_paged(shared, link, slice)).await,
+        Way::Alone(None) => read_paged(shared, link, slice, Replicas::Quorum).await,
+        Way::Alone(Some(turn)) => {
+            combined::in_turn(turn, read_paged(shared, link, slice, Replicas::Quorum)).await
+        }
         Way::Beside(response) => match combined::beside(&slice, response).await {
             Some(page) => Ok(page),
-            None => read_paged(shared, link, slice).await,
+            None => read_paged(shared, link, slice, Replicas::Quorum).await,
         },
     }
 }
 
+/// Reads a slice from every replica. Read repair copies the rows to those that lack them.
+pub(super) async fn all_replicas(shared: &Shared, link: &Link, slice: Slice) -> Result<Page, ReadError> {
+    let _permit = permit(shared).await?;
+    read_paged(shared, link, slice, Replicas::All).await
+}
+
 /// Waits briefly if the node is at its limit of concurrent reads, which a few lists or reports can reach.
-async fn permit(shared: &Shared) -> Option<SemaphorePermit<'_>> {
+async fn permit(shared: &Shared) -> Result<SemaphorePermit<'_>, ReadError> {
     if let Ok(permit) = shared.reading.try_acquire() {
-        return Some(permit);
+        return Ok(permit);
     }
-    tokio::select! {
+    let permit = tokio::select! {
         permit = shared.reading.acquire() => permit.ok(),
         () = shared.runtime.sleep(Duration::from_millis(limits::CASSANDRA_PATIENCE_MS)) => None,
-    }
+    };
+    permit.ok_or_else(|| ReadError("too many reads in flight".into()))
 }
 
 /// Reads a slice, page by page.
-async fn read_paged(shared: &Shared, link: &Link, slice: Slice) -> Result<Page, ReadError> {
+async fn read_paged(
+    shared: &Shared,
+    link: &Link,
+    slice: Slice,
+    replicas: Replicas,
+) -> Result<Page, ReadError> {
     let mut collector = Collector::new(&slice);
     // The ranges that are left, the next one last.
     let mut ranges = vec![(slice.from.clone(), slice.to.clone())];
@@ -56,7 +78,7 @@ async fn read_paged(shared: &Shared, link: &Link, slice: Slice) -> Result<Page, 
             continue;
         }
         let range = Slice { from, to, ..slice.clone() };
-        match read_range(shared, link, &range, &mut collector).await {
+        match read_range(shared, link, &range, replicas, &mut collector).await {
             Ok(()) => {}
             Err(RangeError { fault: Fault::Failure, error }) => {
                 halved += 1;
@@ -85,6 +107,7 @@ async fn read_range(
     shared: &Shared,
     link: &Link,
     range: &Slice,
+    replicas: Replicas,
     collector: &mut Collector,
 ) -> Result<(), RangeError> {
     let statements = &link.prepared.of(range.table).slices;
@@ -93,6 +116,9 @@ async fn read_range(
     while !collector.full {
         let mut statement = statement.clone();
         statement.set_page_size(collector.page_size());
+        if replicas == Replicas::All {
+            statement.set_consistency(Consistency::All);
+        }
         shared.stats.sent(Kind::Read);
         let began = shared.runtime.monotonic();
         let response = match &range.to {
@@ -106,7 +132,11 @@ async fn read_range(
             }
         };
         let failed = response.as_ref().err().map(fault::of);
-        shared.ended(Kind::Read, began, failed);
+        match replicas {
+            Replicas::Quorum => shared.ended(Kind::Read, began, failed),
+            // One missing replica must not open the circuit breaker.
+            Replicas::All => shared.record(Kind::Read, began, failed),
+        }
         let (response, next) = response.map_err(|error| range_error(&error))?;
         let unreadable = |error: String| RangeError { fault: Fault::Other, error };
         let rows = response.into_rows_result().map_err(|e| unreadable(e.to_string()))?;

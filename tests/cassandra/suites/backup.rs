@@ -2,7 +2,7 @@
 //! keyspace. Everything acknowledged before a backup is restored, and no later decision is undone.
 
 #[path = "../../it/restore/story.rs"]
-mod story;
+pub mod story;
 
 use std::path::PathBuf;
 use std::sync::Arc;

@@ -9,6 +9,7 @@ mod journal;
 mod monthly;
 mod node;
 mod released;
+mod remnants;
 mod rows;
 mod schema;
 pub mod shards;

@@ -59,7 +59,7 @@ const SLOW: [&str; 3] =
 const OLDER: [&str; 4] = ["::contract", "suites::doctor::", "schema::steps_", "schema::statements_"];
 
 /// What several servers may do that one cannot; a fault on the way to a server is the same for each.
-const SEVERAL: [&str; 8] = [
+const SEVERAL: [&str; 9] = [
     "faults::node::",
     "faults::pressure::one_frozen_",
     "rows::outage::",
@@ -67,6 +67,7 @@ const SEVERAL: [&str; 8] = [
     "traces::",
     "rows::contract",
     "suites::doctor::a_replication_",
+    "suites::remnants::",
     "suites::shards::",
 ];
 

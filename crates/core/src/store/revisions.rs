@@ -160,6 +160,10 @@ impl Rows for Revisions {
         self.rows.read(slice)
     }
 
+    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.rows.read_all_replicas(slice)
+    }
+
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
         self.rows.check_fence(of)
     }

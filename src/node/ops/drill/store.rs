@@ -116,6 +116,10 @@ impl Rows for FaultyStore {
         self.ask(|rows| rows.read(slice))
     }
 
+    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.ask(|rows| rows.read_all_replicas(slice))
+    }
+
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
         self.ask(move |rows| rows.check_fence(of))
     }

@@ -113,7 +113,7 @@ fn explains(faults: &[Range<u64>], alert_labels: &Value, began: u64) -> bool {
 /// The steps of "Erased data" in `docs/runbook/cassandra.md`.
 pub fn repair(soak: &Soak) -> anyhow::Result<()> {
     eprintln!("--- repair, flush and compact");
-    soak.servers.repair(&[])?;
+    soak.servers.repair()?;
     soak.servers.on_each(&["flush"])?;
     soak.servers.on_each(&["compact", "--split-output"])?;
     soak.holdfast(&["store", "record", "repair"]).map(drop)
@@ -129,8 +129,6 @@ pub fn end_outage(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
     eprintln!("--- purge expired tombstones, and restart Cassandra server {FAILING}");
     soak.servers.on_each(&["compact"])?;
     soak.servers.cluster.restart(&[FAILING])?;
-    // An incremental repair skips the files that were repaired before the outage.
-    soak.servers.repair(&["-full"])?;
     repair(soak)?;
     let expired = privacy::expired_day(soak);
     soak.check("retention", privacy::verify_gone(soak, |day, _| day <= expired));

@@ -106,8 +106,8 @@ impl Servers {
     }
 
     /// Repairs one server's ranges after another's, because concurrent repairs conflict.
-    pub fn repair(&self, options: &[&str]) -> anyhow::Result<()> {
-        let arguments = [&["repair", "-pr"], options, &[self.store.keyspace()]].concat();
+    pub fn repair(&self) -> anyhow::Result<()> {
+        let arguments = ["repair", "-pr", self.store.keyspace()];
         self.running().try_for_each(|server| self.nodetool(server, &arguments).map(drop))
     }
 

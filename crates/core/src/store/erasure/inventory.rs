@@ -14,9 +14,11 @@ use crate::store::codec::{decode_event, decode_head, decode_session};
 use crate::store::journal::keys;
 use crate::store::journal::record::{RecordHead, part_key, read_part};
 use crate::store::journal::row::Stored;
-use crate::store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
+use crate::store::rows::{Mutation, Page, Pending, ReadError, Row, Rows, Slice, Table};
 use crate::types::file::FileId;
 use crate::types::{JournalId, MessageId, Seq, Time};
+
+type ReadSlice<'a> = &'a (dyn Fn(Slice) -> Pending<Result<Page, ReadError>> + Sync);
 
 /// What is stored of one journal.
 #[derive(Debug)]
@@ -47,6 +49,18 @@ impl Inventory {
     /// # Errors
     /// The store does not respond.
     pub async fn read(rows: &dyn Rows, id: &JournalId) -> Result<Self, ReadError> {
+        Self::read_with(&|slice| rows.read(slice), id).await
+    }
+
+    /// Like [`Self::read`], including the rows that only one replica has.
+    ///
+    /// # Errors
+    /// A replica does not respond.
+    pub async fn read_all_replicas(rows: &dyn Rows, id: &JournalId) -> Result<Self, ReadError> {
+        Self::read_with(&|slice| rows.read_all_replicas(slice), id).await
+    }
+
+    async fn read_with(read: ReadSlice<'_>, id: &JournalId) -> Result<Self, ReadError> {
         let mut found = Self {
             id: id.clone(),
             marker: None,
@@ -59,24 +73,24 @@ impl Inventory {
             leftovers: BTreeSet::new(),
         };
         let partition = Bytes::from(keys::journal(id));
-        scan(rows, Table::Records, partition.clone(), |row| found.note_part(&row)).await?;
+        scan(read, Table::Records, partition.clone(), |row| found.note_part(&row)).await?;
         if let Some(recorded) = &mut found.recorded {
             recorded.files = found.files.len() as u64;
         }
-        scan(rows, Table::RecordHeads, partition.clone(), |row| found.note_head(&row)).await?;
-        if scan(rows, Table::Heads, partition, drop).await? {
+        scan(read, Table::RecordHeads, partition.clone(), |row| found.note_head(&row)).await?;
+        if scan(read, Table::Heads, partition, drop).await? {
             found.leftovers.insert(Table::Heads);
         }
-        found.read_segments(rows).await?;
+        found.read_segments(read).await?;
         Ok(found)
     }
 
-    async fn read_segments(&mut self, rows: &dyn Rows) -> Result<(), ReadError> {
+    async fn read_segments(&mut self, read: ReadSlice<'_>) -> Result<(), ReadError> {
         let counted = self.marker.iter().chain(&self.recorded).map(|marker| Seq(marker.events));
         let last = counted.chain(self.heads.iter().map(|head| head.seq)).max().unwrap_or_default();
         loop {
             let partition = keys::segment_partition(&self.id, self.last_segment);
-            if scan(rows, Table::Journal, partition, |row| self.note_row(row)).await? {
+            if scan(read, Table::Journal, partition, |row| self.note_row(row)).await? {
                 self.leftovers.insert(Table::Journal);
             } else if self.last_segment > keys::segment(last) {
                 return Ok(());
@@ -176,7 +190,7 @@ impl Inventory {
 
 /// Visits the rows of a partition, and returns whether it has any.
 async fn scan(
-    rows: &dyn Rows,
+    read: ReadSlice<'_>,
     table: Table,
     partition: Bytes,
     mut visit: impl FnMut(Row) + Send,
@@ -184,7 +198,7 @@ async fn scan(
     let (limit, bytes) = (limits::STORE_PAGE_ROWS, limits::STORE_PAGE_BYTES);
     let mut slice = Slice { table, partition, from: Bytes::new(), to: None, limit, bytes, reverse: false };
     loop {
-        let page = rows.read(slice.clone()).await?;
+        let page = read(slice.clone()).await?;
         let Some(last) = page.rows.last() else { return Ok(!slice.from.is_empty()) };
         slice.from = [&last.clustering[..], &[0]].concat().into();
         page.rows.into_iter().for_each(&mut visit);

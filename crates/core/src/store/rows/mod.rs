@@ -243,6 +243,12 @@ pub trait Rows: Send + Sync + 'static {
     /// Reads a slice, at quorum: it sees every write that reported success before the read began.
     fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>>;
 
+    /// Like [`Self::read`], but also finds rows that only one replica has, and makes them visible to later reads.
+    /// Fails while any replica is down. The default suits a store without replicas; a wrapper must forward it.
+    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.read(slice)
+    }
+
     /// Protocol rule 10. An error is not clean.
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>>;
 

@@ -1,6 +1,7 @@
 //! Checks that every listed conversation can be read, and that nothing remains of the erased ones.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
 use axum::Json;
 use base64::Engine as _;
@@ -19,11 +20,14 @@ use crate::shard::api::background::erasure::Eraser;
 use crate::shard::api::background::{JournalSource, SourceError};
 use crate::store::changes::{List, ListWalk, Subject};
 use crate::store::erasure;
+use crate::store::rows::Table;
 use crate::types::{JournalId, SessionId, Time};
 
 /// Conversations per request, and how many of them are read at once.
 const PAGE: usize = 128;
 const CONCURRENCY: usize = 8;
+/// Attempts to read all replicas, after which the rest of the page is read at quorum.
+const REPLICA_ATTEMPTS: usize = 2;
 
 pub(super) fn routes() -> Routes {
     handlers![verify_store]
@@ -71,6 +75,8 @@ pub(crate) enum StoredCondition {
     Repaired,
     /// Rows of an erased conversation were found.
     Remnants,
+    /// Nothing of an erased conversation remains on a quorum, but another replica did not respond.
+    Unconfirmed,
     Damaged,
 }
 
@@ -85,7 +91,12 @@ async fn verify_store(
     Body(body): Body<StoreVerification>,
 ) -> Result<Json<VerifiedPage>, Problem> {
     require_level(&shared.center())?;
-    let verifier = Verifier { source: router.journals(), eraser: router.eraser(), repairs: body.repair };
+    let verifier = Verifier {
+        source: router.journals(),
+        eraser: router.eraser(),
+        repairs: body.repair,
+        is_replica_down: AtomicBool::new(false),
+    };
     let Some(cursor) = body.cursor else {
         let page = verifier.page(ListWalk::all(List::Records, shared.runtime.now()));
         let action = if body.repair { "store_repair" } else { "store_verify" };
@@ -104,6 +115,7 @@ struct Verifier {
     source: Arc<dyn JournalSource>,
     eraser: Arc<dyn Eraser>,
     repairs: bool,
+    is_replica_down: AtomicBool,
 }
 
 impl Verifier {
@@ -156,9 +168,15 @@ impl Verifier {
                 error,
             ));
         }
-        let tables = self.eraser.remnants(id.clone()).await.map_err(unavailable)?;
+        let (tables, clean) = match self.remnants_on_any_replica(&id).await {
+            Some(tables) => (tables, (StoredCondition::Erased, String::new())),
+            None => (
+                self.eraser.remnants(id.clone()).await.map_err(unavailable)?,
+                (StoredCondition::Unconfirmed, "it is erased, but not every replica responded".to_owned()),
+            ),
+        };
         if tables.is_empty() {
-            return Ok((StoredCondition::Erased, String::new()));
+            return Ok(clean);
         }
         let names: Vec<&str> =
             tables.into_iter().map(|table| crate::cassandra::statements::columns(table).0).collect();
@@ -168,5 +186,20 @@ impl Verifier {
         }
         self.eraser.erase(id).await?;
         Ok((StoredCondition::Repaired, detail))
+    }
+
+    /// `None` if a replica does not respond. A quorum can miss the one server that was down during an erasure.
+    async fn remnants_on_any_replica(&self, id: &JournalId) -> Option<Vec<Table>> {
+        if self.is_replica_down.load(Relaxed) {
+            return None;
+        }
+        for _ in 0..REPLICA_ATTEMPTS {
+            match self.eraser.remnants_on_any_replica(id.clone()).await {
+                Ok(tables) => return Some(tables),
+                Err(error) => tracing::debug!(%error, "a verification could not read every replica"),
+            }
+        }
+        self.is_replica_down.store(true, Relaxed);
+        None
     }
 }

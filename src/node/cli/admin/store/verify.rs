@@ -19,7 +19,7 @@ struct Erasures {
 }
 
 pub(super) async fn run(node: &Remote, repair: bool) -> anyhow::Result<Exit> {
-    use StoredCondition::{AfterBackup, Damaged, Erased, Intact, Remnants, Repaired};
+    use StoredCondition::{AfterBackup, Damaged, Erased, Intact, Remnants, Repaired, Unconfirmed};
     let (node, bar) = (Node::of(node)?, progress(None, "conversations"));
     let (mut counts, mut request) =
         (BTreeMap::<StoredCondition, u64>::new(), StoreVerification { cursor: None, repair });
@@ -40,17 +40,21 @@ pub(super) async fn run(node: &Remote, repair: bool) -> anyhow::Result<Exit> {
     }
     bar.finish_and_clear();
     let failing = print_failing_erasures(&node).await?;
-    let [intact, erased, later, repaired, remnants, damaged] =
-        [Intact, Erased, AfterBackup, Repaired, Remnants, Damaged]
+    let [intact, erased, later, repaired, remnants, damaged, unconfirmed] =
+        [Intact, Erased, AfterBackup, Repaired, Remnants, Damaged, Unconfirmed]
             .map(|condition| counts.get(&condition).copied().unwrap_or(0));
     println!(
         "Conversations: {intact} intact, {erased} erased, {later} newer than the backup, {repaired} repaired, \
          {remnants} with remnants, {damaged} damaged"
     );
+    if unconfirmed > 0 {
+        println!("Erased, but not confirmed by every replica: {unconfirmed}");
+        eprintln!("Run it again when every Cassandra server is up.");
+    }
     if remnants > 0 {
         eprintln!("Run it again with --repair to delete the remnants.");
     }
-    Ok(if remnants + damaged + failing == 0 { Exit::Stopped } else { Exit::Failed })
+    Ok(if remnants + damaged + unconfirmed + failing == 0 { Exit::Stopped } else { Exit::Failed })
 }
 
 /// Returns their number.

@@ -78,6 +78,11 @@ pub trait Eraser: Send + Sync + 'static {
     /// [`Self::erase`] repairs them.
     fn remnants(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>>;
 
+    /// Like [`Self::remnants`], including rows that only one replica has. Fails while any replica is down.
+    fn remnants_on_any_replica(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>> {
+        self.remnants(journal)
+    }
+
     /// Whether an erased contact has rows other than its empty profiles and the history of the conversations
     /// in `keep`. [`Self::erase_contact`] deletes them.
     fn has_contact_remnants(&self, contact: ContactId, keep: Vec<SessionId>)

@@ -168,6 +168,11 @@ impl Eraser for NodeEraser {
         Box::pin(async move { Ok(Inventory::read(&*rows, &journal).await?.remnants()) })
     }
 
+    fn remnants_on_any_replica(&self, journal: JournalId) -> Wait<Result<Vec<Table>, ReadError>> {
+        let rows = self.services.rows.clone();
+        Box::pin(async move { Ok(Inventory::read_all_replicas(&*rows, &journal).await?.remnants()) })
+    }
+
     fn has_contact_remnants(
         &self,
         contact: ContactId,

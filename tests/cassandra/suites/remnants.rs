@@ -1,0 +1,65 @@
+//! A server misses erasures, and returns after the others have purged the tombstones.
+
+use holdfast::cassandra::schema::runner::MigrationConfig;
+use scylla::statement::{Consistency, Statement};
+
+use super::backup::story;
+use super::documents::store;
+use super::fresh::Fresh;
+use crate::servers::Servers;
+use crate::support::node::{Node, Plan};
+use crate::support::wait::until;
+
+/// Enough that quorum reads are unlikely to include the same server for all of them.
+const CONVERSATIONS: usize = 12;
+
+async fn verify(node: &Node, options: &[&str], code: i32, expected: &str) {
+    let output = node.command_line(&[&["store", "verify"], options].concat()).await;
+    let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    assert!(output.status.code() == Some(code) && text.contains(expected), "expected {expected}:\n{text}");
+}
+
+/// Counts the customers' messages in the journals of all servers, and copies them to any that lacks one.
+async fn stored_messages(fresh: &Fresh) -> usize {
+    let mut select = Statement::new(format!("SELECT body FROM {}.journal", fresh.options.keyspace));
+    select.set_consistency(Consistency::All);
+    let result =
+        until("all servers", || async { fresh.session.query_unpaged(select.clone(), ()).await.ok() });
+    let rows = result.await.into_rows_result().expect("rows");
+    let bodies = rows.rows::<(Vec<u8>,)>().expect("bodies").map(|row| row.expect("a body").0);
+    bodies.filter(|body| String::from_utf8_lossy(body).contains("belongs to customer")).count()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn verify_deletes_erased_rows_that_only_one_server_has() {
+    let Some(servers) = Servers::three() else { return };
+    let Some(fresh) = Fresh::of("remnants").await else { return };
+    let keyspace = &fresh.options.keyspace;
+    fresh.apply(MigrationConfig::new(keyspace, Some(fresh.replicas(3)), "a test")).await.unwrap();
+    // Hints expire with the tombstones.
+    fresh.run("ALTER TABLE @.journal WITH gc_grace_seconds = 0").await;
+    let node =
+        store(&fresh).iter().fold(Plan::new(), |plan, (name, value)| plan.set(name, value)).start().await;
+    let mut sessions = Vec::new();
+    for number in 0..CONVERSATIONS {
+        sessions.push(story::chat(&node, "support", &format!("customer{number}")).await.0.session);
+    }
+    assert_eq!(stored_messages(&fresh).await, CONVERSATIONS);
+
+    // A drain announces the shutdown. Otherwise requests can time out until gossip notices it.
+    servers.tell("nodetool 3 -- drain");
+    servers.tell("kill 3");
+    for session in &sessions {
+        story::erase(&node, session).await;
+    }
+    verify(&node, &["--repair"], 1, &format!("not confirmed by every replica: {CONVERSATIONS}")).await;
+    for (server, command) in [(1, "flush"), (2, "flush"), (1, "compact"), (2, "compact")] {
+        servers.tell(&format!("nodetool {server} -- {command} {keyspace} journal"));
+    }
+    servers.mend();
+
+    verify(&node, &["--repair"], 0, &format!(" {CONVERSATIONS} repaired")).await;
+    until("the last replica's deletes", || async { (stored_messages(&fresh).await == 0).then_some(()) })
+        .await;
+    verify(&node, &[], 0, &format!(" {CONVERSATIONS} erased")).await;
+}
