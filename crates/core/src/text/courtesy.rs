@@ -62,31 +62,52 @@ const GREETINGS: &str = "hello,hi,hey,hello there,hi there,good morning,good aft
 const INTRODUCTIONS: &str = "i am,i'm,this is,here,and,you,you today,ich bin,mein name ist,hier ist,je suis,\
     je m'appelle,soy,me llamo,sono,sou,ik ben,jestem";
 
-static OPENINGS: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
-    let introductions = vocabulary(INTRODUCTIONS).into_iter().map(|(key, _)| (key, false));
-    vocabulary(GREETINGS).into_iter().chain(introductions).collect()
+/// Phrases as search keys, each with whether it is enough by itself. They are sorted by their first byte,
+/// because every customer message is looked up, also when a journal is replayed.
+pub(super) struct Vocabulary(Vec<(String, bool)>);
+
+impl Vocabulary {
+    /// Of several phrases that match, the first one counts.
+    fn in_order(phrases: impl IntoIterator<Item = (String, bool)>) -> Self {
+        let mut phrases: Vec<_> = phrases.into_iter().collect();
+        phrases.sort_by_key(|(key, _)| key.bytes().next());
+        Self(phrases)
+    }
+
+    fn longest_first(phrases: impl Iterator<Item = (String, bool)>) -> Self {
+        let mut phrases: Vec<_> = phrases.collect();
+        phrases.sort_by_key(|(key, _)| std::cmp::Reverse(key.len()));
+        Self::in_order(phrases)
+    }
+
+    /// The phrases with which a text may begin.
+    fn candidates(&self, text: &str) -> impl Iterator<Item = &(String, bool)> {
+        let first = text.bytes().next();
+        let start = self.0.partition_point(|(key, _)| key.bytes().next() < first);
+        self.0[start..].iter().take_while(move |(key, _)| key.bytes().next() == first)
+    }
+}
+
+static OPENINGS: LazyLock<Vocabulary> = LazyLock::new(|| {
+    let introductions = Vocabulary::longest_first(entries(INTRODUCTIONS, false));
+    Vocabulary::in_order(vocabulary(GREETINGS).0.into_iter().chain(introductions.0))
 });
 
-/// Phrases as search keys, the longest first, each with whether it is a courtesy by itself.
-static PHRASES: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
-    let keys = |list: &'static str| list.split(',').map(search_key).filter(|key| !key.is_empty());
-    let requests: BTreeSet<String> = keys(REQUESTS).collect();
-    let courtesies = keys(COURTESIES).filter(|key| !requests.contains(key)).chain(keys(FAREWELLS));
-    let mut phrases: Vec<_> =
-        courtesies.map(|key| (key, true)).chain(keys(FILLERS).map(|key| (key, false))).collect();
-    phrases.sort_by_key(|(key, _)| std::cmp::Reverse(key.len()));
-    phrases
+static PHRASES: LazyLock<Vocabulary> = LazyLock::new(|| {
+    let requests: BTreeSet<_> = entries(REQUESTS, true).collect();
+    let courtesies = entries(COURTESIES, true).filter(|entry| !requests.contains(entry));
+    Vocabulary::longest_first(courtesies.chain(entries(FAREWELLS, true)).chain(entries(FILLERS, false)))
 });
 
 /// The same with the closings.
-static GOODBYES: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
-    let keys =
-        |list: &'static str, is_enough: bool| list.split(',').map(move |it| (search_key(it), is_enough));
-    let added = keys(CLOSINGS, true).chain(keys(CLOSING_FILLERS, false)).filter(|(key, _)| !key.is_empty());
-    let mut phrases: Vec<_> = PHRASES.iter().cloned().chain(added).collect();
-    phrases.sort_by_key(|(key, _)| std::cmp::Reverse(key.len()));
-    phrases
+static GOODBYES: LazyLock<Vocabulary> = LazyLock::new(|| {
+    let added = entries(CLOSINGS, true).chain(entries(CLOSING_FILLERS, false));
+    Vocabulary::longest_first(PHRASES.0.iter().cloned().chain(added))
 });
+
+fn entries(list: &str, is_enough: bool) -> impl Iterator<Item = (String, bool)> {
+    list.split(',').map(search_key).filter(|key| !key.is_empty()).map(move |key| (key, is_enough))
+}
 
 /// Whether a text has a question mark, in any script.
 #[must_use]
@@ -116,15 +137,12 @@ pub fn is_greeting<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> 
 }
 
 /// The phrases of a list for [`consists_of`], each of which is enough by itself.
-pub(super) fn vocabulary(list: &str) -> Vec<(String, bool)> {
-    let keys = list.split(',').map(search_key).filter(|key| !key.is_empty());
-    let mut phrases: Vec<_> = keys.map(|key| (key, true)).collect();
-    phrases.sort_by_key(|(key, _)| std::cmp::Reverse(key.len()));
-    phrases
+pub(super) fn vocabulary(list: &str) -> Vocabulary {
+    Vocabulary::longest_first(entries(list, true))
 }
 
 pub(super) fn consists_of<'a>(
-    phrases: &[(String, bool)],
+    phrases: &Vocabulary,
     text: &str,
     names: impl IntoIterator<Item = &'a str>,
 ) -> bool {
@@ -139,7 +157,7 @@ pub(super) fn consists_of<'a>(
     let key = search_key(text);
     let (mut rest, mut has_courtesy) = (key.as_str(), false);
     while !rest.is_empty() {
-        let found = phrases.iter().chain(&names).find_map(|(phrase, is_courtesy)| {
+        let found = phrases.candidates(rest).chain(&names).find_map(|(phrase, is_courtesy)| {
             let after = rest.strip_prefix(phrase.as_str())?;
             let ends_word = after.is_empty() || after.starts_with(' ') || phrase.ends_with(is_unspaced);
             ends_word.then_some((after.trim_start(), *is_courtesy))

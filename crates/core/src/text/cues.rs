@@ -2,6 +2,8 @@
 
 use std::sync::LazyLock;
 
+use regex::Regex;
+
 use super::matching::{is_unspaced, search_key};
 
 /// A longer message is not searched.
@@ -27,8 +29,8 @@ const PROMISES: &str = "one moment,a moment,moment please,one minute,just a minu
     ogenblik,ik kijk,chwileczkę,proszę czekać,sprawdzę,sprawdzam,bir dakika,bir saniye,kontrol ediyorum,لحظة,\
     سأتحقق,稍等,稍候,お待ちください,確認します,確認いたします";
 
-static REQUEST_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(REQUESTS));
-static PROMISE_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(PROMISES));
+static ANY_REQUEST: LazyLock<Regex> = LazyLock::new(|| any_of(REQUESTS));
+static ANY_PROMISE: LazyLock<Regex> = LazyLock::new(|| any_of(PROMISES));
 
 /// Spaces around a key make it match whole words only.
 pub(super) fn keys(list: &str) -> Vec<String> {
@@ -36,19 +38,45 @@ pub(super) fn keys(list: &str) -> Vec<String> {
     keys.map(|key| if key.starts_with(is_unspaced) { key } else { format!(" {key} ") }).collect()
 }
 
+/// Finds any phrase of a list in one pass, for the lists that every message is compared with.
+fn any_of(list: &str) -> Regex {
+    let escaped: Vec<_> = keys(list).iter().map(|key| regex::escape(key)).collect();
+    Regex::new(&escaped.join("|")).expect("a valid pattern")
+}
+
+fn padded(text: &str) -> String {
+    [" ", &search_key(text), " "].concat()
+}
+
 pub(super) fn contains_any(text: &str, keys: &[String]) -> bool {
-    let text = format!(" {} ", search_key(text));
+    let text = padded(text);
     keys.iter().any(|key| text.contains(key.as_str()))
 }
 
 /// Whether a customer's message seems to ask for something. Any long message does.
 #[must_use]
 pub fn is_request(text: &str) -> bool {
-    text.len() > BYTES_MAX || contains_any(text, &REQUEST_KEYS)
+    text.len() > BYTES_MAX || ANY_REQUEST.is_match(&padded(text))
 }
 
 /// Whether an agent's message asks the customer to wait for the answer.
 #[must_use]
 pub fn is_promise(text: &str) -> bool {
-    text.len() <= BYTES_MAX && contains_any(text, &PROMISE_KEYS)
+    text.len() <= BYTES_MAX && ANY_PROMISE.is_match(&padded(text))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_phrase_is_found_but_not_inside_a_word() {
+        assert!(
+            REQUESTS.split(',').all(|phrase| is_request(phrase) && is_request(&format!("So, {phrase}!")))
+        );
+        assert!(
+            PROMISES.split(',').all(|phrase| is_promise(phrase) && is_promise(&format!("So, {phrase}!")))
+        );
+        assert!(!is_request("I am pleased") && !is_promise("a secret") && !is_request(""));
+    }
 }

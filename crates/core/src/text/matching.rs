@@ -46,7 +46,17 @@ const NEGATIVE_WORDS: &str =
 /// The words of a text in comparable form, separated by single spaces: `¡ENVÍO nº ２!` becomes `envio no 2`.
 #[must_use]
 pub fn search_key(text: &str) -> String {
-    Key::of(text).words
+    // This runs for every message, so only the words that need the Unicode tables use them.
+    let mut key = String::with_capacity(text.len());
+    for part in text.split(|c: char| c.is_ascii() && !c.is_ascii_alphanumeric()) {
+        let words = if part.is_ascii() { part } else { &Key::of(part).words };
+        if !key.is_empty() && !words.is_empty() {
+            key.push(' ');
+        }
+        key.push_str(words);
+    }
+    key.make_ascii_lowercase();
+    key
 }
 
 /// Whether a text contains a phrase as whole words. Scripts that are written without spaces match anywhere,
@@ -338,4 +348,16 @@ pub(super) fn is_unspaced(c: char) -> bool {
         Script::Khmer,
     ];
     c == 'ー' || SCRIPT.get(c) == Script::Myanmar || unspaced.contains(&SCRIPT.get(c))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    proptest::proptest! {
+        #[test]
+        fn a_search_key_has_the_words_of_the_whole_text(text in r"([\x00-\x7f]|\pM|[äİẞΣ½\xa0\xad]|\PC){0,40}") {
+            proptest::prop_assert_eq!(search_key(&text), Key::of(&text).words);
+        }
+    }
 }

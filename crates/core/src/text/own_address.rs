@@ -3,7 +3,7 @@
 
 use std::sync::LazyLock;
 
-use super::courtesy::{consists_of, vocabulary};
+use super::courtesy::{Vocabulary, consists_of, vocabulary};
 use super::cues::{contains_any, keys};
 use super::email::{find_address, is_typo_of};
 use super::matching::{COURTESIES, search_key};
@@ -45,14 +45,14 @@ static REJECTION_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(REJECTIONS)
 static MISTAKE_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(MISTAKES));
 static REPLACEMENT_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(REPLACEMENTS));
 static DOUBT_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(DOUBTS));
-static CORRECTING: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| {
+static CORRECTING: LazyLock<Vocabulary> = LazyLock::new(|| {
     let lists =
         [OWN_ADDRESSES, CORRECTIONS, FILLERS, COURTESIES, REJECTIONS, MISTAKES, REPLACEMENTS, CONNECTIVES];
     vocabulary(&lists.join(","))
 });
 static OWN_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(OWN_ADDRESSES));
 static CORRECTION_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(CORRECTIONS));
-static NEUTRAL: LazyLock<Vec<(String, bool)>> =
+static NEUTRAL: LazyLock<Vocabulary> =
     LazyLock::new(|| vocabulary(&[OWN_ADDRESSES, CORRECTIONS, FILLERS, COURTESIES].join(",")));
 
 /// The only address in a message, and the text on both sides of it.

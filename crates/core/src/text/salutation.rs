@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use super::courtesy::{consists_of, has_question_mark, is_courtesy, is_greeting, vocabulary};
+use super::courtesy::{Vocabulary, consists_of, has_question_mark, is_courtesy, is_greeting, vocabulary};
 
 /// Lines of a sign-off with the name, company and contact details below it.
 const SIGN_OFF_LINES: usize = 10;
@@ -18,7 +18,7 @@ const SIGN_OFFS: &str = "regards,kind regards,best regards,warm regards,thanks a
     saludos cordiales,atentamente,saluti,cordiali saluti,distinti saluti,atenciosamente,cumprimentos,\
     met vriendelijke groet,met vriendelijke groeten,groeten,pozdrawiam,z poważaniem,saygılarımla,с уважением";
 
-static SIGN_OFF_KEYS: LazyLock<Vec<(String, bool)>> = LazyLock::new(|| vocabulary(SIGN_OFFS));
+static SIGN_OFF_KEYS: LazyLock<Vocabulary> = LazyLock::new(|| vocabulary(SIGN_OFFS));
 
 /// The text without a salutation and a sign-off. Something always remains of a text that is not blank.
 pub(crate) fn strip(text: &str) -> &str {
