@@ -29,9 +29,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let (count, events) = (args.count.to_string(), args.events.to_string());
     let known = fill(&["long", &count, &events], &data, &center.file)?;
     machine::note_load(&mut report)?;
-    // The first start puts the filler's log into the database; what that took would hide what sessions take.
-    Server::start(&data, &center, false)?.kill()?;
-    let server = Server::start(&data, &center, false)?;
+    // The memory that the backfill leaves would hide that of the sessions.
+    Server::start_idle(&data, &center)?.stop()?;
+    let server = Server::start_idle(&data, &center)?;
     let client = Client::new(server.staff);
     let ask = |path: String| -> anyhow::Result<(f64, Value)> {
         let began = now();

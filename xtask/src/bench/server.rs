@@ -11,13 +11,17 @@ use anyhow::Context as _;
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::http;
 use holdfast_testkit::node::{Listeners, Node};
-use holdfast_testkit::wait::now;
+use holdfast_testkit::wait::{Wait, now, pause};
+use serde_json::Value;
 
 use super::{folder, holdfast};
 use crate::load::center;
+use crate::machine;
 
 /// Longest wait for a node to be ready.
 const PATIENCE: Duration = Duration::from_secs(120);
+/// The wait for the statistics and the search index of a filled store.
+const BACKFILLS: Wait = Wait::within(Duration::from_secs(1_800));
 /// Open files of a node with 20,000 connections.
 const FILES: u32 = 65_536;
 
@@ -154,6 +158,22 @@ impl Server {
     /// SIGKILL, in the middle of whatever it does.
     pub fn kill(mut self) -> anyhow::Result<()> {
         self.node.kill()
+    }
+
+    /// Starts a node, and waits until it has counted and indexed its store, which would distort a measurement.
+    pub fn start_idle(data: &Path, center: &Center) -> anyhow::Result<Self> {
+        let server = Self::start(data, center, false)?;
+        BACKFILLS.until("statistics and the search index", || {
+            let path = "/v1/statistics?from=2024-01-01&to=2024-01-01&metrics=closed";
+            let report: Value =
+                serde_json::from_str(&http::get(server.staff, path, Some(&center.key))?.body)?;
+            let before = machine::cpu(server.pid)?;
+            pause(Duration::from_secs(2));
+            let is_idle = machine::cpu(server.pid)? - before < 0.2;
+            let is_indexed = server.metric("holdfast_search_rebuilding")? < 1.0;
+            Ok((report["backfilling"] == false && is_indexed && is_idle).then_some(()))
+        })?;
+        Ok(server)
     }
 
     /// Sends SIGTERM, and waits for a clean exit.
