@@ -37,7 +37,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         fill(&["dormant", &args.count.to_string()], &data, &center.file)?
     };
     machine::note_load(&mut report)?;
-    Server::start_idle(&data, &center)?.stop()?;
+    Server::backfill(&data, &center)?;
     let empty = folder().join("dormant-empty");
     Server::start(&empty, &center, true)?.kill()?;
     let without = take(&empty, &center)?;

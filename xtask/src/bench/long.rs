@@ -7,8 +7,11 @@ use serde_json::Value;
 
 use super::server::{Center, Server};
 use super::{fill, folder, machine};
-use crate::machine::settled_memory;
+use crate::machine::anonymous_memory;
 use crate::report::{Bound, Report, median};
+
+/// By default, the allocator releases memory late and in huge pages, which hides a few sessions.
+const EXACT_MEMORY: [(&str, &str); 2] = [("MIMALLOC_PURGE_DELAY", "0"), ("MIMALLOC_ALLOW_THP", "0")];
 
 /// Long sessions.
 #[derive(Debug, clap::Args)]
@@ -30,8 +33,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let known = fill(&["long", &count, &events], &data, &center.file)?;
     machine::note_load(&mut report)?;
     // The memory that the backfill leaves would hide that of the sessions.
-    Server::start_idle(&data, &center)?.stop()?;
-    let server = Server::start_idle(&data, &center)?;
+    Server::backfill(&data, &center)?;
+    let server = Server::start_with(&data, &center, (false, &EXACT_MEMORY))?;
+    server.wait_until_idle(&center)?;
     let client = Client::new(server.staff);
     let ask = |path: String| -> anyhow::Result<(f64, Value)> {
         let began = now();
@@ -39,7 +43,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         ensure!(answer.status == 200, "GET {path}: {} {}", answer.status, answer.body);
         Ok((began.elapsed().as_secs_f64() * 1e3, serde_json::from_str(&answer.body)?))
     };
-    let before = settled_memory(server.pid())?;
+    let before = anonymous_memory(server.pid())?;
     let mut opened = Vec::new();
     for id in &known {
         let (time, shown) = ask(format!("/v1/sessions/{id}"))?;
@@ -49,7 +53,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         );
         opened.push(time);
     }
-    let held = (settled_memory(server.pid())? - before) / known.len().max(1) as f64 / 1024.0;
+    let held = (anonymous_memory(server.pid())? - before) / known.len().max(1) as f64 / 1024.0;
     ensure!(
         held > 0.0,
         "memory fell while sessions were being opened; the measurement is invalid, so run it again"

@@ -160,20 +160,38 @@ impl Server {
         self.node.kill()
     }
 
-    /// Starts a node, and waits until it has counted and indexed its store, which would distort a measurement.
-    pub fn start_idle(data: &Path, center: &Center) -> anyhow::Result<Self> {
-        let server = Self::start(data, center, false)?;
+    /// Waits until the node has counted and indexed its store, which would distort a measurement.
+    pub fn wait_until_idle(&self, center: &Center) -> anyhow::Result<()> {
         BACKFILLS.until("statistics and the search index", || {
-            let path = "/v1/statistics?from=2024-01-01&to=2024-01-01&metrics=closed";
-            let report: Value =
-                serde_json::from_str(&http::get(server.staff, path, Some(&center.key))?.body)?;
-            let before = machine::cpu(server.pid)?;
-            pause(Duration::from_secs(2));
-            let is_idle = machine::cpu(server.pid)? - before < 0.2;
-            let is_indexed = server.metric("holdfast_search_rebuilding")? < 1.0;
-            Ok((report["backfilling"] == false && is_indexed && is_idle).then_some(()))
-        })?;
-        Ok(server)
+            let is_idle = self.is_idle_during(|| {
+                pause(Duration::from_secs(2));
+                Ok(())
+            })?;
+            let is_indexed = self.metric("holdfast_search_rebuilding")? < 1.0;
+            Ok((is_idle && is_indexed && !self.is_backfilling(&center.key)?).then_some(()))
+        })
+    }
+
+    /// Whether the node uses less than a tenth of a core while `observe` runs.
+    pub fn is_idle_during(&self, observe: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<bool> {
+        let (began, before) = (now(), machine::cpu(self.pid)?);
+        observe()?;
+        Ok(machine::cpu(self.pid)? - before < began.elapsed().as_secs_f64() / 10.0)
+    }
+
+    /// Whether the statistics still lack older conversations.
+    pub fn is_backfilling(&self, token: &str) -> anyhow::Result<bool> {
+        // A report over one day costs the node next to nothing.
+        let path = "/v1/statistics?from=2024-01-01&to=2024-01-01&metrics=closed";
+        let report: Value = serde_json::from_str(&http::get(self.staff, path, Some(token))?.body)?;
+        report["backfilling"].as_bool().context("the report has no `backfilling` field")
+    }
+
+    /// Runs a node on a filled store until it is idle, so that later nodes start without a backlog.
+    pub fn backfill(data: &Path, center: &Center) -> anyhow::Result<()> {
+        let server = Self::start(data, center, false)?;
+        server.wait_until_idle(center)?;
+        server.stop()
     }
 
     /// Sends SIGTERM, and waits for a clean exit.

@@ -149,9 +149,7 @@ impl Node {
 
     fn wait_for_backfill(&self, conversations: u64) -> anyhow::Result<Duration> {
         let mut progress = Progress::start();
-        // A report over one day costs the node next to nothing.
-        while self.get("/v1/statistics?from=2024-01-01&to=2024-01-01&metrics=closed")?["backfilling"] != false
-        {
+        while self.server.is_backfilling(&self.token)? {
             ensure!(progress.began.elapsed() < PATIENCE, "the backfill has not finished after {PATIENCE:?}");
             let counted = || self.closed().map_or_else(|error| error.to_string(), |count| count.to_string());
             progress.print(|| format!("counted {} of {conversations}", counted()));
@@ -190,9 +188,7 @@ impl Node {
     fn wait_until_idle(&self) -> anyhow::Result<f64> {
         let (began, mut peak) = (now(), 0.0_f64);
         loop {
-            let before = machine::cpu(self.server.pid())?;
-            peak = peak.max(self.watch_memory()?);
-            if machine::cpu(self.server.pid())? - before < 0.1 {
+            if self.server.is_idle_during(|| self.watch_memory().map(|seen| peak = peak.max(seen)))? {
                 return Ok(peak);
             }
             ensure!(began.elapsed() < MERGES_MAX, "the node is still busy after {MERGES_MAX:?}");
