@@ -1,7 +1,7 @@
 //! The one door to clocks, chance, tasks and waiting. Shard, journal and door reach the world only through [`Runtime`],
 //! so that a whole cluster can run inside one deterministic simulation. Never decides anything.
 
-#[cfg(feature = "test-util")]
+#[cfg(any(test, feature = "test-util"))]
 pub mod paused;
 
 use std::future::Future;

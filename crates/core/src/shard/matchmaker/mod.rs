@@ -16,7 +16,7 @@ use crate::shard::api::place;
 use crate::shard::api::queues::{QueueStats, QueueStatus};
 use crate::shard::config::centers::Centers;
 use crate::shard::services::local::LocalShards;
-use crate::types::routing::RoutingRequest;
+use crate::types::routing::{RequestId, RoutingRequest};
 use crate::types::{AgentId, ReservationId, SessionId, Time};
 
 /// Milliseconds between two rounds of estimates.
@@ -30,6 +30,9 @@ const ESTIMATE_BATCH: usize = 1_000;
 const SETTLE_FOR: u64 = 1_000;
 /// An agent who misses this many repeats of their announcement has signed out, and that message was lost.
 const SILENT_ROUNDS_MAX: u8 = 4;
+/// A request that is not repeated for this many rounds has ended: its withdrawal was lost, or overtook it
+/// between two nodes. This is three times the longest interval at which a backlog repeats its requests.
+const STALE_ROUNDS_MAX: u8 = 36;
 
 /// The matchmaker's task.
 pub struct MatchmakerTask {
@@ -49,29 +52,34 @@ pub struct MatchmakerTask {
     settled: Time,
     /// Whether a request is older than this matchmaker.
     has_taken_over: bool,
-    silence: Silence,
+    agent_silence: Silence<AgentId>,
+    request_silence: Silence<RequestId>,
 }
 
-/// For how many rounds each signed-in agent has not announced. Rounds are counted instead of time, so that a
-/// pause of this process signs nobody out.
-#[derive(Default)]
-struct Silence {
-    rounds: BTreeMap<AgentId, u8>,
+/// For how many rounds each sender has not repeated its message. Rounds are counted instead of time, so that
+/// a pause of this process removes nobody.
+struct Silence<K> {
+    rounds: BTreeMap<K, u8>,
+    rounds_max: u8,
     next_round: Time,
 }
 
-impl Silence {
-    /// Counts a round if one is due, and returns the agents who have been silent for too long.
-    fn take_silent(&mut self, now: Time) -> Vec<AgentId> {
+impl<K: Ord> Silence<K> {
+    const fn new(rounds_max: u8) -> Self {
+        Self { rounds: BTreeMap::new(), rounds_max, next_round: Time(0) }
+    }
+
+    /// Counts a round if one is due, and returns the senders that have been silent for too long.
+    fn take_silent(&mut self, now: Time) -> Vec<K> {
         if now < self.next_round {
             return Vec::new();
         }
         self.next_round = now.plus(limits::ANNOUNCE_AFTER);
         let silent = self.rounds.extract_if(.., |_, rounds| {
             *rounds += 1;
-            *rounds > SILENT_ROUNDS_MAX
+            *rounds > self.rounds_max
         });
-        silent.map(|(agent, _)| agent).collect()
+        silent.map(|(sender, _)| sender).collect()
     }
 }
 
@@ -89,7 +97,8 @@ impl MatchmakerTask {
             started: runtime.now(),
             settled: steady.now().plus(SETTLE_FOR),
             has_taken_over: false,
-            silence: Silence::default(),
+            agent_silence: Silence::new(SILENT_ROUNDS_MAX),
+            request_silence: Silence::new(STALE_ROUNDS_MAX),
             steady,
             matchmaker: Matchmaker::new(centers.current()),
             runtime,
@@ -118,7 +127,11 @@ impl MatchmakerTask {
             let now = self.steady.now();
             self.matchmaker.configure(self.centers.current(), now);
             messages.into_iter().for_each(|message| self.handle(message, now));
-            self.silence.take_silent(now).iter().for_each(|agent| self.matchmaker.gone(agent));
+            self.agent_silence.take_silent(now).iter().for_each(|agent| self.matchmaker.gone(agent));
+            self.request_silence
+                .take_silent(now)
+                .into_iter()
+                .for_each(|id| self.matchmaker.withdraw(id, now));
             if !self.is_settling(now) {
                 self.propose(now);
             }
@@ -135,14 +148,17 @@ impl MatchmakerTask {
     fn handle(&mut self, message: ToMatchmaker, now: Time) {
         match message {
             ToMatchmaker::Seek(session, request) => self.register(session, *request, now),
-            ToMatchmaker::Unseek(id) => self.matchmaker.withdraw(id, now),
+            ToMatchmaker::Unseek(id) => {
+                self.matchmaker.withdraw(id, now);
+                self.request_silence.rounds.remove(&id);
+            }
             ToMatchmaker::Announce(agent, availability) => {
                 self.matchmaker.announce(&agent, availability);
-                self.silence.rounds.insert(agent, 0);
+                self.agent_silence.rounds.insert(agent, 0);
             }
             ToMatchmaker::Gone(agent) => {
                 self.matchmaker.gone(&agent);
-                self.silence.rounds.remove(&agent);
+                self.agent_silence.rounds.remove(&agent);
             }
             ToMatchmaker::Answered(reservation, Ok(())) => self.matchmaker.reserved(reservation),
             ToMatchmaker::Answered(reservation, Err(_)) => self.matchmaker.denied(reservation, now),
@@ -160,7 +176,10 @@ impl MatchmakerTask {
         // Whole seconds, so that a repeated request is equal to the first.
         let offset = self.steady.now().ahead_of(self.runtime.now()) / 1_000 * 1_000;
         request.queued_at = request.queued_at.map(|at| at.moved(offset));
-        if !self.matchmaker.register(session, request, now) {
+        let id = RequestId { session, consult: request.consult };
+        if self.matchmaker.register(session, request, now) {
+            self.request_silence.rounds.insert(id, 0);
+        } else {
             crate::metrics::shed("seeks");
         }
     }
@@ -255,10 +274,36 @@ fn log_ignored(ignored: &Ignored) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::runtime::oneshot;
+    use crate::runtime::paused::Clock;
+    use crate::shard::config::secrets::SecretDirectory;
+    use crate::shard::services::local::NoRemoteShards;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_request_that_arrives_after_its_withdrawal_leaves_the_queue() {
+        let (clock, (sender, inbox)) = (Clock::starting(Time(1_000)), mpsc::channel(8));
+        let shards = LocalShards::open(1, Arc::new(NoRemoteShards));
+        let known = (Arc::new(Centers::new(SecretDirectory::default())), Arc::default());
+        clock.spawn(Box::pin(MatchmakerTask::new(clock.clone(), shards, known, inbox).run()));
+        let send = |message| assert!(sender.try_send(message).is_ok());
+        let (ended, waiting) = (SessionId([1; 16]), SessionId([2; 16]));
+        send(ToMatchmaker::Unseek(ended.into()));
+        send(ToMatchmaker::Seek(ended, Box::default()));
+        let mut positions = Vec::new();
+        for _ in 0..4 {
+            // A backlog repeats its requests every minute, and here every other one is lost.
+            send(ToMatchmaker::Seek(waiting, Box::default()));
+            clock.sleep(Duration::from_secs(120)).await;
+            let (reply, estimate) = oneshot::channel();
+            send(ToMatchmaker::Position(waiting, reply));
+            positions.push(estimate.await.unwrap().map(|estimate| estimate.position));
+        }
+        assert_eq!(positions, [2, 1, 1, 1].map(Some));
+    }
 
     #[test]
     fn an_agent_who_stops_announcing_is_signed_out_but_not_by_a_pause_of_the_matchmaker() {
-        let (mut silence, ann) = (Silence::default(), AgentId("ann".into()));
+        let (mut silence, ann) = (Silence::new(SILENT_ROUNDS_MAX), AgentId("ann".into()));
         silence.rounds.insert(ann.clone(), 0);
         let hour = 3_600_000;
         for now in [0, hour, hour + 1, hour + 5_000, hour + 10_000] {

@@ -11,7 +11,8 @@ use crate::shard::worker::{Key, Worker, wait_metrics};
 use crate::types::routing::{Estimate, RequestId, RoutingRequest};
 use crate::types::{Seq, SessionId, Time};
 
-/// The longest interval, in milliseconds, at which a conversation in a backlog repeats its request.
+/// The longest interval, in milliseconds, at which a conversation in a backlog repeats its request. The
+/// matchmaker drops a request after three times as long.
 const BACKLOG_RESEND_MAX: u64 = 60_000;
 /// A chat behind this queue position is part of the backlog.
 const BACKLOG_POSITION: u32 = 100;
