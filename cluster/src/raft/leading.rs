@@ -32,12 +32,24 @@ impl Core {
     }
 
     async fn propose(&self, command: Command) -> Told {
+        if let Command::Join(join) = &command {
+            self.reset_backoff(&join.node).await;
+        }
         match self.raft().client_write(command).await {
             Ok(written) => match written.data.0 {
                 Some(reply) => Told::Proposed { index: written.log_id.index, reply },
                 None => Told::Unknown,
             },
             Err(error) => told(error),
+        }
+    }
+
+    /// Resumes replication to a restarted node. It gets shards once its join is committed, and their
+    /// conversations pause until it has applied that entry.
+    async fn reset_backoff(&self, name: &NodeName) {
+        for member in self.members().iter().filter(|member| member.peer.name.as_ref() == Some(name)) {
+            // This fails only if Raft has stopped, which the write reports.
+            let _ = self.raft().trigger().reset_backoff([member.id]).await;
         }
     }
 

@@ -146,6 +146,31 @@ async fn leadership_is_handed_over_in_milliseconds() {
     members.end().await;
 }
 
+/// The other nodes release shards to it from the moment at which its join is committed.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_restarted_node_applies_its_join_without_waiting_for_the_leaders_backoff() {
+    const SHORTEST_BACKOFF: Duration = Duration::from_millis(50);
+    let _one = ONE.lock().await;
+    let members = three().await;
+    let mut times = Vec::new();
+    // A busy machine can only lengthen a round, so one quick round shows that the leader did not wait.
+    while times.last().is_none_or(|time| *time >= SHORTEST_BACKOFF) {
+        assert!(times.len() < 30, "{}", shown(&times));
+        let leader = led(&members).await;
+        let restarted = (leader + 1) % 3;
+        members.close(restarted).await;
+        for _ in 0..10 {
+            insist(&members, leader, &Command::SetLevel { level: 0 }).await;
+        }
+        members.open(restarted).await;
+        let began = Instant::now();
+        insist(&members, restarted, &join_of(restarted, 100 + times.len() as u128)).await;
+        times.push(began.elapsed());
+    }
+    println!("a restarted node joined after {}", shown(&times));
+    members.end().await;
+}
+
 /// One trial: the leader is killed, and the others are told at once. Until the next has answered.
 async fn hurried(members: &Members) -> Duration {
     let leader = led(members).await;
