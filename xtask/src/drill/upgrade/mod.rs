@@ -50,7 +50,7 @@ Examples:
   cargo xtask drill upgrade --from ../previous/target/release/holdfast
   cargo xtask drill upgrade --from holdfast-0.3.0 --binary holdfast-0.4.0 --sessions 200 --rate 100")]
 pub struct Args {
-    /// The binary of the previous release
+    /// The binary of the previous release; a debug build may be too slow for the default load
     #[arg(long, value_name = "FILE")]
     from: PathBuf,
     /// Number of conversations that the previous release stores before the load starts

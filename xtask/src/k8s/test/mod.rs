@@ -72,7 +72,7 @@ pub struct Args {
     /// Make the image from this binary instead of building one
     #[arg(long, value_name = "FILE", conflicts_with = "debug")]
     binary: Option<PathBuf>,
-    /// With --binary: the binary to upgrade to, built with `--features next`
+    /// With --binary: the binary to upgrade to, built with `--release --features next`
     #[arg(long, value_name = "FILE", requires = "binary")]
     later: Option<PathBuf>,
     /// Keep the cluster and the release afterwards
