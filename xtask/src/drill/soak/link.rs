@@ -18,8 +18,10 @@ const PORT: u16 = 9043;
 const DELAY: Duration = Duration::from_millis(2);
 /// Microseconds between ticks. It is below the delay of the driver's speculative retry.
 const TICK: u64 = 50_000;
-/// The most delayed requests of one connection.
+/// The most delayed batches of one connection.
 const QUEUE: usize = 4_096;
+/// A batch ends with the request that takes it past this size.
+const BATCH_BYTES: usize = 64 << 10;
 const HEADER_BYTES: usize = 9;
 const EXECUTE: u8 = 0x0a;
 const LOCAL_SERIAL: [u8; 2] = [0, 9];
@@ -67,29 +69,34 @@ impl Link {
         std::thread::scope(|scope| {
             scope.spawn(move || self.read_requests(client, &sender));
             scope.spawn(move || io::copy(&mut &*server, &mut &*client).and(client.shutdown(Shutdown::Both)));
-            let sent = requests.into_iter().try_for_each(|(due, frame)| {
+            let sent = requests.into_iter().try_for_each(|(due, batch)| {
                 pause(due.saturating_duration_since(now()));
-                (&*server).write_all(&frame)
+                (&*server).write_all(&batch)
             });
             sent.and(server.shutdown(Shutdown::Both))
         })
     }
 
+    /// Requests that arrive together stay together, as on a network. That saves system calls.
     fn read_requests(
         &self,
         client: &TcpStream,
         queue: &mpsc::SyncSender<(Instant, Vec<u8>)>,
     ) -> anyhow::Result<()> {
-        let (mut client, mut header) = (BufReader::new(client), [0; HEADER_BYTES]);
+        let (mut client, mut header) = (BufReader::with_capacity(BATCH_BYTES, client), [0; HEADER_BYTES]);
+        let mut batch = Vec::new();
         loop {
             client.read_exact(&mut header)?;
-            let ([_, _, _, _, opcode, length @ ..], mut frame) = (header, header.to_vec());
-            (&mut client).take(u32::from_be_bytes(length).into()).read_to_end(&mut frame)?;
-            if opcode == EXECUTE && consistency(&frame[HEADER_BYTES..]) == Some(&LOCAL_SERIAL) {
+            batch.extend(header);
+            let ([_, _, _, _, opcode, length @ ..], body) = (header, batch.len());
+            (&mut client).take(u32::from_be_bytes(length).into()).read_to_end(&mut batch)?;
+            if opcode == EXECUTE && consistency(&batch[body..]) == Some(&LOCAL_SERIAL) {
                 self.serial_reads.fetch_add(1, Relaxed);
             }
-            let held = if self.is_ticking.load(Relaxed) { TICK - unix() % TICK } else { 0 };
-            queue.send((now() + DELAY + Duration::from_micros(held), frame))?;
+            if client.buffer().is_empty() || batch.len() >= BATCH_BYTES {
+                let held = if self.is_ticking.load(Relaxed) { TICK - unix() % TICK } else { 0 };
+                queue.send((now() + DELAY + Duration::from_micros(held), std::mem::take(&mut batch)))?;
+            }
         }
     }
 }

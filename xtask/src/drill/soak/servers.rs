@@ -46,10 +46,14 @@ impl Servers {
         eprintln!("--- start {} server(s) of Apache Cassandra", schedule.servers);
         // The optimizing compiler pays off only after a large preload, which also warms it up. Otherwise its
         // gains during the run would hide growing CPU use.
-        let compilers = if schedule.preload >= FULL_PRELOAD { Compilers::Both } else { Compilers::First };
+        let (compilers, heap) = if schedule.preload >= FULL_PRELOAD {
+            (Compilers::Both, "1536m")
+        } else {
+            (Compilers::First, "768m")
+        };
         let settings = Settings {
             compilers,
-            heap: "768m".to_owned(),
+            heap: heap.to_owned(),
             tombstones: TOMBSTONES,
             ..Settings::of(schedule.servers, Version::V5_0)
         };
