@@ -23,7 +23,7 @@ pub struct Args {
     /// Minutes for each open-ended step
     #[arg(long, default_value_t = 60, value_name = "MINUTES")]
     minutes: u32,
-    /// Run once, in about an hour: the full model, 1,000 simulated clusters, the operator drills and random faults
+    /// Run once, in 30 to 60 minutes: the full model, 1,000 simulated clusters, the operator drills and random faults
     #[arg(long, conflicts_with = "minutes")]
     short: bool,
 }
