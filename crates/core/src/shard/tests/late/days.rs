@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use futures_util::future::join;
+use futures_util::future::{join, try_join_all};
 
 use super::slow::{Oddities, next_owner};
 use super::{reads, reads_list, row, sessions, write};
@@ -80,6 +80,25 @@ fn a_day_that_is_over_is_taken_off_the_list_though_it_could_not_be_read_at_once(
         let fails = vec![reads(Table::Heads, &day(1), 1)];
         let (node, _) = next_owner((&clock, &disk), Oddities { fails, ..Oddities::default() }).await;
         until_listed(&node, &[JournalId::Session(lives)]).await;
+    });
+}
+
+#[test]
+fn a_sign_in_at_the_end_of_a_day_starts_the_next_one() {
+    live(async {
+        let node = Node::start(&Disk::new(), &Clock::new()).await.unwrap();
+        let ask = |id: &str, act| node.router.ask_agent(ann(), MessageId(id.into()), act);
+        let sign_in = |device: &str| AgentAct::SignIn { device: device.into(), capacity: 2, queues: vec![] };
+        ask("first", sign_in("laptop")).await.unwrap();
+        // All three arrive before the sign-out, which ends the day, is stored.
+        let requests = [
+            ask("out", AgentAct::SignOut { device: "laptop".into() }),
+            ask("second", sign_in("phone")),
+            ask("ready", AgentAct::State { ready: true, reason: None }),
+        ];
+        try_join_all(requests).await.unwrap();
+        let agent = node.agent("ann").await;
+        assert_eq!((agent.devices, agent.ready), (vec!["phone".to_owned()], true));
     });
 }
 

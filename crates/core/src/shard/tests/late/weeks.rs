@@ -8,7 +8,6 @@ use bytes::Bytes;
 use tokio::task::yield_now;
 use tokio::time::timeout;
 
-use crate::agent::AgentRefusal;
 use crate::agent::event::{AgentAct, Stage};
 use crate::limits;
 use crate::session::event::{EventKind, Park, Pull, UnparkWhy};
@@ -80,10 +79,7 @@ impl Story {
 
     /// Serves exactly these conversations. It reads only the agent's journal, so they must wake by themselves.
     async fn serve(&mut self, node: &Node, mut waiting: BTreeSet<SessionId>) {
-        // Yesterday's journal may be ending because the agent was absent.
-        while let Err(error) = self.sign_in(node).await {
-            assert_eq!(error, AgentRefusal::Ended.into());
-        }
+        self.sign_in(node).await.unwrap();
         loop {
             let held = node.agent("ann").await.held;
             if held.is_empty() && waiting.is_empty() {

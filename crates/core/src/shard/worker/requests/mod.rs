@@ -105,9 +105,12 @@ impl Worker {
             && (!Self::accepts_changes(journal) || !journal.held.is_empty())
     }
 
-    /// Whether a change may be decided now: the window has room, and no id search is running.
+    /// Whether a change may be decided now: the window has room, and no id search is running. After the end of
+    /// an agent's day, changes wait until it is archived, and then go to the next day.
     pub(super) fn accepts_changes(journal: &OpenJournal) -> bool {
-        journal.window.has_room() && !journal.searching
+        let awaits_next_day = matches!(&journal.machine, Machine::Agent(day, _) if day.ended().is_some())
+            && !journal.gauge.is_quarantined();
+        journal.window.has_room() && !journal.searching && !awaits_next_day
     }
 
     fn session_input(&mut self, journal: &mut OpenJournal, input: ToSession) {
