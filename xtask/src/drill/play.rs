@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-use anyhow::{Context as _, ensure};
+use anyhow::{Context as _, bail, ensure};
 use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::wait::{now, pause};
 
@@ -156,9 +156,9 @@ impl Play {
 
     /// Fails when it has ended.
     pub fn alive(&mut self) -> anyhow::Result<()> {
-        let status = self.process.try_wait()?;
-        ensure!(status.is_none(), "the load run ended before the drill: {}", self.words());
-        Ok(())
+        let Some(status) = self.process.try_wait()? else { return Ok(()) };
+        let (error, output) = (last_line(&self.history.with_file_name(PROGRESS)), last_line(&self.said));
+        bail!("the load run ended before the drill ({status}): {error}; its output ends with: {output}")
     }
 
     /// Waits, unless it ends.
@@ -192,7 +192,7 @@ impl Play {
                 if !status.success() {
                     self.say_all();
                 }
-                return Ok((status.success(), self.words()));
+                return Ok((status.success(), last_line(&self.said)));
             }
             // After an hour there are ten thousand transcripts to read, which takes as long as it takes.
             let written = std::fs::metadata(&self.history).map_or(0, |history| history.len());
@@ -209,12 +209,6 @@ impl Play {
         let said = std::fs::read_to_string(&self.said).unwrap_or_default();
         said.lines().take(SHOWN).for_each(|line| eprintln!("    {line}"));
     }
-
-    /// Its last line.
-    fn words(&self) -> String {
-        let text = std::fs::read_to_string(&self.said).unwrap_or_default();
-        text.lines().last().unwrap_or("no output").to_owned()
-    }
 }
 
 impl Drop for Play {
@@ -225,6 +219,11 @@ impl Drop for Play {
             let _ = self.process.wait();
         }
     }
+}
+
+fn last_line(file: &Path) -> String {
+    let text = std::fs::read_to_string(file).unwrap_or_default();
+    text.lines().last().unwrap_or("no output").to_owned()
 }
 
 fn parse_second_connections(progress: &str) -> Option<usize> {
