@@ -171,8 +171,11 @@ pub struct Line {
 
 impl Line {
     /// Records, their lists and the state `stopped` follow the end of a conversation asynchronously.
+    /// Workbins and histories show stored heads, which a new owner updates after it has begun to serve.
     fn may_lag(&self) -> bool {
-        let is_list = self.ask.starts_with("GET /v1/records?") && self.answer["records"].is_array();
+        let has_heads = self.ask.starts_with("GET /v1/workbins/") || self.ask.ends_with("/history");
+        let is_list = (self.ask.starts_with("GET /v1/records?") && self.answer["records"].is_array())
+            || (has_heads && self.answer["entries"].is_array());
         let is_archived = self.ask.starts_with("GET /v1/records/") && self.answer["state"] == "closed";
         is_list || is_archived || (self.ask.starts_with("GET ") && self.answer["state"] == "stopped")
     }
@@ -414,13 +417,17 @@ fn holds(was: &Value, is: &Value) -> Result<(), String> {
         (Value::Null, _) => Ok(()),
         (Value::Object(was), Value::Object(now)) => was.iter().try_for_each(|(name, was)| {
             let now = now.get(name).ok_or_else(|| format!("no {name} in {is}"))?;
+            // Timers add events, such as `away`, to an open conversation. These timestamps sort as text.
+            if name == "last_activity" && is["state"] != "closed" && now.as_str() > was.as_str() {
+                return Ok(());
+            }
             holds(was, now).map_err(|other| format!("{name}: {other}"))
         }),
         (Value::Array(was), Value::Array(now)) => {
             let mut now = now.iter();
             was.iter().try_for_each(|was| {
                 let found = now.by_ref().any(|now| holds(was, now).is_ok());
-                if found { Ok(()) } else { Err(format!("{was} is missing")) }
+                if found { Ok(()) } else { Err(format!("{was} is missing from {is}")) }
             })
         }
         (Value::String(any), now) if any.strip_prefix('~') == Some(kind(now)) => Ok(()),
@@ -439,4 +446,13 @@ fn an_answer_may_say_more_and_never_less() {
     assert!(!says(serde_json::json!({"a": 1, "b": [{"c": "d"}, "x"]})), "in this order");
     assert!(!says(serde_json::json!({"a": 1, "b": ["x", {"c": 7}]})));
     assert!(!says(serde_json::json!({"b": ["x", {"c": "d"}]})));
+}
+
+#[test]
+fn only_an_open_conversation_may_have_later_activity() {
+    let head = |state, time| serde_json::json!({"state": state, "last_activity": time});
+    let (early, late) = ("2026-12-26T18:13:14.450Z", "2026-12-26T18:13:34.450Z");
+    assert!(holds(&head("new", early), &head("new", late)).is_ok());
+    assert!(holds(&head("new", late), &head("new", early)).is_err());
+    assert!(holds(&head("closed", early), &head("closed", late)).is_err());
 }
