@@ -26,6 +26,8 @@ enum Due {
     OfferLapse,
     /// The wait has become so long that a message is taken.
     Slow,
+    /// The customer has ignored the flow's question at this step, and their message goes to the queue.
+    Ignored(usize),
     LongestWait,
     Invitation,
     IdleAlert,
@@ -135,9 +137,14 @@ impl Session {
         } else if here.away.is_none() {
             each(quiet.plus(timers.absent_after), Due::Away(party, presence.last_handed(party)));
         } else if !self.never_leaves(here, rules.service) {
-            let is_kept =
-                here.party.role == Role::Customer && self.keeps_question(rules.center, rules.service);
-            each(quiet.plus(timers.leave_after), if is_kept { Due::Slow } else { Due::Absent(party) });
+            let due = if here.party.role != Role::Customer {
+                Due::Absent(party)
+            } else if self.keeps_question(rules.center, rules.service) {
+                Due::Slow
+            } else {
+                self.blocking_question(rules.center, rules.service).map_or(Due::Absent(party), Due::Ignored)
+            };
+            each(quiet.plus(timers.leave_after), due);
         }
     }
 
@@ -154,6 +161,11 @@ impl Session {
         // Before the other deadlines of the wait, because the first of two equal ones fires.
         if let Some(at) = self.slow_at(rules) {
             each(at, Due::Slow);
+        }
+        if let Some(place) = self.blocking_question(rules.center, rules.service)
+            && let Some(own) = self.flow.as_ref().and_then(|at| at.own.as_ref())
+        {
+            each(own.since.max(self.last_talk).plus(timers.leave_message_after), Due::Ignored(place));
         }
         let step = self.step_deadline(rules);
         if let Some((at, result)) = step {
@@ -259,6 +271,7 @@ impl DecisionBuilder<'_> {
             }
             Due::OfferLapse => self.withdraw(OfferEnd::TimedOut),
             Due::Slow => self.defer_slow(),
+            Due::Ignored(place) => self.go_on(Move::HandOver(place)),
             Due::LongestWait => {
                 self.say_service_text(ServiceText::Waited);
                 self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait, verdict: None });

@@ -1,7 +1,7 @@
 //! How questions and replies change who has the last word.
 
 use super::wording::Wording;
-use super::{Exchange, UNANSWERED_RESULTS};
+use super::{Exchange, HANDED_OVER, UNANSWERED_RESULTS};
 use crate::center::flow::steps::ANSWERED;
 use crate::session::event::{AttachmentFailure, Event, EventKind};
 use crate::types::Seq;
@@ -45,5 +45,6 @@ impl Exchange {
             choice => !UNANSWERED_RESULTS.contains(&choice),
         };
         self.pending.take_if(|_| is_consumed && self.is_single);
+        self.is_handed_over |= result == HANDED_OVER;
     }
 }

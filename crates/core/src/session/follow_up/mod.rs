@@ -19,13 +19,14 @@ use crate::codec::{Redacted, Row};
 use crate::session::event::{
     Actor, CloseWhy, Event, EventKind, LeaveReason, MessageDeleted, Notice, StepState, Verdict,
 };
+use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::{Deferral, Phase, Session};
 use crate::types::{Audience, PartyId, Role, Seq, SessionId, Time};
 
 /// Form fields that hold a question, whatever their kind. Genesys clients send `subject`.
 const QUESTION_FIELDS: [&str; 3] = ["subject", "question", "message"];
 /// The results of a flow's question that got no answer.
-const UNANSWERED_RESULTS: [&str; 5] = [OTHER, "timeout", "left", "message", "due"];
+const UNANSWERED_RESULTS: [&str; 6] = [OTHER, HANDED_OVER, "timeout", "left", "message", "due"];
 /// The ratings of the built-in survey whose comment a person must read.
 const LOW_RATINGS: [&str; 2] = ["1", "2"];
 
@@ -148,6 +149,9 @@ struct Exchange {
     /// Whether the customer has written nothing but greetings.
     #[store(124)]
     has_only_greeted: bool,
+    /// Whether the flow has given up on one of its questions and passed the customer to an agent.
+    #[store(125)]
+    is_handed_over: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -185,6 +189,13 @@ impl Session {
     pub(super) fn has_closed_without_answer(&self) -> bool {
         let FollowUpState { verdict, exchange, .. } = &self.follow_up;
         *verdict == Some(Verdict::Unanswered) && (!exchange.has_reply || exchange.is_on_hold)
+    }
+
+    /// Whether the customer waits for an answer. It is false after a flow's first handover, because a full
+    /// queue can lead back to the same question.
+    pub(super) fn needs_handover(&self, service: &Service) -> bool {
+        !self.follow_up.exchange.is_handed_over
+            && self.verdict(&Actor::System, CloseWhy::Idle, service) == Verdict::Unanswered
     }
 
     /// Whether a reply could not be delivered. Automatic messages do not count.

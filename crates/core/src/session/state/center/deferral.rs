@@ -2,7 +2,7 @@
 //!
 //! The mark is userdata, so that flows, webhooks and staff see it without an event of its own.
 
-use crate::center::flow::steps::Step;
+use crate::center::flow::steps::{Step, StepAction};
 use crate::center::{Center, Service};
 use crate::codec::Row;
 use crate::session::{Phase, Session};
@@ -82,17 +82,36 @@ impl Session {
         self.park.customer_wrote > Seq(0) && !self.park.lacks_message || self.channel().is_some()
     }
 
+    fn flow_step<'a>(&self, center: &'a Center) -> Option<(usize, &'a Step)> {
+        let at = self.flow.as_ref()?;
+        let (_, flow) = center.flow(&at.own.as_ref()?.flow)?;
+        let place = flow.find(&at.step)?;
+        Some((place, flow.steps.get(place)?))
+    }
+
+    /// The `ask` step without a time limit that keeps an unanswered message out of the queue. The sender of an
+    /// email has until the idle alert instead.
+    pub(crate) fn blocking_question(&self, center: &Center, service: &Service) -> Option<usize> {
+        let (place, step) = self.flow_step(center)?;
+        let blocks = matches!(step.verb, StepAction::Ask(_))
+            && step.within.is_none()
+            && self.line.place.is_none()
+            && self.has_customer()
+            && self.has_message()
+            && !self.served_but(None)
+            && !self.is_on_email()
+            && center.features(service).leave_message
+            && self.needs_handover(service);
+        blocks.then_some(place)
+    }
+
     /// Whether the question of a queued customer becomes a left message if they disconnect.
     pub(crate) fn keeps_question(&self, center: &Center, service: &Service) -> bool {
-        let step = self.flow.as_ref().and_then(|at| {
-            let (_, flow) = center.flow(&at.own.as_ref()?.flow)?;
-            flow.steps.get(flow.find(&at.step)?)
-        });
         self.line.waiting
             && self.deferral().is_none()
             && self.has_message()
             && !self.served_but(None)
-            && !step.is_some_and(Step::handles_timeout)
+            && !self.flow_step(center).is_some_and(|(_, step)| step.handles_timeout())
             && center.features(service).leave_message
     }
 
@@ -137,6 +156,7 @@ impl Session {
         let emails = self.messaging.notify.email.as_deref();
         let stays = self.channel().is_some()
             || self.never_leaves(customer, service)
+            || self.blocking_question(center, service).is_some()
             || self.keeps_question(center, service);
         Some(ReplyOutlook {
             deferred: self.deferral(),

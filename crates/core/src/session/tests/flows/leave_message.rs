@@ -89,6 +89,49 @@ fn a_visitor_is_queued_only_with_a_message() {
     }
 }
 
+const MENU: &str = r#"[flow]
+main = [
+  { step = "topic", ask = "Topic?", choices = ["Bill", "Order"], on = { Bill = "bill", Order = "order" } },
+  { step = "bill", queue = "billing" },
+  { step = "order", queue = "support", on = { full = "topic" } },
+]"#;
+
+#[test]
+fn a_message_is_queued_when_the_menu_is_ignored() {
+    for (is_open, script) in [(true, ""), (false, ""), (true, "0:00 customer disconnects")] {
+        let mut play = taking_messages(MENU);
+        play.open = is_open;
+        play.script("0:00 customer creates Where is my parcel?").script(script).script("4:59 clock");
+        assert_eq!((play.session.queue(), outlook(&play).leave_after), (None, None));
+        play.script("5:00 clock");
+        assert_eq!(play.session.queue(), Some("support"), "{}", play.said);
+        play.take_over();
+        play.script("72:00:00 clock");
+        assert_eq!(play.session.queue(), Some("support"));
+        assert_eq!(replies(&play)[2..], [if is_open { UNAVAILABLE } else { CLOSED }]);
+    }
+}
+
+#[test]
+fn an_ignored_menu_keeps_waiting_without_a_message_or_the_setting_or_with_its_own_limit() {
+    let limited = MENU.replace("ask =", "within = \"1h\", ask =");
+    let cases =
+        [(taking_messages(MENU), ""), (service(MENU), " Help?"), (taking_messages(&limited), " Help?")];
+    for (mut play, text) in cases {
+        play.script(&format!("0:00 customer creates{text}\n9:00 clock"));
+        assert_eq!((play.session.queue(), play.session.phase()), (None, Phase::Online));
+    }
+}
+
+#[test]
+fn a_full_queue_that_leads_back_to_an_ignored_menu_ends_in_a_follow_up() {
+    let mut play = taking_messages(MENU);
+    play.center.queues.get_mut("support").unwrap().limit = 0;
+    play.script("0:00 customer creates Where is my parcel?\n0:00 customer disconnects\n20:00 clock");
+    assert_eq!(replies(&play).iter().filter(|text| text.starts_with("Topic?")).count(), 2);
+    assert!(play.session.open_follow_up().is_some());
+}
+
 #[test]
 fn a_queued_question_is_kept_when_the_page_closes() {
     let mut play = taking_messages("");

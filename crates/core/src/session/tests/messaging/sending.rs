@@ -326,3 +326,14 @@ fn a_message_quotes_only_an_earlier_event() {
         assert_eq!((stored == reply_to, std::mem::take(&mut play.said).is_empty()), (is_valid, is_valid));
     }
 }
+
+#[test]
+fn a_channel_message_is_queued_when_the_menu_is_ignored() {
+    let mut play = with_channels(
+        r#"{ step = "topic", ask = "Topic?", choices = ["Bill"] }, { step = "agent", queue = "support" }"#,
+    );
+    (play.center.level, play.service.features.leave_message) = (4, Some(true));
+    customer_writes(&mut play, "wa");
+    assert_eq!(play.script("4:59 clock").session.queue(), None);
+    assert_eq!(play.script("5:00 clock").session.queue(), Some("support"));
+}
