@@ -46,6 +46,7 @@ pub(crate) mod tests;
 mod view;
 
 pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
+pub(crate) use decide::presence::LastSeen;
 pub use decide::presence::Presence;
 pub use decide::routing::request::requirements;
 pub use effects::{Effect, OutboundId, PendingEffect, outbound};

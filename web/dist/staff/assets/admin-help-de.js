@@ -84,7 +84,7 @@ var e = {
 	"timers.absent_after": "Nach dieser Zeit gilt ein getrennter Teilnehmer als abwesend.",
 	"timers.leave_after": "Nach dieser Zeit verlässt ein getrennter Teilnehmer den Chat. Sie muss länger als `absent_after` sein.",
 	"timers.longest_wait": "Höchstzeit in der Warteschlange. Danach wird der Chat mit einem Hinweis beendet.",
-	"timers.leave_message_after": "Nach dieser Wartezeit wird angeboten, eine Nachricht zu hinterlassen; spätestens nach der längsten Wartezeit.",
+	"timers.leave_message_after": "Nach dieser Wartezeit wird angeboten, eine Nachricht zu hinterlassen; spätestens nach der längsten Wartezeit. Gilt auch für eine ignorierte Frage im Ablauf.",
 	"timers.idle_alert_after": "Nach so langer Inaktivität wird ein Hinweis gesendet. Bei „Aus“ bleibt ein inaktiver Chat offen.",
 	"timers.idle_close_after": "Zeit vom letzten Hinweis bis zum Ende des Chats.",
 	"timers.wrap_up_max": "Höchstzeit der Nachbearbeitung. Danach wird ohne den Agenten abgeschlossen.",

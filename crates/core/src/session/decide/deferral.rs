@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::DecisionBuilder;
+use super::custom_flow::Move;
 use crate::center::flow::steps::{Step, StepAction};
 use crate::center::{AtClosing, ServiceText};
 use crate::flow;
@@ -182,6 +183,18 @@ impl DecisionBuilder<'_> {
     /// Defers a conversation whose wait has become too slow.
     pub(super) fn defer_slow(&mut self) {
         self.defer(if self.state.world(self.rules).open { Deferral::Slow } else { Deferral::Closed });
+    }
+
+    /// Queues the message of a customer who has ignored the question at `place`. It becomes a left message if
+    /// it could otherwise drop out of the queue: the customer is away, or the queue has led to this question.
+    pub(super) fn queue_past_question(&mut self, place: usize) {
+        let state = &self.state;
+        let is_here =
+            state.present.iter().any(|here| here.party.role == Role::Customer && here.away.is_none());
+        if state.deferral().is_none() && (!is_here || state.line.place.is_some() || state.was_handed_over()) {
+            self.defer_slow();
+        }
+        self.go_on(Move::HandOver(place));
     }
 
     /// Makes a new conversation wait for its absent customer, and emails them the messages that follow.

@@ -33,11 +33,27 @@ struct Activity {
     types: Option<(Audience, Time)>,
 }
 
+/// The part of a [`Presence`] that absence timers need, in compact form.
+pub(crate) struct LastSeen {
+    opened: Time,
+    parties: Box<[(PartyId, Time, Seq)]>,
+}
+
 impl Presence {
-    /// After a takeover or a wake-up, every party has the full `absent_after` from now.
+    /// After a takeover, every party has the full `absent_after` from now.
     #[must_use]
     pub fn opened(now: Time) -> Self {
         Self { opened: now, ..Self::default() }
+    }
+
+    pub(crate) fn last_seen(&self) -> LastSeen {
+        let parties = self.parties.iter().map(|(party, activity)| (*party, activity.seen, activity.handed));
+        LastSeen { opened: self.opened, parties: parties.collect() }
+    }
+
+    pub(crate) fn resumed(LastSeen { opened, parties }: LastSeen) -> Self {
+        let entry = |(party, seen, handed)| (party, Activity { seen, handed, ..Activity::default() });
+        Self { opened, typed_at: None, parties: parties.into_iter().map(entry).collect() }
     }
 
     /// Shifts all times after the session's clock was adjusted.

@@ -59,6 +59,15 @@ impl Session {
         self.earliest(presence, rules).map(|(at, _)| at)
     }
 
+    /// The earliest deadline that counts from when a party was last seen.
+    pub(crate) fn absence_deadline(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<Time> {
+        let mut deadlines = Vec::new();
+        for here in self.present.iter().filter(|_| self.phase == Phase::Online) {
+            self.presence_deadline(here, presence, rules, &mut |at, _| deadlines.push(at));
+        }
+        deadlines.into_iter().min()
+    }
+
     /// Whether only the idle timer is running. The next message resets it, so the clock may be corrected
     /// then.
     #[must_use]
@@ -271,7 +280,7 @@ impl DecisionBuilder<'_> {
             }
             Due::OfferLapse => self.withdraw(OfferEnd::TimedOut),
             Due::Slow => self.defer_slow(),
-            Due::Ignored(place) => self.go_on(Move::HandOver(place)),
+            Due::Ignored(place) => self.queue_past_question(place),
             Due::LongestWait => {
                 self.say_service_text(ServiceText::Waited);
                 self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait, verdict: None });

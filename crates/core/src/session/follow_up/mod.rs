@@ -191,10 +191,14 @@ impl Session {
         *verdict == Some(Verdict::Unanswered) && (!exchange.has_reply || exchange.is_on_hold)
     }
 
-    /// Whether the customer waits for an answer. It is false after a flow's first handover, because a full
+    pub(super) const fn was_handed_over(&self) -> bool {
+        self.follow_up.exchange.is_handed_over
+    }
+
+    /// Whether the customer waits for an answer. A left message is handed over only once, because a removed
     /// queue can lead back to the same question.
     pub(super) fn needs_handover(&self, service: &Service) -> bool {
-        !self.follow_up.exchange.is_handed_over
+        !(self.was_handed_over() && self.deferral().is_some())
             && self.verdict(&Actor::System, CloseWhy::Idle, service) == Verdict::Unanswered
     }
 

@@ -1,7 +1,9 @@
 //! Sessions that leave memory and come back, in the same life and in the next.
 
-use super::life::{Clock, Node, SHARDS, accepted, auditor, customer, live, session, staff};
+use super::life::{Clock, Node, SHARDS, accepted, auditor, center, customer, live, session, staff};
+use crate::agent::event::Stage;
 use crate::limits;
+use crate::session::event::{EventKind, LeaveReason};
 use crate::shard::api::place;
 use crate::store::reading;
 use crate::store::rows::Rows;
@@ -49,6 +51,61 @@ fn a_sleeping_session_answers_at_once_in_the_next_life() {
         let events = node.all(id).await.unwrap();
         let summary = node.router.summary(auditor(), id).await.unwrap();
         assert_eq!(events.last().map(|event| event.seq), Some(summary.seq));
+    });
+}
+
+/// A dormant chat whose customer and agent were last seen 31 seconds ago.
+async fn abandoned(clock: &std::sync::Arc<Clock>, id: SessionId, timers: &str) -> Node {
+    let node = Node::start(&Disk::new(), clock).await.unwrap();
+    let text = format!("{}[service.support.timers]\n{timers}", center());
+    node.router.apply_center(1, text).await.unwrap();
+    accepted(&node.create(id).await);
+    node.serve("ann", id).await;
+    // The agent's confirmation counts as use of the session, so it must arrive before the clock moves.
+    while node.agent("ann").await.held.iter().any(|(_, held)| held.stage != Stage::Engaged) {}
+    accepted(&node.say(&staff("ann"), id, ("a1", None, "Hello")).await);
+    asleep(&node, clock, id).await;
+    node
+}
+
+/// How often a party was marked away, and how often one left by absence.
+async fn absences(node: &Node, id: SessionId) -> (usize, usize) {
+    // The rejection of a change waits until the events of the load are published.
+    node.say(&staff("ben"), id, ("not-joined", None, "Hello")).await.unwrap_err();
+    let events = node.all(id).await.unwrap();
+    let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.what)).count();
+    (
+        count(|what| matches!(what, EventKind::Away { .. })),
+        count(|what| matches!(what, EventKind::Left { reason: LeaveReason::Absent, .. })),
+    )
+}
+
+#[test]
+fn absence_timers_keep_running_while_a_session_is_dormant() {
+    for (timers, before, after) in
+        [("", (2, 0), (2, 2)), ("absent_after = '5m'\nleave_after = '8m'", (0, 0), (2, 0))]
+    {
+        let (clock, id) = (Clock::new(), session(1));
+        live(async {
+            let node = abandoned(&clock, id, timers).await;
+            // A supervisor's read loads the session without restarting them.
+            assert_eq!(absences(&node, id).await, before);
+            clock.advance(270_000);
+            let began = clock_now();
+            while absences(&node, id).await != after {
+                assert!(clock_now() < began + 10_000, "the timers have restarted");
+            }
+        });
+    }
+}
+
+#[test]
+fn a_late_wakeup_gives_absent_parties_time_to_reconnect() {
+    let (clock, id) = (Clock::new(), session(1));
+    live(async {
+        let node = abandoned(&clock, id, "").await;
+        clock.advance(360_000);
+        assert_eq!(absences(&node, id).await, (2, 0));
     });
 }
 

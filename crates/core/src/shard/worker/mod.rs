@@ -206,6 +206,7 @@ pub struct Worker {
     /// Wake-ups that fired and are not deleted yet, by journal.
     wakeups: BTreeMap<Key, Vec<Time>>,
     woken: dormant::Woken,
+    absences: BTreeMap<Key, dormant::Absence>,
     /// Whether anything was acknowledged in this epoch.
     has_acknowledged: bool,
     deposed: bool,
@@ -261,6 +262,7 @@ impl Worker {
             wakeups_deleted: 0,
             wakeups: BTreeMap::new(),
             woken: Default::default(),
+            absences: BTreeMap::new(),
             has_acknowledged: false,
             deposed: false,
             stopping: None,

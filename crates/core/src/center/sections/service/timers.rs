@@ -21,7 +21,7 @@ pub struct Timers {
     #[key(TIMER, default = 30 * MINUTE, always)]
     pub longest_wait: u64,
     /// With `leave_message`: the time in the queue after which a message is taken, or `longest_wait` if that is
-    /// shorter.
+    /// shorter. It also limits an ignored flow question.
     #[key(TIMER, default = 5 * MINUTE)]
     pub leave_message_after: u64,
     /// Inactivity after which `texts.idle` is sent. With `off`, which needs level 2, an idle chat stays open.

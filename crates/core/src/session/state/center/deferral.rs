@@ -95,7 +95,7 @@ impl Session {
         let (place, step) = self.flow_step(center)?;
         let blocks = matches!(step.verb, StepAction::Ask(_))
             && step.within.is_none()
-            && self.line.place.is_none()
+            && !self.line.waiting
             && self.has_customer()
             && self.has_message()
             && !self.served_but(None)

@@ -124,10 +124,29 @@ fn an_ignored_menu_keeps_waiting_without_a_message_or_the_setting_or_with_its_ow
 }
 
 #[test]
-fn a_full_queue_that_leads_back_to_an_ignored_menu_ends_in_a_follow_up() {
+fn a_question_ignored_after_a_full_or_slow_queue_leaves_a_message() {
+    let slow = MENU.replace("on = { full", "within = \"1m\", on = { timeout");
+    for (flow, limit) in [(MENU, 0), (slow.as_str(), 10)] {
+        for script in ["", "0:00 customer disconnects", "0:00 customer says Order"] {
+            let mut play = taking_messages(flow);
+            play.center.queues.get_mut("support").unwrap().limit = limit;
+            play.script("0:00 customer creates Where is my parcel?").script(script);
+            assert_eq!(
+                play.script("11:00 clock").session.deferral(),
+                Some(Deferral::Slow),
+                "{limit} {script}"
+            );
+            assert_eq!(play.script("72:00:00 clock").session.queue(), Some("support"));
+            assert_eq!(replies(&play).iter().filter(|text| **text == UNAVAILABLE).count(), 1);
+        }
+    }
+}
+
+#[test]
+fn a_removed_queue_that_leads_back_to_an_ignored_menu_ends_in_a_follow_up() {
     let mut play = taking_messages(MENU);
-    play.center.queues.get_mut("support").unwrap().limit = 0;
-    play.script("0:00 customer creates Where is my parcel?\n0:00 customer disconnects\n20:00 clock");
+    play.center.queues.remove("support");
+    play.script("0:00 customer creates Where is my parcel?\n0:00 customer disconnects\n240:00:00 clock");
     assert_eq!(replies(&play).iter().filter(|text| text.starts_with("Topic?")).count(), 2);
     assert!(play.session.open_follow_up().is_some());
 }

@@ -1,9 +1,11 @@
 //! Dormancy (rule 20): a journal without followers or near deadlines is unloaded, and a stored wake-up
 //! replaces its active-list row. It is never unloaded while the outcome of a write is unknown.
 
+mod absence;
 mod admission;
 mod wakeups;
 
+pub(super) use absence::Absence;
 pub(super) use admission::Woken;
 pub(super) use wakeups::WakeupPage;
 
@@ -101,6 +103,7 @@ impl Worker {
             return;
         };
         let has_events = journal.window.last() > Seq(0);
+        self.remember_absence(journal);
         self.unload(journals, &key);
         if has_events && self.wakeups.contains_key(&key) && journals.get(&key).is_none() {
             // Its wake-up fired before it was dormant, and will not fire again.

@@ -185,6 +185,7 @@ impl Worker {
             journals.reload(key.clone(), waiting);
             return self.reopen_with(wanted, key, listed);
         }
+        self.resume_absence(&mut journal);
         match &read.damage {
             // The read may be incomplete, so it cannot support a claim. Only final events are shown.
             Some(why) => {
