@@ -225,6 +225,15 @@ impl DecisionBuilder<'_> {
         }
     }
 
+    /// Whether this decision has deferred the conversation, and so has told the customer already.
+    pub(super) fn has_just_deferred(&self) -> bool {
+        self.state.deferral() != Some(Deferral::Reply)
+            && self
+                .drafts
+                .iter()
+                .any(|draft| matches!(&draft.what, EventKind::Data { set, .. } if set.contains_key(DEFERRED)))
+    }
+
     pub(super) fn mark_deferred(&mut self, why: Deferral) {
         let set = BTreeMap::from([(DEFERRED.to_owned(), why.name().to_owned())]);
         self.push(Actor::System, Audience::All, EventKind::Data { set, removed: Vec::new() });

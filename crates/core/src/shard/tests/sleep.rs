@@ -8,7 +8,7 @@ use crate::shard::api::place;
 use crate::store::reading;
 use crate::store::rows::Rows;
 use crate::store::rows::embedded::tests::disk::Disk;
-use crate::types::{JournalId, SessionId};
+use crate::types::{JournalId, Seq, SessionId};
 
 /// Until the session has left memory: its active row is gone.
 async fn asleep(node: &Node, clock: &Clock, id: SessionId) {
@@ -106,6 +106,18 @@ fn a_late_wakeup_gives_absent_parties_time_to_reconnect() {
         let node = abandoned(&clock, id, "").await;
         clock.advance(360_000);
         assert_eq!(absences(&node, id).await, (2, 0));
+    });
+}
+
+#[test]
+fn an_agent_who_polls_is_not_absent() {
+    let (clock, id) = (Clock::new(), session(1));
+    live(async {
+        let node = abandoned(&clock, id, "").await;
+        node.router.page(staff("ann"), id, Seq(0), 10).await.unwrap();
+        assert_eq!(absences(&node, id).await, (2, 0));
+        let events = node.all(id).await.unwrap();
+        assert!(matches!(events.last().unwrap().what, EventKind::Back(_)));
     });
 }
 

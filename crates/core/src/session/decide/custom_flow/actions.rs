@@ -151,7 +151,7 @@ impl<'a> DecisionBuilder<'a> {
         let is_async = self.state.is_asynchronous(self.rules.service);
         if let Some(why) = self.state.deferral_due(self.rules) {
             self.defer(why);
-        } else if !world.open && is_async && !self.state.is_back_by_due_time() {
+        } else if !world.open && is_async && !self.state.is_back_by_due_time() && !self.has_just_deferred() {
             self.promise_reply();
         } else if !world.open && is_new && self.state.deferral().is_none() && !is_async {
             return self.perform(Command::LetGo(ServiceText::Closed));

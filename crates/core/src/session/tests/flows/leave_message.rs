@@ -98,7 +98,8 @@ main = [
 
 #[test]
 fn a_message_is_queued_when_the_menu_is_ignored() {
-    for (is_open, script) in [(true, ""), (false, ""), (true, "0:00 customer disconnects")] {
+    let away = "0:00 customer disconnects";
+    for (is_open, script) in [(true, ""), (false, ""), (true, away), (false, away)] {
         let mut play = taking_messages(MENU);
         play.open = is_open;
         play.script("0:00 customer creates Where is my parcel?").script(script).script("4:59 clock");

@@ -253,16 +253,20 @@ impl Worker {
         }
     }
 
-    /// A customer who polls counts as present, and as having received the page that ends at `last`.
+    /// A party who polls counts as present, and a customer as having received the page that ends at `last`.
     fn polled(&mut self, journal: &mut OpenJournal, who: &Principal, last: Seq) {
         let (now, last) = (self.time_of(journal), last.min(journal.readable()));
-        let (Actor::Party(party), Machine::Session(session, presence)) = (&who.by, &mut journal.machine)
-        else {
-            return;
+        let Machine::Session(session, presence) = &mut journal.machine else { return };
+        let party = match &who.by {
+            Actor::Party(party) => {
+                presence.polled(*party, now);
+                presence.handed(*party, last);
+                Some(*party)
+            }
+            Actor::Staff(agent) => session.party_of(agent).inspect(|party| presence.seen(*party, now)),
+            Actor::Integration(_) | Actor::System => None,
         };
-        presence.polled(*party, now);
-        presence.handed(*party, last);
-        let is_away = session.parties().any(|(here, away)| away && here.id == *party);
+        let is_away = session.parties().any(|(here, away)| away && Some(here.id) == party);
         if is_away && Self::is_claimed(journal) {
             self.tick(journal);
         }
