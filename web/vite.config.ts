@@ -61,7 +61,7 @@ const codeSplitting = {
   groups: [
     {
       name: "shared",
-      test: /node_modules|src\/(i18n|transport|ui)\/|src\/staff\/(?!describe|record|parts\/(Choose|Tags|FormDialog|Dialog))/,
+      test: /node_modules|client\/src|src\/(i18n|transport|ui)\/|src\/staff\/(?!describe|record|parts\/(Choose|Tags|FormDialog|Dialog))/,
       minShareCount: 2,
     },
     { name: "talk", test: /src\/(conversation|staff)\//, minShareCount: 2 },
@@ -135,7 +135,7 @@ export default defineConfig(({ mode }) => {
   return {
     ...shared,
     plugins: [pages(names), sizes(budgets)],
-    test: { environment: "happy-dom", include: ["src/**/*.test.{ts,tsx}"] },
+    test: { environment: "happy-dom", include: ["{src,client/src}/**/*.test.{ts,tsx}"] },
     server: { port: 7090, proxy: { "/public/": proxy("public"), "/staff/": proxy("staff") } },
     build: {
       ...build,

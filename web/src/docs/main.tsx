@@ -4,7 +4,7 @@
  */
 
 import { render } from "preact";
-import { request } from "../transport/http.ts";
+import { request } from "../transport/index.ts";
 import { type Api, byTag, type Operation, type Schema, schemaName, typeOf } from "./openapi.ts";
 
 import "../ui/tokens.css";

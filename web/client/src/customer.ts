@@ -3,7 +3,7 @@
  * Ordering and retries are left to the `Thread`.
  */
 
-import type { CustomerClientFrame, Frame, Operation, Route, TypingIndicator, Written } from "../api/index.ts";
+import type { CustomerClientFrame, Frame, Operation, Route, TypingIndicator, Written } from "../../src/api/index.ts";
 import { backoff, wait } from "./base.ts";
 import { call, Problem, request } from "./http.ts";
 import { ReconnectingSocket } from "./socket.ts";

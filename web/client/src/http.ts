@@ -1,6 +1,6 @@
 /** HTTP requests to the API, and their errors. */
 
-import type { Call, ErrorCode, ProblemDetails } from "../api/index.ts";
+import type { Call, ErrorCode, ProblemDetails } from "../../src/api/index.ts";
 import { backoff, base, wait } from "./base.ts";
 import { clock } from "./clock.ts";
 

@@ -3,10 +3,10 @@
  * no connection; a `CustomerConnection` or `StaffSocket` carries its frames.
  */
 
-import type { Event, Frame, Operation, Rejection, Write, Written } from "../api/index.ts";
+import type { Event, Frame, Operation, Rejection, Write, Written } from "../../src/api/index.ts";
+import type { Store } from "../../src/transport/store.ts";
 import { uid } from "./base.ts";
 import { isRetryable } from "./http.ts";
-import type { Store } from "./store.ts";
 
 /**
  * The time in which a new connection must repeat the last known event, if the server has one at that `seq`.

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { Store } from "../../src/transport/store.ts";
 import { CustomerConnection } from "./customer.ts";
-import { Store } from "./store.ts";
 import { Thread } from "./thread.ts";
 
 let sockets: FakeSocket[] = [];

@@ -3,7 +3,7 @@
  * connection against it, as the `Watchdog` decides.
  */
 
-import type { ClientFrame, Frame } from "../api/index.ts";
+import type { ClientFrame, Frame } from "../../src/api/index.ts";
 import { backoff, base } from "./base.ts";
 import { Watchdog } from "./watchdog.ts";
 
