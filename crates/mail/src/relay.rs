@@ -175,8 +175,13 @@ fn inline_forwards(headers: &Headers, text: &str) -> Vec<Forward> {
         let subject = headers::line(subject.map_or("", |(_, value)| value.trim_start_matches('*')));
         let senders = field(REPLY_TO_LABELS).into_iter().chain([from]);
         let (comment, text) = text.split_at(text.split_inclusive('\n').take(start).map(str::len).sum());
+        // Below a quoted email, unquoted text is the forwarder's again.
+        let is_quoted = text.split('\n').nth(from - start).is_some_and(|line| line.starts_with('>'));
+        let last_quote = text.rfind("\n>").filter(|_| is_quoted);
+        let below = last_quote.and_then(|at| Some(at + 1 + text[at + 1..].find("\n\n")?));
+        let (text, below) = text.split_at(below.unwrap_or(text.len()));
         Forward {
-            comment: comment.trim().to_owned(),
+            comment: [comment.trim(), below].concat().trim().to_owned(),
             subject: headers::without_reply_prefix(&subject),
             text: text.to_owned(),
             senders: senders.filter_map(|at| field_sender(&lines[at..])).collect(),

@@ -74,8 +74,8 @@ def setUpModule():
         AGENT.format(name="invited", temporary="true", password=password),
         AGENT.format(name="staff", temporary="false", password=password),
         channel(servers, "help"),
-        channel(servers, "greet", service="greet", forms=["form@shop.test"]),
-        channel(servers, "public", username="public@shop.test", **{"from": "shop@gmx.test"}),
+        channel(servers, "greet", service="greet", forms=["form@shop.test"], colleague_forwards=True),
+        channel(servers, "public", colleague_forwards=True, username="public@shop.test", **{"from": "shop@gmx.test"}),
     ]
     node, customers = unittest.enterModuleContext(Node(servers, "".join(tables))), Customers(servers)
 
@@ -230,8 +230,21 @@ class Origins(unittest.TestCase):
     def test_an_employee_or_a_user_of_our_public_provider_can_be_the_customer(self):
         deliver(forwarded("eve@shop.test"), forwarded("boss@shop.test", "max@shop.test"))
         deliver(forwarded("vendor@customer.test", "ben@gmx.test"), mailbox="public")
-        for address in ("unverified:eve@shop.test", "max@shop.test", "ben@gmx.test"):
+        deliver(forwarded("vendor@customer.test", "ida@shop.test"), mailbox="help")
+        for address in ("unverified:eve@shop.test", "max@shop.test", "ben@gmx.test", "ida@shop.test"):
             node.session(address)
+
+    def test_a_comment_below_a_quoted_forward_is_a_note(self):
+        text = "> From: low@customer.test\n> Subject: Order\n>\n> Question\n\nA nuisance"
+        deliver(compose(STAFF, text, "Fwd: Order"))
+        session = node.session("unverified:low")
+        self.assertTrue(node.texts(session)[0].endswith("Question"))
+        self.assertIn("A nuisance", node.events(session, type="note")[0]["text"])
+
+    def test_a_newsletter_is_one_conversation(self):
+        sender = "no-reply@news.test"
+        deliver(*[compose(sender, it, List_Id="<weekly.news.test>") for it in ("One", "Two")], mailbox="help")
+        self.assertCountEqual(node.texts(node.session(sender)), ["One", "Two"])
 
     def test_emails_that_name_nobody_share_a_block_but_no_conversation(self):
         def sessions(sender, count):

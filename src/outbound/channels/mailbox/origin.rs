@@ -46,7 +46,11 @@ impl Arrival<'_> {
         let mut relays = vec![from.address.as_str(), author.address.as_str()];
         relays.dedup();
         relays.retain(|address| !is_same(address, &sender.address));
-        let is_anonymous = token.is_none() && !self.is_person(headers, &sender.address);
+        let is_newsletter = email.kind == Kind::Bulk
+            && headers.relay.is_post
+            && !self.is_group_post(headers)
+            && !self.is_relay(headers, &sender.address);
+        let is_anonymous = token.is_none() && !is_newsletter && !self.is_person(headers, &sender.address);
         let is_verified = match token.map(|token| token.thread) {
             Some(Thread::Verified) => true,
             Some(Thread::Unverified) => false,
@@ -93,7 +97,8 @@ impl Arrival<'_> {
     fn forwarded<'e>(&self, email: &'e Email, author: &str) -> Option<(&'e Sender, &'e Forward)> {
         let (headers, forwards) = (&email.headers, &email.body.as_ref().ok()?.forwards);
         // An unlisted form in our domain has its user in `Reply-To`.
-        let is_colleague = self.is_internal(author)
+        let is_colleague = self.mailbox.colleague_forwards
+            && self.is_internal(author)
             && self.is_person(headers, author)
             && headers.reply_addresses.iter().all(|it| self.is_internal(&it.address));
         let is_staff = self.is_staff(author);

@@ -229,6 +229,7 @@ export default {
   "channel.oauth_refresh_token": "Für Gmail nötig. Ohne das Token meldet sich der Client mit seinen eigenen Zugangsdaten an.",
   "channel.imap_username": "Nur nötig, wenn er von dem für SMTP abweicht.",
   "channel.imap_password": "Nur nötig, wenn SMTP eine andere oder keine Anmeldung hat.",
+  "channel.colleague_forwards": "Antworten gehen an den ursprünglichen Absender. Für einen internen Helpdesk ausschalten.",
   "channel.forms": "Ohne `Reply-To` nennt eine Zeile wie `E-Mail:` den Kunden.",
   "channel.folder": "Der Ordner, aus dem E-Mails gelesen werden.",
   "channel.processed_folder": "Er wird bei Bedarf angelegt.",

@@ -197,6 +197,7 @@ export default {
   oauth_refresh_token: "OAuth-Refresh-Token",
   imap_username: "IMAP-Benutzername",
   imap_password: "IMAP-Passwort",
+  colleague_forwards: "Kollegen leiten Kunden-E-Mails weiter",
   forms: "Absender von Kontaktformularen",
   folder: "Zu lesender Ordner",
   processed_folder: "Ordner für gespeicherte E-Mails",

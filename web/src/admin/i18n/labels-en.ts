@@ -197,6 +197,7 @@ export default {
   oauth_refresh_token: "OAuth refresh token",
   imap_username: "IMAP user name",
   imap_password: "IMAP password",
+  colleague_forwards: "Colleagues forward customer email",
   forms: "Senders of contact forms",
   folder: "Folder to read",
   processed_folder: "Folder for stored email",

@@ -47,6 +47,10 @@ pub struct Mailbox {
     /// The addresses of contact forms. Without a `Reply-To`, a line such as `Email:` names the customer.
     #[key(List(TITLE.check(check_address)))]
     pub forms: Vec<String>,
+    /// Replies go to the original sender when anyone in your domain forwards an email, not only an agent. Switch it
+    /// off for an internal help desk, whose customers are your colleagues.
+    #[key(Flag)]
+    pub colleague_forwards: bool,
     /// The folder that is read.
     #[key(TITLE.check(check_folder), default = "INBOX")]
     pub folder: String,
