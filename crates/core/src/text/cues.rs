@@ -33,6 +33,15 @@ const PROMISES: &str = "one moment,a moment,moment please,one minute,just a minu
 const LATER_REPLIES: &str =
     "get back to you,come back to you,i'll let you know,i will let you know,melde mich";
 
+/// What a flow says when it leaves the next step to staff.
+const CONTACT_PROMISES: &str = "will call,we'll call,call you back,will contact,we'll contact,be contacted,\
+    be in touch,will get in touch,we'll get in touch,will reach out,we'll reach out,will reply,we'll reply,\
+    will respond,we'll respond,will email you,we'll email you,will follow up,we'll follow up,hear from us,\
+    melden uns,meldet sich,wir rufen,rappellerons,contacterons,recontacterons,répondrons,llamaremos,\
+    contactaremos,responderemos,pondremos en contacto,richiameremo,contatteremo,ricontatteremo,risponderemo,\
+    ligaremos,entraremos em contato,we bellen,nemen contact,oddzwonimy,skontaktujemy,arayacağız,\
+    iletişime geçeceğiz,سنتصل,سنتواصل,会联系您,与您联系,ご連絡いたします,折り返し";
+
 const THANKS: &str = "thanks,thank,thankyou,thx,ty,cheers,perfect,great,helpful,helped,helps,worked,works,solved,\
     danke,dank,dankeschön,perfekt,merci,parfait,gracias,perfecto,grazie,perfetto,obrigado,obrigada,bedankt,\
     dankjewel,dziękuję,dzięki,teşekkürler,teşekkür,شكرا,谢谢,謝謝,感谢,ありがとう,助かりました";
@@ -41,6 +50,8 @@ const REFUSALS: &str = "no thanks,no thank you,no thx,nope,never mind,nevermind,
     no grazie,não obrigado,não obrigada,nee bedankt";
 
 static ANY_LATER_REPLY: LazyLock<Regex> = LazyLock::new(|| any_of(LATER_REPLIES));
+static ANY_CONTACT_PROMISE: LazyLock<Regex> =
+    LazyLock::new(|| any_of(&[CONTACT_PROMISES, LATER_REPLIES].join(",")));
 static ANY_THANKS: LazyLock<Regex> = LazyLock::new(|| any_of(THANKS));
 static ANY_REFUSAL: LazyLock<Regex> = LazyLock::new(|| any_of(REFUSALS));
 static ANY_REQUEST: LazyLock<Regex> = LazyLock::new(|| any_of(REQUESTS));
@@ -82,6 +93,11 @@ pub fn is_promise(text: &str) -> bool {
 /// Whether an agent's promise is that of a later message.
 pub(crate) fn promises_later_reply(text: &str) -> bool {
     ANY_LATER_REPLY.is_match(&padded(text))
+}
+
+/// Whether a flow's text says that staff will contact the customer, as in "We will call you."
+pub(crate) fn promises_contact(text: &str) -> bool {
+    !super::courtesy::has_question_mark(text) && ANY_CONTACT_PROMISE.is_match(&padded(text))
 }
 
 /// Whether a customer's goodbye expresses satisfaction, unlike "OK", "Bye" or "No, thanks".

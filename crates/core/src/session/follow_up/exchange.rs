@@ -45,6 +45,14 @@ impl Exchange {
         self.awaits_agent |= !self.has_agent_reply;
     }
 
+    /// An automatic text has announced that staff will make contact. A pending question keeps the chat open anyway,
+    /// and a bot may still answer it.
+    pub(super) fn on_promise(&mut self) {
+        if self.pending < Some(Wording::Statement) {
+            self.pass_to_agent();
+        }
+    }
+
     /// A choice is no question, and neither is a typed answer after a reply, as in a survey. Any other typed
     /// answer may be one.
     pub(super) fn end_question(&mut self, result: &str) {

@@ -24,7 +24,7 @@ use crate::session::event::{
 };
 use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::{Deferral, Phase, Session};
-use crate::text::cues::promises_later_reply;
+use crate::text::cues::{promises_contact, promises_later_reply};
 use crate::types::{Audience, PartyId, Role, Seq, SessionId, Time};
 
 /// The results of a flow's question that got no answer.
@@ -353,6 +353,13 @@ impl Session {
             Author::BotAgent | Author::Program if is_for_customer => {
                 self.track_bot_content(event, text);
                 self.follow_up.exchange.reply(author == Author::BotAgent);
+            }
+            Author::Automatic
+                if is_for_customer
+                    && self.follow_up.exchange.has_asked
+                    && text.is_some_and(promises_contact) =>
+            {
+                self.follow_up.exchange.on_promise();
             }
             Author::Person | Author::BotAgent | Author::Program | Author::Automatic => {}
         }

@@ -125,3 +125,17 @@ fn a_confirmation_covers_only_the_question_that_was_answered() {
         assert_eq!(ending(play, ""), expected, "{first} {second}");
     }
 }
+
+#[test]
+fn a_flow_that_promises_a_call_lists_the_customer() {
+    for (text, expected) in
+        [("We will call you.", UNANSWERED), ("Wir melden uns.", UNANSWERED), ("Call us on Monday.", None)]
+    {
+        let flow = format!(
+            "[flow]\nmain = [{{ step = 'topic', ask = 'Topic?', choices = ['Order'] }}, \
+             {{ step = 'tell', say = '{text}' }}, {{ step = 'end', close = true }}]"
+        );
+        let script = "+0s customer creates\n+1s customer says Order";
+        assert_eq!(ending(at_level_4(with(&flow)), script), expected, "{text}");
+    }
+}
