@@ -294,7 +294,9 @@ fn text_element(xml: &mut Out<'_>, name: &str, attributes: &[(&str, &str)], text
         element = element.with_attribute((*key, clean(value).as_ref()));
     }
     // The escape keeps a carriage return, which every parser would otherwise turn into a line feed.
-    element.write_text_content(BytesText::new(&clean(text)))?;
+    element.write_text_content(BytesText::new(&clean(&holdfast_mail::credentials::without_stored_links(
+        text,
+    ))))?;
     Ok(())
 }
 

@@ -286,6 +286,7 @@ impl<'a> From<&'a Reaction> for EventKindJson<'a> {
 #[derive(Serialize, ToSchema)]
 pub(super) struct MessageEditedJson<'a> {
     of: u64,
+    #[serde(serialize_with = "super::stored_text")]
     text: &'a str,
 }
 

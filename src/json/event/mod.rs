@@ -59,6 +59,10 @@ pub struct EventJson<'a> {
     kind: EventKindJson<'a>,
 }
 
+pub(super) fn stored_text<S: serde::Serializer>(text: &str, to: S) -> Result<S::Ok, S::Error> {
+    to.serialize_str(&holdfast_mail::credentials::without_stored_links(text))
+}
+
 #[derive(Serialize, ToSchema)]
 #[serde(tag = "type", rename_all = "snake_case")]
 enum EventKindJson<'a> {
@@ -108,6 +112,7 @@ enum EventKindJson<'a> {
     },
     /// A text, with at most one of `content`, `answer`, `template` and the `attributes` of a Genesys client.
     Message {
+        #[serde(serialize_with = "stored_text")]
         text: &'a str,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]

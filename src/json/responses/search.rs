@@ -18,6 +18,7 @@ pub struct Snippet {
 /// Plain text, which must be escaped before it is shown as HTML.
 #[derive(Clone, Debug, Serialize, ToSchema)]
 struct SnippetPart {
+    #[serde(serialize_with = "crate::json::event::stored_text")]
     text: String,
     /// Whether the query matches this part.
     #[serde(rename = "match")]

@@ -3,6 +3,8 @@
 
 mod scan;
 
+use std::borrow::Cow;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
@@ -82,6 +84,9 @@ impl Credential {
 
 /// Replaces each credential with [`REMOVED`], whether it is wrapped, percent-encoded or within Base64.
 pub fn remove(text: &mut String) {
+    if text.len() < SIGNED_BYTES_MIN {
+        return;
+    }
     for find in [scan::find_plain, scan::find_encoded] {
         let (mut kept, mut at) = (String::new(), 0);
         while let Some(found) = find(text.as_bytes(), at) {
@@ -92,6 +97,20 @@ pub fn remove(text: &mut String) {
             *text = kept + &text[at..];
         }
     }
+}
+
+/// Stored text for display. Release 0.4.0 stored the resume and unsubscribe links that customers pasted, and these
+/// cannot be revoked without those in their emails. Staff send the other kinds on purpose.
+#[must_use]
+pub fn without_stored_links(text: &str) -> Cow<'_, str> {
+    // How `Emailed`, `Resume` and `Unsubscribe` tokens start.
+    let has_link =
+        text.contains("AAA") && ["ZQAAA", "cgAAA", "dQAAA"].iter().any(|start| text.contains(start));
+    let mut text = Cow::Borrowed(text);
+    if has_link {
+        remove(text.to_mut());
+    }
+    text
 }
 
 /// Whether text or an uncompressed file has a credential. It also reads UTF-16 and quoted-printable.

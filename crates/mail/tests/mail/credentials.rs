@@ -104,3 +104,11 @@ proptest! {
         prop_assert!(!text.contains(&token[20..]));
     }
 }
+
+#[test]
+fn stored_text_hides_the_links_of_resume_emails() {
+    for (kind, token) in Credential::ALL.iter().zip(tokens()) {
+        let is_emailed = matches!(kind, Credential::Emailed | Credential::Resume | Credential::Unsubscribe);
+        assert_eq!(credentials::without_stored_links(&token) == "[removed]", is_emailed, "{kind:?}");
+    }
+}
