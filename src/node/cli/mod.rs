@@ -126,6 +126,8 @@ pub enum Command {
     Check(CheckArgs),
     /// Run a failover drill: inject a fault into a running cluster and measure the pause.
     Drill(Box<DrillArgs>),
+    /// Test a customer client, in any language, against lost responses, outages and a hung node.
+    DrillClient(drill::ClientDrillArgs),
     /// Generate conversation files for `holdfast load`.
     Corpus(CorpusArgs),
     /// Print the version and build target.
@@ -354,6 +356,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         }
         Command::Drill(options) if options.canaries => canaries(&options),
         Command::Drill(options) => return options.main(),
+        Command::DrillClient(options) => return options.main(secrets::hash),
         Command::Mend { within_ms, command } => {
             mend(Duration::from_millis(within_ms), &command).map(|()| Exit::Stopped)
         }

@@ -7,6 +7,7 @@
 
 mod args;
 pub mod canaries;
+mod client;
 mod custom;
 mod flood;
 mod guard;
@@ -26,6 +27,7 @@ use holdfast_pauses::limits::Suite;
 use holdfast_pauses::window::Span;
 
 pub use args::DrillArgs;
+pub use client::ClientDrillArgs;
 pub use custom::mend;
 
 use crate::clock::{Clock, random};

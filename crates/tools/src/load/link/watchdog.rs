@@ -1,6 +1,6 @@
 //! Decides when a client pings a silent connection, opens a second one, or gives the first one up. Pure: the
 //! caller supplies the time. The rule is documented in `docs/integration/streaming.md`, and
-//! `web/src/transport/watchdog.ts` implements it for the pages.
+//! `web/client/src/watchdog.ts` implements it for the pages.
 
 use crate::history::Micros;
 

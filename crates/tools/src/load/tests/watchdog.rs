@@ -1,4 +1,4 @@
-//! The watchdog's rule on a simulated clock. `web/src/transport/watchdog.test.ts` has the same cases.
+//! The watchdog's rule on a simulated clock. `web/client/src/watchdog.test.ts` has the same cases.
 
 use crate::load::link::watchdog::Action::{GiveUp, OpenSecond, Ping};
 use crate::load::link::watchdog::{Action, Received, Watchdog};
