@@ -61,9 +61,10 @@ pub fn public(shared: Arc<ApiState>) -> Router {
 }
 
 /// The routes that a node serves to edges: the public file routes, which require a customer token, and the
-/// providers' webhooks, which require their signatures.
+/// providers' webhooks and the current session, which require signatures.
 pub fn files_of_edges(shared: Arc<ApiState>) -> Router {
-    let routes = Router::from(api::files::routes()).merge(channels::webhook_routes());
+    let routes =
+        Router::from(api::files::routes().merge(api::current::routes())).merge(channels::webhook_routes());
     around(routes.fallback(gms::serve_files), Surface::Public, shared)
 }
 

@@ -1,5 +1,8 @@
 """Uses the operations of asynchronous chat."""
 
+import base64
+import hmac
+
 from harness import KEY, node, until
 
 CONFIGURATION = """
@@ -7,6 +10,8 @@ CONFIGURATION = """
 unit = "demo"
 queue = "support"
 async = true
+identity_key = "the tour signs its identities with this key"
+identity_claims = false
 
 [workbin.returns]
 unit = "demo"
@@ -31,6 +36,19 @@ def tour(documents):
         thread = f"GET /v1/threads/{created['session']}"
         until("the thread", lambda: len(staff.request(thread, KEY).json()["records"]) == 2)
         follow_up(public, staff)
+    other_device(public)
+
+
+def other_device(public):
+    """Asks for the current session of a customer who has none."""
+
+    def encode(data):
+        return base64.urlsafe_b64encode(data).rstrip(b"=")
+
+    signed = encode(b'{"alg":"HS256"}') + b"." + encode(b'{"sub":"cora","exp":9999999999}')
+    signature = hmac.digest(b"the tour signs its identities with this key", signed, "sha256")
+    body = {"service": "messages", "identity": (signed + b"." + encode(signature)).decode()}
+    public.request("POST /v1/sessions/current", status=204, json=body)
 
 
 def follow_up(public, staff):

@@ -1,6 +1,7 @@
 //! The public API, with which customers use their own session: one module per resource. The staff API shares
 //! some of their functions.
 
+pub(super) mod current;
 mod events;
 pub mod files;
 pub(super) mod notifications;
@@ -17,6 +18,7 @@ use super::resource::Routes;
 pub fn routes() -> Routes {
     services::routes()
         .merge(sessions::routes())
+        .merge(current::routes())
         .merge(events::routes())
         .merge(socket::routes())
         .merge(files::routes())

@@ -142,7 +142,7 @@ fn read_identity(
     }
 }
 
-fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt, is_async: bool) -> Response {
+pub(super) fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt, is_async: bool) -> Response {
     let party = receipt.party.unwrap_or(PartyId(1));
     let (token, expires) = shared.customer_token(session, party, is_async);
     let entered = Entered {
@@ -217,7 +217,7 @@ fn is_async(shared: &ApiState, service: &str) -> bool {
 }
 
 /// Whether a conversation of the service may wait for days, so that its token must last as long.
-fn stays_open(center: &Center, service: &Service) -> bool {
+pub(super) fn stays_open(center: &Center, service: &Service) -> bool {
     service.asynchronous.enabled || center.features(service).leave_message
 }
 

@@ -13,6 +13,7 @@ mod caller;
 pub(crate) mod contact_log;
 pub(crate) mod contacts;
 mod conversation;
+mod current;
 mod cursors;
 mod follow_ups;
 mod inbox;

@@ -12,9 +12,7 @@ use axum::extract::Request;
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use holdfast::edge;
-use holdfast::edge::files::relay::{FileRelay, NotRelayed};
 use holdfast::runtime::Real;
-use holdfast::shard::api::Wait;
 use holdfast_simulator::{Action, Fault, Kind};
 use jsonwebtoken::{EncodingKey, Header};
 use parking_lot::Mutex;
@@ -26,6 +24,7 @@ use super::support::{Harness, SERVICE};
 use crate::support::http::{Answer, ask};
 use crate::support::in_process::InProcess;
 use crate::support::node::center;
+use crate::support::tunnel::Tunnel;
 use crate::support::wait::until;
 
 pub const APP_SECRET: &str = "an-app-secret-of-the-tests";
@@ -295,20 +294,6 @@ async fn an_agents_typing_reaches_the_phone() {
         phone.sees_typing().then_some(())
     })
     .await;
-}
-
-/// The routes that a node serves to edges, or none while no node is reachable.
-struct Tunnel(Arc<Mutex<Option<Router>>>);
-
-impl FileRelay for Tunnel {
-    fn send(&self, mut request: Request) -> Wait<Result<Response, NotRelayed>> {
-        // A connection does not carry the edge's routing state.
-        request.extensions_mut().clear();
-        let node = self.0.lock().clone();
-        Box::pin(async move {
-            node.ok_or(NotRelayed::NoNode)?.oneshot(request).await.map_err(|never| match never {})
-        })
-    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -11,6 +11,7 @@ pub mod node;
 pub mod partial;
 pub mod provider;
 pub mod socket;
+pub mod tunnel;
 pub mod wait;
 
 pub use agent::Agent;

@@ -69,6 +69,10 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let scratch = Scratch::new("publish")?;
     let chart = package_chart(&repository, &scratch.0, &output.assets())?;
     assets.push(chart.clone());
+    // The release workflow packs the client library in a job without credentials.
+    assets.extend(
+        Some(output.assets().join(format!("holdfast-client-{VERSION}.tgz"))).filter(|file| file.is_file()),
+    );
     write(&output.assets().join("SHA256SUMS"), checksums(&assets)?)?;
 
     let changelog = read(&step::root().join("CHANGELOG.md"))?;

@@ -13,10 +13,13 @@ const RATING_NAMES: [&str; 6] = ["rating", "stars", "score", "csat", "nps", "sat
 
 const NO_MAIL: &str = "customers are not asked for an email address, and see the reply only in the chat; to email it, add [mail]";
 
+const SHARED_KEY: &str =
+    "edges know an HS256 secret, and with it can open any customer's current chat; use an ES256 public key";
+
 impl Problem {
     /// Whether it only suggests an optional system. Editors show it, but it is no fault of a running node.
     pub(crate) fn is_suggestion(&self) -> bool {
-        self.message == NO_MAIL
+        self.message == NO_MAIL || self.message == SHARED_KEY
     }
 }
 
@@ -33,6 +36,7 @@ pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
             ("leave_message", missing_email(center, service).filter(|_| !has_warned_of_email)),
             ("ask_rating", unused_survey(center, service)),
             ("identity_claims", ignored_claims(service)),
+            ("identity_key", shared_identity_key(center, service)),
         ];
         has_warned_of_email |= center.features(service).leave_message;
         problems.extend(warnings.into_iter().filter_map(|(key, message)| {
@@ -82,6 +86,12 @@ fn ignored_claims(service: &Service) -> Option<String> {
          it so)"
             .to_owned()
     })
+}
+
+/// A key in a secret file is not read yet, and counts as a secret.
+fn shared_identity_key(center: &Center, service: &Service) -> Option<String> {
+    let key = service.identity_key.as_deref()?;
+    (center.resumes_by_identity(service) && !key.contains("-----BEGIN")).then(|| SHARED_KEY.to_owned())
 }
 
 fn unused_answer_bot(center: &Center, service: &Service) -> Option<String> {

@@ -166,6 +166,12 @@ impl Center {
         }
     }
 
+    /// Whether a signed identity opens the customer's current conversation of a service.
+    #[must_use]
+    pub fn resumes_by_identity(&self, service: &Service) -> bool {
+        self.feature_keys(service).resume_by_identity == Some(true)
+    }
+
     /// Whether an agent who is no supervisor may pull conversations from a queue.
     #[must_use]
     pub fn allows_pull(&self, agent: &AgentId, queue: &str) -> bool {

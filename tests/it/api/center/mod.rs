@@ -5,6 +5,7 @@ mod capacity;
 mod changes;
 mod collaboration;
 mod contacts;
+mod devices;
 mod edge_rights;
 mod embedding;
 mod fairness;

@@ -35,6 +35,7 @@ export default {
   "help.service.ask_rating": "Bittet nach dem Chat um eine Bewertung. Die Berichte zeigen sie unter Zufriedenheit.",
   "help.service.with_flow": "Behält Öffnungszeiten, Begrüßung und `leave_message` bei, wenn ein Ablauf läuft.",
   "help.service.dispositions": "Die Ergebnisse, aus denen Agenten nach einem Chat wählen. Die Berichte zählen jedes davon.",
+  "help.service.resume_by_identity": "Angemeldete Kunden finden ihren offenen Chat auf jedem Gerät.",
   "help.service.track_page": "Zeigt Agenten, auf welcher Seite Ihrer Website der Kunde ist.",
   "help.service.masks": "Was vor dem Speichern verborgen wird. Standardmäßig Kartennummern und IBANs.",
   "help.texts.full": "Wird gesendet, wenn die Warteschlange ihre größte Länge erreicht hat.",

@@ -32,6 +32,7 @@ export default {
   "help.service.ask_rating": "Asks for a rating after the chat. Reports show it under Satisfaction.",
   "help.service.with_flow": "Keeps the opening hours, the greeting and `leave_message` when a flow runs.",
   "help.service.dispositions": "The outcomes that agents choose from after a chat. Reports count each of them.",
+  "help.service.resume_by_identity": "Customers who are signed in to your site or app find their open chat on every device.",
   "help.service.track_page": "Shows agents which page of your website the customer is on.",
   "help.service.masks": "What is hidden before a message is stored. By default card numbers and IBANs.",
   "help.texts.full": "Sent when the queue has reached its maximum length.",

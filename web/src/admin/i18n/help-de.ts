@@ -82,6 +82,7 @@ export default {
   "service.anonymous": "Ob Kunden ohne signierte Identität chatten dürfen.",
   "service.identity_key":
     "Prüft signierte Identitäten: ein HS256-Geheimnis oder ein öffentlicher ES256-Schlüssel als PEM. Ohne ihn werden sie abgelehnt.",
+  "*.resume_by_identity": "Kunden mit signierter Identität setzen ihren offenen Chat auf einem anderen Gerät fort.",
   "service.identity_claims": "E-Mail, Telefon und Kundennummer einer signierten Identität öffnen importierte Kontakte.",
   "service.identity_realm":
     "Das Anmeldesystem, das die Identitäten ausstellt. Services mit demselben Bereich teilen Kontakte. Standardmäßig der Name des Service.",

@@ -222,6 +222,7 @@ export default {
   resume_subject: "Fortsetzungs-E-Mail: Betreff",
   resume_unsubscribe: "Fortsetzungs-E-Mail: Abmeldung",
   retention_delay: "Verzögerung neuer Fristen",
+  resume_by_identity: "Auf einem anderen Gerät fortsetzen",
   retract_within: "Zurückziehen innerhalb von",
   retry_for: "Wiederholen für",
   roles: "Rollen",

@@ -222,6 +222,7 @@ export default {
   resume_subject: "Resume email: subject",
   resume_unsubscribe: "Resume email: unsubscribe",
   retention_delay: "Delay of new periods",
+  resume_by_identity: "Continue on another device",
   retract_within: "Retract within",
   retry_for: "Retry for",
   roles: "Roles",

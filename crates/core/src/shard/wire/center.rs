@@ -51,13 +51,15 @@ pub struct PublicService {
     pub ask_rating: bool,
     /// Whether the widget reports the current page.
     pub track_page: bool,
+    /// Whether a signed identity opens the customer's current conversation.
+    pub resume_by_identity: bool,
 }
 
 nested!(Peer: Appearance, Gms, Hours, PublicPush, Upstream);
 
 /// Older releases read only the default greeting (6), so translations have their own key (16).
 impl Row<Peer> for PublicService {
-    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 113, 114, 220]);
+    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 113, 114, 119, 220]);
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(1, &self.name);
@@ -78,6 +80,7 @@ impl Row<Peer> for PublicService {
         row.put(112, &self.identity_claims);
         row.put(113, &self.ask_rating);
         row.put(114, &self.track_page);
+        row.put(119, &self.resume_by_identity);
         row.put(220, &self.reopen_within);
     }
 
@@ -99,6 +102,7 @@ impl Row<Peer> for PublicService {
             identity_claims: row.get(112)?,
             ask_rating: row.get(113)?,
             track_page: row.get(114)?,
+            resume_by_identity: row.get(119)?,
         })
     }
 }

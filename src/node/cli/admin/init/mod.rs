@@ -234,6 +234,8 @@ missed_max = 3
 leave_message = true
 with_flow = true
 ask_rating = true
+# A signed-in customer continues their chat on another device.
+resume_by_identity = true
 
 # Retention periods go here and into each service. Nothing is deleted without one.
 [privacy]

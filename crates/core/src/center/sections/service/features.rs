@@ -19,6 +19,10 @@ pub struct FeatureKeys {
     /// `[service_defaults]`.
     #[key(Flag, on_for_new, group = AfterChat)]
     pub ask_rating: Option<bool>,
+    /// Lets a customer with a signed identity continue their open chat on another device. Services inherit it
+    /// from `[service_defaults]`.
+    #[key(Flag, on_for_new, group = Identity)]
+    pub resume_by_identity: Option<bool>,
 }
 
 impl FeatureKeys {
@@ -29,6 +33,7 @@ impl FeatureKeys {
             leave_message: self.leave_message.or(defaults.leave_message),
             with_flow: self.with_flow.or(defaults.with_flow),
             ask_rating: self.ask_rating.or(defaults.ask_rating),
+            resume_by_identity: self.resume_by_identity.or(defaults.resume_by_identity),
         }
     }
 }

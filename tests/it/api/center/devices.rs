@@ -1,0 +1,113 @@
+//! A signed-in customer continues on another device, and nobody else does.
+
+use std::sync::Arc;
+
+use axum::body::Body;
+use axum::extract::Request;
+use holdfast::edge;
+use serde_json::{Value, json};
+use tower::ServiceExt as _;
+
+use crate::support::http::ask;
+use crate::support::in_process::InProcess;
+use crate::support::node::{self, Node, Plan};
+use crate::support::tunnel::Tunnel;
+use crate::support::wait::until;
+use crate::support::{Agent, Customer};
+
+const KEY: &str = "the bank signs its identities with this key";
+const FUTURE: u64 = 9_999_999_999;
+const CURRENT: &str = "/v1/sessions/current";
+
+fn center() -> String {
+    let service = |(name, more): (&str, &str)| {
+        format!(
+            "\n[service.{name}]\nunit = 'demo'\nqueue = 'support'\nidentity_key = '{KEY}'\n\
+             identity_realm = 'bank'\n{more}"
+        )
+    };
+    let on = "resume_by_identity = true";
+    node::center() + &[("bank", on), ("loans", on), ("old", "")].map(service).concat()
+}
+
+fn signed(service: &str, subject: &str, key: &str, expires: u64) -> Value {
+    let (claims, key) =
+        (json!({"sub": subject, "exp": expires}), jsonwebtoken::EncodingKey::from_secret(key.as_bytes()));
+    let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
+    json!({"service": service, "identity": identity})
+}
+
+async fn current(node: &Node, service: &str, subject: &str) -> Value {
+    let body = signed(service, subject, KEY, FUTURE);
+    let answer = ask("POST", &format!("{}{CURRENT}", node.public())).json(&body).send().await;
+    if answer.status == 204 { Value::Null } else { answer.good() }
+}
+
+/// Starts a chat, and returns it as the second device finds it.
+async fn chat(node: &Node, subject: &str) -> Customer {
+    let first = Customer::create_with(node, &signed("bank", subject, KEY, FUTURE)).await;
+    let found = until("the contact's link", || async {
+        Some(current(node, "bank", subject).await).filter(|found| found["session"] == first.session.as_str())
+    })
+    .await;
+    Customer::known(node, &first.session, 1, found["token"].as_str().expect("a token"))
+}
+
+#[tokio::test]
+async fn an_identity_opens_only_its_own_newest_open_chat() {
+    let node = Plan::new().center(&center()).start().await;
+    Customer::create_with(&node, &signed("old", "alice", KEY, FUTURE)).await;
+    let (older, newer, bob) =
+        (chat(&node, "alice").await, chat(&node, "alice").await, chat(&node, "bob").await);
+    for (service, subject) in [("old", "alice"), ("loans", "alice"), ("bank", "Alice"), ("bank", "carol")] {
+        assert_eq!(current(&node, service, subject).await, Value::Null, "{service} {subject}");
+    }
+    let sue = Agent::sign_in(&node, "sue").await;
+    let staff = async |method: &str, path: String, body: Value| {
+        sue.ask(method, &path).json(&body).send().await.good()
+    };
+    let contact = async |of: &Customer| {
+        let record = sue.ask("GET", &format!("/v1/records/{}", of.session)).send().await.good();
+        record["contact_id"].as_str().expect("a contact").to_owned()
+    };
+    staff(
+        "POST",
+        format!("/v1/contacts/{}/merge", contact(&older).await),
+        json!({"id": "m", "from": contact(&bob).await}),
+    )
+    .await;
+    newer.ask("POST", "/close").json(&json!({})).send().await.good();
+    assert_eq!(current(&node, "bank", "alice").await["session"], older.session.as_str());
+
+    staff("POST", format!("/v1/sessions/{}/join", bob.session), json!({"as": "supervisor"})).await;
+    staff("POST", format!("/v1/sessions/{}/parties/1/remove", bob.session), json!({})).await;
+    assert_eq!(current(&node, "bank", "bob").await, Value::Null);
+    staff("PUT", format!("/v1/sessions/{}/block", newer.session), json!({})).await;
+    assert_eq!(current(&node, "bank", "alice").await, Value::Null);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_node_verifies_the_identity_behind_an_edge() {
+    let inner = InProcess::start().await;
+    let router = inner.shards.router.clone();
+    router.apply_center(0, center()).await.expect("applied");
+    let (node, relaying) = (inner.api(), inner.api());
+    edge::channels::start(&node, router.clone(), inner.rows.clone());
+    let for_edges = edge::files_of_edges(node.clone());
+    let tunnel = Arc::new(parking_lot::Mutex::new(Some(for_edges.clone())));
+    relaying.file_relay.get_or_init(|| Box::new(Tunnel(tunnel)));
+    let routers = [edge::public(node), edge::public(relaying), for_edges];
+    let status = async |at: usize, path: &str, body: Value| {
+        let request = Request::post(path).header("content-type", "application/json");
+        let request = request.body(Body::from(body.to_string())).expect("a request");
+        routers[at].clone().oneshot(request).await.expect("a response").status().as_u16()
+    };
+    let alice = || signed("bank", "alice", KEY, FUTURE);
+    assert_eq!(status(0, "/v1/sessions", alice()).await, 201);
+    for at in [0, 1, 2] {
+        until("her chat", || async { (status(at, CURRENT, alice()).await == 201).then_some(()) }).await;
+        assert_eq!(status(at, CURRENT, signed("bank", "bob", KEY, FUTURE)).await, 204);
+        assert_eq!(status(at, CURRENT, signed("bank", "alice", "another site's key", FUTURE)).await, 401);
+        assert_eq!(status(at, CURRENT, signed("bank", "alice", KEY, 1)).await, 401);
+    }
+}

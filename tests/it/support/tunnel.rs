@@ -1,0 +1,25 @@
+//! Connects an edge to a node in the same process.
+
+use std::sync::Arc;
+
+use axum::Router;
+use axum::extract::Request;
+use axum::response::Response;
+use holdfast::edge::files::relay::{FileRelay, NotRelayed};
+use holdfast::shard::api::Wait;
+use parking_lot::Mutex;
+use tower::ServiceExt as _;
+
+/// The routes that a node serves to edges, or none while no node is reachable.
+pub struct Tunnel(pub Arc<Mutex<Option<Router>>>);
+
+impl FileRelay for Tunnel {
+    fn send(&self, mut request: Request) -> Wait<Result<Response, NotRelayed>> {
+        // A connection does not carry the edge's routing state.
+        request.extensions_mut().clear();
+        let node = self.0.lock().clone();
+        Box::pin(async move {
+            node.ok_or(NotRelayed::NoNode)?.oneshot(request).await.map_err(|never| match never {})
+        })
+    }
+}
