@@ -105,6 +105,8 @@ pub struct Send {
     pub to: Option<u32>,
     /// Staff: `all`, `staff` or `supervisors`.
     pub audience: Option<String>,
+    /// Staff, in the inbox: reject the message if a colleague has replied since `after`.
+    pub unless_answered: Option<bool>,
 }
 
 /// Send a notice: a link, file, nickname change, read receipt or custom event.
@@ -222,6 +224,12 @@ pub struct Conclude {
     pub disposition: Option<String>,
     /// A wrap-up note.
     pub note: Option<String>,
+    /// The last seq that the caller has read. In the inbox, the request fails if the customer has written since.
+    pub after: Option<u64>,
+    /// Do not list the conversation for a follow-up, even if it is unanswered.
+    pub dismiss: Option<bool>,
+    /// Like `dismiss`; also sets the disposition `spam` and skips the survey. The sender is not blocked.
+    pub spam: Option<bool>,
 }
 
 /// Transfer the interaction to an agent, a queue or a flow step.
@@ -248,6 +256,18 @@ pub struct Note {
     pub id: Option<String>,
     /// The text, 1 byte to 32 KiB.
     pub text: String,
+    /// The sign-in names of up to 16 colleagues, who find the conversation in their list until they have seen it.
+    pub mentions: Option<Vec<String>>,
+}
+
+/// Clear the caller's unread mark and mention.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Seen {
+    /// The caller's idempotency ID for this request.
+    pub id: Option<String>,
+    /// The last seq that the caller has read; by default the latest.
+    pub after: Option<u64>,
 }
 
 /// Set the disposition.

@@ -7,11 +7,11 @@ use crate::center::StaffRole;
 use crate::session::content::{FieldInput, Kind};
 use crate::session::event::{
     AfterLeave, AttachmentFailure, CloseWhy, ConcludeWhy, ConsultEnd, DeadlineKind, DeliveryOutcome,
-    DeliveryReason, GoneWhy, LeaveReason, OfferEnd, OnDue, ReceiptStatus, StopWhy, TagScope, TargetKind,
-    TargetRemoval, UnparkWhy,
+    DeliveryReason, GoneWhy, InboxWhy, LeaveReason, OfferEnd, OnDue, ReceiptStatus, StopWhy, TagScope,
+    TargetKind, TargetRemoval, UnparkWhy,
 };
 use crate::session::{Phase, RecordState};
-use crate::types::{Audience, ConsultMode, PartyId, Role, Via};
+use crate::types::{Audience, ConsultMode, InboxAlert, PartyId, Role, Via};
 
 /// `Json(Domain) as Schema { Variant = "name", .. }` declares a string enum that mirrors a domain enum.
 macro_rules! json_enums {
@@ -134,6 +134,13 @@ json_enums! {
     UnparkReasonJson(UnparkWhy) as UnparkReason {
         Message = "message", Due = "due", Pull = "pull", Staff = "staff"
     }
+    /// What changed an inbox conversation.
+    InboxReasonJson(InboxWhy) as InboxReason {
+        Entered = "entered", Assigned = "assigned", Message = "message", Replied = "replied",
+        Snoozed = "snoozed", Woken = "woken", Read = "read", Unattended = "unattended", Failed = "failed"
+    }
+    /// What waits for an agent in the inbox.
+    InboxAlertJson(InboxAlert) as InboxAlert { Unread = "unread", Mention = "mention" }
     /// What a tag is set on.
     TagScopeJson(TagScope) as TagScope { Conversation = "conversation", Contact = "contact" }
     /// A reply deadline. `idle` means that the assigned agent never wrote.

@@ -20,8 +20,20 @@ const EXEMPT: &[(&str, &str)] = &[
     ("BotDialog", CHECKPOINT),
     ("Exchange 126", CHECKPOINT),
     ("Exchange 127", CHECKPOINT),
+    ("Head 130", INBOX),
+    ("Head 131", INBOX),
+    ("Inbox", INBOX),
+    ("InboxChanged", INBOX),
+    ("InboxState", INBOX),
+    ("InboxWait", INBOX),
+    ("InboxWhy", INBOX),
+    ("Mark", INBOX),
+    ("Mentioned", INBOX),
     ("Requests", CHECKPOINT),
+    ("Seen", INBOX),
+    ("Session 130", INBOX),
 ];
+const INBOX: &str = "part of, or derived from, the inbox's events of level 5";
 const CHECKPOINT: &str = "part of a checkpoint, derived from released events";
 
 /// The members of each configuration table and stored type, as `NAME` or `NAME@LEVEL`.

@@ -147,7 +147,7 @@ fn texts(event: &EventKind) -> Vec<&str> {
             let content = rich.as_deref().map(rich_texts).into_iter().flatten();
             std::iter::once(text.as_str()).chain(content.filter(|content| !text.contains(content))).collect()
         }
-        EventKind::Note { text }
+        EventKind::Note { text, .. }
         | EventKind::Notice(Notice::Url(text) | Notice::Nick(text) | Notice::File { name: text, .. }) => {
             vec![text]
         }
@@ -181,6 +181,8 @@ fn texts(event: &EventKind) -> Vec<&str> {
         | EventKind::TagsChanged(_)
         | EventKind::ReplyDeadlineMissed(_)
         | EventKind::FollowUpResolved(_)
+        | EventKind::InboxChanged(_)
+        | EventKind::Seen(_)
         | EventKind::DeliveryTargetAdded(_)
         | EventKind::DeliveryTargetRemoved(_)
         | EventKind::DeliveryRecorded(_)

@@ -48,6 +48,7 @@ pub const ACTS: &[ActRoute] = &[
     ),
     for_staff::<bodies::Transfer>("transfer", "transfer", "Transfer to an agent, a queue or a flow step"),
     for_staff::<bodies::Note>("note", "notes", "Write a note"),
+    for_staff::<bodies::Seen>("seen", "seen", "Clear your unread mark and mention"),
     for_staff::<bodies::Disposition>("disposition", "disposition", "Set the disposition"),
     for_staff::<consult::Consult>(
         "consult",
@@ -58,7 +59,8 @@ pub const ACTS: &[ActRoute] = &[
         "pull",
         "pull",
         "Take a conversation without an offer\n\nFrom a queue that allows it, from a workbin or, for a \
-         supervisor, from another agent. The caller must be signed in and have free capacity.",
+         supervisor, from another agent. The caller must be signed in and have free capacity, except in \
+         the team inbox, where any agent of the unit may take it.",
     ),
     for_staff::<park::Park>("park", "park", "Park the conversation in a workbin"),
     for_staff::<tags::Tags>("tags", "tags", "Add and remove tags"),

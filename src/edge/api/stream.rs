@@ -194,7 +194,7 @@ fn frames(
                 proceed(events.iter().map(|event| frame(event, staff)).collect(), follower)
             }
             Ok(News::Typing { party, on, preview }) => {
-                let typing = TypingIndicator { party: party.0, on, preview: preview.as_deref() };
+                let typing = TypingIndicator { party: party.0, agent: None, on, preview: preview.as_deref() };
                 proceed(vec![sse_event(&StreamPayload::Typing(typing))], follower)
             }
             Ok(News::Ended { resume }) => Some((vec![ended(resume)], None)),

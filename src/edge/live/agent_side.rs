@@ -130,7 +130,13 @@ impl AgentSide {
             self.alerts.pop_first();
         }
         let (session, workbin) = (session.to_string(), format!("agent:{}", self.agent.0));
-        Some(WorkbinAlertJson { session, workbin, nick: nick.as_deref(), until: Moment(alert.until) })
+        Some(WorkbinAlertJson {
+            session,
+            workbin,
+            nick: nick.as_deref(),
+            until: Moment(alert.until),
+            inbox: alert.inbox.map(Into::into),
+        })
     }
 
     /// A reservation that is held now.

@@ -27,9 +27,10 @@ impl Connection {
         match delivery {
             Delivery::Answer { tag, result } => self.answer(tag, result),
             Delivery::Event { session, event } => self.event(session, &event),
-            Delivery::Typing { session, party, on, preview } => {
+            Delivery::Typing { session, party, agent, on, preview } => {
                 if self.watches.holds(session) {
-                    let typing = TypingIndicator { party: party.0, on, preview: preview.as_deref() };
+                    let agent = agent.as_ref().map(|agent| agent.0.as_str());
+                    let typing = TypingIndicator { party: party.0, agent, on, preview: preview.as_deref() };
                     self.out.push(CustomerServerFrame::Typing {
                         typing,
                         session: self.named(session).map(Shown),

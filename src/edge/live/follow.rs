@@ -140,7 +140,9 @@ impl Follower {
                 }
                 (!events.is_empty()).then_some(News::Events(events))
             }
-            Delivery::Typing { party, on, preview, .. } => Some(News::Typing { party, on, preview }),
+            Delivery::Typing { party, agent, on, preview, .. } => {
+                agent.is_none().then_some(News::Typing { party, on, preview })
+            }
             Delivery::Ended { resume, .. } => Some(News::Ended { resume }),
             Delivery::Answer { .. }
             | Delivery::Original { .. }

@@ -1,16 +1,32 @@
 //! Resolves the target of a transfer, ignoring case and surrounding spaces. An unknown name is rejected with
 //! the nearest name in the caller's own units.
 
-use crate::center::{Center, meant};
+use crate::center::{Center, INBOX_LEVEL, meant};
 use crate::json::errors::{Code, Problem};
 use crate::session::event::{Consult, ConsultTarget, Pull, Target};
 use crate::session::input::Act;
 use crate::shard::api::Principal;
 use crate::text::normalize::hint;
 
-/// Replaces the target of a transfer or consult by its configured name. Other acts are returned unchanged.
+/// Replaces the target of a transfer, consult or mention by its configured name. Rejects an act to which an
+/// owner of an older release would not respond.
 pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<Act, Problem> {
+    if act.needs_inbox_level() && center.level < INBOX_LEVEL {
+        return Err(Code::LevelTooLow.into());
+    }
     match &mut act {
+        Act::Mention { agents, .. } => {
+            agents.sort();
+            agents.dedup();
+            for agent in agents.iter_mut() {
+                let found = center.agent(&agent.0).map(|(agent, _)| agent.clone());
+                let unknown = || Problem {
+                    field: Some("mentions".into()),
+                    ..unknown_agent(center, &who.units, &agent.0)
+                };
+                *agent = found.ok_or_else(unknown)?;
+            }
+        }
         Act::Transfer { target: Target::Agent(agent) }
         | Act::Consult(Consult { target: ConsultTarget::Agent(agent), .. }) => {
             let found = center.agent(&agent.0).map(|(agent, _)| agent.clone());

@@ -150,6 +150,8 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         parking: None,
         tags: Vec::new(),
         missed_deadlines: 0,
+        inbox: None,
+        mentions: Vec::new(),
         undelivered: Vec::new(),
         channel: None,
         follow_up: None,

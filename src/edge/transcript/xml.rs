@@ -118,6 +118,8 @@ impl Xml {
             | EventKind::TagsChanged(_)
             | EventKind::ReplyDeadlineMissed(_)
             | EventKind::FollowUpResolved(_)
+            | EventKind::InboxChanged(_)
+            | EventKind::Seen(_)
             | crate::session::event::messaging_event!()
             | EventKind::Unknown(_) => Ok(()),
         }

@@ -49,8 +49,16 @@ impl ActBody for bodies::Send {
             let rich = rich(self.content, self.answer)?;
             Ok(Act::Send { text: self.text.unwrap_or_default(), rich, audience, reply_to })
         });
+        let act = if self.unless_answered == Some(true) { act.and_then(guarded) } else { act };
         Write { id: self.id, after: self.after, act }
     }
+}
+
+fn guarded(send: Act) -> Result<Act, Problem> {
+    let Act::Send { text, rich, audience: Audience::All, reply_to } = send else {
+        return Err(Problem::malformed("unless_answered", "`unless_answered` requires the audience `all`."));
+    };
+    Ok(Act::Reply { text, rich, reply_to })
 }
 
 impl ActBody for bodies::Notice {
@@ -116,8 +124,13 @@ impl ActBody for bodies::Close {
 
 impl ActBody for bodies::Conclude {
     fn into_write(self) -> Write {
-        let act = Ok(Act::Conclude { disposition: self.disposition, note: self.note });
-        Write { id: self.id, after: None, act }
+        let (disposition, note, is_spam) = (self.disposition, self.note, self.spam == Some(true));
+        let act = if is_spam || self.dismiss == Some(true) {
+            Act::Dismiss { disposition, note, is_spam }
+        } else {
+            Act::Conclude { disposition, note }
+        };
+        Write { id: self.id, after: self.after, act: Ok(act) }
     }
 }
 
@@ -141,7 +154,16 @@ impl ActBody for bodies::Transfer {
 
 impl ActBody for bodies::Note {
     fn into_write(self) -> Write {
-        Write { id: self.id, after: None, act: Ok(Act::Note { text: self.text }) }
+        let agents: Vec<AgentId> = self.mentions.into_iter().flatten().map(AgentId).collect();
+        let text = self.text;
+        let act = if agents.is_empty() { Act::Note { text } } else { Act::Mention { text, agents } };
+        Write { id: self.id, after: None, act: Ok(act) }
+    }
+}
+
+impl ActBody for bodies::Seen {
+    fn into_write(self) -> Write {
+        Write { id: self.id, after: self.after, act: Ok(Act::Seen) }
     }
 }
 

@@ -215,6 +215,7 @@ impl From<Refusal> for Problem {
             Refusal::NeedsCapacity(_) | Refusal::Redirect(_) => Code::Unknown,
             Refusal::NotAsync => Code::NotAsync,
             Refusal::UnreadMessages => Code::UnreadMessages,
+            Refusal::AlreadyAnswered => Code::AlreadyAnswered,
             Refusal::SessionOpen => Code::SessionOpen,
             Refusal::ReopenExpired => Code::ReopenExpired,
             Refusal::NoTag => Code::NoTag,

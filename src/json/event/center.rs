@@ -4,10 +4,11 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::EventKindJson;
+use crate::json::responses::inbox::InboxState;
 use crate::json::time::Moment;
 use crate::session::event::{
     ConsultAccepted, ConsultEnded, ConsultOfferEnded, ConsultOffered, ConsultRequested, ConsultTarget,
-    Identified, Parked, ReplyDeadlineMissed, TagChange, Unparked,
+    FollowUpResolved, Identified, InboxChanged, Parked, ReplyDeadlineMissed, TagChange, Unparked,
 };
 use crate::types::routing::{Reasons, Requirements, Skills, Tier};
 use crate::types::{Previous, WorkbinId};
@@ -194,5 +195,17 @@ impl<'a> From<&'a ReplyDeadlineMissed> for EventKindJson<'a> {
     fn from(event: &'a ReplyDeadlineMissed) -> Self {
         let agent = event.agent.as_ref().map(|agent| agent.0.as_str());
         Self::ReplyDeadlineMissed { kind: event.kind.into(), agent }
+    }
+}
+
+impl<'a> From<&'a FollowUpResolved> for EventKindJson<'a> {
+    fn from(event: &'a FollowUpResolved) -> Self {
+        Self::FollowUpResolved { replied_in: event.replied_in.map(|session| session.to_string()) }
+    }
+}
+
+impl<'a> From<&'a InboxChanged> for EventKindJson<'a> {
+    fn from(event: &'a InboxChanged) -> Self {
+        Self::InboxChanged { why: event.why.into(), inbox: InboxState::after(event) }
     }
 }

@@ -7,7 +7,7 @@ use super::{EventKindJson, FlowStepState, PartyJson, TransferTarget};
 use crate::json::time::Moment;
 use crate::session::content::Rich;
 use crate::session::event::{EventKind, SessionInit, StepState, Target};
-use crate::types::Via;
+use crate::types::{AgentId, Via};
 
 impl<'a> EventKindJson<'a> {
     pub(super) fn new(kind: &'a EventKind, staff: bool) -> Self {
@@ -46,7 +46,9 @@ impl<'a> EventKindJson<'a> {
             }
             EventKind::Transferred(target) => Self::transferred(target),
             EventKind::Disposition { code } => Self::Disposition { code },
-            EventKind::Note { text } => Self::Note { text },
+            EventKind::Note { text, mentions } => Self::note(text, mentions),
+            EventKind::InboxChanged(it) => it.as_ref().into(),
+            EventKind::Seen(it) => Self::Seen { agent: &it.agent.0, through: it.through.0 },
             EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
             EventKind::Closed { why, .. } => Self::Closed { why: (*why).into() },
             EventKind::Stopped { why } => Self::Stopped { why: (*why).into() },
@@ -61,9 +63,7 @@ impl<'a> EventKindJson<'a> {
             EventKind::Unparked(it) => it.into(),
             EventKind::TagsChanged(it) => it.into(),
             EventKind::ReplyDeadlineMissed(it) => it.into(),
-            EventKind::FollowUpResolved(it) => {
-                Self::FollowUpResolved { replied_in: it.replied_in.map(|session| session.to_string()) }
-            }
+            EventKind::FollowUpResolved(it) => it.into(),
             EventKind::DeliveryTargetAdded(it) => Self::delivery_target_added(it, staff),
             EventKind::DeliveryTargetRemoved(it) => it.into(),
             EventKind::DeliveryRecorded(it) => Self::delivery_recorded(it, staff),
@@ -89,6 +89,10 @@ impl<'a> EventKindJson<'a> {
             Target::Step { step, returns } => (TransferTarget::Step(step), Some(*returns)),
         };
         Self::Transferred { to, r#return }
+    }
+
+    fn note(text: &'a str, mentions: &'a [AgentId]) -> Self {
+        Self::Note { text, mentions: mentions.iter().map(|agent| agent.0.as_str()).collect() }
     }
 
     fn created(init: &'a SessionInit, staff: bool) -> Self {

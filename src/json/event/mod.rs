@@ -19,9 +19,10 @@ use self::notice::NoticeJson;
 use super::content::{AnswerJson, ContentJson};
 use super::enums::{
     AfterLeaveJson, AudienceJson, CloseReasonJson, ConcludeReasonJson, ConsultEndJson, ConsultModeJson,
-    DeadlineKindJson, FileGoneReasonJson, LeaveReasonJson, OfferEndReasonJson, OnDueJson, RoleJson,
-    StopReasonJson, TagScopeJson, UnparkReasonJson, ViaJson,
+    DeadlineKindJson, FileGoneReasonJson, InboxReasonJson, LeaveReasonJson, OfferEndReasonJson, OnDueJson,
+    RoleJson, StopReasonJson, TagScopeJson, UnparkReasonJson, ViaJson,
 };
+use super::responses::inbox::InboxState;
 use super::time::Moment;
 use crate::session::event::{Actor, Event, Party};
 
@@ -199,6 +200,9 @@ enum EventKindJson<'a> {
     /// A note by staff.
     Note {
         text: &'a str,
+        /// The colleagues for whom it waits.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        mentions: Vec<&'a str>,
     },
     /// The chat is idle, and closes at `closes_at` unless someone writes.
     IdleAlert {
@@ -299,6 +303,18 @@ enum EventKindJson<'a> {
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         replied_in: Option<String>,
+    },
+    /// The conversation entered the team inbox, or its state there changed.
+    InboxChanged {
+        why: InboxReasonJson,
+        #[serde(flatten)]
+        #[schema(inline)]
+        inbox: InboxState<'a>,
+    },
+    /// An agent has read the events up to `through`, which clears their unread mark or mention.
+    Seen {
+        agent: &'a str,
+        through: u64,
     },
     DeliveryTargetAdded(#[schema(inline)] messaging::DeliveryTargetAddedJson<'a>),
     DeliveryTargetRemoved(#[schema(inline)] messaging::DeliveryTargetRemovedJson),

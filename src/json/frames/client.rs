@@ -125,13 +125,13 @@ impl Frame<'_> {
             Op::Decline => Ok(Act::Decline { reservation: reservation(self.reservation.as_deref())? }),
             Op::Conclude => {
                 let (disposition, note) = (take(&mut self.disposition), take(&mut self.note));
-                bodies::Conclude { id, disposition, note }.into_write().act
+                bodies::Conclude { id, disposition, note, after, dismiss: None, spam: None }.into_write().act
             }
             Op::Transfer => {
                 let (agent, queue) = (take(&mut self.agent), take(&mut self.queue));
                 bodies::Transfer { id, agent, queue, step: None, r#return: None }.into_write().act
             }
-            Op::Note => bodies::Note { id, text: required("text", take(&mut self.text))? }.into_write().act,
+            Op::Note => Ok(Act::Note { text: required("text", take(&mut self.text))? }),
             Op::Disposition => {
                 bodies::Disposition { id, code: required("code", take(&mut self.code))? }.into_write().act
             }

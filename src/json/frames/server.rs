@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::json::enums::ConsultModeJson;
+use crate::json::enums::{ConsultModeJson, InboxAlertJson};
 use crate::json::errors::ProblemJson;
 use crate::json::event::EventJson;
 use crate::json::event::center::ReasonsJson;
@@ -120,6 +120,10 @@ pub struct Rejection<'a> {
 #[derive(Serialize, ToSchema)]
 pub struct TypingIndicator<'a> {
     pub party: u32,
+    /// Staff only: a colleague who types in the inbox without having joined. `party` is then 0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub agent: Option<&'a str>,
     pub on: bool,
     /// Staff only: the text so far.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -210,6 +214,10 @@ pub struct WorkbinAlertJson<'a> {
     #[schema(required)]
     pub nick: Option<&'a str>,
     pub until: Moment,
+    /// Present for an alert of the inbox, after which nothing is routed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub inbox: Option<InboxAlertJson>,
 }
 
 /// An offer that is no longer open.

@@ -221,6 +221,8 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         | EventKind::TagsChanged(_)
         | EventKind::ReplyDeadlineMissed(_)
         | EventKind::FollowUpResolved(_)
+        | EventKind::InboxChanged(_)
+        | EventKind::Seen(_)
         | crate::session::event::messaging_event!()
         | EventKind::Unknown(_) => return None,
     })

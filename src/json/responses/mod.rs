@@ -3,6 +3,7 @@
 pub mod board;
 pub mod channel;
 mod consult;
+pub mod inbox;
 mod reply;
 pub mod routing;
 pub mod search;

@@ -6,6 +6,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::consult::ConsultStatus;
+use super::inbox::InboxState;
 use super::reply::ReplyStatus;
 use super::search::Snippet;
 use crate::center::Center;
@@ -13,7 +14,7 @@ use crate::json::enums::{OnDueJson, RecordStateJson, SessionState, session_state
 use crate::json::event::{EventJson, PartyJson};
 use crate::json::frames::Resume;
 use crate::json::time::Moment;
-use crate::session::Head;
+use crate::session::{Head, ParkStage};
 use crate::shard::api::{EventPage, Summary};
 use crate::types::{Role, SessionId, Time};
 
@@ -183,7 +184,7 @@ struct ParkedState {
 
 impl ParkedState {
     fn of(head: &Head) -> Option<Self> {
-        let parking = head.parking.as_deref().filter(|parking| parking.is_paused())?;
+        let parking = head.parking.as_deref().filter(|it| it.is_paused() && it.stage != ParkStage::Open)?;
         let workbin = parking.workbin.as_ref().map(ToString::to_string);
         Some(Self {
             workbin,
@@ -241,6 +242,13 @@ pub struct RecordHead<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     parked: Option<ParkedState>,
+    /// Present while it is in the team inbox.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    inbox: Option<InboxState<'a>>,
+    /// The agents who have not seen their mention.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    mentions: Vec<&'a str>,
     /// The first conversation of its thread; present if it reopened another.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -301,6 +309,8 @@ impl<'a> RecordHead<'a> {
             messages: head.messages,
             queue: head.queue.as_deref(),
             parked: ParkedState::of(head),
+            inbox: head.inbox.as_deref().map(InboxState::of),
+            mentions: head.mentions.iter().map(|it| it.agent.0.as_str()).collect(),
             thread: head.thread.map(|thread| thread.to_string()),
             channel: head.channel.as_deref(),
             snippets: None,

@@ -12,6 +12,7 @@ use super::sections::messaging::{Channel, DeriveVapidKey, PublicPush, Push};
 use super::sections::reports::Survey;
 use super::sections::routing::deadlines::ReplyDeadlines;
 use super::sections::routing::hours::Hours;
+use super::sections::routing::inbox::INBOX_LEVEL;
 use super::sections::service::Service;
 use super::sections::service::features::{FeatureKeys, Features};
 use super::sections::staff::agent::Agent;
@@ -163,6 +164,7 @@ impl Center {
             leave_message: keys.leave_message == Some(true) && (with_flow || service.flow.is_none()),
             with_flow,
             ask_rating: keys.ask_rating == Some(true) && !has_own_survey(),
+            inbox: keys.inbox == Some(true) && self.level >= INBOX_LEVEL,
         }
     }
 

@@ -46,6 +46,7 @@ pub use sections::reports::{Reports, SURVEY_SCORES_MAX, Survey};
 pub use sections::routing::Routing;
 pub use sections::routing::deadlines::{OnMissed, ReplyDeadlines};
 pub use sections::routing::hours::Hours;
+pub use sections::routing::inbox::INBOX_LEVEL;
 pub use sections::routing::queue::{Overflow, Queue};
 pub use sections::routing::skill::{SKILL_LEVEL_MAX, Skill, SkillLevels};
 pub use sections::routing::workbin::Workbin;

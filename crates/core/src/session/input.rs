@@ -170,6 +170,22 @@ pub enum Act {
     /// Takes a closed conversation off the list "Needs follow-up".
     #[peer(100)]
     ResolveFollowUp(#[peer(100)] FollowUpResolved),
+    /// Sends a message to the customer, unless a colleague has replied in the inbox since `after`.
+    #[peer(130)]
+    Reply { #[peer(10)] text: String, #[peer(28)] rich: Option<Box<Rich>>, #[peer(70)] reply_to: Option<Seq> },
+    /// Adds a note that waits for these colleagues.
+    #[peer(131)]
+    Mention { #[peer(10)] text: String, #[peer(130)] agents: Vec<AgentId> },
+    /// Concludes without a follow-up.
+    #[peer(132)]
+    Dismiss {
+        #[peer(25)] disposition: Option<String>,
+        #[peer(10)] note: Option<String>,
+        #[peer(131)] is_spam: bool,
+    },
+    /// Clears the sender's unread mark and mention, up to `after`.
+    #[peer(133)]
+    Seen,
     /// Ends the conversation at once, because it is about to be erased.
     #[peer(244)]
     StopForErasure,
@@ -197,6 +213,12 @@ impl Act {
     #[must_use]
     pub fn say(text: impl Into<String>, audience: Audience) -> Self {
         Self::Send { text: text.into(), rich: None, audience, reply_to: None }
+    }
+
+    /// Whether only nodes at the storage level of the inbox know it.
+    #[must_use]
+    pub const fn needs_inbox_level(&self) -> bool {
+        matches!(self, Self::Reply { .. } | Self::Mention { .. } | Self::Dismiss { .. } | Self::Seen)
     }
 
     /// The initial data of the session that this act may create.

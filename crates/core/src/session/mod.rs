@@ -55,6 +55,7 @@ pub use refusal::Refusal;
 pub use sanitize::mask::Hidden;
 pub use state::center::consult::{Colleague, OpenConsult};
 pub use state::center::deferral::{DEFERRED, Deferral, ReplyOutlook};
+pub use state::center::inbox::{Inbox, Mark, Mentioned, SPAM};
 pub use state::center::park::{ParkStage, Parking};
 pub use state::messaging::attachments::PendingAttachment;
 pub use state::messaging::delivery::{NextSend, TargetState, Undelivered};

@@ -41,13 +41,15 @@ pub(crate) struct EventProperties {
 impl Act {
     /// Whether it may change a conversation that has stopped, even an archived one.
     pub(crate) fn may_follow_stop(&self) -> bool {
-        matches!(self, Self::Redact { .. } | Self::ResolveFollowUp(_))
+        matches!(self, Self::Redact { .. } | Self::ResolveFollowUp(_) | Self::Seen)
             || matches!(self, Self::ReceiveChannelEvent(event) if event.kind.may_follow_stop())
     }
 
     pub(crate) const fn properties(&self) -> ActProperties {
         let (after_close, rate_limit) = match self {
-            Self::Send { .. } | Self::Notice { .. } => (AfterClose::Rejected, Some(RateBucket::Events)),
+            Self::Send { .. } | Self::Reply { .. } | Self::Notice { .. } => {
+                (AfterClose::Rejected, Some(RateBucket::Events))
+            }
             Self::Typing { .. } => (AfterClose::Rejected, Some(RateBucket::Typing)),
             Self::Resend { .. } | Self::Retract { .. } | Self::AddDeliveryTarget(_) => {
                 (AfterClose::Rejected, Some(RateBucket::Events))
@@ -57,6 +59,9 @@ impl Act {
             Self::Note { .. }
             | Self::Disposition { .. }
             | Self::Conclude { .. }
+            | Self::Mention { .. }
+            | Self::Dismiss { .. }
+            | Self::Seen
             | Self::Answer { .. }
             | Self::Turn { .. }
             | Self::Identified(_)
@@ -101,6 +106,8 @@ impl EventKind {
             | Self::TagsChanged(_)
             | Self::ResendRequested(_)
             | Self::FollowUpResolved(_)
+            | Self::InboxChanged(_)
+            | Self::Seen(_)
             | Self::ReplyDeadlineMissed(_) => (true, None),
             // A question in place of a survey answer lists the conversation for a follow-up.
             Self::Step { state, .. } => (matches!(state, StepState::Done(result) if result == OTHER), None),
@@ -116,7 +123,8 @@ impl EventKind {
             Self::Data { set, .. } => {
                 (false, Some(TextField::Userdata.for_keys(set.keys().map(String::as_str))))
             }
-            Self::Note { .. } | Self::ConsultRequested(_) => (false, Some(TextField::Note)),
+            Self::Note { mentions, .. } => (!mentions.is_empty(), Some(TextField::Note)),
+            Self::ConsultRequested(_) => (false, Some(TextField::Note)),
             Self::Left { .. }
             | Self::Away { .. }
             | Self::Back(_)

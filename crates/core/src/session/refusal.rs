@@ -138,6 +138,9 @@ pub enum Refusal {
     #[error("the customer has no identifier")]
     #[peer(78)]
     NoIdentifier,
+    #[error("a colleague has replied since the last event that the caller knows")]
+    #[peer(130)]
+    AlreadyAnswered,
     #[error("the conversation was erased")]
     #[peer(244)]
     Erased,

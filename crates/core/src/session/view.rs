@@ -89,7 +89,8 @@ impl Reader {
     /// Whether the reader is shown that a party types; one's own typing is not.
     #[must_use]
     pub fn may_hear(&self, ephemeral: &Ephemeral) -> bool {
-        self.admits(ephemeral.audience) && !self.parties.contains(&ephemeral.party)
+        let is_own = matches!(&self.who, Actor::Staff(agent) if Some(agent) == ephemeral.agent.as_ref());
+        self.admits(ephemeral.audience) && !is_own && !self.parties.contains(&ephemeral.party)
     }
 
     /// Whether the reader is shown what is being typed.
@@ -158,7 +159,8 @@ impl Session {
     pub fn reader_in(&self, center: &Center, who: &Actor, supervisor: bool) -> Result<Reader, Refusal> {
         self.reader(who, supervisor).or_else(|refusal| {
             let (parties, level, withheld) = (Vec::new(), Level::Staff, Vec::new());
-            let is_admitted = matches!(who, Actor::Staff(_)) && self.is_orphaned(center);
+            let is_admitted = matches!(who, Actor::Staff(agent)
+                if self.is_orphaned(center) || self.is_inbox_member(center, agent));
             is_admitted
                 .then(|| Reader { who: who.clone(), parties, level, until: None, withheld })
                 .ok_or(refusal)
@@ -189,6 +191,7 @@ impl Session {
         let line = &self.line;
         let concerned = !stays.is_empty()
             || self.tally.agents.contains(agent)
+            || self.inbox.guests.contains(agent)
             || self.paused().is_some_and(|parking| parking.is_open_to(agent))
             || line.work.as_ref().is_some_and(|work| work.agent == *agent)
             || line.offer.as_ref().is_some_and(|offer| offer.agent == *agent)

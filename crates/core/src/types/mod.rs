@@ -13,7 +13,7 @@ use std::fmt;
 use crate::codec::Row;
 pub use collaboration::{ConsultMode, Via};
 pub use contact::{ContactId, Disclosure, Previous};
-pub use reservation::{Alert, Invitation, Purpose, Terms};
+pub use reservation::{Alert, InboxAlert, Invitation, Purpose, Terms};
 pub use workbin::{WorkbinEntry, WorkbinId};
 
 /// Milliseconds since 1970-01-01T00:00:00Z, by the clock of the shard's owner at that time.

@@ -74,6 +74,17 @@ pub struct Alert {
     /// When the conversation is routed, unless the agent resumes it.
     #[peer(2)]
     pub until: Time,
+    /// Set for an alert of the inbox, after which nothing is routed.
+    #[peer(130)]
+    pub inbox: Option<InboxAlert>,
+}
+
+/// What waits for an agent in the inbox.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum InboxAlert {
+    #[peer(0)] Unread,
+    #[peer(1)] Mention,
 }
 
 not_redacted!(Terms, Alert);

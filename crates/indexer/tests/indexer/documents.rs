@@ -35,7 +35,7 @@ fn a_document_holds_the_text_that_people_see() {
     ] {
         conversation.push(Audience::All, what);
     }
-    conversation.push(Audience::Supervisors, EventKind::Note { text: "Watch this".into() });
+    conversation.push(Audience::Supervisors, EventKind::note("Watch this"));
     let document = conversation.document();
     let expected = "+49 30 23125007|gold|Carla|Ann|New Boots|Buy|Sent|Elm Street|Hi|bill.pdf";
     assert_eq!(document.text.join("|"), expected);

@@ -62,7 +62,7 @@ fn play(number: usize, steps: &[Step]) -> (Conversation, Vec<u64>) {
         let deleted = |retracted| Some(EventKind::MessageDeleted(MessageDeleted { seq, retracted }));
         let (first, second) = match form {
             Form::Message => (EventKind::message(text), None),
-            Form::Note => (EventKind::Note { text }, None),
+            Form::Note => (EventKind::note(text), None),
             Form::Userdata => (data("key", &text), None),
             Form::Nickname => (EventKind::Notice(Notice::Nick(text)), None),
             Form::Unsent => (EventKind::message(text), deleted(false)),

@@ -93,6 +93,8 @@ struct ServiceChoice<'a> {
     is_async: bool,
     /// Whether it takes messages. A left message can be parked too.
     leave_message: bool,
+    /// Whether its asynchronous conversations enter the team inbox.
+    inbox: bool,
     /// Whether agents get suggested articles.
     assist: bool,
     /// Whether they also get drafts, summaries and translations.
@@ -229,6 +231,7 @@ fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> 
                 steps: steps(center, known),
                 is_async: known.asynchronous.enabled,
                 leave_message: center.features(known).leave_message,
+                inbox: center.features(known).inbox,
                 park_for_s: known.asynchronous.park_for / 1_000,
                 assist: known.assist,
                 assist_model: known.assist && known.assist_model.is_some(),

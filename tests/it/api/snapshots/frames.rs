@@ -146,7 +146,8 @@ async fn every_server_frame_matches_its_snapshot() {
     values.push(("staff/token".into(), json!(StaffServerFrame::Token { token })));
     // An alert needs an asynchronous service, whose tests receive a real one.
     let (session, workbin) = ("ID".into(), "agent:ann".into());
-    let alert = WorkbinAlertJson { session, workbin, nick: Some("Cleo"), until: Moment(Time(0)) };
+    let alert =
+        WorkbinAlertJson { session, workbin, nick: Some("Cleo"), until: Moment(Time(0)), inbox: None };
     values.push(("staff/alert".into(), normalized(json!(StaffServerFrame::Alert { alert }))));
     super::assert_snapshot("frames.txt", include_str!("frames.txt"), &values);
 }

@@ -116,7 +116,7 @@ fn the_allowance_applies_to_pulls_only() {
 
 #[test]
 fn an_alert_is_answered_only_if_the_agent_is_signed_out() {
-    let alert = Alert { seq: Seq(9), until: Time(5) };
+    let alert = Alert { seq: Seq(9), until: Time(5), inbox: None };
     let input = AgentInput::Alert(WorkbinAlert { session: SessionId([1; 16]), alert, nick: None });
     assert_eq!(Play::at_level_3(1).put(&input), "");
     assert_eq!(Play::opened().put(&input), "-> tell absent 9");

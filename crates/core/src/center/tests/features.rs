@@ -19,7 +19,7 @@ fn a_service_overrides_the_defaults() {
     let center = good(&format!(
         "{BASE}ask_rating = false\n[service_defaults]\nleave_message = true\nask_rating = true"
     ));
-    let expected = Features { leave_message: true, with_flow: true, ask_rating: false };
+    let expected = Features { leave_message: true, with_flow: true, ask_rating: false, inbox: false };
     assert_eq!(center.features(&center.services["s"]), expected);
     assert_eq!(good(&export(&center)), center);
 }

@@ -4,6 +4,7 @@
 mod center;
 mod chat;
 mod flow;
+mod inbox;
 mod messaging;
 mod routing;
 
@@ -19,7 +20,9 @@ impl Session {
         self.apply_kind(event);
         self.apply_center(event);
         self.apply_messaging(event);
+        let failed = self.failed_replies();
         self.apply_follow_up(event);
+        self.apply_inbox(event, self.failed_replies() > failed);
     }
 
     fn apply_kind(&mut self, event: &Event) {
@@ -66,6 +69,8 @@ impl Session {
             | EventKind::TagsChanged(_)
             | EventKind::ReplyDeadlineMissed(_)
             | EventKind::FollowUpResolved(_)
+            | EventKind::InboxChanged(_)
+            | EventKind::Seen(_)
             | messaging_event!()
             | EventKind::Unknown(_) => {}
             EventKind::FileGone { file, .. } => self.files.retain(|shared| shared.seq != *file),

@@ -46,9 +46,7 @@ impl Session {
         self.line.queued_at = None;
         self.line.avoid.clear();
         self.line.work = Some(Work { reservation, agent: agent.clone() });
-        if self.tally.agents.len() < limits::PAST_PARTIES && !self.tally.agents.contains(agent) {
-            self.tally.agents.push(agent.clone());
-        }
+        self.count_agent(Some(agent.clone()));
         self.add_to_outbox(event, reservation, agent.clone(), ReservationCommand::Engage);
         self.reset_idle(event);
     }

@@ -5,6 +5,7 @@ mod center;
 mod chat;
 mod custom_flow;
 mod deferral;
+mod inbox;
 mod messaging;
 #[cfg(feature = "next")]
 mod next;
@@ -46,6 +47,8 @@ struct Caller<'a> {
     here: Option<&'a Present>,
     agent: Option<&'a AgentId>,
     rank: Rank,
+    /// Whether the conversation is in an inbox in which the caller may act.
+    is_inbox_member: bool,
 }
 
 /// A decision under construction, with a copy of the state to which its events are applied.
@@ -109,6 +112,7 @@ impl Session {
         } else {
             let caller = self.caller(&request.by, rules)?;
             self.check_phase(&caller, &request.act, rules)?;
+            self.check_collision(&caller, request, rules)?;
             if let Some(here) = caller.here {
                 presence.seen(here.party.id, now);
             }
@@ -116,7 +120,10 @@ impl Session {
             let unreached = self
                 .unreached(presence, now)
                 .filter(|_| caller.rank != Rank::Customer && rules.features().leave_message);
-            self.dispatch(&caller, request, unreached, rules, now)?
+            match caller.joining_for(&request.act) {
+                Some(agent) => DecisionBuilder::new(self, rules, now).join_and_reply(agent, request)?,
+                None => self.dispatch(&caller, request, unreached, rules, now)?,
+            }
         };
         // An act on a channel may have given its events their ids itself, and the worker's reports have none.
         if decision.drafts.iter().all(|draft| draft.id.is_none())
@@ -146,8 +153,8 @@ impl Session {
             && self.custom_step(rules).is_some()
     }
 
-    /// Leaves the fast path if the decision wakes the conversation, completes a left message or answers the
-    /// flow's question.
+    /// Leaves the fast path if the decision wakes the conversation, completes a left message, may change the
+    /// inbox state or answers the flow's question.
     fn with_consequences(
         &self,
         decision: Decision,
@@ -157,7 +164,9 @@ impl Session {
     ) -> Decision {
         if self.is_woken_by(&decision) {
             self.with_wake(decision, rules, now)
-        } else if self.completes_message(&decision, rules) && !self.asks(rules.center) {
+        } else if self.completes_message(&decision, rules) && !self.asks(rules.center)
+            || self.inbox().is_some() && !decision.drafts.is_empty()
+        {
             self.with_message(decision, rules, now)
         } else if self.may_answer(request, rules) && self.paused().is_none() {
             self.with_answer(decision, rules, now)
@@ -209,6 +218,31 @@ impl Session {
         Ok(Some(builder))
     }
 
+    /// Decides an act that changes neither parties nor routing, without `settle` and the copy of the state.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`dispatch` matches all other acts")]
+    fn decide_directly(
+        &self,
+        caller: &Caller<'_>,
+        act: &Act,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Option<Result<Decision, Refusal>> {
+        Some(match act {
+            Act::Send { text, rich, audience, reply_to } => {
+                self.send(caller, (text.as_str(), rich.as_deref(), *reply_to), *audience, rules, now)
+            }
+            Act::Reply { text, rich, reply_to } => {
+                self.send(caller, (text.as_str(), rich.as_deref(), *reply_to), Audience::All, rules, now)
+            }
+            Act::Notice { notice, audience } => self
+                .notice(caller, notice, *audience, rules)
+                .and_then(|decision| self.admit_to_channel(decision, rules, now)),
+            Act::Typing { on, preview } => self.typing(caller, *on, preview.as_deref()),
+            Act::Data { set, remove } => self.change_data(caller, set, remove),
+            _ => return None,
+        })
+    }
+
     /// Decides an act, with all its consequences.
     fn dispatch(
         &self,
@@ -218,29 +252,17 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Refusal> {
-        // For acts that change neither parties nor routing. They skip `settle` and the copy of the state, unless
-        // they wake the conversation or answer the flow's question.
-        let direct = |decision: Decision| {
+        if let Some(decided) = self.decide_directly(caller, &request.act, rules, now) {
             #[cfg(feature = "next")]
-            let decision = next::beside(decision);
-            self.with_consequences(decision, request, rules, now)
-        };
+            let decided = decided.map(next::beside);
+            return Ok(self.with_consequences(decided?, request, rules, now));
+        }
         let mut builder = DecisionBuilder { unreached, ..DecisionBuilder::new(self, rules, now) };
         if matches!(request.act, Act::Transfer { .. }) {
             // First, so that the wait in the new queue starts now.
             builder.unpark(&caller.by, UnparkWhy::Staff);
         }
         match &request.act {
-            Act::Send { text, rich, audience, reply_to } => {
-                let content = (text.as_str(), rich.as_deref(), *reply_to);
-                return self.send(caller, content, *audience, rules, now).map(direct);
-            }
-            Act::Notice { notice, audience } => {
-                let decision = self.notice(caller, notice, *audience, rules)?;
-                return self.admit_to_channel(decision, rules, now).map(direct);
-            }
-            Act::Typing { on, preview } => return self.typing(caller, *on, preview.as_deref()).map(direct),
-            Act::Data { set, remove } => return self.change_data(caller, set, remove).map(direct),
             Act::Join { role, nick, agent, audience, holder } => {
                 let who = (nick.as_str(), agent.as_ref(), holder.as_ref());
                 builder.join(caller, *role, who, *audience)?;
@@ -257,7 +279,11 @@ impl Session {
                 builder.transfer_to_step(caller, step, *returns)?
             }
             Act::Transfer { target } => builder.transfer(caller, target)?,
-            Act::Note { text } => builder.note(caller, text)?,
+            Act::Note { text } => builder.note(caller, text, &[])?,
+            Act::Mention { text, agents } => builder.note(caller, text, agents)?,
+            Act::Dismiss { disposition, note, is_spam } => {
+                builder.dismiss(caller, (disposition.as_deref(), note.as_deref()), *is_spam)?;
+            }
             Act::Disposition { code } => builder.disposition(caller, code)?,
             Act::Answer { seq, result, keep } => builder.on_step_response(caller, (*seq, result), keep)?,
             Act::Turn { party, seq, acts, done } => {
@@ -275,13 +301,19 @@ impl Session {
             Act::AttachmentStored(stored) => builder.attachment_stored(caller, stored)?,
             Act::AttachmentFailed(failed) => builder.attachment_failed(caller, failed)?,
             Act::Retract { seq } => builder.retract(caller, *seq)?,
-            // Decided earlier, because they need no caller.
-            Act::Create { .. }
+            // Decided earlier.
+            Act::Send { .. }
+            | Act::Reply { .. }
+            | Act::Notice { .. }
+            | Act::Typing { .. }
+            | Act::Data { .. }
+            | Act::Create { .. }
             | Act::ReceiveChannelEvent(_)
             | Act::RecordDelivery(_)
             | Act::Redact { .. }
             | Act::ResolveFollowUp(_)
             | Act::StopForErasure
+            | Act::Seen
             | Act::RemoveDeliveryTarget(_)
             | Act::StartOnChannel(_) => {}
         }
@@ -319,11 +351,16 @@ impl Session {
             }
             Actor::Staff(agent) => {
                 let here = self.present.iter().rfind(|here| here.party.agent.as_ref() == Some(agent));
-                Ok(here.map_or_else(|| Caller::absent(by, agent, rules), Caller::present))
+                let caller = here.map_or_else(|| Caller::absent(by, agent, rules), Caller::present);
+                Ok(Caller { is_inbox_member: self.is_inbox_member(rules.center, agent), ..caller })
             }
-            Actor::Integration(_) | Actor::System => {
-                Ok(Caller { by: by.clone(), here: None, agent: None, rank: Rank::Program })
-            }
+            Actor::Integration(_) | Actor::System => Ok(Caller {
+                by: by.clone(),
+                here: None,
+                agent: None,
+                rank: Rank::Program,
+                is_inbox_member: false,
+            }),
         }
     }
 
@@ -366,13 +403,19 @@ impl<'a> Caller<'a> {
             Role::Bot => Rank::Bot,
             Role::Flow | Role::System => Rank::Program,
         };
-        Self { by: Actor::Party(here.party.id), here: Some(here), agent: here.party.agent.as_ref(), rank }
+        Self {
+            by: Actor::Party(here.party.id),
+            here: Some(here),
+            agent: here.party.agent.as_ref(),
+            rank,
+            is_inbox_member: false,
+        }
     }
 
     fn absent(by: &Actor, agent: &'a AgentId, rules: &DecisionContext<'_>) -> Self {
         let roles = rules.center.agents.get(agent).map_or(&[][..], |agent| &agent.roles);
         let rank = if roles.contains(&StaffRole::Supervisor) { Rank::Supervisor } else { Rank::Agent };
-        Self { by: by.clone(), here: None, agent: Some(agent), rank }
+        Self { by: by.clone(), here: None, agent: Some(agent), rank, is_inbox_member: false }
     }
 
     /// Whether the caller may act for others: remove them, close the chat or transfer it.

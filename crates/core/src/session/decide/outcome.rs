@@ -96,6 +96,14 @@ pub struct Draft {
 }
 
 impl Draft {
+    /// The position of the event that a request's receipt names. It is the first, unless the author of a reply
+    /// had to join before it.
+    pub(crate) fn position_of_own(drafts: &[Self]) -> usize {
+        let joins = |first: &Self| matches!(first.what, EventKind::Joined(_) | EventKind::Left { .. });
+        let own = drafts.iter().position(|draft| draft.id.is_some());
+        own.filter(|_| drafts.first().is_some_and(joins)).unwrap_or(0)
+    }
+
     /// The event with its number and time. `at` is the later of the owner's clock and the latest event's
     /// time.
     #[must_use]
@@ -109,6 +117,8 @@ impl Draft {
 #[derive(Clone, Redacted, PartialEq, Eq)]
 pub struct Ephemeral {
     pub party: PartyId,
+    /// An agent who types in the inbox without having joined. `party` is then 0.
+    pub agent: Option<AgentId>,
     /// Who may see it, which need not include the sender.
     pub audience: Audience,
     /// Whether typing started or stopped.

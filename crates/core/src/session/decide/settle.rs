@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use super::center::consult::ConsultMove;
 use super::center::wake::WakeMove;
+use super::inbox::InboxMove;
 use super::messaging::notify::EmailMove;
 use super::{DecisionBuilder, custom_flow};
 use crate::center::flow::steps::{Step, StepAction};
@@ -43,6 +44,7 @@ pub(super) enum Next<'a> {
     /// The same in a flow of one's own.
     Own(custom_flow::Move),
     Wake(WakeMove),
+    Inbox(InboxMove),
     Defer(Deferral),
     /// Too many messages are waiting for the channel, so the newest one fails.
     Undeliverable(Box<DeliveryRecorded>),
@@ -64,6 +66,7 @@ impl Session {
             .or_else(|| self.excess_message().map(|record| Next::Undeliverable(Box::new(record))))
             .or_else(|| self.deferral_due(rules).map(Next::Defer))
             .or_else(|| self.step(rules).filter(|next| !self.waits_for_contact(next, rules)))
+            .or_else(|| self.inbox_move(rules).map(Next::Inbox))
             .or_else(|| self.email_move(rules).map(Next::Email))
     }
 
@@ -210,6 +213,7 @@ impl DecisionBuilder<'_> {
                 Next::Flow(command) => self.perform(command),
                 Next::Own(next) => self.go_on(next),
                 Next::Wake(next) => self.perform_wake(next),
+                Next::Inbox(next) => self.move_inbox(next),
                 Next::Defer(why) => self.defer(why),
                 Next::Undeliverable(record) => self.record_delivery(*record, None),
                 Next::Email(next) => self.move_email(next),

@@ -3,6 +3,7 @@
 
 use super::DecisionBuilder;
 use super::custom_flow::Move;
+use super::inbox::InboxMove;
 use crate::center::{ServiceText, Timers};
 use crate::limits;
 use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd};
@@ -46,6 +47,7 @@ enum Due {
     Bot,
     Consult,
     Park,
+    Inbox(InboxMove),
     Reply,
     /// The journal ends within a decision, whose remaining events are due.
     Settle,
@@ -82,6 +84,7 @@ impl Session {
             && !flows
             && all_here
             && due.is_none()
+            && self.inbox_deadline(rules).is_none()
     }
 
     pub(super) fn tick(&self, presence: &mut Presence, rules: &DecisionContext<'_>, now: Time) -> Decision {
@@ -112,9 +115,14 @@ impl Session {
             Phase::Unborn | Phase::Stopped => {}
             Phase::Online => {
                 self.present.iter().for_each(|here| self.presence_deadline(here, presence, rules, &mut each));
-                match self.park_due() {
-                    Some(at) => each(at, Due::Park),
-                    None => self.online_deadlines(presence, rules, &mut each),
+                if let Some((at, next)) = self.inbox_deadline(rules) {
+                    each(at, Due::Inbox(next));
+                }
+                match (self.park_due(), self.inbox()) {
+                    (Some(at), _) => each(at, Due::Park),
+                    (None, Some(inbox)) if inbox.wait.is_some() => {}
+                    (None, Some(_)) => self.idle_deadlines(presence, rules, &mut each),
+                    (None, None) => self.online_deadlines(presence, rules, &mut each),
                 }
             }
             Phase::Offline => self.offline_deadlines(rules, &mut each),
@@ -133,6 +141,10 @@ impl Session {
         let party = here.party.id;
         // A customer on a channel has no connection that could show their presence.
         if !here.is_person() && !here.is_bot_agent() || self.channel_party() == Some(party) {
+            return;
+        }
+        // The author of a reply in the inbox stays, also after signing out.
+        if here.serves() && self.inbox().is_some() {
             return;
         }
         if here.away.is_some_and(|away| presence.returned(party, away)) {
@@ -211,11 +223,12 @@ impl Session {
     /// The silence until the idle alert, and the time from the last alert to the close.
     fn idle_times(&self, rules: &DecisionContext<'_>) -> (u64, u64) {
         let timers = &rules.service.timers;
-        let (alert_after, close_after) = if self.is_left_message() && !rules.service.asynchronous.enabled {
-            timers.idle_of_message()
-        } else {
-            (timers.idle_alert_after, timers.idle_close_after)
-        };
+        let (alert_after, close_after) =
+            if self.is_asynchronous(rules.service) && !rules.service.asynchronous.enabled {
+                timers.idle_of_message()
+            } else {
+                (timers.idle_alert_after, timers.idle_close_after)
+            };
         (self.idle.alert_after.unwrap_or(alert_after), self.idle.close_after.unwrap_or(close_after))
     }
 
@@ -317,6 +330,7 @@ impl DecisionBuilder<'_> {
             Due::Bot => self.fail_bot(),
             Due::Consult => self.on_consult_due(),
             Due::Park => self.on_park_due(),
+            Due::Inbox(next) => self.move_inbox(next),
             Due::Reply => self.on_reply_due(),
             // `settle` has done it.
             Due::Settle => {}

@@ -81,7 +81,7 @@ impl Session {
 
     fn alert(&self) -> Option<PendingEffect> {
         let parking = self.paused()?;
-        let alert = Alert { seq: parking.seq, until: parking.alert_until? };
+        let alert = Alert { seq: parking.seq, until: parking.alert_until?, inbox: None };
         Some(PendingEffect {
             after: alert.seq,
             what: Effect::Alert { agent: parking.agent()?.clone(), alert },

@@ -8,6 +8,7 @@ mod consult;
 mod contact;
 mod deadlines;
 mod follow_up;
+mod inbox;
 mod messaging;
 mod park;
 mod pull;
@@ -23,6 +24,7 @@ pub use consult::*;
 pub use contact::*;
 pub use deadlines::*;
 pub use follow_up::*;
+pub use inbox::*;
 pub use messaging::*;
 pub use park::*;
 pub use pull::*;
@@ -137,7 +139,7 @@ pub enum EventKind {
     Disposition { #[store(32)] code: String },
     /// A staff note of 1 byte to 32 KiB.
     #[store(17)]
-    Note { #[store(14)] text: String },
+    Note { #[store(14)] text: String, #[store(130, level = 5)] mentions: Vec<AgentId> },
     /// Nobody wrote for `idle_alert_after`. The chat closes at `closes_at` unless somebody does.
     #[store(18)]
     IdleAlert { #[store(31)] closes_at: Time },
@@ -204,6 +206,10 @@ pub enum EventKind {
     OptOutChanged(#[store(60)] OptOutChanged),
     #[store(100, level = 4)]
     FollowUpResolved(#[store(60)] FollowUpResolved),
+    #[store(130, level = 5)]
+    InboxChanged(#[store(60)] Box<InboxChanged>),
+    #[store(131, level = 5)]
+    Seen(#[store(60)] Seen),
     #[store(249, level = 3)]
     MessageRedacted(#[store(60)] MessageRedacted),
     /// An event of a newer release. It does not affect the state.
@@ -216,6 +222,12 @@ impl EventKind {
     #[must_use]
     pub fn message(text: impl Into<String>) -> Self {
         Self::Message { text: text.into(), rich: None, meta: None }
+    }
+
+    /// A note without mentions.
+    #[must_use]
+    pub fn note(text: impl Into<String>) -> Self {
+        Self::Note { text: text.into(), mentions: Vec::new() }
     }
 
     /// The optional facts of a message, a file notice or a pending attachment.

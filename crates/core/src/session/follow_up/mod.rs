@@ -7,6 +7,7 @@ mod email;
 mod exchange;
 mod recipient;
 mod requests;
+pub(super) mod turns;
 mod verdict;
 mod wording;
 

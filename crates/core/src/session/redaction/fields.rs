@@ -34,7 +34,7 @@ impl EventKind {
 
     pub(super) fn text_fields_mut(&mut self) -> Fields<'_> {
         match self {
-            Self::Message { text, .. } | Self::Note { text } => vec![one(TEXT, text)],
+            Self::Message { text, .. } | Self::Note { text, .. } => vec![one(TEXT, text)],
             Self::MessageEdited(edit) => vec![one(TEXT, &mut edit.text)],
             Self::Created(birth) => values("contact", &mut birth.contact)
                 .into_iter()
@@ -81,6 +81,8 @@ impl EventKind {
             | Self::TagsChanged(_)
             | Self::ReplyDeadlineMissed(_)
             | Self::FollowUpResolved(_)
+            | Self::InboxChanged(_)
+            | Self::Seen(_)
             | Self::DeliveryTargetRemoved(_)
             | Self::DeliveryRecorded(_)
             | Self::DeliveryStatus(_)

@@ -38,7 +38,7 @@ impl EventKind {
     #[must_use]
     pub fn redactable_text(&self) -> Option<&str> {
         match self {
-            Self::Message { text, .. } | Self::Note { text } => Some(text),
+            Self::Message { text, .. } | Self::Note { text, .. } => Some(text),
             Self::MessageEdited(edit) => Some(&edit.text),
             _ => None,
         }

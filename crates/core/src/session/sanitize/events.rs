@@ -27,7 +27,7 @@ impl EventKind {
                 visit(TextField::Other, Text::Attributes(&mut entered.request));
             }
             Self::Disposition { code } => visit(TextField::Disposition, Text::Line(code)),
-            Self::Note { text } => visit(TextField::Note, Text::Lines(text)),
+            Self::Note { text, .. } => visit(TextField::Note, Text::Lines(text)),
             Self::MessageEdited(edit) => visit(TextField::Message, Text::Lines(&mut edit.text)),
             Self::AttachmentPending(pending) => {
                 pending.media.name.iter_mut().for_each(|name| visit(TextField::Notice, Text::Line(name)));
@@ -58,6 +58,8 @@ impl EventKind {
             | Self::TagsChanged(_)
             | Self::ReplyDeadlineMissed(_)
             | Self::FollowUpResolved(_)
+            | Self::InboxChanged(_)
+            | Self::Seen(_)
             | Self::DeliveryTargetAdded(_)
             | Self::DeliveryTargetRemoved(_)
             | Self::DeliveryRecorded(_)

@@ -63,7 +63,8 @@ impl MaskReport {
             }
         }
         // A retry is compared with the first event, so that one counts what belongs to no other.
-        if let Some(first) = drafts.first_mut() {
+        let own = Draft::position_of_own(drafts);
+        if let Some(first) = drafts.get_mut(own) {
             first.hidden.places += self.places();
         }
     }

@@ -78,7 +78,7 @@ impl Act {
             Self::Join { nick, role: _, agent: _, audience: _, holder: _ } => {
                 visit(TextField::Party, Text::Line(nick))
             }
-            Self::Send { text, rich, audience: _, reply_to: _ } => {
+            Self::Send { text, rich, audience: _, reply_to: _ } | Self::Reply { text, rich, reply_to: _ } => {
                 visit(TextField::Message, Text::Lines(text));
                 rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
             }
@@ -90,11 +90,13 @@ impl Act {
                 visit(TextField::Userdata, Text::Userdata(set));
                 visit(TextField::Userdata, Text::RemovedKeys(remove));
             }
-            Self::Conclude { disposition, note } => {
+            Self::Conclude { disposition, note } | Self::Dismiss { disposition, note, is_spam: _ } => {
                 disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::Line(code)));
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
             }
-            Self::Note { text } => visit(TextField::Note, Text::Lines(text)),
+            Self::Note { text } | Self::Mention { text, agents: _ } => {
+                visit(TextField::Note, Text::Lines(text))
+            }
             Self::Disposition { code } => visit(TextField::Disposition, Text::Line(code)),
             Self::Answer { keep, seq: _, result: _ } => visit(TextField::Userdata, Text::Userdata(keep)),
             Self::Turn { acts, party: _, seq: _, done: _ } => acts.iter_mut().for_each(|act| match act {
@@ -121,6 +123,7 @@ impl Act {
             | Self::Retract { seq: _ }
             | Self::ResolveFollowUp(_)
             | Self::StopForErasure
+            | Self::Seen
             | Self::Redact { redaction: _, audience: _ }
             | Self::Leave { then: _ }
             | Self::Remove { party: _ }

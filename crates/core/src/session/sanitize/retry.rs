@@ -24,9 +24,11 @@ impl ActRequest {
 #[expect(clippy::wildcard_enum_match_arm, reason = "no text of another act is compared")]
 fn agrees(act: &Act, stored: &EventKind) -> bool {
     match act {
-        Act::Send { text, rich, .. } => same_message(text, rich.as_deref(), stored),
+        Act::Send { text, rich, .. } | Act::Reply { text, rich, .. } => {
+            same_message(text, rich.as_deref(), stored)
+        }
         Act::StartOnChannel(start) => same_message(&start.text, start.rich.as_deref(), stored),
-        Act::Note { text } => same_fields(&EventKind::Note { text: text.clone() }, stored),
+        Act::Note { text } | Act::Mention { text, .. } => same_fields(&EventKind::note(text), stored),
         Act::Notice { notice, .. } => same_notice(notice, stored),
         Act::Data { set, .. } => {
             matches!(stored, EventKind::Data { set: stored, .. } if has_values(set, stored))

@@ -67,7 +67,7 @@ impl Sizes {
                 self.birth(birth)
             }
             Act::Join { nick, .. } => self.name("nick", nick, limits::NICK_CHARS),
-            Act::Send { text, rich, .. } => {
+            Act::Send { text, rich, .. } | Act::Reply { text, rich, .. } => {
                 self.text("text", text)?;
                 rich.iter().try_for_each(|rich| self.rich(rich))
             }
@@ -77,11 +77,11 @@ impl Sizes {
                 self.at_most("data", remove.len(), limits::DATA_KEYS)?;
                 self.data(set)
             }
-            Act::Conclude { disposition, note } => {
+            Act::Conclude { disposition, note } | Act::Dismiss { disposition, note, .. } => {
                 disposition.iter().try_for_each(|code| self.name("disposition", code, limits::NAME_CHARS))?;
                 note.iter().try_for_each(|note| self.text("note", note))
             }
-            Act::Note { text } => self.text("note", text),
+            Act::Note { text } | Act::Mention { text, .. } => self.text("note", text),
             Act::Disposition { code } => self.name("disposition", code, limits::NAME_CHARS),
             Act::Answer { keep, .. } => self.data(keep),
             Act::Turn { acts, .. } => {
@@ -109,6 +109,7 @@ impl Sizes {
             | Act::Redact { .. }
             | Act::ResolveFollowUp(_)
             | Act::StopForErasure
+            | Act::Seen
             | Act::Leave { .. }
             | Act::Remove { .. }
             | Act::Close

@@ -6,7 +6,7 @@ use super::center::park::Parking;
 use super::messaging::delivery::Undelivered;
 use super::{Phase, Session};
 use crate::codec::{Redacted, Row};
-use crate::session::FollowUp;
+use crate::session::{FollowUp, Inbox, Mentioned};
 use crate::types::{AgentId, ContactId, Seq, SessionId, Time};
 
 /// The state of a record.
@@ -95,6 +95,14 @@ pub struct Head {
     /// Its entry in the list "Needs follow-up", also after it is resolved.
     #[store(100)]
     pub follow_up: Option<Box<FollowUp>>,
+    /// Set while it is in the inbox.
+    #[store(130)]
+    #[show]
+    pub inbox: Option<Box<Inbox>>,
+    /// The mentions that their agents have not seen.
+    #[store(131)]
+    #[show]
+    pub mentions: Vec<Mentioned>,
     /// The channels and webhooks to which a delivery has failed.
     #[store(240)]
     #[show]
@@ -148,6 +156,8 @@ impl Session {
             missed_deadlines: self.deadlines.missed,
             channel: self.channel().map(|channel| channel.name.clone()),
             follow_up: self.follow_up.entry.clone(),
+            inbox: self.inbox().cloned().map(Box::new),
+            mentions: self.inbox.mentions.clone(),
             erased: false,
         }
     }

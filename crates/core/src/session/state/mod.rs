@@ -121,6 +121,9 @@ pub struct Session {
     #[store(100, default)]
     #[show]
     pub(crate) follow_up: FollowUpState,
+    #[store(130, default)]
+    #[show]
+    pub(crate) inbox: center::inbox::InboxState,
 }
 
 /// The idle times of one chat, in milliseconds.
@@ -234,6 +237,7 @@ impl Session {
             deadlines: center::deadlines::DeadlineState::default(),
             messaging: messaging::MessagingState::default(),
             follow_up: FollowUpState::default(),
+            inbox: center::inbox::InboxState::default(),
         }
     }
 
@@ -367,7 +371,7 @@ impl Session {
     /// Whether no party that keeps a session open is present.
     pub(crate) fn empty(&self) -> bool {
         let is_served = self.present.iter().any(|here| here.serves() && !here.is_bot_agent());
-        !self.awaits_customer() && !self.has_customer() && !is_served
+        !self.awaits_customer() && !self.has_customer() && (!is_served || self.inbox().is_some())
     }
 }
 

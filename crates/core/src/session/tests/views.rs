@@ -138,8 +138,13 @@ fn who_is_offered_it_may_read_and_who_never_was_may_not() {
 #[test]
 fn previews_are_for_staff_and_typing_is_for_the_others() {
     let play = Play::at(Start::Served);
-    let typing =
-        Ephemeral { party: PartyId(1), audience: Audience::All, on: true, preview: Some("he".into()) };
+    let typing = Ephemeral {
+        party: PartyId(1),
+        agent: None,
+        audience: Audience::All,
+        on: true,
+        preview: Some("he".into()),
+    };
     let customer = play.session.reader(&play.by("customer"), false).unwrap();
     let eve = play.session.reader(&play.by("eve"), false).unwrap();
     assert!(!customer.may_hear(&typing) && eve.may_hear(&typing));

@@ -15,7 +15,7 @@ use crate::session::refusal::Refusal;
 use crate::shard::api::Receipt;
 use crate::text::normalize::{fold, line, lines};
 use crate::types::file::FileId;
-use crate::types::{Audience, PartyId, ReservationId, Seq, Via};
+use crate::types::{AgentId, Audience, PartyId, ReservationId, Seq, Via};
 
 /// The events after an input's first one that are read to count its masked values.
 pub const LATER_EVENTS: usize = 32;
@@ -136,8 +136,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
                 && (masked || agent.is_some() || same_line(nick, &stored.nick))
         }
         Act::Send { text, rich, audience, reply_to } => {
-            same_message(text, rich.as_deref(), event)
-                && kind.meta().and_then(|meta| meta.reply_to) == *reply_to
+            same_reply(text, rich.as_deref(), *reply_to, event)
                 && (masked || *audience == event.audience || event.audience != Audience::All)
         }
         Act::Notice { notice, .. } => {
@@ -145,18 +144,17 @@ fn same_content(act: &Act, event: &Event) -> bool {
             if masked { discriminant(notice) == discriminant(stored) } else { same_notice(notice, stored) }
         }
         Act::Data { set, remove } => same_data(set, remove, kind, masked),
-        Act::Note { text } => {
-            matches!(kind, Kind::Note { text: stored } if masked || same_text(text, stored))
-        }
+        Act::Reply { text, rich, reply_to } => same_reply(text, rich.as_deref(), *reply_to, event),
+        Act::Note { text } => same_note(text, &[], event),
+        Act::Mention { text, agents } => same_note(text, agents, event),
+        Act::Seen => matches!(kind, Kind::Seen(_)),
         Act::Disposition { code } => {
             matches!(kind, Kind::Disposition { code: stored } if masked || fold(code) == fold(stored))
         }
         // The first event of these two acts varies, and later events carry the rest of their content.
         // What is masked in a bot's summary is counted in its `Concluded`.
-        Act::Conclude { .. } => {
-            matches!(kind, Kind::Disposition { .. } | Kind::Note { .. } | Kind::Concluded { .. })
-                || !masked && matches!(kind, Kind::Closed { .. } | Kind::Left { .. })
-        }
+        Act::Conclude { .. } => concludes(kind, masked),
+        Act::Dismiss { .. } => concludes(kind, masked) || matches!(kind, Kind::FollowUpResolved(_)),
         Act::Transfer { target } => {
             !masked
                 && (matches!(kind, Kind::Transferred(stored) if target == stored)
@@ -180,7 +178,9 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::Identified(_) => matches!(kind, Kind::Identified(_)),
         Act::Consult(consult) => same_consult(consult, kind, masked),
         Act::EndConsult { consult } => ends_consult(*consult, kind),
-        Act::Pull(_) => matches!(kind, Kind::Assigned { .. }) || starts_handover(kind),
+        Act::Pull(_) => {
+            matches!(kind, Kind::Assigned { .. } | Kind::InboxChanged(_)) || starts_handover(kind)
+        }
         Act::Park(_) => matches!(kind, Kind::Note { .. } | Kind::Parked(_)) || starts_handover(kind),
         Act::Tags(change) => matches!(kind, Kind::TagsChanged(stored) if is_part_of(stored, change)),
         // An added device may first replace an older one.
@@ -201,6 +201,20 @@ fn same_content(act: &Act, event: &Event) -> bool {
         | Act::AttachmentStored(_)
         | Act::AttachmentFailed(_) => true,
     }
+}
+
+const fn concludes(kind: &EventKind, masked: bool) -> bool {
+    matches!(kind, EventKind::Disposition { .. } | EventKind::Note { .. } | EventKind::Concluded { .. })
+        || !masked && matches!(kind, EventKind::Closed { .. } | EventKind::Left { .. })
+}
+
+fn same_note(text: &str, agents: &[AgentId], event: &Event) -> bool {
+    matches!(&event.what, EventKind::Note { text: stored, mentions }
+        if mentions == agents && (event.masked > 0 || same_text(text, stored)))
+}
+
+fn same_reply(text: &str, rich: Option<&Rich>, reply_to: Option<Seq>, event: &Event) -> bool {
+    same_message(text, rich, event) && event.what.meta().and_then(|meta| meta.reply_to) == reply_to
 }
 
 /// What was masked in a template's values is counted in `Created`, so only the keys are compared.

@@ -62,7 +62,12 @@ pub enum Down {
     #[peer(3, skip)]
     Event(Bytes),
     #[peer(4)]
-    Typing { #[peer(6)] party: PartyId, #[peer(7)] on: bool, #[peer(8)] preview: Option<Arc<str>> },
+    Typing {
+        #[peer(6)] party: PartyId,
+        #[peer(7)] on: bool,
+        #[peer(8)] preview: Option<Arc<str>>,
+        #[peer(130)] agent: Option<AgentId>,
+    },
     #[peer(5)]
     Ended { #[peer(9)] resume: bool },
     #[peer(6, skip)]
@@ -121,7 +126,9 @@ impl Down {
             Self::Event(body) => {
                 Delivery::Event { session, event: Arc::new(get_event(&body, decode_event)?) }
             }
-            Self::Typing { party, on, preview } => Delivery::Typing { session, party, on, preview },
+            Self::Typing { party, agent, on, preview } => {
+                Delivery::Typing { session, party, agent, on, preview }
+            }
             Self::Original(original) => Delivery::Original { session, original },
             Self::Ended { resume } => Delivery::Ended { session, resume },
             Self::Agent(event) => Delivery::Agent(Arc::new(event)),
@@ -139,7 +146,7 @@ impl From<Delivery> for Down {
                 Self::Answer { tag, result: result.map_err(PeerError::Refused) }
             }
             Delivery::Event { event, .. } => Self::event(&event),
-            Delivery::Typing { party, on, preview, .. } => Self::Typing { party, on, preview },
+            Delivery::Typing { party, agent, on, preview, .. } => Self::Typing { party, agent, on, preview },
             Delivery::Original { original, .. } => Self::Original(original),
             Delivery::Ended { resume, .. } => Self::Ended { resume },
             Delivery::Agent(event) => Self::Agent(Arc::unwrap_or_clone(event)),

@@ -78,6 +78,8 @@ impl Stub {
             parking: None,
             tags: Vec::new(),
             missed_deadlines: 0,
+            inbox: None,
+            mentions: Vec::new(),
             channel,
             undelivered: Vec::new(),
             follow_up: None,

@@ -196,6 +196,8 @@ impl<'a> Tracker<'a> {
             | EventKind::ConsultOfferEnded(_)
             | EventKind::TagsChanged(_)
             | EventKind::FollowUpResolved(_)
+            | EventKind::InboxChanged(_)
+            | EventKind::Seen(_)
             | EventKind::Unknown(_) => {}
         }
     }

@@ -112,7 +112,7 @@ fn content(event: &Event, transcript: &Transcript) -> Option<String> {
             _ => paragraph(text),
         },
         EventKind::MessageEdited(edit) => paragraph(&format!("Edited an earlier message: {}", edit.text)),
-        EventKind::Note { text } => paragraph(&format!("Note: {text}")),
+        EventKind::Note { text, .. } => paragraph(&format!("Note: {text}")),
         EventKind::ConsultRequested(consult) => paragraph(&format!("Note: {}", consult.note.as_ref()?)),
         EventKind::Disposition { code } => paragraph(&format!("Disposition: {code}")),
         EventKind::Notice(Notice::Url(url)) => paragraph(url),

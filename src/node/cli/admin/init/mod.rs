@@ -234,6 +234,8 @@ missed_max = 3
 leave_message = true
 with_flow = true
 ask_rating = true
+# Emails, channel messages and left messages wait in a shared list, and only live chats ring.
+inbox = true
 # A signed-in customer continues their chat on another device.
 resume_by_identity = true
 

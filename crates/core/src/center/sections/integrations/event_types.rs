@@ -23,7 +23,7 @@ pub const CUSTOMER_EVENT_TYPES: [&str; 18] = [
 ];
 
 /// The types that only staff see.
-pub const STAFF_EVENT_TYPES: [&str; 27] = [
+pub const STAFF_EVENT_TYPES: [&str; 29] = [
     "assigned",
     "concluded",
     "consult_accepted",
@@ -39,6 +39,7 @@ pub const STAFF_EVENT_TYPES: [&str; 27] = [
     "disposition",
     "follow_up_resolved",
     "identified",
+    "inbox_changed",
     "note",
     "offer_ended",
     "offered",
@@ -46,6 +47,7 @@ pub const STAFF_EVENT_TYPES: [&str; 27] = [
     "parked",
     "reply_deadline_missed",
     "resend_requested",
+    "seen",
     "stopped",
     "superseded",
     "tags_changed",

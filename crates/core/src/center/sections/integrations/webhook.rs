@@ -51,6 +51,9 @@ impl Subscription {
     fn validate(&self, table: &mut Table<'_>) {
         for name in self.events.iter().map(String::as_str).filter(|name| !CUSTOMER_EVENT_TYPES.contains(name))
         {
+            if matches!(name, "inbox_changed" | "seen") {
+                table.at("events").require_level(crate::center::INBOX_LEVEL);
+            }
             if !STAFF_EVENT_TYPES.contains(&name) {
                 let hint = hint(name, CUSTOMER_EVENT_TYPES.into_iter().chain(STAFF_EVENT_TYPES));
                 table.at("events").error(format!("`{name}` is not an event type{hint}"));

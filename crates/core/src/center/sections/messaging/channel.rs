@@ -10,6 +10,7 @@ use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::sections::flow::formats::template;
 use crate::center::sections::integrations::credentials::{check_url, endpoint, token};
 use crate::center::sections::integrations::{RETRY_FOR, RETRY_FOR_DEFAULT};
+use crate::center::sections::routing::deadlines::DEADLINE;
 use crate::center::values::Secret;
 use crate::limits;
 use crate::types::Time;
@@ -31,6 +32,9 @@ pub struct Channel {
     /// The name that staff see. By default the name of the table.
     #[key(TITLE, group = Basics, order = 1)]
     pub title: Option<String>,
+    /// Time for a reply in the inbox, in opening hours. By default the service's.
+    #[key(DEADLINE, group = Deadlines)]
+    pub reply_target: Option<u64>,
     /// The base URL of the provider's API, for a proxy or a simulator. By default the provider's own.
     #[key(base_url())]
     pub api_url: Option<String>,

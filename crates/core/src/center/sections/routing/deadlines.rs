@@ -3,7 +3,7 @@
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Choice, Duration, HOUR, SECOND};
 
-const DEADLINE: Duration = Duration(SECOND..=30 * 24 * HOUR);
+pub(in crate::center) const DEADLINE: Duration = Duration(SECOND..=30 * 24 * HOUR);
 
 /// How long a customer may wait for an agent's reply, in milliseconds of opening hours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Section)]

@@ -2,6 +2,7 @@
 
 pub mod deadlines;
 pub mod hours;
+pub mod inbox;
 pub mod queue;
 pub mod skill;
 pub mod workbin;

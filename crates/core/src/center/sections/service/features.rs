@@ -19,6 +19,10 @@ pub struct FeatureKeys {
     /// `[service_defaults]`.
     #[key(Flag, on_for_new, group = AfterChat)]
     pub ask_rating: Option<bool>,
+    /// Puts emails, channel messages and left messages into a shared list instead of offering them, so that
+    /// they take no capacity. Services inherit it from `[service_defaults]`.
+    #[key(Flag, on_for_new, group = Availability)]
+    pub inbox: Option<bool>,
     /// Lets a customer with a signed identity continue their open chat on another device. Services inherit it
     /// from `[service_defaults]`.
     #[key(Flag, on_for_new, group = Identity)]
@@ -33,6 +37,7 @@ impl FeatureKeys {
             leave_message: self.leave_message.or(defaults.leave_message),
             with_flow: self.with_flow.or(defaults.with_flow),
             ask_rating: self.ask_rating.or(defaults.ask_rating),
+            inbox: self.inbox.or(defaults.inbox),
             resume_by_identity: self.resume_by_identity.or(defaults.resume_by_identity),
         }
     }
@@ -47,4 +52,6 @@ pub struct Features {
     pub with_flow: bool,
     /// Whether it runs the built-in survey.
     pub ask_rating: bool,
+    /// Whether its asynchronous conversations enter the team inbox.
+    pub inbox: bool,
 }

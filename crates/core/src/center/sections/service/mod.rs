@@ -18,7 +18,7 @@ use self::timers::Timers;
 use super::contacts::phone_region;
 use super::integrations::gms::Upstream;
 use super::reports::Survey;
-use super::routing::deadlines::ReplyDeadlines;
+use super::routing::deadlines::{DEADLINE, ReplyDeadlines};
 use crate::center::reader::formats::{
     Choice, Codes, Duration, Flag, HOUR, Integer, List, Reference, TITLE, nested, secret,
 };
@@ -124,6 +124,10 @@ pub struct Service {
     /// The reply deadlines, unless the queue overrides them.
     #[key(flatten)]
     pub deadlines: ReplyDeadlines,
+    /// Time for a reply in the inbox, in opening hours. After half of it the whole team sees the conversation.
+    /// By default 8 hours, or 1 hour on messengers and SMS.
+    #[key(DEADLINE, group = Deadlines)]
+    pub reply_target: Option<u64>,
     /// The timeouts that end a wait, an absence, a silence or a wrap-up.
     #[key(nested::<Timers>(), always, group = Deadlines)]
     pub timers: Timers,

@@ -19,7 +19,9 @@ impl Session {
             self.park.lacks_message = is_first && self.is_choice_or_address(&event.what);
             self.park.customer_wrote = event.seq;
         }
-        self.advance_parking(event);
+        if self.inbox.current.is_none() {
+            self.advance_parking(event);
+        }
     }
 
     fn is_choice_or_address(&self, what: &EventKind) -> bool {

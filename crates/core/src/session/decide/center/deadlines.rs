@@ -73,7 +73,11 @@ impl Session {
 }
 
 /// The time at which the service has been open for `length` milliseconds since `from`.
-fn after_open_time(rules: &DecisionContext<'_>, from: Time, length: u64) -> Option<Time> {
+pub(in crate::session::decide) fn after_open_time(
+    rules: &DecisionContext<'_>,
+    from: Time,
+    length: u64,
+) -> Option<Time> {
     match rules.service.hours.as_ref().and_then(|name| rules.center.hours.get(name)) {
         Some(hours) => hours.after_open_time(from, length),
         None => Some(from.plus(length)),
@@ -95,8 +99,8 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    fn report_missed(&mut self, kind: DeadlineKind) {
-        let agent = self.state.assigned().map(|(agent, _)| agent.clone());
+    pub(in crate::session::decide) fn report_missed(&mut self, kind: DeadlineKind) {
+        let agent = self.state.assigned().map(|(agent, _)| agent).or(self.state.inbox_assignee()).cloned();
         self.system(Audience::Staff, EventKind::ReplyDeadlineMissed(ReplyDeadlineMissed { kind, agent }));
     }
 

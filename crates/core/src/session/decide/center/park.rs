@@ -2,8 +2,8 @@
 
 use crate::center::{PARK_FOR_MAX, Service};
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
-use crate::session::event::{Actor, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Park, Parked};
-use crate::session::{DecisionContext, Present, Refusal, Session};
+use crate::session::event::{Actor, ConcludeWhy, EventKind, InboxWhy, LeaveReason, OfferEnd, Park, Parked};
+use crate::session::{DecisionContext, Parking, Present, Refusal, Session};
 use crate::types::{AgentId, Audience, PartyId, Role, Seq, Time, WorkbinId};
 
 impl Session {
@@ -48,23 +48,49 @@ impl DecisionBuilder<'_> {
         if !caller.agent.is_some_and(has_access) {
             self.assignment_for(caller)?;
         }
-        if !self.state.is_asynchronous(self.rules.service) {
+        if !self.state.is_asynchronous(self.rules.service) && !self.state.is_bound_for_inbox(self.rules) {
             return Err(Refusal::NotAsync);
         }
         if !self.state.has_customer() {
             return Err(Refusal::NoParty);
         }
-        let (workbin, due) = (self.workbin_for(caller, park)?, self.due_of(park)?);
+        let snoozes = self.state.inbox().is_some() || caller.agent.is_some_and(|it| self.works_in_inbox(it));
+        let assignee = if snoozes { self.assignee_while_snoozed(caller, park)? } else { None };
+        let workbin = if snoozes && park.workbin.is_none() {
+            assignee.clone().map(WorkbinId::Agent).filter(|workbin| self.is_usable(workbin))
+        } else {
+            self.workbin_for(caller, park)?
+        };
+        let due = self.due_of(park)?;
         park.note.as_deref().map_or(Ok(()), |note| validate::text("note", note))?;
         if after.is_some_and(|after| self.state.park.customer_wrote > after) {
             return Err(Refusal::UnreadMessages);
         }
         self.park_as(&caller.by, Parked { workbin, due, on_due: park.on_due });
         if let Some(text) = park.note.clone() {
-            self.push(caller.by.clone(), caller.staff_audience(), EventKind::Note { text });
+            self.push(caller.by.clone(), caller.staff_audience(), EventKind::note(text));
         }
-        self.release_staff(caller);
+        if self.state.inbox().is_none() {
+            self.release_staff(caller);
+        }
+        if snoozes {
+            self.assign_in_inbox(caller.by_name(), assignee, InboxWhy::Snoozed);
+        }
         Ok(())
+    }
+
+    /// The agent of the requested workbin. The default is the agent who has the conversation, else the caller.
+    fn assignee_while_snoozed(&self, caller: &Caller<'_>, park: &Park) -> Result<Option<AgentId>, Refusal> {
+        match &park.workbin {
+            Some(WorkbinId::Agent(agent)) => self.require_team_member(agent).map(|()| Some(agent.clone())),
+            Some(WorkbinId::Group(_)) => Ok(None),
+            None => {
+                let live = self.state.assigned().map(|(agent, _)| agent);
+                let others = [live, self.state.paused().and_then(Parking::agent), caller.agent];
+                let other = others.into_iter().flatten().find(|it| self.require_team_member(it).is_ok());
+                Ok(self.state.inbox_assignee().or(other).cloned())
+            }
+        }
     }
 
     /// Parks the conversation in any service, with or without a workbin, and takes it out of routing.

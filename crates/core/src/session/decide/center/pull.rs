@@ -31,6 +31,9 @@ impl DecisionBuilder<'_> {
         pull: &Pull,
     ) -> Result<(), Refusal> {
         self.require_collaboration_level()?;
+        if self.state.inbox().is_some() {
+            return self.take(caller, pull);
+        }
         let handover = match &pull.to {
             Some(colleague) => self.check_warm_transfer(caller, colleague)?,
             None => {
@@ -157,7 +160,7 @@ impl DecisionBuilder<'_> {
         self.add_party(&by, party);
     }
 
-    fn has_role(&self, agent: &AgentId, role: StaffRole) -> bool {
+    pub(in crate::session::decide) fn has_role(&self, agent: &AgentId, role: StaffRole) -> bool {
         self.rules.center.agents.get(agent).is_some_and(|known| known.roles.contains(&role))
     }
 

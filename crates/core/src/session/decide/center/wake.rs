@@ -17,7 +17,7 @@ pub(in crate::session::decide) enum WakeMove {
 
 impl Session {
     pub(in crate::session::decide) fn wake_move(&self, rules: &DecisionContext<'_>) -> Option<WakeMove> {
-        let parking = self.paused()?;
+        let parking = self.paused().filter(|_| self.inbox().is_none())?;
         if parking.stage == ParkStage::Woken {
             parking.alert_until.is_none().then_some(WakeMove::Route)
         } else if self.line.work.is_some() {
@@ -40,7 +40,9 @@ impl Session {
 
     /// When it is due, or when its alert ends. No other deadline of the chat runs until then.
     pub(in crate::session::decide) fn park_due(&self) -> Option<Time> {
-        self.paused().map(|parking| parking.alert_until.unwrap_or(parking.due))
+        self.paused()
+            .filter(|it| it.stage != ParkStage::Open)
+            .map(|parking| parking.alert_until.unwrap_or(parking.due))
     }
 
     /// Whether it waits for an agent although the customer has not written, and so expects no message.
@@ -98,7 +100,7 @@ impl DecisionBuilder<'_> {
     /// Wakes the parked conversation because the customer wrote, and alerts the workbin's agent.
     pub(in crate::session::decide) fn wake_by_message(&mut self) {
         let alert_for = self.rules.service.asynchronous.alert_for;
-        let agent = self.state.paused().and_then(Parking::agent);
+        let agent = self.state.paused().and_then(Parking::agent).filter(|_| self.state.inbox().is_none());
         let alerts = alert_for > 0 && agent.is_some_and(|agent| self.rules.center.agents.contains_key(agent));
         let alert_until = alerts.then(|| self.now.plus(alert_for));
         self.system(Audience::Staff, EventKind::Unparked(Unparked { why: UnparkWhy::Message, alert_until }));

@@ -10,7 +10,7 @@ use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::Act;
 use crate::session::sanitize::is_shared;
 use crate::session::{
-    Decision, DecisionContext, Draft, Ephemeral, Hidden, Phase, Presence, Refusal, Session,
+    Decision, DecisionContext, Draft, Ephemeral, Hidden, Phase, Presence, Present, Refusal, Session,
 };
 use crate::types::{Audience, PartyId, Role, Seq, Time};
 
@@ -76,10 +76,11 @@ impl Session {
         on: bool,
         preview: Option<&str>,
     ) -> Result<Decision, Refusal> {
-        let here = caller.here.ok_or(Refusal::NotInSession)?;
+        let party = caller.typist().ok_or(Refusal::NotInSession)?;
         validate::preview(preview.unwrap_or_default())?;
         let ephemeral = Ephemeral {
-            party: here.party.id,
+            party,
+            agent: caller.agent.filter(|_| caller.here.is_none()).cloned(),
             audience: self.effective_audience(caller, Audience::All)?,
             on,
             preview: preview.map(str::to_owned),
@@ -131,7 +132,7 @@ impl Session {
     /// Whether the caller may edit the interaction: parties, supervisors and programs, the assigned agent,
     /// and after the close any agent who served it.
     pub(in crate::session::decide) fn may_edit(&self, caller: &Caller<'_>) -> Result<(), Refusal> {
-        if caller.here.is_some() || caller.can_manage() {
+        if caller.here.is_some() || caller.can_manage() || caller.is_inbox_member {
             return Ok(());
         }
         let agent = caller.agent.ok_or(Refusal::NotInSession)?;
@@ -142,7 +143,7 @@ impl Session {
 
     /// The requested audience, narrowed to the caller's own.
     fn effective_audience(&self, caller: &Caller<'_>, asked: Audience) -> Result<Audience, Refusal> {
-        if caller.here.is_none() && caller.rank != Rank::Program {
+        if caller.here.is_none() && caller.rank != Rank::Program && !caller.is_inbox_member {
             return Err(Refusal::NotInSession);
         }
         match asked {
@@ -152,7 +153,9 @@ impl Session {
                 Err(Refusal::NotAllowed)
             }
             Audience::All | Audience::Staff | Audience::Supervisors => {
-                let own = caller.here.map_or(Audience::All, |here| here.party.audience);
+                // An agent without a party is hidden from the customer.
+                let absent = if caller.is_inbox_member { Audience::Staff } else { Audience::All };
+                let own = caller.here.map_or(absent, |here| here.party.audience);
                 Ok(narrower(own, asked))
             }
         }
@@ -178,6 +181,11 @@ impl Session {
 }
 
 impl Caller<'_> {
+    /// The party that is shown as typing. Agents who have not joined an inbox conversation share party 0.
+    fn typist(&self) -> Option<PartyId> {
+        self.here.map(|here| here.party.id).or(self.is_inbox_member.then_some(PartyId(0)))
+    }
+
     /// A decision with one event of the caller. A party that was away is back.
     fn emit(&self, audience: Audience, what: EventKind) -> Decision {
         let mut drafts = Vec::with_capacity(1);
@@ -201,11 +209,13 @@ pub(in crate::session::decide) fn check_rate(
     now: Time,
 ) -> Result<(), Refusal> {
     let Some(bucket) = act.properties().rate_limit else { return Ok(()) };
-    let Some(here) = caller.here.filter(|here| here.is_person()) else { return Ok(()) };
+    let Some(party) = caller.typist().filter(|_| caller.here.is_none_or(Present::is_person)) else {
+        return Ok(());
+    };
     if matches!(act, Act::Typing { on: true, .. }) && caller.is_visible() {
         presence.typed_at = Some(now);
     }
-    presence.spend(here.party.id, rate, now, bucket)
+    presence.spend(party, rate, now, bucket)
 }
 
 /// Whether a caller of this rank may write the key's namespace.

@@ -146,7 +146,7 @@ impl DecisionBuilder<'_> {
             // An agent joins through an offer, or returns to a session that they served.
             Role::Agent => {
                 program && agent.is_some()
-                    || is_self && (caller.can_manage() || caller.here.is_some())
+                    || is_self && (caller.can_manage() || caller.here.is_some() || caller.is_inbox_member)
                     || is_self && agent.is_some_and(|agent| self.state.has_served(agent))
             }
             Role::Supervisor => agent.is_some() && (program || is_self && caller.rank == Rank::Supervisor),
@@ -165,8 +165,10 @@ impl DecisionBuilder<'_> {
         let here = caller.here.ok_or(Refusal::NotInSession)?;
         let (party, audience) = (here.party.id, here.party.audience);
         // Neither a hidden party nor an invited colleague can end the chat by leaving.
-        let then =
-            if caller.is_visible() && !self.state.is_colleague(caller) { then } else { AfterLeave::Keep };
+        let may_end = caller.is_visible() && !self.state.is_colleague(caller);
+        // The inbox keeps a conversation that has no agent in it.
+        let is_kept = self.state.inbox().is_some() && then == AfterLeave::CloseIfNoAgent;
+        let then = if may_end && !is_kept { then } else { AfterLeave::Keep };
         self.push(caller.by.clone(), audience, EventKind::Left { party, reason: LeaveReason::Own, then });
         Ok(())
     }
@@ -191,7 +193,7 @@ impl DecisionBuilder<'_> {
         if caller.rank == Rank::Bot || hidden_agent {
             return Err(Refusal::NotAllowed);
         }
-        if caller.here.is_none() && !caller.can_manage() {
+        if caller.here.is_none() && !caller.can_manage() && !caller.is_inbox_member {
             return Err(Refusal::NotInSession);
         }
         self.push(

@@ -178,7 +178,10 @@ impl<'a> DecisionBuilder<'a> {
             self.say_service_text(ServiceText::Nobody);
         }
         self.line_up(line);
-        self.announce();
+        // The inbox has no queue position to announce.
+        if self.state.enters_inbox_at(self.rules).is_none_or(|at| at > self.now) {
+            self.announce();
+        }
     }
 
     pub(super) fn line_up(&mut self, line: &QueueStep) {

@@ -76,6 +76,7 @@ impl Session {
             parties.any(|(role, is_agent)| role == Role::Bot && (is_agent || self.line.place.is_none()));
         self.deadlines.replied
             || self.last_human_agent().is_some()
+                && self.inbox.current.is_none()
                 && (why == Some(CloseWhy::Asked) || self.line.sent && !has_failed)
             || had_bot && self.park.customer_wrote > Seq(0) && !has_failed
     }

@@ -16,7 +16,7 @@ use crate::center::flow::answers;
 use crate::center::flow::steps::{Flow, Pause, Step, StepAction};
 use crate::session::event::{CloseWhy, Entered, EventKind, StepState};
 use crate::session::state::messaging::email::HANDED_OVER;
-use crate::session::{DecisionContext, Phase, Session};
+use crate::session::{DecisionContext, Phase, SPAM, Session};
 use crate::types::{Audience, PartyId, Role, Time};
 
 /// How long a system outside may take, unless the step says otherwise: while somebody waits, and after the chat.
@@ -127,7 +127,9 @@ impl Session {
 
     /// The step whose question or bot an email's sender has left unanswered, unless it has a limit of its own.
     pub(super) fn ignored_email_step(&self, rules: &DecisionContext<'_>) -> Option<usize> {
-        let step = self.custom_step(rules).filter(|step| self.is_on_email() && step.within.is_none())?;
+        let step = self
+            .custom_step(rules)
+            .filter(|step| self.is_on_email() && step.within.is_none() && self.inbox().is_none())?;
         self.flow_position(rules)?
             .place
             .filter(|_| matches!(step.verb, StepAction::Ask(_) | StepAction::Bot(_)))
@@ -147,7 +149,8 @@ impl Session {
     /// The customer around whom the chat ended: they may still answer.
     fn surveyed(&self) -> Option<PartyId> {
         let customer = self.past.iter().rev().find(|gone| gone.role == Role::Customer)?;
-        (customer.until.is_none() && !self.messaging.inbound.is_superseded).then_some(customer.id)
+        (customer.until.is_none() && !self.messaging.inbound.is_superseded && !self.data.contains_key(SPAM))
+            .then_some(customer.id)
     }
 
     /// Whether this party may answer what is asked after the chat.

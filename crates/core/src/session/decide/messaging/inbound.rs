@@ -37,7 +37,7 @@ impl Session {
         match (&event.kind, reading) {
             (_, Some(reading)) => builder.customer_message(&request.id, event, reading)?,
             (ChannelEventKind::Message(automatic), None) => {
-                builder.system(Audience::Staff, EventKind::Note { text: clip(&automatic.text).to_owned() });
+                builder.system(Audience::Staff, EventKind::note(clip(&automatic.text)));
             }
             (ChannelEventKind::Receipt(bounce), None) if self.channel().is_none() => {
                 builder.fail_resume_email(bounce)
@@ -80,7 +80,8 @@ impl Session {
 
     fn channel_typing(&self, on: bool) -> Decision {
         let party = self.channel_party().filter(|_| self.is_open_on_channel());
-        let typing = party.map(|party| Ephemeral { party, audience: Audience::All, on, preview: None });
+        let typing =
+            party.map(|party| Ephemeral { party, agent: None, audience: Audience::All, on, preview: None });
         Decision { ephemeral: typing.into_iter().collect(), ..Decision::default() }
     }
 }

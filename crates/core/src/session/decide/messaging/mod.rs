@@ -54,6 +54,8 @@ impl Session {
             Some(self.stop_notifying(&request.by, removal, rules, now))
         } else if let Act::ResolveFollowUp(resolved) = &request.act {
             Some(self.resolve_follow_up(&request.by, *resolved, rules, now))
+        } else if let Act::Seen = &request.act {
+            Some(self.mark_seen(request, rules, now))
         } else if let Act::StopForErasure = &request.act {
             Some(self.stop_for_erasure(&request.by, rules, now))
         } else if let Act::StartOnChannel(start) = &request.act {

@@ -4,7 +4,7 @@
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, Demand, EventKind, OnDue, Parked, PullReservation, StartOnChannel, StepState,
+    Actor, Demand, EventKind, InboxWhy, OnDue, Parked, PullReservation, StartOnChannel, StepState,
 };
 use crate::session::input::ActRequest;
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
@@ -75,6 +75,19 @@ impl DecisionBuilder<'_> {
         agent: &AgentId,
         reserved: Option<PullReservation>,
     ) -> Result<(), Refusal> {
+        if reserved.is_none() && self.works_in_inbox(agent) {
+            self.assign_in_inbox(Actor::Staff(agent.clone()), Some(agent.clone()), InboxWhy::Entered);
+        } else {
+            self.assign_reserved(agent, reserved)?;
+        }
+        // The default flow would greet the customer after the agent's message. A custom flow does not.
+        if self.state.flow_position(self.rules).is_none() {
+            self.at_step_for(Audience::Staff, AGENT_STEP.to_owned(), StepState::Begun);
+        }
+        Ok(())
+    }
+
+    fn assign_reserved(&mut self, agent: &AgentId, reserved: Option<PullReservation>) -> Result<(), Refusal> {
         let Some(reserved) = reserved else {
             let (agent, queue, weight) = (agent.clone(), self.queue_name(), self.conversation_weight());
             return Err(Refusal::NeedsCapacity(Box::new(Demand { agent, queue, weight, allowance: 0 })));
@@ -84,10 +97,6 @@ impl DecisionBuilder<'_> {
         }
         let assigned = EventKind::Assigned { reservation: reserved.id, agent: agent.clone(), via: Via::Pull };
         self.push(Actor::Staff(agent.clone()), Audience::Staff, assigned);
-        // The default flow would greet the customer after the agent's message. A custom flow does not.
-        if self.state.flow_position(self.rules).is_none() {
-            self.at_step_for(Audience::Staff, AGENT_STEP.to_owned(), StepState::Begun);
-        }
         Ok(())
     }
 }

@@ -87,7 +87,7 @@ impl DecisionBuilder<'_> {
         if matches!(caller.rank, Rank::Customer | Rank::Bot) {
             return Err(Refusal::NotAllowed);
         }
-        if is_callers || caller.can_manage() || unassigned {
+        if is_callers || caller.can_manage() || caller.is_inbox_member || unassigned {
             return Ok(work.map(|work| (work.agent.clone(), work.reservation)));
         }
         Err(Refusal::NotAssigned)
@@ -120,7 +120,7 @@ impl DecisionBuilder<'_> {
             self.push(caller.by.clone(), audience, EventKind::Disposition { code });
         }
         if let Some(text) = note {
-            self.push(caller.by.clone(), audience, EventKind::Note { text: text.to_owned() });
+            self.push(caller.by.clone(), audience, EventKind::note(text));
         }
         let assignee = work.as_ref().map(|(agent, _)| agent).or(caller.agent).cloned();
         if let Some((agent, reservation)) = work {
@@ -130,7 +130,7 @@ impl DecisionBuilder<'_> {
         if self.state.phase == Phase::Online {
             let party = assignee.and_then(|agent| self.state.party_of(&agent));
             match party {
-                Some(party) if self.state.served_but(Some(party)) => {
+                Some(party) if self.state.served_but(Some(party)) && self.state.inbox().is_none() => {
                     self.remove_party(caller, party, LeaveReason::Own)
                 }
                 _ => self.push(
@@ -171,6 +171,9 @@ impl DecisionBuilder<'_> {
     /// Transfers the interaction. The customer's waiting time so far still counts in the new queue.
     pub(crate) fn transfer(&mut self, caller: &Caller<'_>, target: &Target) -> Result<(), Refusal> {
         let work = self.assignment_for(caller)?;
+        if self.state.inbox().is_some() {
+            return self.reassign(caller, target);
+        }
         if let Target::Agent(agent) = target
             && self.state.active_consult(agent).is_some()
         {
@@ -198,7 +201,7 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    fn destination(&self, target: &Target) -> Result<(String, i32), Refusal> {
+    pub(in crate::session::decide) fn destination(&self, target: &Target) -> Result<(String, i32), Refusal> {
         let center = self.rules.center;
         let queue = match target {
             Target::Queue(queue) => queue,
@@ -225,10 +228,19 @@ impl DecisionBuilder<'_> {
         if can_be_served { Ok((queue.clone(), found.priority)) } else { Err(Refusal::NoTarget) }
     }
 
-    pub(crate) fn note(&mut self, caller: &Caller<'_>, text: &str) -> Result<(), Refusal> {
-        self.may_annotate(caller)?;
+    pub(crate) fn note(
+        &mut self,
+        caller: &Caller<'_>,
+        text: &str,
+        mentions: &[AgentId],
+    ) -> Result<(), Refusal> {
+        if !caller.agent.is_some_and(|agent| self.state.inbox.guests.contains(agent)) {
+            self.may_annotate(caller)?;
+        }
         validate::text("note", text)?;
-        self.push(caller.by.clone(), caller.staff_audience(), EventKind::Note { text: text.to_owned() });
+        self.check_mentions(caller, mentions)?;
+        let note = EventKind::Note { text: text.to_owned(), mentions: mentions.to_vec() };
+        self.push(caller.by.clone(), caller.staff_audience(), note);
         Ok(())
     }
 
@@ -247,7 +259,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// The service's spelling of a code. Any code is valid if the service defines none.
-    fn disposition_code(&self, code: &str) -> Result<String, Refusal> {
+    pub(in crate::session::decide) fn disposition_code(&self, code: &str) -> Result<String, Refusal> {
         validate::name("disposition", code, limits::NAME_CHARS)?;
         let codes = &self.rules.service.dispositions;
         let exactly = codes.iter().find(|known| *known == code);

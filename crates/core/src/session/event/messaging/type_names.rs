@@ -39,6 +39,8 @@ impl EventKind {
             Self::TagsChanged(_) => "tags_changed",
             Self::ReplyDeadlineMissed(_) => "reply_deadline_missed",
             Self::FollowUpResolved(_) => "follow_up_resolved",
+            Self::InboxChanged(_) => "inbox_changed",
+            Self::Seen(_) => "seen",
             Self::DeliveryTargetAdded(_) => "delivery_target_added",
             Self::DeliveryTargetRemoved(_) => "delivery_target_removed",
             Self::DeliveryRecorded(_) => "delivery_recorded",

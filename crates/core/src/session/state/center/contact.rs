@@ -114,6 +114,9 @@ impl Session {
 
     /// The human agent who is assigned, or else the one who left last after an assignment.
     pub(crate) fn last_human_agent(&self) -> Option<&AgentId> {
+        if let Some(inbox) = &self.inbox.current {
+            return inbox.assignee.as_ref();
+        }
         let assigned = self.line.work.as_ref().map(|work| &work.agent);
         let present = self.present.iter().map(|here| &here.party).filter(|party| party.role == Role::Agent);
         let mut present = present.filter_map(|party| party.agent.as_ref());

@@ -46,6 +46,6 @@ impl Session {
 
     /// Whether a customer is queued for an agent or has one. A flow's own steps have no reply deadlines.
     pub(crate) fn expects_agent(&self) -> bool {
-        self.has_customer() && (self.line.waiting || self.served_but(None))
+        self.has_customer() && (self.line.waiting || self.served_but(None) || self.inbox().is_some())
     }
 }

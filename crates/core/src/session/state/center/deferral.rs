@@ -137,14 +137,16 @@ impl Session {
         let customers = self.present.iter().filter(|here| here.party.role == Role::Customer);
         self.phase == Phase::Online
             && self.is_left_message()
-            && (self.line.waiting || !self.deadlines.replied)
+            && (self.line.waiting
+                || !self.deadlines.replied
+                || self.inbox().is_some_and(|it| it.wait.is_some()))
             && customers.map(|here| here.party.id).eq([party])
     }
 
     /// Whether the rules of asynchronous chat apply, because of the service or of this conversation.
     #[must_use]
     pub fn is_asynchronous(&self, service: &Service) -> bool {
-        service.asynchronous.enabled || self.is_left_message()
+        service.asynchronous.enabled || self.is_left_message() || self.inbox().is_some()
     }
 
     /// Whether a deferred reply can be emailed, given an address.
@@ -176,7 +178,13 @@ impl Session {
             asks_email: self.asks_email(center),
             by_email: center.can_email() && emails.is_some_and(|emails| self.target(emails.target).is_some()),
             is_parked: self.paused().is_some(),
-            within: if self.deadlines.replied { deadlines.next_reply } else { deadlines.first_reply },
+            within: if self.inbox().is_some() {
+                service.reply_target
+            } else if self.deadlines.replied {
+                deadlines.next_reply
+            } else {
+                deadlines.first_reply
+            },
             leave_after: (!stays).then_some(service.timers.leave_after),
         })
     }

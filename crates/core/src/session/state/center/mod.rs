@@ -4,6 +4,7 @@ pub(crate) mod consult;
 pub(crate) mod contact;
 pub(crate) mod deadlines;
 pub(crate) mod deferral;
+pub(crate) mod inbox;
 pub(crate) mod park;
 pub(crate) mod pull;
 pub(crate) mod tags;

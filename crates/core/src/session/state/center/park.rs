@@ -60,13 +60,15 @@ pub enum ParkStage {
     #[store(2)] InFlow,
     /// It has entered a queue.
     #[store(3)] Queued,
+    /// It is open in the inbox, and in no workbin.
+    #[store(4, level = 5)] Open,
 }
 
 impl Parking {
     /// Whether the flow and the idle timers are paused.
     #[must_use]
     pub const fn is_paused(&self) -> bool {
-        matches!(self.stage, ParkStage::Parked | ParkStage::Woken)
+        matches!(self.stage, ParkStage::Parked | ParkStage::Woken | ParkStage::Open)
     }
 
     /// The row that lists the conversation in its workbin.

@@ -55,7 +55,7 @@ fn messages_edits_and_notes_are_redacted_and_structured_content_is_dropped() {
     for (what, expected) in [
         (EventKind::Message { text: "secret".into(), rich, meta: None }, EventKind::message("******")),
         (edit("a\nb"), edit("***")),
-        (EventKind::Note { text: "ü".into() }, EventKind::Note { text: "*".into() }),
+        (EventKind::note("ü"), EventKind::note("*")),
     ] {
         let mut event = Event { what, ..message.clone() };
         redaction(message.seq.next(), &[]).apply(&mut event);

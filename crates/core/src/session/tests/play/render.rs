@@ -52,7 +52,7 @@ fn what(what: &EventKind) -> String {
         EventKind::Concluded { agent, why, .. } => format!("concluded {} {why:?}", agent.0),
         EventKind::Transferred(target) => format!("transferred {target:?}"),
         EventKind::Disposition { code } => format!("filed {code}"),
-        EventKind::Note { text } => format!("note {text}"),
+        EventKind::Note { text, .. } => format!("note {text}"),
         EventKind::IdleAlert { closes_at } => format!("idle alert, closes {}", stamp(*closes_at)),
         EventKind::Closed { why, .. } => format!("closed {why:?}"),
         EventKind::Stopped { why } => format!("stopped {why:?}"),
@@ -74,6 +74,8 @@ fn what(what: &EventKind) -> String {
         EventKind::TagsChanged(it) => format!("tags {:?} +{:?} -{:?}", it.of, it.add, it.remove),
         EventKind::ReplyDeadlineMissed(it) => format!("missed {:?}", it.kind),
         EventKind::FollowUpResolved(_) => "follow-up resolved".into(),
+        EventKind::InboxChanged(changed) => format!("inbox {:?}", changed.why),
+        EventKind::Seen(_) => "seen".into(),
         messaging_event!() => messaging(what),
         EventKind::Unknown(_) => "later".into(),
     }

@@ -133,6 +133,8 @@ impl PeerRights {
             follow_up: head.follow_up.filter(|entry| entry.replied_in.is_some()),
             tags: Vec::new(),
             missed_deadlines: 0,
+            inbox: None,
+            mentions: Vec::new(),
             undelivered: Vec::new(),
             ..head
         };
@@ -178,6 +180,7 @@ impl PeerRights {
                 Err(Denied("file"))
             }
             Act::Send { .. }
+            | Act::Reply { .. }
             | Act::Notice {
                 notice:
                     Notice::Url(_)
@@ -205,6 +208,9 @@ impl PeerRights {
             | Act::Conclude { .. }
             | Act::Transfer { .. }
             | Act::Note { .. }
+            | Act::Mention { .. }
+            | Act::Dismiss { .. }
+            | Act::Seen
             | Act::Disposition { .. }
             | Act::RemoveFile { .. }
             | Act::Identified(_)

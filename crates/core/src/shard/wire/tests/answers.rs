@@ -159,6 +159,8 @@ fn a_head() -> Head {
         parking: None,
         tags: Vec::new(),
         missed_deadlines: 0,
+        inbox: None,
+        mentions: Vec::new(),
         undelivered: Vec::new(),
         channel: None,
         follow_up: None,

@@ -49,6 +49,7 @@ fn down() -> impl Strategy<Value = Down> {
         event().boxed().prop_map(|event| Down::event(&event)),
         (party_id(), any::<bool>(), preview).prop_map(|(party, on, preview)| Down::Typing {
             party,
+            agent: None,
             on,
             preview
         }),
@@ -77,7 +78,7 @@ pub(super) fn samples() -> Vec<(String, Down)> {
         Down::Answer { tag: 300, result: Ok(a_receipt()) },
         Down::Answer { tag: 301, result: Err(refused()) },
         Down::event(&an_event()),
-        Down::Typing { party: PartyId(2), on: true, preview: Some("hel".into()) },
+        Down::Typing { party: PartyId(2), agent: None, on: true, preview: Some("hel".into()) },
         Down::Ended { resume: true },
         Down::Agent(an_agent_event()),
         Down::Opened,
@@ -94,7 +95,7 @@ fn deliveries() -> Vec<Delivery> {
         Delivery::Answer { tag: 300, result: Ok(a_receipt()) },
         Delivery::Answer { tag: 301, result: Err(RequestError::Behind) },
         Delivery::Event { session: SESSION, event: Arc::new(an_event()) },
-        Delivery::Typing { session: SESSION, party: PartyId(2), on: false, preview: None },
+        Delivery::Typing { session: SESSION, party: PartyId(2), agent: None, on: false, preview: None },
         Delivery::Ended { session: SESSION, resume: false },
         Delivery::Agent(Arc::new(an_agent_event())),
         Delivery::AgentEnded,

@@ -113,7 +113,7 @@ pub(super) fn terms() -> impl Strategy<Value = Terms> {
 pub(super) fn an_alert() -> WorkbinAlert {
     WorkbinAlert {
         session: SESSION,
-        alert: Alert { seq: Seq(12), until: Time(99) },
+        alert: Alert { seq: Seq(12), until: Time(99), inbox: None },
         nick: Some("Cora".into()),
     }
 }

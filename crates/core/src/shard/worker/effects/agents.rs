@@ -18,7 +18,7 @@ impl Worker {
     }
 
     pub(super) fn alert(&mut self, journal: &mut OpenJournal, agent: &AgentId, mut alert: Alert) {
-        if !self.should_send(journal, NoteTopic::Alert(alert.seq), NoteContent::Once) {
+        if !self.should_send(journal, NoteTopic::Alert(alert.seq, agent.clone()), NoteContent::Once) {
             return;
         }
         let Some(session) = journal.session() else { return };

@@ -52,6 +52,12 @@ impl Worker {
     fn session_effects(&mut self, journal: &mut OpenJournal) {
         let Some(session) = journal.session() else { return };
         let (id, effects) = (session.id(), session.effects());
+        let alerts = session.inbox_alerts(self.time_of(journal));
+        for (agent, alert) in alerts {
+            if self.check_published(journal, alert.seq) {
+                self.alert(journal, &agent, alert);
+            }
+        }
         let (mut requests, mut has_outbound) = (Vec::new(), false);
         for effect in effects {
             if !self.check_published(journal, effect.after) {
@@ -154,7 +160,7 @@ impl Worker {
             // notified.
             NoteTopic::Matchmaker | NoteTopic::Consult(_) => limits::ANNOUNCE_AFTER,
             // An alert is answered only if the agent is signed out, and may last an hour.
-            NoteTopic::Alert(_) => limits::ANNOUNCE_AFTER,
+            NoteTopic::Alert(..) => limits::ANNOUNCE_AFTER,
             NoteTopic::Command(..) | NoteTopic::Invite(_) | NoteTopic::Tell(..) | NoteTopic::Check(..) => {
                 limits::REPEAT_AFTER
             }

@@ -223,6 +223,8 @@ impl TranscriptBuilder {
             | EventKind::TagsChanged(_)
             | EventKind::ReplyDeadlineMissed(_)
             | EventKind::FollowUpResolved(_)
+            | EventKind::InboxChanged(_)
+            | EventKind::Seen(_)
             | crate::session::event::messaging_event!()
             | EventKind::Unknown(_) => return None,
         };

@@ -181,8 +181,8 @@ pub enum NoteTopic {
     Command(ReservationId, ReservationCommand),
     /// To the journal of an agent who is invited to a consult.
     Invite(ReservationId),
-    /// To the journal of an agent whose workbin holds the session, about the event that woke it.
-    Alert(Seq),
+    /// To the journal of an agent whose workbin or inbox holds the session, about one event.
+    Alert(Seq, AgentId),
     /// To a session, about one reservation.
     Tell(SessionId, Option<ReservationId>),
     /// To a session from which the agent's journal has not heard for a long time.

@@ -19,7 +19,7 @@ use crate::types::{JournalId, PartyId, Seq, Time};
 pub(super) fn add(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, now: Time) {
     let Machine::Session(session, presence) = &journal.machine else { return };
     let types = |party: PartyId| {
-        let shown = |audience| Ephemeral { party, audience, on: true, preview: None };
+        let shown = |audience| Ephemeral { party, agent: None, audience, on: true, preview: None };
         presence.types(party, now).is_some_and(|audience| reader.may_hear(&shown(audience)))
     };
     let here = session.parties().map(|(party, _)| party).filter(|party| reader.admits(party.audience));

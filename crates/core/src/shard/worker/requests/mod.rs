@@ -23,7 +23,7 @@ use crate::agent::event::AgentInput;
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Pull};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
-use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Draft, Phase, Refusal, Session};
 use crate::shard::api::messages::{Reply, ToAgent, ToSession};
 use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::shard::history::idempotency;
@@ -254,7 +254,9 @@ impl Worker {
                     self.catch_up_clock(journal);
                 }
                 let now = self.time_of(journal);
-                let (seq, at) = self.append_session(journal, decision.drafts, now);
+                let own = Draft::position_of_own(&decision.drafts);
+                let (first, at) = self.append_session(journal, decision.drafts, now);
+                let seq = Seq(first.0 + own as u64);
                 let receipt = Receipt { seq, at, repeated: false, party, masked: decision.masked };
                 self.reply_when_published(journal, AfterPublish::Reply(reply, Ok(receipt)));
             }
@@ -344,6 +346,7 @@ impl Worker {
                 follower.to.put(crate::shard::api::Delivery::Typing {
                     session,
                     party: ephemeral.party,
+                    agent: ephemeral.agent.clone(),
                     on: ephemeral.on,
                     preview,
                 });

@@ -31,6 +31,8 @@ fn full() -> Head {
         parking: None,
         tags: Vec::new(),
         missed_deadlines: 0,
+        inbox: None,
+        mentions: Vec::new(),
         undelivered: Vec::new(),
         channel: None,
         follow_up: None,

@@ -96,7 +96,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("transferred-agent", EventKind::Transferred(Target::Agent(agent))),
         ("transferred-queue", EventKind::Transferred(Target::Queue("billing".into()))),
         ("disposition", EventKind::Disposition { code: "solved".into() }),
-        ("note", EventKind::Note { text: "called back".into() }),
+        ("note", EventKind::note("called back")),
         ("idle-alert", EventKind::IdleAlert { closes_at: Time(77) }),
         ("closed", EventKind::Closed { why: CloseWhy::LongestWait, verdict: None }),
         ("stopped", EventKind::Stopped { why: StopWhy::TooLong }),

@@ -130,7 +130,7 @@ fn talk() -> impl Strategy<Value = EventKind> {
         (btree_map(text(), text(), 0..4), vec(text(), 0..3))
             .prop_map(|(set, removed)| EventKind::Data { set, removed }),
         text().prop_map(|code| EventKind::Disposition { code }),
-        text().prop_map(|text| EventKind::Note { text }),
+        text().prop_map(EventKind::note),
         (any::<u64>(), gone).prop_map(|(file, why)| EventKind::FileGone { file: Seq(file), why }),
     ]
 }

@@ -125,7 +125,7 @@ impl DecisionBuilder<'_> {
         note: Option<&str>,
     ) -> Result<(), Refusal> {
         disposition.map_or(Ok(()), |code| self.disposition(caller, code))?;
-        note.map_or(Ok(()), |note| self.note(caller, note))?;
+        note.map_or(Ok(()), |note| self.note(caller, note, &[]))?;
         self.leave(caller, AfterLeave::Keep)
     }
 

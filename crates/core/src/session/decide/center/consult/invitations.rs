@@ -25,7 +25,7 @@ impl DecisionBuilder<'_> {
     ) -> Result<(), Refusal> {
         self.require_collaboration_level()?;
         self.assignment_for(caller)?;
-        if !self.state.has_host() {
+        if !self.state.has_host() || self.state.inbox().is_some() {
             return Err(Refusal::NotAssigned);
         }
         let note = consult.note.as_ref().filter(|note| !note.trim().is_empty());

@@ -1,0 +1,33 @@
+//! Who works in a unit's inbox, and how soon they should reply.
+
+use crate::center::reader::formats::HOUR;
+use crate::center::{Center, Service, StaffRole};
+use crate::types::AgentId;
+
+/// The storage level of the inbox and of mentions.
+pub const INBOX_LEVEL: u32 = 5;
+/// The default reply target of emails and left messages.
+const TARGET: u64 = 8 * HOUR;
+/// The default reply target on other channels.
+const MESSENGER_TARGET: u64 = HOUR;
+
+impl Center {
+    /// Whether this is a human agent or supervisor of the unit.
+    #[must_use]
+    pub fn is_team_member(&self, agent: &AgentId, unit: &str) -> bool {
+        self.agents.get(agent).is_some_and(|known| {
+            !known.is_bot
+                && known.units.iter().any(|own| own == unit)
+                && known.roles.iter().any(|role| matches!(role, StaffRole::Agent | StaffRole::Supervisor))
+        })
+    }
+
+    /// The time for a reply in the inbox, in milliseconds of opening hours.
+    #[must_use]
+    pub fn reply_target(&self, service: &Service, channel: Option<&str>) -> u64 {
+        let channel = channel.and_then(|name| self.configured_channel(name));
+        let default =
+            if channel.is_some_and(|it| it.mailbox().is_none()) { MESSENGER_TARGET } else { TARGET };
+        channel.and_then(|it| it.reply_target).or(service.reply_target).unwrap_or(default)
+    }
+}

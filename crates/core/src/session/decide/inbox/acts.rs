@@ -1,0 +1,171 @@
+//! Taking, assigning, replying and completing in the inbox. None of them reserves capacity.
+
+use std::collections::BTreeMap;
+
+use crate::limits;
+use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::event::{
+    AfterLeave, EventKind, FollowUpResolved, INBOX_LEVEL, InboxWhy, LeaveReason, Notice, Pull, Target,
+    UnparkWhy,
+};
+use crate::session::input::{Act, ActRequest};
+use crate::session::{Decision, DecisionContext, Phase, Refusal, SPAM, Session};
+use crate::types::{AgentId, Audience, Seq};
+
+/// The disposition of spam. A service need not list it.
+const SPAM_CODE: &str = "spam";
+
+impl Session {
+    /// Rejects an act whose sender has not seen a message that might change their mind.
+    pub(in crate::session::decide) fn check_collision(
+        &self,
+        caller: &Caller<'_>,
+        request: &ActRequest,
+        rules: &DecisionContext<'_>,
+    ) -> Result<(), Refusal> {
+        if request.act.needs_inbox_level() && !rules.has_level(INBOX_LEVEL) {
+            return Err(Refusal::LevelTooLow { required: INBOX_LEVEL });
+        }
+        if matches!(request.act, Act::Reply { .. }) {
+            return self.check_unanswered(caller, request.after);
+        }
+        let completes = matches!(request.act, Act::Conclude { .. } | Act::Dismiss { .. });
+        let is_behind = request.after.is_some_and(|after| self.park.customer_wrote > after);
+        if completes && is_behind && self.inbox().is_some() { Err(Refusal::UnreadMessages) } else { Ok(()) }
+    }
+
+    fn check_unanswered(&self, caller: &Caller<'_>, after: Option<Seq>) -> Result<(), Refusal> {
+        if caller.rank == Rank::Customer {
+            return Err(Refusal::NotAllowed);
+        }
+        if after.is_none() {
+            return Err(Refusal::Malformed { field: "after", wants: "is required with `unless_answered`" });
+        }
+        let state = &self.inbox;
+        let is_own = caller.agent.is_some() && caller.agent == state.replier.as_ref();
+        let latest = if is_own { state.other_reply } else { state.reply };
+        if latest > after { Err(Refusal::AlreadyAnswered) } else { Ok(()) }
+    }
+}
+
+impl<'a> Caller<'a> {
+    /// The agent who must join for this act, because the customer sees it and needs its author's name.
+    pub(in crate::session::decide) fn joining_for(&self, act: &Act) -> Option<&'a AgentId> {
+        let is_reply = matches!(
+            act,
+            Act::Reply { .. }
+                | Act::Send { audience: Audience::All | Audience::Only(_), .. }
+                | Act::Notice {
+                    notice: Notice::Url(_) | Notice::File { .. } | Notice::Custom { .. },
+                    audience: Audience::All | Audience::Only(_),
+                }
+        );
+        self.agent.filter(|_| self.is_inbox_member && self.here.is_none() && is_reply)
+    }
+}
+
+impl DecisionBuilder<'_> {
+    /// The message gets the request's id, so that a retry is compared with it.
+    pub(in crate::session::decide) fn join_and_reply(
+        mut self,
+        agent: &AgentId,
+        request: &ActRequest,
+    ) -> Result<Decision, Refusal> {
+        if self.state.present.len() >= limits::PARTIES {
+            let earliest = self.state.present.iter().find(|here| here.party.agent.is_some());
+            let full = Refusal::TooLarge { field: "parties", limit: limits::PARTIES as u64 };
+            let party = earliest.ok_or(full)?.party.id;
+            self.party_event(
+                party,
+                EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep },
+            );
+        }
+        self.join_as_staff(agent, Audience::All);
+        // An absent customer is emailed only what follows the delivery target that this may add.
+        self.settle();
+        let caller = self.state.caller(&request.by, self.rules)?;
+        let mut reply = self.state.dispatch(&caller, request, None, self.rules, self.now)?;
+        if let Some(message) = reply.drafts.first_mut() {
+            message.id = Some(request.id.clone());
+        }
+        self.drafts.append(&mut reply.drafts);
+        Ok(Decision { drafts: self.drafts, ..reply })
+    }
+
+    /// Decides a pull in the inbox.
+    pub(in crate::session::decide) fn take(
+        &mut self,
+        caller: &Caller<'_>,
+        pull: &Pull,
+    ) -> Result<(), Refusal> {
+        let agent = caller.agent.filter(|_| caller.is_inbox_member).ok_or(Refusal::NotAllowed)?;
+        if pull.reservation.is_some() || pull.to.is_some() {
+            // It entered the inbox while capacity was reserved, which only a rejection releases.
+            return Err(Refusal::NoOffer);
+        }
+        let current = self.state.inbox_assignee();
+        if current.is_some() && current != Some(agent) && current != pull.from.as_ref() {
+            return Err(Refusal::AlreadyAssigned);
+        }
+        if current != Some(agent) || self.state.is_parked() {
+            self.unpark(&caller.by_name(), UnparkWhy::Pull);
+            self.assign_in_inbox(caller.by_name(), Some(agent.clone()), InboxWhy::Assigned);
+        }
+        Ok(())
+    }
+
+    /// Decides a transfer to an agent or a queue in the inbox.
+    pub(in crate::session::decide) fn reassign(
+        &mut self,
+        caller: &Caller<'_>,
+        target: &Target,
+    ) -> Result<(), Refusal> {
+        self.push(caller.by_name(), Audience::Staff, EventKind::Transferred(target.clone()));
+        let assignee = if let Target::Agent(agent) = target {
+            self.require_team_member(agent)?;
+            Some(agent.clone())
+        } else {
+            let (queue, priority) = self.destination(target)?;
+            let queued = EventKind::Queued { queue, priority, since: self.now, requirements: None };
+            self.push(caller.by_name(), Audience::Staff, queued);
+            None
+        };
+        self.assign_in_inbox(caller.by_name(), assignee, InboxWhy::Assigned);
+        Ok(())
+    }
+
+    pub(in crate::session::decide) fn require_team_member(&self, agent: &AgentId) -> Result<(), Refusal> {
+        if self.rules.center.is_team_member(agent, self.state.unit()) {
+            Ok(())
+        } else {
+            Err(Refusal::NoTarget)
+        }
+    }
+
+    /// Whether what this agent parks or starts enters the inbox.
+    pub(in crate::session::decide) fn works_in_inbox(&self, agent: &AgentId) -> bool {
+        self.rules.features().inbox && self.require_team_member(agent).is_ok()
+    }
+
+    /// Concludes, and resolves the follow-up that the close causes.
+    pub(in crate::session::decide) fn dismiss(
+        &mut self,
+        caller: &Caller<'_>,
+        (disposition, note): (Option<&str>, Option<&str>),
+        is_spam: bool,
+    ) -> Result<(), Refusal> {
+        self.assignment_for(caller)?;
+        if is_spam {
+            let code = self.disposition_code(SPAM_CODE).unwrap_or_else(|_| SPAM_CODE.to_owned());
+            self.push(caller.by.clone(), caller.staff_audience(), EventKind::Disposition { code });
+            let set = BTreeMap::from([(SPAM.to_owned(), "true".to_owned())]);
+            self.system(Audience::Staff, EventKind::Data { set, removed: Vec::new() });
+        }
+        self.conclude(caller, disposition, note)?;
+        if self.state.phase == Phase::Offline && self.state.open_follow_up().is_some() {
+            let resolved = FollowUpResolved { replied_in: None, is_other_thread: false };
+            self.push(caller.by_name(), Audience::Staff, EventKind::FollowUpResolved(resolved));
+        }
+        Ok(())
+    }
+}

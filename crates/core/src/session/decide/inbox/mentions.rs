@@ -1,0 +1,56 @@
+//! Mentions, which work in any conversation, and marking a conversation as seen.
+
+use crate::center::StaffRole;
+use crate::session::decide::{Caller, DecisionBuilder};
+use crate::session::event::{Actor, EventKind, Seen};
+use crate::session::input::ActRequest;
+use crate::session::state::center::inbox::MENTIONS_MAX;
+use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
+use crate::types::{AgentId, Audience, Time};
+
+impl Session {
+    /// Stores an event only if it clears the sender's unread mark or mention.
+    pub(in crate::session::decide) fn mark_seen(
+        &self,
+        request: &ActRequest,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<Decision, Refusal> {
+        let Actor::Staff(agent) = &request.by else { return Err(Refusal::NotAllowed) };
+        if self.phase == Phase::Unborn {
+            return Err(Refusal::NoSession);
+        }
+        let through = request.after.unwrap_or(self.seq);
+        let unread = self.inbox().filter(|it| it.assignee.as_ref() == Some(agent)).and_then(|it| it.unread);
+        let mentions = self.mentions().iter().filter(|it| it.agent == *agent).map(|it| it.mark);
+        if mentions.chain(unread).all(|mark| mark.seq > through) {
+            return Ok(Decision::default());
+        }
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        builder.push(
+            request.by.clone(),
+            Audience::Staff,
+            EventKind::Seen(Seen { agent: agent.clone(), through }),
+        );
+        Ok(builder.finish())
+    }
+}
+
+impl DecisionBuilder<'_> {
+    /// Each agent must be able to read the note, and there must be room for their mentions.
+    pub(in crate::session::decide) fn check_mentions(
+        &self,
+        caller: &Caller<'_>,
+        agents: &[AgentId],
+    ) -> Result<(), Refusal> {
+        let others = self.state.mentions().iter().filter(|it| !agents.contains(&it.agent)).count();
+        if others + agents.len() > MENTIONS_MAX {
+            return Err(Refusal::TooLarge { field: "mentions", limit: MENTIONS_MAX as u64 });
+        }
+        let is_restricted = caller.staff_audience() == Audience::Supervisors;
+        if is_restricted && !agents.iter().all(|agent| self.has_role(agent, StaffRole::Supervisor)) {
+            return Err(Refusal::NoTarget);
+        }
+        agents.iter().try_for_each(|agent| self.require_team_member(agent))
+    }
+}

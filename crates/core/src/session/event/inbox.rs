@@ -1,0 +1,76 @@
+//! The events of the team inbox.
+
+pub use crate::center::INBOX_LEVEL;
+use crate::codec::{Row, not_redacted};
+use crate::types::{AgentId, Seq, Time};
+
+/// The state of an inbox conversation after a change.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct InboxChanged {
+    #[store(1)]
+    pub why: InboxWhy,
+    /// Otherwise it is snoozed.
+    #[store(2)]
+    pub is_open: bool,
+    #[store(3)]
+    pub assignee: Option<AgentId>,
+    #[store(4)]
+    pub is_unread: bool,
+    #[store(5)]
+    pub is_unattended: bool,
+    #[store(6)]
+    pub wait: Option<InboxWait>,
+}
+
+/// What changed an inbox conversation.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum InboxWhy {
+    #[store(0)] Entered,
+    /// It was taken, assigned or returned to a queue.
+    #[store(1)] Assigned,
+    /// The customer wrote.
+    #[store(2)] Message,
+    #[store(3)] Replied,
+    #[store(4)] Snoozed,
+    /// The snooze ended, or a third party wrote.
+    #[store(5)] Woken,
+    #[store(6)] Read,
+    /// Half of the reply target has passed.
+    #[store(7)] Unattended,
+    /// A reply was not delivered, or was retracted.
+    #[store(8)] Failed,
+}
+
+/// A period in which a conversation needs an action of staff. Its deadlines are fixed when it starts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct InboxWait {
+    #[store(1)]
+    pub since: Time,
+    /// When half of the reply target has passed.
+    #[store(2)]
+    pub unattended_at: Time,
+    #[store(3)]
+    pub due: Time,
+    /// Whether a customer's message is unanswered. Otherwise a wake or a failed delivery started it.
+    #[store(4)]
+    pub is_customers: bool,
+}
+
+impl InboxWait {
+    /// A wait whose deadlines the next [`InboxChanged`] sets.
+    pub(crate) const fn starting(since: Time, is_customers: bool) -> Self {
+        Self { since, unattended_at: since, due: since, is_customers }
+    }
+}
+
+/// An agent has read the conversation up to an event.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Seen {
+    #[store(1)]
+    pub agent: AgentId,
+    #[store(2)]
+    pub through: Seq,
+}
+
+not_redacted!(InboxChanged, Seen);

@@ -1,0 +1,118 @@
+//! The state of the team inbox. An inbox conversation is a parked one that wakes into a list instead of a
+//! queue, and whose assignee reserves no capacity.
+
+use crate::center::Center;
+use crate::codec::{Row, not_redacted};
+use crate::session::event::{InboxWait, InboxWhy};
+use crate::session::{Phase, Session};
+use crate::types::{AgentId, Alert, InboxAlert, Seq, Time};
+
+/// The userdata key of a conversation that was completed as spam.
+pub const SPAM: &str = "system.spam";
+/// How many agents may have a mention waiting in one conversation.
+pub(crate) const MENTIONS_MAX: usize = 16;
+/// For how long an alert is worth sending, in milliseconds. After that the agent's list shows it.
+const ALERT_FOR: u64 = 30_000;
+
+/// The event that started a condition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct Mark {
+    #[store(1)]
+    pub at: Time,
+    #[store(2)]
+    pub seq: Seq,
+}
+
+/// A conversation in the inbox.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Inbox {
+    #[store(1)]
+    pub assignee: Option<AgentId>,
+    /// The last change of assignee, or the end of the last snooze.
+    #[store(2)]
+    pub assigned: Mark,
+    /// `None` while it is snoozed.
+    #[store(3)]
+    pub open: Option<Mark>,
+    /// Set while it is open, and has no assignee or has waited for half of its reply target.
+    #[store(4)]
+    pub unattended: Option<Mark>,
+    /// The latest event that the assignee has not seen.
+    #[store(5)]
+    pub unread: Option<Mark>,
+    #[store(6)]
+    pub wait: Option<InboxWait>,
+}
+
+/// A mention that its agent has not seen.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Mentioned {
+    #[store(1)]
+    pub agent: AgentId,
+    #[store(2)]
+    pub mark: Mark,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub(crate) struct InboxState {
+    /// Kept after the close, so that the thread's next conversation inherits the assignee.
+    #[store(1)]
+    pub(crate) current: Option<Box<Inbox>>,
+    /// The cause of a change that no `InboxChanged` has reported yet.
+    #[store(2)]
+    pub(crate) unreported: Option<InboxWhy>,
+    #[store(3)]
+    pub(crate) mentions: Vec<Mentioned>,
+    /// The agents who were mentioned most recently. They may read it and write notes.
+    #[store(4)]
+    pub(crate) guests: Vec<AgentId>,
+    /// The author of the latest reply; `None` if it came from the provider's own app.
+    #[store(5)]
+    pub(crate) replier: Option<AgentId>,
+    #[store(6)]
+    pub(crate) reply: Option<Seq>,
+    /// The latest reply of any other author.
+    #[store(7)]
+    pub(crate) other_reply: Option<Seq>,
+}
+
+not_redacted!(Mark, Inbox, Mentioned);
+
+impl Session {
+    /// Its state in the inbox, until it is closed or transferred to a flow step.
+    #[must_use]
+    pub fn inbox(&self) -> Option<&Inbox> {
+        self.inbox.current.as_deref().filter(|_| self.phase == Phase::Online)
+    }
+
+    /// The mentions that their agents have not seen.
+    #[must_use]
+    pub fn mentions(&self) -> &[Mentioned] {
+        &self.inbox.mentions
+    }
+
+    /// Whether it is in an inbox in which this agent may read and act.
+    #[must_use]
+    pub fn is_inbox_member(&self, center: &Center, agent: &AgentId) -> bool {
+        self.inbox().is_some() && center.is_team_member(agent, self.unit())
+    }
+
+    pub(crate) fn inbox_assignee(&self) -> Option<&AgentId> {
+        self.inbox()?.assignee.as_ref()
+    }
+
+    /// The recent alerts for the assignee and for mentioned agents. Unlike effects, they are not repeated and
+    /// do not keep the conversation in memory.
+    pub(crate) fn inbox_alerts(&self, now: Time) -> Vec<(AgentId, Alert)> {
+        let unread =
+            self.inbox().and_then(|it| Some((it.assignee.as_ref()?, it.unread?, InboxAlert::Unread)));
+        let mentions = self.mentions().iter().map(|it| (&it.agent, it.mark, InboxAlert::Mention));
+        mentions
+            .chain(unread)
+            .filter(|(_, mark, _)| now < mark.at.plus(ALERT_FOR))
+            .map(|(agent, mark, why)| {
+                (agent.clone(), Alert { seq: mark.seq, until: mark.at.plus(ALERT_FOR), inbox: Some(why) })
+            })
+            .collect()
+    }
+}
