@@ -18,26 +18,27 @@ use crate::store::rows::Table;
 /// The names of a table, its partition key and its clustering key. The value column is always `body`.
 #[must_use]
 pub const fn columns(table: Table) -> (&'static str, &'static str, &'static str) {
-    match table {
-        Table::Cluster => ("cluster", "scope", "item"),
-        Table::Fences => ("fences", "bucket", "incarnation"),
-        Table::Heads => ("heads", "journal", "epoch"),
-        Table::Journal => ("journal", "segment", "position"),
-        Table::ActiveSessions => ("active_sessions", "shard", "journal"),
-        Table::Wakeups => ("wakeups", "shard", "due"),
-        Table::RecordHeads => ("record_heads", "journal", "item"),
-        Table::Records => ("records", "journal", "part"),
-        Table::RecordIndex => ("record_index", "list", "position"),
-        Table::Config => ("config", "kind", "version"),
-        Table::Contacts => ("contacts", "subject", "item"),
-        Table::Workbins => ("workbins", "workbin", "due"),
-        Table::ChannelAddresses => ("channel_addresses", "address", "item"),
-        Table::SmsParts => ("sms_parts", "bucket", "part"),
-        Table::Changes => ("changes", "quarter", "position"),
-        Table::Statistics => ("statistics", "subject", "item"),
-        Table::Privacy => ("privacy", "subject", "item"),
-        Table::Audit => ("audit", "subject", "entry"),
-    }
+    let (partition, clustering) = match table {
+        Table::Cluster => ("scope", "item"),
+        Table::Fences => ("bucket", "incarnation"),
+        Table::Heads => ("journal", "epoch"),
+        Table::Journal => ("segment", "position"),
+        Table::ActiveSessions => ("shard", "journal"),
+        Table::Wakeups => ("shard", "due"),
+        Table::RecordHeads => ("journal", "item"),
+        Table::Records => ("journal", "part"),
+        Table::RecordIndex => ("list", "position"),
+        Table::Config => ("kind", "version"),
+        Table::Contacts => ("subject", "item"),
+        Table::Workbins => ("workbin", "due"),
+        Table::ChannelAddresses => ("address", "item"),
+        Table::SmsParts => ("bucket", "part"),
+        Table::Changes => ("quarter", "position"),
+        Table::Statistics => ("subject", "item"),
+        Table::Privacy => ("subject", "item"),
+        Table::Audit => ("subject", "entry"),
+    };
+    (table.name(), partition, clustering)
 }
 
 /// One table's prepared statements.

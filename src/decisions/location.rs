@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
-use aws_lc_rs::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use futures_util::TryStreamExt as _;
+use holdfast_encryption::cipher::SingleUseCipher;
 use object_store::path::Path as Key;
 use object_store::{ObjectStore, ObjectStoreExt as _};
 
@@ -12,8 +12,6 @@ use super::LogError;
 use super::entry::{Decision, Name};
 use crate::store::contacts::Hasher;
 
-/// Each cipher key encrypts one entry.
-const NONCE: [u8; 12] = [0; 12];
 /// The largest object that is read. It exceeds any row.
 const ENTRY_BYTES: u64 = 64 << 20;
 
@@ -86,14 +84,8 @@ impl StoreLog {
         Ok(listed.objects.iter().filter_map(|object| Name::parse(object.location.filename()?)).collect())
     }
 
-    pub(super) async fn put(&self, name: Name, mut content: Vec<u8>) -> Result<(), LogError> {
-        let sealed = self.cipher(name).seal_in_place_append_tag(
-            Nonce::assume_unique_for_key(NONCE),
-            Aad::empty(),
-            &mut content,
-        );
-        sealed.map_err(|_| LogError::Unavailable("an entry cannot be encrypted".into()))?;
-        self.root.objects.put(&self.key(name), content.into()).await?;
+    pub(super) async fn put(&self, name: Name, content: Vec<u8>) -> Result<(), LogError> {
+        self.root.objects.put(&self.key(name), self.cipher(name).encrypt(&content).into()).await?;
         Ok(())
     }
 
@@ -104,18 +96,16 @@ impl StoreLog {
         if object.meta.size > ENTRY_BYTES {
             return Err(damaged());
         }
-        let mut content = object.bytes().await?.to_vec();
-        let plain =
-            self.cipher(name).open_in_place(Nonce::assume_unique_for_key(NONCE), Aad::empty(), &mut content);
-        Decision::from_bytes(plain.map_err(|_| damaged())?).map_err(|_| damaged())
+        let content = object.bytes().await?;
+        let plain = self.cipher(name).decrypt(&content).ok_or_else(damaged)?;
+        Decision::from_bytes(&plain).map_err(|_| damaged())
     }
 
     fn key(&self, name: Name) -> Key {
         self.root.key(&format!("{}/{name}", name.day()))
     }
 
-    fn cipher(&self, name: Name) -> LessSafeKey {
-        let key = self.hasher.hash("decision key", &[name.to_string().as_bytes()]).to_be_bytes();
-        LessSafeKey::new(UnboundKey::new(&AES_128_GCM, &key).expect("any 16 bytes are a key"))
+    fn cipher(&self, name: Name) -> SingleUseCipher {
+        SingleUseCipher::new(self.hasher.hash("decision key", &[name.to_string().as_bytes()]))
     }
 }

@@ -111,6 +111,10 @@ impl DecisionLog {
 }
 
 impl Rows for DecisionLog {
+    fn is_encrypted(&self) -> bool {
+        self.0.rows.is_encrypted()
+    }
+
     fn admits(&self) -> Option<Refused> {
         self.0.rows.admits()
     }

@@ -203,8 +203,9 @@ pub fn open_bucket(bucket: &Bucket) -> Result<Arc<dyn ObjectStore>, FilesError> 
     Ok(Arc::new(builder.build().map_err(files_error)?))
 }
 
-/// The bytes of a local file that one download holds in memory. They count as unread output.
-const READ_CHUNK: usize = 128 * 1024;
+/// The bytes of a local file that one download holds in memory. They count as unread output. With whole
+/// encrypted chunks, no read starts beyond the end of an encrypted file.
+const READ_CHUNK: usize = 2 * holdfast_encryption::files::STORED_CHUNK_BYTES;
 
 /// Reads a local file in chunks, because the stream of `object_store` reads only 8 KiB at a time.
 fn read_chunks(

@@ -54,7 +54,7 @@ impl Files {
     /// The file store does not take it.
     pub async fn add_to_library(&self, bytes: Bytes) -> Result<LibraryId, FilesError> {
         let id = LibraryId::of(&bytes);
-        let mut writer = self.backend.write(id.copy());
+        let mut writer = self.writer(id.copy());
         self.within(writer.write(bytes)).await?;
         self.within(writer.finish()).await?;
         Ok(id)

@@ -5,6 +5,7 @@
 //! | module | what it does |
 //! |---|---|
 //! | [`backend`] | the storage that `files.url` selects |
+//! | `encrypted` | encryption in a directory or bucket |
 //! | `parts` | files in the store of conversations |
 //! | [`retrying_store`] | retries writes to that store until the outcome is known |
 //! | [`ledger`] | which copies are still to be looked after |
@@ -15,6 +16,7 @@
 //! | [`scanner`] | asks clamd whether a file is harmful |
 
 pub mod backend;
+mod encrypted;
 pub mod kind;
 pub mod ledger;
 pub mod library;
@@ -31,12 +33,14 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
+use holdfast_encryption::files::FileCipher;
 
 use crate::limits;
 use crate::runtime::Runtime;
 use crate::shard::api::background::erasure::Holds;
 use crate::types::{SessionId, Time};
-use backend::{BackendWriter, FileBackend};
+use backend::FileBackend;
+use encrypted::FileWriter;
 use ledger::Ledger;
 use scanner::Scanner;
 use slots::Slots;
@@ -77,6 +81,7 @@ pub struct Files {
     pub scanner: Option<Scanner>,
     /// The uploads in progress.
     pub slots: Slots,
+    cipher: Option<FileCipher>,
     holds: Arc<dyn Holds>,
     runtime: Arc<dyn Runtime>,
 }
@@ -90,7 +95,7 @@ impl Files {
         scanner: Option<Scanner>,
         holds: Arc<dyn Holds>,
     ) -> Self {
-        Self { backend, ledger, scanner, holds, runtime, slots: Slots::default() }
+        Self { backend, ledger, scanner, holds, runtime, slots: Slots::default(), cipher: None }
     }
 
     /// Begins a copy. It is noted first, so that it is found should this process end.
@@ -107,7 +112,7 @@ impl Files {
     /// The store or the file store does not respond.
     pub async fn begin_copy(&self, copy: FileCopy) -> Result<Upload, FilesError> {
         let noted = self.note(copy).await?;
-        Ok(Upload { writer: self.backend.write(copy), copy, noted, files: self.clone() })
+        Ok(Upload { writer: self.writer(copy), copy, noted, files: self.clone() })
     }
 
     /// Notes that a copy is to be looked after, whatever becomes of this process.
@@ -124,7 +129,7 @@ impl Files {
         copy: FileCopy,
         (from, to): (u64, u64),
     ) -> BoxStream<'static, Result<Bytes, FilesError>> {
-        self.backend.read(copy, from..to)
+        self.reader(copy, from..to)
     }
 
     /// Whether a copy is there.
@@ -186,7 +191,7 @@ impl Files {
 pub struct Upload {
     /// Which.
     pub copy: FileCopy,
-    writer: BackendWriter,
+    writer: FileWriter,
     noted: ledger::Noted,
     files: Files,
 }

@@ -6,6 +6,7 @@ pub mod assembly;
 pub mod backend;
 pub mod cli;
 pub mod config;
+mod encryption;
 pub mod exit;
 mod file_modes;
 pub mod lifecycle;

@@ -31,7 +31,9 @@ const IMPURE: [&str; 13] = [
 ];
 
 /// Libraries, and the only places that may name them.
-const OWNED: [(&str, &[&str]); 8] = [
+const OWNED: [(&str, &[&str]); 9] = [
+    // Use `holdfast_encryption::cipher`.
+    ("aead::", &[]),
     ("serde_json::", &["src/edge/", "src/json/", "src/node/", "src/outbound/"]),
     ("axum::", &["src/edge/", "src/node/"]),
     ("hyper::", &["src/node/listeners/"]),

@@ -29,11 +29,14 @@ const EXEMPT: &[(&str, &str)] = &[
     ("InboxWhy", INBOX),
     ("Mark", INBOX),
     ("Mentioned", INBOX),
+    ("KeyRow", ENCRYPTED),
+    ("WrappedKey", ENCRYPTED),
     ("Requests", CHECKPOINT),
     ("Seen", INBOX),
     ("Session 130", INBOX),
 ];
 const INBOX: &str = "part of, or derived from, the inbox's events of level 5";
+const ENCRYPTED: &str = "only in an encrypted store, which no earlier release opens";
 const CHECKPOINT: &str = "part of a checkpoint, derived from released events";
 
 /// The members of each configuration table and stored type, as `NAME` or `NAME@LEVEL`.

@@ -1,3 +1,15 @@
-//! Encryption at rest.
+//! Encryption at rest. `docs/runbook/encryption.md` defines the formats, which never change.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | [`cipher`] | The calls of the cipher library, also for cursors, the decision log and other formats |
+//! | [`keys`] | The data key, and the row that holds its wrapped copies |
+//! | [`rows`] | The wrapper around a store |
+//! | [`files`] | Files in a directory or bucket |
+
+use holdfast_core::codec;
 
 pub mod cipher;
+pub mod files;
+pub mod keys;
+pub mod rows;

@@ -12,6 +12,7 @@ mod tests;
 
 use std::sync::Arc;
 
+use holdfast_encryption::rows::RowCipher;
 use scylla::client::session::Session;
 
 use crate::cassandra::schema::SchemaError;
@@ -29,7 +30,17 @@ pub async fn check(
     runtime: &Arc<dyn Runtime>,
     config: ClusterConfig,
 ) -> Result<(Facts, Vec<Finding>), SchemaError> {
-    let facts = gather::gather(session, runtime, config).await?;
+    check_with(session, runtime, config, None).await
+}
+
+/// Like [`check`], with the cipher of an encrypted store.
+pub(crate) async fn check_with(
+    session: &Arc<Session>,
+    runtime: &Arc<dyn Runtime>,
+    config: ClusterConfig,
+    cipher: Option<&RowCipher>,
+) -> Result<(Facts, Vec<Finding>), SchemaError> {
+    let facts = gather::gather_with(session, runtime, config, cipher).await?;
     let findings = checks::run(&facts);
     Ok((facts, findings))
 }

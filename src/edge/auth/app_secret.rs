@@ -3,10 +3,10 @@
 
 use std::sync::Arc;
 
-use aws_lc_rs::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use aws_lc_rs::hmac;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use holdfast_encryption::cipher::NonceCipher;
 
 use crate::center::Center;
 use crate::edge::ApiState;
@@ -53,27 +53,22 @@ impl<'a> SecretCipher<'a> {
     }
 
     /// A key is empty while its file is unavailable.
-    fn account_key(&self, key: &str) -> Option<LessSafeKey> {
+    fn account_key(&self, key: &str) -> Option<NonceCipher> {
         if key.is_empty() {
             return None;
         }
         let label = format!("holdfast authenticator {}", self.agent.0);
         let derived = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_bytes()), label.as_bytes());
-        UnboundKey::new(&AES_256_GCM, derived.as_ref()).ok().map(LessSafeKey::new)
+        derived.as_ref().first_chunk().map(NonceCipher::aes_256)
     }
 
     fn seal(&self, key: &str, secret: &str) -> Option<String> {
-        let nonce = *self.runtime.random().to_be_bytes().first_chunk::<NONCE_LEN>()?;
-        let (key, mut bytes) = (self.account_key(key)?, secret.as_bytes().to_vec());
-        key.seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::empty(), &mut bytes).ok()?;
-        Some(format!("{PREFIX}{}", STANDARD.encode([&nonce[..], &bytes[..]].concat())))
+        let stored = self.account_key(key)?.encrypt(self.runtime.random(), secret.as_bytes());
+        Some(format!("{PREFIX}{}", STANDARD.encode(stored)))
     }
 
     fn open(&self, key: &str, encoded: &str) -> Option<String> {
-        let (key, mut bytes) = (self.account_key(key)?, STANDARD.decode(encoded).ok()?);
-        let (nonce, sealed) = bytes.split_first_chunk_mut::<NONCE_LEN>()?;
-        let secret = key.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::empty(), sealed).ok()?;
-        String::from_utf8(secret.to_vec()).ok()
+        String::from_utf8(self.account_key(key)?.decrypt(&STANDARD.decode(encoded).ok()?)?).ok()
     }
 
     fn unavailable(&self) -> Problem {

@@ -5,11 +5,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::bail;
+use holdfast_encryption::rows::RowCipher;
 use parking_lot::Mutex;
 use scylla::client::session::Session;
 
 use super::super::assembly::Peering;
 use super::super::config::Settings;
+use super::super::encryption::{Keys, OpenStore, open_for_node};
 use super::super::lifecycle::Lifecycle;
 use super::super::ops::drill::store::FaultyStore;
 use super::watch::{self, LastFindings};
@@ -87,32 +89,25 @@ pub(super) async fn start(
     let stats = store.stats();
     metrics::before_scrape(move || figures::cassandra(&stats));
     let starting = Starting { settings, runtime, store: &store, told: LastFindings::default() };
-    let (first, longest) = limits::START_AGAIN_MS;
-    let mut pause = first;
-    let facts = loop {
-        starting.wait_until_reachable(&refusal, life).await?;
-        match starting.checked().await {
-            Ok(facts) => break facts,
-            Err(PreflightError::Refused(error)) => return Err(error),
-            Err(PreflightError::Again(error)) => {
-                tracing::warn!(%error, "the store is not ready; retrying");
-                life.wait_for(Some(error));
-            }
-        }
-        runtime.sleep(Duration::from_millis(pause)).await;
-        pause = (pause * 2).min(longest);
-    };
+    // The first checks precede any write. Those of the cluster row need the key.
+    let mut facts = starting.wait_until_checked(&refusal, life, None).await?;
+    let OpenStore { rows: direct, keys } = open_for_node(settings, store.clone(), &**runtime, life).await?;
+    let cipher = keys.as_ref().map(Keys::cipher);
+    if cipher.is_some() {
+        facts = starting.wait_until_checked(&refusal, life, cipher.as_ref()).await?;
+    }
     let apart = Duration::from_millis(settings.store.cassandra.look_pace_ms);
     let fence_checks = CheckPace { apart, in_flight: settings.store.cassandra.looks_in_flight };
-    let rows = FaultyStore::around(store.clone(), runtime.clone(), settings.node.drills);
+    let rows = FaultyStore::around(direct.clone(), runtime.clone(), settings.node.drills);
     let (rows, decisions) = restore::logged(settings, runtime, rows, life).await?;
     let join_within = Duration::from_millis(limits::JOIN_WITHIN);
     let ground =
         cluster::Ground { settings, runtime, rows: rows.clone(), life, peer, fence_checks, join_within };
     let member = cluster::start(ground).await?;
-    watch::note(store.as_ref(), &facts).await;
+    watch::note(&*direct, &facts).await;
     let watching = watch::keep(
         Arc::downgrade(&store),
+        cipher,
         runtime.clone(),
         facts.config,
         placement(settings),
@@ -125,6 +120,7 @@ pub(super) async fn start(
         router,
         outside,
         rows,
+        keys,
         decisions,
         cluster: Some(admin),
         isolated: Some(isolated),
@@ -142,6 +138,29 @@ struct Starting<'a> {
 }
 
 impl Starting<'_> {
+    /// Repeats the preflight checks until they pass or fail permanently.
+    async fn wait_until_checked(
+        &self,
+        refusal: &SchemaGate,
+        life: &Lifecycle,
+        cipher: Option<&RowCipher>,
+    ) -> anyhow::Result<Facts> {
+        let (mut pause, longest) = limits::START_AGAIN_MS;
+        loop {
+            self.wait_until_reachable(refusal, life).await?;
+            match self.checked(cipher).await {
+                Ok(facts) => return Ok(facts),
+                Err(PreflightError::Refused(error)) => return Err(error),
+                Err(PreflightError::Again(error)) => {
+                    tracing::warn!(%error, "the store is not ready; retrying");
+                    life.wait_for(Some(error));
+                }
+            }
+            self.runtime.sleep(Duration::from_millis(pause)).await;
+            pause = (pause * 2).min(longest);
+        }
+    }
+
     /// Waits until Cassandra is reachable. Fails if its schema is unusable.
     async fn wait_until_reachable(&self, refusal: &SchemaGate, life: &Lifecycle) -> anyhow::Result<()> {
         loop {
@@ -158,10 +177,11 @@ impl Starting<'_> {
     }
 
     /// Runs the preflight checks.
-    async fn checked(&self) -> Result<Facts, PreflightError> {
+    async fn checked(&self, cipher: Option<&RowCipher>) -> Result<Facts, PreflightError> {
         let session =
             self.store.session().ok_or_else(|| PreflightError::Again("not connected to Cassandra".into()))?;
-        let checked = preflight::check(&session, self.runtime, cluster_config(self.settings)).await;
+        let checked =
+            preflight::check_with(&session, self.runtime, cluster_config(self.settings), cipher).await;
         let (facts, mut findings) = checked.map_err(|error| PreflightError::Again(error.to_string()))?;
         findings.push(placement(self.settings).check(&session, &facts));
         watch::tell(&self.told, &findings);

@@ -9,6 +9,7 @@ use super::super::ops::drill::store::FaultyStore;
 use super::{Running, figures, restore};
 use crate::limits;
 use crate::metrics;
+use crate::node::encryption::{OpenStore, open_for_node};
 use crate::node::lifecycle::Lifecycle;
 use crate::outbound::Outbound;
 use crate::runtime::Runtime;
@@ -27,7 +28,8 @@ pub(super) async fn start(
     options.cache_bytes = usize::try_from(settings.store.cache.0)?;
     options.reserve_bytes = settings.store.reserve.0;
     let store = open(runtime, options).await?;
-    let rows = FaultyStore::around(store.clone(), runtime.clone(), settings.node.drills);
+    let OpenStore { rows, keys } = open_for_node(settings, store.clone(), &**runtime, life).await?;
+    let rows = FaultyStore::around(rows, runtime.clone(), settings.node.drills);
     let (rows, decisions) = restore::logged(settings, runtime, rows, life).await?;
     let outside = Arc::new(Outbound::new(runtime.clone(), crate::edge::auth::links::seal));
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
@@ -40,6 +42,7 @@ pub(super) async fn start(
         router,
         outside,
         rows,
+        keys,
         decisions,
         cluster: None,
         isolated: None,

@@ -11,6 +11,7 @@ use crate::files::backend::{Bucket, FileBackend};
 use crate::files::ledger::Ledger;
 use crate::files::retrying_store::RetryingStore;
 use crate::files::scanner::{Daemon, Scanner};
+use crate::node::encryption::Keys;
 use crate::runtime::Runtime;
 use crate::shard::api::background::erasure::Holds;
 use crate::store::rows::Rows;
@@ -21,6 +22,7 @@ pub(super) fn open(
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
     holds: Arc<dyn Holds>,
+    keys: Option<Keys>,
 ) -> anyhow::Result<Option<Files>> {
     let rows = RetryingStore::new(rows, runtime.clone());
     let backend = match settings.files_at() {
@@ -36,5 +38,6 @@ pub(super) fn open(
     };
     let scanner = settings.files.scanner.as_deref();
     let scanner = scanner.map(|at| Scanner::new(Daemon::parse(at), runtime.clone()));
-    Ok(Some(Files::new(runtime.clone(), (backend, Ledger::new(rows)), scanner, holds)))
+    let files = Files::new(runtime.clone(), (backend, Ledger::new(rows)), scanner, holds);
+    Ok(Some(files.encrypted_with(keys.as_ref().map(|keys| &keys.data_key))))
 }

@@ -25,6 +25,7 @@ use std::time::Duration;
 use super::assembly::{Build, Built, Peering, Within};
 use super::cli::demo::{self, Initial};
 use super::config::{Create, Millis, Role, Settings, StoreKind};
+use super::encryption::Keys;
 use super::lifecycle::Lifecycle;
 use super::logs;
 use super::ops::{self, Admit, ClusterAdmin, Person};
@@ -66,6 +67,8 @@ struct Running {
     outside: Arc<Outbound>,
     /// Direct store access, for data outside journals.
     rows: Arc<dyn Rows>,
+    /// `None` unless the store is encrypted.
+    keys: Option<Keys>,
     decisions: Option<DecisionLog>,
     cluster: Option<Arc<dyn ClusterAdmin>>,
     /// Whether this node is partitioned from its cluster. `None` on the embedded store.
@@ -104,9 +107,9 @@ impl Build for Inside {
 fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> anyhow::Result<Built> {
     let deadline = settings.stop.deadline.duration();
     let strangers = strangers(settings);
-    let Running { router, outside, rows, decisions, cluster, isolated, relay, stop, close } = running;
+    let Running { router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close } = running;
     let holds = Arc::new(edge::staff::admin::privacy::privacy(&*router));
-    let files = files::open(settings, &runtime, rows.clone(), holds)?;
+    let files = files::open(settings, &runtime, rows.clone(), holds, keys)?;
     let indexer = settings.search.index.then(|| start_indexer(settings, &*router));
     router.support_erasure(erasure::ports(&settings.node.name, files.clone(), indexer.clone()));
     let signer =

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_encryption::rows::{Encrypted, RowCipher};
 use parking_lot::Mutex;
 
 use crate::cassandra::Cassandra;
@@ -64,6 +65,7 @@ pub(super) fn tell(told: &LastFindings, findings: &[Finding]) {
 /// Repeats the checks until the store is dropped.
 pub(super) async fn keep(
     store: std::sync::Weak<Cassandra>,
+    cipher: Option<RowCipher>,
     runtime: Arc<dyn Runtime>,
     cluster_config: ClusterConfig,
     placement: Placement,
@@ -73,12 +75,12 @@ pub(super) async fn keep(
         runtime.sleep(INTERVAL).await;
         let Some(store) = store.upgrade() else { return };
         let Some(session) = store.session() else { continue };
-        match preflight::check(&session, &runtime, cluster_config.clone()).await {
+        match preflight::check_with(&session, &runtime, cluster_config.clone(), cipher.as_ref()).await {
             Ok((facts, mut findings)) => {
                 findings.push(placement.check(&session, &facts));
                 tell(&told, &findings);
                 if worst(&findings) < Severity::Refuse {
-                    note(store.as_ref(), &facts).await;
+                    note(&*Encrypted::around(store, cipher.clone()), &facts).await;
                 }
             }
             Err(error) => tracing::warn!(%error, "could not run the store checks"),

@@ -9,7 +9,7 @@ use anyhow::{Context as _, bail};
 use super::super::exit::Exit;
 use super::admin::consequences::{confirm_overwrite, warn_of_overwritten, warn_of_retention};
 use super::remote::{CONFIG, Node, block_on};
-use super::{Apply, Diff, Export, Wrong};
+use super::{Apply, Diff, Export, Remote, Wrong};
 use crate::center::{self, Center, Origin, Parsed, Problem, Source};
 use crate::limits;
 use crate::text::encoding;
@@ -17,8 +17,16 @@ use crate::text::encoding;
 /// Reads files as one configuration and prints its warnings: the value and its text in one piece, or one line
 /// for each error.
 pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
+    read_for_store(files, || false)
+}
+
+/// The same for a store that may be encrypted.
+pub fn read_for_store(
+    files: &[PathBuf],
+    is_encrypted: impl FnOnce() -> bool,
+) -> Result<(Center, String), Vec<String>> {
     let (center, text, warnings) = read_files(files, Origin::New)?;
-    print_warnings(&warnings);
+    print_warnings(warnings, is_encrypted);
     if text.len() > limits::CENTER_BYTES {
         eprintln!(
             "warning: `holdfast apply` accepts at most {} bytes, not {}",
@@ -37,7 +45,23 @@ pub fn read_quietly(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> 
     read_files(files, Origin::Stored).map(|(center, text, _)| (center, text))
 }
 
-fn print_warnings(warnings: &[Problem]) {
+/// False if the node does not respond.
+async fn has_encrypted_store(node: &Node) -> bool {
+    node.get::<serde_json::Value>("/v1/admin/store", &[])
+        .await
+        .is_ok_and(|status| status["encrypted"] == true)
+}
+
+fn read_for_node(files: &[PathBuf], node: &Remote) -> Result<(Center, String), Wrong> {
+    let is_encrypted =
+        || block_on(async { Ok(has_encrypted_store(&Node::of(node)?).await) }).unwrap_or(false);
+    read_for_store(files, is_encrypted).map_err(|findings| Wrong(findings.join("\n")))
+}
+
+fn print_warnings(mut warnings: Vec<Problem>, is_encrypted: impl FnOnce() -> bool) {
+    if warnings.iter().any(|warning| warning.message == Problem::LITERAL_SECRET) && is_encrypted() {
+        warnings.retain(|warning| warning.message != Problem::LITERAL_SECRET);
+    }
     warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
 }
 
@@ -75,7 +99,7 @@ fn parse(texts: &[(String, String)], origin: Origin) -> Read {
 }
 
 /// A stored version that is applied again must pass today's rules, which may be stricter.
-fn check_rollback(version: u64, text: String) -> Result<(Center, String), Wrong> {
+fn check_rollback(version: u64, text: String, is_encrypted: bool) -> Result<(Center, String), Wrong> {
     let (center, text, warnings) = parse(&[(format!("version {version}"), text)], Origin::New).map_err(|errors| {
         Wrong(format!(
             "version {version} cannot be applied again, because this release checks it more strictly:\n{}\n\
@@ -83,7 +107,7 @@ fn check_rollback(version: u64, text: String) -> Result<(Center, String), Wrong>
             errors.join("\n")
         ))
     })?;
-    print_warnings(&warnings);
+    print_warnings(warnings, || is_encrypted);
     Ok((center, text))
 }
 
@@ -91,7 +115,7 @@ fn check_rollback(version: u64, text: String) -> Result<(Center, String), Wrong>
 pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
     let files = match options.version {
-        None => Some(read(&options.files).map_err(|findings| Wrong(findings.join("\n")))?),
+        None => Some(read_for_node(&options.files, &options.node)?),
         Some(_) => None,
     };
     block_on(async {
@@ -101,7 +125,7 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
             Some(read) => read,
             None => {
                 let (version, text) = node.fetch(CONFIG, options.version).await?;
-                check_rollback(version, text)?
+                check_rollback(version, text, has_encrypted_store(&node).await)?
             }
         };
         warn_of_retention(&node, &center, &text).await;
@@ -122,7 +146,7 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
 /// Shows what applying would change.
 pub fn diff(options: &Diff) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
-    let (new, new_text) = read(&options.files).map_err(|findings| Wrong(findings.join("\n")))?;
+    let (new, new_text) = read_for_node(&options.files, &options.node)?;
     let (version, text) = block_on(async {
         let active = node.fetch(CONFIG, None).await?;
         warn_of_retention(&node, &new, &new_text).await;

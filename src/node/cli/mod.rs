@@ -27,6 +27,7 @@ use self::admin::secrets;
 use self::demo::{Initial, SampleOptions};
 use super::assembly::Build;
 use super::config::Role;
+use super::encryption::KeyError;
 use super::exit::Exit;
 use super::ops::drill::hold;
 use holdfast_tools::check::CheckArgs;
@@ -381,7 +382,8 @@ fn held(node: i32, for_ms: u64) -> ExitCode {
 /// Says why, and answers the exit code.
 fn end(error: &anyhow::Error) -> ExitCode {
     eprintln!("holdfast: {error:#}");
-    error.downcast_ref::<Wrong>().map_or(Exit::Failed, |_| Exit::Usage).into()
+    let is_usage = error.is::<Wrong>() || matches!(error.downcast_ref(), Some(KeyError::Settings(_)));
+    ExitCode::from(if is_usage { Exit::Usage } else { Exit::Failed })
 }
 
 /// A command line or configuration that is wrong: exit code 2.

@@ -17,13 +17,17 @@ pub fn check(config: Option<PathBuf>, files: &[PathBuf]) -> anyhow::Result<Exit>
     let mut errors: Vec<String> =
         settings.as_ref().err().iter().flat_map(|found| &found.0).map(ToString::to_string).collect();
     for unknown in unknown_variables(&sources.environment) {
+        if errors.iter().any(|error| error.starts_with(&format!("{}: ", unknown.finding.origin))) {
+            continue;
+        }
         if unknown.is_near_miss {
             errors.push(unknown.finding.to_string());
         } else {
             eprintln!("warning: {}", unknown.finding);
         }
     }
-    match (!files.is_empty()).then(|| center::read(files)) {
+    let is_encrypted = || settings.as_ref().is_ok_and(|settings| settings.encryption.is_on());
+    match (!files.is_empty()).then(|| center::read_for_store(files, is_encrypted)) {
         None => {}
         Some(Err(found)) => errors.extend(found),
         Some(Ok((center, _))) => {

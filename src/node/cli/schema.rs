@@ -10,10 +10,10 @@ use scylla::client::session::Session;
 
 use super::super::backend::cassandra::options;
 use super::super::config::{Flags, Settings, Sources, load};
+use super::super::encryption::{self, KeyError, OpenStore};
 use super::super::exit::Exit;
 use super::Wrong;
 use super::remote::block_on;
-use crate::cassandra::options::Options;
 use crate::cassandra::schema::keyspace;
 use crate::cassandra::schema::notes::{Book, State};
 use crate::cassandra::schema::runner::{MigrationConfig, Progress, Runner};
@@ -121,15 +121,15 @@ async fn session(settings: &Settings) -> anyhow::Result<Session> {
 }
 
 /// The rows of a cluster that answers.
-pub(super) async fn store(options: Options) -> Arc<Cassandra> {
+pub(super) async fn store(settings: &Settings) -> Result<OpenStore, KeyError> {
     let runtime: Arc<dyn Runtime> = Real::start();
-    let store = Cassandra::open(runtime, options, unchecked());
+    let store = Cassandra::open(runtime, options(settings), unchecked());
     store.reachable().await;
-    store
+    encryption::open(&settings.encryption, store).await
 }
 
 /// For people who ask who is at work.
-fn owner(settings: &Settings) -> String {
+pub(super) fn owner(settings: &Settings) -> String {
     let host = std::fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default();
     let host = if host.trim().is_empty() { settings.node.name.as_str() } else { host.trim() };
     format!("{host}, process {}", std::process::id())
@@ -220,7 +220,7 @@ async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<
     // What is not so cannot be accepted.
     keyspace::decide(&options.keyspace, found.as_ref(), Some(&replication))?;
     let noted = format!("{}:{}", options.datacenter, replication.factor(&options.datacenter));
-    let store = store(options).await;
+    let store = store(&settings).await?.rows;
     if generation::stored(store.as_ref()).await?.is_none() {
         bail!("no node has started yet; the first one records the replication automatically");
     }
@@ -233,7 +233,7 @@ async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<
 pub(super) async fn refound(settings: Settings, lost: u32) -> anyhow::Result<Exit> {
     // Says why, if nobody answers.
     session(&settings).await?;
-    let store = store(options(&settings)).await;
+    let store = store(&settings).await?.rows;
     let Some(row) = generation::abandon(store.as_ref(), lost).await? else {
         bail!("no cluster has been bootstrapped here yet; the nodes do that automatically");
     };

@@ -58,6 +58,7 @@ pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build
     match ended {
         Ok(exit) => Ok(exit),
         Err(RunError::Listen(error)) => Err(Wrong(error.to_string()).into()),
+        Err(RunError::Build(error)) => Err(error),
         Err(error) => Err(error.into()),
     }
 }

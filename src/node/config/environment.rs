@@ -10,7 +10,7 @@ use super::layers::SECRETS;
 use crate::text::normalize::{distance, fold};
 
 /// Variables of the command line's tools, and those of the project's own tests; each after `HOLDFAST_`.
-pub const OTHERS: [&str; 46] = [
+pub const OTHERS: [&str; 48] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
     "BENCH_AGAIN",
@@ -46,8 +46,10 @@ pub const OTHERS: [&str; 46] = [
     "POLLERS",
     "RELEASE",
     "REQUIRE_CASSANDRA",
+    "REVERSE_TIES",
     "SIMULATOR_BIN",
     "SIM_BREAK",
+    "SIM_ENCRYPTED",
     "SIM_FROM",
     "SIM_MINUTES",
     "SIM_MUTATED",
@@ -71,7 +73,7 @@ pub struct UnknownVariable {
     pub is_near_miss: bool,
 }
 
-/// Every unknown variable. None of them prevents a start.
+/// Every unknown variable. Only one that concerns encryption can prevent a start.
 #[must_use]
 pub fn unknown_variables(environment: &BTreeMap<String, String>) -> Vec<UnknownVariable> {
     let known: Vec<String> =

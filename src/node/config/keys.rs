@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// Every key.
-pub const KEYS: [Key; 83] = [
+pub const KEYS: [Key; 88] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -332,6 +332,26 @@ pub const KEYS: [Key; 83] = [
         "host:port, or path of a socket",
         "The clamd that scans each upload. See `scan` in docs/guides/files.md.",
     ),
+    key(
+        "encryption.key_file",
+        "",
+        "path of a key file",
+        "32 random bytes in Base64 that encrypt a new store. See docs/runbook/encryption.md.",
+    ),
+    key(
+        "encryption.vault.url",
+        "",
+        "an https:// URL without credentials; http:// only on loopback",
+        "Vault or OpenBao server that holds the key, instead of a file. Needed only at startup.",
+    ),
+    key("encryption.vault.key", "", "NAME or MOUNT/NAME", "Its Transit key. The default mount is `transit`."),
+    key(
+        "encryption.vault.token_file",
+        "",
+        "path of a file",
+        "A token that may encrypt and decrypt with that key.",
+    ),
+    key("encryption.vault.namespace", "", "name of a namespace", "The key's namespace, if it has one."),
     key(
         "secrets.directory",
         "",

@@ -14,7 +14,7 @@ use serde::de::DeserializeOwned;
 use super::environment::{all_meant, bare, meant};
 use super::finding::{Finding, Findings, Lines, Origin};
 use super::keys::{KEYS, Key};
-use super::{Listen, Networks, Role, Settings, role, validate};
+use super::{Listen, Networks, Role, Settings, encryption, role, validate};
 use crate::text::encoding;
 use crate::text::lookalike::Lookalike;
 use crate::text::normalize::nearest;
@@ -73,9 +73,12 @@ impl Sources {
     /// The environment of this process.
     #[must_use]
     pub fn of_process(file: Option<PathBuf>, flags: Flags) -> Self {
-        // What is not Unicode is no setting, and no reason to fail.
-        let text =
-            |(name, value): (OsString, OsString)| Some((name.into_string().ok()?, value.into_string().ok()?));
+        // A variable that is not Unicode is ignored, unless that could turn encryption off.
+        let text = |(name, value): (OsString, OsString)| {
+            let name = name.into_string().ok()?;
+            let is_kept = value.to_str().is_some() || name.starts_with("HOLDFAST_ENCRYPTION_");
+            is_kept.then(|| (name, value.to_string_lossy().into_owned()))
+        };
         let environment = std::env::vars_os().filter_map(text).collect();
         Self { file, environment, flags }
     }
@@ -130,6 +133,8 @@ pub fn load(sources: &Sources) -> Result<Settings, Findings> {
     if settings.node.role == Role::Edge {
         reading.forbidden(&sources.environment);
     }
+    reading.findings.extend(encryption::misspelled_variables(&sources.environment));
+    settings.encryption.suspect_variable = encryption::suspect_variable(&sources.environment);
     let problems = validate::check(&settings);
     for (key, problem) in problems {
         reading.find(key, problem);
@@ -310,7 +315,7 @@ impl Reading {
         let (traces, stop, cluster) = (self.section("traces"), self.section("stop"), self.section("cluster"));
         let (secrets, messaging) = (self.section("secrets"), self.section("messaging"));
         let (search, export, admin) = (self.section("search"), self.section("export"), self.section("admin"));
-        let decision_log = self.section("decision_log");
+        let (decision_log, encryption) = (self.section("decision_log"), self.section("encryption"));
         let (public, staff, ops, peer) = (doors.0?, doors.1?, doors.2?, doors.3?);
         let listen = Listen { host: host?, proxies: proxies?, public, staff, ops, peer };
         Some(Settings {
@@ -329,6 +334,7 @@ impl Reading {
             search: search?,
             export: export?,
             decision_log: decision_log?,
+            encryption: encryption?,
             export_key: None,
             decision_log_key: None,
             files_key: None,
@@ -378,7 +384,7 @@ fn siblings(key: &str) -> String {
         .collect();
     if near.is_empty() {
         return "the tables node, store, listen, create, log, traces, stop, cluster, files, secrets, messaging, \
-                search, export"
+                search, export, decision_log, encryption"
             .to_owned();
     }
     near.join(", ")

@@ -4,6 +4,7 @@
 mod addresses;
 mod admin;
 mod cassandra;
+mod encryption;
 mod environment;
 mod export;
 mod files;
@@ -26,6 +27,7 @@ use serde::{Deserialize, Serialize};
 pub use addresses::{AddressList, Networks, Origins};
 pub use admin::Admin;
 pub use cassandra::Cassandra;
+pub use encryption::{Encryption, Vault};
 pub use environment::{OTHERS, UnknownVariable, unknown_variables};
 pub use export::{Export, ExportAt};
 pub use files::{Files, FilesAt};
@@ -70,6 +72,9 @@ pub struct Settings {
     /// This node's search index.
     #[serde(default)]
     pub search: Search,
+    /// Encryption at rest.
+    #[serde(default)]
+    pub encryption: Encryption,
     /// The location of the nightly export.
     #[serde(default)]
     pub export: Export,

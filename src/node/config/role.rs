@@ -35,7 +35,7 @@ pub(super) fn forbidden(key: &str) -> Option<&'static str> {
         "cluster.advertise" | "cluster.ip" | "listen.peer.address" | "listen.peer.connections" => {
             Some("is not allowed on an edge, which has no peer listener")
         }
-        key if key.starts_with("store.") || key.starts_with("decision_log.") => {
+        key if ["store.", "decision_log.", "encryption."].iter().any(|table| key.starts_with(table)) => {
             Some("is not allowed on an edge, which has no store")
         }
         key if key.starts_with("files.") => Some("is not allowed on an edge, which stores no files"),

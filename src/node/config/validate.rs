@@ -23,6 +23,7 @@ pub fn check(settings: &Settings) -> Vec<Problem> {
     if settings.node.role == Role::Node {
         cassandra::check(settings, &mut problems);
         files::check(settings, &mut problems);
+        problems.extend(settings.encryption.problems());
         search::check(settings, &mut problems);
         export::check(settings, &mut problems);
         export::check_decision_log(settings, &mut problems);

@@ -1,4 +1,4 @@
-//! The metrics of backups, restores and the decision log.
+//! The metrics of backups, restores, the decision log and encryption at rest.
 
 use prometheus::{IntCounter, IntGauge, IntGaugeVec, Registry};
 
@@ -12,6 +12,8 @@ pub struct Restore {
     pub decisions_dropped: IntCounter,
     pub restore_held: IntGauge,
     pub maintained_at: IntGaugeVec,
+    pub encryption_keys: IntGauge,
+    pub decryption_failures: IntCounter,
 }
 
 impl Restore {
@@ -21,6 +23,8 @@ impl Restore {
             decisions_dropped: counter(registry, table::DECISIONS_DROPPED),
             restore_held: gauge(registry, table::RESTORE_HELD),
             maintained_at: gauges(registry, table::STORE_MAINTAINED),
+            encryption_keys: gauge(registry, table::ENCRYPTION_KEYS),
+            decryption_failures: counter(registry, table::DECRYPTION_FAILURES),
         }
     }
 }

@@ -248,6 +248,10 @@ metrics! {
         "Decisions that this node gave up writing to the decision log.";
     RESTORE_HELD = Gauge "holdfast_restore_held" [] "0 or 1"
         "1 while deliveries and retention wait for their release after a restore.";
+    ENCRYPTION_KEYS = Gauge "holdfast_encryption_keys" [] "keys"
+        "Keys that could open the store when this node started; 0 if the store is not encrypted.";
+    DECRYPTION_FAILURES = Counter "holdfast_decryption_failures_total" [] "reads"
+        "Reads of an encrypted row or file that failed authentication.";
     STORE_MAINTAINED = Gauge "holdfast_store_maintenance_timestamp_seconds" ["task"] "seconds"
         "When the last backup or repair was recorded, as Unix time; 0 if none was.";
     AUDIT_DROPPED = Counter "holdfast_audit_dropped_total" [] "entries"

@@ -15,7 +15,8 @@ use crate::store::journal::lists::{self, ListPosition};
 use crate::store::journal::record::{RecordHead, part_key};
 use crate::store::journal::row::Stored;
 use crate::store::journal::{Epoch, Unreadable, keys};
-use crate::store::rows::{ReadError, Row, Rows, Slice, Table};
+use crate::store::rows::damage::read_past_damage;
+use crate::store::rows::{Page, ReadError, Row, Rows, Slice, Table};
 use crate::types::{JournalId, Seq, Time};
 
 /// A clustering key between a list's mark and its first row.
@@ -125,7 +126,7 @@ pub async fn proof(rows: &dyn Rows, id: &JournalId) -> Result<Option<Proof>, Rea
 /// The store does not respond.
 pub async fn heads(rows: &dyn Rows, id: &JournalId) -> Result<Read, ReadError> {
     let mut read = Read::default();
-    for row in partition(rows, Table::Heads, keys::journal(id).into(), Bytes::new()).await? {
+    for row in with_damaged(rows, Table::Heads, keys::journal(id).into(), Bytes::new()).await? {
         if row.clustering.is_empty() {
             read.checkpoint = read.note(Checkpoint::read(&row.value));
         } else {
@@ -152,7 +153,7 @@ pub async fn segments(rows: &dyn Rows, id: &JournalId, read: &mut Read) -> Resul
     };
     loop {
         let mut has_next_segment = false;
-        for row in partition(rows, Table::Journal, keys::segment_partition(id, segment), from).await? {
+        for row in with_damaged(rows, Table::Journal, keys::segment_partition(id, segment), from).await? {
             let Some(at) = read.note(keys::parse_event(&row.clustering)) else { continue };
             has_next_segment |= at.1.0 % keys::SEGMENT == keys::SEGMENT - 1;
             if let Some(stored) = read.note(Stored::read(row.value)) {
@@ -185,7 +186,7 @@ pub async fn active_from(rows: &dyn Rows, shard: u16, from: Option<Bytes>) -> Re
     let mark = from.as_deref().map(keys::parse_place).transpose().map_err(unreadable)?.unwrap_or_default();
     let from = from.unwrap_or(AFTER_MARK);
     let mut active = Active { mark, ..Active::default() };
-    for row in partition(rows, Table::ActiveSessions, keys::shard(shard), from).await? {
+    for row in with_damaged(rows, Table::ActiveSessions, keys::shard(shard), from).await? {
         match keys::parse_active(&row.clustering) {
             Ok(row) => active.rows.push(row),
             Err(_) => active.unread += 1,
@@ -227,7 +228,7 @@ pub async fn due(rows: &dyn Rows, shard: u16, from: Bytes, now: Time) -> Result<
         bytes: usize::MAX,
         reverse: false,
     };
-    let page = rows.read(slice).await?;
+    let page = read_past_damage(|slice| rows.read(slice), slice).await?;
     let mut found = Due { due: Vec::new(), next: None, from };
     for row in &page.rows {
         let Ok((at, id)) = keys::parse_wakeup(&row.clustering) else { continue };
@@ -251,12 +252,32 @@ pub async fn partition(
     partition: Bytes,
     from: Bytes,
 ) -> Result<Vec<Row>, ReadError> {
-    let (mut all, mut from) = (Vec::new(), from);
+    all_pages(|slice| rows.read(slice), table, partition, from).await
+}
+
+/// Like [`partition`], for a caller that ignores the values or records those that it cannot decode.
+async fn with_damaged(
+    rows: &dyn Rows,
+    table: Table,
+    partition: Bytes,
+    from: Bytes,
+) -> Result<Vec<Row>, ReadError> {
+    all_pages(move |slice| read_past_damage(move |slice| rows.read(slice), slice), table, partition, from)
+        .await
+}
+
+async fn all_pages<F: Future<Output = Result<Page, ReadError>>>(
+    read: impl Fn(Slice) -> F,
+    table: Table,
+    partition: Bytes,
+    mut from: Bytes,
+) -> Result<Vec<Row>, ReadError> {
+    let mut all = Vec::new();
     loop {
         let (limit, bytes) = (limits::STORE_PAGE_ROWS, limits::STORE_PAGE_BYTES);
         let slice =
             Slice { table, partition: partition.clone(), from, to: None, limit, bytes, reverse: false };
-        let mut page = rows.read(slice).await?;
+        let mut page = read(slice).await?;
         all.append(&mut page.rows);
         match (page.more, all.last()) {
             (true, Some(last)) => from = [&last.clustering[..], &[0]].concat().into(),

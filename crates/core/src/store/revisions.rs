@@ -148,6 +148,10 @@ impl Revisions {
 }
 
 impl Rows for Revisions {
+    fn is_encrypted(&self) -> bool {
+        self.rows.is_encrypted()
+    }
+
     fn admits(&self) -> Option<Refused> {
         self.rows.admits()
     }

@@ -6,6 +6,8 @@ mod servers;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use bytes::Bytes;
+use holdfast_encryption::rows::{MARKER, RowCipher};
 use scylla::client::session::Session;
 use scylla::statement::{Consistency, Statement};
 
@@ -25,6 +27,16 @@ pub async fn gather(
     runtime: &Arc<dyn Runtime>,
     config: ClusterConfig,
 ) -> Result<Facts, SchemaError> {
+    gather_with(session, runtime, config, None).await
+}
+
+/// Without its cipher, an encrypted store's cluster row and fences are not examined.
+pub(super) async fn gather_with(
+    session: &Arc<Session>,
+    runtime: &Arc<dyn Runtime>,
+    config: ClusterConfig,
+    cipher: Option<&RowCipher>,
+) -> Result<Facts, SchemaError> {
     let name = config.keyspace.clone();
     // Any single server can answer these.
     let keyspace = keyspace::read(session, &name).await?;
@@ -35,12 +47,13 @@ pub async fn gather(
     let schema = ok_or_record(schema::status(session, &name).await, &mut read_errors);
     let mut row = None;
     if exists(Table::Cluster) {
-        let read = read_cluster_row(session, &name, Consistency::LocalSerial).await;
+        let reader = RowReader { session, keyspace: &name, cipher };
+        let read = read_cluster_row(reader, Consistency::LocalSerial).await;
         row = ok_or_record(read, &mut read_errors).flatten();
         if row.is_none() {
             // If the replication factor was raised without a repair, a quorum may never have seen the row.
             // The cluster would then look unused and be bootstrapped over its data, so ask all replicas.
-            row = read_cluster_row(session, &name, Consistency::All).await.ok().flatten();
+            row = read_cluster_row(reader, Consistency::All).await.ok().flatten();
         }
     }
     let mut fences = None;
@@ -82,20 +95,51 @@ async fn read_tables(
     Ok(tables)
 }
 
+/// Reads single rows without prepared statements, which would need a complete schema.
+#[derive(Clone, Copy)]
+pub(crate) struct RowReader<'a> {
+    pub session: &'a Session,
+    pub keyspace: &'a str,
+    pub cipher: Option<&'a RowCipher>,
+}
+
+impl RowReader<'_> {
+    /// A row's value. The default consistency is the session's.
+    pub async fn read(
+        self,
+        table: Table,
+        key: (&[u8], &[u8]),
+        consistency: Option<Consistency>,
+    ) -> Result<Option<Bytes>, SchemaError> {
+        let operation = if table == Table::Cluster { "read the cluster row" } else { "read a row" };
+        let (keyspace, (name, partition, clustering)) = (self.keyspace, columns(table));
+        let text = format!("SELECT body FROM {keyspace}.{name} WHERE {partition} = ? AND {clustering} = ?");
+        let mut query = Statement::new(text);
+        if let Some(consistency) = consistency {
+            query.set_consistency(consistency);
+        }
+        let result = with_context(
+            operation,
+            self.session.query_unpaged(query, (key.0.to_vec(), key.1.to_vec())).await,
+        )?;
+        let result = with_context(operation, result.into_rows_result())?;
+        let row = with_context(operation, result.maybe_first_row::<(Vec<u8>,)>())?;
+        match (row.map(|(body,)| Bytes::from(body)), self.cipher) {
+            (Some(body), Some(cipher)) => {
+                with_context(operation, cipher.decrypt((table, key.0, key.1), &body)).map(Some)
+            }
+            (body, _) => Ok(body),
+        }
+    }
+}
+
 async fn read_cluster_row(
-    session: &Session,
-    keyspace: &str,
+    reader: RowReader<'_>,
     consistency: Consistency,
 ) -> Result<Option<Cluster>, SchemaError> {
-    let operation = "read the cluster row";
-    let (table, partition, clustering) = columns(Table::Cluster);
-    let text = format!("SELECT body FROM {keyspace}.{table} WHERE {partition} = ? AND {clustering} = ?");
-    let mut query = Statement::new(text);
-    query.set_consistency(consistency);
-    let result = with_context(operation, session.query_unpaged(query, KEY).await)?;
-    let result = with_context(operation, result.into_rows_result())?;
-    let row = with_context(operation, result.maybe_first_row::<(Vec<u8>,)>())?;
-    row.map(|(body,): (Vec<u8>,)| with_context(operation, Cluster::read(&body))).transpose()
+    let row = reader.read(Table::Cluster, KEY, Some(consistency)).await?;
+    let row = row.filter(|body| body.first() != Some(&MARKER));
+    row.map(|body| with_context("read the cluster row", Cluster::read(&body))).transpose()
 }
 
 /// Reads the fence rows of the newest generation that is known to be fenced, one read per bucket.

@@ -126,6 +126,7 @@ async fn node_at(
         .expect("applied");
         let admin = member.admin.clone();
         let running = Running {
+            keys: None,
             relay: Some(member.relay),
             router: member.router,
             outside: member.outside,

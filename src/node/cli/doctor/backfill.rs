@@ -1,21 +1,15 @@
 //! The progress of the contact backfill. There is no finding if it has not begun or cannot be read.
 
-use scylla::client::session::Session;
-
 use super::machine::PAGE;
 use crate::cassandra::preflight::Finding;
-use crate::cassandra::statements::columns;
+use crate::cassandra::preflight::gather::RowReader;
 use crate::metrics::table::BACKFILL_REACHED;
 use crate::store::contacts::{Backfill, keys, rows};
 use crate::store::rows::Table;
 
 /// Reads the stored progress.
-pub(super) async fn of_cassandra(session: &Session, keyspace: &str) -> Option<Finding> {
-    let (table, partition, _) = columns(Table::Contacts);
-    let query = format!("SELECT body FROM {keyspace}.{table} WHERE {partition} = ?");
-    let found =
-        session.query_unpaged(query, (keys::BACKFILL.to_vec(),)).await.ok()?.into_rows_result().ok()?;
-    let (value,) = found.maybe_first_row::<(Vec<u8>,)>().ok()??;
+pub(super) async fn of_cassandra(reader: RowReader<'_>) -> Option<Finding> {
+    let value = reader.read(Table::Contacts, (&keys::BACKFILL[..], &[][..]), None).await.ok()??;
     let progress: Backfill = rows::decode(&value).ok()?;
     Some(if progress.is_finished {
         finding(format!("finished; {} earlier records were read", progress.records))

@@ -3,11 +3,8 @@
 use std::path::Path;
 use std::time::Duration;
 
-use scylla::client::session::Session;
-
 use crate::cassandra::preflight::Finding;
-use crate::cassandra::statements::columns;
-use crate::node::backend::cassandra::options;
+use crate::cassandra::preflight::gather::RowReader;
 use crate::node::backend::restore::{NOT_SHARED, is_per_node, location};
 use crate::node::backend::unprepared;
 use crate::node::cli::schema::store;
@@ -68,7 +65,7 @@ pub(super) async fn unprepared_backup(settings: &Settings) -> Option<Finding> {
     settings.decision_log.at()?;
     let runtime = Real::start();
     let rows = tokio::select! {
-        rows = store(options(settings)) => rows,
+        opened = store(settings) => opened.ok()?.rows,
         () = runtime.sleep(LIST_TIMEOUT) => return None,
     };
     let found = unprepared::check(settings, &*runtime, &*rows).await.ok()??;
@@ -76,8 +73,8 @@ pub(super) async fn unprepared_backup(settings: &Settings) -> Option<Finding> {
 }
 
 /// There are no findings if the store cannot be read, which other checks report.
-pub(super) async fn of_cassandra(session: &Session, keyspace: &str) -> Vec<Finding> {
-    let Some(status) = read_status(session, keyspace).await else { return Vec::new() };
+pub(super) async fn of_cassandra(reader: RowReader<'_>) -> Vec<Finding> {
+    let Some(status) = read_status(reader).await else { return Vec::new() };
     let now = Real::start().now();
     let mut findings = vec![
         age(("backup_age", "backup"), status.backed_up_at, now, BACKUP_AGE),
@@ -89,13 +86,9 @@ pub(super) async fn of_cassandra(session: &Session, keyspace: &str) -> Vec<Findi
     findings.into_iter().map(|finding| finding.on_page(PAGE)).collect()
 }
 
-async fn read_status(session: &Session, keyspace: &str) -> Option<StoreStatus> {
-    let (table, partition, _) = columns(Table::Config);
-    let query = format!("SELECT body FROM {keyspace}.{table} WHERE {partition} = ?");
-    let found =
-        session.query_unpaged(query, (status::PARTITION.to_vec(),)).await.ok()?.into_rows_result().ok()?;
-    match found.maybe_first_row::<(Vec<u8>,)>().ok()? {
-        Some((value,)) => StoreStatus::from_bytes(&value).ok(),
+async fn read_status(reader: RowReader<'_>) -> Option<StoreStatus> {
+    match reader.read(Table::Config, (status::PARTITION, &[][..]), None).await.ok()? {
+        Some(value) => StoreStatus::from_bytes(&value).ok(),
         None => Some(StoreStatus::default()),
     }
 }

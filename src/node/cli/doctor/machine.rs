@@ -175,7 +175,9 @@ fn certificates(settings: &Settings) -> Finding {
 
 fn secrets(settings: &Settings) -> Finding {
     let cassandra = &settings.store.cassandra;
-    let files = [&settings.cluster.secret_file, &cassandra.password_file, &cassandra.tls_key];
+    let (key, token) =
+        (&settings.encryption.key_file, settings.encryption.vault.clone().map(|vault| vault.token_file));
+    let files = [&settings.cluster.secret_file, &cassandra.password_file, &cassandra.tls_key, key, &token];
     let doors = settings.listen.all().map(|(_, door)| door.tls_key.clone());
     let files = files.into_iter().flatten().cloned().chain(doors.into_iter().flatten());
     let open = |file: &std::path::PathBuf| {

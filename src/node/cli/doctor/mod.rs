@@ -3,6 +3,7 @@
 
 mod backfill;
 mod backups;
+mod encryption;
 mod machine;
 mod sites;
 #[cfg(test)]
@@ -22,6 +23,7 @@ use super::Wrong;
 use super::remote::block_on;
 use super::schema::At;
 use crate::cassandra::connect;
+use crate::cassandra::preflight::gather::RowReader;
 use crate::cassandra::preflight::{self, Finding, Severity, worst};
 use crate::runtime::Real;
 
@@ -38,7 +40,7 @@ Exit codes:
   1  a node would not start
   2  invalid configuration
 
-Each check is explained in node.md, cassandra.md, sites.md or backup.md in docs/runbook.")]
+Each check is explained in node.md, cassandra.md, sites.md, backup.md or encryption.md in docs/runbook.")]
 pub struct Doctor {
     /// Print JSON: a list of objects with code, severity (ok, warn, refuse), sentence and runbook
     #[arg(long)]
@@ -70,6 +72,9 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
         findings.extend(sites::of_metrics(&metrics));
     } else {
         findings.extend(backfill::of_metrics(&metrics));
+        if settings.node.role == Role::Node {
+            findings.extend(block_on(async { Ok(encryption::of_embedded(&settings, &metrics).await) })?);
+        }
     }
     if settings.node.role == Role::Node && findings.iter().all(|finding| finding.code != "decision_log") {
         findings.push(block_on(async { Ok(backups::decision_log(&settings).await) })?);
@@ -94,15 +99,19 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     };
     let connected = format!("connected to {}", settings.store.cassandra.contact_points);
     let mut findings = vec![Finding::ok("connection", connected)];
-    match preflight::check(&session, &Real::start(), cluster_config(settings)).await {
+    let reader = RowReader { session: &session, keyspace: &settings.store.cassandra.keyspace, cipher: None };
+    let (of_keys, cipher) = encryption::of_cassandra(settings, reader).await;
+    findings.extend(of_keys);
+    let reader = RowReader { cipher: cipher.as_ref(), ..reader };
+    match preflight::check_with(&session, &Real::start(), cluster_config(settings), reader.cipher).await {
         Ok((facts, found)) => {
             findings.extend(found);
             findings.push(placement(settings).check(&session, &facts));
         }
         Err(error) => findings.push(Finding::refuse("connection", error.to_string())),
     }
-    findings.extend(backfill::of_cassandra(&session, &options(settings).keyspace).await);
-    findings.extend(backups::of_cassandra(&session, &options(settings).keyspace).await);
+    findings.extend(backfill::of_cassandra(reader).await);
+    findings.extend(backups::of_cassandra(reader).await);
     if worst(&findings) != Severity::Refuse {
         findings.extend(backups::unprepared_backup(settings).await);
     }

@@ -101,6 +101,10 @@ impl From<Silence> for ReadError {
 }
 
 impl Rows for FaultyStore {
+    fn is_encrypted(&self) -> bool {
+        self.rows.is_encrypted()
+    }
+
     fn admits(&self) -> Option<Refused> {
         match self.now() {
             Some(Trouble::Full) => Some(Refused::Full),

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use holdfast_channels::{InboundEvent, Time};
 use holdfast_smpp::{Change, Host, StoredRow, Unavailable};
 
-use super::cipher::RowCipher;
+use super::cipher::part_cipher;
 use crate::limits;
 use crate::outbound::channels::{Account, Channels};
 use crate::store::contacts::Hasher;
@@ -14,7 +14,7 @@ use crate::store::rows::{Batch, Mutation, Slice, Table};
 
 const TABLE: Table = Table::SmsParts;
 /// The partition and the key of the scan's cursor.
-const CURSOR: &[u8] = b"cursor";
+const CURSOR: &[u8] = holdfast_encryption::rows::SMS_CURSOR;
 /// Rows are written once, so their timestamps are constant. That of the cursor is its hour.
 const WRITTEN: i64 = 1;
 const DELETED: i64 = 2;
@@ -38,10 +38,6 @@ impl<'a> ChannelRows<'a> {
 
     fn hour(&self, hour: u64) -> Bytes {
         self.partition(&hour.to_be_bytes())
-    }
-
-    fn cipher(&self, row: &[u8]) -> Option<RowCipher> {
-        RowCipher::new(&self.hasher, &self.account.name, row)
     }
 
     /// The hour is inverted: at equal timestamps the larger value wins, and so the earlier hour.
@@ -108,11 +104,11 @@ impl Host for ChannelRows<'_> {
     }
 
     fn encrypt(&self, key: &[u8], value: Vec<u8>) -> Result<Vec<u8>, Unavailable> {
-        self.cipher(key).and_then(|cipher| cipher.encrypt(value)).ok_or(Unavailable)
+        Ok(part_cipher(&self.hasher, &self.account.name, key).encrypt(&value))
     }
 
     fn decrypt(&self, key: &[u8], value: Vec<u8>) -> Option<Vec<u8>> {
-        self.cipher(key)?.decrypt(value)
+        part_cipher(&self.hasher, &self.account.name, key).decrypt(&value)
     }
 
     async fn read(&self, hour: u64, prefix: &[u8]) -> Result<Vec<StoredRow>, Unavailable> {

@@ -138,6 +138,14 @@ pub const BOARD: Board = Board {
                     "1 while a restored store waits for `holdfast store release`.",
                     &[("max(holdfast_restore_held)", "held")],
                 ),
+                lines(
+                    ("Encryption at rest", "none"),
+                    "Keys that open the store, and reads of rows or files that failed authentication.",
+                    &[
+                        ("min(holdfast_encryption_keys > 0)", "keys"),
+                        ("sum(increase(holdfast_decryption_failures_total[1h]))", "failures in an hour"),
+                    ],
+                ),
             ],
         },
     ],

@@ -15,6 +15,12 @@ pub struct Problem {
     pub message: String,
 }
 
+impl Problem {
+    /// The message of a warning that does not apply to an encrypted store.
+    pub const LITERAL_SECRET: &'static str = "this secret is stored and exported in plain text; put it in a file in \
+         secrets.directory and write \"file:NAME\"";
+}
+
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}: ", self.file, self.line)?;

@@ -14,6 +14,7 @@ use crate::store::codec::{decode_event, decode_head, decode_session};
 use crate::store::journal::keys;
 use crate::store::journal::record::{RecordHead, part_key, read_part};
 use crate::store::journal::row::Stored;
+use crate::store::rows::damage::read_past_damage;
 use crate::store::rows::{Mutation, Page, Pending, ReadError, Row, Rows, Slice, Table};
 use crate::types::file::FileId;
 use crate::types::{JournalId, MessageId, Seq, Time};
@@ -198,7 +199,7 @@ async fn scan(
     let (limit, bytes) = (limits::STORE_PAGE_ROWS, limits::STORE_PAGE_BYTES);
     let mut slice = Slice { table, partition, from: Bytes::new(), to: None, limit, bytes, reverse: false };
     loop {
-        let page = read(slice.clone()).await?;
+        let page = read_past_damage(read, slice.clone()).await?;
         let Some(last) = page.rows.last() else { return Ok(!slice.from.is_empty()) };
         slice.from = [&last.clustering[..], &[0]].concat().into();
         page.rows.into_iter().for_each(&mut visit);

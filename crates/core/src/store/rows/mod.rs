@@ -5,12 +5,14 @@
 //! A table is a set of partitions, and a partition's rows are sorted by the bytes of their clustering keys. A
 //! successful write is durable. After an unknown outcome, the caller retries with the same bytes.
 
+use std::cmp::Ordering;
 use std::future::Future;
 use std::pin::Pin;
 
 use bytes::Bytes;
 
 pub mod contract;
+pub(crate) mod damage;
 #[cfg(any(test, feature = "test-util"))]
 pub mod doubles;
 pub mod embedded;
@@ -22,7 +24,7 @@ pub type Pending<T> = Pin<Box<dyn Future<Output = T> + Send + 'static>>;
 /// The tables of the journal protocol, see `cql/schema.cql`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Table {
-    /// One row: generation, shard count, token secret. Changed by [`Rows::compare_and_set`] only.
+    /// The cluster row, and the key row of an encrypted store. Changed by [`Rows::compare_and_set`] only.
     Cluster,
     /// `(generation, bucket) / incarnation`: the evicted incarnations.
     Fences,
@@ -84,6 +86,31 @@ impl Table {
         Self::Audit,
     ];
 
+    /// Its name in the schema, which is also part of the format of encrypted rows.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Cluster => "cluster",
+            Self::Fences => "fences",
+            Self::Heads => "heads",
+            Self::Journal => "journal",
+            Self::ActiveSessions => "active_sessions",
+            Self::Wakeups => "wakeups",
+            Self::RecordHeads => "record_heads",
+            Self::Records => "records",
+            Self::RecordIndex => "record_index",
+            Self::Config => "config",
+            Self::Contacts => "contacts",
+            Self::Workbins => "workbins",
+            Self::ChannelAddresses => "channel_addresses",
+            Self::SmsParts => "sms_parts",
+            Self::Changes => "changes",
+            Self::Statistics => "statistics",
+            Self::Privacy => "privacy",
+            Self::Audit => "audit",
+        }
+    }
+
     /// Whether rows can be overwritten, so that timestamps must be compared. The other tables' rows are
     /// immutable. A redaction does replace a part in `Records`, but the embedded store applies writes in
     /// order and has no late writer.
@@ -93,7 +120,17 @@ impl Table {
     }
 }
 
-/// One change. The larger timestamp wins over the smaller; at equal timestamps a delete wins, then the larger value.
+/// Orders two values with equal timestamps; the greater wins. In a test build, `HOLDFAST_REVERSE_TIES` reverses
+/// the order, which shows whether anything relies on it.
+#[must_use]
+pub fn tie_break<T: Ord>(a: T, b: T) -> Ordering {
+    #[cfg(any(test, feature = "test-util"))]
+    let (a, b) = if *doubles::REVERSE_TIES { (b, a) } else { (a, b) };
+    a.cmp(&b)
+}
+
+/// One change. The larger timestamp wins; at equal timestamps a delete wins, then the larger stored value.
+/// Encryption does not keep the order of values, so callers must accept either of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mutation {
     /// Write a whole row.
@@ -220,6 +257,11 @@ pub trait Rows: Send + Sync + 'static {
     /// Why new input should be rejected now, if it should. This does no I/O. An owner calls it before
     /// deciding an input, because the resulting write cannot be abandoned.
     fn admits(&self) -> Option<Refused>;
+
+    /// Whether values are encrypted at rest. A wrapper must forward it.
+    fn is_encrypted(&self) -> bool {
+        false
+    }
 
     /// Writes a batch; `Ok` means durable.
     fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>>;

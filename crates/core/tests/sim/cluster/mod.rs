@@ -52,7 +52,8 @@ impl Cluster {
     /// Bootstraps a cluster without nodes.
     pub async fn found(world: &World, (chance, breaks): (&Rng, Breaks), met: &Coverage) -> Self {
         let store = Store::new(world, (chance, breaks), met);
-        let born = generation::generation(&*Port::new(&store), SHARDS, [7; 32]).await.expect("a generation");
+        let born =
+            generation::generation(&*Port::new(&store).rows(), SHARDS, [7; 32]).await.expect("a generation");
         let log = Log::found(world, (chance, met), (born.generation, SHARDS));
         let inner = Inner {
             world: world.clone(),
@@ -112,7 +113,7 @@ impl Cluster {
         inner.world.note(&format!("{name} starts"));
         loop {
             let (membership, ports) = (self.membership(name), self.ports(name, (&process, &seat)));
-            let (runtime, rows): (Arc<dyn Runtime>, _) = (process.clone(), port.clone());
+            let (runtime, rows): (Arc<dyn Runtime>, _) = (process.clone(), port.rows());
             let started = process.within(start_many((runtime, rows), ports, membership)).await;
             match started {
                 Some(Ok(many)) => {

@@ -65,7 +65,7 @@ impl Consumer {
         let cursor = *self.0.lock().cursor.get_or_insert(FeedCursor::starting(node.process.now()));
         let mut reader = FeedReader::new(cursor);
         loop {
-            let batch = reader.read(&*node.port, node.process.now(), BATCH).await.ok();
+            let batch = reader.read(&*node.port.rows(), node.process.now(), BATCH).await.ok();
             let has_more = batch.as_ref().is_some_and(|batch| batch.has_more);
             for change in batch.into_iter().flat_map(|batch| batch.changes) {
                 let processed = &mut self.0.lock().processed;

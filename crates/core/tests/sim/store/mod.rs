@@ -17,11 +17,13 @@ pub mod weather;
 pub mod witness;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use bytes::Bytes;
 use holdfast_core::store::rows::{Mutation, Slice, Table};
+use holdfast_encryption::keys::Key;
+use holdfast_encryption::rows::{RowCipher, RowKey};
 use parking_lot::Mutex;
 
 use self::replica::{Part, Replica};
@@ -35,6 +37,16 @@ use crate::world::{Rng, World};
 pub const REPLICAS: usize = 3;
 /// The replicas that must confirm an operation.
 pub const QUORUM: usize = 2;
+
+/// Set by `HOLDFAST_SIM_ENCRYPTED`. The key is fixed, so that a seed reproduces a run.
+static CIPHER: LazyLock<Option<RowCipher>> = LazyLock::new(|| {
+    std::env::var_os("HOLDFAST_SIM_ENCRYPTED").and(Key::from_bytes(&[7; 32])).as_ref().map(RowCipher::new)
+});
+
+/// A stored value as its writer passed it.
+fn decrypted(key: RowKey<'_>, value: &Bytes) -> Bytes {
+    CIPHER.as_ref().map_or_else(|| value.clone(), |cipher| cipher.decrypt(key, value).expect("an intact row"))
+}
 
 /// The store.
 #[derive(Clone)]
@@ -129,7 +141,8 @@ impl Store {
         for replica in &state.replicas {
             part.merge(replica.partition(table, partition).cloned().unwrap_or_default());
         }
-        part.cells.into_iter().filter_map(|(key, cell)| Some((key, cell.value?))).collect()
+        let live = part.cells.into_iter().filter_map(|(key, cell)| Some((key, cell.value?)));
+        live.map(|(key, value)| (key.clone(), decrypted((table, &partition[..], &key[..]), &value))).collect()
     }
 
     /// The keys of a table's live rows, merged from all replicas.

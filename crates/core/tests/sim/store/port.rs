@@ -9,9 +9,10 @@ use holdfast_core::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
     WriteError, fences,
 };
+use holdfast_encryption::rows::Encrypted;
 use parking_lot::Mutex;
 
-use super::Store;
+use super::{CIPHER, Store};
 use crate::breaks::Break;
 use crate::world::Gate;
 
@@ -33,6 +34,11 @@ impl Port {
             previous_check: Arc::default(),
             newest: Mutex::default(),
         })
+    }
+
+    /// The store as a node sees it.
+    pub fn rows(self: &Arc<Self>) -> Arc<dyn Rows> {
+        Encrypted::around(self.clone(), CIPHER.clone())
     }
 
     /// Starts or ends a partition that withholds all responses.

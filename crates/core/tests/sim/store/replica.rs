@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Bound;
 
 use bytes::Bytes;
-use holdfast_core::store::rows::{Mutation, Page, Row, Slice, Table};
+use holdfast_core::store::rows::{Mutation, Page, Row, Slice, Table, tie_break};
 
 use crate::world::Rng;
 
@@ -34,8 +34,8 @@ pub struct Replica {
 impl Cell {
     /// The larger timestamp wins; at equal ones a delete, then the larger value.
     fn beats(&self, other: &Self) -> bool {
-        let rank = |cell: &Self| (cell.timestamp, cell.value.is_none(), cell.value.clone());
-        rank(self) > rank(other)
+        let rank = |cell: &Self| (cell.timestamp, cell.value.is_none());
+        rank(self).cmp(&rank(other)).then_with(|| tie_break(&self.value, &other.value)).is_gt()
     }
 }
 

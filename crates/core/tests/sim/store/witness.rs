@@ -12,8 +12,8 @@ use holdfast_core::store::journal::{Epoch, keys};
 use holdfast_core::store::rows::{Mutation, Table};
 use holdfast_core::types::{JournalId, Seq};
 
-use super::QUORUM;
 use super::replica::Replica;
+use super::{QUORUM, decrypted};
 use crate::met::Coverage;
 
 type Row = (Bytes, Bytes);
@@ -152,7 +152,7 @@ fn met_by(mutation: &Mutation) -> Option<&'static str> {
             Some("a session slept")
         }
         Table::Journal if partition.first() == Some(&b'a') => {
-            let body = Stored::read(value.clone()).ok()?.body;
+            let body = Stored::read(decrypted((*table, &partition[..], &clustering[..]), value)).ok()?.body;
             let event = codec::decode_agent_event(Seq(1), &body).ok()?;
             let denied = matches!(event.what, AgentEventKind::Released { why: ReleaseWhy::Denied, .. });
             denied.then_some("a reservation was denied")
@@ -176,7 +176,8 @@ fn epoch_start_of(mutation: &Mutation) -> Option<(Bytes, Epoch, EpochStart)> {
     if clustering.is_empty() {
         return None;
     }
-    Some((partition.clone(), Epoch(keys::number(clustering)), EpochStart::read(value).ok()?))
+    let value = decrypted((Table::Heads, &partition[..], &clustering[..]), value);
+    Some((partition.clone(), Epoch(keys::number(clustering)), EpochStart::read(&value).ok()?))
 }
 
 /// The journal of a segment.
@@ -188,7 +189,9 @@ fn is_ghost(replica: &Replica, journal: &Bytes, (epoch, seq): (Epoch, u64)) -> b
     let Some(heads) = replica.partition(Table::Heads, journal) else { return false };
     heads.cells.iter().any(|(key, cell)| {
         let later = !key.is_empty() && keys::number(key) > epoch.0;
-        let cut = cell.value.as_ref().filter(|_| later).and_then(|value| EpochStart::read(value).ok());
+        let cut = cell.value.as_ref().filter(|_| later).and_then(|value| {
+            EpochStart::read(&decrypted((Table::Heads, &journal[..], &key[..]), value)).ok()
+        });
         cut.is_some_and(|cut| !cut.chain.iter().any(|(of, last)| *of == epoch && seq <= last.0))
     })
 }

@@ -253,6 +253,12 @@ impl Versions<'_> {
         if let Some(center) = center {
             review.report.errors = findings(proposal, self.router.check_center(center).await);
         }
+        if self.router.journals().rows().is_encrypted() {
+            review
+                .report
+                .warnings
+                .retain(|warning| warning.message != crate::center::Problem::LITERAL_SECRET);
+        }
         let level = self.router.center().level;
         review.report.warnings.extend(review.result.as_ref().and_then(|new| new.level_warning(level)));
         if let Some(new) = &review.result {

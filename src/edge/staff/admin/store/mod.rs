@@ -37,6 +37,8 @@ struct StoreReport {
     held: bool,
     /// Whether this node writes the decision log.
     decision_log: bool,
+    /// Whether the store is encrypted at rest.
+    encrypted: bool,
     #[schema(required)]
     restored_at: Option<Moment>,
     /// When the keys from before the last rotation stop being accepted.
@@ -71,10 +73,12 @@ enum StoreTask {
     Repair,
 }
 
-fn report(shared: &ApiState, status: &StoreStatus) -> Json<StoreReport> {
+fn report(shared: &ApiState, router: &AdminAccess) -> Json<StoreReport> {
+    let status = router.journals().status().get();
     Json(StoreReport {
         held: status.is_held(),
         decision_log: shared.decisions.get().is_some_and(|log| log.is_active()),
+        encrypted: router.journals().rows().is_encrypted(),
         restored_at: status.restored_at.map(Moment),
         overlap_ends_at: status.customer_keys.overlap_ends().map(Moment),
         backed_up_at: status.backed_up_at.map(Moment),
@@ -96,13 +100,13 @@ async fn update(
     let (cell, rows) = (router.journals().status(), router.journals().rows());
     let work = async { cell.update(&*rows, shared.runtime.now(), change).await.map_err(unavailable) };
     shared.audit_change(event, work).await?;
-    Ok(report(shared, &cell.get()))
+    Ok(report(shared, router))
 }
 
 /// Get the state of restores, signing keys and maintenance
 #[utoipa::path(get, path = "/v1/admin/store", tag = "admin", responses((status = 200, body = StoreReport)))]
 async fn get_store_status(shared: SharedState, router: AdminAccess) -> Json<StoreReport> {
-    report(&shared, &router.journals().status().get())
+    report(&shared, &router)
 }
 
 /// Resume deliveries and retention after a restore

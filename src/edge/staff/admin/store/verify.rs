@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use axum::Json;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use bytes::Bytes;
 use futures_util::future::try_join_all;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -15,12 +16,13 @@ use crate::edge::http::Body;
 use crate::edge::policy::AdminAccess;
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::staff::admin::{require_level, unavailable};
-use crate::json::errors::Problem;
+use crate::json::errors::{Code, Problem};
 use crate::shard::api::background::erasure::Eraser;
 use crate::shard::api::background::{JournalSource, SourceError};
 use crate::store::changes::{List, ListWalk, Subject};
-use crate::store::erasure;
+use crate::store::journal::keys;
 use crate::store::rows::Table;
+use crate::store::{erasure, reading};
 use crate::types::{JournalId, SessionId, Time};
 
 /// Conversations per request, and how many of them are read at once.
@@ -120,7 +122,13 @@ struct Verifier {
 
 impl Verifier {
     async fn page(&self, mut walk: ListWalk) -> Result<VerifiedPage, Problem> {
-        let listed = walk.next(&*self.source.rows(), PAGE).await.map_err(unavailable)?;
+        let listed = walk.next(&*self.source.rows(), PAGE).await.map_err(|error| {
+            if !error.is_damage() {
+                return unavailable(error);
+            }
+            let detail = format!("The list of conversations is damaged: {}.", error.0);
+            Problem { detail: detail.into(), ..Code::Internal.into() }
+        })?;
         let mut conversations = Vec::new();
         for chunk in listed.chunks(CONCURRENCY) {
             let mut checks = Vec::new();
@@ -149,6 +157,12 @@ impl Verifier {
         let scan = scan.ok_or_else(|| SourceError::Unreadable("it is listed, but has no events".into()))?;
         let mut pages = scan.pages();
         while pages.next().await?.is_some() {}
+        let rows = self.source.rows();
+        if rows.is_encrypted() {
+            // Authenticates the head and the link to the contact.
+            let partition = keys::journal(&JournalId::Session(session)).into();
+            reading::partition(&*rows, Table::RecordHeads, partition, Bytes::new()).await?;
+        }
         Ok(())
     }
 
@@ -160,7 +174,11 @@ impl Verifier {
         error: String,
     ) -> Result<(StoredCondition, String), Problem> {
         let id = JournalId::Session(session);
-        if erasure::marker(&*self.source.rows(), &id).await.map_err(unavailable)?.is_none() {
+        let marker = match erasure::marker(&*self.source.rows(), &id).await {
+            Err(error) if error.is_damage() => return Ok((StoredCondition::Damaged, error.0)),
+            found => found.map_err(unavailable)?,
+        };
+        if marker.is_none() {
             let is_lost =
                 self.source.status().get().lost.iter().any(|lost| (lost.from..lost.to).contains(&started));
             return Ok((
@@ -178,8 +196,7 @@ impl Verifier {
         if tables.is_empty() {
             return Ok(clean);
         }
-        let names: Vec<&str> =
-            tables.into_iter().map(|table| crate::cassandra::statements::columns(table).0).collect();
+        let names: Vec<&str> = tables.into_iter().map(Table::name).collect();
         let detail = format!("it is erased, but rows remained in {}", names.join(", "));
         if !self.repairs {
             return Ok((StoredCondition::Remnants, detail));

@@ -7,6 +7,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail};
 use clap::Args;
+use holdfast_encryption::keys::Key;
+use secrecy::ExposeSecret as _;
 
 use super::secrets;
 use crate::center::{self, Source, quoted};
@@ -23,6 +25,8 @@ const CENTER_FILE: &str = "center.toml";
 const KEY_FILE: &str = "admin.key";
 const SECRET_DIRECTORY: &str = "holdfast-secrets";
 const ENCRYPTION_KEY_FILE: &str = "accounts-key";
+/// It is outside the secrets directory, whose files a configuration can send to other systems.
+const STORE_KEY_FILE: &str = "encryption.key";
 const DEFAULT_ADMIN: &str = "admin";
 
 /// Options of `init`.
@@ -50,15 +54,20 @@ pub struct Init {
     /// Also write a key for authenticator secrets to holdfast-secrets/; the default if it asks for the password
     #[arg(long)]
     encryption_key: bool,
+    /// Encrypt the store and uploaded files with a new key, encryption.key; this cannot be turned on later
+    #[arg(long)]
+    encrypt: bool,
 }
 
 /// Writes and validates the files, and prints the next steps.
 pub fn run(options: &Init) -> anyhow::Result<Exit> {
     let directory = &options.directory;
     // An existing script may copy the three files elsewhere, or have a secrets directory of its own.
-    let has_key = options.encryption_key || options.password_file.is_none() && std::io::stdin().is_terminal();
+    let is_interactive = options.password_file.is_none() && std::io::stdin().is_terminal();
+    let has_key = options.encryption_key || (is_interactive && !options.encrypt);
     let mut names = vec![DEFAULT_FILE, CENTER_FILE, KEY_FILE, DATA_DIRECTORY];
     names.extend(has_key.then_some(SECRET_DIRECTORY));
+    names.extend(options.encrypt.then_some(STORE_KEY_FILE));
     if let Some(path) =
         names.iter().map(|name| directory.join(name)).find(|path| path.symlink_metadata().is_ok())
     {
@@ -75,11 +84,16 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     std::fs::create_dir_all(directory).with_context(|| format!("cannot create {}", directory.display()))?;
     let secret_directory = directory.canonicalize()?.join(SECRET_DIRECTORY);
     let settings = if has_key { settings_text(&secret_directory) } else { SETTINGS.to_owned() };
+    let store_key = options.encrypt.then(|| secret_directory.with_file_name(STORE_KEY_FILE));
     let mut files = vec![
-        (directory.join(DEFAULT_FILE), settings),
+        (
+            directory.join(DEFAULT_FILE),
+            settings + store_key.as_deref().map(encryption_text).unwrap_or_default().as_str(),
+        ),
         (directory.join(CENTER_FILE), center),
         (directory.join(KEY_FILE), format!("{key}\n")),
     ];
+    files.extend(store_key.map(|path| (path, format!("{}\n", Key::generate().to_base64().expose_secret()))));
     if has_key {
         files.push((secret_directory.join(ENCRYPTION_KEY_FILE), format!("{}\n", secrets::random_hex()?)));
         let cannot = || format!("cannot create {}", secret_directory.display());
@@ -112,7 +126,18 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     if has_key {
         println!("Back up {SECRET_DIRECTORY}/ apart from the data. Authenticator apps need its key.");
     }
+    if options.encrypt {
+        println!(
+            "Back up {STORE_KEY_FILE} now, apart from the data. Without it, all data and backups are lost."
+        );
+    }
     Ok(Exit::Stopped)
+}
+
+fn encryption_text(key_file: &Path) -> String {
+    let path = toml::Value::from(key_file.display().to_string());
+    let comment = "# The store cannot be read without this key. Keep it out of the backups of the data.";
+    format!("\n[encryption]\n{comment}\nkey_file = {path}\n")
 }
 
 /// The path is absolute, so that the server finds the secrets from any working directory.
@@ -260,7 +285,7 @@ fn write_new(path: &Path, text: &str, written: &mut Vec<PathBuf>) -> anyhow::Res
     let mut file =
         OpenOptions::new().write(true).create_new(true).mode(0o600).open(path).with_context(cannot)?;
     written.push(path.to_owned());
-    file.write_all(text.as_bytes()).with_context(cannot)
+    file.write_all(text.as_bytes()).and_then(|()| file.sync_all()).with_context(cannot)
 }
 
 /// A path as an argument in a POSIX shell.

@@ -1,17 +1,23 @@
-//! `holdfast store`: restores, verification, signing keys and compaction.
+//! `holdfast store`: restores, verification, keys and compaction.
 
+mod encryption;
 mod restore;
 mod verify;
 
 use std::path::PathBuf;
 
+use anyhow::ensure;
 use clap::{Args, Subcommand};
 use indicatif::{HumanBytes, ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
 
+use crate::cassandra::{connect, schema};
+use crate::node::backend::cassandra::options;
 use crate::node::cli::remote::{Node, block_on};
+use crate::node::cli::schema::store;
 use crate::node::cli::{Remote, Wrong};
 use crate::node::config::{Settings, Sources, StoreKind, load};
+use crate::node::encryption::{OpenStore, open};
 use crate::node::exit::Exit;
 use crate::store::rows::embedded::{self, CompactError, Compacted, Options};
 
@@ -24,6 +30,8 @@ pub enum Command {
     Compact(Compact),
     /// Prepare a restored backup, so that it undoes no erasure, opt-out or revocation. Stop all nodes first.
     Restore(restore::Restore),
+    /// List, add and remove the keys of an encrypted store.
+    Encryption(encryption::Encryption),
     /// Have a running node read every conversation. Exits with 1 if any is damaged or incompletely erased.
     Verify {
         /// Delete what remains of erased conversations
@@ -74,10 +82,10 @@ pub struct Compact {
 #[derive(Debug, Args)]
 struct Local {
     /// Process configuration [default: holdfast.toml, if it exists]
-    #[arg(long, value_name = "FILE", env = "HOLDFAST_CONFIG")]
+    #[arg(long, value_name = "FILE", env = "HOLDFAST_CONFIG", global = true)]
     config: Option<PathBuf>,
     /// Data directory [store.directory]
-    #[arg(long, value_name = "DIR")]
+    #[arg(long, value_name = "DIR", global = true)]
     data: Option<String>,
 }
 
@@ -89,11 +97,42 @@ impl Local {
     }
 }
 
+/// Opens the configured store for the duration of `work`.
+async fn with_store(
+    settings: &Settings,
+    work: impl AsyncFnOnce(OpenStore) -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
+    match settings.store.kind {
+        StoreKind::Embedded => {
+            let directory = &settings.store.directory;
+            ensure!(
+                directory.is_dir(),
+                "{} does not exist; put the store or its backup there first",
+                directory.display()
+            );
+            let rows = embedded::open(Options::new(directory))?;
+            let result = match open(&settings.encryption, rows.clone()).await {
+                Ok(opened) => work(opened).await,
+                Err(error) => Err(error.into()),
+            };
+            rows.close();
+            result
+        }
+        StoreKind::Cassandra => {
+            let options = options(settings);
+            let schema = schema::status(&connect::upkeep(&options).await?, &options.keyspace).await?;
+            ensure!(schema.is_usable(), "keyspace {}: {schema}", options.keyspace);
+            work(store(settings).await?).await
+        }
+    }
+}
+
 /// Runs a subcommand.
 pub fn run(command: Command) -> anyhow::Result<Exit> {
     match command {
         Command::Compact(Compact { local }) => compact(&local.settings()?),
         Command::Restore(restore) => block_on(restore.run()),
+        Command::Encryption(command) => block_on(command.run()),
         Command::Verify { repair, node } => block_on(verify::run(&node, repair)),
         Command::Status(node) => {
             block_on(async { Ok(print_status(&Node::of(&node)?.get::<Value>(ROUTE, &[]).await?)) })
@@ -119,6 +158,7 @@ fn print_status(status: &Value) -> Exit {
     println!("Last recorded backup:     {}", time("backed_up_at"));
     println!("Last recorded repair:     {}", time("repaired_at"));
     println!("End of key overlap:       {}", time("overlap_ends_at"));
+    println!("Encryption at rest:       {}", if status["encrypted"] == true { "on" } else { "off" });
     Exit::Stopped
 }
 

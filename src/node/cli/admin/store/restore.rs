@@ -3,22 +3,19 @@
 use anyhow::{Context as _, bail, ensure};
 use clap::Args;
 
-use super::Local;
-use crate::cassandra::{connect, schema};
+use super::{Local, with_store};
 use crate::decisions::{Backlog, Location};
 use crate::edge::auth::token::random_secret;
 use crate::json::time;
-use crate::node::backend::cassandra::options;
 use crate::node::backend::restore::{NOT_SHARED, is_per_node, location, missing_directory};
 use crate::node::cli::Wrong;
-use crate::node::cli::schema::store;
 use crate::node::config::StoreKind;
+use crate::node::encryption::OpenStore;
 use crate::node::exit::Exit;
 use crate::outbound::knowledge::drop_lost_articles;
 use crate::runtime::Real;
 use crate::shard::{generation, stored_level};
 use crate::store::rows::Rows;
-use crate::store::rows::embedded::{self, Options};
 use crate::store::status::{self, LostPeriod, StatusCell, StoreStatus};
 use crate::types::Time;
 
@@ -60,28 +57,14 @@ impl Restore {
             )
             .into());
         }
-        match settings.store.kind {
-            StoreKind::Embedded => {
-                let directory = &settings.store.directory;
-                ensure!(
-                    directory.is_dir(),
-                    "{} does not exist; put the backup there first",
-                    directory.display()
-                );
-                let rows = embedded::open(Options::new(directory))?;
-                let result = self.prepare(&*rows, location).await;
-                rows.close();
-                result?;
-            }
-            StoreKind::Cassandra => {
-                let options = options(&settings);
-                let schema = schema::status(&connect::upkeep(&options).await?, &options.keyspace).await?;
-                ensure!(schema.is_usable(), "keyspace {}: {schema}", options.keyspace);
-                let rows = store(options).await;
-                let founded = self.prepare(&*rows, location).await?;
+        let prepare = async |OpenStore { rows, .. }: OpenStore| {
+            let founded = self.prepare(&*rows, location).await?;
+            if settings.store.kind == StoreKind::Cassandra {
                 generation::abandon(&*rows, founded).await?;
             }
-        }
+            anyhow::Ok(())
+        };
+        with_store(&settings, prepare).await?;
         if self.without_log {
             eprintln!(
                 "warning: erased data, removed staff and old passwords are back. Before you admit users, follow \

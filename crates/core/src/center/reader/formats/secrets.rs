@@ -3,6 +3,7 @@
 use super::texts::Text;
 use crate::center::reader::format::{Format, SecretVisitor};
 use crate::center::reader::input::Input;
+use crate::center::reader::problem::Problem;
 use crate::center::reader::shape::Shape;
 use crate::center::reader::written::Written;
 use crate::center::values::{Check, REFERENCE, Secret, is_secret_file_name};
@@ -57,10 +58,7 @@ impl Format for SecretText {
         } else if let Err(expected) = (self.check)(&text) {
             input.reject_if_new(expected);
         } else if (self.warn_if)(&text) {
-            input.warn(
-                "this secret is stored and exported in plain text; put it in a file in secrets.directory and \
-                 write \"file:NAME\"",
-            );
+            input.warn(Problem::LITERAL_SECRET);
         }
         Some(text.into())
     }

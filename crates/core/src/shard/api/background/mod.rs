@@ -52,7 +52,7 @@ pub enum SourceError {
 
 impl From<ReadError> for SourceError {
     fn from(error: ReadError) -> Self {
-        Self::Unavailable(error.0)
+        if error.is_damage() { Self::Unreadable(error.0) } else { Self::Unavailable(error.0) }
     }
 }
 

@@ -12,7 +12,7 @@ use parking_lot::Mutex;
 
 use crate::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Row, Rows, Slice, Swap, Table,
-    WriteError,
+    WriteError, tie_break,
 };
 
 /// Rows by clustering key, each with its timestamp. A deleted row has no value.
@@ -73,10 +73,10 @@ impl Memory {
                 return drop(partitions.remove(&(table, partition)));
             }
         };
-        let rank = |(timestamp, value): &(i64, Option<Bytes>)| (*timestamp, value.is_none(), value.clone());
+        let rank = |(timestamp, value): &(i64, Option<Bytes>)| (*timestamp, value.is_none());
         let row =
             partitions.entry((table, partition)).or_default().entry(clustering).or_insert((i64::MIN, None));
-        if rank(&new) > rank(row) {
+        if rank(&new).cmp(&rank(row)).then(tie_break(&new.1, &row.1)).is_gt() {
             *row = new;
         }
     }

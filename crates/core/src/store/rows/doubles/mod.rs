@@ -5,3 +5,7 @@ mod memory;
 
 pub use faulty::{Fault, Faulty};
 pub use memory::Memory;
+
+/// See [`super::tie_break`].
+pub(super) static REVERSE_TIES: std::sync::LazyLock<bool> =
+    std::sync::LazyLock::new(|| std::env::var_os("HOLDFAST_REVERSE_TIES").is_some());

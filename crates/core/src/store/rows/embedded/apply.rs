@@ -9,7 +9,7 @@ use redb::{Error, StorageError};
 use super::key;
 use super::memory::{Base, Changes, Layers, Range, Walk, overlay, walk};
 use super::reader;
-use crate::store::rows::{Mutation, Swap, Table};
+use crate::store::rows::{Mutation, Swap, Table, tie_break};
 
 /// How many more rows this commit may remove for partition deletes.
 #[derive(Debug)]
@@ -101,7 +101,7 @@ impl<'a> View<'a> {
             && let Some(stored) = self.current()?
         {
             let (content, stands) = unstamp(table, &stored)?;
-            if (stands, content) >= (timestamp, value) {
+            if stands.cmp(&timestamp).then_with(|| tie_break(content, value)).is_ge() {
                 return Ok(());
             }
         }

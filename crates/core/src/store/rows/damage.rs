@@ -1,0 +1,56 @@
+//! Rows of an encrypted store that fail authentication. Unlike other read errors, this one is permanent.
+
+use bytes::Bytes;
+
+use super::{Page, Pending, ReadError, Row, Slice, Table};
+
+const DAMAGED: &str = "a row failed authentication";
+
+impl ReadError {
+    /// The error for such a row. It names the row as CQL does.
+    #[must_use]
+    pub fn damaged(table: Table, partition: &[u8], clustering: &[u8]) -> Self {
+        let (partition, clustering) = (Bytes::copy_from_slice(partition), Bytes::copy_from_slice(clustering));
+        Self(format!("{DAMAGED}: table {}, partition 0x{partition:x}, key 0x{clustering:x}", table.name()))
+    }
+
+    /// Whether it was made by [`Self::damaged`].
+    #[must_use]
+    pub fn is_damage(&self) -> bool {
+        self.0.starts_with(DAMAGED)
+    }
+
+    fn damaged_clustering(&self) -> Option<Bytes> {
+        let (_, hex) = self.0.strip_prefix(DAMAGED)?.rsplit_once("0x")?;
+        (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok()).collect()
+    }
+}
+
+/// Reads an ascending slice, and returns each damaged row with an empty value, which no codec accepts. It is
+/// for callers that handle a row that cannot be decoded, such as by a quarantine.
+pub(crate) async fn read_past_damage(
+    read: impl Fn(Slice) -> Pending<Result<Page, ReadError>>,
+    mut slice: Slice,
+) -> Result<Page, ReadError> {
+    let (mut rows, limit) = (Vec::new(), slice.limit);
+    while rows.len() < limit {
+        slice.limit = limit - rows.len();
+        let (page, damaged) = match read(slice.clone()).await {
+            Ok(page) if rows.is_empty() => return Ok(page),
+            Ok(page) => (page, None),
+            Err(error) => {
+                let Some(key) = error.damaged_clustering() else { return Err(error) };
+                tracing::error!(%error, "the store has a damaged row");
+                let before = Slice { to: Some(key.clone()), ..slice.clone() };
+                (if key > slice.from { read(before).await? } else { Page::default() }, Some(key))
+            }
+        };
+        rows.extend(page.rows);
+        let Some(clustering) = damaged.filter(|_| !page.more) else {
+            return Ok(Page { rows, more: page.more });
+        };
+        slice.from = [&clustering[..], &[0]].concat().into();
+        rows.push(Row { clustering, value: Bytes::new() });
+    }
+    Ok(Page { rows, more: true })
+}

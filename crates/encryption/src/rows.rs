@@ -1,0 +1,172 @@
+//! Encrypts the values of rows. Equal writes give equal bytes, as retries and compare-and-set require.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+use holdfast_core::metrics;
+use holdfast_core::store::rows::{
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
+    WriteError,
+};
+
+use crate::cipher::{DeterministicCipher, TAG_BYTES};
+use crate::keys::{Key, ROW_KEY};
+
+/// The first byte of an encrypted value. No row has this version.
+pub const MARKER: u8 = 0xE1;
+/// The clustering key of the cursor in `sms_parts`. It holds only an hour, and stays unencrypted because the
+/// larger value must win at equal timestamps.
+pub const SMS_CURSOR: &[u8] = b"cursor";
+
+const OVERHEAD: usize = 1 + TAG_BYTES;
+
+/// A row's table, partition key and clustering key.
+pub type RowKey<'a> = (Table, &'a [u8], &'a [u8]);
+
+/// The cipher of a store's rows.
+#[derive(Clone)]
+pub struct RowCipher(Arc<DeterministicCipher>);
+
+impl RowCipher {
+    /// Derives its key from the data key.
+    #[must_use]
+    pub fn new(data_key: &Key) -> Self {
+        Self(Arc::new(data_key.cipher("holdfast rows")))
+    }
+
+    /// The stored form of a value.
+    #[must_use]
+    pub fn encrypt(&self, key: RowKey<'_>, value: &Bytes) -> Bytes {
+        if is_exempt(key) { value.clone() } else { self.0.encrypt(&context(key), &[MARKER], value).into() }
+    }
+
+    /// Reverses [`Self::encrypt`].
+    ///
+    /// # Errors
+    /// The value was altered, emptied, moved from another row or written without this key.
+    pub fn decrypt(&self, key: RowKey<'_>, stored: &Bytes) -> Result<Bytes, ReadError> {
+        if is_exempt(key) {
+            return Ok(stored.clone());
+        }
+        let plain = stored.strip_prefix(&[MARKER]).and_then(|rest| self.0.decrypt(&context(key), rest));
+        plain.map(Bytes::from).ok_or_else(|| {
+            metrics::restore().decryption_failures.inc();
+            ReadError::damaged(key.0, key.1, key.2)
+        })
+    }
+
+    /// Also applies the slice's byte limit to the decrypted rows.
+    fn decrypt_page(&self, slice: &Slice, stored: Page) -> Result<Page, ReadError> {
+        let (mut rows, mut bytes) = (Vec::with_capacity(stored.rows.len()), 0);
+        for mut row in stored.rows {
+            row.value = self.decrypt((slice.table, &slice.partition[..], &row.clustering[..]), &row.value)?;
+            bytes += row.clustering.len() + row.value.len();
+            if bytes > slice.bytes && !rows.is_empty() {
+                return Ok(Page { rows, more: true });
+            }
+            rows.push(row);
+        }
+        Ok(Page { rows, more: stored.more })
+    }
+}
+
+fn is_exempt((table, partition, clustering): RowKey<'_>) -> bool {
+    table == Table::Fences
+        || (table == Table::Cluster && (partition, clustering) == ROW_KEY)
+        || (table == Table::SmsParts && clustering == SMS_CURSOR)
+}
+
+/// The associated data, which ties a value to its row.
+fn context((table, partition, clustering): RowKey<'_>) -> Vec<u8> {
+    let table = table.name().as_bytes();
+    let mut context = Vec::with_capacity(12 + table.len() + partition.len() + clustering.len());
+    for part in [table, partition, clustering] {
+        let length = u32::try_from(part.len()).expect("a key is shorter than 64 KiB");
+        context.extend_from_slice(&length.to_be_bytes());
+        context.extend_from_slice(part);
+    }
+    context
+}
+
+/// A store whose values are encrypted. Each call makes one call of the inner store, at once.
+pub struct Encrypted {
+    inner: Arc<dyn Rows>,
+    cipher: RowCipher,
+}
+
+impl Encrypted {
+    /// Without a cipher, it returns `inner` itself.
+    #[must_use]
+    pub fn around(inner: Arc<dyn Rows>, cipher: Option<RowCipher>) -> Arc<dyn Rows> {
+        match cipher {
+            Some(cipher) => Arc::new(Self { inner, cipher }),
+            None => inner,
+        }
+    }
+
+    fn read_with(
+        &self,
+        slice: Slice,
+        read: impl FnOnce(Slice) -> Pending<Result<Page, ReadError>>,
+    ) -> Pending<Result<Page, ReadError>> {
+        // A page has as many rows as without encryption, so no caller needs another read.
+        let bytes = slice.bytes.saturating_add(slice.limit.saturating_mul(OVERHEAD));
+        let (page, cipher) = (read(Slice { bytes, ..slice.clone() }), self.cipher.clone());
+        Box::pin(async move { cipher.decrypt_page(&slice, page.await?) })
+    }
+}
+
+impl Rows for Encrypted {
+    fn admits(&self) -> Option<Refused> {
+        self.inner.admits()
+    }
+
+    fn is_encrypted(&self) -> bool {
+        true
+    }
+
+    fn write(&self, mut batch: Batch) -> Pending<Result<(), WriteError>> {
+        for mutation in &mut batch.mutations {
+            match mutation {
+                Mutation::Put { table, partition, clustering, value, .. } => {
+                    *value = self.cipher.encrypt((*table, &partition[..], &clustering[..]), value);
+                }
+                Mutation::Delete { .. } | Mutation::DeletePartition { .. } => {}
+            }
+        }
+        self.inner.write(batch)
+    }
+
+    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.read_with(slice, |slice| self.inner.read(slice))
+    }
+
+    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.read_with(slice, |slice| self.inner.read_all_replicas(slice))
+    }
+
+    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+        self.inner.check_fence(of)
+    }
+
+    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+        self.inner.fence(of)
+    }
+
+    fn compare_and_set(
+        &self,
+        table: Table,
+        key: (Bytes, Bytes),
+        expected: Option<Bytes>,
+        value: Bytes,
+    ) -> Pending<Result<Swap, WriteError>> {
+        let encrypt = |value: Bytes| self.cipher.encrypt((table, &key.0[..], &key.1[..]), &value);
+        let swap = self.inner.compare_and_set(table, key.clone(), expected.map(encrypt), encrypt(value));
+        let cipher = self.cipher.clone();
+        Box::pin(async move {
+            let Swap::Lost(found) = swap.await? else { return Ok(Swap::Won) };
+            let found = found.map(|found| cipher.decrypt((table, &key.0[..], &key.1[..]), &found));
+            found.transpose().map(Swap::Lost).map_err(|error| WriteError::Unknown(error.0))
+        })
+    }
+}

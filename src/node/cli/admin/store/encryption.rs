@@ -1,0 +1,136 @@
+//! `holdfast store encryption`: the keys that open an encrypted store. No row of data is rewritten.
+
+use std::path::PathBuf;
+
+use anyhow::{Context as _, bail, ensure};
+use clap::{Args, Subcommand};
+use holdfast_audit::{AuditLog, Class, Event, Outcome};
+use holdfast_encryption::keys::{COPIES_MAX, KeyRow};
+
+use super::{Local, with_store};
+use crate::node::cli::Wrong;
+use crate::node::cli::schema::owner;
+use crate::node::config::{self, Settings, Vault};
+use crate::node::encryption::{KeySource, Keys, OpenStore, replace_key_row};
+use crate::node::exit::Exit;
+use crate::runtime::Real;
+use crate::store::rows::Swap;
+
+/// Options of `store encryption`.
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Run it with the nodes' settings, which name a current key. On the embedded store, stop the node first. To rotate,
+add a key, switch the nodes to it, and remove the old one. See docs/runbook/encryption.md.")]
+pub struct Encryption {
+    #[command(subcommand)]
+    action: Action,
+    #[command(flatten)]
+    local: Local,
+}
+
+#[derive(Debug, Subcommand)]
+enum Action {
+    /// List the keys that open the store.
+    List,
+    /// Let another key open the store.
+    Add(NewKey),
+    /// Remove a key. Backups that were taken while it was listed still open with it.
+    Remove {
+        /// The key's name, as `list` shows it
+        name: String,
+    },
+}
+
+#[derive(Debug, Args)]
+struct NewKey {
+    /// File with the new key: 32 random bytes in Base64
+    #[arg(long, value_name = "FILE", required_unless_present = "vault_key", conflicts_with = "vault_key")]
+    key_file: Option<PathBuf>,
+    /// The new key in Vault's Transit engine: NAME or MOUNT/NAME
+    #[arg(long, value_name = "NAME")]
+    vault_key: Option<String>,
+    /// Its server [default: encryption.vault.url]
+    #[arg(long, value_name = "URL", conflicts_with = "key_file")]
+    vault_url: Option<String>,
+    /// File with a token for it [default: encryption.vault.token_file]
+    #[arg(long, value_name = "FILE", conflicts_with = "key_file")]
+    vault_token_file: Option<PathBuf>,
+    /// Its namespace [default: encryption.vault.namespace]
+    #[arg(long, value_name = "NAME", conflicts_with = "key_file")]
+    vault_namespace: Option<String>,
+}
+
+impl NewKey {
+    fn source(self, settings: &Settings) -> anyhow::Result<KeySource> {
+        let current = settings.encryption.vault.clone().unwrap_or_default();
+        let vault = self.vault_key.map(|key| Vault {
+            key,
+            url: self.vault_url.unwrap_or(current.url),
+            token_file: self.vault_token_file.unwrap_or(current.token_file),
+            namespace: self.vault_namespace.unwrap_or(current.namespace),
+        });
+        let new = config::Encryption { key_file: self.key_file, vault, suspect_variable: None };
+        if let Some((key, problem)) = new.problems().first() {
+            let flag = key.trim_start_matches("encryption.").replace(['.', '_'], "-");
+            let allowed = config::Key::find(key).map_or("", |key| key.allowed);
+            bail!(Wrong(format!("--{flag}: {problem} (allowed: {allowed})")));
+        }
+        KeySource::of(&new)?.context("pass --key-file or --vault-key")
+    }
+}
+
+impl Encryption {
+    pub(super) async fn run(self) -> anyhow::Result<Exit> {
+        let settings = self.local.settings()?;
+        with_store(&settings, async |store| self.action.run(&settings, store).await).await?;
+        Ok(Exit::Stopped)
+    }
+}
+
+impl Action {
+    async fn run(self, settings: &Settings, OpenStore { rows, keys }: OpenStore) -> anyhow::Result<()> {
+        let unencrypted = "the store is empty or not encrypted; see docs/runbook/encryption.md";
+        let Keys { data_key, used, mut row, stored } = keys.ok_or_else(|| Wrong(unencrypted.into()))?;
+        let log = AuditLog::start(rows.clone(), Real::start(), &settings.node.name, || true);
+        let event =
+            |action| Event::new("system", action).detail(format!("with {used} on {}", owner(settings)));
+        let event = match self {
+            Self::List => {
+                log.record(Class::Access, &event("encryption_keys_list"), Outcome::Done);
+                print_keys(&row, &used);
+                return Ok(log.flush().await?);
+            }
+            Self::Add(new) => {
+                let copy = new.source(settings)?.wrap(&data_key).await?;
+                let name = copy.name.clone();
+                row.copies.retain(|listed| listed.name != name);
+                row.copies.push(copy);
+                let full = format!("a store has at most {COPIES_MAX} keys; remove one first");
+                ensure!(row.copies.len() <= COPIES_MAX, Wrong(full));
+                event("encryption_key_add").object(name)
+            }
+            Self::Remove { name } => {
+                let in_use =
+                    format!("this command opened the store with {name}; switch to another key first");
+                ensure!(name != used, Wrong(in_use));
+                let index = row.copies.iter().position(|copy| copy.name == name);
+                let index =
+                    index.ok_or_else(|| Wrong(format!("no such key; the store has {}", row.names())))?;
+                row.copies.remove(index);
+                event("encryption_key_remove").object(name)
+            }
+        };
+        let change = log.begin(event).await?;
+        let is_done = replace_key_row(&*rows, Some(stored), &row).await.map(|swap| swap == Swap::Won);
+        change.finish(is_done.as_ref().map_or(Outcome::Unknown, |is_done| Outcome::of(*is_done)), None).await;
+        ensure!(is_done?, "another command has changed the keys; list them and try again");
+        print_keys(&row, &used);
+        Ok(())
+    }
+}
+
+fn print_keys(row: &KeyRow, used: &str) {
+    for copy in &row.copies {
+        println!("{}{}", copy.name, if copy.name == used { " (used by this command)" } else { "" });
+    }
+}
