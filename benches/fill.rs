@@ -135,6 +135,7 @@ impl Story {
             data: [("customer.order".to_owned(), "4711".to_owned())].into(),
             reopened: None,
             channel: None,
+            has_excerpt: false,
         };
         let text = Some("Hello, I have a question about my order.".to_owned());
         let create = Act::Create { birth: Box::new(birth), customer: Some("Customer".into()), text };

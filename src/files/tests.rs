@@ -79,6 +79,7 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
         data: [].into(),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     };
     ask(&*router, "create", Act::Create { birth: birth.into(), customer: Some("Kim".into()), text: None })
         .await;

@@ -60,6 +60,7 @@ fn customers_see_no_sign_in_names_units_or_staff_data() {
         data: BTreeMap::from([("customer.a".into(), "1".into()), ("staff.b".into(), "2".into())]),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     };
     let created = event(Actor::Integration("crm".into()), Audience::All, EventKind::Created(init));
     let seen = json(&created, false).to_string();

@@ -67,6 +67,7 @@ def follow_up(public, staff):
     staff.request(f"POST /v1/follow-ups/{second}/dismiss", KEY, 204)
     staff.request(f"GET /v1/sessions/{second}/events?from=0", KEY)
     staff.request("GET /v1/inbox?view=all", KEY)
+    staff.request("GET /v1/inbox/counts", KEY)
     staff.request(f"GET /v1/inbox/{second}", KEY)
     staff.request("GET /v1/contacts/directory", KEY)
     supervisor = staff.request("POST /v1/sign-in", json=credentials | {"agent": "sue"}).json()["token"]

@@ -30,9 +30,13 @@ fn the_manual_has_the_permission_table_of_the_policy() {
     let mut columns: Vec<_> =
         accounts.iter().chain(&keys).map(|who| Rights::new(&Center::default(), who)).collect();
     columns.insert(1, Rights::at_least(&accounts[0]));
+    let text = concat!(include_str!("../../config/demo.toml"), "[privacy]\nteam_reading = true");
+    let team =
+        holdfast::center::parse(&[holdfast::center::Source { name: "team.toml", text }]).expect("valid");
+    columns.insert(1, Rights::new(&team, &accounts[0]));
     let mut table =
-        "| Permission | Agent | Bot | Supervisor | Admin | Agent key | Supervisor key | Admin key |\n\
-                     |---|---|---|---|---|---|---|---|\n"
+        "| Permission | Agent | Team agent | Bot | Supervisor | Admin | Agent key | Supervisor key | Admin key |\n\
+                     |---|---|---|---|---|---|---|---|---|\n"
             .to_owned();
     for (permission, text) in Permission::ALL {
         let cells: Vec<_> = columns.iter().map(|rights| cell(*rights, *permission)).collect();

@@ -79,6 +79,7 @@ async fn create(
         data,
         reopened: None,
         channel: None,
+        has_excerpt: false,
     };
     let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
     let who = Principal { by, roles: Vec::new(), units: Vec::new() };

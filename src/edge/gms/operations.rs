@@ -152,6 +152,7 @@ fn birth((name, service): (&String, &Service), config: u64, form: &Form) -> (Str
         data,
         reopened: None,
         channel: None,
+        has_excerpt: false,
     };
     let nick = form.get("nickname").unwrap_or(if full.is_empty() { "Customer" } else { &full });
     (nick.to_owned(), birth)

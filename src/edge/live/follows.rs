@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::agent::event::Stage;
 use crate::edge::auth::callers::actor_name;
-use crate::edge::policy::{Permission, Rights, latest_follow_up_count};
+use crate::edge::policy::{Permission, Rights, latest_follow_up_count, latest_unattended_count};
 use crate::edge::staff;
 use crate::edge::staff::admin::audit::{Event, Outcome};
 use crate::edge::staff::statistics::today::{self, DayFigures};
@@ -41,7 +41,8 @@ struct Board {
     number: u64,
     shown: Option<(Arc<Overview>, u64)>,
     today: Option<Arc<DayFigures>>,
-    follow_ups: Option<u32>,
+    /// The numbers of follow-ups and of unattended conversations.
+    counts: (Option<u32>, Option<u32>),
 }
 
 /// An agent, and their conversations.
@@ -99,7 +100,7 @@ impl Connection {
             What::Board => {
                 let event = Event::new(actor_name(&self.peer.who.by), "record_list").object("board");
                 self.shared.audit_hourly(&event, Outcome::Done);
-                at.follows.board = Some(Board { number, shown: None, today: None, follow_ups: None });
+                at.follows.board = Some(Board { number, shown: None, today: None, counts: (None, None) });
                 jobs::board(&self.jobs, number, at.router.overview(), true);
             }
             What::Agent(agent) => {
@@ -149,13 +150,14 @@ impl Connection {
         let today = today::latest(&self.shared, &*at.router, &self.peer.who);
         let is_same_today = board.today.as_ref().map(Arc::as_ptr) == today.as_ref().map(Arc::as_ptr);
         let follow_ups = latest_follow_up_count(&*at.router, &self.peer.who);
-        if !is_same || !is_same_today || follow_ups != board.follow_ups {
-            board.follow_ups = follow_ups;
+        let counts = (follow_ups, latest_unattended_count(&*at.router, &self.peer.who));
+        if !is_same || !is_same_today || counts != board.counts {
+            board.counts = counts;
             board.today.clone_from(&today);
             board.shown = Some((Arc::clone(&now.overview), center.version));
             let mut board =
                 staff::board::board(&center, &self.peer.who, &now, &at.router.queues(), today.as_deref());
-            board.follow_ups = follow_ups;
+            (board.follow_ups, board.unattended) = counts;
             self.out.push_staff(&StaffServerFrame::Board { board });
         }
         jobs::board(&self.jobs, number, seen, false);

@@ -12,7 +12,7 @@ use crate::json::errors::{Code, Problem};
 use crate::session::Refusal;
 use crate::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::parking::Paging;
+use crate::shard::api::parking::{Paging, UnitList};
 use crate::shard::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
 use crate::shard::thread_following;
 use crate::store::addresses::AddressFlags;
@@ -90,11 +90,12 @@ impl Caller {
         Ok(tokio::try_join!(router.follow_ups(units.clone(), paging), router.follow_up_count(units.clone()))?)
     }
 
-    /// Waits briefly until [`latest_follow_up_count`] is recent.
-    pub(super) async fn refresh_follow_up_count(&self) {
+    /// Waits briefly until the board's counts are recent.
+    pub(super) async fn refresh_counts(&self) {
         if may_count(&*self.router, &self.who) {
+            let follow_ups = self.router.follow_up_count(self.who.units.clone());
             tokio::select! {
-                _ = self.router.follow_up_count(self.who.units.clone()) => {}
+                _ = futures_util::future::join(follow_ups, self.unit_counts(UnitList::Unattended)) => {}
                 () = self.shared.runtime.sleep(COUNT_TIMEOUT) => {}
             }
         }

@@ -1,16 +1,18 @@
-//! The views of the inbox. Each shows what the board, the workbins, the follow-ups or the record list show to the
-//! same caller.
+//! The views of the inbox. Each shows the team inbox, or what the board, the workbins, the follow-ups or the
+//! record list show to the same caller.
 
 use futures_util::future::{join_all, try_join_all};
 
 use super::conversation::own_summary;
+use super::inbox_counts::team_queues;
 use super::{Caller, Permission, cursors};
 use crate::agent::event::Stage;
 use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::{Code, Problem};
+use crate::session::event::INBOX_LEVEL;
 use crate::session::{Head, RecordState};
 use crate::shard::api::overview::{SessionFilter, SessionOverview};
-use crate::shard::api::parking::Paging;
+use crate::shard::api::parking::{Paging, Selection, UnitList};
 use crate::shard::api::{RecordPage, RecordQuery};
 use crate::store::contacts::Hasher;
 use crate::types::{AgentId, Role, SessionId, Time, WorkbinId};
@@ -23,6 +25,8 @@ const WORKBINS_MAX: usize = 256;
 pub enum InboxView {
     Mine,
     Waiting,
+    Unattended,
+    Open,
     Parked,
     FollowUp,
     All,
@@ -33,7 +37,7 @@ pub struct InboxRow {
     pub head: Head,
     /// Absent if it is parked, dormant or closed.
     pub live: Option<SessionOverview>,
-    /// Whether the caller may read it. Otherwise the head has neither attributes nor tags.
+    /// Whether the caller may read it. Otherwise the head has no attributes, tags or excerpt.
     pub is_readable: bool,
 }
 
@@ -45,6 +49,7 @@ impl InboxRow {
             self.head.parking.as_ref().filter(|it| it.is_paused()).map(|parking| &parking.nick),
             self.head.follow_up.as_ref().filter(|_| self.is_readable).map(|listed| &listed.nick),
             self.head.contact.get("name"),
+            self.head.excerpt.as_ref().map(|excerpt| &excerpt.nick),
         ];
         names.into_iter().flatten().map(String::as_str).find(|name| !name.is_empty())
     }
@@ -67,11 +72,11 @@ impl From<RecordPage> for InboxRows {
 }
 
 impl Caller {
-    /// A page of a view. With `agent`, a supervisor gets a colleague's `Mine` or `All`.
+    /// A page of a view, optionally of one agent or queue.
     pub async fn inbox_page(
         &self,
         view: InboxView,
-        agent: Option<AgentId>,
+        (agent, queue): (Option<AgentId>, Option<String>),
         paging: Paging,
     ) -> Result<InboxRows, Problem> {
         let rights = self.rights();
@@ -86,8 +91,10 @@ impl Caller {
         let paging = Paging { limit: paging.limit, cursor: cursor.transpose()? };
         let mut page = match view {
             InboxView::Mine => self.work_of(agent.or_else(|| rights.account().cloned()), paging).await,
-            InboxView::Waiting => self.waiting(paging).await,
-            InboxView::Parked => self.parked(paging).await,
+            InboxView::Waiting => self.waiting(queue, paging).await,
+            InboxView::Unattended => self.team_list(UnitList::Unattended, (agent, queue), paging).await,
+            InboxView::Open => self.team_list(UnitList::Open, (agent, queue), paging).await,
+            InboxView::Parked => self.parked(agent, paging).await,
             InboxView::FollowUp => {
                 self.require_follow_ups()?;
                 Ok(self.router.follow_ups(self.who.units.clone(), paging).await?.into())
@@ -112,7 +119,24 @@ impl Caller {
         self.with_live_state(page.into()).await.rows.pop().ok_or_else(|| Code::NoSession.into())
     }
 
-    /// An agent's workbin. The first page starts with all conversations that they hold.
+    async fn team_list(
+        &self,
+        list: UnitList,
+        (agent, queue): (Option<AgentId>, Option<String>),
+        paging: Paging,
+    ) -> Result<InboxRows, Problem> {
+        self.rights().require(Permission::ListInbox)?;
+        let center = self.shared.center();
+        if center.level < INBOX_LEVEL {
+            return Ok(InboxRows::default());
+        }
+        let is_default = list == UnitList::Unattended && agent.is_none() && queue.is_none();
+        let team = team_queues(&center, &self.who).filter(|_| is_default).map(<[String]>::to_vec);
+        let selection = Selection { units: self.who.units.clone(), queue, agent, team, reader: None };
+        Ok(self.router.unit_list(list, selection, paging).await?.into())
+    }
+
+    /// An agent's inbox work and workbin. The first page starts with all conversations that they hold.
     async fn work_of(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
         let center = self.shared.center();
         let Some(agent) = agent.filter(|agent| center.agents.contains_key(agent)) else {
@@ -125,8 +149,15 @@ impl Caller {
         }
         // The cursor of a workbin in another unit would reveal the number of its conversations.
         let may_open = center.agents.get(&agent).is_some_and(|found| self.may_open_personal(&agent, found));
-        let workbins = if center.level >= 3 && may_open { vec![WorkbinId::Agent(agent)] } else { Vec::new() };
-        let parked = self.router.workbins(workbins, self.who.units.clone(), paging);
+        let workbin = (center.level >= 3 && may_open).then(|| WorkbinId::Agent(agent.clone()));
+        let units = self.who.units.clone();
+        let is_colleague =
+            center.agents.get(&agent).is_some_and(|it| it.units.iter().any(|unit| units.contains(unit)));
+        let parked = if is_colleague {
+            self.router.agent_list(agent, workbin, units, paging)
+        } else {
+            self.router.workbins(Vec::new(), units, paging)
+        };
         let (heads, page) = tokio::join!(self.heads(held), parked);
         let (mut heads, page) = (heads?, page?);
         heads.retain(|(id, _)| page.heads.iter().all(|(parked, _)| parked != id));
@@ -136,15 +167,18 @@ impl Caller {
     }
 
     /// An agent sees the queues from which they may pull.
-    async fn waiting(&self, paging: Paging) -> Result<InboxRows, Problem> {
+    async fn waiting(&self, queue: Option<String>, paging: Paging) -> Result<InboxRows, Problem> {
         let (center, rights) = (self.shared.center(), self.rights());
         let units = self.who.units.clone();
         let mut filter = SessionFilter { limit: paging.limit + 1, units, ..SessionFilter::default() };
         (filter.after_time, filter.after_session) =
             paging.cursor.as_deref().map(position).transpose()?.unzip();
+        filter.queues.extend(queue);
         if let Some(agent) = rights.limited_to(Permission::SeeAgents)? {
-            filter.queues =
-                center.queues.keys().filter(|queue| center.allows_pull(agent, queue)).cloned().collect();
+            if filter.queues.is_empty() {
+                filter.queues.extend(center.queues.keys().cloned());
+            }
+            filter.queues.retain(|queue| center.allows_pull(agent, queue));
             if filter.queues.is_empty() {
                 return Ok(InboxRows::default());
             }
@@ -161,6 +195,7 @@ impl Caller {
             if !is_readable {
                 head.contact.clear();
                 head.tags.clear();
+                head.excerpt = None;
             }
             let live = found.sessions.iter().find(|line| line.id == id).cloned();
             rows.push(InboxRow { head, live, is_readable });
@@ -168,7 +203,25 @@ impl Caller {
         Ok(InboxRows { rows, cursor, is_partial: !found.silent.is_empty() })
     }
 
-    async fn parked(&self, paging: Paging) -> Result<InboxRows, Problem> {
+    async fn parked(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
+        let (center, rights, units) = (self.shared.center(), self.rights(), self.who.units.clone());
+        let reader = rights.limited_to(Permission::OpenWorkbins)?.cloned();
+        // A few workbins are cheaper to merge than the unit's list is to filter.
+        let has_many = reader.is_none()
+            || center.workbins.len() >= WORKBINS_MAX
+            || units.iter().any(|unit| center.unit_has_inbox(unit));
+        if agent.is_none()
+            && has_many
+            && rights.may(Permission::ListInbox)
+            && self.router.has_parked_lists().await?
+        {
+            let selection = Selection { units, reader, ..Selection::default() };
+            return Ok(self.router.unit_list(UnitList::Parked, selection, paging).await?.into());
+        }
+        self.merged_workbins(agent.map(WorkbinId::Agent), paging).await
+    }
+
+    async fn merged_workbins(&self, only: Option<WorkbinId>, paging: Paging) -> Result<InboxRows, Problem> {
         let center = self.shared.center();
         if center.level < 3 {
             return Ok(InboxRows::default());
@@ -183,6 +236,7 @@ impl Caller {
         }
         workbins.retain(|orphan| !open.contains(orphan));
         workbins.extend_from_slice(&open);
+        workbins.retain(|workbin| only.as_ref().is_none_or(|only| only == workbin));
         let is_partial = workbins.len() > WORKBINS_MAX;
         workbins.truncate(WORKBINS_MAX);
         let mut page = self.router.workbins(workbins, self.who.units.clone(), paging).await?;
@@ -207,7 +261,7 @@ impl Caller {
         let sessions: Vec<SessionId> = page
             .rows
             .iter()
-            .filter(|row| row.head.state != RecordState::Closed)
+            .filter(|row| row.head.state != RecordState::Closed && row.head.inbox.is_none())
             .map(|row| row.head.id)
             .collect();
         if sessions.is_empty() {
@@ -228,7 +282,7 @@ impl Caller {
 
     /// Only the journal has the nickname if the conversation is not in memory, or its customer has left.
     async fn fill_name(&self, row: &mut InboxRow) {
-        if row.head.state == RecordState::Closed || row.name().is_some() {
+        if row.head.state == RecordState::Closed || row.head.inbox.is_some() || row.name().is_some() {
             return;
         }
         let Ok((summary, _)) = own_summary(&self.shared, self, row.head.id).await else { return };

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::Json;
 use axum::response::{IntoResponse as _, Response};
 
-use super::{Caller, Conversation, Permission, latest_follow_up_count, orphans};
+use super::{Caller, Conversation, Permission, latest_follow_up_count, latest_unattended_count, orphans};
 use crate::center::{Agent, StaffRole};
 use crate::edge::live::agent_side::AgentSide;
 use crate::edge::live::connection::{AtWork, Peer};
@@ -31,12 +31,13 @@ impl Caller {
         let (seen, today, ()) = tokio::join!(
             recent_overview(shared, router),
             today::recent(shared, router, &self.who),
-            self.refresh_follow_up_count(),
+            self.refresh_counts(),
         );
         self.audit_list("board");
         let (center, follow_ups) = (router.center(), latest_follow_up_count(router, &self.who));
         let board = board(&center, &self.who, &seen, &router.queues(), today.as_deref());
-        Json(Board { follow_ups, ..board }).into_response()
+        Json(Board { follow_ups, unattended: latest_unattended_count(router, &self.who), ..board })
+            .into_response()
     }
 
     /// The caller's end of the staff socket, which applies the policy to each frame.

@@ -115,6 +115,14 @@ impl Records {
         self.contact.is_some()
     }
 
+    /// Narrows the scope to what the caller may export. A customer's history stays complete.
+    pub fn for_export(mut self) -> Result<Self, Problem> {
+        if self.excluded.is_none() {
+            self.agent = self.caller.rights().limited_to(Permission::ExportRecords)?.cloned();
+        }
+        Ok(self)
+    }
+
     fn router(&self) -> &dyn StaffRouter {
         &*self.caller.router
     }

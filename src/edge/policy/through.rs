@@ -111,7 +111,7 @@ pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId)
     Ok(summary.head.state != RecordState::Closed && is_routed_to(shared, who, &summary).await?)
 }
 
-/// Whether the agent holds or is offered the conversation and did not choose its contact attributes.
+/// Whether the agent holds, is offered or is assigned the conversation, and did not choose its contact attributes.
 async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
     let (Actor::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
     let status = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
@@ -123,7 +123,8 @@ async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> 
         Stage::Reserved | Stage::Offered => true,
         Stage::Engaged => is_present || summary.head.state == RecordState::Offline,
     });
-    if !holds {
+    let is_assignee = summary.head.inbox.as_ref().is_some_and(|inbox| inbox.assignee.as_ref() == Some(agent));
+    if !holds && !is_assignee {
         return Ok(false);
     }
     // An agent can create a session for any address and transfer it to their own queue.

@@ -86,6 +86,7 @@ pub fn board<'a>(
         open: open.into_iter().map(open_row).collect(),
         partial: !all.silent.is_empty(),
         follow_ups: None,
+        unattended: None,
         today: today.map(|figures| figures.json(center, who)),
     }
 }

@@ -1,4 +1,4 @@
-//! The inbox: the caller's conversations in five views with one kind of entry.
+//! The inbox: the caller's conversations in seven views with one kind of entry.
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 use crate::edge::auth::Session;
 use crate::edge::http::Params;
 use crate::edge::policy::{Caller, InboxRow, InboxView};
-use crate::edge::resource::{Routes, handlers};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
 use crate::session::RecordState;
@@ -19,16 +19,18 @@ use crate::types::{AgentId, Time};
 const PAGE_DEFAULT: usize = 25;
 const PAGE_MAX: usize = 50;
 
-const VIEWS: [(&str, InboxView); 5] = [
+const VIEWS: [(&str, InboxView); 7] = [
     ("mine", InboxView::Mine),
     ("waiting", InboxView::Waiting),
+    ("unattended", InboxView::Unattended),
+    ("open", InboxView::Open),
     ("parked", InboxView::Parked),
     ("follow_up", InboxView::FollowUp),
     ("all", InboxView::All),
 ];
 
 pub(super) fn routes() -> Routes {
-    handlers![list_inbox, show_inbox_entry]
+    handlers![list_inbox, count_inbox, show_inbox_entry]
 }
 
 /// A page of the inbox.
@@ -38,7 +40,7 @@ struct InboxPage<'a> {
     /// The `cursor` of the next page; null on the last one.
     #[schema(required)]
     cursor: Option<&'a str>,
-    /// Whether a node did not respond, or the caller has more than the 256 workbins that `parked` covers.
+    /// Whether a node did not respond, or `parked` covers only 256 workbins, as it does below storage level 5.
     partial: bool,
 }
 
@@ -49,7 +51,7 @@ struct InboxEntry<'a> {
     /// The customer's name; empty if it is unknown.
     nick: &'a str,
     status: InboxStatus,
-    /// When a parked conversation is due. Otherwise when it began to wait, was listed, ended or started.
+    /// When a parked conversation is due. Otherwise when it opened, began to wait, was listed, ended or started.
     at: Moment,
     service: &'a str,
     /// The current or last queue.
@@ -68,9 +70,75 @@ struct InboxEntry<'a> {
     overdue: bool,
     /// Whether the caller may read it without taking it. If not, `tags` is empty.
     readable: bool,
+    /// Whether the assignee, or the agent who parked it, has yet to read something.
+    unread: bool,
+    /// Whether a mention waits for the caller.
+    mentioned: bool,
+    /// The first 120 characters of the subject, in a service with the team inbox.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    subject: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    preview: Option<InboxPreview<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    inbox: Option<InboxAttention>,
 }
 
-/// `unassigned`: open, but neither in a queue nor with an agent, as during a flow.
+/// The first 120 characters of the latest message of a conversation in the team inbox.
+#[derive(Serialize, ToSchema)]
+struct InboxPreview<'a> {
+    text: &'a str,
+    from_customer: bool,
+}
+
+/// What a conversation in the team inbox is waiting for.
+#[derive(Serialize, ToSchema)]
+struct InboxAttention {
+    unread: bool,
+    /// Whether it is open, and has no assignee or has waited for half of its reply target.
+    unattended: bool,
+    #[schema(required)]
+    waiting_since: Option<Moment>,
+    #[schema(required)]
+    reply_by: Option<Moment>,
+}
+
+/// The backlog of the caller's units.
+#[derive(Serialize, ToSchema)]
+pub struct InboxCounts {
+    pub open: u32,
+    /// The conversations in the caller's view `unattended`.
+    pub unattended: u32,
+    /// The conversations that are snoozed or in a workbin.
+    pub snoozed: u32,
+    pub channels: Vec<ChannelBacklog>,
+    /// The agents who have any. An agent gets only their own numbers.
+    pub agents: Vec<AgentBacklog>,
+    /// Whether a unit's list is longer than the 25,000 conversations that are counted.
+    pub partial: bool,
+}
+
+/// The open inbox conversations of a channel.
+#[derive(Serialize, ToSchema)]
+pub struct ChannelBacklog {
+    /// Null for web chats.
+    #[schema(required)]
+    pub channel: Option<String>,
+    pub open: u32,
+    pub unattended: u32,
+}
+
+/// The conversations that are assigned to an agent.
+#[derive(Serialize, ToSchema)]
+pub struct AgentBacklog {
+    pub agent: String,
+    pub open: u32,
+    pub snoozed: u32,
+}
+
+/// `unassigned`: open, but neither in a queue nor with an agent, as during a flow. `open`: in the team inbox.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum InboxStatus {
@@ -81,45 +149,65 @@ enum InboxStatus {
     Parked,
     FollowUp,
     Closed,
+    Open,
 }
 
 /// List the conversations in a view of the inbox
 ///
-/// `view` is `mine` (the default), `waiting`, `parked`, `follow_up` or `all`. With `agent`, a supervisor gets a
-/// colleague's `mine` or `all`. `limit` is at most 50; the first page of `mine` adds all conversations that the
-/// agent holds. A page may lag by a moment, and can be short or empty and still have a `cursor`.
+/// `view` is `mine` (the default), `waiting`, `unattended`, `open`, `parked`, `follow_up` or `all`. `agent`
+/// selects one agent's conversations, except in `waiting` and `follow_up`; naming a colleague requires a
+/// supervisor or team reading. `queue` narrows `waiting`, `unattended` and `open`. `limit` is at most 50; the
+/// first page of `mine` adds all conversations that the agent holds. A page may lag by a moment, and can be
+/// short or empty and still have a `cursor`.
 #[utoipa::path(get, path = "/v1/inbox", tag = "inbox",
     params(("view" = Option<String>, Query), ("agent" = Option<String>, Query),
+        ("queue" = Option<String>, Query),
         ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
     responses((status = 200, body = InboxPage), (status = 403, description = "not_allowed"),
         (status = 409, description = "level_too_low")))]
-async fn list_inbox(caller: Caller, params: Params) -> Result<Response, Problem> {
+async fn list_inbox(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let view = params.choice("view", &VIEWS)?.unwrap_or(InboxView::Mine);
     let agent = params.text("agent").map(|name| AgentId(fold(name)));
-    if agent.is_some() && !matches!(view, InboxView::Mine | InboxView::All) {
-        return Err(Problem::field(
-            Code::MalformedQuery,
-            "agent",
-            "`agent` requires the view `mine` or `all`.",
-        ));
+    if agent.is_some() && matches!(view, InboxView::Waiting | InboxView::FollowUp) {
+        let detail = "`agent` cannot be combined with the view `waiting` or `follow_up`.";
+        return Err(Problem::field(Code::MalformedQuery, "agent", detail));
     }
+    let queue = params.text("queue").filter(|name| !name.is_empty()).map(str::to_owned);
     let limit = params.number("limit")?.unwrap_or(PAGE_DEFAULT).clamp(1, PAGE_MAX);
     let paging = Paging { limit, cursor: params.text("cursor").map(str::to_owned) };
-    let page = caller.inbox_page(view, agent, paging).await?;
-    let entries = page.rows.iter().map(entry).collect();
+    let page = caller.inbox_page(view, (agent, queue), paging).await?;
+    let entries = page.rows.iter().map(|row| entry(row, &caller, shared.runtime.now())).collect();
     Ok(Json(InboxPage { entries, cursor: page.cursor.as_deref(), partial: page.is_partial }).into_response())
+}
+
+/// Count the conversations in the team inbox
+///
+/// The numbers lag by five seconds, and by up to a minute in a long list. They are 0 below storage level 5.
+#[utoipa::path(get, path = "/v1/inbox/counts", tag = "inbox",
+    responses((status = 200, body = InboxCounts), (status = 403, description = "not_allowed")))]
+async fn count_inbox(caller: Caller) -> Result<Json<InboxCounts>, Problem> {
+    caller.inbox_counts().await.map(Json)
 }
 
 /// Get the current inbox entry of a conversation
 #[utoipa::path(get, path = "/v1/inbox/{session}", tag = "inbox",
     responses((status = 200, body = InboxEntry), (status = 404, description = "no_session")))]
-async fn show_inbox_entry(caller: Caller, Session(session): Session) -> Result<Response, Problem> {
+async fn show_inbox_entry(
+    shared: SharedState,
+    caller: Caller,
+    Session(session): Session,
+) -> Result<Response, Problem> {
     let row = caller.inbox_row(session).await?;
-    Ok(Json(entry(&row)).into_response())
+    Ok(Json(entry(&row, &caller, shared.runtime.now())).into_response())
 }
 
 fn status(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {
     let (head, live) = (&row.head, row.live.as_ref());
+    if let Some((inbox, parking)) = head.inbox.as_deref().zip(head.parking.as_deref()) {
+        let (status, at) =
+            inbox.open.map_or((InboxStatus::Parked, parking.due), |it| (InboxStatus::Open, it.at));
+        return (status, at, inbox.assignee.as_ref());
+    }
     if let Some(since) = live.and_then(|line| line.waits) {
         return (InboxStatus::Waiting, since, None);
     }
@@ -140,9 +228,12 @@ fn status(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {
     }
 }
 
-fn entry(row: &InboxRow) -> InboxEntry<'_> {
+fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
     let (head, live, (status, at, agent)) = (&row.head, row.live.as_ref(), status(row));
     let parking = head.parking.as_deref().filter(|_| status == InboxStatus::Parked);
+    let (inbox, excerpt) = (head.inbox.as_deref(), head.excerpt.as_deref());
+    let (wait, preview) = (inbox.and_then(|it| it.wait), excerpt.and_then(|it| it.preview.as_ref()));
+    let unread = inbox.map_or(parking.is_some_and(|it| it.unread), |it| it.unread.is_some());
     InboxEntry {
         session: head.id.to_string(),
         nick: row.name().unwrap_or_default(),
@@ -154,7 +245,17 @@ fn entry(row: &InboxRow) -> InboxEntry<'_> {
         agent: agent.map(|agent| agent.0.as_str()),
         workbin: parking.and_then(|parking| parking.workbin.as_ref()).map(ToString::to_string),
         tags: &head.tags,
-        overdue: live.is_some_and(|line| line.overdue.is_some()),
+        overdue: live.is_some_and(|line| line.overdue.is_some()) || wait.is_some_and(|it| it.due <= now),
         readable: row.is_readable,
+        unread,
+        mentioned: head.mentions.iter().any(|mention| caller.rights().account() == Some(&mention.agent)),
+        subject: excerpt.and_then(|excerpt| excerpt.subject.as_deref()),
+        preview: preview.map(|it| InboxPreview { text: &it.text, from_customer: it.is_from_customer }),
+        inbox: inbox.map(|inbox| InboxAttention {
+            unread,
+            unattended: inbox.unattended.is_some(),
+            waiting_since: wait.map(|wait| Moment(wait.since)),
+            reply_by: wait.map(|wait| Moment(wait.due)),
+        }),
     }
 }

@@ -6,7 +6,7 @@ mod agents;
 pub mod board;
 pub(super) mod contacts;
 mod follow_ups;
-mod inbox;
+pub(super) mod inbox;
 pub(super) mod knowledge;
 pub mod lookup;
 pub mod records;

@@ -152,6 +152,7 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         missed_deadlines: 0,
         inbox: None,
         mentions: Vec::new(),
+        excerpt: None,
         undelivered: Vec::new(),
         channel: None,
         follow_up: None,

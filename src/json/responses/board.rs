@@ -27,6 +27,10 @@ pub struct Board<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub follow_ups: Option<u32>,
+    /// The conversations in the caller's inbox view `unattended`, up to 1,000. Absent without the team inbox.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub unattended: Option<u32>,
     /// For supervisors, from storage level 3. It is also absent until the node has read the figures.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

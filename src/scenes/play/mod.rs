@@ -151,6 +151,7 @@ impl<'a> Play<'a> {
             data: data.collect(),
             reopened: None,
             channel: None,
+            has_excerpt: false,
         };
         let customer = Some(scene.with("customer").unwrap_or("Customer").to_owned());
         play.ask(Actor::System, Act::Create { birth: Box::new(birth), customer, text: None })?;

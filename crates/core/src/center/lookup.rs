@@ -181,6 +181,49 @@ impl Center {
             && self.agents.get(agent).is_some_and(|known| known.serves().iter().any(|own| own == queue))
     }
 
+    /// Whether human agents read all conversations of their units.
+    #[must_use]
+    pub fn has_team_reading(&self) -> bool {
+        self.privacy.as_ref().is_some_and(|privacy| privacy.team_reading)
+    }
+
+    /// Whether a service of the unit has the inbox.
+    #[must_use]
+    pub fn unit_has_inbox(&self, unit: &str) -> bool {
+        self.services.values().any(|service| service.unit == unit && self.features(service).inbox)
+    }
+
+    /// The queue whose agents see an unattended conversation. `None` means the whole unit, which no longer has
+    /// its queue or assignee.
+    #[must_use]
+    pub fn team_queue<'a>(
+        &self,
+        unit: &str,
+        queue: Option<&'a str>,
+        assignee: Option<&AgentId>,
+    ) -> Option<&'a str> {
+        let is_in_unit =
+            |id: &AgentId| self.agents.get(id).is_some_and(|agent| agent.units.iter().any(|own| own == unit));
+        let exists = self.queues.get(queue?).is_some_and(|queue| queue.unit == unit);
+        queue.filter(|_| exists && assignee.is_none_or(is_in_unit))
+    }
+
+    /// Whether an agent of the unit sees an unattended conversation by default.
+    #[must_use]
+    pub fn is_shown_unattended(
+        &self,
+        agent: &AgentId,
+        unit: &str,
+        queue: Option<&str>,
+        assignee: Option<&AgentId>,
+    ) -> bool {
+        let queue = self.team_queue(unit, queue, assignee);
+        self.agents.get(agent).is_some_and(|known| {
+            known.units.iter().any(|own| own == unit)
+                && queue.is_none_or(|queue| known.serves().iter().any(|own| own == queue))
+        })
+    }
+
     /// Finds an agent by a name that a user typed, as [`meant`] does.
     #[must_use]
     pub fn agent(&self, typed: &str) -> Option<(&AgentId, &Agent)> {

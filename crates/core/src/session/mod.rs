@@ -64,5 +64,5 @@ pub(crate) use state::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Present, QueueEntry, SharedFile,
     Work,
 };
-pub use state::{Head, Phase, RecordState, Session};
+pub use state::{Excerpt, Head, Phase, Preview, RecordState, Session};
 pub use view::{Level, Reader};

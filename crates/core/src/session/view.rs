@@ -153,6 +153,7 @@ impl Session {
     }
 
     /// As [`Self::reader`], and also admits any agent to a conversation that [is orphaned](Self::is_orphaned).
+    /// The unit's human agents read one in the inbox, and with team reading all others.
     ///
     /// # Errors
     /// As for [`Self::reader`].
@@ -160,7 +161,8 @@ impl Session {
         self.reader(who, supervisor).or_else(|refusal| {
             let (parties, level, withheld) = (Vec::new(), Level::Staff, Vec::new());
             let is_admitted = matches!(who, Actor::Staff(agent)
-                if self.is_orphaned(center) || self.is_inbox_member(center, agent));
+                if self.is_orphaned(center) || self.is_inbox_member(center, agent)
+                    || center.has_team_reading() && center.is_team_member(agent, self.unit()));
             is_admitted
                 .then(|| Reader { who: who.clone(), parties, level, until: None, withheld })
                 .ok_or(refusal)

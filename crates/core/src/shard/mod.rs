@@ -49,7 +49,7 @@ pub use history::records::{FIRST_RECORD, next_month as next_record_month};
 pub use history::records::{index_names, matches as record_matches, month as record_month};
 pub use history::redaction::unlist_redacted;
 pub use history::threads::{following as thread_following, successor as thread_successor};
-pub use history::workbins::{rows as dated_workbin_rows, undated_rows as workbin_rows};
+pub use history::workbins::{Hint as ListHint, rows as dated_workbin_rows, undated_rows as workbin_rows};
 pub use start::cluster::{Many, NodeIdentity, Ports, start_many};
 pub use start::edge::start_edge;
 pub use start::{LocalSettings, Options, Shards, StartError, start, start_reaching, start_with};

@@ -42,6 +42,7 @@ impl Conversation {
             data: map(&[("customer.tier", "gold"), ("system.sample", "yes")]),
             reopened: None,
             channel: None,
+            has_excerpt: false,
         };
         conversation.push(Audience::Staff, EventKind::Created(init));
         for (id, role, nick, agent) in

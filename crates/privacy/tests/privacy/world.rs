@@ -207,6 +207,7 @@ impl World {
             data: Default::default(),
             reopened: None,
             channel: None,
+            has_excerpt: false,
         };
         let text = Some(format!("secret of {name}"));
         self.act(session, Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text }).await;

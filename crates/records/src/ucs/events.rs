@@ -122,6 +122,7 @@ impl Builder<'_> {
             data,
             reopened: None,
             channel: None,
+            has_excerpt: false,
         };
         self.push(creator, Audience::All, EventKind::Created(init));
     }

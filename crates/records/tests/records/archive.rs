@@ -29,6 +29,7 @@ fn conversation(number: u8, at: Time, texts: &[String]) -> Conversation {
         data: Default::default(),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     });
     let messages = texts.iter().map(EventKind::message);
     let kinds = [created].into_iter().chain(messages).chain([EventKind::Stopped { why: StopWhy::Done }]);

@@ -45,6 +45,7 @@ impl<'a> Simulation<'a> {
             data: BTreeMap::from([("customer.language".to_owned(), chat.story.language.code.to_owned())]),
             reopened: None,
             channel: None,
+            has_excerpt: false,
         });
         let label = BTreeMap::from([(SAMPLE_KEY.to_owned(), "yes".to_owned())]);
         let question = chat.story.question(&mut self.random);

@@ -21,6 +21,7 @@ const IDENTIFYING_KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];
 pub struct Rights<'a> {
     who: &'a Principal,
     is_bot: bool,
+    has_team_reading: bool,
 }
 
 impl<'a> Rights<'a> {
@@ -28,18 +29,19 @@ impl<'a> Rights<'a> {
     #[must_use]
     pub fn new(center: &Center, who: &'a Principal) -> Self {
         let is_bot = matches!(&who.by, Actor::Staff(id) if center.agents.get(id).is_some_and(|it| it.is_bot));
-        Self { who, is_bot }
+        Self { who, is_bot, has_team_reading: center.has_team_reading() }
     }
 
     /// The rights without a configuration: an agent gets only what a bot gets too.
     #[must_use]
     pub const fn at_least(who: &'a Principal) -> Self {
-        Self { who, is_bot: true }
+        Self { who, is_bot: true, has_team_reading: false }
     }
 
     fn column(self, role: StaffRole) -> Option<Column> {
         Some(match (&self.who.by, role) {
             (Actor::Staff(_), StaffRole::Agent) if self.is_bot => Column::Bot,
+            (Actor::Staff(_), StaffRole::Agent) if self.has_team_reading => Column::TeamAgent,
             (Actor::Staff(_), StaffRole::Agent) => Column::Agent,
             (Actor::Staff(_), StaffRole::Supervisor) => Column::Supervisor,
             (Actor::Staff(_), StaffRole::Admin) => Column::Admin,

@@ -20,6 +20,8 @@ pub enum Reach {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Column {
     Agent,
+    /// A human agent, with `privacy.team_reading`.
+    TeamAgent,
     Bot,
     Supervisor,
     Admin,
@@ -41,7 +43,7 @@ macro_rules! permissions {
             pub const ALL: &[(Self, &str)] = &[$((Self::$name, $text)),+];
 
             pub(super) const fn reach(self, column: Column) -> Reach {
-                let row: [Reach; 7] = match self {
+                let row: [Reach; 8] = match self {
                     $(Self::$name => [$(Reach::$reach),+],)+
                 };
                 row[column as usize]
@@ -50,36 +52,38 @@ macro_rules! permissions {
     };
 }
 
-// Accounts: agent, bot, supervisor, admin. Keys: agent, supervisor, admin.
+// Accounts: agent, agent with team reading, bot, supervisor, admin. Keys: agent, supervisor, admin.
 permissions! {
-    ReadConversation [Own  Own  Unit No    Open Unit No  ] "Read a conversation and its files"
-    ReadRestricted   [No   No   Unit No    No   Unit No  ] "Read messages to supervisors"
-    ReadHistory      [Held Held Unit No    No   Unit No  ] "Read a customer's other conversations"
-    ListRecords      [Own  Own  Unit No    No   Unit No  ] "List, search and export records"
-    OpenWorkbins     [Own  Own  Unit No    Own  Unit No  ] "Open workbins and threads"
-    FollowUp         [Unit No   Unit No    No   Unit No  ] "List, read and resolve follow-ups"
-    SeeAgents        [Own  Own  Unit Own   No   Unit No  ] "See agents' work on the board and in routing"
-    Connect          [Own  Own  Own  Own   Own  Own  Own ] "Open the socket and respond to offers"
-    Create           [Unit Unit Unit Unit  Unit Unit Unit] "Create a web chat"
-    Write            [Own  Own  Unit No    Unit Unit No  ] "Change a conversation, or start one on a channel"
-    Invite           [Own  Own  Unit No    Unit Unit No  ] "Invite a customer into a conversation"
-    JoinAsAgent      [Own  No   No   No    No   No   No  ] "Join as an agent"
-    Monitor          [No   No   Unit No    No   No   No  ] "Join as a supervisor, and follow agents"
-    Block            [Own  Own  Unit No    No   Unit No  ] "Block a customer"
-    DeleteOldFiles   [No   No   Unit No    No   Unit No  ] "Delete a file of a stopped conversation"
-    Redact           [No   No   Unit Unit  No   Unit Unit] "Redact a text"
-    ReplayWebhook    [No   No   No   Unit  No   No   Unit] "Replay a webhook"
-    FindContacts     [Unit No   Unit No    Unit Unit No  ] "Find and create contacts: names and identifiers"
-    UseContact       [Held No   Unit No    No   Unit No  ] "Read, change and link a contact"
-    DeleteNote       [Own  No   Unit No    No   Unit No  ] "Delete a contact note"
-    AddItems         [No   No   No   No    Unit Unit No  ] "Add an item to a contact"
-    ReadReports      [Own  Own  Unit No    No   Unit No  ] "Read reports"
-    ExportReports    [No   No   Unit No    No   Unit No  ] "Export datasets"
-    SetAgentState    [No   No   Unit No    No   Unit No  ] "Set another agent's state"
-    ReportWork       [No   No   No   No    Unit Unit Unit] "Report external work"
-    SeeChannels      [Unit Unit Unit All   Unit Unit All ] "See the status of channels"
-    EditResponses    [No   No   Unit All   No   Unit All ] "Edit standard responses and articles"
-    Administer       [No   No   No   All   No   No   All ] "Use the admin API and the ops listener"
-    UseAssist        [Own  Own  Unit No    Open Unit No  ] "Use agent assist in a conversation"
-    ReadInternal     [Unit No   Unit All   Unit Unit All ] "Read internal articles"
+    ReadConversation [Own  Unit Own  Unit No    Open Unit No  ] "Read a conversation and its files"
+    ReadRestricted   [No   No   No   Unit No    No   Unit No  ] "Read messages to supervisors"
+    ReadHistory      [Held Held Held Unit No    No   Unit No  ] "Read a customer's other conversations"
+    ListRecords      [Own  Unit Own  Unit No    No   Unit No  ] "List and search records"
+    OpenWorkbins     [Own  Unit Own  Unit No    Own  Unit No  ] "Open workbins and threads"
+    FollowUp         [Unit Unit No   Unit No    No   Unit No  ] "List, read and resolve follow-ups"
+    SeeAgents        [Own  Own  Own  Unit Own   No   Unit No  ] "See agents' work on the board and in routing"
+    Connect          [Own  Own  Own  Own  Own   Own  Own  Own ] "Open the socket and respond to offers"
+    Create           [Unit Unit Unit Unit Unit  Unit Unit Unit] "Create a web chat"
+    Write            [Own  Own  Own  Unit No    Unit Unit No  ] "Change a conversation, or start one on a channel"
+    Invite           [Own  Own  Own  Unit No    Unit Unit No  ] "Invite a customer into a conversation"
+    JoinAsAgent      [Own  Own  No   No   No    No   No   No  ] "Join as an agent"
+    Monitor          [No   No   No   Unit No    No   No   No  ] "Join as a supervisor, and follow agents"
+    Block            [Own  Own  Own  Unit No    No   Unit No  ] "Block a customer"
+    DeleteOldFiles   [No   No   No   Unit No    No   Unit No  ] "Delete a file of a stopped conversation"
+    Redact           [No   No   No   Unit Unit  No   Unit Unit] "Redact a text"
+    ReplayWebhook    [No   No   No   No   Unit  No   No   Unit] "Replay a webhook"
+    FindContacts     [Unit Unit No   Unit No    Unit Unit No  ] "Find and create contacts: names and identifiers"
+    UseContact       [Held Held No   Unit No    No   Unit No  ] "Read, change and link a contact"
+    DeleteNote       [Own  Own  No   Unit No    No   Unit No  ] "Delete a contact note"
+    AddItems         [No   No   No   No   No    Unit Unit No  ] "Add an item to a contact"
+    ReadReports      [Own  Own  Own  Unit No    No   Unit No  ] "Read reports"
+    ExportReports    [No   No   No   Unit No    No   Unit No  ] "Export datasets"
+    SetAgentState    [No   No   No   Unit No    No   Unit No  ] "Set another agent's state"
+    ReportWork       [No   No   No   No   No    Unit Unit Unit] "Report external work"
+    SeeChannels      [Unit Unit Unit Unit All   Unit Unit All ] "See the status of channels"
+    EditResponses    [No   No   No   Unit All   No   Unit All ] "Edit standard responses and articles"
+    Administer       [No   No   No   No   All   No   No   All ] "Use the admin API and the ops listener"
+    UseAssist        [Own  Unit Own  Unit No    Open Unit No  ] "Use agent assist in a conversation"
+    ReadInternal     [Unit Unit No   Unit All   Unit Unit All ] "Read internal articles"
+    ExportRecords    [Own  Own  Own  Unit No    No   Unit No  ] "Export records"
+    ListInbox        [Unit Unit No   Unit No    No   Unit No  ] "List and count the team inbox"
 }

@@ -225,6 +225,7 @@ fn first_message(
         data: inherit(&listed.data, "customer."),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     });
     let nick = if customer.nick.trim().is_empty() { "Customer".to_owned() } else { customer.nick.clone() };
     let text = body.text.unwrap_or_default();

@@ -160,6 +160,7 @@ async fn respond(
         require_order(query.from, query.to)?;
     }
     let as_csv = params.choice("format", &FORMATS)?.unwrap_or(false);
+    let records = if as_csv { records.for_export()? } else { records };
     let separator = params.choice("separator", &csv::SEPARATORS)?.unwrap_or(b',');
     let bom = if params.choice("bom", &FLAG)? == Some(true) { csv::MARK } else { &[] };
     let is_paged = params.text("limit").or(params.text("cursor")).is_some();

@@ -232,7 +232,11 @@ pub async fn excerpts(
     let source = router.journals();
     let Some(scan) = readable(source.scan(session).await)? else { return Ok(None) };
     let is_in_unit = who.units.iter().any(|unit| unit == scan.state.unit());
-    let reader = scan.state.reader(&who.by, Rights::at_least(who).may(Permission::ReadRestricted));
+    let reader = scan.state.reader_in(
+        &source.center(),
+        &who.by,
+        Rights::at_least(who).may(Permission::ReadRestricted),
+    );
     let Some(reader) = reader.ok().filter(|_| is_in_unit) else { return Ok(None) };
     readable(scan_excerpts(&*source, &scan, reader, query.clone()).await)
 }

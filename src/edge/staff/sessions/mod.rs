@@ -82,6 +82,7 @@ async fn create(
         data,
         reopened: None,
         channel: None,
+        has_excerpt: false,
     };
     let act = Act::Create { birth: Box::new(init), customer: None, text: None }.normalized();
     let receipt = begin(&shared, &caller.acting(Permission::Create)?, session, (id, legacy_id), act).await?;

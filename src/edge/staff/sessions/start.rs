@@ -115,6 +115,7 @@ fn parse(
         data: body.data.unwrap_or_default(),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     });
     let nick = body.nick.filter(|nick| !nick.trim().is_empty()).unwrap_or_else(|| "Customer".to_owned());
     let text = body.text.unwrap_or_default();

@@ -152,7 +152,8 @@ pub async fn compute(
     let source = router.journals();
     let scan = source.scan(session).await.map_err(problem)?.ok_or(Code::NoSession)?;
     let state = &scan.state;
-    let reader = state.reader(&who.by, Rights::at_least(who).may(Permission::ReadRestricted))?;
+    let reader =
+        state.reader_in(&source.center(), &who.by, Rights::at_least(who).may(Permission::ReadRestricted))?;
     let (created, current) = (source.center_version(state.config()).await.map_err(problem)?, source.center());
     let versions = Versions { created: created.as_ref().unwrap_or(&current), current: &current };
     let figures =

@@ -162,6 +162,7 @@ impl Node {
             data: BTreeMap::new(),
             reopened: None,
             channel: None,
+            has_excerpt: false,
         };
         let act = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
         self.ask(customer(), session, "create", act).await

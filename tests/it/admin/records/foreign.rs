@@ -30,6 +30,7 @@ fn conversation(id: SessionId, service: &str, texts: &[&str]) -> Conversation {
         data: Default::default(),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     });
     let end = [
         EventKind::Closed { why: CloseWhy::Asked, verdict: None },

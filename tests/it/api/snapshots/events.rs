@@ -69,6 +69,7 @@ fn special_cases() -> Vec<(String, EventKind)> {
         data: [("customer.a".into(), "1".into()), ("staff.b".into(), "2".into())].into(),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     };
     vec![
         ("notice-file-uploaded".into(), EventKind::Notice(uploaded)),

@@ -74,6 +74,7 @@ export default {
   consult_weight: "Gewicht einer Rückfrage",
   consumer_key: "Consumer-Key",
   consumer_secret: "Consumer-Secret",
+  team_reading: "Agenten lesen die Gespräche ihres Teams",
   separate_units: "Getrennte Kontakte je Einheit",
   contacts_keep: "Kontakte aufbewahren",
   content: "Unterstützte Inhalte",

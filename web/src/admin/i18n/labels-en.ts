@@ -74,6 +74,7 @@ export default {
   consult_weight: "Weight of a consult",
   consumer_key: "Consumer key",
   consumer_secret: "Consumer secret",
+  team_reading: "Agents read their team's conversations",
   separate_units: "Separate contacts for each unit",
   contacts_keep: "Keep contacts for",
   content: "Supported content",

@@ -108,6 +108,7 @@ impl Side for Chat {
             data: std::collections::BTreeMap::new(),
             reopened: None,
             channel: None,
+            has_excerpt: false,
         };
         let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
         chat.ask(Actor::Party(PartyId(1)), create, now);

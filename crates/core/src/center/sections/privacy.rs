@@ -37,4 +37,8 @@ pub struct Privacy {
     /// `identity_realm`.
     #[key(Flag)]
     pub separate_units: bool,
+    /// Lets agents read and search all conversations of their units, including those of colleagues. Reads are
+    /// audited.
+    #[key(Flag)]
+    pub team_reading: bool,
 }

@@ -17,6 +17,7 @@ impl Session {
         self.seq = event.seq;
         self.last_at = self.last_at.max(event.at);
         self.after_leave = AfterLeave::Keep;
+        self.apply_excerpt(event);
         self.apply_kind(event);
         self.apply_center(event);
         self.apply_messaging(event);

@@ -279,6 +279,10 @@ pub struct SessionInit {
     #[store(70, level = 3)]
     #[peer(70)]
     pub channel: Option<Box<ChannelOrigin>>,
+    /// Whether its service has the inbox, whose rows show an excerpt. The decision fills it in.
+    #[store(139, level = 5)]
+    #[peer(skip)]
+    pub has_excerpt: bool,
 }
 
 /// A participant, from joining until leaving.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::center::park::Parking;
 use super::messaging::delivery::Undelivered;
-use super::{Phase, Session};
+use super::{Excerpt, Phase, Session};
 use crate::codec::{Redacted, Row};
 use crate::session::{FollowUp, Inbox, Mentioned};
 use crate::types::{AgentId, ContactId, Seq, SessionId, Time};
@@ -103,6 +103,9 @@ pub struct Head {
     #[store(131)]
     #[show]
     pub mentions: Vec<Mentioned>,
+    /// Set in a service with the inbox.
+    #[store(139, level = 5)]
+    pub excerpt: Option<Box<Excerpt>>,
     /// The channels and webhooks to which a delivery has failed.
     #[store(240)]
     #[show]
@@ -158,6 +161,7 @@ impl Session {
             follow_up: self.follow_up.entry.clone(),
             inbox: self.inbox().cloned().map(Box::new),
             mentions: self.inbox.mentions.clone(),
+            excerpt: self.head_excerpt(),
             erased: false,
         }
     }

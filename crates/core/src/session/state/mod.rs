@@ -2,11 +2,13 @@
 //! events only, and holds no transcript.
 
 pub(crate) mod center;
+mod excerpt;
 mod flow;
 mod head;
 pub(crate) mod messaging;
 mod routing;
 
+pub use excerpt::{Excerpt, Preview};
 pub(crate) use flow::{BotState, CustomStep, FlowState};
 pub use head::{Head, RecordState};
 pub(crate) use routing::{Entry, Offer, QueueEntry, RoutingState, Work};
@@ -124,6 +126,8 @@ pub struct Session {
     #[store(130, default)]
     #[show]
     pub(crate) inbox: center::inbox::InboxState,
+    #[store(139, level = 5)]
+    pub(crate) excerpt: Option<Box<excerpt::ExcerptState>>,
 }
 
 /// The idle times of one chat, in milliseconds.
@@ -238,6 +242,7 @@ impl Session {
             messaging: messaging::MessagingState::default(),
             follow_up: FollowUpState::default(),
             inbox: center::inbox::InboxState::default(),
+            excerpt: None,
         }
     }
 

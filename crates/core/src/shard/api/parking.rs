@@ -1,12 +1,14 @@
 //! What staff read about conversations that no agent has: workbins, follow-ups and threads. Any node serves
 //! them from the store, so they may lag by a moment.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::future::ready;
+use std::sync::Arc;
 
+use super::background::MaintenanceJob;
 use super::overview::{Overview, SessionFilter};
 use super::{Principal, RecordPage, RecordQuery, RequestError, Wait};
-use crate::types::{SessionId, WorkbinId};
+use crate::types::{AgentId, SessionId, WorkbinId};
 
 /// The most follow-ups of one unit that are counted.
 pub const FOLLOW_UPS_COUNTED: u32 = 10_000;
@@ -17,6 +19,43 @@ pub struct Paging {
     pub limit: usize,
     /// The `cursor` of the previous page.
     pub cursor: Option<String>,
+}
+
+/// A list that a whole unit shares, from level 5 on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum UnitList {
+    /// The open inbox conversations that have no assignee, or have waited for half of their target.
+    Unattended,
+    /// All open inbox conversations.
+    Open,
+    /// The conversations that are snoozed or in a workbin.
+    Parked,
+}
+
+/// Narrows a [`UnitList`].
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Selection {
+    pub units: Vec<String>,
+    /// Only open conversations have a queue here.
+    pub queue: Option<String>,
+    /// The assignee, or the agent of the workbin.
+    pub agent: Option<AgentId>,
+    /// What the agents of these queues see by default.
+    pub team: Option<Vec<String>>,
+    /// An agent who may not open their colleagues' workbins.
+    pub reader: Option<AgentId>,
+}
+
+/// The numbers of rows in a [`UnitList`].
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ListCounts {
+    pub total: u32,
+    /// By the queue whose agents see them; `None` for the whole unit.
+    pub teams: BTreeMap<Option<String>, u32>,
+    pub channels: BTreeMap<Option<String>, u32>,
+    pub agents: BTreeMap<Option<AgentId>, u32>,
+    /// Whether the list has more rows than are counted.
+    pub is_partial: bool,
 }
 
 /// The lists of asynchronous chat. The caller checks who may read them.
@@ -39,6 +78,47 @@ pub trait ParkingLists {
         _paging: Paging,
     ) -> Wait<Result<RecordPage, RequestError>> {
         Box::pin(ready(Ok(RecordPage::default())))
+    }
+
+    /// An agent's open inbox conversations and mentions, and what else is in `workbin`.
+    fn agent_list(
+        &self,
+        _agent: AgentId,
+        workbin: Option<WorkbinId>,
+        units: Vec<String>,
+        paging: Paging,
+    ) -> Wait<Result<RecordPage, RequestError>> {
+        self.workbins(Vec::from_iter(workbin), units, paging)
+    }
+
+    /// The selected conversations of a list, oldest first. A page may be short although another follows.
+    fn unit_list(
+        &self,
+        _list: UnitList,
+        _selection: Selection,
+        _paging: Paging,
+    ) -> Wait<Result<RecordPage, RequestError>> {
+        Box::pin(ready(Ok(RecordPage::default())))
+    }
+
+    /// The counts of a list, which may be some seconds old.
+    fn unit_counts(&self, _list: UnitList, _unit: String) -> Wait<Result<Arc<ListCounts>, RequestError>> {
+        Box::pin(ready(Ok(Arc::default())))
+    }
+
+    /// The counts that this node has read last, if any. It starts a new read in the background.
+    fn latest_unit_counts(&self, _list: UnitList, _unit: &str) -> Option<Arc<ListCounts>> {
+        None
+    }
+
+    /// The job that completes [`UnitList::Parked`] after the level has risen.
+    fn parked_copy_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
+        None
+    }
+
+    /// Whether that job has done so.
+    fn has_parked_lists(&self) -> Wait<Result<bool, RequestError>> {
+        Box::pin(ready(Ok(false)))
     }
 
     /// A page of at most 50 records in few consecutive reads. It may be short although another follows.

@@ -1,19 +1,21 @@
-//! Where the rows of workbins and follow-up lists are stored. A row is only a hint, and counts if the
-//! conversation's head agrees. Keys are never reused, so timestamps are constant.
+//! Where the rows of workbins, follow-up lists and the inbox are stored. A row is only a hint, and counts if
+//! the conversation's head agrees. Keys are never reused, so timestamps are constant.
 //!
 //! From level 4 on, a list that several agents share has partitions by day, and an index that points to them.
 //! A pointer's key includes the day on which it was written. Readers delete only old pointers to empty
 //! partitions, so they never delete one that a writer is about to need.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
+use parking_lot::Mutex;
 
 use crate::limits;
+use crate::shard::api::parking::UnitList;
 use crate::store::reading::PartitionRows;
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
-use crate::types::{Seq, SessionId, Time, WorkbinId};
+use crate::types::{AgentId, Seq, SessionId, Time, WorkbinId};
 
 /// The storage level of partitions by day.
 pub const DAYS_LEVEL: u32 = 4;
@@ -25,6 +27,9 @@ const SETTLED_DAYS: u64 = 2;
 /// The most partitions that the first round of a read aims for. Later rounds follow empty ones, and read more.
 const FIRST_PARTITIONS: usize = 64;
 const LATER_PARTITIONS: usize = 256;
+/// Milliseconds for which a node skips an empty partition of an earlier day.
+const EMPTY_AGE: u64 = 60_000;
+const PRESENT: &[u8] = &[1];
 const PUT: i64 = 1;
 const DELETE: i64 = 2;
 
@@ -34,7 +39,48 @@ pub enum List {
     Workbin(WorkbinId),
     /// The conversations of a unit that need a follow-up.
     FollowUps(String),
+    /// The open inbox conversations of an assignee, and those that mention them.
+    Mine(AgentId),
+    Unit(UnitList, String),
 }
+
+/// Selects rows by their value.
+pub type Filter<'a> = &'a (dyn Fn(&[u8]) -> bool + Sync);
+
+/// The rows that a reader wants.
+#[derive(Clone, Copy)]
+pub struct Wanted<'a> {
+    pub from: Key,
+    pub limit: usize,
+    pub filter: Option<Filter<'a>>,
+    /// The most rounds of reads in partitions by day.
+    pub rounds: usize,
+}
+
+impl Wanted<'_> {
+    /// The first `limit` rows at or after `from`.
+    pub const fn first(from: Key, limit: usize) -> Self {
+        Self { from, limit, filter: None, rounds: usize::MAX }
+    }
+}
+
+/// Rows in order, with their values.
+#[derive(Default)]
+pub struct Listed {
+    pub rows: Vec<(Key, Bytes)>,
+    /// Where the read stopped, if it ran out of rounds.
+    pub stopped: Option<Key>,
+}
+
+impl Listed {
+    /// The keys of the rows.
+    pub fn keys(&self) -> Vec<Key> {
+        self.rows.iter().map(|(key, _)| *key).collect()
+    }
+}
+
+/// The partitions of earlier days that a node found empty, and when it did.
+pub type EmptyPartitions = Mutex<BTreeMap<Bytes, Time>>;
 
 /// A clustering key. The fields are in sort order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -80,6 +126,10 @@ impl Key {
         Self { seq: Seq(self.seq.0.saturating_add(1)), ..self }
     }
 
+    const fn first_of(day: u64) -> Self {
+        Self::first_at(Time(day.saturating_mul(DAY)))
+    }
+
     const fn day(self) -> u64 {
         self.at.0 / DAY
     }
@@ -111,18 +161,22 @@ impl List {
         match self {
             Self::Workbin(workbin) => workbin.to_string(),
             Self::FollowUps(unit) => format!("follow-up:{unit}"),
+            Self::Mine(agent) => format!("mine:{}", agent.0),
+            Self::Unit(UnitList::Unattended, unit) => format!("unattended:{unit}"),
+            Self::Unit(UnitList::Open, unit) => format!("open:{unit}"),
+            Self::Unit(UnitList::Parked, unit) => format!("parked:{unit}"),
         }
     }
 
-    /// A personal workbin is small, and has one partition at every level.
+    /// One agent's list is small, and has one partition at every level.
     pub const fn is_personal(&self) -> bool {
-        matches!(self, Self::Workbin(WorkbinId::Agent(_)))
+        matches!(self, Self::Workbin(WorkbinId::Agent(_)) | Self::Mine(_))
     }
 
     const fn parts(&self) -> u8 {
         match self {
-            Self::Workbin(WorkbinId::Group(_)) => GROUP_PARTS,
-            Self::Workbin(WorkbinId::Agent(_)) | Self::FollowUps(_) => 1,
+            Self::Workbin(WorkbinId::Group(_)) | Self::Unit(..) => GROUP_PARTS,
+            Self::Workbin(WorkbinId::Agent(_)) | Self::FollowUps(_) | Self::Mine(_) => 1,
         }
     }
 
@@ -144,9 +198,16 @@ impl List {
 
     /// The writes of a row. With the writer's time, it goes into the partition of its day.
     pub fn put(&self, key: Key, now: Option<Time>) -> Vec<Mutation> {
+        self.put_value(key, PRESENT.into(), now)
+    }
+
+    /// The same with a value, which must always be the same for one key.
+    pub fn put_value(&self, key: Key, value: Bytes, now: Option<Time>) -> Vec<Mutation> {
         let (day, part, now) = (key.day(), self.part(key), now.filter(|_| !self.is_personal()));
-        let row = put(self.partition(now.map(|_| day), part), key.bytes());
-        let pointer = now.map(|now| put(self.index(), Pointer { day, part, written: now.0 / DAY }.bytes()));
+        let row = put(self.partition(now.map(|_| day), part), key.bytes(), value);
+        let pointer = now.map(|now| {
+            put(self.index(), Pointer { day, part, written: now.0 / DAY }.bytes(), PRESENT.into())
+        });
         [row].into_iter().chain(pointer).collect()
     }
 
@@ -162,43 +223,74 @@ impl List {
         from: Key,
         limit: usize,
     ) -> Result<Vec<Key>, ReadError> {
-        let reads = (0..self.parts()).map(|part| read(rows, self.partition(None, part), from, limit));
-        Ok(first(try_join_all(reads).await?.concat(), limit))
+        let wanted = Wanted::first(from, limit);
+        let reads: Vec<_> =
+            (0..self.parts()).map(|part| read(rows, self.partition(None, part), wanted, limit)).collect();
+        let found = try_join_all(reads).await?.into_iter().flatten().flatten();
+        Ok(first(found.map(|(key, _)| key).collect(), limit))
     }
 
-    /// The same in the partitions by day. Deletes the old pointers to those that are empty.
+    /// Reads the partitions by day. Deletes the old pointers that are repeated or point to an empty one.
     pub async fn read_by_day(
         &self,
         rows: &dyn Rows,
-        (from, limit): (Key, usize),
-        now: Time,
-    ) -> Result<Vec<Key>, ReadError> {
-        let (mut keys, mut mutations) = (Vec::new(), Vec::new());
-        let (mut days, mut width) = (self.pointers(rows, from.day()).await?, limit.min(FIRST_PARTITIONS));
-        while keys.len() < limit && !days.is_empty() {
-            let (mut pointers, mut partitions) = (Vec::<Pointer>::new(), BTreeSet::<(u64, u8)>::new());
-            while partitions.len() < width
-                && let Some((_, of_day)) = days.pop_first()
-            {
-                partitions.extend(of_day.iter().map(|it| (it.day, it.part)));
-                pointers.extend(of_day);
+        wanted: Wanted<'_>,
+        (now, empty): (Time, &EmptyPartitions),
+    ) -> Result<Listed, ReadError> {
+        let (mut listed, mut obsolete) = (Listed::default(), Vec::new());
+        let mut days = self.pointers(rows, wanted.from.day()).await?;
+        empty.lock().retain(|_, at| at.0.abs_diff(now.0) < EMPTY_AGE);
+        for round in 0..wanted.rounds {
+            let limit = wanted.limit.saturating_sub(listed.rows.len());
+            if limit == 0 || days.is_empty() {
+                break;
             }
-            let mut reads = Vec::new();
-            for (day, part) in partitions {
-                reads.push(read(rows, self.partition(Some(day), part), from, limit - keys.len()));
+            let width = if round == 0 { limit.min(FIRST_PARTITIONS) } else { LATER_PARTITIONS };
+            // A filter that left the first round short matches few rows.
+            let size = if round > 0 && wanted.filter.is_some() { usize::MAX } else { limit };
+            let (partitions, mut reads) = (self.next_partitions(&mut days, width, empty), Vec::new());
+            for partition in partitions.keys() {
+                reads.push(read(rows, partition.clone(), Wanted { limit, ..wanted }, size));
             }
-            let found: Vec<Key> = try_join_all(reads).await?.concat();
-            let is_obsolete = |pointer: &&Pointer| {
-                from <= Key::first_at(Time(pointer.day.saturating_mul(DAY)))
-                    && pointer.written.saturating_add(SETTLED_DAYS) <= now.0 / DAY
-                    && found.iter().all(|key| (key.day(), self.part(*key)) != (pointer.day, pointer.part))
-            };
-            mutations.extend(pointers.iter().filter(is_obsolete).map(|it| delete(self.index(), it.bytes())));
-            keys.extend(found);
-            width = LATER_PARTITIONS;
+            let results = try_join_all(reads).await?;
+            for ((partition, mut pointers), found) in partitions.into_iter().zip(results) {
+                let day = pointers.first().map_or(0, |pointer| pointer.day);
+                if found.is_some() || wanted.from > Key::first_of(day) {
+                    // The newest one stays.
+                    pointers.pop();
+                } else if day < now.0 / DAY && matches!(self, Self::Unit(..)) {
+                    empty.lock().insert(partition, now);
+                }
+                pointers.retain(|pointer| pointer.written.saturating_add(SETTLED_DAYS) <= now.0 / DAY);
+                obsolete.extend(pointers.iter().map(|pointer| delete(self.index(), pointer.bytes())));
+                listed.rows.extend(found.unwrap_or_default());
+            }
         }
-        delete_outdated(rows, mutations).await;
-        Ok(first(keys, limit))
+        delete_outdated(rows, obsolete).await;
+        listed.rows.sort_by_key(|(key, _)| *key);
+        listed.rows.truncate(wanted.limit);
+        listed.stopped =
+            days.keys().next().filter(|_| listed.rows.len() < wanted.limit).map(|day| Key::first_of(*day));
+        Ok(listed)
+    }
+
+    /// Takes whole days until they have `width` partitions, and returns each with its pointers, oldest first.
+    fn next_partitions(
+        &self,
+        days: &mut BTreeMap<u64, Vec<Pointer>>,
+        width: usize,
+        empty: &EmptyPartitions,
+    ) -> BTreeMap<Bytes, Vec<Pointer>> {
+        let (mut partitions, empty) = (BTreeMap::<Bytes, Vec<Pointer>>::new(), empty.lock());
+        while partitions.len() < width
+            && let Some((day, pointers)) = days.pop_first()
+        {
+            let named = pointers.into_iter().map(|it| (self.partition(Some(day), it.part), it));
+            for (partition, pointer) in named.filter(|(partition, _)| !empty.contains_key(partition)) {
+                partitions.entry(partition).or_default().push(pointer);
+            }
+        }
+        partitions
     }
 
     async fn pointers(&self, rows: &dyn Rows, from: u64) -> Result<BTreeMap<u64, Vec<Pointer>>, ReadError> {
@@ -229,29 +321,42 @@ pub async fn delete_outdated(rows: &dyn Rows, mutations: Vec<Mutation>) {
     }
 }
 
-async fn read(rows: &dyn Rows, partition: Bytes, mut from: Key, limit: usize) -> Result<Vec<Key>, ReadError> {
-    let mut keys = Vec::new();
+/// The wanted rows of a partition; `None` if it has none to filter. The first read asks for `size` rows.
+async fn read(
+    rows: &dyn Rows,
+    partition: Bytes,
+    wanted: Wanted<'_>,
+    mut size: usize,
+) -> Result<Option<Vec<(Key, Bytes)>>, ReadError> {
+    let (mut found, mut last) = (Vec::new(), None);
     loop {
+        let from = last.map_or(wanted.from, Key::successor);
         let slice = Slice {
             table: Table::Workbins,
             partition: partition.clone(),
             from: from.bytes(),
             to: None,
-            limit: (limit - keys.len()).min(limits::STORE_PAGE_ROWS),
+            limit: size.min(limits::STORE_PAGE_ROWS),
             bytes: limits::PAGE_BYTES,
             reverse: false,
         };
         let page = rows.read(slice).await?;
-        keys.extend(page.rows.iter().filter_map(|row| Key::parse(&row.clustering)));
-        match keys.last() {
-            Some(last) if page.more && keys.len() < limit && *last >= from => from = last.successor(),
-            Some(_) | None => return Ok(keys),
+        for row in page.rows {
+            let Some(key) = Key::parse(&row.clustering) else { continue };
+            last = Some(key);
+            if found.len() < wanted.limit && wanted.filter.is_none_or(|filter| filter(&row.value)) {
+                found.push((key, row.value));
+            }
         }
+        if !page.more || found.len() >= wanted.limit || last < Some(from) {
+            return Ok(last.map(|_| found));
+        }
+        size = if wanted.filter.is_some() { usize::MAX } else { wanted.limit - found.len() };
     }
 }
 
-const fn put(partition: Bytes, clustering: Bytes) -> Mutation {
-    let value = Bytes::from_static(&[1]);
+/// The write of a row that never changes.
+pub const fn put(partition: Bytes, clustering: Bytes, value: Bytes) -> Mutation {
     Mutation::Put { table: Table::Workbins, partition, clustering, value, timestamp: PUT }
 }
 

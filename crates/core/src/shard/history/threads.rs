@@ -210,6 +210,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             data: BTreeMap::new(),
             reopened: Some(Box::new(reopened)),
             channel: None,
+            has_excerpt: false,
         };
         let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: None };
         let ask = ActRequest { by: by.clone(), id: MessageId("reopen".into()), after: None, act };

@@ -24,6 +24,7 @@ mod inbound;
 pub mod local_calls;
 mod overviews;
 mod owner_search;
+mod parked_copy;
 mod remote;
 mod replay;
 mod server;

@@ -6,15 +6,17 @@ use std::sync::Arc;
 use futures_util::future::try_join_all;
 
 use super::background::{NodeEraser, NodeSource};
+use super::parked_copy::ParkedCopy;
 use super::{OwnerSearch, other_overviews};
 use crate::agent::event::AgentEvent;
 use crate::center::version::{Provenance, VersionInfo};
 use crate::center::{Center, Person};
 use crate::runtime::watch;
+use crate::session::event::INBOX_LEVEL;
 use crate::shard::api::background::erasure::{Eraser, ErasurePorts};
 use crate::shard::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
 use crate::shard::api::overview::{Overview, Seen, SessionFilter};
-use crate::shard::api::parking::{Paging, ParkingLists};
+use crate::shard::api::parking::{ListCounts, Paging, ParkingLists, Selection, UnitList};
 use crate::shard::api::queues::QueueStatus;
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{
@@ -189,6 +191,52 @@ impl<R: NodeRouter> ParkingLists for R {
         let reader = self.services().lists();
         let lists: Vec<_> = workbins.into_iter().map(List::Workbin).collect();
         Box::pin(async move { reader.merged_page(&lists, &units, &paging).await })
+    }
+
+    fn agent_list(
+        &self,
+        agent: AgentId,
+        workbin: Option<WorkbinId>,
+        units: Vec<String>,
+        paging: Paging,
+    ) -> Wait<Result<RecordPage, RequestError>> {
+        let reader = self.services().lists();
+        let mine = (reader.level >= INBOX_LEVEL).then_some(List::Mine(agent));
+        let lists: Vec<_> = mine.into_iter().chain(workbin.map(List::Workbin)).collect();
+        Box::pin(async move { reader.merged_page(&lists, &units, &paging).await })
+    }
+
+    fn unit_list(
+        &self,
+        list: UnitList,
+        selection: Selection,
+        paging: Paging,
+    ) -> Wait<Result<RecordPage, RequestError>> {
+        let (reader, center) = (self.services().lists(), self.services().centers.current());
+        Box::pin(async move { reader.unit_page(&center, (list, &selection), &paging).await })
+    }
+
+    fn unit_counts(&self, list: UnitList, unit: String) -> Wait<Result<Arc<ListCounts>, RequestError>> {
+        let (reader, center) = (self.services().lists(), self.services().centers.current());
+        Box::pin(
+            async move { reader.unit_counts(&center, list, &unit).await.map_err(|_| RequestError::Unknown) },
+        )
+    }
+
+    fn latest_unit_counts(&self, list: UnitList, unit: &str) -> Option<Arc<ListCounts>> {
+        let counts = self.unit_counts(list, unit.to_owned());
+        // After a failure, the next caller tries again.
+        self.services().runtime.spawn(Box::pin(async move { drop(counts.await) }));
+        self.services().shared_lists.latest_unit_counts(list, unit)
+    }
+
+    fn parked_copy_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
+        Some(Arc::new(ParkedCopy(Arc::new(self.services().clone()))))
+    }
+
+    fn has_parked_lists(&self) -> Wait<Result<bool, RequestError>> {
+        let reader = self.services().lists();
+        Box::pin(async move { reader.has_parked_lists().await.map_err(|_| RequestError::Unknown) })
     }
 
     fn short_record_page(

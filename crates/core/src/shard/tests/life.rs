@@ -273,6 +273,7 @@ pub fn birth() -> Act {
         data: BTreeMap::new(),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     };
     Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None }
 }

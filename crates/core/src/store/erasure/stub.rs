@@ -80,6 +80,7 @@ impl Stub {
             missed_deadlines: 0,
             inbox: None,
             mentions: Vec::new(),
+            excerpt: None,
             channel,
             undelivered: Vec::new(),
             follow_up: None,

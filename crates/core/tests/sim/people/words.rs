@@ -107,6 +107,7 @@ pub fn birth(service: &str) -> Act {
         data: BTreeMap::new(),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     };
     Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None }
 }

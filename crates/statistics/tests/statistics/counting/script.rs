@@ -117,6 +117,7 @@ impl<'a> Chat<'a> {
                 data: BTreeMap::new(),
                 reopened: None,
                 channel: None,
+                has_excerpt: false,
             },
             backlog: Backlog(0),
             session: Session::new(ID),

@@ -87,6 +87,7 @@ async fn create(router: &dyn StaffRouter) -> Seq {
         data: Default::default(),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     };
     let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
     act(router, customer.clone(), "create", create).await;

@@ -268,6 +268,8 @@ resume_by_identity = true
 [privacy]
 # A customer of two units has a contact in each.
 separate_units = true
+# Agents read and search the conversations of their colleagues.
+team_reading = true
 "#,
         quoted(admin)
     )

@@ -24,7 +24,7 @@ impl Session {
         }
     }
 
-    fn is_choice_or_address(&self, what: &EventKind) -> bool {
+    pub(in crate::session) fn is_choice_or_address(&self, what: &EventKind) -> bool {
         let EventKind::Message { text, rich, .. } = what else { return false };
         rich.as_deref().and_then(Rich::answer).is_some_and(|answer| answer.values.is_empty())
             || self.question().is_some_and(|question| question.understand(text).is_some())

@@ -43,7 +43,8 @@ impl DecisionBuilder<'_> {
         let by = if by_customer { Actor::Party(PartyId(1)) } else { by.clone() };
         // For staff only, because it contains contact attributes and namespaces that the customer must not
         // see.
-        let created = SessionInit { creator: by.clone(), ..birth.clone() };
+        let has_excerpt = self.rules.features().inbox;
+        let created = SessionInit { creator: by.clone(), has_excerpt, ..birth.clone() };
         self.push(by.clone(), Audience::Staff, EventKind::Created(created));
         self.first_parties(&by, customer, text);
         Ok(())

@@ -97,6 +97,7 @@ pub fn birth() -> SessionInit {
         data: BTreeMap::new(),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     }
 }
 

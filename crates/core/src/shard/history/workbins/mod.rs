@@ -1,19 +1,25 @@
 //! Workbins and follow-up lists: the rows that a head needs, and pages of the conversations whose heads agree
 //! with their rows. Desks poll these lists, so the callers on a node share first pages and counts.
 
+mod copy;
+mod hints;
+mod unit_lists;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 
 use futures_util::future::{try_join, try_join_all};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use parking_lot::Mutex;
 
-use super::list_rows::{DAYS_LEVEL, Key, List, delete_outdated, first};
+pub use self::hints::Hint;
+use super::list_rows::{DAYS_LEVEL, EmptyPartitions, Key, List, Listed, Wanted, delete_outdated, first};
 use super::recent_reads::RecentReads;
 use crate::limits;
 use crate::runtime::Runtime;
 use crate::session::{FollowUp, Head, Refusal};
-use crate::shard::api::parking::{FOLLOW_UPS_COUNTED, Paging};
+use crate::shard::api::parking::{FOLLOW_UPS_COUNTED, ListCounts, Paging, Selection, UnitList};
 use crate::shard::api::{RecordPage, RequestError};
 use crate::store::contacts::ContactReader;
 use crate::store::rows::{Mutation, ReadError, Rows};
@@ -48,7 +54,19 @@ fn follow_up_row(head: &Head, entry: &FollowUp) -> (List, Key) {
     (List::FollowUps(head.unit.clone()), Key { at: entry.since, session: head.id, seq: entry.seq })
 }
 
-/// The row that a head needs.
+/// The key after which a page starts, and its size.
+fn bounds(paging: &Paging) -> Result<(Option<Key>, usize), Refusal> {
+    let cursor = paging.cursor.as_deref().map(|cursor| Key::from_cursor(cursor).ok_or(BAD_CURSOR));
+    Ok((cursor.transpose()?, paging.limit.clamp(1, limits::RECORDS_PAGE)))
+}
+
+/// A head's keys in a list. An assignee who is also mentioned has two.
+fn keys_in(list: &List, head: &Head) -> Vec<Key> {
+    let rows = Hint::of(head).into_iter().map(|hint| (hint.list, hint.key)).chain(row_of(head));
+    rows.filter(|(other, _)| other == list).map(|(_, key)| key).collect()
+}
+
+/// The row that a head needs in a workbin or follow-up list.
 fn row_of(head: &Head) -> Option<(List, Key)> {
     let parked = head.parking.as_ref().and_then(|parking| parking.entry());
     let follow_up = || head.open_follow_up().map(|entry| follow_up_row(head, entry));
@@ -87,12 +105,14 @@ pub fn follow_up_rows(head: &Head, now: Time) -> Vec<Mutation> {
     if entry.is_open { list.put(key, Some(now)) } else { vec![list.delete(key, true)] }
 }
 
-/// An erasure's deletes of a head's row, in either layout.
+/// An erasure's deletes of a head's rows, in either layout.
 #[must_use]
 pub fn erase_rows(head: &Head) -> Vec<Mutation> {
     let follow_up = || head.follow_up.as_ref().map(|entry| follow_up_row(head, entry));
-    let Some((list, key)) = row_of(head).or_else(follow_up) else { return Vec::new() };
-    let mut deletes = vec![list.delete(key, false), list.delete(key, true)];
+    let mut deletes = Hint::writes((&Hint::of(head), true), &[], head.last_at);
+    if let Some((list, key)) = row_of(head).or_else(follow_up) {
+        deletes.extend([list.delete(key, false), list.delete(key, true)]);
+    }
     deletes.dedup();
     deletes
 }
@@ -106,9 +126,21 @@ pub struct SharedLists {
     counts: RecentReads<List, u32>,
     /// The latest count of each unit's follow-ups.
     latest_counts: Mutex<BTreeMap<String, u32>>,
+    unit_pages: RecentReads<(UnitList, Selection, usize), RecordPage>,
+    /// By list, and whether it is unused.
+    unit_counts: RecentReads<(List, bool), Arc<ListCounts>>,
+    latest_unit_counts: Mutex<BTreeMap<List, Arc<ListCounts>>>,
+    empty: EmptyPartitions,
+    /// Whether the workbins are known to have been copied.
+    is_copied: AtomicBool,
 }
 
 impl SharedLists {
+    /// The counts of a unit's list as they were read last.
+    pub fn latest_unit_counts(&self, list: UnitList, unit: &str) -> Option<Arc<ListCounts>> {
+        self.latest_unit_counts.lock().get(&List::Unit(list, unit.to_owned())).cloned()
+    }
+
     /// Makes the next reader of this list go to the store.
     pub fn forget(&self, outdated: &List) {
         self.first_pages.forget(|(list, _)| list == outdated);
@@ -142,8 +174,7 @@ impl ListReader {
         units: &[String],
         paging: &Paging,
     ) -> Result<RecordPage, RequestError> {
-        let cursor = paging.cursor.as_deref().map(|cursor| Key::from_cursor(cursor).ok_or(BAD_CURSOR));
-        let (mut after, limit) = (cursor.transpose()?, paging.limit.clamp(1, limits::RECORDS_PAGE));
+        let (mut after, limit) = bounds(paging)?;
         let (mut page, mut examined) = (RecordPage::default(), 0);
         loop {
             // One more than fits tells whether another page follows.
@@ -182,19 +213,40 @@ impl ListReader {
         units: &[String],
         paging: &Paging,
     ) -> Result<RecordPage, RequestError> {
-        let cursor = paging.cursor.as_deref().map(|cursor| Key::from_cursor(cursor).ok_or(BAD_CURSOR));
-        let (after, limit) = (cursor.transpose()?, paging.limit.clamp(1, limits::RECORDS_PAGE));
+        let (after, limit) = bounds(paging)?;
         let reads: Vec<_> =
             lists.iter().map(|list| self.keys(list, self.resume(list, after), limit + 1)).collect();
         let listed = try_join_all(reads).await.map_err(|_| RequestError::Unknown)?;
-        let merged = first(listed.concat(), limit + 1);
-        let last = (merged.len() > limit).then(|| merged[limit - 1]);
+        let listed = lists.iter().cloned().zip(listed).collect();
+        self.merge(listed, units, (limit, None)).await.map_err(|_| RequestError::Unknown)
+    }
+
+    /// The page of the first `limit` keys, up to where a read `stopped`.
+    async fn merge(
+        &self,
+        listed: Vec<(List, Vec<Key>)>,
+        units: &[String],
+        (limit, stopped): (usize, Option<Key>),
+    ) -> Result<RecordPage, ReadError> {
+        let merged = first(listed.iter().flat_map(|(_, keys)| keys).copied().collect(), limit + 1);
+        let last = (merged.len() > limit).then(|| merged[limit - 1]).into_iter().chain(stopped).min();
         let mut reads = Vec::new();
-        for (list, mut keys) in lists.iter().zip(listed) {
-            keys.retain(|key| last.is_none_or(|last| *key <= last));
+        for (list, keys) in &listed {
+            let keys = keys.iter().copied().filter(|key| last.is_none_or(|last| *key <= last)).collect();
             reads.push(self.verify(list, keys));
         }
-        let mut found: Found = try_join_all(reads).await.map_err(|_| RequestError::Unknown)?.concat();
+        let verified = try_join_all(reads).await?;
+        let mine = listed.iter().map(|(list, _)| list).find(|list| matches!(list, List::Mine(_)));
+        let mut found = Found::new();
+        for ((list, _), mut rows) in listed.iter().zip(verified) {
+            // Beside an agent's list, their workbin adds neither snoozed conversations nor duplicates.
+            if let Some(mine) = mine.filter(|mine| *mine != list) {
+                rows.retain(|(_, head)| {
+                    head.as_ref().is_some_and(|it| it.inbox.is_none() && keys_in(mine, it).is_empty())
+                });
+            }
+            found.extend(rows);
+        }
         found.sort_by_key(|(key, _)| *key);
         let heads = found.into_iter().filter_map(|(_, head)| head).filter(|head| units.contains(&head.unit));
         Ok(RecordPage { heads: heads.map(|head| (head.id, head)).collect(), cursor: last.map(Key::cursor) })
@@ -217,8 +269,12 @@ impl ListReader {
 
     fn start(&self, list: &List) -> Key {
         Key::first_at(match list {
-            List::Workbin(_) => Time(self.runtime.now().0.saturating_sub(LOOK_BACK)),
-            List::FollowUps(_) => Time(0),
+            List::Workbin(_) | List::Unit(UnitList::Parked, _) => {
+                Time(self.runtime.now().0.saturating_sub(LOOK_BACK))
+            }
+            List::FollowUps(_) | List::Mine(_) | List::Unit(UnitList::Open | UnitList::Unattended, _) => {
+                Time(0)
+            }
         })
     }
 
@@ -245,9 +301,13 @@ impl ListReader {
         if list.is_personal() || self.level < DAYS_LEVEL {
             return list.read_undated(rows, from, limit).await;
         }
-        let by_day = list.read_by_day(rows, (from, limit), self.runtime.now());
+        let by_day = self.by_day(list, Wanted::first(from, limit));
         let (dated, undated) = try_join(by_day, self.undated_keys(list, from, limit)).await?;
-        Ok(first([dated, undated].concat(), limit))
+        Ok(first([dated.keys(), undated].concat(), limit))
+    }
+
+    async fn by_day(&self, list: &List, wanted: Wanted<'_>) -> Result<Listed, ReadError> {
+        list.read_by_day(&*self.rows, wanted, (self.runtime.now(), &self.shared.empty)).await
     }
 
     /// The rows of a group workbin from before level 4.
@@ -265,13 +325,14 @@ impl ListReader {
         let stored: Vec<_> = stream::iter(reads).buffered(CONCURRENT_HEADS).try_collect().await?;
         let (mut found, mut deletes) = (Vec::new(), Vec::new());
         for (key, (head, _)) in keys.into_iter().zip(stored) {
-            let agrees = head.as_ref().and_then(row_of) == Some((list.clone(), key));
+            let current = head.as_ref().map(|head| keys_in(list, head)).unwrap_or_default();
             // A head that is older than the row may still be on its way.
-            if !agrees && head.as_ref().is_some_and(|head| head.erased || head.seq > key.seq) {
-                deletes.push(list.delete(key, false));
+            if !current.contains(&key) && head.as_ref().is_some_and(|head| head.erased || head.seq > key.seq)
+            {
+                deletes.extend((!matches!(list, List::Unit(..))).then(|| list.delete(key, false)));
                 deletes.extend((self.level >= DAYS_LEVEL).then(|| list.delete(key, true)));
             }
-            found.push((key, head.filter(|_| agrees)));
+            found.push((key, head.filter(|_| current.iter().min() == Some(&key))));
         }
         deletes.dedup();
         delete_outdated(&*self.rows, deletes).await;

@@ -135,6 +135,7 @@ impl PeerRights {
             missed_deadlines: 0,
             inbox: None,
             mentions: Vec::new(),
+            excerpt: None,
             undelivered: Vec::new(),
             ..head
         };

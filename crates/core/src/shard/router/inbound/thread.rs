@@ -87,6 +87,7 @@ impl Inbox {
             data: BTreeMap::new(),
             reopened: reopened.map(Box::new),
             channel: Some(Box::new(origin)),
+            has_excerpt: false,
         }))
     }
 

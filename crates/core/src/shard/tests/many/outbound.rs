@@ -139,6 +139,7 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
         data: BTreeMap::new(),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     };
     let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
     insist(node, id, "create", create).await;

@@ -161,6 +161,7 @@ fn a_head() -> Head {
         missed_deadlines: 0,
         inbox: None,
         mentions: Vec::new(),
+        excerpt: None,
         undelivered: Vec::new(),
         channel: None,
         follow_up: None,

@@ -91,6 +91,7 @@ pub(super) fn birth() -> impl Strategy<Value = SessionInit> {
             data,
             reopened: None,
             channel: None,
+            has_excerpt: false,
         },
     )
 }
@@ -185,6 +186,7 @@ pub(super) fn a_birth() -> SessionInit {
         data: [("topic".to_owned(), "bill".to_owned())].into(),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     }
 }
 

@@ -4,10 +4,11 @@
 use futures_util::future::OptionFuture;
 use xxhash_rust::xxh3::xxh3_64;
 
+use crate::session::event::INBOX_LEVEL;
 use crate::session::{Head, Session, Undelivered};
 use crate::shard::history::list_rows::DAYS_LEVEL;
 use crate::shard::history::records::{index_names, month, undelivered_rows};
-use crate::shard::history::workbins;
+use crate::shard::history::workbins::{self, Hint};
 use crate::shard::worker::journal::{Item, Journals, OpenJournal};
 use crate::shard::worker::{Completion, Key, Worker};
 use crate::store::codec::encode_head;
@@ -31,6 +32,8 @@ pub struct Projection {
     is_stored: bool,
     /// The workbin entry that was last written or adopted. Its row is deleted when it is replaced.
     entry: Option<Box<WorkbinEntry>>,
+    /// The same for the rows in the lists of its agents and its unit.
+    hints: Box<[Hint]>,
     /// The hashed names of the record lists to which this owner has sent an entry. Entries never change.
     lists: Vec<u64>,
     /// How many of those, from the first, are known to be stored. They are not written again.
@@ -47,11 +50,12 @@ impl Projection {
         };
         let confirmed = adopted.rows.iter().rev().find(vouches).map(|(_, _, row)| row.last_final);
         let entry = workbin_entry(journal).map(Box::new);
+        let hints = journal.session().map(|session| Hint::of(&session.head())).unwrap_or_default().into();
         match confirmed.filter(|upto| journal.recent_covers(*upto)) {
             Some(upto) => {
-                Self { upto, is_due: false, written: upto, is_stored: true, entry, ..Self::default() }
+                Self { upto, is_due: false, written: upto, is_stored: true, entry, hints, ..Self::default() }
             }
-            None => Self { upto: journal.checkpoint, is_due: true, entry, ..Self::default() },
+            None => Self { upto: journal.checkpoint, is_due: true, entry, hints, ..Self::default() },
         }
     }
 
@@ -96,7 +100,12 @@ impl Worker {
         let Some(head) = journal.session().map(Session::head) else { return Vec::new() };
         let lists = journal.projection.unstored(self.list_names(&head), journal.window.published());
         let (id, stamp) = (head.id, self.head_stamp(&head));
+        let hints = Hint::of(&head);
         let mut rows = self.stamped_rows(head, &lists, stamp, &[]);
+        // Adopted rows may be newer than the previous owner's last write.
+        let are_stored = journal.projection.is_stored && journal.projection.stored_lists > 0;
+        rows.extend(self.hint_rows((&journal.projection.hints, are_stored), &hints));
+        journal.projection.hints = hints.into();
         let entry = workbin_entry(journal);
         let entries = (journal.projection.entry.as_deref(), entry.as_ref());
         let now = (self.center.level >= DAYS_LEVEL).then(|| self.wall_clock());
@@ -108,13 +117,22 @@ impl Worker {
     /// A record's head and index rows.
     pub(super) fn record_rows(&self, head: Head) -> Vec<Mutation> {
         let (lists, stamp) = (self.list_names(&head), self.head_stamp(&head));
-        self.stamped_rows(head, &lists, stamp, &[])
+        let hints = self.hint_rows((&[], false), &Hint::of(&head));
+        [self.stamped_rows(head, &lists, stamp, &[]), hints].concat()
     }
 
     /// The same after an amendment of the record.
     pub(super) fn amended_rows(&mut self, before: &Head, after: Head) -> Vec<Mutation> {
         let (lists, stamp) = (self.list_names(&after), self.stamps.draw_high());
-        self.stamped_rows(after, &lists, stamp, &before.undelivered)
+        let hints = self.hint_rows((&Hint::of(before), true), &Hint::of(&after));
+        [self.stamped_rows(after, &lists, stamp, &before.undelivered), hints].concat()
+    }
+
+    /// See [`Hint::writes`]. A node that has not seen the level yet may already own an inbox conversation.
+    pub(super) fn hint_rows(&self, before: (&[Hint], bool), current: &[Hint]) -> Vec<Mutation> {
+        let has_level = self.shared.centers.current().level >= INBOX_LEVEL
+            || !before.0.iter().chain(current).all(Hint::is_parked);
+        if has_level { Hint::writes(before, current, self.wall_clock()) } else { Vec::new() }
     }
 
     fn head_stamp(&self, head: &Head) -> i64 {
@@ -218,6 +236,9 @@ fn has_changed(journal: &OpenJournal) -> bool {
         return true;
     }
     let since = journal.projection.upto;
+    if journal.session().and_then(|session| session.excerpt.as_ref()).is_some_and(|it| it.changed > since) {
+        return true;
+    }
     // Events that otherwise leave the head alone can list it, such as the end of a survey step.
     if journal.session().and_then(Session::open_follow_up).is_some_and(|entry| entry.seq > since) {
         return true;

@@ -33,6 +33,7 @@ fn full() -> Head {
         missed_deadlines: 0,
         inbox: None,
         mentions: Vec::new(),
+        excerpt: None,
         undelivered: Vec::new(),
         channel: None,
         follow_up: None,

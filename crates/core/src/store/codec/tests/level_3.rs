@@ -61,6 +61,7 @@ fn extended() -> Vec<(&'static str, EventKind)> {
         data: [].into(),
         reopened: Some(reopened()),
         channel: None,
+        has_excerpt: false,
     };
     vec![
         ("created-reopened", EventKind::Created(init)),

@@ -51,6 +51,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         data: map("customer.topic", "billing"),
         reopened: None,
         channel: None,
+        has_excerpt: false,
     };
     let party = supervisor();
     let file = Notice::File {

@@ -79,6 +79,7 @@ fn birth() -> impl Strategy<Value = SessionInit> {
             data,
             reopened: None,
             channel: None,
+            has_excerpt: false,
         },
     )
 }

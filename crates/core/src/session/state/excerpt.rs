@@ -1,0 +1,96 @@
+//! What a row of the inbox shows of a conversation's content. Without the inbox, nothing of it is stored.
+
+use super::Session;
+use crate::codec::{Redacted, Row};
+use crate::session::email::SUBJECT;
+use crate::session::event::{Actor, Event, EventKind};
+use crate::types::{Audience, Role, Seq};
+
+/// The length of a subject or preview.
+const EXCERPT_CHARS: usize = 120;
+
+/// The texts of a row, as the head stores them.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Excerpt {
+    /// The customer's nickname.
+    #[store(1, level = 5)]
+    pub nick: String,
+    #[store(2, level = 5)]
+    pub subject: Option<String>,
+    /// Only while the conversation is in the inbox.
+    #[store(3, level = 5)]
+    pub preview: Option<Preview>,
+}
+
+/// The start of the latest public message by a person.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Preview {
+    #[store(1, level = 5)]
+    pub text: String,
+    #[store(2, level = 5)]
+    pub is_from_customer: bool,
+}
+
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub(crate) struct ExcerptState {
+    #[store(1, level = 5)]
+    preview: Option<Preview>,
+    /// The last event that changed the head's excerpt.
+    #[store(2, level = 5)]
+    pub(crate) changed: Seq,
+}
+
+/// The start of a text, on one line.
+fn shortened(text: &str) -> Option<String> {
+    let words = text.split_whitespace().flat_map(|word| [' '].into_iter().chain(word.chars()));
+    Some(words.skip(1).take(EXCERPT_CHARS).collect::<String>()).filter(|line| !line.is_empty())
+}
+
+impl Session {
+    pub(super) fn head_excerpt(&self) -> Option<Box<Excerpt>> {
+        let preview = self.excerpt.as_ref()?.preview.clone().filter(|_| self.inbox().is_some());
+        let subject = self.data.get(SUBJECT).and_then(|subject| shortened(subject));
+        Some(Box::new(Excerpt { nick: self.follow_up.nick.clone(), subject, preview }))
+    }
+
+    /// Runs before the event is applied, while a menu that it answers is still open.
+    pub(in crate::session) fn apply_excerpt(&mut self, event: &Event) {
+        let begins = match &event.what {
+            EventKind::Created(birth) => birth.has_excerpt,
+            other => matches!(other, EventKind::InboxChanged(_)),
+        };
+        let Some(mut state) = self.excerpt.take().or_else(|| begins.then(Box::default)) else { return };
+        let removes_text = matches!(
+            event.what,
+            EventKind::MessageRedacted(_)
+                | EventKind::MessageEdited(_)
+                | EventKind::MessageDeleted(_)
+                | EventKind::Closed { .. }
+        );
+        let preview = self.preview_of(event);
+        let is_replaced = removes_text || preview.is_some();
+        if is_replaced {
+            state.preview = preview;
+        }
+        let changes_subject = matches!(&event.what, EventKind::Data { set, removed }
+            if set.keys().chain(removed).any(|key| key == SUBJECT));
+        let may_leave = matches!(event.what, EventKind::Transferred(_));
+        if changes_subject || (is_replaced || may_leave) && self.inbox().is_some() {
+            state.changed = event.seq;
+        }
+        self.excerpt = Some(state);
+    }
+
+    fn preview_of(&self, event: &Event) -> Option<Preview> {
+        let (Actor::Party(author), Audience::All) = (&event.by, event.audience) else { return None };
+        let is_from_customer = match self.find(*author)?.party.role {
+            Role::Customer => true,
+            Role::Agent | Role::Supervisor => false,
+            Role::Bot | Role::Flow | Role::System => return None,
+        };
+        if self.closed.is_some() || is_from_customer && self.is_choice_or_address(&event.what) {
+            return None;
+        }
+        Some(Preview { text: shortened(event.what.main_text()?)?, is_from_customer })
+    }
+}

@@ -1,0 +1,58 @@
+//! Copies the entries of workbins into their units' lists of parked conversations. A marker row records each
+//! completed pass.
+
+use std::sync::atomic::Ordering::Relaxed;
+
+use bytes::Bytes;
+
+use super::{Hint, ListReader};
+use crate::limits::RECORDS_PAGE;
+use crate::session::event::INBOX_LEVEL;
+use crate::shard::history::list_rows::{List, put};
+use crate::store::reading::PartitionRows;
+use crate::store::rows::{Batch, Mutation, ReadError, Table};
+use crate::types::WorkbinId;
+
+const MARKERS: &str = "parked\0copied";
+
+impl ListReader {
+    /// Whether the units' lists have all parked conversations.
+    pub async fn has_parked_lists(&self) -> Result<bool, ReadError> {
+        if self.level >= INBOX_LEVEL && !self.shared.is_copied.load(Relaxed) && self.has_pass(0).await? {
+            self.shared.is_copied.store(true, Relaxed);
+        }
+        Ok(self.shared.is_copied.load(Relaxed))
+    }
+
+    /// Whether this pass has completed.
+    pub async fn has_pass(&self, pass: u8) -> Result<bool, ReadError> {
+        let mut markers = PartitionRows::new(&*self.rows, Table::Workbins, MARKERS.into(), vec![pass].into());
+        Ok(markers.next().await?.is_some())
+    }
+
+    /// Records that it has.
+    pub async fn mark_pass(&self, pass: u8) -> Result<(), ReadError> {
+        self.store(vec![put(MARKERS.into(), vec![pass].into(), Bytes::from_static(&[1]))]).await
+    }
+
+    /// Copies one workbin. If an owner removes an entry meanwhile, the copy is only an outdated row.
+    pub async fn copy(&self, workbin: WorkbinId) -> Result<(), ReadError> {
+        let (list, mut after) = (List::Workbin(workbin), None);
+        loop {
+            let keys = self.keys(&list, self.resume(&list, after), RECORDS_PAGE).await?;
+            after = keys.get(RECORDS_PAGE - 1).copied();
+            let found = self.verify(&list, keys).await?;
+            let hints: Vec<Hint> = found.iter().flat_map(|(_, head)| head).flat_map(Hint::of).collect();
+            if !hints.is_empty() {
+                self.store(Hint::writes((&[], false), &hints, self.runtime.now())).await?;
+            }
+            if after.is_none() {
+                return Ok(());
+            }
+        }
+    }
+
+    async fn store(&self, mutations: Vec<Mutation>) -> Result<(), ReadError> {
+        self.rows.write(Batch { mutations }).await.map_err(|error| ReadError(error.to_string()))
+    }
+}

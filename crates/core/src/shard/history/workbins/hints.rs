@@ -1,0 +1,94 @@
+//! The rows that a head needs in its agents' and its unit's lists, from level 5 on.
+
+use bytes::Bytes;
+
+use crate::session::{Head, Mark};
+use crate::shard::api::parking::UnitList;
+use crate::shard::history::list_rows::{Key, List};
+use crate::store::rows::Mutation;
+use crate::types::{AgentId, Seq, Time};
+
+/// A row of a list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Hint {
+    pub(super) list: List,
+    pub(super) key: Key,
+    pub(super) label: Bytes,
+}
+
+/// A row's value, by which a list is filtered and counted without its heads.
+pub(super) struct Label<'a> {
+    pub is_inbox: bool,
+    /// Only for an open conversation.
+    pub queue: Option<&'a str>,
+    pub channel: Option<&'a str>,
+    /// The assignee, or the agent of its workbin.
+    pub agent: Option<AgentId>,
+}
+
+impl<'a> Label<'a> {
+    fn bytes(&self) -> Bytes {
+        let agent = self.agent.as_ref().map(|agent| agent.0.as_str());
+        let fields = [self.is_inbox.then_some("inbox"), self.queue, self.channel, agent];
+        fields.map(Option::unwrap_or_default).join("\0").into()
+    }
+
+    pub(super) fn parse(bytes: &'a [u8]) -> Self {
+        let mut fields = std::str::from_utf8(bytes).unwrap_or_default().split('\0');
+        let mut next = || fields.next().filter(|field| !field.is_empty());
+        let (is_inbox, queue, channel) = (next().is_some(), next(), next());
+        Self { is_inbox, queue, channel, agent: next().map(|name| AgentId(name.to_owned())) }
+    }
+}
+
+impl Hint {
+    /// The rows of a head.
+    #[must_use]
+    pub fn of(head: &Head) -> Vec<Self> {
+        let (inbox, parking) = (head.inbox.as_deref(), head.parking.as_deref());
+        let open = inbox.and_then(|inbox| inbox.open);
+        let parked = parking.filter(|it| open.is_none() && (inbox.is_some() || it.entry().is_some()));
+        let assignee = inbox.and_then(|inbox| inbox.assignee.as_ref());
+        let label = Label {
+            is_inbox: inbox.is_some(),
+            queue: open.and(head.queue.as_deref()),
+            channel: head.channel.as_deref(),
+            agent: assignee.or_else(|| parked?.agent()).cloned(),
+        };
+        // A new assignee or queue changes the value, and so needs a new key. The position stays.
+        let assigned = inbox.map(|inbox| inbox.assigned);
+        let labeled = assigned.map_or(Seq(0), |mark| mark.seq);
+        let shared = [
+            (UnitList::Open, open),
+            (UnitList::Unattended, inbox.and_then(|inbox| inbox.unattended)),
+            (UnitList::Parked, parked.map(|parking| Mark { at: parking.due, seq: parking.seq })),
+        ];
+        let shared = shared.into_iter().filter_map(|(list, mark)| {
+            let key = Key { at: mark?.at, session: head.id, seq: mark?.seq.max(labeled) };
+            Some(Self { list: List::Unit(list, head.unit.clone()), key, label: label.bytes() })
+        });
+        let mentioned = head.mentions.iter().map(|mention| (&mention.agent, mention.mark));
+        let personal = mentioned.chain(open.and(assignee).zip(assigned)).map(|(agent, mark)| Self {
+            list: List::Mine(agent.clone()),
+            key: Key { at: mark.at, session: head.id, seq: mark.seq },
+            label: Bytes::from_static(&[1]),
+        });
+        shared.chain(personal).collect()
+    }
+
+    pub(crate) const fn is_parked(&self) -> bool {
+        matches!(self.list, List::Unit(UnitList::Parked, _))
+    }
+
+    /// The writes that replace the rows `before` by the `current` ones. Unchanged rows are written again unless
+    /// they `are_stored`.
+    #[must_use]
+    pub fn writes((before, are_stored): (&[Self], bool), current: &[Self], now: Time) -> Vec<Mutation> {
+        let is_among =
+            |hint: &Self, all: &[Self]| all.iter().any(|it| it.key == hint.key && it.list == hint.list);
+        let added = current.iter().filter(|hint| !are_stored || !is_among(hint, before));
+        let removed = before.iter().filter(|hint| !is_among(hint, current));
+        let puts = added.flat_map(|hint| hint.list.put_value(hint.key, hint.label.clone(), Some(now)));
+        puts.chain(removed.map(|hint| hint.list.delete(hint.key, true))).collect()
+    }
+}

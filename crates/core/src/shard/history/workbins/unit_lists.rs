@@ -1,0 +1,138 @@
+//! Pages and counts of the lists that a whole unit shares.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use futures_util::future::try_join_all;
+
+use super::hints::{Hint, Label};
+use super::{COUNT_AGE, ListReader, PAGE_AGE, bounds};
+use crate::center::Center;
+use crate::shard::api::parking::{ListCounts, Paging, Selection, UnitList};
+use crate::shard::api::{RecordPage, RequestError};
+use crate::shard::history::list_rows::{Filter, Key, List, Wanted};
+use crate::store::rows::ReadError;
+use crate::types::WorkbinId;
+
+/// With the index, a filter's second read and the heads, a page then takes six consecutive reads.
+const PAGE_ROUNDS: usize = 3;
+/// The most rows of one list that are counted.
+const ROWS_COUNTED: usize = 25_000;
+/// Milliseconds that each counted row adds to the time for which the count is shared.
+const AGE_PER_ROW: u64 = 2;
+/// Milliseconds for which a unit without the inbox is known to have no conversations left in it.
+const UNUSED_AGE: u64 = 600_000;
+
+impl Selection {
+    fn matches(&self, center: &Center, unit: &str, value: &[u8]) -> bool {
+        let Label { is_inbox, queue, agent, .. } = Label::parse(value);
+        let is_in_team = |queues: &Vec<String>| {
+            center.team_queue(unit, queue, agent.as_ref()).is_none_or(|it| queues.iter().any(|own| own == it))
+        };
+        let is_private = !is_inbox
+            && self.reader.as_ref().zip(agent.as_ref()).is_some_and(|(reader, owner)| {
+                reader != owner && center.has_workbin(&WorkbinId::Agent(owner.clone()), unit)
+            });
+        !is_private
+            && (self.queue.is_none() || self.queue.as_deref() == queue)
+            && (self.agent.is_none() || self.agent == agent)
+            && self.team.as_ref().is_none_or(is_in_team)
+    }
+}
+
+impl ListReader {
+    /// One page of the selected conversations. It may be short although another follows.
+    ///
+    /// # Errors
+    /// The cursor is invalid, or the store does not respond.
+    pub async fn unit_page(
+        &self,
+        center: &Center,
+        (list, selection): (UnitList, &Selection),
+        paging: &Paging,
+    ) -> Result<RecordPage, RequestError> {
+        let (after, limit) = bounds(paging)?;
+        let read = async {
+            let mut reads = Vec::new();
+            for unit in &selection.units {
+                reads.push(self.selected(center, (list, unit, selection), (after, limit + 1)));
+            }
+            let (listed, stops): (Vec<_>, Vec<_>) = try_join_all(reads).await?.into_iter().unzip();
+            let stopped = stops.into_iter().flatten().min();
+            let mut page = self.merge(listed, &selection.units, (limit, stopped)).await?;
+            page.heads.retain(|(_, head)| {
+                let hint = Hint::of(head).into_iter().find(|hint| !hint.list.is_personal());
+                hint.is_some_and(|hint| selection.matches(center, &head.unit, &hint.label))
+            });
+            Ok::<_, ReadError>(page)
+        };
+        let page = if after.is_some() || list == UnitList::Parked {
+            read.await
+        } else {
+            let age = (self.runtime.monotonic(), PAGE_AGE);
+            self.shared.unit_pages.get((list, selection.clone(), limit), age, read).await
+        };
+        page.map_err(|_| RequestError::Unknown)
+    }
+
+    /// The selected keys of one unit's list, and where the read stopped.
+    async fn selected(
+        &self,
+        center: &Center,
+        (list, unit, selection): (UnitList, &str, &Selection),
+        (after, limit): (Option<Key>, usize),
+    ) -> Result<((List, Vec<Key>), Option<Key>), ReadError> {
+        let list = List::Unit(list, unit.to_owned());
+        let matches: Filter<'_> = &|value: &[u8]| selection.matches(center, unit, value);
+        let is_filtered = *selection != Selection { units: selection.units.clone(), ..Selection::default() };
+        let (from, filter) = (self.resume(&list, after), is_filtered.then_some(matches));
+        let listed = self.by_day(&list, Wanted { from, limit, filter, rounds: PAGE_ROUNDS }).await?;
+        Ok(((list, listed.keys()), listed.stopped))
+    }
+
+    /// The counts of a unit's list. It reads no heads.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn unit_counts(
+        &self,
+        center: &Center,
+        kind: UnitList,
+        unit: &str,
+    ) -> Result<Arc<ListCounts>, ReadError> {
+        let list = List::Unit(kind, unit.to_owned());
+        let latest = self.shared.latest_unit_counts(kind, unit);
+        let total = latest.as_ref().map_or(0, |counts| u64::from(counts.total));
+        let is_unused = total == 0 && kind != UnitList::Parked && !center.unit_has_inbox(unit);
+        let age = if is_unused { UNUSED_AGE } else { COUNT_AGE + AGE_PER_ROW * total };
+        let read = async {
+            let listed = self.by_day(&list, Wanted::first(self.start(&list), ROWS_COUNTED)).await?;
+            let counts = Arc::new(count(center, unit, listed.rows));
+            if latest.as_ref() != Some(&counts) {
+                // Desks reload the list when its count changes.
+                self.shared.unit_pages.forget(|(other, ..)| *other == kind);
+            }
+            self.shared.latest_unit_counts.lock().insert(list.clone(), counts.clone());
+            Ok(counts)
+        };
+        self.shared.unit_counts.get((list.clone(), is_unused), (self.runtime.monotonic(), age), read).await
+    }
+}
+
+fn count(center: &Center, unit: &str, rows: Vec<(Key, Bytes)>) -> ListCounts {
+    let mut counts = ListCounts { is_partial: rows.len() >= ROWS_COUNTED, ..ListCounts::default() };
+    let mut by_label = BTreeMap::<Bytes, u32>::new();
+    for (_, label) in rows {
+        *by_label.entry(label).or_default() += 1;
+    }
+    for (label, count) in by_label {
+        let Label { queue, channel, agent, .. } = Label::parse(&label);
+        let team = center.team_queue(unit, queue, agent.as_ref());
+        counts.total += count;
+        *counts.teams.entry(team.map(str::to_owned)).or_default() += count;
+        *counts.channels.entry(channel.map(str::to_owned)).or_default() += count;
+        *counts.agents.entry(agent).or_default() += count;
+    }
+    counts
+}

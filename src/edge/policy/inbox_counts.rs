@@ -1,0 +1,97 @@
+//! The counts of the team inbox, as far as the caller may see them.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use futures_util::future::try_join_all;
+
+use super::{Caller, Permission, Rights};
+use crate::center::Center;
+use crate::edge::staff::inbox::{AgentBacklog, ChannelBacklog, InboxCounts};
+use crate::json::errors::Problem;
+use crate::session::event::INBOX_LEVEL;
+use crate::shard::api::parking::{ListCounts, UnitList};
+use crate::shard::api::{Principal, RequestError, StaffRouter};
+
+/// The highest count on the board.
+const UNATTENDED_MAX: u32 = 1_000;
+
+/// The queues whose unattended conversations the caller sees by default; `None` for all.
+pub(super) fn team_queues<'a>(center: &'a Center, who: &Principal) -> Option<&'a [String]> {
+    let rights = Rights::new(center, who);
+    let agent = rights.account().filter(|_| !rights.unit_wide(Permission::SeeAgents))?;
+    Some(center.agents.get(agent)?.serves())
+}
+
+fn team_count(center: &Center, who: &Principal, counts: &[Arc<ListCounts>]) -> u32 {
+    let own = team_queues(center, who);
+    let teams = counts.iter().flat_map(|counts| &counts.teams);
+    let shown = teams.filter(|(queue, _)| own.zip(queue.as_ref()).is_none_or(|(own, it)| own.contains(it)));
+    shown.map(|(_, count)| count).sum()
+}
+
+fn may_count(center: &Center, who: &Principal) -> bool {
+    center.level >= INBOX_LEVEL && Rights::new(center, who).may(Permission::ListInbox)
+}
+
+/// The count for the caller's board.
+pub fn latest_unattended_count(router: &dyn StaffRouter, who: &Principal) -> Option<u32> {
+    let center = Some(router.center()).filter(|center| may_count(center, who))?;
+    let counts: Vec<_> =
+        who.units.iter().filter_map(|unit| router.latest_unit_counts(UnitList::Unattended, unit)).collect();
+    let count = team_count(&center, who, &counts);
+    let is_used = count > 0 || who.units.iter().any(|unit| center.unit_has_inbox(unit));
+    (is_used && counts.len() == who.units.len()).then_some(count.min(UNATTENDED_MAX))
+}
+
+/// Adds up the units' counts of two lists, by key.
+fn side_by_side<K: Clone + Ord>(
+    lists: [&[Arc<ListCounts>]; 2],
+    part: fn(&ListCounts) -> &BTreeMap<K, u32>,
+) -> BTreeMap<K, [u32; 2]> {
+    let mut sums = BTreeMap::<K, [u32; 2]>::new();
+    for (column, units) in lists.into_iter().enumerate() {
+        for (key, count) in units.iter().flat_map(|counts| part(counts)) {
+            sums.entry(key.clone()).or_default()[column] += count;
+        }
+    }
+    sums
+}
+
+impl Caller {
+    /// The counts of a list in each of the caller's units.
+    pub(super) async fn unit_counts(&self, list: UnitList) -> Result<Vec<Arc<ListCounts>>, RequestError> {
+        if !may_count(&self.shared.center(), &self.who) {
+            return Ok(Vec::new());
+        }
+        let reads: Vec<_> =
+            self.who.units.iter().map(|unit| self.router.unit_counts(list, unit.clone())).collect();
+        try_join_all(reads).await
+    }
+
+    /// The backlog of the caller's units.
+    pub async fn inbox_counts(&self) -> Result<InboxCounts, Problem> {
+        self.rights().require(Permission::ListInbox)?;
+        let own = self.rights().limited_to(Permission::SeeAgents)?;
+        let (open, unattended, parked) = tokio::try_join!(
+            self.unit_counts(UnitList::Open),
+            self.unit_counts(UnitList::Unattended),
+            self.unit_counts(UnitList::Parked),
+        )?;
+        let channels = side_by_side([&open[..], &unattended[..]], |counts| &counts.channels).into_iter();
+        let agents = side_by_side([&open[..], &parked[..]], |counts| &counts.agents).into_iter();
+        let agents = agents.filter(|(agent, _)| own.is_none() || own == agent.as_ref());
+        Ok(InboxCounts {
+            open: open.iter().map(|counts| counts.total).sum(),
+            unattended: team_count(&self.shared.center(), &self.who, &unattended),
+            snoozed: parked.iter().map(|counts| counts.total).sum(),
+            channels: channels
+                .map(|(channel, [open, unattended])| ChannelBacklog { channel, open, unattended })
+                .collect(),
+            agents: agents
+                .filter_map(|(agent, [open, snoozed])| Some(AgentBacklog { agent: agent?.0, open, snoozed }))
+                .collect(),
+            partial: open.iter().chain(&parked).any(|counts| counts.is_partial),
+        })
+    }
+}
