@@ -47,6 +47,12 @@ pub struct StaffCreate {
     pub template: Option<String>,
     /// The values of the template's placeholders, in order. An empty or missing one takes its default.
     pub values: Option<Vec<String>>,
+    /// On an email channel whose service has `inbox`: the subject. By default the service's title.
+    pub subject: Option<String>,
+    /// On such a channel: up to ten further recipients.
+    pub cc: Option<Vec<String>>,
+    /// On such a channel: messages and files of another conversation, which follow `text`.
+    pub forward: Option<Forward>,
     /// The customer's nickname, put into the invitation.
     pub nick: Option<String>,
     /// The customer's contact details, stored with the record.
@@ -55,6 +61,16 @@ pub struct StaffCreate {
     pub data: Option<BTreeMap<String, String>>,
     /// Whether to return an invitation; `true` by default.
     pub invite: Option<bool>,
+}
+
+/// What an email forwards.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Forward {
+    /// An open conversation in the channel's unit.
+    pub session: String,
+    /// The seqs of up to 100 messages and files that its customer can see.
+    pub messages: Vec<u64>,
 }
 
 /// Join as a customer with an invitation.
@@ -95,6 +111,9 @@ pub struct Send {
     pub values: Option<Vec<String>>,
     /// The seq of the message that this one quotes.
     pub reply_to: Option<u64>,
+    /// Staff, in an email conversation with `inbox`: up to ten further recipients. An agent's default is the
+    /// userdata `staff.email_cc`, which this replaces.
+    pub cc: Option<Vec<String>>,
     /// Structured content shown with the text.
     pub content: Option<ContentJson>,
     /// A reply to a message with `content`.

@@ -27,6 +27,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 
+pub(crate) use self::email::ascii_address;
 pub use self::failure::Failure;
 use self::health::{HealthLog, Kind};
 use self::http_client::LazyClient;

@@ -108,7 +108,8 @@ impl Passages {
             Audience::Only(_) | Audience::Nobody => return,
         };
         let (bytes, overflow) = &mut self.audiences[usize::from(is_for_supervisors)];
-        for text in texts(&event.what).into_iter().filter(|text| !text.is_empty()) {
+        let cc = event.what.meta().and_then(|meta| meta.cc.as_deref());
+        for text in texts(&event.what).into_iter().chain(cc).filter(|text| !text.is_empty()) {
             if *bytes < TEXT_BYTES {
                 *bytes += text.len();
                 self.passages.push(Passage { seq: event.seq, is_for_supervisors, text: text.to_owned() });

@@ -35,6 +35,8 @@ pub struct Headers {
     pub relay: Relay,
     pub to: Vec<String>,
     pub cc: Vec<String>,
+    /// The addresses for which servers say that they received it.
+    pub delivered_to: Vec<String>,
     /// Without prefixes such as `Re:`.
     pub subject: String,
     /// Without angle brackets, like the references.
@@ -75,6 +77,12 @@ impl Headers {
             relay: Relay::read(head, &[&to[..], &cc].concat()),
             to,
             cc,
+            delivered_to: ["Delivered-To", "X-Original-To", "Envelope-To"]
+                .into_iter()
+                .flat_map(|name| head.values(name))
+                .take(RECIPIENTS_MAX)
+                .filter_map(|value| Some(sender_in(value)?.address))
+                .collect(),
             is_from_server: classify::is_from_server(head),
             has_reply_prefix: REPLY_PREFIX.is_match(&subject),
             subject: without_reply_prefix(&subject),

@@ -8,6 +8,7 @@
 //! | `body`, `html` | The text and the files |
 //! | `quotes` | Which lines are new |
 //! | `relay` | The author behind a group, a form or a forward |
+//! | `report` | The recipients in a delivery report |
 //! | `token` | Reply tokens |
 //! | `credentials` | Declares all our credentials, and removes them from text |
 
@@ -28,6 +29,7 @@ mod html;
 mod mime;
 mod quotes;
 mod relay;
+mod report;
 mod token;
 
 use aws_lc_rs::digest::{Context, SHA256};
@@ -39,7 +41,7 @@ pub use self::body::{Attachment, Body, FileLocation};
 pub use self::classify::Kind;
 pub use self::headers::{Headers, REMOVED_ID, Sender};
 pub use self::relay::{Forward, Relay, is_at_public_provider, is_no_reply};
-pub use self::token::{ReplyToken, ServiceHash, Thread, TokenKey};
+pub use self::token::{ReplyToken, ServiceHash, Thread, TokenKey, Topic};
 
 /// The largest email that is read.
 pub const EMAIL_BYTES: usize = 40 << 20;
@@ -54,6 +56,8 @@ pub struct Email {
     pub kind: Kind,
     /// What looks like a reply token: in the threading headers, or anywhere in a delivery report.
     pub tokens: Vec<String>,
+    /// The recipients that a bounce names.
+    pub failed_recipients: Vec<String>,
     pub body: Result<Body, Unreadable>,
 }
 
@@ -84,11 +88,12 @@ impl Email {
             tokens.extend(token::find(&String::from_utf8_lossy(&raw[..raw.len().min(HEADER_BYTES)])));
             tokens.extend(leaves.iter().flat_map(|part| token::find(&part.excerpt())));
         }
+        let failed_recipients = report::failed_recipients(&head, &leaves);
         let [message_id, date, subject] = ["Message-ID", "Date", "Subject"].map(|name| head.value(name));
         let content = raw[body_start.unwrap_or(0)..].trim_ascii_end();
         let id = digest(&[message_id.as_bytes(), date.as_bytes(), subject.as_bytes(), content]);
         let body = root.and_then(|root| Body::read(&root, &headers));
-        Self { id, headers, kind, tokens, body }
+        Self { id, headers, kind, tokens, failed_recipients, body }
     }
 }
 

@@ -11,10 +11,19 @@ use crate::credentials::REPLY_PREFIX as PREFIX;
 /// Bytes of the recipient's keyed hash. It is part of the token, because a bounce may not name the recipient.
 const RECIPIENT_BYTES: usize = 5;
 const MAC_BYTES: usize = 12;
+const TOPIC_BYTES: usize = 9;
 /// Candidates that are taken from one text.
 const CANDIDATES_MAX: usize = 200;
 
-pattern!(CANDIDATE = r"hf\.[0-9A-Za-z_-]{56}(?:[0-9A-Za-z_-]{8})?");
+pattern!(CANDIDATE = r"hf\.[0-9A-Za-z_-]{56}(?:[0-9A-Za-z_-]{12})?(?:[0-9A-Za-z_-]{8})?");
+// Threads are derived from what this leaves of a subject, so a change would split them.
+pattern!(
+    SUBJECT_PREFIX = concat!(
+        r"^(?:(?:re|aw|sv|vs|antw|antwort|odp|res|rif|r|réf|vá|ynt|απ|отв|ответ|回复|答复|回覆|返信|회신|답장|",
+        r"fwd?|wg|tr|rv|enc|ext|external|auto|automatic reply|automatische antwort|out of office)",
+        r"(?:\[[0-9]+\]|\([0-9]+\)|-[0-9]+)? ?[:：] ?|\[[^\]]*\][ :]+)+"
+    )
+);
 
 /// Where a reply belongs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,6 +32,27 @@ pub enum Thread {
     Unverified = 1,
     /// The web conversation that sent a resume email.
     Web = 2,
+    /// An email with Cc in a verified thread. Several people have its token, so it verifies nobody.
+    VerifiedWithCc = 3,
+    UnverifiedWithCc = 4,
+}
+
+/// Distinguishes the threads of one sender.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Topic([u8; TOPIC_BYTES]);
+
+impl Topic {
+    /// Reads the form that a conversation stores.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        URL_SAFE_NO_PAD.decode(text).ok()?.try_into().ok().map(Self)
+    }
+
+    /// The form that a conversation stores.
+    #[must_use]
+    pub fn encode(self) -> String {
+        URL_SAFE_NO_PAD.encode(self.0)
+    }
 }
 
 /// What an outgoing email was.
@@ -35,6 +65,7 @@ pub struct ReplyToken {
     pub issued: u32,
     /// The service that gets the reply, unless it is the channel's.
     pub service: Option<ServiceHash>,
+    pub topic: Option<Topic>,
 }
 
 /// A service's name in a fixed length.
@@ -66,6 +97,15 @@ impl TokenKey {
         Self(hmac::Key::new(hmac::HMAC_SHA256, derived.as_ref()))
     }
 
+    /// The topic of a subject, which ignores reply prefixes, leading `[tags]`, case and spacing.
+    #[must_use]
+    pub fn topic(&self, subject: &str) -> Topic {
+        let subject = subject.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase();
+        let input = format!("topic {}", SUBJECT_PREFIX.replace(&subject, "").replace(' ', ""));
+        let hash = hmac::sign(&self.0, input.as_bytes());
+        Topic(std::array::from_fn(|index| hash.as_ref()[index]))
+    }
+
     /// The token as the part of a message id before the `@`.
     #[must_use]
     pub fn seal(&self, token: &ReplyToken, recipient: &str) -> String {
@@ -73,6 +113,7 @@ impl TokenKey {
         let mut bytes =
             [&[token.thread as u8][..], &token.session, &seq, &issued, &self.hash(recipient)].concat();
         bytes.extend(token.service.iter().flat_map(|service| service.0));
+        bytes.extend(token.topic.iter().flat_map(|topic| topic.0));
         let mac = hmac::sign(&self.0, &bytes);
         bytes.extend_from_slice(&mac.as_ref()[..MAC_BYTES]);
         format!("{PREFIX}{}", URL_SAFE_NO_PAD.encode(bytes))
@@ -95,10 +136,20 @@ impl TokenKey {
         let (seq, rest) = rest.split_first_chunk()?;
         let (issued, rest) = rest.split_first_chunk()?;
         let (hash, rest) = rest.split_at_checked(RECIPIENT_BYTES)?;
+        let (rest, topic) = rest
+            .split_last_chunk::<TOPIC_BYTES>()
+            .map_or((rest, None), |(rest, topic)| (rest, Some(Topic(*topic))));
         let service = rest.try_into().ok().map(ServiceHash);
-        let thread = *[Thread::Verified, Thread::Unverified, Thread::Web].get(usize::from(*thread))?;
+        let kinds = [
+            Thread::Verified,
+            Thread::Unverified,
+            Thread::Web,
+            Thread::VerifiedWithCc,
+            Thread::UnverifiedWithCc,
+        ];
+        let thread = *kinds.get(usize::from(*thread))?;
         let (seq, issued) = (u32::from_be_bytes(*seq), u32::from_be_bytes(*issued));
-        let token = ReplyToken { thread, session: *session, seq, issued, service };
+        let token = ReplyToken { thread, session: *session, seq, issued, service, topic };
         recipient.is_none_or(|recipient| self.hash(recipient) == hash).then_some(token)
     }
 

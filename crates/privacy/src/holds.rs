@@ -205,17 +205,30 @@ impl<'a> Coverage<'a> {
         }
     }
 
-    /// Whether a hold names the conversation's service, a conversation of its thread, or the contact of one.
+    /// Whether a hold names the conversation's service, a conversation of its thread, or the contact of one. A
+    /// forward is also covered with its source.
     pub async fn covers_session(&self, session: SessionId) -> Result<bool> {
         if self.holds.is_empty() {
             return Ok(false);
         }
-        if self.names(&HoldTarget::Session { session }) {
-            return Ok(true);
+        let (mut next, mut visited) = (Some(session), BTreeSet::new());
+        while let Some(session) = next.filter(|session| visited.insert(*session)) {
+            if self.names(&HoldTarget::Session { session }) {
+                return Ok(true);
+            }
+            let Some(head) = self.privacy.find_head(session).await? else {
+                return self.covers_contact_of(session, None).await;
+            };
+            next = self.privacy.source_of(&head).await?;
+            if self.covers_head(head).await? {
+                return Ok(true);
+            }
         }
-        let Some(head) = self.privacy.find_head(session).await? else {
-            return self.covers_contact_of(session, None).await;
-        };
+        Ok(false)
+    }
+
+    async fn covers_head(&self, head: Head) -> Result<bool> {
+        let session = head.id;
         if self.names(&HoldTarget::Service { service: head.service.clone() })
             || self.holds.iter().any(|hold| hold.thread == Some(thread_of(&head)))
             || self.covers_contact_of(session, Some(&head)).await?

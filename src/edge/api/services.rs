@@ -52,6 +52,9 @@ struct ServiceJson<'a> {
     /// Present if the customer can reopen a closed conversation.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     reopen: bool,
+    /// Present if the holder of a resume link can answer a closed conversation in a new one.
+    #[serde(rename = "continue", skip_serializing_if = "std::ops::Not::not")]
+    continues: bool,
     /// Present if the service takes a message while it is closed or no agent is available.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     leave_message: bool,
@@ -136,6 +139,7 @@ async fn show(
         identity: !service.anonymous,
         is_async: service.asynchronous.enabled,
         reopen: service.asynchronous.reopens(),
+        continues: center.can_continue(service),
         leave_message,
         reply_by_email: leave_message && center.can_email(),
         vapid_key: center.public_push(vapid_key).vapid_key,

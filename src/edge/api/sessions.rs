@@ -23,12 +23,13 @@ use crate::json::time::Moment;
 use crate::session::event::{Actor, SessionInit};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
+use crate::shard::api::request::FirstMessage;
 use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::text::normalize::{line, lines};
 use crate::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
 
 pub(super) fn routes() -> Routes {
-    handlers![create, join, show, renew, reopen, follow_up]
+    handlers![create, join, show, renew, reopen, continue_closed, follow_up]
 }
 
 /// Create a session and join it as the customer
@@ -299,6 +300,38 @@ async fn reopen(
     }
     shared.creations.count(address)?;
     let (session, receipt) = shared.sessions().reopen(&caller).await?;
+    Ok(entered(&shared, session, &receipt, true))
+}
+
+/// The first message of the new session.
+#[derive(serde::Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Continuation {
+    text: String,
+}
+
+/// Answer a closed conversation in a new, unverified session
+///
+/// For the token of a resume link, if the service has `continue`. The new session gets the nickname, the
+/// reply address and the agent, but no identity. With an `Idempotency-Key`, a retry returns the same session.
+#[utoipa::path(post, path = "/v1/sessions/{session}/continue", tag = "sessions", request_body = Continuation,
+    params(("Idempotency-Key" = Option<String>, Header)),
+    responses((status = 201, body = Entered), (status = 403, description = "not_allowed"),
+        (status = 409, description = "session_open"), (status = 429, description = "too_many_sessions")))]
+async fn continue_closed(
+    shared: SharedState,
+    Address(address): Address,
+    caller: Customer,
+    key: Key,
+    Body(body): Body<Continuation>,
+) -> Result<Response, Problem> {
+    shared.creations.count(address)?;
+    Act::say(&body.text, Audience::All).normalized().check_size()?;
+    let first = FirstMessage {
+        key: key.session(&shared, "", &Caller::Anonymous)?,
+        text: lines(&body.text).into_owned(),
+    };
+    let (session, receipt) = shared.sessions().continue_closed(&caller, first).await?;
     Ok(entered(&shared, session, &receipt, true))
 }
 

@@ -11,7 +11,7 @@ use crate::edge::auth::Customer;
 use crate::session::event::{Actor, Demand};
 use crate::session::input::ActRequest;
 use crate::shard::api::access::Access;
-use crate::shard::api::request::Request;
+use crate::shard::api::request::{FirstMessage, Request};
 use crate::shard::api::{
     EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter, Summary, Wait, capacity,
 };
@@ -86,6 +86,19 @@ impl<'a> Sessions<'a> {
     ) -> Reply<Receipt> {
         let router = Arc::clone(self.0);
         Box::pin(async move { capacity::complete(&*router, who, session, request, demand).await })
+    }
+
+    /// Starts an unverified conversation from a customer's closed one.
+    pub async fn continue_closed(
+        self,
+        customer: &Customer,
+        mut first: FirstMessage,
+    ) -> Result<(SessionId, Receipt), RequestError> {
+        credentials::remove(&mut first.text);
+        self.0
+            .send(Request::Continue { session: customer.session, party: customer.party, first })
+            .await?
+            .into_reopened()
     }
 
     /// Starts the next conversation of a customer's thread.

@@ -155,6 +155,7 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         excerpt: None,
         undelivered: Vec::new(),
         channel: None,
+        email: None,
         follow_up: None,
         erased: false,
     }

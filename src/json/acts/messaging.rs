@@ -7,6 +7,7 @@ use super::{ActBody, Write};
 use crate::json::errors::Problem;
 use crate::session::content::{Rich, Template};
 use crate::session::input::Act;
+use crate::text::email;
 use crate::types::Seq;
 
 /// Parses `template` and `values`. `has_content` is whether the request also has a text or other content.
@@ -59,4 +60,25 @@ impl ActBody for Retract {
     fn into_write(self) -> Write {
         Write { id: self.id, after: None, act: Ok(Act::Retract { seq: Seq(self.seq) }) }
     }
+}
+
+/// Parses one email address, which may be written as `Ann <ann@example.com>`.
+pub(crate) fn email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'a str, Problem> {
+    let address = email::unwrapped(typed);
+    let has_domain = address.parse::<lettre::Address>().is_ok_and(|it| it.domain().contains('.'));
+    // With several addresses, all but the last would be taken for its name.
+    let is_single = typed.matches('@').count() == typed.matches(address).count();
+    if has_domain && is_single && email::is_recipient(address) && !address.contains(['[', ':']) {
+        Ok(address)
+    } else {
+        Err(Problem::malformed(field, "Enter an email address such as ann@example.com."))
+    }
+}
+
+/// Parses `cc` into the list that a conversation stores.
+pub(crate) fn cc_list(typed: &[String]) -> Result<String, Problem> {
+    if typed.len() > crate::session::email::CC_MAX {
+        return Err(Problem::malformed("cc", "`cc` must have at most 10 addresses."));
+    }
+    Ok(typed.iter().map(|it| email_address("cc", it)).collect::<Result<Vec<_>, _>>()?.join(", "))
 }

@@ -49,16 +49,31 @@ impl ActBody for bodies::Send {
             let rich = rich(self.content, self.answer)?;
             Ok(Act::Send { text: self.text.unwrap_or_default(), rich, audience, reply_to })
         });
-        let act = if self.unless_answered == Some(true) { act.and_then(guarded) } else { act };
+        let act =
+            act.and_then(|send| with_options(send, self.unless_answered == Some(true), self.cc.as_deref()));
         Write { id: self.id, after: self.after, act }
     }
 }
 
-fn guarded(send: Act) -> Result<Act, Problem> {
+fn with_options(send: Act, is_guarded: bool, cc: Option<&[String]>) -> Result<Act, Problem> {
+    if !is_guarded && cc.is_none() {
+        return Ok(send);
+    }
     let Act::Send { text, rich, audience: Audience::All, reply_to } = send else {
-        return Err(Problem::malformed("unless_answered", "`unless_answered` requires the audience `all`."));
+        let field = if is_guarded { "unless_answered" } else { "cc" };
+        return Err(Problem::field(
+            Code::Malformed,
+            field,
+            format!("`{field}` requires the audience `all`."),
+        ));
     };
-    Ok(Act::Reply { text, rich, reply_to })
+    Ok(Act::Reply {
+        text,
+        rich,
+        reply_to,
+        cc: cc.map(messaging::cc_list).transpose()?,
+        is_unguarded: !is_guarded,
+    })
 }
 
 impl ActBody for bodies::Notice {

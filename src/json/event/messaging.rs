@@ -52,6 +52,9 @@ pub(super) struct MessageMetaJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     new_text: Option<TextRange>,
+    /// The further recipients of an outgoing email.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    cc: Vec<&'a str>,
 }
 
 impl<'a> MessageMetaJson<'a> {
@@ -63,6 +66,7 @@ impl<'a> MessageMetaJson<'a> {
             sent_at: meta.sent_at.map(Moment),
             external: meta.external,
             email: meta.is_email(),
+            cc: crate::session::email::addresses(meta.cc.as_deref().unwrap_or_default()).collect(),
             new_text: meta.new_chars().map(|new| TextRange { start: new.start as u32, end: new.end as u32 }),
             attachment: meta.attachment.map(|seq| seq.0),
             provider_id: meta.provider_id.as_deref().filter(|_| staff),

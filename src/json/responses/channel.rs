@@ -37,6 +37,13 @@ pub struct SessionChannel<'a> {
     #[schema(required)]
     pub blocked_until: Option<Moment>,
     pub templates: Vec<OfferedTemplate<'a>>,
+    /// Present if messages can have `cc`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub cc: bool,
+    /// The conversation whose messages this one forwards.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub forwarded_from: Option<String>,
 }
 
 /// The caller's reply window.

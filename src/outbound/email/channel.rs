@@ -11,6 +11,7 @@ use super::server::{Auth, Server};
 use super::{ATTEMPT_MAX, AUTH, exchange, message, sender, smtp};
 use crate::center::messaging::Mailbox;
 use crate::outbound::{Failure, Shared};
+use crate::session::content::Rich;
 use crate::types::{Seq, SessionId, Time};
 
 /// A longer subject without spaces could exceed the length of a line.
@@ -22,7 +23,9 @@ pub(in crate::outbound) struct Reply {
     pub to: String,
     pub token: String,
     pub parent: Parent,
-    pub paragraphs: Vec<String>,
+    pub cc: Vec<String>,
+    pub paragraphs: message::Paragraphs,
+    pub has_html: bool,
     pub files: Vec<(OutgoingFile, Vec<u8>)>,
     pub by_agent: bool,
 }
@@ -34,6 +37,8 @@ pub(in crate::outbound) struct Parent {
     pub message_id: String,
     /// Separated by spaces.
     pub references: String,
+    /// Whether we began the thread, and nobody has answered yet.
+    pub is_missing: bool,
 }
 
 /// The reply token of the email for an event.
@@ -45,7 +50,36 @@ pub(in crate::outbound) fn token(
     at: Time,
 ) -> ReplyToken {
     let [seq, issued] = [seq.0, at.0 / 1_000].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
-    ReplyToken { thread, session: session.0, seq, issued, service: service.map(ServiceHash::of) }
+    ReplyToken { thread, session: session.0, seq, issued, service: service.map(ServiceHash::of), topic: None }
+}
+
+/// The mailbox's signature for an agent, whose name is empty in an automatic email.
+pub(in crate::outbound) fn signature(mailbox: &Mailbox, agent: &str) -> Option<String> {
+    let text = mailbox.signature.as_ref()?.replace("{{agent}}", "{{ agent }}").replace("{{ agent }}", agent);
+    (!text.trim().is_empty()).then(|| format!("-- \n{}", text.trim()))
+}
+
+/// A question whose choices are consecutive numbers, without a line for each. `None` for any other message.
+pub(in crate::outbound) fn rating_sentence(text: &str, rich: Option<&Rich>) -> Option<String> {
+    let Some(Rich::Content(content)) = rich else { return None };
+    let numbers =
+        content.items.iter().map(|item| item.title.parse::<u8>().ok().filter(|_| item.text.is_none()));
+    let numbers: Vec<u8> = numbers.collect::<Option<_>>()?;
+    let (first, last) = (*numbers.first()?, *numbers.last()?);
+    let question =
+        text.lines().filter(|line| line.contains(char::is_alphabetic)).collect::<Vec<_>>().join("\n");
+    let is_named = [first, last].iter().all(|number| question.contains(&number.to_string()));
+    let scale = if is_named { String::new() } else { format!(" ({first}-{last})") };
+    numbers.into_iter().eq(first..=last).then(|| question + &scale)
+}
+
+/// The position of the Cc address that the server has rejected permanently.
+pub(in crate::outbound) fn rejected_cc(reason: &Reason) -> Option<usize> {
+    let text = reason.to_string();
+    smtp::CC_STAGES
+        .iter()
+        .rposition(|stage| text.contains(stage))
+        .filter(|_| reason.class == ErrorClass::ContentRejected)
 }
 
 fn server(mailbox: &Mailbox) -> Result<Server, Failure> {
@@ -75,7 +109,8 @@ pub(in crate::outbound) async fn send(
     reply: Option<Reply>,
 ) -> Result<(), Reason> {
     let server = server(mailbox).map_err(reason)?;
-    let needs_utf8 = reply.as_ref().is_some_and(|reply| !reply.to.is_ascii());
+    let needs_utf8 =
+        reply.as_ref().is_some_and(|reply| !reply.to.is_ascii() || reply.cc.iter().any(|it| !it.is_ascii()));
     let unsendable = |failure| Reason { class: ErrorClass::ContentRejected, fix: None, ..reason(failure) };
     let message = reply.map(|reply| build(mailbox, reply)).transpose().map_err(unsendable)?;
     let may_be_sent = AtomicBool::new(false);
@@ -123,20 +158,29 @@ fn build(mailbox: &Mailbox, reply: Reply) -> Result<Message, Failure> {
         [ids(&parent.references), vec![message::reference(&reply.token, &from)], ids(&parent.message_id)];
     // The recipient would decode an encoded word in the subject's text.
     let subject: String = parent.subject.replace("=?", "= ?").chars().take(SUBJECT_CHARS).collect();
-    let mut builder = message::addressed(&reply.token, from, &reply.to, &format!("Re: {subject}"))?
+    let prefix = if parent.is_missing { "" } else { "Re: " };
+    let mut builder = message::addressed(&reply.token, from, &reply.to, &format!("{prefix}{subject}"))?
         .references(references.concat().join(" "));
     if let Some(id) = ids(&parent.message_id).pop() {
         builder = builder.in_reply_to(id);
+    }
+    for address in &reply.cc {
+        let address = address
+            .parse::<lettre::Address>()
+            .map_err(|_| Failure::invalid_request("a Cc recipient is not a valid email address"))?;
+        builder = builder.cc(message::with_ascii_domain(address.into()));
     }
     if !reply.by_agent {
         builder = builder.raw_header(message::automatic("auto-replied"));
     }
     let invalid = || Failure::invalid_request("cannot build the email");
-    let text = SinglePart::plain(reply.paragraphs.join("\n\n"));
-    if reply.files.is_empty() {
-        return builder.singlepart(text).map_err(|_| invalid());
-    }
-    let mut parts = MultiPart::mixed().singlepart(text);
+    let text = SinglePart::plain(reply.paragraphs.plain.join("\n\n"));
+    let mut parts = match (reply.has_html, reply.files.is_empty()) {
+        (false, true) => return builder.singlepart(text).map_err(|_| invalid()),
+        (false, false) => MultiPart::mixed().singlepart(text),
+        (true, true) => reply.paragraphs.alternatives(),
+        (true, false) => MultiPart::mixed().multipart(reply.paragraphs.alternatives()),
+    };
     for (file, content) in reply.files {
         let mime = ContentType::parse(&file.mime).map_err(|_| invalid())?;
         // Any other encoding would change the line breaks of a text file.

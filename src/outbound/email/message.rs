@@ -3,15 +3,36 @@
 
 use std::fmt::Write as _;
 
+use holdfast_channels::render::html;
 use jiff::Timestamp;
 use lettre::Address;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue, MIME_VERSION_1_0};
-use lettre::message::{Mailbox, Message, MessageBuilder};
+use lettre::message::{Mailbox, Message, MessageBuilder, MultiPart};
 
 use super::server::ascii_domain;
 use crate::outbound::{Failure, transcript};
 use crate::session::outbound::Email;
 use crate::types::Role;
+
+/// The paragraphs of an email, as text and as HTML.
+#[derive(Default)]
+pub(in crate::outbound) struct Paragraphs {
+    pub plain: Vec<String>,
+    pub html: Vec<String>,
+}
+
+impl Paragraphs {
+    pub(in crate::outbound) fn push_plain(&mut self, text: String) {
+        self.html.push(html::from_plain(&text));
+        self.plain.push(text);
+    }
+
+    pub(super) fn alternatives(&self) -> MultiPart {
+        let body = self.html.join("</div><br>\n<div dir=\"auto\">");
+        let html = format!("<!DOCTYPE html>\n<html><body><div dir=\"auto\">{body}</div></body></html>");
+        MultiPart::alternative_plain_html(self.plain.join("\n\n"), html)
+    }
+}
 
 pub(super) fn build(id: &str, from: Mailbox, email: &Email) -> Result<Message, Failure> {
     headers(id, from, email)?

@@ -15,8 +15,9 @@ use std::time::Duration;
 use lettre::message::{Mailbox, Message};
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 
+pub(super) use self::server::Auth;
 use self::server::Server;
-pub(super) use self::server::{Auth, ascii_address};
+pub(crate) use self::server::ascii_address;
 use self::smtp::Login;
 pub(super) use self::smtp::{AUTH, is_bad_address};
 use super::{Context, Failure, Shared};

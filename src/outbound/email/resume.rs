@@ -1,26 +1,34 @@
 //! One attempt to send a resume email: the unread messages, a link to the conversation and an unsubscribe link.
 //! The links need a configured public URL, because a customer could forge the host of a request.
 
+use holdfast_channels::Markup;
+use holdfast_channels::render::{html, markdown};
 use holdfast_mail::Thread;
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message};
 
+use super::message::Paragraphs;
 use super::server::Server;
 use super::{ATTEMPT_MAX, ascii_address, channel, message};
 use crate::center::flow::survey;
 use crate::center::integrations::Mail;
-use crate::center::{Center, Service, ServiceText};
+use crate::center::{Center, Service, ServiceText, messaging};
 use crate::outbound::channels::Channels;
 use crate::outbound::link::Link;
 use crate::outbound::push::{link_recipient, page_path, resume_path, unread};
-use crate::outbound::{Failure, Shared};
+use crate::outbound::{Failure, Shared, transcript};
 use crate::session::event::{DeliveryReason, EventKind, StepState};
-use crate::session::outbound::{Email, TranscriptEntry};
+use crate::session::outbound::{Email, EntryKind, TranscriptEntry};
 use crate::shard::api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
 use crate::types::{Role, Seq, Time};
 
 /// How long an unsubscribe link works, in milliseconds.
 const UNSUBSCRIBE_LINK: u64 = 365 * 24 * 3_600_000;
+
+enum Content {
+    Transcript(String),
+    Reply(Paragraphs),
+}
 
 /// The absolute URLs in an email.
 struct Links {
@@ -62,11 +70,43 @@ pub(in crate::outbound) async fn send(
     };
     let links = center.public_url().map(|base| Links::new(shared, base, attempt, notification));
     let footer = links.as_ref().map(|links| links.footer(service, language)).unwrap_or_default();
-    let body = format!("{}\n{footer}", message::body(&email));
-    match deliver(shared, &email, reply_to, (&id, links.as_ref(), body)).await {
+    let body = if center.features(service).inbox {
+        Content::Reply(as_reply(&email.transcript, reply_to, footer))
+    } else {
+        Content::Transcript(format!("{}\n{footer}", message::body(&email)))
+    };
+    match deliver(shared, &email, reply_to.map(|mailbox| &mailbox.mail), (&id, links.as_ref(), body)).await {
         Ok(()) => Outcome::Sent(Sent::default()),
         Err(failure) => outcome(&failure),
     }
+}
+
+/// The messages as a person would write them, each agent's followed by their name.
+fn as_reply(entries: &[TranscriptEntry], mailbox: Option<&messaging::Mailbox>, footer: String) -> Paragraphs {
+    let mut paragraphs = Paragraphs::default();
+    for run in entries.chunk_by(|one, next| one.party == next.party) {
+        for text in run.iter().map(entry_text) {
+            paragraphs.html.push(html::from_markdown(&text));
+            paragraphs.plain.push(markdown::convert(&text, Markup::Plain));
+        }
+        let Some(author) = run.first().filter(|it| it.role != Role::Flow && !it.nick.is_empty()) else {
+            continue;
+        };
+        let signature = mailbox
+            .filter(|_| author.role != Role::Customer)
+            .and_then(|it| channel::signature(it, &author.nick));
+        // Mail programs hide what follows the usual separator, which here includes the link.
+        let signature = signature.as_deref().unwrap_or_default().trim_start_matches("-- \n");
+        let name = if signature.contains(&author.nick) { "" } else { author.nick.as_str() };
+        paragraphs.push_plain(format!("{name}\n{signature}").trim().to_owned());
+    }
+    paragraphs.push_plain(footer);
+    paragraphs
+}
+
+fn entry_text(entry: &TranscriptEntry) -> String {
+    let rich = if let EntryKind::Message(rich) = &entry.kind { rich.as_deref() } else { None };
+    channel::rating_sentence(&entry.text, rich).unwrap_or_else(|| transcript::plain_text(entry))
 }
 
 /// The mailbox that receives a reply, and the token with which that continues the conversation.
@@ -76,7 +116,7 @@ fn reply_path<'a>(
     service: &Service,
     notification: &Notification,
     written: Time,
-) -> Option<(&'a Mail, String)> {
+) -> Option<(&'a messaging::Mailbox, String)> {
     let sender = crate::text::email::unwrapped(&center.mail.as_ref()?.from);
     let default = center.configured_channels().find(|(_, channel)| {
         channel.mailbox().is_some_and(|mailbox| mailbox.address().eq_ignore_ascii_case(sender))
@@ -87,9 +127,12 @@ fn reply_path<'a>(
     // A late reply quotes this email, so it must not reach another unit.
     let is_other_unit = center.services.get(&configured.service)?.unit != service.unit;
     let own = is_other_unit.then(|| conversation.service());
-    let token = channel::token(Thread::Web, own, conversation.id(), notification.pending_seq, written);
+    let mut token = channel::token(Thread::Web, own, conversation.id(), notification.pending_seq, written);
     let recipient = ascii_address(&notification.target.address);
-    Some((&mailbox.mail, channels.reply_key(name).seal(&token, &recipient)))
+    let key = channels.reply_key(name);
+    // All resume emails have the same subject, but late replies to different chats are different requests.
+    token.topic = center.features(service).inbox.then(|| key.topic(&conversation.id().to_string()));
+    Some((mailbox, key.seal(&token, &recipient)))
 }
 
 /// The messages of the next email; empty if none is needed.
@@ -143,12 +186,16 @@ async fn deliver(
     shared: &Shared,
     email: &Email,
     reply_to: Option<&Mail>,
-    (id, links, body): (&str, Option<&Links>, String),
+    (id, links, body): (&str, Option<&Links>, Content),
 ) -> Result<(), Failure> {
     let from: Mailbox = super::sender(&email.by)?;
     let server = Server::new(&email.by, &from.email)?;
     let header = |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
-    let mut headers = message::headers(id, from.clone(), email)?;
+    let mut headers = match body {
+        Content::Transcript(_) => message::headers(id, from.clone(), email)?,
+        Content::Reply(_) => message::addressed(id, from.clone(), &email.to, &email.subject)?
+            .raw_header(message::automatic("auto-generated")),
+    };
     if let Some(mailbox) = reply_to {
         headers = headers
             .reply_to(message::with_ascii_domain(super::sender(mailbox)?))
@@ -159,9 +206,12 @@ async fn deliver(
             .raw_header(header("List-Unsubscribe", &format!("<{one_click}>")))
             .raw_header(header("List-Unsubscribe-Post", "List-Unsubscribe=One-Click"));
     }
-    let message: Message = headers
-        .body(body)
-        .map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))?;
+    let built = match body {
+        Content::Transcript(text) => headers.body(text),
+        Content::Reply(paragraphs) => headers.multipart(paragraphs.alternatives()),
+    };
+    let message: Message =
+        built.map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))?;
     let sending = super::attempt(shared, &server, Some(&message));
     shared.timeout(ATTEMPT_MAX, sending).await.unwrap_or(Err(Failure::NoResponse))
 }

@@ -19,6 +19,9 @@ use crate::outbound::{CONNECT_TIMEOUT, Failure, Shared};
 pub(in crate::outbound) const AUTH: &str = "AUTH";
 /// The stage from `MAIL FROM` to the end of the data.
 const MESSAGE: &str = "the message";
+/// The stages of the further recipients. Errors are logged, so they have a position instead of an address.
+pub(super) const CC_STAGES: [&str; crate::session::email::CC_MAX] =
+    ["Cc 1", "Cc 2", "Cc 3", "Cc 4", "Cc 5", "Cc 6", "Cc 7", "Cc 8", "Cc 9", "Cc 10"];
 /// Time for the reply to `QUIT`, which does not affect the result.
 const QUIT_TIMEOUT: Duration = Duration::from_secs(1);
 
@@ -84,8 +87,12 @@ async fn begin_message(
     }
     let failed = |error: Error| failure(MESSAGE, &error);
     connection.command(Mail::new(envelope.from().cloned(), parameters)).await.map_err(failed)?;
-    for recipient in envelope.to() {
-        connection.command(Rcpt::new(recipient.clone(), Vec::new())).await.map_err(failed)?;
+    for (index, recipient) in envelope.to().iter().enumerate() {
+        let stage = index.checked_sub(1).and_then(|cc| CC_STAGES.get(cc).copied()).unwrap_or(MESSAGE);
+        connection
+            .command(Rcpt::new(recipient.clone(), Vec::new()))
+            .await
+            .map_err(|error| failure(stage, &error))?;
     }
     connection.command(Data).await.map(drop).map_err(failed)
 }

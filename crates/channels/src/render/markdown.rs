@@ -6,6 +6,7 @@ use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, LinkType, Parser, Tag, TagEnd};
 
+use super::html;
 use crate::Markup;
 
 /// As on the desk, a message with more markup characters is not formatted. This bounds the parsing time.
@@ -21,15 +22,8 @@ type Edit = (Range<usize>, String);
 /// The text as the provider must receive it.
 #[must_use]
 pub fn convert(text: &str, markup: Markup) -> String {
-    if markup == Markup::Markdown || text.matches(['*', '_', '`', '[']).count() > MARKUP_MAX {
-        return text.to_owned();
-    }
-    let source = protect(text);
-    let mut converter = Converter { text, markup, edits: Vec::new(), open: Vec::new(), end: 0, bold: 0 };
-    Parser::new(&source).into_offset_iter().for_each(|(event, range)| converter.visit(&event, range));
-    converter.edits.sort_by_key(|(range, _)| (range.start, range.end));
     let (mut converted, mut copied) = (String::new(), 0);
-    for (range, replacement) in converter.edits {
+    for (range, replacement) in edits(text, markup, false) {
         if let Some(between) = text.get(copied..range.start) {
             converted.extend([between, &replacement]);
             copied = range.end;
@@ -39,9 +33,23 @@ pub fn convert(text: &str, markup: Markup) -> String {
     if converted.trim().is_empty() { text.to_owned() } else { converted }
 }
 
+/// The replacements of the markers, in order. With `is_html`, they are HTML.
+pub(super) fn edits(text: &str, markup: Markup, is_html: bool) -> Vec<Edit> {
+    if markup == Markup::Markdown || text.matches(['*', '_', '`', '[']).count() > MARKUP_MAX {
+        return Vec::new();
+    }
+    let source = protect(text);
+    let mut converter =
+        Converter { text, markup, is_html, edits: Vec::new(), open: Vec::new(), end: 0, bold: 0 };
+    Parser::new(&source).into_offset_iter().for_each(|(event, range)| converter.visit(&event, range));
+    converter.edits.sort_by_key(|(range, _)| (range.start, range.end));
+    converter.edits
+}
+
 struct Converter<'a> {
     text: &'a str,
     markup: Markup,
+    is_html: bool,
     edits: Vec<Edit>,
     /// The open elements, each with the start of its content if it has any yet.
     open: Vec<(Tag<'a>, Option<usize>)>,
@@ -74,7 +82,12 @@ impl<'a> Converter<'a> {
             }
             Event::Code(_) if self.markup == Markup::Plain => {
                 let code = self.text[range.clone()].trim_matches('`').trim();
-                self.edits.push((range.clone(), code.to_owned()));
+                let code = if self.is_html {
+                    format!("<code>{}</code>", html::escape(code))
+                } else {
+                    code.to_owned()
+                };
+                self.edits.push((range.clone(), code));
             }
             // Other backslashes are more likely part of a path.
             _ if is_escaped && self.text[range.start..].starts_with(|c| "*_`[]()#+-.!".contains(c)) => {
@@ -95,7 +108,10 @@ impl<'a> Converter<'a> {
             (None, _) => return,
         };
         let label = &self.text[content.clone()];
-        let marker = |marker: &str| {
+        let marker = |marker: &str, element: &str| {
+            if self.is_html {
+                return (format!("<{element}>"), format!("</{element}>"));
+            }
             let marker = if self.markup == Markup::WhatsApp { marker } else { "" };
             (marker.to_owned(), marker.to_owned())
         };
@@ -103,24 +119,30 @@ impl<'a> Converter<'a> {
             // "# 4711" is a number.
             Tag::Heading { level: HeadingLevel::H1, .. } if starts_with_number(label) => return,
             Tag::Heading { .. } if !source.starts_with('#') => return,
-            Tag::Strong | Tag::Heading { .. } => marker(if self.bold == 0 { "*" } else { "" }),
-            Tag::Emphasis => marker("_"),
+            Tag::Strong | Tag::Heading { .. } => marker(if self.bold == 0 { "*" } else { "" }, "strong"),
+            Tag::Emphasis => marker("_", "em"),
             // One word after the fence names a language. More than that is content.
             Tag::CodeBlock(CodeBlockKind::Fenced(info)) if !info.contains(' ') => {
-                let ((before, after), end) = (marker("```"), content.start + label.trim_end().len());
+                let ((before, after), end) = (marker("```", "pre"), content.start + label.trim_end().len());
                 return self.edits.extend([(whole.start..content.start, before), (end..whole.end, after)]);
             }
             Tag::Link { link_type: LinkType::Inline, .. }
             | Tag::Image { link_type: LinkType::Inline, .. } => {
                 let Some((url, title)) = target(&self.text[content.end..whole.end]) else { return };
                 let title = if title.is_empty() { String::new() } else { format!(" ({title})") };
+                if let Some(start) = html::link_start(url).filter(|_| self.is_html && !label.is_empty()) {
+                    let end = format!("</a>{}", html::escape(&title));
+                    return self
+                        .edits
+                        .extend([(whole.start..content.start, start), (content.end..whole.end, end)]);
+                }
                 let url = url.strip_prefix("mailto:").unwrap_or(url);
                 let shown = match label {
                     "" => url.to_owned(),
                     _ if label == url => String::new(),
                     _ => format!(" ({url})"),
                 };
-                (String::new(), shown + &title)
+                (String::new(), if self.is_html { html::escape(&(shown + &title)) } else { shown + &title })
             }
             _ => return,
         };

@@ -2,6 +2,7 @@
 
 mod cards;
 mod choices;
+pub mod html;
 pub mod markdown;
 mod parts;
 pub mod payload;

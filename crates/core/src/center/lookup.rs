@@ -146,6 +146,20 @@ impl Center {
         self.service_defaults.map_or(service.features, |defaults| service.features.or(defaults))
     }
 
+    /// Whether the holder of a link to a closed chat can answer in a new, unverified one. It also works on an
+    /// edge, which does not know the level.
+    #[must_use]
+    pub fn can_continue(&self, service: &Service) -> bool {
+        service.anonymous && self.feature_keys(service).inbox == Some(true)
+    }
+
+    /// Whether staff can write to an address that has never written.
+    #[must_use]
+    pub fn can_start(&self, channel: &crate::center::messaging::Channel) -> bool {
+        let has_inbox = self.services.get(&channel.service).is_some_and(|it| self.features(it).inbox);
+        channel.kind().can_start() || has_inbox && channel.mailbox().is_some()
+    }
+
     /// The switches that are in effect for a service.
     #[must_use]
     pub fn features(&self, service: &Service) -> Features {

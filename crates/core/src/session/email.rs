@@ -4,8 +4,11 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use crate::codec::{Redacted, Row};
 use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, MediaRef, MessageMeta};
+pub(crate) use crate::session::state::messaging::email::AUTOMATIC_EMAILS;
 use crate::text::salutation;
+use crate::types::SessionId;
 
 /// The fact that every email has: [`PERSONAL`], [`UNATTENDED`] or [`AUTOMATIC_REPLY`].
 pub const KIND: &str = "email.kind";
@@ -42,8 +45,63 @@ pub(super) const SEND_DELAY: &str = "email.send_delay";
 pub const SUBJECT: &str = "customer.subject";
 /// The userdata with its other recipients.
 pub const CC: &str = "system.cc";
+/// The userdata with those of our addresses to which it was written.
+pub const WRITTEN_TO: &str = "system.written_to";
+/// The userdata with the Cc addresses of an agent's next message.
+pub const REPLY_CC: &str = "staff.email_cc";
+/// The userdata with the latest conversation that forwards this one's messages.
+pub const FORWARDED_TO: &str = "system.forwarded_to";
+/// The userdata with the ended chat whose link started this one.
+pub const CONTINUES: &str = "system.continues";
+/// The userdata with that chat's agent.
+pub const PREVIOUS_AGENT: &str = "system.previous_agent";
+/// The id of the only creation in which a customer has these two keys. A client's id has no space.
+pub(crate) const CONTINUE_ID: &str = "continue chat";
+/// The fact of a received email with its topic. It is not stored with the message.
+pub const TOPIC: &str = "email.topic";
+/// The fact of an email that may answer one in another person's thread: the conversation that a reply token
+/// names, or empty. It is not stored.
+pub const PARENT: &str = "email.parent";
+/// The fact of an email that belongs in its parent's thread or nowhere: [`OWN_COPY`] or empty.
+pub const NO_CUSTOMER: &str = "email.no_customer";
+/// It was sent from our own address in a mail program.
+pub const OWN_COPY: &str = "own_copy";
+/// The [`KIND`] of another person's email, which becomes a note.
+pub const NOTE: &str = "note";
+/// The detail of a file of such an email.
+pub(super) const STAFF_FILE: &str = "email.staff_file";
+/// The Cc addresses of one message.
+pub const CC_MAX: usize = 10;
+/// The forwards of one conversation.
+pub const FORWARDS_MAX: usize = 32;
 /// Bytes of text and files in one outgoing email. In Base64 they stay below the common limit of 25 MB.
 pub const CONTENT_BYTES: u32 = 15 << 20;
+
+/// How a conversation is related to email threads.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct EmailLinks {
+    #[store(1, level = 5)]
+    pub topic: Option<String>,
+    #[store(2, level = 5)]
+    pub forwarded_from: Option<SessionId>,
+    /// A link is stored before its conversation, which therefore may not exist.
+    #[store(3, level = 5)]
+    pub forwards: Vec<SessionId>,
+}
+
+/// The entries of a list that is separated by commas.
+pub fn addresses(list: &str) -> impl Iterator<Item = &str> {
+    list.split(',').map(str::trim).filter(|address| !address.is_empty())
+}
+
+/// Whether this userdata names a conversation, so that masking must leave it intact.
+pub(super) fn is_link(key: &str, value: &str) -> bool {
+    [FORWARDED_TO, CONTINUES].contains(&key) && SessionId::parse(value).is_some()
+}
+
+pub(super) fn is_continuation_key(key: &str) -> bool {
+    [CONTINUES, PREVIOUS_AGENT].contains(&key)
+}
 
 /// An event that a conversation rejects with `Redirect::Sending` while it has pending attachments.
 #[must_use]
@@ -70,6 +128,10 @@ pub(super) fn is_signature_file(file: &MediaRef) -> bool {
 impl ChannelEvent {
     pub(crate) fn is_automatic_reply(&self) -> bool {
         self.facts.get(KIND).is_some_and(|kind| kind == AUTOMATIC_REPLY)
+    }
+
+    pub(crate) fn is_note(&self) -> bool {
+        self.facts.get(KIND).is_some_and(|kind| kind == NOTE)
     }
 
     /// Whether it is an email that is no reply, or has another subject than the conversation with this userdata.

@@ -170,9 +170,17 @@ pub enum Act {
     /// Takes a closed conversation off the list "Needs follow-up".
     #[peer(100)]
     ResolveFollowUp(#[peer(100)] FollowUpResolved),
-    /// Sends a message to the customer, unless a colleague has replied in the inbox since `after`.
+    /// Sends a message to the customer, with options of the inbox.
     #[peer(130)]
-    Reply { #[peer(10)] text: String, #[peer(28)] rich: Option<Box<Rich>>, #[peer(70)] reply_to: Option<Seq> },
+    Reply {
+        #[peer(10)] text: String,
+        #[peer(28)] rich: Option<Box<Rich>>,
+        #[peer(70)] reply_to: Option<Seq>,
+        /// The further recipients of an email, separated by commas.
+        #[peer(140)] cc: Option<String>,
+        /// Whether it is sent even if a colleague has replied since `after`.
+        #[peer(141)] is_unguarded: bool,
+    },
     /// Adds a note that waits for these colleagues.
     #[peer(131)]
     Mention { #[peer(10)] text: String, #[peer(130)] agents: Vec<AgentId> },

@@ -120,9 +120,10 @@ impl EventKind {
             }
             Self::Message { .. } | Self::MessageEdited(_) => (false, Some(TextField::Message)),
             Self::Notice(_) | Self::AttachmentPending(_) => (false, Some(TextField::Notice)),
-            Self::Data { set, .. } => {
-                (false, Some(TextField::Userdata.for_keys(set.keys().map(String::as_str))))
-            }
+            Self::Data { set, .. } => (
+                set.contains_key(super::email::FORWARDED_TO),
+                Some(TextField::Userdata.for_keys(set.keys().map(String::as_str))),
+            ),
             Self::Note { mentions, .. } => (!mentions.is_empty(), Some(TextField::Note)),
             Self::ConsultRequested(_) => (false, Some(TextField::Note)),
             Self::Left { .. }

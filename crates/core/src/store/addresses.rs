@@ -16,6 +16,7 @@ use crate::types::{MessageId, SessionId, Time};
 const VERSION: u8 = 1;
 const FLAGS: Bytes = Bytes::from_static(b"flags");
 const LATEST: Bytes = Bytes::from_static(b"latest");
+const PARENT: Bytes = Bytes::from_static(b"parent");
 /// The ids of clients have no spaces, so they never collide with derived ones.
 const ID_PREFIX: &str = "channel ";
 /// Attempts to change flags while others change them too.
@@ -84,6 +85,19 @@ pub struct StoredFlags {
     pub signals: Vec<String>,
     #[store(4)]
     pub block: Option<Block>,
+    /// The automatic emails of the last day, in all threads.
+    #[store(5, level = 5)]
+    pub automatic: Vec<AutomaticEmail>,
+}
+
+/// An email that counts toward its recipient's limit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct AutomaticEmail {
+    /// The same in every attempt.
+    #[store(1, level = 5)]
+    pub id: u64,
+    #[store(2, level = 5)]
+    pub at: Time,
 }
 
 /// The partition of one address, as it was read.
@@ -93,6 +107,8 @@ pub struct AddressRows {
     pub latest: Option<Latest>,
     pub flags: StoredFlags,
     partition: Bytes,
+    /// The partition of `latest`. Each topic has its own, because a sender may have any number of them.
+    thread_partition: Bytes,
     stored_flags: Option<Bytes>,
 }
 
@@ -112,6 +128,7 @@ pub enum AddressError {
 pub struct AddressBook {
     rows: Arc<dyn Rows>,
     hasher: Hasher,
+    topic: Option<String>,
 }
 
 impl AddressFlags {
@@ -130,13 +147,57 @@ impl AddressBook {
     /// The address book of a store.
     #[must_use]
     pub fn new(rows: Arc<dyn Rows>, hasher: Hasher) -> Self {
-        Self { rows, hasher }
+        Self { rows, hasher, topic: None }
+    }
+
+    /// Selects the email threads with this topic. The flags of an address are the same in all of them.
+    pub(crate) fn set_topic(&mut self, topic: Option<String>) {
+        self.topic = topic;
+    }
+
+    pub(crate) fn topic(&self) -> Option<&str> {
+        self.topic.as_deref()
+    }
+
+    /// Stores which conversation has the email with this `Message-ID`. The earliest write wins, so that a
+    /// later email cannot claim the id.
+    pub(crate) async fn store_parent(
+        &self,
+        (channel, id): (&str, &str),
+        session: SessionId,
+        now: Time,
+    ) -> Result<(), AddressError> {
+        let put = Mutation::Put {
+            table: Table::ChannelAddresses,
+            partition: self.parent_partition(channel, id),
+            clustering: PARENT,
+            value: Bytes::copy_from_slice(&session.0),
+            timestamp: i64::MAX / 2 - now.0.cast_signed(),
+        };
+        Ok(self.rows.write(Batch { mutations: vec![put] }).await?)
+    }
+
+    pub(crate) async fn parent(&self, channel: &str, id: &str) -> Result<Option<SessionId>, AddressError> {
+        let value = self.only_value(self.parent_partition(channel, id)).await?;
+        Ok(value.and_then(|value| <[u8; 16]>::try_from(&value[..]).ok()).map(SessionId))
+    }
+
+    fn parent_partition(&self, channel: &str, id: &str) -> Bytes {
+        Bytes::copy_from_slice(
+            &self.hasher.hash("email parent", &[channel.as_bytes(), id.as_bytes()]).to_be_bytes(),
+        )
+    }
+
+    async fn only_value(&self, partition: Bytes) -> Result<Option<Bytes>, ReadError> {
+        let stored =
+            reading::partition(&*self.rows, Table::ChannelAddresses, partition, Bytes::new()).await?;
+        Ok(stored.first().map(|row| row.value.clone()))
     }
 
     /// The first conversation of the thread that this address would begin.
     #[must_use]
     pub fn first_conversation(&self, channel: &str, address: &ChannelAddress) -> SessionId {
-        SessionId(self.hash("channel thread", channel, address))
+        SessionId(self.hash("channel thread", channel, address, self.topic()))
     }
 
     /// Reads the partitions of these addresses in parallel. Each address is followed by its alternative form,
@@ -174,7 +235,7 @@ impl AddressBook {
     pub async fn store_latest(&self, rows: &[&AddressRows], latest: Latest) -> Result<(), AddressError> {
         let put = |rows: &&AddressRows| Mutation::Put {
             table: Table::ChannelAddresses,
-            partition: rows.partition.clone(),
+            partition: rows.thread_partition.clone(),
             clustering: LATEST,
             value: encode(&latest),
             timestamp: i64::from(latest.position) + 1,
@@ -215,22 +276,31 @@ impl AddressBook {
     }
 
     async fn read_one(&self, channel: &str, address: ChannelAddress) -> Result<AddressRows, AddressError> {
-        let partition = Bytes::copy_from_slice(&self.hash("channel address", channel, &address));
+        let [partition, thread_partition] = [None, self.topic()]
+            .map(|topic| Bytes::copy_from_slice(&self.hash("channel address", channel, &address, topic)));
         let table = Table::ChannelAddresses;
         let stored = reading::partition(&*self.rows, table, partition.clone(), Bytes::new()).await?;
         let value = |key: Bytes| stored.iter().find(|row| row.clustering == key).map(|row| row.value.clone());
         let stored_flags = value(FLAGS);
+        let latest = if self.topic.is_some() {
+            self.only_value(thread_partition.clone()).await?
+        } else {
+            value(LATEST)
+        };
         Ok(AddressRows {
             address,
-            latest: value(LATEST).as_deref().map(decode).transpose()?,
+            latest: latest.as_deref().map(decode).transpose()?,
             flags: stored_flags.as_deref().map(decode).transpose()?.unwrap_or_default(),
             partition,
+            thread_partition,
             stored_flags,
         })
     }
 
-    fn hash(&self, purpose: &str, channel: &str, address: &ChannelAddress) -> [u8; 16] {
-        self.hasher.hash(purpose, &[channel.as_bytes(), address.key().as_bytes()]).to_be_bytes()
+    fn hash(&self, purpose: &str, channel: &str, address: &ChannelAddress, topic: Option<&str>) -> [u8; 16] {
+        let parts: Vec<&[u8]> =
+            [channel, address.key()].into_iter().chain(topic).map(str::as_bytes).collect();
+        self.hasher.hash(purpose, &parts).to_be_bytes()
     }
 }
 

@@ -49,6 +49,7 @@ fn a_token_is_valid_only_unchanged_and_for_its_channel_and_recipient() {
         seq: 9,
         issued: 1_800_000_000,
         service: None,
+        topic: None,
     };
     let sealed = key.seal(&token, "Ann@example.com");
     assert_eq!(
@@ -72,7 +73,14 @@ fn a_token_is_valid_only_unchanged_and_for_its_channel_and_recipient() {
 #[test]
 fn an_answer_in_the_same_second_is_later_than_the_resume_email() {
     let key = TokenKey::new(&[7; 32], "mail");
-    let resume = ReplyToken { thread: Thread::Web, session: [1; 16], seq: 14, issued: 100, service: None };
+    let resume = ReplyToken {
+        thread: Thread::Web,
+        session: [1; 16],
+        seq: 14,
+        issued: 100,
+        service: None,
+        topic: None,
+    };
     let answer = ReplyToken { thread: Thread::Verified, session: [2; 16], seq: 12, ..resume };
     for tokens in [[resume, answer], [answer, resume]] {
         assert_eq!(key.latest(&tokens.map(|token| key.seal(&token, "ann@example.com")), None), Some(answer));

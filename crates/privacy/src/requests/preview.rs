@@ -1,6 +1,7 @@
 //! Finds what an erasure request covers. It only reads.
 
 use std::cmp::Reverse;
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_core::center::flow::answers;
@@ -125,6 +126,7 @@ impl Privacy {
             RequestTarget::Session { .. } => BTreeSet::new(),
             RequestTarget::Contact { .. } => self.complete_threads(&mut candidates).await?,
         };
+        self.add_forwards(&mut candidates).await?;
         for session in excluded {
             let problem =
                 || PrivacyError::invalid("exclude", format!("names {session}, which is not in the preview"));
@@ -135,6 +137,23 @@ impl Privacy {
             self.add_abandoned_profiles(&mut selection).await?;
         }
         Ok(selection)
+    }
+
+    /// Adds the threads in which the candidates' messages were forwarded, and their forwards in turn.
+    async fn add_forwards(&self, found: &mut Candidates) -> Result<()> {
+        let mut sources: Vec<Head> = found.values().map(|candidate| candidate.head.clone()).collect();
+        while let Some(source) = sources.pop() {
+            for Member { head, .. } in self.forwards_of(&source).await? {
+                if let Entry::Vacant(entry) = found.entry(head.id) {
+                    sources.push(head.clone());
+                    entry.insert(Candidate { head, is_verified: false, is_excluded: false });
+                }
+            }
+            if found.len() > CONVERSATIONS_MAX {
+                return Err(TOO_LARGE);
+            }
+        }
+        Ok(())
     }
 
     /// Adds the profiles that the conversations had before staff moved them, and that nobody else uses.

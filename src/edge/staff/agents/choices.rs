@@ -134,10 +134,10 @@ fn channels<'a>(center: &'a Center, units: &[String]) -> Vec<ChannelChoice<'a>> 
         center.services.get(&channel.service).is_some_and(|service| units.contains(&service.unit))
     };
     let own = center.configured_channels().filter(|(_, channel)| is_own(channel));
-    own.map(|(name, channel)| channel_choice(name, channel)).collect()
+    own.map(|(name, channel)| channel_choice(center, name, channel)).collect()
 }
 
-fn channel_choice<'a>(name: &'a str, channel: &'a Channel) -> ChannelChoice<'a> {
+fn channel_choice<'a>(center: &Center, name: &'a str, channel: &'a Channel) -> ChannelChoice<'a> {
     let templates = channel.templates.iter().map(|(key, template)| TemplateChoice {
         key,
         language: &template.language,
@@ -149,7 +149,7 @@ fn channel_choice<'a>(name: &'a str, channel: &'a Channel) -> ChannelChoice<'a> 
         kind: channel.kind().name(),
         title: channel.title.as_deref().unwrap_or(name),
         service: &channel.service,
-        can_start: channel.kind().can_start(),
+        can_start: center.can_start(channel),
         has_window: channel.reply_window().is_some(),
         templates: templates.collect(),
     }

@@ -19,6 +19,7 @@ use crate::edge::auth::Session;
 use crate::edge::http::{Body, Key};
 use crate::edge::policy::{Caller, ListedConversation, Permission, ThreadEnd};
 use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::edge::staff::sessions::compose::EmailThread;
 use crate::edge::staff::sessions::start::{Request, Started, located};
 use crate::json::acts::messaging;
 use crate::json::errors::{Code, Problem};
@@ -175,7 +176,8 @@ async fn start_next(
     if let Some((name, state)) = head.channel.as_deref().zip(last.staffing.channel.as_deref()) {
         let channel = center.configured_channel(name).ok_or(Code::NoChannel)?;
         let inbox = caller.inbox(&request.start.birth.unit)?;
-        return request.on_channel(inbox, (name, channel), &state.address).await;
+        let thread = EmailThread { topic: head.topic().map(str::to_owned), forward: None };
+        return request.on_channel(inbox, (name, channel), &state.address, &thread).await;
     }
     if request.may_be_retry
         && let Some(started) = request.find_in(head.id).await?

@@ -62,6 +62,9 @@ async fn session_channel(
         opted_out: state.opted_out || flags.opted_out,
         blocked_until: flags.block.map(|block| Moment(block.until)),
         templates: templates(channel, summary),
+        cc: channel.mailbox().is_some()
+            && center.services.get(&summary.head.service).is_some_and(|it| center.features(it).inbox),
+        forwarded_from: summary.head.forwarded_from().map(|source| source.to_string()),
     };
     Ok(Json(response).into_response())
 }

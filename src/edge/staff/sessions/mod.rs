@@ -1,6 +1,7 @@
 //! Sessions for staff: creating one, inviting a customer, joining, and the status.
 
 pub(super) mod channel;
+pub(super) mod compose;
 mod events;
 mod files;
 pub(super) mod redact;

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use axum::http::header::LOCATION;
 use axum::response::{IntoResponse, Response};
 
+use super::compose::{self, EmailThread};
 use super::invited;
 use crate::center::Center;
 use crate::center::messaging::{Channel, ChannelKind};
@@ -26,8 +27,15 @@ use crate::types::{MessageId, SessionId};
 
 /// Whether the request has any field of a conversation on a channel.
 pub(super) const fn is_requested(body: &StaffCreate) -> bool {
-    let StaffCreate { channel, to, text, template, values, .. } = body;
-    channel.is_some() || to.is_some() || text.is_some() || template.is_some() || values.is_some()
+    let StaffCreate { channel, to, text, template, values, subject, cc, forward, .. } = body;
+    channel.is_some()
+        || to.is_some()
+        || text.is_some()
+        || template.is_some()
+        || values.is_some()
+        || subject.is_some()
+        || cc.is_some()
+        || forward.is_some()
 }
 
 pub(super) async fn on_channel(
@@ -35,7 +43,7 @@ pub(super) async fn on_channel(
 
     caller: Caller,
     key: &Key,
-    body: StaffCreate,
+    mut body: StaffCreate,
 ) -> Result<Response, Problem> {
     let who = caller.acting(Permission::Write)?;
     let center = shared.center();
@@ -44,10 +52,17 @@ pub(super) async fn on_channel(
     }
     let name = required("channel", body.channel.clone())?;
     let (channel, unit) = find_channel(&center, &who, &name)?;
-    let address = address(&center, channel, &required("to", body.to.clone())?)?;
+    let mut address = address(&center, channel, &required("to", body.to.clone())?)?;
+    let thread = compose::prepare(&caller, &center, (&name, channel), &mut address, &mut body).await?;
     let start = parse(body, channel, unit, &who)?;
     let request = Request { shared, who, id: key.id(shared, None)?, may_be_retry: key.0.is_some(), start };
-    Ok(request.on_channel(caller.inbox(unit)?, (&name, channel), &address).await?.response(shared))
+    let started = request.on_channel(caller.inbox(unit)?, (&name, channel), &address, &thread).await?;
+    if let (Started::New(session, _), Some(forward)) = (&started, &thread.forward)
+        && let Err(problem) = forward.copy_files(&request.who, *session).await
+    {
+        return Ok(located(*session, problem));
+    }
+    Ok(started.response(shared))
 }
 
 /// The channel and its unit. A channel of another unit does not exist for the caller.
@@ -178,8 +193,9 @@ impl Request<'_> {
         inbox: &(dyn ChannelInbox + Sync),
         (name, channel): (&str, &Channel),
         address: &str,
+        thread: &EmailThread,
     ) -> Result<Started, Problem> {
-        let next = match inbox.prepare_conversation(name, address).await? {
+        let mut next = match inbox.prepare_thread(name, address, thread.topic.as_deref()).await? {
             ThreadState::Open(session) => {
                 return Ok(self.find_in(session).await?.unwrap_or(Started::Open(session)));
             }
@@ -191,10 +207,14 @@ impl Request<'_> {
         {
             return Ok(started);
         }
-        if previous.is_none() && !channel.kind().can_start() {
+        if previous.is_none() && thread.topic.is_none() && !channel.kind().can_start() {
             return Err(Problem::malformed("to", "On this channel, the customer must write first."));
         }
         require_consent(inbox, name, address).await?;
+        if let (Some(forward), Some(origin)) = (&thread.forward, next.birth.channel.as_mut()) {
+            origin.forwarded_from = Some(forward.source());
+            forward.link(next.session).await?;
+        }
         let started =
             self.create(next.session, next.birth.reopened.clone(), next.birth.channel.clone()).await?;
         if matches!(started, Started::New(..)) {

@@ -6,6 +6,7 @@
 //! | `reader` | Polls one mailbox |
 //! | `origin` | Decides who wrote an email |
 //! | `receive` | Decides where an email belongs, and converts it |
+//! | `thread` | Topics, Cc addresses, and emails for another person's thread |
 //! | `download` | Fetches an attachment |
 //! | `send` | Collects the content of a reply |
 //! | `check` | The connection test |
@@ -18,6 +19,7 @@ mod origin;
 mod reader;
 mod receive;
 mod send;
+mod thread;
 
 use std::sync::{Arc, Weak};
 use std::time::Duration;

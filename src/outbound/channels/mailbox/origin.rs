@@ -53,8 +53,10 @@ impl Arrival<'_> {
         let is_anonymous = token.is_none() && !is_newsletter && !self.is_person(headers, &sender.address);
         let is_verified = match token.map(|token| token.thread) {
             Some(Thread::Verified) => true,
-            Some(Thread::Unverified) => false,
-            Some(Thread::Web) | None => dmarc == Dmarc::Pass && relays.is_empty() && !is_anonymous,
+            Some(Thread::Unverified | Thread::UnverifiedWithCc) => false,
+            Some(Thread::Web | Thread::VerifiedWithCc) | None => {
+                dmarc == Dmarc::Pass && relays.is_empty() && !is_anonymous
+            }
         };
         // A responder with a new `Reply-To` in each email would never reach the limit of automatic emails.
         let may_loop =
@@ -124,7 +126,7 @@ impl Arrival<'_> {
             && outer.all(|it| it.senders.last().is_some_and(|from| self.is_staff(&from.address)))
     }
 
-    fn is_person(&self, headers: &Headers, address: &str) -> bool {
+    pub(super) fn is_person(&self, headers: &Headers, address: &str) -> bool {
         !self.is_relay(headers, address) && !is_no_reply(address)
     }
 
@@ -178,7 +180,7 @@ impl Arrival<'_> {
     }
 
     /// A public provider's domain is not ours, even if our mailbox is there.
-    fn is_own_domain(&self, address: &str) -> bool {
+    pub(super) fn is_own_domain(&self, address: &str) -> bool {
         !is_at_public_provider(address) && self.own_addresses().any(|own| domain(own) == domain(address))
     }
 

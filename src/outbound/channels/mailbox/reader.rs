@@ -170,7 +170,7 @@ impl<'a> Reader<'a> {
     }
 
     async fn store(&mut self, intake: Intake) -> Progress {
-        let Intake { event, fallback, note, relays, review, test_phrase } = intake;
+        let Intake { event, fallback, note, relays, review, unmatched, test_phrase } = intake;
         let Some(event) = event else { return self.finish(review) };
         let (sender, is_bounce) = (event.addresses.clone(), matches!(event.kind, InboundKind::Receipt(_)));
         let Some((acknowledged, files)) = self.submit_email(event, (fallback, note), &relays).await else {
@@ -189,6 +189,7 @@ impl<'a> Reader<'a> {
                 Progress::Downloading { session, sender, files }
             }
             Acknowledged::Dropped(DropReason::Rejected) => self.finish(Some(Review::Rejected)),
+            Acknowledged::Dropped(DropReason::Unmatched) if unmatched.is_some() => self.finish(unmatched),
             Acknowledged::Dropped(DropReason::Unmatched) if is_bounce => {
                 self.finish(Some(Review::UnknownBounce))
             }

@@ -43,6 +43,8 @@ pub(super) struct Intake {
     /// Further addresses whose block applies.
     pub(super) relays: Vec<String>,
     pub(super) review: Option<Review>,
+    /// Applies if no conversation takes the event.
+    pub(super) unmatched: Option<Review>,
     pub(super) test_phrase: Option<String>,
 }
 
@@ -82,6 +84,9 @@ impl Arrival<'_> {
     pub(super) fn intake(&self, email: &Email) -> Intake {
         let key = TokenKey::new(&self.secret, self.channel);
         let origin = self.origin(email, &key);
+        if let Some(copy) = origin.as_ref().and_then(|origin| self.own_copy(email, origin)) {
+            return copy;
+        }
         let has_our_id = email.headers.message_id.as_deref() == Some(REMOVED_ID);
         let is_report = matches!(email.kind, Kind::Bounce { .. } | Kind::Delay);
         match (origin, key.latest(&email.tokens, None)) {
@@ -101,7 +106,7 @@ impl Arrival<'_> {
                 self.message(email, &origin)
             }
             (None, _) if !is_report => Review::NoSender.into(),
-            (_, Some(token)) => Intake { event: self.bounce(email, token), ..Intake::default() },
+            (_, Some(token)) => self.with_cc_bounces(email, self.bounce(email, token)),
             (_, None) => Review::UnknownBounce.into(),
         }
     }
@@ -115,7 +120,7 @@ impl Arrival<'_> {
         name.map_or_else(|| address.to_owned(), |name| ChannelAddress::in_service(address, name))
     }
 
-    fn event(&self, email: &Email, kind: InboundKind) -> InboundEvent {
+    pub(super) fn event(&self, email: &Email, kind: InboundKind) -> InboundEvent {
         InboundEvent {
             addresses: Vec::new(),
             provider_id: email.id.clone(),
@@ -148,7 +153,7 @@ impl Arrival<'_> {
         Some(InboundEvent { facts, ..self.event(email, InboundKind::Receipt(receipt)) })
     }
 
-    fn message(&self, email: &Email, origin: &Origin<'_>) -> Intake {
+    pub(super) fn message(&self, email: &Email, origin: &Origin<'_>) -> Intake {
         let (headers, address) = (&email.headers, ascii_address(&origin.sender.address));
         let content = match &email.body {
             Ok(body) => self.content(email, body, origin),
@@ -186,6 +191,7 @@ impl Arrival<'_> {
             data: present([(keys::SUBJECT, Some(subject.clone())), (keys::CC, Some(others))]),
             ..self.event(email, content)
         };
+        let event = self.threaded(event, email, origin);
         let review = email.body.as_ref().err().map(|why| match why {
             Unreadable::TooLarge => Review::TooLarge,
             Unreadable::TooComplex => Review::TooComplex,
@@ -198,6 +204,7 @@ impl Arrival<'_> {
             note: forwarding_note(&event, origin, &headers.subject),
             event: Some(event),
             fallback: None,
+            unmatched: None,
             relays: relays.iter().map(|it| self.with_service(email, &ascii_address(it))).collect(),
             review,
             test_phrase: test_phrase.map(str::to_owned),
@@ -260,7 +267,10 @@ fn forwarding_note(event: &InboundEvent, origin: &Origin<'_>, subject: &str) -> 
         format!("Forwarded by {}\nSubject: {subject}\n\n{}", origin.relays.last()?, origin.forward?.comment);
     Some(InboundEvent {
         provider_id: format!("{}.note", event.provider_id),
-        facts: present([(keys::KIND, Some(keys::AUTOMATIC_REPLY.to_owned()))]),
+        facts: present([
+            (keys::KIND, Some(keys::AUTOMATIC_REPLY.to_owned())),
+            (keys::TOPIC, event.facts.get(keys::TOPIC).cloned()),
+        ]),
         kind: InboundKind::Message(InboundMessage {
             text: text.trim_end().to_owned(),
             ..InboundMessage::default()

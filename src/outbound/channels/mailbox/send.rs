@@ -4,10 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::TryStreamExt as _;
-use holdfast_channels::{Fallback, OutgoingFile, PartBody, render};
+use holdfast_channels::{Fallback, Markup, Outgoing, OutgoingFile, PartBody, render};
 use holdfast_mail::{Thread, TokenKey};
+use xxhash_rust::xxh3::xxh3_64;
 
 use super::capabilities;
+use super::receive::is_same;
 use crate::center::Center;
 use crate::center::messaging::{ChannelKind, Mailbox};
 use crate::contact::ChannelAddress;
@@ -15,12 +17,15 @@ use crate::outbound::channels::activity::ErrorSource;
 use crate::outbound::channels::outgoing::file_copy;
 use crate::outbound::channels::send::outcome;
 use crate::outbound::channels::{Account, Channels, Topic, system};
+use crate::outbound::email::ascii_address;
 use crate::outbound::email::channel::{self, Parent, Reply};
 use crate::session::email;
 use crate::session::event::{Actor, DeliveryReason, Event, EventKind};
+use crate::session::input::{Act, ActRequest};
 use crate::shard::api::RequestError;
 use crate::shard::api::messaging::delivery::{Outcome, OutgoingMessage, Sent};
-use crate::types::{Seq, SessionId};
+use crate::text::email::is_recipient;
+use crate::types::{MessageId, Seq, SessionId};
 
 /// Earlier conversations that are searched for the customer's latest email.
 const EARLIER_MAX: usize = 8;
@@ -42,7 +47,12 @@ impl Channels {
             Ok(composed) => composed,
             Err(outcome) => return outcome,
         };
-        reply.paragraphs.extend(signature(mailbox, message));
+        let agent =
+            message.author.as_ref().filter(|_| message.by_agent).map_or("", |author| author.nick.as_str());
+        if let Some(signature) = channel::signature(mailbox, agent) {
+            reply.paragraphs.push_plain(signature);
+        }
+        let cc = reply.cc.clone();
         let Ok(shared) = self.shared() else { return unavailable() };
         match channel::send(&shared, mailbox, Some(reply)).await {
             Ok(()) => {
@@ -50,10 +60,23 @@ impl Channels {
                 Outcome::Sent(Sent { fallback, ..Sent::default() })
             }
             Err(reason) => {
+                if let Some(address) = channel::rejected_cc(&reason).and_then(|index| cc.get(index)) {
+                    self.note_rejected_cc(message, address).await;
+                }
                 self.activity.note_error(&account.name, &reason, ErrorSource::Response);
                 outcome(reason.into(), false)
             }
         }
+    }
+
+    /// A note can be redacted, unlike the delivery record. If it is lost, the message is still marked as failed.
+    async fn note_rejected_cc(&self, message: &OutgoingMessage, address: &str) {
+        let text = format!(
+            "The mail server rejected the Cc address {address}, so nobody got the email. Send it again without that address."
+        );
+        let id = MessageId(format!("rejected cc {}", message.position));
+        let request = ActRequest { by: Actor::System, id, after: None, act: Act::Note { text } };
+        let _ = self.router.ask(system(), message.conversation.id(), request).await;
     }
 
     /// The email and whether it simplifies any content, or else the outcome of the attempt.
@@ -65,18 +88,42 @@ impl Channels {
     ) -> Result<(Reply, bool), Outcome> {
         let (conversation, (to, is_verified)) =
             (&message.conversation, ChannelAddress::split_email(&message.address));
-        let thread = if is_verified { Thread::Verified } else { Thread::Unverified };
+        let has_inbox =
+            center.services.get(conversation.service()).is_some_and(|it| center.features(it).inbox);
+        let list = message.event.what.meta().and_then(|meta| meta.cc.as_deref());
+        let thread = match (is_verified, list.is_some()) {
+            (true, false) => Thread::Verified,
+            (false, false) => Thread::Unverified,
+            (true, true) => Thread::VerifiedWithCc,
+            (false, true) => Thread::UnverifiedWithCc,
+        };
         let written = conversation.next_send().map_or(message.event.at, |next| next.since);
         let service = ChannelAddress::email_service(&message.address);
-        let token = channel::token(thread, service, conversation.id(), message.position, written);
-        let token = self.reply_key(&account.name).seal(&token, to);
+        let mut token = channel::token(thread, service, conversation.id(), message.position, written);
+        token.topic =
+            conversation.channel().and_then(|origin| holdfast_mail::Topic::parse(origin.topic.as_ref()?));
         let parent = match self.parent(message).await {
             Ok(Some(parent)) => parent,
+            Ok(None) if token.topic.is_some() => Parent {
+                is_missing: true,
+                // Mail programs group our emails by this common reference.
+                references: format!("{}@holdfast.invalid", conversation.id()),
+                ..parent_from(&BTreeMap::new(), conversation.data())
+            },
             Ok(None) | Err(RequestError::Refused(_)) => parent_from(&BTreeMap::new(), conversation.data()),
             Err(_) => return Err(unavailable()),
         };
-        let mut reply =
-            Reply { to: to.to_owned(), token, parent, by_agent: message.by_agent, ..Reply::default() };
+        // An address may have been redacted since.
+        let cc = email::addresses(list.unwrap_or_default()).filter(|it| is_recipient(it) && !is_same(it, to));
+        let mut reply = Reply {
+            to: to.to_owned(),
+            cc: cc.map(ascii_address).collect(),
+            token: self.reply_key(&account.name).seal(&token, to),
+            parent,
+            has_html: has_inbox,
+            by_agent: message.by_agent,
+            ..Reply::default()
+        };
         let mut fallback = self.add_content(&mut reply, account, message).await?;
         let is_from_key = |event: &Event| matches!(event.by, Actor::Integration(_));
         let is_resent = message.position != message.event.seq;
@@ -87,10 +134,18 @@ impl Channels {
             fallback |=
                 self.add_content(&mut reply, account, &OutgoingMessage { event, ..message.clone() }).await?;
         }
-        if reply.paragraphs.is_empty() && reply.files.is_empty() {
+        if reply.paragraphs.plain.is_empty() && reply.files.is_empty() {
             return Err(Outcome::Skipped(DeliveryReason::Cancelled));
         }
-        if is_limited && self.exceeds_limit(account, message).await.map_err(|_| unavailable())? {
+        let is_over_limit = if !has_inbox {
+            is_limited && self.exceeds_limit(account, message).await.map_err(|_| unavailable())?
+        } else if message.by_agent || is_limited && conversation.limits_automatic_email() {
+            let id = is_limited.then(|| xxh3_64(reply.token.as_bytes()));
+            !self.router.count_email(&account.name, to, id).await.map_err(|_| unavailable())?
+        } else {
+            false
+        };
+        if is_over_limit {
             return Err(Outcome::Skipped(DeliveryReason::AutomaticLimit));
         }
         Ok((reply, fallback))
@@ -116,11 +171,14 @@ impl Channels {
         account: &Account,
         message: &OutgoingMessage,
     ) -> Result<bool, Outcome> {
-        let outgoing = match self.outgoing(account, message).await {
+        let mut outgoing = match self.outgoing(account, message).await {
             // Its file was deleted.
             Err(Outcome::Skipped(_)) => return Ok(false),
             outgoing => outgoing?,
         };
+        if reply.has_html {
+            reply.paragraphs.html.extend(formatted(&mut outgoing, &message.event.what));
+        }
         let parts = render::split(&outgoing, &capabilities());
         let fallback = parts.first().and_then(|part| part.fallback);
         if fallback == Some(Fallback::FileLink) && account.public_url.is_empty() {
@@ -129,7 +187,7 @@ impl Channels {
         // The capabilities allow no other parts.
         for part in parts {
             if let PartBody::Text(text) = part.body {
-                reply.paragraphs.push(text);
+                reply.paragraphs.plain.push(text);
             } else if let PartBody::File { file, .. } = part.body {
                 let content = self.file_content(&file).await.ok_or_else(unavailable)?;
                 reply.files.push((file, content));
@@ -174,17 +232,31 @@ impl Channels {
     }
 }
 
+/// The HTML of a message. It also reduces a rating to one sentence.
+fn formatted(outgoing: &mut Outgoing, what: &EventKind) -> Vec<String> {
+    let mut source = outgoing.text.clone();
+    if let EventKind::Message { text, rich, .. } = what {
+        source.clone_from(text);
+        if let Some(sentence) = channel::rating_sentence(text, rich.as_deref()) {
+            (outgoing.text, outgoing.content) = (render::markdown::convert(&sentence, Markup::Plain), None);
+            source = sentence;
+        }
+    }
+    let parts = render::split(&Outgoing { text: source, ..outgoing.clone() }, &capabilities());
+    let html =
+        |body| if let PartBody::Text(text) = body { Some(render::html::from_markdown(&text)) } else { None };
+    parts.into_iter().filter_map(|part| html(part.body)).collect()
+}
+
 fn parent_from(facts: &BTreeMap<String, String>, data: &BTreeMap<String, String>) -> Parent {
     let fact = |key: &str| facts.get(key).cloned().unwrap_or_default();
     let subject = data.get(email::SUBJECT).cloned().unwrap_or_default();
-    Parent { subject, message_id: fact(email::MESSAGE_ID), references: fact(email::REFERENCES) }
-}
-
-fn signature(mailbox: &Mailbox, message: &OutgoingMessage) -> Option<String> {
-    let agent =
-        message.author.as_ref().filter(|_| message.by_agent).map_or("", |author| author.nick.as_str());
-    let text = mailbox.signature.as_ref()?.replace("{{agent}}", "{{ agent }}").replace("{{ agent }}", agent);
-    (!text.trim().is_empty()).then(|| format!("-- \n{}", text.trim()))
+    Parent {
+        subject,
+        message_id: fact(email::MESSAGE_ID),
+        references: fact(email::REFERENCES),
+        is_missing: false,
+    }
 }
 
 fn unavailable() -> Outcome {

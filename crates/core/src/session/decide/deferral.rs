@@ -177,7 +177,8 @@ impl DecisionBuilder<'_> {
         if self.state.asks_email(self.rules.center) {
             parts.push(self.service_text(ServiceText::AskEmail));
         }
-        self.say(&parts.join("\n"));
+        let which = if why == Deferral::Closed { ServiceText::ClosedReply } else { ServiceText::Unavailable };
+        self.say_notice(which, &parts.join("\n"));
     }
 
     /// Defers a conversation whose wait has become too slow.

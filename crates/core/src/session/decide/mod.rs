@@ -20,6 +20,7 @@ use std::borrow::Cow;
 use self::chat::messages;
 use crate::center::StaffRole;
 use crate::contact::signed;
+use crate::session::email;
 use crate::session::event::{Actor, AfterLeave, Event, EventKind, Notice, Target, UnparkWhy};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
@@ -104,7 +105,11 @@ impl Session {
         } else if let Act::Create { birth, customer, text } = &request.act {
             let mut builder = DecisionBuilder::new(self, rules, now);
             let is_signed = birth.identity.is_some() && request.id.0.starts_with(signed::ID_PREFIX);
-            if !is_signed && birth.data.keys().any(|key| signed::is_key(key)) {
+            let may_link = request.id.0 == email::CONTINUE_ID || !matches!(request.by, Actor::Party(_));
+            let is_denied = |key: &String| {
+                !is_signed && signed::is_key(key) || !may_link && email::is_continuation_key(key)
+            };
+            if birth.data.keys().any(is_denied) {
                 return Err(Refusal::WrongNamespace);
             }
             builder.create(&request.by, birth, customer.as_deref(), text.as_deref())?;
@@ -132,6 +137,7 @@ impl Session {
         {
             first.id = Some(request.id.clone());
         }
+        self.address_email(&mut decision, request, rules)?;
         decision.masked = report.places();
         report.annotate(&mut decision.drafts);
         Ok(decision)
@@ -231,7 +237,7 @@ impl Session {
             Act::Send { text, rich, audience, reply_to } => {
                 self.send(caller, (text.as_str(), rich.as_deref(), *reply_to), *audience, rules, now)
             }
-            Act::Reply { text, rich, reply_to } => {
+            Act::Reply { text, rich, reply_to, .. } => {
                 self.send(caller, (text.as_str(), rich.as_deref(), *reply_to), Audience::All, rules, now)
             }
             Act::Notice { notice, audience } => self

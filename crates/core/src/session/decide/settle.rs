@@ -267,7 +267,7 @@ impl DecisionBuilder<'_> {
 
     pub(super) fn promise_reply(&mut self) {
         let text = self.closed_text();
-        self.say(&text);
+        self.say_notice(ServiceText::ClosedReply, &text);
     }
 
     fn at_step(&mut self, step: String, state: StepState) {

@@ -110,6 +110,9 @@ impl<'a> CopyFinder<'a> {
             EventKind::Message { .. } => self.is_same_turn = false,
             _ => {}
         }
+        if let Some(cc) = event.what.meta().and_then(|meta| meta.cc.as_ref()) {
+            self.search_field(event, "cc", cc);
+        }
     }
 
     /// The names and identifiers that the contact directory may have read from the redacted texts.

@@ -4,12 +4,16 @@ use std::collections::BTreeMap;
 
 use super::TEXT;
 use crate::session::Session;
-use crate::session::event::{DeliveryTarget, EventKind, Notice, StepState, TargetKind};
+use crate::session::event::{DeliveryTarget, EventKind, MessageMeta, Notice, StepState, TargetKind};
 
 type Fields<'a> = Vec<(String, &'a mut String)>;
 
 fn one<'a>(name: &str, text: &'a mut String) -> (String, &'a mut String) {
     (name.to_owned(), text)
+}
+
+fn with_cc<'a>(first: (String, &'a mut String), meta: Option<&'a mut MessageMeta>) -> Fields<'a> {
+    std::iter::once(first).chain(meta.and_then(|meta| meta.cc.as_mut()).map(|cc| one("cc", cc))).collect()
 }
 
 fn values<'a>(prefix: &str, map: &'a mut BTreeMap<String, String>) -> Fields<'a> {
@@ -34,7 +38,8 @@ impl EventKind {
 
     pub(super) fn text_fields_mut(&mut self) -> Fields<'_> {
         match self {
-            Self::Message { text, .. } | Self::Note { text, .. } => vec![one(TEXT, text)],
+            Self::Message { text, meta, .. } => with_cc(one(TEXT, text), meta.as_deref_mut()),
+            Self::Note { text, .. } => vec![one(TEXT, text)],
             Self::MessageEdited(edit) => vec![one(TEXT, &mut edit.text)],
             Self::Created(birth) => values("contact", &mut birth.contact)
                 .into_iter()
@@ -45,7 +50,7 @@ impl EventKind {
             Self::Notice(Notice::Nick(nick)) => vec![one("nick", nick)],
             Self::Notice(Notice::Url(url)) => vec![one("url", url)],
             Self::Notice(Notice::Custom { name, data }) => vec![one("data", data), one("name", name)],
-            Self::Notice(Notice::File { name, .. }) => vec![one("name", name)],
+            Self::Notice(Notice::File { name, meta, .. }) => with_cc(one("name", name), meta.as_deref_mut()),
             Self::AttachmentPending(pending) => {
                 pending.media.name.iter_mut().map(|name| one("name", name)).collect()
             }

@@ -7,9 +7,9 @@ use super::{Text, TextField};
 use crate::codec::Redacted;
 use crate::limits;
 use crate::masking::{Keys, Masked, Masks};
-use crate::session::Draft;
 use crate::session::event::Event;
 use crate::session::input::ActRequest;
+use crate::session::{Draft, email};
 
 /// What was masked in an event.
 #[derive(Clone, Redacted, Default, PartialEq, Eq)]
@@ -97,6 +97,10 @@ impl Masker<'_> {
     fn map(&mut self, map: &mut BTreeMap<String, String>, of: impl Fn(&str) -> (TextField, usize)) {
         let mut keys = Keys::default();
         for (mut key, mut value) in std::mem::take(map) {
+            if email::is_link(&key, &value) {
+                map.insert(key, value);
+                continue;
+            }
             let (field, fixed) = of(&key);
             if let Some(shown) = self.record(field, self.masks.hide_value(&key, &value)) {
                 value = shown;

@@ -78,7 +78,8 @@ impl Act {
             Self::Join { nick, role: _, agent: _, audience: _, holder: _ } => {
                 visit(TextField::Party, Text::Line(nick))
             }
-            Self::Send { text, rich, audience: _, reply_to: _ } | Self::Reply { text, rich, reply_to: _ } => {
+            Self::Send { text, rich, audience: _, reply_to: _ }
+            | Self::Reply { text, rich, reply_to: _, cc: _, is_unguarded: _ } => {
                 visit(TextField::Message, Text::Lines(text));
                 rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
             }

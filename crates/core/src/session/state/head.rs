@@ -6,6 +6,7 @@ use super::center::park::Parking;
 use super::messaging::delivery::Undelivered;
 use super::{Excerpt, Phase, Session};
 use crate::codec::{Redacted, Row};
+use crate::session::email::EmailLinks;
 use crate::session::{FollowUp, Inbox, Mentioned};
 use crate::types::{AgentId, ContactId, Seq, SessionId, Time};
 
@@ -92,6 +93,9 @@ pub struct Head {
     #[store(70)]
     #[show]
     pub channel: Option<String>,
+    /// Set if it has an email topic or was forwarded.
+    #[store(150, level = 5)]
+    pub email: Option<Box<EmailLinks>>,
     /// Its entry in the list "Needs follow-up", also after it is resolved.
     #[store(100)]
     pub follow_up: Option<Box<FollowUp>>,
@@ -116,6 +120,18 @@ pub struct Head {
 }
 
 impl Head {
+    /// The topic of its email thread.
+    #[must_use]
+    pub fn topic(&self) -> Option<&str> {
+        self.email.as_ref()?.topic.as_deref()
+    }
+
+    /// The conversation whose messages it forwards.
+    #[must_use]
+    pub fn forwarded_from(&self) -> Option<SessionId> {
+        self.email.as_ref()?.forwarded_from
+    }
+
     /// Its entry, if it is listed as needing a follow-up.
     #[must_use]
     pub fn open_follow_up(&self) -> Option<&FollowUp> {
@@ -156,6 +172,7 @@ impl Session {
             parking: self.park.current.clone(),
             tags: self.tags.names.clone(),
             undelivered: self.messaging.delivery.undelivered.clone(),
+            email: self.email_links(),
             missed_deadlines: self.deadlines.missed,
             channel: self.channel().map(|channel| channel.name.clone()),
             follow_up: self.follow_up.entry.clone(),

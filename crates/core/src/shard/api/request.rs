@@ -72,6 +72,9 @@ pub enum Request {
     /// Continues a closed conversation in a new one, for its customer. Any node serves it.
     #[peer(220)]
     Reopen { #[peer(2)] session: SessionId, #[peer(220)] party: PartyId },
+    /// Starts an unverified conversation from a closed one, for the holder of its link. Any node serves it.
+    #[peer(221)]
+    Continue { #[peer(2)] session: SessionId, #[peer(220)] party: PartyId, #[peer(221)] first: FirstMessage },
     /// Which rows of a journal are published. With `load`, the owner starts to load it if necessary.
     #[peer(240)]
     Published { #[peer(240)] journal: JournalId, #[peer(241)] load: bool },
@@ -88,6 +91,16 @@ fn put_caller(who: &Principal, row: &mut Writer<'_, Peer>, key: u64) {
     row.u64(5, 0);
 }
 
+/// The message with which a customer continues a closed conversation.
+#[derive(Clone, crate::codec::Redacted, PartialEq, Eq, Row)]
+pub struct FirstMessage {
+    /// Determines the new conversation's id.
+    #[peer(1)]
+    pub key: SessionId,
+    #[peer(2)]
+    pub text: String,
+}
+
 impl Request {
     /// The shard whose owner responds. A request that any node can serve goes to the matchmaker's shard.
     #[must_use]
@@ -96,6 +109,7 @@ impl Request {
             Self::Change { session, .. }
             | Self::Page { session, .. }
             | Self::Summary { session, .. }
+            | Self::Continue { session, .. }
             | Self::Reopen { session, .. } => place::shard_of_session(*session, shards),
             Self::ChangeAgent { agent, .. } | Self::AgentSummary { agent } => {
                 place::shard_of_agent(agent, shards)

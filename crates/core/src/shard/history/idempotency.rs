@@ -106,6 +106,10 @@ fn same_notice(a: &Notice, b: &Notice) -> bool {
         if let Notice::Custom { data, .. } = &mut notice {
             *data = lines(data).into_owned();
         }
+        // The conversation adds the Cc addresses.
+        if let Notice::File { meta, .. } = &mut notice {
+            *meta = None;
+        }
         // A retried upload stores the same bytes under another key.
         if let Notice::File { file, .. } = &mut notice
             && let Some(id) = FileId::parse(file)
@@ -144,7 +148,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
             if masked { discriminant(notice) == discriminant(stored) } else { same_notice(notice, stored) }
         }
         Act::Data { set, remove } => same_data(set, remove, kind, masked),
-        Act::Reply { text, rich, reply_to } => same_reply(text, rich.as_deref(), *reply_to, event),
+        Act::Reply { text, rich, reply_to, .. } => same_reply(text, rich.as_deref(), *reply_to, event),
         Act::Note { text } => same_note(text, &[], event),
         Act::Mention { text, agents } => same_note(text, agents, event),
         Act::Seen => matches!(kind, Kind::Seen(_)),

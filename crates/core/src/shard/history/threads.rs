@@ -12,9 +12,9 @@ use crate::session::event::{
     Actor, Event, EventKind, FOLLOW_UP_LEVEL, LeaveReason, Notice, Reopened, SessionInit,
 };
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Head, Refusal, Session};
+use crate::session::{Head, Refusal, Session, email};
 use crate::shard::api::parking::Paging;
-use crate::shard::api::request::{Request, Response};
+use crate::shard::api::request::{FirstMessage, Request, Response};
 use crate::shard::api::{Principal, Receipt, RecordPage, RequestError, Summary, Wait};
 use crate::store::contacts::{ContactReader, Hasher};
 use crate::store::journal::record;
@@ -158,6 +158,55 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             (next, last) = (successor(&self.hasher, next), self.inherited(summary));
         }
         Err(Refusal::ReopenExpired.into())
+    }
+
+    /// Starts a conversation with the closed one's nickname, reply address and agent. It has no identity and
+    /// joins no thread, because a link may have been passed on.
+    pub(crate) async fn continue_unverified(
+        self,
+        closed: SessionId,
+        party: PartyId,
+        first: FirstMessage,
+    ) -> Result<Response, RequestError> {
+        let Summary { head, mut data, recipient, .. } = self.summary(closed).await?;
+        let service = self
+            .center
+            .services
+            .get(&head.service)
+            .filter(|service| self.center.can_continue(service) && head.channel.is_none());
+        let unit = service.ok_or(Refusal::NotAllowed)?.unit.clone();
+        if head.ended.is_none() {
+            return Err(Refusal::SessionOpen.into());
+        }
+        let nick = self.nick_of(closed, party).await?;
+        let address =
+            Session::reply_address(&data, &head.contact).filter(|_| recipient.is_some_and(|it| it.has_email));
+        let mut contact = head.contact.clone();
+        contact.retain(|key, _| key == "language");
+        contact.extend(address.map(|address| ("email".to_owned(), address.to_owned())));
+        data.retain(|key, _| key == "customer.language");
+        data.insert(email::CONTINUES.to_owned(), closed.to_string());
+        data.extend(head.last_agent.map(|agent| (email::PREVIOUS_AGENT.to_owned(), agent.0)));
+        let by = Actor::Party(CUSTOMER);
+        let birth = SessionInit {
+            service: head.service,
+            unit,
+            config: self.center.version,
+            contact,
+            identity: None,
+            creator: by.clone(),
+            data,
+            reopened: None,
+            channel: None,
+        };
+        let session = SessionId(
+            self.hasher.hash("continue", &[&closed.0, &first.key.0, first.text.as_bytes()]).to_be_bytes(),
+        );
+        let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: Some(first.text) };
+        let ask = ActRequest { by: by.clone(), id: MessageId(email::CONTINUE_ID.into()), after: None, act };
+        let receipt =
+            (self.send)(Request::Change { who: principal(by), session, ask }).await?.into_receipt()?;
+        Ok(Response::Reopened { session, receipt })
     }
 
     fn inherited(&self, summary: Summary) -> Head {

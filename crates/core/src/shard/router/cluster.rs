@@ -84,11 +84,11 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
     }
 
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {
-        if let Request::Reopen { session, party } = request
+        if matches!(request, Request::Reopen { .. } | Request::Continue { .. })
             && let Some(services) = self.behind.node()
         {
             let search = self.search.clone();
-            return services.reopen((session, party), move |request| search.send(request));
+            return services.follow_closed(request, move |request| search.send(request));
         }
         self.search.send(request)
     }

@@ -98,6 +98,7 @@ impl LocalCalls {
             | Request::StoreAnswers
             | Request::Overview
             | Request::PurgeSearch
+            | Request::Continue { .. }
             | Request::Reopen { .. } => Box::pin(std::future::ready(Err(Missed::NotOwner))),
         }
     }

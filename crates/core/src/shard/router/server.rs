@@ -113,9 +113,10 @@ impl PeerServer {
                 };
                 return Answer(Ok(Response::Overview(Box::new(overview))));
             }
-            Request::Reopen { session, party } => {
+            closed @ (Request::Reopen { .. } | Request::Continue { .. }) => {
                 let search = self.search.clone();
-                let reopened = self.services.reopen((*session, *party), move |request| search.send(request));
+                let reopened =
+                    self.services.follow_closed(closed.clone(), move |request| search.send(request));
                 return Answer(reopened.await.map_err(PeerError::Refused));
             }
             Request::Recovered { epoch, .. } => self.wait_for_worker(shard, epoch.0 + 1).await,

@@ -67,11 +67,11 @@ impl SessionRouter for SingleNodeRouter {
     }
 
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {
-        if let Request::Reopen { session, party } = request {
+        if matches!(request, Request::Reopen { .. } | Request::Continue { .. }) {
             let (runtime, local) = (self.services.runtime.clone(), self.local.clone());
             return self
                 .services
-                .reopen((session, party), move |request| answer(&runtime, local.send(request)));
+                .follow_closed(request, move |request| answer(&runtime, local.send(request)));
         }
         self.answer(self.local.send(request))
     }

@@ -123,6 +123,22 @@ impl NodeServices {
         ListReader { rows, heads: self.contacts(), runtime, shared, level: self.centers.current().level }
     }
 
+    /// Serves [`Request::Reopen`] or [`Request::Continue`].
+    pub(crate) fn follow_closed(
+        &self,
+        request: Request,
+        send: impl Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync + 'static,
+    ) -> Wait<Result<Response, RequestError>> {
+        if let Request::Reopen { session, party } = request {
+            return self.reopen((session, party), send);
+        }
+        let Request::Continue { session, party, first } = request else {
+            return Box::pin(std::future::ready(Err(RequestError::Unknown)));
+        };
+        let (center, hasher, now) = (self.centers.current(), self.hasher.clone(), self.runtime.now());
+        Box::pin(Reopener { send, center, hasher, now }.continue_unverified(session, party, first))
+    }
+
     /// Serves [`Request::Reopen`]. `send` takes a request to its owner.
     pub fn reopen(
         &self,

@@ -45,6 +45,8 @@ pub struct PublicService {
     pub leave_message: bool,
     /// Whether the reply to such a message can be emailed.
     pub reply_by_email: bool,
+    /// Whether the service has the team inbox.
+    pub inbox: bool,
     /// Whether it trusts the identifiers in a signed identity.
     pub identity_claims: bool,
     /// Whether it runs the built-in survey.
@@ -81,6 +83,7 @@ impl Row<Peer> for PublicService {
         row.put(113, &self.ask_rating);
         row.put(114, &self.track_page);
         row.put(119, &self.resume_by_identity);
+        row.put(140, &self.inbox);
         row.put(220, &self.reopen_within);
     }
 
@@ -98,6 +101,7 @@ impl Row<Peer> for PublicService {
             gms: row.get(9)?,
             reopen_within: row.get(220)?,
             leave_message: row.get(110)?,
+            inbox: row.get(140)?,
             reply_by_email: row.get(111)?,
             identity_claims: row.get(112)?,
             ask_rating: row.get(113)?,

@@ -64,6 +64,7 @@ impl Stub {
             config,
             contact: BTreeMap::new(),
             identity: None,
+            email: None,
             agents: Vec::new(),
             started,
             ended: Some(ended),

@@ -117,7 +117,8 @@ impl Records {
             .flat_map(|address| address.other_thread().into_iter().chain([address]))
             .take(ADDRESSES)
             .collect();
-        let found = self.address_book().read(channel, &addresses).await?;
+        let mut found = self.address_book().read(channel, &addresses).await?;
+        found.iter_mut().for_each(|rows| rows.flags.automatic.clear());
         let flagged = found.into_iter().filter(|rows| rows.flags != StoredFlags::default()).map(|rows| {
             let flags = StoredFlags { signals: Vec::new(), ..rows.flags };
             AddressFlags { channel: channel.clone(), address: rows.address.key().to_owned(), flags }

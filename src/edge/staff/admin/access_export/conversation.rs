@@ -120,10 +120,13 @@ impl Transcript {
         format!("{root}conversations/{:.10}_{}", started.to_string(), self.session.id())
     }
 
-    /// The final userdata of this part. Customers see the keys that start with `customer.`.
+    /// The final userdata of this part. Customers see the keys that start with `customer.`, and the Cc addresses.
     pub(super) fn userdata(&self) -> BTreeMap<&str, &str> {
         let all = self.session.data().iter().map(|(key, value)| (key.as_str(), value.as_str()));
-        all.filter(|(key, _)| key.starts_with("customer.") != self.is_internal).collect()
+        all.filter(|(key, _)| {
+            (key.starts_with("customer.") || *key == crate::session::email::REPLY_CC) != self.is_internal
+        })
+        .collect()
     }
 
     pub(super) fn includes(&self, event: &Event) -> bool {

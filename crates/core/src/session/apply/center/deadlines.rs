@@ -15,6 +15,9 @@ impl Session {
             | EventKind::Notice(Notice::File { meta: None, .. } | Notice::Url(_)) => {
                 self.track_message(event);
             }
+            EventKind::Notice(Notice::File { meta: Some(meta), .. }) if meta.cc.is_some() => {
+                self.track_message(event)
+            }
             EventKind::Queued { .. } if self.closed.is_none() => {
                 if !deadlines.replied {
                     deadlines.wait_from.get_or_insert(event.at);

@@ -1,5 +1,7 @@
 //! Applies the events of delivery targets, and notes for every event which targets receive it.
 
+use xxhash_rust::xxh3::xxh3_64;
+
 use crate::session::event::{
     Actor, DeliveryOutcome, DeliveryRecorded, DeliveryStatus, DeliveryTargetAdded, Event, EventKind, Notice,
     ReceiptStatus, TargetId, TargetKind,
@@ -304,9 +306,10 @@ impl Outbox {
 }
 
 impl QueuedMessage {
-    const fn of(event: &Event) -> Self {
+    fn of(event: &Event) -> Self {
+        let cc = event.what.meta().and_then(|meta| meta.cc.as_ref()).map(|cc| xxh3_64(cc.as_bytes()));
         let (message, position, at) = (event.seq, event.seq, event.at);
-        Self { message, position, at, part: 0, joinable_bytes: None, retries: 0, was_unknown: false }
+        Self { message, position, at, part: 0, joinable_bytes: None, retries: 0, was_unknown: false, cc }
     }
 }
 

@@ -1,17 +1,24 @@
 //! Applies events to the state of a conversation that receives email.
 
-use crate::session::event::{DeliveryReason, Event, EventKind, MessageMeta, Notice, StepState};
+use crate::session::event::{Actor, DeliveryReason, Event, EventKind, MessageMeta, Notice, StepState};
 use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::state::messaging::sending::Sender;
 use crate::session::{Session, email};
-use crate::types::Audience;
+use crate::types::{Audience, SessionId};
 
 /// Inline pictures that are recognized when they arrive again.
 const PICTURES_MAX: usize = 64;
 
 impl Session {
     pub(super) fn apply_email(&mut self, event: &Event) {
-        if let Some(meta) = event.what.meta().filter(|meta| meta.is_email()) {
+        if let (EventKind::Data { set, .. }, Actor::System) = (&event.what, &event.by)
+            && let Some(copy) = set.get(email::FORWARDED_TO).and_then(|id| SessionId::parse(id))
+            && !self.messaging.forwards.contains(&copy)
+            && self.messaging.forwards.len() < email::FORWARDS_MAX
+        {
+            self.messaging.forwards.push(copy);
+        }
+        if let Some(meta) = event.what.meta().filter(|meta| meta.is_email() && !meta.external) {
             return self.apply_received_email(event, meta);
         }
         let is_reply = self.messaging.email.is_some()

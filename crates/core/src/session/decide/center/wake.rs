@@ -72,16 +72,24 @@ impl Session {
         builder.finish()
     }
 
+    /// The agent of the conversation that this one continues.
+    pub(in crate::session::decide) fn previous_agent(&self) -> Option<crate::types::AgentId> {
+        let linked =
+            || self.data.get(crate::session::email::PREVIOUS_AGENT).cloned().map(crate::types::AgentId);
+        self.birth.as_ref()?.reopened.as_ref().map_or_else(linked, |reopened| reopened.last_agent.clone())
+    }
+
     /// The agent whom a woken or reopened conversation waits for in its first queue.
     pub(in crate::session::decide) fn returning_preference(
         &self,
         rules: &DecisionContext<'_>,
     ) -> Option<Preference> {
+        let previous = self.previous_agent();
         let agent = match self.park.current.as_deref() {
             Some(parking) if parking.stage == ParkStage::Queued => None,
             Some(parking) => parking.agent().or_else(|| self.last_human_agent()),
             None if self.line.place.is_some() || self.line.sent => None,
-            None => self.birth.as_ref()?.reopened.as_ref()?.last_agent.as_ref(),
+            None => previous.as_ref(),
         }?;
         let duration = rules.service.asynchronous.wake_prefer_for;
         let applies = duration > 0 && rules.center.agents.contains_key(agent);

@@ -32,11 +32,11 @@ impl DecisionBuilder<'_> {
             Actor::Staff(_) => Rank::Agent,
             Actor::Integration(_) | Actor::System => Rank::Program,
         };
-        if !birth
-            .data
-            .keys()
-            .all(|key| messages::may_write(rank, key) || birth.identity.is_some() && signed::is_key(key))
-        {
+        if !birth.data.keys().all(|key| {
+            messages::may_write(rank, key)
+                || birth.identity.is_some() && signed::is_key(key)
+                || by_customer && crate::session::email::is_continuation_key(key)
+        }) {
             return Err(Refusal::WrongNamespace);
         }
         validate::data(&std::collections::BTreeMap::new(), &birth.data, &[])?;

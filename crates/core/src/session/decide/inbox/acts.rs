@@ -26,7 +26,7 @@ impl Session {
         if request.act.needs_inbox_level() && !rules.has_level(INBOX_LEVEL) {
             return Err(Refusal::LevelTooLow { required: INBOX_LEVEL });
         }
-        if matches!(request.act, Act::Reply { .. }) {
+        if matches!(request.act, Act::Reply { is_unguarded: false, .. }) {
             return self.check_unanswered(caller, request.after);
         }
         let completes = matches!(request.act, Act::Conclude { .. } | Act::Dismiss { .. });

@@ -73,12 +73,12 @@ impl Session {
     /// agent whom the step prefers.
     fn inherited_assignee(&self, rules: &DecisionContext<'_>) -> Option<AgentId> {
         let parked_for = self.park.current.as_deref().and_then(Parking::agent);
+        let previous = self.previous_agent();
         let candidates = if self.is_in_transfer() {
             let returning = self.line.requirements.as_ref().and_then(|it| it.prefer.as_ref());
             [parked_for, returning.map(|it| &it.agent), None]
         } else {
-            let reopened = self.birth.as_ref().and_then(|birth| birth.reopened.as_ref());
-            [parked_for, self.last_human_agent(), reopened.and_then(|it| it.last_agent.as_ref())]
+            [parked_for, self.last_human_agent(), previous.as_ref()]
         };
         let mut candidates = candidates.into_iter().flatten().chain(&self.line.prefer);
         candidates.find(|agent| rules.center.is_team_member(agent, self.unit())).cloned()

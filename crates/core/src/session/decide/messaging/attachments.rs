@@ -37,7 +37,7 @@ impl DecisionBuilder<'_> {
         validate::notice(&notice)?;
         match self.admit_attachment(&pending, stored) {
             Ok(()) => {
-                self.push(pending.by, Audience::All, EventKind::Notice(notice));
+                self.push(pending.by.clone(), audience_of(&pending), EventKind::Notice(notice));
                 // A file that was sent before the question, or with the previous answer, does not answer it.
                 let step = self.state.flow.as_ref().and_then(|at| at.own.as_ref());
                 let is_open = self.state.phase == Phase::Online && self.state.paused().is_none();
@@ -99,8 +99,9 @@ impl DecisionBuilder<'_> {
             && !email::is_signature_file(&pending.media)
             && !self.state.messaging.attachments.has_failed
             && self.state.phase == Phase::Online;
+        let audience = audience_of(pending);
         self.system(
-            Audience::All,
+            audience,
             EventKind::AttachmentFailed(AttachmentFailed { attachment, why, largest: None }),
         );
         if should_notify {
@@ -127,6 +128,10 @@ impl DecisionBuilder<'_> {
         };
         self.say(&text);
     }
+}
+
+fn audience_of(pending: &PendingAttachment) -> Audience {
+    if pending.media.details.contains_key(email::STAFF_FILE) { Audience::Staff } else { Audience::All }
 }
 
 fn require_system(caller: &Caller<'_>) -> Result<(), Refusal> {

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use crate::center::ServiceText;
 use crate::center::messaging::Channel;
 use crate::contact::ChannelAddress;
 use crate::session::decide::DecisionBuilder;
@@ -9,6 +10,7 @@ use crate::session::event::{
     ChannelReceipt, DeliveryOutcome, DeliveryRecorded, DeliveryTarget, EventKind, MediaRef, TargetKind,
 };
 use crate::session::{Deferral, Refusal, email};
+use crate::types::Audience;
 
 impl DecisionBuilder<'_> {
     /// Adds the target of a new conversation on a channel. An email in a web service that is not asynchronous
@@ -23,6 +25,19 @@ impl DecisionBuilder<'_> {
             self.mark_deferred(Deferral::Reply);
         }
         Ok(())
+    }
+
+    /// Says a text of the service. An email gets at most one acknowledgement, and no notice about agents or
+    /// the queue. Such a text is stored for nobody, because the flow waits until it has been said.
+    pub(in crate::session::decide) fn say_notice(&mut self, which: ServiceText, text: &str) {
+        use ServiceText::{Again, ClosedReply, Closing, Greeting, Nobody, Unavailable};
+        let is_unsuitable = matches!(which, Again | Closing | Nobody | Unavailable)
+            || matches!(which, ClosedReply | Greeting) && self.state.has_emailed_before(self.now);
+        if is_unsuitable && !text.trim().is_empty() && self.state.is_inbox_email(self.rules) {
+            self.by_flow(Audience::Nobody, EventKind::message(text));
+        } else {
+            self.say(text);
+        }
     }
 
     /// Marks the target of an email channel.

@@ -29,12 +29,16 @@ impl Session {
         if request.by != Actor::System {
             return Err(Refusal::NotAllowed);
         }
-        let reading = self.read_message(event, rules).filter(|_| !event.is_automatic_reply());
+        let reading =
+            self.read_message(event, rules).filter(|_| !event.is_automatic_reply() && !event.is_note());
         let answers_survey = !event.starts_topic(&self.data)
             && reading.as_ref().is_some_and(|reading| self.answers_survey(reading, rules));
         self.admit_channel_event(event, answers_survey, now)?;
         let mut builder = DecisionBuilder::new(self, rules, now);
         match (&event.kind, reading) {
+            (ChannelEventKind::Message(message), None) if event.is_note() => {
+                builder.email_note(event, message)
+            }
             (_, Some(reading)) => builder.customer_message(&request.id, event, reading)?,
             (ChannelEventKind::Message(automatic), None) => {
                 builder.system(Audience::Staff, EventKind::note(clip(&automatic.text)));
@@ -125,12 +129,41 @@ impl DecisionBuilder<'_> {
         self.open_on_channel(&Actor::System, event)?;
         let (by, meta) = (Actor::Integration(event.channel.clone()), meta_of(event));
         let meta = MessageMeta { external: true, ..meta };
-        self.push_content(&by, id, content(&message.text, None, &message.files, meta))?;
+        let mut events = content(&message.text, None, &message.files, meta);
+        if let Some(new) = event.new_bytes(&message.text) {
+            mark_new_text(&mut events, &new);
+        }
+        self.push_content(&by, id, events)?;
+        if is_new && self.state.is_on_email() {
+            self.keep(event.data.clone());
+        }
         if is_new {
             let due = self.now.plus(self.rules.service.asynchronous.park_for);
             self.park_as(&Actor::System, Parked { workbin: None, due, on_due: OnDue::Close });
         }
         Ok(())
+    }
+
+    /// Stores another person's email and its files for staff only.
+    fn email_note(&mut self, event: &ChannelEvent, message: &ChannelMessage) {
+        let meta = MessageMeta { external: true, ..MessageMeta::default() };
+        for what in content(&message.text, None, &message.files, meta) {
+            if let EventKind::Message { text, .. } = what {
+                self.system(Audience::Staff, EventKind::note(text));
+            } else if let EventKind::AttachmentPending(mut pending) = what {
+                pending.media.details.insert(email::STAFF_FILE.to_owned(), String::new());
+                self.push(
+                    Actor::Integration(event.channel.clone()),
+                    Audience::Staff,
+                    EventKind::AttachmentPending(pending),
+                );
+            }
+        }
+        self.flag_inbox();
+        // Outside the inbox, nobody would see it.
+        if self.state.is_parked() && self.state.inbox().is_none() {
+            self.wake_by_message();
+        }
     }
 
     /// Creates the conversation if necessary, brings its opt-out up to date, and returns the customer.

@@ -1,6 +1,7 @@
 //! Decides the messaging acts, one module per feature.
 
 mod attachments;
+mod cc;
 mod choices;
 mod delivery;
 mod email;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{DeliveryReason, SendHistory};
 use crate::codec::{Redacted, Row, not_redacted};
-use crate::types::{Seq, Time};
+use crate::types::{Seq, SessionId, Time};
 
 /// The channel of a conversation. `SessionInit::reopened` names its thread and predecessor.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
@@ -25,6 +25,12 @@ pub struct ChannelOrigin {
     /// The customer's other addresses at that time.
     #[row(5)]
     pub aliases: Vec<String>,
+    /// Distinguishes the email threads of one address.
+    #[row(6, level = 5)]
+    pub topic: Option<String>,
+    /// The conversation whose messages it forwards.
+    #[row(7, level = 5)]
+    pub forwarded_from: Option<SessionId>,
 }
 
 /// The optional facts of a message or file notice. Plain web messages have none.
@@ -54,6 +60,9 @@ pub struct MessageMeta {
     /// The rules for sending forbid this automatic message, so the channel records it as skipped.
     #[row(8)]
     pub skip: Option<DeliveryReason>,
+    /// The further recipients of an outgoing email, separated by commas.
+    #[row(9, level = 5)]
+    pub cc: Option<String>,
 }
 
 impl MessageMeta {

@@ -100,6 +100,9 @@ pub(crate) struct QueuedMessage {
     /// Whether it is resent after a request with an unknown outcome.
     #[store(141)]
     pub(crate) was_unknown: bool,
+    /// A hash of its Cc addresses. Only messages with the same ones share an email.
+    #[store(142, level = 5)]
+    pub(crate) cc: Option<u64>,
 }
 
 /// What is recorded about the next request.

@@ -39,12 +39,13 @@ pub(crate) struct EmailState {
 pub(crate) struct Batch {
     until: Time,
     bytes: u32,
+    cc: Option<u64>,
     pub(crate) messages: usize,
 }
 
 impl Batch {
     fn start(first: &QueuedMessage, delay: u64) -> Option<Self> {
-        Some(Self { until: first.at.plus(delay), bytes: first.joinable_bytes?, messages: 1 })
+        Some(Self { until: first.at.plus(delay), bytes: first.joinable_bytes?, cc: first.cc, messages: 1 })
     }
 
     fn is_open(self, at: Time) -> bool {
@@ -53,7 +54,7 @@ impl Batch {
 
     fn with(self, next: &QueuedMessage) -> Option<Self> {
         let bytes = self.bytes.saturating_add(next.joinable_bytes?);
-        let fits = self.is_open(next.at) && bytes <= email::CONTENT_BYTES;
+        let fits = self.is_open(next.at) && next.cc == self.cc && bytes <= email::CONTENT_BYTES;
         fits.then_some(Self { bytes, messages: self.messages + 1, ..self })
     }
 }
@@ -109,8 +110,28 @@ impl Session {
         let (limit, period) = AUTOMATIC_EMAILS;
         let current =
             [self.send_history(), other].into_iter().filter(|it| now < it.automatic_since.plus(period));
+        self.limits_automatic_email() && current.map(|history| history.automatic).sum::<u32>() > limit
+    }
+
+    /// False between an agent's reply and the next received email.
+    #[must_use]
+    pub fn limits_automatic_email(&self) -> bool {
         self.messaging.email.as_ref().is_some_and(|state| state.awaits_agent)
-            && current.map(|history| history.automatic).sum::<u32>() > limit
+    }
+
+    /// Whether an email was written before this instant.
+    pub(crate) fn has_emailed_before(&self, now: Time) -> bool {
+        let outbox = self.messaging.delivery.outbox.as_ref();
+        outbox.is_some_and(|it| !it.tracked.is_empty() || it.queue.iter().any(|queued| queued.at < now))
+    }
+
+    pub(crate) fn email_links(&self) -> Option<Box<email::EmailLinks>> {
+        let links = email::EmailLinks {
+            topic: self.channel().and_then(|origin| origin.topic.clone()),
+            forwarded_from: self.channel().and_then(|origin| origin.forwarded_from),
+            forwards: self.messaging.forwards.clone(),
+        };
+        (links != email::EmailLinks::default()).then(|| Box::new(links))
     }
 
     /// Whether the flow must hand over to an agent, because the customer does not get its messages.

@@ -65,7 +65,8 @@ impl Session {
         else {
             return Vec::new();
         };
-        let may_be_echoed = |until: Time| event.sent_at.is_none_or(|at| at <= until.plus(CLOCK_SKEW));
+        let may_be_echoed =
+            |until: Time| !self.is_on_email() && event.sent_at.is_none_or(|at| at <= until.plus(CLOCK_SKEW));
         let unconfirmed =
             outbox.tracked.iter().rev().filter(|it| it.unknown_until.is_some_and(may_be_echoed));
         unconfirmed.map(|tracked| tracked.message).take(UNCONFIRMED_MAX).collect()

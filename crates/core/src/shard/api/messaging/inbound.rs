@@ -165,6 +165,27 @@ pub trait ChannelInbox {
     /// The open conversation of an address, or else the next one. In that case the last one is superseded.
     fn prepare_conversation(&self, channel: &str, address: &str) -> Wait<Result<ThreadState, RequestError>>;
 
+    /// The same in the email thread with this topic.
+    fn prepare_thread(
+        &self,
+        _channel: &str,
+        _address: &str,
+        _topic: Option<&str>,
+    ) -> Wait<Result<ThreadState, RequestError>> {
+        Box::pin(std::future::ready(Err(RequestError::Unknown)))
+    }
+
+    /// Counts the automatic email with this id once, and returns whether its recipient's limit allows it.
+    /// `None` stands for an agent's email, which resets the count.
+    fn count_email(
+        &self,
+        _channel: &str,
+        _recipient: &str,
+        _id: Option<u64>,
+    ) -> Wait<Result<bool, RequestError>> {
+        Box::pin(std::future::ready(Err(RequestError::Unknown)))
+    }
+
     /// Records that the conversation from [`Self::prepare_conversation`] was created.
     fn record_conversation(&self, created: &NextConversation) -> Wait<Result<(), RequestError>>;
 }

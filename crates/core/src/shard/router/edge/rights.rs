@@ -43,7 +43,7 @@ impl PeerRights {
                 Ok(())
             }
             Request::Page { who, .. } | Request::Summary { who, .. } => customer(who),
-            Request::QueuePosition { .. } | Request::Reopen { .. } => Ok(()),
+            Request::QueuePosition { .. } | Request::Reopen { .. } | Request::Continue { .. } => Ok(()),
             Request::ChangeAgent { .. } | Request::AgentSummary { .. } => Err(Denied("agent")),
             Request::QueueStats | Request::WaitReport { .. } => Err(Denied("queues")),
             Request::Contact(_) => Err(Denied("contact")),
@@ -123,6 +123,7 @@ impl PeerRights {
             unit: String::new(),
             contact: BTreeMap::new(),
             identity: None,
+            email: None,
             agents: Vec::new(),
             disposition: None,
             last_agent: None,

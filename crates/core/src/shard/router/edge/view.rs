@@ -311,6 +311,7 @@ fn center(public: &PublicCenter) -> Center {
             identity_claims: known.identity_claims.then_some(true),
             features: FeatureKeys {
                 leave_message: known.leave_message.then_some(true),
+                inbox: known.inbox.then_some(true),
                 ask_rating: known.ask_rating.then_some(true),
                 resume_by_identity: known.resume_by_identity.then_some(true),
                 ..FeatureKeys::default()

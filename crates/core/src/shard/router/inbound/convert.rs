@@ -163,7 +163,7 @@ fn data_value(value: &str) -> String {
     clipped_to(line(value).into_owned(), DATA_VALUE_BYTES)
 }
 
-fn clipped(text: String) -> String {
+pub(super) fn clipped(text: String) -> String {
     clipped_to(text, CHANNEL_TEXT_BYTES)
 }
 

@@ -4,15 +4,15 @@ use super::Inbox;
 use super::thread::Submission;
 use crate::center::messaging::ChannelKind;
 use crate::contact::ChannelAddress;
-use crate::session::email;
+use crate::session::email::{self, AUTOMATIC_EMAILS};
 use crate::session::event::{Actor, SendHistory};
 use crate::shard::api::messaging::inbound::{Acknowledged, DropReason};
 use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, RequestError};
-use crate::store::addresses::AddressRows;
+use crate::store::addresses::{AddressRows, AutomaticEmail, StoredFlags};
 use crate::types::SessionId;
 
-const UNMATCHED: Acknowledged = Acknowledged::Dropped(DropReason::Unmatched);
+pub(super) const UNMATCHED: Acknowledged = Acknowledged::Dropped(DropReason::Unmatched);
 
 impl Inbox {
     /// Offers a reply to its web conversation (rule I7), and an automatic reply to the open one. `None` if the
@@ -22,11 +22,15 @@ impl Inbox {
         rows: &[AddressRows],
         message: &mut Submission,
     ) -> Result<Option<Acknowledged>, RequestError> {
+        if let Some(acknowledged) = self.join_parent(message).await? {
+            return Ok(Some(acknowledged));
+        }
         let web = message.event.facts.remove(email::WEB_SESSION).and_then(|id| SessionId::parse(&id));
         if let Some(session) = web {
             let mut reply = message.clone();
             // The subject is ours, and must not replace the one from the chat's form.
             reply.event.data.remove(email::SUBJECT);
+            reply.event.data.remove(email::REPLY_CC);
             let acknowledged = self.amend_one(session, &reply).await?;
             if acknowledged != UNMATCHED {
                 return Ok(Some(acknowledged));
@@ -65,6 +69,21 @@ impl Inbox {
             }
         }
         Ok(SendHistory::default())
+    }
+
+    /// See `ChannelInbox::count_email`.
+    pub(super) async fn count_email(&self, recipient: String, id: Option<u64>) -> Result<bool, RequestError> {
+        let mut rows = self.read(&[recipient]).await?.pop().ok_or(RequestError::Unknown)?;
+        let ((limit, period), at) = (AUTOMATIC_EMAILS, self.node.runtime.now());
+        let count = |flags: &mut StoredFlags| {
+            let Some(id) = id else { return flags.automatic.clear() };
+            flags.automatic.retain(|known| at < known.at.plus(period));
+            if flags.automatic.len() < limit as usize && flags.automatic.iter().all(|known| known.id != id) {
+                flags.automatic.push(AutomaticEmail { id, at });
+            }
+        };
+        self.book.change_flags(&mut rows, count).await?;
+        Ok(id.is_none_or(|id| rows.flags.automatic.iter().any(|known| known.id == id)))
     }
 
     /// Where the conversations of an address begin.

@@ -6,12 +6,14 @@
 //! | `convert` | Bounds a provider's event, and derives its ids |
 //! | `consent` | Opt-outs and their keywords |
 //! | `email` | Replies to resume emails, and automatic replies |
+//! | `parent` | Emails in the thread of another person than their sender |
 //! | `thread` | Walks a thread until a conversation takes the event |
 //! | `receive` | The steps for each kind of event, and the rows that follow |
 
 mod consent;
 mod convert;
 mod email;
+mod parent;
 mod receive;
 mod thread;
 
@@ -37,6 +39,7 @@ const BAD_ADDRESS: Refusal =
     Refusal::Malformed { field: "to", wants: "must have 1 to 320 bytes without control characters" };
 
 /// One channel, for the duration of one call.
+#[derive(Clone)]
 struct Inbox {
     node: NodeServices,
     send: Sender,
@@ -55,8 +58,9 @@ impl From<AddressError> for RequestError {
 }
 
 impl<R: NodeRouter> ChannelInbox for R {
-    fn receive(&self, channel: &str, event: InboundEvent) -> Wait<Result<Acknowledged, RequestError>> {
-        with_inbox(self, channel, |inbox| async move {
+    fn receive(&self, channel: &str, mut event: InboundEvent) -> Wait<Result<Acknowledged, RequestError>> {
+        with_inbox(self, channel, |mut inbox| async move {
+            inbox.book.set_topic(event.facts.remove(crate::session::email::TOPIC));
             let result = inbox.receive(event).await;
             let labels = [inbox.channel.as_str(), outcome(&result)];
             crate::metrics::messaging().inbound.with_label_values(&labels).inc();
@@ -117,8 +121,28 @@ impl<R: NodeRouter> ChannelInbox for R {
     }
 
     fn prepare_conversation(&self, channel: &str, address: &str) -> Wait<Result<ThreadState, RequestError>> {
-        let addresses = [address.to_owned()];
-        with_inbox(self, channel, |inbox| async move {
+        self.prepare_thread(channel, address, None)
+    }
+
+    fn count_email(
+        &self,
+        channel: &str,
+        recipient: &str,
+        id: Option<u64>,
+    ) -> Wait<Result<bool, RequestError>> {
+        let recipient = recipient.to_owned();
+        with_inbox(self, channel, |inbox| async move { inbox.count_email(recipient, id).await })
+    }
+
+    fn prepare_thread(
+        &self,
+        channel: &str,
+        address: &str,
+        topic: Option<&str>,
+    ) -> Wait<Result<ThreadState, RequestError>> {
+        let (addresses, topic) = ([address.to_owned()], topic.map(str::to_owned));
+        with_inbox(self, channel, |mut inbox| async move {
+            inbox.book.set_topic(topic);
             let mut cursor = inbox.start(&inbox.read(&addresses).await?).ok_or(BAD_ADDRESS)?;
             if inbox.probe(&mut cursor, true).await? {
                 return Ok(ThreadState::Open(cursor.at.session));
@@ -132,8 +156,9 @@ impl<R: NodeRouter> ChannelInbox for R {
         let origin = created.birth.channel.as_deref().cloned().unwrap_or_default();
         let thread = created.birth.reopened.as_ref().map_or(created.session, |reopened| reopened.thread);
         let latest = Latest { thread, session: created.session, position: origin.position };
-        let addresses = [origin.address];
-        with_inbox(self, &origin.name, |inbox| async move {
+        let (addresses, topic) = ([origin.address], origin.topic);
+        with_inbox(self, &origin.name, |mut inbox| async move {
+            inbox.book.set_topic(topic);
             inbox.store_latest(&inbox.read(&addresses).await?, &addresses, latest).await
         })
     }

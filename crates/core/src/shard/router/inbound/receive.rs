@@ -98,6 +98,7 @@ impl Inbox {
         if let Some(acknowledged) = self.divert_email(&customer.rows, &mut message).await? {
             return Ok(acknowledged);
         }
+        let email_id = self.citable_id(&message);
         let (id, at, sent_at) = (message.id.clone(), self.time_of(&message), message.event.sent_at);
         // Except on SMS, a customer who writes again wants replies.
         let opts_in = customer.flags.opted_out
@@ -120,6 +121,9 @@ impl Inbox {
             self.store_signal(&mut customer.rows, &Signal { id: &id, opted_out: false, at }).await?;
         }
         self.remember(&mut customer, cursor.at).await?;
+        if let Some(id) = email_id {
+            self.book.store_parent((&self.channel, &id), cursor.at.session, self.node.runtime.now()).await?;
+        }
         Ok(acknowledged)
     }
 

@@ -76,6 +76,8 @@ impl Inbox {
             aliases: addresses.iter().filter(|other| *other != address).cloned().collect(),
             position: cursor.at.position,
             history,
+            topic: self.book.topic().map(str::to_owned),
+            forwarded_from: None,
         };
         Some(Box::new(SessionInit {
             service,
@@ -184,6 +186,22 @@ impl Inbox {
             }
         }
         Ok((Acknowledged::Dropped(DropReason::Unmatched), existing))
+    }
+
+    /// Submits an event to the open conversation that is or follows this one, and creates none.
+    pub(super) async fn amend_open(
+        &self,
+        mut session: SessionId,
+        change: &Submission,
+    ) -> Result<Acknowledged, RequestError> {
+        for _ in 0..STEPS_MAX {
+            match self.submit(session, change).await? {
+                Step::Done(acknowledged) => return Ok(acknowledged),
+                Step::Redirect(Redirect::Continue { .. }) => session = successor(&self.node.hasher, session),
+                Step::Redirect(_) | Step::Missing => break,
+            }
+        }
+        Ok(Acknowledged::Dropped(DropReason::Unmatched))
     }
 
     /// Submits an event to this conversation and no other.

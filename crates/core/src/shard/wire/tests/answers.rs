@@ -164,6 +164,7 @@ fn a_head() -> Head {
         excerpt: None,
         undelivered: Vec::new(),
         channel: None,
+        email: None,
         follow_up: None,
         erased: false,
     }

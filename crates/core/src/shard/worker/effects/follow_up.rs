@@ -25,6 +25,8 @@ struct Reply {
     services: NodeServices,
     session: SessionId,
     unit: String,
+    /// An answer in one email thread says nothing about another.
+    topic: Option<String>,
     /// The previous conversation of the thread, and the time of the reply.
     in_thread: Option<(SessionId, Time)>,
     /// When a verified customer was answered.
@@ -42,7 +44,8 @@ impl Worker {
             return;
         }
         let (services, unit) = (self.shared.services.clone(), session.unit().to_owned());
-        let reply = Reply { services, session: session.id(), unit, in_thread, answered_at };
+        let topic = session.channel().and_then(|origin| origin.topic.clone());
+        let reply = Reply { services, session: session.id(), unit, topic, in_thread, answered_at };
         self.shared.runtime.spawn(Box::pin(async move {
             for attempt in 1..=ATTEMPTS {
                 if reply.resolve_thread().await.is_ok() && reply.resolve_history().await.is_ok() {
@@ -96,6 +99,7 @@ impl Reply {
             }
             let (head, link) = reader.head_and_link(session).await?;
             if head.as_ref().and_then(Head::open_follow_up).is_some_and(|entry| entry.since <= at)
+                && head.as_ref().and_then(Head::topic) == self.topic.as_deref()
                 && link.is_some_and(|link| {
                     contact.profile(link.contact).is_some() && is_same_person(&own, &link)
                 })

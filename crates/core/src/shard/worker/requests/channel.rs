@@ -176,7 +176,11 @@ fn resolve(
     }
     let must_wait = event.may_wait && journal.is_sending();
     let mut is_early = false;
-    if let ChannelEventKind::Echo { message, correlation: correlation @ None } = &mut event.kind {
+    // Our own emails are recognized by their `Message-ID`, and many start with the same line.
+    let is_email = session.is_on_email();
+    if let ChannelEventKind::Echo { message, correlation: correlation @ None } = &mut event.kind
+        && !is_email
+    {
         (*correlation, is_early) = (echoed_part(journal, epoch, message), true);
     }
     let following = ids.referenced.as_deref().map_or(0, |found| following(journal, found));

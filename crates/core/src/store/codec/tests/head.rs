@@ -36,6 +36,7 @@ fn full() -> Head {
         excerpt: None,
         undelivered: Vec::new(),
         channel: None,
+        email: None,
         follow_up: None,
         erased: false,
     }

@@ -25,7 +25,7 @@ fn birth() -> SessionInit {
         address: ADDRESS.into(),
         position: 4,
         history,
-        aliases: Vec::new(),
+        ..ChannelOrigin::default()
     };
     SessionInit { channel: Some(Box::new(channel)), ..crate::session::tests::play::birth() }
 }

@@ -1,0 +1,82 @@
+//! Converts Markdown into the HTML of an email, by the rules of [`super::markdown`]. Raw HTML is escaped, and a
+//! picture becomes a link, so the result loads nothing.
+
+use std::fmt::Write as _;
+
+use super::markdown::edits;
+use crate::Markup;
+
+/// A message with its formatting, links and lists.
+#[must_use]
+pub fn from_markdown(text: &str) -> String {
+    let (mut html, mut copied, mut is_in_link) = (String::new(), 0, false);
+    for (range, replacement) in edits(text, Markup::Plain, true) {
+        let Some(between) = text.get(copied..range.start) else { continue };
+        html += &if is_in_link { escape(between) } else { with_links(between) };
+        is_in_link = replacement.starts_with("<a ") || is_in_link && !replacement.starts_with("</a>");
+        html += &replacement;
+        copied = range.end;
+    }
+    html += &with_links(text.get(copied..).unwrap_or_default());
+    with_lines(&html)
+}
+
+/// Text without formatting, such as a signature.
+#[must_use]
+pub fn from_plain(text: &str) -> String {
+    with_links(text).replace('\n', "<br>\n")
+}
+
+pub(super) fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}
+
+/// `None` unless the scheme is safe.
+pub(super) fn link_start(url: &str) -> Option<String> {
+    let is_safe = ["https://", "http://", "mailto:"].iter().any(|scheme| url.starts_with(scheme));
+    is_safe.then(|| format!("<a href=\"{}\">", escape(url)))
+}
+
+fn with_links(text: &str) -> String {
+    let link = |word: &str| {
+        let ends = |c: char| ".,;:!?\"'>".contains(c) || c == ')' && !word.contains('(');
+        let (url, rest) = word.split_at(word.trim_end().trim_end_matches(ends).len());
+        link_start(url)
+            .map_or_else(|| escape(word), |start| format!("{start}{}</a>{}", escape(url), escape(rest)))
+    };
+    text.split_inclusive(char::is_whitespace).map(link).collect()
+}
+
+/// Keeps line breaks and indentation, and turns runs of list items into lists.
+fn with_lines(text: &str) -> String {
+    let (mut html, mut list, mut is_code, mut separator) = (String::new(), None, false, "");
+    for line in text.lines() {
+        let item = list_item(line).filter(|_| !is_code);
+        let element = item.as_ref().map(|(element, _)| *element);
+        if element != list {
+            html.extend(list.map(|name| format!("</{name}>")));
+            html.extend(element.map(|name| format!("<{name}>")));
+            (list, separator) = (element, "");
+        }
+        if let Some((_, item)) = item {
+            html += &item;
+            continue;
+        }
+        let content = line.trim_start_matches(' ');
+        let _ = write!(html, "{separator}{}{content}", "&nbsp;".repeat(line.len() - content.len()));
+        is_code = (is_code || line.contains("<pre>")) && !line.contains("</pre>");
+        separator = if is_code { "\n" } else { "<br>\n" };
+    }
+    html.extend(list.map(|name| format!("</{name}>")));
+    html
+}
+
+/// The list's element and the item. A number is kept, because customers answer a menu with it.
+fn list_item(line: &str) -> Option<(&'static str, String)> {
+    let (marker, content) = line.split_once(' ')?;
+    if matches!(marker, "-" | "*") {
+        return Some(("ul", format!("<li>{content}</li>\n")));
+    }
+    let number: u8 = marker.strip_suffix('.')?.parse().ok()?;
+    Some(("ol", format!("<li value=\"{number}\">{content}</li>\n")))
+}

@@ -1,0 +1,113 @@
+//! The Cc addresses of outgoing email. They are kept as userdata between messages, so that a file has the
+//! same recipients as its text.
+
+use std::collections::BTreeMap;
+
+use crate::contact::ChannelAddress;
+use crate::session::decide::validate;
+use crate::session::email::{CC_MAX, FORWARDED_TO, FORWARDS_MAX, REPLY_CC, addresses};
+use crate::session::event::{Actor, EventKind, Notice};
+use crate::session::input::{Act, ActRequest};
+use crate::session::{Decision, DecisionContext, Draft, Hidden, Refusal, Session};
+use crate::text::email::is_recipient;
+use crate::types::Audience;
+
+const INVALID: Refusal = Refusal::Malformed {
+    field: "cc",
+    wants: "must be at most 10 email addresses that no masking rule hides",
+};
+const UNSUPPORTED: Refusal =
+    Refusal::Malformed { field: "cc", wants: "needs an email conversation in a service with `inbox`" };
+
+impl Session {
+    /// Whether it is an email conversation with threads, Cc, and no notices that are meant for a live chat.
+    pub(in crate::session::decide) fn is_inbox_email(&self, rules: &DecisionContext<'_>) -> bool {
+        self.is_on_email() && rules.features().inbox
+    }
+
+    /// Adds the Cc addresses to the message or file of a request, and checks changes of the email userdata.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other acts do not concern the recipients")]
+    pub(in crate::session::decide) fn address_email(
+        &self,
+        decision: &mut Decision,
+        request: &ActRequest,
+        rules: &DecisionContext<'_>,
+    ) -> Result<(), Refusal> {
+        let is_person = || matches!(&request.by, Actor::Staff(agent) if rules.center.agents.get(agent).is_some_and(|it| !it.is_bot));
+        let list = match &request.act {
+            Act::StartOnChannel(start)
+                if start.birth.channel.as_ref().is_some_and(|it| it.topic.is_some()) =>
+            {
+                start.birth.data.get(REPLY_CC).map(|list| checked(list)).transpose()?
+            }
+            Act::Data { set, .. }
+                if set.contains_key(FORWARDED_TO) && self.messaging.forwards.len() >= FORWARDS_MAX =>
+            {
+                return Err(Refusal::TooLarge { field: "forward", limit: FORWARDS_MAX as u64 });
+            }
+            Act::Reply { cc: Some(_), .. } if !self.is_inbox_email(rules) => return Err(UNSUPPORTED),
+            Act::Reply { cc: Some(list), .. } if !rules.masks.hide(list).hits.is_empty() => {
+                return Err(INVALID);
+            }
+            _ if !self.is_inbox_email(rules) => None,
+            Act::Data { set, .. } => return set.get(REPLY_CC).map_or(Ok(()), |list| checked(list).map(drop)),
+            Act::Reply { cc: Some(list), .. } => {
+                if is_person() {
+                    decision.drafts.extend(self.remember_cc(list)?);
+                }
+                Some(checked(list)?)
+            }
+            Act::Send { .. } | Act::Reply { .. } | Act::Notice { notice: Notice::File { .. }, .. }
+                if is_person() =>
+            {
+                self.data.get(REPLY_CC).map(String::as_str)
+            }
+            _ => None,
+        };
+        let Some(cc) = list.map(|list| self.recipients(list)).filter(|cc| !cc.is_empty()) else {
+            return Ok(());
+        };
+        for draft in decision.drafts.iter_mut().filter(|draft| draft.audience == Audience::All) {
+            if let EventKind::Message { meta, .. } | EventKind::Notice(Notice::File { meta, .. }) =
+                &mut draft.what
+            {
+                meta.get_or_insert_default().cc = Some(cc);
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    fn remember_cc(&self, list: &str) -> Result<Option<Draft>, Refusal> {
+        if self.data.get(REPLY_CC).map_or("", String::as_str) == list {
+            return Ok(None);
+        }
+        let set = BTreeMap::from([(REPLY_CC.to_owned(), list.to_owned())]);
+        validate::data(&self.data, &set, &[])?;
+        let what = EventKind::Data { set, removed: Vec::new() };
+        Ok(Some(Draft {
+            by: Actor::System,
+            audience: Audience::Staff,
+            id: None,
+            what,
+            hidden: Hidden::default(),
+        }))
+    }
+
+    /// The list in order, without duplicates, the customer, and masked or redacted addresses.
+    fn recipients(&self, list: &str) -> String {
+        let customer = self.channel().map_or("", |origin| ChannelAddress::split_email(&origin.address).0);
+        let usable = addresses(list).filter(|it| is_recipient(it) && !it.eq_ignore_ascii_case(customer));
+        let distinct: BTreeMap<String, &str> =
+            usable.take(CC_MAX).map(|it| (it.to_lowercase(), it)).collect();
+        distinct.into_values().collect::<Vec<_>>().join(", ")
+    }
+}
+
+fn checked(list: &str) -> Result<&str, Refusal> {
+    if addresses(list).count() <= CC_MAX && addresses(list).all(is_recipient) {
+        Ok(list)
+    } else {
+        Err(INVALID)
+    }
+}

@@ -1,0 +1,155 @@
+//! Reads the messages and files that an email forwards, and links their conversation to the copy.
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use std::sync::Arc;
+
+use axum::body::Body;
+use holdfast_mail::{TokenKey, credentials};
+
+use super::{Caller, Read};
+use crate::center::{Files, Service};
+use crate::edge::files::{self, NewFile};
+use crate::files::FileCopy;
+use crate::json::bodies::Forward;
+use crate::json::errors::{Code, Problem};
+use crate::json::time::Moment;
+use crate::limits::PAGE_EVENTS;
+use crate::session::amendments::Amendments;
+use crate::session::email;
+use crate::session::event::{Actor, Event, EventKind, Notice};
+use crate::session::input::{Act, ActRequest};
+use crate::shard::api::Principal;
+use crate::types::file::FileId;
+use crate::types::{Audience, MessageId, Seq, SessionId};
+
+const MESSAGES_MAX: usize = 100;
+
+/// The content of a forward that the caller may send.
+pub struct Forwarded {
+    caller: Caller,
+    source: SessionId,
+    /// The messages, each after an empty line and a heading.
+    pub text: String,
+    /// The stored copy, name and size of each file.
+    files: Vec<(FileCopy, String, u64)>,
+}
+
+fn invalid() -> Problem {
+    Problem::malformed("forward", "`forward` must name 1 to 100 messages or files that the customer can see.")
+}
+
+impl Caller {
+    /// The topic of an email's subject on a channel.
+    pub fn email_topic(&self, channel: &str, subject: &str) -> String {
+        TokenKey::new(&self.router.secret(), channel).topic(subject).encode()
+    }
+
+    /// Reads a selection of an open conversation, for a new one in this service.
+    pub async fn forwarded(&self, asked: &Forward, service: &Service) -> Result<Forwarded, Problem> {
+        let source = SessionId::parse(&asked.session).ok_or(Code::NoSession)?;
+        if !(1..=MESSAGES_MAX).contains(&asked.messages.len()) {
+            return Err(invalid());
+        }
+        let conversation = self.record(source, None, Read::Transcript).await?;
+        let head = &conversation.summary().head;
+        if head.unit != service.unit {
+            return Err(Problem::field(
+                Code::NotAllowed,
+                "channel",
+                "The channel must be in the conversation's unit.",
+            ));
+        }
+        if head.ended.is_some() {
+            return Err(Code::SessionClosed.into());
+        }
+        let mut forwarded =
+            Forwarded { caller: self.clone(), source, text: String::new(), files: Vec::new() };
+        for (author, event) in forwarded.select(conversation.reader().who, &asked.messages).await? {
+            forwarded.add(&author, &event, service).await?;
+        }
+        credentials::remove(&mut forwarded.text);
+        Ok(forwarded)
+    }
+}
+
+impl Forwarded {
+    /// The conversation that has the originals.
+    pub const fn source(&self) -> SessionId {
+        self.source
+    }
+
+    /// The events as the customer sees them now, with the names of their authors.
+    async fn select(&self, who: Principal, seqs: &[u64]) -> Result<Vec<(String, Event)>, Problem> {
+        let (mut amendments, mut nicks, mut from) = (Amendments::default(), BTreeMap::new(), Some(Seq(0)));
+        let mut selected: Vec<Arc<Event>> = Vec::new();
+        while let Some(start) = from {
+            let page = self.caller.router.page(who.clone(), self.source, start, PAGE_EVENTS).await?;
+            from = (page.more && page.next > start).then_some(page.next);
+            for event in page.events {
+                amendments.collect(&event);
+                if let EventKind::Joined(party) = &event.what {
+                    nicks.insert(party.id, party.nick.clone());
+                } else if event.audience == Audience::All && seqs.contains(&event.seq.0) {
+                    selected.push(event);
+                }
+            }
+        }
+        let current =
+            selected.iter().filter(|event| !amendments.is_retracted(event.seq)).filter_map(|event| {
+                let nick = if let Actor::Party(party) = &event.by { nicks.get(party).cloned() } else { None };
+                Some((nick.unwrap_or_default(), amendments.apply(event)?.into_owned()))
+            });
+        Some(current.collect::<Vec<_>>()).filter(|all| all.len() == seqs.len()).ok_or_else(invalid)
+    }
+
+    async fn add(&mut self, author: &str, event: &Event, service: &Service) -> Result<(), Problem> {
+        if let EventKind::Notice(Notice::File { file, name, bytes, mime, .. }) = &event.what {
+            let copy = FileCopy { session: self.source, key: FileId::parse(file).ok_or_else(invalid)?.key };
+            let rules = Files::or_default(service.files.as_ref(), true);
+            rules.admit_type(mime).and_then(|()| rules.admit_size(*bytes))?;
+            if !files::store(&self.caller.shared)?.is_available(copy).await? {
+                return Err(Code::FileGone.into());
+            }
+            self.files.push((copy, name.clone(), *bytes));
+            let _ = write!(self.text, "\n\n📎 {name}");
+        } else if let EventKind::Message { text, .. } | EventKind::Notice(Notice::Url(text)) = &event.what {
+            let day = Moment(event.at).to_string();
+            let _ = write!(self.text, "\n\n{day:.10} {author}\n> {}", text.replace('\n', "\n> "));
+        } else {
+            return Err(invalid());
+        }
+        Ok(())
+    }
+
+    /// Stores the link that erasure follows. It must precede the copy.
+    pub async fn link(&self, copy: SessionId) -> Result<(), Problem> {
+        let set = BTreeMap::from([(email::FORWARDED_TO.to_owned(), copy.to_string())]);
+        let (id, act) = (MessageId(format!("forward {copy}")), Act::Data { set, remove: Vec::new() });
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        self.caller
+            .router
+            .ask(who, self.source, ActRequest { by: Actor::System, id, after: None, act })
+            .await?;
+        Ok(())
+    }
+
+    /// Sends the files in the new conversation. A retry sends those that are missing.
+    pub async fn copy_files(&self, who: &Principal, session: SessionId) -> Result<(), Problem> {
+        for (index, (copy, name, bytes)) in self.files.clone().into_iter().enumerate() {
+            let id = MessageId(format!("forwarded file {index}"));
+            let file = NewFile {
+                who: who.clone(),
+                session,
+                id,
+                after: Some(0),
+                name,
+                audience: Audience::All,
+                length: Some(bytes),
+            };
+            let content = Body::from_stream(files::store(&self.caller.shared)?.read(copy, (0, bytes)));
+            files::upload(&self.caller.shared, file, content).await?;
+        }
+        Ok(())
+    }
+}

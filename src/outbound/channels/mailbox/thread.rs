@@ -1,0 +1,135 @@
+//! What a service with `inbox` adds to a received email: its topic, the Cc addresses of the reply, and whether
+//! it may belong in another person's thread. No I/O.
+
+use holdfast_mail::{Dmarc, Email, Headers, Kind, REMOVED_ID, Thread, TokenKey, Topic};
+
+use super::origin::Origin;
+use super::receive::{Arrival, Intake, Review, is_same, present};
+use super::trusted_server;
+use crate::contact::ChannelAddress;
+use crate::outbound::email::ascii_address;
+use crate::session::email as keys;
+use crate::shard::api::messaging::inbound::{InboundEvent, InboundKind, InboundMessage};
+use crate::types::SessionId;
+
+impl Arrival<'_> {
+    /// Adds the facts and userdata of threads to the event of an email.
+    pub(super) fn threaded(
+        &self,
+        mut event: InboundEvent,
+        email: &Email,
+        origin: &Origin<'_>,
+    ) -> InboundEvent {
+        let (key, headers) = (TokenKey::new(&self.secret, self.channel), &email.headers);
+        // A thread continues after `inbox` is switched off.
+        event
+            .facts
+            .extend(present([(keys::TOPIC, origin.token.and_then(|token| token.topic).map(Topic::encode))]));
+        if !self.has_inbox(&event) {
+            return event;
+        }
+        let is_forged = headers.dmarc(trusted_server(self.mailbox)) == Dmarc::Fail;
+        let is_bulk = origin.kind == keys::UNATTENDED && email.kind != Kind::Message;
+        let is_direct = !is_forged && origin.relays.is_empty() && origin.forward.is_none();
+        if origin.token.is_none() {
+            let subject = origin.forward.map_or(&headers.subject, |forward| &forward.subject);
+            let parent = key.latest(&email.tokens, None).map(|token| SessionId(token.session).to_string());
+            let may_join = is_direct
+                && !headers.references.is_empty()
+                && (!origin.is_anonymous || self.is_own(&origin.sender.address));
+            event.facts.extend(present([
+                (keys::TOPIC, (!is_forged && !is_bulk).then(|| key.topic(subject).encode())),
+                (keys::PARENT, may_join.then(|| parent.unwrap_or_default())),
+            ]));
+        }
+        let ours = self.written_to(headers);
+        let cc = recipients(headers).filter(|it| {
+            !ours.contains(it) && self.is_person(headers, it) && !is_same(it, &origin.sender.address)
+        });
+        let trusted = if origin.is_verified && is_direct && !is_bulk { keys::CC_MAX } else { 0 };
+        event.data.extend(present([
+            (keys::REPLY_CC, Some(cc.take(trusted).collect::<Vec<_>>().join(", "))),
+            (keys::WRITTEN_TO, Some(ours.join(", "))),
+        ]));
+        event
+    }
+
+    fn has_inbox(&self, event: &InboundEvent) -> bool {
+        let named = event
+            .addresses
+            .first()
+            .and_then(|address| self.center.services.get(ChannelAddress::email_service(address)?));
+        let service = named
+            .or_else(|| self.center.services.get(&self.center.configured_channel(self.channel)?.service));
+        service.is_some_and(|service| self.center.features(service).inbox)
+    }
+
+    /// The recipients that are this mailbox or, by the best evidence, an alias of it.
+    fn written_to<'e>(&self, headers: &'e Headers) -> Vec<&'e str> {
+        let is_delivered = |address: &str| headers.delivered_to.iter().any(|it| is_same(it, address));
+        let mut ours: Vec<&str> =
+            recipients(headers).filter(|it| self.is_own(it) || is_delivered(it)).collect();
+        if ours.is_empty() {
+            let likely = recipients(headers).find(|it| self.is_own_domain(it) && !self.is_staff(it));
+            ours.extend(likely.or_else(|| recipients(headers).next()));
+        }
+        ours
+    }
+
+    /// A reply that somebody sent from our address in a mail program; `None` for any other email.
+    pub(super) fn own_copy(&self, email: &Email, origin: &Origin<'_>) -> Option<Intake> {
+        let headers = &email.headers;
+        if !self.is_own(&origin.sender.address)
+            || email.kind != Kind::Message
+            || headers.message_id.as_deref() == Some(REMOVED_ID)
+        {
+            return None;
+        }
+        let mut event =
+            self.message(email, origin).event.filter(|event| event.facts.contains_key(keys::PARENT))?;
+        // Servers do not authenticate what their own users submit. Anything else may be a customer's forgery.
+        let is_authentic =
+            headers.authentication.is_none() || headers.dmarc(trusted_server(self.mailbox)) == Dmarc::Pass;
+        event.addresses = vec![ChannelAddress::of_email(&origin.sender.address, is_authentic)];
+        event
+            .facts
+            .insert(keys::NO_CUSTOMER.to_owned(), if is_authentic { keys::OWN_COPY } else { "" }.to_owned());
+        event.data.insert(
+            keys::CC.to_owned(),
+            recipients(headers).map(ascii_address).collect::<Vec<_>>().join(", "),
+        );
+        Some(Intake { event: Some(event), unmatched: Some(Review::OwnAddress), ..Intake::default() })
+    }
+
+    /// The bounce of an email with Cc fails it only if it is about the customer. Other recipients are noted.
+    pub(super) fn with_cc_bounces(&self, email: &Email, receipt: Option<InboundEvent>) -> Intake {
+        let key = TokenKey::new(&self.secret, self.channel);
+        let token = key
+            .latest(&email.tokens, None)
+            .filter(|token| matches!(token.thread, Thread::VerifiedWithCc | Thread::UnverifiedWithCc));
+        let (customer, others): (Vec<&str>, Vec<&str>) = email
+            .failed_recipients
+            .iter()
+            .map(String::as_str)
+            .partition(|it| key.latest(&email.tokens, Some(&ascii_address(it))).is_some());
+        let Some(token) = token.filter(|_| receipt.is_some() && !others.is_empty()) else {
+            return Intake { event: receipt, ..Intake::default() };
+        };
+        let text = format!("The email could not be delivered to {}.", others.join(", "));
+        let note = Some(InboundEvent {
+            addresses: vec![self.mailbox.address().to_owned()],
+            facts: present([
+                (keys::KIND, Some(keys::NOTE.to_owned())),
+                (keys::PARENT, Some(SessionId(token.session).to_string())),
+                (keys::NO_CUSTOMER, Some(String::new())),
+            ]),
+            ..self.event(email, InboundKind::Message(InboundMessage { text, ..InboundMessage::default() }))
+        });
+        let (event, note) = if customer.is_empty() { (note, None) } else { (receipt, note) };
+        Intake { event, note, unmatched: Some(Review::UnknownBounce), ..Intake::default() }
+    }
+}
+
+fn recipients(headers: &Headers) -> impl Iterator<Item = &str> {
+    headers.to.iter().chain(&headers.cc).map(String::as_str)
+}
