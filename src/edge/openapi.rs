@@ -1,6 +1,7 @@
 //! The OpenAPI document of a listener, made from its routes.
 
-use std::sync::Arc;
+use std::collections::BTreeMap;
+use std::sync::{Arc, LazyLock};
 
 use axum::http::{StatusCode, header};
 use axum::routing::get;
@@ -41,12 +42,35 @@ pub fn documented(surface: Surface) -> Router<Arc<ApiState>> {
     let (router, document) = api(surface);
     let text: Arc<str> = document.to_json().unwrap_or_default().into();
     let schema: Arc<str> = content::schema().to_string().into();
+    let unique = Arc::new(LazyLock::new(move || with_unique_ids(api(surface).1)));
+    let unique =
+        move || async move { ([(header::CONTENT_TYPE, "application/json")], String::clone(&unique)) };
     let json = |text: Arc<str>| {
         get(move || async move { ([(header::CONTENT_TYPE, "application/json")], text.to_string()) })
     };
     check_parameters(router, &document)
         .route("/openapi.json", json(text))
+        .route("/openapi-unique.json", get(unique))
         .route("/content.schema.json", json(schema))
+}
+
+/// Some released operation ids repeat, which many generators reject. Each is unique within its tag.
+fn with_unique_ids(mut document: OpenApi) -> String {
+    let mut by_id = BTreeMap::<String, Vec<&mut Operation>>::new();
+    for operation in document.paths.paths.values_mut().flat_map(operations) {
+        by_id.entry(operation.operation_id.clone().unwrap_or_default()).or_default().push(operation);
+    }
+    for (id, repeated) in by_id.into_iter().filter(|(_, operations)| operations.len() > 1) {
+        for operation in repeated {
+            operation.operation_id = operation.tags.as_ref().map(|tags| format!("{}_{id}", tags.join("_")));
+        }
+    }
+    document.to_json().unwrap_or_default()
+}
+
+fn operations(item: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
+    let PathItem { get, put, post, delete, patch, .. } = item;
+    [get, put, post, delete, patch].into_iter().flatten()
 }
 
 /// The admin routes of the ops listener: those of the staff listener, and its own.
@@ -98,9 +122,8 @@ where
 }
 
 fn complete_all(document: &mut OpenApi, problem: &str) {
-    for (path, PathItem { get, put, post, delete, patch, .. }) in &mut document.paths.paths {
-        let operations = [get, put, post, delete, patch].into_iter().flatten();
-        operations.for_each(|operation| complete(path, operation, problem));
+    for (path, item) in &mut document.paths.paths {
+        operations(item).for_each(|operation| complete(path, operation, problem));
     }
 }
 
