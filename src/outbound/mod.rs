@@ -7,6 +7,7 @@ pub mod bots;
 pub mod channels;
 mod circuit_breaker;
 mod delivery;
+pub mod digest;
 mod email;
 mod failure;
 pub mod health;

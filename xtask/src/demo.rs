@@ -34,15 +34,14 @@ values = ["{{ nick }}"]
 
 /// Build Holdfast, start one node with demo agents, and print where to chat.
 #[derive(Debug, clap::Args)]
-#[command(
-    after_help = "A new store gets two weeks of sample history. Conversations are kept across runs; --fresh starts again.
+#[command(after_help = "A new store gets a sample inbox and two weeks of history.
+Conversations are kept across runs; --fresh starts again.
 Arguments after -- are passed to `holdfast serve`.
 
 Examples:
   cargo xtask demo
   cargo xtask demo --channels
-  cargo xtask demo -- --public 0.0.0.0:7080"
-)]
+  cargo xtask demo -- --public 0.0.0.0:7080")]
 pub struct Args {
     /// Data directory [default: demo in the build directory]
     #[arg(long, value_name = "DIR")]
@@ -59,7 +58,7 @@ pub struct Args {
     /// Delete the data of earlier runs first
     #[arg(long)]
     fresh: bool,
-    /// Do not generate sample history in a new store
+    /// Do not generate sample conversations in a new store
     #[arg(long)]
     empty: bool,
     /// Build with optimizations: slower to build, faster to run
@@ -97,7 +96,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         node.args(["--center", "config/flows.example.toml"]);
         println!("{FLOWS}");
     } else {
-        node.arg(if args.empty { "--demo" } else { "--sample-data" });
+        node.args(if args.empty { &["--demo"][..] } else { &["--sample-data", "--sample-inbox"] });
     }
     node.args(&args.serve).current_dir(step::root());
     Err(node.exec()).context("the node cannot be started")

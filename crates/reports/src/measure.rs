@@ -190,6 +190,14 @@ measures! {
 
     /// The questions that `knowledge` bots looked up, by their last outcome.
     140 BotLookups "bot_lookups" Labeled,
+
+    /// Replies that ended a customer's wait in the inbox.
+    150 InboxReplies "inbox_replies" Sum,
+    151 InboxReplyTime "inbox_reply_ms" Timed,
+    /// The part of `InboxReplies` that met the reply target.
+    152 InboxInTime "inbox_in_time" Sum,
+    /// Customers' waits in the inbox that passed the reply target.
+    153 InboxLate "inbox_late" Sum,
 }
 
 /// The histogram of answered waits: each class with its inclusive upper bound in seconds. A wait counts only

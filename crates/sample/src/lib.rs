@@ -9,11 +9,13 @@
 //! | `customers` | Returning customers and their contact rows |
 //! | `records` | The rows of a finished journal |
 //! | `simulation` | The clock, with conversations, agents and the offers between them |
+//! | `morning` | The open conversations of the demo's inbox |
 //! | `store` | Writes the rows, and marks the store as holding sample data |
 
 mod configuration;
 mod customers;
 mod demand;
+mod morning;
 mod plan;
 mod random;
 mod records;
@@ -26,11 +28,12 @@ mod topics;
 use holdfast_core::store::rows::{ReadError, WriteError};
 
 pub use configuration::DEMO_CENTER;
+pub use morning::{INBOX_CENTER, fill_inbox};
 pub use plan::Plan;
 pub use store::{Filled, Progress, fill, is_present};
 
 /// The userdata key that every generated conversation has.
-pub const SAMPLE_KEY: &str = "system.sample";
+pub const SAMPLE_KEY: &str = holdfast_core::shard::api::messaging::delivery::SAMPLE_KEY;
 
 /// Why a history was not generated.
 #[derive(Debug, thiserror::Error)]

@@ -49,6 +49,21 @@ pub struct Today<'a> {
     #[schema(required)]
     pub as_of: Option<Moment>,
     pub queues: Vec<TodayRow<'a>>,
+    /// Absent if no reply in the team inbox was sent or due.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub inbox: Vec<TodayInboxRow<'a>>,
+}
+
+/// Today's replies in the team inbox, for one channel and unit.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct TodayInboxRow<'a> {
+    /// `web`, or a configured channel.
+    pub channel: &'a str,
+    pub unit: &'a str,
+    /// Replies within the reply target.
+    pub in_time: u64,
+    /// Waits that passed it.
+    pub late: u64,
 }
 
 /// One queue's figures for today.

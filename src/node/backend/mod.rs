@@ -37,6 +37,7 @@ use crate::edge::{self, AuditLine, auth};
 use crate::files::sweep::Sweeper;
 use crate::limits;
 use crate::outbound::Outbound;
+use crate::outbound::digest::DigestJob;
 use crate::runtime::Runtime;
 use crate::shard::api::{ApplyError, RequestError, StaffRouter, Wait};
 use crate::shard::membership::Isolated;
@@ -137,6 +138,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     outside.connect(&channels);
     channels.start_binds();
     router.maintain(channels.mailbox_job());
+    router.maintain(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outside).clone() }));
     shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));
     shared.outbound.get_or_init(|| outside.clone());
     let health =
@@ -212,24 +214,30 @@ async fn initialize(
     runtime: &Arc<dyn Runtime>,
     initial: Initial,
 ) -> anyhow::Result<()> {
-    match initial {
-        Initial::Center(text) => apply_initial_center(router, runtime, text).await,
+    let (is_demo, has_inbox, text) = match initial {
+        Initial::Center(text) => (text.as_deref() == Some(demo::CENTER), false, text),
         Initial::Sample(options) => {
-            let Some(text) = sample::fill(&options, router, &**runtime).await? else { return Ok(()) };
-            apply_initial_center(router, runtime, Some(text)).await?;
-            apply_demo_responses(router).await?;
-            knowledge::fill_demo(router).await
+            (true, options.sample_inbox, sample::center(&options, router, &**runtime).await?)
+        }
+    };
+    if apply_initial_center(router, runtime, text).await? && is_demo {
+        apply_demo_responses(router).await?;
+        knowledge::fill_demo(router).await?;
+        if has_inbox {
+            holdfast_sample::fill_inbox(router).await.context("cannot generate the sample inbox")?;
         }
     }
+    Ok(())
 }
 
-/// Applies the initial configuration. Retries unknown outcomes, which occur while the store is starting.
+/// Returns whether it applied the configuration. Retries unknown outcomes, which occur while the store is
+/// starting.
 async fn apply_initial_center(
     router: &dyn StaffRouter,
     runtime: &Arc<dyn Runtime>,
     initial: Option<String>,
-) -> anyhow::Result<()> {
-    let Some(text) = initial else { return Ok(()) };
+) -> anyhow::Result<bool> {
+    let Some(text) = initial else { return Ok(false) };
     let is_left_from_demo =
         |hash: &str| !hash.is_empty() && demo::CENTER.contains(hash) && !text.contains(hash);
     if router.center().agents.values().any(|agent| is_left_from_demo(&agent.password)) {
@@ -250,13 +258,7 @@ async fn apply_initial_center(
     while router.center().version == 0 {
         let seed = Provenance { source: VersionSource::Seed, ..Provenance::default() };
         match router.apply_center_as(0, text.clone(), seed).await {
-            Ok(_) => {
-                if text == demo::CENTER {
-                    apply_demo_responses(router).await?;
-                    knowledge::fill_demo(router).await?;
-                }
-                break;
-            }
+            Ok(_) => return Ok(true),
             // Another node was first, or an earlier attempt with an unknown outcome succeeded.
             Err(ApplyError::Conflict { .. }) => break,
             Err(ApplyError::Request(error @ RequestError::Unknown)) => {
@@ -266,7 +268,7 @@ async fn apply_initial_center(
             Err(error) => return Err(error).context("the initial contact center configuration"),
         }
     }
-    Ok(())
+    Ok(false)
 }
 
 /// Stores the demo's standard responses. They are optional, so a conflict or a busy store does not fail

@@ -3,13 +3,26 @@
 use anyhow::{Context as _, ensure};
 use holdfast_sample::{Plan, Progress};
 
-use crate::node::cli::demo::SampleOptions;
+use crate::node::cli::demo::{self, SampleOptions};
 use crate::node::cli::routing::progress;
 use crate::runtime::Runtime;
 use crate::shard::api::StaffRouter;
 
+/// Stores any history, and returns the initial configuration.
+pub(super) async fn center(
+    options: &SampleOptions,
+    router: &dyn StaffRouter,
+    runtime: &dyn Runtime,
+) -> anyhow::Result<Option<String>> {
+    let has_history = options.sample_data || !options.sample_inbox;
+    let text =
+        if has_history { fill(options, router, runtime).await? } else { Some(demo::CENTER.to_owned()) };
+    let inbox = if options.sample_inbox { holdfast_sample::INBOX_CENTER } else { "" };
+    Ok(text.map(|text| text + inbox))
+}
+
 /// Returns the configuration that fits the history, or `None` if the store is not empty.
-pub(super) async fn fill(
+async fn fill(
     options: &SampleOptions,
     router: &dyn StaffRouter,
     runtime: &dyn Runtime,

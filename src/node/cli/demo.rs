@@ -15,6 +15,9 @@ pub struct SampleOptions {
     /// Like --demo, but first fill an empty store with generated conversations, agents' days and contacts
     #[arg(long, conflicts_with = "center")]
     pub sample_data: bool,
+    /// Like --demo, but a new store also gets a team inbox with a dozen conversations
+    #[arg(long, conflicts_with = "center")]
+    pub sample_inbox: bool,
     /// The number of generated conversations
     #[arg(long, value_name = "COUNT", default_value_t = 2_000, requires = "sample_data")]
     pub sample_conversations: u64,

@@ -154,7 +154,7 @@ pub enum Command {
 const SERVE_HELP: &str = "\
 Examples:
   holdfast serve --demo --data /tmp/holdfast-demo
-  holdfast serve --sample-data --data /tmp/holdfast-sample
+  holdfast serve --sample-data --sample-inbox --data /tmp/holdfast-sample
   holdfast serve --config holdfast.toml --center center.toml
   holdfast serve --config holdfast.toml --join node-1:7083
 

@@ -14,13 +14,14 @@ pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build
     let sources = Sources::of_process(options.config.clone(), flags(options));
     let mut settings =
         load(&sources).map_err(|findings| Wrong(format!("the settings are invalid\n{findings}")))?;
-    let is_demo = options.demo || options.sample.sample_data;
+    let has_samples = options.sample.sample_data || options.sample.sample_inbox;
+    let is_demo = options.demo || has_samples;
     if settings.node.role == Role::Edge && (is_demo || !options.center.is_empty()) {
         let why =
             "--demo and --center are not allowed on an edge, which receives its configuration from the nodes";
         return Err(Wrong(why.to_owned()).into());
     }
-    let initial = if options.sample.sample_data {
+    let initial = if has_samples {
         Initial::Sample(options.sample.clone())
     } else {
         Initial::Center(initial(options)?)

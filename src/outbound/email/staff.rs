@@ -1,4 +1,4 @@
-//! Emails to staff about their account.
+//! Emails to staff about their account and their work.
 
 use std::time::Duration;
 

@@ -49,6 +49,8 @@ COUNTS = [
     "missed_next_reply",
     "missed_idle",
     "follow_ups",
+    "inbox_replies",
+    "inbox_late",
 ]
 
 # `{b}` becomes `business_` in business time.
@@ -67,6 +69,8 @@ QUOTIENTS = {
     "transfer_rate": ("transfers", "handled"),
     "acceptance_rate": ("offers_accepted", "offers_accepted + offers_declined + offers_missed"),
     "bot_containment": ("bot_contained", "bot_conversations"),
+    "replies_in_time": ("inbox_in_time", "inbox_in_time + inbox_late"),
+    "inbox_reply_time": ("{b}inbox_reply_ms", "inbox_replies"),
     "csat": ("survey_satisfied", "survey_answers"),
     "mean_score": ("survey_points", "survey_answers"),
 }

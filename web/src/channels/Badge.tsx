@@ -9,6 +9,7 @@ const ICONS = new Map<string | undefined, Icon>([
   ["whatsapp", PhoneIcon],
   ["twilio", SmsIcon],
   ["smpp", SmsIcon],
+  ["sms", SmsIcon],
   ["email", MailIcon],
   ["telegram", PlaneIcon],
   ["instagram", CameraIcon],
@@ -22,7 +23,7 @@ interface ChannelProps {
 }
 
 export function ChannelIcon({ channel, ...props }: ChannelProps & Parameters<Icon>[0]) {
-  const KindIcon = channel ? iconOfKind(channelOf(channel)?.kind) : WebIcon;
+  const KindIcon = channel ? iconOfKind(channelOf(channel)?.kind ?? channel) : WebIcon;
   return <KindIcon {...props} />;
 }
 

@@ -1,6 +1,7 @@
 /** A loaded report: its period, notices, tiles, charts and tables. */
 
 import type { ComponentChildren } from "preact";
+import { hasInbox } from "../staff/backlog.ts";
 import { deferred } from "../staff/parts/deferred.tsx";
 import { Breakdown, HeatMap, Trend, Volume } from "./charts/deferred.ts";
 import { t } from "./i18n.ts";
@@ -10,13 +11,17 @@ import { isProvisional } from "./logic/ranges.ts";
 import { baseQuery, queryString } from "./logic/selection.ts";
 import { GroupTable } from "./parts/GroupTable.tsx";
 import { Tiles } from "./parts/Tiles.tsx";
+import { INBOX } from "./tabs.ts";
 import type { View } from "./view.ts";
 
 const Unanswered = deferred(async () => (await import("./parts/Unanswered.tsx")).Unanswered);
+const Inbox = deferred(async () => (await import("./parts/Inbox.tsx")).Inbox);
 const Comments = deferred(async () => (await import("./parts/Comments.tsx")).Comments);
 
 /** Statistics normally lag by seconds, or by a few minutes at a very large site. */
 const DELAYED_MS = 15 * 60_000;
+
+const hasInboxWork = ({ total }: Loaded): boolean => INBOX.columns.some((metric) => total.metrics[metric]);
 
 export function Body({ view, isBusy }: { view: View; isBusy: boolean }) {
   const { data, tab } = view;
@@ -24,6 +29,7 @@ export function Body({ view, isBusy }: { view: View; isBusy: boolean }) {
   return (
     <div class="report-body" aria-busy={isBusy}>
       <Period data={data} />
+      {data.selection.tab === "overview" && (hasInbox() || hasInboxWork(data)) && <Inbox view={view} />}
       {isEmpty ? (
         <State title={t("empty.title")} text={t(data.selection.tab === "bots" ? "empty.bots" : "empty.text")} />
       ) : (
@@ -55,9 +61,11 @@ function Figures({ view }: { view: View }) {
         <Breakdown key={metric} view={view} metric={metric} half />
       ))}
       {heatMap && <HeatMap view={view} metrics={heatMap} />}
-      {tables.map((layout) => (
-        <GroupTable key={layout.title} view={view} layout={layout} half={sharesRow} />
-      ))}
+      {tables
+        .filter((layout) => layout !== INBOX || hasInboxWork(view.data))
+        .map((layout) => (
+          <GroupTable key={layout.title} view={view} layout={layout} half={sharesRow} />
+        ))}
       {below.map((metric) => (
         <Breakdown key={metric} view={view} metric={metric} half={sharesRow || below.length > 1} />
       ))}

@@ -41,11 +41,17 @@ const QUEUE_VOLUME: Tab["volume"] = {
   more: ["offered"],
 };
 
+/** It is shown only if the period has such work. */
+export const INBOX: TableLayout = {
+  title: "table.inbox",
+  columns: ["inbox_replies", "replies_in_time", "inbox_late", "inbox_reply_time"],
+};
+
 const tabs = {
   overview: {
     filters: COMMON,
     groups: ["queue"],
-    activity: ["started", "closed", "offered", "answered", "handled"],
+    activity: ["started", "closed", "offered", "answered", "handled", "inbox_replies", "inbox_late"],
     tiles: ["offered", "service_level", "asa", "abandon_rate", "aht", "csat"],
     volume: QUEUE_VOLUME,
     trends: ["service_level", "offered", "asa", "abandon_rate", "aht", "csat"],
@@ -57,7 +63,7 @@ const tabs = {
     filters: COMMON,
     groups: ["queue", "service"],
     tilesFromTable: true,
-    activity: ["offered", "answered", "abandoned", "turned_away", "handled"],
+    activity: ["offered", "answered", "abandoned", "turned_away", "handled", "inbox_replies", "inbox_late"],
     tiles: ["offered", "answered", "service_level", "asa", "longest_wait", "abandon_rate"],
     trends: ["service_level", "offered", "asa", "longest_wait", "abandon_rate", "time_to_abandon", "first_response_time"],
     tables: [
@@ -80,6 +86,7 @@ const tabs = {
           "missed_deadlines",
         ],
       },
+      INBOX,
     ],
     breakdowns: ["wait_histogram"],
   },
@@ -87,7 +94,7 @@ const tabs = {
     filters: [...COMMON, "agent"],
     groups: ["agent"],
     tilesFromTable: true,
-    activity: ["handled", "signed_in_time"],
+    activity: ["handled", "signed_in_time", "inbox_replies", "inbox_late"],
     tiles: ["handled", "aht", "response_time", "acceptance_rate", "occupancy", "csat"],
     volume: { title: "chart.time", bars: ["busy_time", "available_time", "not_ready_time"] },
     trends: ["handled", "aht", "wrap_up_time", "response_time", "acceptance_rate", "occupancy"],
@@ -120,6 +127,7 @@ const tabs = {
           "capacity_utilization",
         ],
       },
+      INBOX,
     ],
     breakdowns: ["not_ready_reasons", "dispositions"],
   },
@@ -150,7 +158,7 @@ const tabs = {
   channels: {
     filters: COMMON,
     groups: ["channel"],
-    activity: ["started", "closed", "offered", "customer_messages"],
+    activity: ["started", "closed", "offered", "customer_messages", "inbox_replies", "inbox_late"],
     tiles: ["started", "service_level", "first_response_time", "response_time", "resolution_time", "csat"],
     volume: { title: "chart.started", bars: ["started"], more: ["closed"] },
     trends: ["first_response_time", "response_time", "resolution_time", "service_level"],
@@ -169,6 +177,7 @@ const tabs = {
         ],
         bars: true,
       },
+      INBOX,
     ],
     breakdowns: [],
   },

@@ -10,6 +10,7 @@ import { Frame, isSupervisor, type Me, me, now, pageAddress, SignIn, way } from 
 import { Button, CloseIcon, GaugeIcon } from "../ui/index.tsx";
 import { Dialogs } from "./Asks.tsx";
 import { Agents } from "./board/Agents.tsx";
+import { Backlog } from "./board/Backlog.tsx";
 import { LIMITS, limit, setLimit } from "./board/limit.ts";
 import { Overdue } from "./board/Overdue.tsx";
 import { People } from "./board/People.tsx";
@@ -80,6 +81,7 @@ export function Whole({ supervisor, board }: { supervisor: SupervisorState; boar
       <Tiles board={seen} trend={trend} />
       <div class="split">
         <div class="stack">
+          {board.unattended !== undefined && <Backlog board={board} />}
           <Queues queues={seen.queues} trend={trend} />
           <People supervisor={supervisor} board={board} />
           {isWatching && <Agents agents={seen.agents} supervisor={supervisor} />}

@@ -197,6 +197,14 @@ pub static METRICS: &[Metric] = &[
         "Times that the assigned agent sent the customer nothing for longer than the idle limit."),
     total("follow_ups", "Needed follow-up", Count, &[FollowUps],
         "Conversations that ended with an unanswered question or an undelivered reply."),
+    total("inbox_replies", "Inbox replies", Count, &[InboxReplies],
+        "Replies to a customer who was waiting in the inbox."),
+    total("inbox_late", "Missed reply targets", Count, &[InboxLate],
+        "Customers' waits in the inbox that passed the reply target, whether or not a reply followed."),
+    quotient("replies_in_time", "Replies in time", Ratio, sum(&[InboxInTime]), sum(&[InboxInTime, InboxLate]),
+        "Inbox replies within the reply target as a share of those and the missed targets. Spam is ignored."),
+    quotient("inbox_reply_time", "Inbox reply time", Milliseconds, sum(&[InboxReplyTime]), sum(&[InboxReplies]),
+        "Average time that a customer waited for a reply in the inbox."),
 ];
 
 #[rustfmt::skip]

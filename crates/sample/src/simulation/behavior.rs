@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use holdfast_core::session::event::{
-    Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, SessionInit, TagChange,
-    Target,
+    Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Pull, SessionInit,
+    TagChange, Target,
 };
 use holdfast_core::session::input::{Act, BotAct, Input};
 use holdfast_core::session::{Effect, OutboundId, Phase, Presence, Session};
-use holdfast_core::types::{Audience, JournalId, PartyId, ReservationId, SessionId};
+use holdfast_core::types::{AgentId, Audience, JournalId, PartyId, ReservationId, SessionId};
 
 use super::sessions::Chat;
 use super::{ChatTask, Simulation, Task};
@@ -26,9 +26,14 @@ const ON_CHANNEL: f64 = 0.18;
 /// would dominate every average in clock time.
 const OPEN_AFTER: u64 = 25 * MINUTE;
 /// Channels with their relative frequency. They are not configured, so nothing is ever sent to a provider.
-const CHANNELS: [(&str, u64); 3] = [("whatsapp", 6), ("telegram", 2), ("sms", 2)];
+const CHANNELS: [(&str, u64); 4] = [("whatsapp", 4), ("email", 3), ("telegram", 1), ("sms", 2)];
 /// The probability that a question about billing or a subscription is asked in the help center.
 const WRONG_SERVICE: f64 = 0.22;
+
+/// The assigned agent, or the assignee in the inbox.
+fn handler(session: &Session) -> Option<&AgentId> {
+    session.assigned().map(|(agent, _)| agent).or_else(|| session.inbox()?.assignee.as_ref())
+}
 
 impl<'a> Simulation<'a> {
     pub(super) fn arrive(&mut self) {
@@ -56,6 +61,10 @@ impl<'a> Simulation<'a> {
             self.act(&mut chat, Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
             // Here the customer creates the conversation, and may not set `system` keys.
             self.act(&mut chat, Actor::System, Act::Data { set: label, remove: Vec::new() });
+            if service == "team" {
+                let pause = self.random.delay(1_800.0, 0.9);
+                self.schedule_after(pause, Task::Chat(chat.number, ChatTask::Take));
+            }
         } else {
             birth.data.extend(label);
             let has_bot = service == "help";
@@ -78,12 +87,13 @@ impl<'a> Simulation<'a> {
         let language = &languages[customer.language];
         let topic = *random.weighted(&language.topics, |topic| topic.weight);
         let is_on_channel = is_answerable && random.chance(ON_CHANNEL);
+        let channel = is_on_channel.then(|| random.weighted(&CHANNELS, |channel| channel.1).0);
         let name = match topic.service {
-            _ if is_on_channel => "messaging",
+            _ if channel == Some("sms") => "messaging",
+            _ if is_on_channel => "team",
             "billing" | "subscriptions" if random.chance(WRONG_SERVICE) => "help",
             service => service,
         };
-        let channel = is_on_channel.then(|| random.weighted(&CHANNELS, |channel| channel.1).0);
         let values = Values::new(language, customer.first, random);
         let mut entropy = [0; 10];
         entropy.copy_from_slice(&random.bits().to_be_bytes()[..10]);
@@ -172,12 +182,26 @@ impl<'a> Simulation<'a> {
                     self.act(chat, Actor::Staff(agent), Act::Decline { reservation });
                 }
             }
+            ChatTask::Take => self.take(chat),
             ChatTask::Wake | ChatTask::Continue(_) | ChatTask::GiveUp(_) => {}
         }
     }
 
+    /// An agent on duty takes the conversation from the inbox.
+    fn take(&mut self, chat: &mut Chat<'a>) {
+        let ready: Vec<_> =
+            self.agents.iter().filter(|agent| agent.day.state().0).map(|agent| agent.id).collect();
+        if ready.is_empty() {
+            self.schedule_after(20 * MINUTE, Task::Chat(chat.number, ChatTask::Take));
+        } else if chat.session.inbox().is_some() {
+            let agent = ready[self.random.index(ready.len())].clone();
+            self.act(chat, Actor::Staff(agent), Act::Pull(Pull::default()));
+            self.start_serving(chat);
+        }
+    }
+
     fn start_serving(&mut self, chat: &mut Chat<'a>) {
-        let Some(agent) = chat.session.assigned().and_then(|(agent, _)| self.agent_index(agent)) else {
+        let Some(agent) = handler(&chat.session).and_then(|agent| self.agent_index(agent)) else {
             return;
         };
         let agent = &self.agents[agent];
@@ -211,7 +235,7 @@ impl<'a> Simulation<'a> {
     /// A timer may have closed the chat or ended the assignment, so an action that no longer fits is skipped.
     fn perform(&mut self, chat: &mut Chat<'a>, action: Action) {
         let is_online = chat.session.phase() == Phase::Online;
-        let agent = chat.session.assigned().map(|(agent, _)| Actor::Staff(agent.clone()));
+        let agent = handler(&chat.session).cloned().map(Actor::Staff);
         let (by, act) = match action {
             Action::Rate(score) if chat.session.asks(self.center) => {
                 return self.write(chat, &score.to_string());
@@ -225,6 +249,10 @@ impl<'a> Simulation<'a> {
             Action::Agent(text) => (agent, Act::say(text, Audience::All)),
             Action::Tag(add) => (agent, Act::Tags(TagChange { add, ..TagChange::default() })),
             Action::Transfer(queue) => (agent, Act::Transfer { target: Target::Queue(queue.to_owned()) }),
+            Action::AgentCloses if chat.session.inbox().is_some() => (
+                agent,
+                Act::Conclude { disposition: Some(chat.story.topic.disposition.to_owned()), note: None },
+            ),
             Action::AgentCloses => (agent, Act::Close),
             Action::CustomerLeaves => (Some(Actor::Party(CUSTOMER)), Act::Leave { then: AfterLeave::Close }),
             Action::Bot(text, result) => {
@@ -254,7 +282,7 @@ impl<'a> Simulation<'a> {
     /// Ends a conversation that is still open at the end of the history.
     pub(super) fn cut_short(&mut self, chat: &mut Chat<'a>) {
         self.start_script(chat, Script::new());
-        if chat.session.assigned().is_some() {
+        if handler(&chat.session).is_some() {
             self.perform(chat, Action::Conclude { disposition: "escalated", note: None });
         } else if chat.session.phase() == Phase::Online {
             self.act(chat, Actor::System, Act::Close);

@@ -47,6 +47,8 @@ enum ChatTask {
     GiveUp(Time),
     Accept(ReservationId),
     Decline(ReservationId),
+    /// An agent turns to it in the inbox.
+    Take,
 }
 
 pub(crate) struct Simulation<'a> {

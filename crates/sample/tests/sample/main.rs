@@ -77,6 +77,7 @@ fn count_features(all: &[(Head, Vec<Event>)]) -> BTreeMap<String, usize> {
     for (head, events) in all {
         let of_events = events.iter().filter_map(|event| match &event.what {
             EventKind::Created(birth) => Some(format!("language {}", birth.data["customer.language"])),
+            EventKind::InboxChanged(changed) => Some(format!("inbox {:?}", changed.why)),
             EventKind::Transferred(_) => Some("transfer".to_owned()),
             EventKind::ReplyDeadlineMissed(_) => Some("missed deadline".to_owned()),
             EventKind::OfferEnded { why: OfferEnd::TimedOut, .. } => Some("missed offer".to_owned()),
@@ -157,7 +158,7 @@ async fn the_history_is_that_of_a_plausible_contact_center() {
     let counts = count_features(&all);
     let expected = "abandon, transfer, returning, missed deadline, missed offer, stars 5, stars 2, tag refund, \
         disposition self_service, disposition refunded, channel whatsapp, channel sms, language de, language ja, \
-        queue billing, queue contracts, agent ann";
+        queue billing, queue contracts, agent ann, channel email, inbox Replied, inbox Unattended";
     for feature in expected.split(", ") {
         assert!(counts.contains_key(feature), "no {feature} in {counts:?}");
     }

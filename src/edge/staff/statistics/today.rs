@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use holdfast_reports::local::{Period, Zone};
 use holdfast_reports::metric::QueueFigures;
-use holdfast_reports::{Dimension, Quarter, Vector};
+use holdfast_reports::{Basis, Dimension, Measure, Quarter, Vector};
 use holdfast_statistics::progress;
 use holdfast_statistics::query::{self, QueryError};
 use parking_lot::Mutex;
@@ -15,7 +15,7 @@ use parking_lot::Mutex;
 use crate::center::Center;
 use crate::edge::ApiState;
 use crate::edge::policy::{Permission, Rights};
-use crate::json::responses::board::{Today, TodayRow};
+use crate::json::responses::board::{Today, TodayInboxRow, TodayRow};
 use crate::json::time::Moment;
 use crate::runtime::watch;
 use crate::shard::api::{Principal, StaffRouter};
@@ -35,6 +35,8 @@ pub struct DayFigures {
     as_of: Option<Time>,
     /// By queue and unit.
     queues: BTreeMap<String, BTreeMap<String, Vector>>,
+    /// By channel and unit; empty without a team inbox.
+    channels: BTreeMap<String, BTreeMap<String, Vector>>,
 }
 
 /// The figures that were read last.
@@ -53,9 +55,14 @@ fn current_day(shared: &ApiState, center: &Center) -> Option<Period> {
 
 async fn read(rows: &dyn Rows, center: &Center, period: Period) -> Result<DayFigures, QueryError> {
     let as_of = progress::status(rows).await?.as_of;
-    let units = center.units.keys().cloned().collect();
-    let queues = query::totals_by_unit(rows, Dimension::Queue, units, &period).await?;
-    Ok(DayFigures { period, as_of, queues })
+    let units = || center.units.keys().cloned().collect();
+    let queues = query::totals_by_unit(rows, Dimension::Queue, units(), &period).await?;
+    let channels = if center.services.values().any(|service| center.features(service).inbox) {
+        query::totals_by_unit(rows, Dimension::Channel, units(), &period).await?
+    } else {
+        BTreeMap::new()
+    };
+    Ok(DayFigures { period, as_of, queues, channels })
 }
 
 /// Starts a read if one is due, and returns whether it did.
@@ -133,12 +140,21 @@ impl DayFigures {
                 service_level_target: queue.service_level_target,
             }
         });
+        let mut inbox = Vec::new();
+        for (channel, units) in &self.channels {
+            for (unit, vector) in units.iter().filter(|(unit, _)| who.units.contains(unit)) {
+                let [in_time, late] =
+                    [Measure::InboxInTime, Measure::InboxLate].map(|it| vector.get(it, Basis::Clock));
+                inbox.extend((in_time + late > 0).then_some(TodayInboxRow { channel, unit, in_time, late }));
+            }
+        }
         let zone = self.period.zone();
         Today {
             zone: zone.name(),
             from: zone.format(self.period.start()),
             as_of: self.as_of.map(Moment),
             queues: queues.collect(),
+            inbox,
         }
     }
 }

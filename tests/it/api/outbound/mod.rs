@@ -2,6 +2,7 @@
 #![expect(clippy::disallowed_methods, reason = "the mock servers run as tasks of the test")]
 
 mod bots;
+mod digests;
 mod email;
 mod parsers;
 mod redaction;

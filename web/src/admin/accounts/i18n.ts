@@ -23,9 +23,9 @@ const en = {
   "password.set": "Set",
   "password.noEmail": "Without an email address, this colleague cannot use “Forgot password?”.",
   "password.noResets":
-    "“Forgot password?” needs a mail server under Channels, and the address of the staff pages under Account security.",
+    "“Forgot password?” needs a mail server under Channels, and the address of the staff pages under Account settings.",
   "link.local":
-    "This link opens only on this computer. For other computers, enter the address of the staff pages under Account security, and create a new link.",
+    "This link opens only on this computer. For other computers, enter the address of the staff pages under Account settings, and create a new link.",
   "link.invite": "Send invitation",
   "link.reset": "Send reset link",
   "link.sending": "Creating the link…",
@@ -64,9 +64,9 @@ const de: Texts<typeof en> = {
   "password.set": "Festgelegt",
   "password.noEmail": "Ohne E-Mail-Adresse kann diese Person „Passwort vergessen?“ nicht nutzen.",
   "password.noResets":
-    "„Passwort vergessen?“ braucht einen Mailserver unter „Kanäle“ und die Adresse der Teamseiten unter „Kontosicherheit“.",
+    "„Passwort vergessen?“ braucht einen Mailserver unter „Kanäle“ und die Adresse der Teamseiten unter „Kontoeinstellungen“.",
   "link.local":
-    "Dieser Link funktioniert nur auf diesem Computer. Tragen Sie für andere die Adresse der Teamseiten unter „Kontosicherheit“ ein und erstellen Sie einen neuen Link.",
+    "Dieser Link funktioniert nur auf diesem Computer. Tragen Sie für andere die Adresse der Teamseiten unter „Kontoeinstellungen“ ein und erstellen Sie einen neuen Link.",
   "link.invite": "Einladung senden",
   "link.reset": "Link zum Zurücksetzen",
   "link.sending": "Der Link wird erstellt…",

@@ -118,7 +118,7 @@ export default {
   "agent.temporary_password": "Ob der Agent das Passwort bei der nächsten Anmeldung ändern muss.",
   "key.units": "Die Einheiten, auf deren Gespräche der Schlüssel zugreifen kann.",
   "agent.email": "Wohin Einladungen und Links zum Zurücksetzen gehen. Standardmäßig der Anmeldename, wenn er eine Adresse ist.",
-  accounts: "Zweistufige Anmeldung und vergessene Passwörter der Mitarbeitenden.",
+  accounts: "Anmeldung und Benachrichtigungen der Mitarbeitenden.",
   "accounts.second_factor":
     "Wer ab der nächsten Anmeldung neben dem Passwort eine Authenticator-App braucht. Gilt nicht für Bots, API-Schlüssel und Single Sign-on.",
   "accounts.share_sign_in":
@@ -126,6 +126,12 @@ export default {
   "accounts.encryption_key":
     "Verschlüsselt die gespeicherten Geheimnisse der Authenticator-Apps. Mindestens 32 zufällige Zeichen in einer Geheimnisdatei, damit Sicherungen den Schlüssel nicht enthalten.",
   "accounts.previous_encryption_key": "Der Schlüssel, der ersetzt wird. Ein Konto wechselt beim nächsten App-Code zum neuen.",
+  "accounts.notify":
+    "Mailt Agenten höchstens alle 15 Minuten die Zahl ihrer neuen ungelesenen und unbetreuten Gespräche und Erwähnungen. Braucht einen Mailserver.",
+  "accounts.slack_url": "Die URL eines eingehenden Slack-Webhooks, der die Zahlen zur neuen Arbeit des ganzen Teams erhält.",
+  "accounts.teams_url":
+    "Die Webhook-URL eines Workflows in Microsoft Teams, der die Zahlen zur neuen Arbeit des ganzen Teams erhält.",
+  "agent.notify": "Ob der Agent E-Mails zu neuer Arbeit erhält. Ohne Angabe gilt die Einstellung für alle Konten.",
   "accounts.staff_url":
     "Wo Mitarbeitende Holdfast öffnen, etwa `https://desk.example.com`. Damit und mit einem Mailserver können sie ihr Passwort selbst zurücksetzen.",
   "sign_in.issuer": "Die Aussteller-URL, genau wie im Discovery-Dokument des Anbieters.",

@@ -16,7 +16,7 @@ export default {
   "[agent.]": "Agent",
   "[key]": "API-Schlüssel",
   "[key.]": "API-Schlüssel",
-  "[accounts]": "Kontosicherheit",
+  "[accounts]": "Kontoeinstellungen",
   "[sign_in]": "Anmeldedienste",
   "[sign_in.]": "Anmeldedienst",
   "[gms]": "Genesys-Chat-API",

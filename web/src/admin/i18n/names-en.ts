@@ -16,7 +16,7 @@ export default {
   "[agent.]": "Agent",
   "[key]": "API keys",
   "[key.]": "API key",
-  "[accounts]": "Account security",
+  "[accounts]": "Account settings",
   "[sign_in]": "Sign-in providers",
   "[sign_in.]": "Sign-in provider",
   "[gms]": "Genesys chat API",

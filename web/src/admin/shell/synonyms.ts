@@ -11,6 +11,7 @@ export const SYNONYMS: Partial<Record<string, string>> = {
   "service.appearance.accent": "colour theme",
   "service.ask_rating": "CSAT feedback",
   "service.leave_message": "offline away",
+  "accounts.notify": "notifications digest alerts",
   "accounts.second_factor": "2FA MFA two-factor",
   sign_in: "SSO single sign-on",
 };

@@ -43,7 +43,7 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
     });
   const total = keys.map((key) => (key === TARGET ? { value: null, text: "" } : view.cell(key, table.total, { of: group })));
   const orders = [...keys, NAME].flatMap((key) => [`-${key}`, key]);
-  const parameter = layout === view.tab.tables[0] ? "sort" : "sort2";
+  const parameter = layout === view.tab.tables[0] ? "sort" : `sort${view.tab.tables.indexOf(layout) + 1}`;
   const lacksAgentTime =
     layout.title === "table.time" && ["service", "queue", "channel"].some((name) => name in selection.filters);
   const isPartial = !view.tab.tilesFromTable && !selection.filters[group];

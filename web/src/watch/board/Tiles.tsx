@@ -2,9 +2,11 @@
 
 import type { Board } from "../../api/index.ts";
 import { duration } from "../../i18n/index.ts";
+import { asked } from "../../staff/address.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
 import { tWatch } from "../i18n.ts";
+import { repliesInTime } from "./Backlog.tsx";
 import { isActive, loadOf } from "./board.ts";
 import { type Heat, limit, waitOf } from "./limit.ts";
 import { minutes, type Trend } from "./trend.ts";
@@ -49,6 +51,13 @@ export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
         value={String(open.filter(isActive).length + more.open)}
         more={tWatch("tile.more", { count: room })}
       />
+      {board.unattended !== undefined && (
+        <Tile
+          name={tWatch("inbox.tile")}
+          value={String(board.unattended)}
+          more={asked.value["unit"] ? tWatch("tile.allUnits") : tWatch("inbox.today", { share: repliesInTime(board) })}
+        />
+      )}
       {!!board.follow_ups && (
         <Tile name={tWatch("tile.followUps")} value={String(board.follow_ups)} more={tWatch("tile.allUnits")} />
       )}

@@ -36,6 +36,10 @@ impl<'a> Ledger<'a> {
         self.vectors.entry((Quarter::containing(time.0), cell)).or_default()
     }
 
+    pub(super) fn merge(&mut self, other: &Self) {
+        other.vectors.iter().for_each(|(key, vector)| self.vectors.entry(*key).or_default().merge(vector));
+    }
+
     /// The interval rows, and their sum.
     pub(super) fn into_rows(self, fixed: &Dimensions) -> (BTreeMap<Quarter, IntervalRow>, Vector) {
         let (mut rows, mut totals) = (BTreeMap::<Quarter, IntervalRow>::new(), Vector::default());

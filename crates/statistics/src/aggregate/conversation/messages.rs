@@ -140,6 +140,10 @@ impl<'a> Tracker<'a> {
         }
         let unanswered = exchange.unanswered.take();
         self.facts.customer_wait_time += unanswered.map_or(0, |since| now.since(since));
+        if self.session.inbox().is_some() {
+            self.inbox.agent = sender.name;
+            return;
+        }
         let Some(engagement) = self.engagements.of(sender) else { return };
         let record = &mut engagement.record;
         if std::mem::take(&mut engagement.owes_first_response) {

@@ -4,6 +4,7 @@
 //! when a bot leaves before its step ends, the tracker waits until the time moves on.
 
 mod engagements;
+mod inbox;
 mod ledger;
 mod lookups;
 mod messages;
@@ -21,6 +22,7 @@ use holdfast_core::types::{AgentId, Audience, SessionId, Time};
 use holdfast_reports::{IntervalRow, Measure, Quarter};
 
 use self::engagements::Engagements;
+use self::inbox::InboxWaits;
 use self::ledger::{Cell, Ledger};
 use self::lookups::Lookups;
 use self::messages::Exchange;
@@ -89,6 +91,7 @@ pub(crate) fn tracker<'a>(id: SessionId, names: &'a Names, versions: Versions<'a
         facts: SessionFacts::default(),
         parties: Parties::default(),
         waits: Waits::default(),
+        inbox: InboxWaits::default(),
         engagements: Engagements::default(),
         lookups: Lookups::default(),
         exchange: Exchange::default(),
@@ -118,6 +121,7 @@ pub(crate) struct Tracker<'a> {
     facts: SessionFacts,
     parties: Parties<'a>,
     waits: Waits<'a>,
+    inbox: InboxWaits<'a>,
     engagements: Engagements<'a>,
     lookups: Lookups<'a>,
     exchange: Exchange,
@@ -128,6 +132,7 @@ impl<'a> Tracker<'a> {
     pub(crate) fn into_figures(mut self) -> Tracked {
         self.end_instant();
         self.count_lookup();
+        self.count_inbox();
         self.finish()
     }
 
@@ -145,6 +150,7 @@ impl<'a> Tracker<'a> {
             Some(kept) => self.dispatch_kept(kept),
             None => self.dispatch(event, by),
         }
+        self.track_inbox(event);
         if self.session.queue().is_none() {
             self.interrupt_entry(EntryEnd::FlowOut);
         }
@@ -231,6 +237,7 @@ impl<'a> Tracker<'a> {
 
     /// Counts what a later event with the same time could still have changed.
     fn end_instant(&mut self) {
+        self.inbox.agent = None;
         self.end_interrupted_entry();
         self.count_bot_result(None);
     }

@@ -72,6 +72,7 @@ impl<'a> Tracker<'a> {
             DeadlineKind::Idle => (Measure::MissedIdle, "idle"),
         };
         let cell = self.cell_of(missed.agent.as_ref());
+        self.inbox.agent = cell.agent;
         self.ledger.at(self.now, cell).add(measure, 1);
         self.outcomes.missed_deadlines.insert(name);
     }
@@ -124,6 +125,7 @@ impl<'a> Tracker<'a> {
             && !self.outcomes.was_listed
             && self.outcomes.full_queue.is_none()
             && self.waits.entries.is_empty()
+            && !self.inbox.has_entered
             && self.engagements.last_agent.is_none()
     }
 

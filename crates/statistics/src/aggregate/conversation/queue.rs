@@ -93,6 +93,12 @@ impl<'a> Tracker<'a> {
         self.waits.open = Some(OpenEntry { queue, started: self.now, requeue, interrupted: None });
     }
 
+    /// A conversation that enters the inbox at once has not waited in its queue.
+    pub(super) fn end_entry_at_inbox(&mut self) {
+        self.waits.open.take_if(|entry| entry.started == self.now);
+        self.end_entry(EntryEnd::FlowOut, self.now, None);
+    }
+
     pub(super) fn interrupt_entry(&mut self, end: EntryEnd) {
         if let Some(entry) = &mut self.waits.open {
             entry.interrupted.get_or_insert(end);

@@ -5,6 +5,7 @@ mod bots;
 mod business_time;
 mod engagements;
 mod golden;
+mod inbox;
 mod outcomes;
 mod properties;
 mod queues;

@@ -219,6 +219,7 @@ impl<'a> Chat<'a> {
             "accepts" => Act::Accept { reservation },
             "declines" => Act::Decline { reservation },
             "concludes" => Act::Conclude { disposition: given, note: None },
+            "discards" => Act::Dismiss { disposition: None, note: None, is_spam: true },
             "transfers" => Act::Transfer { target: Target::Queue(text) },
             "hands" => Act::Transfer { target: Target::Agent(named) },
             "sends" => Act::Transfer { target: Target::Step { step: text, returns: false } },

@@ -243,6 +243,8 @@ units = ["main"]
 [accounts]
 # One sign-in serves all tabs of a browser. Set it to false if staff share computers.
 share_sign_in = true
+# Emails agents about new work. It needs [mail], and staff_url for a link.
+notify = true
 # Encrypts the secrets of authenticator apps. Every node needs this file in its secrets directory.
 {disabled}encryption_key = "file:{ENCRYPTION_KEY_FILE}"
 

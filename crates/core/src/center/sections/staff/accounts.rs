@@ -1,10 +1,11 @@
-//! `[accounts]`: how staff sign in.
+//! `[accounts]`: how staff sign in and are notified.
 
 use super::agent::Agent;
 use super::roles::StaffRole;
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Choice, Flag, secret};
 use crate::center::sections::Center;
+use crate::center::sections::integrations::credentials::check_url;
 use crate::center::sections::messaging::formats::base_url;
 use crate::center::values::Secret;
 use crate::limits;
@@ -17,7 +18,7 @@ const SECOND_FACTOR: [(&str, SecondFactorRule); 3] = [
     ("all", SecondFactorRule::All),
 ];
 
-/// How staff sign in.
+/// How staff sign in and are notified.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct AccountRules {
     /// Who must use an authenticator app in addition to their password, from their next sign-in on. It does
@@ -32,6 +33,16 @@ pub struct AccountRules {
     /// which ends with the tab; that is safer on shared computers.
     #[key(Flag)]
     pub share_sign_in: bool,
+    /// Emails agents the numbers of their new unread, mentioned and unattended conversations, at most every
+    /// 15 minutes. It needs a mail server.
+    #[key(Flag)]
+    pub notify: bool,
+    /// The URL of a Slack incoming webhook, which gets the numbers of the whole team's new work.
+    #[key(secret(limits::URL_BYTES, check_url), empty_if_unavailable)]
+    pub slack_url: Option<Secret>,
+    /// The URL of a Microsoft Teams workflow's webhook, which gets the numbers of the whole team's new work.
+    #[key(secret(limits::URL_BYTES, check_url), empty_if_unavailable)]
+    pub teams_url: Option<Secret>,
     /// Encrypts the stored secrets of authenticator apps. Use at least 32 random characters in a secret file,
     /// so that backups do not contain the key.
     #[key(secret(limits::SAID_MAX, check_key), empty_if_unavailable)]

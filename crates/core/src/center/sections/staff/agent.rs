@@ -22,6 +22,9 @@ pub struct Agent {
     /// Where invitations and password resets are sent. By default the sign-in name, if that is an address.
     #[key(Text(254).check(check_email), group = Basics)]
     pub email: Option<String>,
+    /// Whether the agent gets emails about new work. By default, the setting for all accounts applies.
+    #[key(Flag)]
+    pub notify: Option<bool>,
     /// The units whose conversations and records the agent sees. The first is the home unit.
     #[key(UNITS, required)]
     pub units: Vec<String>,

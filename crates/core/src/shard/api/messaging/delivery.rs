@@ -13,6 +13,8 @@ use crate::types::{PartyId, Role, Seq, SessionId};
 
 /// The requests after which a message fails if each had an ambiguous error.
 pub const AMBIGUOUS_ATTEMPTS: u32 = 4;
+/// The userdata key of generated conversations. Their channels are not configured, and replies count as sent.
+pub const SAMPLE_KEY: &str = "system.sample";
 
 /// One request to one target.
 #[derive(Clone)]

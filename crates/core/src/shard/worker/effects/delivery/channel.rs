@@ -15,7 +15,7 @@ use crate::session::event::{
 use crate::session::input::Input;
 use crate::session::{Decision, NextSend, Reader, Session};
 use crate::shard::api::messaging::delivery::{
-    AMBIGUOUS_ATTEMPTS, Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, Sent,
+    AMBIGUOUS_ATTEMPTS, Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, SAMPLE_KEY, Sent,
     TypingIndicator,
 };
 use crate::shard::worker::journal::{Machine, OpenJournal};
@@ -187,6 +187,9 @@ impl Worker {
             return Plan::AwaitPublication;
         }
         let Some(channel) = at.center.configured_channel(&at.state.target.name) else {
+            if at.session.data().contains_key(SAMPLE_KEY) && at.state.target.address.starts_with("sample-") {
+                return Plan::Report(record(outcome_of(&next, DeliveryOutcome::Sent, None), None));
+            }
             return Plan::Report(report(&next, DeliveryOutcome::Failed, DeliveryReason::Unconfigured));
         };
         if next.is_unknown && !next.is_repeated {

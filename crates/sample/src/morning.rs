@@ -1,0 +1,193 @@
+//! A dozen inbox conversations in different states. They lie in the past, so they are stored as the journals
+//! of an earlier owner, which the node then takes over.
+//!
+//! A paragraph of `morning.txt` is one conversation: `CHANNEL | NAME | EMAIL | SUBJECT`, and then lines of
+//! `MINUTES_AGO AUTHOR TEXT`. An agent's text may be a command.
+
+use std::collections::BTreeMap;
+
+use holdfast_core::session::event::{
+    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, DeliveryOutcome, DeliveryRecorded,
+    Park, SessionInit, TagChange, Target,
+};
+use holdfast_core::session::input::{Act, ActRequest, Input};
+use holdfast_core::session::{DecisionContext, Presence, Session, email};
+use holdfast_core::shard::api::{Principal, StaffRouter};
+use holdfast_core::store::codec::encode_event;
+use holdfast_core::store::journal::row::Stored;
+use holdfast_core::store::journal::{Epoch, claim};
+use holdfast_core::store::rows::{Batch, Mutation, ReadError};
+use holdfast_core::types::{AgentId, Audience, JournalId, MessageId, Seq, SessionId, Time};
+
+use crate::configuration::UNIT;
+use crate::plan::{DAY, MINUTE};
+use crate::{SAMPLE_KEY, SampleError};
+
+/// The tables that [`fill_inbox`] needs in addition to the demo's.
+pub const INBOX_CENTER: &str = include_str!("../morning.toml");
+const SCRIPT: &str = include_str!("../morning.txt");
+const SERVICE: &str = "care";
+/// Below the epoch of every real owner.
+const EPOCH: Epoch = Epoch::new(0, 1);
+/// The most timers that fire between two lines.
+const TIMERS_MAX: usize = 16;
+
+fn invalid(error: impl std::fmt::Display) -> SampleError {
+    SampleError::Configuration(format!("morning.txt: {error}"))
+}
+
+/// Adds the conversations to a node whose configuration includes [`INBOX_CENTER`].
+pub async fn fill_inbox(router: &dyn StaffRouter) -> Result<(), SampleError> {
+    let source = router.journals();
+    for script in SCRIPT.split("\n\n") {
+        let (id, mutations) = generate(router, script)?;
+        source.rows().write(Batch { mutations }).await?;
+        // The read makes the owner claim and list the journal.
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: vec![UNIT.to_owned()] };
+        router.summary(who, id).await.map_err(|error| ReadError(error.to_string()))?;
+    }
+    Ok(())
+}
+
+fn generate(router: &dyn StaffRouter, script: &str) -> Result<(SessionId, Vec<Mutation>), SampleError> {
+    let (center, runtime) = (router.center(), router.journals().runtime());
+    let service = center.services.get(SERVICE).ok_or_else(|| invalid("its service is missing"))?;
+    let (masks, end) = (center.masks_of(service), runtime.now());
+    let id =
+        SessionId(uuid::Builder::from_random_bytes(runtime.random().to_be_bytes()).into_uuid().into_bytes());
+    let mut thread = Thread {
+        rules: DecisionContext {
+            service,
+            queue: &center.queues[&service.queue],
+            open: true,
+            closed_at: Time(0),
+            restored_at: None,
+            staffed: true,
+            waiting: 0,
+            center: &center,
+            queues: &(),
+            masks: &masks,
+        },
+        session: Session::new(id),
+        presence: Presence::opened(Time(0)),
+        now: Time(0),
+        rows: vec![claim::birth(&JournalId::Session(id), EPOCH)],
+    };
+    let mut lines = script.lines();
+    let header: Vec<_> = lines.next().unwrap_or_default().split(" | ").collect();
+    for line in lines {
+        let [minutes, author, text] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else {
+            return Err(invalid(line));
+        };
+        thread.advance(Time(end.0 - minutes.parse::<u64>().map_err(invalid)? * MINUTE))?;
+        let text = text.replace("\\n", "\n");
+        match author {
+            "customer" => thread.receive(&header, text)?,
+            agent => thread.act(Actor::Staff(AgentId(agent.to_owned())), agents_act(&text, thread.now))?,
+        }
+        while let Some(next) = thread.session.next_send() {
+            let sent = DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Sent);
+            thread.act(Actor::System, Act::RecordDelivery(sent))?;
+        }
+    }
+    thread.advance(end)?;
+    Ok((id, thread.rows))
+}
+
+fn agents_act(text: &str, now: Time) -> Act {
+    let (command, rest) = text.split_once(' ').unwrap_or_default();
+    let argument = rest.to_owned();
+    match command {
+        "/assign" => Act::Transfer { target: Target::Agent(AgentId(argument)) },
+        "/tag" => Act::Tags(TagChange { add: vec![argument], ..TagChange::default() }),
+        "/snooze" => {
+            Act::Park(Park { due: Some(now.plus(2 * DAY)), note: Some(argument), ..Park::default() })
+        }
+        "/complete" => Act::Conclude { disposition: Some(argument), note: None },
+        "/mention" => {
+            let (agent, text) = rest.split_once(' ').unwrap_or_default();
+            Act::Mention { text: text.to_owned(), agents: vec![AgentId(agent.to_owned())] }
+        }
+        _ => Act::say(text, Audience::All),
+    }
+}
+
+fn map<const N: usize>(entries: [(&str, &str); N]) -> BTreeMap<String, String> {
+    entries.map(|(key, value)| (key.to_owned(), value.to_owned())).into()
+}
+
+struct Thread<'a> {
+    rules: DecisionContext<'a>,
+    session: Session,
+    presence: Presence,
+    now: Time,
+    rows: Vec<Mutation>,
+}
+
+impl Thread<'_> {
+    fn receive(&mut self, header: &[&str], text: String) -> Result<(), SampleError> {
+        let &[channel, name, address, ..] = header else { return Err(invalid("a header is incomplete")) };
+        let sender = format!("sample-{address}");
+        let origin =
+            ChannelOrigin { name: channel.to_owned(), address: sender.clone(), ..ChannelOrigin::default() };
+        let birth = Box::new(SessionInit {
+            service: SERVICE.to_owned(),
+            unit: UNIT.to_owned(),
+            config: self.rules.center.version,
+            contact: map([("name", name), ("email", address)]),
+            identity: None,
+            creator: Actor::System,
+            data: header.get(3).map(|subject| map([(email::SUBJECT, *subject)])).unwrap_or_default(),
+            reopened: None,
+            has_excerpt: false,
+            channel: (channel != "web").then(|| Box::new(origin)),
+        });
+        let (is_new, nick) = (self.session.seq() == Seq(0), Some(name.to_owned()));
+        let act = if birth.channel.is_some() {
+            let kind = ChannelEventKind::Message(ChannelMessage { text, ..ChannelMessage::default() });
+            Act::ReceiveChannelEvent(Box::new(ChannelEvent {
+                address: sender,
+                provider_id: self.now.0.to_string(),
+                nick,
+                birth: is_new.then_some(birth),
+                ..ChannelEvent::new(channel, kind)
+            }))
+        } else {
+            self.presence = Presence::opened(self.now);
+            Act::Create { birth, customer: nick, text: Some(text) }
+        };
+        self.act(Actor::System, act)?;
+        self.act(Actor::System, Act::Data { set: map([(SAMPLE_KEY, "yes")]), remove: Vec::new() })
+    }
+
+    /// Fires the timers up to this time.
+    fn advance(&mut self, until: Time) -> Result<(), SampleError> {
+        for _ in 0..TIMERS_MAX {
+            let due = self.session.next_wake(&self.presence, &self.rules);
+            let Some(due) = due.filter(|due| *due <= until) else { break };
+            self.now = self.now.max(due);
+            self.input(&Input::Clock)?;
+        }
+        self.now = until;
+        Ok(())
+    }
+
+    fn act(&mut self, by: Actor, act: Act) -> Result<(), SampleError> {
+        let seq = self.session.seq();
+        let (id, after) = (MessageId(format!("sample-{}", seq.0)), Some(seq));
+        self.input(&Input::Request(ActRequest { by, id, after, act }))
+    }
+
+    fn input(&mut self, input: &Input) -> Result<(), SampleError> {
+        let decision =
+            self.session.decide(&mut self.presence, input, &self.rules, self.now).map_err(invalid)?;
+        let id = JournalId::Session(self.session.id());
+        for draft in decision.drafts {
+            let (event, mut body) = (draft.at(self.session.seq().next(), self.now), Vec::new());
+            self.session.apply(&event);
+            encode_event(&event, &mut body);
+            self.rows.push(claim::put_event(&id, EPOCH, event.seq, &Stored::new(Seq(0), 0, &body)));
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,43 @@
+//! Waits in the team inbox.
+
+use holdfast_core::center::Center;
+use holdfast_reports::Dimension::{Agent, Channel};
+
+use super::script::{Chat, Figures, START, center};
+
+fn play(script: &str) -> Figures {
+    let center = Center { level: 5, ..center("async = true\ninbox = true\nreply_target = '1h'") };
+    Chat::new(&center, START).run(script).figures()
+}
+
+#[test]
+fn inbox_time_is_neither_a_queue_wait_nor_handle_time() {
+    play(
+        "0 phone texts Where?; 60 sam transfers billing; 90 sam hands adam; 600 eve says; 700 eve concludes",
+    )
+    .expect("offered=0 answered=0 flow_out=0 handled=0 chat=0 responses=0 no_response=0 inbox_late=0")
+    .expect_of(Channel, "partner", "inbox_replies=1 inbox_in_time=1 inbox_reply=600")
+    .expect_of(Agent, "eve", "inbox_in_time=1 closed=1");
+}
+
+#[test]
+fn a_chat_that_moves_to_the_inbox_flows_out() {
+    play("0 customer starts Where?; 10 customer disconnects; 1800 eve says")
+        .expect("offered=1 flow_out=1 answered=0 abandoned=0 timed_out=0 inbox_in_time=1");
+}
+
+#[test]
+fn a_missed_target_counts_once_and_without_a_reply() {
+    let late = "0 phone texts Where?; 5 adam pulls; 50 phone texts When?; 4000";
+    play(late).expect_of(Agent, "adam", "inbox_late=1 inbox_replies=0");
+    play(&format!("{late} eve says; 4001 eve says; 5000 phone texts Why?; 5100 eve says"))
+        .expect("inbox_late=1 inbox_in_time=1 inbox_replies=2 inbox_reply=4100");
+}
+
+#[test]
+fn spam_and_waits_that_end_early_without_a_reply_do_not_count() {
+    for end in ["4000 eve discards", "60 eve concludes", "60 eve parks; 9000", "60 eve whispers"] {
+        play(&format!("0 phone texts Interested?; {end}"))
+            .expect("inbox_late=0 inbox_in_time=0 inbox_replies=0");
+    }
+}

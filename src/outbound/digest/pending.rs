@@ -1,0 +1,207 @@
+//! The work that is new to each recipient, and when its digest is due. Pure.
+
+use std::collections::BTreeMap;
+
+use crate::center::Center;
+use crate::session::{Head, RecordState};
+use crate::types::{AgentId, SessionId, Time};
+
+const MINUTE: u64 = 60_000;
+/// How long staff who are signed in have to notice work by themselves.
+const GRACE: u64 = 5 * MINUTE;
+/// The least time between two digests to one recipient.
+const INTERVAL: u64 = 15 * MINUTE;
+/// The pause after a temporary failure.
+const RETRY_AFTER: u64 = 2 * MINUTE;
+/// Older work is not new, even if no digest has reported it.
+pub(super) const AGE_MAX: u64 = 24 * 60 * MINUTE;
+/// The most conversations that are tracked. Beyond that, the older half of the period is forgotten.
+const TRACKED: usize = 100_000;
+
+/// Who gets a digest.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Recipient {
+    Agent(AgentId),
+    Slack,
+    Teams,
+}
+
+/// Why a conversation needs attention, and whose.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Reason {
+    Unread(AgentId),
+    Mention(AgentId),
+    Unattended { queue: Option<String>, assignee: Option<AgentId> },
+}
+
+/// A unit and a reason.
+pub type Topic = (String, Reason);
+
+struct Item {
+    topic: Topic,
+    at: Time,
+    /// Numbers items as they are noticed, which is not the order of their times.
+    number: u64,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Progress {
+    /// The items up to this number are reported, or do not concern the recipient.
+    covered: u64,
+    not_before: Time,
+}
+
+/// The new work of one recipient.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Digest {
+    pub to: Recipient,
+    /// Numbers of conversations.
+    pub counts: BTreeMap<Topic, usize>,
+    /// Whether it is due even if the staff whom it concerns are signed in.
+    pub is_overdue: bool,
+}
+
+/// Recent work that nobody has dealt with.
+#[derive(Default)]
+pub struct Pending {
+    /// Earlier work is ignored.
+    since: Time,
+    items: BTreeMap<SessionId, Vec<Item>>,
+    noticed: u64,
+    recipients: BTreeMap<Recipient, Progress>,
+}
+
+/// What a conversation needs, and since when.
+pub(super) fn reasons(head: &Head, is_staffed: impl Fn(&str) -> bool) -> Vec<(Reason, Time)> {
+    let mut all: Vec<_> =
+        head.mentions.iter().map(|it| (Reason::Mention(it.agent.clone()), it.mark.at)).collect();
+    let unattended = |assignee| Reason::Unattended { queue: head.queue.clone(), assignee };
+    if let Some(inbox) = &head.inbox {
+        let unread = inbox.assignee.clone().zip(inbox.unread).filter(|_| inbox.open.is_some());
+        all.extend(unread.map(|(agent, mark)| (Reason::Unread(agent), mark.at)));
+        all.extend(inbox.unattended.map(|mark| (unattended(inbox.assignee.clone()), mark.at)));
+    } else if head.state == RecordState::New
+        && head.parking.is_none()
+        && head.queue.as_deref().is_some_and(|queue| !is_staffed(queue))
+    {
+        // A left message stays in its queue while the page is open, and in a service without an inbox.
+        all.push((unattended(None), head.last_at));
+    }
+    all
+}
+
+impl Recipient {
+    /// Everyone who gets digests.
+    pub(super) fn all(center: &Center) -> Vec<Self> {
+        let rules = center.accounts.as_ref();
+        let agents = center.agents.iter().filter(|(name, agent)| {
+            let is_on = agent.notify.unwrap_or_else(|| rules.is_some_and(|rules| rules.notify));
+            is_on && center.mail.is_some() && !agent.is_bot && agent.email_address(name).is_some()
+        });
+        let webhooks = [Self::Slack, Self::Teams].into_iter().filter(|to| to.url(center).is_some());
+        agents.map(|(name, _)| Self::Agent(name.clone())).chain(webhooks).collect()
+    }
+
+    pub(super) fn url<'a>(&self, center: &'a Center) -> Option<&'a str> {
+        let rules = center.accounts.as_ref()?;
+        let url = match self {
+            Self::Agent(_) => None,
+            Self::Slack => rules.slack_url.as_deref(),
+            Self::Teams => rules.teams_url.as_deref(),
+        };
+        url.filter(|url| !url.is_empty())
+    }
+
+    fn is_concerned(&self, center: &Center, (unit, reason): &Topic) -> bool {
+        let Self::Agent(name) = self else { return true };
+        let is_theirs = match reason {
+            Reason::Unread(agent) | Reason::Mention(agent) => agent == name,
+            Reason::Unattended { queue, assignee } => {
+                assignee.as_ref() == Some(name)
+                    || center.is_shown_unattended(name, unit, queue.as_deref(), assignee.as_ref())
+            }
+        };
+        is_theirs && center.agents.get(name).is_some_and(|agent| agent.units.contains(unit))
+    }
+}
+
+impl Pending {
+    /// Tracks the work that arises at this time or later.
+    #[must_use]
+    pub fn new(since: Time) -> Self {
+        Self { since, ..Self::default() }
+    }
+
+    /// Replaces what a conversation needs. Staying unattended is no news, but a further message is.
+    pub fn update(&mut self, session: SessionId, unit: &str, reasons: Vec<(Reason, Time)>) {
+        let (known, mut items) = (self.items.remove(&session).unwrap_or_default(), Vec::new());
+        for (reason, at) in reasons.into_iter().filter(|(_, at)| *at >= self.since) {
+            let (is_lasting, topic) =
+                (matches!(reason, Reason::Unattended { .. }), (unit.to_owned(), reason));
+            let same = known.iter().find(|item| item.topic == topic && (is_lasting || item.at == at));
+            self.noticed += u64::from(same.is_none());
+            let (at, number) = same.map_or((at, self.noticed), |item| (item.at, item.number));
+            items.push(Item { topic, at, number });
+        }
+        if !items.is_empty() {
+            self.items.insert(session, items);
+        }
+    }
+
+    /// The digests that may be sent now. One is returned again until [`Self::sent`] is called.
+    pub fn digests(&mut self, center: &Center, now: Time) -> Vec<Digest> {
+        self.expire(now);
+        let known = std::mem::take(&mut self.recipients);
+        let resume = |to: Recipient| (to.clone(), known.get(&to).copied().unwrap_or_default());
+        self.recipients = Recipient::all(center).into_iter().map(resume).collect();
+        let (covered, mut topics) = (self.covered(), BTreeMap::<&Topic, Vec<&Item>>::new());
+        for item in self.items.values().flatten().filter(|item| item.number > covered) {
+            topics.entry(&item.topic).or_default().push(item);
+        }
+        let mut digests = Vec::new();
+        for (to, progress) in self.recipients.iter_mut().filter(|(_, it)| it.not_before <= now) {
+            let mut digest = Digest { to: to.clone(), counts: BTreeMap::new(), is_overdue: false };
+            for (topic, items) in &topics {
+                let mut new = items.iter().filter(|item| item.number > progress.covered);
+                let count = new.clone().count();
+                if count > 0 && to.is_concerned(center, topic) {
+                    digest.counts.insert((*topic).clone(), count);
+                    digest.is_overdue |= new.any(|item| now.since(item.at) >= GRACE);
+                }
+            }
+            if digest.counts.is_empty() {
+                progress.covered = self.noticed;
+            } else {
+                digests.push(digest);
+            }
+        }
+        digests
+    }
+
+    /// Records the outcome of a digest, before the next [`Self::update`].
+    pub fn sent(&mut self, to: &Recipient, needs_retry: bool, now: Time) {
+        let Some(progress) = self.recipients.get_mut(to) else { return };
+        if needs_retry {
+            progress.not_before = now.plus(RETRY_AFTER);
+        } else {
+            *progress = Progress { covered: self.noticed, not_before: now.plus(INTERVAL) };
+        }
+    }
+
+    /// The time of the oldest work that a digest may still have to report.
+    #[must_use]
+    pub fn oldest(&self) -> Option<Time> {
+        let covered = self.covered();
+        self.items.values().flatten().filter(|item| item.number > covered).map(|item| item.at).min()
+    }
+
+    fn covered(&self) -> u64 {
+        self.recipients.values().map(|progress| progress.covered).min().unwrap_or(0)
+    }
+
+    fn expire(&mut self, now: Time) {
+        let kept = if self.items.len() > TRACKED { now.since(self.since) / 2 } else { AGE_MAX };
+        self.since = self.since.max(Time(now.0.saturating_sub(kept)));
+        self.items.retain(|_, items| items.iter().any(|item| item.at >= self.since));
+    }
+}

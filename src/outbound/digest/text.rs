@@ -1,0 +1,92 @@
+//! The wording of a digest: counts, configured names and links, and nothing from a conversation.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use super::{Digest, Reason, Recipient};
+use crate::center::Center;
+use crate::types::AgentId;
+
+/// The most lines of counts. Teams rejects a message above 28 KB.
+const LINES: usize = 30;
+
+/// The subject, the three reasons, and the label of a link.
+const ENGLISH: [&str; 5] = [
+    "New work in your Holdfast inbox",
+    "Waiting for the team",
+    "Unread conversations",
+    "Mentions",
+    "Open the inbox",
+];
+const GERMAN: [&str; 5] = [
+    "Neue Arbeit in Ihrem Holdfast-Posteingang",
+    "Warten auf das Team",
+    "Ungelesene Gespräche",
+    "Erwähnungen",
+    "Posteingang öffnen",
+];
+
+pub(super) struct Text {
+    pub(super) subject: &'static str,
+    lines: Vec<String>,
+    /// The label and the URL.
+    link: Option<(&'static str, String)>,
+}
+
+impl Text {
+    pub(super) fn new(digest: &Digest, center: &Center, language: Option<&str>) -> Self {
+        let [subject, team, unread, mentions, open] = if language == Some("de") { GERMAN } else { ENGLISH };
+        let is_email = matches!(digest.to, Recipient::Agent(_));
+        let nick =
+            |agent: &AgentId| center.agents.get(agent).filter(|_| !is_email).map(|it| it.nick.as_str());
+        let title = |queue: &String| center.queues.get(queue).and_then(|it| it.title.as_deref());
+        let mut counts = BTreeMap::<(bool, &str, Option<&str>), usize>::new();
+        for ((_, reason), count) in &digest.counts {
+            let key = match reason {
+                Reason::Unattended { queue, .. } => {
+                    (false, team, queue.as_ref().and_then(title).or(queue.as_deref()))
+                }
+                Reason::Unread(agent) => (true, unread, nick(agent)),
+                Reason::Mention(agent) => (true, mentions, nick(agent)),
+            };
+            *counts.entry(key).or_default() += count;
+        }
+        let is_own = is_email && counts.keys().any(|(is_personal, ..)| *is_personal);
+        let view = if is_own { "mine" } else { "team" };
+        let lines = counts.iter().take(LINES).map(|((_, label, name), count)| match name {
+            Some(name) => format!("{label} ({name}): {count}"),
+            None => format!("{label}: {count}"),
+        });
+        let lines = lines.chain((counts.len() > LINES).then(|| "…".to_owned())).collect();
+        Self { subject, lines, link: center.staff_url().map(|url| (open, format!("{url}/?view={view}"))) }
+    }
+
+    pub(super) fn plain(&self) -> String {
+        let link = self.link.as_ref().map(|(label, url)| format!("\n\n{label}: {url}"));
+        format!("{}{}", self.lines.join("\n"), link.unwrap_or_default())
+    }
+
+    /// The escapes keep a name such as `<!channel>` from being a command.
+    pub(super) fn slack(&self) -> Value {
+        let text = format!("{}\n{}", self.subject, self.plain());
+        json!({ "text": text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;") })
+    }
+
+    /// An Adaptive Card. Its text runs are not read as Markdown.
+    pub(super) fn teams(&self) -> Value {
+        let block =
+            |text: &str| json!({ "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": text }] });
+        let title = json!({ "type": "TextBlock", "text": self.subject, "weight": "Bolder", "wrap": true });
+        let body: Vec<_> =
+            [title].into_iter().chain(self.lines.iter().map(String::as_str).map(block)).collect();
+        let actions = self
+            .link
+            .iter()
+            .map(|(title, url)| json!({ "type": "Action.OpenUrl", "title": title, "url": url }));
+        let actions: Vec<_> = actions.collect();
+        let card = json!({ "type": "AdaptiveCard", "version": "1.2", "body": body, "actions": actions });
+        let attachment = json!({ "contentType": "application/vnd.microsoft.card.adaptive", "content": card });
+        json!({ "type": "message", "attachments": [attachment] })
+    }
+}

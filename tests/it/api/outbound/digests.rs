@@ -1,0 +1,138 @@
+//! Digests of new work, by email and to Slack and Teams.
+
+use holdfast::center::{Center, Source, parse};
+use holdfast::outbound::digest::{Pending, Reason, Recipient};
+use holdfast::types::{AgentId, SessionId, Time};
+use serde_json::json;
+
+use super::smtp_server::{Behavior, SmtpServer};
+use super::{Mock, reply};
+use crate::support::node::{Plan, center};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer};
+
+/// Everyone has an address. Sue does not serve `sales`.
+fn configuration(smtp_port: u16, accounts: &str) -> String {
+    let text = ["ann", "ben", "sue"].iter().fold(center(), |text, name| {
+        text.replace(&format!("[agent.{name}]"), &format!("[agent.{name}]\nemail = '{name}@example.com'"))
+    });
+    text.replace("[queue.sales]", "[queue.sales]\ntitle = '<!here> Sales'")
+        + &format!(
+            "[service.care]\nunit = 'demo'\nqueue = 'sales'\nasync = true\ninbox = true\n\
+             [mail]\nsmtp = 'smtp://127.0.0.1:{smtp_port}?tls=none'\nfrom = 'shop@example.com'\n\
+             [accounts]\nstaff_url = 'https://desk.example.com'\n{accounts}\n"
+        )
+}
+
+async fn email_to(smtp: &SmtpServer, name: &str) -> String {
+    let header = format!("To: {name}@example.com");
+    let find = || smtp.record.lock().messages.iter().find(|message| message.contains(&header)).cloned();
+    until("a digest", || std::future::ready(find())).await
+}
+
+#[tokio::test]
+async fn a_left_message_reaches_signed_out_staff_without_its_text_even_after_a_crash() {
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let chat = Mock::start(|_| reply(200, &json!({}))).await;
+    let accounts = format!("notify = true\nslack_url = '{0}/slack'\nteams_url = '{0}/teams'", chat.url);
+    let mut node = Plan::new().center(&configuration(smtp.port, &accounts)).start().await;
+    Customer::create_with(&node, &json!({"service": "care", "nick": "Canary", "text": "Canary?"})).await;
+    node.kill();
+    node.start_again().await;
+    let email = email_to(&smtp, "ann").await;
+    let slack = until("Slack", || std::future::ready(chat.requests("/slack").pop())).await.json();
+    let teams = until("Teams", || std::future::ready(chat.requests("/teams").pop())).await.json();
+    let (line, link) = ("Waiting for the team (<!here> Sales): 1", "https://desk.example.com/?view=team");
+    assert!(email.contains(line) && email.contains(link), "{email}");
+    assert!(slack["text"].to_string().contains("(&lt;!here&gt; Sales): 1"), "{slack}");
+    let card = &teams["attachments"][0]["content"];
+    assert_eq!(card["body"][1]["inlines"][0]["text"], line);
+    assert_eq!(card["actions"][0]["url"], link);
+    assert!(!format!("{email}{slack}{teams}").contains("Canary"));
+}
+
+#[tokio::test]
+async fn a_signed_out_agent_hears_of_an_assignment_and_a_mention_in_their_language() {
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let node = Plan::new().center(&configuration(smtp.port, "notify = true")).start().await;
+    let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
+    ben.ask("PUT", "/v1/agents/me/language").json(&json!({"language": "de"})).send().await;
+    let mut desk = ann.ready().await;
+    let customer = Customer::create(&node, "care").await;
+    ann.accept(&mut desk, &customer.session).await;
+    let note = json!({"text": "Canary", "mentions": ["sue"]});
+    for (act, body) in
+        [("park", json!({})), ("pull", json!({})), ("transfer", json!({"agent": "ben"})), ("notes", note)]
+    {
+        ann.ask("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await.good();
+    }
+    let mention = email_to(&smtp, "sue").await;
+    assert!(mention.contains("Mentions: 1") && mention.contains("/?view=mine"), "{mention}");
+    assert!(!smtp.commands().contains("ben@"), "he is signed in");
+    ben.ask("POST", "/v1/sign-out").send().await;
+    assert!(email_to(&smtp, "ben").await.contains("Ungelesene"));
+}
+
+fn parsed(text: &str) -> Center {
+    parse(&[Source { name: "center.toml", text }]).expect("a valid configuration")
+}
+
+fn agent(name: &str) -> AgentId {
+    AgentId(name.to_owned())
+}
+
+const fn minute(count: u64) -> Time {
+    Time(count * 60_000)
+}
+
+#[test]
+fn digests_go_to_the_agents_of_the_queue_and_unit_who_want_them() {
+    let recipients = |accounts: &str, ben: &str, unit: &str| -> Vec<Recipient> {
+        let text = configuration(25, accounts).replace("[agent.ben]", &format!("[agent.ben]\n{ben}"));
+        let center = parsed(&text.replace("\"agent\", \"supervisor\", ", "\"agent\", "));
+        let (mut pending, queue) = (Pending::new(minute(0)), Some("sales".to_owned()));
+        pending.update(
+            SessionId([1; 16]),
+            unit,
+            vec![(Reason::Unattended { queue, assignee: None }, minute(1))],
+        );
+        pending.digests(&center, minute(1)).into_iter().map(|digest| digest.to).collect()
+    };
+    assert_eq!(recipients("notify = true", "notify = false", "demo"), [Recipient::Agent(agent("ann"))]);
+    assert_eq!(recipients("", "notify = true", "demo"), [Recipient::Agent(agent("ben"))]);
+    assert!(recipients("", "", "demo").is_empty());
+    assert!(recipients("notify = true", "", "other").is_empty());
+}
+
+#[test]
+fn work_is_reported_once_and_at_most_every_quarter_hour() {
+    let center = parsed(&configuration(25, "notify = true"));
+    let (mut pending, ann) = (Pending::new(minute(1)), Recipient::Agent(agent("ann")));
+    let write = |pending: &mut Pending, session: u8, at: u64| {
+        pending.update(SessionId([session; 16]), "demo", vec![(Reason::Unread(agent("ann")), minute(at))]);
+    };
+    let due = |pending: &mut Pending, at: u64| {
+        pending
+            .digests(&center, minute(at))
+            .pop()
+            .map(|it| (it.counts.values().sum::<usize>(), it.is_overdue))
+    };
+    write(&mut pending, 0, 0);
+    write(&mut pending, 1, 1);
+    assert_eq!((due(&mut pending, 5), due(&mut pending, 6)), (Some((1, false)), Some((1, true))));
+    pending.sent(&ann, true, minute(6));
+    assert_eq!((due(&mut pending, 7), due(&mut pending, 8)), (None, Some((1, true))), "a retry");
+    assert_eq!(pending.oldest(), Some(minute(1)), "a successor would send it");
+    pending.sent(&ann, false, minute(8));
+    assert_eq!(pending.oldest(), None);
+    // The same message again, one that the feed shows late, and one that Ann then reads.
+    for (session, at) in [(1, 1), (2, 7), (3, 9)] {
+        write(&mut pending, session, at);
+    }
+    pending.update(SessionId([3; 16]), "demo", Vec::new());
+    assert_eq!((due(&mut pending, 22), due(&mut pending, 23)), (None, Some((1, true))));
+    pending.sent(&ann, false, minute(23));
+    assert_eq!(due(&mut pending, 60), None);
+    write(&mut pending, 1, 61);
+    assert_eq!(due(&mut pending, 61), Some((1, false)));
+}
