@@ -1,18 +1,18 @@
 //! Selects the text and the files among an email's parts.
 
+use std::borrow::Cow;
 use std::fmt;
 use std::ops::Range;
 
 use crate::mime::{self, Encoding, Part};
 use crate::relay::Attached;
-use crate::{Forward, Headers, Unreadable, credentials, digest, headers, html, quotes};
+use crate::unpack::{Budget, Container};
+use crate::{Forward, Headers, Unreadable, alternative, credentials, digest, headers, html, quotes};
 
 /// Bytes of text that are read: twice what a conversation stores, which marks its own cut.
 pub(crate) const TEXT_BYTES: usize = 256 << 10;
 /// Encoded bytes of all text parts that are decoded.
 const SOURCE_BYTES: usize = 8 << 20;
-/// Emails that are attached to each other.
-const ATTACHED_DEPTH_MAX: usize = 4;
 /// Parts that mean nothing without the original email.
 const SIGNATURES: [&str; 3] =
     ["application/pkcs7-signature", "application/x-pkcs7-signature", "application/pgp-signature"];
@@ -25,6 +25,8 @@ pub struct Body {
     pub text: String,
     /// The lines that are neither quoted nor a signature, counted from 0; `None` if nothing is folded.
     pub new_lines: Option<Range<usize>>,
+    /// Those of them above a signature or a legal notice that is shown; `None` if there is neither.
+    pub main_lines: Option<Range<usize>>,
     pub files: Vec<Attachment>,
     /// The email that it forwards, inline or attached, and then those within that one.
     pub forwards: Vec<Forward>,
@@ -38,13 +40,15 @@ pub struct Attachment {
     pub size: usize,
     /// Whether it is a picture within the text, such as a logo or a screenshot.
     pub is_inline: bool,
+    /// Whether it is an email in any form, such as a `winmail.dat`. Its name has the matching extension.
+    pub is_container: bool,
     pub location: FileLocation,
 }
 
 /// Where a file is within its email. Conversations store its `Display` form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileLocation {
-    /// Its encoded bytes.
+    /// Its encoded bytes, or those of the outermost container that it was unpacked from.
     pub range: Range<usize>,
     /// A hash of its content.
     pub digest: String,
@@ -57,8 +61,10 @@ struct Collector {
     files: Vec<Attachment>,
     source_bytes: usize,
     depth: usize,
-    /// What replaces the files that may have a credential.
-    withheld: String,
+    budget: Budget,
+    /// The text of attached emails, and what replaces the files that may have a credential.
+    appendix: String,
+    has_withheld: bool,
     attached: Vec<Attached>,
     /// Whether it quotes an account's link. That may be unrecognizable, in a screenshot or behind a link scanner's
     /// opaque URL, so neither links nor files are kept.
@@ -71,9 +77,10 @@ impl Body {
             Collector { concerns_account: headers.concerns_account(), ..Collector::default() };
         collector.visit(root, true)?;
         let text = collector.whole_text();
-        let new_lines = quotes::new_lines(&text, headers).filter(|_| collector.withheld.is_empty());
+        let new_lines = quotes::new_lines(&text, headers).filter(|_| collector.appendix.is_empty());
+        let main_lines = quotes::main_lines(&text, new_lines.clone(), headers);
         let forwards = collector.forwards(headers, &text);
-        Ok(Self { text, new_lines, forwards, files: collector.files })
+        Ok(Self { text, new_lines, main_lines, forwards, files: collector.files })
     }
 
     /// The text without its folded lines.
@@ -90,8 +97,7 @@ impl Collector {
             let (mut forms, before): (Vec<_>, _) = (part.children.iter().collect(), self.text.len());
             forms.retain(|form| !matches!(form.mime.as_str(), "text/x-amp-html" | "text/watch-html"));
             forms.sort_by_key(|form| form.mime != "text/plain");
-            // The other forms may still have files.
-            forms.into_iter().try_for_each(|form| self.visit(form, wants_text && self.text.len() == before))
+            forms.into_iter().try_for_each(|form| self.visit_alternative(form, wants_text, before))
         } else if !part.children.is_empty() {
             part.children.iter().try_for_each(|child| self.visit(child, wants_text))
         } else if !matches!(part.mime.as_str(), "text/plain" | "text/html")
@@ -106,8 +112,30 @@ impl Collector {
         }
     }
 
+    /// Reads another version of the text that starts at `start`.
+    fn visit_alternative(
+        &mut self,
+        form: &Part<'_>,
+        wants_text: bool,
+        start: usize,
+    ) -> Result<(), Unreadable> {
+        let (known, files, source_bytes) = (self.text.split_off(start), self.files.len(), self.source_bytes);
+        match self.visit(form, wants_text) {
+            // Its text is optional, but it may still have files.
+            Err(_) if wants_text && !known.is_empty() => {
+                self.files.truncate(files);
+                self.source_bytes = self.source_bytes.min(source_bytes + SOURCE_BYTES / 4);
+                self.visit(form, false)?;
+            }
+            result => result?,
+        }
+        let other = self.text.split_off(start);
+        append(&mut self.text, &alternative::choose(&known, &other));
+        Ok(())
+    }
+
     fn whole_text(&self) -> String {
-        self.cleaned(&format!("{}{}", self.text, self.withheld))
+        self.cleaned(&format!("{}{}", self.text, self.appendix))
     }
 
     fn forwards(&self, headers: &Headers, whole_text: &str) -> Vec<Forward> {
@@ -141,30 +169,33 @@ impl Collector {
 
     fn add_file(&mut self, part: &Part<'_>) -> Result<(), Unreadable> {
         let (encoding, name) = (part.encoding(), part.head.file_name());
-        let is_email = matches!(part.mime.as_str(), "message/rfc822" | "message/global")
-            || name.is_some_and(|name| name.ends_with(".eml"));
         if SIGNATURES.contains(&part.mime.as_str()) {
             return Ok(());
         }
         let content = encoding.decode(part.content)?;
-        if content.is_empty()
-            || is_email && self.withhold_email(&content)?
-            || !is_email && self.withhold_file(part, &content)
-        {
+        if content.is_empty() {
             return Ok(());
         }
-        let range = part.offset..part.offset + part.content.len();
-        let location = FileLocation { range, digest: digest(&[&content]), encoding };
-        let is_inline = part.mime.starts_with("image/") && !is_attached(part);
-        if !is_inline || self.files.iter().all(|file| file.location.digest != location.digest) {
-            let name = name.or(is_email.then_some("message.eml")).map(headers::line);
-            self.files.push(Attachment {
-                name,
-                mime: part.mime.clone(),
-                size: content.len(),
-                is_inline,
-                location,
-            });
+        let (range, container) =
+            (part.offset..part.offset + part.content.len(), Container::of(part, &content));
+        let unpacked = container.and_then(|container| self.unpack(container, part, &content));
+        let (mut files, is_kept) =
+            unpacked.unwrap_or_else(|| (Vec::new(), !self.withhold_file(part, &content)));
+        for file in &mut files {
+            (file.location.range, file.location.encoding) = (range.clone(), encoding);
+        }
+        let own = is_kept.then(|| Attachment {
+            name: container.map(|it| it.file_name(name)).or_else(|| name.map(headers::line)),
+            mime: part.mime.clone(),
+            size: content.len(),
+            is_inline: part.mime.starts_with("image/") && !is_attached(part),
+            is_container: container.is_some(),
+            location: FileLocation { range, digest: digest(&[&content]), encoding },
+        });
+        for file in own.into_iter().chain(files) {
+            if !file.is_inline || self.files.iter().all(|it| it.location.digest != file.location.digest) {
+                self.files.push(file);
+            }
         }
         Ok(())
     }
@@ -183,44 +214,69 @@ impl Collector {
         if is_secret {
             let name = headers::line(part.head.file_name().unwrap_or(&part.mime));
             let text = text.as_deref().unwrap_or("Not stored, because it may contain a private link.");
-            append(&mut self.withheld, &format!("---------- Attached file: {name} ----------\n{text}"));
+            self.has_withheld = true;
+            append(&mut self.appendix, &format!("---------- Attached file: {name} ----------\n{text}"));
         }
         is_secret
     }
 
-    /// The same for an attached email, whose headers and unused alternatives count too.
-    fn withhold_email(&mut self, raw: &[u8]) -> Result<bool, Unreadable> {
-        if self.depth >= ATTACHED_DEPTH_MAX {
-            return Err(Unreadable::TooComplex);
-        }
-        let (head, header_bytes) = mime::head(raw);
-        let headers = Headers::read(&head);
-        let concerns_account = self.concerns_account || headers.concerns_account();
+    /// Adds the text of a container. Returns its files, and whether it is also kept as a file itself, which requires
+    /// that no header and no unused alternative has a credential.
+    fn unpack(
+        &mut self,
+        container: Container,
+        part: &Part<'_>,
+        content: &[u8],
+    ) -> Option<(Vec<Attachment>, bool)> {
+        let unpacked = container.open(content, part.head.file_name(), self.depth, &mut self.budget)?;
+        let (head, _) = mime::head(&unpacked.entity);
+        let (headers, root) = (Headers::read(&head), self.budget.parse(&unpacked.entity));
         let mut inner = Self {
             depth: self.depth + 1,
             source_bytes: self.source_bytes,
-            concerns_account,
+            budget: self.budget,
+            concerns_account: self.concerns_account || headers.concerns_account(),
             ..Self::default()
         };
-        match mime::parse(raw).and_then(|root| inner.visit(&root, true)) {
-            Ok(()) | Err(Unreadable::Malformed) => {}
-            Err(error) => return Err(error),
-        }
-        self.source_bytes = inner.source_bytes + header_bytes.unwrap_or(0);
-        let is_secret = concerns_account
-            || !inner.withheld.is_empty()
+        let is_read = root.is_some_and(|root| inner.visit(&root, true).is_ok());
+        (self.source_bytes, self.budget) = (inner.source_bytes, inner.budget);
+        let is_needed = !is_read || !unpacked.is_complete;
+        let is_secret = inner.concerns_account
+            || inner.has_withheld
             || credentials::occur_in(&inner.text)
             || ["Subject", "References", "In-Reply-To", "List-Unsubscribe"]
                 .iter()
                 .any(|name| credentials::occur_in(head.text(name)))
-            || self.depth == 0 && credentials::occur_in(raw);
-        let text = inner.whole_text();
-        if is_secret {
-            append(&mut self.withheld, &format!("---------- Attached email ----------\n{text}"));
+            || is_needed && credentials::occur_in(content);
+        self.has_withheld |= is_secret;
+        if container == Container::Email {
+            let text = inner.whole_text();
+            let fields = ["From", "Date", "Subject"].into_iter().filter(|name| head.has(name));
+            let fields: String =
+                fields.map(|name| format!("{name}: {}\n", headers::line(&head.text(name)))).collect();
+            append(&mut self.appendix, &format!("---------- Attached email ----------\n{fields}\n{text}"));
+            let forwards =
+                if self.attached.is_empty() { inner.forwards(&headers, &text) } else { Vec::new() };
+            self.attached.push(Attached { headers, text, forwards });
+        } else {
+            self.add_inner_text(&inner.cleaned(&inner.text));
+            append(&mut self.appendix, &inner.cleaned(&inner.appendix));
+            self.attached.append(&mut inner.attached);
         }
-        let forwards = if self.attached.is_empty() { inner.forwards(&headers, &text) } else { Vec::new() };
-        self.attached.push(Attached { headers, text, forwards });
-        Ok(is_secret)
+        if is_secret && is_needed && (!is_read || container != Container::Email) {
+            append(
+                &mut self.appendix,
+                "A part of this email is not stored, because it may contain a private link.",
+            );
+        }
+        Some((inner.files, is_needed && !is_secret))
+    }
+
+    /// Outlook repeats the text of a `winmail.dat` outside it.
+    fn add_inner_text(&mut self, text: &str) {
+        if self.text.is_empty() || alternative::adds_to(&self.text, text) {
+            append(&mut self.text, text);
+        }
     }
 }
 
@@ -268,22 +324,34 @@ impl FileLocation {
     /// The file, if these bytes of `range` are its encoded form.
     #[must_use]
     pub fn decode(&self, encoded: &[u8]) -> Option<Vec<u8>> {
-        self.verify(self.encoding, encoded)
+        let content = self.encoding.decode(encoded).ok()?;
+        let container = Container::detect(&content).unwrap_or(Container::Email);
+        self.extract(content, Some(container), &mut Budget::default())
     }
 
     /// The file, if it is anywhere in this email.
     #[must_use]
     pub fn find_in(&self, raw: &[u8]) -> Option<Vec<u8>> {
-        mime::parse(raw)
-            .ok()?
-            .leaves()
-            .into_iter()
-            .find_map(|part| self.verify(part.encoding(), part.content))
+        let mut budget = Budget::default();
+        mime::parse(raw).ok()?.leaves().into_iter().find_map(|part| {
+            let content = part.encoding().decode(part.content).ok()?;
+            let container = Container::of(part, &content);
+            self.extract(content, container, &mut budget)
+        })
     }
 
-    fn verify(&self, encoding: Encoding, encoded: &[u8]) -> Option<Vec<u8>> {
-        let content = encoding.decode(encoded).ok()?;
-        (digest(&[&content]) == self.digest).then(|| content.into_owned())
+    fn extract(
+        &self,
+        content: Cow<'_, [u8]>,
+        container: Option<Container>,
+        budget: &mut Budget,
+    ) -> Option<Vec<u8>> {
+        let is_wanted = |content: &[u8]| digest(&[content]) == self.digest;
+        if is_wanted(&content) {
+            Some(content.into_owned())
+        } else {
+            container?.find(&content, 0, budget, &is_wanted)
+        }
     }
 }
 

@@ -1,8 +1,9 @@
 //! Recognizes email that no person has written.
 
-use crate::Headers;
 use crate::mime::{Head, Part};
+use crate::{Headers, Sender};
 
+const RECIPIENTS_MAX: usize = 50;
 /// Headers that only vacation responders set.
 const VACATION_HEADERS: [&str; 4] = ["X-Autoreply", "X-Autorespond", "X-Autoresponder", "X-Vacation"];
 
@@ -11,6 +12,19 @@ pattern!(ACTION = r"(?im-u)^action: *([a-z]+)");
 pattern!(STATUS = r"(?:^|[ :#(-])([45]\.[0-7]\.[0-9]{1,3})(?:$|[ \r\n),;])");
 pattern!(DELAY_SUBJECT = r"(?i-u)^(warning|delayed|delivery delayed)|notification[ :(]+delay");
 pattern!(DELAY_TEXT = r"(?i-u)warning (message )?only|only a (temporary|warning)|not need to re-?send");
+// Reports and responders that lack the standard headers. A customer's parcel can be undeliverable too.
+pattern!(
+    ROBOT_SUBJECT = "^((undeliverable|unzustellbar|non remis|returned mail|delivery failure|automatic reply|auto|\
+                     auto[- ]?(reply|response)|automatische antwort|réponse automatique|respuesta automática) ?:|\
+                     out of (the )?office|mail delivery (fail|status|system)|mail system error|failure notice|\
+                     delivery status notification|undeliver(ed|able) (mail|message)|(email )?(abuse|feedback) report|\
+                     complaint about message from)"
+);
+pattern!(ROBOT_SENDER = r"(?i-u)^(mail[-_.]?(er)?[-_.]?d(ae|ea)mon|post[-_.]master|(double-)?bounces?)[-+@]");
+pattern!(
+    ROBOT_TEXT = r"(?im-u)^ *((final-recipient|diagnostic-code|reporting-mta|feedback-type):|this is the mail system at)|(^|[ :])5[0-9]{2}[ -]#?5\.[0-7]\.[0-9]"
+);
+pattern!(RECIPIENT = r"(?i)^(?:final|original)-recipient:(?:[^;]*;)? *<?([^ <>]+)");
 
 /// Who or what wrote an email.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,7 +46,11 @@ pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> K
     let report = parts.iter().find(|part| part.mime.ends_with("delivery-status"));
     let from = headers.from.as_ref().map_or_else(|| head.value("From"), |from| from.address.clone());
     let (submitted, precedence) = (head.keyword("Auto-Submitted"), head.keyword("Precedence"));
-    if report.is_some() || head.has("X-Failed-Recipients") || DAEMON.is_match(&from) {
+    let report_type = head.parameter("report-type").unwrap_or_default().to_ascii_lowercase();
+    // An abuse report quotes an email of ours that was delivered.
+    if report_type == "feedback-report" || parts.iter().any(|part| part.mime == "message/feedback-report") {
+        Kind::Bulk
+    } else if report.is_some() || head.has("X-Failed-Recipients") || DAEMON.is_match(&from) {
         delivery_report(headers, &report.or(parts.first()).map(|part| part.excerpt()).unwrap_or_default())
     } else if submitted == "auto-replied"
         || precedence == "auto_reply"
@@ -47,6 +65,8 @@ pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> K
         || matches!(precedence.as_str(), "bulk" | "list" | "junk")
         || head.has("List-Id")
         || head.has("List-Unsubscribe")
+        || ROBOT_SENDER.is_match(&from)
+        || parts.first().is_some_and(|part| ROBOT_TEXT.is_match(&part.excerpt()))
     {
         Kind::Bulk
     } else {
@@ -57,6 +77,8 @@ pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> K
 /// Whether it is marked as bulk mail by other headers than those of a group.
 pub(crate) fn is_generated(head: &Head) -> bool {
     !matches!(head.keyword("Auto-Submitted").as_str(), "" | "no")
+        || head.keyword("Content-Type") == "multipart/report"
+        || ROBOT_SUBJECT.is_match(&head.text("Subject").to_lowercase())
         || matches!(head.keyword("Precedence").as_str(), "bulk" | "junk") && !head.has("List-Post")
 }
 
@@ -65,6 +87,21 @@ pub(crate) fn is_from_server(head: &Head) -> bool {
         || head.keyword("Return-Path") == "<>"
         || head.keyword("Content-Type") == "multipart/report"
         || ["From", "Return-Path"].iter().any(|name| head.value(name).to_ascii_lowercase().contains("daemon"))
+}
+
+pub(crate) fn failed_recipients(head: &Head, parts: &[&Part<'_>]) -> Vec<String> {
+    let report = parts.iter().find(|part| part.mime.ends_with("delivery-status"));
+    let report = report.map(|part| part.excerpt().replace('\r', "")).unwrap_or_default();
+    let failed = report
+        .split("\n\n")
+        .filter(|it| ACTION.captures(it).is_some_and(|it| it[1].eq_ignore_ascii_case("failed")));
+    let named =
+        failed.flat_map(str::lines).filter_map(|line| Some(RECIPIENT.captures(line)?.get(1)?.as_str()));
+    let listed = head.values("X-Failed-Recipients").flat_map(|value| value.split(','));
+    let all = named.chain(listed).take(RECIPIENTS_MAX).filter_map(|it| Sender::new(it.trim(), None));
+    let mut addresses: Vec<String> = all.map(|it| it.address).collect();
+    addresses.dedup();
+    addresses
 }
 
 fn delivery_report(headers: &Headers, text: &str) -> Kind {

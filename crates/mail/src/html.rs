@@ -25,6 +25,9 @@ const BLOCKS: [&str; 13] = [
 ];
 /// The classes and ids of the containers in which mail programs put the previous email.
 const QUOTE_CONTAINERS: [&str; 3] = ["yahoo_quoted", "protonmail_quote", "zmail_extra"];
+/// Bytes and lines of a cell with data. A larger one is part of a layout.
+const CELL: (usize, usize) = (400, 3);
+const SPAN_MAX: usize = 16;
 
 enum Visit<'a> {
     Enter(Node<'a>),
@@ -40,6 +43,8 @@ struct Writer {
     has_space: bool,
     quotes: usize,
     preformatted: usize,
+    /// Where the cells of the innermost row start; `None` in a row that contains another.
+    cells: Option<Vec<usize>>,
 }
 
 pub(crate) fn to_text(html: &str) -> Result<String, Unreadable> {
@@ -70,6 +75,8 @@ impl Writer {
             Some("br") => self.breaks += 1,
             Some("hr") => self.write("________"),
             Some("li") => self.write("- "),
+            Some("tr") => self.cells = Some(Vec::new()),
+            Some("blockquote") => self.cells = None,
             Some("td" | "th") => self.has_space = true,
             Some("pre") => self.preformatted += 1,
             // Some programs send an emoji as a picture.
@@ -87,9 +94,33 @@ impl Writer {
                 self.write(&format!(" <{target}>"));
             }
         }
+        if let (Some("td" | "th"), Some(cells)) = (node.tag_name(), &mut self.cells) {
+            let span = node.attr("colspan").and_then(|it| it.parse().ok()).unwrap_or(1).clamp(1, SPAN_MAX);
+            cells.push(start);
+            cells.extend(std::iter::repeat_n(self.text.len(), span - 1));
+        } else if node.tag_name() == Some("tr") {
+            self.join_cells(start);
+        }
         self.preformatted -= usize::from(node.tag_name() == Some("pre"));
         self.quotes -= usize::from(is_quote(node));
         self.separate(node);
+    }
+
+    /// Rewrites a row of data as one line, with tabs between its cells. Masking reads a tab as a space.
+    fn join_cells(&mut self, start: usize) {
+        let Some(mut bounds) = self.cells.take().filter(|it| it.first() == Some(&start)) else { return };
+        bounds.push(self.text.len());
+        let marks = format!("\n{}", "> ".repeat(self.quotes));
+        let cells: Vec<String> =
+            bounds.windows(2).map(|it| self.text[it[0]..it[1]].replace(&marks, "\n")).collect();
+        let is_data = |cell: &String| cell.len() <= CELL.0 && cell.trim().lines().count() <= CELL.1;
+        if cells.iter().all(is_data) && cells.iter().filter(|cell| !cell.trim().is_empty()).count() > 1 {
+            let cells: Vec<_> =
+                cells.iter().map(|it| it.split_whitespace().collect::<Vec<_>>().join(" ")).collect();
+            self.text.truncate(start);
+            self.text.extend([&marks, cells.join("\t").trim_end()]);
+            self.breaks = 1;
+        }
     }
 
     fn separate(&mut self, node: &Node<'_>) {

@@ -2,11 +2,12 @@
 //!
 //! | Module | Purpose |
 //! |---|---|
-//! | `mime` | Splits an email into parts within the limits, and decodes them |
+//! | `mime`, `charset` | Splits an email into parts within the limits, and decodes them |
 //! | `headers`, `authentication` | Addresses, subject and threading; the DMARC result |
 //! | `classify` | Bounces, automatic replies and bulk mail |
-//! | `body`, `html` | The text and the files |
-//! | `quotes` | Which lines are new |
+//! | `body`, `alternative`, `html` | The text and the files |
+//! | `unpack` | Attached emails, `winmail.dat` and signed S/MIME |
+//! | `quotes` | Which lines are new, quoted or a signature |
 //! | `relay` | The author behind a group, a form or a forward |
 //! | `report` | The recipients in a delivery report |
 //! | `token` | Reply tokens |
@@ -20,8 +21,10 @@ macro_rules! pattern {
     };
 }
 
+mod alternative;
 mod authentication;
 mod body;
+mod charset;
 mod classify;
 pub mod credentials;
 mod headers;
@@ -31,6 +34,7 @@ mod quotes;
 mod relay;
 mod report;
 mod token;
+mod unpack;
 
 use aws_lc_rs::digest::{Context, SHA256};
 use base64::Engine as _;

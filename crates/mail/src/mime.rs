@@ -6,10 +6,9 @@ use std::io::BufRead as _;
 use std::ops::Range;
 
 use mail_parser::decoders::base64::base64_decode;
-use mail_parser::decoders::charsets::map::charset_decoder;
 use mail_parser::{HeaderForm, Message, MessageParser, MimeHeaders as _};
 
-use crate::{HEADER_BYTES, Unreadable};
+use crate::{HEADER_BYTES, Unreadable, charset};
 
 const DEPTH_MAX: usize = 16;
 const PARTS_MAX: usize = 500;
@@ -65,7 +64,7 @@ pub(crate) fn head(raw: &[u8]) -> (Head, Option<usize>) {
     }
     // Some programs write headers in the character set of the body.
     let charset = head.parameter("charset").filter(|name| !name.to_ascii_lowercase().starts_with("utf"));
-    (parse(decode_text(&section, charset).as_bytes()), body)
+    (parse(charset::decode(&section, charset).as_bytes()), body)
 }
 
 /// Each line with its offset and its line break.
@@ -183,7 +182,7 @@ impl Part<'_> {
     /// The text in the first `limit` bytes of its content.
     pub(crate) fn text(&self, limit: usize) -> Result<String, Unreadable> {
         let bytes = self.encoding().decode(&self.content[..self.content.len().min(limit)])?;
-        Ok(decode_text(&bytes, self.head.parameter("charset")))
+        Ok(charset::decode(&bytes, self.head.parameter("charset")))
     }
 
     pub(crate) fn excerpt(&self) -> String {
@@ -239,21 +238,4 @@ fn quoted_printable(bytes: &[u8]) -> Vec<u8> {
     // The line break of a final soft break belongs to the boundary.
     decoded.truncate(decoded.len() - usize::from(bytes.ends_with(b"=")));
     decoded
-}
-
-/// Labels for ASCII, Latin-1 and UTF-8 are often wrong, so the bytes decide between UTF-8 and Windows-1252.
-fn decode_text(bytes: &[u8], charset: Option<&str>) -> String {
-    let label = charset.unwrap_or_default().trim().to_ascii_lowercase();
-    let is_vague =
-        matches!(label.as_str(), "" | "us-ascii" | "ascii" | "iso-8859-1" | "latin1" | "utf-8" | "utf8");
-    let declared = if is_vague { None } else { charset_decoder(label.as_bytes()) };
-    let guessed = || {
-        let errors = bytes.utf8_chunks().filter(|chunk| !chunk.invalid().is_empty()).count();
-        let sequences =
-            || bytes.utf8_chunks().flat_map(|it| it.valid().chars()).filter(|c| !c.is_ascii()).count();
-        charset_decoder(b"windows-1252").filter(|_| errors > 0 && errors > sequences())
-    };
-    declared
-        .or_else(guessed)
-        .map_or_else(|| String::from_utf8_lossy(bytes).into_owned(), |decode| decode(bytes))
 }

@@ -1,7 +1,7 @@
 //! Text, quotes, files and limits.
 
 use base64::Engine as _;
-use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use holdfast_mail::{EMAIL_BYTES, Email, FileLocation, Unreadable};
 use proptest::prelude::*;
 
@@ -123,13 +123,8 @@ fn files_keep_their_bytes_and_a_repeated_picture_is_listed_once() {
 fn an_email_beyond_the_limits_is_unreadable_but_keeps_its_sender() {
     let nested: String =
         (0..100).map(|n| format!("Content-Type: multipart/mixed; boundary={n}\n\n--{n}\n")).collect();
-    let attached = STANDARD.encode("Content-Type: message/rfc822\n\n".repeat(20_000));
     for (read, expected) in [
         (email(&nested, "x"), Unreadable::TooComplex),
-        (
-            email("Content-Type: message/rfc822\nContent-Transfer-Encoding: base64\n", attached),
-            Unreadable::TooComplex,
-        ),
         (email(MIXED, "--b\n\nx\n".repeat(1_000)), Unreadable::TooComplex),
         (email("Content-Type: text/html\n", "<div>".repeat(10_000)), Unreadable::TooComplex),
         (email(&format!("X: {}\n", "x".repeat(300_000)), "x"), Unreadable::TooComplex),

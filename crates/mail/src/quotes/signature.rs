@@ -1,0 +1,125 @@
+//! Recognizes signatures, and the footers of companies, lists and devices.
+
+use super::{ends_with_colon, is_blank};
+use crate::Headers;
+
+/// Lines of a signature with its footers.
+const LINES_MAX: usize = 60;
+/// Lowercase words that occur in names, titles and contact details.
+const PARTICLES: &str = "of and at for the de del des du la le van von der den da di und et für tel fax phone mobile \
+    mob cell office direct email e-mail web ext image logo she/her he/him they/them manager director";
+
+pattern!(
+    pub(super) DEVICE = r"^(Sent (from|via|with|using)|Get|Von meinem|Gesendet (von|mit)|Envoyé (de|depuis)|Enviado (de|do|desde)|Inviato da|Verzonden (vanaf|met)|Verstuurd vanaf|Sendt fra|Skickat från)[ a-z]{0,8} ([A-Z][^ ]* ){0,3}(iPhone|iPad|Outlook|Android|Galaxy|Samsung|Black[Bb]erry|Windows|Mail|(smart|mobile )?phone|mobile)®?( ([A-Z0-9][^ ]*|for|für|on|iOS|iPhone|gesendet|smartphone|wireless|device|secure email)){0,4}\.? ?(<[^ ]+>)? ?$"
+);
+pattern!(pub(super) AFTERTHOUGHT = r"(?i)^p\.? ?s[.: ]|[?？]( |$)");
+// These two read lower case.
+pattern!(
+    FOOTER = "(e-?mail|message|communication|transmission|attachments).{0,100}(confidential|privileged|intended (only|solely))|\
+              intended recipient|if you (have )?received? (this|it) .{0,20}(in error|by mistake)|before printing|\
+              registered (in|office|number)|accepts? (no|any) (liability|responsibility)|(checked|scanned) (for viruses|by)|\
+              virus-free|no virus found|you (received|are receiving) this|to unsubscribe|/listinfo/|\
+              reply to this email directly|vertrauliche|richtige adressat|amtsgericht|registergericht|\
+              (message|courriel|mensaje|correo|mensagem).{0,100}confiden|informazioni.{0,100}riservat|\
+              bericht.{0,100}vertrouwelijk"
+);
+pattern!(
+    PERSONAL = r"(^| )(i|i'm|my|me|ich|meine?n?|mir|je|mon|mi|ik|mijn|refund|cancel|urgent|broken|wrong)[ .,!]|[?？] |(^| )p\.?s[.: ]"
+);
+pattern!(CONTACT = r"@|www\.|https?:|[0-9][0-9 ()./-]{7,}");
+pattern!(FULL_NAME = r"^(\p{Lu}[\p{L}.'-]+ ?){2,4}$");
+pattern!(
+    REFERENCE = r"(^| )(order|invoice|booking|ticket|new address|bestellung|rechnung|commande|pedido)[ :#]"
+);
+
+/// The first line of the signature or footer with which the lines end. Some text precedes it.
+pub(super) fn start(lines: &[&str], headers: &Headers) -> Option<usize> {
+    let from = trailer(lines, headers).max(1);
+    (from..lines.len())
+        .filter(|at| !is_blank(lines[*at]))
+        .find(|at| {
+            let (line, rest) = (lines[*at].trim(), &lines[*at..]);
+            let above = lines[..*at].iter().rfind(|line| !is_blank(line));
+            let is_card = FULL_NAME.is_match(line)
+                && !line.ends_with('.')
+                && rest.iter().take_while(|it| !is_blank(it)).skip(1).any(|it| CONTACT.is_match(it));
+            // Below a salutation or a colon, a name and an address are the message.
+            let is_announced = above.is_some_and(|it| {
+                ends_with_colon(it) || *it == lines[0] && it.ends_with(',') && !it.contains("hank")
+            });
+            !is_announced
+                && (is_sender(line, headers) || is_blank(lines[at - 1]) && (is_card || is_footer(rest)))
+        })
+        .map(|at| {
+            at - lines[1..at]
+                .iter()
+                .rev()
+                .take_while(|it| !it.contains(|c: char| !"-_=*— ".contains(c)))
+                .count()
+        })
+}
+
+/// Whether lines below a quote are only footers, or a signature with contact details.
+pub(super) fn is_trailer(lines: &[&str], headers: &Headers) -> bool {
+    let Some(first) = lines.iter().position(|line| line.contains(char::is_alphanumeric)) else {
+        return false;
+    };
+    trailer(lines, headers) <= first
+        && (is_footer(&lines[first..])
+            || is_sender(lines[first], headers) && lines.iter().any(|it| CONTACT.is_match(it)))
+}
+
+/// Where the last lines start that have no sentence of the sender.
+fn trailer(lines: &[&str], headers: &Headers) -> usize {
+    let mut start = lines.len();
+    for paragraph in lines[start.saturating_sub(LINES_MAX)..].rsplit(|line| is_blank(line)) {
+        let details = paragraph.iter().rev().take_while(|it| is_detail(it) || is_sender(it, headers)).count();
+        if details < paragraph.len() && !is_footer(paragraph) {
+            return start - details;
+        }
+        start = start.saturating_sub(paragraph.len() + 1);
+    }
+    start
+}
+
+/// Whether the first paragraph is a notice that software has added.
+fn is_footer(lines: &[&str]) -> bool {
+    let paragraph = lines.split(|line| is_blank(line)).next().unwrap_or_default();
+    let text = format!("{} ", paragraph.join(" ").to_lowercase());
+    // A sentence before the notice may be the sender's.
+    FOOTER.find(&text).is_some_and(|found| !text[..found.start()].contains(". ")) && !PERSONAL.is_match(&text)
+}
+
+/// Whether a line has only names, numbers and addresses.
+fn is_detail(line: &str) -> bool {
+    let words = || line.split_whitespace().map(|word| word.trim_matches(|c: char| !c.is_alphanumeric()));
+    let is_name = |word: &str| {
+        word.len() < 2
+            || word.starts_with(|c: char| c.is_uppercase() || c.is_numeric())
+            || word.is_ascii() && word.contains(['@', '.', ':'])
+            || PARTICLES.split(' ').any(|it| it == word)
+    };
+    let shouted = words().filter(|word| word.len() > 2 && word.chars().all(char::is_uppercase)).count();
+    let lower = format!("{} ", line.to_lowercase());
+    DEVICE.is_match(line)
+        || words().all(is_name) && shouted < 3 && !PERSONAL.is_match(&lower) && !REFERENCE.is_match(&lower)
+}
+
+/// Whether a line starts with the sender's name, or a part of it, and continues at most with a title.
+pub(super) fn is_sender(line: &str, headers: &Headers) -> bool {
+    let Some(from) = &headers.from else { return false };
+    let words = |text: &str| -> Vec<String> {
+        let all = text[..text.floor_char_boundary(200)].split(|c: char| !c.is_alphabetic());
+        all.filter(|word| word.len() > 1 && !matches!(*word, "Dr" | "Mr" | "Mrs" | "Ms"))
+            .map(str::to_lowercase)
+            .collect()
+    };
+    let known = words(from.name.as_deref().or(from.address.split('@').next()).unwrap_or_default());
+    let (name, title) = line.split_once([',', '|', '(']).unwrap_or((line, ""));
+    let found = words(name);
+    let matches = found.iter().filter(|word| known.contains(word)).count();
+    matches > 0
+        && !name.contains(|c: char| c.is_numeric() || c == '@')
+        && (matches == found.len() || known.contains(&found[0]) && FULL_NAME.is_match(name.trim()))
+        && is_detail(title)
+}

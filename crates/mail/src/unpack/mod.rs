@@ -1,0 +1,127 @@
+//! Opens the parts that contain other parts. Each yields a MIME entity, which is read like an email.
+
+mod rtf;
+mod signed;
+mod tnef;
+
+use std::borrow::Cow;
+
+use crate::EMAIL_BYTES;
+use crate::mime::{self, Part};
+
+/// Containers within each other.
+const DEPTH_MAX: usize = 4;
+/// Bytes and parts that are unpacked from one email, on all levels together.
+const BYTES_MAX: usize = 2 * EMAIL_BYTES;
+const PARTS_MAX: usize = 1_000;
+/// The start of a compound file, such as an email that Outlook has saved.
+const COMPOUND: &[u8] = b"\xd0\xcf\x11\xe0";
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Container {
+    Email,
+    /// Outlook's `winmail.dat`.
+    Tnef,
+    /// Signed or encrypted S/MIME.
+    Smime,
+    /// Outlook's `.msg`, which is not unpacked.
+    Saved,
+}
+
+/// What has been unpacked from one email.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Budget {
+    bytes: usize,
+    parts: usize,
+}
+
+pub(crate) struct Unpacked<'a> {
+    pub(crate) entity: Cow<'a, [u8]>,
+    /// Whether the container has nothing else of value.
+    pub(crate) is_complete: bool,
+}
+
+impl Container {
+    pub(crate) fn of(part: &Part<'_>, content: &[u8]) -> Option<Self> {
+        let name = part.head.file_name().unwrap_or_default().to_ascii_lowercase();
+        let is_email =
+            matches!(part.mime.as_str(), "message/rfc822" | "message/global") || name.ends_with(".eml");
+        let is_saved = name.ends_with(".msg") && content.starts_with(COMPOUND);
+        Self::detect(content).or(is_email.then_some(Self::Email)).or(is_saved.then_some(Self::Saved))
+    }
+
+    pub(crate) fn detect(content: &[u8]) -> Option<Self> {
+        if content.starts_with(tnef::SIGNATURE) {
+            Some(Self::Tnef)
+        } else {
+            signed::is_cms(content).then_some(Self::Smime)
+        }
+    }
+
+    /// The name under which it is kept. Its extension ensures that it is opened as nothing else.
+    pub(crate) fn file_name(self, given: Option<&str>) -> String {
+        let (stem, extension) = match self {
+            Self::Email => ("message", ".eml"),
+            Self::Tnef => ("winmail", ".dat"),
+            Self::Smime => ("smime", ".p7m"),
+            Self::Saved => ("message", ".msg"),
+        };
+        let name = crate::headers::line(given.unwrap_or(stem));
+        if name.to_ascii_lowercase().ends_with(extension) { name } else { name + extension }
+    }
+
+    /// `None` if it is encrypted, damaged or beyond the limits.
+    pub(crate) fn open<'a>(
+        self,
+        content: &'a [u8],
+        name: Option<&str>,
+        depth: usize,
+        budget: &mut Budget,
+    ) -> Option<Unpacked<'a>> {
+        budget.bytes += content.len();
+        if depth >= DEPTH_MAX || budget.bytes > BYTES_MAX || budget.parts > PARTS_MAX {
+            return None;
+        }
+        match self {
+            Self::Email => Some(Unpacked { entity: content.into(), is_complete: false }),
+            Self::Tnef => tnef::unpack(content, &mut budget.bytes),
+            Self::Smime => signed::unpack(content, name),
+            Self::Saved => None,
+        }
+    }
+
+    /// The first file within it that `is_wanted` accepts.
+    pub(crate) fn find(
+        self,
+        content: &[u8],
+        depth: usize,
+        budget: &mut Budget,
+        is_wanted: &dyn Fn(&[u8]) -> bool,
+    ) -> Option<Vec<u8>> {
+        let unpacked = self.open(content, None, depth, budget)?;
+        budget.parse(&unpacked.entity)?.leaves().into_iter().find_map(|part| {
+            let inner = part.encoding().decode(part.content).ok()?;
+            if is_wanted(&inner) {
+                return Some(inner.into_owned());
+            }
+            Self::of(part, &inner)?.find(&inner, depth + 1, budget, is_wanted)
+        })
+    }
+}
+
+impl Budget {
+    pub(crate) fn parse<'a>(&mut self, entity: &'a [u8]) -> Option<Part<'a>> {
+        let root = mime::parse(entity).ok();
+        self.parts += root.as_ref().map_or(PARTS_MAX / 4, |root| root.leaves().len());
+        root
+    }
+}
+
+/// The header section of an unpacked file.
+fn file_head(mime: &str, name: &str, is_inline: bool) -> String {
+    let name: String =
+        name[..name.floor_char_boundary(512)].bytes().map(|byte| format!("%{byte:02X}")).collect();
+    let parameter = if name.is_empty() { name } else { format!("; filename*=utf-8''{name}") };
+    let disposition = if is_inline { "inline" } else { "attachment" };
+    format!("Content-Type: {mime}\r\nContent-Disposition: {disposition}{parameter}\r\n\r\n")
+}

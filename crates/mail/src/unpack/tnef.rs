@@ -1,0 +1,181 @@
+//! Reads the text and the files of a `winmail.dat` (MS-OXTNEF). No maintained crate does.
+
+use encoding_rs::{Encoding, UTF_16LE, WINDOWS_1252};
+
+use super::{Unpacked, file_head, rtf};
+use crate::{charset, digest};
+
+pub(super) const SIGNATURE: &[u8] = b"\x78\x9f\x3e\x22";
+const FILES_MAX: usize = 200;
+
+// Attributes.
+const BODY: usize = 0x800c;
+const FILE_DATA: usize = 0x800f;
+const FILE_TITLE: usize = 0x8010;
+const FILE_START: usize = 0x9002;
+const MESSAGE_PROPERTIES: usize = 0x9003;
+const FILE_PROPERTIES: usize = 0x9005;
+const CODE_PAGE: usize = 0x9007;
+// MAPI properties.
+const PLAIN: usize = 0x1000;
+const RTF: usize = 0x1009;
+const HTML: usize = 0x1013;
+const CONTENT: usize = 0x3701;
+const LONG_NAME: usize = 0x3707;
+const MEDIA_TYPE: usize = 0x370e;
+const CONTENT_ID: usize = 0x3712;
+const HTML_CODE_PAGE: usize = 0x3fde;
+// Their types.
+const OBJECT: usize = 0x0d;
+const UNICODE: usize = 0x1f;
+const MULTIPLE: usize = 0x1000;
+
+struct Cursor<'a>(&'a [u8]);
+
+#[derive(Default)]
+struct Message<'a> {
+    encoding: Option<&'static Encoding>,
+    html_encoding: Option<&'static Encoding>,
+    plain: String,
+    html: &'a [u8],
+    rtf: &'a [u8],
+    files: Vec<File<'a>>,
+}
+
+#[derive(Default)]
+struct File<'a> {
+    name: String,
+    mime: String,
+    has_id: bool,
+    content: &'a [u8],
+}
+
+/// Of a damaged container, it returns what precedes the damage. Decompressed bytes are added to `spent`.
+pub(super) fn unpack(content: &[u8], spent: &mut usize) -> Option<Unpacked<'static>> {
+    let mut message = Message::default();
+    let mut is_complete = message.read(Cursor(content.get(SIGNATURE.len() + 2..)?)).is_some();
+    let (subtype, text) = if !message.html.is_empty() {
+        (
+            "html",
+            charset::decode(message.html, message.html_encoding.or(message.encoding).map(Encoding::name)),
+        )
+    } else if message.plain.is_empty() && !message.rtf.is_empty() {
+        let text = rtf::read(message.rtf, spent);
+        is_complete &= text.is_some();
+        ("plain", text.unwrap_or_default())
+    } else {
+        ("plain", message.plain)
+    };
+    // No content can contain its own hash.
+    let boundary = digest(&[content]);
+    let mut entity = format!(
+        "Content-Type: multipart/mixed; boundary=\"{boundary}\"\r\n\r\n--{boundary}\r\n\
+         Content-Type: text/{subtype}; charset=utf-8\r\n\r\n{text}\r\n--{boundary}"
+    )
+    .into_bytes();
+    for File { name, mime, has_id, content } in message.files {
+        let head = if mime == "multipart/signed" {
+            // Outlook keeps a signed email as one file with its own headers.
+            String::new()
+        } else if mime.contains('/')
+            && !mime.starts_with("multipart")
+            && mime.len() < 128
+            && mime.bytes().all(|it| it.is_ascii_graphic())
+        {
+            file_head(&mime, &name, has_id && mime.starts_with("image/"))
+        } else {
+            file_head("application/octet-stream", &name, false)
+        };
+        for piece in [b"\r\n", head.as_bytes(), content, b"\r\n--", boundary.as_bytes()] {
+            entity.extend_from_slice(piece);
+        }
+    }
+    entity.extend(b"--");
+    Some(Unpacked { entity: entity.into(), is_complete })
+}
+
+impl<'a> Message<'a> {
+    fn read(&mut self, mut cursor: Cursor<'a>) -> Option<()> {
+        let mut is_intact = true;
+        // Some servers append a line break.
+        while cursor.0.len() > 2 {
+            let (_level, id, _type, length) =
+                (cursor.take(1)?, cursor.number(2)?, cursor.take(2)?, cursor.number(4)?);
+            let (value, _checksum) = (cursor.take(length)?, cursor.take(2)?);
+            match id {
+                CODE_PAGE => self.encoding = code_page(value),
+                BODY => self.plain = self.string(0, value),
+                FILE_START if self.files.len() == FILES_MAX => return None,
+                FILE_START => self.files.push(File::default()),
+                FILE_TITLE if self.files.last()?.name.is_empty() => self.set(LONG_NAME, 0, value)?,
+                FILE_DATA => self.set(CONTENT, 0, value)?,
+                MESSAGE_PROPERTIES | FILE_PROPERTIES => is_intact &= self.properties(Cursor(value)).is_some(),
+                _ => {}
+            }
+        }
+        is_intact.then_some(())
+    }
+
+    fn properties(&mut self, mut cursor: Cursor<'a>) -> Option<()> {
+        for _ in 0..cursor.number(4)? {
+            let (kind, id) = (cursor.number(2)?, cursor.number(2)?);
+            if id >= 0x8000 {
+                let (_namespace, has_name, length) =
+                    (cursor.take(16)?, cursor.number(4)? == 1, cursor.number(4)?);
+                cursor.padded(if has_name { length } else { 0 })?;
+            }
+            let width = match kind & !MULTIPLE {
+                0x01..=0x04 | 0x0a | 0x0b => Some(4),
+                0x05..=0x07 | 0x14 | 0x40 => Some(8),
+                0x48 => Some(16),
+                OBJECT | 0x1e | UNICODE | 0x102 => None,
+                _ => return None,
+            };
+            let count = if width.is_none() || kind & MULTIPLE != 0 { cursor.number(4)? } else { 1 };
+            for _ in 0..count {
+                let length = width.or_else(|| cursor.number(4))?;
+                self.set(id, kind, cursor.padded(length)?)?;
+            }
+        }
+        Some(())
+    }
+
+    fn set(&mut self, id: usize, kind: usize, value: &'a [u8]) -> Option<()> {
+        match id {
+            PLAIN => self.plain = self.string(kind, value),
+            RTF => self.rtf = value,
+            HTML => self.html = value,
+            HTML_CODE_PAGE => self.html_encoding = code_page(value),
+            // An object, such as an attached email, starts with the id of its interface.
+            CONTENT => self.files.last_mut()?.content = value.get(if kind == OBJECT { 16 } else { 0 }..)?,
+            LONG_NAME => self.files.last_mut()?.name = self.string(kind, value),
+            MEDIA_TYPE => self.files.last_mut()?.mime = self.string(kind, value).to_ascii_lowercase(),
+            CONTENT_ID => self.files.last_mut()?.has_id = true,
+            _ => {}
+        }
+        Some(())
+    }
+
+    fn string(&self, kind: usize, value: &[u8]) -> String {
+        let encoding = if kind == UNICODE { UTF_16LE } else { self.encoding.unwrap_or(WINDOWS_1252) };
+        encoding.decode(value).0.trim_end_matches('\0').to_owned()
+    }
+}
+
+fn code_page(value: &[u8]) -> Option<&'static Encoding> {
+    codepage::to_encoding_no_replacement(u16::from_le_bytes(*value.first_chunk()?))
+}
+
+impl<'a> Cursor<'a> {
+    fn take(&mut self, length: usize) -> Option<&'a [u8]> {
+        self.0.split_off(..length)
+    }
+
+    fn padded(&mut self, length: usize) -> Option<&'a [u8]> {
+        self.take(length.checked_next_multiple_of(4)?)?.get(..length)
+    }
+
+    fn number(&mut self, width: usize) -> Option<usize> {
+        Some(self.take(width)?.iter().rfold(0, |number, byte| (number << 8) | usize::from(*byte)))
+    }
+}
