@@ -1,9 +1,8 @@
 //! Recognizes email that no person has written.
 
+use crate::Headers;
 use crate::mime::{Head, Part};
-use crate::{Headers, Sender};
 
-const RECIPIENTS_MAX: usize = 50;
 /// Headers that only vacation responders set.
 const VACATION_HEADERS: [&str; 4] = ["X-Autoreply", "X-Autorespond", "X-Autoresponder", "X-Vacation"];
 
@@ -24,7 +23,6 @@ pattern!(ROBOT_SENDER = r"(?i-u)^(mail[-_.]?(er)?[-_.]?d(ae|ea)mon|post[-_.]mast
 pattern!(
     ROBOT_TEXT = r"(?im-u)^ *((final-recipient|diagnostic-code|reporting-mta|feedback-type):|this is the mail system at)|(^|[ :])5[0-9]{2}[ -]#?5\.[0-7]\.[0-9]"
 );
-pattern!(RECIPIENT = r"(?i)^(?:final|original)-recipient:(?:[^;]*;)? *<?([^ <>]+)");
 
 /// Who or what wrote an email.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,21 +85,6 @@ pub(crate) fn is_from_server(head: &Head) -> bool {
         || head.keyword("Return-Path") == "<>"
         || head.keyword("Content-Type") == "multipart/report"
         || ["From", "Return-Path"].iter().any(|name| head.value(name).to_ascii_lowercase().contains("daemon"))
-}
-
-pub(crate) fn failed_recipients(head: &Head, parts: &[&Part<'_>]) -> Vec<String> {
-    let report = parts.iter().find(|part| part.mime.ends_with("delivery-status"));
-    let report = report.map(|part| part.excerpt().replace('\r', "")).unwrap_or_default();
-    let failed = report
-        .split("\n\n")
-        .filter(|it| ACTION.captures(it).is_some_and(|it| it[1].eq_ignore_ascii_case("failed")));
-    let named =
-        failed.flat_map(str::lines).filter_map(|line| Some(RECIPIENT.captures(line)?.get(1)?.as_str()));
-    let listed = head.values("X-Failed-Recipients").flat_map(|value| value.split(','));
-    let all = named.chain(listed).take(RECIPIENTS_MAX).filter_map(|it| Sender::new(it.trim(), None));
-    let mut addresses: Vec<String> = all.map(|it| it.address).collect();
-    addresses.dedup();
-    addresses
 }
 
 fn delivery_report(headers: &Headers, text: &str) -> Kind {

@@ -27,7 +27,9 @@ const PUBLIC_PROVIDERS: &str = "gmail googlemail outlook hotmail live msn yahoo 
     btinternet comcast att verizon uol bol rediffmail";
 
 pattern!(DOMAIN_NAME = r"@([^.]+)(\.com?)?\.[^.]+$");
-pattern!(NO_REPLY = r"(?i)^([^@]*[-_.+])?(no|do[-_.]?not|dont)[-_.]?reply|^ne[-_.]?pas[-_.]?repondre");
+pattern!(
+    NO_REPLY = r"(?i)^([^@]*[-_.+])?(no|do[-_.]?not|dont)[-_.]?reply|@no-?reply\.|^(ne.?pas.?repondre|(nicht|keine).?antwort|na?o.?respond|non.?rispond)"
+);
 pattern!(ADDRESS = r#"[^\s@<>()\[\],;:"*'][^\s@<>()\[\],;:"*]*@[^\s@<>()\[\],;:"*'?&]+"#);
 
 /// The headers that groups and relaying servers add.

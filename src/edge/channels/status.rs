@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 
 use axum::Json;
+use axum::extract::Path;
 use futures_util::future::try_join_all;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::center::Center;
 use crate::center::messaging::Channel;
+use crate::edge::http::Params;
 use crate::edge::policy::{Caller, Permission};
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
@@ -17,7 +19,7 @@ use crate::outbound::channels::{Channels, Fault, LatestActivity, Topic, is_expir
 use crate::types::Time;
 
 pub(in crate::edge) fn routes() -> Routes {
-    handlers![list_channels]
+    handlers![list_channels, list_review_emails]
 }
 
 /// The channels that the caller may see.
@@ -122,6 +124,56 @@ async fn list_channels(shared: SharedState, caller: Caller) -> Result<Json<Chann
     });
     let statuses = statuses.map(|status| with_bind(status, channels, now));
     Ok(Json(ChannelList { channels: statuses.collect() }))
+}
+
+/// Emails that a person must check in the mailbox.
+#[derive(Serialize, ToSchema)]
+struct ReviewPage {
+    /// Those that the server does not return, and then up to 20 of the review folder, newest first.
+    emails: Vec<ReviewEmail>,
+    /// Requests the next page.
+    #[schema(required)]
+    cursor: Option<String>,
+}
+
+/// An email that could not be read.
+#[derive(Serialize, ToSchema)]
+struct ReviewEmail {
+    /// `too_large`, `too_complex`, `malformed`, `unreadable`, `no_sender`, `own_address`, `unknown_bounce`,
+    /// `rejected` or `unavailable`.
+    reason: &'static str,
+    /// Where it is in the mailbox.
+    folder: String,
+    #[schema(required)]
+    received_at: Option<Moment>,
+    /// Masked, and only for supervisors.
+    #[schema(required)]
+    from: Option<String>,
+    /// Masked, and only for supervisors.
+    #[schema(required)]
+    subject: Option<String>,
+}
+
+/// List the emails that a channel could not read
+///
+/// The list comes from the mail server. To remove an entry, move or delete its email there.
+#[utoipa::path(get, path = "/v1/channels/{name}/review", tag = "channels", params(("cursor" = Option<String>, Query)),
+    responses((status = 200, body = ReviewPage), (status = 404, description = "no_channel")))]
+async fn list_review_emails(
+    caller: Caller,
+    Path(name): Path<String>,
+    params: Params,
+) -> Result<Json<ReviewPage>, Problem> {
+    let before = params.number("cursor")?;
+    let (emails, next) = caller.unread_emails(&name, before).await?;
+    let emails = emails.into_iter().map(|email| ReviewEmail {
+        reason: email.reason,
+        folder: email.folder,
+        received_at: email.arrived.map(Moment),
+        from: email.from,
+        subject: email.subject,
+    });
+    Ok(Json(ReviewPage { emails: emails.collect(), cursor: next.map(|uid| uid.to_string()) }))
 }
 
 fn with_bind(status: ChannelStatus, channels: &Channels, now: Time) -> ChannelStatus {

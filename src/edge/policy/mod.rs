@@ -20,6 +20,7 @@ mod forward;
 mod inbox;
 mod inbox_counts;
 mod lists;
+mod mailbox;
 mod orphans;
 mod records;
 mod reply_address;

@@ -139,7 +139,7 @@ impl Activity {
 }
 
 pub(super) struct ActivityLog {
-    rows: Arc<dyn Rows>,
+    pub(super) rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
     /// When this node last wrote each row.
     written: Mutex<HashMap<String, BTreeMap<Key, Time>>>,

@@ -45,6 +45,7 @@ pub(super) use self::attachments::spawn_download;
 pub use self::attachments::{FileHost, ImportError, IncomingFile};
 pub use self::incoming::has_our_correlation;
 pub use self::jobs::JobError;
+pub(crate) use self::mailbox::Unread;
 use crate::center::Center;
 use crate::files::Files;
 use crate::runtime::{Runtime, watch};

@@ -133,6 +133,8 @@ pub(in crate::outbound) fn reason(failure: Failure) -> Reason {
         Failure::Token(_) if failure.is_transient() => {
             of(ErrorClass::Transient).fix("Check `oauth_token_url`.")
         }
+        Failure::Smtp { stage: smtp::QUOTA, .. } => of(ErrorClass::Transient)
+            .fix("Wait until the sending quota resets or have it raised, and delete sent copies if the mailbox is full."),
         _ if failure.is_transient() => {
             of(ErrorClass::Transient).fix("Check `smtp`, the firewall and the server's certificate.")
         }

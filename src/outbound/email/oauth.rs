@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use parking_lot::Mutex;
+use serde_json::Value;
 
 use crate::center::Secret;
 use crate::center::integrations::OAuthClient;
@@ -68,8 +69,8 @@ impl TokenCache {
     }
 }
 
-fn form(Grant { client, refresh_token }: &Grant) -> String {
-    let (kind, key, value): (&str, &str, &str) = match refresh_token.as_deref() {
+fn form(client: &OAuthClient, refresh_token: Option<&str>) -> String {
+    let (kind, key, value): (&str, &str, &str) = match refresh_token {
         Some(token) => ("refresh_token", "refresh_token", token),
         None => ("client_credentials", "scope", client.scope.as_str()),
     };
@@ -83,13 +84,40 @@ fn form(Grant { client, refresh_token }: &Grant) -> String {
 
 /// A token and its lifetime. Without `expires_in`, it is used once.
 async fn fetch(shared: &Shared, grant: &Grant) -> Result<(String, Duration), Failure> {
-    let url = http::parse_url(&grant.client.token_url)?;
-    let post = Post::new(url, "application/x-www-form-urlencoded", form(grant));
-    let json = http::parse_json(http::send(shared, post).await?.body()?)?;
+    let json = match grant.refresh_token.as_deref() {
+        Some(configured) => refresh(shared, &grant.client, configured).await?,
+        None => request(shared, &grant.client, None).await?,
+    };
     let token = json["access_token"]
         .as_str()
         .ok_or_else(|| Failure::invalid_response("`access_token` is missing"))?;
     // Some endpoints send the number as a string.
     let seconds = plain(&json["expires_in"]).parse().unwrap_or(0);
     Ok((token.to_owned(), Duration::from_secs(seconds)))
+}
+
+/// Entra ID replaces the refresh token in every response, and the configured one expires after 90 days.
+async fn refresh(shared: &Shared, client: &OAuthClient, configured: &str) -> Result<Value, Failure> {
+    let channels = shared.channels.get().await.ok_or(Failure::NoResponse)?;
+    let latest = channels.latest_refresh_token(configured).await;
+    let json = match request(shared, client, latest.as_deref().or(Some(configured))).await {
+        Err(failure) if latest.is_some() && !failure.is_transient() => {
+            request(shared, client, Some(configured)).await?
+        }
+        result => result?,
+    };
+    if let Some(next) = json["refresh_token"].as_str().filter(|next| *next != configured) {
+        channels.save_refresh_token(configured, next).await;
+    }
+    Ok(json)
+}
+
+async fn request(
+    shared: &Shared,
+    client: &OAuthClient,
+    refresh_token: Option<&str>,
+) -> Result<Value, Failure> {
+    let url = http::parse_url(&client.token_url)?;
+    let post = Post::new(url, "application/x-www-form-urlencoded", form(client, refresh_token));
+    http::parse_json(http::send(shared, post).await?.body()?)
 }

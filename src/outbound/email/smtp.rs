@@ -22,6 +22,8 @@ const MESSAGE: &str = "the message";
 /// The stages of the further recipients. Errors are logged, so they have a position instead of an address.
 pub(super) const CC_STAGES: [&str; crate::session::email::CC_MAX] =
     ["Cc 1", "Cc 2", "Cc 3", "Cc 4", "Cc 5", "Cc 6", "Cc 7", "Cc 8", "Cc 9", "Cc 10"];
+/// The stage of a rejection that applies to every email of the account.
+pub(super) const QUOTA: &str = "the message, because of a limit of the sending account";
 /// Time for the reply to `QUIT`, which does not affect the result.
 const QUIT_TIMEOUT: Duration = Duration::from_secs(1);
 
@@ -53,7 +55,14 @@ pub(super) async fn deliver(
         Tls::Implicit | Tls::Required | Tls::Opportunistic | Tls::BestEffort | Tls::Off => {}
     }
     if let Some(Login { mechanisms, credentials }) = login {
-        connection.auth(mechanisms, &credentials).await.map_err(|error| failure(AUTH, &error))?;
+        let mut result = connection.auth(mechanisms, &credentials).await;
+        // Gmail rejects a token with a challenge, which the library does not answer.
+        if connection.server_info().get_auth_mechanism(mechanisms) == Some(Mechanism::Xoauth2)
+            && result.as_ref().is_err_and(Error::is_client)
+        {
+            result = connection.command("\r\n").await.and(result);
+        }
+        result.map_err(|error| failure(AUTH, &error))?;
     }
     if let Some(message) = message {
         let content = message.formatted();
@@ -128,6 +137,32 @@ pub(in crate::outbound) fn is_bad_address(code: &str) -> bool {
     matches!(code, "5.1.1" | "5.1.2" | "5.1.3" | "5.1.6" | "5.1.10" | "5.2.1")
 }
 
+/// Whether the sender has reached a limit, and not the recipient's mailbox or this email's size.
+fn is_quota(status: u16, code: Option<&str>, text: &str) -> bool {
+    let has_any = |words: &[&str]| words.iter().any(|word| text.contains(word));
+    match code {
+        Some("5.4.5" | "5.1.90" | "5.7.232" | "5.7.233" | "5.7.705") => true,
+        // Exchange Online: the daily limit, and a mailbox that is full of sent copies.
+        Some("5.2.0" | "5.2.2") if status == 554 => {
+            !has_any(&["recipient address", "invalid", "size", "corrupt", "spam", "virus"])
+        }
+        _ => {
+            has_any(&["quota", "limit", "too many m", "too many e"])
+                && has_any(&[
+                    "sending",
+                    "sender",
+                    "daily",
+                    "hour",
+                    "per day",
+                    "outbound",
+                    "rate limit",
+                    "ratelimit",
+                ])
+                && !has_any(&["size", "receiv"])
+        }
+    }
+}
+
 /// A reply's text can quote the recipient, so only its codes are kept.
 fn failure(stage: &'static str, error: &Error) -> Failure {
     let detail = error.source().map(ToString::to_string).unwrap_or_default();
@@ -136,7 +171,8 @@ fn failure(stage: &'static str, error: &Error) -> Failure {
             word.len() <= 9 && word.split('.').map(|part| part.parse::<u16>().is_ok()).eq([true; 3])
         };
         let code = detail.split_whitespace().next().filter(is_code).map(str::to_owned);
-        Failure::Smtp { status: status.into(), code, stage }
+        let is_quota = stage != AUTH && is_quota(status.into(), code.as_deref(), &detail.to_lowercase());
+        Failure::Smtp { status: status.into(), code, stage: if is_quota { QUOTA } else { stage } }
     } else if error.is_client() {
         Failure::InvalidRequest(format!("SMTP, {stage}: {detail}"))
     } else if error.is_response() {

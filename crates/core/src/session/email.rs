@@ -25,7 +25,14 @@ pub const REFERENCES: &str = "email.references";
 /// The fact of an act with the lines that are not folded.
 pub const NEW_LINES: &str = "email.new_lines";
 /// The same in an event, in characters of its masked text. Redaction replaces line breaks too.
-pub(super) const NEW_CHARS: &str = "email.new";
+const NEW_CHARS: &str = "email.new";
+/// The fact of an act with the new lines above a signature that is not folded.
+pub const MAIN_LINES: &str = "email.main_lines";
+const MAIN_CHARS: &str = "email.main";
+/// The facts with a range of the text: in an act, and in an event.
+pub(super) const RANGES: [(&str, &str); 2] = [(NEW_LINES, NEW_CHARS), (MAIN_LINES, MAIN_CHARS)];
+/// The detail of a file that is an email in any form, such as a `winmail.dat`.
+pub const CONTAINER: &str = "email.container";
 /// The fact with the web conversation whose resume email it answers. That one is asked first.
 pub const WEB_SESSION: &str = "email.session";
 /// The fact that allows that conversation to take it. Otherwise it only recognizes a duplicate.
@@ -144,13 +151,16 @@ impl ChannelEvent {
 
     /// What a flow reads of its text, as [`EventKind::main_text`].
     pub(super) fn main_text<'a>(&self, text: &'a str) -> &'a str {
-        let new = self.new_bytes(text).map_or(text, |new| &text[new]);
+        let new = self
+            .bytes_of(MAIN_LINES, text)
+            .or_else(|| self.bytes_of(NEW_LINES, text))
+            .map_or(text, |new| &text[new]);
         if self.facts.contains_key(KIND) { salutation::strip(new) } else { new }
     }
 
-    /// The bytes of its text that are not folded; `None` if all are shown.
-    pub(super) fn new_bytes(&self, text: &str) -> Option<Range<usize>> {
-        let lines = read_range(self.facts.get(NEW_LINES)?)?;
+    /// The bytes of its text in the lines that a fact names.
+    pub(super) fn bytes_of(&self, fact: &str, text: &str) -> Option<Range<usize>> {
+        let lines = read_range(self.facts.get(fact)?)?;
         let offset = |line: usize| -> usize { text.split_inclusive('\n').take(line).map(str::len).sum() };
         let start = offset(lines.start);
         let length = text[start..offset(lines.end)].trim_end().len();
@@ -176,16 +186,23 @@ impl EventKind {
     /// The text of a message without an email's quotes and signature; `None` if nothing remains.
     #[must_use]
     pub fn new_text(&self) -> Option<&str> {
+        self.text_in(&[NEW_CHARS])
+    }
+
+    /// The part of a message that the first of these facts names, or else all of it.
+    fn text_in(&self, facts: &[&str]) -> Option<&str> {
         let Self::Message { text, meta, .. } = self else { return None };
-        let Some(chars) = meta.as_deref().and_then(MessageMeta::new_chars) else { return Some(text) };
+        let Some(chars) = facts.iter().find_map(|fact| read_range(meta.as_deref()?.facts.get(*fact)?)) else {
+            return Some(text);
+        };
         let offset = |count: usize| text.char_indices().nth(count).map_or(text.len(), |(at, _)| at);
         Some(&text[offset(chars.start)..offset(chars.end)]).filter(|new| !new.is_empty())
     }
 
-    /// [`Self::new_text`] without an email's salutation and sign-off.
+    /// [`Self::new_text`] without an email's salutation, sign-off and signature.
     #[must_use]
     pub fn main_text(&self) -> Option<&str> {
-        let new = self.new_text()?;
+        let new = self.text_in(&[MAIN_CHARS, NEW_CHARS])?;
         Some(if self.meta().is_some_and(|meta| meta.is_email()) { salutation::strip(new) } else { new })
     }
 }

@@ -42,7 +42,9 @@ pattern!(
               je (veux|voudrais|souhaite)|quiero|(please|you) (also )?(cancel|refund|replace|resend|ship|deliver|change|send it)|\
               my (order|money|refund|parcel|account|address|new|card|booking|invoice)|bitte (stornieren|erstatten))"
 );
-pattern!(REQUEST = r"(^|[.!] )(please|(can|could|would|will) you|why|where|when|what|is (this|it|that)|bitte|merci de|por favor)[ ,]");
+pattern!(
+    REQUEST = r"(^|[.!] )(please|(can|could|would|will) you|why|where|when|what|is (this|it|that)|bitte|merci de|por favor)[ ,]"
+);
 
 /// The lines that are not folded; `None` if all are shown.
 pub(crate) fn new_lines(text: &str, headers: &Headers) -> Option<Range<usize>> {
@@ -194,8 +196,14 @@ fn has_answer(lines: &[&str], body: usize, is_bare: bool, headers: &Headers) -> 
     let is_pasted = is_bare && !names(&headers.subject) && !headers.to.iter().any(names);
     let mut last_lines =
         text.iter().filter(|line| !is_blank(line)).skip(1).collect::<Vec<_>>().into_iter().rev().take(3);
-    is_pasted && (paragraphs.iter().any(|it| REQUEST.is_match(it) || ANSWER.is_match(it))
-            || paragraphs.iter().skip(1).rev().take(2).any(|it| it.contains(['?', '？']) && !it.contains("://")))
+    is_pasted
+        && (paragraphs.iter().any(|it| REQUEST.is_match(it) || ANSWER.is_match(it))
+            || paragraphs
+                .iter()
+                .skip(1)
+                .rev()
+                .take(2)
+                .any(|it| it.contains(['?', '？']) && !it.contains("://")))
         || paragraphs.iter().skip(usize::from(!is_bare)).rev().take(2).any(|it| ANSWER.is_match(it))
         || last_lines.any(|line| !is_quoted(line) && signature::is_sender(line, headers))
 }

@@ -43,7 +43,7 @@ impl Channels {
         for folder in [&mailbox.folder, &mailbox.processed_folder] {
             imap.select(folder).await?;
             for uid in imap.search("ALL").await?.into_iter().rev().take(SAMPLES) {
-                let raw = imap.fetch(uid, 0..SAMPLE_BYTES).await?;
+                let raw = imap.try_fetch(uid, 0..SAMPLE_BYTES).await?;
                 samples.extend(raw.map(|raw| Email::read(&raw, usize::MAX).headers.authentication));
             }
         }

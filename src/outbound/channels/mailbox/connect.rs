@@ -101,7 +101,7 @@ pub(super) fn lost<E>(_: E) -> Reason {
     unavailable("the connection ended, or a response was invalid")
 }
 
-fn rejected() -> Reason {
+pub(super) fn rejected() -> Reason {
     Reason::new(ErrorClass::AuthExpired, "The IMAP server rejected the login.")
-        .fix("Check the user name and the credentials, and that the account may use IMAP.")
+        .fix("Check the user name and the credentials, and that the account may use IMAP for this mailbox.")
 }

@@ -39,6 +39,7 @@ pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, body: &Body, file:
         details: present([
             (email::CHANNEL, Some(arrival.channel.to_owned())),
             (email::PICTURE, file.is_inline.then(|| file.location.digest.clone())),
+            (email::CONTAINER, file.is_container.then(String::new)),
             (email::SIGNATURE_FILE, is_signature.then(String::new)),
         ]),
         name: file.name.clone(),
@@ -100,6 +101,7 @@ impl Channels {
                 return Ok(Some(content));
             }
         }
+        imap.create_folders(mailbox).await?;
         for folder in [&mailbox.folder, &mailbox.processed_folder] {
             imap.select(folder).await?;
             for uid in imap.search(&locator.criteria).await?.into_iter().take(CANDIDATES_MAX) {

@@ -1,6 +1,7 @@
 //! The IMAP commands that a channel uses. The library's `fetch` and `search` ignore the final status, so a
 //! failure would look like a missing email; these check it.
 
+use std::io;
 use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,7 +11,7 @@ use async_imap::imap_proto::{AttributeValue, Capability, MailboxDatum, Response,
 use holdfast_channels::{ErrorClass, Reason};
 use jiff::Timestamp;
 
-use super::connect::{Stream, lost, sign_in, unavailable};
+use super::connect::{Stream, lost, rejected, sign_in, unavailable};
 use crate::center::messaging::Mailbox;
 use crate::outbound::Shared;
 use crate::types::Time;
@@ -25,6 +26,11 @@ pub(in crate::outbound::channels) struct Connection {
     shared: Arc<Shared>,
     /// In upper case.
     capabilities: Vec<String>,
+    mailbox: Mailbox,
+    /// The folders that this server only accepts below the inbox.
+    nested: Vec<String>,
+    /// The selected folder and its `UIDVALIDITY`.
+    selected: (String, u32),
 }
 
 /// An email in the selected folder.
@@ -40,23 +46,38 @@ pub(super) fn is_rejection(error: &Reason) -> bool {
     error.code.is_some()
 }
 
+fn unless_rejected<T: Default>(result: Result<T, Reason>) -> Result<T, Reason> {
+    result.or_else(|error| if is_rejection(&error) { Ok(T::default()) } else { Err(error) })
+}
+
 impl Connection {
     pub(super) async fn open(shared: Arc<Shared>, mailbox: &Mailbox) -> Result<Self, Reason> {
         let session =
             shared.timeout(SIGN_IN_TIMEOUT, sign_in(&shared, mailbox)).await.ok_or_else(timed_out)??;
-        let mut connection = Self { session, shared, capabilities: Vec::new() };
+        let mut connection = Self {
+            session,
+            shared,
+            capabilities: Vec::new(),
+            mailbox: mailbox.clone(),
+            nested: Vec::new(),
+            selected: (String::new(), 0),
+        };
         connection.capabilities = connection.query("CAPABILITY", capabilities).await?.concat();
+        // Some providers open no folder for an anonymous client.
+        if connection.supports("ID") {
+            let id = concat!("ID (\"name\" \"Holdfast\" \"version\" \"", env!("CARGO_PKG_VERSION"), "\")");
+            unless_rejected(connection.run(id).await)?;
+        }
         Ok(connection)
     }
 
     /// Creates the processed and the review folder, unless they exist.
     pub(super) async fn create_folders(&mut self, mailbox: &Mailbox) -> Result<(), Reason> {
         for folder in [&mailbox.processed_folder, &mailbox.review_folder] {
-            match self.run(&format!("STATUS \"{folder}\" (UIDVALIDITY)")).await {
+            match self.create(folder).await {
                 Err(error) if is_rejection(&error) => {
-                    self.run(&format!("CREATE \"{folder}\"")).await?;
-                    // Many mail programs show only subscribed folders.
-                    self.run(&format!("SUBSCRIBE \"{folder}\"")).await?;
+                    self.nested.push(folder.clone());
+                    self.create(folder).await?;
                 }
                 result => result?,
             }
@@ -64,9 +85,31 @@ impl Connection {
         Ok(())
     }
 
+    async fn create(&mut self, folder: &str) -> Result<(), Reason> {
+        let path = self.path(folder);
+        let status = format!("STATUS {path} (UIDVALIDITY)");
+        match self.run(&status).await {
+            Err(error) if is_rejection(&error) => {}
+            result => return result,
+        }
+        match self.run(&format!("CREATE {path}")).await {
+            // Another connection may have created it.
+            Err(error) => self.run(&status).await.map_err(|_| error),
+            // Many mail programs show only subscribed folders.
+            Ok(()) => unless_rejected(self.run(&format!("SUBSCRIBE {path}")).await),
+        }
+    }
+
+    fn path(&self, folder: &str) -> String {
+        let prefix = if self.nested.iter().any(|it| it == folder) { "INBOX." } else { "" };
+        format!("\"{prefix}{folder}\"")
+    }
+
     /// Returns the folder's `UIDVALIDITY`.
     pub(super) async fn select(&mut self, folder: &str) -> Result<u32, Reason> {
-        Ok(self.query(&format!("SELECT \"{folder}\""), validity).await?.pop().unwrap_or(0))
+        let command = format!("SELECT {}", self.path(folder));
+        self.selected = (folder.to_owned(), self.query(&command, validity).await?.pop().unwrap_or(0));
+        Ok(self.selected.1)
     }
 
     /// The UIDs that match, oldest first.
@@ -76,10 +119,13 @@ impl Connection {
         Ok(uids)
     }
 
-    /// Those of the emails that still exist, oldest first.
+    /// Those of the emails that the server lists, oldest first. One damaged email can make it list none.
     pub(super) async fn list(&mut self, uids: &[u32]) -> Result<Vec<Listed>, Reason> {
-        let mut emails =
-            self.query(&format!("UID FETCH {} (INTERNALDATE RFC822.SIZE)", set(uids)), listed).await?;
+        if uids.is_empty() {
+            return Ok(Vec::new());
+        }
+        let command = format!("UID FETCH {} (INTERNALDATE RFC822.SIZE)", set(uids));
+        let mut emails = unless_rejected(self.query(&command, listed).await)?;
         emails.sort_by_key(|email| email.uid);
         Ok(emails)
     }
@@ -90,12 +136,42 @@ impl Connection {
         Ok(self.query(&command, content).await?.pop())
     }
 
+    /// Like [`Self::fetch`], but also `None` if the server cannot read the email.
+    pub(super) async fn try_fetch(
+        &mut self,
+        uid: u32,
+        bytes: Range<usize>,
+    ) -> Result<Option<Vec<u8>>, Reason> {
+        unless_rejected(self.fetch(uid, bytes).await)
+    }
+
     pub(super) async fn move_to(&mut self, uids: &[u32], folder: &str) -> Result<(), Reason> {
+        let (mut uids, path) = (uids.to_vec(), self.path(folder));
         if self.supports("MOVE") {
-            return self.run(&format!("UID MOVE {} \"{folder}\"", set(uids))).await;
+            match self.run(&format!("UID MOVE {} {path}", set(&uids))).await {
+                Err(error) if error == invalid_response() => self.reconnect_without_move().await?,
+                result => return result,
+            }
+            let left = self.search(&format!("UID {}", set(&uids))).await?;
+            uids.retain(|uid| left.contains(uid));
         }
-        self.run(&format!("UID COPY {} \"{folder}\"", set(uids))).await?;
-        self.delete(uids).await
+        if uids.is_empty() {
+            return Ok(());
+        }
+        self.run(&format!("UID COPY {} {path}", set(&uids))).await?;
+        self.delete(&uids).await
+    }
+
+    /// Older Exchange servers answer `MOVE` with an invalid line, after which the library cannot continue.
+    async fn reconnect_without_move(&mut self) -> Result<(), Reason> {
+        self.session = Self::open(self.shared.clone(), &self.mailbox).await?.session;
+        self.capabilities.retain(|name| name != "MOVE");
+        let (folder, validity) = self.selected.clone();
+        if self.select(&folder).await? == validity {
+            Ok(())
+        } else {
+            Err(unavailable("its UIDs have changed"))
+        }
     }
 
     /// Without UIDPLUS they are only flagged, because `EXPUNGE` would also remove what others have flagged.
@@ -133,9 +209,14 @@ impl Connection {
         let exchange = async move {
             let id = session.run_command(command.to_owned()).await.map_err(lost)?;
             let mut values = Vec::new();
-            while let Some(response) = session.read_response().await.map_err(lost)? {
+            while let Some(response) = session.read_response().await.map_err(unreadable)? {
                 match response.parsed() {
                     Response::Done { tag, status: Status::Ok, .. } if *tag == id => return Ok(values),
+                    Response::Done { outcome, .. }
+                        if outcome.information.as_deref().is_some_and(denies_access) =>
+                    {
+                        return Err(rejected());
+                    }
                     Response::Done { .. } => return Err(rejection(command)),
                     other => values.extend(read(other)),
                 }
@@ -150,11 +231,23 @@ pub(super) fn timed_out() -> Reason {
     unavailable("it did not respond in time")
 }
 
+/// Microsoft 365 accepts the login of an application without access to the mailbox, and then rejects its commands.
+fn denies_access(text: &str) -> bool {
+    text.contains("authenticated but not connected")
+}
+
+fn invalid_response() -> Reason {
+    Reason::new(ErrorClass::Transient, "The IMAP server sent an invalid response.")
+}
+
+fn unreadable(error: io::Error) -> Reason {
+    if error.kind() == io::ErrorKind::Other { invalid_response() } else { lost(error) }
+}
+
 fn rejection(command: &str) -> Reason {
     Reason::new(ErrorClass::Transient, "The IMAP server rejected a command.")
         .code(command.trim_start_matches("UID ").split(' ').next().unwrap_or_default())
-        .fix("Check the mailbox's quota and permissions, and `folder`, `processed_folder` and `review_folder`. \
-              Some servers require names such as INBOX.Processed.")
+        .fix("Check the mailbox's quota and permissions, and `folder`, `processed_folder` and `review_folder`.")
 }
 
 fn set(uids: &[u32]) -> String {

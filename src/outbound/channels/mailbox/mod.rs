@@ -7,6 +7,8 @@
 //! | `origin` | Decides who wrote an email |
 //! | `receive` | Decides where an email belongs, and converts it |
 //! | `thread` | Topics, Cc addresses, and emails for another person's thread |
+//! | `review` | Lists what could not be read |
+//! | `refresh` | Stores a replaced refresh token |
 //! | `download` | Fetches an attachment |
 //! | `send` | Collects the content of a reply |
 //! | `check` | The connection test |
@@ -18,6 +20,8 @@ mod imap;
 mod origin;
 mod reader;
 mod receive;
+mod refresh;
+mod review;
 mod send;
 mod thread;
 
@@ -33,6 +37,7 @@ use holdfast_mail::TrustedServer;
 
 pub(super) use self::imap::Connection;
 use self::reader::Reader;
+pub(crate) use self::review::Unread;
 use super::Channels;
 use crate::center::Center;
 use crate::center::messaging::Mailbox;

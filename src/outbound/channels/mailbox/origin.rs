@@ -50,7 +50,10 @@ impl Arrival<'_> {
             && headers.relay.is_post
             && !self.is_group_post(headers)
             && !self.is_relay(headers, &sender.address);
-        let is_anonymous = token.is_none() && !is_newsletter && !self.is_person(headers, &sender.address);
+        // A server's reports concern different customers.
+        let is_report = email.kind == Kind::Bulk && headers.is_from_server && relays.is_empty();
+        let is_anonymous =
+            token.is_none() && (is_report || !is_newsletter && !self.is_person(headers, &sender.address));
         let is_verified = match token.map(|token| token.thread) {
             Some(Thread::Verified) => true,
             Some(Thread::Unverified | Thread::UnverifiedWithCc) => false,
@@ -68,7 +71,9 @@ impl Arrival<'_> {
             is_anonymous || forward.is_some_and(|it| !self.is_from_agents(email, &author.address, it));
         let kind = match email.kind {
             Kind::AutomaticReply if !is_submission => keys::AUTOMATIC_REPLY,
-            _ if dmarc == Dmarc::Fail || may_loop || needs_agent => keys::UNATTENDED,
+            _ if dmarc == Dmarc::Fail || may_loop || needs_agent || is_no_reply(&sender.address) => {
+                keys::UNATTENDED
+            }
             Kind::Message => keys::PERSONAL,
             Kind::Bulk if self.is_group_post(headers) => keys::PERSONAL,
             Kind::Bulk | Kind::AutomaticReply | Kind::Bounce { .. } | Kind::Delay => keys::UNATTENDED,

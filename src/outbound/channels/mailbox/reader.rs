@@ -8,7 +8,6 @@ use holdfast_channels::{ErrorClass, Reason};
 use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES};
 use jiff::Timestamp;
 
-use super::connect::unavailable;
 use super::imap::{Connection, Listed, is_rejection};
 use super::receive::{Arrival, Intake, Review};
 use crate::center::messaging::Mailbox;
@@ -34,6 +33,8 @@ const LOGIN_BACKOFF: u32 = 6;
 /// How often, and at which interval, an email checks for room among its conversation's pending attachments.
 const ROOM_CHECKS: (usize, Duration) = (50, Duration::from_millis(100));
 const DAY: u64 = 86_400_000;
+/// An email that is read later than this after its arrival gets no automatic reply.
+const ANSWER_WITHIN: u64 = 2 * DAY;
 
 /// What is known about an email in the inbox.
 enum Progress {
@@ -64,6 +65,8 @@ pub(super) struct Reader<'a> {
     /// The senders with an email that was not stored in this poll. Their later ones must not overtake it.
     delayed: BTreeSet<Vec<String>>,
     polls: u32,
+    /// Whether the connection failed while it listed a batch.
+    lists_singly: bool,
     /// The health that was last reported.
     is_failing: Option<bool>,
 }
@@ -71,7 +74,17 @@ pub(super) struct Reader<'a> {
 impl<'a> Reader<'a> {
     pub(super) fn new(channels: &'a Channels, name: &'a str, mailbox: &'a Mailbox) -> Self {
         let (emails, delayed) = (BTreeMap::new(), BTreeSet::new());
-        Self { channels, name, mailbox, validity: 0, emails, delayed, polls: 0, is_failing: None }
+        Self {
+            channels,
+            name,
+            mailbox,
+            validity: 0,
+            emails,
+            delayed,
+            polls: 0,
+            lists_singly: false,
+            is_failing: None,
+        }
     }
 
     /// Never returns.
@@ -105,13 +118,18 @@ impl<'a> Reader<'a> {
         let uids = imap.search(&since(self.mailbox.starts_at())).await?;
         let mut next_move = Time(0);
         for batch in self.begin_poll(validity, uids).chunks(BATCH) {
-            for listed in imap.list(batch).await? {
-                self.read(&mut imap, listed).await?;
+            let listing = if self.lists_singly { Ok(Vec::new()) } else { imap.list(batch).await };
+            self.lists_singly |= listing.is_err();
+            let listing = listing?;
+            for &uid in batch {
+                let listed = listing.iter().find(|it| it.uid == uid).copied();
+                self.read(&mut imap, uid, listed).await?;
                 if self.channels.runtime.now() >= next_move {
                     next_move = self.save_progress(&mut imap).await?;
                 }
             }
         }
+        self.lists_singly = false;
         self.move_finished(&mut imap).await?;
         Ok(imap)
     }
@@ -144,26 +162,34 @@ impl<'a> Reader<'a> {
         uids
     }
 
-    async fn read(&mut self, imap: &mut Connection, listed: Listed) -> Result<(), Reason> {
-        let Listed { uid, arrived, size } = listed;
+    /// An email that the server does not list or return keeps waiting.
+    async fn read(&mut self, imap: &mut Connection, uid: u32, listed: Option<Listed>) -> Result<(), Reason> {
+        let seen = listed.map_or_else(|| self.channels.runtime.now(), |it| it.arrived);
+        let entry = self.emails.entry(uid).or_insert((seen, Progress::Waiting { failed_fetches: 0 }));
+        if let (_, Progress::Waiting { failed_fetches }) = entry {
+            *failed_fetches = failed_fetches.saturating_add(1);
+        }
+        let listed = if listed.is_some() { listed } else { imap.list(&[uid]).await?.pop() };
+        let Some(listed @ Listed { arrived, size, .. }) = listed else { return Ok(()) };
         if arrived < self.mailbox.starts_at() {
             self.emails.insert(uid, (arrived, Progress::Old));
             return Ok(());
         }
-        let entry = self.emails.entry(uid).or_insert((arrived, Progress::Waiting { failed_fetches: 0 }));
-        if let (_, Progress::Waiting { failed_fetches }) = entry {
-            *failed_fetches = failed_fetches.saturating_add(1);
-        }
         // While the store fails, a batch takes minutes.
         self.report_oldest();
         let wanted = if size > EMAIL_BYTES { HEADER_BYTES } else { EMAIL_BYTES + 1 };
-        let raw =
-            imap.fetch(uid, 0..wanted).await?.ok_or_else(|| unavailable("it did not return an email"))?;
+        let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(()) };
         let email = self.channels.blocking(move || Email::read(&raw, size)).await;
         let (center, secret) = (self.channels.router.center(), self.channels.router.secret());
         let (channel, mailbox, validity) = (self.name, self.mailbox, self.validity);
         let arrival = Arrival { center: &center, channel, mailbox, secret, validity, listed };
-        let intake = email.map_or_else(|| Review::Malformed.into(), |email| arrival.intake(&email));
+        let mut intake = email.map_or_else(|| Review::Malformed.into(), |email| arrival.intake(&email));
+        if self.channels.runtime.now().since(arrived) > ANSWER_WITHIN {
+            let kind = intake.event.as_mut().and_then(|event| event.facts.get_mut(email::KIND));
+            kind.into_iter()
+                .filter(|it| it.as_str() == email::PERSONAL)
+                .for_each(|it| *it = email::UNATTENDED.to_owned());
+        }
         let progress = self.store(intake).await;
         self.emails.insert(uid, (arrived, progress));
         Ok(())
@@ -300,8 +326,17 @@ impl<'a> Reader<'a> {
     }
 
     fn report_health(&mut self, fault: Option<&Reason>) {
-        let has_changed = self.is_failing.replace(fault.is_some()) != Some(fault.is_some());
         report_disconnected(self.name, fault.is_some());
+        let is_stuck = |it: &Progress| matches!(it, Progress::Waiting { failed_fetches: FETCH_ATTEMPTS.. });
+        let stuck = self.emails.values().any(|(_, progress)| is_stuck(progress)).then(|| {
+            Reason::new(
+                ErrorClass::Transient,
+                "The IMAP server does not return one of the emails. The others are read.",
+            )
+            .fix("Open the inbox in a mail program, and answer, move or delete the email that remains there.")
+        });
+        let fault = fault.or(stuck.as_ref());
+        let has_changed = self.is_failing.replace(fault.is_some()) != Some(fault.is_some());
         if has_changed || fault.is_some() {
             self.channels.activity.note_mailbox(self.name, fault);
         }
@@ -332,7 +367,7 @@ async fn has_settled(channels: &Channels, name: &str, session: SessionId) -> boo
 }
 
 /// A search compares days in the server's time zone, so it starts a day earlier.
-fn since(start: Time) -> String {
+pub(super) fn since(start: Time) -> String {
     let day = Timestamp::from_millisecond(start.0.saturating_sub(DAY).cast_signed()).unwrap_or_default();
     day.strftime("SINCE %d-%b-%Y").to_string()
 }

@@ -254,6 +254,7 @@ impl Arrival<'_> {
             (keys::MESSAGE_ID, Some(email.headers.message_id.clone().unwrap_or_default())),
             (keys::REFERENCES, Some(email.headers.references.join(" "))),
             (keys::NEW_LINES, body.and_then(|body| body.new_lines.as_ref()).map(keys::write_range)),
+            (keys::MAIN_LINES, body.and_then(|body| body.main_lines.as_ref()).map(keys::write_range)),
             (keys::WEB_SESSION, web.map(|token| SessionId(token.session).to_string())),
             (keys::RESUMES, (is_recent && origin.kind != keys::UNATTENDED).then(String::new)),
         ])

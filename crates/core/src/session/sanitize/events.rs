@@ -14,7 +14,7 @@ impl EventKind {
                 let length = text.chars().count();
                 visit(TextField::Message, Text::Lines(text));
                 if let Some(meta) = meta.as_mut().filter(|_| text.chars().count() != length) {
-                    meta.facts.remove(email::NEW_CHARS);
+                    meta.facts.retain(|fact, _| email::RANGES.iter().all(|(_, chars)| fact != chars));
                 }
                 rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
             }

@@ -26,7 +26,7 @@ impl ChannelEvent {
                 visit(TextField::Message, Text::Lines(&mut message.text));
                 // A mask that spans lines would move the fold.
                 if message.text.lines().count() != lines {
-                    self.facts.remove(email::NEW_LINES);
+                    self.facts.retain(|fact, _| email::RANGES.iter().all(|(lines, _)| fact != lines));
                 }
                 let names = message.files.iter_mut().filter_map(|file| file.name.as_mut());
                 names.for_each(|name| visit(TextField::Notice, Text::Line(name)));

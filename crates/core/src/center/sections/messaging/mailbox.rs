@@ -49,7 +49,7 @@ pub struct Mailbox {
     pub forms: Vec<String>,
     /// Replies go to the original sender when anyone in your domain forwards an email, not only an agent. Switch it
     /// off for an internal help desk, whose customers are your colleagues.
-    #[key(Flag)]
+    #[key(Flag, on_for_new)]
     pub colleague_forwards: bool,
     /// The folder that is read.
     #[key(TITLE.check(check_folder), default = "INBOX")]

@@ -77,13 +77,12 @@ impl DecisionBuilder<'_> {
 }
 
 /// Notes in each piece of a text which of its characters are among the `new` bytes of the whole.
-pub(super) fn mark_new_text(events: &mut [EventKind], new: &Range<usize>) {
+pub(super) fn mark_new_text(events: &mut [EventKind], fact: &str, new: &Range<usize>) {
     let mut offset = 0;
     for event in events {
         let EventKind::Message { text, meta: Some(meta), .. } = event else { continue };
         let chars = |byte: usize| text[..byte.saturating_sub(offset).min(text.len())].chars().count();
-        meta.facts
-            .insert(email::NEW_CHARS.to_owned(), email::write_range(&(chars(new.start)..chars(new.end))));
+        meta.facts.insert(fact.to_owned(), email::write_range(&(chars(new.start)..chars(new.end))));
         offset += text.len();
     }
 }

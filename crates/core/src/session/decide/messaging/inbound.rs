@@ -105,8 +105,8 @@ impl DecisionBuilder<'_> {
         let meta = MessageMeta { address: Some(event.address.clone()), ..meta_of(event) };
         let rich = answer.map(|answer| Box::new(Rich::Answer(answer)));
         let mut events = content(&text, rich, &self.new_files(&text, files), meta);
-        if let Some(new) = event.new_bytes(&text) {
-            mark_new_text(&mut events, &new);
+        for (lines, chars) in email::RANGES {
+            event.bytes_of(lines, &text).iter().for_each(|new| mark_new_text(&mut events, chars, new));
         }
         self.push_content(&by, id, events)?;
         if self.state.is_parked() {
@@ -282,7 +282,7 @@ impl DecisionBuilder<'_> {
 
 fn meta_of(event: &ChannelEvent) -> MessageMeta {
     let mut facts = event.facts.clone();
-    facts.remove(email::NEW_LINES);
+    facts.retain(|fact, _| email::RANGES.iter().all(|(lines, _)| fact != lines));
     if let Some(quoted) = event.kind.refers_to().filter(|_| event.referenced.is_none()) {
         facts.insert(MessageMeta::QUOTED_ID.to_owned(), quoted.0.clone());
     }

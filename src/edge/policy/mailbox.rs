@@ -1,0 +1,37 @@
+//! The emails that a channel could not read.
+
+use tokio::sync::Semaphore;
+
+use super::{Caller, Permission};
+use crate::json::errors::{Code, Problem};
+use crate::outbound::channels::Unread;
+
+/// Each listing has its own IMAP connection, of which providers allow few.
+static LISTINGS: Semaphore = Semaphore::const_new(4);
+
+impl Caller {
+    /// One page and the cursor of the next. Senders and subjects are for those who may list the unit's records.
+    pub(crate) async fn unread_emails(
+        &self,
+        name: &str,
+        before: Option<u32>,
+    ) -> Result<(Vec<Unread>, Option<u32>), Problem> {
+        let (channels, center) = (self.shared.channels.get().ok_or(Code::NotFound)?, self.shared.center());
+        let channel = center.channels.get(name).ok_or(Code::NoChannel)?;
+        let service = center.services.get(&channel.service).ok_or(Code::NoChannel)?;
+        let [is_visible, shows_headers] = [Permission::SeeChannels, Permission::ListRecords]
+            .map(|it| self.rights().covers(it, &service.unit, false));
+        let mailbox = channel.mailbox().filter(|_| is_visible).ok_or(Code::NoChannel)?;
+        let _permit = LISTINGS.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
+        let listed = channels.unread_emails(name, mailbox, before).await;
+        let (mut emails, next) =
+            listed.map_err(|error| Problem { detail: error.to_string().into(), ..Code::Unknown.into() })?;
+        self.audit_list(format!("review:{name}"));
+        let masks = center.masks_of(service);
+        for value in emails.iter_mut().flat_map(|email| [&mut email.from, &mut email.subject]) {
+            *value =
+                value.as_deref().filter(|_| shows_headers).map(|text| masks.hide(text).text.into_owned());
+        }
+        Ok((emails, next))
+    }
+}
