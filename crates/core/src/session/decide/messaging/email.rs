@@ -7,7 +7,8 @@ use crate::center::messaging::Channel;
 use crate::contact::ChannelAddress;
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    ChannelReceipt, DeliveryOutcome, DeliveryRecorded, DeliveryTarget, EventKind, MediaRef, TargetKind,
+    ChannelEvent, ChannelReceipt, DeliveryOutcome, DeliveryRecorded, DeliveryTarget, EventKind, MediaRef,
+    TargetKind,
 };
 use crate::session::{Deferral, Refusal, email};
 use crate::types::Audience;
@@ -76,8 +77,15 @@ impl DecisionBuilder<'_> {
     }
 }
 
+/// Copies the ranges of an email's text to its pieces.
+pub(super) fn mark_new_text(events: &mut [EventKind], source: &ChannelEvent, text: &str) {
+    for (lines, chars) in email::RANGES {
+        source.bytes_of(lines, text).iter().for_each(|bytes| mark_range(events, chars, bytes));
+    }
+}
+
 /// Notes in each piece of a text which of its characters are among the `new` bytes of the whole.
-pub(super) fn mark_new_text(events: &mut [EventKind], fact: &str, new: &Range<usize>) {
+fn mark_range(events: &mut [EventKind], fact: &str, new: &Range<usize>) {
     let mut offset = 0;
     for event in events {
         let EventKind::Message { text, meta: Some(meta), .. } = event else { continue };

@@ -105,9 +105,7 @@ impl DecisionBuilder<'_> {
         let meta = MessageMeta { address: Some(event.address.clone()), ..meta_of(event) };
         let rich = answer.map(|answer| Box::new(Rich::Answer(answer)));
         let mut events = content(&text, rich, &self.new_files(&text, files), meta);
-        for (lines, chars) in email::RANGES {
-            event.bytes_of(lines, &text).iter().for_each(|new| mark_new_text(&mut events, chars, new));
-        }
+        mark_new_text(&mut events, event, &text);
         self.push_content(&by, id, events)?;
         if self.state.is_parked() {
             self.wake_by_message();
@@ -130,9 +128,7 @@ impl DecisionBuilder<'_> {
         let (by, meta) = (Actor::Integration(event.channel.clone()), meta_of(event));
         let meta = MessageMeta { external: true, ..meta };
         let mut events = content(&message.text, None, &message.files, meta);
-        if let Some(new) = event.new_bytes(&message.text) {
-            mark_new_text(&mut events, &new);
-        }
+        mark_new_text(&mut events, event, &message.text);
         self.push_content(&by, id, events)?;
         if is_new && self.state.is_on_email() {
             self.keep(event.data.clone());
