@@ -122,6 +122,22 @@ decisionLog:
   # For a shared directory: a PersistentVolumeClaim that all nodes can mount (ReadWriteMany).
   existingClaim: ""
 
+# Encryption at rest, with a key in a Secret or in Vault. Set it before the first installation, and keep a copy
+# of the key: without it all data is lost. See docs/runbook/encryption.md.
+encryption:
+  # A Secret whose entry `key` has 32 random bytes in Base64.
+  secretName: ""
+  # The Transit engine of Vault or OpenBao. For a private CA, set caBundle.
+  vault:
+    url: ""
+    # NAME or MOUNT/NAME.
+    key: ""
+    namespace: ""
+    # A Secret whose entry `token` has the token.
+    secretName: ""
+    # Instead of that Secret: the file to which an injected Vault agent writes the token.
+    tokenFile: ""
+
 # Runs `holdfast store restore` as a Job, and no nodes. See the chart's README.
 restore:
   enabled: false

@@ -44,7 +44,10 @@ fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
             std::fs::create_dir_all(path.as_ref().expect("a path")).expect("made");
         } else if let Some(path) = path.as_ref().filter(|_| value.starts_with("/etc/")) {
             std::fs::create_dir_all(path.parent().expect("a folder")).expect("made");
-            std::fs::write(path, format!("a secret of 32 characters: {value}")).expect("written");
+            let is_key = set["name"] == "HOLDFAST_ENCRYPTION__KEY_FILE";
+            let content =
+                if is_key { "A".repeat(43) + "=" } else { format!("a secret of 32 characters: {value}") };
+            std::fs::write(path, content).expect("written");
         }
         let value = path.map_or(value, |path| path.display().to_string());
         given.insert(set["name"].as_str().expect("a name").to_owned(), value);

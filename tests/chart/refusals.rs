@@ -6,7 +6,10 @@ const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 /// Values on top of a cluster's, and what the refusal says.
-const OF_A_CLUSTER: [(&str, &str); 36] = [
+const OF_A_CLUSTER: [(&str, &str); 39] = [
+    ("encryption.secretname=key", "secretname"),
+    ("encryption.vault.key=chat", "encryption.vault needs url"),
+    ("encryption.secretName=key,encryption.vault.key=chat", "set either encryption.secretName"),
     ("cassandra.contactPoints=null", "cassandra.contactPoints is missing"),
     ("cassandra.datacenter=", "nodetool status"),
     ("center.secretName=", "kubectl create secret generic holdfast-center --from-file=center.toml"),

@@ -85,3 +85,18 @@ fn the_decision_log_reaches_nodes_learners_and_the_job_that_replaces_them_in_a_r
     let is_node = |args: &Value| args[0] == "serve" && !list(args).contains(&"--role=edge".into());
     assert!(!objects.pods().iter().any(|pod| is_node(&pod.container()["args"])));
 }
+
+#[test]
+fn the_encryption_key_reaches_every_pod_with_a_store_and_no_edge() {
+    let Some(tools) = tools() else { return };
+    for restore in ["restore.enabled=false", "restore.enabled=true"] {
+        let objects =
+            tools.render(&["--set", CLUSTER, "--set", "encryption.secretName=key", "--set", restore]);
+        for pod in objects.pods() {
+            let names = each(&pod.container()["env"], "name");
+            let has_store = names.contains(&"HOLDFAST_STORE__CASSANDRA__KEYSPACE");
+            assert_eq!(names.contains(&"HOLDFAST_ENCRYPTION__KEY_FILE"), has_store, "{}", pod.of);
+            assert_eq!(each(&pod.container()["volumeMounts"], "name").contains(&"encryption"), has_store);
+        }
+    }
+}

@@ -8,6 +8,7 @@ mod bad;
 mod cost;
 mod crash;
 mod doors;
+mod encryption;
 mod files;
 mod gms;
 mod knowledge;

@@ -7,9 +7,10 @@ use super::tree::{Tree, expect_none};
 const PREFIX: &str = "HOLDFAST_";
 
 /// Files that hold names which are wrong on purpose, or which Kubernetes makes.
-const WRONG: [&str; 6] = [
+const WRONG: [&str; 7] = [
     "src/node/config/",
     "tests/it/typed/config.rs",
+    "tests/it/encryption/keys.rs",
     "tests/tidy/",
     "docs/guides/process-settings.md",
     "CHANGELOG.md",

@@ -43,7 +43,18 @@ pub fn command(binary: impl AsRef<OsStr>) -> Command {
     {
         command.env_remove(name);
     }
+    command.envs(test_switches());
     command
+}
+
+/// The variables that run any test or drill on an encrypted store, or with reversed ties.
+pub fn test_switches() -> impl Iterator<Item = (&'static str, String)> {
+    [
+        ("HOLDFAST_TEST_KEY_FILE", "HOLDFAST_ENCRYPTION__KEY_FILE"),
+        ("HOLDFAST_REVERSE_TIES", "HOLDFAST_REVERSE_TIES"),
+    ]
+    .into_iter()
+    .filter_map(|(switch, variable)| Some((variable, std::env::var(switch).ok()?)))
 }
 
 /// Starts a server, and appends its standard error to a file.

@@ -7,6 +7,8 @@ publicUrl: https://chat.example.com
 files: {existingClaim: holdfast-files}
 decisionLog: {existingClaim: holdfast-decisions}
 export: {existingClaim: holdfast-export}
+encryption:
+  vault: {url: "https://vault.example.com:8200", key: holdfast, namespace: chat, secretName: holdfast-vault}
 caBundle: {configMapName: company-ca}
 proxy: {url: "http://proxy.example.com:3128", noProxy: [.corp.example.com]}
 serviceAccount:

@@ -8,6 +8,7 @@ cassandra:
 center: {secretName: holdfast-center}
 files: {secretName: holdfast-files}
 decisionLog: {secretName: holdfast-decisions}
+encryption: {secretName: holdfast-encryption}
 export: {secretName: holdfast-export}
 admin: {console: read-only}
 search: {persistence: {enabled: true, size: 20Gi}}

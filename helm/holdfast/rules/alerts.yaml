@@ -420,6 +420,16 @@ groups:
           summary: The decision log has a gap.
           description: '{{ $labels.instance }} gave up logging decisions; take a new backup.'
           runbook_url: docs/runbook/alerts.md#holdfastdecisionsdropped
+      - alert: HoldfastDecryptionFailed
+        # The second term covers failures during startup, before the first scrape.
+        expr: >-
+          increase(holdfast_decryption_failures_total[1h]) > 0
+          or (holdfast_decryption_failures_total > 0 unless holdfast_decryption_failures_total offset 1h)
+        labels: {severity: critical}
+        annotations:
+          summary: Encrypted data was altered or damaged.
+          description: '{{ $labels.instance }} read a row or a file that failed authentication.'
+          runbook_url: docs/runbook/alerts.md#holdfastdecryptionfailed
       - alert: HoldfastRestoreHeld
         expr: max by (namespace, job) (holdfast_restore_held) > 0
         for: 15m

@@ -518,6 +518,8 @@ tests:
       - {series: 'holdfast_decisions_pending{namespace="a",job="good"}', values: 0+0x60}
       - {series: 'holdfast_decisions_dropped_total{namespace="a",job="bad"}', values: 0+1x60}
       - {series: 'holdfast_decisions_dropped_total{namespace="a",job="good"}', values: 0+0x60}
+      - {series: 'holdfast_decryption_failures_total{namespace="a",job="bad"}', values: 1+0x60}
+      - {series: 'holdfast_decryption_failures_total{namespace="a",job="good"}', values: 0+0x60}
       - {series: 'holdfast_restore_held{namespace="a",job="bad"}', values: 1+0x60}
       - {series: 'holdfast_restore_held{namespace="a",job="good"}', values: 0+0x60}
       - {series: 'holdfast_cassandra_halved_total{namespace="a",job="bad"}', values: 0+1x60}
@@ -528,6 +530,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="HoldfastDecisionLogBehind", namespace="a", job="bad"}', value: 1}
           - {labels: '{alertname="HoldfastDecisionsDropped", namespace="a", job="bad"}', value: 1}
+          - {labels: '{alertname="HoldfastDecryptionFailed", namespace="a", job="bad"}', value: 1}
           - {labels: '{alertname="HoldfastRestoreHeld", namespace="a", job="bad"}', value: 1}
           - {labels: '{alertname="HoldfastReadsRejected", namespace="a", job="bad"}', value: 1}
   - name: the last backup and repair are old, recent or never recorded

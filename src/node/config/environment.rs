@@ -10,7 +10,7 @@ use super::layers::SECRETS;
 use crate::text::normalize::{distance, fold};
 
 /// Variables of the command line's tools, and those of the project's own tests; each after `HOLDFAST_`.
-pub const OTHERS: [&str; 48] = [
+pub const OTHERS: [&str; 49] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
     "BENCH_AGAIN",
@@ -57,6 +57,7 @@ pub const OTHERS: [&str; 48] = [
     "SIM_SEEDS",
     "SMS_SEGMENTS",
     "STORM",
+    "TEST_KEY_FILE",
     "TEST_SEED",
     "XQUAD",
 ];

@@ -4,6 +4,8 @@ use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast::runtime::Real;
 use holdfast::store::rows::contract::{self, Ground};
 use holdfast::store::rows::{Batch, Table};
+use holdfast_encryption::keys::Key;
+use holdfast_encryption::rows::{Encrypted, RowCipher};
 
 use crate::{contact_points, keyspace};
 
@@ -17,6 +19,8 @@ async fn contract() {
     store.reachable().await;
     let ground = Ground { rows: store, salt };
     contract::all(&ground).await;
+    let rows = Encrypted::around(ground.rows.clone(), Key::from_bytes(&[1; 32]).as_ref().map(RowCipher::new));
+    contract::all(&Ground { rows, salt: format!("{}-encrypted", ground.salt) }).await;
 
     // A background write must not depend on an earlier write whose caller does not poll it.
     let row = |table| vec![contract::put(table, &ground.partition("unpolled"), b"key", b"value")];

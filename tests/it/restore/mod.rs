@@ -5,7 +5,7 @@ mod formats;
 mod keys;
 mod log;
 mod removals;
-mod story;
+pub mod story;
 mod verify;
 
 use std::fs;
@@ -25,7 +25,7 @@ const LOG_VARIABLE: &str = "HOLDFAST_DECISION_LOG__URL";
 const LOG: &str = "decisions";
 
 /// Runs a command with the node's settings, and checks its exit code and output.
-async fn command(node: &Node, line: &str, code: i32, expected: &str) {
+pub async fn command(node: &Node, line: &str, code: i32, expected: &str) {
     let mut command = holdfast();
     command.args(line.split(' ')).current_dir(node.scratch()).env(LOG_VARIABLE, LOG);
     command
@@ -76,9 +76,18 @@ fn newest_entry(path: &Path) -> PathBuf {
 
 #[tokio::test]
 async fn successive_restores_undo_no_decision() {
-    let simulator = Simulator::start(0, 1).await.unwrap();
-    let mut node = story::plan(&simulator, Path::new(LOG)).start().await;
-    simulator.connect(&[node.public()]).unwrap();
+    restore_repeatedly(|plan| plan).await;
+}
+
+#[tokio::test]
+async fn successive_restores_of_an_encrypted_store_undo_no_decision() {
+    restore_repeatedly(crate::encryption::encrypted).await;
+}
+
+async fn restore_repeatedly(configure: fn(Plan) -> Plan) {
+    let simulator = Simulator::start(0, 1).await.expect("a simulator");
+    let mut node = configure(story::plan(&simulator, Path::new(LOG))).start().await;
+    simulator.connect(&[node.public()]).expect("connected");
     let mut rounds = Vec::new();
     for (number, backup) in ["first", "second"].into_iter().enumerate() {
         rounds.push(Round::begin(&node, &simulator, number).await);

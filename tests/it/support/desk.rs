@@ -58,12 +58,8 @@ impl Desk {
             return false;
         }
         let path = format!("{}:{}", self.programs().display(), std::env::var("PATH").unwrap_or_default());
-        let mut bash = std::process::Command::new("bash");
+        let mut bash = holdfast_testkit::node::command("bash");
         bash.args(["-euxo", "pipefail", "-c", commands]).current_dir(self.folder());
-        let ours = std::env::vars().map(|(name, _)| name).filter(|name| name.starts_with("HOLDFAST_"));
-        ours.for_each(|name| {
-            bash.env_remove(name);
-        });
         bash.env("PATH", path).envs(self.variables.iter().cloned());
         let output = run(bash).await;
         let said = [output.stdout, output.stderr].map(|said| String::from_utf8_lossy(&said).into_owned());

@@ -115,15 +115,13 @@ impl Store {
 
     /// What a node is told of it.
     pub fn variables(&self) -> Vec<(&'static str, String)> {
-        if self.servers == 0 {
-            return Vec::new();
-        }
-        vec![
+        let cassandra = [
             ("HOLDFAST_STORE__KIND", "cassandra".to_owned()),
             ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", self.points.clone()),
             ("HOLDFAST_STORE__CASSANDRA__DATACENTER", self.datacenter.clone()),
             ("HOLDFAST_STORE__CASSANDRA__KEYSPACE", self.keyspace.clone()),
-        ]
+        ];
+        cassandra.into_iter().filter(|_| self.servers > 0).chain(crate::node::test_switches()).collect()
     }
 
     /// Stops the servers that were started for it; their data stay.

@@ -120,6 +120,14 @@
 {{- else if and $logUrl (not (hasPrefix "s3://" $logUrl)) -}}
 {{- $found = append $found "settings.decision_log.url must be an s3:// URL, because the log must outlive the nodes' volumes. For a shared directory, use decisionLog.existingClaim." -}}
 {{- end -}}
+{{- $vault := (.Values.encryption).vault | default dict -}}
+{{- if compact (values $vault) -}}
+{{- if .Values.encryption.secretName -}}
+{{- $found = append $found "encryption: set either encryption.secretName or encryption.vault." -}}
+{{- else if not (and $vault.url $vault.key (or $vault.secretName $vault.tokenFile)) -}}
+{{- $found = append $found "encryption.vault needs url, key, and either secretName or tokenFile." -}}
+{{- end -}}
+{{- end -}}
 {{- if contains "@" ((.Values.proxy).url | default "") -}}
 {{- $found = append $found "proxy.url has a password, which would be visible in the pod spec. Set HTTP_PROXY and HTTPS_PROXY from a Secret in extraEnv instead." -}}
 {{- end -}}

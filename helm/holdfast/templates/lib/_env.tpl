@@ -104,3 +104,21 @@ them founds the cluster, once. */}}
 {{- include "holdfast.env" (list "decision_log.url" "/var/lib/holdfast-decisions") -}}
 {{- end -}}
 {{- end }}
+
+{{/* The key of an encrypted store. */}}
+{{- define "holdfast.env.encryption" -}}
+{{- $vault := (.Values.encryption).vault | default dict -}}
+{{- if (.Values.encryption).secretName -}}
+{{- include "holdfast.env" (list "encryption.key_file" "/etc/holdfast/encryption/key") -}}
+{{- else if $vault.url -}}
+{{- include "holdfast.env" (list "encryption.vault.url" $vault.url) -}}
+{{- include "holdfast.env" (list "encryption.vault.key" $vault.key) -}}
+{{- include "holdfast.env" (list "encryption.vault.token_file" ($vault.tokenFile | default "/etc/holdfast/encryption/token")) -}}
+{{- with $vault.namespace }}{{ include "holdfast.env" (list "encryption.vault.namespace" .) }}{{ end -}}
+{{- end -}}
+{{- end }}
+
+{{/* The Secret with that key or with the token for Vault, or nothing. */}}
+{{- define "holdfast.encryptionSecret" -}}
+{{- (.Values.encryption).secretName | default ((.Values.encryption).vault).secretName | default "" -}}
+{{- end }}

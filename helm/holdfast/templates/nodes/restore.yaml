@@ -6,6 +6,7 @@
 {{- $folders := dict }}
 {{- $pod := dict "root" . "pool" "jobs" "component" "restore" }}
 {{- if $isCluster }}{{ $folders = include "holdfast.folders.cassandra" $cassandra | fromYaml }}{{ end }}
+{{- with include "holdfast.encryptionSecret" . }}{{ $_ := set $folders "encryption" . }}{{ end }}
 {{- with (.Values.decisionLog).secretName }}{{ $_ := set $folders "decision-log" . }}{{ end }}
 apiVersion: batch/v1
 kind: Job
@@ -46,6 +47,7 @@ spec:
             {{- include "holdfast.env.cassandra" $cassandra | trim | nindent 12 }}
             {{- end }}
             {{- with include "holdfast.settings" (dict "path" "" "table" (pick .Values.settings "decision_log" "store") "without" "^$") | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- with include "holdfast.env.encryption" . | trim }}{{ . | nindent 12 }}{{ end }}
             {{- with include "holdfast.env.decisionLog" . | trim }}{{ . | nindent 12 }}{{ end }}
             {{- with include "holdfast.outbound.env" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
           {{- with .Values.extraEnvFrom }}

@@ -17,6 +17,7 @@
 {{- with .Values.center.secretName }}{{ $_ := set $folders "center" . }}{{ end }}
 {{- with .Values.files.secretName }}{{ $_ := set $folders "files" . }}{{ end }}
 {{- with (.Values.export).secretName }}{{ $_ := set $folders "export" . }}{{ end }}
+{{- with include "holdfast.encryptionSecret" . }}{{ $_ := set $folders "encryption" . }}{{ end }}
 {{- with (.Values.decisionLog).secretName }}{{ $_ := set $folders "decision-log" . }}{{ end }}
 {{- with (.Values.secrets).secretName }}{{ $_ := set $folders "secrets" . }}{{ end }}
 {{- $indexes := and (eq $pool "nodes") (ne (toString (.Values.search).enabled) "false") }}
@@ -84,6 +85,7 @@ spec:
             {{- if (.Values.export).existingClaim }}
             {{- include "holdfast.env" (list "export.url" "/var/lib/holdfast-export") | trim | nindent 12 }}
             {{- end }}
+            {{- with include "holdfast.env.encryption" . | trim }}{{ . | nindent 12 }}{{ end }}
             {{- with include "holdfast.env.decisionLog" . | trim }}{{ . | nindent 12 }}{{ end }}
             {{- if not $indexes }}
             {{- include "holdfast.env" (list "search.index" false) | trim | nindent 12 }}

@@ -2,14 +2,16 @@
 {{- if and (eq .Values.store "cassandra") .Values.schema.enabled }}
 {{- $secret := .Values.schema.secretName | default .Values.cassandra.secretName }}
 {{- $folders := include "holdfast.folders.cassandra" (dict "root" . "secretName" $secret) | fromYaml }}
+{{- with include "holdfast.encryptionSecret" . }}{{ $_ := set $folders "encryption" . }}{{ end }}
 {{- $pod := dict "root" . "pool" "jobs" "component" "schema" }}
 {{- $env := include "holdfast.env.cassandra" (dict "root" . "secretName" $secret) | trim }}
+{{- $env = print $env "\n" (include "holdfast.env.encryption" .) | trim }}
 {{- $does := printf "%s %s %s" (include "holdfast.image" .) .Values.cassandra.replication $env }}
 {{- /* Default pod settings add nothing to the name, so that it is the same as in earlier releases. */}}
 {{- $security := include "holdfast.podSecurity" . | fromYaml }}
 {{- if deepEqual $security (include "holdfast.podSecurity.default" . | fromYaml) }}{{ $security = dict }}{{ end }}
 {{- with .Values }}
-{{- $custom := list $security (include "holdfast.place" $pod) .containerSecurityContext (.global).imagePullSecrets .commonLabels .podLabels .podAnnotations (.jobs).podLabels (.jobs).podAnnotations }}
+{{- $custom := list $security (include "holdfast.place" $pod) .containerSecurityContext (.global).imagePullSecrets .commonLabels .podLabels .podAnnotations (.jobs).podLabels (.jobs).podAnnotations $folders.encryption }}
 {{- range $index, $value := $custom }}{{ with $value }}{{ $does = print $does $index (toJson .) }}{{ end }}{{ end }}
 {{- end }}
 apiVersion: batch/v1

@@ -142,7 +142,7 @@ pub const BOARD: Board = Board {
                     ("Encryption at rest", "none"),
                     "Keys that open the store, and reads of rows or files that failed authentication.",
                     &[
-                        ("min(holdfast_encryption_keys > 0)", "keys"),
+                        ("min(holdfast_encryption_keys)", "keys"),
                         ("sum(increase(holdfast_decryption_failures_total[1h]))", "failures in an hour"),
                     ],
                 ),

@@ -1,0 +1,197 @@
+//! Settings that do not fit the store, and the commands for keys.
+
+use std::fs;
+use std::future::ready;
+use std::os::unix::fs::PermissionsExt as _;
+
+use bytes::Bytes;
+use holdfast::store::rows::contract::{put, whole};
+use holdfast::store::rows::embedded::{self, Options};
+use holdfast::store::rows::{Batch, Mutation, Row, Rows as _, Table};
+use holdfast_testkit::node::Node as Process;
+
+use super::{configure, encrypted, key};
+use crate::restore::command;
+use crate::restore::story::{chat, get};
+use crate::support::Node;
+use crate::support::customer::texts;
+use crate::support::http::ask;
+use crate::support::node::{Plan, holdfast, run};
+use crate::support::wait::until;
+
+fn name(number: u8) -> String {
+    format!("file:{}", key(number).fingerprint())
+}
+
+/// Applies mutations, and returns the cluster row and the key row. A start writes one of them first.
+async fn first_rows(node: &Node, mutations: Vec<Mutation>) -> Vec<Row> {
+    let (store, mut rows) = (embedded::open(Options::new(node.data())).expect("the store"), Vec::new());
+    store.write(Batch { mutations }).await.expect("written");
+    for partition in ["cluster", "encryption"] {
+        rows.extend(store.read(whole(Table::Cluster, &Bytes::from(partition))).await.expect("read").rows);
+    }
+    store.close();
+    rows
+}
+
+async fn fails_to_start(node: &mut Node, settings: &str, (code, expected): (i32, &str)) {
+    let (before, logged) = (first_rows(node, Vec::new()).await, node.log().len());
+    configure(node.scratch(), settings);
+    node.spawn();
+    assert_eq!(node.ended().await.code(), Some(code), "{settings}");
+    assert!(node.log()[logged..].contains(expected), "{settings}");
+    assert_eq!(first_rows(node, Vec::new()).await, before);
+}
+
+#[tokio::test]
+async fn an_encrypted_store_does_not_open_without_its_key() {
+    let mut node = encrypted(Plan::new()).start().await;
+    node.stop().await;
+    fs::write(node.scratch().join("bad.key"), "hunter22").unwrap();
+    for (settings, expected) in [
+        ("", name(1).as_str()),
+        (
+            "encryption.key_file = 'bad.key'",
+            "bad.key is not a key; it must contain 32 random bytes in Base64",
+        ),
+        ("encryption.key_file = 'absent.key'", "absent.key cannot be read"),
+        ("encryption.key_file = '2.key'", name(1).as_str()),
+    ] {
+        fails_to_start(&mut node, settings, (2, expected)).await;
+    }
+    assert!(!node.log().contains("hunter22"));
+    command(&node, "store restore --without-log", 2, &name(1)).await;
+    command(&node, "doctor", 1, "refuse encryption_keys").await;
+    first_rows(
+        &node,
+        vec![Mutation::DeletePartition { table: Table::Cluster, partition: "encryption".into() }],
+    )
+    .await;
+    fails_to_start(&mut node, "encryption.key_file = '1.key'", (1, "its key row is missing")).await;
+}
+
+#[tokio::test]
+async fn a_plain_store_rejects_a_key_and_ignores_a_stray_key_row() {
+    let plan = encrypted(Plan::new());
+    configure(&plan.data().with_file_name(""), "");
+    let mut node = plan.start().await;
+    node.stop().await;
+    assert_eq!(first_rows(&node, Vec::new()).await.len(), 1);
+    first_rows(&node, vec![put(Table::Cluster, &Bytes::from("encryption"), b"", b"stray")]).await;
+    fails_to_start(&mut node, "encryption.key_file = '1.key'", (2, "holdfast records export")).await;
+    configure(node.scratch(), "");
+    // An installation may already have a variable of its own with such a name.
+    let mut serve = holdfast();
+    serve.args(["serve", "--data", "data"]).current_dir(node.scratch()).env("HOLDFAST_ENCRYPTION_KEY", "own");
+    let mut process = Process::new(serve, node.scratch().join("log"));
+    process.spawn().unwrap();
+    readiness(&process, "ready").await;
+}
+
+async fn readiness(process: &Process, expected: &str) {
+    let url = format!("http://{}/readyz", process.listeners.ops);
+    until(expected, || async {
+        let response = ask("GET", &url).maybe().await?;
+        (response.text.contains(expected) && (response.status == 200) == (expected == "ready")).then_some(())
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_mistake_in_the_settings_creates_no_plain_store() {
+    let plan = encrypted(Plan::new());
+    let home = plan.data().with_file_name("");
+    let serve = |settings: &str, (variable, value): (&str, &str)| {
+        configure(&home, settings);
+        let mut serve = holdfast();
+        serve.args(["serve", "--data", "data"]).current_dir(&home).env(variable, value);
+        let mut process = Process::new(serve, home.join("log"));
+        process.spawn().expect("the binary starts");
+        process
+    };
+    let files = [
+        "[encryption]",
+        "encrytion.key_file = '1.key'",
+        "encryption.keyfile = '1.key'",
+        "encryption.key_file = ''",
+        "encryption.vault.key = 'chat'",
+        "encryption.vault = {url = 'http://vault.invalid', key = 'chat', token_file = 'absent'}",
+    ];
+    let variables = [
+        "HOLDFAST_ENCRYPTION_KEY_FILE",
+        "HOLDFAST_ENCRYPTION__KEY",
+        "HOLDFST_ENCRYPTION__KEY_FILE",
+        "holdfast_encryption__vault__url",
+        "HOLDFAST_STORE__ENCRPYTION__KEY_FILE",
+        "HOLDFAST_VAULT__URL",
+        "HOLDFAST_ENCRYPT",
+    ];
+    for (settings, variable) in
+        files.map(|text| (text, "UNUSED")).into_iter().chain(variables.map(|name| ("", name)))
+    {
+        let mut process = serve(settings, (variable, "1.key"));
+        let status = until("the exit", || ready(process.exit_status().expect("it was started"))).await;
+        assert_eq!(status.code(), Some(2), "{settings} {variable}");
+    }
+
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    let vault = axum::Router::new().fallback(|_: Bytes| ready(axum::http::StatusCode::FORBIDDEN));
+    let waiting = serve(
+        "encryption.vault = {key = 'chat', token_file = '1.key'}",
+        ("HOLDFAST_ENCRYPTION__VAULT__URL", &url),
+    );
+    tokio::select! {
+        () = readiness(&waiting, "403 Forbidden") => {}
+        ended = axum::serve(listener, vault).into_future() => panic!("{ended:?}"),
+    }
+    drop(waiting);
+    command(&encrypted(plan).start().await, "store status", 0, "Encryption at rest:       on").await;
+}
+
+#[tokio::test]
+async fn keys_are_rotated_and_audited() {
+    let mut node = encrypted(Plan::new()).start().await;
+    let (customer, _) = chat(&node, "support", "quokka").await;
+    command(&node, "doctor", 0, "warn   encryption_keys").await;
+    node.stop().await;
+    for number in [2, 2, 3, 4] {
+        command(&node, &format!("store encryption add --key-file {number}.key"), 0, &name(number)).await;
+    }
+    command(&node, "store encryption add --key-file 5.key", 2, "at most 4 keys").await;
+    let remove = format!("store encryption remove {}", name(1));
+    command(&node, &remove, 2, "switch to another key").await;
+    configure(node.scratch(), "encryption.key_file = '2.key'");
+    command(&node, &remove, 0, "").await;
+    command(&node, &remove, 2, "no such key").await;
+    command(&node, "store encryption list --data data", 0, &format!("{} (used", name(2))).await;
+    fails_to_start(&mut node, "encryption.key_file = '1.key'", (2, &name(3))).await;
+
+    configure(node.scratch(), "encryption.key_file = '3.key'");
+    node.start_again().await;
+    assert!(texts(&customer.events().await).concat().contains("quokka"));
+    command(&node, "doctor", 0, "3 keys open it\nwarn   search_index").await;
+    let audit = get(&node, "admin/audit").await.text;
+    for action in ["encryption_key_add", "encryption_key_remove", "encryption_keys_list"] {
+        assert!(audit.contains(action), "{action}: {audit}");
+    }
+}
+
+#[tokio::test]
+async fn init_writes_a_private_key_and_its_setting() {
+    let home = tempfile::tempdir().unwrap();
+    fs::write(home.path().join("password"), "a long enough password").unwrap();
+    for (line, expected) in [
+        ("init new --encrypt --password-file password", "Back up encryption.key"),
+        ("doctor --config new/holdfast.toml", "the first start creates an encrypted store"),
+    ] {
+        let mut command = holdfast();
+        command.args(line.split(' ')).current_dir(home.path());
+        let output = run(command).await;
+        assert!(String::from_utf8_lossy(&output.stdout).contains(expected), "{output:?}");
+    }
+    assert_eq!(
+        home.path().join("new/encryption.key").metadata().unwrap().permissions().mode() & 0o777,
+        0o600
+    );
+}

@@ -1,0 +1,69 @@
+//! Encryption at rest with key files on the embedded store. `tests/interop/encryption` adds Vault, Cassandra
+//! and a bucket.
+
+mod damage;
+mod formats;
+mod keys;
+
+use std::fs;
+use std::path::Path;
+
+use holdfast_encryption::keys::Key;
+use secrecy::ExposeSecret as _;
+use serde_json::json;
+
+use crate::files::copies;
+use crate::restore::story::{chat, closed_chat, contact_of, post};
+use crate::support::node::{Plan, center};
+
+fn key(number: u8) -> Key {
+    Key::from_bytes(&[number; 32]).expect("32 bytes")
+}
+
+/// Writes the key files `1.key` to `5.key`. The node and its commands use the first.
+pub fn encrypted(plan: Plan) -> Plan {
+    let home = plan.data().with_file_name("");
+    for number in 1..=5 {
+        fs::write(home.join(format!("{number}.key")), key(number).to_base64().expose_secret())
+            .expect("written");
+    }
+    configure(&home, "encryption.key_file = '1.key'");
+    plan
+}
+
+fn configure(home: &Path, settings: &str) {
+    fs::write(home.join("holdfast.toml"), settings).expect("written");
+}
+
+fn has_word(directory: &Path, word: &str) -> bool {
+    let word = regex::bytes::Regex::new(word).expect("a pattern");
+    copies(directory).iter().any(|file| word.is_match(&fs::read(file).expect("readable")))
+}
+
+/// The words that are found in the store and the uploads, and the number of warnings about a literal secret.
+async fn exposed(plan: Plan) -> (Vec<&'static str>, usize) {
+    let secret = "qzsecret".repeat(5);
+    let service = format!("[service.signed]\nunit = 'demo'\nqueue = 'support'\nidentity_key = '{secret}'\n");
+    let mut node = plan.center(&(center() + &service)).set("HOLDFAST_SEARCH__INDEX", "false").start().await;
+    closed_chat(&node, "qzclosed").await;
+    let (customer, _) = chat(&node, "support", "qzopen").await;
+    customer.ask("POST", "/files?name=qzname.txt").text("qzfile").send().await.good();
+    node.admin("POST", "/v1/response-files").text("qzlibrary").send().await.good();
+    let notes = format!("contacts/{}/notes", contact_of(&node, &customer.session).await);
+    post(&node, &notes, json!({"id": "n1", "text": "qznote"})).await.good();
+    let mut printed = node.log();
+    for command in [&["config", "check", "center.toml"][..], &["diff", "center.toml"]] {
+        printed.push_str(&String::from_utf8_lossy(&node.command_line(command).await.stderr));
+    }
+    node.kill();
+    let words = ["qzsecret", "qzclosed", "qzopen", "qzname", "qzfile", "qzlibrary", "qznote"];
+    let found = words.into_iter().filter(|word| has_word(&node.data(), word));
+    (found.collect(), printed.matches("exported in plain text").count())
+}
+
+#[tokio::test]
+async fn text_and_secrets_are_on_disk_only_without_encryption() {
+    let ((words, warnings), hidden) = tokio::join!(exposed(Plan::new()), exposed(encrypted(Plan::new())));
+    assert_eq!((words.len(), warnings), (7, 3), "{words:?}");
+    assert_eq!(hidden, (Vec::new(), 0));
+}
