@@ -12,12 +12,14 @@ export type { Call, Route } from "./routes.ts";
 export type EventOf<Type extends Api.Event["type"]> = Extract<Api.Event, { type: Type }>;
 export type NoticeKind = EventOf<"notice">["kind"];
 
-/** Events of storage level 3, which only staff receive. */
+/** Events of storage levels 3 and later that only staff receive. */
 export type CenterEvent =
   | "identified"
   | `consult_${"requested" | "offered" | "offer_ended" | "accepted" | "ended"}`
   | "parked"
   | "unparked"
+  | "inbox_changed"
+  | "seen"
   | "tags_changed"
   | "follow_up_resolved"
   | "reply_deadline_missed";

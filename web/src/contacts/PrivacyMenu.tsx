@@ -12,7 +12,7 @@ const TABS = ["holds", "export", "erasure"] as const;
 export function PrivacyMenu({ of }: { of: { contact: string } | { session: string } }) {
   if (!isAdmin.value || !hasLevel3()) return null;
   // The console opens beside this page, because an agent who leaves the desk gets no offers.
-  const { href, target } = way("", "admin");
+  const { href, target } = way("inbox", "admin");
   return (
     <Menu label={tContact("privacy.menu")} icon={VerifiedIcon} worded>
       {TABS.map((tab) => (

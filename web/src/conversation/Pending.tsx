@@ -24,7 +24,7 @@ interface PendingProps {
 
 export function Pending({ model, onEdit, explain = errorText, describeWrite = () => "", actions, id }: PendingProps) {
   const entries = model.outbox.value.filter(
-    ({ frame, state }) => frame.op === "send" || (state === "refused" && frame.kind !== "read"),
+    ({ frame, state }) => frame.op === "send" || frame.op === "note" || (state === "refused" && frame.kind !== "read"),
   );
   return (
     <div class="pending" id={id} role="group" aria-label={t("talk.pending")}>

@@ -4,6 +4,7 @@ import type { Event } from "../api/index.ts";
 import { isolate, time } from "../i18n/index.ts";
 import { displayTitle } from "../i18n/names.ts";
 import { tStaff } from "../i18n/staff.ts";
+import { agentName } from "../staff/choices.ts";
 import { type DescribeEvent, describeForCustomer, nameOf, type StaffEvent } from "./timeline/describe.ts";
 
 export const describeForStaff: DescribeEvent = (event, model) => {
@@ -50,8 +51,8 @@ export const originalNotice = (until: string): string => tStaff("talk.original",
 export function whisperLabel(event: Event, model: Parameters<DescribeEvent>[1]): string | null {
   const party = model.party(event.by);
   const sender = event.by_staff ?? event.by_integration;
-  const name = !party && sender ? isolate(sender) : nameOf(party);
-  if (event.type === "note") return party || sender ? tStaff("event.noteFrom", { name }) : tStaff("event.note");
+  const name = !party && sender ? isolate(event.by_staff ? agentName(sender) : sender) : nameOf(party);
+  if (event.type === "note") return party || sender ? tStaff("event.toColleagues", { name }) : tStaff("event.note");
   if (typeof event.audience === "object") return tStaff("event.toOne", { name, only: nameOf(model.party(event.audience.only)) });
   if (event.audience === "staff") return tStaff("event.toColleagues", { name });
   return event.audience === "supervisors" ? tStaff("event.toSupervisors", { name }) : null;

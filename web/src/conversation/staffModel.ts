@@ -1,6 +1,8 @@
 /** What only staff pages need of a conversation. It is kept apart, so that the customer's bundle omits it. */
 
+import { signal } from "@preact/signals";
 import type { Event, EventOf, Frame, OriginalText } from "../api/index.ts";
+import { clock } from "../transport/index.ts";
 import { redactText } from "./events.ts";
 import { ConversationModel } from "./model.ts";
 
@@ -25,7 +27,14 @@ function redactNested(event: Event, { field, ranges }: EventOf<"message_redacted
 export class StaffConversationModel extends ConversationModel {
   private readonly originalTimers = new Map<number, ReturnType<typeof setTimeout>>();
 
+  /** When each colleague who has not joined was last typing, by the server's clock. */
+  readonly composing = signal<Readonly<Record<string, number>>>({});
+
   override receive(frame: Frame): boolean {
+    if (frame.typing?.agent && !frame.typing.party) {
+      this.composing.value = { ...this.composing.value, [frame.typing.agent]: frame.typing.on ? clock.now() : 0 };
+      return true;
+    }
     if (!frame.original) return super.receive(frame);
     this.showOriginal(frame.original);
     if (frame.typing) this.setTyping(frame.typing);

@@ -1,8 +1,10 @@
+import { signal } from "@preact/signals";
 import { GREETING, type Loose } from "../../stories/sample.ts";
 import type { Event } from "../api/index.ts";
 import { ConversationModel, type ModelOptions } from "../conversation/model.ts";
 import { clock, Store } from "../transport/index.ts";
 import { KeyList } from "./commands/KeyList.tsx";
+import { Bulk } from "./inbox/actions.ts";
 import { Line } from "./list/Line.tsx";
 import { Offer } from "./list/Offer.tsx";
 import { People } from "./side/People.tsx";
@@ -11,6 +13,7 @@ import { Conversation } from "./state/conversation.ts";
 
 import "./desk.css";
 import "./list/list.css";
+import "./list/offers.css";
 import "./side/side.css";
 
 const store = new Store("sessionStorage", "stories.desk.");
@@ -26,7 +29,7 @@ const open = (session: string, more: Pick<ModelOptions, "onEvent">) =>
 
 /** A conversation in which these things happened, the last of them so many seconds ago. */
 function conversation(nick: string, ago: number, events: readonly Loose[]): Conversation {
-  const one = new Conversation(`story-${nick}`, { socket: { open }, store, agent: "ann" }, true);
+  const one = new Conversation(`story-${nick}`, { socket: { open }, store, agent: "ann" }, "assigned");
   const whole: Loose[] = [
     { type: "created", service: "help", contact: { email: "leyla@example.com" }, data: { "customer.order": "48213, grinder" } },
     { type: "joined", party: { party: 1, role: "customer", nick } },
@@ -66,14 +69,15 @@ const offer = {
   heard: clock.now() - 10_000,
 };
 const nothing = () => {};
+const desk = { bulk: new Bulk(), chosen: signal("story-Leyla"), choose: nothing };
 
 export const WhoWaits = () => (
   <ul style={{ width: "308px" }}>
-    {list.map((one, at) => (
-      <Line key={one.session} one={one} isHere={at === 2} brief={false} onOpen={nothing} />
+    {list.map((one) => (
+      <Line key={one.session} one={one} desk={desk} brief={false} />
     ))}
     {list.map((one) => (
-      <Line key={`${one.session}-brief`} one={one} isHere={false} brief onOpen={nothing} />
+      <Line key={`${one.session}-brief`} one={one} desk={desk} brief />
     ))}
   </ul>
 );

@@ -1,25 +1,26 @@
-/** The agent's page: the list, the open conversation, the person. */
+/** The staff workspace: the views, their list, the open conversation and its contact. */
 
-import { useSignal } from "@preact/signals";
-import { useCallback, useEffect, useMemo } from "preact/hooks";
+import { useComputed, useSignal } from "@preact/signals";
+import { useEffect, useMemo } from "preact/hooks";
 import type { ContactSummary } from "../api/index.ts";
-import { NewMessageButton } from "../channels/index.ts";
+import { NewMessageButton, redactionCount } from "../channels/index.ts";
 import { ContactDialog } from "../contacts/index.ts";
-import { Frame, me, pageAddress, SignIn } from "../staff/index.ts";
+import { asked } from "../staff/address.ts";
+import { Frame, me, SignIn } from "../staff/index.ts";
 import { beginAlarm } from "./alarm/index.ts";
 import { type Command, commands, type Page as PageActs, press } from "./commands/commands.ts";
 import { commandOf } from "./commands/keys.ts";
-import { Directory, FollowUpSheet, Inbox, KeyList, Palette, Preview } from "./deferred.ts";
+import { Directory, ItemSheet, KeyList, Palette } from "./deferred.ts";
 import { Embedded, embeddedSession } from "./embedded/Embedded.tsx";
 import { Lines } from "./list/Lines.tsx";
 import { Status } from "./list/Status.tsx";
-import { Empty } from "./sheet/Empty.tsx";
+import { Empty, Unopened } from "./sheet/Empty.tsx";
 import { NewMessage } from "./sheet/NewMessage.tsx";
 import { Sheet } from "./sheet/Sheet.tsx";
 import { Trouble } from "./sheet/Trouble.tsx";
 import { Side } from "./side/Side.tsx";
 import { Desk } from "./state/desk.ts";
-import { deskView } from "./state/view.ts";
+import { view } from "./state/view.ts";
 
 import "./desk.css";
 
@@ -46,11 +47,13 @@ function Work({ desk }: { desk: Desk }) {
   const isKeys = useSignal(false);
   const contact = useSignal<ContactSummary | null>(null);
   const isPerson = useSignal(false);
-  /** In a narrow window one sees the list or the conversation. */
-  const isList = useSignal(true);
+
   const { value: one } = desk.current;
-  const { value: preview } = desk.preview;
-  const { value: view } = deskView;
+  const { value: chosen } = desk.chosen;
+  const isContacts = view.value === "contacts";
+  const isItem = useComputed(() => view.value === "all" && !!asked.value["item"]).value;
+  /** A phone shows either the list or the conversation. */
+  const isList = !chosen && !isItem && !isContacts;
   const page = useMemo<PageActs>(
     () => ({
       showCommands: () => (palette.value = palette.value ? null : commands(desk, page)),
@@ -59,13 +62,7 @@ function Work({ desk }: { desk: Desk }) {
     }),
     [desk],
   );
-  const open = useCallback(
-    (session: string) => {
-      desk.choose(session);
-      isList.value = false;
-    },
-    [desk],
-  );
+
   useEffect(() => {
     const onKey = (key: KeyboardEvent) => {
       const target = key.target as HTMLElement;
@@ -73,7 +70,8 @@ function Work({ desk }: { desk: Desk }) {
       const command = key.defaultPrevented || key.isComposing ? null : commandOf(key);
       if (!command || (command.name === "keys" && isText)) return;
       const isAbove = document.querySelector("dialog[open], :popover-open") !== null;
-      if (isAbove && command.name !== "commands") return;
+      const completes = command.name === "finish" && target.closest("form.conclude");
+      if (isAbove && command.name !== "commands" && !completes) return;
       if (command.name === "write") isPerson.value = false;
       if (press(command, desk, page)) key.preventDefault();
     };
@@ -82,37 +80,34 @@ function Work({ desk }: { desk: Desk }) {
   }, [desk]);
   useEffect(() => {
     isPerson.value = false;
-    isList.value = one === null && preview === null;
-  }, [one, preview]);
+    document.querySelector(".line.here")?.scrollIntoView({ block: "nearest" });
+  }, [chosen]);
+  // A redaction also changes the copies of its text.
+  useEffect(() => {
+    if (redactionCount.peek()) desk.visits.load();
+  }, [redactionCount.value]);
   return (
     <Frame
-      page={view}
+      page={isContacts ? "contacts" : "inbox"}
       socket={desk.socket}
       status={<Status desk={desk} />}
-      isServing={desk.own.value?.state !== "not_ready" || desk.own.value.busy > 0 || desk.wanted.value === "ready"}
+      isServing={desk.isServing}
       onKeys={page.showKeys}
-      class={view || isList.value ? "desk" : "desk full-width"}
+      class={isContacts || isList ? "desk" : "desk full-width"}
     >
-      <main class={isList.value && !view ? "shows-list" : ""}>
-        <Lines desk={desk} onCommands={page.showCommands} onOpen={open} />
-        {view === "inbox" ? (
-          <Inbox desk={desk} />
-        ) : view === "contacts" ? (
+      <main class={isList ? "shows-list" : ""}>
+        <Lines desk={desk} onCommands={page.showCommands} />
+        {isItem ? (
+          <ItemSheet />
+        ) : isContacts ? (
           <Directory opened={contact} />
         ) : one ? (
           <div key={one.session} class="panel" data-phase={one.facts.value.phase} data-session={one.session}>
-            <Sheet desk={desk} one={one} onList={() => (isList.value = true)} onPerson={() => page.showPerson()} />
+            <Sheet desk={desk} one={one} onPerson={() => page.showPerson()} />
             <Side desk={desk} one={one} isOpen={isPerson.value} onClose={() => (isPerson.value = false)} />
           </div>
-        ) : preview && "reason" in preview ? (
-          <FollowUpSheet
-            key={preview.session}
-            desk={desk}
-            entry={preview}
-            onClose={() => desk.choose(desk.near(0) ?? null, false)}
-          />
-        ) : preview ? (
-          <Preview key={preview.session} desk={desk} entry={preview} />
+        ) : chosen ? (
+          <Unopened desk={desk} session={chosen} />
         ) : (
           <Empty desk={desk} />
         )}
@@ -142,7 +137,10 @@ function Work({ desk }: { desk: Desk }) {
               }}
             />
           }
-          onOpen={({ session }) => window.open(`${pageAddress("history")}?session=${session}`)}
+          onOpen={({ session }) => {
+            contact.value = null;
+            desk.choose(session);
+          }}
           onClose={() => (contact.value = null)}
         />
       )}

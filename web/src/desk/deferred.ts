@@ -9,8 +9,13 @@ export const Summary = deferred(async () => (await import("./assist/index.ts")).
 export const Translation = deferred(async () => (await import("./assist/index.ts")).Translation);
 export const KeyList = deferred(async () => (await import("./commands/KeyList.tsx")).KeyList);
 export const Palette = deferred(async () => (await import("./commands/Palette.tsx")).Palette);
-export const FollowUpSheet = deferred(async () => (await import("./followUps/FollowUpSheet.tsx")).FollowUpSheet);
+
 export const ParkDialog = deferred(async () => (await import("./parking/ParkDialog.tsx")).ParkDialog);
-export const Preview = deferred(async () => (await import("./parking/Preview.tsx")).Preview);
-export const Inbox = deferred(async () => (await import("./inbox/Inbox.tsx")).Inbox);
+export const BulkBar = deferred(async () => (await import("./inbox/BulkActions.tsx")).BulkBar);
+export const Reply = deferred(async () => (await import("./followUps/Reply.tsx")).Reply);
+export const Routing = deferred(async () => (await import("../routing/Routing.tsx")).Routing);
+export const Finder = deferred(async () => (await import("./search/index.ts")).Finder);
+export const ItemSheet = deferred(async () => (await import("./search/index.ts")).ItemSheet);
+export const Matches = deferred(async () => (await import("./search/index.ts")).Matches);
+export const RecordDetails = deferred(async () => (await import("./search/index.ts")).RecordDetails);
 export const Directory = deferred(async () => (await import("./inbox/Directory.tsx")).Directory);

@@ -1,7 +1,7 @@
 /** Turns the figures of a loaded report into the columns and cells of tables and charts. */
 
 import type { MetricCatalog, MetricInfo, ReportFigures } from "../api/index.ts";
-import { pageAddress } from "../staff/index.ts";
+import { inboxAddress } from "../staff/index.ts";
 import { commonTarget, heatOf } from "../staff/serviceLevel.ts";
 import { type Metric, t, translatedDefinition } from "./i18n.ts";
 import type { Loaded } from "./load.ts";
@@ -57,7 +57,7 @@ export class View {
     return { ...this.linked(metric, value, scope), heat: metric === "service_level" ? heatOf(value, target) : "" };
   }
 
-  /** A value with a link to its conversations in `/history`, if it has any. */
+  /** A value with a link to its conversations in the inbox, if it has any. */
   linked(metric: Metric, value: number | null, scope: Scope): Cell {
     const kind = this.kind(metric);
     const opens = OPENS[metric];
@@ -68,7 +68,7 @@ export class View {
     return {
       value,
       text: value !== null && HOURS.includes(metric) ? formatHours(value) : formatValue(value, kind),
-      href: isLinked ? `${pageAddress("history")}?${queryString(query)}` : undefined,
+      href: isLinked ? `${inboxAddress({ view: "all" })}&${queryString(query)}` : undefined,
     };
   }
 

@@ -5,18 +5,7 @@ import { useEffect } from "preact/hooks";
 import { clockTime } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { base, type ConnectionState } from "../transport/index.ts";
-import {
-  ChartIcon,
-  DeskIcon,
-  GaugeIcon,
-  HistoryIcon,
-  type Icon,
-  LogoIcon,
-  PersonIcon,
-  SlashIcon,
-  SlidersIcon,
-  TrayIcon,
-} from "../ui/index.tsx";
+import { ChartIcon, GaugeIcon, type Icon, LogoIcon, PersonIcon, SlashIcon, SlidersIcon, TrayIcon } from "../ui/index.tsx";
 import { AccountMenu } from "./account/Menu.tsx";
 import { isAdmin, isSupervisor, me } from "./me.ts";
 import type { StaffSocket } from "./socket.ts";
@@ -24,19 +13,18 @@ import { asOf, isCurrent, keepTime } from "./time.ts";
 
 import "./frame.css";
 
-export type StaffPage = "" | "inbox" | "contacts" | "watch" | "history" | "reports" | "responses" | "admin";
+export type StaffPage = "inbox" | "contacts" | "watch" | "reports" | "responses" | "admin";
 
 /** The inbox and the contacts are views of the desk, so offers keep arriving there. */
-const isOnDesk = (page: StaffPage): boolean => page === "" || page === "inbox" || page === "contacts";
+const isOnDesk = (page: StaffPage): boolean => page === "inbox" || page === "contacts";
 
 export const servesCustomers = () => isSupervisor.value || !!me.value?.roles?.includes("agent");
 
 const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; isShown?: () => boolean }[] = [
-  { page: "", icon: DeskIcon, word: "page.desk" },
-  { page: "inbox", icon: TrayIcon, word: "page.inbox", isShown: servesCustomers },
+  { page: "inbox", icon: TrayIcon, word: "page.inbox" },
   { page: "contacts", icon: PersonIcon, word: "page.contacts", isShown: servesCustomers },
   { page: "watch", icon: GaugeIcon, word: "page.watch", isShown: () => isSupervisor.value },
-  { page: "history", icon: HistoryIcon, word: "page.history" },
+
   { page: "reports", icon: ChartIcon, word: "page.reports" },
   { page: "responses", icon: SlashIcon, word: "page.responses", isShown: () => isSupervisor.value || isAdmin.value },
   { page: "admin", icon: SlidersIcon, word: "page.admin", isShown: () => isAdmin.value },
@@ -44,6 +32,9 @@ const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; 
 
 /** Where a staff page is, whatever path a proxy puts before it. */
 export const pageAddress = (page: string): string => (import.meta.env.DEV ? `/${page}` : new URL(page || ".", base).href);
+
+/** A view of the inbox, with its filters and open conversation. */
+export const inboxAddress = (query: Record<string, string>): string => `${pageAddress("")}?${new URLSearchParams(query)}`;
 
 const DESK = "holdfast-desk";
 const BESIDE = "holdfast-beside";
@@ -64,7 +55,11 @@ function isBesideDesk(): boolean {
 export function way(from: StaffPage, to: StaffPage, isServing = true) {
   if (!isOnDesk(to)) return { href: pageAddress(to), target: isOnDesk(from) && isServing ? BESIDE : undefined };
   if (isOnDesk(from)) return { href: `#${to}`, target: undefined };
-  return { href: `${pageAddress("")}#${to}`, target: isServing || isBesideDesk() ? DESK : undefined };
+  const onClick = ({ currentTarget }: { currentTarget: HTMLAnchorElement }) => {
+    // Any other query would reload that tab.
+    if (isBesideDesk()) currentTarget.search = window.opener.location.search;
+  };
+  return { href: `${pageAddress("")}#${to}`, target: isServing || isBesideDesk() ? DESK : undefined, onClick };
 }
 
 interface FrameProps {

@@ -22,3 +22,14 @@ export function ask(changes: Asked, { step = false } = {}): void {
   else history.replaceState(null, "", address);
   asked.value = Object.fromEntries(next);
 }
+
+/** The attributes of a link that changes the address without a reload, and can also open in a new tab. */
+export function linkTo(changes: Asked, follow = () => ask(changes, { step: true })) {
+  const parts = Object.entries({ ...asked.value, ...changes }).filter(([, value]) => value !== "");
+  const onClick = (click: MouseEvent) => {
+    if (click.ctrlKey || click.metaKey || click.shiftKey) return;
+    click.preventDefault();
+    follow();
+  };
+  return { href: `?${new URLSearchParams(parts)}`, onClick };
+}

@@ -26,11 +26,16 @@ export function describeCenter(event: Event, model: ConversationModel): string |
       return consultEnded(event, model);
     case "parked": {
       const text = tStaff(event.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: fullTime(event.due) });
-      return event.workbin ? `${text} (${workbinTitle(event.workbin)})` : text;
+      return event.workbin && !event.workbin.startsWith("agent:") ? `${text} (${workbinTitle(event.workbin)})` : text;
     }
     case "unparked":
       if (event.why === "pull") return null;
       return tStaff(event.why === "message" || event.why === "due" ? `event.unparked.${event.why}` : "event.unparked");
+    case "inbox_changed":
+      if (event.why !== "entered" && event.why !== "assigned") return null;
+      return event.assignee ? tStaff("event.assigned", { agent: agentName(event.assignee) }) : tStaff("event.inInbox");
+    case "seen":
+      return null;
     case "tags_changed": {
       const changes = [...event.added.map((tag) => `+${tagTitle(tag)}`), ...event.removed.map((tag) => `−${tagTitle(tag)}`)];
       return tStaff(event.of === "contact" ? "event.contactTags" : "event.tags", { changes: changes.join(", ") });

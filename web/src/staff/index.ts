@@ -2,8 +2,8 @@
 
 import "./language.ts";
 
-export { AsOf, Frame, pageAddress, type StaffPage, way } from "./Frame.tsx";
+export { AsOf, Frame, inboxAddress, pageAddress, type StaffPage, way } from "./Frame.tsx";
 export { callStaff, isSupervisor, type Me, me, retryStaff, signedOut, signOut, staffStore } from "./me.ts";
 export { SignIn } from "./SignIn.tsx";
 export { StaffSocket } from "./socket.ts";
-export { asOf, isCurrent, now, secondsSince } from "./time.ts";
+export { asOf, isCurrent, now, secondsSince, waitTime } from "./time.ts";

@@ -1,6 +1,7 @@
 /** The time on staff pages: the server's, once a second. It stands still while the server is not heard, so that no figure pretends. */
 
 import { signal } from "@preact/signals";
+import { tStaff } from "../i18n/staff.ts";
 import { clock } from "../transport/index.ts";
 
 /** Milliseconds of silence after which what a page shows is no longer called current. */
@@ -29,3 +30,15 @@ export function keepTime(lastReceivedAt: () => number): () => void {
 
 /** Seconds from `since` until now. */
 export const secondsSince = (since: string): number => Math.max(0, Math.floor((now.value - Date.parse(since)) / 1000));
+
+const WAIT_UNITS = [
+  ["days", 86_400],
+  ["hours", 3600],
+  ["minutes", 60],
+] as const;
+
+/** "45 s", "12 min", "2 h" or "3 d". A wait always has a unit, so that it does not look like a time of day. */
+export function waitTime(seconds: number): string {
+  const [unit, size] = WAIT_UNITS.find(([, size]) => seconds >= size) ?? (["seconds", 1] as const);
+  return tStaff(`wait.${unit}`, { count: Math.max(0, Math.floor(seconds / size)) });
+}

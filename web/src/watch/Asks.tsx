@@ -6,7 +6,7 @@ import { choices, queueTitle } from "../staff/choices.ts";
 import { type Choice, Choose, meant } from "../staff/parts/Choose.tsx";
 import { Dialog } from "../staff/parts/Dialog.tsx";
 import { Button, Field } from "../ui/index.tsx";
-import { Routing } from "./board/Routing.tsx";
+import { Routing } from "../routing/Routing.tsx";
 import { tWatch } from "./i18n.ts";
 import type { DialogRequest, SupervisorState } from "./state.ts";
 

@@ -3,17 +3,16 @@
 import { useSignal, useSignalEffect } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { Board } from "../api/index.ts";
-import { duration } from "../i18n/index.ts";
 import { ask, asked } from "../staff/address.ts";
 import { choices } from "../staff/choices.ts";
-import { Frame, isSupervisor, type Me, me, now, pageAddress, SignIn, way } from "../staff/index.ts";
-import { Button, CloseIcon, GaugeIcon } from "../ui/index.tsx";
+import { Frame, inboxAddress, isSupervisor, type Me, me, now, pageAddress, SignIn, waitTime, way } from "../staff/index.ts";
+import { Button, CloseIcon, GaugeIcon, TrayIcon } from "../ui/index.tsx";
 import { Dialogs } from "./Asks.tsx";
 import { Agents } from "./board/Agents.tsx";
 import { Backlog } from "./board/Backlog.tsx";
 import { LIMITS, limit, setLimit } from "./board/limit.ts";
 import { Overdue } from "./board/Overdue.tsx";
-import { People } from "./board/People.tsx";
+
 import { Queues } from "./board/Queues.tsx";
 import { Tiles } from "./board/Tiles.tsx";
 import { inUnit } from "./board/unit.ts";
@@ -44,6 +43,10 @@ function Page({ who }: { who: Me }) {
           <Units />
           <Limit />
           <span class="grow" />
+          <a class="button bare low" href={inboxAddress({ view: "open", unit: asked.value["unit"] ?? "" })}>
+            <TrayIcon />
+            {tWatch("conversations")}
+          </a>
           <a class="button bare low" href={wall()} target="_blank" rel="noopener opener">
             <GaugeIcon />
             {tWatch("wall.open")}
@@ -83,7 +86,7 @@ export function Whole({ supervisor, board }: { supervisor: SupervisorState; boar
         <div class="stack">
           {board.unattended !== undefined && <Backlog board={board} />}
           <Queues queues={seen.queues} trend={trend} />
-          <People supervisor={supervisor} board={board} />
+
           {isWatching && <Agents agents={seen.agents} supervisor={supervisor} />}
         </div>
         {isWatching ? <ChatGrid supervisor={supervisor} /> : <Agents agents={seen.agents} supervisor={supervisor} />}
@@ -130,7 +133,7 @@ function Limit() {
     >
       {all.map((seconds) => (
         <option key={seconds} value={seconds}>
-          {tWatch("filter.limitIs", { time: duration(seconds) })}
+          {tWatch("filter.limitIs", { time: waitTime(seconds) })}
         </option>
       ))}
     </select>
@@ -187,6 +190,6 @@ const Need = () => (
   <div class="empty">
     <h2>{tWatch("need.supervisor")}</h2>
     <p>{tWatch("need.how")}</p>
-    <a {...way("watch", "")}>{tWatch("seat.desk")}</a>
+    <a {...way("watch", "inbox")}>{tWatch("seat.desk")}</a>
   </div>
 );

@@ -4,6 +4,7 @@ import { computed, effect, signal } from "@preact/signals";
 import type { Board, Frame, Rejection } from "../api/index.ts";
 import { isolate } from "../i18n/index.ts";
 import { staffErrorText } from "../i18n/staff/errors.ts";
+import { ask, asked } from "../staff/address.ts";
 import { choices, learnChoices } from "../staff/choices.ts";
 import { type Me, now, retryStaff, StaffSocket } from "../staff/index.ts";
 import { Problem, Store, uid } from "../transport/index.ts";
@@ -62,6 +63,11 @@ export class SupervisorState {
       if (this.board.value) this.trends.add(this.board.value.queues, minute.value * 60_000);
     });
     for (const session of store.get<string[]>("seats") ?? []) this.monitor(session);
+    const { monitor: linked } = asked.peek();
+    if (linked) {
+      this.monitor(linked);
+      ask({ monitor: "" });
+    }
     this.socket.start();
   }
 

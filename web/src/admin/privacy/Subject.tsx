@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { contactDetail, contactName } from "../../contacts/labels.ts";
 import { ask, asked } from "../../staff/address.ts";
-import { pageAddress } from "../../staff/Frame.tsx";
+import { inboxAddress } from "../../staff/Frame.tsx";
 import { callStaff, isSupervisor } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
 import { Button, Field } from "../../ui/index.tsx";
@@ -138,7 +138,7 @@ function Conversations({ query }: { query: string }) {
         </Button>
       ))}
       <p class="soft">
-        {t("find.noContact")} <a href={`${pageAddress("history")}?${new URLSearchParams({ q })}`}>{t("find.history")}</a>
+        {t("find.noContact")} <a href={inboxAddress({ view: "all", q })}>{t("find.history")}</a>
       </p>
     </>
   );

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { language } from "../../i18n/index.ts";
-import { pageAddress } from "../../staff/Frame.tsx";
+import { inboxAddress } from "../../staff/Frame.tsx";
 import type { Problem } from "../../transport/index.ts";
 import { Field } from "../../ui/index.tsx";
 import { isTechnical } from "../model/view.ts";
@@ -41,7 +41,7 @@ export function Table({ label, columns, children }: { label: string; columns: st
 }
 
 export const SessionLink = ({ session, children }: { session: string; children: ComponentChildren }) => (
-  <a href={`${pageAddress("history")}?session=${session}`}>{children}</a>
+  <a href={inboxAddress({ view: "all", open: session })}>{children}</a>
 );
 
 /** What a hold or an erasure request names. */

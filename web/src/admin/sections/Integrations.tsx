@@ -4,7 +4,7 @@ import { computed, useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { ChannelStatus, IntegrationHealth, IntegrationOnNode, IntegrationTest } from "../../api/index.ts";
 import { dayAndTime } from "../../i18n/index.ts";
-import { callStaff, pageAddress } from "../../staff/index.ts";
+import { callStaff, inboxAddress } from "../../staff/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { Resource, useAction, useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
@@ -186,7 +186,7 @@ function FailedList({ name }: { name: string }) {
           <ul class="admin-words">
             {records.map(({ session, service, started }) => (
               <li key={session}>
-                <a href={`${pageAddress("history")}?session=${session}`}>{`${dayAndTime(started)} · ${service}`}</a>
+                <a href={inboxAddress({ view: "all", open: session })}>{`${dayAndTime(started)} · ${service}`}</a>
               </li>
             ))}
           </ul>

@@ -94,7 +94,7 @@ export function TestChat({ service: { name, base }, isDone }: { service: StoredE
         <ol class="setup-instructions">
           <li>
             <p>{t("test.available")}</p>
-            <a class="button" href={way("admin", "").href} target="holdfast-desk">
+            <a class="button" href={way("admin", "inbox").href} target="holdfast-desk">
               <ExternalIcon />
               {t("test.desk")}
             </a>

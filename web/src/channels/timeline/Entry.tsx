@@ -10,6 +10,7 @@ import { whisperLabel } from "../../conversation/staff.ts";
 import { type RowProps, TimelineRow } from "../../conversation/timeline/Timeline.tsx";
 import { fullTime, time } from "../../i18n/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
+import { tStaff } from "../../i18n/staff.ts";
 import { canRedactFields, serviceOf } from "../../staff/choices.ts";
 import { clock } from "../../transport/index.ts";
 import { Button, EyeOffIcon, ReplyIcon } from "../../ui/index.tsx";
@@ -43,6 +44,7 @@ export function Entry(props: RowProps) {
   const { row, model } = props;
   const options = useContext(EntryContext);
   const isUnfolded = useSignal(false);
+  if (row.kind === "line" && row.folded) return <Routine {...props} rows={row.folded} />;
   const isPlaceholder = row.kind === "line" && (row.event.type === "attachment_pending" || row.event.type === "message_deleted");
   if (
     !("event" in row) ||
@@ -110,6 +112,17 @@ export function Entry(props: RowProps) {
         )}
       </div>
     </div>
+  );
+}
+
+function Routine({ rows, ...props }: RowProps & { rows: RowProps["row"][] }) {
+  return (
+    <details class="events">
+      <summary>{tStaff("event.folded", { count: rows.length })}</summary>
+      {rows.map((row) => (
+        <Entry key={row.key} {...props} row={row} />
+      ))}
+    </details>
   );
 }
 

@@ -15,6 +15,7 @@ import { mayRedact, type Redactable, RedactDialog } from "../redaction/RedactDia
 import { readChannel } from "../session.ts";
 import { authorOrApp, describeMessaging } from "./describe.ts";
 import { Entry, EntryContext, type EntryOptions } from "./Entry.tsx";
+import { foldRoutine } from "./routine.ts";
 import { viewOf } from "./view.ts";
 
 import "./timeline.css";
@@ -52,6 +53,7 @@ export function StaffTimeline({ model, describe = describeWithNames, canWrite, o
         model={model}
         events={events}
         Row={Entry}
+        fold={foldRoutine}
         describe={describeAll}
         author={authorOrApp}
         whisper={(row, of) => whisperLabel(row.event, of)}

@@ -1,5 +1,5 @@
 /**
- * The customer's name and first message, for the history and the inbox. Record heads hold neither, so they are read
+ * The customer's name and first message, for the lists of the inbox. Record heads hold neither, so they are read
  * from the first events of each listed conversation. This works for records of every release.
  */
 
@@ -7,11 +7,13 @@ import type { Event } from "../../api/index.ts";
 import { messageText } from "../../conversation/index.ts";
 import { callStaff } from "../../staff/index.ts";
 import { withRetry } from "../../transport/index.ts";
+import { SUBJECT } from "../email.ts";
 import { amend } from "./amendments.ts";
 import { isSample } from "./sample.ts";
 
 export interface Opening {
   nick: string;
+  subject: string;
   text: string;
   isSample: boolean;
 }
@@ -26,9 +28,13 @@ const LENGTH = 200;
 
 export function openingOf(events: readonly Event[]): Opening {
   const customers = events.flatMap((event) => (event.type === "joined" && event.party.role === "customer" ? [event.party] : []));
-  const first = amend(events).events.find((event) => messageText(event) && customers.some(({ party }) => party === event.by));
+  const written = amend(events).events.filter((event) => messageText(event) && customers.some(({ party }) => party === event.by));
+  // A choice from a menu says little about the question.
+  const first = written.find((event) => !("answer" in event && event.answer));
+  const data = events.map((event) => (event.type === "created" ? event.data : event.type === "data" ? event.set : undefined));
+  const subject = data.find((set) => set?.[SUBJECT])?.[SUBJECT] ?? "";
   const text = ((first && messageText(first)) ?? "").slice(0, LENGTH);
-  return { nick: customers[0]?.nick ?? "", text, isSample: isSample(events) };
+  return { nick: customers[0]?.nick ?? "", subject, text, isSample: isSample(events) };
 }
 
 async function read(session: string, isWanted: () => boolean): Promise<Opening> {

@@ -31,6 +31,8 @@ interface TimelineProps {
   events?: ReadonlySignal<readonly Event[]>;
   /** Renders a row in place of `TimelineRow`. */
   Row?: ComponentType<RowProps>;
+  /** Combines rows. */
+  fold?: (rows: Row[]) => Row[];
   /** Describes events other than messages. Defaults to the customer's texts. */
   describe?: DescribeEvent;
   /** Labels internal messages: `whisperLabel` on staff pages. */
@@ -55,6 +57,7 @@ export function Timeline({
   model,
   events = model.events,
   Row = TimelineRow,
+  fold = (all) => all,
   describe = tellCustomer,
   whisper,
   author,
@@ -76,7 +79,7 @@ export function Timeline({
       computed(() => {
         model.parties.value;
         const visible = isCustomer ? withoutRetracted(events.value) : events.value;
-        return rows(visible, { model, describe: (event) => describe(event, model), unread });
+        return fold(rows(visible, { model, describe: (event) => describe(event, model), unread }));
       }),
     [model, events, describe, unread, isCustomer],
   );

@@ -8,7 +8,7 @@ import type { DescribeEvent } from "./describe.ts";
 export type Row =
   | { kind: "day"; key: string; at: string }
   | { kind: "new"; key: string }
-  | { kind: "line"; key: string; event: Event; text: string }
+  | { kind: "line"; key: string; event: Event; text: string; folded?: Row[] }
   | { kind: "link"; key: string; event: UrlNoticeEvent }
   | { kind: "file"; key: string; event: FileNoticeEvent; isGone: boolean }
   | { kind: "message"; key: string; event: EventOf<"message"> | EventOf<"note">; mine: boolean; last: boolean };

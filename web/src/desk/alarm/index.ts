@@ -66,9 +66,9 @@ export function beginAlarm(desk: Desk): () => void {
 
   // What is written into the conversation that somebody looks at needs no sound.
   const unread = computed(() =>
-    [...desk.conversations.value.values()]
+    desk.held.value
       .filter((one) => !isFocused.value || one !== desk.current.value)
-      .reduce((sum, one) => sum + one.unread.value, desk.workbins.unread.value.length),
+      .reduce((sum, one) => sum + one.unread.value, desk.unread.value.length),
   );
   let before = unread.peek();
   let chimed = 0;
@@ -81,7 +81,7 @@ export function beginAlarm(desk: Desk): () => void {
     before = count;
   });
   const replies = notifyReplies(desk, tabs);
-  const overdue = computed(() => [...desk.conversations.value.values()].filter(({ facts }) => isOverdue(facts.value)).length);
+  const overdue = computed(() => desk.held.value.filter(({ facts }) => isOverdue(facts.value)).length);
   let overdueBefore = overdue.peek();
   const deadlines = effect(() => {
     if (overdue.value > overdueBefore && desk.isSettled && tabs.isFirst) chime(LOUDNESS[loudness.peek()]);

@@ -23,15 +23,15 @@ export function notify(title: string, options: NotificationOptions, onClick?: ()
 }
 
 function unreadConversations(desk: Desk) {
-  const held = [...desk.conversations.value.values()].filter(({ unread, session }) => unread.value > 0 && desk.isActive(session));
-  const parked = desk.workbins.unread.value.filter(({ session }) => !desk.isActive(session));
+  const held = desk.held.value.filter(({ unread, session }) => unread.value > 0 && desk.isActive(session));
+
   return [
     ...held.map(({ session, name, unread }) => ({ session, name, count: unread.value, open: () => desk.choose(session) })),
-    ...parked.map((entry) => ({
+    ...desk.unread.value.map((entry) => ({
       session: entry.session,
       name: customerName(entry.nick, entry.session),
       count: 1,
-      open: () => desk.showPreview(entry),
+      open: () => desk.choose(entry.session),
     })),
   ];
 }

@@ -28,11 +28,13 @@ const LABELS: Record<KeyName, Parameters<typeof tDesk>[0]> = {
   tag: "tags.add",
   park: "park.long",
   sendAndPark: "park.send",
+  sendAndComplete: "finish.send",
 };
 
 /** False for the key of a feature that is not configured. */
 function isAvailable(name: KeyName): boolean {
   if (name === "park" || name === "sendAndPark") return choices.value?.services.some(mayPark) ?? false;
+  if (name === "sendAndComplete") return choices.value?.services.some(({ inbox }) => inbox) ?? false;
   if (name === "tag") return availableTags().length > 0;
   return name !== "invite" || hasLevel3();
 }

@@ -7,7 +7,7 @@ import { toggleMenu } from "../../staff/parts/Menu.tsx";
 import { AddPersonIcon, BubbleIcon, ClockIcon, PersonIcon, TagIcon, TrayIcon } from "../../ui/index.tsx";
 import { colleagueActions } from "../collaboration/Consults.tsx";
 import { tDesk } from "../i18n.ts";
-import { pullable } from "../list/PullQueues.tsx";
+import { pullable } from "../list/Views.tsx";
 import { TAGS } from "../sheet/Sheet.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
@@ -16,7 +16,7 @@ import type { Command } from "./commands.ts";
 
 export function centerCommands(one: Conversation): Command[] {
   const { value: facts } = one.facts;
-  const canInvite = isServing(facts) && hasLevel3();
+  const canInvite = isServing(facts) && hasLevel3() && !facts.inbox;
   const canTag = (facts.phase === "open" || facts.phase === "wrap-up") && availableTags(facts.unit).length > 0;
   const colleagues = canInvite ? facts.consults.filter(({ agent }) => agent) : [];
   const list: (Omit<Command, "group"> | false)[] = [
@@ -32,7 +32,7 @@ export function centerCommands(one: Conversation): Command[] {
 
 /** One command for each listed conversation of a workbin or queue. */
 export function takeCommands(desk: Desk): Command[] {
-  const parked = desk.workbins.listings.value.flatMap(({ entries }) => entries).filter(({ session }) => !desk.isActive(session));
+  const parked = desk.assigned.value.filter(({ status }) => status === "parked");
   const take =
     (key: "workbin.resumeWhom" | "pull.takeWhom", icon: Command["icon"]) =>
     ({ session, nick }: { session: string; nick: string | null }): Command => ({

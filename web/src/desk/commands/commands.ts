@@ -1,5 +1,6 @@
 /** Everything that can be done on the desk, once: the palette lists it, the keys do it. */
 
+import { ask } from "../../staff/address.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { signOut } from "../../staff/index.ts";
 import { toggleMenu } from "../../staff/parts/Menu.tsx";
@@ -7,6 +8,7 @@ import type { Icon } from "../../ui/index.tsx";
 import {
   AnchorIcon,
   BellIcon,
+  BlockIcon,
   CheckIcon,
   ClockIcon,
   CloseIcon,
@@ -21,11 +23,13 @@ import {
 } from "../../ui/index.tsx";
 import { LOUDNESS, type Loudness, loudness, setLoudness } from "../alarm/index.ts";
 import { tDesk } from "../i18n.ts";
+import { tInbox } from "../inbox/i18n.ts";
 import { reasonName, reasons } from "../list/Own.tsx";
+import { FINISH, FINISH_MENU, submitFinish } from "../sheet/Finish.tsx";
 import { TRANSFER } from "../sheet/Transfer.tsx";
-import { FINISH } from "../side/Finish.tsx";
 import type { Desk } from "../state/desk.ts";
 import { isServing as serves } from "../state/facts.ts";
+import { toView, VIEWS } from "../state/view.ts";
 import { centerCommands, newMessageCommands, takeCommands } from "./center.ts";
 import type { KeyName } from "./keys.ts";
 
@@ -57,12 +61,12 @@ export function commands(desk: Desk, page: Page): Command[] {
 function here(desk: Desk, page: Page): Command[] {
   const { value: one } = desk.current;
   if (!one) return [];
-  const { phase } = one.facts.value;
+  const { phase, inbox } = one.facts.value;
   const isServing = serves(one.facts.value);
   const list: (Command | false)[] = [
     isServing && {
       group: "here",
-      label: tDesk("transfer.long"),
+      label: tDesk(inbox ? "assign.title" : "transfer.long"),
       icon: TransferIcon,
       key: "transfer",
       run: () => toggleMenu(TRANSFER),
@@ -79,21 +83,25 @@ function here(desk: Desk, page: Page): Command[] {
       label: tDesk("finish.long"),
       icon: CheckIcon,
       key: "finish",
-      run: () => finish(page),
+      run: finish,
     },
     ...centerCommands(one),
-    isServing && {
-      group: "here",
-      label: tDesk("more.close"),
-      icon: CloseIcon,
-      run: () => one.model.thread.post({ op: "close" }),
-    },
-    phase === "open" && {
-      group: "here",
-      label: tDesk(isServing ? "more.leave" : "more.leaveCoaching"),
-      icon: AnchorIcon,
-      run: () => one.leave(),
-    },
+    isServing &&
+      !!inbox && { group: "here", label: tDesk("finish.spam"), icon: BlockIcon, run: () => one.complete({ spam: true }) },
+    isServing &&
+      !inbox && {
+        group: "here",
+        label: tDesk("more.close"),
+        icon: CloseIcon,
+        run: () => one.model.thread.post({ op: "close" }),
+      },
+    phase === "open" &&
+      !inbox && {
+        group: "here",
+        label: tDesk(isServing ? "more.leave" : "more.leaveCoaching"),
+        icon: AnchorIcon,
+        run: () => one.leave(),
+      },
     { group: "here", label: tDesk("person.long"), icon: UnverifiedIcon, key: "person", run: () => page.showPerson() },
     phase === "done" && { group: "here", label: tDesk("done.close"), icon: CloseIcon, run: () => desk.close(one.session) },
   ];
@@ -143,7 +151,7 @@ function others(desk: Desk): Command[] {
     const session = desk.near(step);
     if (session) desk.choose(session);
   };
-  const people = [...desk.conversations.value.values()].map((one): Command => {
+  const people = desk.held.value.map((one): Command => {
     const { last } = one.facts.value;
     const words = last ? `, ${last.text.slice(0, 60)}` : "";
     return {
@@ -157,6 +165,22 @@ function others(desk: Desk): Command[] {
     { group: "others", label: tDesk("keys.next"), icon: DownIcon, key: "next", run: near(1) },
     { group: "others", label: tDesk("keys.previous"), icon: UpIcon, key: "previous", run: near(-1) },
     ...people,
+    ...desk.assigned.value.map(
+      ({ session, nick, subject }): Command => ({
+        group: "others",
+        label: [customerName(nick, session), subject].filter(Boolean).join(", "),
+        icon: WebIcon,
+        run: () => desk.choose(session),
+      }),
+    ),
+    ...VIEWS.map(
+      (name): Command => ({
+        group: "others",
+        label: tInbox("view.go", { name: tInbox(`view.${name}`) }),
+        icon: ListIcon,
+        run: () => ask(toView(name), { step: true }),
+      }),
+    ),
   ];
 }
 
@@ -170,15 +194,12 @@ function whisper(desk: Desk): void {
   writeOn();
 }
 
-function finish(page: Page): void {
-  page.showPerson(true);
-  const field = document.querySelector<HTMLInputElement>(`#${FINISH} [name="disposition"]`);
-  // The second press finishes: the first one shows what will be written down.
-  const isThere = document.getElementById(FINISH)?.contains(document.activeElement);
-  if (isThere) document.querySelector<HTMLFormElement>(`#${FINISH}`)?.requestSubmit();
-  else field?.focus();
-  // In a narrow window it has to appear first.
-  if (document.activeElement !== field && !isThere) requestAnimationFrame(() => field?.focus());
+/** The first press shows what will be stored, and the second completes. */
+function finish(): void {
+  const form = document.getElementById(FINISH);
+  if (form?.contains(document.activeElement)) submitFinish();
+  else if (form?.checkVisibility()) form.querySelector("input")?.focus();
+  else toggleMenu(FINISH_MENU);
 }
 
 /** Does what a key stands for; false when that is nothing just now. */
@@ -200,7 +221,7 @@ export function press({ name, nth }: { name: KeyName; nth?: number }, desk: Desk
 
 /** From part to part: list, messages, composer, person. */
 function nextPart(): void {
-  const parts = [".lines .line.here, .lines .line, #ready", ".roll", "#write", ".side button, .side input"]
+  const parts = [document.querySelector(".line.here") ? ".line.here" : "#ready", ".roll", "#write", ".side button, .side input"]
     .map((selector) => document.querySelector<HTMLElement>(selector))
     .filter((part) => part?.checkVisibility());
   const here = parts.findIndex((part) => part?.closest("aside, .roll, .composer")?.contains(document.activeElement));

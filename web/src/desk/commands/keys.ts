@@ -24,10 +24,11 @@ export const KEYS = {
   tag: "Alt G",
   park: "Alt L",
   sendAndPark: "Ctrl Enter",
+  sendAndComplete: "Ctrl Shift Enter",
 } as const;
 export type KeyName = keyof typeof KEYS;
 /** Those that mean a fixed place or a row of keys. */
-export const FIXED: readonly KeyName[] = ["keys", "nth", "part", "write", "sendAndPark"];
+export const FIXED: readonly KeyName[] = ["keys", "nth", "part", "write", "sendAndPark", "sendAndComplete"];
 
 const store = new Store("localStorage", "holdfast.desk.");
 const own = signal<Partial<Record<KeyName, string>>>(store.get("keys") ?? {});

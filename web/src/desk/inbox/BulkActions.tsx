@@ -10,8 +10,12 @@ import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { Button, CheckIcon, CloseIcon, Field, WarningIcon } from "../../ui/index.tsx";
 import { transferTargets, useAvailability } from "../collaboration/invitees.ts";
 import { tDesk } from "../i18n.ts";
-import { type Action, addTag, assign, type Bulk, close, take } from "./actions.ts";
+import type { Desk } from "../state/desk.ts";
+import { view } from "../state/view.ts";
+import { type Action, addTag, assign, type Bulk, close, markSpam, onCurrent, take } from "./actions.ts";
 import { tInbox as t } from "./i18n.ts";
+
+import "./inbox.css";
 
 interface ActionProps {
   entries: readonly InboxEntry[];
@@ -25,7 +29,41 @@ const HOUR_MS = 3_600_000;
 
 const DIALOGS = { assign: AssignDialog, tag: TagDialog, close: CloseDialog };
 
-export function BulkActions({ entries, isBusy, onRun }: ActionProps & { isBusy: boolean }) {
+/** Appears below the list while rows are selected. */
+export function BulkBar({ desk }: { desk: Desk }) {
+  const { bulk } = desk;
+  const { value: listed } = desk.listed;
+  const entries = listed.filter(({ session }) => bulk.selected.value.includes(session));
+  // A row that has left the list cannot be deselected.
+  useEffect(() => {
+    if (entries.length < bulk.selected.peek().length) bulk.selected.value = entries.map(({ session }) => session);
+  }, [listed]);
+  // "All" leaves out the agent's live chats, which head every view.
+  const rest = listed.map(({ session }) => session).filter((session) => view.value === "mine" || !desk.isActive(session));
+  const run = async (action: Action) => {
+    await bulk.run(entries, view.peek() === "all" ? onCurrent(action) : action);
+    desk.refreshLists();
+  };
+  return (
+    <>
+      {entries.length > 0 && (
+        <div class="list-tools">
+          <div class="row">
+            <b class="grow">{t("selected", { count: entries.length })}</b>
+            <Button bare small onClick={() => bulk.select(rest, true)}>
+              {t("select.all")}
+            </Button>
+            <Button bare small icon={CloseIcon} iconLabel={t("select.none")} onClick={() => bulk.clear()} />
+          </div>
+          <BulkActions entries={entries} isBusy={bulk.isRunning} onRun={(action) => void run(action)} />
+        </div>
+      )}
+      <Results bulk={bulk} />
+    </>
+  );
+}
+
+function BulkActions({ entries, isBusy, onRun }: ActionProps & { isBusy: boolean }) {
   const open = useSignal<keyof typeof DIALOGS | null>(null);
   const Dialog = open.value && DIALOGS[open.value];
   const canClose = !isBusy && entries.some(({ status }) => status !== "closed");
@@ -50,6 +88,11 @@ export function BulkActions({ entries, isBusy, onRun }: ActionProps & { isBusy: 
       <Button small disabled={!canClose} onClick={() => (open.value = "close")}>
         {t("close")}
       </Button>
+      {entries.every(({ inbox }) => inbox) && (
+        <Button small disabled={!canClose} onClick={() => run(markSpam)}>
+          {t("spam")}
+        </Button>
+      )}
       {Dialog && <Dialog entries={entries} onRun={run} onClose={() => (open.value = null)} />}
     </div>
   );
@@ -61,7 +104,8 @@ function AssignDialog({ entries, onRun, onClose }: DialogProps) {
   const targets = transferTargets(choices.value);
   const target = meant(targets, text.value);
   const agent = choices.value?.agents.find((one) => target && "agent" in target.target && one.agent === target.target.agent);
-  const count = entries.filter(({ status }) => status !== "parked").length;
+  const routed = entries.filter(({ inbox }) => !inbox);
+  const count = routed.filter(({ status }) => status !== "parked").length;
   const chosen = useSignal<number | null>(null);
   const acceptsAll = agent?.state === "ready" && agent.load + count <= agent.capacity;
   const hours = agent && count > 0 ? (chosen.value ?? (acceptsAll ? 0 : 4)) : 0;
@@ -92,9 +136,9 @@ function AssignDialog({ entries, onRun, onClose }: DialogProps) {
         />
       )}
       {hours > 0 && <p class="soft">{t("assign.kept")}</p>}
-      {agent && count < entries.length && <p class="soft">{t("assign.hint")}</p>}
+      {agent && count < routed.length && <p class="soft">{t("assign.hint")}</p>}
       <p class="availability" role="status">
-        {(!agent || (count > 0 && hours === 0)) && target?.warning}
+        {routed.length > 0 && (!agent || (count > 0 && hours === 0)) && target?.warning}
       </p>
     </FormDialog>
   );
@@ -140,7 +184,7 @@ function CloseDialog({ entries, onRun, onClose }: DialogProps) {
 }
 
 /** It takes the focus, because the button that started the action is now disabled. */
-export function Results({ bulk }: { bulk: Bulk }) {
+function Results({ bulk }: { bulk: Bulk }) {
   const box = useRef<HTMLElement>(null);
   const [total, results] = [bulk.total.value, bulk.results.value];
   const [done, failed] = [results.filter(({ isDone }) => isDone), results.filter(({ isDone }) => !isDone)];

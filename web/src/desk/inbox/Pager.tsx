@@ -6,20 +6,6 @@ import { tInbox as t } from "./i18n.ts";
 
 import "./inbox.css";
 
-/** The most requests that one step makes. */
-const REQUESTS_MAX = 20;
-
-/** Skips the pages that hold only other units' entries. */
-export async function nextFilled<Page extends { cursor: string | null }>(
-  cursor: string,
-  read: (cursor: string) => Promise<Page>,
-  isFilled: (page: Page) => boolean,
-): Promise<Page> {
-  let page = await read(cursor);
-  for (let count = 1; count < REQUESTS_MAX && page.cursor && !isFilled(page); count += 1) page = await read(page.cursor);
-  return page;
-}
-
 /** `cursors` has those of the pages after the first, up to the one that is shown. */
 export function Pager({ cursors, next }: { cursors: Signal<string[]>; next: string | null | undefined }) {
   const { value: passed } = cursors;

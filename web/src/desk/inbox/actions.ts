@@ -25,9 +25,9 @@ export const take: Action = async (entry) => {
 async function requireUnchanged({ session, status, agent, readable }: InboxEntry): Promise<void> {
   if (!readable || status === "follow_up") return;
   const current = await callStaff("GET /v1/inbox/{session}", { path: { session } });
-  const isTaken = current.status === "active" && current.agent !== agent;
+  const isTaken = (current.status === "active" || (current.inbox && current.agent)) && current.agent !== agent;
   if (isTaken) throw new Outdated(t("failed.taken", { name: isolate(agentName(current.agent ?? "")) }));
-  if (status === "parked" && current.status === "waiting") throw new Outdated(t("failed.woken"));
+  if (status === "parked" && (current.status === "waiting" || current.status === "open")) throw new Outdated(t("failed.woken"));
 }
 
 class Outdated extends Error {}
@@ -52,9 +52,9 @@ export const assign =
   async (entry) => {
     const name = isolate(label);
     await requireUnchanged(entry);
-    if ("agent" in target && (await moveToWorkbin(entry, target.agent, keepMs))) return t("done.moved", { name });
+    if ("agent" in target && !entry.inbox && (await moveToWorkbin(entry, target.agent, keepMs))) return t("done.moved", { name });
     await retryStaff("POST /v1/sessions/{session}/transfer", request(entry, target));
-    return t("agent" in target ? "done.offered" : "done.transferred", { name });
+    return t("agent" in target ? (entry.inbox ? "done.assigned" : "done.offered") : "done.transferred", { name });
   };
 
 export const addTag =
@@ -76,6 +76,19 @@ export const close =
     const state = await stateOf(entry).catch(() => null);
     return t(state?.state === "online" ? "done.left" : "done.closed");
   };
+
+export const markSpam: Action = async (entry) => {
+  if (entry.status === "follow_up") return close("")(entry);
+  await requireUnchanged(entry);
+  await retryStaff("POST /v1/sessions/{session}/conclude", request(entry, { spam: true }));
+  return t("done.spam");
+};
+
+/** A search result lacks the current state of its conversation. */
+export const onCurrent =
+  (action: Action): Action =>
+  async ({ session }) =>
+    action(await callStaff("GET /v1/inbox/{session}", { path: { session } }));
 
 const stateOf = ({ session }: InboxEntry) => callStaff("GET /v1/sessions/{session}", { path: { session } });
 
@@ -108,6 +121,11 @@ export class Bulk {
 
   get isRunning(): boolean {
     return this.results.value.length < this.total.value;
+  }
+
+  clear(): void {
+    this.selected.value = [];
+    if (!this.isRunning) this.total.value = 0;
   }
 
   select(sessions: string[], isOn: boolean): void {

@@ -1,41 +1,27 @@
-/** The left side: who is offered, who waits for an answer, what was answered, what is left to file. */
+/** The left side: the agent's status, offers, the views and their list. */
 
-import { useSignal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { isolate } from "../../i18n/index.ts";
 import { customerName } from "../../staff/customerName.ts";
-import { FollowUpList } from "../followUps/FollowUpList.tsx";
+import { Button, WarningIcon } from "../../ui/index.tsx";
+import { BulkBar, Finder } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
-import { WorkbinLists } from "../parking/WorkbinLists.tsx";
+import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isOverdue } from "../state/facts.ts";
-import { hold, type Order, PARTS, type Part } from "../state/order.ts";
-import { Line } from "./Line.tsx";
+import { view } from "../state/view.ts";
+import { List } from "./List.tsx";
+import { ListFilter } from "./ListFilter.tsx";
 import { Offer, offerTitle } from "./Offer.tsx";
 import { NoAnswer, Own } from "./Own.tsx";
-import { PullQueues } from "./PullQueues.tsx";
+import { Views } from "./Views.tsx";
 
 import "./list.css";
+import "./offers.css";
 
-/** Milliseconds after which a pointer that rests in the list presses nothing any more. */
-const REST = 8000;
-
-const HINTS: Record<Part, Parameters<typeof tDesk>[0]> = {
-  waiting: "list.longest",
-  answered: "list.newest",
-  filing: "list.file",
-  finished: "list.newest",
-};
-
-interface LinesProps {
-  desk: Desk;
-  onCommands: () => void;
-  /** Somebody has chosen a conversation. */
-  onOpen: (session: string) => void;
-}
-
-export function Lines({ desk, onCommands, onOpen }: LinesProps) {
-  const { order, onPointer, onRest } = useCalmOrder(desk);
+export function Lines({ desk, onCommands }: { desk: Desk; onCommands: () => void }) {
+  const shown = view.value === "contacts" ? "mine" : view.value;
+  useEffect(() => desk.bulk.clear(), [shown]);
   const { value: offers } = desk.offers;
   return (
     <aside class="lines" aria-label={tDesk("list.title")}>
@@ -46,7 +32,9 @@ export function Lines({ desk, onCommands, onOpen }: LinesProps) {
         {offers[0] && offerTitle(offers[0], "notify.offer")}
       </p>
       <Announcements desk={desk} />
+      <Views desk={desk} />
       <NoAnswer desk={desk} />
+      <Rejected desk={desk} />
       <ul class="offers" aria-label={tDesk("offer.title")}>
         {offers.map((offer, at) => (
           <Offer
@@ -58,29 +46,25 @@ export function Lines({ desk, onCommands, onOpen }: LinesProps) {
           />
         ))}
       </ul>
-      <div class="scroll" onPointerMove={onPointer} onPointerLeave={onRest} onFocusIn={onPointer} onFocusOut={onRest}>
-        {PARTS.map(
-          (part) =>
-            (part === "waiting" || order[part].length > 0) && (
-              <List key={part} part={part} order={order} desk={desk} onOpen={onOpen} />
-            ),
-        )}
-        <PullQueues desk={desk} />
-        <FollowUpList desk={desk} />
-        <WorkbinLists desk={desk} />
-      </div>
+      {shown === "all" ? (
+        <Finder desk={desk} />
+      ) : (
+        <>
+          <ListFilter />
+          <List key={shown} desk={desk} view={shown} />
+        </>
+      )}
+      <BulkBar desk={desk} />
     </aside>
   );
 }
 
-/** Tells screen readers about overdue replies and about messages in parked conversations. */
+/** Tells screen readers about overdue replies and about unread conversations. */
 function Announcements({ desk }: { desk: Desk }) {
-  const overdue = [...desk.conversations.value.values()].filter(({ facts }) => isOverdue(facts.value));
+  const overdue = desk.held.value.filter(({ facts }) => isOverdue(facts.value));
   const texts = [
     ...overdue.map(({ name }) => tDesk("sheet.overdue", { name: isolate(name) })),
-    ...desk.workbins.unread.value.map(({ nick, session }) =>
-      tDesk("workbin.wrote", { name: isolate(customerName(nick, session)) }),
-    ),
+    ...desk.unread.value.map(({ nick, session }) => tDesk("notify.reply", { name: isolate(customerName(nick, session)) })),
   ];
   return (
     <p class="unseen" aria-live="assertive">
@@ -89,41 +73,21 @@ function Announcements({ desk }: { desk: Desk }) {
   );
 }
 
-function List({ part, order, desk, onOpen }: { part: Part; order: Order; desk: Desk; onOpen: (session: string) => void }) {
-  const id = `part-${part}`;
-  const { value: all } = desk.conversations;
-  return (
-    <section aria-labelledby={id} class={part}>
-      <h2>
-        <b id={id}>{tDesk(`list.${part}`)}</b> {order[part].length} {order[part].length > 1 && <span>{tDesk(HINTS[part])}</span>}
-      </h2>
-      <ul>
-        {order[part].map((session) => {
-          const one = all.get(session);
-          if (!one) return null;
-          return <Line key={session} one={one} brief={part !== "waiting"} isHere={one === desk.current.value} onOpen={onOpen} />;
-        })}
-      </ul>
-    </section>
+/** A write can be rejected after the agent has moved on, and its conversation may be in no list. */
+function Rejected({ desk }: { desk: Desk }) {
+  const hasFailed = ({ model }: Conversation) =>
+    model.outbox.value.some(({ state, frame }) => state === "refused" && frame.kind !== "read") ||
+    model.files?.uploads.value.some(({ error }) => error);
+  const failed = [...desk.conversations.value.values()].filter(
+    (one) => !one.isHeld && one !== desk.current.value && hasFailed(one),
   );
-}
-
-/** No row moves under a pointer that is about to press it. */
-function useCalmOrder(desk: Desk) {
-  const isHeld = useSignal(false);
-  const shown = useRef<Order>(desk.order.peek());
-  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const { value: next } = desk.order;
-  shown.current = isHeld.value ? hold(shown.current, next) : next;
-  const onRest = () => {
-    clearTimeout(timer.current);
-    isHeld.value = false;
-  };
-  const onPointer = () => {
-    clearTimeout(timer.current);
-    timer.current = setTimeout(onRest, REST);
-    isHeld.value = true;
-  };
-  useEffect(() => onRest, []);
-  return { order: shown.current, onPointer, onRest };
+  return (
+    <div class="rejected" aria-live="assertive">
+      {failed.map(({ session, name }) => (
+        <Button key={session} small icon={WarningIcon} onClick={() => desk.choose(session)}>
+          <span class="cut">{tDesk("list.rejected", { name: isolate(name) })}</span>
+        </Button>
+      ))}
+    </div>
+  );
 }

@@ -2,10 +2,10 @@
 
 import type { OfferDetails } from "../../api/index.ts";
 import { ChannelBadge } from "../../channels/index.ts";
-import { duration, isolate } from "../../i18n/index.ts";
+import { isolate } from "../../i18n/index.ts";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
-import { now, secondsSince } from "../../staff/index.ts";
+import { now, secondsSince, waitTime } from "../../staff/index.ts";
 import { Button, CloseIcon, WebIcon } from "../../ui/index.tsx";
 import { keyOf } from "../commands/keys.ts";
 import { tDesk } from "../i18n.ts";
@@ -78,7 +78,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
       {afterwards && <p class="small-text">{tDesk("offer.afterwards")}</p>}
       {!afterwards && !mode && (since || others) && (
         <p class="small-text soft">
-          {since && tDesk("offer.waits", { time: duration(secondsSince(since)) })}{" "}
+          {since && tDesk("offer.waits", { time: waitTime(secondsSince(since)) })}{" "}
           {others && tDesk("offer.before", { names: isolate(others) })}
         </p>
       )}

@@ -2,8 +2,9 @@
 
 import { choices } from "../../staff/choices.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
-import { Button, DownIcon, SearchIcon } from "../../ui/index.tsx";
+import { Button, DownIcon, EditIcon, SearchIcon } from "../../ui/index.tsx";
 import { allowNotifications } from "../alarm/index.ts";
+import { newMessageCommands } from "../commands/center.ts";
 import { keyOf } from "../commands/keys.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
@@ -56,6 +57,9 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
         </Menu>
       </span>
       <span class="grow" />
+      {newMessageCommands(desk).map(({ label, run }) => (
+        <Button key={label} bare small icon={EditIcon} iconLabel={tDesk("list.compose")} onClick={run} />
+      ))}
       <Button bare small class="commands" icon={SearchIcon} onClick={onCommands}>
         <span class="unseen">{tDesk("commands.title")}</span>
         <kbd>{keyOf("commands")}</kbd>

@@ -1,8 +1,8 @@
 /** The start of the status bar: how much room the agent has, who waits in line, what waits for the connection. */
 
-import { duration, isolate } from "../../i18n/index.ts";
+import { isolate } from "../../i18n/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
-import { isCurrent, secondsSince } from "../../staff/index.ts";
+import { isCurrent, secondsSince, waitTime } from "../../staff/index.ts";
 import type { OutboxEntry } from "../../transport/index.ts";
 import { isMute, loudness } from "../alarm/index.ts";
 import { tDesk } from "../i18n.ts";
@@ -35,7 +35,7 @@ export function Status({ desk }: { desk: Desk }) {
         <span key={queue}>
           {queueTitle(queue)}:{" "}
           {waiting
-            ? tDesk("status.line", { count: waiting, time: since ? duration(secondsSince(since)) : "" })
+            ? tDesk("status.line", { count: waiting, time: since ? waitTime(secondsSince(since)) : "" })
             : tDesk("status.nobody")}
         </span>
       ))}

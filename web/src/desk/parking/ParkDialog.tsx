@@ -48,7 +48,9 @@ export function ParkDialog({ one, onClose }: { one: Conversation; onClose: () =>
           </Button>
         ))}
       </div>
-      {available.length > 0 && <Field label={tDesk("park.workbin")} name="workbin" choices={available} />}
+      {available.length > 1 && !one.facts.value.inbox && (
+        <Field label={tDesk("park.workbin")} name="workbin" choices={available} />
+      )}
       <Field
         label={tDesk("park.onDue")}
         name="on_due"

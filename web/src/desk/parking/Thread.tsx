@@ -13,11 +13,11 @@ import "./parking.css";
 /** The server lists the oldest first, so the newest of a longer thread are only in the contact's history. */
 const MAX_PAGES = 5;
 
-async function readEarlier(thread: string, session: string): Promise<RecordHead[]> {
+async function readEarlier(thread: string, session: string, through: string): Promise<RecordHead[]> {
   const records: RecordHead[] = [];
   let cursor = "";
   for (let pages = 0; pages < MAX_PAGES && (pages === 0 || cursor); pages += 1) {
-    const page = await callStaff("GET /v1/threads/{thread}", { path: { thread }, query: { through: session, cursor } });
+    const page = await callStaff("GET /v1/threads/{thread}", { path: { thread }, query: { through, cursor } });
     records.push(...page.records);
     cursor = page.cursor ?? "";
   }
@@ -26,7 +26,7 @@ async function readEarlier(thread: string, session: string): Promise<RecordHead[
 }
 
 export function Thread({ one, thread }: { one: Conversation; thread: string }) {
-  const { data } = useResource(() => readEarlier(thread, one.session), one.session);
+  const { data } = useResource(() => readEarlier(thread, one.session, one.through), one.session);
   if (!data.value?.length) return null;
   return (
     <nav class="thread row" aria-label={tDesk("thread.title")}>

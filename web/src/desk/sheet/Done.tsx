@@ -1,68 +1,148 @@
-/** In place of the composer, when nothing more can be said: what is left to do, and who waits next. */
+/** In place of the composer, when the agent cannot write: the conversation's state, and what can be done next. */
 
+import { useComputed, useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import type { FollowUpReach } from "../../api/index.ts";
 import { dayAndTime, isolate } from "../../i18n/index.ts";
-import { resultName } from "../../staff/choices.ts";
+import { hasLevel3, resultName } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
+import { callStaff, isSupervisor, way } from "../../staff/index.ts";
+import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
+import { useAction, useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
+import { Reply } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
+import { tInbox as t } from "../inbox/i18n.ts";
+import { ownerOf } from "../list/EntryRow.tsx";
+import { mayTake } from "../list/Views.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
+import { view } from "../state/view.ts";
+import { Finish } from "./Finish.tsx";
 
 interface DoneProps {
   desk: Desk;
   one: Conversation;
-  name: string;
-  /** Opens what lies beside the conversation in a narrow window, where it is finished. */
-  onFinish: () => void;
 }
 
-export function Done({ desk, one, name, onFinish }: DoneProps) {
-  const { phase } = one.facts.value;
-  if (phase === "taking") return <p class="done">{tDesk("done.taking", { name: isolate(name) })}</p>;
-  if (phase === "wrap-up") {
+export function Done({ desk, one }: DoneProps) {
+  const { phase, isClosed, audience, invitedAs, service } = one.facts.value;
+  if (phase === "taking") return <p class="done">{tDesk("done.taking", { name: isolate(one.name) })}</p>;
+  if (phase === "wrap-up" && audience === "all" && !invitedAs) {
     return (
-      <div class="done row">
-        <span class="grow">{tDesk("done.file")}</span>
-        <Button primary class="fold" onClick={onFinish}>
-          {tDesk("finish.go")}
-        </Button>
+      <div class="done wrap-up">
+        <p>{tDesk("done.file")}</p>
+        <Finish one={one} />
       </div>
     );
   }
-  return <Finished desk={desk} one={one} />;
+  if (isClosed) return <Closed desk={desk} one={one} />;
+  return service ? <Elsewhere desk={desk} one={one} /> : null;
 }
 
-function Finished({ desk, one: { session, facts } }: { desk: Desk; one: Conversation }) {
-  const { disposition, parked, nick } = facts.value;
-  const isUnread = desk.workbins.find(session)?.unread;
-  const result = disposition ? tDesk("done.as", { result: isolate(resultName(disposition)) }) : tDesk("done.done");
+function Closed({ desk, one }: DoneProps) {
+  const path = { session: one.session };
+  const { disposition, phase } = one.facts.value;
+  const { error, run } = useAction();
+  const reach = useSignal<FollowUpReach | null>(null);
+  // A change of the number may mean that a colleague has resolved this one.
+  const listed = useComputed(() => desk.board.value?.follow_ups).value;
+  const mayBeListed = phase === "reading" || view.value === "follow_up";
+  const { data, problem } = useResource(
+    async () => (mayBeListed ? callStaff("GET /v1/follow-ups/{session}", { path }) : null),
+    `${mayBeListed}`,
+    listed,
+  );
+  if (data.value) {
+    return (
+      <Reply
+        desk={desk}
+        {...path}
+        title={tDesk(`followUp.${data.value.entry.reason}`)}
+        reach={problem.value ? undefined : data.value.reach}
+        problem={problem.value?.details}
+        onClose={() => desk.choose(null)}
+      />
+    );
+  }
+  if (reach.value) return <Reply desk={desk} {...path} reach={reach.value} isReopening onClose={() => (reach.value = null)} />;
+  const reopen = async () => (reach.value = await callStaff("GET /v1/records/{session}/reach", { path }));
+  return (
+    <Footer
+      desk={desk}
+      one={one}
+      text={disposition ? tDesk("done.as", { result: isolate(resultName(disposition)) }) : tDesk("done.done")}
+    >
+      {!desk.only && <Button onClick={() => void run(reopen)}>{t("reopen")}</Button>}
+      <ErrorLine text={error.value} />
+    </Footer>
+  );
+}
+
+/** It is in a queue, a workbin or a flow, or with a colleague. */
+function Elsewhere({ desk, one }: DoneProps) {
+  const { session } = one;
+  const { parked, assigned, queue, phase } = one.facts.value;
+  const read = () => callStaff("GET /v1/inbox/{session}", { path: { session } });
+  const entry = useResource(read, session, `${parked?.seq} ${assigned} ${queue}`).data.value;
+  const state = entry && [t(`status.${entry.status}`), ownerOf(entry)].filter(Boolean).join(" · ");
+  const isParked = !!parked || entry?.status === "parked";
+  const supervises = isSupervisor.value && !desk.only && (phase === "reading" || view.value !== "mine");
+  const canTake = hasLevel3() && (isParked || supervises || (entry?.status === "waiting" && mayTake(entry)));
+  const monitor = way("inbox", "watch", desk.isServing);
+  return (
+    <Footer desk={desk} one={one} text={parked ? tDesk("done.parked", { due: dayAndTime(parked.due) }) : (state ?? "")}>
+      {supervises && (
+        <>
+          <Button bare title={tDesk("done.whyLong")} onClick={() => (one.dialog.value = "routing")}>
+            {tDesk("done.why")}
+          </Button>
+          <a class="button" {...monitor} href={`${monitor.href}?monitor=${session}`}>
+            {tDesk("done.coach")}
+          </a>
+        </>
+      )}
+      {canTake && (
+        <Button
+          primary={phase === "reading"}
+          disabled={desk.pulling.value.has(session)}
+          onClick={() => void desk.pull(session, assigned)}
+        >
+          {isParked ? tDesk("workbin.resume") : t(assigned ? "takeOver" : "take")}
+        </Button>
+      )}
+    </Footer>
+  );
+}
+
+function Footer({ desk, one, text, children }: DoneProps & { text: string; children: ComponentChildren }) {
   const box = useRef<HTMLDivElement>(null);
+  const isDone = one.facts.value.phase === "done";
   // The form that was sent is gone, so the keyboard goes on here; it is taken from nowhere else.
   useEffect(() => {
-    if (document.activeElement === document.body) box.current?.querySelector("button")?.focus();
+    if (isDone && document.activeElement === document.body) box.current?.querySelector("button")?.focus();
   }, []);
-  const next = desk.conversations.value.get(desk.order.value.waiting[0] ?? "");
   return (
     <div ref={box} class="done row">
-      <span class="grow">
-        {parked
-          ? tDesk("done.parked", { due: dayAndTime(parked.due) })
-          : isUnread
-            ? tDesk("workbin.wrote", { name: isolate(customerName(nick, session)) })
-            : result}
-      </span>
-      {next && (
-        <Button primary onClick={() => desk.choose(next.session)}>
-          {tDesk("done.next", { name: isolate(next.name) })}
-        </Button>
-      )}
-      <Button onClick={() => desk.close(session)}>{tDesk("done.close")}</Button>
-      {(parked || isUnread) && (
-        <Button disabled={desk.pulling.value.has(session)} onClick={() => void desk.pull(session)}>
-          {tDesk("workbin.resume")}
-        </Button>
-      )}
+      <span class="grow">{text}</span>
+      {isDone && <Next desk={desk} one={one} primary />}
+      {isDone && <Button onClick={() => desk.close(one.session)}>{tDesk("done.close")}</Button>}
+      {children}
     </div>
+  );
+}
+
+/** Opens a live chat that needs a reply, or else the next open conversation of the list. */
+export function Next({ desk, one, primary = false }: DoneProps & { primary?: boolean }) {
+  const chat = desk.conversations.value.get(desk.order.value.waiting[0] ?? "");
+  const rows = desk.listed.value.filter(({ session, status }) => session !== one.session && status === "open");
+  const row = rows.find(({ session }) => session === desk.near(1)) ?? rows[0];
+  const next = chat ?? (row && { session: row.session, name: customerName(row.nick, row.session) });
+  if (!next || desk.only) return null;
+  return (
+    <Button primary={primary} small={!primary} class="next" onClick={() => desk.choose(next.session)}>
+      <span class="cut">{tDesk("done.next", { name: isolate(next.name) })}</span>
+    </Button>
   );
 }

@@ -1,16 +1,19 @@
 /** No conversation is open: whether one will come by itself. */
 
+import { customerName } from "../../staff/customerName.ts";
 import { Button } from "../../ui/index.tsx";
 import { allowNotifications } from "../alarm/index.ts";
 import { keyOf } from "../commands/keys.ts";
 import { tDesk } from "../i18n.ts";
+import { tInbox } from "../inbox/i18n.ts";
 import { offerTitle } from "../list/Offer.tsx";
-import { pullable } from "../list/PullQueues.tsx";
+import { counts } from "../list/Views.tsx";
 import type { Desk } from "../state/desk.ts";
+import { Back } from "./Header.tsx";
 
 export function Empty({ desk }: { desk: Desk }) {
   const isReady = desk.own.value?.state === "ready";
-  const waits = desk.order.value.waiting[0] ?? desk.workbins.unread.value[0] ?? pullable(desk)[0];
+  const waits = desk.listed.value.length > 0 || Object.values(counts(desk)).some(Boolean);
   const queued = desk.board.value?.queues.reduce((sum, { waiting }) => sum + waiting, 0);
   const [offer] = desk.offers.value;
   if (offer) {
@@ -43,6 +46,34 @@ export function Empty({ desk }: { desk: Desk }) {
             }}
           >
             {tDesk("own.go")}
+          </Button>
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** The chosen conversation is loading, or cannot be read. */
+export function Unopened({ desk, session }: { desk: Desk; session: string }) {
+  const { value: reading } = desk.visits.reading;
+  const problem = reading?.problem.value;
+  const entry = desk.entryOf(session);
+  const mustTake = entry?.readable === false;
+  const failure = problem?.code === "session_erased" ? "erased" : "gone";
+  const name = entry ? customerName(entry.nick, session) : tInbox("conversation");
+  return (
+    <section class="sheet wide" aria-label={name}>
+      <header>
+        <Back desk={desk} />
+        <h2 class="cut" dir="auto">
+          {name}
+        </h2>
+      </header>
+      <div class="empty">
+        <p role="status">{tInbox(mustTake ? "unreadable" : problem || !reading ? failure : "loading")}</p>
+        {mustTake && (
+          <Button primary disabled={desk.pulling.value.has(session)} onClick={() => void desk.pull(session)}>
+            {tInbox("take")}
           </Button>
         )}
       </div>

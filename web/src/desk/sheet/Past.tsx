@@ -24,12 +24,12 @@ export function Past({ one, past }: { one: Conversation; past: RecordHead }) {
           {tDesk("past.back")}
         </Button>
       </p>
-      <Transcript key={past.session} session={past.session} through={one.session} />
+      <Transcript key={past.session} session={past.session} through={one.through} />
     </>
   );
 }
 
-export function Transcript({ session, through }: { session: string; through?: string }) {
+function Transcript({ session, through }: { session: string; through?: string }) {
   const model = useSignal<ConversationModel | null>(null);
   const trouble = useSignal("");
   useEffect(() => {

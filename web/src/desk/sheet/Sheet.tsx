@@ -3,36 +3,28 @@
 import type { ProblemDetails } from "../../api/index.ts";
 import { ChannelBadge, describeMessageWrite, StaffTimeline, useSessionChannel } from "../../channels/index.ts";
 import { Pending, TypingIndicator, Uploads } from "../../conversation/index.ts";
-import { clockTime, duration, isolate } from "../../i18n/index.ts";
+import { clockTime, dayAndTime, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { availableTags, hasLevel3, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { asked } from "../../staff/address.ts";
+import { availableTags, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { isLeftMessage } from "../../staff/deferral.ts";
-import { asOf, isCurrent, now } from "../../staff/index.ts";
+import { describeWithNames } from "../../staff/describe.ts";
+import { asOf, isCurrent, now, waitTime } from "../../staff/index.ts";
 import { Tags } from "../../staff/parts/Tags.tsx";
 import type { OutboxEntry } from "../../transport/index.ts";
-import {
-  AddPersonIcon,
-  Button,
-  EyeOffIcon,
-  MailIcon,
-  OfflineIcon,
-  RightIcon,
-  TrayIcon,
-  UnverifiedIcon,
-  WarningIcon,
-} from "../../ui/index.tsx";
+import { Button, EyeOffIcon, MailIcon, OfflineIcon, WarningIcon } from "../../ui/index.tsx";
 import { colleagueErrorText } from "../collaboration/invitees.ts";
-import { InviteDialog, ParkDialog, Translation } from "../deferred.ts";
+import { InviteDialog, Matches, ParkDialog, Routing, Translation } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { Thread } from "../parking/Thread.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isOverdue, isServing } from "../state/facts.ts";
-import { Done } from "./Done.tsx";
+import { view } from "../state/view.ts";
+import { Done, Next } from "./Done.tsx";
 import { describeOnDesk } from "./describe.ts";
-import { More } from "./More.tsx";
+import { Header } from "./Header.tsx";
 import { Past } from "./Past.tsx";
-import { Transfer } from "./Transfer.tsx";
 import { Write } from "./Write.tsx";
 
 import "./sheet.css";
@@ -40,8 +32,7 @@ import "./sheet.css";
 interface SheetProps {
   desk: Desk;
   one: Conversation;
-  /** Absent if there is no list to return to. */
-  onList?: () => void;
+
   onPerson: () => void;
 }
 
@@ -51,7 +42,7 @@ const WRITES: Record<string, Parameters<typeof tDesk>[0]> = {
   conclude: "finish.go",
   leave: "more.leave",
   close: "more.close",
-  note: "notes.title",
+  pull: "assign.me",
   accept: "offer.accept",
   consult: "invite.go",
   end_consult: "colleague.remove",
@@ -69,9 +60,9 @@ function describeWrite(entry: OutboxEntry): string {
 
 export const TAGS = "conversation-tags";
 
-export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
+export function Sheet({ desk, one, onPerson }: SheetProps) {
   const { model } = one;
-  const { service, queue, phase, invitedAs, thread, audience, data } = one.facts.value;
+  const { service, queue, phase, thread, audience, data } = one.facts.value;
   const channel = useSessionChannel(model);
   const canWrite = phase === "open" && audience === "all";
   const quote = (seq: number) => {
@@ -81,58 +72,36 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
   };
   const { name } = one;
   const serves = isServing(one.facts.value);
+  const replyDue = serves && one.facts.value.inbox?.reply_due;
   const closeDialog = () => (one.dialog.value = null);
-  const waiting = desk.order.value.waiting.length;
+  const q = view.value === "all" && !desk.isActive(one.session) && asked.value["q"];
   const where = [service && serviceTitle(service), queue && queueTitle(queue)].filter(
     (part, at, all) => part && all.indexOf(part) === at,
   );
   return (
     <section class="sheet" aria-label={tDesk("sheet.title", { name })}>
-      <header>
-        {onList && (
-          <Button bare small class="back" aria-label={tDesk("sheet.back", { count: waiting })} onClick={onList}>
-            <RightIcon class="back-arrow" /> {waiting || ""}
-          </Button>
-        )}
-        <h2 class="cut" dir="auto">
-          {name}
-        </h2>
+      <Header desk={desk} one={one} onPerson={onPerson} />
+      <div class="about">
         <ChannelBadge channel={one.facts.value.channel} />
         {isLeftMessage(data) && <span class="left-message">{tDesk("sheet.leftMessage")}</span>}
-        <span class="soft cut grow">{where.join(", ")}</span>
-        {serves && hasLevel3() && (
-          <Button bare small icon={AddPersonIcon} title={tDesk("invite.long")} onClick={() => (one.dialog.value = "invite")}>
-            <span class="word extra">{tDesk("invite.go")}</span>
-          </Button>
-        )}
-        {serves && <Transfer one={one} />}
-        {one.canPark && (
-          <Button bare small icon={TrayIcon} title={tDesk("park.long")} onClick={() => (one.dialog.value = "park")}>
-            <span class="word extra">{tDesk("park.go")}</span>
-          </Button>
-        )}
-        {phase === "open" && invitedAs && (
-          <Button small onClick={() => one.leave()}>
-            {tDesk(`colleague.leave.${invitedAs}`)}
-          </Button>
-        )}
-        {phase === "open" && !invitedAs && <More one={one} isServing={serves} />}
-        <Button small class="fold" icon={UnverifiedIcon} onClick={onPerson}>
-          {tDesk("person.title")}
-        </Button>
-      </header>
-      <ConversationTags one={one} />
+        <span class="soft cut">{where.join(", ")}</span>
+        <ConversationTags one={one} />
+        <span class="grow" />
+        {replyDue && <span class="soft">{tDesk("sheet.replyDue", { due: dayAndTime(replyDue) })}</span>}
+      </div>
+      {q && <Matches one={one} q={q} />}
       {thread && <Thread one={one} thread={thread} />}
       {one.past.value ? (
         <Past one={one} past={one.past.value} />
       ) : (
         <StaffTimeline
           model={model}
-          describe={describeOnDesk}
+          describe={phase === "reading" ? describeWithNames : describeOnDesk}
           canWrite={canWrite}
           onQuote={canWrite && channel?.capabilities?.quotes ? quote : undefined}
           Below={one.hasModel ? Translation : undefined}
           unread={one.fresh.value}
+          pinned={one.pinned.value}
         >
           <TypingIndicator model={model} />
           <Pending
@@ -145,14 +114,11 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
           <Uploads model={model} />
         </StaffTimeline>
       )}
-      <Notices one={one} />
-      {phase === "open" ? (
-        <Write desk={desk} one={one} name={name} channel={channel} />
-      ) : (
-        <Done desk={desk} one={one} name={name} onFinish={onPerson} />
-      )}
+      <Notices desk={desk} one={one} />
+      {phase === "open" ? <Write desk={desk} one={one} name={name} channel={channel} /> : <Done desk={desk} one={one} />}
       {serves && one.dialog.value === "invite" && <InviteDialog one={one} onClose={closeDialog} />}
       {serves && one.dialog.value === "park" && <ParkDialog one={one} onClose={closeDialog} />}
+      {one.dialog.value === "routing" && <Routing session={one.session} name={name} onClose={closeDialog} />}
     </section>
   );
 }
@@ -195,8 +161,8 @@ function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
 }
 
 /** What changes how one works just now: no connection, a chat that is about to close, a silent customer. */
-function Notices({ one }: { one: Conversation }) {
-  const { closesAt, phase, here, customer, email } = one.facts.value;
+function Notices({ desk, one }: { desk: Desk; one: Conversation }) {
+  const { closesAt, phase, here, customer, email, inbox, parked } = one.facts.value;
   const left = closesAt ? Math.max(0, (Date.parse(closesAt) - now.value) / 1000) : 0;
   if (!isCurrent.value) {
     return (
@@ -209,6 +175,17 @@ function Notices({ one }: { one: Conversation }) {
     );
   }
   if (phase !== "open") return null;
+  if (inbox && parked) {
+    return (
+      <p class="notice quiet">
+        <span class="grow">{tDesk("done.parked", { due: dayAndTime(parked.due) })}</span>
+        <Button bare small onClick={() => void desk.pull(one.session, inbox.assignee)}>
+          {tDesk("workbin.resume")}
+        </Button>
+        <Next desk={desk} one={one} />
+      </p>
+    );
+  }
   if (isOverdue(one.facts.value)) {
     return (
       <p class="notice overdue">
@@ -217,7 +194,7 @@ function Notices({ one }: { one: Conversation }) {
       </p>
     );
   }
-  if (closesAt) return <p class="notice">{tDesk("sheet.closes", { time: duration(left) })}</p>;
+  if (closesAt) return <p class="notice">{tDesk("sheet.closes", { time: waitTime(left) })}</p>;
   if (here.get(customer)?.away) {
     return (
       <p class="notice quiet">

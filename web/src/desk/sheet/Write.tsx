@@ -15,7 +15,10 @@ import {
 } from "../../channels/index.ts";
 import { Attach, Composer, isSend } from "../../conversation/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
+import { agentName, serviceOf } from "../../staff/choices.ts";
 import { Button, CloseIcon, EyeOffIcon, FileIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
+import { mentionedIn, teamOf } from "../collaboration/mentions.ts";
+import { Replying, useMentions } from "../collaboration/Together.tsx";
 import { commandOf, keyOf } from "../commands/keys.ts";
 import { AssistBar } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
@@ -26,6 +29,7 @@ import { RESPONSES, Responses } from "../responses/Responses.tsx";
 import { useSearch } from "../responses/search.ts";
 import type { Conversation, To } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
+import { isNarrow } from "../state/view.ts";
 
 interface WriteProps {
   desk: Desk;
@@ -36,7 +40,7 @@ interface WriteProps {
 }
 
 export function Write({ desk, one, name, channel }: WriteProps) {
-  const { audience } = one.facts.value;
+  const { audience, inbox, unit, service } = one.facts.value;
   const isCoach = audience !== "all";
   const to: To = isCoach ? "staff" : one.to.value;
   const isWhisper = to === "staff";
@@ -53,20 +57,28 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const onTemplate = channel?.templates.length && !isWhisper ? () => (one.dialog.value = "template") : undefined;
   const content = isWhisper ? undefined : beside(shown.value, lines.value);
   const canPark = one.canPark && !isWhisper && !obstacle;
-  /** Set only while "Send and park" submits the form. */
-  const parks = useRef(false);
-  const sendAndPark = () => {
-    parks.current = true;
+  const canComplete = !!inbox && canPark;
+  const team = isWhisper && (inbox || serviceOf(service)?.inbox) ? teamOf(unit).filter(({ agent }) => agent !== desk.agent) : [];
+  const mention = useMentions(text, team);
+  const notified = mentionedIn(text.value, team).map(agentName).join(", ");
+  /** Set only while "Send and snooze" or "Send and complete" submits the form. */
+  const next = useRef<"park" | "conclude" | null>(null);
+  const sendAnd = (op: "park" | "conclude") => {
+    next.current = op;
     document.querySelector<HTMLTextAreaElement>("#write")?.form?.requestSubmit();
-    parks.current = false;
+    next.current = null;
   };
   const send = (said: string) => {
     one.fresh.value = undefined;
+    const mentions = mentionedIn(said, team);
+    // A note needs no party, so writing one neither joins nor takes the conversation.
+    if (isWhisper && (inbox || mentions.length > 0)) return void one.model.thread.post({ op: "note", text: said, mentions });
+    const guard = inbox ? { unless_answered: true } : {};
     const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};
-    const id = one.model.send(withChoices(said, content), { audience: to, ...quoted, ...(content ? { content } : {}) });
+    const id = one.model.send(withChoices(said, content), { audience: to, ...quoted, ...guard, ...(content ? { content } : {}) });
     if (isWhisper) return;
     if (file.value) one.model.files?.addFromResponse(...attached(file.value));
-    if (parks.current) one.parkAfter(id);
+    if (next.current) one.afterSending(id, next.current);
     quote.value = "";
     file.value = "";
     shown.value = "";
@@ -82,27 +94,36 @@ export function Write({ desk, one, name, channel }: WriteProps) {
       {obstacle && <ChannelNotice obstacle={obstacle} onTemplate={onTemplate} />}
       {one.hasModel && !found && <AssistBar one={one} onSend={isWhisper || obstacle ? undefined : send} />}
       {found && <Responses finder={finder} customer={customer} channel={channel} onTake={() => void take()} />}
+      <Replying one={one} me={desk.agent} />
+      {mention.suggestions}
       <Composer
         id="write"
         class={isWhisper ? "whispers" : ""}
         draft={text}
         onKey={(key) => {
-          if (onKey(key)) return true;
+          if (mention.onKey(key) || onKey(key)) return true;
           // Enter starts a new line.
           if (isEmail && !key.altKey && !key.ctrlKey && !key.metaKey) return true;
           if (obstacle && isSend(key)) {
             key.preventDefault();
             return true;
           }
-          if (!canPark || key.isComposing || commandOf(key)?.name !== "sendAndPark") return false;
+          const command = key.isComposing ? undefined : commandOf(key)?.name;
+          if (!(command === "sendAndPark" && canPark) && !(command === "sendAndComplete" && canComplete)) return false;
           key.preventDefault();
-          sendAndPark();
+          sendAnd(command === "sendAndPark" ? "park" : "conclude");
           return true;
         }}
-        list={found?.length ? { id: RESPONSES, row: `${RESPONSES}-${finder.at.value}` } : undefined}
+        list={found?.length ? { id: RESPONSES, row: `${RESPONSES}-${finder.at.value}` } : mention.list}
         disabled={obstacle === "optedOut"}
         focus={desk.wantsToWrite}
-        hint={isWhisper ? tDesk("write.whisperHint", { name: customer }) : isEmail ? tChannel("email.hint") : t("write.hint")}
+        hint={
+          isWhisper
+            ? tDesk(team.length ? "mention.hint" : "write.whisperHint")
+            : isEmail && !isNarrow()
+              ? tChannel("email.hint")
+              : t("write.hint")
+        }
         onSend={send}
         onTyping={(on) => {
           if (!isWhisper) desk.socket.send({ op: "typing", session: one.session, on });
@@ -116,7 +137,11 @@ export function Write({ desk, one, name, channel }: WriteProps) {
                 <Way one={one} to="staff" label={tDesk("write.toColleagues")} isOnly={isCoach} />
               </fieldset>
               <span class="grow" />
-              {isWhisper && <span class="small-text soft cut">{tDesk("write.unseen", { name: customer })}</span>}
+              {isWhisper && (
+                <span class="small-text soft cut">
+                  {notified ? tDesk("mention.notifies", { names: notified }) : tDesk("write.unseen", { name: customer })}
+                </span>
+              )}
             </div>
             {!isWhisper && <EmailHeader channel={channel} data={one.facts.value.data} />}
             {quote.value && !isWhisper && (
@@ -137,7 +162,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
                 <ChannelStatus channel={channel} text={text.value} content={content} />
               </>
             )}
-            <div class="row">
+            <div class="row tools">
               {!obstacle && <Attach model={one.model} audience={to} low />}
               {!isWhisper && obstacle !== "optedOut" && (
                 <>
@@ -145,13 +170,12 @@ export function Write({ desk, one, name, channel }: WriteProps) {
                     bare
                     small
                     icon={SlashIcon}
+                    iconLabel={tDesk("responses.open")}
                     onClick={() => {
                       if (!found) text.value += text.value ? "\n/" : "/";
                       document.getElementById("write")?.focus();
                     }}
-                  >
-                    {tDesk("responses.open")}
-                  </Button>
+                  />
                   <Button
                     bare
                     small
@@ -169,8 +193,13 @@ export function Write({ desk, one, name, channel }: WriteProps) {
                 {!isCoach && !canPark && !obstacle && tDesk(isWhisper ? "write.back" : "write.how", { key: keyOf("whisper") })}
               </span>
               {canPark && (
-                <Button bare small class="send-and-park" title={keyOf("sendAndPark")} onClick={sendAndPark}>
+                <Button bare small class="send-and-park" title={keyOf("sendAndPark")} onClick={() => sendAnd("park")}>
                   <span class="cut">{tDesk("park.send")}</span>
+                </Button>
+              )}
+              {canComplete && (
+                <Button bare small class="send-and-park" title={keyOf("sendAndComplete")} onClick={() => sendAnd("conclude")}>
+                  <span class="cut">{tDesk("finish.send")}</span>
                 </Button>
               )}
               <Button type="submit" primary small class="send" disabled={obstacle !== null}>

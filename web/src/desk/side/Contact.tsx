@@ -4,6 +4,7 @@ import { BlockControl, bareAddress, NewMessageButton, readChannel } from "../../
 import { Attribute, ContactPanel, Fact, useContact } from "../../contacts/index.ts";
 import { shortDay } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
+import { isSupervisor } from "../../staff/index.ts";
 import { useResource } from "../../staff/requests.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
@@ -11,10 +12,13 @@ import type { Desk } from "../state/desk.ts";
 import { Verification } from "./Person.tsx";
 
 export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
-  const { link, nick, unit, contact: attributes, data, phase, channel, invitedAs, isClosed } = one.facts.value;
+  const { link, nick, unit, contact: attributes, data, phase, channel, invitedAs, isClosed, inbox } = one.facts.value;
   const { session } = one;
+  // An agent reads a contact only through a conversation that is assigned to them.
+  const isOwn = one.through !== "";
+  const through = isOwn || !isSupervisor.value ? session : "";
   // A conversation without a link is its own contact.
-  const contact = useContact(link?.contact_id ?? session, session, link?.seq);
+  const contact = useContact(link?.contact_id ?? session, through, `${link?.seq} ${inbox?.assignee} ${phase === "reading"}`);
   const previous = link?.previous;
   const { value: profile } = contact.profile.data;
   // In a conversation that the agent started, the profile is hidden, but the address is not.
@@ -36,11 +40,14 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
       status={<Verification facts={one.facts.value} />}
       actions={<NewMessageButton recipient={recipient} onOpen={(to) => (desk.newMessage.value = to)} />}
       rareActions={
-        !invitedAs && <BlockControl session={session} name={one.name} isOnChannel={channel !== ""} revision={isClosed} />
+        !invitedAs &&
+        (phase !== "reading" || isSupervisor.value) && (
+          <BlockControl session={session} name={one.name} isOnChannel={channel !== ""} revision={isClosed} />
+        )
       }
-      readOnly={phase === "done"}
+      readOnly={!isOwn && !isSupervisor.value}
       selected={one.past.value?.session}
-      onOpen={(record) => (one.past.value = record)}
+      onOpen={(record) => { if (through) one.past.value = record; else desk.choose(record.session); }}
     >
       {address && <Attribute name="channel" value={bareAddress(address)} />}
       {Object.entries(data).map(([key, value]) => (

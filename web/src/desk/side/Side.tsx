@@ -2,15 +2,13 @@
 
 import { hasLevel3, serviceOf } from "../../staff/choices.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
-import { Articles } from "../deferred.ts";
+import { Articles, RecordDetails } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
-import { Park } from "../parking/Park.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
+import { view } from "../state/view.ts";
 import { Contact } from "./Contact.tsx";
 import { Earlier } from "./Earlier.tsx";
-import { Finish } from "./Finish.tsx";
-import { Notes } from "./Notes.tsx";
 import { People } from "./People.tsx";
 import { Person } from "./Person.tsx";
 
@@ -25,11 +23,12 @@ interface SideProps {
 }
 
 export function Side({ desk, one, isOpen, onClose }: SideProps) {
-  const { phase, audience, invitedAs, service } = one.facts.value;
+  const { phase, isClosed, service } = one.facts.value;
   return (
-    <aside class={`side ${isOpen ? "open" : ""}`} aria-label={tDesk("person.title")}>
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard.
+    <aside tabIndex={0} class={`side ${isOpen ? "open" : ""}`} aria-label={tDesk("person.title")}>
       <Button bare small class="fold" icon={CloseIcon} iconLabel={tDesk("person.close")} onClick={onClose} />
-      {hasLevel3() && phase !== "taking" ? (
+      {hasLevel3() && phase !== "taking" && service ? (
         <Contact desk={desk} one={one} />
       ) : (
         <>
@@ -38,10 +37,8 @@ export function Side({ desk, one, isOpen, onClose }: SideProps) {
         </>
       )}
       {phase === "open" && serviceOf(service)?.assist && <Articles one={one} />}
-      <Notes one={one} />
-      <People one={one} />
-      {audience === "all" && !invitedAs && <Finish one={one} hidden={phase === "done" || phase === "taking"} />}
-      {one.canPark && <Park one={one} />}
+      {!isClosed && <People one={one} />}
+      {(!desk.isActive(one.session) || view.value === "all") && !desk.only && <RecordDetails one={one} />}
     </aside>
   );
 }

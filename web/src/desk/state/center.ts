@@ -18,12 +18,25 @@ export interface CenterFacts {
   /** How the desk's agent takes part, if they were invited. */
   invitedAs: ConsultMode | null;
   parked: EventOf<"parked"> | null;
+  /** Its state in the team inbox. The last one stays after the close. */
+  inbox: EventOf<"inbox_changed"> | null;
+  /** The `seq` of a note that mentions the agent, until they have seen it. */
+  mention: number;
   tags: readonly string[];
   /** The reply deadline that was missed, until the customer gets a reply. */
   overdue: DeadlineKind | null;
 }
 
-export const NO_CENTER_FACTS: CenterFacts = { link: null, consults: [], invitedAs: null, parked: null, tags: [], overdue: null };
+export const NO_CENTER_FACTS: CenterFacts = {
+  link: null,
+  consults: [],
+  invitedAs: null,
+  parked: null,
+  inbox: null,
+  mention: 0,
+  tags: [],
+  overdue: null,
+};
 
 /** The facts that one event changes. `me` is the desk's agent. */
 export function centerChanges(facts: CenterFacts, event: EventOf<CenterEvent>, me: string): Partial<CenterFacts> {
@@ -49,6 +62,10 @@ export function centerChanges(facts: CenterFacts, event: EventOf<CenterEvent>, m
       return { parked: event, overdue: null };
     case "unparked":
       return { parked: null };
+    case "inbox_changed":
+      return { inbox: event, ...(event.state === "open" && { parked: null }) };
+    case "seen":
+      return event.agent === me && event.through >= facts.mention ? { mention: 0 } : {};
     case "tags_changed": {
       if (event.of === "contact") return {};
       return { tags: [...new Set([...facts.tags, ...event.added])].filter((tag) => !event.removed.includes(tag)) };

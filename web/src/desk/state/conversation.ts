@@ -1,27 +1,39 @@
 /** One conversation of the desk: its model, the facts derived from its events, and its drafts. */
 
 import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import type { Operation, RecordHead } from "../../api/index.ts";
+import type { Event, Operation, RecordHead } from "../../api/index.ts";
 import { type ConversationModel, draft, messageText } from "../../conversation/index.ts";
 import { serviceOf } from "../../staff/choices.ts";
-import { customerName } from "../../staff/customerName.ts";
+import { customerName, givenName } from "../../staff/customerName.ts";
 import { DEFERRED } from "../../staff/deferral.ts";
-import type { StaffSocket } from "../../staff/index.ts";
-import type { OutboxEntry, Store } from "../../transport/index.ts";
-import { type Facts, follow, isServing, NOTHING } from "./facts.ts";
+import { callStaff, type StaffSocket } from "../../staff/index.ts";
+import { recordModel } from "../../staff/record.ts";
+import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.ts";
+import { type Facts, follow, isActive, isServing, NOTHING, withAccess } from "./facts.ts";
 import type { Rechecks } from "./recheck.ts";
 
 /** Whom the composer speaks to. */
 export type To = "all" | "staff";
 
-type Draft = To | "quote" | "choices" | "content" | "file" | "note" | "finish" | "result" | "transfer" | "invite" | "park";
+type Draft = To | "quote" | "choices" | "content" | "file" | "finish" | "result" | "transfer" | "invite" | "park";
 type ParkOptions = Omit<Extract<Operation, { op: "park" }>, "op">;
+
+type CompleteOptions = Omit<Extract<Operation, { op: "conclude" }>, "op">;
+
+/**
+ * `assigned`: the server streams it unrequested. `own`: the agent has or had it. `visit`: it was opened from a
+ * list. `record`: the same after its close, so it has no stream.
+ */
+export type Source = "assigned" | "own" | "visit" | "record";
+
+const CHANGES_LISTS: readonly Event["type"][] = ["inbox_changed", "closed", "parked", "tags_changed", "transferred"];
 
 interface Owner {
   socket: Pick<StaffSocket, "open">;
   store: Store;
   agent: string;
   rechecks?: Pick<Rechecks, "soon">;
+  refreshLists?: () => void;
 }
 
 export class Conversation {
@@ -35,26 +47,44 @@ export class Conversation {
   readonly fresh = signal<number | undefined>(undefined);
   /** An earlier conversation of the same person, which is read in place of this one. */
   readonly past = signal<RecordHead | null>(null);
-  readonly dialog = signal<"invite" | "park" | "template" | null>(null);
+  readonly dialog = signal<"invite" | "park" | "template" | "routing" | null>(null);
+  readonly source: Signal<Source>;
+  /** Further rows that the timeline renders, to reach a match of the search. */
+  readonly pinned = signal(0);
+  private readonly agent: string;
+  private reportedSeen = 0;
   private readonly store: Store;
   private readonly seen = signal(0);
   private next: Facts = NOTHING;
 
-  constructor(session: string, desk: Owner, serverStarts: boolean) {
+  constructor(session: string, desk: Owner, source: Source) {
     this.session = session;
     this.store = desk.store;
-    this.model = desk.socket.open(session, {
-      serverStarts,
-      onEvent: (event) => {
-        // An erasure closes a conversation in this way.
-        if (event.type === "closed" && event.why === "asked" && event.by === undefined) desk.rechecks?.soon(session);
-        // A redacted field can be the source of any fact, and `created` starts them again.
-        const events = event.type === "message_redacted" && event.field ? this.model.eventList : [event];
-        this.next = events.reduce((facts, next) => follow(facts, next, desk.agent), this.next);
-      },
-    });
+    this.agent = desk.agent;
+    this.source = signal(source);
+    const openedAt = clock.now();
+    const onEvent = (event: Event) => {
+      if (source !== "record" && Date.parse(event.at) >= openedAt) {
+        if (CHANGES_LISTS.includes(event.type)) desk.refreshLists?.();
+        if (this.next.phase === "open" || this.next.phase === "wrap-up") this.source.value = "own";
+      }
+      // An erasure closes a conversation in this way.
+      if (event.type === "closed" && event.why === "asked" && event.by === undefined) desk.rechecks?.soon(session);
+      // A redacted field can be the source of any fact, and `created` starts them again.
+      const events = event.type === "message_redacted" && event.field ? this.model.eventList : [event];
+      this.next = events.reduce((facts, next) => follow(facts, next, desk.agent), this.next);
+    };
+    this.model =
+      source === "record"
+        ? recordModel(session, { onEvent })
+        : desk.socket.open(session, { serverStarts: source === "assigned", onEvent });
     // Updates in the same batches as the model's events.
-    this.facts = computed(() => (this.model.events.value.length ? this.next : NOTHING));
+    const derived = computed(() => (this.model.events.value.length ? this.next : NOTHING));
+    this.facts = computed(() =>
+      source === "record"
+        ? { ...derived.value, phase: "reading", isClosed: true }
+        : withAccess(derived.value, this.source.value === "visit"),
+    );
     // What was written down for the result has arrived with it.
     effect(() => {
       if (this.facts.value.phase === "done")
@@ -65,7 +95,25 @@ export class Conversation {
 
   /** The customer's name, or their visitor label. */
   get name(): string {
-    return customerName(this.facts.value.nick, this.session);
+    const { nick, contact } = this.facts.value;
+    return customerName(givenName(nick) || contact["name"], this.session);
+  }
+
+  /** Whether it is or was one of the agent's live chats. The server lists all others. */
+  get isHeld(): boolean {
+    const { inbox, phase } = this.facts.value;
+    return !inbox && phase !== "reading";
+  }
+
+  /** Its id, if it opens the customer's other conversations to the agent: only their own does. */
+  get through(): string {
+    const { value: facts } = this.facts;
+    return isActive(facts) && (!facts.inbox || facts.inbox.assignee === this.agent) ? this.session : "";
+  }
+
+  /** Whether a write or a file is under way, or was rejected. */
+  get hasPendingWrites(): boolean {
+    return this.model.outbox.value.some(({ frame }) => frame.kind !== "read") || !!this.model.files?.uploads.value.length;
   }
 
   /** Text for customers and text for colleagues wait apart, so that none is sent to the wrong people. */
@@ -80,7 +128,7 @@ export class Conversation {
 
   /** A text that was taken back stands in the field from which it came, before what is written there. */
   writeAgain(text: string, { frame }: OutboxEntry): void {
-    this.to.value = frame.audience === "staff" ? "staff" : "all";
+    this.to.value = frame.audience === "staff" || frame.op === "note" ? "staff" : "all";
     const draft = this.draft(this.to.value);
     draft.value = draft.value ? `${text}\n${draft.value}` : text;
     if (frame.content) this.draft("content").value = JSON.stringify(frame.content);
@@ -111,7 +159,7 @@ export class Conversation {
   get canPark(): boolean {
     const { value: facts } = this.facts;
     const service = serviceOf(facts.service);
-    return isServing(facts) && !!(service?.async || (service?.leave_message && facts.data[DEFERRED]));
+    return isServing(facts) && !!(facts.inbox || service?.async || (service?.leave_message && facts.data[DEFERRED]));
   }
 
   /** The server rejects this if the customer has written something that the page does not show yet. */
@@ -119,8 +167,13 @@ export class Conversation {
     this.request({ op: "park", after: this.lastShown, ...options });
   }
 
-  /** Parks once the message and any files are delivered. If one is rejected, the conversation stays open. */
-  parkAfter(message: string): void {
+  /** In the inbox, the server rejects this too after an unseen message. */
+  complete({ after = this.lastShown, ...options }: CompleteOptions = {}): void {
+    this.request({ op: "conclude", ...(this.facts.peek().inbox && { after }), ...options });
+  }
+
+  /** Snoozes or completes once the message and any files are stored. If one is rejected, the conversation stays open. */
+  afterSending(message: string, op: "park" | "conclude"): void {
     const after = this.lastShown;
     const end = effect(() => {
       this.model.outbox.value;
@@ -130,8 +183,9 @@ export class Conversation {
       if (!hasFailed && (entry || uploads.length > 0)) return;
       queueMicrotask(() => {
         end();
-        if (!hasFailed && !this.model.thread.outbox.some(({ frame, state }) => frame.op === "park" && state !== "refused"))
-          this.park({ after });
+        if (hasFailed || this.model.thread.outbox.some(({ frame, state }) => frame.op === op && state !== "refused")) return;
+        if (op === "park") this.park({ after });
+        else this.complete({ after });
       });
     });
   }
@@ -149,7 +203,19 @@ export class Conversation {
   /** The reader looks at the end of it. */
   look(): void {
     this.seen.value = this.model.events.value.at(-1)?.seq ?? 0;
-    this.model.markRead();
+    const { here, me, phase } = this.facts.peek();
+    if (here.has(me) && phase !== "reading") this.model.markRead();
+  }
+
+  /** Clears the agent's unread mark and mention. Resolves to whether there was one. */
+  async markSeen(): Promise<boolean> {
+    const { inbox, mention, isClosed } = this.facts.peek();
+    const after = this.lastShown;
+    const isUnread = inbox?.unread && inbox.assignee === this.agent && !isClosed;
+    if (!(isUnread || mention) || after <= this.reportedSeen) return false;
+    await callStaff("POST /v1/sessions/{session}/seen", { path: { session: this.session }, body: { id: uid(), after } });
+    this.reportedSeen = after;
+    return true;
   }
 
   /** The reader has opened it: "New" stands above what came meanwhile. */

@@ -1,23 +1,28 @@
 /** The desk of one agent: conversations, offers, the own state, and everything that can be done with them. It draws nothing. */
 
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
-import type { AgentState, Board, FollowUpItem, Frame, OfferDetails, WorkbinItem } from "../../api/index.ts";
+import type { AgentState, Board, Frame, InboxEntry, OfferDetails } from "../../api/index.ts";
 import type { Recipient } from "../../channels/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { learnChoices } from "../../staff/choices.ts";
+import { ask, asked } from "../../staff/address.ts";
+import { choices, learnChoices } from "../../staff/choices.ts";
 import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
-import { FollowUps } from "../followUps/followUps.ts";
-import { Workbins } from "../parking/workbins.ts";
+import { Bulk } from "../inbox/actions.ts";
+import { isLive, isUnread } from "../inbox/entries.ts";
+import { Listing } from "../inbox/listing.ts";
 import { followBoard } from "./board.ts";
-import { Conversation } from "./conversation.ts";
+import { Conversation, type Source } from "./conversation.ts";
+import { isActive } from "./facts.ts";
 import { isFocused } from "./focus.ts";
 import { Offers } from "./offers.ts";
 import { arrange, type Order, PARTS, steady } from "./order.ts";
+import { pollWhileActive } from "./polling.ts";
 import { Rechecks } from "./recheck.ts";
 import { sweep } from "./sweep.ts";
-import { deskView, showConversations } from "./view.ts";
+import { isNarrow, view } from "./view.ts";
+import { Visits } from "./visits.ts";
 
 /** Finished conversations that stay in the list, to be read once more. */
 const FINISHED = 10;
@@ -25,6 +30,11 @@ const FINISHED = 10;
 const SETTLE = 3000;
 /** Milliseconds that it takes to see a new message. */
 const GLANCE = 300;
+/** A list may lag behind its conversations, so it is read again after each of these delays. */
+const REFRESH_DELAYS_MS = [200, 1500];
+const MINE_POLL_MS = 30_000;
+/** Any of the agent's conversations may be the unread one, so several pages load at once. */
+const MINE_PAGES = 4;
 
 export class Desk {
   readonly agent: string;
@@ -40,15 +50,30 @@ export class Desk {
   readonly trouble = signal("");
   /** What is open lives as long as the tab. */
   private readonly tab: Store;
-  readonly chosen = signal<string | null>(null);
-  readonly current = computed(() => (deskView.value ? null : (this.conversations.value.get(this.chosen.value ?? "") ?? null)));
+  readonly chosen = computed((): string | null => this.only ?? asked.value["open"]?.toLowerCase() ?? null);
+  readonly current = computed(() =>
+    view.value === "contacts" ? null : (this.conversations.value.get(this.chosen.value ?? "") ?? null),
+  );
+  /** The agent's live chats. */
+  readonly held = computed(() => [...this.conversations.value.values()].filter(({ isHeld }) => isHeld));
   readonly order: ReadonlySignal<Order>;
   readonly offered = new Offers();
   readonly offers = this.offered.all;
-  readonly workbins = new Workbins();
-  readonly followUps = new FollowUps(this.board);
-  /** A parked or listed conversation that is shown in place of the chosen one. */
-  readonly preview = signal<WorkbinItem | FollowUpItem | null>(null);
+  readonly mine = new Listing([{ view: "mine" }], MINE_PAGES);
+  /** The agent's other work: assigned, mentioned or in their workbin. */
+  readonly assigned = computed(() =>
+    this.mine.entries.value.filter((entry) => !this.isActive(entry.session) && (entry.mentioned || !isLive(entry))),
+  );
+  readonly unread = computed(() => this.assigned.value.filter((entry) => isUnread(entry, this.agent)));
+  /** The rows of the view, in the order shown. */
+  readonly listed = signal<readonly InboxEntry[]>([]);
+  /** Rises when the lists have probably changed. */
+  readonly revision = signal(0);
+  readonly bulk = new Bulk();
+  readonly visits = new Visits(this);
+  private refreshes: ReturnType<typeof setTimeout>[] = [];
+  /** The row of the chosen conversation, which may have left the list since. */
+  private chosenRow = 0;
   /** The recipient in the "New message" dialog, while that is open. */
   readonly newMessage = signal<Recipient | null>(null);
   /** Conversations whose pull is under way. */
@@ -59,25 +84,22 @@ export class Desk {
   private readonly ends: (() => void)[] = [];
 
   /** The only conversation that can be chosen, on an embedded desk. */
-  private readonly only: string | null;
+  readonly only: string | null;
 
   constructor(me: Me, only: string | null = null) {
     this.only = only;
     this.agent = me.agent;
     this.store = new Store("localStorage", `holdfast.desk.${me.agent}.`);
     this.tab = new Store("sessionStorage", `holdfast.desk.${me.agent}.`);
-    this.chosen.value = only ?? this.tab.get<string>("chosen");
+
     this.socket = new StaffSocket(me, {
       store: this.store,
       onFrame: (frame) => this.receive(frame),
       onConnect: () => this.onConnect(),
     });
-    this.order = steady(() =>
-      arrange([...this.conversations.value.values()].map(({ session, facts }) => ({ session, facts: facts.value }))),
-    );
-    for (const session of this.tab.get<string[]>("finished") ?? []) this.open(session, false);
+    this.order = steady(() => arrange(this.held.value.map(({ session, facts }) => ({ session, facts: facts.value }))));
+    for (const session of this.tab.get<string[]>("finished") ?? []) this.open(session, "own");
     this.ends.push(
-      effect(() => this.tab.set("chosen", this.chosen.value)),
       effect(() => this.keepFinished(this.order.value.finished)),
       effect(() => this.read()),
       isFocused.subscribe((focused) => void (focused && this.rechecks.allFinished())),
@@ -89,10 +111,9 @@ export class Desk {
   }
 
   start(): void {
+    this.ends.push(this.visits.start(), this.rechecks.start());
     this.socket.start();
-    this.workbins.start();
-    this.ends.push(this.rechecks.start());
-    if (!this.only) this.followUps.start();
+    if (!this.only) this.ends.push(pollWhileActive(() => void this.mine.load(), MINE_POLL_MS));
     // The configuration may have changed since the connection opened, so each conversation reloads it.
     this.ends.push(this.chosen.subscribe((session) => void (session && learnChoices())));
     sweep(this.store, () => this.conversations.value.keys());
@@ -101,8 +122,8 @@ export class Desk {
   stop(): void {
     clearTimeout(this.reading);
     for (const end of this.ends) end();
-    this.workbins.stop();
-    this.followUps.stop();
+    for (const timer of this.refreshes) clearTimeout(timer);
+    this.mine.cancel();
     this.socket.stop();
   }
 
@@ -116,68 +137,96 @@ export class Desk {
     return Date.now() - this.since > SETTLE;
   }
 
+  /** Whether leaving the page would miss offers or messages. */
+  get isServing(): boolean {
+    const { value: own } = this.own;
+    return own?.state !== "not_ready" || own.busy > 0 || this.wanted.value === "ready";
+  }
+
   /** Whether the composer may take the focus when it appears: somebody has chosen the conversation, it did not come by itself. */
   wantsToWrite = false;
 
   /** Opens a conversation on the desk. */
   choose(session: string | null, byHand = true): void {
-    this.wantsToWrite = byHand;
+    // On a phone, the keyboard would cover the question.
+    this.wantsToWrite = byHand && !isNarrow();
+    this.chosenRow = Math.max(
+      0,
+      this.listed.peek().findIndex((entry) => entry.session === session),
+    );
     const before = this.current.peek();
     batch(() => {
-      if (byHand) showConversations();
-      this.preview.value = null;
-      this.chosen.value = this.only ?? session;
+      const shown = {
+        open: session ?? "",
+        ...(byHand && { item: "" }),
+        ...(byHand && view.peek() === "contacts" && { view: "" }),
+      };
+      if (!this.only) ask(shown, { step: byHand && session !== this.chosen.peek() });
       this.current.value?.open();
     });
     if (before && before.session !== session) this.closeIfParked(before);
     if (session && byHand) void this.rechecks.now(session);
   }
 
-  showPreview(entry: WorkbinItem | FollowUpItem): void {
-    batch(() => {
-      showConversations();
-      this.choose(null, false);
-      this.preview.value = entry;
-    });
+  /** Call this when a list has probably changed. */
+  refreshLists(): void {
+    if (this.only) return;
+    for (const timer of this.refreshes) clearTimeout(timer);
+    const reload = () => {
+      this.revision.value += 1;
+      void this.mine.load();
+    };
+    this.refreshes = REFRESH_DELAYS_MS.map((delay) => setTimeout(reload, delay));
   }
 
-  /** Whether the agent is working on this conversation. */
+  entryOf(session: string): InboxEntry | undefined {
+    return [...this.listed.value, ...this.mine.entries.value].find((entry) => entry.session === session);
+  }
+
+  /** Whether this is a live chat that the agent is working on. */
   isActive(session: string): boolean {
-    const phase = this.conversations.value.get(session)?.facts.value.phase;
-    return phase !== undefined && phase !== "done";
+    const one = this.conversations.value.get(session);
+    return !!one?.isHeld && isActive(one.facts.value);
   }
 
-  /** Takes a conversation from a queue or workbin. The server then streams it unrequested. */
-  async pull(session: string): Promise<void> {
+  /** Takes a conversation from a queue, a workbin or the colleague `from`. */
+  async pull(session: string, from?: string | null): Promise<void> {
     if (this.pulling.value.has(session)) return;
     this.pulling.value = new Set(this.pulling.value).add(session);
     try {
-      await retryStaff("POST /v1/sessions/{session}/pull", { path: { session }, body: { id: uid() } });
+      await retryStaff("POST /v1/sessions/{session}/pull", { path: { session }, body: { id: uid(), ...(from && { from }) } });
       this.showAssigned(session);
     } catch (problem) {
       this.trouble.value = problemText(problem);
     } finally {
       this.pulling.value = new Set([...this.pulling.value].filter((other) => other !== session));
-      this.workbins.refresh();
+      this.refreshLists();
     }
   }
 
   /** Shows a conversation that the server has just assigned to the agent. */
   showAssigned(session: string): void {
-    this.open(session, true);
+    this.open(session, "own");
     this.choose(session);
+    this.refreshLists();
   }
 
   /** The conversation that is `step` rows further down, or the nth one. */
   near(step: number, nth = false): string | undefined {
-    const rows = PARTS.flatMap((part) => this.order.value[part]);
+    const rows = this.listed.value.map(({ session }) => session);
     const here = rows.indexOf(this.chosen.value ?? "");
-    return nth ? rows[step - 1] : rows[here < 0 ? 0 : (here + step + rows.length) % rows.length];
+    const next = here < 0 ? this.chosenRow + Math.min(0, step) : here + step;
+    return nth ? rows[step - 1] : rows[(next + rows.length) % rows.length];
+  }
+
+  /** Fills an empty pane with a live chat. Other work opens only on request, because that marks it as read. */
+  private chooseLiveChat(session = PARTS.flatMap((part) => this.order.value[part])[0]): void {
+    if (session && !this.chosen.value && view.value === "mine" && !isNarrow()) this.choose(session, false);
   }
 
   accept({ reservation, session }: OfferDetails): void {
     this.offered.end(reservation);
-    const { model } = this.open(session, true);
+    const { model } = this.open(session, "assigned");
     this.choose(session);
     // The id is the reservation's, so that a repeat after a reload is the same request.
     model.thread.post({ op: "accept", reservation, id: `accept-${reservation}` });
@@ -202,10 +251,13 @@ export class Desk {
   /** Takes a conversation off the desk, with what the browser kept of it. */
   close(session: string): void {
     const rest = new Map(this.conversations.value);
+    if (rest.get(session)?.source.peek() === "record") rest.get(session)?.model.dispose();
     rest.delete(session);
     batch(() => {
       this.conversations.value = rest;
-      if (this.chosen.value === session) this.choose(this.near(0) ?? null, false);
+      if (this.chosen.value !== session) return;
+      this.choose(null, false);
+      this.chooseLiveChat();
     });
     this.socket.close(session);
   }
@@ -220,24 +272,35 @@ export class Desk {
   private closeIfParked({ session, facts, unsent, model }: Conversation): void {
     const { phase, parked } = facts.peek();
     const isIdle = !unsent && model.thread.outbox.length === 0 && !this.pulling.peek().has(session);
-    if (phase === "done" && (parked || this.workbins.find(session)) && isIdle) this.close(session);
+    if (phase === "done" && (parked || this.entryOf(session)?.status === "parked") && isIdle) this.close(session);
   }
 
   /** Whoever looks at a conversation has read it, a moment later. */
   private read(): void {
     const { value: current } = this.current;
+    clearTimeout(this.reading);
     if (!current || !isFocused.value || this.socket.state.value !== "connected") return;
     current.model.events.value;
-    clearTimeout(this.reading);
-    this.reading = setTimeout(() => current.look(), GLANCE);
+    this.reading = setTimeout(() => {
+      current.look();
+      // After an error it stays unread, and the next look tries again.
+      current.markSeen().then(
+        (wasUnread) => wasUnread && this.refreshLists(),
+        () => {},
+      );
+    }, GLANCE);
   }
 
-  private open(session: string, serverStarts: boolean): Conversation {
+  /** Opens a conversation unless it is open, without showing it. */
+  open(session: string, source: Source): Conversation {
     const known = this.conversations.value.get(session);
-    if (known) return known;
-    const one = new Conversation(session, this, serverStarts);
+    const isOwn = source === "assigned" || source === "own";
+    if (known && isOwn && known.source.peek() === "visit") known.source.value = source;
+    if (known && (source === "record" || known.source.peek() !== "record")) return known;
+    this.visits.released.delete(session);
+    const one = new Conversation(session, this, source);
     this.conversations.value = new Map(this.conversations.value).set(session, one);
-    if (serverStarts) this.watchRefusal(one);
+    if (source === "assigned") this.watchRefusal(one);
     return one;
   }
 
@@ -259,7 +322,7 @@ export class Desk {
   private onConnect(): void {
     this.since = Date.now();
     this.offered.proveAgain();
-    void followBoard(this.socket).then(() => this.workbins.refresh());
+    void followBoard(this.socket).then(() => this.refreshLists());
     const before = new Set(this.conversations.value.keys());
     setTimeout(() => this.settle(before), SETTLE);
   }
@@ -267,25 +330,34 @@ export class Desk {
   /** What was open before may not be ours any more: the server has shown nothing of it. What was taken since is about to be shown. */
   private settle(before: ReadonlySet<string>): void {
     if (this.socket.state.value !== "connected") return;
-    for (const { session, model } of this.conversations.value.values()) {
+    for (const { session, model } of this.held.value) {
       if (before.has(session) && model.thread.seq === 0 && model.thread.outbox.length === 0) this.close(session);
     }
-    if (!this.current.value && !this.preview.value) this.choose(this.near(0) ?? null, false);
+    this.chooseLiveChat();
   }
 
   private receive(frame: Frame): void {
     // Parking, resuming and the offer of a woken conversation all change the agent's load.
-    if (frame.alert || (frame.agent && frame.agent.busy !== this.own.value?.busy)) this.workbins.refresh();
+    if (frame.alert || (frame.agent && frame.agent.busy !== this.own.value?.busy)) this.refreshLists();
     if (frame.offer) this.offered.add(frame.offer);
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);
     else if (frame.agent) this.own.value = frame.agent;
-    else if (frame.board) this.board.value = frame.board;
+    else if (frame.board) this.showBoard(frame.board);
     else if (frame.refused?.code === "session_erased" && frame.refused.session) this.closeErased(frame.refused.session);
     else if (frame.event && frame.session) {
-      const one = this.open(frame.session, true);
-      if (!this.chosen.value && !this.preview.value) this.choose(frame.session, false);
+      const isReleased = this.visits.released.has(frame.session);
+      if (isReleased && frame.event.seq > 1) return;
+      const one = this.open(frame.session, "assigned");
+      this.chooseLiveChat(frame.session);
       one.model.receive(frame);
     }
+  }
+
+  private showBoard(board: Board): void {
+    const known = new Set([...(choices.peek()?.queues ?? []), ...(this.board.peek()?.queues ?? [])].map(({ queue }) => queue));
+    // The configuration has gained a queue.
+    if (board.queues.some(({ queue }) => !known.has(queue))) void learnChoices();
+    this.board.value = board;
   }
 
   private keepFinished(finished: readonly string[]): void {

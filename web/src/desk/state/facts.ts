@@ -4,8 +4,11 @@ import type { CenterEvent, Event, EventOf, IgnoredEvent, MessagingEvent, Party, 
 import { redactText, resetsIdle } from "../../conversation/events.ts";
 import { type CenterFacts, centerChanges, NO_CENTER_FACTS } from "./center.ts";
 
-/** `taking`: an accepted offer awaits the server's confirmation. `wrap-up`: closed, but not yet concluded. */
-export type Phase = "taking" | "open" | "wrap-up" | "done";
+/**
+ * `taking`: an accepted offer awaits the server's confirmation. `wrap-up`: closed, but not yet concluded.
+ * `reading`: it was opened from a list, and the agent cannot write in it.
+ */
+export type Phase = "taking" | "open" | "wrap-up" | "done" | "reading";
 
 export interface Here extends Party {
   away?: boolean;
@@ -43,7 +46,7 @@ export interface Facts extends CenterFacts {
   last: { seq: number; text: string; at: string; by: number; edit?: number; new_text?: TextRange } | null;
   /** How far we have read, on whatever page. */
   read: number;
-  notes: readonly EventOf<"note">[];
+
   disposition: string;
   /** The chat closes then, if nobody writes. */
   closesAt: string | null;
@@ -73,7 +76,7 @@ export const NOTHING: Facts = {
   since: null,
   last: null,
   read: 0,
-  notes: [],
+
   disposition: "",
   closesAt: null,
   doneAt: "",
@@ -83,6 +86,14 @@ export const NOTHING: Facts = {
 export const isServing = ({ phase, audience, invitedAs }: Facts): boolean => phase === "open" && audience === "all" && !invitedAs;
 
 export const isOverdue = (facts: Facts): boolean => facts.overdue !== null && isServing(facts);
+
+export const isActive = ({ phase }: Facts): boolean => phase !== "done" && phase !== "reading";
+
+/** Everyone in the team can work on an inbox conversation without joining it. */
+export function withAccess(facts: Facts, isVisit: boolean): Facts {
+  if (facts.inbox) return { ...facts, phase: facts.isClosed ? "done" : "open", audience: "all", invitedAs: null };
+  return isVisit && (facts.phase === "taking" || facts.phase === "done") ? { ...facts, phase: "reading" } : facts;
+}
 
 /** The facts after one more event; `agent` is the reader. */
 export function follow(facts: Facts, event: Event, agent: string): Facts {
@@ -119,7 +130,9 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "delivery_target_removed":
       return event.target === facts.email?.target ? { ...facts, email: null } : facts;
     case "note":
-      return { ...facts, notes: [...facts.notes, event] };
+      return event.mentions?.includes(agent) ? { ...facts, mention: event.seq } : facts;
+    case "transferred":
+      return facts.inbox && "step" in event.to ? done({ ...facts, inbox: null, parked: null }, event.at) : facts;
     case "idle_alert":
       return { ...facts, closesAt: event.closes_at };
     case "queued":
@@ -146,12 +159,14 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "consult_ended":
     case "parked":
     case "unparked":
+    case "inbox_changed":
+    case "seen":
     case "tags_changed":
     case "follow_up_resolved":
     case "reply_deadline_missed":
       return center(facts, event, agent);
     default:
-      event.type satisfies IgnoredEvent | MessagingEvent | "flow" | "offered" | "transferred" | "file_gone";
+      event.type satisfies IgnoredEvent | MessagingEvent | "flow" | "offered" | "file_gone";
       return facts;
   }
 }
@@ -163,10 +178,9 @@ const withLastText = (facts: Facts, seq: number | undefined, text: string, edit?
   facts.last && facts.last.seq === seq ? { ...facts, last: { ...facts.last, text, ...(edit && { edit }) } } : facts;
 
 function redacted(facts: Facts, { of, ranges }: EventOf<"message_redacted">): Facts {
-  const notes = facts.notes.map((note) => (note.seq === of ? { ...note, text: redactText(note.text, ranges) } : note));
   const { last } = facts;
   const isLast = last && (last.edit ?? last.seq) === of;
-  return { ...facts, notes, last: isLast ? { ...last, text: redactText(last.text, ranges) } : last };
+  return { ...facts, last: isLast ? { ...last, text: redactText(last.text, ranges) } : last };
 }
 
 function assigned(facts: Facts, event: EventOf<"assigned">, agent: string): Facts {

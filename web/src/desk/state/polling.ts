@@ -3,16 +3,20 @@
 const IDLE_AFTER_MS = 60_000;
 const INPUTS = ["pointermove", "pointerdown", "keydown", "focus"];
 
+let usedAt = Date.now();
+for (const input of INPUTS) addEventListener(input, () => (usedAt = Date.now()));
+
+export const isInUse = (): boolean => !document.hidden && Date.now() - usedAt < IDLE_AFTER_MS;
+
 /** Calls `reload` periodically, and at once when the user returns. Returns the function that ends it. */
 export function pollWhileActive(reload: () => void, everyMs: number): () => void {
-  let lastInput = Date.now();
+  usedAt = Date.now();
   let hasSkipped = false;
   const poll = () => {
-    hasSkipped = document.hidden || Date.now() - lastInput >= IDLE_AFTER_MS;
+    hasSkipped = !isInUse();
     if (!hasSkipped) reload();
   };
   const onInput = () => {
-    lastInput = Date.now();
     if (hasSkipped) poll();
   };
   const timer = setInterval(poll, everyMs);

@@ -58,7 +58,7 @@ describe("whose work it is", () => {
   });
 
   test("a restored server tells it anew, and nothing of before remains", () => {
-    expect(factsOf(...BEGUN, { type: "note", text: "old" }, ...BEGUN).notes).toEqual([]);
+    expect(factsOf(...BEGUN, { type: "disposition", code: "old" }, ...BEGUN).disposition).toBe("");
   });
 });
 

@@ -1,19 +1,30 @@
-/** What the desk shows in place of a conversation. It is kept in the address: `#inbox/waiting`, `#contacts`. */
+/** The address names the view, its filters and the open conversation: `/?view=team&queue=sales&open=SESSION`. */
 
-import { computed, signal } from "@preact/signals";
+import { computed } from "@preact/signals";
+import { type Asked, ask, asked } from "../../staff/address.ts";
 
-const hash = signal(location.hash);
-addEventListener("hashchange", () => (hash.value = location.hash));
+export const VIEWS = ["mine", "team", "open", "snoozed", "follow_up", "all"] as const;
+export type View = (typeof VIEWS)[number] | "contacts";
 
-export const deskView = computed(
-  () => (["inbox", "contacts"] as const).find((name) => hash.value.split("/")[0] === `#${name}`) ?? "",
-);
-export const deskTab = computed(() => hash.value.split("/")[1] ?? "");
-/** The conversation that a link such as `#inbox/all/SESSION` opens. */
-export const linkedSession = computed(() => hash.value.split("/")[2] ?? "");
+export const view = computed<View>(() => [...VIEWS, "contacts" as const].find((name) => name === asked.value["view"]) ?? "mine");
 
-export function showConversations(): void {
-  if (!deskView.peek()) return;
-  location.hash = "";
-  hash.value = "";
+/** Whether the page shows one pane at a time. */
+export const isNarrow = (): boolean => matchMedia("(max-width: 720px)").matches;
+
+/** The change of the address that shows a view without filters. The open conversation stays. */
+export function toView(name: string): Asked {
+  const cleared = Object.keys(asked.peek()).filter((key) => key !== "open" || isNarrow());
+  return { ...Object.fromEntries(cleared.map((key) => [key, ""])), view: name };
 }
+
+const RENAMED: Record<string, string> = { waiting: "team", parked: "snoozed" };
+
+/** Follows `#contacts` and `#inbox/VIEW/SESSION`. Links use them because a fragment does not reload the page. */
+function followFragment(): void {
+  const [page, tab = "", open] = location.hash.slice(1).split("/");
+  if (page === "contacts") ask(toView(page));
+  if (page === "inbox") ask({ ...toView(RENAMED[tab] ?? tab), ...(open && { open }) });
+}
+
+followFragment();
+addEventListener("hashchange", followFragment);

@@ -21,6 +21,7 @@ const KEYS: Partial<Record<ErrorCode, Parameters<typeof tStaff>[0]>> = {
   not_allowed: "refused.notAllowed",
   at_capacity: "refused.atCapacity",
   already_assigned: "refused.alreadyAssigned",
+  already_answered: "refused.alreadyAnswered",
   already_invited: "refused.alreadyInvited",
   no_consult: "refused.noConsult",
   not_async: "refused.notAsync",

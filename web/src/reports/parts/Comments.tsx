@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { Contribution } from "../../api/index.ts";
 import { agentName, serviceTitle } from "../../staff/choices.ts";
-import { callStaff, pageAddress } from "../../staff/index.ts";
+import { callStaff, inboxAddress } from "../../staff/index.ts";
 import { useAction } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
 import { t } from "../i18n.ts";
@@ -34,7 +34,7 @@ export function Comments({ selection }: { selection: Selection }) {
           <li key={record.session}>
             <b>{t("comments.score", { score: numerator })}</b>
             <p dir="auto">{comment}</p>
-            <a href={`${pageAddress("history")}?session=${record.session}`}>
+            <a href={inboxAddress({ view: "all", open: record.session })}>
               {record.last_agent ? agentName(record.last_agent) : serviceTitle(record.service)} ·{" "}
               {formatInstant(Date.parse(record.ended ?? record.started), selection.zone)}
             </a>

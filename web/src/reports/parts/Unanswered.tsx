@@ -3,7 +3,7 @@
 import type { UnansweredQuestion } from "../../api/index.ts";
 import { offerQuestion } from "../../staff/articleQuestion.ts";
 import { saveCsv } from "../../staff/csv.ts";
-import { callStaff, pageAddress } from "../../staff/index.ts";
+import { callStaff, inboxAddress, pageAddress } from "../../staff/index.ts";
 import { problemText, useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
 import { t } from "../i18n.ts";
@@ -65,7 +65,7 @@ function Question({ question: { session, text, at, outcome, article }, zone }: {
     <li>
       <p dir="auto">{text}</p>
       <span class="soft">{lookupName(outcome)}</span>
-      <a href={`${pageAddress("history")}?session=${session}`} title={t("unanswered.open")}>
+      <a href={inboxAddress({ view: "all", open: session })} title={t("unanswered.open")}>
         {formatInstant(Date.parse(at), zone)}
       </a>
       {article && editor({ article }, t("unanswered.improve"))}

@@ -1,5 +1,6 @@
 /** A button that opens something small beside it: choices, a form. Escape and a press elsewhere close it, as browsers do for popovers. */
 
+import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useId, useRef } from "preact/hooks";
 import { Button, type Icon } from "../../ui/index.tsx";
@@ -20,11 +21,16 @@ interface MenuProps {
   /** The id of what is opened, so that a command can open it, too. */
   id?: string;
   class?: string;
+  /** Renders the content only while it is open. */
+  lazy?: boolean;
+  /** The button's text, if it differs from the label. */
+  text?: string;
   onToggle?: (isOpen: boolean) => void;
   children: ComponentChildren;
 }
 
-export function Menu({ label, icon: IconComponent, worded, form, id, class: more, onToggle, children }: MenuProps) {
+export function Menu({ label, icon: IconComponent, worded, form, id, class: more, lazy, text, onToggle, children }: MenuProps) {
+  const isOpen = useSignal(false);
   const made = useId();
   const own = id ?? `menu-${made}`;
   const opener = useRef<HTMLSpanElement>(null);
@@ -43,7 +49,7 @@ export function Menu({ label, icon: IconComponent, worded, form, id, class: more
       <span ref={opener} class="opener">
         <Button small bare={!!worded} popovertarget={own} {...(worded ? {} : { iconLabel: label })} title={label} class={more}>
           <IconComponent {...(worded ? {} : { size: "small" })} />
-          {worded && <span class="word">{label}</span>}
+          {worded && <span class="word">{text ?? label}</span>}
         </Button>
       </span>
       <div
@@ -52,6 +58,7 @@ export function Menu({ label, icon: IconComponent, worded, form, id, class: more
         role="group"
         aria-label={label}
         class="menu"
+        onBeforeToggle={({ newState }) => (isOpen.value = newState === "open")}
         onToggle={(toggled) => {
           const box = toggled.currentTarget;
           onToggle?.(box.matches(":popover-open"));
@@ -70,14 +77,14 @@ export function Menu({ label, icon: IconComponent, worded, form, id, class: more
           key.preventDefault();
         }}
       >
-        {children}
+        {(!lazy || isOpen.value) && children}
       </div>
     </>
   );
 }
 
 function enter(box: HTMLElement): void {
-  if (!box.contains(document.activeElement)) box.querySelector<HTMLElement>("[autofocus], input, button")?.focus();
+  if (!box.contains(document.activeElement)) box.querySelector<HTMLElement>("[autofocus], input, select, button")?.focus();
 }
 
 /** Opens or closes what a `Menu` with this id opens. */

@@ -1,11 +1,12 @@
 /** Agents by what they can take. One press follows all conversations of one, also those that come. */
 
+import { useEffect, useMemo } from "preact/hooks";
 import type { AgentRow } from "../../api/index.ts";
-import { duration, isolate } from "../../i18n/index.ts";
-import { ask } from "../../staff/address.ts";
-import { hasLevel3, skillLevels } from "../../staff/choices.ts";
-import { secondsSince } from "../../staff/index.ts";
+import { isolate } from "../../i18n/index.ts";
+import { agentName, choices, hasLevel3, skillLevels } from "../../staff/choices.ts";
+import { callStaff, inboxAddress, secondsSince, waitTime } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
+import { problemText, Resource } from "../../staff/requests.ts";
 import { Button, EyeIcon, MoreIcon } from "../../ui/index.tsx";
 import { tWatch } from "../i18n.ts";
 import type { SupervisorState } from "../state.ts";
@@ -32,7 +33,35 @@ export function Agents({ agents, supervisor }: { agents: readonly AgentRow[]; su
           </ul>
         </div>
       ))}
+      {choices.value?.services.some(({ inbox }) => inbox) && <Assigned />}
     </section>
+  );
+}
+
+/** Counting reads the store, so it happens only on request. It includes agents who are signed out. */
+function Assigned() {
+  const counts = useMemo(() => new Resource(() => callStaff("GET /v1/inbox/counts", {})), []);
+  useEffect(() => () => counts.cancel(), []);
+  const agents = counts.data.value?.agents;
+  return (
+    <details class="group" onToggle={({ currentTarget }) => currentTarget.open && void counts.load()}>
+      <summary>{tWatch("agents.assigned")}</summary>
+      {!agents?.length && (
+        <p class="soft">
+          {counts.problem.value ? problemText(counts.problem.value) : tWatch(agents ? "agents.noneAssigned" : "board.waits")}
+        </p>
+      )}
+      <ul class="one">
+        {agents?.map(({ agent, open, snoozed }) => (
+          <li key={agent}>
+            <a class="link" href={inboxAddress({ view: "mine", agent })}>
+              {agentName(agent)}
+            </a>
+            <span class="end soft">{tWatch("agents.counts", { open, snoozed })}</span>
+          </li>
+        ))}
+      </ul>
+    </details>
   );
 }
 
@@ -60,16 +89,16 @@ function Agent({ row, group, supervisor }: { row: AgentRow; group: Group; superv
       {group === "look" && <span class="soft cut grow">{tWatch("agents.lost", { count: busy })}</span>}
       {group === "away" && <span class="soft cut grow">{reason === "no_answer" ? tWatch("agents.noAnswer") : reason}</span>}
       {group === "away" && load === 0 ? (
-        <span class="end soft">{since ? duration(secondsSince(since)) : ""}</span>
+        <span class="end soft">{since ? waitTime(secondsSince(since)) : ""}</span>
       ) : (
-        <button type="button" class="load end" title={tWatch("agents.listOf", { name })} onClick={() => ask({ agent })}>
+        <a class="load end" title={tWatch("agents.listOf", { name })} href={inboxAddress({ view: "mine", agent })}>
           <span class="full" style={{ "--t": capacity ? Math.min(1, load / capacity) : 1 }} />
           {tWatch("agents.load", { busy: load, capacity })}
-        </button>
+        </a>
       )}
       {group !== "look" && hasLevel3() && (
         <Menu label={tWatch("agents.actions", { name })} icon={MoreIcon}>
-          {skills && <p class="soft">{tWatch("routing.skills", { skills })}</p>}
+          {skills && <p class="soft">{tWatch("agents.skills", { skills })}</p>}
           <Button bare onClick={() => void supervisor.setAgentState(agent, name, other)}>
             {tWatch(`agents.${other}`)}
           </Button>

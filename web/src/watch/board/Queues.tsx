@@ -1,10 +1,8 @@
 /** The queues, the worst first. The name of one lists its conversations. */
 
 import type { QueueRow } from "../../api/index.ts";
-import { duration } from "../../i18n/index.ts";
-import { ask, asked } from "../../staff/address.ts";
 import { queueTitle } from "../../staff/choices.ts";
-import { now } from "../../staff/index.ts";
+import { inboxAddress, now, waitTime } from "../../staff/index.ts";
 import { tWatch } from "../i18n.ts";
 import { worstFirst } from "./board.ts";
 import { waitOf } from "./limit.ts";
@@ -62,25 +60,23 @@ function Queue({ row, trend }: { row: QueueRow; trend: Trend }) {
   const { queue, waiting, longest_since: since, ready, staffed } = row;
   const wait = waitOf(since);
   const title = queueTitle(queue);
-  const isShown = asked.value["queue"] === queue;
+
   return (
     <tr class={wait.heat}>
       <th scope="row">
         <span class={`tide ${wait.heat}`} style={{ "--t": wait.part }} />
-        <button
-          type="button"
+        <a
           class="link cut"
           dir="auto"
           title={tWatch("queues.show", { queue: title })}
-          aria-pressed={isShown}
-          onClick={() => ask({ queue: isShown ? "" : queue })}
+          href={inboxAddress({ view: "open", queue })}
         >
           {title}
-        </button>
+        </a>
       </th>
       <td class="n">{waiting}</td>
-      <td class="n time">{since ? duration(wait.seconds) : "–"}</td>
-      <td class="n estimate">{waiting > 0 && typeof row.wait_s === "number" ? duration(row.wait_s) : "–"}</td>
+      <td class="n time">{since ? waitTime(wait.seconds) : "–"}</td>
+      <td class="n estimate">{waiting > 0 && typeof row.wait_s === "number" ? waitTime(row.wait_s) : "–"}</td>
       <td class="hour">
         <Hour counts={minutes(trend, queue, now.value)} />
       </td>

@@ -1,10 +1,9 @@
 /** The figures that say how the hour goes; the same on the page and on the wall. */
 
 import type { Board } from "../../api/index.ts";
-import { duration } from "../../i18n/index.ts";
 import { asked } from "../../staff/address.ts";
 import { queueTitle } from "../../staff/choices.ts";
-import { now } from "../../staff/index.ts";
+import { now, waitTime } from "../../staff/index.ts";
 import { tWatch } from "../i18n.ts";
 import { repliesInTime } from "./Backlog.tsx";
 import { isActive, loadOf } from "./board.ts";
@@ -34,9 +33,9 @@ export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
       />
       <Tile
         name={tWatch("tile.longest")}
-        value={worst ? duration(wait.seconds) : "–"}
+        value={worst ? waitTime(wait.seconds) : "–"}
         more={
-          worst ? tWatch("tile.where", { queue: queueTitle(worst.queue), time: duration(limit.value) }) : tWatch("tile.nobody")
+          worst ? tWatch("tile.where", { queue: queueTitle(worst.queue), time: waitTime(limit.value) }) : tWatch("tile.nobody")
         }
         heat={wait.heat}
       />

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Board, QueueRow } from "../../api/index.ts";
-import { choose, groups, people, worstFirst } from "./board.ts";
+import { groups, isActive, worstFirst } from "./board.ts";
 import { heat } from "./limit.ts";
 import { hold } from "./still.ts";
 import { grow, minutes } from "./trend.ts";
@@ -34,19 +34,6 @@ const row = (session: string, nick: string, more = {}) => ({
   ...more,
 });
 
-const board: Board = {
-  at: "2026-12-24T12:10:00Z",
-  queues: [],
-  agents: [],
-  waiting: [row("1", "Zofia"), row("2", "Jürgen", { since: "2026-12-24T12:09:30Z" })],
-  open: [
-    { ...row("3", "Huda"), agent: "ann", state: "online", overdue: "next_reply" },
-    { ...row("4", "Emil"), agent: "ben", state: "offline" },
-  ],
-  more: { waiting: 0, agents: 0, open: 0 },
-  partial: false,
-};
-
 test("the queue whose people wait longest stands first, then the one that nobody could serve", () => {
   const order = worstFirst([
     queue("calm", 0, null),
@@ -55,19 +42,6 @@ test("the queue whose people wait longest stands first, then the one that nobody
     queue("alone", 1, null, 0),
   ]);
   expect(order.map((one) => one.queue)).toEqual(["old", "new", "alone", "calm"]);
-});
-
-test("conversations are found by state, agent and any word, whatever its accents", () => {
-  const about = { late: Date.parse("2026-12-24T12:08:00Z"), unitOf: () => "main", nameOf: (name: string) => `Nurse ${name}` };
-  const found = (wanted: Parameters<typeof choose>[1]) => choose(people(board), wanted, about).map(({ session }) => session);
-  expect(found({})).toEqual(["1", "2", "3", "4"]);
-  expect(found({ state: "late" })).toEqual(["1"]);
-  expect(found({ state: "overdue" })).toEqual(["3"]);
-  expect(found({ state: "after" })).toEqual(["4"]);
-  expect(found({ agent: "ann" })).toEqual(["3"]);
-  expect(found({ text: "jurgen" })).toEqual(["2"]);
-  expect(found({ text: "nurse BEN" })).toEqual(["4"]);
-  expect(found({ unit: "other" })).toEqual([]);
 });
 
 test("who is signed out with open conversations needs a look; who is signed out without is not shown", () => {
@@ -110,5 +84,5 @@ test("a completed conversation that waits for its rating is not listed", () => {
     { ...row("menu", "Omar"), agent: null, state: "online" },
     { ...row("wrap-up", "Pat"), agent: "ann", state: "offline" },
   ];
-  expect(people({ ...board, waiting: [], open }).map(({ session }) => session)).toEqual(["menu", "wrap-up"]);
+  expect(open.filter(isActive).map(({ session }) => session)).toEqual(["menu", "wrap-up"]);
 });

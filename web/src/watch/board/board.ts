@@ -1,22 +1,6 @@
 /** The board as the server tells it, and what a supervisor wants to know of it: who waits longest, where nobody is, who has room. Pure. */
 
-import type { AgentRow, Board, OpenRow, QueueRow } from "../../api/index.ts";
-import { fold } from "../../i18n/fold.ts";
-
-/** A conversation in the list: in line, with an agent, or over for the customer while the agent finishes. */
-export interface Person extends Omit<OpenRow, "state"> {
-  state: "waiting" | "open" | "after";
-}
-
-/** What the list is asked for; an empty text asks for nothing. */
-export interface Wanted {
-  state?: string;
-  unit?: string;
-  queue?: string;
-  service?: string;
-  agent?: string;
-  text?: string;
-}
+import type { AgentRow, OpenRow, QueueRow } from "../../api/index.ts";
 
 /** Where people wait longest; then where nobody could take them; then where most wait. */
 export function worstFirst(queues: readonly QueueRow[]): QueueRow[] {
@@ -30,30 +14,6 @@ export function worstFirst(queues: readonly QueueRow[]): QueueRow[] {
 
 /** A closed conversation without an agent only waits for its survey, which is no work for the team. */
 export const isActive = ({ state, agent }: OpenRow): boolean => state === "online" || !!agent;
-
-/** Everybody who is served or wants to be: those in line first, the longest wait on top. */
-export function people({ waiting, open }: Board): Person[] {
-  const served = open
-    .filter(isActive)
-    .map(({ state, ...row }): Person => ({ ...row, state: state === "online" ? "open" : "after" }));
-  return [...waiting.map((row): Person => ({ ...row, state: "waiting", agent: null })), ...served];
-}
-
-/** Those of `all` that were asked for. `late` are people in line since before `limit`; `unitOf` knows a service's unit. */
-export function choose(
-  all: readonly Person[],
-  { state = "", unit = "", queue = "", service = "", agent = "", text = "" }: Wanted,
-  { late, unitOf, nameOf }: { late: number; unitOf: (service: string) => string; nameOf: (agent: string) => string },
-): Person[] {
-  const words = fold(text).split(/\s+/).filter(Boolean);
-  return all.filter((one) => {
-    const isLate = one.state === "waiting" && Date.parse(one.since) <= late;
-    const isState = !state || one.state === state || (state === "late" && isLate) || (state === "overdue" && !!one.overdue);
-    const isPlace = (!queue || one.queue === queue) && (!service || one.service === service) && (!agent || one.agent === agent);
-    const said = fold([one.nick, one.queue, one.service, one.agent, one.agent && nameOf(one.agent)].filter(Boolean).join(" "));
-    return isState && isPlace && (!unit || unitOf(one.service) === unit) && words.every((word) => said.includes(word));
-  });
-}
 
 export type Group = "look" | "room" | "full" | "away";
 

@@ -2,11 +2,11 @@
 
 import { ChannelBadge, describeMessageWrite, StaffTimeline } from "../../channels/index.ts";
 import { Pending, TypingIndicator } from "../../conversation/index.ts";
-import { duration, isolate } from "../../i18n/index.ts";
+import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
-import { way } from "../../staff/index.ts";
+import { waitTime, way } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, CloseIcon, MoreIcon } from "../../ui/index.tsx";
 import { waitOf } from "../board/limit.ts";
@@ -42,8 +42,8 @@ export function ChatCard({ chat, supervisor }: { chat: MonitoredChat; supervisor
             .join(" · ")}
         </span>
         {summary.waitingSince && (
-          <span class="time" title={tWatch("seat.waits", { time: duration(wait.seconds) })}>
-            {duration(wait.seconds)}
+          <span class="time" title={tWatch("seat.waits", { time: waitTime(wait.seconds) })}>
+            {waitTime(wait.seconds)}
           </span>
         )}
         {!summary.isClosed && !isLoading && <ActionMenu chat={chat} name={name} supervisor={supervisor} />}
@@ -67,7 +67,7 @@ export function ChatCard({ chat, supervisor }: { chat: MonitoredChat; supervisor
         <footer>
           {isMine ? (
             <p class="under">
-              {tWatch("seat.yours")} <a {...way("watch", "")}>{tWatch("seat.desk")}</a>
+              {tWatch("seat.yours")} <a {...way("watch", "inbox")}>{tWatch("seat.desk")}</a>
             </p>
           ) : (
             <ModeSwitch chat={chat} supervisor={supervisor} />

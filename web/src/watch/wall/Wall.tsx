@@ -6,10 +6,9 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { Board, QueueRow, TodayRow } from "../../api/index.ts";
-import { duration } from "../../i18n/index.ts";
 import { asked } from "../../staff/address.ts";
 import { choices, learnChoices, queueTitle } from "../../staff/choices.ts";
-import { AsOf, isCurrent, type Me, me, SignIn, StaffSocket } from "../../staff/index.ts";
+import { AsOf, isCurrent, type Me, me, SignIn, StaffSocket, waitTime } from "../../staff/index.ts";
 import { readPreferences } from "../../staff/language.ts";
 import { keepTime } from "../../staff/time.ts";
 import { Store, uid } from "../../transport/index.ts";
@@ -125,7 +124,7 @@ function Queue({ row: { queue, waiting, longest_since: since, ready }, today }: 
         <span dir="auto">{queueTitle(queue)}</span>
       </th>
       <td class="n">{waiting}</td>
-      <td class="n time">{since ? duration(wait.seconds) : "–"}</td>
+      <td class="n time">{since ? waitTime(wait.seconds) : "–"}</td>
       <td class={`n ${waiting > 0 && ready === 0 ? "bad" : ""}`}>{ready}</td>
       {today && (
         <>

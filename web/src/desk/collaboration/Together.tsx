@@ -1,0 +1,81 @@
+/** What the composer shows of colleagues: names to mention, and who else is replying. */
+
+import { type Signal, useSignal } from "@preact/signals";
+import { StaffConversationModel } from "../../conversation/staffModel.ts";
+import { isolate } from "../../i18n/index.ts";
+import { agentName } from "../../staff/choices.ts";
+import { now } from "../../staff/index.ts";
+import { find } from "../../staff/parts/Choose.tsx";
+import { tDesk } from "../i18n.ts";
+import type { Conversation } from "../state/conversation.ts";
+import { type Colleague, handleOf, typedName } from "./mentions.ts";
+
+const SUGGESTIONS = 5;
+const TYPING_TIMEOUT_MS = 8000;
+
+/** Suggests colleagues while a name is typed after `@`. */
+export function useMentions(text: Signal<string>, team: readonly Colleague[]) {
+  const at = useSignal(0);
+  const dismissed = useSignal("");
+  const box = team.length > 0 ? document.querySelector<HTMLTextAreaElement>("#write") : null;
+  const caret = box?.value === text.value ? box.selectionStart : text.value.length;
+  const typed = dismissed.value === text.value ? undefined : typedName(text.value.slice(0, caret));
+  const found =
+    typed === undefined
+      ? []
+      : find(
+          team.map((one) => ({ ...one, value: one.agent, label: one.nick || one.agent })),
+          typed,
+        ).slice(0, SUGGESTIONS);
+  const active = Math.min(at.value, found.length - 1);
+  const insert = (colleague: Colleague | undefined) => {
+    if (!box || !colleague) return;
+    box.setRangeText(`${handleOf(colleague, team)} `, caret - (typed?.length ?? 0), caret, "end");
+    text.value = box.value;
+    at.value = 0;
+  };
+  const onKey = (key: KeyboardEvent): boolean => {
+    if (found.length === 0 || key.isComposing || key.altKey) return false;
+    const step = { ArrowDown: 1, ArrowUp: -1 }[key.key];
+    if (step) at.value = (active + step + found.length) % found.length;
+    else if (key.key === "Enter" || key.key === "Tab") insert(found[active]);
+    else if (key.key === "Escape") dismissed.value = text.value;
+    else return false;
+    key.preventDefault();
+    return true;
+  };
+  const suggestions = found.length > 0 && (
+    <div id="mentions" class="menu choices" role="listbox" aria-label={tDesk("mention.title")}>
+      {found.map((one, row) => (
+        // biome-ignore lint/a11y/useKeyWithClickEvents: the composer has the keys.
+        <div
+          key={one.agent}
+          id={`mentions-${row}`}
+          role="option"
+          tabIndex={-1}
+          aria-selected={row === active}
+          onPointerDown={(press) => press.preventDefault()}
+          onClick={() => insert(one)}
+        >
+          <bdi>{one.label}</bdi> <span class="soft small-text">{one.agent}</span>
+        </div>
+      ))}
+    </div>
+  );
+  return { onKey, suggestions, list: suggestions ? { id: "mentions", row: `mentions-${active}` } : undefined };
+}
+
+export function Replying({ one: { model }, me }: { one: Conversation; me: string }) {
+  const outside = model instanceof StaffConversationModel ? Object.entries(model.composing.value) : [];
+  const agents = new Set([
+    ...outside.filter(([, at]) => now.value - at < TYPING_TIMEOUT_MS).map(([agent]) => agent),
+    ...[...model.typists.value.keys()].flatMap((party) => model.party(party)?.agent ?? []),
+  ]);
+  agents.delete(me);
+  const names = [...agents].map((agent) => isolate(agentName(agent))).join(", ");
+  return (
+    <div aria-live="polite">
+      {names && <p class="notice replying">{tDesk("sheet.replying", { names, count: agents.size })}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+/** `@Name` in an internal note. The text alone decides who is notified, so a draft needs no other state. */
+
+import type { AgentChoice } from "../../api/index.ts";
+import { fold } from "../../i18n/fold.ts";
+import { choices } from "../../staff/choices.ts";
+
+export type Colleague = Pick<AgentChoice, "agent" | "nick">;
+
+export const teamOf = (unit: string): AgentChoice[] => choices.value?.agents.filter(({ units }) => units.includes(unit)) ?? [];
+
+/** The display name, or the account name if the former could mean someone else. */
+export function handleOf({ agent, nick }: Colleague, team: readonly Colleague[]): string {
+  const isShared = team.some((other) => other.agent !== agent && [other.agent, other.nick].map(fold).includes(fold(nick)));
+  return nick && !isShared ? nick : agent;
+}
+
+/** What follows each `@` that starts a word. */
+const afterSigns = (text: string): string[] => text.split(/(?:^|[\s(,;])@/).slice(1);
+
+/** The accounts that a note mentions. The longest name wins, so "@Ann Lee" does not notify Ann. */
+export function mentionedIn(text: string, team: readonly Colleague[]): string[] {
+  const found = afterSigns(text)
+    .map(fold)
+    .flatMap((rest) => {
+      const fits = (name: string) =>
+        name !== "" && rest.startsWith(fold(name)) && !/^[-_.@]?[\p{L}\p{N}]/u.test(rest.slice(fold(name).length));
+      const names = team
+        .filter(({ agent, nick }) => fits(agent) || fits(nick))
+        .flatMap((one) => [one.agent, handleOf(one, team)].filter(fits).map(({ length }) => ({ agent: one.agent, length })));
+      return names.sort((a, b) => b.length - a.length)[0]?.agent ?? [];
+    });
+  return [...new Set(found)];
+}
+
+/** The start of a name that is being typed at the end of the text. */
+export const typedName = (text: string): string | undefined => /(?:^|[\s(,;])@(\S*)$/.exec(text)?.[1];

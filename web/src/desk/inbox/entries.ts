@@ -1,0 +1,85 @@
+/** Every list shows inbox entries, whatever its source. This file converts, filters and groups them. */
+
+import type { Board, InboxEntry, RecordHead } from "../../api/index.ts";
+import { fold } from "../../i18n/fold.ts";
+import type { Asked } from "../../staff/address.ts";
+import { agentName, queueTitle, serviceOf, tagTitle } from "../../staff/choices.ts";
+
+export const BLANK: InboxEntry = {
+  session: "",
+  nick: "",
+  status: "active",
+  at: "",
+  service: "",
+  queue: null,
+  channel: null,
+  agent: null,
+  workbin: null,
+  tags: [],
+  overdue: false,
+  readable: true,
+};
+
+export const isLive = ({ status }: InboxEntry): boolean => status === "active" || status === "wrap_up";
+
+export function isUnread({ mentioned, inbox, agent, unread }: InboxEntry, me: string): boolean {
+  return !!(mentioned || (inbox ? inbox.unread && (agent ?? me) === me : unread));
+}
+
+/** Since when the customer has waited for a reply. */
+export const waitingSince = ({ status, at, inbox }: InboxEntry): string | null =>
+  status === "waiting" ? at : (inbox?.waiting_since ?? null);
+
+/** The live chats. A closed one without an agent only waits for its survey. */
+export function fromBoard({ waiting, open }: Pick<Board, "waiting" | "open">): InboxEntry[] {
+  const served = open
+    .filter(({ state, agent }) => state === "online" || agent)
+    .map((row) => ({ ...row, status: row.state !== "online" ? "wrap_up" : row.agent ? "active" : "unassigned" }) as const);
+  const rows = [...waiting.map((row) => ({ ...row, status: "waiting" }) as const), ...served];
+  return rows.map((row) => ({ ...BLANK, ...row, nick: row.nick ?? "", at: row.since, overdue: !!row.overdue }));
+}
+
+/** A record does not say who has a live chat at the moment, so this names its last agent. */
+export function fromRecord(head: RecordHead): InboxEntry {
+  const { session, service, queue, channel = null, tags = [], started: at } = head;
+  const status = head.ended ? (head.state === "closed" ? "closed" : "wrap_up") : head.parked ? "parked" : "open";
+  const agent = head.inbox ? head.inbox.assignee : (head.last_agent ?? head.agents.at(-1) ?? null);
+  return { ...BLANK, session, service, queue, channel, tags, at, status, agent, nick: head.contact["name"] ?? "" };
+}
+
+export const FILTERS = ["state", "queue", "service", "channel", "agent", "unit"] as const;
+
+export function matches(entry: InboxEntry, wanted: Asked): boolean {
+  const { nick, subject, preview, queue, service, tags } = entry;
+  const agent = entry.agent ?? entry.workbin?.match(/^agent:(.*)/)?.[1];
+  const state = wanted["state"] === "overdue" && entry.overdue ? "overdue" : entry.status;
+  const values = { state, queue, service, agent, channel: entry.channel ?? "web", unit: serviceOf(service)?.unit };
+  const text = [nick, subject, preview?.text, queue && queueTitle(queue), agent && agentName(agent), ...tags.map(tagTitle)];
+  const words = fold(wanted["text"] ?? "").split(/\s+/);
+  return (
+    FILTERS.every((name) => !wanted[name] || wanted[name] === values[name]) &&
+    words.every((word) => fold(text.join(" ")).includes(word))
+  );
+}
+
+const GROUPS = ["queued", "live", "mentions", "waiting", "answered", "snoozed", "follow_up"] as const;
+export type Group = (typeof GROUPS)[number];
+
+function groupOf(entry: InboxEntry, isMine: boolean): Group {
+  if (isMine && entry.mentioned) return "mentions";
+  if (entry.status === "open") return waitingSince(entry) ? "waiting" : "answered";
+  if (entry.status === "parked") return isMine && entry.unread ? "waiting" : "snoozed";
+  if (entry.status === "follow_up") return "follow_up";
+  return entry.status === "waiting" ? "queued" : "live";
+}
+
+/** Live chats come first, then the longest waits. Of two entries of a conversation, the later one counts. */
+export function grouped(entries: readonly InboxEntry[], isMine: boolean): [Group, InboxEntry[]][] {
+  const since = (entry: InboxEntry) => Date.parse(waitingSince(entry) ?? "") || 0;
+  const sorted = [...new Map(entries.map((entry) => [entry.session, entry])).values()].sort((a, b) => since(a) - since(b));
+  const groups = GROUPS.map((group): [Group, InboxEntry[]] => [
+    group,
+    sorted.filter((entry) => groupOf(entry, isMine) === group),
+  ]);
+  return groups.filter(([, rows]) => rows.length > 0);
+}

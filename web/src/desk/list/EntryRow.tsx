@@ -1,0 +1,103 @@
+/** A conversation that the server lists: its subject, a preview, and who has it. */
+
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useEffect } from "preact/hooks";
+import type { InboxEntry } from "../../api/index.ts";
+import { redactionCount } from "../../channels/index.ts";
+import { loadOpening, type Opening } from "../../channels/timeline/opening.ts";
+import { isSampleShown } from "../../channels/timeline/sample.ts";
+import { dayAndTime } from "../../i18n/index.ts";
+import { agentName, channelTitle, queueTitle, serviceTitle, tagTitle, workbinTitle } from "../../staff/choices.ts";
+import { customerName, givenName } from "../../staff/customerName.ts";
+import { isSupervisor } from "../../staff/index.ts";
+import { ReplyIcon } from "../../ui/index.tsx";
+import { tDesk } from "../i18n.ts";
+import { isUnread, waitingSince } from "../inbox/entries.ts";
+import { tInbox as t } from "../inbox/i18n.ts";
+import type { Desk } from "../state/desk.ts";
+import { Row } from "./Row.tsx";
+
+export const ownerOf = ({ agent, workbin }: InboxEntry): string =>
+  agent ? agentName(agent) : workbin ? workbinTitle(workbin) : "";
+
+/** Stands in for a missing preview. It is read once after the row appears, and not with each reload of the list. */
+function useOpening({ session, readable, status, preview }: InboxEntry): Opening | null {
+  const opening = useSignal<Opening | null>(null);
+  // An agent reads a follow-up only as a whole transcript.
+  const isNeeded = readable && !preview && (status !== "follow_up" || isSupervisor.value);
+  useEffect(() => {
+    let isWanted = isNeeded;
+    void loadOpening(session, () => isWanted).then((loaded) => {
+      if (isWanted) opening.value = loaded;
+      if (isWanted && loaded?.isSample) isSampleShown.value = true;
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [session, isNeeded, status === "unassigned", redactionCount.value]);
+  return opening.value;
+}
+
+interface EntryRowProps {
+  desk: Desk;
+  entry: InboxEntry;
+  /** What a search result shows instead. `alias` names a customer who gave no name. */
+  found?: { alias: string; time: string; result: string; snippets: ComponentChildren };
+}
+
+export function EntryRow({ desk, entry, found }: EntryRowProps) {
+  const { session, status, queue, channel, preview, overdue } = entry;
+  const opening = useOpening(entry);
+  const subject = entry.subject || opening?.subject;
+  const since = waitingSince(entry);
+  const isNew = isUnread(entry, desk.agent);
+  const draft = desk.chosen.value !== session && desk.store.get<string>(`session.${session}.draft.all`);
+  const place = [
+    channel && channelTitle(channel),
+    queue ? queueTitle(queue) : serviceTitle(entry.service),
+    ...entry.tags.map(tagTitle),
+  ];
+  const state = found?.result || ((found || status === "wrap_up") && t(`status.${status}`));
+  return (
+    <Row
+      desk={desk}
+      session={session}
+      name={customerName(givenName(entry.nick) || givenName(opening?.nick) || found?.alias, session)}
+      channel={channel}
+      class={`${isNew ? "unread" : ""} ${found ? "hit" : ""}`}
+      wait={since ? { since, due: entry.inbox?.reply_by, isOverdue: overdue } : null}
+      time={found?.time ?? dayAndTime(entry.at)}
+      badges={
+        <>
+          {entry.mentioned ? (
+            <span class="count mention">{t("mentioned")}</span>
+          ) : (
+            isNew && (
+              <span class="dot on">
+                <span class="unseen">{t("unread")}</span>
+              </span>
+            )
+          )}
+          {overdue && <span class="overdue">{tDesk("line.overdue")}</span>}
+        </>
+      }
+    >
+      {subject && (
+        <span class="last subject cut" dir="auto">
+          {subject}
+        </span>
+      )}
+      {found?.snippets || (
+        <span class="last opening cut" dir="auto">
+          {draft ? <b class="draft">{tDesk("line.draft")} </b> : preview?.from_customer === false && <ReplyIcon size="small" />}
+          {draft || (preview ?? opening)?.text}
+        </span>
+      )}
+      <span class="details">
+        <span class="cut grow">{place.filter(Boolean).join(" · ")}</span>
+        <span class="cut end">{[state, ownerOf(entry)].filter(Boolean).join(" · ")}</span>
+      </span>
+    </Row>
+  );
+}

@@ -1,0 +1,86 @@
+/** Narrows the list while the user types. Enter searches the text of all conversations. */
+
+import { ask, asked } from "../../staff/address.ts";
+import { agentName, channelTitle, choices, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { isSupervisor } from "../../staff/index.ts";
+import { Menu } from "../../staff/parts/Menu.tsx";
+import { Button, CloseIcon, Field, SearchIcon, SlidersIcon } from "../../ui/index.tsx";
+import { FILTERS } from "../inbox/entries.ts";
+import { tInbox as t } from "../inbox/i18n.ts";
+import { toView, view } from "../state/view.ts";
+
+const STATES = ["overdue", "waiting", "active", "wrap_up", "open"] as const;
+
+function options(): Record<(typeof FILTERS)[number], { value: string; label: string }[]> {
+  const { queues = [], services = [], channels = [], agents = [], units = [] } = choices.value ?? {};
+  const hasColleagues = view.value !== "mine" || isSupervisor.value;
+  return {
+    state: STATES.map((value) => ({ value, label: t(`status.${value}`) })),
+    queue: queues.map(({ queue }) => ({ value: queue, label: queueTitle(queue) })),
+    service: services.map(({ service }) => ({ value: service, label: serviceTitle(service) })),
+    channel: [
+      { value: "web", label: t("filter.web") },
+      ...channels.map(({ channel }) => ({ value: channel, label: channelTitle(channel) })),
+    ],
+    agent: hasColleagues ? agents.map(({ agent }) => ({ value: agent, label: agentName(agent) })) : [],
+    unit: units.map(({ unit, title }) => ({ value: unit, label: title || unit })),
+  };
+}
+
+export function ListFilter() {
+  const [wanted, all] = [asked.value, options()];
+  const text = wanted["text"] ?? "";
+  const searchAll = () => ask({ ...toView("all"), q: text.trim() }, { step: true });
+  return (
+    <>
+      <div class="find" role="search">
+        <SearchIcon />
+        <input
+          type="search"
+          dir="auto"
+          aria-label={t("search")}
+          placeholder={t("search")}
+          value={text}
+          onInput={({ currentTarget }) => ask({ text: currentTarget.value })}
+          onKeyDown={(key) => key.key === "Enter" && !key.isComposing && searchAll()}
+        />
+        <Menu label={t("filter")} icon={SlidersIcon} class="bare" form lazy>
+          <form>
+            {FILTERS.filter((name) => all[name].length > 1).map((name) => (
+              <Field
+                key={name}
+                label={t(`filter.${name}`)}
+                emptyLabel={t("filter.any")}
+                choices={all[name]}
+                value={wanted[name] ?? ""}
+                onChange={({ currentTarget }) => ask({ [name]: currentTarget.value })}
+              />
+            ))}
+          </form>
+        </Menu>
+      </div>
+      <div class="chips">
+        {FILTERS.filter((name) => wanted[name]).map((name) => {
+          const label = all[name].find(({ value }) => value === wanted[name])?.label ?? wanted[name] ?? "";
+          return (
+            <button
+              key={name}
+              type="button"
+              class="chip"
+              aria-label={t("filter.remove", { label })}
+              onClick={() => ask({ [name]: "" })}
+            >
+              {label}
+              <CloseIcon size="small" />
+            </button>
+          );
+        })}
+        {text !== "" && (
+          <Button small icon={SearchIcon} onClick={searchAll}>
+            {t("search.all")}
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,167 @@
+/** All filters in one form. It opens with what holds now. */
+
+import { type Signal, useSignal } from "@preact/signals";
+import { isolate } from "../../../i18n/index.ts";
+import { type Asked, ask, asked } from "../../../staff/address.ts";
+import {
+  agentName,
+  availableTags,
+  choices,
+  hasLevel3,
+  queueTitle,
+  resultName,
+  serviceTitle,
+  tagTitle,
+} from "../../../staff/choices.ts";
+import { isSupervisor } from "../../../staff/index.ts";
+import { type Choice, Choose, meant } from "../../../staff/parts/Choose.tsx";
+import { Menu } from "../../../staff/parts/Menu.tsx";
+import { Button, Field, PlusIcon } from "../../../ui/index.tsx";
+import { tHistory } from "../i18n.ts";
+import { DEADLINES, fromDay, STATES, tagsOf, toDay, viewOf, WEB } from "../search.ts";
+import { channelName } from "./Chips.tsx";
+import { fieldFilter } from "./SearchField.tsx";
+
+/** Fields whose text is the filter's value. */
+const PLAIN = ["contact", "queue", "service", "state", "disposition", "channel", "missed_deadline"];
+/** The server's limit. */
+const TAGS_MAX = 8;
+
+export function Filters() {
+  return (
+    <Menu label={tHistory("filter.add")} icon={PlusIcon} worded form class="add">
+      {/* Made anew for each question, so that the fields show what holds. */}
+      <Form key={JSON.stringify(asked.value)} held={asked.value} />
+    </Menu>
+  );
+}
+
+function Form({ held }: { held: Asked }) {
+  const agent = useSignal(held["agent"] ? agentName(held["agent"]) : "");
+  const trouble = useSignal("");
+  const known = choices.value;
+  const agents: Choice[] = (known?.agents ?? []).map(({ agent: value, nick }) => ({ value, label: nick || value }));
+  const isItems = viewOf(held) === "items";
+
+  const submit = (form: HTMLFormElement) => {
+    const fields = new FormData(form);
+    const text = (name: string) => String(fields.get(name) ?? "").trim();
+    const typed = text("agent");
+    const choice = meant(agents, typed);
+    if (typed && agents.length && !choice) {
+      trouble.value = tHistory("filter.unknown", { name: isolate(typed) });
+      return;
+    }
+    form.closest<HTMLElement>("[popover]")?.hidePopover();
+    const same = PLAIN.filter((name) => fields.has(name)).map((name) => [name, text(name)]);
+    ask(
+      {
+        ...Object.fromEntries(same),
+        from: fromDay("from", text("from")),
+        to: fromDay("to", text("to")),
+        ...(isItems ? {} : { agent: choice?.value ?? typed }),
+        tag: [...tagsOf(held), text("tag")].filter(Boolean).join(","),
+
+        item: "",
+      },
+      { step: true },
+    );
+  };
+  return (
+    <form
+      aria-label={tHistory("filter.title")}
+      onSubmit={(sent) => {
+        sent.preventDefault();
+        submit(sent.currentTarget);
+      }}
+    >
+      <div class="two">
+        <Field label={tHistory("filter.from")} name="from" type="date" defaultValue={toDay("from", held["from"] ?? "")} />
+        <Field label={tHistory("filter.to")} name="to" type="date" defaultValue={toDay("to", held["to"] ?? "")} />
+      </div>
+      {!isItems && fieldFilter() === "q" && (
+        <Field
+          label={tHistory("filter.contact")}
+          hint={tHistory("find.hint")}
+          name="contact"
+          defaultValue={held["contact"] ?? ""}
+        />
+      )}
+      {!isItems && isSupervisor.value && <Agent agents={agents} text={agent} trouble={trouble} />}
+      {!isItems && <Selects held={held} />}
+      <Button type="submit" primary>
+        {tHistory("filter.go")}
+      </Button>
+    </form>
+  );
+}
+
+function Selects({ held }: { held: Asked }) {
+  const known = choices.value;
+  const results = [...new Set(known?.services.flatMap(({ dispositions }) => dispositions))].sort((a, b) => a.localeCompare(b));
+  const channels = [WEB, ...(known?.channels ?? []).map(({ channel }) => channel)];
+  const activeTags = tagsOf(held);
+  const tags = activeTags.length < TAGS_MAX ? availableTags().filter((tag) => !activeTags.includes(tag)) : [];
+  const any = tHistory("filter.any");
+  return (
+    <div class="two">
+      <Select name="queue" held={held} any={any} all={known?.queues.map(({ queue }) => [queue, queueTitle(queue)])} />
+      <Select name="service" held={held} any={any} all={known?.services.map(({ service }) => [service, serviceTitle(service)])} />
+      <Select name="state" held={held} any={any} all={STATES.map((state) => [state, tHistory(`state.${state}`)])} />
+      <Select
+        name="disposition"
+        held={held}
+        any={any}
+        all={results.length ? results.map((code) => [code, resultName(code)]) : undefined}
+      />
+      {hasLevel3() && (
+        <>
+          <Select name="channel" held={held} any={any} all={channels.map((channel) => [channel, channelName(channel)])} />
+          <Select
+            name="missed_deadline"
+            held={held}
+            any={any}
+            all={DEADLINES.map((deadline) => [deadline, tHistory(`deadline.${deadline}`)])}
+          />
+        </>
+      )}
+      {/* A chosen tag is added to the active ones. */}
+      {tags.length > 0 && <Select name="tag" held={{}} any={any} all={tags.map((tag) => [tag, tagTitle(tag)])} />}
+    </div>
+  );
+}
+
+/** A part of its own: a letter that is typed here leaves the other fields as they are. */
+function Agent({ agents, text, trouble }: { agents: Choice[]; text: Signal<string>; trouble: Signal<string> }) {
+  return (
+    <Choose
+      name="agent"
+      label={tHistory("filter.agent")}
+      choices={agents}
+      text={text.value}
+      onText={(next) => {
+        text.value = next;
+        trouble.value = "";
+      }}
+      trouble={trouble.value}
+    />
+  );
+}
+
+interface SelectProps {
+  name: "queue" | "service" | "state" | "disposition" | "channel" | "missed_deadline" | "tag";
+  held: Asked;
+  any: string;
+  /** Without a list any text can be asked for. */
+  all: string[][] | undefined;
+}
+
+function Select({ name, held, any, all }: SelectProps) {
+  const value = held[name] ?? "";
+  const label = tHistory(`filter.${name}`);
+  if (!all) return <Field label={label} name={name} defaultValue={value} />;
+  const list = all.map(([key = "", word = key]) => ({ value: key, label: word }));
+  // What the address asks for stays, also when it is offered no more.
+  if (value && !list.some((one) => one.value === value)) list.push({ value, label: value });
+  return <Field key={list.length} label={label} name={name} choices={list} emptyLabel={any} value={value} />;
+}

@@ -1,0 +1,177 @@
+/** The search, its filters and what it found. */
+
+import type { ComponentChildren } from "preact";
+import { useEffect, useMemo, useRef } from "preact/hooks";
+import { redactionCount } from "../../../channels/index.ts";
+import { isSampleShown } from "../../../channels/timeline/sample.ts";
+import { dayAndTime, isolate } from "../../../i18n/index.ts";
+import { ask, asked } from "../../../staff/address.ts";
+import { hasLevel3 } from "../../../staff/choices.ts";
+import { isSupervisor } from "../../../staff/index.ts";
+import { Button } from "../../../ui/index.tsx";
+import { fromRecord } from "../../inbox/entries.ts";
+import type { Desk } from "../../state/desk.ts";
+import { shareText } from "../contribution.ts";
+import { Finds, shownFinds } from "../finds.ts";
+import { tHistory } from "../i18n.ts";
+import { FILTERS, filterValues, isBackwards, viewOf } from "../search.ts";
+import { Chips } from "./Chips.tsx";
+import { Contacts } from "./Contacts.tsx";
+import { Figure, useMetricUnit } from "./Figure.tsx";
+import { Filters } from "./Filters.tsx";
+import { FoundInteraction, FoundRecord } from "./Found.tsx";
+
+import { SaveList } from "./SaveList.tsx";
+import { SearchField } from "./SearchField.tsx";
+import { Views } from "./Views.tsx";
+
+function useFinds(desk: Desk): Finds {
+  const finds = useMemo(() => new Finds(), []);
+  useEffect(() => {
+    shownFinds.value = finds;
+    return () => {
+      shownFinds.value = null;
+    };
+  }, []);
+  // Snippets may hold redacted text, and a bulk action changes rows. Otherwise the list keeps its place.
+  useEffect(() => {
+    if (finds.state.peek() !== "asks") void finds.reload();
+  }, [asked.value["q"] ? redactionCount.value : 0, desk.bulk.total.value && desk.revision.value]);
+  useEffect(() => {
+    if (!isBackwards(asked.value)) void finds.search(asked.value);
+  }, [asked.value]);
+  useEffect(() => {
+    desk.listed.value = finds.results.value.flatMap((result) => ("head" in result ? [fromRecord(result.head)] : []));
+  }, [finds.results.value]);
+  return finds;
+}
+
+export function Finder({ desk }: { desk: Desk }) {
+  const finds = useFinds(desk);
+  // A reversed period is not sent, so `finds` still describes the previous search.
+  const isSent = !isBackwards(asked.value);
+  const results = isSent ? finds.results.value : [];
+  const view = viewOf(asked.value);
+  const unit = useMetricUnit(asked.value["metric"] ?? "");
+  return (
+    <section class="finder" aria-label={tHistory("finds.title")}>
+      {view === "figure" ? <Figure /> : <Controls />}
+      <div class="count-line">
+        <span role="status">{isSent && count(finds)}</span>
+        {isSampleShown.value && <span class="chip sample">{tHistory("sample")}</span>}
+        {results.length > 0 && view === "conversations" && <SaveList />}
+      </div>
+      <div role="status">
+        {finds.completeFrom.value && (
+          <p class="notice">{tHistory("finds.incomplete", { time: dayAndTime(finds.completeFrom.value) })}</p>
+        )}
+        {finds.unlisted.value > 0 && <p class="notice">{tHistory("figure.unlisted", { count: finds.unlisted.value })}</p>}
+      </div>
+      <div class="roll-list">
+        <Nothing finds={finds} />
+        <ul>
+          {results.map((result) =>
+            "head" in result ? (
+              <FoundRecord
+                desk={desk}
+                key={result.id}
+                head={result.head}
+                contribution={result.share && shareText(result.share, unit)}
+              />
+            ) : (
+              <FoundInteraction key={result.id} found={result.found} />
+            ),
+          )}
+        </ul>
+        {isSent && finds.state.value === "more" && <More finds={finds} />}
+      </div>
+    </section>
+  );
+}
+
+function Controls() {
+  const { q, contact } = asked.value;
+  const isItems = viewOf(asked.value) === "items";
+  return (
+    <>
+      <SearchField />
+      {(isItems || (hasLevel3() && isSupervisor.value)) && <Views />}
+      {hasLevel3() && !isItems && <Contacts text={contact ?? q ?? ""} />}
+      <div class="chips">
+        <Chips />
+        <Filters />
+      </div>
+    </>
+  );
+}
+
+/** The number of results, or the progress of the search. */
+function count({ state, results, total, isSlow }: Finds): string {
+  const loaded = results.value.length;
+  if (state.value === "asks") return tHistory(isSlow.value ? "finds.slow" : "finds.asks");
+  if (loaded === 0) return "";
+  const all = state.value === "all" ? loaded : total.value;
+  if (all === null) return tHistory("finds.some", { count: loaded });
+  return tHistory(viewOf(asked.value) === "items" ? "items.all" : "finds.all", { count: all });
+}
+
+/** Why nothing is listed, and what to do. */
+function Nothing({ finds }: { finds: Finds }) {
+  const view = viewOf(asked.value);
+  const isAsked = filterValues(asked.value).length > 0;
+  const away = isAsked && view !== "figure" && (
+    <Button onClick={() => ask(Object.fromEntries(FILTERS[view].map((filter) => [filter, ""])), { step: true })}>
+      {tHistory("filter.allAway")}
+    </Button>
+  );
+  if (isBackwards(asked.value)) {
+    return <Empty title={tHistory("finds.backwards")} how={tHistory("finds.backwardsHow")} more={away} />;
+  }
+  if (finds.state.value === "refused") {
+    const { detail = "", title = "", code, field } = finds.refusal.value ?? {};
+    if (code === "search_unavailable") {
+      const retry = <Button onClick={() => void finds.reload()}>{tHistory("sheet.again")}</Button>;
+      return <Empty title={tHistory("finds.unavailable")} how={tHistory("finds.unavailableHow")} more={retry} />;
+    }
+    const rejected = tHistory("finds.refusedHow", { detail: isolate((detail || title).replace(/\.$/, "")) });
+    const how = code === "malformed_query" && field === "q" ? tHistory("finds.badText") : rejected;
+    return <Empty title={tHistory("finds.refused")} how={how} more={away} />;
+  }
+  if (finds.state.value !== "all" || finds.results.value.length > 0) return null;
+  const kind = isAsked ? "none" : "empty";
+  const subject = view === "items" ? "items" : "finds";
+  const how = view === "figure" ? "figure.noneHow" : asked.value["q"] ? "text.noneHow" : (`${subject}.${kind}How` as const);
+  return <Empty title={tHistory(`${subject}.${kind}`)} how={tHistory(how)} more={away} />;
+}
+
+function Empty({ title, how, more }: { title: string; how: string; more: ComponentChildren }) {
+  return (
+    <div class="empty" role="status">
+      <p>
+        <b>{title}</b>
+      </p>
+      <p>{how}</p>
+      {more}
+    </div>
+  );
+}
+
+/** Loads the next page when it comes into view; the button does the same. */
+function More({ finds }: { finds: Finds }) {
+  const end = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (!end.current) return;
+    const watch = new IntersectionObserver(([seen]) => {
+      if (seen?.isIntersecting) void finds.more();
+    });
+    watch.observe(end.current);
+    return () => watch.disconnect();
+  }, []);
+  return (
+    <div ref={end} class="more">
+      <Button bare onClick={() => void finds.more()}>
+        {tHistory("finds.more")}
+      </Button>
+    </div>
+  );
+}

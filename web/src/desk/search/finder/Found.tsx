@@ -1,0 +1,59 @@
+/** A search result: a conversation, or an interaction from another system. */
+
+import type { FoundItem, RecordHead } from "../../../api/index.ts";
+import { labelOf } from "../../../contacts/index.ts";
+import { dayAndTime } from "../../../i18n/index.ts";
+import { asked, linkTo } from "../../../staff/address.ts";
+import { resultName } from "../../../staff/choices.ts";
+import { ExternalIcon } from "../../../ui/index.tsx";
+import { fromRecord } from "../../inbox/entries.ts";
+import { EntryRow } from "../../list/EntryRow.tsx";
+import type { Desk } from "../../state/desk.ts";
+import { timeInZone } from "../contribution.ts";
+import { reportZone } from "../search.ts";
+import { Snippets } from "./Snippets.tsx";
+
+/** `contribution` is what the conversation adds to a report's figure. */
+export function FoundRecord({ desk, head, contribution }: { desk: Desk; head: RecordHead; contribution: string | undefined }) {
+  const { contact, identity, started, disposition, snippets } = head;
+  const zone = reportZone(asked.value);
+  const found = {
+    alias: contact["email"] || contact["phone"] || identity || Object.values(contact)[0] || "",
+    time: zone ? timeInZone(started, zone) : dayAndTime(started),
+    result: contribution || resultName(disposition ?? ""),
+    snippets: !!snippets?.length && <Snippets snippets={snippets} />,
+  };
+  return <EntryRow desk={desk} entry={fromRecord(head)} found={found} />;
+}
+
+export function FoundInteraction({ found: { item, at, contact_name: name, snippets } }: { found: FoundItem }) {
+  const isHere = asked.value["item"] === item.item_id;
+  return (
+    <li>
+      <a
+        class={`line hit ${isHere ? "here" : ""}`}
+        aria-current={isHere ? "true" : undefined}
+        {...linkTo({ item: item.item_id, open: "" })}
+      >
+        <ExternalIcon />
+        <b class="cut" dir="auto">
+          {item.title}
+        </b>
+        <span class="time">{dayAndTime(at)}</span>
+        {snippets.length > 0 ? (
+          <Snippets snippets={snippets} />
+        ) : (
+          <span class="last cut" dir="auto">
+            {item.text}
+          </span>
+        )}
+        <span class="details">
+          <span class="cut grow" dir="auto">
+            {name}
+          </span>
+          {labelOf(item.kind)}
+        </span>
+      </a>
+    </li>
+  );
+}

@@ -1,0 +1,71 @@
+/** The search field, and the help for its syntax. */
+
+import { useEffect, useRef } from "preact/hooks";
+import { ask, asked } from "../../../staff/address.ts";
+import { choices, hasLevel3 } from "../../../staff/choices.ts";
+import { Menu } from "../../../staff/parts/Menu.tsx";
+import { HelpIcon, SearchIcon } from "../../../ui/index.tsx";
+import { tHistory } from "../i18n.ts";
+import { viewOf } from "../search.ts";
+
+/** The server's limit. */
+const QUERY_CHARS = 1000;
+
+/** Below storage level 3 there is no text search, and the field finds customers instead. */
+export const fieldFilter = (): "q" | "contact" => (choices.value && !hasLevel3() ? "contact" : "q");
+
+export function SearchField() {
+  const input = useRef<HTMLInputElement>(null);
+  const filter = fieldFilter();
+  const current = asked.value[filter] ?? "";
+  const subject = filter === "contact" ? "find" : viewOf(asked.value) === "items" ? "items" : "text";
+  useEffect(() => {
+    if (input.current && input.current.value !== current) input.current.value = current;
+  }, [current]);
+  const submit = () => ask({ [filter]: input.current?.value.trim() ?? "", item: "" }, { step: true });
+  return (
+    <form
+      class="find"
+      role="search"
+      onSubmit={(event) => {
+        event.preventDefault();
+        submit();
+      }}
+    >
+      <SearchIcon />
+      <input
+        ref={input}
+        type="search"
+        dir="auto"
+        maxLength={QUERY_CHARS}
+        aria-label={tHistory(`${subject}.label`)}
+        placeholder={tHistory(`${subject}.hint`)}
+        onInput={({ currentTarget }) => {
+          if (!currentTarget.value && current) submit();
+        }}
+      />
+
+      {filter === "q" && <Help />}
+    </form>
+  );
+}
+
+function Help() {
+  return (
+    <Menu label={tHistory("help.title")} icon={HelpIcon} form class="bare">
+      <div class="search-help">
+        <dl>
+          {(["words", "prefix", "phrase"] as const).map((rule) => (
+            <div key={rule}>
+              <dt>
+                <code>{tHistory(`help.${rule}Example`)}</code>
+              </dt>
+              <dd>{tHistory(`help.${rule}`)}</dd>
+            </div>
+          ))}
+        </dl>
+        <p class="soft">{tHistory("help.more")}</p>
+      </div>
+    </Menu>
+  );
+}

@@ -1,0 +1,86 @@
+/** The results of the current search, page by page. A new search discards those of the previous one. */
+
+import { signal } from "@preact/signals";
+import type { ProblemDetails } from "../../api/index.ts";
+import type { Asked } from "../../staff/address.ts";
+import { signedOut } from "../../staff/index.ts";
+import { Problem, withRetry } from "../../transport/index.ts";
+import { append, type Result, readPage } from "./results.ts";
+import { query, type View, viewOf } from "./search.ts";
+
+export class Finds {
+  readonly results = signal<readonly Result[]>([]);
+  readonly state = signal<"asks" | "more" | "all" | "refused">("asks");
+  readonly refusal = signal<ProblemDetails | null>(null);
+  /** The number of all matches, if the server counted them. */
+  readonly total = signal<number | null>(null);
+  /** The time from which the index is complete, if it lacks older entries. */
+  readonly completeFrom = signal("");
+  /** Conversations that count toward a report's figure but were erased, or that the user may not open. */
+  readonly unlisted = signal(0);
+  /** The server does not answer yet. */
+  readonly isSlow = signal(false);
+  private view: View = "conversations";
+  private asked = "";
+  private cursor: string | null = null;
+  private turn = 0;
+
+  /** Asks anew, unless this is what is shown. */
+  async search(asked: Asked): Promise<void> {
+    const [view, next] = [viewOf(asked), query(asked).toString()];
+    if (view === this.view && next === this.asked && this.turn > 0 && this.state.peek() !== "refused") return;
+    if (view !== this.view) this.results.value = [];
+    this.view = view;
+    this.asked = next;
+    await this.reload();
+  }
+
+  /** Repeats the search from its first page. */
+  async reload(): Promise<void> {
+    this.cursor = null;
+    await this.load();
+  }
+
+  /** The next page. */
+  async more(): Promise<void> {
+    if (this.state.peek() === "more") await this.load();
+  }
+
+  private async load(): Promise<void> {
+    this.turn += 1;
+    const { turn, cursor, view } = this;
+    const filters = new URLSearchParams(this.asked);
+    this.state.value = "asks";
+    try {
+      const page = await withRetry(
+        () => readPage(view, filters, cursor),
+        (problem) => {
+          // The index may be turned off, so retrying could go on forever.
+          if (turn !== this.turn || problem.code === "search_unavailable") throw problem;
+          this.isSlow.value = true;
+        },
+      );
+      if (turn !== this.turn) return;
+      this.results.value = append(cursor ? this.results.peek() : [], page.results, filters.get("metric") ?? "");
+      if (!cursor) this.total.value = page.total ?? null;
+      this.unlisted.value = (cursor ? this.unlisted.peek() : 0) + (page.erased ?? 0) + (page.hidden ?? 0);
+      this.completeFrom.value = page.complete_from ?? "";
+      this.cursor = page.cursor;
+      this.state.value = page.cursor ? "more" : "all";
+      this.refusal.value = null;
+    } catch (problem) {
+      if (!(problem instanceof Problem) || turn !== this.turn) return;
+      if (problem.status === 401) signedOut(problem.code);
+      this.refusal.value = problem.details;
+      this.results.value = [];
+      this.completeFrom.value = "";
+      this.unlisted.value = 0;
+      this.state.value = "refused";
+    } finally {
+      if (turn === this.turn) this.isSlow.value = false;
+    }
+  }
+}
+
+/** The search that the view All shows. */
+export const shownFinds = signal<Finds | null>(null);

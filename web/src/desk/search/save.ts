@@ -1,0 +1,90 @@
+/** Files to keep: every record that matches, whatever number of pages that is, and single transcripts. */
+
+import { signal } from "@preact/signals";
+import type { RecordHead } from "../../api/index.ts";
+import type { Asked } from "../../staff/address.ts";
+import { me } from "../../staff/index.ts";
+import { base, Problem, wait } from "../../transport/index.ts";
+import { query } from "./search.ts";
+
+const PAGE = 500;
+/** Rows after which a file ends: more than a spreadsheet opens. */
+const MOST = 1_000_000;
+
+/** How many rows are there while a file is made; null: none is. */
+export const saving = signal<{ rows: number } | null>(null);
+
+/** Repeats what nobody answered: reading changes nothing. */
+async function get(path: string): Promise<Response> {
+  for (let attempt = 1; ; attempt += 1) {
+    const headers = { Authorization: `Bearer ${me.peek()?.token ?? ""}` };
+    const answer = await fetch(new URL(path, base), { headers }).catch(() => null);
+    if (answer?.ok) return answer;
+    if (answer && answer.status < 500 && answer.status !== 429) {
+      throw new Problem(answer.status, await answer.json().catch(() => null));
+    }
+    if (attempt === 8) throw new Problem(answer?.status ?? 0);
+    await wait(250 * 2 ** attempt);
+  }
+}
+
+/** Nodes of 0.2.0 reject `bom`, and one may answer during a rolling upgrade. */
+const getWithBom = (path: string): Promise<Response> =>
+  get(`${path}&bom=true`).catch((problem) =>
+    problem instanceof Problem && !problem.retryable ? get(path) : Promise.reject(problem),
+  );
+
+function hand(parts: string[], type: string, name: string): void {
+  const address = URL.createObjectURL(new Blob(parts, { type }));
+  const link = Object.assign(document.createElement("a"), { href: address, download: name });
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(address), 60_000);
+}
+
+/** One table of several: the first line of each names the columns. */
+export const withoutHead = (table: string): string => table.slice(table.indexOf("\n") + 1);
+
+const rowsOf = (table: string): number => table.split("\n").length - 1;
+
+/** All that match, as one file. It ends early, and says so by its return, when `saving` is emptied. */
+export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<boolean> {
+  const own = { rows: 0 };
+  saving.value = own;
+  const question = query(asked);
+  question.set("limit", String(PAGE));
+  question.set("format", kind);
+  const parts: string[] = [];
+  try {
+    for (let cursor: string | null = null, first = true; first || cursor; first = false) {
+      if (cursor) question.set("cursor", cursor);
+      const answer = await (first && kind === "csv" ? getWithBom : get)(`v1/records?${question}`);
+      if (saving.value === null) return false;
+      let rows: number;
+      if (kind === "csv") {
+        const table = await answer.text();
+        // Spreadsheets detect UTF-8 by the byte order mark, which `text()` strips.
+        parts.push(first ? `\ufeff${table}` : withoutHead(table));
+        rows = rowsOf(table) - 1;
+        cursor = answer.headers.get("x-next-cursor");
+      } else {
+        const page = (await answer.json()) as { records: RecordHead[]; cursor: string | null };
+        parts.push(...page.records.map((head) => JSON.stringify(head)));
+        rows = page.records.length;
+        cursor = page.cursor;
+      }
+      saving.value = { rows: saving.value.rows + rows };
+      if (saving.value.rows >= MOST) break;
+    }
+    if (kind === "csv") hand(parts, "text/csv;charset=utf-8", "conversations.csv");
+    else hand(["[\n", parts.join(",\n"), "\n]\n"], "application/json", "conversations.json");
+    return true;
+  } finally {
+    saving.value = null;
+  }
+}
+
+/** One conversation, as the server writes it. */
+export async function saveTranscript(session: string, kind: "json" | "xml"): Promise<void> {
+  const answer = await get(`v1/records/${session}/transcript?format=${kind}`);
+  hand([await answer.text()], answer.headers.get("Content-Type") ?? "", `conversation-${session}.${kind}`);
+}

@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import type { Event } from "../../../api/index.ts";
+import { sum } from "./sum.ts";
+
+const at = (second: number) => new Date(Date.UTC(2026, 11, 24, 12, 0, second)).toISOString();
+const events = [
+  { type: "joined", party: { party: 1, role: "customer", nick: "Leyla" } },
+  { type: "queued", queue: "web", since: at(5) },
+  { type: "joined", party: { party: 2, role: "agent", agent: "ann", audience: "all" } },
+  { type: "joined", party: { party: 3, role: "supervisor", agent: "kim", audience: "staff" } },
+  { type: "joined", party: { party: 4, role: "supervisor", agent: "sue", audience: "supervisors" } },
+  { type: "closed", why: "asked" },
+  { type: "disposition", code: "solved" },
+];
+const all = events.map((event, n) => ({ seq: n + 1, at: at(n * 10), audience: "all", ...event }) as Event);
+
+test("a conversation comes to a wait, a talk, who served and who coached; who only watched is not named", () => {
+  expect(sum(all)).toEqual({
+    nick: "Leyla",
+    waited: 15,
+    talked: 30,
+    agents: ["ann"],
+    coaches: ["kim"],
+    result: "solved",
+    notes: [],
+  });
+});
+
+test("who was never answered waited until the end", () => {
+  expect(sum(all.slice(0, 2))).toMatchObject({ waited: 5, talked: null, agents: [] });
+});

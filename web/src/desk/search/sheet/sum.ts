@@ -1,0 +1,45 @@
+/** What a whole conversation comes to: how long somebody waited and talked, who served and who coached. Pure. */
+
+import type { Event } from "../../../api/index.ts";
+
+export interface Sum {
+  nick: string;
+  /** Seconds; null: nobody waited, nobody answered. */
+  waited: number | null;
+  talked: number | null;
+  /** Sign-in names, in the order in which they came. */
+  agents: string[];
+  coaches: string[];
+  result: string;
+  notes: string[];
+}
+
+const seconds = (from: string, to: string): number => Math.max(0, Math.round((Date.parse(to) - Date.parse(from)) / 1000));
+
+export function sum(events: readonly Event[]): Sum {
+  const out: Sum = { nick: "", waited: null, talked: null, agents: [], coaches: [], result: "", notes: [] };
+  let queued = "";
+  let began = "";
+  let ended = "";
+  const add = (list: string[], name: string | undefined) => {
+    if (name && !list.includes(name)) list.push(name);
+  };
+  for (const event of events) {
+    if (event.type === "queued" && !queued) queued = event.since || event.at;
+    if (event.type === "joined") {
+      const { role, nick = "", agent, audience = "all" } = event.party;
+      if (role === "customer") out.nick ||= nick;
+      if (agent && audience === "all") {
+        began ||= event.at;
+        add(out.agents, agent);
+      } else if (agent && audience === "staff") add(out.coaches, agent);
+    }
+    if (event.type === "closed") ended = event.at;
+    if (event.type === "disposition") out.result = event.code;
+    if (event.type === "note") out.notes.push(event.text);
+  }
+  const last = ended || events.at(-1)?.at || "";
+  if (queued) out.waited = seconds(queued, began || last);
+  if (began) out.talked = seconds(began, last);
+  return out;
+}

@@ -1,0 +1,77 @@
+/** Shows and changes the assignee of an inbox conversation. A colleague need not be signed in. */
+
+import { useSignal } from "@preact/signals";
+import type { Operation } from "../../api/index.ts";
+import { tStaff } from "../../i18n/staff.ts";
+import { agentName, choices, queueTitle, serviceOf } from "../../staff/choices.ts";
+import { type Choice, find } from "../../staff/parts/Choose.tsx";
+import { Menu, toggleMenu } from "../../staff/parts/Menu.tsx";
+import { Button, PersonIcon } from "../../ui/index.tsx";
+import { teamOf } from "../collaboration/mentions.ts";
+import { tDesk } from "../i18n.ts";
+import type { Conversation } from "../state/conversation.ts";
+import type { Facts } from "../state/facts.ts";
+import { TRANSFER } from "./Transfer.tsx";
+
+/** Rows shown at once; typing finds the others. */
+const SHOWN = 30;
+
+type Target = Choice & { request: Operation };
+
+function targetsOf({ inbox, unit, service }: Facts, me: string): Target[] {
+  const from = inbox?.assignee;
+  const row = (value: string, label: string, status: string, request: Operation) => ({ value, label, status, request });
+  const colleagues = teamOf(unit).filter(({ agent }) => agent !== me && agent !== from);
+  const queues = choices.value?.queues.filter((queue) => queue.unit === unit) ?? [];
+  return [
+    ...(from === me ? [] : [row(me, tDesk("assign.me"), "", { op: "pull", ...(from && { from }) })]),
+    ...colleagues.map(({ agent, state }) =>
+      row(agent, agentName(agent), state === "signed_out" ? tDesk("invite.signedOut") : "", { op: "transfer", agent }),
+    ),
+    ...queues.map(({ queue }) => row(queue, queueTitle(queue), tDesk("assign.queue"), { op: "transfer", queue })),
+    ...(serviceOf(service)?.steps ?? []).map(({ step, title }) =>
+      row(step, title, tDesk("transfer.step"), { op: "transfer", step }),
+    ),
+  ];
+}
+
+export function Assign({ one, me }: { one: Conversation; me: string }) {
+  const text = useSignal("");
+  const assignee = one.facts.value.inbox?.assignee;
+  const all = targetsOf(one.facts.value, me);
+  const found = find(all, text.value).slice(0, SHOWN);
+  return (
+    <Menu
+      id={TRANSFER}
+      class="assign"
+      label={tDesk("assign.title")}
+      text={assignee ? agentName(assignee) : tDesk("assign.go")}
+      icon={PersonIcon}
+      worded
+      onToggle={(isOpen) => {
+        if (!isOpen) text.value = "";
+      }}
+    >
+      <input
+        class="field"
+        aria-label={tDesk("assign.find")}
+        placeholder={tDesk("assign.find")}
+        value={text.value}
+        onInput={({ currentTarget }) => (text.value = currentTarget.value)}
+        onKeyDown={(key) => {
+          const [best] = find(all, key.currentTarget.value);
+          if (key.key !== "Enter" || key.isComposing || !best) return;
+          key.preventDefault();
+          toggleMenu(TRANSFER);
+          one.request(best.request);
+        }}
+      />
+      {found.map(({ label, status, request }) => (
+        <Button key={JSON.stringify(request)} bare onClick={() => one.request(request)}>
+          <bdi class="cut">{label}</bdi> <span class="soft small-text">{status}</span>
+        </Button>
+      ))}
+      {found.length === 0 && <p class="soft">{tStaff("choose.none")}</p>}
+    </Menu>
+  );
+}

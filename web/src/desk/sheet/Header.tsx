@@ -1,0 +1,75 @@
+/** Who writes and about what, and the actions on the conversation. */
+
+import { useMemo } from "preact/hooks";
+import { SUBJECT } from "../../channels/email.ts";
+import { openingOf } from "../../channels/timeline/opening.ts";
+import { hasLevel3 } from "../../staff/choices.ts";
+import { isSupervisor } from "../../staff/index.ts";
+import { AddPersonIcon, BlockIcon, Button, DeskIcon, RightIcon } from "../../ui/index.tsx";
+import { tDesk } from "../i18n.ts";
+import { Park } from "../parking/Park.tsx";
+import type { Conversation } from "../state/conversation.ts";
+import type { Desk } from "../state/desk.ts";
+import { isServing } from "../state/facts.ts";
+import { Assign } from "./Assign.tsx";
+import { Complete } from "./Finish.tsx";
+import { More } from "./More.tsx";
+import { Transfer } from "./Transfer.tsx";
+
+/** Returns to the list on a phone. */
+export function Back({ desk }: { desk: Desk }) {
+  const waiting = desk.order.value.waiting.length;
+  if (desk.only) return null;
+  return (
+    <Button bare small class="back" aria-label={tDesk("sheet.back", { count: waiting })} onClick={() => desk.choose(null, false)}>
+      <RightIcon class="back-arrow" />
+      {waiting || ""}
+    </Button>
+  );
+}
+
+export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation; onPerson: () => void }) {
+  const { phase, invitedAs, inbox, isClosed, data } = one.facts.value;
+  const serves = isServing(one.facts.value);
+  const { value: events } = one.model.events;
+  const topic = useMemo(() => data[SUBJECT] || openingOf(events).text, [events]);
+  return (
+    <header>
+      <Back desk={desk} />
+      <div class="grow">
+        <h2 class="cut" dir="auto">
+          {one.name}
+        </h2>
+        <p class="topic cut" dir="auto" title={topic}>
+          {topic}
+        </p>
+      </div>
+      <div class="actions">
+        {serves && !inbox && hasLevel3() && (
+          <Button
+            bare
+            small
+            icon={AddPersonIcon}
+            iconLabel={tDesk("invite.go")}
+            title={tDesk("invite.long")}
+            onClick={() => (one.dialog.value = "invite")}
+          />
+        )}
+        {serves && inbox && <Assign one={one} me={desk.agent} />}
+        {!inbox && (serves || (phase === "reading" && !isClosed && isSupervisor.value)) && <Transfer one={one} />}
+        {one.canPark && <Park one={one} />}
+        {serves && inbox && (
+          <Button bare small icon={BlockIcon} iconLabel={tDesk("finish.spam")} onClick={() => one.complete({ spam: true })} />
+        )}
+        {serves && <Complete one={one} />}
+        {phase === "open" && invitedAs && (
+          <Button small onClick={() => one.leave()}>
+            {tDesk(`colleague.leave.${invitedAs}`)}
+          </Button>
+        )}
+        {phase === "open" && !invitedAs && !inbox && <More one={one} isServing={serves} />}
+      </div>
+      <Button small class="fold" icon={DeskIcon} iconLabel={tDesk("person.title")} onClick={onPerson} />
+    </header>
+  );
+}
