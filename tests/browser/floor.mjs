@@ -29,13 +29,13 @@ async function begin({ maria, ann, sue }, node) {
   await maria.begin("Is anybody there?");
   said.push("Is anybody there?");
   await sue.signIn(node.staff, "sue", PASSWORD);
-  await sue.person("Maria", /In queue/);
   await look(sue.page, "floor-board");
+  await sue.person("Maria", /In the queue/);
   step("an agent takes the offer");
   await ann.signIn(node.staff, "ann", PASSWORD);
   await ann.accept();
   await exchange(ann, [maria], "Good morning, Maria. How can I help?");
-  await sue.person("Maria", /With .?Ann/);
+  await sue.person("Maria", /Live chats.*Ann/);
 }
 
 /** The supervisor reads along unseen, then coaches. The customer notices neither. */

@@ -238,7 +238,7 @@ test("an agent's sign-out removes their drafts from every tab", async ({ startNo
   await Caller.come(node, "Cleo", "Hello");
   await ann.accept();
   await ann.box().fill("secret draft");
-  await other.page.goto(`${node.staff}/history`);
+  await other.page.goto(`${node.staff}/?view=all`);
   assert.match(await ann.page.evaluate(storage), /secret/);
   await other.page.getByRole("button", { name: /^Ann: / }).click();
   await other.page.getByRole("button", { name: "Sign out", exact: true }).click();

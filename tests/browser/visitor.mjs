@@ -63,7 +63,7 @@ test("anonymous visitors", async ({ startNode, person }) => {
   await test.step("staff can tell visitors apart, by the same label on every page", async () => {
     const sue = new Supervisor(await person(LAPTOP), "Sue");
     await sue.signIn(node.staff, "sue", PASSWORD);
-    const labels = sue.page.locator(".waits").getByRole("button", { name: /^Visitor [0-9A-F]{4}$/ });
+    const labels = (await sue.rows()).getByText(/^Visitor [0-9A-F]{4}$/);
     await expect(labels).toHaveCount(2);
     await ann.page.getByRole("button", { name: "Unavailable" }).click();
     await ann.accept();

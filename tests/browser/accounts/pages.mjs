@@ -77,7 +77,7 @@ async function invite({ staff, mail, sue, kim, page }) {
 /** A second tab follows the first through a new token, a new language and the sign-out. */
 async function addApp({ staff, kim, page }) {
   const tab = new Admin(await page.context().newPage(), "the second tab");
-  await tab.page.goto(`${staff}/history`);
+  await tab.page.goto(`${staff}/?view=all`);
   await tab.connected();
   await menu(page, "Two-step verification");
   await activate(page, "Set up");
@@ -171,7 +171,7 @@ async function shareComputer({ cluster, staff, sue, page }) {
   await page.getByLabel("Name oder E-Mail").focus();
   await enter(page, "Name oder E-Mail", "ann", PASSWORD);
   // The page turns English when it has read the account.
-  await page.getByRole("link", { name: "History" }).waitFor();
+  await page.getByRole("link", { name: "Inbox" }).waitFor();
   const tab = await page.context().newPage();
   await tab.goto(staff);
   await heading(tab, "Sign in");

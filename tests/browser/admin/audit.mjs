@@ -20,7 +20,7 @@ async function choosePassword(user, password, again = password) {
 
 async function passwords(cluster, page) {
   const tim = new Admin(page, "tim");
-  for (const address of ["/history", "/"]) {
+  for (const address of ["/?view=all", "/"]) {
     await page.goto(cluster.staff + address);
     await page.getByLabel("Name").fill("tim");
     await page.getByLabel("Password").fill(PASSWORD);

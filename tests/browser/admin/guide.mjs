@@ -53,7 +53,7 @@ async function firstChat(ann, act) {
 
   const [tab] = await Promise.all([
     page.waitForEvent("popup"),
-    act(page.getByRole("link", { name: named("Open the desk") }).click()),
+    act(page.getByRole("link", { name: named("Open the inbox") }).click()),
   ]);
   const desk = new Agent(tab, "Ann's desk");
   await desk.connected();

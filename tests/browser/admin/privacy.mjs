@@ -88,7 +88,7 @@ async function showDuplicate({ page }) {
 async function redactArchived(sue) {
   console.log("privacy: a whole message is redacted in the history");
   const { page } = sue;
-  await page.goto(`${node.staff}/history`);
+  await page.goto(`${node.staff}/?view=all`);
   await page.locator("a", { hasText: "Kim" }).first().click();
   await redactButton(page, "Bonn").click();
   await button(page, "Redact whole message").click();
@@ -104,7 +104,7 @@ async function redactArchived(sue) {
 
 async function holdAndExport(history) {
   console.log("privacy: a hold from the history blocks redaction");
-  await button(history, "Privacy").click();
+  await button(history.locator(".record"), "Privacy").click();
   const [page] = await Promise.all([history.waitForEvent("popup"), button(history, "Hold").click()]);
   const admin = new Admin(page, "Sue's console");
   await page.getByLabel("Case reference").fill("<b>case 7");

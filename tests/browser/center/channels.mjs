@@ -131,12 +131,15 @@ const TESTS = {
   },
 
   async "the supervisor's board and the history show the same"({ sue }) {
-    const row = sue.page.locator(".waits tr", { hasText: "Customer 1" });
+    await sue.page.getByRole("link", { name: "Open conversations" }).click();
+    const row = sue.row("Customer 1");
     await row.locator(".channel-badge", { hasText: "WhatsApp" }).waitFor();
-    await row.getByRole("button", { name: "Customer 1" }).click();
+    await row.click();
+    await sue.page.getByRole("link", { name: "Monitor or coach" }).click();
+    await sue.page.locator(".seat").waitFor();
     await showsAmendments(sue);
     await picture(sue, "watch");
-    await sue.page.goto(`${node.staff}/history`);
+    await sue.page.goto(`${node.staff}/?view=all`);
     await sue.page.locator(".hit", { has: sue.page.locator(".channel-badge", { hasText: "WhatsApp" }) }).click();
     await showsAmendments(sue);
     await picture(sue, "history");
@@ -256,8 +259,8 @@ const TESTS = {
     await ann.page.locator(".line", { hasText: "Telegram" }).click();
     await shows(ann, "Are you there?", "Possibly sent twice");
     await ann.write("We will write again");
-    await ann.button("Send and park").click();
-    await ann.page.locator(".workbin .channel-badge", { hasText: "Telegram" }).waitFor();
+    await ann.button("Send and snooze").click();
+    await ann.page.locator(".entries .channel-badge", { hasText: "Telegram" }).waitFor();
   },
 
   async "a web message is retracted"({ ann }) {

@@ -72,11 +72,12 @@ const TESTS = {
 
   async "parking fails if the customer wrote something that the agent has not seen"({ ben, customer }) {
     await ben.page.context().setOffline(true);
-    await ben.page.getByRole("button", { name: /^Park until Tomorrow 8:00/ }).click();
+    await ben.button("Snooze").click();
+    await ben.page.getByRole("button", { name: /^Snooze until Tomorrow 8:00/ }).click();
     await customer.say("One more thing.");
     await customer.sees("One more thing.");
     await ben.page.context().setOffline(false);
-    await ben.panel().getByText("Not parked: the customer has just written.").waitFor();
+    await ben.panel().getByText("Still open: the customer has just written.").waitFor();
     await ben.sees("One more thing.");
     await ben.phase("open");
   },
@@ -98,15 +99,15 @@ const TESTS = {
       .dialog()
       .getByRole("button", { name: /^Tomorrow 8:00/ })
       .click();
-    await ben.dialog().getByLabel("Workbin").selectOption("Returns");
+    await ben.dialog().getByLabel("Keep for").selectOption("Returns");
     await ben.dialog().getByLabel("Note for the next agent").fill("Check the booking.");
-    await ben.button("Park", ben.dialog()).click();
-    await ben
-      .workbin("Returns")
-      .getByText(/^Tomorrow 8:00/)
-      .waitFor();
-    await ann.reload();
-    await ann.button(`Resume ${person.nick}`, ann.workbin("Returns")).click();
+    await ben.button("Snooze", ben.dialog()).click();
+    await ben.view("Snoozed");
+    await ben.row(/Tomorrow 8:00.*Returns$/).waitFor();
+    await ann.view("Snoozed");
+    await ann.open(person.nick);
+    await ann.button("Resume").click();
+    await ann.phase("open");
     await ann.sees("Check the booking.");
     await ann.conclude("solved", "");
     await ann.button("Dismiss").click();
@@ -140,7 +141,9 @@ const TESTS = {
   async "an overdue customer is taken from a queue and linked to a contact"({ ann, cluster, duplicate }) {
     const page = "https://shop.example.com/cart";
     const noor = await Conversation.begin(cluster, "backlog", { nick: "Noor", text: "Hello?", data: { "customer.page": page } });
-    await ann.button("Take Noor").click();
+    await ann.view("Team");
+    await ann.open("Noor");
+    await ann.button("Take").click();
     await ann.page.locator(".notice.overdue", { hasText: "Noor" }).waitFor();
     await ann.side().getByRole("link", { name: page }).waitFor();
     await ann.page.keyboard.press("Control+k");

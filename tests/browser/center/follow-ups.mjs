@@ -29,7 +29,7 @@ test("an unanswered customer is listed, answered once, and finds the reply", asy
   const cleo = await ask(await open(), node, "Cleo", { "Your question": "Where is my <b>parcel</b>?" });
   await ask(await open(), node, "Dan", { Details: "My invoice is wrong." });
   const [ann, sue] = await Promise.all(["ann", "sue"].map(async (name) => DeskUser.arrive(await open(), node, name)));
-  const entry = (user, name) => user.workbin("Needs follow-up").getByRole("button", { name });
+  const entry = (user, name) => user.section("Needs follow-up").getByRole("link", { name });
 
   const board = sue.page;
   await board.goto(`${node.staff}/watch`);
@@ -38,8 +38,9 @@ test("an unanswered customer is listed, answered once, and finds the reply", asy
   await board.goto(node.staff);
 
   for (const user of [sue, ann]) {
+    await user.view("Follow-up");
     await entry(user, "Cleo").click();
-    await user.page.locator(".follow-up .log").getByText("Where is my <b>parcel</b>?").waitFor();
+    await user.page.locator(".log").getByText("Where is my <b>parcel</b>?").waitFor();
     await user.page.getByText("only if they return to the chat").waitFor();
   }
   await ann.page.getByLabel("Your reply").fill("It arrives today.");
@@ -61,6 +62,6 @@ test("an unanswered customer is listed, answered once, and finds the reply", asy
   await ann.page.setViewportSize({ width: 420, height: 800 });
   await look(ann.page, "follow-ups-narrow");
   await ann.button("Dismiss").click();
-  await sue.workbin("Needs follow-up").waitFor({ state: "detached" });
+  await sue.section("Needs follow-up").waitFor({ state: "detached" });
   assert.deepEqual([...ann.errors, ...cleo.errors], []);
 });

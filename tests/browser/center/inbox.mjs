@@ -48,11 +48,15 @@ class InboxUser extends DeskUser {
   }
 
   list() {
-    return this.page.locator(".list-sheet");
+    return this.page.locator(".lines");
   }
 
   lists(names) {
-    return expect(this.list().locator("tbody button")).toHaveText(names);
+    return expect(this.list().locator(".name > b")).toHaveText(names);
+  }
+
+  read(name) {
+    return this.row(name).press("Enter");
   }
 
   press(name, within = this.list()) {
@@ -81,24 +85,23 @@ const STEPS = {
   async "an agent sees and changes only what the policy allows"({ ann, sue }) {
     for (const user of [ann, sue]) {
       await user.go("Inbox");
-      await user.go("Waiting");
+      await user.go("Team");
     }
     await sue.lists([...NAMES.slice(0, 4), "Yuki Sato"]);
     await ann.lists(NAMES.slice(0, 4));
     await sue.list().getByText("Do you ship to Japan?").waitFor();
     await sue.list().getByLabel("Select Hannah Weber").press("Space");
-    await ann.press("Mei Chen");
+    await ann.read("Mei Chen");
     await ann.page.getByText("Take this conversation to read it.").waitFor();
-    await ann.press("Back to the inbox", ann.page);
-    await expect(ann.button("Mei Chen", ann.list())).toBeFocused();
+    await expect(ann.row("Mei Chen")).toBeFocused();
     await ann.act("Tag", "Hannah Weber");
     await ann.press("Add tag", ann.dialog());
     await ann.results("Hannah Weber: Take this conversation first.");
     await ann.act("Take", "Diego Álvarez");
     await ann.results("Hannah Weber: Taken", "Diego Álvarez: Taken");
-    await sue.press("Close");
+    await sue.press("Complete");
     await inspect(sue.page, "inbox-close");
-    await sue.press("Close", sue.dialog());
+    await sue.press("Complete", sue.dialog());
     await sue.results(/Hannah Weber: \W?Ann\W? has taken/);
     await ann.go("Mine");
     await ann.lists(NAMES.slice(0, 2));
@@ -110,34 +113,34 @@ const STEPS = {
     await sue.press("Add tag", sue.dialog());
     await sue.results("Tom Becker: Tagged Refund", "Hannah Weber: Tagged Refund");
     await sue.assign("Tom Becker", "Ann");
-    await sue.results(/Moved to the workbin of \W?Ann/);
+    await sue.results(/Kept for \W?Ann/);
     await sue.assign("Yuki Sato", "Support");
     await sue.results(/Transferred to \W?Support/);
     await sue.act("Take", "Sean Murphy", "Mei Chen");
     await sue.results(/Mei Chen: You do not have enough free capacity/, "Sean Murphy: Taken");
-    await expect(sue.list().getByRole("row", { name: "Sean Murphy" })).toContainText(/Active\s*Sue/);
-    await look(sue.page, "inbox", { phone: true });
-    await sue.press("Close");
-    await sue.dialog().getByLabel("Disposition").selectOption("solved");
-    await sue.press("Close", sue.dialog());
-    await sue.results("Mei Chen: Closed");
+    await expect(sue.row("Sean Murphy")).toContainText("Open · Sue");
+    await look(sue.page, "inbox-bulk", { phone: true });
+    await sue.press("Complete");
+    await sue.dialog().getByLabel("Outcome").selectOption("solved");
+    await sue.press("Complete", sue.dialog());
+    await sue.results("Mei Chen: Completed");
     await ann.lists([...NAMES.slice(0, 2), "Tom Becker"]);
   },
 
   async "a parked conversation is resumed, and a follow-up is read and dismissed"({ ann }) {
-    await ann.go("Needs follow-up");
-    await ann.press("Omar Haddad");
+    await ann.go("Follow-up");
+    await ann.read("Omar Haddad");
     await ann.page.getByLabel("Your reply").waitFor();
     await inspect(ann.page, "inbox-follow-up");
     await ann.press("Close", ann.page.locator(".follow-up"));
-    await ann.act("Close", "Omar Haddad");
-    await ann.press("Close", ann.dialog());
+    await ann.act("Complete", "Omar Haddad");
+    await ann.press("Complete", ann.dialog());
     await ann.results("Omar Haddad: Follow-up dismissed");
-    await ann.go("Parked");
-    await ann.press("Priya Nair");
-    await ann.page.locator(".inbox-reader").getByText("Where is my order?").waitFor();
+    await ann.go("Snoozed");
+    await ann.read("Priya Nair");
+    await ann.sees("Where is my order?");
     await inspect(ann.page, "inbox-reader");
-    await ann.press("Resume", ann.page.locator(".inbox-reader"));
+    await ann.press("Resume", ann.panel());
     await ann.phase("open");
   },
 
@@ -154,7 +157,7 @@ const STEPS = {
   },
 
   async "a reply shows a notification that opens its conversation"({ ann, customers }) {
-    await ann.go("Inbox");
+    await ann.go("Contacts");
     await ann.page.evaluate(() => {
       document.hasFocus = () => false;
       window.Notification = class {
@@ -180,11 +183,7 @@ const STEPS = {
     await api.call("POST", `sessions/${first.session}/conclude`, {});
     await ann.go("Inbox");
     await ann.go("All");
-    await ann
-      .list()
-      .getByRole("row", { name: /Lena.*Closed/ })
-      .getByRole("button")
-      .press("Enter");
+    await ann.read(/Lena.*Completed/);
     await ann.press("Reopen", ann.page);
     await ann.page.getByLabel("Your reply").fill("Did it arrive?");
     await ann.press("Send reply", ann.page);
@@ -202,12 +201,12 @@ const STEPS = {
     await hannah.say(COMMENT);
 
     await sue.go("Contacts");
-    await expect(sue.list().locator("tbody button")).toContainText(NAMES.toSorted());
+    await expect(sue.page.locator("tbody button")).toContainText(NAMES.toSorted());
     await look(sue.page, "contacts");
     await ann.go("Contacts");
-    await ann.list().getByLabel("Search").fill("Murph");
-    await ann.lists(["Sean Murphy"]);
-    await sue.press("Sean Murphy");
+    await ann.page.locator(".list-sheet").getByLabel("Search").fill("Murph");
+    await expect(ann.page.locator("tbody button")).toHaveText(["Sean Murphy"]);
+    await sue.press("Sean Murphy", sue.page);
     await sue.dialog().getByText("Contact history").waitFor();
     await inspect(sue.page, "contacts-dialog");
   },
@@ -224,12 +223,11 @@ const STEPS = {
     await look(sue.page, "reports-comments");
   },
 
-  async "a closed web chat is reopened from the history, in the same tab"({ sue, api, customers }) {
+  async "a closed web chat is reopened from a report, in the same tab"({ sue, api, customers }) {
     await api.call("POST", `sessions/${customers[3].session}/park`, {});
     await sue.page.locator(".survey-comments a").press("Enter");
-    await sue.page.getByRole("link", { name: "Open in inbox" }).waitFor();
+    await sue.phase("reading");
     await inspect(sue.page, "inbox-history");
-    await sue.go("Open in inbox");
     await sue.press("Reopen", sue.page);
     await expect(sue.page.getByLabel("Your reply")).toBeFocused();
     await expect(sue.page.getByRole("link", { name: "Monitor" })).toHaveJSProperty("target", "");
@@ -246,11 +244,11 @@ const STEPS = {
     await sue.go("Inbox");
     await sue.go("All");
     await sue.assign("Diego Álvarez", "Ben");
-    await sue.results(/Moved to the workbin of \W?Ben/);
+    await sue.results(/Kept for \W?Ben/);
     await sue.assign("Ravi Rao", "Ben");
     await sue.results(/Queued for \W?Ben/);
     if (!process.env.INSPECT_ALL) return;
-    await sue.page.goto(`${node.staff}/watch`);
+    await sue.page.goto(`${node.staff}/?view=open`);
     await sue.page.getByText("Ravi Rao").waitFor();
     await inspect(sue.page, "inbox-monitor");
   },

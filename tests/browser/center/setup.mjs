@@ -147,7 +147,7 @@ export class DeskUser extends patient(Agent) {
     return this.page.locator(".people li", { hasText: name }).filter({ hasText: role });
   }
 
-  workbin(title) {
+  section(title) {
     return this.page.getByRole("region", { name: title, exact: true });
   }
 

@@ -160,7 +160,7 @@ async function bot({ ben, customer, session, step }) {
 }
 
 async function parkAndResume({ ben, customer, session, person, step, look }) {
-  const entry = ben.workbin("My workbin").getByRole("listitem").filter({ hasText: person.nick });
+  const entry = ben.page.locator(".entries .line", { hasText: person.nick });
   await ben.write(SAID.parking);
   await step(
     "park",
@@ -173,15 +173,16 @@ async function parkAndResume({ ben, customer, session, person, step, look }) {
     "wake",
     session,
     () => customer.say(SAID.waking),
-    () => entry.getByText("New").waitFor(),
+    () => entry.getByText("Unread").waitFor(),
   );
-  await entry.getByRole("button").first().click();
-  await ben.page.locator(".preview-sheet").getByText(SAID.waking).waitFor();
+  await entry.click();
+  await ben.phase("reading");
+  await ben.sees(SAID.waking);
   await look(ben, "workbin");
   await step(
     "resume",
     session,
-    () => entry.getByRole("button", { name: /^Resume/ }).click(),
+    () => ben.button("Resume").click(),
     () => ben.phase("open"),
   );
   await entry.waitFor({ state: "detached" });

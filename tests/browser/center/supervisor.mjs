@@ -41,16 +41,13 @@ async function story(person) {
     service: "billing",
     contact: { name: "Leyla Demir", phone: "+49 30 1234567" },
   });
-  const act = async (name) => {
-    const row = page.locator(".waits tr", { hasText: "Leyla" });
-    await row.hover();
-    await sue.button(name, row).click();
-  };
+  const act = (name) => sue.button(name, sue.panel()).click();
 
   console.log("supervisor: an overdue reply, and why the customer is still waiting");
   await page.getByRole("alert").filter({ hasText: "missed its reply deadline" }).waitFor();
-  await page.locator(".waits tr", { hasText: "Reply overdue" }).hover();
   await look(page, "center-watch");
+  await page.getByRole("link", { name: "Show", exact: true }).click();
+  await sue.row(/Leyla.*Overdue/).click();
   await act("Why?");
   await sue.dialog().getByText("Lacks the required skills").waitFor();
   assert.match(await sue.dialog().textContent(), /Why still waiting.*Billing 3.*Expands to .?Support.*Unavailable/);
@@ -58,10 +55,12 @@ async function story(person) {
   await page.keyboard.press("Escape");
 
   console.log("supervisor: an agent's state, and why that agent was chosen");
+  await page.goto(`${node.staff}/watch`);
   await page.getByRole("button", { name: /^Actions for .?Ann/ }).click();
   await sue.button("Set available").click();
   await ann.accept();
-  await page.locator(".waits tr", { hasText: /With .?Ann/ }).waitFor();
+  await page.getByRole("link", { name: "Open conversations" }).click();
+  await sue.row(/Leyla.*Ann/).click();
   await act("Why?");
   await sue
     .dialog()
@@ -73,6 +72,8 @@ async function story(person) {
 
   console.log("supervisor: takeover");
   await act("Take over");
+  await sue.phase("open");
+  await page.goto(`${node.staff}/watch?monitor=${customer.session}`);
   await page.getByText("This conversation is assigned to you").waitFor();
   await ann.phase("done");
   await page.locator(".seat textarea").fill("Sue here");
@@ -82,7 +83,7 @@ async function story(person) {
   await page.getByRole("alert").filter({ hasText: "missed its reply deadline" }).waitFor({ state: "detached" });
 
   console.log("supervisor: contact search in the history");
-  await page.goto(`${node.staff}/history`);
+  await page.goto(`${node.staff}/?view=all`);
   await page.getByLabel("Search conversations").fill("demir");
   await page.keyboard.press("Enter");
   await page.getByRole("list", { name: "Contacts" }).getByText("Leyla Demir").waitFor();
@@ -93,8 +94,7 @@ async function story(person) {
     .getByRole("button", { name: /Sales|Billing/ })
     .click();
   await page.locator(".sheet").getByText("Sue here").waitFor();
-  await sue.button("Contact").click();
-  await sue.dialog().getByText("+49301234567").waitFor();
+  await sue.side().getByText("+49301234567").waitFor();
   await look(page, "center-history-contact");
   await mergeWithChosenValues(sue);
   assert.deepEqual([...sue.errors, ...ann.errors], []);
@@ -112,7 +112,7 @@ async function mergeWithChosenValues(sue) {
     assert.ok(response.ok, `${method} ${where}: ${response.status}`);
     return response.json();
   };
-  const own = await sue.dialog().locator(".contact-profile").getAttribute("data-contact");
+  const own = await sue.side().locator(".contact-profile").getAttribute("data-contact");
   const { version } = await api("GET", `/${own}`);
   const email = { kind: "email", value: "leyla@example.com" };
   const edit = { id: "edit", set: { city: "Ulm", plan: "Basic" }, add_identifiers: [email] };
@@ -122,7 +122,6 @@ async function mergeWithChosenValues(sue) {
   await api("PATCH", `/${other}`, { id: "twin", add_identifiers: [email] }, { "If-Match": "1" });
 
   await sue.page.reload();
-  await sue.button("Contact").click();
   await sue.page.getByRole("button", { name: /^Merge: / }).click();
   const dialog = sue.page.getByRole("dialog", { name: "Merge contacts" });
   await dialog.getByRole("radio", { name: "Bonn" }).check();

@@ -1,4 +1,4 @@
-// Full-text search, its filters and the conversations behind a figure on /history, in
+// Full-text search, its filters and the conversations behind a figure in the view All, in
 // Chromium.
 
 import assert from "node:assert/strict";
@@ -85,7 +85,7 @@ async function findsAndStepsThroughMatches({ page, button }) {
     });
   await isInView("has a crack");
   await until("the words are highlighted", 10_000, async () => (await highlighted(page)).join() === "lid,lid,lid");
-  await page.locator(".sheet").getByText("Sample data").waitFor();
+  await page.locator(".side").getByText("Sample data").waitFor();
   await look(page, "search-first-match");
   await button("Next match").click();
   await isInView("valid replacement");
@@ -135,7 +135,7 @@ async function listsTheConversationsBehindAFigure({ page, button }) {
   await page.getByRole("heading", { name: "Messages" }).waitFor();
   await page.getByText("5 conversations, newest first").waitFor();
   await page.locator(".hit", { hasText: "Farid" }).click();
-  await page.locator(".sheet").getByText("glass lid").waitFor();
+  await page.locator(".log").getByText("glass lid").waitFor();
   await look(page, "search-figure");
   await button("Search all").click();
   await page.getByRole("searchbox").waitFor();

@@ -22,7 +22,7 @@ import { ANNS_CHATS, BENS_CHATS, center, PASSWORD, RESPONSES, SITE, Staff } from
 const [binary, review] = process.argv.slice(2);
 if (!binary) throw new Error("usage: node screenshots/main.mjs BINARY [FOLDER]");
 const folder = review ?? fileURLToPath(new URL("../../../docs/images", import.meta.url));
-const DESKTOP = { width: 1280, height: 800 };
+const DESKTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 760 };
 
 async function shoot(page, name, size = DESKTOP) {
@@ -64,7 +64,7 @@ async function deskAndWidget(person, node, maria, ann) {
   await ann.page.locator(".offer").waitFor();
   const desk = await shoot(ann.page, "desk");
   const both = await person();
-  await both.setViewportSize({ width: 1752, height: 848 });
+  await both.setViewportSize({ width: 1838, height: 816 });
   const image = (png, radius) =>
     `<img style="border-radius: ${radius}px; outline: 1px solid #b9c6c8" src="data:image/png;base64,${png.toString("base64")}">`;
   await both.setContent(
@@ -82,8 +82,8 @@ async function supervisorPages(sue, node, ann) {
   };
   for (const [nick, question] of Object.entries(waiting)) await Caller.come(node, nick, question);
   await sue.signIn(node.staff, "sue", PASSWORD);
-  await sue.person("Yuki Sato", /In queue/);
   await shoot(page, "monitor");
+  await sue.person("Yuki Sato", /In the queue/);
   await sue.look("Maria");
   await sue.log().locator(".text li").first().waitFor();
   await shoot(page, "monitor-conversation");

@@ -49,11 +49,11 @@ async function errors(node, provider, page) {
   await proceed(page, "Partner account");
   await alerted(page, "The identity provider is unavailable");
 
-  await page.goto(`${node.staff}/history`);
+  await page.goto(`${node.staff}/?view=all`);
   await proceed(page);
   await provider.logIn(page, "guest");
   await alerted(page, /has no access.*visitors/);
-  assert.equal(page.url(), `${node.staff}/history`);
+  assert.equal(page.url(), `${node.staff}/?view=all`);
   await look(page, `${provider.name}-no-access`);
 
   await page.getByText("Administrator sign-in").click();
@@ -72,7 +72,7 @@ async function errors(node, provider, page) {
 async function shift(node, provider, person) {
   const sean = new Agent(await person(), "Sean");
   const { page } = sean;
-  const asked = `${node.staff}/history?state=closed`;
+  const asked = `${node.staff}/?view=all&state=closed`;
   await page.goto(asked);
   await page.getByText("Administrator sign-in").waitFor();
   await look(page, `${provider.name}-sign-in`);

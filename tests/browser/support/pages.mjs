@@ -134,6 +134,15 @@ export class Agent extends ChatPage {
     return this.page.locator(`.panel[data-phase="${phase}"]`).waitFor();
   }
 
+  /** Shows a view of the inbox, such as "Team". */
+  view(name) {
+    return this.page.getByRole("navigation", { name: "Views" }).getByRole("link", { name }).click();
+  }
+
+  row(text) {
+    return this.page.locator(".line", { hasText: text });
+  }
+
   /** Opens the conversation with this customer. */
   async open(nick) {
     await this.page.locator(".line", { hasText: nick }).first().click();
@@ -160,11 +169,10 @@ export class Agent extends ChatPage {
   }
 
   async conclude(disposition, note) {
-    // In a narrow window the form lies folded beside the conversation.
-    const fold = this.panel().locator(".done").getByRole("button", { name: /^(Wrap-up|Complete)/ });
-    if (await fold.isVisible()) await fold.click();
-    await this.panel().getByRole("combobox", { name: "Disposition" }).fill(disposition);
-    await this.panel().getByLabel("Wrap-up note").fill(note);
+    // During wrap-up, the form replaces the message box.
+    if (!(await this.panel().locator("form.conclude").isVisible())) await this.page.keyboard.press("Control+e");
+    await this.panel().getByRole("combobox", { name: "Outcome" }).fill(disposition);
+    await this.panel().getByLabel("Closing note").fill(note);
     await this.panel().locator("form.conclude").getByRole("button", { name: /^Complete/ }).click();
     await this.phase("done");
   }

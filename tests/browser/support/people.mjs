@@ -35,7 +35,7 @@ export class Supervisor extends Customer {
   panel() { return this.page.locator(".seat"); }
 
   /** Of what is followed on the watch, or of a record. */
-  log() { return this.page.locator(".seat .log, .history .log"); }
+  log() { return this.page.locator(".seat .log, .panel .log"); }
 
   box() { return this.panel().locator('textarea[name="text"]'); }
 
@@ -47,14 +47,22 @@ export class Supervisor extends Customer {
     await this.page.locator(".tiles").waitFor();
   }
 
-  /** The board lists somebody, and says where they are. */
-  person(name, where) {
-    return this.page.locator(".waits tr", { hasText: name }).filter({ hasText: where }).waitFor();
+  /** The rows of the view Open, to which the monitor links. */
+  async rows() {
+    if (this.page.url().includes("/watch")) await this.page.getByRole("link", { name: "Open conversations" }).click();
+    return this.page.locator(".line");
+  }
+
+  /** The list has somebody, and says where they are. */
+  async person(name, where) {
+    const row = (await this.rows()).filter({ hasText: name });
+    await this.page.locator(".lines section", { has: row, hasText: where }).waitFor();
   }
 
   /** Looks into a conversation, unseen. */
   async look(name) {
-    await this.page.locator(".waits").getByRole("button", { name, exact: true }).click();
+    await (await this.rows()).filter({ hasText: name }).click();
+    await this.page.getByRole("link", { name: "Monitor or coach" }).click();
     await this.panel().getByRole("radio", { name: "Monitor", checked: true }).waitFor();
   }
 
@@ -68,7 +76,7 @@ export class Supervisor extends Customer {
     const hit = this.page.locator(".hit", { hasText: result });
     // The list may lag behind the conversation by a moment.
     await until(`a record with the result ${result}`, 10_000, async () => {
-      await this.page.goto(`${url}/history`);
+      await this.page.goto(`${url}/?view=all`);
       await this.page.locator(".hit").first().waitFor();
       return (await hit.count()) > 0;
     });

@@ -82,3 +82,6 @@ export function workbinTitle(workbin: string): string {
 
 /** Whether some conversations of a service can be parked: all asynchronous ones, and left messages. */
 export const mayPark = (service: ServiceChoice): boolean => service.async || service.leave_message;
+
+/** Whether any of the user's services uses the team inbox. */
+export const hasInbox = (): boolean => choices.value?.services.some(({ inbox }) => inbox) ?? false;

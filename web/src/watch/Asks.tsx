@@ -2,11 +2,11 @@
 
 import { useSignal } from "@preact/signals";
 import { isolate } from "../i18n/index.ts";
+import { Routing } from "../routing/Routing.tsx";
 import { choices, queueTitle } from "../staff/choices.ts";
 import { type Choice, Choose, meant } from "../staff/parts/Choose.tsx";
 import { Dialog } from "../staff/parts/Dialog.tsx";
 import { Button, Field } from "../ui/index.tsx";
-import { Routing } from "../routing/Routing.tsx";
 import { tWatch } from "./i18n.ts";
 import type { DialogRequest, SupervisorState } from "./state.ts";
 

@@ -28,7 +28,12 @@ export default function ServicePage({ stored, values }: { stored: StoredEntry; v
   return (
     <Loaded resource={useStored(DEFAULTS)}>
       {({ base }) => {
-        const defaults = { leave_message: false, ask_rating: false, resume_by_identity: false, ...(pending ? pending.values : base) };
+        const defaults = {
+          leave_message: false,
+          ask_rating: false,
+          resume_by_identity: false,
+          ...(pending ? pending.values : base),
+        };
         const inherited = { with_flow: values["leave_message"] ?? defaults.leave_message, ...defaults };
         return (
           <div class="service-columns">

@@ -15,7 +15,7 @@ export function handleOf({ agent, nick }: Colleague, team: readonly Colleague[])
 }
 
 /** What follows each `@` that starts a word. */
-const afterSigns = (text: string): string[] => text.split(/(?:^|[\s(,;])@/).slice(1);
+const afterSigns = (text: string): string[] => text.split(/(?:^|[\s(,;])@(?=\S)/).slice(1);
 
 /** The accounts that a note mentions. The longest name wins, so "@Ann Lee" does not notify Ann. */
 export function mentionedIn(text: string, team: readonly Colleague[]): string[] {

@@ -1,7 +1,7 @@
 /** All keys of the desk. A press on one, then on the new keys, changes it. */
 
 import { useSignal } from "@preact/signals";
-import { availableTags, choices, hasLevel3, mayPark } from "../../staff/choices.ts";
+import { availableTags, choices, hasInbox, hasLevel3, mayPark } from "../../staff/choices.ts";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
 import { Button } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
@@ -34,7 +34,7 @@ const LABELS: Record<KeyName, Parameters<typeof tDesk>[0]> = {
 /** False for the key of a feature that is not configured. */
 function isAvailable(name: KeyName): boolean {
   if (name === "park" || name === "sendAndPark") return choices.value?.services.some(mayPark) ?? false;
-  if (name === "sendAndComplete") return choices.value?.services.some(({ inbox }) => inbox) ?? false;
+  if (name === "sendAndComplete") return hasInbox();
   if (name === "tag") return availableTags().length > 0;
   return name !== "invite" || hasLevel3();
 }

@@ -18,6 +18,8 @@ export const BLANK: InboxEntry = {
   tags: [],
   overdue: false,
   readable: true,
+  unread: false,
+  mentioned: false,
 };
 
 export const isLive = ({ status }: InboxEntry): boolean => status === "active" || status === "wrap_up";

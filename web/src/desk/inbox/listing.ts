@@ -4,6 +4,7 @@ import { computed } from "@preact/signals";
 import type { InboxEntry } from "../../api/index.ts";
 import { callStaff } from "../../staff/index.ts";
 import { Resource } from "../../staff/requests.ts";
+import { Problem } from "../../transport/index.ts";
 
 const PAGE_ENTRIES = 50;
 /** The most pages that one read skips because they hold only other units' entries. */
@@ -18,7 +19,13 @@ export interface Query {
 async function read(query: Query, pages: number) {
   const all = { entries: [] as InboxEntry[], cursor: "", partial: false };
   for (let filled = 0, requests = 0; filled < pages && requests < pages * EMPTY_PAGES_MAX; requests += 1) {
-    const page = await callStaff("GET /v1/inbox", { query: { ...query, cursor: all.cursor, limit: PAGE_ENTRIES } });
+    const page = await callStaff("GET /v1/inbox", { query: { ...query, cursor: all.cursor, limit: PAGE_ENTRIES } }).catch(
+      (problem) => {
+        // During a rolling upgrade, a node of the previous release lacks the views of the team inbox.
+        if (!(problem instanceof Problem && problem.details.field === "view")) throw problem;
+      },
+    );
+    if (!page) break;
     all.entries.push(...page.entries);
     all.partial ||= page.partial;
     all.cursor = page.cursor ?? "";

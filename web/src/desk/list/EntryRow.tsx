@@ -4,11 +4,11 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
-import { redactionCount } from "../../channels/index.ts";
+import { ChannelBadge, redactionCount } from "../../channels/index.ts";
 import { loadOpening, type Opening } from "../../channels/timeline/opening.ts";
 import { isSampleShown } from "../../channels/timeline/sample.ts";
 import { dayAndTime } from "../../i18n/index.ts";
-import { agentName, channelTitle, queueTitle, serviceTitle, tagTitle, workbinTitle } from "../../staff/choices.ts";
+import { agentName, queueTitle, serviceTitle, tagTitle, workbinTitle } from "../../staff/choices.ts";
 import { customerName, givenName } from "../../staff/customerName.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { ReplyIcon } from "../../ui/index.tsx";
@@ -53,11 +53,7 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
   const since = waitingSince(entry);
   const isNew = isUnread(entry, desk.agent);
   const draft = desk.chosen.value !== session && desk.store.get<string>(`session.${session}.draft.all`);
-  const place = [
-    channel && channelTitle(channel),
-    queue ? queueTitle(queue) : serviceTitle(entry.service),
-    ...entry.tags.map(tagTitle),
-  ];
+  const place = [queue ? queueTitle(queue) : serviceTitle(entry.service), ...entry.tags.map(tagTitle)];
   const state = found?.result || ((found || status === "wrap_up") && t(`status.${status}`));
   return (
     <Row
@@ -67,7 +63,7 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
       channel={channel}
       class={`${isNew ? "unread" : ""} ${found ? "hit" : ""}`}
       wait={since ? { since, due: entry.inbox?.reply_by, isOverdue: overdue } : null}
-      time={found?.time ?? dayAndTime(entry.at)}
+      time={<time dateTime={entry.at}>{found?.time ?? dayAndTime(entry.at)}</time>}
       badges={
         <>
           {entry.mentioned ? (
@@ -95,6 +91,7 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
         </span>
       )}
       <span class="details">
+        <ChannelBadge channel={channel ?? undefined} bare />
         <span class="cut grow">{place.filter(Boolean).join(" · ")}</span>
         <span class="cut end">{[state, ownerOf(entry)].filter(Boolean).join(" · ")}</span>
       </span>

@@ -2,7 +2,7 @@
 
 import type { WaitingRow } from "../../api/index.ts";
 import { linkTo } from "../../staff/address.ts";
-import { choices } from "../../staff/choices.ts";
+import { choices, hasInbox } from "../../staff/choices.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { BubbleIcon, ClockIcon, PersonIcon, ReplyIcon, SearchIcon, TrayIcon } from "../../ui/index.tsx";
 import { tInbox as t } from "../inbox/i18n.ts";
@@ -33,7 +33,7 @@ export function counts(desk: Desk): Partial<Record<View, number>> {
 export function Views({ desk }: { desk: Desk }) {
   const numbers = counts(desk);
   const hasNews = desk.unread.value.length > 0 || desk.order.value.waiting.length > 0;
-  const hasOpen = isSupervisor.value || !!desk.board.value?.unattended || choices.value?.services.some(({ inbox }) => inbox);
+  const hasOpen = isSupervisor.value || !!desk.board.value?.unattended || hasInbox();
   return (
     <nav class="inbox-views" aria-label={t("views")}>
       {VIEWS.filter((name) => name !== "open" || hasOpen).map((name) => {

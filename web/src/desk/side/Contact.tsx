@@ -47,7 +47,10 @@ export function Contact({ desk, one }: { desk: Desk; one: Conversation }) {
       }
       readOnly={!isOwn && !isSupervisor.value}
       selected={one.past.value?.session}
-      onOpen={(record) => { if (through) one.past.value = record; else desk.choose(record.session); }}
+      onOpen={(record) => {
+        if (through) one.past.value = record;
+        else desk.choose(record.session);
+      }}
     >
       {address && <Attribute name="channel" value={bareAddress(address)} />}
       {Object.entries(data).map(([key, value]) => (

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { OfferDetails } from "../../api/index.ts";
+import { ask } from "../../staff/address.ts";
 import { Desk } from "./desk.ts";
 
 /** A connection whose other end is the test. */
@@ -24,6 +25,7 @@ class Socket {
 
 beforeEach(() => {
   vi.useFakeTimers();
+  ask({ open: "" });
   vi.stubGlobal("WebSocket", Socket);
   vi.stubGlobal("fetch", () => Promise.reject(new Error("no server")));
 });
@@ -99,4 +101,22 @@ test("a conversation that is erased later leaves a desk that is in use", async (
   await vi.advanceTimersByTimeAsync(10_000);
   await vi.waitFor(() => expect(desk.conversations.value.size).toBe(0));
   desk.stop();
+});
+
+test("a conversation that was only read is released with its draft kept, unless a reply is unsent", async () => {
+  const desk = new Desk({ token: "t", agent: "ann" });
+  desk.start();
+  Socket.last.onopen?.();
+  desk.open("read", "visit").draft("all").value = "Dear Cora";
+  desk.open("answered", "visit").model.send("It has shipped.");
+  await vi.advanceTimersByTimeAsync(7000);
+  expect([...desk.conversations.value.keys()]).toEqual(["answered"]);
+  expect(desk.store.get("session.read.draft.all")).toBe("Dear Cora");
+  desk.stop();
+
+  const reloaded = new Desk({ token: "t", agent: "ann" });
+  reloaded.start();
+  Socket.last.onopen?.();
+  expect(Socket.last.sent).toContainEqual(expect.objectContaining({ op: "send", text: "It has shipped." }));
+  reloaded.stop();
 });

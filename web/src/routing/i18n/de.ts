@@ -37,7 +37,7 @@ const de: RoutingTexts = {
   "outcome.declined": "Abgelehnt",
   "outcome.timed_out": "Verpasst",
   "outcome.withdrawn": "Zurückgezogen",
-  "loading": "Wird geladen…",
+  loading: "Wird geladen…",
 };
 
 export default de;

@@ -36,7 +36,7 @@ const en = {
   "outcome.declined": "Declined",
   "outcome.timed_out": "Missed",
   "outcome.withdrawn": "Withdrawn",
-  "loading": "Loading…",
+  loading: "Loading…",
 };
 
 export default en;

@@ -3,7 +3,7 @@
 import { useEffect, useMemo } from "preact/hooks";
 import type { AgentRow } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
-import { agentName, choices, hasLevel3, skillLevels } from "../../staff/choices.ts";
+import { agentName, hasInbox, hasLevel3, skillLevels } from "../../staff/choices.ts";
 import { callStaff, inboxAddress, secondsSince, waitTime } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { problemText, Resource } from "../../staff/requests.ts";
@@ -33,7 +33,7 @@ export function Agents({ agents, supervisor }: { agents: readonly AgentRow[]; su
           </ul>
         </div>
       ))}
-      {choices.value?.services.some(({ inbox }) => inbox) && <Assigned />}
+      {hasInbox() && <Assigned />}
     </section>
   );
 }

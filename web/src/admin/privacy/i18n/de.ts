@@ -25,8 +25,8 @@ export default {
   "find.conversations": "Gespräche ohne Kontakt, die diese Wörter enthalten:",
   "find.noContact":
     "Kunden, die nur einen Namen angegeben haben, haben keinen Kontakt. Supervisoren können ihre Gespräche finden.",
-  "find.history": "Alle Treffer im Verlauf ansehen",
-  "find.notAnId": "Eine Gesprächs-ID hat 36 Zeichen. Sie steht in der Adresse der Verlaufsseite.",
+  "find.history": "Alle Treffer im Posteingang ansehen",
+  "find.notAnId": "Eine Gesprächs-ID hat 36 Zeichen. Sie steht in der Adresse des geöffneten Gesprächs.",
   "preview.title": "Gespräche",
   "preview.hint":
     "Schließen Sie Gespräche anderer Personen aus. Bei unbestätigten Gesprächen kann jeder die Adresse eingegeben haben.",

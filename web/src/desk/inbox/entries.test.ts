@@ -1,0 +1,27 @@
+import { expect, test } from "vitest";
+import type { Choices } from "../../api/index.ts";
+import { choices } from "../../staff/choices.ts";
+import { fromBoard, matches } from "./entries.ts";
+
+const row = (nick: string) => ({ session: nick, nick, service: "shop", queue: "web", since: "", overdue: null });
+
+test("conversations are found by state, agent and any word, whatever its accents", () => {
+  choices.value = { agents: [{ agent: "ben", nick: "Nurse Ben" }], queues: [], services: [] } as unknown as Choices;
+  const entries = fromBoard({
+    waiting: [row("Zofia"), row("Jürgen")],
+    open: [
+      { ...row("Huda"), agent: "ann", state: "online", overdue: "next_reply" },
+      { ...row("Emil"), agent: "ben", state: "offline" },
+      { ...row("In the survey"), agent: null, state: "offline" },
+    ],
+  });
+  const found = (wanted: Record<string, string>) => entries.filter((entry) => matches(entry, wanted)).map(({ nick }) => nick);
+  expect(found({})).toEqual(["Zofia", "Jürgen", "Huda", "Emil"]);
+  expect(found({ state: "waiting" })).toEqual(["Zofia", "Jürgen"]);
+  expect(found({ state: "overdue" })).toEqual(["Huda"]);
+  expect(found({ state: "wrap_up" })).toEqual(["Emil"]);
+  expect(found({ agent: "ann" })).toEqual(["Huda"]);
+  expect(found({ text: "jurgen" })).toEqual(["Jürgen"]);
+  expect(found({ text: "nurse BEN" })).toEqual(["Emil"]);
+  expect(found({ unit: "other" })).toEqual([]);
+});
