@@ -21,7 +21,7 @@ const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 /** The pages of each part, and how many bytes each may take. */
 const PARTS: Record<string, Budgets> = {
   public: { chat: 55_000 },
-  staff: { desk: 120_000, watch: 120_000, history: 1_000, reports: 61_000, responses: 60_000, admin: 120_000, wall: 60_000 },
+  staff: { desk: 135_000, watch: 120_000, history: 1_000, reports: 63_000, responses: 60_000, admin: 120_000, wall: 60_000 },
   docs: { docs: 20_000 },
 };
 

@@ -1,0 +1,136 @@
+// Two agents work through the demo's inbox together, in Chromium.
+// With INSPECT_ALL=1, every view is checked with axe and photographed on a laptop and a phone, light and dark.
+
+import assert from "node:assert/strict";
+import { expect } from "@playwright/test";
+import { activate, LAPTOP, look } from "../support/browser.mjs";
+import { test } from "../support/fixtures.mjs";
+import { DeskUser } from "./setup.mjs";
+
+const inspect = ({ page }, name) => process.env.INSPECT_ALL && look(page, `workspace-${name}`);
+const keys = async ({ page }, ...all) => {
+  for (const key of all) await page.keyboard.press(key);
+};
+
+const STEPS = {
+  async "reading shows the question, has a URL, and clears the unread mark"({ ann }) {
+    await expect(ann.row("Hannah")).toContainText(/Unread.*\d+ min.*Wrong items in order 48213.*Please send the pan/);
+    await inspect(ann, "start");
+    await ann.row("Hannah").press("Enter");
+    await expect(ann.log().getByText("Can it arrive by Friday?")).toBeInViewport();
+    await expect(ann.row("Hannah")).not.toContainText("Unread");
+    await ann.write("Yes, it ships today.");
+    await ann.reload();
+    await expect(ann.box()).toHaveValue("Yes, it ships today.");
+    await ann.log().locator("details.events").first().waitFor();
+    await look(ann.page, "workspace-mine");
+  },
+
+  async "one key sends and completes, or sends and snoozes"({ ann }) {
+    await ann.box().press("Control+Shift+Enter");
+    await ann.phase("done");
+    await ann.sees("Yes, it ships today.");
+    await ann.row("Hannah").waitFor({ state: "detached" });
+    await ann.open("Tom");
+    await ann.write("I am asking the courier.");
+    await keys(ann, "Control+Enter");
+    await ann.row("Tom Becker").waitFor({ state: "detached" });
+    await ann.view("Snoozed");
+    await ann.row("Tom Becker").waitFor();
+    await inspect(ann, "snoozed");
+  },
+
+  async "spam leaves with one click, and needs no follow-up"({ ann }) {
+    await ann.view("Team");
+    await ann.open("Best Rank");
+    await activate(ann.page, "Mark as spam");
+    await ann.row("Best Rank").waitFor({ state: "detached" });
+    await ann.open("Amira");
+    await keys(ann, "Control+e");
+    await inspect(ann, "complete");
+    await keys(ann, "Control+e");
+    await ann.view("Follow-up");
+    await expect(ann.page.locator(".line .name > b")).toHaveText(["Amira Haddad"]);
+    await ann.page.getByLabel("Your reply").waitFor();
+    await inspect(ann, "follow-up");
+  },
+
+  async "colleagues see who is replying, and the second reply is held back"({ ann, ben }) {
+    for (const user of [ann, ben]) {
+      await user.view("Team");
+      await user.open("Lucy");
+      await user.sees("change the delivery address");
+    }
+    await ben.write("Yes, what is the new one?");
+    await expect(ann.page.locator(".replying")).toHaveText(/Ben\W* is replying/);
+    await inspect(ann, "team");
+    await ann.page.context().setOffline(true);
+    await ann.say("No, sorry.");
+    await keys(ann, "Alt+ArrowUp");
+    await keys(ben, "Enter");
+    await expect(ben.page.locator(".assign")).toHaveText("Ben");
+    await ann.page.context().setOffline(false);
+    await ann.page.getByRole("button", { name: /^Not saved: \W?Lucy/ }).click();
+    await ann.page.getByText("a colleague has just replied").waitFor();
+    await ann.page.locator(".take-back").click();
+    await expect(ann.box()).toHaveValue("No, sorry.");
+  },
+
+  async "a mention and an assignment arrive under Mine"({ ann, ben }) {
+    await ben.view("Mine");
+    await ann.view("Open");
+    await ann.open("Jonas");
+    await keys(ann, "Alt+w");
+    await ann.write("Is this covered, @b");
+    await ann.page.getByRole("option", { name: "Ben" }).waitFor();
+    await inspect(ann, "open");
+    await keys(ann, "Enter", "?", "Enter");
+    await ben.row(/Jonas.*Mentioned/).press("Enter");
+    await ben.sees("Is this covered, @Ben");
+    await expect(ben.page.locator(".assign")).toHaveText("Assign");
+    await ann.open("Mateo");
+    await keys(ann, "Alt+t");
+    await inspect(ann, "assign");
+    await keys(ann, "b", "e", "n", "Enter");
+    await ben.row(/Mateo.*Unread/).press("Enter");
+    await ben.row("Jonas").waitFor({ state: "detached" });
+  },
+
+  async "the addresses of the earlier pages are forwarded"({ ben, node }) {
+    const session = await ben.panel().getAttribute("data-session");
+    await ben.page.goto(`${node.staff}/#inbox/parked/${session}`);
+    await expect(ben.page).toHaveURL(`${node.staff}/?view=snoozed&open=${session}`);
+    await ben.page.goto(`${node.staff}/history?state=closed&session=${session}`);
+    await ben.sees("steel wok");
+    await ben.open("Sam");
+    await ben.button("Reopen").waitFor();
+    await inspect(ben, "all");
+    await ben.page.goto(`${node.staff}/#session=${session}`);
+    await ben.page.locator(".embedded #write").waitFor();
+  },
+
+  async "a phone shows one pane, and Back returns to the list"({ ann }) {
+    const { page } = ann;
+    await page.setViewportSize({ width: 390, height: 780 });
+    await page.getByRole("button", { name: /^Back to list/ }).click();
+    for (const view of ["All", "Follow-up", "Snoozed", "Open", "Team"]) {
+      await ann.view(view);
+      await page.locator(".line").first().waitFor();
+      await inspect(ann, `list-${view}`);
+    }
+    await ann.open("Greta");
+    await expect(ann.log().getByText("reissue invoice")).toBeInViewport();
+    await expect(ann.row("Greta")).toBeHidden();
+    await page.goBack();
+    await expect(ann.row("Greta")).toBeVisible();
+    await expect(page.locator(".rail").getByText("Contacts")).toBeInViewport();
+    await expect(page.locator("kbd:visible")).toHaveCount(0);
+  },
+};
+
+test("the team's workspace", async ({ startNode, person }) => {
+  const node = await startNode(null, {}, ["--sample-inbox"]);
+  const [ann, ben] = await Promise.all(["ann", "ben"].map(async (name) => DeskUser.arrive(await person(LAPTOP), node, name)));
+  for (const [name, step] of Object.entries(STEPS)) await test.step(name, () => step({ ann, ben, node }));
+  assert.deepEqual([...ann.errors, ...ben.errors], []);
+});
