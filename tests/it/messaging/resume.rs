@@ -149,3 +149,16 @@ async fn only_a_post_unsubscribes() {
     assert_eq!(smtp.record.lock().messages.len(), 1);
     assert_eq!(one_click().await, 204);
 }
+
+#[tokio::test]
+async fn a_stored_link_is_hidden_from_readers() {
+    let (node, _smtp, customer, email) = emailed().await;
+    // A program's text is stored as it is, as a customer's was in release 0.4.0.
+    let text = format!("Try {}, {}.", email.token("resume"), email.token("unsubscribe"));
+    reply(&node, &customer.session, json!({ "text": text })).await;
+    for route in ["events?from=0", "transcript", "transcript?format=xml"] {
+        let url = format!("{}/v1/sessions/{}/{route}", node.staff(), customer.session);
+        let read = ask("GET", &url).bearer(KEY).send().await.text;
+        assert!(read.contains("Try [removed], [removed]."), "{route}: {read}");
+    }
+}

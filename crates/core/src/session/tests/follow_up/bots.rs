@@ -133,7 +133,7 @@ fn a_flow_that_promises_a_call_lists_the_customer() {
     {
         let flow = format!(
             "[flow]\nmain = [{{ step = 'topic', ask = 'Topic?', choices = ['Order'] }}, \
-             {{ step = 'tell', say = '{text}' }}, {{ step = 'end', close = true }}]"
+             {{ step = 'end', close = '{text}' }}]"
         );
         let script = "+0s customer creates\n+1s customer says Order";
         assert_eq!(ending(at_level_4(with(&flow)), script), expected, "{text}");
