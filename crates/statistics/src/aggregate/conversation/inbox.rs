@@ -21,15 +21,18 @@ pub(super) struct InboxWaits<'a> {
 
 impl Tracker<'_> {
     pub(super) fn track_inbox(&mut self, event: &Event) {
-        let state = self.session.inbox().map(|inbox| (inbox.open.is_some(), inbox.wait));
-        if let Some((is_open, _)) = state {
+        let state = self.session.inbox().map(|inbox| inbox.open.is_some());
+        if let Some(is_open) = state {
             self.inbox.has_entered = true;
             self.end_entry_at_inbox();
             if is_open {
                 self.end_parking();
             }
         }
-        let next = state.and_then(|(_, wait)| wait).filter(|wait| wait.is_customers);
+        // Only this event has a wait's deadline, and the reason for its end.
+        let changed = if let EventKind::InboxChanged(changed) = &event.what { Some(changed) } else { None };
+        let next =
+            changed.map_or(state.and(self.inbox.current), |it| it.wait.filter(|wait| wait.is_customers));
         let Some(wait) = std::mem::replace(&mut self.inbox.current, next) else { return };
         let (inbox, now) = (&mut self.inbox, self.now);
         let cell = Cell { queue: self.queue, agent: inbox.agent, bot: None };
@@ -44,7 +47,7 @@ impl Tracker<'_> {
         let vector = inbox.ledger.at(now, cell);
         let is_counted = std::mem::take(&mut inbox.is_late);
         vector.add(Measure::InboxLate, u64::from(!is_counted && now > wait.due));
-        if matches!(&event.what, EventKind::InboxChanged(changed) if changed.why == InboxWhy::Replied) {
+        if changed.is_some_and(|changed| changed.why == InboxWhy::Replied) {
             vector.add(Measure::InboxReplies, 1);
             vector.add(Measure::InboxInTime, u64::from(!is_counted && now <= wait.due));
             self.settings.elapsed(wait.since, now).add_to(vector, Measure::InboxReplyTime);
