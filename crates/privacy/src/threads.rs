@@ -36,6 +36,7 @@ impl Privacy {
     pub(crate) async fn forwards_of(&self, source: &Head) -> Result<Vec<Member>> {
         let mut members = Vec::new();
         for copy in source.email.as_ref().map(|links| links.forwards.clone()).unwrap_or_default() {
+            let Some(copy) = SessionId::parse(&copy) else { continue };
             // A stub names no source, but later conversations of its thread may quote the forward.
             if let Some(head) = self
                 .find_head(copy)

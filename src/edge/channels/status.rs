@@ -120,7 +120,7 @@ async fn list_channels(shared: SharedState, caller: Caller) -> Result<Json<Chann
             .may(Permission::Administer)
             .then(|| webhook_url(channels, &center, name))
             .flatten(),
-        ..status(name, channel, health(&center, name, &activity, now), &activity)
+        ..status(&center, name, channel, health(&center, name, &activity, now), &activity)
     });
     let statuses = statuses.map(|status| with_bind(status, channels, now));
     Ok(Json(ChannelList { channels: statuses.collect() }))
@@ -188,7 +188,13 @@ fn webhook_url(channels: &Channels, center: &Center, name: &str) -> Option<Strin
     Some(account.adapter.setup(&channels.context(&account)).webhook_url).filter(|url| !url.is_empty())
 }
 
-fn status(name: &str, channel: &Channel, health: ChannelHealth, latest: &LatestActivity) -> ChannelStatus {
+fn status(
+    center: &Center,
+    name: &str,
+    channel: &Channel,
+    health: ChannelHealth,
+    latest: &LatestActivity,
+) -> ChannelStatus {
     let at = |topic| latest.get(topic).map(|activity| Moment(Time(activity.at)));
     let error = latest.fault().map(|(_, error)| error).or_else(|| latest.get(Topic::Failed));
     let templates = channel.templates.iter().map(|(key, template)| ChannelTemplateSummary {
@@ -202,7 +208,7 @@ fn status(name: &str, channel: &Channel, health: ChannelHealth, latest: &LatestA
         title: channel.title.as_deref().unwrap_or(name).to_owned(),
         kind: channel.kind().name(),
         service: channel.service.clone(),
-        can_start: channel.kind().can_start(),
+        can_start: center.can_start(channel),
         templates: templates.collect(),
         status: health,
         last_received_at: at(Topic::Received),

@@ -91,9 +91,9 @@ pub struct EmailLinks {
     pub topic: Option<String>,
     #[store(2, level = 5)]
     pub forwarded_from: Option<SessionId>,
-    /// A link is stored before its conversation, which therefore may not exist.
+    /// Session ids. A link is stored before its conversation, which therefore may not exist.
     #[store(3, level = 5)]
-    pub forwards: Vec<SessionId>,
+    pub forwards: Vec<String>,
 }
 
 /// The entries of a list that is separated by commas.

@@ -197,6 +197,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
             creator: by.clone(),
             data,
             reopened: None,
+            has_excerpt: false,
             channel: None,
         };
         let session = SessionId(

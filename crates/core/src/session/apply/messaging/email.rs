@@ -12,11 +12,11 @@ const PICTURES_MAX: usize = 64;
 impl Session {
     pub(super) fn apply_email(&mut self, event: &Event) {
         if let (EventKind::Data { set, .. }, Actor::System) = (&event.what, &event.by)
-            && let Some(copy) = set.get(email::FORWARDED_TO).and_then(|id| SessionId::parse(id))
-            && !self.messaging.forwards.contains(&copy)
+            && let Some(copy) = set.get(email::FORWARDED_TO).filter(|id| SessionId::parse(id).is_some())
+            && !self.messaging.forwards.contains(copy)
             && self.messaging.forwards.len() < email::FORWARDS_MAX
         {
-            self.messaging.forwards.push(copy);
+            self.messaging.forwards.push(copy.clone());
         }
         if let Some(meta) = event.what.meta().filter(|meta| meta.is_email() && !meta.external) {
             return self.apply_received_email(event, meta);

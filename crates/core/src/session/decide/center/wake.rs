@@ -73,7 +73,7 @@ impl Session {
     }
 
     /// The agent of the conversation that this one continues.
-    pub(in crate::session::decide) fn previous_agent(&self) -> Option<crate::types::AgentId> {
+    pub(in crate::session::decide) fn continued_agent(&self) -> Option<crate::types::AgentId> {
         let linked =
             || self.data.get(crate::session::email::PREVIOUS_AGENT).cloned().map(crate::types::AgentId);
         self.birth.as_ref()?.reopened.as_ref().map_or_else(linked, |reopened| reopened.last_agent.clone())
@@ -84,7 +84,7 @@ impl Session {
         &self,
         rules: &DecisionContext<'_>,
     ) -> Option<Preference> {
-        let previous = self.previous_agent();
+        let previous = self.continued_agent();
         let agent = match self.park.current.as_deref() {
             Some(parking) if parking.stage == ParkStage::Queued => None,
             Some(parking) => parking.agent().or_else(|| self.last_human_agent()),

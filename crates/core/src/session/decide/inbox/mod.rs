@@ -73,7 +73,7 @@ impl Session {
     /// agent whom the step prefers.
     fn inherited_assignee(&self, rules: &DecisionContext<'_>) -> Option<AgentId> {
         let parked_for = self.park.current.as_deref().and_then(Parking::agent);
-        let previous = self.previous_agent();
+        let previous = self.continued_agent();
         let candidates = if self.is_in_transfer() {
             let returning = self.line.requirements.as_ref().and_then(|it| it.prefer.as_ref());
             [parked_for, returning.map(|it| &it.agent), None]

@@ -11,7 +11,6 @@ pub(crate) mod sending;
 use crate::codec::Row;
 use crate::session::Session;
 use crate::session::event::ChannelOrigin;
-use crate::types::SessionId;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct MessagingState {
@@ -31,7 +30,7 @@ pub(crate) struct MessagingState {
     pub(crate) email: Option<Box<email::EmailState>>,
     /// Kept apart from the userdata, which can be changed and redacted.
     #[store(8, level = 5)]
-    pub(crate) forwards: Vec<SessionId>,
+    pub(crate) forwards: Vec<String>,
 }
 
 impl Session {
