@@ -123,7 +123,12 @@ class Installation(ExitStack):
     def use_bucket(self):
         address, (user, password) = free_address(), ("holdfast", "test-password")
         (self.home / "bucket/chat").mkdir(parents=True)
-        env = {"MINIO_ROOT_USER": user, "MINIO_ROOT_PASSWORD": password, "MINIO_BROWSER": "off", "MINIO_UPDATE": "off"}
+        env = {
+            "MINIO_ROOT_USER": user,
+            "MINIO_ROOT_PASSWORD": password,
+            "MINIO_BROWSER": "off",
+            "MINIO_UPDATE": "off",
+        }
         self.spawn("minio", ["minio", "server", "--certs-dir", "certs", "--address", address, "bucket"], env)
         until("MinIO", lambda: request(f"http://{address}/minio/health/cluster")[0] == 200, 120, 0.2)
         files = {"URL": "s3://chat", "ENDPOINT": f"http://{address}", "KEY": f"{user} {password}"}
@@ -133,7 +138,11 @@ class Installation(ExitStack):
         """Every row of every table, as (table, partition, clustering, value)."""
         query = "SELECT table_name, column_name FROM system_schema.columns WHERE keyspace_name = %s"
         tables = [table for table, column in self.cql.execute(query, [self.keyspace]) if column == "body"]
-        return [(table, *row) for table in tables for row in self.cql.execute(f"SELECT * FROM {self.keyspace}.{table}")]
+        return [
+            (table, *row)
+            for table in tables
+            for row in self.cql.execute(f"SELECT * FROM {self.keyspace}.{table}")
+        ]
 
     def load(self, nodes, options):
         """Starts clients that verify every message."""
@@ -189,7 +198,9 @@ class Vault:
         for key in ("first", "second"):
             self.write(f"transit/keys/{key}")
         self.allow("encrypt", "decrypt")
-        self.token_file.write_text(self.write("auth/token/create", policies=["chat"])["auth"]["client_token"] + "\n")
+        self.token_file.write_text(
+            self.write("auth/token/create", policies=["chat"])["auth"]["client_token"] + "\n"
+        )
 
     def write(self, path, **body):
         return call(f"{self.url}/v1/{path}", body, "root")

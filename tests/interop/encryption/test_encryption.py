@@ -26,12 +26,18 @@ def decrypt(key, info, associated, stored):
 
 def decrypt_row(key, table, partition, clustering, value):
     assert value[0] == 0xE1, table
-    associated = b"".join(len(part).to_bytes(4, "big") + part for part in (table.encode(), partition, clustering))
+    associated = b"".join(
+        len(part).to_bytes(4, "big") + part for part in (table.encode(), partition, clustering)
+    )
     return decrypt(key, b"holdfast rows", associated, value[1:])
 
 
 def decrypt_file(key, path):
-    stored, name, size = path.read_bytes(), bytes.fromhex(path.parent.name.replace("-", "") + path.name), 65_552
+    stored, name, size = (
+        path.read_bytes(),
+        bytes.fromhex(path.parent.name.replace("-", "") + path.name),
+        65_552,
+    )
     for number, at in enumerate(range(0, len(stored), size)):
         associated = name + number.to_bytes(8, "big") + bytes([at + size >= len(stored)])
         yield decrypt(key, b"holdfast files", associated, stored[at : at + size])
@@ -45,7 +51,9 @@ def converse(node, word, file_bytes=200_000):
     content = (word * (file_bytes // len(word))).encode()
     for is_closed in (True, False):
         body = {"service": "default", "nick": word, "text": word, "data": {f"customer.{word}": word}}
-        created = call(f"{public}/v1/sessions", body | {"contact": {"email": email, "name": word, "street": word}}, None)
+        created = call(
+            f"{public}/v1/sessions", body | {"contact": {"email": email, "name": word, "street": word}}, None
+        )
         own, token = f"{public}/v1/sessions/{created['session']}", created["token"]
         session = f"{staff}/sessions/{created['session']}"
         [offer] = until("the offer", lambda: call(f"{staff}/agents/me", None, agent)["offers"], 60, 0.2)
@@ -62,14 +70,21 @@ def converse(node, word, file_bytes=200_000):
     [contact] = until("the contact", lambda: call(f"{staff}/contacts?email={email}")["contacts"])
     call(f"{staff}/contacts/{contact['contact_id']}/notes", {"id": word, "text": word})
     identifiers = [{"kind": "email", "value": email}]
-    call(f"{staff}/contacts/items", {"id": word, "kind": "call", "identifiers": identifiers, "title": word, "text": word})
+    call(
+        f"{staff}/contacts/items",
+        {"id": word, "kind": "call", "identifiers": identifiers, "title": word, "text": word},
+    )
     call(f"{staff}/admin/holds", {"session": created["session"], "reference": word})
     return content
 
 
 def places_with_word(site):
     word = site.word.encode()
-    files = {"store": site.home.glob("n1/store.*"), "uploads": site.home.glob("bucket/chat/**/*"), "decision log": site.home.glob("decisions/**/*")}
+    files = {
+        "store": site.home.glob("n1/store.*"),
+        "uploads": site.home.glob("bucket/chat/**/*"),
+        "decision log": site.home.glob("decisions/**/*"),
+    }
     found = set()
     if site.cql:
         found = {table for table, *cells in site.rows() if word in b"".join(cells)}
@@ -80,7 +95,11 @@ def places_with_word(site):
         nodetool("snapshot", "-t", site.word[2:], site.keyspace)
         site.callback(nodetool, "clearsnapshot", "-t", site.word[2:])
         files["backup"] = server.glob(f"**/{site.keyspace}/*/snapshots/*/*")
-    return found | {name for name, paths in files.items() if any(path.is_file() and word in path.read_bytes() for path in paths)}
+    return found | {
+        name
+        for name, paths in files.items()
+        if any(path.is_file() and word in path.read_bytes() for path in paths)
+    }
 
 
 class Encryption(unittest.TestCase):
@@ -116,12 +135,15 @@ class Encryption(unittest.TestCase):
         rows = site.rows()
         [key_row] = [row for row in rows if row[:2] == ("cluster", b"encryption")]
         [copy] = cbor2.loads(key_row[3][1:])[1]
-        key = decrypt(base64.b64decode((site.home / "key").read_text()), b"holdfast key wrapping", b"", copy[2])
+        key = decrypt(
+            base64.b64decode((site.home / "key").read_text()), b"holdfast key wrapping", b"", copy[2]
+        )
         values = [decrypt_row(key, *row) for row in rows if row != key_row and row[0] != "fences"]
         self.assertIn(site.word.encode(), b"".join(values))
         self.assertEqual(b"".join(decrypt_file(key, next(site.home.glob("uploads/*/*/*")))), content)
 
-        for site.key in (site.key_file("wrong"), {}):
+        for settings in (site.key_file("wrong"), {}):
+            site.key = settings
             self.assertEqual(node.spawn().process.wait(180), 2)
             self.assertIn(copy[1], site.log("n1"))
         if released := os.environ.get("RELEASED_BIN"):
@@ -145,7 +167,8 @@ class Encryption(unittest.TestCase):
         spare = site.key_file("spare")
         site.run("store encryption add --key-file spare")
         shutil.copytree(site.home / "n1", site.home / "backup")
-        for site.key in (vault.key("second"), vault.key("absent")):
+        for settings in (vault.key("second"), vault.key("absent")):
+            site.key = settings
             self.assertEqual(node.spawn().process.wait(60), 2)
             self.assertIn("vault:transit/first:", site.log("n1"))
         vault.write("sys/seal")
