@@ -58,6 +58,11 @@ def center(agents):
         queue = 'main'
         async = true
         timers = {{ absent_after = '1h', leave_after = '1d', longest_wait = '1d' }}
+        [service.team]
+        unit = 'main'
+        queue = 'main'
+        async = true
+        inbox = true
     """
     for n in range(agents):
         text += f"""[agent.a{n}]\nnick = 'Agent'\nunits = ['main']\nroles = ['agent']

@@ -67,8 +67,8 @@ impl Run {
     }
 }
 
-async fn try_everything(caller: &'static str, plan: Plan, has_assist: bool) {
-    let (api, permissions) = (Api::read(), Permissions::read());
+async fn try_everything(caller: &'static str, plan: Plan, has_assist: bool, permissions: Permissions) {
+    let api = Api::read();
     let mut scene = Scene::start(plan, has_assist, &permissions).await;
     scene.prepare(&format!("let token {{{caller}}}"));
     let (lines, visible) = (script::lines("operations.txt", &permissions), permissions.visible_to(caller));
@@ -96,7 +96,8 @@ macro_rules! callers {
         mod $caller {
             #[tokio::test]
             async fn gets_exactly_what_the_permission_table_grants() {
-                super::try_everything(stringify!($caller), super::Plan::new(), true).await;
+                super::try_everything(stringify!($caller), super::Plan::new(), true, super::Permissions::read())
+                    .await;
             }
         }
     )+};
@@ -107,5 +108,15 @@ callers!(agent_key, supervisor_key, admin_key);
 
 #[tokio::test]
 async fn the_permissions_also_hold_on_an_upgraded_store() {
-    try_everything("south_supervisor", Plan::new().at_level_3(), false).await;
+    try_everything("south_supervisor", Plan::new().at_level_3(), false, Permissions::read()).await;
+}
+
+#[tokio::test]
+async fn team_reading_lets_an_agent_read_their_unit_and_change_nothing_more() {
+    try_everything("agent", Plan::new(), true, Permissions::read().with_team_reading()).await;
+}
+
+#[tokio::test]
+async fn team_reading_grants_a_bot_nothing() {
+    try_everything("bot", Plan::new(), true, Permissions::read().with_team_reading()).await;
 }

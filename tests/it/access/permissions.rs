@@ -20,11 +20,23 @@ pub struct Permissions {
     sees: BTreeMap<String, Grants>,
     /// By rule: further kinds and subjects, which only its operations show.
     reveals: BTreeMap<String, Grants>,
+    /// By rule: the subjects of `agent` with team reading.
+    team_rules: Grants,
+    #[serde(skip)]
+    pub has_team_reading: bool,
 }
 
 impl Permissions {
     pub fn read() -> Self {
         toml::from_str(&super::script::read("permissions.toml")).expect("permissions")
+    }
+
+    pub fn with_team_reading(mut self) -> Self {
+        for (rule, subjects) in &self.team_rules {
+            self.rules.get_mut(rule).expect(rule).insert("agent".into(), subjects.clone());
+        }
+        self.sees.insert("agent".into(), self.sees["team_agent"].clone());
+        Self { has_team_reading: true, ..self }
     }
 
     /// The words of a list, with each set replaced by its members.

@@ -29,7 +29,8 @@ pub struct Scene {
 
 impl Scene {
     pub async fn start(plan: Plan, has_assist: bool, permissions: &Permissions) -> Self {
-        let center = script::read("center.toml");
+        let team = if permissions.has_team_reading { "[privacy]\nteam_reading = true" } else { "" };
+        let center = script::read("center.toml") + team;
         let lines: Vec<_> = center.lines().filter(|line| has_assist || !line.ends_with("# assist")).collect();
         let center = lines.join("\n").replace("{receiver}", &start_receiver().await);
         let now = Timestamp::now();

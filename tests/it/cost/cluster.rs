@@ -118,7 +118,6 @@ fn start_jobs(router: &dyn StaffRouter, directory: &TempDir) -> Indexer {
     let (privacy, ports) =
         (Privacy::new(router.journals(), &SECRET), Arc::new(Unaudited(statistics.finalizer())));
     router.maintain(Arc::new(PrivacyJob::new(privacy, router.eraser(), ports)));
-    router.parked_copy_job().into_iter().for_each(|job| router.maintain(job));
     router.maintain(Arc::new(statistics));
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
     let options =

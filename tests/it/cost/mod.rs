@@ -2,6 +2,7 @@
 //! and compare-and-set is one CQL statement.
 
 mod cluster;
+mod inbox;
 mod lists;
 mod polling;
 

@@ -1,0 +1,183 @@
+//! The lists of the team inbox are complete, private and cheap.
+
+mod backlog;
+mod properties;
+
+use axum::Router;
+use axum::body::{Body, to_bytes};
+use axum::http::Request;
+use holdfast::runtime::Runtime as _;
+use holdfast::session::event::OnDue;
+use holdfast::session::{Head, ParkStage, Parking, Session};
+use holdfast::shard::dated_workbin_rows;
+use holdfast::store::codec::encode_head;
+use holdfast::store::journal::record::put_head;
+use holdfast::store::rows::Table;
+use holdfast::types::{AgentId, JournalId, Seq, SessionId, Time, WorkbinId};
+use serde_json::{Value, json};
+use tower::ServiceExt as _;
+
+use super::cluster::{Cluster, START};
+use super::{NEWEST, call, text};
+use crate::support::node::{KEY, center};
+
+const DAY: u64 = 86_400_000;
+
+const TABLES: &str = r#"
+[privacy]
+team_reading = true
+[service.team]
+unit = "demo"
+queue = "support"
+async = true
+inbox = true
+reply_target = "1m"
+retract_within = "1h"
+[channel.partner]
+kind = "open"
+service = "team"
+url = "https://partner.example.com"
+secret = "whsec_YWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFh"
+[unit.other]
+title = "Other"
+[queue.other]
+unit = "other"
+"#;
+
+/// The agents `a0`, `a1` and so on serve `support`, except for `a1` in `sales`. `far` is in another unit.
+fn team_center(agents: u64) -> String {
+    let hash = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
+    let agent = |name: &str, unit: &str, queue: &str| {
+        let place = format!("units = ['{unit}']\nqueues = ['{queue}']");
+        format!("[agent.{name}]\nnick = 'A'\nroles = ['agent']\n{place}\npassword_hash = '{hash}'\n")
+    };
+    let team = (0..agents).map(|n| agent(&format!("a{n}"), "demo", if n == 1 { "sales" } else { "support" }));
+    [center(), TABLES.to_owned(), agent("far", "other", "other")].into_iter().chain(team).collect()
+}
+
+/// Like [`call`], but returns the status and the text.
+async fn attempt(routes: &Router, path: &str, token: &str, body: Value) -> (u16, String) {
+    let request = if body.is_null() { Request::get(path) } else { Request::post(path) };
+    let request = request.header("authorization", format!("Bearer {token}"));
+    let body = if body.is_null() { Body::empty() } else { Body::from(body.to_string()) };
+    let request = request.header("content-type", "application/json").body(body).expect("a request");
+    let response = routes.clone().oneshot(request).await.expect("a response");
+    let status = response.status().as_u16();
+    let bytes = to_bytes(response.into_body(), usize::MAX).await.expect("a body");
+    (status, String::from_utf8_lossy(&bytes).into_owned())
+}
+
+impl Cluster {
+    async fn with_team(agents: u64) -> Self {
+        let cluster = Self::start(NEWEST).await;
+        cluster.nodes[0].router.apply_center(1, team_center(agents)).await.expect("a valid configuration");
+        cluster.pass(5_000).await;
+        cluster
+    }
+
+    async fn copy_parked(&self) {
+        for node in &self.nodes {
+            node.router.maintain(node.router.parked_copy_job().expect("a job"));
+        }
+        let is_copied = async || self.nodes[1].router.has_parked_lists().await.expect("a response");
+        self.clock.until("the copy", is_copied).await;
+    }
+
+    async fn token_of(&self, agent: &str) -> String {
+        let body = json!({"agent": agent, "password": "holdfast-demo", "device": "d"});
+        text(&call(&self.nodes[0].staff, "/v1/sign-in", "", body).await["token"])
+    }
+
+    /// The entries of all pages of a view.
+    async fn inbox_view(&self, token: &str, query: &str) -> Vec<Value> {
+        let (mut entries, mut next) = (Vec::new(), Some(String::new()));
+        while let Some(cursor) = next {
+            let path = format!("/v1/inbox?view={query}{cursor}");
+            let page = call(&self.nodes[1].staff, &path, token, Value::Null).await;
+            entries.extend(page["entries"].as_array().expect("a list").iter().cloned());
+            next = page["cursor"].as_str().map(|cursor| format!("&cursor={cursor}"));
+        }
+        entries
+    }
+}
+
+fn blank_head(number: u64) -> Head {
+    let id = SessionId((u128::from(number + 1) * 0x9e37_79b9_7f4a_7c15).to_be_bytes());
+    Head { unit: "demo".into(), service: "team".into(), seq: Seq(1), ..Session::new(id).head() }
+}
+
+fn parking(agent: AgentId, due: Time) -> Parking {
+    Parking {
+        stage: ParkStage::Parked,
+        workbin: Some(WorkbinId::Agent(agent)),
+        due,
+        on_due: OnDue::Route,
+        seq: Seq(1),
+        nick: "Kim".into(),
+        unread: false,
+        alert_until: None,
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_workbins_of_300_agents_are_listed_completely_once_they_are_copied() {
+    let cluster = Cluster::with_team(300).await;
+    let store = &cluster.store.inner;
+    // These are the rows that an earlier release wrote.
+    for number in 0..300 {
+        let parking = parking(AgentId(format!("a{number}")), START.plus(DAY + number * DAY / 20));
+        let entry = parking.entry();
+        let head = Head { parking: Some(Box::new(parking)), ..blank_head(number) };
+        store.apply(put_head(&JournalId::Session(head.id), encode_head(&head), 1));
+        for row in dated_workbin_rows(head.id, (None, entry.as_ref()), Some(START)) {
+            store.apply(row);
+        }
+    }
+    assert_eq!(cluster.get("/v1/inbox?view=parked").await["partial"], true);
+    cluster.copy_parked().await;
+    let listed = cluster.inbox_view(KEY, "parked&limit=50").await;
+    let expected: Vec<_> = (0..300).map(|number| format!("agent:a{number}")).collect();
+    assert_eq!(listed.iter().map(|entry| text(&entry["workbin"])).collect::<Vec<_>>(), expected);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_team_reader_finds_a_colleagues_record_but_does_not_export_it() {
+    let cluster = Cluster::with_team(1).await;
+    let session = cluster.converse(&cluster.sign_in().await, "support", 0).await;
+    let token = cluster.token_of("a0").await;
+    cluster.pass(5_000).await;
+    for (query, is_shown) in [("", true), ("?format=csv", false), ("?format=csv&agent=ann", false)] {
+        let path = format!("/v1/records{query}");
+        let (status, body) = attempt(&cluster.nodes[1].staff, &path, &token, Value::Null).await;
+        assert_eq!((status, body.contains(&session)), (200, is_shown), "{path}: {body}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn every_view_of_a_backlog_takes_six_consecutive_reads_and_desks_share_them() {
+    let cluster = Cluster::with_team(20).await;
+    cluster.copy_parked().await;
+    let size = backlog::Size { open: 600, completed: 1_000, agents: 20, days: 50 };
+    backlog::fill(&*cluster.store.inner, size, cluster.clock.now()).await;
+    for view in backlog::VIEWS {
+        let mut next = Some(String::new());
+        for _ in 0..3 {
+            let Some(cursor) = next else { break };
+            let page = cluster.get_within(6, &format!("/v1/inbox?view={view}&limit=50{cursor}")).await;
+            next = page["cursor"].as_str().map(|cursor| format!("&cursor={cursor}"));
+        }
+    }
+    assert_eq!(cluster.inbox_view(KEY, "open&limit=50").await.len(), 600);
+    assert_eq!(cluster.inbox_view(KEY, "open&queue=sales").await.len(), 6);
+    let mut costs = Vec::new();
+    for desks in [1, 1, 30] {
+        cluster.pass(10_000).await;
+        let requests = async {
+            for path in ["/v1/board", "/v1/inbox?view=unattended"].repeat(desks) {
+                cluster.get(path).await;
+            }
+        };
+        costs.push(cluster.cost(requests).await.1.reads_of(Table::Workbins));
+    }
+    assert_eq!(costs[1], costs[2]);
+}
