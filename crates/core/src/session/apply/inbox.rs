@@ -101,7 +101,10 @@ impl Session {
         let unread = same_assignee.and_then(|it| it.unread).filter(|_| changed.why != InboxWhy::Woken);
         self.inbox.current = Some(Box::new(Inbox {
             assignee: changed.assignee.clone(),
-            assigned: same_assignee.map_or(mark, |it| it.assigned),
+            // A transfer to another queue also needs new list rows.
+            assigned: same_assignee
+                .filter(|_| changed.why != InboxWhy::Assigned)
+                .map_or(mark, |it| it.assigned),
             open: since(changed.is_open, before.and_then(|it| it.open)),
             unattended: since(changed.is_unattended, before.and_then(|it| it.unattended)),
             unread: since(changed.is_unread, unread),
