@@ -135,7 +135,8 @@ class OAuth(http.server.ThreadingHTTPServer):
             token = os.urandom(8).hex()
             self.server.requests.append(form)
             self.server.tokens[token] = form["client_id"]
-            self.respond(200, {"access_token": token, "expires_in": 3600})
+            rotated = {"refresh_token": f"after-{token}"} if form["client_id"] == "rotating" else {}
+            self.respond(200, {"access_token": token, "expires_in": 3600} | rotated)
 
         def do_GET(self):
             name = self.server.tokens.get(self.path.rpartition("=")[2])
@@ -161,7 +162,8 @@ class OAuth(http.server.ThreadingHTTPServer):
 class Proxy(socketserver.ThreadingTCPServer):
     """Forwards to a port. It closes a connection instead of forwarding data that matches `cut_at`.
 
-    Data that contains `hold_at` waits for `released`.
+    Data that contains `hold_at` waits for `released`. If `answer` returns bytes for a client's data, they
+    are the response, and the server does not get the data.
     """
 
     class Handler(socketserver.BaseRequestHandler):
@@ -178,12 +180,16 @@ class Proxy(socketserver.ThreadingTCPServer):
                         return
                     if self.server.hold_at and self.server.hold_at in data:
                         self.server.released.wait()
-                    (self.request if source is peer else peer).sendall(data)
+                    if source is not peer and (response := self.server.answer(data)):
+                        self.request.sendall(response)
+                    else:
+                        (self.request if source is peer else peer).sendall(data)
 
     def __init__(self, target):
         super().__init__(("127.0.0.1", 0), self.Handler)
         self.target, self.cut_at, self.cuts = target, None, 0
         self.hold_at, self.released = None, threading.Event()
+        self.answer = lambda _: None
         self.port = serve(self)
 
 

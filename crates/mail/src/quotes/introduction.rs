@@ -59,7 +59,10 @@ pub(super) fn read(lines: &[&str]) -> Option<(Introduction, usize)> {
 
 fn attribution(lines: &[&str]) -> Option<Introduction> {
     let (first, last) = (lines.first()?.trim(), lines.last()?.trim());
-    let is_closed = ends_with_colon(last) || is_rule(last) || last.trim_end_matches('.').ends_with("wrote");
+    let is_closed = ends_with_colon(last)
+        || is_rule(last)
+        || last.starts_with("20") && last.contains(" GMT")
+        || last.trim_end_matches('.').ends_with("wrote");
     if !is_closed && !last.ends_with('>') || lines.iter().map(|it| it.len()).sum::<usize>() > ATTRIBUTION.0 {
         return None;
     }
@@ -83,7 +86,7 @@ fn attribution(lines: &[&str]) -> Option<Introduction> {
     match [has_verb, has_address, has_date].into_iter().filter(|it| *it).count() {
         _ if words > 6 => None,
         // Gmail once wrote only a date and a sender. A wrapped attribution starts with a word.
-        2.. if !is_closed => (first.starts_with("20") && words == 0).then_some(Introduction::Name),
+        2.. if !is_closed => (first.starts_with("20") && words <= 2).then_some(Introduction::Name),
         2.. if has_verb || TIME.is_match(&text) || words == 0 => Some(Introduction::Attribution),
         1.. if is_closed && words <= 1 && (has_verb || has_address || TIME.is_match(&text)) => {
             Some(Introduction::Name)

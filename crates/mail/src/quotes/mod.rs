@@ -13,6 +13,8 @@ use crate::Headers;
 pub(crate) const BLOCK_LINES: usize = 10;
 /// Lines of an unmarked quote that are searched for text of the sender.
 const SEARCHED_LINES: usize = 200;
+/// A longer paragraph below a signature is a footer.
+const ANSWER_BYTES: usize = 200;
 /// Unmarked quotes that are examined in one email.
 const CANDIDATES_MAX: usize = 8;
 pub(crate) const FROM_LABELS: &str =
@@ -42,6 +44,7 @@ pattern!(
               je (veux|voudrais|souhaite)|quiero|(please|you) (also )?(cancel|refund|replace|resend|ship|deliver|change|send it)|\
               my (order|money|refund|parcel|account|address|new|card|booking|invoice)|bitte (stornieren|erstatten))"
 );
+pattern!(CLOSING = "^(-- |((kind|best) )?regards|sincerely|mit freundlichen|cordialement).{4,80}$");
 pattern!(
     REQUEST = r"(^|[.!] )(please|(can|could|would|will) you|why|where|when|what|is (this|it|that)|bitte|merci de|por favor)[ ,]"
 );
@@ -194,6 +197,10 @@ fn has_answer(lines: &[&str], body: usize, is_bare: bool, headers: &Headers) -> 
     let paragraphs: Vec<String> = paragraphs.map(|it| it.join(" ").trim().to_lowercase()).collect();
     // A mail program quotes the email that is answered, which has the same subject or comes from the recipient.
     let is_pasted = is_bare && !names(&headers.subject) && !headers.to.iter().any(names);
+    // A sentence follows the quote's only question, or its signature.
+    let ends_with_reply = paragraphs.last_chunk().is_some_and(|[above, last]| {
+        (paragraphs.len() == 2 && above.ends_with('?') || CLOSING.is_match(above)) && is_sentence(last)
+    });
     let mut last_lines =
         text.iter().filter(|line| !is_blank(line)).skip(1).collect::<Vec<_>>().into_iter().rev().take(3);
     is_pasted
@@ -205,10 +212,12 @@ fn has_answer(lines: &[&str], body: usize, is_bare: bool, headers: &Headers) -> 
                 .take(2)
                 .any(|it| it.contains(['?', '？']) && !it.contains("://")))
         || paragraphs.iter().skip(usize::from(!is_bare)).rev().take(2).any(|it| ANSWER.is_match(it))
+        || ends_with_reply
         || last_lines.any(|line| !is_quoted(line) && signature::is_sender(line, headers))
 }
 
-/// People also separate paragraphs with two hyphens, so without the space they count only below a quote.
+/// People also separate paragraphs with two hyphens, so without the space they count only below a quote, or
+/// above contact details.
 fn fold_signatures(lines: &[&str], headers: &Headers, is_folded: &mut [bool]) {
     if let Some(last) = is_folded.iter().rposition(|it| *it)
         && signature::is_trailer(&lines[last + 1..], headers)
@@ -217,12 +226,27 @@ fn fold_signatures(lines: &[&str], headers: &Headers, is_folded: &mut [bool]) {
     }
     (1..lines.len()).filter(|at| DEVICE.is_match(lines[*at])).for_each(|at| is_folded[at] = true);
     let first_quote = lines.iter().position(|line| is_quoted(line)).unwrap_or(lines.len());
-    for start in (0..lines.len()).filter(|at| lines[*at] == "-- " || lines[*at] == "--" && *at > first_quote)
-    {
+    for start in (0..lines.len()).filter(|at| lines[*at].trim_end() == "--") {
         let length = is_folded[start..].iter().take(BLOCK_LINES + 1).take_while(|it| !**it).count();
         let signature = start..start + length;
-        if length <= BLOCK_LINES && !lines[signature.clone()].iter().any(|it| AFTERTHOUGHT.is_match(it)) {
+        let is_delimited = lines[start] != "--"
+            || start > first_quote
+            || length > 1 && signature::is_card(&lines[start + 1..signature.end], headers);
+        let continues =
+            lines[signature.clone()].split(|it| is_blank(it)).skip(1).any(|it| is_sentence(&it.join(" ")));
+        if is_delimited
+            && !continues
+            && length <= BLOCK_LINES
+            && !lines[signature.clone()].iter().any(|it| AFTERTHOUGHT.is_match(it))
+        {
             is_folded[signature].fill(true);
         }
     }
+}
+
+fn is_sentence(paragraph: &str) -> bool {
+    paragraph.ends_with(['.', '!', '?'])
+        && paragraph.len() <= ANSWER_BYTES
+        && paragraph.split(' ').count() > 2
+        && !signature::is_footer(&[paragraph])
 }

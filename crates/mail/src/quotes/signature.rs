@@ -10,7 +10,7 @@ const PARTICLES: &str = "of and at for the de del des du la le van von der den d
     mob cell office direct email e-mail web ext image logo she/her he/him they/them manager director";
 
 pattern!(
-    pub(super) DEVICE = r"^(Sent (from|via|with|using)|Get|Von meinem|Gesendet (von|mit)|Envoyé (de|depuis)|Enviado (de|do|desde)|Inviato da|Verzonden (vanaf|met)|Verstuurd vanaf|Sendt fra|Skickat från)[ a-z]{0,8} ([A-Z][^ ]* ){0,3}(iPhone|iPad|Outlook|Android|Galaxy|Samsung|Black[Bb]erry|Windows|Mail|(smart|mobile )?phone|mobile)®?( ([A-Z0-9][^ ]*|for|für|on|iOS|iPhone|gesendet|smartphone|wireless|device|secure email)){0,4}\.? ?(<[^ ]+>)? ?$"
+    pub(super) DEVICE = r"^(Sent (from|via|with|using)|Get|Von meinem|Gesendet (von|mit)|Envoyé (de|depuis)|Enviado (de|do|desde)|Inviato da|Verzonden (vanaf|met)|Verstuurd vanaf|Sendt fra|Skickat från)[ a-z]{0,8} ([A-Z][^ ]* ){0,3}(iPhone|iP[ao]d|Huawei|HTC|Pixel|Airmail|Mailbox|Mobilgerät|Outlook|Android|Galaxy|Samsung|Black[Bb]erry|Windows|Mail|(smart|mobile )?phone|mobile)®?( ([A-Z0-9][^ ]*|for|für|on|iOS|iPhone|gesendet|smartphone|wireless|device|secure email)){0,4}\.? ?(<[^ ]+>)? ?$"
 );
 pattern!(pub(super) AFTERTHOUGHT = r"(?i)^p\.? ?s[.: ]|[?？]( |$)");
 // These two read lower case.
@@ -18,7 +18,7 @@ pattern!(
     FOOTER = "(e-?mail|message|communication|transmission|attachments).{0,100}(confidential|privileged|intended (only|solely))|\
               intended recipient|if you (have )?received? (this|it) .{0,20}(in error|by mistake)|before printing|\
               registered (in|office|number)|accepts? (no|any) (liability|responsibility)|(checked|scanned) (for viruses|by)|\
-              virus-free|no virus found|you (received|are receiving) this|to unsubscribe|/listinfo/|\
+              virus-free|no virus found|you (received|are receiving) this|(^|[-_.] )to unsubscribe|/listinfo/|\
               reply to this email directly|vertrauliche|richtige adressat|amtsgericht|registergericht|\
               (message|courriel|mensaje|correo|mensagem).{0,100}confiden|informazioni.{0,100}riservat|\
               bericht.{0,100}vertrouwelijk"
@@ -26,6 +26,7 @@ pattern!(
 pattern!(
     PERSONAL = r"(^| )(i|i'm|my|me|ich|meine?n?|mir|je|mon|mi|ik|mijn|refund|cancel|urgent|broken|wrong)[ .,!]|[?？] |(^| )p\.?s[.: ]"
 );
+pattern!(SIGN_OFF = "(egards|wishes|Grüßen?|groet|aludos|aluti),? *$");
 pattern!(CONTACT = r"@|www\.|https?:|[0-9][0-9 ()./-]{7,}");
 pattern!(FULL_NAME = r"^(\p{Lu}[\p{L}.'-]+ ?){2,4}$");
 pattern!(
@@ -69,6 +70,14 @@ pub(super) fn is_trailer(lines: &[&str], headers: &Headers) -> bool {
             || is_sender(lines[first], headers) && lines.iter().any(|it| CONTACT.is_match(it)))
 }
 
+/// Whether the lines below two hyphens are a name with contact details, perhaps after a short sign-off.
+pub(super) fn is_card(lines: &[&str], headers: &Headers) -> bool {
+    let has_sign_off = lines.first().is_some_and(|it| SIGN_OFF.is_match(it) && it.split(' ').count() <= 4);
+    trailer(lines, headers) <= usize::from(has_sign_off)
+        && lines.iter().any(|it| is_sender(it, headers) || FULL_NAME.is_match(it.trim()))
+        && lines.iter().any(|it| CONTACT.is_match(it))
+}
+
 /// Where the last lines start that have no sentence of the sender.
 fn trailer(lines: &[&str], headers: &Headers) -> usize {
     let mut start = lines.len();
@@ -83,11 +92,19 @@ fn trailer(lines: &[&str], headers: &Headers) -> usize {
 }
 
 /// Whether the first paragraph is a notice that software has added.
-fn is_footer(lines: &[&str]) -> bool {
+pub(super) fn is_footer(lines: &[&str]) -> bool {
     let paragraph = lines.split(|line| is_blank(line)).next().unwrap_or_default();
     let text = format!("{} ", paragraph.join(" ").to_lowercase());
-    // A sentence before the notice may be the sender's.
-    FOOTER.find(&text).is_some_and(|found| !text[..found.start()].contains(". ")) && !PERSONAL.is_match(&text)
+    // A sentence or a short line before the notice may be the sender's.
+    let first =
+        paragraph.iter().find(|line| line.contains(char::is_alphanumeric)).copied().unwrap_or_default();
+    let may_open = first.len() >= 60
+        || first.ends_with("mailing list")
+        || is_detail(first)
+        || FOOTER.is_match(&first.to_lowercase());
+    may_open
+        && FOOTER.find(&text).is_some_and(|found| !text[..found.start()].contains(". "))
+        && !PERSONAL.is_match(&text)
 }
 
 /// Whether a line has only names, numbers and addresses.

@@ -2,7 +2,9 @@
 
 mod content;
 mod credentials;
+mod replies;
 mod senders;
+mod unpacking;
 
 use holdfast_mail::{Body, Email};
 

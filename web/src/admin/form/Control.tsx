@@ -6,6 +6,7 @@ import type { Path } from "../model/values.ts";
 import { ChoiceList, KeyedList, Localized, TableList, TextList } from "./Collections.tsx";
 import { type ControlProps, FormContext } from "./context.ts";
 import { Holidays, WeekHours } from "./Hours.tsx";
+import { MomentInput, ServerInput, SignatureInput } from "./Mail.tsx";
 import { Reference, ReferenceList, SkillLevels } from "./References.tsx";
 import { AmountInput, ChoiceInput, EitherInput, FlagInput, TextInput } from "./Scalars.tsx";
 import { ApiKey, SecretInput, SecretList } from "./Secrets.tsx";
@@ -25,6 +26,9 @@ export function Control(props: ControlProps) {
   if (key === "hours.open") return <WeekHours {...props} />;
   if (key === "hours.closed") return <Holidays {...props} />;
   if (key === "key.key_sha256") return <ApiKey {...props} />;
+  if (["mail.smtp", "channel.smtp", "channel.imap"].includes(key)) return <ServerInput {...props} />;
+  if (key === "channel.since") return <MomentInput {...props} />;
+  if (key === "channel.signature") return <SignatureInput {...props} />;
   if (isSecret(schema)) return schema["x-kind"] === "list" ? <SecretList {...props} /> : <SecretInput {...props} />;
   switch (schema["x-kind"]) {
     case "boolean":

@@ -40,7 +40,7 @@ export function SecretInput({ schema, path, value, base, label, required, input,
   }
   const description = schema.description ?? "";
   const isMultiline = /\bPEM\b|JSON key|\.p8/.test(description);
-  const isPlain = isMultiline || isFileReference(value) || ["url", "smtp", "upstream"].includes(path.at(-1) ?? "");
+  const isPlain = isMultiline || isFileReference(value) || ["url", "upstream"].includes(path.at(-1) ?? "");
   const shared = {
     ...input,
     class: "field",

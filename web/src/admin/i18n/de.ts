@@ -151,4 +151,10 @@ export default {
   "hours.copy": "Montag auf alle Werktage übertragen",
   "hours.always": "Immer geöffnet",
   "hours.date": "Neues Datum",
+  "mail.port": "Port",
+  "mail.encryption": "Verschlüsselung",
+  "mail.tls": "SSL/TLS",
+  "mail.starttls": "STARTTLS",
+  "mail.none": "Unverschlüsselt",
+  "mail.agent": "Name des Agenten",
 } satisfies AdminTexts;

@@ -149,4 +149,10 @@ export default {
   "hours.copy": "Copy Monday to all weekdays",
   "hours.always": "Always open",
   "hours.date": "Date to add",
+  "mail.port": "Port",
+  "mail.encryption": "Encryption",
+  "mail.tls": "SSL/TLS",
+  "mail.starttls": "STARTTLS",
+  "mail.none": "Not encrypted",
+  "mail.agent": "Agent's name",
 } as const;

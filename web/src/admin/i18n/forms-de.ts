@@ -45,4 +45,13 @@ export default {
   "help.appearance.accent": "Ihre Markenfarbe. Sie wird angepasst, wo Text schwer lesbar wäre.",
   "help.appearance.headline": "Standardmäßig eine Begrüßung in der Sprache des Kunden.",
   "help.appearance.side": "Wo Ihre Website die Chat-Schaltfläche zeigt.",
+  "help.channel.imap": "Der Server für eingehende E-Mails.",
+  "help.channel.since": "Ältere E-Mails bleiben unberührt im Postfach.",
+  "help.channel.signature": "Der Text unter jeder Antwort.",
+  "help.mail.smtp": "Der Server für ausgehende E-Mails.",
+  "help.mail.username": "Nur nötig, wenn er von der Absenderadresse abweicht.",
+  "help.mail.password": "Das Passwort des Kontos bei Ihrem Anbieter.",
+  "help.channel.smtp": "Der Server für ausgehende E-Mails.",
+  "help.channel.username": "Nur nötig, wenn er von der Absenderadresse abweicht.",
+  "help.channel.password": "Das Passwort des Kontos bei Ihrem Anbieter.",
 } as const;

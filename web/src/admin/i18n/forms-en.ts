@@ -42,4 +42,13 @@ export default {
   "help.appearance.accent": "Your brand color. It is adjusted where text would be hard to read.",
   "help.appearance.headline": "By default a welcome in the customer's language.",
   "help.appearance.side": "Where your website shows the chat button.",
+  "help.channel.imap": "The server for incoming email.",
+  "help.channel.since": "Older email stays untouched in the mailbox.",
+  "help.channel.signature": "The text below every reply.",
+  "help.mail.smtp": "The server for outgoing email.",
+  "help.mail.username": "Only needed if it differs from the sender's address.",
+  "help.mail.password": "The account's password at your provider.",
+  "help.channel.smtp": "The server for outgoing email.",
+  "help.channel.username": "Only needed if it differs from the sender's address.",
+  "help.channel.password": "The account's password at your provider.",
 } as const;

@@ -193,11 +193,7 @@ export default {
   "webhook.events": "Die Ereignistypen, die er von jedem neuen Gespräch erhält, etwa `message` und `closed`.",
   "webhook.services": "Die Services, deren Gespräche er erhält. Standardmäßig alle.",
   "webhook.audience": "Die Sicht der Mitarbeitenden enthält auch Notizen, Routing und interne Nachrichten.",
-  "mail.smtp":
-    "Die URL des Servers, etwa `smtp://mail.example.com:587` oder `smtps://mail.example.com`. Sie darf Zugangsdaten enthalten.",
   "mail.from": "Der Absender, etwa `Shop <chat@example.com>`.",
-  "mail.username": "Standardmäßig der Name in der URL, sonst die Absenderadresse.",
-  "mail.password": "Hat Vorrang vor dem Passwort in der URL und lässt sich nicht mit OAuth kombinieren.",
   "mail.oauth_token_url": "Der Token-Endpunkt für XOAUTH2. Er erfordert Client-ID und Client-Geheimnis.",
   "mail.oauth_client_id": "Die ID des OAuth-Clients.",
   "mail.oauth_client_secret": "Das Geheimnis des OAuth-Clients.",
@@ -226,9 +222,6 @@ export default {
   "channel.paid": "Warteansagen werden dann nur einmal gesendet. Standardmäßig ja bei WhatsApp, SMS und X.",
   "channel.on_unknown":
     "Was geschieht, wenn unklar ist, ob der Anbieter eine Nachricht angenommen hat. Erneutes Senden kann sie verdoppeln.",
-  "channel.imap": "Etwa `imaps://imap.example.com`. `imap://` erfordert STARTTLS, außer die URL endet auf `?tls=none`.",
-  "channel.since":
-    "Ältere E-Mails bleiben unberührt. Ein Tag (UTC) oder Zeitpunkt, etwa `2027-03-01` oder `2027-03-01T09:00:00+01:00`.",
   "channel.authentication_server":
     "Der Name am Anfang der Kopfzeile `Authentication-Results`, etwa `mx.google.com`. Ohne ihn oder `microsoft_authentication` ist kein Absender bestätigt.",
   "channel.microsoft_authentication":

@@ -17,7 +17,10 @@ import { Loaded } from "../parts/Loaded.tsx";
 import { Notice } from "../parts/Notice.tsx";
 import { poll, usePolled } from "../parts/poll.ts";
 import { Sheet } from "../parts/Sheet.tsx";
+import { lazy } from "../shell/Lazy.tsx";
 import { Advice } from "./channel/Advice.tsx";
+
+const Review = lazy(() => import("../../channels/review/Review.tsx"));
 
 const POLL_MS = 15_000;
 const FAILED_SHOWN = 20;
@@ -70,6 +73,7 @@ export function IntegrationStatus({ section, name }: EntryId) {
         <Health key={one.name} integration={one} isNamed={section === "push"} />
       ))}
       {section === "channel" && <Channel name={name} />}
+      {section === "channel" && <Review name={name} />}
       {(section === "channel" || section === "webhook") && <FailedDeliveries name={name} />}
     </section>
   );

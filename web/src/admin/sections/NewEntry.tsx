@@ -51,9 +51,9 @@ export const officeHours = (): Values => ({
   open: ["mon-fri 09:00-17:00"],
 });
 
-export async function firstValues(draft: Draft, section: string, name: string, typed: string): Promise<Values> {
+export async function firstValues(draft: Draft, section: string, name: string, typed: string, preset?: Values): Promise<Values> {
   const values: Values = {};
-  for (const { name: key, schema, required } of keysOf(entrySchema(section), undefined)) {
+  for (const { name: key, schema, required } of keysOf(entrySchema(section), preset)) {
     if (["title", "nick"].includes(key) && (required || typed !== name)) values[key] = typed;
     const recommended = schema["x-new-value"];
     if (recommended !== undefined && (schema["x-level"] ?? 0) <= level.value) values[key] = recommended;
@@ -98,7 +98,8 @@ export function NewEntry({ section, preset, onClose }: NewEntryProps) {
       taken.value = id.name;
       return;
     }
-    draft.put(stored, { ...(await firstValues(draft, section, id.name, title)), ...(await preset?.values()) });
+    const given = await preset?.values();
+    draft.put(stored, { ...(await firstValues(draft, section, id.name, title, given)), ...given });
     go(id);
   };
   return (

@@ -7,6 +7,7 @@ import { introText } from "../content/answers.ts";
 import { type Reply, RichContent } from "../content/RichContent.tsx";
 import { newText } from "../events.ts";
 import type { ConversationModel } from "../model.ts";
+import { TextWithTables } from "../text/Tables.tsx";
 import { Text } from "../text/Text.tsx";
 import { Author } from "./Author.tsx";
 import { nameOf } from "./describe.ts";
@@ -36,9 +37,11 @@ function Body({
   const role = model.party(event.by)?.role;
   // An unknown party could be a customer. Without a party, the message is from a flow or an integration.
   const markdown = event.by === undefined || (role !== undefined && role !== "customer");
+  const isEmail = event.type === "message" && event.email;
+  const text = typed ? typed.text : shown || (isEmail ? "…" : "");
   return (
     <>
-      <Text text={typed ? typed.text : shown || (event.type === "message" && event.email ? "…" : "")} markdown={markdown} />
+      {isEmail && !markdown ? <TextWithTables text={text} /> : <Text text={text} markdown={markdown} />}
       {typed && <p class="original">{original(typed.until)}</p>}
     </>
   );

@@ -10,6 +10,7 @@ import { isTechnical } from "../../model/view.ts";
 import { choiceLabel, entryName } from "../../model/words.ts";
 import { Fold } from "../../parts/Fold.tsx";
 import { tChannel as t } from "./i18n.ts";
+import { Mailbox } from "./Mailbox.tsx";
 import type { Provider } from "./providers.ts";
 
 const NOT_FOR_EMAIL = ["api_url", "media_hosts", "paid", "upstream", "share", "template"];
@@ -33,7 +34,11 @@ export function Account({ stored, values, provider }: { stored: StoredEntry; val
         </Fold>
       )}
       {publicUrl && !publicUrl.base && <EntryForm stored={publicUrl} only={["public_url"]} />}
-      <EntryForm stored={stored} only={isTechnical.value ? undefined : keys.filter(isUseful)} />
+      {provider === "email" && !isTechnical.value ? (
+        <Mailbox stored={stored} values={values} keys={keys.filter(isUseful)} />
+      ) : (
+        <EntryForm stored={stored} only={isTechnical.value ? undefined : keys.filter(isUseful)} />
+      )}
       {service && !service.base && (
         <>
           <h2>{t("service.new", { name: entryName(service) })}</h2>

@@ -1,0 +1,92 @@
+//! Quotes and signatures as mail programs write them, and reports that lack their headers.
+
+use holdfast_mail::Kind;
+
+use crate::{body, email};
+
+const REPLY: &str = "To: help@shop.example\nSubject: Re: Order\n";
+const WROTE: &str = "On Mon, 4 Jan 2027 at 10:15, Shop <help@shop.example> wrote:";
+const HEADERS: &str = "From: Shop <help@shop.example>\nSent: 4 January 2027\nTo: Ann\nSubject: Order";
+const NOTICE: &str = "This email is confidential. If you have received it in error, please delete it.";
+
+#[test]
+fn irregular_quotes_are_folded() {
+    for quote in [
+        "On Mon, 4 Jan 2027 at 10:15, Shop Customer Service <help@shop.example>\nwrote:\n\n> Old".to_owned(),
+        "On Mon, 4 Jan 2027 at 10:15, Shop Customer Service <help@shop.example\n> wrote:\n> Old".into(),
+        "On Mon, Jan 4, 2027 at 10:15 AM, Shop\n<help@shop.example>\nwrote:\n> Old".into(),
+        "Le lun. 4 janv. 2027 à 10:15, Shop <help@shop.example> a\nécrit :\n> Old".into(),
+        "On Monday, January 4, 2027, Shop wrote:\n\nOld".into(),
+        "Am 04.01.27 schrieb help@shop.example:\nOld".into(),
+        "Shop Team wrote:\n> Old".into(),
+        "2027/1/4 Shop <help@shop.example>\n\n| Old".into(),
+        "-----Original Message-----\nOld".into(),
+        "Original Message\n\nOld".into(),
+        format!("{}\n\nOld", HEADERS.replace('\n', "\n\n")),
+        format!("{WROTE}\n> Old\n\n{NOTICE}"),
+        format!("{WROTE}\n> Old\n_____\nusers mailing list\nhttps://lists.example/listinfo/users"),
+        format!("{WROTE}\n> Old\n\nAnn Lee\nPhone 020 7946 0000"),
+        format!(
+            "{WROTE}\n> We have sent the lamp that you ordered, and it should reach you by\ntomorrow.\n> Old"
+        ),
+        "--\nAnn Lee\nwww.firm.example".into(),
+    ] {
+        assert_eq!(body(REPLY, format!("New\n\n{quote}")).new_text(), "New");
+    }
+}
+
+#[test]
+fn text_within_or_below_a_quote_is_shown() {
+    let pasted = "From: Carrier <a@carrier.example>\nDate: 4.1.2027 10:15\nSubject: Parcel\n\nIt is lost.";
+    for text in [
+        format!("The carrier says:\n\n{pasted}\n\nNEW"),
+        format!("Bad news.\n\n{pasted}\n\nCan you send a NEW one?"),
+        format!("Hello,\n\n{WROTE}\nWhich one?\n\nNEW"),
+        format!("Thanks.\n\n{HEADERS}\n\nWhich one?\n\nNEW\n\nAnn"),
+        format!("Thanks.\n\n{WROTE}\nWhich one?\n\nThe NEW one."),
+        format!("Thanks.\n\n{WROTE}\nIt has shipped.\n\nPlease cancel the NEW one."),
+        format!("Thanks.\n\n{WROTE}\nIt has shipped.\n\n-- \nShop\n\nThe NEW one is red."),
+        format!("Thanks.\n-----Original Message-----\n{HEADERS}\n\n> Which one?\n\nNEW"),
+        format!("Thanks.\n{WROTE}\n> Which one?\nNEW\n> Old"),
+        format!("Thanks.\n{WROTE}\n> Old\n\nsend the NEW one\n{NOTICE}"),
+        format!("Thanks.\n{WROTE}\n> Old\n\nThe NEW link to unsubscribe fails."),
+        format!("Thanks.\nOn 3 Jan 2027 the NEW lamp broke\n{WROTE}\n> Old"),
+        format!("Thanks.\nNEW {WROTE}\n> Old"),
+        "Thanks.\nOn 4.1.2027 at 10:15 I got an error:\n> NEW\n> stopped".into(),
+    ] {
+        assert!(body(REPLY, &text).new_text().contains("NEW"), "{text}");
+    }
+}
+
+#[test]
+fn a_signature_is_shown_but_is_not_the_main_text() {
+    for (text, main) in [
+        ("5\nAnn".to_owned(), Some(0..1)),
+        ("5\n\nCora Miller\nHead of Purchasing, Firm Ltd\nPhone 020 7946 0000".into(), Some(0..1)),
+        (format!("5\n\nKind regards\n\nAnn Lee | Sales\n\n{NOTICE}"), Some(0..3)),
+        (format!("5\n\n{NOTICE}"), Some(0..1)),
+        ("Send it to:\n\nAnn Lee\n12 High Street".into(), None),
+        ("5\n\nAnn\nThe lid is cracked".into(), None),
+        ("Thanks\n\nAnn\nPS: Refund".into(), None),
+        ("Thanks\n\nThis message is confidential, but I want my money back.".into(), None),
+    ] {
+        let read = body(REPLY, &text);
+        assert_eq!((read.new_lines, read.main_lines), (None, main), "{text}");
+    }
+}
+
+#[test]
+fn abuse_reports_and_malformed_bounces_are_bulk() {
+    for (headers, text) in [
+        (
+            "Return-Path: <>\nContent-Type: multipart/report; report-type=feedback-report; boundary=b\n",
+            "--b\n\nx",
+        ),
+        ("Content-Type: multipart/report; report-type=delivery-status; boundary=lost\n", "x"),
+        ("Subject: Undeliverable: Order\n", "x"),
+        ("Subject: Notice\n", "The server said: 550 5.1.1 unknown user"),
+    ] {
+        assert_eq!(email(headers, text).kind, Kind::Bulk, "{headers}");
+    }
+    assert_eq!(email("Subject: Delivery failed again\n", "My parcel was undeliverable.").kind, Kind::Message);
+}

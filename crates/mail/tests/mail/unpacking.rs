@@ -1,0 +1,149 @@
+//! Content in containers, behind placeholders, in tables and under a wrong charset.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use holdfast_mail::Email;
+use proptest::prelude::*;
+use proptest::sample::Index;
+
+use crate::body;
+
+const RTF: &str =
+    r"{\rtf1\ansi\ansicpg1251{\fonttbl{\f0 Arial;}}{\*\generator x}\'c4\'e0 \u8364?\par a\cell b}";
+
+fn attached(mime: &str, content: &[u8]) -> String {
+    format!("Content-Type: {mime}\nContent-Transfer-Encoding: base64\n\n{}", STANDARD.encode(content))
+}
+
+/// The text, and each file's name and content as a download finds it.
+fn read(raw: &str) -> (String, Vec<(String, Vec<u8>)>) {
+    let body = Email::read(raw.as_bytes(), 0).body.expect("a readable email");
+    let files = body.files.into_iter().map(|file| {
+        let content = file.location.decode(raw[file.location.range.clone()].as_bytes());
+        assert_eq!(content, file.location.find_in(raw.as_bytes()));
+        (file.name.unwrap_or_default(), content.expect("the file is found again"))
+    });
+    (body.text, files.collect())
+}
+
+fn winmail(rtf: &str, file: &[u8]) -> Vec<u8> {
+    let sized = |value: &[u8]| [&(value.len() as u32).to_le_bytes(), value].concat();
+    let attribute = |id: u32, value: &[u8]| [&[1], &id.to_le_bytes()[..], &sized(value), &[0, 0]].concat();
+    let property = |tag: u32, value: &[u8]| {
+        [[1, tag, 1].map(u32::to_le_bytes).concat(), sized(value), vec![0; 3]].concat()
+    };
+    let name: Vec<u8> = "Schäden.txt\0".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let rtf = compressed_rtf::compress_rtf(rtf).expect("ASCII text");
+    [
+        b"\x78\x9f\x3e\x22\0\0".to_vec(),
+        attribute(0x9003, &property(0x1009_0102, &rtf)),
+        attribute(0x9002, b""),
+        attribute(0x8010, b"SCHADE~1.TXT\0"),
+        attribute(0x800f, file),
+        attribute(0x9005, &property(0x3707_001f, &name)),
+    ]
+    .concat()
+}
+
+/// With indefinite lengths and in chunks, as Outlook writes it. Kind 2 is signed, and 3 encrypted.
+fn smime(kind: u8, content: &[u8]) -> Vec<u8> {
+    let id = b"\x30\x80\x06\x09\x2a\x86\x48\x86\xf7\x0d\x01\x07";
+    let chunks: Vec<u8> = content.chunks(100).flat_map(|it| [&[4, it.len() as u8], it].concat()).collect();
+    [id, &[kind][..], b"\xa0\x80\x30\x80\x02\x01\x01\x31\x00", id, b"\x01\xa0\x80\x24\x80", &chunks, &[0; 12]]
+        .concat()
+}
+
+#[test]
+fn containers_within_each_other_yield_their_text_and_files() {
+    let tnef = attached("application/octet-stream", &winmail(RTF, b"crack\r\n"));
+    let file = ("Schäden.txt".to_owned(), b"crack\r\n".to_vec());
+    let signed = attached("application/pkcs7-mime", &smime(2, tnef.as_bytes()));
+    assert_eq!(read(&signed), ("Да €\na\tb".to_owned(), vec![file.clone()]));
+    let inner =
+        [b"Subject: Parcel\nContent-Type: application/ms-tnef\n\n".to_vec(), winmail(RTF, &file.1)].concat();
+    let (text, files) = read(&attached("message/rfc822; name=page.html", &inner));
+    assert!(text.ends_with("Subject: Parcel\n\nДа €\na\tb"), "{text}");
+    assert_eq!(files, [("page.html.eml".to_owned(), inner), file]);
+    let (_, files) = read(&attached("application/pkcs7-mime; name=a.pdf.p7m", &smime(2, b"%PDF-")));
+    assert_eq!(files[1], ("a.pdf".to_owned(), b"%PDF-".to_vec()));
+}
+
+#[test]
+fn what_cannot_be_unpacked_is_kept_as_a_file() {
+    for (mime, name, content) in [
+        ("application/pkcs7-mime", "smime.p7m", smime(3, b"secret")),
+        ("application/ms-tnef", "winmail.dat", winmail(RTF, b"x")[..40].to_vec()),
+        ("message/rfc822", "message.eml", b"Content-Type: message/rfc822\n\n".repeat(500)),
+    ] {
+        let (_, files) = read(&attached(mime, &content));
+        assert!(files.len() <= 5 && files[0] == (name.to_owned(), content), "{name}");
+    }
+}
+
+#[test]
+fn no_unpacked_text_or_file_keeps_a_credential() {
+    let key = format!("hk_{}", "0123456789abcdef".repeat(4));
+    for content in [
+        winmail(&key, key.as_bytes()),
+        [winmail(&key, b""), b"damaged".to_vec()].concat(),
+        smime(2, attached("text/plain; name=key.txt", key.as_bytes()).as_bytes()),
+    ] {
+        let direct = attached("application/octet-stream", &content);
+        for (text, files) in [read(&attached("message/rfc822", direct.as_bytes())), read(&direct)] {
+            assert!(files.is_empty() && text.contains("[removed]") && !text.contains("hk_"), "{text}");
+        }
+    }
+}
+
+#[test]
+fn html_is_read_if_it_says_more_or_has_a_table() {
+    let table =
+        "<table><tr><td><table><tr><th><th><p>Price</p><th>Tax<tr><td><p>Lamp</p><td><td>2</table></table>";
+    for (plain, html, expected) in [
+        ("This email needs an HTML viewer.", "Cancel order 7", "Cancel order 7"),
+        ("Voir en ligne", "Cancel order 7", "Voir en ligne\n\nCancel order 7"),
+        ("*Cancel* order 7", "<b>Cancel</b> order 7", "*Cancel* order 7"),
+        ("Hi\nPrice\nTax\nLamp\n2", &format!("Hi{table}"), "Hi\n\tPrice\tTax\nLamp\t\t2"),
+        ("Cancel order 7", &"<div>".repeat(1_000), "Cancel order 7"),
+    ] {
+        let parts = format!("--b\n\n{plain}\n--b\nContent-Type: text/html\n\n{html}\n--b--");
+        assert_eq!(body("Content-Type: multipart/alternative; boundary=b\n", parts).text, expected);
+    }
+}
+
+#[test]
+fn a_wrong_charset_is_corrected_and_a_right_one_is_kept() {
+    let russian = "Здравствуйте, где мой заказ? Он не пришёл.";
+    for (label, actual, text) in [
+        ("windows-1252", "utf-8", "Grüße"),
+        ("gb2312", "utf-8", "我的订单在哪里"),
+        ("utf-16", "utf-8", "Hello"),
+        ("utf-8", "windows-1251", russian),
+        ("windows-1251", "koi8-r", russian),
+        ("iso-8859-1", "iso-8859-2", "Dzień dobry, przesyłka została uszkodzona, proszę o zwrot pieniędzy."),
+        ("utf-8", "gbk", "你好，请问我的订单什么时候发货？"),
+        ("iso-2022-jp", "shift_jis", "注文した商品がまだ届いていません。"),
+        ("us-ascii", "iso-2022-jp", "注文した商品"),
+        ("iso-8859-1", "iso-8859-1", "Það kostar £5, ¿sí? 3 m³"),
+    ] {
+        let bytes = encoding_rs::Encoding::for_label(actual.as_bytes()).unwrap().encode(text).0;
+        assert_eq!(body(&format!("Content-Type: text/plain; charset={label}\n"), bytes).text, text);
+    }
+}
+
+proptest! {
+    #[test]
+    fn a_mutated_container_is_read_and_all_its_files_are_found(
+        rtf in r"(\\(u|uc|ansicpg|par|pict|'|\*)-?[0-9a-f]{0,11}|[{}\\ a\xe9]){0,12}",
+        is_signed: bool,
+        edits in prop::collection::vec(any::<(Index, u8)>(), 0..4),
+        cut in prop::option::weighted(0.2, any::<Index>()),
+    ) {
+        let mut content = if is_signed { smime(2, b"Content-Type: image/png\n\nx") } else { winmail(&rtf, b"x") };
+        for (at, byte) in edits {
+            *at.get_mut(&mut content) = byte;
+        }
+        content.truncate(cut.map_or(usize::MAX, |at| at.index(content.len())));
+        read(&attached("application/octet-stream", &content));
+    }
+}
