@@ -1,6 +1,8 @@
 """Starting a conversation on a channel and reading its rules, checked against the documents."""
 
 import socket
+import socketserver
+import threading
 
 from harness import KEY, node
 
@@ -51,10 +53,31 @@ kind = "telegram"
 service = "support"
 token = "1:key"
 api_url = "http://127.0.0.1:1"
+[channel.mail]
+kind = "email"
+service = "support"
+from = "help@shop.test"
+imap = "imap://127.0.0.1:IMAP?tls=none"
+smtp = "smtp://127.0.0.1:IMAP"
+password = "secret"
+since = "2020-01-01"
 """
 
 
+class DamagedMailbox(socketserver.StreamRequestHandler):
+    """Each folder has one email, which cannot be fetched."""
+
+    def handle(self):
+        self.wfile.write(b"* OK ready\r\n")
+        for line in self.rfile:
+            self.wfile.write(b"* SEARCH 1\r\n" * (b"SEARCH" in line) + line.split()[0] + b" OK done\r\n")
+
+
 def channel_status(documents):
-    with node(documents, STATUS_CONFIGURATION) as listeners:
-        (channel,) = listeners["staff"].request("GET /v1/channels", KEY).json()["channels"]
+    imap = socketserver.ThreadingTCPServer(("127.0.0.1", 0), DamagedMailbox)
+    threading.Thread(target=imap.serve_forever, daemon=True).start()
+    with imap, node(documents, STATUS_CONFIGURATION.replace("IMAP", str(imap.server_address[1]))) as listeners:
+        assert listeners["staff"].request("GET /v1/channels/mail/review", KEY).json()["emails"]
+        imap.shutdown()
+        channel, _ = listeners["staff"].request("GET /v1/channels", KEY).json()["channels"]
         assert (channel["name"], channel["status"]) == ("bot", "ok"), channel

@@ -133,7 +133,8 @@ pub(in crate::outbound) fn reason(failure: Failure) -> Reason {
         Failure::Token(_) if failure.is_transient() => {
             of(ErrorClass::Transient).fix("Check `oauth_token_url`.")
         }
-        Failure::Smtp { stage: smtp::QUOTA, .. } => of(ErrorClass::Transient)
+        // The class of account faults that alert at once and are retried.
+        Failure::Smtp { stage: smtp::QUOTA, .. } => of(ErrorClass::AuthExpired)
             .fix("Wait until the sending quota resets or have it raised, and delete sent copies if the mailbox is full."),
         _ if failure.is_transient() => {
             of(ErrorClass::Transient).fix("Check `smtp`, the firewall and the server's certificate.")

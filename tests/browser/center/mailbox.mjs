@@ -1,0 +1,57 @@
+// An admin connects the Dovecot and Postfix of tests/interop/email by host and port.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { expect } from "@playwright/test";
+import { Admin } from "../admin/support.mjs";
+import { look } from "../support/browser.mjs";
+import { test } from "../support/fixtures.mjs";
+import { mailboxServers } from "../support/mail.mjs";
+import { DeskUser } from "./setup.mjs";
+
+const ORDER = `From: cora@customer.test
+Subject: Order
+Content-Type: text/html
+
+Two items are missing.<table><tr><th>Item<th>Price<tr><td>Reading lamp<td>40<tr><td>Bulb<td>3</table>`;
+
+test("a mailbox is set up in the console", async ({ startNode, person }) => {
+  const { table, env, deliver, stop } = await mailboxServers();
+  const demo = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
+  const node = await startNode(`${demo}[storage]\nlevel = 5\n[service.mail]\nunit = "demo"\nqueue = "support"\nasync = true\n`, env);
+  const sue = await Admin.open(await person(), node.staff, "sue");
+  await sue.create("Channels", "Help", "Email");
+  await sue.field("Send all email from this mailbox").check();
+  for (const protocol of ["IMAP", "SMTP"]) {
+    await sue.field(`${protocol} server`).fill("127.0.0.1");
+    await sue.field(`${protocol} server: Port`).fill(new RegExp(`${protocol}.*:(\\d+)`, "i").exec(table)[1]);
+  }
+  await sue.field("Sender").fill("Shop <help@shop.test>");
+  await sue.field("Password").fill(/password = "(.*)"/.exec(table)[1]);
+  await sue.press("Agent's name");
+  await expect(sue.field("Signature")).toHaveValue("[Agent's name]");
+  await sue.checked();
+  await sue.inspect("mailbox-setup");
+  await sue.press("Advanced");
+  await expect(sue.field("Colleagues forward customer email")).toBeChecked();
+  await sue.field("Check for email every").fill("1");
+  await sue.checked();
+  await sue.apply(2);
+  await sue.page.getByText("A test email was moved").waitFor();
+  await sue.go("Mail server");
+  await expect(sue.field("Sender")).toHaveValue("Shop <help@shop.test>");
+
+  deliver("Subject: Who am I\n\nHello");
+  deliver(ORDER);
+  const ann = await DeskUser.arrive(await person(), node, "ann");
+  await ann.setReady(true);
+  await ann.accept();
+  await ann.log().getByRole("cell", { name: "Reading lamp" }).waitFor();
+  await look(ann.page, "email-table");
+  await sue.edit("Channels", "help");
+  await sue.page.getByText("Unreadable email").click();
+  await sue.page.getByText("No sender address").waitFor();
+  await look(sue.page, "email-review");
+  assert.deepEqual([...sue.errors, ...ann.errors], []);
+  await stop();
+});
