@@ -13,6 +13,12 @@ async = true
 identity_key = "the tour signs its identities with this key"
 identity_claims = false
 
+[service.shared]
+unit = "demo"
+queue = "support"
+async = true
+inbox = true
+
 [workbin.returns]
 unit = "demo"
 """
@@ -36,6 +42,7 @@ def tour(documents):
         thread = f"GET /v1/threads/{created['session']}"
         until("the thread", lambda: len(staff.request(thread, KEY).json()["records"]) == 2)
         follow_up(public, staff)
+        team_inbox(public, staff)
     other_device(public)
 
 
@@ -73,3 +80,18 @@ def follow_up(public, staff):
     supervisor = staff.request("POST /v1/sign-in", json=credentials | {"agent": "sue"}).json()["token"]
     staff.request(f"GET /v1/records/{second}/reach", supervisor)
     staff.request(f"POST /v1/records/{second}/reopen", supervisor, 201, json={"text": "Did it arrive?"})
+
+
+def team_inbox(public, staff):
+    """Snoozes a conversation, mentions a colleague, and completes it as spam."""
+    created = public.request("POST /v1/sessions", status=201, json={"service": "shared"}).json()
+    path = f"/v1/sessions/{created['session']}"
+    credentials = {"agent": "sue", "password": "holdfast-demo", "device": "tour"}
+    sue = staff.request("POST /v1/sign-in", json=credentials).json()["token"]
+    staff.request(f"POST {path}/park", sue, json={})
+    public.request(f"POST {path}/messages", created["token"], json={"text": "Any news?"})
+    staff.request(f"POST {path}/notes", sue, json={"text": "Look", "mentions": ["ann"]})
+    staff.request(f"POST {path}/seen", sue, json={})
+    staff.request(f"GET {path}", sue)
+    staff.request(f"POST {path}/conclude", sue, json={"spam": True})
+    staff.request(f"GET {path}/events?from=0", sue)

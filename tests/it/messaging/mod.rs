@@ -18,4 +18,5 @@ mod setup;
 mod sharing;
 mod smpp;
 pub mod support;
+mod team_inbox;
 mod webhooks;

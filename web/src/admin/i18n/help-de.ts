@@ -69,6 +69,8 @@ export default {
   "fields.choices": "Die 1 bis 100 Optionen eines Auswahlfelds.",
   "service.hours": "Ohne Öffnungszeiten ist der Service immer geöffnet.",
   "service.flow": "Ohne eigenen Ablauf sendet der Service seine Begrüßung und reiht den Kunden ein.",
+  "*.inbox": "E-Mails, Kanal- und hinterlassene Nachrichten warten in einer gemeinsamen Liste und belegen keine Kapazität.",
+  "*.reply_target": "Antwortzeit im Posteingang, in Öffnungsstunden. Nach der Hälfte sieht das ganze Team das Gespräch.",
   "*.leave_message":
     "Nimmt eine Nachricht an, wenn geschlossen ist, niemand angemeldet ist, die Warteschlange voll ist oder das Warten zu lange dauert. Das Gespräch wartet auf einen Agenten. Mit einem E-Mail-Server und einer öffentlichen URL erhält der Kunde die Antwort auch per E-Mail.",
   "*.with_flow":

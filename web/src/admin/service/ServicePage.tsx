@@ -31,6 +31,7 @@ export default function ServicePage({ stored, values }: { stored: StoredEntry; v
         const defaults = {
           leave_message: false,
           ask_rating: false,
+          inbox: false,
           resume_by_identity: false,
           ...(pending ? pending.values : base),
         };

@@ -56,6 +56,12 @@ impl Session {
             let is_assignee = inbox.assignee.as_ref() == Some(&seen.agent);
             return inbox.unread.take_if(|it| is_assignee && it.seq <= seen.through).map(|_| InboxWhy::Read);
         }
+        if matches!(event.what, EventKind::ResendRequested(_)) {
+            return inbox.wait.take_if(|wait| !wait.is_customers).map(|_| InboxWhy::Replied);
+        }
+        if matches!(event.what, EventKind::Queued { .. }) {
+            inbox.assigned = mark;
+        }
         let before = (inbox.wait, inbox.unread.is_some(), inbox.assigned);
         let why = match self.turn_of(event) {
             Some(Turn::Reply) => {

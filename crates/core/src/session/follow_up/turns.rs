@@ -35,15 +35,16 @@ impl Session {
         if matches!(event.what, EventKind::MessageDeleted(_)) {
             return (author != Author::Customer && self.has_open_request()).then_some(Turn::Retraction);
         }
-        // A channel's file counts when it is announced.
         let is_content = matches!(
             event.what,
             EventKind::Message { .. }
                 | EventKind::AttachmentPending(_)
-                | EventKind::Notice(Notice::Url(_) | Notice::File { meta: None, .. })
+                | EventKind::Notice(Notice::Url(_) | Notice::File { .. })
         );
+        // A channel's file has counted when it was announced.
+        let is_new = event.what.meta().is_none_or(|meta| meta.attachment.is_none());
         let is_person = author == Author::Person || event.what.meta().is_some_and(|meta| meta.external);
-        (is_content && is_person && is_for_customer).then_some(Turn::Reply)
+        (is_content && is_new && is_person && is_for_customer).then_some(Turn::Reply)
     }
 
     /// Whether the customer has written more than a goodbye since the last reply.

@@ -5,7 +5,7 @@ use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, Seen};
 use crate::session::input::ActRequest;
 use crate::session::state::center::inbox::MENTIONS_MAX;
-use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Refusal, Session};
 use crate::types::{AgentId, Audience, Time};
 
 impl Session {
@@ -17,16 +17,14 @@ impl Session {
         now: Time,
     ) -> Result<Decision, Refusal> {
         let Actor::Staff(agent) = &request.by else { return Err(Refusal::NotAllowed) };
-        if self.phase == Phase::Unborn {
-            return Err(Refusal::NoSession);
-        }
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        self.reader_in(rules.center, &request.by, builder.has_role(agent, StaffRole::Supervisor))?;
         let through = request.after.unwrap_or(self.seq);
         let unread = self.inbox().filter(|it| it.assignee.as_ref() == Some(agent)).and_then(|it| it.unread);
         let mentions = self.mentions().iter().filter(|it| it.agent == *agent).map(|it| it.mark);
         if mentions.chain(unread).all(|mark| mark.seq > through) {
             return Ok(Decision::default());
         }
-        let mut builder = DecisionBuilder::new(self, rules, now);
         builder.push(
             request.by.clone(),
             Audience::Staff,

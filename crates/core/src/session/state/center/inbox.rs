@@ -28,7 +28,7 @@ pub struct Mark {
 pub struct Inbox {
     #[store(1)]
     pub assignee: Option<AgentId>,
-    /// The last change of assignee, or the end of the last snooze.
+    /// The last change of assignee or queue, or the end of the last snooze.
     #[store(2)]
     pub assigned: Mark,
     /// `None` while it is snoozed.

@@ -3,6 +3,7 @@
 mod attachments;
 mod delivery;
 mod inbound;
+mod inbox;
 mod moderation;
 mod notify;
 mod redaction;

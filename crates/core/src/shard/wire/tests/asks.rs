@@ -171,6 +171,19 @@ fn contact_center_acts() -> Vec<(&'static str, Act)> {
     ]
 }
 
+fn inbox_acts() -> [(&'static str, Act); 4] {
+    let text = || "called".to_owned();
+    [
+        (
+            "guarded-reply",
+            Act::Reply { text: text(), rich: None, reply_to: Some(Seq(4)), cc: None, is_unguarded: false },
+        ),
+        ("mention", Act::Mention { text: text(), agents: vec![ann()] }),
+        ("dismiss", Act::Dismiss { disposition: Some("solved".into()), note: Some(text()), is_spam: true }),
+        ("seen", Act::Seen),
+    ]
+}
+
 pub(super) fn an_ask(act: Act) -> ActRequest {
     ActRequest { by: Actor::Party(PartyId(1)), id: MessageId("m-1".into()), after: Some(Seq(8)), act }
 }
@@ -180,6 +193,7 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
     let mut asks: Vec<_> = acts()
         .into_iter()
         .chain(contact_center_acts())
+        .chain(inbox_acts())
         .chain(crate::store::codec::tests::messaging::acts())
         .map(|(name, act)| (format!("ask-{name}"), an_ask(act)))
         .collect();

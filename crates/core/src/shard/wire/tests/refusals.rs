@@ -84,6 +84,7 @@ pub(super) fn refusals() -> Vec<Refusal> {
         Refusal::NoConsult,
         Refusal::NotAsync,
         Refusal::UnreadMessages,
+        Refusal::AlreadyAnswered,
         Refusal::SessionOpen,
         Refusal::ReopenExpired,
         Refusal::NoTag,

@@ -205,6 +205,24 @@ fn a_listed_conversation_matches_its_golden_lines() {
     );
 }
 
+fn inbox() -> [(&'static str, Event); 3] {
+    let eve = || AgentId("eve".into());
+    let wait = InboxWait { since: Time(1), unattended_at: Time(2), due: Time(3), is_customers: true };
+    let changed = InboxChanged {
+        why: InboxWhy::Message,
+        is_open: true,
+        assignee: Some(eve()),
+        is_unread: true,
+        is_unattended: true,
+        wait: Some(wait),
+    };
+    [
+        ("inbox-changed", sample(EventKind::InboxChanged(Box::new(changed)))),
+        ("note-with-mention", sample(EventKind::Note { text: "x".into(), mentions: vec![eve()] })),
+        ("seen", sample(EventKind::Seen(Seen { agent: eve(), through: Seq(2) }))),
+    ]
+}
+
 /// Every sample. Add new ones here: `samples` also builds the golden checkpoint, and must not change.
 fn all_samples() -> Vec<(String, Event)> {
     let plain = samples()
@@ -212,6 +230,7 @@ fn all_samples() -> Vec<(String, Event)> {
         .chain([invited(), gone(), entered(), masked()])
         .chain(super::level_3::events())
         .chain(follow_up())
+        .chain(inbox())
         .chain(super::messaging::events());
     plain.map(|(name, event)| (name.to_owned(), event)).chain(rich()).collect()
 }

@@ -1,0 +1,124 @@
+//! Examples of the team inbox. `invariants` checks random histories.
+
+mod invariants;
+
+use super::sending::{birth_on, customer_writes, with_channels};
+use crate::center::Agent;
+use crate::session::event::*;
+use crate::session::input::Act;
+use crate::session::tests::Play;
+use crate::session::{Inbox, Phase};
+use crate::types::AgentId;
+
+fn with_inbox(steps: &str) -> Play {
+    let mut play = with_channels(steps);
+    (play.center.level, play.service.features.inbox) = (INBOX_LEVEL, Some(true));
+    play
+}
+
+/// The customer has written on WhatsApp at 0:00, and eve has replied.
+fn answered() -> Play {
+    let mut play = with_inbox("");
+    customer_writes(&mut play, "wa");
+    play.script("0:00 eve says It has shipped.");
+    play
+}
+
+fn inbox(play: &Play) -> &Inbox {
+    play.session.inbox().unwrap_or_else(|| panic!("not in the inbox:\n{}{}", play.transcript(), play.said))
+}
+
+fn assignee(play: &Play) -> Option<&str> {
+    inbox(play).assignee.as_ref().map(|agent| agent.0.as_str())
+}
+
+#[test]
+fn a_web_customer_rings_until_they_have_been_gone_for_leave_after() {
+    let mut play = with_inbox("");
+    play.script("0:00 customer creates Where is it?\n1:00:00 customer disconnects");
+    play.pass(play.now.plus(play.service.timers.leave_after - 1));
+    assert_eq!((play.session.queue(), play.session.inbox()), (Some("support"), None));
+    play.script("+0s eve reserved\n+1ms clock");
+    assert!(inbox(&play).unattended.is_some() && play.session.offered().is_none());
+}
+
+#[test]
+fn a_step_with_a_limit_and_a_queue_with_a_bot_still_ring() {
+    let mut with_bot = with_inbox("");
+    with_bot.center.agents.get_mut(&AgentId("adam".into())).unwrap().is_bot = true;
+    for mut play in [with_bot, with_inbox(r#"{ step = "q", queue = "support", within = "5m" }"#)] {
+        customer_writes(&mut play, "wa");
+        assert_eq!((play.session.queue(), play.session.inbox()), (Some("support"), None));
+    }
+}
+
+#[test]
+fn the_team_sees_it_after_half_the_target_and_the_assignee_stays() {
+    // The second target is longer than the reply window.
+    for (target, half) in [(None, HOUR / 2), (Some(72 * HOUR), 12 * HOUR)] {
+        let mut play = answered();
+        play.service.reply_target = target;
+        customer_writes(&mut play, "wa");
+        play.script("+0s customer says Which carrier?");
+        play.pass(play.now.plus(half - 1));
+        play.script("+0s eve transfers adam");
+        assert!(inbox(&play).unattended.is_none() && inbox(&play).unread.is_some());
+        play.script("+1ms clock");
+        assert!(inbox(&play).unattended.is_some() && play.session.overdue().is_none());
+        play.pass(play.now.plus(half));
+        assert_eq!((assignee(&play), play.session.overdue()), (Some("adam"), Some(DeadlineKind::NextReply)));
+    }
+}
+
+#[test]
+fn a_goodbye_starts_no_wait_so_the_conversation_closes_as_idle() {
+    let mut play = answered();
+    play.script("0:10 customer says Thanks, bye!");
+    assert!(inbox(&play).wait.is_none() && inbox(&play).unread.is_some());
+    play.script("200:00:00 clock");
+    assert!(play.session.phase() > Phase::Online);
+}
+
+#[test]
+fn a_snooze_ends_in_the_assignees_list_even_after_the_inbox_is_switched_off() {
+    let mut play = answered();
+    play.ask(play.by("adam"), Act::Park(Park::default()));
+    play.service.features.inbox = None;
+    assert!(inbox(&play).open.is_none());
+    play.script("24:00:00 clock");
+    assert!(inbox(&play).open.is_some() && inbox(&play).unread.is_some() && inbox(&play).wait.is_some());
+    assert_eq!(assignee(&play), Some("eve"));
+}
+
+#[test]
+fn a_preferred_agent_fills_an_empty_assignee_and_a_step_returns_to_the_assignee() {
+    let mut play = with_inbox(
+        r#"{ step = "intro", title = "Intro", say = "Welcome" }, { step = "q", queue = "support", prefer = "adam" }"#,
+    );
+    customer_writes(&mut play, "wa");
+    assert_eq!(assignee(&play), Some("adam"));
+    play.script("0:01 adam transfers eve");
+    play.ask(play.by("sam"), Act::Transfer { target: Target::Step { step: "intro".into(), returns: true } });
+    assert_eq!((assignee(&play), play.transcript().matches("inbox Entered").count()), (Some("eve"), 2));
+}
+
+#[test]
+fn an_agent_starts_a_conversation_without_capacity() {
+    let mut play = with_inbox("");
+    let (birth, nick, text) = (birth_on("sms", SendHistory::default()), "Ann".into(), "Hello".into());
+    let start = StartOnChannel { birth, nick, text, rich: None, reservation: None, is_follow_up: false };
+    play.ask(play.by("eve"), Act::StartOnChannel(Box::new(start)));
+    assert_eq!((assignee(&play), inbox(&play).wait, inbox(&play).unread), (Some("eve"), None, None));
+}
+
+#[test]
+fn the_earliest_staff_party_makes_room_for_a_33rd() {
+    let mut play = answered();
+    let eve: Agent = play.center.agents[&AgentId("eve".into())].clone();
+    for number in 0..32 {
+        play.center.agents.insert(AgentId(format!("a{number}")), eve.clone());
+        play.script(&format!("+1s a{number} says Hello"));
+    }
+    assert_eq!((play.said.as_str(), play.session.parties().count()), ("", 32));
+    assert_eq!((assignee(&play), play.session.party_of(&AgentId("eve".into()))), (Some("eve"), None));
+}
