@@ -3,7 +3,9 @@
 
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
+import { Staff } from "../screenshots/shop.mjs";
 import { activate, LAPTOP, look } from "../support/browser.mjs";
+import { Caller } from "../support/caller.mjs";
 import { test } from "../support/fixtures.mjs";
 import { DeskUser } from "./setup.mjs";
 
@@ -107,6 +109,16 @@ const STEPS = {
     await inspect(ben, "all");
     await ben.page.goto(`${node.staff}/#session=${session}`);
     await ben.page.locator(".embedded #write").waitFor();
+  },
+
+  async "a long message is shown from its start"({ ben, node }) {
+    const text = `Can I return it?${"\nA line of the signature".repeat(60)}`;
+    const { session } = await Caller.come(node, "Rosa", text, { service: "care" });
+    await (await Staff.signIn(node, "sue")).call("POST", `sessions/${session}/park`, {});
+    await ben.page.goto(`${node.staff}/?open=${session}`);
+    await ben.button("Resume").click();
+    await expect(ben.page.locator(".assign")).toHaveText("Ben");
+    await expect(ben.log().locator(".customer .author")).toBeInViewport();
   },
 
   async "a phone shows one pane, and Back returns to the list"({ ann }) {

@@ -48,7 +48,8 @@ export function Reply({ desk, session, reach, title, problem, isReopening, onClo
     if (isReopening) form.current?.querySelector<HTMLElement>("textarea, select, button")?.focus();
   }, []);
   const { busy, error, run } = useAction(explain);
-  const text = draft(desk.store, `session.${session}.follow-up`);
+  // What was being written when a colleague completed the conversation is still there.
+  const text = draft(desk.store, `session.${session}.draft.all`);
   /** A request whose outcome is unknown keeps its key, so that sending it again cannot reply twice. */
   const attempt = useRef({ body: "", key: "" });
   const resolved = () => {

@@ -138,7 +138,7 @@ const de: DeskTexts = {
   "empty.ready": "Sie sind bereit. Das nächste Gespräch kommt von selbst, mit einem Ton.",
   "empty.notReady": "Sie sind nicht bereit, darum wird Ihnen niemand angeboten.",
 
-  "status.room": "von {capacity} Gesprächen",
+  "status.room": "von {capacity} Live-Chats",
   "status.line": { one: "{count} wartet, seit {time}", other: "{count} warten, längstens {time}" },
   "status.nobody": "niemand wartet",
   "status.unsent": { one: "{count} Nachricht wartet", other: "{count} Nachrichten warten" },

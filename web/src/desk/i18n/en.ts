@@ -136,7 +136,7 @@ const en = {
   "empty.ready": "You are available. A sound plays when a live chat is offered to you.",
   "empty.notReady": "You are unavailable, so no live chats are offered to you.",
 
-  "status.room": "of {capacity} conversations",
+  "status.room": "of {capacity} live chats",
   "status.line": { one: "{count} in queue, waiting {time}", other: "{count} in queue, longest wait {time}" },
   "status.nobody": "0 in queue",
   "status.unsent": { one: "{count} unsent message", other: "{count} unsent messages" },

@@ -3,6 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
+import { asked } from "../../staff/address.ts";
 import { availableTags, choices, resultName, serviceOf, tagTitle } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { Choose, meant } from "../../staff/parts/Choose.tsx";
@@ -38,8 +39,10 @@ export function BulkBar({ desk }: { desk: Desk }) {
   useEffect(() => {
     if (entries.length < bulk.selected.peek().length) bulk.selected.value = entries.map(({ session }) => session);
   }, [listed]);
-  // "All" leaves out the agent's live chats, which head every view.
-  const rest = listed.map(({ session }) => session).filter((session) => view.value === "mine" || !desk.isActive(session));
+  // "Select all" leaves out the agent's live chats, which head every view.
+  const rest = listed
+    .map(({ session }) => session)
+    .filter((session) => (view.value === "mine" && !asked.value["agent"]) || !desk.isActive(session));
   const run = async (action: Action) => {
     await bulk.run(entries, view.peek() === "all" ? onCurrent(action) : action);
     desk.refreshLists();

@@ -8,7 +8,7 @@ import { ChannelBadge, redactionCount } from "../../channels/index.ts";
 import { loadOpening, type Opening } from "../../channels/timeline/opening.ts";
 import { isSampleShown } from "../../channels/timeline/sample.ts";
 import { dayAndTime } from "../../i18n/index.ts";
-import { agentName, queueTitle, serviceTitle, tagTitle, workbinTitle } from "../../staff/choices.ts";
+import { agentName, hasInbox, queueTitle, serviceTitle, tagTitle, workbinTitle } from "../../staff/choices.ts";
 import { customerName, givenName } from "../../staff/customerName.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { ReplyIcon } from "../../ui/index.tsx";
@@ -16,6 +16,7 @@ import { tDesk } from "../i18n.ts";
 import { isUnread, waitingSince } from "../inbox/entries.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import type { Desk } from "../state/desk.ts";
+import { view } from "../state/view.ts";
 import { Row } from "./Row.tsx";
 
 export const ownerOf = ({ agent, workbin }: InboxEntry): string =>
@@ -24,8 +25,8 @@ export const ownerOf = ({ agent, workbin }: InboxEntry): string =>
 /** Stands in for a missing preview. It is read once after the row appears, and not with each reload of the list. */
 function useOpening({ session, readable, status, preview }: InboxEntry): Opening | null {
   const opening = useSignal<Opening | null>(null);
-  // An agent reads a follow-up only as a whole transcript.
-  const isNeeded = readable && !preview && (status !== "follow_up" || isSupervisor.value);
+  // Without team reading, an agent reads a follow-up only as a whole transcript.
+  const isNeeded = readable && !preview && (status !== "follow_up" || isSupervisor.value || hasInbox());
   useEffect(() => {
     let isWanted = isNeeded;
     void loadOpening(session, () => isWanted).then((loaded) => {
@@ -84,16 +85,19 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
           {subject}
         </span>
       )}
-      {found?.snippets || (
-        <span class="last opening cut" dir="auto">
-          {draft ? <b class="draft">{tDesk("line.draft")} </b> : preview?.from_customer === false && <ReplyIcon size="small" />}
-          {draft || (preview ?? opening)?.text}
-        </span>
-      )}
+      {found?.snippets ||
+        (entry.readable && (
+          <span class="last opening cut" dir="auto">
+            {draft ? <b class="draft">{tDesk("line.draft")} </b> : preview?.from_customer === false && <ReplyIcon size="small" />}
+            {draft || (preview ?? opening)?.text}
+          </span>
+        ))}
       <span class="details">
         <ChannelBadge channel={channel ?? undefined} bare />
         <span class="cut grow">{place.filter(Boolean).join(" · ")}</span>
-        <span class="cut end">{[state, ownerOf(entry)].filter(Boolean).join(" · ")}</span>
+        <span class="cut end">
+          {[state, (view.value !== "mine" || entry.agent !== desk.agent) && ownerOf(entry)].filter(Boolean).join(" · ")}
+        </span>
       </span>
     </Row>
   );

@@ -7,6 +7,7 @@ import { hasLevel3 } from "../../staff/choices.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { AddPersonIcon, BlockIcon, Button, DeskIcon, RightIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
+import { tInbox } from "../inbox/i18n.ts";
 import { Park } from "../parking/Park.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
@@ -59,7 +60,9 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
         {!inbox && (serves || (phase === "reading" && !isClosed && isSupervisor.value)) && <Transfer one={one} />}
         {one.canPark && <Park one={one} />}
         {serves && inbox && (
-          <Button bare small icon={BlockIcon} iconLabel={tDesk("finish.spam")} onClick={() => one.complete({ spam: true })} />
+          <Button bare small icon={BlockIcon} aria-label={tDesk("finish.spam")} onClick={() => one.complete({ spam: true })}>
+            {tInbox("spam")}
+          </Button>
         )}
         {serves && <Complete one={one} />}
         {phase === "open" && invitedAs && (

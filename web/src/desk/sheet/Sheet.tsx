@@ -1,5 +1,6 @@
 /** The open conversation: what was said, what is on its way, and where the next word is written. */
 
+import { useEffect } from "preact/hooks";
 import type { ProblemDetails } from "../../api/index.ts";
 import { ChannelBadge, describeMessageWrite, StaffTimeline, useSessionChannel } from "../../channels/index.ts";
 import { Pending, TypingIndicator, Uploads } from "../../conversation/index.ts";
@@ -64,6 +65,7 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
   const { model } = one;
   const { service, queue, phase, thread, audience, data } = one.facts.value;
   const channel = useSessionChannel(model);
+  useQuestionInView(one);
   const canWrite = phase === "open" && audience === "all";
   const quote = (seq: number) => {
     one.to.value = "all";
@@ -121,6 +123,21 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
       {one.dialog.value === "routing" && <Routing session={one.session} name={name} onClose={closeDialog} />}
     </section>
   );
+}
+
+/** The timeline follows its end, which would show only the signature of a long email. */
+function useQuestionInView(one: Conversation): void {
+  const { last, customer, inbox, channel } = one.facts.value;
+  const seq = (inbox || channel) && last?.by === customer ? last.seq : 0;
+  useEffect(() => {
+    const frame = requestAnimationFrame(() => {
+      const message = document.querySelector(`.sheet .log [data-seq="${seq}"]`);
+      const roll = message?.closest(".roll");
+      if (!message || !roll || one.pinned.peek() || message.clientHeight < roll.clientHeight / 2) return;
+      if (message.getBoundingClientRect().top < roll.getBoundingClientRect().top) message.scrollIntoView();
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [seq]);
 }
 
 function ConversationTags({ one }: { one: Conversation }) {

@@ -13,6 +13,11 @@ export const describeOnDesk: DescribeEvent = (event, model) => {
     case "back":
     case "stopped":
       return null;
+    case "identified":
+      // The panel shows the contact, so only a change needs a line.
+      return model.events.peek().find(({ type }) => type === "identified")?.seq === event.seq
+        ? null
+        : describeWithNames(event, model);
     case "joined":
       return event.party.role === "customer" ? null : describeWithNames(event, model);
     case "concluded":

@@ -175,11 +175,13 @@ export class Conversation {
   /** Snoozes or completes once the message and any files are stored. If one is rejected, the conversation stays open. */
   afterSending(message: string, op: "park" | "conclude"): void {
     const after = this.lastShown;
+    const queued = this.model.thread.outbox.find(({ frame }) => frame.id === message);
     const end = effect(() => {
       this.model.outbox.value;
       const uploads = this.model.files?.uploads.value ?? [];
       const entry = this.model.thread.outbox.find(({ frame }) => frame.id === message);
-      const hasFailed = entry?.state === "refused" || uploads.some(({ error }) => error);
+      const isCanceled = !entry && !queued?.tried;
+      const hasFailed = isCanceled || entry?.state === "refused" || uploads.some(({ error }) => error);
       if (!hasFailed && (entry || uploads.length > 0)) return;
       queueMicrotask(() => {
         end();

@@ -58,10 +58,11 @@ export function Finder({ desk }: { desk: Desk }) {
       {view === "figure" ? <Figure /> : <Controls />}
       <div class="count-line">
         <span role="status">{isSent && count(finds)}</span>
-        {isSampleShown.value && <span class="chip sample">{tHistory("sample")}</span>}
+
         {results.length > 0 && view === "conversations" && <SaveList />}
       </div>
       <div role="status">
+        {isSampleShown.value && <p class="notice">{tHistory("sample")}</p>}
         {finds.completeFrom.value && (
           <p class="notice">{tHistory("finds.incomplete", { time: dayAndTime(finds.completeFrom.value) })}</p>
         )}

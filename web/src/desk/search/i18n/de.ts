@@ -64,7 +64,7 @@ const de: HistoryTexts = {
   "contacts.open": "Kontakt",
 
   "text.label": "Gespräche durchsuchen",
-  "text.hint": "Wörter, Name oder Bestellnummer",
+  "text.hint": "Alle Gespräche durchsuchen",
   "text.noneHow": "Prüfen Sie die Schreibweise, verwenden Sie weniger Wörter oder hängen Sie * an einen Wortanfang an.",
   "help.title": "Suchtipps",
   "help.wordsExample": "Deckel kaputt",

@@ -62,7 +62,7 @@ const en = {
   "contacts.open": "Contact",
 
   "text.label": "Search conversations",
-  "text.hint": "Words, name or order number",
+  "text.hint": "Search all conversations",
   "text.noneHow": "Check the spelling, use fewer words, or end a word with * to find its other forms.",
   "help.title": "Search tips",
   "help.wordsExample": "broken lid",
