@@ -1,6 +1,7 @@
 """Sends emails into three nodes on Cassandra and answers each, while nodes and Dovecot are killed.
 
 Each email must be stored once and in order, with its file. Each reply must arrive once or be marked.
+Every customer has two threads. One has a colleague in Cc, who gets the replies and whose emails become notes.
 """
 
 import collections
@@ -21,6 +22,7 @@ ROUNDS = 4
 PHASE_SECONDS = 8
 # Each kill waits for its share of the emails and replies, so a slow machine gets no more kills than this.
 KILLS_MAX = 90
+SERVICE = '[service.team]\nunit = "demo"\nqueue = "support"\nasync = true\ninbox = true\n'
 
 
 def until(what, attempt):
@@ -41,7 +43,7 @@ class Cluster:
     def __init__(self, servers):
         self.servers, self.nodes, self.kills = servers, [], collections.Counter()
         settings = launcher.cassandra(BINARY, "email")
-        table = channel(servers, "help", poll_every="1s", send_delay="100ms", rate=100)
+        table = SERVICE + channel(servers, "help", service="team", poll_every="1s", send_delay="100ms", rate=100)
         for name in ("n1", "n2", "n3"):
             node = servers.enter_context(Node(servers, table, settings | {"HOLDFAST_NODE__NAME": name}))
             peer = node.addresses["peer"].split("//")[-1]
@@ -107,31 +109,41 @@ def outcomes(events):
     return [it for it in having(events, type="delivery_recorded") if it["outcome"] in ("sent", "failed")]
 
 
+def people(thread):
+    """The customer of a thread, and then its Cc addresses."""
+    customer, has_cc = divmod(int(thread[1:]), 2)
+    return [f"customer{customer}@customer.test"] + [f"colleague{customer}@customer.test"] * has_cc
+
+
 class Drill:
-    def __init__(self, servers, customers):
+    def __init__(self, servers, threads):
         self.servers, self.cluster = servers, Cluster(servers)
-        self.names = [f"c{number}" for number in range(customers)]
+        self.names = [f"c{number}" for number in range(threads)]
         self.parents, self.sessions, self.events = {}, {}, {}
 
     def email(self, name, turn):
-        message = compose(name, f"{name} {turn}", f"Grüße {turn}")
+        customer, *cc = people(name)
+        message = compose(customer, f"{name} {turn}", f"{'AW: ' * turn}Grüße {name}", Cc=", ".join(cc))
         self.parents[f"{name} {turn}"] = message["Message-ID"]
         return attach(message, f"{name} {turn}".encode()) if name.endswith("0") else message
 
     def wait(self, name, condition):
-        session = self.sessions[f"{name}@customer.test"]
+        session = self.sessions[name]
         self.events[name] = self.cluster.ask(name, lambda node: condition(it := node.events(session)) and it)
 
     def reply(self, name, turn):
         self.wait(name, lambda events: having(events, email=True, text=f"{name} {turn}"))
-        session = self.sessions[f"{name}@customer.test"]
+        for colleague in people(name)[1:] if turn else []:
+            parent = {"Message-ID": self.parents[f"{name} {turn - 1}"]}
+            self.servers.send("help", compose(colleague, f"Note {turn}", parent=parent))
+        session = self.sessions[name]
         self.cluster.ask(
-            name, lambda node: node.act(session, "messages", id=f"r{turn}", text=f"{name} {turn}")
+            name, lambda node: node.act(session, "messages", id=f"r{turn}", text=f"{name} {turn}", cc=people(name)[1:])
         )
 
     def find_sessions(self, node):
-        node.threads = self.cluster.nodes[0].threads
-        self.sessions = {address: session for session, address in node.addresses_by_session().items()}
+        for session in {it["session"] for it in node.records()} - set(self.sessions.values()):
+            self.sessions[node.texts(session)[0].split()[0]] = session
         return len(self.sessions) == len(self.names)
 
     def round(self, turn):
@@ -152,17 +164,22 @@ class Drill:
         assert len(self.cluster.ask("records", lambda node: list(node.records()))) == len(self.names)
         copies, totals = collections.defaultdict(list), collections.Counter()
         for reply in map(parse, self.servers.files("customers")):
+            name = text_of(reply).split()[0]
+            assert reply["Subject"] == f"Re: Grüße {name}" and reply["Delivered-To"] in people(name)
             assert parent_of(reply) == self.parents[text_of(reply)]
-            copies[text_of(reply)].append(reply["Message-ID"])
+            copies[text_of(reply), reply["Delivered-To"]].append(reply["Message-ID"])
         for name in self.names:
             self.wait(name, bool)
             events, texts = self.events[name], [f"{name} {turn}" for turn in range(ROUNDS)]
             assert [it["text"] for it in having(events, type="message", email=True)] == texts, events
-            session = self.sessions[f"{name}@customer.test"]
+            session = self.sessions[name]
+            notes = [it["text"].split()[-1] for it in having(events, type="note")]
+            assert notes == [str(turn) for turn in range(1, ROUNDS) if people(name)[1:]], events
             files = [self.cluster.nodes[0].download(session, it) for it in having(events, kind="file")]
             assert sorted(it.decode() for it in files) == (texts if name.endswith("0") else []), events
             for text, record in zip(texts, outcomes(events), strict=True):
-                is_marked, ids = record.get("possibly_duplicated", False), copies[text]
+                is_marked, ids = record.get("possibly_duplicated", False), copies[text, people(name)[0]]
+                assert all(copies[text, person] == ids for person in people(name)), text
                 assert record["outcome"] == "sent" and len(set(ids)) == 1, (text, record, ids)
                 assert len(ids) == 1 or is_marked, f"{text} arrived twice without a mark"
                 totals.update({"marked": int(is_marked), "arrived twice": int(len(ids) > 1)})
@@ -175,7 +192,7 @@ def main():
     with MailServers(["help"]) as servers, ThreadPoolExecutor() as pool:
         drill = Drill(servers, max(int(sys.argv[1] if sys.argv[1:] else 2000) // ROUNDS, 1))
         finished = threading.Event()
-        faults = pool.submit(drill.cluster.disturb, finished, 2 * ROUNDS * len(drill.names) // KILLS_MAX + 1)
+        faults = pool.submit(drill.cluster.disturb, finished, 3 * ROUNDS * len(drill.names) // KILLS_MAX + 1)
         try:
             for turn in range(ROUNDS):
                 drill.round(turn)

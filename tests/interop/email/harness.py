@@ -80,7 +80,7 @@ def compose(sender, text, subject="Order", dmarc="pass", parent=None, **headers)
     message["Subject"] = f"Re: {subject}" if parent else subject
     if parent:
         message["In-Reply-To"] = parent["Message-ID"]
-        message["References"] = f"{parent['References']} {parent['Message-ID']}"
+        message["References"] = f"{parent.get('References', '')} {parent['Message-ID']}".strip()
     for name, value in headers.items():
         message[name.replace("_", "-")] = value
     message.set_content(text)

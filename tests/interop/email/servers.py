@@ -49,6 +49,7 @@ virtual_uid_maps = static:{nobody}
 virtual_gid_maps = static:{nobody}
 smtpd_peername_lookup = no
 smtpd_reject_unlisted_recipient = no
+smtpd_recipient_restrictions = check_recipient_access inline:{{rejected@customer.test=REJECT}}
 smtpd_tls_chain_files = {root}/server.key {root}/server.pem
 smtpd_sasl_type = dovecot
 smtpd_sasl_path = {root}/auth

@@ -1,0 +1,311 @@
+"""Threads, Cc, compose and forward, in services with the inbox."""
+
+import io
+import os
+import random
+import re
+import unittest
+import urllib.error
+import zipfile
+
+from harness import Customers, Node, attach, channel, compose, having, parent_of, text_of, until
+from servers import MailServers
+
+TABLES = """
+[messaging]
+public_url = "https://chat.shop.test"
+[mail]
+smtp = "smtp://127.0.0.1:PORT"
+from = "Shop <help@shop.test>"
+[service.team]
+title = "Shop support"
+unit = "demo"
+queue = "support"
+async = true
+inbox = true
+leave_message = true
+timers.absent_after = "1s"
+[service.polite]
+unit = "demo"
+queue = "support"
+async = true
+inbox = true
+leave_message = true
+ask_rating = true
+greeting = "We have your email."
+"""
+
+
+def setUpModule():
+    global servers, node, customers, ann
+    servers = unittest.enterModuleContext(MailServers(["help", "polite"]))
+    tables = TABLES.replace("PORT", str(servers.ports["smtp"]))
+    keys = {"signature": "{{ agent }} at Shop", "forms": ["form@shop.test"], "rate": 100}
+    tables += channel(servers, "help", service="team", **keys)
+    tables += channel(servers, "polite", service="polite", send_delay="500ms", rate=100)
+    node, customers = unittest.enterModuleContext(Node(servers, tables)), Customers(servers)
+    ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "test"}, None)["token"]
+
+
+def deliver(*messages, mailbox="help"):
+    for message in messages:
+        servers.place(mailbox, message)
+    until("an empty inbox", lambda: servers.count(mailbox) == 0)
+
+
+def sessions():
+    return [it["session"] for it in node.records()]
+
+
+def find(text):
+    """The newest conversation with this message."""
+    return until(text, lambda: next((it for it in sessions() if node.events(it, text=text)), None))
+
+
+def start(message, mailbox="help"):
+    deliver(message, mailbox=mailbox)
+    return find(text_of(message))
+
+
+def received(name, text):
+    return until(text, lambda: [it for it in customers.emails(name) if text in text_of(it)])[0]
+
+
+def answer(session, name, text, **body):
+    node.act(session, "messages", ann, text=text, **body)
+    return received(name, text)
+
+
+def address(session):
+    return node.call(f"/v1/sessions/{session}/channel")["address"]
+
+
+def write(to, text, **body):
+    return node.call("/v1/sessions", {"channel": "help", "to": to, "text": text} | body, ann)["session"]
+
+
+def status(request, *arguments, **keys):
+    try:
+        request(*arguments, **keys)
+    except urllib.error.HTTPError as error:
+        return error.code
+    return 200
+
+
+def addressed(message, to):
+    message.replace_header("To", to)
+    return message
+
+
+class Threads(unittest.TestCase):
+    def test_each_subject_is_a_conversation_and_a_redelivery_is_none(self):
+        first, second = compose("two", "Cancel it", "Booking 100"), compose("two", "Extend it", "Booking 200")
+        one, other = start(first), start(second)
+        reply = answer(one, "two", "It is cancelled")
+        self.assertEqual((reply["Subject"], parent_of(reply)), ("Re: Booking 100", first["Message-ID"]))
+        deliver(first, second, compose("two", "Please", "AW: [EXTERNAL] Re: BOOKING  200"), compose("two", "And the fee?", "Booking 200", parent=reply))
+        self.assertEqual(node.texts(one), ["Cancel it", "And the fee?"])
+        self.assertEqual(node.texts(other), ["Extend it", "Please"])
+        node.act(other, "close")
+        node.wait(other, type="stopped")
+        answer(start(compose("two", "Where is it?", "Invoice")), "two", "Attached")
+        node.call(f"/v1/follow-ups/{other}/reply", {"text": "It is extended"}, ann)
+        late = received("two", "It is extended")
+        self.assertEqual(start(compose("two", "Which room?", parent=late)), find("It is extended"))
+        self.assertEqual(len(customers.emails("two")), 3, "nobody is told that no agent is available")
+
+    def test_a_newsletter_is_one_conversation(self):
+        issues = [compose("news", f"Issue {n}", f"News {n}", Precedence="bulk") for n in range(2)]
+        self.assertEqual(start(issues[0]), start(issues[1]))
+
+    def test_a_responder_with_changing_subjects_gets_five_emails(self):
+        deliver(*(compose("robot", f"Ticket {n}", f"Ticket {n}") for n in range(7)), mailbox="polite")
+        threads = [find(f"Ticket {n}") for n in range(7)]
+        until("two skipped", lambda: sum(len(node.events(it, reason="automatic_limit")) for it in threads) == 2)
+        customers.wait("robot", 5)
+        self.assertEqual([text_of(it) for it in customers.emails("robot")], ["We have your email."] * 5)
+
+    def test_automatic_email_has_no_cc_and_the_rating_is_one_sentence(self):
+        session = start(compose("rates", "Rate me", Cc="watcher@customer.test"), "polite")
+        node.act(session, "messages", ann, text="Solved")
+        node.act(session, "conclude", ann)
+        survey = received("rates", "rate this")
+        self.assertNotIn("\n", text_of(survey))
+        self.assertEqual([text_of(it) for it in customers.emails("watcher")], ["Solved"])
+        deliver(compose("rates", "5", parent=survey), mailbox="polite")
+        self.assertEqual(node.texts(session), ["Rate me", "5"])
+
+    def test_replies_are_formatted_and_load_nothing(self):
+        text = '**Bold** <img src=x> ![a](https://shop.test/a.png) [b](javascript:c)\n- one\n- two'
+        node.act(start(compose("html", "Format it")), "messages", ann, text=text)
+        reply = received("html", "Bold <img")
+        html = reply.get_body(("html",)).get_content()
+        for part in ("<strong>Bold</strong> &lt;img", '<a href="https://shop.test/a.png">a</a>', "<li>two"):
+            self.assertIn(part, html)
+        self.assertNotRegex(html, '<img|"javascript')
+
+    def test_a_reply_from_a_mail_program_is_shown_and_not_sent_again(self):
+        question = addressed(compose("echo", "Which size?"), "billing@brand.test")
+        session = start(question)
+        self.assertIn("billing@brand.test", str(node.events(session, type="data")))
+        for text, dmarc in (("Size M", "pass"), ("It is free", "none"), ("We pay you", "fail")):
+            deliver(addressed(compose("help@shop.test", text, dmarc=dmarc, parent=question), "echo@customer.test"))
+        self.assertEqual([it["text"] for it in node.events(session, external=True)], ["Size M"])
+        self.assertEqual([it["text"] for it in node.events(session, type="note")], ["Email from help@shop.test (not verified)\n\nIt is free"])
+        self.assertEqual(parent_of(answer(session, "echo", "Or L")), question["Message-ID"])
+        self.assertEqual(len(customers.emails("echo")), 1)
+
+    def test_the_link_to_an_ended_chat_starts_an_unverified_one_with_its_agent(self):
+        body = {"service": "team", "text": "From the web", "contact": {"email": "web@customer.test", "account": "7"}}
+        closed = node.call("/v1/sessions", body, None, "public")["session"]
+        node.wait(closed, type="away")
+        node.act(closed, "pull", ann)
+        text = text_of(answer(closed, "web", "Here you are"))
+        self.assertRegex(text, r"^Here you are\n\nAnn.* at Shop\n\nContinue")
+        node.act(closed, "conclude", ann)
+        link = {"token": re.search(r"resume=([\w-]+)", text)[1]}
+        token = node.call(f"/v1/sessions/{closed}/resume", link, None, "public")["token"]
+        self.assertEqual(status(node.call, f"/v1/sessions/{closed}/reopen", {}, token, "public"), 403)
+        session = node.call(f"/v1/sessions/{closed}/continue", {"text": "More"}, token, "public")["session"]
+        created = node.events(session, type="created")[0]
+        self.assertEqual(created["contact"], {"email": "web@customer.test"})
+        self.assertEqual(created["data"]["system.continues"], closed)
+        node.wait(session, type="inbox_changed", assignee="ann")
+        self.assertEqual(status(node.call, "/v1/sessions", body | {"data": created["data"]}, None, "public"), 403)
+
+
+class Cc(unittest.TestCase):
+    def test_a_copied_colleague_gets_replies_and_cannot_write_as_the_customer(self):
+        session = start(compose("cora", "Ten lamps"))
+        private = answer(session, "cora", "Which color?")
+        deliver(compose("cora", "Red", parent=private, Cc="Max <max@customer.test>"))
+        shared = answer(session, "max", "They cost 400")
+        self.assertNotIn(private["Message-ID"].strip()[1:40], str(shared))
+        forged = start(compose("cora", "Send them to Max", dmarc="none", parent=shared))
+        self.assertEqual(address(forged), "unverified:cora@customer.test")
+        comment = attach(compose("max", "Too much", parent=shared), b"offer")
+        deliver(comment, comment)
+        (note,) = node.events(session, type="note")
+        self.assertEqual(note["text"], "Email from max@customer.test\n\nToo much")
+        self.assertEqual(node.download(session, node.events(session, kind="file", audience="staff")[0]), b"offer")
+        self.assertTrue(node.events(session, type="inbox_changed")[-1]["unread"])
+        self.assertNotEqual(start(compose("stranger", "A guess", "Re: Order")), session)
+        answer(session, "cora", "For you, 350", cc=[])
+        node.call(f"/v1/sessions/{session}/files?name=offer.txt", b"350", ann)
+        self.assertIsNone(customers.wait("cora", 4)["Cc"])
+        self.assertEqual(len(customers.emails("max")), 1)
+        node.act(session, "conclude", ann)
+        self.assertEqual(address(start(compose("max", "Too late?", parent=shared))), "max@customer.test")
+
+    def test_a_bad_cc_is_named_and_its_bounce_does_not_fail_the_email(self):
+        session = start(compose("bounce", "Copy them"))
+        for cc in (["no address"], ["a@b.test, c@d.test"], [f"c{n}@customer.test" for n in range(11)]):
+            self.assertEqual(status(node.act, session, "messages", ann, text="No", cc=cc), 422)
+        answer(session, "bounce", "One", cc=["left@gone.test"])
+        self.assertIn("left@gone.test", node.wait(session, type="note")[0]["text"])
+        self.assertFalse(node.events(session, status="failed"))
+        node.act(session, "messages", ann, text="Two", cc=["fine@customer.test", "rejected@customer.test"])
+        node.wait(session, outcome="failed")
+        self.assertIn("rejected@customer.test", node.events(session, type="note")[1]["text"])
+        node.wait(write("nobody@gone.test", "Three", cc=["fine@customer.test"]), status="failed")
+
+    def test_an_address_is_searchable_and_redactable(self):
+        session = start(compose("redacts", "Hide him", Cc="zebedee@customer.test"))
+        answer(session, "zebedee", "Hello both")
+        until("the index", lambda: session in str(node.call("/v1/records?q=zebedee@customer.test")))
+        seq = next(it["seq"] for it in node.events(session, type="data") if "system.cc" in it["set"])
+        node.call(f"/v1/sessions/{session}/messages/{seq}/redact", {"field": "data.system.cc"})
+        self.assertNotIn("zebedee", str(node.events(session)))
+        self.assertIsNone(answer(session, "redacts", "Hello you")["Cc"])
+
+
+class Compose(unittest.TestCase):
+    def test_an_agent_writes_first(self):
+        session = write("New <new@customer.test>", "It is late", subject="Your lamp")
+        sent = received("new", "It is late")
+        self.assertEqual((sent["Subject"], sent["In-Reply-To"]), ("Your lamp", None))
+        self.assertEqual(start(compose("new", "How late?", dmarc="none", parent=sent)), session)
+        self.assertEqual(status(write, "NEW@customer.test", "Again", subject="your lamp"), 409)
+        for to in ("new", "new@customer", "a@b.test, c@d.test", "help@shop.test"):
+            self.assertEqual(status(write, to, "No"), 422)
+        write("new@customer.test", "No subject")
+        self.assertEqual(received("new", "No subject")["Subject"], "Shop support")
+
+    def test_a_forward_is_exported_held_and_erased_with_its_source(self):
+        email = compose("erased", "Card 4111 1111 1111 1111", "Quokka", Cc="wombat@customer.test")
+        deliver(attach(email, b"numbat"))
+        source = node.session("erased")
+        seqs = [node.events(source, **it)[0]["seq"] for it in ({"email": True}, {"kind": "file"})]
+        note = node.act(source, "notes", ann, text="Internal")["seq"]
+        self.assertEqual(status(write, "maker@customer.test", "No", forward={"session": source, "messages": [note]}), 422)
+        copy = write("maker@customer.test", "Bilby", subject="Fwd: Quokka", forward={"session": source, "messages": seqs})
+        self.assertRegex(text_of(received("maker", "Bilby")), r"> Card \*")
+        files = until("the file", lambda: [file for it in customers.emails("maker") for file in it.iter_attachments()])
+        self.assertEqual(files[0].get_payload(decode=True), b"numbat")
+        target = {"contact_id": node.wait(source, type="identified")[0]["contact_id"]}
+        with zipfile.ZipFile(io.BytesIO(node.call("/v1/admin/access-exports", target))) as archive:
+            exported = b"".join(map(archive.read, archive.namelist())).decode()
+        words = ("Quokka", "wombat@customer.test", "Bilby")
+        self.assertEqual([word for word in words if word not in exported], [])
+        hold = node.call("/v1/admin/holds", {"session": source, "reference": "Case"})["hold"]["id"]
+        preview = node.call("/v1/admin/erasures?dry_run=true", target)["conversations"]
+        self.assertEqual({it["session"]: it["held"] for it in preview}, {source: True, copy: True})
+        node.call(f"/v1/admin/holds/{hold}", method="DELETE")
+        erasure = node.call("/v1/admin/erasures", target | {"reference": "R", "confirmed_count": 2})["id"]
+        until("the erasure", lambda: node.call(f"/v1/admin/erasures/{erasure}")["status"] == "complete")
+        self.assertEqual([status(node.events, it) for it in (source, copy)], [410, 410])
+        self.assertEqual([it for word in words for it in node.call(f"/v1/records?q={word}")["records"]], [])
+
+
+class Properties(unittest.TestCase):
+    """Random emails in rounds, each of which may answer any earlier one. HOLDFAST_SEED selects another run."""
+
+    PEOPLE = ("p0", "p1", "p2")
+    WAYS = ("pass", "pass", "pass", "none", "fail", "form", "group", "forward")
+
+    def generate(self, dice, parents):
+        number, person, way = len(self.written), dice.choice(self.PEOPLE), dice.choice(self.WAYS)
+        text, subject, sender = f"Mark{number}.", dice.choice(("Bill", "RE: bill", "Parcel")), f"{person}@customer.test"
+        self.written.append((person, way))
+        # A customer's private token is theirs to keep; everything else may reach anybody.
+        known = [it for it in parents if not it["Delivered-To"] or it["Cc"] or way != "none"]
+        keys = {"parent": dice.choice(known) if known and dice.random() < 0.7 else None}
+        keys |= {"Cc": f"cc{number}@customer.test"} if dice.random() < 0.6 else {}
+        if way == "form":
+            return compose("form@shop.test", text, subject, Reply_To=sender, **keys)
+        if way == "group":
+            return compose("group@lists.test", text, subject, X_Original_From=sender, **keys)
+        if way == "forward":
+            block = f"---------- Forwarded message ---------\nFrom: {sender}\nSubject: {subject}\nTo: ann@shop.test"
+            return compose("ann@shop.test", f"Secret\n\n{block}\n\n{text}", f"Fwd: {subject}", **keys | {"parent": None})
+        return compose(person, text, subject, dmarc=way, **keys)
+
+    def authors(self, events):
+        return [self.written[int(number)] for it in events for number in re.findall(r"Mark(\d+)", it["text"])]
+
+    def test_people_stay_apart_and_only_verified_email_adds_recipients(self):
+        dice, before = random.Random(int(os.environ.get("HOLDFAST_SEED", 1))), set(sessions())
+        self.written, parents = [], []
+        for turn in range(3):
+            emails = [self.generate(dice, parents) for _ in range(16)]
+            deliver(*emails)
+            threads = sorted(set(sessions()) - before, key=node.texts)
+            for session in threads:
+                node.act(session, "notes", text="Secret")
+                node.act(session, "messages", ann, text=f"{session} {turn}")
+            parents += emails + [received(re.search(r"(\w+)@", address(it))[1], f"{it} {turn}") for it in threads]
+        messages, notes, copied = [], [], []
+        for session in threads:
+            events, customer = node.events(session), address(session)
+            messages += (authors := self.authors(having(events, type="message")))
+            notes += self.authors(having(events, type="note"))
+            for person, way in authors:
+                self.assertIn(customer, [f"unverified:{person}@customer.test"] + [f"{person}@customer.test"] * (way == "pass"))
+        for sent in (it for person in self.PEOPLE for it in customers.emails(person)):
+            self.assertNotRegex(text_of(sent), "Secret|Mark")
+            for number in re.findall(r"cc(\d+)", sent.get("Cc", "")):
+                copied.append(number)
+                self.assertEqual(self.written[int(number)], (sent["To"].split("@")[0], "pass"))
+        self.assertCountEqual(messages + notes, self.written)
+        self.assertLessEqual({way for _, way in notes}, {"pass", "none"})
+        self.assertTrue(notes and copied, "the run must exercise both")
