@@ -1,6 +1,7 @@
 /** Messaging channels, blocking and retraction on the staff pages. The customer's page imports none of it. */
 
 export { ChannelBadge, ChannelIcon } from "./Badge.tsx";
+export { replyCc } from "./composer/Cc.tsx";
 export { EmailHeader } from "./composer/EmailHeader.tsx";
 export { fallbackOf } from "./composer/fallback.ts";
 export { ChannelNotice, ChannelStatus, FallbackPreview } from "./composer/Hints.tsx";

@@ -15,6 +15,7 @@ function redactNested(event: Event, { field, ranges }: EventOf<"message_redacted
     Object.fromEntries(
       Object.entries(values).map(([key, value]) => [key, `${group}.${key}` === field ? redactText(value, ranges) : value]),
     );
+  if (field === "cc" && "cc" in event) return { ...event, cc: redactText(event.cc?.join(", ") ?? "", ranges).split(", ") };
   if (event.type === "message" && field !== "text") {
     const { template, attributes, ...plain } = event;
     return plain;
@@ -63,7 +64,7 @@ export class StaffConversationModel extends ConversationModel {
   }
 
   protected override redact(redaction: EventOf<"message_redacted">): void {
-    super.redact(redaction);
+    if (redaction.field !== "cc") super.redact(redaction);
     this.eventList = this.eventList.map((event) => (event.seq === redaction.of ? redactNested(event, redaction) : event));
     for (const event of redaction.field === "nick" ? this.eventList : []) {
       if (event.type === "joined") this.addParty(event.party);

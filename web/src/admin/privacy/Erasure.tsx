@@ -87,6 +87,7 @@ function Confirmation({
       onClose={onClose}
     >
       <p>{t("session" in subject ? "erasure.conversations" : "erasure.contact", { count })}</p>
+      {"session" in subject && <p>{t("erasure.oneSubject")}</p>}
       <ReferenceField value={reference.value} onInput={(text) => (reference.value = text)} />
       <Field
         label={t("erasure.type", { count: String(count) })}

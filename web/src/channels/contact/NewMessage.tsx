@@ -17,10 +17,14 @@ import { isSms } from "../composer/sms.ts";
 import { filledTemplate, TemplateFields } from "../composer/Templates.tsx";
 import { defaultValue, placeholderCount } from "../composer/template.ts";
 import { tChannel } from "../i18n.ts";
-import { addressOn, defaultChannel, type Recipient, startableChannels, takesPhone } from "./recipient.ts";
+import { EmailFields, emailBody } from "./Email.tsx";
+import { addressOn, hasThreads, defaultChannel, type Recipient, startableChannels, takesPhone } from "./recipient.ts";
 
-function explain(problem: ProblemDetails): string {
-  if (problem.code === "session_open") return tChannel("new.open");
+function explain(problem: ProblemDetails, isEmail: boolean): string {
+  if (problem.code === "session_open") return tChannel(isEmail ? "new.openSubject" : "new.open");
+  if (problem.status === 422 && problem.field === "to" && isEmail) return tChannel("new.badAddress");
+  if (problem.status === 422 && problem.field === "cc") return tChannel("email.badCc");
+  if (problem.status === 422 && problem.field === "forward") return tChannel("new.badSelection");
   return problem.code === "not_allowed" && problem.field === "to" ? tChannel("new.blocked") : staffErrorText(problem);
 }
 
@@ -31,7 +35,6 @@ interface NewMessageProps {
 }
 
 export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessageProps) {
-  const { busy, error, run } = useAction(explain);
   const channels = startableChannels(choices.value?.channels, recipient);
   const chosen = useSignal("");
   const typedAddresses = useSignal<Record<string, string>>({});
@@ -40,10 +43,13 @@ export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessagePr
   /** A request whose outcome is unknown keeps its key, so that sending it again cannot start two conversations. */
   const attempt = useRef({ body: "", key: "" });
   const channel = channels.find((one) => one.channel === chosen.value) ?? defaultChannel(channels, recipient);
+  const isEmail = !!channel && hasThreads(channel);
+  const { busy, error, run } = useAction((problem) => explain(problem, isEmail));
   if (!channel) return null;
   const send = async (fields: FormData) => {
     const message = fields.has("template") ? filledTemplate(fields) : { text: text.value.trim() };
-    const body = { channel: channel.channel, to: String(fields.get("to")), nick: name.value.trim(), ...message };
+    const email = isEmail && emailBody(fields, recipient);
+    const body = { channel: channel.channel, to: String(fields.get("to")), nick: name.value.trim(), ...message, ...email };
     if (attempt.current.body !== JSON.stringify(body)) attempt.current = { body: JSON.stringify(body), key: uid() };
     await run(async () => {
       const { session } = await callStaff("POST /v1/sessions", { header: { "Idempotency-Key": attempt.current.key }, body });
@@ -53,7 +59,7 @@ export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessagePr
   };
   return (
     <FormDialog
-      title={tChannel("new.title")}
+      title={tChannel(recipient.forward ? "email.forward" : "new.title")}
       action={tChannel("new.send")}
       disabled={busy.value}
       error={error.value}
@@ -71,7 +77,7 @@ export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessagePr
       />
       <Field
         name="to"
-        label={tChannel(takesPhone(channel) ? "new.phone" : "new.address")}
+        label={tChannel(takesPhone(channel) ? "new.phone" : isEmail ? "new.to" : "new.address")}
         value={typedAddresses.value[channel.channel] ?? addressOn(channel, recipient)}
         required
         dir="ltr"
@@ -80,18 +86,19 @@ export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessagePr
           (typedAddresses.value = { ...typedAddresses.value, [channel.channel]: currentTarget.value })
         }
       />
-      <Field
+{isEmail ? <EmailFields recipient={recipient} /> :       <Field
         label={tChannel("new.name")}
         hint={tChannel("new.optional")}
         value={name.value}
         autocomplete="off"
         onInput={({ currentTarget }) => (name.value = currentTarget.value)}
-      />
+      />}
       <FirstMessage
         key={channel.channel}
         channel={channel}
         name={name.value.trim()}
         text={text.value}
+ isOptional={!!recipient.forward}
         onText={(typed) => (text.value = typed)}
       />
     </FormDialog>
@@ -107,11 +114,12 @@ const offered = ({ templates }: ChannelChoice, name: string): OfferedTemplate[] 
 interface FirstMessageProps {
   channel: ChannelChoice;
   name: string;
+  isOptional: boolean;
   text: string;
   onText: (text: string) => void;
 }
 
-function FirstMessage({ channel, name, text, onText }: FirstMessageProps) {
+function FirstMessage({ channel, name, isOptional, text, onText }: FirstMessageProps) {
   const hasTemplates = channel.templates.length > 0;
   const usesTemplate = useSignal(hasTemplates && channel.has_window);
   return (
@@ -140,7 +148,7 @@ function FirstMessage({ channel, name, text, onText }: FirstMessageProps) {
             label={tChannel("new.message")}
             lines={4}
             value={text}
-            required
+            required={!isOptional}
             onInput={({ currentTarget }) => onText(currentTarget.value)}
           />
           <p class="channel-status">

@@ -1,6 +1,7 @@
 /** The channels on which staff can write to a person first, and the address on each. Pure. */
 
 import type { ChannelChoice, ContactIdentifier } from "../../api/index.ts";
+import type { ConversationModel } from "../../conversation/index.ts";
 import { isSms } from "../composer/sms.ts";
 
 export interface Recipient {
@@ -8,19 +9,24 @@ export interface Recipient {
   identifiers: readonly ContactIdentifier[];
   /** The channel of the conversation that is shown. */
   channel?: string;
+  /** The conversation that the message forwards. */
+  forward?: { model: ConversationModel; subject: string };
 }
 
 const knownAddress = ({ channel }: ChannelChoice, { identifiers }: Recipient): string | undefined =>
   identifiers.find(({ kind, scope }) => kind === "channel" && scope === channel)?.value;
 
+/** Whether a message has a subject and Cc. */
+export const hasThreads = ({ kind, can_start }: ChannelChoice): boolean => kind === "email" && can_start;
+
 /** Those that accept any address, and those on which the person has written before. */
 export const startableChannels = (all: readonly ChannelChoice[] = [], recipient: Recipient): ChannelChoice[] =>
-  all.filter((channel) => channel.can_start || knownAddress(channel, recipient));
+  all.filter((channel) => (recipient.forward ? hasThreads(channel) : channel.can_start || knownAddress(channel, recipient)));
 
-/** The person's address on the channel, or else their phone number, preferably a verified one. */
+/** The person's address on the channel, or else their email address or phone number, preferably a verified one. */
 export function addressOn(channel: ChannelChoice, recipient: Recipient): string {
-  const phones = recipient.identifiers.filter(({ kind }) => kind === "phone");
-  return knownAddress(channel, recipient) ?? (phones.find(({ verified }) => verified) ?? phones[0])?.value ?? "";
+  const known = recipient.identifiers.filter(({ kind }) => kind === (channel.kind === "email" ? "email" : "phone"));
+  return knownAddress(channel, recipient) ?? (known.find(({ verified }) => verified) ?? known[0])?.value ?? "";
 }
 
 export const takesPhone = ({ kind }: ChannelChoice): boolean => kind === "whatsapp" || isSms(kind);

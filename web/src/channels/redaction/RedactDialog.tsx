@@ -10,6 +10,7 @@ import { hasLevel3 } from "../../staff/choices.ts";
 import { callStaff, isAdmin, isSupervisor } from "../../staff/me.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
+import { FORWARDED_TO } from "../email.ts";
 import { tChannel } from "../i18n.ts";
 import { locate, type Selected, toRanges } from "./ranges.ts";
 import type { Target } from "./targets.ts";
@@ -76,6 +77,7 @@ export function RedactDialog({ model, message, onClose }: RedactDialogProps) {
   const follow = ({ currentTarget }: { currentTarget: HTMLTextAreaElement }) => {
     span.value = { from: currentTarget.selectionStart, to: currentTarget.selectionEnd };
   };
+  const isForwarded = model.events.value.some((event) => event.type === "data" && event.set[FORWARDED_TO]);
   const ranges = toRanges(text, span.value);
   return (
     <FormDialog
@@ -115,6 +117,7 @@ export function RedactDialog({ model, message, onClose }: RedactDialogProps) {
         </p>
       </div>
       {versions.length > 1 && !message.field && <p>{tChannel("redact.versions")}</p>}
+      {isForwarded && <p>{tChannel("redact.forwarded")}</p>}
       <p class="soft">{tChannel("redact.warning")}</p>
     </FormDialog>
   );

@@ -38,6 +38,7 @@ export function dataTargets(events: readonly Event[]): Required<Target>[] {
     if (event.type === "created") return [...values(seq, "contact.", event.contact), ...values(seq, "data.", event.data)];
     if (event.type === "joined" && event.party.role === "customer") return values(seq, "", { nick: event.party.nick });
     if (event.type === "notice" && event.kind === "nick") return values(seq, "", { nick: event.nick });
+    if ("cc" in event && event.cc) return values(seq, "", { cc: event.cc.join(", ") });
     return event.type === "data" ? values(seq, "data.", event.set) : [];
   });
   return all.filter(({ text }) => /[^*]/.test(text));

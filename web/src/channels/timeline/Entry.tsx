@@ -59,6 +59,7 @@ export function Entry(props: RowProps) {
   const isCustomer = model.party(event.by)?.role === "customer" && !("external" in event && event.external);
   const file = row.kind === "file" ? row.event : amendment.file;
   const isOnChannel = channel !== "" && event.audience === "all";
+  const cc = "cc" in event ? event.cc : undefined;
   const isFoldable = event.type === "message" && hasFoldedText(event);
   const classes = [
     "entry",
@@ -100,6 +101,7 @@ export function Entry(props: RowProps) {
       <div class="entry-notes">
         <Notes event={event} amendment={amendment} />
         {!channel && event.type === "message" && event.email && <span>{tChannel("email.by")}</span>}
+        {!!cc?.length && <bdi>Cc: {cc.join(", ")}</bdi>}
         {isFoldable && <FoldButton isUnfolded={isUnfolded} />}
         {delivery && (
           <DeliveryStatus

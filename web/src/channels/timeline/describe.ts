@@ -5,7 +5,7 @@ import type { ConversationModel } from "../../conversation/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { channelOf } from "../../staff/choices.ts";
 import { authorOf } from "../../staff/describe.ts";
-import { CC, SUBJECT } from "../email.ts";
+import { CC, FORWARDED_TO, REPLY_CC, WRITTEN_TO, SUBJECT } from "../email.ts";
 import { tChannel } from "../i18n.ts";
 import { viewOf } from "./view.ts";
 
@@ -22,6 +22,9 @@ export function describeMessaging(event: Event, model: ConversationModel): strin
     case "data": {
       const cc = event.set[CC];
       if (cc) return `Cc: ${isolate(cc)}`;
+      if (event.set[FORWARDED_TO]) return tChannel("email.forwarded");
+      if (event.set[WRITTEN_TO]) return tChannel("email.writtenTo", { address: isolate(event.set[WRITTEN_TO]) });
+      if (REPLY_CC in event.set || event.removed?.includes(REPLY_CC)) return null;
       const subject = event.set[SUBJECT];
       if (subject && channelOf(viewOf(model).peek().channel)?.kind === "email")
         return tChannel("email.subject", { subject: isolate(subject) });

@@ -11,6 +11,8 @@ import { labelOf } from "../labels.ts";
 
 import "../contacts.css";
 
+const SHOWN_ELSEWHERE = /^(system\.(knowledge|forwarded_to|continues)|staff\.email_cc)$/;
+
 export function Fact({ label, children }: { label: string; children: ComponentChildren }) {
   return (
     <div>
@@ -21,8 +23,8 @@ export function Fact({ label, children }: { label: string; children: ComponentCh
 }
 
 export function Attribute({ name, value }: { name: string; value: string }) {
-  // The timeline shows what these stand for.
-  if (name === DEFERRED || name === "system.knowledge") return null;
+  // The timeline and the composer show what these stand for.
+  if (name === DEFERRED || SHOWN_ELSEWHERE.test(name)) return null;
   return (
     <div>
       <dt>{labelOf(name)}</dt>

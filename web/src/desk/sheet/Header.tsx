@@ -2,10 +2,12 @@
 
 import { useMemo } from "preact/hooks";
 import { SUBJECT } from "../../channels/email.ts";
+import { startableChannels, tChannel } from "../../channels/index.ts";
+import { channelName } from "../../channels/session.ts";
 import { openingOf } from "../../channels/timeline/opening.ts";
-import { hasLevel3 } from "../../staff/choices.ts";
+import { choices, hasLevel3 } from "../../staff/choices.ts";
 import { isSupervisor } from "../../staff/index.ts";
-import { AddPersonIcon, BlockIcon, Button, DeskIcon, RightIcon } from "../../ui/index.tsx";
+import { AddPersonIcon, BlockIcon, Button, DeskIcon, MailIcon, RightIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import { tInbox } from "../inbox/i18n.ts";
 import { Park } from "../parking/Park.tsx";
@@ -34,6 +36,7 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
   const serves = isServing(one.facts.value);
   const { value: events } = one.model.events;
   const topic = useMemo(() => data[SUBJECT] || openingOf(events).text, [events]);
+  const forward = { name: "", identifiers: [], channel: channelName(events), forward: { model: one.model, subject: data[SUBJECT] ?? "" } };
   return (
     <header>
       <Back desk={desk} />
@@ -55,6 +58,9 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
             title={tDesk("invite.long")}
             onClick={() => (one.dialog.value = "invite")}
           />
+        )}
+        {serves && startableChannels(choices.value?.channels, forward).length > 0 && (
+          <Button bare small icon={MailIcon} iconLabel={tChannel("email.forward")} onClick={() => (desk.newMessage.value = forward)} />
         )}
         {serves && inbox && <Assign one={one} me={desk.agent} />}
         {!inbox && (serves || (phase === "reading" && !isClosed && isSupervisor.value)) && <Transfer one={one} />}

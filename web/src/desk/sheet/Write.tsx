@@ -9,6 +9,7 @@ import {
   EmailHeader,
   FallbackPreview,
   Quote,
+  replyCc,
   TemplateDialog,
   tChannel,
   useObstacle,
@@ -74,8 +75,9 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     // A note needs no party, so writing one neither joins nor takes the conversation.
     if (isWhisper && (inbox || mentions.length > 0)) return void one.model.thread.post({ op: "note", text: said, mentions });
     const guard = inbox ? { unless_answered: true } : {};
+    const cc = isEmail && channel.cc ? { cc: replyCc(one.model, one.facts.value.data) } : {};
     const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};
-    const id = one.model.send(withChoices(said, content), { audience: to, ...quoted, ...guard, ...(content ? { content } : {}) });
+    const id = one.model.send(withChoices(said, content), { audience: to, ...quoted, ...guard, ...cc, ...(content ? { content } : {}) });
     if (isWhisper) return;
     if (file.value) one.model.files?.addFromResponse(...attached(file.value));
     if (next.current) one.afterSending(id, next.current);
@@ -143,7 +145,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
                 </span>
               )}
             </div>
-            {!isWhisper && <EmailHeader channel={channel} data={one.facts.value.data} />}
+            {!isWhisper && <EmailHeader model={one.model} channel={channel} data={one.facts.value.data} />}
             {quote.value && !isWhisper && (
               <div class="row quoting">
                 <Quote model={one.model} seq={Number(quote.value)} />

@@ -56,6 +56,7 @@ export default {
     one: "{count} Gespräch wird gelöscht, auch wenn es offen ist. Das ist endgültig.",
     other: "{count} Gespräche werden gelöscht, auch offene. Das ist endgültig.",
   },
+  "erasure.oneSubject": "E-Mail-Verläufe mit anderem Betreff bleiben. Um auch sie zu löschen, löschen Sie den Kontakt.",
   "erasure.type": "Geben Sie zur Bestätigung die Zahl der Gespräche ein ({count})",
   "erasure.go": "Endgültig löschen",
   "erasure.requests": "Löschaufträge",

@@ -52,6 +52,7 @@ export default {
     one: "{count} conversation will be erased, even if it is open. This cannot be undone.",
     other: "{count} conversations will be erased, including open ones. This cannot be undone.",
   },
+  "erasure.oneSubject": "Email threads with other subjects stay. To erase those too, erase the contact.",
   "erasure.type": "To confirm, type the number of conversations ({count})",
   "erasure.go": "Erase permanently",
   "erasure.requests": "Erasure requests",

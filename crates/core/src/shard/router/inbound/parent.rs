@@ -1,4 +1,4 @@
-//! Takes an email to the thread that it answers, if its sender is not that thread's customer (rule I9).
+//! Takes an email to the thread that it answers, if its sender is not that thread's customer (rule I10).
 
 use futures_util::future::try_join_all;
 
