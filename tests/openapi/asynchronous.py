@@ -94,4 +94,5 @@ def team_inbox(public, staff):
     staff.request(f"POST {path}/seen", sue, json={})
     staff.request(f"GET {path}", sue)
     staff.request(f"POST {path}/conclude", sue, json={"spam": True})
+    public.request(f"POST {path}/continue", created["token"], 201, json={"text": "It is not spam"})
     staff.request(f"GET {path}/events?from=0", sue)

@@ -76,7 +76,10 @@ class DamagedMailbox(socketserver.StreamRequestHandler):
 def channel_status(documents):
     imap = socketserver.ThreadingTCPServer(("127.0.0.1", 0), DamagedMailbox)
     threading.Thread(target=imap.serve_forever, daemon=True).start()
-    with imap, node(documents, STATUS_CONFIGURATION.replace("IMAP", str(imap.server_address[1]))) as listeners:
+    with (
+        imap,
+        node(documents, STATUS_CONFIGURATION.replace("IMAP", str(imap.server_address[1]))) as listeners,
+    ):
         assert listeners["staff"].request("GET /v1/channels/mail/review", KEY).json()["emails"]
         imap.shutdown()
         channel, _ = listeners["staff"].request("GET /v1/channels", KEY).json()["channels"]

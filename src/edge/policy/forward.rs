@@ -114,6 +114,8 @@ impl Forwarded {
             self.files.push((copy, name.clone(), *bytes));
             let _ = write!(self.text, "\n\n📎 {name}");
         } else if let EventKind::Message { text, .. } | EventKind::Notice(Notice::Url(text)) = &event.what {
+            // A customer's text must not become a link with a hidden target.
+            let text = text.replace("](", "] (");
             let day = Moment(event.at).to_string();
             let _ = write!(self.text, "\n\n{day:.10} {author}\n> {}", text.replace('\n', "\n> "));
         } else {

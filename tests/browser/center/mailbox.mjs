@@ -18,7 +18,10 @@ Two items are missing.<table><tr><th>Item<th>Price<tr><td>Reading lamp<td>40<tr>
 test("a mailbox is set up in the console", async ({ startNode, person }) => {
   const { table, env, deliver, stop } = await mailboxServers();
   const demo = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
-  const node = await startNode(`${demo}[storage]\nlevel = 5\n[service.mail]\nunit = "demo"\nqueue = "support"\nasync = true\n`, env);
+  const node = await startNode(
+    `${demo}[storage]\nlevel = 5\n[service.mail]\nunit = "demo"\nqueue = "support"\nasync = true\n`,
+    env,
+  );
   const sue = await Admin.open(await person(), node.staff, "sue");
   await sue.create("Channels", "Help", "Email");
   await sue.field("Send all email from this mailbox").check();

@@ -43,7 +43,9 @@ class Cluster:
     def __init__(self, servers):
         self.servers, self.nodes, self.kills = servers, [], collections.Counter()
         settings = launcher.cassandra(BINARY, "email")
-        table = SERVICE + channel(servers, "help", service="team", poll_every="1s", send_delay="100ms", rate=100)
+        table = SERVICE + channel(
+            servers, "help", service="team", poll_every="1s", send_delay="100ms", rate=100
+        )
         for name in ("n1", "n2", "n3"):
             node = servers.enter_context(Node(servers, table, settings | {"HOLDFAST_NODE__NAME": name}))
             peer = node.addresses["peer"].split("//")[-1]
@@ -138,7 +140,10 @@ class Drill:
             self.servers.send("help", compose(colleague, f"Note {turn}", parent=parent))
         session = self.sessions[name]
         self.cluster.ask(
-            name, lambda node: node.act(session, "messages", id=f"r{turn}", text=f"{name} {turn}", cc=people(name)[1:])
+            name,
+            lambda node: node.act(
+                session, "messages", id=f"r{turn}", text=f"{name} {turn}", cc=people(name)[1:]
+            ),
         )
 
     def find_sessions(self, node):

@@ -46,7 +46,9 @@ def setUpModule():
 
 
 def status(expected):
-    return until(expected, lambda: having(node.call("/v1/channels")["channels"], name="quirk", status=expected))[0]
+    return until(
+        expected, lambda: having(node.call("/v1/channels")["channels"], name="quirk", status=expected)
+    )[0]
 
 
 def files_with(word):
@@ -78,7 +80,9 @@ class Content(unittest.TestCase):
         self.assertRegex(node.texts(session)[0], "(?s)^canary signed.*From: carrier@.*canary attached")
         subject = {"contact_id": node.wait(session, type="identified")[0]["contact_id"]}
         with zipfile.ZipFile(io.BytesIO(node.call("/v1/admin/access-exports", subject))) as export:
-            self.assertLessEqual({b"canary packed", b"canary inner"}, set(map(export.read, export.namelist())))
+            self.assertLessEqual(
+                {b"canary packed", b"canary inner"}, set(map(export.read, export.namelist()))
+            )
         self.assertTrue(files_with(b"canary packed"))
         erasure = node.call("/v1/admin/erasures", subject | {"reference": "test", "confirmed_count": 1})
         until("the erasure", lambda: node.call(f"/v1/admin/erasures/{erasure['id']}")["status"] != "running")
@@ -93,10 +97,15 @@ class Content(unittest.TestCase):
         abuse.set_type("multipart/report")
         abuse.set_param("report-type", "feedback-report")
         away = compose("away", "Please call me.", Auto_Submitted="auto-replied")
-        servers.send("ask", abuse, away, compose("no-reply", "Hi"), compose("mx", "Hi", "Undeliverable: Order"))
+        servers.send(
+            "ask", abuse, away, compose("no-reply", "Hi"), compose("mx", "Hi", "Undeliverable: Order")
+        )
         servers.place("ask", compose("old", "Question"), time.time() - 3 * 86400)
         for name in ("abuse", "away", "no-reply", "mx", "old"):
-            (session,) = until(name, lambda key=f"{name}@": [it for it, to in node.addresses_by_session().items() if key in to])
+            (session,) = until(
+                name,
+                lambda key=f"{name}@": [it for it, to in node.addresses_by_session().items() if key in to],
+            )
             node.wait(session, type="queued")
             self.assertEqual((node.events(session, outcome="sent"), customers.emails(name)), ([], []))
 
@@ -141,12 +150,16 @@ class Providers(unittest.TestCase):
         servers.send("quirk", *(compose("damaged", f"Email {number}") for number in range(4)))
         until("the emails", lambda: servers.count("quirk") == 4)
         servers.renumber("quirk")
-        responses = self.respond(imap, {rb"FETCH 1000\b|1002 \(BODY": b"TAG NO damaged", b"FETCH 1001 ": b"TAG OK omitted"})
+        responses = self.respond(
+            imap, {rb"FETCH 1000\b|1002 \(BODY": b"TAG NO damaged", b"FETCH 1001 ": b"TAG OK omitted"}
+        )
         session = node.session("damaged")
         until("the error", lambda: "does not return" in status("failing")["last_error"]["detail"])
         listed = node.call("/v1/channels/quirk/review")["emails"]
         self.assertEqual([it["reason"] for it in listed], ["unavailable"] * 3)
-        self.assertRegex(node.call("/metrics", listener="ops"), rb'oldest_timestamp_seconds\{channel="quirk"\} 1')
+        self.assertRegex(
+            node.call("/metrics", listener="ops"), rb'oldest_timestamp_seconds\{channel="quirk"\} 1'
+        )
         responses.clear()
         node.wait(session, 4, email=True)
 
@@ -155,7 +168,9 @@ class Providers(unittest.TestCase):
         self.assertIn("rejected the login", status("credentials_rejected")["last_error"]["detail"])
 
     def test_the_connection_test_passes_with_required_id_nested_folders_and_a_broken_move(self):
-        self.respond(imap, {b"UID MOVE": b"[COPYUID 1 1 1]\r\nTAG OK done", b'"Review"': b"TAG NO invalid name"})
+        self.respond(
+            imap, {b"UID MOVE": b"[COPYUID 1 1 1]\r\nTAG OK done", b'"Review"': b"TAG NO invalid name"}
+        )
         commands, answer = [], imap.answer
         imap.answer = lambda data: commands.append(data) or answer(data)
         report = node.call("/v1/admin/channels/quirk/check", {})
@@ -172,7 +187,12 @@ class Providers(unittest.TestCase):
             responses = self.respond(smtp, {b"^DATA": reply})
             node.act(session, "messages", text="Answer")
             until("the error", lambda: "sending quota" in status("credentials_rejected")["last_error"]["fix"])
-            until("the alert", lambda: re.search(rb'delivery_failing\{.*"quirk".*rejected.*\} 1', node.call("/metrics", listener="ops")))
+            until(
+                "the alert",
+                lambda: re.search(
+                    rb'delivery_failing\{.*"quirk".*rejected.*\} 1', node.call("/metrics", listener="ops")
+                ),
+            )
             responses.clear()
             self.assertEqual(text_of(customers.wait("quota", number)), "Answer")
             status("ok")

@@ -75,7 +75,13 @@ def setUpModule():
         AGENT.format(name="staff", temporary="false", password=password),
         channel(servers, "help"),
         channel(servers, "greet", service="greet", forms=["form@shop.test"], colleague_forwards=True),
-        channel(servers, "public", colleague_forwards=True, username="public@shop.test", **{"from": "shop@gmx.test"}),
+        channel(
+            servers,
+            "public",
+            colleague_forwards=True,
+            username="public@shop.test",
+            **{"from": "shop@gmx.test"},
+        ),
     ]
     node, customers = unittest.enterModuleContext(Node(servers, "".join(tables))), Customers(servers)
 

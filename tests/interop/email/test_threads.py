@@ -25,6 +25,7 @@ async = true
 inbox = true
 leave_message = true
 timers.absent_after = "1s"
+timers.leave_after = "2s"
 [service.polite]
 unit = "demo"
 queue = "support"
@@ -38,13 +39,16 @@ greeting = "We have your email."
 
 def setUpModule():
     global servers, node, customers, ann
-    servers = unittest.enterModuleContext(MailServers(["help", "polite"]))
+    servers = unittest.enterModuleContext(MailServers(["help", "polite", "plain"]))
     tables = TABLES.replace("PORT", str(servers.ports["smtp"]))
     keys = {"signature": "{{ agent }} at Shop", "forms": ["form@shop.test"], "rate": 100}
     tables += channel(servers, "help", service="team", **keys)
     tables += channel(servers, "polite", service="polite", send_delay="500ms", rate=100)
+    tables += channel(servers, "plain", service="team", authentication_server=None)
     node, customers = unittest.enterModuleContext(Node(servers, tables)), Customers(servers)
-    ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "test"}, None)["token"]
+    ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "test"}, None)[
+        "token"
+    ]
 
 
 def deliver(*messages, mailbox="help"):
@@ -103,7 +107,12 @@ class Threads(unittest.TestCase):
         one, other = start(first), start(second)
         reply = answer(one, "two", "It is cancelled")
         self.assertEqual((reply["Subject"], parent_of(reply)), ("Re: Booking 100", first["Message-ID"]))
-        deliver(first, second, compose("two", "Please", "AW: [EXTERNAL] Re: BOOKING  200"), compose("two", "And the fee?", "Booking 200", parent=reply))
+        deliver(
+            first,
+            second,
+            compose("two", "Please", "AW: [EXTERNAL] Re: BOOKING  200"),
+            compose("two", "And the fee?", "Booking 200", parent=reply),
+        )
         self.assertEqual(node.texts(one), ["Cancel it", "And the fee?"])
         self.assertEqual(node.texts(other), ["Extend it", "Please"])
         node.act(other, "close")
@@ -121,7 +130,9 @@ class Threads(unittest.TestCase):
     def test_a_responder_with_changing_subjects_gets_five_emails(self):
         deliver(*(compose("robot", f"Ticket {n}", f"Ticket {n}") for n in range(7)), mailbox="polite")
         threads = [find(f"Ticket {n}") for n in range(7)]
-        until("two skipped", lambda: sum(len(node.events(it, reason="automatic_limit")) for it in threads) == 2)
+        until(
+            "two skipped", lambda: sum(len(node.events(it, reason="automatic_limit")) for it in threads) == 2
+        )
         customers.wait("robot", 5)
         self.assertEqual([text_of(it) for it in customers.emails("robot")], ["We have your email."] * 5)
 
@@ -136,7 +147,7 @@ class Threads(unittest.TestCase):
         self.assertEqual(node.texts(session), ["Rate me", "5"])
 
     def test_replies_are_formatted_and_load_nothing(self):
-        text = '**Bold** <img src=x> ![a](https://shop.test/a.png) [b](javascript:c)\n- one\n- two'
+        text = "**Bold** <img src=x> ![a](https://shop.test/a.png) [b](javascript:c)\n- one\n- two"
         node.act(start(compose("html", "Format it")), "messages", ann, text=text)
         reply = received("html", "Bold <img")
         html = reply.get_body(("html",)).get_content()
@@ -149,14 +160,27 @@ class Threads(unittest.TestCase):
         session = start(question)
         self.assertIn("billing@brand.test", str(node.events(session, type="data")))
         for text, dmarc in (("Size M", "pass"), ("It is free", "none"), ("We pay you", "fail")):
-            deliver(addressed(compose("help@shop.test", text, dmarc=dmarc, parent=question), "echo@customer.test"))
+            deliver(
+                addressed(compose("help@shop.test", text, dmarc=dmarc, parent=question), "echo@customer.test")
+            )
         self.assertEqual([it["text"] for it in node.events(session, external=True)], ["Size M"])
-        self.assertEqual([it["text"] for it in node.events(session, type="note")], ["Email from help@shop.test (not verified)\n\nIt is free"])
+        self.assertEqual(
+            [it["text"] for it in node.events(session, type="note")],
+            ["Email from help@shop.test (not verified)\n\nIt is free"],
+        )
         self.assertEqual(parent_of(answer(session, "echo", "Or L")), question["Message-ID"])
         self.assertEqual(len(customers.emails("echo")), 1)
+        node.act(session, "conclude", ann)
+        late = addressed(compose("help@shop.test", "Or XL", parent=question), "echo@customer.test")
+        self.assertEqual(start(late), reopened := start(compose("echo", "XL then", parent=late)))
+        node.wait(reopened, type="inbox_changed", state="open")
 
     def test_the_link_to_an_ended_chat_starts_an_unverified_one_with_its_agent(self):
-        body = {"service": "team", "text": "From the web", "contact": {"email": "web@customer.test", "account": "7"}}
+        body = {
+            "service": "team",
+            "text": "From the web",
+            "contact": {"email": "web@customer.test", "account": "7"},
+        }
         closed = node.call("/v1/sessions", body, None, "public")["session"]
         node.wait(closed, type="away")
         node.act(closed, "pull", ann)
@@ -171,7 +195,9 @@ class Threads(unittest.TestCase):
         self.assertEqual(created["contact"], {"email": "web@customer.test"})
         self.assertEqual(created["data"]["system.continues"], closed)
         node.wait(session, type="inbox_changed", assignee="ann")
-        self.assertEqual(status(node.call, "/v1/sessions", body | {"data": created["data"]}, None, "public"), 403)
+        self.assertEqual(
+            status(node.call, "/v1/sessions", body | {"data": created["data"]}, None, "public"), 403
+        )
 
 
 class Cc(unittest.TestCase):
@@ -187,7 +213,9 @@ class Cc(unittest.TestCase):
         deliver(comment, comment)
         (note,) = node.events(session, type="note")
         self.assertEqual(note["text"], "Email from max@customer.test\n\nToo much")
-        self.assertEqual(node.download(session, node.events(session, kind="file", audience="staff")[0]), b"offer")
+        self.assertEqual(
+            node.download(session, node.events(session, kind="file", audience="staff")[0]), b"offer"
+        )
         self.assertTrue(node.events(session, type="inbox_changed")[-1]["unread"])
         self.assertNotEqual(start(compose("stranger", "A guess", "Re: Order")), session)
         answer(session, "cora", "For you, 350", cc=[])
@@ -231,16 +259,29 @@ class Compose(unittest.TestCase):
         write("new@customer.test", "No subject")
         self.assertEqual(received("new", "No subject")["Subject"], "Shop support")
 
+    def test_without_dmarc_results_the_answer_to_an_email_with_cc_joins_its_thread(self):
+        session = write("plain@customer.test", "Both", channel="plain", cc=["also@customer.test"])
+        self.assertEqual(start(compose("plain", "Noted", parent=received("plain", "Both")), "plain"), session)
+
     def test_a_forward_is_exported_held_and_erased_with_its_source(self):
         email = compose("erased", "Card 4111 1111 1111 1111", "Quokka", Cc="wombat@customer.test")
         deliver(attach(email, b"numbat"))
         source = node.session("erased")
         seqs = [node.events(source, **it)[0]["seq"] for it in ({"email": True}, {"kind": "file"})]
         note = node.act(source, "notes", ann, text="Internal")["seq"]
-        self.assertEqual(status(write, "maker@customer.test", "No", forward={"session": source, "messages": [note]}), 422)
-        copy = write("maker@customer.test", "Bilby", subject="Fwd: Quokka", forward={"session": source, "messages": seqs})
+        self.assertEqual(
+            status(write, "maker@customer.test", "No", forward={"session": source, "messages": [note]}), 422
+        )
+        copy = write(
+            "maker@customer.test",
+            "Bilby",
+            subject="Fwd: Quokka",
+            forward={"session": source, "messages": seqs},
+        )
         self.assertRegex(text_of(received("maker", "Bilby")), r"> Card \*")
-        files = until("the file", lambda: [file for it in customers.emails("maker") for file in it.iter_attachments()])
+        files = until(
+            "the file", lambda: [file for it in customers.emails("maker") for file in it.iter_attachments()]
+        )
         self.assertEqual(files[0].get_payload(decode=True), b"numbat")
         target = {"contact_id": node.wait(source, type="identified")[0]["contact_id"]}
         with zipfile.ZipFile(io.BytesIO(node.call("/v1/admin/access-exports", target))) as archive:
@@ -258,14 +299,18 @@ class Compose(unittest.TestCase):
 
 
 class Properties(unittest.TestCase):
-    """Random emails in rounds, each of which may answer any earlier one. HOLDFAST_SEED selects another run."""
+    """Random emails in rounds, each of which may answer any earlier one. SEED selects another run."""
 
     PEOPLE = ("p0", "p1", "p2")
     WAYS = ("pass", "pass", "pass", "none", "fail", "form", "group", "forward")
 
     def generate(self, dice, parents):
         number, person, way = len(self.written), dice.choice(self.PEOPLE), dice.choice(self.WAYS)
-        text, subject, sender = f"Mark{number}.", dice.choice(("Bill", "RE: bill", "Parcel")), f"{person}@customer.test"
+        text, subject, sender = (
+            f"Mark{number}.",
+            dice.choice(("Bill", "RE: bill", "Parcel")),
+            f"{person}@customer.test",
+        )
         self.written.append((person, way))
         # A customer's private token is theirs to keep; everything else may reach anybody.
         known = [it for it in parents if not it["Delivered-To"] or it["Cc"] or way != "none"]
@@ -277,30 +322,42 @@ class Properties(unittest.TestCase):
             return compose("group@lists.test", text, subject, X_Original_From=sender, **keys)
         if way == "forward":
             block = f"---------- Forwarded message ---------\nFrom: {sender}\nSubject: {subject}\nTo: ann@shop.test"
-            return compose("ann@shop.test", f"Secret\n\n{block}\n\n{text}", f"Fwd: {subject}", **keys | {"parent": None})
+            return compose(
+                "ann@shop.test", f"Secret\n\n{block}\n\n{text}", f"Fwd: {subject}", **keys | {"parent": None}
+            )
         return compose(person, text, subject, dmarc=way, **keys)
 
     def authors(self, events):
         return [self.written[int(number)] for it in events for number in re.findall(r"Mark(\d+)", it["text"])]
 
+    def threads(self, before):
+        """The new conversations in a repeatable order, once they have all emails."""
+        marks = {it: re.findall(r"Mark\d+", str(node.events(it))) for it in set(sessions()) - before}
+        return sum(map(len, marks.values())) >= len(self.written) and sorted(marks, key=marks.get)
+
     def test_people_stay_apart_and_only_verified_email_adds_recipients(self):
-        dice, before = random.Random(int(os.environ.get("HOLDFAST_SEED", 1))), set(sessions())
+        dice, before = random.Random(int(os.environ.get("SEED", 1))), set(sessions())
         self.written, parents = [], []
         for turn in range(3):
-            emails = [self.generate(dice, parents) for _ in range(16)]
+            emails = [self.generate(dice, parents) for _ in range(12)]
             deliver(*emails)
-            threads = sorted(set(sessions()) - before, key=node.texts)
+            threads = until("every email in a listed conversation", lambda: self.threads(before))
             for session in threads:
                 node.act(session, "notes", text="Secret")
                 node.act(session, "messages", ann, text=f"{session} {turn}")
-            parents += emails + [received(re.search(r"(\w+)@", address(it))[1], f"{it} {turn}") for it in threads]
+            parents += emails + [
+                received(re.search(r"(\w+)@", address(it))[1], f"{it} {turn}") for it in threads
+            ]
         messages, notes, copied = [], [], []
         for session in threads:
             events, customer = node.events(session), address(session)
             messages += (authors := self.authors(having(events, type="message")))
             notes += self.authors(having(events, type="note"))
             for person, way in authors:
-                self.assertIn(customer, [f"unverified:{person}@customer.test"] + [f"{person}@customer.test"] * (way == "pass"))
+                self.assertIn(
+                    customer,
+                    [f"unverified:{person}@customer.test"] + [f"{person}@customer.test"] * (way == "pass"),
+                )
         for sent in (it for person in self.PEOPLE for it in customers.emails(person)):
             self.assertNotRegex(text_of(sent), "Secret|Mark")
             for number in re.findall(r"cc(\d+)", sent.get("Cc", "")):

@@ -48,7 +48,9 @@ pub(super) async fn prepare(
     if to.eq_ignore_ascii_case(mailbox.address()) {
         return Err(Problem::malformed("to", "`to` must not be the channel's own address."));
     }
-    *address = ChannelAddress::of_email(&to, is_verified);
+    // The token of an email with Cc verifies nobody, so only DMARC could take the answer to a verified thread.
+    let can_verify = mailbox.authenticates_senders() || body.cc.as_ref().is_none_or(Vec::is_empty);
+    *address = ChannelAddress::of_email(&to, is_verified && can_verify);
     body.nick.get_or_insert_with(|| to.chars().take(crate::limits::NICK_CHARS).collect());
     let forward = match &body.forward {
         Some(asked) => Some(caller.forwarded(asked, service).await?),

@@ -88,8 +88,8 @@ impl Arrival<'_> {
         let mut event =
             self.message(email, origin).event.filter(|event| event.facts.contains_key(keys::PARENT))?;
         // Servers do not authenticate what their own users submit. Anything else may be a customer's forgery.
-        let is_authentic =
-            headers.authentication.is_none() || headers.dmarc(trusted_server(self.mailbox)) == Dmarc::Pass;
+        let is_authentic = headers.authentication.is_none() && self.mailbox.authenticates_senders()
+            || headers.dmarc(trusted_server(self.mailbox)) == Dmarc::Pass;
         event.addresses = vec![ChannelAddress::of_email(&origin.sender.address, is_authentic)];
         event
             .facts

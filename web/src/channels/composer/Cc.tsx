@@ -11,7 +11,9 @@ type Userdata = Readonly<Record<string, string>>;
 
 /** Includes a change that the server has not confirmed yet. */
 export function replyCc({ outbox }: ConversationModel, data: Userdata): string[] {
-  const pending = outbox.value.flatMap(({ frame, state }) => (frame.op === "data" && state !== "refused" ? (frame.set?.[REPLY_CC] ?? []) : []));
+  const pending = outbox.value.flatMap(({ frame, state }) =>
+    frame.op === "data" && state !== "refused" ? (frame.set?.[REPLY_CC] ?? []) : [],
+  );
   return addressesIn(pending.at(-1) ?? data[REPLY_CC]).filter(isAddress);
 }
 
@@ -33,7 +35,13 @@ export function Cc({ model, data }: { model: ConversationModel; data: Userdata }
       {chosen.map((address) => (
         <span key={address} class="chip">
           <bdi class="cut">{address}</bdi>
-          <Button bare small icon={CloseIcon} iconLabel={tChannel("email.remove", { address })} onClick={() => store(chosen.filter((other) => other !== address))} />
+          <Button
+            bare
+            small
+            icon={CloseIcon}
+            iconLabel={tChannel("email.remove", { address })}
+            onClick={() => store(chosen.filter((other) => other !== address))}
+          />
         </span>
       ))}
       {suggested.slice(0, CC_MAX - chosen.length).map((address) => (

@@ -2,11 +2,11 @@
 
 import type { SessionChannel } from "../../api/index.ts";
 import type { ConversationModel } from "../../conversation/index.ts";
-import { inboxAddress } from "../../staff/index.ts";
-import { Cc } from "./Cc.tsx";
 import { isolate } from "../../i18n/index.ts";
-import { bareAddress, CC, isUnverified, SUBJECT, CONTINUES, FORWARDED_TO, WRITTEN_TO } from "../email.ts";
+import { inboxAddress } from "../../staff/index.ts";
+import { bareAddress, CC, CONTINUES, FORWARDED_TO, isUnverified, SUBJECT, WRITTEN_TO } from "../email.ts";
 import { tChannel } from "../i18n.ts";
+import { Cc } from "./Cc.tsx";
 
 import "../channels.css";
 

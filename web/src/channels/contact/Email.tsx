@@ -18,7 +18,13 @@ export function EmailFields({ recipient: { forward } }: { recipient: Recipient }
   return (
     <>
       <Field name="cc" label="Cc" hint={tChannel("new.optional")} dir="ltr" autocomplete="off" />
-      <Field name="subject" label={tChannel("new.subject")} defaultValue={forward?.subject ? `Fwd: ${forward.subject}` : ""} required autocomplete="off" />
+      <Field
+        name="subject"
+        label={tChannel("new.subject")}
+        defaultValue={forward?.subject ? `Fwd: ${forward.subject}` : ""}
+        required
+        autocomplete="off"
+      />
       {forward && <Selection model={forward.model} />}
     </>
   );
@@ -40,7 +46,9 @@ function Selection({ model }: { model: ConversationModel }) {
           <label key={event.seq} class="option">
             <input type="checkbox" name="forward" value={event.seq} defaultChecked={model.party(event.by)?.role === "customer"} />
             <span class="grow">
-              <span class="cut" dir="auto">{messageText(event)}</span>
+              <span class="cut" dir="auto">
+                {messageText(event)}
+              </span>
               <span class="small-text soft">{authorOf(event, model)}</span>
             </span>
           </label>

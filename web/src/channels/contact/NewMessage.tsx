@@ -18,7 +18,7 @@ import { filledTemplate, TemplateFields } from "../composer/Templates.tsx";
 import { defaultValue, placeholderCount } from "../composer/template.ts";
 import { tChannel } from "../i18n.ts";
 import { EmailFields, emailBody } from "./Email.tsx";
-import { addressOn, hasThreads, defaultChannel, type Recipient, startableChannels, takesPhone } from "./recipient.ts";
+import { addressOn, defaultChannel, hasThreads, type Recipient, startableChannels, takesPhone } from "./recipient.ts";
 
 function explain(problem: ProblemDetails, isEmail: boolean): string {
   if (problem.code === "session_open") return tChannel(isEmail ? "new.openSubject" : "new.open");
@@ -86,19 +86,23 @@ export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessagePr
           (typedAddresses.value = { ...typedAddresses.value, [channel.channel]: currentTarget.value })
         }
       />
-{isEmail ? <EmailFields recipient={recipient} /> :       <Field
-        label={tChannel("new.name")}
-        hint={tChannel("new.optional")}
-        value={name.value}
-        autocomplete="off"
-        onInput={({ currentTarget }) => (name.value = currentTarget.value)}
-      />}
+      {isEmail ? (
+        <EmailFields recipient={recipient} />
+      ) : (
+        <Field
+          label={tChannel("new.name")}
+          hint={tChannel("new.optional")}
+          value={name.value}
+          autocomplete="off"
+          onInput={({ currentTarget }) => (name.value = currentTarget.value)}
+        />
+      )}
       <FirstMessage
         key={channel.channel}
         channel={channel}
         name={name.value.trim()}
         text={text.value}
- isOptional={!!recipient.forward}
+        isOptional={!!recipient.forward}
         onText={(typed) => (text.value = typed)}
       />
     </FormDialog>

@@ -5,7 +5,7 @@ import type { ConversationModel } from "../../conversation/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { channelOf } from "../../staff/choices.ts";
 import { authorOf } from "../../staff/describe.ts";
-import { CC, FORWARDED_TO, REPLY_CC, WRITTEN_TO, SUBJECT } from "../email.ts";
+import { CC, FORWARDED_TO, REPLY_CC, SUBJECT, WRITTEN_TO } from "../email.ts";
 import { tChannel } from "../i18n.ts";
 import { viewOf } from "./view.ts";
 

@@ -36,7 +36,12 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
   const serves = isServing(one.facts.value);
   const { value: events } = one.model.events;
   const topic = useMemo(() => data[SUBJECT] || openingOf(events).text, [events]);
-  const forward = { name: "", identifiers: [], channel: channelName(events), forward: { model: one.model, subject: data[SUBJECT] ?? "" } };
+  const forward = {
+    name: "",
+    identifiers: [],
+    channel: channelName(events),
+    forward: { model: one.model, subject: data[SUBJECT] ?? "" },
+  };
   return (
     <header>
       <Back desk={desk} />
@@ -60,7 +65,13 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
           />
         )}
         {serves && startableChannels(choices.value?.channels, forward).length > 0 && (
-          <Button bare small icon={MailIcon} iconLabel={tChannel("email.forward")} onClick={() => (desk.newMessage.value = forward)} />
+          <Button
+            bare
+            small
+            icon={MailIcon}
+            iconLabel={tChannel("email.forward")}
+            onClick={() => (desk.newMessage.value = forward)}
+          />
         )}
         {serves && inbox && <Assign one={one} me={desk.agent} />}
         {!inbox && (serves || (phase === "reading" && !isClosed && isSupervisor.value)) && <Transfer one={one} />}

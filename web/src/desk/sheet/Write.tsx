@@ -77,7 +77,13 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     const guard = inbox ? { unless_answered: true } : {};
     const cc = isEmail && channel.cc ? { cc: replyCc(one.model, one.facts.value.data) } : {};
     const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};
-    const id = one.model.send(withChoices(said, content), { audience: to, ...quoted, ...guard, ...cc, ...(content ? { content } : {}) });
+    const id = one.model.send(withChoices(said, content), {
+      audience: to,
+      ...quoted,
+      ...guard,
+      ...cc,
+      ...(content ? { content } : {}),
+    });
     if (isWhisper) return;
     if (file.value) one.model.files?.addFromResponse(...attached(file.value));
     if (next.current) one.afterSending(id, next.current);
@@ -106,7 +112,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
           if (mention.onKey(key) || onKey(key)) return true;
           // Enter starts a new line.
           if (isEmail && !key.altKey && !key.ctrlKey && !key.metaKey) return true;
-          if (obstacle && isSend(key)) {
+          if (isSend(key) && (obstacle || (key.target as HTMLTextAreaElement).form?.reportValidity() === false)) {
             key.preventDefault();
             return true;
           }

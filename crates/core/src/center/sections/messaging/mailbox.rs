@@ -69,6 +69,12 @@ pub struct Mailbox {
 }
 
 impl Mailbox {
+    /// Whether a trusted server reports DMARC results.
+    #[must_use]
+    pub const fn authenticates_senders(&self) -> bool {
+        self.authentication_server.is_some() || self.microsoft_authentication
+    }
+
     fn validate(&self, table: &mut Table<'_>) {
         let has_oauth = self.mail.oauth.is_some();
         if !has_oauth && !table.has("password") && !table.has("imap_password") {

@@ -92,6 +92,14 @@ pub(super) fn samples() -> Vec<(String, Request)> {
         ("overview", Request::Overview),
         ("import", Request::Import(Box::new(an_import()))),
         ("published", Request::Published { journal: JournalId::Agent(ann(), 4), load: true }),
+        (
+            "continue",
+            Request::Continue {
+                session: SESSION,
+                party: crate::types::PartyId(1),
+                first: crate::shard::api::request::FirstMessage { key: SESSION, text: "hello".into() },
+            },
+        ),
         ("reopen", Request::Reopen { session: SESSION, party: crate::types::PartyId(1) }),
     ];
     let calls = calls.into_iter().chain(agent_acts().into_iter().map(|(name, act)| (name, agent(act))));
