@@ -1,5 +1,5 @@
 // An agent desktop for the terminal that keeps working through a failover. It needs only Node.js 20.
-// Usage: HOLDFAST_PASSWORD=... node desktop.mjs AGENT STAFF_URL...
+// Usage: AGENT_PASSWORD=... node desktop.mjs AGENT STAFF_URL...
 // Type a reply, or /accept, /next, /transfer QUEUE, /done OUTCOME, /ready or /quit.
 
 import { randomUUID } from "node:crypto";
@@ -100,7 +100,7 @@ function fail(error) {
 }
 
 if (!nodes.length) fail(new Error("Usage: node desktop.mjs AGENT STAFF_URL..."));
-const password = process.env.HOLDFAST_PASSWORD;
+const password = process.env.AGENT_PASSWORD;
 ({ token } = await call("/v1/sign-in", { agent, password, device: "terminal" }).catch(fail));
 await perform("/ready").catch(fail);
 let isQuitting = false;

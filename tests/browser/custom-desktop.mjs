@@ -19,7 +19,7 @@ const agent = (name, queue) =>
 const CENTER = `${SHOP}[queue.billing]\nunit = "shop"\n${agent("ann", "desk")}${agent("ben", "billing")}`;
 
 function desktop(name, urls) {
-  const child = spawn(process.execPath, [EXAMPLE, name, ...urls], { env: { HOLDFAST_PASSWORD: "holdfast-demo" } });
+  const child = spawn(process.execPath, [EXAMPLE, name, ...urls], { env: { AGENT_PASSWORD: "holdfast-demo" } });
   process.on("exit", () => child.kill());
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
