@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::center::Center;
+use crate::center::{Agent, Center, StaffRole};
 use crate::session::{Head, RecordState};
 use crate::types::{AgentId, SessionId, Time};
 
@@ -114,14 +114,19 @@ impl Recipient {
 
     fn is_concerned(&self, center: &Center, (unit, reason): &Topic) -> bool {
         let Self::Agent(name) = self else { return true };
-        let is_theirs = match reason {
+        let Some(account) = center.agents.get(name).filter(|it| it.units.contains(unit)) else {
+            return false;
+        };
+        match reason {
             Reason::Unread(agent) | Reason::Mention(agent) => agent == name,
             Reason::Unattended { queue, assignee } => {
+                let serves =
+                    |agent: &Agent| queue.as_ref().is_some_and(|queue| agent.serves().contains(queue));
                 assignee.as_ref() == Some(name)
                     || center.is_shown_unattended(name, unit, queue.as_deref(), assignee.as_ref())
+                    || account.roles.contains(&StaffRole::Supervisor) && !center.agents.values().any(serves)
             }
-        };
-        is_theirs && center.agents.get(name).is_some_and(|agent| agent.units.contains(unit))
+        }
     }
 }
 

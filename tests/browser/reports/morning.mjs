@@ -22,6 +22,8 @@ test("the demo opens on a morning that can be worked, and that reports judge by 
   await names("mine").toEqual(["Hannah", "Mateo", "Priya", "Tom"]);
   await names("unattended").toEqual(["Amira", "Best", "Greta", "Jonas", "Lucy"]);
   await names("parked").toEqual(["Marie", "Oliver"]);
+  const sue = await signIn(node, "sue");
+  expect(await sue("/v1/board")).toMatchObject({ open: [], waiting: [] });
 
   const page = await person({ width: 1366, height: 768 });
   const shows = (address, cells) =>
@@ -35,7 +37,7 @@ test("the demo opens on a morning that can be worked, and that reports judge by 
   await page.locator("input[type=password]").fill("holdfast-demo");
   await page.keyboard.press("Enter");
   await page.locator(".report-body").waitFor();
-  await shows("/reports", ["5", "3", "3", "75.0%", "1", /41/]);
+  await shows("/reports", ["5", "3", "3", "75.0%", "1", "41:20 min"]);
 
   await node.kill();
   await node.start();

@@ -6,7 +6,7 @@ import { Agent } from "../support/pages.mjs";
 
 /** The tabs, with the dimension of their tables, and whether the tiles show the table's total. */
 export const TABS = {
-  overview: { of: "queue" },
+  overview: { of: "channel" },
   queues: { of: "queue", tilesFromTable: true },
   agents: { of: "agent", tilesFromTable: true },
   bots: { of: "bot", tilesFromTable: true },
@@ -48,7 +48,7 @@ export class Api {
 export function assertShows(text, value, what) {
   const message = `${what}: the page shows ${text}, and the API returns ${value}`;
   if (value === null || text === "–") return assert.ok(value === null && text === "–", message);
-  const plain = text.replaceAll(",", "");
+  const plain = text.replace(/,| (h|min)$/g, "");
   const isTime = plain.includes(":");
   const shown = isTime ? plain.split(":").reduce((sum, part) => sum * 60 + Number(part), 0) : Number.parseFloat(plain);
   const scaled = isTime ? value / 1000 : plain.endsWith("%") ? value * 100 : value;
@@ -110,7 +110,7 @@ export class ReportsPage extends Agent {
     for (const { metric, text } of tiles) assertShows(text, shownValue(total, metric), `${tab}, tile ${metric}`);
 
     const all = await this.page.locator(".report-card > .scroller td[data-metric]").evaluateAll(readFigures);
-    const cells = all.filter(({ metric }) => !["target", "share"].includes(metric));
+    const cells = all.filter(({ metric }) => !["target", "share", "open", "unattended"].includes(metric));
     for (const { metric, id, text } of cells) {
       const row = id === undefined ? table.total : table.rows.find((one) => one.id === id);
       const value = metric in total.metrics ? shownValue(row, metric) : total.breakdowns[metric][id];

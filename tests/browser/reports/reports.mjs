@@ -93,7 +93,10 @@ async function choices(sue, api) {
   const { page } = sue;
   await sue.card("Queue performance").getByRole("button", { name: "Speed of answer" }).press("Enter");
   await page.locator('th[aria-sort="descending"]', { hasText: "Speed of answer" }).waitFor();
-  const order = await page.locator("tbody tr[data-id]").evaluateAll((rows) => rows.map((row) => row.dataset.id));
+  const order = await sue
+    .card("Queue performance")
+    .locator("tbody tr[data-id]")
+    .evaluateAll((rows) => rows.map((row) => row.dataset.id));
   const { rows } = await api.report({ ...PERIOD, of: "queue" });
   const waits = order.map((id) => rows.find((row) => row.id === id).metrics.asa ?? -1);
   assert.deepEqual(

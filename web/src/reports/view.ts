@@ -5,7 +5,7 @@ import { inboxAddress } from "../staff/index.ts";
 import { commonTarget, heatOf } from "../staff/serviceLevel.ts";
 import { type Metric, t, translatedDefinition } from "./i18n.ts";
 import type { Loaded } from "./load.ts";
-import { formatHours, formatValue, type Kind } from "./logic/format.ts";
+import { durationUnit, formatHours, formatValue, type Kind } from "./logic/format.ts";
 import { baseQuery, queryString } from "./logic/selection.ts";
 import type { Cell, Column } from "./logic/table.ts";
 import { TABS, type Tab } from "./tabs.ts";
@@ -65,9 +65,11 @@ export class View {
     const label = t(`metric.${metric}`);
     const query = { metric: opens ?? metric, label, ...baseQuery(this.data.selection), ...scope };
     const isLinked = hasConversations && this.metrics.get(metric)?.drill_down;
+    // These waits are long enough to look like a time of day.
+    const unit = metric === "inbox_reply_time" && value !== null ? ` ${durationUnit(value)}` : "";
     return {
       value,
-      text: value !== null && HOURS.includes(metric) ? formatHours(value) : formatValue(value, kind),
+      text: value !== null && HOURS.includes(metric) ? formatHours(value) : formatValue(value, kind) + unit,
       href: isLinked ? `${inboxAddress({ view: "all" })}&${queryString(query)}` : undefined,
     };
   }

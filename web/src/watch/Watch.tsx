@@ -84,8 +84,8 @@ export function Whole({ supervisor, board }: { supervisor: SupervisorState; boar
       <Tiles board={seen} trend={trend} />
       <div class="split">
         <div class="stack">
-          {board.unattended !== undefined && <Backlog board={board} />}
           <Queues queues={seen.queues} trend={trend} />
+          {board.unattended !== undefined && <Backlog board={board} />}
 
           {isWatching && <Agents agents={seen.agents} supervisor={supervisor} />}
         </div>

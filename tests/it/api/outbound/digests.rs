@@ -87,21 +87,20 @@ const fn minute(count: u64) -> Time {
 
 #[test]
 fn digests_go_to_the_agents_of_the_queue_and_unit_who_want_them() {
-    let recipients = |accounts: &str, ben: &str, unit: &str| -> Vec<Recipient> {
+    let recipients = |accounts: &str, ben: &str, unit: &str, queue: &str| -> Vec<Recipient> {
         let text = configuration(25, accounts).replace("[agent.ben]", &format!("[agent.ben]\n{ben}"));
-        let center = parsed(&text.replace("\"agent\", \"supervisor\", ", "\"agent\", "));
-        let (mut pending, queue) = (Pending::new(minute(0)), Some("sales".to_owned()));
-        pending.update(
-            SessionId([1; 16]),
-            unit,
-            vec![(Reason::Unattended { queue, assignee: None }, minute(1))],
-        );
+        let center = parsed(&format!("{text}[queue.unserved]\nunit = 'demo'"));
+        let reason = Reason::Unattended { queue: Some(queue.to_owned()), assignee: None };
+        let mut pending = Pending::new(minute(0));
+        pending.update(SessionId([1; 16]), unit, vec![(reason, minute(1))]);
         pending.digests(&center, minute(1)).into_iter().map(|digest| digest.to).collect()
     };
-    assert_eq!(recipients("notify = true", "notify = false", "demo"), [Recipient::Agent(agent("ann"))]);
-    assert_eq!(recipients("", "notify = true", "demo"), [Recipient::Agent(agent("ben"))]);
-    assert!(recipients("", "", "demo").is_empty());
-    assert!(recipients("notify = true", "", "other").is_empty());
+    let (on, only) = ("notify = true", |name| [Recipient::Agent(agent(name))]);
+    assert_eq!(recipients(on, "notify = false", "demo", "sales"), only("ann"));
+    assert_eq!(recipients("", on, "demo", "sales"), only("ben"));
+    assert_eq!(recipients(on, "", "demo", "unserved"), only("sue"));
+    assert!(recipients("", "", "demo", "sales").is_empty());
+    assert!(recipients(on, "", "other", "sales").is_empty());
 }
 
 #[test]

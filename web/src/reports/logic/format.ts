@@ -106,3 +106,6 @@ export function formatTick(start: number, step: Step, zone: string, isOneDay: bo
 
 /** Day 1 is Monday, as was 1 January 2024. */
 export const weekdayName = (day: number): string => dates("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, day));
+
+/** The unit of a formatted duration's first number. */
+export const durationUnit = (value: number): string => (formatValue(value, "duration").split(":").length > 2 ? "h" : "min");

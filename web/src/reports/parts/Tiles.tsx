@@ -1,7 +1,7 @@
 /** The main figures of a tab, each with its change from the previous period. */
 
 import { type Metric, t } from "../i18n.ts";
-import { change, formatShort, formatValue, type Kind } from "../logic/format.ts";
+import { change, durationUnit, formatShort, formatValue, type Kind } from "../logic/format.ts";
 import { judge } from "../logic/verdict.ts";
 import type { View } from "../view.ts";
 import { Defined } from "./Defined.tsx";
@@ -29,7 +29,7 @@ function Tile({ view, metric }: { view: View; metric: Metric }) {
       </dt>
       <dd class="big">
         <Figure cell={cell} />
-        {kind === "duration" && cell.value !== null && <small> {cell.text.split(":").length > 2 ? "h" : "min"}</small>}
+        {kind === "duration" && cell.value !== null && <small> {durationUnit(cell.value)}</small>}
       </dd>
       <dd>
         <Change metric={metric} current={cell.value} previous={view.data.previousTotal?.metrics[metric] ?? null} kind={kind} />

@@ -31,7 +31,7 @@ export function Backlog({ board }: { board: Board }) {
       <h2 id="backlog">
         {tWatch("inbox.title")} {asked.value["unit"] && <span>{tWatch("tile.allUnits")}</span>}
       </h2>
-      <table>
+      <table class="backlog">
         <thead>
           <tr>
             <th scope="col">{tWatch("inbox.channel")}</th>
@@ -45,7 +45,10 @@ export function Backlog({ board }: { board: Board }) {
         <tbody>
           {channels.map((channel) => (
             <tr key={channel}>
-              <th scope="row">{channelTitle(channel)}</th>
+              <th scope="row">
+                <span class="tide" style={{ "--t": 0 }} />
+                {channelTitle(channel)}
+              </th>
               <td class="n">{sumOf(backlog, "open", channel)}</td>
               <td class="n">{sumOf(backlog, "unattended", channel)}</td>
               <td class="n">{repliesInTime(board, channel)}</td>

@@ -51,7 +51,7 @@ pub struct Center {
     /// An agent, supervisor or admin. The name of the table is the sign-in name, and may be an email address.
     #[key(named().names(Some(AGENT_NAME)), name = "agent")]
     pub agents: BTreeMap<AgentId, staff::agent::Agent>,
-    /// Two-step verification and password resets for staff.
+    /// Two-step verification, password resets and notifications for staff.
     #[key(nested::<staff::accounts::AccountRules>())]
     pub accounts: Option<staff::accounts::AccountRules>,
     /// An API key for an integration or a deployment pipeline.

@@ -229,7 +229,7 @@ impl Overviews {
         if part.epoch != Some(epoch) {
             return;
         }
-        if !matches!(session.phase(), Phase::Online | Phase::Offline) || session.is_parked() {
+        if !matches!(session.phase(), Phase::Online | Phase::Offline) || session.paused().is_some() {
             part.sessions.remove(&session.id());
             return;
         }

@@ -1,0 +1,27 @@
+/** Labels of keys that apply only within one parent. */
+
+export default {
+  "knowledge.texts": "Texte des Antwort-Bots",
+  "texts.welcome": "Begrüßung",
+  "texts.clarify": "Bitte um Einzelheiten",
+  "texts.choose": "Vor den Titeln",
+  "texts.none": "Auswahl „Nichts davon“",
+  "texts.helped": "Hat es geholfen?",
+  "texts.yes": "Auswahl „Ja“",
+  "texts.no": "Auswahl „Nein“",
+  "texts.person": "Auswahl „Mitarbeiter sprechen“",
+  "texts.handover": "Übergabe",
+  "texts.solved": "Abschied",
+  "texts.source": "Vor den Quellen",
+  "appearance.accent": "Farbe",
+  "appearance.headline": "Überschrift",
+  "appearance.logo": "Logo",
+  "appearance.side": "Position",
+  "hours.closed": "Feiertage",
+  "mask.keep": "Ausnahme",
+  "service.keep": "Gespräche aufbewahren",
+  "texts.leave_message": "Bitte um eine Nachricht",
+  "sign_in.name": "Namens-Claim",
+  "texts.survey": "Umfrage: Bewertung",
+  "agent.email": "E-Mail-Adresse",
+} as const;

@@ -1,0 +1,27 @@
+/** Labels of keys that apply only within one parent. */
+
+export default {
+  "knowledge.texts": "Messages of the answer bot",
+  "texts.welcome": "Welcome",
+  "texts.clarify": "Request for more detail",
+  "texts.choose": "Before the titles",
+  "texts.none": "Choice “None of these”",
+  "texts.helped": "Did it help?",
+  "texts.yes": "Choice “Yes”",
+  "texts.no": "Choice “No”",
+  "texts.person": "Choice “Talk to a person”",
+  "texts.handover": "Handover",
+  "texts.solved": "Goodbye",
+  "texts.source": "Before the sources",
+  "appearance.accent": "Color",
+  "appearance.headline": "Headline",
+  "appearance.logo": "Logo",
+  "appearance.side": "Position",
+  "hours.closed": "Holidays",
+  "mask.keep": "Exception",
+  "service.keep": "Keep conversations for",
+  "texts.leave_message": "Request for a message",
+  "sign_in.name": "Name claim",
+  "texts.survey": "Survey: rating",
+  "agent.email": "Email address",
+} as const;
