@@ -3,6 +3,7 @@
  *
  *   public   the customer's page                                   → dist/public
  *   loader   /chat.js, one classic script for other people's sites → dist/public
+ *   client   /client.js, the client library                        → dist/public
  *   staff    desk, watch, history, reports, responses, admin, wall → dist/staff
  *   docs     the page of the API, on both listeners                → dist/docs
  *   markdown the Markdown parser, loaded on demand by both        → dist/docs
@@ -112,6 +113,18 @@ const loader: ViteUserConfig = {
   },
 };
 
+const client: ViteUserConfig = {
+  ...shared,
+  plugins: [sizes({ client: 12_000 })],
+  build: {
+    ...build,
+    outDir: "dist/public",
+    emptyOutDir: false,
+    lib: { entry: { client: file("client/src/index.ts") }, formats: ["es"] },
+    rolldownOptions: { output: { ...output, entryFileNames: "[name].js" } },
+  },
+};
+
 const markdown: ViteUserConfig = {
   ...shared,
   plugins: [sizes({ markdown: 25_000 })],
@@ -129,6 +142,7 @@ const markdown: ViteUserConfig = {
 
 export default defineConfig(({ mode }) => {
   if (mode === "loader") return loader;
+  if (mode === "client") return client;
   if (mode === "markdown") return markdown;
   const budgets = PARTS[mode] ?? {};
   const names = Object.keys(budgets);

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { Store } from "../../src/transport/store.ts";
 import { CustomerConnection } from "./customer.ts";
+import { Network } from "./http.ts";
+import { Store } from "./store.ts";
 import { Thread } from "./thread.ts";
 
 let sockets: FakeSocket[] = [];
@@ -48,7 +49,15 @@ function start() {
     onRewind,
     onUnverified() {},
   });
-  connection = new CustomerConnection({ session: "s", token: "t", thread, onTyping() {}, onState() {}, onEnd() {} });
+  connection = new CustomerConnection({
+    session: "s",
+    token: () => "t",
+    network: new Network({ urls: ["http://node"] }),
+    thread,
+    onTyping() {},
+    onState() {},
+    onEnd() {},
+  });
   connection.start();
   const first = sockets[0] as FakeSocket;
   first.onopen?.();
@@ -102,8 +111,8 @@ test("an unacknowledged write reconnects without delay, until the budget is exha
 
 test("with long polling, a hung write is sent once more and the poll restarts", async () => {
   const requests: string[] = [];
-  vi.stubGlobal("fetch", (url: URL, { body }: { body?: string }) => {
-    const name = body ? JSON.parse(body).id : `wait=${url.searchParams.get("wait")}`;
+  vi.stubGlobal("fetch", (url: string, { body }: { body?: string }) => {
+    const name = body ? JSON.parse(body).id : `wait=${new URL(url).searchParams.get("wait")}`;
     const responds = name === "wait=0" || (name === "m1" && requests.includes("m1"));
     requests.push(name);
     return responds ? Promise.resolve(new Response('{"events":[],"seq":2}')) : new Promise(() => {});

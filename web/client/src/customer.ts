@@ -5,7 +5,7 @@
 
 import type { CustomerClientFrame, Frame, Operation, Route, TypingIndicator, Written } from "../../src/api/index.ts";
 import { backoff, wait } from "./base.ts";
-import { call, Problem, request } from "./http.ts";
+import { type Network, Problem } from "./http.ts";
 import { ReconnectingSocket } from "./socket.ts";
 import { dispatch, type Thread } from "./thread.ts";
 
@@ -23,7 +23,8 @@ export type ConnectionState = "connecting" | "connected" | "reconnecting" | "end
 
 export interface CustomerConnectionOptions {
   session: string;
-  token: string;
+  token: () => string;
+  network: Network;
   thread: Thread;
   onTyping: (typing: TypingIndicator) => void;
   onState: (state: ConnectionState) => void;
@@ -46,6 +47,7 @@ export class CustomerConnection {
     this.socket = new ReconnectingSocket({
       path: () => `v1/sessions/${options.session}/ws?from=${thread.from}`,
       token: options.token,
+      network: options.network,
       onFrame: (frame) => this.receive(frame),
       onConnect: () => {
         this.polling = false;
@@ -109,7 +111,7 @@ export class CustomerConnection {
     } catch (problem) {
       return !this.stopIfFatal(problem);
     }
-    void this.poll();
+    if (!this.stopped) void this.poll();
     return true;
   }
 
@@ -123,8 +125,8 @@ export class CustomerConnection {
   private async fetch(seconds: number): Promise<void> {
     const { session, thread, token } = this.options;
     const query = { from: thread.seq, wait: seconds, limit: 500 };
-    const options = { token, path: { session }, query, timeoutMs: (seconds + 10) * 1000 };
-    const page = await call("GET /v1/sessions/{session}/events", options).catch((problem) => {
+    const options = { token: token(), path: { session }, query, timeoutMs: (seconds + 10) * 1000 };
+    const page = await this.options.network.call("GET /v1/sessions/{session}/events", options).catch((problem) => {
       if (problem.code === "rewound") thread.rewind();
       throw problem;
     });
@@ -164,7 +166,11 @@ export class CustomerConnection {
     const retry = () => !isSecond && isPending() && watchdog.spend(performance.now()) && this.post(frame, true);
     const timer = setTimeout(retry, 2 * watchdog.delay);
     try {
-      const ack = (await request(ROUTES[op] ?? "", { token, path: { session }, body })) as Written | null;
+      const ack = (await this.options.network.request(ROUTES[op] ?? "", {
+        token: token(),
+        path: { session },
+        body,
+      })) as Written | null;
       watchdog.measure(began, performance.now());
       // The second request won and the event has not arrived, so the poll probably hangs too.
       if (isSecond && isPending()) void this.poll();

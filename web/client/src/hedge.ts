@@ -9,7 +9,7 @@ const DELAYS_MS = [1000, 2000, 2000];
  * Wraps an idempotent request for `withRetry`. All attempts share the copies, so that a slow store or network
  * costs at most three extra requests.
  */
-export function hedged<T>(send: () => Promise<T>): () => Promise<T> {
+export function hedged<T>(send: () => Promise<T>, onCopy = () => {}): () => Promise<T> {
   let copies = 0;
   return () => {
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -20,6 +20,7 @@ export function hedged<T>(send: () => Promise<T>): () => Promise<T> {
       };
       const sendCopy = () => {
         copies += 1;
+        onCopy();
         send().then(resolve, (problem) => {
           // A copy may be throttled while the original still succeeds.
           if (!(problem instanceof Problem && problem.retryable)) reject(problem);

@@ -1,5 +1,7 @@
 import { expect, test, vi } from "vitest";
-import { request } from "./http.ts";
+import { Network } from "./http.ts";
+
+const { request } = new Network({ urls: ["http://node"] });
 
 test("parameters are percent-encoded, and empty ones are omitted", async () => {
   const fetch = vi.spyOn(globalThis, "fetch").mockResolvedValue(new Response("{}"));

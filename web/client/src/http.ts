@@ -1,8 +1,8 @@
 /** HTTP requests to the API, and their errors. */
 
 import type { Call, ErrorCode, ProblemDetails } from "../../src/api/index.ts";
-import { backoff, base, wait } from "./base.ts";
-import { clock } from "./clock.ts";
+import { backoff, type RandomSource, uid, wait } from "./base.ts";
+import { Clock } from "./clock.ts";
 
 /** Whether the outcome is unknown or the request was throttled, so that the same write may be retried. */
 export const isRetryable = (status: number): boolean => status === 0 || status === 429 || status >= 500;
@@ -46,48 +46,80 @@ export interface RequestOptions {
 }
 
 /** Spaces become `%20`, because the server reads a plus as a plus in most parameters. */
-function urlOf(template: string, { path = {}, query = {} }: RequestOptions): URL {
-  const url = new URL(`.${template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(path[name] ?? ""))}`, base);
+function pathOf(template: string, { path = {}, query = {} }: RequestOptions): string {
   const given = Object.entries(query).filter(([, value]) => (value ?? "") !== "");
-  url.search = given.map((pair) => pair.map((part) => encodeURIComponent(part ?? "")).join("=")).join("&");
-  return url;
+  const search = given.map((pair) => pair.map((part) => encodeURIComponent(part ?? "")).join("=")).join("&");
+  return template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(path[name] ?? "")) + (search && `?${search}`);
 }
 
-/** Sends one request, and throws a `Problem` unless it succeeds. Prefer the typed `call` and `callStaff`. */
-export async function request(route: string, options: RequestOptions = {}): Promise<unknown> {
-  const { token, body, header, keepalive, timeoutMs = 10_000 } = options;
-  const [method, template = ""] = route.split(" ");
-  let response: Response;
-  let text: string;
-  // `AbortSignal.timeout` needs Safari 16.
-  const timeout = new AbortController();
-  const timer = setTimeout(() => timeout.abort(), timeoutMs);
-  try {
-    response = await fetch(urlOf(template, options), {
-      method,
-      headers: {
-        ...(body === undefined ? {} : { "Content-Type": "application/json" }),
-        ...(token ? { Authorization: `Bearer ${token}` } : {}),
-        ...header,
-      },
-      body: options.file ?? JSON.stringify(body),
-      signal: timeout.signal,
-      keepalive,
-    });
-    text = await response.text();
-  } catch {
-    throw new Problem(0);
-  } finally {
-    clearTimeout(timer);
+export interface NetworkOptions {
+  /** The public listener, or several nodes of one installation, which are tried in turn. */
+  urls: readonly string[];
+  /** These three default to the globals of the same name. */
+  fetch?: typeof fetch;
+  WebSocket?: new (url: string, protocols: string[]) => object;
+  crypto?: RandomSource;
+}
+
+/** What the requests and sockets of one client share. */
+export class Network {
+  readonly options: NetworkOptions;
+  readonly clock = new Clock();
+  /** Selects the URL. It grows when one fails. */
+  turn = 0;
+  /** Whether the app is in the foreground. Until it is set, the page's visibility counts. */
+  isActive: boolean | undefined;
+
+  constructor(options: NetworkOptions) {
+    this.options = options;
   }
-  clock.sync(response.headers.get("Date"));
-  const data = parse(text);
-  if (response.ok) return data;
-  throw new Problem(response.status, data as ProblemDetails | null, response.headers.get("Retry-After"));
-}
 
-/** Calls a route of the public listener. */
-export const call = request as Call<"public">;
+  readonly uid = (): string => uid(this.options.crypto);
+
+  /** Joins strings, because React Native's `URL` is incomplete. */
+  url(path: string): string {
+    const { urls } = this.options;
+    return urls[this.turn % urls.length]?.replace(/\/$/, "") + path;
+  }
+
+  /** Sends one request, and throws a `Problem` unless it succeeds. Prefer the typed `call` and `callStaff`. */
+  readonly request = async (route: string, options: RequestOptions = {}): Promise<unknown> => {
+    const { turn } = this;
+    const { token, body, header, keepalive, timeoutMs = 10_000 } = options;
+    const [method, template = ""] = route.split(" ");
+    let response: Response | undefined;
+    let text: string;
+    // `AbortSignal.timeout` needs Safari 16.
+    const timeout = new AbortController();
+    const timer = setTimeout(() => timeout.abort(), timeoutMs);
+    try {
+      response = await (this.options.fetch ?? fetch)(this.url(pathOf(template, options)), {
+        method,
+        headers: {
+          ...(body === undefined ? {} : { "Content-Type": "application/json" }),
+          ...(token ? { Authorization: `Bearer ${token}` } : {}),
+          ...header,
+        },
+        body: options.file ?? JSON.stringify(body),
+        signal: timeout.signal,
+        keepalive,
+      });
+      text = await response.text();
+    } catch {
+      throw new Problem(0);
+    } finally {
+      clearTimeout(timer);
+      if (turn === this.turn && !(response && response.status < 500)) this.turn += 1;
+    }
+    this.clock.sync(response.headers.get("Date"));
+    const data = parse(text);
+    if (response.ok) return data;
+    throw new Problem(response.status, data as ProblemDetails | null, response.headers.get("Retry-After"));
+  };
+
+  /** Calls a route of the public listener. */
+  readonly call = this.request as Call<"public">;
+}
 
 /** A proxy's error page is not JSON. */
 function parse(text: string): unknown {

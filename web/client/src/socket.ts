@@ -4,7 +4,8 @@
  */
 
 import type { ClientFrame, Frame } from "../../src/api/index.ts";
-import { backoff, base } from "./base.ts";
+import { backoff, listen } from "./base.ts";
+import type { Network } from "./http.ts";
 import { Watchdog } from "./watchdog.ts";
 
 /** The silence after which a page without unacknowledged writes sends a ping, by its visibility. */
@@ -16,7 +17,10 @@ const PING_AFTER_MS = { visible: 1500, hidden: 25_000 };
  */
 const IDLE_MS = { after: 15_000, longest: 3000 };
 
+const OPEN = 1;
+
 export interface SocketOptions {
+  network: Network;
   /** Evaluated for each attempt, including a second connection that may never be used. */
   path: () => string;
   /** A function is evaluated for each attempt, for tokens that are renewed. */
@@ -48,6 +52,7 @@ export class ReconnectingSocket {
   private opened = false;
   private stopped = false;
   private attempt = 0;
+  private stopListening?: () => void;
   private lastActiveAt = Date.now();
   /** The connect timeout, and then the watchdog's next check. */
   private timer: Timer | undefined;
@@ -58,21 +63,20 @@ export class ReconnectingSocket {
   }
 
   start(): void {
-    window.addEventListener("online", this.wake);
-    document.addEventListener("visibilitychange", this.wake);
+    this.stopListening = listen(["online", "visibilitychange"], () => this.isActive && this.probe());
     this.connect();
   }
 
   stop(): void {
-    window.removeEventListener("online", this.wake);
-    document.removeEventListener("visibilitychange", this.wake);
+    this.stopListening?.();
     if (this.retryTimer) clearTimeout(this.retryTimer);
+    this.retryTimer = null;
     this.stopped = true;
     this.closeSocket();
   }
 
   get open(): boolean {
-    return this.socket?.readyState === WebSocket.OPEN && this.opened;
+    return this.socket?.readyState === OPEN && this.opened;
   }
 
   send(frame: ClientFrame): boolean {
@@ -100,12 +104,12 @@ export class ReconnectingSocket {
     if (this.socket) void this.drop();
   }
 
-  private readonly wake = (): void => {
-    if (document.visibilityState === "visible") this.probe();
-  };
+  private get isActive(): boolean {
+    return this.options.network.isActive ?? !globalThis.document?.hidden;
+  }
 
   private get pingAfter(): number {
-    return document.hidden ? PING_AFTER_MS.hidden : (this.options.pingAfterMs ?? PING_AFTER_MS.visible);
+    return !this.isActive ? PING_AFTER_MS.hidden : (this.options.pingAfterMs ?? PING_AFTER_MS.visible);
   }
 
   private schedule(): void {
@@ -120,6 +124,7 @@ export class ReconnectingSocket {
     if (action === "lost") void this.drop();
     if (action === "second") {
       this.closeSecond();
+      this.options.network.turn += 1;
       this.second = this.createSocket();
     }
     this.schedule();
@@ -128,10 +133,12 @@ export class ReconnectingSocket {
   /** The socket replaces the current one when it opens. */
   private createSocket(): WebSocket {
     const began = performance.now();
-    const url = new URL(this.options.path(), base);
-    url.protocol = url.protocol.replace("http", "ws");
-    const { token } = this.options;
-    const socket = new WebSocket(url, ["holdfast.v1", `bearer.${typeof token === "string" ? token : token()}`]);
+    const { token, network, path } = this.options;
+    const url = network.url(`/${path()}`).replace(/^http/, "ws");
+    const protocols = ["holdfast.v1", `bearer.${typeof token === "string" ? token : token()}`];
+    const socket = new (network.options.WebSocket ?? WebSocket)(url, protocols) as WebSocket;
+    // `onclose` follows. Node's `ws` throws an error that has no listener.
+    socket.onerror = () => {};
     socket.onopen = () => this.onOpen(socket, began);
     return socket;
   }
@@ -164,6 +171,7 @@ export class ReconnectingSocket {
       return;
     }
     this.closeSocket();
+    this.options.network.turn += 1;
     this.options.onDisconnect();
     this.connect();
   }
@@ -216,6 +224,7 @@ export class ReconnectingSocket {
       return this.options.onEnd(code);
     }
     this.attempt += 1;
+    this.options.network.turn += 1;
     const shouldRetry = await (this.options.onLost?.(this.attempt) ?? true);
     if (!shouldRetry || this.stopped || this.socket || this.retryTimer) return;
     // Most losses are one dead node behind a load balancer, so an unacknowledged write does not wait.

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import type { Event, Write } from "../../src/api/index.ts";
-import { dispatch, Store, Thread } from "../../src/transport/index.ts";
+import { dispatch, Store, Thread } from "./unstable.ts";
 
 const store = new Store("localStorage", "test.");
 let sent: Write[] = [];

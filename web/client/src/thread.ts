@@ -4,9 +4,9 @@
  */
 
 import type { Event, Frame, Operation, Rejection, Write, Written } from "../../src/api/index.ts";
-import type { Store } from "../../src/transport/store.ts";
 import { uid } from "./base.ts";
 import { isRetryable } from "./http.ts";
+import type { Store } from "./store.ts";
 
 /**
  * The time in which a new connection must repeat the last known event, if the server has one at that `seq`.
@@ -30,6 +30,7 @@ export interface ThreadOptions {
   /** The storage key prefix: `session.ID`. */
   name: string;
   store: Store;
+  uid?: () => string;
   transmit: (frame: Write) => void;
   onEvent: (event: Event) => void;
   onOutbox: (entries: readonly OutboxEntry[]) => void;
@@ -75,7 +76,7 @@ export class Thread {
     const { name, store } = options;
     this.knownSeq = store.get<number>(`${name}.seq`) ?? 0;
     const stored = store.keys(`${name}.out.`).map((key) => store.get<OutboxEntry>(key));
-    this.outbox = stored.filter((entry) => entry !== null).sort((a, b) => a.n - b.n);
+    this.outbox = stored.filter((entry): entry is OutboxEntry => !!entry?.frame).sort((a, b) => a.n - b.n);
   }
 
   /**
@@ -118,7 +119,7 @@ export class Thread {
 
   /** Queues a write, persists it across reloads and sends it in turn. Returns its id. */
   post(frame: Operation & { id?: string }): string {
-    const full: Write = { ...frame, id: frame.id ?? uid() };
+    const full: Write = { ...frame, id: frame.id ?? (this.options.uid ?? uid)() };
     if (frame.op === "send" || frame.op === "notice") full.after = this.knownSeq;
     const entry: OutboxEntry = { n: nextStamp(), at: new Date().toISOString(), frame: full, state: "sending" };
     this.outbox.push(entry);
@@ -235,7 +236,11 @@ export class Thread {
       entry.tried = true;
       this.persist(entry);
     }
-    this.options.transmit(entry.frame);
+    const transmit = () => this.inFlight === entry.frame.id && this.options.transmit(entry.frame);
+    // The id is saved first, so that a retry after a restart has it.
+    const { settled } = this.options.store;
+    if (settled) void settled.then(transmit);
+    else transmit();
   }
 
   private clearInFlight(id: string): void {

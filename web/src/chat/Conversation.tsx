@@ -42,7 +42,7 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
           focus={document.hasFocus()}
           before={!isOver && <Attach model={model} />}
           onSend={(text) => chat.say(text)}
-          onTyping={(on, text) => chat.typing(on, text)}
+          onTyping={(on, text) => chat.conversation.value?.typing(on, text)}
         />
       )}
       <div id="after" hidden={!hasEnded || chat.canReopen.value || survey === "comment"}>

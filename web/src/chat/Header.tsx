@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { Avatar, BellIcon, BubbleIcon, Button, CheckIcon, CloseIcon, DownIcon, DownloadIcon, MoreIcon } from "../ui/index.tsx";
-import { isFramed } from "./asked.ts";
+import { isHosted } from "./asked.ts";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
 import { t } from "./i18n.ts";
@@ -30,7 +30,7 @@ export function Header({ chat, title, logo }: { chat: Chat; title: string; logo?
         </p>
       </div>
       {chat.model.value && <Menu chat={chat} title={title} />}
-      {isFramed && <Button bare iconLabel={t("menu.close")} icon={DownIcon} onClick={() => tellSite("close")} />}
+      {isHosted && <Button bare iconLabel={t("menu.close")} icon={DownIcon} onClick={() => tellSite("close")} />}
     </header>
   );
 }
@@ -103,7 +103,7 @@ function Menu({ chat, title }: { chat: Chat; title: string }) {
             {t("menu.new")}
           </Button>
         ) : (
-          <Button bare id="end" icon={CloseIcon} onClick={then(() => chat.end())}>
+          <Button bare id="end" icon={CloseIcon} onClick={then(() => chat.conversation.value?.close())}>
             {t("menu.end")}
           </Button>
         )}

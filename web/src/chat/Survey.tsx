@@ -2,14 +2,14 @@
 
 import type { TargetedSubmitEvent } from "preact";
 import type { EventOf } from "../api/index.ts";
-import type { ConversationModel } from "../conversation/index.ts";
+import type { ConversationView } from "../conversation/index.ts";
 import { Button, Field, StarIcon } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { focusTimeline } from "./focus.ts";
 import { t } from "./i18n.ts";
 
 /** One click rates the chat, so that the rating counts even if the customer writes no comment. */
-export function Stars({ model }: { model: ConversationModel }) {
+export function Stars({ model }: { model: ConversationView }) {
   const question = model.events.value.findLast(
     (event): event is EventOf<"message"> => event.type === "message" && event.content?.type === "quick_replies",
   );
@@ -35,7 +35,7 @@ export function Stars({ model }: { model: ConversationModel }) {
   );
 }
 
-export function Comment({ chat, model }: { chat: Chat; model: ConversationModel }) {
+export function Comment({ chat, model }: { chat: Chat; model: ConversationView }) {
   const close = () => {
     chat.step.value = "";
     focusTimeline();

@@ -2,27 +2,29 @@
 
 import { useSignal } from "@preact/signals";
 import type { TargetedSubmitEvent } from "preact";
+import { type Conversation, isReplyLater } from "../../client/src/index.ts";
 import type { SessionStatus } from "../api/index.ts";
-import type { ConversationModel } from "../conversation/index.ts";
 import { isolate, period } from "../i18n/index.ts";
 import { Button, Field } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { isEmail } from "./Form.tsx";
 import { focusTimeline } from "./focus.ts";
 import { t } from "./i18n.ts";
-import { isReplyLater, replyTime } from "./waiting.ts";
+import { replyTime } from "./waiting.ts";
 
 export function Waiting({ chat }: { chat: Chat }) {
-  const model = chat.model.value;
-  const status = chat.partner.value || chat.ended.value ? null : chat.place.status.value;
+  const conversation = chat.conversation.value;
+  const status = chat.partner.value || chat.ended.value ? null : (chat.state.value?.status ?? null);
   const isLater = !!status && isReplyLater(status);
-  const isQueued = !chat.partner.value && chat.place.isQueued.value;
+  const isQueued = !chat.partner.value && !!chat.state.value?.queue;
   return (
     <div id="queue" class="place" hidden={!isLater && !isQueued}>
       <div role="status">
         {isLater ? <Later status={status} email={addressOf(chat)} /> : isQueued && <Position status={status} />}
       </div>
-      {isLater && model && <Address key={model.session} status={status} model={model} known={addressOf(chat)} />}
+      {isLater && conversation && (
+        <Address key={conversation.session} status={status} conversation={conversation} known={addressOf(chat)} />
+      )}
     </div>
   );
 }
@@ -74,7 +76,15 @@ function addressOf({ model, email }: Chat): string {
 }
 
 /** Asks for the address to which the reply is emailed, or lets the customer correct it. */
-function Address({ status: { reply = {} }, model, known }: { status: SessionStatus; model: ConversationModel; known: string }) {
+function Address({
+  status: { reply = {} },
+  conversation,
+  known,
+}: {
+  status: SessionStatus;
+  conversation: Conversation;
+  known: string;
+}) {
   const isEditing = useSignal(false);
   const error = useSignal("");
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
@@ -84,7 +94,7 @@ function Address({ status: { reply = {} }, model, known }: { status: SessionStat
     const isValid = isEmail(email) && !(reply.asks_email && email === known);
     error.value = isValid ? "" : t("form.email");
     if (!isValid) return;
-    model.thread.post({ op: "data", set: { "customer.email": email } });
+    conversation.setData({ "customer.email": email });
     isEditing.value = false;
     focusTimeline();
   };

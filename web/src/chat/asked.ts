@@ -14,7 +14,7 @@ function link(name: string): { session: string; token: string } | null {
 }
 
 export const asked = {
-  service: query.get("service") || "support",
+  service: query.get("service")?.trim() || "support",
   title: query.get("title") ?? "",
   language: query.get("language") ?? "",
   /** A site's own colour, as #rrggbb. */
@@ -34,3 +34,8 @@ export const wantedLanguages = [asked.language.replace("_", "-"), ...navigator.l
 
 /** Whether another page shows this one in a frame. */
 export const isFramed = window.parent !== window;
+
+/** The bridge that an app injects into its web view. */
+export const app = isFramed ? undefined : (window as { HoldfastHost?: { postMessage(json: string): void } }).HoldfastHost;
+/** Whether a site or an app says who the customer is. */
+export const isHosted = isFramed || !!app;

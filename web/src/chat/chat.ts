@@ -1,33 +1,41 @@
 /** The state and actions of the customer's page. Typed text stays until it is stored or discarded. */
 
 import { batch, computed, effect, type ReadonlySignal, signal } from "@preact/signals";
-import type { Event, ServiceShown } from "../api/index.ts";
-import { ConversationModel, draft, messageText } from "../conversation/index.ts";
-import { type ConnectionState, CustomerConnection, clock, hedged, withRetry } from "../transport/index.ts";
+import {
+  type Client,
+  type Conversation,
+  type Event,
+  Problem,
+  type ServiceShown,
+  type Start,
+  type Visit,
+} from "../../client/src/index.ts";
+import { draft, messageText } from "../conversation/index.ts";
+import { errorText } from "../i18n/index.ts";
+import { uid } from "../transport/index.ts";
 import { asked } from "./asked.ts";
+import { t } from "./i18n.ts";
 import { type FormValues, newVisit } from "./newVisit.ts";
 import { Push } from "./notify/push.ts";
 import { partnerOf } from "./partner.ts";
-import { watchForReply } from "./reply.ts";
 import { PageReporter } from "./site/currentPage.ts";
 import { mayShow } from "./site/customer.ts";
-import { isShown, sitePage } from "./site/host.ts";
-import { store } from "./storage.ts";
+import { appDevice, isShown, known, sitePage } from "./site/host.ts";
+import { client, newClient, store, storedVisit } from "./storage.ts";
 import { isLooking, Unread } from "./unread.ts";
-import {
-  type Created,
-  enter,
-  entryError,
-  isCreated,
-  isUsable,
-  renew,
-  reopen,
-  retained,
-  sayGoodbye,
-  type Visit,
-  Visits,
-} from "./visit.ts";
-import { calms, Idle, Place } from "./waiting.ts";
+import { viewOf } from "./view.ts";
+import { calms, Idle } from "./waiting.ts";
+
+/** How often an ended chat that is shown asks whether staff have replied. */
+const REPLY_CHECK_MS = 60_000;
+
+const isUsable = (visit: Visit | null): boolean => !!visit?.session && !(Date.parse(visit.expires_at ?? "") < Date.now());
+
+function entryError({ resume, invitation }: Start, problem: unknown): string {
+  if (!(problem instanceof Problem)) return errorText({});
+  if (resume) return t("refused.link");
+  return invitation && [401, 403, 404, 410].includes(problem.status) ? t("refused.invitation") : errorText(problem.details);
+}
 
 const SURVEY_STEPS = new Map<string, "stars" | "comment">([
   ["survey.stars", "stars"],
@@ -37,9 +45,13 @@ const SURVEY_STEPS = new Map<string, "stars" | "comment">([
 export class Chat {
   /** The form, the time until the server has answered it, then the conversation until a new one is begun. */
   readonly view = signal<"form" | "starting" | "talk">("form");
-  readonly model = signal<ConversationModel | null>(null);
-  readonly line = signal<ConnectionState | "">("");
-  readonly ended = signal<"" | "over" | "token">("");
+  readonly model = signal<ReturnType<typeof viewOf> | null>(null);
+  readonly conversation = computed(() => this.model.value?.conversation);
+  readonly state = computed(() => this.model.value?.state.value);
+  /** The state of a request that starts or reopens a conversation. */
+  private readonly request = signal<"" | "connecting" | "reconnecting">("");
+  readonly line = computed(() => this.request.value || (this.state.value?.connection ?? ""));
+  readonly ended = computed(() => this.state.value?.ended ?? "");
   /** The flow step that waits for the customer's answer, or "". */
   readonly step = signal("");
   /** The open question of the built-in survey, which has its own controls. */
@@ -49,7 +61,6 @@ export class Chat {
   /** Why the form was not taken. */
   readonly trouble = signal("");
   readonly unread = new Unread();
-  readonly place = new Place();
   readonly idle = new Idle();
   readonly push: Push;
   readonly question = draft(store, `question.${asked.service}`);
@@ -59,242 +70,195 @@ export class Chat {
   readonly canReopen = computed(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen);
   private readonly service: ReadonlySignal<ServiceShown | null>;
   private readonly pages = new PageReporter(store);
-  private isReopening = false;
-  private visits: Visits;
-  private visit: Visit | null;
-  private connection: CustomerConnection | null = null;
-  /** Whether an invitation or a resume link opened the conversation. */
-  private isInvited: boolean;
+  /** The email address from the form. */
+  email = "";
+  /** The conversation's name in storage. */
+  private name = asked.service;
+  private client: Client | undefined;
 
   constructor(service: ReadonlySignal<ServiceShown | null>) {
     this.service = service;
     this.push = new Push(store, service);
-    const own = new Visits(store, asked.service);
-    const known = own.get();
+    const own = storedVisit();
     // A link's conversation is stored beside the customer's own one, unless they are the same.
-    const resume = isUsable(known) && known.session === asked.resume?.session ? null : asked.resume;
+    const resume = isUsable(own) && own?.session === asked.resume?.session ? null : asked.resume;
     const linked = asked.invited ?? resume;
-    this.isInvited = !!linked;
-    this.visits = linked ? new Visits(store, `invited.${linked.session}`) : own;
-    this.visit = this.visits.get();
-    if (resume && !isUsable(this.visit)) this.visit = this.visits.begin({ resume: resume.token, invited: resume.session });
-    this.visits.watch((visit) => this.elsewhere(visit));
-    if (isCreated(this.visit)) this.open(this.visit);
-    else if (this.visit) void this.create(this.visit);
+    if (linked) this.name = `invited.${linked.session}`;
+    if (resume && !isUsable(storedVisit(this.name))) void this.enter({ resume: resume.token, invited: resume.session });
+    else void this.enter();
+    window.addEventListener("storage", ({ key }) => key === `${store.prefix}visit.${this.name}` && this.elsewhere());
+    // A customer who signs in may have a conversation on another device.
+    let { token } = known.peek();
+    known.subscribe((next) => {
+      if (next.token && next.token !== token) queueMicrotask(() => this.elsewhere(true));
+      token = next.token;
+    });
+    computed(() => this.state.value?.step ?? "").subscribe((step) => (this.step.value = step));
     effect(() => this.looked());
     effect(() => {
-      const [page, isConnected] = [sitePage.value, this.line.value === "connected"];
-      if (page && isConnected && isCreated(this.visit)) this.pages.report(this.visit, page);
+      const [page, conversation] = [sitePage.value, this.conversation.value];
+      if (page && conversation && this.line.value === "connected") this.pages.report(conversation, page);
       else this.pages.stop();
     });
     effect(() => {
-      const isAsync = !!(service.value?.async || service.value?.leave_message);
-      if (this.model.value && isCreated(this.visit)) void renew(this.visit, this.visits, isAsync);
+      if (appDevice.value && !this.ended.value) this.conversation.value?.registerDevice(appDevice.value).catch(console.error);
     });
-    document.addEventListener("visibilitychange", () => this.looked());
-    window.addEventListener("focus", () => this.looked());
     effect(() => {
-      const ended = this.ended.value === "over" ? this.visit : null;
-      return isCreated(ended) ? watchForReply(ended, this.visits, (next) => this.open(next)) : undefined;
+      if (this.ended.value) this.idle.over();
+      void this.findReply();
     });
+    setInterval(() => isShown.value && this.findReply(), REPLY_CHECK_MS);
+    document.addEventListener("visibilitychange", () => {
+      this.looked();
+      void this.findReply();
+    });
+    window.addEventListener("focus", () => this.looked());
+  }
+
+  /** Whether an invitation or a resume link opened the conversation. */
+  private get isInvited(): boolean {
+    return this.name !== asked.service;
   }
 
   /** Begins a conversation with what the form holds. */
   begin(fields: FormValues): void {
-    void this.create(this.visits.begin(newVisit(fields, this.isInvited)));
-  }
-
-  /** The email address from the form. */
-  get email(): string {
-    return this.visit?.email ?? "";
+    void this.enter(newVisit(fields, this.isInvited));
   }
 
   say(text: string): void {
-    if (this.canReopen.value && !this.asks.value && isCreated(this.visit)) void this.reopen(this.visit, text);
-    else this.model.value?.send(text);
-  }
-
-  typing(on: boolean, preview: string): void {
-    if (this.model.value?.thread.live) this.connection?.transmit({ op: "typing", on, ...(on ? { preview } : {}) });
-  }
-
-  end(): void {
-    this.model.value?.thread.post({ op: "close" });
+    const conversation = this.conversation.value;
+    if (conversation && this.canReopen.value && !this.asks.value) void this.reopen(conversation, text);
+    else conversation?.send(text);
   }
 
   /** Back to the form, with all that was not sent; or to the conversation that another tab has begun meanwhile. */
   again(): void {
-    const unsent =
-      this.model.value?.outbox.value.flatMap(({ frame }) => (frame.op === "send" && frame.text ? [frame.text] : [])) ?? [];
+    const unsent = this.state.value?.outbox.flatMap(({ frame }) => (frame.op === "send" && frame.text ? [frame.text] : [])) ?? [];
     const kept = [this.question.value, ...unsent, this.text.value].filter((text) => text.trim());
-    if (this.visit) this.visits.forget(this.visit);
     this.leave();
-    if (this.isInvited) this.leaveLink();
     this.text.value = "";
     this.question.value = kept.join("\n\n");
-    this.elsewhere(this.visits.get());
+    this.elsewhere();
   }
 
   /** Drops the previous customer's conversation without closing it. */
   reset(): void {
-    if (this.visit) this.visits.forget(this.visit);
     this.leave();
-    this.leaveLink();
     this.push.reset();
     this.trouble.value = "";
     this.unread.clear();
-    this.elsewhere(this.visits.get());
-  }
-
-  private leaveLink(): void {
-    this.isInvited = false;
-    this.visits = new Visits(store, asked.service);
+    this.elsewhere();
   }
 
   /** The text stays in the draft until the new conversation exists. If that is rejected, it moves to the form. */
-  private async reopen(closed: Created, text: string): Promise<void> {
+  private async reopen(closed: Conversation, text: string): Promise<void> {
     this.text.value = text;
-    if (this.isReopening) return;
-    this.isReopening = true;
-    const isGoodbye = await sayGoodbye(closed, this.model.value?.events.peek() ?? [], text);
-    const next = isGoodbye ? closed : await reopen(closed, () => (this.line.value = "reconnecting")).catch(() => null);
-    this.isReopening = false;
-    if (this.visit !== closed) return;
+    if (this.request.value) return;
+    this.request.value = "connecting";
+    // After its survey, a closed conversation takes a goodbye and rejects anything else.
+    const isGoodbye =
+      closed
+        .getSnapshot()
+        .events.some((event) => event.type === "flow" && event.step === "survey.comment" && event.state !== "begun") &&
+      (await client
+        .call("POST /v1/sessions/{session}/messages", { ...closed.access, body: { id: uid(), text } })
+        .catch(() => null));
+    const next = isGoodbye || this.conversation.value !== closed ? closed : await closed.reopen().catch(() => null);
+    if (this.conversation.value !== closed) return;
+    this.request.value = "";
     if (!next) return this.again();
-    if (!isGoodbye) {
-      this.visits.keep(next);
-      this.open(next);
-    }
+    if (!isGoodbye) this.open(next);
     if (!this.text.value.startsWith(text)) return;
     this.text.value = this.text.value.slice(text.length).trimStart();
     if (!isGoodbye) this.say(text);
   }
 
-  private async create(visit: Visit): Promise<void> {
-    this.visit = visit;
-    this.view.value = "starting";
-    this.trouble.value = "";
-    this.line.value = "connecting";
+  /** Starts a conversation, or without fields resumes one. The form stays usable while the server is searched. */
+  private async enter(fields?: Start): Promise<void> {
+    const stored = storedVisit(this.name);
+    const creating = fields ?? (stored?.session ? null : stored);
+    this.client?.stop();
+    const own = newClient({
+      name: this.name,
+      // Without a token, `site/customer.ts` has decided that the stored chat may be shown.
+      identity: known.peek().token && !this.isInvited ? () => known.peek().token : undefined,
+      onRetry: () => (this.request.value &&= "reconnecting"),
+    });
+    this.client = own;
+    if (creating) {
+      this.view.value = "starting";
+      this.trouble.value = "";
+      this.request.value = "connecting";
+    }
     try {
-      const ask = hedged(() => enter(visit, asked.service));
-      const made = await withRetry(ask, () => (this.line.value = "reconnecting"));
-      if (this.visit !== visit) return;
-      const created = { ...made, ...retained(visit) };
-      this.visits.keep(created);
-      this.question.value = "";
-      this.pages.created(made.session, visit.data?.["customer.page"] ?? "");
-      this.open(created);
-      // Who joins by an invitation says the first words like all others.
-      if (visit.invitation && visit.text) this.say(visit.text);
+      const conversation = await (fields ? own.start(fields) : own.resume());
+      if (!conversation || this.client !== own) return;
+      if (creating) this.pages.created(conversation.session, creating.data?.["customer.page"] ?? "");
+      else if (!stored) this.text.value ||= this.question.value;
+      if (creating || !stored) this.question.value = "";
+      this.open(conversation);
     } catch (problem) {
-      if (this.visit === visit) this.notCreated(visit, problem);
+      if (this.client !== own || !creating) return;
+      // The form is there again, with everything that was in it, unless its customer has signed out.
+      if (creating.resume) this.name = asked.service;
+      if (problem instanceof Problem) this.question.value ||= creating.text ?? "";
+      this.trouble.value = entryError(creating, problem);
+      this.show(null);
     }
   }
 
-  /** The form is there again, with everything that was in it. */
-  private notCreated(visit: Visit, problem: unknown): void {
-    this.visits.forget(visit);
-    this.visit = null;
-    if (visit.resume) this.leaveLink();
+  private open(conversation: Conversation): void {
+    conversation.onEvent((event) => this.happened(event, conversation));
+    this.email = storedVisit(this.name)?.email ?? "";
+    this.push.follow(conversation);
+    this.show(conversation);
+  }
+
+  private show(conversation: Conversation | null): void {
     batch(() => {
-      this.question.value ||= visit.text ?? "";
-      this.trouble.value = entryError(visit, problem);
-      this.view.value = "form";
-      this.line.value = "";
+      this.idle.over();
+      this.model.value = conversation && viewOf(conversation);
+      this.request.value = "";
+      this.view.value = conversation ? "talk" : "form";
     });
   }
 
-  private open(visit: Created): void {
-    this.leave();
-    this.visit = visit;
-    const { session, party } = visit;
-    const model = new ConversationModel({
-      session,
-      store,
-      isMe: (other) => other.party === party,
-      transmit: (frame) => this.connection?.transmit(frame),
-      reconnect: () => this.connection?.reconnect(),
-      probe: () => this.connection?.probe(),
-      token: () => visit.token,
-      onEvent: (event) => this.happened(event, visit),
-    });
-    this.connect(visit, model);
-    this.push.follow(visit);
-    batch(() => {
-      this.model.value = model;
-      this.ended.value = "";
-      this.view.value = "talk";
-    });
-  }
-
-  private connect(visit: Created, model: ConversationModel): void {
-    this.connection = new CustomerConnection({
-      session: visit.session,
-      token: visit.token,
-      thread: model.thread,
-      onTyping: (typing) => model.setTyping(typing),
-      onState: (state) => {
-        if (!this.ended.value) this.line.value = state;
-      },
-      onEnd: (why) => {
-        this.step.value = "";
-        if (why === "over") model.thread.end();
-        this.over(why);
-      },
-    });
-    this.connection.start();
-  }
-
-  private happened(event: Event, visit: Created): void {
+  private happened(event: Event, conversation: Conversation): void {
     const model = this.model.value;
-    if (!this.ended.value) this.place.follow(event, visit);
-    if (event.type === "idle_alert") this.idle.count(event.closes_at);
-    if (model && calms(event, model)) this.idle.over();
-    // Of its flow a customer is shown the questions alone.
-    if (event.type === "flow") this.step.value = event.state === "begun" ? event.step : "";
-    if (event.type === "closed" || (event.type === "left" && event.party === visit.party)) this.over("over");
+    if (model?.conversation !== conversation) return;
+    if (event.type === "idle_alert" && !this.ended.value) this.idle.count(event.closes_at);
+    if (calms(event, model)) this.idle.over();
     if (event.type === "message_deleted") this.unread.preview.value = null;
     const text = messageText(event);
-    if (text === null || event.by === visit.party || clock.now() - Date.parse(event.at) > 60_000) return;
-    if (!isLooking()) this.unread.add(model?.party(event.by)?.nick ?? "", text);
-    queueMicrotask(() => this.looked());
+    if (text === null || model.isMine(event.by) || client.clock.now() - Date.parse(event.at) > 60_000) return;
+    if (!isLooking()) this.unread.add(model.party(event.by)?.nick ?? "", text);
+    this.looked();
   }
 
-  /** The session is over, or our token is: what was said stays on the screen. */
-  private over(why: "over" | "token"): void {
-    this.place.over();
-    this.idle.over();
-    if (why === "token") this.connection?.stop();
-    if (this.ended.value) return;
-    this.ended.value = why;
-    this.line.value = "ended";
+  private async findReply(): Promise<void> {
+    if (this.ended.value !== "over" || document.hidden) return;
+    const next = await this.conversation.value?.followUp().catch(() => null);
+    if (next) this.open(next);
   }
 
   private leave(): void {
-    this.place.over();
-    this.idle.over();
-    this.connection?.stop();
-    this.model.value?.dispose();
-    this.connection = null;
-    this.visit = null;
-    batch(() => {
-      this.model.value = null;
-      this.step.value = "";
-      this.ended.value = "";
-      this.line.value = "";
-      this.view.value = "form";
-    });
+    this.conversation.value?.forget();
+    this.client?.stop();
+    this.client = undefined;
+    this.name = asked.service;
+    this.show(null);
   }
 
-  /** Another tab has begun a conversation: a tab with the form shows it, one that is in a conversation stays there. */
-  private elsewhere(visit: Visit | null): void {
-    if (isCreated(visit) && mayShow(visit) && this.view.value === "form") this.open(visit);
+  /** Another tab or device has begun a conversation: a tab with the form shows it, and any other stays. */
+  private elsewhere(asksServer = false): void {
+    const visit = storedVisit(this.name);
+    if (this.view.value === "form" && (visit ? visit.session && mayShow(visit) : asksServer)) void this.enter();
   }
 
   /** Somebody looks at the page: nothing is unread, and the others may know how far it was read. */
   private looked(): void {
     if (!isShown.value || !isLooking()) return;
     this.unread.clear();
-    this.model.value?.markRead();
+    this.conversation.value?.markRead();
   }
 }

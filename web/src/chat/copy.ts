@@ -1,14 +1,14 @@
 /** The conversation as a text to keep. */
 
 import type { Event } from "../api/index.ts";
-import { type ConversationModel, describeForCustomer, withoutRetracted } from "../conversation/index.ts";
+import { type ConversationView, describeForCustomer } from "../conversation/index.ts";
 import { day, fullTime, time } from "../i18n/index.ts";
 import { t } from "./i18n.ts";
 
 /** Directions and names are marked for the screen; a text file is read in other programs. */
 const plain = (text: string): string => text.replace(/[\u2066-\u2069]/g, "");
 
-export function lines(model: ConversationModel): string[] {
+export function lines(model: ConversationView): string[] {
   const name = (by?: number) => (model.isMine(by) ? t("talk.you") : model.party(by)?.nick || t("talk.someone"));
   const line = (event: Event): string[] => {
     if (event.type === "message") return [`${time(event.at)} ${name(event.by)}: ${event.text}`];
@@ -16,11 +16,11 @@ export function lines(model: ConversationModel): string[] {
     const told = describeForCustomer(event, model);
     return told ? [`${time(event.at)} ${plain(told)}`] : [];
   };
-  return withoutRetracted(model.events.value).flatMap(line);
+  return model.events.value.flatMap(line);
 }
 
 /** Saves it as a file that any editor opens. */
-export function save(model: ConversationModel, title: string): void {
+export function save(model: ConversationView, title: string): void {
   const began = model.events.value[0]?.at ?? new Date().toISOString();
   const text = [title, fullTime(began), "", ...lines(model), ""].join("\r\n");
   const link = document.createElement("a");

@@ -7,7 +7,7 @@ import { CUSTOMER_LANGUAGES, setLanguage } from "../i18n/index.ts";
 import { wait } from "../transport/index.ts";
 import { accentTokens } from "../ui/color.ts";
 import { PREVIEW_SERVICE } from "../ui/preview.ts";
-import { asked, isFramed, wantedLanguages } from "./asked.ts";
+import { asked, isFramed, isHosted, wantedLanguages } from "./asked.ts";
 import { Chat } from "./chat.ts";
 import { Prompt } from "./notify/Prompt.tsx";
 import { loadPush } from "./notify/push.ts";
@@ -15,7 +15,6 @@ import { Connecting, Page } from "./Page.tsx";
 import { describe, followPreview } from "./service.ts";
 import { followSite, isAdmitted, resets } from "./site/customer.ts";
 import { tellSite } from "./site/host.ts";
-import { unregisterDevices } from "./storage.ts";
 
 import "./polyfills.ts";
 import "../ui/index.tsx";
@@ -46,7 +45,7 @@ const show = (found: ServiceShown | null) => {
   if (found?.track_page) tellSite("track");
   void loadPush(found);
 };
-const described = asked.service === PREVIEW_SERVICE ? followPreview(show) : describe(asked.service).then(show);
+const described = asked.service === PREVIEW_SERVICE ? followPreview(show) : describe().then(show);
 root.classList.add("early");
 void Promise.race([Promise.all([spoken, described]), wait(500)]).then(() => root.classList.remove("early"));
 // A link that differs only in its fragment does not load the page again by itself.
@@ -72,5 +71,4 @@ function startChat(page: HTMLElement): void {
 
 if (page && (asked.notify || asked.unsubscribe)) render(<Prompt service={service} />, page);
 else if (page) isAdmitted.subscribe((isOn) => (isOn ? startChat(page) : render(<Connecting />, page)));
-if (isFramed) void followSite();
-unregisterDevices();
+if (isHosted) void followSite();

@@ -1,10 +1,9 @@
 /** What a new conversation starts with: the form's values, and what the site knows. */
 
+import type { Start } from "../../client/src/index.ts";
 import { language } from "../i18n/index.ts";
 import { asked, wantedLanguages } from "./asked.ts";
-import { currentSubject } from "./site/customer.ts";
 import { data, known, sitePage } from "./site/host.ts";
-import { customerData, only, type Visit } from "./visit.ts";
 
 export interface FormValues {
   nick?: string;
@@ -13,11 +12,17 @@ export interface FormValues {
   data: Record<string, string>;
 }
 
+export const only = (fields: Record<string, string | undefined>): Record<string, string> =>
+  Object.fromEntries(Object.entries(fields).filter((field): field is [string, string] => !!field[1]));
+
+export const customerData = (given: Record<string, string>): Record<string, string> =>
+  Object.fromEntries(Object.entries(given).map(([key, value]) => [key.startsWith("customer.") ? key : `customer.${key}`, value]));
+
 /** The page's language. English may be only its fallback, so then staff get the customer's first choice. */
 const customerLanguage = (): string => (language.value.startsWith("en") && wantedLanguages[0]) || language.value;
 
-export function newVisit(fields: FormValues, isInvited: boolean): Omit<Visit, "key"> {
-  const { token, name, email, phone } = known.value;
+export function newVisit(fields: FormValues, isInvited: boolean): Start {
+  const { name, email, phone } = known.value;
   const contact = { ...only({ name, email, phone }), ...fields.contact };
   const own = {
     "customer.language": customerLanguage(),
@@ -26,8 +31,7 @@ export function newVisit(fields: FormValues, isInvited: boolean): Omit<Visit, "k
     ...fields.data,
   };
   return {
-    subject: currentSubject(),
-    ...only({ nick: fields.nick || name, text: fields.text, identity: token }),
+    ...only({ nick: fields.nick || name, text: fields.text }),
     ...(Object.keys(contact).length && !isInvited ? { contact } : {}),
     ...(Object.keys(own).length && !isInvited ? { data: own } : {}),
     ...(isInvited && asked.invited ? { invitation: asked.invited.invitation, invited: asked.invited.session } : {}),

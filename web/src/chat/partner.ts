@@ -1,6 +1,6 @@
 /** The member of staff whom the widget's header shows. */
 
-import type { ConversationModel } from "../conversation/index.ts";
+import type { ConversationView } from "../conversation/index.ts";
 
 export interface Partner {
   nick: string;
@@ -8,7 +8,7 @@ export interface Partner {
 }
 
 /** The last agent or supervisor who joined and has not left. One who was there at the close stays shown. */
-export function partnerOf(model: ConversationModel): Partner | null {
+export function partnerOf(model: ConversationView): Partner | null {
   const isAway = new Map<number, boolean>();
   for (const event of model.events.value) {
     if (event.type === "joined" && ["agent", "supervisor"].includes(event.party.role)) isAway.set(event.party.party, false);

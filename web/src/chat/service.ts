@@ -1,8 +1,8 @@
 /** What the service says of itself before the first word: its form, its hours. Nodes of an older release do not say it. */
 
 import type { ServiceShown } from "../api/index.ts";
-import { call, Problem, withRetry } from "../transport/index.ts";
 import { asked, isFramed } from "./asked.ts";
+import { client } from "./storage.ts";
 
 /** Whether the service is closed, but keeps a message for the next agent. */
 export const takesMessage = (service: ServiceShown | null): boolean =>
@@ -22,12 +22,5 @@ export function followPreview(show: (service: ServiceShown) => void): void {
 }
 
 /** Null where the node does not know: then the page asks for a name and a question. */
-export async function describe(service: string): Promise<ServiceShown | null> {
-  const query = { language: asked.language || navigator.language };
-  try {
-    return await withRetry(() => call("GET /v1/services/{service}", { path: { service }, query }));
-  } catch (problem) {
-    if (problem instanceof Problem) return null;
-    throw problem;
-  }
-}
+export const describe = (): Promise<ServiceShown | null> =>
+  client.service(asked.language || navigator.language).catch(() => null);

@@ -1,10 +1,12 @@
 /** The messages that arrive while the customer is not looking at the chat. */
 
 import { signal } from "@preact/signals";
+import { app } from "./asked.ts";
 import { ring } from "./notify/sound.ts";
 import { isShown } from "./site/host.ts";
 
-export const isLooking = (): boolean => isShown.peek() && document.visibilityState === "visible" && document.hasFocus();
+export const isLooking = (): boolean =>
+  isShown.peek() && document.visibilityState === "visible" && (!!app || document.hasFocus());
 
 export class Unread {
   readonly count = signal(0);

@@ -6,11 +6,11 @@ import { errorText, t } from "../i18n/index.ts";
 import type { OutboxEntry } from "../transport/index.ts";
 import { Button, ClockIcon } from "../ui/index.tsx";
 import { introText } from "./content/answers.ts";
-import type { ConversationModel } from "./model.ts";
+import type { ConversationView } from "./model.ts";
 import { Linked } from "./text/Text.tsx";
 
 interface PendingProps {
-  model: ConversationModel;
+  model: ConversationView;
   /** Returns the text of a rejected message to the composer. */
   onEdit: (text: string, entry: OutboxEntry) => void;
   /** Staff pages pass `staffErrorText`. */

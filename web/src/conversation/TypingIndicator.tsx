@@ -2,10 +2,10 @@
 
 import { t } from "../i18n/index.ts";
 import { Avatar } from "../ui/index.tsx";
-import type { ConversationModel } from "./model.ts";
+import type { ConversationView } from "./model.ts";
 import { nameOf } from "./timeline/describe.ts";
 
-export function TypingIndicator({ model }: { model: ConversationModel }) {
+export function TypingIndicator({ model }: { model: ConversationView }) {
   return (
     <div class="writing">
       {[...model.typists.value].map(([party, preview]) => {

@@ -8,7 +8,7 @@ export { ContentView, type Reply } from "./content/RichContent.tsx";
 export { messageText, redactText, resetsIdle, withoutRetracted } from "./events.ts";
 export { Attach } from "./files/Attach.tsx";
 export { Uploads } from "./files/Uploads.tsx";
-export { ConversationModel } from "./model.ts";
+export { ConversationModel, type ConversationView } from "./model.ts";
 export { Pending } from "./Pending.tsx";
 export { TypingIndicator } from "./TypingIndicator.tsx";
 export { inMarkup, Linked, loadMarkdown, Text, withoutMarkup } from "./text/Text.tsx";

@@ -7,9 +7,9 @@
  * conversation, and the button comes back.
  */
 
+import { subjectHash } from "../../client/src/subject.ts";
 import { address, ownScript, read, type Settings } from "./settings.ts";
 import { icon, paintButton, placeFrame } from "./style.ts";
-import { subjectHash } from "./subject.ts";
 
 type Listener = (detail?: unknown) => void;
 type Message = Record<string, unknown>;
@@ -21,6 +21,9 @@ const CUSTOMER = "holdfast.site.customer";
 /** The hashed paths of the latest 100 pages that passed a token, at 16 characters each. */
 const PAGES = "holdfast.site.pages";
 const PAGES_LENGTH_MAX = 1600;
+/** The longest time from this script's start to a page's first token, up to a minute. */
+const SLOWEST = "holdfast.site.slowest";
+const SLOWEST_MAX_MS = 60_000;
 
 /** Reads the site's storage, after writing `value` if given. It is empty where the site forbids storage. */
 function stored(area: "localStorage" | "sessionStorage", key: string, value?: string): string {
@@ -46,6 +49,7 @@ function widget(settings: Settings) {
   let hasPeek = false;
   let unread = 0;
   let tries = 0;
+  let startedAt = Date.now();
   let resetAt = "";
   let tracking: ReturnType<typeof setInterval> | undefined;
 
@@ -70,6 +74,7 @@ function widget(settings: Settings) {
     post(message);
   };
   const pendingReset = () => Number(resetAt || stored("localStorage", RESET));
+  const slowest = () => Number(stored("localStorage", SLOWEST));
   const postReset = () => pendingReset() && post({ holdfast: "reset", at: pendingReset() });
   /** Only a frame can delete the previous customer's chat. It is invisible until it has done so. */
   const changeCustomer = () => {
@@ -131,7 +136,7 @@ function widget(settings: Settings) {
       }
       told.forEach(post);
       // The frame shows nothing that it has stored before this message.
-      post({ holdfast: "shown", on: isOpen });
+      post({ holdfast: "shown", on: isOpen, slowest: slowest() });
     },
     reset: () => {
       resetAt = stored("localStorage", RESET, "");
@@ -186,7 +191,11 @@ function widget(settings: Settings) {
     identify: (known: Message) => {
       const path = subjectHash(location.pathname);
       const pages = path + stored("localStorage", PAGES).replace(path, "");
-      if (known?.["token"]) stored("localStorage", PAGES, pages.slice(0, PAGES_LENGTH_MAX));
+      if (known?.["token"]) {
+        stored("localStorage", PAGES, pages.slice(0, PAGES_LENGTH_MAX));
+        stored("localStorage", SLOWEST, `${Math.min(SLOWEST_MAX_MS, Math.max(slowest(), Date.now() - startedAt))}`);
+        startedAt = Infinity;
+      }
       const last = stored("localStorage", CUSTOMER);
       if (last && known?.["token"] && last !== subjectHash(`${known["token"]}`)) changeCustomer();
       tell({ holdfast: "identify", known });

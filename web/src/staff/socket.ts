@@ -7,7 +7,7 @@ import { signal } from "@preact/signals";
 import type { ErrorCode, Frame, StaffClientFrame } from "../api/index.ts";
 import type { ConversationModel, ModelOptions } from "../conversation/model.ts";
 import { StaffConversationModel } from "../conversation/staffModel.ts";
-import { type ConnectionState, Problem, ReconnectingSocket, type Store, wait } from "../transport/index.ts";
+import { type ConnectionState, network, Problem, ReconnectingSocket, type Store, wait } from "../transport/index.ts";
 import { callStaff, type Me, me, remember, signedOut, tokenChanges } from "./me.ts";
 
 export interface StaffSocketOptions {
@@ -53,6 +53,7 @@ export class StaffSocket {
 
   private createSocket(): ReconnectingSocket {
     return new ReconnectingSocket({
+      network,
       path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
       token: () => {
         this.tokenChangesAtAttempt = tokenChanges.done;

@@ -1,11 +1,19 @@
-/** Keeps conversations going over unreliable connections. It renders nothing and composes no writes. */
+/** The client library's lower layers, bound to the listener that serves this page. */
 
-export { backoff, base, uid, wait } from "../../client/src/base.ts";
-export { clock } from "../../client/src/clock.ts";
-export { type ConnectionState, CustomerConnection } from "../../client/src/customer.ts";
-export { hedged } from "../../client/src/hedge.ts";
-export { call, isRetryable, Problem, type RequestOptions, request, withRetry } from "../../client/src/http.ts";
-export { ReconnectingSocket } from "../../client/src/socket.ts";
-export { dispatch, type OutboxEntry, Thread } from "../../client/src/thread.ts";
+import { Network } from "../../client/src/unstable.ts";
+
+export * from "../../client/src/unstable.ts";
 export { SignOuts } from "./signOuts.ts";
-export { Store } from "./store.ts";
+
+const scriptUrl = import.meta.url;
+
+/**
+ * The API is beside the folder of this script, whatever prefix a proxy adds. `npm run dev` serves the pages
+ * itself, and proxies /public/ and /staff/ to a running node.
+ */
+export const base: URL = import.meta.env.DEV
+  ? new URL(location.pathname.startsWith("/chat") ? "/public/" : "/staff/", location.href)
+  : new URL("..", scriptUrl);
+
+export const network = new Network({ urls: [base.href] });
+export const { clock, request } = network;

@@ -1,12 +1,13 @@
 /** Pages with one button instead of a conversation: allowing notifications, and stopping resume emails. */
 
 import { type ReadonlySignal, useSignal } from "@preact/signals";
+import { withRetry } from "../../../client/src/index.ts";
 import type { ServiceShown } from "../../api/index.ts";
 import { displayTitle } from "../../i18n/names.ts";
-import { call, withRetry } from "../../transport/index.ts";
 import { Button } from "../../ui/index.tsx";
 import { asked } from "../asked.ts";
 import { t } from "../i18n.ts";
+import { client } from "../storage.ts";
 import { browserPush } from "./push.ts";
 
 /** Nothing happens before the click, because mail scanners open links. */
@@ -18,7 +19,7 @@ export function Prompt({ service: { value: service } }: { service: ReadonlySigna
   const act = async () => {
     if (!unsubscribe) return browserPush.value?.subscribeForOpener(service?.vapid_key ?? "");
     const { session, token } = unsubscribe;
-    await withRetry(() => call("POST /v1/sessions/{session}/unsubscribe", { path: { session }, query: { token } }));
+    await withRetry(() => client.call("POST /v1/sessions/{session}/unsubscribe", { path: { session }, query: { token } }));
   };
   document.title = title;
   return (

@@ -1,10 +1,10 @@
 /** "Notify me": remembers the customer's choice, and registers this browser with each of their conversations. */
 
 import { effect, type ReadonlySignal, signal } from "@preact/signals";
+import type { Conversation, Problem } from "../../../client/src/index.ts";
 import type { ServiceShown } from "../../api/index.ts";
-import { call, type Problem, type Store, uid, withRetry } from "../../transport/index.ts";
+import { type Store, uid } from "../../transport/index.ts";
 import { asked, isFramed } from "../asked.ts";
-import type { Created } from "../visit.ts";
 import type { Subscription } from "./subscription.ts";
 
 interface Choice {
@@ -29,9 +29,7 @@ export class Push {
   readonly hasFailed = signal(false);
   private readonly store: Store;
   private key = "";
-  private visit: Created | null = null;
-  /** Requests run in order, so that the customer's last choice counts. */
-  private requests: Promise<unknown> = Promise.resolve();
+  private conversation: Conversation | null = null;
 
   constructor(store: Store, service: ReadonlySignal<ServiceShown | null>) {
     this.store = store;
@@ -43,15 +41,15 @@ export class Push {
   }
 
   /** Registers for this conversation, if the customer wants notifications. */
-  follow(visit: Created): void {
-    this.visit = visit;
+  follow(conversation: Conversation): void {
+    this.conversation = conversation;
     const choice = this.choice.peek();
     if (choice) this.send(choice, true);
   }
 
   /** Forgets the previous customer's conversation and choice. */
   reset(): void {
-    this.visit = null;
+    this.conversation = null;
     this.choice.value = this.store.get(NAME);
     this.hasFailed.value = false;
   }
@@ -66,7 +64,7 @@ export class Push {
     try {
       const subscription = await (isFramed ? browser?.subscribeInWindow() : browser?.subscribe(key));
       if (subscription) this.choose({ device: uid(), key, subscription });
-      if (this.visit) this.follow(this.visit);
+      if (this.conversation) this.follow(this.conversation);
     } catch {
       this.hasFailed.value = true;
     }
@@ -79,20 +77,11 @@ export class Push {
   }
 
   private send({ device, subscription }: Choice, isOn: boolean): void {
-    if (!this.visit) return;
-    const options = { token: this.visit.token, path: { session: this.visit.session, device } };
-    // A late retry must not register a device again after a sign-out.
-    const request = () =>
-      isOn && this.choice.peek()?.device === device
-        ? call("PUT /v1/sessions/{session}/push/{device}", { ...options, body: { kind: "web", ...subscription } })
-        : call("DELETE /v1/sessions/{session}/push/{device}", options);
-    this.requests = this.requests
-      .then(() => withRetry(request))
-      .catch(({ status }: Problem) => {
-        // Other errors mean that the conversation has ended.
-        if (status !== 422) return;
-        this.choose(null);
-        this.hasFailed.value = true;
-      });
+    this.conversation?.registerDevice(isOn ? { kind: "web", ...subscription } : null, device).catch(({ status }: Problem) => {
+      // Other errors mean that the conversation has ended.
+      if (status !== 422) return;
+      this.choose(null);
+      this.hasFailed.value = true;
+    });
   }
 }

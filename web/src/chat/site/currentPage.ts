@@ -1,8 +1,9 @@
 /** Reports the site's current page as the userdata `customer.page`, for a service with `track_page`. */
 
-import { call, type Store, uid } from "../../transport/index.ts";
+import type { Conversation } from "../../../client/src/index.ts";
+import { type Store, uid } from "../../transport/index.ts";
 import { asked } from "../asked.ts";
-import type { Created } from "../visit.ts";
+import { client } from "../storage.ts";
 
 const INTERVAL_MS = 5000;
 const REPORTS_MAX = 100;
@@ -30,9 +31,8 @@ export class PageReporter {
   }
 
   /** Reports a page now, or when the interval has passed. A later call replaces a waiting one. */
-  report(visit: Created, page: string): void {
+  report({ session, access }: Conversation, page: string): void {
     this.stop();
-    const { session, token } = visit;
     const stored = this.store.get<Report>(this.key);
     const last = stored?.session === session ? stored : { session, page: "", count: 0, at: 0 };
     if (last.page === page || last.count >= REPORTS_MAX) return;
@@ -42,7 +42,7 @@ export class PageReporter {
       this.store.set(this.key, attempt);
       const body = { id: uid(), set: { "customer.page": page } };
       // After a failure, the next page load or reconnect reports it again.
-      call("POST /v1/sessions/{session}/data", { token, path: { session }, body }).then(
+      client.call("POST /v1/sessions/{session}/data", { ...access, body }).then(
         () => this.store.set(this.key, { ...attempt, page }),
         () => null,
       );

@@ -1,17 +1,18 @@
 /** Decides whether the stored chat belongs to the site's current customer, and deletes it if it does not. */
 
 import { signal } from "@preact/signals";
+import { subjectHash, type Visit, withRetry } from "../../../client/src/index.ts";
 import { discardDrafts } from "../../conversation/composer/draft.ts";
-import { subjectHash } from "../../loader/subject.ts";
-import { call, SignOuts, withRetry } from "../../transport/index.ts";
-import { asked, isFramed } from "../asked.ts";
+import { SignOuts, wait } from "../../transport/index.ts";
+import { app, asked, isHosted } from "../asked.ts";
 import { noteWidget } from "../link.ts";
-import { deleteServices, serviceOf, store } from "../storage.ts";
-import { isCreated, type Visit, Visits } from "../visit.ts";
+import { client, deleteServices, serviceOf, store, storedVisit } from "../storage.ts";
 import { data, known, onSite, strings, tellSite } from "./host.ts";
 
-/** After this time without a token, the visitor chooses how to continue. Time alone never shows a stored chat. */
+/** A page that is not known to pass a token, and passes none within this time, counts as one that never does. */
 const IDENTIFY_WITHIN_MS = 5000;
+/** A site that has been slow before gets this multiple of its longest delay. */
+const SLOW_SITE_FACTOR = 10;
 /** During an upgrade, a request for `identity_hash` may reach a node that omits it. */
 const LOOKUP_ATTEMPTS = 8;
 /** The subject of a visit that the server could not attribute. It matches no customer. */
@@ -25,23 +26,24 @@ interface Owner {
 }
 
 /** Whether the page may show and use what the browser has stored. */
-export const isAdmitted = signal(!isFramed);
+export const isAdmitted = signal(!isHosted);
 /** Grows whenever this page must drop the previous customer's state. */
 export const resets = signal(0);
-/** Whether this page has announced a token, or passed one on an earlier visit. */
-export const isTokenPending = signal(false);
+/** Whether this page has announced a token, or passed one on an earlier visit. An app always passes one. */
+export const isTokenPending = signal(!!app);
 export const hasTimedOut = signal(false);
 
-/** The loader names its frame, and sends `shown` after the queued calls. */
-let hasQueuedCalls = window.name === "holdfast-loader";
+/** The loader names its frame, and like an app sends `shown` after the queued calls. */
+let hasQueuedCalls = window.name === "holdfast-loader" || !!app;
+/** The longest time that the site has taken to pass a token in this browser. */
+let slowest = 0;
 /** This page's calls before this time were made for a previous customer. */
 let replacedAt = 0;
 
 const hashOf = (token: string | undefined): string => (token ? subjectHash(token) : "");
 /** The hash of the customer whom this page has identified, or "". */
 export const currentSubject = (): string => hashOf(known.peek().token);
-const ownerOf = (service: string): string =>
-  new Visits(store, service).get()?.subject || (store.get<Owner>(`owner.${service}`)?.hash ?? "");
+const ownerOf = (service: string): string => storedVisit(service)?.subject || (store.get<Owner>(`owner.${service}`)?.hash ?? "");
 /** A time in the future was stored before the clock was set back, and does not count. */
 const isBefore = (at: number, time = 0): boolean => at < time && time <= Date.now();
 
@@ -107,17 +109,16 @@ export function discardStoredChat(): void {
 
 /** Adds the subject to a visit that an earlier release stored. */
 async function attributeVisit(): Promise<void> {
-  const visits = new Visits(store, asked.service);
-  const visit = visits.get();
+  const visit = storedVisit();
   if (!visit || (visit.subject ?? UNKNOWN) !== UNKNOWN) return;
-  let subject = isCreated(visit) ? undefined : hashOf(visit.identity);
-  for (let attempt = 0; isCreated(visit) && subject === undefined && attempt < LOOKUP_ATTEMPTS; attempt += 1) {
+  let subject = visit.session ? undefined : hashOf(visit.identity);
+  for (let attempt = 0; visit.session && subject === undefined && attempt < LOOKUP_ATTEMPTS; attempt += 1) {
     const options = { token: visit.token, path: { session: visit.session } };
-    const status = await withRetry(() => call("GET /v1/sessions/{session}", options)).catch(() => null);
+    const status = await withRetry(() => client.call("GET /v1/sessions/{session}", options)).catch(() => null);
     subject = status ? status.identity_hash : UNKNOWN;
   }
-  const latest = visits.get();
-  if (latest?.key === visit.key) visits.keep({ ...latest, subject: subject ?? UNKNOWN });
+  const latest = storedVisit();
+  if (latest?.key === visit.key) store.set(`visit.${asked.service}`, { ...latest, subject: subject ?? UNKNOWN });
 }
 
 /** Asks the site for its calls, and follows them from then on. */
@@ -129,7 +130,7 @@ export async function followSite(): Promise<void> {
     signOuts.check();
     const at = ("at" in message && message.at) || Date.now();
     const isCurrent = !isBefore(at, replacedAt) && !isBefore(at, store.get<number>("resetAt") ?? 0);
-    if (message.holdfast === "shown") hasQueuedCalls = false;
+    if (message.holdfast === "shown") [hasQueuedCalls, slowest] = [false, message.slowest ?? slowest];
     if (message.holdfast === "reset") reset(at);
     if (message.holdfast === "identify" && isCurrent) identify(strings(message.known), at);
     if (message.holdfast === "set" && isCurrent) data.value = { ...data.value, ...strings(message.data) };
@@ -142,5 +143,8 @@ export async function followSite(): Promise<void> {
   await attributed;
   admit();
   resets.subscribe(admit);
-  setTimeout(() => (hasTimedOut.value = true), IDENTIFY_WITHIN_MS);
+  await wait(IDENTIFY_WITHIN_MS);
+  hasTimedOut.value = true;
+  await wait(SLOW_SITE_FACTOR * slowest - IDENTIFY_WITHIN_MS);
+  if (!hasQueuedCalls && !isTokenPending.value && !currentSubject()) isAdmitted.value = true;
 }

@@ -1,10 +1,11 @@
 /**
- * What the framing page and this one say to each other. The site learns numbers and states, never what was said; it may tell who its
+ * What the framing page or app and this one say to each other. The site learns numbers and states, never what was said; it may tell who its
  * visitor is.
  */
 
 import { signal } from "@preact/signals";
-import { asked, isFramed } from "../asked.ts";
+import type { PushRegistration } from "../../../client/src/index.ts";
+import { app, asked, isFramed, isHosted } from "../asked.ts";
 
 /** What a site tells by `Holdfast.identify` and `Holdfast.set`. */
 export interface Known {
@@ -18,7 +19,8 @@ export interface Known {
 /** `at` is the time of the site's call. The loader of an earlier release sends none. */
 type FromSite =
   | { holdfast: "page"; page: string }
-  | { holdfast: "shown"; on: boolean }
+  | { holdfast: "shown"; on: boolean; slowest?: number }
+  | { holdfast: "device"; kind: PushRegistration["kind"]; token: string }
   | { holdfast: "identify"; known: Known; at?: number }
   | { holdfast: "reset"; at: number }
   | { holdfast: "set"; data: Record<string, string>; at?: number };
@@ -26,7 +28,9 @@ type FromSite =
 const PAGE_LENGTH_MAX = 512;
 
 /** Whether the frame is open on the site; a page of its own always is. */
-export const isShown = signal(!isFramed);
+export const isShown = signal(!isHosted);
+/** The app's push token. */
+export const appDevice = signal<PushRegistration | null>(null);
 export const known = signal<Known>({});
 export const data = signal<Record<string, string>>({});
 /** The site's origin and path. The site sends them only after `track`. */
@@ -34,18 +38,22 @@ export const sitePage = signal("");
 
 /** Says something to the site: `ready`, `open`, `close`, `unread`, `peek`, `talking`, `track`, `reset`, `customer`. */
 export function tellSite(holdfast: string, more: Record<string, unknown> = {}): void {
-  if (isFramed) window.parent.postMessage({ holdfast, service: asked.service, ...more }, "*");
+  const message = { holdfast, service: asked.service, ...more };
+  if (isFramed) window.parent.postMessage(message, "*");
+  app?.postMessage(JSON.stringify(message));
 }
 
+/** In a web view the page is its own parent, so only a script that the app runs in it is accepted. */
 export function onSite(receive: (message: FromSite) => void): void {
   window.addEventListener(
     "message",
-    ({ source, data: message }) => isFramed && source === window.parent && message && receive(message),
+    ({ source, data: message }) => isHosted && source === window.parent && message && receive(message),
   );
 }
 
 onSite((message) => {
   if (message.holdfast === "shown") isShown.value = message.on;
+  if (message.holdfast === "device" && app) appDevice.value = { kind: message.kind, token: message.token };
   if (message.holdfast === "page") sitePage.value = String(message.page).slice(0, PAGE_LENGTH_MAX);
 });
 

@@ -2,7 +2,7 @@
 
 import type { ComponentType } from "preact";
 import type { Answer, Content, ContentType, EventOf } from "../../api/index.ts";
-import type { ConversationModel } from "../model.ts";
+import type { ConversationView } from "../model.ts";
 import { answerText } from "./answers.ts";
 import { Cards } from "./Cards.tsx";
 import { Choices } from "./Choices.tsx";
@@ -42,7 +42,7 @@ export function ContentView({ content, given, pick, pictures = false }: Pick<Par
 
 interface RichProps {
   event: EventOf<"message">;
-  model: ConversationModel;
+  model: ConversationView;
   /** Set on the customer's page; "over" once answers are no longer possible. */
   customer: Reply | "over" | undefined;
 }
@@ -53,7 +53,8 @@ export function RichContent({ event, model, customer }: RichProps) {
   const sent = model.outbox.value.find(({ frame, state }) => frame.answer?.to === seq && state !== "refused");
   const given = model.answers.value.get(seq) ?? sent?.frame.answer;
   if (!customer) return <ContentView content={content} given={given} />;
-  const isOver = customer === "over" || !!given || (content.type === "quick_replies" && model.hasSentSince(seq));
+  const hasSentSince = () => model.events.value.some((event) => event.seq > seq && event.type === "message" && model.isMine(event.by));
+  const isOver = customer === "over" || !!given || (content.type === "quick_replies" && hasSentSince());
   // Customers see their answer below the question. Cards, links and media remain worth showing.
   if (isOver && !["cards", "link", "media"].includes(content.type)) return null;
   const pick = isOver ? undefined : (answer: Omit<Answer, "to">) => customer(answerText(content, answer), { to: seq, ...answer });

@@ -3,9 +3,9 @@
 import { useEffect, useRef } from "preact/hooks";
 import { t } from "../../i18n/index.ts";
 import { Button, ClipIcon } from "../../ui/index.tsx";
-import type { ConversationModel } from "../model.ts";
+import type { ConversationView } from "../model.ts";
 
-export function Attach({ model, audience = "all", low = false }: { model: ConversationModel; audience?: string; low?: boolean }) {
+export function Attach({ model, audience = "all", low = false }: { model: ConversationView; audience?: string; low?: boolean }) {
   const { files } = model;
   const input = useRef<HTMLInputElement>(null);
   const isAllowed = !!files?.limits.value?.allowed;

@@ -6,7 +6,7 @@ import { useEffect } from "preact/hooks";
 import type { FileNoticeEvent } from "../../api/index.ts";
 import { fullTime, isolate, size, t, time } from "../../i18n/index.ts";
 import { Avatar, Button, DownloadIcon, EyeOffIcon, FileIcon, MoreIcon } from "../../ui/index.tsx";
-import type { ConversationModel } from "../model.ts";
+import type { ConversationView } from "../model.ts";
 import { Author } from "../timeline/Author.tsx";
 import { Receipt } from "../timeline/Message.tsx";
 
@@ -15,7 +15,7 @@ const INLINE_TYPES = ["image/png", "image/jpeg", "image/gif", "image/webp"];
 
 interface SharedFileProps {
   event: FileNoticeEvent;
-  model: ConversationModel;
+  model: ConversationView;
   /** Whether it has been deleted. */
   isGone: boolean;
   /** The label of an internal message; null if the customer sees it. */
@@ -80,7 +80,7 @@ export function SharedFile({ event, model, isGone, whisper, author, isStaff, chi
   );
 }
 
-function Picture({ seq, name, model, onError }: { seq: number; name: string; model: ConversationModel; onError: () => void }) {
+function Picture({ seq, name, model, onError }: { seq: number; name: string; model: ConversationView; onError: () => void }) {
   const url = useSignal("");
   const tries = useSignal(0);
   const load = (isFresh: boolean) => model.files?.link(seq, isFresh).then((link) => (url.value = link.url), onError);
@@ -134,7 +134,7 @@ function Picture({ seq, name, model, onError }: { seq: number; name: string; mod
 }
 
 /** The file's menu. Deletion is permanent, so it is behind it; a cross-origin frame cannot open a confirmation dialog. */
-function Options({ seq, name, model }: { seq: number; name: string; model: ConversationModel }) {
+function Options({ seq, name, model }: { seq: number; name: string; model: ConversationView }) {
   const isOpen = useSignal(false);
   const close = () => (isOpen.value = false);
   return (

@@ -2,13 +2,13 @@
 
 import { errorText, isolate, size, t } from "../../i18n/index.ts";
 import { Button, CloseIcon, FileIcon } from "../../ui/index.tsx";
-import type { ConversationModel } from "../model.ts";
+import type { ConversationView } from "../model.ts";
 import type { Upload } from "./files.ts";
 
 /** Statuses for which a retry is pointless. */
 const PERMANENT = [410, 413, 415, 422];
 
-export function Uploads({ model }: { model: ConversationModel }) {
+export function Uploads({ model }: { model: ConversationView }) {
   const { files } = model;
   if (!files?.uploads.value.length) return null;
   return (
@@ -20,7 +20,7 @@ export function Uploads({ model }: { model: ConversationModel }) {
   );
 }
 
-function UploadRow({ upload: { id, file, sent, audience, error }, model }: { upload: Upload; model: ConversationModel }) {
+function UploadRow({ upload: { id, file, sent, audience, error }, model }: { upload: Upload; model: ConversationView }) {
   const name = isolate(file.name);
   const drop = () => model.files?.cancel(id);
   return (

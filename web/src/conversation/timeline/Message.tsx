@@ -6,7 +6,7 @@ import { Avatar, BotIcon, CheckIcon, ChecksIcon, EyeOffIcon } from "../../ui/ind
 import { introText } from "../content/answers.ts";
 import { type Reply, RichContent } from "../content/RichContent.tsx";
 import { newText } from "../events.ts";
-import type { ConversationModel } from "../model.ts";
+import type { ConversationView } from "../model.ts";
 import { TextWithTables } from "../text/Tables.tsx";
 import { Text } from "../text/Text.tsx";
 import { Author } from "./Author.tsx";
@@ -15,7 +15,7 @@ import type { Row } from "./rows.ts";
 
 interface MessageProps {
   row: Row & { kind: "message" };
-  model: ConversationModel;
+  model: ConversationView;
   /** Set on the customer's page; "over" once answers are no longer possible. */
   customer: Reply | "over" | undefined;
   /** The label of an internal message; null if the customer sees it. */
@@ -84,7 +84,7 @@ export function Message({ row, model, customer, whisper, author, original }: Mes
 }
 
 /** One check mark means stored, two mean read. */
-export function Receipt({ seq, model }: { seq: number; model: ConversationModel }) {
+export function Receipt({ seq, model }: { seq: number; model: ConversationView }) {
   const isRead = model.read.value >= seq;
   return (
     <>
@@ -111,7 +111,7 @@ function Whisper({ event, to, ...shown }: Parameters<typeof Body>[0] & { to: str
 }
 
 /** Anything but http and https stays plain text. */
-export function SharedLink({ event, model }: { event: UrlNoticeEvent; model: ConversationModel }) {
+export function SharedLink({ event, model }: { event: UrlNoticeEvent; model: ConversationView }) {
   const { url } = event;
   return (
     <p class="event" data-seq={event.seq}>

@@ -11,7 +11,7 @@ import { t } from "../../i18n/index.ts";
 import type { Reply } from "../content/RichContent.tsx";
 import { withoutRetracted } from "../events.ts";
 import { SharedFile } from "../files/SharedFile.tsx";
-import type { ConversationModel } from "../model.ts";
+import type { ConversationView } from "../model.ts";
 import { loadMarkdown } from "../text/Text.tsx";
 import { Day } from "./Day.tsx";
 import { type DescribeEvent, describeForCustomer as tellCustomer } from "./describe.ts";
@@ -26,7 +26,7 @@ const PAGE_ROWS = 120;
 const NEAR_PX = 80;
 
 interface TimelineProps {
-  model: ConversationModel;
+  model: ConversationView;
   /** The events to show, if they differ from the model's. */
   events?: ReadonlySignal<readonly Event[]>;
   /** Renders a row in place of `TimelineRow`. */
@@ -36,9 +36,9 @@ interface TimelineProps {
   /** Describes events other than messages. Defaults to the customer's texts. */
   describe?: DescribeEvent;
   /** Labels internal messages: `whisperLabel` on staff pages. */
-  whisper?: (event: Row & { kind: "message" | "file" }, model: ConversationModel) => string | null;
+  whisper?: (event: Row & { kind: "message" | "file" }, model: ConversationView) => string | null;
   /** The label of a message's author: `authorOf` on staff pages. */
-  author?: (event: Event, model: ConversationModel) => string;
+  author?: (event: Event, model: ConversationView) => string;
   /** Set on the customer's page; "over" once answers are no longer possible. */
   customer?: Reply | "over";
   /** The note under unmasked text: `originalNotice` on staff pages. */
@@ -160,7 +160,7 @@ export function Timeline({
   );
 }
 
-export type RowProps = { row: Row; model: ConversationModel } & {
+export type RowProps = { row: Row; model: ConversationView } & {
   [Key in "whisper" | "author" | "original" | "customer"]: TimelineProps[Key];
 };
 

@@ -2,9 +2,9 @@
 
 import type { CenterEvent, CloseReason, Event, IgnoredEvent, MessagingEvent, Party } from "../../api/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
-import type { ConversationModel } from "../model.ts";
+import type { ConversationView } from "../model.ts";
 
-export type DescribeEvent = (event: Event, model: ConversationModel) => string | null;
+export type DescribeEvent = (event: Event, model: ConversationView) => string | null;
 
 /** Events that only staff see a line for. `describeForStaff` must have a case for each. */
 export type StaffEvent = RoutingEvent | "disposition" | "data" | "idle_alert" | "stopped";

@@ -2,7 +2,7 @@
 
 import type { Event, EventOf, FileNoticeEvent, UrlNoticeEvent } from "../../api/index.ts";
 import { daysBetween } from "../../i18n/time.ts";
-import type { ConversationModel } from "../model.ts";
+import type { ConversationView } from "../model.ts";
 import type { DescribeEvent } from "./describe.ts";
 
 export type Row =
@@ -14,7 +14,7 @@ export type Row =
   | { kind: "message"; key: string; event: EventOf<"message"> | EventOf<"note">; mine: boolean; last: boolean };
 
 export interface RowsOptions {
-  model: Pick<ConversationModel, "isMine" | "party">;
+  model: Pick<ConversationView, "isMine" | "party">;
   describe: (event: Event) => ReturnType<DescribeEvent>;
   /** The first unread event. */
   unread?: number | undefined;

@@ -1,0 +1,263 @@
+/** Starts, stores and resumes one customer's conversation with one service. */
+
+import type { Call, Entered, ServiceShown } from "../../src/api/index.ts";
+import { listen } from "./base.ts";
+import type { Clock } from "./clock.ts";
+import { Conversation } from "./conversation.ts";
+import { hedged } from "./hedge.ts";
+import { Network, type NetworkOptions, Problem, withRetry } from "./http.ts";
+import { type AsyncStorage, Store, type SyncStorage } from "./store.ts";
+import { subjectHash } from "./subject.ts";
+import { type Created, enter, isCreated, type Start, type Visit } from "./visit.ts";
+
+type Token = string | null | undefined;
+
+export interface ClientOptions extends NetworkOptions {
+  service: string;
+  /** Returns a fresh signed identity, or nothing while nobody is signed in. */
+  identity?: () => Token | Promise<Token>;
+  /** By default `localStorage`. */
+  storage?: SyncStorage | AsyncStorage;
+  /** The conversation's name in storage; by default the service. */
+  name?: string;
+  /** Called before each retry of `start`, `resume` or `reopen`. */
+  onRetry?: (problem: Problem) => void;
+}
+
+/** Throws a `TypeError` that names an invalid option. */
+export function createClient(options: ClientOptions): Client {
+  const { urls, service, name = service, storage, crypto = globalThis.crypto, ...functions } = options;
+  const check = (option: string, isValid: unknown, expected: string) => {
+    if (!isValid) throw new TypeError(`Holdfast: ${option} must be ${expected}`);
+  };
+  check("urls", urls?.[0] && urls.every?.((url) => /^https?:\/\/[^?#\s]+$/.test(url)), "a list of HTTP URLs");
+  check("service", service?.trim?.(), "a name");
+  check("name", name?.trim?.(), "a name");
+  check(
+    "storage",
+    !storage || (!!storage.setItem && ("key" in storage || storage.getAllKeys)),
+    "like localStorage or AsyncStorage",
+  );
+  check("crypto", crypto?.getRandomValues, "an object with getRandomValues");
+  const defaults = { fetch: globalThis.fetch, WebSocket: globalThis.WebSocket, identity: check, onRetry: check };
+  for (const key of Object.keys({ ...defaults, ...functions }) as (keyof typeof defaults)[]) {
+    check(key, key in defaults, "a known option");
+    check(key, typeof (functions[key] ?? defaults[key]) === "function", "a function");
+  }
+  return new Client(options);
+}
+
+const hashOf = (token: Token): string => (token ? subjectHash(token) : "");
+
+export class Client {
+  /** Sends one request to any route of the customer API. */
+  readonly call: Call<"public">;
+  /** The server's time. */
+  readonly clock: Pick<Clock, "now" | "secondsUntil">;
+  /** @internal */
+  readonly network: Network;
+  /** @internal */
+  readonly store: Store;
+  private readonly options: ClientOptions;
+  private readonly key: string;
+  private current: Conversation | undefined;
+  private creation: Promise<Conversation> | undefined;
+  private stopListening: (() => void) | undefined;
+  /** Grows whenever the requests in progress become obsolete. */
+  private turn = 0;
+
+  /** @internal */
+  constructor(options: ClientOptions) {
+    this.options = options;
+    this.network = new Network(options);
+    this.call = this.network.call;
+    this.clock = this.network.clock;
+    this.store = new Store(options.storage ?? "localStorage", "holdfast.");
+    this.key = `visit.${options.name ?? options.service}`;
+  }
+
+  /** The service's title, hours and pre-chat form. */
+  service(language?: string): Promise<ServiceShown> {
+    return withRetry(() =>
+      this.call("GET /v1/services/{service}", { path: { service: this.options.service }, query: { language } }),
+    );
+  }
+
+  /** Begins a conversation in place of the stored one. It retries until the server accepts or rejects it. */
+  async start(fields: Start = {}): Promise<Conversation> {
+    const identity = await this.identify();
+    if (this.creation) throw new Error("Holdfast: start is in progress");
+    this.forget();
+    const visit = { ...fields, key: this.network.uid(), identity, subject: hashOf(identity) };
+    this.store.set(this.key, visit);
+    return this.create(visit);
+  }
+
+  /** The stored conversation, or else the one that a signed-in customer has open on another device. */
+  async resume(): Promise<Conversation | null> {
+    let identity = await this.identify();
+    const { service, identity: sign } = this.options;
+    const [visit, subject] = [this.stored, hashOf(identity)];
+    this.unregister();
+    if (visit?.subject && sign && !identity) return null;
+    if (visit && !isCreated(visit)) return this.create(visit);
+    if (identity && (!visit || Date.parse(visit.expires_at) < Date.now())) {
+      const found = await this.retry(async (isRetry) => {
+        if (isRetry) identity = (await this.refresh(subject)) ?? identity;
+        return this.call("POST /v1/sessions/current", { body: { service, identity: identity ?? "" } });
+      }).catch((problem) => {
+        // A node of an earlier release lacks the route.
+        if (problem.status !== 405) throw problem;
+      });
+      if (this.stored?.key !== visit?.key) return this.resume();
+      if (found) return this.open({ key: this.network.uid(), ...visit, subject }, found);
+    }
+    // An anonymous conversation belongs to the first customer who signs in.
+    return visit && this.open({ ...visit, subject: subject || visit.subject });
+  }
+
+  /** Signs out in every tab: disconnects, unregisters the push device and deletes what is stored. The chat stays open. */
+  async reset(): Promise<void> {
+    const { store, current } = this;
+    this.stop();
+    current?.clear();
+    if (store.settled) await store.settled;
+    const { session, token, device } = this.stored ?? {};
+    if (device) store.set(`unregister.${session}`, { token, path: { session, device } });
+    this.forget();
+    store.set(`reset.${this.key}`, this.network.uid());
+    this.unregister();
+    await store.settled;
+  }
+
+  /** Disconnects, and cancels `start` and `resume`. What is stored stays for the next `resume`. */
+  stop(): void {
+    this.turn += 1;
+    this.current?.stop();
+    this.stopListening?.();
+    this.current = this.creation = undefined;
+  }
+
+  /** Tells the client whether the app is in the foreground. A browser needs no call. */
+  setActive(isActive: boolean): void {
+    this.network.isActive = isActive;
+    if (isActive) this.wake();
+  }
+
+  /** Checks the connection now, as after a change of network. A browser needs no call. */
+  wake(): void {
+    this.current?.connection.probe();
+  }
+
+  /** @internal */
+  get stored(): Visit | null {
+    const visit = this.store.get<Visit>(this.key);
+    return visit?.key ? visit : null;
+  }
+
+  /** @internal Deletes a visit with its outbox, and never one that another tab has begun since. */
+  forget(visit = this.stored): void {
+    this.stop();
+    this.store.clear(`session.${visit?.session}.`);
+    if (this.stored?.key === visit?.key) this.store.remove(this.key);
+  }
+
+  /** @internal Changes a visit, and its stored copy unless another tab has moved on. */
+  update(visit: Created, change: Partial<Visit>): void {
+    const { stored } = this;
+    Object.assign(visit, change);
+    if (stored?.session === visit.session) this.store.set(this.key, { ...stored, ...change });
+  }
+
+  /** @internal Stores a visit, with the session that it has just entered, and connects. */
+  open(before: Visit, entered?: Entered): Conversation {
+    const visit = (entered ? { ...before, ...entered, issued: Date.now() } : before) as Created;
+    if ((this.stored ?? visit).key === visit.key) this.store.set(this.key, visit);
+    if (!entered && this.current?.session === visit.session) return this.current;
+    if (this.current) this.stop();
+    if (before.session !== visit.session) this.store.clear(`session.${before.session}.`);
+    const [conversation, isCurrent] = [new Conversation(this, visit), this.watch()];
+    this.stopListening = listen(["storage", "pageshow"], () => {
+      if (isCurrent()) return;
+      this.stop();
+      conversation.clear();
+    });
+    this.current = conversation;
+    return conversation;
+  }
+
+  /** @internal Retries an idempotent request, and races copies against a hung node, until it is obsolete. */
+  async retry<T>(send: (isRetry: boolean) => Promise<T>): Promise<T> {
+    const isCurrent = this.watch();
+    let attempts = 0;
+    const attempt = async () => (isCurrent() ? send(attempts++ > 0) : cancel());
+    const result = await withRetry(
+      hedged(attempt, () => this.network.turn++),
+      this.options.onRetry,
+    );
+    return isCurrent() ? result : cancel();
+  }
+
+  /** @internal Returns a check that nothing has stopped this client since, and that no tab has reset it. */
+  watch(): () => boolean {
+    const read = () => `${this.turn} ${this.store.get(`reset.${this.key}`)}`;
+    const before = read();
+    return () => read() === before;
+  }
+
+  /** Gets the identity, and deletes what another customer has stored. */
+  private async identify(): Promise<string | undefined> {
+    const { turn } = this;
+    await this.store.settled;
+    const isCurrent = this.watch();
+    const identity = (await this.options.identity?.()) || undefined;
+    if (turn !== this.turn || !isCurrent()) cancel();
+    const { stored } = this;
+    if (identity && stored && stored.subject !== "" && stored.subject !== hashOf(identity)) await this.reset();
+    return identity;
+  }
+
+  /** A newer identity of the same customer. The callback may fail in the outage that caused the retry. */
+  private async refresh(subject: string | undefined): Promise<string | undefined> {
+    try {
+      const identity = subject && (await this.options.identity?.());
+      return identity && hashOf(identity) === subject ? identity : undefined;
+    } catch {
+      throw new Problem(0);
+    }
+  }
+
+  private create(visit: Visit): Promise<Conversation> {
+    const { key, subject, contact, invitation, text } = visit;
+    const { turn } = this;
+    this.creation ??= this.retry(async () => {
+      await this.store.settled;
+      return enter(this.call, { ...visit, identity: (await this.refresh(subject)) ?? visit.identity }, this.options.service);
+    }).then(
+      (entered) => {
+        this.creation = undefined;
+        const conversation = this.open({ key, subject, email: contact?.["email"] }, entered);
+        if (invitation && text) conversation.send(text);
+        return conversation;
+      },
+      (problem) => {
+        if (turn === this.turn) this.forget(visit);
+        throw problem;
+      },
+    );
+    return this.creation;
+  }
+
+  /** A notification opens its conversation, so a later `resume` continues until the server has responded. */
+  private unregister(): void {
+    for (const key of this.store.keys("unregister.")) {
+      const finish = () => this.store.remove(key);
+      const options = { ...this.store.get<object>(key), keepalive: true };
+      withRetry(() => this.network.request("DELETE /v1/sessions/{session}/push/{device}", options)).then(finish, finish);
+    }
+  }
+}
+
+function cancel(): never {
+  throw Object.assign(new Error("Holdfast: canceled"), { name: "AbortError" });
+}

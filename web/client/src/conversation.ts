@@ -1,0 +1,304 @@
+/** A customer's connected conversation: its immutable state, and what the customer can do. */
+
+import type {
+  Answer,
+  Event,
+  EventOf,
+  LeaveOp,
+  Party,
+  PushRegistration,
+  SendOp,
+  SessionStatus,
+  Written,
+} from "../../src/api/index.ts";
+import type { Client } from "./client.ts";
+import { type ConnectionState, CustomerConnection } from "./customer.ts";
+import { withoutRetracted } from "./events.ts";
+import { withRetry } from "./http.ts";
+import { Queue } from "./queue.ts";
+import type { OutboxEntry } from "./thread.ts";
+import { Transcript } from "./transcript.ts";
+import type { Created } from "./visit.ts";
+
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
+const UPLOAD_TIMEOUT_MS = 600_000;
+
+export interface State {
+  /** In order, with edits, retractions and redactions applied. */
+  readonly events: readonly Event[];
+  readonly parties: ReadonlyMap<number, Party>;
+  /** Writes whose event has not arrived, and rejected ones. */
+  readonly outbox: readonly OutboxEntry[];
+  /** The parties that are typing. */
+  readonly typists: ReadonlyMap<number, string>;
+  /** Answers to structured messages, by the `seq` of the question. */
+  readonly answers: ReadonlyMap<number, Answer>;
+  /** The last event that another party has read. */
+  readonly read: number;
+  /** The position and the estimated wait, while the customer is queued. */
+  readonly queue: Partial<SessionStatus["queue"]> | null;
+  /** The session's status, while the customer waits for an agent. */
+  readonly status: SessionStatus | null;
+  /** The latest structured question, until the customer writes. */
+  readonly question: EventOf<"message"> | null;
+  /** The flow step that waits for an answer, or "". It may do so after the end. */
+  readonly step: string;
+  readonly connection: ConnectionState;
+  /** Why it has ended: it is over, the token is no longer valid, or the customer has signed out. */
+  readonly ended: "" | "over" | "token" | "reset";
+  /** Whether storage has failed, so that a restart may lose the session or the outbox. */
+  readonly storageFailed: boolean;
+}
+
+function add<T>(listeners: Set<T>, listener: T): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}
+
+export class Conversation {
+  readonly session: string;
+  /** The customer's party, which is the `by` of their events. */
+  readonly party: number;
+  /** @internal */
+  readonly connection: CustomerConnection;
+  private readonly client: Client;
+  private readonly visit: Created;
+  private readonly transcript: Transcript;
+  private readonly queue: Queue;
+  private readonly listeners = new Set<() => void>();
+  private readonly eventListeners = new Set<(event: Event) => void>();
+  private readonly renewal: ReturnType<typeof setInterval>;
+  private state!: State;
+  private line: ConnectionState = "connecting";
+  private ended: State["ended"] = "";
+  private step = "";
+  private questionSeq = 0;
+  private eventCount = -1;
+  private isStopped = false;
+  /** They run in order, so that the last one counts. */
+  private deviceRequests: Promise<unknown> = Promise.resolve();
+
+  /** @internal */
+  constructor(client: Client, visit: Created) {
+    const { session, party } = visit;
+    const { network, store } = client;
+    this.session = session;
+    this.party = party;
+    this.client = client;
+    this.visit = visit;
+    this.queue = new Queue(() => client.call("GET /v1/sessions/{session}", this.access), this.publish);
+    this.transcript = new Transcript({
+      session,
+      store,
+      uid: network.uid,
+      isMe: (other) => other.party === party,
+      transmit: (frame) => this.connection.transmit(frame),
+      reconnect: () => this.connection.reconnect(),
+      probe: () => this.connection.probe(),
+      onEvent: (event) => this.apply(event),
+      onChange: this.publish,
+    });
+    this.connection = new CustomerConnection({
+      session,
+      network,
+      token: () => visit.token,
+      thread: this.transcript.thread,
+      onTyping: (typing) => this.transcript.setTyping(typing),
+      onState: (state) => {
+        this.line = state;
+        this.publish();
+      },
+      onEnd: (why) => {
+        this.step = "";
+        this.ended ||= why;
+        if (why === "over") this.transcript.thread.end();
+        this.stop();
+      },
+    });
+    store.onFailure = this.publish;
+    this.connection.start();
+    this.renewal = setInterval(() => this.renew(), HOUR_MS);
+    void this.renew();
+  }
+
+  /** The same object until the state changes. */
+  readonly getSnapshot = (): State => this.state;
+
+  /** Calls back after each change of the state. Returns the function that unsubscribes. */
+  readonly subscribe = (listener: () => void): (() => void) => add(this.listeners, listener);
+
+  /** Calls back for each event as it arrives, the history included. Returns the function that unsubscribes. */
+  onEvent(listener: (event: Event) => void): () => void {
+    return add(this.eventListeners, listener);
+  }
+
+  /** The options with which `client.call` reaches this session. */
+  get access(): { token: string; path: { session: string } } {
+    return { token: this.visit.token, path: { session: this.session } };
+  }
+
+  /** Queues a message, which is delivered once and in order. Returns its id. */
+  send(text: string, more?: Pick<SendOp, "answer" | "reply_to">): string {
+    const { thread } = this.transcript;
+    const id = thread.post({ op: "send", text, ...more });
+    if (this.isStopped && this.ended === "over") thread.end();
+    return id;
+  }
+
+  /** Answers a structured message. `text` is the answer as the transcript shows it. */
+  answer(text: string, answer: Answer): string {
+    return this.send(text, { answer });
+  }
+
+  /** Removes a rejected write from the outbox. */
+  discard(entry: OutboxEntry): void {
+    this.transcript.thread.remove(entry);
+  }
+
+  /** Sets userdata, whose keys begin with `customer.`. */
+  setData(set: Record<string, string>): void {
+    this.transcript.thread.post({ op: "data", set });
+  }
+
+  /** Retries under one id, but not across a restart. */
+  upload(file: Blob, name: string): Promise<Written> {
+    const { request, uid } = this.client.network;
+    const options = { file, query: { id: uid(), name }, timeoutMs: UPLOAD_TIMEOUT_MS };
+    const send = () => request("POST /v1/sessions/{session}/files", { ...this.access, ...options }) as Promise<Written>;
+    return withRetry(send, (problem) => {
+      if (this.isStopped || problem.code === "no_file_store") throw problem;
+    });
+  }
+
+  /** A link to the file of an event. It is valid for five minutes. */
+  async fileUrl(seq: number): Promise<string> {
+    const options = { token: this.visit.token, path: { session: this.session, seq } };
+    const { url } = await withRetry(() => this.client.call("GET /v1/sessions/{session}/files/{seq}", options));
+    return this.client.network.url(url);
+  }
+
+  typing(on: boolean, preview?: string): void {
+    if (this.transcript.thread.live) this.connection.transmit({ op: "typing", on, ...(on ? { preview } : {}) });
+  }
+
+  /** Sends a read receipt if there is a new message. */
+  markRead(): void {
+    this.transcript.markRead();
+  }
+
+  /** Registers this device for push notifications, or with null unregisters it. */
+  registerDevice(body: PushRegistration | null, device = this.visit.device ?? this.client.network.uid()): Promise<unknown> {
+    const options = { token: this.visit.token, path: { session: this.session, device } };
+    this.client.update(this.visit, { device });
+    const remove = () => this.client.call("DELETE /v1/sessions/{session}/push/{device}", options);
+    // A late request must not leave the device registered after a sign-out.
+    const isWanted = () => this.client.stored?.session === this.session || !this.isStopped;
+    const request = () =>
+      withRetry(async () => {
+        if (body && isWanted()) await this.client.call("PUT /v1/sessions/{session}/push/{device}", { ...options, body });
+        if (!body || !isWanted()) await remove();
+      });
+    this.deviceRequests = this.deviceRequests.then(request, request);
+    return this.deviceRequests;
+  }
+
+  leave(then?: LeaveOp["then"]): void {
+    this.transcript.thread.post({ op: "leave", then });
+  }
+
+  close(): void {
+    this.transcript.thread.post({ op: "close" });
+  }
+
+  /** Starts the next conversation of a closed one's thread. Every tab and device gets the same session. */
+  async reopen(): Promise<Conversation> {
+    const { client } = this;
+    return client.open(this.visit, await client.retry(() => client.call("POST /v1/sessions/{session}/reopen", this.access)));
+  }
+
+  /** The later conversation in which staff have replied to this closed one, if any. It does not retry. */
+  async followUp(): Promise<Conversation | null> {
+    const { client } = this;
+    const isCurrent = client.watch();
+    const found = await client.call("POST /v1/sessions/{session}/follow-up", this.access);
+    return found && isCurrent() ? client.open(this.visit, found) : null;
+  }
+
+  /** Disconnects and deletes it from storage, so that `resume` no longer finds it there. */
+  forget(): void {
+    this.client.forget(this.visit);
+    this.transcript.dispose();
+  }
+
+  /** @internal */
+  stop(): void {
+    this.isStopped = true;
+    clearInterval(this.renewal);
+    this.connection.stop();
+    this.queue.over();
+    this.publish();
+  }
+
+  /** @internal Leaves nothing of the customer who has signed out. */
+  clear(): void {
+    this.ended = "reset";
+    this.visit.token = this.step = "";
+    this.transcript.dispose();
+    this.transcript.thread.outbox = [];
+    this.transcript.clear();
+  }
+
+  private apply(event: Event): void {
+    // The history is read again after a restore, which may have undone the end.
+    if (this.transcript.eventList.length === 1) this.ended = this.step = "";
+    // Of a flow's steps, a customer receives only the questions.
+    if (event.type === "flow") this.step = event.state === "begun" ? event.step : "";
+    if (event.type === "closed" || (event.type === "left" && event.party === this.party)) this.ended = "over";
+    if (event.type === "message" && event.content && !/link|media/.test(event.content.type)) this.questionSeq = event.seq;
+    if (event.type === "message" && event.by === this.party) this.questionSeq = 0;
+    if (this.ended || this.isStopped) this.queue.over();
+    else this.queue.follow(event);
+    // A listener finds the author of each event in the state.
+    if (event.type === "joined") this.publish();
+    notify(this.eventListeners, event);
+  }
+
+  private readonly publish = (): void => {
+    const { transcript, ended, step } = this;
+    const { status, isQueued } = this.queue;
+    const events = this.eventCount === transcript.eventList.length ? this.state.events : withoutRetracted(transcript.eventList);
+    const question = events.find((event) => event.seq === this.questionSeq);
+    this.eventCount = transcript.eventList.length;
+    this.state = {
+      events,
+      parties: transcript.partyMap,
+      // Copied because the thread mutates its entries.
+      outbox: transcript.thread.outbox.map((entry) => ({ ...entry })),
+      typists: transcript.typingMap,
+      answers: transcript.answerMap,
+      read: transcript.readUpTo,
+      queue: isQueued ? { ...status?.queue } : null,
+      status,
+      question: question?.type === "message" && (step || !ended) ? question : null,
+      step,
+      connection: ended || this.isStopped ? "ended" : this.line,
+      ended,
+      storageFailed: this.client.store.hasFailed,
+    };
+    notify(this.listeners, undefined);
+  };
+
+  /** Renews the token daily, and a short-lived one at every check. */
+  private async renew(): Promise<void> {
+    const { issued = 0, expires_at } = this.visit;
+    if (Date.now() < Math.min(issued + DAY_MS, Date.parse(expires_at) - DAY_MS)) return;
+    const renewed = await this.client.call("POST /v1/sessions/{session}/token", this.access).catch(() => null);
+    if (renewed && this.visit.token) this.client.update(this.visit, { ...renewed, issued: Date.now() });
+  }
+}
+
+/** Listeners run afterwards, so that one that throws or writes cannot disturb the delivery. */
+function notify<T>(listeners: Set<(value: T) => void>, value: T): void {
+  for (const listener of listeners) queueMicrotask(() => listeners.has(listener) && listener(value));
+}

@@ -1,0 +1,32 @@
+/** The client library's state as the signals that the shared components read. */
+
+import { computed, signal } from "@preact/signals";
+import type { Conversation, State } from "../../client/src/index.ts";
+import { Files } from "../conversation/files/files.ts";
+import type { ConversationView } from "../conversation/index.ts";
+
+export function viewOf(conversation: Conversation) {
+  const { session, subscribe, getSnapshot } = conversation;
+  const state = signal(getSnapshot());
+  const part = <Name extends keyof State>(name: Name) => computed(() => state.value[name]);
+  subscribe(() => (state.value = getSnapshot()));
+  const view: ConversationView = {
+    session,
+    events: part("events"),
+    parties: part("parties"),
+    outbox: part("outbox"),
+    typists: part("typists"),
+    answers: part("answers"),
+    read: part("read"),
+    originals: signal(new Map()),
+    files: new Files(session, () => conversation.access.token),
+    send: (text, more) => conversation.send(text, more),
+    isMine: (party) => party === conversation.party,
+    party: (party = 0) => getSnapshot().parties.get(party),
+    withdraw: (entry) => {
+      conversation.discard(entry);
+      return entry.frame.text ?? "";
+    },
+  };
+  return { ...view, state, conversation };
+}
