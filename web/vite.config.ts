@@ -15,7 +15,7 @@ import { fileURLToPath } from "node:url";
 import { normalizePath } from "vite";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { pages } from "./build/pages.ts";
-import { type Budgets, sizes } from "./build/sizes.ts";
+import { type Budgets, sizes, unindent } from "./build/sizes.ts";
 
 const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -148,7 +148,7 @@ export default defineConfig(({ mode }) => {
   const names = Object.keys(budgets);
   return {
     ...shared,
-    plugins: [pages(names), sizes(budgets)],
+    plugins: [pages(names), mode === "public" && unindent, sizes(budgets)],
     test: { environment: "happy-dom", include: ["{src,client/src}/**/*.test.{ts,tsx}"] },
     server: { port: 7090, proxy: { "/public/": proxy("public"), "/staff/": proxy("staff") } },
     build: {

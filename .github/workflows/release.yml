@@ -59,8 +59,26 @@ jobs:
           overwrite: true
           retention-days: 7
 
+  client:
+    needs: tag
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: npm ci && npm run pack-client && install -D -m 644 -t ../target/dist/assets target/*.tgz
+        working-directory: web
+      - uses: actions/upload-artifact@v7
+        with:
+          name: dist-client
+          path: target/dist
+          if-no-files-found: error
+          overwrite: true
+          retention-days: 7
+
   publish:
-    needs: [ci, nightly, compose, build]
+    needs: [ci, nightly, compose, build, client]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:

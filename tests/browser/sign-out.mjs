@@ -1,25 +1,20 @@
 // Two people use one browser: nothing that the first one wrote is shown to the second, or stays in its storage.
 
 import assert from "node:assert/strict";
-import { createHmac } from "node:crypto";
 import { once } from "node:events";
 import http from "node:http";
 import { expect } from "@playwright/test";
 import { PICTURES } from "./support/browser.mjs";
 import { Caller } from "./support/caller.mjs";
 import { test as base } from "./support/fixtures.mjs";
+import { KEY, sign } from "./support/identity.mjs";
 import { Agent } from "./support/pages.mjs";
 
-const KEY = "the bank signs its identities with this key";
 const CENTER = `unit.bank = { title = "Bank" }
 queue.help = { unit = "bank" }
-service.help = { unit = "bank", queue = "help", identity_key = "${KEY}", identity_claims = false }`;
+service.help = { unit = "bank", queue = "help", identity_key = "${KEY}", identity_claims = false, resume_by_identity = true }`;
 
-function identify(sub, name) {
-  const parts = [{ alg: "HS256" }, { sub, exp: Math.floor(Date.now() / 1000) + 3600 }];
-  const signed = parts.map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
-  return ["identify", { name, token: `${signed}.${createHmac("sha256", KEY).update(signed).digest("base64url")}` }];
-}
+const identify = (sub, name) => ["identify", { name, token: sign(sub) }];
 
 // Everything that Alice enters contains "secret".
 const ALICE = identify("älice?>~", "secret name");
@@ -131,20 +126,22 @@ test("the next customer gets an empty chat in every tab", async ({ tab }) => {
 });
 
 /** Loads a page that passes no token, and lets the widget's wait for one run out. */
-async function waitInVain(tab, path, ...calls) {
+async function outwait(tab, path, ...calls) {
   await new Tab(tab.page, tab.site + path).go(...calls);
   await tab.page.getByRole("button", { name: "Chat with us" }).waitFor({ state: "hidden" });
   await tab.page.clock.fastForward(60_000);
+}
+
+async function waitInVain(tab, ...page) {
+  await outwait(tab, ...page);
   await tab.button("Start a new chat").waitFor();
   assert.equal(await tab.inFrame(() => window.sawSecret), false);
 }
 
-test("a stored chat waits for a slow identify, and can be opened on a page without one", async ({ tab }) => {
+test("a stored chat waits for a slow identify, and continues on a page without one", async ({ tab }) => {
   await tab.page.clock.install();
   await aliceChats(tab);
-  await waitInVain(tab, "/blog");
-  await tab.page.screenshot({ path: `${PICTURES}/widget-identifying.png` });
-  await tab.button("Open chat").click();
+  await outwait(tab, "/blog");
   await tab.sees("secret question");
   await waitInVain(tab, "/account", ["identify", { pending: true }]);
   await expect(tab.button("Open chat")).toBeHidden();
@@ -152,6 +149,33 @@ test("a stored chat waits for a slow identify, and can be opened on a page witho
   await expect(tab.button("Open chat")).toBeHidden();
   await tab.call(BOB);
   await tab.neverSawAlice();
+});
+
+test("a site that has been slow gets more time on a new path", async ({ tab }) => {
+  await tab.page.clock.install();
+  await aliceChats(tab);
+  await waitInVain(tab, "");
+  await tab.call(ALICE);
+  await waitInVain(tab, "/orders");
+  await expect(tab.button("Open chat")).toBeVisible();
+  await tab.page.screenshot({ path: `${PICTURES}/widget-identifying.png` });
+  await tab.call(BOB);
+  await tab.neverSawAlice();
+});
+
+test("a customer continues on a second device", async ({ tab, person }) => {
+  await aliceChats(tab);
+  const phone = new Tab(await person(), tab.site);
+  await phone.go(OPEN);
+  await phone.chat.getByLabel("Your question").fill("secret from the phone");
+  await phone.call(ALICE);
+  await phone.sees("secret question");
+  await phone.chat.locator("#text").press("Enter");
+  await tab.sees("secret from the phone");
+  await phone.call(BOB);
+  await phone.isEmpty("Bob");
+  await phone.go(ALICE);
+  await phone.sees("secret question");
 });
 
 test("a guest can start a chat while a customer's is hidden", async ({ tab }) => {

@@ -1,7 +1,7 @@
 /** Event texts for staff, with the display names of agents, queues and dispositions. */
 
 import type { Event } from "../api/index.ts";
-import type { ConversationModel, DescribeEvent } from "../conversation/index.ts";
+import type { ConversationView, DescribeEvent } from "../conversation/index.ts";
 import { describeForStaff } from "../conversation/staff.ts";
 import { isolate } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
@@ -10,10 +10,10 @@ import { givenName } from "./customerName.ts";
 import { DEFERRED, describeDeferral } from "./deferral.ts";
 import { describeCenter } from "./describeCenter.ts";
 
-const serviceOf = ({ events }: ConversationModel): string =>
+const serviceOf = ({ events }: ConversationView): string =>
   events.peek().find((event) => event.type === "created")?.service ?? "";
 
-function withNames(event: Event, model: ConversationModel): Event {
+function withNames(event: Event, model: ConversationView): Event {
   switch (event.type) {
     case "queued":
       return { ...event, queue: queueTitle(event.queue) };
@@ -45,7 +45,7 @@ export const describeWithNames: DescribeEvent = (event, model) => {
 };
 
 /** The author of a message, such as "Ann · Agent". */
-export function authorOf({ by, by_staff, by_integration }: Event, model: ConversationModel): string {
+export function authorOf({ by, by_staff, by_integration }: Event, model: ConversationView): string {
   const party = model.parties.value.get(by ?? 0);
   const role = party?.role ?? (by_staff ? "agent" : by_integration ? "integration" : "flow");
   const name = party?.nick || (by_staff ? agentName(by_staff) : by_integration);

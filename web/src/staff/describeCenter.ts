@@ -1,13 +1,13 @@
 /** Timeline texts of the events about contacts, consults, parking, tags and reply deadlines. */
 
 import type { CenterEvent, ConsultEndReason, Event, EventOf, Party } from "../api/index.ts";
-import type { ConversationModel } from "../conversation/index.ts";
+import type { ConversationView } from "../conversation/index.ts";
 import { fullTime, isolate } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { agentName, queueTitle, tagTitle, workbinTitle } from "./choices.ts";
 
 /** Returns `undefined` for other events, and null for those that get no line. */
-export function describeCenter(event: Event, model: ConversationModel): string | null | undefined {
+export function describeCenter(event: Event, model: ConversationView): string | null | undefined {
   switch (event.type) {
     case "identified":
       return identified(event, model);
@@ -51,7 +51,7 @@ export function describeCenter(event: Event, model: ConversationModel): string |
 }
 
 /** Released events whose meaning differs after a pull, a consult or parking. */
-function describeRelated(event: Event, model: ConversationModel): string | null | undefined {
+function describeRelated(event: Event, model: ConversationView): string | null | undefined {
   if (event.type === "assigned" && event.via) {
     return tStaff(event.via === "warm" ? "event.warmTransfer" : "event.taken", { name: agentName(event.agent) });
   }
@@ -65,26 +65,26 @@ function describeRelated(event: Event, model: ConversationModel): string | null 
 export const inviteeName = (target: EventOf<"consult_requested">["target"]): string =>
   isolate("agent" in target ? agentName(target.agent) : queueTitle(target.queue));
 
-function actorName({ by, by_staff, by_integration }: Event, model: ConversationModel): string {
+function actorName({ by, by_staff, by_integration }: Event, model: ConversationView): string {
   return isolate(model.party(by)?.nick || (by_staff ? agentName(by_staff) : by_integration) || tStaff("role.system"));
 }
 
-function findLast<Type extends Event["type"]>(model: ConversationModel, type: Type, fits: (event: EventOf<Type>) => boolean) {
+function findLast<Type extends Event["type"]>(model: ConversationView, type: Type, fits: (event: EventOf<Type>) => boolean) {
   return model.events.peek().findLast((event): event is EventOf<Type> => event.type === type && fits(event as EventOf<Type>));
 }
 
-const requestOf = ({ consult }: { consult: number }, model: ConversationModel) =>
+const requestOf = ({ consult }: { consult: number }, model: ConversationView) =>
   findLast(model, "consult_requested", ({ seq }) => seq === consult);
 
 /** Whether the next event assigns a colleague directly, and has its own line. */
-const isHandedOver = ({ seq }: Event, model: ConversationModel): boolean =>
+const isHandedOver = ({ seq }: Event, model: ConversationView): boolean =>
   findLast(model, "assigned", (next) => next.seq === seq + 1)?.via !== undefined;
 
-const isConsultant = (party: Party | undefined, model: ConversationModel): boolean =>
+const isConsultant = (party: Party | undefined, model: ConversationView): boolean =>
   party?.audience === "staff" && findLast(model, "consult_accepted", ({ agent }) => agent === party.agent) !== undefined;
 
 /** The server repeats this event to confirm a change of tags. */
-function identified(event: EventOf<"identified">, model: ConversationModel): string | null {
+function identified(event: EventOf<"identified">, model: ConversationView): string | null {
   const before = findLast(model, "identified", ({ seq }) => seq < event.seq);
   if (!before) return tStaff(event.verified ? "event.identifiedVerified" : "event.identified");
   return before.contact_id === event.contact_id ? null : tStaff("event.relinked");
@@ -96,7 +96,7 @@ const FAILURES: Partial<Record<ConsultEndReason, Parameters<typeof tStaff>[0]>> 
   unavailable: "event.invitationUnavailable",
 };
 
-function consultEnded(event: EventOf<"consult_ended">, model: ConversationModel): string | null {
+function consultEnded(event: EventOf<"consult_ended">, model: ConversationView): string | null {
   const request = requestOf(event, model);
   if (!request || event.why === "assigned" || event.why === "replaced") return null;
   const accepted = findLast(model, "consult_accepted", ({ consult }) => consult === event.consult);

@@ -4,7 +4,7 @@ import { signal, useSignal } from "@preact/signals";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import type { TextRange } from "../../api/index.ts";
 import { redactText } from "../../conversation/events.ts";
-import type { ConversationModel } from "../../conversation/model.ts";
+import type { ConversationView } from "../../conversation/model.ts";
 import { StaffConversationModel } from "../../conversation/staffModel.ts";
 import { hasLevel3 } from "../../staff/choices.ts";
 import { callStaff, isAdmin, isSupervisor } from "../../staff/me.ts";
@@ -20,7 +20,7 @@ import "./redaction.css";
 /** Counts this page's redactions, so that lists can reload their previews. */
 export const redactionCount = signal(0);
 
-export const mayRedact = (model: ConversationModel): model is StaffConversationModel =>
+export const mayRedact = (model: ConversationView): model is StaffConversationModel =>
   model instanceof StaffConversationModel && hasLevel3() && (isSupervisor.value || isAdmin.value);
 
 export interface Redactable extends Target {

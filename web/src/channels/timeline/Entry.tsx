@@ -5,7 +5,7 @@ import { type ComponentType, createContext } from "preact";
 import { useContext, useEffect } from "preact/hooks";
 import type { Event, FileNoticeEvent } from "../../api/index.ts";
 import { SharedFile } from "../../conversation/files/SharedFile.tsx";
-import { type ConversationModel, Linked } from "../../conversation/index.ts";
+import { ConversationModel, type ConversationView, Linked } from "../../conversation/index.ts";
 import { whisperLabel } from "../../conversation/staff.ts";
 import { type RowProps, TimelineRow } from "../../conversation/timeline/Timeline.tsx";
 import { fullTime, time } from "../../i18n/index.ts";
@@ -31,7 +31,7 @@ export interface EntryOptions {
   /** Quotes a message in the composer. Absent if the channel has no quotes. */
   onQuote?: ((seq: number) => void) | undefined;
   /** Shown below each of the customer's entries. */
-  Below?: ComponentType<{ model: ConversationModel; event: Event }> | undefined;
+  Below?: ComponentType<{ model: ConversationView; event: Event }> | undefined;
   lacksReceipts?: boolean;
   hasSendDelay?: boolean;
   /** Absent if the user may not redact. */
@@ -129,14 +129,15 @@ function Routine({ rows, ...props }: RowProps & { rows: RowProps["row"][] }) {
 }
 
 /** Queues the write once, in place of an earlier one that was rejected. */
-function request(model: ConversationModel, op: "resend" | "retract", seq: number): void {
+function request(model: ConversationView, op: "resend" | "retract", seq: number): void {
+  if (!(model instanceof ConversationModel)) return;
   const earlier = model.thread.outbox.find(({ frame }) => frame.op === op && frame.seq === seq);
   if (earlier && earlier.state !== "refused") return;
   if (earlier) model.withdraw(earlier);
   model.thread.post({ op, seq });
 }
 
-function StoredFile({ file, model, isGone }: { file: FileNoticeEvent; model: ConversationModel; isGone: boolean }) {
+function StoredFile({ file, model, isGone }: { file: FileNoticeEvent; model: ConversationView; isGone: boolean }) {
   return (
     <SharedFile
       event={file}
@@ -166,7 +167,7 @@ function Caption({ text }: { text: string }) {
 }
 
 /** Stands in for an unsent message, or for a file that is not stored. */
-function Placeholder({ event, model, amendment }: { event: Event; model: ConversationModel; amendment: Amendment }) {
+function Placeholder({ event, model, amendment }: { event: Event; model: ConversationView; amendment: Amendment }) {
   return (
     <div class={`message placeholder last theirs ${model.party(event.by)?.role ?? "system"}`} data-seq={event.seq}>
       <div class="what">
@@ -233,7 +234,7 @@ function Redact({ event, amendment, isUnfolded, onRedact }: RedactProps) {
 }
 
 /** A retraction cannot be undone, so it takes two clicks. The button disappears when its time is up. */
-function Retract({ event, model }: { event: Event; model: ConversationModel }) {
+function Retract({ event, model }: { event: Event; model: ConversationView }) {
   const isConfirming = useSignal(false);
   const expired = useSignal(0);
   const within = serviceOf(viewOf(model).peek().service)?.retract_within_s ?? 0;

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import type { AttachmentFailure, EventOf } from "../../api/index.ts";
-import type { ConversationModel } from "../../conversation/index.ts";
+import type { ConversationView } from "../../conversation/index.ts";
 import { size } from "../../i18n/index.ts";
 import { FileIcon } from "../../ui/index.tsx";
 import en from "../i18n/en.ts";
@@ -32,7 +32,7 @@ export function PendingFile({
 }
 
 /** Renders nothing unless the server reports the file as playable. */
-export function Player({ model, seq, name }: { model: ConversationModel; seq: number; name: string }) {
+export function Player({ model, seq, name }: { model: ConversationView; seq: number; name: string }) {
   const url = useSignal("");
   const isUnplayable = useSignal(false);
   /** Where playback stopped, while a new link is being tried. */

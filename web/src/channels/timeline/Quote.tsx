@@ -1,6 +1,6 @@
 /** The message that another one quotes, on one line. */
 
-import { type ConversationModel, messageText, nameOf } from "../../conversation/index.ts";
+import { type ConversationView, messageText, nameOf } from "../../conversation/index.ts";
 import { useResource } from "../../staff/requests.ts";
 import { tChannel } from "../i18n.ts";
 import { describeMessaging } from "./describe.ts";
@@ -9,7 +9,7 @@ import { viewOf } from "./view.ts";
 
 import "./timeline.css";
 
-export function Quote({ model, seq }: { model: ConversationModel; seq: number }) {
+export function Quote({ model, seq }: { model: ConversationView; seq: number }) {
   const { bySeq, amendments } = viewOf(model).value;
   const quoted = bySeq.get(seq);
   const shown = quoted?.type === "attachment_pending" ? (amendments.get(seq)?.file ?? quoted) : quoted;
@@ -26,7 +26,7 @@ export function Quote({ model, seq }: { model: ConversationModel; seq: number })
 }
 
 /** A quote from an earlier conversation. It shows a placeholder unless the message is found. */
-export function EarlierQuote({ model, id }: { model: ConversationModel; id: string }) {
+export function EarlierQuote({ model, id }: { model: ConversationView; id: string }) {
   const { data } = useResource(() => findQuoted(model, id), `${model.session} ${id}`);
   return <Quote {...(data.value ?? { model, seq: 0 })} />;
 }

@@ -1,7 +1,7 @@
 /** Timeline texts of the messaging events. */
 
 import type { Event, MessagingEvent } from "../../api/index.ts";
-import type { ConversationModel } from "../../conversation/index.ts";
+import type { ConversationView } from "../../conversation/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { channelOf } from "../../staff/choices.ts";
 import { authorOf } from "../../staff/describe.ts";
@@ -13,7 +13,7 @@ import { viewOf } from "./view.ts";
 const ENTRY_KEYS = ["referral_title", "referral_text", "referral_ref", "intent", "group", "referral_type", "referral_id"];
 
 /** Returns `undefined` for other events, and null for those that get no line. */
-export function describeMessaging(event: Event, model: ConversationModel): string | null | undefined {
+export function describeMessaging(event: Event, model: ConversationView): string | null | undefined {
   switch (event.type) {
     case "message_deleted":
       return tChannel("message.unsent");
@@ -66,7 +66,7 @@ const APPS = new Map<string | undefined, string>([
 ]);
 
 /** The author of a message, or the application through which the business sent it. */
-export function authorOrApp(event: Event, model: ConversationModel): string {
+export function authorOrApp(event: Event, model: ConversationView): string {
   if (!("external" in event && event.external)) return authorOf(event, model);
   const app = APPS.get(channelOf(viewOf(model).peek().channel)?.kind);
   return app ? tChannel("message.fromApp", { app }) : tChannel("message.fromOtherApp");

@@ -1,7 +1,7 @@
 /** What the staff timeline derives from a conversation's events, computed once per conversation. */
 
 import { computed, type ReadonlySignal } from "@preact/signals";
-import type { ConversationModel } from "../../conversation/index.ts";
+import type { ConversationView } from "../../conversation/index.ts";
 import { channelName } from "../session.ts";
 import { type Amended, amend } from "./amendments.ts";
 import { type Delivery, deliveriesOf } from "./delivery.ts";
@@ -12,9 +12,9 @@ interface View extends Amended {
   deliveries: ReadonlyMap<number, Delivery>;
 }
 
-const views = new WeakMap<ConversationModel, ReadonlySignal<View>>();
+const views = new WeakMap<ConversationView, ReadonlySignal<View>>();
 
-export function viewOf(model: ConversationModel): ReadonlySignal<View> {
+export function viewOf(model: ConversationView): ReadonlySignal<View> {
   const view =
     views.get(model) ??
     computed(() => {

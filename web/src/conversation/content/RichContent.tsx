@@ -53,7 +53,8 @@ export function RichContent({ event, model, customer }: RichProps) {
   const sent = model.outbox.value.find(({ frame, state }) => frame.answer?.to === seq && state !== "refused");
   const given = model.answers.value.get(seq) ?? sent?.frame.answer;
   if (!customer) return <ContentView content={content} given={given} />;
-  const hasSentSince = () => model.events.value.some((event) => event.seq > seq && event.type === "message" && model.isMine(event.by));
+  const hasSentSince = () =>
+    model.events.value.some((event) => event.seq > seq && event.type === "message" && model.isMine(event.by));
   const isOver = customer === "over" || !!given || (content.type === "quick_replies" && hasSentSince());
   // Customers see their answer below the question. Cards, links and media remain worth showing.
   if (isOver && !["cards", "link", "media"].includes(content.type)) return null;

@@ -1,0 +1,148 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { type Client, type ClientOptions, createClient } from "./index.ts";
+
+let socket: FakeSocket;
+let clients: Client[] = [];
+const fetch = vi.fn<typeof globalThis.fetch>();
+
+class FakeSocket {
+  readonly readyState = 1;
+  readonly send = vi.fn();
+  onopen?: () => void;
+  onmessage?: (message: { data: string }) => void;
+
+  constructor() {
+    socket = this;
+  }
+
+  close(): void {}
+
+  receive(...frames: object[]): void {
+    if (!this.onmessage) this.onopen?.();
+    for (const frame of frames) this.onmessage?.({ data: JSON.stringify(frame) });
+  }
+}
+
+function client(options: Partial<ClientOptions> = {}): Client {
+  const made = createClient({ urls: ["http://a", "http://b/"], service: "help", fetch, WebSocket: FakeSocket, ...options });
+  clients.push(made);
+  return made;
+}
+
+const jwt = (sub: string, n = 0) => `.${btoa(JSON.stringify({ sub }))}.${n}`;
+const entered = (token = "secret") => Response.json({ session: "s", party: 1, token, expires_at: "2999-01-01" });
+const advance = (ms = 50) => vi.advanceTimersByTimeAsync(ms);
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  localStorage.clear();
+  fetch.mockReset().mockImplementation(async (url) => (`${url}`.endsWith("current") ? new Response(null) : entered()));
+});
+
+afterEach(() => {
+  for (const made of clients) made.stop();
+  clients = [];
+  vi.useRealTimers();
+});
+
+test.each([
+  { urls: "http://a" },
+  { urls: ["chat.example.com"] },
+  { service: "" },
+  { identity: "jwt" },
+  { storage: {} },
+  { url: "" },
+])("an invalid option names itself: %o", (option) =>
+  expect(() => client(option as object)).toThrow(`${Object.keys(option)} must be`),
+);
+
+test("a creation is retried at the next URL, with its key and a fresh identity", async () => {
+  let n = 0;
+  fetch.mockRejectedValueOnce(new Error());
+  await Promise.all([client({ identity: () => jwt("alice", n++) }).start(), advance(500)]);
+  const [first, second] = fetch.mock.calls;
+  expect([first?.[0], second?.[0]]).toEqual(["http://a/v1/sessions", "http://b/v1/sessions"]);
+  expect(second?.[1]?.headers).toEqual(first?.[1]?.headers);
+  expect(second?.[1]?.body).not.toBe(first?.[1]?.body);
+});
+
+test("a stored chat is hidden from a guest, and deleted with its device for the next customer", async () => {
+  const chat = await client({ identity: () => jwt("alice") }).start();
+  chat.send("secret");
+  await chat.registerDevice({ kind: "fcm", token: "t" }, "phone");
+  expect(await client({ identity: () => null }).resume()).toBeNull();
+  expect(await client({ identity: () => jwt("bob") }).resume()).toBeNull();
+  dispatchEvent(new Event("storage"));
+  await advance();
+  expect(chat.getSnapshot()).toMatchObject({ ended: "reset", outbox: [] });
+  expect(fetch).toHaveBeenCalledWith("http://a/v1/sessions/s/push/phone", expect.objectContaining({ method: "DELETE" }));
+  expect(JSON.stringify(localStorage)).not.toContain("secret");
+});
+
+test("a creation that completes after a reset in another tab stores nothing", async () => {
+  fetch.mockImplementation(() =>
+    client()
+      .reset()
+      .then(() => entered()),
+  );
+  await expect(client().start({ text: "secret" })).rejects.toMatchObject({ name: "AbortError" });
+  expect(JSON.stringify(localStorage)).not.toContain("secret");
+});
+
+test("one tab never forgets what another has begun", async () => {
+  const old = await client().start();
+  await client().start();
+  old.forget();
+  expect(await client().resume()).not.toBeNull();
+});
+
+test("keys and ids are saved before they are sent, and failing storage is reported", async () => {
+  const setItem = vi.fn(() => new Promise((done) => setTimeout(done, 100)));
+  const storage = { setItem, removeItem: setItem, getAllKeys: async () => ["holdfast.visit.help"], getItem: async () => "{" };
+  const own = client({ storage });
+  expect(await own.resume()).toBeNull();
+  const started = own.start();
+  await advance();
+  expect(fetch).not.toHaveBeenCalled();
+  await advance(300);
+  const chat = await started;
+  socket.receive();
+  chat.send("Hello");
+  await advance();
+  expect(socket.send).not.toHaveBeenCalled();
+  await advance(100);
+  expect(socket.send).toHaveBeenCalledOnce();
+  setItem.mockRejectedValue(new Error());
+  chat.send("More");
+  await advance();
+  expect(chat.getSnapshot().storageFailed).toBe(true);
+});
+
+test("the state has changes applied, the open question, and a rejected message with its code", async () => {
+  const chat = await client().start();
+  const before = chat.getSnapshot();
+  const events = [
+    ...["old", "gone", "pin"].map((text) => ({ type: "message", text })),
+    { type: "message", text: "Which?", content: { type: "list" } },
+    { type: "message_edited", of: 1, text: "new" },
+    { type: "message_deleted", of: 2 },
+    { type: "message_redacted", of: 3, ranges: [] },
+  ];
+  socket.receive(...events.map((event, at) => ({ event: { seq: at + 1, ...event } })));
+  socket.receive({ refused: { id: chat.send("Long"), status: 413, code: "too_large" } });
+  await advance();
+  const state = chat.getSnapshot();
+  expect(state.events.flatMap((event) => (event.type === "message" ? event.text : []))).toEqual(["new", "***", "Which?"]);
+  expect(state).toMatchObject({ question: { seq: 4 }, outbox: [{ refusal: { code: "too_large" } }] });
+  expect(before.events).toEqual([]);
+});
+
+test("a token is renewed after a day", async () => {
+  await client().start();
+  vi.setSystemTime(Date.now() + 90_000_000);
+  fetch.mockResolvedValue(entered("renewed"));
+  const chat = await client().resume();
+  await advance();
+  expect(chat?.access.token).toBe("renewed");
+  expect(JSON.stringify(localStorage)).toContain("renewed");
+});
