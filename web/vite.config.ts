@@ -100,7 +100,7 @@ const build = {
 
 const loader: ViteUserConfig = {
   ...shared,
-  plugins: [sizes({ chat: 3_500 })],
+  plugins: [unindent, sizes({ chat: 3_500 })],
   build: {
     ...build,
     outDir: "dist/public",

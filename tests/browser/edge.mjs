@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import { json } from "node:stream/consumers";
 import { Conversation } from "./flows/outside.mjs";
 import { Cluster, KEY, SHOP } from "./support/cluster.mjs";
+import { KEY as IDENTITY_KEY, sign } from "./support/identity.mjs";
 import { until } from "./support/node.mjs";
 
 const SECRET = { HOLDFAST_CLUSTER__EDGE_SECRET: "a secret of edges with enough letters" };
@@ -78,8 +79,21 @@ async function genesys(edge) {
   await isPhoto(await post("chat-ntf", { secureKey, operation: "fileDownload", fileId: userData["file-id"] }));
 }
 
-await Cluster.run(`${SHOP}files = { largest = "2MiB" }\n[gms]\n`, async (cluster) => {
+async function otherDevice(edge) {
+  const post = async (path, identity) => {
+    const request = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ service: "support", identity }) };
+    return (await fetch(`${edge}/v1/sessions${path}`, request)).status;
+  };
+  await post("", sign("alice"));
+  await until("her chat is found", 30_000, async () => (await post("/current", sign("alice"))) === 201);
+  const others = [sign("bob"), sign("alice", "another key"), sign("alice", IDENTITY_KEY, -3600)];
+  assert.deepEqual(await Promise.all(others.map((identity) => post("/current", identity))), [204, 401, 401]);
+  console.log("another device through an edge: ok");
+}
+
+await Cluster.run(`${SHOP}identity_key = "${IDENTITY_KEY}"\nresume_by_identity = true\nfiles = { largest = "2MiB" }\n[gms]\n`, async (cluster) => {
   const edge = await cluster.edge(SECRET);
+  await otherDevice(edge.public);
   await genesys(edge.public);
   await native(cluster, edge.public);
   console.log("files through an edge: ok");
