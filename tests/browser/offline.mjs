@@ -58,6 +58,7 @@ async function setUp(page, node, smtp) {
   await ann.press("Survey and wrap-up");
   await ann.field("Opening hours").selectOption({ label: "Office" });
   await expect(ann.field("Leave a message")).toBeChecked();
+  await expect(ann.field("Team inbox")).toBeChecked();
   await expect(ann.field("Survey: stars and a comment")).toBeChecked();
   await ann.checked();
   await look(page, "offline-console");
@@ -88,7 +89,8 @@ async function writeAtNight(page, node) {
 
 async function replyInTheMorning(ann, node) {
   await ann.signIn(node.staff, "ann", PASSWORD);
-  await ann.accept();
+  await ann.view("Team");
+  await ann.open("Chloé");
   await ann.sees(QUESTION);
   await ann.page.getByText("Left a message", { exact: true }).waitFor();
   await expect(ann.page.locator(".sheet .notice")).toContainText(/reply by email.*chloe@example\.com/);
