@@ -13,7 +13,7 @@ pattern!(DELAY_SUBJECT = r"(?i-u)^(warning|delayed|delivery delayed)|notificatio
 pattern!(DELAY_TEXT = r"(?i-u)warning (message )?only|only a (temporary|warning)|not need to re-?send");
 // Reports and responders that lack the standard headers. A customer's parcel can be undeliverable too.
 pattern!(
-    ROBOT_SUBJECT = "^((undeliverable|unzustellbar|non remis|returned mail|delivery failure|automatic reply|auto|\
+    ROBOT_SUBJECT = "^((undeliverable|unzustellbar|non remis|returned mail|delivery failure|automatic reply|\
                      auto[- ]?(reply|response)|automatische antwort|réponse automatique|respuesta automática) ?:|\
                      out of (the )?office|mail delivery (fail|status|system)|mail system error|failure notice|\
                      delivery status notification|undeliver(ed|able) (mail|message)|(email )?(abuse|feedback) report|\
@@ -64,7 +64,7 @@ pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> K
         || head.has("List-Id")
         || head.has("List-Unsubscribe")
         || ROBOT_SENDER.is_match(&from)
-        || parts.first().is_some_and(|part| ROBOT_TEXT.is_match(&part.excerpt()))
+        || parts.first().is_some_and(|part| reads_like_report(&part.excerpt()))
     {
         Kind::Bulk
     } else {
@@ -85,6 +85,13 @@ pub(crate) fn is_from_server(head: &Head) -> bool {
         || head.keyword("Return-Path") == "<>"
         || head.keyword("Content-Type") == "multipart/report"
         || ["From", "Return-Path"].iter().any(|name| head.value(name).to_ascii_lowercase().contains("daemon"))
+}
+
+/// A person who pastes a server's error writes about themselves first.
+fn reads_like_report(text: &str) -> bool {
+    let is_personal =
+        |word: &str| matches!(word, "I" | "my" | "My" | "Ich" | "ich" | "Je" | "je") || word.ends_with('?');
+    ROBOT_TEXT.find(text).is_some_and(|found| !text[..found.start()].split_whitespace().any(is_personal))
 }
 
 fn delivery_report(headers: &Headers, text: &str) -> Kind {

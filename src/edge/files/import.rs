@@ -7,7 +7,6 @@ use axum::body::Body;
 use super::serve::short;
 use super::upload::{NewFile, Received, count, receive, say, uploaded};
 use super::{Ground, store};
-use crate::center::Files as FileRules;
 use crate::edge::ApiState;
 use crate::edge::auth::token::{Claim, SharedFile};
 use crate::files::kind::served_as;
@@ -49,18 +48,7 @@ async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingF
     let files = store(shared)?;
     let mut ground =
         Ground::new(shared, &shared.sessions().summary(principal(Actor::System), download.session).await?);
-    // The default types admit a part of an email that is itself an email, which its sender cannot convert.
-    if download.media.details.contains_key(email::CONTAINER)
-        && ground.rules.types == FileRules::default().types
-    {
-        let detected = [
-            "text/html",
-            "application/octet-stream",
-            "application/x-ole-storage",
-            "application/x-x509-ca-cert",
-        ];
-        ground.rules.types.extend(detected.map(String::from));
-    }
+    ground.rules = email::file_rules(ground.rules, &download.media);
     let given_name = incoming.name.as_deref().and_then(plain_name);
     let file = NewFile {
         who: principal(download.sender.clone()),

@@ -1,14 +1,12 @@
 // An agent answers an email in Chromium, with the Postfix and Dovecot of tests/interop/email.
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { expect } from "@playwright/test";
 import { look } from "../support/browser.mjs";
 import { BINARY, test } from "../support/fixtures.mjs";
+import { mailboxServers } from "../support/mail.mjs";
 import { DeskUser } from "./setup.mjs";
 
 const ROOT = path.join(import.meta.dirname, "../../..");
@@ -25,18 +23,14 @@ Content-Type: text/html
 <blockquote>Your order has shipped. &lt;img src="${remote}"&gt;</blockquote>`;
 
 test("email on the desk", async ({ startNode, person }) => {
-  const hasServers = ["/usr/sbin/postfix", "/usr/lib/dovecot/imap"].every(existsSync);
-  test.skip(!hasServers || process.getuid() !== 0, "needs Postfix, Dovecot and root");
-  const options = { stdio: ["pipe", "pipe", "inherit"], env: { ...process.env, HOLDFAST_BIN: BINARY } };
-  const servers = spawn(path.join(ROOT, "tests/interop/email/run.sh"), ["serve"], options);
-  const { table, root } = JSON.parse(await once(servers.stdout, "data"));
+  const { table, env, deliver, stop } = await mailboxServers(test, BINARY);
   const demo = await readFile(path.join(ROOT, "config/demo.toml"), "utf8");
-  const node = await startNode(demo + SERVICE + table, { SSL_CERT_FILE: path.join(root, "ca.pem") });
+  const node = await startNode(demo + SERVICE + table, env);
   const ann = await DeskUser.arrive(await person(), node, "ann");
   const requests = [];
   ann.page.on("request", (request) => requests.push(request.url()));
   await ann.setReady(true);
-  servers.stdin.write(`${JSON.stringify(email(`${node.public}/tracker.png`))}\n`);
+  deliver(email(`${node.public}/tracker.png`));
   const offer = ann.page.getByRole("list", { name: "Offers" }).getByText("The lid is broken.");
   await expect(offer).not.toContainText("wrote:");
   await ann.accept();
@@ -61,6 +55,5 @@ test("email on the desk", async ({ startNode, person }) => {
   await ann.button("Cancel sending").click();
   await ann.page.locator('.entry[data-status="skipped"]').waitFor();
   assert.deepEqual([...requests.filter((url) => url.includes("tracker")), ...ann.errors], []);
-  servers.stdin.end();
-  await once(servers, "exit");
+  await stop();
 });

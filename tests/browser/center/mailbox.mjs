@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
 import { Admin } from "../admin/support.mjs";
 import { look } from "../support/browser.mjs";
-import { test } from "../support/fixtures.mjs";
+import { BINARY, test } from "../support/fixtures.mjs";
 import { mailboxServers } from "../support/mail.mjs";
 import { DeskUser } from "./setup.mjs";
 
@@ -16,7 +16,7 @@ Content-Type: text/html
 Two items are missing.<table><tr><th>Item<th>Price<tr><td>Reading lamp<td>40<tr><td>Bulb<td>3</table>`;
 
 test("a mailbox is set up in the console", async ({ startNode, person }) => {
-  const { table, env, deliver, stop } = await mailboxServers();
+  const { table, env, deliver, stop } = await mailboxServers(test, BINARY);
   const demo = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
   const node = await startNode(
     `${demo}[storage]\nlevel = 5\n[service.mail]\nunit = "demo"\nqueue = "support"\nasync = true\n`,
@@ -50,6 +50,9 @@ test("a mailbox is set up in the console", async ({ startNode, person }) => {
   await ann.setReady(true);
   await ann.accept();
   await ann.log().getByRole("cell", { name: "Reading lamp" }).waitFor();
+  await ann.view("Follow-up");
+  await ann.page.getByText("Unreadable email").click();
+  await ann.page.getByText("No sender address").waitFor();
   await look(ann.page, "email-table");
   await sue.edit("Channels", "help");
   await sue.page.getByText("Unreadable email").click();

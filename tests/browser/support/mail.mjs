@@ -6,7 +6,6 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { simpleParser } from "mailparser";
 import { SMTPServer } from "smtp-server";
-import { BINARY, test } from "./fixtures.mjs";
 
 /** Starts the SMTP server of Nodemailer. Returns its URL and the emails that it has received. */
 export async function mailServer() {
@@ -27,10 +26,10 @@ export async function mailServer() {
 }
 
 /** Starts the Postfix and Dovecot of tests/interop/email. Returns a channel's table and a node's environment. */
-export async function mailboxServers() {
+export async function mailboxServers(test, binary) {
   const hasServers = ["/usr/sbin/postfix", "/usr/lib/dovecot/imap"].every(existsSync);
   test.skip(!hasServers || process.getuid() !== 0, "needs Postfix, Dovecot and root");
-  const options = { stdio: ["pipe", "pipe", "inherit"], env: { ...process.env, HOLDFAST_BIN: BINARY } };
+  const options = { stdio: ["pipe", "pipe", "inherit"], env: { ...process.env, HOLDFAST_BIN: binary } };
   const servers = spawn(path.join(import.meta.dirname, "../../interop/email/run.sh"), ["serve"], options);
   const { table, root } = JSON.parse(await once(servers.stdout, "data"));
   return {

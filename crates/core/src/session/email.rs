@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use crate::center::Files;
 use crate::codec::{Redacted, Row};
 use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, MediaRef, MessageMeta};
 pub(crate) use crate::session::state::messaging::email::AUTOMATIC_EMAILS;
@@ -126,6 +127,21 @@ pub fn write_range(range: &Range<usize>) -> String {
 fn read_range(value: &str) -> Option<Range<usize>> {
     let (start, end) = value.split_once('-')?;
     Some(start.parse::<usize>().ok()?..end.parse::<usize>().ok()?).filter(|range| range.start <= range.end)
+}
+
+/// The default types also admit a [`CONTAINER`], which its sender cannot convert.
+#[must_use]
+pub fn file_rules(mut rules: Files, file: &MediaRef) -> Files {
+    if file.details.contains_key(CONTAINER) && rules.types == Files::default().types {
+        let detected = [
+            "text/html",
+            "application/octet-stream",
+            "application/x-ole-storage",
+            "application/x-x509-ca-cert",
+        ];
+        rules.types.extend(detected.map(String::from));
+    }
+    rules
 }
 
 pub(super) fn is_signature_file(file: &MediaRef) -> bool {

@@ -88,5 +88,5 @@ fn abuse_reports_and_malformed_bounces_are_bulk() {
     ] {
         assert_eq!(email(headers, text).kind, Kind::Bulk, "{headers}");
     }
-    assert_eq!(email("Subject: Delivery failed again\n", "My parcel was undeliverable.").kind, Kind::Message);
+    assert_eq!(email("Subject: Delivery failed again\n", "My email got 550 5.1.1.").kind, Kind::Message);
 }

@@ -7,6 +7,7 @@ import type { InboxEntry } from "../../api/index.ts";
 import { type Asked, asked } from "../../staff/address.ts";
 import { servesCustomers } from "../../staff/Frame.tsx";
 import { isSupervisor } from "../../staff/index.ts";
+import { deferred } from "../../staff/parts/deferred.tsx";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { problemText } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
@@ -22,6 +23,8 @@ import type { View } from "../state/view.ts";
 import { EntryRow } from "./EntryRow.tsx";
 import { Line } from "./Line.tsx";
 import { counts } from "./Views.tsx";
+
+const Review = deferred(async () => (await import("../../channels/review/Review.tsx")).default);
 
 type ListView = Exclude<View, "all" | "contacts">;
 
@@ -143,6 +146,7 @@ export function List({ desk, view }: { desk: Desk; view: ListView }) {
         isEmpty={all.length === 0 && !hasMore}
         omitted={board ? board.more.waiting + board.more.open : 0}
       />
+      {view === "follow_up" && <Review />}
     </div>
   );
 }

@@ -85,6 +85,7 @@ impl DecisionBuilder<'_> {
         stored: &AttachmentStored,
     ) -> Result<(), FileRefusal> {
         let rules = Files::or_default(self.rules.service.files.as_ref(), true);
+        let rules = email::file_rules(rules, &pending.media);
         rules.admit_type(&stored.mime)?;
         if pending.external {
             return rules.admit_size(stored.bytes);
