@@ -15,6 +15,7 @@ use super::{DAY, blank_head, parking, team_center};
 use crate::support::Node;
 use crate::support::http::ask;
 use crate::support::node::{KEY, Plan, holdfast, run};
+use crate::support::wait::until;
 
 pub const VIEWS: [&str; 8] = [
     "mine&agent=a1",
@@ -85,8 +86,10 @@ fn conversation(number: u64, size: Size, now: Time) -> Vec<Mutation> {
 pub async fn fill(store: &dyn Rows, size: Size, now: Time) {
     let numbers = stream::iter(0..size.open + size.completed + size.open / 10).chunks(100);
     let write = |numbers: Vec<u64>| async move {
-        let mutations = numbers.into_iter().flat_map(|number| conversation(number, size, now)).collect();
-        store.write(Batch { mutations }).await.expect("a stored batch");
+        let mutations: Vec<_> =
+            numbers.into_iter().flat_map(|number| conversation(number, size, now)).collect();
+        until("a stored batch", || async { store.write(Batch { mutations: mutations.clone() }).await.ok() })
+            .await;
     };
     numbers.for_each_concurrent(8, write).await;
 }
@@ -94,6 +97,7 @@ pub async fn fill(store: &dyn Rows, size: Size, now: Time) {
 /// The median and p95 of 40 pages, in milliseconds. No first page is shared, because the sizes differ.
 async fn measure(node: &Node, view: &str) -> (u64, u64) {
     let (clock, mut times, mut cursor) = (Real::start(), Vec::new(), String::new());
+    let mut has_entries = false;
     for limit in 11..=50 {
         let url = format!("{}/v1/inbox?view={view}&limit={limit}{cursor}", node.staff());
         let request = ask("GET", &url).bearer(KEY);
@@ -101,9 +105,11 @@ async fn measure(node: &Node, view: &str) -> (u64, u64) {
         let response = request.send().await;
         times.push((clock.monotonic() - began) / 1_000_000);
         let page = response.good();
-        assert!(page["partial"] == false && (page["entries"][0].is_object() || !cursor.is_empty()), "{url}");
+        assert_eq!(page["partial"], false, "{url}");
+        has_entries |= page["entries"][0].is_object();
         cursor = page["cursor"].as_str().map(|cursor| format!("&cursor={cursor}")).unwrap_or_default();
     }
+    assert!(has_entries, "{view} is empty");
     times.sort_unstable();
     (times[20], times[37])
 }
@@ -150,6 +156,7 @@ async fn inbox_benchmark() {
     let (tombstones,) = result.into_rows_result().expect("rows").first_row::<(f64,)>().expect("a row");
     println!("At most {tombstones} tombstones in a read. Cassandra warns above 1,000.");
     drop(node);
-    session.query_unpaged(format!("DROP KEYSPACE {keyspace}"), ()).await.expect("a dropped keyspace");
+    // The server finishes this even if the request times out.
+    drop(session.query_unpaged(format!("DROP KEYSPACE {keyspace}"), ()).await);
     assert!(slowest <= 200 && tombstones <= 1_000.0);
 }

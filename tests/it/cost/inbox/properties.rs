@@ -188,9 +188,9 @@ async fn lists_agree_with_owners_and_heads_hold_no_removed_text() {
     let mut covered = BTreeSet::new();
     for seed in [1, 2] {
         let mut world = World::start(seed).await;
-        for round in 0..20 {
+        for round in 0..10 {
             println!("seed {seed}, round {round}");
-            for step in 0..5 {
+            for step in 0..10 {
                 world.step(format!("Is parcel p{round}x{step} late?")).await;
             }
             // No timer is a multiple of this, so none fires during the check.

@@ -27,6 +27,9 @@ const SETTLED_DAYS: u64 = 2;
 /// The most partitions that the first round of a read aims for. Later rounds follow empty ones, and read more.
 const FIRST_PARTITIONS: usize = 64;
 const LATER_PARTITIONS: usize = 256;
+/// The same for each round of a bounded read. With the index, a filter's second read and the heads, a page then
+/// takes six consecutive reads.
+const BOUNDED_ROUNDS: [usize; 3] = [16, 64, 128];
 /// Milliseconds for which a node skips an empty partition of an earlier day.
 const EMPTY_AGE: u64 = 60_000;
 const PRESENT: &[u8] = &[1];
@@ -53,14 +56,14 @@ pub struct Wanted<'a> {
     pub from: Key,
     pub limit: usize,
     pub filter: Option<Filter<'a>>,
-    /// The most rounds of reads in partitions by day.
-    pub rounds: usize,
+    /// Whether to stop after the [`BOUNDED_ROUNDS`].
+    pub is_bounded: bool,
 }
 
 impl Wanted<'_> {
     /// The first `limit` rows at or after `from`.
     pub const fn first(from: Key, limit: usize) -> Self {
-        Self { from, limit, filter: None, rounds: usize::MAX }
+        Self { from, limit, filter: None, is_bounded: false }
     }
 }
 
@@ -240,12 +243,16 @@ impl List {
         let (mut listed, mut obsolete) = (Listed::default(), Vec::new());
         let mut days = self.pointers(rows, wanted.from.day()).await?;
         empty.lock().retain(|_, at| at.0.abs_diff(now.0) < EMPTY_AGE);
-        for round in 0..wanted.rounds {
+        let mut widths = BOUNDED_ROUNDS.to_vec();
+        if !wanted.is_bounded {
+            widths = vec![wanted.limit.min(FIRST_PARTITIONS)];
+            widths.resize(days.len(), LATER_PARTITIONS);
+        }
+        for (round, width) in widths.into_iter().enumerate() {
             let limit = wanted.limit.saturating_sub(listed.rows.len());
             if limit == 0 || days.is_empty() {
                 break;
             }
-            let width = if round == 0 { limit.min(FIRST_PARTITIONS) } else { LATER_PARTITIONS };
             // A filter that left the first round short matches few rows.
             let size = if round > 0 && wanted.filter.is_some() { usize::MAX } else { limit };
             let (partitions, mut reads) = (self.next_partitions(&mut days, width, empty), Vec::new());

@@ -15,8 +15,6 @@ use crate::shard::history::list_rows::{Filter, Key, List, Wanted};
 use crate::store::rows::ReadError;
 use crate::types::WorkbinId;
 
-/// With the index, a filter's second read and the heads, a page then takes six consecutive reads.
-const PAGE_ROUNDS: usize = 3;
 /// The most rows of one list that are counted.
 const ROWS_COUNTED: usize = 25_000;
 /// Milliseconds that each counted row adds to the time for which the count is shared.
@@ -87,7 +85,7 @@ impl ListReader {
         let matches: Filter<'_> = &|value: &[u8]| selection.matches(center, unit, value);
         let is_filtered = *selection != Selection { units: selection.units.clone(), ..Selection::default() };
         let (from, filter) = (self.resume(&list, after), is_filtered.then_some(matches));
-        let listed = self.by_day(&list, Wanted { from, limit, filter, rounds: PAGE_ROUNDS }).await?;
+        let listed = self.by_day(&list, Wanted { from, limit, filter, is_bounded: true }).await?;
         Ok(((list, listed.keys()), listed.stopped))
     }
 
