@@ -84,7 +84,10 @@ function Work({ desk }: { desk: Desk }) {
   }, [chosen]);
   // A redaction also changes the copies of its text.
   useEffect(() => {
-    if (redactionCount.peek()) desk.visits.load();
+    if (!redactionCount.peek() || !chosen) return;
+    desk.visits.load();
+    desk.refreshLists();
+    void desk.rechecks.now(chosen);
   }, [redactionCount.value]);
   return (
     <Frame

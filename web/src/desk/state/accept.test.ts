@@ -69,7 +69,7 @@ async function withFinished(body: object, status: number) {
   const events = [{ type: "message", by: 1, text: "PIN 4711" }, { type: "closed", why: "asked" }, { type: "stopped" }];
   for (const [at, event] of events.entries())
     Socket.last.says({ event: { seq: at + 1, at: "2026-01-01T00:00:00Z", ...event }, session: "s" });
-  vi.stubGlobal("fetch", async () => Response.json(body, { status }));
+  vi.stubGlobal("fetch", async () => Response.json({ entries: [], ...body }, { status }));
   await vi.advanceTimersByTimeAsync(100);
   return desk;
 }

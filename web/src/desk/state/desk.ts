@@ -249,22 +249,23 @@ export class Desk {
   }
 
   /** Takes a conversation off the desk, with what the browser kept of it. */
-  close(session: string): void {
+  close(session: string, staysChosen = false): void {
     const rest = new Map(this.conversations.value);
     if (rest.get(session)?.source.peek() === "record") rest.get(session)?.model.dispose();
     rest.delete(session);
     batch(() => {
       this.conversations.value = rest;
-      if (this.chosen.value !== session) return;
+      if (this.chosen.value !== session || staysChosen) return;
       this.choose(null, false);
       this.chooseLiveChat();
     });
     this.socket.close(session);
   }
 
-  /** Also deletes its drafts. */
+  /** Also deletes its drafts. If it is being shown, the pane says that it was erased. */
   closeErased(session: string): void {
-    this.close(session);
+    this.close(session, true);
+    if (this.chosen.peek() === session) this.visits.load();
     this.store.clear(`session.${session}.`);
   }
 

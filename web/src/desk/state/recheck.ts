@@ -5,6 +5,7 @@ import { StaffConversationModel } from "../../conversation/staffModel.ts";
 import { callStaff } from "../../staff/index.ts";
 import { Problem } from "../../transport/index.ts";
 import type { Desk } from "./desk.ts";
+import { isActive } from "./facts.ts";
 import { pollWhileActive } from "./polling.ts";
 
 const PAGE_EVENTS = 500;
@@ -48,7 +49,8 @@ export class Rechecks {
 
   async now(session: string): Promise<void> {
     const one = this.desk.conversations.peek().get(session);
-    if (one?.facts.peek().phase === "done" && (await recheck(one.model))) this.desk.closeErased(session);
+    if (one && one.source.peek() !== "record" && !isActive(one.facts.peek()) && (await recheck(one.model)))
+      this.desk.closeErased(session);
   }
 
   soon(session: string): void {
