@@ -72,7 +72,7 @@ def converse(node, word, file_bytes=200_000):
     identifiers = [{"kind": "email", "value": email}]
     call(
         f"{staff}/contacts/items",
-        {"id": word, "kind": "call", "identifiers": identifiers, "title": word, "text": word},
+        {"id": f"{word}2", "kind": "call", "identifiers": identifiers, "title": word, "text": word},
     )
     call(f"{staff}/admin/holds", {"session": created["session"], "reference": word})
     return content
