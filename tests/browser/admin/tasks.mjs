@@ -173,10 +173,6 @@ export async function whatsApp(ann, node, { url, control }) {
   assert.ok((await control("phones/whatsapp/1")).messages.some(({ text }) => text.includes("your test message")));
   await ann.checkpoint("channel-test");
   await ann.create("Channels", "Mailbox", "Email");
-  await ann.field("Mail provider").selectOption("microsoft");
-  await ann.field("Sender").fill("help@plum.example");
-  for (const label of ["Directory (tenant) ID", "OAuth client ID", "OAuth client secret"]) await ann.field(label).fill("1234");
-  await ann.checked();
   await ann.checkpoint("channel-email");
   await ann.press("Discard");
   await ann.press("Discard all edits?");

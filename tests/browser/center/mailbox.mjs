@@ -24,17 +24,26 @@ test("a mailbox is set up in the console", async ({ startNode, person }) => {
   );
   const sue = await Admin.open(await person(), node.staff, "sue");
   await sue.create("Channels", "Help", "Email");
+  await sue.field("Sender").fill("Shop <help@shop.test>");
+  // These drafts are only validated, so nothing connects to the providers.
+  const presets = { gmail: ["Password"], microsoft: ["Directory (tenant) ID", "OAuth client ID", "OAuth client secret"] };
+  for (const [provider, labels] of Object.entries(presets)) {
+    await sue.field("Mail provider").selectOption(provider);
+    for (const label of labels) await sue.field(label).fill("1234");
+    await sue.checked();
+  }
+  await sue.field("Mail provider").selectOption("other");
   await sue.field("Send all email from this mailbox").check();
   for (const protocol of ["IMAP", "SMTP"]) {
     await sue.field(`${protocol} server`).fill("127.0.0.1");
     await sue.field(`${protocol} server: Port`).fill(new RegExp(`${protocol}.*:(\\d+)`, "i").exec(table)[1]);
   }
-  await sue.field("Sender").fill("Shop <help@shop.test>");
   await sue.field("Password").fill(/password = "(.*)"/.exec(table)[1]);
   await sue.press("Agent's name");
   await expect(sue.field("Signature")).toHaveValue("[Agent's name]");
   await sue.checked();
-  await sue.inspect("mailbox-setup");
+  await sue.field("Mail provider").scrollIntoViewIfNeeded();
+  await look(sue.page, "mailbox-setup");
   await sue.press("Advanced");
   await expect(sue.field("Colleagues forward customer email")).toBeChecked();
   await sue.field("Check for email every").fill("1");
@@ -57,7 +66,6 @@ test("a mailbox is set up in the console", async ({ startNode, person }) => {
   await sue.edit("Channels", "help");
   await sue.page.getByText("Unreadable email").click();
   await sue.page.getByText("No sender address").waitFor();
-  await look(sue.page, "email-review");
   assert.deepEqual([...sue.errors, ...ann.errors], []);
   await stop();
 });

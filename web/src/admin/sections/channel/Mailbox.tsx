@@ -77,7 +77,7 @@ export function Mailbox({ stored, values, keys }: { stored: StoredEntry; values:
       withKey(values, "oauth_token_url", id ? `https://login.microsoftonline.com/${id}/oauth2/v2.0/token` : undefined),
     );
   const { asks } = PRESETS[host];
-  const unused = [...PRESETS.other.asks, "microsoft_authentication"];
+  const unused = stored.base ? [] : [...PRESETS.other.asks, "microsoft_authentication"];
   const isNeeded = (key: string) =>
     findingsOf(draft, stored).errors.some((error) => error.key === key) || (key in values && !(key in PRESETS[host].values));
   const rest = keys.filter((key) => !asks.includes(key) && (!unused.includes(key) || isNeeded(key)));
