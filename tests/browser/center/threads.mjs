@@ -81,7 +81,7 @@ test("Cc, forward, compose and the link to an ended chat", async ({ startNode, p
   await page.locator("#write").fill("On its way.");
   await ann.button("Send and complete").click();
   await expect.poll(() => emails.length).toBe(1);
-  const wendy = (await person()).page;
+  const wendy = await person();
   await wendy.goto(node.public + /chat.shop.test(\S+)/.exec(emails[0].text)[1]);
   await wendy.getByText("On its way.").waitFor();
   await wendy.locator("#text").fill("Which carrier?");

@@ -336,7 +336,7 @@ class Properties(unittest.TestCase):
         return sum(map(len, marks.values())) >= len(self.written) and sorted(marks, key=marks.get)
 
     def test_people_stay_apart_and_only_verified_email_adds_recipients(self):
-        dice, before = random.Random(int(os.environ.get("SEED", 1))), set(sessions())
+        dice, before = random.Random(int(os.environ.get("SEED", "1"))), set(sessions())
         self.written, parents = [], []
         for turn in range(3):
             emails = [self.generate(dice, parents) for _ in range(12)]
