@@ -182,8 +182,7 @@ class Threads(unittest.TestCase):
             "contact": {"email": "web@customer.test", "account": "7"},
         }
         closed = node.call("/v1/sessions", body, None, "public")["session"]
-        node.wait(closed, type="away")
-        node.act(closed, "pull", ann)
+        node.wait(closed, type="inbox_changed")
         text = text_of(answer(closed, "web", "Here you are"))
         self.assertRegex(text, r"^Here you are\n\nAnn.* at Shop\n\nContinue")
         node.act(closed, "conclude", ann)

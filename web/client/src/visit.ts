@@ -15,6 +15,8 @@ export interface Start {
   invitation?: string;
   /** The token of a resume link. */
   resume?: string;
+  /** The token of the closed session `invited`, which `text` answers in a new, unverified one. */
+  continues?: string;
 }
 
 /** The value of `holdfast.visit.NAME` in storage. All tabs of a browser share it. */
@@ -38,10 +40,12 @@ export const isCreated = (visit: Visit | null): visit is Created => !!visit?.ses
 
 /** Creates, joins or resumes the session. Every retry sends the same key and body, without empty fields. */
 export function enter(call: Call<"public">, visit: Visit, service: string): Promise<Entered> {
-  const { key, contact, data, invitation, resume, invited = "" } = visit;
+  const { key, contact, data, invitation, resume, continues, invited = "" } = visit;
   if (resume) return call("POST /v1/sessions/{session}/resume", { path: { session: invited }, body: { token: resume } });
   const [nick, text, identity] = [visit.nick, visit.text, visit.identity].map((value) => value || undefined);
   const header = { "Idempotency-Key": key };
+  if (continues && text)
+    return call("POST /v1/sessions/{session}/continue", { path: { session: invited }, token: continues, header, body: { text } });
   return invitation
     ? call("POST /v1/sessions/{session}/join", { path: { session: invited }, header, body: { invitation, nick } })
     : call("POST /v1/sessions", { header, body: { service, nick, text, contact, data, identity } });

@@ -67,7 +67,9 @@ export class Chat {
   readonly text = draft(store, `draft.${asked.service}`);
   readonly partner = computed(() => (this.model.value ? partnerOf(this.model.value) : null));
   /** Whether the next message continues the ended conversation in a new one. */
-  readonly canReopen = computed(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen);
+  readonly canReopen = computed(
+    () => this.ended.value === "over" && (this.keepsThread || !!(asked.resume && this.service.value?.continue)),
+  );
   private readonly service: ReadonlySignal<ServiceShown | null>;
   private readonly pages = new PageReporter(store);
   /** The email address from the form. */
@@ -120,6 +122,11 @@ export class Chat {
     return this.name !== asked.service;
   }
 
+  /** A link may have been passed on, so its holder continues in an unverified conversation instead. */
+  private get keepsThread(): boolean {
+    return !this.isInvited && !!this.service.value?.reopen;
+  }
+
   /** Begins a conversation with what the form holds. */
   begin(fields: FormValues): void {
     void this.enter(newVisit(fields, this.isInvited));
@@ -127,8 +134,9 @@ export class Chat {
 
   say(text: string): void {
     const conversation = this.conversation.value;
-    if (conversation && this.canReopen.value && !this.asks.value) void this.reopen(conversation, text);
-    else conversation?.send(text);
+    if (!conversation || !this.canReopen.value || this.asks.value) conversation?.send(text);
+    else if (this.keepsThread) void this.reopen(conversation, text);
+    else void this.enter({ text, invited: conversation.session, continues: conversation.access.token });
   }
 
   /** Back to the form, with all that was not sent; or to the conversation that another tab has begun meanwhile. */
