@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
 import { look } from "../support/browser.mjs";
-import { test } from "../support/fixtures.mjs";
+import { BINARY, test } from "../support/fixtures.mjs";
 import { mailboxServers, mailServer } from "../support/mail.mjs";
 import { DeskUser } from "./setup.mjs";
 
@@ -33,7 +33,7 @@ Subject: Broken lid
 The lid is broken.`;
 
 test("Cc, forward, compose and the link to an ended chat", async ({ startNode, person }) => {
-  const [{ table, env, deliver, stop }, { url, emails }] = await Promise.all([mailboxServers(), mailServer()]);
+  const [{ table, env, deliver, stop }, { url, emails }] = await Promise.all([mailboxServers(test, BINARY), mailServer()]);
   const demo = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
   const node = await startNode(demo + tables(url) + table, env);
   deliver(EMAIL);
