@@ -65,6 +65,8 @@ async function setUp(page, node, smtp) {
   await ann.press("Deadlines and timers");
   await ann.press("Timers");
   await ann.field("Shown as away after").fill("1");
+  await ann.field("Leave the chat after").fill("2");
+  await page.getByLabel("Leave the chat after: measured in").selectOption("s");
   await ann.checked();
   await ann.apply(2);
   assert.deepEqual(ann.errors, []);

@@ -149,8 +149,10 @@ impl Session {
     /// The customer around whom the chat ended: they may still answer.
     fn surveyed(&self) -> Option<PartyId> {
         let customer = self.past.iter().rev().find(|gone| gone.role == Role::Customer)?;
-        (customer.until.is_none() && !self.messaging.inbound.is_superseded && !self.data.contains_key(SPAM))
-            .then_some(customer.id)
+        (customer.until.is_none()
+            && !self.messaging.inbound.is_superseded
+            && self.data.get(SPAM).is_none_or(|value| value != "true"))
+        .then_some(customer.id)
     }
 
     /// Whether this party may answer what is asked after the chat.
