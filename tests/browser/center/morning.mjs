@@ -104,14 +104,16 @@ function visit(cluster, service, nick, text) {
 /** All nine slots go to live chats, and the tenth chat gets the first one that becomes free. */
 async function serveChats(cluster, agents) {
   for (const n of range(10)) await visit(cluster, "support", `Visitor ${n}`, `Is size ${n} in stock?`);
-  const offers = (agent) => agent.page.getByRole("list", { name: "Offers" }).getByText(/in stock/);
+  const offers = (agent) => agent.page.getByRole("list", { name: "Offers" }).getByRole("listitem").filter({ hasText: "Visitor" });
   for (const agent of agents) await expect(offers(agent)).toHaveCount(3);
   await look(agents[0].page, "morning-offers");
   for (const [index, agent] of agents.entries()) {
     for (const _ of range(index ? 3 : 4)) {
       await agent.page.getByRole("button", { name: "Accept" }).first().click();
       await agent.phase("open");
-      await agent.reply("Yes, it is.", "Send and complete");
+      await agent.say("Yes, it is.");
+      await agent.sees("Yes, it is.");
+      await agent.press("Complete");
       await agent.phase("done");
     }
   }

@@ -48,7 +48,7 @@ impl Session {
     }
 
     pub(super) fn apply_message(&mut self, event: &Event, rich: Option<&Rich>) {
-        self.tally.messages += u64::from(event.audience != crate::types::Audience::Nobody);
+        self.tally.messages += u64::from(event.audience != Audience::Nobody || !self.is_on_email());
         self.record_question(event, rich);
         self.record_activity(event);
         if event.what.new_text().is_some() {

@@ -164,9 +164,10 @@ impl PeerRights {
         if self == Self::Node {
             return Ok(());
         }
-        if ask.by != who.by {
-            return Err(Denied("who"));
-        }
+        if ask.by == who.by { Self::act_of_edge(who, ask) } else { Err(Denied("who")) }
+    }
+
+    fn act_of_edge(who: &Principal, ask: &ActRequest) -> Result<(), Denied> {
         match &ask.act {
             // An invited customer has no party yet, and acts with the inviter's authority.
             Act::Join { role: Role::Customer, agent: None, audience: Audience::All, .. } => {
