@@ -3,7 +3,6 @@
 
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
-import { Staff } from "../screenshots/shop.mjs";
 import { activate, LAPTOP, look } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { test } from "../support/fixtures.mjs";
@@ -111,14 +110,21 @@ const STEPS = {
     await ben.page.locator(".embedded #write").waitFor();
   },
 
-  async "a long message is shown from its start"({ ben, node }) {
+  async "a snoozed live chat continues in the inbox, and a long message is shown from its start"({ ben, node }) {
     const text = `Can I return it?${"\nA line of the signature".repeat(60)}`;
-    const { session } = await Caller.come(node, "Rosa", text, { service: "care" });
-    await (await Staff.signIn(node, "sue")).call("POST", `sessions/${session}/park`, {});
-    await ben.page.goto(`${node.staff}/?open=${session}`);
-    await ben.button("Resume").click();
+    await ben.page.goto(node.staff);
+    await ben.setReady(true);
+    const rosa = await Caller.come(node, "Rosa", "Hello", { service: "care" });
+    await ben.accept();
+    await activate(ben.page, "Snooze");
+    await ben.page.getByRole("button", { name: /^Snooze until/ }).first().press("Enter");
+    await ben.button("Resume").waitFor();
+    await rosa.say(text);
+    await ben.sees("Can I return it?");
     await expect(ben.page.locator(".assign")).toHaveText("Ben");
-    await expect(ben.log().locator(".customer .author")).toBeInViewport();
+    await ben.reload();
+    const [message, roll] = [ben.log().getByText("Can I return it?"), ben.page.locator(".roll")];
+    await expect.poll(async () => Math.abs((await message.boundingBox()).y - (await roll.boundingBox()).y)).toBeLessThan(50);
   },
 
   async "a phone shows one pane, and Back returns to the list"({ ann }) {

@@ -59,7 +59,11 @@ function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
     void listing.load();
     return () => listing.cancel();
   }, [listing, desk.revision.value]);
-  useEffect(() => void (listing.data.peek() && isInUse() && reload()), [count]);
+  useEffect(() => {
+    // The team's number changes all day, so an idle page follows it only to show the first or the last row.
+    const isRare = view === "follow_up" || !count || listing.entries.peek().length === 0;
+    if (listing.data.peek() && (isInUse() || (isRare && !document.hidden))) reload();
+  }, [count]);
   useEffect(() => pollWhileActive(reload, POLL_MS), [listing]);
   return listing;
 }
