@@ -124,6 +124,8 @@ const STEPS = {
     await sue.dialog().getByLabel("Outcome").selectOption("solved");
     await sue.press("Complete", sue.dialog());
     await sue.results("Mei Chen: Completed");
+    await ann.go("Team");
+    await ann.go("Mine");
     await ann.lists([...NAMES.slice(0, 2), "Tom Becker"]);
   },
 

@@ -3,14 +3,14 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { Event } from "../../api/index.ts";
 import { newText } from "../../conversation/events.ts";
-import type { ConversationModel } from "../../conversation/index.ts";
+import type { ConversationView } from "../../conversation/index.ts";
 import { language } from "../../i18n/index.ts";
 import { useAction } from "../../staff/requests.ts";
 import { Button, GlobeIcon } from "../../ui/index.tsx";
 import { tAssist as t } from "./i18n.ts";
 import { explain, queued, stateOf, translate } from "./state.ts";
 
-export function Translation({ model, event }: { model: ConversationModel; event: Event }) {
+export function Translation({ model, event }: { model: ConversationView; event: Event }) {
   const { translatesIncoming, incoming } = stateOf(model);
   const source = event.type === "message" && event.audience === "all" ? newText(event) : "";
   if (incoming.get(event.seq)?.source !== source) incoming.delete(event.seq);
@@ -18,7 +18,7 @@ export function Translation({ model, event }: { model: ConversationModel; event:
   return <Translated key={source} model={model} seq={event.seq} source={source} />;
 }
 
-function Translated({ model, seq, source }: { model: ConversationModel; seq: number; source: string }) {
+function Translated({ model, seq, source }: { model: ConversationView; seq: number; source: string }) {
   const { incoming } = stateOf(model);
   const { busy, error, run } = useAction(explain);
   const isShown = useRef(true);

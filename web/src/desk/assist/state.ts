@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { ProblemDetails, SuggestedArticle } from "../../api/index.ts";
-import type { ConversationModel } from "../../conversation/index.ts";
+import type { ConversationView } from "../../conversation/index.ts";
 import { language } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { callStaff } from "../../staff/index.ts";
@@ -33,9 +33,9 @@ const create = () => ({
   incoming: new Map<number, { source: string; text: string }>(),
 });
 
-const states = new WeakMap<ConversationModel, ReturnType<typeof create>>();
+const states = new WeakMap<ConversationView, ReturnType<typeof create>>();
 
-export function stateOf(model: ConversationModel) {
+export function stateOf(model: ConversationView) {
   const state = states.get(model) ?? create();
   states.set(model, state);
   return state;

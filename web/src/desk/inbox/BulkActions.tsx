@@ -1,7 +1,7 @@
 /** The buttons and dialogs of the bulk actions, and their results. */
 
 import { useSignal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
 import { asked } from "../../staff/address.ts";
 import { availableTags, choices, resultName, serviceOf, tagTitle } from "../../staff/choices.ts";
@@ -36,7 +36,7 @@ export function BulkBar({ desk }: { desk: Desk }) {
   const { value: listed } = desk.listed;
   const entries = listed.filter(({ session }) => bulk.selected.value.includes(session));
   // A row that has left the list cannot be deselected.
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (entries.length < bulk.selected.peek().length) bulk.selected.value = entries.map(({ session }) => session);
   }, [listed]);
   // "Select all" leaves out the agent's live chats, which head every view.

@@ -1,6 +1,6 @@
 /** The left side: the agent's status, offers, the views and their list. */
 
-import { useEffect } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 import { isolate } from "../../i18n/index.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { Button, WarningIcon } from "../../ui/index.tsx";
@@ -21,7 +21,7 @@ import "./offers.css";
 
 export function Lines({ desk, onCommands }: { desk: Desk; onCommands: () => void }) {
   const shown = view.value === "contacts" ? "mine" : view.value;
-  useEffect(() => desk.bulk.clear(), [shown]);
+  useLayoutEffect(() => desk.bulk.clear(), [shown]);
   const { value: offers } = desk.offers;
   return (
     <aside class="lines" aria-label={tDesk("list.title")}>

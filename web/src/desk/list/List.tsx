@@ -2,7 +2,7 @@
 
 import { useComputed, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useEffect, useMemo, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
 import { type Asked, asked } from "../../staff/address.ts";
 import { servesCustomers } from "../../staff/Frame.tsx";
@@ -18,7 +18,7 @@ import { Listing, type Query } from "../inbox/listing.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { hold, type Order, type Part } from "../state/order.ts";
-import { isInUse, pollWhileActive } from "../state/polling.ts";
+import { isInUse, LIST_POLL_MS, pollWhileActive } from "../state/polling.ts";
 import type { View } from "../state/view.ts";
 import { EntryRow } from "./EntryRow.tsx";
 import { Line } from "./Line.tsx";
@@ -30,7 +30,7 @@ type ListView = Exclude<View, "all" | "contacts">;
 
 /** Milliseconds after which a pointer that rests in the list presses nothing any more. */
 const REST = 8000;
-const POLL_MS = 5000;
+
 /** Rows of the board that are added at a time. */
 const BOARD_ROWS = 50;
 
@@ -55,16 +55,15 @@ function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
   // No row moves while the user is selecting.
   const reload = () => isOwn || desk.bulk.selected.peek().length > 0 || void listing.load();
   useEffect(() => {
-    if (isOwn) return;
     void listing.load();
-    return () => listing.cancel();
-  }, [listing, desk.revision.value]);
+    return isOwn ? undefined : () => listing.cancel();
+  }, [listing, isOwn || desk.revision.value]);
   useEffect(() => {
     // The team's number changes all day, so an idle page follows it only to show the first or the last row.
     const isRare = view === "follow_up" || !count || listing.entries.peek().length === 0;
     if (listing.data.peek() && (isInUse() || (isRare && !document.hidden))) reload();
   }, [count]);
-  useEffect(() => pollWhileActive(reload, POLL_MS), [listing]);
+  useEffect(() => pollWhileActive(reload, LIST_POLL_MS), [listing]);
   return listing;
 }
 
@@ -113,7 +112,7 @@ export function List({ desk, view }: { desk: Desk; view: ListView }) {
   const above: Part[] = isOwn ? ["waiting", "answered", "filing"] : ["waiting"];
   const below: Part[] = isOwn ? ["finished"] : [];
   const all = [...above.flatMap(chats).map(toEntry), ...entries, ...below.flatMap(chats).map(toEntry)];
-  useEffect(() => {
+  useLayoutEffect(() => {
     desk.listed.value = all;
   });
   const showChats = (part: Part) => (

@@ -5,7 +5,7 @@ import type { ProblemDetails } from "../../api/index.ts";
 import type { Asked } from "../../staff/address.ts";
 import { signedOut } from "../../staff/index.ts";
 import { Problem, withRetry } from "../../transport/index.ts";
-import { append, type Result, readPage } from "./results.ts";
+import { append, PAGE, type Result, readPage } from "./results.ts";
 import { query, type View, viewOf } from "./search.ts";
 
 export class Finds {
@@ -39,6 +39,18 @@ export class Finds {
   async reload(): Promise<void> {
     this.cursor = null;
     await this.load();
+  }
+
+  /** Updates the newest conversations without announcing it. A search and further pages keep their place. */
+  async refresh(): Promise<void> {
+    const { turn } = this;
+    if (this.view !== "conversations" || this.asked || this.results.peek().length > PAGE || this.state.peek() === "asks") return;
+    // After an error the rows stay until the next refresh.
+    const page = await readPage(this.view, new URLSearchParams(), null).catch(() => null);
+    if (!page || turn !== this.turn) return;
+    this.results.value = page.results;
+    this.cursor = page.cursor;
+    this.state.value = page.cursor ? "more" : "all";
   }
 
   /** The next page. */

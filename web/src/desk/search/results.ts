@@ -5,7 +5,7 @@ import { callStaff } from "../../staff/index.ts";
 import { combine, type Share } from "./contribution.ts";
 import type { View } from "./search.ts";
 
-const PAGE = 50;
+export const PAGE = 50;
 /** The server reads each transcript of a text search. */
 const SEARCH_PAGE = 20;
 

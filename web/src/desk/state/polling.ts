@@ -1,5 +1,7 @@
 /** Polling that stops while nobody uses the page, so that idle desks cause no store reads. */
 
+/** How often the list that is shown reloads. */
+export const LIST_POLL_MS = 5000;
 const IDLE_AFTER_MS = 60_000;
 const INPUTS = ["pointermove", "pointerdown", "keydown", "focus"];
 

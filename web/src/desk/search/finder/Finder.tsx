@@ -1,7 +1,7 @@
 /** The search, its filters and what it found. */
 
 import type { ComponentChildren } from "preact";
-import { useEffect, useMemo, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { redactionCount } from "../../../channels/index.ts";
 import { isSampleShown } from "../../../channels/timeline/sample.ts";
 import { dayAndTime, isolate } from "../../../i18n/index.ts";
@@ -11,6 +11,7 @@ import { isSupervisor } from "../../../staff/index.ts";
 import { Button } from "../../../ui/index.tsx";
 import { fromRecord } from "../../inbox/entries.ts";
 import type { Desk } from "../../state/desk.ts";
+import { LIST_POLL_MS, pollWhileActive } from "../../state/polling.ts";
 import { shareText } from "../contribution.ts";
 import { Finds, shownFinds } from "../finds.ts";
 import { tHistory } from "../i18n.ts";
@@ -40,7 +41,8 @@ function useFinds(desk: Desk): Finds {
   useEffect(() => {
     if (!isBackwards(asked.value)) void finds.search(asked.value);
   }, [asked.value]);
-  useEffect(() => {
+  useEffect(() => pollWhileActive(() => desk.bulk.selected.peek().length > 0 || void finds.refresh(), LIST_POLL_MS), []);
+  useLayoutEffect(() => {
     desk.listed.value = finds.results.value.flatMap((result) => ("head" in result ? [fromRecord(result.head)] : []));
   }, [finds.results.value]);
   return finds;
