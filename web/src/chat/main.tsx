@@ -7,7 +7,7 @@ import { CUSTOMER_LANGUAGES, setLanguage } from "../i18n/index.ts";
 import { wait } from "../transport/index.ts";
 import { accentTokens } from "../ui/color.ts";
 import { PREVIEW_SERVICE } from "../ui/preview.ts";
-import { asked, isFramed, isHosted, wantedLanguages } from "./asked.ts";
+import { asked, isHosted, wantedLanguages } from "./asked.ts";
 import { Chat } from "./chat.ts";
 import { Prompt } from "./notify/Prompt.tsx";
 import { loadPush } from "./notify/push.ts";
@@ -22,7 +22,7 @@ import "./chat.css";
 
 const service = signal<ServiceShown | null>(null);
 const root = document.documentElement;
-root.classList.toggle("framed", isFramed);
+root.classList.toggle("framed", isHosted);
 if (["light", "dark"].includes(asked.theme)) root.classList.add(asked.theme);
 
 /** The site's own colour, in the shade that the reader's light or dark page needs. */
