@@ -199,7 +199,7 @@ test("without a mail server no email is promised, and a left message can be park
   await ann.write("What is the order number?");
   await ann.page.keyboard.press("Control+Enter");
   await customer.sees("What is the order number?");
-  await ann.page.getByRole("region", { name: "My workbin" }).getByText("Cleo").waitFor();
+  await ann.page.getByRole("region", { name: "Snoozed" }).getByText("Cleo").waitFor();
 });
 
 test("after the survey, a goodbye starts no conversation and a question does", async ({ startNode, person }) => {

@@ -112,7 +112,7 @@ test("an agent who parked the chat is not shown as online", async ({ startNode, 
   await expect(page.locator("header")).not.toContainText(/ann|online/);
   await look(page, "visitor-parked");
   await test.step("the workbin shows the whole name", async () => {
-    const name = ann.page.getByRole("region", { name: "My workbin" }).getByText("Cleopatra");
+    const name = ann.page.getByRole("region", { name: "Snoozed" }).getByText("Cleopatra");
     assert.ok(await name.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
     await look(ann.page, "visitor-workbin");
   });
