@@ -204,8 +204,8 @@ def main():
         finally:
             finished.set()
             faults.result()
-        assert drill.cluster.kills["readers"] and drill.cluster.kills["Dovecot"], "too few kills"
         drill.verify()
+        assert drill.cluster.kills["readers"] and drill.cluster.kills["Dovecot"], "too few kills"
 
 
 if __name__ == "__main__":
