@@ -75,7 +75,7 @@ test("Cc, forward, compose and the link to an ended chat", async ({ startNode, p
   await dialog.getByLabel("Subject").fill("Your lamp");
   await dialog.getByLabel("Message", { exact: true }).fill("It is late.");
   await send("new@customer.test");
-  await expect(page.locator(".sheet > header")).toContainText("Your lamp");
+  await expect(page.locator(".sheet > header")).toContainText("new@customer.testYour lamp");
 
   await ann.open("Wendy");
   await page.locator("#write").fill("On its way.");

@@ -4,7 +4,7 @@ import type { SessionChannel } from "../../api/index.ts";
 import type { ConversationModel } from "../../conversation/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { inboxAddress } from "../../staff/index.ts";
-import { bareAddress, CC, CONTINUES, FORWARDED_TO, isUnverified, SUBJECT, WRITTEN_TO } from "../email.ts";
+import { bareAddress, CC, CONTINUES, FORWARDED_TO, isUnverified, SUBJECT } from "../email.ts";
 import { tChannel } from "../i18n.ts";
 import { Cc } from "./Cc.tsx";
 
@@ -31,7 +31,6 @@ export function EmailHeader({ model, channel, data }: EmailHeaderProps) {
           {tChannel("email.subject", { subject: (isFirst && channel?.cc ? "" : "Re: ") + isolate(subject) })}
         </span>
       )}
-      {data[WRITTEN_TO] && <span class="cut">{tChannel("email.writtenTo", { address: isolate(data[WRITTEN_TO]) })}</span>}
       {source && <a href={inboxAddress({ open: source })}>{tChannel("email.source")}</a>}
       {data[FORWARDED_TO] && <a href={inboxAddress({ open: data[FORWARDED_TO] })}>{tChannel("email.copy")}</a>}
       {isUnverified(address) && <span class="caution">{tChannel("email.unverified")}</span>}

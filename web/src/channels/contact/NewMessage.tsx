@@ -49,7 +49,10 @@ export function NewMessageDialog({ recipient, onStarted, onClose }: NewMessagePr
   const send = async (fields: FormData) => {
     const message = fields.has("template") ? filledTemplate(fields) : { text: text.value.trim() };
     const email = isEmail && emailBody(fields, recipient);
-    const body = { channel: channel.channel, to: String(fields.get("to")), nick: name.value.trim(), ...message, ...email };
+    const to = String(fields.get("to"));
+    // An email has no name field, so anyone but the contact is named by their address.
+    const nick = isEmail && to !== addressOn(channel, recipient) ? undefined : name.value.trim() || undefined;
+    const body = { channel: channel.channel, to, nick, ...message, ...email };
     if (attempt.current.body !== JSON.stringify(body)) attempt.current = { body: JSON.stringify(body), key: uid() };
     await run(async () => {
       const { session } = await callStaff("POST /v1/sessions", { header: { "Idempotency-Key": attempt.current.key }, body });
