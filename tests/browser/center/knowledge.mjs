@@ -131,7 +131,7 @@ test("articles, the answer bot and agent assist", async ({ startNode, person }) 
   await ann.page.locator("[name=target]").fill("sue");
   await ann.page.locator("form.transfer").evaluate((form) => form.requestSubmit());
   await sue.accept();
-  await shows(sue.page.locator(".side"), SUMMARY);
+  await shows(sue.log(), SUMMARY);
 
   state = "failing";
   await sue.write("Anything else?");

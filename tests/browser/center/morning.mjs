@@ -133,10 +133,13 @@ test("a morning with three agents, twenty messages and ten live chats", async ({
   const whatsapp = (n, text) => control(`phones/whatsapp/${n}`, { type: "text", text });
   const copies = async (n, text) => (await control(`phones/whatsapp/${n}`)).messages.filter((it) => it.text === text).length;
   const email = (n, headers, text) =>
-    servers.stdin.write(`${JSON.stringify(`From: Buyer ${n} <buyer${n}@customer.test>\nTo: help@shop.test\n${headers}\n\n${text}`)}\n`);
+    servers.stdin.write(
+      `${JSON.stringify(`From: Buyer ${n} <buyer${n}@customer.test>\nTo: help@shop.test\n${headers}\n\n${text}`)}\n`,
+    );
   const { token } = await cluster.ask("staff", "/v1/sign-in", { token: null, body: { agent: "root", password: PASSWORD } });
   const open = async () => (await cluster.ask("staff", "/v1/inbox?view=open&limit=50", { token })).entries;
-  const listed = (text) => until(`a row with "${text}"`, PATIENCE, async () => (await open()).find((row) => row.preview?.text.includes(text)));
+  const listed = (text) =>
+    until(`a row with "${text}"`, PATIENCE, async () => (await open()).find((row) => row.preview?.text.includes(text)));
   const despiteFailure = async (text, task) =>
     cluster.nodes.length > 1 ? cluster.kill(await cluster.ownerOf((await listed(text)).session), task) : task();
 
@@ -165,7 +168,11 @@ test("a morning with three agents, twenty messages and ten live chats", async ({
     });
     await expect(bob.row("zone 1?")).toHaveClass(/unread/);
   });
-  for (const [question, answer] of [["parcel 2?", "Which street?"], ["item 1?", "Which color?"], ["parcel 3?", "Which city?"]]) {
+  for (const [question, answer] of [
+    ["parcel 2?", "Which street?"],
+    ["item 1?", "Which color?"],
+    ["parcel 3?", "Which city?"],
+  ]) {
     await ann.read(question);
     await ann.reply(answer, "Send");
     await listed(answer);
@@ -189,7 +196,10 @@ test("a morning with three agents, twenty messages and ten live chats", async ({
   await back.read("Mill Lane 4");
   await expect(page.locator(".line.unread")).toHaveText([/The blue one/]);
   await look(page, "morning-next-day");
-  assert.deepEqual([...agents, back].flatMap(({ errors }) => errors), []);
+  assert.deepEqual(
+    [...agents, back].flatMap(({ errors }) => errors),
+    [],
+  );
   servers.stdin.end();
   await once(servers, "exit");
 });

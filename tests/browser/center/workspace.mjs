@@ -117,7 +117,10 @@ const STEPS = {
     const rosa = await Caller.come(node, "Rosa", "Hello", { service: "care" });
     await ben.accept();
     await activate(ben.page, "Snooze");
-    await ben.page.getByRole("button", { name: /^Snooze until/ }).first().press("Enter");
+    await ben.page
+      .getByRole("button", { name: /^Snooze until/ })
+      .first()
+      .press("Enter");
     await ben.button("Resume").waitFor();
     await rosa.say(text);
     await ben.sees("Can I return it?");

@@ -86,7 +86,7 @@ function Work({ desk }: { desk: Desk }) {
   useEffect(() => {
     if (!redactionCount.peek() || !chosen) return;
     desk.visits.load();
-    desk.refreshLists();
+    desk.lists.refresh();
     void desk.rechecks.now(chosen);
   }, [redactionCount.value]);
   return (

@@ -68,7 +68,7 @@ export function beginAlarm(desk: Desk): () => void {
   const unread = computed(() =>
     desk.held.value
       .filter((one) => !isFocused.value || one !== desk.current.value)
-      .reduce((sum, one) => sum + one.unread.value, desk.unread.value.length),
+      .reduce((sum, one) => sum + one.unread.value, desk.lists.unread.value.length),
   );
   let before = unread.peek();
   let chimed = 0;

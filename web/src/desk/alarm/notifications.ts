@@ -27,7 +27,7 @@ function unreadConversations(desk: Desk) {
 
   return [
     ...held.map(({ session, name, unread }) => ({ session, name, count: unread.value, open: () => desk.choose(session) })),
-    ...desk.unread.value.map((entry) => ({
+    ...desk.lists.unread.value.map((entry) => ({
       session: entry.session,
       name: customerName(entry.nick, entry.session),
       count: 1,

@@ -32,7 +32,7 @@ export function centerCommands(one: Conversation): Command[] {
 
 /** One command for each listed conversation of a workbin or queue. */
 export function takeCommands(desk: Desk): Command[] {
-  const parked = desk.assigned.value.filter(({ status }) => status === "parked");
+  const parked = desk.lists.assigned.value.filter(({ status }) => status === "parked");
   const take =
     (key: "workbin.resumeWhom" | "pull.takeWhom", icon: Command["icon"]) =>
     ({ session, nick }: { session: string; nick: string | null }): Command => ({

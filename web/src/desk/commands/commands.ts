@@ -148,7 +148,7 @@ function self(desk: Desk, page: Page): Command[] {
 
 function others(desk: Desk): Command[] {
   const near = (step: number) => () => {
-    const session = desk.near(step);
+    const session = desk.lists.near(step);
     if (session) desk.choose(session);
   };
   const people = desk.held.value.map((one): Command => {
@@ -165,7 +165,7 @@ function others(desk: Desk): Command[] {
     { group: "others", label: tDesk("keys.next"), icon: DownIcon, key: "next", run: near(1) },
     { group: "others", label: tDesk("keys.previous"), icon: UpIcon, key: "previous", run: near(-1) },
     ...people,
-    ...desk.assigned.value.map(
+    ...desk.lists.assigned.value.map(
       ({ session, nick, subject }): Command => ({
         group: "others",
         label: [customerName(nick, session), subject].filter(Boolean).join(", "),
@@ -210,7 +210,7 @@ export function press({ name, nth }: { name: KeyName; nth?: number }, desk: Desk
     return true;
   }
   if (name === "nth" && nth) {
-    const session = desk.near(nth, true);
+    const session = desk.lists.near(nth, true);
     if (session) desk.choose(session);
     return session !== undefined;
   }

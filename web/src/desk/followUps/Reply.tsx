@@ -54,7 +54,7 @@ export function Reply({ desk, session, reach, title, problem, isReopening, onClo
   const attempt = useRef({ body: "", key: "" });
   const resolved = () => {
     text.value = "";
-    desk.refreshLists();
+    desk.lists.refresh();
   };
   const send = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();

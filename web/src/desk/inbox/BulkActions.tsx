@@ -33,7 +33,7 @@ const DIALOGS = { assign: AssignDialog, tag: TagDialog, close: CloseDialog };
 /** Appears below the list while rows are selected. */
 export function BulkBar({ desk }: { desk: Desk }) {
   const { bulk } = desk;
-  const { value: listed } = desk.listed;
+  const { value: listed } = desk.lists.listed;
   const entries = listed.filter(({ session }) => bulk.selected.value.includes(session));
   // A row that has left the list cannot be deselected.
   useLayoutEffect(() => {
@@ -45,7 +45,7 @@ export function BulkBar({ desk }: { desk: Desk }) {
     .filter((session) => (view.value === "mine" && !asked.value["agent"]) || !desk.isActive(session));
   const run = async (action: Action) => {
     await bulk.run(entries, view.peek() === "all" ? onCurrent(action) : action);
-    desk.refreshLists();
+    desk.lists.refresh();
   };
   return (
     <>

@@ -64,7 +64,7 @@ function Announcements({ desk }: { desk: Desk }) {
   const overdue = desk.held.value.filter(({ facts }) => isOverdue(facts.value));
   const texts = [
     ...overdue.map(({ name }) => tDesk("sheet.overdue", { name: isolate(name) })),
-    ...desk.unread.value.map(({ nick, session }) => tDesk("notify.reply", { name: isolate(customerName(nick, session)) })),
+    ...desk.lists.unread.value.map(({ nick, session }) => tDesk("notify.reply", { name: isolate(customerName(nick, session)) })),
   ];
   return (
     <p class="unseen" aria-live="assertive">

@@ -50,14 +50,14 @@ function queriesOf(view: ListView, { agent = "", queue = "" }: Asked): Query[] {
 /** The desk keeps the agent's own list current. Others load only while they are shown. */
 function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
   const queries = queriesOf(view, asked.value);
-  const listing = useMemo(() => (isOwn ? desk.mine : new Listing(queries)), [JSON.stringify(queries)]);
+  const listing = useMemo(() => (isOwn ? desk.lists.mine : new Listing(queries)), [JSON.stringify(queries)]);
   const count = useComputed(() => counts(desk)[view]).value;
   // No row moves while the user is selecting.
   const reload = () => isOwn || desk.bulk.selected.peek().length > 0 || void listing.load();
   useEffect(() => {
     void listing.load();
     return isOwn ? undefined : () => listing.cancel();
-  }, [listing, isOwn || desk.revision.value]);
+  }, [listing, isOwn || desk.lists.revision.value]);
   useEffect(() => {
     // The team's number changes all day, so an idle page follows it only to show the first or the last row.
     const isRare = view === "follow_up" || !count || listing.entries.peek().length === 0;
@@ -87,7 +87,7 @@ function toEntry({ session, name: nick, facts }: Conversation): InboxEntry {
 /** Reading a mention removes it from the server's list, but its row stays while it is open. */
 function useAssigned(desk: Desk): InboxEntry[] {
   const mention = useRef<InboxEntry>(undefined);
-  const { value: entries } = desk.assigned;
+  const { value: entries } = desk.lists.assigned;
   mention.current = [...entries, mention.current].find((entry) => entry?.mentioned && entry.session === desk.chosen.value);
   return mention.current ? [mention.current, ...entries] : entries;
 }
@@ -113,7 +113,7 @@ export function List({ desk, view }: { desk: Desk; view: ListView }) {
   const below: Part[] = isOwn ? ["finished"] : [];
   const all = [...above.flatMap(chats).map(toEntry), ...entries, ...below.flatMap(chats).map(toEntry)];
   useLayoutEffect(() => {
-    desk.listed.value = all;
+    desk.lists.listed.value = all;
   });
   const showChats = (part: Part) => (
     <Section key={part} class={part} title={tDesk(`list.${part}`)}>

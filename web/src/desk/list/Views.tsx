@@ -22,7 +22,9 @@ export const pullable = (desk: Desk): WaitingRow[] =>
 export function counts(desk: Desk): Partial<Record<View, number>> {
   const { queues = [], unattended = 0, follow_ups = 0 } = desk.board.value ?? {};
   const { waiting, answered, filing } = desk.order.value;
-  const assigned = desk.assigned.value.filter(({ status, unread, mentioned }) => status !== "parked" || unread || mentioned);
+  const assigned = desk.lists.assigned.value.filter(
+    ({ status, unread, mentioned }) => status !== "parked" || unread || mentioned,
+  );
   return {
     mine: waiting.length + answered.length + filing.length + assigned.length,
     team: queues.filter(mayTake).reduce((sum, row) => sum + row.waiting, unattended),
@@ -32,7 +34,7 @@ export function counts(desk: Desk): Partial<Record<View, number>> {
 
 export function Views({ desk }: { desk: Desk }) {
   const numbers = counts(desk);
-  const hasNews = desk.unread.value.length > 0 || desk.order.value.waiting.length > 0;
+  const hasNews = desk.lists.unread.value.length > 0 || desk.order.value.waiting.length > 0;
   const hasOpen = isSupervisor.value || !!desk.board.value?.unattended || hasInbox();
   return (
     <nav class="inbox-views" aria-label={t("views")}>

@@ -136,8 +136,8 @@ function Footer({ desk, one, text, children }: DoneProps & { text: string; child
 /** Opens a live chat that needs a reply, or else the next open conversation of the list. */
 export function Next({ desk, one, primary = false }: DoneProps & { primary?: boolean }) {
   const chat = desk.conversations.value.get(desk.order.value.waiting[0] ?? "");
-  const rows = desk.listed.value.filter(({ session, status }) => session !== one.session && status === "open");
-  const row = rows.find(({ session }) => session === desk.near(1)) ?? rows[0];
+  const rows = desk.lists.listed.value.filter(({ session, status }) => session !== one.session && status === "open");
+  const row = rows.find(({ session }) => session === desk.lists.near(1)) ?? rows[0];
   const next = chat ?? (row && { session: row.session, name: customerName(row.nick, row.session) });
   if (!next || desk.only) return null;
   return (

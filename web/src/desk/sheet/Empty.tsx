@@ -13,7 +13,7 @@ import { Back } from "./Header.tsx";
 
 export function Empty({ desk }: { desk: Desk }) {
   const isReady = desk.own.value?.state === "ready";
-  const waits = desk.listed.value.length > 0 || Object.values(counts(desk)).some(Boolean);
+  const waits = desk.lists.listed.value.length > 0 || Object.values(counts(desk)).some(Boolean);
   const queued = desk.board.value?.queues.reduce((sum, { waiting }) => sum + waiting, 0);
   const [offer] = desk.offers.value;
   if (offer) {
@@ -57,7 +57,7 @@ export function Empty({ desk }: { desk: Desk }) {
 export function Unopened({ desk, session }: { desk: Desk; session: string }) {
   const { value: reading } = desk.visits.reading;
   const problem = reading?.problem.value;
-  const entry = desk.entryOf(session);
+  const entry = desk.lists.entryOf(session);
   const mustTake = entry?.readable === false;
   const failure = problem?.code === "session_erased" ? "erased" : "gone";
   const name = entry ? customerName(entry.nick, session) : tInbox("conversation");

@@ -33,7 +33,7 @@ interface Owner {
   store: Store;
   agent: string;
   rechecks?: Pick<Rechecks, "soon">;
-  refreshLists?: () => void;
+  lists?: { refresh: () => void };
 }
 
 export class Conversation {
@@ -65,7 +65,7 @@ export class Conversation {
     const openedAt = clock.now();
     const onEvent = (event: Event) => {
       if (source !== "record" && Date.parse(event.at) >= openedAt) {
-        if (CHANGES_LISTS.includes(event.type)) desk.refreshLists?.();
+        if (CHANGES_LISTS.includes(event.type)) desk.lists?.refresh();
         if (this.next.phase === "open" || this.next.phase === "wrap-up") this.source.value = "own";
       }
       // An erasure closes a conversation in this way.

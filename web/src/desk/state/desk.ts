@@ -1,24 +1,23 @@
 /** The desk of one agent: conversations, offers, the own state, and everything that can be done with them. It draws nothing. */
 
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
-import type { AgentState, Board, Frame, InboxEntry, OfferDetails } from "../../api/index.ts";
+import type { AgentState, Board, Frame, OfferDetails } from "../../api/index.ts";
 import type { Recipient } from "../../channels/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { ask, asked } from "../../staff/address.ts";
-import { choices, learnChoices } from "../../staff/choices.ts";
+import { learnChoices } from "../../staff/choices.ts";
 import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
 import { Bulk } from "../inbox/actions.ts";
-import { isLive, isUnread } from "../inbox/entries.ts";
-import { Listing } from "../inbox/listing.ts";
-import { followBoard } from "./board.ts";
+import { followBoard, showBoard } from "./board.ts";
 import { Conversation, type Source } from "./conversation.ts";
 import { isActive } from "./facts.ts";
 import { isFocused } from "./focus.ts";
+import { Lists } from "./lists.ts";
 import { Offers } from "./offers.ts";
 import { arrange, type Order, PARTS, steady } from "./order.ts";
-import { pollWhileActive } from "./polling.ts";
+import { markWhenSeen } from "./reading.ts";
 import { Rechecks } from "./recheck.ts";
 import { sweep } from "./sweep.ts";
 import { isNarrow, view } from "./view.ts";
@@ -28,13 +27,6 @@ import { Visits } from "./visits.ts";
 const FINISHED = 10;
 /** Milliseconds after a connection in which old messages arrive; nothing sounds for them. */
 const SETTLE = 3000;
-/** Milliseconds that it takes to see a new message. */
-const GLANCE = 300;
-/** A list may lag behind its conversations, so it is read again after each of these delays. */
-const REFRESH_DELAYS_MS = [200, 1500];
-const MINE_POLL_MS = 30_000;
-/** Any of the agent's conversations may be the unread one, so several pages load at once. */
-const MINE_PAGES = 4;
 
 export class Desk {
   readonly agent: string;
@@ -59,28 +51,15 @@ export class Desk {
   readonly order: ReadonlySignal<Order>;
   readonly offered = new Offers();
   readonly offers = this.offered.all;
-  readonly mine = new Listing([{ view: "mine" }], MINE_PAGES);
-  /** The agent's other work: assigned, mentioned or in their workbin. */
-  readonly assigned = computed(() =>
-    this.mine.entries.value.filter((entry) => !this.isActive(entry.session) && (entry.mentioned || !isLive(entry))),
-  );
-  readonly unread = computed(() => this.assigned.value.filter((entry) => isUnread(entry, this.agent)));
-  /** The rows of the view, in the order shown. */
-  readonly listed = signal<readonly InboxEntry[]>([]);
-  /** Rises when the lists have probably changed. */
-  readonly revision = signal(0);
+  readonly lists = new Lists(this);
   readonly bulk = new Bulk();
   readonly visits = new Visits(this);
-  private refreshes: ReturnType<typeof setTimeout>[] = [];
-  /** The row of the chosen conversation, which may have left the list since. */
-  private chosenRow = 0;
   /** The recipient in the "New message" dialog, while that is open. */
   readonly newMessage = signal<Recipient | null>(null);
   /** Conversations whose pull is under way. */
   readonly pulling = signal<ReadonlySet<string>>(new Set());
   private since = Date.now();
   readonly rechecks = new Rechecks(this);
-  private reading: ReturnType<typeof setTimeout> | undefined;
   private readonly ends: (() => void)[] = [];
 
   /** The only conversation that can be chosen, on an embedded desk. */
@@ -101,7 +80,7 @@ export class Desk {
     for (const session of this.tab.get<string[]>("finished") ?? []) this.open(session, "own");
     this.ends.push(
       effect(() => this.keepFinished(this.order.value.finished)),
-      effect(() => this.read()),
+      markWhenSeen(this),
       isFocused.subscribe((focused) => void (focused && this.rechecks.allFinished())),
       // Whoever comes back to the window finds "New" above what came meanwhile.
       effect(() => {
@@ -113,17 +92,14 @@ export class Desk {
   start(): void {
     this.ends.push(this.visits.start(), this.rechecks.start());
     this.socket.start();
-    if (!this.only) this.ends.push(pollWhileActive(() => void this.mine.load(), MINE_POLL_MS));
+    if (!this.only) this.ends.push(this.lists.start());
     // The configuration may have changed since the connection opened, so each conversation reloads it.
     this.ends.push(this.chosen.subscribe((session) => void (session && learnChoices())));
     sweep(this.store, () => this.conversations.value.keys());
   }
 
   stop(): void {
-    clearTimeout(this.reading);
     for (const end of this.ends) end();
-    for (const timer of this.refreshes) clearTimeout(timer);
-    this.mine.cancel();
     this.socket.stop();
   }
 
@@ -150,10 +126,6 @@ export class Desk {
   choose(session: string | null, byHand = true): void {
     // On a phone, the keyboard would cover the question.
     this.wantsToWrite = byHand && !isNarrow();
-    this.chosenRow = Math.max(
-      0,
-      this.listed.peek().findIndex((entry) => entry.session === session),
-    );
     const before = this.current.peek();
     batch(() => {
       const shown = {
@@ -166,21 +138,6 @@ export class Desk {
     });
     if (before && before.session !== session) this.closeIfParked(before);
     if (session && byHand) void this.rechecks.now(session);
-  }
-
-  /** Call this when a list has probably changed. */
-  refreshLists(): void {
-    if (this.only) return;
-    for (const timer of this.refreshes) clearTimeout(timer);
-    const reload = () => {
-      this.revision.value += 1;
-      void this.mine.load();
-    };
-    this.refreshes = REFRESH_DELAYS_MS.map((delay) => setTimeout(reload, delay));
-  }
-
-  entryOf(session: string): InboxEntry | undefined {
-    return [...this.listed.value, ...this.mine.entries.value].find((entry) => entry.session === session);
   }
 
   /** Whether this is a live chat that the agent is working on. */
@@ -200,7 +157,7 @@ export class Desk {
       this.trouble.value = problemText(problem);
     } finally {
       this.pulling.value = new Set([...this.pulling.value].filter((other) => other !== session));
-      this.refreshLists();
+      this.lists.refresh();
     }
   }
 
@@ -208,15 +165,7 @@ export class Desk {
   showAssigned(session: string): void {
     this.open(session, "own");
     this.choose(session);
-    this.refreshLists();
-  }
-
-  /** The conversation that is `step` rows further down, or the nth one. */
-  near(step: number, nth = false): string | undefined {
-    const rows = this.listed.value.map(({ session }) => session);
-    const here = rows.indexOf(this.chosen.value ?? "");
-    const next = here < 0 ? this.chosenRow + Math.min(0, step) : here + step;
-    return nth ? rows[step - 1] : rows[(next + rows.length) % rows.length];
+    this.lists.refresh();
   }
 
   /** Fills an empty pane with a live chat. Other work opens only on request, because that marks it as read. */
@@ -273,23 +222,7 @@ export class Desk {
   private closeIfParked({ session, facts, unsent, model }: Conversation): void {
     const { phase, parked } = facts.peek();
     const isIdle = !unsent && model.thread.outbox.length === 0 && !this.pulling.peek().has(session);
-    if (phase === "done" && (parked || this.entryOf(session)?.status === "parked") && isIdle) this.close(session);
-  }
-
-  /** Whoever looks at a conversation has read it, a moment later. */
-  private read(): void {
-    const { value: current } = this.current;
-    clearTimeout(this.reading);
-    if (!current || !isFocused.value || this.socket.state.value !== "connected") return;
-    current.model.events.value;
-    this.reading = setTimeout(() => {
-      current.look();
-      // After an error it stays unread, and the next look tries again.
-      current.markSeen().then(
-        (wasUnread) => wasUnread && this.refreshLists(),
-        () => {},
-      );
-    }, GLANCE);
+    if (phase === "done" && (parked || this.lists.entryOf(session)?.status === "parked") && isIdle) this.close(session);
   }
 
   /** Opens a conversation unless it is open, without showing it. */
@@ -323,7 +256,7 @@ export class Desk {
   private onConnect(): void {
     this.since = Date.now();
     this.offered.proveAgain();
-    void followBoard(this.socket).then(() => this.refreshLists());
+    void followBoard(this.socket).then(() => this.lists.refresh());
     const before = new Set(this.conversations.value.keys());
     setTimeout(() => this.settle(before), SETTLE);
   }
@@ -339,11 +272,11 @@ export class Desk {
 
   private receive(frame: Frame): void {
     // Parking, resuming and the offer of a woken conversation all change the agent's load.
-    if (frame.alert || (frame.agent && frame.agent.busy !== this.own.value?.busy)) this.refreshLists();
+    if (frame.alert || (frame.agent && frame.agent.busy !== this.own.value?.busy)) this.lists.refresh();
     if (frame.offer) this.offered.add(frame.offer);
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);
     else if (frame.agent) this.own.value = frame.agent;
-    else if (frame.board) this.showBoard(frame.board);
+    else if (frame.board) showBoard(this.board, frame.board);
     else if (frame.refused?.code === "session_erased" && frame.refused.session) this.closeErased(frame.refused.session);
     else if (frame.event && frame.session) {
       const isReleased = this.visits.released.has(frame.session);
@@ -352,13 +285,6 @@ export class Desk {
       this.chooseLiveChat(frame.session);
       one.model.receive(frame);
     }
-  }
-
-  private showBoard(board: Board): void {
-    const known = new Set([...(choices.peek()?.queues ?? []), ...(this.board.peek()?.queues ?? [])].map(({ queue }) => queue));
-    // The configuration has gained a queue.
-    if (board.queues.some(({ queue }) => !known.has(queue))) void learnChoices();
-    this.board.value = board;
   }
 
   private keepFinished(finished: readonly string[]): void {

@@ -46,7 +46,7 @@ export class Visits {
     const { desk } = this;
     const session = desk.chosen.peek() ?? "";
     const source = desk.conversations.peek().get(session)?.source.peek();
-    const isNeeded = session && (source ? source === "record" : desk.entryOf(session)?.readable !== false);
+    const isNeeded = session && (source ? source === "record" : desk.lists.entryOf(session)?.readable !== false);
     this.reading.peek()?.cancel();
     this.reading.value = isNeeded ? new Resource(() => this.read(session)) : null;
     void this.reading.peek()?.load();

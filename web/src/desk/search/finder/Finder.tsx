@@ -37,13 +37,13 @@ function useFinds(desk: Desk): Finds {
   // Snippets may hold redacted text, and a bulk action changes rows. Otherwise the list keeps its place.
   useEffect(() => {
     if (finds.state.peek() !== "asks") void finds.reload();
-  }, [asked.value["q"] ? redactionCount.value : 0, desk.bulk.total.value && desk.revision.value]);
+  }, [asked.value["q"] ? redactionCount.value : 0, desk.bulk.total.value && desk.lists.revision.value]);
   useEffect(() => {
     if (!isBackwards(asked.value)) void finds.search(asked.value);
   }, [asked.value]);
   useEffect(() => pollWhileActive(() => desk.bulk.selected.peek().length > 0 || void finds.refresh(), LIST_POLL_MS), []);
   useLayoutEffect(() => {
-    desk.listed.value = finds.results.value.flatMap((result) => ("head" in result ? [fromRecord(result.head)] : []));
+    desk.lists.listed.value = finds.results.value.flatMap((result) => ("head" in result ? [fromRecord(result.head)] : []));
   }, [finds.results.value]);
   return finds;
 }

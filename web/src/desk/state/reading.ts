@@ -1,0 +1,23 @@
+/** Marks the open conversation as read once the agent has had time to see it. */
+
+import { effect } from "@preact/signals";
+import type { Desk } from "./desk.ts";
+import { isFocused } from "./focus.ts";
+
+/** Milliseconds that it takes to see a new message. */
+const GLANCE = 300;
+
+/** Returns the function that ends it. */
+export function markWhenSeen(desk: Desk): () => void {
+  return effect(() => {
+    const { value: current } = desk.current;
+    if (!current || !isFocused.value || desk.socket.state.value !== "connected") return undefined;
+    current.model.events.value;
+    const timer = setTimeout(async () => {
+      current.look();
+      // After an error it stays unread, and the next look tries again.
+      if (await current.markSeen().catch(() => false)) desk.lists.refresh();
+    }, GLANCE);
+    return () => clearTimeout(timer);
+  });
+}
