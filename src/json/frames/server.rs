@@ -18,6 +18,7 @@ use crate::types::SessionId;
 /// fields: a client must ignore what it does not know.
 #[derive(Serialize, ToSchema)]
 #[serde(untagged)]
+#[expect(clippy::large_enum_variant, reason = "a frame is serialized at once, and most frames are events")]
 pub enum CustomerServerFrame<'a> {
     /// The next event of a session. `session` is present on the staff socket.
     Event {

@@ -122,3 +122,14 @@ fn the_earliest_staff_party_makes_room_for_a_33rd() {
     assert_eq!((play.said.as_str(), play.session.parties().count()), ("", 32));
     assert_eq!((assignee(&play), play.session.party_of(&AgentId("eve".into()))), (Some("eve"), None));
 }
+
+#[test]
+fn a_dismissed_question_needs_no_follow_up() {
+    for is_spam in [false, true] {
+        let mut play = answered();
+        play.script("0:10 customer says Which carrier?");
+        play.ask(play.by("adam"), Act::Dismiss { disposition: None, note: None, is_spam });
+        assert!(play.session.phase() > Phase::Online && play.session.open_follow_up().is_none());
+        assert_eq!(play.session.head().disposition.as_deref(), is_spam.then_some("spam"));
+    }
+}
