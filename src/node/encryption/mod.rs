@@ -48,6 +48,7 @@ pub(super) struct Keys {
 }
 
 impl Keys {
+    /// The cipher of the store's rows.
     pub fn cipher(&self) -> RowCipher {
         RowCipher::new(&self.data_key)
     }
