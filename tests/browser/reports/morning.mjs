@@ -2,6 +2,7 @@
 
 import { expect } from "@playwright/test";
 import { test } from "../support/fixtures.mjs";
+import { daysAgo } from "./sample.mjs";
 
 async function signIn(node, agent) {
   const headers = { "Content-Type": "application/json" };
@@ -24,20 +25,18 @@ test("the demo opens on a morning that can be worked, and that reports judge by 
   await names("parked").toEqual(["Marie", "Oliver"]);
   const sue = await signIn(node, "sue");
   expect(await sue("/v1/board")).toMatchObject({ open: [], waiting: [] });
+  const report = () => sue(`/v1/statistics?from=${daysAgo(3)}&to=${daysAgo(-1)}&metrics=started,inbox_replies,inbox_late`);
+  await expect.poll(report).toMatchObject({ total: { metrics: { started: 12, inbox_replies: 7, inbox_late: 1 } } });
+  await expect.poll(() => sue("/v1/inbox/counts")).toMatchObject({ open: 9, unattended: 5 });
 
   const page = await person({ width: 1366, height: 768 });
-  const shows = (address, cells) =>
-    expect(async () => {
-      await page.goto(node.staff + address);
-      const email = page.getByRole("region", { name: "Inbox" }).getByRole("row", { name: "Email" });
-      await expect(email.getByRole("cell")).toHaveText(cells, { timeout: 3000 });
-    }).toPass({ timeout: 30_000 });
+  const email = page.getByRole("region", { name: "Inbox" }).getByRole("row", { name: "Email" }).getByRole("cell");
   await page.goto(`${node.staff}/reports`);
   await page.locator("input[autocomplete=username]").fill("sue");
   await page.locator("input[type=password]").fill("holdfast-demo");
   await page.keyboard.press("Enter");
   await page.locator(".report-body").waitFor();
-  await shows("/reports", ["5", "3", "3", "75.0%", "1", "41:20 min"]);
+  await expect(email).toHaveText(["5", "3", "3", "75.0%", "1", "41:20 min"]);
 
   await node.kill();
   await node.start();
@@ -46,5 +45,7 @@ test("the demo opens on a morning that can be worked, and that reports judge by 
   const { seq } = await ann(`/v1/sessions/${hannah.session}/messages`, { text: "It will arrive on Thursday." });
   const later = async () => JSON.stringify(await ann(`/v1/sessions/${hannah.session}/events?from=${seq}`));
   await expect.poll(later).toContain('"sent"');
-  await shows("/watch", ["5", "3", /%/]);
+  await expect.poll(report).toMatchObject({ total: { metrics: { inbox_replies: 8 } } });
+  await page.goto(`${node.staff}/watch`);
+  await expect(email).toHaveText(["5", "3", /%/]);
 });

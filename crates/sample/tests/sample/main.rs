@@ -158,7 +158,7 @@ async fn the_history_is_that_of_a_plausible_contact_center() {
     let counts = count_features(&all);
     let expected = "abandon, transfer, returning, missed deadline, missed offer, stars 5, stars 2, tag refund, \
         disposition self_service, disposition refunded, channel whatsapp, channel sms, language de, language ja, \
-        queue billing, queue contracts, agent ann, channel email, inbox Replied, inbox Unattended";
+        queue billing, queue contracts, agent ann, channel email, inbox Replied";
     for feature in expected.split(", ") {
         assert!(counts.contains_key(feature), "no {feature} in {counts:?}");
     }

@@ -6,7 +6,9 @@ use holdfast_reports::Dimension::{Agent, Channel};
 use super::script::{Chat, Figures, START, center};
 
 fn play(script: &str) -> Figures {
-    let center = Center { level: 5, ..center("async = true\ninbox = true\nreply_target = '1h'") };
+    let mut center = Center { level: 5, ..center("async = true\ninbox = true\nreply_target = '1h'") };
+    // A queue with a bot account has no inbox.
+    center.agents.retain(|_, agent| !agent.is_bot);
     Chat::new(&center, START).run(script).figures()
 }
 
