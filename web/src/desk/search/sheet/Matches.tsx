@@ -2,7 +2,6 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect } from "preact/hooks";
-import type { ConversationModel } from "../../../conversation/index.ts";
 import { callStaff } from "../../../staff/index.ts";
 import { useResource } from "../../../staff/requests.ts";
 import { Button, DownIcon } from "../../../ui/index.tsx";
@@ -21,7 +20,7 @@ interface Steps {
   move: (by: number) => void;
 }
 
-function useMatches(model: ConversationModel, q: string): Steps {
+function useMatches({ model, pinned }: Conversation, q: string): Steps {
   const { session } = model;
   const read = async () => (q ? callStaff("GET /v1/records/{session}/matches", { path: { session }, query: { q } }) : null);
   const { seqs: matching = [], words = [] } = useResource(read, `${session} ${q}`).data.value ?? {};
@@ -38,7 +37,8 @@ function useMatches(model: ConversationModel, q: string): Steps {
     row?.setAttribute("aria-current", "true");
     row?.scrollIntoView({ block: "center" });
     return () => row?.removeAttribute("aria-current");
-  }, [seq]);
+    // An early match has a row only once it is pinned.
+  }, [seq, pinned.value > 0]);
   const move = (by: number) => (index.value = (index.value + by + seqs.length) % seqs.length);
   const [first = Infinity] = seqs;
   const rows = 2 * model.events.value.filter((event) => event.seq >= first).length;
@@ -46,7 +46,7 @@ function useMatches(model: ConversationModel, q: string): Steps {
 }
 
 export function Matches({ one, q }: { one: Conversation; q: string }) {
-  const { count, index, rows, move } = useMatches(one.model, q);
+  const { count, index, rows, move } = useMatches(one, q);
   useLayoutEffect(() => {
     one.pinned.value = rows;
     return () => {
