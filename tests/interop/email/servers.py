@@ -181,7 +181,11 @@ class Proxy(socketserver.ThreadingTCPServer):
                         return
                     if self.server.hold_at and self.server.hold_at in data:
                         self.server.released.wait()
-                    if source is not peer and (response := self.server.answer(data)):
+                    is_command = source is not peer and self.server.answer
+                    # A client may write a command in pieces.
+                    while is_command and not data.endswith(b"\n") and (more := source.recv(65536)):
+                        data += more
+                    if is_command and (response := self.server.answer(data)):
                         self.request.sendall(response)
                     else:
                         (self.request if source is peer else peer).sendall(data)
@@ -190,7 +194,7 @@ class Proxy(socketserver.ThreadingTCPServer):
         super().__init__(("127.0.0.1", 0), self.Handler)
         self.target, self.cut_at, self.cuts = target, None, 0
         self.hold_at, self.released = None, threading.Event()
-        self.answer = lambda _: None
+        self.answer = None
         self.port = serve(self)
 
 

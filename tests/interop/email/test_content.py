@@ -33,6 +33,7 @@ def setUpModule():
     global servers, node, customers, imap, smtp
     servers = unittest.enterModuleContext(MailServers(["help", "ask", "quirk", "rotating"]))
     imap, smtp = Proxy(servers.ports["imap"]), Proxy(servers.ports["smtp"])
+    imap.answer = smtp.answer = lambda _: None
     relay = {"smtp": f"smtp://127.0.0.1:{smtp.port}?tls=none", "password": None, "imap_password": PASSWORD}
     oauth = {"oauth_token_url": servers.oauth.url, "oauth_client_id": "rotating", "oauth_client_secret": "s"}
     tables = [
