@@ -100,3 +100,13 @@ fn the_encryption_key_reaches_every_pod_with_a_store_and_no_edge() {
         }
     }
 }
+
+#[test]
+fn the_index_is_not_on_the_volume_of_an_encrypted_embedded_store() {
+    let Some(tools) = tools() else { return };
+    let objects =
+        tools.render(&["--set", "store=embedded,center.secretName=center,encryption.secretName=key"]);
+    let pod = &objects.one("StatefulSet", "chat-holdfast")["spec"]["template"]["spec"];
+    assert!(each(&pod["volumes"], "name").contains(&"search"));
+    assert!(each(&pod["containers"][0]["volumeMounts"], "name").contains(&"search"));
+}

@@ -71,7 +71,7 @@ impl Settings {
         store.parent().unwrap_or(&store).join(configured)
     }
 
-    fn store_directory(&self) -> PathBuf {
+    pub(super) fn store_directory(&self) -> PathBuf {
         std::path::absolute(&self.store.directory).unwrap_or_else(|_| self.store.directory.clone())
     }
 

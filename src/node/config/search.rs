@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use serde::{Deserialize, Serialize};
 
 use super::validate::Problem;
-use super::{Millis, Settings};
+use super::{Millis, Settings, StoreKind};
 
 /// The shortest `max_age`. Anything less is probably a mistyped unit, such as `6m` for six months.
 const MAX_AGE_MIN: Millis = Millis(86_400_000);
@@ -15,7 +15,7 @@ const MAX_AGE_MIN: Millis = Millis(86_400_000);
 pub struct Search {
     /// Whether this node keeps an index.
     pub index: bool,
-    /// Where the index is, if not in `store.directory`.
+    /// Where the index is, if not in its default place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub directory: Option<PathBuf>,
     /// Older conversations and items are not indexed.
@@ -33,7 +33,18 @@ impl Settings {
     /// The directory of the search index.
     #[must_use]
     pub fn search_directory(&self) -> PathBuf {
-        self.search.directory.clone().unwrap_or_else(|| self.store.directory.join("search"))
+        self.search.directory.clone().unwrap_or_else(|| self.default_search_directory())
+    }
+
+    /// The index is not encrypted, and a backup of the embedded store is a copy of its whole directory.
+    fn default_search_directory(&self) -> PathBuf {
+        if !self.encryption.is_on() || self.store.kind == StoreKind::Cassandra {
+            return self.store.directory.join("search");
+        }
+        // `components` removes a trailing slash.
+        let mut beside = self.store_directory().components().collect::<PathBuf>().into_os_string();
+        beside.push("-search");
+        beside.into()
     }
 }
 

@@ -162,7 +162,7 @@ async fn keys_are_rotated_and_audited() {
     let remove = format!("store encryption remove {}", name(1));
     command(&node, &remove, 2, "switch to another key").await;
     configure(node.scratch(), "encryption.key_file = '2.key'");
-    command(&node, &remove, 0, "").await;
+    command(&node, &remove, 0, "Keep the removed key").await;
     command(&node, &remove, 2, "no such key").await;
     command(&node, "store encryption list --data data", 0, &format!("{} (used", name(2))).await;
     fails_to_start(&mut node, "encryption.key_file = '1.key'", (2, &name(3))).await;
@@ -183,6 +183,8 @@ async fn init_writes_a_private_key_and_its_setting() {
     fs::write(home.path().join("password"), "a long enough password").unwrap();
     for (line, expected) in [
         ("init new --encrypt --password-file password", "Back up encryption.key"),
+        ("init plain --encryption-key --password-file password", "Conversations are not encrypted"),
+        ("doctor --config new/holdfast.toml --data new/data/", "new/data-search is not encrypted"),
         ("doctor --config new/holdfast.toml", "the first start creates an encrypted store"),
     ] {
         let mut command = holdfast();

@@ -13,8 +13,9 @@ use secrecy::ExposeSecret as _;
 use serde_json::json;
 
 use crate::files::copies;
-use crate::restore::story::{chat, closed_chat, contact_of, post};
+use crate::restore::story::{chat, closed_chat, contact_of, get, post};
 use crate::support::node::{Plan, center};
+use crate::support::wait::until;
 
 fn key(number: u8) -> Key {
     Key::from_bytes(&[number; 32]).expect("32 bytes")
@@ -66,4 +67,16 @@ async fn text_and_secrets_are_on_disk_only_without_encryption() {
     let ((words, warnings), hidden) = tokio::join!(exposed(Plan::new()), exposed(encrypted(Plan::new())));
     assert_eq!((words.len(), warnings), (7, 3), "{words:?}");
     assert_eq!(hidden, (Vec::new(), 0));
+}
+
+#[tokio::test]
+async fn a_copy_of_the_data_directory_has_no_search_index() {
+    let node = encrypted(Plan::new()).start().await;
+    closed_chat(&node, "quokka").await;
+    until("the index", || async {
+        (get(&node, "records?q=quokka").await.json()["total"] == 1).then_some(())
+    })
+    .await;
+    assert!(!node.data().join("search").exists());
+    assert!(!copies(&node.data().with_file_name("data-search")).is_empty());
 }

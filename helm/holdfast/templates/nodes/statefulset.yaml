@@ -22,6 +22,8 @@
 {{- with (.Values.secrets).secretName }}{{ $_ := set $folders "secrets" . }}{{ end }}
 {{- $indexes := and (eq $pool "nodes") (ne (toString (.Values.search).enabled) "false") }}
 {{- $hasIndexVolume := and (eq $pool "nodes") ((.Values.search).persistence).enabled }}
+{{- /* The index is not encrypted, so it stays off the volume that is backed up. */}}
+{{- $hasScratchIndex := and $indexes (not $hasIndexVolume) (ne .Values.store "cassandra") (include "holdfast.env.encryption" . | trim) }}
 {{- $outbound := dict "root" . "extra" .Values }}
 {{- $extraVolumes := include "holdfast.outbound.volumes" $outbound | trim }}
 ---
@@ -89,7 +91,7 @@ spec:
             {{- with include "holdfast.env.decisionLog" . | trim }}{{ . | nindent 12 }}{{ end }}
             {{- if not $indexes }}
             {{- include "holdfast.env" (list "search.index" false) | trim | nindent 12 }}
-            {{- else if $hasIndexVolume }}
+            {{- else if or $hasIndexVolume $hasScratchIndex }}
             {{- include "holdfast.env" (list "search.directory" "/var/lib/holdfast-search/index") | trim | nindent 12 }}
             {{- end }}
             {{- $console := toString (.Values.admin).console | replace "false" "off" }}
@@ -118,7 +120,7 @@ spec:
           resources: {{- toYaml $values.resources | nindent 12 }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/holdfast}
-            {{- if $hasIndexVolume }}
+            {{- if or $hasIndexVolume $hasScratchIndex }}
             - {name: search, mountPath: /var/lib/holdfast-search}
             {{- end }}
             {{- if include "holdfast.dropsPods" . }}
@@ -135,8 +137,11 @@ spec:
             - {name: decisions, mountPath: /var/lib/holdfast-decisions}
             {{- end }}
             {{- with include "holdfast.outbound.mounts" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
-      {{- if or $folders $extraVolumes .Values.files.existingClaim (.Values.export).existingClaim (.Values.decisionLog).existingClaim (not $values.persistence.enabled) (include "holdfast.dropsPods" .) }}
+      {{- if or $folders $hasScratchIndex $extraVolumes .Values.files.existingClaim (.Values.export).existingClaim (.Values.decisionLog).existingClaim (not $values.persistence.enabled) (include "holdfast.dropsPods" .) }}
       volumes:
+        {{- if $hasScratchIndex }}
+        - {name: search, emptyDir: {}}
+        {{- end }}
         {{- if include "holdfast.dropsPods" . }}
         # The token that Kubernetes would automount, for this pod only.
         - name: account

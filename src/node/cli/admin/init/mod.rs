@@ -120,6 +120,11 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     }
     println!("  holdfast serve --center {CENTER_FILE}\n");
     println!("Then open http://{}/admin and sign in as {admin}.", settings.listen.staff.address);
+    print_key_advice(options, has_key);
+    Ok(Exit::Stopped)
+}
+
+fn print_key_advice(options: &Init, has_key: bool) {
     println!(
         "Keep {KEY_FILE} safe. It authorizes commands, such as `holdfast export --key-file {KEY_FILE}`."
     );
@@ -130,8 +135,10 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
         println!(
             "Back up {STORE_KEY_FILE} now, apart from the data. Without it, all data and backups are lost."
         );
+        println!("The search index in {DATA_DIRECTORY}-search/ is not encrypted. Keep it out of backups.");
+    } else if options.encryption_key {
+        println!("Conversations are not encrypted. For that, run `holdfast init --encrypt` instead.");
     }
-    Ok(Exit::Stopped)
 }
 
 fn encryption_text(key_file: &Path) -> String {

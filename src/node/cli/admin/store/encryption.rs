@@ -94,6 +94,7 @@ impl Action {
         let log = AuditLog::start(rows.clone(), Real::start(), &settings.node.name, || true);
         let event =
             |action| Event::new("system", action).detail(format!("with {used} on {}", owner(settings)));
+        let is_removal = matches!(self, Self::Remove { .. });
         let event = match self {
             Self::List => {
                 log.record(Class::Access, &event("encryption_keys_list"), Outcome::Done);
@@ -125,6 +126,11 @@ impl Action {
         change.finish(is_done.as_ref().map_or(Outcome::Unknown, |is_done| Outcome::of(*is_done)), None).await;
         ensure!(is_done?, "another command has changed the keys; list them and try again");
         print_keys(&row, &used);
+        if is_removal {
+            println!(
+                "Keep the removed key as long as its backups: keys that were added later do not open them."
+            );
+        }
         Ok(())
     }
 }
