@@ -370,7 +370,7 @@ fn identify(token: &str, shared: &ApiState) -> Result<Staff, Code> {
     let renewal = Renewal { mark: password, until: until.unwrap_or(expires), is_short: until.is_some() };
     let holder = Holder::Agent { agent, device: device.clone(), renewal };
     let who = holder.who(shared).ok_or(Code::TokenExpired)?;
-    let grant = Grant::new(holder, &who, Some(expires));
+    let grant = Grant::new(holder, &who, Some(expires)).bound_to_team_reading(shared);
     Ok(Staff {
         who,
         device: Some(device),

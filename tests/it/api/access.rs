@@ -275,3 +275,13 @@ async fn an_oversized_write_of_staff_is_rejected_before_its_body_is_sent() {
     stream.read_exact(&mut line).await.expect("a response");
     assert_eq!(&line, b"HTTP/1.1 413");
 }
+
+#[tokio::test]
+async fn every_transport_ends_when_team_reading_is_switched_off() {
+    let without = center(Some("roles = ['agent']\nunits = ['demo']"));
+    let node = Plan::new().center(&format!("{without}[privacy]\nteam_reading = true")).start().await;
+    let (customer, file) = conversation(&node).await;
+    let reading = Reading::open(&node, &Agent::sign_in(&node, "sam").await, &customer, &file).await;
+    apply(&node, without).await;
+    reading.ends(("\"resume\":true", 4000, 403)).await;
+}

@@ -98,6 +98,11 @@ impl Grant {
         Self { holder, rights: fingerprint(&who.roles, &who.units), expires }
     }
 
+    /// Marks an agent's grant by inverting its fingerprint, so that it lapses when team reading is switched off.
+    pub(super) fn bound_to_team_reading(self, shared: &ApiState) -> Self {
+        Self { rights: if shared.center().has_team_reading() { !self.rights } else { self.rights }, ..self }
+    }
+
     /// The same grant for a socket or a link, which outlive the token that they were requested with.
     #[must_use]
     pub fn without_expiry(self) -> Self {
@@ -110,7 +115,10 @@ impl Grant {
             return Err(Lapse::Ended);
         }
         let who = self.holder.who(shared).ok_or(Lapse::Ended)?;
-        if fingerprint(&who.roles, &who.units) == self.rights { Ok(()) } else { Err(Lapse::Changed) }
+        let rights = fingerprint(&who.roles, &who.units);
+        let is_current =
+            self.rights == rights || self.rights == !rights && shared.center().has_team_reading();
+        if is_current { Ok(()) } else { Err(Lapse::Changed) }
     }
 
     /// Completes when the grant is no longer valid.
