@@ -206,3 +206,23 @@ async fn the_first_reply_to_a_left_message_is_emailed_and_the_customer_sees_no_i
     let seen = json!([customer.events().await, customer.ask("GET", "").send().await.good()]).to_string();
     assert!(!seen.contains("inbox") && !seen.contains("assignee"), "{seen}");
 }
+
+#[tokio::test]
+async fn the_whole_unit_sees_the_work_of_a_removed_queue_and_assignee() {
+    let removed =
+        format!("[queue.night]\nunit = 'demo'\n{}queues = ['night']\n", account("cy", "demo", "agent"));
+    let team = Team::start("reply_target = '2s'", &removed).await;
+    for target in [json!({"queue": "night"}), json!({"agent": "cy"})] {
+        team.act(&team.ann, "transfer", target).await.good();
+    }
+    let active = team.harness.node.admin("GET", "/v1/config").send().await;
+    assert!(active.text.contains(&removed));
+    let request = team.harness.node.admin("PUT", "/v1/config").header("if-match", &active.tag);
+    request.text(active.text.replace(&removed, "")).send().await.good();
+    until("the unattended conversation", || async {
+        let list = team.ben.ask("GET", "/v1/inbox?view=unattended").send().await;
+        list.text.contains(&team.session).then_some(())
+    })
+    .await;
+    team.act(&team.ben, "pull", json!({"from": "cy"})).await.good();
+}

@@ -115,10 +115,10 @@ async fn measure(node: &Node, view: &str) -> (u64, u64) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "a benchmark on the server in HOLDFAST_CASSANDRA; HOLDFAST_INBOX_OPEN sets its size"]
+#[ignore = "a benchmark on the server in HOLDFAST_CASSANDRA; INBOX_OPEN sets its size"]
 async fn inbox_benchmark() {
     let server = std::env::var("HOLDFAST_CASSANDRA").expect("HOLDFAST_CASSANDRA is set");
-    let open: u64 = std::env::var("HOLDFAST_INBOX_OPEN").map_or(20_000, |it| it.parse().expect("a number"));
+    let open: u64 = std::env::var("INBOX_OPEN").map_or(20_000, |it| it.parse().expect("a number"));
     let (clock, size) = (Real::start(), Size { open, completed: 5 * open, agents: open / 20, days: 20 });
     let keyspace = format!("hf_inbox_{}", clock.now().0);
     let settings = [

@@ -53,6 +53,7 @@ password_hash = "{password_hash}"
 }
 
 impl Node {
+    /// Starts the temporary node. `hash` hashes its agent's password.
     pub async fn start(hash: fn(&str) -> Result<String>) -> Result<Self> {
         // It fails only if a provider is installed already.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
@@ -97,6 +98,7 @@ impl Node {
         }
     }
 
+    /// Where the proxy connects.
     pub fn public_address(&self) -> String {
         self.addresses.public.replace("http://", "")
     }

@@ -44,16 +44,19 @@ impl State {
 pub(super) struct Proxy(watch::Sender<State>);
 
 impl Proxy {
+    /// Forwards each connection to `node`.
     pub fn start(listener: TcpListener, node: String) -> Self {
         let proxy = Self(watch::Sender::new(State { node, ..State::default() }));
         Clock::spawn(proxy.clone().accept(listener));
         proxy
     }
 
+    /// Reads the current faults and counts.
     pub fn get<T>(&self, read: impl FnOnce(&State) -> T) -> T {
         read(&self.0.borrow())
     }
 
+    /// Changes the faults.
     pub fn set(&self, change: impl FnOnce(&mut State)) {
         self.0.send_modify(change);
     }

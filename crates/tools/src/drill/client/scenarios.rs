@@ -91,6 +91,7 @@ pub(super) struct Drill<'a> {
 }
 
 impl<'a> Drill<'a> {
+    /// A drill that no client has joined yet.
     pub fn new(node: Node, proxy: Proxy, args: &'a ClientDrillArgs) -> Self {
         let timeout = Duration::from_secs(args.timeout.into());
         Self { node, proxy, args, timeout, session: String::new(), message_count: 0, expected: Vec::new() }
@@ -117,6 +118,7 @@ impl<'a> Drill<'a> {
         self.post("join", json!({"as": "agent"})).await.map(drop)
     }
 
+    /// Injects the scenario's fault, and checks the transcript.
     pub async fn run(&mut self, scenario: Scenario) -> Result<()> {
         match scenario {
             Scenario::Creation => self.proxy.set(State::cut),

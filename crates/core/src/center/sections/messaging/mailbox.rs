@@ -48,7 +48,7 @@ pub struct Mailbox {
     #[key(List(TITLE.check(check_address)))]
     pub forms: Vec<String>,
     /// Replies go to the original sender when anyone in your domain forwards an email, not only an agent. Switch it
-    /// off for an internal help desk, whose customers are your colleagues.
+    /// off for an internal help desk.
     #[key(Flag, on_for_new)]
     pub colleague_forwards: bool,
     /// The folder that is read.

@@ -19,8 +19,8 @@ pub struct FeatureKeys {
     /// `[service_defaults]`.
     #[key(Flag, on_for_new, group = AfterChat)]
     pub ask_rating: Option<bool>,
-    /// Puts emails, channel messages and left messages into a shared list instead of offering them, so that
-    /// they take no capacity. Services inherit it from `[service_defaults]`.
+    /// Puts channel messages and left messages into a shared list instead of offering them.
+    /// They take no capacity. Services inherit it from `[service_defaults]`.
     #[key(Flag, on_for_new, group = Availability)]
     pub inbox: Option<bool>,
     /// Lets a customer with a signed identity continue their open chat on another device. Services inherit it
