@@ -46,6 +46,9 @@ test("email on the desk", async ({ startNode, person }) => {
   await ann.page.getByText(/will not get your reply: .max@customer.test/).waitFor();
   await ann.page.getByText("Unverified sender").waitFor();
 
+  await expect(ann.page.locator(".about .address")).toHaveText("cora@customer.test");
+  await expect(ann.page.locator(".email-header")).toContainText(/To: .cora@customer.test/);
+
   const field = ann.page.locator("#write");
   await field.pressSequentially("Hello,\nsorry!");
   assert.equal(await field.inputValue(), "Hello,\nsorry!");

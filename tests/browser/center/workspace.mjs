@@ -77,6 +77,19 @@ const STEPS = {
     await expect(ann.box()).toHaveValue("No, sorry.");
   },
 
+  async "a reply that arrives during a draft holds it back once, also after a reload"({ ann, ben }) {
+    await ben.say("I can change it until noon.");
+    await ann.sees("until noon");
+    await ann.reload();
+    await ann.sees("until noon");
+    await ann.box().press("Enter");
+    await ann.page.getByText("a colleague has just replied").waitFor();
+    await activate(ann.page, "Send anyway");
+    await ben.sees("No, sorry.");
+    await ben.say("We can, in fact.");
+    await ann.sees("We can, in fact.");
+  },
+
   async "a mention and an assignment arrive under Mine"({ ann, ben }) {
     await ben.view("Mine");
     await ann.view("Open");
@@ -128,6 +141,21 @@ const STEPS = {
     await ben.reload();
     const [message, roll] = [ben.log().getByText("Can I return it?"), ben.page.locator(".roll")];
     await expect.poll(async () => Math.abs((await message.boundingBox()).y - (await roll.boundingBox()).y)).toBeLessThan(50);
+    return { rosa };
+  },
+
+  async "a customer's message during a draft keeps the conversation open"({ ben, rosa }) {
+    for (const button of ["Send and snooze", "Send and complete"]) {
+      await ben.write(`Reply by ${button}`);
+      await rosa.say(`Question before ${button}`);
+      await ben.sees(`Question before ${button}`);
+      await activate(ben.page, button);
+      await ben.sees(`Reply by ${button}`);
+      await ben.page.getByText("Still open: the customer has just written").waitFor();
+      await ben.page.locator(".throw-away").click();
+    }
+    await activate(ben.page.locator(".sheet > header"), "Complete");
+    await ben.phase("done");
   },
 
   async "a phone shows one pane, and Back returns to the list"({ ann }) {
@@ -152,6 +180,7 @@ const STEPS = {
 test("the team's workspace", async ({ startNode, person }) => {
   const node = await startNode(null, {}, ["--sample-inbox"]);
   const [ann, ben] = await Promise.all(["ann", "ben"].map(async (name) => DeskUser.arrive(await person(LAPTOP), node, name)));
-  for (const [name, step] of Object.entries(STEPS)) await test.step(name, () => step({ ann, ben, node }));
+  const shared = { ann, ben, node };
+  for (const [name, step] of Object.entries(STEPS)) Object.assign(shared, await test.step(name, () => step(shared)));
   assert.deepEqual([...ann.errors, ...ben.errors], []);
 });

@@ -117,10 +117,10 @@ export class Thread {
     if (mine) this.remove(mine);
   }
 
-  /** Queues a write, persists it across reloads and sends it in turn. Returns its id. */
+  /** Queues a write, persists it across reloads and sends it in turn. A message may name an earlier `after`. Returns its id. */
   post(frame: Operation & { id?: string }): string {
     const full: Write = { ...frame, id: frame.id ?? (this.options.uid ?? uid)() };
-    if (frame.op === "send" || frame.op === "notice") full.after = this.knownSeq;
+    if (frame.op === "send" || frame.op === "notice") full.after = Math.min(full.after ?? Infinity, this.knownSeq);
     const entry: OutboxEntry = { n: nextStamp(), at: new Date().toISOString(), frame: full, state: "sending" };
     this.outbox.push(entry);
     this.persist(entry);

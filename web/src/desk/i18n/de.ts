@@ -53,6 +53,7 @@ const de: DeskTexts = {
   "lost.since": "Keine Verbindung seit {time}.",
   "lost.writeOn": "Schreiben Sie weiter: Nachrichten warten hier und gehen von selbst ab, einmal.",
 
+  "pending.anyway": "Trotzdem senden",
   "pending.again": "Noch einmal senden",
   "pending.back": "Zurücknehmen",
 

@@ -51,6 +51,7 @@ const en = {
   "lost.since": "Offline since {time}.",
   "lost.writeOn": "You can keep typing. Messages are sent when the connection is restored.",
 
+  "pending.anyway": "Send anyway",
   "pending.again": "Retry",
   "pending.back": "Cancel sending",
 

@@ -16,6 +16,8 @@ import "./parking.css";
 
 export function ParkDialog({ one, onClose }: { one: Conversation; onClose: () => void }) {
   const opened = useMemo(() => clock.now(), []);
+  // The dialog covers what arrives from now on.
+  const after = useMemo(() => one.lastShown, []);
   const parkForMs = (serviceOf(one.facts.peek().service)?.park_for_s ?? 0) * 1000;
   const due = useSignal(localInputValue(opened + parkForMs));
   const note = one.draft("park");
@@ -23,6 +25,7 @@ export function ParkDialog({ one, onClose }: { one: Conversation; onClose: () =>
   const park = (fields: FormData) => {
     const [workbin, text] = [String(fields.get("workbin") ?? ""), note.value.trim()];
     one.park({
+      after,
       due: new Date(due.value).toISOString(),
       on_due: fields.get("on_due") as OnDue,
       ...(workbin ? { workbin } : {}),

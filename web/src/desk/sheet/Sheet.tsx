@@ -2,7 +2,7 @@
 
 import { useEffect } from "preact/hooks";
 import type { ProblemDetails } from "../../api/index.ts";
-import { ChannelBadge, describeMessageWrite, StaffTimeline, useSessionChannel } from "../../channels/index.ts";
+import { bareAddress, ChannelBadge, describeMessageWrite, StaffTimeline, useSessionChannel } from "../../channels/index.ts";
 import { Pending, TypingIndicator, Uploads } from "../../conversation/index.ts";
 import { clockTime, dayAndTime, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
@@ -85,6 +85,7 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
       <Header desk={desk} one={one} onPerson={onPerson} />
       <div class="about">
         <ChannelBadge channel={one.facts.value.channel} />
+        {channel?.kind === "email" && <bdi class="address cut">{bareAddress(channel.address)}</bdi>}
         {isLeftMessage(data) && <span class="left-message">{tDesk("sheet.leftMessage")}</span>}
         <span class="soft cut">{where.join(", ")}</span>
         <ConversationTags one={one} />
@@ -165,7 +166,7 @@ function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
   if (state === "refused" && !FOR_GOOD.includes(refusal?.status ?? 0)) {
     return (
       <Button small onClick={() => one.model.resend(entry)}>
-        {tDesk("pending.again")}
+        {tDesk(refusal?.code === "already_answered" ? "pending.anyway" : "pending.again")}
       </Button>
     );
   }

@@ -40,6 +40,23 @@ interface WriteProps {
   channel: SessionChannel | null;
 }
 
+/**
+ * Someone who is typing does not read what arrives. The returned function ends the draft, and gives the last
+ * `seq` that was shown when it began.
+ */
+function useDraftStart(one: Conversation): () => number {
+  const began = one.draft("began");
+  const hasDraft = one.draft("all").value.trim() !== "";
+  useLayoutEffect(() => {
+    began.value = hasDraft ? began.value || String(one.lastShown) : "";
+  });
+  return () => {
+    const seq = Math.min(Number(began.value) || Infinity, one.lastShown);
+    began.value = "";
+    return seq;
+  };
+}
+
 export function Write({ desk, one, name, channel }: WriteProps) {
   const { audience, inbox, unit, service } = one.facts.value;
   const isCoach = audience !== "all";
@@ -69,12 +86,14 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     document.querySelector<HTMLTextAreaElement>("#write")?.form?.requestSubmit();
     next.current = null;
   };
+  const endDraft = useDraftStart(one);
   const send = (said: string) => {
     one.fresh.value = undefined;
     const mentions = mentionedIn(said, team);
     // A note needs no party, so writing one neither joins nor takes the conversation.
     if (isWhisper && (inbox || mentions.length > 0)) return void one.model.thread.post({ op: "note", text: said, mentions });
-    const guard = inbox ? { unless_answered: true } : {};
+    const after = isWhisper ? one.lastShown : endDraft();
+    const guard = inbox ? { unless_answered: true, after } : {};
     const cc = isEmail && channel.cc ? { cc: replyCc(one.model, one.facts.value.data) } : {};
     const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};
     const id = one.model.send(withChoices(said, content), {
@@ -86,7 +105,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     });
     if (isWhisper) return;
     if (file.value) one.model.files?.addFromResponse(...attached(file.value));
-    if (next.current) one.afterSending(id, next.current);
+    if (next.current) one.afterSending(id, next.current, after);
     quote.value = "";
     file.value = "";
     shown.value = "";

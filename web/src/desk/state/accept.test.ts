@@ -123,7 +123,7 @@ test("a conversation that was only read is released with its draft kept, unless 
 
 test("canceling an unsent reply also cancels its completion", async () => {
   const one = new Desk({ token: "t", agent: "ben" }).open("canceled", "visit");
-  one.afterSending(one.model.send("Goodbye"), "conclude");
+  one.afterSending(one.model.send("Goodbye"), "conclude", one.lastShown);
   for (const entry of one.model.thread.outbox) one.model.withdraw(entry);
   await vi.advanceTimersByTimeAsync(100);
   expect(one.model.thread.outbox).toEqual([]);

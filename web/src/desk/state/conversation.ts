@@ -15,7 +15,8 @@ import type { Rechecks } from "./recheck.ts";
 /** Whom the composer speaks to. */
 export type To = "all" | "staff";
 
-type Draft = To | "quote" | "choices" | "content" | "file" | "finish" | "result" | "transfer" | "invite" | "park";
+/** `began` is the last `seq` that was shown when the agent began the reply. */
+type Draft = To | "began" | "quote" | "choices" | "content" | "file" | "finish" | "result" | "transfer" | "invite" | "park";
 type ParkOptions = Omit<Extract<Operation, { op: "park" }>, "op">;
 
 type CompleteOptions = Omit<Extract<Operation, { op: "conclude" }>, "op">;
@@ -173,8 +174,7 @@ export class Conversation {
   }
 
   /** Snoozes or completes once the message and any files are stored. If one is rejected, the conversation stays open. */
-  afterSending(message: string, op: "park" | "conclude"): void {
-    const after = this.lastShown;
+  afterSending(message: string, op: "park" | "conclude", after: number): void {
     const queued = this.model.thread.outbox.find(({ frame }) => frame.id === message);
     const end = effect(() => {
       this.model.outbox.value;
@@ -192,7 +192,7 @@ export class Conversation {
     });
   }
 
-  private get lastShown(): number {
+  get lastShown(): number {
     return this.model.events.peek().at(-1)?.seq ?? 0;
   }
 
