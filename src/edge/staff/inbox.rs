@@ -11,7 +11,7 @@ use crate::edge::policy::{Caller, InboxRow, InboxView};
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
-use crate::session::RecordState;
+use crate::session::{FollowUpReason, RecordState};
 use crate::shard::api::parking::Paging;
 use crate::text::normalize::fold;
 use crate::types::{AgentId, Time};
@@ -74,6 +74,8 @@ struct InboxEntry<'a> {
     unread: bool,
     /// Whether a mention waits for the caller.
     mentioned: bool,
+    /// Whether it needs a follow-up because a reply did not reach the customer.
+    undelivered: bool,
     /// The first 120 characters of the subject, in a service with the team inbox.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -249,6 +251,7 @@ fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
         readable: row.is_readable,
         unread,
         mentioned: head.mentions.iter().any(|mention| caller.rights().account() == Some(&mention.agent)),
+        undelivered: head.open_follow_up().is_some_and(|it| it.reason == FollowUpReason::Undelivered),
         subject: excerpt.and_then(|excerpt| excerpt.subject.as_deref()),
         preview: preview.map(|it| InboxPreview { text: &it.text, from_customer: it.is_from_customer }),
         inbox: inbox.map(|inbox| InboxAttention {

@@ -274,6 +274,16 @@ const TESTS = {
     assert.equal(await entry(ann, "someone else").locator(".text").evaluate(decoration), "line-through");
     assert.ok(!(await customer.texts()).includes("Meant for someone else"));
   },
+
+  async "a follow-up's row says that the reply was not delivered"({ ann }) {
+    await ann.open("Customer 1");
+    await fault("whatsapp", "undeliverable");
+    await ann.say("It arrives on Friday.");
+    await shows(ann, "on Friday", "Failed");
+    await ann.button("Complete", ann.page.locator(".sheet > header")).click();
+    await ann.view("Follow-up");
+    await ann.row("Customer 1").getByText("Not delivered").waitFor();
+  },
 };
 
 test("channels on the desk", async ({ startNode, person }) => {

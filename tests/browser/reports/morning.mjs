@@ -36,7 +36,7 @@ test("the demo opens on a morning that can be worked, and that reports judge by 
   await page.locator("input[type=password]").fill("holdfast-demo");
   await page.keyboard.press("Enter");
   await page.locator(".report-body").waitFor();
-  await expect(email).toHaveText(["5", "3", "3", "75.0%", "1", "41:20 min"]);
+  await expect(email).toHaveText(["5", "3", "3", "75.0%", "1", "41 min 20 s"]);
 
   await node.kill();
   await node.start();

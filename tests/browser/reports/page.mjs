@@ -44,14 +44,15 @@ export class Api {
   }
 }
 
-/** Whether English text such as "1,765", "66.2%" or "1:04:10" is the value, rounded to the digits that it shows. */
+/** Whether English text such as "1,765", "66.2%" or "6 min 12 s" is the value, rounded to the digits that it shows. */
 export function assertShows(text, value, what) {
   const message = `${what}: the page shows ${text}, and the API returns ${value}`;
   if (value === null || text === "–") return assert.ok(value === null && text === "–", message);
-  const plain = text.replace(/,| (h|min)$/g, "");
-  const isTime = plain.includes(":");
-  const shown = isTime ? plain.split(":").reduce((sum, part) => sum * 60 + Number(part), 0) : Number.parseFloat(plain);
-  const scaled = isTime ? value / 1000 : plain.endsWith("%") ? value * 100 : value;
+  const plain = text.replaceAll(",", "");
+  const [time, hours = 0, minutes = 0, seconds = 0] = plain.match(/^(?:(\d+) h ?)?(?:(\d+) min ?)?(?:(\d+) s)?$/) ?? [];
+  if (time) return assert.ok(Math.abs(hours * 3600 + minutes * 60 + Number(seconds) - value / 1000) <= (hours ? 30 : 0.5), message);
+  const shown = Number(plain.replace("%", ""));
+  const scaled = plain.endsWith("%") ? value * 100 : value;
   const digits = plain.match(/\.(\d+)/)?.[1].length ?? 0;
   assert.ok(Math.abs(shown - scaled) <= 0.500001 / 10 ** digits, message);
 }

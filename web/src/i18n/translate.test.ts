@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from "vitest";
-import { chooseLanguage, createTranslator, day, duration, language } from "./index.ts";
+import { chooseLanguage, createTranslator, day, language } from "./index.ts";
 
 afterEach(() => {
   language.value = "en";
@@ -23,8 +23,4 @@ test("days are calendar days, not periods of 24 hours", () => {
   expect(day(now - 20 * 60_000, now)).toBe("Yesterday");
   expect(day(now - 3 * 86_400_000, now)).toBe("Monday, December 21");
   expect(day(now - 400 * 86_400_000, now)).toContain("2025");
-});
-
-test("durations are formatted like a stopwatch", () => {
-  expect([372, 3850, 5].map(duration)).toEqual(["6:12", "1:04:10", "0:05"]);
 });

@@ -5,7 +5,7 @@ import { inboxAddress } from "../staff/index.ts";
 import { commonTarget, heatOf } from "../staff/serviceLevel.ts";
 import { type Metric, t, translatedDefinition } from "./i18n.ts";
 import type { Loaded } from "./load.ts";
-import { durationUnit, formatHours, formatValue, type Kind } from "./logic/format.ts";
+import { formatValue, type Kind } from "./logic/format.ts";
 import { baseQuery, queryString } from "./logic/selection.ts";
 import type { Cell, Column } from "./logic/table.ts";
 import { TABS, type Tab } from "./tabs.ts";
@@ -14,9 +14,6 @@ const KINDS: Record<MetricInfo["unit"], Kind> = { count: "count", milliseconds: 
 
 /** These rates open the conversations that they count, rather than all that they are divided by. */
 const OPENS: Partial<Record<Metric, string>> = { abandon_rate: "abandoned", transfer_rate: "transfers" };
-
-/** Sums of agent time, which mostly run to hours. */
-const HOURS: Metric[] = ["signed_in_time", "busy_time", "available_time", "not_ready_time", "not_ready_reasons"];
 
 /** Narrows the report's query to one figure. */
 type Scope = Record<string, string | undefined>;
@@ -65,11 +62,9 @@ export class View {
     const label = t(`metric.${metric}`);
     const query = { metric: opens ?? metric, label, ...baseQuery(this.data.selection), ...scope };
     const isLinked = hasConversations && this.metrics.get(metric)?.drill_down;
-    // These waits are long enough to look like a time of day.
-    const unit = metric === "inbox_reply_time" && value !== null ? ` ${durationUnit(value)}` : "";
     return {
       value,
-      text: value !== null && HOURS.includes(metric) ? formatHours(value) : formatValue(value, kind) + unit,
+      text: formatValue(value, kind),
       href: isLinked ? `${inboxAddress({ view: "all" })}&${queryString(query)}` : undefined,
     };
   }

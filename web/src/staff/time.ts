@@ -42,3 +42,16 @@ export function waitTime(seconds: number): string {
   const [unit, size] = WAIT_UNITS.find(([, size]) => seconds >= size) ?? (["seconds", 1] as const);
   return tStaff(`wait.${unit}`, { count: Math.max(0, Math.floor(seconds / size)) });
 }
+
+/** A measured time, rounded to two units: "45 s", "6 min 12 s" or "25 h 4 min". */
+export function duration(seconds: number): string {
+  const isLong = Math.round(seconds) >= 3600;
+  const [large, small] = isLong ? (["hours", "minutes"] as const) : (["minutes", "seconds"] as const);
+  const total = Math.max(0, Math.round(isLong ? seconds / 60 : seconds));
+  const [first, rest] = [
+    tStaff(`wait.${large}`, { count: Math.floor(total / 60) }),
+    tStaff(`wait.${small}`, { count: total % 60 }),
+  ];
+  if (total < 60) return rest;
+  return total % 60 ? `${first} ${rest}` : first;
+}

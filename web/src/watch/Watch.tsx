@@ -6,11 +6,11 @@ import type { Board } from "../api/index.ts";
 import { ask, asked } from "../staff/address.ts";
 import { choices } from "../staff/choices.ts";
 import { Frame, inboxAddress, isSupervisor, type Me, me, now, pageAddress, SignIn, waitTime, way } from "../staff/index.ts";
+import { LIMITS, limit, setLimit } from "../staff/waitLimit.ts";
 import { Button, CloseIcon, GaugeIcon, TrayIcon } from "../ui/index.tsx";
 import { Dialogs } from "./Asks.tsx";
 import { Agents } from "./board/Agents.tsx";
 import { Backlog } from "./board/Backlog.tsx";
-import { LIMITS, limit, setLimit } from "./board/limit.ts";
 import { Overdue } from "./board/Overdue.tsx";
 
 import { Queues } from "./board/Queues.tsx";

@@ -1,14 +1,23 @@
 import { expect, test } from "vitest";
 import type { Choices } from "../../api/index.ts";
 import { choices } from "../../staff/choices.ts";
+import { now } from "../../staff/index.ts";
 import { fromBoard, matches } from "./entries.ts";
 
-const row = (nick: string) => ({ session: nick, nick, service: "shop", queue: "web", since: "", overdue: null });
+const row = (nick: string, since = "2026-12-24T12:00:00Z") => ({
+  session: nick,
+  nick,
+  service: "shop",
+  queue: "web",
+  since,
+  overdue: null,
+});
 
 test("conversations are found by state, agent and any word, whatever its accents", () => {
   choices.value = { agents: [{ agent: "ben", nick: "Nurse Ben" }], queues: [], services: [] } as unknown as Choices;
+  now.value = Date.parse("2026-12-24T12:10:00Z");
   const entries = fromBoard({
-    waiting: [row("Zofia"), row("Jürgen")],
+    waiting: [row("Zofia"), row("Jürgen", "2026-12-24T12:09:30Z")],
     open: [
       { ...row("Huda"), agent: "ann", state: "online", overdue: "next_reply" },
       { ...row("Emil"), agent: "ben", state: "offline" },
@@ -18,6 +27,7 @@ test("conversations are found by state, agent and any word, whatever its accents
   const found = (wanted: Record<string, string>) => entries.filter((entry) => matches(entry, wanted)).map(({ nick }) => nick);
   expect(found({})).toEqual(["Zofia", "Jürgen", "Huda", "Emil"]);
   expect(found({ state: "waiting" })).toEqual(["Zofia", "Jürgen"]);
+  expect(found({ state: "late" })).toEqual(["Zofia"]);
   expect(found({ state: "overdue" })).toEqual(["Huda"]);
   expect(found({ state: "wrap_up" })).toEqual(["Emil"]);
   expect(found({ agent: "ann" })).toEqual(["Huda"]);

@@ -4,6 +4,7 @@ import type { Board, InboxEntry, RecordHead } from "../../api/index.ts";
 import { fold } from "../../i18n/fold.ts";
 import type { Asked } from "../../staff/address.ts";
 import { agentName, queueTitle, serviceOf, tagTitle } from "../../staff/choices.ts";
+import { waitOf } from "../../staff/waitLimit.ts";
 
 export const BLANK: InboxEntry = {
   session: "",
@@ -20,6 +21,7 @@ export const BLANK: InboxEntry = {
   readable: true,
   unread: false,
   mentioned: false,
+  undelivered: false,
 };
 
 export const isLive = ({ status }: InboxEntry): boolean => status === "active" || status === "wrap_up";
@@ -54,7 +56,9 @@ export const FILTERS = ["state", "queue", "service", "channel", "agent", "unit"]
 export function matches(entry: InboxEntry, wanted: Asked): boolean {
   const { nick, subject, preview, queue, service, tags } = entry;
   const agent = entry.agent ?? entry.workbin?.match(/^agent:(.*)/)?.[1];
-  const state = wanted["state"] === "overdue" && entry.overdue ? "overdue" : entry.status;
+  const isLate = wanted["state"] === "late" && entry.status === "waiting" && waitOf(entry.at).heat === "hot";
+  const isOverdue = wanted["state"] === "overdue" && entry.overdue;
+  const state = isLate || isOverdue ? wanted["state"] : entry.status;
   const values = { state, queue, service, agent, channel: entry.channel ?? "web", unit: serviceOf(service)?.unit };
   const text = [nick, subject, preview?.text, queue && queueTitle(queue), agent && agentName(agent), ...tags.map(tagTitle)];
   const words = fold(wanted["text"] ?? "").split(/\s+/);

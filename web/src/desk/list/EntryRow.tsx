@@ -76,6 +76,7 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
               </span>
             )
           )}
+          {entry.undelivered && <span class="overdue">{tDesk("followUp.undelivered")}</span>}
           {overdue && <span class="overdue">{tDesk("line.overdue")}</span>}
         </>
       }

@@ -2,20 +2,21 @@
 
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, channelTitle, choices, queueTitle, serviceTitle } from "../../staff/choices.ts";
-import { isSupervisor } from "../../staff/index.ts";
+import { duration, isSupervisor } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
+import { limit } from "../../staff/waitLimit.ts";
 import { Button, CloseIcon, Field, SearchIcon, SlidersIcon } from "../../ui/index.tsx";
 import { FILTERS } from "../inbox/entries.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import { toView, view } from "../state/view.ts";
 
-const STATES = ["overdue", "waiting", "active", "wrap_up", "open"] as const;
+const STATES = ["late", "overdue", "waiting", "active", "wrap_up", "open"] as const;
 
 function options(): Record<(typeof FILTERS)[number], { value: string; label: string }[]> {
   const { queues = [], services = [], channels = [], agents = [], units = [] } = choices.value ?? {};
   const hasColleagues = view.value !== "mine" || isSupervisor.value;
   return {
-    state: STATES.map((value) => ({ value, label: t(`status.${value}`) })),
+    state: STATES.map((value) => ({ value, label: t(`status.${value}`, { time: duration(limit.value) }) })),
     queue: queues.map(({ queue }) => ({ value: queue, label: queueTitle(queue) })),
     service: services.map(({ service }) => ({ value: service, label: serviceTitle(service) })),
     channel: [

@@ -6,7 +6,7 @@ import { append } from "./results.ts";
 
 test("the shares of two pages add up, except for a maximum", () => {
   const sum = combine("asa", { numerator: 10_000, denominator: 1 }, { numerator: 130_000, denominator: 1 });
-  expect(shareText(sum, "milliseconds")).toBe("1:10");
+  expect(shareText(sum, "milliseconds")).toBe("1 min 10 s");
   expect(combine("longest_wait", { numerator: 5 }, { numerator: 9 })).toEqual({ numerator: 9 });
   expect(combine("messages", { numerator: 5 }, { numerator: 9 })).toEqual({ numerator: 14 });
 });

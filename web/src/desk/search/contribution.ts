@@ -1,7 +1,8 @@
 /** What one conversation adds to a report's figure, and when. Pure. */
 
 import type { Contribution, MetricInfo } from "../../api/index.ts";
-import { duration, language } from "../../i18n/index.ts";
+import { language } from "../../i18n/index.ts";
+import { duration } from "../../staff/time.ts";
 
 export type Share = Pick<Contribution, "numerator" | "denominator">;
 
@@ -17,7 +18,7 @@ export function combine(metric: string, one: Share, other: Share): Share {
 export function shareText({ numerator, denominator = 1 }: Share, unit: MetricInfo["unit"] | undefined): string {
   const value = numerator / denominator;
   if (!unit || !Number.isFinite(value) || (unit === "count" && value === 1)) return "";
-  if (unit === "milliseconds") return duration(Math.round(value / 1000));
+  if (unit === "milliseconds") return duration(value / 1000);
   const style = unit === "ratio" ? "percent" : "decimal";
   return new Intl.NumberFormat(language.value, { style, maximumFractionDigits: 1 }).format(value);
 }

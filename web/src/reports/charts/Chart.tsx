@@ -77,7 +77,7 @@ export function Chart({ axis, controls, ...props }: ChartProps) {
 }
 
 const HEIGHT = 184;
-const MARGIN = { top: 8, right: 12, bottom: 22, left: 44 };
+const MARGIN = { top: 8, right: 12, bottom: 22, left: 52 };
 const MAX_BAR_WIDTH = 44;
 /** Narrower slots have a dot only where there is no line. */
 const MIN_DOT_SPACING = 12;

@@ -3,7 +3,7 @@ import type { Report } from "../../api/index.ts";
 import { time } from "../../i18n/time.ts";
 import { language } from "../../i18n/translate.ts";
 import { heatOf } from "../../staff/serviceLevel.ts";
-import { change, formatHours, formatInstant, formatInterval, formatShort, formatValue } from "./format.ts";
+import { change, formatInstant, formatInterval, formatShort, formatValue } from "./format.ts";
 import { labelStride, linePath, shade, ticks } from "./scales.ts";
 import { isAllOther, nextOrder, sortRows } from "./table.ts";
 import { judge } from "./verdict.ts";
@@ -16,9 +16,14 @@ afterEach(() => {
 test("values are formatted by kind and language, and a missing value is not zero", () => {
   const samples = () => [formatValue(1765, "count"), formatValue(1312 / 1983, "ratio"), formatValue(4.256, "decimal")];
   expect(samples()).toEqual(["1,765", "66.2%", "4.26"]);
-  expect([0, 29_500, 3_850_000, null].map((value) => formatValue(value, "duration"))).toEqual(["0:00", "0:30", "1:04:10", "–"]);
-  expect([90_000, 5_400_000, 43_200_000].map((value) => formatShort(value, "duration"))).toEqual(["1:30", "1.5 h", "12 h"]);
-  expect([0, 152_000, 1_968_000, 90_000_000].map(formatHours)).toEqual(["0:00:00", "0:02:32", "0:32:48", "25:00:00"]);
+  expect([0, 29_500, 3_850_000, null].map((value) => formatValue(value, "duration"))).toEqual(["0 s", "30 s", "1 h 4 min", "–"]);
+  expect([90_000, 5_400_000, 43_200_000].map((value) => formatShort(value, "duration"))).toEqual(["1.5 min", "1.5 h", "12 h"]);
+  expect([59_600, 152_000, 3_599_600, 90_000_000].map((value) => formatValue(value, "duration"))).toEqual([
+    "1 min",
+    "2 min 32 s",
+    "1 h",
+    "25 h",
+  ]);
   language.value = "de";
   expect(samples()).toEqual(["1.765", "66,2\u00a0%", "4,26"]);
 });

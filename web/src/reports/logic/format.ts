@@ -1,7 +1,9 @@
 /** Figures, changes and dates as text in the page's language. */
 
-import { duration, TIME } from "../../i18n/time.ts";
+import { tStaff } from "../../i18n/staff.ts";
+import { TIME } from "../../i18n/time.ts";
 import { language } from "../../i18n/translate.ts";
+import { duration } from "../../staff/time.ts";
 import type { Bounds, Step } from "./ranges.ts";
 
 /** How a value is shown. Durations are milliseconds, and ratios are fractions. */
@@ -9,6 +11,7 @@ export type Kind = "count" | "duration" | "ratio" | "decimal";
 
 export const MISSING = "–";
 
+const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 
 const formats = new Map<string, unknown>();
@@ -29,18 +32,18 @@ const number = (value: number, digits: number, options: Intl.NumberFormatOptions
 
 export function formatValue(value: number | null, kind: Kind): string {
   if (value === null) return MISSING;
-  if (kind === "duration") return duration(Math.round(value / 1000));
+  if (kind === "duration") return duration(value / 1000);
   if (kind === "ratio") return number(value, 1, { style: "percent" });
   return number(value, kind === "count" ? 0 : 2);
 }
 
-/** A duration that always has hours, for columns in which most values do. */
-export const formatHours = (value: number): string => formatValue(value, "duration").padStart(7, "0:00:00");
-
 /** A short form for axes, targets and the heat map. */
 export function formatShort(value: number, kind: Kind): string {
   if (kind === "ratio") return number(value, 0, { style: "percent" });
-  if (kind === "duration" && value >= HOUR_MS) return `${number(value / HOUR_MS, 0, { maximumFractionDigits: 1 })} h`;
+  if (kind === "duration" && value >= MINUTE_MS) {
+    const [unit, size] = value >= HOUR_MS ? (["hours", HOUR_MS] as const) : (["minutes", MINUTE_MS] as const);
+    return tStaff(`wait.${unit}`, { count: number(value / size, 0, { maximumFractionDigits: value < 10 * size ? 1 : 0 }) });
+  }
   return kind === "duration" ? formatValue(value, kind) : number(value, 0, value < 10_000 ? {} : { notation: "compact" });
 }
 
@@ -106,6 +109,3 @@ export function formatTick(start: number, step: Step, zone: string, isOneDay: bo
 
 /** Day 1 is Monday, as was 1 January 2024. */
 export const weekdayName = (day: number): string => dates("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, day));
-
-/** The unit of a formatted duration's first number. */
-export const durationUnit = (value: number): string => (formatValue(value, "duration").split(":").length > 2 ? "h" : "min");

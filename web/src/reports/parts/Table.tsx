@@ -1,5 +1,6 @@
 /** Tables of figures. */
 
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Button, DownIcon, WarningIcon } from "../../ui/index.tsx";
 import { t } from "../i18n.ts";
@@ -10,12 +11,12 @@ import { Defined } from "./Defined.tsx";
 const PAGE = 100;
 
 /** A value, linked to its conversations if it has any. */
-export function Figure({ cell: { text, href, heat } }: { cell: Cell }) {
+export function Figure({ cell: { text, href, heat }, children = text }: { cell: Cell; children?: ComponentChildren }) {
   const Tag = href ? "a" : "span";
   return (
     <Tag class={`value ${heat ?? ""}`} href={href}>
       {heat && <WarningIcon size="small" />}
-      {text}
+      {children}
       {heat && <span class="unseen">, {t("target.missed")}</span>}
     </Tag>
   );

@@ -1,7 +1,7 @@
 /** The main figures of a tab, each with its change from the previous period. */
 
 import { type Metric, t } from "../i18n.ts";
-import { change, durationUnit, formatShort, formatValue, type Kind } from "../logic/format.ts";
+import { change, formatShort, formatValue, type Kind } from "../logic/format.ts";
 import { judge } from "../logic/verdict.ts";
 import type { View } from "../view.ts";
 import { Defined } from "./Defined.tsx";
@@ -17,6 +17,8 @@ export function Tiles({ view }: { view: View }) {
   );
 }
 
+const withSmallUnits = (text: string) => text.split(/( \D+)/).map((part, at) => (at % 2 ? <small key={at}>{part}</small> : part));
+
 function Tile({ view, metric }: { view: View; metric: Metric }) {
   const { title, definition } = view.column(metric);
   const cell = view.cell(metric, view.data.total, view.totalScope);
@@ -28,8 +30,7 @@ function Tile({ view, metric }: { view: View; metric: Metric }) {
         <Defined definition={definition}>{title}</Defined>
       </dt>
       <dd class="big">
-        <Figure cell={cell} />
-        {kind === "duration" && cell.value !== null && <small> {durationUnit(cell.value)}</small>}
+        <Figure cell={cell}>{kind === "duration" ? withSmallUnits(cell.text) : cell.text}</Figure>
       </dd>
       <dd>
         <Change metric={metric} current={cell.value} previous={view.data.previousTotal?.metrics[metric] ?? null} kind={kind} />

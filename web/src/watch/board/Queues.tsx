@@ -3,9 +3,9 @@
 import type { QueueRow } from "../../api/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { inboxAddress, now, waitTime } from "../../staff/index.ts";
+import { waitOf } from "../../staff/waitLimit.ts";
 import { tWatch } from "../i18n.ts";
 import { worstFirst } from "./board.ts";
-import { waitOf } from "./limit.ts";
 import { useStill } from "./still.ts";
 import { minutes, type Trend } from "./trend.ts";
 

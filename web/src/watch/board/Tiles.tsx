@@ -4,10 +4,10 @@ import type { Board } from "../../api/index.ts";
 import { asked } from "../../staff/address.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { now, waitTime } from "../../staff/index.ts";
+import { type Heat, limit, waitOf } from "../../staff/waitLimit.ts";
 import { tWatch } from "../i18n.ts";
 import { repliesInTime } from "./Backlog.tsx";
 import { isActive, loadOf } from "./board.ts";
-import { type Heat, limit, waitOf } from "./limit.ts";
 import { minutes, type Trend } from "./trend.ts";
 
 export function Tiles({ board, trend }: { board: Board; trend: Trend }) {

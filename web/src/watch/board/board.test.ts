@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Board, QueueRow } from "../../api/index.ts";
+import { heat } from "../../staff/waitLimit.ts";
 import { groups, isActive, worstFirst } from "./board.ts";
-import { heat } from "./limit.ts";
 import { hold } from "./still.ts";
 import { grow, minutes } from "./trend.ts";
 

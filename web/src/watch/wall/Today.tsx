@@ -1,8 +1,8 @@
 /** Today's totals on the wallboard. */
 
 import type { TodayRow } from "../../api/index.ts";
-import { duration, language } from "../../i18n/index.ts";
-import { callStaff } from "../../staff/index.ts";
+import { language } from "../../i18n/index.ts";
+import { callStaff, duration } from "../../staff/index.ts";
 import { useResource } from "../../staff/requests.ts";
 import { heatOf } from "../../staff/serviceLevel.ts";
 import { WarningIcon } from "../../ui/index.tsx";
@@ -40,7 +40,7 @@ export function Today({ queues }: { queues: readonly TodayRow[] }) {
         </div>
         <div data-metric="asa">
           <dt>{tWatch("today.asa")}</dt>
-          <dd>{asaMs === null ? "–" : duration(Math.round(asaMs / 1000))}</dd>
+          <dd>{asaMs === null ? "–" : duration(asaMs / 1000)}</dd>
         </div>
       </dl>
     </section>

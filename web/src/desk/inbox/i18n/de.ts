@@ -87,6 +87,7 @@ const de: InboxTexts = {
   "group.snoozed": "Zurückgestellt",
   "group.follow_up": "Nachzuverfolgen",
   "status.open": "Offen",
+  "status.late": "Wartet über {time}",
   "status.overdue": "Überfällig",
   mentioned: "Erwähnt",
   unread: "Ungelesen",

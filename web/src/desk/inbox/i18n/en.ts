@@ -86,6 +86,7 @@ const en = {
   "group.snoozed": "Snoozed",
   "group.follow_up": "Needs follow-up",
   "status.open": "Open",
+  "status.late": "Waiting over {time}",
   "status.overdue": "Overdue",
   mentioned: "Mentioned",
   unread: "Unread",

@@ -1,9 +1,9 @@
 /** How long people should wait at most: what the supervisor says, kept on this computer, or what the address of a wall screen says. */
 
 import { computed, signal } from "@preact/signals";
-import { asked } from "../../staff/address.ts";
-import { now } from "../../staff/index.ts";
-import { Store } from "../../transport/index.ts";
+import { Store } from "../transport/index.ts";
+import { asked } from "./address.ts";
+import { now } from "./time.ts";
 
 export const LIMITS = [30, 60, 120, 300, 600, 1800];
 
