@@ -174,9 +174,12 @@ class Encryption(unittest.TestCase):
         vault.write("sys/seal")
         node.spawn().wait_for("Vault is sealed").stop()
 
-        site.key = spare
         if released := os.environ.get("RELEASED_BIN"):
+            # With a decision log it waits, and without one it exits.
+            node.spawn(released).wait_for("could be a backup").stop()
+            site.key = {"HOLDFAST_DECISION_LOG__URL": ""}
             self.assertEqual(node.spawn(released).process.wait(60), 1)
+        site.key = spare
         node.spawn().wait_for().stop()
         shutil.rmtree(site.home / "n1")
         shutil.copytree(site.home / "backup", site.home / "n1")
