@@ -9,6 +9,7 @@ use holdfast_encryption::keys::{COPIES_MAX, KeyRow};
 
 use super::{Local, with_store};
 use crate::node::cli::Wrong;
+use crate::node::cli::admin::retry::with_retries;
 use crate::node::cli::schema::owner;
 use crate::node::config::{self, Settings, Vault};
 use crate::node::encryption::{KeySource, Keys, OpenStore, replace_key_row};
@@ -99,7 +100,7 @@ impl Action {
             Self::List => {
                 log.record(Class::Access, &event("encryption_keys_list"), Outcome::Done);
                 print_keys(&row, &used);
-                return Ok(log.flush().await?);
+                return with_retries(|_| true, || async { anyhow::Ok(log.flush().await?) }).await;
             }
             Self::Add(new) => {
                 let copy = new.source(settings)?.wrap(&data_key).await?;
@@ -121,8 +122,11 @@ impl Action {
                 event("encryption_key_remove").object(name)
             }
         };
-        let change = log.begin(event).await?;
-        let is_done = replace_key_row(&*rows, Some(stored), &row).await.map(|swap| swap == Swap::Won);
+        let change = with_retries(|_| true, || async { anyhow::Ok(log.begin(event.clone()).await?) }).await?;
+        let replace = || async { anyhow::Ok(replace_key_row(&*rows, Some(stored.clone()), &row).await?) };
+        // A retry finds the row that an attempt with an unknown outcome has written.
+        let successes = [Swap::Won, Swap::Lost(Some(row.to_bytes()))];
+        let is_done = with_retries(|_| true, replace).await.map(|swap| successes.contains(&swap));
         change.finish(is_done.as_ref().map_or(Outcome::Unknown, |is_done| Outcome::of(*is_done)), None).await;
         ensure!(is_done?, "another command has changed the keys; list them and try again");
         print_keys(&row, &used);
