@@ -13,6 +13,9 @@ import { timeInZone } from "../contribution.ts";
 import { reportZone } from "../search.ts";
 import { Snippets } from "./Snippets.tsx";
 
+const hasAgent = (desk: Desk, session: string): boolean =>
+  desk.isActive(session) || !!desk.board.value?.open.some((row) => row.session === session && row.agent);
+
 /** `contribution` is what the conversation adds to a report's figure. */
 export function FoundRecord({ desk, head, contribution }: { desk: Desk; head: RecordHead; contribution: string | undefined }) {
   const { contact, identity, started, disposition, snippets } = head;
@@ -23,7 +26,10 @@ export function FoundRecord({ desk, head, contribution }: { desk: Desk; head: Re
     result: contribution || resultName(disposition ?? ""),
     snippets: !!snippets?.length && <Snippets snippets={snippets} />,
   };
-  return <EntryRow desk={desk} entry={fromRecord(head)} found={found} />;
+  const entry = fromRecord(head);
+  // In a record, waiting for the survey or a delivery looks the same as wrap-up.
+  const isCompleted = entry.status === "wrap_up" && !hasAgent(desk, head.session);
+  return <EntryRow desk={desk} entry={isCompleted ? { ...entry, status: "closed" } : entry} found={found} />;
 }
 
 export function FoundInteraction({ found: { item, at, contact_name: name, snippets } }: { found: FoundItem }) {
