@@ -47,7 +47,13 @@ test("Cc, forward, compose and the link to an ended chat", async ({ startNode, p
   const ann = await DeskUser.arrive(await person(), node, "ann");
   const { page } = ann;
   await ann.view("Team");
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route("**/v1/sessions/*/channel", (route) => released.then(() => route.continue()));
   await ann.open("Cora Lind");
+  await ann.phase("open");
+  assert.equal(await ann.box().count(), 0, "an email has no composer until its recipients are known");
+  release();
   await ann.button("Remove eve@customer.test").click();
   await ann.button("Add eve@customer.test").waitFor();
   await page.getByLabel("Add an address").fill("Lou Reed <lou@customer.test>");

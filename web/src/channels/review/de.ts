@@ -1,7 +1,7 @@
 /** German texts of the list of unreadable email. */
 
 export default {
-  title: "Nicht lesbare E-Mails: {title}",
+  title: "Nach nicht lesbaren E-Mails suchen: {title}",
   help: "Öffnen Sie diese in einem Mailprogramm. Was Sie dort verschieben oder löschen, verschwindet aus der Liste.",
   none: "Es gibt nichts zu prüfen.",
   loading: "Das Postfach wird geprüft …",

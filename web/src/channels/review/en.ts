@@ -1,7 +1,7 @@
 /** English texts of the list of unreadable email. */
 
 export default {
-  title: "Unreadable email: {title}",
+  title: "Check for unreadable email: {title}",
   help: "Open these in a mail program. To remove one from this list, move or delete it there.",
   none: "There is nothing to check.",
   loading: "Checking the mailbox…",

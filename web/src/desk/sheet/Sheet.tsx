@@ -1,13 +1,13 @@
 /** The open conversation: what was said, what is on its way, and where the next word is written. */
 
 import { useEffect } from "preact/hooks";
-import type { ProblemDetails } from "../../api/index.ts";
+import type { ProblemDetails, SessionChannel } from "../../api/index.ts";
 import { bareAddress, ChannelBadge, describeMessageWrite, StaffTimeline, useSessionChannel } from "../../channels/index.ts";
 import { Pending, TypingIndicator, Uploads } from "../../conversation/index.ts";
 import { clockTime, dayAndTime, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { asked } from "../../staff/address.ts";
-import { availableTags, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { availableTags, channelOf, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { isLeftMessage } from "../../staff/deferral.ts";
 import { describeWithNames } from "../../staff/describe.ts";
 import { asOf, isCurrent, now, waitTime } from "../../staff/index.ts";
@@ -17,6 +17,7 @@ import { Button, EyeOffIcon, MailIcon, OfflineIcon, WarningIcon } from "../../ui
 import { colleagueErrorText } from "../collaboration/invitees.ts";
 import { InviteDialog, Matches, ParkDialog, Routing, Translation } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
+import { tInbox } from "../inbox/i18n.ts";
 import { Thread } from "../parking/Thread.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
@@ -118,12 +119,19 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
         </StaffTimeline>
       )}
       <Notices desk={desk} one={one} />
-      {phase === "open" ? <Write desk={desk} one={one} name={name} channel={channel} /> : <Done desk={desk} one={one} />}
+      {phase === "open" ? <WriteWhenReady desk={desk} one={one} channel={channel} /> : <Done desk={desk} one={one} />}
       {serves && one.dialog.value === "invite" && <InviteDialog one={one} onClose={closeDialog} />}
       {serves && one.dialog.value === "park" && <ParkDialog one={one} onClose={closeDialog} />}
       {one.dialog.value === "routing" && <Routing session={one.session} name={name} onClose={closeDialog} />}
     </section>
   );
+}
+
+/** An email has other keys and further recipients, so its composer waits for the channel. */
+function WriteWhenReady({ desk, one, channel }: { desk: Desk; one: Conversation; channel: SessionChannel | null | undefined }) {
+  const mayBeEmail = (channelOf(one.facts.value.channel)?.kind ?? "email") === "email";
+  if (channel === undefined && mayBeEmail) return <p class="done">{tInbox("loading")}</p>;
+  return <Write desk={desk} one={one} name={one.name} channel={channel ?? null} />;
 }
 
 /** The timeline follows its end, which would show only the signature of a long email. */
