@@ -2,25 +2,30 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use crate::center::Service;
 use crate::contact::Policy;
 use crate::edge::ApiState;
 use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::{Code, Problem};
-use crate::session::event::Actor;
+use crate::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
 use crate::shard::api::{Principal, RequestError};
 use crate::store::contacts::{HistoryEntry, HistoryQuery};
 use crate::types::{PartyId, Role, Seq, SessionId};
 
 /// How many of a contact's newest conversations are checked.
 const CHECKED: usize = 10;
+/// How long a closed chat is offered for its unread reply, in milliseconds.
+const UNREAD_KEPT: u64 = 30 * 86_400_000;
+/// How many of its last events are searched for that reply.
+const TAIL: usize = 100;
 /// The party that a conversation's identity belongs to.
 const CREATOR: PartyId = PartyId(1);
 
 impl ApiState {
-    /// The newest open chat that was created with this verified subject, and its last event. A contact link is
-    /// not enough, because staff can merge contacts.
+    /// The newest open chat that was created with this verified subject, or else a closed one with an unread reply,
+    /// and its last event. A contact link is not enough, because staff can merge contacts.
     pub(crate) async fn current_session(
         &self,
         (name, service): (&str, &Service),
@@ -42,24 +47,52 @@ impl ApiState {
         candidates.retain(|(head, _)| {
             head.service == name && head.identity.as_deref() == Some(subject) && head.channel.is_none()
         });
-        candidates.retain(|(head, _)| head.ended.is_none());
-        candidates.sort_by_key(|(head, _)| Reverse(head.started));
+        let (newest, now) = (candidates.iter().map(|(head, _)| head.started).max(), self.runtime.now());
+        candidates.retain(|(head, _)| {
+            head.ended.is_none_or(|ended| Some(head.started) == newest && now.since(ended) < UNREAD_KEPT)
+        });
+        candidates.sort_by_key(|(head, _)| (head.ended.is_some(), Reverse(head.started)));
         for (head, contact) in candidates {
             let Some(link) = reader.link(head.id).await.map_err(unavailable)? else { continue };
-            if contact.block(&reader.conversation(&head), &link, self.runtime.now()).is_some() {
+            if contact.block(&reader.conversation(&head), &link, now).is_some() {
                 return Ok(None);
             }
             let who = Principal { by: Actor::Party(CREATOR), roles: Vec::new(), units: Vec::new() };
-            let summary = match self.sessions().summary(who, head.id).await {
+            let summary = match self.sessions().summary(who.clone(), head.id).await {
                 Err(RequestError::Refused(_)) => continue,
                 other => other?,
             };
-            let is_present =
-                summary.parties.iter().any(|party| party.id == CREATOR && party.role == Role::Customer);
-            if is_present && summary.head.ended.is_none() {
+            let continues = if summary.head.ended.is_none() {
+                summary.parties.iter().any(|party| party.id == CREATOR && party.role == Role::Customer)
+            } else {
+                let from = Seq((summary.seq.0 + 1).saturating_sub(TAIL as u64));
+                let tail = self.sessions().page(who, head.id, from, TAIL).await?;
+                ends_unread(&tail.events)
+            };
+            if continues {
                 return Ok(Some((head.id, summary.seq)));
             }
         }
         Ok(None)
     }
+}
+
+/// Whether staff or a timer closed the chat after a message that its customer has neither read nor answered.
+fn ends_unread(events: &[Arc<Event>]) -> bool {
+    let mut is_unread = false;
+    for event in events {
+        let is_own = event.by == Actor::Party(CREATOR);
+        match event.what {
+            EventKind::Left { party: CREATOR, reason: LeaveReason::Own | LeaveReason::Removed, .. } => {
+                return false;
+            }
+            EventKind::Closed { .. } => return is_unread && !is_own,
+            EventKind::Message { .. } | EventKind::Notice(Notice::File { .. } | Notice::Url(_)) => {
+                is_unread = !is_own
+            }
+            EventKind::Notice(Notice::Read(_)) => is_unread &= !is_own,
+            _ => {}
+        }
+    }
+    is_unread
 }

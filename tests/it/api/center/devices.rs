@@ -86,6 +86,28 @@ async fn an_identity_opens_only_its_own_newest_open_chat() {
     assert_eq!(current(&node, "bank", "alice").await, Value::Null);
 }
 
+#[tokio::test]
+async fn a_closed_chat_opens_only_for_a_reply_that_its_customer_has_not_seen() {
+    let node = Plan::new().center(&center()).start().await;
+    let sue = Agent::sign_in(&node, "sue").await;
+    for (subject, has_seen) in [("alice", false), ("bob", true)] {
+        let customer = chat(&node, subject).await;
+        let path = |act: &str| format!("/v1/sessions/{}/{act}", customer.session);
+        sue.ask("POST", &path("join")).json(&json!({"as": "supervisor"})).send().await.good();
+        sue.ask("POST", &path("messages")).json(&json!({"text": "Refunded"})).send().await.good();
+        if has_seen {
+            customer.send("m1", "Thanks").await.good();
+        }
+        sue.ask("POST", &path("close")).json(&json!({})).send().await.good();
+        let found = current(&node, "bank", subject).await;
+        assert_eq!(found.is_null(), has_seen, "{subject}");
+        if let Some(token) = found["token"].as_str() {
+            let events = Customer::known(&node, &customer.session, 1, token).events().await;
+            assert!(events.iter().any(|event| event["text"] == "Refunded"));
+        }
+    }
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_verifies_the_identity_behind_an_edge() {
     let inner = InProcess::start().await;

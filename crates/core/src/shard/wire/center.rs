@@ -61,7 +61,7 @@ nested!(Peer: Appearance, Gms, Hours, PublicPush, Upstream);
 
 /// Older releases read only the default greeting (6), so translations have their own key (16).
 impl Row<Peer> for PublicService {
-    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 113, 114, 119, 220]);
+    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 113, 114, 119, 140, 220]);
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(1, &self.name);
