@@ -178,6 +178,20 @@ test("a customer continues on a second device", async ({ tab, person }) => {
   await phone.sees("secret question");
 });
 
+test("an ended chat gives way to the next one from another device", async ({ tab, person }) => {
+  await aliceChats(tab);
+  await tab.inFrame(async () => {
+    const { session, token } = JSON.parse(localStorage.getItem("holdfast.visit.help"));
+    const headers = { Authorization: `Bearer ${token}`, "Content-Type": "application/json" };
+    await fetch(`/v1/sessions/${session}/close`, { method: "POST", headers, body: "{}" });
+  });
+  const phone = new Tab(await person(), tab.site);
+  await phone.go(ALICE, OPEN);
+  await phone.start("next question");
+  await tab.go(ALICE, OPEN);
+  await tab.sees("next question");
+});
+
 test("a guest can start a chat while a customer's is hidden", async ({ tab }) => {
   await tab.page.clock.install();
   await aliceChats(tab);

@@ -89,6 +89,41 @@ test("a creation that completes after a reset in another tab stores nothing", as
   expect(JSON.stringify(localStorage)).not.toContain("secret");
 });
 
+test.each([
+  ["is open", { state: "online", parties: [{ party: 1 }] }, 200, "", "s"],
+  ["is closed", { state: "offline" }, 200, "", "next"],
+  ["was left", { state: "online", parties: [] }, 200, "", "next"],
+  ["has an invalid token", {}, 401, "", "next"],
+  ["is unavailable", {}, 503, "", "s"],
+  ["has unsent text", { state: "offline" }, 200, "Hello", "s"],
+])("resume chooses between another device's chat and a stored one that %s", async (_, body, status, text, session) => {
+  const identity = () => jwt("alice");
+  const chat = await client({ identity }).start();
+  if (text) chat.send(text);
+  fetch.mockImplementation(async (url) =>
+    `${url}`.endsWith("current") ? Response.json({ session: "next", expires_at: "2999-01-01" }) : Response.json(body, { status }),
+  );
+  expect((await client({ identity }).resume())?.session).toBe(session);
+});
+
+test("a guest's resume disconnects the customer's chat", async () => {
+  const identity = vi.fn(() => jwt("alice"));
+  const own = client({ identity });
+  const chat = await own.start();
+  identity.mockReturnValue("");
+  await own.resume();
+  expect(chat.getSnapshot().connection).toBe("ended");
+});
+
+test("a message after a reset is rejected", async () => {
+  const own = client();
+  const chat = await own.start();
+  await own.reset();
+  chat.send("Hello");
+  await advance();
+  expect(chat.getSnapshot().outbox).toMatchObject([{ state: "refused" }]);
+});
+
 test("one tab never forgets what another has begun", async () => {
   const old = await client().start();
   await client().start();

@@ -8,7 +8,10 @@ import { hedged } from "./hedge.ts";
 import { Network, type NetworkOptions, Problem, withRetry } from "./http.ts";
 import { type AsyncStorage, Store, type SyncStorage } from "./store.ts";
 import { subjectHash } from "./subject.ts";
+import type { OutboxEntry } from "./thread.ts";
 import { type Created, enter, isCreated, type Start, type Visit } from "./visit.ts";
+
+const LOOKUP_TIMEOUT_MS = 3000;
 
 type Token = string | null | undefined;
 
@@ -93,13 +96,19 @@ export class Client {
     return this.create(visit);
   }
 
-  /** The stored conversation, or else the one that a signed-in customer has open on another device. */
-  async resume(): Promise<Conversation | null> {
+  /**
+   * The stored conversation. If there is none or it has ended, a signed-in customer gets the one that is open on
+   * another device. `preferStored` skips the request that checks for the end.
+   */
+  async resume({ preferStored = false } = {}): Promise<Conversation | null> {
     let identity = await this.identify();
     const { service, identity: sign } = this.options;
     const [visit, subject] = [this.stored, hashOf(identity)];
     this.unregister();
-    if (visit?.subject && sign && !identity) return null;
+    if (visit?.subject && sign && !identity) {
+      this.stop();
+      return null;
+    }
     if (visit && !isCreated(visit)) return this.create(visit);
     if (identity && (!visit || Date.parse(visit.expires_at) < Date.now())) {
       const found = await this.retry(async (isRetry) => {
@@ -111,6 +120,16 @@ export class Client {
       });
       if (this.stored?.key !== visit?.key) return this.resume();
       if (found) return this.open({ key: this.network.uid(), ...visit, subject }, found);
+    } else if (identity && visit && !preferStored) {
+      const isCurrent = this.watch();
+      // The stored conversation must also open without a network.
+      const found = await this.findSuccessor(visit, identity).catch(() => null);
+      if (!isCurrent()) cancel();
+      // Unsent text stays visible in its own conversation until the customer discards it.
+      const outbox = this.store.keys(`session.${visit.session}.out.`).map((key) => this.store.get<OutboxEntry>(key));
+      const losesText = found?.session !== visit.session && outbox.some((entry) => entry?.frame?.text);
+      if (found && !losesText && this.stored?.token === visit.token) return this.open({ ...visit, subject }, found);
+      if (JSON.stringify(this.stored) !== JSON.stringify(visit)) return this.resume({ preferStored: true });
     }
     // An anonymous conversation belongs to the first customer who signs in.
     return visit && this.open({ ...visit, subject: subject || visit.subject });
@@ -215,6 +234,17 @@ export class Client {
     const { stored } = this;
     if (identity && stored && stored.subject !== "" && stored.subject !== hashOf(identity)) await this.reset();
     return identity;
+  }
+
+  /** The customer's open conversation, if this one is over for them. Only that lookup counts as a creation. */
+  private async findSuccessor({ session, token, party }: Created, identity: string) {
+    const timeoutMs = LOOKUP_TIMEOUT_MS;
+    const isOpen = await this.call("GET /v1/sessions/{session}", { token, path: { session }, timeoutMs }).then(
+      ({ state, parties }) => state === "online" && parties.some((present) => present.party === party),
+      (problem: Problem) => problem.retryable,
+    );
+    const body = { service: this.options.service, identity };
+    return isOpen ? null : this.call("POST /v1/sessions/current", { body, timeoutMs });
   }
 
   /** A newer identity of the same customer. The callback may fail in the outage that caused the retry. */

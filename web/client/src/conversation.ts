@@ -142,7 +142,7 @@ export class Conversation {
   send(text: string, more?: Pick<SendOp, "answer" | "reply_to">): string {
     const { thread } = this.transcript;
     const id = thread.post({ op: "send", text, ...more });
-    if (this.isStopped && this.ended === "over") thread.end();
+    if (this.isStopped && (this.ended === "over" || this.ended === "reset")) thread.end();
     return id;
   }
 

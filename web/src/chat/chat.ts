@@ -199,12 +199,15 @@ export class Chat {
       this.request.value = "connecting";
     }
     try {
-      const conversation = await (fields ? own.start(fields) : own.resume());
+      const conversation = await (fields ? own.start(fields) : own.resume({ preferStored: true }));
       if (!conversation || this.client !== own) return;
       if (creating) this.pages.created(conversation.session, creating.data?.["customer.page"] ?? "");
       else if (!stored) this.text.value ||= this.question.value;
       if (creating || !stored) this.question.value = "";
       this.open(conversation);
+      // The stored chat appears at once, but may have ended while another device began the next.
+      const next = stored && !creating && known.peek().token && (await own.resume());
+      if (next && next !== conversation && this.client === own) this.open(next);
     } catch (problem) {
       if (this.client !== own || !creating) return;
       // The form is there again, with everything that was in it, unless its customer has signed out.
