@@ -10,7 +10,8 @@ import { until } from "../support/node.mjs";
 
 const CLIENTS = Number(process.argv[3] ?? 200);
 const PATIENCE_MS = 180_000;
-const texts = (events, from) => events.filter(({ type, text }) => type === "message" && text.startsWith(from)).map(({ text }) => text);
+const texts = (events, from) =>
+  events.filter(({ type, text }) => type === "message" && text.startsWith(from)).map(({ text }) => text);
 
 await Cluster.run(SHOP, async (cluster) => {
   const { nodes } = cluster;
@@ -55,5 +56,7 @@ await Cluster.run(SHOP, async (cluster) => {
       assert.deepEqual({ customer: texts(events, "customer"), staff: texts(events, "staff") }, sent);
     }
   }
-  console.log(`${CLIENTS} clients, ${CLIENTS * (sent.customer.length + sent.staff.length)} messages: none lost, duplicated or reordered`);
+  console.log(
+    `${CLIENTS} clients, ${CLIENTS * (sent.customer.length + sent.staff.length)} messages: none lost, duplicated or reordered`,
+  );
 });

@@ -16,8 +16,16 @@ const ROOT = path.join(import.meta.dirname, "../../..");
 
 test("the manual's examples chat from another origin", async ({ startNode, person }) => {
   const node = await startNode(SHOP);
-  const manual = readFileSync(`${ROOT}/docs/integration/client-library.md`, "utf8").replaceAll("https://chat.example.com", node.public);
-  const [html, jsx] = ["html", "jsx"].map((kind) => manual.split("```").find((block) => block.startsWith(kind)).slice(kind.length));
+  const manual = readFileSync(`${ROOT}/docs/integration/client-library.md`, "utf8").replaceAll(
+    "https://chat.example.com",
+    node.public,
+  );
+  const [html, jsx] = ["html", "jsx"].map((kind) =>
+    manual
+      .split("```")
+      .find((block) => block.startsWith(kind))
+      .slice(kind.length),
+  );
   for (const example of [html, jsx]) assert.ok(example.trim().split("\n").length < 40);
   const { build } = await import("esbuild");
   const { outputFiles } = await build({
@@ -30,7 +38,9 @@ test("the manual's examples chat from another origin", async ({ startNode, perso
     write: false,
   });
   const react = `<!doctype html><div id="root"></div><script type="module">${outputFiles[0].text}</script>`;
-  const site = http.createServer(({ url }, response) => response.setHeader("Content-Type", "text/html").end(url === "/react" ? react : html));
+  const site = http.createServer(({ url }, response) =>
+    response.setHeader("Content-Type", "text/html").end(url === "/react" ? react : html),
+  );
   const [origin, page] = [await listen(site), await person()];
   for (const name of ["plain", "react"]) {
     await page.goto(`${origin}/${name}`);
@@ -53,13 +63,16 @@ test("the manual's examples chat from another origin", async ({ startNode, perso
 
 test("an app starts a verified chat, and its device is notified", async ({ startCluster, person }) => {
   const gateway = http.createServer();
-  const cluster = await startCluster(`${SHOP}identity_key = "${KEY}"\ntimers.absent_after = "1s"\n[push.custom]\nurl = "${await listen(gateway)}"\n`);
+  const cluster = await startCluster(
+    `${SHOP}identity_key = "${KEY}"\ntimers.absent_after = "1s"\n[push.custom]\nurl = "${await listen(gateway)}"\n`,
+  );
   const page = await person({ width: 390, height: 780 });
   await page.addInitScript(() => {
     window.heard = [];
     window.HoldfastHost = { postMessage: (text) => window.heard.push(JSON.parse(text)) };
   });
-  const hears = (message) => expect.poll(() => page.evaluate(() => window.heard)).toContainEqual(expect.objectContaining(message));
+  const hears = (message) =>
+    expect.poll(() => page.evaluate(() => window.heard)).toContainEqual(expect.objectContaining(message));
   const send = (holdfast, more) => page.evaluate((message) => postMessage(message, location.origin), { holdfast, ...more });
   const pushRequest = (method) => page.waitForResponse((response) => response.request().method() === method && response.ok());
   const open = async () => {

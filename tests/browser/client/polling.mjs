@@ -6,7 +6,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 const [url, folder, flaw] = process.argv.slice(2);
 const file = `${folder}/state`;
-const state = existsSync(file) && flaw !== "forgets the session" ? JSON.parse(readFileSync(file)) : { key: randomUUID(), outbox: [] };
+const state =
+  existsSync(file) && flaw !== "forgets the session" ? JSON.parse(readFileSync(file)) : { key: randomUUID(), outbox: [] };
 if (flaw === "forgets the outbox") state.outbox = [];
 let from = 0;
 
@@ -36,7 +37,10 @@ async function retry(build) {
 }
 
 save();
-Object.assign(state, await retry(() => ["", { service: "drill" }, { "Idempotency-Key": flaw === "changes the key" ? randomUUID() : state.key }]));
+Object.assign(
+  state,
+  await retry(() => ["", { service: "drill" }, { "Idempotency-Key": flaw === "changes the key" ? randomUUID() : state.key }]),
+);
 for (;;) {
   for (save(); state.outbox.length; save()) {
     await retry((status) => {
@@ -45,7 +49,9 @@ for (;;) {
     });
     state.outbox.shift();
   }
-  const page = await retry((status) => [`/${state.session}/events?wait=5&from=${flaw === "reads from the start" && status === 0 ? 0 : from}`]);
+  const page = await retry((status) => [
+    `/${state.session}/events?wait=5&from=${flaw === "reads from the start" && status === 0 ? 0 : from}`,
+  ]);
   from = page.next;
   for (const { type, by, text } of flaw === "reorders" ? page.events.reverse() : page.events) {
     if (type === "message" && by !== state.party) state.outbox.push({ id: randomUUID(), text, after: from });
