@@ -25,7 +25,7 @@ pub struct Body {
     pub text: String,
     /// The lines that are neither quoted nor a signature, counted from 0; `None` if nothing is folded.
     pub new_lines: Option<Range<usize>>,
-    /// Those of them above a signature or a legal notice that is shown; `None` if there is neither.
+    /// Those of them above a signature, a legal notice or a quote that is shown; `None` if there is none.
     pub main_lines: Option<Range<usize>>,
     pub files: Vec<Attachment>,
     /// The email that it forwards, inline or attached, and then those within that one.
@@ -42,6 +42,8 @@ pub struct Attachment {
     pub is_inline: bool,
     /// Whether it is an email in any form, such as a `winmail.dat`. Its name has the matching extension.
     pub is_container: bool,
+    /// Whether files were unpacked from it. They follow it in the list.
+    pub has_files: bool,
     pub location: FileLocation,
 }
 
@@ -77,8 +79,13 @@ impl Body {
             Collector { concerns_account: headers.concerns_account(), ..Collector::default() };
         collector.visit(root, true)?;
         let text = collector.whole_text();
-        let new_lines = quotes::new_lines(&text, headers).filter(|_| collector.appendix.is_empty());
-        let main_lines = quotes::main_lines(&text, new_lines.clone(), headers);
+        let mut new_lines = quotes::new_lines(&text, headers).filter(|_| collector.appendix.is_empty());
+        let mut main_lines = quotes::main_lines(&text, new_lines.clone(), headers);
+        // Staff then see everything. A flow still reads a choice above the quote, but thanks could end the
+        // conversation unseen.
+        if let Some(above) = new_lines.take_if(|new| quotes::may_end_with_answer(&text, new.end)) {
+            main_lines = Some(main_lines.unwrap_or(above)).filter(|main| quotes::is_choice(&text, main));
+        }
         let forwards = collector.forwards(headers, &text);
         Ok(Self { text, new_lines, main_lines, forwards, files: collector.files })
     }
@@ -190,6 +197,7 @@ impl Collector {
             size: content.len(),
             is_inline: part.mime.starts_with("image/") && !is_attached(part),
             is_container: container.is_some(),
+            has_files: !files.is_empty(),
             location: FileLocation { range, digest: digest(&[&content]), encoding },
         });
         for file in own.into_iter().chain(files) {

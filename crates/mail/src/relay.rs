@@ -26,6 +26,15 @@ const PUBLIC_PROVIDERS: &str = "gmail googlemail outlook hotmail live msn yahoo 
     qq 163 126 naver daum orange wanadoo free sfr laposte libero virgilio seznam wp onet bluewin \
     btinternet comcast att verizon uol bol rediffmail";
 
+// These read a field's label in lower case, without spaces.
+pattern!(
+    NAME_FIELD = "^(your|full|first|last|customer|contact|ihr|dein|vor|nach|votre|tu|su|uw)?(name|nom|nombre|nome|naam|namn|navn|imię|имя)$|^from$"
+);
+pattern!(EMAIL_FIELD = "^.{0,10}(mail|courriel|correo|e-post|почта)[^@]{0,12}$");
+pattern!(
+    MESSAGE_FIELD = "^(your|ihre?|deine|votre|tu|su|uw)?(message(body)?|comments?(ormessage)?|question|[ei]nquiry|request|\
+                     details|description|nachricht|anliegen|mensaje|mensagem|messaggio|bericht|meddelande|wiadomość|сообщение)$"
+);
 pattern!(DOMAIN_NAME = r"@([^.]+)(\.com?)?\.[^.]+$");
 pattern!(
     NO_REPLY = r"(?i)^([^@]*[-_.+])?(no|do[-_.]?not|dont)[-_.]?reply|@no-?reply\.|^(ne.?pas.?repondre|(nicht|keine).?antwort|na?o.?respond|non.?rispond)"
@@ -126,6 +135,25 @@ fn is_among(word: &str, words: &str) -> bool {
 }
 
 impl Body {
+    /// Whether its new text has the fields of a contact form. A signature has no field for a message, and does not
+    /// start the text.
+    #[must_use]
+    pub fn has_form_fields(&self) -> bool {
+        let text = self.new_text();
+        let names = text.lines().filter_map(|line| line.trim().split([':', '：', '\t']).next());
+        let names: Vec<String> = names
+            .filter(|it| !it.is_empty())
+            .map(|it| it.replace(['*', ' ', '\u{a0}'], "").to_lowercase())
+            .collect();
+        let find = |field: &regex::Regex| names.iter().position(|name| field.is_match(name));
+        match (find(&NAME_FIELD), find(&EMAIL_FIELD), find(&MESSAGE_FIELD)) {
+            (Some(_), _, Some(_)) => true,
+            (None, Some(email), Some(message)) => email < message,
+            (Some(name), Some(email), None) => name.min(email) == 0,
+            _ => false,
+        }
+    }
+
     /// The addresses in fields such as `Email:`, where a contact form without `Reply-To` names its user.
     #[must_use]
     pub fn form_senders(&self) -> Vec<Sender> {

@@ -46,9 +46,11 @@ impl FileHost for ChannelFiles {
 
 async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingFile) -> Result<(), Problem> {
     let files = store(shared)?;
-    let mut ground =
-        Ground::new(shared, &shared.sessions().summary(principal(Actor::System), download.session).await?);
-    ground.rules = email::file_rules(ground.rules, &download.media);
+    let summary = shared.sessions().summary(principal(Actor::System), download.session).await?;
+    let (mut ground, center) = (Ground::new(shared, &summary), shared.center());
+    if center.services.get(&summary.head.service).is_some_and(|service| center.features(service).inbox) {
+        ground.rules = email::file_rules(ground.rules, &download.media);
+    }
     let given_name = incoming.name.as_deref().and_then(plain_name);
     let file = NewFile {
         who: principal(download.sender.clone()),

@@ -64,7 +64,7 @@ pub(in crate::outbound) async fn send(
     let email = Email {
         by: mail.clone(),
         to: notification.target.address.clone(),
-        subject: service.localized(ServiceText::ResumeSubject, language).to_owned(),
+        subject: subject(center, service, mail, language),
         text: String::new(),
         transcript,
     };
@@ -78,6 +78,17 @@ pub(in crate::outbound) async fn send(
     match deliver(shared, &email, reply_to.map(|mailbox| &mailbox.mail), (&id, links.as_ref(), body)).await {
         Ok(()) => Outcome::Sent(Sent::default()),
         Err(failure) => outcome(&failure),
+    }
+}
+
+/// A reply names the business. The customer's own words could be spam for an address that is not theirs.
+fn subject(center: &Center, service: &Service, mail: &Mail, language: &str) -> String {
+    let is_reply = center.features(service).inbox && !service.is_customized(ServiceText::ResumeSubject);
+    let title = service.title.clone().or_else(|| super::sender(mail).ok()?.name);
+    let title = title.or_else(|| Some(center.units.get(&service.unit)?.title.clone()));
+    match title.filter(|title| is_reply && !title.is_empty()) {
+        Some(title) => format!("Re: {title}"),
+        None => service.localized(ServiceText::ResumeSubject, language).to_owned(),
     }
 }
 

@@ -76,8 +76,9 @@ class Content(unittest.TestCase):
             message.add_attachment(openssl(options, bytes(content)), "application", "pkcs7-mime")
         servers.send("help", message)
         session = node.session("packer")
-        names = [it["name"] for it in node.wait(session, 4, kind="file")]
-        self.assertCountEqual(names, ["packed.txt", "message.eml", "inner.txt", "smime.p7m"])
+        until("the downloads", lambda: servers.count("help") == 0)
+        names = [it["name"] for it in node.wait(session, 2, kind="file")]
+        self.assertCountEqual(names, ["packed.txt", "inner.txt"], "without inbox, no further type is allowed")
         self.assertRegex(node.texts(session)[0], "(?s)^canary signed.*From: carrier@.*canary attached")
         subject = {"contact_id": node.wait(session, type="identified")[0]["contact_id"]}
         with zipfile.ZipFile(io.BytesIO(node.call("/v1/admin/access-exports", subject))) as export:

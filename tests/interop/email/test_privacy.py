@@ -192,6 +192,9 @@ RELAYS = {
     "listed": lambda it: compose("form@shop.test", "Question", dmarc="none", Reply_To=it),
     "field": lambda it: compose("form@shop.test", f"Name: Cora\nE-Mail: {it}\n\nQuestion"),
     "plain": lambda it: compose("form@shop.test", f"Your email address\n{it}\n\nQuestion"),
+    "site": lambda it: compose("wordpress@shop.test", f"Name: Cora\nEmail: {it}\nMessage: Question"),
+    "host": lambda it: compose("www-data@host.test", f"Email: {it}\nMessage: Question"),
+    "shape": lambda it: compose("info@www.shop.test", f"Neu\n\nName: Cora\nE-Mail: {it}\nNachricht:\nQuestion"),
     "own": lambda it: compose("greet@shop.test", "Question", Reply_To=f"help@shop.test, {it}"),
     "group": lambda it: posted("greet@shop.test", "greet@shop.test", X_Original_From=f"Cora <{it}>"),
     "list": lambda it: posted("all@x.test", "all@x.test", X_Original_Sender=it, Reply_To="all@x.test"),
@@ -240,6 +243,19 @@ class Origins(unittest.TestCase):
         for address in ("unverified:eve@shop.test", "max@shop.test", "ben@gmx.test", "ida@shop.test"):
             node.session(address)
 
+    def test_an_employee_with_an_email_line_is_no_form(self):
+        texts = [
+            "My printer is broken.\n\nName: Uma\nEmail: sales@shop.test\nPhone: 123",
+            "Question: who repairs it?\n\nUma\nEmail: uma@customer.test",
+            "Name: Uma\nEmail: uma@shop.test\nMessage: Still broken",
+        ]
+        deliver(*(compose("uma@shop.test", it) for it in texts), mailbox="help")
+        self.assertCountEqual(node.texts(node.session("uma@shop.test")), texts)
+
+    def test_the_user_in_a_notice_of_our_site_gets_no_automatic_reply(self):
+        deliver(compose("wordpress@shop.test", "New user\n\nUsername: reg\nEmail: reg@customer.test"))
+        node.wait(node.session("unverified:reg"), outcome="skipped")
+
     def test_a_comment_below_a_quoted_forward_is_a_note(self):
         text = "> From: low@customer.test\n> Subject: Order\n>\n> Question\n\nA nuisance"
         deliver(compose(STAFF, text, "Fwd: Order"))
@@ -257,6 +273,8 @@ class Origins(unittest.TestCase):
             found = [it for it, to in node.addresses_by_session().items() if to and to.endswith(sender)]
             return found if len(found) == count else None
 
+        deliver(*(compose("web1@shop.test", f"Name: {it}\nEmail: none\nMessage: Hi") for it in "AB"))
+        until("a conversation for each", lambda: sessions("web1@shop.test", 2))
         for sender, mailbox in (("form@shop.test", "greet"), ("no-reply@relay.test", "help")):
             deliver(*[compose(sender, "One"), compose(sender, "Two")] * 2, mailbox=mailbox)
             found = until(sender, lambda sender=sender: sessions(sender, 2))

@@ -26,6 +26,15 @@ inbox = true
 leave_message = true
 timers.absent_after = "1s"
 timers.leave_after = "2s"
+[privacy]
+retention_delay = "0s"
+[service.brief]
+unit = "demo"
+queue = "support"
+async = true
+inbox = true
+keep = "1s"
+files.types = ["text/plain"]
 [service.polite]
 unit = "demo"
 queue = "support"
@@ -39,16 +48,20 @@ greeting = "We have your email."
 
 def setUpModule():
     global servers, node, customers, ann
-    servers = unittest.enterModuleContext(MailServers(["help", "polite", "plain"]))
+    servers = unittest.enterModuleContext(MailServers(["help", "polite", "plain", "slow"]))
     tables = TABLES.replace("PORT", str(servers.ports["smtp"]))
     keys = {"signature": "{{ agent }} at Shop", "forms": ["form@shop.test"], "rate": 100}
     tables += channel(servers, "help", service="team", **keys)
     tables += channel(servers, "polite", service="polite", send_delay="500ms", rate=100)
     tables += channel(servers, "plain", service="team", authentication_server=None)
+    tables += channel(servers, "slow", service="brief", send_delay="3s", **keys)
     node, customers = unittest.enterModuleContext(Node(servers, tables)), Customers(servers)
-    ann = node.call("/v1/sign-in", {"agent": "ann", "password": "holdfast-demo", "device": "test"}, None)[
-        "token"
-    ]
+    ann = sign_in("ann")
+
+
+def sign_in(agent):
+    body = {"agent": agent, "password": "holdfast-demo", "device": "test"}
+    return node.call("/v1/sign-in", body, None)["token"]
 
 
 def deliver(*messages, mailbox="help"):
@@ -123,6 +136,27 @@ class Threads(unittest.TestCase):
         self.assertEqual(start(compose("two", "Which room?", parent=late)), find("It is extended"))
         self.assertEqual(len(customers.emails("two")), 3, "nobody is told that no agent is available")
 
+    def test_different_authors_do_not_share_an_email(self):
+        session, ben = start(compose("authors", "Who helps?"), "slow"), sign_in("ben")
+        node.act(session, "messages", text="From a program")
+        node.act(session, "messages", ann, text="From Ann")
+        node.act(session, "messages", ben, text="From Ben")
+        self.assertEqual(text_of(received("authors", "From a program")).count("From"), 1)
+        for name in ("Ann", "Ben"):
+            self.assertEqual(text_of(received("authors", f"From {name}")), f"From {name}\n\n-- \n{name} at Shop")
+
+    def test_only_the_default_types_admit_an_email_as_a_file_and_never_with_a_rejected_file(self):
+        page = "<html>Lost</html>"
+        for mailbox, kept in (("help", ["saved.msg", "page.eml"]), ("slow", [])):
+            message = attach(compose("files", f"Files for {mailbox}"), b"\xd0\xcf\x11\xe0\0\0", "saved.msg")
+            attach(message, b"MZ\x90\0" + bytes(200), "program.eml")
+            message.add_attachment(compose("carrier", page), filename="page.eml")
+            message.add_attachment(attach(compose("carrier", page), b"PK\3\4" + bytes(60), "packed.zip"))
+            message.replace_header("From", f"files-{mailbox}@customer.test")
+            deliver(message, mailbox=mailbox)
+            files = node.events(node.session(f"files-{mailbox}"), kind="file")
+            self.assertCountEqual([it["name"] for it in files], kept)
+
     def test_a_newsletter_is_one_conversation(self):
         issues = [compose("news", f"Issue {n}", f"News {n}", Precedence="bulk") for n in range(2)]
         self.assertEqual(start(issues[0]), start(issues[1]))
@@ -184,6 +218,7 @@ class Threads(unittest.TestCase):
         closed = node.call("/v1/sessions", body, None, "public")["session"]
         node.wait(closed, type="inbox_changed")
         text = text_of(answer(closed, "web", "Here you are"))
+        self.assertEqual(customers.wait("web")["Subject"], "Re: Shop support")
         self.assertRegex(text, r"^Here you are\n\nAnn.* at Shop\n\nContinue")
         node.act(closed, "conclude", ann)
         link = {"token": re.search(r"resume=([\w-]+)", text)[1]}
@@ -295,6 +330,24 @@ class Compose(unittest.TestCase):
         until("the erasure", lambda: node.call(f"/v1/admin/erasures/{erasure}")["status"] == "complete")
         self.assertEqual([status(node.events, it) for it in (source, copy)], [410, 410])
         self.assertEqual([it for word in words for it in node.call(f"/v1/records?q={word}")["records"]], [])
+
+    def test_retention_leaves_no_forward_that_erasure_cannot_find(self):
+        def is_erased(session):
+            node.call("/v1/admin/retention/passes", method="POST")
+            until("the pass", lambda: not node.call("/v1/admin/retention")["pass_requested"])
+            return status(node.events, session) == 410
+
+        source, control = (start(compose(it, f"Expire {it}"), "slow") for it in ("source", "control"))
+        forward = {"session": source, "messages": [node.events(source, email=True)[0]["seq"]]}
+        copy = write("vendor@customer.test", "Look", forward=forward)
+        target = {"contact_id": node.wait(source, type="identified")[0]["contact_id"]}
+        for session in (source, control):
+            node.act(session, "conclude", ann)
+        until("retention", lambda: is_erased(control))
+        self.assertIn(copy, str(node.call("/v1/admin/erasures?dry_run=true", target)))
+        node.act(copy, "conclude", ann)
+        until("the source to expire", lambda: is_erased(source))
+        self.assertEqual(status(node.events, copy), 410)
 
 
 class Properties(unittest.TestCase):

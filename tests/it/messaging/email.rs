@@ -2,14 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use holdfast::codec::{Fields, Row, Store, Writer};
 use holdfast::session::event::{
-    Actor, AttachmentPending, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryTarget,
-    DeliveryTargetAdded, Event, EventKind, MediaRef, MessageMeta, Party, ResendRequested, StepState,
-    TargetId, TargetKind,
+    Actor, AttachmentPending, ChannelOrigin, DeliveryOutcome, DeliveryReason, DeliveryRecorded,
+    DeliveryTarget, DeliveryTargetAdded, Event, EventKind, MediaRef, MessageMeta, Party, ResendRequested,
+    SessionInit, StepState, TargetId, TargetKind,
 };
 use holdfast::session::{Session, email};
+use holdfast::store::addresses::{AutomaticEmail, StoredFlags};
 use holdfast::store::codec::{decode_event, decode_session, encode_session};
-use holdfast::types::{Audience, PartyId, Role, Seq, SessionId, Time};
+use holdfast::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
+use holdfast_mail::{ReplyToken, ServiceHash, Thread, TokenKey};
 
 fn golden(name: &str) -> Vec<u8> {
     let lines = std::fs::read_to_string("tests/golden/email_v1.hex").expect("the golden file");
@@ -91,6 +94,70 @@ fn a_checkpoint_keeps_every_field_of_the_email_state() {
     let (session, mut row) = (sending(), Vec::new());
     encode_session(&session, &mut row);
     assert!(decode_session(&golden("checkpoint")).is_ok_and(|stored| stored == session), "{row:02x?}");
+}
+
+/// The line that the value would have, unless its golden line decodes to it.
+fn mismatch<T: Row<Store> + PartialEq>(name: &str, value: &T) -> Option<String> {
+    let (line, mut row) = (golden(name), Vec::new());
+    Writer::<Store>::row(1, &mut row, |row| row.flatten(value));
+    let stored = Fields::<Store>::read(1, &line).and_then(|row| row.flatten::<T>());
+    (stored.ok().as_ref() != Some(value)).then(|| format!("{name} {row:02x?}"))
+}
+
+#[test]
+fn the_stored_fields_of_threads_stay_readable() {
+    let (topic, forwarded_from) = (Some("topic".to_owned()), Some(SessionId([2; 16])));
+    let copy = SessionId([3; 16]).to_string();
+    let origin = ChannelOrigin { topic: topic.clone(), forwarded_from, ..ChannelOrigin::default() };
+    let meta = MessageMeta { cc: Some("max@example.com".into()), ..MessageMeta::default() };
+    let birth = SessionInit {
+        service: "mail".into(),
+        unit: "shop".into(),
+        config: 1,
+        contact: map(&[]),
+        identity: None,
+        creator: Actor::System,
+        data: map(&[]),
+        reopened: None,
+        channel: Some(Box::new(origin)),
+        has_excerpt: false,
+    };
+    let (mut session, audience) = (sending(), Audience::All);
+    apply(&mut session, audience, EventKind::Created(birth));
+    apply(
+        &mut session,
+        audience,
+        EventKind::Data { set: map(&[(email::FORWARDED_TO, copy.as_str())]), removed: Vec::new() },
+    );
+    let (by, what) = (Actor::Staff(AgentId("ann".into())), message("Hello", meta.clone()));
+    session.apply(&Event { seq: Seq(11), at: Time(1_000), by, audience, id: None, masked: 0, what });
+    let mut row = Vec::new();
+    encode_session(&session, &mut row);
+    let automatic = vec![AutomaticEmail { id: 7, at: Time(1_000) }];
+    let mismatches = [
+        (decode_session(&golden("thread-checkpoint")).ok() != Some(session))
+            .then(|| format!("thread-checkpoint {row:02x?}")),
+        mismatch("cc", &meta),
+        mismatch("links", &email::EmailLinks { topic, forwarded_from, forwards: vec![copy] }),
+        mismatch("flags", &StoredFlags { automatic, ..StoredFlags::default() }),
+    ];
+    assert_eq!(mismatches, [None, None, None, None]);
+}
+
+#[test]
+fn sent_tokens_with_a_topic_stay_valid() {
+    let key = TokenKey::new(&[7; 32], "mail");
+    for (name, thread, service) in [
+        ("topic-token", Thread::VerifiedWithCc, None),
+        ("service-topic-token", Thread::UnverifiedWithCc, Some(ServiceHash::of("billing"))),
+    ] {
+        let topic = Some(key.topic("AW: [External] Booking 200"));
+        let token = ReplyToken { thread, session: [1; 16], seq: 9, issued: 1_800_000_000, service, topic };
+        assert_eq!(
+            key.latest(&[String::from_utf8(golden(name)).unwrap()], Some("ann@example.com")),
+            Some(token)
+        );
+    }
 }
 
 #[test]

@@ -32,7 +32,7 @@ pub const MAIN_LINES: &str = "email.main_lines";
 const MAIN_CHARS: &str = "email.main";
 /// The facts with a range of the text: in an act, and in an event.
 pub(super) const RANGES: [(&str, &str); 2] = [(NEW_LINES, NEW_CHARS), (MAIN_LINES, MAIN_CHARS)];
-/// The detail of a file that is an email in any form, such as a `winmail.dat`.
+/// The detail of a file that is an email in any form, such as a `winmail.dat`, and has no known files.
 pub const CONTAINER: &str = "email.container";
 /// The fact with the web conversation whose resume email it answers. That one is asked first.
 pub const WEB_SESSION: &str = "email.session";
@@ -129,7 +129,7 @@ fn read_range(value: &str) -> Option<Range<usize>> {
     Some(start.parse::<usize>().ok()?..end.parse::<usize>().ok()?).filter(|range| range.start <= range.end)
 }
 
-/// The default types also admit a [`CONTAINER`], which its sender cannot convert.
+/// With `inbox`, the default types also admit a [`CONTAINER`], which its sender cannot convert.
 #[must_use]
 pub fn file_rules(mut rules: Files, file: &MediaRef) -> Files {
     if file.details.contains_key(CONTAINER) && rules.types == Files::default().types {

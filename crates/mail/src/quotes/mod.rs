@@ -1,10 +1,12 @@
 //! Separates the new text of an email from its quotes and its signature. When unsure, it shows the text.
 
+mod ending;
 mod introduction;
 mod signature;
 
 use std::ops::Range;
 
+pub(crate) use self::ending::{is_choice, may_end_with_answer};
 use self::introduction::Introduction;
 use self::signature::{AFTERTHOUGHT, DEVICE};
 use crate::Headers;

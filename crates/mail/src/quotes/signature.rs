@@ -108,7 +108,7 @@ pub(super) fn is_footer(lines: &[&str]) -> bool {
 }
 
 /// Whether a line has only names, numbers and addresses.
-fn is_detail(line: &str) -> bool {
+pub(super) fn is_detail(line: &str) -> bool {
     let words = || line.split_whitespace().map(|word| word.trim_matches(|c: char| !c.is_alphanumeric()));
     let is_name = |word: &str| {
         word.len() < 2

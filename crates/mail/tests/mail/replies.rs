@@ -59,6 +59,26 @@ fn text_within_or_below_a_quote_is_shown() {
 }
 
 #[test]
+fn an_unmarked_quote_is_folded_only_if_the_email_visibly_ends_with_it() {
+    let older = format!("It has shipped.\n\n{HEADERS}\n\nIt is packed.");
+    for head in [WROTE, HEADERS, "-----Original Message-----"] {
+        for quote in ["It has shipped.", "Hi Ann,\n\nIt has shipped.\n\nIt is red.\n\nRegards\nBob", &older] {
+            let text = format!("5\n\n{head}\n\n{quote}");
+            assert_eq!(body(REPLY, &text).new_text(), "5");
+            for answer in
+                ["Blue", "der Deckel fehlt", "The lid is cracked.\n\nThanks", "12 High Street\nLeeds"]
+            {
+                assert_eq!(body(REPLY, format!("{text}\n\n{answer}")).new_lines, None, "{text} {answer}");
+            }
+        }
+    }
+    for (above, main) in [("5", Some(0..1)), ("Thanks", None)] {
+        let read = body(REPLY, format!("{above}\n\n{HEADERS}\n\nWhich one?\nblue"));
+        assert_eq!((read.new_lines, read.main_lines), (None, main));
+    }
+}
+
+#[test]
 fn a_signature_is_shown_but_is_not_the_main_text() {
     for (text, main) in [
         ("5\nAnn".to_owned(), Some(0..1)),

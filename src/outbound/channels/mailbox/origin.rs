@@ -2,7 +2,7 @@
 //! under which strangers would share a conversation. No I/O.
 
 use holdfast_mail::{
-    Dmarc, Email, Forward, Headers, Kind, ReplyToken, Sender, Thread, TokenKey, is_at_public_provider,
+    Body, Dmarc, Email, Forward, Headers, Kind, ReplyToken, Sender, Thread, TokenKey, is_at_public_provider,
     is_no_reply,
 };
 
@@ -11,6 +11,12 @@ use super::trusted_server;
 use crate::outbound::email::ascii_address;
 use crate::session::email as keys;
 use crate::text::email::unwrapped;
+
+/// The accounts of web servers, which often send from their host's domain.
+const SERVER_ACCOUNTS: &str = "wordpress www-data wwwrun";
+/// Further names that are no person's in our own domain.
+const SITE_ACCOUNTS: &str = "apache nginx httpd nobody www drupal joomla typo3 website webform form forms \
+    contactform contact-form formular kontaktformular";
 
 /// Who wrote an email, and how far that is proven.
 pub(super) struct Origin<'a> {
@@ -52,8 +58,11 @@ impl Arrival<'_> {
             && !self.is_relay(headers, &sender.address);
         // A server's reports concern different customers.
         let is_report = email.kind == Kind::Bulk && headers.is_from_server && relays.is_empty();
-        let is_anonymous =
-            token.is_none() && (is_report || !is_newsletter && !self.is_person(headers, &sender.address));
+        let is_form = self.is_form_email(email, &author.address);
+        let is_anonymous = token.is_none()
+            && (is_report
+                || is_form && sender == *author
+                || !is_newsletter && !self.is_person(headers, &sender.address));
         let is_verified = match token.map(|token| token.thread) {
             Some(Thread::Verified) => true,
             Some(Thread::Unverified | Thread::UnverifiedWithCc) => false,
@@ -64,11 +73,11 @@ impl Arrival<'_> {
         // A responder with a new `Reply-To` in each email would never reach the limit of automatic emails.
         let may_loop =
             sender != *author && forward.is_none() && headers.is_reply() && token_of(&sender).is_none();
-        let is_submission =
-            self.is_form(&author.address) || sender != *author && !self.answers_us(email, key);
+        let is_submission = is_form || sender != *author && !self.answers_us(email, key);
         // A colleague may be asking about a vendor's or a phishing email.
-        let needs_agent =
-            is_anonymous || forward.is_some_and(|it| !self.is_from_agents(email, &author.address, it));
+        let needs_agent = is_anonymous
+            || self.is_site_notice(email, &author.address)
+            || forward.is_some_and(|it| !self.is_from_agents(email, &author.address, it));
         let kind = match email.kind {
             Kind::AutomaticReply if !is_submission => keys::AUTOMATIC_REPLY,
             _ if dmarc == Dmarc::Fail || may_loop || needs_agent || is_no_reply(&sender.address) => {
@@ -84,7 +93,9 @@ impl Arrival<'_> {
     /// The other person whom the author names: in a forward, in `Reply-To`, or in a field of a contact form.
     fn named_origin<'e>(&self, email: &'e Email, author: &str) -> Option<(Sender, Option<&'e Forward>)> {
         let (headers, body) = (&email.headers, email.body.as_ref().ok());
-        let is_person = |sender: &&Sender| self.is_person(headers, &sender.address);
+        let is_form = self.is_form_email(email, author);
+        let is_person =
+            |it: &&Sender| self.is_person(headers, &it.address) && !(is_form && is_same(&it.address, author));
         if let Some((sender, forward)) = self.forwarded(email, author) {
             return Some((sender.clone(), Some(forward)));
         }
@@ -95,7 +106,7 @@ impl Arrival<'_> {
         // Our own transcripts are automatic, and may have such fields too.
         let is_to_itself =
             email.kind == Kind::Message && self.is_own(author) && headers.to.iter().all(|it| self.is_own(it));
-        let form = body.filter(|_| self.is_form(author) || is_to_itself && !headers.is_reply())?;
+        let form = body.filter(|_| is_form || is_to_itself && !headers.is_reply())?;
         form.form_senders().iter().find(is_person).map(|sender| (sender.clone(), None))
     }
 
@@ -165,7 +176,37 @@ impl Arrival<'_> {
             || headers.relay.group.iter().any(|it| is_same(it, address))
     }
 
+    /// Whether a form sent it. An employee's signature or template has their own address.
+    fn is_form_email(&self, email: &Email, author: &str) -> bool {
+        let is_filled_in = |body: &Body| {
+            body.forwards.is_empty()
+                && body.has_form_fields()
+                && body.form_senders().iter().all(|it| !is_same(&it.address, author))
+        };
+        self.is_form(author)
+            || self.is_internal(author)
+                && !self.is_staff(author)
+                && email.headers.references.is_empty()
+                && email.body.as_ref().is_ok_and(is_filled_in)
+    }
+
+    /// A site also reports events such as a registration, whose user has not written to us.
+    fn is_site_notice(&self, email: &Email, author: &str) -> bool {
+        self.is_form(author)
+            && !self.is_listed_form(author)
+            && email.headers.reply_addresses.is_empty()
+            && !email.body.as_ref().is_ok_and(Body::has_form_fields)
+    }
+
     fn is_form(&self, address: &str) -> bool {
+        let local = address.split('@').next().unwrap_or_default();
+        let is_among = |names: &str| names.split(' ').any(|name| name.eq_ignore_ascii_case(local));
+        self.is_listed_form(address)
+            || (is_among(SERVER_ACCOUNTS) || is_among(SITE_ACCOUNTS) && self.is_internal(address))
+                && !self.is_own(address)
+    }
+
+    fn is_listed_form(&self, address: &str) -> bool {
         self.mailbox.forms.iter().any(|form| is_same(form, address))
     }
 

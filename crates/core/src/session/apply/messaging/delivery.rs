@@ -101,8 +101,23 @@ impl Session {
         u32::try_from(text.len()).ok().filter(|_| matches!(self.sender(&event.by), Sender::Automatic))
     }
 
+    /// An agent is the same author inside and outside the conversation. Flows and bots sign nothing.
+    fn email_author(&self, by: &Actor) -> Option<u64> {
+        let has_inbox = self.inbox().is_some() || self.channel().is_some_and(|origin| origin.topic.is_some());
+        if !has_inbox || !self.is_on_email() || self.sender(by) == Sender::Automatic {
+            return None;
+        }
+        let name = match by {
+            Actor::Party(party) => self.find(*party)?.party.agent.as_ref()?.0.clone(),
+            Actor::Staff(agent) => agent.0.clone(),
+            Actor::Integration(key) => format!("key {key}"),
+            Actor::System => return None,
+        };
+        Some(xxh3_64(name.as_bytes()))
+    }
+
     fn mark_pending(&mut self, index: usize, event: &Event) {
-        let joinable_bytes = self.joinable_bytes(event);
+        let (joinable_bytes, author) = (self.joinable_bytes(event), self.email_author(&event.by));
         let state = &mut self.messaging.delivery.targets[index];
         let before = std::mem::replace(&mut state.pending_seq, event.seq);
         match (state.target.kind, &mut self.messaging.delivery.outbox) {
@@ -111,7 +126,7 @@ impl Session {
                 state.sent_seq = Seq(event.seq.0.saturating_sub(1));
             }
             (TargetKind::Channel, Some(outbox)) => {
-                outbox.enqueue(event, QueuedMessage { joinable_bytes, ..QueuedMessage::of(event) });
+                outbox.enqueue(event, QueuedMessage { joinable_bytes, author, ..QueuedMessage::of(event) });
             }
             (TargetKind::Channel | TargetKind::Webhook | TargetKind::Push | TargetKind::Email, _) => {}
         }
@@ -309,7 +324,17 @@ impl QueuedMessage {
     fn of(event: &Event) -> Self {
         let cc = event.what.meta().and_then(|meta| meta.cc.as_ref()).map(|cc| xxh3_64(cc.as_bytes()));
         let (message, position, at) = (event.seq, event.seq, event.at);
-        Self { message, position, at, part: 0, joinable_bytes: None, retries: 0, was_unknown: false, cc }
+        Self {
+            message,
+            position,
+            at,
+            part: 0,
+            joinable_bytes: None,
+            retries: 0,
+            was_unknown: false,
+            cc,
+            author: None,
+        }
     }
 }
 

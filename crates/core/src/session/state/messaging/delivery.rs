@@ -103,6 +103,9 @@ pub(crate) struct QueuedMessage {
     /// A hash of its Cc addresses. Only messages with the same ones share an email.
     #[store(142, level = 5)]
     pub(crate) cc: Option<u64>,
+    /// With `inbox`, a hash of the agent or API key that wrote it. An email has one author.
+    #[store(143, level = 5)]
+    pub(crate) author: Option<u64>,
 }
 
 /// What is recorded about the next request.

@@ -40,12 +40,19 @@ pub(crate) struct Batch {
     until: Time,
     bytes: u32,
     cc: Option<u64>,
+    author: Option<u64>,
     pub(crate) messages: usize,
 }
 
 impl Batch {
     fn start(first: &QueuedMessage, delay: u64) -> Option<Self> {
-        Some(Self { until: first.at.plus(delay), bytes: first.joinable_bytes?, cc: first.cc, messages: 1 })
+        Some(Self {
+            until: first.at.plus(delay),
+            bytes: first.joinable_bytes?,
+            cc: first.cc,
+            author: first.author,
+            messages: 1,
+        })
     }
 
     fn is_open(self, at: Time) -> bool {
@@ -54,7 +61,9 @@ impl Batch {
 
     fn with(self, next: &QueuedMessage) -> Option<Self> {
         let bytes = self.bytes.saturating_add(next.joinable_bytes?);
-        let fits = self.is_open(next.at) && next.cc == self.cc && bytes <= email::CONTENT_BYTES;
+        let fits = self.is_open(next.at)
+            && (next.cc, next.author) == (self.cc, self.author)
+            && bytes <= email::CONTENT_BYTES;
         fits.then_some(Self { bytes, messages: self.messages + 1, ..self })
     }
 }
