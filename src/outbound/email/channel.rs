@@ -55,7 +55,12 @@ pub(in crate::outbound) fn token(
 
 /// The mailbox's signature for an agent, whose name is empty in an automatic email.
 pub(in crate::outbound) fn signature(mailbox: &Mailbox, agent: &str) -> Option<String> {
-    let text = mailbox.signature.as_ref()?.replace("{{agent}}", "{{ agent }}").replace("{{ agent }}", agent);
+    let text = mailbox.signature.as_ref()?.replace("{{agent}}", "{{ agent }}");
+    let mut pieces: Vec<&str> = text.split("{{ agent }}").collect();
+    for piece in pieces.iter_mut().skip(1).filter(|_| agent.is_empty()) {
+        *piece = piece.trim_start_matches([' ', ',', '|', '-', '–', '—', '·', '/']);
+    }
+    let text = pieces.join(agent);
     (!text.trim().is_empty()).then(|| format!("-- \n{}", text.trim()))
 }
 

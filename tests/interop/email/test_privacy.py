@@ -194,7 +194,9 @@ RELAYS = {
     "plain": lambda it: compose("form@shop.test", f"Your email address\n{it}\n\nQuestion"),
     "site": lambda it: compose("wordpress@shop.test", f"Name: Cora\nEmail: {it}\nMessage: Question"),
     "host": lambda it: compose("www-data@host.test", f"Email: {it}\nMessage: Question"),
-    "shape": lambda it: compose("info@www.shop.test", f"Neu\n\nName: Cora\nE-Mail: {it}\nNachricht:\nQuestion"),
+    "shape": lambda it: compose(
+        "info@www.shop.test", f"Neu\n\nName: Cora\nE-Mail: {it}\nNachricht:\nQuestion"
+    ),
     "own": lambda it: compose("greet@shop.test", "Question", Reply_To=f"help@shop.test, {it}"),
     "group": lambda it: posted("greet@shop.test", "greet@shop.test", X_Original_From=f"Cora <{it}>"),
     "list": lambda it: posted("all@x.test", "all@x.test", X_Original_Sender=it, Reply_To="all@x.test"),

@@ -54,7 +54,7 @@ def setUpModule():
     tables += channel(servers, "help", service="team", **keys)
     tables += channel(servers, "polite", service="polite", send_delay="500ms", rate=100)
     tables += channel(servers, "plain", service="team", authentication_server=None)
-    tables += channel(servers, "slow", service="brief", send_delay="3s", **keys)
+    tables += channel(servers, "slow", service="brief", send_delay="3s", signature="{{ agent }}, Shop")
     node, customers = unittest.enterModuleContext(Node(servers, tables)), Customers(servers)
     ann = sign_in("ann")
 
@@ -141,9 +141,11 @@ class Threads(unittest.TestCase):
         node.act(session, "messages", text="From a program")
         node.act(session, "messages", ann, text="From Ann")
         node.act(session, "messages", ben, text="From Ben")
-        self.assertEqual(text_of(received("authors", "From a program")).count("From"), 1)
+        self.assertEqual(text_of(received("authors", "From a program")), "From a program\n\n-- \nShop")
         for name in ("Ann", "Ben"):
-            self.assertEqual(text_of(received("authors", f"From {name}")), f"From {name}\n\n-- \n{name} at Shop")
+            self.assertEqual(
+                text_of(received("authors", f"From {name}")), f"From {name}\n\n-- \n{name}, Shop"
+            )
 
     def test_only_the_default_types_admit_an_email_as_a_file_and_never_with_a_rejected_file(self):
         page = "<html>Lost</html>"
