@@ -380,7 +380,7 @@ pub const KEYS: [Key; 88] = [
         "search.directory",
         "",
         "path of a directory",
-        "This node's search index, which can be deleted and is rebuilt. Default: `search` in `store.directory`, \
+        "This node's search index, which is rebuilt if deleted. Default: `search` in `store.directory`, \
          or that path plus `-search` for an encrypted embedded store.",
     ),
     key(
