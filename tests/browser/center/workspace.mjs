@@ -33,6 +33,7 @@ const STEPS = {
     await ann.sees("Yes, it ships today.");
     await ann.row("Hannah").waitFor({ state: "detached" });
     await ann.open("Tom");
+    await ann.sees("they don't have it");
     await ann.write("I am asking the courier.");
     await keys(ann, "Control+Enter");
     await ann.row("Tom Becker").waitFor({ state: "detached" });
@@ -47,6 +48,7 @@ const STEPS = {
     await activate(ann.page, "Mark as spam");
     await ann.row("Best Rank").waitFor({ state: "detached" });
     await ann.open("Amira");
+    await expect(ann.box()).toBeFocused();
     await keys(ann, "Control+e");
     await inspect(ann, "complete");
     await keys(ann, "Control+e");
@@ -94,6 +96,7 @@ const STEPS = {
     await ben.view("Mine");
     await ann.view("Open");
     await ann.open("Jonas");
+    await expect(ann.box()).toBeFocused();
     await keys(ann, "Alt+w");
     await ann.write("Is this covered, @b");
     await ann.page.getByRole("option", { name: "Ben" }).waitFor();
@@ -103,6 +106,7 @@ const STEPS = {
     await ben.sees("Is this covered, @Ben");
     await expect(ben.page.locator(".assign")).toHaveText("Assign");
     await ann.open("Mateo");
+    await expect(ann.box()).toBeFocused();
     await keys(ann, "Alt+t");
     await inspect(ann, "assign");
     await keys(ann, "b", "e", "n", "Enter");
