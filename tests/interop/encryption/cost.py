@@ -14,7 +14,7 @@ CORPUS = Path("target/corpus/chitchat.jsonl").resolve()
 
 
 def run_load(node, options):
-    assert node.site.load([node], f"--sessions 40 {options}").wait() == 0, node.site.log("load")
+    assert node.site.load([node], f"--sessions 20 {options}").wait() == 0, node.site.log("load")
     return float(re.search(r"acknowledged sends per second ([\d.]+)", node.site.log("load"))[1])
 
 
@@ -54,7 +54,10 @@ def report(name, pairs):
 with Installation(bool(CASSANDRA)) as plain, Installation(bool(CASSANDRA)) as encrypted:
     encrypted.key = encrypted.key_file("key")
     nodes = [Node(plain), Node(encrypted)]
-    report("bytes on disk", [[stored_bytes(node) for node in nodes]])
+    if CORPUS.exists():
+        report("bytes on disk", [[stored_bytes(node) for node in nodes]])
+    else:
+        print("bytes on disk: skipped; run `cargo xtask corpus` first")
     for node in nodes:
         measure(node.spawn().wait_for())
     # The order alternates, so that neither node profits from a drift.

@@ -207,22 +207,26 @@ class Encryption(unittest.TestCase):
         options = "--synthetic --sessions 10 --rate 20 --duration 30"
         load = site.load(nodes, options)
 
+        def sends():
+            return sum(node.sends() for node in nodes if node.process.poll() is None)
+
         def traffic_continues():
             """Starts the clients again whenever they have finished."""
-            sent = nodes[0].sends() + nodes[1].sends()
+            sent = sends()
 
             def has_more():
                 nonlocal load
                 if load.poll() is not None:
                     self.assertEqual(load.returncode, 0, site.log("load"))
                     load = site.load(nodes, options)
-                return nodes[0].sends() + nodes[1].sends() > sent + 20
+                return sends() > sent + 20
 
             until("more messages", has_more, 120, 0.5)
 
         traffic_continues()
         vault.process.send_signal(signal.SIGSTOP)
         nodes[2].process.kill()
+        nodes[2].process.wait()
         traffic_continues()
         nodes[2].spawn().wait_for("no response")
         vault.process.send_signal(signal.SIGCONT)
