@@ -30,7 +30,7 @@ function Tile({ view, metric }: { view: View; metric: Metric }) {
         <Defined definition={definition}>{title}</Defined>
       </dt>
       <dd class="big">
-        <Figure cell={cell}>{kind === "duration" ? withSmallUnits(cell.text) : cell.text}</Figure>
+        <Figure cell={cell}>{kind === "duration" ? <span>{withSmallUnits(cell.text)}</span> : cell.text}</Figure>
       </dd>
       <dd>
         <Change metric={metric} current={cell.value} previous={view.data.previousTotal?.metrics[metric] ?? null} kind={kind} />
