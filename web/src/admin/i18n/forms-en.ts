@@ -22,7 +22,7 @@ export default {
   "help.privacy.separate_units":
     "Gives a customer a separate contact in each unit, unless one unit reads the other's contacts or both use the same `identity_realm`.",
   "help.privacy.team_reading":
-    "Agents can read and search all conversations of their units. The audit log records what they open.",
+    "Agents can read and search their colleagues' conversations. The audit log records what they open.",
   "help.queue.limit": "When this many customers wait, new ones are told that the queue is full.",
   "help.hours.open": "A day may have several time ranges, and a range may end after midnight.",
   "help.hours.zone": "Type a large city, such as Berlin, and choose from the list.",
