@@ -123,7 +123,13 @@ pub enum Delivery {
     /// A published event that this connection may see.
     Event { session: SessionId, event: Arc<Event> },
     /// A typing indicator, which is never stored. Only staff get the preview.
-    Typing { session: SessionId, party: PartyId, agent: Option<AgentId>, on: bool, preview: Option<Arc<str>> },
+    Typing {
+        session: SessionId,
+        party: PartyId,
+        agent: Option<Box<AgentId>>,
+        on: bool,
+        preview: Option<Arc<str>>,
+    },
     /// The unmasked text of a message, for staff in the conversation.
     Original { session: SessionId, original: Original },
     /// The session's stream ended. If `resume` is set the client should resume; otherwise the session is

@@ -127,7 +127,7 @@ impl Down {
                 Delivery::Event { session, event: Arc::new(get_event(&body, decode_event)?) }
             }
             Self::Typing { party, agent, on, preview } => {
-                Delivery::Typing { session, party, agent, on, preview }
+                Delivery::Typing { session, party, agent: agent.map(Box::new), on, preview }
             }
             Self::Original(original) => Delivery::Original { session, original },
             Self::Ended { resume } => Delivery::Ended { session, resume },
@@ -146,7 +146,9 @@ impl From<Delivery> for Down {
                 Self::Answer { tag, result: result.map_err(PeerError::Refused) }
             }
             Delivery::Event { event, .. } => Self::event(&event),
-            Delivery::Typing { party, agent, on, preview, .. } => Self::Typing { party, agent, on, preview },
+            Delivery::Typing { party, agent, on, preview, .. } => {
+                Self::Typing { party, agent: agent.map(|it| *it), on, preview }
+            }
             Delivery::Original { original, .. } => Self::Original(original),
             Delivery::Ended { resume, .. } => Self::Ended { resume },
             Delivery::Agent(event) => Self::Agent(Arc::unwrap_or_clone(event)),

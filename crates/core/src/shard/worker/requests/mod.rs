@@ -346,7 +346,7 @@ impl Worker {
                 follower.to.put(crate::shard::api::Delivery::Typing {
                     session,
                     party: ephemeral.party,
-                    agent: ephemeral.agent.clone(),
+                    agent: ephemeral.agent.clone().map(Box::new),
                     on: ephemeral.on,
                     preview,
                 });
