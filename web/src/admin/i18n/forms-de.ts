@@ -24,7 +24,7 @@ export default {
   "help.privacy.separate_units":
     "Ein Kunde hat in jeder Einheit einen eigenen Kontakt, außer eine liest die Kontakte der anderen oder `identity_realm` ist gleich.",
   "help.privacy.team_reading":
-    "Agenten können alle Gespräche ihrer Einheiten lesen und durchsuchen. Was sie öffnen, wird protokolliert.",
+    "Agenten können die Gespräche ihres Teams lesen und durchsuchen. Was sie öffnen, wird protokolliert.",
   "help.queue.limit": "Wenn so viele Kunden warten, erfahren weitere, dass die Warteschlange voll ist.",
   "help.hours.open": "Ein Tag kann mehrere Zeiträume haben. Ein Zeitraum darf über Mitternacht reichen.",
   "help.hours.zone": "Geben Sie eine große Stadt ein, etwa Berlin, und wählen Sie aus der Liste.",
