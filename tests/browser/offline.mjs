@@ -139,7 +139,8 @@ test("a message left at night is answered by email and rated", async ({ folder, 
 
   const email = await until("the reply's email", 30_000, () => smtp.emails.find(({ text }) => text.includes(REPLY)));
   assert.equal(email.to.text, "chloe@example.com");
-  assert.match(email.subject, /nouveau message/);
+  assert.equal(email.subject, "Re: Support");
+  assert.match(email.text, /Poursuivre la conversation/);
   await returnAndRate(await morning.open(LAPTOP, { locale: "fr-FR" }), email.text.match(/http\S+resume=\S+/)[0]);
 
   const reports = new ReportsPage(await morning.open(LAPTOP), "Ann");
