@@ -114,7 +114,8 @@ async function returnAndRate(page, link) {
   await look(page, "offline-comment");
   await page.getByRole("button", { name: "Envoyer", exact: true }).click();
   await customer.sees("Très rapide");
-  await page.getByRole("button", { name: "Démarrer un nouveau chat" }).waitFor();
+  await customer.log().getByText("Merci pour votre avis").waitFor();
+  await expect(page.getByPlaceholder("Écrire un message")).toBeEditable();
   await look(page, "offline-rated");
   assert.deepEqual(customer.errors, []);
 }

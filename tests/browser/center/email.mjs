@@ -35,6 +35,8 @@ test("email on the desk", async ({ startNode, person }) => {
   await expect(offer).not.toContainText("wrote:");
   await ann.accept();
 
+  await expect(ann.page.locator(".sheet .topic")).toHaveText("Order <b>1042</b>");
+  await ann.log().locator("details.events", { hasText: "Subject:" }).locator("summary").click();
   await ann
     .log()
     .getByText(/Subject: .Order <b>1042/)
