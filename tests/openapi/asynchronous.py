@@ -43,7 +43,7 @@ def tour(documents):
         until("the thread", lambda: len(staff.request(thread, KEY).json()["records"]) == 2)
         follow_up(public, staff)
         team_inbox(public, staff)
-    other_device(public)
+        other_device(public)
 
 
 def other_device(public):
