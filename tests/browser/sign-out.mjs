@@ -2,16 +2,20 @@
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { readFile } from "node:fs/promises";
 import http from "node:http";
 import { expect } from "@playwright/test";
+import { Staff } from "./screenshots/shop.mjs";
 import { PICTURES } from "./support/browser.mjs";
 import { Caller } from "./support/caller.mjs";
 import { test as base } from "./support/fixtures.mjs";
 import { KEY, sign } from "./support/identity.mjs";
 import { Agent } from "./support/pages.mjs";
 
+const DEMO = await readFile(new URL("../../config/demo.toml", import.meta.url), "utf8");
 const CENTER = `unit.bank = { title = "Bank" }
-queue.help = { unit = "bank" }
+queue.help = { unit = "bank", pull = true }
+agent.ann = { nick = "Ann", units = ["bank"], roles = ["agent"], queues = ["help"], ${DEMO.match(/^password_hash = ".*"/m)[0]} }
 service.help = { unit = "bank", queue = "help", identity_key = "${KEY}", identity_claims = false, resume_by_identity = true }`;
 
 const identify = (sub, name) => ["identify", { name, token: sign(sub) }];
@@ -85,8 +89,8 @@ class Tab {
 }
 
 const test = base.extend({
-  tab: async ({ startNode, person }, use) => {
-    const node = await startNode(CENTER);
+  node: async ({ startNode }, use) => use(await startNode(CENTER)),
+  tab: async ({ node, person }, use) => {
     const site = http.createServer((request, response) => {
       const calls = new URLSearchParams(request.url.split("?")[1]).get("calls");
       response.setHeader("Content-Type", "text/html; charset=utf-8");
@@ -254,6 +258,22 @@ test("reset clears every tab and the push device, and leaves the conversation op
   assert.equal((await tab.start("secret of a guest")).identity, undefined);
   await tab.call(["reset"]);
   await tab.isEmpty("");
+});
+
+test("a customer who signs in again finds the reply in a completed chat", async ({ node, tab }) => {
+  await aliceChats(tab);
+  const { session } = await tab.inFrame(() => JSON.parse(localStorage.getItem("holdfast.visit.help")));
+  await tab.call(["reset"]);
+  await tab.isEmpty("");
+  const ann = await Staff.signIn(node, "ann");
+  await ann.call("POST", `sessions/${session}/pull`, {});
+  await ann.call("POST", `sessions/${session}/messages`, { text: "secret reply" });
+  await ann.call("POST", `sessions/${session}/conclude`, {});
+  await tab.go(ALICE, OPEN);
+  await tab.sees("secret reply");
+  await tab.button("Start a new chat").click();
+  await tab.start("another question");
+  await expect(tab.chat.locator("#log")).not.toContainText("secret reply");
 });
 
 test("the widget needs no API that its oldest browsers lack", async ({ tab }) => {
