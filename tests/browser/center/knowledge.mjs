@@ -60,7 +60,7 @@ async function assist(ann, uta) {
   await press(page, "Translate to");
   await press(page, "Send translation");
   await uta.sees("Ja, schreiben Sie an gifts@example.com");
-  await shows(page.locator(".side"), "Before translation: Yes, write to");
+  await shows(ann.log(), "Before translation: Yes, write to");
   await uta.say("How do I return an item?");
   const articles = page.getByRole("region", { name: "Articles" });
   await articles.getByText("Late returns").click();
