@@ -50,7 +50,8 @@ export function assertShows(text, value, what) {
   if (value === null || text === "–") return assert.ok(value === null && text === "–", message);
   const plain = text.replaceAll(",", "");
   const [time, hours = 0, minutes = 0, seconds = 0] = plain.match(/^(?:(\d+) h ?)?(?:(\d+) min ?)?(?:(\d+) s)?$/) ?? [];
-  if (time) return assert.ok(Math.abs(hours * 3600 + minutes * 60 + Number(seconds) - value / 1000) <= (hours ? 30 : 0.5), message);
+  if (time)
+    return assert.ok(Math.abs(hours * 3600 + minutes * 60 + Number(seconds) - value / 1000) <= (hours ? 30 : 0.5), message);
   const shown = Number(plain.replace("%", ""));
   const scaled = plain.endsWith("%") ? value * 100 : value;
   const digits = plain.match(/\.(\d+)/)?.[1].length ?? 0;
