@@ -63,11 +63,13 @@ fn a_parked_and_dormant_conversation_leaves_its_workbin_and_never_wakes() {
             !owner.is_listed(id).await
         })
         .await;
-        assert_eq!(owner.store.count(Table::Workbins, b"").await, 1);
+        // Its rows in the workbin and the unit's list, and that list's pointer, which names no conversation.
+        assert_eq!(owner.store.count(Table::Workbins, b"").await, 3);
         assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, OPEN);
 
         owner.stop_and_erase(id).await.unwrap();
-        assert_eq!(owner.store.count(Table::Workbins, b"").await, 0);
+        assert_eq!(owner.store.count(Table::Workbins, b"").await, 1);
+        assert!(!owner.store.find(&String::from_utf8_lossy(&id.0)).await.contains(&Table::Workbins));
         until("the wake-up to be deleted", async || {
             owner.clock.advance(3_600_000);
             !owner.store.find(&String::from_utf8_lossy(&id.0)).await.contains(&Table::Wakeups)
