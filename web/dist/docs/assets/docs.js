@@ -254,40 +254,85 @@ e = { __e: function(e, t, n, r) {
 }, b.prototype.render = y, n = [], i = 0, a = function(e, t) {
 	return e.__v.__b - t.__v.__b;
 }, o = Symbol(), s = /(PointerCapture)$|Capture$/i, c = 0, l = {};
-// src/transport/base.ts
-var z = import.meta.url, B = new URL("..", z), V = {
-	skew: 0,
+// client/src/base.ts
+function z(e = crypto) {
+	return Array.from(e.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
+}
+// client/src/clock.ts
+var B = class {
+	constructor() {
+		this.skew = 0;
+	}
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (V.skew = Math.abs(t) > 2e3 ? t : 0);
-	},
-	now() {
-		return Date.now() + V.skew;
-	},
-	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - V.now()) / 1e3));
+		Number.isNaN(t) || (this.skew = Math.abs(t) > 2e3 ? t : 0);
 	}
-}, H = (e) => e === 0 || e === 429 || e >= 500, U = class extends Error {
+	now() {
+		return Date.now() + this.skew;
+	}
+	secondsUntil(e) {
+		return Math.max(0, Math.ceil((Date.parse(e) - this.now()) / 1e3));
+	}
+}, V = (e) => e === 0 || e === 429 || e >= 500, H = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
 		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return H(this.status);
+		return V(this.status);
 	}
 };
-function W(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, B);
-	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
+function U(e, { path: t = {}, query: n = {} }) {
+	let r = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&");
+	return e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? "")) + (r && `?${r}`);
 }
-// src/docs/openapi.ts
-var G = (e) => e?.$ref?.split("/").pop() ?? "";
-function K(e, t) {
+var W = class {
+	constructor(e) {
+		this.clock = new B(), this.turn = 0, this.uid = () => z(this.options.crypto), this.request = async (e, t = {}) => {
+			let { turn: n } = this, { token: r, body: i, header: a, keepalive: o, timeoutMs: s = 1e4 } = t, [c, l = ""] = e.split(" "), u, d, f = new AbortController(), p = setTimeout(() => f.abort(), s);
+			try {
+				u = await (this.options.fetch ?? fetch)(this.url(U(l, t)), {
+					method: c,
+					headers: {
+						...i === void 0 ? {} : { "Content-Type": "application/json" },
+						...r ? { Authorization: `Bearer ${r}` } : {},
+						...a
+					},
+					body: t.file ?? JSON.stringify(i),
+					signal: f.signal,
+					keepalive: o
+				}), d = await u.text();
+			} catch {
+				throw new H(0);
+			} finally {
+				clearTimeout(p), n === this.turn && !(u && u.status < 500) && (this.turn += 1);
+			}
+			this.clock.sync(u.headers.get("Date"));
+			let m = G(d);
+			if (u.ok) return m;
+			throw new H(u.status, m, u.headers.get("Retry-After"));
+		}, this.call = this.request, this.options = e;
+	}
+	url(e) {
+		let { urls: t } = this.options;
+		return t[this.turn % t.length]?.replace(/\/$/, "") + e;
+	}
+};
+function G(e) {
+	try {
+		return e ? JSON.parse(e) : null;
+	} catch {
+		return null;
+	}
+}
+// src/transport/index.ts
+var K = import.meta.url, { clock: ee, request: te } = new W({ urls: [new URL("..", K).href] }), q = (e) => e?.$ref?.split("/").pop() ?? "";
+function J(e, t) {
 	if (!e) return "";
-	let n = t[G(e)];
-	return e.$ref ? n?.type === "string" ? K(n, t) : G(e) : e.enum ? e.enum.map((e) => `\`${e}\``).join(" or ") : e.oneOf ? e.oneOf.flatMap((e) => e.type === "null" ? [] : K(e, t)).join(" or ") : e.type === "array" ? `list of ${K(e.items, t)}` : [e.type].flat().filter((e) => e && e !== "null").join(" or ") || "any";
+	let n = t[q(e)];
+	return e.$ref ? n?.type === "string" ? J(n, t) : q(e) : e.enum ? e.enum.map((e) => `\`${e}\``).join(" or ") : e.oneOf ? e.oneOf.flatMap((e) => e.type === "null" ? [] : J(e, t)).join(" or ") : e.type === "array" ? `list of ${J(e.items, t)}` : [e.type].flat().filter((e) => e && e !== "null").join(" or ") || "any";
 }
-function q(e) {
+function ne(e) {
 	let t = new Map();
 	for (let [n, r] of Object.entries(e.paths)) for (let [e, i] of Object.entries(r)) {
 		let r = i.tags?.[0] ?? "other";
@@ -299,7 +344,7 @@ function q(e) {
 	return t;
 }
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
-var J = Symbol.for("pv"), ee = 0;
+var re = Symbol.for("pv"), ie = 0;
 function Y(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -314,8 +359,8 @@ function Y(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: J,
-		__v: --ee,
+		constructor: re,
+		__v: --ie,
 		__i: -1,
 		__u: 0
 	};
@@ -327,9 +372,9 @@ function Z({ heads: e, rows: t }) {
 	return Y("table", { children: [Y("thead", { children: Y("tr", { children: e.map((e) => Y("th", { children: e }, e)) }) }), Y("tbody", { children: t.map((e) => Y("tr", { children: e.map((e, t) => Y("td", { children: Y(X, { text: e }) }, t)) }, e[0])) })] });
 }
 function Q({ schema: e, schemas: t }) {
-	let n = t[G(e)] ?? e, r = Object.entries(n.properties ?? {}).map(([e, r]) => [
+	let n = t[q(e)] ?? e, r = Object.entries(n.properties ?? {}).map(([e, r]) => [
 		e,
-		K(r, t),
+		J(r, t),
 		n.required?.includes(e) ? "yes" : "no",
 		r.description ?? ""
 	]);
@@ -341,13 +386,13 @@ function Q({ schema: e, schemas: t }) {
 			"Description"
 		],
 		rows: r
-	}) : Y("p", { children: Y(X, { text: K(e, t) }) });
+	}) : Y("p", { children: Y(X, { text: J(e, t) }) });
 }
-function te({ name: e, operation: t, schemas: n }) {
+function ae({ name: e, operation: t, schemas: n }) {
 	let r = (t.parameters ?? []).map((e) => [
 		e.name,
 		e.in,
-		K(e.schema, n),
+		J(e.schema, n),
 		e.description ?? ""
 	]), i = t.requestBody?.content?.["application/json"]?.schema;
 	return Y("details", { children: [
@@ -391,36 +436,7 @@ function te({ name: e, operation: t, schemas: n }) {
 		})
 	] });
 }
-var $ = document.getElementById("page"), ne = await async function(e, t = {}) {
-	let { token: n, body: r, header: i, keepalive: a, timeoutMs: o = 1e4 } = t, [s, c = ""] = e.split(" "), l, u, d = new AbortController(), f = setTimeout(() => d.abort(), o);
-	try {
-		l = await fetch(W(c, t), {
-			method: s,
-			headers: {
-				...r === void 0 ? {} : { "Content-Type": "application/json" },
-				...n ? { Authorization: `Bearer ${n}` } : {},
-				...i
-			},
-			body: t.file ?? JSON.stringify(r),
-			signal: d.signal,
-			keepalive: a
-		}), u = await l.text();
-	} catch {
-		throw new U(0);
-	} finally {
-		clearTimeout(f);
-	}
-	V.sync(l.headers.get("Date"));
-	let p = function(e) {
-		try {
-			return e ? JSON.parse(e) : null;
-		} catch {
-			return null;
-		}
-	}(u);
-	if (l.ok) return p;
-	throw new U(l.status, p, l.headers.get("Retry-After"));
-}("GET /openapi.json");
+var $ = document.getElementById("page"), oe = await te("GET /openapi.json");
 $ && function(t, n) {
 	var r, i, a, o;
 	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = v(y, { children: [t] }), a = [], o = [], j(n, n.__k, i || d, d, n.namespaceURI, i ? null : n.firstChild ? h.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), P(a, n.__k, o), n.__k.props.children = null;
@@ -436,9 +452,9 @@ $ && function(t, n) {
 			class: "about",
 			children: Y(X, { text: e.info.description })
 		}),
-		[...q(e)].map(([e, n]) => Y("section", { children: [Y("h2", { children: e }), n.map((e) => Y(te, {
+		[...ne(e)].map(([e, n]) => Y("section", { children: [Y("h2", { children: e }), n.map((e) => Y(ae, {
 			...e,
 			schemas: t
 		}, e.name))] }, e))
 	] });
-}, { api: ne }), $);
+}, { api: oe }), $);

@@ -1,9 +1,9 @@
-import { Cr as e, Er as t, jt as n, nn as r, nt as i, wr as a } from "./shared.js";
-import { T as o, a as s, b as c, i as l, n as u } from "./figures.js";
+import { Ir as e, Lr as t, Vt as n, fn as r, ft as i, zr as a } from "./shared.js";
+import { D as o, S as s, a as c, i as l, n as u } from "./figures.js";
 import { i as d, n as f, t as p } from "./scales.js";
 // src/reports/charts/Chart.tsx
-function m({ axis: e, controls: a, ...d }) {
-	let { slots: f, series: p, title: m, target: h, kind: g } = d, [_, v] = t(!1), [b, x] = t(-1), S = ({ name: e, isProvisional: t }) => t ? `${e} (${o("chart.provisional")})` : e, C = f[b], w = r(i, {
+function m({ axis: e, controls: t, ...d }) {
+	let { slots: f, series: p, title: m, target: h, kind: g } = d, [_, v] = a(!1), [b, x] = a(-1), S = ({ name: e, isProvisional: t }) => t ? `${e} (${o("chart.provisional")})` : e, C = f[b], w = r(i, {
 		small: !0,
 		bare: !0,
 		icon: n,
@@ -18,7 +18,7 @@ function m({ axis: e, controls: a, ...d }) {
 	return r(l, {
 		...d,
 		note: C ? S(C) : d.note,
-		controls: [a, w],
+		controls: [t, w],
 		children: _ ? r("div", {
 			class: "chart",
 			children: r(u, {
@@ -34,7 +34,7 @@ function m({ axis: e, controls: a, ...d }) {
 				children: [p.map(({ key: e, title: t, definition: n, mark: i, color: a, cells: o }) => r("li", {
 					class: `key-${i} ${a}`,
 					children: [
-						r(s, {
+						r(c, {
 							definition: n,
 							children: t
 						}),
@@ -43,7 +43,7 @@ function m({ axis: e, controls: a, ...d }) {
 					]
 				}, e)), h != null && r("li", {
 					class: "key-line target",
-					children: o("target.is", { target: c(h, g) })
+					children: o("target.is", { target: s(h, g) })
 				})]
 			}), r(y, {
 				...d,
@@ -57,15 +57,15 @@ var h = 184, g = {
 	top: 8,
 	right: 12,
 	bottom: 22,
-	left: 44
+	left: 52
 }, _ = 44, v = 12;
 function y(n) {
-	let { slots: i, series: o, kind: s, target: l, strides: u, labelWidth: m = 64, label: y, onHover: x } = n, S = e(null), [C, w] = t(600);
-	a(() => {
+	let { slots: i, series: o, kind: c, target: l, strides: u, labelWidth: m = 64, label: y, onHover: x } = n, S = e(null), [C, w] = a(600);
+	t(() => {
 		let e = new ResizeObserver(([e]) => e && w(e.contentRect.width));
 		return S.current && e.observe(S.current), () => e.disconnect();
 	}, []);
-	let T = o.filter(({ mark: e }) => e === "bar"), E = o.filter(({ mark: e }) => e === "line"), D = (e, t) => T.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), O = i.map((e, t) => Math.max(D(t, T.length), ...E.map(({ cells: e }) => e[t]?.value ?? 0))), k = d(Math.max(l ?? 0, ...O), s === "decimal" ? "count" : s), [A, j, M] = [
+	let T = o.filter(({ mark: e }) => e === "bar"), E = o.filter(({ mark: e }) => e === "line"), D = (e, t) => T.slice(0, t).reduce((t, { cells: n }) => t + (n[e]?.value ?? 0), 0), O = i.map((e, t) => Math.max(D(t, T.length), ...E.map(({ cells: e }) => e[t]?.value ?? 0))), k = d(Math.max(l ?? 0, ...O), c === "decimal" ? "count" : c), [A, j, M] = [
 		g.left,
 		C - g.right,
 		h - g.bottom
@@ -110,7 +110,7 @@ function y(n) {
 						x: A - 6,
 						y: I(e) + 4,
 						"text-anchor": "end",
-						children: c(e, s)
+						children: s(e, c)
 					})]
 				}, e)),
 				i.map(({ tick: e, isProvisional: t }, n) => r("g", {

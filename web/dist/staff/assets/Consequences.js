@@ -1,4 +1,4 @@
-import { Or as e, er as t, nn as n } from "./shared.js";
+import { Vr as e, fn as t, fr as n } from "./shared.js";
 import { E as r, I as i, f as a, i as o, lt as s, r as c, u as l, x as u } from "./words.js";
 import { t as d } from "./Link.js";
 import { t as f } from "./Notice.js";
@@ -7,17 +7,17 @@ import { i as p, r as m } from "./Fold.js";
 var h = 20;
 function g({ outcome: r, entries: i = [] }) {
 	let { errors: l, warnings: u, regained_access: d, retention: p } = r;
-	return n(e, { children: [
-		n(b, {
+	return t(e, { children: [
+		t(b, {
 			kind: "error",
 			findings: l,
 			entries: i
 		}),
-		r.removes_own_access && n(f, {
+		r.removes_own_access && t(f, {
 			kind: "warning",
 			children: s("change.ownAccess")
 		}),
-		p.map(({ kind: e, service: r = "", keep: i, count: o, capped: l, effective_at: u }) => n(f, {
+		p.map(({ kind: e, service: r = "", keep: i, count: o, capped: l, effective_at: u }) => t(f, {
 			kind: "warning",
 			children: [
 				s(`retention.deletes.${e}`, {
@@ -26,30 +26,30 @@ function g({ outcome: r, entries: i = [] }) {
 						name: r
 					}),
 					keep: a({ "x-kind": "duration" }, i),
-					time: t(u)
+					time: n(u)
 				}),
 				" ",
 				s(l ? "retention.capped" : o > 0 ? "retention.estimate" : "retention.none", { count: o })
 			]
 		}, `${e} ${r}`)),
-		d.length > 0 && n(f, {
+		d.length > 0 && t(f, {
 			kind: "warning",
-			children: [s("change.regained", { count: d.length }), n(_, {
+			children: [s("change.regained", { count: d.length }), t(_, {
 				items: d,
 				children: (e) => `${o(e)} (${e.roles.join(", ")})`
 			})]
 		}),
-		n(b, {
+		t(b, {
 			kind: "warning",
 			findings: u,
 			entries: i
 		})
 	] });
 }
-function _({ items: e, children: t }) {
-	return n("ul", {
+function _({ items: e, children: n }) {
+	return t("ul", {
 		class: "admin-findings",
-		children: [e.slice(0, h).map((e, r) => n("li", { children: t(e) }, r)), e.length > h && n("li", { children: s("words.more", { count: e.length - h }) })]
+		children: [e.slice(0, h).map((e, r) => t("li", { children: n(e) }, r)), e.length > h && t("li", { children: s("words.more", { count: e.length - h }) })]
 	});
 }
 function v({ edit: e = -1, key: t, path: n }, i) {
@@ -67,30 +67,30 @@ function v({ edit: e = -1, key: t, path: n }, i) {
 		path: s.slice(l)
 	};
 }
-function y({ finding: t, entries: r }) {
-	let { entry: a, path: c } = v(t, r), { section: u, name: f } = a, h = {
+function y({ finding: n, entries: r }) {
+	let { entry: a, path: c } = v(n, r), { section: u, name: f } = a, h = {
 		section: u,
 		path: u === "flow" ? [] : c
-	}, { line: g, message: _ } = t, y = g && i.value ? s("change.line", { line: g }) : l(u, h.path);
-	return n(e, { children: [
-		u && n(d, {
+	}, { line: g, message: _ } = n, y = g && i.value ? s("change.line", { line: g }) : l(u, h.path);
+	return t(e, { children: [
+		u && t(d, {
 			to: p(h, f),
 			children: [...new Set([o(a), y])].filter(Boolean).join(" · ")
 		}),
 		u && ": ",
-		n(m, {
+		t(m, {
 			text: _,
 			name: f,
 			...h
 		})
 	] });
 }
-function b({ kind: e, findings: t, entries: r }) {
-	return t.length === 0 ? null : n("div", {
+function b({ kind: e, findings: n, entries: r }) {
+	return n.length === 0 ? null : t("div", {
 		class: `admin-notice ${e}`,
-		children: n(_, {
-			items: t,
-			children: (e) => n(y, {
+		children: t(_, {
+			items: n,
+			children: (e) => t(y, {
 				finding: e,
 				entries: r
 			})

@@ -1,8 +1,8 @@
-import { _t as e, ft as t, nn as n, nt as r, pr as i } from "./shared.js";
+import { Dt as e, Er as t, St as n, fn as r, ft as i } from "./shared.js";
 import { lt as a } from "./words.js";
 // src/admin/parts/Copy.tsx
 function o({ text: o, label: s }) {
-	let c = i(null);
+	let c = t(null);
 	if (!navigator.clipboard) return null;
 	let l = async () => {
 		let e = await navigator.clipboard.writeText(o).then(() => !0, () => !1);
@@ -11,26 +11,26 @@ function o({ text: o, label: s }) {
 			succeeded: e
 		};
 	}, u = c.value?.text === o ? c.value : null;
-	return n(r, {
+	return r(i, {
 		small: !0,
-		icon: u?.succeeded ? t : e,
+		icon: u?.succeeded ? n : e,
 		title: s,
 		onClick: () => void l(),
-		children: n("span", {
+		children: r("span", {
 			"aria-live": "polite",
 			children: a(u ? u.succeeded ? "copy.done" : "copy.failed" : "copy")
 		})
 	});
 }
 function s({ text: e, label: t }) {
-	return n("div", {
+	return r("div", {
 		class: "admin-copy",
 		role: "group",
 		"aria-label": t,
-		children: [n("code", {
+		children: [r("code", {
 			class: "grow",
 			children: e
-		}), n(o, {
+		}), r(o, {
 			text: e,
 			label: t
 		})]

@@ -1,4 +1,4 @@
-import { I as e, nn as t } from "./shared.js";
+import { et as e, fn as t } from "./shared.js";
 import { M as n, S as r, _ as i, x as a } from "./words.js";
 import { a as o, o as s } from "./Link.js";
 import { p as c, t as l } from "./Fields.js";

@@ -1,4 +1,4 @@
-import { B as e, Bt as t, Dr as n, nn as r, pr as i, z as a } from "./shared.js";
+import { Br as e, Er as t, Xt as n, fn as r, it as i, rt as a } from "./shared.js";
 import { B as o, I as s, N as c, R as l, W as u, d, dt as f, l as p, lt as m, t as h, ut as g, w as _ } from "./words.js";
 import { t as v } from "./Link.js";
 // src/admin/model/settings.ts
@@ -74,21 +74,21 @@ var E = ({ section: e, path: t }, n = "") => ({
 	...n && { name: n },
 	...t.length > 0 && { field: t.join(".") }
 });
-function D({ text: t, lang: n, section: i = "", path: o = [], name: l, plain: u }) {
-	let f = (n ? t : e(t)).replace(/\[([^\]]+)\]\([^)]+\)/g, "$1"), m = s.value ? f.split("`").map((e, t) => t % 2 == 1 ? { code: e } : e) : T(c.data.value ?? {}, {
-		section: i,
+function D({ text: e, lang: t, section: n = "", path: o = [], name: l, plain: u }) {
+	let f = (t ? e : i(e)).replace(/\[([^\]]+)\]\([^)]+\)/g, "$1"), m = s.value ? f.split("`").map((e, t) => t % 2 == 1 ? { code: e } : e) : T(c.data.value ?? {}, {
+		section: n,
 		path: o
 	}, f);
 	return r("span", {
-		lang: n ?? a(t),
+		lang: t ?? a(e),
 		children: m.map((e) => {
 			if (typeof e == "string") return e;
 			if ("code" in e) return r("code", { children: e.code });
 			if ("choice" in e) return r("q", { children: h(e.choice) });
-			let t = e.path.length > 0 ? p(e.section, e.path) : d(e.section), n = e.section !== i && o.length > 0 && e.path.at(-1) === o.at(-1) ? `${d(e.section)} › ${t}` : t;
-			return u ? r("q", { children: n }) : r(v, {
-				to: E(e, e.section === i ? l : ""),
-				children: n
+			let t = e.path.length > 0 ? p(e.section, e.path) : d(e.section), i = e.section !== n && o.length > 0 && e.path.at(-1) === o.at(-1) ? `${d(e.section)} › ${t}` : t;
+			return u ? r("q", { children: i }) : r(v, {
+				to: E(e, e.section === n ? l : ""),
+				children: i
 			});
 		})
 	});
@@ -119,9 +119,9 @@ function k({ section: e, path: t, schema: n }) {
 	});
 }
 // src/admin/parts/Fold.tsx
-function A({ title: e, summary: a, reveal: o, children: s }) {
-	let c = i(!!o);
-	return n(() => {
+function A({ title: i, summary: a, reveal: o, children: s }) {
+	let c = t(!!o);
+	return e(() => {
 		o && (c.value = !0);
 	}, [o]), r("div", {
 		class: a === void 0 ? "admin-fold" : "admin-fold group",
@@ -130,8 +130,8 @@ function A({ title: e, summary: a, reveal: o, children: s }) {
 			"aria-expanded": c.value,
 			onClick: () => c.value = !c.value,
 			children: [
-				r(t, { size: "small" }),
-				r("b", { children: e }),
+				r(n, { size: "small" }),
+				r("b", { children: i }),
 				a && !c.value && r("span", {
 					class: "soft cut",
 					"aria-hidden": "true",

@@ -1,4 +1,4 @@
-import { F as e, H as t, I as n, Or as r, nn as i, nt as a, pr as o, rt as s } from "./shared.js";
+import { $ as e, Er as t, Vr as n, et as r, fn as i, ft as a, ot as o, pt as s } from "./shared.js";
 import { D as c, O as l, T as u, a as d, r as f } from "./words.js";
 import { i as p, n as m, r as h, t as g } from "./LinkResult.js";
 // src/admin/accounts/Invite.tsx
@@ -7,20 +7,20 @@ var _ = [
 	"supervisor",
 	"admin"
 ], v = 3, y = "[A-Za-z0-9][\\w.'+#\\-]*@[A-Za-z0-9.\\-]+";
-function b({ primary: e = !1, values: t }) {
-	let n = o(!1);
-	return u.value || c.value < 4 ? null : i(r, { children: [i(a, {
+function b({ primary: e = !1, values: r }) {
+	let o = t(!1);
+	return u.value || c.value < 4 ? null : i(n, { children: [i(a, {
 		small: e,
 		primary: e,
-		onClick: () => n.value = !0,
+		onClick: () => o.value = !0,
 		children: p("invite.title")
-	}), n.value && i(x, {
-		values: t,
-		onClose: () => n.value = !1
+	}), o.value && i(x, {
+		values: r,
+		onClose: () => o.value = !1
 	})] });
 }
 function x({ values: a, onClose: c }) {
-	let { busy: u, error: f, run: b } = e(d), x = o(null), w = o(""), T = n(() => Promise.all([S("unit"), S("queue")]), ""), [E = [], D = []] = T.data.value ?? [], O = async (e) => {
+	let { busy: u, error: f, run: b } = e(d), x = t(null), w = t(""), T = r(() => Promise.all([S("unit"), S("queue")]), ""), [E = [], D = []] = T.data.value ?? [], O = async (e) => {
 		let t = (t) => String(e.get(t) ?? "").trim(), n = t("email").toLowerCase();
 		if (w.peek() !== n) {
 			if ((await l("agent", { q: n })).entries.some((e) => e.name === n)) {
@@ -42,14 +42,14 @@ function x({ values: a, onClose: c }) {
 		}
 		x.value = await h(n);
 	};
-	return i(t, {
+	return i(o, {
 		title: p("invite.title"),
 		action: x.value ? void 0 : p("invite.send"),
 		disabled: u.value || !T.data.value,
 		error: f.value,
 		onSubmit: (e) => void b(() => O(e)),
 		onClose: c,
-		children: x.value ? i(g, { link: x.value }) : i(r, { children: [
+		children: x.value ? i(g, { link: x.value }) : i(n, { children: [
 			i(s, {
 				label: p("invite.email"),
 				name: "email",
@@ -97,24 +97,24 @@ async function S(e) {
 		};
 	});
 }
-function C({ units: e, queues: t }) {
-	let n = o(""), a = t.filter(({ unit: t }) => t === (n.value || e[0]?.value));
-	return i(r, { children: [e.length > 1 && i(s, {
+function C({ units: e, queues: r }) {
+	let a = t(""), o = r.filter(({ unit: t }) => t === (a.value || e[0]?.value));
+	return i(n, { children: [e.length > 1 && i(s, {
 		label: p("invite.unit"),
 		name: "unit",
 		choices: e,
-		onChange: ({ currentTarget: e }) => n.value = e.value
-	}), a.length > 0 && i("fieldset", {
+		onChange: ({ currentTarget: e }) => a.value = e.value
+	}), o.length > 0 && i("fieldset", {
 		class: "options",
 		children: [i("legend", { children: p("invite.queues") }), i("div", {
 			class: "scrolls",
-			children: a.map(({ value: e, label: t }) => i("label", {
+			children: o.map(({ value: e, label: t }) => i("label", {
 				class: "option",
 				children: [i("input", {
 					type: "checkbox",
 					name: "queue",
 					value: e,
-					defaultChecked: a.length === 1
+					defaultChecked: o.length === 1
 				}), i("span", {
 					dir: "auto",
 					children: t

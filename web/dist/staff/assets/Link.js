@@ -1,4 +1,4 @@
-import { Ar as e, Bn as t, Fn as n, Hn as r, In as i, Rn as a, Sr as o, Un as s, _r as c, f as l, gr as u, nn as d, p as f, vr as p, xn as m, yr as h } from "./shared.js";
+import { Ar as e, Fr as t, Mn as n, Mr as r, Ur as i, Xn as a, Yn as o, Zn as s, b as c, er as l, fn as u, jr as d, kr as f, nr as p, tr as m, y as h } from "./shared.js";
 import { $ as g, J as _, Q as v, S as y, T as b, V as x, W as S, Y as C, _ as w, et as T, g as E, it as D, k as O, nt as k, ot as A, rt as j, tt as M, v as N, x as P } from "./words.js";
 // src/admin/model/edits.ts
 var F = "password_hash", I = (e, t) => e.section === t.section && e.name === t.name, L = ({ base: e, values: t }) => t ? C(e ?? {}, t) : [];
@@ -83,24 +83,24 @@ function U(e, t) {
 	}).reduce(B, e);
 }
 // src/admin/model/draft.ts
-var W = 300, G = (e) => e instanceof i && e.status === 412, K = class {
-	constructor(e) {
-		this.entries = h([]), this.note = h(""), this.lostSecrets = h(!1), this.intervening = h(null), this.applying = h("no"), this.applyProblem = h(null), this.applied = h(null), this.generation = h(0), this.check = h(null), this.base = c(() => Math.min(...this.entries.value.map(({ version: e }) => e))), this.edits = c(() => this.entries.value.map(z)), this.input = c(() => JSON.stringify([
+var W = 300, G = (e) => e instanceof a && e.status === 412, K = class {
+	constructor(t) {
+		this.entries = r([]), this.note = r(""), this.lostSecrets = r(!1), this.intervening = r(null), this.applying = r("no"), this.applyProblem = r(null), this.applied = r(null), this.generation = r(0), this.check = r(null), this.base = e(() => Math.min(...this.entries.value.map(({ version: e }) => e))), this.edits = e(() => this.entries.value.map(z)), this.input = e(() => JSON.stringify([
 			this.base.value,
 			w.value,
 			this.edits.value
-		])), this.isChecked = c(() => this.check.value?.input === this.input.value), this.hasConflicts = c(() => this.entries.value.some(({ conflicts: e }) => e.length > 0)), this.hasSecrets = c(() => this.entries.value.some((e) => U(e, P(e.section)) !== e)), this.showsMissing = h(!1), this.errors = c(() => {
+		])), this.isChecked = e(() => this.check.value?.input === this.input.value), this.hasConflicts = e(() => this.entries.value.some(({ conflicts: e }) => e.length > 0)), this.hasSecrets = e(() => this.entries.value.some((e) => U(e, P(e.section)) !== e)), this.showsMissing = r(!1), this.errors = e(() => {
 			let { outcome: e, entries: t = [] } = this.check.value ?? {};
 			return (e?.errors ?? []).filter((e) => {
 				let n = t[e.edit ?? -1];
 				return this.showsMissing.value || b.value || !n || !R(e, n);
 			});
-		}), this.newKeys = new Map(), this.isChecking = !1, this.isStopped = !1, this.store = new n("sessionStorage", `holdfast.admin.${e}.`);
-		let t = this.store.get("draft");
-		this.entries.value = t?.entries ?? [], this.note.value = t?.note ?? "", this.lostSecrets.value = t?.hadSecrets ?? !1;
+		}), this.newKeys = new Map(), this.isChecking = !1, this.isStopped = !1, this.store = new o("sessionStorage", `holdfast.admin.${t}.`);
+		let n = this.store.get("draft");
+		this.entries.value = n?.entries ?? [], this.note.value = n?.note ?? "", this.lostSecrets.value = n?.hadSecrets ?? !1;
 	}
 	start() {
-		let e = p(() => {
+		let e = d(() => {
 			let e = this.entries.value.map((e) => U(e, P(e.section)));
 			N.value = e.some(({ section: e, base: t }) => e === "unit" && !t);
 			let t = this.lostSecrets.value && e.length > 0 || this.hasSecrets.value, n = e.filter(({ base: e, values: t }) => !k(e, t));
@@ -109,7 +109,7 @@ var W = 300, G = (e) => e instanceof i && e.status === 412, K = class {
 				note: this.note.value,
 				hadSecrets: t
 			});
-		}), t = p(() => {
+		}), t = d(() => {
 			if (this.isChecked.value || this.applying.value !== "no" || !this.input.value) return;
 			let e = setTimeout(() => void this.validate(), W);
 			return () => clearTimeout(e);
@@ -148,12 +148,12 @@ var W = 300, G = (e) => e instanceof i && e.status === 412, K = class {
 		});
 	}
 	discard() {
-		u(() => {
+		f(() => {
 			this.setEntries([]), this.note.value = "", this.lostSecrets.value = !1;
 		});
 	}
 	async generateKey() {
-		let { key: e, key_sha256: t } = await m("POST /v1/admin/keys/generate", {});
+		let { key: e, key_sha256: t } = await n("POST /v1/admin/keys/generate", {});
 		return this.newKeys.set(t, e), t;
 	}
 	async apply() {
@@ -161,11 +161,11 @@ var W = 300, G = (e) => e instanceof i && e.status === 412, K = class {
 		this.applying.value = "sending", this.applyProblem.value = null;
 		let e = {
 			"If-Match": String(this.base.peek()),
-			"Idempotency-Key": r()
+			"Idempotency-Key": m()
 		}, t = {
 			edits: this.edits.peek(),
 			note: this.note.peek().trim() || void 0
-		}, n = this.entries.peek().flatMap(({ name: e, values: t }) => {
+		}, r = this.entries.peek().flatMap(({ name: e, values: t }) => {
 			let n = this.newKeys.get(String(t?.key_sha256));
 			return n ? [{
 				name: e,
@@ -173,19 +173,19 @@ var W = 300, G = (e) => e instanceof i && e.status === 412, K = class {
 			}] : [];
 		});
 		try {
-			let r = await a(() => m("POST /v1/admin/config/changes", {
+			let i = await s(() => n("POST /v1/admin/config/changes", {
 				header: e,
 				body: t,
 				timeoutMs: E
 			}), () => this.applying.value = "retrying");
-			this.newKeys.clear(), u(() => {
+			this.newKeys.clear(), f(() => {
 				this.discard(), this.applied.value = {
-					outcome: r,
-					keys: n
-				}, this.generation.value += 1, O(r.version);
+					outcome: i,
+					keys: r
+				}, this.generation.value += 1, O(i.version);
 			});
 		} catch (e) {
-			if (!(e instanceof i)) throw e;
+			if (!(e instanceof a)) throw e;
 			this.check.value = null, this.applyProblem.value = e;
 		} finally {
 			this.applying.value = "no";
@@ -194,7 +194,7 @@ var W = 300, G = (e) => e instanceof i && e.status === 412, K = class {
 	replace(e) {
 		if (this.applying.peek() !== "no") return;
 		let t = this.entries.peek(), n = t.some((t) => I(t, e));
-		u(() => {
+		f(() => {
 			this.setEntries(n ? t.map((t) => I(t, e) ? e : t) : [...t, e]), !n && !e.base && (this.showsMissing.value = !1), this.applied.value = null, this.applyProblem.value = null;
 		});
 	}
@@ -209,21 +209,21 @@ var W = 300, G = (e) => e instanceof i && e.status === 412, K = class {
 		if (this.isChecking) return;
 		this.isChecking = !0;
 		let e = () => !this.isStopped && this.entries.peek().length > 0 && !this.isChecked.peek();
-		for (let n = 0; e() && this.applying.peek() === "no"; n += 1) {
-			let [e, r] = [this.input.peek(), this.entries.peek()];
+		for (let t = 0; e() && this.applying.peek() === "no"; t += 1) {
+			let [e, n] = [this.input.peek(), this.entries.peek()];
 			try {
-				let i = await this.dryRun();
-				i && this.entries.peek().length > 0 ? this.check.value = {
+				let r = await this.dryRun();
+				r && this.entries.peek().length > 0 ? this.check.value = {
 					input: e,
-					entries: r,
-					outcome: i
-				} : await s(t(n));
-			} catch (a) {
-				let o = a instanceof i ? a : new i(0);
-				o.retryable ? await s(Math.max(o.retryAfterMs, t(n))) : this.check.value = {
+					entries: n,
+					outcome: r
+				} : await p(l(t));
+			} catch (r) {
+				let i = r instanceof a ? r : new a(0);
+				i.retryable ? await p(Math.max(i.retryAfterMs, l(t))) : this.check.value = {
 					input: e,
-					entries: r,
-					problem: o
+					entries: n,
+					problem: i
 				};
 			}
 		}
@@ -232,7 +232,7 @@ var W = 300, G = (e) => e instanceof i && e.status === 412, K = class {
 	async dryRun() {
 		let e = this.base.peek();
 		try {
-			return await m("POST /v1/admin/config/changes", {
+			return await n("POST /v1/admin/config/changes", {
 				query: { dry_run: !0 },
 				header: { "If-Match": String(e) },
 				body: { edits: this.edits.peek() },
@@ -252,29 +252,29 @@ var W = 300, G = (e) => e instanceof i && e.status === 412, K = class {
 				version: Math.min(e, a.version)
 			}, o) : r;
 		});
-		u(() => {
+		f(() => {
 			e > r && (this.intervening.value = {
 				version: e,
 				changes: [...this.intervening.peek()?.changes ?? [], ...t]
 			}), this.setEntries(a);
 		});
 	}
-}, q = e(null);
+}, q = i(null);
 function J() {
-	let e = o(q);
+	let e = t(q);
 	if (!e) throw Error("useDraft needs a DraftContext");
 	return e;
 }
 // src/admin/parts/Link.tsx
 function Y(e) {
-	let t = Object.fromEntries(Object.keys(f.peek()).map((e) => [e, ""]));
-	l({
+	let t = Object.fromEntries(Object.keys(c.peek()).map((e) => [e, ""]));
+	h({
 		...t,
 		...e
 	}, { step: !0 });
 }
 function X({ to: e, children: t, ...n }) {
-	return d("a", {
+	return u("a", {
 		...n,
 		href: typeof e == "string" ? e : `?${new URLSearchParams(e)}`,
 		onClick: (t) => {

@@ -1,4 +1,4 @@
-import { Hn as e, Or as t, Vn as n, dr as r, kn as i, lr as a, nn as o, x as s, xn as c } from "./shared.js";
+import { Bn as e, Cr as t, Kn as n, Mn as r, Vr as i, fn as a, lt as o, tr as s, xr as c } from "./shared.js";
 import { n as l } from "./Copy.js";
 import { A as u, O as d, g as f, k as p } from "./words.js";
 // src/admin/accounts/i18n.ts
@@ -22,8 +22,8 @@ var m = {
 	"password.temporary": "Not chosen yet",
 	"password.set": "Set",
 	"password.noEmail": "Without an email address, this colleague cannot use “Forgot password?”.",
-	"password.noResets": "“Forgot password?” needs a mail server under Channels, and the address of the staff pages under Account security.",
-	"link.local": "This link opens only on this computer. For other computers, enter the address of the staff pages under Account security, and create a new link.",
+	"password.noResets": "“Forgot password?” needs a mail server under Channels, and the address of the staff pages under Account settings.",
+	"link.local": "This link opens only on this computer. For other computers, enter the address of the staff pages under Account settings, and create a new link.",
 	"link.invite": "Send invitation",
 	"link.reset": "Send reset link",
 	"link.sending": "Creating the link…",
@@ -58,8 +58,8 @@ var m = {
 	"password.temporary": "Noch nicht gewählt",
 	"password.set": "Festgelegt",
 	"password.noEmail": "Ohne E-Mail-Adresse kann diese Person „Passwort vergessen?“ nicht nutzen.",
-	"password.noResets": "„Passwort vergessen?“ braucht einen Mailserver unter „Kanäle“ und die Adresse der Teamseiten unter „Kontosicherheit“.",
-	"link.local": "Dieser Link funktioniert nur auf diesem Computer. Tragen Sie für andere die Adresse der Teamseiten unter „Kontosicherheit“ ein und erstellen Sie einen neuen Link.",
+	"password.noResets": "„Passwort vergessen?“ braucht einen Mailserver unter „Kanäle“ und die Adresse der Teamseiten unter „Kontoeinstellungen“.",
+	"link.local": "Dieser Link funktioniert nur auf diesem Computer. Tragen Sie für andere die Adresse der Teamseiten unter „Kontoeinstellungen“ ein und erstellen Sie einen neuen Link.",
 	"link.invite": "Einladung senden",
 	"link.reset": "Link zum Zurücksetzen",
 	"link.sending": "Der Link wird erstellt…",
@@ -74,16 +74,16 @@ var m = {
 	"factor.reset": "Zurücksetzen",
 	"factor.resetTitle": "Zweistufige Anmeldung zurücksetzen",
 	"factor.resetExplain": "Dies entfernt die App und die Wiederherstellungscodes von {name} und meldet alle Geräte ab. Vergewissern Sie sich, dass die Bitte wirklich von dieser Person kommt."
-}, g = a(m, { de: async () => ({ default: h }) }), _ = ({ hostname: e }) => /^(.*\.)?localhost$|^127\.|^\[::1]$/.test(e), v = (e) => c("POST /v1/admin/agents/{agent}/link", {
+}, g = c(m, { de: async () => ({ default: h }) }), _ = ({ hostname: e }) => /^(.*\.)?localhost$|^127\.|^\[::1]$/.test(e), v = (e) => r("POST /v1/admin/agents/{agent}/link", {
 	path: { agent: e },
 	body: {
 		staff_url: n.href,
-		language: s()
+		language: o()
 	},
 	timeoutMs: f
 });
 async function y(t, r) {
-	let { version: a, entries: o } = await d("accounts"), s = [{
+	let { version: i, entries: a } = await d("accounts"), o = [{
 		section: "agent",
 		name: t,
 		create: !0,
@@ -91,43 +91,43 @@ async function y(t, r) {
 			...r,
 			temporary_password: !0
 		},
-		password: e() + e()
+		password: s() + s()
 	}];
-	!_(n) && !o[0]?.values?.staff_url && s.push({
+	!_(n) && !a[0]?.values?.staff_url && o.push({
 		section: "accounts",
 		set: { staff_url: n.href }
 	});
 	let c = {
-		"If-Match": String(a),
-		"Idempotency-Key": e()
-	}, l = await u(i("POST /v1/admin/config/changes", {
+		"If-Match": String(i),
+		"Idempotency-Key": s()
+	}, l = await u(e("POST /v1/admin/config/changes", {
 		header: c,
-		body: { edits: s },
+		body: { edits: o },
 		timeoutMs: f
 	}));
 	p(l.version);
 }
 // src/admin/accounts/LinkResult.tsx
-function b({ link: { agent: e, url: n, expires_at: i, emailed_to: a, email_error: s } }) {
-	let c = new Date(i).toLocaleString(r.value, {
+function b({ link: { agent: e, url: n, expires_at: r, emailed_to: o, email_error: s } }) {
+	let c = new Date(r).toLocaleString(t.value, {
 		dateStyle: "medium",
 		timeStyle: "short"
 	});
-	return o(t, { children: [
-		o("p", {
+	return a(i, { children: [
+		a("p", {
 			role: "status",
-			children: a ? g("link.sent", { name: a }) : g("link.copy", { name: e })
+			children: o ? g("link.sent", { name: o }) : g("link.copy", { name: e })
 		}),
-		s && o("p", {
+		s && a("p", {
 			class: "error-line",
 			children: g("link.failed", { error: s })
 		}),
-		o(l, {
+		a(l, {
 			text: n,
 			label: g("link.label")
 		}),
-		_(new URL(n)) && o("p", { children: g("link.local") }),
-		o("p", {
+		_(new URL(n)) && a("p", { children: g("link.local") }),
+		a("p", {
 			class: "soft",
 			children: g("link.expires", { time: c })
 		})

@@ -1,6 +1,6 @@
 import { a as e, lt as t } from "./words.js";
 import { t as n } from "./Notice.js";
-import { nn as r } from "./shared.js";
+import { fn as r } from "./shared.js";
 // src/admin/parts/Loaded.tsx
 function i({ resource: i, children: a }) {
 	let [o, s] = [i.data.value, i.problem.value];

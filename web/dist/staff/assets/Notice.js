@@ -1,10 +1,10 @@
-import { $t as e, nn as t } from "./shared.js";
+import { fn as e, ln as t } from "./shared.js";
 // src/admin/parts/Notice.tsx
 function n({ kind: n = "info", children: r }) {
-	return t("div", {
+	return e("div", {
 		class: `admin-notice ${n}`,
 		role: n === "error" ? "alert" : void 0,
-		children: [n !== "info" && t(e, {}), t("div", {
+		children: [n !== "info" && e(t, {}), e("div", {
 			class: "grow",
 			children: r
 		})]

@@ -1,11 +1,11 @@
-import { Cr as e, Dr as t, Or as n, V as r, Wn as i, cr as a, dr as o, i as s, lr as c, lt as l, n as u, nn as d, pr as f, r as p, t as m, wr as h } from "./shared.js";
+import { Br as e, Cr as t, Er as n, Ir as r, Lr as i, Vr as a, at as o, br as s, fn as c, i as l, n as u, r as d, rr as f, t as p, xr as m, yt as h } from "./shared.js";
 import { J as g, K as _, b as v, et as y, it as b, j as x, q as S, y as C } from "./words.js";
 import { a as w, t as T } from "./Link.js";
 import { n as E } from "./Copy.js";
 import { t as D } from "./Notice.js";
 import { c as O, u as k } from "./Fields.js";
 // src/admin/service/i18n.ts
-var A = c({
+var A = m({
 	snippet: "Widget snippet",
 	"snippet.explain": "Paste this line into each page that should offer the chat.",
 	"snippet.open": "Try it in a new tab",
@@ -34,7 +34,7 @@ var A = c({
 	"hours.new": "New opening hours",
 	"hours.edit": "Edit these hours",
 	"hours.shared": "Changes apply to every service and flow that uses these hours."
-}, { de: () => a(() => import("./service-de.js"), [], import.meta.url) }), j = 16384, [M, N] = [240, 72], P = (e) => new Promise((t, n) => {
+}, { de: () => s(() => import("./service-de.js"), [], import.meta.url) }), j = 16384, [M, N] = [240, 72], P = (e) => new Promise((t, n) => {
 	let r = new FileReader();
 	r.onload = () => t(String(r.result)), r.onerror = () => n(r.error), r.readAsDataURL(e);
 });
@@ -55,50 +55,50 @@ async function F(e) {
 }
 // src/admin/service/Appearance.tsx
 var I = "#0b5f74", L = {
-	"appearance.logo": function({ value: t, label: i, input: a, onChange: o }) {
-		let s = f(""), c = e(o);
-		c.current = o;
-		let l = ({ currentTarget: e }) => {
+	"appearance.logo": function({ value: e, label: t, input: i, onChange: s }) {
+		let l = n(""), u = r(s);
+		u.current = s;
+		let d = ({ currentTarget: e }) => {
 			let t = e.files?.[0];
-			e.value = "", s.value = t && t.size > 5e6 ? A("logo.tooLarge") : "", t && !s.value && F(t).then((e) => c.current(e), () => s.value = A("logo.invalid"));
-		}, u = String(t ?? "");
-		return d(n, { children: [d("div", {
+			e.value = "", l.value = t && t.size > 5e6 ? A("logo.tooLarge") : "", t && !l.value && F(t).then((e) => u.current(e), () => l.value = A("logo.invalid"));
+		}, f = String(e ?? "");
+		return c(a, { children: [c("div", {
 			class: "row wrap service-logo",
 			children: [
-				u.startsWith("data:") ? d("img", {
-					src: u,
+				f.startsWith("data:") ? c("img", {
+					src: f,
 					alt: A("logo.current")
-				}) : u && d("span", {
+				}) : f && c("span", {
 					class: "cut",
-					children: u
+					children: f
 				}),
-				d("span", {
+				c("span", {
 					class: "button",
-					children: [A(u ? "logo.replace" : "logo.choose"), d("input", {
-						...a,
+					children: [A(f ? "logo.replace" : "logo.choose"), c("input", {
+						...i,
 						type: "file",
 						accept: "image/*",
-						onChange: l
+						onChange: d
 					})]
 				}),
-				u && d(k, {
-					label: i,
-					onRemove: () => o(void 0)
+				f && c(k, {
+					label: t,
+					onRemove: () => s(void 0)
 				})
 			]
-		}), d(r, { text: s.value })] });
+		}), c(o, { text: l.value })] });
 	},
 	"appearance.accent": function({ value: e, input: t, onChange: n }) {
 		let r = u(String(e)), i = ({ currentTarget: e }) => n(e.value.trim().replace(/^[\da-f]{6}$/i, "#$&") || void 0);
-		return d("div", {
+		return c("div", {
 			class: "row",
-			children: [d("input", {
+			children: [c("input", {
 				type: "color",
 				class: "field service-color",
 				"aria-label": A("color.pick"),
-				value: r ? s(r) : I,
+				value: r ? l(r) : I,
 				onInput: i
-			}), d("input", {
+			}), c("input", {
 				...t,
 				class: "field short",
 				autocomplete: "off",
@@ -131,14 +131,14 @@ function z({ name: e = "", label: t = e, kind: n = "text", required: r, choices:
 	};
 }
 function B(e, t, n) {
-	let r = (e) => R(e, n) || null, { logo: a, accent: o, headline: s } = g(t.appearance);
+	let r = (e) => R(e, n) || null, { logo: i, accent: a, headline: o } = g(t.appearance);
 	return {
 		service: e,
-		title: i(e, r(t.title) ?? e),
+		title: f(e, r(t.title) ?? e),
 		appearance: {
-			logo: r(a),
-			accent: r(o),
-			headline: r(s)
+			logo: r(i),
+			accent: r(a),
+			headline: r(o)
 		},
 		fields: S(t.fields).map((e) => z(g(e), n)),
 		greeting: r(t.greeting)?.replace(/\{[{%].*?[%}]\}/gs, "") ?? null,
@@ -152,13 +152,13 @@ function B(e, t, n) {
 // src/admin/service/Preview.tsx
 var V = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])([:/]|$)/;
 function H(e) {
-	let t = x.data.value?.public_url;
-	return t && `${t}/chat?${new URLSearchParams({
+	let n = x.data.value?.public_url;
+	return n && `${n}/chat?${new URLSearchParams({
 		service: e,
-		language: o.value
+		language: t.value
 	})}`;
 }
-var U = () => d(D, { children: d(T, {
+var U = () => c(D, { children: c(T, {
 	to: {
 		section: "messaging",
 		field: "public_url"
@@ -167,15 +167,15 @@ var U = () => d(D, { children: d(T, {
 }) });
 function W({ service: e }) {
 	let t = x.data.value?.public_url;
-	return t ? d("div", {
+	return t ? c("div", {
 		class: "admin-rows",
 		children: [
-			d("p", {
+			c("p", {
 				class: "soft",
 				children: [
 					A("snippet.explain"),
 					" ",
-					d("a", {
+					c("a", {
 						href: H(e),
 						target: "_blank",
 						rel: "noreferrer",
@@ -183,14 +183,14 @@ function W({ service: e }) {
 					})
 				]
 			}),
-			d(E, {
+			c(E, {
 				label: A("snippet"),
 				text: `<script src="${t}/chat.js" data-service="${e}" async><\/script>`
 			}),
-			V.test(t) && d(D, { children: [
+			V.test(t) && c(D, { children: [
 				A("snippet.local"),
 				" ",
-				d(T, {
+				c(T, {
 					to: {
 						section: "messaging",
 						field: "public_url"
@@ -201,77 +201,77 @@ function W({ service: e }) {
 		]
 	}) : null;
 }
-function G({ title: n, address: r, message: i }) {
-	let a = e(null), o = f(0);
-	h(() => {
+function G({ title: t, address: a, message: o }) {
+	let s = r(null), l = n(0);
+	i(() => {
 		let e = ({ source: e, data: t }) => {
-			e === a.current?.contentWindow && t?.holdfast === "ready" && (o.value += 1);
+			e === s.current?.contentWindow && t?.holdfast === "ready" && (l.value += 1);
 		};
 		return addEventListener("message", e), () => removeEventListener("message", e);
-	}, []), t(() => {
-		o.value > 0 && a.current?.contentWindow?.postMessage(i, r);
-	}, [o.value, JSON.stringify(i)]);
-	let { hasSecrets: s, applied: c } = w(), l = !C.value && !s.value && !c.value?.keys.length;
-	return t(() => {
-		l && location.reload();
-	}, [l]), C.value ? d("div", {
+	}, []), e(() => {
+		l.value > 0 && s.current?.contentWindow?.postMessage(o, a);
+	}, [l.value, JSON.stringify(o)]);
+	let { hasSecrets: u, applied: d } = w(), f = !C.value && !u.value && !d.value?.keys.length;
+	return e(() => {
+		f && location.reload();
+	}, [f]), C.value ? c("div", {
 		class: "service-frame",
-		children: [o.value === 0 && d("p", {
+		children: [l.value === 0 && c("p", {
 			class: "soft",
 			children: A("preview.loading", { url: x.data.value?.public_url ?? "" })
-		}), d("iframe", {
-			ref: a,
-			title: n,
-			src: r,
-			hidden: o.value === 0
+		}), c("iframe", {
+			ref: s,
+			title: t,
+			src: a,
+			hidden: l.value === 0
 		})]
-	}) : d("div", {
+	}) : c("div", {
 		class: "service-frame",
-		children: !l && d("p", {
+		children: !f && c("p", {
 			class: "soft",
 			children: A("preview.applyFirst")
 		})
 	});
 }
-function K({ name: e, values: t }) {
-	let n = f(!1), r = H(m), i = t.hours !== void 0, a = B(e, t, o.value), s = {
-		...a,
-		open: !(i && n.value),
-		reply_by_email: a.leave_message && v("mail") > 0
+function K({ name: e, values: r }) {
+	let i = n(!1), a = H(p), o = r.hours !== void 0, s = B(e, r, t.value), l = {
+		...s,
+		open: !(o && i.value),
+		reply_by_email: s.leave_message && v("mail") > 0
 	};
-	if (!r) return d(U, {});
-	let c = u(a.appearance?.accent ?? ""), h = b(t, ["appearance", "side"]) === "start";
-	return d("section", {
-		class: `service-preview ${h ? "start" : ""}`,
+	if (!a) return c(U, {});
+	let f = u(s.appearance?.accent ?? ""), m = b(r, ["appearance", "side"]) === "start";
+	return c("section", {
+		class: `service-preview ${m ? "start" : ""}`,
 		"aria-label": A("preview"),
 		children: [
-			d("div", {
+			c("div", {
 				class: "row",
-				children: [d("b", {
+				children: [c("b", {
 					class: "grow",
 					children: A("preview")
-				}), i && d(O, {
-					checked: n.value,
-					onToggle: () => n.value = !n.value,
+				}), o && c(O, {
+					checked: i.value,
+					onToggle: () => i.value = !i.value,
 					children: A("preview.closed")
 				})]
 			}),
-			d(G, {
+			c(G, {
 				title: A("preview"),
-				address: r,
+				address: a,
 				message: {
 					holdfast: "preview",
-					service: s
+					service: l
 				}
-			}, r),
-			d("span", {
+			}, a),
+			c("span", {
 				class: "face big ours",
 				"aria-hidden": "true",
-				style: c ? {
-					background: `rgb(${c})`,
-					color: p(c)
+				style: f ? {
+					background: `rgb(${f})`,
+					color: d(f)
 				} : {},
-				children: d(l, { size: "large" })
+				children: c(h, { size: "large" })
 			})
 		]
 	});

@@ -1,16 +1,16 @@
-import { Bt as e, Cr as t, Dr as n, nn as r } from "./shared.js";
+import { Br as e, Ir as t, Xt as n, fn as r } from "./shared.js";
 import { lt as i } from "./words.js";
 // src/admin/parts/Sheet.tsx
 function a({ title: a, parent: o, actions: s, class: c, children: l }) {
 	let u = t(null);
-	return n(() => {
+	return e(() => {
 		document.title = `${a} · ${i("title")}`, document.activeElement === document.body && u.current?.focus();
 	}, [a]), r("section", {
 		class: `admin-sheet ${c ?? ""}`,
 		"aria-labelledby": "sheet-title",
 		children: [r("header", { children: [
 			o,
-			o && r(e, {
+			o && r(n, {
 				size: "small",
 				class: "soft",
 				mirror: !0

@@ -1,4 +1,4 @@
-import { Tr as e, nn as t } from "./shared.js";
+import { Rr as e, fn as t } from "./shared.js";
 // src/admin/parts/Tile.tsx
 function n({ icon: n, title: r, detail: i, onSelect: a }) {
 	let o = e();

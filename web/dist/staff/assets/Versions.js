@@ -1,5 +1,5 @@
-import { $t as e, At as t, Cr as n, Dr as r, F as i, H as a, Hn as o, I as s, Or as c, V as l, Zn as u, er as d, ft as f, gt as p, ht as m, jt as h, kn as ee, nn as g, nt as _, p as v, pr as y, xn as b, xt as x, yt as te } from "./shared.js";
-import { A as ne, D as re, H as S, I as ie, T as C, W as w, _ as T, a as E, c as ae, f as D, g as O, i as k, it as A, k as oe, lt as j, n as se, rt as M, u as N, x as P } from "./words.js";
+import { $ as e, Bn as t, Br as n, Bt as r, Er as i, Et as a, Ir as o, Mn as s, St as c, Tt as l, Vr as u, Vt as d, at as f, b as p, et as m, fn as h, fr as g, ft as _, jt as v, kt as y, ln as b, ot as x, tr as ee, ur as te } from "./shared.js";
+import { A as S, D as ne, H as C, I as re, T as w, W as T, _ as E, a as D, c as ie, f as O, g as ae, i as k, it as A, k as oe, lt as j, n as se, rt as M, u as N, x as P } from "./words.js";
 import { a as F, n as ce, s as le, t as I } from "./Link.js";
 import { t as L } from "./Loaded.js";
 import { t as R } from "./Notice.js";
@@ -29,40 +29,40 @@ function U({ diff: e }) {
 			};
 		});
 	});
-	return t.length === 0 ? null : g(ue, {
+	return t.length === 0 ? null : h(ue, {
 		title: j("change.showText"),
-		reveal: ie.value,
-		children: g("figure", {
+		reveal: re.value,
+		children: h("figure", {
 			class: "admin-diff",
 			tabIndex: 0,
 			dir: "ltr",
 			"aria-label": j("change.diff"),
-			children: [t.slice(0, V).map(({ kind: e, text: t, number: n, isFirst: r }, i) => g("div", {
+			children: [t.slice(0, V).map(({ kind: e, text: t, number: n, isFirst: r }, i) => h("div", {
 				class: `${e} ${r ? "first" : ""}`,
 				children: [
-					g("span", {
+					h("span", {
 						"aria-hidden": "true",
 						children: n
 					}),
-					g("span", { children: H[e] }),
-					g("code", { children: t })
+					h("span", { children: H[e] }),
+					h("code", { children: t })
 				]
-			}, i)), (e.truncated || t.length > V) && g("figcaption", { children: j("change.truncated") })]
+			}, i)), (e.truncated || t.length > V) && h("figcaption", { children: j("change.truncated") })]
 		})
 	});
 }
 // src/admin/change/Words.tsx
 var W = 50;
 function G({ section: e, path: t, from: n, to: r, only: i }) {
-	let a = w(P(e), t), o = {
+	let a = T(P(e), t), o = {
 		label: N(e, t),
-		from: D(a, n),
-		to: D(a, r)
+		from: O(a, n),
+		to: O(a, r)
 	};
-	if (i === "fact" || S(a) && o.from === o.to) return j("words.replaced", o);
+	if (i === "fact" || C(a) && o.from === o.to) return j("words.replaced", o);
 	if (r === void 0 && a.default === void 0) return j("words.removed", o);
 	if (i === "new" || n === void 0 && a.default === void 0) return j("words.set", o);
-	let s = !S(a) && ["text", "localized"].includes(a["x-kind"] ?? "");
+	let s = !C(a) && ["text", "localized"].includes(a["x-kind"] ?? "");
 	return j(s ? "words.changedText" : "words.changed", o);
 }
 function nt({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o }) {
@@ -81,78 +81,78 @@ function nt({ section: e, name: t, key: n, kind: r, from: i, to: a, secret: o })
 	})}`;
 }
 function K({ changes: e, count: t = e.length }) {
-	return g("ul", {
+	return h("ul", {
 		class: "admin-words",
-		children: [e.slice(0, W).map((e, t) => g("li", { children: nt(e) }, t)), t > W && g("li", { children: j("words.more", { count: t - W }) })]
+		children: [e.slice(0, W).map((e, t) => h("li", { children: nt(e) }, t)), t > W && h("li", { children: j("words.more", { count: t - W }) })]
 	});
 }
 // src/admin/change/Panel.tsx
 var rt = 400;
 function it() {
-	let e = F(), t = (e.applied.value?.outcome.version ?? -1) >= T.value && !v.value.page, n = e.entries.value.length > 0;
-	return !n && !t && !e.lostSecrets.value ? null : g("aside", {
+	let e = F(), t = (e.applied.value?.outcome.version ?? -1) >= E.value && !p.value.page, n = e.entries.value.length > 0;
+	return !n && !t && !e.lostSecrets.value ? null : h("aside", {
 		class: "admin-change",
 		id: "change",
 		"aria-label": j("change.title"),
-		children: [e.lostSecrets.value && g(R, {
+		children: [e.lostSecrets.value && h(R, {
 			kind: "warning",
 			children: j("change.lostSecrets")
-		}), g(n ? at : ot, { draft: e })]
+		}), h(n ? at : ot, { draft: e })]
 	});
 }
 function at({ draft: e }) {
-	let t = e.entries.value, { outcome: n, entries: r } = e.check.value ?? {}, i = e.intervening.value, a = y(!1), o = a.value || e.hasConflicts.value;
-	return g(c, { children: [g("div", {
-		class: `details ${o ? "open" : ""}`,
+	let t = e.entries.value, { outcome: n, entries: r } = e.check.value ?? {}, a = e.intervening.value, o = i(!1), s = o.value || e.hasConflicts.value;
+	return h(u, { children: [h("div", {
+		class: `details ${s ? "open" : ""}`,
 		tabIndex: 0,
 		role: "group",
 		"aria-label": j("change.title"),
 		children: [
-			o && g("h2", { children: j("change.title") }),
-			n && g(B, {
+			s && h("h2", { children: j("change.title") }),
+			n && h(B, {
 				outcome: {
 					...n,
 					errors: e.errors.value
 				},
 				entries: r
 			}),
-			o && t.map((e) => g(ct, { entry: e }, `${e.section} ${e.name}`)),
-			i && g(R, { children: [g("p", {
+			s && t.map((e) => h(ct, { entry: e }, `${e.section} ${e.name}`)),
+			a && h(R, { children: [h("p", {
 				role: "status",
-				children: j("change.intervening", { version: i.version })
-			}), o && g(K, { changes: i.changes })] }),
-			o && n && g(U, { diff: n.diff }),
-			C.value ? g(R, { children: j("readOnly") }) : o && g(q, { note: e.note })
+				children: j("change.intervening", { version: a.version })
+			}), s && h(K, { changes: a.changes })] }),
+			s && n && h(U, { diff: n.diff }),
+			w.value ? h(R, { children: j("readOnly") }) : s && h(q, { note: e.note })
 		]
-	}), g(dt, {
+	}), h(dt, {
 		draft: e,
-		children: g(_, {
+		children: h(_, {
 			bare: !0,
-			icon: o ? te : h,
-			"aria-expanded": o,
-			onClick: () => a.value = !a.value,
-			children: g("b", { children: j("change.pending", { count: t.length }) })
+			icon: s ? y : d,
+			"aria-expanded": s,
+			onClick: () => o.value = !o.value,
+			children: h("b", { children: j("change.pending", { count: t.length }) })
 		})
 	})] });
 }
 function ot({ draft: e }) {
-	let t = e.applied.value, i = n(null);
-	if (r(() => {
-		document.activeElement === document.body && i.current?.focus();
+	let t = e.applied.value, r = o(null);
+	if (n(() => {
+		document.activeElement === document.body && r.current?.focus();
 	}, [t]), !t) return null;
-	let { version: a, applied: o } = t.outcome;
-	return g("div", {
+	let { version: i, applied: a } = t.outcome;
+	return h("div", {
 		class: "row wrap",
-		children: [g("p", {
+		children: [h("p", {
 			class: "row",
 			role: "status",
 			tabIndex: -1,
-			ref: i,
-			children: [g(f, {}), j(o ? "change.applied" : "change.same", { version: a })]
-		}), g(I, {
+			ref: r,
+			children: [h(c, {}), j(a ? "change.applied" : "change.same", { version: i })]
+		}), h(I, {
 			to: {
 				page: "versions",
-				version: String(a)
+				version: String(i)
 			},
 			children: j("change.review")
 		})]
@@ -160,15 +160,15 @@ function ot({ draft: e }) {
 }
 function st() {
 	let e = F(), t = e.applied.value;
-	return t?.keys.length ? g(a, {
+	return t?.keys.length ? h(x, {
 		title: j("key.title"),
 		onClose: () => e.applied.value = {
 			...t,
 			keys: []
 		},
-		children: [g("p", { children: j("key.once") }), t.keys.map(({ name: e, key: t }) => g("div", {
+		children: [h("p", { children: j("key.once") }), t.keys.map(({ name: e, key: t }) => h("div", {
 			class: "labelled",
-			children: [g("b", { children: e }), g(de, {
+			children: [h("b", { children: e }), h(de, {
 				text: t,
 				label: e
 			})]
@@ -176,40 +176,40 @@ function st() {
 	}) : null;
 }
 function ct({ entry: e }) {
-	let t = F(), { section: n, name: r, base: i, values: a, conflicts: o } = e, s = k(e), c = (e) => n === "flow" ? j("words.steps") : G({
+	let t = F(), { section: n, name: r, base: i, values: o, conflicts: s } = e, c = k(e), l = (e) => n === "flow" ? j("words.steps") : G({
 		section: n,
 		path: e,
 		from: A(i, e),
-		to: A(a, e),
+		to: A(o, e),
 		only: i ? void 0 : "new"
 	});
-	return g("div", {
+	return h("div", {
 		class: "entry",
 		children: [
-			g("div", {
+			h("div", {
 				class: "row",
-				children: [g("h3", {
+				children: [h("h3", {
 					class: "grow",
-					children: g(I, {
+					children: h(I, {
 						to: r ? {
 							section: n,
 							name: r
 						} : { section: n },
-						children: j(`words.entry.${a ? i ? "changed" : "added" : "removed"}`, { entry: s })
+						children: j(`words.entry.${o ? i ? "changed" : "added" : "removed"}`, { entry: c })
 					})
-				}), g(_, {
+				}), h(_, {
 					bare: !0,
 					small: !0,
-					icon: p,
-					iconLabel: j("change.undo", { entry: s }),
+					icon: a,
+					iconLabel: j("change.undo", { entry: c }),
 					onClick: () => t.revert(e, [])
 				})]
 			}),
-			g("ul", {
+			h("ul", {
 				class: "admin-words",
-				children: le(e).slice(0, n === "flow" ? 1 : void 0).filter((e) => !ae(n, e)).map((e) => g("li", { children: c(e) }, M(e)))
+				children: le(e).slice(0, n === "flow" ? 1 : void 0).filter((e) => !ie(n, e)).map((e) => h("li", { children: l(e) }, M(e)))
 			}),
-			o.map((t) => g(lt, {
+			s.map((t) => h(lt, {
 				entry: e,
 				path: t
 			}, M(t)))
@@ -217,25 +217,25 @@ function ct({ entry: e }) {
 	});
 }
 function lt({ entry: e, path: t }) {
-	let n = F(), { section: r, base: i, values: a } = e, o = t.length > 0 && r !== "flow", s = w(P(r), t), c = (e, n) => o ? `${j(e)}: ${D(s, A(n, t))}` : j(e), l = o ? N(r, t) : k(e);
-	return g(R, {
+	let n = F(), { section: r, base: i, values: a } = e, o = t.length > 0 && r !== "flow", s = T(P(r), t), c = (e, n) => o ? `${j(e)}: ${O(s, A(n, t))}` : j(e), l = o ? N(r, t) : k(e);
+	return h(R, {
 		kind: "error",
 		children: [
-			g("p", { children: j(i ? "conflict.changed" : "conflict.deleted", { label: l }) }),
-			r === "flow" && i && g("textarea", {
+			h("p", { children: j(i ? "conflict.changed" : "conflict.deleted", { label: l }) }),
+			r === "flow" && i && h("textarea", {
 				class: "field",
 				readOnly: !0,
 				rows: 6,
 				"aria-label": j("conflict.theirText"),
 				value: String(i.toml)
 			}),
-			g("div", {
+			h("div", {
 				class: "choices-of-conflict",
-				children: [g(_, {
+				children: [h(_, {
 					small: !0,
 					onClick: () => n.keep(e, t),
 					children: c("conflict.mine", a)
-				}), g(_, {
+				}), h(_, {
 					small: !0,
 					onClick: () => n.revert(e, t),
 					children: c("conflict.theirs", i)
@@ -244,81 +244,81 @@ function lt({ entry: e, path: t }) {
 		]
 	});
 }
-function ut(t) {
-	let { outcome: n, problem: r } = t.check.value ?? {};
-	if (t.applying.value !== "no") return {
-		Icon: m,
-		text: j(`change.${t.applying.value}`)
+function ut(e) {
+	let { outcome: t, problem: n } = e.check.value ?? {};
+	if (e.applying.value !== "no") return {
+		Icon: l,
+		text: j(`change.${e.applying.value}`)
 	};
-	if (!t.isChecked.value) return {
-		Icon: m,
+	if (!e.isChecked.value) return {
+		Icon: l,
 		text: j("change.checking")
 	};
-	if (r) return {
-		Icon: e,
-		text: E(r.details)
+	if (n) return {
+		Icon: b,
+		text: D(n.details)
 	};
-	if (t.hasConflicts.value) return {
-		Icon: e,
+	if (e.hasConflicts.value) return {
+		Icon: b,
 		text: j("change.conflicts")
 	};
-	let i = t.errors.value.length, a = n ? n.warnings.length + n.retention.length + Number(n.removes_own_access) : 0;
-	return i > 0 ? {
-		Icon: e,
-		text: j("change.errors", { count: i })
-	} : n?.errors.length ? {
-		Icon: x,
+	let r = e.errors.value.length, i = t ? t.warnings.length + t.retention.length + Number(t.removes_own_access) : 0;
+	return r > 0 ? {
+		Icon: b,
+		text: j("change.errors", { count: r })
+	} : t?.errors.length ? {
+		Icon: v,
 		text: j("change.incomplete"),
 		isIncomplete: !0
 	} : {
-		Icon: f,
-		text: a > 0 ? j("change.warnings", { count: a }) : j("change.valid"),
+		Icon: c,
+		text: i > 0 ? j("change.warnings", { count: i }) : j("change.valid"),
 		isValid: !0
 	};
 }
 function dt({ draft: e, children: t }) {
-	let { Icon: n, text: r, isValid: i, isIncomplete: a } = ut(e), o = y(!1), s = e.check.value?.outcome?.diff, c = e.applyProblem.value;
-	return g("form", {
+	let { Icon: n, text: r, isValid: a, isIncomplete: o } = ut(e), s = i(!1), c = e.check.value?.outcome?.diff, l = e.applyProblem.value;
+	return h("form", {
 		onSubmit: (t) => {
-			t.preventDefault(), a && (e.showsMissing.value = !0), i && !C.value && e.apply();
+			t.preventDefault(), o && (e.showsMissing.value = !0), a && !w.value && e.apply();
 		},
 		children: [
 			t,
-			g("p", {
+			h("p", {
 				class: "verdict soft",
 				role: "status",
-				children: [g(n, { size: "small" }), r]
+				children: [h(n, { size: "small" }), r]
 			}),
-			g(l, { text: c ? E(c.details) : "" }),
-			g("div", {
+			h(f, { text: l ? D(l.details) : "" }),
+			h("div", {
 				class: "row wrap",
-				children: [C.value ? s && i && g(et, {
-					text: tt(s),
+				children: [w.value ? c && a && h(et, {
+					text: tt(c),
 					label: j("change.diff")
-				}) : g(_, {
+				}) : h(_, {
 					type: "submit",
 					primary: !0,
-					disabled: !i && !a,
-					children: j("change.apply", { version: T.value + 1 })
-				}), g(_, {
+					disabled: !a && !o,
+					children: j("change.apply", { version: E.value + 1 })
+				}), h(_, {
 					disabled: e.applying.value !== "no",
 					onClick: () => {
-						o.value && e.discard(), o.value = !0;
+						s.value && e.discard(), s.value = !0;
 					},
-					onBlur: () => o.value = !1,
-					children: j(o.value ? "change.discardAll" : "change.discard")
+					onBlur: () => s.value = !1,
+					children: j(s.value ? "change.discardAll" : "change.discard")
 				})]
 			})
 		]
 	});
 }
 function q({ note: e }) {
-	return re.value < 3 ? null : g("label", {
+	return ne.value < 3 ? null : h("label", {
 		class: "labelled",
-		children: [g("span", {
+		children: [h("span", {
 			class: "soft small-text",
 			children: j("change.note")
-		}), g("input", {
+		}), h("input", {
 			class: "field",
 			dir: "auto",
 			maxLength: rt,
@@ -329,28 +329,28 @@ function q({ note: e }) {
 }
 // src/admin/parts/Pager.tsx
 function J() {
-	let e = y([]);
+	let e = i([]);
 	return {
 		cursors: e,
 		cursor: e.value.at(-1)
 	};
 }
 function Y({ pages: { cursors: e }, next: t }) {
-	return !t && e.value.length === 0 ? null : g("div", {
+	return !t && e.value.length === 0 ? null : h("div", {
 		class: "row",
 		children: [
-			g(_, {
+			h(_, {
 				small: !0,
 				"aria-disabled": e.value.length === 0,
 				onClick: () => e.value = e.value.slice(0, -1),
 				children: j("list.previous")
 			}),
-			g("span", {
+			h("span", {
 				class: "soft",
 				role: "status",
 				children: j("list.page", { page: e.value.length + 1 })
 			}),
-			g(_, {
+			h(_, {
 				small: !0,
 				"aria-disabled": !t,
 				onClick: () => {
@@ -362,63 +362,63 @@ function Y({ pages: { cursors: e }, next: t }) {
 	});
 }
 // src/admin/change/Restore.tsx
-function X({ kind: e, version: t, onClose: n }) {
-	let r = y(t).peek(), l = `POST /v1/admin/config/${e}`, u = T.value, d = {
-		header: { "If-Match": String(u) },
-		timeoutMs: O
-	}, f = s(() => ne(b(l, {
+function X({ kind: n, version: r, onClose: a }) {
+	let o = i(r).peek(), c = `POST /v1/admin/config/${n}`, l = E.value, d = {
+		header: { "If-Match": String(l) },
+		timeoutMs: ae
+	}, f = m(() => S(s(c, {
 		...d,
 		query: { dry_run: !0 },
-		body: { version: r }
-	})), String(u)), p = y(""), { busy: m, error: h, run: _ } = i(E), v = f.data.value, x = async () => {
+		body: { version: o }
+	})), String(l)), p = i(""), { busy: g, error: _, run: v } = e(D), y = f.data.value, b = async () => {
 		let e = {
 			...d.header,
-			"Idempotency-Key": o()
-		}, t = {
-			version: r,
+			"Idempotency-Key": ee()
+		}, n = {
+			version: o,
 			note: p.value.trim() || void 0
-		}, i = await ne(ee(l, {
+		}, r = await S(t(c, {
 			...d,
 			header: e,
-			body: t
+			body: n
 		}));
-		oe(i.version), n(), ce({
+		oe(r.version), a(), ce({
 			page: "versions",
-			version: String(i.version)
+			version: String(r.version)
 		});
 	};
-	return g(a, {
-		title: j(`restore.${e}`, { version: r }),
-		action: C.value ? void 0 : j("change.apply", { version: u + 1 }),
-		disabled: m.value || !v || v.errors.length > 0 || v.version === u,
-		error: h.value,
-		onSubmit: () => void _(x),
-		onClose: n,
+	return h(x, {
+		title: j(`restore.${n}`, { version: o }),
+		action: w.value ? void 0 : j("change.apply", { version: l + 1 }),
+		disabled: g.value || !y || y.errors.length > 0 || y.version === l,
+		error: _.value,
+		onSubmit: () => void v(b),
+		onClose: a,
 		children: [
-			e === "rollback" && g("p", {
+			n === "rollback" && h("p", {
 				class: "soft",
 				children: j("restore.explain")
 			}),
-			g(L, {
+			h(L, {
 				resource: f,
-				children: (e) => g(c, { children: [
-					e.version === u && !e.errors.length && g("p", { children: j("change.same", { version: u }) }),
-					g(K, {
+				children: (e) => h(u, { children: [
+					e.version === l && !e.errors.length && h("p", { children: j("change.same", { version: l }) }),
+					h(K, {
 						changes: e.changes,
 						count: e.change_count
 					}),
-					g(U, { diff: e.diff }),
-					g(B, { outcome: e })
+					h(U, { diff: e.diff }),
+					h(B, { outcome: e })
 				] })
 			}),
-			C.value ? g(R, { children: j("readOnly") }) : g(q, { note: p })
+			w.value ? h(R, { children: j("readOnly") }) : h(q, { note: p })
 		]
 	});
 }
 // src/admin/change/Versions.tsx
-var Z = (e) => b("GET /v1/admin/config/versions/{version}", {
+var Z = (e) => s("GET /v1/admin/config/versions/{version}", {
 	path: { version: e },
-	timeoutMs: O
+	timeoutMs: ae
 }), en = [
 	"seed",
 	"apply",
@@ -427,28 +427,28 @@ var Z = (e) => b("GET /v1/admin/config/versions/{version}", {
 	"rollback",
 	"reapply"
 ];
-function tn(e) {
+function Q(e) {
 	let t = en.find((t) => t === e);
 	return t ? j(`source.${t}`) : e;
 }
-var Q = (e = "") => e.replace(/^agent:/, "").replace(/^key:/, `${se("key")} `);
-function nn() {
-	let e = J(), { cursor: t } = e, n = s(() => b("GET /v1/admin/config/versions", { query: { cursor: t } }), t ?? "", T.value);
-	return g(z, {
+var $ = (e = "") => e.replace(/^agent:/, "").replace(/^key:/, `${se("key")} `);
+function tn() {
+	let e = J(), { cursor: t } = e, n = m(() => s("GET /v1/admin/config/versions", { query: { cursor: t } }), t ?? "", E.value);
+	return h(z, {
 		title: j("page.versions"),
-		children: [g(L, {
+		children: [h(L, {
 			resource: n,
-			children: ({ versions: e }) => g("table", {
+			children: ({ versions: e }) => h("table", {
 				class: "admin-table",
-				children: [g("thead", { children: g("tr", { children: [
+				children: [h("thead", { children: h("tr", { children: [
 					"version",
 					"time",
 					"author",
 					"source",
 					"note"
-				].map((e) => g("th", { children: j(`versions.${e}`) }, e)) }) }), g("tbody", { children: e.map(({ version: e, time: t, author: n, source: r, note: i }) => g("tr", { children: [
-					g("td", { children: [
-						g(I, {
+				].map((e) => h("th", { children: j(`versions.${e}`) }, e)) }) }), h("tbody", { children: e.map(({ version: e, time: t, author: n, source: r, note: i }) => h("tr", { children: [
+					h("td", { children: [
+						h(I, {
 							to: {
 								page: "versions",
 								version: String(e)
@@ -456,97 +456,97 @@ function nn() {
 							children: j("versions.number", { version: e })
 						}),
 						" ",
-						e === T.value && g("span", {
+						e === E.value && h("span", {
 							class: "chip",
 							children: j("versions.active")
 						})
 					] }),
-					g("td", { children: t && u(t) }),
-					g("td", { children: Q(n) }),
-					g("td", { children: tn(r) }),
-					g("td", {
+					h("td", { children: t && te(t) }),
+					h("td", { children: $(n) }),
+					h("td", { children: Q(r) }),
+					h("td", {
 						dir: "auto",
 						children: i
 					})
 				] }, e)) })]
 			})
-		}), g(Y, {
+		}), h(Y, {
 			pages: e,
 			next: n.data.value?.cursor
 		})]
 	});
 }
-function rn({ version: e }) {
-	let n = s(() => Z(e), String(e)), r = y(!1), i = e === T.value, a = i ? e - 1 : e, o = n.data.value && a > 0 && g(_, {
+function nn({ version: e }) {
+	let t = m(() => Z(e), String(e)), n = i(!1), a = e === E.value, o = a ? e - 1 : e, s = t.data.value && o > 0 && h(_, {
 		small: !0,
-		icon: t,
-		onClick: () => r.value = !0,
-		children: j("restore.rollback", { version: a })
+		icon: r,
+		onClick: () => n.value = !0,
+		children: j("restore.rollback", { version: o })
 	});
-	return g(z, {
+	return h(z, {
 		title: j("versions.number", { version: e }),
-		parent: g(I, {
+		parent: h(I, {
 			to: { page: "versions" },
 			children: j("page.versions")
 		}),
-		actions: o,
-		children: [g(L, {
-			resource: n,
-			children: (e) => g(c, { children: [
-				g("p", {
+		actions: s,
+		children: [h(L, {
+			resource: t,
+			children: (e) => h(u, { children: [
+				h("p", {
 					class: "soft",
 					children: [
-						i && j("versions.active"),
-						e.time && d(e.time),
-						Q(e.author),
-						tn(e.source)
+						a && j("versions.active"),
+						e.time && g(e.time),
+						$(e.author),
+						Q(e.source)
 					].filter(Boolean).join(" · ")
 				}),
-				e.note && g("p", {
+				e.note && h("p", {
 					dir: "auto",
 					children: e.note
 				}),
-				g($, { detail: e }),
-				g(K, {
+				h(rn, { detail: e }),
+				h(K, {
 					changes: e.changes,
 					count: e.change_count
 				}),
-				g(U, { diff: e.diff })
+				h(U, { diff: e.diff })
 			] })
-		}), r.value && g(X, {
+		}), n.value && h(X, {
 			kind: "rollback",
-			version: a,
-			onClose: () => r.value = !1
+			version: o,
+			onClose: () => n.value = !1
 		})]
 	});
 }
-function $({ detail: { version: e, overwritten: t } }) {
-	let n = y(!1);
-	return t?.changes.length ? g(R, {
+function rn({ detail: { version: e, overwritten: t } }) {
+	let n = i(!1);
+	return t?.changes.length ? h(R, {
 		kind: "warning",
-		children: [g("div", {
+		children: [h("div", {
 			class: "admin-rows",
 			children: [
-				g("p", { children: j("restore.overwritten", {
+				h("p", { children: j("restore.overwritten", {
 					version: e,
 					versions: t.versions.map((e) => e.version).join(", "),
 					count: t.versions.length
 				}) }),
-				g(K, {
+				h(K, {
 					changes: t.changes,
 					count: t.change_count
 				}),
-				g(_, {
+				h(_, {
 					small: !0,
 					onClick: () => n.value = !0,
 					children: j("restore.reapply")
 				})
 			]
-		}), n.value && g(X, {
+		}), n.value && h(X, {
 			kind: "reapply",
 			version: e,
 			onClose: () => n.value = !1
 		})]
 	}) : null;
 }
-export { Z as a, st as c, Q as i, it as l, rn as n, Y as o, nn as r, J as s, $ as t, K as u };
+export { Z as a, st as c, $ as i, it as l, nn as n, Y as o, tn as r, J as s, rn as t, K as u };

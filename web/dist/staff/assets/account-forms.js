@@ -1,29 +1,29 @@
-import { An as e, Cn as t, Cr as n, Dn as r, Dr as i, F as a, H as o, I as s, In as c, L as l, Nn as u, On as d, Or as f, P as p, Sn as m, Un as h, V as g, bt as ee, lr as _, nn as v, nt as y, pr as b, qn as x, rt as S, ur as te, wn as ne, wr as re, x as ie, xn as C } from "./shared.js";
+import { $ as e, At as t, Br as n, Er as r, Fn as i, Ir as a, Lr as o, Mn as s, Nn as c, Pn as l, Q as u, Rn as d, Sr as f, Vn as p, Vr as m, Wn as h, Xn as g, at as _, et as v, fn as y, ft as b, lt as ee, nr as te, or as x, ot as S, pt as C, tt as w, xr as ne, zn as re } from "./shared.js";
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function w(e) {
+function T(e) {
 	"@babel/helpers - typeof";
-	return w = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return T = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, w(e);
+	}, T(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function ae(e, t) {
-	if (w(e) != "object" || !e) return e;
+function ie(e, t) {
+	if (T(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (w(r) != "object") return r;
+		if (T(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function T(e, t, n) {
+function E(e, t, n) {
 	return (t = function(e) {
-		var t = ae(e, "string");
-		return w(t) == "symbol" ? t : t + "";
+		var t = ie(e, "string");
+		return T(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -32,12 +32,12 @@ function T(e, t, n) {
 	}) : e[t] = n, e;
 }
 // node_modules/uqr/dist/index.mjs
-var E = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Function = 1] = "Function", e[e.Position = 2] = "Position", e[e.Timing = 3] = "Timing", e[e.Alignment = 4] = "Alignment", e))(E || {}), oe = [0, 1], D = [1, 0], O = [2, 3], k = [3, 2], se = {
-	L: oe,
-	M: D,
-	Q: O,
-	H: k
-}, ce = /^\d*$/, le = /^[A-Z0-9 $%*+./:-]*$/, A = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:", j = 1, M = 40, ue = 3, de = 3, N = 40, et = 10, P = [
+var D = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Function = 1] = "Function", e[e.Position = 2] = "Position", e[e.Timing = 3] = "Timing", e[e.Alignment = 4] = "Alignment", e))(D || {}), ae = [0, 1], O = [1, 0], k = [2, 3], A = [3, 2], oe = {
+	L: ae,
+	M: O,
+	Q: k,
+	H: A
+}, se = /^\d*$/, ce = /^[A-Z0-9 $%*+./:-]*$/, j = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:", M = 1, N = 40, le = 3, ue = 3, P = 40, de = 10, F = [
 	[
 		-1,
 		7,
@@ -210,7 +210,7 @@ var E = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		30,
 		30
 	]
-], F = [
+], I = [
 	[
 		-1,
 		1,
@@ -383,9 +383,9 @@ var E = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		77,
 		81
 	]
-], tt = class {
+], et = class {
 	constructor(e, t, n, r) {
-		if (T(this, "size", void 0), T(this, "mask", void 0), T(this, "modules", []), T(this, "types", []), this.version = e, this.ecc = t, e < j || e > M) throw RangeError("Version value out of range");
+		if (E(this, "size", void 0), E(this, "mask", void 0), E(this, "modules", []), E(this, "types", []), this.version = e, this.ecc = t, e < M || e > N) throw RangeError("Version value out of range");
 		if (r < -1 || r > 7) throw RangeError("Mask value out of range");
 		this.size = e * 4 + 17;
 		let i = Array.from({ length: this.size }).fill(!1);
@@ -406,7 +406,7 @@ var E = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		return e >= 0 && e < this.size && t >= 0 && t < this.size && this.modules[t][e];
 	}
 	drawFunctionPatterns() {
-		for (let e = 0; e < this.size; e++) this.setFunctionModule(6, e, e % 2 == 0, E.Timing), this.setFunctionModule(e, 6, e % 2 == 0, E.Timing);
+		for (let e = 0; e < this.size; e++) this.setFunctionModule(6, e, e % 2 == 0, D.Timing), this.setFunctionModule(e, 6, e % 2 == 0, D.Timing);
 		this.drawFinderPattern(3, 3), this.drawFinderPattern(this.size - 4, 3), this.drawFinderPattern(3, this.size - 4);
 		let e = this.getAlignmentPatternPositions(), t = e.length;
 		for (let n = 0; n < t; n++) for (let r = 0; r < t; r++) n === 0 && r === 0 || n === 0 && r === t - 1 || n === t - 1 && r === 0 || this.drawAlignmentPattern(e[n], e[r]);
@@ -416,11 +416,11 @@ var E = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		let t = this.ecc[1] << 3 | e, n = t;
 		for (let e = 0; e < 10; e++) n = n << 1 ^ (n >>> 9) * 1335;
 		let r = (t << 10 | n) ^ 21522;
-		for (let e = 0; e <= 5; e++) this.setFunctionModule(8, e, L(r, e));
-		this.setFunctionModule(8, 7, L(r, 6)), this.setFunctionModule(8, 8, L(r, 7)), this.setFunctionModule(7, 8, L(r, 8));
-		for (let e = 9; e < 15; e++) this.setFunctionModule(14 - e, 8, L(r, e));
-		for (let e = 0; e < 8; e++) this.setFunctionModule(this.size - 1 - e, 8, L(r, e));
-		for (let e = 8; e < 15; e++) this.setFunctionModule(8, this.size - 15 + e, L(r, e));
+		for (let e = 0; e <= 5; e++) this.setFunctionModule(8, e, R(r, e));
+		this.setFunctionModule(8, 7, R(r, 6)), this.setFunctionModule(8, 8, R(r, 7)), this.setFunctionModule(7, 8, R(r, 8));
+		for (let e = 9; e < 15; e++) this.setFunctionModule(14 - e, 8, R(r, e));
+		for (let e = 0; e < 8; e++) this.setFunctionModule(this.size - 1 - e, 8, R(r, e));
+		for (let e = 8; e < 15; e++) this.setFunctionModule(8, this.size - 15 + e, R(r, e));
 		this.setFunctionModule(8, this.size - 8, !0);
 	}
 	drawVersion() {
@@ -429,30 +429,30 @@ var E = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		for (let t = 0; t < 12; t++) e = e << 1 ^ (e >>> 11) * 7973;
 		let t = this.version << 12 | e;
 		for (let e = 0; e < 18; e++) {
-			let n = L(t, e), r = this.size - 11 + e % 3, i = Math.floor(e / 3);
+			let n = R(t, e), r = this.size - 11 + e % 3, i = Math.floor(e / 3);
 			this.setFunctionModule(r, i, n), this.setFunctionModule(i, r, n);
 		}
 	}
 	drawFinderPattern(e, t) {
 		for (let n = -4; n <= 4; n++) for (let r = -4; r <= 4; r++) {
 			let i = Math.max(Math.abs(r), Math.abs(n)), a = e + r, o = t + n;
-			a >= 0 && a < this.size && o >= 0 && o < this.size && this.setFunctionModule(a, o, i !== 2 && i !== 4, E.Position);
+			a >= 0 && a < this.size && o >= 0 && o < this.size && this.setFunctionModule(a, o, i !== 2 && i !== 4, D.Position);
 		}
 	}
 	drawAlignmentPattern(e, t) {
-		for (let n = -2; n <= 2; n++) for (let r = -2; r <= 2; r++) this.setFunctionModule(e + r, t + n, Math.max(Math.abs(r), Math.abs(n)) !== 1, E.Alignment);
+		for (let n = -2; n <= 2; n++) for (let r = -2; r <= 2; r++) this.setFunctionModule(e + r, t + n, Math.max(Math.abs(r), Math.abs(n)) !== 1, D.Alignment);
 	}
-	setFunctionModule(e, t, n, r = E.Function) {
+	setFunctionModule(e, t, n, r = D.Function) {
 		this.modules[t][e] = n, this.types[t][e] = r;
 	}
 	addEccAndInterleave(e) {
 		let t = this.version, n = this.ecc;
-		if (e.length !== W(t, n)) throw RangeError("Invalid argument");
-		let r = F[n[0]][t], i = P[n[0]][t], a = Math.floor(U(t) / 8), o = r - a % r, s = Math.floor(a / r), c = [], l = lt(i);
+		if (e.length !== G(t, n)) throw RangeError("Invalid argument");
+		let r = I[n[0]][t], i = F[n[0]][t], a = Math.floor(W(t) / 8), o = r - a % r, s = Math.floor(a / r), c = [], l = ct(i);
 		for (let t = 0, n = 0; t < r; t++) {
 			let r = e.slice(n, n + s - i + (t < o ? 0 : 1));
 			n += r.length;
-			let a = ut(r, l);
+			let a = lt(r, l);
 			t < o && r.push(0), c.push(r.concat(a));
 		}
 		let u = [];
@@ -462,13 +462,13 @@ var E = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		return u;
 	}
 	drawCodewords(e) {
-		if (e.length !== Math.floor(U(this.version) / 8)) throw RangeError("Invalid argument");
+		if (e.length !== Math.floor(W(this.version) / 8)) throw RangeError("Invalid argument");
 		let t = 0;
 		for (let n = this.size - 1; n >= 1; n -= 2) {
 			n === 6 && (n = 5);
 			for (let r = 0; r < this.size; r++) for (let i = 0; i < 2; i++) {
 				let a = n - i, o = n + 1 & 2 ? r : this.size - 1 - r;
-				!this.types[o][a] && t < e.length * 8 && (this.modules[o][a] = L(e[t >>> 3], 7 - (t & 7)), t++);
+				!this.types[o][a] && t < e.length * 8 && (this.modules[o][a] = R(e[t >>> 3], 7 - (t & 7)), t++);
 			}
 		}
 	}
@@ -518,8 +518,8 @@ var E = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 				0,
 				0
 			];
-			for (let a = 0; a < this.size; a++) this.modules[t][a] === n ? ++r === 5 ? e += ue : r > 5 && e++ : (this.finderPenaltyAddHistory(r, i), n || (e += this.finderPenaltyCountPatterns(i) * N), n = this.modules[t][a], r = 1);
-			e += this.finderPenaltyTerminateAndCount(n, r, i) * N;
+			for (let a = 0; a < this.size; a++) this.modules[t][a] === n ? ++r === 5 ? e += le : r > 5 && e++ : (this.finderPenaltyAddHistory(r, i), n || (e += this.finderPenaltyCountPatterns(i) * P), n = this.modules[t][a], r = 1);
+			e += this.finderPenaltyTerminateAndCount(n, r, i) * P;
 		}
 		for (let t = 0; t < this.size; t++) {
 			let n = !1, r = 0, i = [
@@ -531,17 +531,17 @@ var E = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 				0,
 				0
 			];
-			for (let a = 0; a < this.size; a++) this.modules[a][t] === n ? ++r === 5 ? e += ue : r > 5 && e++ : (this.finderPenaltyAddHistory(r, i), n || (e += this.finderPenaltyCountPatterns(i) * N), n = this.modules[a][t], r = 1);
-			e += this.finderPenaltyTerminateAndCount(n, r, i) * N;
+			for (let a = 0; a < this.size; a++) this.modules[a][t] === n ? ++r === 5 ? e += le : r > 5 && e++ : (this.finderPenaltyAddHistory(r, i), n || (e += this.finderPenaltyCountPatterns(i) * P), n = this.modules[a][t], r = 1);
+			e += this.finderPenaltyTerminateAndCount(n, r, i) * P;
 		}
 		for (let t = 0; t < this.size - 1; t++) for (let n = 0; n < this.size - 1; n++) {
 			let r = this.modules[t][n];
-			r === this.modules[t][n + 1] && r === this.modules[t + 1][n] && r === this.modules[t + 1][n + 1] && (e += de);
+			r === this.modules[t][n + 1] && r === this.modules[t + 1][n] && r === this.modules[t + 1][n + 1] && (e += ue);
 		}
 		let t = 0;
 		for (let e of this.modules) t = e.reduce((e, t) => e + +!!t, t);
 		let n = this.size * this.size, r = Math.ceil(Math.abs(t * 20 - n * 10) / n) - 1;
-		return e += r * et;
+		return e += r * de;
 	}
 	getAlignmentPatternPositions() {
 		if (this.version === 1) return [];
@@ -562,14 +562,14 @@ var E = ((e) => (e[e.Border = -1] = "Border", e[e.Data = 0] = "Data", e[e.Functi
 		t[0] === 0 && (e += this.size), t.pop(), t.unshift(e);
 	}
 };
-function I(e, t, n) {
+function L(e, t, n) {
 	if (t < 0 || t > 31 || e >>> t) throw RangeError("Value out of range");
 	for (let r = t - 1; r >= 0; r--) n.push(e >>> r & 1);
 }
-function L(e, t) {
+function R(e, t) {
 	return !!(e >>> t & 1);
 }
-var R = class {
+var z = class {
 	constructor(e, t, n) {
 		if (this.mode = e, this.numChars = t, this.bitData = n, t < 0) throw RangeError("Invalid argument");
 		this.bitData = n.slice();
@@ -577,71 +577,71 @@ var R = class {
 	getData() {
 		return this.bitData.slice();
 	}
-}, nt = [
+}, tt = [
 	1,
 	10,
 	12,
 	14
-], rt = [
+], nt = [
 	2,
 	9,
 	11,
 	13
-], it = [
+], rt = [
 	4,
 	8,
 	16,
 	16
 ];
-function z(e, t) {
+function B(e, t) {
 	return e[Math.floor((t + 7) / 17) + 1];
 }
-function B(e) {
+function V(e) {
 	let t = [];
-	for (let n of e) I(n, 8, t);
-	return new R(it, e.length, t);
+	for (let n of e) L(n, 8, t);
+	return new z(rt, e.length, t);
 }
-function at(e) {
-	if (!V(e)) throw RangeError("String contains non-numeric characters");
+function it(e) {
+	if (!H(e)) throw RangeError("String contains non-numeric characters");
 	let t = [];
 	for (let n = 0; n < e.length;) {
 		let r = Math.min(e.length - n, 3);
-		I(Number.parseInt(e.substring(n, n + r), 10), r * 3 + 1, t), n += r;
+		L(Number.parseInt(e.substring(n, n + r), 10), r * 3 + 1, t), n += r;
 	}
-	return new R(nt, e.length, t);
+	return new z(tt, e.length, t);
 }
-function ot(e) {
-	if (!H(e)) throw RangeError("String contains unencodable characters in alphanumeric mode");
+function at(e) {
+	if (!U(e)) throw RangeError("String contains unencodable characters in alphanumeric mode");
 	let t = [], n = 0;
 	for (; n + 2 <= e.length; n += 2) {
-		let r = A.indexOf(e.charAt(n)) * 45;
-		r += A.indexOf(e.charAt(n + 1)), I(r, 11, t);
+		let r = j.indexOf(e.charAt(n)) * 45;
+		r += j.indexOf(e.charAt(n + 1)), L(r, 11, t);
 	}
-	return n < e.length && I(A.indexOf(e.charAt(n)), 6, t), new R(rt, e.length, t);
-}
-function V(e) {
-	return ce.test(e);
+	return n < e.length && L(j.indexOf(e.charAt(n)), 6, t), new z(nt, e.length, t);
 }
 function H(e) {
-	return le.test(e);
+	return se.test(e);
 }
-function st(e, t) {
+function U(e) {
+	return ce.test(e);
+}
+function ot(e, t) {
 	let n = 0;
 	for (let r of e) {
-		let e = z(r.mode, t);
+		let e = B(r.mode, t);
 		if (r.numChars >= 1 << e) return 1e400;
 		n += 4 + e + r.bitData.length;
 	}
 	return n;
 }
-function ct(e) {
+function st(e) {
 	e = encodeURI(e);
 	let t = [];
 	for (let n = 0; n < e.length; n++) e.charAt(n) === "%" ? (t.push(Number.parseInt(e.substring(n + 1, n + 3), 16)), n += 2) : t.push(e.charCodeAt(n));
 	return t;
 }
-function U(e) {
-	if (e < j || e > M) throw RangeError("Version number out of range");
+function W(e) {
+	if (e < M || e > N) throw RangeError("Version number out of range");
 	let t = (16 * e + 128) * e + 64;
 	if (e >= 2) {
 		let n = Math.floor(e / 7) + 2;
@@ -649,40 +649,40 @@ function U(e) {
 	}
 	return t;
 }
-function W(e, t) {
-	return Math.floor(U(e) / 8) - P[t[0]][e] * F[t[0]][e];
+function G(e, t) {
+	return Math.floor(W(e) / 8) - F[t[0]][e] * I[t[0]][e];
 }
-function lt(e) {
+function ct(e) {
 	if (e < 1 || e > 255) throw RangeError("Degree out of range");
 	let t = [];
 	for (let n = 0; n < e - 1; n++) t.push(0);
 	t.push(1);
 	let n = 1;
 	for (let r = 0; r < e; r++) {
-		for (let e = 0; e < t.length; e++) t[e] = G(t[e], n), e + 1 < t.length && (t[e] ^= t[e + 1]);
-		n = G(n, 2);
+		for (let e = 0; e < t.length; e++) t[e] = K(t[e], n), e + 1 < t.length && (t[e] ^= t[e + 1]);
+		n = K(n, 2);
 	}
 	return t;
 }
-function ut(e, t) {
+function lt(e, t) {
 	let n = t.map((e) => 0);
 	for (let r of e) {
 		let e = r ^ n.shift();
-		n.push(0), t.forEach((t, r) => n[r] ^= G(t, e));
+		n.push(0), t.forEach((t, r) => n[r] ^= K(t, e));
 	}
 	return n;
 }
-function G(e, t) {
+function K(e, t) {
 	if (e >>> 8 || t >>> 8) throw RangeError("Byte out of range");
 	let n = 0;
 	for (let r = 7; r >= 0; r--) n = n << 1 ^ (n >>> 7) * 285, n ^= (t >>> r & 1) * e;
 	return n;
 }
-function dt(e, t, n = 1, r = 40, i = -1, a = !0) {
-	if (!(j <= n && n <= r && r <= M) || i < -1 || i > 7) throw RangeError("Invalid value");
+function ut(e, t, n = 1, r = 40, i = -1, a = !0) {
+	if (!(M <= n && n <= r && r <= N) || i < -1 || i > 7) throw RangeError("Invalid value");
 	let o, s;
 	for (o = n;; o++) {
-		let n = W(o, t) * 8, i = st(e, o);
+		let n = G(o, t) * 8, i = ot(e, o);
 		if (i <= n) {
 			s = i;
 			break;
@@ -690,25 +690,25 @@ function dt(e, t, n = 1, r = 40, i = -1, a = !0) {
 		if (o >= r) throw RangeError("Data too long");
 	}
 	for (let e of [
-		D,
 		O,
-		k
-	]) a && s <= W(o, e) * 8 && (t = e);
+		k,
+		A
+	]) a && s <= G(o, e) * 8 && (t = e);
 	let c = [];
 	for (let t of e) {
-		I(t.mode[0], 4, c), I(t.numChars, z(t.mode, o), c);
+		L(t.mode[0], 4, c), L(t.numChars, B(t.mode, o), c);
 		for (let e of t.getData()) c.push(e);
 	}
-	let l = W(o, t) * 8;
-	I(0, Math.min(4, l - c.length), c), I(0, (8 - c.length % 8) % 8, c);
-	for (let e = 236; c.length < l; e ^= 253) I(e, 8, c);
+	let l = G(o, t) * 8;
+	L(0, Math.min(4, l - c.length), c), L(0, (8 - c.length % 8) % 8, c);
+	for (let e = 236; c.length < l; e ^= 253) L(e, 8, c);
 	let u = Array.from({ length: Math.ceil(c.length / 8) }, () => 0);
-	return c.forEach((e, t) => u[t >>> 3] |= e << 7 - (t & 7)), new tt(o, t, u, i);
+	return c.forEach((e, t) => u[t >>> 3] |= e << 7 - (t & 7)), new et(o, t, u, i);
 }
-function en(e, t) {
-	let { ecc: n = "L", boostEcc: r = !1, minVersion: i = 1, maxVersion: a = 40, maskPattern: o = -1, border: s = 1 } = t || {}, c = typeof e == "string" ? e === "" ? [] : V(e) ? [at(e)] : H(e) ? [ot(e)] : [B(ct(e))] : Array.isArray(e) ? [B(e)] : void 0;
+function dt(e, t) {
+	let { ecc: n = "L", boostEcc: r = !1, minVersion: i = 1, maxVersion: a = 40, maskPattern: o = -1, border: s = 1 } = t || {}, c = typeof e == "string" ? e === "" ? [] : H(e) ? [it(e)] : U(e) ? [at(e)] : [V(st(e))] : Array.isArray(e) ? [V(e)] : void 0;
 	if (!c) throw Error(`uqr only supports encoding string and binary data, but got: ${typeof e}`);
-	let l = dt(c, se[n], i, a, o, r), u = tn({
+	let l = ut(c, oe[n], i, a, o, r), u = en({
 		version: l.version,
 		maskPattern: l.mask,
 		size: l.size,
@@ -717,14 +717,14 @@ function en(e, t) {
 	}, s);
 	return t?.invert && (u.data = u.data.map((e) => e.map((e) => !e))), t?.onEncoded?.(u), u;
 }
-function tn(e, t = 1) {
+function en(e, t = 1) {
 	if (!t) return e;
 	let { size: n } = e, r = n + t * 2;
 	e.size = r, e.data.forEach((e) => {
 		for (let n = 0; n < t; n++) e.unshift(!1), e.push(!1);
 	});
 	for (let n = 0; n < t; n++) e.data.unshift(Array.from({ length: r }, (e) => !1)), e.data.push(Array.from({ length: r }, (e) => !1));
-	let i = E.Border;
+	let i = D.Border;
 	e.types.forEach((e) => {
 		for (let n = 0; n < t; n++) e.unshift(i), e.push(i);
 	});
@@ -732,7 +732,7 @@ function tn(e, t = 1) {
 	return e;
 }
 // src/staff/account/i18n.ts
-var nn = {
+var tn = {
 	back: "Back to sign-in",
 	continue: "Continue",
 	wait: {
@@ -782,7 +782,7 @@ var nn = {
 	"recovery.explain": "If you lose your phone, each code replaces the app once. Keep them in a safe place; they are not shown again.",
 	"recovery.download": "Download",
 	"recovery.saved": "I have saved them"
-}, rn = {
+}, nn = {
 	back: "Zurück zur Anmeldung",
 	continue: "Weiter",
 	wait: {
@@ -832,41 +832,41 @@ var nn = {
 	"recovery.explain": "Wenn Sie Ihr Telefon verlieren, ersetzt jeder Code die App einmal. Bewahren Sie sie sicher auf; sie werden nicht noch einmal angezeigt.",
 	"recovery.download": "Herunterladen",
 	"recovery.saved": "Ich habe sie gesichert"
-}, K = _(nn, { de: async () => ({ default: rn }) });
-function q(e) {
-	return e.code === "too_many_attempts" ? K("wait", { count: Math.ceil((e.retry_ms || 1) / 6e4) }) : e.code === "internal" && e.field === "code" ? K("code.noKey") : e.code === "link_invalid" ? K("link.invalid") : e.code === "wrong_code" ? K("code.wrong") : l(e);
+}, q = ne(tn, { de: async () => ({ default: nn }) });
+function J(e) {
+	return e.code === "too_many_attempts" ? q("wait", { count: Math.ceil((e.retry_ms || 1) / 6e4) }) : e.code === "internal" && e.field === "code" ? q("code.noKey") : e.code === "link_invalid" ? q("link.invalid") : e.code === "wrong_code" ? q("code.wrong") : w(e);
 }
 // src/staff/account/parts.tsx
-var J = (e, t) => String(e.get(t) ?? "");
-function Y({ title: e, action: t, disabled: r, error: i, isFinal: a, onSubmit: o, onClose: s, children: c }) {
-	let l = n(null);
-	return re(() => {
-		l.current?.querySelector("input:not([hidden]), .button")?.focus({ preventScroll: !0 });
-	}, [e, t]), v("form", {
-		ref: l,
+var Y = (e, t) => String(e.get(t) ?? "");
+function X({ title: e, action: t, disabled: n, error: r, isFinal: i, onSubmit: s, onClose: c, children: l }) {
+	let u = a(null);
+	return o(() => {
+		u.current?.querySelector("input:not([hidden]), .button")?.focus({ preventScroll: !0 });
+	}, [e, t]), y("form", {
+		ref: u,
 		id: "sign-in",
 		onSubmit: (e) => {
-			e.preventDefault(), r || o?.(new FormData(e.currentTarget));
+			e.preventDefault(), n || s?.(new FormData(e.currentTarget));
 		},
 		children: [
-			v("h1", { children: e }),
-			c,
-			v(g, { text: i }),
-			t && v(y, {
+			y("h1", { children: e }),
+			l,
+			y(_, { text: r }),
+			t && y(b, {
 				type: "submit",
 				primary: !0,
-				disabled: r,
+				disabled: n,
 				children: t
 			}),
-			!a && v(y, {
+			!i && y(b, {
 				bare: !!t,
-				onClick: s,
-				children: K("back")
+				onClick: c,
+				children: q("back")
 			})
 		]
 	});
 }
-var X = ({ name: e = "code", label: t = K("code.label") }) => v(S, {
+var Z = ({ name: e = "code", label: t = q("code.label") }) => y(C, {
 	label: t,
 	name: e,
 	autocomplete: "one-time-code",
@@ -875,158 +875,158 @@ var X = ({ name: e = "code", label: t = K("code.label") }) => v(S, {
 	maxLength: 64,
 	required: !0
 });
-function an({ Form: e, codes: t, onDone: n }) {
-	let r = `data:text/plain;charset=utf-8,${encodeURIComponent(`${t.join("\r\n")}\r
+function rn({ Form: e, codes: n, onDone: r }) {
+	let i = `data:text/plain;charset=utf-8,${encodeURIComponent(`${n.join("\r\n")}\r
 `)}`;
-	return v(e, {
-		title: K("recovery.title"),
-		action: K("recovery.saved"),
+	return y(e, {
+		title: q("recovery.title"),
+		action: q("recovery.saved"),
 		isFinal: !0,
-		onSubmit: n,
-		onClose: n,
+		onSubmit: r,
+		onClose: r,
 		children: [
-			v("p", { children: K("recovery.explain") }),
-			v("ul", {
+			y("p", { children: q("recovery.explain") }),
+			y("ul", {
 				class: "recovery-codes",
-				children: t.map((e) => v("li", { children: e }, e))
+				children: n.map((e) => y("li", { children: e }, e))
 			}),
-			v(y, {
-				icon: ee,
+			y(b, {
+				icon: t,
 				onClick: () => Object.assign(document.createElement("a"), {
-					href: r,
+					href: i,
 					download: "holdfast-recovery-codes.txt"
 				}).click(),
-				children: K("recovery.download")
+				children: q("recovery.download")
 			})
 		]
 	});
 }
 // src/staff/account/Enroll.tsx
-var on = (e) => C("POST /v1/sign-in/second-factor/secret", { body: {
+var an = (e) => s("POST /v1/sign-in/second-factor/secret", { body: {
 	...e,
-	device: t()
+	device: l()
 } });
-function sn({ Form: e, credentials: n, secret: o, replaces: s, onDone: c, onClose: l }) {
-	let { busy: u, error: p, run: m } = a(q), h = b(o), g = b(null);
-	i(() => {
-		o || m(async () => h.value = await on(n));
+function on({ Form: t, credentials: i, secret: a, replaces: o, onDone: c, onClose: u }) {
+	let { busy: f, error: p, run: h } = e(J), g = r(a), _ = r(null);
+	n(() => {
+		a || h(async () => g.value = await an(i));
 	}, []);
-	let ee = async (e) => {
-		let i = {
-			code: J(e, "code"),
-			current_code: J(e, "current") || null
-		}, a = {
-			...n,
+	let v = async (e) => {
+		let t = {
+			code: Y(e, "code"),
+			current_code: Y(e, "current") || null
+		}, n = {
 			...i,
-			secret: h.peek()?.secret ?? "",
-			device: t()
-		}, o = C("POST /v1/sign-in/second-factor/enable", { body: a });
-		r.peek() && await d(o.then(({ signed_in: e }) => e)), g.value = await o;
-	}, { value: _ } = g;
-	return _ ? v(an, {
-		Form: e,
-		codes: _.recovery_codes,
-		onDone: () => c(_.signed_in)
-	}) : v(e, {
-		title: K("enroll.title"),
-		action: h.value && K("code.verify"),
-		disabled: u.value,
+			...t,
+			secret: g.peek()?.secret ?? "",
+			device: l()
+		}, r = s("POST /v1/sign-in/second-factor/enable", { body: n });
+		d.peek() && await re(r.then(({ signed_in: e }) => e)), _.value = await r;
+	}, { value: b } = _;
+	return b ? y(rn, {
+		Form: t,
+		codes: b.recovery_codes,
+		onDone: () => c(b.signed_in)
+	}) : y(t, {
+		title: q("enroll.title"),
+		action: g.value && q("code.verify"),
+		disabled: f.value,
 		error: p.value,
-		onSubmit: (e) => void m(() => ee(e)),
-		onClose: l,
-		children: [v("p", { children: [
-			!r.value && K("factor.required"),
+		onSubmit: (e) => void h(() => v(e)),
+		onClose: u,
+		children: [y("p", { children: [
+			!d.value && q("factor.required"),
 			" ",
-			K("enroll.scan")
-		] }), h.value && v(f, { children: [
-			v(cn, { text: h.value.uri }),
-			v("p", {
+			q("enroll.scan")
+		] }), g.value && y(m, { children: [
+			y(sn, { text: g.value.uri }),
+			y("p", {
 				class: "soft",
 				children: [
-					K("enroll.manual"),
+					q("enroll.manual"),
 					" ",
-					v("code", {
+					y("code", {
 						class: "setup-key",
-						children: h.value.secret.replace(/.{4}(?!$)/g, "$& ")
+						children: g.value.secret.replace(/.{4}(?!$)/g, "$& ")
 					})
 				]
 			}),
-			v(S, {
-				label: K("enroll.code"),
+			y(C, {
+				label: q("enroll.code"),
 				name: "code",
 				inputMode: "numeric",
 				autocomplete: "one-time-code",
 				maxLength: 8,
 				required: !0
 			}),
-			s && v(X, {
+			o && y(Z, {
 				name: "current",
-				label: K("enroll.current")
+				label: q("enroll.current")
 			})
 		] })]
 	});
 }
-function cn({ text: e }) {
-	let { data: t, size: n } = en(e, { border: 4 }), r = t.flatMap((e, t) => e.map((e, n) => e ? `M${n} ${t}h1v1h-1z` : ""));
-	return v("svg", {
+function sn({ text: e }) {
+	let { data: t, size: n } = dt(e, { border: 4 }), r = t.flatMap((e, t) => e.map((e, n) => e ? `M${n} ${t}h1v1h-1z` : ""));
+	return y("svg", {
 		class: "qr-code",
 		viewBox: `0 0 ${n} ${n}`,
 		"shape-rendering": "crispEdges",
 		role: "img",
-		"aria-label": K("enroll.qr"),
-		children: [v("rect", {
+		"aria-label": q("enroll.qr"),
+		children: [y("rect", {
 			width: n,
 			height: n,
 			fill: "#fff"
-		}), v("path", {
+		}), y("path", {
 			d: r.join(""),
 			fill: "#000"
 		})]
 	});
 }
 // src/staff/account/Password.tsx
-var Z = 8;
+var Q = 8;
+function cn(e) {
+	return e.code === "wrong_password" ? x("password.wrong") : e.code === "no_password" ? x("password.none") : w(e);
+}
 function ln(e) {
-	return e.code === "wrong_password" ? x("password.wrong") : e.code === "no_password" ? x("password.none") : l(e);
+	let t = Y(e, "new");
+	return [...t].length < Q ? x("password.short", { length: Q }) : t === e.get("again") ? "" : x("password.differs");
 }
-function un(e) {
-	let t = J(e, "new");
-	return [...t].length < Z ? x("password.short", { length: Z }) : t === e.get("again") ? "" : x("password.differs");
-}
-function dn() {
-	let { busy: e, error: t, run: n } = a(ln);
+function un() {
+	let { busy: t, error: n, run: r } = e(cn);
 	return {
-		busy: e,
-		error: t,
-		submit: async (e, r, i) => {
+		busy: t,
+		error: n,
+		submit: async (e, t, i) => {
 			let a = {
-				current: r,
-				new: J(e, "new")
+				current: t,
+				new: Y(e, "new")
 			};
-			return t.value = un(e) || (a.new === r ? x("password.same") : ""), !t.value && n(() => d(C("POST /v1/agents/me/password", {
+			return n.value = ln(e) || (a.new === t ? x("password.same") : ""), !n.value && r(() => re(s("POST /v1/agents/me/password", {
 				token: i,
 				body: a
 			})));
 		}
 	};
 }
-var Q = ({ agent: e }) => v(f, { children: [
-	v("input", {
+var $ = ({ agent: e }) => y(m, { children: [
+	y("input", {
 		hidden: !0,
 		readOnly: !0,
 		name: "agent",
 		autocomplete: "username",
 		value: e
 	}),
-	v(S, {
+	y(C, {
 		label: x("password.new"),
-		hint: x("password.hint", { length: Z }),
+		hint: x("password.hint", { length: Q }),
 		name: "new",
 		type: "password",
 		autocomplete: "new-password",
 		required: !0
 	}),
-	v(S, {
+	y(C, {
 		label: x("password.again"),
 		name: "again",
 		type: "password",
@@ -1034,66 +1034,66 @@ var Q = ({ agent: e }) => v(f, { children: [
 		required: !0
 	})
 ] });
-function er({ onClose: e }) {
-	let { busy: t, error: n, submit: i } = dn(), a = b(!1), s = async (e) => {
-		await i(e, String(e.get("current") ?? ""), r.peek()?.token ?? "") && (a.value = !0);
+function dn({ onClose: e }) {
+	let { busy: t, error: n, submit: i } = un(), a = r(!1), o = async (e) => {
+		await i(e, String(e.get("current") ?? ""), d.peek()?.token ?? "") && (a.value = !0);
 	};
-	return v(o, {
+	return y(S, {
 		title: x("password.change"),
 		action: a.value ? void 0 : x("password.save"),
 		disabled: t.value,
 		error: n.value,
-		onSubmit: (e) => void s(e),
+		onSubmit: (e) => void o(e),
 		onClose: e,
-		children: a.value ? v("p", {
+		children: a.value ? y("p", {
 			role: "status",
 			children: x("password.done")
-		}) : v(f, { children: [v(S, {
+		}) : y(m, { children: [y(C, {
 			label: x("password.current"),
 			name: "current",
 			type: "password",
 			autocomplete: "current-password",
 			required: !0
-		}), v(Q, { agent: r.value?.agent ?? "" })] })
+		}), y($, { agent: d.value?.agent ?? "" })] })
 	}, a.value);
 }
-function tr({ credentials: e, token: t }) {
-	let { busy: n, error: r, submit: i } = dn();
-	return v(Y, {
+function er({ credentials: e, token: t }) {
+	let { busy: n, error: r, submit: i } = un();
+	return y(X, {
 		title: x("password.choose"),
 		action: x("password.save"),
 		disabled: n.value,
 		error: r.value,
 		onSubmit: (n) => void i(n, e.password, t),
-		onClose: m,
-		children: [v("p", { children: x("password.temporary") }), v(Q, { agent: e.agent })]
+		onClose: c,
+		children: [y("p", { children: x("password.temporary") }), y($, { agent: e.agent })]
 	});
 }
 // src/staff/account/Links.tsx
-var nr = [
+var tr = [
 	300,
 	700,
 	1500,
 	3e3
 ];
-function rr() {
-	let { busy: e, error: t, run: n } = a(), r = b(!1), i = async (e) => {
-		await C("POST /v1/sign-in/forgot-password", { body: {
+function nr() {
+	let { busy: t, error: n, run: i } = e(), a = r(!1), o = async (e) => {
+		await s("POST /v1/sign-in/forgot-password", { body: {
 			agent: e,
-			language: ie()
-		} }), r.value = !0;
+			language: ee()
+		} }), a.value = !0;
 	};
-	return v(Y, {
-		title: K(r.value ? "forgot.sentTitle" : "forgot.title"),
-		action: r.value ? void 0 : K("forgot.send"),
-		disabled: e.value,
-		error: t.value,
-		onSubmit: (e) => void n(() => i(J(e, "agent"))),
-		onClose: m,
-		children: [v("p", {
+	return y(X, {
+		title: q(a.value ? "forgot.sentTitle" : "forgot.title"),
+		action: a.value ? void 0 : q("forgot.send"),
+		disabled: t.value,
+		error: n.value,
+		onSubmit: (e) => void i(() => o(Y(e, "agent"))),
+		onClose: c,
+		children: [y("p", {
 			role: "status",
-			children: K(r.value ? "forgot.sent" : "forgot.explain")
-		}), !r.value && v(S, {
+			children: q(a.value ? "forgot.sent" : "forgot.explain")
+		}), !a.value && y(C, {
 			label: x("signIn.name"),
 			name: "agent",
 			autocomplete: "username",
@@ -1103,67 +1103,67 @@ function rr() {
 		})]
 	});
 }
-var ir = () => v(Y, {
-	title: K("forgot.title"),
-	onClose: m,
-	children: v("p", { children: K("forgot.askAdmin") })
-}), $ = () => history.replaceState(null, "", location.pathname);
-async function ar(t, n) {
-	for (let r of nr) try {
-		return await e(t, n);
+var rr = () => y(X, {
+	title: q("forgot.title"),
+	onClose: c,
+	children: y("p", { children: q("forgot.askAdmin") })
+}), ir = () => history.replaceState(null, "", location.pathname);
+async function ar(e, t) {
+	for (let n of tr) try {
+		return await p(e, t);
 	} catch (e) {
-		if (!(e instanceof c)) throw e;
-		await h(r);
+		if (!(e instanceof g)) throw e;
+		await te(n);
 	}
-	m();
+	c();
 }
-function or({ link: e }) {
-	let { data: t, problem: n } = s(() => C("POST /v1/sign-in/link", { body: e }), e.key), { busy: r, error: i, run: o } = a(q), c = async (t) => {
-		await C("POST /v1/sign-in/link/password", { body: {
-			link: e,
-			new: t
-		} }), $(), await ar(e.account, t);
-	}, l = (e) => {
-		i.value = un(e), i.value || o(() => c(J(e, "new")));
+function or({ link: t }) {
+	let { data: n, problem: r } = v(() => s("POST /v1/sign-in/link", { body: t }), t.key), { busy: i, error: a, run: o } = e(J), l = async (e) => {
+		await s("POST /v1/sign-in/link/password", { body: {
+			link: t,
+			new: e
+		} }), ir(), await ar(t.account, e);
+	}, u = (e) => {
+		a.value = ln(e), a.value || o(() => l(Y(e, "new")));
 	}, d = () => {
-		$(), m();
-	}, { value: f } = t;
-	if (!f) return v(Y, {
-		title: n.value ? K("link.invalidTitle") : x("password.choose"),
+		ir(), c();
+	}, { value: p } = n;
+	if (!p) return y(X, {
+		title: r.value ? q("link.invalidTitle") : x("password.choose"),
 		onClose: d,
-		children: v("p", {
+		children: y("p", {
 			role: "status",
-			children: K(n.value ? "link.invalid" : "link.checking")
+			children: q(r.value ? "link.invalid" : "link.checking")
 		})
 	});
-	let p = u();
-	return v(Y, {
-		title: f.invitation ? K("link.welcome", { name: te(f.nick) }) : K("forgot.title"),
+	let m = h();
+	return y(X, {
+		title: p.invitation ? q("link.welcome", { name: f(p.nick) }) : q("forgot.title"),
 		action: x("password.save"),
-		disabled: r.value,
-		error: i.value,
-		onSubmit: l,
+		disabled: i.value,
+		error: a.value,
+		onSubmit: u,
 		onClose: d,
 		children: [
-			v("p", { children: K("link.choose", { name: e.account }) }),
-			p && p.agent !== e.account && v("p", {
+			y("p", { children: q("link.choose", { name: t.account }) }),
+			m && m.agent !== t.account && y("p", {
 				class: "soft",
-				children: K("link.replaces", { name: p.agent })
+				children: q("link.replaces", { name: m.agent })
 			}),
-			v(Q, { agent: e.account })
+			y($, { agent: t.account })
 		]
 	});
 }
 // src/staff/account/SecondFactor.tsx
 function sr({ onClose: e }) {
-	let t = b(null), n = () => t.value = null, { value: r } = t;
-	return r ? r === "add" || r === "replace" ? v(dr, {
-		replaces: r === "replace",
+	let t = r(null), n = () => t.value = null, { value: i } = t;
+	return i ? i === "add" || i === "replace" ? y(dr, {
+		replaces: i === "replace",
 		onClose: n
-	}) : v(ei, {
-		task: r,
+	}) : y(ei, {
+		task: i,
 		onClose: n
-	}) : v(ur, {
+	}) : y(ur, {
 		onChoose: (e) => t.value = e,
 		onClose: e
 	});
@@ -1176,52 +1176,52 @@ function cr({ password: e, second_factor: t, second_factor_required: n }) {
 	] : ["add"];
 }
 function lr({ password: e, second_factor: t, recovery_codes: n }) {
-	return e === "none" ? K("factor.provider") : t ? K("factor.on", { count: n }) : K("factor.off");
+	return e === "none" ? q("factor.provider") : t ? q("factor.on", { count: n }) : q("factor.off");
 }
 function ur({ onChoose: e, onClose: t }) {
-	let { data: n, problem: r } = s(() => C("GET /v1/agents/me/account", {}), ""), { value: i } = n;
-	return v(o, {
-		title: K("factor.title"),
-		error: r.value ? p(r.value) : "",
+	let { data: n, problem: r } = v(() => s("GET /v1/agents/me/account", {}), ""), { value: i } = n;
+	return y(S, {
+		title: q("factor.title"),
+		error: r.value ? u(r.value) : "",
 		onClose: t,
-		children: [v("p", {
+		children: [y("p", {
 			role: "status",
 			children: i && lr(i)
-		}), i && v("div", {
+		}), i && y("div", {
 			class: "factor-tasks",
-			children: cr(i).map((t) => v(y, {
+			children: cr(i).map((t) => y(b, {
 				primary: t === "add",
 				onClick: () => e(t),
-				children: K(`factor.${t}`)
+				children: q(`factor.${t}`)
 			}, t))
 		})]
 	}, !i);
 }
-function dr({ replaces: e, onClose: t }) {
-	let { busy: n, error: i, run: s } = a((e) => e.code === "sign_in_failed" ? x("password.wrong") : q(e)), c = b(null), l = async (e) => {
+function dr({ replaces: t, onClose: n }) {
+	let { busy: i, error: a, run: o } = e((e) => e.code === "sign_in_failed" ? x("password.wrong") : J(e)), s = r(null), c = async (e) => {
 		let t = {
-			agent: r.peek()?.agent ?? "",
+			agent: d.peek()?.agent ?? "",
 			password: e
 		};
-		c.value = {
+		s.value = {
 			credentials: t,
-			secret: await on(t)
+			secret: await an(t)
 		};
 	};
-	return c.value ? v(sn, {
-		Form: o,
-		...c.value,
-		replaces: e,
-		onDone: t,
-		onClose: t
-	}) : v(o, {
-		title: K("enroll.title"),
-		action: K("continue"),
-		disabled: n.value,
-		error: i.value,
-		onSubmit: (e) => void s(() => l(J(e, "password"))),
-		onClose: t,
-		children: [v("p", { children: K("enroll.password") }), v(S, {
+	return s.value ? y(on, {
+		Form: S,
+		...s.value,
+		replaces: t,
+		onDone: n,
+		onClose: n
+	}) : y(S, {
+		title: q("enroll.title"),
+		action: q("continue"),
+		disabled: i.value,
+		error: a.value,
+		onSubmit: (e) => void o(() => c(Y(e, "password"))),
+		onClose: n,
+		children: [y("p", { children: q("enroll.password") }), y(C, {
 			label: x("password.current"),
 			name: "password",
 			type: "password",
@@ -1230,64 +1230,64 @@ function dr({ replaces: e, onClose: t }) {
 		})]
 	});
 }
-function ei({ task: e, onClose: t }) {
-	let { busy: n, error: r, run: i } = a(q), s = b(null), c = async (n) => {
-		if (e === "remove") return C("POST /v1/agents/me/second-factor/remove", { body: n }).then(t);
-		s.value = (await C("POST /v1/agents/me/second-factor/recovery-codes", { body: n })).recovery_codes;
+function ei({ task: t, onClose: n }) {
+	let { busy: i, error: a, run: o } = e(J), c = r(null), l = async (e) => {
+		if (t === "remove") return s("POST /v1/agents/me/second-factor/remove", { body: e }).then(n);
+		c.value = (await s("POST /v1/agents/me/second-factor/recovery-codes", { body: e })).recovery_codes;
 	};
-	return s.value ? v(an, {
-		Form: o,
-		codes: s.value,
-		onDone: t
-	}) : v(o, {
-		title: K("factor.title"),
-		action: K(`factor.${e}`),
-		disabled: n.value,
-		error: r.value,
-		onSubmit: (e) => void i(() => c({ code: J(e, "code") })),
-		onClose: t,
-		children: [v("p", { children: [
-			K(`factor.${e}Explain`),
+	return c.value ? y(rn, {
+		Form: S,
+		codes: c.value,
+		onDone: n
+	}) : y(S, {
+		title: q("factor.title"),
+		action: q(`factor.${t}`),
+		disabled: i.value,
+		error: a.value,
+		onSubmit: (e) => void o(() => l({ code: Y(e, "code") })),
+		onClose: n,
+		children: [y("p", { children: [
+			q(`factor.${t}Explain`),
 			" ",
-			K("code.enter")
-		] }), v(X, {})]
+			q("code.enter")
+		] }), y(Z, {})]
 	});
 }
 // src/staff/account/forms.tsx
 function ti({ step: e }) {
 	switch (e.kind) {
-		case "forgot": return e.byEmail ? v(rr, {}) : v(ir, {});
-		case "link": return v(or, { link: e.link });
-		case "code": return v(ni, { credentials: e.credentials });
-		case "temporary": return v(tr, {
+		case "forgot": return e.byEmail ? y(nr, {}) : y(rr, {});
+		case "link": return y(or, { link: e.link });
+		case "code": return y(ni, { credentials: e.credentials });
+		case "temporary": return y(er, {
 			credentials: e.credentials,
 			token: e.token
 		});
-		case "setup": return v(sn, {
-			Form: Y,
+		case "setup": return y(on, {
+			Form: X,
 			credentials: e.credentials,
-			onDone: (t) => ne(t, e.credentials.password),
-			onClose: m
+			onDone: (t) => i(t, e.credentials.password),
+			onClose: c
 		});
 	}
 }
 function ni({ credentials: { agent: t, password: n } }) {
-	let { busy: r, error: i, run: o } = a(q);
-	return v(Y, {
-		title: K("factor.title"),
-		action: K("code.verify"),
+	let { busy: r, error: i, run: a } = e(J);
+	return y(X, {
+		title: q("factor.title"),
+		action: q("code.verify"),
 		disabled: r.value,
 		error: i.value,
-		onSubmit: (r) => void o(() => e(t, n, J(r, "code"))),
-		onClose: m,
+		onSubmit: (e) => void a(() => p(t, n, Y(e, "code"))),
+		onClose: c,
 		children: [
-			v("p", { children: K("code.enter") }),
-			v(X, {}),
-			v("p", {
+			y("p", { children: q("code.enter") }),
+			y(Z, {}),
+			y("p", {
 				class: "soft",
-				children: K("code.lost")
+				children: q("code.lost")
 			})
 		]
 	});
 }
-export { er as PasswordDialog, sr as SecondFactorDialog, ti as Step };
+export { dn as PasswordDialog, sr as SecondFactorDialog, ti as Step };

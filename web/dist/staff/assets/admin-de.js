@@ -156,6 +156,7 @@ var e = {
 	"help.key.key_sha256": "Programme senden ihn als Bearer-Token.",
 	"help.messaging.public_url": "Die Internetadresse Ihres Holdfast, etwa `https://chat.example.com`. Die Person, die es installiert hat, kennt sie.",
 	"help.privacy.separate_units": "Ein Kunde hat in jeder Einheit einen eigenen Kontakt, außer eine liest die Kontakte der anderen oder `identity_realm` ist gleich.",
+	"help.privacy.team_reading": "Agenten können die Gespräche ihres Teams lesen und durchsuchen. Was sie öffnen, wird protokolliert.",
 	"help.queue.limit": "Wenn so viele Kunden warten, erfahren weitere, dass die Warteschlange voll ist.",
 	"help.hours.open": "Ein Tag kann mehrere Zeiträume haben. Ein Zeitraum darf über Mitternacht reichen.",
 	"help.hours.zone": "Geben Sie eine große Stadt ein, etwa Berlin, und wählen Sie aus der Liste.",
@@ -165,15 +166,26 @@ var e = {
 	"help.service.fields": "Kunden werden immer nach Anliegen und Namen gefragt. Agenten sehen die Antworten neben dem Chat.",
 	"help.service.leave_message": "Wenn geschlossen oder niemand verfügbar ist, hinterlassen Kunden eine Nachricht und erhalten die Antwort später.",
 	"help.service.ask_rating": "Bittet nach dem Chat um eine Bewertung. Die Berichte zeigen sie unter Zufriedenheit.",
+	"help.service.inbox": "E-Mails und andere Nachrichten warten in einer gemeinsamen Liste. Nur Live-Chats klingeln.",
 	"help.service.with_flow": "Behält Öffnungszeiten, Begrüßung und `leave_message` bei, wenn ein Ablauf läuft.",
 	"help.service.dispositions": "Die Ergebnisse, aus denen Agenten nach einem Chat wählen. Die Berichte zählen jedes davon.",
+	"help.service.resume_by_identity": "Angemeldete Kunden finden ihren offenen Chat auf jedem Gerät.",
 	"help.service.track_page": "Zeigt Agenten, auf welcher Seite Ihrer Website der Kunde ist.",
 	"help.service.masks": "Was vor dem Speichern verborgen wird. Standardmäßig Kartennummern und IBANs.",
 	"help.texts.full": "Wird gesendet, wenn die Warteschlange ihre größte Länge erreicht hat.",
 	"help.appearance.logo": "PNG, JPEG, WebP oder SVG. Es wird auf die Kopfzeile des Widgets verkleinert.",
 	"help.appearance.accent": "Ihre Markenfarbe. Sie wird angepasst, wo Text schwer lesbar wäre.",
 	"help.appearance.headline": "Standardmäßig eine Begrüßung in der Sprache des Kunden.",
-	"help.appearance.side": "Wo Ihre Website die Chat-Schaltfläche zeigt."
+	"help.appearance.side": "Wo Ihre Website die Chat-Schaltfläche zeigt.",
+	"help.channel.imap": "Der Server für eingehende E-Mails.",
+	"help.channel.since": "Ältere E-Mails bleiben unberührt im Postfach.",
+	"help.channel.signature": "Der Text unter jeder Antwort.",
+	"help.mail.smtp": "Der Server für ausgehende E-Mails.",
+	"help.mail.username": "Nur nötig, wenn er von der Absenderadresse abweicht.",
+	"help.mail.password": "Das Passwort des Kontos bei Ihrem Anbieter.",
+	"help.channel.smtp": "Der Server für ausgehende E-Mails.",
+	"help.channel.username": "Nur nötig, wenn er von der Absenderadresse abweicht.",
+	"help.channel.password": "Das Passwort des Kontos bei Ihrem Anbieter."
 }, n = {
 	...e,
 	...t,
@@ -316,6 +328,12 @@ var e = {
 	"hours.nextDay": "am nächsten Tag",
 	"hours.copy": "Montag auf alle Werktage übertragen",
 	"hours.always": "Immer geöffnet",
-	"hours.date": "Neues Datum"
+	"hours.date": "Neues Datum",
+	"mail.port": "Port",
+	"mail.encryption": "Verschlüsselung",
+	"mail.tls": "SSL/TLS",
+	"mail.starttls": "STARTTLS",
+	"mail.none": "Unverschlüsselt",
+	"mail.agent": "Name des Agenten"
 };
 export { n as default };

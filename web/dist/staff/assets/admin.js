@@ -1,109 +1,109 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./words.js","./Notice.js","./Sheet.js","./NewEntry.js","./Link.js","./ImportPage.css","./audit-AuditPage.js","./Versions.js","./Loaded.js","./Fold.js","./Consequences.js","./Copy.js","./Versions.css","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css","./accounts-Account.js","./LinkResult.js","./Account.css","./accounts-Invite.js","./Invite.js","./flow-FlowEditor.js","./Fields.js","./Fields.css","./catalog.js","./templates.js","./Tile.js","./Tile.css","./edit.js","./FlowEditor.css","./channel-ChannelSetup.js","./EntryForm.js","./providers.js","./Advice.js","./ChannelSetup.css","./service-ServicePage.js","./Preview.js","./Preview.css","./setup-Checklist.js","./progress.js","./Checklist.css","./flow-FlowTemplates.js","./channel-ChannelTiles.js","./channels.js","./talk.js","./talk.css","./channels.css"])))=>i.map(i=>d[i]);
-import { $t as e, C as t, Cr as n, Dn as r, Dr as i, Dt as a, F as o, Fn as s, Ft as c, H as l, Hn as u, I as d, Jt as f, Kn as p, Lt as m, N as h, Or as g, Qt as ee, Rt as te, Tn as _, Tr as ne, V as re, Wt as ie, Zn as v, _ as ae, _r as oe, br as se, bt as ce, cr as y, ct as le, er as ue, f as de, fr as et, h as tt, jt as nt, kn as rt, kr as it, lt as at, m as ot, nn as b, nt as x, p as S, pr as C, qt as st, v as w, vt as ct, wr as lt, xn as T, xt as ut, yr as dt } from "./shared.js";
-import { a as en, c as tn, i as nn, l as rn, n as an, o as on, r as sn, s as cn, t as ln, u as un } from "./Versions.js";
-import { A as dn, C as er, D as E, E as D, F as tr, I as O, N as k, O as nr, P as A, R as rr, T as j, U as ir, X as ar, _ as M, a as N, b as P, c as or, ct as sr, d as F, f as cr, g as lr, i as I, j as L, k as ur, l as R, lt as z, q as dr, r as B, s as ei, st as ti, t as ni, u as ri, w as ii, x as ai, z as oi } from "./words.js";
-import { a as V, i as si, n as ci, r as li, t as H } from "./Link.js";
-import { t as U } from "./Loaded.js";
-import { t as W } from "./Notice.js";
-import { t as G } from "./Sheet.js";
-import { n as ui, r as di, t as ea } from "./EntryForm.js";
-import { a as ta, i as na, n as K, o as ra, r as ia, s as aa } from "./Fold.js";
-import { n as oa } from "./Copy.js";
-import { t as q } from "./Advice.js";
-import { c as sa, f as ca, n as la, s as ua } from "./Fields.js";
-import { n as da, t as eo } from "./catalog.js";
-import { n as to } from "./progress.js";
-import { t as no } from "./NewEntry.js";
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./import-ImportPage.js","./shared.js","./shared.css","./words.js","./Notice.js","./Sheet.js","./NewEntry.js","./Link.js","./ImportPage.css","./audit-AuditPage.js","./Versions.js","./Loaded.js","./Fold.js","./Consequences.js","./Copy.js","./Versions.css","./AuditPage.css","./privacy-PrivacyPage.js","./labels.js","./PrivacyPage.css","./accounts-Account.js","./LinkResult.js","./Account.css","./accounts-Invite.js","./Invite.js","./review-Review.js","./Review.css","./flow-FlowEditor.js","./Fields.js","./Fields.css","./catalog.js","./templates.js","./Tile.js","./Tile.css","./edit.js","./FlowEditor.css","./channel-ChannelSetup.js","./EntryForm.js","./providers.js","./Advice.js","./ChannelSetup.css","./service-ServicePage.js","./Preview.js","./Preview.css","./setup-Checklist.js","./progress.js","./Checklist.css","./flow-FlowTemplates.js","./channel-ChannelTiles.js","./channels.js","./talk.js","./talk.css","./channels.css"])))=>i.map(i=>d[i]);
+import { $ as e, A as t, Ar as n, At as r, B as i, Bn as a, Br as o, Er as s, Gt as c, Hr as l, I as u, In as d, Ir as f, Jt as p, Lr as m, Lt as h, Mn as g, Mr as ee, Nr as te, Ot as ne, R as re, Rn as ie, Rr as ae, S as _, Vr as v, Vt as oe, Yn as se, Z as ce, ar as le, at as ue, b as y, br as b, cn as de, en as et, et as x, fn as S, fr as tt, ft as C, in as nt, jt as rt, ln as it, ot as at, qt as ot, rn as st, tr as ct, ur as w, vt as lt, wr as ut, y as dt, yt as en, z as tn } from "./shared.js";
+import { a as nn, c as rn, i as an, l as on, n as sn, o as cn, r as ln, s as un, t as dn, u as er } from "./Versions.js";
+import { A as tr, C as nr, D as T, E, F as rr, I as D, N as O, O as ir, P as k, R as ar, T as A, U as or, X as sr, _ as j, a as M, b as N, c as cr, ct as lr, d as P, f as ur, g as dr, i as F, j as I, k as ei, l as L, lt as R, q as ti, r as z, s as ni, st as ri, t as ii, u as ai, w as oi, x as si, z as ci } from "./words.js";
+import { a as B, i as li, n as ui, r as di, t as V } from "./Link.js";
+import { t as H } from "./Loaded.js";
+import { t as U } from "./Notice.js";
+import { t as W } from "./Sheet.js";
+import { n as ea, r as ta, t as G } from "./EntryForm.js";
+import { a as na, i as ra, n as ia, o as aa, r as oa, s as sa } from "./Fold.js";
+import { n as ca } from "./Copy.js";
+import { t as K } from "./Advice.js";
+import { c as la, f as ua, n as da, s as eo } from "./Fields.js";
+import { n as to, t as no } from "./catalog.js";
+import { n as ro } from "./progress.js";
+import { t as io } from "./NewEntry.js";
 // src/admin/pages.ts
-var ro = [
+var ao = [
 	{
 		name: "import",
 		title: "page.import",
-		load: () => y(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5,6,7,8]), import.meta.url)
+		load: () => b(() => import("./import-ImportPage.js"), __vite__mapDeps([0,1,2,3,4,5,6,7,8]), import.meta.url)
 	},
 	{
 		name: "audit",
 		title: "page.audit",
-		load: () => y(() => import("./audit-AuditPage.js"), __vite__mapDeps([9,1,2,3,7,4,5,10,11,12,13,14,15,16]), import.meta.url)
+		load: () => b(() => import("./audit-AuditPage.js"), __vite__mapDeps([9,1,2,3,7,4,5,10,11,12,13,14,15,16]), import.meta.url)
 	},
 	{
 		name: "privacy",
 		title: "page.privacy",
-		load: () => y(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([17,1,2,3,5,4,18,10,7,11,12,13,14,15,19]), import.meta.url)
+		load: () => b(() => import("./privacy-PrivacyPage.js"), __vite__mapDeps([17,1,2,3,5,4,18,10,7,11,12,13,14,15,19]), import.meta.url)
 	}
 ];
 // src/admin/shell/Lazy.tsx
-function J(e, t) {
-	let n = dt(null), r = async () => {
+function q(e, t) {
+	let n = ee(null), r = async () => {
 		let t = await e();
-		await et(navigator.languages, p), n.value = t;
+		await ut(navigator.languages, le), n.value = t;
 	};
 	return function(e) {
-		let { value: a } = n, o = a !== null && a !== "failed";
-		if (i(() => {
-			o || r().catch(() => n.value = "failed");
-		}, []), o) return b(a.default, { ...e });
-		let s = a ? b(W, {
+		let { value: i } = n, a = i !== null && i !== "failed";
+		if (o(() => {
+			a || r().catch(() => n.value = "failed");
+		}, []), a) return S(i.default, { ...e });
+		let s = i ? S(U, {
 			kind: "error",
-			children: z("page.failed")
-		}) : b("p", {
+			children: R("page.failed")
+		}) : S("p", {
 			class: "soft",
-			children: z("loading")
+			children: R("loading")
 		});
-		return t ? b(G, {
-			title: z(t),
+		return t ? S(W, {
+			title: R(t),
 			children: s
 		}) : s;
 	};
 }
 // src/admin/sections/Agent.tsx
-var io = J(() => y(() => import("./accounts-Account.js"), __vite__mapDeps([20,1,2,3,21,14,22]), import.meta.url)), ao = J(() => y(() => import("./accounts-Invite.js"), __vite__mapDeps([23,24,1,2,3,21,14]), import.meta.url));
-function oo({ agent: e }) {
-	return b(g, { children: [
-		b(io, { agent: e }),
-		!j.value && b(so, { agents: [e] }),
-		b(co, { agent: e })
+var oo = q(() => b(() => import("./accounts-Account.js"), __vite__mapDeps([20,1,2,3,21,14,22]), import.meta.url)), so = q(() => b(() => import("./accounts-Invite.js"), __vite__mapDeps([23,24,1,2,3,21,14]), import.meta.url));
+function co({ agent: e }) {
+	return S(v, { children: [
+		S(oo, { agent: e }),
+		!A.value && S(lo, { agents: [e] }),
+		S(uo, { agent: e })
 	] });
 }
-function so({ agents: e, onDone: t }) {
-	let n = C(!1), r = C(null), { busy: i, error: a, run: s } = o(N), c = {
-		count: e.length,
-		name: e[0] ?? ""
-	}, d = async () => {
-		let t = {
-			"If-Match": String(M.peek()),
-			"Idempotency-Key": u()
-		}, n = await dn(rt("POST /v1/admin/config/password-resets", {
-			header: t,
-			body: { agents: e },
-			timeoutMs: lr
+function lo({ agents: t, onDone: n }) {
+	let i = s(!1), o = s(null), { busy: c, error: l, run: u } = e(M), d = {
+		count: t.length,
+		name: t[0] ?? ""
+	}, f = async () => {
+		let e = {
+			"If-Match": String(j.peek()),
+			"Idempotency-Key": ct()
+		}, n = await tr(a("POST /v1/admin/config/password-resets", {
+			header: e,
+			body: { agents: t },
+			timeoutMs: dr
 		}));
-		r.value = n.passwords, ur(n.version);
-	}, f = () => {
-		r.value && t?.(), n.value = !1, r.value = null;
-	}, [p, m] = r.value ?? [];
-	return b(g, { children: [b(x, {
+		o.value = n.passwords, ei(n.version);
+	}, p = () => {
+		o.value && n?.(), i.value = !1, o.value = null;
+	}, [m, h] = o.value ?? [];
+	return S(v, { children: [S(C, {
 		small: !0,
-		onClick: () => n.value = !0,
-		children: z("agent.reset", c)
-	}), n.value && b(l, {
-		title: z("agent.reset", c),
-		action: r.value ? void 0 : z("agent.resetNow"),
-		disabled: i.value,
-		error: a.value,
-		onSubmit: () => void s(d),
-		onClose: f,
+		onClick: () => i.value = !0,
+		children: R("agent.reset", d)
+	}), i.value && S(at, {
+		title: R("agent.reset", d),
+		action: o.value ? void 0 : R("agent.resetNow"),
+		disabled: c.value,
+		error: l.value,
+		onSubmit: () => void u(f),
+		onClose: p,
 		children: [
-			b("p", {
+			S("p", {
 				role: "status",
-				children: z(r.value ? "agent.resetDone" : "agent.resetExplain", c)
+				children: R(o.value ? "agent.resetDone" : "agent.resetExplain", d)
 			}),
-			p && !m && b(oa, {
-				text: p.password,
-				label: z("agent.temporary")
+			m && !h && S(ca, {
+				text: m.password,
+				label: R("agent.temporary")
 			}),
-			m && b(x, {
-				icon: ce,
+			h && S(C, {
+				icon: r,
 				onClick: () => function(e) {
 					let t = e.map(({ name: e, password: t }) => `${e.replace(/^[+@-]/, "'$&")},${t}\r
 `), n = URL.createObjectURL(new Blob(["name,password\r\n", ...t], { type: "text/csv" }));
@@ -111,127 +111,128 @@ function so({ agents: e, onDone: t }) {
 						href: n,
 						download: "passwords.csv"
 					}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
-				}(r.value ?? []),
-				children: z("agent.download")
+				}(o.value ?? []),
+				children: R("agent.download")
 			})
 		]
 	})] });
 }
-function co({ agent: e }) {
-	let t = C("closed"), { busy: n, error: r, run: i } = o(N), a = async () => {
-		await rt("POST /v1/admin/agents/{agent}/sign-out", { path: { agent: e } }), t.value = "done";
+function uo({ agent: t }) {
+	let n = s("closed"), { busy: r, error: i, run: o } = e(M), c = async () => {
+		await a("POST /v1/admin/agents/{agent}/sign-out", { path: { agent: t } }), n.value = "done";
 	};
-	return b(g, { children: [b(x, {
+	return S(v, { children: [S(C, {
 		small: !0,
-		onClick: () => t.value = "asking",
-		children: z("agent.signOut")
-	}), t.value !== "closed" && b(l, {
-		title: z("agent.signOut"),
-		action: t.value === "asking" ? z("agent.signOutNow") : void 0,
-		disabled: n.value,
-		error: r.value,
-		onSubmit: () => void i(a),
-		onClose: () => t.value = "closed",
-		children: b("p", {
+		onClick: () => n.value = "asking",
+		children: R("agent.signOut")
+	}), n.value !== "closed" && S(at, {
+		title: R("agent.signOut"),
+		action: n.value === "asking" ? R("agent.signOutNow") : void 0,
+		disabled: r.value,
+		error: i.value,
+		onSubmit: () => void o(c),
+		onClose: () => n.value = "closed",
+		children: S("p", {
 			role: "status",
-			children: z(t.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: e })
+			children: R(n.value === "asking" ? "agent.signOutExplain" : "agent.signOutDone", { name: t })
 		})
 	})] });
 }
 // src/admin/sections/Integrations.tsx
-var lo = 15e3, uo = 20, Y = new h(async () => (await T("GET /v1/admin/integrations", {})).integrations), es = oe(() => Y.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
-function ts() {
-	return b(G, {
-		title: z("page.integrations"),
-		children: b(U, {
-			resource: Y,
-			children: (e) => e.length === 0 ? b("p", { children: z("health.none") }) : e.map((e) => {
+var es = q(() => b(() => import("./review-Review.js"), __vite__mapDeps([25,1,2,26]), import.meta.url)), ts = 15e3, ns = 20, J = new ce(async () => (await g("GET /v1/admin/integrations", {})).integrations), rs = n(() => J.data.value?.filter(({ status: e }) => e === "failing").length ?? 0);
+function is() {
+	return S(W, {
+		title: R("page.integrations"),
+		children: S(H, {
+			resource: J,
+			children: (e) => e.length === 0 ? S("p", { children: R("health.none") }) : e.map((e) => {
 				let { kind: t, name: n } = e;
-				return b("div", {
+				return S("div", {
 					class: "admin-status admin-rows",
-					children: [b("h2", { children: b(H, {
-						to: D(t) ? { section: t } : {
+					children: [S("h2", { children: S(V, {
+						to: E(t) ? { section: t } : {
 							section: t,
 							name: n
 						},
-						children: I({
+						children: F({
 							section: t,
 							name: n === t ? "" : n
 						})
-					}) }), b(rs, { integration: e })]
+					}) }), S(os, { integration: e })]
 				}, `${t} ${n}`);
 			})
 		})
 	});
 }
-function ns({ section: e, name: t }) {
-	let n = (Y.data.value ?? []).filter((n) => n.kind === e && (!t || n.name === t));
-	return n.length === 0 ? null : b("section", {
+function as({ section: e, name: t }) {
+	let n = (J.data.value ?? []).filter((n) => n.kind === e && (!t || n.name === t));
+	return n.length === 0 ? null : S("section", {
 		class: "admin-status admin-rows",
-		"aria-label": z("health.title"),
+		"aria-label": R("health.title"),
 		children: [
-			n.map((t) => b(rs, {
+			n.map((t) => S(os, {
 				integration: t,
 				isNamed: e === "push"
 			}, t.name)),
-			e === "channel" && b(os, { name: t }),
-			(e === "channel" || e === "webhook") && b(cs, { name: t })
+			e === "channel" && S(ls, { name: t }),
+			e === "channel" && S(es, { name: t }),
+			(e === "channel" || e === "webhook") && S(ds, { name: t })
 		]
 	});
 }
-function rs({ integration: { kind: e, name: t, status: n, nodes: r }, isNamed: i }) {
-	let a = C(null), { busy: s, error: c, run: l } = o(N), u = async () => {
-		a.value = null, a.value = await T("POST /v1/admin/integrations/{kind}/{name}/test", {
+function os({ integration: { kind: t, name: n, status: r, nodes: i }, isNamed: a }) {
+	let o = s(null), { busy: c, error: l, run: u } = e(M), d = async () => {
+		o.value = null, o.value = await g("POST /v1/admin/integrations/{kind}/{name}/test", {
 			path: {
-				kind: e,
-				name: t
+				kind: t,
+				name: n
 			},
-			timeoutMs: lr
-		}), Y.load();
+			timeoutMs: dr
+		}), J.load();
 	};
-	return b(g, { children: [
-		b("div", {
+	return S(v, { children: [
+		S("div", {
 			class: "row",
-			children: [b("b", {
-				class: n === "failing" ? "failing" : "",
-				children: [i && `${t}: `, z(`health.${n}`)]
-			}), b(x, {
+			children: [S("b", {
+				class: r === "failing" ? "failing" : "",
+				children: [a && `${n}: `, R(`health.${r}`)]
+			}), S(C, {
 				small: !0,
-				"aria-disabled": s.value,
-				"aria-label": z("health.testLabel", { name: t }),
-				onClick: () => void l(u),
-				children: z("health.test")
+				"aria-disabled": c.value,
+				"aria-label": R("health.testLabel", { name: n }),
+				onClick: () => void u(d),
+				children: R("health.test")
 			})]
 		}),
-		r.map((t) => b(is, {
-			section: e,
-			...t
-		}, t.node)),
-		b("div", {
+		i.map((e) => S(ss, {
+			section: t,
+			...e
+		}, e.node)),
+		S("div", {
 			role: "status",
-			children: s.value ? z("health.testing") : a.value && b(as, {
-				section: e,
-				...a.value
+			children: c.value ? R("health.testing") : o.value && S(cs, {
+				section: t,
+				...o.value
 			})
 		}),
-		b(re, { text: c.value })
+		S(ue, { text: l.value })
 	] });
 }
-function is({ node: e, last_success_at: t, last_error: n, circuit_open: r, section: i }) {
+function ss({ node: e, last_success_at: t, last_error: n, circuit_open: r, section: i }) {
 	let a = [
 		e,
-		r && z("health.open"),
-		t && z("health.success", { time: v(t) }),
-		n && z("health.error", { time: v(n.at) })
+		r && R("health.open"),
+		t && R("health.success", { time: w(t) }),
+		n && R("health.error", { time: w(n.at) })
 	];
-	return b("p", {
+	return S("p", {
 		class: "soft",
 		children: [
 			a.filter(Boolean).join(" · "),
 			" ",
-			n && b(g, { children: [
+			n && S(v, { children: [
 				"(",
-				b(q, {
+				S(K, {
 					section: i,
 					text: n.detail
 				}),
@@ -240,153 +241,156 @@ function is({ node: e, last_success_at: t, last_error: n, circuit_open: r, secti
 		]
 	});
 }
-function as({ stage: e, duration_ms: t, detail: n, findings: r, section: i }) {
-	return b(W, {
+function cs({ stage: e, duration_ms: t, detail: n, findings: r, section: i }) {
+	return S(U, {
 		kind: e ? "warning" : "info",
 		children: [
-			e ? z(`health.stage.${e}`) : z("health.passed", { time: t }),
+			e ? R(`health.stage.${e}`) : R("health.passed", { time: t }),
 			" ",
-			b(q, {
+			S(K, {
 				section: i,
 				text: n
 			}),
-			b("ul", {
+			S("ul", {
 				class: "admin-words",
-				children: r.map(({ text: e, fix: t }) => b("li", { children: [
-					b(q, { text: e }),
+				children: r.map(({ text: e, fix: t }) => S("li", { children: [
+					S(K, { text: e }),
 					" ",
-					t && b(q, { text: t })
+					t && S(K, { text: t })
 				] }, e))
 			})
 		]
 	});
 }
-function os({ name: e }) {
-	let t = sr(() => T("GET /v1/channels", {}), lo, M.value).data.value?.channels.find((t) => t.name === e);
-	return t ? b(ss, { ...t }) : null;
+function ls({ name: e }) {
+	let t = lr(() => g("GET /v1/channels", {}), ts, j.value).data.value?.channels.find((t) => t.name === e);
+	return t ? S(us, { ...t }) : null;
 }
-function ss({ status: e, last_received_at: t, last_bad_signature_at: n, last_error: r }) {
-	return b(g, { children: [
-		e !== "ok" && b(W, {
+function us({ status: e, last_received_at: t, last_bad_signature_at: n, last_error: r }) {
+	return S(v, { children: [
+		e !== "ok" && S(U, {
 			kind: "warning",
 			children: [
-				z(`channel.${e}`),
+				R(`channel.${e}`),
 				". ",
-				r && b(q, { text: r.detail }),
+				r && S(K, { text: r.detail }),
 				" ",
-				r?.fix && b(q, { text: r.fix })
+				r?.fix && S(K, { text: r.fix })
 			]
 		}),
-		t && b("p", {
+		t && S("p", {
 			class: "soft",
-			children: z("channel.received", { time: v(t) })
+			children: R("channel.received", { time: w(t) })
 		}),
-		n && b("p", {
+		n && S("p", {
 			class: "soft",
-			children: z("channel.badSignature", { time: v(n) })
+			children: R("channel.badSignature", { time: w(n) })
 		})
 	] });
 }
-function cs({ name: e }) {
-	let t = C(!1);
-	return b(g, { children: [b(x, {
+function ds({ name: e }) {
+	let t = s(!1);
+	return S(v, { children: [S(C, {
 		small: !0,
 		"aria-expanded": t.value,
 		onClick: () => t.value = !t.value,
-		children: z("failed.title")
-	}), t.value && b(ls, { name: e })] });
+		children: R("failed.title")
+	}), t.value && S(ec, { name: e })] });
 }
-function ls({ name: e }) {
-	let t = d(() => T("GET /v1/records", { query: {
+function ec({ name: e }) {
+	let t = x(() => g("GET /v1/records", { query: {
 		undelivered: e,
-		limit: uo
+		limit: ns
 	} }), e);
-	return t.problem.value?.status === 403 ? b("p", { children: z("failed.forbidden") }) : b(U, {
+	return t.problem.value?.status === 403 ? S("p", { children: R("failed.forbidden") }) : S(H, {
 		resource: t,
-		children: ({ records: e, cursor: t }) => b(g, { children: [
-			e.length === 0 && b("p", { children: z("failed.none") }),
-			b("ul", {
+		children: ({ records: e, cursor: t }) => S(v, { children: [
+			e.length === 0 && S("p", { children: R("failed.none") }),
+			S("ul", {
 				class: "admin-words",
-				children: e.map(({ session: e, service: t, started: n }) => b("li", { children: b("a", {
-					href: `${w("history")}?session=${e}`,
-					children: `${v(n)} · ${t}`
+				children: e.map(({ session: e, service: t, started: n }) => S("li", { children: S("a", {
+					href: tn({
+						view: "all",
+						open: e
+					}),
+					children: `${w(n)} · ${t}`
 				}) }, e))
 			}),
-			t && e.length > 0 && b("p", {
+			t && e.length > 0 && S("p", {
 				class: "soft",
-				children: z("failed.newest", { count: e.length })
+				children: R("failed.newest", { count: e.length })
 			})
 		] })
 	});
 }
 // src/admin/sections/Members.tsx
-var X = 30;
-function us({ section: t, name: n }) {
-	let r = V(), i = ne(), a = C(""), o = P("agent") > X, s = d(() => da("agent", {
-		q: a.peek() || (P("agent") > X ? n : ""),
-		limit: X
-	}), n, `${M} ${a}`), c = ({ values: e }, n = `${t}s`) => dr(e[n]).map(String), l = (e) => c(e, "roles").some((e) => /^(agent|bot)$/i.test(e)), u = eo(s.data.value ?? [], r.entries.value)("agent"), f = t === "queue" ? u.filter(l) : u, p = (e) => c(e).includes(n), m = (e) => r.put(e, {
-		...e.values,
-		[`${t}s`]: ca(c(e), n)
-	}), h = s.data.value && !o && P("sign_in") === 0 && !f.some(p), g = z(`members.${t}`);
-	return b("div", {
+var Y = 30;
+function tc({ section: e, name: t }) {
+	let n = B(), r = ae(), i = s(""), a = N("agent") > Y, o = x(() => to("agent", {
+		q: i.peek() || (N("agent") > Y ? t : ""),
+		limit: Y
+	}), t, `${j} ${i}`), c = ({ values: t }, n = `${e}s`) => ti(t[n]).map(String), l = (e) => c(e, "roles").some((e) => /^(agent|bot)$/i.test(e)), u = no(o.data.value ?? [], n.entries.value)("agent"), d = e === "queue" ? u.filter(l) : u, f = (e) => c(e).includes(t), p = (r) => n.put(r, {
+		...r.values,
+		[`${e}s`]: ua(c(r), t)
+	}), m = o.data.value && !a && N("sign_in") === 0 && !d.some(f), h = R(`members.${e}`);
+	return S("div", {
 		class: "admin-fields",
-		children: b("div", {
+		children: S("div", {
 			class: "admin-field",
 			role: "group",
-			"aria-labelledby": i,
-			"aria-describedby": `${i}-notes`,
-			children: [b("span", {
+			"aria-labelledby": r,
+			"aria-describedby": `${r}-notes`,
+			children: [S("span", {
 				class: "name",
-				id: i,
-				children: g
-			}), b("div", { children: [b("div", {
+				id: r,
+				children: h
+			}), S("div", { children: [S("div", {
 				class: "control admin-rows",
-				children: [o && b(ua, {
-					label: z("members.search"),
-					onSearch: (e) => a.value = e
-				}), b(U, {
-					resource: s,
-					children: () => b("div", {
+				children: [a && S(eo, {
+					label: R("members.search"),
+					onSearch: (e) => i.value = e
+				}), S(H, {
+					resource: o,
+					children: () => S("div", {
 						class: "admin-checks",
-						children: f.map((e) => b(sa, {
-							checked: p(e),
-							onToggle: () => m(e),
-							children: [e.title, f.some((t) => t !== e && t.title === e.title) && ` (${e.name})`]
+						children: d.map((e) => S(la, {
+							checked: f(e),
+							onToggle: () => p(e),
+							children: [e.title, d.some((t) => t !== e && t.title === e.title) && ` (${e.name})`]
 						}, e.name))
 					})
 				})]
-			}), b("div", {
+			}), S("div", {
 				class: "admin-notes",
-				id: `${i}-notes`,
-				children: [h && b("p", {
+				id: `${r}-notes`,
+				children: [m && S("p", {
 					class: "warning",
 					children: [
-						b(e, { size: "small" }),
+						S(it, { size: "small" }),
 						" ",
-						z("members.none")
+						R("members.none")
 					]
-				}), b("p", { children: [
-					b(ia, {
-						text: z(`members.${t}.about`),
+				}), S("p", { children: [
+					S(oa, {
+						text: R(`members.${e}.about`),
 						lang: document.documentElement.lang
 					}),
 					" ",
-					o && z("members.more", { count: X })
+					a && R("members.more", { count: Y })
 				] })]
 			})] })]
 		})
 	});
 }
 // src/admin/sections/Retention.tsx
-var ds = 5;
-function ec() {
-	let e = cn(), t = d(() => nr("service", {
-		limit: ds,
+var nc = 5;
+function rc() {
+	let e = un(), t = x(() => ir("service", {
+		limit: nc,
 		cursor: e.cursors.peek().at(-1)
-	}), "", `${M} ${e.cursor}`);
-	return b(g, { children: [
-		b(U, {
+	}), "", `${j} ${e.cursor}`);
+	return S(v, { children: [
+		S(H, {
 			resource: t,
 			children: ({ version: e, entries: t }) => t.map(({ name: t, values: n }) => {
 				let r = {
@@ -395,117 +399,117 @@ function ec() {
 					version: e,
 					base: n
 				};
-				return b("div", {
+				return S("div", {
 					class: "admin-status admin-rows",
 					role: "group",
-					"aria-label": I(r),
-					children: [b("h2", {
+					"aria-label": F(r),
+					children: [S("h2", {
 						dir: "auto",
-						children: I(r)
-					}), b(ea, {
+						children: F(r)
+					}), S(G, {
 						stored: r,
 						only: ["keep"]
 					})]
 				}, t);
 			})
 		}),
-		b(on, {
+		S(cn, {
 			pages: e,
 			next: t.data.value?.cursor
 		}),
-		b("h2", { children: z("retention.other") })
+		S("h2", { children: R("retention.other") })
 	] });
 }
 // src/admin/sections/Entry.tsx
-var tc = J(() => y(() => import("./flow-FlowEditor.js"), __vite__mapDeps([25,1,2,26,3,12,7,27,28,4,29,30,31,32,6,33]), import.meta.url)), nc = J(() => y(() => import("./channel-ChannelSetup.js"), __vite__mapDeps([34,1,2,7,3,4,35,26,12,27,36,14,37,11,38]), import.meta.url)), rc = J(() => y(() => import("./service-ServicePage.js"), __vite__mapDeps([39,1,2,26,3,12,7,27,35,11,4,6,28,32,29,40,14,41]), import.meta.url));
-function ic({ section: e, name: t }) {
-	let n = V(), r = {
+var ic = q(() => b(() => import("./flow-FlowEditor.js"), __vite__mapDeps([27,1,2,28,3,12,7,29,30,4,31,32,33,34,6,35]), import.meta.url)), ac = q(() => b(() => import("./channel-ChannelSetup.js"), __vite__mapDeps([36,1,2,7,3,4,37,28,12,29,38,14,39,11,40]), import.meta.url)), oc = q(() => b(() => import("./service-ServicePage.js"), __vite__mapDeps([41,1,2,28,3,12,7,29,37,11,4,6,30,34,31,42,14,43]), import.meta.url));
+function sc({ section: e, name: t }) {
+	let n = B(), r = {
 		section: e,
 		name: t
-	}, i = di(r), a = i.data.value, o = n.find(r), s = o ? o.values : a?.base, c = () => {
-		a && n.put(a, void 0), t && !a?.base && ci({ section: e });
-	}, l = ["unit", "privacy"].includes(e) && ii.value, u = e === "accounts" && a?.base?.encryption_key !== void 0, d = s && !l && !u && b(g, { children: [e === "agent" && a?.base && b(oo, { agent: t }), b(x, {
+	}, i = ta(r), a = i.data.value, o = n.find(r), s = o ? o.values : a?.base, c = () => {
+		a && n.put(a, void 0), t && !a?.base && ui({ section: e });
+	}, l = ["unit", "privacy"].includes(e) && oi.value, u = e === "accounts" && a?.base?.encryption_key !== void 0, d = s && !l && !u && S(v, { children: [e === "agent" && a?.base && S(co, { agent: t }), S(C, {
 		small: !0,
 		bare: !0,
 		onClick: c,
-		children: z(t ? "entry.delete" : "entry.remove")
+		children: R(t ? "entry.delete" : "entry.remove")
 	})] });
-	return b(G, {
-		title: t ? B(o ?? a ?? r) : F(e),
-		parent: t && b(H, {
+	return S(W, {
+		title: t ? z(o ?? a ?? r) : P(e),
+		parent: t && S(V, {
 			to: { section: e },
-			children: F(e)
+			children: P(e)
 		}),
 		actions: d,
 		children: [
-			!t && b(K, {
+			!t && S(ia, {
 				section: e,
 				path: [],
-				schema: A(e)
+				schema: k(e)
 			}),
-			e === "privacy" && b(ec, {}),
-			b(U, {
+			e === "privacy" && S(rc, {}),
+			S(H, {
 				resource: i,
-				children: (e) => b(ac, { stored: e })
+				children: (e) => S(cc, { stored: e })
 			})
 		]
 	});
 }
-function ac({ stored: e }) {
-	let t = V(), { section: n, name: r } = e, i = t.find(e), { base: a } = i ?? e, o = i ? i.values : a, s = ui(t, e);
-	if (!o) return b(oc, { stored: e });
-	if (n === "flow") return b(tc, {
+function cc({ stored: e }) {
+	let t = B(), { section: n, name: r } = e, i = t.find(e), { base: a } = i ?? e, o = i ? i.values : a, s = ea(t, e);
+	if (!o) return S(lc, { stored: e });
+	if (n === "flow") return S(ic, {
 		stored: e,
 		values: o,
 		...s
 	});
-	let c = b(g, { children: [e.base && b(ns, {
+	let c = S(v, { children: [e.base && S(as, {
 		section: n,
 		name: r
-	}), s.errors.filter(({ key: e }) => !e).map(({ message: e }) => b(W, {
+	}), s.errors.filter(({ key: e }) => !e).map(({ message: e }) => S(U, {
 		kind: "error",
-		children: b(ia, {
+		children: S(oa, {
 			text: e,
 			section: n,
 			name: r
 		})
 	}, e))] });
-	return n === "channel" ? b(nc, {
+	return n === "channel" ? S(ac, {
 		stored: e,
 		values: o,
 		status: c
-	}) : b(g, { children: [
+	}) : S(v, { children: [
 		c,
-		(n === "queue" || n === "unit" && !ii.value) && b(us, {
+		(n === "queue" || n === "unit" && !oi.value) && S(tc, {
 			section: n,
 			name: r
 		}),
-		n === "service" ? b(rc, {
+		n === "service" ? S(oc, {
 			stored: e,
 			values: o
-		}) : b(ea, { stored: e })
+		}) : S(G, { stored: e })
 	] });
 }
-function oc({ stored: e }) {
-	let t = V(), n = t.find(e) !== void 0;
-	return e.name && !n ? b("p", { children: z("entry.missing", { name: e.name }) }) : b("div", {
+function lc({ stored: e }) {
+	let t = B(), n = t.find(e) !== void 0;
+	return e.name && !n ? S("p", { children: R("entry.missing", { name: e.name }) }) : S("div", {
 		class: "admin-rows",
-		children: [b("p", { children: z(n ? "entry.deleted" : "entry.notSetUp") }), b(x, {
+		children: [S("p", { children: R(n ? "entry.deleted" : "entry.notSetUp") }), S(C, {
 			onClick: () => n ? t.revert(e, []) : t.put(e, {}),
-			children: z(n ? "entry.keep" : "entry.setUp")
+			children: R(n ? "entry.keep" : "entry.setUp")
 		})]
 	});
 }
 // src/admin/shell/areas.ts
-var sc = [
+var uc = [
 	{
 		name: "home",
-		Icon: ct,
+		Icon: ne,
 		ids: ["page:"]
 	},
 	{
 		name: "chat",
-		Icon: at,
+		Icon: en,
 		ids: [
 			"service",
 			"hours",
@@ -515,7 +519,7 @@ var sc = [
 	},
 	{
 		name: "channels",
-		Icon: m,
+		Icon: ot,
 		ids: [
 			"channel",
 			"mail",
@@ -534,7 +538,7 @@ var sc = [
 	},
 	{
 		name: "routing",
-		Icon: f,
+		Icon: nt,
 		ids: [
 			"queue",
 			"skill",
@@ -544,7 +548,7 @@ var sc = [
 	},
 	{
 		name: "automation",
-		Icon: le,
+		Icon: lt,
 		ids: [
 			"flow",
 			"bot",
@@ -563,7 +567,7 @@ var sc = [
 	},
 	{
 		name: "integrations",
-		Icon: a,
+		Icon: h,
 		ids: [
 			"page:integrations",
 			"webhook",
@@ -574,7 +578,7 @@ var sc = [
 	},
 	{
 		name: "privacy",
-		Icon: ee,
+		Icon: de,
 		ids: [
 			"privacy",
 			"page:privacy",
@@ -584,7 +588,7 @@ var sc = [
 	},
 	{
 		name: "settings",
-		Icon: ie,
+		Icon: et,
 		ids: [
 			"page:versions",
 			"unit",
@@ -594,39 +598,39 @@ var sc = [
 		]
 	}
 ];
-function cc() {
+function dc() {
 	let e = (e, t) => ({
 		id: `page:${e}`,
-		title: z(t),
+		title: R(t),
 		to: e ? { page: e } : {}
 	});
 	return [
-		...(k.data.value?.["x-order"] ?? []).map((e) => ({
+		...(O.data.value?.["x-order"] ?? []).map((e) => ({
 			id: e,
-			title: F(e),
+			title: P(e),
 			to: { section: e }
 		})),
-		...ro.map(({ name: t, title: n }) => e(t, n)),
+		...ao.map(({ name: t, title: n }) => e(t, n)),
 		e("", "page.home"),
 		e("versions", "page.versions"),
 		e("integrations", "page.integrations"),
 		{
 			id: "link:articles",
-			title: z("nav.articles"),
+			title: R("nav.articles"),
 			to: {},
-			href: `${w("responses")}?tab=articles`
+			href: `${i("responses")}?tab=articles`
 		},
 		{
 			id: "link:responses",
-			title: z("nav.responses"),
+			title: R("nav.responses"),
 			to: {},
-			href: w("responses")
+			href: i("responses")
 		}
 	];
 }
-function Z() {
-	let e = cc(), t = sc.flatMap(({ ids: e }) => e);
-	return sc.map(({ name: n, Icon: r, ids: i }) => {
+function X() {
+	let e = dc(), t = uc.flatMap(({ ids: e }) => e);
+	return uc.map(({ name: n, Icon: r, ids: i }) => {
 		let a = n === "settings" ? e.filter(({ id: e }) => !t.includes(e)) : [];
 		return {
 			name: n,
@@ -635,53 +639,53 @@ function Z() {
 		};
 	});
 }
-function Q({ id: e }) {
-	let { page: t = "", section: n } = S.value;
+function Z({ id: e }) {
+	let { page: t = "", section: n } = y.value;
 	return e === (t || !n ? `page:${t}` : n);
 }
 // src/admin/sections/Home.tsx
-var lc = J(() => y(() => import("./setup-Checklist.js"), __vite__mapDeps([42,1,2,3,7,11,4,13,12,26,27,6,43,24,21,14,40,41,44]), import.meta.url));
-function uc() {
-	let e = M.value, t = d(async () => e > 1 ? en(e) : null, String(e)).data.value, n = !j.value && P("service") > 0, r = n ? to.value !== null : !j.value, i = b(x, {
+var el = q(() => b(() => import("./setup-Checklist.js"), __vite__mapDeps([44,1,2,3,7,11,4,13,12,28,29,6,45,24,21,14,42,43,46]), import.meta.url));
+function tl() {
+	let e = j.value, t = x(async () => e > 1 ? nn(e) : null, String(e)).data.value, n = !A.value && N("service") > 0, r = n ? ro.value !== null : !A.value, i = S(C, {
 		small: !0,
 		bare: !0,
-		onClick: () => to.value = r ? null : "team",
-		children: z(r ? "home.hide" : "home.show")
+		onClick: () => ro.value = r ? null : "team",
+		children: R(r ? "home.hide" : "home.show")
 	});
-	return b(G, {
-		title: z(r ? "home.steps" : "page.home"),
+	return S(W, {
+		title: R(r ? "home.steps" : "page.home"),
 		actions: n && i,
 		children: [
-			E.value < 4 && b(W, {
+			T.value < 4 && S(U, {
 				kind: "warning",
 				children: [
-					z(E.value < 3 ? "level.low" : "level.previous"),
+					R(T.value < 3 ? "level.low" : "level.previous"),
 					" ",
-					b(H, {
+					S(V, {
 						to: { section: "storage" },
-						children: F("storage")
+						children: P("storage")
 					})
 				]
 			}),
-			t && b(ln, { detail: t }),
-			b(r ? lc : dc, {}),
-			t && !r && b(g, { children: [
-				b("h2", { children: z("home.latest") }),
-				b("p", { children: [
-					b(H, {
+			t && S(dn, { detail: t }),
+			S(r ? el : nl, {}),
+			t && !r && S(v, { children: [
+				S("h2", { children: R("home.latest") }),
+				S("p", { children: [
+					S(V, {
 						to: {
 							page: "versions",
 							version: String(e)
 						},
-						children: z("versions.number", { version: e })
+						children: R("versions.number", { version: e })
 					}),
 					" ",
-					b("span", {
+					S("span", {
 						class: "soft",
-						children: [nn(t.author), t.note].filter(Boolean).join(" · ")
+						children: [an(t.author), t.note].filter(Boolean).join(" · ")
 					})
 				] }),
-				b(un, {
+				S(er, {
 					changes: t.changes,
 					count: t.change_count
 				})
@@ -689,162 +693,162 @@ function uc() {
 		]
 	});
 }
-function dc() {
-	return b("ul", {
+function nl() {
+	return S("ul", {
 		class: "admin-tasks",
-		children: Z().map(({ name: e, Icon: t, places: [n] }) => e !== "home" && n && b("li", { children: b(H, {
+		children: X().map(({ name: e, Icon: t, places: [n] }) => e !== "home" && n && S("li", { children: S(V, {
 			to: n.to,
 			children: [
-				b(t, { size: "large" }),
-				b("b", { children: z(`area.${e}`) }),
-				b("span", {
+				S(t, { size: "large" }),
+				S("b", { children: R(`area.${e}`) }),
+				S("span", {
 					class: "soft",
-					children: z(`area.${e}.about`)
+					children: R(`area.${e}.about`)
 				})
 			]
 		}) }, e))
 	});
 }
 // src/admin/sections/List.tsx
-var el = {
-	flow: J(() => y(() => import("./flow-FlowTemplates.js"), __vite__mapDeps([45,1,2,28,3,7,30,31,6,29]), import.meta.url)),
-	channel: J(() => y(() => import("./channel-ChannelTiles.js"), __vite__mapDeps([46,1,2,47,48,49,50,28,3,7,30,31,6,36]), import.meta.url))
-}, tl = 10, nl = ({ base: e, values: t }) => z(t ? e ? "state.changed" : "state.new" : "state.deleted");
-function rl({ section: e }) {
-	let t = V(), n = C(""), r = C(!1), a = C([]), o = cn(), s = d(() => nr(e, {
+var rl = {
+	flow: q(() => b(() => import("./flow-FlowTemplates.js"), __vite__mapDeps([47,1,2,30,3,7,32,33,6,31]), import.meta.url)),
+	channel: q(() => b(() => import("./channel-ChannelTiles.js"), __vite__mapDeps([48,1,2,49,50,51,52,30,3,7,32,33,6,38]), import.meta.url))
+}, il = 10, al = ({ base: e, values: t }) => R(t ? e ? "state.changed" : "state.new" : "state.deleted");
+function ol({ section: e }) {
+	let t = B(), n = s(""), r = s(!1), i = s([]), a = un(), c = x(() => ir(e, {
 		q: n.peek(),
-		cursor: o.cursors.peek().at(-1)
+		cursor: a.cursors.peek().at(-1)
 	}), e, JSON.stringify([
-		M.value,
+		j.value,
 		n.value,
-		o.cursor
-	])), c = t.entries.value.filter((t) => t.section === e && !t.base), { field: l } = S.value, u = s.data.value?.total === 1 && c.length === 0 && !n.value && s.data.value.entries[0]?.name;
-	i(() => {
-		l && u && de({ name: u });
-	}, [l, u]);
-	let f = e === "agent" && !j.value, p = (e) => {
-		o.cursors.value = [], n.value = e;
-	}, m = el[e], h = !m || n.value !== "" || P(e) > tl, ee = !m && b(x, {
+		a.cursor
+	])), l = t.entries.value.filter((t) => t.section === e && !t.base), { field: u } = y.value, d = c.data.value?.total === 1 && l.length === 0 && !n.value && c.data.value.entries[0]?.name;
+	o(() => {
+		u && d && dt({ name: d });
+	}, [u, d]);
+	let f = e === "agent" && !A.value, m = (e) => {
+		a.cursors.value = [], n.value = e;
+	}, h = rl[e], g = !h || n.value !== "" || N(e) > il, ee = !h && S(C, {
 		small: !0,
-		icon: te,
+		icon: p,
 		onClick: () => r.value = !0,
-		children: z("list.new")
+		children: R("list.new")
 	});
-	return b(G, {
-		title: F(e),
-		actions: b(g, { children: [ee, e === "agent" && b(ao, { primary: !0 })] }),
+	return S(W, {
+		title: P(e),
+		actions: S(v, { children: [ee, e === "agent" && S(so, { primary: !0 })] }),
 		children: [
-			b(K, {
+			S(ia, {
 				section: e,
 				path: [],
-				schema: A(e)
+				schema: k(e)
 			}),
-			l && b(W, { children: z("list.choose", { label: R(e, l.split(".")) }) }),
-			h && b("div", {
+			u && S(U, { children: R("list.choose", { label: L(e, u.split(".")) }) }),
+			g && S("div", {
 				class: "row wrap admin-search",
 				children: [
-					b(ua, {
-						label: z("list.search"),
-						onSearch: p
+					S(eo, {
+						label: R("list.search"),
+						onSearch: m
 					}),
-					b("span", {
+					S("span", {
 						class: "soft grow",
 						role: "status",
-						children: s.data.value && z("list.count", { count: s.data.value.total })
+						children: c.data.value && R("list.count", { count: c.data.value.total })
 					}),
-					a.value.length > 0 && b(so, {
-						agents: a.value,
-						onDone: () => a.value = []
+					i.value.length > 0 && S(lo, {
+						agents: i.value,
+						onDone: () => i.value = []
 					})
 				]
 			}),
-			b(U, {
-				resource: s,
+			S(H, {
+				resource: c,
 				children: ({ entries: t }) => {
-					let r = [...c.filter(({ name: e }) => !t.some((t) => t.name === e)), ...t];
-					return r.length === 0 ? h && b("p", { children: z(n.value ? "list.noMatch" : "list.empty") }) : b(il, {
+					let r = [...l.filter(({ name: e }) => !t.some((t) => t.name === e)), ...t];
+					return r.length === 0 ? g && S("p", { children: R(n.value ? "list.noMatch" : "list.empty") }) : S(sl, {
 						section: e,
 						rows: r,
-						selected: f ? a : void 0
+						selected: f ? i : void 0
 					});
 				}
 			}),
-			b(on, {
-				pages: o,
-				next: s.data.value?.cursor
+			S(cn, {
+				pages: a,
+				next: c.data.value?.cursor
 			}),
-			m && b(m, {}),
-			r.value && b(no, {
+			h && S(h, {}),
+			r.value && S(io, {
 				section: e,
 				onClose: () => r.value = !1
 			})
 		]
 	});
 }
-function il({ section: e, rows: t, selected: n }) {
-	let r = V(), i = ai(e), a = la(i, ir(i, void 0)).filter(({ name: t }) => !or(e, [t])), { field: o } = S.value, s = t.map(({ name: e }) => e), c = new Set(n?.value), l = s.every((e) => c.has(e));
-	return b("table", {
+function sl({ section: e, rows: t, selected: n }) {
+	let r = B(), i = si(e), a = da(i, or(i, void 0)).filter(({ name: t }) => !cr(e, [t])), { field: o } = y.value, s = t.map(({ name: e }) => e), c = new Set(n?.value), l = s.every((e) => c.has(e));
+	return S("table", {
 		class: "admin-table admin-entries",
-		children: [b("thead", { children: b("tr", { children: [
-			n && b("td", { children: b("input", {
+		children: [S("thead", { children: S("tr", { children: [
+			n && S("td", { children: S("input", {
 				type: "checkbox",
-				"aria-label": z("list.selectAll"),
+				"aria-label": R("list.selectAll"),
 				checked: l,
 				onChange: () => {
 					let e = [...c].filter((e) => !s.includes(e));
 					n && (n.value = l ? e : [...e, ...s]);
 				}
 			}) }),
-			b("th", { children: z("list.name") }),
-			a.map(({ name: t }) => b("th", { children: R(e, [t]) }, t))
-		] }) }), b("tbody", { children: t.map(({ name: t, values: i }) => {
+			S("th", { children: R("list.name") }),
+			a.map(({ name: t }) => S("th", { children: L(e, [t]) }, t))
+		] }) }), S("tbody", { children: t.map(({ name: t, values: i }) => {
 			let s = r.find({
 				section: e,
 				name: t
 			});
-			return b("tr", { children: [
-				n && b("td", { children: b("input", {
+			return S("tr", { children: [
+				n && S("td", { children: S("input", {
 					type: "checkbox",
-					"aria-label": z("list.select", { name: t }),
+					"aria-label": R("list.select", { name: t }),
 					checked: c.has(t),
-					onChange: () => n.value = ca(n.value, t)
+					onChange: () => n.value = ua(n.value, t)
 				}) }),
-				b("th", {
+				S("th", {
 					scope: "row",
 					children: [
-						b(H, {
+						S(V, {
 							to: {
 								section: e,
 								name: t,
 								...o && { field: o }
 							},
-							children: B(s ?? {
+							children: z(s ?? {
 								section: e,
 								name: t,
 								values: i
 							})
 						}),
 						" ",
-						s && b("span", {
+						s && S("span", {
 							class: "chip",
-							children: nl(s)
+							children: al(s)
 						}),
-						e === "agent" && b("p", {
+						e === "agent" && S("p", {
 							class: "soft small-text",
 							children: [...new Set([t, i?.email ?? t])].join(" · ")
 						})
 					]
 				}),
 				a.map(({ name: e, schema: t }) => {
-					let n = ar(s?.values ?? i, e) ?? oi(t);
-					return b("td", { children: n === void 0 ? "" : cr(t, n) }, e);
+					let n = sr(s?.values ?? i, e) ?? ci(t);
+					return S("td", { children: n === void 0 ? "" : ur(t, n) }, e);
 				})
 			] }, t);
 		}) })]
 	});
 }
 // src/admin/shell/synonyms.ts
-var al = {
+var cl = {
 	unit: "business units divisions departments subsidiary tenants Geschäftsbereich Einheiten Abteilung Mandant",
 	queue: "departments groups Abteilung Gruppe",
 	flow: "menu buttons workflow chatbot Menü",
@@ -856,65 +860,66 @@ var al = {
 	"service.appearance.accent": "colour theme",
 	"service.ask_rating": "CSAT feedback",
 	"service.leave_message": "offline away",
+	"accounts.notify": "notifications digest alerts",
 	"accounts.second_factor": "2FA MFA two-factor",
 	sign_in: "SSO single sign-on"
-}, ol = 12;
-function sl() {
-	let e = k.data.value ?? {}, t = Z().flatMap(({ name: e, places: t }) => t.map((t) => ({
+}, ll = 12;
+function ul() {
+	let e = O.data.value ?? {}, t = X().flatMap(({ name: e, places: t }) => t.map((t) => ({
 		...t,
-		context: z(`area.${e}`),
+		context: R(`area.${e}`),
 		words: [
 			t.id,
-			ta(t.id, []),
-			A(t.id).description
+			na(t.id, []),
+			k(t.id).description
 		]
-	}))), n = ra(e).filter(({ section: e, path: t }) => !or(e, t)).map((t) => {
-		let { section: n, path: r } = t, i = aa(e, t), a = [n, ...r].join(".");
+	}))), n = aa(e).filter(({ section: e, path: t }) => !cr(e, t)).map((t) => {
+		let { section: n, path: r } = t, i = sa(e, t), a = [n, ...r].join(".");
 		return {
 			id: a,
-			title: R(n, r),
-			to: na(t),
-			context: [F(n), ri(n, r.slice(0, -1))].filter(Boolean).join(" › "),
+			title: L(n, r),
+			to: ra(t),
+			context: [P(n), ai(n, r.slice(0, -1))].filter(Boolean).join(" › "),
 			words: [
 				a,
-				ta(n, r),
+				na(n, r),
 				i.description,
-				ei(i["x-group"] ?? ""),
-				...rr(i).map(ni)
+				ni(i["x-group"] ?? ""),
+				...ar(i).map(ii)
 			]
 		};
 	});
 	return [...t, ...n];
 }
-function cl(e) {
-	let n = t(e).trim(), r = (...e) => {
-		let r = t(e.join(" "));
-		return n.split(/\s+/).every((e) => r.includes(e));
-	}, i = ({ id: e, title: i, context: a }) => [
-		t(i) === n,
-		r(i),
-		r(i, a, al[e]),
+function dl(e) {
+	let t = _(e).trim(), n = (...e) => {
+		let n = _(e.join(" "));
+		return t.split(/\s+/).every((e) => n.includes(e));
+	}, r = ({ id: e, title: r, context: i }) => [
+		_(r) === t,
+		n(r),
+		n(r, i, cl[e]),
 		!0
 	].indexOf(!0);
-	return sl().filter(({ id: e, title: t, context: n, words: i }) => r(t, n, al[e], ...i)).sort((e, t) => i(e) - i(t));
+	return ul().filter(({ id: e, title: t, context: r, words: i }) => n(t, r, cl[e], ...i)).sort((e, t) => r(e) - r(t));
 }
-function ll({ query: e }) {
-	let t = cl(e);
-	return b(g, { children: [b("p", {
+function eu({ query: e }) {
+	let t = dl(e);
+	return S(v, { children: [S("p", {
 		class: "soft small-text",
 		role: "status",
-		children: t.length > 0 ? z("reference.found", {
-			shown: Math.min(ol, t.length),
+		children: t.length > 0 ? R("reference.found", {
+			shown: Math.min(ll, t.length),
 			count: t.length
-		}) : z("search.none")
-	}), b("ul", {
+		}) : R("search.none")
+	}), S("ul", {
 		class: "admin-results",
-		children: t.slice(0, ol).map(({ id: e, title: t, context: n, to: r, href: i }) => b("li", { children: b(H, {
+		children: t.slice(0, ll).map(({ id: e, title: t, context: n, to: r, href: i }) => S("li", { children: S(V, {
 			to: i ?? r,
 			children: [
-				b("span", { children: t }),
+				S("span", { children: t }),
 				" ",
-				b("span", {
+				S("span", {
 					class: "soft small-text",
 					children: n
 				})
@@ -923,215 +928,215 @@ function ll({ query: e }) {
 	})] });
 }
 // src/admin/shell/Navigation.tsx
-var ul = 100;
-function dl() {
-	let e = C(!1), t = C(""), r = n(null);
-	return lt(() => {
+var tu = 100;
+function nu() {
+	let e = s(!1), t = s(""), n = f(null);
+	return m(() => {
 		e.value = !1, t.value = "";
-	}, [S.value]), b("nav", {
-		ref: r,
+	}, [y.value]), S("nav", {
+		ref: n,
 		class: `admin-nav ${e.value ? "expanded" : ""}`,
-		"aria-label": z("title"),
+		"aria-label": R("title"),
 		onKeyDown: (e) => {
-			let n = [...r.current?.querySelectorAll("[type=search], .admin-results a") ?? []], i = n.indexOf(e.target);
+			let r = [...n.current?.querySelectorAll("[type=search], .admin-results a") ?? []], i = r.indexOf(e.target);
 			if (!(i < 0 || e.isComposing)) {
-				if (e.key === "ArrowDown") n[i + 1]?.focus();
-				else if (e.key === "ArrowUp") n[i - 1]?.focus();
-				else if (e.key === "Enter" && i === 0) n[1]?.click();
-				else if (e.key === "Escape") t.value = "", n[0]?.focus();
+				if (e.key === "ArrowDown") r[i + 1]?.focus();
+				else if (e.key === "ArrowUp") r[i - 1]?.focus();
+				else if (e.key === "Enter" && i === 0) r[1]?.click();
+				else if (e.key === "Escape") t.value = "", r[0]?.focus();
 				else return;
 				e.preventDefault();
 			}
 		},
 		children: [
-			b("div", {
+			S("div", {
 				class: "row",
-				children: [b(x, {
+				children: [S(C, {
 					bare: !0,
 					class: "admin-menu",
-					icon: nt,
+					icon: oe,
 					"aria-expanded": e.value,
 					onClick: () => e.value = !e.value,
-					children: z("nav.menu")
-				}), b("input", {
+					children: R("nav.menu")
+				}), S("input", {
 					type: "search",
 					class: "field",
-					maxLength: ul,
-					"aria-label": z("search.label"),
-					placeholder: z("search.label"),
+					maxLength: tu,
+					"aria-label": R("search.label"),
+					placeholder: R("search.label"),
 					value: t.value,
 					onInput: ({ currentTarget: e }) => t.value = e.value
 				})]
 			}),
-			t.value.trim() ? b(ll, { query: t.value }) : b(eu, {}),
-			b(sa, {
-				checked: O.value,
-				onToggle: () => O.value = !O.value,
-				children: z("nav.technical")
+			t.value.trim() ? S(eu, { query: t.value }) : S(ru, {}),
+			S(la, {
+				checked: D.value,
+				onToggle: () => D.value = !D.value,
+				children: R("nav.technical")
 			})
 		]
 	});
 }
-function eu() {
-	let e = es.value;
-	return b("ul", {
+function ru() {
+	let e = rs.value;
+	return S("ul", {
 		class: "admin-areas",
-		children: Z().map(({ name: t, Icon: n, places: r }) => b("li", {
-			class: r.some(Q) ? "open" : "",
-			children: [b(H, {
+		children: X().map(({ name: t, Icon: n, places: r }) => S("li", {
+			class: r.some(Z) ? "open" : "",
+			children: [S(V, {
 				to: r[0]?.to ?? {},
-				"aria-current": r.length === 1 && r.some(Q) ? "page" : void 0,
+				"aria-current": r.length === 1 && r.some(Z) ? "page" : void 0,
 				children: [
-					b(n, {}),
-					b("span", {
+					S(n, {}),
+					S("span", {
 						class: "cut grow",
-						children: z(`area.${t}`)
+						children: R(`area.${t}`)
 					}),
 					" ",
-					t === "integrations" && e > 0 && b("b", {
+					t === "integrations" && e > 0 && S("b", {
 						class: "failing small-text",
-						children: z("health.count", { count: e })
+						children: R("health.count", { count: e })
 					})
 				]
-			}), r.length > 1 && b("ul", { children: r.map((e) => b(tu, { place: e }, e.id)) })]
+			}), r.length > 1 && S("ul", { children: r.map((e) => S(iu, { place: e }, e.id)) })]
 		}, t))
 	});
 }
-function tu({ place: e }) {
-	let { id: t, title: n, to: r, href: i } = e, a = V().entries.value.some(({ section: e }) => e === t);
-	return b("li", { children: b(H, {
+function iu({ place: e }) {
+	let { id: t, title: n, to: r, href: i } = e, a = B().entries.value.some(({ section: e }) => e === t);
+	return S("li", { children: S(V, {
 		to: i ?? r,
-		"aria-current": Q(e) ? "page" : void 0,
+		"aria-current": Z(e) ? "page" : void 0,
 		children: [
-			b("span", {
+			S("span", {
 				class: "cut grow",
 				children: n
 			}),
 			" ",
-			a && b("span", {
+			a && S("span", {
 				class: "unseen",
-				children: z("state.changed")
+				children: R("state.changed")
 			}),
-			a ? b(ut, { size: "small" }) : b("span", {
+			a ? S(rt, { size: "small" }) : S("span", {
 				class: "soft small-text",
-				children: !D(t) && P(t) || ""
+				children: !E(t) && N(t) || ""
 			})
 		]
 	}) });
 }
 // src/admin/shell/RetentionBanner.tsx
-var nu = 15e3, $ = 3;
-function ru() {
-	let e = sr(() => T("GET /v1/admin/retention", {}), nu, M.value).data.value, t = (e?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
+var au = 15e3, Q = 3;
+function ou() {
+	let e = lr(() => g("GET /v1/admin/retention", {}), au, j.value).data.value, t = (e?.rules ?? []).flatMap(({ pending: e, ...t }) => e ? [{
 		...t,
 		...e
 	}] : []);
-	return t.length === 0 && !e?.paused ? null : b("section", {
+	return t.length === 0 && !e?.paused ? null : S("section", {
 		class: "admin-banner",
-		"aria-label": z("retention.title"),
+		"aria-label": R("retention.title"),
 		children: [
-			e?.paused && b("p", { children: [
-				z("retention.paused"),
+			e?.paused && S("p", { children: [
+				R("retention.paused"),
 				" ",
-				b(H, {
+				S(V, {
 					to: { page: "privacy" },
-					children: z("page.privacy")
+					children: R("page.privacy")
 				})
 			] }),
-			t.slice(0, $).map(({ kind: e, service: t, keep: n, effective_at: r }) => b("p", { children: [
-				z(`retention.${e}`, {
-					service: B({
+			t.slice(0, Q).map(({ kind: e, service: t, keep: n, effective_at: r }) => S("p", { children: [
+				R(`retention.${e}`, {
+					service: z({
 						section: "service",
 						name: t ?? ""
 					}),
-					keep: cr({ "x-kind": "duration" }, n),
-					time: ue(r)
+					keep: ur({ "x-kind": "duration" }, n),
+					time: tt(r)
 				}),
 				" ",
-				b(H, {
+				S(V, {
 					to: t ? {
 						section: "service",
 						name: t,
 						field: "keep"
 					} : { section: "privacy" },
-					children: z("retention.review")
+					children: R("retention.review")
 				})
 			] }, `${e} ${t}`)),
-			t.length > $ && b(H, {
+			t.length > Q && S(V, {
 				to: { page: "privacy" },
-				children: z("words.more", { count: t.length - $ })
+				children: R("words.more", { count: t.length - Q })
 			})
 		]
 	});
 }
 // src/admin/shell/Console.tsx
-var iu = new Map(ro.map(({ name: e, title: t, load: n }) => [e, J(n, t)]));
-function au({ who: e }) {
-	let t = se(() => new ot(e, {
-		store: new s("sessionStorage", "holdfast.admin."),
+var su = new Map(ao.map(({ name: e, title: t, load: n }) => [e, q(n, t)]));
+function cu({ who: e }) {
+	let n = te(() => new t(e, {
+		store: new se("sessionStorage", "holdfast.admin."),
 		onFrame() {}
-	}), []), n = se(() => new li(e.agent), []);
-	i(() => (t.start(), () => t.stop()), []), i(() => _.value ? er() : void 0, [_.value]);
-	let r = _.value && L.problem.value?.status !== 403;
-	return b(si.Provider, {
-		value: n,
-		children: b(ae, {
+	}), []), r = te(() => new di(e.agent), []);
+	o(() => (n.start(), () => n.stop()), []), o(() => d.value ? nr() : void 0, [d.value]);
+	let i = d.value && I.problem.value?.status !== 403;
+	return S(li.Provider, {
+		value: r,
+		children: S(re, {
 			page: "admin",
-			socket: t,
-			status: r && b(ou, {}),
-			children: r && L.data.value && k.data.value ? b(su, {}) : b("main", {
+			socket: n,
+			status: i && S(lu, {}),
+			children: i && I.data.value && O.data.value ? S(uu, {}) : S("main", {
 				class: "admin denied",
-				children: b(G, {
-					title: z("title"),
-					children: r ? b(U, {
-						resource: L.data.value ? k : L,
+				children: S(W, {
+					title: R("title"),
+					children: i ? S(H, {
+						resource: I.data.value ? O : I,
 						children: () => null
-					}) : b(W, {
+					}) : S(U, {
 						kind: "error",
-						children: z("notAdmin")
+						children: R("notAdmin")
 					})
 				})
 			})
 		})
 	});
 }
-function ou() {
-	return L.data.value ? b("span", {
+function lu() {
+	return I.data.value ? S("span", {
 		class: "cut",
-		children: [z("status.version", { version: M.value }), j.value && ` · ${z("status.readOnly")}`]
+		children: [R("status.version", { version: j.value }), A.value && ` · ${R("status.readOnly")}`]
 	}) : null;
 }
-function su() {
-	let e = V();
-	return i(() => e.start(), []), i(() => void tr.load(), [M.value]), i(() => void Y.load(), [M.value]), i(() => ti(Y, lo), []), b("main", {
+function uu() {
+	let e = B();
+	return o(() => e.start(), []), o(() => void rr.load(), [j.value]), o(() => void J.load(), [j.value]), o(() => ri(J, ts), []), S("main", {
 		class: "admin",
 		children: [
-			b(dl, {}),
-			b("div", {
+			S(nu, {}),
+			S("div", {
 				class: "admin-page",
 				children: [
-					E.value >= 3 && b(ru, {}),
-					b("div", {
+					T.value >= 3 && S(ou, {}),
+					S("div", {
 						class: "admin-work",
-						children: b(cu, {})
+						children: S(du, {})
 					}),
-					b(rn, {})
+					S(on, {})
 				]
 			}),
-			b(tn, {})
+			S(rn, {})
 		]
 	});
 }
-function cu() {
-	let { page: e, version: t, section: n, name: r = "" } = S.value, i = V().generation.value, a = iu.get(e ?? "");
-	return a ? b(a, {}) : e === "integrations" ? b(ts, {}) : e === "versions" ? t ? b(an, { version: Number(t) }, t) : b(sn, {}) : !n || !A(n)["x-kind"] ? b(uc, {}) : !r && !D(n) ? b(rl, { section: n }, n) : b(ic, {
+function du() {
+	let { page: e, version: t, section: n, name: r = "" } = y.value, i = B().generation.value, a = su.get(e ?? "");
+	return a ? S(a, {}) : e === "integrations" ? S(is, {}) : e === "versions" ? t ? S(sn, { version: Number(t) }, t) : S(ln, {}) : !n || !k(n)["x-kind"] ? S(tl, {}) : !r && !E(n) ? S(ol, { section: n }, n) : S(sc, {
 		section: n,
-		name: D(n) ? "" : r
+		name: E(n) ? "" : r
 	}, `${n} ${r} ${i}`);
 }
 // src/admin/main.tsx
-var lu = document.getElementById("page");
-await et(navigator.languages, p), lu && it(b(function() {
-	let e = r.value;
-	return e ? b(au, { who: e }, e.agent) : b(tt, {});
-}, {}), lu);
+var $ = document.getElementById("page");
+await ut(navigator.languages, le), $ && l(S(function() {
+	let e = ie.value;
+	return e ? S(cu, { who: e }, e.agent) : S(u, {});
+}, {}), $);

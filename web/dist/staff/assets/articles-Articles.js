@@ -1,7 +1,7 @@
-import { B as e, C as t, Cr as n, Dn as r, Dr as i, F as a, Fn as o, Gn as s, I as c, L as l, Or as u, P as d, Rt as f, Wn as p, br as m, cn as h, cr as g, er as _, f as v, gt as y, l as b, lr as x, nn as S, nt as C, p as w, pr as T, rn as E, rt as D, tr as O, xn as k } from "./shared.js";
-import { S as A, w as j } from "./talk.js";
+import { $ as e, Br as t, Er as n, Et as r, Ir as i, Jt as a, Mn as o, Nr as s, Q as c, Rn as l, S as u, Vr as d, Yn as f, b as p, br as m, et as h, fn as g, fr as _, ft as v, ir as y, it as b, l as x, pn as S, pr as C, pt as w, rr as T, tt as E, vn as D, xr as O, y as k } from "./shared.js";
+import { E as A, w as j } from "./talk.js";
 // src/admin/articles/i18n.ts
-var M = x({
+var M = O({
 	title: "Articles",
 	intro: "Write or import your help articles. Then an admin can switch on the answer bot and agent assist for a service, under Automation.",
 	choose: "Select an article, or write a new one.",
@@ -88,11 +88,11 @@ var M = x({
 	"versions.restore": "Restore version {version}",
 	"versions.older": "Older",
 	"versions.newest": "Newest"
-}, { de: () => g(() => import("./articles-de.js"), [], import.meta.url) }), N = 3e5, P = (t) => t.field && t.detail ? s(e(t.detail)) : l(t), F = (e) => v({
+}, { de: () => m(() => import("./articles-de.js"), [], import.meta.url) }), N = 3e5, P = (e) => e.field && e.detail ? y(b(e.detail)) : E(e), F = (e) => k({
 	article: "",
 	view: "",
 	...e
-}, { step: !0 }), I = (e) => ({ "If-Match": String(e) }), L = () => k("GET /v1/knowledge/articles", { timeoutMs: N }), R = (e, t) => k("GET /v1/knowledge/articles/{article}", {
+}, { step: !0 }), I = (e) => ({ "If-Match": String(e) }), L = () => o("GET /v1/knowledge/articles", { timeoutMs: N }), R = (e, t) => o("GET /v1/knowledge/articles/{article}", {
 	path: { article: e },
 	query: t ? { version: t } : {}
 });
@@ -116,33 +116,33 @@ var B = 500, V = [
 	"added"
 ];
 function U({ title: e, children: t }) {
-	return S("div", {
+	return g("div", {
 		class: "row",
 		children: [
-			S("h2", {
+			g("h2", {
 				class: "grow cut",
 				dir: "auto",
 				children: e
 			}),
 			t,
-			S(C, {
+			g(v, {
 				bare: !0,
-				icon: y,
+				icon: r,
 				iconLabel: M("back"),
 				onClick: () => F({})
 			})
 		]
 	});
 }
-var W = ({ text: e }) => e ? S("p", {
+var W = ({ text: e }) => e ? g("p", {
 	class: "refusal",
 	role: "alert",
 	children: e
 }) : null;
 function G({ label: e, checked: t, onChange: n }) {
-	return S("label", {
+	return g("label", {
 		class: "row",
-		children: [S("input", {
+		children: [g("input", {
 			type: "checkbox",
 			checked: t,
 			onChange: ({ currentTarget: e }) => n(e.checked)
@@ -152,176 +152,176 @@ function G({ label: e, checked: t, onChange: n }) {
 var K = ({ units: e, may_share: t }) => t && e.length > 1 ? [] : e;
 function q({ list: e, units: t, onChange: n }) {
 	let r = [...new Set([...e.units, ...t])];
-	return r.length < 2 ? null : S("fieldset", { children: [S("legend", { children: [
-		S("b", { children: M("field.units") }),
+	return r.length < 2 ? null : g("fieldset", { children: [g("legend", { children: [
+		g("b", { children: M("field.units") }),
 		" ",
-		e.may_share && S("span", {
+		e.may_share && g("span", {
 			class: "soft",
 			children: M("units.hint")
 		})
-	] }), S("div", {
+	] }), g("div", {
 		class: "row wraps",
-		children: r.map((e) => S(G, {
-			label: p(e, h.value?.units.find((t) => t.unit === e)?.title),
+		children: r.map((e) => g(G, {
+			label: T(e, D.value?.units.find((t) => t.unit === e)?.title),
 			checked: t.includes(e),
 			onChange: (r) => n(r ? [...t, e] : t.filter((t) => t !== e))
 		}, e))
 	})] });
 }
 function J({ title: e, rows: t, open: n }) {
-	return t.length === 0 ? null : S("details", {
+	return t.length === 0 ? null : g("details", {
 		class: "article-changes",
 		open: n,
-		children: [S("summary", { children: e }), S("ul", { children: [t.slice(0, B).map(([e, t], n) => S("li", { children: [
-			S("bdi", { children: e }),
+		children: [g("summary", { children: e }), g("ul", { children: [t.slice(0, B).map(([e, t], n) => g("li", { children: [
+			g("bdi", { children: e }),
 			" ",
-			S("span", {
+			g("span", {
 				class: "soft",
 				children: t
 			})
-		] }, n)), t.length > B && S("li", {
+		] }, n)), t.length > B && g("li", {
 			class: "soft",
 			children: M("more", { count: t.length - B })
 		})] })]
 	});
 }
-function Y({ result: { changes: t, skipped: n, kept_internal: r, warnings: i = [] } }) {
-	let a = (e) => V.filter((t) => e.includes(t)).map((e) => M(`field.${e}`));
-	return S(u, { children: [
-		S(J, {
-			title: M("skipped", { count: n.length }),
-			rows: n.map(({ source: t, cause: n }) => [t, s(e(n))]),
-			open: n.some(({ error: e }) => e)
+function Y({ result: { changes: e, skipped: t, kept_internal: n, warnings: r = [] } }) {
+	let i = (e) => V.filter((t) => e.includes(t)).map((e) => M(`field.${e}`));
+	return g(d, { children: [
+		g(J, {
+			title: M("skipped", { count: t.length }),
+			rows: t.map(({ source: e, cause: t }) => [e, y(b(t))]),
+			open: t.some(({ error: e }) => e)
 		}),
-		S(J, {
-			title: M("warnings", { count: i.length }),
-			rows: i.map(({ source: t, message: n }) => [t, s(e(n))]),
+		g(J, {
+			title: M("warnings", { count: r.length }),
+			rows: r.map(({ source: e, message: t }) => [e, y(b(t))]),
 			open: !0
 		}),
-		S(J, {
+		g(J, {
 			title: M("import.kept"),
-			rows: r.map((e) => [e, ""]),
+			rows: n.map((e) => [e, ""]),
 			open: !0
 		}),
-		S(J, {
+		g(J, {
 			title: M("masked"),
-			rows: t.filter(({ masked: e }) => e).map(({ title: e }) => [e, ""]),
+			rows: e.filter(({ masked: e }) => e).map(({ title: e }) => [e, ""]),
 			open: !0
 		}),
-		H.map((e) => {
-			let n = t.filter(({ change: t }) => t === e), r = n.map(({ title: e, fields: t, internal: n }) => [e, [M(n ? "field.internal" : "public"), a(t).join(", ")].filter(Boolean).join(" · ")]);
-			return S(J, {
-				title: M(e, { count: n.length }),
+		H.map((t) => {
+			let n = e.filter(({ change: e }) => e === t), r = n.map(({ title: e, fields: t, internal: n }) => [e, [M(n ? "field.internal" : "public"), i(t).join(", ")].filter(Boolean).join(" · ")]);
+			return g(J, {
+				title: M(t, { count: n.length }),
 				rows: r,
 				open: n.length <= 20
-			}, e);
+			}, t);
 		}),
-		t.length === 0 && S("p", { children: M("same") })
+		e.length === 0 && g("p", { children: M("same") })
 	] });
 }
 // src/admin/articles/Editor.tsx
 function ee(e) {
-	let { id: t, list: n, reload: r } = e, i = c(async () => t ? R(t) : null, t, n.version), [a, o] = [i.data.value, i.problem.value];
-	return t && !a ? S(W, { text: o ? d(o, P) : "" }) : S(te, {
+	let { id: t, list: n, reload: r } = e, i = h(async () => t ? R(t) : null, t, n.version), [a, o] = [i.data.value, i.problem.value];
+	return t && !a ? g(W, { text: o ? c(o, P) : "" }) : g(te, {
 		...e,
 		stored: a,
 		reload: () => r().then(() => i.load())
 	});
 }
-function te({ id: t, list: n, reload: c, saved: l, stored: u }) {
-	let d = m(() => new o("sessionStorage", `holdfast.articles.${r.peek()?.agent}.`), []), f = T(d.get(t) ?? null), { content: p, from: h } = f.value ?? {
+function te({ id: r, list: i, reload: a, saved: c, stored: u }) {
+	let d = s(() => new f("sessionStorage", `holdfast.articles.${l.peek()?.agent}.`), []), p = n(d.get(r) ?? null), { content: m, from: h } = p.value ?? {
 		content: u ?? {
 			title: "",
 			text: "",
-			units: K(n)
+			units: K(i)
 		},
 		from: u
-	}, { busy: g, error: _, run: v } = a(P), y = T(!1), x = n.articles.find((e) => e.id === t)?.editable === !1, w = (e) => {
-		[f.value, l.value] = [e, null], d.set(t, e);
-	}, E = (e) => w({
+	}, { busy: _, error: S, run: C } = e(P), w = n(!1), T = i.articles.find((e) => e.id === r)?.editable === !1, E = (e) => {
+		[p.value, c.value] = [e, null], d.set(r, e);
+	}, D = (e) => E({
 		from: h,
 		content: {
-			...p,
+			...m,
 			...e
 		}
 	});
-	i(() => {
-		let e = b();
-		e && !x && E({ questions: [...new Set([...p.questions ?? [], e])] });
+	t(() => {
+		let e = x();
+		e && !T && D({ questions: [...new Set([...m.questions ?? [], e])] });
 	}, []);
-	let D = async (n) => {
-		let { version: r, articles: i } = await L(), a = i.map((e) => e.id), o = a.includes(t) ? await R(t, r) : null;
-		if (JSON.stringify(o) !== JSON.stringify(h)) return w({
-			content: p,
-			from: o
-		}), _.value = M("conflict"), c();
-		let u = t || z(p.title, a), d = {
-			path: { article: u },
-			header: I(r),
+	let O = async (e) => {
+		let { version: t, articles: n } = await L(), i = n.map((e) => e.id), s = i.includes(r) ? await R(r, t) : null;
+		if (JSON.stringify(s) !== JSON.stringify(h)) return E({
+			content: m,
+			from: s
+		}), S.value = M("conflict"), a();
+		let l = r || z(m.title, i), u = {
+			path: { article: l },
+			header: I(t),
 			timeoutMs: N
-		}, { changes: f, warnings: m = [] } = n ? await k("PUT /v1/knowledge/articles/{article}", {
-			...d,
-			body: n
-		}) : await k("DELETE /v1/knowledge/articles/{article}", d);
-		await c(), w(null);
-		let g = m.map(({ message: t }) => M("warning", { message: s(e(t)) }));
-		f.some(({ masked: e }) => e) && g.push(M("masked")), l.value = {
-			id: u,
-			notes: g
-		}, n && t || F(n ? { article: u } : {});
-	}, O = () => {
-		y.value && v(() => D(null)), y.value = !y.value;
+		}, { changes: d, warnings: f = [] } = e ? await o("PUT /v1/knowledge/articles/{article}", {
+			...u,
+			body: e
+		}) : await o("DELETE /v1/knowledge/articles/{article}", u);
+		await a(), E(null);
+		let p = f.map(({ message: e }) => M("warning", { message: y(b(e)) }));
+		d.some(({ masked: e }) => e) && p.push(M("masked")), c.value = {
+			id: l,
+			notes: p
+		}, e && r || F(e ? { article: l } : {});
+	}, k = () => {
+		w.value && C(() => O(null)), w.value = !w.value;
 	};
-	return S("form", {
+	return g("form", {
 		class: "article-form",
-		"aria-busy": g.value,
+		"aria-busy": _.value,
 		onSubmit: (e) => {
-			e.preventDefault(), v(() => D(p));
+			e.preventDefault(), C(() => O(m));
 		},
 		children: [
-			S(U, {
+			g(U, {
 				title: u?.title ?? M("new"),
-				children: t && S("span", {
+				children: r && g("span", {
 					class: "soft small-text cut",
-					children: M("id", { id: t })
+					children: M("id", { id: r })
 				})
 			}),
-			S("fieldset", {
-				disabled: x || g.value,
-				children: S(ne, {
-					list: n,
-					content: p,
-					onChange: E
+			g("fieldset", {
+				disabled: T || _.value,
+				children: g(ne, {
+					list: i,
+					content: m,
+					onChange: D
 				})
 			}),
-			S("p", {
+			g("p", {
 				class: "soft",
-				children: M(x ? "foreign" : "personal")
+				children: M(T ? "foreign" : "personal")
 			}),
-			S(W, { text: _.value }),
-			S("div", {
+			g(W, { text: S.value }),
+			g("div", {
 				class: "row wraps",
-				hidden: x,
+				hidden: T,
 				children: [
-					S(C, {
+					g(v, {
 						primary: !0,
 						type: "submit",
 						children: M("save")
 					}),
-					f.value && S(C, {
+					p.value && g(v, {
 						bare: !0,
-						onClick: () => w(null),
+						onClick: () => E(null),
 						children: M("discard")
 					}),
-					S("span", {
+					g("span", {
 						class: "grow soft",
 						role: "status",
-						children: l.value?.id === t && [M("saved"), ...l.value.notes].join(" ")
+						children: c.value?.id === r && [M("saved"), ...c.value.notes].join(" ")
 					}),
-					t && S(C, {
-						bare: !y.value,
-						onClick: O,
-						children: M(y.value ? "delete.sure" : "delete")
+					r && g(v, {
+						bare: !w.value,
+						onClick: k,
+						children: M(w.value ? "delete.sure" : "delete")
 					})
 				]
 			})
@@ -334,55 +334,55 @@ function ne({ list: e, content: t, onChange: n }) {
 		value: t[e] ?? "",
 		onInput: ({ currentTarget: t }) => n({ [e]: t.value })
 	});
-	return S(u, { children: [
-		S(D, {
+	return g(d, { children: [
+		g(w, {
 			...r("title"),
 			required: !0,
 			maxLength: 300
 		}),
-		S("div", {
+		g("div", {
 			class: "pair",
-			children: [S(D, {
+			children: [g(w, {
 				...r("text"),
 				hint: "Markdown",
 				required: !0,
 				lines: 10
-			}), S("section", {
+			}), g("section", {
 				class: "labelled article-preview",
 				"aria-label": M("preview"),
-				children: [S("span", {
+				children: [g("span", {
 					class: "label",
 					children: M("preview")
-				}), S(A, {
+				}), g(j, {
 					text: t.text,
 					markdown: !0
 				})]
 			})]
 		}),
-		S(D, {
+		g(w, {
 			label: M("field.questions"),
 			hint: M("questions.hint"),
 			lines: 3,
 			value: t.questions?.join("\n") ?? "",
 			onInput: ({ currentTarget: e }) => n({ questions: e.value.split("\n") })
 		}),
-		S("div", {
+		g("div", {
 			class: "pair",
-			children: [S(D, {
+			children: [g(w, {
 				...r("url"),
 				hint: M("optional"),
 				type: "url"
-			}), S(D, {
+			}), g(w, {
 				...r("language"),
 				hint: M("language.hint")
 			})]
 		}),
-		S(q, {
+		g(q, {
 			list: e,
 			units: t.units ?? [],
 			onChange: (e) => n({ units: e })
 		}),
-		S(G, {
+		g(G, {
 			label: M("internal.long"),
 			checked: t.internal === !0,
 			onChange: (e) => n({ internal: e })
@@ -400,51 +400,51 @@ function ie(e) {
 		}), r.onerror = () => n(M("import.unreadable", { name: Z(e) })), r.readAsDataURL(X.test(e.name) ? e : new Blob());
 	});
 }
-function ae({ list: e, reload: t }) {
-	let n = T({
+function ae({ list: t, reload: r }) {
+	let i = n({
 		files: [],
-		units: K(e)
-	}), r = T(null), i = T(""), { busy: o, error: s, run: c } = a(P), { files: l, prune: u, overwrite: d, units: f = [], base_url: p } = n.value, m = (e) => {
-		[n.value, r.value, i.value] = [
+		units: K(t)
+	}), a = n(null), s = n(""), { busy: c, error: l, run: u } = e(P), { files: d, prune: f, overwrite: p, units: m = [], base_url: h } = i.value, _ = (e) => {
+		[i.value, a.value, s.value] = [
 			{
-				...n.value,
+				...i.value,
 				...e
 			},
 			null,
 			""
 		];
-	}, h = async () => {
-		r.value = await k("POST /v1/knowledge/import", {
+	}, y = async () => {
+		a.value = await o("POST /v1/knowledge/import", {
 			query: { dry_run: !0 },
-			body: n.value,
+			body: i.value,
 			timeoutMs: N
 		});
-	}, g = async (e) => {
+	}, b = async (e) => {
 		let t = e.filter((e) => !/(^|\/)\./.test(Z(e)));
-		m({ files: [] }), t.reduce((e, t) => e + (X.test(t.name) ? t.size : 0), 0) > re ? s.value = M("import.tooLarge") : (m({
+		_({ files: [] }), t.reduce((e, t) => e + (X.test(t.name) ? t.size : 0), 0) > re ? l.value = M("import.tooLarge") : (_({
 			files: await Promise.all(t.map(ie)),
 			folder: e[0]?.webkitRelativePath.split("/")[0] ?? ""
-		}), await h());
-	}, _ = async ({ version: e }) => {
-		r.value = null;
-		let a = await k("POST /v1/knowledge/import", {
+		}), await y());
+	}, x = async ({ version: e }) => {
+		a.value = null;
+		let t = await o("POST /v1/knowledge/import", {
 			header: I(e),
-			body: n.value,
+			body: i.value,
 			timeoutMs: N
 		});
-		m({ files: [] }), await t(), i.value = M("applied", {
-			count: a.changes.length,
-			version: a.version
+		_({ files: [] }), await r(), s.value = M("applied", {
+			count: t.changes.length,
+			version: t.version
 		});
-	}, v = r.value;
-	return S("form", {
-		"aria-busy": o.value,
+	}, S = a.value;
+	return g("form", {
+		"aria-busy": c.value,
 		onSubmit: (e) => {
-			e.preventDefault(), c(() => v ? _(v) : h());
+			e.preventDefault(), u(() => S ? x(S) : y());
 		},
 		children: [
-			S(U, { title: M("import.title") }),
-			S("p", {
+			g(U, { title: M("import.title") }),
+			g("p", {
 				class: "soft",
 				children: [
 					M("import.formats"),
@@ -452,151 +452,151 @@ function ae({ list: e, reload: t }) {
 					M("personal")
 				]
 			}),
-			S("fieldset", {
-				disabled: o.value,
+			g("fieldset", {
+				disabled: c.value,
 				children: [
-					S("div", {
+					g("div", {
 						class: "row wraps",
 						children: [
-							S(Q, {
+							g(Q, {
 								label: M("import.files"),
-								onChoose: (e) => void c(() => g(e))
+								onChoose: (e) => void u(() => b(e))
 							}),
-							S(Q, {
+							g(Q, {
 								label: M("import.folder"),
-								onChoose: (e) => void c(() => g(e)),
+								onChoose: (e) => void u(() => b(e)),
 								isFolder: !0
 							}),
-							l.length > 0 && S("span", {
+							d.length > 0 && g("span", {
 								class: "soft",
-								children: M("import.chosen", { count: l.length })
+								children: M("import.chosen", { count: d.length })
 							})
 						]
 					}),
-					S(D, {
+					g(w, {
 						label: M("import.base"),
 						hint: M("import.base.hint"),
 						type: "url",
-						value: p ?? "",
-						onInput: ({ currentTarget: e }) => m({ base_url: e.value })
+						value: h ?? "",
+						onInput: ({ currentTarget: e }) => _({ base_url: e.value })
 					}),
-					S(q, {
-						list: e,
-						units: f,
-						onChange: (e) => m({ units: e })
+					g(q, {
+						list: t,
+						units: m,
+						onChange: (e) => _({ units: e })
 					}),
-					S(G, {
+					g(G, {
 						label: M("import.overwrite"),
-						checked: d === !0,
-						onChange: (e) => m({ overwrite: e })
+						checked: p === !0,
+						onChange: (e) => _({ overwrite: e })
 					}),
-					S(G, {
-						label: M(f.length > 0 && f.length < e.units.length ? "import.pruneUnits" : "import.prune"),
-						checked: u === !0,
-						onChange: (e) => m({ prune: e })
+					g(G, {
+						label: M(m.length > 0 && m.length < t.units.length ? "import.pruneUnits" : "import.prune"),
+						checked: f === !0,
+						onChange: (e) => _({ prune: e })
 					})
 				]
 			}),
-			S(W, { text: s.value }),
-			v && S(Y, { result: v }),
-			S("div", {
+			g(W, { text: l.value }),
+			S && g(Y, { result: S }),
+			g("div", {
 				class: "row",
-				children: [l.length > 0 && v?.changes.length !== 0 && S(C, {
+				children: [d.length > 0 && S?.changes.length !== 0 && g(v, {
 					primary: !0,
 					type: "submit",
-					children: v ? M("apply", { count: v.changes.length }) : M("import.check")
-				}), S("span", {
+					children: S ? M("apply", { count: S.changes.length }) : M("import.check")
+				}), g("span", {
 					role: "status",
-					children: o.value ? M("working") : i.value
+					children: c.value ? M("working") : s.value
 				})]
 			})
 		]
 	});
 }
-function Q({ label: e, isFolder: t, onChoose: r }) {
-	let i = n(null);
-	return S(u, { children: [S(C, {
-		onClick: () => i.current?.click(),
+function Q({ label: e, isFolder: t, onChoose: n }) {
+	let r = i(null);
+	return g(d, { children: [g(v, {
+		onClick: () => r.current?.click(),
 		children: e
-	}), S("input", {
-		ref: i,
+	}), g("input", {
+		ref: r,
 		type: "file",
 		hidden: !0,
 		multiple: !0,
 		...t && { webkitdirectory: !0 },
 		onChange: ({ currentTarget: e }) => {
-			r([...e.files ?? []]), e.value = "";
+			n([...e.files ?? []]), e.value = "";
 		}
 	})] });
 }
 // src/admin/articles/Versions.tsx
-function oe({ list: e, reload: t }) {
-	let n = T(0), r = { before: n.value || e.version + 1 }, { data: i } = c(() => k("GET /v1/knowledge/versions", { query: r }), String(r.before)), o = T(null), { busy: s, error: l, run: u } = a(P), d = async (e) => {
-		let t = await k("POST /v1/knowledge/restore", {
+function oe({ list: t, reload: r }) {
+	let i = n(0), a = { before: i.value || t.version + 1 }, { data: s } = h(() => o("GET /v1/knowledge/versions", { query: a }), String(a.before)), c = n(null), { busy: l, error: u, run: d } = e(P), f = async (e) => {
+		let t = await o("POST /v1/knowledge/restore", {
 			query: { dry_run: !0 },
 			body: { version: e },
 			timeoutMs: N
 		});
-		o.value = {
+		c.value = {
 			version: e,
 			result: t
 		};
-	}, f = async (e, r) => {
-		await k("POST /v1/knowledge/restore", {
-			header: I(r),
+	}, p = async (e, t) => {
+		await o("POST /v1/knowledge/restore", {
+			header: I(t),
 			body: { version: e },
 			timeoutMs: N
-		}), [o.value, n.value] = [null, 0], await t();
-	}, [p, m] = [o.value, i.value?.versions.at(-1)?.version ?? 0];
-	return S("form", {
-		"aria-busy": s.value,
+		}), [c.value, i.value] = [null, 0], await r();
+	}, [m, y] = [c.value, s.value?.versions.at(-1)?.version ?? 0];
+	return g("form", {
+		"aria-busy": l.value,
 		children: [
-			S(U, { title: M("versions") }),
-			S(W, { text: l.value }),
-			e.version === 0 && S("p", {
+			g(U, { title: M("versions") }),
+			g(W, { text: u.value }),
+			t.version === 0 && g("p", {
 				class: "soft",
 				children: M("versions.none")
 			}),
-			S("ul", {
+			g("ul", {
 				class: "article-versions",
-				children: i.value?.versions.map(({ version: t, at: n, author: r }) => S("li", { children: [
-					S("div", {
+				children: s.value?.versions.map(({ version: e, at: n, author: r }) => g("li", { children: [
+					g("div", {
 						class: "row",
 						children: [
-							S("b", { children: M("version", { version: t }) }),
-							S("span", {
+							g("b", { children: M("version", { version: e }) }),
+							g("span", {
 								class: "grow soft",
 								children: [
 									_(n),
 									" · ",
-									E(r.replace(/^\w+:/, ""))
+									S(r.replace(/^\w+:/, ""))
 								]
 							}),
-							t === e.version ? S("span", {
+							e === t.version ? g("span", {
 								class: "chip",
 								children: M("versions.active")
-							}) : S(C, {
+							}) : g(v, {
 								small: !0,
-								onClick: () => void u(() => d(t)),
+								onClick: () => void d(() => f(e)),
 								children: M("versions.compare")
 							})
 						]
 					}),
-					p?.version === t && S(Y, { result: p.result }),
-					p?.version === t && p.result.changes.length > 0 && S("div", { children: S(C, {
+					m?.version === e && g(Y, { result: m.result }),
+					m?.version === e && m.result.changes.length > 0 && g("div", { children: g(v, {
 						primary: !0,
-						onClick: () => void u(() => f(t, p.result.version)),
-						children: M("versions.restore", { version: t })
+						onClick: () => void d(() => p(e, m.result.version)),
+						children: M("versions.restore", { version: e })
 					}) })
-				] }, t))
+				] }, e))
 			}),
-			S("div", {
+			g("div", {
 				class: "row",
-				children: [n.value > 0 && S(C, {
-					onClick: () => n.value = 0,
+				children: [i.value > 0 && g(v, {
+					onClick: () => i.value = 0,
 					children: M("versions.newest")
-				}), m > 1 && S(C, {
-					onClick: () => n.value = m,
+				}), y > 1 && g(v, {
+					onClick: () => i.value = y,
 					children: M("versions.older")
 				})]
 			})
@@ -606,125 +606,125 @@ function oe({ list: e, reload: t }) {
 // src/admin/articles/Articles.tsx
 var $ = 200, se = 5e3;
 function ce({ tabs: e }) {
-	let t = c(L, ""), { article: n = "", view: r } = w.value, [a, o] = [t.data.value, t.problem.value], s = T(null), l = () => t.load();
-	return i(() => void j(), []), i(() => {
-		let e = a?.search === "indexing" || a?.search === "failing" ? setTimeout(l, se) : void 0;
+	let r = h(L, ""), { article: i = "", view: a } = p.value, [o, s] = [r.data.value, r.problem.value], l = n(null), u = () => r.load();
+	return t(() => void A(), []), t(() => {
+		let e = o?.search === "indexing" || o?.search === "failing" ? setTimeout(u, se) : void 0;
 		return () => clearTimeout(e);
-	}, [a]), S("main", {
-		class: `library articles ${n || r ? "edits" : ""}`,
+	}, [o]), g("main", {
+		class: `library articles ${i || a ? "edits" : ""}`,
 		children: [
-			S("h1", {
+			g("h1", {
 				class: "unseen",
 				children: M("title")
 			}),
-			S("div", {
+			g("div", {
 				class: "entries",
 				children: [
 					e,
-					a && S(le, {
-						list: a,
-						open: n
+					o && g(le, {
+						list: o,
+						open: i
 					}),
-					o && S("p", {
+					s && g("p", {
 						class: "empty",
 						role: "alert",
-						children: d(o)
+						children: c(s)
 					})
 				]
 			}),
-			S("div", {
+			g("div", {
 				class: "leaf",
 				children: [
-					a && r === "import" && S(ae, {
-						list: a,
-						reload: l
+					o && a === "import" && g(ae, {
+						list: o,
+						reload: u
 					}),
-					a && r === "versions" && S(oe, {
-						list: a,
-						reload: l
+					o && a === "versions" && g(oe, {
+						list: o,
+						reload: u
 					}),
-					a && (n || r === "new") && S(ee, {
-						id: n,
-						list: a,
-						reload: l,
-						saved: s
-					}, n),
-					a && !n && !r && S("p", {
+					o && (i || a === "new") && g(ee, {
+						id: i,
+						list: o,
+						reload: u,
+						saved: l
+					}, i),
+					o && !i && !a && g("p", {
 						class: "empty",
-						children: M(a.articles.length ? "choose" : "intro")
+						children: M(o.articles.length ? "choose" : "intro")
 					})
 				]
 			})
 		]
 	});
 }
-function le({ list: e, open: n }) {
-	let r = T(""), i = t(r.value), a = e.articles.filter(({ id: e, title: n }) => t(`${n} ${e}`).includes(i)).sort((e, t) => Number(t.embedding_failed) - Number(e.embedding_failed) || e.title.localeCompare(t.title));
-	return S(u, { children: [
-		S("div", {
+function le({ list: e, open: t }) {
+	let r = n(""), i = u(r.value), o = e.articles.filter(({ id: e, title: t }) => u(`${t} ${e}`).includes(i)).sort((e, t) => Number(t.embedding_failed) - Number(e.embedding_failed) || e.title.localeCompare(t.title));
+	return g(d, { children: [
+		g("div", {
 			class: "row",
-			children: [S("input", {
+			children: [g("input", {
 				type: "search",
 				class: "field",
 				"aria-label": M("find"),
 				placeholder: M("find"),
 				onInput: ({ currentTarget: e }) => r.value = e.value
-			}), S(C, {
-				icon: f,
+			}), g(v, {
+				icon: a,
 				onClick: () => F({ view: "new" }),
 				children: M("new")
 			})]
 		}),
-		S("div", {
+		g("div", {
 			class: "row article-tools",
 			children: [
-				S("span", {
+				g("span", {
 					class: "grow soft small-text",
 					role: "status",
 					children: [
-						M("count", { count: a.length }),
+						M("count", { count: o.length }),
 						" · ",
 						M(`search.${e.search}`, { error: e.search_error ?? "" })
 					]
 				}),
-				S(C, {
+				g(v, {
 					small: !0,
 					onClick: () => F({ view: "import" }),
 					children: M("import")
 				}),
-				S(C, {
+				g(v, {
 					small: !0,
 					onClick: () => F({ view: "versions" }),
 					children: M("versions")
 				})
 			]
 		}),
-		S("ul", { children: [a.slice(0, $).map(({ id: e, title: t, language: r, internal: i, embedding_failed: a }) => S("li", { children: S("button", {
+		g("ul", { children: [o.slice(0, $).map(({ id: e, title: n, language: r, internal: i, embedding_failed: a }) => g("li", { children: g("button", {
 			type: "button",
-			"aria-current": n === e || void 0,
+			"aria-current": t === e || void 0,
 			onClick: () => F({ article: e }),
-			children: [S("span", {
+			children: [g("span", {
 				class: "row",
 				children: [
-					S("span", {
+					g("span", {
 						class: "cut grow",
 						dir: "auto",
-						children: t
+						children: n
 					}),
-					r && S("span", {
+					r && g("span", {
 						class: "soft small-text",
-						children: O(r)
+						children: C(r)
 					}),
-					i && S("span", {
+					i && g("span", {
 						class: "small-text article-internal",
 						children: M("field.internal")
 					})
 				]
-			}), a && S("span", {
+			}), a && g("span", {
 				class: "soft small-text",
 				children: M("search.rejected")
 			})]
-		}) }, e)), a.length > $ && S("li", {
+		}) }, e)), o.length > $ && g("li", {
 			class: "empty",
 			children: M("narrow")
 		})] })

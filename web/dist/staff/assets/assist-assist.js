@@ -1,8 +1,8 @@
-import { Cr as e, Dr as t, Dt as n, F as r, I as i, K as a, L as o, P as s, V as c, br as l, cr as u, dr as d, gt as f, lr as p, nn as m, nt as h, or as g, pr as _, tr as v, wt as y, xn as b, yr as x } from "./shared.js";
-import { s as S } from "./channels.js";
-import { S as C } from "./talk.js";
+import { $ as e, Br as t, Cr as n, Er as r, Et as i, Ir as a, Lt as o, Mn as s, Mr as c, Nr as l, P as u, Pt as d, Q as f, at as p, br as m, et as h, fn as g, ft as _, pr as v, tt as y, vr as b, xr as x } from "./shared.js";
+import { c as S } from "./channels.js";
+import { w as C } from "./talk.js";
 // src/desk/assist/i18n.ts
-var w = p({
+var w = x({
 	articles: "Articles",
 	"articles.search": "Search articles",
 	"articles.none": "No article matches.",
@@ -29,10 +29,10 @@ var w = p({
 	"translation.confirm": "Send translation",
 	"translation.empty": "There is nothing to translate.",
 	"translation.note": "Before translation: {text}"
-}, { de: () => u(() => import("./assist-de.js"), [], import.meta.url) }), T = 31e4, E = 3, D = () => ({
-	suggestion: x(null),
-	translatesIncoming: x(!1),
-	target: x(""),
+}, { de: () => m(() => import("./assist-de.js"), [], import.meta.url) }), T = 31e4, E = 3, D = () => ({
+	suggestion: c(null),
+	translatesIncoming: c(!1),
+	target: c(""),
 	incoming: new Map()
 }), O = new WeakMap();
 function k(e) {
@@ -49,22 +49,22 @@ async function M(e, t) {
 		e ? e() : --j;
 	}
 }
-var N = (e) => e.code === "model_failed" ? w("failed") : o(e), P = (e) => b("POST /v1/sessions/{session}/assist/draft", {
+var N = (e) => e.code === "model_failed" ? w("failed") : y(e), P = (e) => s("POST /v1/sessions/{session}/assist/draft", {
 	path: { session: e },
 	body: {},
 	timeoutMs: T
 });
 async function F(e) {
-	let t = { language: d.peek() }, { text: n, cut: r } = await b("POST /v1/sessions/{session}/assist/summary", {
+	let t = { language: n.peek() }, { text: r, cut: i } = await s("POST /v1/sessions/{session}/assist/summary", {
 		path: { session: e },
 		body: t,
 		timeoutMs: T
 	});
-	return r ? `${n}
-${w("summary.cut")}` : n;
+	return i ? `${r}
+${w("summary.cut")}` : r;
 }
 async function I(e, t, n) {
-	return (await b("POST /v1/sessions/{session}/assist/translation", {
+	return (await s("POST /v1/sessions/{session}/assist/translation", {
 		path: { session: e },
 		body: {
 			text: t,
@@ -82,19 +82,19 @@ function R(e, t) {
 // src/desk/assist/Articles.tsx
 var z = 8;
 function B({ one: e }) {
-	let t = _(""), { customer: n, audience: r } = e.facts.value, a = S(e.model).value.events.findLast((e) => e.type === "message" && e.by === n && e.audience === "all" && !e.answer), o = t.value || (a?.type === "message" ? a.text : ""), l = {
+	let t = r(""), { customer: n, audience: i } = e.facts.value, a = S(e.model).value.events.findLast((e) => e.type === "message" && e.by === n && e.audience === "all" && !e.answer), o = t.value || (a?.type === "message" ? a.text : ""), c = {
 		path: { session: e.session },
 		body: {
 			query: o,
 			limit: t.value ? z : null
 		}
-	}, { data: u, problem: d } = i(async () => o ? b("POST /v1/sessions/{session}/assist/articles", l) : null, JSON.stringify(l));
-	return m("section", {
+	}, { data: l, problem: u } = h(async () => o ? s("POST /v1/sessions/{session}/assist/articles", c) : null, JSON.stringify(c));
+	return g("section", {
 		class: "assist-articles",
 		"aria-label": w("articles"),
 		children: [
-			m("h2", { children: w("articles") }),
-			m("input", {
+			g("h2", { children: w("articles") }),
+			g("input", {
 				type: "search",
 				class: "field",
 				"aria-label": w("articles.search"),
@@ -104,35 +104,35 @@ function B({ one: e }) {
 					e.value || (t.value = "");
 				}
 			}),
-			u.value?.articles.map((t) => m(V, {
+			l.value?.articles.map((t) => g(V, {
 				article: t,
-				children: t.message && r === "all" && m(h, {
+				children: t.message && i === "all" && g(_, {
 					small: !0,
 					onClick: () => R(e, t.message ?? ""),
 					children: w("insert")
 				})
 			}, t.id)),
-			u.value?.articles.length === 0 && m("p", {
+			l.value?.articles.length === 0 && g("p", {
 				class: "soft",
 				children: w("articles.none")
 			}),
-			d.value && m(c, { text: s(d.value) })
+			u.value && g(p, { text: f(u.value) })
 		]
 	});
 }
 function V({ article: e, children: t }) {
-	return m("details", {
+	return g("details", {
 		class: "assist-article",
 		children: [
-			m("summary", { children: [
-				m("bdi", { children: e.title }),
+			g("summary", { children: [
+				g("bdi", { children: e.title }),
 				" ",
-				e.internal && m("span", {
+				e.internal && g("span", {
 					class: "chip",
-					children: [m(y, { size: "small" }), w("internal")]
+					children: [g(d, { size: "small" }), w("internal")]
 				})
 			] }),
-			m(C, {
+			g(C, {
 				text: e.text,
 				markdown: !0
 			}),
@@ -143,64 +143,64 @@ function V({ article: e, children: t }) {
 // src/desk/assist/AssistBar.tsx
 var H = "bg bn cs da el fa fi he hi hr hu id ko nb ro ru sk sv th uk ur vi".split(" ");
 function U({ one: e, onSend: t }) {
-	let { suggestion: n, target: r, translatesIncoming: i } = k(e.model), { data: a, contact: o } = e.facts.value, c = e.draft("all").value, l = r.value || a["customer.language"] || o.language || d.value, u = async (e, t) => {
-		n.value = e;
-		let r = () => n.peek() === e, i = await M(r, t).catch((e) => ({ error: s(e, N) }));
-		r() && (n.value = {
+	let { suggestion: r, target: i, translatesIncoming: a } = k(e.model), { data: o, contact: s } = e.facts.value, c = e.draft("all").value, l = i.value || o["customer.language"] || s.language || n.value, u = async (e, t) => {
+		r.value = e;
+		let n = () => r.peek() === e, i = await M(n, t).catch((e) => ({ error: f(e, N) }));
+		n() && (r.value = {
 			...e,
 			...i
 		});
-	}, f = async () => {
+	}, d = async () => {
 		let { text: t, sources: n } = await P(e.session);
 		return {
 			text: t ?? "",
 			sources: n
 		};
-	}, p = async () => ({ text: await F(e.session) }), g = async () => ({ text: await I(e.session, c, l) }), _ = n.value, v = _?.kind !== "translation" || _.original === c && t;
-	return m("div", {
+	}, p = async () => ({ text: await F(e.session) }), m = async () => ({ text: await I(e.session, c, l) }), h = r.value, v = h?.kind !== "translation" || h.original === c && t;
+	return g("div", {
 		class: "assist",
-		children: [_ && v && m(G, {
+		children: [h && v && g(G, {
 			one: e,
 			onSend: t,
-			shown: _
-		}), m("div", {
+			shown: h
+		}), g("div", {
 			class: "assist-bar",
 			children: [
-				t && m(h, {
+				t && g(_, {
 					bare: !0,
 					small: !0,
-					onClick: () => void u({ kind: "draft" }, f),
+					onClick: () => void u({ kind: "draft" }, d),
 					children: w("draft.go")
 				}),
-				m(h, {
+				g(_, {
 					bare: !0,
 					small: !0,
 					onClick: () => void u({ kind: "summary" }, p),
 					children: w("summary.go")
 				}),
-				m("label", {
+				g("label", {
 					class: "row grow",
-					children: [m("input", {
+					children: [g("input", {
 						type: "checkbox",
-						checked: i.value,
-						onChange: ({ currentTarget: e }) => i.value = e.checked
+						checked: a.value,
+						onChange: ({ currentTarget: e }) => a.value = e.checked
 					}), w("incoming")]
 				}),
-				t && m("span", {
+				t && g("span", {
 					class: "row",
-					children: [m(h, {
+					children: [g(_, {
 						bare: !0,
 						small: !0,
 						disabled: !c.trim(),
 						onClick: () => void u({
 							kind: "translation",
 							original: c
-						}, g),
+						}, m),
 						children: w("translation.go")
-					}), m(W, {
+					}), g(W, {
 						chosen: l,
 						onChoose: (e) => {
-							r.value = e, _?.kind === "translation" && (n.value = null);
+							i.value = e, h?.kind === "translation" && (r.value = null);
 						}
 					})]
 				})
@@ -211,87 +211,87 @@ function U({ one: e, onSend: t }) {
 function W({ chosen: e, onChoose: t }) {
 	let n = l(() => [...new Set([
 		e,
-		...g,
+		...b,
 		...H
 	])].map((e) => ({
 		code: e,
 		name: v(e)
 	})).sort((e, t) => e.name.localeCompare(t.name)), [e]);
-	return m("select", {
+	return g("select", {
 		class: "field",
 		"aria-label": w("translation.language"),
 		value: e,
 		onChange: ({ currentTarget: e }) => t(e.value),
-		children: n.map(({ code: e, name: t }) => m("option", {
+		children: n.map(({ code: e, name: t }) => g("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function G({ one: e, onSend: t, shown: { kind: n, text: r, error: i, sources: a, original: o = "" } }) {
-	let s = () => k(e.model).suggestion.value = null, l = (r) => {
-		if (s(), n === "draft") return R(e, r);
+function G({ one: e, onSend: t, shown: { kind: n, text: r, error: a, sources: o, original: s = "" } }) {
+	let c = () => k(e.model).suggestion.value = null, l = (r) => {
+		if (c(), n === "draft") return R(e, r);
 		e.model.thread.post({
 			op: "note",
-			text: n === "summary" ? r : w("translation.note", { text: o.trim() })
+			text: n === "summary" ? r : w("translation.note", { text: s.trim() })
 		}), n !== "summary" && (e.draft("all").value = "", t?.(r), document.getElementById("write")?.focus());
 	};
-	return m("section", {
+	return g("section", {
 		class: "assist-card",
 		"aria-label": w(n),
 		children: [
-			m("div", {
+			g("div", {
 				class: "row",
 				children: [
-					m("b", { children: w(n) }),
-					m("span", {
+					g("b", { children: w(n) }),
+					g("span", {
 						class: "grow soft small-text",
 						role: "status",
-						children: !i && w(r === void 0 ? "waiting" : r ? "check" : `${n}.empty`)
+						children: !a && w(r === void 0 ? "waiting" : r ? "check" : `${n}.empty`)
 					}),
-					r && m(h, {
+					r && g(_, {
 						small: !0,
 						onClick: () => l(r),
 						children: w(`${n}.confirm`)
 					}),
-					m(h, {
+					g(_, {
 						bare: !0,
 						small: !0,
-						icon: f,
+						icon: i,
 						iconLabel: w("discard"),
-						onClick: s
+						onClick: c
 					})
 				]
 			}),
-			m(c, { text: i }),
-			r && m(C, {
+			g(p, { text: a }),
+			r && g(C, {
 				text: r,
 				markdown: !0
 			}),
-			a?.map((e) => m(V, { article: e }, e.id))
+			o?.map((e) => g(V, { article: e }, e.id))
 		]
 	});
 }
 // src/desk/assist/Summary.tsx
-function K({ session: n, note: i, isAutomatic: a, isTemporary: o }) {
-	let { busy: s, error: c, run: l } = r(N), u = e({
+function K({ session: n, note: r, isAutomatic: i, isTemporary: o }) {
+	let { busy: s, error: c, run: l } = e(N), u = a({
 		isShown: !0,
 		text: ""
 	}).current, d = async (e) => {
-		let t = await M(() => u.isShown, () => F(n)), r = i.peek() === u.text ? "" : i.peek();
-		t && u.isShown && (!r || e) && (u.text = t, i.value = L(r, t));
+		let t = await M(() => u.isShown, () => F(n)), i = r.peek() === u.text ? "" : r.peek();
+		t && u.isShown && (!i || e) && (u.text = t, r.value = L(i, t));
 	};
 	return t(() => {
-		a && i.peek() === u.text && l(() => d(!1));
-	}, [a]), t(() => () => {
-		u.isShown = !1, o && i.peek() === u.text && (i.value = "");
-	}, []), m("div", {
+		i && r.peek() === u.text && l(() => d(!1));
+	}, [i]), t(() => () => {
+		u.isShown = !1, o && r.peek() === u.text && (r.value = "");
+	}, []), g("div", {
 		class: "row assist-summary",
-		children: [m("span", {
+		children: [g("span", {
 			class: "grow soft small-text",
 			role: "status",
 			children: s.value ? w("waiting") : c.value || u.text && w("check")
-		}), m(h, {
+		}), g(_, {
 			bare: !0,
 			small: !0,
 			disabled: s.value,
@@ -302,39 +302,39 @@ function K({ session: n, note: i, isAutomatic: a, isTemporary: o }) {
 }
 // src/desk/assist/Translation.tsx
 function q({ model: e, event: t }) {
-	let { translatesIncoming: n, incoming: r } = k(e), i = t.type === "message" && t.audience === "all" ? a(t) : "";
-	return r.get(t.seq)?.source !== i && r.delete(t.seq), !n.value || !/\p{L}/u.test(i) ? null : m(J, {
+	let { translatesIncoming: n, incoming: r } = k(e), i = t.type === "message" && t.audience === "all" ? u(t) : "";
+	return r.get(t.seq)?.source !== i && r.delete(t.seq), !n.value || !/\p{L}/u.test(i) ? null : g(J, {
 		model: e,
 		seq: t.seq,
 		source: i
 	}, i);
 }
-function J({ model: i, seq: a, source: o }) {
-	let { incoming: s } = k(i), { busy: c, error: l, run: u } = r(N), f = e(!0), p = async () => {
-		let e = await M(() => f.current, () => I(i.session, o, d.peek()));
-		e && f.current && s.set(a, {
-			source: o,
+function J({ model: r, seq: i, source: s }) {
+	let { incoming: c } = k(r), { busy: l, error: u, run: d } = e(N), f = a(!0), p = async () => {
+		let e = await M(() => f.current, () => I(r.session, s, n.peek()));
+		e && f.current && c.set(i, {
+			source: s,
 			text: e
 		});
 	};
-	return t(() => (s.has(a) || u(p), () => {
+	return t(() => (c.has(i) || d(p), () => {
 		f.current = !1;
-	}), []), m("p", {
+	}), []), g("p", {
 		class: "assist-translation",
 		children: [
-			m(n, { size: "small" }),
-			m("span", {
+			g(o, { size: "small" }),
+			g("span", {
 				class: "unseen",
 				children: [w("translation"), ": "]
 			}),
-			m("span", {
+			g("span", {
 				dir: "auto",
-				children: c.value ? w("waiting") : l.value || s.get(a)?.text
+				children: l.value ? w("waiting") : u.value || c.get(i)?.text
 			}),
-			l.value && m(h, {
+			u.value && g(_, {
 				bare: !0,
 				small: !0,
-				onClick: () => void u(p),
+				onClick: () => void d(p),
 				children: w("retry")
 			})
 		]

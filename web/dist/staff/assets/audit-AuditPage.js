@@ -1,11 +1,11 @@
-import { B as e, Cr as t, Dn as n, F as r, I as i, In as a, L as o, Or as s, Vn as c, Wn as l, cr as u, dr as d, f, lr as p, nn as m, nt as h, p as g, pr as _, rt as v, s as y, wr as b, xn as x } from "./shared.js";
+import { $ as e, Cr as t, Er as n, Ir as r, Kn as i, Lr as a, Mn as o, Rn as s, Vr as c, Xn as l, b as u, br as d, et as f, fn as p, ft as m, it as h, pt as g, rr as _, s as v, tt as y, xr as b, y as x } from "./shared.js";
 import { I as S, P as C, i as w, lt as T } from "./words.js";
 import { t as E } from "./Link.js";
 import { t as D } from "./Notice.js";
 import { t as O } from "./Sheet.js";
 import { i as k } from "./Versions.js";
 // src/admin/audit/i18n.ts
-var A = p({
+var A = b({
 	"filter.label": "Filters",
 	"filter.from": "From",
 	"filter.to": "Until",
@@ -33,7 +33,7 @@ var A = p({
 	more: "Show older entries",
 	export: "Export CSV",
 	level: "The audit log needs storage level 3. Raise it under Settings › Storage."
-}, { de: () => u(() => import("./audit-de.js"), [], import.meta.url) }), j = {
+}, { de: () => d(() => import("./audit-de.js"), [], import.meta.url) }), j = {
 	sign_in: "Signed in",
 	sign_out: "Signed out",
 	config_change: "Changed the configuration",
@@ -75,6 +75,9 @@ var A = p({
 	store_repair: "Repaired the store",
 	backup_record: "Recorded a backup",
 	repair_record: "Recorded a repair",
+	encryption_keys_list: "Listed the encryption keys",
+	encryption_key_add: "Added an encryption key",
+	encryption_key_remove: "Removed an encryption key",
 	keys_rotate: "Rotated the signing keys",
 	drill: "Ran a failover drill",
 	transcript_read: "Read a transcript",
@@ -107,11 +110,11 @@ var A = p({
 	integration_test: "Tested an integration",
 	admin_request: "Requested admin access",
 	gap: "Entries were lost"
-}, M = p(j, { de: () => u(() => import("./audit-actions-de.js"), [], import.meta.url) }), N = Object.keys(j);
+}, M = b(j, { de: () => d(() => import("./audit-actions-de.js"), [], import.meta.url) }), N = Object.keys(j);
 function P(e) {
 	if (S.value) return e;
 	let t = N.find((t) => t === e);
-	return t ? M(t) : l(e);
+	return t ? M(t) : _(e);
 }
 var F = (e) => e.replace(/\b([a-z_]+):([^\s,]+)/g, (e, t, n) => C(t)["x-kind"] ? w({
 	section: t,
@@ -141,67 +144,67 @@ var R = [
 	"origin"
 ];
 function z({ entries: e }) {
-	let t = new Intl.DateTimeFormat(d.value, {
+	let n = new Intl.DateTimeFormat(t.value, {
 		dateStyle: "medium",
 		timeStyle: "medium"
 	});
-	return m("section", {
+	return p("section", {
 		class: "audit-entries",
 		tabIndex: 0,
 		"aria-label": A("entries"),
-		children: m("table", {
+		children: p("table", {
 			class: "admin-table",
-			children: [m("thead", { children: m("tr", { children: R.map((e) => m("th", {
+			children: [p("thead", { children: p("tr", { children: R.map((e) => p("th", {
 				scope: "col",
 				children: A(e)
-			}, e)) }) }), m("tbody", { children: e.map((e, n) => m("tr", { children: [
-				m("td", { children: m("time", {
+			}, e)) }) }), p("tbody", { children: e.map((e, t) => p("tr", { children: [
+				p("td", { children: p("time", {
 					dateTime: e.at,
-					children: t.format(new Date(e.at))
+					children: n.format(new Date(e.at))
 				}) }),
-				m("td", { children: m(B, {
+				p("td", { children: p(B, {
 					entry: e,
 					by: "actor"
 				}) }),
-				m("td", { children: m(B, {
+				p("td", { children: p(B, {
 					entry: e,
 					by: "action"
 				}) }),
-				m("td", {
+				p("td", {
 					class: "audit-object",
-					children: [m(B, {
+					children: [p(B, {
 						entry: e,
 						by: "object"
-					}), e.detail && m("p", {
+					}), e.detail && p("p", {
 						class: "soft small-text",
-						children: m("bdi", { children: I(e.detail) })
+						children: p("bdi", { children: I(e.detail) })
 					})]
 				}),
-				m("td", { children: m(V, { entry: e }) }),
-				m("td", {
+				p("td", { children: p(V, { entry: e }) }),
+				p("td", {
 					class: "soft small-text",
 					title: e.request_id,
 					children: [e.address, e.node].filter(Boolean).join(" · ")
 				})
-			] }, n)) })]
+			] }, t)) })]
 		})
 	});
 }
 function B({ entry: e, by: t }) {
 	let n = e[t];
-	return n ? m(E, {
+	return n ? p(E, {
 		to: {
-			...g.value,
+			...u.value,
 			[t]: n
 		},
-		children: m("bdi", { children: t === "action" ? P(n) : I(n) })
+		children: p("bdi", { children: t === "action" ? P(n) : I(n) })
 	}) : null;
 }
 function V({ entry: { action: e, outcome: t, count: n } }) {
-	return e === "gap" ? m("span", {
+	return e === "gap" ? p("span", {
 		class: "audit-outcome unknown",
 		children: A("lost", { number: n })
-	}) : m("span", {
+	}) : p("span", {
 		class: `audit-outcome ${t}`,
 		children: [A(`outcome.${t}`), n > 1 && ` × ${n}`]
 	});
@@ -227,7 +230,7 @@ async function K(e, t) {
 		let t = {
 			limit: U - n.entries.length,
 			...n.cursor && { cursor: n.cursor }
-		}, r = await x("GET /v1/admin/audit", { query: {
+		}, r = await o("GET /v1/admin/audit", { query: {
 			...e,
 			...t
 		} });
@@ -236,137 +239,137 @@ async function K(e, t) {
 	return n;
 }
 async function q(e) {
-	let t = 1.5.toLocaleString().includes(",") ? "semicolon" : "comma", r = new URL(`v1/admin/audit?${new URLSearchParams({
+	let t = 1.5.toLocaleString().includes(",") ? "semicolon" : "comma", n = new URL(`v1/admin/audit?${new URLSearchParams({
 		...e,
 		format: "csv",
 		bom: "true",
 		separator: t
-	})}`, c), i = () => Promise.reject(new a(0)), o = await fetch(r, { headers: { Authorization: `Bearer ${n.peek()?.token ?? ""}` } }).catch(i);
-	if (!o.ok) throw new a(o.status, await o.json().catch(() => null));
-	return o.blob().catch(i);
+	})}`, i), r = () => Promise.reject(new l(0)), a = await fetch(n, { headers: { Authorization: `Bearer ${s.peek()?.token ?? ""}` } }).catch(r);
+	if (!a.ok) throw new l(a.status, await a.json().catch(() => null));
+	return a.blob().catch(r);
 }
-function J(t) {
-	return t.code === "level_too_low" ? A("level") : t.code === "malformed_query" && e(t.detail ?? "") || o(t);
+function J(e) {
+	return e.code === "level_too_low" ? A("level") : e.code === "malformed_query" && h(e.detail ?? "") || y(e);
 }
 // src/admin/audit/AuditPage.tsx
 function Y() {
-	let e = function(e) {
+	let t = function(e) {
 		let t = Object.fromEntries(H.flatMap((t) => e[t] ? [[t, e[t]]] : []));
 		return t.from &&= G(t.from, 0), t.to &&= G(t.to, 1), t;
-	}(g.value), t = JSON.stringify(e), n = _(0), i = r(J), a = () => i.run(async () => y(await q(e), "audit.csv"));
-	return m(O, {
+	}(u.value), r = JSON.stringify(t), i = n(0), a = e(J), o = () => a.run(async () => v(await q(t), "audit.csv"));
+	return p(O, {
 		title: T("page.audit"),
 		class: "audit",
-		actions: m(h, {
-			disabled: i.busy.value,
-			onClick: () => void a(),
+		actions: p(m, {
+			disabled: a.busy.value,
+			onClick: () => void o(),
 			children: A("export")
 		}),
 		children: [
-			m(X, {
-				isFiltered: Object.keys(e).length > 0,
-				onSearch: () => n.value += 1
+			p(X, {
+				isFiltered: Object.keys(t).length > 0,
+				onSearch: () => i.value += 1
 			}),
-			i.error.value && m(D, {
+			a.error.value && p(D, {
 				kind: "error",
-				children: i.error.value
+				children: a.error.value
 			}),
-			m(Z, { query: e }, `${n.value}${t}`)
+			p(Z, { query: t }, `${i.value}${r}`)
 		]
 	});
 }
-function X({ isFiltered: e, onSearch: n }) {
-	let r = _(!1), i = (e) => {
-		let t = Object.fromEntries(H.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: i, to: a } = t;
-		r.value = !!i && !!a && a < i, r.value || (f(t, { step: !0 }), n());
-	}, a = (e) => ({
+function X({ isFiltered: e, onSearch: t }) {
+	let i = n(!1), o = (e) => {
+		let n = Object.fromEntries(H.map((t) => [t, String(e.get(t) ?? "").trim()])), { from: r, to: a } = n;
+		i.value = !!r && !!a && a < r, i.value || (x(n, { step: !0 }), t());
+	}, s = (e) => ({
 		name: e,
-		defaultValue: g.value[e] ?? "",
+		defaultValue: u.value[e] ?? "",
 		autocomplete: "off",
 		spellcheck: !1
-	}), o = t(null), { action: c = "" } = g.value;
-	b(() => {
-		o.current?.reset();
-		let e = o.current?.querySelector("select");
-		e && (e.value = c);
-	}, [g.value]);
-	let l = [...new Set([...N, c])].filter(Boolean).map((e) => ({
+	}), l = r(null), { action: d = "" } = u.value;
+	a(() => {
+		l.current?.reset();
+		let e = l.current?.querySelector("select");
+		e && (e.value = d);
+	}, [u.value]);
+	let f = [...new Set([...N, d])].filter(Boolean).map((e) => ({
 		value: e,
 		label: P(e)
 	}));
-	return l.sort((e, t) => e.label.localeCompare(t.label)), m(s, { children: [m("form", {
-		ref: o,
+	return f.sort((e, t) => e.label.localeCompare(t.label)), p(c, { children: [p("form", {
+		ref: l,
 		class: "admin-toolbar",
 		"aria-label": A("filter.label"),
 		onSubmit: (e) => {
-			e.preventDefault(), i(new FormData(e.currentTarget));
+			e.preventDefault(), o(new FormData(e.currentTarget));
 		},
 		children: [
-			m(v, {
+			p(g, {
 				label: A("filter.from"),
 				type: "date",
 				min: "1970-01-02",
-				...a("from")
+				...s("from")
 			}),
-			m(v, {
+			p(g, {
 				label: A("filter.to"),
 				type: "date",
 				min: "1970-01-02",
-				...a("to")
+				...s("to")
 			}),
-			m(v, {
+			p(g, {
 				label: A("actor"),
-				...a("actor")
+				...s("actor")
 			}),
-			m(v, {
+			p(g, {
 				label: A("action"),
 				name: "action",
 				emptyLabel: A("action.all"),
-				choices: l
+				choices: f
 			}),
-			m(v, {
+			p(g, {
 				label: A("object"),
 				hint: A("object.hint"),
-				...a("object")
+				...s("object")
 			}),
-			m(h, {
+			p(m, {
 				type: "submit",
 				primary: !0,
 				children: A("filter.go")
 			}),
-			e && m(E, {
+			e && p(E, {
 				class: "button",
 				to: { page: "audit" },
 				children: A("filter.clear")
 			})
 		]
-	}), r.value && m(D, {
+	}), i.value && p(D, {
 		kind: "error",
 		children: A("filter.order")
 	})] });
 }
-function Z({ query: e }) {
-	let t = i(() => K(e), ""), n = _([]), a = r(J), o = t.data.value ? [t.data.value, ...n.value] : [], c = L(o.flatMap((e) => e.entries)), l = o.at(-1)?.cursor, u = (t) => a.run(async () => n.value = [...n.value, await K(e, t)]);
-	if (t.problem.value) return m(D, {
+function Z({ query: t }) {
+	let r = f(() => K(t), ""), i = n([]), a = e(J), o = r.data.value ? [r.data.value, ...i.value] : [], s = L(o.flatMap((e) => e.entries)), l = o.at(-1)?.cursor, u = (e) => a.run(async () => i.value = [...i.value, await K(t, e)]);
+	if (r.problem.value) return p(D, {
 		kind: "error",
-		children: J(t.problem.value.details)
+		children: J(r.problem.value.details)
 	});
 	let d = A(o.length === 0 ? "loading" : l ? "noneYet" : "none");
-	return m(s, { children: [
-		c.length > 0 && m(z, { entries: c }),
-		a.error.value && m(D, {
+	return p(c, { children: [
+		s.length > 0 && p(z, { entries: s }),
+		a.error.value && p(D, {
 			kind: "error",
 			children: a.error.value
 		}),
-		m("div", {
+		p("div", {
 			class: "row audit-end",
-			children: [l && m(h, {
+			children: [l && p(m, {
 				onClick: () => void u(l),
 				children: A("more")
-			}), m("p", {
+			}), p("p", {
 				class: "soft",
 				role: "status",
-				children: a.busy.value ? A("loading") : c.length > 0 ? A("shown", { number: c.length }) : d
+				children: a.busy.value ? A("loading") : s.length > 0 ? A("shown", { number: s.length }) : d
 			})]
 		})
 	] });

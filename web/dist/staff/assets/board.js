@@ -1,6 +1,6 @@
-import { $ as e, $n as t, C as n, Fn as r, _r as i, cn as a, cr as o, fn as s, lr as c, nn as l, p as u, yr as d } from "./shared.js";
+import { Cn as e, Cr as t, Ir as n, Mr as r, Tr as i, Y as a, _n as o, b as s, br as c, fn as l, g as u, m as d, p as f, q as p, v as m, vn as h, xr as g } from "./shared.js";
 // src/watch/i18n.ts
-var f = c({
+var _ = g({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -17,6 +17,13 @@ var f = c({
 	"tile.where": "{queue}, target {time}",
 	"tile.room": "Available agents",
 	"tile.signedIn": "of {count} signed in",
+	"inbox.title": "Inbox",
+	"inbox.channel": "Channel",
+	"inbox.open": "Open",
+	"inbox.unattended": "Unattended",
+	"inbox.inTime": "Replies in time today",
+	"inbox.tile": "Inbox: unattended",
+	"inbox.today": "In time today: {share}",
 	"tile.followUps": "Needs follow-up",
 	"tile.allUnits": "in all your queues",
 	"tile.open": "Active conversations",
@@ -32,46 +39,11 @@ var f = c({
 	"queues.room": "Available",
 	"queues.staffed": "Signed in",
 	"queues.show": "Show conversations in {queue}",
-	"people.title": "Conversations",
-	"people.count": {
-		one: "{count} customer",
-		other: "{count} customers"
-	},
-	"people.more": "and {count} more not shown",
-	"people.find": "Search conversations",
-	"people.state": "Status",
-	"people.queue": "Queue",
-	"people.service": "Service",
-	"people.agent": "Agent",
-	"people.all": "All statuses",
-	"people.late": "Waiting over {time}",
-	"people.waiting": "In queue",
-	"people.open": "With agent",
-	"people.after": "Wrap-up",
-	"people.anyQueue": "All queues",
-	"people.anyService": "All services",
-	"people.anyAgent": "All agents",
-	"people.none": "No queued or active conversations.",
-	"people.noneFound": "No matching conversations. Remove a filter to see more.",
-	"people.clear": "Clear filters",
-	"people.who": "Customer",
-	"people.where": "Status",
-	"people.time": "Time",
-	"people.inLine": "In queue: {queue}",
 	"people.with": "With {agent}",
-	"people.finishing": "Wrap-up: {agent}",
-	"people.alone": "Unassigned",
-	"people.gone": "Ended",
-	"people.rest": {
-		one: "Show {count} more",
-		other: "Show {count} more"
-	},
-	"act.look": "Monitor",
 	"act.hand": "Transfer",
 	"act.take": "Take over",
 	"act.taking": "Assigning to you…",
 	"act.close": "End chat",
-	"act.lookAt": "Monitor the conversation with {name}",
 	"agents.title": "Agents",
 	"agents.signedIn": "{count} signed in",
 	"agents.look": "Needs attention",
@@ -101,8 +73,8 @@ var f = c({
 	"seat.unseen": "Monitor",
 	"seat.coach": "Coach",
 	"seat.open": "Barge in",
-	"seat.yours": "This conversation is assigned to you. Wrap it up on the desk.",
-	"seat.desk": "Open desk",
+	"seat.yours": "This conversation is assigned to you. Complete it in the inbox.",
+	"seat.desk": "Open inbox",
 	"seat.over": "The chat has ended.",
 	"seat.waits": "Waiting for a reply for {time}",
 	"write.coach": "Internal note, not visible to {name}",
@@ -122,7 +94,7 @@ var f = c({
 	"done.handed": "Transferred to {name}.",
 	"done.closed": "Chat ended.",
 	"take.comes": "Assigning to you…",
-	"take.done": "Assigned to you. Reply here or on the desk.",
+	"take.done": "Assigned to you. Reply here or in the inbox.",
 	"take.late": "The assignment timed out. The conversation keeps its queue position.",
 	"news.away": "Dismiss",
 	"status.watch": "Monitoring only",
@@ -131,7 +103,7 @@ var f = c({
 		other: "{count} assigned to you"
 	},
 	"need.supervisor": "This page requires the supervisor role.",
-	"need.how": "Sign in as a supervisor or ask an admin for the role. Your conversations are on the desk.",
+	"need.how": "Sign in as a supervisor or ask an admin for the role. Your conversations are in the inbox.",
 	"wall.title": "Wallboard",
 	"wall.everything": "All queues",
 	"today.title": "Today",
@@ -146,8 +118,6 @@ var f = c({
 	"today.queueOffered": "Offered today",
 	"today.queueLevel": "Service level today",
 	"queues.estimate": "Est. wait",
-	"people.overdue": "Reply overdue",
-	"act.routing": "Why?",
 	"act.routingLong": "Routing details",
 	"overdue.count": {
 		one: "{count} conversation has missed its reply deadline.",
@@ -160,74 +130,19 @@ var f = c({
 	"agents.noAnswer": "Missed offers",
 	"done.ready": "{name} is now available.",
 	"done.not_ready": "{name} is now unavailable.",
-	"routing.title": "Routing of {name}",
-	"routing.whyWaiting": "Why still waiting",
-	"routing.whyAgent": "Why this agent",
-	"routing.none": "This conversation is not waiting, and has not been offered to an agent.",
-	"routing.position": "Position {position} in {queue}.",
-	"routing.estimate": "Estimated wait: {time}.",
-	"routing.prefers": "Reserved for {name} for another {time}.",
-	"routing.targets": "Open to {targets}.",
-	"routing.next": "Expands to {target} in {time}.",
-	"routing.eligible": "Eligible agents: {eligible} of {signedIn} signed in",
-	"routing.nobody": "No agent of these queues is signed in.",
-	"routing.chosen": {
-		one: "The only eligible agent, idle for {idle}.",
-		other: "Best match of {count} eligible agents, idle for {idle}."
-	},
-	"routing.skills": "Skills: {skills}.",
-	"routing.tier": "Tier {tier} ({queue}), with {ahead} ahead in the queue.",
-	"routing.runnerUp": "Runner-up: {name}.",
-	"routing.preferred": "The customer's preferred agent.",
-	"routing.unknown": "No reasons were stored for this offer.",
-	"routing.skipped": "Skipped {name}: {cause}",
-	"cause.other_unit": "In another unit",
-	"cause.participant": "Already in the conversation",
-	"cause.skills": "Lacks the required skills",
-	"cause.not_ready": "Unavailable",
-	"cause.at_capacity": "At capacity",
-	"cause.paused": "In a cooldown or pause",
-	"cause.not_preferred": "Not the preferred agent",
-	"cause.declined": "Declined or missed it",
-	"cause.lower_levels": "Lower skill levels",
-	"cause.higher_load": "Higher load",
-	"outcome.open": "Offered",
-	"outcome.accepted": "Accepted",
-	"outcome.declined": "Declined",
-	"outcome.timed_out": "Missed",
-	"outcome.withdrawn": "Withdrawn"
-}, { de: () => o(() => import("./watch-de.js"), [], import.meta.url) });
+	conversations: "Open conversations",
+	"agents.skills": "Skills: {skills}.",
+	"agents.assigned": "Assigned in the inbox",
+	"agents.noneAssigned": "Nothing is assigned.",
+	"agents.counts": "{open} open, {snoozed} snoozed"
+}, { de: () => c(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
-function p(e) {
+function v(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
 	return [...e].sort((e, t) => r(e, t) || n(e) - n(t) || t.waiting - e.waiting || e.queue.localeCompare(t.queue));
 }
-var m = ({ state: e, agent: t }) => e === "online" || !!t;
-function h({ waiting: e, open: t }) {
-	let n = t.filter(m).map(({ state: e, ...t }) => ({
-		...t,
-		state: e === "online" ? "open" : "after"
-	}));
-	return [...e.map((e) => ({
-		...e,
-		state: "waiting",
-		agent: null
-	})), ...n];
-}
-function g(e, { state: t = "", unit: r = "", queue: i = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
-	let d = n(s).split(/\s+/).filter(Boolean);
-	return e.filter((e) => {
-		let s = e.state === "waiting" && Date.parse(e.since) <= c, f = !t || e.state === t || t === "late" && s || t === "overdue" && !!e.overdue, p = (!i || e.queue === i) && (!a || e.service === a) && (!o || e.agent === o), m = n([
-			e.nick,
-			e.queue,
-			e.service,
-			e.agent,
-			e.agent && u(e.agent)
-		].filter(Boolean).join(" "));
-		return f && p && (!r || l(e.service) === r) && d.every((e) => m.includes(e));
-	});
-}
-function _(e) {
+var y = ({ state: e, agent: t }) => e === "online" || !!t;
+function b(e) {
 	let t = new Map([
 		["look", []],
 		["room", []],
@@ -235,46 +150,73 @@ function _(e) {
 		["away", []]
 	]);
 	for (let n of e) {
-		let e = y(n);
+		let e = S(n);
 		e && t.get(e)?.push(n);
 	}
 	for (let e of t.values()) e.sort((e, t) => e.nick.localeCompare(t.nick));
 	return t;
 }
-var v = ({ load: e, busy: t }) => e ?? t;
-function y(e) {
+var x = ({ load: e, busy: t }) => e ?? t;
+function S(e) {
 	let { state: t, busy: n, capacity: r } = e;
-	return t === "signed_out" || t === "unknown" ? n > 0 ? "look" : null : t === "not_ready" ? "away" : v(e) < r ? "room" : "full";
+	return t === "signed_out" || t === "unknown" ? n > 0 ? "look" : null : t === "not_ready" ? "away" : x(e) < r ? "room" : "full";
 }
-// src/watch/board/limit.ts
-var b = [
-	30,
-	60,
-	120,
-	300,
-	600,
-	1800
-], x = new r("localStorage", "holdfast.watch."), S = d(x.get("limit") ?? 120), C = i(() => {
-	let e = Number(u.value.limit);
-	return e > 0 ? e : S.value;
-});
-function w(e) {
-	S.value = e, x.set("limit", e);
+// src/watch/board/Backlog.tsx
+var C = 3e4;
+function w({ today: e }, n) {
+	let r = f(e?.inbox ?? [], "in_time", n), i = r + f(e?.inbox ?? [], "late", n);
+	return i ? (r / i).toLocaleString(t.value, { style: "percent" }) : "–";
 }
-function T(t) {
-	if (!t) return {
-		seconds: 0,
-		part: 0,
-		heat: ""
-	};
-	let n = Math.max(0, Math.floor((e.value - Date.parse(t)) / 1e3));
-	return {
-		seconds: n,
-		part: Math.min(1, n / C.value),
-		heat: function(e, t) {
-			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
-		}(n, C.value)
-	};
+function T({ board: e }) {
+	let t = i(() => Math.floor(p.value / C)).value, r = n(t);
+	document.hidden || (r.current = t);
+	let a = d(r.current), c = [...new Set([...a ?? [], ...e.today?.inbox ?? []].map(({ channel: e }) => e))].sort();
+	return !a || c.length === 0 ? null : l("section", {
+		class: "card",
+		"aria-labelledby": "backlog",
+		children: [l("h2", {
+			id: "backlog",
+			children: [
+				_("inbox.title"),
+				" ",
+				s.value.unit && l("span", { children: _("tile.allUnits") })
+			]
+		}), l("table", {
+			class: "backlog",
+			children: [l("thead", { children: l("tr", { children: [l("th", {
+				scope: "col",
+				children: _("inbox.channel")
+			}), [
+				"open",
+				"unattended",
+				"inTime"
+			].map((e) => l("th", {
+				scope: "col",
+				class: "n",
+				children: _(`inbox.${e}`)
+			}, e))] }) }), l("tbody", { children: c.map((t) => l("tr", { children: [
+				l("th", {
+					scope: "row",
+					children: [l("span", {
+						class: "tide",
+						style: { "--t": 0 }
+					}), o(t)]
+				}),
+				l("td", {
+					class: "n",
+					children: f(a, "open", t)
+				}),
+				l("td", {
+					class: "n",
+					children: f(a, "unattended", t)
+				}),
+				l("td", {
+					class: "n",
+					children: w(e, t)
+				})
+			] }, t)) })]
+		})]
+	});
 }
 var E = 6e4;
 function D(e, t, n) {
@@ -294,47 +236,52 @@ function O(e, t, n) {
 }
 var k = class {
 	constructor(e) {
-		this.trend = d({}), this.store = e, this.trend.value = e.get("trend") ?? {};
+		this.trend = r({}), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = D(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function A({ board: n, trend: r }) {
-	let { queues: i, agents: a, open: o, more: c } = n, u = i.reduce((e, t) => e + t.waiting, 0), d = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = T(d?.longest_since), h = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), g = h.filter((e) => e.state === "ready" && v(e) < e.capacity), _ = g.reduce((e, t) => e + t.capacity - v(t), 0), y = i.map(({ queue: t }) => O(r, t, e.value)[0]), b = y.every((e) => e !== void 0) ? y.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+function A({ board: t, trend: n }) {
+	let { queues: r, agents: i, open: o, more: c } = t, d = r.reduce((e, t) => e + t.waiting, 0), f = r.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], h = m(f?.longest_since), g = i.filter(({ state: e }) => e === "ready" || e === "not_ready"), v = g.filter((e) => e.state === "ready" && x(e) < e.capacity), b = v.reduce((e, t) => e + t.capacity - x(t), 0), S = r.map(({ queue: e }) => O(n, e, p.value)[0]), C = S.every((e) => e !== void 0) ? S.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
 	return l("dl", {
 		class: "card tiles",
 		children: [
 			l(j, {
-				name: f("tile.line"),
-				value: String(u),
-				more: b === void 0 ? "" : f("tile.hourAgo", { count: b })
+				name: _("tile.line"),
+				value: String(d),
+				more: C === void 0 ? "" : _("tile.hourAgo", { count: C })
 			}),
 			l(j, {
-				name: f("tile.longest"),
-				value: d ? t(p.seconds) : "–",
-				more: d ? f("tile.where", {
-					queue: s(d.queue),
-					time: t(C.value)
-				}) : f("tile.nobody"),
-				heat: p.heat
+				name: _("tile.longest"),
+				value: f ? a(h.seconds) : "–",
+				more: f ? _("tile.where", {
+					queue: e(f.queue),
+					time: a(u.value)
+				}) : _("tile.nobody"),
+				heat: h.heat
 			}),
 			l(j, {
-				name: f("tile.room"),
-				value: String(g.length),
-				more: f("tile.signedIn", { count: h.length }),
-				heat: u > 0 && g.length === 0 ? "hot" : ""
+				name: _("tile.room"),
+				value: String(v.length),
+				more: _("tile.signedIn", { count: g.length }),
+				heat: d > 0 && v.length === 0 ? "hot" : ""
 			}),
 			l(j, {
-				name: f("tile.open"),
-				value: String(o.filter(m).length + c.open),
-				more: f("tile.more", { count: _ })
+				name: _("tile.open"),
+				value: String(o.filter(y).length + c.open),
+				more: _("tile.more", { count: b })
 			}),
-			!!n.follow_ups && l(j, {
-				name: f("tile.followUps"),
-				value: String(n.follow_ups),
-				more: f("tile.allUnits")
+			t.unattended !== void 0 && l(j, {
+				name: _("inbox.tile"),
+				value: String(t.unattended),
+				more: s.value.unit ? _("tile.allUnits") : _("inbox.today", { share: w(t) })
+			}),
+			!!t.follow_ups && l(j, {
+				name: _("tile.followUps"),
+				value: String(t.follow_ups),
+				more: _("tile.allUnits")
 			})
 		]
 	});
@@ -354,19 +301,19 @@ function j({ name: e, value: t, more: n, heat: r = "" }) {
 }
 // src/watch/board/unit.ts
 function M(e, t) {
-	let n = a.value;
+	let n = h.value;
 	if (!t || !n) return e;
-	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => i.has(e);
+	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), a = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), o = ({ service: e }) => i.has(e);
 	return {
 		...e,
 		queues: e.queues.filter(({ queue: e }) => r.has(e)),
-		agents: e.agents.filter(({ agent: e }) => o.has(e)),
-		waiting: e.waiting.filter(s),
-		open: e.open.filter(s),
+		agents: e.agents.filter(({ agent: e }) => a.has(e)),
+		waiting: e.waiting.filter(o),
+		open: e.open.filter(o),
 		today: e.today && {
 			...e.today,
 			queues: e.today.queues.filter(({ queue: e }) => r.has(e))
 		}
 	};
 }
-export { b as a, T as c, v as d, h as f, O as i, g as l, f as m, A as n, C as o, p, k as r, w as s, M as t, _ as u };
+export { T as a, x as c, O as i, v as l, A as n, b as o, k as r, y as s, M as t, _ as u };

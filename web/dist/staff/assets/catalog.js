@@ -1,4 +1,4 @@
-import { I as e, Wn as t } from "./shared.js";
+import { et as e, rr as t } from "./shared.js";
 import { O as n, _ as r } from "./words.js";
 import { a as i } from "./Link.js";
 // src/admin/model/catalog.ts

@@ -1,5 +1,5 @@
-import { Or as e, nn as t, pr as n } from "./shared.js";
-import { L as r } from "./channels.js";
+import { Er as e, Vr as t, fn as n } from "./shared.js";
+import { U as r } from "./channels.js";
 import { i } from "./catalog.js";
 import { K as a, _ as o, at as s, j as c, t as l, x as u } from "./words.js";
 import { a as d } from "./Link.js";
@@ -45,27 +45,27 @@ async function y(e, t, n) {
 	}, {}), r);
 }
 function b() {
-	let a = d(), o = i("service", "messaging"), s = n(""), c = (u("channel").anyOf ?? []).map(({ title: e = "" }) => e), p = [...new Set([..._, ...c])].filter((e) => c.includes(e));
+	let a = d(), o = i("service", "messaging"), s = e(""), c = (u("channel").anyOf ?? []).map(({ title: e = "" }) => e), p = [...new Set([..._, ...c])].filter((e) => c.includes(e));
 	if (!o) return null;
 	let v = {
 		title: l(s.value),
 		values: () => y(a, o, s.value)
 	};
-	return t(e, { children: [
-		t("h2", { children: g("add") }),
-		t("div", {
+	return n(t, { children: [
+		n("h2", { children: g("add") }),
+		n("div", {
 			class: "admin-choice-tiles",
 			children: p.map((e) => {
-				let n = h(e);
-				return t(f, {
+				let t = h(e);
+				return n(f, {
 					icon: r(e),
 					title: l(e),
-					detail: n ? g(n) : "",
+					detail: t ? g(t) : "",
 					onSelect: () => s.value = e
 				}, e);
 			})
 		}),
-		s.value && t(m, {
+		s.value && n(m, {
 			section: "channel",
 			preset: v,
 			onClose: () => s.value = ""

@@ -48,7 +48,7 @@ var e = {
 	"test.stuck": "Es passiert nichts?",
 	"test.again": "Neuen Test starten",
 	email: "Ein Postfach über IMAP und SMTP.",
-	"email.guide": "Verwenden Sie ein Postfach, das nur Kunden-E-Mails empfängt.\nSchlagen Sie IMAP- und SMTP-Server bei Ihrem Anbieter nach.\nErstellen Sie ein App-Passwort oder, falls nötig, OAuth-Zugangsdaten.",
+	"email.guide": "Verwenden Sie ein Postfach, das nur Kunden-E-Mails empfängt.\nWählen Sie unten Ihren Anbieter.\nErstellen Sie ein App-Passwort oder, falls nötig, OAuth-Zugangsdaten.",
 	whatsapp: "Eine Geschäftsnummer über Metas Cloud API.",
 	"whatsapp.guide": "Erstellen Sie auf developers.facebook.com eine Business-App mit WhatsApp.\nKopieren Sie beide IDs aus WhatsApp > API-Einrichtung und das App-Secret aus den App-Einstellungen.\nLegen Sie im Business-Portfolio einen Systemnutzer an und erzeugen Sie ein dauerhaftes Token zum Senden und Verwalten.",
 	messenger: "Nachrichten an Ihre Facebook-Seite.",
@@ -68,6 +68,17 @@ var e = {
 	x: "Direktnachrichten an Ihr Konto.",
 	"x.guide": "Erstellen Sie in der X Developer Console eine App mit Zugriff auf Direktnachrichten.\nKopieren Sie API-Schlüssel und Secret und erzeugen Sie ein Zugriffstoken mit Secret. Es beginnt mit der Benutzer-ID.\nErlauben Sie im Konto Nachrichtenanfragen von allen.",
 	open: "Ihr eigenes System über signierte Anfragen.",
-	"open.guide": "Geben Sie die URL ein, unter der Ihr System Nachrichten empfängt.\nErzeugen Sie unten ein Secret und hinterlegen Sie es in diesem System."
+	"open.guide": "Geben Sie die URL ein, unter der Ihr System Nachrichten empfängt.\nErzeugen Sie unten ein Secret und hinterlegen Sie es in diesem System.",
+	"mailbox.provider": "E-Mail-Anbieter",
+	"mailbox.gmail": "Gmail (ungetestet)",
+	"mailbox.microsoft": "Microsoft 365 (ungetestet)",
+	"mailbox.other": "Anderer",
+	"mailbox.gmail.help": "Aktivieren Sie im Google-Konto die Bestätigung in zwei Schritten, erstellen Sie ein App-Passwort und geben Sie es unten ein.",
+	"mailbox.microsoft.help": "Registrieren Sie in Microsoft Entra eine App mit den Berechtigungen IMAP.AccessAsApp und SMTP.SendAsApp und geben Sie ihr Zugriff auf das Postfach.",
+	"mailbox.other.help": "Ihr Anbieter nennt seine Server in der Anleitung für Mailprogramme.",
+	"mailbox.tenant": "Verzeichnis-ID (Mandant)",
+	"mailbox.tenant.help": "Sie steht mit der Client-ID auf der Übersichtsseite der App.",
+	"mailbox.share": "Alle E-Mails über dieses Postfach senden",
+	"mailbox.share.help": "Auch Einladungen, Gesprächsprotokolle und Antworten an Kunden, die einen Chat verlassen haben."
 };
 export { e as default };

@@ -1,26 +1,27 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./contact-NewMessage.js","./shared.js","./shared.css"])))=>i.map(i=>d[i]);
-import { $ as e, $t as t, A as n, Ar as r, Cr as i, Dr as a, En as o, F as s, G as c, Gt as l, H as u, I as d, In as f, It as p, K as m, Lt as h, M as g, Mt as _, Or as v, Rn as ee, Sr as te, Tn as ne, Tr as re, Tt as ie, V as ae, Wn as y, Zn as oe, _r as b, _t as se, an as x, ar as ce, br as S, cn as le, cr as ue, dt as de, en as et, er as C, ft as tt, gt as nt, ht as w, k as rt, kn as it, ln as at, lr as ot, lt as st, mn as ct, nn as T, nt as E, on as D, pr as O, pt as lt, q as ut, rr as dt, rt as k, sn as en, st as tn, tr as nn, ur as A, wr as rn, wt as j, xn as M, xr as an, yr as on, zn as sn, zt as cn } from "./shared.js";
-import { C as ln, O as un, a as dn, d as er, f as tr, g as nr, l as rr, m as ir, o as ar, p as or, s as sr, u as cr, w as lr, x as ur } from "./talk.js";
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./contact-NewMessage.js","./shared.js","./shared.css","./talk.js","./talk.css"])))=>i.map(i=>d[i]);
+import { $ as e, Ar as t, Bn as n, Br as r, Ct as i, Dt as a, Er as o, Et as s, Fr as c, Ft as l, Ht as u, In as d, Ir as f, Jt as p, Kt as m, Ln as h, Lr as g, M as _, Mn as v, Mr as y, N as b, Nr as ee, O as te, P as ne, Pr as re, Pt as ie, Qn as ae, Rr as oe, Sr as x, St as se, Tn as ce, Tt as S, Ur as le, Vr as C, X as ue, Xn as de, Yt as et, Z as tt, Zn as nt, _n as rt, _r as it, _t as at, at as ot, bn as st, br as ct, et as w, fn as T, fr as E, ft as D, gn as O, hn as k, hr as lt, j as ut, ln as dt, or as en, ot as A, pr as tn, pt as j, q as nn, qn as rn, qt as an, rr as M, tn as N, un as on, ur as sn, vn as cn, xr as ln, xt as un, yt as dn, z as er } from "./shared.js";
+import { A as tr, C as nr, E as rr, T as ir, c as ar, d as or, f as sr, g as cr, h as lr, l as ur, m as dr, o as ei, p as ti, v as ni } from "./talk.js";
 // src/channels/Badge.tsx
-var dr = new Map([
-	["whatsapp", p],
-	["twilio", l],
-	["smpp", l],
-	["email", _],
-	["telegram", h],
-	["instagram", de]
-]), ei = (e) => dr.get(e) ?? st;
-function ti({ channel: e, ...t }) {
-	let n = e ? ei(D(e)?.kind) : et;
+var ri = new Map([
+	["whatsapp", m],
+	["twilio", N],
+	["smpp", N],
+	["sms", N],
+	["email", u],
+	["telegram", an],
+	["instagram", un]
+]), ii = (e) => ri.get(e) ?? dn;
+function ai({ channel: e, ...t }) {
+	let n = e ? ii(O(e)?.kind ?? e) : on;
 	return T(n, { ...t });
 }
-function ni({ channel: e, bare: t }) {
+function oi({ channel: e, bare: t }) {
 	if (!e) return null;
-	let n = en(e);
+	let n = rt(e);
 	return T("span", {
 		class: "channel-badge",
 		title: n,
-		children: [!t && T(ti, {
+		children: [!t && T(ai, {
 			channel: e,
 			size: "small"
 		}), T("span", {
@@ -31,7 +32,7 @@ function ni({ channel: e, bare: t }) {
 	});
 }
 // src/channels/email.ts
-var ri = "customer.subject", ii = "system.cc", ai = (e) => e.startsWith("unverified:"), oi = (e) => e.replace(/^(unverified:)?(service=.*:)?/, ""), N = {
+var P = "customer.subject", F = "system.cc", si = "staff.email_cc", ci = "system.written_to", I = (e = "") => e.split(/[\s,;<>"]+/).filter((t) => e.includes("<") ? t.includes("@") : t), L = (e) => /^[^@<>()[\]:"*\\]+@[\p{L}\p{N}-]+(\.[\p{L}\p{N}-]+)+$/u.test(e), li = (e) => e.startsWith("unverified:"), ui = (e) => e.replace(/^(unverified:)?(service=.*:)?/, ""), R = {
 	"status.sending": "Sending",
 	"status.retrying": "Not sent yet, retrying",
 	"status.sent": "Sent",
@@ -137,6 +138,22 @@ var ri = "customer.subject", ii = "system.cc", ai = (e) => e.startsWith("unverif
 	"email.by": "By email",
 	"email.unfold": "Show quoted text",
 	"email.fold": "Hide quoted text",
+	"email.writtenTo": "Sent to {address}",
+	"email.addCc": "Add an address",
+	"email.add": "Add {address}",
+	"email.remove": "Remove {address}",
+	"email.badCc": "Cc takes up to ten addresses, such as ann@example.com.",
+	"email.forward": "Forward by email",
+	"email.forwarded": "Forwarded by email",
+	"email.source": "Original conversation",
+	"email.copy": "Latest forward",
+	"redact.forwarded": "Messages were forwarded. Redact the copies separately.",
+	"new.to": "To",
+	"new.subject": "Subject",
+	"new.include": "Messages and files to include",
+	"new.openSubject": "This person already has an open conversation with this subject.",
+	"new.badAddress": "Enter one recipient's address, such as ann@example.com.",
+	"new.badSelection": "Select 1 to 100 messages or files.",
 	"new.address": "Address",
 	"new.name": "Customer's name",
 	"new.optional": "optional",
@@ -158,141 +175,207 @@ var ri = "customer.subject", ii = "system.cc", ai = (e) => e.startsWith("unverif
 	},
 	"block.until": "Blocked until {time}",
 	"block.lift": "Unblock"
-}, P = ot(N, { de: () => ue(() => import("./channels-de.js"), [], import.meta.url) });
+}, z = ln(R, { de: () => ct(() => import("./channels-de.js"), [], import.meta.url) }), di = 10;
+function ea({ outbox: e }, t) {
+	return I(e.value.flatMap(({ frame: e, state: t }) => e.op === "data" && t !== "refused" ? e.set?.["staff.email_cc"] ?? [] : []).at(-1) ?? t["staff.email_cc"]).filter(L);
+}
+function ta({ model: e, data: t }) {
+	let n = ea(e, t), r = [...n, ...I(t[ci])], i = I(t[F]).filter((e) => L(e) && !r.includes(e)), a = (t) => e.thread.post({
+		op: "data",
+		set: { [si]: t.join(", ") }
+	}), o = (e) => {
+		let t = [...new Set([...n, ...I(e.value)])];
+		if (t.length > di || !t.every(L)) return e.setCustomValidity(z("email.badCc"));
+		t.length > n.length && a(t), e.value = "";
+	};
+	return T("fieldset", {
+		class: "email-cc",
+		"aria-label": "Cc",
+		children: [
+			"Cc:",
+			n.map((e) => T("span", {
+				class: "chip",
+				children: [T("bdi", {
+					class: "cut",
+					children: e
+				}), T(D, {
+					bare: !0,
+					small: !0,
+					icon: s,
+					iconLabel: z("email.remove", { address: e }),
+					onClick: () => a(n.filter((t) => t !== e))
+				})]
+			}, e)),
+			i.slice(0, di - n.length).map((e) => T(D, {
+				bare: !0,
+				small: !0,
+				icon: p,
+				onClick: () => a([...n, e]),
+				children: T("span", {
+					class: "cut",
+					children: z("email.add", { address: e })
+				})
+			}, e)),
+			T("input", {
+				inputMode: "email",
+				autocomplete: "off",
+				"aria-label": z("email.addCc"),
+				placeholder: z("email.addCc"),
+				onInput: ({ currentTarget: e }) => e.setCustomValidity(""),
+				onBlur: ({ currentTarget: e }) => o(e),
+				onKeyDown: (e) => {
+					e.key !== "Enter" || e.isComposing || (e.preventDefault(), o(e.currentTarget), e.currentTarget.reportValidity());
+				}
+			})
+		]
+	});
+}
 // src/channels/composer/EmailHeader.tsx
-function si({ channel: e, data: t }) {
-	let n = e?.kind === "email" ? e.address : "", [r, i] = [t[ri], t[ii]];
-	return T("p", {
+function na({ model: e, channel: t, data: n }) {
+	let r = t?.kind === "email" ? t.address : "", [i, a] = [n[P], n[F]], { value: o } = e.events, s = o[0]?.by_staff && !o.some((e) => e.type === "message" && e.email), c = t?.forwarded_from ?? n["system.continues"];
+	return T("div", {
 		class: "channel-status email-header",
 		children: [
-			n && T("span", {
+			r && T("span", {
 				class: "cut",
-				children: P("email.to", { address: A(oi(n)) })
+				children: z("email.to", { address: x(ui(r)) })
 			}),
-			n && r && T("span", {
+			r && i && T("span", {
 				class: "cut",
-				title: r,
-				children: P("email.subject", { subject: `Re: ${A(r)}` })
-			}),
-			ai(n) && T("span", {
-				class: "caution",
-				children: P("email.unverified")
-			}),
-			i && T("span", {
-				class: "caution cut",
 				title: i,
-				children: P("email.cc", { addresses: A(i) })
+				children: z("email.subject", { subject: (s && t?.cc ? "" : "Re: ") + x(i) })
+			}),
+			c && T("a", {
+				href: er({ open: c }),
+				children: z("email.source")
+			}),
+			n["system.forwarded_to"] && T("a", {
+				href: er({ open: n["system.forwarded_to"] }),
+				children: z("email.copy")
+			}),
+			li(r) && T("span", {
+				class: "caution",
+				children: z("email.unverified")
+			}),
+			t?.cc && T(ta, {
+				model: e,
+				data: n
+			}),
+			a && !t?.cc && T("span", {
+				class: "caution cut",
+				title: a,
+				children: z("email.cc", { addresses: x(a) })
 			})
 		]
 	});
 }
 // src/channels/composer/fallback.ts
-var F = (e) => e.filter((e) => e?.trim()).join("\n");
-function I(e, t, n) {
+var B = (e) => e.filter((e) => e?.trim()).join("\n");
+function V(e, t, n) {
 	let r = t?.items[0];
 	if (!t || !r) return null;
 	switch (t.type) {
 		case "quick_replies":
 		case "list":
-		case "time": return ci(t, n) ? null : {
+		case "time": return ra(t, n) ? null : {
 			kind: "menu",
-			text: F([un(e, t), L(t.items)])
+			text: B([tr(e, t), aa(t.items)])
 		};
-		case "cards": return li(t, n) ? null : {
+		case "cards": return ia(t, n) ? null : {
 			kind: "cards",
-			text: ui(un(e, t), t)
+			text: oa(tr(e, t), t)
 		};
-		case "link": return n.link && r.url ? null : R(e, r);
-		case "media": return r.file || di(r.url) && n.files.length > 0 ? null : R(e, r);
+		case "link": return n.link && r.url ? null : sa(e, r);
+		case "media": return r.file || ca(r.url) && n.files.length > 0 ? null : sa(e, r);
 		case "form": return n.forms ? null : {
 			kind: "form",
 			text: e
 		};
 	}
 }
-function ci({ type: e, items: t, multiple: n }, r) {
+function ra({ type: e, items: t, multiple: n }, r) {
 	let i = (e) => e !== null && t.length >= e.min_items && t.length <= e.max_items && (e.multiple || !n);
 	return i(r.quick_replies) || i(r.list) || e === "time" && i(r.time);
 }
-function li({ items: e }, { cards: t }) {
+function ia({ items: e }, { cards: t }) {
 	return !t || e.length < t.min_cards || e.length > t.max_cards ? !1 : e.every(({ actions: e = [] }) => e.length <= t.max_actions);
 }
-function L(e, t = 1) {
-	return F(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
+function aa(e, t = 1) {
+	return B(e.flatMap(({ title: n, text: r, section: i }, a) => [i === e[a - 1]?.section ? void 0 : i, `${t + a}. ${n}${r ? ` - ${r}` : ""}`]));
 }
-function ui(e, { items: t }) {
+function oa(e, { items: t }) {
 	let n = 1;
 	return [e, ...t.map(({ title: e, text: t, image: r, actions: i = [] }) => {
 		let a = i.filter(({ url: e }) => !e), o = i.filter(({ url: e }) => e).map((e) => `${e.title}: ${e.url}`);
-		return n += a.length, F([
+		return n += a.length, B([
 			e,
 			t,
 			r,
 			...o,
-			L(a, n - a.length)
+			aa(a, n - a.length)
 		]);
 	})].filter(Boolean).join("\n\n");
 }
-function R(e, { title: t, text: n, url: r }) {
+function sa(e, { title: t, text: n, url: r }) {
 	return {
 		kind: "link",
-		text: F([e, ...[
+		text: B([e, ...[
 			t,
 			n,
 			r
 		].filter((t) => t && !e.includes(t))])
 	};
 }
-var di = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e);
+var ca = (e = "") => /^[^?#]*\.(jpe?g|png)([?#]|$)/i.test(e);
 // src/channels/composer/limits.ts
-function ea(e, t) {
+function la(e, t) {
 	if (!e) return null;
 	let { window: n, quota: r, opted_out: i } = e;
 	return i ? "optedOut" : n ? !n.closes_at || Date.parse(n.closes_at) <= t ? "window" : r?.left === 0 ? "quota" : n.open ? null : "window" : null;
 }
 // src/channels/composer/markup.ts
-function z(e, t) {
-	return t === "open" ? e : (lr(), ln(e, t === "whatsapp" ? "whatsapp" : "plain"));
+function H(e, t) {
+	return t === "open" ? e : (rr(), ir(e, t === "whatsapp" ? "whatsapp" : "plain"));
 }
 // src/channels/composer/sms.ts
-var ta = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, B = /[\f^{}\\[~\]|€]/, na = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
-function ra(e) {
-	let t = e.normalize("NFC"), n = [...t].find((e) => !ta.test(e) && !B.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => B.test(e)).length);
+var ua = /[\n\r -Z_a-z£¥èéùìòÇØøÅåΔΦΓΛΩΠΨΣΘΞÆæßÉ¤¡ÄÖÑÜ§¿äöñüà]/, da = /[\f^{}\\[~\]|€]/, eo = (e) => Intl.Segmenter ? Array.from(new Intl.Segmenter().segment(e), ({ segment: e }) => e) : [...e];
+function to(e) {
+	let t = e.normalize("NFC"), n = [...t].find((e) => !ua.test(e) && !da.test(e)), [r, i] = n ? [70, 67] : [160, 153], a = (e) => e.length + (n ? 0 : [...e].filter((e) => da.test(e)).length);
 	if (a(t) <= r) return {
 		segments: 1,
 		forcesUcs2: n
 	};
 	let [o, s] = [1, 0];
-	for (let e of na(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
+	for (let e of eo(t).flatMap((e) => a(e) > i ? [...e] : [e])) s + a(e) > i && ([o, s] = [o + 1, 0]), s += a(e);
 	return {
 		segments: o,
 		forcesUcs2: n
 	};
 }
-var V = (e) => e === "twilio" || e === "smpp";
+var U = (e) => e === "twilio" || e === "smpp";
 // src/channels/composer/Hints.tsx
-function ia({ obstacle: e, onTemplate: n }) {
-	let r = e === "optedOut";
+function no({ obstacle: e, onTemplate: t }) {
+	let n = e === "optedOut";
 	return T("div", {
 		class: "channel-notice",
 		role: "status",
 		children: [
-			T(r ? t : w, {}),
-			T("p", { children: r ? P("closed.optedOut") : T(v, { children: [
-				T("b", { children: P(`closed.${e}`) }),
+			T(n ? dt : S, {}),
+			T("p", { children: n ? z("closed.optedOut") : T(C, { children: [
+				T("b", { children: z(`closed.${e}`) }),
 				" ",
-				P(n ? "closed.useTemplate" : "closed.wait")
+				z(t ? "closed.useTemplate" : "closed.wait")
 			] }) }),
-			!r && n && T(E, {
+			!n && t && T(D, {
 				small: !0,
-				onClick: n,
-				children: P("template.choose")
+				onClick: t,
+				children: z("template.choose")
 			})
 		]
 	});
 }
-function aa({ channel: t, text: n, content: r }) {
-	let { window: i, quota: a, kind: o, capabilities: s } = t, c = z(n, o), l = i?.closes_at, u = l && function(e, t) {
+function ro({ channel: e, text: t, content: n }) {
+	let { window: r, quota: i, kind: a, capabilities: o } = e, s = H(t, a), c = r?.closes_at, l = c && function(e, t) {
 		let n = Math.floor((Date.parse(e) - t) / 6e4);
 		return n >= 2880 ? {
 			unit: "days",
@@ -304,77 +387,77 @@ function aa({ channel: t, text: n, content: r }) {
 			unit: "minutes",
 			count: Math.max(1, n)
 		};
-	}(l, e.value);
+	}(c, nn.value);
 	return T("p", {
 		class: "channel-status",
 		children: [
-			l && u && T("span", {
-				class: u.unit === "minutes" ? "running-out" : "",
-				title: C(l),
-				children: P(`window.${u.unit}`, { count: u.count })
+			c && l && T("span", {
+				class: l.unit === "minutes" ? "running-out" : "",
+				title: E(c),
+				children: z(`window.${l.unit}`, { count: l.count })
 			}),
-			a && T("span", {
-				class: a.left <= 1 ? "running-out" : "",
-				children: P("window.quota", a)
+			i && T("span", {
+				class: i.left <= 1 ? "running-out" : "",
+				children: z("window.quota", i)
 			}),
-			V(o) && T(oa, { text: (s && I(c, r, s)?.text) ?? c })
+			U(a) && T(io, { text: (o && V(s, n, o)?.text) ?? s })
 		]
 	});
 }
-function oa({ text: e }) {
+function io({ text: e }) {
 	if (!e.trim()) return null;
-	let { segments: t, forcesUcs2: n } = ra(e.trim());
-	return T(v, { children: [T("span", { children: P("sms.segments", { count: t }) }), n && T("span", { children: P("sms.ucs2", { character: A(function(e) {
+	let { segments: t, forcesUcs2: n } = to(e.trim());
+	return T(C, { children: [T("span", { children: z("sms.segments", { count: t }) }), n && T("span", { children: z("sms.ucs2", { character: x(function(e) {
 		let t = `U+${(e.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 		return /[\p{C}\p{Z}\p{M}]/u.test(e) ? t : `${e} (${t})`;
 	}(n)) }) })] });
 }
-function sa({ channel: e, text: t, content: n, hasFile: r }) {
-	let { capabilities: i, kind: a } = e, o = z(t, a), s = o === t ? null : {
+function ao({ channel: e, text: t, content: n, hasFile: r }) {
+	let { capabilities: i, kind: a } = e, o = H(t, a), s = o === t ? null : {
 		kind: a === "whatsapp" ? "markup" : "plain",
 		text: o
-	}, c = (i && I(o, n, i)) ?? s;
-	return T(v, { children: [c && T("figure", {
+	}, c = (i && V(o, n, i)) ?? s;
+	return T(C, { children: [c && T("figure", {
 		class: "channel-preview",
-		children: [T("figcaption", { children: P(`fallback.${c.kind}`) }), T("p", {
+		children: [T("figcaption", { children: z(`fallback.${c.kind}`) }), T("p", {
 			dir: "auto",
 			tabIndex: 0,
 			children: c.text
 		})]
 	}), r && i?.files.length === 0 && T("p", {
 		class: "channel-status",
-		children: P("fallback.file")
+		children: z("fallback.file")
 	})] });
 }
 // src/channels/composer/template.ts
-var ca = /\{\{\s*(\d+)\s*\}\}/g, la = (e) => Math.max(0, ...Array.from(e.matchAll(ca), ([, e]) => Number(e))), ua = (e, t) => e.replace(ca, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e);
-function da(e, t) {
+var oo = /\{\{\s*(\d+)\s*\}\}/g, so = (e) => Math.max(0, ...Array.from(e.matchAll(oo), ([, e]) => Number(e))), co = (e, t) => e.replace(oo, (e, n) => t[Number(n) - 1]?.trim().replace(/\s+/g, " ") || e);
+function lo(e, t) {
 	let n = e.split(/\{\{\s*nick\s*\}\}/);
 	return n.some((e) => /\{[{%]/.test(e)) ? "" : n.join(t);
 }
 // src/channels/composer/Templates.tsx
-var eo = (e) => ({
+var uo = (e) => ({
 	template: String(e.get("template")),
 	values: e.getAll("value").map(String)
 });
-function to({ templates: e }) {
-	let t = O(""), n = O({}), r = e.find((e) => e.key === t.value) ?? e[0];
+function es({ templates: e }) {
+	let t = o(""), n = o({}), r = e.find((e) => e.key === t.value) ?? e[0];
 	if (!r) return null;
 	let i = (e) => `${r.key} ${e}`, a = r.values.map((e, t) => n.value[i(t)] ?? e);
-	return T(v, { children: [
-		T(k, {
+	return T(C, { children: [
+		T(j, {
 			name: "template",
-			label: P("template.open"),
+			label: z("template.open"),
 			value: r.key,
 			choices: e.map((e) => ({
 				value: e.key,
-				label: `${y(e.key)} (${nn(e.language.replace("_", "-"))})`
+				label: `${M(e.key)} (${tn(e.language.replace("_", "-"))})`
 			})),
 			onChange: ({ currentTarget: e }) => t.value = e.value
 		}),
-		a.map((e, t) => T(k, {
+		a.map((e, t) => T(j, {
 			name: "value",
-			label: P("template.value", { number: t + 1 }),
+			label: z("template.value", { number: t + 1 }),
 			value: e,
 			required: !0,
 			autocomplete: "off",
@@ -385,105 +468,105 @@ function to({ templates: e }) {
 		}, i(t))),
 		T("figure", {
 			class: "channel-preview",
-			children: [T("figcaption", { children: P("template.preview") }), T("p", {
+			children: [T("figcaption", { children: z("template.preview") }), T("p", {
 				dir: "auto",
-				children: ua(r.text, a)
+				children: co(r.text, a)
 			})]
 		})
 	] });
 }
-function no({ templates: e, onSend: t, onClose: n }) {
-	return T(u, {
-		title: P("template.title"),
-		action: P("template.send"),
+function ts({ templates: e, onSend: t, onClose: n }) {
+	return T(A, {
+		title: z("template.title"),
+		action: z("template.send"),
 		onSubmit: (e) => {
-			t(eo(e)), n();
+			t(uo(e)), n();
 		},
 		onClose: n,
-		children: T(to, { templates: e })
+		children: T(es, { templates: e })
 	});
 }
 // src/channels/contact/Block.tsx
-var ro = [
+var ns = [
 	1,
 	7,
 	30,
 	90,
 	365
-], io = 7;
-function ao({ session: e, name: t, isOnChannel: n, revision: r }) {
-	let i = { session: e }, a = d(() => M("GET /v1/sessions/{session}/block", { path: i }), e, r), o = O(!1), { busy: c, error: l, run: f } = s(), p = (e) => f(async () => {
+], rs = 7;
+function is({ session: t, name: r, isOnChannel: i, revision: a }) {
+	let s = { session: t }, c = w(() => v("GET /v1/sessions/{session}/block", { path: s }), t, a), l = o(!1), { busy: u, error: d, run: f } = e(), p = (e) => f(async () => {
 		let t = await e();
-		a.cancel(), a.data.value = t, o.value = !1;
+		c.cancel(), c.data.value = t, l.value = !1;
 	}), m = (e) => () => {
-		l.value = "", o.value = e;
-	}, h = (e) => p(() => it("PUT /v1/sessions/{session}/block", {
-		path: i,
+		d.value = "", l.value = e;
+	}, h = (e) => p(() => n("PUT /v1/sessions/{session}/block", {
+		path: s,
 		body: { for: `${e.get("days")}d` }
-	})), g = () => p(() => it("DELETE /v1/sessions/{session}/block", { path: i }));
-	if (!a.data.value) return null;
-	let { until: _ } = a.data.value;
-	return T(v, { children: [T("div", {
+	})), g = () => p(() => n("DELETE /v1/sessions/{session}/block", { path: s }));
+	if (!c.data.value) return null;
+	let { until: _ } = c.data.value;
+	return T(C, { children: [T("div", {
 		class: _ ? "block-control blocked" : "block-control",
 		children: [_ && T("span", {
 			class: "grow",
-			title: C(_),
-			children: P("block.until", { time: oe(_) })
-		}), T(E, {
+			title: E(_),
+			children: z("block.until", { time: sn(_) })
+		}), T(D, {
 			small: !0,
 			..._ ? {} : {
 				bare: !0,
-				icon: tn
+				icon: at
 			},
 			onClick: _ ? g : m(!0),
-			children: P(_ ? "block.lift" : "block.open")
+			children: z(_ ? "block.lift" : "block.open")
 		})]
-	}), o.value ? T(u, {
-		title: P("block.title", { name: A(t) }),
-		action: P("block.open"),
-		disabled: c.value,
-		error: l.value,
+	}), l.value ? T(A, {
+		title: z("block.title", { name: x(r) }),
+		action: z("block.open"),
+		disabled: u.value,
+		error: d.value,
 		onSubmit: h,
 		onClose: m(!1),
-		children: [T("p", { children: P(n ? "block.channel" : "block.web") }), T(oo, {})]
-	}) : T(ae, { text: l.value })] });
+		children: [T("p", { children: z(i ? "block.channel" : "block.web") }), T(as, {})]
+	}) : T(ot, { text: d.value })] });
 }
-function oo() {
-	let e = O(String(io));
-	return T(k, {
+function as() {
+	let e = o(String(rs));
+	return T(j, {
 		name: "days",
-		label: P("block.for"),
+		label: z("block.for"),
 		value: e.value,
-		choices: ro.map((e) => ({
+		choices: ns.map((e) => ({
 			value: String(e),
-			label: P("block.days", { count: e })
+			label: z("block.days", { count: e })
 		})),
 		onChange: ({ currentTarget: t }) => e.value = t.value
 	});
 }
 // src/channels/contact/recipient.ts
-var H = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, so = (e = [], t) => e.filter((e) => e.can_start || H(e, t));
-function co(e, t) {
-	let n = t.identifiers.filter(({ kind: e }) => e === "phone");
-	return H(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
+var W = ({ channel: e }, { identifiers: t }) => t.find(({ kind: t, scope: n }) => t === "channel" && n === e)?.value, os = ({ kind: e, can_start: t }) => e === "email" && t, ss = (e = [], t) => e.filter((e) => t.forward ? os(e) : e.can_start || W(e, t));
+function cs(e, t) {
+	let n = t.identifiers.filter(({ kind: t }) => t === (e.kind === "email" ? "email" : "phone"));
+	return W(e, t) ?? (n.find(({ verified: e }) => e) ?? n[0])?.value ?? "";
 }
-var U = ({ kind: e }) => e === "whatsapp" || V(e), lo = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => U(e) && co(e, t)) ?? e.find((e) => H(e, t)) ?? e.find(U) ?? e[0];
+var G = ({ kind: e }) => e === "whatsapp" || U(e), ls = (e, t) => e.find(({ channel: e }) => e === t.channel) ?? e.find((e) => G(e) && cs(e, t)) ?? e.find((e) => W(e, t)) ?? e.find(G) ?? e[0];
 // src/channels/contact/NewMessageButton.tsx
-function uo({ recipient: e, onOpen: t }) {
-	return !at() || so(le.value?.channels, e).length === 0 ? null : T(E, {
+function us({ recipient: e, onOpen: t }) {
+	return !st() || ss(cn.value?.channels, e).length === 0 ? null : T(D, {
 		small: !0,
-		icon: st,
+		icon: dn,
 		onClick: () => t(e),
-		children: P("new.title")
+		children: z("new.title")
 	});
 }
 // src/channels/deferred.ts
-var es = g(async () => (await ue(async () => {
+var ds = ue(async () => (await ct(async () => {
 	let { NewMessageDialog: e } = await import("./contact-NewMessage.js");
 	return { NewMessageDialog: e };
-}, __vite__mapDeps([0,1,2]), import.meta.url)).NewMessageDialog);
+}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).NewMessageDialog);
 // src/channels/redaction/ranges.ts
-function ts(e, { from: t, to: n }) {
+function ec(e, { from: t, to: n }) {
 	if (t >= n) return [];
 	let r = (e.codePointAt(t - 1) ?? 0) > 65535;
 	return [{
@@ -491,12 +574,12 @@ function ts(e, { from: t, to: n }) {
 		end: [...e.slice(0, n)].length
 	}];
 }
-function ns(e, t) {
+function tc(e, t) {
 	if (!t?.text) return {
 		from: 0,
 		to: 0
 	};
-	let { before: n, text: r } = t, i = rs(n + r, r).length - 1, a = rs(e, r)[i];
+	let { before: n, text: r } = t, i = nc(n + r, r).length - 1, a = nc(e, r)[i];
 	return a === void 0 ? {
 		from: 0,
 		to: 0
@@ -505,14 +588,14 @@ function ns(e, t) {
 		to: a + r.length
 	};
 }
-function rs(e, t) {
+function nc(e, t) {
 	let n = [];
 	for (let r = e.indexOf(t); r >= 0; r = e.indexOf(t, r + 1)) n.push(r);
 	return n;
 }
 // src/channels/redaction/RedactDialog.tsx
-var is = on(0), as = (e) => e instanceof rt && at() && (o.value || ne.value);
-function os(e, t = "") {
+var rc = y(0), ic = (e) => e instanceof ut && st() && (h.value || d.value);
+function ac(e, t = "") {
 	let n = getSelection();
 	if (!n?.rangeCount) return null;
 	let r = n.getRangeAt(0), i = [...e?.querySelectorAll(".message .text") ?? []].find((e) => e.contains(r.commonAncestorContainer));
@@ -523,14 +606,14 @@ function os(e, t = "") {
 		text: r.toString()
 	};
 }
-async function ss(e, { versions: t, field: n }, r) {
+async function oc(e, { versions: t, field: n }, r) {
 	let i = n ? { field: n } : {};
 	for (let n of t) {
 		let a = n === t.at(-1) ? r : [], o = {
 			session: e.session,
 			seq: n
 		};
-		await M("POST /v1/sessions/{session}/messages/{seq}/redact", {
+		await v("POST /v1/sessions/{session}/messages/{seq}/redact", {
 			path: o,
 			body: a.length ? {
 				...i,
@@ -540,34 +623,34 @@ async function ss(e, { versions: t, field: n }, r) {
 			...i,
 			of: n,
 			ranges: a
-		}), is.value += 1;
+		}), rc.value += 1;
 	}
 }
-function cs({ model: e, message: t, onClose: n }) {
-	let { versions: r, text: a, selected: o } = t, c = re(), l = i(null), d = O(ns(a, o)), { busy: f, error: p, run: m } = s(), h = a.replaceAll("\r", " ");
-	rn(() => {
-		l.current?.focus(), l.current?.setSelectionRange(d.peek().from, d.peek().to);
+function sc({ model: t, message: n, onClose: r }) {
+	let { versions: i, text: a, selected: s } = n, c = oe(), l = f(null), u = o(tc(a, s)), { busy: d, error: p, run: m } = e(), h = a.replaceAll("\r", " ");
+	g(() => {
+		l.current?.focus(), l.current?.setSelectionRange(u.peek().from, u.peek().to);
 	}, []);
-	let g = ({ currentTarget: e }) => {
-		d.value = {
+	let _ = ({ currentTarget: e }) => {
+		u.value = {
 			from: e.selectionStart,
 			to: e.selectionEnd
 		};
-	}, _ = ts(a, d.value);
-	return T(u, {
-		title: P(t.field ? "redact.titleField" : "redact.title"),
-		action: P(_.length ? "redact.selection" : t.field ? "redact.wholeField" : "redact.whole"),
-		disabled: f.value,
+	}, v = t.events.value.some((e) => e.type === "data" && e.set["system.forwarded_to"]), y = ec(a, u.value);
+	return T(A, {
+		title: z(n.field ? "redact.titleField" : "redact.title"),
+		action: z(y.length ? "redact.selection" : n.field ? "redact.wholeField" : "redact.whole"),
+		disabled: d.value,
 		error: p.value,
-		onSubmit: () => void m(() => ss(e, t, _).then(n)),
-		onClose: n,
+		onSubmit: () => void m(() => oc(t, n, y).then(r)),
+		onClose: r,
 		children: [
 			T("div", {
 				class: "labelled",
 				children: [T("label", {
 					class: "label",
 					for: c,
-					children: P("redact.select")
+					children: z("redact.select")
 				}), T("textarea", {
 					id: c,
 					ref: l,
@@ -580,32 +663,33 @@ function cs({ model: e, message: t, onClose: n }) {
 					value: h,
 					onBeforeInput: (e) => e.preventDefault(),
 					onInput: ({ currentTarget: e }) => e.value = h,
-					onSelect: g,
-					onKeyUp: g,
-					onClick: g
+					onSelect: _,
+					onKeyUp: _,
+					onClick: _
 				})]
 			}),
 			T("div", {
 				class: "labelled",
 				children: [T("span", {
 					class: "label",
-					children: P("redact.result")
+					children: z("redact.result")
 				}), T("p", {
 					class: "redacted-preview",
 					dir: "auto",
-					children: ut(a, _)
+					children: ae(a, y)
 				})]
 			}),
-			r.length > 1 && !t.field && T("p", { children: P("redact.versions") }),
+			i.length > 1 && !n.field && T("p", { children: z("redact.versions") }),
+			v && T("p", { children: z("redact.forwarded") }),
 			T("p", {
 				class: "soft",
-				children: P("redact.warning")
+				children: z("redact.warning")
 			})
 		]
 	});
 }
 // src/channels/redaction/targets.ts
-function ls(e, t, { edits: n = [], caption: r, file: i } = {}) {
+function cc(e, t, { edits: n = [], caption: r, file: i } = {}) {
 	let a = (t, n) => n ? {
 		versions: [e.seq],
 		text: n,
@@ -623,7 +707,7 @@ function ls(e, t, { edits: n = [], caption: r, file: i } = {}) {
 		field: "name"
 	} : a("name", e.name) : e.type === "notice" ? e.kind === "url" ? a("url", e.url) : e.kind === "file" ? a("name", e.name) : null : null : null;
 }
-function us(e) {
+function lc(e) {
 	let t = (e, t, n = {}) => Object.entries(n).map(([n, r]) => ({
 		versions: [e],
 		text: r,
@@ -631,26 +715,26 @@ function us(e) {
 	}));
 	return e.flatMap((e) => {
 		let { seq: n } = e;
-		return e.type === "created" ? [...t(n, "contact.", e.contact), ...t(n, "data.", e.data)] : e.type === "joined" && e.party.role === "customer" ? t(n, "", { nick: e.party.nick }) : e.type === "notice" && e.kind === "nick" ? t(n, "", { nick: e.nick }) : e.type === "data" ? t(n, "data.", e.set) : [];
+		return e.type === "created" ? [...t(n, "contact.", e.contact), ...t(n, "data.", e.data)] : e.type === "joined" && e.party.role === "customer" ? t(n, "", { nick: e.party.nick }) : e.type === "notice" && e.kind === "nick" ? t(n, "", { nick: e.nick }) : "cc" in e && e.cc ? t(n, "", { cc: e.cc.join(", ") }) : e.type === "data" ? t(n, "data.", e.set) : [];
 	}).filter(({ text: e }) => /[^*]/.test(e));
 }
 // src/channels/redaction/RedactDataMenu.tsx
-function ds({ model: e }) {
-	let t = O(null);
-	if (!as(e) || !x()) return null;
-	let r = us(e.events.value);
-	return T(v, { children: [r.length > 0 && T(n, {
-		label: P("redact.data"),
-		icon: j,
+function uc({ model: e }) {
+	let t = o(null);
+	if (!ic(e) || !k()) return null;
+	let n = lc(e.events.value);
+	return T(C, { children: [n.length > 0 && T(te, {
+		label: z("redact.data"),
+		icon: ie,
 		children: T("div", {
 			class: "redact-values",
-			children: r.map((e) => T(E, {
+			children: n.map((e) => T(D, {
 				bare: !0,
 				onClick: () => t.value = e,
 				children: T("span", {
 					class: "cut",
 					children: [
-						e.field === "nick" ? P("new.name") : rr(e.field.replace(/^\w+\./, "")),
+						e.field === "nick" ? z("new.name") : or(e.field.replace(/^\w+\./, "")),
 						":",
 						" ",
 						T("bdi", { children: e.text })
@@ -658,7 +742,7 @@ function ds({ model: e }) {
 				})
 			}, `${e.versions} ${e.field}`))
 		})
-	}), t.value && T(cs, {
+	}), t.value && T(sc, {
 		model: e,
 		message: {
 			...t.value,
@@ -668,19 +752,25 @@ function ds({ model: e }) {
 	})] });
 }
 // src/channels/session.ts
-var ec = ([e]) => e?.type === "created" && e.channel || "", W = (e) => M("GET /v1/sessions/{session}/channel", { path: { session: e } }), tc = [
+var K = ([e]) => e?.type === "created" && e.channel || "", q = (e) => v("GET /v1/sessions/{session}/channel", { path: { session: e } }), dc = [
 	"attachment_pending",
 	"reaction",
 	"opt_out_changed",
 	"resend_requested"
-];
-function nc({ session: e, events: t, outbox: n }) {
-	let r = ec(t.value), i = t.value.findLast((e) => c(e) !== null || tc.includes(e.type)), a = n.value.findLast(({ state: e }) => e === "refused"), o = r && `${i?.seq} ${a?.n}`;
-	return d(async () => r ? W(e) : null, `${e} ${r}`, o).data.value;
+], el = new WeakMap();
+function tl(e) {
+	let { session: t, events: n, outbox: i } = e, a = el.get(e) ?? new tt(() => q(t));
+	el.set(e, a);
+	let o = K(n.value), s = n.value.findLast((e) => b(e) !== null || dc.includes(e.type)), c = i.value.findLast(({ state: e }) => e === "refused"), l = o !== "" && !a.data.value && !a.problem.value, u = f("");
+	return o && !(l && u.current) && (u.current = `${s?.seq} ${c?.n}`), r(() => (o && a.load(), () => a.cancel()), [
+		a,
+		o,
+		u.current
+	]), l ? void 0 : a.data.value;
 }
-var rc = (t) => S(() => b(() => ea(t, e.value)), [t]).value;
+var nl = (e) => ee(() => t(() => la(e, nn.value)), [e]).value;
 // src/channels/timeline/amendments.ts
-function ic(e) {
+function rl(e) {
 	let t = new Map(), n = new Map(), r = (e, t) => n.set(e, {
 		...n.get(e),
 		...t
@@ -704,28 +794,28 @@ function ic(e) {
 			seq: e,
 			at: t.get(e)?.at ?? o.at
 		});
-	} else o.type === "reaction" ? r(a(o.of), { reactions: ac(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
+	} else o.type === "reaction" ? r(a(o.of), { reactions: il(n.get(a(o.of)), o) }) : o.type === "attachment_failed" ? r(o.of, { failure: o.why }) : o.type === "notice" && o.kind === "file" && o.attachment !== void 0 ? (i.set(o.seq, o.attachment), r(o.attachment, { file: o })) : (o.type === "file_gone" && r(a(o.of), { isGone: !0 }), t.set(o.seq, o));
 	return {
 		events: [...t.values()].sort((e, t) => e.seq - t.seq),
 		bySeq: t,
 		amendments: n
 	};
 }
-function ac(e, { by: t, emoji: n }) {
+function il(e, { by: t, emoji: n }) {
 	let r = new Map(e?.reactions);
 	return n ? r.set(t, n) : r.delete(t), r;
 }
 // src/channels/timeline/delivery.ts
-var G = [
+var J = [
 	void 0,
 	"sent",
 	"delivered",
 	"read"
-], K = (e, t) => e && G.indexOf(e) > G.indexOf(t) ? e : t;
-function oc(e) {
+], Y = (e, t) => e && J.indexOf(e) > J.indexOf(t) ? e : t;
+function al(e) {
 	let t = new Map(), n;
 	for (let r of e) {
-		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (sc(r, n.party) && t.set(r.seq, {
+		if (r.type === "delivery_target_added" && r.kind === "channel" && (n = r), !n || (ol(r, n.party) && t.set(r.seq, {
 			status: "sending",
 			position: r.seq
 		}), !("target" in r && "of" in r) || r.target !== n.target)) continue;
@@ -733,22 +823,22 @@ function oc(e) {
 		r.type === "resend_requested" && t.set(r.of, {
 			status: "sending",
 			position: r.seq
-		}), r.type === "delivery_recorded" && e && t.set(r.of, cc(e, r)), r.type === "delivery_status" && lc(t, r);
+		}), r.type === "delivery_recorded" && e && t.set(r.of, sl(e, r)), r.type === "delivery_status" && cl(t, r);
 	}
 	let r = [...t.values()].find(({ status: e }) => e === "retrying");
 	for (let e of t.values()) r && e.status === "sending" && e.position > r.position && (e.isBlocked = !0);
 	return t;
 }
-function sc(e, t) {
+function ol(e, t) {
 	let n = e.type === "message" || e.type === "notice" && (e.kind === "url" || e.kind === "file"), r = "external" in e && e.external || "attachment" in e && e.attachment !== void 0, i = typeof e.audience == "object" ? e.audience.only === t : e.audience === "all";
 	return n && i && !r && e.by !== t;
 }
-function cc(e, t) {
+function sl(e, t) {
 	let { outcome: n, more: r, reason: i, code: a } = t, o = {
 		...e,
 		duplicated: e.duplicated || t.possibly_duplicated,
 		fallback: e.fallback || t.fallback
-	}, s = n === "sent" ? K(e.reached, "sent") : e.reached;
+	}, s = n === "sent" ? Y(e.reached, "sent") : e.reached;
 	if (e.status === "failed") return {
 		...o,
 		reached: s
@@ -760,7 +850,7 @@ function cc(e, t) {
 		reason: "timeout"
 	};
 	let l = {
-		sent: r ? "sending" : K(s, "sent"),
+		sent: r ? "sending" : Y(s, "sent"),
 		unknown: "sending",
 		retrying: "retrying",
 		failed: "failed",
@@ -774,7 +864,7 @@ function cc(e, t) {
 		code: a
 	};
 }
-function lc(e, t) {
+function cl(e, t) {
 	let { of: n, status: r, reason: i, code: a } = t, o = e.get(n);
 	if (o) {
 		if (r === "failed") e.set(n, {
@@ -783,12 +873,12 @@ function lc(e, t) {
 			reason: i,
 			code: a
 		});
-		else if (e.set(n, uc(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, uc(n, r));
+		else if (e.set(n, ll(o, r)), t.up_to) for (let [t, n] of e) n.position < o.position && (n.status === "sent" || n.status === "delivered") && e.set(t, ll(n, r));
 	}
 }
-function uc(e, t) {
-	let n = K(e.reached, t);
-	return (e.status === "failed" || e.status === "skipped" ? !e.reached : G.some((t) => t === e.status)) ? {
+function ll(e, t) {
+	let n = Y(e.reached, t);
+	return (e.status === "failed" || e.status === "skipped" ? !e.reached : J.some((t) => t === e.status)) ? {
 		...e,
 		status: n,
 		reached: n,
@@ -800,21 +890,21 @@ function uc(e, t) {
 	};
 }
 // src/channels/timeline/view.ts
-var dc = new WeakMap();
-function q(e) {
-	let t = dc.get(e) ?? b(() => {
+var ul = new WeakMap();
+function X(e) {
+	let n = ul.get(e) ?? t(() => {
 		let { value: t } = e.events, n = t[0]?.type === "created" ? t[0].service : "";
 		return {
-			...ic(t),
-			channel: ec(t),
+			...rl(t),
+			channel: K(t),
 			service: n,
-			deliveries: oc(t)
+			deliveries: al(t)
 		};
 	});
-	return dc.set(e, t), t;
+	return ul.set(e, n), n;
 }
 // src/channels/timeline/describe.ts
-var el = [
+var dl = [
 	"referral_title",
 	"referral_text",
 	"referral_ref",
@@ -823,22 +913,25 @@ var el = [
 	"referral_type",
 	"referral_id"
 ];
-function tl(e, t) {
+function eu(e, t) {
 	switch (e.type) {
-		case "message_deleted": return P("message.unsent");
-		case "attachment_pending": return e.name || P("file.unnamed");
+		case "message_deleted": return z("message.unsent");
+		case "attachment_pending": return e.name || z("file.unnamed");
 		case "data": {
-			let n = e.set[ii];
-			if (n) return `Cc: ${A(n)}`;
-			let r = e.set[ri];
-			if (r && D(q(t).peek().channel)?.kind === "email") return P("email.subject", { subject: A(r) });
-			let i = el.flatMap((t) => e.set[`system.${t}`] ?? []).slice(0, 2);
-			return i.length > 0 ? P("event.entry", { entry: i.map(A).join(" · ") }) : void 0;
+			let n = e.set[F];
+			if (n) return `Cc: ${x(n)}`;
+			if (e.set["system.forwarded_to"]) return z("email.forwarded");
+			if (e.set["system.written_to"]) return z("email.writtenTo", { address: x(e.set[ci]) });
+			if ("staff.email_cc" in e.set || e.removed?.includes("staff.email_cc")) return null;
+			let r = e.set[P];
+			if (r && O(X(t).peek().channel)?.kind === "email") return z("email.subject", { subject: x(r) });
+			let i = dl.flatMap((t) => e.set[`system.${t}`] ?? []).slice(0, 2);
+			return i.length > 0 ? z("event.entry", { entry: i.map(x).join(" · ") }) : void 0;
 		}
-		case "opt_out_changed": return P(e.opted_out ? "event.optedOut" : "event.optedIn");
+		case "opt_out_changed": return z(e.opted_out ? "event.optedOut" : "event.optedIn");
 		case "delivery_recorded": {
 			let n = t.events.peek().find((t) => t.type === "delivery_target_added" && t.target === e.target);
-			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? P("event.emailed") : e.outcome === "retrying" ? P("event.emailDelayed") : e.reason === "unreachable" ? P("event.emailBounced") : e.outcome === "failed" ? P("event.emailFailed") : null;
+			return n?.type !== "delivery_target_added" || n.kind !== "email" ? null : e.outcome === "sent" ? z("event.emailed") : e.outcome === "retrying" ? z("event.emailDelayed") : e.reason === "unreachable" ? z("event.emailBounced") : e.outcome === "failed" ? z("event.emailFailed") : null;
 		}
 		case "attachment_failed":
 		case "delivery_status":
@@ -852,30 +945,30 @@ function tl(e, t) {
 		default: e.type;
 	}
 }
-var nl = new Map([
+var tu = new Map([
 	["whatsapp", "WhatsApp"],
 	["messenger", "Messenger"],
 	["instagram", "Instagram"],
 	["x", "X"]
 ]);
-function J(e, t) {
+function Z(e, t) {
 	if (!("external" in e && e.external)) return ar(e, t);
-	let n = nl.get(D(q(t).peek().channel)?.kind);
-	return n ? P("message.fromApp", { app: n }) : P("message.fromOtherApp");
+	let n = tu.get(O(X(t).peek().channel)?.kind);
+	return n ? z("message.fromApp", { app: n }) : z("message.fromOtherApp");
 }
 // src/channels/timeline/quoted.ts
-var rl = 16, Y = new Map();
-function il(e, t) {
-	let n = `${e} ${t}`, r = Y.get(n) ?? dn(e, t).finally(() => Y.delete(n));
-	return Y.set(n, r), r;
+var nu = 16, Q = new Map();
+function ru(e, t) {
+	let n = `${e} ${t}`, r = Q.get(n) ?? ei(e, t).finally(() => Q.delete(n));
+	return Q.set(n, r), r;
 }
-async function al(e, t) {
-	let n = e.files?.through || (o.peek() ? "" : e.session);
-	for (let r = e, i = 0; i < rl; i += 1) {
+async function iu(e, t) {
+	let n = e.files?.through || (h.peek() ? "" : e.session);
+	for (let r = e, i = 0; i < nu; i += 1) {
 		let [e] = r.events.peek(), i = e?.type === "created" && e.reopens;
 		if (!i) break;
-		r = await il(i, n).catch((e) => {
-			if (n && e instanceof f && !e.retryable) return il(i, "");
+		r = await ru(i, n).catch((e) => {
+			if (n && e instanceof de && !e.retryable) return ru(i, "");
 			throw e;
 		});
 		let a = r.events.peek().find((e) => e.id === t);
@@ -887,68 +980,68 @@ async function al(e, t) {
 	return null;
 }
 // src/channels/timeline/Quote.tsx
-function X({ model: e, seq: t }) {
-	let { bySeq: n, amendments: r } = q(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
+function $({ model: e, seq: t }) {
+	let { bySeq: n, amendments: r } = X(e).value, i = n.get(t), a = i?.type === "attachment_pending" ? r.get(t)?.file ?? i : i, o = e.party(i?.by);
 	return T("blockquote", {
 		class: "quote",
 		children: [
 			T("span", {
 				class: "unseen",
-				children: [P("quote.label"), " "]
+				children: [z("quote.label"), " "]
 			}),
-			o?.nick && T("b", { children: nr(o) }),
+			o?.nick && T("b", { children: ni(o) }),
 			T("span", {
 				class: "cut",
 				dir: "auto",
-				children: (a && (c(a) ?? tl(a, e))) ?? P("quote.missing")
+				children: (a && (b(a) ?? eu(a, e))) ?? z("quote.missing")
 			})
 		]
 	});
 }
-function ol({ model: e, id: t }) {
-	let { data: n } = d(() => al(e, t), `${e.session} ${t}`);
-	return T(X, { ...n.value ?? {
+function au({ model: e, id: t }) {
+	let { data: n } = w(() => iu(e, t), `${e.session} ${t}`);
+	return T($, { ...n.value ?? {
 		model: e,
 		seq: 0
 	} });
 }
 // src/channels/timeline/Files.tsx
-function sl({ event: e, failure: t }) {
-	let n = t && (`file.failed.${t}` in N ? t : "unavailable");
-	return T(v, { children: [T("p", {
+function ou({ event: e, failure: t }) {
+	let n = t && (`file.failed.${t}` in R ? t : "unavailable");
+	return T(C, { children: [T("p", {
 		class: "row",
 		children: [
-			T(ie, { size: "large" }),
+			T(l, { size: "large" }),
 			T("span", {
 				class: "cut",
 				dir: "auto",
-				children: e.name || P("file.unnamed")
+				children: e.name || z("file.unnamed")
 			}),
 			e.bytes !== void 0 && T("span", {
 				class: "soft",
-				children: ce(e.bytes)
+				children: it(e.bytes)
 			})
 		]
 	}), T("p", {
 		class: `small-text ${n ? "trouble" : "soft"}`,
-		children: P(n ? `file.failed.${n}` : "file.pending")
+		children: z(n ? `file.failed.${n}` : "file.pending")
 	})] });
 }
-function cl({ model: e, seq: t, name: n }) {
-	let r = O(""), o = O(!1), s = i(null), c = (n) => e.files?.link(t, n).then((e) => r.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => r.value = "");
-	return a(() => void c(!1), [t]), o.value ? T("p", {
+function su({ model: e, seq: t, name: n }) {
+	let i = o(""), a = o(!1), s = f(null), c = (n) => e.files?.link(t, n).then((e) => i.value = e.playable ? `${e.url}${n ? `#${Date.now()}` : ""}` : "", () => i.value = "");
+	return r(() => void c(!1), [t]), a.value ? T("p", {
 		class: "small-text soft",
-		children: P("file.unplayable")
-	}) : r.value ? T("audio", {
+		children: z("file.unplayable")
+	}) : i.value ? T("audio", {
 		controls: !0,
 		preload: "metadata",
-		src: r.value,
+		src: i.value,
 		"aria-label": n,
 		onError: ({ currentTarget: e }) => {
-			o.value = s.current !== null, s.current = {
+			a.value = s.current !== null, s.current = {
 				time: e.currentTime,
 				wasPlaying: !e.paused
-			}, o.value || c(!0);
+			}, a.value || c(!0);
 		},
 		onLoadedData: ({ currentTarget: e }) => {
 			let t = s.current;
@@ -957,8 +1050,8 @@ function cl({ model: e, seq: t, name: n }) {
 	}) : null;
 }
 // src/channels/timeline/Fold.tsx
-var ll = (e) => m(e) !== e.text, ul = (e) => e.type === "message" && e.new_text ? [...e.text].slice(0, e.new_text.start).join("") : "";
-function dl(e) {
+var cu = (e) => ne(e) !== e.text, lu = (e) => e.type === "message" && e.new_text ? [...e.text].slice(0, e.new_text.start).join("") : "";
+function uu(e) {
 	if (e.kind !== "message" || e.event.type !== "message") return e;
 	let { new_text: t, ...n } = e.event;
 	return {
@@ -966,169 +1059,185 @@ function dl(e) {
 		event: n
 	};
 }
-function eu({ isUnfolded: e }) {
-	return T(E, {
+function du({ isUnfolded: e }) {
+	return T(D, {
 		bare: !0,
 		small: !0,
 		class: "quote-toggle",
 		"aria-expanded": e.value,
 		onClick: () => e.value = !e.value,
-		children: P(e.value ? "email.fold" : "email.unfold")
+		children: z(e.value ? "email.fold" : "email.unfold")
 	});
 }
 // src/channels/timeline/Status.tsx
-var tu = {
-	sending: w,
-	retrying: w,
-	sent: tt,
-	delivered: lt,
-	read: lt,
-	skipped: nt,
-	failed: t
+var ed = {
+	sending: S,
+	retrying: S,
+	sent: se,
+	delivered: i,
+	read: i,
+	skipped: s,
+	failed: dt
 };
-function nu({ delivery: e, lacksReceipts: t, hasSendDelay: n, onResend: r, onCancel: i }) {
-	let { status: a, reached: o, reason: s, code: c, duplicated: l, fallback: u, isBlocked: d } = e, f = tu[a], p = a === "sent" && t, m = a === "failed", h = s && `reason.${s}` in N ? P(`reason.${s}`) : "";
-	return T(v, { children: [
-		u && T("span", { children: P("status.fallback") }),
-		l && o && T("span", { children: [
-			T(se, { size: "small" }),
+function td({ delivery: e, lacksReceipts: t, hasSendDelay: n, onResend: r, onCancel: i }) {
+	let { status: o, reached: s, reason: c, code: l, duplicated: u, fallback: d, isBlocked: f } = e, p = ed[o], m = o === "sent" && t, h = o === "failed", g = c && `reason.${c}` in R ? z(`reason.${c}`) : "";
+	return T(C, { children: [
+		d && T("span", { children: z("status.fallback") }),
+		u && s && T("span", { children: [
+			T(a, { size: "small" }),
 			" ",
-			P("status.duplicated")
+			z("status.duplicated")
 		] }),
-		m && o && o !== "sent" && T("span", { children: P(`status.${o}`) }),
+		h && s && s !== "sent" && T("span", { children: z(`status.${s}`) }),
 		T("span", {
-			class: `delivery ${a}`,
-			title: p ? P("status.final") : c && P("status.code", { code: c }),
+			class: `delivery ${o}`,
+			title: m ? z("status.final") : l && z("status.code", { code: l }),
 			children: [
-				T(f, { size: "small" }),
+				T(p, { size: "small" }),
 				" ",
-				P(`status.${a}`),
-				h && `${a === "retrying" ? "." : ":"} ${h}`,
-				p && T("span", {
+				z(`status.${o}`),
+				g && `${o === "retrying" ? "." : ":"} ${g}`,
+				m && T("span", {
 					class: "unseen",
-					children: [". ", P("status.final")]
+					children: [". ", z("status.final")]
 				})
 			]
 		}),
-		m && r && T(E, {
+		h && r && T(D, {
 			small: !0,
 			onClick: r,
-			children: P("status.resend")
+			children: z("status.resend")
 		}),
-		(a === "retrying" || d || n && a === "sending") && i && T(E, {
+		(o === "retrying" || f || n && o === "sending") && i && T(D, {
 			small: !0,
 			onClick: i,
-			children: P("status.cancel")
+			children: z("status.cancel")
 		})
 	] });
 }
 // src/channels/timeline/Entry.tsx
-var ru = r({});
-function iu(e) {
-	let { row: t, model: n } = e, r = te(ru), i = O(!1), a = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
-	if (!("event" in t) || t.kind === "line" && !a && !(r.onRedact && ls(t.event, x()))) return T(or, { ...e });
-	let { event: o } = t, { amendments: s, deliveries: c, channel: l } = q(n).value, u = o.type === "message_deleted", d = !u && s.get(o.seq) || {}, f = c.get(o.seq), p = n.party(o.by)?.role === "customer" && !("external" in o && o.external), m = t.kind === "file" ? t.event : d.file, h = l !== "" && o.audience === "all", g = o.type === "message" && ll(o), _ = [
+var nd = le({});
+function rd(e) {
+	let { row: t, model: n } = e, r = c(nd), i = o(!1);
+	if (t.kind === "line" && t.folded) return T(id, {
+		...e,
+		rows: t.folded
+	});
+	let a = t.kind === "line" && (t.event.type === "attachment_pending" || t.event.type === "message_deleted");
+	if (!("event" in t) || t.kind === "line" && !a && !(r.onRedact && cc(t.event, k()))) return T(lr, { ...e });
+	let { event: s } = t, { amendments: l, deliveries: u, channel: d } = X(n).value, f = s.type === "message_deleted", p = !f && l.get(s.seq) || {}, m = u.get(s.seq), h = n.party(s.by)?.role === "customer" && !("external" in s && s.external), g = t.kind === "file" ? t.event : p.file, _ = d !== "" && s.audience === "all", v = "cc" in s ? s.cc : void 0, y = s.type === "message" && cu(s), b = [
 		"entry",
-		p ? "inbound" : "outbound",
-		h && "on-channel",
-		d.isRetracted && "retracted"
+		h ? "inbound" : "outbound",
+		_ && "on-channel",
+		p.isRetracted && "retracted"
 	];
 	return T("div", {
-		class: _.filter(Boolean).join(" "),
-		"data-status": f?.status,
+		class: b.filter(Boolean).join(" "),
+		"data-status": m?.status,
 		children: [
-			"reply_to" in o && o.reply_to !== void 0 && T(X, {
+			"reply_to" in s && s.reply_to !== void 0 && T($, {
 				model: n,
-				seq: o.reply_to
+				seq: s.reply_to
 			}),
-			"reply_to_id" in o && o.reply_to_id && T(ol, {
+			"reply_to_id" in s && s.reply_to_id && T(au, {
 				model: n,
-				id: o.reply_to_id
+				id: s.reply_to_id
 			}),
 			T("div", {
 				class: "entry-row",
 				children: [
-					m ? T(au, {
-						file: m,
+					g ? T(od, {
+						file: g,
 						model: n,
-						isGone: d.isGone === !0
-					}) : a ? T(su, {
-						event: o,
+						isGone: p.isGone === !0
+					}) : a ? T(cd, {
+						event: s,
 						model: n,
-						amendment: d
-					}) : T(or, {
+						amendment: p
+					}) : T(lr, {
 						...e,
-						row: i.value ? dl(t) : t
+						row: i.value ? uu(t) : t
 					}),
-					r.onQuote && h && !u && T(E, {
+					r.onQuote && _ && !f && T(D, {
 						bare: !0,
 						small: !0,
 						class: "entry-action",
-						icon: cn,
-						iconLabel: P("message.reply"),
-						onClick: () => r.onQuote?.(o.seq)
+						icon: et,
+						iconLabel: z("message.reply"),
+						onClick: () => r.onQuote?.(s.seq)
 					}),
-					r.canWrite && !l && !d.isRetracted && o.type === "message" && n.isMine(o.by) && T(uu, {
-						event: o,
+					r.canWrite && !d && !p.isRetracted && s.type === "message" && n.isMine(s.by) && T(dd, {
+						event: s,
 						model: n
 					}),
-					r.onRedact && T(lu, {
-						event: o,
-						amendment: d,
+					r.onRedact && T(ud, {
+						event: s,
+						amendment: p,
 						isUnfolded: i.value,
 						onRedact: r.onRedact
 					})
 				]
 			}),
-			d.caption && T(ou, { text: d.caption }),
-			r.Below && p && T(r.Below, {
+			p.caption && T(sd, { text: p.caption }),
+			r.Below && h && T(r.Below, {
 				model: n,
-				event: o
+				event: s
 			}),
 			T("div", {
 				class: "entry-notes",
 				children: [
-					T(cu, {
-						event: o,
-						amendment: d
+					T(ld, {
+						event: s,
+						amendment: p
 					}),
-					!l && o.type === "message" && o.email && T("span", { children: P("email.by") }),
-					g && T(eu, { isUnfolded: i }),
-					f && T(nu, {
-						delivery: f,
+					!d && s.type === "message" && s.email && T("span", { children: z("email.by") }),
+					!!v?.length && T("bdi", { children: ["Cc: ", v.join(", ")] }),
+					y && T(du, { isUnfolded: i }),
+					m && T(td, {
+						delivery: m,
 						lacksReceipts: r.lacksReceipts === !0,
 						hasSendDelay: r.hasSendDelay === !0,
-						onResend: r.canWrite ? () => Z(n, "resend", o.seq) : void 0,
-						onCancel: r.canWrite ? () => Z(n, "retract", o.seq) : void 0
+						onResend: r.canWrite ? () => ad(n, "resend", s.seq) : void 0,
+						onCancel: r.canWrite ? () => ad(n, "retract", s.seq) : void 0
 					})
 				]
 			})
 		]
 	});
 }
-function Z(e, t, n) {
+function id({ rows: e, ...t }) {
+	return T("details", {
+		class: "events",
+		children: [T("summary", { children: en("event.folded", { count: e.length }) }), e.map((e) => T(rd, {
+			...t,
+			row: e
+		}, e.key))]
+	});
+}
+function ad(e, t, n) {
+	if (!(e instanceof _)) return;
 	let r = e.thread.outbox.find(({ frame: e }) => e.op === t && e.seq === n);
 	r && r.state !== "refused" || (r && e.withdraw(r), e.thread.post({
 		op: t,
 		seq: n
 	}));
 }
-function au({ file: e, model: t, isGone: n }) {
-	return T(ir, {
+function od({ file: e, model: t, isGone: n }) {
+	return T(cr, {
 		event: e,
 		model: t,
 		isGone: n,
 		isStaff: !0,
-		author: J(e, t),
-		whisper: er(e, t),
-		children: !n && e.mime.startsWith("audio/") && T(cl, {
+		author: Z(e, t),
+		whisper: ti(e, t),
+		children: !n && e.mime.startsWith("audio/") && T(su, {
 			model: t,
 			seq: e.seq,
 			name: e.name
 		})
 	});
 }
-function ou({ text: e }) {
+function sd({ text: e }) {
 	return T("div", {
 		class: "entry-row",
 		children: T("div", {
@@ -1138,148 +1247,180 @@ function ou({ text: e }) {
 				children: T("p", {
 					class: "text",
 					dir: "auto",
-					children: T(ur, { text: e })
+					children: T(nr, { text: e })
 				})
 			})
 		})
 	});
 }
-function su({ event: e, model: t, amendment: n }) {
+function cd({ event: e, model: t, amendment: n }) {
 	return T("div", {
 		class: `message placeholder last theirs ${t.party(e.by)?.role ?? "system"}`,
 		"data-seq": e.seq,
 		children: [T("div", {
 			class: "what",
-			children: e.type === "attachment_pending" ? T(v, { children: [T("p", {
+			children: e.type === "attachment_pending" ? T(C, { children: [T("p", {
 				class: "author",
-				children: J(e, t)
-			}), T(sl, {
+				children: Z(e, t)
+			}), T(ou, {
 				event: e,
 				failure: n.failure
 			})] }) : T("p", {
 				class: "text soft",
-				children: P("message.unsent")
+				children: z("message.unsent")
 			})
 		}), T("span", {
 			class: "at",
 			children: T("time", {
 				dateTime: e.at,
-				title: C(e.at),
-				children: dt(e.at)
+				title: E(e.at),
+				children: lt(e.at)
 			})
 		})]
 	});
 }
-function cu({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
-	return T(v, { children: [
+function ld({ event: e, amendment: { reactions: t, isEdited: n, isRetracted: r } }) {
+	return T(C, { children: [
 		[...t ?? []].map(([e, t]) => T("span", {
 			class: "reaction",
 			children: [T("span", {
 				class: "unseen",
-				children: [P("message.reaction"), " "]
+				children: [z("message.reaction"), " "]
 			}), t]
 		}, e)),
-		n && T("span", { children: P("message.edited") }),
-		r && T("span", { children: P("message.retracted") }),
-		e.type === "message" && e.template && T("span", { children: P("message.template", { name: y(e.template.key) }) })
+		n && T("span", { children: z("message.edited") }),
+		r && T("span", { children: z("message.retracted") }),
+		e.type === "message" && e.template && T("span", { children: z("message.template", { name: M(e.template.key) }) })
 	] });
 }
-function lu({ event: e, amendment: t, isUnfolded: n, onRedact: r }) {
-	let i = ls(e, x(), t);
-	return i ? T(E, {
+function ud({ event: e, amendment: t, isUnfolded: n, onRedact: r }) {
+	let i = cc(e, k(), t);
+	return i ? T(D, {
 		bare: !0,
 		small: !0,
 		class: "entry-action",
-		icon: j,
-		iconLabel: P("message.redact"),
+		icon: ie,
+		iconLabel: z("message.redact"),
 		onMouseDown: (e) => e.preventDefault(),
 		onClick: ({ currentTarget: t }) => r({
 			...i,
-			selected: os(t.closest(".entry"), n ? "" : ul(e))
+			selected: ac(t.closest(".entry"), n ? "" : lu(e))
 		})
 	}) : null;
 }
-function uu({ event: e, model: t }) {
-	let n = O(!1), r = O(0), i = ct(q(t).peek().service)?.retract_within_s ?? 0, o = Date.parse(e.at) + i * 1e3, s = i > 0 && r.value !== o ? o - sn.now() : 0;
-	return a(() => {
-		let e = s > 0 ? setTimeout(() => r.value = o, s) : void 0;
+function dd({ event: e, model: t }) {
+	let n = o(!1), i = o(0), a = ce(X(t).peek().service)?.retract_within_s ?? 0, s = Date.parse(e.at) + a * 1e3, c = a > 0 && i.value !== s ? s - rn.now() : 0;
+	return r(() => {
+		let e = c > 0 ? setTimeout(() => i.value = s, c) : void 0;
 		return () => clearTimeout(e);
-	}, [o]), s <= 0 ? null : T(E, {
+	}, [s]), c <= 0 ? null : T(D, {
 		bare: !n.value,
 		small: !0,
 		class: "entry-action",
 		onClick: () => {
-			n.value && Z(t, "retract", e.seq), n.value = !n.value;
+			n.value && ad(t, "retract", e.seq), n.value = !n.value;
 		},
 		onBlur: () => n.value = !1,
-		children: P(n.value ? "message.retractSure" : "message.retract")
+		children: z(n.value ? "message.retractSure" : "message.retract")
 	});
 }
+// src/channels/timeline/routine.ts
+var ef = [
+	"data",
+	"identified",
+	"queued",
+	"joined",
+	"left",
+	"away",
+	"back",
+	"assigned",
+	"transferred",
+	"inbox_changed",
+	"parked",
+	"unparked",
+	"reply_deadline_missed",
+	"concluded",
+	"disposition",
+	"stopped"
+], tf = (e) => e?.kind === "line" && ef.includes(e.event.type);
+function nf(e) {
+	let t = [];
+	for (let n of e) {
+		let r = t.at(-1);
+		tf(r) && tf(n) && n !== e.at(-1) ? t[t.length - 1] = {
+			...r,
+			folded: [...r.folded ?? [r], n]
+		} : t.push(n);
+	}
+	return t;
+}
 // src/channels/timeline/StaffTimeline.tsx
-function du({ model: e, describe: t = sr, canWrite: n, onQuote: r, Below: i, ...a }) {
-	let { session: o } = e, { channel: s } = q(e).value, c = S(() => b(() => q(e).value.events), [e]), l = an((e, n) => {
-		let r = tl(e, n);
-		return r === void 0 ? t(e, n) : r;
-	}, [t]), { data: u } = d(async () => s ? W(o) : null, `${o} ${s}`), f = u.value?.capabilities != null && !u.value.receipts, p = u.value?.kind === "email", m = O(null), h = as(e) ? (t) => m.value = {
+function rf({ model: e, describe: n = ur, canWrite: r, onQuote: i, Below: a, ...s }) {
+	let { session: c } = e, { channel: l } = X(e).value, u = ee(() => t(() => X(e).value.events), [e]), d = re((e, t) => {
+		let r = eu(e, t);
+		return r === void 0 ? n(e, t) : r;
+	}, [n]), { data: f } = w(async () => l ? q(c) : null, `${c} ${l}`), p = f.value?.capabilities != null && !f.value.receipts, m = f.value?.kind === "email", h = o(null), g = ic(e) ? (t) => h.value = {
 		model: e,
 		message: t
 	} : void 0;
-	return T(ru.Provider, {
+	return T(nd.Provider, {
 		value: {
-			canWrite: n,
-			onQuote: r,
-			Below: i,
-			lacksReceipts: f,
-			hasSendDelay: p,
-			onRedact: h
+			canWrite: r,
+			onQuote: i,
+			Below: a,
+			lacksReceipts: p,
+			hasSendDelay: m,
+			onRedact: g
 		},
-		children: [T(tr, {
-			...a,
+		children: [T(dr, {
+			...s,
 			model: e,
-			events: c,
-			Row: iu,
-			describe: l,
-			author: J,
-			whisper: (e, t) => er(e.event, t),
-			original: cr
-		}), m.value && T(cs, {
-			...m.value,
-			onClose: () => m.value = null
+			events: u,
+			Row: rd,
+			fold: nf,
+			describe: d,
+			author: Z,
+			whisper: (e, t) => ti(e.event, t),
+			original: sr
+		}), h.value && T(sc, {
+			...h.value,
+			onClose: () => h.value = null
 		})]
 	});
 }
-function ed({ frame: e }) {
-	return e.template ? P("message.template", { name: y(e.template) }) : e.op === "resend" ? P("status.resend") : e.op === "retract" ? P("message.retract") : void 0;
+function af({ frame: e }) {
+	return e.template ? z("message.template", { name: M(e.template) }) : e.op === "resend" ? z("status.resend") : e.op === "retract" ? z("message.retract") : void 0;
 }
 // src/channels/timeline/sample.ts
-var Q = "system.sample", td = on(!1), nd = (e) => e.some((e) => e.type === "created" && Q in e.data || e.type === "data" && Q in e.set), rd = 20, id = 5, ad = 3, od = 200;
-function sd(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = ic(e).events.find((e) => c(e) && t.some(({ party: t }) => t === e.by)), r = ((n && c(n)) ?? "").slice(0, od);
+var of = "system.sample", sf = y(!1), cf = (e) => e.some((e) => e.type === "created" && of in e.data || e.type === "data" && of in e.set), lf = 20, uf = 5, df = 3, ep = 200;
+function tp(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = rl(e).events.filter((e) => b(e) && t.some(({ party: t }) => t === e.by)).find((e) => !("answer" in e && e.answer)), r = e.map((e) => e.type === "created" ? e.data : e.type === "data" ? e.set : void 0).find((e) => e?.["customer.subject"])?.["customer.subject"] ?? "", i = ((n && b(n)) ?? "").slice(0, ep);
 	return {
 		nick: t[0]?.nick ?? "",
-		text: r,
-		isSample: nd(e)
+		subject: r,
+		text: i,
+		isSample: cf(e)
 	};
 }
-async function cd(e, t) {
+async function np(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < id && t(); r += 1) {
-		let t = await M("GET /v1/sessions/{session}/events", {
+	for (let r = 0, i = 0; r < uf && t(); r += 1) {
+		let t = await v("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: rd,
+				limit: lf,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || sd(n).text) break;
+		if (n.push(...t.events), !t.more || tp(n).text) break;
 		i = t.next;
 	}
-	return sd(n);
+	return tp(n);
 }
-var $ = [];
-function ld(e, t) {
-	let n = ($.length < ad ? Promise.resolve() : $.shift() ?? Promise.resolve()).then(() => ee(() => cd(e, t))).catch(() => null);
-	return $.push(n), n;
+var rp = [];
+function ip(e, t) {
+	let n = (rp.length < df ? Promise.resolve() : rp.shift() ?? Promise.resolve()).then(() => nt(() => np(e, t))).catch(() => null);
+	return rp.push(n), n;
 }
-export { z as A, da as C, sa as D, aa as E, ni as F, ti as I, ei as L, si as M, P as N, oa as O, oi as P, eo as S, ia as T, so as _, ed as a, no as b, W as c, ds as d, is as f, lo as g, co as h, du as i, I as j, V as k, rc as l, uo as m, nd as n, X as o, es as p, td as r, q as s, ld as t, nc as u, U as v, la as w, to as x, ao as y };
+export { ao as A, ui as B, ts as C, so as D, lo as E, na as F, ai as H, ea as I, z as L, U as M, H as N, no as O, V as P, P as R, is as S, uo as T, ii as U, oi as V, cs as _, rf as a, ss as b, X as c, nl as d, tl as f, us as g, ds as h, sf as i, io as j, ro as k, K as l, rc as m, tp as n, af as o, uc as p, cf as r, $ as s, ip as t, q as u, ls as v, es as w, G as x, os as y, I as z };

@@ -1,62 +1,62 @@
-import { C as e, T as t, c as n, i as r, l as i, n as a, o, p as s, s as c } from "./figures.js";
+import { D as e, T as t, c as n, h as r, i, l as a, n as o, o as s, u as c } from "./figures.js";
 import { t as l } from "./Chart.js";
-import { nn as u } from "./shared.js";
+import { fn as u } from "./shared.js";
 // src/reports/charts/Breakdown.tsx
 var d = {
-	bot_lookups: o,
-	bot_results: n
+	bot_lookups: s,
+	bot_results: a
 }, f = (e) => e.reduce((e, t) => e + t, 0);
-function p(t, n) {
-	let r = n ? t / n : null;
+function p(e, n) {
+	let r = n ? e / n : null;
 	return {
 		value: r,
-		text: e(r, "ratio")
+		text: t(r, "ratio")
 	};
 }
-function m({ view: e, metric: n, half: o }) {
-	if (n === "wait_histogram") return u(h, { view: e });
-	let { title: s, definition: l } = e.column(n), m = Object.entries(e.data.total.breakdowns[n] ?? {}), g = f(m.map(([, e]) => e));
-	m.sort(([e, t], [r, i]) => n === "survey_scores" && Number(r) - Number(e) || i - t);
-	let _ = m.map(([t, r]) => {
-		let i = (d[n] ?? c)(t);
+function m({ view: t, metric: r, half: a }) {
+	if (r === "wait_histogram") return u(h, { view: t });
+	let { title: s, definition: l } = t.column(r), m = Object.entries(t.data.total.breakdowns[r] ?? {}), g = f(m.map(([, e]) => e));
+	m.sort(([e, t], [n, i]) => r === "survey_scores" && Number(n) - Number(e) || i - t);
+	let _ = m.map(([e, i]) => {
+		let a = (d[r] ?? n)(e);
 		return {
-			key: t,
-			name: i,
-			cells: [e.part(n, t, i), p(r, g)]
+			key: e,
+			name: a,
+			cells: [t.part(r, e, a), p(i, g)]
 		};
 	}), v = [{
-		key: n,
-		title: t(e.kind(n) === "duration" ? "table.duration" : "table.count")
+		key: r,
+		title: e(t.kind(r) === "duration" ? "table.duration" : "table.count")
 	}, {
 		key: "share",
-		title: t("table.share")
-	}], y = n === "dispositions" && i(m.map(([e]) => e));
-	return u(r, {
+		title: e("table.share")
+	}], y = r === "dispositions" && c(m.map(([e]) => e));
+	return u(i, {
 		title: s,
 		definition: l,
-		half: o,
+		half: a,
 		children: [
-			_.length ? u(a, {
+			_.length ? u(o, {
 				label: s,
-				name: t(`part.${n}`),
+				name: e(`part.${r}`),
 				columns: v,
 				rows: _,
 				bars: !0
-			}) : u("p", { children: t("table.empty") }),
-			n === "bot_results" && u("p", {
+			}) : u("p", { children: e("table.empty") }),
+			r === "bot_results" && u("p", {
 				class: "soft small-text",
-				children: t("bots.all")
+				children: e("bots.all")
 			}),
 			y && u("p", {
 				class: "soft small-text",
-				children: t("table.noDispositions")
+				children: e("table.noDispositions")
 			})
 		]
 	});
 }
 function h({ view: n }) {
-	let { key: r, title: i, definition: a } = n.column("wait_histogram"), o = (t) => e(Number(t) * 1e3, "duration"), c = [...s, "longer"].map((e, t) => {
-		let [r, i] = [s[t - 1], s[t]], a = i ? "≤" : ">", c = Number(i ?? r), l = `${a}${c < 120 ? `${c}s` : `${c / 60}m`}`, u = r && i ? `${o(r)} – ${o(i)}` : `${a} ${o(i ?? r)}`;
+	let { key: i, title: a, definition: o } = n.column("wait_histogram"), s = (e) => t(Number(e) * 1e3, "duration"), c = [...r, "longer"].map((e, t) => {
+		let [i, a] = [r[t - 1], r[t]], o = a ? "≤" : ">", c = Number(a ?? i), l = `${o}${c < 120 ? `${c}s` : `${c / 60}m`}`, u = i && a ? `${s(i)} – ${s(a)}` : `${o} ${s(a ?? i)}`;
 		return {
 			name: u,
 			tick: l,
@@ -65,22 +65,22 @@ function h({ view: n }) {
 	}), d = c.map(({ cell: e }) => e.value ?? 0), m = d.map((e, t) => p(f(d.slice(0, t + 1)), f(d)));
 	return u(l, {
 		half: !0,
-		title: i,
-		definition: a,
-		axis: t("part.wait_histogram"),
+		title: a,
+		definition: o,
+		axis: e("part.wait_histogram"),
 		slots: c,
 		kind: "count",
 		strides: [1],
 		labelWidth: 37,
 		series: [{
-			key: r,
-			title: t("metric.answered"),
+			key: i,
+			title: e("metric.answered"),
 			mark: "bar",
 			color: "first",
 			cells: c.map(({ cell: e }) => e)
 		}, {
 			key: "cumulative",
-			title: t("chart.cumulative"),
+			title: e("chart.cumulative"),
 			mark: "none",
 			color: "",
 			cells: m

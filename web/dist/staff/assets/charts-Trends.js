@@ -1,5 +1,5 @@
-import { Or as e, f as t, nn as n, p as r } from "./shared.js";
-import { S as i, T as a, d as o, g as s, h as c, m as l, r as u, y as d } from "./figures.js";
+import { Vr as e, b as t, fn as n, y as r } from "./shared.js";
+import { D as i, _ as a, f as o, g as s, r as c, v as l, w as u, x as d } from "./figures.js";
 import { t as f } from "./Chart.js";
 // src/reports/charts/Trends.tsx
 var p = {
@@ -50,36 +50,36 @@ function _(e, t, n) {
 	return e.data.series.rows.map((n, i) => {
 		let a = r[i];
 		return !a || a.start > e.data.now ? h : e.cell(t, a.row, {
-			from: s(a.start),
-			to: s(a.end)
+			from: l(a.start),
+			to: l(a.end)
 		});
 	});
 }
 function v({ view: e, ...t }) {
-	let { selection: r, series: o, now: s } = e.data, { step: c, zone: u, range: m } = r, h = g(o).map(({ start: e, end: t }) => ({
-		name: d(e, t, c, u),
-		tick: i(e, c, u, m.from === m.to),
-		isProvisional: l(e, t, s)
+	let { selection: r, series: a, now: o } = e.data, { step: c, zone: l, range: m } = r, h = g(a).map(({ start: e, end: t }) => ({
+		name: d(e, t, c, l),
+		tick: u(e, c, l, m.from === m.to),
+		isProvisional: s(e, t, o)
 	}));
 	return n(f, {
 		half: !0,
 		slots: h,
 		strides: p[c],
-		axis: a("step"),
+		axis: i("step"),
 		...t
 	});
 }
 function y({ view: e }) {
-	let { range: i, step: s } = e.data.selection, l = c(i), d = l.map((e) => [e, a(`step.${e}`)]), f = o([s, ...l], r.value.step);
-	return n(u, {
-		label: a("step"),
+	let { range: s, step: l } = e.data.selection, u = a(s), d = u.map((e) => [e, i(`step.${e}`)]), f = o([l, ...u], t.value.step);
+	return n(c, {
+		label: i("step"),
 		value: f,
 		options: d,
-		onChange: (e) => t({ step: e })
+		onChange: (e) => r({ step: e })
 	});
 }
-function b({ view: e, volume: { title: t, bars: r, more: i = [] } }) {
-	let s = [...r, ...i].map((t, n) => ({
+function b({ view: e, volume: { title: t, bars: r, more: a = [] } }) {
+	let s = [...r, ...a].map((t, n) => ({
 		...e.column(t),
 		mark: r.includes(t) ? "bar" : "none",
 		color: m[n] ?? "",
@@ -87,42 +87,42 @@ function b({ view: e, volume: { title: t, bars: r, more: i = [] } }) {
 	}));
 	return n(v, {
 		view: e,
-		title: a(t),
+		title: i(t),
 		series: s,
 		kind: e.kind(o(r, "")),
 		controls: n(y, { view: e })
 	});
 }
-function x({ view: i }) {
-	let { trends: s, volume: c } = i.tab, l = o(s, r.value.trend), d = [{
-		...i.column(l),
+function x({ view: a }) {
+	let { trends: s, volume: l } = a.tab, u = o(s, t.value.trend), d = [{
+		...a.column(u),
 		mark: "line",
 		color: "current",
-		cells: _(i, l, i.data.series)
-	}], f = _(i, l, i.data.previousSeries).map((e) => ({
+		cells: _(a, u, a.data.series)
+	}], f = _(a, u, a.data.previousSeries).map((e) => ({
 		...e,
 		heat: ""
 	}));
 	f.some(({ value: e }) => e) && d.push({
 		key: "previous",
-		title: a("chart.previous"),
+		title: i("chart.previous"),
 		mark: "line",
 		color: "previous",
 		cells: f
 	});
-	let p = s.map((e) => [e, a(`metric.${e}`)]);
+	let p = s.map((e) => [e, i(`metric.${e}`)]);
 	return n(v, {
-		view: i,
-		title: a("chart.trend"),
+		view: a,
+		title: i("chart.trend"),
 		series: d,
-		kind: i.kind(l),
-		target: l === "service_level" ? i.target : null,
-		controls: n(e, { children: [n(u, {
-			label: a("chart.metric"),
-			value: l,
+		kind: a.kind(u),
+		target: u === "service_level" ? a.target : null,
+		controls: n(e, { children: [n(c, {
+			label: i("chart.metric"),
+			value: u,
 			options: p,
-			onChange: (e) => t({ trend: e })
-		}), !c && n(y, { view: i })] })
+			onChange: (e) => r({ trend: e })
+		}), !l && n(y, { view: a })] })
 	});
 }
 export { x as Trend, b as Volume };

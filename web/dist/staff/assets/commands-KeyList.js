@@ -1,8 +1,8 @@
-import { W as e, cn as t, dn as n, in as r, ln as i, nn as a, nt as o, pr as s } from "./shared.js";
-import { _ as c, g as l, h as u, m as d, p as f, v as p } from "./work.js";
+import { Er as e, Sn as t, bn as n, ct as r, fn as i, ft as a, mn as o, vn as s, yn as c } from "./shared.js";
+import { C as l, D as u, E as d, S as f, T as p, w as m } from "./work.js";
 /* empty css        */
 // src/desk/commands/KeyList.tsx
-var m = {
+var h = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -20,13 +20,14 @@ var m = {
 	invite: "invite.long",
 	tag: "tags.add",
 	park: "park.long",
-	sendAndPark: "park.send"
+	sendAndPark: "park.send",
+	sendAndComplete: "finish.send"
 };
-function h(e) {
-	return e === "park" || e === "sendAndPark" ? t.value?.services.some(n) ?? !1 : e === "tag" ? r().length > 0 : e !== "invite" || i();
+function g(e) {
+	return e === "park" || e === "sendAndPark" ? s.value?.services.some(t) ?? !1 : e === "sendAndComplete" ? c() : e === "tag" ? o().length > 0 : e !== "invite" || n();
 }
-function g({ onClose: t }) {
-	let n = s(null), r = s(""), i = (e, t) => {
+function _({ onClose: t }) {
+	let n = e(null), o = e(""), s = (e, t) => {
 		if (n.value !== t || [
 			"Control",
 			"Alt",
@@ -35,42 +36,42 @@ function g({ onClose: t }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : c(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		r.value = a && u(t, i) ? "" : p(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), n.value = null;
+		let r = e.key === "Escape" ? null : d(e), i = r === null || /^(Ctrl|Alt) |^F\d+$/.test(r);
+		o.value = i && m(t, r) ? "" : u(i ? "keys.taken" : "keys.bare", { key: r ?? "" }), n.value = null;
 	};
-	return a(e, {
-		label: p("keys.title"),
+	return i(r, {
+		label: u("keys.title"),
 		class: "key-list",
 		onClose: t,
 		children: [
-			a("h2", { children: p("keys.title") }),
-			a("dl", { children: Object.keys(d).filter(h).map((e) => a("div", { children: [a("dt", { children: p(m[e]) }), a("dd", { children: f.includes(e) ? a("kbd", { children: l(e) }) : a("button", {
+			i("h2", { children: u("keys.title") }),
+			i("dl", { children: Object.keys(l).filter(g).map((e) => i("div", { children: [i("dt", { children: u(h[e]) }), i("dd", { children: f.includes(e) ? i("kbd", { children: p(e) }) : i("button", {
 				type: "button",
-				"aria-label": p("keys.change", {
-					command: p(m[e]),
-					key: l(e)
+				"aria-label": u("keys.change", {
+					command: u(h[e]),
+					key: p(e)
 				}),
 				onClick: () => n.value = e,
-				onKeyDown: (t) => i(t, e),
+				onKeyDown: (t) => s(t, e),
 				onBlur: () => n.value = null,
-				children: a("kbd", { children: n.value === e ? p("keys.press") : l(e) })
+				children: i("kbd", { children: n.value === e ? u("keys.press") : p(e) })
 			}) })] }, e)) }),
-			a("p", {
+			i("p", {
 				class: "trouble",
 				role: "alert",
-				children: r.value
+				children: o.value
 			}),
-			a("div", {
+			i("div", {
 				class: "row",
-				children: [a("span", {
+				children: [i("span", {
 					class: "grow small-text soft",
-					children: p("keys.how")
-				}), a(o, {
+					children: u("keys.how")
+				}), i(a, {
 					onClick: t,
-					children: p("keys.close")
+					children: u("keys.close")
 				})]
 			})
 		]
 	});
 }
-export { g as KeyList };
+export { _ as KeyList };

@@ -1,7 +1,7 @@
-import { C as e, Cr as t, Dr as n, Ft as r, Vt as i, W as a, ln as o, nn as s, pr as c } from "./shared.js";
+import { Br as e, Er as t, Gt as n, Ir as r, S as i, Zt as a, bn as o, ct as s, fn as c } from "./shared.js";
 import { t as l } from "./contacts.js";
 import { n as u, t as d } from "./labels.js";
-import { g as f, v as p } from "./work.js";
+import { D as f, T as p } from "./work.js";
 /* empty css        */
 // src/desk/commands/Palette.tsx
 var m = [
@@ -13,36 +13,36 @@ var m = [
 	all: 8,
 	found: 12
 };
-function g(t, n) {
-	let r = e(n).split(/\s+/).filter(Boolean);
-	return t.filter(({ label: t }) => {
-		let n = e(t).split(/[^\p{L}\p{N}]+/u);
-		return r.every((e) => n.some((t) => t.startsWith(e)));
+function g(e, t) {
+	let n = i(t).split(/\s+/).filter(Boolean);
+	return e.filter(({ label: e }) => {
+		let t = i(e).split(/[^\p{L}\p{N}]+/u);
+		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function _({ all: e, customer: _, onContact: v, onClose: y }) {
-	let b = c(""), x = c(0), S = t(null), { contacts: C } = l(o() ? b.value : ""), w = C.map((e) => ({
+function _({ all: i, customer: _, onContact: v, onClose: y }) {
+	let b = t(""), x = t(0), S = r(null), { contacts: C } = l(o() ? b.value : ""), w = C.map((e) => ({
 		group: "contacts",
 		label: u(e),
 		detail: d(e),
-		icon: r,
+		icon: n,
 		run: () => v(e)
-	})), T = [...g(e, b.value), ...w], E = p(o() ? "commands.findContacts" : "commands.find"), D = m.map((e) => ({
+	})), T = [...g(i, b.value), ...w], E = f(o() ? "commands.findContacts" : "commands.find"), D = m.map((e) => ({
 		group: e,
 		rows: T.filter((t) => t.group === e).slice(0, b.value ? h.found : h.all)
 	})).filter(({ rows: e }) => e.length), O = D.flatMap((e) => e.rows), k = (e) => {
 		e && (y(), setTimeout(e.run));
 	};
-	return n(() => S.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [x.value]), s(a, {
-		label: p("commands.title"),
+	return e(() => S.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [x.value]), c(s, {
+		label: f("commands.title"),
 		class: "palette",
 		onClose: y,
 		children: [
-			s("div", {
+			c("div", {
 				class: "ask",
 				children: [
-					s(i, {}),
-					s("input", {
+					c(a, {}),
+					c("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
@@ -64,25 +64,25 @@ function _({ all: e, customer: _, onContact: v, onClose: y }) {
 							e.preventDefault();
 						}
 					}),
-					s("kbd", { children: "Esc" })
+					c("kbd", { children: "Esc" })
 				]
 			}),
-			s("div", {
+			c("div", {
 				id: "commands",
 				ref: S,
 				role: "listbox",
-				"aria-label": p("commands.title"),
+				"aria-label": f("commands.title"),
 				class: "found",
-				children: [D.map(({ group: e, rows: t }) => s("div", {
+				children: [D.map(({ group: e, rows: t }) => c("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [s("p", {
+					children: [c("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? p("commands.here", { name: _ }) : p(`commands.${e}`)
+						children: e === "here" ? f("commands.here", { name: _ }) : f(`commands.${e}`)
 					}), t.map((e) => {
 						let t = O.indexOf(e), { icon: n, key: r, label: i, detail: a } = e;
-						return s("div", {
+						return c("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
@@ -91,40 +91,40 @@ function _({ all: e, customer: _, onContact: v, onClose: y }) {
 							onPointerMove: () => x.value = t,
 							onClick: () => k(e),
 							children: [
-								s(n, {}),
-								s("span", {
+								c(n, {}),
+								c("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: [
 										i,
 										" ",
-										a && s("span", {
+										a && c("span", {
 											class: "soft small-text",
 											children: a
 										})
 									]
 								}),
-								r && s("kbd", { children: f(r) })
+								r && c("kbd", { children: p(r) })
 							]
 						}, t);
 					})]
-				}, e)), O.length === 0 && s("p", {
+				}, e)), O.length === 0 && c("p", {
 					class: "group",
-					children: p("commands.none")
+					children: f("commands.none")
 				})]
 			}),
-			s("p", {
+			c("p", {
 				class: "how",
-				children: [s("span", { children: [
-					s("kbd", { children: "↑" }),
+				children: [c("span", { children: [
+					c("kbd", { children: "↑" }),
 					" ",
-					s("kbd", { children: "↓" }),
+					c("kbd", { children: "↓" }),
 					" ",
-					p("commands.choose")
-				] }), s("span", { children: [
-					s("kbd", { children: "Enter" }),
+					f("commands.choose")
+				] }), c("span", { children: [
+					c("kbd", { children: "Enter" }),
 					" ",
-					p("commands.do")
+					f("commands.do")
 				] })]
 			})
 		]

@@ -1,19 +1,19 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./dialogs-ContactDialog.js","./shared.js","./shared.css","./labels.js","./dialogs-EditDialog.js","./dialogs-FindDialog.js","./dialogs-MergeDialog.js"])))=>i.map(i=>d[i]);
-import { $t as e, A as t, Cr as n, Dr as r, F as i, Hn as a, I as o, In as s, M as c, Mt as l, N as u, Or as d, Ot as f, P as p, Qt as m, Rt as h, St as g, Tn as _, Tt as v, V as y, Xt as b, b as x, br as S, cr as C, er as w, gt as T, hn as E, in as ee, kn as D, ln as te, nn as O, nr as k, nt as A, pn as ne, pr as j, qn as re, rn as M, tr as ie, tt as ae, xn as N, xt as oe } from "./shared.js";
-import { S as se, t as ce, x as P } from "./talk.js";
-import { i as F, n as I, r as L, t as le } from "./labels.js";
-import { F as ue, I as de } from "./channels.js";
+import { $ as e, Bn as t, Br as n, En as r, Er as i, Et as a, Ft as o, H as s, Ht as c, In as l, Ir as u, Jt as d, Mn as f, Mt as p, Nr as m, O as h, Q as g, Rt as _, Vr as v, X as y, Xn as b, Z as x, at as S, bn as C, br as w, cn as T, dt as ee, et as E, fn as D, fr as O, ft as k, jt as te, ln as ne, mn as re, mr as A, on as ie, or as ae, pn as j, pr as oe, tr as M, wn as se } from "./shared.js";
+import { C as N, t as ce, w as le } from "./talk.js";
+import { i as P, n as F, r as I, t as ue } from "./labels.js";
+import { H as de, V as L } from "./channels.js";
 // src/contacts/deferred.ts
-var R = c(async () => (await C(async () => {
+var R = y(async () => (await w(async () => {
 	let { ContactDialog: e } = await import("./dialogs-ContactDialog.js");
 	return { ContactDialog: e };
-}, __vite__mapDeps([0,1,2,3]), import.meta.url)).ContactDialog), z = c(async () => (await C(async () => {
+}, __vite__mapDeps([0,1,2,3]), import.meta.url)).ContactDialog), z = y(async () => (await w(async () => {
 	let { EditDialog: e } = await import("./dialogs-EditDialog.js");
 	return { EditDialog: e };
-}, __vite__mapDeps([4,1,2,3]), import.meta.url)).EditDialog), B = c(async () => (await C(async () => {
+}, __vite__mapDeps([4,1,2,3]), import.meta.url)).EditDialog), B = y(async () => (await w(async () => {
 	let { FindDialog: e } = await import("./dialogs-FindDialog.js");
 	return { FindDialog: e };
-}, __vite__mapDeps([5,1,2,3]), import.meta.url)).FindDialog), V = c(async () => (await C(async () => {
+}, __vite__mapDeps([5,1,2,3]), import.meta.url)).FindDialog), V = y(async () => (await w(async () => {
 	let { MergeDialog: e } = await import("./dialogs-MergeDialog.js");
 	return { MergeDialog: e };
 }, __vite__mapDeps([6,1,2,3]), import.meta.url)).MergeDialog), H = 25, et = class {
@@ -23,7 +23,7 @@ var R = c(async () => (await C(async () => {
 			path: { contact: e },
 			query: { through: t }
 		};
-		this.profile = new u(() => N("GET /v1/contacts/{contact}", n)), this.history = new u(() => this.readHistory(e, "")), this.notes = new u(() => N("GET /v1/contacts/{contact}/notes", n));
+		this.profile = new x(() => f("GET /v1/contacts/{contact}", n)), this.history = new x(() => this.readHistory(e, "")), this.notes = new x(() => f("GET /v1/contacts/{contact}/notes", n));
 	}
 	get id() {
 		return this.profile.data.peek()?.contact_id ?? this.requestedId;
@@ -52,13 +52,13 @@ var R = c(async () => (await C(async () => {
 		});
 	}
 	async edit(e) {
-		let t = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
+		let n = { "If-Match": `"${this.profile.data.peek()?.version ?? 0}"` };
 		try {
-			await D("PATCH /v1/contacts/{contact}", {
+			await t("PATCH /v1/contacts/{contact}", {
 				...this.target(),
-				header: t,
+				header: n,
 				body: {
-					id: a(),
+					id: M(),
 					...e
 				}
 			});
@@ -71,46 +71,46 @@ var R = c(async () => (await C(async () => {
 			add_tags: e,
 			remove_tags: t
 		});
-		await n().catch((e) => e instanceof s && e.status === 412 ? n() : Promise.reject(e));
+		await n().catch((e) => e instanceof b && e.status === 412 ? n() : Promise.reject(e));
 	}
 	async addNote(e) {
-		await D("POST /v1/contacts/{contact}/notes", {
+		await t("POST /v1/contacts/{contact}/notes", {
 			...this.target(),
 			body: {
-				id: a(),
+				id: M(),
 				text: e
 			}
 		}), await this.notes.load();
 	}
 	async deleteNote(e) {
-		let { path: t, query: n } = this.target();
-		await D("DELETE /v1/contacts/{contact}/notes/{note}", {
+		let { path: n, query: r } = this.target();
+		await t("DELETE /v1/contacts/{contact}/notes/{note}", {
 			path: {
-				...t,
+				...n,
 				note: e
 			},
-			query: n
+			query: r
 		}), await this.notes.load();
 	}
-	async merge(e, t, n) {
-		let r = {
+	async merge(e, n, r) {
+		let i = {
 			...this.target(),
 			path: { contact: e }
 		};
-		await D("POST /v1/contacts/{contact}/merge", {
-			...r,
+		await t("POST /v1/contacts/{contact}/merge", {
+			...i,
 			body: {
-				id: a(),
-				from: t,
-				values: n
+				id: M(),
+				from: n,
+				values: r
 			}
 		}), await this.load();
 	}
 	async split(e) {
-		await D("POST /v1/contacts/{contact}/split", {
+		await t("POST /v1/contacts/{contact}/split", {
 			...this.target(),
 			body: {
-				id: a(),
+				id: M(),
 				member: e
 			}
 		}), await this.load();
@@ -127,22 +127,22 @@ var R = c(async () => (await C(async () => {
 			cursor: t,
 			limit: H
 		};
-		return N("GET /v1/contacts/{contact}/history", {
+		return f("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
 			query: n
 		});
 	}
 };
-function tt(e, t = "", n = null) {
-	let i = S(() => new et(e, t), [e, t]);
-	return r(() => (i.load(), () => i.cancel()), [i, n]), i;
+function tt(e, t = "", r = null) {
+	let i = m(() => new et(e, t), [e, t]);
+	return n(() => (i.load(), () => i.cancel()), [i, r]), i;
 }
-async function U(e, t) {
-	await D("POST /v1/sessions/{session}/identify", {
+async function U(e, n) {
+	await t("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
-			id: a(),
-			contact_id: t
+			id: M(),
+			contact_id: n
 		}
 	});
 }
@@ -153,21 +153,21 @@ var nt = [
 	"erasure"
 ];
 function W({ of: e }) {
-	if (!_.value || !te()) return null;
-	let { href: n, target: r } = x("", "admin");
-	return O(t, {
-		label: F("privacy.menu"),
-		icon: m,
+	if (!l.value || !C()) return null;
+	let { href: t, target: n } = s("inbox", "admin");
+	return D(h, {
+		label: P("privacy.menu"),
+		icon: T,
 		worded: !0,
-		children: nt.map((t) => O(A, {
+		children: nt.map((r) => D(k, {
 			bare: !0,
-			onClick: () => open(`${n}?${new URLSearchParams({
+			onClick: () => open(`${t}?${new URLSearchParams({
 				page: "privacy",
-				tab: t,
+				tab: r,
 				...e
-			})}`, r),
-			children: F(`privacy.${t}`)
-		}, t))
+			})}`, n),
+			children: P(`privacy.${r}`)
+		}, r))
 	});
 }
 // src/contacts/profile.ts
@@ -202,289 +202,290 @@ function ot(e, t = "") {
 	return [...n.filter(K), ...n.filter((e) => !K(e))];
 }
 // src/contacts/sections/Facts.tsx
+var st = /^(system\.(knowledge|forwarded_to|continues)|staff\.email_cc)$/;
 function q({ label: e, children: t }) {
-	return O("div", { children: [O("dt", { children: e }), O("dd", { children: t })] });
+	return D("div", { children: [D("dt", { children: e }), D("dd", { children: t })] });
 }
 function J({ name: e, value: t }) {
-	return e === "system.deferred" || e === "system.knowledge" ? null : O("div", { children: [O("dt", { children: L(e) }), O("dd", {
+	return e === "system.deferred" || st.test(e) ? null : D("div", { children: [D("dt", { children: I(e) }), D("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
 		title: t,
-		children: /(^|\.)language$/.test(e) ? ie(t) : O(P, { text: t })
+		children: /(^|\.)language$/.test(e) ? oe(t) : D(N, { text: t })
 	})] });
 }
 function Y({ identifiers: e }) {
 	let t = e.filter(({ kind: e }) => e === "email").map(({ value: e }) => e), n = e.filter(({ kind: e, value: n }) => e !== "channel" || !t.includes(n));
-	return O(d, { children: n.map(({ kind: e, value: t, scope: n, verified: r }) => O(q, {
-		label: L(e),
-		children: O("span", {
+	return D(v, { children: n.map(({ kind: e, value: t, scope: n, verified: r }) => D(q, {
+		label: I(e),
+		children: D("span", {
 			class: "row",
-			children: [O("span", {
+			children: [D("span", {
 				class: "cut grow",
 				dir: "auto",
 				title: n ? `${t} (${n})` : t,
 				children: t
-			}), O(st, { verified: r })]
+			}), D(ct, { verified: r })]
 		})
 	}, `${e} ${n} ${t}`)) });
 }
-function st({ verified: e }) {
-	let t = F(e ? "verified" : "unverified");
-	return O("span", {
+function ct({ verified: e }) {
+	let t = P(e ? "verified" : "unverified");
+	return D("span", {
 		class: "row",
 		role: "img",
 		"aria-label": t,
 		title: t,
-		children: e ? O(m, {
+		children: e ? D(T, {
 			size: "small",
 			class: "proved"
-		}) : O(b, {
+		}) : D(ie, {
 			size: "small",
 			class: "soft"
 		})
 	});
 }
 // src/contacts/sections/History.tsx
-var ct = 4;
-function lt({ contact: e, session: t, selected: n, onOpen: r }) {
-	let a = j(!1), { busy: o, error: s, run: c } = i(), { entries: l = [], cursor: u = null } = e.history.data.value ?? {}, d = ot(l, t);
-	if (d.length === 0 && !u) return null;
-	let f = a.value ? d : d.slice(0, ct);
-	return O("section", {
+var lt = 4;
+function ut({ contact: t, session: n, selected: r, onOpen: a }) {
+	let o = i(!1), { busy: s, error: c, run: l } = e(), { entries: u = [], cursor: d = null } = t.history.data.value ?? {}, f = ot(u, n);
+	if (f.length === 0 && !d) return null;
+	let p = o.value ? f : f.slice(0, lt);
+	return D("section", {
 		class: "contact-section contact-history",
 		children: [
-			O("h2", { children: [F("history.title"), O("span", {
+			D("h2", { children: [P("history.title"), D("span", {
 				class: "small-text soft",
-				children: u ? `${d.length}+` : d.length
+				children: d ? `${f.length}+` : f.length
 			})] }),
-			O("ul", {
+			D("ul", {
 				class: "past",
-				children: f.map((e) => O("li", { children: [e.record && O(ut, {
+				children: p.map((e) => D("li", { children: [e.record && D(dt, {
 					entry: e,
 					record: e.record,
-					selected: n,
-					onOpen: r
-				}), e.item && O(X, {
+					selected: r,
+					onOpen: a
+				}), e.item && D(tn, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
 			}),
-			(f.length < d.length || u) && O(A, {
+			(p.length < f.length || d) && D(k, {
 				bare: !0,
 				small: !0,
-				disabled: o.value,
+				disabled: s.value,
 				onClick: () => {
-					f.length === d.length && c(() => e.loadOlder()), a.value = !0;
+					p.length === f.length && l(() => t.loadOlder()), o.value = !0;
 				},
-				children: F("showMore")
+				children: P("showMore")
 			}),
-			O(y, { text: s.value })
+			D(S, { text: c.value })
 		]
 	});
 }
-function ut({ entry: e, record: t, selected: n, onOpen: r }) {
-	let { session: i, service: a, disposition: o, last_agent: s, channel: c } = t, l = [
-		E(a),
-		o && ne(o),
-		s && M(s)
+function dt({ entry: e, record: t, selected: n, onOpen: i }) {
+	let { session: a, service: o, disposition: s, last_agent: c, channel: l } = t, u = [
+		r(o),
+		s && se(s),
+		c && j(c)
 	].filter(Boolean).join(", ");
-	return O("button", {
+	return D("button", {
 		type: "button",
-		"aria-current": n === i ? "true" : void 0,
-		title: l,
-		onClick: () => r(t),
+		"aria-current": n === a ? "true" : void 0,
+		title: u,
+		onClick: () => i(t),
 		children: [
-			O(de, {
-				channel: c,
+			D(de, {
+				channel: l,
 				size: "small"
 			}),
-			O("span", {
+			D("span", {
 				class: "cut",
 				children: [
-					K(e) && O("b", { children: [F("history.open"), " "] }),
-					O(ue, {
-						channel: c,
+					K(e) && D("b", { children: [P("history.open"), " "] }),
+					D(L, {
+						channel: l,
 						bare: !0
 					}),
 					" ",
-					l
+					u
 				]
 			}),
-			O(Z, { at: e.at })
+			D(X, { at: e.at })
 		]
 	});
 }
-var dt = new Map([["call", f], ["email", l]]);
-function X({ at: e, item: { kind: t, title: n, text: r, url: i } }) {
-	let a = j(!1), o = dt.get(t) ?? v;
-	return O(d, { children: [O("button", {
+var en = new Map([["call", _], ["email", c]]);
+function tn({ at: e, item: { kind: t, title: n, text: r, url: a } }) {
+	let s = i(!1), c = en.get(t) ?? o;
+	return D(v, { children: [D("button", {
 		type: "button",
-		"aria-expanded": a.value,
-		onClick: () => a.value = !a.value,
+		"aria-expanded": s.value,
+		onClick: () => s.value = !s.value,
 		children: [
-			O(o, { size: "small" }),
-			O("span", {
+			D(c, { size: "small" }),
+			D("span", {
 				class: "cut",
 				dir: "auto",
 				children: n
 			}),
-			O(Z, { at: e })
+			D(X, { at: e })
 		]
-	}), a.value && O("p", {
+	}), s.value && D("p", {
 		class: "contact-item",
 		dir: "auto",
-		children: O(P, { text: [
-			`${L(t)}: ${n}`,
+		children: D(N, { text: [
+			`${I(t)}: ${n}`,
 			r,
-			i
+			a
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var Z = ({ at: e }) => O("time", {
+var X = ({ at: e }) => D("time", {
 	dateTime: e,
-	title: w(e),
-	children: k(e)
+	title: O(e),
+	children: A(e)
 });
 // src/contacts/sections/Links.tsx
-function en({ session: t, revision: n }) {
-	let { data: r } = o(() => N("GET /v1/sessions/{session}/links", { path: { session: t } }), t, n);
-	return r.value?.links.length ? O("div", {
+function nn({ session: e, revision: t }) {
+	let { data: n } = E(() => f("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
+	return n.value?.links.length ? D("div", {
 		class: "contact-links",
-		children: [r.value.links.map(({ name: e, title: t, url: n }) => O("a", {
+		children: [n.value.links.map(({ name: e, title: t, url: n }) => D("a", {
 			class: "button low",
 			href: n,
 			target: "_blank",
 			rel: "noopener noreferrer",
-			children: [O(g, { size: "small" }), O("span", {
+			children: [D(p, { size: "small" }), D("span", {
 				class: "cut",
 				children: t
 			})]
-		}, e)), !r.value.verified && O("p", {
+		}, e)), !n.value.verified && D("p", {
 			class: "row small-text",
-			children: [O(e, { size: "small" }), F("links.unverified")]
+			children: [D(ne, { size: "small" }), P("links.unverified")]
 		})]
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
-var tn = 2;
-function nn({ contact: e, readOnly: t }) {
-	let n = j(!1), r = j(!1), { busy: a, error: o, run: s } = i(), c = e.notes.data.value?.notes;
-	if (!c || t && c.length === 0) return null;
-	let l = r.value ? c : c.slice(0, tn);
-	return O("section", {
+var rn = 2;
+function an({ contact: t, readOnly: n }) {
+	let r = i(!1), a = i(!1), { busy: o, error: s, run: c } = e(), l = t.notes.data.value?.notes;
+	if (!l || n && l.length === 0) return null;
+	let u = a.value ? l : l.slice(0, rn);
+	return D("section", {
 		class: "contact-section contact-notes",
 		children: [
-			O("h2", { children: [F("notes.title"), !t && !n.value && O(A, {
+			D("h2", { children: [P("notes.title"), !n && !r.value && D(k, {
 				bare: !0,
 				small: !0,
-				icon: h,
-				"aria-label": F("notes.addLong"),
-				onClick: () => n.value = !0,
-				children: F("notes.add")
-			})] }),
-			n.value && O(an, {
-				busy: a.value,
-				onSave: async (t) => {
-					(!t || await s(() => e.addNote(t))) && (n.value = !1);
-				},
-				onCancel: () => n.value = !1
-			}),
-			O(y, { text: o.value }),
-			l.map((n) => O(rn, {
-				note: n,
-				onDelete: n.deletable && !t ? () => void s(() => e.deleteNote(n.note_id)) : null
-			}, n.note_id)),
-			l.length < c.length && O(A, {
-				bare: !0,
-				small: !0,
+				icon: d,
+				"aria-label": P("notes.addLong"),
 				onClick: () => r.value = !0,
-				children: F("showMore")
+				children: P("notes.add")
+			})] }),
+			r.value && D(Z, {
+				busy: o.value,
+				onSave: async (e) => {
+					(!e || await c(() => t.addNote(e))) && (r.value = !1);
+				},
+				onCancel: () => r.value = !1
+			}),
+			D(S, { text: s.value }),
+			u.map((e) => D(on, {
+				note: e,
+				onDelete: e.deletable && !n ? () => void c(() => t.deleteNote(e.note_id)) : null
+			}, e.note_id)),
+			u.length < l.length && D(k, {
+				bare: !0,
+				small: !0,
+				onClick: () => a.value = !0,
+				children: P("showMore")
 			})
 		]
 	});
 }
-function rn({ note: { text: e, author: t, at: n }, onDelete: r }) {
-	let i = j(!1), a = t.startsWith("agent:") ? M(t.slice(6)) : t.replace(/^key:/, "");
-	return O("div", {
+function on({ note: { text: e, author: t, at: n }, onDelete: r }) {
+	let o = i(!1), s = t.startsWith("agent:") ? j(t.slice(6)) : t.replace(/^key:/, "");
+	return D("div", {
 		class: "saved-note",
-		children: [O(se, {
+		children: [D(le, {
 			text: e,
 			markdown: !0
-		}), O("div", {
+		}), D("div", {
 			class: "row",
-			children: [O("span", {
+			children: [D("span", {
 				class: "small-text soft grow",
 				children: [
-					a,
+					s,
 					", ",
-					k(n)
+					A(n)
 				]
-			}), r && O(A, {
+			}), r && D(k, {
 				small: !0,
-				...i.value ? {} : {
+				...o.value ? {} : {
 					bare: !0,
-					icon: T,
-					iconLabel: F("notes.delete")
+					icon: a,
+					iconLabel: P("notes.delete")
 				},
-				onClick: i.value ? r : () => i.value = !0,
-				onBlur: () => i.value = !1,
-				children: i.value && F("notes.confirm")
+				onClick: o.value ? r : () => o.value = !0,
+				onBlur: () => o.value = !1,
+				children: o.value && P("notes.confirm")
 			})]
 		})]
 	});
 }
-function an({ busy: e, onSave: t, onCancel: i }) {
-	let a = n(null);
-	return r(() => a.current?.focus(), []), O("form", {
+function Z({ busy: e, onSave: t, onCancel: r }) {
+	let i = u(null);
+	return n(() => i.current?.focus(), []), D("form", {
 		class: "new-note",
 		onSubmit: (e) => {
-			e.preventDefault(), t(a.current?.value.trim() ?? "");
+			e.preventDefault(), t(i.current?.value.trim() ?? "");
 		},
-		children: [O("textarea", {
-			ref: a,
+		children: [D("textarea", {
+			ref: i,
 			class: "field",
 			rows: 2,
 			dir: "auto",
-			"aria-label": F("notes.text")
-		}), O("div", {
+			"aria-label": P("notes.text")
+		}), D("div", {
 			class: "row",
-			children: [O(A, {
+			children: [D(k, {
 				type: "submit",
 				small: !0,
 				disabled: e,
-				children: F("save")
-			}), O(A, {
+				children: P("save")
+			}), D(k, {
 				bare: !0,
 				small: !0,
-				onClick: i,
-				children: re("form.cancel")
+				onClick: r,
+				children: ae("form.cancel")
 			})]
 		})]
 	});
 }
 // src/contacts/sections/Related.tsx
 function Q({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
-	return t.length === 0 ? null : O("section", {
+	return t.length === 0 ? null : D("section", {
 		class: "contact-section",
-		children: [O("h2", { children: e }), O("ul", {
+		children: [D("h2", { children: e }), D("ul", {
 			class: "contact-list",
 			"aria-label": e,
-			children: t.map((e) => O("li", {
+			children: t.map((e) => D("li", {
 				class: "row",
-				children: [O("div", {
+				children: [D("div", {
 					class: "grow",
-					children: [O("p", {
+					children: [D("p", {
 						class: "cut",
 						dir: "auto",
-						children: I(e)
-					}), O("p", {
+						children: F(e)
+					}), D("p", {
 						class: "cut small-text soft",
-						children: le(e)
+						children: ue(e)
 					})]
-				}), r && O(A, {
+				}), r && D(k, {
 					small: !0,
 					disabled: i,
-					"aria-label": `${n}: ${I(e)}`,
+					"aria-label": `${n}: ${F(e)}`,
 					onClick: () => r(e),
 					children: n
 				})]
@@ -493,127 +494,127 @@ function Q({ title: e, contacts: t, action: n, onSelect: r, disabled: i }) {
 	});
 }
 // src/contacts/ContactPanel.tsx
-function on({ contact: e, conversation: n, status: r, actions: a, rareActions: o, readOnly: s = !1, selected: c, onOpen: l, children: u }) {
-	let f = j(null), { busy: m, error: h, run: g } = i(), { value: _ } = e.profile.data, { value: v } = e.profile.problem, b = _?.identifiers ?? [], x = _ ? rt(_, n?.attributes) : n?.attributes ?? {}, S = _?.attributes.name ?? n?.name ?? (_ ? I(_) : ""), C = Object.entries(x).filter(([e, t]) => (e !== "name" || t !== S) && !G(e, t, b)), w = !_ && v?.code === "not_allowed" && v.details.field === "through", T = _ !== null && !s, E = (e) => () => f.value = e;
-	return O(d, { children: [
-		O("section", {
+function sn({ contact: t, conversation: n, status: r, actions: a, rareActions: o, readOnly: s = !1, selected: c, onOpen: l, children: u }) {
+	let d = i(null), { busy: f, error: p, run: m } = e(), { value: _ } = t.profile.data, { value: y } = t.profile.problem, b = _?.identifiers ?? [], x = _ ? rt(_, n?.attributes) : n?.attributes ?? {}, C = _?.attributes.name ?? n?.name ?? (_ ? F(_) : ""), w = Object.entries(x).filter(([e, t]) => (e !== "name" || t !== C) && !G(e, t, b)), T = !_ && y?.code === "not_allowed" && y.details.field === "through", E = _ !== null && !s, O = (e) => () => d.value = e;
+	return D(v, { children: [
+		D("section", {
 			class: "contact-section contact-profile",
 			"data-contact": _?.contact_id,
 			children: [
-				O("div", {
+				D("div", {
 					class: "row who",
 					children: [
-						O(ae, {
-							name: S,
+						D(ee, {
+							name: C,
 							class: "big"
 						}),
-						O("div", {
+						D("div", {
 							class: "grow",
-							children: [O("h2", {
+							children: [D("h2", {
 								dir: "auto",
-								children: S
+								children: C
 							}), r]
 						}),
-						T && O(t, {
-							label: F("menu"),
-							icon: oe,
+						E && D(h, {
+							label: P("menu"),
+							icon: te,
 							children: [
-								O(A, {
+								D(k, {
 									bare: !0,
-									onClick: E("edit"),
-									children: F("edit.title")
+									onClick: O("edit"),
+									children: P("edit.title")
 								}),
-								O(A, {
+								D(k, {
 									bare: !0,
-									onClick: E("find"),
-									children: F("merge.find")
+									onClick: O("find"),
+									children: P("merge.find")
 								}),
-								n && O(A, {
+								n && D(k, {
 									bare: !0,
-									onClick: E("link"),
-									children: F("link.title")
+									onClick: O("link"),
+									children: P("link.title")
 								})
 							]
 						})
 					]
 				}),
-				O("div", {
+				D("div", {
 					class: "contact-actions",
 					children: a
 				}),
-				O("dl", {
+				D("dl", {
 					class: "facts",
 					children: [
-						O(Y, { identifiers: b }),
-						C.map(([e, t]) => O(J, {
+						D(Y, { identifiers: b }),
+						w.map(([e, t]) => D(J, {
 							name: e,
 							value: t
 						}, e)),
 						u
 					]
 				}),
-				O(ce, {
-					label: F("tags.title"),
-					addLabel: F("tags.add"),
+				D(ce, {
+					label: P("tags.title"),
+					addLabel: P("tags.add"),
 					tags: _?.tags ?? [],
-					available: ee(n?.unit),
-					onChange: T ? (t) => void g(() => e.changeTags(t)) : void 0
+					available: re(n?.unit),
+					onChange: E ? (e) => void m(() => t.changeTags(e)) : void 0
 				}),
-				n && O(en, {
+				n && D(nn, {
 					session: n.session,
 					revision: n.revision
 				}),
-				O("div", {
+				D("div", {
 					class: "contact-actions",
-					children: [o, _ && O(W, { of: { contact: _.contact_id } })]
+					children: [o, _ && D(W, { of: { contact: _.contact_id } })]
 				}),
-				w && !s && O("p", {
+				T && !s && D("p", {
 					class: "small-text soft",
-					children: F("notRouted")
+					children: P("notRouted")
 				}),
-				O(y, { text: h.value || (v && !s && !w ? p(v) : "") })
+				D(S, { text: p.value || (y && !s && !T ? g(y) : "") })
 			]
 		}),
-		O(Q, {
-			title: F("duplicates.title"),
+		D(Q, {
+			title: P("duplicates.title"),
 			contacts: _?.duplicates ?? [],
-			action: F("merge.go"),
-			onSelect: T ? (e) => f.value = { merge: e } : null
+			action: P("merge.go"),
+			onSelect: E ? (e) => d.value = { merge: e } : null
 		}),
-		O(Q, {
-			title: F("members.title"),
+		D(Q, {
+			title: P("members.title"),
 			contacts: _?.members ?? [],
-			action: F("members.split"),
-			disabled: m.value,
-			onSelect: T ? (t) => void g(() => e.split(t.contact_id)) : null
+			action: P("members.split"),
+			disabled: f.value,
+			onSelect: E ? (e) => void m(() => t.split(e.contact_id)) : null
 		}),
-		O(lt, {
-			contact: e,
+		D(ut, {
+			contact: t,
 			session: n?.session,
 			selected: c,
 			onOpen: l
 		}),
-		O(nn, {
-			contact: e,
+		D(an, {
+			contact: t,
 			readOnly: s
 		}),
-		O(sn, {
-			contact: e,
+		D(cn, {
+			contact: t,
 			conversation: n,
-			open: f.value,
-			onChange: (e) => f.value = e
+			open: d.value,
+			onChange: (e) => d.value = e
 		})
 	] });
 }
-function sn({ contact: e, conversation: t, open: n, onChange: r }) {
+function cn({ contact: e, conversation: t, open: n, onChange: r }) {
 	let { value: i } = e.profile.data, a = () => r(null);
 	if (!n || !i) return null;
-	if (n === "edit") return O(z, {
+	if (n === "edit") return D(z, {
 		contact: e,
 		profile: i,
 		onClose: a
 	});
-	if (typeof n == "object") return O(V, {
+	if (typeof n == "object") return D(V, {
 		contact: e,
 		profile: i,
 		other: n.merge,
@@ -622,45 +623,45 @@ function sn({ contact: e, conversation: t, open: n, onChange: r }) {
 	let o = async ({ contact_id: e }) => {
 		t && await U(t.session, e), t?.onLinked?.(e), a();
 	}, s = n === "link";
-	return O(B, {
-		title: F(s ? "link.title" : "merge.find"),
-		hint: s ? F("link.hint") : "",
-		action: F(s ? "link.go" : "merge.next"),
+	return D(B, {
+		title: P(s ? "link.title" : "merge.find"),
+		hint: s ? P("link.hint") : "",
+		action: P(s ? "link.go" : "merge.next"),
 		except: i.contact_id,
 		onSelect: s ? o : async (e) => r({ merge: e }),
 		onClose: a
 	});
 }
 // src/contacts/search.ts
-var cn = 250, $ = {
+var ln = 250, $ = {
 	contacts: [],
 	error: "",
 	isDone: !1
 };
-function ln(e, t = null) {
-	let n = e.trim(), i = j({
+function un(e, t = null) {
+	let r = e.trim(), a = i({
 		q: "",
 		...$
 	});
-	return r(() => {
-		if (n.length < 2) return;
+	return n(() => {
+		if (r.length < 2) return;
 		let e = !0, t = setTimeout(async () => {
-			let t = await N("GET /v1/contacts", { query: { q: n } }).then(({ contacts: e }) => ({
+			let t = await f("GET /v1/contacts", { query: { q: r } }).then(({ contacts: e }) => ({
 				contacts: e,
 				error: ""
 			}), (e) => ({
 				contacts: [],
-				error: p(e)
+				error: g(e)
 			}));
-			e && (i.value = {
-				q: n,
+			e && (a.value = {
+				q: r,
 				...t,
 				isDone: !0
 			});
-		}, cn);
+		}, ln);
 		return () => {
 			e = !1, clearTimeout(t);
 		};
-	}, [n, t]), i.value.q === n ? i.value : $;
+	}, [r, t]), a.value.q === r ? a.value : $;
 }
-export { Y as a, G as c, tt as d, R as f, q as i, W as l, on as n, at as o, J as r, it as s, ln as t, U as u };
+export { Y as a, G as c, tt as d, R as f, q as i, W as l, sn as n, at as o, J as r, it as s, un as t, U as u };

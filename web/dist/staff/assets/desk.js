@@ -1,5 +1,5 @@
-import { Kn as e, fr as t, kr as n, nn as r } from "./shared.js";
+import { Hr as e, ar as t, fn as n, wr as r } from "./shared.js";
 import { t as i } from "./work.js";
 // src/desk/main.tsx
 var a = document.getElementById("page");
-await t(navigator.languages, e), a && n(r(i, {}), a);
+await r(navigator.languages, t), a && e(n(i, {}), a);

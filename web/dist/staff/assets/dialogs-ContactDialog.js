@@ -1,35 +1,35 @@
-import { En as e, F as t, V as n, W as r, nn as i, nt as a, qn as o, tt as s, ur as c } from "./shared.js";
+import { $ as e, Ln as t, Sr as n, at as r, ct as i, dt as a, fn as o, ft as s, or as c } from "./shared.js";
 import { a as l, d as u, n as d, u as f } from "./contacts.js";
 import { i as p, n as m } from "./labels.js";
 // src/contacts/dialogs/ContactDialog.tsx
-function h({ summary: s, conversation: l, actions: u, onOpen: d, onClose: h }) {
-	let { busy: v, error: y, run: b } = t(), x = async (e) => {
-		await b(() => f(e, s.contact_id)) && h();
+function h({ summary: a, conversation: l, actions: u, onOpen: d, onClose: h }) {
+	let { busy: v, error: y, run: b } = e(), x = async (e) => {
+		await b(() => f(e, a.contact_id)) && h();
 	};
-	return i(r, {
-		label: m(s),
+	return o(i, {
+		label: m(a),
 		class: "form-dialog contact-dialog",
 		onClose: h,
-		children: [e.value ? i(g, {
-			id: s.contact_id,
+		children: [t.value ? o(g, {
+			id: a.contact_id,
 			actions: u,
 			onOpen: d
-		}) : i(_, {
-			summary: s,
+		}) : o(_, {
+			summary: a,
 			actions: u
-		}), i("div", {
+		}), o("div", {
 			class: "contact-section",
-			children: [i(n, { text: y.value }), i("div", {
+			children: [o(r, { text: y.value }), o("div", {
 				class: "row actions",
-				children: [i(a, {
+				children: [o(s, {
 					onClick: h,
-					children: o("form.close")
-				}), l && i(a, {
+					children: c("form.close")
+				}), l && o(s, {
 					disabled: v.value,
 					onClick: () => void x(l.session),
-					children: i("span", {
+					children: o("span", {
 						class: "cut",
-						children: p("link.named", { name: c(l.name) })
+						children: p("link.named", { name: n(l.name) })
 					})
 				})]
 			})]
@@ -37,42 +37,42 @@ function h({ summary: s, conversation: l, actions: u, onOpen: d, onClose: h }) {
 	});
 }
 function g({ id: e, actions: t, onOpen: n }) {
-	return i(d, {
+	return o(d, {
 		contact: u(e),
 		actions: t,
 		onOpen: n
 	});
 }
 function _({ summary: e, actions: t }) {
-	let n = m(e);
-	return i("section", {
+	let r = m(e);
+	return o("section", {
 		class: "contact-section",
 		children: [
-			i("div", {
+			o("div", {
 				class: "row who",
-				children: [i(s, {
-					name: n,
+				children: [o(a, {
+					name: r,
 					class: "big"
-				}), i("div", {
+				}), o("div", {
 					class: "grow",
-					children: [i("h2", {
+					children: [o("h2", {
 						dir: "auto",
-						children: n
-					}), i("p", {
+						children: r
+					}), o("p", {
 						class: "small-text soft",
-						children: e.names.slice(1).map(c).join(", ")
+						children: e.names.slice(1).map(n).join(", ")
 					})]
 				})]
 			}),
-			i("div", {
+			o("div", {
 				class: "contact-actions",
 				children: t
 			}),
-			i("dl", {
+			o("dl", {
 				class: "facts",
-				children: i(l, { identifiers: e.identifiers })
+				children: o(l, { identifiers: e.identifiers })
 			}),
-			i("p", {
+			o("p", {
 				class: "small-text soft",
 				children: p("summaryOnly")
 			})

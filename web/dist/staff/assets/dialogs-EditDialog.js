@@ -1,4 +1,4 @@
-import { Cr as e, F as t, H as n, Rt as r, gt as i, nn as a, nt as o, pr as s } from "./shared.js";
+import { $ as e, Er as t, Et as n, Ir as r, Jt as i, fn as a, ft as o, ot as s } from "./shared.js";
 import { i as c, r as l } from "./labels.js";
 import { c as u, o as d } from "./contacts.js";
 // src/contacts/dialogs/EditDialog.tsx
@@ -23,20 +23,20 @@ function h({ attributes: e, conversation_attributes: t, identifiers: n }) {
 		inherited: r.get(e)
 	}));
 }
-function g({ contact: r, profile: i, onClose: o }) {
-	let { current: l } = e(i), u = l.identifiers.filter(({ kind: e }) => f.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+function g({ contact: n, profile: i, onClose: o }) {
+	let { current: l } = r(i), u = l.identifiers.filter(({ kind: e }) => f.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), p = s(u), g = s(h(l)), { busy: v, error: y, run: b } = t(), x = async () => {
+	})), p = t(u), g = t(h(l)), { busy: v, error: y, run: b } = e(), x = async () => {
 		let e = {
 			...d(l.attributes, g.value),
 			add_identifiers: m(p.value, u),
 			remove_identifiers: m(u, p.value)
 		};
-		(Object.values(e).every((e) => Object.keys(e).length === 0) || await b(() => r.edit(e))) && o();
+		(Object.values(e).every((e) => Object.keys(e).length === 0) || await b(() => n.edit(e))) && o();
 	};
-	return a(n, {
+	return a(s, {
 		title: c("edit.title"),
 		action: c("save"),
 		disabled: v.value,
@@ -54,52 +54,52 @@ function g({ contact: r, profile: i, onClose: o }) {
 		})]
 	});
 }
-function _({ kind: t, rows: n, onChange: s }) {
-	let u = e(null), d = (e, t) => s(n.map((n, r) => r === e ? {
-		...n,
-		...t
-	} : n));
+function _({ kind: e, rows: t, onChange: s }) {
+	let u = r(null), d = (e, n) => s(t.map((t, r) => r === e ? {
+		...t,
+		...n
+	} : t));
 	return a("fieldset", {
 		ref: u,
 		class: "options",
 		children: [
-			a("legend", { children: c(`edit.${t}s`) }),
-			n.map((e, r) => a("div", {
+			a("legend", { children: c(`edit.${e}s`) }),
+			t.map((r, i) => a("div", {
 				class: "contact-row",
 				children: [
 					a(v, {
-						kind: t,
-						row: e,
-						onChange: (e) => d(r, { key: e })
+						kind: e,
+						row: r,
+						onChange: (e) => d(i, { key: e })
 					}),
 					a("input", {
 						class: "field",
 						dir: "auto",
-						"aria-label": e.isStored ? l(e.key) : c(`edit.${t}Value`),
-						value: e.value,
-						placeholder: e.inherited,
-						onInput: ({ currentTarget: e }) => d(r, { value: e.value })
+						"aria-label": r.isStored ? l(r.key) : c(`edit.${e}Value`),
+						value: r.value,
+						placeholder: r.inherited,
+						onInput: ({ currentTarget: e }) => d(i, { value: e.value })
 					}),
 					a(o, {
 						bare: !0,
 						small: !0,
-						icon: i,
-						iconLabel: c("edit.remove", { name: e.value || l(e.key) }),
-						onClick: () => s(n.filter((t) => t !== e))
+						icon: n,
+						iconLabel: c("edit.remove", { name: r.value || l(r.key) }),
+						onClick: () => s(t.filter((e) => e !== r))
 					})
 				]
-			}, r)),
+			}, i)),
 			a(o, {
 				bare: !0,
 				small: !0,
-				icon: r,
+				icon: i,
 				onClick: () => {
-					s([...n, {
-						key: t === "identifier" ? f[0] : "",
+					s([...t, {
+						key: e === "identifier" ? f[0] : "",
 						value: ""
 					}]), setTimeout(() => u.current?.querySelector(".contact-row:last-of-type .field")?.focus());
 				},
-				children: c(`edit.${t}Add`)
+				children: c(`edit.${e}Add`)
 			})
 		]
 	});

@@ -1,10 +1,10 @@
-import { F as e, H as t, U as n, nn as r, pr as i, rt as a } from "./shared.js";
+import { $ as e, Er as t, fn as n, ot as r, pt as i, st as a } from "./shared.js";
 import { i as o, n as s, t as c } from "./labels.js";
 import { t as l } from "./contacts.js";
 // src/contacts/dialogs/FindDialog.tsx
 function u({ title: u, hint: d, action: f, except: p, onSelect: m, onClose: h }) {
-	let g = i(""), _ = i(""), { busy: v, error: y, run: b } = e(), x = l(g.value), S = x.contacts.filter(({ contact_id: e }) => e !== p), C = S.find(({ contact_id: e }) => e === _.value);
-	return r(t, {
+	let g = t(""), _ = t(""), { busy: v, error: y, run: b } = e(), x = l(g.value), S = x.contacts.filter(({ contact_id: e }) => e !== p), C = S.find(({ contact_id: e }) => e === _.value);
+	return n(r, {
 		title: u,
 		action: f,
 		disabled: !C || v.value,
@@ -12,24 +12,24 @@ function u({ title: u, hint: d, action: f, except: p, onSelect: m, onClose: h })
 		onSubmit: () => C && void b(() => m(C)),
 		onClose: h,
 		children: [
-			d && r("p", {
+			d && n("p", {
 				class: "soft",
 				children: d
 			}),
-			r(a, {
+			n(i, {
 				label: o("find.label"),
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => g.value = e.value
 			}),
-			r("fieldset", {
+			n("fieldset", {
 				class: "options",
 				hidden: S.length === 0,
-				children: [r("legend", {
+				children: [n("legend", {
 					class: "unseen",
 					children: o("find.results")
-				}), r("div", {
+				}), n("div", {
 					class: "scrolls",
-					children: S.map((e) => r(n, {
+					children: S.map((e) => n(a, {
 						name: "contact",
 						value: e.contact_id,
 						checked: e === C,
@@ -39,7 +39,7 @@ function u({ title: u, hint: d, action: f, except: p, onSelect: m, onClose: h })
 					}, e.contact_id))
 				})]
 			}),
-			r("p", {
+			n("p", {
 				class: "soft",
 				role: "status",
 				children: x.isDone && !x.error && o(S.length ? "find.count" : "find.none", { count: S.length })

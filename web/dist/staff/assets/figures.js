@@ -1,19 +1,19 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./charts-Breakdown.js","./Chart.js","./shared.js","./shared.css","./scales.js","./charts-HeatMap.js","./charts-Trends.js","./parts-Unanswered.js","./Unanswered.css","./parts-Comments.js","./Comments.css"])))=>i.map(i=>d[i]);
-import { $n as e, $t as t, A as n, Cr as r, Dn as i, Dr as a, En as o, Er as s, F as c, Fn as l, Gn as u, I as d, In as f, Jn as p, L as m, M as h, Or as g, Tr as _, Vn as ee, Wn as v, _ as te, br as ne, bt as re, cn as ie, cr as y, d as ae, dr as oe, f as b, fn as se, h as ce, hn as le, lr as ue, m as de, nn as x, nt as S, on as et, p as C, pr as tt, rn as nt, sn as rt, u as it, un as at, v as ot, vn as st, xn as ct, yt as lt, zn as ut } from "./shared.js";
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./charts-Breakdown.js","./Chart.js","./shared.js","./shared.css","./scales.js","./charts-HeatMap.js","./charts-Trends.js","./parts-Unanswered.js","./Unanswered.css","./parts-Inbox.js","./parts-Comments.js","./Comments.css"])))=>i.map(i=>d[i]);
+import { $ as e, A as t, At as n, Br as r, Cn as i, Cr as a, En as o, Er as s, I as c, Ir as l, Kn as u, Ln as d, Mn as f, Nr as p, O as m, R as h, Rn as g, Rr as _, Vr as v, W as ee, X as y, Xn as b, Yn as te, _n as ne, b as x, br as S, d as re, et as ie, f as ae, fn as C, ft as oe, gn as se, ir as ce, kn as le, kt as ue, ln as de, or as et, pn as tt, qn as nt, rr as w, sr as T, tt as rt, u as it, vn as at, xn as ot, xr as st, y as E, z as ct, zr as lt } from "./shared.js";
 // src/reports/charts/deferred.ts
-var w = h(async () => (await y(async () => {
+var D = y(async () => (await S(async () => {
 	let { Breakdown: e } = await import("./charts-Breakdown.js");
 	return { Breakdown: e };
-}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).Breakdown), dt = h(async () => (await y(async () => {
+}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).Breakdown), ut = y(async () => (await S(async () => {
 	let { HeatMap: e } = await import("./charts-HeatMap.js");
 	return { HeatMap: e };
-}, __vite__mapDeps([5,2,3,4]), import.meta.url)).HeatMap), en = h(async () => (await y(async () => {
+}, __vite__mapDeps([5,2,3,4]), import.meta.url)).HeatMap), dt = y(async () => (await S(async () => {
 	let { Trend: e } = await import("./charts-Trends.js");
 	return { Trend: e };
-}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Trend), tn = h(async () => (await y(async () => {
+}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Trend), en = y(async () => (await S(async () => {
 	let { Volume: e } = await import("./charts-Trends.js");
 	return { Volume: e };
-}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Volume), nn = {
+}, __vite__mapDeps([6,2,3,1,4]), import.meta.url)).Volume), tn = {
 	title: "Reports",
 	sample: "Sample data",
 	"tab.overview": "Overview",
@@ -194,6 +194,14 @@ var w = h(async () => (await y(async () => {
 	"error.zone": "The link has an unknown time zone. Choose a time zone above.",
 	"error.forbidden": "You do not have access to these figures. Supervisors see their units, and agents see their own work.",
 	"error.query": "Choose a shorter period or fewer filters. The server reported: {detail}",
+	"table.inbox": "Inbox",
+	"inbox.note": "Time in the inbox does not count toward the service level or the handle time.",
+	"inbox.open": "Open now",
+	"inbox.unattended": "Unattended now",
+	"metric.inbox_replies": "Replies",
+	"metric.replies_in_time": "Replies in time",
+	"metric.inbox_late": "Missed targets",
+	"metric.inbox_reply_time": "Reply time",
 	"metric.started": "Conversations",
 	"metric.closed": "Closed",
 	"metric.follow_ups": "Needed follow-up",
@@ -245,185 +253,189 @@ var w = h(async () => (await y(async () => {
 	"metric.bot_lookups": "Article lookups",
 	"metric.bot_results": "Bot results",
 	"metric.not_ready_reasons": "Unavailable by reason"
-}, T = ue(nn, { de: () => y(() => import("./reports-de.js"), [], import.meta.url) }), rn = (e) => e in nn, an = Object.keys(nn).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), on = ue(Object.fromEntries(an.map((e) => [e, ""])), { de: () => y(() => import("./reports-definitions-de.js"), [], import.meta.url) }), E = 36e5, D = new Map();
-function sn(e, t) {
-	let n = `${oe.value} ${JSON.stringify(t)}`;
-	return D.has(n) || D.set(n, new e(oe.value, t)), D.get(n);
+}, O = st(tn, { de: () => S(() => import("./reports-de.js"), [], import.meta.url) }), nn = (e) => e in tn, rn = Object.keys(tn).flatMap((e) => e.match(/^metric\.(.*)/)?.[1] ?? []), an = st(Object.fromEntries(rn.map((e) => [e, ""])), { de: () => S(() => import("./reports-definitions-de.js"), [], import.meta.url) }), on = 6e4, k = 36e5, sn = new Map();
+function cn(e, t) {
+	let n = `${a.value} ${JSON.stringify(t)}`;
+	return sn.has(n) || sn.set(n, new e(a.value, t)), sn.get(n);
 }
-var O = (e, t, n = {}) => sn(Intl.NumberFormat, {
+var A = (e, t, n = {}) => cn(Intl.NumberFormat, {
 	minimumFractionDigits: t,
 	maximumFractionDigits: t,
 	...n
 }).format(e);
-function k(t, n) {
-	return t === null ? "–" : n === "duration" ? e(Math.round(t / 1e3)) : n === "ratio" ? O(t, 1, { style: "percent" }) : O(t, n === "count" ? 0 : 2);
+function j(e, t) {
+	return e === null ? "–" : t === "duration" ? ee(e / 1e3) : t === "ratio" ? A(e, 1, { style: "percent" }) : A(e, t === "count" ? 0 : 2);
 }
-var cn = (e) => k(e, "duration").padStart(7, "0:00:00");
 function ln(e, t) {
-	return t === "ratio" ? O(e, 0, { style: "percent" }) : t === "duration" && e >= E ? `${O(e / E, 0, { maximumFractionDigits: 1 })} h` : t === "duration" ? k(e, t) : O(e, 0, e < 1e4 ? {} : { notation: "compact" });
+	if (t === "ratio") return A(e, 0, { style: "percent" });
+	if (t === "duration" && e >= on) {
+		let [t, n] = e >= k ? ["hours", k] : ["minutes", on];
+		return et(`wait.${t}`, { count: A(e / n, 0, { maximumFractionDigits: +(e < 10 * n) }) });
+	}
+	return t === "duration" ? j(e, t) : A(e, 0, e < 1e4 ? {} : { notation: "compact" });
 }
 function un(e, t, n) {
 	if (e === null || t === null) return null;
 	let r = n === "count" || n === "duration", i = e - t;
 	if (r && t === 0 && i !== 0) return null;
-	let a = (e) => r ? k(e && e / t, "ratio") : n === "ratio" ? O(e * 100, 1) : O(e, 2), o = a(Math.abs(i));
+	let a = (e) => r ? j(e && e / t, "ratio") : n === "ratio" ? A(e * 100, 1) : A(e, 2), o = a(Math.abs(i));
 	return {
-		direction: o === a(0) || k(e, n) === k(t, n) ? "same" : i > 0 ? "up" : "down",
+		direction: o === a(0) || j(e, n) === j(t, n) ? "same" : i > 0 ? "up" : "down",
 		amount: o,
 		isPoints: n === "ratio"
 	};
 }
-var A = (e, t) => sn(Intl.DateTimeFormat, {
+var M = (e, t) => cn(Intl.DateTimeFormat, {
 	timeZone: e,
 	...t
-}), j = {
+}), N = {
 	day: "numeric",
 	month: "short"
 };
 function dn({ from: e, to: t }, n) {
-	return (e.includes("T") ? A(n, {
-		...j,
-		...p
-	}) : A("UTC", {
-		...j,
+	return (e.includes("T") ? M(n, {
+		...N,
+		...T
+	}) : M("UTC", {
+		...N,
 		year: "numeric"
 	})).formatRange(new Date(e), new Date(t));
 }
-var er = (e, t) => A(t, {
-	...j,
-	...p
+var er = (e, t) => M(t, {
+	...N,
+	...T
 }).format(e);
 function tr(e, t, n, r) {
-	if (n === "month") return A(r, {
+	if (n === "month") return M(r, {
 		month: "long",
 		year: "numeric"
 	}).format(e);
-	if (n === "week") return A(r, j).formatRange(e, t - 1);
+	if (n === "week") return M(r, N).formatRange(e, t - 1);
 	let i = n === "day" ? {} : {
-		...p,
+		...T,
 		timeZoneName: "shortOffset"
 	};
-	return A(r, {
+	return M(r, {
 		weekday: "short",
-		...j,
+		...N,
 		...i
 	}).format(e);
 }
-var nr = (e) => A("UTC", p).format(e * E);
+var nr = (e) => M("UTC", T).format(e * k);
 function rr(e) {
-	let t = A("UTC", { hour: "numeric" });
-	return t.resolvedOptions().hour12 ? t.format(e * E) : String(e).padStart(2, "0");
+	let t = M("UTC", { hour: "numeric" });
+	return t.resolvedOptions().hour12 ? t.format(e * k) : String(e).padStart(2, "0");
 }
 function ir(e, t, n, r) {
-	if (t === "month") return A(n, {
+	if (t === "month") return M(n, {
 		month: "short",
 		year: "numeric"
 	}).format(e);
-	let i = t === "hour" || t === "15m" ? A(n, p).format(e) : "";
-	return i && (r || i !== nr(0)) ? i : A(n, j).format(e);
+	let i = t === "hour" || t === "15m" ? M(n, T).format(e) : "";
+	return i && (r || i !== nr(0)) ? i : M(n, N).format(e);
 }
-var ar = (e) => A("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e)), or = 6e4, M = 864e5, N = (e) => new Date(`${e}T00:00:00Z`), P = (e) => new Date(e).toISOString().slice(0, 10), F = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+N(e)) && P(+N(e)) === e, I = (e, t) => P(+N(e) + t * M), L = (e, t) => (+N(t) - N(e)) / M + 1, sr = (e) => I(e, -((N(e).getUTCDay() + 6) % 7));
-function R(e, t = 0) {
-	let n = N(e);
-	return P(Date.UTC(n.getUTCFullYear(), n.getUTCMonth() + t, 1));
+var ar = (e) => M("UTC", { weekday: "short" }).format(Date.UTC(2024, 0, e)), or = 6e4, P = 864e5, F = (e) => new Date(`${e}T00:00:00Z`), I = (e) => new Date(e).toISOString().slice(0, 10), sr = (e) => /^[12]\d{3}-\d\d-\d\d$/.test(e) && !Number.isNaN(+F(e)) && I(+F(e)) === e, L = (e, t) => I(+F(e) + t * P), R = (e, t) => (+F(t) - F(e)) / P + 1, cr = (e) => L(e, -((F(e).getUTCDay() + 6) % 7));
+function z(e, t = 0) {
+	let n = F(e);
+	return I(Date.UTC(n.getUTCFullYear(), n.getUTCMonth() + t, 1));
 }
-var cr = (e) => I(R(e, 1), -1), lr = new Map();
-function ur(e) {
+var lr = (e) => L(z(e, 1), -1), ur = new Map();
+function dr(e) {
 	let t = "numeric", n = {
 		year: t,
 		month: t,
 		day: t,
 		hour: t,
 		minute: t
-	}, r = lr.get(e) ?? new Intl.DateTimeFormat("en-US", {
+	}, r = ur.get(e) ?? new Intl.DateTimeFormat("en-US", {
 		timeZone: e,
 		hourCycle: "h23",
 		...n
 	});
-	return lr.set(e, r), r;
+	return ur.set(e, r), r;
 }
-function dr(e) {
+function ei(e) {
 	try {
-		return ur(e), /^[a-z]/i.test(e);
+		return dr(e), /^[a-z]/i.test(e);
 	} catch {
 		return !1;
 	}
 }
-function ei(e, t) {
-	let n = ur(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
+function ti(e, t) {
+	let n = dr(t).formatToParts(e), r = (e) => Number(n.find(({ type: t }) => t === e)?.value);
 	return Date.UTC(r("year"), r("month") - 1, r("day"), r("hour"), r("minute"));
 }
-function ti(e, t) {
-	let n = ei(e, t);
+function ni(e, t) {
+	let n = ti(e, t);
 	return {
-		date: P(n),
-		minutes: n % M / or
+		date: I(n),
+		minutes: n % P / or
 	};
 }
-function ni(e, t, n) {
-	let r = +N(e) + t * or, i = (e) => r - (ei(e, n) - e), a = i(r - M);
-	return [a, i(r + M)].find((e) => ei(e, n) === r) ?? a;
+function ri(e, t, n) {
+	let r = +F(e) + t * or, i = (e) => r - (ti(e, n) - e), a = i(r - P);
+	return [a, i(r + P)].find((e) => ti(e, n) === r) ?? a;
 }
-var ri = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, z = 1100, B = (e) => (t) => ({
-	from: I(t, 1 - e),
+var ii = (e) => `${new Date(e).toISOString().slice(0, 19)}Z`, B = 1100, V = (e) => (t) => ({
+	from: L(t, 1 - e),
 	to: t,
 	back: { days: e }
-}), ii = {
-	today: B(1),
-	yesterday: (e) => B(1)(I(e, -1)),
-	"7d": B(7),
-	"30d": B(30),
-	"90d": B(90),
+}), ai = {
+	today: V(1),
+	yesterday: (e) => V(1)(L(e, -1)),
+	"7d": V(7),
+	"30d": V(30),
+	"90d": V(90),
 	week: (e) => ({
-		from: sr(e),
+		from: cr(e),
 		to: e,
 		back: { days: 7 }
 	}),
-	last_week: (e) => B(7)(I(sr(e), -1)),
+	last_week: (e) => V(7)(L(cr(e), -1)),
 	month: (e) => ({
-		from: R(e),
+		from: z(e),
 		to: e,
 		back: { months: 1 }
 	}),
-	last_month: (e) => si(R(e, -1), I(R(e), -1)),
+	last_month: (e) => ci(z(e, -1), L(z(e), -1)),
 	year: (e) => ({
 		from: `${e.slice(0, 4)}-01-01`,
 		to: e,
 		back: { months: 12 }
 	})
-}, ai = Object.keys(ii), oi = (e, t) => ii[e](t);
-function si(e, t) {
-	let n = L(e, t);
+}, oi = Object.keys(ai), si = (e, t) => ai[e](t);
+function ci(e, t) {
+	let n = R(e, t);
 	return {
 		from: e,
 		to: t,
-		back: e === R(e) && t === cr(t) ? { months: Math.round(n / 30.44) } : { days: n }
+		back: e === z(e) && t === lr(t) ? { months: Math.round(n / 30.44) } : { days: n }
 	};
 }
-function ci(e, t) {
-	return "days" in t ? I(e, -t.days) : I(R(e, -t.months), Number(e.slice(8)) - 1);
+function li(e, t) {
+	return "days" in t ? L(e, -t.days) : L(z(e, -t.months), Number(e.slice(8)) - 1);
 }
-function li({ from: e, to: t, back: n }, r, i) {
-	let { date: a, minutes: o } = ti(r, i);
+function ui({ from: e, to: t, back: n }, r, i) {
+	let { date: a, minutes: o } = ni(r, i);
 	if (a < e) return null;
 	let s = {
-		from: ci(e, n),
-		to: I(e, -1)
-	}, c = ci(a, n);
+		from: li(e, n),
+		to: L(e, -1)
+	}, c = li(a, n);
 	if (a > t || c > s.to) return s;
-	let l = ni(c, Math.max(15, Math.round(o / 15) * 15), i);
+	let l = ri(c, Math.max(15, Math.round(o / 15) * 15), i);
 	return {
-		from: ri(ni(s.from, 0, i)),
-		to: ri(l)
+		from: ii(ri(s.from, 0, i)),
+		to: ii(l)
 	};
 }
-var ui = [
+var di = [
 	"15m",
 	"hour",
 	"day",
 	"week",
 	"month"
-], V = {
+], ea = {
 	"15m": [
 		1,
 		0,
@@ -442,19 +454,19 @@ var ui = [
 	week: [
 		8,
 		366,
-		z
+		B
 	],
 	month: [
 		32,
-		z,
-		z
+		B,
+		B
 	]
 };
-function di({ from: e, to: t }) {
-	let n = L(e, t);
-	return ui.filter((e) => n >= V[e][0] && n <= V[e][2]);
+function ta({ from: e, to: t }) {
+	let n = R(e, t);
+	return di.filter((e) => n >= ea[e][0] && n <= ea[e][2]);
 }
-var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", ta = 9e5, na = (e, t, n) => e <= n && t > n - ta, ra = [
+var na = ({ from: e, to: t }) => di.find((n) => R(e, t) <= ea[n][1]) ?? "month", ra = 9e5, ia = (e, t, n) => e <= n && t > n - ra, aa = [
 	"unit",
 	"service",
 	"queue",
@@ -468,7 +480,23 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 	"service",
 	"queue",
 	"channel"
-], ia = {
+], oa = {
+	title: "chart.volume",
+	bars: [
+		"answered",
+		"timed_out",
+		"abandoned"
+	],
+	more: ["offered"]
+}, U = {
+	title: "table.inbox",
+	columns: [
+		"inbox_replies",
+		"replies_in_time",
+		"inbox_late",
+		"inbox_reply_time"
+	]
+}, sa = {
 	overview: {
 		filters: H,
 		groups: ["queue"],
@@ -477,7 +505,9 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 			"closed",
 			"offered",
 			"answered",
-			"handled"
+			"handled",
+			"inbox_replies",
+			"inbox_late"
 		],
 		tiles: [
 			"offered",
@@ -487,15 +517,7 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 			"aht",
 			"csat"
 		],
-		volume: {
-			title: "chart.volume",
-			bars: [
-				"answered",
-				"timed_out",
-				"abandoned"
-			],
-			more: ["offered"]
-		},
+		volume: oa,
 		trends: [
 			"service_level",
 			"offered",
@@ -522,7 +544,9 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 			"answered",
 			"abandoned",
 			"turned_away",
-			"handled"
+			"handled",
+			"inbox_replies",
+			"inbox_late"
 		],
 		tiles: [
 			"offered",
@@ -559,14 +583,19 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 				"aht",
 				"missed_deadlines"
 			]
-		}],
+		}, U],
 		breakdowns: ["wait_histogram"]
 	},
 	agents: {
 		filters: [...H, "agent"],
 		groups: ["agent"],
 		tilesFromTable: !0,
-		activity: ["handled", "signed_in_time"],
+		activity: [
+			"handled",
+			"signed_in_time",
+			"inbox_replies",
+			"inbox_late"
+		],
 		tiles: [
 			"handled",
 			"aht",
@@ -591,33 +620,37 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 			"acceptance_rate",
 			"occupancy"
 		],
-		tables: [{
-			title: "table.agents",
-			columns: [
-				"handled",
-				"aht",
-				"wrap_up_time",
-				"agent_first_response_time",
-				"response_time",
-				"acceptance_rate",
-				"offers_missed",
-				"transfer_rate",
-				"missed_deadlines",
-				"csat",
-				"survey_answers"
-			]
-		}, {
-			title: "table.time",
-			columns: [
-				"signed_in_time",
-				"busy_time",
-				"available_time",
-				"not_ready_time",
-				"occupancy",
-				"concurrency",
-				"capacity_utilization"
-			]
-		}],
+		tables: [
+			{
+				title: "table.agents",
+				columns: [
+					"handled",
+					"aht",
+					"wrap_up_time",
+					"agent_first_response_time",
+					"response_time",
+					"acceptance_rate",
+					"offers_missed",
+					"transfer_rate",
+					"missed_deadlines",
+					"csat",
+					"survey_answers"
+				]
+			},
+			{
+				title: "table.time",
+				columns: [
+					"signed_in_time",
+					"busy_time",
+					"available_time",
+					"not_ready_time",
+					"occupancy",
+					"concurrency",
+					"capacity_utilization"
+				]
+			},
+			U
+		],
 		breakdowns: ["not_ready_reasons", "dispositions"]
 	},
 	bots: {
@@ -668,7 +701,9 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 			"started",
 			"closed",
 			"offered",
-			"customer_messages"
+			"customer_messages",
+			"inbox_replies",
+			"inbox_late"
 		],
 		tiles: [
 			"started",
@@ -702,7 +737,7 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 				"csat"
 			],
 			bars: !0
-		}],
+		}, U],
 		breakdowns: []
 	},
 	satisfaction: {
@@ -776,7 +811,7 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 		}],
 		breakdowns: ["dispositions"]
 	}
-}, U = ia, aa = (e) => e ? Object.keys(ia) : ["agents", "satisfaction"], W = [
+}, W = sa, ca = (e) => e ? Object.keys(sa) : ["agents", "satisfaction"], la = [
 	"5",
 	"10",
 	"15",
@@ -789,27 +824,27 @@ var ea = ({ from: e, to: t }) => ui.find((n) => L(e, t) <= V[n][1]) ?? "month", 
 	"180",
 	"300",
 	"600"
-], G = (e, t) => e.find((e) => e === t) ?? e[0], oa = (e) => U[e].tiles.includes("service_level");
-function sa({ from: e, to: t }) {
-	return !F(e) || !F(t) ? "dates" : t < e ? "reversed" : L(e, t) > 1100 ? "long" : null;
+], G = (e, t) => e.find((e) => e === t) ?? e[0], ua = (e) => W[e].tiles.includes("service_level");
+function da({ from: e, to: t }) {
+	return !sr(e) || !sr(t) ? "dates" : t < e ? "reversed" : R(e, t) > 1100 ? "long" : null;
 }
-function ca(e, t) {
-	let n = G(aa(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = ti(t.now, dr(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : G(["7d", ...ai], e.range), c = {
+function eo(e, t) {
+	let n = G(ca(t.isSupervisor), e.tab), r = e.zone ?? t.zone, i = ni(t.now, ei(r) ? r : "UTC").date, { from: a = e.to, to: o = i } = e, s = a ? "custom" : G(["7d", ...oi], e.range), c = {
 		from: a ?? i,
 		to: o,
 		back: { days: 1 }
-	}, l = a ? sa(c) : null, u = s === "custom" ? l ? c : si(c.from, o) : oi(s, i), d = U[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
+	}, l = a ? da(c) : null, u = s === "custom" ? l ? c : ci(c.from, o) : si(s, i), d = W[n].filters.filter((n) => e[n] && (t.isSupervisor || n !== "agent"));
 	return {
 		tab: n,
 		preset: s,
 		range: u,
 		zone: r,
-		step: G([ea(u), ...di(u)], e.step),
-		group: G(t.isSupervisor ? U[n].groups : ["agent", ...U[n].groups], e.by),
+		step: G([na(u), ...ta(u)], e.step),
+		group: G(t.isSupervisor ? W[n].groups : ["agent", ...W[n].groups], e.by),
 		time: G(["clock", "business"], e.time),
-		threshold: oa(n) ? G(["", ...W], e.service_level) : "",
+		threshold: ua(n) ? G(["", ...la], e.service_level) : "",
 		filters: Object.fromEntries(d.map((t) => [t, e[t]])),
-		error: dr(r) ? l : "zone"
+		error: ei(r) ? l : "zone"
 	};
 }
 var K = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
@@ -819,37 +854,37 @@ var K = ({ range: e, zone: t, time: n, threshold: r, filters: i }) => ({
 	time: n,
 	service_level: Number(r) || void 0,
 	...i
-}), q = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&"), la = "name";
-function ua(e, t, n) {
+}), q = (e) => Object.entries(e).flatMap(([e, t]) => t ? `${encodeURIComponent(e)}=${encodeURIComponent(t)}` : []).join("&"), to = "name";
+function no(e, t, n) {
 	let r = n.startsWith("-") ? -1 : 1, i = n.replace(/^-/, ""), a = t.findIndex((e) => e.key === i);
 	return i === "name" ? [...e].sort((e, t) => r * e.name.localeCompare(t.name, void 0, { numeric: !0 })) : [...e].sort((e, t) => {
 		let [n, i] = [e.cells[a]?.value ?? null, t.cells[a]?.value ?? null];
 		return n === null || i === null ? Number(n === null) - Number(i === null) : r * (n - i);
 	});
 }
-var da = (e) => e.filter((e) => e !== "none").join() === "other";
+var ro = (e) => e.filter((e) => e !== "none").join() === "other";
 // src/reports/names.ts
 function J(e) {
 	let t = `name.${e}`;
-	return rn(t) ? T(t) : v(e);
+	return nn(t) ? O(t) : w(e);
 }
-var eo = [
+var io = [
 	"none",
 	"other",
 	"no_answer",
 	"external_work"
-], to = (e) => eo.includes(e) ? J(e) : v(e), no = (e) => rn(`name.result.${e}`) ? J(`result.${e}`) : to(e), ro = (e) => J(`lookup.${e}`), io = {
-	unit: (e) => v(e, ie.value?.units.find(({ unit: t }) => t === e)?.title),
-	service: le,
-	queue: se,
-	channel: (e) => e === "web" && !et(e) ? J(e) : rt(e),
-	agent: nt,
-	bot: (e) => v(e, nt(e)),
-	tag: st,
+], ao = (e) => io.includes(e) ? J(e) : w(e), oo = (e) => nn(`name.result.${e}`) ? J(`result.${e}`) : ao(e), so = (e) => J(`lookup.${e}`), co = {
+	unit: (e) => w(e, at.value?.units.find(({ unit: t }) => t === e)?.title),
+	service: o,
+	queue: i,
+	channel: (e) => e === "web" && !se(e) ? J(e) : ne(e),
+	agent: tt,
+	bot: (e) => w(e, tt(e)),
+	tag: le,
 	missed_deadline: J
-}, ao = (e, t) => io[e](t);
-function oo(e, t) {
-	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: o = [], tags: s = [] } = ie.value ?? {}, c = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
+}, lo = (e, t) => co[e](t);
+function uo(e, t) {
+	let { units: n = [], services: r = [], queues: i = [], channels: a = [], agents: o = [], tags: s = [] } = at.value ?? {}, c = (e) => !t || ("unit" in e ? e.unit === t : e.units.includes(t));
 	return {
 		unit: () => n.map((e) => e.unit),
 		service: () => r.filter(c).map((e) => e.service),
@@ -862,38 +897,38 @@ function oo(e, t) {
 	}[e]();
 }
 // src/reports/parts/Defined.tsx
-var so = 8;
+var es = 8;
 function Y({ definition: e, onClick: t, children: n }) {
-	let i = _(), o = r(null), c = r(null), [l, u] = s(!1), d = () => u(!0), f = () => u(!1);
-	return a(() => {
-		let e = c.current;
-		if (!l || !e) return;
+	let i = _(), a = l(null), o = l(null), [s, c] = lt(!1), u = () => c(!0), d = () => c(!1);
+	return r(() => {
+		let e = o.current;
+		if (!s || !e) return;
 		let t = () => {
-			let { left: t = 0, top: n = 0, bottom: r = 0 } = o.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > so;
-			e.style.left = `${Math.max(so, Math.min(t, innerWidth - e.offsetWidth - so))}px`, e.style.top = `${i ? n - e.offsetHeight : r}px`;
+			let { left: t = 0, top: n = 0, bottom: r = 0 } = a.current?.getBoundingClientRect() ?? {}, i = n - e.offsetHeight > es;
+			e.style.left = `${Math.max(es, Math.min(t, innerWidth - e.offsetWidth - es))}px`, e.style.top = `${i ? n - e.offsetHeight : r}px`;
 		};
 		e.showPopover(), t();
 		let n = new AbortController();
-		return addEventListener("keydown", ({ key: e }) => e === "Escape" && f(), { signal: n.signal }), addEventListener("scroll", t, {
+		return addEventListener("keydown", ({ key: e }) => e === "Escape" && d(), { signal: n.signal }), addEventListener("scroll", t, {
 			signal: n.signal,
 			capture: !0
 		}), () => {
 			n.abort(), e.isConnected && e.togglePopover(!1);
 		};
-	}, [l, e]), !e && !t ? x(g, { children: n }) : x("span", {
-		onPointerEnter: d,
-		onPointerLeave: f,
-		children: [x("button", {
-			ref: o,
+	}, [s, e]), !e && !t ? C(v, { children: n }) : C("span", {
+		onPointerEnter: u,
+		onPointerLeave: d,
+		children: [C("button", {
+			ref: a,
 			type: "button",
 			class: `term ${t ? "sorts" : ""}`,
 			"aria-describedby": e && i,
-			onFocus: d,
-			onBlur: f,
-			onClick: t ?? d,
+			onFocus: u,
+			onBlur: d,
+			onClick: t ?? u,
 			children: n
-		}), e && x("span", {
-			ref: c,
+		}), e && C("span", {
+			ref: o,
 			id: i,
 			role: "tooltip",
 			popover: "manual",
@@ -902,20 +937,20 @@ function Y({ definition: e, onClick: t, children: n }) {
 	});
 }
 // src/reports/parts/Card.tsx
-function co({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
+function ts({ title: e, definition: t, note: n, controls: r, half: i, children: a }) {
 	let o = _();
-	return x("section", {
+	return C("section", {
 		class: `report-card ${i ? "half" : ""}`,
 		"aria-labelledby": o,
-		children: [x("header", { children: [
-			x("h2", {
+		children: [C("header", { children: [
+			C("h2", {
 				id: o,
-				children: x(Y, {
+				children: C(Y, {
 					definition: t,
 					children: e
 				})
 			}),
-			x("p", {
+			C("p", {
 				class: "grow soft small-text",
 				children: n
 			}),
@@ -925,24 +960,24 @@ function co({ title: e, definition: t, note: n, controls: r, half: i, children: 
 }
 // src/reports/parts/controls.tsx
 function X({ label: e, value: t, options: n, onChange: r, isActive: i }) {
-	return x("select", {
+	return C("select", {
 		class: `field ${i ? "active" : ""}`,
 		"aria-label": e,
 		title: e,
 		value: t,
 		onChange: ({ currentTarget: e }) => r(e.value),
-		children: n.map(([e, t]) => x("option", {
+		children: n.map(([e, t]) => C("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function lo({ label: e, value: t, options: n, onChange: r }) {
+function ns({ label: e, value: t, options: n, onChange: r }) {
 	let i = _();
-	return x("fieldset", {
+	return C("fieldset", {
 		class: "switch",
 		"aria-label": e,
-		children: n.map(([e, n]) => x("label", { children: [x("input", {
+		children: n.map(([e, n]) => C("label", { children: [C("input", {
 			type: "radio",
 			name: i,
 			checked: e === t,
@@ -951,160 +986,160 @@ function lo({ label: e, value: t, options: n, onChange: r }) {
 	});
 }
 // src/reports/parts/Table.tsx
-var uo = 100;
-function es({ cell: { text: e, href: n, heat: r } }) {
-	return x(n ? "a" : "span", {
-		class: `value ${r ?? ""}`,
-		href: n,
+var rs = 100;
+function is({ cell: { text: e, href: t, heat: n }, children: r = e }) {
+	return C(t ? "a" : "span", {
+		class: `value ${n ?? ""}`,
+		href: t,
 		children: [
-			r && x(t, { size: "small" }),
-			e,
-			r && x("span", {
+			n && C(de, { size: "small" }),
+			r,
+			n && C("span", {
 				class: "unseen",
-				children: [", ", T("target.missed")]
+				children: [", ", O("target.missed")]
 			})
 		]
 	});
 }
-function ts({ label: e, name: t, columns: n, rows: r, total: i, sort: a, bars: o }) {
-	let [c, l] = s(uo), u = a ? ua(r, n, a.order) : r, d = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), f = (e) => e.map((e, t) => x("td", {
+function as({ label: e, name: t, columns: n, rows: r, total: i, sort: a, bars: o }) {
+	let [s, c] = lt(rs), l = a ? no(r, n, a.order) : r, u = r.reduce((e, { cells: t }) => Math.max(e, t[0]?.value ?? 0), 1), d = (e) => e.map((e, t) => C("td", {
 		"data-metric": n[t]?.key,
-		children: x(es, { cell: e })
-	}, t)), p = ({ key: e, title: t, definition: n }) => {
+		children: C(is, { cell: e })
+	}, t)), f = ({ key: e, title: t, definition: n }) => {
 		let r = a?.order === e ? "ascending" : a?.order === `-${e}` ? "descending" : void 0;
-		return x("th", {
+		return C("th", {
 			scope: "col",
 			"aria-sort": r,
-			children: x(Y, {
+			children: C(Y, {
 				definition: n,
 				onClick: a && (() => a.onOrder(function(e, t) {
 					let [n, r] = t === "name" ? [t, `-${t}`] : [`-${t}`, t];
 					return e === n ? r : n;
 				}(a.order, e))),
-				children: [t, r && x(lt, { size: "small" })]
+				children: [t, r && C(ue, { size: "small" })]
 			})
 		}, e);
 	};
-	return x("div", {
+	return C("div", {
 		class: "scroller",
 		role: "group",
 		"aria-label": e,
 		tabIndex: 0,
-		children: [x("table", {
+		children: [C("table", {
 			class: o ? "with-bars" : "",
 			children: [
-				x("thead", { children: x("tr", { children: [
-					p({
-						key: la,
+				C("thead", { children: C("tr", { children: [
+					f({
+						key: to,
 						title: t
 					}),
-					o && x("td", {}),
-					n.map(p)
+					o && C("td", {}),
+					n.map(f)
 				] }) }),
-				x("tbody", { children: u.slice(0, c).map((e) => x("tr", {
+				C("tbody", { children: l.slice(0, s).map((e) => C("tr", {
 					"data-id": e.key,
 					children: [
-						x("th", {
+						C("th", {
 							scope: "row",
-							children: x("bdi", { children: e.href ? x("a", {
+							children: C("bdi", { children: e.href ? C("a", {
 								href: e.href,
 								children: e.name
 							}) : e.name })
 						}),
-						o && x("td", {
+						o && C("td", {
 							class: "bar",
-							children: x("span", { style: { width: `${(e.cells[0]?.value ?? 0) / d * 100}%` } })
+							children: C("span", { style: { width: `${(e.cells[0]?.value ?? 0) / u * 100}%` } })
 						}),
-						f(e.cells)
+						d(e.cells)
 					]
 				}, e.key)) }),
-				i && x("tfoot", { children: x("tr", { children: [
-					x("th", {
+				i && C("tfoot", { children: C("tr", { children: [
+					C("th", {
 						scope: "row",
-						children: T("table.total")
+						children: O("table.total")
 					}),
-					o && x("td", {}),
-					f(i)
+					o && C("td", {}),
+					d(i)
 				] }) })
 			]
-		}), r.length > c && x(S, {
+		}), r.length > s && C(oe, {
 			small: !0,
 			class: "more",
-			onClick: () => l(c + uo),
-			children: T("table.more", { count: r.length - c })
+			onClick: () => c(s + rs),
+			children: O("table.more", { count: r.length - s })
 		})]
 	});
 }
 // src/reports/parts/GroupTable.tsx
 var Z = "target";
-function ns({ view: e, layout: t, half: n }) {
-	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = T(a === "tag" ? "table.tagged" : t.title), l = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), u = i.rows.some((t) => e.targetOf(t) !== null), d = l.flatMap((e) => e === "service_level" && u ? [e, Z] : [e]), f = i.rows.filter((e) => l.some((t) => e.metrics[t])).map((t) => {
+function os({ view: e, layout: t, half: n }) {
+	let { selection: r, table: i } = e.data, { group: a } = r, { groups: o, filters: s } = e.tab, c = O(a === "tag" ? "table.tagged" : t.title), l = t.columns.filter((e) => e !== "turned_away" || a !== "queue"), u = i.rows.some((t) => e.targetOf(t) !== null), d = l.flatMap((e) => e === "service_level" && u ? [e, Z] : [e]), f = i.rows.filter((e) => l.some((t) => e.metrics[t])).map((t) => {
 		let { id: n = "" } = t, r = s.includes(a) && i.rows.length > 1;
 		return {
 			key: n,
-			name: t.name ? v(n, t.name) : ao(a, n),
+			name: t.name ? w(n, t.name) : lo(a, n),
 			href: r ? `?${q({
-				...C.value,
+				...x.value,
 				[a]: n
 			})}` : void 0,
-			cells: d.map((r) => r === Z ? is(e, t) : e.cell(r, t, rs(e, n), e.targetOf(t)))
+			cells: d.map((r) => r === Z ? cs(e, t) : e.cell(r, t, ss(e, n), e.targetOf(t)))
 		};
 	}), p = d.map((t) => t === Z ? {
 		value: null,
 		text: ""
-	} : e.cell(t, i.total, { of: a })), m = [...d, la].flatMap((e) => [`-${e}`, e]), h = t === e.tab.tables[0] ? "sort" : "sort2", g = t.title === "table.time" && [
+	} : e.cell(t, i.total, { of: a })), m = [...d, to].flatMap((e) => [`-${e}`, e]), h = t === e.tab.tables[0] ? "sort" : `sort${e.tab.tables.indexOf(t) + 1}`, g = t.title === "table.time" && [
 		"service",
 		"queue",
 		"channel"
-	].some((e) => e in r.filters), _ = !e.tab.tilesFromTable && !r.filters[a], ee = [(a === "tag" || a === "missed_deadline") && T("table.overlap"), _ && (a === "queue" || a === "agent" || a === "tag") && T(`table.without.${a}`)];
-	return x(co, {
+	].some((e) => e in r.filters), _ = !e.tab.tilesFromTable && !r.filters[a], v = [(a === "tag" || a === "missed_deadline") && O("table.overlap"), _ && (a === "queue" || a === "agent" || a === "tag") && O(`table.without.${a}`)];
+	return C(ts, {
 		title: c,
 		half: n,
-		note: ee.filter(Boolean).join(" "),
-		controls: o.length > 1 && x(lo, {
-			label: T("by"),
-			value: G([a, ...o], C.value.by),
-			options: o.map((e) => [e, T(`one.${e}`)]),
-			onChange: (e) => b({ by: e })
+		note: v.filter(Boolean).join(" "),
+		controls: o.length > 1 && C(ns, {
+			label: O("by"),
+			value: G([a, ...o], x.value.by),
+			options: o.map((e) => [e, O(`one.${e}`)]),
+			onChange: (e) => E({ by: e })
 		}),
-		children: f.length ? x(ts, {
+		children: f.length ? C(as, {
 			label: c,
-			name: T(`one.${a}`),
+			name: O(`one.${a}`),
 			columns: d.map((t) => t === Z ? {
 				key: t,
-				title: T(Z)
+				title: O(Z)
 			} : e.column(t)),
 			rows: f,
 			total: f.length > 1 ? p : void 0,
 			sort: {
-				order: G(m, C.value[h]),
-				onOrder: (e) => b({ [h]: e })
+				order: G(m, x.value[h]),
+				onOrder: (e) => E({ [h]: e })
 			},
 			bars: t.bars
-		}) : x("p", { children: T(g ? "table.noTime" : "table.empty") })
+		}) : C("p", { children: O(g ? "table.noTime" : "table.empty") })
 	});
 }
-function rs({ data: { selection: e } }, t) {
+function ss({ data: { selection: e } }, t) {
 	let n = e.group === "tag" ? e.filters.tag?.split(",") ?? [] : [];
 	return { [e.group]: [...new Set([...n, t])].join() };
 }
-function is(e, t) {
+function cs(e, t) {
 	let n = e.targetOf(t);
 	if (n === null) return {
 		value: n,
 		text: ""
 	};
-	let r = k(t.service_level_ms ?? null, "duration");
+	let r = j(t.service_level_ms ?? null, "duration");
 	return {
 		value: n,
-		text: T("target.within", {
+		text: O("target.within", {
 			target: ln(n, "ratio"),
 			time: r
 		})
 	};
 }
 // src/reports/logic/verdict.ts
-var as = {
+var ls = {
 	up: [
 		"service_level",
 		"csat",
@@ -1125,178 +1160,189 @@ var as = {
 	]
 };
 // src/reports/parts/Tiles.tsx
-function os({ view: e }) {
-	return x("dl", {
+function us({ view: e }) {
+	return C("dl", {
 		class: "report-tiles",
-		children: e.tab.tiles.map((t) => x(ss, {
+		children: e.tab.tiles.map((t) => C(ec, {
 			view: e,
 			metric: t
 		}, t))
 	});
 }
-function ss({ view: e, metric: t }) {
+var ds = (e) => e.split(/( \D+)/).map((e, t) => t % 2 ? C("small", { children: e }, t) : e);
+function ec({ view: e, metric: t }) {
 	let { title: n, definition: r } = e.column(t), i = e.cell(t, e.data.total, e.totalScope), a = e.kind(t), o = t === "service_level" && e.target !== null && ln(e.target, a);
-	return x("div", {
+	return C("div", {
 		class: i.heat,
 		"data-metric": t,
 		children: [
-			x("dt", { children: x(Y, {
+			C("dt", { children: C(Y, {
 				definition: r,
 				children: n
 			}) }),
-			x("dd", {
+			C("dd", {
 				class: "big",
-				children: [x(es, { cell: i }), a === "duration" && i.value !== null && x("small", { children: [" ", i.text.split(":").length > 2 ? "h" : "min"] })]
+				children: C(is, {
+					cell: i,
+					children: a === "duration" ? C("span", { children: ds(i.text) }) : i.text
+				})
 			}),
-			x("dd", { children: x(cs, {
+			C("dd", { children: C(tc, {
 				metric: t,
 				current: i.value,
 				previous: e.data.previousTotal?.metrics[t] ?? null,
 				kind: a
 			}) }),
-			o && x("dd", { children: T(i.heat ? "target.below" : "target.is", { target: o }) })
+			o && C("dd", { children: O(i.heat ? "target.below" : "target.is", { target: o }) })
 		]
 	});
 }
-function cs({ metric: e, current: t, previous: n, kind: r }) {
-	if (n === null || n === 0 && r === "count" && t !== 0) return x(g, { children: T("change.none") });
+function tc({ metric: e, current: t, previous: n, kind: r }) {
+	if (n === null || n === 0 && r === "count" && t !== 0) return C(v, { children: O("change.none") });
 	let { direction: i, amount: a = "", isPoints: o } = un(t, n, r) ?? {};
-	if (i === "same") return x(g, { children: T("change.same") });
+	if (i === "same") return C(v, { children: O("change.same") });
 	let s = i && function(e, t) {
-		return as[t].includes(e) ? "better" : as[t === "up" ? "down" : "up"].includes(e) ? "worse" : void 0;
+		return ls[t].includes(e) ? "better" : ls[t === "up" ? "down" : "up"].includes(e) ? "worse" : void 0;
 	}(e, i);
-	return x(g, { children: [
-		i && x("b", {
+	return C(v, { children: [
+		i && C("b", {
 			class: s,
-			title: s && T(`change.${s}`),
+			title: s && O(`change.${s}`),
 			children: [
-				x("span", {
+				C("span", {
 					"aria-hidden": "true",
 					children: i === "up" ? "↑" : "↓"
 				}),
-				x("span", {
+				C("span", {
 					class: "unseen",
-					children: T(`change.${i}`)
+					children: O(`change.${i}`)
 				}),
 				" ",
-				o ? T("change.points", { amount: a }) : a,
-				s && x("span", {
+				o ? O("change.points", { amount: a }) : a,
+				s && C("span", {
 					class: "unseen",
 					children: [
 						" (",
-						T(`change.${s}`),
+						O(`change.${s}`),
 						")"
 					]
 				})
 			]
 		}),
 		" ",
-		T("change.from", { value: k(n, r) })
+		O("change.from", { value: j(n, r) })
 	] });
 }
 // src/reports/Body.tsx
-var ls = h(async () => (await y(async () => {
+var nc = y(async () => (await S(async () => {
 	let { Unanswered: e } = await import("./parts-Unanswered.js");
 	return { Unanswered: e };
-}, __vite__mapDeps([7,2,3,8]), import.meta.url)).Unanswered), us = h(async () => (await y(async () => {
+}, __vite__mapDeps([7,2,3,8]), import.meta.url)).Unanswered), rc = y(async () => (await S(async () => {
+	let { Inbox: e } = await import("./parts-Inbox.js");
+	return { Inbox: e };
+}, __vite__mapDeps([9,2,3]), import.meta.url)).Inbox), ic = y(async () => (await S(async () => {
 	let { Comments: e } = await import("./parts-Comments.js");
 	return { Comments: e };
-}, __vite__mapDeps([9,2,3,10]), import.meta.url)).Comments), ds = 9e5;
-function ec({ view: e, isBusy: t }) {
+}, __vite__mapDeps([10,2,3,11]), import.meta.url)).Comments), ac = 9e5, oc = ({ total: e }) => U.columns.some((t) => e.metrics[t]);
+function sc({ view: e, isBusy: t }) {
 	let { data: n, tab: r } = e, i = !r.activity.some((e) => n.total.metrics[e]);
-	return x("div", {
+	return C("div", {
 		class: "report-body",
 		"aria-busy": t,
-		children: [x(nc, { data: n }), i ? x(Q, {
-			title: T("empty.title"),
-			text: T(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
-		}) : x(tc, { view: e }, n.selection.tab)]
+		children: [
+			C(lc, { data: n }),
+			n.selection.tab === "overview" && (ae() || oc(n)) && C(rc, { view: e }),
+			i ? C(Q, {
+				title: O("empty.title"),
+				text: O(n.selection.tab === "bots" ? "empty.bots" : "empty.text")
+			}) : C(cc, { view: e }, n.selection.tab)
+		]
 	});
 }
-function tc({ view: e }) {
+function cc({ view: e }) {
 	let { volume: t, trends: n, heatMap: r, tables: i, breakdowns: a } = e.tab, o = n.length && !t ? 1 : 0, s = a.slice(o).filter((e) => !e.startsWith("bot_")), { selection: c, total: l } = e.data, u = c.tab === "satisfaction";
-	return x(g, { children: [
-		c.tab === "bots" && x(g, { children: [x(w, {
+	return C(v, { children: [
+		c.tab === "bots" && C(v, { children: [C(D, {
 			view: e,
 			metric: "bot_results",
 			half: !1
-		}), x("p", {
+		}), C("p", {
 			class: "report-notice",
-			children: T("bots.closed", { closed: e.cell("bot_conversations", l, e.totalScope).text })
+			children: O("bots.closed", { closed: e.cell("bot_conversations", l, e.totalScope).text })
 		})] }),
-		x(os, { view: e }),
-		t && x(tn, {
+		C(us, { view: e }),
+		t && C(en, {
 			view: e,
 			volume: t
 		}),
-		n.length > 0 && x(en, { view: e }),
-		a.slice(0, o).map((t) => x(w, {
+		n.length > 0 && C(dt, { view: e }),
+		a.slice(0, o).map((t) => C(D, {
 			view: e,
 			metric: t,
 			half: !0
 		}, t)),
-		r && x(dt, {
+		r && C(ut, {
 			view: e,
 			metrics: r
 		}),
-		i.map((t) => x(ns, {
+		i.filter((t) => t !== U || oc(e.data)).map((t) => C(os, {
 			view: e,
 			layout: t,
 			half: u
 		}, t.title)),
-		s.map((t) => x(w, {
+		s.map((t) => C(D, {
 			view: e,
 			metric: t,
 			half: u || s.length > 1
 		}, t)),
-		Object.keys(l.breakdowns.bot_lookups ?? {}).length > 0 && x(g, { children: [x(w, {
+		Object.keys(l.breakdowns.bot_lookups ?? {}).length > 0 && C(v, { children: [C(D, {
 			view: e,
 			metric: "bot_lookups",
 			half: !1
-		}), x(ls, { selection: c })] }),
-		c.tab === "satisfaction" && !!l.metrics.survey_answers && x(us, { selection: c }, q(K(c)))
+		}), C(nc, { selection: c })] }),
+		c.tab === "satisfaction" && !!l.metrics.survey_answers && C(ic, { selection: c }, q(K(c)))
 	] });
 }
-function nc({ data: { selection: e, previous: t, series: n, now: r } }) {
-	let { range: i, zone: a } = e, o = dn(i, a), s = n.as_of ? Date.parse(n.as_of) : null, c = s === null ? "" : er(s, a), l = Date.parse(n.to), u = s !== null && s < l && r - s > ds;
-	return x(g, { children: [
-		x("p", {
+function lc({ data: { selection: e, previous: t, series: n, now: r } }) {
+	let { range: i, zone: a } = e, o = dn(i, a), s = n.as_of ? Date.parse(n.as_of) : null, c = s === null ? "" : er(s, a), l = Date.parse(n.to), u = s !== null && s < l && r - s > ac;
+	return C(v, { children: [
+		C("p", {
 			class: "report-period soft small-text",
-			children: [x("span", { children: t ? T("period.compared", {
+			children: [C("span", { children: t ? O("period.compared", {
 				period: o,
 				previous: dn(t, a)
-			}) : o }), x("span", { children: [
-				c && T("period.asOf", { time: c }),
+			}) : o }), C("span", { children: [
+				c && O("period.asOf", { time: c }),
 				" ",
-				na(Date.parse(n.from), l, r) && T("period.provisional")
+				ia(Date.parse(n.from), l, r) && O("period.provisional")
 			] })]
 		}),
-		n.backfilling && x("p", {
+		n.backfilling && C("p", {
 			class: "report-notice",
-			children: T("backfilling")
+			children: O("backfilling")
 		}),
-		u && x("p", {
+		u && C("p", {
 			class: "report-notice",
-			children: T("delayed", { time: c })
+			children: O("delayed", { time: c })
 		})
 	] });
 }
 function Q({ title: e, text: t, children: n }) {
-	return x("div", {
+	return C("div", {
 		class: "report-state",
 		role: "status",
 		children: [
-			x("h2", { children: e }),
-			x("p", { children: t }),
+			C("h2", { children: e }),
+			C("p", { children: t }),
 			n
 		]
 	});
 }
 // src/reports/logic/waits.ts
-var rc = "average_wait", ic = (e) => e.includes("longest_wait") ? [...e, rc] : e;
-function ac(e) {
+var uc = "average_wait", dc = (e) => e.includes("longest_wait") ? [...e, uc] : e;
+function el(e) {
 	let { metrics: t } = e;
-	return t.longest_wait === 0 && (t[rc] ?? null) === null ? {
+	return t.longest_wait === 0 && (t[uc] ?? null) === null ? {
 		...e,
 		metrics: {
 			...t,
@@ -1304,27 +1350,27 @@ function ac(e) {
 		}
 	} : e;
 }
-var oc = (e) => ({
+var tl = (e) => ({
 	...e,
-	total: ac(e.total),
-	rows: e.rows.map(ac)
-}), sc = 6e4;
-async function cc(e, t) {
-	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: c, trends: l, tables: u, breakdowns: d, heatMap: f, tilesFromTable: p } = U[e.tab], m = li(n, t, r), h = (t, n) => {
+	total: el(e.total),
+	rows: e.rows.map(el)
+}), nl = 6e4;
+async function rl(e, t) {
+	let { range: n, zone: r, step: i, group: a } = e, { tiles: o, activity: s, volume: c, trends: l, tables: u, breakdowns: d, heatMap: p, tilesFromTable: m } = W[e.tab], h = ui(n, t, r), g = (t, n) => {
 		let r = {
 			...K(e),
 			...n,
-			metrics: [...new Set(ic(t))].join()
+			metrics: [...new Set(dc(t))].join()
 		};
-		return ct("GET /v1/statistics", {
+		return f("GET /v1/statistics", {
 			query: r,
-			timeoutMs: sc
-		}).then(oc);
-	}, g = [
+			timeoutMs: nl
+		}).then(tl);
+	}, _ = [
 		...o,
 		...s,
 		...d
-	], _ = [
+	], v = [
 		...l,
 		...c?.bars ?? [],
 		...c?.more ?? []
@@ -1332,164 +1378,164 @@ async function cc(e, t) {
 		of: a,
 		service: "",
 		channel: ""
-	}, [v, te, ne, re, ie] = await Promise.all([
-		h([...g, ...u.flatMap(({ columns: e }) => e)], ee),
-		h([...g, ..._], { step: i }),
-		m ? h([...o, ...l], {
-			...m,
+	}, [y, b, te, ne, x] = await Promise.all([
+		g([..._, ...u.flatMap(({ columns: e }) => e)], ee),
+		g([..._, ...v], { step: i }),
+		h ? g([...o, ...l], {
+			...h,
 			step: i
 		}) : null,
-		m && p ? h(o, {
-			...m,
+		h && m ? g(o, {
+			...h,
 			of: a
 		}) : null,
-		f ? h(f, { step: "weekday_hour" }) : null
-	]), [y, ae] = p ? [v.total, re?.total] : [te.total, ne?.total];
+		p ? g(p, { step: "weekday_hour" }) : null
+	]), [S, re] = m ? [y.total, ne?.total] : [b.total, te?.total];
 	return {
 		selection: e,
 		now: t,
-		previous: m,
-		table: v,
-		series: te,
-		previousSeries: ne,
-		weekdays: ie,
-		total: y,
-		previousTotal: ae
+		previous: h,
+		table: y,
+		series: b,
+		previousSeries: te,
+		weekdays: x,
+		total: S,
+		previousTotal: re
 	};
 }
 // src/reports/parts/Downloads.tsx
-var lc = [
+var il = [
 	"conversations",
 	"participants",
 	"intervals",
 	"chat_session_fact"
-], uc = {
+], al = {
 	csv: "CSV",
 	parquet: "Parquet"
 };
-async function dc(e, t) {
-	let n = () => Promise.reject(new f(0)), r = { Authorization: `Bearer ${i.peek()?.token}` }, a = await fetch(new URL(e, ee), { headers: r }).catch(n);
-	if (!a.ok) throw new f(a.status, await a.json().catch(() => null));
-	let o = URL.createObjectURL(await a.blob().catch(n));
+async function ol(e, t) {
+	let n = () => Promise.reject(new b(0)), r = { Authorization: `Bearer ${g.peek()?.token}` }, i = await fetch(new URL(e, u), { headers: r }).catch(n);
+	if (!i.ok) throw new b(i.status, await i.json().catch(() => null));
+	let a = URL.createObjectURL(await i.blob().catch(n));
 	Object.assign(document.createElement("a"), {
-		href: o,
+		href: a,
 		download: t
-	}).click(), setTimeout(() => URL.revokeObjectURL(o), 6e4);
+	}).click(), setTimeout(() => URL.revokeObjectURL(a), 6e4);
 }
-function el({ selection: e, run: t }) {
-	let { range: r, zone: i, group: a, step: s, filters: c } = e, l = (e, n, i, a) => x("div", {
+function sl({ selection: e, run: t }) {
+	let { range: r, zone: i, group: a, step: o, filters: s } = e, c = (e, n, i, a) => C("div", {
 		class: "row",
-		children: [x("span", {
+		children: [C("span", {
 			class: "grow",
 			children: e
-		}), Object.entries(uc).map(([o, s]) => {
+		}), Object.entries(al).map(([o, s]) => {
 			let c = `${i}?${q({
 				...a,
 				format: o,
 				bom: o === "csv" ? "true" : ""
-			})}`, l = () => dc(c, `${n}_${r.from}_${r.to}.${o}`);
-			return x(S, {
+			})}`, l = () => ol(c, `${n}_${r.from}_${r.to}.${o}`);
+			return C(oe, {
 				small: !0,
 				"aria-label": `${e}: ${s}`,
 				onClick: () => t(l),
 				children: s
 			}, o);
 		})]
-	}, n), u = (t, n, r) => l(t, `report-by-${n}`, "v1/statistics", {
+	}, n), l = (t, n, r) => c(t, `report-by-${n}`, "v1/statistics", {
 		...K(e),
 		...r
-	}), d = {
+	}), u = {
 		from: r.from,
 		to: r.to,
 		zone: i,
-		unit: c.unit
+		unit: s.unit
 	};
-	return x(n, {
-		label: T("download"),
-		icon: re,
+	return C(m, {
+		label: O("download"),
+		icon: n,
 		worded: !0,
 		children: [
-			x("p", { children: T("download.report") }),
-			u(T("download.table", { dimension: T(`one.${a}`) }), a, { of: a }),
-			u(T("download.series"), s, { step: s }),
-			o.value && x("p", { children: T("download.datasets") }),
-			o.value && lc.map((e) => l(T(`download.${e}`), e, "v1/statistics/export", {
-				...d,
+			C("p", { children: O("download.report") }),
+			l(O("download.table", { dimension: O(`one.${a}`) }), a, { of: a }),
+			l(O("download.series"), o, { step: o }),
+			d.value && C("p", { children: O("download.datasets") }),
+			d.value && il.map((e) => c(O(`download.${e}`), e, "v1/statistics/export", {
+				...u,
 				dataset: e
 			}))
 		]
 	});
 }
 // src/reports/parts/Filters.tsx
-var $ = (e) => b(e, { step: !0 }), tl = [
+var $ = (e) => E(e, { step: !0 }), cl = [
 	Intl.DateTimeFormat().resolvedOptions().timeZone,
 	"UTC",
 	...Intl.supportedValuesOf("timeZone")
 ];
-function nl({ selection: e, defaultZone: t }) {
+function ll({ selection: e, defaultZone: t }) {
 	let { tab: n, zone: r, time: i, threshold: a, filters: o } = e, s = new Set([
 		t,
-		...tl,
+		...cl,
 		r
 	]);
-	return x("div", {
+	return C("div", {
 		class: "report-filters",
 		role: "group",
-		"aria-label": T("filters"),
+		"aria-label": O("filters"),
 		children: [
-			x(rl, { selection: e }),
-			U[n].filters.map((e) => x(il, {
+			C(ul, { selection: e }),
+			W[n].filters.map((e) => C(dl, {
 				dimension: e,
 				filters: o
 			}, e)),
-			Object.keys(o).length > 0 && x(S, {
+			Object.keys(o).length > 0 && C(oe, {
 				small: !0,
 				bare: !0,
-				onClick: () => $(Object.fromEntries(ra.map((e) => [e, ""]))),
-				children: T("filters.clear")
+				onClick: () => $(Object.fromEntries(aa.map((e) => [e, ""]))),
+				children: O("filters.clear")
 			}),
-			x("span", { class: "grow" }),
-			oa(n) && (n === "queues" || a) && x(X, {
-				label: T("threshold"),
+			C("span", { class: "grow" }),
+			ua(n) && (n === "queues" || a) && C(X, {
+				label: O("threshold"),
 				value: a,
 				isActive: a !== "",
-				options: [["", T("threshold.configured")], ...W.map((e) => [e, T("threshold.within", { time: k(e * 1e3, "duration") })])],
+				options: [["", O("threshold.configured")], ...la.map((e) => [e, O("threshold.within", { time: j(e * 1e3, "duration") })])],
 				onChange: (e) => $({ service_level: e })
 			}),
-			x(X, {
-				label: T("zone"),
+			C(X, {
+				label: O("zone"),
 				value: r,
 				options: [...s].map((e) => [e, e.replaceAll("_", " ")]),
 				onChange: (e) => $({ zone: e })
 			}),
-			x(lo, {
-				label: T("time"),
+			C(ns, {
+				label: O("time"),
 				value: i,
-				options: [["clock", T("time.clock")], ["business", T("time.business")]],
+				options: [["clock", O("time.clock")], ["business", O("time.business")]],
 				onChange: (e) => $({ time: e })
 			})
 		]
 	});
 }
-function rl({ selection: { preset: e, range: t } }) {
+function ul({ selection: { preset: e, range: t } }) {
 	let n = {
 		range: "",
 		from: t.from,
 		to: t.to
-	}, r = (e) => x("input", {
+	}, r = (e) => C("input", {
 		type: "date",
 		class: "field",
-		"aria-label": T(`range.${e}`),
+		"aria-label": O(`range.${e}`),
 		value: t[e],
-		onChange: ({ currentTarget: { value: t } }) => F(t) && b({
+		onChange: ({ currentTarget: { value: t } }) => sr(t) && E({
 			...n,
 			[e]: t
 		})
 	});
-	return x(g, { children: [x(X, {
-		label: T("range"),
+	return C(v, { children: [C(X, {
+		label: O("range"),
 		value: e,
-		options: [...ai, "custom"].map((e) => [e, T(`range.${e}`)]),
+		options: [...oi, "custom"].map((e) => [e, O(`range.${e}`)]),
 		onChange: (e) => $(e === "custom" ? n : {
 			range: e,
 			from: "",
@@ -1498,48 +1544,42 @@ function rl({ selection: { preset: e, range: t } }) {
 		})
 	}), e === "custom" && [r("from"), r("to")]] });
 }
-function il({ dimension: e, filters: t }) {
-	let n = t[e] ?? "", r = e === "agent" && !o.value ? [] : oo(e, t.unit);
+function dl({ dimension: e, filters: t }) {
+	let n = t[e] ?? "", r = e === "agent" && !d.value ? [] : uo(e, t.unit);
 	if (!n && r.length < (e === "tag" ? 1 : 2)) return null;
-	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, ao(e, t)]] : []);
-	return i.sort(([, e], [, t]) => e.localeCompare(t)), x(X, {
-		label: T(`one.${e}`),
+	let i = [...new Set([...r, n])].flatMap((t) => t ? [[t, lo(e, t)]] : []);
+	return i.sort(([, e], [, t]) => e.localeCompare(t)), C(X, {
+		label: O(`one.${e}`),
 		value: n,
 		isActive: n !== "",
-		options: [["", T(`all.${e}`)], ...i],
+		options: [["", O(`all.${e}`)], ...i],
 		onChange: (t) => $({ [e]: t })
 	});
 }
 // src/reports/view.ts
-var al = {
+var eu = {
 	count: "count",
 	milliseconds: "duration",
 	ratio: "ratio",
 	number: "decimal"
-}, ol = {
+}, tu = {
 	abandon_rate: "abandoned",
 	transfer_rate: "transfers"
-}, sl = [
-	"signed_in_time",
-	"busy_time",
-	"available_time",
-	"not_ready_time",
-	"not_ready_reasons"
-], cl = class {
+}, nu = class {
 	constructor(e, t) {
-		this.data = e, this.tab = U[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = it(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
+		this.data = e, this.tab = W[e.selection.tab], this.metrics = new Map([...t.metrics, ...t.breakdowns].map((e) => [e.name, e])), this.target = it(e.table.rows.map((e) => this.targetOf(e))), this.totalScope = this.tab.tilesFromTable ? { of: e.selection.group } : {};
 	}
 	targetOf({ service_level_target: e }) {
 		return e === void 0 || this.data.selection.threshold ? null : e / 100;
 	}
 	kind(e) {
-		return al[this.metrics.get(e)?.unit ?? "number"];
+		return eu[this.metrics.get(e)?.unit ?? "number"];
 	}
 	column(e) {
-		let t = on(e) || this.metrics.get(e)?.definition;
+		let t = an(e) || this.metrics.get(e)?.definition;
 		return {
 			key: e,
-			title: T(`metric.${e}`),
+			title: O(`metric.${e}`),
 			definition: t
 		};
 	}
@@ -1547,11 +1587,11 @@ var al = {
 		let i = t?.metrics[e] ?? null;
 		return {
 			...this.linked(e, i, n),
-			heat: e === "service_level" ? ae(i, r) : ""
+			heat: e === "service_level" ? re(i, r) : ""
 		};
 	}
 	linked(e, t, n) {
-		let r = this.kind(e), i = ol[e], a = t !== null && (t > 0 || r !== "count" && !i), o = T(`metric.${e}`), s = {
+		let r = this.kind(e), i = tu[e], a = t !== null && (t > 0 || r !== "count" && !i), o = O(`metric.${e}`), s = {
 			metric: i ?? e,
 			label: o,
 			...K(this.data.selection),
@@ -1559,144 +1599,144 @@ var al = {
 		}, c = a && this.metrics.get(e)?.drill_down;
 		return {
 			value: t,
-			text: t !== null && sl.includes(e) ? cn(t) : k(t, r),
-			href: c ? `${ot("history")}?${q(s)}` : void 0
+			text: j(t, r),
+			href: c ? `${ct({ view: "all" })}&${q(s)}` : void 0
 		};
 	}
 	part(e, t, n) {
-		let r = `${T(`metric.${e}`)}: ${n}`;
+		let r = `${O(`metric.${e}`)}: ${n}`;
 		return this.linked(e, this.data.total.breakdowns[e]?.[t] ?? 0, {
 			...this.totalScope,
 			part: t,
 			label: r
 		});
 	}
-}, ll = 6e4, ul = 1e4, dl = 31;
-function eu() {
-	let e = i.value;
-	return e ? x(tu, { who: e }, e.agent) : x(ce, {});
+}, ru = 6e4, iu = 1e4, au = 31;
+function ou() {
+	let e = g.value;
+	return e ? C(su, { who: e }, e.agent) : C(c, {});
 }
-function tu({ who: e }) {
-	let t = ne(() => new de(e, {
-		store: new l("sessionStorage", "holdfast.reports."),
+function su({ who: e }) {
+	let n = p(() => new t(e, {
+		store: new te("sessionStorage", "holdfast.reports."),
 		onFrame: () => {},
-		onConnect: () => void at()
+		onConnect: () => void ot()
 	}), []);
-	a(() => (t.start(), () => t.stop()), []);
-	let n = tt(!1), r = d(() => ru(n, ct("GET /v1/statistics/metrics", {})), "");
-	return x(te, {
+	r(() => (n.start(), () => n.stop()), []);
+	let i = s(!1), a = ie(() => lu(i, f("GET /v1/statistics/metrics", {})), "");
+	return C(h, {
 		page: "reports",
-		socket: t,
-		children: x("main", {
+		socket: n,
+		children: C("main", {
 			class: "reports",
-			onClick: nu,
-			children: r.data.value ? x(au, { catalog: r.data.value }) : x(g, { children: [x("h1", { children: T("title") }), r.problem.value ? x(cu, { problem: r.problem.value }) : x(ou, { isRetrying: n.value })] })
+			onClick: cu,
+			children: a.data.value ? C(du, { catalog: a.data.value }) : C(v, { children: [C("h1", { children: O("title") }), a.problem.value ? C(nd, { problem: a.problem.value }) : C(ed, { isRetrying: i.value })] })
 		})
 	});
 }
-function nu(e) {
+function cu(e) {
 	let t = e.target.closest("a")?.getAttribute("href");
 	if (!t?.startsWith("?") || e.ctrlKey || e.metaKey || e.shiftKey) return;
 	e.preventDefault();
-	let n = Object.keys(C.value).map((e) => [e, ""]);
-	b(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
+	let n = Object.keys(x.value).map((e) => [e, ""]);
+	E(Object.fromEntries([...n, ...new URLSearchParams(t)]), { step: !0 });
 }
-async function ru(e, t) {
+async function lu(e, t) {
 	try {
 		let n = await t;
 		return e.value = !1, n;
 	} catch (t) {
-		throw e.value = t instanceof f && t.retryable, t;
+		throw e.value = t instanceof b && t.retryable, t;
 	}
 }
-function iu(e) {
-	let t = tt(!1), [n, i] = s(0), { data: o, problem: c } = d(async () => e.error ? null : ru(t, cc(e, ut.now())), JSON.stringify(e), n), l = r(null);
-	return (o.value || c.value) && (l.current = o.value), a(() => {
-		let { series: n, now: r = 0 } = o.value ?? {}, a = n && Date.parse(n.to) > r - 864e5, s = L(e.range.from, e.range.to) <= dl;
-		if (!n?.backfilling && !(a && s)) return;
-		let c = setInterval(() => document.hidden || t.peek() || i((e) => e + 1), n?.backfilling && s ? ul : ll);
+function uu(e) {
+	let t = s(!1), [n, i] = lt(0), { data: a, problem: o } = ie(async () => e.error ? null : lu(t, rl(e, nt.now())), JSON.stringify(e), n), c = l(null);
+	return (a.value || o.value) && (c.current = a.value), r(() => {
+		let { series: n, now: r = 0 } = a.value ?? {}, o = n && Date.parse(n.to) > r - 864e5, s = R(e.range.from, e.range.to) <= au;
+		if (!n?.backfilling && !(o && s)) return;
+		let c = setInterval(() => document.hidden || t.peek() || i((e) => e + 1), n?.backfilling && s ? iu : ru);
 		return () => clearInterval(c);
-	}, [o.value]), {
-		loaded: l.current,
-		isBusy: !o.value,
-		problem: c.value,
+	}, [a.value]), {
+		loaded: c.current,
+		isBusy: !a.value,
+		problem: o.value,
 		isRetrying: t.value
 	};
 }
-function au({ catalog: e }) {
-	let t = ca(C.value, {
-		zone: e.zone,
-		now: ut.now(),
-		isSupervisor: o.value
-	}), { loaded: n, isBusy: r, problem: i, isRetrying: a } = iu(t), s = c(su), l = () => t.error ? x(Q, {
-		title: T("error.title"),
-		text: T(`error.${t.error}`, { count: z })
-	}) : i ? x(cu, { problem: i }) : n ? x(ec, {
-		view: new cl(n, e),
-		isBusy: r
-	}) : x(ou, { isRetrying: a }), u = [n && a && T("retrying"), s.error.value && T("download.failed", { reason: s.error.value })];
-	return x(g, { children: [
-		x("header", { children: [
-			x("h1", { children: T("title") }),
-			x("nav", {
+function du({ catalog: t }) {
+	let n = eo(x.value, {
+		zone: t.zone,
+		now: nt.now(),
+		isSupervisor: d.value
+	}), { loaded: r, isBusy: i, problem: a, isRetrying: o } = uu(n), s = e(td), c = () => n.error ? C(Q, {
+		title: O("error.title"),
+		text: O(`error.${n.error}`, { count: B })
+	}) : a ? C(nd, { problem: a }) : r ? C(sc, {
+		view: new nu(r, t),
+		isBusy: i
+	}) : C(ed, { isRetrying: o }), l = [r && o && O("retrying"), s.error.value && O("download.failed", { reason: s.error.value })];
+	return C(v, { children: [
+		C("header", { children: [
+			C("h1", { children: O("title") }),
+			C("nav", {
 				class: "report-tabs",
-				"aria-label": T("title"),
-				children: aa(o.value).map((e) => x("a", {
+				"aria-label": O("title"),
+				children: ca(d.value).map((e) => C("a", {
 					href: `?${q({
-						...C.value,
+						...x.value,
 						tab: e
 					})}`,
-					"aria-current": e === t.tab ? "page" : void 0,
-					children: T(e === "agents" && !o.value ? "tab.own" : `tab.${e}`)
+					"aria-current": e === n.tab ? "page" : void 0,
+					children: O(e === "agents" && !d.value ? "tab.own" : `tab.${e}`)
 				}, e))
 			}),
-			x("span", {
+			C("span", {
 				class: "soft",
 				role: "status",
-				children: s.busy.value && T("download.busy")
+				children: s.busy.value && O("download.busy")
 			}),
-			e.sample && x("span", {
+			t.sample && C("span", {
 				class: "chip",
-				children: T("sample")
+				children: O("sample")
 			}),
-			!t.error && x(el, {
-				selection: t,
+			!n.error && C(sl, {
+				selection: n,
 				run: s.run
 			})
 		] }),
-		x(nl, {
-			selection: t,
-			defaultZone: e.zone
+		C(ll, {
+			selection: n,
+			defaultZone: t.zone
 		}),
-		u.some(Boolean) && x("p", {
+		l.some(Boolean) && C("p", {
 			class: "report-notice",
 			role: "alert",
-			children: u.filter(Boolean).join(" ")
+			children: l.filter(Boolean).join(" ")
 		}),
-		l()
+		c()
 	] });
 }
-function ou({ isRetrying: e }) {
-	return x("p", {
+function ed({ isRetrying: e }) {
+	return C("p", {
 		class: "report-state",
 		role: "status",
-		children: T(e ? "retrying" : "loading")
+		children: O(e ? "retrying" : "loading")
 	});
 }
-function su(e) {
-	return e.status === 403 ? T("error.forbidden") : e.code === "malformed_query" ? T("error.query", { detail: u(e.detail ?? "") }) : m(e);
+function td(e) {
+	return e.status === 403 ? O("error.forbidden") : e.code === "malformed_query" ? O("error.query", { detail: ce(e.detail ?? "") }) : rt(e);
 }
-function cu({ problem: e }) {
-	return e.code === "level_too_low" ? x(Q, {
-		title: T("level.title"),
-		text: T("level.text")
-	}) : x(Q, {
-		title: T("error.title"),
-		text: su(e.details),
-		children: location.search && x("a", {
+function nd({ problem: e }) {
+	return e.code === "level_too_low" ? C(Q, {
+		title: O("level.title"),
+		text: O("level.text")
+	}) : C(Q, {
+		title: O("error.title"),
+		text: td(e.details),
+		children: location.search && C("a", {
 			href: "?",
-			children: T("error.reset")
+			children: O("error.reset")
 		})
 	});
 }
-export { k as C, ir as S, T, nr as _, Y as a, ln as b, no as c, G as d, q as f, ri as g, di as h, co as i, da as l, na as m, ts as n, ro as o, W as p, X as r, to as s, eu as t, K as u, er as v, ar as w, rr as x, tr as y };
+export { rr as C, O as D, ar as E, ln as S, j as T, ta as _, Y as a, er as b, ao as c, K as d, G as f, ia as g, la as h, ts as i, oo as l, U as m, as as n, so as o, q as p, X as r, lo as s, ou as t, ro as u, ii as v, ir as w, tr as x, nr as y };

@@ -1,28 +1,28 @@
-import { $t as e, A as t, B as n, Cr as r, Dr as i, Dt as a, Gn as o, H as s, Ht as c, I as l, Jt as u, Mt as d, Or as f, Ot as p, Rt as m, Sr as h, Tr as g, Wn as _, Zt as v, ct as y, dr as ee, ft as b, ht as x, kt as te, lt as ne, nn as S, nt as C, or as re, pr as w, qt as ie, rt as T, tr as ae, wr as E, xn as oe, yt as se, z as D, zt as ce } from "./shared.js";
-import { c as le, i as ue, m as de, p as O, r as et, u as tt } from "./Fields.js";
-import { B as nt, W as rt, X as k, _ as it, a as at, at as A, et as ot, f as st, g as ct, lt, nt as j, x as ut } from "./words.js";
-import { i as dt, r as en } from "./catalog.js";
-import { a as M, c as tn } from "./Link.js";
-import { t as N } from "./Notice.js";
-import { C as nn, D as P, E as F, O as rn, S as I, T as L, _ as an, a as on, b as sn, c as R, d as cn, f as ln, g as un, h as dn, k as z, l as B, m as er, o as tr, p as V, r as H, s as U, t as nr, u as rr, v as W, w as G, y as K } from "./templates.js";
+import { Br as e, Cr as t, Er as n, Fr as r, Ht as i, Ir as a, Jt as o, Lr as s, Lt as c, Mn as l, O as u, Qt as d, Rr as f, Rt as p, St as m, Tt as h, Vr as g, Yt as _, et as v, fn as y, ft as b, in as x, ir as S, it as C, kt as w, ln as T, ot as E, pr as D, pt as O, rn as ee, rr as te, rt as ne, sn as re, vr as ie, vt as ae, yt as oe, zt as se } from "./shared.js";
+import { c as ce, i as le, m as ue, p as k, r as de, u as et } from "./Fields.js";
+import { B as tt, W as nt, X as A, _ as rt, a as it, at as j, et as M, f as at, g as ot, lt as st, nt as N, x as ct } from "./words.js";
+import { i as lt, r as ut } from "./catalog.js";
+import { a as P, c as dt } from "./Link.js";
+import { t as F } from "./Notice.js";
+import { C as en, D as tn, E as I, O as nn, S as rn, T as L, _ as an, a as on, b as sn, c as R, d as cn, f as ln, g as un, h as z, k as B, l as V, m as dn, o as er, p as tr, r as H, s as U, t as nr, u as rr, v as W, w as G, y as K } from "./templates.js";
 import { t as ir } from "./Tile.js";
-import { a as ar, c as q, i as or, l as sr, n as cr, o as lr, r as ur, s as dr, t as ei } from "./edit.js";
-import { r as ti, t as ni } from "./Fold.js";
-import { r as J } from "./NewEntry.js";
+import { a as ar, c as or, i as sr, l as cr, n as lr, o as ur, r as dr, s as ei, t as ti } from "./edit.js";
+import { r as ni, t as ri } from "./Fold.js";
+import { r as q } from "./NewEntry.js";
 // src/admin/sections/flow/icons.ts
-var ri = {
-	say: ne,
-	ask: te,
+var ii = {
+	say: oe,
+	ask: se,
 	queue: p,
-	pass: u,
-	close: b,
-	bot: y,
-	set: ie,
-	wait: x,
-	call: a,
-	mail: d
-}, ii = 20, ai = 28, oi = 7, si = 22, ci = 42, li = 12;
-function ui(e) {
+	pass: x,
+	close: m,
+	bot: ae,
+	set: ee,
+	wait: h,
+	call: c,
+	mail: i
+}, ai = 20, oi = 28, si = 7, ci = 22, li = 42, ui = 12;
+function di(e) {
 	let t = [], n = [], r = e.map(([e, t], n) => ({
 		index: n,
 		low: Math.min(e, t),
@@ -34,39 +34,39 @@ function ui(e) {
 	}
 	return n;
 }
-function di(e) {
-	let t = ci, n = [`M120 0v${t - 1}`], r = [...e, void 0].map((r, i) => {
-		let a = r ? nn(e, i) : [], o = r && !("next" in r) && W(r) !== "queue", s = a.find(({ kind: e }) => e === "next" && o), c = a.filter((e) => e !== s), l = r ? 1 + Number("if" in r) + Number(W(r) !== "pass") : 1, u = {
+function ea(e) {
+	let t = li, n = [`M120 0v${t - 1}`], r = [...e, void 0].map((r, i) => {
+		let a = r ? en(e, i) : [], o = r && !("next" in r) && W(r) !== "queue", s = a.find(({ kind: e }) => e === "next" && o), c = a.filter((e) => e !== s), l = r ? 1 + Number("if" in r) + Number(W(r) !== "pass") : 1, u = {
 			step: r,
 			top: t,
-			height: 14 + ii * l + ai * c.length,
+			height: 14 + ai * l + oi * c.length,
 			exits: c,
 			down: s
-		}, d = s ? ci : si;
+		}, d = s ? li : ci;
 		return a.some(({ to: e }) => e === i + 1) && n.push(`M120 ${t + u.height}v${d - 1}`), t += u.height + d, u;
 	}), i = r.flatMap((e) => e.exits.flatMap(({ from: t, to: n }, i) => {
-		let [a, o] = [r[n], e.top + e.height - ai * (e.exits.length - i - .5)];
-		return a && n !== t + 1 ? [[o, a.top + oi + ii / 2]] : [];
-	})), a = ui(i), o = (e) => 258 + li * e, s = i.map(([e, t], n) => `M240 ${e}H${o(a[n] ?? 0)}V${t}H242`);
+		let [a, o] = [r[n], e.top + e.height - oi * (e.exits.length - i - .5)];
+		return a && n !== t + 1 ? [[o, a.top + si + ai / 2]] : [];
+	})), a = di(i), o = (e) => 258 + ui * e, s = i.map(([e, t], n) => `M240 ${e}H${o(a[n] ?? 0)}V${t}H242`);
 	return {
 		boxes: r,
 		arrows: [...n, ...s],
 		width: o(Math.max(2, ...a)) + 4,
-		height: t - si + 1
+		height: t - ci + 1
 	};
 }
 // src/admin/sections/flow/Diagram.tsx
-var Y = ({ label: e, onClick: t }) => S("button", {
+var J = ({ label: e, onClick: t }) => y("button", {
 	type: "button",
 	class: "flow-add",
 	"aria-label": e,
 	title: e,
 	onClick: t,
-	children: S(m, { size: "small" })
+	children: y(o, { size: "small" })
 });
-function ea(e) {
-	let { steps: t } = e.flow, { boxes: n, arrows: r, width: i, height: a } = di(t);
-	return S("div", {
+function ta(e) {
+	let { steps: t } = e.flow, { boxes: n, arrows: r, width: i, height: a } = ea(t);
+	return y("div", {
 		class: "admin-diagram",
 		dir: "ltr",
 		style: {
@@ -75,11 +75,11 @@ function ea(e) {
 			"--box": "240px"
 		},
 		children: [
-			S("svg", {
+			y("svg", {
 				width: i,
 				height: a,
 				"aria-hidden": "true",
-				children: [S("marker", {
+				children: [y("marker", {
 					id: "arrow",
 					viewBox: "0 0 8 8",
 					refX: "7",
@@ -87,139 +87,139 @@ function ea(e) {
 					markerWidth: "7",
 					markerHeight: "7",
 					orient: "auto",
-					children: S("path", { d: "M1 1l6 3-6 3" })
-				}), r.map((e) => S("path", {
+					children: y("path", { d: "M1 1l6 3-6 3" })
+				}), r.map((e) => y("path", {
 					d: e,
 					"marker-end": "url(#arrow)"
 				}, e))]
 			}),
-			S(Y, {
-				label: z("add.first"),
-				onClick: () => e.onAdd(I(t, -1))
+			y(J, {
+				label: B("add.first"),
+				onClick: () => e.onAdd(rn(t, -1))
 			}),
-			S("ol", {
-				"aria-label": z("diagram"),
-				children: n.map((n, r) => S("li", {
+			y("ol", {
+				"aria-label": B("diagram"),
+				children: n.map((n, r) => y("li", {
 					class: n.step ? L(t, r) ? "after" : "" : "flow-end",
 					style: {
 						top: `${n.top}px`,
 						height: `${n.height}px`
 					},
-					children: n.step ? S(ta, {
+					children: n.step ? y(na, {
 						...e,
 						...n,
 						step: n.step,
 						index: r
-					}) : z("end")
+					}) : B("end")
 				}, r))
 			})
 		]
 	});
 }
-function ta({ flow: t, step: n, index: r, exits: i, down: a, selected: o, reached: s, hasError: c, onSelect: l, onAdd: u }) {
-	let d = c(r) ? e : ri[W(n)], [p, m] = [r + 1, dn(t, n)], h = "if" in n && z("if", { condition: tr(t).get(String(n.if)) ?? String(n.if) }), g = (e) => e < 0 ? "?" : e === t.steps.length ? z("end") : e + 1;
-	return S(f, { children: [
-		S("button", {
+function na({ flow: e, step: t, index: n, exits: r, down: i, selected: a, reached: o, hasError: s, onSelect: c, onAdd: l }) {
+	let u = s(n) ? T : ii[W(t)], [d, f] = [n + 1, z(e, t)], p = "if" in t && B("if", { condition: er(e).get(String(t.if)) ?? String(t.if) }), m = (t) => t < 0 ? "?" : t === e.steps.length ? B("end") : t + 1;
+	return y(g, { children: [
+		y("button", {
 			type: "button",
 			class: "flow-step",
-			"aria-current": r === o,
-			onClick: () => l(r),
+			"aria-current": n === a,
+			onClick: () => c(n),
 			children: [
-				S("span", {
-					class: `row ${c(r) ? "flow-error" : ""}`,
+				y("span", {
+					class: `row ${s(n) ? "flow-error" : ""}`,
 					children: [
-						S(d, { size: "small" }),
-						S("b", {
+						y(u, { size: "small" }),
+						y("b", {
 							class: "grow cut",
-							children: `${p}. ${B(n)}`
+							children: `${d}. ${V(t)}`
 						}),
-						c(r) ? S("span", { children: z("hasError") }) : s === F(n) ? S("span", {
+						s(n) ? y("span", { children: B("hasError") }) : o === I(t) ? y("span", {
 							class: "flow-reached",
-							children: z("reached")
-						}) : L(t.steps, r) && S("span", {
+							children: B("reached")
+						}) : L(e.steps, n) && y("span", {
 							class: "soft",
-							children: z("afterChat")
+							children: B("afterChat")
 						})
 					]
 				}),
-				h && S("span", {
+				p && y("span", {
 					class: "cut soft",
-					title: h,
-					children: h
+					title: p,
+					children: p
 				}),
-				S("span", {
+				y("span", {
 					class: "cut",
 					dir: "auto",
-					title: m,
-					children: m
+					title: f,
+					children: f
 				})
 			]
 		}),
-		i.map((e) => S("div", {
+		r.map((e) => y("div", {
 			class: "flow-exit",
 			children: [
-				S("span", {
+				y("span", {
 					class: "grow cut",
-					children: U(n, e)
+					children: U(t, e)
 				}),
 				" ",
-				S("span", {
+				y("span", {
 					class: "soft",
-					children: ["→ ", g(e.to)]
+					children: ["→ ", m(e.to)]
 				}),
-				e.kind !== "closed" && S(Y, {
-					label: z("add.branch", {
-						number: p,
-						branch: U(n, e)
+				e.kind !== "closed" && y(J, {
+					label: B("add.branch", {
+						number: d,
+						branch: U(t, e)
 					}),
-					onClick: () => u(e)
+					onClick: () => l(e)
 				})
 			]
 		}, `${e.kind} ${e.result}`)),
-		a && S(Y, {
-			label: z("add.after", { number: p }),
-			onClick: () => u(a)
+		i && y(J, {
+			label: B("add.after", { number: d }),
+			onClick: () => l(i)
 		})
 	] });
 }
 // src/admin/sections/flow/StepField.tsx
-var X = () => nt(ut("flow")), Z = (e) => R(`key.${e}`) ?? _(e);
-function na({ select: t, instead: r }) {
-	let { errors: i, warnings: a } = h(O), o = (e) => e.startsWith("has no action") ? z("noTarget") : n(e).replace(/`(\w+)`/g, (e, t) => `“${R(`key.${t}`) ?? t}”`);
-	return t([...i, ...a]).map((t) => S("p", {
-		class: i.includes(t) ? "error" : "warning",
-		children: [S(e, { size: "small" }), r ?? S(ti, {
-			text: o(t.message),
-			lang: D(t.message)
+var Y = () => tt(ct("flow")), X = (e) => R(`key.${e}`) ?? te(e);
+function Z({ select: e, instead: t }) {
+	let { errors: n, warnings: i } = r(k), a = (e) => e.startsWith("has no action") ? B("noTarget") : C(e).replace(/`(\w+)`/g, (e, t) => `“${R(`key.${t}`) ?? t}”`);
+	return e([...n, ...i]).map((e) => y("p", {
+		class: n.includes(e) ? "error" : "warning",
+		children: [y(T, { size: "small" }), t ?? y(ni, {
+			text: a(e.message),
+			lang: ne(e.message)
 		})]
-	}, t.message));
+	}, e.message));
 }
-function Q({ index: e, step: t, name: n, isGroup: r, children: i }) {
-	let a = g(), o = (t) => de(t, [String(e + 1), n], !0), s = o(h(O).errors).length > 0, [c, l] = [{ "aria-describedby": `${a}-notes` }, R(`help.${n}`)];
-	return S("div", {
+function Q({ index: e, step: t, name: n, isGroup: i, children: a }) {
+	let o = f(), s = (t) => ue(t, [String(e + 1), n], !0), c = s(r(k).errors).length > 0, [l, u] = [{ "aria-describedby": `${o}-notes` }, R(`help.${n}`)];
+	return y("div", {
 		class: "admin-field wide",
-		...r && {
+		...i && {
 			role: "group",
-			"aria-labelledby": `${a}-label`,
-			...c
+			"aria-labelledby": `${o}-label`,
+			...l
 		},
-		children: [r ? S("span", {
-			id: `${a}-label`,
-			children: Z(n)
-		}) : S("label", {
-			for: a,
-			children: Z(n)
-		}), S("div", { children: [i({
-			id: a,
-			...c,
-			"aria-invalid": s || void 0
-		}), S("div", {
-			id: `${a}-notes`,
+		children: [i ? y("span", {
+			id: `${o}-label`,
+			children: X(n)
+		}) : y("label", {
+			for: o,
+			children: X(n)
+		}), y("div", { children: [a({
+			id: o,
+			...l,
+			"aria-invalid": c || void 0
+		}), y("div", {
+			id: `${o}-notes`,
 			class: "admin-notes",
-			children: [S(na, {
-				select: o,
-				instead: t[n] === "" ? z("required") : void 0
-			}), l && S("p", { children: l })]
+			children: [y(Z, {
+				select: s,
+				instead: t[n] === "" ? B("required") : void 0
+			}), u && y("p", { children: u })]
 		})] })]
 	});
 }
@@ -227,28 +227,28 @@ var ra = {
 	save: "customer.",
 	set: "system.",
 	keep: "system."
-}, ia = /^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/, aa = (e, t) => ot(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [t(e), n])) : t(String(e));
+}, ia = /^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/, aa = (e, t) => M(e) ? Object.fromEntries(Object.entries(e).map(([e, n]) => [t(e), n])) : t(String(e));
 function oa(e) {
-	let { flow: t, index: n, step: r, name: i, onChange: a } = e, [o, s] = [rt(X(), [i]), [String(n + 1), i]], [c = "", l, u] = [
+	let { flow: t, index: n, step: r, name: i, onChange: a } = e, [o, s] = [nt(Y(), [i]), [String(n + 1), i]], [c = "", l, u] = [
 		ra[i],
 		r[i],
 		rr(t.steps)
 	], d = (e) => e.startsWith(c) && f(e.slice(c.length)) === e ? e.slice(c.length) : e, f = (e) => ia.test(e) && (i !== "save" || e.includes(".")) ? e : c + e, p = l === void 0 ? void 0 : cn(c ? aa(l, d) : l, t.steps), m = (e) => {
-		let t = A(r, i, e === void 0 ? void 0 : ln(c ? aa(e, f) : e, [...u])), n = W(r);
+		let t = j(r, i, e === void 0 ? void 0 : ln(c ? aa(e, f) : e, [...u])), n = W(r);
 		a(W(t) === n ? t : {
 			...t,
 			[n]: n === "set" ? {} : ""
 		});
 	}, h = (e) => {
 		let t = (t = "") => `${String(t).trimEnd()} ${e}`.trimStart();
-		m(ot(p) ? Object.fromEntries(Object.entries(p).map(([e, n]) => [e, t(n)])) : t(p));
-	}, g = Z(i);
-	return S(Q, {
+		m(M(p) ? Object.fromEntries(Object.entries(p).map(([e, n]) => [e, t(n)])) : t(p));
+	}, g = X(i);
+	return y(Q, {
 		...e,
-		isGroup: !ue(o, s),
-		children: (e) => S("div", {
+		isGroup: !le(o, s),
+		children: (e) => y("div", {
 			class: "admin-rows flow-control",
-			children: [S(et, {
+			children: [y(de, {
 				schema: o,
 				path: s,
 				value: p,
@@ -257,54 +257,54 @@ function oa(e) {
 				required: i === W(r),
 				input: e,
 				onChange: m
-			}), (o["x-kind"] === "localized" || i === "mail") && S("select", {
+			}), (o["x-kind"] === "localized" || i === "mail") && y("select", {
 				class: "field fit quiet",
-				"aria-label": z("placeholder.label", { label: g }),
+				"aria-label": B("placeholder.label", { label: g }),
 				value: "",
 				onChange: ({ currentTarget: e }) => h(e.value),
-				children: [S("option", {
+				children: [y("option", {
 					value: "",
-					children: z("placeholder")
-				}), [...u.keys()].map((e) => S("option", { children: e }, e))]
+					children: B("placeholder")
+				}), [...u.keys()].map((e) => y("option", { children: e }, e))]
 			})]
 		})
 	});
 }
 var $ = "?";
 function sa(e) {
-	let { flow: t, step: n, onChange: r } = e, [i, a] = [tr(t), String(n.if ?? "")], o = w(!1), s = o.value || a !== "" && !i.has(a), c = (e, t) => {
-		o.value = t, r(A(n, "if", e || void 0));
+	let { flow: t, step: r, onChange: i } = e, [a, o] = [er(t), String(r.if ?? "")], s = n(!1), c = s.value || o !== "" && !a.has(o), l = (e, t) => {
+		s.value = t, i(j(r, "if", e || void 0));
 	};
-	return S(Q, {
+	return y(Q, {
 		...e,
 		name: "if",
-		children: (e) => S("div", {
+		children: (e) => y("div", {
 			class: "admin-rows",
-			children: [S("select", {
+			children: [y("select", {
 				...e,
 				class: "field",
-				value: s ? $ : a,
-				onChange: ({ currentTarget: { value: e } }) => c(e === $ ? a : e, e === $),
+				value: c ? $ : o,
+				onChange: ({ currentTarget: { value: e } }) => l(e === $ ? o : e, e === $),
 				children: [
-					S("option", {
+					y("option", {
 						value: "",
-						children: z("if.always")
+						children: B("if.always")
 					}),
-					[...i].map(([e, t]) => S("option", {
+					[...a].map(([e, t]) => y("option", {
 						value: e,
-						children: z("if", { condition: t })
+						children: B("if", { condition: t })
 					}, e)),
-					S("option", {
+					y("option", {
 						value: $,
-						children: z("if.custom")
+						children: B("if.custom")
 					})
 				]
-			}), s && S("input", {
+			}), c && y("input", {
 				class: "field",
-				"aria-label": z("if.custom"),
+				"aria-label": B("if.custom"),
 				spellcheck: !1,
-				value: a,
-				onInput: ({ currentTarget: e }) => c(e.value, !0)
+				value: o,
+				onInput: ({ currentTarget: e }) => l(e.value, !0)
 			})]
 		})
 	});
@@ -312,27 +312,27 @@ function sa(e) {
 // src/admin/sections/flow/Branches.tsx
 var ca = 20, la = 40, ua = (e) => e.length > la ? `${e.slice(0, la)}…` : e;
 function da({ flow: e, index: t, step: n, result: r, onChange: i }) {
-	let { steps: a } = e, o = r === void 0 ? n.next : k(n.on, r), s = rn(a, t), c = r === void 0 ? U(n, I(a, t)) : V(n, r), l = sn(n) ? "jump.askAgain" : t + 1 < a.length ? "jump.below" : "end";
-	return S("label", {
+	let { steps: a } = e, o = r === void 0 ? n.next : A(n.on, r), s = nn(a, t), c = r === void 0 ? U(n, rn(a, t)) : tr(n, r), l = sn(n) ? "jump.askAgain" : t + 1 < a.length ? "jump.below" : "end";
+	return y("label", {
 		class: "flow-jump",
-		children: [S("span", {
+		children: [y("span", {
 			dir: "auto",
 			children: c
-		}), S("select", {
+		}), y("select", {
 			class: "field",
 			value: String(o ?? ""),
-			onChange: ({ currentTarget: e }) => i(sr(n, r, e.value || void 0)),
+			onChange: ({ currentTarget: e }) => i(cr(n, r, e.value || void 0)),
 			children: [
-				S("option", {
+				y("option", {
 					value: "",
-					children: z(r === void 0 ? l : "jump.none")
+					children: B(r === void 0 ? l : "jump.none")
 				}),
-				o !== void 0 && !s.includes(G(a, o)) && S("option", { children: String(o) }),
+				o !== void 0 && !s.includes(G(a, o)) && y("option", { children: String(o) }),
 				s.map((t) => {
 					let n = a[t] ?? {};
-					return S("option", {
-						value: F(n),
-						children: [`${t + 1}. ${B(n)}`, ua(dn(e, n))].filter(Boolean).join(": ")
+					return y("option", {
+						value: I(n),
+						children: [`${t + 1}. ${V(n)}`, ua(z(e, n))].filter(Boolean).join(": ")
 					}, t);
 				})
 			]
@@ -340,42 +340,42 @@ function da({ flow: e, index: t, step: n, result: r, onChange: i }) {
 	});
 }
 function eo(e) {
-	let { step: t } = e, n = w(""), r = w([]), i = new Set([
+	let { step: t } = e, r = n(""), i = n([]), a = new Set([
 		...K(t),
-		...P(t),
-		...r.value
-	]), a = () => {
-		r.value = [...r.value, n.value.trim()].filter(Boolean), n.value = "";
+		...tn(t),
+		...i.value
+	]), s = () => {
+		i.value = [...i.value, r.value.trim()].filter(Boolean), r.value = "";
 	};
-	return S(Q, {
+	return y(Q, {
 		...e,
 		name: "next",
 		isGroup: !0,
-		children: () => S("div", {
+		children: () => y("div", {
 			class: "admin-rows",
 			children: [
-				[...i].map((t) => S(da, {
+				[...a].map((t) => y(da, {
 					...e,
 					result: t
 				}, t)),
-				S(da, { ...e }),
-				W(t) === "bot" && S("div", {
+				y(da, { ...e }),
+				W(t) === "bot" && y("div", {
 					class: "flow-custom",
-					children: [S("label", {
+					children: [y("label", {
 						class: "labelled grow",
-						children: [S("span", {
+						children: [y("span", {
 							class: "soft",
-							children: z("jump.custom")
-						}), S("input", {
+							children: B("jump.custom")
+						}), y("input", {
 							class: "field",
-							value: n.value,
-							onInput: ({ currentTarget: e }) => n.value = e.value,
-							onKeyDown: ({ key: e }) => e === "Enter" && a()
+							value: r.value,
+							onInput: ({ currentTarget: e }) => r.value = e.value,
+							onKeyDown: ({ key: e }) => e === "Enter" && s()
 						})]
-					}), S(C, {
-						icon: m,
-						iconLabel: z("jump.add"),
-						onClick: a
+					}), y(b, {
+						icon: o,
+						iconLabel: B("jump.add"),
+						onClick: s
 					})]
 				})
 			]
@@ -383,33 +383,33 @@ function eo(e) {
 	});
 }
 function to(e) {
-	let { step: t, onChange: n } = e, r = K(t).map((e) => ({
+	let { step: t, onChange: r } = e, i = K(t).map((e) => ({
 		text: e,
-		target: k(t.on, e)
-	})), i = w(r), a = j(q(t, i.value), t) ? i.value : r, o = (e) => {
-		i.value = e, n(q(t, e));
-	}, s = a.at(-1)?.text === "" || a.length >= ca ? a : [...a, { text: "" }];
-	return S(Q, {
+		target: A(t.on, e)
+	})), a = n(i), o = N(or(t, a.value), t) ? a.value : i, s = (e) => {
+		a.value = e, r(or(t, e));
+	}, c = o.at(-1)?.text === "" || o.length >= ca ? o : [...o, { text: "" }];
+	return y(Q, {
 		...e,
 		name: "choices",
 		isGroup: !0,
-		children: () => S("div", {
+		children: () => y("div", {
 			class: "admin-rows",
-			children: s.map((e, t) => S("div", {
+			children: c.map((e, t) => y("div", {
 				class: "row",
-				children: [S("input", {
+				children: [y("input", {
 					class: "field",
 					dir: "auto",
-					"aria-label": z("answer", { number: t + 1 }),
-					placeholder: z("answer.new"),
+					"aria-label": B("answer", { number: t + 1 }),
+					placeholder: B("answer.new"),
 					value: e.text,
-					onInput: ({ currentTarget: n }) => o(a.toSpliced(t, 1, {
+					onInput: ({ currentTarget: n }) => s(o.toSpliced(t, 1, {
 						...e,
 						text: n.value
 					}))
-				}), e.text && S(tt, {
+				}), e.text && y(et, {
 					label: e.text,
-					onRemove: () => o(a.toSpliced(t, 1))
+					onRemove: () => s(o.toSpliced(t, 1))
 				})]
 			}, t))
 		})
@@ -432,158 +432,158 @@ var no = [
 	"next"
 ];
 function io(e) {
-	let t = X().anyOf?.find(({ title: t }) => t === W(e)), n = (t) => t === "within" && P(e).length === 0 || t === "expect" && K(e).length > 0;
-	return [t, X()].flatMap((e) => e?.["x-order"] ?? []).filter((t) => !ro.includes(t) && (t in e || !n(t)));
+	let t = Y().anyOf?.find(({ title: t }) => t === W(e)), n = (t) => t === "within" && tn(e).length === 0 || t === "expect" && K(e).length > 0;
+	return [t, Y()].flatMap((e) => e?.["x-order"] ?? []).filter((t) => !ro.includes(t) && (t in e || !n(t)));
 }
-function ao({ flow: e, index: t, onChange: n }) {
-	let { steps: r } = e, i = r[t] ?? {}, a = w(i).value, [o, s] = [W(i), io(i)], c = {
+function ao({ flow: e, index: t, onChange: r }) {
+	let { steps: i } = e, a = i[t] ?? {}, o = n(a).value, [s, c] = [W(a), io(a)], l = {
 		flow: e,
 		index: t,
-		step: i,
-		onChange: (e) => n(r.with(t, e))
-	}, l = s.filter((e) => e === o || no.includes(e) || e in a), u = (e) => e === "choices" ? S(to, { ...c }, e) : S(oa, {
-		...c,
+		step: a,
+		onChange: (e) => r(i.with(t, e))
+	}, u = c.filter((e) => e === s || no.includes(e) || e in o), d = (e) => e === "choices" ? y(to, { ...l }, e) : y(oa, {
+		...l,
 		name: e
-	}, e), d = ({ key: e = "" }) => {
+	}, e), f = ({ key: e = "" }) => {
 		let [n, r = ""] = e.split(".");
 		return n === String(t + 1) && ![
-			...s,
+			...c,
 			"if",
 			"next"
 		].includes(r);
 	}, p = (e) => ({
-		disabled: !r[e] || [i, r[e]].some((e) => F(e) === "closed"),
-		onClick: () => n(r.toSpliced(t, 1).toSpliced(e, 0, i), e)
+		disabled: !i[e] || [a, i[e]].some((e) => I(e) === "closed"),
+		onClick: () => r(i.toSpliced(t, 1).toSpliced(e, 0, a), e)
 	});
-	return S(f, { children: [
-		S("div", {
+	return y(g, { children: [
+		y("div", {
 			class: "row flow-head",
 			children: [
-				S("h2", {
+				y("h2", {
 					id: "flow-step-title",
 					class: "grow",
 					tabIndex: -1,
-					children: `${t + 1}. ${B(i)}`
+					children: `${t + 1}. ${V(a)}`
 				}),
-				S(C, {
+				y(b, {
 					bare: !0,
 					small: !0,
-					icon: v,
-					iconLabel: z("moveUp"),
+					icon: re,
+					iconLabel: B("moveUp"),
 					...p(t - 1)
 				}),
-				S(C, {
+				y(b, {
 					bare: !0,
 					small: !0,
-					icon: v,
+					icon: re,
 					class: "flow-down",
-					iconLabel: z("moveDown"),
+					iconLabel: B("moveDown"),
 					...p(t + 1)
 				}),
-				S(C, {
+				y(b, {
 					bare: !0,
 					small: !0,
-					disabled: r.length === 1,
-					onClick: () => n(ar(r, t), Math.max(0, t - 1)),
-					children: z("remove")
+					disabled: i.length === 1,
+					onClick: () => r(ar(i, t), Math.max(0, t - 1)),
+					children: B("remove")
 				})
 			]
 		}),
-		S("div", {
+		y("div", {
 			class: "admin-notes",
-			children: S(na, { select: (e) => e.filter(d) })
+			children: y(Z, { select: (e) => e.filter(f) })
 		}),
-		S("div", {
+		y("div", {
 			class: "admin-fields",
 			children: [
-				l.map(u),
-				S(sa, {
-					...c,
-					onChange: "if" in i ? c.onChange : (e) => n(dr(r.with(t, e), t))
+				u.map(d),
+				y(sa, {
+					...l,
+					onChange: "if" in a ? l.onChange : (e) => r(ei(i.with(t, e), t))
 				}),
-				o !== "close" && S(eo, { ...c }),
-				S(ni, {
-					title: z("more"),
+				s !== "close" && y(eo, { ...l }),
+				y(ri, {
+					title: B("more"),
 					reveal: !1,
-					children: [s.filter((e) => !l.includes(e)).map(u), F(i) !== "closed" && S(oo, {
+					children: [c.filter((e) => !u.includes(e)).map(d), I(a) !== "closed" && y(oo, {
 						flow: e,
 						index: t,
-						onChange: n
+						onChange: r
 					})]
 				})
 			]
 		})
 	] });
 }
-function oo({ flow: { steps: e }, index: t, onChange: n }) {
-	let r = w(F(e[t])), i = (n) => n !== "" && n !== "closed" && [-1, t].includes(G(e, n)), a = (a) => {
-		r.value = a, i(J("flow", a)) && n(lr(e, t, J("flow", a)));
-	}, o = i(J("flow", r.value)) ? void 0 : z("nameTaken");
-	return S(T, {
-		label: z("key.step"),
-		value: r.value,
-		error: o,
-		onInput: ({ currentTarget: e }) => a(e.value)
+function oo({ flow: { steps: e }, index: t, onChange: r }) {
+	let i = n(I(e[t])), a = (n) => n !== "" && n !== "closed" && [-1, t].includes(G(e, n)), o = (n) => {
+		i.value = n, a(q("flow", n)) && r(ur(e, t, q("flow", n)));
+	}, s = a(q("flow", i.value)) ? void 0 : B("nameTaken");
+	return y(O, {
+		label: B("key.step"),
+		value: i.value,
+		error: s,
+		onInput: ({ currentTarget: e }) => o(e.value)
 	});
 }
 // src/admin/sections/flow/StepEditor.tsx
-function so({ flow: e, selected: t, reached: n, onChange: r }) {
-	let { steps: i } = e, { errors: a } = h(O), o = w(null), c = w(0), [l, u] = [Math.min(t.value, i.length - 1), o.value];
-	E(() => {
-		c.value !== 0 && (document.querySelector(".flow-step[aria-current=true]")?.scrollIntoView({ block: "nearest" }), document.getElementById("flow-step-title")?.focus());
-	}, [c.value]);
-	let d = (e) => {
-		t.value = e, c.value += 1;
-	}, p = (e, t) => {
-		r(e, t !== void 0), t !== void 0 && d(t);
-	}, g = u === "closed" || u !== null && L(i, u.from), _ = (e, t) => {
+function so({ flow: e, selected: t, reached: i, onChange: a }) {
+	let { steps: c } = e, { errors: l } = r(k), u = n(null), d = n(0), [f, p] = [Math.min(t.value, c.length - 1), u.value];
+	s(() => {
+		d.value !== 0 && (document.querySelector(".flow-step[aria-current=true]")?.scrollIntoView({ block: "nearest" }), document.getElementById("flow-step-title")?.focus());
+	}, [d.value]);
+	let m = (e) => {
+		t.value = e, d.value += 1;
+	}, h = (e, t) => {
+		a(e, t !== void 0), t !== void 0 && m(t);
+	}, _ = p === "closed" || p !== null && L(c, p.from), v = (e, t) => {
 		let n = e === "closed" ? {
 			...t,
 			step: an
-		} : or(i, t), r = e === "closed" ? [...i, n] : ur(i, e, n, H(g)), a = G(r, F(n));
-		o.value = null;
-		let s = W(n) === "pass" ? cr(r, a, H(g)) : dr(r, a);
-		p(ei(s, a, H(g)), a);
+		} : sr(c, t), r = e === "closed" ? [...c, n] : dr(c, e, n, H(_)), i = G(r, I(n));
+		u.value = null;
+		let a = W(n) === "pass" ? lr(r, i, H(_)) : ei(r, i);
+		h(ti(a, i, H(_)), i);
 	};
-	return S(f, { children: [
-		S("div", {
+	return y(g, { children: [
+		y("div", {
 			class: "flow-picture",
-			children: [S(ea, {
+			children: [y(ta, {
 				flow: e,
-				selected: l,
-				reached: n,
-				hasError: (e) => de(a, [String(e + 1)], !0).length > 0,
-				onSelect: d,
-				onAdd: (e) => o.value = e
-			}), G(i, "closed") < 0 && S(C, {
+				selected: f,
+				reached: i,
+				hasError: (e) => ue(l, [String(e + 1)], !0).length > 0,
+				onSelect: m,
+				onAdd: (e) => u.value = e
+			}), G(c, "closed") < 0 && y(b, {
 				small: !0,
 				bare: !0,
-				icon: m,
-				onClick: () => o.value = "closed",
-				children: z("add.afterChat")
+				icon: o,
+				onClick: () => u.value = "closed",
+				children: B("add.afterChat")
 			})]
 		}),
-		S("section", {
+		y("section", {
 			class: "flow-form",
 			"aria-labelledby": "flow-step-title",
-			children: S(ao, {
+			children: y(ao, {
 				flow: e,
-				index: l,
-				onChange: p
-			}, `${c.value} ${l}`)
+				index: f,
+				onChange: h
+			}, `${d.value} ${f}`)
 		}),
-		u && S(s, {
-			title: z("add"),
-			onClose: () => o.value = null,
-			children: S("div", {
+		p && y(E, {
+			title: B("add"),
+			onClose: () => u.value = null,
+			children: y("div", {
 				class: "admin-choice-tiles",
-				children: un.filter((e) => !g || !["bot", "close"].includes(e)).map((t) => {
-					let n = on(t, e), r = !n && R(`needs.${t}`) || z(`action.${t}.detail`);
-					return S(ir, {
-						icon: ri[t],
-						title: z(`action.${t}`),
+				children: un.filter((e) => !_ || !["bot", "close"].includes(e)).map((t) => {
+					let n = on(t, e), r = !n && R(`needs.${t}`) || B(`action.${t}.detail`);
+					return y(ir, {
+						icon: ii[t],
+						title: B(`action.${t}`),
 						detail: r,
-						onSelect: n && (() => _(u, n))
+						onSelect: n && (() => v(p, n))
 					}, t);
 				})
 			})
@@ -592,46 +592,46 @@ function so({ flow: e, selected: t, reached: n, onChange: r }) {
 }
 // src/admin/sections/flow/TextEditor.tsx
 function co({ text: e, onChange: t }) {
-	let { errors: i, warnings: a } = h(O), s = r(null), c = e.split("\n"), l = (e) => {
-		let t = c.slice(0, e - 1).reduce((e, t) => e + t.length + 1, 0);
-		s.current?.focus({ preventScroll: !0 }), s.current?.setSelectionRange(t, t + (c[e - 1]?.length ?? 0)), s.current?.previousElementSibling?.children[e - 1]?.scrollIntoView({ block: "nearest" });
-	}, u = [...i, ...a], d = (e) => e ? i.includes(e) ? "error" : "warning" : "";
-	return S("div", {
+	let { errors: n, warnings: i } = r(k), o = a(null), s = e.split("\n"), c = (e) => {
+		let t = s.slice(0, e - 1).reduce((e, t) => e + t.length + 1, 0);
+		o.current?.focus({ preventScroll: !0 }), o.current?.setSelectionRange(t, t + (s[e - 1]?.length ?? 0)), o.current?.previousElementSibling?.children[e - 1]?.scrollIntoView({ block: "nearest" });
+	}, l = [...n, ...i], u = (e) => e ? n.includes(e) ? "error" : "warning" : "";
+	return y("div", {
 		class: "flow-wide",
-		children: [S("div", {
+		children: [y("div", {
 			class: "editor",
 			dir: "ltr",
-			children: [S("div", {
+			children: [y("div", {
 				class: "numbers",
 				"aria-hidden": "true",
-				children: c.map((e, t) => S("div", {
-					class: d(u.find(({ line: e }) => e === t + 1)),
+				children: s.map((e, t) => y("div", {
+					class: u(l.find(({ line: e }) => e === t + 1)),
 					children: t + 1
 				}, t))
-			}), S("textarea", {
-				ref: s,
-				"aria-label": z("text"),
+			}), y("textarea", {
+				ref: o,
+				"aria-label": B("text"),
 				"aria-describedby": "flow-findings",
-				"aria-invalid": i.length > 0 || void 0,
+				"aria-invalid": n.length > 0 || void 0,
 				wrap: "off",
 				spellcheck: !1,
 				autocapitalize: "off",
-				rows: c.length + 1,
+				rows: s.length + 1,
 				value: e,
 				onInput: ({ currentTarget: e }) => t(e.value)
 			})]
-		}), S("div", {
+		}), y("div", {
 			id: "flow-findings",
 			class: "admin-notes",
-			children: u.map((e, t) => S("p", {
-				class: d(e),
-				children: [e.line !== void 0 && S("button", {
+			children: l.map((e, t) => y("p", {
+				class: u(e),
+				children: [e.line !== void 0 && y("button", {
 					type: "button",
-					onClick: () => l(e.line ?? 1),
-					children: z("line", { line: e.line })
-				}), S("span", {
-					lang: D(e.message),
-					children: o(n(e.message))
+					onClick: () => c(e.line ?? 1),
+					children: B("line", { line: e.line })
+				}), y("span", {
+					lang: ne(e.message),
+					children: S(C(e.message))
 				})]
 			}, t))
 		})]
@@ -648,71 +648,71 @@ function uo() {
 	for (; e.getUTCDay() % 6 == 0;) e.setUTCDate(e.getUTCDate() + 1);
 	return `${e.toISOString().slice(0, 10)}T12:00`;
 }
-function es({ catalog: e, onStart: t }) {
-	let n = e("service").map(({ name: e, title: t }) => ({
+function es({ catalog: e, onStart: n }) {
+	let r = e("service").map(({ name: e, title: t }) => ({
 		value: e,
 		label: t
-	})), r = [...new Set([ee.value.slice(0, 2), ...re])];
-	return n.length === 0 ? S("p", {
+	})), i = [...new Set([t.value.slice(0, 2), ...ie])];
+	return r.length === 0 ? y("p", {
 		class: "soft",
-		children: z("needs.service")
-	}) : S("form", {
+		children: B("needs.service")
+	}) : y("form", {
 		class: "admin-rows",
-		onSubmit: lo(({ service: e, unstaffed: n, signedIn: r, ...i }) => t({
+		onSubmit: lo(({ service: e, unstaffed: t, signedIn: r, ...i }) => n({
 			service: e,
-			unstaffed: !!n,
+			unstaffed: !!t,
 			begin: r ? {
 				...i,
 				identity: "trial"
 			} : i
 		})),
 		children: [
-			S("p", {
+			y("p", {
 				class: "soft",
-				children: z("trial.help")
+				children: B("trial.help")
 			}),
-			S(C, {
+			y(b, {
 				type: "submit",
-				children: z("trial.start")
+				children: B("trial.start")
 			}),
-			S("details", { children: [S("summary", { children: z("trial.circumstances") }), S("div", {
+			y("details", { children: [y("summary", { children: B("trial.circumstances") }), y("div", {
 				class: "admin-rows",
 				children: [
-					n.length > 1 && S(T, {
+					r.length > 1 && y(O, {
 						name: "service",
-						label: z("trial.service"),
-						choices: n,
-						emptyLabel: z("trial.anyService")
+						label: B("trial.service"),
+						choices: r,
+						emptyLabel: B("trial.anyService")
 					}),
-					S(T, {
+					y(O, {
 						name: "at",
 						type: "datetime-local",
-						label: z("trial.at"),
+						label: B("trial.at"),
 						defaultValue: uo()
 					}),
-					S(T, {
+					y(O, {
 						name: "customer",
-						label: z("var.nick"),
+						label: B("var.nick"),
 						defaultValue: "Maria"
 					}),
-					S(T, {
+					y(O, {
 						name: "contact.email",
-						label: z("var.contact.email")
+						label: B("var.contact.email")
 					}),
-					S(T, {
+					y(O, {
 						name: "customer.language",
-						label: z("trial.language"),
-						choices: r.map((e) => ({
+						label: B("trial.language"),
+						choices: i.map((e) => ({
 							value: e,
-							label: ae(e)
+							label: D(e)
 						}))
 					}),
-					["signedIn", "unstaffed"].map((e) => S("label", {
+					["signedIn", "unstaffed"].map((e) => y("label", {
 						class: "admin-check",
-						children: [S("input", {
+						children: [y("input", {
 							type: "checkbox",
 							name: e
-						}), z(`trial.${e}`)]
+						}), B(`trial.${e}`)]
 					}, e))
 				]
 			})] })
@@ -729,12 +729,12 @@ function ts({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }
 		"failed"
 	].map((e) => ({
 		value: e,
-		label: V({}, e)
+		label: tr({}, e)
 	}));
-	return S(f, { children: [
-		S("div", {
+	return y(g, { children: [
+		y("div", {
 			class: "row wrap flow-answers",
-			children: i && a?.choices.map((e) => S(C, {
+			children: i && a?.choices.map((e) => y(b, {
 				small: !0,
 				onClick: () => r({
 					kind: "say",
@@ -743,7 +743,7 @@ function ts({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }
 				children: e
 			}, e))
 		}),
-		t.includes("bot") && S("form", {
+		t.includes("bot") && y("form", {
 			class: "admin-rows",
 			onSubmit: o(({ text: e, result: t }) => ({
 				kind: "bot",
@@ -751,321 +751,321 @@ function ts({ trial: { entries: e, possible: t, expected_values: n }, onAct: r }
 				result: t
 			})),
 			children: [
-				S(T, {
+				y(O, {
 					name: "text",
-					label: z("trial.botText"),
+					label: B("trial.botText"),
 					autocomplete: "off"
 				}),
-				S(T, {
+				y(O, {
 					name: "result",
-					label: z("trial.botResult"),
+					label: B("trial.botResult"),
 					choices: s,
-					emptyLabel: z("trial.botContinues")
+					emptyLabel: B("trial.botContinues")
 				}),
-				S(C, {
+				y(b, {
 					type: "submit",
 					small: !0,
-					children: z("trial.bot")
+					children: B("trial.bot")
 				})
 			]
 		}),
-		t.includes("respond") && S("form", {
+		t.includes("respond") && y("form", {
 			class: "admin-rows",
 			onSubmit: o((e) => ({
 				kind: "respond",
 				values: e
 			})),
-			children: [n.map((e) => S(T, {
+			children: [n.map((e) => y(O, {
 				name: e,
-				label: er(e),
+				label: dn(e),
 				autocomplete: "off"
-			}, e)), S(C, {
+			}, e)), y(b, {
 				type: "submit",
 				small: !0,
-				children: z("trial.respond")
+				children: B("trial.respond")
 			})]
 		}),
-		S("form", {
+		y("form", {
 			class: "row flow-composer",
 			onSubmit: o(({ text: e }) => e && i ? {
 				kind: "say",
 				text: e
 			} : void 0),
-			children: [S("input", {
+			children: [y("input", {
 				name: "text",
 				class: "field",
 				dir: "auto",
 				autocomplete: "off",
 				maxLength: 2e3,
 				readOnly: !i,
-				"aria-label": z("trial.write"),
-				placeholder: z(i ? "trial.write" : "trial.closed")
-			}), S(C, {
+				"aria-label": B("trial.write"),
+				placeholder: B(i ? "trial.write" : "trial.closed")
+			}), y(b, {
 				type: "submit",
-				icon: c,
-				iconLabel: z("trial.send"),
+				icon: d,
+				iconLabel: B("trial.send"),
 				"aria-disabled": !i
 			})]
 		}),
-		S("div", {
+		y("div", {
 			class: "row wrap",
 			children: [
 				"accept",
 				"end",
 				"reject",
 				"wait"
-			].filter((e) => t.includes(e)).map((e) => S(C, {
+			].filter((e) => t.includes(e)).map((e) => y(b, {
 				small: !0,
 				onClick: () => r({ kind: e }),
-				children: z(`trial.${e}`)
+				children: B(`trial.${e}`)
 			}, e))
 		})
 	] });
 }
 // src/admin/sections/flow/Trial.tsx
 function ns(e) {
-	let t = w(null), n = w(0), i = r(null), a = (e) => {
-		t.value = e, n.value += 1, i.current?.focus();
+	let t = n(null), r = n(0), i = a(null), o = (e) => {
+		t.value = e, r.value += 1, i.current?.focus();
 	};
-	return S("section", {
+	return y("section", {
 		class: "flow-trial",
 		"aria-labelledby": "flow-trial-title",
 		children: [
-			S("div", {
+			y("div", {
 				class: "row flow-head",
 				children: [
-					S("h2", {
+					y("h2", {
 						id: "flow-trial-title",
 						class: "grow",
 						tabIndex: -1,
 						ref: i,
-						children: z("trial")
+						children: B("trial")
 					}),
-					t.value && S(C, {
+					t.value && y(b, {
 						small: !0,
 						bare: !0,
-						onClick: () => a(t.value),
-						children: z("trial.restart")
+						onClick: () => o(t.value),
+						children: B("trial.restart")
 					}),
-					t.value && S(C, {
+					t.value && y(b, {
 						small: !0,
 						bare: !0,
-						onClick: () => a(null),
-						children: z("trial.stop")
+						onClick: () => o(null),
+						children: B("trial.stop")
 					})
 				]
 			}),
-			S("div", {
+			y("div", {
 				hidden: t.value !== null,
-				children: S(es, {
+				children: y(es, {
 					catalog: e.catalog,
-					onStart: a
+					onStart: o
 				})
 			}),
-			t.value && S(rs, {
+			t.value && y(rs, {
 				...e,
 				script: t.value
-			}, n.value)
+			}, r.value)
 		]
 	});
 }
-function rs({ name: e, catalog: t, reached: n, script: a }) {
-	let o = M(), s = w([]), c = r(null), u = r(null), d = () => !!o.check.value?.outcome?.errors.length, { data: p, problem: m } = l(async () => {
-		let [t, n] = [o.entries.peek().map(tn), s.peek()];
-		if (d() || t.length > 0 && !o.isChecked.peek()) return u.current;
+function rs({ name: t, catalog: r, reached: i, script: o }) {
+	let c = P(), u = n([]), d = a(null), f = a(null), p = () => !!c.check.value?.outcome?.errors.length, { data: m, problem: h } = v(async () => {
+		let [e, n] = [c.entries.peek().map(dt), u.peek()];
+		if (p() || e.length > 0 && !c.isChecked.peek()) return f.current;
 		let r = {
-			edits: t,
+			edits: e,
 			script: {
-				...a,
+				...o,
 				actions: n
 			}
 		};
 		return {
-			...await oe("POST /v1/admin/flows/{name}/trial", {
-				path: { name: e },
+			...await l("POST /v1/admin/flows/{name}/trial", {
+				path: { name: t },
 				body: r,
-				timeoutMs: ct
+				timeoutMs: ot
 			}),
 			sent: n
 		};
-	}, e, JSON.stringify([
-		it.value,
-		o.isChecked.value && o.check.value?.input,
-		s.value
-	])), h = p.value;
-	u.current = h, E(() => c.current?.scrollTo(0, c.current.scrollHeight), [h]), i(() => (n.value = h?.entries.findLast(({ kind: e }) => e === "step")?.name, () => n.value = void 0), [h]);
-	let g = (e) => {
-		s.value = [...s.value.slice(0, h?.sent === s.value ? h.played : void 0), e], document.activeElement?.closest(".flow-composer") || c.current?.focus();
-	}, _ = h?.entries.filter(({ kind: e }) => e !== "step") ?? [];
-	return S(f, { children: [
-		S("div", {
+	}, t, JSON.stringify([
+		rt.value,
+		c.isChecked.value && c.check.value?.input,
+		u.value
+	])), _ = m.value;
+	f.current = _, s(() => d.current?.scrollTo(0, d.current.scrollHeight), [_]), e(() => (i.value = _?.entries.findLast(({ kind: e }) => e === "step")?.name, () => i.value = void 0), [_]);
+	let b = (e) => {
+		u.value = [...u.value.slice(0, _?.sent === u.value ? _.played : void 0), e], document.activeElement?.closest(".flow-composer") || d.current?.focus();
+	}, x = _?.entries.filter(({ kind: e }) => e !== "step") ?? [];
+	return y(g, { children: [
+		y("div", {
 			class: "flow-log",
 			role: "log",
 			"aria-labelledby": "flow-trial-title",
 			tabIndex: 0,
-			ref: c,
-			children: _.map((e, n) => S(is, {
+			ref: d,
+			children: x.map((e, t) => y(is, {
 				entry: e,
-				catalog: t,
-				pause: e.after_ms - (_[n - 1]?.after_ms ?? 0)
-			}, n))
+				catalog: r,
+				pause: e.after_ms - (x[t - 1]?.after_ms ?? 0)
+			}, t))
 		}),
-		h?.template_errors.map((t) => S(N, {
+		_?.template_errors.map((e) => y(F, {
 			kind: "warning",
-			children: z("trial.templateFailed", { error: t.replace(`flow.${e}.`, "") })
-		}, t)),
-		d() ? S(N, {
+			children: B("trial.templateFailed", { error: e.replace(`flow.${t}.`, "") })
+		}, e)),
+		p() ? y(F, {
 			kind: "warning",
-			children: z("trial.invalid")
-		}) : m.value ? S(N, {
+			children: B("trial.invalid")
+		}) : h.value ? y(F, {
 			kind: "error",
-			children: at(m.value.details)
-		}) : h && S(ts, {
-			trial: h,
-			onAct: g
+			children: it(h.value.details)
+		}) : _ && y(ts, {
+			trial: _,
+			onAct: b
 		})
 	] });
 }
 function is({ entry: { kind: e, name: t, text: n }, catalog: r, pause: i }) {
-	return e === "step" ? null : S(f, { children: [i > 0 && S("p", {
+	return e === "step" ? null : y(g, { children: [i > 0 && y("p", {
 		class: "flow-event",
-		children: z("trial.later", { time: function(e) {
+		children: B("trial.later", { time: function(e) {
 			let [t, n] = e >= 1728e5 ? [864e5, "d"] : e >= 72e5 ? [36e5, "h"] : e >= 12e4 ? [6e4, "m"] : [1e3, "s"];
-			return st({ "x-kind": "duration" }, `${Math.ceil(e / t)}${n}`);
+			return at({ "x-kind": "duration" }, `${Math.ceil(e / t)}${n}`);
 		}(i) })
-	}), e === "customer" || e === "message" || e === "note" ? S("p", {
+	}), e === "customer" || e === "message" || e === "note" ? y("p", {
 		class: `flow-bubble flow-${e}`,
 		dir: "auto",
-		children: [e === "note" ? S("b", { children: [z("trial.note"), " "] }) : S("span", {
+		children: [e === "note" ? y("b", { children: [B("trial.note"), " "] }) : y("span", {
 			class: "unseen",
 			children: [t, ": "]
 		}), n]
-	}) : S("p", {
+	}) : y("p", {
 		class: "flow-event",
-		children: z(`trial.${e}`, {
-			name: e === "queued" ? en(r, "queue", t) : t,
+		children: B(`trial.${e}`, {
+			name: e === "queued" ? ut(r, "queue", t) : t,
 			text: n
 		})
 	})] });
 }
 // src/admin/sections/flow/FlowEditor.tsx
 var as = 1e3;
-function os({ stored: e, values: t, errors: n, warnings: r }) {
-	let i = M(), a = dt(...nr), o = w("diagram"), s = w(0), c = w(void 0), u = w([]), [d, f, p] = [
+function os({ stored: e, values: t, errors: r, warnings: i }) {
+	let a = P(), o = lt(...nr), s = n("diagram"), c = n(0), u = n(void 0), d = n([]), [f, p, m] = [
 		String(t.toml),
 		t.steps,
-		o.value === "text"
-	], { data: m, problem: h } = function(e, t) {
-		return l(async () => t && oe("POST /v1/admin/flows/{name}/convert", {
+		s.value === "text"
+	], { data: h, problem: g } = function(e, t) {
+		return v(async () => t && l("POST /v1/admin/flows/{name}/convert", {
 			path: { name: e },
 			body: t
 		}), JSON.stringify([e, t]));
-	}(e.name, p ? f && t : d ? { toml: d } : void 0), [g, _] = [f ?? m.value?.steps, f ? m.value?.toml : d], v = j(u.value.at(-1)?.after, t) ? u.value : [], y = v.at(-1), ee = (n, r) => {
-		let a = A({ toml: d }, "steps", j(n, m.value?.steps) ? void 0 : n), o = r ? 0 : Date.now(), s = y && !r && o - y.at < as;
-		u.value = s ? v.with(-1, {
-			...y,
-			after: a,
+	}(e.name, m ? p && t : f ? { toml: f } : void 0), [x, S] = [p ?? h.value?.steps, p ? h.value?.toml : f], C = N(d.value.at(-1)?.after, t) ? d.value : [], w = C.at(-1), T = (n, r) => {
+		let i = j({ toml: f }, "steps", N(n, h.value?.steps) ? void 0 : n), o = r ? 0 : Date.now(), s = w && !r && o - w.at < as;
+		d.value = s ? C.with(-1, {
+			...w,
+			after: i,
 			at: o
-		}) : [...v, {
+		}) : [...C, {
 			before: t,
-			after: a,
+			after: i,
 			at: o
-		}].slice(-50), i.put(e, a);
-	}, b = () => {
-		u.value = v.slice(0, -1), y && i.put(e, y.before);
-	}, x = S("p", {
+		}].slice(-50), a.put(e, i);
+	}, E = () => {
+		d.value = C.slice(0, -1), w && a.put(e, w.before);
+	}, D = y("p", {
 		class: "soft flow-wide",
-		children: lt("loading")
+		children: st("loading")
 	});
-	return a ? S("div", {
+	return o ? y("div", {
 		class: "admin-flow",
 		children: [
-			S("div", {
+			y("div", {
 				class: "row wrap flow-tools",
 				children: [
-					S("div", {
+					y("div", {
 						class: "flow-views",
 						role: "group",
-						"aria-label": z("view"),
-						children: ["diagram", "text"].map((e) => S(C, {
+						"aria-label": B("view"),
+						children: ["diagram", "text"].map((e) => y(b, {
 							small: !0,
 							bare: !0,
-							"aria-pressed": o.value === e,
-							onClick: () => o.value = e,
-							children: z(`view.${e}`)
+							"aria-pressed": s.value === e,
+							onClick: () => s.value = e,
+							children: B(`view.${e}`)
 						}, e))
 					}),
-					!p && S(C, {
+					!m && y(b, {
 						small: !0,
 						bare: !0,
-						icon: ce,
-						"aria-disabled": !y,
-						onClick: b,
-						children: z("undo")
+						icon: _,
+						"aria-disabled": !w,
+						onClick: E,
+						children: B("undo")
 					}),
-					S("span", { class: "grow" }),
-					S(ss, {
+					y("span", { class: "grow" }),
+					y(ss, {
 						name: e.name,
-						catalog: a
+						catalog: o
 					})
 				]
 			}),
-			S(O.Provider, {
+			y(k.Provider, {
 				value: {
 					section: "flow",
 					name: e.name,
 					isNew: !0,
-					errors: n,
-					warnings: r
+					errors: r,
+					warnings: i
 				},
-				children: h.value ? S("div", {
+				children: g.value ? y("div", {
 					class: "flow-wide",
-					children: S(N, {
+					children: y(F, {
 						kind: "error",
-						children: h.value.status === 422 ? z("unreadable") : at(h.value.details)
+						children: g.value.status === 422 ? B("unreadable") : it(g.value.details)
 					})
-				}) : p ? _ === void 0 ? x : S(co, {
-					text: _,
-					onChange: (t) => i.put(e, { toml: t })
-				}) : g ? S(so, {
+				}) : m ? S === void 0 ? D : y(co, {
+					text: S,
+					onChange: (t) => a.put(e, { toml: t })
+				}) : x ? y(so, {
 					flow: {
-						steps: g,
-						catalog: a
+						steps: x,
+						catalog: o
 					},
-					selected: s,
-					reached: c.value,
-					onChange: ee
-				}) : x
+					selected: c,
+					reached: u.value,
+					onChange: T
+				}) : D
 			}),
-			S(ns, {
+			y(ns, {
 				name: e.name,
-				catalog: a,
-				reached: c
+				catalog: o,
+				reached: u
 			})
 		]
-	}) : x;
+	}) : D;
 }
-function ss({ name: n, catalog: r }) {
-	let i = M(), a = r("service"), o = a.filter(({ values: e }) => e.flow === n), s = o.length > 0 ? z("usedBy", { services: o.map(({ title: e }) => e).join(", ") }) : z("unused");
-	return S("div", {
-		class: o.length > 0 ? void 0 : "flow-unused",
-		children: S(t, {
-			label: s,
-			icon: o.length > 0 ? se : e,
+function ss({ name: e, catalog: t }) {
+	let n = P(), r = t("service"), i = r.filter(({ values: t }) => t.flow === e), a = i.length > 0 ? B("usedBy", { services: i.map(({ title: e }) => e).join(", ") }) : B("unused");
+	return y("div", {
+		class: i.length > 0 ? void 0 : "flow-unused",
+		children: y(u, {
+			label: a,
+			icon: i.length > 0 ? w : T,
 			worded: !0,
 			form: !0,
-			children: S("div", {
+			children: y("div", {
 				class: "admin-rows flow-services",
-				children: [S("p", {
+				children: [y("p", {
 					class: "soft",
-					children: z("usedBy.help")
-				}), a.map((e) => {
-					let t = e.base?.flow === n ? void 0 : e.base?.flow;
-					return S(le, {
-						checked: o.includes(e),
-						onToggle: () => i.put(e, A(e.values, "flow", o.includes(e) ? t : n)),
-						children: e.title
-					}, e.name);
+					children: B("usedBy.help")
+				}), r.map((t) => {
+					let r = t.base?.flow === e ? void 0 : t.base?.flow;
+					return y(ce, {
+						checked: i.includes(t),
+						onToggle: () => n.put(t, j(t.values, "flow", i.includes(t) ? r : e)),
+						children: t.title
+					}, t.name);
 				})]
 			})
 		})

@@ -1,48 +1,48 @@
-import { Kt as e, Mt as t, Or as n, ct as r, ht as i, kt as a, lt as o, nn as s, pr as c } from "./shared.js";
+import { Er as e, Ht as t, Tt as n, Vr as r, fn as i, nn as a, vt as o, yt as s, zt as c } from "./shared.js";
 import { i as l } from "./catalog.js";
 import { t as u } from "./Tile.js";
 import { t as d } from "./NewEntry.js";
 import { i as f, k as p, n as m, t as h } from "./templates.js";
 // src/admin/sections/flow/FlowTemplates.tsx
 var g = {
-	simple: o,
-	topics: a,
-	hours: i,
+	simple: s,
+	topics: c,
+	hours: n,
 	email: t,
-	bot: r,
-	survey: e
+	bot: o,
+	survey: a
 };
 function _() {
-	let e = l(...h), t = c(null);
-	if (!e) return null;
-	let r = t.value;
-	return s(n, { children: [
-		s("h2", { children: p("templates") }),
-		s("div", {
+	let t = l(...h), n = e(null);
+	if (!t) return null;
+	let a = n.value;
+	return i(r, { children: [
+		i("h2", { children: p("templates") }),
+		i("div", {
 			class: "admin-choice-tiles",
-			children: m.map((n) => {
-				let [r, i] = [p(`template.${n}`), f(n, e)], a = e("queue").length > 0 && (n === "hours" || n === "bot") ? n : "queue", o = p(i ? `template.${n}.detail` : `needs.${a}`);
-				return s(u, {
-					icon: g[n],
+			children: m.map((e) => {
+				let [r, a] = [p(`template.${e}`), f(e, t)], o = t("queue").length > 0 && (e === "hours" || e === "bot") ? e : "queue", s = p(a ? `template.${e}.detail` : `needs.${o}`);
+				return i(u, {
+					icon: g[e],
 					title: r,
-					detail: o,
-					onSelect: i && (() => t.value = {
+					detail: s,
+					onSelect: a && (() => n.value = {
 						title: r,
-						steps: i
+						steps: a
 					})
-				}, n);
+				}, e);
 			})
 		}),
-		r && s(d, {
+		a && i(d, {
 			section: "flow",
 			preset: {
-				title: r.title,
+				title: a.title,
 				values: async () => ({
 					toml: "",
-					steps: r.steps
+					steps: a.steps
 				})
 			},
-			onClose: () => t.value = null
+			onClose: () => n.value = null
 		})
 	] });
 }

@@ -1,4 +1,4 @@
-import { B as e, Cr as t, Dn as n, Dr as r, Gn as i, Hn as a, In as o, Ln as s, Or as c, P as l, Rn as u, _r as d, a as f, bt as p, cr as m, lr as h, nn as g, nt as _, o as v, pr as y, rt as b, ur as x, vr as S, xn as C, yr as w } from "./shared.js";
+import { Ar as e, At as t, Br as n, Er as r, Ir as i, Jn as a, Mn as o, Mr as s, Q as c, Rn as l, Sr as u, Vr as d, Xn as f, Zn as p, a as m, br as h, fn as g, ft as _, ir as v, it as y, jr as b, o as x, pt as S, tr as C, xr as w } from "./shared.js";
 import { k as T, lt as E, w as D } from "./words.js";
 import { t as O } from "./Notice.js";
 import { t as k } from "./Sheet.js";
@@ -130,7 +130,7 @@ var A = {
 	"cause.several_contacts": "{message}",
 	"cause.unknown_name": "{message}",
 	"cause.invalid": "{message}"
-}, j = h(A, { de: () => m(() => import("./import-de.js"), [], import.meta.url) }), M = (e) => e in A;
+}, j = w(A, { de: () => h(() => import("./import-de.js"), [], import.meta.url) }), M = (e) => e in A;
 function N(e) {
 	let t = e.indexOf(".") + 1, n = `field.${t ? e.slice(0, t) : e}`;
 	return M(n) ? j(n, { name: e.slice(t) }) : e;
@@ -204,7 +204,7 @@ function R({ job: e, preview: t }) {
 			g("div", {
 				class: "admin-toolbar",
 				children: [
-					i && g(b, {
+					i && g(S, {
 						label: j("encoding"),
 						choices: I.map(([e, t]) => ({
 							value: e,
@@ -213,7 +213,7 @@ function R({ job: e, preview: t }) {
 						value: e.isReading.value ? n.encoding ?? t.encoding : t.encoding,
 						onChange: (t) => e.choose({ encoding: t.currentTarget.value })
 					}),
-					e.kind !== "responses" && t.units.length > 1 && g(b, {
+					e.kind !== "responses" && t.units.length > 1 && g(S, {
 						label: j("unit"),
 						choices: t.units.map((e) => ({
 							value: e,
@@ -222,7 +222,7 @@ function R({ job: e, preview: t }) {
 						value: n.unit ?? t.unit,
 						onChange: (t) => e.choose({ unit: t.currentTarget.value })
 					}),
-					e.kind === "agents" && g(b, {
+					e.kind === "agents" && g(S, {
 						label: j("passwords"),
 						choices: r.map((e) => ({
 							value: e,
@@ -238,7 +238,7 @@ function R({ job: e, preview: t }) {
 				children: [t.encoding_guessed && g("p", { children: j("encoding.guessed") }), g("p", { children: [
 					j("encoding.samples"),
 					" ",
-					g("b", { children: t.samples.map(x).join(" · ") })
+					g("b", { children: t.samples.map(u).join(" · ") })
 				] })]
 			})
 		]
@@ -293,10 +293,10 @@ function B({ job: e, preview: t }) {
 						scope: "row",
 						children: r.letter
 					}),
-					g("td", { children: x(r.header) }),
+					g("td", { children: u(r.header) }),
 					g("td", {
 						class: "soft",
-						children: x(r.sample)
+						children: u(r.sample)
 					}),
 					g("td", { children: g("select", {
 						class: "field",
@@ -325,11 +325,11 @@ var V = [
 	"contacts",
 	"responses"
 ], H = 10 << 20, U = 500, W = 3e5, G = class {
-	constructor(e) {
-		this.choices = w({
+	constructor(t) {
+		this.choices = s({
 			passwords: "temporary",
 			columns: {}
-		}), this.preview = w(null), this.sheets = w([]), this.isReading = w(!1), this.skipsInvalid = w(!1), this.error = w(""), this.progress = w(null), this.isRetrying = w(!1), this.result = w(null), this.hasSavedPasswords = w(!1), this.rows = d(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = d(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = d(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = a(), this.kind = e;
+		}), this.preview = s(null), this.sheets = s([]), this.isReading = s(!1), this.skipsInvalid = s(!1), this.error = s(""), this.progress = s(null), this.isRetrying = s(!1), this.result = s(null), this.hasSavedPasswords = s(!1), this.rows = e(() => this.preview.value?.rows.filter(({ status: e }) => e === "new" || e === "changed") ?? []), this.isBlocked = e(() => (this.preview.value?.counts.invalid ?? 0) > 0 && !this.skipsInvalid.value), this.isUnfinished = e(() => this.progress.value !== null || !!this.result.value?.passwords.length && !this.hasSavedPasswords.value), this.file = null, this.generation = 0, this.key = C(), this.kind = t;
 	}
 	async open(e) {
 		this.generation += 1, this.preview.value = null, this.sheets.value = [], this.isReading.value = !1, this.choices.value = {
@@ -348,21 +348,21 @@ var V = [
 	}
 	async read() {
 		this.generation += 1;
-		let { generation: e, kind: t, file: r } = this;
-		if (!r) return;
-		let { columns: i, ...o } = this.choices.peek(), c = Object.entries(i).map(([e, t]) => [`column.${e}`, t || " "]), l = {
-			...o,
-			...Object.fromEntries(c)
+		let { generation: e, kind: t, file: n } = this;
+		if (!n) return;
+		let { columns: r, ...i } = this.choices.peek(), o = Object.entries(r).map(([e, t]) => [`column.${e}`, t || " "]), s = {
+			...i,
+			...Object.fromEntries(o)
 		};
 		this.isReading.value = !0, this.error.value = "";
-		let u = {
-			token: n.peek()?.token ?? "",
+		let c = {
+			token: l.peek()?.token ?? "",
 			path: { kind: t },
-			query: l,
-			file: r,
+			query: s,
+			file: n,
 			timeoutMs: W
-		}, d = await s("POST /v1/admin/import/{kind}/preview", u).catch((t) => (e === this.generation && (this.error.value = q(t)), null));
-		e === this.generation && (this.preview.value = d ? K(t, d) : null, d && (this.sheets.value = this.preview.value?.sheets ?? []), this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = a());
+		}, u = await a("POST /v1/admin/import/{kind}/preview", c).catch((t) => (e === this.generation && (this.error.value = q(t)), null));
+		e === this.generation && (this.preview.value = u ? K(t, u) : null, u && (this.sheets.value = this.preview.value?.sheets ?? []), this.isReading.value = !1, this.skipsInvalid.value = !1, this.key = C());
 	}
 	async apply() {
 		let e = this.preview.peek();
@@ -372,7 +372,7 @@ var V = [
 				let t = await this.send(e.version);
 				this.result.value = t, this.kind === "agents" && t.version && T(t.version);
 			} catch (e) {
-				let t = e instanceof o && e.code === "version_conflict";
+				let t = e instanceof f && e.code === "version_conflict";
 				t && await this.read(), this.error.value = t ? j("outdated") : q(e);
 			} finally {
 				this.progress.value = null, this.isRetrying.value = !1;
@@ -401,11 +401,11 @@ var V = [
 					passwords: this.choices.peek().passwords
 				},
 				timeoutMs: W
-			}, o = await u(() => C("POST /v1/admin/import/{kind}/apply", a), () => this.isRetrying.value = !0);
+			}, s = await p(() => o("POST /v1/admin/import/{kind}/apply", a), () => this.isRetrying.value = !0);
 			this.isRetrying.value = !1, r = {
-				...o,
-				imported: r.imported + o.imported,
-				rejected: [...r.rejected, ...o.rejected]
+				...s,
+				imported: r.imported + s.imported,
+				rejected: [...r.rejected, ...s.rejected]
 			};
 		}
 		return r;
@@ -425,23 +425,23 @@ function K(e, t) {
 		rows: n
 	};
 }
-var q = (t) => t instanceof o && !t.retryable && t.status !== 401 ? e(t.message) : l(t), J = 50;
-function Y({ column: t, field: n, cause: r, value: a, message: o }) {
-	let s = n ? N(n) : "";
-	return `${t ? j(s ? "problem.column" : "problem.letter", {
-		letter: t,
-		field: s
-	}) : s && `${s}:`} ${j(`cause.${r}`, {
-		value: a,
-		message: i(e(o))
+var q = (e) => e instanceof f && !e.retryable && e.status !== 401 ? y(e.message) : c(e), J = 50;
+function Y({ column: e, field: t, cause: n, value: r, message: i }) {
+	let a = t ? N(t) : "";
+	return `${e ? j(a ? "problem.column" : "problem.letter", {
+		letter: e,
+		field: a
+	}) : a && `${a}:`} ${j(`cause.${n}`, {
+		value: r,
+		message: v(y(i))
 	})}`.trim();
 }
 function X({ rows: e, order: t, label: n }) {
-	let r = y(0), i = Math.min(r.value, Math.max(0, Math.ceil(e.length / J) - 1)) * J, a = e.slice(i, i + J), o = [...new Set([...t, ...a.flatMap(({ values: e }) => Object.keys(e)).filter(F)])], s = (e) => r.value = Math.max(0, i / J + e);
+	let i = r(0), a = Math.min(i.value, Math.max(0, Math.ceil(e.length / J) - 1)) * J, o = e.slice(a, a + J), s = [...new Set([...t, ...o.flatMap(({ values: e }) => Object.keys(e)).filter(F)])], c = (e) => i.value = Math.max(0, a / J + e);
 	return e.length === 0 ? g("p", {
 		class: "soft",
 		children: j("preview.empty")
-	}) : g(c, { children: [g("section", {
+	}) : g(d, { children: [g("section", {
 		class: "import-rows",
 		tabIndex: 0,
 		"aria-label": n,
@@ -456,11 +456,11 @@ function X({ rows: e, order: t, label: n }) {
 					scope: "col",
 					children: j("status")
 				}),
-				o.map((e) => g("th", {
+				s.map((e) => g("th", {
 					scope: "col",
 					children: N(e)
 				}, e))
-			] }) }), g("tbody", { children: a.map(({ row: e, status: t, values: n, changed: r, problems: i }) => g("tr", {
+			] }) }), g("tbody", { children: o.map(({ row: e, status: t, values: n, changed: r, problems: i }) => g("tr", {
 				class: t,
 				children: [
 					g("th", {
@@ -478,7 +478,7 @@ function X({ rows: e, order: t, label: n }) {
 							i.map((e) => g("p", { children: Y(e) }, Y(e)))
 						]
 					}),
-					o.map((e) => g("td", { children: g("bdi", { children: /^(email|phone|mobile)/.test(e) ? n[e]?.replaceAll(" ::: ", ", ") : n[e] }) }, e))
+					s.map((e) => g("td", { children: g("bdi", { children: /^(email|phone|mobile)/.test(e) ? n[e]?.replaceAll(" ::: ", ", ") : n[e] }) }, e))
 				]
 			}, e)) })]
 		})
@@ -487,22 +487,22 @@ function X({ rows: e, order: t, label: n }) {
 		children: [
 			g(_, {
 				small: !0,
-				"aria-disabled": i === 0,
-				onClick: () => s(-1),
+				"aria-disabled": a === 0,
+				onClick: () => c(-1),
 				children: j("pages.previous")
 			}),
 			g("span", {
 				role: "status",
 				children: j("pages.position", {
-					from: i + 1,
-					to: i + a.length,
+					from: a + 1,
+					to: a + o.length,
 					count: e.length
 				})
 			}),
 			g(_, {
 				small: !0,
-				"aria-disabled": i + J >= e.length,
-				onClick: () => s(1),
+				"aria-disabled": a + J >= e.length,
+				onClick: () => c(1),
 				children: j("pages.next")
 			})
 		]
@@ -514,9 +514,9 @@ var Z = [
 	"changed",
 	"unchanged",
 	"invalid"
-], Q = w(new G("agents")), $ = n.peek()?.agent;
-S(() => {
-	let e = n.value?.agent ?? $;
+], Q = s(new G("agents")), $ = l.peek()?.agent;
+b(() => {
+	let e = l.value?.agent ?? $;
 	e !== $ && (Q.value = new G("agents")), $ = e;
 }), addEventListener("beforeunload", (e) => Q.peek().isUnfinished.peek() && e.preventDefault());
 function ee() {
@@ -527,7 +527,7 @@ function ee() {
 		children: n ? g(ie, {
 			job: e,
 			result: n
-		}) : g(c, { children: [
+		}) : g(d, { children: [
 			g("fieldset", {
 				disabled: e.progress.value !== null,
 				children: [
@@ -558,13 +558,13 @@ function ee() {
 	});
 }
 function te({ job: e }) {
-	let t = Object.fromEntries(Object.entries(P[e.kind]).filter(([e]) => F(e))), n = e.preview.value?.counts;
+	let n = Object.fromEntries(Object.entries(P[e.kind]).filter(([e]) => F(e))), r = e.preview.value?.counts;
 	return g("section", { children: [
 		g("p", { children: j("intro") }),
 		g("div", {
 			class: "admin-toolbar",
 			children: [
-				g(b, {
+				g(S, {
 					label: j("kind"),
 					choices: V.map((e) => ({
 						value: e,
@@ -573,14 +573,14 @@ function te({ job: e }) {
 					value: e.kind,
 					onChange: (e) => Q.value = new G(e.currentTarget.value)
 				}),
-				g(b, {
+				g(S, {
 					type: "file",
 					label: j("file"),
 					hint: j("file.hint"),
 					onClick: (e) => e.currentTarget.value = "",
 					onChange: ({ currentTarget: { files: t } }) => t?.[0] && e.open(t[0])
 				}, e.kind),
-				e.sheets.value.length > 1 && g(b, {
+				e.sheets.value.length > 1 && g(S, {
 					label: j("sheet"),
 					choices: e.sheets.value.map((e) => ({
 						value: e,
@@ -593,8 +593,8 @@ function te({ job: e }) {
 					})
 				}),
 				g(_, {
-					icon: p,
-					onClick: () => f(`${e.kind}.csv`, [Object.keys(t).map(N), Object.values(t)]),
+					icon: t,
+					onClick: () => m(`${e.kind}.csv`, [Object.keys(n).map(N), Object.values(n)]),
 					children: j("template")
 				})
 			]
@@ -602,46 +602,46 @@ function te({ job: e }) {
 		g("p", {
 			role: "status",
 			class: "import-counts",
-			children: e.isReading.value ? j("reading") : n && j("counts", n)
+			children: e.isReading.value ? j("reading") : r && j("counts", r)
 		})
 	] });
 }
-function ne({ job: t, preview: n }) {
-	let r = y(null), a = r.value ?? (n.counts.invalid > 0 ? "invalid" : "");
+function ne({ job: e, preview: t }) {
+	let n = r(null), i = n.value ?? (t.counts.invalid > 0 ? "invalid" : "");
 	return g("section", {
 		"aria-labelledby": "import-preview",
-		"aria-busy": t.isReading.value,
+		"aria-busy": e.isReading.value,
 		children: [
 			g("h2", {
 				id: "import-preview",
 				children: j("preview")
 			}),
-			n.errors.map((t) => g(O, {
+			t.errors.map((e) => g(O, {
 				kind: "error",
-				children: i(e(t))
-			}, t)),
-			n.warnings.map((t) => g(O, {
+				children: v(y(e))
+			}, e)),
+			t.warnings.map((e) => g(O, {
 				kind: "warning",
-				children: i(e(t))
-			}, t)),
+				children: v(y(e))
+			}, e)),
 			g("div", {
 				class: "admin-toolbar",
-				children: g(b, {
+				children: g(S, {
 					label: j("show"),
-					emptyLabel: `${j("show.all")} (${n.rows.length})`,
+					emptyLabel: `${j("show.all")} (${t.rows.length})`,
 					choices: Z.map((e) => ({
 						value: e,
-						label: `${j(`status.${e}`)} (${n.counts[e]})`
+						label: `${j(`status.${e}`)} (${t.counts[e]})`
 					})),
-					value: a,
-					onChange: (e) => r.value = e.currentTarget.value
+					value: i,
+					onChange: (e) => n.value = e.currentTarget.value
 				})
 			}),
 			g(X, {
-				label: j(`kind.${t.kind}`),
-				rows: a ? n.rows.filter(({ status: e }) => e === a) : n.rows,
-				order: n.columns.flatMap(({ field: e, sample: t }) => e && t ? e : [])
-			}, a)
+				label: j(`kind.${e.kind}`),
+				rows: i ? t.rows.filter(({ status: e }) => e === i) : t.rows,
+				order: t.columns.flatMap(({ field: e, sample: t }) => e && t ? e : [])
+			}, i)
 		]
 	});
 }
@@ -678,32 +678,32 @@ function re({ job: e, invalid: t }) {
 		})
 	})] });
 }
-function ie({ job: e, result: n }) {
-	let { imported: i, version: a, passwords: o, rejected: s } = n, c = t(null);
-	return r(() => c.current?.focus(), []), g("section", { children: [
+function ie({ job: e, result: r }) {
+	let { imported: a, version: o, passwords: s, rejected: c } = r, l = i(null);
+	return n(() => l.current?.focus(), []), g("section", { children: [
 		g("h2", {
-			ref: c,
+			ref: l,
 			tabIndex: -1,
-			children: j("done", { count: i })
+			children: j("done", { count: a })
 		}),
-		a !== void 0 && g("p", { children: j("done.version", { version: String(a) }) }),
-		o.length > 0 && g(O, {
+		o !== void 0 && g("p", { children: j("done.version", { version: String(o) }) }),
+		s.length > 0 && g(O, {
 			kind: "warning",
-			children: j("done.passwords", { count: o.length })
+			children: j("done.passwords", { count: s.length })
 		}),
-		s.length > 0 && g("h3", { children: j("done.rejected") }),
-		s.length > 0 && g(X, {
-			rows: s,
+		c.length > 0 && g("h3", { children: j("done.rejected") }),
+		c.length > 0 && g(X, {
+			rows: c,
 			order: [],
 			label: j("done.rejected")
 		}),
 		g("div", {
 			class: "admin-toolbar",
-			children: [o.length > 0 && g(_, {
+			children: [s.length > 0 && g(_, {
 				primary: !0,
-				icon: p,
+				icon: t,
 				onClick: () => {
-					v(o), e.hasSavedPasswords.value = !0;
+					x(s), e.hasSavedPasswords.value = !0;
 				},
 				children: j("done.download")
 			}), g(_, {

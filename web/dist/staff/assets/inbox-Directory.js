@@ -1,7 +1,8 @@
-import { Cr as e, En as t, I as n, Or as r, P as i, V as a, dr as o, nn as s, pr as c, qn as l, xn as u } from "./shared.js";
-import { t as d } from "./contacts.js";
-import { i as f, n as p } from "./labels.js";
-import { r as m, t as h } from "./Pager.js";
+import { Cr as e, Er as t, Ir as n, Ln as r, Mn as i, Q as a, Vr as o, at as s, et as c, fn as l, ft as u, or as d } from "./shared.js";
+import { t as f } from "./contacts.js";
+import { i as p, n as m } from "./labels.js";
+import { x as h } from "./work.js";
+/* empty css      */
 // src/desk/inbox/browse.ts
 var g = 20, _ = (e) => Number.parseInt(e.slice(0, 4), 16) / 65536;
 async function v(e, t, n, r) {
@@ -12,98 +13,125 @@ async function v(e, t, n, r) {
 		cursor: i.cursor
 	};
 }
+// src/desk/inbox/Pager.tsx
+function y({ cursors: e, next: t }) {
+	let { value: n } = e;
+	return l("nav", {
+		class: "row list-pager",
+		"aria-label": h("pages"),
+		hidden: n.length === 0 && !t,
+		children: [
+			l("span", {
+				class: "soft grow",
+				children: h("page", { number: n.length + 1 })
+			}),
+			l(u, {
+				small: !0,
+				"aria-disabled": n.length === 0,
+				onClick: () => e.value = n.slice(0, -1),
+				children: h("previous")
+			}),
+			l(u, {
+				small: !0,
+				"aria-disabled": !t,
+				onClick: () => e.value = t ? [...n, t] : n,
+				children: h("next")
+			})
+		]
+	});
+}
 // src/desk/inbox/Directory.tsx
-var y = 250, b = 100, x = 50, S = [
+var b = 250, x = 100, S = 50, C = [
 	"email",
 	"phone",
 	"customer"
 ];
-function C({ opened: e }) {
-	let n = c(""), r = n.value.trim().length >= 2;
-	return s("section", {
+function w({ opened: e }) {
+	let n = t(""), i = n.value.trim().length >= 2;
+	return l("section", {
 		class: "sheet wide list-sheet",
-		"aria-label": l("page.contacts"),
-		children: [s("header", { children: [s("h2", { children: l("page.contacts") }), s("label", {
+		"aria-label": d("page.contacts"),
+		children: [l("header", { children: [l("h2", { children: d("page.contacts") }), l("label", {
 			class: "row contact-search",
-			children: [m("contacts.search"), s("input", {
+			children: [h("contacts.search"), l("input", {
 				type: "search",
 				class: "field",
 				dir: "auto",
 				maxLength: 100,
-				placeholder: m("contacts.example"),
+				placeholder: h("contacts.example"),
 				onInput: ({ currentTarget: e }) => n.value = e.value
 			})]
-		})] }), r ? s(w, {
+		})] }), i ? l(T, {
 			text: n.value,
 			opened: e
-		}) : t.value ? s(E, { opened: e }) : s(D, {
+		}) : r.value ? l(D, { opened: e }) : l(O, {
 			contacts: [],
-			status: m("contacts.type"),
+			status: h("contacts.type"),
 			opened: e
 		})]
 	});
 }
-function w({ text: e, opened: t }) {
-	let { contacts: n, error: r, isDone: i } = d(e, t.value);
-	if (r) return s(a, { text: r });
-	let o = n.length;
-	return s(D, {
+function T({ text: e, opened: t }) {
+	let { contacts: n, error: r, isDone: i } = f(e, t.value);
+	if (r) return l(s, { text: r });
+	let a = n.length;
+	return l(O, {
 		contacts: n,
-		status: m(i ? o === 0 ? "contacts.none" : o < x ? "contacts.count" : "contacts.first" : "loading", { count: o }),
+		status: h(i ? a === 0 ? "contacts.none" : a < S ? "contacts.count" : "contacts.first" : "loading", { count: a }),
 		opened: t
 	});
 }
-var T = (e) => e.attributes?.name ?? p(e);
-function E({ opened: t }) {
-	let l = c([]), d = l.value.at(-1) ?? "", f = c([]), p = e({
+var E = (e) => e.attributes?.name ?? m(e);
+function D({ opened: r }) {
+	let u = t([]), d = u.value.at(-1) ?? "", f = t([]), p = n({
 		isOpen: !1,
 		closed: 0
 	}).current;
-	p.isOpen && !t.value && (p.closed += 1), p.isOpen = !!t.value;
-	let { data: g, problem: _ } = n(() => function(e) {
-		let { compare: t } = new Intl.Collator(o.peek(), { numeric: !0 });
-		return v(e, b, (e) => u("GET /v1/contacts/directory", { query: {
+	p.isOpen && !r.value && (p.closed += 1), p.isOpen = !!r.value;
+	let { data: m, problem: g } = c(() => function(t) {
+		let { compare: n } = new Intl.Collator(e.peek(), { numeric: !0 });
+		return v(t, x, (e) => i("GET /v1/contacts/directory", { query: {
 			cursor: e,
-			limit: y
-		} }), (e, n) => t(T(e), T(n)));
+			limit: b
+		} }), (e, t) => n(E(e), E(t)));
 	}(d), d, p.closed);
-	if (_.value) return s(a, { text: i(_.value) });
-	let { value: x } = g, S = x?.contacts.length ?? 0, C = !!(d || x?.cursor), w = C ? 0 : Number(f.value.at(-1) ?? 0), E = C ? S : w + b, [O, k] = C ? ["contacts.paged", "page.empty"] : ["contacts.count", "contacts.empty"];
-	return s(r, { children: [s(D, {
-		contacts: x?.contacts.slice(w, E) ?? [],
-		status: x ? m(S ? O : k, { count: S }) : m("loading"),
-		opened: t
-	}, w), s(h, {
-		cursors: C ? l : f,
-		next: E < S ? String(E) : x?.cursor
+	if (g.value) return l(s, { text: a(g.value) });
+	let { value: _ } = m, S = _?.contacts.length ?? 0, C = !!(d || _?.cursor), w = C ? 0 : Number(f.value.at(-1) ?? 0), T = C ? S : w + x, [D, k] = C ? ["contacts.paged", "page.empty"] : ["contacts.count", "contacts.empty"];
+	return l(o, { children: [l(O, {
+		contacts: _?.contacts.slice(w, T) ?? [],
+		status: _ ? h(S ? D : k, { count: S }) : h("loading"),
+		opened: r
+	}, w), l(y, {
+		cursors: C ? u : f,
+		next: T < S ? String(T) : _?.cursor
 	})] });
 }
-function D({ contacts: e, status: t, opened: n }) {
-	return s("div", {
+function O({ contacts: e, status: t, opened: n }) {
+	return l("div", {
 		class: "list-rows",
-		children: [s("p", {
+		children: [l("p", {
 			role: "status",
 			children: t
-		}), e.length > 0 && s("table", {
+		}), e.length > 0 && l("table", {
 			class: "list-table",
-			children: [s("thead", { children: s("tr", { children: [s("th", {
+			children: [l("thead", { children: l("tr", { children: [l("th", {
 				scope: "col",
 				class: "cell-customer",
-				children: f("field.name")
-			}), S.map((e) => s("th", {
+				children: p("field.name")
+			}), C.map((e) => l("th", {
 				scope: "col",
 				class: `cell-of-${e}`,
-				children: f(`field.${e}`)
-			}, e))] }) }), s("tbody", { children: e.map((e) => s("tr", { children: [s("th", {
+				children: p(`field.${e}`)
+			}, e))] }) }), l("tbody", { children: e.map((e) => l("tr", { children: [l("th", {
 				scope: "row",
 				class: "cell-customer",
-				children: s("button", {
+				children: l("button", {
 					type: "button",
 					onClick: () => n.value = e,
-					children: s("bdi", { children: T(e) })
+					children: l("bdi", { children: E(e) })
 				})
-			}), S.map((t) => s("td", { children: e.identifiers.find((e) => e.kind === t)?.value }, t))] }, e.contact_id)) })]
+			}), C.map((t) => l("td", { children: e.identifiers.find((e) => e.kind === t)?.value }, t))] }, e.contact_id)) })]
 		})]
 	});
 }
-export { C as Directory };
+export { w as Directory };

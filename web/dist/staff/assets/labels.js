@@ -1,6 +1,6 @@
-import { cr as e, lr as t, ur as n } from "./shared.js";
+import { Sr as e, br as t, xr as n } from "./shared.js";
 // src/contacts/i18n.ts
-var r = t({
+var r = n({
 	unnamed: "Unnamed contact",
 	verified: "Verified",
 	unverified: "Unverified",
@@ -66,7 +66,7 @@ var r = t({
 	"merge.current": "This contact",
 	"merge.value": "{name}: value to keep",
 	"merge.go": "Merge"
-}, { de: () => e(() => import("./contacts-de.js"), [], import.meta.url) }), i = [
+}, { de: () => t(() => import("./contacts-de.js"), [], import.meta.url) }), i = [
 	"identity",
 	"channel",
 	"customer",
@@ -83,5 +83,5 @@ function a(e) {
 	let a = t.replace(/[._-]+/g, " ").trim();
 	return a.charAt(0).toLocaleUpperCase() + a.slice(1);
 }
-var o = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? r("unnamed"), s = ({ names: e, identifiers: t, replaced_identifiers: i = [] }) => t.slice(+!e.length, 3).map(({ value: e }) => n(e)).concat(i.map(({ value: e }) => r("replaced", { value: e }))).join(", ");
+var o = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? r("unnamed"), s = ({ names: t, identifiers: n, replaced_identifiers: i = [] }) => n.slice(+!t.length, 3).map(({ value: t }) => e(t)).concat(i.map(({ value: e }) => r("replaced", { value: e }))).join(", ");
 export { r as i, o as n, a as r, s as t };

@@ -1,18 +1,19 @@
-import { H as e, Zn as t, bn as n, br as r, mn as i, nn as a, nt as o, pr as s, rt as c, yn as l, zn as u } from "./shared.js";
-import { a as d, o as f, s as p, v as m } from "./work.js";
+import { An as e, Er as t, Nr as n, Tn as r, fn as i, ft as a, jn as o, ot as s, pt as c, qn as l, ur as u } from "./shared.js";
+import { D as d, d as f, f as p, u as m } from "./work.js";
 // src/desk/parking/ParkDialog.tsx
 function h({ one: h, onClose: g }) {
-	let _ = r(() => u.now(), []), v = (i(h.facts.peek().service)?.park_for_s ?? 0) * 1e3, y = s(p(_ + v)), b = h.draft("park"), x = n.value.map(({ workbin: e }) => ({
-		value: e,
-		label: l(e)
+	let _ = n(() => l.now(), []), v = n(() => h.lastShown, []), y = (r(h.facts.peek().service)?.park_for_s ?? 0) * 1e3, b = t(p(_ + y)), x = h.draft("park"), S = o.value.map(({ workbin: t }) => ({
+		value: t,
+		label: e(t)
 	}));
-	return a(e, {
-		title: m("park.long"),
-		action: m("park.go"),
+	return i(s, {
+		title: d("park.long"),
+		action: d("park.go"),
 		onSubmit: (e) => {
-			let [t, n] = [String(e.get("workbin") ?? ""), b.value.trim()];
+			let [t, n] = [String(e.get("workbin") ?? ""), x.value.trim()];
 			h.park({
-				due: new Date(y.value).toISOString(),
+				after: v,
+				due: new Date(b.value).toISOString(),
 				on_due: e.get("on_due"),
 				...t ? { workbin: t } : {},
 				...n ? { note: n } : {}
@@ -20,44 +21,44 @@ function h({ one: h, onClose: g }) {
 		},
 		onClose: g,
 		children: [
-			a(c, {
-				label: m("park.due"),
+			i(c, {
+				label: d("park.due"),
 				type: "datetime-local",
 				required: !0,
 				min: p(_ + 6e4),
-				max: p(_ + d),
-				value: y.value,
-				onInput: ({ currentTarget: e }) => y.value = e.value
+				max: p(_ + m),
+				value: b.value,
+				onInput: ({ currentTarget: e }) => b.value = e.value
 			}),
-			a("div", {
+			i("div", {
 				class: "row presets",
-				children: f(_).map((e, n) => a(o, {
+				children: f(_).map((e, t) => i(a, {
 					small: !0,
-					onClick: () => y.value = p(e),
-					children: t(e, _)
-				}, n))
+					onClick: () => b.value = p(e),
+					children: u(e, _)
+				}, t))
 			}),
-			x.length > 0 && a(c, {
-				label: m("park.workbin"),
+			S.length > 1 && !h.facts.value.inbox && i(c, {
+				label: d("park.workbin"),
 				name: "workbin",
-				choices: x
+				choices: S
 			}),
-			a(c, {
-				label: m("park.onDue"),
+			i(c, {
+				label: d("park.onDue"),
 				name: "on_due",
 				choices: [{
 					value: "route",
-					label: m("park.route")
+					label: d("park.route")
 				}, {
 					value: "close",
-					label: m("park.close")
+					label: d("park.close")
 				}]
 			}),
-			a(c, {
-				label: m("park.note"),
+			i(c, {
+				label: d("park.note"),
 				lines: 2,
-				value: b.value,
-				onInput: ({ currentTarget: e }) => b.value = e.value
+				value: x.value,
+				onInput: ({ currentTarget: e }) => x.value = e.value
 			})
 		]
 	});

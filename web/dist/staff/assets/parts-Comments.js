@@ -1,55 +1,58 @@
-import { Dr as e, F as t, hn as n, nn as r, nt as i, pr as a, rn as o, v as s, xn as c } from "./shared.js";
-import { T as l, i as u, u as d, v as f } from "./figures.js";
+import { $ as e, Br as t, En as n, Er as r, Mn as i, fn as a, ft as o, pn as s, z as c } from "./shared.js";
+import { D as l, b as u, d, i as f } from "./figures.js";
 // src/reports/parts/Comments.tsx
 function p({ selection: p }) {
-	let m = a([]), h = a(""), { busy: g, error: _, run: v } = t(), y = async () => {
+	let m = r([]), h = r(""), { busy: g, error: _, run: v } = e(), y = async () => {
 		let e = {
 			...d(p),
 			metric: "mean_score",
 			comments: !0,
 			cursor: h.value ?? ""
-		}, t = await c("GET /v1/statistics/conversations", {
+		}, t = await i("GET /v1/statistics/conversations", {
 			query: e,
 			timeoutMs: 6e4
 		});
 		m.value = [...m.value, ...t.conversations], h.value = t.cursor;
 	};
-	e(() => void v(y), []);
+	t(() => void v(y), []);
 	let b = m.value.length, x = m.value.filter(({ comment: e }) => e);
-	return r(u, {
+	return a(f, {
 		title: l("comments.title"),
 		note: b ? l("comments.read", { count: b }) : "",
 		children: [
-			r("ul", {
+			a("ul", {
 				class: "survey-comments",
 				"aria-busy": g.value,
-				children: x.map(({ record: e, comment: t, numerator: i }) => r("li", { children: [
-					r("b", { children: l("comments.score", { score: i }) }),
-					r("p", {
+				children: x.map(({ record: e, comment: t, numerator: r }) => a("li", { children: [
+					a("b", { children: l("comments.score", { score: r }) }),
+					a("p", {
 						dir: "auto",
 						children: t
 					}),
-					r("a", {
-						href: `${s("history")}?session=${e.session}`,
+					a("a", {
+						href: c({
+							view: "all",
+							open: e.session
+						}),
 						children: [
-							e.last_agent ? o(e.last_agent) : n(e.service),
+							e.last_agent ? s(e.last_agent) : n(e.service),
 							" ·",
 							" ",
-							f(Date.parse(e.ended ?? e.started), p.zone)
+							u(Date.parse(e.ended ?? e.started), p.zone)
 						]
 					})
 				] }, e.session))
 			}),
-			g.value && r("p", {
+			g.value && a("p", {
 				role: "status",
 				children: l("comments.loading")
 			}),
-			h.value !== "" && x.length === 0 && r("p", { children: l("comments.none") }),
-			_.value && r("p", {
+			h.value !== "" && x.length === 0 && a("p", { children: l("comments.none") }),
+			_.value && a("p", {
 				role: "alert",
 				children: _.value
 			}),
-			(h.value || _.value) && r("p", { children: r(i, {
+			(h.value || _.value) && a("p", { children: a(o, {
 				small: !0,
 				onClick: () => void v(y),
 				children: l("comments.more")

@@ -1,23 +1,23 @@
-import { I as e, P as t, a as n, c as r, nn as i, nt as a, v as o, xn as s } from "./shared.js";
-import { T as c, f as l, i as u, o as d, v as f } from "./figures.js";
+import { B as e, Mn as t, Q as n, a as r, c as i, et as a, fn as o, ft as s, z as c } from "./shared.js";
+import { D as l, b as u, i as d, o as f, p } from "./figures.js";
 // src/reports/parts/Unanswered.tsx
-var p = [
+var m = [
 	"unit",
 	"service",
 	"channel"
 ];
-function m({ selection: { range: r, zone: o, filters: d } }) {
-	let f = {
-		...Object.fromEntries(Object.entries(d).filter(([e]) => p.includes(e))),
-		from: r.from,
-		to: r.to,
-		zone: o
-	}, { data: m, problem: g } = e(() => s("GET /v1/knowledge/unanswered", {
-		query: f,
+function h({ selection: { range: e, zone: i, filters: c } }) {
+	let u = {
+		...Object.fromEntries(Object.entries(c).filter(([e]) => m.includes(e))),
+		from: e.from,
+		to: e.to,
+		zone: i
+	}, { data: f, problem: h } = a(() => t("GET /v1/knowledge/unanswered", {
+		query: u,
 		timeoutMs: 6e4
-	}), l(f)), _ = m.value?.questions ?? [], v = [...new Set(_.map(({ article: e }) => e))].map((e) => _.filter(({ article: t }) => t === e)).sort((e, t) => t.length - e.length), y = _.length > 0 && i(a, {
+	}), p(u)), _ = f.value?.questions ?? [], v = [...new Set(_.map(({ article: e }) => e))].map((e) => _.filter(({ article: t }) => t === e)).sort((e, t) => t.length - e.length), y = _.length > 0 && o(s, {
 		small: !0,
-		onClick: () => n("questions.csv", [[
+		onClick: () => r("questions.csv", [[
 			"question",
 			"articles",
 			"nearest"
@@ -26,53 +26,56 @@ function m({ selection: { range: r, zone: o, filters: d } }) {
 			"",
 			t ?? ""
 		])]),
-		children: c("unanswered.download")
+		children: l("unanswered.download")
 	});
-	return i(u, {
-		title: c("unanswered.title"),
-		note: c("unanswered.note"),
+	return o(d, {
+		title: l("unanswered.title"),
+		note: l("unanswered.note"),
 		controls: y,
 		children: [
-			g.value && i("p", {
+			h.value && o("p", {
 				role: "alert",
-				children: t(g.value)
+				children: n(h.value)
 			}),
-			m.value && _.length === 0 && i("p", { children: c("unanswered.none") }),
-			v.map((e) => i("div", {
+			f.value && _.length === 0 && o("p", { children: l("unanswered.none") }),
+			v.map((e) => o("div", {
 				class: "unanswered",
-				children: [i("h3", { children: e[0]?.title ? c("unanswered.near", { title: e[0].title }) : c("unanswered.far") }), i("ul", { children: e.map((e) => i(h, {
+				children: [o("h3", { children: e[0]?.title ? l("unanswered.near", { title: e[0].title }) : l("unanswered.far") }), o("ul", { children: e.map((e) => o(g, {
 					question: e,
-					zone: o
+					zone: i
 				}, `${e.session} ${e.seq}`)) })]
 			}, e[0]?.article))
 		]
 	});
 }
-function h({ question: { session: e, text: t, at: n, outcome: a, article: s }, zone: u }) {
-	let p = (e, n) => i("a", {
-		href: `${o("responses")}?${l({
+function g({ question: { session: t, text: n, at: r, outcome: a, article: s }, zone: d }) {
+	let m = (t, r) => o("a", {
+		href: `${e("responses")}?${p({
 			tab: "articles",
-			...e
+			...t
 		})}`,
-		onClick: () => r(t),
-		children: n
+		onClick: () => i(n),
+		children: r
 	});
-	return i("li", { children: [
-		i("p", {
+	return o("li", { children: [
+		o("p", {
 			dir: "auto",
-			children: t
+			children: n
 		}),
-		i("span", {
+		o("span", {
 			class: "soft",
-			children: d(a)
+			children: f(a)
 		}),
-		i("a", {
-			href: `${o("history")}?session=${e}`,
-			title: c("unanswered.open"),
-			children: f(Date.parse(n), u)
+		o("a", {
+			href: c({
+				view: "all",
+				open: t
+			}),
+			title: l("unanswered.open"),
+			children: u(Date.parse(r), d)
 		}),
-		s && p({ article: s }, c("unanswered.improve")),
-		p({ view: "new" }, c("unanswered.write"))
+		s && m({ article: s }, l("unanswered.improve")),
+		m({ view: "new" }, l("unanswered.write"))
 	] });
 }
-export { m as Unanswered };
+export { h as Unanswered };

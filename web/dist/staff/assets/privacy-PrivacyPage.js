@@ -1,12 +1,12 @@
-import { B as e, Cr as t, Dn as n, Dr as r, En as i, F as a, H as o, Hn as s, I as c, In as l, L as u, Or as d, V as f, Vn as p, W as m, br as h, bt as g, cr as ee, dr as te, f as _, lr as ne, nn as v, nt as y, p as b, pr as x, qn as re, rt as S, s as C, ur as ie, v as w, xn as T, z as ae } from "./shared.js";
-import { I as oe, f as se, lt as E, r as D, w as O } from "./words.js";
-import { t as ce } from "./Sheet.js";
-import { t as k } from "./Notice.js";
-import { n as A, t as j } from "./labels.js";
-import { i as M } from "./Versions.js";
-import { t as le } from "./Link.js";
+import { $ as e, At as t, Br as n, Cr as r, Er as i, Ir as a, Kn as o, Ln as s, Mn as c, Nr as l, Rn as u, Sr as d, Vr as f, Xn as p, at as m, b as h, br as g, ct as ee, et as _, fn as v, ft as y, it as te, or as ne, ot as b, pt as x, rt as re, s as S, tr as ie, tt as ae, xr as oe, y as C, z as w } from "./shared.js";
+import { I as se, f as ce, lt as T, r as E, w as D } from "./words.js";
+import { t as le } from "./Sheet.js";
+import { t as O } from "./Notice.js";
+import { n as k, t as A } from "./labels.js";
+import { i as j } from "./Versions.js";
+import { t as ue } from "./Link.js";
 // src/admin/privacy/i18n.ts
-var N = ne({
+var M = oe({
 	loading: "Loading…",
 	status: "Status",
 	subject: "Applies to",
@@ -33,8 +33,8 @@ var N = ne({
 	},
 	"find.conversations": "Conversations without a contact that contain these words:",
 	"find.noContact": "Customers who gave only a name have no contact. Supervisors can find their conversations.",
-	"find.history": "See all matches in History",
-	"find.notAnId": "A conversation ID has 36 characters. It is in the address of the history page.",
+	"find.history": "See all matches in the inbox",
+	"find.notAnId": "A conversation ID has 36 characters. It is in the address of the open conversation.",
 	"preview.title": "Conversations",
 	"preview.hint": "Exclude conversations of other people. Anyone could have typed the address of an unverified one.",
 	"preview.none": "There are no conversations.",
@@ -62,6 +62,7 @@ var N = ne({
 		one: "{count} conversation will be erased, even if it is open. This cannot be undone.",
 		other: "{count} conversations will be erased, including open ones. This cannot be undone."
 	},
+	"erasure.oneSubject": "Email threads with other subjects stay. To erase those too, erase the contact.",
 	"erasure.type": "To confirm, type the number of conversations ({count})",
 	"erasure.go": "Erase permanently",
 	"erasure.requests": "Erasure requests",
@@ -140,20 +141,20 @@ var N = ne({
 	"error.changed": "The list of conversations has changed. Check it again.",
 	"error.backfill": "Earlier conversations are still being linked to contacts. Try again later.",
 	"error.level": "This requires storage level 3. Raise it under Settings › Storage."
-}, { de: () => ee(() => import("./privacy-de.js"), [], import.meta.url) }), ue = 1e3, de = {
+}, { de: () => g(() => import("./privacy-de.js"), [], import.meta.url) }), de = 1e3, et = {
 	no_session: "error.noSession",
 	erasure_changed: "error.changed",
 	backfill_running: "error.backfill",
 	level_too_low: "error.level"
 };
-function P(e) {
-	let t = e.code && de[e.code];
-	return t ? N(t) : u(e);
+function N(e) {
+	let t = e.code && et[e.code];
+	return t ? M(t) : ae(e);
 }
-var F = (...e) => ({ "Idempotency-Key": h(s, e) });
-function I(e, t) {
-	r(() => {
-		let n = t ? setTimeout(() => void e.load(), ue) : void 0;
+var P = (...e) => ({ "Idempotency-Key": l(ie, e) });
+function F(e, t) {
+	n(() => {
+		let n = t ? setTimeout(() => void e.load(), de) : void 0;
 		return () => clearTimeout(n);
 	}, [
 		e,
@@ -162,14 +163,14 @@ function I(e, t) {
 	]);
 }
 // src/admin/privacy/parts.tsx
-var L = (e) => new Intl.DateTimeFormat(te.value, {
+var I = (e) => new Intl.DateTimeFormat(r.value, {
 	dateStyle: "medium",
 	timeStyle: "short"
-}).format(new Date(e)), R = (e) => se({ "x-kind": "duration" }, e), z = ({ problem: e }) => e && v(k, {
+}).format(new Date(e)), L = (e) => ce({ "x-kind": "duration" }, e), R = ({ problem: e }) => e && v(O, {
 	kind: "error",
-	children: P(e.details)
+	children: N(e.details)
 });
-function B({ label: e, columns: t, children: n }) {
+function z({ label: e, columns: t, children: n }) {
 	return v("section", {
 		class: "privacy-table",
 		tabIndex: 0,
@@ -184,54 +185,57 @@ function B({ label: e, columns: t, children: n }) {
 		})
 	});
 }
-var V = ({ session: e, children: t }) => v("a", {
-	href: `${w("history")}?session=${e}`,
+var B = ({ session: e, children: t }) => v("a", {
+	href: w({
+		view: "all",
+		open: e
+	}),
 	children: t
 });
-function H({ of: { session: e, contact_id: t, service: n } }) {
+function V({ of: { session: e, contact_id: t, service: n } }) {
 	let r = e ?? t, i = v("span", {
 		title: r,
-		children: r && !oe.value ? `…${r.slice(-8)}` : r ?? n
+		children: r && !se.value ? `…${r.slice(-8)}` : r ?? n
 	});
-	return v(d, { children: [
-		N(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
+	return v(f, { children: [
+		M(e ? "kind.session" : t ? "kind.contact" : "kind.service"),
 		" ",
-		e ? v(V, {
+		e ? v(B, {
 			session: e,
 			children: i
 		}) : i
 	] });
 }
-var U = ({ value: e, onInput: t }) => v(S, {
-	label: N("reference"),
-	hint: N("reference.hint"),
+var H = ({ value: e, onInput: t }) => v(x, {
+	label: M("reference"),
+	hint: M("reference.hint"),
 	required: !0,
 	maxLength: 100,
 	autocomplete: "off",
 	value: e,
 	onInput: ({ currentTarget: e }) => t(e.value)
-}), W = ["contact", "session"], et = 20, tt = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-function G(e) {
-	let { contact: t, session: n, service: r } = b.value;
+}), U = ["contact", "session"], tt = 20, nt = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+function W(e) {
+	let { contact: t, session: n, service: r } = h.value;
 	return t ? { contact_id: t } : n ? { session: n } : r && e.includes("service") ? { service: r } : null;
 }
-var K = (e = {}) => _({
+var G = (e = {}) => C({
 	contact: "",
 	session: "",
 	service: "",
 	...e
-}, { step: !0 }), q = async (e) => e ? (await T("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
-function J({ kinds: e }) {
-	let n = G(e), i = t(null), a = t(!0);
-	return r(() => {
-		a.current || i.current?.querySelector("input.field, button")?.focus(), a.current = !1;
-	}, [n === null]), v("div", {
-		ref: i,
-		children: n ? v(nt, { subject: n }) : v(it, { kinds: e })
+}, { step: !0 }), K = async (e) => e ? (await c("GET /v1/admin/contacts", { query: { q: e } })).contacts : null;
+function q({ kinds: e }) {
+	let t = W(e), r = a(null), i = a(!0);
+	return n(() => {
+		i.current || r.current?.querySelector("input.field, button")?.focus(), i.current = !1;
+	}, [t === null]), v("div", {
+		ref: r,
+		children: t ? v(rt, { subject: t }) : v(at, { kinds: e })
 	});
 }
-function nt({ subject: e }) {
-	let t = "contact_id" in e ? e.contact_id : "", n = c(() => q(t), t).data.value?.[0];
+function rt({ subject: e }) {
+	let t = "contact_id" in e ? e.contact_id : "", n = _(() => K(t), t).data.value?.[0];
 	return v("div", {
 		class: "privacy-subject",
 		children: [v("div", {
@@ -239,60 +243,60 @@ function nt({ subject: e }) {
 			children: [n && v("p", { children: [
 				v("b", {
 					dir: "auto",
-					children: A(n)
+					children: k(n)
 				}),
 				" ",
-				j(n)
-			] }), v("p", { children: v(H, { of: e }) })]
+				A(n)
+			] }), v("p", { children: v(V, { of: e }) })]
 		}), v(y, {
 			small: !0,
-			onClick: () => K(),
-			children: N("find.change")
+			onClick: () => G(),
+			children: M("find.change")
 		})]
 	});
 }
-function rt({ id: e }) {
-	let t = c(() => q(e), e).data.value?.[0];
+function it({ id: e }) {
+	let t = _(() => K(e), e).data.value?.[0];
 	return v(y, {
 		small: !0,
-		onClick: () => K({ contact: e }),
+		onClick: () => G({ contact: e }),
 		children: [
-			v("bdi", { children: t ? A(t) : e }),
+			v("bdi", { children: t ? k(t) : e }),
 			" ",
 			t && v("span", {
 				class: "soft",
-				children: j(t)
+				children: A(t)
 			})
 		]
 	});
 }
-function it({ kinds: e }) {
-	let t = x("contact"), n = x(""), r = x(""), { data: i, problem: a } = c(() => q(n.value), n.value), o = (e) => {
+function at({ kinds: e }) {
+	let t = i("contact"), n = i(""), r = i(""), { data: a, problem: o } = _(() => K(n.value), n.value), s = (e) => {
 		let i = String(new FormData(e).get("subject")).trim();
-		r.value = t.value === "session" && !tt.test(i) ? N("find.notAnId") : "", t.value === "contact" ? n.value = i : r.value || K({ [t.value]: i });
-	}, s = t.value === "contact" ? i.value : null;
+		r.value = t.value === "session" && !nt.test(i) ? M("find.notAnId") : "", t.value === "contact" ? n.value = i : r.value || G({ [t.value]: i });
+	}, c = t.value === "contact" ? a.value : null;
 	return v("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), o(e.currentTarget);
+			e.preventDefault(), s(e.currentTarget);
 		},
 		children: [
 			v("div", {
 				class: "admin-toolbar",
 				children: [
-					v(S, {
-						label: N("find.kind"),
+					v(x, {
+						label: M("find.kind"),
 						choices: e.map((e) => ({
 							value: e,
-							label: N(`kind.${e}`)
+							label: M(`kind.${e}`)
 						})),
 						value: t.value,
 						onChange: ({ currentTarget: e }) => t.value = e.value
 					}),
 					v("div", {
 						class: "grow",
-						children: v(S, {
-							label: N(`find.${t.value}`),
+						children: v(x, {
+							label: M(`find.${t.value}`),
 							name: "subject",
 							required: !0,
 							autocomplete: "off",
@@ -301,60 +305,60 @@ function it({ kinds: e }) {
 					}),
 					v(y, {
 						type: "submit",
-						children: N(t.value === "contact" ? "find.search" : "find.select")
+						children: M(t.value === "contact" ? "find.search" : "find.select")
 					})
 				]
 			}),
-			v(z, { problem: a.value }),
+			v(R, { problem: o.value }),
 			v("p", {
 				class: "soft",
 				role: "status",
-				children: s && N("find.count", { count: s.length })
+				children: c && M("find.count", { count: c.length })
 			}),
-			s?.map((e) => v(y, {
+			c?.map((e) => v(y, {
 				class: "privacy-hit",
-				onClick: () => K({ contact: e.contact_id }),
+				onClick: () => G({ contact: e.contact_id }),
 				children: [
 					v("b", {
 						dir: "auto",
-						children: A(e)
+						children: k(e)
 					}),
 					" ",
 					v("span", {
 						class: "soft cut",
-						children: j(e)
+						children: A(e)
 					})
 				]
 			}, e.contact_id)),
-			s && v(at, { query: n.value })
+			c && v(ot, { query: n.value })
 		]
 	});
 }
-function at({ query: e }) {
-	let t = `"${e.replaceAll("\"", " ")}"`, n = c(async () => i.peek() ? T("GET /v1/records", { query: {
+function ot({ query: e }) {
+	let t = `"${e.replaceAll("\"", " ")}"`, n = _(async () => s.peek() ? c("GET /v1/records", { query: {
 		q: t,
-		limit: et
+		limit: tt
 	} }) : null, t).data.value?.records.filter(({ contact_id: e, session: t }) => e === t) ?? [];
-	return v(d, { children: [
+	return v(f, { children: [
 		n.length > 0 && v("p", {
 			class: "soft",
-			children: N("find.conversations")
+			children: M("find.conversations")
 		}),
 		n.map(({ session: e, contact: t, service: n, started: r }) => v(y, {
 			class: "privacy-hit",
-			onClick: () => K({ session: e }),
+			onClick: () => G({ session: e }),
 			children: [
 				v("b", {
 					dir: "auto",
-					children: t.name ?? N("kind.session")
+					children: t.name ?? M("kind.session")
 				}),
 				" ",
 				v("span", {
 					class: "soft cut",
 					children: [
-						L(r),
+						I(r),
 						" · ",
-						D({
+						E({
 							section: "service",
 							name: n
 						})
@@ -365,46 +369,49 @@ function at({ query: e }) {
 		v("p", {
 			class: "soft",
 			children: [
-				N("find.noContact"),
+				M("find.noContact"),
 				" ",
 				v("a", {
-					href: `${w("history")}?${new URLSearchParams({ q: t })}`,
-					children: N("find.history")
+					href: w({
+						view: "all",
+						q: t
+					}),
+					children: M("find.history")
 				})
 			]
 		})
 	] });
 }
 // src/admin/privacy/Preview.tsx
-var ot = 6e4;
-function Y(e) {
+var st = 6e4;
+function J(e) {
 	let t = {
 		query: { dry_run: !0 },
 		body: e,
-		timeoutMs: ot
-	}, n = c(() => T("POST /v1/admin/erasures", t), ""), r = x(new Set()), i = n.data.value?.conversations.map(({ session: e }) => e) ?? [], a = i.filter((e) => r.value.has(e));
+		timeoutMs: st
+	}, n = _(() => c("POST /v1/admin/erasures", t), ""), r = i(new Set()), a = n.data.value?.conversations.map(({ session: e }) => e) ?? [], o = a.filter((e) => r.value.has(e));
 	return {
 		resource: n,
 		excluded: r,
-		exclude: a,
+		exclude: o,
 		toggle: (e) => {
 			let t = new Set(r.value);
 			t.delete(e) || t.add(e), r.value = t;
 		},
-		count: i.length - a.length
+		count: a.length - o.length
 	};
 }
-var st = ({ verified: e, open: t, held: n }) => [
-	N(e ? "preview.verified" : "preview.unverified"),
-	t && N("preview.open"),
-	n && N("preview.held")
+var ct = ({ verified: e, open: t, held: n }) => [
+	M(e ? "preview.verified" : "preview.unverified"),
+	t && M("preview.open"),
+	n && M("preview.held")
 ].filter(Boolean).join(", ");
-function X({ preview: { resource: e, excluded: t, toggle: n } }) {
+function Y({ preview: { resource: e, excluded: t, toggle: n } }) {
 	let { value: r } = e.data;
-	if (e.problem.value) return v(z, { problem: e.problem.value });
+	if (e.problem.value) return v(R, { problem: e.problem.value });
 	if (!r) return v("p", {
 		class: "soft",
-		children: N("loading")
+		children: M("loading")
 	});
 	let i = [
 		"preview.include",
@@ -413,20 +420,20 @@ function X({ preview: { resource: e, excluded: t, toggle: n } }) {
 		"kind.service",
 		"preview.unit",
 		"status"
-	].filter((e) => e !== "preview.unit" || !O.value).map((e) => N(e));
-	return v(d, { children: [
-		r.contacts.length > 1 && v("p", { children: N("preview.merged", { count: r.contacts.length }) }),
-		r.duplicates?.length > 0 && v(k, {
+	].filter((e) => e !== "preview.unit" || !D.value).map((e) => M(e));
+	return v(f, { children: [
+		r.contacts.length > 1 && v("p", { children: M("preview.merged", { count: r.contacts.length }) }),
+		r.duplicates?.length > 0 && v(O, {
 			kind: "warning",
-			children: N("preview.duplicates")
+			children: M("preview.duplicates")
 		}),
-		r.duplicates?.map((e) => v("div", { children: v(rt, { id: e }) }, e)),
+		r.duplicates?.map((e) => v("div", { children: v(it, { id: e }) }, e)),
 		v("p", {
 			class: "soft",
-			children: N(r.conversations.length ? "preview.hint" : "preview.none")
+			children: M(r.conversations.length ? "preview.hint" : "preview.none")
 		}),
-		r.conversations.length > 0 && v(B, {
-			label: N("preview.title"),
+		r.conversations.length > 0 && v(z, {
+			label: M("preview.title"),
 			columns: i,
 			children: r.conversations.map((e) => {
 				let { session: r, started: i, service: a, unit: o } = e;
@@ -435,27 +442,27 @@ function X({ preview: { resource: e, excluded: t, toggle: n } }) {
 					children: [
 						v("td", { children: v("input", {
 							type: "checkbox",
-							"aria-label": N("preview.includeOne", { time: L(i) }),
+							"aria-label": M("preview.includeOne", { time: I(i) }),
 							checked: !t.value.has(r),
 							onChange: () => n(r)
 						}) }),
-						v("td", { children: v(V, {
+						v("td", { children: v(B, {
 							session: r,
-							children: L(i)
+							children: I(i)
 						}) }),
 						v("td", {
 							dir: "auto",
 							children: e.supplied?.join(", ")
 						}),
-						v("td", { children: D({
+						v("td", { children: E({
 							section: "service",
 							name: a
 						}) }),
-						!O.value && v("td", { children: D({
+						!D.value && v("td", { children: E({
 							section: "unit",
 							name: o
 						}) }),
-						v("td", { children: st(e) })
+						v("td", { children: ct(e) })
 					]
 				}, r);
 			})
@@ -463,60 +470,60 @@ function X({ preview: { resource: e, excluded: t, toggle: n } }) {
 	] });
 }
 // src/admin/privacy/AccessExport.tsx
-async function ct(e) {
+async function lt(e) {
 	let t = {
-		Authorization: `Bearer ${n.peek()?.token ?? ""}`,
+		Authorization: `Bearer ${u.peek()?.token ?? ""}`,
 		"Content-Type": "application/json"
-	}, r = () => Promise.reject(N("export.interrupted")), i = {
+	}, n = () => Promise.reject(M("export.interrupted")), r = {
 		method: "POST",
 		headers: t,
 		body: JSON.stringify(e)
-	}, a = await fetch(new URL("v1/admin/access-exports", p), i).catch(r);
-	if (!a.ok) throw new l(a.status, await a.json().catch(() => null));
-	C(await a.blob().catch(r), `access-export-${e.contact_id ?? e.session}.zip`);
+	}, i = await fetch(new URL("v1/admin/access-exports", o), r).catch(n);
+	if (!i.ok) throw new p(i.status, await i.json().catch(() => null));
+	S(await i.blob().catch(n), `access-export-${e.contact_id ?? e.session}.zip`);
 }
-function lt({ subject: e }) {
-	let t = Y(e), n = x(!1), { busy: r, error: i, run: o } = a(P);
-	return v(d, { children: [v(X, { preview: t }), t.resource.data.value && v(d, { children: [
+function ut({ subject: n }) {
+	let r = J(n), a = i(!1), { busy: o, error: s, run: c } = e(N);
+	return v(f, { children: [v(Y, { preview: r }), r.resource.data.value && v(f, { children: [
 		v("label", {
 			class: "row",
 			children: [v("input", {
 				type: "checkbox",
-				checked: n.value,
-				onChange: () => n.value = !n.value
-			}), N("export.internal")]
+				checked: a.value,
+				onChange: () => a.value = !a.value
+			}), M("export.internal")]
 		}),
 		v("div", {
 			class: "row",
 			children: [v(y, {
 				primary: !0,
-				icon: g,
-				"aria-disabled": r.value,
-				onClick: () => void o(() => ct({
-					...e,
-					exclude: t.exclude,
-					internal: n.value
+				icon: t,
+				"aria-disabled": o.value,
+				onClick: () => void c(() => lt({
+					...n,
+					exclude: r.exclude,
+					internal: a.value
 				})),
-				children: N("export.go")
+				children: M("export.go")
 			}), v("span", {
 				class: "soft",
 				role: "status",
-				children: r.value && N("export.running")
+				children: o.value && M("export.running")
 			})]
 		}),
-		v(f, { text: i.value })
+		v(m, { text: s.value })
 	] })] });
 }
-function ut(e) {
-	let { conversations: t, events: n, files: r, session: i, contact_id: a, held_conversations: o, residual_period: s } = e, c = [o > 0 && N("erasure.heldCount", { count: o }), e.contact_held && N("erasure.contactHeld")];
+function dt(e) {
+	let { conversations: t, events: n, files: r, session: i, contact_id: a, held_conversations: o, residual_period: s } = e, c = [o > 0 && M("erasure.heldCount", { count: o }), e.contact_held && M("erasure.contactHeld")];
 	return [
 		["reference", e.reference],
-		["status", N(`erasure.${e.status}`)],
+		["status", M(`erasure.${e.status}`)],
 		[i ? "kind.session" : "kind.contact", i ?? a],
 		["certificate.request", e.request],
-		["erasure.requested", `${L(e.requested_at)} · ${M(e.requested_by)}`],
-		["certificate.issued", L(e.issued_at)],
-		["certificate.erased", N("certificate.counts", {
+		["erasure.requested", `${I(e.requested_at)} · ${j(e.requested_by)}`],
+		["certificate.issued", I(e.issued_at)],
+		["certificate.erased", M("certificate.counts", {
 			conversations: t,
 			events: n,
 			files: r
@@ -525,52 +532,52 @@ function ut(e) {
 		["certificate.excluded", e.excluded_conversations],
 		["certificate.integrations", e.integrations.join(", ")],
 		["certificate.search", e.search_pending.join(", ")],
-		["certificate.residual", s && R(s)]
+		["certificate.residual", s && L(s)]
 	].filter(([, e]) => e);
 }
-function dt({ signed: t, onClose: n }) {
+function en({ signed: e, onClose: n }) {
 	let r = function(e) {
 		let t = atob((e.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/"));
 		return JSON.parse(new TextDecoder().decode(Uint8Array.from(t, (e) => e.charCodeAt(0))));
-	}(t.certificate);
-	return v(m, {
-		label: N("certificate.title"),
+	}(e.certificate);
+	return v(ee, {
+		label: M("certificate.title"),
 		class: "form-dialog privacy-certificate",
 		onClose: n,
 		children: v("form", { children: [
-			v("h2", { children: N("certificate.title") }),
-			v("dl", { children: ut(r).map(([e, t]) => v("div", { children: [v("dt", {
+			v("h2", { children: M("certificate.title") }),
+			v("dl", { children: dt(r).map(([e, t]) => v("div", { children: [v("dt", {
 				class: "soft",
-				children: N(e)
+				children: M(e)
 			}), v("dd", { children: t })] }, e)) }),
-			v("h3", { children: N("certificate.remains") }),
+			v("h3", { children: M("certificate.remains") }),
 			v("ul", {
 				class: "admin-words",
-				children: r.remains.map((t) => v("li", {
-					lang: ae(t),
-					children: e(t).replace("in search_pending", "above")
-				}, t))
+				children: r.remains.map((e) => v("li", {
+					lang: re(e),
+					children: te(e).replace("in search_pending", "above")
+				}, e))
 			}),
 			v("p", {
 				class: "soft",
-				children: N("certificate.proof")
+				children: M("certificate.proof")
 			}),
 			v("div", {
 				class: "row wrap actions",
 				children: [
 					v(y, {
 						onClick: n,
-						children: re("form.close")
+						children: ne("form.close")
 					}),
 					v(y, {
-						icon: g,
-						onClick: () => C(JSON.stringify(t, null, 2), `erasure-${r.request}.json`),
-						children: N("certificate.download")
+						icon: t,
+						onClick: () => S(JSON.stringify(e, null, 2), `erasure-${r.request}.json`),
+						children: M("certificate.download")
 					}),
 					v(y, {
 						primary: !0,
 						onClick: () => print(),
-						children: N("certificate.print")
+						children: M("certificate.print")
 					})
 				]
 			})
@@ -578,92 +585,92 @@ function dt({ signed: t, onClose: n }) {
 	});
 }
 // src/admin/privacy/ErasureList.tsx
-var en = async () => C((await T("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
-function tn() {
-	let e = x([]), t = e.value.at(-1) ?? "", n = c(() => T("GET /v1/admin/erasures", { query: { cursor: t } }), t), { erasures: r, cursor: i } = n.data.value ?? {};
-	I(n, r?.some(({ status: e }) => e !== "complete") ?? !1);
-	let { error: o, run: s } = a(P), l = x(null), u = async (e) => {
-		l.value = await T("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
-	}, p = [
-		N("reference"),
-		N("subject"),
-		N("erasure.requested"),
-		N("status"),
-		N("erasure.certificate")
+var tn = async () => S((await c("GET /v1/admin/erasure-key", {})).pem, "erasure-key.pem");
+function nn() {
+	let n = i([]), r = n.value.at(-1) ?? "", a = _(() => c("GET /v1/admin/erasures", { query: { cursor: r } }), r), { erasures: o, cursor: s } = a.data.value ?? {};
+	F(a, o?.some(({ status: e }) => e !== "complete") ?? !1);
+	let { error: l, run: u } = e(N), d = i(null), p = async (e) => {
+		d.value = await c("GET /v1/admin/erasures/{erasure}/certificate", { path: { erasure: e } });
+	}, h = [
+		M("reference"),
+		M("subject"),
+		M("erasure.requested"),
+		M("status"),
+		M("erasure.certificate")
 	];
-	return v(d, { children: [
+	return v(f, { children: [
 		v("div", {
 			class: "row privacy-heading",
 			children: [v("h2", {
 				class: "grow",
-				children: N("erasure.requests")
+				children: M("erasure.requests")
 			}), v(y, {
 				small: !0,
-				icon: g,
-				onClick: () => void s(en),
-				children: N("erasure.key")
+				icon: t,
+				onClick: () => void u(tn),
+				children: M("erasure.key")
 			})]
 		}),
-		l.value && v(dt, {
-			signed: l.value,
-			onClose: () => l.value = null
+		d.value && v(en, {
+			signed: d.value,
+			onClose: () => d.value = null
 		}),
-		v(z, { problem: n.problem.value }),
-		v(f, { text: o.value }),
-		r?.length === 0 && v("p", {
+		v(R, { problem: a.problem.value }),
+		v(m, { text: l.value }),
+		o?.length === 0 && v("p", {
 			class: "soft",
-			children: N("erasure.none")
+			children: M("erasure.none")
 		}),
-		!!r?.length && v(B, {
-			label: N("erasure.requests"),
-			columns: p,
-			children: r.map((e) => v("tr", { children: [
+		!!o?.length && v(z, {
+			label: M("erasure.requests"),
+			columns: h,
+			children: o.map((e) => v("tr", { children: [
 				v("td", {
 					dir: "auto",
 					children: e.reference
 				}),
-				v("td", { children: v(H, { of: e }) }),
-				v("td", { children: [L(e.requested_at), v("p", {
+				v("td", { children: v(V, { of: e }) }),
+				v("td", { children: [I(e.requested_at), v("p", {
 					class: "soft small-text",
-					children: M(e.requested_by)
+					children: j(e.requested_by)
 				})] }),
-				v("td", { children: v(nn, { erasure: e }) }),
+				v("td", { children: v(rn, { erasure: e }) }),
 				v("td", { children: e.certificates > 0 && v(y, {
 					small: !0,
-					onClick: () => void s(() => u(e.id)),
-					children: N("erasure.certificate")
+					onClick: () => void u(() => p(e.id)),
+					children: M("erasure.certificate")
 				}) })
 			] }, e.id))
 		}),
-		(t || i) && v("div", {
+		(r || s) && v("div", {
 			class: "row",
 			children: [v(y, {
 				small: !0,
-				disabled: !t,
-				onClick: () => e.value = e.value.slice(0, -1),
-				children: N("erasure.newer")
+				disabled: !r,
+				onClick: () => n.value = n.value.slice(0, -1),
+				children: M("erasure.newer")
 			}), v(y, {
 				small: !0,
-				disabled: !i,
-				onClick: () => e.value = [...e.value, i ?? ""],
-				children: N("erasure.older")
+				disabled: !s,
+				onClick: () => n.value = [...n.value, s ?? ""],
+				children: M("erasure.older")
 			})]
 		})
 	] });
 }
-function nn({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: i, last_error: a } }) {
+function rn({ erasure: { status: e, erased: t, conversations: n, held: r, contact_held: i, last_error: a } }) {
 	let o = [
-		N("erasure.progress", {
+		M("erasure.progress", {
 			erased: t,
 			count: n
 		}),
-		r > 0 && N("erasure.heldCount", { count: r }),
-		i && N("erasure.contactHeld")
+		r > 0 && M("erasure.heldCount", { count: r }),
+		i && M("erasure.contactHeld")
 	];
-	return v(d, { children: [
+	return v(f, { children: [
 		v("b", {
 			role: "status",
-			children: N(`erasure.${e}`)
+			children: M(`erasure.${e}`)
 		}),
 		v("p", {
 			class: "soft small-text",
@@ -671,25 +678,25 @@ function nn({ erasure: { status: e, erased: t, conversations: n, held: r, contac
 		}),
 		a && v("p", {
 			class: "error-line small-text",
-			children: N("erasure.retrying", { error: a })
+			children: M("erasure.retrying", { error: a })
 		})
 	] });
 }
-function rn({ subject: e, onAccepted: t }) {
-	let n = Y(e), r = x(!1), { value: i } = n.resource.data, a = i?.contact_held || i?.conversations.some(({ held: e }) => e);
-	return v(d, { children: [
-		v(X, { preview: n }),
-		a && v(k, {
+function an({ subject: e, onAccepted: t }) {
+	let n = J(e), r = i(!1), { value: a } = n.resource.data, o = a?.contact_held || a?.conversations.some(({ held: e }) => e);
+	return v(f, { children: [
+		v(Y, { preview: n }),
+		o && v(O, {
 			kind: "warning",
-			children: N("erasure.held")
+			children: M("erasure.held")
 		}),
-		i && v("div", { children: v(y, {
+		a && v("div", { children: v(y, {
 			primary: !0,
 			disabled: n.count === 0 && "session" in e,
 			onClick: () => r.value = !0,
-			children: N("erasure.start")
+			children: M("erasure.start")
 		}) }),
-		r.value && v(an, {
+		r.value && v(on, {
 			subject: e,
 			preview: n,
 			onAccepted: t,
@@ -697,37 +704,38 @@ function rn({ subject: e, onAccepted: t }) {
 		})
 	] });
 }
-function an({ subject: e, preview: { resource: t, exclude: n, count: r }, onAccepted: i, onClose: s }) {
-	let [c, u] = [x(""), x("")], { busy: d, error: f, run: p } = a(P), m = F(c.value, r), h = async () => {
-		let a = {
-			...e,
-			exclude: n,
-			reference: c.value.trim(),
-			confirmed_count: r
+function on({ subject: t, preview: { resource: n, exclude: r, count: a }, onAccepted: o, onClose: s }) {
+	let [l, u] = [i(""), i("")], { busy: d, error: f, run: m } = e(N), h = P(l.value, a), g = async () => {
+		let e = {
+			...t,
+			exclude: r,
+			reference: l.value.trim(),
+			confirmed_count: a
 		};
-		await T("POST /v1/admin/erasures", {
-			header: m,
-			body: a,
+		await c("POST /v1/admin/erasures", {
+			header: h,
+			body: e,
 			timeoutMs: 6e4
 		}).catch((e) => {
-			throw e instanceof l && e.code === "erasure_changed" && t.load(), e;
-		}), i();
+			throw e instanceof p && e.code === "erasure_changed" && n.load(), e;
+		}), o();
 	};
-	return v(o, {
-		title: N("erasure.confirm"),
-		action: N("erasure.go"),
-		disabled: d.value || u.value.trim() !== String(r),
+	return v(b, {
+		title: M("erasure.confirm"),
+		action: M("erasure.go"),
+		disabled: d.value || u.value.trim() !== String(a),
 		error: f.value,
-		onSubmit: () => void p(h),
+		onSubmit: () => void m(g),
 		onClose: s,
 		children: [
-			v("p", { children: N("session" in e ? "erasure.conversations" : "erasure.contact", { count: r }) }),
-			v(U, {
-				value: c.value,
-				onInput: (e) => c.value = e
+			v("p", { children: M("session" in t ? "erasure.conversations" : "erasure.contact", { count: a }) }),
+			"session" in t && v("p", { children: M("erasure.oneSubject") }),
+			v(H, {
+				value: l.value,
+				onInput: (e) => l.value = e
 			}),
-			v(S, {
-				label: N("erasure.type", { count: String(r) }),
+			v(x, {
+				label: M("erasure.type", { count: String(a) }),
 				inputMode: "numeric",
 				autocomplete: "off",
 				onInput: ({ currentTarget: e }) => u.value = e.value
@@ -736,212 +744,212 @@ function an({ subject: e, preview: { resource: t, exclude: n, count: r }, onAcce
 	});
 }
 // src/admin/privacy/Holds.tsx
-var Z = [...W, "service"], Q = 200;
-function on({ subject: e, onPlaced: t }) {
-	let n = x(""), { busy: r, error: i, run: o } = a(P), s = F(n.value), c = async () => {
-		let r = {
-			...e,
-			reference: n.value.trim()
+var X = [...U, "service"], Z = 200;
+function sn({ subject: t, onPlaced: n }) {
+	let r = i(""), { busy: a, error: o, run: s } = e(N), l = P(r.value), u = async () => {
+		let e = {
+			...t,
+			reference: r.value.trim()
 		};
-		t((await T("POST /v1/admin/holds", {
-			header: s,
-			body: r
+		n((await c("POST /v1/admin/holds", {
+			header: l,
+			body: e
 		})).already_erasing);
 	};
 	return v("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
-			e.preventDefault(), o(c);
+			e.preventDefault(), s(u);
 		},
 		children: [v("div", {
 			class: "admin-toolbar",
 			children: [v("div", {
 				class: "grow",
-				children: v(U, {
-					value: n.value,
-					onInput: (e) => n.value = e
+				children: v(H, {
+					value: r.value,
+					onInput: (e) => r.value = e
 				})
 			}), v(y, {
 				type: "submit",
 				primary: !0,
-				disabled: r.value,
-				children: N("holds.place")
+				disabled: a.value,
+				children: M("holds.place")
 			})]
-		}), v(f, { text: i.value })]
+		}), v(m, { text: o.value })]
 	});
 }
-function sn({ hold: { id: e, reference: t }, onClose: n }) {
-	let { busy: r, error: i, run: s } = a(P), c = async () => {
-		await T("DELETE /v1/admin/holds/{hold}", { path: { hold: e } }).catch((e) => {
-			if (!(e instanceof l && e.status === 404)) throw e;
-		}), n();
+function cn({ hold: { id: t, reference: n }, onClose: r }) {
+	let { busy: i, error: a, run: o } = e(N), s = async () => {
+		await c("DELETE /v1/admin/holds/{hold}", { path: { hold: t } }).catch((e) => {
+			if (!(e instanceof p && e.status === 404)) throw e;
+		}), r();
 	};
-	return v(o, {
-		title: N("holds.releaseTitle", { reference: ie(t) }),
-		action: N("holds.releaseGo"),
-		disabled: r.value,
-		error: i.value,
-		onSubmit: () => void s(c),
-		onClose: n,
-		children: v("p", { children: N("holds.releaseHint") })
+	return v(b, {
+		title: M("holds.releaseTitle", { reference: d(n) }),
+		action: M("holds.releaseGo"),
+		disabled: i.value,
+		error: a.value,
+		onSubmit: () => void o(s),
+		onClose: r,
+		children: v("p", { children: M("holds.releaseHint") })
 	});
 }
-function cn({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
-	return `${N(t ? "retention.finished" : "retention.running", { time: L(t ?? e) })} ${N("retention.counts", {
+function ln({ started_at: e, finished_at: t, conversations: n, contacts: r, agent_days: i, held: a }) {
+	return `${M(t ? "retention.finished" : "retention.running", { time: I(t ?? e) })} ${M("retention.counts", {
 		conversations: n,
 		contacts: r,
 		agent_days: i,
 		held: a
 	})}`;
 }
-function ln({ rules: e }) {
-	return e.length === 0 ? v("p", { children: N("retention.none") }) : v(B, {
-		label: N("retention.title"),
+function un({ rules: e }) {
+	return e.length === 0 ? v("p", { children: M("retention.none") }) : v(z, {
+		label: M("retention.title"),
 		columns: [
-			N("retention.data"),
-			N("retention.keep"),
-			N("retention.pending")
+			M("retention.data"),
+			M("retention.keep"),
+			M("retention.pending")
 		],
 		children: e.map(({ kind: e, service: t = "", keep: n, pending: r }) => v("tr", { children: [
-			v("td", { children: N(`retention.${e}`, { service: D({
+			v("td", { children: M(`retention.${e}`, { service: E({
 				section: "service",
 				name: t
 			}) }) }),
-			v("td", { children: n ? R(n) : N("retention.forever") }),
-			v("td", { children: r && v("b", { children: N("retention.from", {
-				keep: R(r.keep),
-				time: L(r.effective_at)
+			v("td", { children: n ? L(n) : M("retention.forever") }),
+			v("td", { children: r && v("b", { children: M("retention.from", {
+				keep: L(r.keep),
+				time: I(r.effective_at)
 			}) }) })
 		] }, `${e} ${t}`))
 	});
 }
-function un({ now: e, onConfirm: t }) {
+function dn({ now: e, onConfirm: t }) {
 	return v("form", {
 		class: "privacy-form",
 		onSubmit: (e) => {
 			e.preventDefault(), t(String(new FormData(e.currentTarget).get("date")));
 		},
-		children: [v(k, {
+		children: [v(O, {
 			kind: "warning",
-			children: N("retention.paused", { time: L(e) })
+			children: M("retention.paused", { time: I(e) })
 		}), v("div", {
 			class: "admin-toolbar",
-			children: [v(S, {
-				label: N("retention.today"),
+			children: [v(x, {
+				label: M("retention.today"),
 				name: "date",
 				type: "date",
 				required: !0
 			}), v(y, {
 				type: "submit",
 				primary: !0,
-				children: N("retention.confirm")
+				children: M("retention.confirm")
 			})]
 		})]
 	});
 }
 // src/admin/privacy/PrivacyPage.tsx
-var dn = {
+var Q = {
 	erasure: 
 	// src/admin/privacy/Erasure.tsx
 	function() {
-		let e = G(W), t = x(0);
-		return v(d, { children: [
-			v("h2", { children: N("erasure.title") }),
+		let e = W(U), t = i(0);
+		return v(f, { children: [
+			v("h2", { children: M("erasure.title") }),
 			v("p", {
 				class: "soft",
-				children: N("erasure.intro")
+				children: M("erasure.intro")
 			}),
-			v(J, { kinds: W }),
-			e && v(rn, {
+			v(q, { kinds: U }),
+			e && v(an, {
 				subject: e,
 				onAccepted: () => {
-					t.value += 1, K();
+					t.value += 1, G();
 				}
 			}, JSON.stringify(e)),
-			v(tn, {}, t.value)
+			v(nn, {}, t.value)
 		] });
 	},
 	export: function() {
-		let e = G(W);
-		return v(d, { children: [
-			v("h2", { children: N("export.title") }),
+		let e = W(U);
+		return v(f, { children: [
+			v("h2", { children: M("export.title") }),
 			v("p", {
 				class: "soft",
-				children: N("export.intro")
+				children: M("export.intro")
 			}),
-			v(J, { kinds: W }),
-			e && v(lt, { subject: e }, JSON.stringify(e))
+			v(q, { kinds: U }),
+			e && v(ut, { subject: e }, JSON.stringify(e))
 		] });
 	},
 	holds: function() {
-		let e = G(Z), t = c(() => T("GET /v1/admin/holds", {}), ""), n = x([]), r = x(null), i = (e) => {
-			n.value = e, K(), t.load();
-		}, a = t.data.value?.holds, o = x(""), s = o.value.trim().toLowerCase(), l = (a ?? []).filter((e) => [
+		let e = W(X), t = _(() => c("GET /v1/admin/holds", {}), ""), n = i([]), r = i(null), a = (e) => {
+			n.value = e, G(), t.load();
+		}, o = t.data.value?.holds, s = i(""), l = s.value.trim().toLowerCase(), u = (o ?? []).filter((e) => [
 			e.reference,
 			e.session,
 			e.contact_id,
 			e.service
-		].some((e) => e?.toLowerCase().includes(s)));
-		return v(d, { children: [
-			v("h2", { children: N("holds.title") }),
+		].some((e) => e?.toLowerCase().includes(l)));
+		return v(f, { children: [
+			v("h2", { children: M("holds.title") }),
 			v("p", {
 				class: "soft",
-				children: N("holds.intro")
+				children: M("holds.intro")
 			}),
-			v(J, { kinds: Z }),
-			e && v(on, {
+			v(q, { kinds: X }),
+			e && v(sn, {
 				subject: e,
-				onPlaced: i
+				onPlaced: a
 			}, JSON.stringify(e)),
-			n.value.length > 0 && v(k, {
+			n.value.length > 0 && v(O, {
 				kind: "error",
-				children: N("holds.tooLate", { ids: n.value.join(", ") })
+				children: M("holds.tooLate", { ids: n.value.join(", ") })
 			}),
 			v("h2", {
 				class: "privacy-heading",
-				children: N("holds.active")
+				children: M("holds.active")
 			}),
-			v(z, { problem: t.problem.value }),
-			a?.length === 0 && v("p", {
+			v(R, { problem: t.problem.value }),
+			o?.length === 0 && v("p", {
 				class: "soft",
-				children: N("holds.none")
+				children: M("holds.none")
 			}),
-			a && (a.length > Q || o.value) && v(S, {
+			o && (o.length > Z || s.value) && v(x, {
 				type: "search",
-				label: N("holds.filter"),
-				hint: N("holds.shown", {
-					shown: Math.min(l.length, Q),
-					total: a.length
+				label: M("holds.filter"),
+				hint: M("holds.shown", {
+					shown: Math.min(u.length, Z),
+					total: o.length
 				}),
-				value: o.value,
-				onInput: ({ currentTarget: e }) => o.value = e.value
+				value: s.value,
+				onInput: ({ currentTarget: e }) => s.value = e.value
 			}),
-			l.length > 0 && v(B, {
-				label: N("holds.active"),
+			u.length > 0 && v(z, {
+				label: M("holds.active"),
 				columns: [
-					N("reference"),
-					N("subject"),
-					N("holds.placed"),
-					N("holds.action")
+					M("reference"),
+					M("subject"),
+					M("holds.placed"),
+					M("holds.action")
 				],
-				children: l.slice(0, Q).map((e) => v("tr", { children: [
+				children: u.slice(0, Z).map((e) => v("tr", { children: [
 					v("td", {
 						dir: "auto",
 						children: e.reference
 					}),
-					v("td", { children: v(H, { of: e }) }),
-					v("td", { children: [L(e.placed_at), v("p", {
+					v("td", { children: v(V, { of: e }) }),
+					v("td", { children: [I(e.placed_at), v("p", {
 						class: "soft small-text",
-						children: M(e.placed_by)
+						children: j(e.placed_by)
 					})] }),
 					v("td", { children: v(y, {
 						small: !0,
 						onClick: () => r.value = e,
-						children: N("holds.release")
+						children: M("holds.release")
 					}) })
 				] }, e.id))
 			}),
-			r.value && v(sn, {
+			r.value && v(cn, {
 				hold: r.value,
 				onClose: () => {
 					r.value = null, t.load();
@@ -952,63 +960,63 @@ var dn = {
 	retention: 
 	// src/admin/privacy/Retention.tsx
 	function() {
-		let e = c(() => T("GET /v1/admin/retention", {}), ""), { value: t } = e.data, n = !!t && !t.paused && (t.pass_requested || !!t.pass && !t.pass.finished_at);
-		I(e, n);
-		let { error: r, run: i } = a(P), o = (t) => void i(() => t().then(() => e.load()));
-		return v(d, { children: [
-			v("h2", { children: N("retention.title") }),
+		let t = _(() => c("GET /v1/admin/retention", {}), ""), { value: n } = t.data, r = !!n && !n.paused && (n.pass_requested || !!n.pass && !n.pass.finished_at);
+		F(t, r);
+		let { error: i, run: a } = e(N), o = (e) => void a(() => e().then(() => t.load()));
+		return v(f, { children: [
+			v("h2", { children: M("retention.title") }),
 			v("p", {
 				class: "soft",
 				children: [
-					N("retention.intro"),
+					M("retention.intro"),
 					" ",
-					v(le, {
+					v(ue, {
 						to: { section: "privacy" },
-						children: E("retention.review")
+						children: T("retention.review")
 					})
 				]
 			}),
-			v(z, { problem: e.problem.value }),
-			t?.paused && v(un, {
-				now: t.now,
-				onConfirm: (e) => o(() => T("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
+			v(R, { problem: t.problem.value }),
+			n?.paused && v(dn, {
+				now: n.now,
+				onConfirm: (e) => o(() => c("POST /v1/admin/retention/confirm-date", { body: { date: e } }))
 			}),
-			t && v(ln, { rules: t.rules }),
-			t && v(d, { children: [v("div", {
+			n && v(un, { rules: n.rules }),
+			n && v(f, { children: [v("div", {
 				class: "row privacy-heading",
 				children: [v("h2", {
 					class: "grow",
-					children: N("retention.pass")
+					children: M("retention.pass")
 				}), v(y, {
 					small: !0,
-					disabled: n || t.paused || !t.rules.some(({ keep: e }) => e),
-					onClick: () => o(() => T("POST /v1/admin/retention/passes", {})),
-					children: N("retention.run")
+					disabled: r || n.paused || !n.rules.some(({ keep: e }) => e),
+					onClick: () => o(() => c("POST /v1/admin/retention/passes", {})),
+					children: M("retention.run")
 				})]
 			}), v("p", {
 				role: "status",
-				children: t.pass ? cn(t.pass) : N("retention.noPass")
+				children: n.pass ? ln(n.pass) : M("retention.noPass")
 			})] }),
-			v(f, { text: r.value })
+			v(m, { text: i.value })
 		] });
 	}
-}, $ = Object.keys(dn);
+}, $ = Object.keys(Q);
 function er() {
-	let e = $.find((e) => e === b.value.tab) ?? "erasure", t = dn[e];
-	return v(ce, {
-		title: E("page.privacy"),
+	let e = $.find((e) => e === h.value.tab) ?? "erasure", t = Q[e];
+	return v(le, {
+		title: T("page.privacy"),
 		class: "privacy",
 		children: [v("fieldset", {
 			class: "switch",
 			children: [v("legend", {
 				class: "unseen",
-				children: N("tab.label")
+				children: M("tab.label")
 			}), $.map((t) => v("label", { children: [v("input", {
 				type: "radio",
 				name: "privacy-tab",
 				checked: t === e,
-				onChange: () => _({ tab: t }, { step: !0 })
-			}), N(`tab.${t}`)] }, t))]
+				onChange: () => C({ tab: t }, { step: !0 })
+			}), M(`tab.${t}`)] }, t))]
 		}), v(t, {})]
 	});
 }

@@ -26,8 +26,8 @@ var e = {
 	},
 	"find.conversations": "Gespräche ohne Kontakt, die diese Wörter enthalten:",
 	"find.noContact": "Kunden, die nur einen Namen angegeben haben, haben keinen Kontakt. Supervisoren können ihre Gespräche finden.",
-	"find.history": "Alle Treffer im Verlauf ansehen",
-	"find.notAnId": "Eine Gesprächs-ID hat 36 Zeichen. Sie steht in der Adresse der Verlaufsseite.",
+	"find.history": "Alle Treffer im Posteingang ansehen",
+	"find.notAnId": "Eine Gesprächs-ID hat 36 Zeichen. Sie steht in der Adresse des geöffneten Gesprächs.",
 	"preview.title": "Gespräche",
 	"preview.hint": "Schließen Sie Gespräche anderer Personen aus. Bei unbestätigten Gesprächen kann jeder die Adresse eingegeben haben.",
 	"preview.none": "Es gibt keine Gespräche.",
@@ -55,6 +55,7 @@ var e = {
 		one: "{count} Gespräch wird gelöscht, auch wenn es offen ist. Das ist endgültig.",
 		other: "{count} Gespräche werden gelöscht, auch offene. Das ist endgültig."
 	},
+	"erasure.oneSubject": "E-Mail-Verläufe mit anderem Betreff bleiben. Um auch sie zu löschen, löschen Sie den Kontakt.",
 	"erasure.type": "Geben Sie zur Bestätigung die Zahl der Gespräche ein ({count})",
 	"erasure.go": "Endgültig löschen",
 	"erasure.requests": "Löschaufträge",

@@ -1,4 +1,4 @@
-import { vr as e, yr as t } from "./shared.js";
+import { Mr as e, jr as t } from "./shared.js";
 import { L as n } from "./words.js";
 // src/admin/setup/progress.ts
 var r = [
@@ -6,6 +6,6 @@ var r = [
 	"team",
 	"widget",
 	"test"
-], i = t(r.find((e) => e === n.get("step")) ?? null);
-e(() => void n.set("step", i.value));
+], i = e(r.find((e) => e === n.get("step")) ?? null);
+t(() => void n.set("step", i.value));
 export { i as n, r as t };

@@ -1,4 +1,4 @@
-import { cr as e, lr as t } from "./shared.js";
+import { br as e, xr as t } from "./shared.js";
 // src/admin/sections/channel/i18n.ts
 var n = t({
 	add: "Add a channel",
@@ -49,7 +49,7 @@ var n = t({
 	"test.stuck": "Nothing happens?",
 	"test.again": "Start a new test",
 	email: "A mailbox, through IMAP and SMTP.",
-	"email.guide": "Use a mailbox that only receives customer email.\nLook up its IMAP and SMTP servers at your mail provider.\nCreate an app password, or OAuth credentials if the provider requires them.",
+	"email.guide": "Use a mailbox that only receives customer email.\nChoose your mail provider below.\nCreate an app password, or OAuth credentials if the provider requires them.",
 	whatsapp: "A business number on Meta's Cloud API.",
 	"whatsapp.guide": "At developers.facebook.com, create a business app and add WhatsApp.\nCopy both IDs from WhatsApp > API Setup, and the app secret from App settings > Basic.\nIn your business portfolio, add a system user and generate a permanent token that may send and manage WhatsApp messages.",
 	messenger: "Messages to your Facebook page.",
@@ -69,7 +69,18 @@ var n = t({
 	x: "Direct messages to your account.",
 	"x.guide": "In the X Developer Console, create an app that may read and write direct messages.\nCopy its API key and secret, and generate an access token and secret. The token starts with the user ID.\nIn the account's settings, allow message requests from everyone.",
 	open: "Your own system, through signed requests.",
-	"open.guide": "Enter the URL at which your system receives messages.\nGenerate a secret below, and give it to that system."
+	"open.guide": "Enter the URL at which your system receives messages.\nGenerate a secret below, and give it to that system.",
+	"mailbox.provider": "Mail provider",
+	"mailbox.gmail": "Gmail (untested)",
+	"mailbox.microsoft": "Microsoft 365 (untested)",
+	"mailbox.other": "Other",
+	"mailbox.gmail.help": "Turn on 2-Step Verification in the Google account, create an app password, and enter it below.",
+	"mailbox.microsoft.help": "In Microsoft Entra, register an app with the permissions IMAP.AccessAsApp and SMTP.SendAsApp, and give it access to the mailbox.",
+	"mailbox.other.help": "Your provider lists its servers in its instructions for mail programs.",
+	"mailbox.tenant": "Directory (tenant) ID",
+	"mailbox.tenant.help": "It is on the app's overview page, with the client ID.",
+	"mailbox.share": "Send all email from this mailbox",
+	"mailbox.share.help": "Also invitations, transcripts, and replies to customers who have left a chat."
 }, { de: () => e(() => import("./channel-de.js"), [], import.meta.url) }), r = [
 	"email",
 	"whatsapp",

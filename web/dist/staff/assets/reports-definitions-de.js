@@ -2,6 +2,10 @@
 var e = {
 	started: "Gespräche, die im Zeitraum begonnen haben.",
 	closed: "Gespräche, die im Zeitraum beendet wurden.",
+	inbox_replies: "Antworten an Kunden, die im Posteingang gewartet haben.",
+	replies_in_time: "Anteil der rechtzeitigen Antworten an diesen und den verfehlten Antwortzielen. Spam zählt nicht.",
+	inbox_late: "Wartezeiten im Posteingang, die das Antwortziel überschritten haben, auch ohne spätere Antwort.",
+	inbox_reply_time: "Durchschnittliche Zeit, die Kunden im Posteingang auf eine Antwort gewartet haben.",
 	follow_ups: "Gespräche, die mit einer unbeantworteten Frage oder einer nicht zugestellten Antwort endeten.",
 	turned_away: "Gespräche, die der Ablauf vor jeder Warteschlange, jedem Agenten, jedem Bot und jeder Frage beendet hat, etwa außerhalb der Öffnungszeiten.",
 	offered: "Begonnene Wartevorgänge. Ein Gespräch zählt erneut, wenn es nach einer Weiterleitung oder nach dem Parken wieder wartet.",

@@ -1,7 +1,7 @@
 const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./articles-Articles.js","./shared.js","./shared.css","./talk.js","./talk.css","./Articles.css"])))=>i.map(i=>d[i]);
-import { B as e, Bn as t, C as n, Dn as r, Dr as i, Fn as a, Gn as o, In as s, Kn as c, L as l, M as u, Or as d, Rt as f, Tn as p, Tr as m, Un as ee, _ as h, br as g, cn as _, cr as v, f as te, fr as ne, gt as y, h as re, jt as ie, kr as ae, lr as oe, m as b, mt as x, nn as S, nt as C, p as se, pr as w, rt as T, tr as E, un as D, xn as O, yr as k } from "./shared.js";
+import { A as e, Br as t, Er as n, Et as r, Hr as i, I as a, In as o, Jt as s, Mn as c, Mr as l, Nr as u, R as d, Rn as f, Rr as p, S as m, Vr as h, Vt as ee, X as g, Xn as _, Yn as v, ar as te, b as ne, br as y, er as re, fn as b, ft as x, ir as S, it as C, nr as ie, pr as w, pt as T, tt as E, vn as D, wr as O, wt as ae, xn as oe, xr as se, y as ce } from "./shared.js";
 // src/admin/responses/i18n.ts
-var A = oe({
+var k = se({
 	articles: "Articles",
 	title: "Responses",
 	find: "Search responses",
@@ -40,28 +40,28 @@ var A = oe({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => v(() => import("./responses-de.js"), [], import.meta.url) }), j = [
+}, { de: () => y(() => import("./responses-de.js"), [], import.meta.url) }), A = [
 	"nick",
 	"agent",
 	"contact.email",
 	"contact.phone"
-], M = (e) => A(`placeholder.${e}`), ce = /^([\w.]+)(?: or (?:'([^'\\{}\n]*)'|"([^"\\{}\n]*)"))?$/, le = /^'([ ,:]+)' ~ ([\w.]+) if \2$/, N = /\{\{.*?\}\}|\{([ ,:]*)([^{}|\n]+)(?:\|([^\\{}\n]*))?\}/g;
-function P(e) {
+], j = (e) => k(`placeholder.${e}`), le = /^([\w.]+)(?: or (?:'([^'\\{}\n]*)'|"([^"\\{}\n]*)"))?$/, ue = /^'([ ,:]+)' ~ ([\w.]+) if \2$/, M = /\{\{.*?\}\}|\{([ ,:]*)([^{}|\n]+)(?:\|([^\\{}\n]*))?\}/g;
+function N(e) {
 	return e.replace(/\{\{([^{}]*)\}\}/g, (e, t) => {
-		let [, n, r, i] = ce.exec(t.trim()) ?? [], [, a = "", o] = le.exec(t.trim()) ?? [], s = j.find((e) => e === (n ?? o)), c = r ?? i;
-		return s ? `{${a}${M(s)}${c === void 0 ? "" : `|${c}`}}` : e;
+		let [, n, r, i] = le.exec(t.trim()) ?? [], [, a = "", o] = ue.exec(t.trim()) ?? [], s = A.find((e) => e === (n ?? o)), c = r ?? i;
+		return s ? `{${a}${j(s)}${c === void 0 ? "" : `|${c}`}}` : e;
 	});
 }
-function F(e) {
-	return e.replace(N, (e, t, n, r) => {
-		let i = j.find((e) => M(e) === n);
+function P(e) {
+	return e.replace(M, (e, t, n, r) => {
+		let i = A.find((e) => j(e) === n);
 		if (!i) return e;
 		if (r === void 0) return t ? `{{ '${t}' ~ ${i} if ${i} }}` : `{{ ${i} }}`;
 		let a = ["'", "\""].find((e) => !r.includes(e));
 		return a ? `${t}{{ ${i} or ${a}${r}${a} }}` : e;
 	});
 }
-var I = (e) => [...e.matchAll(N)].map(([e]) => e).filter((e) => !/^\{[{%#]/.test(e)), L = (e) => P(e).replace(N, (e, t, n) => j.some((e) => M(e) === n) ? `${t}[${n}]` : e), R = [
+var F = (e) => [...e.matchAll(M)].map(([e]) => e).filter((e) => !/^\{[{%#]/.test(e)), I = (e) => N(e).replace(M, (e, t, n) => A.some((e) => j(e) === n) ? `${t}[${n}]` : e), L = [
 	"ar",
 	"de",
 	"en",
@@ -75,95 +75,95 @@ var I = (e) => [...e.matchAll(N)].map(([e]) => e).filter((e) => !/^\{[{%#]/.test
 	"tr",
 	"zh"
 ];
-function z({ wording: e, onChange: t }) {
+function R({ wording: e, onChange: t }) {
 	let n = (n, r) => t({ text: {
 		...e.text,
 		[n]: r
 	} });
-	return S(d, { children: [
-		Object.entries(e.text).map(([e, t]) => S(B, {
+	return b(h, { children: [
+		Object.entries(e.text).map(([e, t]) => b(z, {
 			code: e,
 			template: t,
 			onChange: (t) => n(e, t)
 		}, e)),
-		S("div", {
+		b("div", {
 			class: "row wraps",
-			children: [S("select", {
+			children: [b("select", {
 				class: "field",
-				"aria-label": A("language.add"),
+				"aria-label": k("language.add"),
 				value: "",
 				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
-				children: [S("option", {
+				children: [b("option", {
 					value: "",
-					children: A("language.add")
-				}), R.filter((t) => !(t in e.text)).map((e) => S("option", {
+					children: k("language.add")
+				}), L.filter((t) => !(t in e.text)).map((e) => b("option", {
 					value: e,
-					children: E(e)
+					children: w(e)
 				}, e))]
-			}), S("p", {
+			}), b("p", {
 				class: "soft small-text grow",
-				children: A("placeholder.help", { name: M("nick") })
+				children: k("placeholder.help", { name: j("nick") })
 			})]
 		}),
-		S("div", {
+		b("div", {
 			class: "pair",
-			children: [S(T, {
-				label: A("shortcut"),
-				hint: A("shortcut.hint"),
+			children: [b(T, {
+				label: k("shortcut"),
+				hint: k("shortcut.hint"),
 				value: e.shortcut ?? "",
 				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), S(T, {
-				label: A("category"),
-				hint: A("optional"),
+			}), b(T, {
+				label: k("category"),
+				hint: k("optional"),
 				value: e.category ?? "",
 				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		S(V, {
+		b(B, {
 			wording: e,
 			onChange: t
 		})
 	] });
 }
-function B({ code: e, template: t, onChange: n }) {
-	let r = m(), [i] = I(t), a = (e) => {
+function z({ code: e, template: t, onChange: n }) {
+	let r = p(), [i] = F(t), a = (e) => {
 		let t = document.getElementById(r);
-		t.setRangeText(`{${e}}`, t.selectionStart, t.selectionEnd, "end"), t.focus(), n(F(t.value));
+		t.setRangeText(`{${e}}`, t.selectionStart, t.selectionEnd, "end"), t.focus(), n(P(t.value));
 	};
-	return S("div", { children: [S(T, {
+	return b("div", { children: [b(T, {
 		id: r,
 		lines: 4,
-		label: e ? A("text.in", { language: E(e) }) : A("text"),
-		value: P(t),
-		error: i && A("placeholder.unknown", { text: i }),
-		onInput: ({ currentTarget: e }) => n(F(e.value))
-	}), S("div", {
+		label: e ? k("text.in", { language: w(e) }) : k("text"),
+		value: N(t),
+		error: i && k("placeholder.unknown", { text: i }),
+		onInput: ({ currentTarget: e }) => n(P(e.value))
+	}), b("div", {
 		class: "row wraps placeholders",
 		role: "group",
-		"aria-label": A("placeholder.insert"),
-		children: j.map(M).map((e) => S(C, {
+		"aria-label": k("placeholder.insert"),
+		children: A.map(j).map((e) => b(x, {
 			bare: !0,
 			small: !0,
-			icon: f,
+			icon: s,
 			onClick: () => a(e),
 			children: e
 		}, e))
 	})] });
 }
-function V({ wording: { units: e = [] }, onChange: t }) {
-	let n = new Map(_.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return S("fieldset", { children: [S("legend", { children: [
-		S("b", { children: A("units") }),
+function B({ wording: { units: e = [] }, onChange: t }) {
+	let n = new Map(D.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return b("fieldset", { children: [b("legend", { children: [
+		b("b", { children: k("units") }),
 		" ",
-		p.value && S("span", {
+		o.value && b("span", {
 			class: "soft",
-			children: A("units.all")
+			children: k("units.all")
 		})
-	] }), S("div", {
+	] }), b("div", {
 		class: "row wraps",
-		children: [...new Set([...n.keys(), ...e])].map((t) => S("label", {
+		children: [...new Set([...n.keys(), ...e])].map((t) => b("label", {
 			class: "row",
-			children: [S("input", {
+			children: [b("input", {
 				type: "checkbox",
 				checked: e.includes(t),
 				onChange: () => r(t)
@@ -172,73 +172,73 @@ function V({ wording: { units: e = [] }, onChange: t }) {
 	})] });
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
-function H(e, t) {
+function V(e, t) {
 	if (t.has(e)) throw TypeError("Cannot initialize the same private elements twice on an object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateMethodInitSpec.js
-function U(e, t) {
-	H(e, t), t.add(e);
+function H(e, t) {
+	V(e, t), t.add(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldInitSpec.js
-function W(e, t, n) {
-	H(e, t), t.set(e, n);
+function U(e, t, n) {
+	V(e, t), t.set(e, n);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/assertClassBrand.js
-function G(e, t, n) {
+function W(e, t, n) {
 	if (typeof e == "function" ? e === t : e.has(t)) return arguments.length < 3 ? t : n;
 	throw TypeError("Private element is not present on this object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldSet2.js
-function ue(e, t, n) {
-	return e.set(G(e, t), n), n;
+function de(e, t, n) {
+	return e.set(W(e, t), n), n;
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldGet2.js
-function K(e, t) {
-	return e.get(G(e, t));
+function G(e, t) {
+	return e.get(W(e, t));
 }
 // src/admin/responses/library.ts
-var de = 6, q = (e) => JSON.stringify(e && [
+var et = 6, K = (e) => JSON.stringify(e && [
 	e.shortcut,
 	e.category,
 	e.units,
 	Object.entries(e.text).sort()
-]), J = new WeakMap(), Y = new WeakSet(), et = class {
+]), q = new WeakMap(), J = new WeakSet(), tt = class {
 	constructor(e) {
-		U(this, Y), W(this, J, void 0), this.entries = k(null), this.drafts = k(new Map()), ue(J, this, new a("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(K(J, this).get("drafts"));
+		H(this, J), U(this, q, void 0), this.entries = l(null), this.drafts = l(new Map()), de(q, this, new v("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(G(q, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
 	}
 	keep(e, t) {
 		let n = new Map(this.drafts.value);
-		t ? n.set(e, t) : n.delete(e), K(J, this).set("drafts", [...n]), this.drafts.value = n;
+		t ? n.set(e, t) : n.delete(e), G(q, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await O("GET /v1/responses/entries", {});
+		let e = await c("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
-	async change(e, n, r) {
-		for (let i = 0;; i += 1) try {
+	async change(e, t, n) {
+		for (let r = 0;; r += 1) try {
 			await this.load();
-			let t = q(this.entry(e)?.wording ?? null);
-			return t === q(r) || t === q(n) && (await G(Y, this, tt).call(this, e, r), !0);
+			let r = K(this.entry(e)?.wording ?? null);
+			return r === K(n) || r === K(t) && (await W(J, this, nt).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof s && (e.retryable || e.code === "version_conflict")) || i + 1 >= de) throw e;
-			await ee(t(i));
+			if (!(e instanceof _ && (e.retryable || e.code === "version_conflict")) || r + 1 >= et) throw e;
+			await ie(re(r));
 		}
 	}
 };
-async function tt(e, t) {
+async function nt(e, t) {
 	let { version: n, responses: r } = this.entries.value ?? {
 		version: 0,
 		responses: []
 	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? O("PUT /v1/responses/entries", {
+	}, { version: a } = await (t ? c("PUT /v1/responses/entries", {
 		...i,
 		body: t
-	}) : O("DELETE /v1/responses/entries", i)), o = t ? [{
+	}) : c("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -252,11 +252,11 @@ async function tt(e, t) {
 	};
 }
 // src/admin/responses/Editor.tsx
-function X(t) {
-	if (!(t instanceof s)) throw t;
-	return t.code === "malformed_field" ? o(e(t.message)) : l(t.details);
+function Y(e) {
+	if (!(e instanceof _)) throw e;
+	return e.code === "malformed_field" ? S(C(e.message)) : E(e.details);
 }
-var nt = ({ shortcut: e, category: t, units: n, text: r }) => ({
+var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
 	category: t?.trim() || null,
 	units: n,
@@ -264,120 +264,120 @@ var nt = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), rt = () => ({
 	shortcut: null,
 	category: null,
-	units: _.value?.units.map(({ unit: e }) => e) ?? [],
+	units: D.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
 async function it({ library: e, name: t, open: n, saved: r }, i, a) {
-	if (a && Object.keys(a.text).length === 0) return A("text.needed");
-	if (a && !a.units?.length && !p.value) return A("units.needed");
-	let o = t === "" ? i.name.trim() : t;
-	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
-	if (t === "") return A("name.taken", { name: o });
-	let s = e.entry(t)?.wording ?? null;
+	if (a && Object.keys(a.text).length === 0) return k("text.needed");
+	if (a && !a.units?.length && !o.value) return k("units.needed");
+	let s = t === "" ? i.name.trim() : t;
+	if (await e.change(s, i.from, a)) return e.keep(t, null), r.value = s, n.value === t && (n.value = a && s), "";
+	if (t === "") return k("name.taken", { name: s });
+	let c = e.entry(t)?.wording ?? null;
 	return e.keep(t, {
 		...i,
-		from: s
-	}), s ? A("changed", { text: Object.values(s.text).map(L).join(" · ") }) : A("deleted");
+		from: c
+	}), c ? k("changed", { text: Object.values(c.text).map(I).join(" · ") }) : k("deleted");
 }
 function at(e) {
-	let { library: t, name: n, open: r, saved: i } = e, [a, o] = [t.entry(n), t.drafts.value.get(n)], s = o ?? {
-		name: n,
-		wording: a?.wording ?? rt(),
-		from: a?.wording ?? null
-	}, [c, l, u] = [
-		w(""),
-		w(!1),
-		w(!1)
-	], d = (e) => {
-		c.value = "", i.value = null, t.keep(n, e);
-	}, f = async (t) => {
-		l.value ||= (l.value = !0, c.value = await it(e, s, t).catch(X), !1);
-	}, p = () => {
-		u.value && f(null), u.value = !u.value;
-	}, m = a?.editable === !1;
-	return S("form", {
-		"aria-busy": l,
+	let { library: t, name: i, open: a, saved: o } = e, [s, c] = [t.entry(i), t.drafts.value.get(i)], l = c ?? {
+		name: i,
+		wording: s?.wording ?? rt(),
+		from: s?.wording ?? null
+	}, [u, d, f] = [
+		n(""),
+		n(!1),
+		n(!1)
+	], p = (e) => {
+		u.value = "", o.value = null, t.keep(i, e);
+	}, m = async (t) => {
+		d.value ||= (d.value = !0, u.value = await it(e, l, t).catch(Y), !1);
+	}, h = () => {
+		f.value && m(null), f.value = !f.value;
+	}, g = s?.editable === !1;
+	return b("form", {
+		"aria-busy": d,
 		onSubmit: (e) => {
-			e.preventDefault(), f(nt(s.wording));
+			e.preventDefault(), m(X(l.wording));
 		},
 		children: [
-			S("div", {
+			b("div", {
 				class: "row",
 				children: [
-					S("h2", {
+					b("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: n || A("new")
+						children: i || k("new")
 					}),
-					a?.has_content && S("span", {
+					s?.has_content && b("span", {
 						class: "chip",
-						children: [S(ie, {}), A("content")]
+						children: [b(ee, {}), k("content")]
 					}),
-					a?.file && S("span", {
+					s?.file && b("span", {
 						class: "chip",
-						children: [S(x, {}), a.file]
+						children: [b(ae, {}), s.file]
 					}),
-					S(C, {
+					b(x, {
 						bare: !0,
-						icon: y,
-						iconLabel: A("back"),
+						icon: r,
+						iconLabel: k("back"),
 						onClick: () => {
-							r.value = null;
+							a.value = null;
 						}
 					})
 				]
 			}),
-			S("fieldset", {
-				disabled: m || l.value,
-				children: [n === "" && S(T, {
-					label: A("name"),
+			b("fieldset", {
+				disabled: g || d.value,
+				children: [i === "" && b(T, {
+					label: k("name"),
 					required: !0,
-					value: s.name,
-					onInput: ({ currentTarget: e }) => d({
-						...s,
+					value: l.name,
+					onInput: ({ currentTarget: e }) => p({
+						...l,
 						name: e.value
 					})
-				}), S(z, {
-					wording: s.wording,
-					onChange: (e) => d({
-						...s,
+				}), b(R, {
+					wording: l.wording,
+					onChange: (e) => p({
+						...l,
 						wording: {
-							...s.wording,
+							...l.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			c.value && S("p", {
+			u.value && b("p", {
 				class: "refusal",
 				role: "alert",
-				children: c
+				children: u
 			}),
-			m ? S("p", {
+			g ? b("p", {
 				class: "soft",
-				children: A("foreign")
-			}) : S("div", {
+				children: k("foreign")
+			}) : b("div", {
 				class: "row wraps",
 				children: [
-					S(C, {
+					b(x, {
 						primary: !0,
 						type: "submit",
-						children: A("save")
+						children: k("save")
 					}),
-					o && S(C, {
+					c && b(x, {
 						bare: !0,
-						onClick: () => d(null),
-						children: A("discard")
+						onClick: () => p(null),
+						children: k("discard")
 					}),
-					S("span", {
+					b("span", {
 						class: "grow soft",
 						role: "status",
-						children: i.value === n && A("saved")
+						children: o.value === i && k("saved")
 					}),
-					a && S(C, {
-						bare: !u.value,
-						onClick: p,
-						children: A(u.value ? "delete.sure" : "delete")
+					s && b(x, {
+						bare: !f.value,
+						onClick: h,
+						children: k(f.value ? "delete.sure" : "delete")
 					})
 				]
 			})
@@ -385,130 +385,130 @@ function at(e) {
 	});
 }
 // src/admin/responses/Responses.tsx
-var ot = u(async () => (await v(async () => {
+var ot = g(async () => (await y(async () => {
 	let { Articles: e } = await import("./articles-Articles.js");
 	return { Articles: e };
-}, __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)).Articles), Z = () => se.value.tab === "articles";
-function st({ who: e }) {
-	let t = g(() => new et(e.agent), []), n = w([...t.drafts.peek().keys()].at(-1) ?? null), r = w(null), o = w(""), s = async () => {
-		await D(), o.value = await t.load().then(() => "", X);
-	}, c = g(() => new b(e, {
-		store: new a("sessionStorage", "holdfast.responses."),
+}, __vite__mapDeps([0,1,2,3,4,5]), import.meta.url)).Articles), Z = () => ne.value.tab === "articles";
+function st({ who: r }) {
+	let i = u(() => new tt(r.agent), []), a = n([...i.drafts.peek().keys()].at(-1) ?? null), o = n(null), s = n(""), c = async () => {
+		await oe(), s.value = await i.load().then(() => "", Y);
+	}, l = u(() => new e(r, {
+		store: new v("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void s()
+		onConnect: () => void c()
 	}), []);
-	if (i(() => (c.start(), () => c.stop()), []), Z()) return S(h, {
+	if (t(() => (l.start(), () => l.stop()), []), Z()) return b(d, {
 		page: "responses",
-		socket: c,
-		children: S(ot, { tabs: S(Q, {}) })
+		socket: l,
+		children: b(ot, { tabs: b(Q, {}) })
 	});
-	let l = t.entries.value;
-	return S(h, {
+	let f = i.entries.value;
+	return b(d, {
 		page: "responses",
-		socket: c,
-		status: l && S("span", { children: A("version", { version: l.version }) }),
-		children: S("main", {
-			class: `library ${n.value === null ? "" : "edits"}`,
+		socket: l,
+		status: f && b("span", { children: k("version", { version: f.version }) }),
+		children: b("main", {
+			class: `library ${a.value === null ? "" : "edits"}`,
 			children: [
-				S("h1", {
+				b("h1", {
 					class: "unseen",
-					children: A("title")
+					children: k("title")
 				}),
-				l ? S(ut, {
-					library: t,
-					open: n
-				}) : S("p", {
+				f ? b(ut, {
+					library: i,
+					open: a
+				}) : b("p", {
 					class: "empty",
 					role: "alert",
-					children: o
+					children: s
 				}),
-				S("div", {
+				b("div", {
 					class: "leaf",
-					children: l && (n.value === null ? S("p", {
+					children: f && (a.value === null ? b("p", {
 						class: "empty",
-						children: A("choose")
-					}) : S(at, {
-						library: t,
-						name: n.value,
-						open: n,
-						saved: r
-					}, n.value))
+						children: k("choose")
+					}) : b(at, {
+						library: i,
+						name: a.value,
+						open: a,
+						saved: o
+					}, a.value))
 				})
 			]
 		})
 	});
 }
 function Q() {
-	let e = (e, t) => S("button", {
+	let e = (e, t) => b("button", {
 		type: "button",
 		"aria-pressed": Z() === (e !== ""),
-		onClick: () => te({ tab: e }, { step: !0 }),
+		onClick: () => ce({ tab: e }, { step: !0 }),
 		children: t
 	});
-	return S("div", {
+	return b("div", {
 		class: "library-tabs",
-		children: [e("", A("title")), e("articles", A("articles"))]
+		children: [e("", k("title")), e("articles", k("articles"))]
 	});
 }
-var ct = ({ name: e, wording: t }) => n([
+var ct = ({ name: e, wording: t }) => m([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
 ].join(" ")), lt = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
 function ut({ library: e, open: t }) {
-	let r = w(""), i = n(r.value), a = (e.entries.value?.responses ?? []).filter((e) => ct(e).includes(i)).sort(lt);
-	return S("div", {
+	let r = n(""), i = m(r.value), a = (e.entries.value?.responses ?? []).filter((e) => ct(e).includes(i)).sort(lt);
+	return b("div", {
 		class: "entries",
 		children: [
-			S(Q, {}),
-			S("div", {
+			b(Q, {}),
+			b("div", {
 				class: "row",
-				children: [S("input", {
+				children: [b("input", {
 					type: "search",
 					class: "field",
-					"aria-label": A("find"),
-					placeholder: A("find"),
+					"aria-label": k("find"),
+					placeholder: k("find"),
 					onInput: ({ currentTarget: e }) => {
 						r.value = e.value;
 					}
-				}), S(C, {
-					icon: f,
+				}), b(x, {
+					icon: s,
 					onClick: () => {
 						t.value = "";
 					},
-					children: A("new")
+					children: k("new")
 				})]
 			}),
-			a.length === 0 && S("p", {
+			a.length === 0 && b("p", {
 				class: "empty",
-				children: A("none")
+				children: k("none")
 			}),
-			S("ul", { children: a.map(({ name: n, wording: r }) => S("li", { children: S("button", {
+			b("ul", { children: a.map(({ name: n, wording: r }) => b("li", { children: b("button", {
 				type: "button",
 				"aria-current": t.value === n || void 0,
 				onClick: () => {
 					t.value = n;
 				},
-				children: [S("span", {
+				children: [b("span", {
 					class: "row",
 					children: [
-						S("b", {
+						b("b", {
 							class: "cut",
 							dir: "auto",
 							children: n
 						}),
-						r.shortcut && S("kbd", { children: ["/", r.shortcut] }),
-						S("span", { class: "grow" }),
-						S("span", {
+						r.shortcut && b("kbd", { children: ["/", r.shortcut] }),
+						b("span", { class: "grow" }),
+						b("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(n) ? A("unsaved") : r.category
+							children: e.drafts.value.has(n) ? k("unsaved") : r.category
 						})
 					]
-				}), S("span", {
+				}), b("span", {
 					class: "soft cut",
 					dir: "auto",
-					children: L(r.text[""] ?? r.text.en ?? Object.values(r.text)[0] ?? "")
+					children: I(r.text[""] ?? r.text.en ?? Object.values(r.text)[0] ?? "")
 				})]
 			}) }, n)) })
 		]
@@ -516,7 +516,7 @@ function ut({ library: e, open: t }) {
 }
 // src/admin/responses/main.tsx
 var $ = document.getElementById("page");
-await ne(navigator.languages, c), $ && ae(S(function() {
-	let e = r.value;
-	return e ? S(st, { who: e }, e.agent) : S(re, {});
+await O(navigator.languages, te), $ && i(b(function() {
+	let e = f.value;
+	return e ? b(st, { who: e }, e.agent) : b(a, {});
 }, {}), $);

@@ -1,4 +1,4 @@
-import { Cr as e, F as t, I as n, Rt as r, Sr as i, V as a, nn as o, nt as s, xn as c } from "./shared.js";
+import { $ as e, Fr as t, Ir as n, Jt as r, Mn as i, at as a, et as o, fn as s, ft as c } from "./shared.js";
 import { a as l, d as u, l as d, o as f, p, t as m } from "./Fields.js";
 import { r as h, t as g } from "./EntryForm.js";
 import { a as _, t as v } from "./Link.js";
@@ -32,23 +32,23 @@ var Z = {
 	nick: "Assistant",
 	answer_within: "20s"
 };
-function re({ name: e, ...t }) {
-	let [r, s, u] = [
+function re({ name: e, ...n }) {
+	let [r, c, u] = [
 		_(),
-		i(p),
+		t(p),
 		P("bot", "service")
 	], d = {
 		section: "flow",
 		name: e
-	}, f = r.find(d), m = f?.values?.toml === f?.base?.toml ? void 0 : f?.values?.toml, { data: h, problem: g } = n(async () => {
-		let [t, n] = await Promise.all([C(d), j(r, "bot", "answers")]), i = String(m ?? t.base?.toml ?? "");
+	}, f = r.find(d), m = f?.values?.toml === f?.base?.toml ? void 0 : f?.values?.toml, { data: h, problem: g } = o(async () => {
+		let [t, n] = await Promise.all([C(d), j(r, "bot", "answers")]), a = String(m ?? t.base?.toml ?? "");
 		return {
 			stored: t,
 			newBot: n,
-			toml: i,
-			written: (i ? await c("POST /v1/admin/flows/{name}/convert", {
+			toml: a,
+			written: (a ? await i("POST /v1/admin/flows/{name}/convert", {
 				path: { name: e },
-				body: { toml: i }
+				body: { toml: a }
 			}) : null)?.steps ?? []
 		};
 	}, JSON.stringify([
@@ -56,38 +56,38 @@ function re({ name: e, ...t }) {
 		m,
 		ee.value
 	]));
-	if (g.value) return o(a, { text: T(g.value.details) });
-	if (!h.value || !u) return o("input", {
-		...t.input,
+	if (g.value) return s(a, { text: T(g.value.details) });
+	if (!h.value || !u) return s("input", {
+		...n.input,
 		type: "checkbox",
 		class: "toggle",
 		disabled: !0
 	});
 	let { stored: y, newBot: b, toml: x, written: w } = h.value, O = {
-		...s.inherited,
-		...s.values
+		...c.inherited,
+		...c.values
 	}, k = f?.values?.steps ?? w;
-	if (B(k, 0) && S(O.with_flow)) return o(l, { ...t });
+	if (B(k, 0) && S(O.with_flow)) return s(l, { ...n });
 	let A = u("bot").flatMap((e) => e.values.kind === Z.kind ? [e.name] : []), M = Y(k, A) >= 0, N = () => {
-		let e = Y(w, A) >= 0 && D(k, X(w, A)) ? w : ne(k, A[0] ?? b.name, String(O.queue), V(!1)), n = M ? X(k, A) : e;
-		t.onChange(S(t.value) ? void 0 : t.value), A.length === 0 ? r.put(b, Z) : M && r.revert(b, []), r.put(y, E({ toml: x }, "steps", D(n, w) ? void 0 : n));
-	}, F = u("service").filter((t) => t.name !== s.name && t.values.flow === e);
-	return o("div", {
+		let e = Y(w, A) >= 0 && D(k, X(w, A)) ? w : ne(k, A[0] ?? b.name, String(O.queue), V(!1)), t = M ? X(k, A) : e;
+		n.onChange(S(n.value) ? void 0 : n.value), A.length === 0 ? r.put(b, Z) : M && r.revert(b, []), r.put(y, E({ toml: x }, "steps", D(t, w) ? void 0 : t));
+	}, F = u("service").filter((t) => t.name !== c.name && t.values.flow === e);
+	return s("div", {
 		class: "admin-rows",
-		children: [o("input", {
-			...t.input,
+		children: [s("input", {
+			...n.input,
 			type: "checkbox",
 			class: "toggle",
 			checked: M,
 			onChange: N
-		}), o("p", {
+		}), s("p", {
 			class: "soft small-text",
 			children: [
 				W("answers.inFlow"),
 				" ",
 				F.length > 0 && W("answers.shared", { services: F.map(({ title: e }) => e).join(", ") }),
 				" ",
-				o(v, {
+				s(v, {
 					to: d,
 					children: W("answers.open")
 				})
@@ -107,47 +107,47 @@ function Q(e, t) {
 // src/admin/service/ServicePage.tsx
 var ae = {
 	...J,
-	fields: function(t) {
-		let { schema: n, path: i, value: a, base: c } = t, l = e(null), f = O(a).map(x), p = (e) => O(c).find((t) => w(t, "name") === e.name), h = (e) => String(e.kind).toLowerCase() === "choice", g = (e, n) => {
-			let r = [...f.filter((t) => t !== e), ...O(c).map(x)], i = !p(e) && n.name === Q(e.label, r) ? {
+	fields: function(e) {
+		let { schema: t, path: i, value: a, base: o } = e, l = n(null), f = O(a).map(x), p = (e) => O(o).find((t) => w(t, "name") === e.name), h = (e) => String(e.kind).toLowerCase() === "choice", g = (t, n) => {
+			let r = [...f.filter((e) => e !== t), ...O(o).map(x)], i = !p(t) && n.name === Q(t.label, r) ? {
 				...n,
 				name: Q(n.label, r)
 			} : n;
-			u(t, f.with(f.indexOf(e), h(i) ? i : E(i, "choices", void 0)));
-		}, _ = (e, n = Q(e, [...f, ...O(c).map(x)]), r = "text") => {
-			u(t, [...f, {
+			u(e, f.with(f.indexOf(t), h(i) ? i : E(i, "choices", void 0)));
+		}, _ = (t, n = Q(t, [...f, ...O(o).map(x)]), r = "text") => {
+			u(e, [...f, {
 				name: n,
-				label: e,
+				label: t,
 				kind: r
 			}]), requestAnimationFrame(() => l.current?.children[f.length]?.querySelector("textarea")?.select());
 		}, v = ["email", "phone"].filter((e) => !f.some((t) => t.name === e));
-		return o("div", {
+		return s("div", {
 			class: "admin-rows service-questions",
 			ref: l,
-			children: [f.map((e, r) => o(d, {
+			children: [f.map((n, r) => s(d, {
 				title: W("question.number", { number: r + 1 }),
-				onRemove: () => u(t, f.toSpliced(r, 1)),
-				onMoveUp: r > 0 ? () => u(t, f.toSpliced(r, 1).toSpliced(r - 1, 0, e)) : void 0,
-				children: o(m, {
-					schema: y(n),
+				onRemove: () => u(e, f.toSpliced(r, 1)),
+				onMoveUp: r > 0 ? () => u(e, f.toSpliced(r, 1).toSpliced(r - 1, 0, n)) : void 0,
+				children: s(m, {
+					schema: y(t),
 					path: [...i, String(r + 1)],
 					only: b.value ? void 0 : [
 						"label",
 						"kind",
 						"required",
-						...h(e) ? ["choices"] : []
+						...h(n) ? ["choices"] : []
 					],
-					value: e,
-					base: p(e) ?? e,
-					onChange: (t) => g(e, t)
+					value: n,
+					base: p(n) ?? n,
+					onChange: (e) => g(n, e)
 				})
-			}, r)), f.length < (n.maxItems ?? 0) && o("div", {
+			}, r)), f.length < (t.maxItems ?? 0) && s("div", {
 				class: "row wrap",
-				children: [o(s, {
+				children: [s(c, {
 					icon: r,
 					onClick: () => _(W("question.new")),
 					children: W("question.add")
-				}), v.map((e) => o(s, {
+				}), v.map((e) => s(c, {
 					icon: r,
 					onClick: () => _(W(`question.${e}`), e, e),
 					children: W(`question.${e}`)
@@ -155,34 +155,34 @@ var ae = {
 			})]
 		});
 	},
-	hours: function(n) {
-		let c = _(), { name: l = "" } = i(p), { error: u, run: d } = t(T), m = e(n.onChange);
-		m.current = n.onChange;
+	hours: function(i) {
+		let o = _(), { name: l = "" } = t(p), { error: u, run: d } = e(T), m = n(i.onChange);
+		m.current = i.onChange;
 		let h = async () => {
-			let e = await j(c, "hours", l);
-			c.put(e, M()), m.current(e.name), document.getElementById(n.input.id ?? "")?.focus();
+			let e = await j(o, "hours", l);
+			o.put(e, M()), m.current(e.name), document.getElementById(i.input.id ?? "")?.focus();
 		};
-		return o("div", {
+		return s("div", {
 			class: "admin-rows",
 			children: [
-				o(f, {
-					...n,
+				s(f, {
+					...i,
 					noneLabel: W("hours.always")
 				}),
-				n.value === void 0 ? o(s, {
+				i.value === void 0 ? s(c, {
 					icon: r,
 					onClick: () => void d(h),
 					children: W("hours.new")
-				}) : o(se, { name: String(n.value) }),
-				o(a, { text: u.value })
+				}) : s(se, { name: String(i.value) }),
+				s(a, { text: u.value })
 			]
 		});
 	},
 	answer_bot: function(e) {
-		let t = i(p).values?.flow;
-		return t === void 0 ? o(l, { ...e }) : o(re, {
+		let n = t(p).values?.flow;
+		return n === void 0 ? s(l, { ...e }) : s(re, {
 			...e,
-			name: String(t)
+			name: String(n)
 		});
 	}
 }, $ = {
@@ -191,24 +191,26 @@ var ae = {
 };
 function oe({ stored: e, values: t }) {
 	let n = _().find($);
-	return o(A, {
+	return s(A, {
 		resource: h($),
 		children: ({ base: r }) => {
 			let i = {
 				leave_message: !1,
 				ask_rating: !1,
+				inbox: !1,
+				resume_by_identity: !1,
 				...n ? n.values : r
 			}, a = {
 				with_flow: t.leave_message ?? i.leave_message,
 				...i
 			};
-			return o("div", {
+			return s("div", {
 				class: "service-columns",
-				children: [o("div", { children: [e.base && o(q, { service: e.name }), o(g, {
+				children: [s("div", { children: [e.base && s(q, { service: e.name }), s(g, {
 					stored: e,
 					inherited: a,
 					controls: ae
-				})] }), o(G, {
+				})] }), s(G, {
 					name: e.name,
 					values: {
 						...a,
@@ -224,15 +226,15 @@ function se({ name: e }) {
 		section: "hours",
 		name: e
 	}, n = h(t);
-	return o(k, {
+	return s(k, {
 		title: W("hours.edit"),
 		reveal: _().find(t) !== void 0,
-		children: [o("p", {
+		children: [s("p", {
 			class: "soft",
 			children: W("hours.shared")
-		}), o(A, {
+		}), s(A, {
 			resource: n,
-			children: (e) => o(g, { stored: e })
+			children: (e) => s(g, { stored: e })
 		})]
 	});
 }

@@ -1,4 +1,4 @@
-import { Cr as e, Dn as t, Dr as n, En as r, F as i, Hn as a, I as o, Or as s, St as c, V as l, b as u, cr as d, ft as f, kn as p, lr as m, nn as h, nt as g, pr as _, tt as v, xn as ee } from "./shared.js";
+import { $ as e, Bn as t, Br as n, Er as r, H as i, Ir as a, Ln as o, Mn as s, Mt as c, Rn as l, St as u, Vr as d, at as f, br as p, dt as m, et as h, fn as g, ft as _, tr as v, xr as ee } from "./shared.js";
 import { A as te, D as y, M as b, O as x, S, _ as C, a as ne, at as w, b as T, g as E, k as D, lt as O, nt as k, q as A, r as j, x as M } from "./words.js";
 import { a as re, c as ie, t as N } from "./Link.js";
 import { t as P } from "./Loaded.js";
@@ -9,7 +9,7 @@ import { n as V, t as H } from "./progress.js";
 import { t as U } from "./Invite.js";
 import { a as W, i as G, n as K, r as q, s as J, t as ae } from "./Preview.js";
 // src/admin/setup/i18n.ts
-var Y = m({
+var Y = ee({
 	note: "Set-up checklist",
 	save: "Save and continue",
 	continue: "Continue",
@@ -35,63 +35,63 @@ var Y = m({
 	test: "Test chat",
 	"test.title": "Answer your first chat",
 	"test.about": "Play both sides. This is a real chat, and it appears in your reports.",
-	"test.available": "Open the desk in a second tab, and make yourself available.",
-	"test.desk": "Open the desk",
+	"test.available": "Open the inbox in a second tab, and make yourself available.",
+	"test.desk": "Open the inbox",
 	"test.ask": "Come back, and ask a question in the widget on this page.",
 	"test.hours": "Outside your opening hours, it waits until you open.",
-	"test.answer": "On the desk, accept the chat and reply.",
+	"test.answer": "In the inbox, accept the chat and reply.",
 	"test.done": "Your first chat has reached an agent.",
 	"test.frame": "Your widget",
 	"test.website": "Add it to your website"
-}, { de: () => d(() => import("./setup-de.js"), [], import.meta.url) }), X = (e, t) => ({
+}, { de: () => p(() => import("./setup-de.js"), [], import.meta.url) }), X = (e, t) => ({
 	...e,
 	values: t,
 	conflicts: []
 });
 async function oe(e) {
-	let t = e.filter(({ base: e, values: t }) => !k(e, t)).map(ie);
-	if (t.length === 0) return [];
-	let n = { "If-Match": String(Math.min(...e.map(({ version: e }) => e))) }, r = {
-		header: n,
+	let n = e.filter(({ base: e, values: t }) => !k(e, t)).map(ie);
+	if (n.length === 0) return [];
+	let r = { "If-Match": String(Math.min(...e.map(({ version: e }) => e))) }, i = {
+		header: r,
 		body: {
-			edits: t,
+			edits: n,
 			note: Y("note")
 		},
 		timeoutMs: E
-	}, { errors: i } = await p("POST /v1/admin/config/changes", {
-		...r,
+	}, { errors: a } = await t("POST /v1/admin/config/changes", {
+		...i,
 		query: { dry_run: !0 }
 	});
-	if (i.length > 0) return i;
-	let o = await p("POST /v1/admin/config/changes", {
-		...r,
+	if (a.length > 0) return a;
+	let o = await t("POST /v1/admin/config/changes", {
+		...i,
 		header: {
-			...n,
-			"Idempotency-Key": a()
+			...r,
+			"Idempotency-Key": v()
 		}
 	});
 	return D(o.version), [];
 }
-function Z(e, t) {
-	let n = _([]), { busy: r, error: a, run: o } = i(ne);
+function Z(t, n) {
+	let i = r([]), { busy: a, error: o, run: s } = e(ne);
 	return {
-		submit: (r) => {
-			r.preventDefault(), o(async () => {
-				n.value = await te(oe(await e())), n.value.length === 0 && (V.value = t);
+		submit: (e) => {
+			e.preventDefault(), s(async () => {
+				i.value = await te(oe(await t())), i.value.length === 0 && (V.value = n);
 			});
 		},
-		errors: n.value,
-		isBusy: r.value,
-		problem: a.value
+		errors: i.value,
+		isBusy: a.value,
+		problem: o.value
 	};
 }
 // src/admin/setup/Company.tsx
 var Q = "support";
-async function se(e, n, r, i) {
-	let [a, o, s, c, l, u] = await Promise.all([
+async function se(e, t, n, r) {
+	let [i, a, o, s, c, u] = await Promise.all([
 		S({
 			section: "agent",
-			name: t.peek()?.agent ?? ""
+			name: l.peek()?.agent ?? ""
 		}),
 		S({
 			section: "queue",
@@ -104,21 +104,21 @@ async function se(e, n, r, i) {
 			name: ""
 		}),
 		x("unit", { limit: 1 })
-	]), d = String(o.base?.unit ?? A(a.base?.units)[0] ?? u.entries[0]?.name), f = {
-		title: n,
+	]), d = String(a.base?.unit ?? A(i.base?.units)[0] ?? u.entries[0]?.name), f = {
+		title: t,
 		unit: d,
 		queue: Q,
-		...i && { hours: c.name }
-	}, p = [X(o, o.base ?? {
+		...r && { hours: s.name }
+	}, p = [X(a, a.base ?? {
 		...await B(e, "queue", Q, Y("company.queue")),
 		unit: d
-	}), X(s, {
-		...await B(e, "service", s.name, n),
+	}), X(o, {
+		...await B(e, "service", o.name, t),
 		...f
 	})];
-	if (i && p.push(X(c, r)), y.peek() >= 3 && p.push(X(l, {
-		zone: r.zone ?? "UTC",
-		...l.base
+	if (r && p.push(X(s, n)), y.peek() >= 3 && p.push(X(c, {
+		zone: n.zone ?? "UTC",
+		...c.base
 	})), T("unit") === 1) {
 		let e = await b({
 			section: "unit",
@@ -126,54 +126,54 @@ async function se(e, n, r, i) {
 		});
 		p.push(X(e, {
 			...e.base,
-			title: n
+			title: t
 		}));
 	}
-	if (A(a.base?.roles).includes("agent")) {
-		let e = [...new Set([...A(a.base?.queues), Q])];
-		p.push(X(a, {
+	if (A(i.base?.roles).includes("agent")) {
+		let e = [...new Set([...A(i.base?.queues), Q])];
+		p.push(X(i, {
 			capacity: 3,
-			...a.base,
+			...i.base,
 			queues: e
 		}));
 	}
 	return p;
 }
 function ce() {
-	let e = re(), t = _(""), n = _(!1), r = _(z()), { submit: i, errors: a, isBusy: o, problem: s } = Z(() => se(e, t.value.trim(), r.value, n.value), "team"), c = [...new Map(a.map((e) => [e.key, e])).values()], u = (e) => h(I.Provider, {
+	let e = re(), t = r(""), n = r(!1), i = r(z()), { submit: a, errors: o, isBusy: s, problem: c } = Z(() => se(e, t.value.trim(), i.value, n.value), "team"), l = [...new Map(o.map((e) => [e.key, e])).values()], u = (e) => g(I.Provider, {
 		value: {
 			section: "hours",
 			isNew: !0,
-			errors: c,
+			errors: l,
 			warnings: []
 		},
-		children: h(L, {
+		children: g(L, {
 			schema: M("hours"),
 			path: [],
 			only: [e],
-			value: r.value,
+			value: i.value,
 			base: void 0,
-			onChange: (e) => r.value = e
+			onChange: (e) => i.value = e
 		})
 	});
-	return h("form", {
+	return g("form", {
 		class: "admin-fields",
-		onSubmit: i,
+		onSubmit: a,
 		children: [
-			h("div", {
+			g("div", {
 				class: "admin-field",
-				children: [h("div", {
+				children: [g("div", {
 					class: "name",
-					children: [h("label", {
+					children: [g("label", {
 						for: "company",
 						children: Y("company.name")
-					}), h("span", {
+					}), g("span", {
 						class: "soft small-text",
 						children: O("form.required")
 					})]
-				}), h("div", { children: h("div", {
+				}), g("div", { children: g("div", {
 					class: "control",
-					children: h("input", {
+					children: g("input", {
 						id: "company",
 						class: "field",
 						dir: "auto",
@@ -185,43 +185,43 @@ function ce() {
 				}) })]
 			}),
 			u("zone"),
-			h("div", {
+			g("div", {
 				class: "admin-field",
 				role: "radiogroup",
 				"aria-labelledby": "company-hours",
-				children: [h("span", {
+				children: [g("span", {
 					class: "name",
 					id: "company-hours",
 					children: Y("company.hours")
-				}), h("div", { children: [h("div", {
+				}), g("div", { children: [g("div", {
 					class: "admin-checks",
-					children: [!1, !0].map((e) => h("label", {
+					children: [!1, !0].map((e) => g("label", {
 						class: "admin-check",
-						children: [h("input", {
+						children: [g("input", {
 							type: "radio",
 							name: "hours",
 							checked: n.value === e,
 							onChange: () => n.value = e
 						}), Y(e ? "company.weekly" : "company.always")]
 					}, e))
-				}), h("p", {
+				}), g("p", {
 					class: "admin-notes",
 					children: Y("company.away")
 				})] })]
 			}),
 			n.value && u("open"),
-			h(F, {
+			g(F, {
 				kind: "error",
-				findings: c.filter(({ key: e }) => e !== "zone" && e !== "open"),
+				findings: l.filter(({ key: e }) => e !== "zone" && e !== "open"),
 				entries: []
 			}),
-			h(l, { text: s }),
-			h("div", {
+			g(f, { text: c }),
+			g("div", {
 				class: "row",
-				children: h(g, {
+				children: g(_, {
 					primary: !0,
 					type: "submit",
-					disabled: o,
+					disabled: s,
 					children: Y("save")
 				})
 			})
@@ -231,9 +231,9 @@ function ce() {
 // src/admin/setup/Steps.tsx
 var le = 8;
 function $({ service: e }) {
-	let { entries: t = [], total: n = 0 } = o(() => x("agent", { limit: le }), "", C.value).data.value ?? {};
-	return h(s, { children: [
-		h("ul", {
+	let { entries: t = [], total: n = 0 } = h(() => x("agent", { limit: le }), "", C.value).data.value ?? {};
+	return g(d, { children: [
+		g("ul", {
 			class: "admin-rows",
 			children: [t.map(({ name: e, values: t }) => {
 				let n = j({
@@ -241,42 +241,42 @@ function $({ service: e }) {
 					name: e,
 					values: t
 				});
-				return h("li", {
+				return g("li", {
 					class: "row",
 					children: [
-						h(v, { name: n }),
-						h(N, {
+						g(m, { name: n }),
+						g(N, {
 							to: {
 								section: "agent",
 								name: e
 							},
 							children: n
 						}),
-						e !== n && h("span", {
+						e !== n && g("span", {
 							class: "soft cut",
 							children: e
 						})
 					]
 				}, e);
-			}), n > t.length && h("li", {
+			}), n > t.length && g("li", {
 				class: "soft",
 				children: O("words.more", { count: n - t.length })
 			})]
 		}),
-		h("div", {
+		g("div", {
 			class: "row wrap",
-			children: [h(U, { values: {
+			children: [g(U, { values: {
 				units: [String(e.base?.unit)],
 				queues: [String(e.base?.queue)]
-			} }), h(N, {
+			} }), g(N, {
 				class: "button",
 				to: { page: "import" },
 				children: Y("team.import")
 			})]
 		}),
-		h("div", {
+		g("div", {
 			class: "row",
-			children: h(g, {
+			children: g(_, {
 				primary: !0,
 				onClick: () => V.value = "widget",
 				children: Y("continue")
@@ -285,21 +285,21 @@ function $({ service: e }) {
 	] });
 }
 function ue({ service: e }) {
-	let t = _(e.base?.appearance), n = w(e.base, "appearance", t.value), { submit: r, errors: i, isBusy: a, problem: o } = Z(async () => [X(e, n)], "test");
-	return h("div", {
+	let t = r(e.base?.appearance), n = w(e.base, "appearance", t.value), { submit: i, errors: a, isBusy: o, problem: s } = Z(async () => [X(e, n)], "test");
+	return g("div", {
 		class: "service-columns",
-		children: [h("form", {
-			onSubmit: r,
+		children: [g("form", {
+			onSubmit: i,
 			children: [
-				h(I.Provider, {
+				g(I.Provider, {
 					value: {
 						section: "service",
 						isNew: !0,
-						errors: i,
+						errors: a,
 						warnings: [],
 						controls: J
 					},
-					children: h(L, {
+					children: g(L, {
 						schema: M("service"),
 						path: [],
 						only: ["appearance"],
@@ -308,23 +308,23 @@ function ue({ service: e }) {
 						onChange: (e) => t.value = e.appearance
 					})
 				}),
-				h(F, {
+				g(F, {
 					kind: "error",
-					findings: i.filter(({ key: e }) => !e?.startsWith("appearance.")),
+					findings: a.filter(({ key: e }) => !e?.startsWith("appearance.")),
 					entries: [e]
 				}),
-				h(l, { text: o }),
-				h("div", {
+				g(f, { text: s }),
+				g("div", {
 					class: "row",
-					children: h(g, {
+					children: g(_, {
 						primary: !0,
 						type: "submit",
-						disabled: a,
+						disabled: o,
 						children: Y("save")
 					})
 				})
 			]
-		}), h(K, {
+		}), g(K, {
 			name: e.name,
 			values: n
 		})]
@@ -332,22 +332,22 @@ function ue({ service: e }) {
 }
 function de({ service: { name: e, base: t }, isDone: n }) {
 	let r = W(e);
-	return h("div", {
+	return g("div", {
 		class: "service-columns",
-		children: [h("div", { children: [
-			h("ol", {
+		children: [g("div", { children: [
+			g("ol", {
 				class: "setup-instructions",
 				children: [
-					h("li", { children: [h("p", { children: Y("test.available") }), h("a", {
+					g("li", { children: [g("p", { children: Y("test.available") }), g("a", {
 						class: "button",
-						href: u("admin", "").href,
+						href: i("admin", "inbox").href,
 						target: "holdfast-desk",
-						children: [h(c, {}), Y("test.desk")]
+						children: [g(c, {}), Y("test.desk")]
 					})] }),
-					h("li", { children: [
+					g("li", { children: [
 						Y("test.ask"),
 						" ",
-						t?.hours && h(N, {
+						t?.hours && g(N, {
 							to: {
 								section: "service",
 								name: e,
@@ -356,30 +356,30 @@ function de({ service: { name: e, base: t }, isDone: n }) {
 							children: Y("test.hours")
 						})
 					] }),
-					h("li", { children: Y("test.answer") })
+					g("li", { children: Y("test.answer") })
 				]
 			}),
-			h("p", {
+			g("p", {
 				class: "row",
 				role: "status",
-				children: [n && h(f, {}), n && h("b", { children: Y("test.done") })]
+				children: [n && g(u, {}), n && g("b", { children: Y("test.done") })]
 			}),
-			h("h3", { children: Y("test.website") }),
-			h(q, { service: e }),
-			h("div", {
+			g("h3", { children: Y("test.website") }),
+			g(q, { service: e }),
+			g("div", {
 				class: "row",
-				children: h(g, {
+				children: g(_, {
 					primary: n,
 					onClick: () => V.value = null,
 					children: Y("finish")
 				})
 			})
-		] }), r ? h("div", {
+		] }), r ? g("div", {
 			class: "service-preview",
-			children: [h("b", {
+			children: [g("b", {
 				class: "row",
 				children: Y("test.frame")
-			}), h(G, {
+			}), g(G, {
 				title: Y("test.frame"),
 				address: r,
 				message: {
@@ -387,7 +387,7 @@ function de({ service: { name: e, base: t }, isDone: n }) {
 					on: !0
 				}
 			})]
-		}) : h(ae, {})]
+		}) : g(ae, {})]
 	});
 }
 // src/admin/setup/Checklist.tsx
@@ -401,9 +401,9 @@ async function et() {
 	} };
 }
 function tt(e) {
-	let t = o(async () => {
-		if (!e || !r.peek()) return !1;
-		let { records: t } = await ee("GET /v1/records", { query: {
+	let t = h(async () => {
+		if (!e || !o.peek()) return !1;
+		let { records: t } = await s("GET /v1/records", { query: {
 			service: e,
 			limit: 20
 		} });
@@ -415,67 +415,67 @@ function tt(e) {
 	}, [t]), t.data.value ?? !1;
 }
 function nt() {
-	return h(P, {
-		resource: o(et, "", C.value),
-		children: ({ service: e }) => h(rt, { service: e })
+	return g(P, {
+		resource: h(et, "", C.value),
+		children: ({ service: e }) => g(rt, { service: e })
 	});
 }
-function rt({ service: t }) {
-	let r = t && V.value || "company", i = tt(t?.name ?? ""), a = (e) => H.indexOf(r) > e, o = {
-		company: !!t,
-		team: T("agent") > 1 || a(1),
-		widget: !!t?.base?.appearance || a(2),
-		test: i
-	}, c = e(null);
+function rt({ service: e }) {
+	let t = e && V.value || "company", r = tt(e?.name ?? ""), i = (e) => H.indexOf(t) > e, o = {
+		company: !!e,
+		team: T("agent") > 1 || i(1),
+		widget: !!e?.base?.appearance || i(2),
+		test: r
+	}, s = a(null);
 	return n(() => {
-		document.activeElement === document.body && c.current?.focus();
-	}, [r]), h(s, { children: [
-		h("ol", {
+		document.activeElement === document.body && s.current?.focus();
+	}, [t]), g(d, { children: [
+		g("ol", {
 			class: "setup-steps",
-			children: H.map((e, n) => h("li", { children: h("button", {
+			children: H.map((n, r) => g("li", { children: g("button", {
 				type: "button",
-				"aria-current": e === r ? "step" : void 0,
-				disabled: !t,
-				onClick: () => V.value = e,
+				"aria-current": n === t ? "step" : void 0,
+				disabled: !e,
+				onClick: () => V.value = n,
 				children: [
-					h("span", {
-						class: `face ${o[e] ? "ours" : ""}`,
+					g("span", {
+						class: `face ${o[n] ? "ours" : ""}`,
 						"aria-hidden": "true",
-						children: o[e] ? h(f, {}) : n + 1
+						children: o[n] ? g(u, {}) : r + 1
 					}),
-					Y(e),
+					Y(n),
 					" ",
-					o[e] && h("span", {
+					o[n] && g("span", {
 						class: "unseen",
 						children: Y("done")
 					})
 				]
-			}) }, e))
+			}) }, n))
 		}),
-		h("div", {
+		g("div", {
 			class: "setup-heading",
-			children: [h("h2", {
-				ref: c,
+			children: [g("h2", {
+				ref: s,
 				tabIndex: -1,
-				children: Y(`${r}.title`)
-			}), h("p", {
+				children: Y(`${t}.title`)
+			}), g("p", {
 				class: "soft",
-				children: Y(`${r}.about`)
+				children: Y(`${t}.about`)
 			})]
 		}),
-		!t && h(ce, {}),
-		t && r === "company" && h(N, {
+		!e && g(ce, {}),
+		e && t === "company" && g(N, {
 			to: {
 				section: "service",
-				name: t.name
+				name: e.name
 			},
-			children: Y("company.change", { name: j(t) })
+			children: Y("company.change", { name: j(e) })
 		}),
-		t && r === "team" && h($, { service: t }),
-		t && r === "widget" && h(ue, { service: t }),
-		t && r === "test" && h(de, {
-			service: t,
-			isDone: i
+		e && t === "team" && g($, { service: e }),
+		e && t === "widget" && g(ue, { service: e }),
+		e && t === "test" && g(de, {
+			service: e,
+			isDone: r
 		})
 	] });
 }

@@ -784,7 +784,7 @@ function ni(e) {
 		}), o = sr(function() {
 			return !Array.isArray(a.value) && !n(a.value);
 		}), s = I(function() {
-			if (this.N = li, o.value) {
+			if (this.N = ui, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -867,7 +867,7 @@ function ri(e, t, n, r) {
 			a.value = e, r = t;
 		},
 		d: I(function() {
-			this.N = li;
+			this.N = ui;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
@@ -924,49 +924,57 @@ function L(e, t) {
 		return F(e, t);
 	}, []);
 }
-var ii = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
+function ii(e, t) {
+	var n = ft(e);
+	return n.current = e, pr.__$f |= 4, pt(function() {
+		return sr(function() {
+			return n.current();
+		}, t);
+	}, []);
+}
+var ai = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
 	var t = function() {
 		clearTimeout(n), cancelAnimationFrame(r), e();
 	}, n = setTimeout(t, 35), r = requestAnimationFrame(t);
-}, ai = function(e) {
+}, oi = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function oi() {
+function si() {
 	dn(function() {
 		for (var e; e = gr.shift();) fr.call(e);
 	});
 }
-function si() {
-	gr.push(this) === 1 && (e.requestAnimationFrame || ii)(oi);
-}
 function ci() {
+	gr.push(this) === 1 && (e.requestAnimationFrame || ai)(si);
+}
+function li() {
 	dn(function() {
 		for (var e; e = _r.shift();) fr.call(e);
 	});
 }
-function li() {
-	_r.push(this) === 1 && (e.requestAnimationFrame || ai)(ci);
+function ui() {
+	_r.push(this) === 1 && (e.requestAnimationFrame || oi)(li);
 }
-function ui(e, t) {
+function di(e, t) {
 	var n = ft(e);
 	n.current = e;
 	var r = pr;
 	ut(function() {
 		return I(function() {
-			if (this.N = si, !(r && 8 & r.__$f)) return n.current();
+			if (this.N = ci, !(r && 8 & r.__$f)) return n.current();
 		}, t);
 	}, []);
 }
 // src/i18n/translate.ts
-var R = F("en"), di = F(null), fi = [
+var R = F("en"), fi = F(null), pi = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], pi = "en", mi = [], hi = (e) => `⁨${e}⁩`;
-function gi(e, t = {}) {
+], mi = "en", hi = [], gi = (e) => `⁨${e}⁩`;
+function _i(e, t = {}) {
 	let n = F({
 		code: "en",
 		texts: e
@@ -980,45 +988,45 @@ function gi(e, t = {}) {
 			texts: e
 		};
 	};
-	return mi.push(r), pi !== "en" && r(pi).catch(() => {}), (t, r = {}) => {
+	return hi.push(r), mi !== "en" && r(mi).catch(() => {}), (t, r = {}) => {
 		let { code: i, texts: a } = n.value, o = a[t] ?? e[t];
 		return function(e, t, n) {
 			return e.replace(/\{(\w+)\}/g, (e, r) => {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? _i(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? ea(o, i, r) : String(o), r, i);
 	};
 }
-function _i(e, t, { count: n = 0 }) {
+function ea(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function ea(e, t) {
+function ta(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
 	}
 	return "en";
 }
-async function ta(e, t) {
-	let n = ea([di.peek() ?? "", ...e], t);
-	pi = n;
+async function na(e, t) {
+	let n = ta([fi.peek() ?? "", ...e], t);
+	mi = n;
 	try {
-		await Promise.all(mi.map((e) => e(n)));
+		await Promise.all(hi.map((e) => e(n)));
 	} catch {
-		await Promise.all(mi.map((e) => e("en")));
+		await Promise.all(hi.map((e) => e("en")));
 	}
-	R.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = R.value, document.documentElement.dir = fi.includes(n) ? "rtl" : "ltr";
+	R.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = R.value, document.documentElement.dir = pi.includes(n) ? "rtl" : "ltr";
 }
 // \0vite/preload-helper.js
-var na = (function() {
+var ra = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), ra = function(e, t) {
+})(), ia = function(e, t) {
 	return new URL(e, t).href;
-}, ia = {}, aa = {}, oa = function(e) {
+}, aa = {}, oa = {}, sa = function(e) {
 	return e.pathname.endsWith(".css");
-}, sa = function(e, t, n) {
+}, ca = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1045,9 +1053,9 @@ var na = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = ra(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = oa(i);
-			return sa(ia, i.href, () => {
+			t = ia(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = sa(i);
+			return ca(aa, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1059,12 +1067,12 @@ var na = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? aa[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? oa[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : na, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete aa[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : ra, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete oa[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (aa[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (oa[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1079,7 +1087,7 @@ var na = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, ca = {
+}, la = {
 	ar: () => z(() => import("./customer-ar.js"), [], import.meta.url),
 	de: () => z(() => import("./customer-de.js"), [], import.meta.url),
 	es: () => z(() => import("./customer-es.js"), [], import.meta.url),
@@ -1091,23 +1099,23 @@ var na = (function() {
 	pt: () => z(() => import("./customer-pt.js"), [], import.meta.url),
 	tr: () => z(() => import("./customer-tr.js"), [], import.meta.url),
 	zh: () => z(() => import("./customer-zh.js"), [], import.meta.url)
-}, la = ["en", ...Object.keys(ca)], ua = gi(me, ca), da = [
+}, ua = ["en", ...Object.keys(la)], da = _i(me, la), fa = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function fa(e) {
+function pa(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
 		style: "unit",
-		unit: da[t] ?? "byte",
+		unit: fa[t] ?? "byte",
 		unitDisplay: r,
 		maximumFractionDigits: +(n < 10)
 	};
 	return new Intl.NumberFormat(R.value, i).format(n);
 }
 // src/i18n/errors.ts
-var pa = {
+var ma = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1132,72 +1140,64 @@ var pa = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, ma = ({ code: e, limit: t = 0 }) => ua(e && pa[e] || "refused.other", { size: fa(t) }), ha = new Map();
-function ga(e, t) {
-	let n = `${R.value} ${e}`, r = ha.get(n);
+}, ha = ({ code: e, limit: t = 0 }) => da(e && ma[e] || "refused.other", { size: pa(t) }), ga = new Map();
+function _a(e, t) {
+	let n = `${R.value} ${e}`, r = ga.get(n);
 	if (r) return r;
 	let i = new Intl.DateTimeFormat(R.value, t);
-	return ha.set(n, i), i;
+	return ga.set(n, i), i;
 }
-function _a(e) {
+function eo(e) {
 	try {
 		return new Intl.DisplayNames([R.value], { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-var eo = {
+var to = {
 	hour: "numeric",
 	minute: "2-digit"
-}, to = (e) => ga("time", eo).format(new Date(e)), no = (e) => ga("clock", {
-	...eo,
+}, no = (e) => _a("time", to).format(new Date(e)), ro = (e) => _a("clock", {
+	...to,
 	second: "2-digit"
-}).format(new Date(e)), ro = (e) => ga("full", {
+}).format(new Date(e)), io = (e) => _a("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function io(e, t) {
+function ao(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function ao(e) {
+function oo(e) {
 	let t = new Intl.RelativeTimeFormat(R.value, { numeric: "auto" }).format(e, "day");
 	return t.charAt(0).toLocaleUpperCase(R.value) + t.slice(1);
 }
-function oo(e, t = Date.now()) {
-	let n = io(e, t);
-	if (n === 0 || n === 1) return ao(-n);
+function so(e, t = Date.now()) {
+	let n = ao(e, t);
+	if (n === 0 || n === 1) return oo(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return ga(r ? "day" : "year", r ? i : {
+	return _a(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function so(e, t = Date.now()) {
+function co(e, t = Date.now()) {
 	let n = new Date(e).getFullYear() === new Date(t).getFullYear(), r = {
 		day: "numeric",
 		month: "short"
 	};
-	return ga(n ? "short" : "shortYear", n ? r : {
+	return _a(n ? "short" : "shortYear", n ? r : {
 		...r,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function co(e, t = Date.now()) {
-	let n = io(t, e);
-	return n === 0 ? to(e) : Math.abs(n) === 1 ? `${ao(n)} ${to(e)}` : `${n > 0 && n < 7 ? ga("weekday", { weekday: "short" }).format(new Date(e)) : so(e, t)} ${to(e)}`;
-}
-function lo(e) {
-	let t = Math.max(0, Math.floor(e)), n = (e) => String(e).padStart(2, "0"), [r, i, a] = [
-		Math.floor(t / 3600),
-		Math.floor(t / 60) % 60,
-		t % 60
-	];
-	return r ? `${r}:${n(i)}:${n(a)}` : `${i}:${n(a)}`;
+function lo(e, t = Date.now()) {
+	let n = ao(t, e);
+	return n === 0 ? no(e) : Math.abs(n) === 1 ? `${oo(n)} ${no(e)}` : `${n > 0 && n < 7 ? _a("weekday", { weekday: "short" }).format(new Date(e)) : co(e, t)} ${no(e)}`;
 }
 // src/i18n/staff/en.ts
 var uo = {
@@ -1207,9 +1207,8 @@ var uo = {
 	"event.assigned": "Assigned to {agent}",
 	"event.concluded": "{agent} completed wrap-up",
 	"event.transferred": "Transferred to {to}",
-	"event.disposition": "Disposition: {code}",
+	"event.disposition": "Outcome: {code}",
 	"event.note": "Note",
-	"event.noteFrom": "Note from {name}",
 	"talk.original": "Masked in the transcript. Visible to you until {time}.",
 	"event.customerData": "{name} (customer)",
 	"event.data": "Saved: {data}",
@@ -1231,19 +1230,19 @@ var uo = {
 	"event.consultEnded": "The consult with {name} ended",
 	"event.warmTransfer": "Warm transfer to {name}",
 	"event.taken": "{name} took the conversation",
-	"event.parked": "Parked until {due}",
-	"event.parkedToClose": "Parked; closes on {due}",
+	"event.parked": "Snoozed until {due}",
+	"event.parkedToClose": "Snoozed; closes on {due}",
 	"event.unparked": "Resumed",
-	"event.unparked.message": "No longer parked: the customer wrote",
-	"event.unparked.due": "No longer parked: it is due, or a reply failed",
+	"event.unparked.message": "Open again: the customer wrote",
+	"event.unparked.due": "Open again: it is due, or a reply failed",
 	"event.tags": "Tags: {changes}",
 	"event.contactTags": "Contact tags: {changes}",
 	"event.followedUp": "Followed up in a later conversation",
 	"event.followUpDismissed": "{name} dismissed the follow-up",
 	"event.missedFirstReply": "The deadline for the first reply was missed",
 	"event.missedNextReply": "The deadline for the next reply was missed",
-	"workbin.own": "My workbin",
-	"workbin.personal": "{name}'s workbin",
+	"workbin.own": "Me",
+	"workbin.personal": "{name}",
 	"tags.find": "Find a tag",
 	"tags.remove": "Remove tag {tag}",
 	"part.failed": "This part of the page did not load. Please reload the page.",
@@ -1262,12 +1261,10 @@ var uo = {
 	"role.system": "System",
 	"role.integration": "Integration",
 	"page.all": "Pages",
-	"page.desk": "Desk",
 	"page.inbox": "Inbox",
 	"page.contacts": "Contacts",
 	"page.watch": "Monitor",
 	"page.responses": "Responses",
-	"page.history": "History",
 	"page.reports": "Reports",
 	"page.admin": "Admin",
 	"self.menu": "{name}: account and sign out",
@@ -1307,14 +1304,14 @@ var uo = {
 	"refused.attempts": "Too many attempts. Try again in a minute.",
 	"refused.state": "This action is not possible in your current status.",
 	"refused.target": "This queue or agent no longer exists. Choose another.",
-	"refused.disposition": "This disposition no longer exists. Choose another.",
+	"refused.disposition": "This outcome no longer exists. Choose another.",
 	"refused.notAllowed": "You do not have permission to do this.",
-	"refused.atCapacity": "You do not have enough free capacity. Complete or park a conversation first.",
+	"refused.atCapacity": "You do not have enough free capacity. Complete or snooze a conversation first.",
 	"refused.alreadyAssigned": "Another agent has already taken this conversation.",
 	"refused.alreadyInvited": "This colleague or queue is already invited or taking part.",
 	"refused.noConsult": "This invitation or consult has already ended.",
-	"refused.notAsync": "Conversations of this service cannot be parked.",
-	"refused.unreadMessages": "Not parked: the customer has just written. Read the new message first.",
+	"refused.notAsync": "Conversations of this service cannot be snoozed.",
+	"refused.unreadMessages": "Still open: the customer has just written. Read the new message first.",
 	"refused.noTag": "This tag no longer exists. Choose another.",
 	"refused.noContact": "This contact does not exist or belongs to another unit.",
 	"refused.sameContact": "These are already the same contact.",
@@ -1331,88 +1328,131 @@ var uo = {
 	"refused.noIdentifier": "This visitor cannot be blocked, because they gave no email address, phone number or customer number.",
 	"refused.onHold": "A legal hold protects this data. An admin must release it first.",
 	"refused.erased": "This conversation was erased.",
-	"refused.levelTooLow": "This feature is not enabled on the server."
-}, fo = ["en", "de"], B = gi(uo, { de: () => z(() => import("./staff-de.js"), [], import.meta.url) });
+	"refused.levelTooLow": "This feature is not enabled on the server.",
+	"refused.alreadyAnswered": "Not sent: a colleague has just replied. Read their reply first.",
+	"event.inInbox": "Waiting for the team",
+	"event.folded": "{count} events",
+	"wait.seconds": "{count} s",
+	"wait.minutes": "{count} min",
+	"wait.hours": "{count} h",
+	"wait.days": "{count} d"
+}, fo = ["en", "de"], B = _i(uo, { de: () => z(() => import("./staff-de.js"), [], import.meta.url) });
 // src/i18n/names.ts
 function V(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-var po = (e) => e.replace(/`([^`]*)`/g, "“$1”"), mo = import.meta.url, H = new URL("..", mo);
-function U() {
-	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
+var po = (e) => e.replace(/`([^`]*)`/g, "“$1”");
+// client/src/base.ts
+function H(e = crypto) {
+	return Array.from(e.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var ho = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), go = (e) => new Promise((t) => setTimeout(t, e)), W = {
-	skew: 0,
+var mo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ho = (e) => new Promise((t) => setTimeout(t, e));
+function go(e, t) {
+	for (let n of e) globalThis.addEventListener?.(n, t, !0);
+	return () => {
+		for (let n of e) globalThis.removeEventListener?.(n, t, !0);
+	};
+}
+// client/src/events.ts
+var _o = (e) => e.type === "message" || e.type === "notice" && e.kind === "file";
+function es(e) {
+	let t = new Map(e.map((e) => [e.seq, e]));
+	for (let n of e) {
+		let e = n.type === "message_edited" && t.get(n.of);
+		e && e.type === "message" && t.set(n.of, {
+			...e,
+			text: n.text
+		}), n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
+			...n,
+			seq: n.of,
+			at: t.get(n.of)?.at ?? n.at
+		}));
+	}
+	return [...t.values()].sort((e, t) => e.seq - t.seq);
+}
+var ts = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), ns = class {
+	constructor() {
+		this.skew = 0;
+	}
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (W.skew = Math.abs(t) > 2e3 ? t : 0);
-	},
-	now() {
-		return Date.now() + W.skew;
-	},
-	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - W.now()) / 1e3));
+		Number.isNaN(t) || (this.skew = Math.abs(t) > 2e3 ? t : 0);
 	}
-}, _o = (e) => e === 0 || e === 429 || e >= 500, G = class extends Error {
+	now() {
+		return Date.now() + this.skew;
+	}
+	secondsUntil(e) {
+		return Math.max(0, Math.ceil((Date.parse(e) - this.now()) / 1e3));
+	}
+}, rs = (e) => e === 0 || e === 429 || e >= 500, U = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
 		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return _o(this.status);
+		return rs(this.status);
 	}
 };
-function es(e, { path: t = {}, query: n = {} }) {
-	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, H);
-	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
+function is(e, { path: t = {}, query: n = {} }) {
+	let r = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&");
+	return e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? "")) + (r && `?${r}`);
 }
-async function ts(e, t = {}) {
-	let { token: n, body: r, header: i, keepalive: a, timeoutMs: o = 1e4 } = t, [s, c = ""] = e.split(" "), l, u, d = new AbortController(), f = setTimeout(() => d.abort(), o);
-	try {
-		l = await fetch(es(c, t), {
-			method: s,
-			headers: {
-				...r === void 0 ? {} : { "Content-Type": "application/json" },
-				...n ? { Authorization: `Bearer ${n}` } : {},
-				...i
-			},
-			body: t.file ?? JSON.stringify(r),
-			signal: d.signal,
-			keepalive: a
-		}), u = await l.text();
-	} catch {
-		throw new G(0);
-	} finally {
-		clearTimeout(f);
+var as = class {
+	constructor(e) {
+		this.clock = new ns(), this.turn = 0, this.uid = () => H(this.options.crypto), this.request = async (e, t = {}) => {
+			let { turn: n } = this, { token: r, body: i, header: a, keepalive: o, timeoutMs: s = 1e4 } = t, [c, l = ""] = e.split(" "), u, d, f = new AbortController(), p = setTimeout(() => f.abort(), s);
+			try {
+				u = await (this.options.fetch ?? fetch)(this.url(is(l, t)), {
+					method: c,
+					headers: {
+						...i === void 0 ? {} : { "Content-Type": "application/json" },
+						...r ? { Authorization: `Bearer ${r}` } : {},
+						...a
+					},
+					body: t.file ?? JSON.stringify(i),
+					signal: f.signal,
+					keepalive: o
+				}), d = await u.text();
+			} catch {
+				throw new U(0);
+			} finally {
+				clearTimeout(p), n === this.turn && !(u && u.status < 500) && (this.turn += 1);
+			}
+			this.clock.sync(u.headers.get("Date"));
+			let m = os(d);
+			if (u.ok) return m;
+			throw new U(u.status, m, u.headers.get("Retry-After"));
+		}, this.call = this.request, this.options = e;
 	}
-	W.sync(l.headers.get("Date"));
-	let p = function(e) {
-		try {
-			return e ? JSON.parse(e) : null;
-		} catch {
-			return null;
-		}
-	}(u);
-	if (l.ok) return p;
-	throw new G(l.status, p, l.headers.get("Retry-After"));
+	url(e) {
+		let { urls: t } = this.options;
+		return t[this.turn % t.length]?.replace(/\/$/, "") + e;
+	}
+};
+function os(e) {
+	try {
+		return e ? JSON.parse(e) : null;
+	} catch {
+		return null;
+	}
 }
-async function ns(e, t = () => {}) {
+async function ss(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof G) || !e.retryable) throw e;
-		t(e), await go(Math.max(e.retryAfterMs, ho(n)));
+		if (!(e instanceof U) || !e.retryable) throw e;
+		t(e), await ho(Math.max(e.retryAfterMs, mo(n)));
 	}
 }
-// src/transport/watchdog.ts
-var rs = 200, is = 4e3, as = 4, os = 4, ss = 5e3, cs = class {
+// client/src/watchdog.ts
+var cs = 200, ls = 4e3, us = 4, ds = 4, fs = 5e3, ps = class {
 	constructor(e) {
 		this.responseTime = 0, this.backoff = 1, this.refilledAt = 0, this.silentSince = 0, this.unanswered = 0, this.timedWrite = null, this.probe = null, this.jitter = 1 + e / 4;
 	}
 	get delay() {
-		return Math.min(is, Math.max(rs, as * this.responseTime) * this.backoff) * this.jitter;
+		return Math.min(ls, Math.max(cs, us * this.responseTime) * this.backoff) * this.jitter;
 	}
 	connected(e, t) {
 		this.measure(e, t), this.silentSince = t, this.unanswered = 0, this.timedWrite = this.probe = null;
@@ -1429,7 +1469,7 @@ var rs = 200, is = 4e3, as = 4, os = 4, ss = 5e3, cs = class {
 	}
 	poll(e, t) {
 		let { probe: n, delay: r } = this;
-		return t < this.dueAt(e) ? null : n ? (n.nextAt = t + r, n.tries += 1, this.backoff *= 2, n.tries > os ? "lost" : this.spend(t) ? "second" : null) : (this.probe = {
+		return t < this.dueAt(e) ? null : n ? (n.nextAt = t + r, n.tries += 1, this.backoff *= 2, n.tries > ds ? "lost" : this.spend(t) ? "second" : null) : (this.probe = {
 			sentAt: t,
 			nextAt: t + r,
 			tries: 0
@@ -1437,31 +1477,29 @@ var rs = 200, is = 4e3, as = 4, os = 4, ss = 5e3, cs = class {
 	}
 	spend(e) {
 		let t = Math.max(this.refilledAt, e);
-		return t - e > 3 * ss ? !1 : (this.refilledAt = t + ss, !0);
+		return t - e > 3 * fs ? !1 : (this.refilledAt = t + fs, !0);
 	}
 	measure(e, t) {
-		e !== null && (this.responseTime += (Math.min(is, t - e) - this.responseTime) / 4);
+		e !== null && (this.responseTime += (Math.min(ls, t - e) - this.responseTime) / 4);
 	}
-}, ls = {
+}, ms = {
 	visible: 1500,
 	hidden: 25e3
-}, us = {
+}, hs = {
 	after: 15e3,
 	longest: 3e3
-}, ds = class {
+}, gs = 1, _s = class {
 	constructor(e) {
-		this.lastReceivedAt = 0, this.watchdog = new cs(Math.random()), this.socket = null, this.second = null, this.opened = !1, this.stopped = !1, this.attempt = 0, this.lastActiveAt = Date.now(), this.retryTimer = null, this.wake = () => {
-			document.visibilityState === "visible" && this.probe();
-		}, this.options = e;
+		this.lastReceivedAt = 0, this.watchdog = new ps(Math.random()), this.socket = null, this.second = null, this.opened = !1, this.stopped = !1, this.attempt = 0, this.lastActiveAt = Date.now(), this.retryTimer = null, this.options = e;
 	}
 	start() {
-		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.connect();
+		this.stopListening = go(["online", "visibilitychange"], () => this.isActive && this.probe()), this.connect();
 	}
 	stop() {
-		window.removeEventListener("online", this.wake), document.removeEventListener("visibilitychange", this.wake), this.retryTimer && clearTimeout(this.retryTimer), this.stopped = !0, this.closeSocket();
+		this.stopListening?.(), this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null, this.stopped = !0, this.closeSocket();
 	}
 	get open() {
-		return this.socket?.readyState === WebSocket.OPEN && this.opened;
+		return this.socket?.readyState === gs && this.opened;
 	}
 	send(e) {
 		return e.op !== "ping" && (this.lastActiveAt = Date.now()), this.open ? (this.socket?.send(JSON.stringify(e)), "id" in e && (this.watchdog.written(performance.now()), this.schedule()), !0) : (this.retryTimer && this.connect(), !1);
@@ -1472,21 +1510,22 @@ var rs = 200, is = 4e3, as = 4, os = 4, ss = 5e3, cs = class {
 	reconnect() {
 		this.socket && this.drop();
 	}
+	get isActive() {
+		return this.options.network.isActive ?? !globalThis.document?.hidden;
+	}
 	get pingAfter() {
-		return document.hidden ? ls.hidden : this.options.pingAfterMs ?? ls.visible;
+		return this.isActive ? this.options.pingAfterMs ?? ms.visible : ms.hidden;
 	}
 	schedule() {
 		clearTimeout(this.timer), this.opened && (this.timer = setTimeout(() => this.check(this.pingAfter), this.watchdog.dueAt(this.pingAfter) - performance.now()));
 	}
 	check(e) {
 		let t = this.watchdog.poll(e, performance.now());
-		t === "ping" && this.send({ op: "ping" }), t === "lost" && this.drop(), t === "second" && (this.closeSecond(), this.second = this.createSocket()), this.schedule();
+		t === "ping" && this.send({ op: "ping" }), t === "lost" && this.drop(), t === "second" && (this.closeSecond(), this.options.network.turn += 1, this.second = this.createSocket()), this.schedule();
 	}
 	createSocket() {
-		let e = performance.now(), t = new URL(this.options.path(), H);
-		t.protocol = t.protocol.replace("http", "ws");
-		let { token: n } = this.options, r = new WebSocket(t, ["holdfast.v1", `bearer.${typeof n == "string" ? n : n()}`]);
-		return r.onopen = () => this.onOpen(r, e), r;
+		let e = performance.now(), { token: t, network: n, path: r } = this.options, i = n.url(`/${r()}`).replace(/^http/, "ws"), a = ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`], o = new (n.options.WebSocket ?? WebSocket)(i, a);
+		return o.onerror = () => {}, o.onopen = () => this.onOpen(o, e), o;
 	}
 	connect() {
 		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null, this.socket = this.createSocket(), this.socket.onclose = ({ code: e }) => void this.drop(e);
@@ -1497,7 +1536,7 @@ var rs = 200, is = 4e3, as = 4, os = 4, ss = 5e3, cs = class {
 		this.lastReceivedAt = Date.now(), this.watchdog.received(t, performance.now()), this.closeSecond(), this.schedule(), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	migrate(e, t) {
-		this.socket === e && (this.options.busy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
+		this.socket === e && (this.options.busy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.network.turn += 1, this.options.onDisconnect(), this.connect()));
 	}
 	onOpen(e, t) {
 		e === this.second && (this.second = null, this.closeSocket(), this.options.onDisconnect()), this.socket = e, e.onmessage = ({ data: t }) => this.receive(e, JSON.parse(t)), e.onclose = ({ code: e }) => void this.drop(e), this.attempt = 0, this.lastReceivedAt = Date.now(), this.opened = !0, this.watchdog.connected(t, performance.now()), this.schedule(), this.options.onConnect();
@@ -1511,24 +1550,81 @@ var rs = 200, is = 4e3, as = 4, os = 4, ss = 5e3, cs = class {
 		this.socket = null, this.opened = !1, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
 	}
 	idleDelay() {
-		return this.attempt === 1 && Date.now() - this.lastActiveAt > us.after ? Math.random() * us.longest : 0;
+		return this.attempt === 1 && Date.now() - this.lastActiveAt > hs.after ? Math.random() * hs.longest : 0;
 	}
 	async drop(e) {
 		let t = this.opened, n = t && this.options.busy() && this.watchdog.spend(performance.now());
 		if (this.closeSocket(), t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), ho(this.attempt) + this.idleDelay()));
+		this.attempt += 1, this.options.network.turn += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), mo(this.attempt) + this.idleDelay()));
 	}
-}, fs = 3e3, ps = (e) => `${e.seq} ${e.at} ${e.type}`, ms = 0;
-function hs() {
-	return ms = Math.max(ms + 1, Date.now() * 1e3);
+};
+// client/src/store.ts
+function ec() {
+	let e = new Map();
+	return {
+		getItem: (t) => e.get(t) ?? null,
+		setItem: (t, n) => void e.set(t, n),
+		removeItem: (t) => void e.delete(t),
+		key: (t) => [...e.keys()][t] ?? null,
+		get length() {
+			return e.size;
+		}
+	};
 }
-var gs = class {
+var W = class {
+	constructor(e, t) {
+		this.area = ec(), this.hasFailed = !1, this.unsaved = new Set(), this.fail = () => {
+			this.hasFailed = !0, this.onFailure?.();
+		}, this.prefix = t;
+		try {
+			let t = typeof e == "string" ? globalThis[e] : e;
+			"getAllKeys" in t ? (this.backing = t, this.settled = this.load(t).catch(this.fail)) : (t.getItem("probe"), this.area = t);
+		} catch {
+			this.fail();
+		}
+	}
+	async load(e) {
+		for (let t of await e.getAllKeys()) t.startsWith(this.prefix) && this.area.setItem(t, await e.getItem(t) ?? "");
+	}
+	write(e, t) {
+		let n = (t, n) => n ? t.setItem(e, n) : t.removeItem(e), { area: r, backing: i, unsaved: a } = this;
+		try {
+			n(r, t);
+		} catch {
+			this.fail();
+		}
+		i && !a.has(e) && (a.add(e), this.settled = this.settled?.then(() => a.delete(e) && n(i, r.getItem(e))).catch(this.fail));
+	}
+	get(e) {
+		try {
+			return JSON.parse(this.area.getItem(this.prefix + e) ?? "null");
+		} catch {
+			return null;
+		}
+	}
+	set(e, t) {
+		this.write(this.prefix + e, JSON.stringify(t));
+	}
+	remove(e) {
+		this.write(this.prefix + e, null);
+	}
+	clear(e) {
+		for (let t of this.keys(e)) this.remove(t);
+	}
+	keys(e) {
+		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
+	}
+}, tc = 3e3, nc = (e) => `${e.seq} ${e.at} ${e.type}`, rc = 0;
+function ic() {
+	return rc = Math.max(rc + 1, Date.now() * 1e3);
+}
+var ac = class {
 	constructor(e) {
 		this.seq = 0, this.live = !1, this.inFlight = null, this.fingerprints = new Map(), this.unverified = !1, this.verifyFailed = !1, this.isDisposed = !1, this.options = e;
 		let { name: t, store: n } = e;
 		this.knownSeq = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
-		this.outbox = r.filter((e) => e !== null).sort((e, t) => e.n - t.n);
+		this.outbox = r.filter((e) => !!e?.frame).sort((e, t) => e.n - t.n);
 	}
 	get from() {
 		return this.verifyFailed ? this.seq : Math.max(0, this.seq - 1);
@@ -1538,22 +1634,22 @@ var gs = class {
 		return this.unverified = this.seq > 0 && !this.verifyFailed, this.verifyFailed = !1, e;
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === ps(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === nc(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq || this.isDisposed) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, ps(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, nc(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? U()
+			id: e.id ?? (this.options.uid ?? H)()
 		};
-		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
+		(e.op === "send" || e.op === "notice") && (t.after = Math.min(t.after ?? 1e400, this.knownSeq));
 		let n = {
-			n: hs(),
+			n: ic(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1563,7 +1659,7 @@ var gs = class {
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, fs), this.sendNext();
+		}, tc), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
@@ -1582,7 +1678,7 @@ var gs = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		_o(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		rs(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	end() {
 		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
@@ -1606,7 +1702,10 @@ var gs = class {
 	sendNext() {
 		if (!this.live || this.inFlight) return;
 		let e = this.outbox.find((e) => e.state === "sending");
-		e && (this.inFlight = e.frame.id, e.tried || (e.tried = !0, this.persist(e)), this.options.transmit(e.frame));
+		if (!e) return;
+		this.inFlight = e.frame.id, e.tried || (e.tried = !0, this.persist(e));
+		let t = () => this.inFlight === e.frame.id && this.options.transmit(e.frame), { settled: n } = this.options.store;
+		n ? n.then(t) : t();
 	}
 	clearInFlight(e) {
 		this.inFlight === e && (this.inFlight = null);
@@ -1621,7 +1720,7 @@ var gs = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function _s(e, t) {
+function oc(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1629,59 +1728,97 @@ function _s(e, t) {
 	else return !1;
 	return !0;
 }
-// src/transport/store.ts
-function ec() {
-	let e = new Map();
-	return {
-		getItem: (t) => e.get(t) ?? null,
-		setItem: (t, n) => void e.set(t, n),
-		removeItem: (t) => void e.delete(t),
-		key: (t) => [...e.keys()][t] ?? null,
-		get length() {
-			return e.size;
-		}
-	};
-}
-var tc = class {
+// client/src/transcript.ts
+var sc = 30, cc = 8e3, lc = class {
+	constructor(e) {
+		this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.typingMap = new Map(), this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
+		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
+		this.options = e, this.session = t, this.thread = new ac({
+			name: `session.${t}`,
+			store: n,
+			transmit: r,
+			uid: e.uid,
+			onEvent: (e) => this.apply(e),
+			onOutbox: () => this.scheduleFlush(),
+			onRewind: () => {
+				this.clear(), i();
+			},
+			onUnverified: i,
+			...a && { onOffline: a }
+		});
+	}
+	isMine(e) {
+		return e !== void 0 && this.mine.has(e);
+	}
+	party(e) {
+		return e === void 0 ? void 0 : this.partyMap.get(e);
+	}
+	setTyping({ party: e, on: t, preview: n = "" }) {
+		clearTimeout(this.typingTimers.get(e)), this.typingTimers.delete(e);
+		let r = new Map(this.typingMap);
+		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
+			party: e,
+			on: !1
+		}), cc))), (r.size || this.typingMap.size) && (this.typingMap = r, this.scheduleFlush());
+	}
+	markRead() {
+		let e = this.eventList.filter((e) => _o(e) && e.by !== void 0 && !this.mine.has(e.by)).pop();
+		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
+			op: "notice",
+			kind: "read",
+			seq: e.seq
+		}));
+	}
+	dispose() {
+		clearTimeout(this.flushTimer);
+		for (let e of this.typingTimers.values()) clearTimeout(e);
+		this.thread.dispose();
+	}
+	redact({ of: e, ranges: t, field: n }) {
+		this.eventList = this.eventList.map((r) => {
+			if (r.seq !== e) return r;
+			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
+			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
+				...s,
+				[c]: s[c] && ts(s[c], t)
+			};
+		});
+	}
+	apply(e) {
+		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), _o(e) && e.by !== void 0 && this.setTyping({
+			party: e.by,
+			on: !1
+		}), this.scheduleFlush();
+	}
+	addParty(e) {
+		this.partyMap = new Map(this.partyMap).set(e.party, e), this.options.isMe(e) && this.mine.add(e.party);
+	}
+	applyNotice(e) {
+		let t = this.party(e.by);
+		e.kind === "nick" && t && e.nick && (this.partyMap = new Map(this.partyMap).set(t.party, {
+			...t,
+			nick: e.nick
+		})), e.kind === "read" && e.read && (this.isMine(e.by) ? this.markedRead = Math.max(this.markedRead, e.read) : this.readUpTo = Math.max(this.readUpTo, e.read));
+	}
+	clear() {
+		this.eventList = [], this.partyMap = new Map(), this.mine.clear(), this.answerMap = new Map(), this.readUpTo = 0, this.markedRead = 0, this.flush();
+	}
+	scheduleFlush() {
+		if (this.flushTimer !== void 0) return;
+		let e = performance.now() - this.flushedAt;
+		e >= sc ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), sc - e);
+	}
+	flush() {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), this.options.onChange();
+	}
+}, uc = class {
 	constructor(e, t) {
-		this.prefix = t;
-		let n;
-		try {
-			(n = window[e]).getItem("probe");
-		} catch {
-			n = ec();
-		}
-		this.area = n;
-	}
-	get(e) {
-		try {
-			return JSON.parse(this.area.getItem(this.prefix + e) ?? "null");
-		} catch {
-			return null;
-		}
-	}
-	set(e, t) {
-		try {
-			this.area.setItem(this.prefix + e, JSON.stringify(t));
-		} catch {}
-	}
-	remove(e) {
-		this.area.removeItem(this.prefix + e);
-	}
-	clear(e) {
-		for (let t of this.keys(e)) this.remove(t);
-	}
-	keys(e) {
-		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
-	}
-}, nc = class {
-	constructor(e, t) {
-		this.announced = new tc("localStorage", `holdfast.signOuts.${e}.`), this.handledByTab = new tc("sessionStorage", this.announced.prefix), this.handled = new Map(this.handledByTab.keys("").map((e) => [e, this.handledByTab.get(e)])), this.clearTab = t;
+		this.announced = new W("localStorage", `holdfast.signOuts.${e}.`), this.handledByTab = new W("sessionStorage", this.announced.prefix), this.handled = new Map(this.handledByTab.keys("").map((e) => [e, this.handledByTab.get(e)])), this.clearTab = t;
 		for (let e of ["storage", "pageshow"]) globalThis.addEventListener?.(e, () => this.check());
 		this.check();
 	}
 	announce(e) {
-		this.announced.set(e, U()), this.handle(e);
+		this.announced.set(e, H()), this.handle(e);
 	}
 	check() {
 		for (let e of this.announced.keys("")) this.announced.get(e) !== this.handled.get(e) && this.handle(e);
@@ -1690,21 +1827,21 @@ var tc = class {
 		let t = this.announced.get(e);
 		this.handled.set(e, t), this.handledByTab.set(e, t), this.clearTab(e);
 	}
-}, rc = new Map(), ic = new tc("sessionStorage", "holdfast.tab.");
-function ac(e, t) {
-	let n = e.prefix + t, r = rc.get(n);
+}, dc = import.meta.url, fc = new URL("..", dc), pc = new as({ urls: [fc.href] }), { clock: mc, request: hc } = pc, gc = new Map(), _c = new W("sessionStorage", "holdfast.tab.");
+function el(e, t) {
+	let n = e.prefix + t, r = gc.get(n);
 	if (r) return r;
-	let i = F(ic.get(n) ?? e.get(t) ?? "");
+	let i = F(_c.get(n) ?? e.get(t) ?? "");
 	return I(() => {
-		ic.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), rc.set(n, i), i;
+		_c.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), gc.set(n, i), i;
 }
-function oc(e) {
-	for (let [t, n] of rc) e(t) && (n.value = "");
-	for (let t of ic.keys("").filter(e)) ic.remove(t);
+function tl(e) {
+	for (let [t, n] of gc) e(t) && (n.value = "");
+	for (let t of _c.keys("").filter(e)) _c.remove(t);
 }
 // src/staff/steps.ts
-function sc() {
+function nl() {
 	let e = new URLSearchParams(globalThis.location?.hash.slice(1)), t = e.get("account");
 	return t ? {
 		kind: "link",
@@ -1715,70 +1852,70 @@ function sc() {
 		}
 	} : null;
 }
-var cc = F(sc());
-globalThis.addEventListener?.("hashchange", () => sc() && location.reload());
-function lc() {
+var rl = F(nl());
+globalThis.addEventListener?.("hashchange", () => nl() && location.reload());
+function il() {
 	let e = new URLSearchParams(globalThis.location?.search);
 	return e.has("state") && (e.has("code") || e.has("error"));
 }
 // src/staff/storage.ts
-var K = new tc("sessionStorage", "holdfast.desk."), uc = new tc("localStorage", "holdfast."), dc = new tc("localStorage", "holdfast.desk."), fc = typeof window < "u" && window.parent === window;
-function pc() {
-	let [, e, t] = fc && /\bholdfast_open=(\w{32})(\w{32})/.exec(document.cookie) || [];
+var G = new W("sessionStorage", "holdfast.desk."), K = new W("localStorage", "holdfast."), al = new W("localStorage", "holdfast.desk."), ol = typeof window < "u" && window.parent === window;
+function sl() {
+	let [, e, t] = ol && /\bholdfast_open=(\w{32})(\w{32})/.exec(document.cookie) || [];
 	return e && t ? {
 		id: e,
 		mask: t
 	} : null;
 }
-function mc(e, t) {
+function cl(e, t) {
 	let n = e.length - t.length, r = [...t].map((t, r) => e.charCodeAt(n + r) ^ Number.parseInt(t, 16));
 	return e.slice(0, n) + String.fromCharCode(...r);
 }
-function hc() {
-	let [e, t] = [dc.get("me"), pc()];
+function ll() {
+	let [e, t] = [al.get("me"), sl()];
 	if (!e || !t || e.session !== t.id) return null;
-	let n = mc(e.token, t.mask);
-	return n.slice(-12) === dc.get("rejected") ? null : {
+	let n = cl(e.token, t.mask);
+	return n.slice(-12) === al.get("rejected") ? null : {
 		...e,
 		token: n
 	};
 }
-function gc(e) {
-	let t = pc();
-	return t && dc.set("me", {
+function ul(e) {
+	let t = sl();
+	return t && al.set("me", {
 		...e,
-		token: mc(e.token, t.mask),
+		token: cl(e.token, t.mask),
 		session: t.id
-	}), hc()?.token === e.token;
+	}), ll()?.token === e.token;
 }
-var _c = () => K.get("me"), el = () => _c() ?? hc(), tl = () => !_c() && pc() ? dc : K;
-function nl(e, t, n) {
+var dl = () => G.get("me"), fl = () => dl() ?? ll(), pl = () => !dl() && sl() ? al : G;
+function ml(e, t, n) {
 	typeof window < "u" && (window.addEventListener("storage", ({ key: r }) => (r === null || r === e.prefix + t) && n()), window.addEventListener("pageshow", ({ persisted: e }) => e && n()));
 }
 // src/staff/me.ts
-var rl = () => cc.peek() !== null || lc(), q = F(rl() ? null : el()), il = sr(() => q.value?.roles?.includes("supervisor") ?? q.value !== null), al = sr(() => q.value?.roles?.includes("admin") ?? !1), ol = F(), sl = (e, t) => ts(e, {
+var hl = () => rl.peek() !== null || il(), q = F(hl() ? null : fl()), gl = sr(() => q.value?.roles?.includes("supervisor") ?? q.value !== null), _l = sr(() => q.value?.roles?.includes("admin") ?? !1), eu = F(), tu = (e, t) => hc(e, {
 	token: q.peek()?.token,
 	...t
-}), J = sl, cl = ((e, t) => ns(() => sl(e, t)));
-function ll() {
-	let e = uc.get("device") ?? `desk-${U().slice(0, 8)}`;
-	return uc.set("device", e), e;
+}), J = tu, nu = ((e, t) => ss(() => tu(e, t)));
+function ru() {
+	let e = K.get("device") ?? `desk-${H().slice(0, 8)}`;
+	return K.set("device", e), e;
 }
-async function ul(e, t, n) {
+async function iu(e, t, n) {
 	let r = {
 		agent: e,
 		password: t,
-		device: ll()
+		device: ru()
 	};
 	try {
-		dl(await (n ? J("POST /v1/sign-in/second-factor", { body: {
+		au(await (n ? J("POST /v1/sign-in/second-factor", { body: {
 			...r,
 			code: n
 		} }) : J("POST /v1/sign-in", { body: r })), t);
 	} catch (n) {
-		let r = n instanceof G && n.code;
+		let r = n instanceof U && n.code;
 		if (r !== "second_factor_required" && r !== "second_factor_setup_required") throw n;
-		cc.value = {
+		rl.value = {
 			kind: r === "second_factor_required" ? "code" : "setup",
 			credentials: {
 				agent: e,
@@ -1787,36 +1924,36 @@ async function ul(e, t, n) {
 		};
 	}
 }
-function dl(e, t) {
+function au(e, t) {
 	let { agent: n, token: r, must_change_password: i } = e;
-	i ? cc.value = {
+	i ? rl.value = {
 		kind: "temporary",
 		credentials: {
 			agent: n,
 			password: t
 		},
 		token: r
-	} : gl(e);
+	} : uu(e);
 }
-function fl() {
-	cc.value = null, ml();
+function ou() {
+	rl.value = null, cu();
 }
 var Y = {
 	done: 0,
 	pending: null
 };
-async function pl(e) {
+async function su(e) {
 	let t = e.then((e) => {
-		Y.done += 1, gl(e);
+		Y.done += 1, uu(e);
 	});
 	Y.pending = t.catch(() => {}).then(() => Y.pending = null), await t;
 }
-function ml() {
-	let e = el();
-	rl() || e?.token === q.peek()?.token || (Y.done += 1, ol.value = void 0, q.value = e);
+function cu() {
+	let e = fl();
+	hl() || e?.token === q.peek()?.token || (Y.done += 1, eu.value = void 0, q.value = e);
 }
-nl(dc, "me", ml);
-function hl({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
+ml(al, "me", cu);
+function lu({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	let a = JSON.parse(JSON.stringify({
 		token: e,
 		agent: t,
@@ -1825,20 +1962,20 @@ function hl({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 		expires_at: i
 	}));
 	return function(e, t) {
-		t && K.remove("preferences"), (t || _c() || !gc(e)) && K.set("me", e);
+		t && G.remove("preferences"), (t || dl() || !ul(e)) && G.set("me", e);
 	}(a, q.peek()?.agent !== t), a;
 }
-function gl(e) {
-	let t = hl(e);
-	ol.value = void 0, cc.value = null, q.value = t;
+function uu(e) {
+	let t = lu(e);
+	eu.value = void 0, rl.value = null, q.value = t;
 }
-function _l(e) {
+function du(e) {
 	let t = q.peek();
 	t && function(e) {
-		tl() === K ? K.remove("me") : dc.set("rejected", e.slice(-12));
-	}(t.token), ol.value = e, q.value = null;
+		pl() === G ? G.remove("me") : al.set("rejected", e.slice(-12));
+	}(t.token), eu.value = e, q.value = null;
 }
-var eu = "sign_out_unconfirmed", tu = 6, nu = new nc("staff", (e) => {
+var fu = "sign_out_unconfirmed", pu = 6, mu = new uc("staff", (e) => {
 	let t = [
 		`desk.${e}.session.`,
 		`admin.${e}.`,
@@ -1846,47 +1983,47 @@ var eu = "sign_out_unconfirmed", tu = 6, nu = new nc("staff", (e) => {
 		`responses.${e}.`
 	];
 	(q.peek()?.agent ?? e) === e && t.push("watch.session.", "unanswered.");
-	let n = new tc("sessionStorage", "holdfast.");
-	for (let e of t) oc((t) => t.startsWith(n.prefix + e)), n.clear(e);
+	let n = new W("sessionStorage", "holdfast.");
+	for (let e of t) tl((t) => t.startsWith(n.prefix + e)), n.clear(e);
 });
-async function ru() {
-	let { value: e } = q, t = tl();
-	if (_l(), t.remove("me"), uc.set("signedOut", !0), e) {
-		dc.clear(`${e.agent}.session.`), nu.announce(e.agent);
-		for (let t = 0; t < tu && !q.peek(); t += 1) try {
+async function hu() {
+	let { value: e } = q, t = pl();
+	if (du(), t.remove("me"), K.set("signedOut", !0), e) {
+		al.clear(`${e.agent}.session.`), mu.announce(e.agent);
+		for (let t = 0; t < pu && !q.peek(); t += 1) try {
 			await J("POST /v1/sign-out", {
 				token: e.token,
 				body: {}
 			});
 			return;
 		} catch (e) {
-			if (e instanceof G && e.status === 401) return;
-			await go(ho(t));
+			if (e instanceof U && e.status === 401) return;
+			await ho(mo(t));
 		}
-		q.peek() || (ol.value = eu);
+		q.peek() || (eu.value = fu);
 	}
 }
 // src/staff/choices.ts
 var X = F(null);
-async function iu() {
+async function gu() {
 	try {
 		X.value = await J("GET /v1/choices", {});
 	} catch (e) {
-		e instanceof G && e.status === 404 && (X.value = null);
+		e instanceof U && e.status === 404 && (X.value = null);
 	}
 	return X.value !== null;
 }
-var au = (e) => V(e, X.value?.queues.find((t) => t.queue === e)?.title), ou = (e) => V(e, X.value?.services.find((t) => t.service === e)?.title), su = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, cu = (e) => V(e), lu = (e) => X.value?.services.find((t) => t.service === e), uu = () => X.value?.contacts === !0, du = () => X.value?.redact_fields === !0, fu = (e) => X.value?.channels?.find((t) => t.channel === e), pu = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
-function mu(e) {
-	let t = fu(e)?.title;
-	return V(e, t && t !== e ? t : pu.get(e));
+var _u = (e) => V(e, X.value?.queues.find((t) => t.queue === e)?.title), ed = (e) => V(e, X.value?.services.find((t) => t.service === e)?.title), td = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, nd = (e) => V(e), rd = (e) => X.value?.services.find((t) => t.service === e), id = () => X.value?.contacts === !0, ad = () => X.value?.redact_fields === !0, od = (e) => X.value?.channels?.find((t) => t.channel === e), sd = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
+function cd(e) {
+	let t = od(e)?.title;
+	return V(e, t && t !== e ? t : sd.get(e));
 }
-var hu = (e, t) => V(e, lu(t)?.steps?.find((t) => t.step === e)?.title), gu = (e) => V(e, X.value?.tags?.find((t) => t.tag === e)?.title), _u = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), ed = (e = {}) => Object.entries(e).map(([e, t]) => `${V(e)} ${t}`).join(", "), td = F([]);
-function nd(e) {
+var ld = (e, t) => V(e, rd(t)?.steps?.find((t) => t.step === e)?.title), ud = (e) => V(e, X.value?.tags?.find((t) => t.tag === e)?.title), dd = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), fd = (e = {}) => Object.entries(e).map(([e, t]) => `${V(e)} ${t}`).join(", "), pd = F([]);
+function md(e) {
 	let t = e.match(/^agent:(.*)/)?.[1];
-	return t === void 0 ? V(e, td.value.find((t) => t.workbin === e)?.title) : t === q.value?.agent ? B("workbin.own") : B("workbin.personal", { name: su(t) });
+	return t === void 0 ? V(e, pd.value.find((t) => t.workbin === e)?.title) : t === q.value?.agent ? B("workbin.own") : B("workbin.personal", { name: td(t) });
 }
-var rd = (e) => e.async || e.leave_message, id = Symbol.for("pv"), ad = 0;
+var hd = (e) => e.async || e.leave_message, gd = () => X.value?.services.some(({ inbox: e }) => e) ?? !1, _d = Symbol.for("pv"), ef = 0;
 function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1901,30 +2038,30 @@ function Z(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: id,
-		__v: --ad,
+		constructor: _d,
+		__v: --ef,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/logo.ts
-var od = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
+var tf = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), sd = Q(() => Z("path", {
-	d: od,
+}), nf = Q(() => Z("path", {
+	d: tf,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), cd = Q(() => Z(S, { children: [Z("rect", {
+})), rf = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), ld = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), ud = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), dd = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), fd = Q(() => Z(S, { children: [
+}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), af = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), of = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), sf = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), cf = Q(() => Z(S, { children: [
 	Z("path", { d: "M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" }),
 	Z("circle", {
 		cx: "9.8",
@@ -1936,17 +2073,17 @@ var od = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		cy: "11",
 		r: "1.8"
 	})
-] })), pd = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), md = Q(() => Z(S, { children: [Z("circle", {
+] })), lf = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), uf = Q(() => Z(S, { children: [Z("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), Z("path", { d: "M10.4 10.4 14 14" })] })), hd = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), gd = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), _d = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M10.4 10.4 14 14" })] })), df = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), ff = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), pf = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2 6.3h12" })] })), ef = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), tf = Q(() => Z(S, { children: [
+}), Z("path", { d: "M2 6.3h12" })] })), mf = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), hf = Q(() => Z(S, { children: [
 	Z("rect", {
 		x: "2.5",
 		y: "2.5",
@@ -1960,17 +2097,17 @@ var od = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		r: "2.4"
 	}),
 	Z("path", { d: "M11.2 4.8h0" })
-] })), nf = Q(() => Z(S, { children: [Z("rect", {
+] })), gf = Q(() => Z(S, { children: [Z("rect", {
 	x: "2",
 	y: "3.5",
 	width: "12",
 	height: "9",
 	rx: "1.5"
-}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), rf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), _f = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), af = Q(() => Z(S, { children: [
+}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), ep = Q(() => Z(S, { children: [
 	Z("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
 	Z("rect", {
 		x: "2",
@@ -1986,61 +2123,61 @@ var od = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c
 		height: "4",
 		rx: "1"
 	})
-] })), of = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), sf = Q(() => Z("path", {
+] })), tp = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), np = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), cf = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), lf = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), uf = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), df = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
+})), rp = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), ip = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), ap = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), op = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), ff = Q(() => Z(S, { children: [Z("rect", {
+})] })), sp = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "8",
 	height: "8",
 	rx: "1.5"
-}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), pf = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), mf = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), cp = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), lp = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), hf = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), gf = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), _f = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), up = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), dp = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), fp = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ep = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), tp = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), np = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), rp = Q(() => Z("path", {
+}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), pp = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), mp = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), hp = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), gp = Q(() => Z("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), ip = Q(() => Z(S, { children: [Z("circle", {
+})), _p = Q(() => Z(S, { children: [Z("circle", {
 	cx: "6.5",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), ap = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), op = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), em = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), tm = Q(() => Z(S, { children: [Z("rect", {
 	x: "2.5",
 	y: "3.5",
 	width: "11",
 	height: "10",
 	rx: "2"
-}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), sp = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), nm = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), cp = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), lp = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), up = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), dp = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), fp = Q(() => Z(S, { children: [Z("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), rm = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), im = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), am = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), om = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), sm = Q(() => Z(S, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), pp = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), mp = Q(() => Z("path", { d: "M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z" })), hp = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), gp = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), _p = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), cm = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), lm = Q(() => Z("path", { d: "M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z" })), um = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), dm = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), fm = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "6"
-}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), em = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), tm = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), nm = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), rm = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), im = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), pm = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), mm = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), hm = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), gm = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), _m = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "5.5",
 	r: "2.5"
-}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), am = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), om = Q(() => Z(S, { children: [Z("circle", {
+}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), eh = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), th = Q(() => Z(S, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.75"
@@ -2065,7 +2202,7 @@ function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		children: [r && Z(r, {}), a]
 	});
 }
-function sm({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+function nh({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
 	let l = gt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
@@ -2115,7 +2252,7 @@ function sm({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function cm({ name: e, highlighted: t, icon: n, class: r }) {
+function rh({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -2123,270 +2260,33 @@ function cm({ name: e, highlighted: t, icon: n, class: r }) {
 		children: n ? Z(n, {}) : i
 	});
 }
-// src/staff/time.ts
-var lm = 5e3, um = F(W.now()), dm = F(!0), fm = F(W.now());
-function pm(e) {
-	let t = Date.now(), n = () => {
-		let n = e();
-		dm.value = Date.now() - (n || t) < lm, n && (fm.value = n + W.skew), dm.value && (um.value = W.now());
-	};
-	n();
-	let r = setInterval(n, 1e3);
-	return () => clearInterval(r);
+// src/staff/language.ts
+var ih = () => pl().get("preferences"), ah = () => (ih() ?? { language: K.get("language") }).language;
+async function oh(e) {
+	e !== fi.peek() && (fi.value = e, await na(navigator.languages, fo));
 }
-var mm = (e) => Math.max(0, Math.floor((um.value - Date.parse(e)) / 1e3));
-// src/conversation/events.ts
-function hm(e) {
-	return e.type === "message" ? nh(e) : e.type === "notice" && e.kind === "file" ? e.name : null;
-}
-function gm(e) {
-	let t = new Map(e.map((e) => [e.seq, e]));
-	for (let n of e) n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
-		...n,
-		seq: n.of,
-		at: t.get(n.of)?.at ?? n.at
-	}));
-	return [...t.values()].sort((e, t) => e.seq - t.seq);
-}
-var _m = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), eh = {
-	url: !0,
-	custom: !0,
-	file: !0,
-	nick: !1,
-	read: !1
-}, th = ({ kind: e }) => eh[e] ?? !0;
-function nh({ text: e, new_text: t }) {
-	return t ? [...e].slice(t.start, t.end).join("") : e;
-}
-// src/conversation/files/files.ts
-var rh = 4, ih = 24e4, ah = ts, oh = class {
-	constructor(e, t, n = "") {
-		this.uploads = F([]), this.limits = F(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
-	}
-	async loadLimits() {
-		if (this.limits.value) return;
-		let e = {
-			token: this.token(),
-			path: { session: this.session }
-		};
-		this.limits.value = await ah("GET /v1/sessions/{session}/files", e).catch(() => null);
-	}
-	add(e, t = "all") {
-		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: U(),
-			file: e,
-			audience: t,
-			sent: 0,
-			...e.size > n ? { error: {
-				code: "file_too_large",
-				status: 413,
-				limit: n
-			} } : {}
-		}));
-		this.uploads.value = [...this.uploads.value, ...r], this.run();
-	}
-	addFromResponse(e, t) {
-		this.uploads.value = [...this.uploads.value, {
-			id: U(),
-			file: new File([], t),
-			audience: "all",
-			response: e,
-			sent: 0
-		}], this.run();
-	}
-	cancel(e) {
-		this.current?.id === e && this.current.request.abort(), this.uploads.value = this.uploads.value.filter((t) => t.id !== e);
-	}
-	retry(e) {
-		this.update(e, ({ error: e, ...t }) => ({
-			...t,
-			id: U(),
-			sent: 0
-		})), this.run();
-	}
-	link(e, t = !1) {
-		let n = this.links.get(e);
-		if (n && !t && Date.now() < n.until) return n.link;
-		let r = ah("GET /v1/sessions/{session}/files/{seq}", {
-			token: this.token(),
-			path: {
-				session: this.session,
-				seq: e
-			},
-			query: { through: this.through }
-		}).then((e) => ({
-			...e,
-			url: new URL(e.url.slice(1), H).href
-		}));
-		return r.catch(() => this.links.delete(e)), this.links.set(e, {
-			link: r,
-			until: Date.now() + ih
-		}), r;
-	}
-	remove(e) {
-		return ah("DELETE /v1/sessions/{session}/files/{seq}", {
-			token: this.token(),
-			path: {
-				session: this.session,
-				seq: e
-			}
-		});
-	}
-	update(e, t) {
-		this.uploads.value = this.uploads.value.map((n) => n.id === e ? t(n) : n);
-	}
-	async run() {
-		if (!this.isBusy) {
-			this.isBusy = !0;
-			for (let e = 0;;) {
-				let t = this.uploads.value.find((e) => !e.error);
-				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= rh && !!n?.status;
-				n && _o(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
-					...e,
-					sent: 0
-				})), await go(Math.max(n.retry_ms ?? 0, ho(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
-					...e,
-					error: n
-				})) : this.cancel(t.id));
-			}
-			this.isBusy = !1;
-		}
-	}
-	post({ id: e, file: t, audience: n, response: r }) {
-		return new Promise((i) => {
-			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, H)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
-				...e,
-				sent: t
-			})), a.onloadend = () => {
-				this.current = null;
-				let { status: e, responseText: t } = a;
-				i(e >= 200 && e < 300 ? null : {
-					...sh(t),
-					status: e
-				});
-			}, this.current = {
-				id: e,
-				request: a
-			}, a.send(t);
-		});
-	}
-};
 function sh(e) {
-	try {
-		return JSON.parse(e);
-	} catch {
-		return {};
-	}
+	return pl().set("preferences", { language: e }), K.set("language", e), oh(e);
 }
-// src/conversation/model.ts
-var ch = 30, lh = 8e3, uh = class {
-	constructor(e) {
-		this.events = F([]), this.parties = F(new Map()), this.outbox = F([]), this.typists = F(new Map()), this.answers = F(new Map()), this.originals = F(new Map()), this.read = F(0), this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
-		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new oh(t, e.token, e.through) : null, this.thread = new gs({
-			name: `session.${t}`,
-			store: n,
-			transmit: r,
-			onEvent: (e) => this.apply(e),
-			onOutbox: () => this.scheduleFlush(),
-			onRewind: () => {
-				this.clear(), i();
-			},
-			onUnverified: i,
-			...a && { onOffline: a }
-		}), this.outbox.value = [...this.thread.outbox];
-	}
-	receive(e) {
-		return e.typing ? (this.setTyping(e.typing), !0) : _s(this.thread, e);
-	}
-	send(e, t = {}) {
-		return this.thread.post({
-			op: "send",
-			text: e,
-			...t
-		});
-	}
-	isMine(e) {
-		return e !== void 0 && this.mine.has(e);
-	}
-	hasSentSince(e) {
-		return (this.events.value.findLast((e) => e.type === "message" && this.isMine(e.by))?.seq ?? 0) > e;
-	}
-	party(e) {
-		return e === void 0 ? void 0 : this.partyMap.get(e);
-	}
-	setTyping({ party: e, on: t, preview: n = "" }) {
-		clearTimeout(this.typingTimers.get(e)), this.typingTimers.delete(e);
-		let r = new Map(this.typists.value);
-		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
-			party: e,
-			on: !1
-		}), lh))), (r.size || this.typists.value.size) && (this.typists.value = r);
-	}
-	markRead() {
-		let e = this.eventList.findLast((e) => hm(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
-		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
-			op: "notice",
-			kind: "read",
-			seq: e.seq
-		}));
-	}
-	withdraw(e) {
-		return this.thread.remove(e), e.frame.text ?? "";
-	}
-	resend(e) {
-		let { id: t, after: n, ...r } = e.frame;
-		this.thread.remove(e), this.thread.post(r);
-	}
-	dispose() {
-		clearTimeout(this.flushTimer);
-		for (let e of this.typingTimers.values()) clearTimeout(e);
-		this.thread.dispose();
-	}
-	redact({ of: e, ranges: t, field: n }) {
-		this.eventList = this.eventList.map((r) => {
-			if (r.seq !== e) return r;
-			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
-			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
-				...s,
-				[c]: s[c] && _m(s[c], t)
-			};
-		});
-	}
-	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), hm(e) !== null && e.by !== void 0 && this.setTyping({
-			party: e.by,
-			on: !1
-		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
-	}
-	addParty(e) {
-		this.partyMap = new Map(this.partyMap).set(e.party, e), this.options.isMe(e) && this.mine.add(e.party);
-	}
-	applyNotice(e) {
-		let t = this.party(e.by);
-		e.kind === "nick" && t && e.nick && (this.partyMap = new Map(this.partyMap).set(t.party, {
-			...t,
-			nick: e.nick
-		})), e.kind === "read" && e.read && (this.isMine(e.by) ? this.markedRead = Math.max(this.markedRead, e.read) : this.readUpTo = Math.max(this.readUpTo, e.read));
-	}
-	clear() {
-		this.eventList = [], this.partyMap = new Map(), this.mine.clear(), this.answerMap = new Map(), this.readUpTo = 0, this.markedRead = 0, this.flush();
-	}
-	scheduleFlush() {
-		if (this.flushTimer !== void 0) return;
-		let e = performance.now() - this.flushedAt;
-		e >= ch ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), ch - e);
-	}
-	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), dn(() => {
-			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, this.events.value.length === this.eventList.length && this.eventList.length || (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
-		});
-	}
-};
+fi.value = ah(), ml(al, "preferences", () => void oh(ah()));
+async function ch() {
+	if (ih()) return;
+	let e = q.peek()?.agent, t = await nu("GET /v1/agents/me/account", {}).catch(() => null);
+	t && q.peek()?.agent === e && (t.share_sign_in && function() {
+		let e = dl();
+		e && ol && (sl() || (document.cookie = `holdfast_open=${H()}${H()}; Path=/; SameSite=Lax`), ul(e) && G.remove("me"));
+	}(), await sh(t.language));
+}
+var lh = Promise.resolve();
+async function uh(e) {
+	let t = () => sh(e).then(() => J("PUT /v1/agents/me/language", { body: { language: e } }));
+	await (lh = lh.then(t, t)).catch((e) => {
+		if (!(e instanceof U) || e.code !== "level_too_low") throw e;
+	});
+}
+var dh = () => document.documentElement.lang.startsWith("de") ? "de" : "en";
 // src/staff/parts/Dialog.tsx
-function dh({ label: e, class: t, onClose: n, children: r }) {
+function fh({ label: e, class: t, onClose: n, children: r }) {
 	let i = ft(null), a = ft(!0);
 	return dt(() => {
 		let { current: e } = i;
@@ -2405,8 +2305,8 @@ function dh({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/staff/parts/FormDialog.tsx
-function fh({ title: e, action: t, disabled: n, error: r, isFinal: i, onSubmit: a, onClose: o, children: s }) {
-	return Z(dh, {
+function ph({ title: e, action: t, disabled: n, error: r, isFinal: i, onSubmit: a, onClose: o, children: s }) {
+	return Z(fh, {
 		label: e,
 		class: "form-dialog",
 		onClose: o,
@@ -2417,7 +2317,7 @@ function fh({ title: e, action: t, disabled: n, error: r, isFinal: i, onSubmit: 
 			children: [
 				Z("h2", { children: e }),
 				s,
-				Z(ph, { text: r }),
+				Z(mh, { text: r }),
 				Z("div", {
 					class: "row actions",
 					children: [!i && Z($, {
@@ -2434,12 +2334,12 @@ function fh({ title: e, action: t, disabled: n, error: r, isFinal: i, onSubmit: 
 		})
 	});
 }
-var ph = ({ text: e }) => e ? Z("p", {
+var mh = ({ text: e }) => e ? Z("p", {
 	class: "error-line",
 	role: "alert",
 	children: e
 }) : null;
-function mh({ onSelect: e, detail: t, status: n, children: r, ...i }) {
+function hh({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	return Z("label", {
 		class: "option",
 		children: [
@@ -2467,14 +2367,14 @@ function mh({ onSelect: e, detail: t, status: n, children: r, ...i }) {
 	});
 }
 // src/i18n/server/patterns.ts
-var hh = 600, gh = (e) => e.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-function _h(e) {
+var gh = 600, _h = (e) => e.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+function eg(e) {
 	let t = Object.entries(e).sort(([e], [t]) => t.length - e.length).map(([e, t]) => ({
-		pattern: RegExp(`^${e.split("{}").map(gh).join("(.*?)")}$`, "s"),
+		pattern: RegExp(`^${e.split("{}").map(_h).join("(.*?)")}$`, "s"),
 		text: t
 	}));
 	return function e(n) {
-		if (n.length > hh) return n;
+		if (n.length > gh) return n;
 		for (let { pattern: r, text: i } of t) {
 			let t = r.exec(n)?.slice(1);
 			if (t) return i.replace(/\{([*-]?)\}/g, (n, r) => {
@@ -2486,11 +2386,11 @@ function _h(e) {
 	};
 }
 // src/i18n/server/index.ts
-var eg = F((e) => e), tg = () => R.value.toLowerCase().startsWith("de");
+var tg = F((e) => e), ng = () => R.value.toLowerCase().startsWith("de");
 I(() => {
-	tg() && z(() => import("./server-de.js").then((e) => eg.value = _h(e.default), () => {}), [], import.meta.url);
+	ng() && z(() => import("./server-de.js").then((e) => tg.value = eg(e.default), () => {}), [], import.meta.url);
 });
-var ng = (e) => tg() ? eg.value(e) : e, rg = (e) => ng(e) === e ? "en" : R.value, ig = {
+var rg = (e) => ng() ? tg.value(e) : e, ig = (e) => rg(e) === e ? "en" : R.value, ag = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2506,6 +2406,7 @@ var ng = (e) => tg() ? eg.value(e) : e, rg = (e) => ng(e) === e ? "en" : R.value
 	not_allowed: "refused.notAllowed",
 	at_capacity: "refused.atCapacity",
 	already_assigned: "refused.alreadyAssigned",
+	already_answered: "refused.alreadyAnswered",
 	already_invited: "refused.alreadyInvited",
 	no_consult: "refused.noConsult",
 	not_async: "refused.notAsync",
@@ -2528,12 +2429,12 @@ var ng = (e) => tg() ? eg.value(e) : e, rg = (e) => ng(e) === e ? "en" : R.value
 	session_erased: "refused.erased",
 	level_too_low: "refused.levelTooLow"
 };
-function ag(e) {
-	let t = e.code && ig[e.code];
-	return t ? B(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && ng(e.detail ?? "") || ma(e);
+function og(e) {
+	let t = e.code && ag[e.code];
+	return t ? B(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && rg(e.detail ?? "") || ha(e);
 }
 // src/staff/requests.ts
-var og = (e, t = ag) => e instanceof G ? t(e.details) : String(e), sg = class {
+var sg = (e, t = og) => e instanceof U ? t(e.details) : String(e), cg = class {
 	constructor(e) {
 		this.data = F(null), this.problem = F(null), this.generation = 0, this.read = e;
 	}
@@ -2546,23 +2447,23 @@ var og = (e, t = ag) => e instanceof G ? t(e.details) : String(e), sg = class {
 			this.data.value = t, this.problem.value = null;
 			return;
 		} catch (n) {
-			if (!(n instanceof G)) throw n;
+			if (!(n instanceof U)) throw n;
 			if (!n.retryable) {
 				e === this.generation && (this.problem.value = n);
 				return;
 			}
-			await go(Math.max(n.retryAfterMs, ho(t)));
+			await ho(Math.max(n.retryAfterMs, mo(t)));
 		}
 	}
 	cancel() {
 		this.generation += 1;
 	}
 };
-function cg(e, t, n = null) {
-	let r = pt(() => new sg(e), [t]);
+function lg(e, t, n = null) {
+	let r = pt(() => new cg(e), [t]);
 	return ut(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-function lg(e = ag) {
+function ug(e = og) {
 	let t = L(!1), n = L("");
 	return {
 		busy: t,
@@ -2573,7 +2474,7 @@ function lg(e = ag) {
 			try {
 				return await r(), !0;
 			} catch (t) {
-				return n.value = og(t, e), !1;
+				return n.value = sg(t, e), !1;
 			} finally {
 				t.value = !1;
 			}
@@ -2581,7 +2482,7 @@ function lg(e = ag) {
 	};
 }
 // src/staff/parts/deferred.tsx
-function ug(e) {
+function dg(e) {
 	let t = F(null), n = !1, r = () => {
 		n || (n = !0, e().then((e) => t.value = e, () => t.value = "failed"));
 	};
@@ -2595,60 +2496,641 @@ function ug(e) {
 		}) : n && Z(n, { ...e });
 	};
 }
-// src/staff/parts/Menu.tsx
-var dg = 4, fg = 8;
-function pg({ label: e, icon: t, worded: n, form: r, id: i, class: a, onToggle: o, children: s }) {
-	let c = gt(), l = i ?? `menu-${c}`, u = ft(null), d = (e) => {
-		let t = u.current?.getBoundingClientRect();
-		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + dg;
-		e.style.left = `${Math.max(fg, Math.min(i, innerWidth - n - fg))}px`, e.style.top = `${a + r > innerHeight - fg ? Math.max(fg, t.top - dg - r) : a}px`;
+// src/staff/account/deferred.ts
+var fg = dg(async () => (await z(async () => {
+	let { Step: e } = await import("./account-forms.js");
+	return { Step: e };
+}, __vite__mapDeps([0,1]), import.meta.url)).Step), pg = dg(async () => (await z(async () => {
+	let { PasswordDialog: e } = await import("./account-forms.js");
+	return { PasswordDialog: e };
+}, __vite__mapDeps([0,1]), import.meta.url)).PasswordDialog), mg = dg(async () => (await z(async () => {
+	let { SecondFactorDialog: e } = await import("./account-forms.js");
+	return { SecondFactorDialog: e };
+}, __vite__mapDeps([0,1]), import.meta.url)).SecondFactorDialog);
+// src/staff/account/Menu.tsx
+function hg() {
+	let e = q.value?.nick ?? q.value?.agent ?? "", t = L(!1), n = L(null), r = () => n.value = null;
+	return ut(() => void ch(), []), Z("div", {
+		class: "self",
+		children: [
+			Z("button", {
+				type: "button",
+				popovertarget: "self",
+				"aria-label": B("self.menu", { name: e }),
+				title: e,
+				children: Z(rh, {
+					name: e,
+					highlighted: !0
+				})
+			}),
+			Z("div", {
+				id: "self",
+				popover: "auto",
+				class: "menu",
+				onBeforeToggle: ({ newState: e }) => t.value = e === "open",
+				children: [
+					Z("p", { children: Z("b", {
+						dir: "auto",
+						children: e
+					}) }),
+					t.value && Z(gg, {}),
+					Z($, {
+						small: !0,
+						popovertarget: "self",
+						onClick: () => n.value = "password",
+						children: B("password.change")
+					}),
+					Z($, {
+						small: !0,
+						popovertarget: "self",
+						onClick: () => n.value = "secondFactor",
+						children: B("self.secondFactor")
+					}),
+					Z($, {
+						small: !0,
+						onClick: () => void hu(),
+						children: B("self.signOut")
+					})
+				]
+			}),
+			n.value === "password" && Z(pg, { onClose: r }),
+			n.value === "secondFactor" && Z(mg, { onClose: r })
+		]
+	});
+}
+function gg() {
+	let e = L(""), t = (t) => {
+		e.value = "", uh(t || null).catch((t) => e.value = sg(t));
+	}, n = (e) => new Intl.DisplayNames(e, { type: "language" }).of(e) ?? e;
+	return Z(S, { children: [Z(nh, {
+		label: B("self.language"),
+		emptyLabel: B("self.browserLanguage"),
+		choices: fo.map((e) => ({
+			value: e,
+			label: n(e)
+		})),
+		value: fi.value ?? "",
+		onChange: ({ currentTarget: { value: e } }) => t(e)
+	}), Z(mh, { text: e.value })] });
+}
+// src/staff/time.ts
+var _g = 5e3, e_ = F(mc.now()), t_ = F(!0), n_ = F(mc.now());
+function r_(e) {
+	let t = Date.now(), n = () => {
+		let n = e();
+		t_.value = Date.now() - (n || t) < _g, n && (n_.value = n + mc.skew), t_.value && (e_.value = mc.now());
 	};
+	n();
+	let r = setInterval(n, 1e3);
+	return () => clearInterval(r);
+}
+var i_ = (e) => Math.max(0, Math.floor((e_.value - Date.parse(e)) / 1e3)), a_ = [
+	["days", 86400],
+	["hours", 3600],
+	["minutes", 60]
+];
+function o_(e) {
+	let [t, n] = a_.find(([, t]) => e >= t) ?? ["seconds", 1];
+	return B(`wait.${t}`, { count: Math.max(0, Math.floor(e / n)) });
+}
+function s_(e) {
+	let t = Math.round(e) >= 3600, [n, r] = t ? ["hours", "minutes"] : ["minutes", "seconds"], i = Math.max(0, Math.round(t ? e / 60 : e)), [a, o] = [B(`wait.${n}`, { count: Math.floor(i / 60) }), B(`wait.${r}`, { count: i % 60 })];
+	return i < 60 ? o : i % 60 ? `${a} ${o}` : a;
+}
+// src/staff/Frame.tsx
+var c_ = (e) => e === "inbox" || e === "contacts", l_ = () => gl.value || !!q.value?.roles?.includes("agent"), u_ = [
+	{
+		page: "inbox",
+		icon: hm,
+		word: "page.inbox"
+	},
+	{
+		page: "contacts",
+		icon: _m,
+		word: "page.contacts",
+		isShown: l_
+	},
+	{
+		page: "watch",
+		icon: af,
+		word: "page.watch",
+		isShown: () => gl.value
+	},
+	{
+		page: "reports",
+		icon: sf,
+		word: "page.reports"
+	},
+	{
+		page: "responses",
+		icon: fp,
+		word: "page.responses",
+		isShown: () => gl.value || _l.value
+	},
+	{
+		page: "admin",
+		icon: cf,
+		word: "page.admin",
+		isShown: () => _l.value
+	}
+], d_ = (e) => new URL(e || ".", fc).href, f_ = (e) => `${d_("")}?${new URLSearchParams(e)}`, p_ = "holdfast-desk", m_ = "holdfast-beside";
+function h_() {
+	try {
+		return window.opener?.name === p_;
+	} catch {
+		return !1;
+	}
+}
+function g_(e, t, n = !0) {
+	return c_(t) ? c_(e) ? {
+		href: `#${t}`,
+		target: void 0
+	} : {
+		href: `${d_("")}#${t}`,
+		target: n || h_() ? p_ : void 0,
+		onClick: ({ currentTarget: e }) => {
+			h_() && (e.search = window.opener.location.search);
+		}
+	} : {
+		href: d_(t),
+		target: c_(e) && n ? m_ : void 0
+	};
+}
+function __({ page: e, socket: t, status: n, onKeys: r, isServing: i = !1, class: a, children: o }) {
+	return ut(() => r_(() => t.lastReceivedAt), [t]), ut(() => {
+		c_(e) && (window.name = p_);
+	}, [e]), Z("div", {
+		class: `staff ${a ?? ""}`,
+		children: [
+			Z("nav", {
+				class: "rail",
+				"aria-label": B("page.all"),
+				children: [
+					Z(nf, { class: "mark" }),
+					u_.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...g_(e, t, i),
+						"aria-current": t === e ? "page" : void 0,
+						children: [Z(n, { size: "large" }), Z("span", { children: B(r) })]
+					}, t)),
+					Z(hg, {})
+				]
+			}),
+			o,
+			Z("footer", {
+				class: `status ${t_.value ? "" : "lost"}`,
+				children: [
+					n,
+					Z("span", { class: "grow" }),
+					r && Z("button", {
+						type: "button",
+						class: "keys",
+						onClick: r,
+						children: [
+							B("status.keys"),
+							" ",
+							Z("kbd", { children: "?" })
+						]
+					}),
+					Z(e1, { state: t.state.value })
+				]
+			})
+		]
+	});
+}
+function e1({ state: e }) {
+	let t = ro(n_.value);
 	return Z(S, { children: [Z("span", {
-		ref: u,
-		class: "opener",
-		children: Z($, {
-			small: !0,
-			bare: !!n,
-			popovertarget: l,
-			...n ? {} : { iconLabel: e },
-			title: e,
-			class: a,
-			children: [Z(t, { ...n ? {} : { size: "small" } }), n && Z("span", {
-				class: "word",
-				children: e
-			})]
-		})
-	}), Z("div", {
-		id: l,
-		popover: "auto",
-		role: "group",
-		"aria-label": e,
-		class: "menu",
-		onToggle: (e) => {
-			let t = e.currentTarget;
-			o?.(t.matches(":popover-open")), t.matches(":popover-open") && (d(t), mg(t));
-		},
-		onClick: (e) => {
-			!r && e.target.closest("button") && e.currentTarget.hidePopover();
-		},
-		onKeyDown: (e) => {
-			if (r || !["ArrowDown", "ArrowUp"].includes(e.key)) return;
-			let t = [...e.currentTarget.querySelectorAll("button")];
-			t[(t.indexOf(document.activeElement) + (e.key === "ArrowDown" ? 1 : -1) + t.length) % t.length]?.focus(), e.preventDefault();
-		},
-		children: s
+		id: "line",
+		"data-state": e,
+		class: "row as-of",
+		children: [Z("span", { class: `dot ${t_.value ? "on" : ""}` }), B(t_.value ? "status.current" : "status.lost", { time: t })]
+	}), Z("span", {
+		class: "unseen",
+		role: "status",
+		children: t_.value ? "" : B("status.away")
 	})] });
 }
-function mg(e) {
-	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
+// src/staff/sso/popup.ts
+var t1 = "popup-", n1 = 500, r1 = () => window.parent !== window, i1 = () => window.open("", "_blank", "popup,width=520,height=680");
+function a1(e) {
+	return new Promise((t) => {
+		let n = (n) => {
+			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
+		}, r = ({ source: t, origin: r, data: i }) => {
+			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
+		}, i = setInterval(() => e.closed && n(null), n1);
+		addEventListener("message", r);
+	});
 }
-var hg = (e) => {
-	let t = document.getElementById(e);
-	t?.togglePopover() && mg(t);
-}, gg = 9e5;
-function _g(e, { field: t, ranges: n }) {
-	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? _m(i, n) : i]));
+// src/staff/sso/flow.ts
+var o1 = 45e3, s1 = 1e3, c1 = () => J("GET /v1/sign-in", { timeoutMs: o1 });
+async function l1(e) {
+	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
+	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+}
+async function u1(e) {
+	if (!isSecureContext) return { reason: "insecure" };
+	if (r1()) return d1(e);
+	let t = await f1(e, H());
+	return "reason" in t ? t : (G.set("sso", t.pending), location.assign(t.url), null);
+}
+async function d1(e) {
+	let t = i1();
+	if (!t) return { reason: "blocked" };
+	let n = await f1(e, t1 + H());
+	if ("reason" in n) return t.close(), n;
+	t.location.href = n.url.href;
+	let r = await a1(t);
+	return r ? m1(r, n.pending, uu) : { reason: "denied" };
+}
+async function f1(e, t) {
+	let n = await c1().catch(() => null);
+	if (!n) return { reason: "silent" };
+	let r = n.providers.find((t) => t.provider === e);
+	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
+	let [i, a] = [H(), H() + H()], o = {
+		provider: e,
+		issuer: r.issuer,
+		state: t,
+		nonce: i,
+		verifier: a,
+		page: location.href
+	}, s = new URL(r.authorize), c = {
+		response_type: "code",
+		client_id: r.client,
+		redirect_uri: fc.href,
+		scope: r.scope,
+		state: t,
+		nonce: i,
+		code_challenge: await l1(a),
+		code_challenge_method: "S256",
+		...K.get("signedOut") ? { max_age: "0" } : {}
+	};
+	for (let [e, t] of Object.entries(c)) s.searchParams.set(e, t);
+	return {
+		url: s,
+		pending: o
+	};
+}
+async function p1() {
+	let e = new URLSearchParams(location.search);
+	if (function(e) {
+		let t = window.opener;
+		return !t || !e.get("state")?.startsWith("popup-") ? !1 : (t.postMessage({ sso: e.toString() }, location.origin), !0);
+	}(e)) return;
+	let t = G.get("sso");
+	G.remove("sso"), history.replaceState(null, "", t?.page ?? fc.href);
+	let n = await m1(e, t, lu);
+	n && G.set("ssoFailure", n), location.reload();
+}
+async function m1(e, t, n) {
+	if (!t || t.state !== e.get("state")) return { reason: "stale" };
+	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
+	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
+	if (!c) return {
+		reason: "denied",
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, s1)
+	};
+	try {
+		return n(await J("POST /v1/sign-in", {
+			body: {
+				provider: r,
+				code: c,
+				verifier: a,
+				nonce: o,
+				redirect: fc.href,
+				device: ru()
+			},
+			timeoutMs: o1
+		})), K.remove("signedOut"), null;
+	} catch (e) {
+		return !(e instanceof U) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
+			reason: e.code === "no_group" ? "noGroup" : "rejected",
+			detail: po(e.message)
+		};
+	}
+}
+// src/staff/sso/i18n.ts
+var h1 = {
+	continue: "Continue with {title}",
+	admins: "Administrator sign-in",
+	or: "or use a password",
+	finishing: "Signing you in…",
+	insecure: "Single sign-on requires HTTPS. Open this page at its https:// address.",
+	unavailable: "The identity provider is unavailable. Try again in a moment.",
+	stale: "This sign-in has expired or was started in another tab. Please try again.",
+	blocked: "The browser blocked the sign-in window. Allow pop-ups for this site and try again.",
+	denied: "The identity provider did not sign you in.",
+	noGroup: "Your account has no access to Holdfast.",
+	rejected: "Sign-in failed.",
+	silent: "The server is not responding. Try again in a moment.",
+	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
+}, g1 = {
+	continue: "Weiter mit {title}",
+	admins: "Anmeldung für Administratoren",
+	or: "oder mit Passwort",
+	finishing: "Sie werden angemeldet…",
+	insecure: "Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.",
+	unavailable: "Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.",
+	stale: "Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.",
+	blocked: "Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.",
+	denied: "Der Identitätsanbieter hat Sie nicht angemeldet.",
+	noGroup: "Ihr Konto hat keinen Zugriff auf Holdfast.",
+	rejected: "Die Anmeldung ist fehlgeschlagen.",
+	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
+	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
+}, _1 = _i(h1, { de: async () => ({ default: g1 }) }), e0 = (e) => e && {
+	text: _1(e.reason),
+	detail: e.detail
+};
+function t0() {
+	let e = rl.value;
+	return Z("main", {
+		class: "sign-in",
+		children: Z("div", {
+			class: "methods",
+			children: [
+				Z(nf, { class: "mark" }),
+				!e && Z("h1", { children: B("signIn.title") }),
+				e ? Z(fg, { step: e }) : Z(n0, {})
+			]
+		})
+	});
+}
+function n0() {
+	let { value: e } = L(il());
+	return ut(() => {
+		e && p1();
+	}, [e]), e ? Z("p", {
+		role: "status",
+		children: _1("finishing")
+	}) : Z(r0, {});
+}
+function r0() {
+	let e = L(K.get("methods")), t = L(null);
+	ut(() => {
+		t.value = e0(function() {
+			let e = G.get("ssoFailure");
+			return G.remove("ssoFailure"), e;
+		}()), ss(c1).then((t) => {
+			K.set("methods", t), e.value = t;
+		}, () => e.value = null);
+	}, [e, t]);
+	let n = e.value?.providers ?? [], r = eu.value, i = r && (r === "sign_out_unconfirmed" ? _1("unconfirmed") : og({ code: r })), a = Z(i0, {
+		onForgot: async () => {
+			rl.value = {
+				kind: "forgot",
+				byEmail: !!(await c1().catch(() => e.peek()))?.password_reset
+			};
+		},
+		isMain: n.length === 0,
+		onTrouble: (e) => t.value = { text: e }
+	}), o = e.value?.passwords === "admins";
+	return Z(S, { children: [
+		Z("p", {
+			class: "trouble",
+			role: "alert",
+			children: [t.value?.text ?? i, t.value?.detail && Z("small", {
+				dir: "auto",
+				children: t.value.detail
+			})]
+		}),
+		n.map(({ provider: e, title: n }, r) => Z($, {
+			primary: r === 0,
+			onClick: async () => t.value = e0(await u1(e)),
+			children: _1("continue", { title: n })
+		}, e)),
+		n.length > 0 && !o && Z("p", {
+			class: "or soft",
+			children: _1("or")
+		}),
+		o ? Z("details", { children: [Z("summary", {
+			class: "soft",
+			children: _1("admins")
+		}), a] }) : a
+	] });
+}
+function i0({ isMain: e, onForgot: t, onTrouble: n }) {
+	let r = L(!1), i = async (e) => {
+		let t = new FormData(e), i = (e) => String(t.get(e) ?? "");
+		r.value = !0;
+		try {
+			await iu(i("agent").trim(), i("password"));
+		} catch (e) {
+			n(!(e instanceof U) || e.status === 0 ? B("signIn.silent") : og(e.details)), r.value = !1;
+		}
+	};
+	return Z("form", {
+		id: "sign-in",
+		onSubmit: (e) => {
+			e.preventDefault(), i(e.currentTarget);
+		},
+		children: [
+			Z(nh, {
+				label: B("signIn.name"),
+				id: "agent",
+				name: "agent",
+				autocomplete: "username",
+				autocapitalize: "none",
+				spellcheck: !1,
+				required: !0,
+				autofocus: e
+			}),
+			Z(nh, {
+				label: B("signIn.password"),
+				id: "password",
+				name: "password",
+				type: "password",
+				autocomplete: "current-password",
+				required: !0
+			}),
+			Z($, {
+				type: "submit",
+				primary: e,
+				disabled: r.value,
+				children: B("signIn.go")
+			}),
+			Z($, {
+				bare: !0,
+				onClick: t,
+				children: B("signIn.forgot")
+			})
+		]
+	});
+}
+// src/conversation/events.ts
+function a0(e) {
+	return e.type === "message" ? c0(e) : e.type === "notice" && e.kind === "file" ? e.name : null;
+}
+var o0 = {
+	url: !0,
+	custom: !0,
+	file: !0,
+	nick: !1,
+	read: !1
+}, s0 = ({ kind: e }) => o0[e] ?? !0;
+function c0({ text: e, new_text: t }) {
+	return t ? [...e].slice(t.start, t.end).join("") : e;
+}
+// src/conversation/files/files.ts
+var l0 = 4, u0 = 24e4, d0 = hc, f0 = class {
+	constructor(e, t, n = "") {
+		this.uploads = F([]), this.limits = F(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
+	}
+	async loadLimits() {
+		if (this.limits.value) return;
+		let e = {
+			token: this.token(),
+			path: { session: this.session }
+		};
+		this.limits.value = await d0("GET /v1/sessions/{session}/files", e).catch(() => null);
+	}
+	add(e, t = "all") {
+		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
+			id: H(),
+			file: e,
+			audience: t,
+			sent: 0,
+			...e.size > n ? { error: {
+				code: "file_too_large",
+				status: 413,
+				limit: n
+			} } : {}
+		}));
+		this.uploads.value = [...this.uploads.value, ...r], this.run();
+	}
+	addFromResponse(e, t) {
+		this.uploads.value = [...this.uploads.value, {
+			id: H(),
+			file: new File([], t),
+			audience: "all",
+			response: e,
+			sent: 0
+		}], this.run();
+	}
+	cancel(e) {
+		this.current?.id === e && this.current.request.abort(), this.uploads.value = this.uploads.value.filter((t) => t.id !== e);
+	}
+	retry(e) {
+		this.update(e, ({ error: e, ...t }) => ({
+			...t,
+			id: H(),
+			sent: 0
+		})), this.run();
+	}
+	link(e, t = !1) {
+		let n = this.links.get(e);
+		if (n && !t && Date.now() < n.until) return n.link;
+		let r = d0("GET /v1/sessions/{session}/files/{seq}", {
+			token: this.token(),
+			path: {
+				session: this.session,
+				seq: e
+			},
+			query: { through: this.through }
+		}).then((e) => ({
+			...e,
+			url: new URL(e.url.slice(1), fc).href
+		}));
+		return r.catch(() => this.links.delete(e)), this.links.set(e, {
+			link: r,
+			until: Date.now() + u0
+		}), r;
+	}
+	remove(e) {
+		return d0("DELETE /v1/sessions/{session}/files/{seq}", {
+			token: this.token(),
+			path: {
+				session: this.session,
+				seq: e
+			}
+		});
+	}
+	update(e, t) {
+		this.uploads.value = this.uploads.value.map((n) => n.id === e ? t(n) : n);
+	}
+	async run() {
+		if (!this.isBusy) {
+			this.isBusy = !0;
+			for (let e = 0;;) {
+				let t = this.uploads.value.find((e) => !e.error);
+				if (!t) break;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= l0 && !!n?.status;
+				n && rs(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+					...e,
+					sent: 0
+				})), await ho(Math.max(n.retry_ms ?? 0, mo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+					...e,
+					error: n
+				})) : this.cancel(t.id));
+			}
+			this.isBusy = !1;
+		}
+	}
+	post({ id: e, file: t, audience: n, response: r }) {
+		return new Promise((i) => {
+			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, fc)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+				...e,
+				sent: t
+			})), a.onloadend = () => {
+				this.current = null;
+				let { status: e, responseText: t } = a;
+				i(e >= 200 && e < 300 ? null : {
+					...p0(t),
+					status: e
+				});
+			}, this.current = {
+				id: e,
+				request: a
+			}, a.send(t);
+		});
+	}
+};
+function p0(e) {
+	try {
+		return JSON.parse(e);
+	} catch {
+		return {};
+	}
+}
+// src/conversation/model.ts
+var m0 = class extends lc {
+	constructor(e) {
+		super({
+			...e,
+			onChange: () => this.publish()
+		}), this.events = F([]), this.parties = F(new Map()), this.outbox = F([]), this.typists = F(new Map()), this.answers = F(new Map()), this.originals = F(new Map()), this.read = F(0), this.files = e.token ? new f0(this.session, e.token, e.through) : null, this.outbox.value = [...this.thread.outbox];
+	}
+	receive(e) {
+		return e.typing ? (this.setTyping(e.typing), !0) : oc(this.thread, e);
+	}
+	send(e, t = {}) {
+		return this.thread.post({
+			op: "send",
+			text: e,
+			...t
+		});
+	}
+	withdraw(e) {
+		return this.thread.remove(e), e.frame.text ?? "";
+	}
+	resend(e) {
+		let { id: t, after: n, ...r } = e.frame;
+		this.thread.remove(e), this.thread.post(r);
+	}
+	publish() {
+		dn(() => {
+			this.parties.value = this.partyMap, this.typists.value = this.typingMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, this.events.value.length === this.eventList.length && this.eventList.length || (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
+		});
+	}
+}, h0 = 9e5;
+function g0(e, { field: t, ranges: n }) {
+	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? ts(i, n) : i]));
+	if (t === "cc" && "cc" in e) return {
+		...e,
+		cc: ts(e.cc?.join(", ") ?? "", n).split(", ")
+	};
 	if (e.type === "message" && t !== "text") {
 		let { template: t, attributes: n, ...r } = e;
 		return r;
@@ -2657,7 +3139,7 @@ function _g(e, { field: t, ranges: n }) {
 		...e,
 		party: {
 			...e.party,
-			nick: _m(e.party.nick, n)
+			nick: ts(e.party.nick, n)
 		}
 	} : e.type === "data" ? {
 		...e,
@@ -2668,12 +3150,15 @@ function _g(e, { field: t, ranges: n }) {
 		data: r("data", e.data)
 	} : e;
 }
-var e_ = class extends uh {
+var _0 = class extends m0 {
 	constructor(...e) {
-		super(...e), this.originalTimers = new Map();
+		super(...e), this.originalTimers = new Map(), this.composing = F({});
 	}
 	receive(e) {
-		return e.original ? (this.showOriginal(e.original), e.typing && this.setTyping(e.typing), !0) : super.receive(e);
+		return e.typing?.agent && !e.typing.party ? (this.composing.value = {
+			...this.composing.value,
+			[e.typing.agent]: e.typing.on ? mc.now() : 0
+		}, !0) : e.original ? (this.showOriginal(e.original), e.typing && this.setTyping(e.typing), !0) : super.receive(e);
 	}
 	showRedaction(e) {
 		let t = {
@@ -2698,507 +3183,19 @@ var e_ = class extends uh {
 		super.dispose();
 	}
 	redact(e) {
-		super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? _g(t, e) : t);
+		e.field !== "cc" && super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? g0(t, e) : t);
 		for (let t of e.field === "nick" ? this.eventList : []) t.type === "joined" && this.addParty(t.party), t.type === "notice" && this.applyNotice(t);
 		this.hideOriginal(e.of);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), gg);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), h0);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
 	}
 	hideOriginal(e) {
 		let t = new Map(this.originals.value);
 		t.delete(e) && (this.originals.value = t);
 	}
-}, t_ = (e) => e && e !== "Customer" ? e : "", n_ = (e, t) => t_(e) || B("customer.visitor", { code: t.slice(-4).toUpperCase() }), r_ = "system.deferred", i_ = [
-	"closed",
-	"unstaffed",
-	"full",
-	"slow"
-], a_ = (e) => i_.find((t) => t === e[r_]), o_ = (e) => a_(e) !== void 0;
-function s_(e) {
-	let t = a_(e);
-	return t ? B(`deferred.${t}`) : null;
-}
-// src/i18n/fold.ts
-var c_ = {
-	ı: "i",
-	ß: "ss",
-	ø: "o",
-	ł: "l",
-	đ: "d",
-	æ: "ae",
-	œ: "oe",
-	ς: "σ"
-}, l_ = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => c_[e] ?? e).trim(), u_ = () => tl().get("preferences"), d_ = () => (u_() ?? { language: uc.get("language") }).language;
-async function f_(e) {
-	e !== di.peek() && (di.value = e, await ta(navigator.languages, fo));
-}
-function p_(e) {
-	return tl().set("preferences", { language: e }), uc.set("language", e), f_(e);
-}
-di.value = d_(), nl(dc, "preferences", () => void f_(d_()));
-async function m_() {
-	if (u_()) return;
-	let e = q.peek()?.agent, t = await cl("GET /v1/agents/me/account", {}).catch(() => null);
-	t && q.peek()?.agent === e && (t.share_sign_in && function() {
-		let e = _c();
-		e && fc && (pc() || (document.cookie = `holdfast_open=${U()}${U()}; Path=/; SameSite=Lax`), gc(e) && K.remove("me"));
-	}(), await p_(t.language));
-}
-var h_ = Promise.resolve();
-async function g_(e) {
-	let t = () => p_(e).then(() => J("PUT /v1/agents/me/language", { body: { language: e } }));
-	await (h_ = h_.then(t, t)).catch((e) => {
-		if (!(e instanceof G) || e.code !== "level_too_low") throw e;
-	});
-}
-var __ = () => document.documentElement.lang.startsWith("de") ? "de" : "en", e1 = ug(async () => (await z(async () => {
-	let { Step: e } = await import("./account-forms.js");
-	return { Step: e };
-}, __vite__mapDeps([0,1]), import.meta.url)).Step), t1 = ug(async () => (await z(async () => {
-	let { PasswordDialog: e } = await import("./account-forms.js");
-	return { PasswordDialog: e };
-}, __vite__mapDeps([0,1]), import.meta.url)).PasswordDialog), n1 = ug(async () => (await z(async () => {
-	let { SecondFactorDialog: e } = await import("./account-forms.js");
-	return { SecondFactorDialog: e };
-}, __vite__mapDeps([0,1]), import.meta.url)).SecondFactorDialog);
-// src/staff/account/Menu.tsx
-function r1() {
-	let e = q.value?.nick ?? q.value?.agent ?? "", t = L(!1), n = L(null), r = () => n.value = null;
-	return ut(() => void m_(), []), Z("div", {
-		class: "self",
-		children: [
-			Z("button", {
-				type: "button",
-				popovertarget: "self",
-				"aria-label": B("self.menu", { name: e }),
-				title: e,
-				children: Z(cm, {
-					name: e,
-					highlighted: !0
-				})
-			}),
-			Z("div", {
-				id: "self",
-				popover: "auto",
-				class: "menu",
-				onBeforeToggle: ({ newState: e }) => t.value = e === "open",
-				children: [
-					Z("p", { children: Z("b", {
-						dir: "auto",
-						children: e
-					}) }),
-					t.value && Z(i1, {}),
-					Z($, {
-						small: !0,
-						popovertarget: "self",
-						onClick: () => n.value = "password",
-						children: B("password.change")
-					}),
-					Z($, {
-						small: !0,
-						popovertarget: "self",
-						onClick: () => n.value = "secondFactor",
-						children: B("self.secondFactor")
-					}),
-					Z($, {
-						small: !0,
-						onClick: () => void ru(),
-						children: B("self.signOut")
-					})
-				]
-			}),
-			n.value === "password" && Z(t1, { onClose: r }),
-			n.value === "secondFactor" && Z(n1, { onClose: r })
-		]
-	});
-}
-function i1() {
-	let e = L(""), t = (t) => {
-		e.value = "", g_(t || null).catch((t) => e.value = og(t));
-	}, n = (e) => new Intl.DisplayNames(e, { type: "language" }).of(e) ?? e;
-	return Z(S, { children: [Z(sm, {
-		label: B("self.language"),
-		emptyLabel: B("self.browserLanguage"),
-		choices: fo.map((e) => ({
-			value: e,
-			label: n(e)
-		})),
-		value: di.value ?? "",
-		onChange: ({ currentTarget: { value: e } }) => t(e)
-	}), Z(ph, { text: e.value })] });
-}
-// src/staff/Frame.tsx
-var a1 = (e) => e === "" || e === "inbox" || e === "contacts", o1 = () => il.value || !!q.value?.roles?.includes("agent"), s1 = [
-	{
-		page: "",
-		icon: cd,
-		word: "page.desk"
-	},
-	{
-		page: "inbox",
-		icon: nm,
-		word: "page.inbox",
-		isShown: o1
-	},
-	{
-		page: "contacts",
-		icon: im,
-		word: "page.contacts",
-		isShown: o1
-	},
-	{
-		page: "watch",
-		icon: ld,
-		word: "page.watch",
-		isShown: () => il.value
-	},
-	{
-		page: "history",
-		icon: ud,
-		word: "page.history"
-	},
-	{
-		page: "reports",
-		icon: dd,
-		word: "page.reports"
-	},
-	{
-		page: "responses",
-		icon: _f,
-		word: "page.responses",
-		isShown: () => il.value || al.value
-	},
-	{
-		page: "admin",
-		icon: fd,
-		word: "page.admin",
-		isShown: () => al.value
-	}
-], c1 = (e) => new URL(e || ".", H).href, l1 = "holdfast-desk", u1 = "holdfast-beside";
-function d1(e, t, n = !0) {
-	return a1(t) ? a1(e) ? {
-		href: `#${t}`,
-		target: void 0
-	} : {
-		href: `${c1("")}#${t}`,
-		target: n || function() {
-			try {
-				return window.opener?.name === l1;
-			} catch {
-				return !1;
-			}
-		}() ? l1 : void 0
-	} : {
-		href: c1(t),
-		target: a1(e) && n ? u1 : void 0
-	};
-}
-function f1({ page: e, socket: t, status: n, onKeys: r, isServing: i = !1, class: a, children: o }) {
-	return ut(() => pm(() => t.lastReceivedAt), [t]), ut(() => {
-		a1(e) && (window.name = l1);
-	}, [e]), Z("div", {
-		class: `staff ${a ?? ""}`,
-		children: [
-			Z("nav", {
-				class: "rail",
-				"aria-label": B("page.all"),
-				children: [
-					Z(sd, { class: "mark" }),
-					s1.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...d1(e, t, i),
-						"aria-current": t === e ? "page" : void 0,
-						children: [Z(n, { size: "large" }), Z("span", { children: B(r) })]
-					}, t)),
-					Z(r1, {})
-				]
-			}),
-			o,
-			Z("footer", {
-				class: `status ${dm.value ? "" : "lost"}`,
-				children: [
-					n,
-					Z("span", { class: "grow" }),
-					r && Z("button", {
-						type: "button",
-						class: "keys",
-						onClick: r,
-						children: [
-							B("status.keys"),
-							" ",
-							Z("kbd", { children: "?" })
-						]
-					}),
-					Z(p1, { state: t.state.value })
-				]
-			})
-		]
-	});
-}
-function p1({ state: e }) {
-	let t = no(fm.value);
-	return Z(S, { children: [Z("span", {
-		id: "line",
-		"data-state": e,
-		class: "row as-of",
-		children: [Z("span", { class: `dot ${dm.value ? "on" : ""}` }), B(dm.value ? "status.current" : "status.lost", { time: t })]
-	}), Z("span", {
-		class: "unseen",
-		role: "status",
-		children: dm.value ? "" : B("status.away")
-	})] });
-}
-// src/staff/sso/popup.ts
-var m1 = "popup-", h1 = 500, g1 = () => window.parent !== window, _1 = () => window.open("", "_blank", "popup,width=520,height=680");
-function e0(e) {
-	return new Promise((t) => {
-		let n = (n) => {
-			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
-		}, r = ({ source: t, origin: r, data: i }) => {
-			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), h1);
-		addEventListener("message", r);
-	});
-}
-// src/staff/sso/flow.ts
-var t0 = 45e3, n0 = 1e3, r0 = () => J("GET /v1/sign-in", { timeoutMs: t0 });
-async function i0(e) {
-	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
-	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-}
-async function a0(e) {
-	if (!isSecureContext) return { reason: "insecure" };
-	if (g1()) return o0(e);
-	let t = await s0(e, U());
-	return "reason" in t ? t : (K.set("sso", t.pending), location.assign(t.url), null);
-}
-async function o0(e) {
-	let t = _1();
-	if (!t) return { reason: "blocked" };
-	let n = await s0(e, m1 + U());
-	if ("reason" in n) return t.close(), n;
-	t.location.href = n.url.href;
-	let r = await e0(t);
-	return r ? l0(r, n.pending, gl) : { reason: "denied" };
-}
-async function s0(e, t) {
-	let n = await r0().catch(() => null);
-	if (!n) return { reason: "silent" };
-	let r = n.providers.find((t) => t.provider === e);
-	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
-	let [i, a] = [U(), U() + U()], o = {
-		provider: e,
-		issuer: r.issuer,
-		state: t,
-		nonce: i,
-		verifier: a,
-		page: location.href
-	}, s = new URL(r.authorize), c = {
-		response_type: "code",
-		client_id: r.client,
-		redirect_uri: H.href,
-		scope: r.scope,
-		state: t,
-		nonce: i,
-		code_challenge: await i0(a),
-		code_challenge_method: "S256",
-		...uc.get("signedOut") ? { max_age: "0" } : {}
-	};
-	for (let [e, t] of Object.entries(c)) s.searchParams.set(e, t);
-	return {
-		url: s,
-		pending: o
-	};
-}
-async function c0() {
-	let e = new URLSearchParams(location.search);
-	if (function(e) {
-		let t = window.opener;
-		return !t || !e.get("state")?.startsWith("popup-") ? !1 : (t.postMessage({ sso: e.toString() }, location.origin), !0);
-	}(e)) return;
-	let t = K.get("sso");
-	K.remove("sso"), history.replaceState(null, "", t?.page ?? H.href);
-	let n = await l0(e, t, hl);
-	n && K.set("ssoFailure", n), location.reload();
-}
-async function l0(e, t, n) {
-	if (!t || t.state !== e.get("state")) return { reason: "stale" };
-	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
-	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
-	if (!c) return {
-		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, n0)
-	};
-	try {
-		return n(await J("POST /v1/sign-in", {
-			body: {
-				provider: r,
-				code: c,
-				verifier: a,
-				nonce: o,
-				redirect: H.href,
-				device: ll()
-			},
-			timeoutMs: t0
-		})), uc.remove("signedOut"), null;
-	} catch (e) {
-		return !(e instanceof G) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
-			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: po(e.message)
-		};
-	}
-}
-// src/staff/sso/i18n.ts
-var u0 = {
-	continue: "Continue with {title}",
-	admins: "Administrator sign-in",
-	or: "or use a password",
-	finishing: "Signing you in…",
-	insecure: "Single sign-on requires HTTPS. Open this page at its https:// address.",
-	unavailable: "The identity provider is unavailable. Try again in a moment.",
-	stale: "This sign-in has expired or was started in another tab. Please try again.",
-	blocked: "The browser blocked the sign-in window. Allow pop-ups for this site and try again.",
-	denied: "The identity provider did not sign you in.",
-	noGroup: "Your account has no access to Holdfast.",
-	rejected: "Sign-in failed.",
-	silent: "The server is not responding. Try again in a moment.",
-	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, d0 = {
-	continue: "Weiter mit {title}",
-	admins: "Anmeldung für Administratoren",
-	or: "oder mit Passwort",
-	finishing: "Sie werden angemeldet…",
-	insecure: "Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.",
-	unavailable: "Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.",
-	stale: "Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.",
-	blocked: "Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.",
-	denied: "Der Identitätsanbieter hat Sie nicht angemeldet.",
-	noGroup: "Ihr Konto hat keinen Zugriff auf Holdfast.",
-	rejected: "Die Anmeldung ist fehlgeschlagen.",
-	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
-	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, f0 = gi(u0, { de: async () => ({ default: d0 }) }), p0 = (e) => e && {
-	text: f0(e.reason),
-	detail: e.detail
-};
-function m0() {
-	let e = cc.value;
-	return Z("main", {
-		class: "sign-in",
-		children: Z("div", {
-			class: "methods",
-			children: [
-				Z(sd, { class: "mark" }),
-				!e && Z("h1", { children: B("signIn.title") }),
-				e ? Z(e1, { step: e }) : Z(h0, {})
-			]
-		})
-	});
-}
-function h0() {
-	let { value: e } = L(lc());
-	return ut(() => {
-		e && c0();
-	}, [e]), e ? Z("p", {
-		role: "status",
-		children: f0("finishing")
-	}) : Z(g0, {});
-}
-function g0() {
-	let e = L(uc.get("methods")), t = L(null);
-	ut(() => {
-		t.value = p0(function() {
-			let e = K.get("ssoFailure");
-			return K.remove("ssoFailure"), e;
-		}()), ns(r0).then((t) => {
-			uc.set("methods", t), e.value = t;
-		}, () => e.value = null);
-	}, [e, t]);
-	let n = e.value?.providers ?? [], r = ol.value, i = r && (r === "sign_out_unconfirmed" ? f0("unconfirmed") : ag({ code: r })), a = Z(_0, {
-		onForgot: async () => {
-			cc.value = {
-				kind: "forgot",
-				byEmail: !!(await r0().catch(() => e.peek()))?.password_reset
-			};
-		},
-		isMain: n.length === 0,
-		onTrouble: (e) => t.value = { text: e }
-	}), o = e.value?.passwords === "admins";
-	return Z(S, { children: [
-		Z("p", {
-			class: "trouble",
-			role: "alert",
-			children: [t.value?.text ?? i, t.value?.detail && Z("small", {
-				dir: "auto",
-				children: t.value.detail
-			})]
-		}),
-		n.map(({ provider: e, title: n }, r) => Z($, {
-			primary: r === 0,
-			onClick: async () => t.value = p0(await a0(e)),
-			children: f0("continue", { title: n })
-		}, e)),
-		n.length > 0 && !o && Z("p", {
-			class: "or soft",
-			children: f0("or")
-		}),
-		o ? Z("details", { children: [Z("summary", {
-			class: "soft",
-			children: f0("admins")
-		}), a] }) : a
-	] });
-}
-function _0({ isMain: e, onForgot: t, onTrouble: n }) {
-	let r = L(!1), i = async (e) => {
-		let t = new FormData(e), i = (e) => String(t.get(e) ?? "");
-		r.value = !0;
-		try {
-			await ul(i("agent").trim(), i("password"));
-		} catch (e) {
-			n(!(e instanceof G) || e.status === 0 ? B("signIn.silent") : ag(e.details)), r.value = !1;
-		}
-	};
-	return Z("form", {
-		id: "sign-in",
-		onSubmit: (e) => {
-			e.preventDefault(), i(e.currentTarget);
-		},
-		children: [
-			Z(sm, {
-				label: B("signIn.name"),
-				id: "agent",
-				name: "agent",
-				autocomplete: "username",
-				autocapitalize: "none",
-				spellcheck: !1,
-				required: !0,
-				autofocus: e
-			}),
-			Z(sm, {
-				label: B("signIn.password"),
-				id: "password",
-				name: "password",
-				type: "password",
-				autocomplete: "current-password",
-				required: !0
-			}),
-			Z($, {
-				type: "submit",
-				primary: e,
-				disabled: r.value,
-				children: B("signIn.go")
-			}),
-			Z($, {
-				bare: !0,
-				onClick: t,
-				children: B("signIn.forgot")
-			})
-		]
-	});
-}
-// src/staff/socket.ts
-var ev = {
+}, ev = {
 	before: 18e5,
 	retry: 6e4
 }, tv = 1e3, nv = 2 ** 31 - 1, rv = class {
@@ -3206,7 +3203,8 @@ var ev = {
 		this.state = F("connecting"), this.models = F(new Map()), this.tokenChangesAtAttempt = 0, this.resumedByServer = new Set(), this.unopened = new Set(), this.options = t, this.who = e, this.tokenChangesAtConnect = Y.done, this.socket = this.createSocket();
 	}
 	createSocket() {
-		return new ds({
+		return new _s({
+			network: pc,
 			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
 			token: () => (this.tokenChangesAtAttempt = Y.done, q.value?.token ?? this.who.token),
 			onFrame: (e) => this.receive(e),
@@ -3241,7 +3239,7 @@ var ev = {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new e_({
+		let a = new _0({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === q.value?.agent,
@@ -3295,7 +3293,7 @@ var ev = {
 		this.options.onConnect?.();
 	}
 	receive(e) {
-		e.token && q.value?.agent === this.who.agent && (gl({
+		e.token && q.value?.agent === this.who.agent && (uu({
 			...q.value,
 			...e.token
 		}), this.scheduleRenewal());
@@ -3307,12 +3305,12 @@ var ev = {
 		try {
 			await J("GET /v1/agents/me", {});
 		} catch (e) {
-			return !(e instanceof G) || e.status !== 401 || (this.end(e.code), !1);
+			return !(e instanceof U) || e.status !== 401 || (this.end(e.code), !1);
 		}
 		return !0;
 	}
 	end(e) {
-		Y.pending ? Y.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : Y.done === this.tokenChangesAtConnect ? (this.stop(), _l(e)) : (this.tokenChangesAtConnect = Y.done, this.socket.stop(), this.socket = this.createSocket(), this.start());
+		Y.pending ? Y.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : Y.done === this.tokenChangesAtConnect ? (this.stop(), du(e)) : (this.tokenChangesAtConnect = Y.done, this.socket.stop(), this.socket = this.createSocket(), this.start());
 	}
 	scheduleRenewal() {
 		clearTimeout(this.renewTimer);
@@ -3326,49 +3324,171 @@ var ev = {
 		if (e) {
 			try {
 				let t = await J("POST /v1/agents/me/token", { body: {} });
-				q.peek() === e && gl({
+				q.peek() === e && uu({
 					...e,
 					...t
 				});
 			} catch (e) {
-				if (!(e instanceof G) || !e.retryable) return;
-				await go(ev.retry);
+				if (!(e instanceof U) || !e.retryable) return;
+				await ho(ev.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
-};
+}, iv = 4, av = 8;
+function ov({ label: e, icon: t, worded: n, form: r, id: i, class: a, lazy: o, text: s, onToggle: c, children: l }) {
+	let u = L(!1), d = gt(), f = i ?? `menu-${d}`, p = ft(null), m = (e) => {
+		let t = p.current?.getBoundingClientRect();
+		if (!t) return;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + iv;
+		e.style.left = `${Math.max(av, Math.min(i, innerWidth - n - av))}px`, e.style.top = `${a + r > innerHeight - av ? Math.max(av, t.top - iv - r) : a}px`;
+	};
+	return Z(S, { children: [Z("span", {
+		ref: p,
+		class: "opener",
+		children: Z($, {
+			small: !0,
+			bare: !!n,
+			popovertarget: f,
+			...n ? {} : { iconLabel: e },
+			title: e,
+			class: a,
+			children: [Z(t, { ...n ? {} : { size: "small" } }), n && Z("span", {
+				class: "word",
+				children: s ?? e
+			})]
+		})
+	}), Z("div", {
+		id: f,
+		popover: "auto",
+		role: "group",
+		"aria-label": e,
+		class: "menu",
+		onBeforeToggle: ({ newState: e }) => u.value = e === "open",
+		onToggle: (e) => {
+			let t = e.currentTarget;
+			c?.(t.matches(":popover-open")), t.matches(":popover-open") && (m(t), sv(t));
+		},
+		onClick: (e) => {
+			!r && e.target.closest("button") && e.currentTarget.hidePopover();
+		},
+		onKeyDown: (e) => {
+			if (r || !["ArrowDown", "ArrowUp"].includes(e.key)) return;
+			let t = [...e.currentTarget.querySelectorAll("button")];
+			t[(t.indexOf(document.activeElement) + (e.key === "ArrowDown" ? 1 : -1) + t.length) % t.length]?.focus(), e.preventDefault();
+		},
+		children: (!o || u.value) && l
+	})] });
+}
+function sv(e) {
+	e.contains(document.activeElement) || e.querySelector("[autofocus], input, select, button")?.focus();
+}
+var cv = (e) => {
+	let t = document.getElementById(e);
+	t?.togglePopover() && sv(t);
+}, lv = (e) => e && e !== "Customer" ? e : "", uv = (e, t) => lv(e) || B("customer.visitor", { code: t.slice(-4).toUpperCase() }), dv = "system.deferred", fv = [
+	"closed",
+	"unstaffed",
+	"full",
+	"slow"
+], pv = (e) => fv.find((t) => t === e[dv]), mv = (e) => pv(e) !== void 0;
+function hv(e) {
+	let t = pv(e);
+	return t ? B(`deferred.${t}`) : null;
+}
+// src/i18n/fold.ts
+var gv = {
+	ı: "i",
+	ß: "ss",
+	ø: "o",
+	ł: "l",
+	đ: "d",
+	æ: "ae",
+	œ: "oe",
+	ς: "σ"
+}, _v = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => gv[e] ?? e).trim();
 // src/staff/address.ts
-function iv() {
+function ey() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var av = F(iv());
-addEventListener("popstate", () => av.value = iv());
-function ov(e, { step: t = !1 } = {}) {
+var ty = F(ey());
+addEventListener("popstate", () => ty.value = ey());
+function ny(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...av.peek(),
+		...ty.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), av.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), ty.value = Object.fromEntries(n);
 }
+function ry(e, t = () => ny(e, { step: !0 })) {
+	let n = Object.entries({
+		...ty.value,
+		...e
+	}).filter(([, e]) => e !== "");
+	return {
+		href: `?${new URLSearchParams(n)}`,
+		onClick: (e) => {
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), t());
+		}
+	};
+}
+// src/staff/waitLimit.ts
+var iy = [
+	30,
+	60,
+	120,
+	300,
+	600,
+	1800
+], ay = new W("localStorage", "holdfast.watch."), oy = F(ay.get("limit") ?? 120), sy = sr(() => {
+	let e = Number(ty.value.limit);
+	return e > 0 ? e : oy.value;
+});
+function cy(e) {
+	oy.value = e, ay.set("limit", e);
+}
+function ly(e) {
+	if (!e) return {
+		seconds: 0,
+		part: 0,
+		heat: ""
+	};
+	let t = Math.max(0, Math.floor((e_.value - Date.parse(e)) / 1e3));
+	return {
+		seconds: t,
+		part: Math.min(1, t / sy.value),
+		heat: function(e, t) {
+			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
+		}(t, sy.value)
+	};
+}
+// src/staff/backlog.ts
+var uy = () => !!X.value?.services.some(({ inbox: e }) => e);
+function dy(e) {
+	return lg(() => J("GET /v1/inbox/counts", {}), "", e).data.value?.channels.map((e) => ({
+		...e,
+		channel: e.channel ?? "web"
+	}));
+}
+var fy = (e, t, n) => e.reduce((e, r) => e + (!n || r.channel === n ? r[t] : 0), 0);
 // src/staff/serviceLevel.ts
-function sv(e, t) {
+function py(e, t) {
 	if (e === null || t === null) return "";
 	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
 	return n > 100 ? "hot" : n > 0 ? "warm" : "";
 }
-function cv(e) {
+function my(e) {
 	return new Set(e).size === 1 ? e[0] ?? null : null;
 }
 // src/staff/articleQuestion.ts
-var lv = new tc("sessionStorage", "holdfast.unanswered."), uv = (e) => void lv.set("question", e.replace(/\s+/g, " "));
-function dv() {
-	let e = lv.get("question") ?? "";
-	return lv.remove("question"), e;
+var hy = new W("sessionStorage", "holdfast.unanswered."), gy = (e) => void hy.set("question", e.replace(/\s+/g, " "));
+function _y() {
+	let e = hy.get("question") ?? "";
+	return hy.remove("question"), e;
 }
 // src/staff/saveFile.ts
-function fv(e, t) {
+function e2(e, t) {
 	let n = URL.createObjectURL(new Blob([e], { type: "application/octet-stream" }));
 	Object.assign(document.createElement("a"), {
 		href: n,
@@ -3376,27 +3496,27 @@ function fv(e, t) {
 	}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
 }
 // src/staff/csv.ts
-function pv(e, t) {
+function t2(e, t) {
 	let n = new Intl.NumberFormat(R.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {
 		let t = e.replace(/^[=+@-]/, "'$&");
 		return /[",;\r\n]/.test(t) ? `"${t.replaceAll("\"", "\"\"")}"` : t;
 	};
-	fv(`﻿${t.map((e) => `${e.map(r).join(n)}\r
+	e2(`﻿${t.map((e) => `${e.map(r).join(n)}\r
 `).join("")}`, e);
 }
-var mv = (e) => pv("passwords.csv", [["name", "password"], ...e.map(({ name: e, password: t }) => [e, t])]);
+var n2 = (e) => t2("passwords.csv", [["name", "password"], ...e.map(({ name: e, password: t }) => [e, t])]);
 // src/ui/color.ts
-function hv(e) {
+function r2(e) {
 	let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 	return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
 }
-var gv = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function _v(e) {
+var i2 = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function a2(e) {
 	let [t, n, r] = e.map((e) => {
 		let t = e / 255;
 		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
 	});
 	return .2126 * t + .7152 * n + .0722 * r;
 }
-var ey = (e) => _v(e) > .179 ? "#000" : "#fff", ty = "_preview";
-export { um as $, lo as $n, hp as $t, pg as A, ul as An, pe as Ar, ud as At, ng as B, ho as Bn, gf as Bt, l_ as C, ll as Cn, ft as Cr, df as Ct, n_ as D, q as Dn, ut as Dr, sp as Dt, o_ as E, il as En, ct as Er, ld as Et, lg as F, tc as Fn, im as Ft, hm as G, po as Gn, gd as Gt, fh as H, U as Hn, np as Ht, cg as I, G as In, hd as It, th as J, eo as Jn, of as Jt, nh as K, fo as Kn, mp as Kt, ag as L, ts as Ln, ef as Lt, ug as M, _l as Mn, nf as Mt, sg as N, hc as Nn, sf as Nt, t_ as O, pl as On, S as Or, af as Ot, og as P, ac as Pn, hf as Pt, pm as Q, io as Qn, cf as Qt, tg as R, ns as Rn, ap as Rt, m_ as S, fl as Sn, ht as Sr, rm as St, s_ as T, al as Tn, gt as Tr, pp as Tt, mh as U, go as Un, _f as Ut, ph as V, H as Vn, md as Vt, dh as W, V as Wn, fd as Wt, fm as X, oo as Xn, rp as Xt, gm as Y, no as Yn, nm as Yt, dm as Z, co as Zn, dp as Zt, f1 as _, hu as _n, sr as _r, ff as _t, pv as a, du as an, fa as ar, rf as at, d1 as b, td as bn, pt as br, cp as bt, uv as c, X as cn, z as cr, fp as ct, sv as d, rd as dn, R as dr, tf as dt, _d as en, ro as er, mm as et, ov as f, au as fn, ta as fr, lf as ft, p1 as g, ed as gn, dn as gr, lp as gt, m0 as h, ou as hn, pn as hr, mf as ht, gv as i, _u as in, ma as ir, ip as it, hg as j, ru as jn, b as jr, tp as jt, e_ as k, cl as kn, k as kr, _p as kt, dv as l, uu as ln, gi as lr, up as lt, rv as m, lu as mn, ui as mr, ep as mt, hv as n, Z as nn, so as nr, $ as nt, mv as o, fu as on, la as or, gp as ot, av as p, cu as pn, L as pr, pf as pt, _m as q, B as qn, em as qt, ey as r, su as rn, to as rr, sm as rt, fv as s, mu as sn, ua as sr, om as st, ty as t, od as tn, _a as tr, cm as tt, cv as u, iu as un, hi as ur, op as ut, c1 as v, gu as vn, I as vr, cd as vt, r_ as w, dl as wn, dt as wr, uf as wt, __ as x, J as xn, mt as xr, tm as xt, o1 as y, nd as yn, F as yr, pd as yt, rg as z, W as zn, am as zt };
+var o2 = (e) => a2(e) > .179 ? "#000" : "#fff", s2 = "_preview";
+export { ug as $, es as $n, fp as $t, rv as A, md as An, sr as Ar, rm as At, d_ as B, nu as Bn, ut as Br, of as Bt, dv as C, _u as Cn, R as Cr, cp as Ct, lv as D, fd as Dn, di as Dr, sp as Dt, uv as E, ed as En, L as Er, im as Et, s0 as F, au as Fn, ht as Fr, cm as Ft, t_ as G, el as Gn, _m as Gt, g_ as H, hu as Hn, k as Hr, gf as Ht, t0 as I, _l as In, ft as Ir, af as It, i_ as J, hc as Jn, em as Jt, r_ as K, fc as Kn, df as Kt, e1 as L, gl as Ln, dt as Lr, nm as Lt, m0 as M, J as Mn, F as Mr, gm as Mt, a0 as N, ou as Nn, pt as Nr, op as Nt, ov as O, ld as On, pn as Or, rf as Ot, c0 as P, ru as Pn, mt as Pr, ap as Pt, sg as Q, ts as Qn, hp as Qt, __ as R, q as Rn, gt as Rr, ep as Rt, _v as S, hd as Sn, gi as Sr, ip as St, mv as T, rd as Tn, ii as Tr, lp as Tt, n_ as U, du as Un, pe as Ur, np as Ut, l_ as V, iu as Vn, S as Vr, mp as Vt, s_ as W, ll as Wn, b as Wr, up as Wt, dg as X, U as Xn, dp as Xt, o_ as Y, W as Yn, eh as Yt, cg as Z, ss as Zn, uf as Zt, cy as _, cd as _n, pa as _r, th as _t, t2 as a, hm as an, fo as ar, mh as at, ty as b, id as bn, z as br, tm as bt, gy as c, rp as cn, ro as cr, fh as ct, py as d, tf as dn, ao as dr, rh as dt, cf as en, mo as er, lg as et, uy as f, Z as fn, io as fr, $ as ft, sy as g, od as gn, ha as gr, dm as gt, iy as h, ad as hn, no as hr, _f as ht, i2 as i, tp as in, po as ir, rg as it, _0 as j, pd as jn, I as jr, mm as jt, cv as k, ud as kn, dn as kr, lf as kt, _y as l, um as ln, so as lr, dh as lt, dy as m, dd as mn, co as mr, _p as mt, r2 as n, lm as nn, ho as nr, ng as nt, n2 as o, gp as on, B as or, ph as ot, fy as p, td as pn, eo as pr, nh as pt, e_ as q, mc as qn, mf as qt, o2 as r, pm as rn, V as rr, ig as rt, e2 as s, om as sn, to as sr, hh as st, s2 as t, ff as tn, H as tr, og as tt, my as u, pf as un, lo as ur, ch as ut, ly as v, X as vn, ua as vr, sm as vt, hv as w, nd as wn, na as wr, pp as wt, ry as x, gu as xn, _i as xr, hf as xt, ny as y, gd as yn, da as yr, am as yt, f_ as z, su as zn, ct as zr, fm as zt };

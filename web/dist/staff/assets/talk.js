@@ -1,24 +1,24 @@
-import { A as e, Bn as t, Bt as n, C as r, Cr as i, Dn as a, Dr as o, Dt as s, Fn as c, K as l, Nt as u, O as d, Or as f, Qn as p, T as m, Tr as h, Tt as g, Un as _, Vn as v, Wn as y, Xn as b, Y as ee, Zt as te, _n as x, _r as ne, ar as S, br as C, bt as re, ct as ie, er as w, fn as T, ft as ae, gt as oe, ht as se, ir as ce, jr as le, k as ue, mt as de, nn as E, nt as D, pn as et, pr as O, pt as tt, qn as k, qt as nt, rn as A, rr as j, rt, sr as M, tt as N, ur as P, vn as F, wr as I, wt as it, xn as at, yn as ot, yr as st } from "./shared.js";
+import { $n as e, An as t, Ar as n, At as r, Br as i, Cn as a, Ct as o, D as s, Er as c, Et as l, Ft as u, Ir as d, Kn as f, Lr as p, Lt as m, Mn as h, Mr as g, Nr as _, O as v, On as y, P as b, Pt as x, Rn as S, Rr as C, S as w, Sr as T, St as E, Tt as ee, Ut as D, Vr as O, Wr as te, Xt as k, Yn as ne, _r as A, dr as re, dt as ie, er as ae, fn as j, fr as M, ft as N, gr as oe, hr as P, j as se, kn as F, lr as ce, nr as le, or as I, pn as L, pt as ue, rn as de, rr as et, sn as tt, vt as nt, w as rt, wn as it, wt as at, yr as R } from "./shared.js";
 // src/conversation/content/answers.ts
-function ct({ type: e, items: t }) {
+function ot({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function lt(e, { picked: t = [], values: n = {} }) {
-	let r = ct(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function st(e, { picked: t = [], values: n = {} }) {
+	let r = ot(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var ut = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function L(e, { items: t }) {
+var ct = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function z(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function dt(e, t) {
+function lt(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -27,17 +27,17 @@ function dt(e, t) {
 	return n;
 }
 // src/conversation/composer/keys.ts
-function en(e) {
+function ut(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/conversation/composer/typing.ts
-var tn = 1e3, nn = 5e3, rn = class {
+var dt = 1e3, en = 5e3, tn = class {
 	constructor(e) {
 		this.sentAt = -1e3, this.isOn = !1, this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), nn), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + tn - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), en), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + dt - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
@@ -45,36 +45,36 @@ var tn = 1e3, nn = 5e3, rn = class {
 	send(e) {
 		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, an = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function on(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: a, before: s, after: c, focus: l } = e, u = i(null), d = i(r);
-	d.current = r;
-	let f = C(() => new rn((e, t) => d.current?.(e, t)), []), p = t.value;
-	I(() => {
-		let { current: e } = u;
-		e && (e.value !== p && (e.value = p), an || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [p]), o(() => (l && !document.activeElement?.closest("[popover]") && u.current?.focus(), () => f.stop()), []);
-	let m = () => {
-		let e = u.current?.value.trimEnd() ?? "";
-		e.trim() && (t.value = "", f.stop(), n(e), u.current?.focus());
+}, nn = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function rn(e) {
+	let { draft: t, onSend: n, onTyping: r, onKey: a, before: o, after: s, focus: c } = e, l = d(null), u = d(r);
+	u.current = r;
+	let f = _(() => new tn((e, t) => u.current?.(e, t)), []), m = t.value;
+	p(() => {
+		let { current: e } = l;
+		e && (e.value !== m && (e.value = m), nn || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [m]), i(() => (c && !document.activeElement?.closest("[popover]") && l.current?.focus(), () => f.stop()), []);
+	let h = () => {
+		let e = l.current?.value.trimEnd() ?? "";
+		e.trim() && (t.value = "", f.stop(), n(e), l.current?.focus());
 	};
-	return E("form", {
+	return j("form", {
 		id: e.formId,
 		class: `composer ${e.class ?? ""}`,
 		onSubmit: (e) => {
-			e.preventDefault(), m();
+			e.preventDefault(), h();
 		},
 		children: [
-			s,
-			E("textarea", {
-				ref: u,
+			o,
+			j("textarea", {
+				ref: l,
 				id: e.id,
 				name: e.name ?? "text",
 				rows: 1,
 				disabled: e.disabled,
 				dir: "auto",
-				"aria-label": e.label ?? M("write.label"),
-				placeholder: e.hint ?? M("write.hint"),
+				"aria-label": e.label ?? R("write.label"),
+				placeholder: e.hint ?? R("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -85,27 +85,27 @@ function on(e) {
 					t.value = e.value, f.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!a?.(e) && en(e) && (e.preventDefault(), m());
+					!a?.(e) && ut(e) && (e.preventDefault(), h());
 				}
 			}),
-			c ?? E(D, {
+			s ?? j(N, {
 				type: "submit",
 				primary: !0,
-				iconLabel: M("write.send"),
-				icon: te,
+				iconLabel: R("write.send"),
+				icon: tt,
 				class: "send"
 			})
 		]
 	});
 }
 // src/conversation/text/links.ts
-var sn = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, R = String.raw`\p{sc=Latin}\d`, cn = `[${R}-]{1,63}`, ln = String.raw`[${R}][${R}._%+'-]{0,63}@(?:${cn}\.){1,8}\p{sc=Latin}{2,24}`, z = RegExp(`(${sn})|${ln}`, "giu"), un = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, dn = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${un}`, "iu"), er = 200, tr = {
+var an = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, B = String.raw`\p{sc=Latin}\d`, on = `[${B}-]{1,63}`, sn = String.raw`[${B}][${B}._%+'-]{0,63}@(?:${on}\.){1,8}\p{sc=Latin}{2,24}`, V = RegExp(`(${an})|${sn}`, "giu"), cn = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, ln = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${cn}`, "iu"), un = 200, dn = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function nr(e) {
-	let t = dn.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function er(e) {
+	let t = ln.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -113,12 +113,12 @@ function nr(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : tr[r] && i.pop()?.bracket !== tr[r] && (n = t);
+		}) : dn[r] && i.pop()?.bracket !== dn[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function B(e) {
+function H(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -130,45 +130,45 @@ function B(e) {
 		return null;
 	}
 }
-var rr = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, ir = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, V = (e) => new URL(B(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function ar(e, t) {
+var tr = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, nr = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, rr = (e) => new URL(H(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function ir(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(ln, "gu"))?.some((e) => e !== o)) return !0;
-	let s = V(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && or(a).some((e) => typeof e != "string" && V(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(rr) ?? []).some((e) => !ir.test(e) && !`.${s}`.endsWith(`.${V(`https://${e}`)}`));
+	if (i && a.match(new RegExp(sn, "gu"))?.some((e) => e !== o)) return !0;
+	let s = rr(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && ar(a).some((e) => typeof e != "string" && rr(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(tr) ?? []).some((e) => !nr.test(e) && !`.${s}`.endsWith(`.${rr(`https://${e}`)}`));
 }
-function or(e) {
+function ar(e) {
 	let t = [], n = 0;
-	z.lastIndex = 0;
-	for (let r = 0; r < er; r += 1) {
-		let r = z.exec(e);
+	V.lastIndex = 0;
+	for (let r = 0; r < un; r += 1) {
+		let r = V.exec(e);
 		if (!r) break;
-		let i = r[1] ? nr(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : B(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? er(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : H(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, z.lastIndex = n);
+		}), n = r.index + i.length, V.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/conversation/text/Text.tsx
-var H = st(null), sr = 8, cr;
-async function lr() {
-	for (let e = 0; e < sr && !H.peek(); e += 1) {
-		let n = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, v).href;
+var U = g(null), or = 8, sr;
+async function cr() {
+	for (let e = 0; e < or && !U.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, f).href;
 		try {
-			H.value = await import(n);
+			U.value = await import(t);
 		} catch {
-			await _(t(e));
+			await le(ae(e));
 		}
 	}
-	cr = void 0;
+	sr = void 0;
 }
-function ur() {
-	return H.peek() ? Promise.resolve() : cr ??= lr();
+function lr() {
+	return U.peek() ? Promise.resolve() : sr ??= cr();
 }
-function U({ href: e, dir: t, children: n }) {
-	return E("a", {
+function ur({ href: e, dir: t, children: n }) {
+	return j("a", {
 		href: e,
 		title: e,
 		dir: t,
@@ -178,19 +178,19 @@ function U({ href: e, dir: t, children: n }) {
 	});
 }
 function W({ text: e }) {
-	let t = C(() => or(e), [e]);
-	return E(f, { children: t.map((e, t) => typeof e == "string" ? e : E(U, {
+	let t = _(() => ar(e), [e]);
+	return j(O, { children: t.map((e, t) => typeof e == "string" ? e : j(ur, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
 function dr(e, t = !1) {
-	if (typeof e == "string") return t ? e : E(W, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? B(e.href ?? "") : null;
-	if (n === "hr") return E("hr", {});
-	if (a && ar(G(e), a)) {
-		let t = E(U, {
+	if (typeof e == "string") return t ? e : j(W, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? H(e.href ?? "") : null;
+	if (n === "hr") return j("hr", {});
+	if (a && ir(G(e), a)) {
+		let t = j(ur, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
@@ -203,14 +203,14 @@ function dr(e, t = !1) {
 		];
 	}
 	let o = r.map((e) => dr(e, t || a !== null));
-	return a ? E(U, {
+	return a ? j(ur, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === G(e) ? o : [o, ` (${e.href})`] : le(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === G(e) ? o : [o, ` (${e.href})`] : te(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
 function ei({ text: e, markdown: t }) {
-	let n = t ? H.value?.parse : void 0, r = C(() => n?.(e)?.map((e) => dr(e)) ?? E(W, { text: e }), [e, n]);
-	return E("div", {
+	let n = t ? U.value?.parse : void 0, r = _(() => n?.(e)?.map((e) => dr(e)) ?? j(W, { text: e }), [e, n]);
+	return j("div", {
 		class: "text",
 		dir: "auto",
 		children: r
@@ -220,66 +220,66 @@ var G = (e) => typeof e == "string" ? e : e.children.map(G).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), ti = (e) => H.value?.parse(e)?.map(G).join("").trim() ?? e, ni = (e, t) => H.value?.toMarkup?.(e, t) ?? e;
+].includes(e.tag) ? " " : ""), ti = (e) => U.value?.parse(e)?.map(G).join("").trim() ?? e, ni = (e, t) => U.value?.toMarkup?.(e, t) ?? e;
 // src/conversation/content/Choices.tsx
-function ri({ content: e, given: t, pick: r }) {
-	let { type: i, items: a, multiple: o, button: s } = e, c = dt(a, ({ section: e = "" }) => e), l = (e) => c.map(([t, n]) => E("div", {
-		class: `picks ${i}`,
+function ri({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = lt(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => j("div", {
+		class: `picks ${r}`,
 		...t ? {
 			role: "group",
 			"aria-label": t
 		} : {},
-		children: [t && E("b", {
+		children: [t && j("b", {
 			class: "section",
 			children: t
 		}), n.map(e)]
 	}, t));
-	return r ? o ? E("form", {
+	return n ? a ? j("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && q(() => r({ picked: t }))(e);
+			t.length && q(() => n({ picked: t }))(e);
 		},
-		children: [l((e) => E("label", {
+		children: [c((e) => j("label", {
 			class: "reply",
-			children: [E("input", {
+			children: [j("input", {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), E(ii, { item: e })]
-		}, e.id)), E(D, {
+			}), j(ii, { item: e })]
+		}, e.id)), j(N, {
 			type: "submit",
 			primary: !0,
-			children: s || M("write.send")
+			children: o || R("write.send")
 		})]
-	}) : E("div", {
+	}) : j("div", {
 		class: "rich",
-		children: l((e) => E("button", {
+		children: c((e) => j("button", {
 			type: "button",
 			class: "reply",
-			onClick: q(() => r({ picked: [e.id ?? ""] })),
-			children: [E(ii, { item: e }), E(n, { mirror: !0 })]
+			onClick: q(() => n({ picked: [e.id ?? ""] })),
+			children: [j(ii, { item: e }), j(k, { mirror: !0 })]
 		}, e.id))
-	}) : E(f, { children: l((e) => E(K, {
+	}) : j(O, { children: c((e) => j(K, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var ii = ({ item: { title: e, text: t } }) => E("span", {
+var ii = ({ item: { title: e, text: t } }) => j("span", {
 	class: "grow",
 	dir: "auto",
-	children: [E("b", { children: e }), t && E("span", {
+	children: [j("b", { children: e }), t && j("span", {
 		class: "soft",
 		children: t
 	})]
 });
 function K({ item: e, isPicked: t }) {
-	return E("span", {
+	return j("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && E(ae, { size: "small" }), e.title]
+		children: [t && j(E, { size: "small" }), e.title]
 	});
 }
 var q = (e) => ({ currentTarget: t }) => {
@@ -288,62 +288,62 @@ var q = (e) => ({ currentTarget: t }) => {
 };
 // src/conversation/content/Links.tsx
 function ai({ content: e, pictures: t }) {
-	return E("div", {
+	return j("div", {
 		class: "rich",
-		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => E("div", {
+		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => j("div", {
 			class: "slide",
 			children: [
-				t && E(li, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? E(ci, {
+				t && j(li, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? j(ci, {
 					url: a,
 					title: n || si(a)
-				}) : E(oi, {
+				}) : j(oi, {
 					title: n,
 					file: o
 				}),
-				r && E("span", {
+				r && j("span", {
 					class: "soft",
 					dir: "auto",
-					children: E(W, { text: r })
+					children: j(W, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var oi = ({ title: e, file: t }) => E("span", {
+var oi = ({ title: e, file: t }) => j("span", {
 	class: "row",
 	"data-file": t,
-	children: [E(g, {}), E("b", {
+	children: [j(u, {}), j("b", {
 		dir: "auto",
 		children: e
 	})]
 }), si = (e) => {
-	let t = B(e);
+	let t = H(e);
 	return t ? new URL(t).host : e;
 };
 function ci({ url: e, title: t }) {
-	return /^https:\/\//i.test(e) ? E("a", {
+	return /^https:\/\//i.test(e) ? j("a", {
 		class: "reply",
 		href: e,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			E(s, { size: "small" }),
-			E("span", {
+			j(m, { size: "small" }),
+			j("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			E(n, { mirror: !0 })
+			j(k, { mirror: !0 })
 		]
-	}) : E("span", {
+	}) : j("span", {
 		dir: "auto",
 		children: t
 	});
 }
 function li({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : E("img", {
+	return !e || !/^https:\/\//i.test(e) ? null : j("img", {
 		src: e,
 		alt: "",
 		loading: "lazy",
@@ -361,26 +361,26 @@ var ui = {
 }, di = {
 	email: "email",
 	phone: "tel"
-}, ea = ({ at: e = "", minutes: t }) => t ? `${j(e)} – ${j(Date.parse(e) + t * 6e4)}` : j(e), ta = {
+}, ea = ({ at: e = "", minutes: t }) => t ? `${P(e)} – ${P(Date.parse(e) + t * 6e4)}` : P(e), ta = {
 	quick_replies: ri,
 	list: ri,
 	time: function({ content: e, given: t, pick: n }) {
-		return E("div", {
+		return j("div", {
 			class: "rich",
-			children: dt(e.items, ({ at: e = "" }) => b(e)).map(([e, r]) => E("div", {
+			children: lt(e.items, ({ at: e = "" }) => ce(e)).map(([e, r]) => j("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
-				children: [E("b", {
+				children: [j("b", {
 					class: "section",
 					children: e
-				}), r.map((e) => n ? E("button", {
+				}), r.map((e) => n ? j("button", {
 					type: "button",
 					class: "reply",
-					title: w(e.at ?? ""),
+					title: M(e.at ?? ""),
 					onClick: q(() => n({ picked: [e.id ?? ""] })),
 					children: ea(e)
-				}, e.id) : E(K, {
+				}, e.id) : j(K, {
 					item: { title: ea(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
@@ -390,30 +390,30 @@ var ui = {
 	cards: 
 	// src/conversation/content/Cards.tsx
 	function({ content: e, given: t, pick: n, pictures: r }) {
-		return E("ul", {
+		return j("ul", {
 			class: "deck",
-			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => E("li", {
+			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => j("li", {
 				class: "slide",
 				children: [
-					r && E(li, { url: a }),
-					E("b", {
+					r && j(li, { url: a }),
+					j("b", {
 						dir: "auto",
 						children: e
 					}),
-					i && E("span", {
+					i && j("span", {
 						class: "soft",
 						dir: "auto",
-						children: E(W, { text: i })
+						children: j(W, { text: i })
 					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? E(ci, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? j(ci, {
 						url: i,
 						title: r
-					}, r) : n ? E("button", {
+					}, r) : n ? j("button", {
 						type: "button",
 						class: "reply",
 						onClick: q(() => n({ picked: [e] })),
 						children: r
-					}, e) : E(K, {
+					}, e) : j(K, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -423,17 +423,17 @@ var ui = {
 	},
 	form: function({ content: e, given: t, pick: n }) {
 		let { items: r, button: i } = e;
-		return n ? E("form", {
+		return n ? j("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
 				Object.keys(r).length && q(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => E(rt, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => j(ue, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : M("form.optional")),
+				hint: n ?? (i ? void 0 : R("form.optional")),
 				required: i,
 				type: ui[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
@@ -442,18 +442,18 @@ var ui = {
 					value: e,
 					label: e
 				})) : void 0,
-				emptyLabel: M("form.choose")
-			}, e)), E(D, {
+				emptyLabel: R("form.choose")
+			}, e)), j(N, {
 				type: "submit",
 				primary: !0,
-				children: i || M("write.send")
+				children: i || R("write.send")
 			})]
-		}) : E("dl", {
+		}) : j("dl", {
 			class: "filled",
-			children: r.map(({ id: e = "", title: n }) => E("div", { children: [E("dt", {
+			children: r.map(({ id: e = "", title: n }) => j("div", { children: [j("dt", {
 				dir: "auto",
 				children: n
-			}), E("dd", {
+			}), j("dd", {
 				dir: "auto",
 				children: t?.values?.[e] ?? "…"
 			})] }, e))
@@ -464,7 +464,7 @@ var ui = {
 };
 function J({ content: e, given: t, pick: n, pictures: r = !1 }) {
 	let i = ta[e.type];
-	return i ? E(i, {
+	return i ? j(i, {
 		content: e,
 		given: t,
 		pick: n,
@@ -475,19 +475,19 @@ function na({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return E(J, {
+	if (!n) return j(J, {
 		content: r,
 		given: o
 	});
-	let s = n === "over" || !!o || r.type === "quick_replies" && t.hasSentSince(i);
+	let s = n === "over" || !!o || r.type === "quick_replies" && t.events.value.some((e) => e.seq > i && e.type === "message" && t.isMine(e.by));
 	return s && ![
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : E(J, {
+	].includes(r.type) ? null : j(J, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(lt(r, e), {
+		pick: s ? void 0 : (e) => n(st(r, e), {
 			to: i,
 			...e
 		}),
@@ -496,11 +496,11 @@ function na({ event: e, model: t, customer: n }) {
 }
 // src/conversation/files/Attach.tsx
 function ra({ model: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, a = i(null), s = !!r?.limits.value?.allowed, c = i(t);
-	return c.current = t, o(() => void r?.loadLimits(), [r]), o(() => {
+	let { files: r } = e, a = d(null), o = !!r?.limits.value?.allowed, s = d(t);
+	return s.current = t, i(() => void r?.loadLimits(), [r]), i(() => {
 		let e = a.current?.closest("section");
-		if (r && e && s) return aa(e, (e) => r.add(e, c.current));
-	}, [r, s]), !r || !s ? null : E(f, { children: [E("input", {
+		if (r && e && o) return aa(e, (e) => r.add(e, s.current));
+	}, [r, o]), !r || !o ? null : j(O, { children: [j("input", {
 		ref: a,
 		type: "file",
 		hidden: !0,
@@ -509,12 +509,12 @@ function ra({ model: e, audience: t = "all", low: n = !1 }) {
 		onChange: ({ currentTarget: e }) => {
 			r.add(e.files ?? [], t), e.value = "";
 		}
-	}), E(D, {
+	}), j(N, {
 		bare: !0,
 		small: n,
 		class: "attach",
-		iconLabel: M("file.send"),
-		icon: de,
+		iconLabel: R("file.send"),
+		icon: at,
 		onClick: () => a.current?.click()
 	})] });
 }
@@ -545,98 +545,98 @@ var oa = [
 ];
 function sa({ model: e }) {
 	let { files: t } = e;
-	return t?.uploads.value.length ? E("div", {
+	return t?.uploads.value.length ? j("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": M("file.pending"),
-		children: t.uploads.value.map((t) => E(ca, {
+		"aria-label": R("file.pending"),
+		children: t.uploads.value.map((t) => j(ca, {
 			upload: t,
 			model: e
 		}, t.id))
 	}) : null;
 }
 function ca({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = P(t.name), s = () => a.files?.cancel(e);
-	return E("div", {
+	let o = T(t.name), s = () => a.files?.cancel(e);
+	return j("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
-		children: [E("div", {
+		children: [j("div", {
 			class: "what file",
 			children: [
-				E(g, { size: "large" }),
-				E("span", {
+				j(u, { size: "large" }),
+				j("span", {
 					class: "cut grow",
 					dir: "auto",
 					children: t.name
 				}),
-				!i && E(D, {
+				!i && j(N, {
 					bare: !0,
 					small: !0,
 					class: "drop",
-					iconLabel: M("file.cancel", { file: o }),
-					icon: oe,
+					iconLabel: R("file.cancel", { file: o }),
+					icon: l,
 					onClick: s
 				}),
-				!i && E("progress", {
+				!i && j("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": M("file.progress", { file: o })
+					"aria-label": R("file.progress", { file: o })
 				})
 			]
-		}), i ? E("div", {
+		}), i ? j("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				E("p", { children: ce(i) }),
-				!oa.includes(i.status ?? 0) && E(D, {
+				j("p", { children: oe(i) }),
+				!oa.includes(i.status ?? 0) && j(N, {
 					onClick: () => a.files?.retry(e),
-					children: M("file.again")
+					children: R("file.again")
 				}),
-				E(D, {
+				j(N, {
 					bare: !0,
 					onClick: s,
-					children: M("talk.throwAway")
+					children: R("talk.throwAway")
 				})
 			]
-		}) : E("span", {
+		}) : j("span", {
 			class: "at",
-			children: t.size > 0 && M("file.sent", {
-				sent: S(n),
-				all: S(t.size)
+			children: t.size > 0 && R("file.sent", {
+				sent: A(n),
+				all: A(t.size)
 			})
 		})]
 	});
 }
 // src/conversation/Pending.tsx
-function la({ model: e, onEdit: t, explain: n = ce, describeWrite: r = () => "", actions: i, id: a }) {
-	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return E("div", {
+function la({ model: e, onEdit: t, explain: n = oe, describeWrite: r = () => "", actions: i, id: a }) {
+	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || e.op === "note" || t === "refused" && e.kind !== "read");
+	return j("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": M("talk.pending"),
+		"aria-label": R("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
-			return E("div", {
+			return j("div", {
 				class: `message mine last ${a.state}`,
 				"data-id": a.frame.id,
 				children: [
-					E("div", {
+					j("div", {
 						class: "what",
 						...s ? { tabIndex: 0 } : {},
-						children: E("p", {
+						children: j("p", {
 							class: "text",
 							dir: "auto",
-							children: E(W, { text: a.frame.content ? L(o, a.frame.content) : o })
+							children: j(W, { text: a.frame.content ? z(o, a.frame.content) : o })
 						})
 					}),
-					s ? E(ua, {
+					s ? j(ua, {
 						entry: a,
 						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
-					}) : E("span", {
+					}) : j("span", {
 						class: "at state",
-						children: [E(se, { size: "small" }), M("talk.sending")]
+						children: [j(ee, { size: "small" }), R("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -645,21 +645,21 @@ function la({ model: e, onEdit: t, explain: n = ce, describeWrite: r = () => "",
 	});
 }
 function ua({ entry: e, reason: t, model: n, onEdit: r }) {
-	return E("div", {
+	return j("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			E("p", { children: t }),
-			e.frame.text !== void 0 && E(D, {
+			j("p", { children: t }),
+			e.frame.text !== void 0 && j(N, {
 				class: "take-back",
 				onClick: () => r(n.withdraw(e), e),
-				children: M("talk.takeBack")
+				children: R("talk.takeBack")
 			}),
-			E(D, {
+			j(N, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.withdraw(e),
-				children: M("talk.throwAway")
+				children: R("talk.throwAway")
 			})
 		]
 	});
@@ -671,54 +671,54 @@ var da = {
 	idle: "talk.endedIdle"
 };
 function Y(e) {
-	return P(e?.nick || M("talk.someone"));
+	return T(e?.nick || R("talk.someone"));
 }
 var eo = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : M(e, { name: Y(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : R(e, { name: Y(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "message_deleted": return M("talk.retracted");
-		case "closed": return M(da[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? M("talk.renamed", { name: P(e.nick) }) : e.kind === "file" ? M("talk.file", {
+		case "message_deleted": return R("talk.retracted");
+		case "closed": return R(da[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? R("talk.renamed", { name: T(e.nick) }) : e.kind === "file" ? R("talk.file", {
 			name: Y(t.party(e.by)),
-			file: P(e.name)
+			file: T(e.name)
 		}) : (e.kind, null);
 		default: return e.type, null;
 	}
 };
 // src/conversation/TypingIndicator.tsx
 function to({ model: e }) {
-	return E("div", {
+	return j("div", {
 		class: "writing",
 		children: [...e.typists.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
-			return E("div", {
+			return j("div", {
 				class: "message theirs last",
-				children: [E(N, {
+				children: [j(ie, {
 					name: r?.nick ?? "",
 					highlighted: r?.role !== "customer"
-				}), E("div", {
+				}), j("div", {
 					class: "what",
-					children: [E("span", {
+					children: [j("span", {
 						class: "unseen",
-						children: M("talk.typing", { name: Y(r) })
-					}), n ? E("span", {
+						children: R("talk.typing", { name: Y(r) })
+					}), n ? j("span", {
 						class: "preview",
 						dir: "auto",
 						children: n
-					}) : E("span", {
+					}) : j("span", {
 						class: "dots",
 						"aria-hidden": "true",
 						children: [
-							E("i", {}),
-							E("i", {}),
-							E("i", {})
+							j("i", {}),
+							j("i", {}),
+							j("i", {})
 						]
 					})]
 				})]
@@ -728,124 +728,134 @@ function to({ model: e }) {
 }
 // src/conversation/timeline/Author.tsx
 function no({ label: e, by: t, model: n }) {
-	return e ? E("p", {
+	return e ? j("p", {
 		class: "author",
 		children: e
-	}) : E("span", {
+	}) : j("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? M("talk.you") : Y(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? R("talk.you") : Y(n.parties.value.get(t ?? 0)), ": "]
+	});
+}
+// src/conversation/text/Tables.tsx
+var ro = /((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m;
+function io({ text: e }) {
+	let t = (e) => j("tr", { children: e.match(/[^\t]*\t|[^\t]+/g)?.map((e, t) => j("td", { children: j(W, { text: e }) }, t)) });
+	return j("div", {
+		class: "text",
+		dir: "auto",
+		children: e.split(ro).map((e, n) => n % 2 == 1 && /\S\t/.test(e) ? j("table", { children: j("tbody", { children: e.match(/[^\n]*\n|[^\n]+/g)?.map(t) }) }, n) : j(W, { text: e }, n))
 	});
 }
 // src/conversation/timeline/Message.tsx
-function ro({ event: e, model: t, original: n, shown: r = e.text }) {
-	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return E(f, { children: [E(ei, {
-		text: i ? i.text : r || (e.type === "message" && e.email ? "…" : ""),
+function ao({ event: e, model: t, original: n, shown: r = e.text }) {
+	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer", s = e.type === "message" && e.email, c = i ? i.text : r || (s ? "…" : "");
+	return j(O, { children: [s && !o ? j(io, { text: c }) : j(ei, {
+		text: c,
 		markdown: o
-	}), i && E("p", {
+	}), i && j("p", {
 		class: "original",
 		children: n(i.until)
 	})] });
 }
-var io = ({ at: e }) => E("time", {
+var oo = ({ at: e }) => j("time", {
 	dateTime: e,
-	title: w(e),
-	children: j(e)
+	title: M(e),
+	children: P(e)
 });
-function ao({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+function so({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return E(so, {
+	if (r !== null) return j(lo, {
 		event: o,
 		to: r,
 		model: t,
 		original: a
 	});
-	let u = t.parties.value.get(o.by ?? 0), d = o.type === "message" ? o.content : void 0, f = o.type === "message" && E(na, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && j(na, {
 		event: o,
 		model: t,
 		customer: n
-	}), p = !u || u.role === "bot" || u.role === "flow", m = s ? "mine" : `theirs ${!u || u.role === "flow" ? "system" : u.role}`;
-	return E("div", {
-		class: `message ${m} ${c ? "last" : ""}`,
+	}), f = !l || l.role === "bot" || l.role === "flow", p = s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`;
+	return j("div", {
+		class: `message ${p} ${c ? "last" : ""}`,
 		"data-seq": o.seq,
 		"data-id": o.id,
 		children: [
-			!s && (c ? E(N, {
-				name: u?.nick ?? "",
-				highlighted: !p,
-				...p ? { icon: ie } : {}
-			}) : E("span", { class: "face none" })),
-			E("div", {
+			!s && (c ? j(ie, {
+				name: l?.nick ?? "",
+				highlighted: !f,
+				...f ? { icon: nt } : {}
+			}) : j("span", { class: "face none" })),
+			j("div", {
 				class: "what",
 				children: [
-					E(no, {
+					j(no, {
 						label: i,
 						by: o.by,
 						model: t
 					}),
-					E(ro, {
+					j(ao, {
 						event: o,
 						model: t,
 						original: a,
-						shown: d ? L(o.text, d) : l(o)
+						shown: u ? z(o.text, u) : b(o)
 					}),
-					!n && f
+					!n && d
 				]
 			}),
-			n && f,
-			E("span", {
+			n && d,
+			j("span", {
 				class: "at",
-				children: [s && E(oo, {
+				children: [s && j(co, {
 					seq: o.seq,
 					model: t
-				}), E(io, { at: o.at })]
+				}), j(oo, { at: o.at })]
 			})
 		]
 	});
 }
-function oo({ seq: e, model: t }) {
+function co({ seq: e, model: t }) {
 	let n = t.read.value >= e;
-	return E(f, { children: [E(n ? tt : ae, { size: "small" }), E("span", {
+	return j(O, { children: [j(n ? o : E, { size: "small" }), j("span", {
 		class: "mark",
-		children: M(n ? "talk.read" : "talk.sent")
+		children: R(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function so({ event: e, to: t, ...n }) {
-	return E("div", {
+function lo({ event: e, to: t, ...n }) {
+	return j("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			E(it, {}),
-			E("div", {
+			j(x, {}),
+			j("div", {
 				class: "what",
-				children: [E("b", { children: t }), E(ro, {
+				children: [j("b", { children: t }), j(ao, {
 					event: e,
 					...n
 				})]
 			}),
-			E("span", {
+			j("span", {
 				class: "at",
-				children: E(io, { at: e.at })
+				children: j(oo, { at: e.at })
 			})
 		]
 	});
 }
-function co({ event: e, model: t }) {
+function uo({ event: e, model: t }) {
 	let { url: n } = e;
-	return E("p", {
+	return j("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			M("talk.shared", { name: t.isMine(e.by) ? M("talk.you") : Y(t.parties.value.get(e.by ?? 0)) }),
+			R("talk.shared", { name: t.isMine(e.by) ? R("talk.you") : Y(t.parties.value.get(e.by ?? 0)) }),
 			" ",
-			/^https?:\/\//i.test(n) ? E("a", {
+			/^https?:\/\//i.test(n) ? j("a", {
 				href: n,
 				target: "_blank",
 				rel: "noopener noreferrer nofollow",
 				dir: "auto",
 				children: n
-			}) : E("span", {
+			}) : j("span", {
 				dir: "auto",
 				children: n
 			})
@@ -853,87 +863,87 @@ function co({ event: e, model: t }) {
 	});
 }
 // src/conversation/files/SharedFile.tsx
-var lo = [
+var es = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function uo({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, children: o }) {
-	let { name: s, bytes: c, mime: l, seq: u, by: d, at: f } = e, p = t.isMine(d), m = O(!1), h = () => t.files?.link(u, !0).then(({ url: e }) => {
-		m.value = !1, location.assign(`${e}?download=1`);
-	}, () => m.value = !0), _ = lo.includes(l) && !!t.files && !m.value;
-	return E("div", {
-		class: `message shared last ${r ? "whisper" : p ? "mine" : `theirs ${t.party(d)?.role ?? ""}`}`,
-		"data-seq": u,
+function ts({ event: e, model: t, isGone: n, whisper: i, author: a, isStaff: o, children: s }) {
+	let { name: l, bytes: d, mime: f, seq: p, by: m, at: h } = e, g = t.isMine(m), _ = c(!1), v = () => t.files?.link(p, !0).then(({ url: e }) => {
+		_.value = !1, location.assign(`${e}?download=1`);
+	}, () => _.value = !0), y = es.includes(f) && !!t.files && !_.value;
+	return j("div", {
+		class: `message shared last ${i ? "whisper" : g ? "mine" : `theirs ${t.party(m)?.role ?? ""}`}`,
+		"data-seq": p,
 		"data-id": e.id,
 		children: [
-			r && E(it, {}),
-			!r && !p && E(N, {
-				name: t.party(d)?.nick ?? "",
+			i && j(x, {}),
+			!i && !g && j(ie, {
+				name: t.party(m)?.nick ?? "",
 				highlighted: !0
 			}),
-			E("div", {
-				class: `what ${_ && !n ? "picture" : "file"}`,
+			j("div", {
+				class: `what ${y && !n ? "picture" : "file"}`,
 				children: [
-					r ? E("b", { children: r }) : E(no, {
-						label: i,
-						by: d,
+					i ? j("b", { children: i }) : j(no, {
+						label: a,
+						by: m,
 						model: t
 					}),
-					n ? E("p", {
+					n ? j("p", {
 						class: "soft",
-						children: M("file.gone", { file: P(s) })
-					}) : _ ? E(es, {
-						seq: u,
-						name: s,
+						children: R("file.gone", { file: T(l) })
+					}) : y ? j(ns, {
+						seq: p,
+						name: l,
 						model: t,
-						onError: () => m.value = !0
-					}) : E("button", {
+						onError: () => _.value = !0
+					}) : j("button", {
 						type: "button",
 						class: "open",
-						onClick: h,
+						onClick: v,
 						disabled: !t.files,
 						children: [
-							E(g, { size: "large" }),
-							E("span", {
+							j(u, { size: "large" }),
+							j("span", {
 								class: "cut",
 								dir: "auto",
-								children: s
+								children: l
 							}),
-							E("span", {
+							j("span", {
 								class: "soft",
-								children: S(c)
+								children: A(d)
 							}),
-							t.files && E(re, {}),
-							t.files && E("span", {
+							t.files && j(r, {}),
+							t.files && j("span", {
 								class: "unseen",
-								children: M("file.save")
+								children: R("file.save")
 							})
 						]
 					}),
-					o,
-					m.value && !n && E("p", {
+					s,
+					_.value && !n && j("p", {
 						class: "trouble",
-						children: M("file.trouble")
+						children: R("file.trouble")
 					})
 				]
 			}),
-			E("span", {
+			j("span", {
 				class: "at",
 				children: [
-					p && !r && !n && E(oo, {
-						seq: u,
+					g && !i && !n && j(co, {
+						seq: p,
 						model: t
 					}),
-					E("time", {
-						dateTime: f,
-						title: w(f),
-						children: j(f)
+					j("time", {
+						dateTime: h,
+						title: M(h),
+						children: P(h)
 					}),
-					!n && t.files?.through === "" && (p || a) && E(ts, {
-						seq: u,
-						name: s,
+					!n && t.files?.through === "" && (g || o) && j(rs, {
+						seq: p,
+						name: l,
 						model: t
 					})
 				]
@@ -941,81 +951,81 @@ function uo({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a, 
 		]
 	});
 }
-function es({ seq: e, name: t, model: n, onError: r }) {
-	let i = O(""), a = O(0), s = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	o(() => void s(!1), [e]);
-	let c = (t) => {
+function ns({ seq: e, name: t, model: n, onError: r }) {
+	let a = c(""), o = c(0), s = (t) => n.files?.link(e, t).then((e) => a.value = e.url, r);
+	i(() => void s(!1), [e]);
+	let l = (t) => {
 		if (t.button > 1) return;
 		t.preventDefault();
 		let i = window.open("about:blank");
 		i && (i.opener = null), n.files?.link(e, !0).then((e) => i ? i.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
 			i?.close(), r();
 		});
-	}, l = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
-	return E("a", {
-		href: i.value || void 0,
+	}, u = () => n.files?.link(e).then((e) => a.value = e.url, () => {});
+	return j("a", {
+		href: a.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
-		onClick: c,
-		onAuxClick: c,
-		onPointerEnter: l,
-		onFocus: l,
-		"aria-label": M("file.open", { file: P(t) }),
-		children: E("img", {
-			src: i.value || void 0,
+		onClick: l,
+		onAuxClick: l,
+		onPointerEnter: u,
+		onFocus: u,
+		"aria-label": R("file.open", { file: T(t) }),
+		children: j("img", {
+			src: a.value || void 0,
 			alt: t,
-			onLoad: () => a.value = 0,
+			onLoad: () => o.value = 0,
 			onError: () => {
-				i.value && (a.value += 1, a.value > 1 ? r() : s(!0));
+				a.value && (o.value += 1, o.value > 1 ? r() : s(!0));
 			}
 		})
 	});
 }
-function ts({ seq: e, name: t, model: n }) {
-	let r = O(!1), i = () => r.value = !1;
-	return E(f, { children: [E(D, {
+function rs({ seq: e, name: t, model: n }) {
+	let r = c(!1), i = () => r.value = !1;
+	return j(O, { children: [j(N, {
 		bare: !0,
 		small: !0,
-		iconLabel: M("file.options", { file: P(t) }),
-		icon: u,
+		iconLabel: R("file.options", { file: T(t) }),
+		icon: D,
 		"aria-expanded": r.value,
 		onClick: () => r.value = !r.value
-	}), r.value && E(D, {
+	}), r.value && j(N, {
 		small: !0,
 		class: "delete",
 		onClick: () => n.files?.remove(e).catch(i),
-		children: M("file.sure")
+		children: R("file.sure")
 	})] });
 }
 // src/conversation/timeline/Day.tsx
-var ns = st(Date.now());
+var is = g(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(ns.value).getDate() && (ns.value = Date.now());
+	new Date().getDate() !== new Date(is.value).getDate() && (is.value = Date.now());
 }, 3e4);
-function rs({ at: e }) {
-	return E("p", {
+function as({ at: e }) {
+	return j("p", {
 		class: "day",
-		children: b(e, ns.value)
+		children: ce(e, is.value)
 	});
 }
 // src/conversation/timeline/rows.ts
 var X = (e) => `e${e.seq}`;
-function is(e, { model: t, describe: n, unread: r }) {
+function os(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = as(s, t, n, a);
-		e && (o && p(o.at, s.at) === 0 || i.push({
+		let e = ss(s, t, n, a);
+		e && (o && re(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), os(i.at(-1), e), i.push(e), o = s);
+		}), cs(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function as(e, t, n, r) {
+function ss(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
 		key: X(e),
@@ -1042,102 +1052,102 @@ function as(e, t, n, r) {
 		text: i
 	};
 }
-function os(e, t) {
+function cs(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/conversation/timeline/Timeline.tsx
-var Z = 120, ss = 80;
-function cs({ model: e, events: t = e.events, Row: n = ls, describe: r = eo, whisper: a, author: s, original: c, customer: l, unread: u, pinned: d = 0, id: f, children: p }) {
-	let m = i(null), h = i(!0), g = i(0), _ = i(0), v = O(Z), y = !!l, b = C(() => ne(() => (e.parties.value, is(y ? ee(t.value) : t.value, {
-		model: e,
-		describe: (t) => r(t, e),
-		unread: u
-	}))), [
-		e,
+var Z = 120, ls = 80;
+function us({ model: t, events: r = t.events, Row: a = ds, fold: o = (e) => e, describe: s = eo, whisper: l, author: u, original: f, customer: m, unread: h, pinned: g = 0, id: v, children: y }) {
+	let b = d(null), x = d(!0), S = d(0), C = d(0), w = c(Z), T = !!m, E = _(() => n(() => (t.parties.value, o(os(T ? e(r.value) : r.value, {
+		model: t,
+		describe: (e) => s(e, t),
+		unread: h
+	})))), [
 		t,
 		r,
-		u,
-		y
-	]), te = C(() => ne(() => e.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [e]).value, x = b.value.slice(-v.value - d), S = x.length < b.value.length, re = () => {
-		let { current: e } = m;
-		e && h.current && !d && (e.scrollTop = e.scrollHeight);
-	}, ie = () => {
-		let { current: e } = m;
-		e && S && (_.current = e.scrollHeight - e.scrollTop, v.value += Z);
+		s,
+		h,
+		T
+	]), ee = _(() => n(() => t.outbox.value.findLast(({ frame: e }) => e.op === "send")?.n), [t]).value, D = E.value.slice(-w.value - g), O = D.length < E.value.length, te = () => {
+		let { current: e } = b;
+		e && x.current && !g && (e.scrollTop = e.scrollHeight);
+	}, k = () => {
+		let { current: e } = b;
+		e && O && (C.current = e.scrollHeight - e.scrollTop, w.value += Z);
 	};
-	return I(() => {
-		m.current && _.current && (m.current.scrollTop = m.current.scrollHeight - _.current), _.current = 0;
-	}, [v.value]), I(() => {
-		te && (h.current = !0);
-	}, [te]), I(re), I(() => void ur(), []), o(() => {
-		let { current: e } = m;
+	return p(() => {
+		b.current && C.current && (b.current.scrollTop = b.current.scrollHeight - C.current), C.current = 0;
+	}, [w.value]), p(() => {
+		ee && (x.current = !0);
+	}, [ee]), p(te), p(() => void lr(), []), i(() => {
+		let { current: e } = b;
 		if (!e) return;
-		let t = new ResizeObserver(re);
+		let t = new ResizeObserver(te);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, [d]), E("section", {
+	}, [g]), j("section", {
 		class: "roll",
-		ref: m,
+		ref: b,
 		onScroll: () => {
-			let { current: e } = m;
+			let { current: e } = b;
 			if (!e) return;
-			let t = e.scrollTop < g.current;
-			g.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < ss;
-			h.current = n || h.current && !t, e.scrollTop < ss ? ie() : h.current && v.value > Z && (v.value = Z);
+			let t = e.scrollTop < S.current;
+			S.current = e.scrollTop;
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < ls;
+			x.current = n || x.current && !t, e.scrollTop < ls ? k() : x.current && w.value > Z && (w.value = Z);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": M("talk.messages"),
-		children: E("div", {
-			class: s ? "flow authored" : "flow",
+		"aria-label": R("talk.messages"),
+		children: j("div", {
+			class: u ? "flow authored" : "flow",
 			children: [
-				S && E("button", {
+				O && j("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: ie,
-					children: M("talk.earlier")
+					onClick: k,
+					children: R("talk.earlier")
 				}),
-				E("div", {
+				j("div", {
 					class: "log",
-					id: f,
+					id: v,
 					role: "log",
-					"aria-label": M("talk.messages"),
+					"aria-label": R("talk.messages"),
 					"aria-relevant": "additions",
-					children: x.map((t) => E(n, {
-						row: t,
-						model: e,
-						whisper: a,
-						author: s,
-						original: c,
-						customer: l
-					}, t.key))
+					children: D.map((e) => j(a, {
+						row: e,
+						model: t,
+						whisper: l,
+						author: u,
+						original: f,
+						customer: m
+					}, e.key))
 				}),
-				p
+				y
 			]
 		})
 	});
 }
-function ls({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+function ds({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return E(rs, { at: e.at });
-		case "new": return E("p", {
+		case "day": return j(as, { at: e.at });
+		case "new": return j("p", {
 			class: "fresh",
-			children: M("talk.new")
+			children: R("talk.new")
 		});
-		case "line": return E("p", {
+		case "line": return j("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return E(co, {
+		case "link": return j(uo, {
 			event: e.event,
 			model: t
 		});
-		case "file": return E(uo, {
+		case "file": return j(ts, {
 			event: e.event,
 			isGone: e.isGone,
 			model: t,
@@ -1145,7 +1155,7 @@ function ls({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return E(ao, {
+		case "message": return j(so, {
 			row: e,
 			model: t,
 			customer: a,
@@ -1156,306 +1166,312 @@ function ls({ row: e, model: t, whisper: n, author: r, original: i, customer: a 
 	}
 }
 // src/conversation/staff.ts
-var us = (e, t) => {
+var ec = (e, t) => {
 	switch (e.type) {
-		case "queued": return k("event.queued", { queue: e.queue });
-		case "offered": return k("event.offered", { agent: e.agent });
-		case "assigned": return k("event.assigned", { agent: e.agent });
-		case "concluded": return k("event.concluded", { agent: e.agent });
-		case "transferred": return k("event.transferred", { to: Object.values(e.to).join() });
-		case "disposition": return k("event.disposition", { code: e.code });
-		case "data": return k("event.data", { data: ec(e.set) });
-		case "idle_alert": return k("event.idle");
-		case "stopped": return k("event.stopped");
+		case "queued": return I("event.queued", { queue: e.queue });
+		case "offered": return I("event.offered", { agent: e.agent });
+		case "assigned": return I("event.assigned", { agent: e.agent });
+		case "concluded": return I("event.concluded", { agent: e.agent });
+		case "transferred": return I("event.transferred", { to: Object.values(e.to).join() });
+		case "disposition": return I("event.disposition", { code: e.code });
+		case "data": return I("event.data", { data: nc(e.set) });
+		case "idle_alert": return I("event.idle");
+		case "stopped": return I("event.stopped");
 		default: return e.type, eo(e, t);
 	}
 };
-function ds(e) {
-	let t = y(e.replace(/^(customer|system)\./, "").replace(/[.-]/g, " "));
-	return e.startsWith("customer.") ? k("event.customerData", { name: P(t) }) : t;
+function tc(e) {
+	let t = et(e.replace(/^(customer|system)\./, "").replace(/[.-]/g, " "));
+	return e.startsWith("customer.") ? I("event.customerData", { name: T(t) }) : t;
 }
-var ec = (e = {}) => Object.entries(e).map(([e, t]) => `${ds(e)} = ${P(String(t))}`).join(", "), tc = (e) => k("talk.original", { time: j(e) });
-function nc(e, t) {
-	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? P(r) : Y(n);
-	return e.type === "note" ? n || r ? k("event.noteFrom", { name: i }) : k("event.note") : typeof e.audience == "object" ? k("event.toOne", {
+var nc = (e = {}) => Object.entries(e).map(([e, t]) => `${tc(e)} = ${T(String(t))}`).join(", "), rc = (e) => I("talk.original", { time: P(e) });
+function ic(e, t) {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? T(e.by_staff ? L(r) : r) : Y(n);
+	return e.type === "note" ? n || r ? I("event.toColleagues", { name: i }) : I("event.note") : typeof e.audience == "object" ? I("event.toOne", {
 		name: i,
 		only: Y(t.party(e.audience.only))
-	}) : e.audience === "staff" ? k("event.toColleagues", { name: i }) : e.audience === "supervisors" ? k("event.toSupervisors", { name: i }) : null;
+	}) : e.audience === "staff" ? I("event.toColleagues", { name: i }) : e.audience === "supervisors" ? I("event.toSupervisors", { name: i }) : null;
 }
 // src/staff/describeCenter.ts
-function rc(e, t) {
+function ac(e, n) {
 	switch (e.type) {
-		case "identified": return uc(e, t);
+		case "identified": return el(e, n);
 		case "consult_requested": {
-			let n = oc(e, t), r = k(`event.invited.${e.mode}`, {
-				from: n,
-				to: ac(e.target)
+			let t = cc(e, n), r = I(`event.invited.${e.mode}`, {
+				from: t,
+				to: sc(e.target)
 			});
-			return e.note ? `${r}: ${P(e.note)}` : r;
+			return e.note ? `${r}: ${T(e.note)}` : r;
 		}
 		case "consult_offered":
 		case "consult_offer_ended": return null;
-		case "consult_accepted": return sc(e, t)?.mode === "consult" ? k("event.consultBegan", { name: A(e.agent) }) : null;
-		case "consult_ended": return el(e, t);
+		case "consult_accepted": return lc(e, n)?.mode === "consult" ? I("event.consultBegan", { name: L(e.agent) }) : null;
+		case "consult_ended": return nl(e, n);
 		case "parked": {
-			let t = k(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: w(e.due) });
-			return e.workbin ? `${t} (${ot(e.workbin)})` : t;
+			let n = I(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: M(e.due) });
+			return e.workbin && !e.workbin.startsWith("agent:") ? `${n} (${t(e.workbin)})` : n;
 		}
-		case "unparked": return e.why === "pull" ? null : k(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
+		case "unparked": return e.why === "pull" ? null : I(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
+		case "inbox_changed": return e.why !== "entered" && e.why !== "assigned" ? null : e.assignee ? I("event.assigned", { agent: L(e.assignee) }) : I("event.inInbox");
+		case "seen": return null;
 		case "tags_changed": {
 			let t = [...e.added.map((e) => `+${F(e)}`), ...e.removed.map((e) => `−${F(e)}`)];
-			return k(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
+			return I(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
 		}
-		case "reply_deadline_missed": return k(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
-		case "follow_up_resolved": return e.replied_in ? k("event.followedUp") : k("event.followUpDismissed", { name: oc(e, t) });
-		default: return e.type, ic(e, t);
+		case "reply_deadline_missed": return I(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
+		case "follow_up_resolved": return e.replied_in ? I("event.followedUp") : I("event.followUpDismissed", { name: cc(e, n) });
+		default: return e.type, oc(e, n);
 	}
 }
-function ic(e, t) {
-	if (e.type === "assigned" && e.via) return k(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: A(e.agent) });
-	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && cc(e, t)) || e.type === "joined" && lc(e.party, t) || e.type === "left" && lc(t.party(e.party), t)) return null;
+function oc(e, t) {
+	if (e.type === "assigned" && e.via) return I(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: L(e.agent) });
+	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && uc(e, t)) || e.type === "joined" && dc(e.party, t) || e.type === "left" && dc(t.party(e.party), t)) return null;
 }
-var ac = (e) => P("agent" in e ? A(e.agent) : T(e.queue));
-function oc({ by: e, by_staff: t, by_integration: n }, r) {
-	return P(r.party(e)?.nick || (t ? A(t) : n) || k("role.system"));
+var sc = (e) => T("agent" in e ? L(e.agent) : a(e.queue));
+function cc({ by: e, by_staff: t, by_integration: n }, r) {
+	return T(r.party(e)?.nick || (t ? L(t) : n) || I("role.system"));
 }
 function Q(e, t, n) {
 	return e.events.peek().findLast((e) => e.type === t && n(e));
 }
-var sc = ({ consult: e }, t) => Q(t, "consult_requested", ({ seq: t }) => t === e), cc = ({ seq: e }, t) => Q(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, lc = (e, t) => e?.audience === "staff" && Q(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
-function uc(e, t) {
+var lc = ({ consult: e }, t) => Q(t, "consult_requested", ({ seq: t }) => t === e), uc = ({ seq: e }, t) => Q(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, dc = (e, t) => e?.audience === "staff" && Q(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
+function el(e, t) {
 	let n = Q(t, "identified", ({ seq: t }) => t < e.seq);
-	return n ? n.contact_id === e.contact_id ? null : k("event.relinked") : k(e.verified ? "event.identifiedVerified" : "event.identified");
+	return n ? n.contact_id === e.contact_id ? null : I("event.relinked") : I(e.verified ? "event.identifiedVerified" : "event.identified");
 }
-var dc = {
+var tl = {
 	declined: "event.invitationDeclined",
 	timed_out: "event.invitationTimedOut",
 	unavailable: "event.invitationUnavailable"
 };
-function el(e, t) {
-	let n = sc(e, t);
+function nl(e, t) {
+	let n = lc(e, t);
 	if (!n || e.why === "assigned" || e.why === "replaced") return null;
 	let r = Q(t, "consult_accepted", ({ consult: t }) => t === e.consult);
-	return r ? n.mode === "consult" ? k("event.consultEnded", { name: A(r.agent) }) : null : k(dc[e.why] ?? "event.invitationCancelled", { name: ac(n.target) });
+	return r ? n.mode === "consult" ? I("event.consultEnded", { name: L(r.agent) }) : null : I(tl[e.why] ?? "event.invitationCancelled", { name: sc(n.target) });
 }
 // src/staff/describe.ts
-var tl = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
-function nl(e, t) {
+var rl = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
+function il(e, t) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: T(e.queue)
+			queue: a(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: A(e.agent)
+			agent: L(e.agent)
 		};
 		case "transferred": {
 			let { to: n } = e;
 			return "step" in n ? {
 				...e,
-				to: { step: x(n.step, tl(t)) }
+				to: { step: y(n.step, rl(t)) }
 			} : {
 				...e,
-				to: "agent" in n ? { agent: A(n.agent) } : { queue: T(n.queue) }
+				to: "agent" in n ? { agent: L(n.agent) } : { queue: a(n.queue) }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: et(e.code)
+			code: it(e.code)
 		};
 		default: return e;
 	}
 }
-var rl = ["offered", "assigned"], il = (e, t) => {
-	let n = rc(e, t);
-	return n === void 0 ? e.type === "data" && e.set?.["system.deferred"] ? m(e.set) : e.type === "data" && e.set?.["system.knowledge"] || rl.includes(e.type) ? null : us(nl(e, t), t) : n;
+var al = ["offered", "assigned"], ol = (e, t) => {
+	let n = ac(e, t);
+	return n === void 0 ? e.type === "data" && e.set?.["system.deferred"] ? rt(e.set) : e.type === "data" && e.set?.["system.knowledge"] || al.includes(e.type) ? null : ec(il(e, t), t) : n;
 };
-function al({ by: e, by_staff: t, by_integration: n }, r) {
-	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? A(t) : n);
-	return [a !== "flow" && (a !== "customer" || d(o)) && o && P(o), k(`role.${a}`)].filter(Boolean).join(" · ");
+function sl({ by: e, by_staff: t, by_integration: n }, r) {
+	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? L(t) : n);
+	return [a !== "flow" && (a !== "customer" || s(o)) && o && T(o), I(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/record.ts
-async function ol(e, t = "") {
-	let { events: n } = await at("GET /v1/records/{session}/transcript", {
+async function cl(e, t = "") {
+	return (await h("GET /v1/records/{session}/transcript", {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
-	}), r = new ue({
-		session: e,
-		store: new c("sessionStorage", "holdfast.past."),
-		isMe: (e) => e.agent === a.peek()?.agent,
-		token: () => a.peek()?.token ?? "",
-		through: t,
-		transmit: () => {},
-		reconnect: () => {}
-	});
+	})).events;
+}
+var ll = (e, t) => new se({
+	session: e,
+	store: new ne("sessionStorage", "holdfast.past."),
+	isMe: (e) => e.agent === S.peek()?.agent,
+	token: () => S.peek()?.token ?? "",
+	transmit: () => {},
+	reconnect: () => {},
+	...t
+});
+async function ul(e, t = "") {
+	let n = await cl(e, t), r = ll(e, { through: t });
 	for (let e of n) r.receive({ event: e });
 	return r.flush(), r;
 }
 // src/staff/parts/Choose.tsx
-var sl = 50;
+var dl = 50;
 function $(e, t) {
-	let n = r(t).split(/\s+/), i = e.filter(({ label: e, hint: t = "", value: i }) => {
-		let a = r(`${e} ${t} ${i}`);
-		return n.every((e) => a.includes(e));
-	}), [a = ""] = n, o = r(t), s = ({ label: e }) => r(e) === o ? 0 : 1, c = ({ label: e }) => +!r(e).startsWith(a);
-	return i.sort((e, t) => s(e) - s(t) || (e.group === t.group ? c(e) - c(t) : 0));
+	let n = w(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = w(`${e} ${t} ${r}`);
+		return n.every((e) => i.includes(e));
+	}), [i = ""] = n, a = w(t), o = ({ label: e }) => w(e) === a ? 0 : 1, s = ({ label: e }) => +!w(e).startsWith(i);
+	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var cl = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => r(e) === r(t)));
-function ll({ name: e, label: t, choices: n, text: r, onText: a, hint: o, trouble: s }) {
-	let c = h(), l = i(null), u = i(null), d = O(!1), f = O(0), p = O(!1), m = !p.value && cl(n, r) !== void 0, g = $(n, m ? "" : r).slice(0, sl), _ = (e) => {
-		d.value = e && n.length > 0, f.value = Math.max(0, m ? g.findIndex(({ label: e }) => e === r) : 0);
-	}, v = (e) => e === r ? g[f.value] : $(n, e)[0], y = (e) => {
-		e && a(e.label), p.value = !1, d.value = !1;
+var eu = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => w(e) === w(t)));
+function tu({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = C(), l = d(null), u = d(null), f = c(!1), m = c(0), h = c(!1), g = !h.value && eu(n, r) !== void 0, _ = $(n, g ? "" : r).slice(0, dl), v = (e) => {
+		f.value = e && n.length > 0, m.value = Math.max(0, g ? _.findIndex(({ label: e }) => e === r) : 0);
+	}, y = (e) => e === r ? _[m.value] : $(n, e)[0], b = (e) => {
+		e && i(e.label), h.value = !1, f.value = !1;
 	};
-	return I(() => {
+	return p(() => {
 		l.current && l.current.value !== r && (l.current.value = r);
-	}, [r]), I(() => {
+	}, [r]), p(() => {
 		let { current: e } = u, { current: t } = l;
-		if (!e || !t || (e.togglePopover(d.value), !d.value)) return;
+		if (!e || !t || (e.togglePopover(f.value), !f.value)) return;
 		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
 		Object.assign(e.style, {
 			left: `${n.left}px`,
 			width: `${n.width}px`,
 			top: `${r ? n.bottom + 4 : Math.max(8, n.top - e.offsetHeight - 4)}px`
 		}), e.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" });
-	}), E("div", {
+	}), j("div", {
 		class: "labelled choose",
 		children: [
-			E("label", {
+			j("label", {
 				class: "label",
-				for: c,
+				for: s,
 				children: t
 			}),
-			E("input", {
+			j("input", {
 				ref: l,
-				id: c,
+				id: s,
 				name: e,
 				class: "field",
 				role: "combobox",
 				autocomplete: "off",
 				dir: "auto",
-				placeholder: o,
-				"aria-expanded": d.value,
-				"aria-controls": `${c}-list`,
+				placeholder: a,
+				"aria-expanded": f.value,
+				"aria-controls": `${s}-list`,
 				"aria-autocomplete": "list",
-				"aria-activedescendant": d.value && g[f.value] ? `${c}-${f.value}` : void 0,
-				"aria-invalid": s ? !0 : void 0,
-				"aria-describedby": s ? `${c}-trouble` : void 0,
+				"aria-activedescendant": f.value && _[m.value] ? `${s}-${m.value}` : void 0,
+				"aria-invalid": o ? !0 : void 0,
+				"aria-describedby": o ? `${s}-trouble` : void 0,
 				onInput: ({ currentTarget: e }) => {
-					p.value = !0, a(e.value), _(!0), f.value = 0;
+					h.value = !0, i(e.value), v(!0), m.value = 0;
 				},
 				onClick: () => {
-					p.value = !1, _(!0);
+					h.value = !1, v(!0);
 				},
-				onBlur: () => _(!1),
+				onBlur: () => v(!1),
 				onKeyDown: (e) => {
 					let t = {
 						ArrowDown: 1,
 						ArrowUp: -1
 					}[e.key];
-					if (t) d.value ? f.value = (f.value + t + g.length) % Math.max(1, g.length) : _(!0);
-					else if (e.key === "Enter" && d.value && v(e.currentTarget.value)) y(v(e.currentTarget.value));
-					else if (e.key === "Escape" && d.value) d.value = !1;
+					if (t) f.value ? m.value = (m.value + t + _.length) % Math.max(1, _.length) : v(!0);
+					else if (e.key === "Enter" && f.value && y(e.currentTarget.value)) b(y(e.currentTarget.value));
+					else if (e.key === "Escape" && f.value) f.value = !1;
 					else return;
 					e.preventDefault(), e.stopPropagation();
 				}
 			}),
-			E("div", {
-				id: `${c}-list`,
+			j("div", {
+				id: `${s}-list`,
 				ref: u,
 				popover: "manual",
 				role: "listbox",
 				"aria-label": t,
 				class: "menu choices",
-				children: [g.map((e, t) => E("div", {
-					id: `${c}-${t}`,
+				children: [_.map((e, t) => j("div", {
+					id: `${s}-${t}`,
 					role: "option",
 					tabIndex: -1,
-					"aria-selected": t === f.value,
+					"aria-selected": t === m.value,
 					"data-value": e.value,
 					onPointerDown: (e) => e.preventDefault(),
-					onClick: () => y(e),
-					children: [E("span", {
+					onClick: () => b(e),
+					children: [j("span", {
 						class: "cut",
 						dir: "auto",
 						children: e.label
-					}), E("span", {
+					}), j("span", {
 						class: "soft small-text cut",
 						children: e.status || (e.hint ?? e.group)
 					})]
-				}, e.value + e.group)), g.length === 0 && E("div", {
+				}, e.value + e.group)), _.length === 0 && j("div", {
 					tabIndex: -1,
 					class: "soft",
 					role: "option",
 					"aria-selected": "false",
 					"aria-disabled": "true",
-					children: k("choose.none")
+					children: I("choose.none")
 				})]
 			}),
-			s && E("p", {
+			o && j("p", {
 				class: "trouble",
-				id: `${c}-trouble`,
+				id: `${s}-trouble`,
 				role: "alert",
-				children: s
+				children: o
 			})
 		]
 	});
 }
 // src/staff/parts/Tags.tsx
-var ul = 12;
-function dl({ label: t, addLabel: n, tags: r, available: i, onChange: a, id: o }) {
-	let s = O(""), c = i.filter((e) => !r.includes(e)).map((e) => ({
+var nu = 12;
+function ru({ label: e, addLabel: t, tags: n, available: r, onChange: i, id: a }) {
+	let o = c(""), s = r.filter((e) => !n.includes(e)).map((e) => ({
 		value: e,
 		label: F(e)
-	})), l = a && c.length > 0;
-	if (r.length === 0 && !l) return null;
-	let u = $(c, s.value).slice(0, ul), d = (e, t) => {
-		e && (t.closest("[popover]")?.hidePopover(), s.value = "", a?.({ add: [e] }));
+	})), u = i && s.length > 0;
+	if (n.length === 0 && !u) return null;
+	let d = $(s, o.value).slice(0, nu), f = (e, t) => {
+		e && (t.closest("[popover]")?.hidePopover(), o.value = "", i?.({ add: [e] }));
 	};
-	return E("div", {
+	return j("div", {
 		class: "tags",
 		role: "group",
-		"aria-label": t,
-		children: [r.map((e) => E("span", {
+		"aria-label": e,
+		children: [n.map((e) => j("span", {
 			class: "chip",
-			children: [F(e), a && E("button", {
+			children: [F(e), i && j("button", {
 				type: "button",
-				"aria-label": k("tags.remove", { tag: F(e) }),
-				onClick: () => a({ remove: [e] }),
-				children: E(oe, { size: "small" })
+				"aria-label": I("tags.remove", { tag: F(e) }),
+				onClick: () => i({ remove: [e] }),
+				children: j(l, { size: "small" })
 			})]
-		}, e)), l && E(e, {
-			...o ? { id: o } : {},
-			label: n,
-			icon: nt,
+		}, e)), u && j(v, {
+			...a ? { id: a } : {},
+			label: t,
+			icon: de,
 			worded: !0,
 			children: [
-				E("input", {
+				j("input", {
 					class: "field",
-					"aria-label": k("tags.find"),
-					placeholder: k("tags.find"),
-					value: s.value,
-					onInput: ({ currentTarget: e }) => s.value = e.value,
+					"aria-label": I("tags.find"),
+					placeholder: I("tags.find"),
+					value: o.value,
+					onInput: ({ currentTarget: e }) => o.value = e.value,
 					onKeyDown: (e) => {
-						e.key !== "Enter" || e.isComposing || (e.preventDefault(), d($(c, e.currentTarget.value)[0]?.value, e.currentTarget));
+						e.key !== "Enter" || e.isComposing || (e.preventDefault(), f($(s, e.currentTarget.value)[0]?.value, e.currentTarget));
 					}
 				}),
-				u.map(({ value: e, label: t }) => E(D, {
+				d.map(({ value: e, label: t }) => j(N, {
 					bare: !0,
 					small: !0,
-					onClick: ({ currentTarget: t }) => d(e, t),
+					onClick: ({ currentTarget: t }) => f(e, t),
 					children: t
 				}, e)),
-				u.length === 0 && E("p", {
+				d.length === 0 && j("p", {
 					class: "soft",
-					children: k("choose.none")
+					children: I("choose.none")
 				})
 			]
 		})]
 	});
 }
-export { ni as C, en as D, on as E, L as O, ei as S, ti as T, la as _, ol as a, J as b, ac as c, nc as d, cs as f, Y as g, to as h, cl as i, ut as k, ds as l, uo as m, ll as n, al as o, ls as p, $ as r, il as s, dl as t, tc as u, sa as v, ur as w, W as x, ra as y };
+export { z as A, W as C, ti as D, lr as E, rn as O, J as S, ni as T, to as _, cl as a, sa as b, sl as c, tc as d, rc as f, ts as g, ds as h, eu as i, ct as j, ut as k, ol as l, us as m, tu as n, ul as o, ic as p, $ as r, ll as s, ru as t, sc as u, Y as v, ei as w, ra as x, la as y };

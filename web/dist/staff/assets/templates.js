@@ -1,4 +1,4 @@
-import { cr as e, dr as t, lr as n } from "./shared.js";
+import { Cr as e, br as t, xr as n } from "./shared.js";
 import { J as r, X as i, et as a, f as o, q as s, t as c } from "./words.js";
 import { r as l } from "./catalog.js";
 // src/admin/sections/flow/i18n/en.ts
@@ -206,7 +206,7 @@ var u = {
 	"trial.botText": "The bot's message",
 	"trial.botResult": "The bot's result",
 	"trial.botContinues": "Keeps talking"
-}, d = n(u, { de: () => e(() => import("./flow-de.js"), [], import.meta.url) }), f = "closed", p = [
+}, d = n(u, { de: () => t(() => import("./flow-de.js"), [], import.meta.url) }), f = "closed", p = [
 	"say",
 	"ask",
 	"queue",
@@ -325,7 +325,7 @@ function P({ steps: e, catalog: t }) {
 	return n;
 }
 var F = (e) => d(y(e) === "pass" && !("if" in e) ? "jump" : `action.${y(e)}`);
-function I({ steps: e, catalog: n }, i) {
+function I({ steps: t, catalog: n }, i) {
 	let u = y(i), d = i[u] ?? i.url ?? "";
 	if ([
 		"queue",
@@ -334,8 +334,8 @@ function I({ steps: e, catalog: n }, i) {
 	].includes(u)) return l(n, u === "call" ? "webhook" : u, String(d));
 	if (u === "wait") return d === "wrap-up" ? c(d) : o({ "x-kind": "duration" }, d);
 	if (u === "set") return [...Object.keys(r(d)).map(O), ...s(i.add_tags)].join(", ");
-	let f = a(d) ? d[t.value.slice(0, 2)] ?? Object.values(d)[0] ?? "" : d;
-	return String(N(f, e));
+	let f = a(d) ? d[e.value.slice(0, 2)] ?? Object.values(d)[0] ?? "" : d;
+	return String(N(f, t));
 }
 var L = (e, t) => v(e).includes(t) ? t : D(`result.${y(e)}.${t}`, `result.${t}`) ?? t;
 function R(e, { kind: t, result: n = "" }) {

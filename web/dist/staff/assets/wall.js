@@ -1,88 +1,88 @@
-import { $n as e, $t as t, Dn as n, Dr as r, Fn as i, Hn as a, I as o, Kn as s, Or as c, Q as l, S as u, Z as d, br as f, cn as p, d as m, dr as h, fn as g, fr as _, g as v, h as y, kr as b, m as x, nn as S, p as C, pr as w, u as T, un as E, xn as D } from "./shared.js";
-import { c as O, m as k, n as A, p as j, t as M } from "./board.js";
+import { A as e, Br as t, Cn as n, Cr as r, Er as i, G as a, Hr as o, I as s, K as c, L as l, Mn as u, Nr as d, Rn as f, Vr as p, W as m, Y as h, Yn as g, ar as _, b as v, d as y, et as b, fn as x, ln as S, tr as C, u as w, ut as T, v as E, vn as D, wr as O, xn as k } from "./shared.js";
+import { l as A, n as j, t as M, u as N } from "./board.js";
 // src/watch/wall/nightly.ts
-var N = 4, P = 432e5, F = (e, t) => t.getHours() === N && t.getTime() - e > P;
+var P = 4, F = 432e5, I = (e, t) => t.getHours() === P && t.getTime() - e > F;
 // src/watch/wall/totals.ts
-function I(e) {
+function L(e) {
 	let t = (t) => e.reduce((e, n) => e + n[t], 0), n = (e, t) => t ? e / t : null, r = e.filter((e) => e.service_level_base > 0);
 	return {
 		offered: t("offered"),
 		answered: t("answered"),
 		abandoned: t("abandoned"),
 		serviceLevel: n(t("answered_in_time"), t("service_level_base")),
-		target: T(r.map((e) => e.service_level_target / 100)),
+		target: w(r.map((e) => e.service_level_target / 100)),
 		asaMs: n(t("answered_wait_ms"), t("answered"))
 	};
 }
 // src/watch/wall/Today.tsx
-var L = (e, t) => e.toLocaleString(h.value, {
+var R = (e, t) => e.toLocaleString(r.value, {
 	style: "percent",
 	minimumFractionDigits: t
 });
-function R({ queues: t }) {
-	let n = I(t), { target: r, asaMs: i } = n, a = o(() => D("GET /v1/statistics/metrics", {}), "").data.value, s = (e) => S("div", {
+function z({ queues: e }) {
+	let t = L(e), { target: n, asaMs: i } = t, a = b(() => u("GET /v1/statistics/metrics", {}), "").data.value, o = (e) => x("div", {
 		"data-metric": e,
-		children: [S("dt", { children: k(`today.${e}`) }), S("dd", { children: n[e].toLocaleString(h.value) })]
+		children: [x("dt", { children: N(`today.${e}`) }), x("dd", { children: t[e].toLocaleString(r.value) })]
 	});
-	return S("section", {
+	return x("section", {
 		class: "card today",
-		children: [S("h2", { children: [k("today.title"), a?.sample && S("small", { children: k("today.sample") })] }), S("dl", { children: [
-			s("offered"),
-			s("answered"),
-			s("abandoned"),
-			S("div", {
+		children: [x("h2", { children: [N("today.title"), a?.sample && x("small", { children: N("today.sample") })] }), x("dl", { children: [
+			o("offered"),
+			o("answered"),
+			o("abandoned"),
+			x("div", {
 				"data-metric": "service_level",
-				children: [S("dt", { children: r === null ? k("today.level") : k("today.levelTarget", { target: L(r, 0) }) }), S("dd", { children: S(z, { queues: t }) })]
+				children: [x("dt", { children: n === null ? N("today.level") : N("today.levelTarget", { target: R(n, 0) }) }), x("dd", { children: x(B, { queues: e }) })]
 			}),
-			S("div", {
+			x("div", {
 				"data-metric": "asa",
-				children: [S("dt", { children: k("today.asa") }), S("dd", { children: i === null ? "–" : e(Math.round(i / 1e3)) })]
+				children: [x("dt", { children: N("today.asa") }), x("dd", { children: i === null ? "–" : m(i / 1e3) })]
 			})
 		] })]
 	});
 }
-function z({ queues: e }) {
-	let { serviceLevel: n, target: r } = I(e), i = m(n, r);
-	return S("span", {
-		class: `time ${i}`,
+function B({ queues: e }) {
+	let { serviceLevel: t, target: n } = L(e), r = y(t, n);
+	return x("span", {
+		class: `time ${r}`,
 		children: [
-			i && S(t, {}),
-			n === null ? "–" : L(n, 1),
-			i && S("span", {
+			r && x(S, {}),
+			t === null ? "–" : R(t, 1),
+			r && x("span", {
 				class: "unseen",
-				children: [", ", k("today.missed")]
+				children: [", ", N("today.missed")]
 			})
 		]
 	});
 }
 // src/watch/wall/Wall.tsx
-var B = 8;
-function V({ who: e }) {
-	let t = w(null);
-	r(() => void u(), []);
-	let n = f(() => {
-		let n = new x(e, {
-			store: new i("sessionStorage", "holdfast.wall."),
+var V = 8;
+function H({ who: n }) {
+	let r = i(null);
+	t(() => void T(), []);
+	let o = d(() => {
+		let t = new e(n, {
+			store: new g("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (t.value = e.board);
+				e.board && (r.value = e.board);
 			},
 			onConnect: () => {
-				E(), n.send({
+				k(), t.send({
 					op: "follow",
-					id: a(),
+					id: C(),
 					what: "board"
 				});
 			}
 		});
-		return n;
+		return t;
 	}, []);
-	r(() => {
-		n.start();
+	t(() => {
+		o.start();
 		let e = [
-			l(() => n.lastReceivedAt),
+			c(() => o.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					F(e, new Date()) && await D("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					I(e, new Date()) && await u("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -94,116 +94,116 @@ function V({ who: e }) {
 			}()
 		];
 		return () => {
-			n.stop();
+			o.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let o = C.value.unit ?? "", s = p.value?.units.find((e) => e.unit === o)?.title || o;
-	return S("main", {
-		class: `wall ${d.value ? "" : "lost"}`,
+	let s = v.value.unit ?? "", f = D.value?.units.find((e) => e.unit === s)?.title || s;
+	return x("main", {
+		class: `wall ${a.value ? "" : "lost"}`,
 		children: [
-			S("h1", {
+			x("h1", {
 				class: "unseen",
-				children: k("wall.title")
+				children: N("wall.title")
 			}),
-			t.value ? S(H, { board: M(t.value, o) }) : S("p", {
+			r.value ? x(U, { board: M(r.value, s) }) : x("p", {
 				role: "status",
-				children: k("board.waits")
+				children: N("board.waits")
 			}),
-			S("footer", { children: [
-				S(v, {}),
-				S("span", { class: "grow" }),
-				S("span", { children: s || k("wall.everything") })
+			x("footer", { children: [
+				x(l, {}),
+				x("span", { class: "grow" }),
+				x("span", { children: f || N("wall.everything") })
 			] })
 		]
 	});
 }
-function H({ board: e }) {
+function U({ board: e }) {
 	let t = e.today?.queues;
-	return S(c, { children: [
-		S(A, {
+	return x(p, { children: [
+		x(j, {
 			board: e,
 			trend: {}
 		}),
-		t && S(R, { queues: t }),
-		S("section", {
+		t && x(z, { queues: t }),
+		x("section", {
 			class: "card",
-			children: S("table", { children: [S("thead", { children: S("tr", { children: [
-				S("th", {
+			children: x("table", { children: [x("thead", { children: x("tr", { children: [
+				x("th", {
 					scope: "col",
-					children: k("queues.name")
+					children: N("queues.name")
 				}),
-				S("th", {
+				x("th", {
 					scope: "col",
 					class: "n",
-					children: k("queues.line")
+					children: N("queues.line")
 				}),
-				S("th", {
+				x("th", {
 					scope: "col",
 					class: "n",
-					children: k("queues.longest")
+					children: N("queues.longest")
 				}),
-				S("th", {
+				x("th", {
 					scope: "col",
 					class: "n",
-					children: k("queues.room")
+					children: N("queues.room")
 				}),
-				t && S(c, { children: [S("th", {
+				t && x(p, { children: [x("th", {
 					scope: "col",
 					class: "n",
-					children: k("today.queueOffered")
-				}), S("th", {
+					children: N("today.queueOffered")
+				}), x("th", {
 					scope: "col",
 					class: "n",
-					children: k("today.queueLevel")
+					children: N("today.queueLevel")
 				})] })
-			] }) }), S("tbody", { children: j(e.queues).slice(0, B).map((e) => S(U, {
+			] }) }), x("tbody", { children: A(e.queues).slice(0, V).map((e) => x(W, {
 				row: e,
 				today: t?.filter(({ queue: t }) => t === e.queue)
 			}, e.queue)) })] })
 		})
 	] });
 }
-function U({ row: { queue: t, waiting: n, longest_since: r, ready: i }, today: a }) {
-	let o = O(r);
-	return S("tr", {
+function W({ row: { queue: e, waiting: t, longest_since: r, ready: i }, today: a }) {
+	let o = E(r);
+	return x("tr", {
 		class: o.heat,
 		children: [
-			S("th", {
+			x("th", {
 				scope: "row",
-				children: [S("span", {
+				children: [x("span", {
 					class: `tide ${o.heat}`,
 					style: { "--t": o.part }
-				}), S("span", {
+				}), x("span", {
 					dir: "auto",
-					children: g(t)
+					children: n(e)
 				})]
 			}),
-			S("td", {
+			x("td", {
 				class: "n",
-				children: n
+				children: t
 			}),
-			S("td", {
+			x("td", {
 				class: "n time",
-				children: r ? e(o.seconds) : "–"
+				children: r ? h(o.seconds) : "–"
 			}),
-			S("td", {
-				class: `n ${n > 0 && i === 0 ? "bad" : ""}`,
+			x("td", {
+				class: `n ${t > 0 && i === 0 ? "bad" : ""}`,
 				children: i
 			}),
-			a && S(c, { children: [S("td", {
+			a && x(p, { children: [x("td", {
 				class: "n",
 				children: a[0]?.offered ?? 0
-			}), S("td", {
+			}), x("td", {
 				class: "n",
-				children: S(z, { queues: a })
+				children: x(B, { queues: a })
 			})] })
 		]
 	});
 }
 // src/watch/wall/main.tsx
-var W = document.getElementById("page");
-await _(navigator.languages, s), W && b(S(function() {
-	let e = n.value;
-	return e ? S(V, { who: e }, e.agent) : S(y, {});
-}, {}), W);
+var G = document.getElementById("page");
+await O(navigator.languages, _), G && o(x(function() {
+	let e = f.value;
+	return e ? x(H, { who: e }, e.agent) : x(s, {});
+}, {}), G);

@@ -1,161 +1,46 @@
-import { $ as e, $n as t, $t as n, A as r, Cr as i, Ct as a, D as o, Dn as s, Dr as c, En as l, Et as u, Fn as d, H as f, Hn as p, Ht as m, I as h, In as g, Kn as ee, L as _, Nt as v, Or as te, P as ne, Pn as re, Vt as ie, W as y, Yn as ae, _ as oe, _r as b, b as x, br as se, cn as S, et as ce, f as C, fn as w, fr as le, gn as T, gt as E, h as ue, hn as D, kn as O, kr as de, ln as k, m as et, mr as A, nn as j, nt as M, p as N, pr as P, rn as F, rt as tt, sr as I, un as L, ur as R, v as nt, vr as z, wt as rt, xn as it, yr as B } from "./shared.js";
-import { E as at, _ as ot, h as st, i as ct, n as lt } from "./talk.js";
-import { a as ut, c as V, d as dt, f as H, i as en, l as tn, m as U, n as nn, o as W, p as rn, r as an, s as on, t as sn, u as cn } from "./board.js";
-import { F as G, a as ln, i as un } from "./channels.js";
-// src/watch/board/Routing.tsx
-var dn = 3e3;
-function er({ session: t, name: n, onClose: r }) {
-	let { data: i, problem: a } = h(() => it("GET /v1/sessions/{session}/routing", { path: { session: t } }), t, Math.floor(e.value / dn)), { value: o } = i, s = a.value ? ne(a.value) : "";
-	return j(f, {
-		title: U("routing.title", { name: R(n) }),
-		error: s,
-		onClose: r,
-		children: [
-			!o && !s && j("p", {
-				class: "soft",
-				children: U("board.waits")
-			}),
-			o?.waiting && j(tr, { wait: o.waiting }),
-			o && o.decisions.length > 0 && j("section", {
-				class: "routing",
-				children: [j("h3", { children: U("routing.whyAgent") }), o.decisions.toReversed().map((e) => j(nr, { decision: e }, e.seq))]
-			}),
-			o && !o.waiting && o.decisions.length === 0 && j("p", { children: U("routing.none") })
-		]
-	});
-}
-var K = ({ queue: e, skills: t }) => {
-	let n = T(t);
-	return R(n ? `${w(e)} (${n})` : w(e));
-};
-function tr({ wait: e }) {
-	let { position: n, queue: r, wait_s: i, prefer: a, next_tier: o, signed_in: s } = e, c = [...new Map(e.tiers.map((e) => [e.queue, e])).values()];
-	return j("section", {
-		class: "routing",
-		children: [
-			j("h3", { children: U("routing.whyWaiting") }),
-			j("p", { children: [
-				U("routing.position", {
-					position: n,
-					queue: R(w(r))
-				}),
-				" ",
-				i !== null && U("routing.estimate", { time: t(i) })
-			] }),
-			a?.agent && j("p", { children: U("routing.prefers", {
-				name: R(F(a.agent)),
-				time: t(a.remaining_s)
-			}) }),
-			j("p", { children: [
-				U("routing.targets", { targets: c.map(K).join(", ") }),
-				" ",
-				o && U("routing.next", {
-					target: K(o.tier),
-					time: t(o.in_s)
-				})
-			] }),
-			j("p", { children: j("b", { children: s ? U("routing.eligible", {
-				eligible: e.eligible,
-				signedIn: s
-			}) : U("routing.nobody") }) }),
-			e.excluded.map(({ cause: e, agents: t }) => j("p", {
-				class: "row",
-				children: [
-					j("span", {
-						class: "grow",
-						children: U(`cause.${e}`)
-					}),
-					j("span", {
-						class: "full",
-						style: { "--t": t / s }
-					}),
-					t
-				]
-			}, e))
-		]
-	});
-}
-function nr({ decision: e }) {
-	let { at: n, agent: r, queue: i, outcome: a, reasons: o, runner_up: s, skipped: c } = e, l = T(o?.levels), u = o?.tier ? [
-		U("routing.chosen", {
-			count: o.eligible,
-			idle: t(o.idle_s)
-		}),
-		l && U("routing.skills", { skills: l }),
-		U("routing.tier", {
-			tier: o.tier,
-			queue: R(w(i)),
-			ahead: o.ahead
-		}),
-		s && U("routing.runnerUp", { name: R(F(s)) })
-	] : [U(o ? "routing.preferred" : "routing.unknown")];
-	return j("div", {
-		class: "decision",
-		children: [
-			j("p", {
-				class: "row",
-				children: [j("b", {
-					class: "grow cut",
-					dir: "auto",
-					children: F(r ?? "")
-				}), j("span", {
-					class: "soft",
-					children: [
-						U(`outcome.${a}`),
-						", ",
-						ae(Date.parse(n))
-					]
-				})]
-			}),
-			j("p", { children: u.filter(Boolean).join(" ") }),
-			c.map((e) => j("p", {
-				class: "soft",
-				children: U("routing.skipped", {
-					name: R(F(e.agent ?? "")),
-					cause: U(`cause.${e.cause}`)
-				})
-			}, e.agent))
-		]
-	});
-}
+import { A as e, Ar as t, B as n, Bn as r, Br as i, Cn as a, Dn as o, Dr as s, E as c, En as l, Er as u, Et as d, Gn as f, H as p, Hr as m, I as ee, Ir as h, It as te, J as g, Ln as ne, Mn as re, Mr as _, Nr as v, Nt as ie, O as y, Pt as b, Q as x, Qt as S, R as ae, Rn as oe, Sr as C, Ut as w, Vr as T, Xn as se, Y as E, Yn as ce, Z as le, _ as ue, an as de, ar as D, b as O, bn as k, ct as A, fn as j, ft as M, g as N, h as et, jr as P, pn as F, pt as tt, q as I, tr as L, tt as R, v as z, vn as B, wr as nt, xn as V, y as H, yn as rt, yr as U, z as W } from "./shared.js";
+import { t as it } from "./Routing.js";
+import { O as at, _ as ot, i as st, n as ct, y as lt } from "./talk.js";
+import { a as ut, c as dt, i as en, l as tn, n as nn, o as rn, r as an, s as on, t as sn, u as G } from "./board.js";
+import { V as cn, a as K, o as ln } from "./channels.js";
 // src/watch/Asks.tsx
-function rr({ supervisor: e }) {
+function un({ supervisor: e }) {
 	let t = e.dialog.value;
-	return t ? t.what === "routing" ? j(er, {
+	return t ? t.what === "routing" ? j(it, {
 		...t,
 		onClose: () => e.dialog.value = null
-	}) : t.what === "hand" ? j(ar, {
+	}) : t.what === "hand" ? j(er, {
 		asks: t,
 		supervisor: e
-	}, t.session) : j(or, {
+	}, t.session) : j(tr, {
 		asks: t,
 		supervisor: e
 	}) : null;
 }
-function ir() {
-	let e = S.value?.queues ?? [], t = S.value?.agents ?? [];
+function dn() {
+	let e = B.value?.queues ?? [], t = B.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: w(e),
-		group: U("hand.queue")
+		label: a(e),
+		group: G("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(w).join(", "),
-		group: U("hand.colleague")
+		hint: n.map(a).join(", "),
+		group: G("hand.colleague")
 	}))];
 }
-function ar({ asks: { session: e, name: t }, supervisor: n }) {
-	let r = P(""), i = P(""), a = ir(), o = () => n.dialog.value = null, s = (t) => {
-		let r = new FormData(t), s = String(r.get("target") ?? "").trim(), c = ct(a, s);
+function er({ asks: { session: e, name: t }, supervisor: n }) {
+	let r = u(""), i = u(""), a = dn(), o = () => n.dialog.value = null, s = (t) => {
+		let r = new FormData(t), s = String(r.get("target") ?? "").trim(), c = st(a, s);
 		if (!c) {
-			i.value = U("hand.unknown", { name: R(s) });
+			i.value = G("hand.unknown", { name: C(s) });
 			return;
 		}
 		let [l = "", u = ""] = c.value.split(/ (.*)/s);
 		o(), n.transfer(e, l === "agent" ? { agent: u } : { queue: u }, c.label, String(r.get("word") ?? "").trim());
-	}, c = U("hand.title", { name: R(t) });
-	return j(y, {
+	}, c = G("hand.title", { name: C(t) });
+	return j(A, {
 		label: c,
 		class: "ask",
 		onClose: o,
@@ -165,9 +50,9 @@ function ar({ asks: { session: e, name: t }, supervisor: n }) {
 			},
 			children: [
 				j("h2", { children: c }),
-				j(lt, {
+				j(ct, {
 					name: "target",
-					label: U("hand.to"),
+					label: G("hand.to"),
 					choices: a,
 					text: r.value,
 					onText: (e) => {
@@ -176,7 +61,7 @@ function ar({ asks: { session: e, name: t }, supervisor: n }) {
 					trouble: i.value
 				}),
 				j(tt, {
-					label: U("hand.note"),
+					label: G("hand.note"),
 					name: "word",
 					lines: 2
 				}),
@@ -185,19 +70,19 @@ function ar({ asks: { session: e, name: t }, supervisor: n }) {
 					children: [j(M, {
 						type: "submit",
 						primary: !0,
-						children: U("hand.go")
+						children: G("hand.go")
 					}), j(M, {
 						onClick: o,
-						children: U("dialog.cancel")
+						children: G("dialog.cancel")
 					})]
 				})
 			]
 		})
 	});
 }
-function or({ asks: { session: e, name: t }, supervisor: n }) {
-	let r = () => n.dialog.value = null, i = U("close.title", { name: R(t) });
-	return j(y, {
+function tr({ asks: { session: e, name: t }, supervisor: n }) {
+	let r = () => n.dialog.value = null, i = G("close.title", { name: C(t) });
+	return j(A, {
 		label: i,
 		class: "ask",
 		onClose: r,
@@ -207,16 +92,16 @@ function or({ asks: { session: e, name: t }, supervisor: n }) {
 			},
 			children: [
 				j("h2", { children: i }),
-				j("p", { children: U("close.what") }),
+				j("p", { children: G("close.what") }),
 				j("div", {
 					class: "row",
 					children: [j(M, {
 						type: "submit",
 						primary: !0,
-						children: U("act.close")
+						children: G("act.close")
 					}), j(M, {
 						onClick: r,
-						children: U("dialog.cancel")
+						children: G("dialog.cancel")
 					})]
 				})
 			]
@@ -225,7 +110,7 @@ function or({ asks: { session: e, name: t }, supervisor: n }) {
 }
 // src/watch/board/Agents.tsx
 function q({ agents: e, supervisor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...cn(e)].filter(([, e]) => e.length > 0);
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...rn(e)].filter(([, e]) => e.length > 0);
 	return j("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
@@ -233,110 +118,143 @@ function q({ agents: e, supervisor: t }) {
 			j("h2", {
 				id: "agents",
 				children: [
-					U("agents.title"),
+					G("agents.title"),
 					" ",
-					j("span", { children: U("agents.signedIn", { count: n }) })
+					j("span", { children: G("agents.signedIn", { count: n }) })
 				]
 			}),
 			r.length === 0 && j("p", {
 				class: "none",
-				children: U("agents.none")
+				children: G("agents.none")
 			}),
 			r.map(([e, n]) => j("div", {
 				class: "group",
 				children: [j("h3", { children: [
-					U(`agents.${e}`),
+					G(`agents.${e}`),
 					" ",
 					j("span", { children: n.length })
 				] }), j("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => j(sr, {
+					children: n.map((n) => j(rr, {
 						row: n,
 						group: e,
 						supervisor: t
 					}, n.agent))
 				})]
-			}, e))
+			}, e)),
+			rt() && j(nr, {})
 		]
 	});
 }
-function sr({ row: e, group: n, supervisor: i }) {
-	let { agent: o, nick: s, busy: c, capacity: l, reason: u, since: d } = e, f = i.followed.value.includes(o), p = R(s), m = dt(e), h = e.state === "ready" ? "not_ready" : "ready", g = T(e.skills);
+function nr() {
+	let e = v(() => new le(() => re("GET /v1/inbox/counts", {})), []);
+	i(() => () => e.cancel(), []);
+	let t = e.data.value?.agents;
+	return j("details", {
+		class: "group",
+		onToggle: ({ currentTarget: t }) => t.open && void e.load(),
+		children: [
+			j("summary", { children: G("agents.assigned") }),
+			!t?.length && j("p", {
+				class: "soft",
+				children: e.problem.value ? x(e.problem.value) : G(t ? "agents.noneAssigned" : "board.waits")
+			}),
+			j("ul", {
+				class: "one",
+				children: t?.map(({ agent: e, open: t, snoozed: n }) => j("li", { children: [j("a", {
+					class: "link",
+					href: W({
+						view: "mine",
+						agent: e
+					}),
+					children: F(e)
+				}), j("span", {
+					class: "end soft",
+					children: G("agents.counts", {
+						open: t,
+						snoozed: n
+					})
+				})] }, e))
+			})
+		]
+	});
+}
+function rr({ row: e, group: t, supervisor: n }) {
+	let { agent: r, nick: i, busy: a, capacity: s, reason: c, since: l } = e, u = n.followed.value.includes(r), d = C(i), f = dt(e), p = e.state === "ready" ? "not_ready" : "ready", m = o(e.skills);
 	return j("li", { children: [
 		j("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": f,
-			title: U(f ? "agents.unfollow" : "agents.follow", { name: p }),
-			onClick: () => f ? i.unfollow(o) : i.follow(o),
+			"aria-pressed": u,
+			title: G(u ? "agents.unfollow" : "agents.follow", { name: d }),
+			onClick: () => u ? n.unfollow(r) : n.follow(r),
 			children: [j("span", {
 				class: "cut",
 				dir: "auto",
-				children: s
-			}), j(a, { size: "small" })]
+				children: i
+			}), j(ie, { size: "small" })]
 		}),
-		n === "look" && j("span", {
+		t === "look" && j("span", {
 			class: "soft cut grow",
-			children: U("agents.lost", { count: c })
+			children: G("agents.lost", { count: a })
 		}),
-		n === "away" && j("span", {
+		t === "away" && j("span", {
 			class: "soft cut grow",
-			children: u === "no_answer" ? U("agents.noAnswer") : u
+			children: c === "no_answer" ? G("agents.noAnswer") : c
 		}),
-		n === "away" && m === 0 ? j("span", {
+		t === "away" && f === 0 ? j("span", {
 			class: "end soft",
-			children: d ? t(ce(d)) : ""
-		}) : j("button", {
-			type: "button",
+			children: l ? E(g(l)) : ""
+		}) : j("a", {
 			class: "load end",
-			title: U("agents.listOf", { name: p }),
-			onClick: () => C({ agent: o }),
+			title: G("agents.listOf", { name: d }),
+			href: W({
+				view: "mine",
+				agent: r
+			}),
 			children: [j("span", {
 				class: "full",
-				style: { "--t": l ? Math.min(1, m / l) : 1 }
-			}), U("agents.load", {
-				busy: m,
-				capacity: l
+				style: { "--t": s ? Math.min(1, f / s) : 1 }
+			}), G("agents.load", {
+				busy: f,
+				capacity: s
 			})]
 		}),
-		n !== "look" && k() && j(r, {
-			label: U("agents.actions", { name: p }),
-			icon: v,
-			children: [g && j("p", {
+		t !== "look" && k() && j(y, {
+			label: G("agents.actions", { name: d }),
+			icon: w,
+			children: [m && j("p", {
 				class: "soft",
-				children: U("routing.skills", { skills: g })
+				children: G("agents.skills", { skills: m })
 			}), j(M, {
 				bare: !0,
-				onClick: () => void i.setAgentState(o, p, h),
-				children: U(`agents.${h}`)
+				onClick: () => void n.setAgentState(r, d, p),
+				children: G(`agents.${p}`)
 			})]
 		})
 	] });
 }
 // src/watch/board/Overdue.tsx
-function cr({ board: e }) {
-	let t = H(e).filter(({ overdue: e }) => e).length;
+function ir({ board: e }) {
+	let t = [...e.waiting, ...e.open.filter(on)].filter(({ overdue: e }) => e).length;
 	return j("div", {
 		role: "alert",
 		class: t ? "news bad" : "news",
 		children: [t > 0 && j("span", {
 			class: "grow",
-			children: U("overdue.count", { count: t })
-		}), t > 0 && N.value.state !== "overdue" && j(M, {
-			small: !0,
-			onClick: () => C({
-				state: "overdue",
-				queue: "",
-				service: "",
-				agent: "",
-				text: ""
+			children: G("overdue.count", { count: t })
+		}), t > 0 && j("a", {
+			class: "button low",
+			href: W({
+				view: "open",
+				state: "overdue"
 			}),
-			children: U("overdue.show")
+			children: G("overdue.show")
 		})]
 	});
 }
 // src/watch/board/still.ts
-function lr(e, t, n) {
+function ar(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -349,20 +267,20 @@ function lr(e, t, n) {
 		gone: !1
 	}))];
 }
-function J(e, t, n = "") {
-	let r = P(!1), a = i(e), o = i(n), s = o.current === n;
-	o.current = n;
-	let c = r.value && s ? lr(a.current, e, t) : e.map((e) => ({
+function or(e, t, n = "") {
+	let r = u(!1), i = h(e), a = h(n), o = a.current === n;
+	a.current = n;
+	let s = r.value && o ? ar(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
-	a.current = c.map(({ row: e }) => e);
-	let l = (e) => () => r.value = e;
+	i.current = s.map(({ row: e }) => e);
+	let c = (e) => () => r.value = e;
 	return {
-		list: c,
+		list: s,
 		hands: {
-			onPointerEnter: l(!0),
-			onPointerLeave: l(!1),
+			onPointerEnter: c(!0),
+			onPointerLeave: c(!1),
 			onFocusIn: ({ target: e }) => {
 				e.matches(":focus-visible") && (r.value = !0);
 			},
@@ -373,259 +291,22 @@ function J(e, t, n = "") {
 		}
 	};
 }
-// src/watch/board/People.tsx
-var Y = 50, ur = [
-	"",
-	"late",
-	"overdue",
-	"waiting",
-	"open",
-	"after"
-];
-function dr({ supervisor: t, board: n }) {
-	let r = P(Y), i = N.value, a = tn(H(n), i, {
-		late: e.value - W.value * 1e3,
-		unitOf: (e) => S.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: F
-	}), { list: o, hands: s } = J(a, ({ session: e }) => e, JSON.stringify(i)), c = [
-		"state",
-		"queue",
-		"service",
-		"agent",
-		"text"
-	].some((e) => i[e]), l = n.more.waiting + n.more.open;
-	return j("section", {
-		class: "card people",
-		"aria-labelledby": "people",
-		children: [
-			j("h2", {
-				id: "people",
-				children: [
-					U("people.title"),
-					" ",
-					j("span", { children: [
-						U("people.count", { count: a.length }),
-						" ",
-						l > 0 && U("people.more", { count: l })
-					] })
-				]
-			}),
-			j(ei, { board: n }),
-			o.length === 0 ? j("p", {
-				class: "none",
-				children: [
-					U(c ? "people.noneFound" : "people.none"),
-					" ",
-					c && j(M, {
-						small: !0,
-						onClick: () => C({
-							state: "",
-							queue: "",
-							service: "",
-							agent: "",
-							text: ""
-						}),
-						children: U("people.clear")
-					})
-				]
-			}) : j("table", {
-				class: "waits",
-				...s,
-				children: [j("thead", { children: j("tr", { children: [
-					"who",
-					"service",
-					"where",
-					"time"
-				].map((e) => j("th", {
-					scope: "col",
-					class: e,
-					children: j("span", {
-						class: "unseen",
-						children: U(`people.${e}`)
-					})
-				}, e)) }) }), j("tbody", { children: o.slice(0, r.value).map(({ row: e, gone: n }) => j(ni, {
-					row: e,
-					gone: n,
-					supervisor: t
-				}, e.session)) })]
-			}),
-			o.length > r.value && j(M, {
-				bare: !0,
-				small: !0,
-				class: "rest",
-				onClick: () => r.value += Y,
-				children: U("people.rest", { count: Math.min(Y, o.length - r.value) })
-			})
-		]
-	});
-}
-function ei({ board: e }) {
-	let n = (e) => e === "late" ? U("people.late", { time: t(W.value) }) : U(e ? `people.${e}` : "people.all"), r = S.value?.services ?? [];
-	return j("div", {
-		class: "filters",
-		role: "search",
-		"aria-label": U("people.title"),
-		children: [
-			j("label", {
-				class: "find",
-				children: [j(ie, {}), j("input", {
-					type: "search",
-					dir: "auto",
-					placeholder: U("people.find"),
-					"aria-label": U("people.find"),
-					value: N.value.text ?? "",
-					onInput: ({ currentTarget: e }) => C({ text: e.value })
-				})]
-			}),
-			j(X, {
-				name: "state",
-				label: U("people.state"),
-				all: ur.map((e) => [e, n(e)])
-			}),
-			j(X, {
-				name: "queue",
-				label: U("people.queue"),
-				all: [["", U("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, w(e)])]
-			}),
-			r.length > 1 && j(X, {
-				name: "service",
-				label: U("people.service"),
-				all: [["", U("people.anyService")], ...r.map(({ service: e }) => [e, D(e)])]
-			}),
-			j(X, {
-				name: "agent",
-				label: U("people.agent"),
-				all: [["", U("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
-			})
-		]
-	});
-}
-function X({ name: e, label: t, all: n }) {
-	let r = N.value[e] ?? "";
-	return j("select", {
-		class: `pick ${r ? "on" : ""}`,
-		"aria-label": t,
-		title: t,
-		value: r,
-		onChange: ({ currentTarget: t }) => C({ [e]: t.value }),
-		children: n.map(([e, t]) => j("option", {
-			value: e,
-			children: t
-		}, e))
-	});
-}
-function ti({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? U("people.inLine", { queue: R(w(t ?? "")) }) : n ? U(e === "after" ? "people.finishing" : "people.with", { agent: R(F(n)) }) : U("people.alone");
-}
-function ni({ row: r, gone: i, supervisor: a }) {
-	let { session: s, nick: c, service: l, state: u, since: d } = r, f = o(c, s), p = u === "waiting" ? V(d) : null, m = p?.seconds ?? (e.value - Date.parse(d)) / 1e3;
-	return j("tr", {
-		class: i ? "gone" : "",
-		children: [
-			j("th", {
-				scope: "row",
-				children: j("button", {
-					type: "button",
-					class: "link cut",
-					dir: "auto",
-					title: U("act.lookAt", { name: R(f) }),
-					disabled: i,
-					onClick: () => a.monitor(s),
-					children: f
-				})
-			}),
-			j("td", {
-				class: "middle",
-				children: [j("span", {
-					class: "calm cut soft",
-					dir: "auto",
-					children: [
-						j(G, { channel: r.channel }),
-						" ",
-						D(l)
-					]
-				}), !i && j(ri, {
-					row: r,
-					name: f,
-					supervisor: a
-				})]
-			}),
-			j("td", {
-				class: "cut",
-				title: r.overdue ? U("people.overdue") : void 0,
-				children: [
-					r.overdue && !i && j(n, {
-						size: "small",
-						class: "overdue"
-					}),
-					r.overdue && !i && j("span", {
-						class: "unseen",
-						children: U("people.overdue")
-					}),
-					i ? U("people.gone") : ti(r)
-				]
-			}),
-			j("td", {
-				class: `n time ${p?.heat ?? ""}`,
-				children: i ? "–" : t(m)
-			})
-		]
-	});
-}
-function ri({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
-	let { take: a } = i, o = a.wanted.value.has(e);
-	return j("span", {
-		class: "acts",
-		children: [
-			j(M, {
-				small: !0,
-				onClick: () => i.monitor(e),
-				children: U("act.look")
-			}),
-			j(M, {
-				small: !0,
-				title: U("act.routingLong"),
-				onClick: () => i.dialog.value = {
-					what: "routing",
-					session: e,
-					name: r
-				},
-				children: U("act.routing")
-			}),
-			t !== "after" && j(M, {
-				small: !0,
-				onClick: () => i.dialog.value = {
-					what: "hand",
-					session: e,
-					name: r
-				},
-				children: U("act.hand")
-			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && j(M, {
-				small: !0,
-				disabled: o,
-				onClick: () => void a.go(e, n),
-				children: U(o ? "act.taking" : "act.take")
-			})
-		]
-	});
-}
 // src/watch/board/Queues.tsx
-function ii({ queues: e, trend: t }) {
-	let { list: n, hands: r } = J(rn(e), ({ queue: e }) => e);
+function sr({ queues: e, trend: t }) {
+	let { list: n, hands: r } = or(tn(e), ({ queue: e }) => e);
 	return j("section", {
 		class: "card",
 		"aria-labelledby": "queues",
 		children: [j("h2", {
 			id: "queues",
 			children: [
-				U("queues.title"),
+				G("queues.title"),
 				" ",
-				j("span", { children: U("queues.order") })
+				j("span", { children: G("queues.order") })
 			]
 		}), e.length === 0 ? j("p", {
 			class: "none",
-			children: U("queues.none")
+			children: G("queues.none")
 		}) : j("table", {
 			class: "queues",
 			...r,
@@ -634,112 +315,113 @@ function ii({ queues: e, trend: t }) {
 					scope: "col",
 					children: j("span", {
 						class: "unseen",
-						children: U("queues.name")
+						children: G("queues.name")
 					})
 				}),
 				j("th", {
 					scope: "col",
 					class: "n",
-					children: U("queues.line")
+					children: G("queues.line")
 				}),
 				j("th", {
 					scope: "col",
 					class: "n",
-					children: U("queues.longest")
+					children: G("queues.longest")
 				}),
 				j("th", {
 					scope: "col",
 					class: "n estimate",
-					children: U("queues.estimate")
+					children: G("queues.estimate")
 				}),
 				j("th", {
 					scope: "col",
 					class: "hour",
-					children: U("queues.hour")
+					children: G("queues.hour")
 				}),
 				j("th", {
 					scope: "col",
 					class: "n",
-					children: U("queues.room")
+					children: G("queues.room")
 				}),
 				j("th", {
 					scope: "col",
 					class: "n",
-					children: U("queues.staffed")
+					children: G("queues.staffed")
 				})
-			] }) }), j("tbody", { children: n.map(({ row: e }) => j(ai, {
+			] }) }), j("tbody", { children: n.map(({ row: e }) => j(cr, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function ai({ row: n, trend: r }) {
-	let { queue: i, waiting: a, longest_since: o, ready: s, staffed: c } = n, l = V(o), u = w(i), d = N.value.queue === i;
+function cr({ row: e, trend: t }) {
+	let { queue: n, waiting: r, longest_since: i, ready: o, staffed: s } = e, c = z(i), l = a(n);
 	return j("tr", {
-		class: l.heat,
+		class: c.heat,
 		children: [
 			j("th", {
 				scope: "row",
 				children: [j("span", {
-					class: `tide ${l.heat}`,
-					style: { "--t": l.part }
-				}), j("button", {
-					type: "button",
+					class: `tide ${c.heat}`,
+					style: { "--t": c.part }
+				}), j("a", {
 					class: "link cut",
 					dir: "auto",
-					title: U("queues.show", { queue: u }),
-					"aria-pressed": d,
-					onClick: () => C({ queue: d ? "" : i }),
-					children: u
+					title: G("queues.show", { queue: l }),
+					href: W({
+						view: "open",
+						queue: n
+					}),
+					children: l
 				})]
 			}),
 			j("td", {
 				class: "n",
-				children: a
+				children: r
 			}),
 			j("td", {
 				class: "n time",
-				children: o ? t(l.seconds) : "–"
+				children: i ? E(c.seconds) : "–"
 			}),
 			j("td", {
 				class: "n estimate",
-				children: a > 0 && typeof n.wait_s == "number" ? t(n.wait_s) : "–"
+				children: r > 0 && typeof e.wait_s == "number" ? E(e.wait_s) : "–"
 			}),
 			j("td", {
 				class: "hour",
-				children: j(si, { counts: en(r, i, e.value) })
+				children: j(ur, { counts: en(t, n, I.value) })
 			}),
 			j("td", {
-				class: `n ${a > 0 && s === 0 ? "bad" : ""}`,
-				children: s
+				class: `n ${r > 0 && o === 0 ? "bad" : ""}`,
+				children: o
 			}),
 			j("td", {
 				class: "n",
-				children: c
+				children: s
 			})
 		]
 	});
 }
-var Z = 110, oi = 20;
-function si({ counts: e }) {
-	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = Z / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
+var J = 110, lr = 20;
+function ur({ counts: e }) {
+	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = J / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
 	return j("svg", {
 		class: "spark",
-		viewBox: `0 0 ${Z} ${oi}`,
+		viewBox: `0 0 ${J} ${lr}`,
 		role: "img",
-		"aria-label": U("queues.hourIs", { most: t }),
+		"aria-label": G("queues.hourIs", { most: t }),
 		children: j("path", { d: i })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
-function ci({ chat: e, socket: t, name: n }) {
-	let r = e.summary.value.mode === "open", i = P("all"), a = r ? i.value : "staff", o = R(n);
+function dr({ chat: e, socket: t, name: n }) {
+	let r = e.summary.value.mode === "open", i = u("all"), a = r ? i.value : "staff", o = C(n);
 	return j(at, {
 		class: a === "staff" ? "whispers" : "",
 		draft: e.draft(a),
-		label: a === "staff" ? U("write.coach", { name: o }) : I("write.label"),
-		hint: a === "staff" ? U("write.coach", { name: o }) : I("write.hint"),
+		label: a === "staff" ? G("write.coach", { name: o }) : U("write.label"),
+		hint: a === "staff" ? G("write.coach", { name: o }) : U("write.hint"),
 		onSend: (t) => e.model.send(t, { audience: a }),
 		onTyping: (n) => {
 			a === "all" && t.send({
@@ -752,7 +434,7 @@ function ci({ chat: e, socket: t, name: n }) {
 			class: "switch",
 			children: [j("legend", {
 				class: "unseen",
-				children: U("write.to")
+				children: G("write.to")
 			}), ["all", "staff"].map((t) => j("label", { children: [
 				j("input", {
 					type: "radio",
@@ -760,77 +442,77 @@ function ci({ chat: e, socket: t, name: n }) {
 					checked: a === t,
 					onChange: () => i.value = t
 				}),
-				t === "staff" && j(rt, { size: "small" }),
+				t === "staff" && j(b, { size: "small" }),
 				j("span", {
 					class: "cut",
-					children: t === "staff" ? U("write.toColleagues") : U("write.toCustomer", { name: o })
+					children: t === "staff" ? G("write.toColleagues") : G("write.toCustomer", { name: o })
 				})
 			] }, t))]
 		}),
 		after: j(M, {
 			type: "submit",
 			primary: !0,
-			iconLabel: I("write.send"),
-			icon: m,
+			iconLabel: U("write.send"),
+			icon: S,
 			class: "send"
 		})
 	}, a);
 }
 // src/watch/monitored/ChatCard.tsx
-var li = [
+var ei = [
 	"unseen",
 	"coach",
 	"open"
-], ui = {
+], ti = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function di({ chat: e, supervisor: n }) {
-	let { model: r } = e, i = e.summary.value, a = o(i.nick, e.session), s = V(i.waitingSince), c = r.events.value.length === 0, l = i.queue ? w(i.queue) : i.service && D(i.service), u = i.agent === n.me;
+function ni({ chat: e, supervisor: t }) {
+	let { model: n } = e, r = e.summary.value, i = c(r.nick, e.session), o = z(r.waitingSince), s = n.events.value.length === 0, u = r.queue ? a(r.queue) : r.service && l(r.service), f = r.agent === t.me;
 	return j("article", {
 		class: "seat",
-		"aria-label": U("seat.title", { name: R(a) }),
+		"aria-label": G("seat.title", { name: C(i) }),
 		children: [
 			j("header", {
-				class: `tide ${s.heat}`,
-				style: { "--t": s.part },
+				class: `tide ${o.heat}`,
+				style: { "--t": o.part },
 				children: [
 					j("h3", {
 						class: "cut",
 						dir: "auto",
-						children: c ? U("seat.loads") : a
+						children: s ? G("seat.loads") : i
 					}),
-					j(G, { channel: i.channel }),
+					j(cn, { channel: r.channel }),
 					j("span", {
 						class: "soft cut grow small-text",
-						children: [l, i.agent && U("people.with", { agent: R(F(i.agent)) })].filter(Boolean).join(" · ")
+						children: [u, r.agent && G("people.with", { agent: C(F(r.agent)) })].filter(Boolean).join(" · ")
 					}),
-					i.waitingSince && j("span", {
+					r.waitingSince && j("span", {
 						class: "time",
-						title: U("seat.waits", { time: t(s.seconds) }),
-						children: t(s.seconds)
+						title: G("seat.waits", { time: E(o.seconds) }),
+						children: E(o.seconds)
 					}),
-					!i.isClosed && !c && j(ta, {
+					!r.isClosed && !s && j(ii, {
 						chat: e,
-						name: a,
-						supervisor: n
+						name: i,
+						supervisor: t
 					}),
 					j(M, {
 						bare: !0,
 						small: !0,
-						iconLabel: U("seat.leave"),
-						icon: E,
-						onClick: () => n.leave(e)
+						iconLabel: G("seat.leave"),
+						icon: d,
+						onClick: () => t.leave(e)
 					})
 				]
 			}),
-			j(un, {
-				model: r,
-				canWrite: i.mode === "open" && !i.isClosed,
-				children: [j(st, { model: r }), j(ot, {
-					model: r,
-					explain: _,
-					describeWrite: (e) => ln(e) ?? U(ui[e.frame.op] ?? "seat.more"),
+			j(K, {
+				model: n,
+				canWrite: r.mode === "open" && !r.isClosed,
+				children: [j(ot, { model: n }), j(lt, {
+					model: n,
+					explain: R,
+					describeWrite: (e) => ln(e) ?? G(ti[e.frame.op] ?? "seat.more"),
 					onEdit: (t, { frame: n }) => {
 						let r = e.draft(n.audience === "staff" ? "staff" : "all");
 						r.value = r.value ? `${t}
@@ -838,102 +520,102 @@ ${r.value}` : t;
 					}
 				})]
 			}),
-			i.isClosed ? j("p", {
+			r.isClosed ? j("p", {
 				class: "under",
-				children: U("seat.over")
-			}) : j("footer", { children: [u ? j("p", {
+				children: G("seat.over")
+			}) : j("footer", { children: [f ? j("p", {
 				class: "under",
 				children: [
-					U("seat.yours"),
+					G("seat.yours"),
 					" ",
 					j("a", {
-						...x("watch", ""),
-						children: U("seat.desk")
+						...p("watch", "inbox"),
+						children: G("seat.desk")
 					})
 				]
-			}) : j(ea, {
+			}) : j(ri, {
 				chat: e,
-				supervisor: n
-			}), (i.mode === "coach" || i.mode === "open") && j(ci, {
+				supervisor: t
+			}), (r.mode === "coach" || r.mode === "open") && j(dr, {
 				chat: e,
-				socket: n.socket,
-				name: a
+				socket: t.socket,
+				name: i
 			})] })
 		]
 	});
 }
-function ea({ chat: e, supervisor: t }) {
+function ri({ chat: e, supervisor: t }) {
 	let { mode: n } = e.summary.value;
 	return j("fieldset", {
 		class: "switch",
 		children: [j("legend", {
 			class: "unseen",
-			children: U("seat.part")
-		}), li.map((r) => j("label", { children: [j("input", {
+			children: G("seat.part")
+		}), ei.map((r) => j("label", { children: [j("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
 			onChange: () => t.join(e, r)
-		}), U(`seat.${r}`)] }, r))]
+		}), G(`seat.${r}`)] }, r))]
 	});
 }
-function ta({ chat: { session: e, summary: t }, name: n, supervisor: i }) {
-	let { take: a } = i, o = a.wanted.value.has(e);
-	return j(r, {
-		label: U("seat.more"),
-		icon: v,
+function ii({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
+	let { take: i } = r, a = i.wanted.value.has(e);
+	return j(y, {
+		label: G("seat.more"),
+		icon: w,
 		children: [
 			j(M, {
 				bare: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => r.dialog.value = {
 					what: "hand",
 					session: e,
 					name: n
 				},
-				children: U("act.hand")
+				children: G("act.hand")
 			}),
-			t.value.agent !== i.me && (o || a.isPossible) && j(M, {
+			t.value.agent !== r.me && (a || i.isPossible) && j(M, {
 				bare: !0,
-				disabled: o,
-				onClick: () => void a.go(e, t.value.agent || null),
-				children: U(o ? "act.taking" : "act.take")
+				disabled: a,
+				onClick: () => void i.go(e, t.value.agent || null),
+				children: G(a ? "act.taking" : "act.take")
 			}),
 			j(M, {
 				bare: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => r.dialog.value = {
 					what: "routing",
 					session: e,
 					name: n
 				},
-				children: U("act.routingLong")
+				children: G("act.routingLong")
 			}),
 			j(M, {
 				bare: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => r.dialog.value = {
 					what: "close",
 					session: e,
 					name: n
 				},
-				children: U("act.close")
+				children: G("act.close")
 			})
 		]
 	});
 }
 // src/watch/monitored/ChatGrid.tsx
-function na({ supervisor: e }) {
+function ai({ supervisor: e }) {
 	let t = e.chats.value, n = t.filter(({ summary: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
 	return j("section", {
 		class: "seats",
-		"aria-label": U("seats.title"),
+		"aria-label": G("seats.title"),
 		children: [(e.followed.value.length > 0 || n > 0) && j("header", { children: [
 			e.followed.value.map((t) => j("span", {
 				class: "chip",
-				children: [U("seats.of", { name: R(F(t)) }), j("button", {
+				children: [G("seats.of", { name: C(F(t)) }), j("button", {
 					type: "button",
 					class: "link",
-					"aria-label": U("agents.unfollow", { name: F(t) }),
+					"aria-label": G("agents.unfollow", { name: F(t) }),
 					onClick: () => e.unfollow(t),
-					children: U("seats.stop")
+					children: G("seats.stop")
 				})]
 			}, t)),
 			j("span", { class: "grow" }),
@@ -941,22 +623,22 @@ function na({ supervisor: e }) {
 				bare: !0,
 				small: !0,
 				onClick: () => e.dismissEnded(),
-				children: U("seats.clear", { count: n })
+				children: G("seats.clear", { count: n })
 			})
 		] }), j("div", {
 			class: "grid",
-			children: [t.map((t) => j(di, {
+			children: [t.map((t) => j(ni, {
 				chat: t,
 				supervisor: e
 			}, t.session)), r.map((e) => j("p", {
 				class: "seat none",
-				children: U("seats.quiet", { name: R(F(e)) })
+				children: G("seats.quiet", { name: C(F(e)) })
 			}, e))]
 		})]
 	});
 }
 // src/watch/monitored/summary.ts
-var Q = {
+var Y = {
 	nick: "",
 	customer: 0,
 	service: "",
@@ -968,12 +650,12 @@ var Q = {
 	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, ra = {
+}, oi = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function ia(e, t, n) {
+function si(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -989,7 +671,7 @@ function ia(e, t, n) {
 			} : o === n ? {
 				...e,
 				ownParty: r,
-				mode: ra[String(s)] ?? "open"
+				mode: oi[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.ownParty ? {
@@ -1039,17 +721,17 @@ function ia(e, t, n) {
 	}
 }
 // src/watch/monitored/chat.ts
-var aa = class {
-	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		this.next = Q, this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
-			serverResumes: i !== "",
+var X = class {
+	constructor(e, { socket: n, store: r, me: i, followed: a = "" }) {
+		this.next = Y, this.session = e, this.store = r, this.followed = a, this.model = n.open(e, {
+			serverResumes: a !== "",
 			onEvent: (e) => {
-				this.next = ia(this.next, e, r);
+				this.next = si(this.next, e, i);
 			}
-		}), this.summary = b(() => this.model.events.value.length ? this.next : Q);
+		}), this.summary = t(() => this.model.events.value.length ? this.next : Y);
 	}
 	draft(e) {
-		return re(this.store, `session.${this.session}.draft.${e}`);
+		return f(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -1066,9 +748,9 @@ var aa = class {
 			}[e]
 		});
 	}
-}, oa = 3e4, sa = class {
+}, ci = 3e4, li = class {
 	constructor(e) {
-		this.own = B(null), this.wanted = B(new Set()), this.before = null, this.supervisor = e;
+		this.own = _(null), this.wanted = _(new Set()), this.before = null, this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0, load: n = t } = this.own.value ?? {};
@@ -1078,32 +760,32 @@ var aa = class {
 		this.want(e, !0), await (k() ? this.pull(e, t) : this.transferToSelf(e));
 	}
 	async pull(e, t) {
-		await this.supervisor.report(U("take.done"), async () => {
+		await this.supervisor.report(G("take.done"), async () => {
 			let n = {
-				id: p(),
+				id: L(),
 				...t ? { from: t } : {}
 			};
-			await O("POST /v1/sessions/{session}/pull", {
+			await r("POST /v1/sessions/{session}/pull", {
 				path: { session: e },
 				body: n
 			}), this.supervisor.monitor(e);
 		}), this.want(e, !1);
 	}
 	async transferToSelf(e) {
-		await this.supervisor.report(U("take.comes"), async () => {
+		await this.supervisor.report(G("take.comes"), async () => {
 			try {
 				let t = {
-					id: p(),
+					id: L(),
 					agent: this.supervisor.me
 				};
-				await O("POST /v1/sessions/{session}/transfer", {
+				await r("POST /v1/sessions/{session}/transfer", {
 					path: { session: e },
 					body: t
 				}), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), oa);
+			setTimeout(() => this.givesUp(e), ci);
 		});
 	}
 	receive({ agent: e, offer: t }) {
@@ -1112,19 +794,19 @@ var aa = class {
 	async answer({ reservation: e, session: t }) {
 		let n = this.wanted.value.has(t);
 		if (!n && !this.before) return;
-		let r = {
+		let i = {
 			path: { reservation: e },
 			body: {
-				id: p(),
+				id: L(),
 				session: t
 			}
 		};
-		if (!n) return void O("POST /v1/offers/{reservation}/decline", r).catch(() => null);
-		await this.supervisor.report(U("take.done"), () => O("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
+		if (!n) return void r("POST /v1/offers/{reservation}/decline", i).catch(() => null);
+		await this.supervisor.report(G("take.done"), () => r("POST /v1/offers/{reservation}/accept", i)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
-			text: U("take.late"),
+			text: G("take.late"),
 			isError: !0
 		});
 	}
@@ -1134,48 +816,49 @@ var aa = class {
 	}
 	async ready() {
 		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await O("POST /v1/agents/me/state", { body: {
-			id: p(),
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await r("POST /v1/agents/me/state", { body: {
+			id: L(),
 			state: "ready"
 		} }));
 	}
 	async back() {
 		let { before: e } = this;
-		this.before = null, e && await O("POST /v1/agents/me/state", { body: {
-			id: p(),
+		this.before = null, e && await r("POST /v1/agents/me/state", { body: {
+			id: L(),
 			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, ca = 200, $ = new d("sessionStorage", "holdfast.watch."), la = class {
-	constructor(e) {
-		this.board = B(null), this.chats = B([]), this.followed = B($.get("followed") ?? []), this.feedback = B(null), this.dialog = B(null), this.trends = new an($), this.isUnsupported = B(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = e.agent, this.socket = new et(e, {
-			store: $,
+}, Z = 200, Q = new ce("sessionStorage", "holdfast.watch."), ui = class {
+	constructor(t) {
+		this.board = _(null), this.chats = _([]), this.followed = _(Q.get("followed") ?? []), this.feedback = _(null), this.dialog = _(null), this.trends = new an(Q), this.isUnsupported = _(!1), this.stopTrends = () => {}, this.boardRequestId = "", this.followRequests = new Map(), this.me = t.agent, this.socket = new e(t, {
+			store: Q,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.take = new sa(this);
+		}), this.take = new li(this);
 	}
 	start() {
-		let t = b(() => Math.floor(e.value / 6e4));
-		this.stopTrends = z(() => {
-			this.board.value && this.trends.add(this.board.value.queues, t.value * 6e4);
+		let e = t(() => Math.floor(I.value / 6e4));
+		this.stopTrends = P(() => {
+			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
-		for (let e of $.get("seats") ?? []) this.monitor(e);
-		this.socket.start();
+		for (let e of Q.get("seats") ?? []) this.monitor(e);
+		let { monitor: n } = O.peek();
+		n && (this.monitor(n), H({ monitor: "" })), this.socket.start();
 	}
 	stop() {
 		this.stopTrends(), this.socket.stop();
 	}
 	monitor(e) {
 		if (this.chats.value.some((t) => t.session === e)) return;
-		let t = new aa(e, {
+		let t = new X(e, {
 			socket: this.socket,
-			store: $,
+			store: Q,
 			me: this.me
 		});
 		this.setChats([...this.chats.value, t]);
-		let n = z(() => {
-			t.model.events.value.length && setTimeout(() => this.enter(t, n), ca);
+		let n = P(() => {
+			t.model.events.value.length && setTimeout(() => this.enter(t, n), Z);
 		});
 	}
 	enter(e, t, n = "none") {
@@ -1189,20 +872,20 @@ var aa = class {
 	leave(e) {
 		let { ownParty: t, agent: n } = e.summary.value;
 		if (this.drop(e.session), !t || n === this.me) return;
-		let r = {
-			id: p(),
+		let i = {
+			id: L(),
 			then: "keep"
 		};
-		O("POST /v1/sessions/{session}/leave", {
+		r("POST /v1/sessions/{session}/leave", {
 			path: { session: e.session },
-			body: r
+			body: i
 		}).catch(() => null);
 	}
 	follow(e) {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = p();
+		let t = L();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -1212,7 +895,7 @@ var aa = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: p(),
+			id: L(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1220,19 +903,19 @@ var aa = class {
 	dismissEnded() {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
-	async transfer(e, t, n, r = "") {
-		await this.report(U("done.handed", { name: R(n) }), async () => {
+	async transfer(e, t, n, i = "") {
+		await this.report(G("done.handed", { name: C(n) }), async () => {
 			let n = { session: e };
-			r && await O("POST /v1/sessions/{session}/notes", {
+			i && await r("POST /v1/sessions/{session}/notes", {
 				path: n,
 				body: {
-					id: p(),
-					text: r
+					id: L(),
+					text: i
 				}
-			}), await O("POST /v1/sessions/{session}/transfer", {
+			}), await r("POST /v1/sessions/{session}/transfer", {
 				path: n,
 				body: {
-					id: p(),
+					id: L(),
 					...t
 				}
 			});
@@ -1241,19 +924,19 @@ var aa = class {
 	async close(e) {
 		let t = {
 			path: { session: e },
-			body: { id: p() }
+			body: { id: L() }
 		};
-		await this.report(U("done.closed"), () => O("POST /v1/sessions/{session}/close", t));
+		await this.report(G("done.closed"), () => r("POST /v1/sessions/{session}/close", t));
 	}
 	async setAgentState(e, t, n) {
-		let r = {
+		let i = {
 			path: { agent: e },
 			body: {
-				id: p(),
+				id: L(),
 				state: n
 			}
 		};
-		await this.report(U(`done.${n}`, { name: t }), () => O("POST /v1/agents/{agent}/state", r));
+		await this.report(G(`done.${n}`, { name: t }), () => r("POST /v1/agents/{agent}/state", i));
 	}
 	async report(e, t) {
 		try {
@@ -1262,15 +945,15 @@ var aa = class {
 				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof g)) throw e;
+			if (!(e instanceof se)) throw e;
 			this.feedback.value = {
-				text: _(e.details),
+				text: R(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		L(), this.boardRequestId = p(), this.socket.send({
+		V(), this.boardRequestId = L(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1279,9 +962,9 @@ var aa = class {
 	}
 	receive(e) {
 		let { board: t, followed: n, refused: r } = e;
-		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new aa(n.session, {
+		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new X(n.session, {
 			socket: this.socket,
-			store: $,
+			store: Q,
 			me: this.me,
 			followed: n.agent
 		})]), t ? this.isUnsupported.value = !1 : r && r.id === this.boardRequestId ? this.isUnsupported.value = !0 : r && this.onRejected(r), this.take.receive(e);
@@ -1289,13 +972,13 @@ var aa = class {
 	onRejected(e) {
 		let t = this.followRequests.get(e.id ?? "");
 		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: _(e),
+			text: R(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(S.value?.queues.map(({ queue: e }) => e));
-		S.value && e.some(({ queue: e }) => !t.has(e)) && L();
+		let t = new Set(B.value?.queues.map(({ queue: e }) => e));
+		B.value && e.some(({ queue: e }) => !t.has(e)) && V();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1304,66 +987,74 @@ var aa = class {
 		let { mode: r } = n.summary.value;
 		this.socket.rewatch(e), setTimeout(() => {
 			n.summary.value.mode === "none" && this.enter(n, () => {}, r);
-		}, ca);
+		}, Z);
 	}
 	drop(e) {
 		this.socket.close(e), this.setChats(this.chats.value.filter((t) => t.session !== e));
 	}
 	setChats(e) {
-		this.chats.value = e, $.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
+		this.chats.value = e, Q.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
 	}
 	setFollowed(e) {
-		this.followed.value = e, $.set("followed", e);
+		this.followed.value = e, Q.set("followed", e);
 	}
 };
-function ua({ who: e }) {
-	let t = se(() => new la(e), []);
-	c(() => (t.start(), () => t.stop()), []);
-	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
-	return j(oe, {
+function di({ who: e }) {
+	let t = v(() => new ui(e), []);
+	i(() => (t.start(), () => t.stop()), []);
+	let r = t.board.value, a = t.chats.value.length > 0 || t.followed.value.length > 0;
+	return j(ae, {
 		page: "watch",
 		socket: t.socket,
-		status: j(ro, { supervisor: t }),
+		status: j(ia, { supervisor: t }),
 		children: [j("main", {
-			class: `page ${r ? "watching" : ""}`,
+			class: `page ${a ? "watching" : ""}`,
 			children: [
 				j("header", { children: [
-					j("h1", { children: U("title") }),
-					j(eo, {}),
-					j(to, {}),
+					j("h1", { children: G("title") }),
+					j(ta, {}),
+					j(na, {}),
 					j("span", { class: "grow" }),
 					j("a", {
 						class: "button bare low",
+						href: W({
+							view: "open",
+							unit: O.value.unit ?? ""
+						}),
+						children: [j(de, {}), G("conversations")]
+					}),
+					j("a", {
+						class: "button bare low",
 						href: function() {
-							let e = N.value.unit;
-							return `${nt("watch/wall")}?${new URLSearchParams({
+							let e = O.value.unit;
+							return `${n("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
-								limit: String(W.value)
+								limit: String(N.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [j(u, {}), U("wall.open")]
+						children: [j(te, {}), G("wall.open")]
 					})
 				] }),
-				j(no, { supervisor: t }),
-				l.value ? n ? j(da, {
+				j(ra, { supervisor: t }),
+				ne.value ? r ? j(ea, {
 					supervisor: t,
-					board: n
-				}) : j(io, { isOld: t.isUnsupported.value }) : j(ao, {})
+					board: r
+				}) : j(aa, { isOld: t.isUnsupported.value }) : j(oa, {})
 			]
-		}), j(rr, { supervisor: t })]
+		}), j(un, { supervisor: t })]
 	});
 }
-function da({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, r = sn(t, N.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return j(te, { children: [
+function ea({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, r = sn(t, O.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return j(T, { children: [
 		t.partial && j("p", {
 			class: "notice",
 			role: "status",
-			children: U("board.partial")
+			children: G("board.partial")
 		}),
-		j(cr, { board: t }),
+		j(ir, { board: t }),
 		j(nn, {
 			board: r,
 			trend: n
@@ -1373,106 +1064,103 @@ function da({ supervisor: e, board: t }) {
 			children: [j("div", {
 				class: "stack",
 				children: [
-					j(ii, {
+					j(sr, {
 						queues: r.queues,
 						trend: n
 					}),
-					j(dr, {
-						supervisor: e,
-						board: t
-					}),
+					t.unattended !== void 0 && j(ut, { board: t }),
 					i && j(q, {
 						agents: r.agents,
 						supervisor: e
 					})
 				]
-			}), i ? j(na, { supervisor: e }) : j(q, {
+			}), i ? j(ai, { supervisor: e }) : j(q, {
 				agents: r.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
-function eo() {
-	let e = S.value?.units ?? [];
+function ta() {
+	let e = B.value?.units ?? [];
 	if (e.length < 2) return null;
-	let t = U("filter.unit");
+	let t = G("filter.unit");
 	return j("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
-		value: N.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => C({ unit: e.value }),
+		value: O.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => H({ unit: e.value }),
 		children: [j("option", {
 			value: "",
-			children: U("filter.units")
+			children: G("filter.units")
 		}), e.map(({ unit: e, title: t }) => j("option", {
 			value: e,
 			children: t || e
 		}, e))]
 	});
 }
-function to() {
-	let e = U("filter.limit"), n = [...new Set([...ut, W.value])].sort((e, t) => e - t);
+function na() {
+	let e = G("filter.limit"), t = [...new Set([...et, N.value])].sort((e, t) => e - t);
 	return j("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
-		value: W.value,
+		value: N.value,
 		onChange: ({ currentTarget: e }) => {
-			on(Number(e.value)), C({ limit: "" });
+			ue(Number(e.value)), H({ limit: "" });
 		},
-		children: n.map((e) => j("option", {
+		children: t.map((e) => j("option", {
 			value: e,
-			children: U("filter.limitIs", { time: t(e) })
+			children: G("filter.limitIs", { time: E(e) })
 		}, e))
 	});
 }
-function no({ supervisor: t }) {
-	let n = t.feedback.value, r = P(0);
-	return A(() => {
-		t.feedback.value && (r.value = e.peek());
-	}), A(() => {
-		e.value - r.value > 8e3 && t.feedback.peek()?.isError === !1 && (t.feedback.value = null);
+function ra({ supervisor: e }) {
+	let t = e.feedback.value, n = u(0);
+	return s(() => {
+		e.feedback.value && (n.value = I.peek());
+	}), s(() => {
+		I.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
 	}), j("div", {
-		role: n?.isError ? "alert" : "status",
-		class: `news ${n?.isError ? "bad" : ""}`,
-		children: n && j(te, { children: [j("span", {
+		role: t?.isError ? "alert" : "status",
+		class: `news ${t?.isError ? "bad" : ""}`,
+		children: t && j(T, { children: [j("span", {
 			class: "grow",
-			children: n.text
+			children: t.text
 		}), j(M, {
 			bare: !0,
 			small: !0,
-			iconLabel: U("news.away"),
-			icon: E,
-			onClick: () => t.feedback.value = null
+			iconLabel: G("news.away"),
+			icon: d,
+			onClick: () => e.feedback.value = null
 		})] })
 	});
 }
-function ro({ supervisor: e }) {
+function ia({ supervisor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return j("span", { children: t ? U("status.own", { count: t }) : U("status.watch") });
+	return j("span", { children: t ? G("status.own", { count: t }) : G("status.watch") });
 }
-var io = ({ isOld: e }) => j("p", {
+var aa = ({ isOld: e }) => j("p", {
 	class: "empty",
 	role: "status",
-	children: U(e ? "board.old" : "board.waits")
-}), ao = () => j("div", {
+	children: G(e ? "board.old" : "board.waits")
+}), oa = () => j("div", {
 	class: "empty",
 	children: [
-		j("h2", { children: U("need.supervisor") }),
-		j("p", { children: U("need.how") }),
+		j("h2", { children: G("need.supervisor") }),
+		j("p", { children: G("need.how") }),
 		j("a", {
-			...x("watch", ""),
-			children: U("seat.desk")
+			...p("watch", "inbox"),
+			children: G("seat.desk")
 		})
 	]
-}), oo = document.getElementById("page");
-await le(navigator.languages, ee), oo && de(j(
+}), $ = document.getElementById("page");
+await nt(navigator.languages, D), $ && m(j(
 	// src/watch/Watch.tsx
 	function() {
-		let e = s.value;
-		return e ? j(ua, { who: e }, e.agent) : j(ue, {});
+		let e = oe.value;
+		return e ? j(di, { who: e }, e.agent) : j(ee, {});
 	},
 	{}
-), oo);
+), $);

@@ -1,6 +1,6 @@
-import { B as e, Dr as t, Fn as n, I as r, In as i, L as a, N as o, R as s, Wn as ee, _r as c, cr as l, dr as te, lr as u, qn as ne, vr as d, xn as f, yr as p } from "./shared.js";
+import { Ar as e, Br as t, Cr as n, Mn as r, Mr as i, Xn as a, Yn as o, Z as s, br as c, et as ee, it as te, jr as ne, nt as l, or as re, rr as ie, tt as ae, xr as u } from "./shared.js";
 // src/admin/i18n/changes-en.ts
-var re = {
+var oe = {
 	"change.title": "What will change",
 	"change.pending": {
 		one: "Review {count} change",
@@ -138,7 +138,7 @@ var re = {
 	"failed.newest": "These are the newest {count}.",
 	"failed.none": "No conversation that you can see has a failed delivery.",
 	"failed.forbidden": "Listing conversations requires the role supervisor."
-}, m = {
+}, d = {
 	"help.flow": "A flow decides what happens in a chat: it greets, asks questions and chooses a queue.",
 	"help.channel": "Customers write by email or in a messenger, and agents answer in the desk.",
 	"help.oneUnit:unit": "If parts of your company must not see each other's conversations, add an entry for each.",
@@ -157,6 +157,7 @@ var re = {
 	"help.key.key_sha256": "Programs send it as a bearer token.",
 	"help.messaging.public_url": "The internet address of your Holdfast, such as `https://chat.example.com`. The person who installed it can tell you.",
 	"help.privacy.separate_units": "Gives a customer a separate contact in each unit, unless one unit reads the other's contacts or both use the same `identity_realm`.",
+	"help.privacy.team_reading": "Agents can read and search their colleagues' conversations. The audit log records what they open.",
 	"help.queue.limit": "When this many customers wait, new ones are told that the queue is full.",
 	"help.hours.open": "A day may have several time ranges, and a range may end after midnight.",
 	"help.hours.zone": "Type a large city, such as Berlin, and choose from the list.",
@@ -166,18 +167,29 @@ var re = {
 	"help.service.fields": "Customers are always asked for their question and name. Agents see the answers beside the chat.",
 	"help.service.leave_message": "When you are closed or nobody is available, customers leave a message and get your reply later.",
 	"help.service.ask_rating": "Asks for a rating after the chat. Reports show it under Satisfaction.",
+	"help.service.inbox": "Emails and other messages wait in a shared list. Only live chats ring and take capacity.",
 	"help.service.with_flow": "Keeps the opening hours, the greeting and `leave_message` when a flow runs.",
 	"help.service.dispositions": "The outcomes that agents choose from after a chat. Reports count each of them.",
+	"help.service.resume_by_identity": "Customers who are signed in to your site or app find their open chat on every device.",
 	"help.service.track_page": "Shows agents which page of your website the customer is on.",
 	"help.service.masks": "What is hidden before a message is stored. By default card numbers and IBANs.",
 	"help.texts.full": "Sent when the queue has reached its maximum length.",
 	"help.appearance.logo": "PNG, JPEG, WebP or SVG. It is scaled to fit the widget's header.",
 	"help.appearance.accent": "Your brand color. It is adjusted where text would be hard to read.",
 	"help.appearance.headline": "By default a welcome in the customer's language.",
-	"help.appearance.side": "Where your website shows the chat button."
-}, ie = {
-	...re,
-	...m,
+	"help.appearance.side": "Where your website shows the chat button.",
+	"help.channel.imap": "The server for incoming email.",
+	"help.channel.since": "Older email stays untouched in the mailbox.",
+	"help.channel.signature": "The text below every reply.",
+	"help.mail.smtp": "The server for outgoing email.",
+	"help.mail.username": "Only needed if it differs from the sender's address.",
+	"help.mail.password": "The account's password at your provider.",
+	"help.channel.smtp": "The server for outgoing email.",
+	"help.channel.username": "Only needed if it differs from the sender's address.",
+	"help.channel.password": "The account's password at your provider."
+}, se = {
+	...oe,
+	...d,
 	title: "Administration",
 	loading: "Loading…",
 	notAdmin: "Only admins can use the console. Ask an admin to give your account the role admin.",
@@ -317,8 +329,14 @@ var re = {
 	"hours.nextDay": "on the next day",
 	"hours.copy": "Copy Monday to all weekdays",
 	"hours.always": "Always open",
-	"hours.date": "Date to add"
-}, h = {
+	"hours.date": "Date to add",
+	"mail.port": "Port",
+	"mail.encryption": "Encryption",
+	"mail.tls": "SSL/TLS",
+	"mail.starttls": "STARTTLS",
+	"mail.none": "Not encrypted",
+	"mail.agent": "Agent's name"
+}, ce = {
 	"[unit]": "Units",
 	"[unit.]": "Unit",
 	"[hours]": "Opening hours",
@@ -331,7 +349,7 @@ var re = {
 	"[agent.]": "Agent",
 	"[key]": "API keys",
 	"[key.]": "API key",
-	"[accounts]": "Account security",
+	"[accounts]": "Account settings",
 	"[sign_in]": "Sign-in providers",
 	"[sign_in.]": "Sign-in provider",
 	"[gms]": "Genesys chat API",
@@ -437,7 +455,34 @@ var re = {
 	"=twilio": "SMS (Twilio)",
 	"=apple": "Apple Messages",
 	"=gsm": "GSM",
-	"=genesys-cloud": "Genesys Cloud",
+	"=genesys-cloud": "Genesys Cloud"
+}, le = {
+	"knowledge.texts": "Messages of the answer bot",
+	"texts.welcome": "Welcome",
+	"texts.clarify": "Request for more detail",
+	"texts.choose": "Before the titles",
+	"texts.none": "Choice “None of these”",
+	"texts.helped": "Did it help?",
+	"texts.yes": "Choice “Yes”",
+	"texts.no": "Choice “No”",
+	"texts.person": "Choice “Talk to a person”",
+	"texts.handover": "Handover",
+	"texts.solved": "Goodbye",
+	"texts.source": "Before the sources",
+	"appearance.accent": "Color",
+	"appearance.headline": "Headline",
+	"appearance.logo": "Logo",
+	"appearance.side": "Position",
+	"hours.closed": "Holidays",
+	"mask.keep": "Exception",
+	"service.keep": "Keep conversations for",
+	"texts.leave_message": "Request for a message",
+	"sign_in.name": "Name claim",
+	"texts.survey": "Survey: rating",
+	"agent.email": "Email address"
+}, f = {
+	...ce,
+	...le,
 	absent_after: "Shown as away after",
 	access_key_id: "Access key ID",
 	account: "Service account",
@@ -459,18 +504,6 @@ var re = {
 	hybrid_threshold: "Minimum score with embeddings",
 	query_prefix: "Prefix for questions",
 	passage_prefix: "Prefix for passages",
-	"knowledge.texts": "Messages of the answer bot",
-	"texts.welcome": "Welcome",
-	"texts.clarify": "Request for more detail",
-	"texts.choose": "Before the titles",
-	"texts.none": "Choice “None of these”",
-	"texts.helped": "Did it help?",
-	"texts.yes": "Choice “Yes”",
-	"texts.no": "Choice “No”",
-	"texts.person": "Choice “Talk to a person”",
-	"texts.handover": "Handover",
-	"texts.solved": "Goodbye",
-	"texts.source": "Before the sources",
 	answer_within: "Answer within",
 	api_key: "API key",
 	api_secret: "API secret",
@@ -479,10 +512,6 @@ var re = {
 	app_id: "App ID",
 	app_secret: "App secret",
 	appearance: "Appearance",
-	"appearance.accent": "Color",
-	"appearance.headline": "Headline",
-	"appearance.logo": "Logo",
-	"appearance.side": "Position",
 	ask_email: "Request for an email address",
 	ask_rating: "Survey: stars and a comment",
 	async: "Asynchronous",
@@ -500,13 +529,13 @@ var re = {
 	client: "Client ID",
 	client_email: "Service account email",
 	closed: "Closed",
-	"hours.closed": "Holidays",
 	closed_reply: "Closed, reply follows",
 	closing: "Closing time",
 	connections: "Connections",
 	consult_weight: "Weight of a consult",
 	consumer_key: "Consumer key",
 	consumer_secret: "Consumer secret",
+	team_reading: "Agents read their team's conversations",
 	separate_units: "Separate contacts for each unit",
 	contacts_keep: "Keep contacts for",
 	content: "Supported content",
@@ -550,8 +579,6 @@ var re = {
 	ignore: "Ignored values",
 	issuer: "Issuer URL",
 	keep: "Keep for",
-	"mask.keep": "Exception",
-	"service.keep": "Keep conversations for",
 	key: "Key",
 	key_header: "Key header",
 	key_id: "Key ID",
@@ -562,8 +589,8 @@ var re = {
 	languages: "Languages",
 	largest: "Largest file",
 	leave_after: "Leave the chat after",
+	inbox: "Team inbox",
 	leave_message: "Leave a message",
-	"texts.leave_message": "Request for a message",
 	leave_message_after: "Offer to leave a message after",
 	level: "Storage level",
 	limit: "Longest queue",
@@ -581,7 +608,6 @@ var re = {
 	monitoring: "Monitoring",
 	msp_id: "Provider ID",
 	name: "Name",
-	"sign_in.name": "Name claim",
 	next_reply: "Later replies within",
 	next_opening: "Next opening time",
 	nick: "Display name",
@@ -630,6 +656,7 @@ var re = {
 	oauth_refresh_token: "OAuth refresh token",
 	imap_username: "IMAP user name",
 	imap_password: "IMAP password",
+	colleague_forwards: "Colleagues forward customer email",
 	forms: "Senders of contact forms",
 	folder: "Folder to read",
 	processed_folder: "Folder for stored email",
@@ -654,6 +681,8 @@ var re = {
 	resume_subject: "Resume email: subject",
 	resume_unsubscribe: "Resume email: unsubscribe",
 	retention_delay: "Delay of new periods",
+	resume_by_identity: "Continue on another device",
+	reply_target: "Reply target in the inbox",
 	retract_within: "Retract within",
 	retry_for: "Retry for",
 	roles: "Roles",
@@ -679,18 +708,19 @@ var re = {
 	smtp: "SMTP server",
 	subject: "Contact address",
 	survey: "Survey scoring in reports",
-	"texts.survey": "Survey: rating",
 	survey_comment: "Survey: comment",
 	survey_thanks: "Survey: thanks",
 	system_id: "System ID",
 	system_type: "System type",
 	team_id: "Team ID",
 	template: "Templates",
-	"agent.email": "Email address",
 	second_factor: "Two-step verification required for",
 	share_sign_in: "One sign-in for all tabs",
 	encryption_key: "Encryption key",
 	previous_encryption_key: "Previous encryption key",
+	notify: "Emails about new work",
+	slack_url: "Slack webhook for new work",
+	teams_url: "Teams webhook for new work",
 	staff_url: "Address of the staff pages",
 	temporary_password: "Must change the password",
 	text: "Text",
@@ -727,12 +757,12 @@ var re = {
 	words: "Handover words",
 	wrap_up_max: "Longest wrap-up",
 	zone: "Time zone"
-}, g = u(ie, { de: () => l(() => import("./admin-de.js"), [], import.meta.url) }), ae = u(h, { de: () => l(() => import("./admin-labels-de.js"), [], import.meta.url) }), _ = p({}), oe = c(() => s() ? _.value : {});
-d(() => {
-	s() && l(() => import("./admin-help-de.js").then((e) => _.value = e.default, () => {}), [], import.meta.url);
+}, p = u(se, { de: () => c(() => import("./admin-de.js"), [], import.meta.url) }), ue = u(f, { de: () => c(() => import("./admin-labels-de.js"), [], import.meta.url) }), m = i({}), de = e(() => l() ? m.value : {});
+ne(() => {
+	l() && c(() => import("./admin-help-de.js").then((e) => m.value = e.default, () => {}), [], import.meta.url);
 });
 // src/admin/parts/poll.ts
-function v(e, t) {
+function h(e, t) {
 	let n = !1, r = setInterval(async () => {
 		n || document.hidden || (n = !0, await e.load(), n = !1);
 	}, t);
@@ -740,96 +770,96 @@ function v(e, t) {
 		clearInterval(r), e.cancel();
 	};
 }
-function se(e, n, i = null) {
-	let a = r(e, "", i);
-	return t(() => v(a, n), [a]), a;
+function et(e, n, r = null) {
+	let i = ee(e, "", r);
+	return t(() => h(i, n), [i]), i;
 }
 // src/admin/model/values.ts
-var y = (e) => typeof e == "object" && !Array.isArray(e), b = (e) => y(e) ? e : {}, x = (e) => e === void 0 ? [] : Array.isArray(e) ? e : [e], S = (e) => /^\s*(true|yes)\s*$/i.test(String(e)), ce = (e) => typeof e == "string" && e.startsWith("(hidden"), C = (e) => typeof e == "string" && e.startsWith("file:"), w = (e, t) => y(e) && Object.hasOwn(e, t) ? e[t] : void 0, le = (e, t) => t.reduce(w, e);
-function ue(e, t, n) {
+var g = (e) => typeof e == "object" && !Array.isArray(e), _ = (e) => g(e) ? e : {}, v = (e) => e === void 0 ? [] : Array.isArray(e) ? e : [e], y = (e) => /^\s*(true|yes)\s*$/i.test(String(e)), tt = (e) => typeof e == "string" && e.startsWith("(hidden"), b = (e) => typeof e == "string" && e.startsWith("file:"), x = (e, t) => g(e) && Object.hasOwn(e, t) ? e[t] : void 0, nt = (e, t) => t.reduce(x, e);
+function S(e, t, n) {
 	let r = {
-		...b(e),
+		..._(e),
 		[t]: n ?? ""
 	};
 	return n === void 0 && delete r[t], r;
 }
-function T(e, t, n) {
+function C(e, t, n) {
 	let [r, ...i] = t;
-	return r === void 0 ? n : n === void 0 && le(e, t) === void 0 ? e : ue(e, r, T(w(e, r), i, n));
+	return r === void 0 ? n : n === void 0 && nt(e, t) === void 0 ? e : S(e, r, C(x(e, r), i, n));
 }
-var E = (e) => Object.keys(e).length === 0;
-function D(e, t) {
-	return Array.isArray(e) && Array.isArray(t) ? e.length === t.length && e.every((e, n) => D(e, t[n])) : !y(e) || !y(t) ? e === t : Object.keys({
+var w = (e) => Object.keys(e).length === 0;
+function T(e, t) {
+	return Array.isArray(e) && Array.isArray(t) ? e.length === t.length && e.every((e, n) => T(e, t[n])) : !g(e) || !g(t) ? e === t : Object.keys({
 		...e,
 		...t
-	}).every((n) => D(w(e, n), w(t, n)));
+	}).every((n) => T(x(e, n), x(t, n)));
 }
-function O(e, t, n = []) {
-	return D(e, t) ? [] : y(t) && (y(e) || e === void 0 && !E(t)) ? Object.keys({
-		...b(e),
+function E(e, t, n = []) {
+	return T(e, t) ? [] : g(t) && (g(e) || e === void 0 && !w(t)) ? Object.keys({
+		..._(e),
 		...t
-	}).flatMap((r) => O(w(e, r), w(t, r), [...n, r])) : [n];
+	}).flatMap((r) => E(x(e, r), x(t, r), [...n, r])) : [n];
 }
-var de = (e) => e.map((e) => /^[\w-]+$/.test(e) ? e : JSON.stringify(e)).join("."), et = (e, t) => `${e}.`.startsWith(`${t}.`) || `${t}.`.startsWith(`${e}.`);
+var rt = (e) => e.map((e) => /^[\w-]+$/.test(e) ? e : JSON.stringify(e)).join("."), it = (e, t) => `${e}.`.startsWith(`${t}.`) || `${t}.`.startsWith(`${e}.`);
 // src/admin/model/schema.ts
-function k(e) {
+function D(e) {
 	return e["x-kind"] === "list" ? e.anyOf?.[1] ?? {} : e.items ?? (e.additionalProperties || e);
 }
-var tt = (e) => e?.anyOf?.[0]?.enum ?? [], A = (e) => !!(e["x-secret"] ?? k(e)["x-secret"]);
-function j(e, t) {
+var at = (e) => e?.anyOf?.[0]?.enum ?? [], O = (e) => !!(e["x-secret"] ?? D(e)["x-secret"]);
+function k(e, t) {
 	let n = e["x-tag"];
 	if (!n) return;
-	let r = String(w(t, n) ?? "").trim().toLowerCase();
+	let r = String(x(t, n) ?? "").trim().toLowerCase();
 	return e.anyOf?.find(({ title: e }) => e === r) ?? e.anyOf?.[0];
 }
-var M = (e) => e["x-kind"] ? [e] : (e.anyOf ?? []).flatMap(M);
-function N(e, t, n) {
-	let r = M(e.properties?.[t] ?? {}), i = (e.anyOf ?? []).filter((e) => e["x-order"]?.includes(t)), a = n ? i.indexOf(n) - (i.length - r.length) : 0;
+var A = (e) => e["x-kind"] ? [e] : (e.anyOf ?? []).flatMap(A);
+function j(e, t, n) {
+	let r = A(e.properties?.[t] ?? {}), i = (e.anyOf ?? []).filter((e) => e["x-order"]?.includes(t)), a = n ? i.indexOf(n) - (i.length - r.length) : 0;
 	return r[Math.max(0, a)] ?? {};
 }
-function nt(e, t) {
-	let n = j(e, t);
+function ot(e, t) {
+	let n = k(e, t);
 	return [e, ...n ? [n] : []].flatMap((t) => (t["x-order"] ?? []).map((r) => ({
 		name: r,
-		schema: N(e, r, n),
+		schema: j(e, r, n),
 		required: t.required?.includes(r) ?? !1,
 		ofVariant: t === n
 	})));
 }
-function P(e, t) {
-	return t.reduce((e, t) => e.properties ? N(e, t) : k(e), e);
+function M(e, t) {
+	return t.reduce((e, t) => e.properties ? j(e, t) : D(e), e);
 }
-function rt(e) {
+function st(e) {
 	return e.default !== void 0 || e["x-kind"] !== "list" ? e.default : (/By default (`[^`]+`(?:(?:, | and )`[^`]+`)*)\.$/.exec(e.description ?? "")?.[1])?.split("`").filter((e, t) => t % 2 == 1);
 }
-function F(e, t, n) {
-	return A(e) ? x(t).some(n) : Array.isArray(t) ? t.some((t) => F(k(e), t, n)) : typeof t == "object" && Object.entries(t).some(([t, r]) => F(P(e, [t]), r, n));
+function N(e, t, n) {
+	return O(e) ? v(t).some(n) : Array.isArray(t) ? t.some((t) => N(D(e), t, n)) : typeof t == "object" && Object.entries(t).some(([t, r]) => N(M(e, [t]), r, n));
 }
 // src/admin/model/view.ts
-var I = new n("localStorage", "holdfast.admin."), L = p(I.get("technical") ?? !1);
-d(() => void I.set("technical", L.value));
+var P = new o("localStorage", "holdfast.admin."), F = i(P.get("technical") ?? !1);
+ne(() => void P.set("technical", F.value));
 // src/admin/model/center.ts
-var it = 5e3, R = 6e4, z, B = new o(async () => {
-	let e = await f("GET /v1/admin/config", { timeoutMs: R });
-	return z ??= e.public_url ?? "", e;
-}), at = c(() => B.data.value?.public_url === z), V = new o(async () => await f("GET /v1/admin/config/schema", {})), H = p(0), U = c(() => Math.max(H.value, B.data.value?.version ?? 0)), ot = c(() => B.data.value?.mode === "read-only"), st = c(() => B.data.value?.level ?? 0);
-function W(e) {
-	H.value = Math.max(H.peek(), e), B.load();
+var ct = 5e3, I = 6e4, L, R = new s(async () => {
+	let e = await r("GET /v1/admin/config", { timeoutMs: I });
+	return L ??= e.public_url ?? "", e;
+}), lt = e(() => R.data.value?.public_url === L), z = new s(async () => await r("GET /v1/admin/config/schema", {})), B = i(0), V = e(() => Math.max(B.value, R.data.value?.version ?? 0)), ut = e(() => R.data.value?.mode === "read-only"), dt = e(() => R.data.value?.level ?? 0);
+function H(e) {
+	B.value = Math.max(B.peek(), e), R.load();
 }
-var ct = (e) => e.catch((e) => {
-	throw e instanceof i && e.status === 412 && W(e.details.version), e;
+var en = (e) => e.catch((e) => {
+	throw e instanceof a && e.status === 412 && H(e.details.version), e;
 });
-function lt() {
-	return V.load(), B.load(), v(B, it);
+function tn() {
+	return z.load(), R.load(), h(R, ct);
 }
-var G = (e) => V.data.value?.properties?.[e] ?? {}, ut = (e) => G(e)["x-kind"] === "table", K = (e) => k(G(e)), q = (e, t = {}) => f("GET /v1/admin/config/{section}", {
+var U = (e) => z.data.value?.properties?.[e] ?? {}, nn = (e) => U(e)["x-kind"] === "table", W = (e) => D(U(e)), G = (e, t = {}) => r("GET /v1/admin/config/{section}", {
 	path: { section: e },
 	query: t,
-	timeoutMs: R
+	timeoutMs: I
 });
-async function J({ section: e, name: t }) {
+async function K({ section: e, name: t }) {
 	if (!t) {
-		let { version: n, entries: r } = await q(e);
+		let { version: n, entries: r } = await G(e);
 		return {
 			section: e,
 			name: t,
@@ -837,23 +867,23 @@ async function J({ section: e, name: t }) {
 			base: r[0]?.values
 		};
 	}
-	let n = U.peek();
+	let n = V.peek();
 	try {
-		let n = await f("GET /v1/admin/config/{section}/{name}", {
+		let n = await r("GET /v1/admin/config/{section}/{name}", {
 			path: {
 				section: e,
 				name: t
 			},
-			timeoutMs: R
-		}), r = e === "flow" ? { toml: n.toml } : n.values;
+			timeoutMs: I
+		}), i = e === "flow" ? { toml: n.toml } : n.values;
 		return {
 			section: e,
 			name: t,
 			version: n.version,
-			base: r
+			base: i
 		};
 	} catch (r) {
-		if (r instanceof i && r.status === 404) return {
+		if (r instanceof a && r.status === 404) return {
 			section: e,
 			name: t,
 			version: n
@@ -861,19 +891,19 @@ async function J({ section: e, name: t }) {
 		throw r;
 	}
 }
-async function dt(e) {
-	let { version: t, entries: n, cursor: r } = await q(e.section, { q: e.name });
-	return r || n.some(({ name: t }) => t === e.name) ? J(e) : {
+async function rn(e) {
+	let { version: t, entries: n, cursor: r } = await G(e.section, { q: e.name });
+	return r || n.some(({ name: t }) => t === e.name) ? K(e) : {
 		section: e.section,
 		name: e.name,
 		version: t
 	};
 }
-var Y = p(!1), X = c(() => en("unit") === 1 && !Y.value && !L.value), en = (e) => B.data.value?.sections.find(({ name: t }) => t === e)?.count ?? 0, tn = new o(async () => new Map((await Promise.all([
+var q = i(!1), J = e(() => Y("unit") === 1 && !q.value && !F.value), Y = (e) => R.data.value?.sections.find(({ name: t }) => t === e)?.count ?? 0, X = new s(async () => new Map((await Promise.all([
 	"service",
 	"queue",
 	"unit"
-].map(async (e) => (await q(e)).entries.map(({ name: t, values: n }) => [`${e} ${t}`, n.title])))).flat())), nn = [
+].map(async (e) => (await G(e)).entries.map(({ name: t, values: n }) => [`${e} ${t}`, n.title])))).flat())), an = [
 	{
 		symbol: "d",
 		factor: 864e5,
@@ -904,7 +934,7 @@ var Y = p(!1), X = c(() => en("unit") === 1 && !Y.value && !L.value), en = (e) =
 		name: "millisecond",
 		spellings: /^ms$/
 	}
-], rn = [
+], on = [
 	{
 		symbol: "GiB",
 		factor: 2 ** 30,
@@ -929,15 +959,15 @@ var Y = p(!1), X = c(() => en("unit") === 1 && !Y.value && !L.value), en = (e) =
 		name: "byte",
 		spellings: /^(b|bytes?)$/
 	}
-], an = (e) => e === "size" ? rn : nn;
-function on(e, t, n) {
+], sn = (e) => e === "size" ? on : an;
+function cn(e, t, n) {
 	let r = n.find(({ factor: n }) => n <= t.factor && e % n === 0) ?? t;
 	return {
 		count: e / r.factor,
 		unit: r
 	};
 }
-function sn(e, t) {
+function ln(e, t) {
 	let n = String(e).toLowerCase(), r = /(\d+(?:[.,]\d+)?)\s*([a-z]+)/g;
 	if (!/^[\s,]*$/.test(n.replace(r, ""))) return;
 	let i = 0, a;
@@ -945,69 +975,69 @@ function sn(e, t) {
 		if (!(a = t.find(({ spellings: e }) => e.test(o)))) return;
 		i += Number(e.replace(",", ".")) * a.factor;
 	}
-	return a && on(Math.round(i), a, t);
+	return a && cn(Math.round(i), a, t);
 }
-function cn(e, t, n) {
+function un(e, t, n) {
 	let r = e.trim();
 	if (!r) return;
 	if (!/^\d+([.,]\d{0,2})?$/.test(r)) return /[a-z]/i.test(r) ? r : `${r} (${t.symbol})`;
-	let i = on(Math.round(Number(r.replace(",", ".")) * t.factor), t, n);
+	let i = cn(Math.round(Number(r.replace(",", ".")) * t.factor), t, n);
 	return `${i.count}${i.unit.symbol}`;
 }
 // src/admin/model/words.ts
 function Z(e, ...t) {
-	let n = (X.value ? [...t.map((e) => `oneUnit:${e}`), ...t] : t).find((e) => Object.hasOwn(h, e));
-	return n ? ae(n) : ee(e);
+	let n = (J.value ? [...t.map((e) => `oneUnit:${e}`), ...t] : t).find((e) => Object.hasOwn(f, e));
+	return n ? ue(n) : ie(e);
 }
-var ln = (e) => Z(e, `[${e}]`), un = (e) => Z(e, `[${e}.]`, `[${e}]`), dn = (e) => Z(e, `#${e}`);
+var dn = (e) => Z(e, `[${e}]`), er = (e) => Z(e, `[${e}.]`, `[${e}]`), tr = (e) => Z(e, `#${e}`);
 function Q({ section: e, name: t, base: n, values: r = n }) {
-	let i = r ? r.title ?? r.nick : tn.data.value?.get(`${e} ${t}`);
-	return typeof i == "string" && t ? L.value && i !== t ? `${i} (${t})` : i : L.value || e === "agent" ? t : Z(t.replaceAll("-", " "), `[${e}.${t}]`);
+	let i = r ? r.title ?? r.nick : X.data.value?.get(`${e} ${t}`);
+	return typeof i == "string" && t ? F.value && i !== t ? `${i} (${t})` : i : F.value || e === "agent" ? t : Z(t.replaceAll("-", " "), `[${e}.${t}]`);
 }
-var er = (e) => `${un(e.section)} ${Q(e)}`.trim();
-function tr(e, t) {
-	return !X.value || e === "key" || e === "sign_in" ? !1 : t[0] === "separate_units" || k(P(K(e), t))["x-section"] === "unit";
+var nr = (e) => `${er(e.section)} ${Q(e)}`.trim();
+function rr(e, t) {
+	return !J.value || e === "key" || e === "sign_in" ? !1 : t[0] === "separate_units" || D(M(W(e), t))["x-section"] === "unit";
 }
-function nr(e, t) {
+function ir(e, t) {
 	let [n = "", r = e] = t.filter((e) => !/^\d+$/.test(e)).reverse();
 	return Z(n, `${r}.${n}`, n);
 }
-function rr(e, t) {
-	let n = (n) => P(K(e), t.slice(0, n)).properties;
-	return t.map((r, i) => n(i) ? nr(e, t.slice(0, i + 1)) : r).filter(Boolean).join(" › ");
+function ar(e, t) {
+	let n = (n) => M(W(e), t.slice(0, n)).properties;
+	return t.map((r, i) => n(i) ? ir(e, t.slice(0, i + 1)) : r).filter(Boolean).join(" › ");
 }
-var ir = (e) => Z(e, `=${e}`), ar = (e, t) => new Intl.NumberFormat(te.value, {
+var or = (e) => Z(e, `=${e}`), sr = (e, t) => new Intl.NumberFormat(n.value, {
 	style: "unit",
 	unit: e,
 	unitDisplay: "long"
-}).formatToParts(t), or = 160;
+}).formatToParts(t), cr = 160;
 function $(e, t) {
 	let n = e["x-kind"];
-	if (t === void 0) return e.default === void 0 ? g("value.unset") : $(e, e.default);
-	if (Array.isArray(t)) return t.map((t) => $(k(e), t)).join(", ") || g("value.none");
-	if (y(t)) {
-		let n = w(t, "label");
-		if (n !== void 0 && e.properties && !L.value) return $({}, n);
-		let r = (t) => t && `${e.properties ? Z(t, t) : t}: `, i = Object.entries(t).map(([t, n]) => r(t) + $(P(e, [t]), n));
-		return i.length > 0 ? `(${i.join(", ")})` : g("value.none");
+	if (t === void 0) return e.default === void 0 ? p("value.unset") : $(e, e.default);
+	if (Array.isArray(t)) return t.map((t) => $(D(e), t)).join(", ") || p("value.none");
+	if (g(t)) {
+		let n = x(t, "label");
+		if (n !== void 0 && e.properties && !F.value) return $({}, n);
+		let r = (t) => t && `${e.properties ? Z(t, t) : t}: `, i = Object.entries(t).map(([t, n]) => r(t) + $(M(e, [t]), n));
+		return i.length > 0 ? `(${i.join(", ")})` : p("value.none");
 	}
 	if (n === "reference") return Q({
 		section: e["x-section"] ?? "",
 		name: String(t)
 	});
-	if (A(e) && !C(t)) return g("value.secret");
-	if (n === "boolean") return g(S(t) ? "value.yes" : "value.no");
-	if (n === "choice") return ir(String(t));
+	if (O(e) && !b(t)) return p("value.secret");
+	if (n === "boolean") return p(y(t) ? "value.yes" : "value.no");
+	if (n === "choice") return or(String(t));
 	let r = [
 		"duration",
 		"size",
 		"either"
-	].includes(n ?? "") && sn(t, an(n));
-	if (r) return ar(r.unit.name, r.count).reduce((e, t) => e + t.value, "");
+	].includes(n ?? "") && ln(t, sn(n));
+	if (r) return sr(r.unit.name, r.count).reduce((e, t) => e + t.value, "");
 	let i = String(t);
-	return i.startsWith("data:image/") ? g("value.image") : i.length > or ? `${i.slice(0, or)}…` : i;
+	return i.startsWith("data:image/") ? p("value.image") : i.length > cr ? `${i.slice(0, cr)}…` : i;
 }
-function sr(t) {
-	return t.code === "config_read_only" ? g("readOnly") : t.code === "version_conflict" ? g("change.stale") : t.code === "level_too_low" ? g("level.low") : t.status === 401 ? ne("refused.signedOut") : t.code ? e(t.detail ?? t.title ?? "") || a(t) : g("unreachable");
+function lr(e) {
+	return e.code === "config_read_only" ? p("readOnly") : e.code === "version_conflict" ? p("change.stale") : e.code === "level_too_low" ? p("level.low") : e.status === 401 ? re("refused.signedOut") : e.code ? te(e.detail ?? e.title ?? "") || ae(e) : p("unreachable");
 }
-export { ce as $, ct as A, k as B, lt as C, st as D, ut as E, tn as F, j as G, A as H, L as I, b as J, S as K, I as L, J as M, V as N, q as O, G as P, C as Q, tt as R, dt as S, ot as T, nt as U, F as V, P as W, w as X, O as Y, E as Z, U as _, sr as a, ue as at, en as b, tr as c, se as ct, ln as d, m as dt, y as et, $ as f, R as g, cn as h, er as i, le as it, B as j, W as k, nr as l, g as lt, an as m, un as n, D as nt, ar as o, T as ot, sn as p, x as q, Q as r, de as rt, dn as s, v as st, ir as t, et as tt, rr as u, oe as ut, Y as v, X as w, K as x, at as y, rt as z };
+export { tt as $, en as A, D as B, tn as C, dt as D, nn as E, X as F, k as G, O as H, F as I, _ as J, y as K, P as L, K as M, z as N, G as O, U as P, b as Q, at as R, rn as S, ut as T, ot as U, N as V, M as W, x as X, E as Y, w as Z, V as _, lr as a, S as at, Y as b, rr as c, et as ct, dn as d, d as dt, g as et, $ as f, I as g, un as h, nr as i, nt as it, R as j, H as k, ir as l, p as lt, sn as m, er as n, T as nt, sr as o, C as ot, ln as p, v as q, Q as r, rt, tr as s, h as st, or as t, it as tt, ar as u, de as ut, q as v, J as w, W as x, lt as y, st as z };

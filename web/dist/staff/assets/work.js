@@ -1,16 +1,13 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./collaboration-InviteDialog.js","./shared.js","./shared.css","./talk.js","./talk.css","./assist-assist.js","./channels.js","./channels.css","./assist.css","./commands-KeyList.js","./palette.css","./commands-Palette.js","./contacts.js","./labels.js","./contacts.css","./followUps-FollowUpSheet.js","./FollowUpSheet.js","./FollowUpSheet.css","./parking-ParkDialog.js","./parking-Preview.js","./inbox-Inbox.js","./Pager.js","./Pager.css","./inbox-Directory.js"])))=>i.map(i=>d[i]);
-import { $ as e, $n as t, $t as n, A as r, Bt as i, Cr as a, D as o, Dn as s, Dr as c, E as l, Fn as u, Ft as d, G as f, Hn as p, Ht as m, I as h, In as g, J as _, Jt as v, K as y, L as b, M as x, Mt as ee, N as S, Nt as C, Or as w, P as T, Pn as te, Pt as ne, Q as re, Qn as ie, Qt as ae, Rt as oe, Tt as se, Ut as ce, Vt as le, X as ue, Xn as de, Xt as fe, Yn as pe, Yt as E, Z as me, Zn as D, Zt as he, _ as ge, _r as O, at as _e, bn as et, br as k, cn as A, cr as j, ct as tt, dn as nt, en as rt, et as M, fn as N, ft as it, g as at, gn as ot, gr as st, gt as P, h as ct, hn as lt, hr as ut, ht as F, in as dt, it as ft, j as pt, jn as mt, jt as ht, k as gt, kn as _t, ln as I, lr as en, lt as tn, m as nn, mn as rn, mr as an, nn as L, nr as on, nt as R, ot as sn, pn as z, pr as B, q as cn, qt as ln, rn as V, rr as un, rt as dn, sr as fn, tn as pn, tt as mn, un as hn, ur as H, ut as gn, v as _n, vr as U, wr as er, wt as tr, xn as W, xr as nr, yn as rr, yr as G, yt as ir, zn as ar } from "./shared.js";
-import { D as or, E as sr, F as K, I as cr, M as lr, N as ur, P as dr, T as fr, _ as pr, a as mr, b as hr, c as gr, i as _r, j as ei, l as ti, m as ni, o as ri, p as ii, u as ai, y as oi } from "./channels.js";
-import { d as si, f as ci, i as li, n as ui, r as di } from "./contacts.js";
-import { D as fi, E as pi, O as mi, S as hi, T as gi, _ as _i, a as ea, b as ta, c as na, h as ra, i as ia, k as aa, n as oa, s as sa, t as ca, v as la, y as ua } from "./talk.js";
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./collaboration-InviteDialog.js","./shared.js","./shared.css","./talk.js","./talk.css","./assist-assist.js","./channels.js","./channels.css","./assist.css","./commands-KeyList.js","./palette.css","./commands-Palette.js","./contacts.js","./labels.js","./contacts.css","./parking-ParkDialog.js","./inbox-BulkActions.js","./inbox.css","./followUps-Reply.js","./Reply.css","./routing-Routing.js","./Routing.js","./Routing.css","./search-search.js","./search.css","./inbox-Directory.js","./review-Review.js","./Review.css"])))=>i.map(i=>d[i]);
+import { $ as e, $t as t, A as n, An as r, Ar as i, Bn as a, Br as o, Cn as s, D as c, Dn as l, Dr as u, E as d, En as f, Er as p, Et as m, F as h, Ft as g, G as _, Gn as v, Gt as y, H as b, Hn as x, Ht as S, I as ee, Ir as C, J as te, K as w, L as T, Ln as E, Lr as ne, Mn as D, Mr as O, N as re, Nr as k, O as A, Or as ie, Ot as ae, P as oe, Pt as j, Q as se, Qn as ce, Qt as le, R as ue, Rn as de, S as M, Sn as fe, Sr as N, St as pe, T as me, Tn as P, Tr as he, Tt as F, U as ge, Ut as _e, V as et, Vr as I, Vt as tt, W as nt, Wt as rt, X as L, Xn as it, Xt as at, Y as ot, Yn as st, Yt as ct, Z as lt, Zt as ut, _n as dt, _t as ft, an as pt, at as mt, b as R, bn as ht, br as z, bt as gt, cn as _t, cr as en, dn as tn, dt as nn, en as rn, et as an, fn as B, ft as V, g as on, gn as sn, gt as cn, hr as ln, ht as un, in as dn, j as fn, jn as pn, jr as H, jt as mn, k as hn, kn as gn, kr as _n, kt as er, ln as tr, lr as nr, mn as rr, mr as ir, mt as ar, on as or, or as sr, pn as U, pt as cr, q as W, qn as lr, rn as ur, sn as dr, tr as fr, tt as pr, un as mr, ur as G, v as hr, vn as K, vt as gr, wn as _r, x as ei, xn as ti, xr as ni, y as q, yn as ri, yr as ii, yt as ai } from "./shared.js";
+import { A as oi, B as si, C as ci, F as li, H as ui, I as di, L as fi, O as pi, P as mi, S as hi, V as gi, a as _i, b as ea, d as ta, f as na, g as ra, h as ia, i as aa, k as oa, l as sa, m as ca, n as la, o as ua, s as da, t as fa, u as pa } from "./channels.js";
+import { d as ma, f as ha, i as ga, n as _a, r as eo } from "./contacts.js";
+import { A as to, D as no, O as ro, S as io, _ as ao, a as oo, b as so, i as co, j as lo, k as uo, l as fo, n as po, o as mo, r as ho, s as go, t as _o, u as es, w as ts, x as ns, y as rs } from "./talk.js";
 // src/desk/i18n.ts
-var q = en({
-	"title.calm": "Holdfast Desk",
+var J = ni({
+	"title.calm": "Holdfast Inbox",
 	"title.offer": "{name} is waiting",
-	"title.unread": {
-		one: "({count}) Holdfast Desk",
-		other: "({count}) Holdfast Desk"
-	},
+	"title.unread": "({count}) Holdfast Inbox",
 	"notify.reply": "New message: {name}",
 	"notify.offer": "{name} is waiting for you",
 	"own.ready": "Available",
@@ -38,13 +35,10 @@ var q = en({
 	"offer.acceptWhom": "Accept {name}",
 	"offer.declineWhom": "Decline {name}",
 	"list.title": "Conversations",
-	"list.waiting": "Needs reply",
-	"list.answered": "Replied",
+	"list.waiting": "Live: needs reply",
+	"list.answered": "Live: replied",
 	"list.filing": "Wrap-up",
 	"list.finished": "Completed",
-	"list.longest": "longest wait first",
-	"list.newest": "newest first",
-	"list.file": "chat ended",
 	"line.writes": "Typing…",
 	"line.taking": "Connecting…",
 	"line.draft": "Draft:",
@@ -52,8 +46,6 @@ var q = en({
 		one: "unread message",
 		other: "unread messages"
 	},
-	"line.now": "now",
-	"line.minutes": "{minutes} m",
 	"sheet.title": "Conversation with {name}",
 	"sheet.back": {
 		one: "Back to list, {count} waiting",
@@ -65,6 +57,7 @@ var q = en({
 	"sheet.away": "{name} is away and will see your messages on return.",
 	"lost.since": "Offline since {time}.",
 	"lost.writeOn": "You can keep typing. Messages are sent when the connection is restored.",
+	"pending.anyway": "Send anyway",
 	"pending.again": "Retry",
 	"pending.back": "Cancel sending",
 	"write.to": "Message type",
@@ -100,9 +93,9 @@ var q = en({
 	"more.leave": "Return to queue",
 	"more.leaveCoaching": "Leave conversation",
 	"done.taking": "Connecting to {name}…",
-	"done.file": "The chat has ended. Select a disposition to complete wrap-up.",
+	"done.file": "The chat has ended. Choose an outcome and complete it.",
 	"done.done": "Completed.",
-	"done.as": "Completed with disposition {result}.",
+	"done.as": "Completed: {result}.",
 	"done.next": "Next: {name}",
 	"done.close": "Dismiss",
 	"person.title": "Customer",
@@ -115,10 +108,6 @@ var q = en({
 	"past.title": "Previous conversation: {service}, {day}",
 	"past.back": "Back to current conversation",
 	"past.loads": "Loading conversation…",
-	"notes.title": "Notes",
-	"notes.add": "Add note",
-	"notes.text": "Note text",
-	"notes.save": "Save note",
 	"notes.later": "Cancel",
 	"people.title": "Participants",
 	"people.you": "You",
@@ -130,12 +119,11 @@ var q = en({
 	"people.bot": "Bot",
 	"people.youAnswer": "Agent",
 	"people.answers": "Agent",
-	"finish.title": "Wrap-up",
-	"finish.long": "Wrap up this conversation",
-	"finish.result": "Disposition",
-	"finish.note": "Wrap-up note",
+	"finish.long": "Complete with an outcome",
+	"finish.result": "Outcome",
+	"finish.note": "Closing note",
 	"finish.go": "Complete",
-	"finish.unknown": "No disposition is named {name}. Choose one of: {names}.",
+	"finish.unknown": "No outcome is named {name}. Choose one of: {names}.",
 	"embedded.notYours": "This conversation appears here when it is offered or assigned to you.",
 	"empty.title": "No open conversations",
 	"empty.nobody": "No customers waiting",
@@ -145,9 +133,9 @@ var q = en({
 	},
 	"empty.offer": "Select Accept or press {key}.",
 	"empty.some": "No conversation selected",
-	"empty.ready": "You are available. A sound plays when a conversation is offered to you.",
-	"empty.notReady": "You are unavailable and will not be offered conversations.",
-	"status.room": "of {capacity} conversations",
+	"empty.ready": "You are available. A sound plays when a live chat is offered to you.",
+	"empty.notReady": "You are unavailable, so no live chats are offered to you.",
+	"status.room": "of {capacity} live chats",
 	"status.line": {
 		one: "{count} in queue, waiting {time}",
 		other: "{count} in queue, longest wait {time}"
@@ -199,8 +187,6 @@ var q = en({
 	"offer.consult": "{name} asks for a consult",
 	"offer.conference": "{name} invites you to a conference",
 	"offer.colleague": "A colleague",
-	"pull.title": "{queue} queue",
-	"pull.take": "Take",
 	"pull.takeWhom": "Take {name}",
 	"invite.go": "Invite",
 	"invite.long": "Invite a colleague",
@@ -233,21 +219,19 @@ var q = en({
 	"transfer.step": "Flow step",
 	"transfer.toOrStep": "Queue, agent or flow step",
 	"transfer.return": "Offer the conversation to me afterwards",
-	"park.go": "Park",
-	"park.long": "Park this conversation",
-	"park.hint": "Or park it. It returns at the time you choose, or when the customer writes.",
-	"park.until": "Park until {due}",
-	"park.options": "Park with more options",
-	"park.due": "Due time",
-	"park.workbin": "Workbin",
+	"park.go": "Snooze",
+	"park.long": "Snooze this conversation",
+	"park.hint": "Until the customer writes, or until:",
+	"park.until": "Snooze until {due}",
+	"park.options": "More options",
+	"park.due": "Until",
+	"park.workbin": "Keep for",
 	"park.onDue": "If the customer has not written by then",
-	"park.route": "Route it to an agent",
-	"park.close": "Close it",
+	"park.route": "Open it again",
+	"park.close": "Complete it",
 	"park.note": "Note for the next agent",
-	"park.send": "Send and park",
-	"done.parked": "Parked until {due}.",
-	"followUp.title": "Needs follow-up",
-	"followUp.order": "oldest first",
+	"park.send": "Send and snooze",
+	"done.parked": "Snoozed until {due}.",
 	"followUp.unanswered": "Not answered",
 	"followUp.undelivered": "Not delivered",
 	"followUp.text": "Your reply",
@@ -268,21 +252,35 @@ var q = en({
 	"followUp.opted_out": "The customer cannot be reached: they have opted out of messages on this channel.",
 	"followUp.blocked": "The customer cannot be reached while they are blocked.",
 	"followUp.reply_window_closed": "The customer cannot be reached: the reply window has closed, and the channel has no template.",
-	"workbin.order": "due first",
-	"workbin.more": "Show more",
-	"workbin.unread": "New",
 	"workbin.resume": "Resume",
 	"workbin.resumeWhom": "Resume {name}",
-	"workbin.attention": "This parked conversation has a new message or a failed reply.",
-	"workbin.wrote": "{name} wrote in a parked conversation.",
-	"workbin.gone": "This conversation is no longer in the workbin.",
-	"workbin.colleague": "Show an agent's workbin",
 	"thread.title": "Earlier in this thread",
 	"tags.title": "Conversation tags",
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
-	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => j(() => import("./desk-de.js"), [], import.meta.url) }), J = {
+	"sheet.overdue": "The reply to {name} is overdue.",
+	"list.compose": "Start a conversation",
+	"list.rejected": "Not saved: {name}",
+	"done.why": "Why?",
+	"done.whyLong": "Routing details",
+	"done.coach": "Monitor or coach",
+	"finish.spam": "Mark as spam",
+	"finish.noReply": "No reply needed",
+	"finish.send": "Send and complete",
+	"assign.go": "Assign",
+	"assign.title": "Assign this conversation",
+	"assign.me": "Assign to me",
+	"assign.find": "Find a colleague or team",
+	"assign.queue": "Team, unassigned",
+	"mention.title": "Colleagues",
+	"mention.hint": "Write an internal note. Type @ to notify a colleague.",
+	"mention.notifies": "Notifies {names}",
+	"sheet.replying": {
+		one: "{names} is replying…",
+		other: "{names} are replying…"
+	},
+	"sheet.replyDue": "Reply by {due}"
+}, { de: () => z(() => import("./desk-de.js"), [], import.meta.url) }), is = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -300,177 +298,179 @@ var q = en({
 	invite: "Alt I",
 	tag: "Alt G",
 	park: "Alt L",
-	sendAndPark: "Ctrl Enter"
-}, da = [
+	sendAndPark: "Ctrl Enter",
+	sendAndComplete: "Ctrl Shift Enter"
+}, as = [
 	"keys",
 	"nth",
 	"part",
 	"write",
-	"sendAndPark"
-], fa = new u("localStorage", "holdfast.desk."), pa = G(fa.get("keys") ?? {}), Y = (e) => pa.value[e] ?? J[e];
-function ma(e, t) {
-	let n = Object.keys(J);
+	"sendAndPark",
+	"sendAndComplete"
+], os = new st("localStorage", "holdfast.desk."), ss = O(os.get("keys") ?? {}), Y = (e) => ss.value[e] ?? is[e];
+function cs(e, t) {
+	let n = Object.keys(is);
 	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
-	let { [e]: r, ...i } = pa.value;
-	return pa.value = t && t !== J[e] ? {
+	let { [e]: r, ...i } = ss.value;
+	return ss.value = t && t !== is[e] ? {
 		...i,
 		[e]: t
-	} : i, fa.set("keys", pa.value), !0;
+	} : i, os.set("keys", ss.value), !0;
 }
-var ha = {
+var ls = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function ga({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function us({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ha[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ls[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function _a(e) {
-	let t = ga(e);
+function ds(e) {
+	let t = us(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(J).find((e) => Y(e) === t);
+	let r = Object.keys(is).find((e) => Y(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function eo({ tier: e, eligible: n, idle_s: r, levels: i }) {
-	if (e === 0) return q("why.preferred");
-	let a = ot(i);
+function fs({ tier: e, eligible: t, idle_s: n, levels: r }) {
+	if (e === 0) return J("why.preferred");
+	let i = l(r);
 	return [
-		n > 1 ? q("why.first", {
-			count: n,
-			idle: t(r)
-		}) : q("why.only"),
-		a && q("why.skills", { skills: a }),
-		e > 1 && q("why.expanded", { tier: e })
+		t > 1 ? J("why.first", {
+			count: t,
+			idle: ot(n)
+		}) : J("why.only"),
+		i && J("why.skills", { skills: i }),
+		e > 1 && J("why.expanded", { tier: e })
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function X({ mode: e, from: t, nick: n, session: r }, i) {
-	if (e) return q(`offer.${e}`, { name: t ? H(V(t)) : q("offer.colleague") });
-	let a = o(n, r);
-	return q(i, { name: i === "title.offer" ? a : H(a) });
+function ps({ mode: e, from: t, nick: n, session: r }, i) {
+	if (e) return J(`offer.${e}`, { name: t ? N(U(t)) : J("offer.colleague") });
+	let a = d(n, r);
+	return J(i, { name: i === "title.offer" ? a : N(a) });
 }
-function to({ offer: n, rings: r, onAccept: i, onDecline: a }) {
-	let { nick: s, service: c, queue: l, since: u, afterwards: d, agents: f = [], deadline: p, heard: m, mode: h, reasons: g, channel: _ } = n, v = n.note || n.summary || n.first, y = Date.parse(p), b = Math.max(0, Math.ceil((y - e.value) / 1e3)), x = o(s, n.session), ee = [c && lt(c), N(l)].filter((e, t, n) => e && n.indexOf(e) === t), S = f.map(V).join(", "), C = L("span", {
+function ms({ offer: e, rings: t, onAccept: n, onDecline: r }) {
+	let { nick: i, service: a, queue: o, since: c, afterwards: l, agents: u = [], deadline: p, heard: h, mode: g, reasons: _, channel: v } = e, y = e.note || e.summary || e.first, b = Date.parse(p), x = Math.max(0, Math.ceil((b - W.value) / 1e3)), S = d(i, e.session), ee = [a && f(a), s(o)].filter((e, t, n) => e && n.indexOf(e) === t), C = u.map(U).join(", "), w = B("span", {
 		class: "left",
-		children: [b, L("span", {
+		children: [x, B("span", {
 			class: "unseen",
-			children: [" ", q("offer.left")]
+			children: [" ", J("offer.left")]
 		})]
-	}), w = L("div", {
+	}), T = B("div", {
 		class: "tide",
-		style: { "--t": (y - e.value) / Math.max(1, y - m) }
+		style: { "--t": (b - W.value) / Math.max(1, b - h) }
 	});
-	return r ? L("li", {
-		class: `offer rings ${h || g ? "explained" : ""}`,
-		"data-reservation": n.reservation,
+	return t ? B("li", {
+		class: `offer rings ${g || _ ? "explained" : ""}`,
+		"data-reservation": e.reservation,
 		children: [
-			L("div", {
+			B("div", {
 				class: "row",
-				children: [L("div", {
+				children: [B("div", {
 					class: "grow",
-					children: [L("b", {
+					children: [B("b", {
 						dir: "auto",
-						children: x
-					}), L("p", {
+						children: S
+					}), B("p", {
 						class: "row small-text soft",
-						children: [_ ? L(K, { channel: _ }) : L(rt, { size: "small" }), L("span", {
+						children: [v ? B(gi, { channel: v }) : B(mr, { size: "small" }), B("span", {
 							class: "cut",
 							children: ee.join(", ")
 						})]
 					})]
-				}), C]
+				}), w]
 			}),
-			h && L("b", { children: X(n, "title.offer") }),
-			v && L("p", {
+			g && B("b", { children: ps(e, "title.offer") }),
+			y && B("p", {
 				class: "first",
 				dir: "auto",
-				title: v,
-				children: v
+				title: y,
+				children: y
 			}),
-			d && L("p", {
+			l && B("p", {
 				class: "small-text",
-				children: q("offer.afterwards")
+				children: J("offer.afterwards")
 			}),
-			!d && !h && (u || S) && L("p", {
+			!l && !g && (c || C) && B("p", {
 				class: "small-text soft",
 				children: [
-					u && q("offer.waits", { time: t(M(u)) }),
+					c && J("offer.waits", { time: ot(te(c)) }),
 					" ",
-					S && q("offer.before", { names: H(S) })
+					C && J("offer.before", { names: N(C) })
 				]
 			}),
-			g && !h && L("p", {
+			_ && !g && B("p", {
 				class: "small-text soft why-me",
 				children: [
-					L("b", { children: q("why.title") }),
+					B("b", { children: J("why.title") }),
 					" ",
-					eo(g)
+					fs(_)
 				]
 			}),
-			L("div", {
+			B("div", {
 				class: "row",
-				children: [L(R, {
+				children: [B(V, {
 					primary: !0,
 					class: "grow",
-					onClick: i,
+					onClick: n,
 					children: [
-						q("offer.accept"),
+						J("offer.accept"),
 						" ",
-						L("kbd", { children: Y("accept") })
+						B("kbd", { children: Y("accept") })
 					]
-				}), L(R, {
-					onClick: a,
-					children: q("offer.decline")
+				}), B(V, {
+					onClick: r,
+					children: J("offer.decline")
 				})]
 			}),
-			w
+			T
 		]
-	}) : L("li", {
+	}) : B("li", {
 		class: "offer brief",
-		"data-reservation": n.reservation,
+		"data-reservation": e.reservation,
 		children: [
-			L("b", {
+			B("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [ee.join(", "), v].filter(Boolean).join("\n"),
-				children: h ? `${q(`invite.${h}`)}: ${x}` : x
+				title: [ee.join(", "), y].filter(Boolean).join("\n"),
+				children: g ? `${J(`invite.${g}`)}: ${S}` : S
 			}),
-			L(K, {
-				channel: _,
+			B(gi, {
+				channel: v,
 				bare: !0
 			}),
-			C,
-			L(R, {
+			w,
+			B(V, {
 				small: !0,
-				"aria-label": q("offer.acceptWhom", { name: x }),
-				onClick: i,
-				children: q("offer.accept")
+				"aria-label": J("offer.acceptWhom", { name: S }),
+				onClick: n,
+				children: J("offer.accept")
 			}),
-			L(R, {
+			B(V, {
 				bare: !0,
 				small: !0,
-				iconLabel: q("offer.declineWhom", { name: x }),
-				icon: P,
-				onClick: a
+				iconLabel: J("offer.declineWhom", { name: S }),
+				icon: m,
+				onClick: r
 			}),
-			w
+			T
 		]
 	});
 }
-function no(e, t, n) {
+function hs(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -495,17 +495,24 @@ function no(e, t, n) {
 			overdue: null
 		};
 		case "unparked": return { parked: null };
+		case "inbox_changed": return {
+			inbox: t,
+			...t.state === "open" && { parked: null }
+		};
+		case "seen": return t.agent === n && t.through >= e.mention ? { mention: 0 } : {};
 		case "tags_changed": return t.of === "contact" ? {} : { tags: [...new Set([...e.tags, ...t.added])].filter((e) => !t.removed.includes(e)) };
 		case "follow_up_resolved": return {};
 		case "reply_deadline_missed": return { overdue: t.kind };
 	}
 }
 // src/desk/state/facts.ts
-var ro = {
+var gs = {
 	link: null,
 	consults: [],
 	invitedAs: null,
 	parked: null,
+	inbox: null,
+	mention: 0,
 	tags: [],
 	overdue: null,
 	phase: "taking",
@@ -528,17 +535,27 @@ var ro = {
 	since: null,
 	last: null,
 	read: 0,
-	notes: [],
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, Z = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, io = (e) => e.overdue !== null && Z(e);
-function ao(e, t, n) {
+}, X = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, _s = (e) => e.overdue !== null && X(e), ec = ({ phase: e }) => e !== "done" && e !== "reading";
+function tc(e, t) {
+	return e.inbox ? {
+		...e,
+		phase: e.isClosed ? "done" : "open",
+		audience: "all",
+		invitedAs: null
+	} : t && (e.phase === "taking" || e.phase === "done") ? {
+		...e,
+		phase: "reading"
+	} : e;
+}
+function nc(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, channel: n = "", contact: r = {}, data: i = {}, identity: a = "", unit: o = "", thread: s = "" } = t;
 			return {
-				...ro,
+				...gs,
 				service: e,
 				channel: n,
 				unit: o,
@@ -549,23 +566,23 @@ function ao(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return fo(e, t.party, n);
-		case "left": return po(e, t, n);
+		case "joined": return cc(e, t.party, n);
+		case "left": return lc(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: _o(e.here, t.party, { away: t.type === "away" })
+			here: pc(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return mo(e, t);
-		case "notice": return go(e, t);
-		case "attachment_pending": return mo(e, {
+		case "message": return uc(e, t);
+		case "notice": return fc(e, t);
+		case "attachment_pending": return uc(e, {
 			...t,
 			type: "message",
 			text: t.name ?? ""
 		});
-		case "message_edited": return so(e, t.of, t.text, t.seq);
-		case "message_deleted": return so(e, t.of, "");
-		case "message_redacted": return t.field ? e : co(e, t);
+		case "message_edited": return ic(e, t.of, t.text, t.seq);
+		case "message_deleted": return ic(e, t.of, "");
+		case "message_redacted": return t.field ? e : ac(e, t);
 		case "reaction": return t.emoji ? {
 			...e,
 			last: {
@@ -577,7 +594,7 @@ function ao(e, t, n) {
 		} : e;
 		case "data": return {
 			...e,
-			data: es(e.data, t.set, t.removed)
+			data: mc(e.data, t.set, t.removed)
 		};
 		case "delivery_target_added": return t.kind === "email" ? {
 			...e,
@@ -590,10 +607,15 @@ function ao(e, t, n) {
 			...e,
 			email: null
 		} : e;
-		case "note": return {
+		case "note": return t.mentions?.includes(n) ? {
 			...e,
-			notes: [...e.notes, t]
-		};
+			mention: t.seq
+		} : e;
+		case "transferred": return e.inbox && "step" in t.to ? rc({
+			...e,
+			inbox: null,
+			parked: null
+		}, t.at) : e;
 		case "idle_alert": return {
 			...e,
 			closesAt: t.closes_at
@@ -602,7 +624,7 @@ function ao(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return lo(e, t, n);
+		case "assigned": return oc(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -624,9 +646,9 @@ function ao(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? oo(r, t.at) : r;
+			return t.agent === n ? rc(r, t.at) : r;
 		}
-		case "stopped": return oo(e, t.at);
+		case "stopped": return rc(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -635,19 +657,21 @@ function ao(e, t, n) {
 		case "consult_ended":
 		case "parked":
 		case "unparked":
+		case "inbox_changed":
+		case "seen":
 		case "tags_changed":
 		case "follow_up_resolved":
-		case "reply_deadline_missed": return uo(e, t, n);
+		case "reply_deadline_missed": return sc(e, t, n);
 		default: return t.type, e;
 	}
 }
-var oo = (e, t) => e.phase === "done" ? e : {
+var rc = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
-}, so = (e, t, n, r) => e.last && e.last.seq === t ? {
+}, ic = (e, t, n, r) => e.last && e.last.seq === t ? {
 	...e,
 	last: {
 		...e.last,
@@ -655,21 +679,17 @@ var oo = (e, t) => e.phase === "done" ? e : {
 		...r && { edit: r }
 	}
 } : e;
-function co(e, { of: t, ranges: n }) {
-	let r = e.notes.map((e) => e.seq === t ? {
-		...e,
-		text: cn(e.text, n)
-	} : e), { last: i } = e, a = i && (i.edit ?? i.seq) === t;
+function ac(e, { of: t, ranges: n }) {
+	let { last: r } = e, i = r && (r.edit ?? r.seq) === t;
 	return {
 		...e,
-		notes: r,
-		last: a ? {
-			...i,
-			text: cn(i.text, n)
-		} : i
+		last: i ? {
+			...r,
+			text: ce(r.text, n)
+		} : r
 	};
 }
-function lo(e, t, n) {
+function oc(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -679,10 +699,10 @@ function lo(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function uo(e, t, n) {
+function sc(e, t, n) {
 	let r = {
 		...e,
-		...no(e, t, n)
+		...hs(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -691,9 +711,9 @@ function uo(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? oo(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? rc(r, t.at) : r;
 }
-function fo(e, t, n) {
+function cc(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -711,17 +731,17 @@ function fo(e, t, n) {
 		here: r
 	};
 }
-function po(e, { party: t, reason: n, at: r }, i) {
+function lc(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? oo(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? rc(o, r) : o;
 }
-function mo(e, t) {
-	let n = ho(e, t);
+function uc(e, t) {
+	let n = dc(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -739,7 +759,7 @@ function mo(e, t) {
 		since: i === e.me ? null : e.since ?? o
 	};
 }
-function ho(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o, new_text: s }) {
+function dc(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o, new_text: s }) {
 	if (a !== void 0 && a !== "all") return e;
 	let c = e.here.get(n), l = {
 		...e,
@@ -761,37 +781,37 @@ function ho(e, { seq: t, by: n = 0, text: r, at: i, audience: a, external: o, ne
 		overdue: null
 	} : e;
 }
-function go(e, t) {
+function fc(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file" && t.attachment) return e.last?.text ? e : so(e, t.attachment, t.name);
-	if (t.kind === "file") return mo(e, {
+	if (t.kind === "file" && t.attachment) return e.last?.text ? e : ic(e, t.attachment, t.name);
+	if (t.kind === "file") return uc(e, {
 		...t,
 		type: "message",
 		text: t.name
 	});
-	if (t.kind !== "nick") return _(t) ? {
+	if (t.kind !== "nick") return h(t) ? {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = _o(e.here, n, { nick: r });
+	let { nick: r } = t, i = pc(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function _o(e, t, n) {
+function pc(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function es(e, t = {}, n = []) {
+function mc(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -800,38 +820,38 @@ function es(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var ts = G(document.hasFocus()), ns = () => {
-	ts.value = document.hasFocus();
+var hc = O(document.hasFocus()), gc = () => {
+	hc.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, ns);
-document.addEventListener("visibilitychange", ns);
+for (let e of ["focus", "blur"]) window.addEventListener(e, gc);
+document.addEventListener("visibilitychange", gc);
 // src/desk/alarm/bell.ts
-var rs = 3, is = 120, as = [[659, 0], [880, .16]], os = G(!1), Q = null;
-function ss() {
-	if (!(Q ??= typeof AudioContext > "u" ? null : new AudioContext()) || Q.state === "running") return;
-	let { state: e } = Q;
-	Q.resume().then(() => {
-		os.value = !1;
-	}), os.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+var _c = 3, el = 120, tl = [[659, 0], [880, .16]], nl = O(!1), Z = null;
+function rl() {
+	if (!(Z ??= typeof AudioContext > "u" ? null : new AudioContext()) || Z.state === "running") return;
+	let { state: e } = Z;
+	Z.resume().then(() => {
+		nl.value = !1;
+	}), nl.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function cs(e, t, n) {
-	if (!Q) return null;
-	let r = Q.createOscillator(), i = Q.createGain();
-	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Q.destination), r.start(e), r.stop(e + .5), r;
+function il(e, t, n) {
+	if (!Z) return null;
+	let r = Z.createOscillator(), i = Z.createGain();
+	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(Z.destination), r.start(e), r.stop(e + .5), r;
 }
-function ls(e, t) {
-	ss();
-	let n = Q?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), is); i += rs) for (let [e, a] of as) r.push(cs(n + i + a, e, t));
+function al(e, t) {
+	rl();
+	let n = Z?.currentTime ?? 0, r = [];
+	for (let i = 0; i < Math.min(Math.max(e, 1), el); i += _c) for (let [e, a] of tl) r.push(il(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function us(e) {
-	ss(), cs(Q?.currentTime ?? 0, 587, e / 2);
+function ol(e) {
+	rl(), il(Z?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/notifications.ts
-function ds(e, t, n) {
+function sl(e, t, n) {
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
 	try {
 		let r = new Notification(e, t);
@@ -842,54 +862,53 @@ function ds(e, t, n) {
 		return null;
 	}
 }
-function fs(e) {
-	let t = [...e.conversations.value.values()].filter(({ unread: t, session: n }) => t.value > 0 && e.isActive(n)), n = e.workbins.unread.value.filter(({ session: t }) => !e.isActive(t));
-	return [...t.map(({ session: t, name: n, unread: r }) => ({
+function cl(e) {
+	return [...e.held.value.filter(({ unread: t, session: n }) => t.value > 0 && e.isActive(n)).map(({ session: t, name: n, unread: r }) => ({
 		session: t,
 		name: n,
 		count: r.value,
 		open: () => e.choose(t)
-	})), ...n.map((t) => ({
+	})), ...e.lists.unread.value.map((t) => ({
 		session: t.session,
-		name: o(t.nick, t.session),
+		name: d(t.nick, t.session),
 		count: 1,
-		open: () => e.showPreview(t)
+		open: () => e.choose(t.session)
 	}))];
 }
-function ps(e, t) {
+function ll(e, t) {
 	let n = new Map(), r = (r) => {
 		for (let [e, { note: t }] of n) r.some((t) => t.session === e) || (t?.close(), n.delete(e));
 		let i = e.isSettled && t.isFirst && !t.isLookedAt;
 		for (let { session: e, name: t, count: a, open: o } of r) {
-			let r = n.get(e), s = i && a > (r?.count ?? 0) ? ds(q("notify.reply", { name: H(t) }), { tag: e }, o) : r?.note;
+			let r = n.get(e), s = i && a > (r?.count ?? 0) ? sl(J("notify.reply", { name: N(t) }), { tag: e }, o) : r?.note;
 			n.set(e, {
 				count: a,
 				note: s
 			});
 		}
-	}, i = U(() => {
-		let t = fs(e);
-		ut(() => r(t));
+	}, i = H(() => {
+		let t = cl(e);
+		ie(() => r(t));
 	});
 	return () => {
 		i(), r([]);
 	};
 }
 // src/desk/alarm/sign.ts
-var ms = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${pn}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, hs = {
-	calm: ms("#0b5f74", "#fff"),
-	unread: ms("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: ms("#d23a2b", "#fff")
+var ul = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${tn}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, dl = {
+	calm: ul("#0b5f74", "#fff"),
+	unread: ul("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: ul("#d23a2b", "#fff")
 };
-function gs(e, t) {
+function fl(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== hs[e] && (n.href = hs[e]);
+	n && n.href !== dl[e] && (n.href = dl[e]);
 }
 // src/desk/alarm/tabs.ts
-var _s = class {
+var pl = class {
 	constructor(e) {
-		this.isFirst = !navigator.locks, this.id = p(), this.looked = new Set(), this.ended = new AbortController();
+		this.isFirst = !navigator.locks, this.id = fr(), this.looked = new Set(), this.ended = new AbortController();
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -911,410 +930,183 @@ var _s = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, ec = 1e4, tc = new u("localStorage", "holdfast.desk."), nc = {
+}, ml = 1e4, hl = new st("localStorage", "holdfast.desk."), gl = {
 	off: 0,
 	low: .06,
 	full: .25
-}, $ = G(tc.get("loudness") ?? "full");
-function rc() {
+}, _l = O(hl.get("loudness") ?? "full");
+function eu() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function ic(e) {
-	let t = new _s(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ss, { signal: r.signal });
-	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ls(r, nc[$.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? ds(X(n, "notify.offer"), {
+function tu(e) {
+	let t = new pl(e.agent), n = new Map(), r = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, rl, { signal: r.signal });
+	let a = (n) => {
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? al(r, gl[_l.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? sl(ps(n, "notify.offer"), {
 			body: n.service ?? n.queue,
 			tag: n.reservation
 		}) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = U(() => {
+	}, o = H(() => {
 		let t = e.offers.value;
-		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
+		for (let e of t) n.has(e.reservation) || n.set(e.reservation, a(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = O(() => [...e.conversations.value.values()].filter((t) => !ts.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = U(() => {
-		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > ec && (c = Date.now(), us(nc[$.peek()])), s = n;
-	}), u = ps(e, t), d = O(() => [...e.conversations.value.values()].filter(({ facts: e }) => io(e.value)).length), f = d.peek(), p = U(() => {
-		d.value > f && e.isSettled && t.isFirst && us(nc[$.peek()]), f = d.value;
-	}), m = U(() => {
+	}), s = i(() => e.held.value.filter((t) => !hc.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.lists.unread.value.length)), c = s.peek(), l = 0, u = H(() => {
+		let n = s.value;
+		n > c && e.isSettled && t.isFirst && Date.now() - l > ml && (l = Date.now(), ol(gl[_l.peek()])), c = n;
+	}), d = ll(e, t), f = i(() => e.held.value.filter(({ facts: e }) => _s(e.value)).length), p = f.peek(), m = H(() => {
+		f.value > p && e.isSettled && t.isFirst && ol(gl[_l.peek()]), p = f.value;
+	}), h = H(() => {
 		let [t] = e.offers.value;
-		if (t) return gs("rings", X(t, "title.offer"));
-		let n = o.value;
-		gs(n ? "unread" : "calm", n ? q("title.unread", { count: n }) : q("title.calm"));
+		if (t) return fl("rings", ps(t, "title.offer"));
+		let n = s.value;
+		fl(n ? "unread" : "calm", n ? J("title.unread", { count: n }) : J("title.calm"));
 	});
 	return () => {
 		for (let e of [
-			a,
-			l,
+			o,
 			u,
-			p,
+			d,
 			m,
+			h,
 			...n.values()
 		]) e();
 		r.abort(), t.stop();
 	};
 }
-// src/desk/list/Own.tsx
-var ac = [
-	"break",
-	"lunch",
-	"after call work",
-	"training"
-];
-function oc(e) {
-	let t = {
-		break: "reason.break",
-		lunch: "reason.lunch",
-		"after call work": "reason.after",
-		training: "reason.training",
-		no_answer: "reason.noAnswer"
-	};
-	return Object.hasOwn(t, e) ? q(t[e]) : e;
-}
-var sc = () => A.value?.reasons.length ? A.value.reasons : ac;
-function cc({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: i } = e.wanted, a = n?.state === "ready", o = e.socket.state.value === "connected" && !i, s = `${(i ?? n?.state) === "ready" ? q("own.ready") : q("own.notReady")}${!a && n?.reason && !i ? `: ${oc(n.reason)}` : ""}`;
-	return L("header", { children: [
-		L("span", {
-			class: "own",
-			children: [L(R, {
-				id: "ready",
-				small: !0,
-				"aria-pressed": a,
-				title: q(a ? "own.rest" : "own.go"),
-				onClick: () => {
-					rc(), e.go(a ? "not_ready" : "ready");
-				},
-				children: [L("span", { class: `dot ${a && o ? "on" : ""}` }), L("span", {
-					class: "cut",
-					children: o || !n ? L("b", { children: s }) : q("own.unsure", { state: s })
-				})]
-			}), L(r, {
-				label: q("own.menu"),
-				icon: ir,
-				children: [L(R, {
-					bare: !0,
-					onClick: () => void e.go("ready"),
-					children: q("own.ready")
-				}), sc().map((t) => L(R, {
-					bare: !0,
-					onClick: () => void e.go("not_ready", t),
-					children: [
-						q("own.notReady"),
-						": ",
-						oc(t)
-					]
-				}, t))]
-			})]
-		}),
-		L("span", { class: "grow" }),
-		L(R, {
-			bare: !0,
-			small: !0,
-			class: "commands",
-			icon: le,
-			onClick: t,
-			children: [L("span", {
-				class: "unseen",
-				children: q("commands.title")
-			}), L("kbd", { children: Y("commands") })]
-		})
-	] });
-}
-function lc({ desk: e }) {
-	let { state: t, reason: n } = e.own.value ?? {};
-	return t !== "not_ready" || n !== "no_answer" ? null : L("div", {
-		class: "no-answer",
-		role: "alert",
-		children: [L("p", { children: q("own.noAnswer") }), L(R, {
-			small: !0,
-			disabled: e.wanted.value !== null,
-			onClick: () => void e.go("ready"),
-			children: q("own.go")
-		})]
-	});
-}
-// src/desk/collaboration/invitees.ts
-var uc = 3e3;
-function dc(e = !0) {
-	c(() => {
-		if (!e) return;
-		hn();
-		let t = setInterval(hn, uc);
-		return () => clearInterval(t);
-	}, [e]);
-}
-function fc(e, t = "") {
-	let n = (e?.agents ?? []).filter(({ agent: e }) => e !== t), r = (e?.queues ?? []).map(({ queue: e }) => el(e, n));
-	return n.sort((e, t) => Number(mc(e)) - Number(mc(t))), [...r.map((e) => ({
-		...e,
-		status: `${e.hint} · ${e.status}`
-	})), ...n.map(gc)];
-}
-var pc = ({ state: e, load: t, capacity: n }) => e === "ready" ? t < n : e !== "not_ready" && e !== "signed_out", mc = ({ state: e }) => e === "signed_out";
-function hc(e, { unit: t, here: n }, r) {
-	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
-	return [
-		...a.filter((e) => !mc(e)).map(gc),
-		...o.map(({ queue: e }) => el(e, a)),
-		...a.filter(mc).map(gc)
-	];
-}
-function gc(e) {
-	let { agent: t, nick: n, skills: r, queues: i } = e;
-	return {
-		value: `agent ${t}`,
-		label: n || t,
-		hint: [ot(r), i.map(N).join(", ")].filter(Boolean).join(" · "),
-		target: { agent: t },
-		status: _c(e),
-		disabled: mc(e),
-		warning: pc(e) ? "" : q("transfer.agentAway", { name: H(n || t) })
-	};
-}
-function _c({ state: e, load: t, capacity: n }) {
-	return e === "signed_out" ? q("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${q(e === "ready" ? "own.ready" : "own.notReady")} · ${q("invite.load", {
-		load: t,
-		capacity: n
-	})}`;
-}
-function el(e, t) {
-	let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
-	return {
-		value: `queue ${e}`,
-		label: N(e),
-		hint: q("transfer.queue"),
-		target: { queue: e },
-		status: q("invite.available", { count: n }),
-		disabled: !1,
-		warning: t.some((t) => t.queues.includes(e) && pc(t)) ? "" : q("transfer.queueAway")
-	};
-}
-function tl(e) {
-	return e.code === "not_signed_in" ? q("invite.notSignedIn") : e.code === "at_capacity" ? q("invite.atCapacity") : b(e);
-}
-// src/desk/deferred.ts
-var nl = x(async () => (await j(async () => {
-	let { InviteDialog: e } = await import("./collaboration-InviteDialog.js");
-	return { InviteDialog: e };
-}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).InviteDialog), rl = x(async () => (await j(async () => {
-	let { Articles: e } = await import("./assist-assist.js");
-	return { Articles: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Articles), il = x(async () => (await j(async () => {
-	let { AssistBar: e } = await import("./assist-assist.js");
-	return { AssistBar: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).AssistBar), al = x(async () => (await j(async () => {
-	let { Summary: e } = await import("./assist-assist.js");
-	return { Summary: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Summary), ol = x(async () => (await j(async () => {
-	let { Translation: e } = await import("./assist-assist.js");
-	return { Translation: e };
-}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Translation), sl = x(async () => (await j(async () => {
-	let { KeyList: e } = await import("./commands-KeyList.js");
-	return { KeyList: e };
-}, __vite__mapDeps([9,1,2,10]), import.meta.url)).KeyList), cl = x(async () => (await j(async () => {
-	let { Palette: e } = await import("./commands-Palette.js");
-	return { Palette: e };
-}, __vite__mapDeps([11,1,2,12,3,4,13,6,7,14,10]), import.meta.url)).Palette), ll = x(async () => (await j(async () => {
-	let { FollowUpSheet: e } = await import("./followUps-FollowUpSheet.js");
-	return { FollowUpSheet: e };
-}, __vite__mapDeps([15,16,1,2,6,3,4,7,17]), import.meta.url)).FollowUpSheet), ul = x(async () => (await j(async () => {
-	let { ParkDialog: e } = await import("./parking-ParkDialog.js");
-	return { ParkDialog: e };
-}, __vite__mapDeps([18,1,2]), import.meta.url)).ParkDialog), dl = x(async () => (await j(async () => {
-	let { Preview: e } = await import("./parking-Preview.js");
-	return { Preview: e };
-}, __vite__mapDeps([19,6,1,2,3,4,7]), import.meta.url)).Preview), fl = x(async () => (await j(async () => {
-	let { Inbox: e } = await import("./inbox-Inbox.js");
-	return { Inbox: e };
-}, __vite__mapDeps([20,1,2,6,3,4,7,21,22,16,17]), import.meta.url)).Inbox), pl = x(async () => (await j(async () => {
-	let { Directory: e } = await import("./inbox-Directory.js");
-	return { Directory: e };
-}, __vite__mapDeps([23,1,2,12,3,4,13,6,7,14,21,22]), import.meta.url)).Directory), ml = "agent ", hl = "queue ", gl = "step ", _l = (e) => (rn(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-	value: gl + e,
-	label: t,
-	group: q("transfer.step")
-})), eu = "transfer";
-function tu({ one: e }) {
-	let t = B(""), n = B(""), i = e.draft("transfer"), a = B(!0), o = B(!1);
-	dc(o.value);
-	let c = fc(A.value, s.value?.agent), l = (e) => c.filter(({ value: t }) => t.startsWith(e)), u = [
-		...l(hl),
-		..._l(e.facts.value.service),
-		...l(ml)
-	], d = u.some(({ value: e }) => e.startsWith(gl)), f = (r) => {
-		let o = new FormData(r), s = String(o.get("target") ?? "").trim(), c = ia(u, s) ?? u.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
-		if (u.length && !c) {
-			let e = u.map(({ label: e }) => H(e)).slice(0, 8);
-			n.value = q("transfer.unknown", {
-				name: H(s),
-				names: e.join(", ")
-			});
-			return;
-		}
-		let l = function(e, t) {
-			return e.startsWith(gl) ? {
-				step: e.slice(5),
-				return: t
-			} : e.startsWith(ml) ? { agent: e.slice(6) } : { queue: e.slice(6) };
-		}(c?.value ?? `${o.get("kind")} ${s}`, a.value);
-		e.forget("transfer"), i.value.trim() && e.model.thread.post({
-			op: "note",
-			text: i.value.trim()
-		}), e.model.thread.post({
-			op: "transfer",
-			...l
-		}), i.value = "", t.value = "", n.value = "", r.closest("[popover]")?.hidePopover();
-	};
-	return L(r, {
-		id: eu,
-		label: q("transfer.go"),
-		icon: v,
-		worded: !0,
-		form: !0,
-		onToggle: (e) => o.value = e,
-		children: L("form", {
-			class: "transfer",
-			onSubmit: (e) => {
-				e.preventDefault(), f(e.currentTarget);
-			},
-			children: [
-				!A.value && L(dn, {
-					label: q("transfer.kind"),
-					name: "kind",
-					choices: [{
-						value: "queue",
-						label: q("transfer.queue")
-					}, {
-						value: "agent",
-						label: q("transfer.colleague")
-					}]
-				}),
-				L(oa, {
-					name: "target",
-					label: q(d ? "transfer.toOrStep" : A.value ? "transfer.to" : "transfer.name"),
-					choices: u,
-					text: t.value,
-					onText: (e) => {
-						t.value = e, n.value = "";
-					},
-					trouble: n.value
-				}),
-				L("p", {
-					class: "availability",
-					role: "status",
-					children: ia(c, t.value)?.warning
-				}),
-				ia(u, t.value)?.value.startsWith(gl) && L("label", {
-					class: "row",
-					children: [L("input", {
-						type: "checkbox",
-						checked: a.value,
-						onChange: ({ currentTarget: e }) => a.value = e.checked
-					}), q("transfer.return")]
-				}),
-				L(dn, {
-					label: q("transfer.note"),
-					name: "word",
-					lines: 2,
-					value: i.value,
-					onInput: ({ currentTarget: e }) => i.value = e.value
-				}),
-				e.hasModel && o.value && L(al, {
-					session: e.session,
-					note: i,
-					isAutomatic: !0,
-					isTemporary: !0
-				}),
-				L(R, {
-					type: "submit",
-					primary: !0,
-					children: q("transfer.go")
-				})
-			]
-		})
-	});
-}
-// src/desk/side/Finish.tsx
-var nu = "finish";
-function ru({ one: e, hidden: t }) {
-	let { service: n, disposition: r, phase: i } = e.facts.value, a = B(""), o = function(e) {
-		return (A.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
-			value: e,
-			label: z(e)
-		}));
-	}(n), s = e.draft("result"), c = e.draft("finish"), l = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ia(o, n);
-		if (n && o.length && !r) {
-			let e = o.map(({ label: e }) => H(e)).slice(0, 8);
-			a.value = q("finish.unknown", {
-				name: H(n),
-				names: e.join(", ")
-			});
-			return;
-		}
-		e.forget("conclude");
-		let i = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
-		e.model.thread.post({
-			op: "conclude",
-			...i ? { disposition: i } : {},
-			...s ? { note: s } : {}
-		});
-	};
-	return L("section", {
-		hidden: t,
-		children: [L("h2", { children: q("finish.title") }), L("form", {
-			id: nu,
-			class: "conclude",
-			onSubmit: (e) => {
-				e.preventDefault(), u(e.currentTarget);
-			},
-			children: [
-				L(oa, {
-					name: "disposition",
-					label: q("finish.result"),
-					choices: o,
-					text: s.value,
-					hint: r && z(r),
-					onText: (e) => {
-						s.value = e, a.value = "";
-					},
-					trouble: a.value
-				}),
-				L(dn, {
-					label: q("finish.note"),
-					name: "note",
-					lines: 2,
-					value: c.value,
-					onInput: ({ currentTarget: e }) => c.value = e.value
-				}),
-				e.hasModel && !t && L(al, {
-					session: e.session,
-					note: c,
-					isAutomatic: i === "wrap-up"
-				}),
-				L(R, {
-					type: "submit",
-					icon: it,
-					disabled: l,
-					children: [
-						l ? fn("talk.sending") : q("finish.go"),
-						" ",
-						L("kbd", { children: Y("finish") })
-					]
-				})
-			]
-		})]
-	});
-}
+// src/desk/inbox/i18n.ts
+var Q = ni({
+	views: "Views",
+	"view.mine": "Mine",
+	"view.follow_up": "Follow-up",
+	"view.all": "All",
+	"empty.mine": "Nothing is assigned to you. New work is under Team.",
+	"empty.follow_up": "No conversations need a follow-up.",
+	partial: "This list may be incomplete at the moment.",
+	"status.waiting": "Waiting",
+	"status.active": "Active",
+	"status.wrap_up": "Wrap-up",
+	"status.unassigned": "Unassigned",
+	"status.parked": "Snoozed",
+	"status.follow_up": "Needs follow-up",
+	"status.closed": "Completed",
+	select: "Select {name}",
+	"select.all": "Select all",
+	selected: "{count} selected",
+	actions: "Actions for the selection",
+	take: "Take",
+	assign: "Assign",
+	tag: "Tag",
+	close: "Complete",
+	"assign.title": {
+		one: "Assign {count} conversation",
+		other: "Assign {count} conversations"
+	},
+	"assign.hint": "Snoozed conversations move to this agent and stay snoozed.",
+	"assign.how": "Handover",
+	"assign.offer": "Offer now, then to colleagues",
+	"assign.keep": {
+		one: "Keep for them for {count} hour",
+		other: "Keep for them for {count} hours"
+	},
+	"assign.kept": "They return to the queue after that time, or when the customer writes. Reply deadlines stop. Live chats cannot wait, and are offered now.",
+	"tag.title": {
+		one: "Tag {count} conversation",
+		other: "Tag {count} conversations"
+	},
+	"tag.name": "Tag",
+	"close.title": {
+		one: "Complete {count} conversation",
+		other: "Complete {count} conversations"
+	},
+	"close.hint": "Open chats end for the customer too, and unanswered ones move to Needs follow-up. Selected follow-ups are dismissed. This cannot be undone.",
+	"close.none": "None",
+	results: "Results",
+	"results.running": "Working on {number} of {total}…",
+	"results.done": "{done} of {total} succeeded",
+	"results.hide": "Hide results",
+	"done.taken": "Taken",
+	"done.transferred": "Transferred to {name}",
+	"done.offered": "Queued for {name}, or else the next available agent",
+	"done.moved": "Kept for {name}",
+	"done.tagged": "Tagged {name}",
+	"done.closed": "Completed",
+	"done.dismissed": "Follow-up dismissed",
+	"done.left": "Still open, because a colleague is in it",
+	"failed.notYours": "Take this conversation first.",
+	"failed.taken": "{name} has taken this conversation in the meantime.",
+	"failed.woken": "This conversation is no longer snoozed.",
+	"failed.ended": "This conversation has already ended.",
+	"failed.target": "This queue or agent cannot serve the conversation.",
+	unreadable: "Take this conversation to read it.",
+	takeOver: "Take over",
+	reopen: "Reopen",
+	loading: "Loading…",
+	pages: "List pages",
+	page: "Page {number}",
+	"page.empty": "This page has no entries.",
+	previous: "Previous",
+	next: "Next",
+	"contacts.search": "Search",
+	"contacts.example": "Name, email, phone or customer number",
+	"contacts.count": {
+		one: "{count} contact",
+		other: "{count} contacts"
+	},
+	"contacts.paged": "This list is unsorted, because there are too many contacts. Search to find a person.",
+	"contacts.first": "The first {count} matches. Type more to narrow them.",
+	"contacts.none": "No contacts match.",
+	"contacts.empty": "No contacts yet. Customers appear here when they identify themselves, or when an admin imports them.",
+	"contacts.type": "Type the start of a name, or an email address, phone number or customer number.",
+	"view.team": "Team",
+	"view.open": "Open",
+	"view.snoozed": "Snoozed",
+	"view.go": "Go to {name}",
+	"empty.team": "Nobody is waiting for the team.",
+	"empty.open": "No conversations are open.",
+	"empty.snoozed": "No conversations are snoozed.",
+	"empty.filtered": "Nothing in this list matches.",
+	omitted: "Live chats not shown: {count}.",
+	"group.queued": "In the queue",
+	"group.live": "Live chats",
+	"group.mentions": "Mentions",
+	"group.waiting": "Needs reply",
+	"group.answered": "Replied",
+	"group.snoozed": "Snoozed",
+	"group.follow_up": "Needs follow-up",
+	"status.open": "Open",
+	"status.late": "Waiting over {time}",
+	"status.overdue": "Overdue",
+	mentioned: "Mentioned",
+	unread: "Unread",
+	more: "Show more",
+	search: "Search this list",
+	"search.all": "Search all conversations",
+	filter: "Filter",
+	"filter.state": "Status",
+	"filter.queue": "Queue",
+	"filter.service": "Service",
+	"filter.channel": "Channel",
+	"filter.agent": "Agent",
+	"filter.unit": "Unit",
+	"filter.web": "Web chat",
+	"filter.any": "Any",
+	"filter.remove": "Remove filter: {label}",
+	"select.none": "Clear selection",
+	spam: "Spam",
+	"done.assigned": "Assigned to {name}",
+	"done.spam": "Marked as spam",
+	conversation: "Conversation",
+	gone: "This conversation does not exist, or you do not have access to it.",
+	erased: "This conversation was erased. Its messages and files no longer exist."
+}, { de: () => z(() => import("./inbox-de.js"), [], import.meta.url) });
 // src/desk/collaboration/Consults.tsx
-function iu(e, { consult: t, mode: n, agent: r }) {
+function nu(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
-		label: q(`colleague.${e}Whom`, { name: V(r) }),
+		label: J(`colleague.${e}Whom`, { name: U(r) }),
 		run: t
 	});
 	return [
@@ -1333,304 +1125,1206 @@ function iu(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function au({ one: e, consult: t }) {
+function ru({ one: e, consult: t }) {
 	let n = [
 		"consult",
 		"transfer",
 		"end_consult"
 	].some((t) => e.isPending(t));
-	return L("div", {
+	return B("div", {
 		class: "colleague-actions",
 		role: "group",
-		"aria-label": V(t.agent),
-		children: iu(e, t).map(({ name: e, label: t, run: r }) => L(R, {
+		"aria-label": U(t.agent),
+		children: nu(e, t).map(({ name: e, label: t, run: r }) => B(V, {
 			small: !0,
 			title: t,
 			disabled: n,
 			onClick: r,
-			children: q(`colleague.${e}`)
+			children: J(`colleague.${e}`)
 		}, e))
 	});
 }
-function ou({ one: e, consult: { consult: t, mode: n, target: r } }) {
-	let i = na(r);
-	return L("li", { children: [
-		L(mn, { icon: F }),
-		L("span", {
+function iu({ one: e, consult: { consult: t, mode: n, target: r } }) {
+	let i = es(r);
+	return B("li", { children: [
+		B(nn, { icon: F }),
+		B("span", {
 			class: "grow cut",
 			children: i
 		}),
-		L("span", {
+		B("span", {
 			class: "small-text soft",
-			children: q(`people.invited.${n}`)
+			children: J(`people.invited.${n}`)
 		}),
-		Z(e.facts.value) && L(R, {
+		X(e.facts.value) && B(V, {
 			bare: !0,
 			small: !0,
-			"aria-label": q("colleague.cancelWhom", { name: i }),
+			"aria-label": J("colleague.cancelWhom", { name: i }),
 			onClick: () => e.request({
 				op: "end_consult",
 				consult: t
 			}),
-			children: q("notes.later")
+			children: J("notes.later")
 		})
 	] });
 }
-// src/desk/list/PullQueues.tsx
-var su = 10;
-function cu(e) {
-	let t = A.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
-	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
+// src/desk/state/view.ts
+var au = [
+	"mine",
+	"team",
+	"open",
+	"snoozed",
+	"follow_up",
+	"all"
+], $ = i(() => [...au, "contacts"].find((e) => e === R.value.view) ?? "mine"), ou = () => matchMedia("(max-width: 720px)").matches;
+function su(e) {
+	let t = Object.keys(R.peek()).filter((e) => e !== "open" || ou());
+	return {
+		...Object.fromEntries(t.map((e) => [e, ""])),
+		view: e
+	};
 }
-function lu({ desk: e }) {
-	let t = cu(e);
-	return L(w, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((n) => {
-		let r = t.filter((e) => e.queue === n), i = q("pull.title", { queue: N(n) });
-		return L("section", {
-			"aria-label": i,
-			children: [L("h2", { children: [
-				L("b", { children: i }),
-				" ",
-				r.length,
-				" ",
-				r.length > 1 && L("span", { children: q("list.longest") })
-			] }), L("ul", { children: r.slice(0, su).map((t) => L(uu, {
-				desk: e,
-				row: t
-			}, t.session)) })]
-		}, n);
-	}) });
-}
-function uu({ desk: e, row: { session: n, nick: r, since: i, overdue: a, channel: s } }) {
-	let c = o(r, n);
-	return L("li", {
-		class: "takeable",
-		children: [L("div", {
-			class: `line brief ${a ? "hot" : ""}`,
-			children: [
-				L(F, {}),
-				L("span", {
-					class: "name",
-					children: [
-						L("b", {
-							class: "cut",
-							dir: "auto",
-							children: c
-						}),
-						L(K, {
-							channel: s,
-							bare: !0
-						}),
-						a && L("span", {
-							class: "overdue",
-							children: q("line.overdue")
-						})
-					]
-				}),
-				L("span", {
-					class: "time",
-					children: t(M(i))
-				})
-			]
-		}), L(R, {
-			bare: !0,
-			small: !0,
-			"aria-label": q("pull.takeWhom", { name: c }),
-			disabled: e.pulling.value.has(n),
-			onClick: () => void e.pull(n),
-			children: q("pull.take")
-		})]
+var cu = {
+	waiting: "team",
+	parked: "snoozed"
+};
+function lu() {
+	let [e, t = "", n] = location.hash.slice(1).split("/");
+	e === "contacts" && q(su(e)), e === "inbox" && q({
+		...su(cu[t] ?? t),
+		...n && { open: n }
 	});
 }
-// src/desk/parking/Thread.tsx
-var du = 5;
-async function fu(e, t) {
-	let n = [], r = "";
-	for (let i = 0; i < du && (i === 0 || r); i += 1) {
-		let i = await W("GET /v1/threads/{thread}", {
+lu(), addEventListener("hashchange", lu);
+// src/desk/list/Views.tsx
+var uu = {
+	mine: y,
+	team: pt,
+	open: ai,
+	snoozed: F,
+	follow_up: ct,
+	all: ut
+}, du = ({ queue: e }) => E.value || !!K.value?.queues.some((t) => t.pull && t.queue === e), fu = (e) => e.board.value?.waiting.filter((t) => du(t) && !e.isActive(t.session)) ?? [];
+function pu(e) {
+	let { queues: t = [], unattended: n = 0, follow_ups: r = 0 } = e.board.value ?? {}, { waiting: i, answered: a, filing: o } = e.order.value, s = e.lists.assigned.value.filter(({ status: e, unread: t, mentioned: n }) => e !== "parked" || t || n);
+	return {
+		mine: i.length + a.length + o.length + s.length,
+		team: t.filter(du).reduce((e, t) => e + t.waiting, n),
+		follow_up: r
+	};
+}
+function mu({ desk: e }) {
+	let t = pu(e), n = e.lists.unread.value.length > 0 || e.order.value.waiting.length > 0, r = E.value || !!e.board.value?.unattended || ri();
+	return B("nav", {
+		class: "inbox-views",
+		"aria-label": Q("views"),
+		children: au.filter((e) => e !== "open" || r).map((e) => {
+			let r = uu[e];
+			return B("a", {
+				...ei(su(e)),
+				"aria-current": e === $.value ? "true" : void 0,
+				children: [
+					B(r, {}),
+					B("span", {
+						class: "cut",
+						children: Q(`view.${e}`)
+					}),
+					!!t[e] && B("span", {
+						class: e === "mine" && n ? "count" : "number",
+						children: t[e]
+					})
+				]
+			}, e);
+		})
+	});
+}
+// src/desk/collaboration/invitees.ts
+var hu = 3e3;
+function gu(e = !0) {
+	o(() => {
+		if (!e) return;
+		ti();
+		let t = setInterval(ti, hu);
+		return () => clearInterval(t);
+	}, [e]);
+}
+function _u(e, t = "") {
+	let n = (e?.agents ?? []).filter(({ agent: e }) => e !== t), r = (e?.queues ?? []).map(({ queue: e }) => ad(e, n));
+	return n.sort((e, t) => Number(td(e)) - Number(td(t))), [...r.map((e) => ({
+		...e,
+		status: `${e.hint} · ${e.status}`
+	})), ...n.map(rd)];
+}
+var ed = ({ state: e, load: t, capacity: n }) => e === "ready" ? t < n : e !== "not_ready" && e !== "signed_out", td = ({ state: e }) => e === "signed_out";
+function nd(e, { unit: t, here: n }, r) {
+	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
+	return [
+		...a.filter((e) => !td(e)).map(rd),
+		...o.map(({ queue: e }) => ad(e, a)),
+		...a.filter(td).map(rd)
+	];
+}
+function rd(e) {
+	let { agent: t, nick: n, skills: r, queues: i } = e;
+	return {
+		value: `agent ${t}`,
+		label: n || t,
+		hint: [l(r), i.map(s).join(", ")].filter(Boolean).join(" · "),
+		target: { agent: t },
+		status: id(e),
+		disabled: td(e),
+		warning: ed(e) ? "" : J("transfer.agentAway", { name: N(n || t) })
+	};
+}
+function id({ state: e, load: t, capacity: n }) {
+	return e === "signed_out" ? J("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${J(e === "ready" ? "own.ready" : "own.notReady")} · ${J("invite.load", {
+		load: t,
+		capacity: n
+	})}`;
+}
+function ad(e, t) {
+	let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
+	return {
+		value: `queue ${e}`,
+		label: s(e),
+		hint: J("transfer.queue"),
+		target: { queue: e },
+		status: J("invite.available", { count: n }),
+		disabled: !1,
+		warning: t.some((t) => t.queues.includes(e) && ed(t)) ? "" : J("transfer.queueAway")
+	};
+}
+function od(e) {
+	return e.code === "not_signed_in" ? J("invite.notSignedIn") : e.code === "at_capacity" ? J("invite.atCapacity") : pr(e);
+}
+// src/desk/deferred.ts
+var sd = L(async () => (await z(async () => {
+	let { InviteDialog: e } = await import("./collaboration-InviteDialog.js");
+	return { InviteDialog: e };
+}, __vite__mapDeps([0,1,2,3,4]), import.meta.url)).InviteDialog), cd = L(async () => (await z(async () => {
+	let { Articles: e } = await import("./assist-assist.js");
+	return { Articles: e };
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Articles), ld = L(async () => (await z(async () => {
+	let { AssistBar: e } = await import("./assist-assist.js");
+	return { AssistBar: e };
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).AssistBar), ud = L(async () => (await z(async () => {
+	let { Summary: e } = await import("./assist-assist.js");
+	return { Summary: e };
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Summary), dd = L(async () => (await z(async () => {
+	let { Translation: e } = await import("./assist-assist.js");
+	return { Translation: e };
+}, __vite__mapDeps([5,1,2,6,3,4,7,8]), import.meta.url)).Translation), fd = L(async () => (await z(async () => {
+	let { KeyList: e } = await import("./commands-KeyList.js");
+	return { KeyList: e };
+}, __vite__mapDeps([9,1,2,10]), import.meta.url)).KeyList), pd = L(async () => (await z(async () => {
+	let { Palette: e } = await import("./commands-Palette.js");
+	return { Palette: e };
+}, __vite__mapDeps([11,1,2,12,3,4,13,6,7,14,10]), import.meta.url)).Palette), md = L(async () => (await z(async () => {
+	let { ParkDialog: e } = await import("./parking-ParkDialog.js");
+	return { ParkDialog: e };
+}, __vite__mapDeps([15,1,2]), import.meta.url)).ParkDialog), hd = L(async () => (await z(async () => {
+	let { BulkBar: e } = await import("./inbox-BulkActions.js");
+	return { BulkBar: e };
+}, __vite__mapDeps([16,1,2,3,4,17]), import.meta.url)).BulkBar), gd = L(async () => (await z(async () => {
+	let { Reply: e } = await import("./followUps-Reply.js");
+	return { Reply: e };
+}, __vite__mapDeps([18,1,2,6,3,4,7,19]), import.meta.url)).Reply), _d = L(async () => (await z(async () => {
+	let { Routing: e } = await import("./routing-Routing.js");
+	return { Routing: e };
+}, __vite__mapDeps([20,21,1,2,22]), import.meta.url)).Routing), ef = L(async () => (await z(async () => {
+	let { Finder: e } = await import("./search-search.js");
+	return { Finder: e };
+}, __vite__mapDeps([23,1,2,6,3,4,7,12,13,14,24]), import.meta.url)).Finder), tf = L(async () => (await z(async () => {
+	let { ItemSheet: e } = await import("./search-search.js");
+	return { ItemSheet: e };
+}, __vite__mapDeps([23,1,2,6,3,4,7,12,13,14,24]), import.meta.url)).ItemSheet), nf = L(async () => (await z(async () => {
+	let { Matches: e } = await import("./search-search.js");
+	return { Matches: e };
+}, __vite__mapDeps([23,1,2,6,3,4,7,12,13,14,24]), import.meta.url)).Matches), rf = L(async () => (await z(async () => {
+	let { RecordDetails: e } = await import("./search-search.js");
+	return { RecordDetails: e };
+}, __vite__mapDeps([23,1,2,6,3,4,7,12,13,14,24]), import.meta.url)).RecordDetails), af = L(async () => (await z(async () => {
+	let { Directory: e } = await import("./inbox-Directory.js");
+	return { Directory: e };
+}, __vite__mapDeps([25,1,2,12,3,4,13,6,7,14,17]), import.meta.url)).Directory), of = 5;
+async function sf(e, t, n) {
+	let r = [], i = "";
+	for (let t = 0; t < of && (t === 0 || i); t += 1) {
+		let t = await D("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
-				through: t,
-				cursor: r
+				through: n,
+				cursor: i
 			}
 		});
-		n.push(...i.records), r = i.cursor ?? "";
+		r.push(...t.records), i = t.cursor ?? "";
 	}
-	let i = n.findIndex((e) => e.session === t);
-	return (i < 0 ? n : n.slice(0, i)).reverse();
+	let a = r.findIndex((e) => e.session === t);
+	return (a < 0 ? r : r.slice(0, a)).reverse();
 }
-function pu({ one: e, thread: t }) {
-	let { data: n } = h(() => fu(t, e.session), e.session);
-	return n.value?.length ? L("nav", {
+function cf({ one: e, thread: t }) {
+	let { data: n } = an(() => sf(t, e.session, e.through), e.session);
+	return n.value?.length ? B("nav", {
 		class: "thread row",
-		"aria-label": q("thread.title"),
-		children: [L("span", {
+		"aria-label": J("thread.title"),
+		children: [B("span", {
 			class: "small-text soft",
-			children: q("thread.title")
-		}), n.value.map((t) => L(R, {
+			children: J("thread.title")
+		}), n.value.map((t) => B(V, {
 			bare: !0,
 			small: !0,
 			"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 			onClick: () => e.past.value = t,
 			children: [
-				on(t.started),
+				ir(t.started),
 				" ",
-				un(t.started)
+				ln(t.started)
 			]
 		}, t.session))]
 	}) : null;
 }
-// src/desk/sheet/Done.tsx
-function mu({ desk: e, one: t, name: n, onFinish: r }) {
-	let { phase: i } = t.facts.value;
-	return i === "taking" ? L("p", {
-		class: "done",
-		children: q("done.taking", { name: H(n) })
-	}) : i === "wrap-up" ? L("div", {
-		class: "done row",
-		children: [L("span", {
-			class: "grow",
-			children: q("done.file")
-		}), L(R, {
-			primary: !0,
-			class: "fold",
-			onClick: r,
-			children: q("finish.go")
+// src/desk/inbox/entries.ts
+var lf = {
+	session: "",
+	nick: "",
+	status: "active",
+	at: "",
+	service: "",
+	queue: null,
+	channel: null,
+	agent: null,
+	workbin: null,
+	tags: [],
+	overdue: !1,
+	readable: !0,
+	unread: !1,
+	mentioned: !1,
+	undelivered: !1
+}, uf = ({ status: e }) => e === "active" || e === "wrap_up";
+function df({ mentioned: e, inbox: t, agent: n, unread: r }, i) {
+	return !!(e || (t ? t.unread && (n ?? i) === i : r));
+}
+var ff = ({ status: e, at: t, inbox: n }) => e === "waiting" ? t : n?.waiting_since ?? null;
+function pf({ waiting: e, open: t }) {
+	let n = t.filter(({ state: e, agent: t }) => e === "online" || t).map((e) => ({
+		...e,
+		status: e.state === "online" ? e.agent ? "active" : "unassigned" : "wrap_up"
+	}));
+	return [...e.map((e) => ({
+		...e,
+		status: "waiting"
+	})), ...n].map((e) => ({
+		...lf,
+		...e,
+		nick: e.nick ?? "",
+		at: e.since,
+		overdue: !!e.overdue
+	}));
+}
+function mf(e) {
+	let { session: t, service: n, queue: r, channel: i = null, tags: a = [], started: o } = e, s = e.ended ? e.state === "closed" ? "closed" : "wrap_up" : e.parked ? "parked" : "open", c = e.inbox ? e.inbox.assignee : e.last_agent ?? e.agents.at(-1) ?? null;
+	return {
+		...lf,
+		session: t,
+		service: n,
+		queue: r,
+		channel: i,
+		tags: a,
+		at: o,
+		status: s,
+		agent: c,
+		nick: e.contact.name ?? ""
+	};
+}
+var hf = [
+	"state",
+	"queue",
+	"service",
+	"channel",
+	"agent",
+	"unit"
+];
+function gf(e, t) {
+	let { nick: n, subject: r, preview: i, queue: a, service: o, tags: c } = e, l = e.agent ?? e.workbin?.match(/^agent:(.*)/)?.[1], u = t.state === "late" && e.status === "waiting" && hr(e.at).heat === "hot", d = t.state === "overdue" && e.overdue, f = {
+		state: u || d ? t.state : e.status,
+		queue: a,
+		service: o,
+		agent: l,
+		channel: e.channel ?? "web",
+		unit: P(o)?.unit
+	}, p = [
+		n,
+		r,
+		i?.text,
+		a && s(a),
+		l && U(l),
+		...c.map(gn)
+	], m = M(t.text ?? "").split(/\s+/);
+	return hf.every((e) => !t[e] || t[e] === f[e]) && m.every((e) => M(p.join(" ")).includes(e));
+}
+var _f = [
+	"queued",
+	"live",
+	"mentions",
+	"waiting",
+	"answered",
+	"snoozed",
+	"follow_up"
+];
+function ep(e, t) {
+	return t && e.mentioned ? "mentions" : e.status === "open" ? ff(e) ? "waiting" : "answered" : e.status === "parked" ? t && e.unread ? "waiting" : "snoozed" : e.status === "follow_up" ? "follow_up" : e.status === "waiting" ? "queued" : "live";
+}
+function tp(e, t) {
+	let n = (e) => Date.parse(ff(e) ?? "") || 0, r = [...new Map(e.map((e) => [e.session, e])).values()].sort((e, t) => n(e) - n(t));
+	return _f.map((e) => [e, r.filter((n) => ep(n, t) === e)]).filter(([, e]) => e.length > 0);
+}
+// src/desk/list/Row.tsx
+var np = 3e5;
+function rp({ desk: e, session: t, name: n, channel: r, class: i, badges: a, wait: o, time: s, children: c }) {
+	let l = e.chosen.value === t;
+	return B("li", {
+		class: "listed",
+		children: [B("a", {
+			class: `line ${i} ${l ? "here" : ""}`,
+			"aria-current": l ? "true" : void 0,
+			"data-session": t,
+			...ei({ open: t }, () => e.choose(t)),
+			children: [
+				B(ui, { channel: r ?? void 0 }),
+				B("span", {
+					class: "name",
+					children: [B("b", {
+						class: "cut",
+						dir: "auto",
+						children: n
+					}), a]
+				}),
+				o ? B(ip, { ...o }) : B("span", {
+					class: "time",
+					children: s
+				}),
+				c
+			]
+		}), B("label", {
+			class: "select",
+			children: B("input", {
+				type: "checkbox",
+				"aria-label": Q("select", { name: n }),
+				checked: e.bulk.selected.value.includes(t),
+				onChange: ({ currentTarget: n }) => e.bulk.select([t], n.checked)
+			})
 		})]
-	}) : L(hu, {
-		desk: e,
-		one: t
 	});
 }
-function hu({ desk: e, one: { session: t, facts: n } }) {
-	let { disposition: r, parked: i, nick: s } = n.value, l = e.workbins.find(t)?.unread, u = r ? q("done.as", { result: H(z(r)) }) : q("done.done"), d = a(null);
-	c(() => {
-		document.activeElement === document.body && d.current?.querySelector("button")?.focus();
-	}, []);
-	let f = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return L("div", {
-		ref: d,
-		class: "done row",
+function ip({ since: e, due: t, isOverdue: n }) {
+	let r = Date.parse(e), i = n ? 1 : (W.value - r) / (t ? Date.parse(t) - r : np), a = i >= 1 ? "hot" : i >= 2 / 3 ? "warm" : "";
+	return B(I, { children: [B("span", {
+		class: `time wait ${a}`,
+		children: ot(te(e))
+	}), B("span", {
+		class: `tide ${a}`,
+		style: { "--t": i.toFixed(2) }
+	})] });
+}
+// src/desk/list/EntryRow.tsx
+var ap = ({ agent: e, workbin: t }) => e ? U(e) : t ? r(t) : "";
+function op({ session: e, readable: t, status: n, preview: r }) {
+	let i = p(null), a = t && !r && (n !== "follow_up" || E.value || ri());
+	return o(() => {
+		let t = a;
+		return fa(e, () => t).then((e) => {
+			t && (i.value = e), t && e?.isSample && (aa.value = !0);
+		}), () => {
+			t = !1;
+		};
+	}, [
+		e,
+		a,
+		n === "unassigned",
+		ca.value
+	]), i.value;
+}
+function sp({ desk: e, entry: t, found: n }) {
+	let { session: r, status: i, queue: a, channel: o, preview: l, overdue: u } = t, p = op(t), m = t.subject || p?.subject, h = ff(t), g = df(t, e.agent), _ = e.chosen.value !== r && e.store.get(`session.${r}.draft.all`), v = [a ? s(a) : f(t.service), ...t.tags.map(gn)], y = n?.result || (n || i === "wrap_up") && Q(`status.${i}`);
+	return B(rp, {
+		desk: e,
+		session: r,
+		name: d(c(t.nick) || c(p?.nick) || n?.alias, r),
+		channel: o,
+		class: `${g ? "unread" : ""} ${n ? "hit" : ""}`,
+		wait: h ? {
+			since: h,
+			due: t.inbox?.reply_by,
+			isOverdue: u
+		} : null,
+		time: B("time", {
+			dateTime: t.at,
+			children: n?.time ?? G(t.at)
+		}),
+		badges: B(I, { children: [
+			t.mentioned ? B("span", {
+				class: "count mention",
+				children: Q("mentioned")
+			}) : g && B("span", {
+				class: "dot on",
+				children: B("span", {
+					class: "unseen",
+					children: Q("unread")
+				})
+			}),
+			t.undelivered && B("span", {
+				class: "overdue",
+				children: J("followUp.undelivered")
+			}),
+			u && B("span", {
+				class: "overdue",
+				children: J("line.overdue")
+			})
+		] }),
 		children: [
-			L("span", {
-				class: "grow",
-				children: i ? q("done.parked", { due: D(i.due) }) : l ? q("workbin.wrote", { name: H(o(s, t)) }) : u
+			m && B("span", {
+				class: "last subject cut",
+				dir: "auto",
+				children: m
 			}),
-			f && L(R, {
-				primary: !0,
-				onClick: () => e.choose(f.session),
-				children: q("done.next", { name: H(f.name) })
+			n?.snippets || t.readable && B("span", {
+				class: "last opening cut",
+				dir: "auto",
+				children: [_ ? B("b", {
+					class: "draft",
+					children: [J("line.draft"), " "]
+				}) : l?.from_customer === !1 && B(ct, { size: "small" }), _ || (l ?? p)?.text]
 			}),
-			L(R, {
-				onClick: () => e.close(t),
-				children: q("done.close")
-			}),
-			(i || l) && L(R, {
-				disabled: e.pulling.value.has(t),
-				onClick: () => void e.pull(t),
-				children: q("workbin.resume")
+			B("span", {
+				class: "details",
+				children: [
+					B(gi, {
+						channel: o ?? void 0,
+						bare: !0
+					}),
+					B("span", {
+						class: "cut grow",
+						children: v.filter(Boolean).join(" · ")
+					}),
+					B("span", {
+						class: "cut end",
+						children: [y, ($.value !== "mine" || t.agent !== e.agent) && ap(t)].filter(Boolean).join(" · ")
+					})
+				]
 			})
 		]
 	});
 }
+// src/desk/sheet/Finish.tsx
+var cp = "finish", lp = "finish-menu";
+function up({ one: e }) {
+	return B("span", {
+		class: "own complete",
+		children: [B(V, {
+			small: !0,
+			icon: pe,
+			"aria-label": J("finish.go"),
+			disabled: e.isPending("conclude"),
+			onClick: dp,
+			children: B("span", {
+				class: "word",
+				children: J("finish.go")
+			})
+		}), B(A, {
+			id: lp,
+			label: J("finish.long"),
+			icon: er,
+			form: !0,
+			children: B(fp, { one: e })
+		})]
+	});
+}
+var dp = () => document.querySelector(`#${cp}`)?.requestSubmit();
+function fp({ one: e }) {
+	let { service: t, disposition: n, phase: r } = e.facts.value, i = p(""), a = function(e) {
+		return (K.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+			value: e,
+			label: _r(e)
+		}));
+	}(t), o = e.draft("result"), s = e.draft("finish"), c = e.isPending("conclude"), l = (t) => {
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = co(a, n);
+		if (t.closest("[popover]")?.togglePopover(!!n && a.length > 0 && !r), n && a.length && !r) {
+			let e = a.map(({ label: e }) => N(e)).slice(0, 8);
+			i.value = J("finish.unknown", {
+				name: N(n),
+				names: e.join(", ")
+			});
+			return;
+		}
+		let o = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
+		e.complete({
+			...o ? { disposition: o } : {},
+			...s ? { note: s } : {}
+		});
+	};
+	return B("form", {
+		id: cp,
+		class: "conclude",
+		onSubmit: (e) => {
+			e.preventDefault(), l(e.currentTarget);
+		},
+		children: [
+			B(po, {
+				name: "disposition",
+				label: J("finish.result"),
+				choices: a,
+				text: o.value,
+				hint: n && _r(n),
+				onText: (e) => {
+					o.value = e, i.value = "";
+				},
+				trouble: i.value
+			}),
+			B(cr, {
+				label: J("finish.note"),
+				name: "note",
+				lines: 2,
+				value: s.value,
+				onInput: ({ currentTarget: e }) => s.value = e.value
+			}),
+			e.hasModel && B(ud, {
+				session: e.session,
+				note: s,
+				isAutomatic: r === "wrap-up"
+			}),
+			B(V, {
+				type: "submit",
+				primary: !0,
+				icon: pe,
+				disabled: c,
+				children: [
+					c ? ii("talk.sending") : J("finish.go"),
+					" ",
+					B("kbd", { children: Y("finish") })
+				]
+			}),
+			P(t)?.inbox && B("div", {
+				class: "row",
+				children: [B(V, {
+					bare: !0,
+					small: !0,
+					disabled: c,
+					popovertarget: "finish-menu",
+					onClick: () => e.complete({ dismiss: !0 }),
+					children: J("finish.noReply")
+				}), B(V, {
+					bare: !0,
+					small: !0,
+					icon: ft,
+					disabled: c,
+					popovertarget: "finish-menu",
+					onClick: () => e.complete({ spam: !0 }),
+					children: J("finish.spam")
+				})]
+			})
+		]
+	});
+}
+// src/desk/sheet/Done.tsx
+function pp({ desk: e, one: t }) {
+	let { phase: n, isClosed: r, audience: i, invitedAs: a, service: o } = t.facts.value;
+	return n === "taking" ? B("p", {
+		class: "done",
+		children: J("done.taking", { name: N(t.name) })
+	}) : n === "wrap-up" && i === "all" && !a ? B("div", {
+		class: "done wrap-up",
+		children: [B("p", { children: J("done.file") }), B(fp, { one: t })]
+	}) : r ? B(mp, {
+		desk: e,
+		one: t
+	}) : o ? B(hp, {
+		desk: e,
+		one: t
+	}) : null;
+}
+function mp({ desk: t, one: n }) {
+	let r = { session: n.session }, { disposition: i, phase: a } = n.facts.value, { error: o, run: s } = e(), c = p(null), l = he(() => t.board.value?.follow_ups).value, u = a === "reading" || $.value === "follow_up", { data: d, problem: f } = an(async () => u ? D("GET /v1/follow-ups/{session}", { path: r }) : null, `${u}`, l);
+	if (d.value) return B(gd, {
+		desk: t,
+		...r,
+		title: J(`followUp.${d.value.entry.reason}`),
+		reach: f.value ? void 0 : d.value.reach,
+		problem: f.value?.details,
+		onClose: () => t.choose(null)
+	});
+	if (c.value) return B(gd, {
+		desk: t,
+		...r,
+		reach: c.value,
+		isReopening: !0,
+		onClose: () => c.value = null
+	});
+	let m = async () => c.value = await D("GET /v1/records/{session}/reach", { path: r });
+	return B(gp, {
+		desk: t,
+		one: n,
+		text: i ? J("done.as", { result: N(_r(i)) }) : J("done.done"),
+		children: [!t.only && B(V, {
+			onClick: () => void s(m),
+			children: Q("reopen")
+		}), B(mt, { text: o.value })]
+	});
+}
+function hp({ desk: e, one: t }) {
+	let { session: n } = t, { parked: r, assigned: i, queue: a, phase: o } = t.facts.value, s = an(() => D("GET /v1/inbox/{session}", { path: { session: n } }), n, `${r?.seq} ${i} ${a}`).data.value, c = s && [Q(`status.${s.status}`), ap(s)].filter(Boolean).join(" · "), l = !!r || s?.status === "parked", u = E.value && !e.only && (o === "reading" || $.value !== "mine"), d = ht() && (l || u || s?.status === "waiting" && du(s)), f = b("inbox", "watch", e.isServing);
+	return B(gp, {
+		desk: e,
+		one: t,
+		text: r ? J("done.parked", { due: G(r.due) }) : c ?? "",
+		children: [u && B(I, { children: [B(V, {
+			bare: !0,
+			title: J("done.whyLong"),
+			onClick: () => t.dialog.value = "routing",
+			children: J("done.why")
+		}), B("a", {
+			class: "button",
+			...f,
+			href: `${f.href}?monitor=${n}`,
+			children: J("done.coach")
+		})] }), d && B(V, {
+			primary: o === "reading",
+			disabled: e.pulling.value.has(n),
+			onClick: () => void e.pull(n, i),
+			children: l ? J("workbin.resume") : Q(i ? "takeOver" : "take")
+		})]
+	});
+}
+function gp({ desk: e, one: t, text: n, children: r }) {
+	let i = C(null), a = t.facts.value.phase === "done";
+	return o(() => {
+		a && document.activeElement === document.body && i.current?.querySelector("button")?.focus();
+	}, []), B("div", {
+		ref: i,
+		class: "done row",
+		children: [
+			B("span", {
+				class: "grow",
+				children: n
+			}),
+			a && B(_p, {
+				desk: e,
+				one: t,
+				primary: !0
+			}),
+			a && B(V, {
+				onClick: () => e.close(t.session),
+				children: J("done.close")
+			}),
+			r
+		]
+	});
+}
+function _p({ desk: e, one: t, primary: n = !1 }) {
+	let r = e.conversations.value.get(e.order.value.waiting[0] ?? ""), i = e.lists.listed.value.filter(({ session: e, status: n }) => e !== t.session && n === "open"), a = i.find(({ session: t }) => t === e.lists.near(1)) ?? i[0], o = r ?? (a && {
+		session: a.session,
+		name: d(a.nick, a.session)
+	});
+	return !o || e.only ? null : B(V, {
+		primary: n,
+		small: !n,
+		class: "next",
+		onClick: () => e.choose(o.session),
+		children: B("span", {
+			class: "cut",
+			children: J("done.next", { name: N(o.name) })
+		})
+	});
+}
 // src/desk/sheet/describe.ts
-var gu = (e, t) => {
+var em = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : sa(e, t);
-		case "concluded": return e.agent === s.value?.agent ? null : sa(e, t);
-		case "disposition": return sa({
+		case "identified": return t.events.peek().find(({ type: e }) => e === "identified")?.seq === e.seq ? null : fo(e, t);
+		case "joined": return e.party.role === "customer" ? null : fo(e, t);
+		case "concluded": return e.agent === de.value?.agent ? null : fo(e, t);
+		case "disposition": return fo({
 			...e,
-			code: z(e.code)
+			code: _r(e.code)
 		}, t);
-		default: return sa(e, t);
+		default: return fo(e, t);
 	}
-};
+}, tm = 36e5, nm = 8, rm = 720 * tm;
+function im(e) {
+	let t = new Date(e + 2 * tm - 1).setMinutes(0, 0, 0), n = (t) => {
+		let n = new Date(e);
+		return n.setDate(n.getDate() + t), n.setHours(nm, 0, 0, 0);
+	}, r = (8 - new Date(e).getDay()) % 7;
+	return [
+		t,
+		n(1),
+		n(r > 1 ? r : r + 7)
+	];
+}
+var am = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+// src/desk/parking/Park.tsx
+function om({ one: e }) {
+	return B(A, {
+		label: J("park.go"),
+		icon: F,
+		worded: !0,
+		children: [
+			B("p", {
+				class: "small-text soft",
+				children: J("park.hint")
+			}),
+			im(W.value).map((t, n) => B(V, {
+				bare: !0,
+				disabled: e.isPending("park"),
+				"aria-label": J("park.until", { due: G(t, W.value) }),
+				onClick: () => e.park({ due: new Date(t).toISOString() }),
+				children: G(t, W.value)
+			}, n)),
+			B(V, {
+				bare: !0,
+				icon: gt,
+				onClick: () => e.dialog.value = "park",
+				children: J("park.options")
+			})
+		]
+	});
+}
+// src/desk/collaboration/mentions.ts
+var sm = (e) => K.value?.agents.filter(({ units: t }) => t.includes(e)) ?? [];
+function cm({ agent: e, nick: t }, n) {
+	let r = n.some((n) => n.agent !== e && [n.agent, n.nick].map(M).includes(M(t)));
+	return t && !r ? t : e;
+}
+var lm = (e) => e.split(/(?:^|[\s(,;])@(?=\S)/).slice(1);
+function um(e, t) {
+	let n = lm(e).map(M).flatMap((e) => {
+		let n = (t) => t !== "" && e.startsWith(M(t)) && !/^[-_.@]?[\p{L}\p{N}]/u.test(e.slice(M(t).length));
+		return t.filter(({ agent: e, nick: t }) => n(e) || n(t)).flatMap((e) => [e.agent, cm(e, t)].filter(n).map(({ length: t }) => ({
+			agent: e.agent,
+			length: t
+		}))).sort((e, t) => t.length - e.length)[0]?.agent ?? [];
+	});
+	return [...new Set(n)];
+}
+var dm = (e) => /(?:^|[\s(,;])@(\S*)$/.exec(e)?.[1], fm = "agent ", pm = "queue ", mm = "step ", hm = (e) => (P(e)?.steps ?? []).map(({ step: e, title: t }) => ({
+	value: mm + e,
+	label: t,
+	group: J("transfer.step")
+})), gm = "transfer";
+function _m({ one: e }) {
+	let t = p(""), n = p(""), r = e.draft("transfer"), i = p(!0), a = p(!1);
+	gu(a.value);
+	let o = _u(K.value, de.value?.agent), s = (e) => o.filter(({ value: t }) => t.startsWith(e)), c = [
+		...s(pm),
+		...hm(e.facts.value.service),
+		...s(fm)
+	], l = c.some(({ value: e }) => e.startsWith(mm)), u = (a) => {
+		let o = new FormData(a), s = String(o.get("target") ?? "").trim(), l = co(c, s) ?? c.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
+		if (c.length && !l) {
+			let e = c.map(({ label: e }) => N(e)).slice(0, 8);
+			n.value = J("transfer.unknown", {
+				name: N(s),
+				names: e.join(", ")
+			});
+			return;
+		}
+		let u = function(e, t) {
+			return e.startsWith(mm) ? {
+				step: e.slice(5),
+				return: t
+			} : e.startsWith(fm) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+		}(l?.value ?? `${o.get("kind")} ${s}`, i.value);
+		e.forget("transfer"), r.value.trim() && e.model.thread.post({
+			op: "note",
+			text: r.value.trim()
+		}), e.model.thread.post({
+			op: "transfer",
+			...u
+		}), r.value = "", t.value = "", n.value = "", a.closest("[popover]")?.hidePopover();
+	};
+	return B(A, {
+		id: gm,
+		label: J("transfer.go"),
+		icon: dn,
+		worded: !0,
+		form: !0,
+		onToggle: (e) => a.value = e,
+		children: B("form", {
+			class: "transfer",
+			onSubmit: (e) => {
+				e.preventDefault(), u(e.currentTarget);
+			},
+			children: [
+				!K.value && B(cr, {
+					label: J("transfer.kind"),
+					name: "kind",
+					choices: [{
+						value: "queue",
+						label: J("transfer.queue")
+					}, {
+						value: "agent",
+						label: J("transfer.colleague")
+					}]
+				}),
+				B(po, {
+					name: "target",
+					label: J(l ? "transfer.toOrStep" : K.value ? "transfer.to" : "transfer.name"),
+					choices: c,
+					text: t.value,
+					onText: (e) => {
+						t.value = e, n.value = "";
+					},
+					trouble: n.value
+				}),
+				B("p", {
+					class: "availability",
+					role: "status",
+					children: co(o, t.value)?.warning
+				}),
+				co(c, t.value)?.value.startsWith(mm) && B("label", {
+					class: "row",
+					children: [B("input", {
+						type: "checkbox",
+						checked: i.value,
+						onChange: ({ currentTarget: e }) => i.value = e.checked
+					}), J("transfer.return")]
+				}),
+				B(cr, {
+					label: J("transfer.note"),
+					name: "word",
+					lines: 2,
+					value: r.value,
+					onInput: ({ currentTarget: e }) => r.value = e.value
+				}),
+				e.hasModel && a.value && B(ud, {
+					session: e.session,
+					note: r,
+					isAutomatic: !0,
+					isTemporary: !0
+				}),
+				B(V, {
+					type: "submit",
+					primary: !0,
+					children: J("transfer.go")
+				})
+			]
+		})
+	});
+}
+// src/desk/sheet/Assign.tsx
+var eh = 30;
+function th({ inbox: e, unit: t, service: n }, r) {
+	let i = e?.assignee, a = (e, t, n, r) => ({
+		value: e,
+		label: t,
+		status: n,
+		request: r
+	}), o = sm(t).filter(({ agent: e }) => e !== r && e !== i), c = K.value?.queues.filter((e) => e.unit === t) ?? [];
+	return [
+		...i === r ? [] : [a(r, J("assign.me"), "", {
+			op: "pull",
+			...i && { from: i }
+		})],
+		...o.map(({ agent: e, state: t }) => a(e, U(e), t === "signed_out" ? J("invite.signedOut") : "", {
+			op: "transfer",
+			agent: e
+		})),
+		...c.map(({ queue: e }) => a(e, s(e), J("assign.queue"), {
+			op: "transfer",
+			queue: e
+		})),
+		...(P(n)?.steps ?? []).map(({ step: e, title: t }) => a(e, t, J("transfer.step"), {
+			op: "transfer",
+			step: e
+		}))
+	];
+}
+function nh({ one: e, me: t }) {
+	let n = p(""), r = e.facts.value.inbox?.assignee, i = th(e.facts.value, t), a = ho(i, n.value).slice(0, eh);
+	return B(A, {
+		id: gm,
+		class: "assign",
+		label: J("assign.title"),
+		text: r ? U(r) : J("assign.go"),
+		icon: y,
+		worded: !0,
+		onToggle: (e) => {
+			e || (n.value = "");
+		},
+		children: [
+			B("input", {
+				class: "field",
+				"aria-label": J("assign.find"),
+				placeholder: J("assign.find"),
+				value: n.value,
+				onInput: ({ currentTarget: e }) => n.value = e.value,
+				onKeyDown: (t) => {
+					let [n] = ho(i, t.currentTarget.value);
+					t.key === "Enter" && !t.isComposing && n && (t.preventDefault(), hn(gm), e.request(n.request));
+				}
+			}),
+			a.map(({ label: t, status: n, request: r }) => B(V, {
+				bare: !0,
+				onClick: () => e.request(r),
+				children: [
+					B("bdi", {
+						class: "cut",
+						children: t
+					}),
+					" ",
+					B("span", {
+						class: "soft small-text",
+						children: n
+					})
+				]
+			}, JSON.stringify(r))),
+			a.length === 0 && B("p", {
+				class: "soft",
+				children: sr("choose.none")
+			})
+		]
+	});
+}
 // src/desk/sheet/More.tsx
-function _u({ one: e, isServing: t }) {
-	return L(r, {
-		label: q("more.title"),
-		icon: C,
-		children: [t && L(R, {
+function rh({ one: e, isServing: t }) {
+	return B(A, {
+		label: J("more.title"),
+		icon: _e,
+		children: [t && B(V, {
 			bare: !0,
 			onClick: () => e.model.thread.post({ op: "close" }),
-			children: q("more.close")
-		}), L(R, {
+			children: J("more.close")
+		}), B(V, {
 			bare: !0,
 			onClick: () => e.leave(),
-			children: q(t ? "more.leave" : "more.leaveCoaching")
+			children: J(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
-// src/desk/sheet/Past.tsx
-function ed({ one: e, past: t }) {
-	return L(w, { children: [L("p", {
-		class: "notice quiet",
-		children: [L("span", {
+// src/desk/sheet/Header.tsx
+function ih({ desk: e }) {
+	let t = e.order.value.waiting.length;
+	return e.only ? null : B(V, {
+		bare: !0,
+		small: !0,
+		class: "back",
+		"aria-label": J("sheet.back", { count: t }),
+		onClick: () => e.choose(null, !1),
+		children: [B(at, { class: "back-arrow" }), t || ""]
+	});
+}
+function ah({ desk: e, one: t, onPerson: n }) {
+	let { phase: r, invitedAs: i, inbox: a, isClosed: o, data: s } = t.facts.value, c = X(t.facts.value), { value: l } = t.model.events, u = k(() => s["customer.subject"] || la(l).text, [l]), d = {
+		name: "",
+		identifiers: [],
+		channel: sa(l),
+		forward: {
+			model: t.model,
+			subject: s["customer.subject"] ?? ""
+		}
+	};
+	return B("header", { children: [
+		B(ih, { desk: e }),
+		B("div", {
 			class: "grow",
-			children: q("past.title", {
-				service: lt(t.service),
-				day: de(t.started)
+			children: [B("h2", {
+				class: "cut",
+				dir: "auto",
+				children: t.name
+			}), B("p", {
+				class: "topic cut",
+				dir: "auto",
+				title: u,
+				children: u
+			})]
+		}),
+		B("div", {
+			class: "actions",
+			children: [
+				c && !a && ht() && B(V, {
+					bare: !0,
+					small: !0,
+					icon: ar,
+					iconLabel: J("invite.go"),
+					title: J("invite.long"),
+					onClick: () => t.dialog.value = "invite"
+				}),
+				c && ea(K.value?.channels, d).length > 0 && B(V, {
+					bare: !0,
+					small: !0,
+					icon: S,
+					iconLabel: fi("email.forward"),
+					onClick: () => e.newMessage.value = d
+				}),
+				c && a && B(nh, {
+					one: t,
+					me: e.agent
+				}),
+				!a && (c || r === "reading" && !o && E.value) && B(_m, { one: t }),
+				t.canPark && B(om, { one: t }),
+				c && a && B(V, {
+					bare: !0,
+					small: !0,
+					icon: ft,
+					"aria-label": J("finish.spam"),
+					onClick: () => t.complete({ spam: !0 }),
+					children: Q("spam")
+				}),
+				c && B(up, { one: t }),
+				r === "open" && i && B(V, {
+					small: !0,
+					onClick: () => t.leave(),
+					children: J(`colleague.leave.${i}`)
+				}),
+				r === "open" && !i && !a && B(rh, {
+					one: t,
+					isServing: c
+				})
+			]
+		}),
+		B(V, {
+			small: !0,
+			class: "fold",
+			icon: ae,
+			iconLabel: J("person.title"),
+			onClick: n
+		})
+	] });
+}
+// src/desk/sheet/Past.tsx
+function oh({ one: e, past: t }) {
+	return B(I, { children: [B("p", {
+		class: "notice quiet",
+		children: [B("span", {
+			class: "grow",
+			children: J("past.title", {
+				service: f(t.service),
+				day: nr(t.started)
 			})
-		}), L(R, {
+		}), B(V, {
 			small: !0,
 			onClick: () => e.past.value = null,
-			children: q("past.back")
+			children: J("past.back")
 		})]
-	}), L(td, {
+	}), B(sh, {
 		session: t.session,
-		through: e.session
+		through: e.through
 	}, t.session)] });
 }
-function td({ session: e, through: t }) {
-	let n = B(null), r = B("");
-	return c(() => (ea(e, t).then((e) => n.value = e, (e) => r.value = e instanceof g ? b(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? L(_r, {
+function sh({ session: e, through: t }) {
+	let n = p(null), r = p("");
+	return o(() => (mo(e, t).then((e) => n.value = e, (e) => r.value = e instanceof it ? pr(e.details) : String(e)), () => n.peek()?.dispose()), [e]), n.value ? B(_i, {
 		model: n.value,
-		describe: gu
-	}) : L("p", {
+		describe: em
+	}) : B("p", {
 		class: "roll waits",
 		role: "status",
-		children: r.value || q("past.loads")
+		children: r.value || J("past.loads")
+	});
+}
+// src/desk/collaboration/Together.tsx
+var ch = 5, lh = 8e3;
+function uh(e, t) {
+	let n = p(0), r = p(""), i = t.length > 0 ? document.querySelector("#write") : null, a = i?.value === e.value ? i.selectionStart : e.value.length, o = r.value === e.value ? void 0 : dm(e.value.slice(0, a)), s = o === void 0 ? [] : ho(t.map((e) => ({
+		...e,
+		value: e.agent,
+		label: e.nick || e.agent
+	})), o).slice(0, ch), c = Math.min(n.value, s.length - 1), l = (r) => {
+		i && r && (i.setRangeText(`${cm(r, t)} `, a - (o?.length ?? 0), a, "end"), e.value = i.value, n.value = 0);
+	}, u = (t) => {
+		if (s.length === 0 || t.isComposing || t.altKey) return !1;
+		let i = {
+			ArrowDown: 1,
+			ArrowUp: -1
+		}[t.key];
+		if (i) n.value = (c + i + s.length) % s.length;
+		else if (t.key === "Enter" || t.key === "Tab") l(s[c]);
+		else if (t.key === "Escape") r.value = e.value;
+		else return !1;
+		return t.preventDefault(), !0;
+	}, d = s.length > 0 && B("div", {
+		id: "mentions",
+		class: "menu choices",
+		role: "listbox",
+		"aria-label": J("mention.title"),
+		children: s.map((e, t) => B("div", {
+			id: `mentions-${t}`,
+			role: "option",
+			tabIndex: -1,
+			"aria-selected": t === c,
+			onPointerDown: (e) => e.preventDefault(),
+			onClick: () => l(e),
+			children: [
+				B("bdi", { children: e.label }),
+				" ",
+				B("span", {
+					class: "soft small-text",
+					children: e.agent
+				})
+			]
+		}, e.agent))
+	});
+	return {
+		onKey: u,
+		suggestions: d,
+		list: d ? {
+			id: "mentions",
+			row: `mentions-${c}`
+		} : void 0
+	};
+}
+function dh({ one: { model: e }, me: t }) {
+	let n = e instanceof fn ? Object.entries(e.composing.value) : [], r = new Set([...n.filter(([, e]) => W.value - e < lh).map(([e]) => e), ...[...e.typists.value.keys()].flatMap((t) => e.party(t)?.agent ?? [])]);
+	r.delete(t);
+	let i = [...r].map((e) => N(U(e))).join(", ");
+	return B("div", {
+		"aria-live": "polite",
+		children: i && B("p", {
+			class: "notice replying",
+			children: J("sheet.replying", {
+				names: i,
+				count: r.size
+			})
+		})
 	});
 }
 // src/desk/responses/Attached.tsx
-var nd = (e) => JSON.parse(e);
-function rd({ name: e }) {
-	return L("p", {
+var fh = (e) => JSON.parse(e);
+function ph({ name: e }) {
+	return B("p", {
 		class: "row grow",
-		children: [L(se, {}), L("span", {
+		children: [B(g, {}), B("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function id({ file: e }) {
-	return e.value ? L("div", {
+function mh({ file: e }) {
+	return e.value ? B("div", {
 		class: "row attached",
-		children: [L(rd, { name: nd(e.value)[1] }), L(R, {
+		children: [B(ph, { name: fh(e.value)[1] }), B(V, {
 			bare: !0,
 			small: !0,
-			iconLabel: q("responses.noFile"),
-			icon: P,
+			iconLabel: J("responses.noFile"),
+			icon: m,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var ad = {
+var hh = {
 	choices: 5,
 	letters: 24
 };
-function od(e, t) {
+function gh(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= ad.choices && n.every((e) => e.length <= ad.letters) ? "quick_replies" : "list",
+		type: n.length <= hh.choices && n.every((e) => e.length <= hh.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1638,17 +2332,17 @@ function od(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function sd({ shown: e, lines: t, isOpen: n }) {
-	let r = od(e.value, t.value);
-	return !r && !n.value ? null : L("div", {
+function _h({ shown: e, lines: t, isOpen: n }) {
+	let r = gh(e.value, t.value);
+	return !r && !n.value ? null : B("div", {
 		class: "beside",
-		children: [e.value && r ? L(ta, { content: r }) : L("textarea", {
+		children: [e.value && r ? B(io, { content: r }) : B("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": q("choices.lines"),
-			placeholder: q("choices.lines"),
+			"aria-label": J("choices.lines"),
+			placeholder: J("choices.lines"),
 			value: t.value,
 			ref: (e) => {
 				e && !t.peek() && e.focus();
@@ -1656,11 +2350,11 @@ function sd({ shown: e, lines: t, isOpen: n }) {
 			onInput: ({ currentTarget: e }) => {
 				t.value = e.value;
 			}
-		}), L(R, {
+		}), B(V, {
 			bare: !0,
 			small: !0,
-			iconLabel: q("choices.drop"),
-			icon: P,
+			iconLabel: J("choices.drop"),
+			icon: m,
 			onClick: () => {
 				e.value = "", t.value = "", n.value = !1;
 			}
@@ -1668,21 +2362,21 @@ function sd({ shown: e, lines: t, isOpen: n }) {
 	});
 }
 // src/desk/responses/Responses.tsx
-var cd = "responses";
-function ld({ finder: e, customer: t, channel: n, onTake: r }) {
-	let i = a(null), o = e.found.value, s = e.at.value;
-	if (c(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [s]), !o) return null;
-	let l = o[s];
-	return L("div", {
+var eg = "responses";
+function tg({ finder: e, customer: t, channel: n, onTake: r }) {
+	let i = C(null), a = e.found.value, s = e.at.value;
+	if (o(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [s]), !a) return null;
+	let c = a[s];
+	return B("div", {
 		class: "responses",
-		children: [L("div", {
-			id: cd,
+		children: [B("div", {
+			id: eg,
 			ref: i,
 			role: "listbox",
-			"aria-label": q("responses.title"),
+			"aria-label": J("responses.title"),
 			class: "found",
-			children: [o.map((t, n) => L("div", {
-				id: `${cd}-${n}`,
+			children: [a.map((t, n) => B("div", {
+				id: `${eg}-${n}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
@@ -1690,76 +2384,76 @@ function ld({ finder: e, customer: t, channel: n, onTake: r }) {
 				onPointerMove: () => e.at.value = n,
 				onPointerDown: (e) => e.preventDefault(),
 				onClick: r,
-				children: [L("b", {
+				children: [B("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), L("span", {
+				}), B("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !o.length && L("p", {
+			}, t.name)), !a.length && B("p", {
 				class: "soft",
-				children: q("responses.none")
+				children: J("responses.none")
 			})]
-		}), l && L(ud, {
-			one: l,
+		}), c && B(ng, {
+			one: c,
 			customer: t,
 			channel: n
 		})]
 	});
 }
-function ud({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
-	let a = i?.capabilities && ei(e, t, i.capabilities);
-	return L("div", {
+function ng({ one: { text: e, content: t, file: n }, customer: r, channel: i }) {
+	let a = i?.capabilities && mi(e, t, i.capabilities);
+	return B("div", {
 		class: "preview",
 		children: [
-			L("p", {
+			B("p", {
 				class: "small-text soft",
-				children: q("responses.seen", { name: r })
+				children: J("responses.seen", { name: r })
 			}),
-			!a && L("div", {
+			!a && B("div", {
 				class: "message mine last",
-				children: L("div", {
+				children: B("div", {
 					class: "what",
 					children: [
-						L(hi, {
-							text: t ? mi(e, t) : e,
+						B(ts, {
+							text: t ? to(e, t) : e,
 							markdown: !i
 						}),
-						t && L(ta, { content: t }),
-						n && L(rd, { name: n })
+						t && B(io, { content: t }),
+						n && B(ph, { name: n })
 					]
 				})
 			}),
-			i && L(or, {
+			i && B(oi, {
 				channel: i,
 				text: e,
 				content: t,
 				hasFile: !!n
 			}),
-			L("p", {
+			B("p", {
 				class: "small-text soft how",
 				children: [
-					L("kbd", { children: "↑" }),
+					B("kbd", { children: "↑" }),
 					" ",
-					L("kbd", { children: "↓" }),
+					B("kbd", { children: "↓" }),
 					" ",
-					q("commands.choose"),
+					J("commands.choose"),
 					" ",
-					L("kbd", { children: "Enter" }),
+					B("kbd", { children: "Enter" }),
 					" ",
-					q("responses.take")
+					J("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var dd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, fd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), pd = class {
+var rg = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ig = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ag = class {
 	constructor(e) {
-		this.found = G(null), this.at = G(0), this.typed = null, this.answer = Promise.resolve(), this.session = e;
+		this.found = O(null), this.at = O(0), this.typed = null, this.answer = Promise.resolve(), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1772,7 +2466,7 @@ var dd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, fd = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let { responses: t } = await W("GET /v1/responses", { query: {
+		let { responses: t } = await D("GET /v1/responses", { query: {
 			session: this.session,
 			q: e
 		} }).catch(() => ({ responses: [] }));
@@ -1780,26 +2474,26 @@ var dd = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, fd = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function md(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = k(() => new pd(e), [e]), o = i ? dd(t.value) : null;
-	return c(() => a.look(o), [a, o]), k(() => {
+function og(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = k(() => new ag(e), [e]), s = i ? rg(t.value) : null;
+	return o(() => a.look(s), [a, s]), k(() => {
 		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(dd(t.peek()));
+			e = !0, a.look(rg(t.peek()));
 			let i = await a.take();
-			i && (t.value = fd(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+			i && (t.value = ig(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
 			finder: a,
 			take: s,
 			onKey: (n) => {
 				let r = a.found.peek();
-				if (!i || dd(t.peek()) === null || r?.length === 0) return !1;
+				if (!i || rg(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
 				}[n.key];
 				if (c) a.move(c);
-				else if (fi(n)) e ? o = !0 : s();
+				else if (uo(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
@@ -1813,653 +2507,813 @@ function md(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function hd({ desk: e, one: t, name: n, channel: r }) {
-	let { audience: i } = t.facts.value, o = i !== "all", s = o ? "staff" : t.to.value, c = s === "staff", l = r?.kind === "email" && !c, u = H(n), d = B(!1), f = t.draft(s), [p, h, g] = [
-		t.draft("content"),
-		t.draft("choices"),
-		t.draft("file")
-	], { finder: _, take: v, onKey: y } = md(t.session, {
-		text: f,
-		shown: p,
-		file: g,
-		isOn: !c
-	}), b = _.found.value, x = t.draft("quote"), ee = ti(r), S = c ? null : ee, C = r?.templates.length && !c ? () => t.dialog.value = "template" : void 0, T = c ? void 0 : od(p.value, h.value), te = t.canPark && !c && !S, ne = a(!1), re = () => {
-		ne.current = !0, document.querySelector("#write")?.form?.requestSubmit(), ne.current = !1;
-	}, ie = (e) => {
-		t.fresh.value = void 0;
-		let n = x.value && !c ? { reply_to: Number(x.value) } : {}, r = t.model.send(function(e, t) {
-			return !t || !["quick_replies", "list"].includes(t.type) || mi(e, t) !== e ? e : `${e}
-${aa(t.items.map(({ title: e = "" }) => e))}`;
-		}(e, T), {
-			audience: s,
-			...n,
-			...T ? { content: T } : {}
-		});
-		c || (g.value && t.model.files?.addFromResponse(...nd(g.value)), ne.current && t.parkAfter(r), x.value = "", g.value = "", p.value = "", h.value = "", d.value = !1);
+function sg(e) {
+	let t = e.draft("began"), n = e.draft("all").value.trim() !== "";
+	return ne(() => {
+		t.value = n ? t.value || String(e.lastShown) : "";
+	}), () => {
+		let n = Math.min(Number(t.value) || 1e400, e.lastShown);
+		return t.value = "", n;
 	};
-	return er(() => {
-		o && (t.to.value = t.draft("staff").value ? "staff" : "all");
-	}, [o, f.value]), L("div", {
+}
+function cg({ desk: e, one: n, name: r, channel: i }) {
+	let { audience: a, inbox: o, unit: s, service: c } = n.facts.value, l = a !== "all", u = l ? "staff" : n.to.value, d = u === "staff", f = i?.kind === "email" && !d, h = N(r), _ = p(!1), v = n.draft(u), [y, b, x] = [
+		n.draft("content"),
+		n.draft("choices"),
+		n.draft("file")
+	], { finder: S, take: ee, onKey: te } = og(n.session, {
+		text: v,
+		shown: y,
+		file: x,
+		isOn: !d
+	}), w = S.found.value, T = n.draft("quote"), E = ta(i), D = d ? null : E, O = i?.templates.length && !d ? () => n.dialog.value = "template" : void 0, re = d ? void 0 : gh(y.value, b.value), k = n.canPark && !d && !D, A = !!o && k, ie = d && (o || P(c)?.inbox) ? sm(s).filter(({ agent: t }) => t !== e.agent) : [], ae = uh(v, ie), oe = um(v.value, ie).map(U).join(", "), j = C(null), se = (e) => {
+		j.current = e, document.querySelector("#write")?.form?.requestSubmit(), j.current = null;
+	}, ce = sg(n), ue = (e) => {
+		n.fresh.value = void 0;
+		let t = um(e, ie);
+		if (d && (o || t.length > 0)) return void n.model.thread.post({
+			op: "note",
+			text: e,
+			mentions: t
+		});
+		let r = d ? n.lastShown : ce(), a = o ? {
+			unless_answered: !0,
+			after: r
+		} : {}, s = f && i.cc ? { cc: di(n.model, n.facts.value.data) } : {}, c = T.value && !d ? { reply_to: Number(T.value) } : {}, l = n.model.send(function(e, t) {
+			return !t || !["quick_replies", "list"].includes(t.type) || to(e, t) !== e ? e : `${e}
+${lo(t.items.map(({ title: e = "" }) => e))}`;
+		}(e, re), {
+			audience: u,
+			...c,
+			...a,
+			...s,
+			...re ? { content: re } : {}
+		});
+		d || (x.value && n.model.files?.addFromResponse(...fh(x.value)), j.current && n.afterSending(l, j.current, r), T.value = "", x.value = "", y.value = "", b.value = "", _.value = !1);
+	};
+	return ne(() => {
+		l && (n.to.value = n.draft("staff").value ? "staff" : "all");
+	}, [l, v.value]), B("div", {
 		class: "writes",
 		children: [
-			S && L(fr, {
-				obstacle: S,
-				onTemplate: C
+			D && B(pi, {
+				obstacle: D,
+				onTemplate: O
 			}),
-			t.hasModel && !b && L(il, {
-				one: t,
-				onSend: c || S ? void 0 : ie
+			n.hasModel && !w && B(ld, {
+				one: n,
+				onSend: d || D ? void 0 : ue
 			}),
-			b && L(ld, {
-				finder: _,
-				customer: u,
-				channel: r,
-				onTake: () => void v()
+			w && B(tg, {
+				finder: S,
+				customer: h,
+				channel: i,
+				onTake: () => void ee()
 			}),
-			L(pi, {
+			B(dh, {
+				one: n,
+				me: e.agent
+			}),
+			ae.suggestions,
+			B(ro, {
 				id: "write",
-				class: c ? "whispers" : "",
-				draft: f,
-				onKey: (e) => y(e) || l && !e.altKey && !e.ctrlKey && !e.metaKey ? !0 : S && fi(e) ? (e.preventDefault(), !0) : !te || e.isComposing || _a(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), re(), !0),
-				list: b?.length ? {
-					id: cd,
-					row: `${cd}-${_.at.value}`
-				} : void 0,
-				disabled: S === "optedOut",
+				class: d ? "whispers" : "",
+				draft: v,
+				onKey: (e) => {
+					if (ae.onKey(e) || te(e) || f && !e.altKey && !e.ctrlKey && !e.metaKey) return !0;
+					if (uo(e) && (D || e.target.form?.reportValidity() === !1)) return e.preventDefault(), !0;
+					let t = e.isComposing ? void 0 : ds(e)?.name;
+					return !(t === "sendAndPark" && k) && !(t === "sendAndComplete" && A) ? !1 : (e.preventDefault(), se(t === "sendAndPark" ? "park" : "conclude"), !0);
+				},
+				list: w?.length ? {
+					id: eg,
+					row: `${eg}-${S.at.value}`
+				} : ae.list,
+				disabled: D === "optedOut",
 				focus: e.wantsToWrite,
-				hint: c ? q("write.whisperHint", { name: u }) : l ? ur("email.hint") : fn("write.hint"),
-				onSend: ie,
-				onTyping: (n) => {
-					c || e.socket.send({
+				hint: d ? J(ie.length ? "mention.hint" : "write.whisperHint") : f && !ou() ? fi("email.hint") : ii("write.hint"),
+				onSend: ue,
+				onTyping: (t) => {
+					d || e.socket.send({
 						op: "typing",
-						session: t.session,
-						on: n
+						session: n.session,
+						on: t
 					});
 				},
-				before: L(w, { children: [
-					L("div", {
+				before: B(I, { children: [
+					B("div", {
 						class: "row",
 						children: [
-							L("fieldset", {
+							B("fieldset", {
 								class: "switch",
 								children: [
-									L("legend", {
+									B("legend", {
 										class: "unseen",
-										children: q("write.to")
+										children: J("write.to")
 									}),
-									!o && L(gd, {
-										one: t,
+									!l && B(lg, {
+										one: n,
 										to: "all",
-										label: q("write.toCustomer", { name: u })
+										label: J("write.toCustomer", { name: h })
 									}),
-									L(gd, {
-										one: t,
+									B(lg, {
+										one: n,
 										to: "staff",
-										label: q("write.toColleagues"),
-										isOnly: o
+										label: J("write.toColleagues"),
+										isOnly: l
 									})
 								]
 							}),
-							L("span", { class: "grow" }),
-							c && L("span", {
+							B("span", { class: "grow" }),
+							d && B("span", {
 								class: "small-text soft cut",
-								children: q("write.unseen", { name: u })
+								children: oe ? J("mention.notifies", { names: oe }) : J("write.unseen", { name: h })
 							})
 						]
 					}),
-					!c && L(lr, {
-						channel: r,
-						data: t.facts.value.data
+					!d && B(li, {
+						model: n.model,
+						channel: i,
+						data: n.facts.value.data
 					}),
-					x.value && !c && L("div", {
+					T.value && !d && B("div", {
 						class: "row quoting",
-						children: [L(ri, {
-							model: t.model,
-							seq: Number(x.value)
-						}), L(R, {
+						children: [B(da, {
+							model: n.model,
+							seq: Number(T.value)
+						}), B(V, {
 							bare: !0,
 							small: !0,
-							icon: P,
-							iconLabel: ur("quote.drop"),
-							onClick: () => x.value = ""
+							icon: m,
+							iconLabel: fi("quote.drop"),
+							onClick: () => T.value = ""
 						})]
 					})
 				] }),
-				after: L(w, { children: [
-					!c && L(sd, {
-						shown: p,
-						lines: h,
-						isOpen: d
+				after: B(I, { children: [
+					!d && B(_h, {
+						shown: y,
+						lines: b,
+						isOpen: _
 					}),
-					!c && L(id, { file: g }),
-					r && !c && !S && L(w, { children: [L(or, {
-						channel: r,
-						text: f.value,
-						content: T,
-						hasFile: g.value !== ""
-					}), L(sr, {
-						channel: r,
-						text: f.value,
-						content: T
+					!d && B(mh, { file: x }),
+					i && !d && !D && B(I, { children: [B(oi, {
+						channel: i,
+						text: v.value,
+						content: re,
+						hasFile: x.value !== ""
+					}), B(oa, {
+						channel: i,
+						text: v.value,
+						content: re
 					})] }),
-					L("div", {
-						class: "row",
+					B("div", {
+						class: "row tools",
 						children: [
-							!S && L(ua, {
-								model: t.model,
-								audience: s,
+							!D && B(ns, {
+								model: n.model,
+								audience: u,
 								low: !0
 							}),
-							!c && S !== "optedOut" && L(w, { children: [L(R, {
+							!d && D !== "optedOut" && B(I, { children: [B(V, {
 								bare: !0,
 								small: !0,
-								icon: ce,
+								icon: t,
+								iconLabel: J("responses.open"),
 								onClick: () => {
-									b || (f.value += f.value ? "\n/" : "/"), document.getElementById("write")?.focus();
-								},
-								children: q("responses.open")
-							}), L(R, {
+									w || (v.value += v.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+								}
+							}), B(V, {
 								bare: !0,
 								small: !0,
-								iconLabel: q("choices.open"),
-								icon: ht,
-								"aria-pressed": d.value,
-								onClick: () => d.value = !d.value
+								iconLabel: J("choices.open"),
+								icon: tt,
+								"aria-pressed": _.value,
+								onClick: () => _.value = !_.value
 							})] }),
-							C && !S && L(R, {
+							O && !D && B(V, {
 								bare: !0,
 								small: !0,
-								icon: se,
-								iconLabel: ur("template.title"),
-								onClick: C
+								icon: g,
+								iconLabel: fi("template.title"),
+								onClick: O
 							}),
-							L("span", {
+							B("span", {
 								class: "grow small-text soft cut key-hint",
-								children: !o && !te && !S && q(c ? "write.back" : "write.how", { key: Y("whisper") })
+								children: !l && !k && !D && J(d ? "write.back" : "write.how", { key: Y("whisper") })
 							}),
-							te && L(R, {
+							k && B(V, {
 								bare: !0,
 								small: !0,
 								class: "send-and-park",
 								title: Y("sendAndPark"),
-								onClick: re,
-								children: L("span", {
+								onClick: () => se("park"),
+								children: B("span", {
 									class: "cut",
-									children: q("park.send")
+									children: J("park.send")
 								})
 							}),
-							L(R, {
+							A && B(V, {
+								bare: !0,
+								small: !0,
+								class: "send-and-park",
+								title: Y("sendAndComplete"),
+								onClick: () => se("conclude"),
+								children: B("span", {
+									class: "cut",
+									children: J("finish.send")
+								})
+							}),
+							B(V, {
 								type: "submit",
 								primary: !0,
 								small: !0,
 								class: "send",
-								disabled: S !== null,
+								disabled: D !== null,
 								children: [
-									c ? q("write.whisper") : fn("write.send"),
+									d ? J("write.whisper") : ii("write.send"),
 									" ",
-									L(m, { mirror: !0 })
+									B(le, { mirror: !0 })
 								]
 							})
 						]
 					})
 				] })
 			}),
-			r && t.dialog.value === "template" && L(hr, {
-				templates: r.templates,
-				onSend: (e) => t.model.thread.post({
+			i && n.dialog.value === "template" && B(ci, {
+				templates: i.templates,
+				onSend: (e) => n.model.thread.post({
 					op: "send",
 					...e
 				}),
-				onClose: () => t.dialog.value = null
+				onClose: () => n.dialog.value = null
 			})
 		]
 	});
 }
-function gd({ one: e, to: t, label: n, isOnly: r }) {
-	return L("label", { children: [
-		L("input", {
+function lg({ one: e, to: t, label: n, isOnly: r }) {
+	return B("label", { children: [
+		B("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && L(tr, { size: "small" }),
-		L("span", {
+		t === "staff" && B(j, { size: "small" }),
+		B("span", {
 			class: "cut",
 			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var _d = {
+var ug = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
 	close: "more.close",
-	note: "notes.title",
+	pull: "assign.me",
 	accept: "offer.accept",
 	consult: "invite.go",
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, ef = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? tl(e) : b(e);
-function tf(e) {
-	let t = _d[e.frame.op];
-	return mr(e) ?? (t ? q(t) : e.frame.op);
+}, dg = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? od(e) : pr(e);
+function fg(e) {
+	let t = ug[e.frame.op];
+	return ua(e) ?? (t ? J(t) : e.frame.op);
 }
-var nf = "conversation-tags";
-function rf({ desk: e, one: t, onList: n, onPerson: r }) {
-	let { model: a } = t, { service: o, queue: s, phase: c, invitedAs: u, thread: d, audience: f, data: p } = t.facts.value, m = ai(a), h = c === "open" && f === "all", g = (e) => {
+var pg = "conversation-tags";
+function mg({ desk: e, one: t, onPerson: n }) {
+	let { model: r } = t, { service: i, queue: a, phase: o, thread: c, audience: l, data: u } = t.facts.value, d = na(r);
+	gg(t);
+	let p = o === "open" && l === "all", m = (e) => {
 		t.to.value = "all", t.draft("quote").value = String(e), document.getElementById("write")?.focus();
-	}, { name: _ } = t, v = Z(t.facts.value), y = () => t.dialog.value = null, b = e.order.value.waiting.length, x = [o && lt(o), s && N(s)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return L("section", {
+	}, { name: h } = t, g = X(t.facts.value), _ = g && t.facts.value.inbox?.reply_due, v = () => t.dialog.value = null, y = $.value === "all" && !e.isActive(t.session) && R.value.q, b = [i && f(i), a && s(a)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return B("section", {
 		class: "sheet",
-		"aria-label": q("sheet.title", { name: _ }),
+		"aria-label": J("sheet.title", { name: h }),
 		children: [
-			L("header", { children: [
-				n && L(R, {
-					bare: !0,
-					small: !0,
-					class: "back",
-					"aria-label": q("sheet.back", { count: b }),
-					onClick: n,
-					children: [
-						L(i, { class: "back-arrow" }),
-						" ",
-						b || ""
-					]
-				}),
-				L("h2", {
-					class: "cut",
-					dir: "auto",
-					children: _
-				}),
-				L(K, { channel: t.facts.value.channel }),
-				l(p) && L("span", {
-					class: "left-message",
-					children: q("sheet.leftMessage")
-				}),
-				L("span", {
-					class: "soft cut grow",
-					children: x.join(", ")
-				}),
-				v && I() && L(R, {
-					bare: !0,
-					small: !0,
-					icon: ft,
-					title: q("invite.long"),
-					onClick: () => t.dialog.value = "invite",
-					children: L("span", {
-						class: "word extra",
-						children: q("invite.go")
-					})
-				}),
-				v && L(tu, { one: t }),
-				t.canPark && L(R, {
-					bare: !0,
-					small: !0,
-					icon: E,
-					title: q("park.long"),
-					onClick: () => t.dialog.value = "park",
-					children: L("span", {
-						class: "word extra",
-						children: q("park.go")
-					})
-				}),
-				c === "open" && u && L(R, {
-					small: !0,
-					onClick: () => t.leave(),
-					children: q(`colleague.leave.${u}`)
-				}),
-				c === "open" && !u && L(_u, {
-					one: t,
-					isServing: v
-				}),
-				L(R, {
-					small: !0,
-					class: "fold",
-					icon: fe,
-					onClick: r,
-					children: q("person.title")
-				})
-			] }),
-			L(af, { one: t }),
-			d && L(pu, {
+			B(ah, {
+				desk: e,
 				one: t,
-				thread: d
+				onPerson: n
 			}),
-			t.past.value ? L(ed, {
+			B("div", {
+				class: "about",
+				children: [
+					B(gi, { channel: t.facts.value.channel }),
+					d?.kind === "email" && B("bdi", {
+						class: "address cut",
+						children: si(d.address)
+					}),
+					me(u) && B("span", {
+						class: "left-message",
+						children: J("sheet.leftMessage")
+					}),
+					B("span", {
+						class: "soft cut",
+						children: b.join(", ")
+					}),
+					B(_g, { one: t }),
+					B("span", { class: "grow" }),
+					_ && B("span", {
+						class: "soft",
+						children: J("sheet.replyDue", { due: G(_) })
+					})
+				]
+			}),
+			y && B(nf, {
+				one: t,
+				q: y
+			}),
+			c && B(cf, {
+				one: t,
+				thread: c
+			}),
+			t.past.value ? B(oh, {
 				one: t,
 				past: t.past.value
-			}) : L(_r, {
-				model: a,
-				describe: gu,
-				canWrite: h,
-				onQuote: h && m?.capabilities?.quotes ? g : void 0,
-				Below: t.hasModel ? ol : void 0,
+			}) : B(_i, {
+				model: r,
+				describe: o === "reading" ? fo : em,
+				canWrite: p,
+				onQuote: p && d?.capabilities?.quotes ? m : void 0,
+				Below: t.hasModel ? dd : void 0,
 				unread: t.fresh.value,
+				pinned: t.pinned.value,
 				children: [
-					L(ra, { model: a }),
-					L(_i, {
-						model: a,
-						explain: ef,
-						describeWrite: tf,
+					B(ao, { model: r }),
+					B(rs, {
+						model: r,
+						explain: dg,
+						describeWrite: fg,
 						onEdit: (e, n) => t.writeAgain(e, n),
-						actions: (e) => L(sf, {
+						actions: (e) => B(t_, {
 							one: t,
 							entry: e
 						})
 					}),
-					L(la, { model: a })
+					B(so, { model: r })
 				]
 			}),
-			L(cf, { one: t }),
-			c === "open" ? L(hd, {
+			B(n_, {
+				desk: e,
+				one: t
+			}),
+			o === "open" ? B(hg, {
 				desk: e,
 				one: t,
-				name: _,
-				channel: m
-			}) : L(mu, {
+				channel: d
+			}) : B(pp, {
 				desk: e,
-				one: t,
-				name: _,
-				onFinish: r
+				one: t
 			}),
-			v && t.dialog.value === "invite" && L(nl, {
+			g && t.dialog.value === "invite" && B(sd, {
 				one: t,
-				onClose: y
+				onClose: v
 			}),
-			v && t.dialog.value === "park" && L(ul, {
+			g && t.dialog.value === "park" && B(md, {
 				one: t,
-				onClose: y
+				onClose: v
+			}),
+			t.dialog.value === "routing" && B(_d, {
+				session: t.session,
+				name: h,
+				onClose: v
 			})
 		]
 	});
 }
-function af({ one: e }) {
+function hg({ desk: e, one: t, channel: n }) {
+	let r = (sn(t.facts.value.channel)?.kind ?? "email") === "email";
+	return n === void 0 && r ? B("p", {
+		class: "done",
+		children: Q("loading")
+	}) : B(cg, {
+		desk: e,
+		one: t,
+		name: t.name,
+		channel: n ?? null
+	});
+}
+function gg(e) {
+	let { last: t, customer: n, inbox: r, channel: i } = e.facts.value, a = (r || i) && t?.by === n ? t.seq : 0;
+	o(() => {
+		let t = requestAnimationFrame(() => {
+			let t = document.querySelector(`.sheet .log [data-seq="${a}"]`), n = t?.closest(".roll");
+			!t || !n || e.pinned.peek() || t.clientHeight < n.clientHeight / 2 || t.getBoundingClientRect().top < n.getBoundingClientRect().top && t.scrollIntoView();
+		});
+		return () => cancelAnimationFrame(t);
+	}, [a]);
+}
+function _g({ one: e }) {
 	let { tags: t, unit: n, phase: r } = e.facts.value, i = r === "open" || r === "wrap-up";
-	return L(ca, {
-		id: nf,
-		label: q("tags.title"),
-		addLabel: q("tags.add"),
+	return B(_o, {
+		id: pg,
+		label: J("tags.title"),
+		addLabel: J("tags.add"),
 		tags: t,
-		available: dt(n),
+		available: rr(n),
 		onChange: i ? (t) => e.request({
 			op: "tags",
 			...t
 		}) : void 0
 	});
 }
-var of = [
+var e_ = [
 	410,
 	413,
 	422
 ];
-function sf({ one: e, entry: t }) {
+function t_({ one: e, entry: t }) {
 	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !of.includes(a?.status ?? 0) ? L(R, {
+	return i.op === "send" ? n === "refused" && !e_.includes(a?.status ?? 0) ? B(V, {
 		small: !0,
 		onClick: () => e.model.resend(t),
-		children: q("pending.again")
-	}) : n !== "sending" || r ? null : L(R, {
+		children: J(a?.code === "already_answered" ? "pending.anyway" : "pending.again")
+	}) : n !== "sending" || r ? null : B(V, {
 		bare: !0,
 		small: !0,
 		onClick: () => e.writeAgain(e.model.withdraw(t), t),
-		children: q("pending.back")
+		children: J("pending.back")
 	}) : null;
 }
-function cf({ one: r }) {
-	let { closesAt: i, phase: a, here: o, customer: s, email: c } = r.facts.value, l = i ? Math.max(0, (Date.parse(i) - e.value) / 1e3) : 0;
-	return me.value ? a === "open" ? io(r.facts.value) ? L("p", {
-		class: "notice overdue",
-		children: [L(n, {}), q("sheet.overdue", { name: H(r.name) })]
-	}) : i ? L("p", {
-		class: "notice",
-		children: q("sheet.closes", { time: t(l) })
-	}) : o.get(s)?.away ? L("p", {
+function n_({ desk: e, one: t }) {
+	let { closesAt: n, phase: r, here: i, customer: a, email: o, inbox: s, parked: c } = t.facts.value, l = n ? Math.max(0, (Date.parse(n) - W.value) / 1e3) : 0;
+	return _.value ? r === "open" ? s && c ? B("p", {
 		class: "notice quiet",
-		children: [L(c ? ee : tr, {}), q(c ? "sheet.awayEmail" : "sheet.away", {
-			name: H(r.name),
-			email: H(c?.address ?? "")
+		children: [
+			B("span", {
+				class: "grow",
+				children: J("done.parked", { due: G(c.due) })
+			}),
+			B(V, {
+				bare: !0,
+				small: !0,
+				onClick: () => void e.pull(t.session, s.assignee),
+				children: J("workbin.resume")
+			}),
+			B(_p, {
+				desk: e,
+				one: t
+			})
+		]
+	}) : _s(t.facts.value) ? B("p", {
+		class: "notice overdue",
+		children: [B(tr, {}), J("sheet.overdue", { name: N(t.name) })]
+	}) : n ? B("p", {
+		class: "notice",
+		children: J("sheet.closes", { time: ot(l) })
+	}) : i.get(a)?.away ? B("p", {
+		class: "notice quiet",
+		children: [B(o ? S : j, {}), J(o ? "sheet.awayEmail" : "sheet.away", {
+			name: N(t.name),
+			email: N(o?.address ?? "")
 		})]
-	}) : null : null : L("p", {
+	}) : null : null : B("p", {
 		class: "notice",
 		role: "status",
-		children: [L(ne, {}), L("span", { children: [
-			L("b", { children: q("lost.since", { time: pe(ue.value) }) }),
+		children: [B(rt, {}), B("span", { children: [
+			B("b", { children: J("lost.since", { time: en(ge.value) }) }),
 			" ",
-			q("lost.writeOn")
+			J("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/commands/center.ts
-function lf(e) {
-	let { value: t } = e.facts, n = Z(t) && I(), r = (t.phase === "open" || t.phase === "wrap-up") && dt(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
+function r_(e) {
+	let { value: t } = e.facts, n = X(t) && ht() && !t.inbox, r = (t.phase === "open" || t.phase === "wrap-up") && rr(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
-			label: q("invite.long"),
-			icon: ft,
+			label: J("invite.long"),
+			icon: ar,
 			key: "invite",
 			run: () => e.dialog.value = "invite"
 		},
 		e.canPark && {
-			label: q("park.long"),
-			icon: E,
+			label: J("park.long"),
+			icon: pt,
 			key: "park",
 			run: () => e.dialog.value = "park"
 		},
 		r && {
-			label: q("tags.add"),
-			icon: ln,
+			label: J("tags.add"),
+			icon: ur,
 			key: "tag",
-			run: () => pt("conversation-tags")
+			run: () => hn("conversation-tags")
 		},
-		...i.flatMap((t) => iu(e, t)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => nu(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
-			icon: d
+			icon: y
 		}))
 	].filter((e) => e !== !1).map((e) => ({
 		...e,
 		group: "here"
 	}));
 }
-function uf(e) {
-	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
+function i_(e) {
+	let t = {
+		name: "",
+		identifiers: []
+	};
+	return !ht() || ea(K.value?.channels, t).length === 0 ? [] : [{
 		group: "others",
-		label: q(t, { name: o(i, r) }),
-		icon: n,
-		run: () => void e.pull(r)
+		label: fi("new.title"),
+		icon: ai,
+		run: () => e.newMessage.value = t
+	}];
+}
+// src/desk/list/Own.tsx
+var a_ = [
+	"break",
+	"lunch",
+	"after call work",
+	"training"
+];
+function o_(e) {
+	let t = {
+		break: "reason.break",
+		lunch: "reason.lunch",
+		"after call work": "reason.after",
+		training: "reason.training",
+		no_answer: "reason.noAnswer"
+	};
+	return Object.hasOwn(t, e) ? J(t[e]) : e;
+}
+var s_ = () => K.value?.reasons.length ? K.value.reasons : a_;
+function c_({ desk: e, onCommands: t }) {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? J("own.ready") : J("own.notReady")}${!i && n?.reason && !r ? `: ${o_(n.reason)}` : ""}`;
+	return B("header", { children: [
+		B("span", {
+			class: "own",
+			children: [B(V, {
+				id: "ready",
+				small: !0,
+				"aria-pressed": i,
+				title: J(i ? "own.rest" : "own.go"),
+				onClick: () => {
+					eu(), e.go(i ? "not_ready" : "ready");
+				},
+				children: [B("span", { class: `dot ${i && a ? "on" : ""}` }), B("span", {
+					class: "cut",
+					children: a || !n ? B("b", { children: o }) : J("own.unsure", { state: o })
+				})]
+			}), B(A, {
+				label: J("own.menu"),
+				icon: er,
+				children: [B(V, {
+					bare: !0,
+					onClick: () => void e.go("ready"),
+					children: J("own.ready")
+				}), s_().map((t) => B(V, {
+					bare: !0,
+					onClick: () => void e.go("not_ready", t),
+					children: [
+						J("own.notReady"),
+						": ",
+						o_(t)
+					]
+				}, t))]
+			})]
+		}),
+		B("span", { class: "grow" }),
+		i_(e).map(({ label: e, run: t }) => B(V, {
+			bare: !0,
+			small: !0,
+			icon: mn,
+			iconLabel: J("list.compose"),
+			onClick: t
+		}, e)),
+		B(V, {
+			bare: !0,
+			small: !0,
+			class: "commands",
+			icon: ut,
+			onClick: t,
+			children: [B("span", {
+				class: "unseen",
+				children: J("commands.title")
+			}), B("kbd", { children: Y("commands") })]
+		})
+	] });
+}
+function l_({ desk: e }) {
+	let { state: t, reason: n } = e.own.value ?? {};
+	return t !== "not_ready" || n !== "no_answer" ? null : B("div", {
+		class: "no-answer",
+		role: "alert",
+		children: [B("p", { children: J("own.noAnswer") }), B(V, {
+			small: !0,
+			disabled: e.wanted.value !== null,
+			onClick: () => void e.go("ready"),
+			children: J("own.go")
+		})]
 	});
-	return [...t.map(n("workbin.resumeWhom", E)), ...cu(e).map(n("pull.takeWhom", F))];
 }
 // src/desk/commands/commands.ts
-var df = () => document.getElementById("write")?.focus();
-function ff(e, t) {
+var u_ = () => document.getElementById("write")?.focus();
+function d_(e, t) {
 	return [
-		...pf(e, t),
-		...mf(e, t),
-		...hf(e),
+		...f_(e, t),
+		...p_(e, t),
+		...m_(e),
+		...i_(e),
 		...function(e) {
-			let t = {
-				name: "",
-				identifiers: []
-			};
-			return !I() || pr(A.value?.channels, t).length === 0 ? [] : [{
+			let t = e.lists.assigned.value.filter(({ status: e }) => e === "parked"), n = (t, n) => ({ session: r, nick: i }) => ({
 				group: "others",
-				label: ur("new.title"),
-				icon: tn,
-				run: () => e.newMessage.value = t
-			}];
-		}(e),
-		...uf(e)
+				label: J(t, { name: d(i, r) }),
+				icon: n,
+				run: () => void e.pull(r)
+			});
+			return [...t.map(n("workbin.resumeWhom", pt)), ...fu(e).map(n("pull.takeWhom", F))];
+		}(e)
 	];
 }
-function pf(e, t) {
+function f_(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
-	let { phase: r } = n.facts.value, i = Z(n.facts.value);
+	let { phase: r, inbox: i } = n.facts.value, a = X(n.facts.value);
 	return [
-		i && {
+		a && {
 			group: "here",
-			label: q("transfer.long"),
-			icon: v,
+			label: J(i ? "assign.title" : "transfer.long"),
+			icon: dn,
 			key: "transfer",
-			run: () => pt("transfer")
+			run: () => hn("transfer")
 		},
-		i && {
+		a && {
 			group: "here",
-			label: q("write.toColleagues"),
-			icon: tr,
+			label: J("write.toColleagues"),
+			icon: j,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), df();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), u_();
 			}(e)
 		},
-		(i || r === "wrap-up") && {
+		(a || r === "wrap-up") && {
 			group: "here",
-			label: q("finish.long"),
-			icon: it,
+			label: J("finish.long"),
+			icon: pe,
 			key: "finish",
-			run: () => function(e) {
-				e.showPerson(!0);
-				let t = document.querySelector(`#${nu} [name="disposition"]`), n = document.getElementById(nu)?.contains(document.activeElement);
-				n ? document.querySelector(`#${nu}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
-			}(t)
+			run: h_
 		},
-		...lf(n),
-		i && {
+		...r_(n),
+		a && !!i && {
 			group: "here",
-			label: q("more.close"),
-			icon: P,
+			label: J("finish.spam"),
+			icon: ft,
+			run: () => n.complete({ spam: !0 })
+		},
+		a && !i && {
+			group: "here",
+			label: J("more.close"),
+			icon: m,
 			run: () => n.model.thread.post({ op: "close" })
 		},
-		r === "open" && {
+		r === "open" && !i && {
 			group: "here",
-			label: q(i ? "more.leave" : "more.leaveCoaching"),
-			icon: _e,
+			label: J(a ? "more.leave" : "more.leaveCoaching"),
+			icon: un,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: q("person.long"),
-			icon: fe,
+			label: J("person.long"),
+			icon: or,
 			key: "person",
 			run: () => t.showPerson()
 		},
 		r === "done" && {
 			group: "here",
-			label: q("done.close"),
-			icon: P,
+			label: J("done.close"),
+			icon: m,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function mf(e, t) {
-	let [n] = e.offers.value, r = n ? o(n.nick, n.session) : "";
+function p_(e, t) {
+	let [n] = e.offers.value, r = n ? d(n.nick, n.session) : "";
 	return [
 		n !== void 0 && {
 			group: "self",
-			label: q("offer.acceptWhom", { name: r }),
-			icon: it,
+			label: J("offer.acceptWhom", { name: r }),
+			icon: pe,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
-			label: q("offer.declineWhom", { name: r }),
-			icon: P,
+			label: J("offer.declineWhom", { name: r }),
+			icon: m,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
-			label: q("own.toggle"),
+			label: J("own.toggle"),
 			icon: F,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...sc().map((t) => ({
+		...s_().map((t) => ({
 			group: "self",
-			label: `${q("own.notReady")}: ${oc(t)}`,
+			label: `${J("own.notReady")}: ${o_(t)}`,
 			icon: F,
 			run: () => void e.go("not_ready", t)
 		})),
-		...Object.keys(nc).filter((e) => e !== $.value).map((e) => ({
+		...Object.keys(gl).filter((e) => e !== _l.value).map((e) => ({
 			group: "self",
-			label: q(`sound.${e}`),
-			icon: sn,
+			label: J(`sound.${e}`),
+			icon: cn,
 			run: () => function(e) {
-				$.value = e, tc.set("loudness", e), us(nc[e]);
+				_l.value = e, hl.set("loudness", e), ol(gl[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: q("keys.title"),
-			icon: ht,
+			label: J("keys.title"),
+			icon: tt,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
-			label: q("own.signOut"),
-			icon: m,
-			run: () => void mt()
+			label: J("own.signOut"),
+			icon: le,
+			run: () => void x()
 		}
 	].filter((e) => e !== !1);
 }
-function hf(e) {
+function m_(e) {
 	let t = (t) => () => {
-		let n = e.near(t);
+		let n = e.lists.near(t);
 		n && e.choose(n);
-	}, n = [...e.conversations.value.values()].map((t) => {
+	}, n = e.held.value.map((t) => {
 		let { last: n } = t.facts.value, r = n ? `, ${n.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
 			label: `${t.name}${r}`,
-			icon: rt,
+			icon: mr,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: q("keys.next"),
-			icon: ir,
+			label: J("keys.next"),
+			icon: er,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: q("keys.previous"),
-			icon: he,
+			label: J("keys.previous"),
+			icon: dr,
 			key: "previous",
 			run: t(-1)
 		},
-		...n
+		...n,
+		...e.lists.assigned.value.map(({ session: t, nick: n, subject: r }) => ({
+			group: "others",
+			label: [d(n, t), r].filter(Boolean).join(", "),
+			icon: mr,
+			run: () => e.choose(t)
+		})),
+		...au.map((e) => ({
+			group: "others",
+			label: Q("view.go", { name: Q(`view.${e}`) }),
+			icon: tt,
+			run: () => q(su(e), { step: !0 })
+		}))
 	];
 }
-function gf({ name: e, nth: t }, n, r) {
+function h_() {
+	let e = document.getElementById(cp);
+	e?.contains(document.activeElement) ? dp() : e?.checkVisibility() ? e.querySelector("input")?.focus() : hn(lp);
+}
+function g_({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: df,
-		part: _f
+		write: u_,
+		part: __
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
-		let e = n.near(t, !0);
+		let e = n.lists.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = ff(n, r).find(({ key: t }) => t === e);
+	let a = d_(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function _f() {
+function __() {
 	let e = [
-		".lines .line.here, .lines .line, #ready",
+		document.querySelector(".line.here") ? ".line.here" : "#ready",
 		".roll",
 		"#write",
 		".side button, .side input"
@@ -2467,587 +3321,357 @@ function _f() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/sheet/NewMessage.tsx
-function ep({ desk: e }) {
+function e1({ desk: e }) {
 	let { value: t } = e.newMessage;
-	return t ? L(ii, {
+	return t ? B(ia, {
 		recipient: t,
 		onStarted: (t) => e.showAssigned(t),
 		onClose: () => e.newMessage.value = null
 	}) : null;
 }
 // src/desk/sheet/Trouble.tsx
-function tp({ desk: e }) {
-	return e.trouble.value ? L("p", {
+function t1({ desk: e }) {
+	return e.trouble.value ? B("p", {
 		class: "toast",
 		role: "alert",
-		children: [e.trouble.value, L(R, {
+		children: [e.trouble.value, B(V, {
 			bare: !0,
 			small: !0,
-			icon: P,
-			iconLabel: q("trouble.close"),
+			icon: m,
+			iconLabel: J("trouble.close"),
 			onClick: () => e.trouble.value = ""
 		})]
 	}) : null;
 }
-// src/desk/parking/presets.ts
-var np = 36e5, rp = 8, ip = 720 * np;
-function ap(e) {
-	let t = new Date(e + 2 * np - 1).setMinutes(0, 0, 0), n = (t) => {
-		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(rp, 0, 0, 0);
-	}, r = (8 - new Date(e).getDay()) % 7;
-	return [
-		t,
-		n(1),
-		n(r > 1 ? r : r + 7)
-	];
-}
-var op = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
-// src/desk/parking/Park.tsx
-function sp({ one: t }) {
-	let n = t.isPending("park");
-	return L("section", {
-		class: "park",
-		"aria-label": q("park.go"),
-		children: [L("p", {
-			class: "small-text soft",
-			children: q("park.hint")
-		}), L("div", {
-			class: "row",
-			children: [ap(e.value).slice(0, 2).map((r, i) => L(R, {
-				small: !0,
-				class: "grow",
-				disabled: n,
-				"aria-label": q("park.until", { due: D(r, e.value) }),
-				onClick: () => t.park({ due: new Date(r).toISOString() }),
-				children: D(r, e.value)
-			}, i)), L(R, {
-				small: !0,
-				icon: gn,
-				iconLabel: q("park.options"),
-				onClick: () => t.dialog.value = "park"
-			})]
-		})]
-	});
-}
 // src/desk/side/Person.tsx
-function cp({ one: e }) {
+function n1({ one: e }) {
 	let { nick: t, contact: n, data: r } = e.facts.value, { name: i } = e, a = Object.entries(n).filter(([e, n]) => e !== "name" || n !== t);
-	return L("section", {
+	return B("section", {
 		class: "contact-section",
-		children: [L("div", {
+		children: [B("div", {
 			class: "row who",
-			children: [L(mn, {
+			children: [B(nn, {
 				name: i,
 				class: "big"
-			}), L("div", {
+			}), B("div", {
 				class: "grow",
-				children: [L("h2", {
+				children: [B("h2", {
 					dir: "auto",
 					children: i
-				}), L(lp, { facts: e.facts.value })]
+				}), B(r1, { facts: e.facts.value })]
 			})]
-		}), L("dl", {
+		}), B("dl", {
 			class: "facts",
-			children: [...a, ...Object.entries(r)].map(([e, t]) => L(di, {
+			children: [...a, ...Object.entries(r)].map(([e, t]) => B(eo, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function lp({ facts: { identity: e, link: t } }) {
+function r1({ facts: { identity: e, link: t } }) {
 	let n = e !== "" || t?.verified;
-	return L("p", {
+	return B("p", {
 		class: "small-text soft row",
-		children: [n ? L(ae, {
+		children: [n ? B(_t, {
 			size: "small",
 			class: "proved"
-		}) : L(fe, { size: "small" }), L("span", {
+		}) : B(or, { size: "small" }), B("span", {
 			class: "cut",
-			children: e ? q("person.proved", { identity: H(e) }) : q(n ? "person.verified" : "person.said")
+			children: e ? J("person.proved", { identity: N(e) }) : J(n ? "person.verified" : "person.said")
 		})]
 	});
 }
 // src/desk/side/Contact.tsx
-function up({ desk: e, one: t }) {
-	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u } = t.facts.value, { session: d } = t, f = si(n?.contact_id ?? d, d, n?.seq), p = n?.previous, { value: m } = f.profile.data, g = c !== "" && !m && !!f.profile.problem.value, { data: _ } = h(async () => g ? gr(d) : null, `${d} ${g}`), v = _.value?.address, y = v ? [{
+function i1({ desk: e, one: t }) {
+	let { link: n, nick: r, unit: i, contact: a, data: o, phase: s, channel: c, invitedAs: l, isClosed: u, inbox: d } = t.facts.value, { session: f } = t, p = t.through !== "", m = p || !E.value ? f : "", h = ma(n?.contact_id ?? f, m, `${n?.seq} ${d?.assignee} ${s === "reading"}`), g = n?.previous, { value: _ } = h.profile.data, v = c !== "" && !_ && !!h.profile.problem.value, { data: y } = an(async () => v ? pa(f) : null, `${f} ${v}`), b = y.value?.address, x = b ? [{
 		kind: "channel",
 		scope: c,
-		value: v,
+		value: b,
 		verified: !1
-	}] : [], b = {
-		name: m?.attributes.name ?? r,
-		identifiers: m?.identifiers ?? y,
+	}] : [], S = {
+		name: _?.attributes.name ?? r,
+		identifiers: _?.identifiers ?? x,
 		channel: c
 	};
-	return L(ui, {
-		contact: f,
+	return B(_a, {
+		contact: h,
 		conversation: {
-			session: d,
+			session: f,
 			name: t.name,
 			unit: i,
 			attributes: a,
 			revision: JSON.stringify([
 				n?.seq,
-				f.profile.data.value?.version,
+				h.profile.data.value?.version,
 				o
 			])
 		},
-		status: L(lp, { facts: t.facts.value }),
-		actions: L(ni, {
-			recipient: b,
+		status: B(r1, { facts: t.facts.value }),
+		actions: B(ra, {
+			recipient: S,
 			onOpen: (t) => e.newMessage.value = t
 		}),
-		rareActions: !l && L(oi, {
-			session: d,
+		rareActions: !l && (s !== "reading" || E.value) && B(hi, {
+			session: f,
 			name: t.name,
 			isOnChannel: c !== "",
 			revision: u
 		}),
-		readOnly: s === "done",
+		readOnly: !p && !E.value,
 		selected: t.past.value?.session,
-		onOpen: (e) => t.past.value = e,
+		onOpen: (n) => {
+			m ? t.past.value = n : e.choose(n.session);
+		},
 		children: [
-			v && L(di, {
+			b && B(eo, {
 				name: "channel",
-				value: dr(v)
+				value: si(b)
 			}),
-			Object.entries(o).map(([e, t]) => L(di, {
+			Object.entries(o).map(([e, t]) => B(eo, {
 				name: e,
 				value: t
 			}, e)),
-			p && L(li, {
-				label: q("person.previous"),
+			g && B(ga, {
+				label: J("person.previous"),
 				children: [
-					V(p.agent),
+					U(g.agent),
 					", ",
-					on(p.at)
+					ir(g.at)
 				]
 			})
 		]
 	});
 }
 // src/desk/state/past.ts
-var dp = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function fp(e, t) {
-	let { records: n } = await W("GET /v1/records", { query: {
+var a1 = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function o1(e, t) {
+	let { records: n } = await D("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && dp(t, n));
+	return n.filter((n) => n.session !== e && a1(t, n));
 }
 // src/desk/side/Earlier.tsx
-var pp = 5;
-function mp({ one: e }) {
-	let t = B([]), n = B(!1), { session: r } = e;
-	if (an(() => {
+var s1 = 5;
+function c1({ one: e }) {
+	let t = p([]), n = p(!1), { session: r } = e;
+	if (u(() => {
 		let { contact: n, identity: i } = e.facts.value;
-		!A.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || fp(r, {
+		!K.value || !i && Object.keys(n).every((e) => e === "name") || t.peek().length || o1(r, {
 			contact: n,
 			identity: i
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let i = n.value ? t.value : t.value.slice(0, pp);
-	return L("section", { children: [
-		L("h2", { children: [
-			q("earlier.title"),
+	let i = n.value ? t.value : t.value.slice(0, s1);
+	return B("section", { children: [
+		B("h2", { children: [
+			J("earlier.title"),
 			" ",
-			L("span", {
+			B("span", {
 				class: "small-text soft",
 				children: t.value.length
 			})
 		] }),
-		L("ul", {
+		B("ul", {
 			class: "past",
-			children: i.map((t) => L("li", { children: L("button", {
+			children: i.map((t) => B("li", { children: B("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					L(rt, { size: "small" }),
-					L("span", {
+					B(mr, { size: "small" }),
+					B("span", {
 						class: "cut",
-						children: [lt(t.service), t.disposition && z(t.disposition)].filter(Boolean).join(", ")
+						children: [f(t.service), t.disposition && _r(t.disposition)].filter(Boolean).join(", ")
 					}),
-					L("time", {
+					B("time", {
 						dateTime: t.started,
-						children: de(t.started)
+						children: nr(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		i.length < t.value.length && L(R, {
+		i.length < t.value.length && B(V, {
 			bare: !0,
 			small: !0,
 			onClick: () => n.value = !0,
-			children: q("earlier.all", { count: t.value.length })
-		})
-	] });
-}
-// src/desk/side/Notes.tsx
-var hp = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? q("people.you") : n.party(e)?.nick || (t ? V(t) : "");
-function gp({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, r = B(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
-	return !a && t.length === 0 ? null : L("section", { children: [
-		L("h2", { children: [q("notes.title"), a && !r.value && L(R, {
-			bare: !0,
-			small: !0,
-			icon: oe,
-			onClick: () => r.value = !0,
-			children: q("notes.add")
-		})] }),
-		t.map((t) => L("div", {
-			class: "saved-note",
-			children: [L(hi, {
-				text: t.text,
-				markdown: !0
-			}), L("span", {
-				class: "small-text soft",
-				children: [
-					hp(t, e),
-					" ",
-					un(t.at)
-				]
-			})]
-		}, t.seq)),
-		r.value && L("form", {
-			class: "new-note",
-			onSubmit: (t) => {
-				t.preventDefault(), i.value.trim() && e.model.thread.post({
-					op: "note",
-					text: i.value.trim()
-				}), i.value = "", r.value = !1;
-			},
-			children: [L("textarea", {
-				class: "field",
-				rows: 2,
-				dir: "auto",
-				"aria-label": q("notes.text"),
-				value: i.value,
-				ref: (e) => e?.focus(),
-				onInput: ({ currentTarget: e }) => i.value = e.value
-			}), L("div", {
-				class: "row",
-				children: [L(R, {
-					type: "submit",
-					small: !0,
-					children: q("notes.save")
-				}), L(R, {
-					bare: !0,
-					small: !0,
-					onClick: () => r.value = !1,
-					children: q("notes.later")
-				})]
-			})]
+			children: J("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/People.tsx
-function _p({ one: e }) {
+function l1({ one: e }) {
 	let { here: t, me: n, consults: r } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
 	if (i.length === 0) return null;
-	let a = ({ role: t, nick: n }) => t === "customer" ? o(n, e.session) : n ?? "";
-	return L("section", { children: [L("h2", { children: q("people.title") }), L("ul", {
+	let a = ({ role: t, nick: n }) => t === "customer" ? d(n, e.session) : n ?? "";
+	return B("section", { children: [B("h2", { children: J("people.title") }), B("ul", {
 		class: "people",
-		children: [i.map((t) => L("li", {
-			class: em(t) ? "unseen-by-customer" : "",
+		children: [i.map((t) => B("li", {
+			class: u1(t) ? "unseen-by-customer" : "",
 			children: [
-				L(mn, {
+				B(nn, {
 					name: a(t),
 					highlighted: t.party === n,
-					...t.role === "bot" ? { icon: tt } : {}
+					...t.role === "bot" ? { icon: gr } : {}
 				}),
-				L("span", {
+				B("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? q("people.you") : a(t)
+					children: t.party === n ? J("people.you") : a(t)
 				}),
-				L("span", {
+				B("span", {
 					class: "small-text soft",
-					children: tm(t, e)
+					children: d1(t, e)
 				}),
-				Z(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => L(au, {
+				X(e.facts.value) && r.filter(({ agent: e }) => e === t.agent).map((t) => B(ru, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => L(ou, {
+		}, t.party)), r.filter(({ agent: e }) => !e).map((t) => B(iu, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var em = ({ audience: e = "all" }) => e !== "all";
-function tm(e, t) {
-	if (e.away) return q("people.away");
-	if (t.model.typists.value.has(e.party)) return q("people.writes");
+var u1 = ({ audience: e = "all" }) => e !== "all";
+function d1(e, t) {
+	if (e.away) return J("people.away");
+	if (t.model.typists.value.has(e.party)) return J("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? q(`people.${n.mode}`) : e.audience === "supervisors" ? q("people.watches") : em(e) ? q("people.coaches") : e.role === "customer" ? q("people.customer") : e.party === t.facts.value.me ? q("people.youAnswer") : q(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? J(`people.${n.mode}`) : e.audience === "supervisors" ? J("people.watches") : u1(e) ? J("people.coaches") : e.role === "customer" ? J("people.customer") : e.party === t.facts.value.me ? J("people.youAnswer") : J(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function nm({ desk: e, one: t, isOpen: n, onClose: r }) {
-	let { phase: i, audience: a, invitedAs: o, service: s } = t.facts.value;
-	return L("aside", {
+function f1({ desk: e, one: t, isOpen: n, onClose: r }) {
+	let { phase: i, isClosed: a, service: o } = t.facts.value;
+	return B("aside", {
+		tabIndex: 0,
 		class: `side ${n ? "open" : ""}`,
-		"aria-label": q("person.title"),
+		"aria-label": J("person.title"),
 		children: [
-			L(R, {
+			B(V, {
 				bare: !0,
 				small: !0,
 				class: "fold",
-				icon: P,
-				iconLabel: q("person.close"),
+				icon: m,
+				iconLabel: J("person.close"),
 				onClick: r
 			}),
-			I() && i !== "taking" ? L(up, {
+			ht() && i !== "taking" && o ? B(i1, {
 				desk: e,
 				one: t
-			}) : L(w, { children: [L(cp, { one: t }), !I() && L(mp, { one: t }, t.session)] }),
-			i === "open" && rn(s)?.assist && L(rl, { one: t }),
-			L(gp, { one: t }),
-			L(_p, { one: t }),
-			a === "all" && !o && L(ru, {
-				one: t,
-				hidden: i === "done" || i === "taking"
-			}),
-			t.canPark && L(sp, { one: t })
+			}) : B(I, { children: [B(n1, { one: t }), !ht() && B(c1, { one: t }, t.session)] }),
+			i === "open" && P(o)?.assist && B(cd, { one: t }),
+			!a && B(l1, { one: t }),
+			(!e.isActive(t.session) || $.value === "all") && !e.only && B(rf, { one: t })
 		]
 	});
 }
 // src/desk/embedded/Embedded.tsx
-var rm = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, im = G(rm());
-addEventListener("hashchange", () => im.value = rm());
-function am({ desk: e, session: t }) {
-	c(() => re(() => e.socket.lastReceivedAt), [e]);
-	let n = B(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
-	return L("div", {
+var p1 = () => new URLSearchParams(location.hash.slice(1)).get("session")?.trim().toLowerCase() || null, m1 = O(p1());
+addEventListener("hashchange", () => m1.value = p1());
+function h1({ desk: e, session: t }) {
+	o(() => w(() => e.socket.lastReceivedAt), [e]);
+	let n = p(!1), { value: r } = e.current, i = e.offers.value.find((e) => e.session === t);
+	return B("div", {
 		class: "staff desk embedded",
 		children: [
-			L("main", { children: [r && !i ? L("div", {
+			B("main", { children: [r && !i ? B("div", {
 				class: "panel",
 				"data-phase": r.facts.value.phase,
 				"data-session": t,
-				children: [L(rf, {
+				children: [B(mg, {
 					desk: e,
 					one: r,
 					onPerson: () => n.value = !n.value
-				}), L(nm, {
+				}), B(f1, {
 					desk: e,
 					one: r,
 					isOpen: n.value,
 					onClose: () => n.value = !1
 				})]
-			}) : L("section", {
+			}) : B("section", {
 				class: "sheet wide",
-				"aria-label": q("empty.title"),
-				children: L("div", {
+				"aria-label": J("empty.title"),
+				children: B("div", {
 					class: "empty",
-					children: i ? L("ul", {
-						"aria-label": q("offer.title"),
-						children: L(to, {
+					children: i ? B("ul", {
+						"aria-label": J("offer.title"),
+						children: B(ms, {
 							offer: i,
 							rings: !0,
 							onAccept: () => e.accept(i),
 							onDecline: () => e.decline(i)
 						})
-					}) : L("p", {
+					}) : B("p", {
 						role: "status",
-						children: q("embedded.notYours")
+						children: J("embedded.notYours")
 					})
 				})
-			}), L(tp, { desk: e })] }),
-			L(ep, { desk: e }),
-			L("footer", {
-				class: `status ${me.value ? "" : "lost"}`,
+			}), B(t1, { desk: e })] }),
+			B(e1, { desk: e }),
+			B("footer", {
+				class: `status ${_.value ? "" : "lost"}`,
 				children: [
-					L("h1", {
+					B("h1", {
 						class: "unseen",
 						children: "Holdfast"
 					}),
-					L("span", { class: "grow" }),
-					L(at, { state: e.socket.state.value })
+					B("span", { class: "grow" }),
+					B(T, { state: e.socket.state.value })
 				]
 			})
 		]
 	});
 }
-// src/desk/followUps/FollowUpList.tsx
-function om({ desk: e }) {
-	let { entries: t, count: n, hasMore: r } = e.followUps;
-	return t.value.length === 0 && !r.value ? null : L("section", {
-		class: "workbin",
-		"aria-label": q("followUp.title"),
-		children: [
-			L("h2", { children: [
-				L("b", { children: q("followUp.title") }),
-				" ",
-				n.value,
-				" ",
-				n.value > 1 && L("span", { children: q("followUp.order") })
-			] }),
-			L("ul", { children: t.value.map((t) => L(sm, {
-				desk: e,
-				entry: t
-			}, t.session)) }),
-			r.value && L(R, {
-				bare: !0,
-				small: !0,
-				class: "more",
-				onClick: () => e.followUps.showMore(),
-				children: q("workbin.more")
-			})
-		]
-	});
+// src/desk/inbox/listing.ts
+var g1 = 50, _1 = 20;
+async function e0(e, t) {
+	let n = {
+		entries: [],
+		cursor: "",
+		partial: !1
+	};
+	for (let r = 0, i = 0; r < t && i < t * _1; i += 1) {
+		let t = await D("GET /v1/inbox", { query: {
+			...e,
+			cursor: n.cursor,
+			limit: g1
+		} }).catch((e) => {
+			if (!(e instanceof it && e.details.field === "view")) throw e;
+		});
+		if (!t || (n.entries.push(...t.entries), n.partial ||= t.partial, n.cursor = t.cursor ?? "", !n.cursor)) break;
+		t.entries.length > 0 && (r += 1);
+	}
+	return n;
 }
-function sm({ desk: t, entry: n }) {
-	let r = t.preview.value?.session === n.session;
-	return L("li", { children: L("button", {
-		type: "button",
-		class: `line brief ${r ? "here" : ""}`,
-		"aria-current": r ? "true" : void 0,
-		onClick: () => t.showPreview(n),
-		children: [
-			L(E, {}),
-			L("span", {
-				class: "name",
-				children: [
-					L("b", {
-						class: "cut",
-						dir: "auto",
-						children: o(n.nick, n.session)
-					}),
-					n.reason === "undelivered" && L("span", {
-						class: "count",
-						children: q("followUp.undelivered")
-					}),
-					L(K, {
-						channel: n.head.channel,
-						bare: !0
-					})
-				]
-			}),
-			L("span", {
-				class: "time",
-				children: D(n.since, e.value)
-			})
-		]
-	}) });
-}
-// src/desk/parking/WorkbinLists.tsx
-function cm({ desk: e }) {
-	let t = et.value.filter(({ personal: e, own: t }) => e && !t);
-	return L(w, { children: [e.workbins.listings.value.map((t) => L(lm, {
-		desk: e,
-		listing: t
-	}, t.workbin)), t.length > 0 && L("select", {
-		class: "field colleague-workbin",
-		"aria-label": q("workbin.colleague"),
-		value: e.workbins.colleague.value,
-		onChange: ({ currentTarget: t }) => e.workbins.showColleague(t.value),
-		children: [L("option", {
-			value: "",
-			children: q("workbin.colleague")
-		}), t.map(({ workbin: e, title: t }) => L("option", {
-			value: e,
-			children: t
-		}, e))]
-	})] });
-}
-function lm({ desk: e, listing: t }) {
-	let { workbin: n, hasMore: r } = t, i = t.entries.filter(({ session: t }) => !e.isActive(t));
-	if (i.length === 0 && n !== e.workbins.colleague.value) return null;
-	let a = rr(n);
-	return L("section", {
-		class: "workbin",
-		"aria-label": a,
-		children: [
-			L("h2", { children: [
-				L("b", { children: a }),
-				" ",
-				i.length,
-				r && "+",
-				" ",
-				L("span", { children: q("workbin.order") })
-			] }),
-			L("ul", { children: i.map((t) => L(um, {
-				desk: e,
-				entry: t
-			}, t.session)) }),
-			r && L(R, {
-				bare: !0,
-				small: !0,
-				class: "more",
-				onClick: () => e.workbins.showMore(n),
-				children: q("workbin.more")
-			})
-		]
-	});
-}
-function um({ desk: t, entry: n }) {
-	let { session: r, nick: i, due: a, unread: s, head: c } = n, l = o(i, r), u = t.preview.value?.session === r;
-	return L("li", {
-		class: "takeable",
-		children: [L("button", {
-			type: "button",
-			class: `line brief ${s ? "unread" : ""} ${u ? "here" : ""}`,
-			"aria-current": u ? "true" : void 0,
-			onClick: () => t.showPreview(n),
-			children: [
-				L(E, {}),
-				L("span", {
-					class: "name",
-					children: [
-						L("b", {
-							class: "cut",
-							dir: "auto",
-							children: l
-						}),
-						s && L("span", {
-							class: "count",
-							children: q("workbin.unread")
-						}),
-						L(K, {
-							channel: c.channel,
-							bare: !0
-						})
-					]
-				}),
-				L("span", {
-					class: "time",
-					children: D(a, e.value)
-				})
-			]
-		}), L(R, {
-			bare: !0,
-			small: !0,
-			"aria-label": q("workbin.resumeWhom", { name: l }),
-			disabled: t.pulling.value.has(r),
-			onClick: () => void t.pull(r),
-			children: q("workbin.resume")
-		})]
-	});
-}
-// src/desk/state/order.ts
-var dm = [
+var t0 = class extends lt {
+	constructor(e, t = 1) {
+		let n = t;
+		super(() => Promise.all(e.map((e) => e0(e, n)))), this.entries = i(() => this.data.value?.flatMap(({ entries: e }) => e) ?? []), this.showMore = () => {
+			n += 1, this.load();
+		};
+	}
+}, n0 = [
 	"waiting",
 	"answered",
 	"filing",
 	"finished"
 ];
-function fm({ phase: e, since: t }) {
+function r0({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var pm = {
-	waiting: (e, t) => mm(e.since ?? "~", t.since ?? "~"),
-	answered: (e, t) => mm(t.last?.at ?? "", e.last?.at ?? ""),
-	filing: (e, t) => mm(e.last?.at ?? "", t.last?.at ?? ""),
-	finished: (e, t) => mm(t.doneAt, e.doneAt)
-}, mm = (e, t) => e < t ? -1 : +(e > t);
-function hm(e) {
-	let t = (t) => e.filter(({ facts: e }) => fm(e) === t).sort((e, n) => pm[t](e.facts, n.facts)).map(({ session: e }) => e);
+var i0 = {
+	waiting: (e, t) => a0(e.since ?? "~", t.since ?? "~"),
+	answered: (e, t) => a0(t.last?.at ?? "", e.last?.at ?? ""),
+	filing: (e, t) => a0(e.last?.at ?? "", t.last?.at ?? ""),
+	finished: (e, t) => a0(t.doneAt, e.doneAt)
+}, a0 = (e, t) => e < t ? -1 : +(e > t);
+function o0(e) {
+	let t = (t) => e.filter(({ facts: e }) => r0(e) === t).sort((e, n) => i0[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -3055,15 +3679,15 @@ function hm(e) {
 		finished: t("finished")
 	};
 }
-function gm(e) {
+function s0(e) {
 	let t;
-	return O(() => {
+	return i(() => {
 		let n = e();
-		return t = t && dm.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && n0.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
-function _m(e, t) {
-	let n = new Set(dm.flatMap((e) => t[e])), r = new Set(dm.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+function c0(e, t) {
+	let n = new Set(n0.flatMap((e) => t[e])), r = new Set(n0.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3071,412 +3695,647 @@ function _m(e, t) {
 		finished: i("finished")
 	};
 }
-// src/desk/list/Line.tsx
-var eh = 300;
-function th({ one: e, isHere: n, brief: r, onOpen: i }) {
-	let { last: a, since: o, phase: s, customer: c, invitedAs: l, channel: u } = e.facts.value, { value: d } = e.unread, { name: f } = e, p = e.model.typists.value.has(c), m = a?.by === e.facts.value.customer, h = k(() => a ? m ? y(a) : gi(a.text) : "", [a, m]), g = n || s === "done" ? "" : e.unsent, _ = g || (p ? q("line.writes") : s === "taking" ? q("line.taking") : h), v = L("span", {
-		class: `last cut ${p ? "writes" : ""}`,
-		dir: "auto",
-		children: [g && L("b", {
-			class: "draft",
-			children: [q("line.draft"), " "]
-		}), _]
-	}), b = o && !r ? M(o) : 0, x = io(e.facts.value);
-	return L("li", { children: L("button", {
-		type: "button",
-		class: `line ${r ? "brief" : `tide ${x || b >= eh ? "hot" : b >= eh * 2 / 3 ? "warm" : ""}`} ${d ? "unread" : ""} ${n ? "here" : ""}`,
-		"aria-current": n ? "true" : void 0,
-		"data-session": e.session,
-		style: { "--t": x ? 1 : b / eh },
-		onClick: () => i(e.session),
-		children: [
-			L(cr, { channel: u }),
-			L("span", {
-				class: "name",
-				children: [
-					L("b", {
-						class: "cut",
-						dir: "auto",
-						children: f
-					}),
-					d > 0 && L("span", {
-						class: "count",
-						children: [d, L("span", {
-							class: "unseen",
-							children: [" ", q("line.unread", { count: d })]
-						})]
-					}),
-					L(K, {
-						channel: u,
-						bare: !0
-					}),
-					x && L("span", {
-						class: "overdue",
-						children: q("line.overdue")
-					}),
-					l && L("span", {
-						class: `invited ${l}`,
-						children: q(`invite.${l}`)
-					}),
-					r && v
-				]
-			}),
-			L("span", {
-				class: "time",
-				children: o && !r ? t(b) : a && L(nh, { at: a.at })
-			}),
-			!r && v
-		]
-	}) });
+// src/desk/state/polling.ts
+var l0 = 5e3, u0 = 6e4, d0 = [
+	"pointermove",
+	"pointerdown",
+	"keydown",
+	"focus"
+], f0 = Date.now();
+for (let e of d0) addEventListener(e, () => f0 = Date.now());
+var p0 = () => !document.hidden && Date.now() - f0 < u0;
+function m0(e, t) {
+	f0 = Date.now();
+	let n = !1, r = () => {
+		(n = !p0()) || e();
+	}, i = () => {
+		n && r();
+	}, a = setInterval(r, t);
+	for (let e of d0) addEventListener(e, i);
+	return () => {
+		clearInterval(a);
+		for (let e of d0) removeEventListener(e, i);
+	};
 }
-function nh({ at: t }) {
-	let n = Math.floor(M(t) / 60);
-	return n < 1 ? L(w, { children: q("line.now") }) : n < 60 ? L(w, { children: q("line.minutes", { minutes: n }) }) : L(w, { children: ie(t, e.value) === 0 ? un(t) : de(t, e.value) });
+// src/desk/list/Line.tsx
+function h0({ desk: e, one: t, brief: n }) {
+	let { last: r, since: i, phase: a, customer: o, invitedAs: s, channel: c } = t.facts.value, { value: l } = t.unread, { name: u } = t, d = t.model.typists.value.has(o), f = r?.by === t.facts.value.customer, p = k(() => r ? f ? oe(r) : no(r.text) : "", [r, f]), m = e.chosen.value === t.session || a === "done" ? "" : t.unsent, h = m || (d ? J("line.writes") : a === "taking" ? J("line.taking") : p), g = B("span", {
+		class: `last cut ${d ? "writes" : ""}`,
+		dir: "auto",
+		children: [m && B("b", {
+			class: "draft",
+			children: [J("line.draft"), " "]
+		}), h]
+	}), _ = _s(t.facts.value);
+	return B(rp, {
+		desk: e,
+		session: t.session,
+		name: u,
+		channel: c,
+		class: `${n ? "brief" : ""} ${l ? "unread" : ""}`,
+		wait: i && !n ? {
+			since: i,
+			isOverdue: _
+		} : null,
+		time: r && G(r.at),
+		badges: B(I, { children: [
+			l > 0 && B("span", {
+				class: "count",
+				children: [l, B("span", {
+					class: "unseen",
+					children: [" ", J("line.unread", { count: l })]
+				})]
+			}),
+			B(gi, {
+				channel: c,
+				bare: !0
+			}),
+			_ && B("span", {
+				class: "overdue",
+				children: J("line.overdue")
+			}),
+			s && B("span", {
+				class: `invited ${s}`,
+				children: J(`invite.${s}`)
+			}),
+			n && g
+		] }),
+		children: !n && g
+	});
+}
+// src/desk/list/List.tsx
+var g0 = L(async () => (await z(async () => {
+	let { default: e } = await import("./review-Review.js");
+	return { default: e };
+}, __vite__mapDeps([26,1,2,27]), import.meta.url)).default), _0 = 8e3, ev = 50;
+function tv(e, { agent: t = "", queue: n = "" }) {
+	return {
+		mine: [{
+			view: e,
+			agent: t
+		}],
+		team: [{
+			view: "waiting",
+			queue: n
+		}, {
+			view: "unattended",
+			queue: n
+		}],
+		open: [{
+			view: e,
+			agent: t,
+			queue: n
+		}],
+		snoozed: [{
+			view: "parked",
+			agent: t
+		}],
+		follow_up: [{ view: e }]
+	}[e];
+}
+function nv(e, t, n) {
+	let r = tv(t, R.value), i = k(() => n ? e.lists.mine : new t0(r), [JSON.stringify(r)]), a = he(() => pu(e)[t]).value, s = () => n || e.bulk.selected.peek().length > 0 || void i.load();
+	return o(() => (i.load(), n ? void 0 : () => i.cancel()), [i, n || e.lists.revision.value]), o(() => {
+		let e = t === "follow_up" || !a || i.entries.peek().length === 0;
+		i.data.peek() && (p0() || e && !document.hidden) && s();
+	}, [a]), o(() => m0(s, l0), [i]), i;
+}
+function rv({ session: e, name: t, facts: n }) {
+	let { service: r, queue: i, channel: a, assigned: o, tags: s, overdue: c, phase: l } = n.peek(), u = l === "done" ? "closed" : l === "wrap-up" ? "wrap_up" : "active";
+	return {
+		...lf,
+		session: e,
+		nick: t,
+		service: r,
+		queue: i,
+		status: u,
+		channel: a || null,
+		agent: o || null,
+		tags: [...s],
+		overdue: !!c
+	};
+}
+function iv({ desk: e, view: t }) {
+	let { value: n } = R, r = t === "mine" && (n.agent ?? e.agent) === e.agent, i = nv(e, t, r), a = function(e) {
+		let t = C(void 0), { value: n } = e.lists.assigned;
+		return t.current = [...n, t.current].find((t) => t?.mentioned && t.session === e.chosen.value), t.current ? [t.current, ...n] : n;
+	}(e), o = p(ev), { order: s, onPointer: c, onRest: l } = sv(e), u = (e) => gf(e, n), d = t === "open" && E.value ? e.board.value : null, f = d ? pf(d).filter(u) : [], m = (r ? a : i.entries.value).filter(u), h = tp([...f.slice(0, o.value), ...m], r), g = h.flatMap(([, e]) => e), _ = (t) => s[t].flatMap((t) => e.conversations.value.get(t) ?? []).filter((e) => u(rv(e)) && !g.some(({ session: t }) => t === e.session)), v = r ? [
+		"waiting",
+		"answered",
+		"filing"
+	] : ["waiting"], y = r ? ["finished"] : [], b = [
+		...v.flatMap(_).map(rv),
+		...g,
+		...y.flatMap(_).map(rv)
+	];
+	ne(() => {
+		e.lists.listed.value = b;
+	});
+	let x = (t) => B(av, {
+		class: t,
+		title: J(`list.${t}`),
+		children: _(t).map((n) => B(h0, {
+			desk: e,
+			one: n,
+			brief: t !== "waiting"
+		}, n.session))
+	}, t), S = f.length > o.value || i.data.value?.some(({ cursor: e }) => e);
+	return B("div", {
+		class: "scroll",
+		onPointerMove: c,
+		onPointerLeave: l,
+		onFocusIn: c,
+		onFocusOut: l,
+		children: [
+			v.map(x),
+			h.map(([t, n]) => B(av, {
+				class: "entries",
+				title: Q(`group.${t}`),
+				children: n.map((t) => B(sp, {
+					desk: e,
+					entry: t
+				}, t.session))
+			}, t)),
+			S && B(V, {
+				bare: !0,
+				small: !0,
+				class: "more",
+				onClick: () => {
+					o.value += ev, i.showMore();
+				},
+				children: Q("more")
+			}),
+			y.map(x),
+			B(ov, {
+				listing: i,
+				view: t,
+				isEmpty: b.length === 0 && !S,
+				omitted: d ? d.more.waiting + d.more.open : 0
+			}),
+			t === "follow_up" && B(g0, {})
+		]
+	});
+}
+function av({ title: e, class: t, children: n }) {
+	return n.length === 0 ? null : B("section", {
+		class: t,
+		"aria-label": e,
+		children: [B("h2", { children: [
+			B("b", { children: e }),
+			" ",
+			n.length
+		] }), B("ul", { children: n })]
+	});
+}
+function ov({ listing: e, view: t, isEmpty: n, omitted: r }) {
+	let [i, a] = [e.data.value, e.problem.value];
+	if (a) return B(mt, { text: et() ? se(a) : "" });
+	let o = [...hf, "text"].some((e) => R.value[e]), s = [
+		n && Q(i ? o ? "empty.filtered" : `empty.${t}` : "loading"),
+		i?.some(({ partial: e }) => e) && Q("partial"),
+		r > 0 && Q("omitted", { count: r })
+	];
+	return B("p", {
+		class: "remarks",
+		"aria-live": "polite",
+		children: s.filter(Boolean).join(" ")
+	});
+}
+function sv(e) {
+	let t = p(!1), n = C(e.order.peek()), r = C(void 0), { value: i } = e.order;
+	n.current = t.value ? c0(n.current, i) : i;
+	let a = () => {
+		clearTimeout(r.current), t.value = !1;
+	};
+	return o(() => a, []), {
+		order: n.current,
+		onPointer: () => {
+			clearTimeout(r.current), r.current = setTimeout(a, _0), t.value = !0;
+		},
+		onRest: a
+	};
+}
+// src/desk/list/ListFilter.tsx
+var cv = [
+	"late",
+	"overdue",
+	"waiting",
+	"active",
+	"wrap_up",
+	"open"
+];
+function lv() {
+	let { queues: e = [], services: t = [], channels: n = [], agents: r = [], units: i = [] } = K.value ?? {}, a = $.value !== "mine" || E.value;
+	return {
+		state: cv.map((e) => ({
+			value: e,
+			label: Q(`status.${e}`, { time: nt(on.value) })
+		})),
+		queue: e.map(({ queue: e }) => ({
+			value: e,
+			label: s(e)
+		})),
+		service: t.map(({ service: e }) => ({
+			value: e,
+			label: f(e)
+		})),
+		channel: [{
+			value: "web",
+			label: Q("filter.web")
+		}, ...n.map(({ channel: e }) => ({
+			value: e,
+			label: dt(e)
+		}))],
+		agent: a ? r.map(({ agent: e }) => ({
+			value: e,
+			label: U(e)
+		})) : [],
+		unit: i.map(({ unit: e, title: t }) => ({
+			value: e,
+			label: t || e
+		}))
+	};
+}
+function uv() {
+	let [e, t] = [R.value, lv()], n = e.text ?? "", r = () => q({
+		...su("all"),
+		q: n.trim()
+	}, { step: !0 });
+	return B(I, { children: [B("div", {
+		class: "find",
+		role: "search",
+		children: [
+			B(ut, {}),
+			B("input", {
+				type: "search",
+				dir: "auto",
+				"aria-label": Q("search"),
+				placeholder: Q("search"),
+				value: n,
+				onInput: ({ currentTarget: e }) => q({ text: e.value }),
+				onKeyDown: (e) => e.key === "Enter" && !e.isComposing && r()
+			}),
+			B(A, {
+				label: Q("filter"),
+				icon: rn,
+				class: "bare",
+				form: !0,
+				lazy: !0,
+				children: B("form", { children: hf.filter((e) => t[e].length > 1).map((n) => B(cr, {
+					label: Q(`filter.${n}`),
+					emptyLabel: Q("filter.any"),
+					choices: t[n],
+					value: e[n] ?? "",
+					onChange: ({ currentTarget: e }) => q({ [n]: e.value })
+				}, n)) })
+			})
+		]
+	}), B("div", {
+		class: "chips",
+		children: [hf.filter((t) => e[t]).map((n) => {
+			let r = t[n].find(({ value: t }) => t === e[n])?.label ?? e[n] ?? "";
+			return B("button", {
+				type: "button",
+				class: "chip",
+				"aria-label": Q("filter.remove", { label: r }),
+				onClick: () => q({ [n]: "" }),
+				children: [r, B(m, { size: "small" })]
+			}, n);
+		}), n !== "" && B(V, {
+			small: !0,
+			icon: ut,
+			onClick: r,
+			children: Q("search.all")
+		})]
+	})] });
 }
 // src/desk/list/Lines.tsx
-var rh = 8e3, ih = {
-	waiting: "list.longest",
-	answered: "list.newest",
-	filing: "list.file",
-	finished: "list.newest"
-};
-function ah({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: r, onPointer: i, onRest: a } = ch(e), { value: o } = e.offers;
-	return L("aside", {
+function dv({ desk: e, onCommands: t }) {
+	let n = $.value === "contacts" ? "mine" : $.value;
+	ne(() => e.bulk.clear(), [n]);
+	let { value: r } = e.offers;
+	return B("aside", {
 		class: "lines",
-		"aria-label": q("list.title"),
+		"aria-label": J("list.title"),
 		children: [
-			L("h1", {
+			B("h1", {
 				class: "unseen",
-				children: q("list.title")
+				children: J("list.title")
 			}),
-			L(cc, {
+			B(c_, {
 				desk: e,
 				onCommands: t
 			}),
-			L("p", {
+			B("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && X(o[0], "notify.offer")
+				children: r[0] && ps(r[0], "notify.offer")
 			}),
-			L(oh, { desk: e }),
-			L(lc, { desk: e }),
-			L("ul", {
+			B(fv, { desk: e }),
+			B(mu, { desk: e }),
+			B(l_, { desk: e }),
+			B(pv, { desk: e }),
+			B("ul", {
 				class: "offers",
-				"aria-label": q("offer.title"),
-				children: o.map((t, n) => L(to, {
+				"aria-label": J("offer.title"),
+				children: r.map((t, n) => B(ms, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			L("div", {
-				class: "scroll",
-				onPointerMove: i,
-				onPointerLeave: a,
-				onFocusIn: i,
-				onFocusOut: a,
-				children: [
-					dm.map((t) => (t === "waiting" || r[t].length > 0) && L(sh, {
-						part: t,
-						order: r,
-						desk: e,
-						onOpen: n
-					}, t)),
-					L(lu, { desk: e }),
-					L(om, { desk: e }),
-					L(cm, { desk: e })
-				]
-			})
+			n === "all" ? B(ef, { desk: e }) : B(I, { children: [B(uv, {}), B(iv, {
+				desk: e,
+				view: n
+			}, n)] }),
+			B(hd, { desk: e })
 		]
 	});
 }
-function oh({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].filter(({ facts: e }) => io(e.value)).map(({ name: e }) => q("sheet.overdue", { name: H(e) })), ...e.workbins.unread.value.map(({ nick: e, session: t }) => q("workbin.wrote", { name: H(o(e, t)) }))];
-	return L("p", {
+function fv({ desk: e }) {
+	let t = [...e.held.value.filter(({ facts: e }) => _s(e.value)).map(({ name: e }) => J("sheet.overdue", { name: N(e) })), ...e.lists.unread.value.map(({ nick: e, session: t }) => J("notify.reply", { name: N(d(e, t)) }))];
+	return B("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function sh({ part: e, order: t, desk: n, onOpen: r }) {
-	let i = `part-${e}`, { value: a } = n.conversations;
-	return L("section", {
-		"aria-labelledby": i,
-		class: e,
-		children: [L("h2", { children: [
-			L("b", {
-				id: i,
-				children: q(`list.${e}`)
-			}),
-			" ",
-			t[e].length,
-			" ",
-			t[e].length > 1 && L("span", { children: q(ih[e]) })
-		] }), L("ul", { children: t[e].map((t) => {
-			let i = a.get(t);
-			return i ? L(th, {
-				one: i,
-				brief: e !== "waiting",
-				isHere: i === n.current.value,
-				onOpen: r
-			}, t) : null;
-		}) })]
+function pv({ desk: e }) {
+	let t = ({ model: e }) => e.outbox.value.some(({ state: e, frame: t }) => e === "refused" && t.kind !== "read") || e.files?.uploads.value.some(({ error: e }) => e), n = [...e.conversations.value.values()].filter((n) => !n.isHeld && n !== e.current.value && t(n));
+	return B("div", {
+		class: "rejected",
+		"aria-live": "assertive",
+		children: n.map(({ session: t, name: n }) => B(V, {
+			small: !0,
+			icon: tr,
+			onClick: () => e.choose(t),
+			children: B("span", {
+				class: "cut",
+				children: J("list.rejected", { name: N(n) })
+			})
+		}, t))
 	});
 }
-function ch(e) {
-	let t = B(!1), n = a(e.order.peek()), r = a(void 0), { value: i } = e.order;
-	n.current = t.value ? _m(n.current, i) : i;
-	let o = () => {
-		clearTimeout(r.current), t.value = !1;
-	};
-	return c(() => o, []), {
-		order: n.current,
-		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(o, rh), t.value = !0;
-		},
-		onRest: o
-	};
-}
 // src/desk/list/Status.tsx
-var lh = 2, uh = ({ frame: e }) => e.op === "send" || e.op === "note";
-function dh({ desk: e }) {
-	let { value: n } = e.own, r = n?.load ?? n?.busy ?? 0, i = n?.work?.map(({ work: e, weight: t }) => `${H(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(uh).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, lh);
-	return L(w, { children: [
-		n && L("span", { children: [
-			L("b", { children: r }),
+var mv = 2, hv = ({ frame: e }) => e.op === "send" || e.op === "note";
+function gv({ desk: e }) {
+	let { value: t } = e.own, n = t?.load ?? t?.busy ?? 0, r = t?.work?.map(({ work: e, weight: t }) => `${N(e)} (${t})`).join(", "), i = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(hv).length, 0), a = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, mv);
+	return B(I, { children: [
+		t && B("span", { children: [
+			B("b", { children: n }),
 			" ",
-			q(r === n.busy ? "status.room" : "status.load", { capacity: n.capacity ?? 0 })
+			J(n === t.busy ? "status.room" : "status.load", { capacity: t.capacity ?? 0 })
 		] }),
-		i && L("span", {
+		r && B("span", {
 			class: "cut",
-			children: q("status.external", { names: i })
+			children: J("status.external", { names: r })
 		}),
-		o.map(({ queue: e, waiting: n, longest_since: r }) => L("span", { children: [
-			N(e),
+		a.map(({ queue: e, waiting: t, longest_since: n }) => B("span", { children: [
+			s(e),
 			":",
 			" ",
-			n ? q("status.line", {
-				count: n,
-				time: r ? t(M(r)) : ""
-			}) : q("status.nobody")
+			t ? J("status.line", {
+				count: t,
+				time: n ? ot(te(n)) : ""
+			}) : J("status.nobody")
 		] }, e)),
-		!me.value && L(w, { children: [a > 0 && L("span", { children: q("status.unsent", { count: a }) }), L("button", {
+		!_.value && B(I, { children: [i > 0 && B("span", { children: J("status.unsent", { count: i }) }), B("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.socket.probe(),
-			children: q("status.try")
+			children: J("status.try")
 		})] }),
-		os.value && $.value !== "off" && L("span", {
+		nl.value && _l.value !== "off" && B("span", {
 			class: "mute",
-			children: q("status.mute")
+			children: J("status.mute")
 		})
 	] });
 }
 // src/desk/sheet/Empty.tsx
-function fh({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? cu(e)[0], r = e.board.value?.queues.reduce((e, { waiting: t }) => e + t, 0), [i] = e.offers.value;
-	return i ? L("section", {
+function _v({ desk: e }) {
+	let t = e.own.value?.state === "ready", n = e.lists.listed.value.length > 0 || Object.values(pu(e)).some(Boolean), r = e.board.value?.queues.reduce((e, { waiting: t }) => e + t, 0), [i] = e.offers.value;
+	return i ? B("section", {
 		class: "sheet wide",
-		"aria-label": q("empty.title"),
-		children: L("div", {
+		"aria-label": J("empty.title"),
+		children: B("div", {
 			class: "empty",
 			children: [
-				L(ph, {}),
-				L("h2", { children: X(i, "title.offer") }),
-				L("p", { children: q("empty.offer", { key: Y("accept") }) })
+				B(ty, {}),
+				B("h2", { children: ps(i, "title.offer") }),
+				B("p", { children: J("empty.offer", { key: Y("accept") }) })
 			]
 		})
-	}) : L("section", {
+	}) : B("section", {
 		class: "sheet wide",
-		"aria-label": q("empty.title"),
-		children: L("div", {
+		"aria-label": J("empty.title"),
+		children: B("div", {
 			class: "empty",
 			children: [
-				L(ph, {}),
-				L("h2", { children: r ? q("empty.queued", { count: r }) : q(n || r === void 0 ? "empty.some" : "empty.nobody") }),
-				L("p", { children: q(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && L(R, {
+				B(ty, {}),
+				B("h2", { children: r ? J("empty.queued", { count: r }) : J(n || r === void 0 ? "empty.some" : "empty.nobody") }),
+				B("p", { children: J(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && B(V, {
 					primary: !0,
 					onClick: () => {
-						rc(), e.go("ready");
+						eu(), e.go("ready");
 					},
-					children: q("own.go")
+					children: J("own.go")
 				})
 			]
 		})
 	});
 }
-var ph = () => L("svg", {
+function ey({ desk: e, session: t }) {
+	let { value: n } = e.visits.reading, r = n?.problem.value, i = e.lists.entryOf(t), a = i?.readable === !1, o = r?.code === "session_erased" ? "erased" : "gone", s = i ? d(i.nick, t) : Q("conversation");
+	return B("section", {
+		class: "sheet wide",
+		"aria-label": s,
+		children: [B("header", { children: [B(ih, { desk: e }), B("h2", {
+			class: "cut",
+			dir: "auto",
+			children: s
+		})] }), B("div", {
+			class: "empty",
+			children: [B("p", {
+				role: "status",
+				children: Q(a ? "unreadable" : r || !n ? o : "loading")
+			}), a && B(V, {
+				primary: !0,
+				disabled: e.pulling.value.has(t),
+				onClick: () => void e.pull(t),
+				children: Q("take")
+			})]
+		})]
+	});
+}
+var ty = () => B("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		L("path", {
+		B("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		L("path", {
+		B("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		L("path", {
+		B("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		L("path", {
+		B("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		L("path", {
+		B("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
-}), mh = 6e4, hh = [
-	"pointermove",
-	"pointerdown",
-	"keydown",
-	"focus"
-];
-function gh(e, t) {
-	let n = Date.now(), r = !1, i = () => {
-		(r = document.hidden || Date.now() - n >= mh) || e();
-	}, a = () => {
-		n = Date.now(), r && i();
-	}, o = setInterval(i, t);
-	for (let e of hh) addEventListener(e, a);
-	return () => {
-		clearInterval(o);
-		for (let e of hh) removeEventListener(e, a);
-	};
+}), ny = ({ session: e }, t) => ({
+	path: { session: e },
+	body: {
+		id: fr(),
+		...t
+	}
+}), ry = async (e) => (await a("POST /v1/sessions/{session}/pull", ny(e, e.agent ? { from: e.agent } : {})), Q("done.taken"));
+async function iy({ session: e, status: t, agent: n, readable: r }) {
+	if (!r || t === "follow_up") return;
+	let i = await D("GET /v1/inbox/{session}", { path: { session: e } });
+	if ((i.status === "active" || i.inbox && i.agent) && i.agent !== n) throw new ay(Q("failed.taken", { name: N(U(i.agent ?? "")) }));
+	if (t === "parked" && (i.status === "waiting" || i.status === "open")) throw new ay(Q("failed.woken"));
 }
-// src/desk/followUps/followUps.ts
-var _h = 10, eg = 3e4, tg = class {
-	constructor(e) {
-		this.resource = new S(() => this.read()), this.entries = O(() => this.resource.data.value?.entries ?? []), this.count = O(() => this.resource.data.value?.count ?? 0), this.hasMore = O(() => !!this.resource.data.value?.cursor), this.pages = 1, this.stopPolling = () => {}, this.unsubscribe = () => {}, this.counted = O(() => e.value?.follow_ups ?? 0);
+var ay = class extends Error {};
+async function oy(e, t, n) {
+	let r = n ? { due: new Date(lr.now() + n).toISOString() } : null, i = e.status === "parked" ? await py(e) : r;
+	if (!i) return !1;
+	try {
+		return await a("POST /v1/sessions/{session}/park", ny(e, {
+			...i,
+			workbin: `agent:${t}`
+		})), !0;
+	} catch (e) {
+		if (e instanceof it && e.code === "not_async") return !1;
+		throw e;
 	}
-	start() {
-		this.unsubscribe = this.counted.subscribe(() => void this.resource.load()), this.stopPolling = gh(() => void this.resource.load(), eg);
-	}
-	stop() {
-		this.unsubscribe(), this.stopPolling(), this.resource.cancel();
-	}
-	showMore() {
-		this.pages += 1, this.resource.load();
-	}
-	remove(e) {
-		let { value: t } = this.resource.data, n = t?.entries.filter((t) => t.session !== e) ?? [];
-		t && (this.resource.data.value = {
-			...t,
-			entries: n,
-			count: t.count - t.entries.length + n.length
-		});
-	}
-	async read() {
-		let e = {
-			entries: [],
-			count: 0,
-			cursor: ""
-		};
-		for (let t = this.counted.peek() > 0 ? this.pages : 0; t > 0; --t) {
-			let t = await W("GET /v1/follow-ups", { query: {
-				cursor: e.cursor,
-				limit: _h
-			} });
-			if (e.entries.push(...t.entries), e.count = t.count, e.cursor = t.cursor ?? "", !e.cursor) break;
-		}
-		return e;
-	}
-}, ng = 10, rg = 3e4, ig = [200, 2e3], ag = class {
+}
+var sy = ({ target: e, label: t }, n) => async (r) => {
+	let i = N(t);
+	return await iy(r), "agent" in e && !r.inbox && await oy(r, e.agent, n) ? Q("done.moved", { name: i }) : (await a("POST /v1/sessions/{session}/transfer", ny(r, e)), Q("agent" in e ? r.inbox ? "done.assigned" : "done.offered" : "done.transferred", { name: i }));
+}, cy = (e) => async (t) => (await a("POST /v1/sessions/{session}/tags", ny(t, { add: [e] })), Q("done.tagged", { name: gn(e) })), ly = (e) => async (t) => t.status === "follow_up" ? (await a("POST /v1/follow-ups/{session}/dismiss", { path: { session: t.session } }), Q("done.dismissed")) : (await iy(t), await a("POST /v1/sessions/{session}/conclude", ny(t, e ? { disposition: e } : {})), Q((await fy(t).catch(() => null))?.state === "online" ? "done.left" : "done.closed")), uy = async (e) => e.status === "follow_up" ? ly("")(e) : (await iy(e), await a("POST /v1/sessions/{session}/conclude", ny(e, { spam: !0 })), Q("done.spam")), dy = (e) => async ({ session: t }) => e(await D("GET /v1/inbox/{session}", { path: { session: t } })), fy = ({ session: e }) => D("GET /v1/sessions/{session}", { path: { session: e } });
+async function py(e) {
+	let { seq: t } = await fy(e), { parked: n } = await D("GET /v1/records/{session}", { path: { session: e.session } });
+	return n && Date.parse(n.due) > lr.now() ? {
+		after: t,
+		due: n.due,
+		on_due: n.on_due
+	} : null;
+}
+function my(e) {
+	let { code: t } = e;
+	return t === "not_assigned" || t === "not_in_session" ? Q("failed.notYours") : t === "session_closed" || t === "session_stopped" ? Q("failed.ended") : t === "no_target" ? Q("failed.target") : pr(e);
+}
+var hy = class {
 	constructor() {
-		this.resource = new S(() => this.read()), this.listings = O(() => this.resource.data.value ?? []), this.unread = O(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? []), this.colleague = G(""), this.pages = new Map(), this.timers = [], this.stopPolling = () => {};
+		this.selected = O([]), this.results = O([]), this.total = O(0);
 	}
-	start() {
-		this.stopPolling = gh(() => void this.resource.load(), rg);
+	get isRunning() {
+		return this.results.value.length < this.total.value;
 	}
-	stop() {
-		this.stopPolling();
-		for (let e of this.timers) clearTimeout(e);
-		this.resource.cancel();
+	clear() {
+		this.selected.value = [], this.isRunning || (this.total.value = 0);
 	}
-	refresh() {
-		for (let e of this.timers) clearTimeout(e);
-		this.timers = ig.map((e) => setTimeout(() => void this.resource.load(), e));
+	select(e, t) {
+		let n = this.selected.value.filter((t) => !e.includes(t));
+		this.selected.value = t ? [...n, ...e] : n;
 	}
-	find(e) {
-		return this.listings.value.flatMap(({ entries: e }) => e).find((t) => t.session === e);
-	}
-	showMore(e) {
-		this.pages.set(e, (this.pages.get(e) ?? 1) + 1), this.resource.load();
-	}
-	showColleague(e) {
-		this.colleague.value = e, this.resource.load();
-	}
-	async read() {
-		if (!A.peek()?.services.some(nt)) return [];
-		et.value = (await W("GET /v1/workbins", {})).workbins;
-		let e = et.peek().filter(({ own: e, personal: t, workbin: n }) => e || !t || n === this.colleague.peek());
-		return Promise.all(e.map((e) => this.readOne(e)));
-	}
-	async readOne(e) {
-		let { workbin: t } = e, n = [], r = "";
-		for (let e = this.pages.get(t) ?? 1; e > 0; --e) {
-			let e = await W("GET /v1/workbins/{workbin}", {
-				path: { workbin: t },
-				query: {
-					cursor: r,
-					limit: ng
-				}
-			});
-			if (n.push(...e.entries), !(r = e.cursor ?? "")) break;
+	async run(e, t) {
+		this.results.value = [], this.total.value = e.length;
+		for (let n of e) {
+			let e = await t(n).then((e) => ({
+				entry: n,
+				isDone: !0,
+				text: e
+			}), (e) => ({
+				entry: n,
+				isDone: !1,
+				text: e instanceof ay ? e.message : se(e, my)
+			}));
+			this.results.value = [...this.results.value, e], e.isDone && this.select([n.session], !1);
 		}
-		return {
-			...e,
-			entries: n,
-			hasMore: r !== ""
-		};
 	}
 };
 // src/desk/state/board.ts
-async function og(e) {
-	await hn() && e.send({
+async function gy(e) {
+	await ti() && e.send({
 		op: "follow",
 		what: "board"
-	});
+	}), K.peek()?.services.some(fe) && (pn.value = (await D("GET /v1/workbins", {}).catch(() => null))?.workbins ?? pn.peek());
+}
+function _y(e, t) {
+	let n = new Set([...K.peek()?.queues ?? [], ...e.peek()?.queues ?? []].map(({ queue: e }) => e));
+	t.queues.some(({ queue: e }) => !n.has(e)) && ti(), e.value = t;
 }
 // src/desk/state/conversation.ts
-var sg = class {
+var e2 = [
+	"inbox_changed",
+	"closed",
+	"parked",
+	"tags_changed",
+	"transferred"
+], t2 = class {
 	constructor(e, t, n) {
-		this.to = G("all"), this.fresh = G(void 0), this.past = G(null), this.dialog = G(null), this.seen = G(0), this.next = ro, this.session = e, this.store = t.store, this.model = t.socket.open(e, {
-			serverStarts: n,
-			onEvent: (n) => {
-				n.type === "closed" && n.why === "asked" && n.by === void 0 && t.rechecks?.soon(e);
-				let r = n.type === "message_redacted" && n.field ? this.model.eventList : [n];
-				this.next = r.reduce((e, n) => ao(e, n, t.agent), this.next);
-			}
-		}), this.facts = O(() => this.model.events.value.length ? this.next : ro), U(() => {
+		this.to = O("all"), this.fresh = O(void 0), this.past = O(null), this.dialog = O(null), this.pinned = O(0), this.reportedSeen = 0, this.seen = O(0), this.next = gs, this.session = e, this.store = t.store, this.agent = t.agent, this.source = O(n);
+		let r = lr.now(), a = (i) => {
+			n !== "record" && Date.parse(i.at) >= r && (e2.includes(i.type) && t.lists?.refresh(), this.next.phase === "open" || this.next.phase === "wrap-up") && (this.source.value = "own"), i.type === "closed" && i.why === "asked" && i.by === void 0 && t.rechecks?.soon(e);
+			let a = i.type === "message_redacted" && i.field ? this.model.eventList : [i];
+			this.next = a.reduce((e, n) => nc(e, n, t.agent), this.next);
+		};
+		this.model = n === "record" ? go(e, { onEvent: a }) : t.socket.open(e, {
+			serverStarts: n === "assigned",
+			onEvent: a
+		});
+		let o = i(() => this.model.events.value.length ? this.next : gs);
+		this.facts = i(() => n === "record" ? {
+			...o.value,
+			phase: "reading",
+			isClosed: !0
+		} : tc(o.value, this.source.value === "visit")), H(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
 				"park"
 			]) this.draft(e).value = "";
-		}), this.unread = O(() => this.news().length);
+		}), this.unread = i(() => this.news().length);
 	}
 	get name() {
-		return o(this.facts.value.nick, this.session);
+		let { nick: e, contact: t } = this.facts.value;
+		return d(c(e) || t.name, this.session);
+	}
+	get isHeld() {
+		let { inbox: e, phase: t } = this.facts.value;
+		return !e && t !== "reading";
+	}
+	get through() {
+		let { value: e } = this.facts;
+		return ec(e) && (!e.inbox || e.inbox.assignee === this.agent) ? this.session : "";
+	}
+	get hasPendingWrites() {
+		return this.model.outbox.value.some(({ frame: e }) => e.kind !== "read") || !!this.model.files?.uploads.value.length;
 	}
 	draft(e) {
-		return te(this.store, `session.${this.session}.draft.${e}`);
+		return v(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
 	}
 	writeAgain(e, { frame: t }) {
-		this.to.value = t.audience === "staff" ? "staff" : "all";
+		this.to.value = t.audience === "staff" || t.op === "note" ? "staff" : "all";
 		let n = this.draft(this.to.value);
 		n.value = n.value ? `${e}
 ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.content)), t.reply_to && (this.draft("quote").value = String(t.reply_to));
@@ -3492,11 +4351,11 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		return this.model.outbox.value.some(({ frame: t, state: n }) => t.op === e && n !== "refused");
 	}
 	get hasModel() {
-		return rn(this.facts.value.service)?.assist_model === !0;
+		return P(this.facts.value.service)?.assist_model === !0;
 	}
 	get canPark() {
-		let { value: e } = this.facts, t = rn(e.service);
-		return Z(e) && !!(t?.async || t?.leave_message && e.data["system.deferred"]);
+		let { value: e } = this.facts, t = P(e.service);
+		return X(e) && !!(e.inbox || t?.async || t?.leave_message && e.data["system.deferred"]);
 	}
 	park(e = {}) {
 		this.request({
@@ -3505,12 +4364,19 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			...e
 		});
 	}
-	parkAfter(e) {
-		let t = this.lastShown, n = U(() => {
+	complete({ after: e = this.lastShown, ...t } = {}) {
+		this.request({
+			op: "conclude",
+			...this.facts.peek().inbox && { after: e },
+			...t
+		});
+	}
+	afterSending(e, t, n) {
+		let r = this.model.thread.outbox.find(({ frame: t }) => t.id === e), i = H(() => {
 			this.model.outbox.value;
-			let r = this.model.files?.uploads.value ?? [], i = this.model.thread.outbox.find(({ frame: t }) => t.id === e), a = i?.state === "refused" || r.some(({ error: e }) => e);
-			!a && (i || r.length > 0) || queueMicrotask(() => {
-				n(), !a && !this.model.thread.outbox.some(({ frame: e, state: t }) => e.op === "park" && t !== "refused") && this.park({ after: t });
+			let a = this.model.files?.uploads.value ?? [], o = this.model.thread.outbox.find(({ frame: t }) => t.id === e), s = !o && !r?.tried || o?.state === "refused" || a.some(({ error: e }) => e);
+			!s && (o || a.length > 0) || queueMicrotask(() => {
+				i(), s || this.model.thread.outbox.some(({ frame: e, state: n }) => e.op === t && n !== "refused") || (t === "park" ? this.park({ after: n }) : this.complete({ after: n }));
 			});
 		});
 	}
@@ -3524,7 +4390,19 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		});
 	}
 	look() {
-		this.seen.value = this.model.events.value.at(-1)?.seq ?? 0, this.model.markRead();
+		this.seen.value = this.model.events.value.at(-1)?.seq ?? 0;
+		let { here: e, me: t, phase: n } = this.facts.peek();
+		e.has(t) && n !== "reading" && this.model.markRead();
+	}
+	async markSeen() {
+		let { inbox: e, mention: t, isClosed: n } = this.facts.peek(), r = this.lastShown;
+		return !(e?.unread && e.assignee === this.agent && !n || t) || r <= this.reportedSeen ? !1 : (await D("POST /v1/sessions/{session}/seen", {
+			path: { session: this.session },
+			body: {
+				id: fr(),
+				after: r
+			}
+		}), this.reportedSeen = r, !0);
 	}
 	open() {
 		this.fresh.value = this.news().at(-1);
@@ -3535,21 +4413,51 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			let o = i[t];
 			if (!o || o.seq <= r) break;
 			let s = n.some(({ consult: e }) => e < o.seq) && o.audience === "staff";
-			(o.type === "attachment_pending" || f(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
+			(o.type === "attachment_pending" || re(o) !== null && !("attachment" in o)) && (o.by === e || s && !this.model.isMine(o.by)) && a.push(o.seq);
 		}
 		return a;
 	}
-}, cg = 2e3, lg = class {
+}, n2 = [200, 1500], r2 = 3e4, i2 = 4, a2 = class {
+	constructor(e) {
+		this.mine = new t0([{ view: "mine" }], i2), this.assigned = i(() => this.mine.entries.value.filter((e) => !this.desk.isActive(e.session) && (e.mentioned || !uf(e)))), this.unread = i(() => this.assigned.value.filter((e) => df(e, this.desk.agent))), this.listed = O([]), this.revision = O(0), this.refreshes = [], this.chosenRow = 0, this.desk = e;
+	}
+	start() {
+		let e = m0(() => void this.mine.load(), r2), t = this.desk.chosen.subscribe((e) => {
+			let t = this.listed.peek().findIndex(({ session: t }) => t === e);
+			this.chosenRow = Math.max(0, t);
+		});
+		return () => {
+			e(), t();
+			for (let e of this.refreshes) clearTimeout(e);
+			this.mine.cancel();
+		};
+	}
+	refresh() {
+		if (this.desk.only) return;
+		for (let e of this.refreshes) clearTimeout(e);
+		let e = () => {
+			this.revision.value += 1, this.mine.load();
+		};
+		this.refreshes = n2.map((t) => setTimeout(e, t));
+	}
+	entryOf(e) {
+		return [...this.listed.value, ...this.mine.entries.value].find((t) => t.session === e);
+	}
+	near(e, t = !1) {
+		let n = this.listed.value.map(({ session: e }) => e), r = n.indexOf(this.desk.chosen.value ?? ""), i = r < 0 ? this.chosenRow + Math.min(0, e) : r + e;
+		return t ? n[e - 1] : n[(i + n.length) % n.length];
+	}
+}, o2 = 2e3, s2 = class {
 	constructor() {
-		this.all = G([]), this.told = new Set();
+		this.all = O([]), this.told = new Set();
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? ar.now()
+			heard: t?.heard ?? lr.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - ar.now() + cg);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - lr.now() + o2);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -3557,143 +4465,196 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	proveAgain() {
 		this.told = new Set(), setTimeout(() => {
 			this.all.value = this.all.value.filter(({ reservation: e }) => this.told.has(e));
-		}, cg);
+		}, o2);
 	}
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, ug = 500, dg = 20, fg = 6e4, pg = 6e5, mg = 5e3;
-async function hg(e) {
+}, c2 = 300;
+function l2(e) {
+	return H(() => {
+		let { value: t } = e.current;
+		if (!t || !hc.value || e.socket.state.value !== "connected") return;
+		t.model.events.value;
+		let n = setTimeout(async () => {
+			t.look(), await t.markSeen().catch(() => !1) && e.lists.refresh();
+		}, c2);
+		return () => clearTimeout(n);
+	});
+}
+// src/desk/state/recheck.ts
+var u2 = 500, d2 = 20, f2 = 6e4, p2 = 6e5, m2 = 5e3;
+async function h2(e) {
 	let t = { session: e.session };
 	try {
-		for (let n = 0, r = 0; n < dg; n += 1) {
-			let { events: n, more: i, next: a } = await W("GET /v1/sessions/{session}/events", {
+		for (let n = 0, r = 0; n < d2; n += 1) {
+			let { events: n, more: i, next: a } = await D("GET /v1/sessions/{session}/events", {
 				path: t,
 				query: {
 					from: r,
-					limit: ug,
+					limit: u2,
 					wait: 0
 				}
 			});
-			if (e instanceof gt && e.showStored(n.filter((e) => "masked" in e)), !i) break;
+			if (e instanceof fn && e.showStored(n.filter((e) => "masked" in e)), !i) break;
 			r = a;
 		}
 		return !1;
 	} catch (e) {
-		return e instanceof g && e.code === "session_erased";
+		return e instanceof it && e.code === "session_erased";
 	}
 }
-var gg = class {
+var g2 = class {
 	constructor(e) {
 		this.allAt = Date.now(), this.desk = e;
 	}
 	start() {
-		return gh(() => this.allFinished(), pg);
+		return m0(() => this.allFinished(), p2);
 	}
 	async now(e) {
 		let t = this.desk.conversations.peek().get(e);
-		t?.facts.peek().phase === "done" && await hg(t.model) && this.desk.closeErased(e);
+		t && t.source.peek() !== "record" && !ec(t.facts.peek()) && await h2(t.model) && this.desk.closeErased(e);
 	}
 	soon(e) {
-		setTimeout(() => void this.now(e), mg);
+		setTimeout(() => void this.now(e), m2);
 	}
 	allFinished() {
-		if (!(Date.now() - this.allAt < fg)) {
+		if (!(Date.now() - this.allAt < f2)) {
 			this.allAt = Date.now();
 			for (let e of this.desk.order.peek().finished) this.now(e);
 		}
 	}
-}, _g = 6048e5, e_ = 3e4;
-function t_(e, t) {
+}, _2 = 6048e5, e4 = 3e4;
+function t4(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > _g && e.remove(t);
+			n[i] ??= r, r - n[i] > _2 && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, e_);
+	}, e4);
 }
-// src/desk/state/view.ts
-var n_ = G(location.hash);
-addEventListener("hashchange", () => n_.value = location.hash);
-var r_ = O(() => ["inbox", "contacts"].find((e) => n_.value.split("/")[0] === `#${e}`) ?? ""), i_ = O(() => n_.value.split("/")[1] ?? ""), a_ = O(() => n_.value.split("/")[2] ?? "");
-function o_() {
-	r_.peek() && (location.hash = "", n_.value = "");
-}
-// src/desk/state/desk.ts
-var s_ = 10, c_ = 3e3, l_ = 300, u_ = class {
+// src/desk/state/visits.ts
+var n4 = 3e3, r4 = class {
+	constructor(e) {
+		this.reading = O(null), this.released = new Set(), this.idle = new Set(), this.desk = e;
+	}
+	start() {
+		let { desk: e } = this;
+		for (let t of e.store.keys("session.")) {
+			let [, n, r] = t.split(".");
+			n && r === "out" && e.open(n, "visit");
+		}
+		let t = setInterval(() => this.releaseIdle(), n4), n = e.chosen.subscribe(() => this.load());
+		return () => {
+			clearInterval(t), n(), this.reading.peek()?.cancel();
+		};
+	}
+	load() {
+		let { desk: e } = this, t = e.chosen.peek() ?? "", n = e.conversations.peek().get(t)?.source.peek(), r = t && (n ? n === "record" : e.lists.entryOf(t)?.readable !== !1);
+		this.reading.peek()?.cancel(), this.reading.value = r ? new lt(() => this.read(t)) : null, this.reading.peek()?.load();
+	}
+	async read(e) {
+		let { desk: t } = this, n = await D("GET /v1/inbox/{session}", { path: { session: e } }).catch((e) => {
+			if (e instanceof it && e.retryable) throw e;
+		});
+		t.chosen.peek() !== e || t.only && !n?.inbox || (n && n.status !== "closed" && n.status !== "follow_up" ? t.open(e, "visit") : this.showRecord(e, await oo(e)));
+	}
+	showRecord(e, t) {
+		let { model: n, source: r } = this.desk.open(e, "record");
+		if (r.peek() === "record") {
+			n.thread.seq > 0 && n instanceof fn && n.showStored(t);
+			for (let e of t) n.receive({ event: e });
+			n.flush();
+		}
+	}
+	releaseIdle() {
+		let { desk: e, idle: t } = this;
+		for (let { session: n, isHeld: r, hasPendingWrites: i } of e.conversations.peek().values()) r || i || n === e.chosen.peek() ? t.delete(n) : t.delete(n) ? this.release(n) : t.add(n);
+	}
+	release(e) {
+		let { store: t } = this.desk, n = t.keys(`session.${e}.`).filter((e) => !e.endsWith(".seq")).map((e) => [e, t.get(e)]);
+		this.desk.close(e), this.released.add(e);
+		for (let [e, r] of n) t.set(e, r);
+	}
+}, i4 = 10, a4 = 3e3, o4 = class {
 	constructor(e, t = null) {
-		this.conversations = G(new Map()), this.own = G(null), this.wanted = G(null), this.board = G(null), this.trouble = G(""), this.chosen = G(null), this.current = O(() => r_.value ? null : this.conversations.value.get(this.chosen.value ?? "") ?? null), this.offered = new lg(), this.offers = this.offered.all, this.workbins = new ag(), this.followUps = new tg(this.board), this.preview = G(null), this.newMessage = G(null), this.pulling = G(new Set()), this.since = Date.now(), this.rechecks = new gg(this), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new u("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new u("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = t ?? this.tab.get("chosen"), this.socket = new nn(e, {
+		this.conversations = O(new Map()), this.own = O(null), this.wanted = O(null), this.board = O(null), this.trouble = O(""), this.chosen = i(() => this.only ?? R.value.open?.toLowerCase() ?? null), this.current = i(() => $.value === "contacts" ? null : this.conversations.value.get(this.chosen.value ?? "") ?? null), this.held = i(() => [...this.conversations.value.values()].filter(({ isHeld: e }) => e)), this.offered = new s2(), this.offers = this.offered.all, this.lists = new a2(this), this.bulk = new hy(), this.visits = new r4(this), this.newMessage = O(null), this.pulling = O(new Set()), this.since = Date.now(), this.rechecks = new g2(this), this.ends = [], this.wantsToWrite = !1, this.only = t, this.agent = e.agent, this.store = new st("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new st("sessionStorage", `holdfast.desk.${e.agent}.`), this.socket = new n(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.order = gm(() => hm([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
+		}), this.order = s0(() => o0(this.held.value.map(({ session: e, facts: t }) => ({
 			session: e,
 			facts: t.value
 		}))));
-		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(U(() => this.tab.set("chosen", this.chosen.value)), U(() => this.keepFinished(this.order.value.finished)), U(() => this.read()), ts.subscribe((e) => void (e && this.rechecks.allFinished())), U(() => {
-			ts.value && ut(() => this.current.value?.unread.value && this.current.value.open());
+		for (let e of this.tab.get("finished") ?? []) this.open(e, "own");
+		this.ends.push(H(() => this.keepFinished(this.order.value.finished)), l2(this), hc.subscribe((e) => void (e && this.rechecks.allFinished())), H(() => {
+			hc.value && ie(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), this.ends.push(this.rechecks.start()), this.only || this.followUps.start(), this.ends.push(this.chosen.subscribe((e) => void (e && hn()))), t_(this.store, () => this.conversations.value.keys());
+		this.ends.push(this.visits.start(), this.rechecks.start()), this.socket.start(), this.only || this.ends.push(this.lists.start()), this.ends.push(this.chosen.subscribe((e) => void (e && ti()))), t4(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
-		clearTimeout(this.reading);
 		for (let e of this.ends) e();
-		this.workbins.stop(), this.followUps.stop(), this.socket.stop();
+		this.socket.stop();
 	}
 	time() {
-		return ar.now();
+		return lr.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > c_;
+		return Date.now() - this.since > a4;
+	}
+	get isServing() {
+		let { value: e } = this.own;
+		return e?.state !== "not_ready" || e.busy > 0 || this.wanted.value === "ready";
 	}
 	choose(e, t = !0) {
-		this.wantsToWrite = t;
+		this.wantsToWrite = t && !ou();
 		let n = this.current.peek();
-		st(() => {
-			t && o_(), this.preview.value = null, this.chosen.value = this.only ?? e, this.current.value?.open();
+		_n(() => {
+			let n = {
+				open: e ?? "",
+				...t && { item: "" },
+				...t && $.peek() === "contacts" && { view: "" }
+			};
+			this.only || q(n, { step: t && e !== this.chosen.peek() }), this.current.value?.open();
 		}), n && n.session !== e && this.closeIfParked(n), e && t && this.rechecks.now(e);
 	}
-	showPreview(e) {
-		st(() => {
-			o_(), this.choose(null, !1), this.preview.value = e;
-		});
-	}
 	isActive(e) {
-		let t = this.conversations.value.get(e)?.facts.value.phase;
-		return t !== void 0 && t !== "done";
+		let t = this.conversations.value.get(e);
+		return !!t?.isHeld && ec(t.facts.value);
 	}
-	async pull(e) {
+	async pull(e, t) {
 		if (!this.pulling.value.has(e)) {
 			this.pulling.value = new Set(this.pulling.value).add(e);
 			try {
-				await _t("POST /v1/sessions/{session}/pull", {
+				await a("POST /v1/sessions/{session}/pull", {
 					path: { session: e },
-					body: { id: p() }
+					body: {
+						id: fr(),
+						...t && { from: t }
+					}
 				}), this.showAssigned(e);
 			} catch (e) {
-				this.trouble.value = T(e);
+				this.trouble.value = se(e);
 			} finally {
-				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.workbins.refresh();
+				this.pulling.value = new Set([...this.pulling.value].filter((t) => t !== e)), this.lists.refresh();
 			}
 		}
 	}
 	showAssigned(e) {
-		this.open(e, !0), this.choose(e);
+		this.open(e, "own"), this.choose(e), this.lists.refresh();
 	}
-	near(e, t = !1) {
-		let n = dm.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
-		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
+	chooseLiveChat(e = n0.flatMap((e) => this.order.value[e])[0]) {
+		e && !this.chosen.value && $.value === "mine" && !ou() && this.choose(e, !1);
 	}
 	accept({ reservation: e, session: t }) {
 		this.offered.end(e);
-		let { model: n } = this.open(t, !0);
+		let { model: n } = this.open(t, "assigned");
 		this.choose(t), n.thread.post({
 			op: "accept",
 			reservation: e,
@@ -3710,165 +4671,159 @@ var s_ = 10, c_ = 3e3, l_ = 300, u_ = class {
 	}
 	async go(e, t = "") {
 		let n = {
-			id: p(),
+			id: fr(),
 			state: e,
 			...t ? { reason: t } : {}
 		};
 		this.wanted.value = e;
 		try {
-			await _t("POST /v1/agents/me/state", { body: n });
+			await a("POST /v1/agents/me/state", { body: n });
 		} catch (e) {
-			e instanceof g && (this.trouble.value = b(e.details));
+			e instanceof it && (this.trouble.value = pr(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
-	close(e) {
-		let t = new Map(this.conversations.value);
-		t.delete(e), st(() => {
-			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
+	close(e, t = !1) {
+		let n = new Map(this.conversations.value);
+		n.get(e)?.source.peek() === "record" && n.get(e)?.model.dispose(), n.delete(e), _n(() => {
+			this.conversations.value = n, this.chosen.value !== e || t || (this.choose(null, !1), this.chooseLiveChat());
 		}), this.socket.close(e);
 	}
 	closeErased(e) {
-		this.close(e), this.store.clear(`session.${e}.`);
+		this.close(e, !0), this.chosen.peek() === e && this.visits.load(), this.store.clear(`session.${e}.`);
 	}
 	closeIfParked({ session: e, facts: t, unsent: n, model: r }) {
 		let { phase: i, parked: a } = t.peek(), o = !n && r.thread.outbox.length === 0 && !this.pulling.peek().has(e);
-		i === "done" && (a || this.workbins.find(e)) && o && this.close(e);
-	}
-	read() {
-		let { value: e } = this.current;
-		e && ts.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), l_));
+		i === "done" && (a || this.lists.entryOf(e)?.status === "parked") && o && this.close(e);
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
-		if (n) return n;
-		let r = new sg(e, this, t);
-		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
+		if (n && (t === "assigned" || t === "own") && n.source.peek() === "visit" && (n.source.value = t), n && (t === "record" || n.source.peek() !== "record")) return n;
+		this.visits.released.delete(e);
+		let r = new t2(e, this, t);
+		return this.conversations.value = new Map(this.conversations.value).set(e, r), t === "assigned" && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
-		let n = U(() => {
+		let n = H(() => {
 			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
 			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
-				n(), r && (this.trouble.value = b(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
+				n(), r && (this.trouble.value = pr(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
 	onConnect() {
-		this.since = Date.now(), this.offered.proveAgain(), og(this.socket).then(() => this.workbins.refresh());
+		this.since = Date.now(), this.offered.proveAgain(), gy(this.socket).then(() => this.lists.refresh());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), c_);
+		setTimeout(() => this.settle(e), a4);
 	}
 	settle(e) {
 		if (this.socket.state.value === "connected") {
-			for (let { session: t, model: n } of this.conversations.value.values()) e.has(t) && n.thread.seq === 0 && n.thread.outbox.length === 0 && this.close(t);
-			!this.current.value && !this.preview.value && this.choose(this.near(0) ?? null, !1);
+			for (let { session: t, model: n } of this.held.value) e.has(t) && n.thread.seq === 0 && n.thread.outbox.length === 0 && this.close(t);
+			this.chooseLiveChat();
 		}
 	}
 	receive(e) {
-		if ((e.alert || e.agent && e.agent.busy !== this.own.value?.busy) && this.workbins.refresh(), e.offer) this.offered.add(e.offer);
+		if ((e.alert || e.agent && e.agent.busy !== this.own.value?.busy) && this.lists.refresh(), e.offer) this.offered.add(e.offer);
 		else if (e.offer_ended) this.offered.end(e.offer_ended.reservation);
 		else if (e.agent) this.own.value = e.agent;
-		else if (e.board) this.board.value = e.board;
+		else if (e.board) _y(this.board, e.board);
 		else if (e.refused?.code === "session_erased" && e.refused.session) this.closeErased(e.refused.session);
 		else if (e.event && e.session) {
-			let t = this.open(e.session, !0);
-			!this.chosen.value && !this.preview.value && this.choose(e.session, !1), t.model.receive(e);
+			if (this.visits.released.has(e.session) && e.event.seq > 1) return;
+			let t = this.open(e.session, "assigned");
+			this.chooseLiveChat(e.session), t.model.receive(e);
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, s_));
-		for (let t of e.slice(s_)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, i4));
+		for (let t of e.slice(i4)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
 // src/desk/Page.tsx
-function d_() {
-	let e = s.value?.agent, { value: t } = im, n = k(() => s.value ? new u_(s.value, t) : null, [e, t]);
-	return c(() => {
+function s4() {
+	let e = de.value?.agent, { value: t } = m1, n = k(() => de.value ? new o4(de.value, t) : null, [e, t]);
+	return o(() => {
 		if (!n) return;
 		n.start();
-		let e = t ? void 0 : ic(n);
+		let e = t ? void 0 : tu(n);
 		return () => {
 			e?.(), n.stop();
 		};
-	}, [n]), n ? t ? L(am, {
+	}, [n]), n ? t ? B(h1, {
 		desk: n,
 		session: t
-	}, t) : L(f_, { desk: n }, e) : L(ct, {});
+	}, t) : B(c4, { desk: n }, e) : B(ee, {});
 }
-function f_({ desk: e }) {
-	let t = B(null), n = B(!1), r = B(null), i = B(!1), a = B(!0), { value: o } = e.current, { value: s } = e.preview, { value: l } = r_, u = k(() => ({
-		showCommands: () => t.value = t.value ? null : ff(e, u),
+function c4({ desk: e }) {
+	let t = p(null), n = p(!1), r = p(null), i = p(!1), { value: a } = e.current, { value: s } = e.chosen, c = $.value === "contacts", l = he(() => $.value === "all" && !!R.value.item).value, u = !s && !l && !c, d = k(() => ({
+		showCommands: () => t.value = t.value ? null : d_(e, d),
 		showKeys: () => n.value = !0,
 		showPerson: (e) => i.value = e ?? !i.value
-	}), [e]), d = nr((t) => {
-		e.choose(t), a.value = !1;
-	}, [e]);
-	return c(() => {
+	}), [e]);
+	return o(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : _a(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), gf(r, e, u) && t.preventDefault());
+			let n = t.target, r = n.matches("input, textarea, select"), a = t.defaultPrevented || t.isComposing ? null : ds(t);
+			if (!a || a.name === "keys" && r) return;
+			let o = document.querySelector("dialog[open], :popover-open") !== null, s = a.name === "finish" && n.closest("form.conclude");
+			(!o || a.name === "commands" || s) && (a.name === "write" && (i.value = !1), g_(a, e, d) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), c(() => {
-		i.value = !1, a.value = o === null && s === null;
-	}, [o, s]), L(ge, {
-		page: l,
+	}, [e]), o(() => {
+		i.value = !1, document.querySelector(".line.here")?.scrollIntoView({ block: "nearest" });
+	}, [s]), o(() => {
+		ca.peek() && s && (e.visits.load(), e.lists.refresh(), e.rechecks.now(s));
+	}, [ca.value]), B(ue, {
+		page: c ? "contacts" : "inbox",
 		socket: e.socket,
-		status: L(dh, { desk: e }),
-		isServing: e.own.value?.state !== "not_ready" || e.own.value.busy > 0 || e.wanted.value === "ready",
-		onKeys: u.showKeys,
-		class: l || a.value ? "desk" : "desk full-width",
+		status: B(gv, { desk: e }),
+		isServing: e.isServing,
+		onKeys: d.showKeys,
+		class: c || u ? "desk" : "desk full-width",
 		children: [
-			L("main", {
-				class: a.value && !l ? "shows-list" : "",
+			B("main", {
+				class: u ? "shows-list" : "",
 				children: [
-					L(ah, {
+					B(dv, {
 						desk: e,
-						onCommands: u.showCommands,
-						onOpen: d
+						onCommands: d.showCommands
 					}),
-					l === "inbox" ? L(fl, { desk: e }) : l === "contacts" ? L(pl, { opened: r }) : o ? L("div", {
+					l ? B(tf, {}) : c ? B(af, { opened: r }) : a ? B("div", {
 						class: "panel",
-						"data-phase": o.facts.value.phase,
-						"data-session": o.session,
-						children: [L(rf, {
+						"data-phase": a.facts.value.phase,
+						"data-session": a.session,
+						children: [B(mg, {
 							desk: e,
-							one: o,
-							onList: () => a.value = !0,
-							onPerson: () => u.showPerson()
-						}), L(nm, {
+							one: a,
+							onPerson: () => d.showPerson()
+						}), B(f1, {
 							desk: e,
-							one: o,
+							one: a,
 							isOpen: i.value,
 							onClose: () => i.value = !1
 						})]
-					}, o.session) : s && "reason" in s ? L(ll, {
+					}, a.session) : s ? B(ey, {
 						desk: e,
-						entry: s,
-						onClose: () => e.choose(e.near(0) ?? null, !1)
-					}, s.session) : s ? L(dl, {
-						desk: e,
-						entry: s
-					}, s.session) : L(fh, { desk: e }),
-					L(tp, { desk: e })
+						session: s
+					}) : B(_v, { desk: e }),
+					B(t1, { desk: e })
 				]
 			}),
-			t.value && L(cl, {
+			t.value && B(pd, {
 				all: t.value,
-				customer: o?.name ?? "",
+				customer: a?.name ?? "",
 				onContact: (e) => {
-					e.contact_id === o?.facts.value.link?.contact_id ? u.showPerson(!0) : r.value = e;
+					e.contact_id === a?.facts.value.link?.contact_id ? d.showPerson(!0) : r.value = e;
 				},
 				onClose: () => t.value = null
 			}),
-			r.value && L(ci, {
+			r.value && B(ha, {
 				summary: r.value,
-				conversation: o && e.isActive(o.session) ? {
-					session: o.session,
-					name: o.name
+				conversation: a && e.isActive(a.session) ? {
+					session: a.session,
+					name: a.name
 				} : void 0,
-				actions: L(ni, {
+				actions: B(ra, {
 					recipient: {
 						name: r.value.names[0] ?? "",
 						identifiers: r.value.identifiers
@@ -3877,12 +4832,14 @@ function f_({ desk: e }) {
 						r.value = null, e.newMessage.value = t;
 					}
 				}),
-				onOpen: ({ session: e }) => window.open(`${_n("history")}?session=${e}`),
+				onOpen: ({ session: t }) => {
+					r.value = null, e.choose(t);
+				},
 				onClose: () => r.value = null
 			}),
-			L(ep, { desk: e }),
-			n.value && L(sl, { onClose: () => n.value = !1 })
+			B(e1, { desk: e }),
+			n.value && B(fd, { onClose: () => n.value = !1 })
 		]
 	});
 }
-export { ga as _, ip as a, td as c, fc as d, dc as f, Y as g, ma as h, gh as i, tl as l, J as m, i_ as n, ap as o, da as p, a_ as r, op as s, d_ as t, hc as u, q as v };
+export { is as C, J as D, us as E, as as S, Y as T, _u as _, uy as a, $ as b, l0 as c, im as d, am as f, nd as g, od as h, ly as i, m0 as l, mf as m, cy as n, dy as o, sp as p, sy as r, ry as s, s4 as t, rm as u, gu as v, cs as w, Q as x, su as y };

@@ -1,1 +1,0 @@
-export { t as FollowUpSheet } from "./FollowUpSheet.js";

@@ -1,0 +1,1 @@
+export { t as Routing } from "./Routing.js";

@@ -1,0 +1,41 @@
+// src/routing/i18n/de.ts
+var e = {
+	"routing.title": "Routing von {name}",
+	"routing.whyWaiting": "Warum noch wartend",
+	"routing.whyAgent": "Warum dieser Agent",
+	"routing.none": "Diese Unterhaltung wartet nicht und wurde keinem Agenten angeboten.",
+	"routing.position": "Position {position} in {queue}.",
+	"routing.estimate": "Geschätzte Wartezeit: {time}.",
+	"routing.prefers": "Noch {time} für {name} reserviert.",
+	"routing.targets": "Offen für {targets}.",
+	"routing.next": "Wird in {time} auf {target} erweitert.",
+	"routing.eligible": "Geeignete Agenten: {eligible} von {signedIn} angemeldeten",
+	"routing.nobody": "Kein Agent dieser Warteschlangen ist angemeldet.",
+	"routing.chosen": {
+		one: "Einziger geeigneter Agent, seit {idle} frei.",
+		other: "Bester von {count} geeigneten Agenten, seit {idle} frei."
+	},
+	"routing.skills": "Skills: {skills}.",
+	"routing.tier": "Stufe {tier} ({queue}), {ahead} davor in der Warteschlange.",
+	"routing.runnerUp": "Zweite Wahl: {name}.",
+	"routing.preferred": "Bevorzugter Agent des Kunden.",
+	"routing.unknown": "Für dieses Angebot wurden keine Gründe gespeichert.",
+	"routing.skipped": "{name} übersprungen: {cause}",
+	"cause.other_unit": "In einem anderen Bereich",
+	"cause.participant": "Bereits in der Unterhaltung",
+	"cause.skills": "Erforderliche Skills fehlen",
+	"cause.not_ready": "Nicht bereit",
+	"cause.at_capacity": "Ausgelastet",
+	"cause.paused": "In einer Pause zwischen Angeboten",
+	"cause.not_preferred": "Nicht der bevorzugte Agent",
+	"cause.declined": "Abgelehnt oder verpasst",
+	"cause.lower_levels": "Niedrigere Skill-Stufen",
+	"cause.higher_load": "Höhere Auslastung",
+	"outcome.open": "Angeboten",
+	"outcome.accepted": "Angenommen",
+	"outcome.declined": "Abgelehnt",
+	"outcome.timed_out": "Verpasst",
+	"outcome.withdrawn": "Zurückgezogen",
+	loading: "Wird geladen…"
+};
+export { e as default };
