@@ -7,6 +7,7 @@ mod tidy {
     mod bans;
     mod center;
     mod copies;
+    mod core_paths;
     mod dead;
     mod dependencies;
     mod documents;
@@ -15,6 +16,7 @@ mod tidy {
     mod logs;
     mod phrases;
     mod policy;
+    mod server_paths;
     mod sizes;
     mod tree;
     mod variables;

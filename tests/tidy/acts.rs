@@ -14,7 +14,7 @@ const INTERNAL: [&str; 6] = [
     "StopForErasure",
 ];
 
-const DECLARATION: &str = "crates/core/src/session/input.rs";
+const DECLARATION: &str = "crates/conversation/src/session/input.rs";
 
 fn text<'a>(tree: &'a Tree, path: &str) -> &'a str {
     &tree.0.iter().find(|file| file.path == path).unwrap_or_else(|| panic!("{path} is missing")).text
@@ -34,17 +34,23 @@ fn mentions(file: &File, variant: &str) -> bool {
 }
 
 fn check(tree: &Tree) -> Vec<String> {
-    let is_api = |file: &&File| file.path.starts_with("src/json/") || file.path.starts_with("src/edge/");
+    let is_api = |file: &&File| {
+        file.path.starts_with("crates/outbound/src/json/") || file.path.starts_with("crates/api/src/")
+    };
     let api: Vec<_> = tree.ending(".rs").filter(is_api).filter(|file| !file.is_test()).collect();
-    let tests: Vec<_> =
-        tree.ending(".rs").filter(|file| file.path.starts_with("crates/core/src/session/tests/")).collect();
+    let tests: Vec<_> = tree
+        .ending(".rs")
+        .filter(|file| file.path.starts_with("crates/conversation/src/session/tests/"))
+        .collect();
     let mut findings = Vec::new();
     for variant in variants(tree) {
         if !INTERNAL.contains(&variant) && !api.iter().any(|file| mentions(file, variant)) {
-            findings.push(format!("Act::{variant}: add it to ACTS in src/edge/acts, or list it as INTERNAL"));
+            findings.push(format!(
+                "Act::{variant}: add it to ACTS in crates/api/src/acts, or list it as INTERNAL"
+            ));
         }
         if !tests.iter().any(|file| mentions(file, variant)) {
-            findings.push(format!("Act::{variant}: test it in crates/core/src/session/tests"));
+            findings.push(format!("Act::{variant}: test it in crates/conversation/src/session/tests"));
         }
     }
     findings
@@ -59,10 +65,12 @@ fn every_act_is_reachable_and_tested() {
 #[test]
 fn an_act_without_a_route_or_a_test_is_found() {
     let declaration = (DECLARATION, "pub enum Act {\n    #[peer(1)]\n    Flag { reason: String },\n}\n");
-    let others = ("src/json/acts.rs", "BotAct::Flag; Act::Flagged");
+    let others = ("crates/outbound/src/json/acts.rs", "BotAct::Flag; Act::Flagged");
     assert_eq!(check(&Tree::of(&[declaration, others])).len(), 2);
-    let (route, test) =
-        (("src/json/acts.rs", "Ok(Act::Flag {"), ("crates/core/src/session/tests/a.rs", "Act::Flag"));
+    let (route, test) = (
+        ("crates/outbound/src/json/acts.rs", "Ok(Act::Flag {"),
+        ("crates/conversation/src/session/tests/a.rs", "Act::Flag"),
+    );
     expect_none(&check(&Tree::of(&[declaration, route, test])));
 }
 

@@ -1,130 +1,95 @@
-//! Rooms use the modules above them in the map of `src/lib.rs`, and no others.
+//! Imports point one way: between crates, as their manifests declare, and between the modules of a crate.
 
-use super::tree::{File, Tree, expect_none};
+use super::tree::{File, LAYERS, Tree, expect_none};
 
-/// The map, top to bottom; a module may use what stands above it.
-const MAP: [&str; 23] = [
-    "codec",
-    "limits",
-    "metrics",
-    "types",
-    "text",
-    "masking",
-    "center",
-    "contact",
-    "flow",
-    "session",
-    "agent",
-    "routing",
-    "runtime",
-    "store",
-    "shard",
-    "cassandra",
-    "files",
-    "decisions",
-    "json",
-    "scenes",
-    "outbound",
-    "edge",
-    "node",
+/// The modules of a crate. Each may use those before it, and the crate's dependencies.
+const ORDER: [(&str, &str); 8] = [
+    ("crates/base/src/", "codec limits types text masking"),
+    ("crates/config/src/", "center flow"),
+    ("crates/conversation/src/", "contact session agent stored samples"),
+    ("crates/store/src/", "metrics runtime store"),
+    ("crates/shard-api/src/", "api wire config history"),
+    (
+        "crates/shard/src/",
+        "fence generation takeovers services matchmaker directory worker membership router start",
+    ),
+    ("crates/outbound/src/", "files decisions json outbound"),
+    ("src/", "cassandra node resolver"),
 ];
 
-/// The folders of `shard`, in the same way.
-const SHARD: [&str; 14] = [
-    "api",
-    "wire",
-    "config",
-    "history",
-    "fence",
-    "generation",
-    "takeovers",
-    "services",
-    "matchmaker",
-    "directory",
-    "worker",
-    "membership",
-    "router",
-    "start",
+/// Folders that may use only these modules.
+const NARROW: [(&str, &str); 8] = [
+    ("crates/base/src/types/", "types codec"),
+    ("crates/base/src/text/", "text"),
+    ("crates/base/src/masking/", "masking"),
+    ("crates/conversation/src/contact/", "contact codec types text center"),
+    ("crates/store/src/metrics/", "metrics"),
+    // The stores and the protocol's rules know nothing of conversations.
+    ("crates/store/src/store/rows/", "store types limits"),
+    ("crates/store/src/store/journal/", "store types limits"),
+    ("src/cassandra/", "cassandra store types limits runtime"),
 ];
 
-/// Modules that may use less than what stands above them, by path.
-const NARROW: [(&str, &[&str]); 11] = [
-    // Nouns have no behaviour of others in them.
-    ("src/types/", &["codec"]),
-    ("src/text/", &[]),
-    ("src/masking/", &[]),
-    // A server far away is waited for, tried again and counted; the port itself knows no rule and no chat.
-    ("src/cassandra/", &["types", "limits", "store", "runtime"]),
-    ("src/store/rows/", &["types", "limits", "store"]),
-    // The rules have no IO of their own.
-    ("src/store/journal/", &["types", "limits", "store"]),
-    // Pure modules count nothing: what they decide is counted by whoever performs it.
-    ("src/center/", &["types", "text", "limits", "masking"]),
-    ("src/contact/", &["codec", "types", "text", "center"]),
-    ("src/flow/", &["types", "limits", "center"]),
-    ("src/session/", &["codec", "types", "text", "limits", "masking", "center", "contact", "flow"]),
-    ("src/metrics/", &[]),
-];
+/// The order of the file's crate, and its top-level module.
+fn module(file: &File) -> Option<(&'static str, &str)> {
+    let (folder, order) = ORDER.iter().find(|(folder, _)| file.path.starts_with(folder))?;
+    let name = file.path[folder.len()..].split(['/', '.']).next()?;
+    (!["lib", "main"].contains(&name)).then_some((order, name))
+}
 
-/// The modules of the core that `crates/tools` may use: it tests a node only through the public API.
-const TOOLS: [&str; 5] = ["limits", "types", "text", "masking", "runtime"];
+fn position(modules: &str, name: &str) -> Option<usize> {
+    modules.split(' ').position(|module| module == name)
+}
 
-fn allowed(file: &File, used: &str) -> bool {
-    let module = file.module();
-    if used == module || ["lib", "main"].contains(&module) {
-        return true;
+fn is_allowed(file: &File, used: &str) -> bool {
+    if let Some((_, modules)) = NARROW.iter().find(|(path, _)| file.path.starts_with(path)) {
+        return position(modules, used).is_some();
     }
-    if let Some((_, modules)) = NARROW.iter().find(|(path, _)| file.place().starts_with(path)) {
-        return modules.contains(&used);
-    }
-    let place = |name: &str| MAP.iter().position(|module| *module == name);
-    matches!((place(module), place(used)), (Some(own), Some(other)) if other < own)
-}
-
-/// The modules that one line of code names.
-fn used(line: &str) -> impl Iterator<Item = &str> {
-    named(line, "crate::")
-}
-
-/// What stands behind the beginning of a path.
-fn named<'a>(line: &'a str, path: &str) -> impl Iterator<Item = &'a str> {
-    line.split(path).skip(1).map(|rest| {
-        let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(rest.len());
-        &rest[..end]
-    })
-}
-
-/// Whether a folder of `shard` may use what a path below `crate::shard::` names; its own tests it may always.
-fn allowed_in_shard(file: &File, used: &str) -> bool {
-    let own = file.place().strip_prefix("src/shard/").and_then(|below| below.split_once('/'));
-    let Some((own, _)) = own else { return true };
-    let place = |name: &str| SHARD.iter().position(|folder| *folder == name);
-    used == own
-        || used == "tests"
-        || matches!((place(own), place(used)), (Some(own), Some(used)) if used < own)
+    // An empty name is a grouped import, `use crate::{…}`, which would hide its modules from this check.
+    module(file).is_none_or(|(order, own)| !used.is_empty() && position(order, used) <= position(order, own))
 }
 
 fn check(tree: &Tree) -> Vec<String> {
     let mut findings = Vec::new();
     for file in tree.server() {
-        // Tests in a file stand at its end, and may use everything.
-        let tests = file.text.lines().position(|line| line == "mod tests {").unwrap_or(usize::MAX);
-        for (at, line) in file.code().take_while(|(at, _)| *at <= tests) {
-            for used in named(line, "crate::shard::").filter(|used| !allowed_in_shard(file, used)) {
-                findings.push(format!("{}:{at}: it may not use shard::{used}", file.path));
-            }
-            // An empty name is a grouped import, `use crate::{…}`: written out, so that each arrow has a line.
-            for used in used(line).filter(|used| !allowed(file, used)) {
-                findings.push(format!("{}:{at}: {} may not use {used:?}", file.path, file.module()));
-            }
+        // A file's tests are at its end, and may use everything.
+        for (at, line) in file.code().take_while(|(_, line)| *line != "mod tests {") {
+            let paths = line.split("crate::").skip(1);
+            let names =
+                paths.filter_map(|path| path.split(|c: char| !c.is_alphanumeric() && c != '_').next());
+            let denied = names.filter(|used| !is_allowed(file, used));
+            findings.extend(denied.map(|used| format!("{}:{at}: it may not use {used:?}", file.path)));
         }
     }
-    for file in tree.shipped().filter(|file| file.path.starts_with("crates/tools/")) {
-        for (at, line) in file.code() {
-            for used in named(line, "holdfast_core::").filter(|used| !TOOLS.contains(used)) {
-                findings.push(format!("{}:{at}: the tools may not use {used:?}", file.path));
-            }
-        }
+    findings
+}
+
+/// Whether the crate in `crates/NAME` may have this regular dependency.
+fn may_depend(name: &str, dependency: &str) -> bool {
+    let layer = |name: &str| LAYERS.iter().position(|layer| *layer == name);
+    let highest = match name {
+        "tools" => layer("base"),
+        "editor" => layer("config"),
+        "shard" => layer("shard-api"),
+        _ => layer(name).or(layer("shard-api")),
+    };
+    match dependency.strip_prefix("holdfast-") {
+        Some(other) => layer(other) <= highest,
+        None => !["tokio", "tracing"].contains(&dependency) || !LAYERS[..4].contains(&name),
+    }
+}
+
+fn check_manifests(tree: &Tree) -> Vec<String> {
+    let mut findings = Vec::new();
+    for file in tree.ending("/Cargo.toml") {
+        let Some((name, _)) = file.path.strip_prefix("crates/").and_then(|path| path.split_once('/')) else {
+            continue;
+        };
+        let lines = file.text.lines().skip_while(|line| *line != "[dependencies]").skip(1);
+        let all =
+            lines.take_while(|line| !line.starts_with('[')).filter_map(|line| line.split(['.', ' ']).next());
+        let denied = all.filter(|dependency| !may_depend(name, dependency));
+        findings.extend(denied.map(|dependency| format!("{}: it may not depend on {dependency}", file.path)));
     }
     findings
 }
@@ -132,60 +97,46 @@ fn check(tree: &Tree) -> Vec<String> {
 #[test]
 fn the_import_rules_name_existing_folders() {
     let tree = Tree::repository();
-    expect_none(&tree.unmatched(MAP.map(|module| format!("src/{module}"))));
+    for (folder, order) in ORDER {
+        expect_none(&tree.unmatched(order.split(' ').map(|module| format!("{folder}{module}"))));
+    }
     expect_none(&tree.unmatched(NARROW.map(|(path, _)| path)));
-    assert!(tree.holds("crates/tools/src"));
+    expect_none(&tree.unmatched(LAYERS.map(|name| format!("crates/{name}/src/"))));
 }
 
 #[test]
 fn arrows_point_one_way() {
-    expect_none(&check(Tree::repository()));
+    expect_none(&[check(Tree::repository()), check_manifests(Tree::repository())].concat());
 }
 
 #[test]
-fn every_folder_of_the_shard_has_its_place() {
-    let tree = Tree::repository();
-    let below = tree.server().filter_map(|file| file.place().strip_prefix("src/shard/")?.split_once('/'));
-    let strangers = below.filter(|(folder, _)| !SHARD.contains(folder)).map(|(folder, _)| folder.to_owned());
-    expect_none(&strangers.collect::<Vec<_>>());
-}
-
-#[test]
-fn every_room_is_in_the_map() {
-    let tree = Tree::repository();
-    let libs = tree.0.iter().filter(|file| file.place() == "src/lib.rs");
-    let modules =
-        libs.flat_map(File::code).filter_map(|(_, line)| line.strip_prefix("pub mod ")?.strip_suffix(';'));
-    let missing: Vec<String> =
-        modules.filter(|module| !MAP.contains(module)).map(ToOwned::to_owned).collect();
-    expect_none(&missing);
+fn every_module_has_a_position() {
+    let modules = Tree::repository().server().filter_map(module);
+    let missing = modules.filter(|(order, name)| position(order, name).is_none());
+    expect_none(&missing.map(|(_, name)| format!("add {name} to ORDER")).collect::<Vec<_>>());
 }
 
 #[test]
 fn an_arrow_the_wrong_way_is_found() {
     let bad = [
-        ("src/session/a.rs", "use crate::shard::api::Door;\n"),
-        ("src/session/b.rs", "use crate::store::rows::Rows;\n"),
-        ("src/store/rows/a.rs", "fn f(a: crate::session::Event) {}\n"),
-        ("src/edge/a.rs", "use crate::node::config::Settings;\n"),
-        ("crates/tools/src/a.rs", "use holdfast_core::shard::X;\n"),
-        ("src/agent/a.rs", "use crate::{types, limits};\n"),
-        ("src/types/mod.rs", "use crate::limits::X;\n"),
-        ("src/shard/worker/a.rs", "use crate::shard::router::X;\n"),
-        ("src/shard/api/a.rs", "fn f(a: crate::shard::worker::End) {}\n"),
+        ("crates/conversation/src/session/a.rs", "use crate::agent::X;\n"),
+        ("crates/conversation/src/agent/a.rs", "use crate::{types, limits};\n"),
+        ("crates/store/src/store/rows/a.rs", "fn f(a: crate::session::Event) {}\n"),
+        ("crates/base/src/types/mod.rs", "use crate::limits::X;\n"),
+        ("crates/shard/src/worker/a.rs", "use crate::router::X;\n"),
+        ("crates/api/Cargo.toml", "[dependencies]\nholdfast-shard.workspace = true\n"),
+        ("crates/audit/Cargo.toml", "[dependencies]\nholdfast-core.workspace = true\n"),
+        ("crates/tools/Cargo.toml", "[dependencies]\nholdfast-store.workspace = true\n"),
+        ("crates/config/Cargo.toml", "[dependencies]\ntokio = { workspace = true }\n"),
     ];
     for file in bad {
-        assert_eq!(check(&Tree::of(&[file])).len(), 1, "{}", file.0);
+        let tree = Tree::of(&[file]);
+        assert_eq!(check(&tree).len() + check_manifests(&tree).len(), 1, "{}", file.0);
     }
     let good = [
-        ("src/shard/router/a.rs", "use crate::shard::worker::End;\n"),
-        (
-            "src/shard/worker/b.rs",
-            "use crate::shard::api::X;\nmod tests {\n    use crate::shard::start::X;\n}\n",
-        ),
-        ("src/edge/a.rs", "use crate::shard::api::Door;\n// use crate::node::cli;\n"),
-        ("src/node/cli/a.rs", "use holdfast_tools::load;\n"),
-        ("src/session/tests.rs", "use crate::shard::api::Door;\n"),
+        ("crates/shard/src/router/a.rs", "use crate::worker::End;\n// use crate::start::X;\n"),
+        ("crates/shard/src/worker/b.rs", "use crate::api::X;\nmod tests {\n    use crate::start::X;\n}\n"),
+        ("crates/conversation/src/session/tests.rs", "use crate::stored::X;\n"),
     ];
     expect_none(&check(&Tree::of(&good)));
 }

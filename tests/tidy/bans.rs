@@ -4,13 +4,13 @@ use super::tree::{File, Tree, expect_none};
 
 /// Rooms whose whole behaviour is their input.
 const PURE: [&str; 7] = [
-    "src/edge/policy/rules/",
-    "src/session/",
-    "src/agent/",
-    "src/flow/",
-    "src/routing/",
-    "src/center/",
-    "src/store/journal/",
+    "crates/api/src/policy/rules/",
+    "crates/conversation/src/session/",
+    "crates/conversation/src/agent/",
+    "crates/config/src/flow/",
+    "crates/routing/src/",
+    "crates/config/src/center/",
+    "crates/store/src/store/journal/",
 ];
 
 /// What would let time, chance, order of a map or the world into them.
@@ -31,16 +31,22 @@ const IMPURE: [&str; 13] = [
 ];
 
 /// Libraries, and the only places that may name them.
-const OWNED: [(&str, &[&str]); 9] = [
+const OWNED: [(&str, &[&str]); 7] = [
     // Use `holdfast_encryption::cipher`.
     ("aead::", &[]),
-    ("serde_json::", &["src/edge/", "src/json/", "src/node/", "src/outbound/"]),
-    ("axum::", &["src/edge/", "src/node/"]),
     ("hyper::", &["src/node/listeners/"]),
-    ("redb::", &["src/store/rows/embedded/"]),
-    ("minicbor::", &["src/codec/", "src/store/"]),
-    ("reqwest::", &["src/node/", "src/outbound/", "src/edge/auth/oidc/", "src/edge/gms/upstream"]),
-    ("prometheus::", &["src/metrics/"]),
+    ("redb::", &["crates/store/src/store/rows/embedded/"]),
+    ("minicbor::", &["crates/base/src/codec/", "crates/store/src/store/"]),
+    (
+        "reqwest::",
+        &[
+            "src/node/",
+            "crates/outbound/src/outbound/",
+            "crates/api/src/auth/oidc/",
+            "crates/api/src/gms/upstream",
+        ],
+    ),
+    ("prometheus::", &["crates/store/src/metrics/"]),
     ("figment::", &["src/node/config/"]),
 ];
 
@@ -54,9 +60,9 @@ fn names(line: &str, word: &str) -> bool {
 }
 
 fn banned(file: &File, line: &str) -> Option<&'static str> {
-    let pure = PURE.iter().any(|module| file.place().starts_with(module));
+    let pure = PURE.iter().any(|module| file.path.starts_with(module));
     let impure = IMPURE.iter().find(|word| pure && names(line, word)).copied();
-    let elsewhere = |homes: &[&str]| !homes.iter().any(|home| file.place().starts_with(home));
+    let elsewhere = |homes: &[&str]| !homes.iter().any(|home| file.path.starts_with(home));
     impure.or_else(|| {
         OWNED.iter().find(|(word, homes)| elsewhere(homes) && names(line, word)).map(|(word, _)| *word)
     })
@@ -82,20 +88,22 @@ fn rooms_keep_to_their_words() {
 #[test]
 fn a_banned_word_is_found() {
     let bad = [
-        ("src/session/a.rs", "use std::collections::HashMap;\n"),
-        ("src/flow/a.rs", "    let now = Instant::now();\n"),
-        ("src/store/journal/a.rs", "pub async fn take() {}\n"),
-        ("src/shard/a.rs", "use serde_json::Value;\n"),
-        ("src/session/b.rs", "use minicbor::Encoder;\n"),
-        ("src/edge/a.rs", "fn f(db: &redb::Database) {}\n"),
+        ("crates/conversation/src/session/a.rs", "use std::collections::HashMap;\n"),
+        ("crates/config/src/flow/a.rs", "    let now = Instant::now();\n"),
+        ("crates/store/src/store/journal/a.rs", "pub async fn take() {}\n"),
+        ("crates/conversation/src/session/b.rs", "use minicbor::Encoder;\n"),
+        ("crates/api/src/a.rs", "fn f(db: &redb::Database) {}\n"),
     ];
     for file in bad {
         assert_eq!(check(&Tree::of(&[file])).len(), 1, "{}", file.0);
     }
     let good = [
-        ("src/session/a.rs", "// a HashMap would have no order\nfn answers_instantly() {}\n"),
-        ("src/session/tests/a.rs", "use std::collections::HashMap;\n"),
-        ("src/edge/a.rs", "use axum::Router;\n"),
+        (
+            "crates/conversation/src/session/a.rs",
+            "// a HashMap would have no order\nfn answers_instantly() {}\n",
+        ),
+        ("crates/conversation/src/session/tests/a.rs", "use std::collections::HashMap;\n"),
+        ("crates/store/src/store/rows/embedded/a.rs", "use redb::Database;\n"),
     ];
     expect_none(&check(&Tree::of(&good)));
 }
@@ -103,5 +111,8 @@ fn a_banned_word_is_found() {
 #[test]
 fn the_purity_rules_name_existing_folders() {
     expect_none(&Tree::repository().unmatched(PURE));
-    assert_eq!(Tree::of(&[("moved/src/session/a.rs", "")]).unmatched(["src/session/"]).len(), 1);
+    assert_eq!(
+        Tree::of(&[("moved/src/session/a.rs", "")]).unmatched(["crates/conversation/src/session/"]).len(),
+        1
+    );
 }

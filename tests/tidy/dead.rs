@@ -5,11 +5,12 @@ use super::tree::{Tree, expect_none};
 
 /// Files that begin a crate.
 fn root(path: &str) -> bool {
-    let begins = ["lib.rs", "main.rs"].iter().any(|name| path.ends_with(&format!("/{name}")));
+    let begins = ["lib.rs", "main.rs", "api/build.rs"].iter().any(|name| path.ends_with(&format!("/{name}")));
     let alone = |folder: &str| {
         path.split_once(folder).is_some_and(|(before, rest)| before.is_empty() && !rest.contains('/'))
     };
-    begins || ["tests/", "benches/", "crates/core/benches/", "src/bin/", "examples/"].into_iter().any(alone)
+    begins
+        || ["tests/", "benches/", "crates/routing/benches/", "src/bin/", "examples/"].into_iter().any(alone)
 }
 
 /// The files that may declare this one, and the name they would use.
@@ -48,7 +49,7 @@ fn check(tree: &Tree) -> Vec<String> {
 fn uncounted(tree: &Tree) -> Vec<String> {
     let sources = tree.ending(".rs").filter(|file| !file.is_test());
     let (metrics, others): (Vec<_>, Vec<_>) =
-        sources.partition(|file| file.place().starts_with("src/metrics/"));
+        sources.partition(|file| file.path.starts_with("crates/store/src/metrics/"));
     let handles = metrics.iter().flat_map(|file| file.code().map(|(_, line)| line.trim()));
     let handles = handles.filter_map(|line| line.strip_prefix("pub ")?.strip_suffix(',')?.split_once(": "));
     let handles = handles
@@ -56,21 +57,24 @@ fn uncounted(tree: &Tree) -> Vec<String> {
     let used = |name: &str| others.iter().any(|file| file.text.contains(&format!(".{name}")));
     handles
         .filter(|(name, _)| !used(name))
-        .map(|(name, _)| format!("src/metrics: nobody counts {name}"))
+        .map(|(name, _)| format!("crates/store/src/metrics: nobody counts {name}"))
         .collect()
 }
 
 #[test]
 fn every_metric_is_counted() {
+    expect_none(&Tree::repository().unmatched(["crates/store/src/metrics/"]));
     expect_none(&uncounted(Tree::repository()));
 }
 
 #[test]
 fn an_uncounted_metric_is_found() {
     let held = "pub struct Shard {\n    /// One.\n    pub looks: IntCounter,\n    pub depth: IntGauge,\n}\n";
-    let tree =
-        Tree::of(&[("src/metrics/held.rs", held), ("src/shard/a.rs", "metrics::shard().looks.inc();\n")]);
-    assert_eq!(uncounted(&tree), ["src/metrics: nobody counts depth"]);
+    let tree = Tree::of(&[
+        ("crates/store/src/metrics/held.rs", held),
+        ("src/shard/a.rs", "metrics::shard().looks.inc();\n"),
+    ]);
+    assert_eq!(uncounted(&tree), ["crates/store/src/metrics: nobody counts depth"]);
 }
 
 #[test]

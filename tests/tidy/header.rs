@@ -9,9 +9,7 @@ const ITEMS: [&str; 9] =
 
 fn silent_files(tree: &Tree) -> Vec<String> {
     let silent = tree.ending(".rs").filter(|file| !file.text.starts_with("//! "));
-    silent
-        .map(|file| format!("{}: begins without `//!`: say what it is and what it never does", file.path))
-        .collect()
+    silent.map(|file| format!("{}: begins without `//!`: say what it is", file.path)).collect()
 }
 
 fn silent_items(file: &File) -> Vec<String> {

@@ -48,17 +48,19 @@ fn the_manual_has_the_permission_table_of_the_policy() {
 
 fn bypasses(tree: &Tree) -> Vec<String> {
     let mut findings = Vec::new();
-    for file in tree.server().filter(|file| file.path.starts_with("src/edge/staff/")) {
+    for file in tree.server().filter(|file| file.path.starts_with("crates/api/src/staff/")) {
         let code: String = file.code().flat_map(|(_, line)| line.split_whitespace()).collect();
         let found = BYPASSES.iter().filter(|word| code.contains(**word));
-        findings.extend(found.map(|word| format!("{}: `{word}` belongs in src/edge/policy", file.path)));
+        findings
+            .extend(found.map(|word| format!("{}: `{word}` belongs in crates/api/src/policy", file.path)));
     }
     findings
 }
 
 #[test]
 fn staff_handlers_do_not_bypass_the_policy() {
+    expect_none(&Tree::repository().unmatched(["crates/api/src/staff/"]));
     expect_none(&bypasses(Tree::repository()));
-    let forged = [("src/edge/staff/a.rs", "let who = Principal {\n    by: Actor::System,\n")];
+    let forged = [("crates/api/src/staff/a.rs", "let who = Principal {\n    by: Actor::System,\n")];
     assert_eq!(bypasses(&Tree::of(&forged)).len(), 1);
 }

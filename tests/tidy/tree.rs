@@ -15,6 +15,10 @@ pub struct File {
 /// Files, in the order of their paths.
 pub struct Tree(pub Vec<File>);
 
+/// The crates of the server. Each imports only those before it.
+pub const LAYERS: [&str; 10] =
+    ["base", "config", "conversation", "routing", "store", "shard-api", "outbound", "api", "shard", "core"];
+
 /// Folders that hold nothing of ours.
 const FOREIGN: [&str; 5] = ["target", "node_modules", ".git", "holdfast-data", "holdfast-decisions"];
 
@@ -58,7 +62,7 @@ impl Tree {
 
     /// Rust files of the server, tests apart.
     pub fn server(&self) -> impl Iterator<Item = &File> {
-        self.ending(".rs").filter(|file| file.place().starts_with("src/") && !file.is_test())
+        self.ending(".rs").filter(|file| file.is_server() && !file.is_test())
     }
 
     /// The Rust sources of every crate that is part of the binary, without tests.
@@ -74,7 +78,7 @@ impl Tree {
 
     /// A finding for each of a rule's paths that matches no source. After a move, the rule would check nothing.
     pub fn unmatched(&self, paths: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
-        let is_matched = |path: &str| self.server().any(|file| file.place().starts_with(path));
+        let is_matched = |path: &str| self.server().any(|file| file.path.starts_with(path));
         let unmatched = paths.into_iter().filter(|path| !is_matched(path.as_ref()));
         unmatched
             .map(|path| format!("{}: a rule names this path, but it has no source", path.as_ref()))
@@ -92,7 +96,7 @@ impl File {
     /// Whether it holds tests only.
     pub fn is_test(&self) -> bool {
         let name = self.path.rsplit('/').next().unwrap_or_default();
-        self.place().starts_with("tests/") || self.path.contains("/tests/") || name.ends_with("tests.rs")
+        self.path.starts_with("tests/") || self.path.contains("/tests/") || name.ends_with("tests.rs")
     }
 
     /// Lines of code with their numbers: comment lines left out.
@@ -101,16 +105,10 @@ impl File {
         lines.filter(|(_, line)| !line.trim_start().starts_with("//"))
     }
 
-    /// Where it stands in the server, whose core is a crate of its own: the rules tell modules apart, not crates.
-    pub fn place(&self) -> &str {
-        self.path.strip_prefix("crates/core/").unwrap_or(&self.path)
-    }
-
-    /// The module of a server file: the first part below `src/`.
-    pub fn module(&self) -> &str {
-        let below = self.place().strip_prefix("src/").unwrap_or_default();
-        let first = below.split('/').next().unwrap_or_default();
-        first.strip_suffix(".rs").unwrap_or(first)
+    /// Whether it is in `src` of a layer or of the root package.
+    pub fn is_server(&self) -> bool {
+        let in_crate = self.path.strip_prefix("crates/").and_then(|path| path.split_once("/src/"));
+        self.path.starts_with("src/") || in_crate.is_some_and(|(name, _)| LAYERS.contains(&name))
     }
 }
 

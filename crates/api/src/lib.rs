@@ -1,21 +1,26 @@
-//! The API layer: routes, sockets, authentication and pages. It reaches sessions and agents only through
-//! [`crate::shard::api::SessionRouter`], and keeps no durable state.
+//! The API layer: routes, sockets, authentication and pages. It reaches conversations only through
+//! [`shard::api::SessionRouter`], and keeps no durable state. The server exports it as `holdfast::edge`.
 //!
-//! | module | what it is |
+//! It imports `outbound`, the layers up to `shard-api` and the feature crates, but not `shard`. Start at
+//! [`public`], and then read `acts/handlers.rs`.
+//!
+//! | Module | Purpose |
 //! |---|---|
-//! | [`api`] | the public routes, and what staff routes share with them |
-//! | [`mod@staff`] | the staff routes |
-//! | [`acts`] | the routes and socket operations that change a session |
-//! | [`channels`] | the webhooks of messaging providers, and the status of channels |
-//! | [`gms`] | the chat API of Genesys Mobile Services, for existing clients |
-//! | [`live`] | WebSocket connections and followers |
-//! | [`transcript`] | transcripts as JSON and XML, records as CSV |
-//! | [`auth`] | tokens, keys, passwords, identities |
-//! | [`policy`] | what a caller may do, and the only way to customer data |
-//! | [`responses`] | standard responses: parsing, search and rendering |
-//! | [`http`] | bodies, parameters, ids, layers |
-//! | [`resource`], [`mod@openapi`] | how routes are declared; the documents made from them |
-//! | [`pages`] | the built-in web pages |
+//! | [`api`] | The public routes, and what staff routes share with them |
+//! | [`mod@staff`] | The staff routes; the console's are in `admin/`, invitations and resets in `sign_in/` |
+//! | [`acts`] | The routes and socket operations that change a session |
+//! | [`channels`] | The webhooks of messaging providers, and the status of channels |
+//! | [`files`] | Uploads and downloads; `relay.rs` passes them through an edge |
+//! | `gms` | The chat API of Genesys Mobile Services, for existing clients |
+//! | [`live`] | WebSocket connections, followers and page sizes |
+//! | [`transcript`] | Transcripts as JSON and XML, records as CSV |
+//! | [`auth`] | Tokens, keys, passwords, single sign-on and rate limits; `access/` decides when access ends |
+//! | [`policy`] | Who may do what (`rules/`), and the only way to customer data |
+//! | [`responses`] | Standard responses: parsing, search and rendering |
+//! | [`http`] | Body limits, parameters, the budget for unread output, and the queues of exports and reports |
+//! | [`resource`], [`mod@openapi`] | How routes are declared; the documents made from them |
+//! | [`pages`] | The built-in web pages |
+//! | `scenes` | Runs flows on a simulated clock, for `holdfast flow test` and the console |
 // The raw router and a caller's roles are deprecated, so that only `policy` can use them.
 #![deny(deprecated)]
 
@@ -32,6 +37,8 @@ pub mod pages;
 pub mod policy;
 pub mod resource;
 pub mod responses;
+#[doc(hidden)]
+pub mod scenes;
 mod shared;
 pub mod staff;
 pub mod transcript;
@@ -39,6 +46,13 @@ pub mod transcript;
 use std::sync::Arc;
 
 use axum::{Extension, Router, middleware};
+use holdfast_base::{limits, masking, text, types};
+use holdfast_config::center;
+use holdfast_conversation::{agent, contact, session};
+use holdfast_outbound::{decisions, json, outbound};
+use holdfast_routing as routing;
+use holdfast_shard_api as shard;
+use holdfast_store::{metrics, runtime, store};
 
 use crate::json::errors::{Code, Problem};
 use crate::shard::api::StaffRouter;

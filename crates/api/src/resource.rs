@@ -34,7 +34,7 @@ pub struct Binary(pub Vec<u8>);
 macro_rules! handlers {
     ($($handler:ident),+ $(,)?) => {
         utoipa_axum::router::OpenApiRouter::new()$(.routes({
-            let $handler = $crate::edge::http::boxed::boxed($handler);
+            let $handler = $crate::http::boxed::boxed($handler);
             utoipa_axum::routes!($handler)
         }))+
     };

@@ -24,7 +24,6 @@ use super::staff::knowledge::AssistLimit;
 use super::staff::search::Indexes;
 use super::staff::statistics::Reporting;
 use crate::decisions::DecisionLog;
-use crate::files::Files;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{
     CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER, QUIET_EACH_US,
@@ -36,6 +35,7 @@ use crate::outbound::knowledge::Knowledge;
 use crate::runtime::{Runtime, oneshot, watch};
 use crate::shard::api::SessionRouter;
 use crate::types::{MessageId, PartyId, SessionId, Time};
+use holdfast_outbound::files::Files;
 
 /// The lifetime of a customer's token in an asynchronous service, in milliseconds.
 const ASYNC_CUSTOMER_TOKEN: u64 = 30 * 24 * 3_600_000;
@@ -78,7 +78,8 @@ pub struct ApiState {
     /// The standard responses in force.
     pub responses: Latest,
     /// On a node, its articles.
-    pub(crate) knowledge: OnceLock<Arc<Knowledge>>,
+    #[doc(hidden)]
+    pub knowledge: OnceLock<Arc<Knowledge>>,
     pub(super) assist_limit: AssistLimit,
     /// Clients that speak CometD.
     pub comet: Clients,
@@ -99,7 +100,8 @@ pub struct ApiState {
     /// The removed workbins that still hold conversations.
     pub orphans: OrphanCache,
     /// On a node, the decision log, if one is configured.
-    pub(crate) decisions: OnceLock<DecisionLog>,
+    #[doc(hidden)]
+    pub decisions: OnceLock<DecisionLog>,
     /// The legal holds that requests have read.
     pub(super) holds: HoldCache,
     /// On a node, its client for external systems.

@@ -3,8 +3,8 @@
 
 use std::net::IpAddr;
 
-use holdfast_core::codec::{Decoded, Fields, Row, Store, Writer};
-use holdfast_core::types::{SessionId, Time};
+use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
+use holdfast_base::types::{SessionId, Time};
 
 /// The version byte of a stored entry.
 const VERSION: u8 = 1;

@@ -10,8 +10,8 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
-use holdfast_core::store::rows::{Batch, Mutation, ReadError, Row, Rows, Slice, Table};
-use holdfast_core::types::{SessionId, Time};
+use holdfast_base::types::{SessionId, Time};
+use holdfast_store::store::rows::{Batch, Mutation, ReadError, Row, Rows, Slice, Table};
 
 use crate::{Class, Entry};
 

@@ -1,5 +1,7 @@
 //! Holdfast's stored audit log: who did what to which object, and how it ended.
 //!
+//! Of this workspace, it imports only the layers up to `store`. Start at `log.rs`.
+//!
 //! | Module | Purpose |
 //! |---|---|
 //! | `entry` | What is recorded, and its stored form |
@@ -9,7 +11,7 @@
 //! | `query` | Filtered pages, newest first |
 //! | `maintenance` | Expiry, and restoring exported entries |
 
-use holdfast_core::codec;
+use holdfast_base::codec;
 
 mod entry;
 mod layout;
@@ -24,7 +26,7 @@ pub use maintenance::{contains, expire, restore};
 pub use query::{Cursor, Filter, Page, SCANNED_PARTITIONS, SCANNED_ROWS, query};
 pub use queue::QUEUE_ENTRIES;
 
-use holdfast_core::store::rows::{ReadError, WriteError};
+use holdfast_store::store::rows::{ReadError, WriteError};
 
 /// Why the log was not read or written. A later attempt may succeed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use holdfast_core::runtime::Runtime;
-use holdfast_core::store::rows::{Rows, WriteError};
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::{Rows, WriteError};
 use parking_lot::Mutex;
 
 use crate::queue::{QUEUE_ENTRIES, Queue};

@@ -6,8 +6,8 @@ use std::fmt;
 use std::ops::Range;
 
 use bytes::Bytes;
-use holdfast_core::store::rows::{ReadError, Row, Rows};
-use holdfast_core::types::{SessionId, Time};
+use holdfast_base::types::{SessionId, Time};
+use holdfast_store::store::rows::{ReadError, Row, Rows};
 
 use crate::layout::{self, Position, position};
 use crate::{Class, Entry};

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, HashSet, VecDeque};
 
-use holdfast_core::metrics;
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
+use holdfast_store::metrics;
 
 use crate::{Entry, Outcome};
 

@@ -1,23 +1,12 @@
-//! # The conversation core
+//! Re-exports the layers from `holdfast-base` to `holdfast-shard` under their released paths. It has no code of
+//! its own, and only the server imports it.
 //!
-//! Sessions, agents, routing, the journal and its shards. The crate `holdfast` builds a server from this and
-//! documents all modules.
-//!
-//! This crate knows no client wire format, process settings or remote server. Storage, consensus and requests
-//! reach it through traits: [`store::rows::Rows`], [`shard::membership`] and [`shard::api`].
+//! Its tests cover those layers together: `tests/model` checks the protocol exhaustively, and `tests/sim` runs
+//! whole clusters in a deterministic simulation. Start at `tests/sim/main.rs`.
 
-pub mod agent;
-pub mod center;
-pub mod codec;
-pub mod contact;
-pub mod flow;
-pub mod limits;
-pub mod masking;
-pub mod metrics;
-pub mod routing;
-pub mod runtime;
-pub mod session;
-pub mod shard;
-pub mod store;
-pub mod text;
-pub mod types;
+pub use holdfast_base::{codec, limits, masking, nested_rows, redact_as_debug, text, types};
+pub use holdfast_config::{center, flow};
+pub use holdfast_conversation::{agent, contact, messaging_event, session};
+pub use holdfast_routing as routing;
+pub use holdfast_shard as shard;
+pub use holdfast_store::{metrics, runtime, store};

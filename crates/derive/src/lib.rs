@@ -1,4 +1,6 @@
-//! Derive macros of `holdfast-core`. The generated code refers to that crate as `crate`.
+//! Derive macros of Holdfast. The generated code refers to `crate::codec` and `crate::center`.
+//!
+//! It imports no other crate of this workspace. Start at `row/`.
 
 mod row;
 mod section;

@@ -1,7 +1,7 @@
 //! Who gains or loses access through a change.
 
-use holdfast_core::center::{Center, Group, SignIn, StaffRole};
-use holdfast_core::types::AgentId;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::{Center, Group, SignIn, StaffRole};
 use serde::Serialize;
 use utoipa::ToSchema;
 

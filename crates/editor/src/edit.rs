@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_core::limits::PROBLEMS_MAX;
-use holdfast_core::text::normalize::hint;
+use holdfast_base::limits::PROBLEMS_MAX;
+use holdfast_base::text::normalize::hint;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;

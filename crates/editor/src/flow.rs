@@ -1,6 +1,6 @@
 //! Converts between the text of a flow and its steps as values, which forms edit. The steps need not be valid.
 
-use holdfast_core::center::quoted;
+use holdfast_config::center::quoted;
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;

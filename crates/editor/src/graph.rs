@@ -1,6 +1,6 @@
 //! The steps and branches of a flow, for its diagram.
 
-use holdfast_core::center::flow::steps::{CLOSED, Flow, Step, StepAction};
+use holdfast_config::center::flow::steps::{CLOSED, Flow, Step, StepAction};
 use serde::Serialize;
 use utoipa::ToSchema;
 

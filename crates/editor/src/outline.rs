@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use holdfast_core::center::check_nesting;
+use holdfast_config::center::check_nesting;
 use serde_json::Value;
 use toml_edit::{Item, TableLike};
 

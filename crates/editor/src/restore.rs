@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use holdfast_core::center;
+use holdfast_config::center;
 use serde_json::Value;
 
 use crate::changes::{Changes, Delta, deltas};

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use holdfast_core::center::version::text_hash;
-use holdfast_core::center::{self, Center, Difference, Origin, Problem, RETENTION_DELAY, write_duration};
-use holdfast_core::limits::{CENTER_BYTES, PROBLEMS_MAX};
+use holdfast_base::limits::{CENTER_BYTES, PROBLEMS_MAX};
+use holdfast_config::center::version::text_hash;
+use holdfast_config::center::{self, Center, Difference, Origin, Problem, RETENTION_DELAY, write_duration};
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use holdfast_core::center::{self, KeyInfo, Shape, TableInfo};
+use holdfast_config::center::{self, KeyInfo, Shape, TableInfo};
 use serde::Serialize;
 use serde_json::{Map, Value};
 use utoipa::ToSchema;

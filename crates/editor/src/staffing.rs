@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_core::center::flow::steps::StepAction;
-use holdfast_core::center::{Center, Overflow, Service, StaffRole};
+use holdfast_config::center::flow::steps::StepAction;
+use holdfast_config::center::{Center, Overflow, Service, StaffRole};
 
 /// The warnings that `new` has and `old` has not, each with its full key.
 pub(crate) fn new_warnings(old: &Center, new: &Center) -> Vec<(String, String)> {

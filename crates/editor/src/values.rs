@@ -1,6 +1,6 @@
 //! TOML values as JSON, and back.
 
-use holdfast_core::center::quoted;
+use holdfast_config::center::quoted;
 use serde_json::{Map, Value};
 use toml_edit::{Item, Key, TableLike};
 use utoipa::openapi::{ArrayBuilder, ObjectBuilder, OneOfBuilder, Ref, RefOr, Schema, Type};

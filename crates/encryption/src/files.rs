@@ -4,8 +4,8 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use bytes::{Buf as _, Bytes, BytesMut};
-use holdfast_core::metrics;
-use holdfast_core::types::SessionId;
+use holdfast_base::types::SessionId;
+use holdfast_store::metrics;
 
 use crate::cipher::{DeterministicCipher, TAG_BYTES};
 use crate::keys::Key;

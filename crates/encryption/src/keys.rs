@@ -4,7 +4,7 @@ use aws_lc_rs::hkdf::{HKDF_SHA256, Salt};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
-use holdfast_core::codec::{Decoded, Fields, Row, Store, Writer};
+use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use secrecy::zeroize::Zeroizing;
 use secrecy::{ExposeSecret as _, SecretBox, SecretString};
 

@@ -1,5 +1,7 @@
 //! Encryption at rest. `docs/runbook/encryption.md` defines the formats, which never change.
 //!
+//! Of this workspace, it imports only the layers up to `store`. Start at `rows.rs`.
+//!
 //! | Module | Purpose |
 //! |---|---|
 //! | [`cipher`] | The calls of the cipher library, also for cursors, the decision log and other formats |
@@ -7,7 +9,7 @@
 //! | [`rows`] | The wrapper around a store |
 //! | [`files`] | Files in a directory or bucket |
 
-use holdfast_core::codec;
+use holdfast_base::codec;
 
 pub mod cipher;
 pub mod files;

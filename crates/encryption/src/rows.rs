@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast_core::metrics;
-use holdfast_core::store::rows::{
+use holdfast_store::metrics;
+use holdfast_store::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
     WriteError,
 };

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use futures_util::future::join_all;
-use holdfast_core::center::Center;
-use holdfast_core::contact::Item;
-use holdfast_core::shard::api::background::{JournalSource, SourceError};
-use holdfast_core::store::changes::{Change, ChangeState, Listed, Subject};
-use holdfast_core::store::contacts::{ContactReader, Hasher};
-use holdfast_core::types::{JournalId, SessionId, Time};
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::Item;
 use holdfast_search::{Document, Id, IndexError, Writer};
+use holdfast_shard_api::api::background::{JournalSource, SourceError};
+use holdfast_store::store::changes::{Change, ChangeState, Listed, Subject};
+use holdfast_store::store::contacts::{ContactReader, Hasher};
 use parking_lot::Mutex;
 
 use crate::document::item_document;

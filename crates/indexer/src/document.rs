@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_core::contact::Item;
-use holdfast_core::session::amendments::Amendments;
-use holdfast_core::session::event::{DeadlineKind, Event, EventKind};
-use holdfast_core::session::lookup::Lookup;
-use holdfast_core::session::{Head, RecordState};
-use holdfast_core::text::normalize::fold;
-use holdfast_core::types::Audience;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::Audience;
+use holdfast_conversation::contact::Item;
+use holdfast_conversation::session::amendments::Amendments;
+use holdfast_conversation::session::event::{DeadlineKind, Event, EventKind};
+use holdfast_conversation::session::lookup::Lookup;
+use holdfast_conversation::session::{Head, RecordState};
 use holdfast_search::{Document, Filter};
 use serde::{Deserialize, Serialize};
 

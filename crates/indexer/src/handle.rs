@@ -6,12 +6,12 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use holdfast_core::runtime::{Runtime, oneshot, watch};
-use holdfast_core::session::RecordState;
-use holdfast_core::shard::api::background::{JournalSource, RecordFilter};
-use holdfast_core::shard::api::{RecordQuery, Wait};
-use holdfast_core::types::{SessionId, Time};
+use holdfast_base::types::{SessionId, Time};
+use holdfast_conversation::session::RecordState;
 use holdfast_search::{Index, IndexError, Page, Request};
+use holdfast_shard_api::api::background::{JournalSource, RecordFilter};
+use holdfast_shard_api::api::{RecordQuery, Wait};
+use holdfast_store::runtime::{Runtime, oneshot, watch};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 

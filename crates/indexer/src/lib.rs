@@ -1,5 +1,7 @@
 //! Keeps the search index up to date with the journals.
 //!
+//! Of this workspace, it imports `search` and the layers up to `shard-api`. Start at `task.rs`.
+//!
 //! | Module | Purpose |
 //! |---|---|
 //! | `text` | The searchable text of conversations and items, for both the index and snippets |

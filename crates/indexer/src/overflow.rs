@@ -4,7 +4,7 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::hash::{DefaultHasher, Hasher as _};
 
-use holdfast_core::types::Seq;
+use holdfast_base::types::Seq;
 
 /// The text that is kept.
 const KEPT_BYTES: usize = 1 << 20;

@@ -1,11 +1,11 @@
 //! Builds the document or the snippets of a conversation of any size, one page of events at a time.
 
-use holdfast_core::runtime::Runtime;
-use holdfast_core::session::Reader;
-use holdfast_core::session::amendments::Amendments;
-use holdfast_core::session::event::Event;
-use holdfast_core::shard::api::background::{JournalSource, Scan, SourceError};
+use holdfast_conversation::session::Reader;
+use holdfast_conversation::session::amendments::Amendments;
+use holdfast_conversation::session::event::Event;
 use holdfast_search::{Document, Excerpts, Query};
+use holdfast_shard_api::api::background::{JournalSource, Scan, SourceError};
+use holdfast_store::runtime::Runtime;
 
 use crate::document::{Collected, collected_document};
 use crate::handle::blocking;

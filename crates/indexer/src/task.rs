@@ -5,15 +5,15 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use holdfast_core::metrics;
-use holdfast_core::runtime::{Runtime, Steady, watch};
-use holdfast_core::shard::api::background::JournalSource;
-use holdfast_core::store::changes::{
+use holdfast_base::types::Time;
+use holdfast_search::{Index, IndexError, Opened, Writer};
+use holdfast_shard_api::api::background::JournalSource;
+use holdfast_store::metrics;
+use holdfast_store::runtime::{Runtime, Steady, watch};
+use holdfast_store::store::changes::{
     Change, ChangeState, FeedReader, FeedScan, LEVEL, ListWalk, SETTLED_AFTER,
 };
-use holdfast_core::store::rows::ReadError;
-use holdfast_core::types::Time;
-use holdfast_search::{Index, IndexError, Opened, Writer};
+use holdfast_store::store::rows::ReadError;
 
 use crate::apply::{Applier, Batch, Job, Outcome};
 use crate::document::FORMAT;

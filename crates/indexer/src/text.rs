@@ -1,13 +1,13 @@
 //! The searchable text of conversations and items. The index and the snippets both use it, so they agree.
 
-use holdfast_core::center::Center;
-use holdfast_core::contact::{Item, Policy};
-use holdfast_core::session::amendments::Amendments;
-use holdfast_core::session::content::Rich;
-use holdfast_core::session::event::{Event, EventKind, Notice};
-use holdfast_core::session::lookup;
-use holdfast_core::text::phone;
-use holdfast_core::types::{Audience, Seq};
+use holdfast_base::text::phone;
+use holdfast_base::types::{Audience, Seq};
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::{Item, Policy};
+use holdfast_conversation::session::amendments::Amendments;
+use holdfast_conversation::session::content::Rich;
+use holdfast_conversation::session::event::{Event, EventKind, Notice};
+use holdfast_conversation::session::lookup;
 use holdfast_search::{Excerpts, Query, QueryError, excerpts};
 
 use crate::overflow::Overflow;

@@ -1,6 +1,8 @@
 //! Holdfast's help articles: import, retrieval and the checks of generated answers. Pure: it knows neither the
 //! configuration, the store nor a model server.
 //!
+//! Of this workspace, it imports `spreadsheet` and `tokens`. Start at `index.rs`.
+//!
 //! | Module | Purpose |
 //! |---|---|
 //! | `article`, `passages` | An article, its limits and its parts |

@@ -1,5 +1,7 @@
 //! Reads received email: its sender, kind, text and files. Pure, and bounded for any input.
 //!
+//! Of this workspace, it imports only `knowledge`. Start at `classify.rs`.
+//!
 //! | Module | Purpose |
 //! |---|---|
 //! | `mime`, `charset` | Splits an email into parts within the limits, and decodes them |

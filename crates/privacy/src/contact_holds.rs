@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_core::contact::{Change, Contact, Identifier};
-use holdfast_core::types::{ContactId, SessionId};
+use holdfast_base::types::{ContactId, SessionId};
+use holdfast_conversation::contact::{Change, Contact, Identifier};
 
 use crate::rows::HoldTarget;
 use crate::{Privacy, Result};

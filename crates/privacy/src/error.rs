@@ -1,7 +1,7 @@
 //! The errors of this crate.
 
-use holdfast_core::shard::api::background::SourceError;
-use holdfast_core::store::rows::{ReadError, WriteError};
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_store::store::rows::{ReadError, WriteError};
 
 /// Why an operation failed. Only [`Self::Unavailable`] leaves its outcome unknown.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -8,10 +8,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast_core::contact::EntryId;
-use holdfast_core::store::journal::keys::number;
-use holdfast_core::store::reading;
-use holdfast_core::store::rows::{Swap, Table};
+use holdfast_conversation::contact::EntryId;
+use holdfast_store::store::journal::keys::number;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{Swap, Table};
 use tokio::sync::Mutex;
 
 use crate::rows::{ATTEMPTS, HOLDS, Hold, HoldChange, State, decode, encode};

@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use holdfast_core::contact::Contact;
-use holdfast_core::session::Head;
-use holdfast_core::shard::api::Wait;
-use holdfast_core::shard::api::background::erasure::Holds;
-use holdfast_core::store::erasure::{self, Marker};
-use holdfast_core::store::rows::ReadError;
-use holdfast_core::types::{ContactId, JournalId, SessionId};
+use holdfast_base::types::{ContactId, JournalId, SessionId};
+use holdfast_conversation::contact::Contact;
+use holdfast_conversation::session::Head;
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::erasure::Holds;
+use holdfast_store::store::erasure::{self, Marker};
+use holdfast_store::store::rows::ReadError;
 use tokio::sync::{Mutex, OnceCell};
 
 use crate::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};

@@ -1,5 +1,7 @@
 //! Retention, legal holds, erasure requests and certificates of Holdfast.
 //!
+//! Of this workspace, it imports `audit` and the layers up to `shard-api`. Start at `job/`.
+//!
 //! Any node serves the API through [`Privacy`]. Only the [`PrivacyJob`] deletes, and only what it has first
 //! committed to the row that also orders the holds. Whatever cannot be read is kept.
 //!
@@ -36,10 +38,10 @@ use std::sync::Arc;
 
 use futures_util::{StreamExt, stream};
 // `#[derive(Row)]` refers to `crate::codec`.
-use holdfast_core::codec;
-use holdfast_core::shard::api::background::JournalSource;
-use holdfast_core::store::contacts::{ContactReader, Hasher};
-use holdfast_core::types::Time;
+use holdfast_base::codec;
+use holdfast_base::types::Time;
+use holdfast_shard_api::api::background::JournalSource;
+use holdfast_store::store::contacts::{ContactReader, Hasher};
 
 pub use contact_holds::ContactHolds;
 pub use error::PrivacyError;

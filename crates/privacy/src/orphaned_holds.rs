@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_core::types::{ContactId, SessionId};
+use holdfast_base::types::{ContactId, SessionId};
 
 use crate::rows::{Hold, HoldTarget};
 use crate::{Privacy, PrivacyError, Requester, Result, text};

@@ -1,8 +1,8 @@
 //! Ids, times and references as clients write them.
 
 use aws_lc_rs::digest::{SHA256, digest};
-use holdfast_core::contact::EntryId;
-use holdfast_core::types::{ContactId, SessionId, Time};
+use holdfast_base::types::{ContactId, SessionId, Time};
+use holdfast_conversation::contact::EntryId;
 use jiff::Timestamp;
 
 use crate::{PrivacyError, Requester, Result};

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_core::contact::Link;
-use holdfast_core::session::Head;
-use holdfast_core::shard::thread_following;
-use holdfast_core::store::contacts::Hasher;
-use holdfast_core::types::SessionId;
+use holdfast_base::types::SessionId;
+use holdfast_conversation::contact::Link;
+use holdfast_conversation::session::Head;
+use holdfast_shard_api::thread_following;
+use holdfast_store::store::contacts::Hasher;
 
 use crate::requests::CONVERSATIONS_MAX;
 use crate::{Privacy, PrivacyError, Result};

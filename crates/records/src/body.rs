@@ -1,11 +1,11 @@
 //! The data of each kind of entry. The field numbers are part of the archive format.
 
 use bytes::Bytes;
-use holdfast_core::codec::Row;
-use holdfast_core::contact::{Link, Note, Profile};
-use holdfast_core::store::addresses::StoredFlags;
-use holdfast_core::store::erasure::Marker;
-use holdfast_core::types::{AgentId, JournalId, Seq, Time};
+use holdfast_base::codec::Row;
+use holdfast_base::types::{AgentId, JournalId, Seq, Time};
+use holdfast_conversation::contact::{Link, Note, Profile};
+use holdfast_store::store::addresses::StoredFlags;
+use holdfast_store::store::erasure::Marker;
 
 /// An archived conversation or working day.
 #[derive(Clone, Row)]

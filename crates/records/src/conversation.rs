@@ -2,17 +2,17 @@
 
 use std::ops::Range;
 
-use holdfast_core::agent::AgentDay;
-use holdfast_core::agent::event::AgentEventKind;
-use holdfast_core::codec::{DecodeError, Decoded};
-use holdfast_core::limits;
-use holdfast_core::session::event::{Event, EventKind, Notice};
-use holdfast_core::session::{Phase, Session};
-use holdfast_core::store::codec::{
+use holdfast_base::codec::{DecodeError, Decoded};
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
+use holdfast_conversation::agent::AgentDay;
+use holdfast_conversation::agent::event::AgentEventKind;
+use holdfast_conversation::session::event::{Event, EventKind, Notice};
+use holdfast_conversation::session::{Phase, Session};
+use holdfast_store::store::codec::{
     decode_agent_event, decode_event, encode_agent, encode_event, encode_session,
 };
-use holdfast_core::types::file::FileId;
-use holdfast_core::types::{AgentId, JournalId, Seq, SessionId, Time};
 
 use crate::body::{JournalBody, StoredEvent};
 use crate::entry::{ENTRY_BYTES, Entry, Kind};

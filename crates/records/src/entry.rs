@@ -1,6 +1,6 @@
 //! The unit of export and import, and the sections that group entries.
 
-use holdfast_core::codec::{Decoded, Fields, Row, Store, Writer};
+use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

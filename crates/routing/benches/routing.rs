@@ -1,5 +1,5 @@
 //! Routing decisions per second on one core, with 2,000 agents and a mix of queues, skills, tiers, weights
-//! and preferences: `cargo bench -p holdfast-core --bench routing`.
+//! and preferences: `cargo bench -p holdfast-routing --bench routing`.
 //!
 //! A decision includes its reasons and all calls that one conversation causes: the registration, the
 //! confirmation, the withdrawal and two announcements. The rounds of estimates are included too.
@@ -12,11 +12,11 @@ use std::io::Write as _;
 use std::sync::Arc;
 use std::time::Instant;
 
-use holdfast_core::center::{Center, Source, parse};
-use holdfast_core::routing::{Matchmaker, Proposal};
-use holdfast_core::session::requirements;
-use holdfast_core::types::routing::{Availability, Preference, RoutingRequest};
-use holdfast_core::types::{AgentId, ReservationId, SessionId, Time};
+use holdfast_base::types::routing::{Availability, Preference, RoutingRequest};
+use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
+use holdfast_config::center::{Center, Source, parse};
+use holdfast_conversation::session::requirements;
+use holdfast_routing::{Matchmaker, Proposal};
 
 const AGENTS: u64 = 2_000;
 const QUEUES: u64 = 20;

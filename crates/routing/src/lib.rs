@@ -1,6 +1,9 @@
 //! The matchmaker, which decides which agent is offered which request. Session owners register requests and
 //! agents' owners announce availability, and both repeat this after a takeover, so nothing here is stored. A
 //! proposal grants nothing until the agent's journal holds its reservation. No I/O, clock or randomness.
+//!
+//! It imports the layers `base` and `config`. Start at [`Matchmaker`]: `matching.rs` and `eligibility.rs`
+//! choose the agent, and `explain.rs` gives the reasons.
 
 mod agents;
 mod eligibility;
@@ -17,6 +20,9 @@ mod wait_queue;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use holdfast_base::{codec, limits, types};
+use holdfast_config::center;
+
 pub use self::explain::WaitReport;
 pub use self::proposals::Proposal;
 pub use self::request::Ignored;
@@ -27,7 +33,6 @@ use self::proposals::Proposals;
 use self::request::Waiting;
 use self::wait_queue::WaitQueues;
 use crate::center::Center;
-use crate::limits;
 use crate::types::routing::{Availability, RequestId, RoutingRequest};
 use crate::types::{AgentId, ReservationId, SessionId, Time};
 

@@ -1,6 +1,6 @@
 //! The demo's configuration, extended by the services and agents of the sample history.
 
-use holdfast_core::center::{self, Center, Source, level};
+use holdfast_config::center::{self, Center, Source, level};
 
 use crate::{Plan, SampleError};
 

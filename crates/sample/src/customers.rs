@@ -3,10 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_core::contact::{Contact, Conversation, EntryId, Identification, Item, Link, Profile, matching};
-use holdfast_core::store::contacts::{Hasher, rows};
-use holdfast_core::store::rows::Mutation;
-use holdfast_core::types::{Previous, Time};
+use holdfast_base::types::{Previous, Time};
+use holdfast_conversation::contact::{
+    Contact, Conversation, EntryId, Identification, Item, Link, Profile, matching,
+};
+use holdfast_store::store::contacts::{Hasher, rows};
+use holdfast_store::store::rows::Mutation;
 
 use crate::configuration::UNIT;
 use crate::random::Random;

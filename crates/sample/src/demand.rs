@@ -1,8 +1,8 @@
 //! How many conversations start in each hour: a weekly pattern that the staffing follows, and deviations
 //! from it that nobody planned for.
 
-use holdfast_core::center::Hours;
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
+use holdfast_config::center::Hours;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan as _};
 

@@ -1,6 +1,8 @@
 //! Generates sample history by running the session and agent state machines on a virtual clock. The same
 //! [`Plan`] always yields the same rows, and memory does not grow with the number of conversations.
 //!
+//! Of this workspace, it imports only the layers up to `shard-api`. Start at `plan.rs`.
+//!
 //! | Module | Purpose |
 //! |---|---|
 //! | `plan`, `configuration` | The size of the history, and the contact center that fits it |
@@ -25,7 +27,7 @@ mod store;
 mod text;
 mod topics;
 
-use holdfast_core::store::rows::{ReadError, WriteError};
+use holdfast_store::store::rows::{ReadError, WriteError};
 
 pub use configuration::DEMO_CENTER;
 pub use morning::{INBOX_CENTER, fill_inbox};
@@ -33,7 +35,7 @@ pub use plan::Plan;
 pub use store::{Filled, Progress, fill, is_present};
 
 /// The userdata key that every generated conversation has.
-pub const SAMPLE_KEY: &str = holdfast_core::shard::api::messaging::delivery::SAMPLE_KEY;
+pub const SAMPLE_KEY: &str = holdfast_shard_api::api::messaging::delivery::SAMPLE_KEY;
 
 /// Why a history was not generated.
 #[derive(Debug, thiserror::Error)]

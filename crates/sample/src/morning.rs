@@ -6,18 +6,18 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_core::session::event::{
+use holdfast_base::types::{AgentId, Audience, JournalId, MessageId, Seq, SessionId, Time};
+use holdfast_conversation::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, DeliveryOutcome, DeliveryRecorded,
     Park, SessionInit, TagChange, Target,
 };
-use holdfast_core::session::input::{Act, ActRequest, Input};
-use holdfast_core::session::{DecisionContext, Presence, Session, email};
-use holdfast_core::shard::api::{Principal, StaffRouter};
-use holdfast_core::store::codec::encode_event;
-use holdfast_core::store::journal::row::Stored;
-use holdfast_core::store::journal::{Epoch, claim};
-use holdfast_core::store::rows::{Batch, Mutation, ReadError};
-use holdfast_core::types::{AgentId, Audience, JournalId, MessageId, Seq, SessionId, Time};
+use holdfast_conversation::session::input::{Act, ActRequest, Input};
+use holdfast_conversation::session::{DecisionContext, Presence, Session, email};
+use holdfast_shard_api::api::{Principal, StaffRouter};
+use holdfast_store::store::codec::encode_event;
+use holdfast_store::store::journal::row::Stored;
+use holdfast_store::store::journal::{Epoch, claim};
+use holdfast_store::store::rows::{Batch, Mutation, ReadError};
 
 use crate::configuration::UNIT;
 use crate::plan::{DAY, MINUTE};

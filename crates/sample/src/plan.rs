@@ -1,6 +1,6 @@
 //! The size and period of a history.
 
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
 
 use crate::SampleError;
 

@@ -1,13 +1,13 @@
 //! The rows that archiving a journal leaves behind.
 
-use holdfast_core::agent::AgentDay;
-use holdfast_core::session::Session;
-use holdfast_core::shard::{index_names, record_month};
-use holdfast_core::store::codec::{encode_agent, encode_head, encode_session};
-use holdfast_core::store::contacts::Hasher;
-use holdfast_core::store::journal::record::{self, Parts, RecordHead};
-use holdfast_core::store::rows::Mutation;
-use holdfast_core::types::{JournalId, Seq};
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_conversation::agent::AgentDay;
+use holdfast_conversation::session::Session;
+use holdfast_shard_api::{index_names, record_month};
+use holdfast_store::store::codec::{encode_agent, encode_head, encode_session};
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::journal::record::{self, Parts, RecordHead};
+use holdfast_store::store::rows::Mutation;
 
 /// The events of a journal that has not ended yet.
 pub(crate) struct Record {

@@ -6,10 +6,10 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_core::runtime::Runtime;
-use holdfast_core::store::contacts::Hasher;
-use holdfast_core::store::reading;
-use holdfast_core::store::rows::{Batch, ReadError, Refused, Rows, Swap, Table, WriteError};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{Batch, ReadError, Refused, Rows, Swap, Table, WriteError};
 
 use crate::configuration::configuration;
 use crate::simulation::Simulation;

@@ -1,5 +1,7 @@
 //! Simulates messaging providers, push services and a webhook consumer on loopback.
 //!
+//! It imports no other crate of this workspace. Start at `server.rs`.
+//!
 //! [`Simulator::channel_toml`] points Holdfast at it, and [`Simulator::connect`] points it at Holdfast. A
 //! [`Phone`] then writes and receives in the same way on every channel. The wire formats follow the providers'
 //! documentation and share no code with the adapters.

@@ -1,5 +1,7 @@
 //! SMS over SMPP 3.4, as the client (ESME) of an SMS center.
 //!
+//! Of this workspace, it imports only `channels`. Start at `bind/`.
+//!
 //! | Type | Purpose |
 //! |---|---|
 //! | [`Account`] | The channel's adapter; encodes text as [`Segment`]s and reads receipts |

@@ -1,5 +1,7 @@
 //! Reads CSV files and workbooks as programs save them. Pure: it knows neither the configuration nor the store.
 //!
+//! It imports no other crate of this workspace. Start at `reader.rs`.
+//!
 //! | Module | Purpose |
 //! |---|---|
 //! | `workbook` | Turns a sheet of an `.xlsx` file into CSV, within limits |

@@ -1,4 +1,6 @@
 //! Derives statistics from journals, stores them and answers reports.
+//!
+//! Of this workspace, it imports `reports` and the layers up to `shard-api`. Start at `aggregate/`.
 
 pub mod aggregate;
 pub mod export;
@@ -11,4 +13,4 @@ pub mod streamed;
 pub mod transfer;
 
 // `#[derive(Row)]` refers to `crate::codec`.
-use holdfast_core::codec;
+use holdfast_base::codec;

@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use holdfast_core::shard::api::background::SourceError;
-use holdfast_core::store::changes::ChangeState;
-use holdfast_core::store::journal::keys;
-use holdfast_core::store::rows::{Mutation, Rows, Table};
-use holdfast_core::types::{JournalId, Seq, Time};
+use holdfast_base::types::{JournalId, Seq, Time};
 use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
 use holdfast_reports::{Day, Quarter};
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_store::store::changes::ChangeState;
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::rows::{Mutation, Rows, Table};
 
 use crate::aggregate::Summary;
 use crate::rows::Range;

@@ -1,8 +1,8 @@
 //! Aggregates a conversation of any size, in two passes over its events.
 
-use holdfast_core::session::event::Event;
-use holdfast_core::shard::api::background::{Scan, SourceError};
-use holdfast_core::types::Seq;
+use holdfast_base::types::Seq;
+use holdfast_conversation::session::event::Event;
+use holdfast_shard_api::api::background::{Scan, SourceError};
 
 use crate::aggregate::{Breakdown, Names, Tracked, Versions, tracker};
 

@@ -2,6 +2,7 @@
 //! sees chat text, userdata or a token: nobody hands it any.
 
 pub mod fields;
+mod targets;
 mod traces;
 
 use std::io::IsTerminal as _;
@@ -29,7 +30,7 @@ const QUIET: &str = "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=w
 pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
     let filter = heard(&settings.log.level);
     let lines = tracing_subscriber::fmt::layer()
-        .with_writer(std::io::stderr)
+        .with_writer(targets::Released(std::io::stderr))
         .with_ansi(std::io::stderr().is_terminal());
     let lines = match settings.log.format {
         LogFormat::Json => lines.json().flatten_event(true).with_span_list(false).boxed(),
@@ -45,9 +46,7 @@ pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
 /// What is written of all that is said. Without a hint on either filter every line of every library, down to the last `trace`,
 /// would be made ready for them to refuse.
 fn heard<S>(level: &str) -> impl Filter<S> + use<S> {
-    // Whoever names a module need not know in which crate it stands.
-    let in_core = level.replace("holdfast::", "holdfast_core::");
-    let filter = EnvFilter::new(format!("{QUIET},{in_core},{level}"));
+    let filter = EnvFilter::new(format!("{QUIET},{}", targets::expand(level)));
     filter.and(filter_fn(keeps_secrets).with_max_level_hint(LevelFilter::TRACE))
 }
 
@@ -93,15 +92,13 @@ mod tests {
 
     #[test]
     fn a_room_is_heard_by_its_name_in_the_map() {
-        assert!(
-            std::any::type_name::<crate::shard::fence::CheckPace>().starts_with("holdfast_core::shard::")
-        );
+        assert!(std::any::type_name::<crate::shard::fence::CheckPace>().starts_with("holdfast_shard::"));
         let lines = tracing_subscriber::fmt::layer().with_writer(std::io::sink);
         let lines = lines.with_filter(heard("info,holdfast::shard=debug,holdfast::edge=debug"));
         tracing::subscriber::with_default(Registry::default().with(lines), || {
-            assert!(tracing::enabled!(target: "holdfast_core::shard::membership", Level::DEBUG));
-            assert!(tracing::enabled!(target: "holdfast::edge::live", Level::DEBUG));
-            assert!(!tracing::enabled!(target: "holdfast_core::store", Level::DEBUG));
+            assert!(tracing::enabled!(target: "holdfast_shard::membership", Level::DEBUG));
+            assert!(tracing::enabled!(target: "holdfast_api::live", Level::DEBUG));
+            assert!(!tracing::enabled!(target: "holdfast_store::store", Level::DEBUG));
         });
     }
 }

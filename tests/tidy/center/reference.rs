@@ -22,7 +22,7 @@ a file, [set up an editor](../guides/configuration.md#editor-support) and
 - **Level** is the lowest [storage level](../runbook/upgrade.md#levels) that supports the key. Per-language
   service texts and email texts need level 3.
 
-This page is generated from `crates/core/src/center/sections` by `HOLDFAST_BLESS=1 cargo test --test tidy`.
+This page is generated from `crates/config/src/center/sections` by `HOLDFAST_BLESS=1 cargo test --test tidy`.
 ";
 
 /// Longer defaults are shown below their table.

@@ -54,7 +54,7 @@ fn broken_links(tree: &Tree) -> Vec<String> {
 /// Pages that the program, the chart and the alerts point to, written as `docs/PAGE.md#anchor`.
 fn broken_references(tree: &Tree) -> Vec<String> {
     let shipped = |file: &&File| {
-        ["src/", "crates/core/src/", "helm/", "config/"].iter().any(|folder| file.path.starts_with(folder))
+        (file.is_server() || ["helm/", "config/"].iter().any(|folder| file.path.starts_with(folder)))
             && !file.is_test()
             && !file.path.ends_with(".md")
     };

@@ -12,7 +12,7 @@ use utoipa::openapi::{
 };
 
 use super::{ACTS, ActRoute, SOCKET_ACTS};
-use crate::edge::http::layers::Surface;
+use crate::http::layers::Surface;
 use crate::json::bodies;
 use crate::json::errors::Problem;
 use crate::json::frames::{CustomerServerFrame, Frame, Op, StaffOp, StaffServerFrame, StreamPayload, Text};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{ACTS, ActRoute, for_staff, parse_frame};
-use crate::edge::http::layers::Surface;
+use crate::http::layers::Surface;
 use crate::json::bodies;
 use crate::json::errors::Code;
 use crate::session::input::Act;

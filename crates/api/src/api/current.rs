@@ -5,13 +5,13 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 
 use super::sessions::{entered, no_service, stays_open};
+use crate::auth::identity;
 use crate::center::meant;
-use crate::edge::auth::identity;
-use crate::edge::files::relay;
-use crate::edge::http::{Address, Body};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::files::relay;
+use crate::http::{Address, Body};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Entered;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::shard::api::Receipt;
 
 /// A signed-in customer of a service.
@@ -25,7 +25,7 @@ struct FindCurrent {
 }
 
 /// A node also serves it to edges.
-pub(in crate::edge) fn routes() -> Routes {
+pub(crate) fn routes() -> Routes {
     handlers![current]
 }
 

@@ -4,13 +4,13 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 
 use super::stream::{self, Reader};
-use crate::edge::auth::Customer;
-use crate::edge::http::Params;
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::transcript;
+use crate::auth::Customer;
+use crate::http::Params;
 use crate::json::errors::Problem;
 use crate::json::frames::StreamPayload;
 use crate::json::responses::session::{PageJson, Transcript};
+use crate::resource::{Routes, SharedState, handlers};
+use crate::transcript;
 
 pub(super) fn routes() -> Routes {
     handlers![events, transcript]

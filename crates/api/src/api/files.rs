@@ -8,23 +8,23 @@ use axum::extract::Path;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 
-use crate::edge::ApiState;
-use crate::edge::auth::{Customer, Event};
-use crate::edge::files::{self, FileLimits, Link, NewFile};
-use crate::edge::http::{Key, Params};
-use crate::edge::resource::{Binary, Routes, SharedState, handlers};
+use crate::ApiState;
+use crate::auth::{Customer, Event};
+use crate::files::{self, FileLimits, Link, NewFile};
+use crate::http::{Key, Params};
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
+use crate::resource::{Binary, Routes, SharedState, handlers};
 use crate::shard::api::Principal;
 use crate::types::SessionId;
 
-pub(in crate::edge) fn routes() -> Routes {
+pub(crate) fn routes() -> Routes {
     handlers![limits, upload, link, remove].merge(download_route())
 }
 
 /// The route of file links, which the staff listener serves too.
-pub(in crate::edge) fn download_route() -> Routes {
+pub(crate) fn download_route() -> Routes {
     handlers![download]
 }
 

@@ -6,16 +6,16 @@ use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Redirect, Response};
 
-use crate::edge::ApiState;
-use crate::edge::auth::links::{Recipient, check_recipient};
-use crate::edge::auth::token::{Claim, Purpose};
-use crate::edge::auth::{Customer, Session};
-use crate::edge::http::{Body, Params};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::ApiState;
+use crate::auth::links::{Recipient, check_recipient};
+use crate::auth::token::{Claim, Purpose};
+use crate::auth::{Customer, Session};
+use crate::http::{Body, Params};
 use crate::json::errors::{Code, Problem};
 use crate::json::push::{PushRegistration, ResumeLink};
 use crate::json::responses::Entered;
 use crate::json::time::Moment;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::event::{Actor, DeliveryTarget, RemoveDeliveryTarget, TargetKind, TargetRemoval};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{PUSH_RECIPIENT, Refusal};
@@ -51,7 +51,7 @@ async fn register_device(
 }
 
 /// The delivery target for a registration, which must be for a configured push service.
-pub(in crate::edge) fn push_target(
+pub(crate) fn push_target(
     shared: &ApiState,
     party: PartyId,
     device: String,
@@ -231,7 +231,7 @@ async fn remove(
 }
 
 /// These acts state a result, so a retry needs no id of its own.
-pub(in crate::edge) async fn ask(
+pub(crate) async fn ask(
     shared: &ApiState,
     session: SessionId,
     party: PartyId,

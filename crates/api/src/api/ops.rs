@@ -5,8 +5,8 @@ use std::sync::Arc;
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 
-use crate::edge::ApiState;
-use crate::edge::http::meter::Sent;
+use crate::ApiState;
+use crate::http::meter::Sent;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
 use crate::session::content::Rich;

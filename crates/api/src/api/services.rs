@@ -10,11 +10,11 @@ use utoipa::openapi::{ObjectBuilder, Type};
 
 use super::sessions::no_service;
 use crate::center::{Appearance, FIELD_KINDS, FormField};
-use crate::edge::http::Params;
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::Params;
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
 use crate::outbound::push::vapid_key;
+use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
     handlers![show]

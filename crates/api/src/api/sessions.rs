@@ -7,19 +7,19 @@ use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 
+use crate::ApiState;
+use crate::auth::token::Claim;
+use crate::auth::{Customer, Session, identity};
 use crate::center::{Center, Service, meant};
 use crate::contact::signed;
-use crate::edge::ApiState;
-use crate::edge::auth::token::Claim;
-use crate::edge::auth::{Customer, Session, identity};
-use crate::edge::http::ids::{self, Caller};
-use crate::edge::http::{Address, Body, Key};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::ids::{self, Caller};
+use crate::http::{Address, Body, Key};
 use crate::json::bodies;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Entered;
 use crate::json::responses::session::SessionStatus;
 use crate::json::time::Moment;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::event::{Actor, SessionInit};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
@@ -266,7 +266,7 @@ async fn renew(
     headers: axum::http::HeaderMap,
 ) -> Result<Response, Problem> {
     if caller.is_resumed {
-        let token = crate::edge::auth::bearer::token(&headers).ok_or(Code::TokenMissing)?;
+        let token = crate::auth::bearer::token(&headers).ok_or(Code::TokenMissing)?;
         let (claim, _) = shared.signer.open(token, shared.runtime.patient())?;
         return super::notifications::resumed(&shared, caller.session, caller.party, &claim).await;
     }

@@ -4,12 +4,12 @@ use axum::extract::ws::WebSocketUpgrade;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::response::Response;
 
-use crate::edge::auth::Customer;
-use crate::edge::http::Params;
-use crate::edge::live::connection::{Peer, serve};
-use crate::edge::live::socket::accept;
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::auth::Customer;
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
+use crate::live::connection::{Peer, serve};
+use crate::live::socket::accept;
+use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
     handlers![socket]

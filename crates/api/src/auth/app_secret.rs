@@ -8,8 +8,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use holdfast_encryption::cipher::NonceCipher;
 
+use crate::ApiState;
 use crate::center::Center;
-use crate::edge::ApiState;
 use crate::json::errors::{Code, Problem};
 use crate::runtime::Runtime;
 use crate::types::AgentId;

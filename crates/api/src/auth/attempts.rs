@@ -7,7 +7,7 @@ use std::net::IpAddr;
 
 use parking_lot::Mutex;
 
-use crate::edge::http::address::network;
+use crate::http::address::network;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{ATTEMPT_KEYS, FAILURES_OF_ADDRESS, FAILURES_OF_AGENT, FAILURES_OF_SOURCE, Failures};
 

@@ -11,16 +11,16 @@ use super::access::{Grant, Holder};
 use super::links::Recipient;
 use super::token::Claim;
 use super::{bearer, keys};
+use crate::ApiState;
 use crate::center::{Agent, Center, StaffRole};
-use crate::edge::ApiState;
-use crate::edge::http::Address;
-use crate::edge::http::layers::REQUEST_ID;
-use crate::edge::policy::Backend;
-use crate::edge::staff::admin;
+use crate::http::Address;
+use crate::http::layers::REQUEST_ID;
 use crate::json::errors::{Code, Problem};
+use crate::policy::Backend;
 use crate::session::event::Actor;
 use crate::shard::api::Principal;
 pub use crate::shard::password_mark;
+use crate::staff::admin;
 use crate::types::{AgentId, PartyId, Seq, SessionId, Time};
 
 /// Life of a token that an identity provider's word gives, milliseconds: then it is renewed, if the person still counts.

@@ -8,7 +8,7 @@ use std::time::Duration;
 use governor::clock::{Clock as _, DefaultClock};
 use governor::{DefaultDirectRateLimiter, DefaultKeyedRateLimiter, Quota, RateLimiter};
 
-use crate::edge::http::address::network;
+use crate::http::address::network;
 use crate::json::errors::{Code, Problem};
 use crate::limits::ATTEMPT_KEYS;
 
@@ -62,6 +62,6 @@ impl Creations {
 }
 
 fn refuse(wait: Duration) -> Problem {
-    crate::edge::http::meter::shed("creations");
+    crate::http::meter::shed("creations");
     Problem::retry_after(Code::TooManySessions, u64::try_from(wait.as_millis()).unwrap_or(60_000))
 }

@@ -1,7 +1,7 @@
 //! Signs and checks the tokens of links in outbound messages.
 
 use super::token::{Claim, Purpose, Signer};
-use crate::edge::ApiState;
+use crate::ApiState;
 use crate::json::errors::{Code, Problem};
 use crate::outbound::link::Link;
 use crate::session::event::Actor;
@@ -27,15 +27,15 @@ pub fn seal(secret: &[u8; 32], link: Link, expires: Time) -> String {
 /// The holder of a link that was emailed. Their access ends when the conversation's address changes.
 #[derive(Clone, Copy, Debug)]
 pub struct Recipient {
-    pub(in crate::edge) session: SessionId,
-    pub(in crate::edge) party: PartyId,
+    pub(crate) session: SessionId,
+    pub(crate) party: PartyId,
     /// The hash of the address.
-    pub(in crate::edge) address: u64,
+    pub(crate) address: u64,
 }
 
 impl Recipient {
     /// A stream calls this after it has got events and before it sends them, so none passes after a change.
-    pub(in crate::edge) async fn check(self, shared: &ApiState) -> Result<(), Problem> {
+    pub(crate) async fn check(self, shared: &ApiState) -> Result<(), Problem> {
         let who = Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new() };
         let summary = shared.sessions().summary(who, self.session).await?;
         Ok(check_recipient(&summary, self.address)?)
@@ -43,6 +43,6 @@ impl Recipient {
 }
 
 /// Rejects a token that was emailed to an address which has since been replaced or removed.
-pub(in crate::edge) fn check_recipient(summary: &Summary, address: u64) -> Result<(), Code> {
+pub(crate) fn check_recipient(summary: &Summary, address: u64) -> Result<(), Code> {
     if summary.address_hash == Some(address) { Ok(()) } else { Err(Code::TokenExpired) }
 }

@@ -10,15 +10,15 @@ use utoipa::ToSchema;
 
 use crate::center::Center;
 use crate::center::messaging::Channel;
-use crate::edge::http::Params;
-use crate::edge::policy::{Caller, Permission};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
 use crate::outbound::channels::{Channels, Fault, LatestActivity, Topic, is_expiring};
+use crate::policy::{Caller, Permission};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::types::Time;
 
-pub(in crate::edge) fn routes() -> Routes {
+pub(crate) fn routes() -> Routes {
     handlers![list_channels, list_review_emails]
 }
 

@@ -13,11 +13,11 @@ use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 
 use super::batch::Post;
-use crate::edge::ApiState;
-use crate::edge::files::relay;
-use crate::edge::http::buffer::Reader;
-use crate::edge::http::forward::without_own;
-use crate::edge::http::json_limits::JsonLimits;
+use crate::ApiState;
+use crate::files::relay;
+use crate::http::buffer::Reader;
+use crate::http::forward::without_own;
+use crate::http::json_limits::JsonLimits;
 use crate::json::errors::{Code, Problem};
 use crate::limits::REPEAT_AFTER;
 use crate::metrics;

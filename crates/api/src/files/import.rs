@@ -7,10 +7,8 @@ use axum::body::Body;
 use super::serve::short;
 use super::upload::{NewFile, Received, count, receive, say, uploaded};
 use super::{Ground, store};
-use crate::edge::ApiState;
-use crate::edge::auth::token::{Claim, SharedFile};
-use crate::files::kind::served_as;
-use crate::files::{FileCopy, Upload};
+use crate::ApiState;
+use crate::auth::token::{Claim, SharedFile};
 use crate::json::errors::{Code, Problem};
 use crate::limits;
 use crate::metrics;
@@ -23,6 +21,8 @@ use crate::shard::api::outbound::Download;
 use crate::shard::api::{Principal, RequestError, Wait};
 use crate::types::file::FileId;
 use crate::types::{Audience, MessageId, Seq, Time};
+use holdfast_outbound::files::kind::served_as;
+use holdfast_outbound::files::{FileCopy, Upload};
 
 /// Gives channels the file handling of this node.
 pub struct ChannelFiles(pub Weak<ApiState>);

@@ -11,17 +11,18 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-pub(crate) use serve::repeat_removal;
+#[doc(hidden)]
+pub use serve::repeat_removal;
 pub use serve::{Link, download, link, remove};
 pub use upload::{NewFile, upload, upload_at_least};
 
+use crate::ApiState;
 use crate::center::{Files as FileRules, FilesSent};
-use crate::edge::ApiState;
-use crate::files::{Files, FilesError};
 use crate::json::errors::{Code, Problem};
 use crate::session::RecordState;
 use crate::shard::api::{Principal, Summary};
 use crate::types::{Role, SessionId};
+use holdfast_outbound::files::Files;
 
 /// File limits of a conversation, and its customers' usage so far.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -99,17 +100,4 @@ pub async fn limits(
         sent_count: sent.count,
         sent_bytes: sent.bytes,
     })
-}
-
-impl From<FilesError> for Problem {
-    fn from(error: FilesError) -> Self {
-        match error {
-            FilesError::Gone => Code::FileGone.into(),
-            FilesError::Full => Self::retry_after(Code::StoreFull, 5_000),
-            FilesError::Away(why) => {
-                tracing::warn!(error = %why, "a file store request failed");
-                Code::FileStoreUnavailable.into()
-            }
-        }
-    }
 }

@@ -12,9 +12,9 @@ use futures_util::{StreamExt as _, stream};
 
 use super::FileLimits;
 use super::upload::listen_on;
-use crate::edge::ApiState;
-use crate::edge::auth::token::Claim;
-use crate::edge::http::forward::without_own;
+use crate::ApiState;
+use crate::auth::token::Claim;
+use crate::http::forward::without_own;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{FILE_LINK, WIRE_BYTES};
 use crate::runtime::mpsc;
@@ -24,7 +24,7 @@ use crate::types::SessionId;
 
 /// The way to the nodes.
 pub trait FileRelay: Send + Sync + 'static {
-    /// What [`crate::edge::files_of_edges`] answers on one of them.
+    /// What [`crate::files_of_edges`] answers on one of them.
     fn send(&self, request: Request) -> Wait<Result<Response, NotRelayed>>;
 }
 

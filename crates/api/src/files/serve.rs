@@ -11,25 +11,25 @@ use utoipa::ToSchema;
 
 use super::store;
 use super::upload::uploaded;
+use crate::ApiState;
+use crate::auth::access::Grant;
+use crate::auth::access::guard::guard_response;
+use crate::auth::token::{Claim, SharedFile};
 use crate::decisions::Decision;
-use crate::edge::ApiState;
-use crate::edge::auth::access::Grant;
-use crate::edge::auth::access::guard::guard_response;
-use crate::edge::auth::token::{Claim, SharedFile};
-use crate::edge::http::Params;
-use crate::edge::policy::through::still_holds;
-use crate::edge::policy::{Permission, Rights};
-use crate::files::FileCopy;
-use crate::files::kind::{is_playable, is_shown, served_as};
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
 use crate::limits;
+use crate::policy::through::still_holds;
+use crate::policy::{Permission, Rights};
 use crate::session::event::{EventKind, Notice};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
 use crate::shard::api::{Principal, RequestError};
 use crate::types::file::FileId;
 use crate::types::{MessageId, Seq, SessionId};
+use holdfast_outbound::files::FileCopy;
+use holdfast_outbound::files::kind::{is_playable, is_shown, served_as};
 
 /// A short-lived download link.
 #[derive(Clone, Debug, Serialize, ToSchema)]
@@ -288,7 +288,8 @@ pub async fn remove(
 }
 
 /// Repeats a logged deletion. The restored conversation may lack the file, or have another one at `seq`.
-pub(crate) async fn repeat_removal(
+#[doc(hidden)]
+pub async fn repeat_removal(
     shared: &ApiState,
     who: Principal,
     copy: FileCopy,

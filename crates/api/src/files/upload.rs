@@ -9,12 +9,8 @@ use axum::body::{Body, BodyDataStream, Bytes};
 use futures_util::StreamExt as _;
 
 use super::{Ground, store};
+use crate::ApiState;
 use crate::center::{FileRefusal, Scan as Wanted};
-use crate::edge::ApiState;
-use crate::files::kind::Detector;
-use crate::files::scanner::{Scan, ScannerAway, Verdict};
-use crate::files::slots::Slot;
-use crate::files::{Files, Upload};
 use crate::json::errors::{Code, Problem};
 use crate::limits;
 use crate::metrics;
@@ -26,6 +22,10 @@ use crate::session::refusal::Refusal;
 use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::types::file::FileId;
 use crate::types::{Audience, MessageId, Seq, SessionId};
+use holdfast_outbound::files::kind::Detector;
+use holdfast_outbound::files::scanner::{Scan, ScannerAway, Verdict};
+use holdfast_outbound::files::slots::Slot;
+use holdfast_outbound::files::{Files, Upload};
 
 /// A file that somebody wants to send.
 #[derive(Clone, Debug)]

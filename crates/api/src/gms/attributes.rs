@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::chat::Chat;
 use super::form::Form;
 use super::position;
-use crate::edge::ApiState;
+use crate::ApiState;
 use crate::json::errors::Problem;
 use crate::json::gms::attributes::{ATTRIBUTES, TEXT, TYPE, relating_to};
 use crate::session::content::{Answer, Rich};

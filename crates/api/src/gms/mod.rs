@@ -24,8 +24,8 @@ use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 
+use crate::ApiState;
 use crate::center::Center;
-use crate::edge::ApiState;
 use crate::json::errors::{Code, Problem};
 use crate::json::gms::{events, position};
 

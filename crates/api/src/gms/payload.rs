@@ -12,9 +12,9 @@ use tokio::sync::Semaphore;
 use super::chat::Chat;
 use super::form::{Form, multipart};
 use super::rest::Route;
+use crate::ApiState;
 use crate::center::FileRefusal;
-use crate::edge::ApiState;
-use crate::edge::http::buffer::{self, Reader};
+use crate::http::buffer::{self, Reader};
 use crate::json::errors::{Code, Problem};
 use crate::limits::WIRE_BYTES;
 

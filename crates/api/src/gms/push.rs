@@ -2,8 +2,8 @@
 
 use super::chat::Chat;
 use super::form::Form;
-use crate::edge::ApiState;
-use crate::edge::api::notifications;
+use crate::ApiState;
+use crate::api::notifications;
 use crate::json::errors::Problem;
 use crate::json::push::{PushKind, PushRegistration};
 use crate::session::PUSH_WHILE_PRESENT;

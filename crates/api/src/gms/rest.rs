@@ -16,10 +16,10 @@ use super::form::Form;
 use super::operations::{self, Operation};
 use super::payload::{self, Payload};
 use super::upstream;
+use crate::ApiState;
 use crate::center::{Center, Upstream};
-use crate::edge::ApiState;
-use crate::edge::files::relay;
-use crate::edge::http::{Address, Key};
+use crate::files::relay;
+use crate::http::{Address, Key};
 use crate::json::errors::{Code, Problem};
 
 /// How long an answer may take, milliseconds: pages give up after three seconds, and must not take the silence for the end.

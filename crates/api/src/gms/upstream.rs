@@ -10,10 +10,10 @@ use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use serde_json::Value;
 
+use crate::ApiState;
 use crate::center::{Center, Upstream};
-use crate::edge::ApiState;
-use crate::edge::http::buffer;
-use crate::edge::http::forward::without_own;
+use crate::http::buffer;
+use crate::http::forward::without_own;
 use crate::json::errors::{Code, Problem};
 use crate::outbound::http_client::{LazyClient, describe};
 

@@ -10,7 +10,7 @@ use axum::http::request::Parts;
 use axum::http::{HeaderMap, header};
 use ipnet::IpNet;
 
-use crate::edge::ApiState;
+use crate::ApiState;
 
 /// The client's address, where the listener tells it.
 #[derive(Clone, Copy, Debug)]

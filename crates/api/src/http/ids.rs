@@ -6,7 +6,7 @@ use std::sync::Arc;
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 
-use crate::edge::ApiState;
+use crate::ApiState;
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{CREATION_KEY_MAX, CREATION_KEY_MIN};

@@ -13,10 +13,10 @@ use tower_http::catch_panic::CatchPanicLayer;
 use tower_http::cors::{Any as AnyOrigin, CorsLayer};
 
 use super::meter;
-use crate::edge::ApiState;
-use crate::edge::shared::Streams;
+use crate::ApiState;
 use crate::json::errors::{Code, Problem};
 use crate::limits::WIRE_BYTES;
+use crate::shared::Streams;
 
 /// The header that carries a request's id, in and out.
 pub const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");

@@ -10,10 +10,10 @@ pub mod forward;
 pub mod ids;
 pub mod json_limits;
 pub mod layers;
-pub(crate) mod limiter;
+#[doc(hidden)]
+pub mod limiter;
 pub mod meter;
 pub mod params;
-mod problem;
 pub mod unread;
 
 #[cfg(test)]

@@ -18,14 +18,12 @@ use super::render::Out;
 use super::seldom::Seldom;
 use super::socket::{self, End};
 use super::watches::Subscriptions;
-use crate::edge::ApiState;
-use crate::edge::auth::access::{Grant, Lapse};
-use crate::edge::auth::callers::Renewal;
-use crate::edge::auth::callers::actor_name;
-use crate::edge::auth::links::Recipient;
-use crate::edge::http::meter::{Sent, Socket as Counted};
-use crate::edge::staff::admin::audit::{EVENTS_READ, Event, Outcome};
-use crate::edge::staff::sign_in::issue_token;
+use crate::ApiState;
+use crate::auth::access::{Grant, Lapse};
+use crate::auth::callers::Renewal;
+use crate::auth::callers::actor_name;
+use crate::auth::links::Recipient;
+use crate::http::meter::{Sent, Socket as Counted};
 use crate::json::errors::Code;
 use crate::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
 use crate::limits::{
@@ -33,6 +31,8 @@ use crate::limits::{
 };
 use crate::session::input::ActRequest;
 use crate::shard::api::{Delivery, Mailbox, Principal, StaffRouter, Wait};
+use crate::staff::admin::audit::{EVENTS_READ, Event, Outcome};
+use crate::staff::sign_in::issue_token;
 use crate::types::{AgentId, MessageId, Seq, SessionId, Time};
 
 /// How long before its end a token is renewed, milliseconds.
@@ -301,7 +301,7 @@ impl Connection {
 
     fn goes_on(&self) -> Result<(), End> {
         if self.mailbox.overflowed() {
-            crate::edge::http::meter::shed("slow_reader");
+            crate::http::meter::shed("slow_reader");
             return Err(End::Resume);
         }
         let done = self.leaving == Leaving::Stopping && self.asked.is_empty();

@@ -7,7 +7,7 @@ use tokio_util::task::task_tracker::TaskTrackerToken;
 
 use super::inbox::Inbox;
 use super::paging;
-use crate::edge::ApiState;
+use crate::ApiState;
 use crate::limits::{FLUSH_EVERY, PAGE_EVENTS};
 use crate::session::event::Event;
 use crate::session::refusal::Refusal;

@@ -5,18 +5,18 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::agent::event::Stage;
-use crate::edge::auth::callers::actor_name;
-use crate::edge::policy::{Permission, Rights, latest_follow_up_count, latest_unattended_count};
-use crate::edge::staff;
-use crate::edge::staff::admin::audit::{Event, Outcome};
-use crate::edge::staff::statistics::today::{self, DayFigures};
+use crate::auth::callers::actor_name;
 use crate::json::errors::{Code, Problem};
 use crate::json::frames::{FollowedSession, Frame, StaffServerFrame};
+use crate::policy::{Permission, Rights, latest_follow_up_count, latest_unattended_count};
 use crate::runtime::watch;
 use crate::session::event::AfterLeave;
 use crate::session::input::{Act, ActRequest};
 use crate::shard::api::AgentSummary;
 use crate::shard::api::overview::{Overview, Seen};
+use crate::staff;
+use crate::staff::admin::audit::{Event, Outcome};
+use crate::staff::statistics::today::{self, DayFigures};
 use crate::text::normalize::fold;
 use crate::types::{AgentId, Seq, SessionId};
 

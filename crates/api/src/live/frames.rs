@@ -2,19 +2,19 @@
 
 use axum::extract::ws::{Message, Utf8Bytes};
 
+use crate::acts::{ACTS, parse_frame};
 use crate::agent::event::AgentAct;
-use crate::edge::acts::{ACTS, parse_frame};
-use crate::edge::auth::callers::actor_name;
-use crate::edge::http::body;
-use crate::edge::http::layers::Surface;
-use crate::edge::http::meter::Sent;
-use crate::edge::staff::admin::audit::Event;
-use crate::edge::staff::{join_act, lookup, require_writer};
+use crate::auth::callers::actor_name;
+use crate::http::body;
+use crate::http::layers::Surface;
+use crate::http::meter::Sent;
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
 use crate::json::frames::{CustomerServerFrame, Frame, Op};
 use crate::limits::MALFORMED_FRAMES;
 use crate::session::input::{Act, ActRequest};
+use crate::staff::admin::audit::Event;
+use crate::staff::{join_act, lookup, require_writer};
 use crate::text::normalize::line;
 use crate::types::{AgentId, MessageId, Seq, SessionId};
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::paging::event_bytes;
-use crate::edge::http::unread::{self, Charge};
+use crate::http::unread::{self, Charge};
 use crate::limits::MAILBOX_PLACES;
 use crate::runtime::mpsc;
 use crate::shard::api::{Delivery, Mailbox, MailboxMeter};

@@ -1,6 +1,6 @@
 //! Limits the bytes of the event pages that go to clients, on every transport.
 
-use crate::edge::http::unread;
+use crate::http::unread;
 use crate::limits::PAGE_BYTES;
 use crate::session::event::{Event, EventKind};
 use crate::shard::api::EventPage;

@@ -7,9 +7,9 @@ use axum::extract::ws::{CloseFrame, Message, Utf8Bytes, WebSocket, WebSocketUpgr
 use axum::response::Response;
 use futures_util::{FutureExt as _, SinkExt as _, StreamExt as _};
 
-use crate::edge::ApiState;
-use crate::edge::auth::bearer::PROTOCOL;
-use crate::edge::http::unread::Account;
+use crate::ApiState;
+use crate::auth::bearer::PROTOCOL;
+use crate::http::unread::Account;
 use crate::limits::{
     CLOSE_WITHIN, SOCKET_GATHER_BYTES, SOCKET_READ_BYTES, SOCKET_WRITE_BYTES, WIRE_BYTES, WRITE_WITHIN,
 };
@@ -88,7 +88,7 @@ pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &A
         () = Box::pin(account.evicted()) => Err(End::Gone),
         done = all => done.map_err(|_| End::Gone),
         () = shared.runtime.sleep(Duration::from_millis(WRITE_WITHIN)) => {
-            crate::edge::http::meter::shed("slow_reader");
+            crate::http::meter::shed("slow_reader");
             Err(End::Resume)
         }
     }

@@ -13,7 +13,8 @@ use flate2::write::GzEncoder;
 use rust_embed::Embed;
 
 #[derive(Embed)]
-#[folder = "web/dist/"]
+#[cfg_attr(packaged, folder = "dist/")]
+#[cfg_attr(not(packaged), folder = "../../web/dist/")]
 struct Dist;
 
 /// One file.
@@ -91,7 +92,7 @@ impl File {
         } else {
             Body::from(if is_packed { self.pack() } else { self.plain.clone() }).into_response()
         };
-        response.extensions_mut().insert(crate::edge::http::unread::SharedBody);
+        response.extensions_mut().insert(crate::http::unread::SharedBody);
         let headers = response.headers_mut();
         if is_packed && !is_known {
             headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));

@@ -5,12 +5,12 @@ use super::conversation::own_summary;
 use super::{Caller, Permission};
 use crate::contact::Change;
 use crate::decisions::Decision;
-use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::{Actor, ChannelOrigin, EventKind};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Head, Refusal};
 use crate::shard::api::{Principal, RequestError};
+use crate::staff::contacts::errors::unavailable;
 use crate::store::addresses::Block;
 use crate::types::{MessageId, Seq, SessionId, Time};
 

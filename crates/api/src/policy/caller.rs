@@ -7,9 +7,9 @@ use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 
 use super::{Permission, Rights};
-use crate::edge::ApiState;
-use crate::edge::auth::Staff;
-use crate::edge::auth::callers::authenticate;
+use crate::ApiState;
+use crate::auth::Staff;
+use crate::auth::callers::authenticate;
 use crate::json::errors::{Code, Problem};
 use crate::shard::api::messaging::inbound::ChannelInbox;
 use crate::shard::api::{Principal, StaffRouter};

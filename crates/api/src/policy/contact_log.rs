@@ -2,17 +2,17 @@
 //! and repeats them after a restore. They were authorized, and checked against holds, when they were made.
 
 use super::contacts::notify_session;
+use crate::ApiState;
 use crate::contact::{
     Change, ChangeRequest, Contact, ContactError, Conversation, Edit, Identifier, Written, limits,
 };
 use crate::decisions::{ContactChange, Decision, report_loss};
-use crate::edge::ApiState;
-use crate::edge::staff::contacts::errors::{problem, unavailable};
 use crate::json::errors::{Code, Problem};
 use crate::session::RecordState;
 use crate::shard::api::StaffRouter;
 use crate::shard::api::background::supplied::supplied_by;
 use crate::shard::api::contacts::DirectoryError;
+use crate::staff::contacts::errors::{problem, unavailable};
 use crate::store::contacts::{Hasher, HistoryEntry, HistoryQuery};
 use crate::store::rows::ReadError;
 use crate::types::{ContactId, SessionId};

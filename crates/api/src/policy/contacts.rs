@@ -14,22 +14,22 @@ use super::contact_log::ContactLog;
 use super::conversation::own_summary;
 use super::through::{held_summary, through_session};
 use super::{Caller, Permission, ScopedSearch};
+use crate::ApiState;
 use crate::center::{Center, meant};
 use crate::contact::scope::readable_units;
 use crate::contact::{
     Change, ChangeRequest, Contact, EntryId, Identification, Identifier, Item, LEVEL, Note, Written,
 };
-use crate::edge::ApiState;
-use crate::edge::http::Params;
-use crate::edge::staff::contacts::errors::{problem, unavailable};
-use crate::edge::staff::contacts::{ContactSummary, find_contacts};
-use crate::edge::staff::search::contact_entries;
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::{Actor, Identified};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{RecordState, Refusal};
 use crate::shard::api::background::supplied::supplied_by;
 use crate::shard::api::{Principal, RequestError, StaffRouter, Summary};
+use crate::staff::contacts::errors::{problem, unavailable};
+use crate::staff::contacts::{ContactSummary, find_contacts};
+use crate::staff::search::contact_entries;
 use crate::store::contacts::{HistoryCursor, HistoryPage, HistoryQuery};
 use crate::types::{ContactId, MessageId, Seq, SessionId};
 

@@ -10,20 +10,13 @@ use holdfast_statistics::aggregate::Breakdown;
 use super::contacts::find_contact;
 use super::through::{related_summary, still_holds};
 use super::{Caller, Permission, Reach, Rights};
+use crate::ApiState;
+use crate::api::stream::{self, Reader};
+use crate::auth::Staff;
 use crate::center::StaffRole;
 use crate::contact::{self, Contact, ContactRequest};
-use crate::edge::ApiState;
-use crate::edge::api::stream::{self, Reader};
-use crate::edge::auth::Staff;
-use crate::edge::files::{self, Link};
-use crate::edge::http::{Params, wants_stream};
-use crate::edge::staff::admin::audit::{EVENTS_READ, Outcome, outcome};
-use crate::edge::staff::admin::unavailable;
-use crate::edge::staff::contacts::errors::problem;
-use crate::edge::staff::records::by_contact::TextQuery;
-use crate::edge::staff::records::contact_links::link_head;
-use crate::edge::staff::records::search::excerpts;
-use crate::edge::staff::statistics::record::compute;
+use crate::files::{self, Link};
+use crate::http::{Params, wants_stream};
 use crate::json::errors::{Code, Problem};
 use crate::limits::{PAGE_EVENTS, RECORDS_PAGE};
 use crate::outbound::knowledge::assist::{ModelMasks, Transcript};
@@ -38,6 +31,13 @@ use crate::shard::api::parking::Paging;
 use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, RequestError, StaffRouter, Summary};
 use crate::shard::unlist_redacted;
+use crate::staff::admin::audit::{EVENTS_READ, Outcome, outcome};
+use crate::staff::admin::unavailable;
+use crate::staff::contacts::errors::problem;
+use crate::staff::records::by_contact::TextQuery;
+use crate::staff::records::contact_links::link_head;
+use crate::staff::records::search::excerpts;
+use crate::staff::statistics::record::compute;
 use crate::store::addresses::AddressFlags;
 use crate::types::{Seq, SessionId};
 
@@ -237,7 +237,7 @@ impl Caller {
         let rejected =
             |_: &Problem| self.shared.audit_access(&self.event("message_redact").object(session), false);
         let who = self.acting(Permission::Redact).inspect_err(rejected)?;
-        crate::edge::staff::admin::require_level(&self.shared.center())?;
+        crate::staff::admin::require_level(&self.shared.center())?;
         let thread = self.router.summary(who.clone(), session).await?.head.thread.unwrap_or(session);
         Ok(Redactable { router: Arc::clone(&self.router), who, session, thread })
     }

@@ -4,13 +4,13 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::ApiState;
 use crate::center::Service;
 use crate::contact::Policy;
-use crate::edge::ApiState;
-use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
 use crate::shard::api::{Principal, RequestError};
+use crate::staff::contacts::errors::unavailable;
 use crate::store::contacts::{HistoryEntry, HistoryQuery};
 use crate::types::{PartyId, Role, Seq, SessionId};
 

@@ -4,10 +4,8 @@
 use std::time::Duration;
 
 use super::{Caller, Permission, Rights};
-use crate::edge::ApiState;
-use crate::edge::auth::Staff;
-use crate::edge::staff::admin::audit::outcome;
-use crate::edge::staff::contacts::errors::unavailable;
+use crate::ApiState;
+use crate::auth::Staff;
 use crate::json::errors::{Code, Problem};
 use crate::session::Refusal;
 use crate::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
@@ -15,6 +13,8 @@ use crate::session::input::{Act, ActRequest};
 use crate::shard::api::parking::{Paging, UnitList};
 use crate::shard::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
 use crate::shard::thread_following;
+use crate::staff::admin::audit::outcome;
+use crate::staff::contacts::errors::unavailable;
 use crate::store::addresses::AddressFlags;
 use crate::store::contacts::Hasher;
 use crate::types::{MessageId, SessionId};

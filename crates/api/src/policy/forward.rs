@@ -9,8 +9,7 @@ use holdfast_mail::{TokenKey, credentials};
 
 use super::{Caller, Read};
 use crate::center::{Files, Service};
-use crate::edge::files::{self, NewFile};
-use crate::files::FileCopy;
+use crate::files::{self, NewFile};
 use crate::json::bodies::Forward;
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
@@ -22,6 +21,7 @@ use crate::session::input::{Act, ActRequest};
 use crate::shard::api::Principal;
 use crate::types::file::FileId;
 use crate::types::{Audience, MessageId, Seq, SessionId};
+use holdfast_outbound::files::FileCopy;
 
 const MESSAGES_MAX: usize = 100;
 

@@ -7,13 +7,13 @@ use super::conversation::own_summary;
 use super::inbox_counts::team_queues;
 use super::{Caller, Permission, cursors};
 use crate::agent::event::Stage;
-use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::INBOX_LEVEL;
 use crate::session::{Head, RecordState};
 use crate::shard::api::overview::{SessionFilter, SessionOverview};
 use crate::shard::api::parking::{Paging, Selection, UnitList};
 use crate::shard::api::{RecordPage, RecordQuery};
+use crate::staff::contacts::errors::unavailable;
 use crate::store::contacts::Hasher;
 use crate::types::{AgentId, Role, SessionId, Time, WorkbinId};
 
@@ -43,7 +43,7 @@ pub struct InboxRow {
 
 impl InboxRow {
     /// The customer's name.
-    pub(in crate::edge) fn name(&self) -> Option<&str> {
+    pub(crate) fn name(&self) -> Option<&str> {
         let names = [
             self.live.as_ref().and_then(|line| line.nick.as_ref()),
             self.head.parking.as_ref().filter(|it| it.is_paused()).map(|parking| &parking.nick),

@@ -7,11 +7,11 @@ use futures_util::future::try_join_all;
 
 use super::{Caller, Permission, Rights};
 use crate::center::Center;
-use crate::edge::staff::inbox::{AgentBacklog, ChannelBacklog, InboxCounts};
 use crate::json::errors::Problem;
 use crate::session::event::INBOX_LEVEL;
 use crate::shard::api::parking::{ListCounts, UnitList};
 use crate::shard::api::{Principal, RequestError, StaffRouter};
+use crate::staff::inbox::{AgentBacklog, ChannelBacklog, InboxCounts};
 
 /// The highest count on the board.
 const UNATTENDED_MAX: u32 = 1_000;

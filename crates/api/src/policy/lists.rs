@@ -7,16 +7,16 @@ use axum::response::{IntoResponse as _, Response};
 
 use super::{Caller, Conversation, Permission, latest_follow_up_count, latest_unattended_count, orphans};
 use crate::center::{Agent, StaffRole};
-use crate::edge::live::agent_side::AgentSide;
-use crate::edge::live::connection::{AtWork, Peer};
-use crate::edge::live::follows::Follows;
-use crate::edge::staff::admin::audit::Outcome;
-use crate::edge::staff::board::{board, recent_overview};
-use crate::edge::staff::statistics::today;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::board::Board;
+use crate::live::agent_side::AgentSide;
+use crate::live::connection::{AtWork, Peer};
+use crate::live::follows::Follows;
 use crate::shard::api::RecordPage;
 use crate::shard::api::parking::Paging;
+use crate::staff::admin::audit::Outcome;
+use crate::staff::board::{board, recent_overview};
+use crate::staff::statistics::today;
 use crate::types::{AgentId, WorkbinId};
 
 impl Caller {

@@ -10,7 +10,8 @@
 mod articles;
 mod blocks;
 mod caller;
-pub(crate) mod contact_log;
+#[doc(hidden)]
+pub mod contact_log;
 pub(crate) mod contacts;
 mod conversation;
 mod current;

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 
+use crate::ApiState;
 use crate::center::Center;
-use crate::edge::ApiState;
 use crate::shard::api::parking::Paging;
 use crate::shard::api::{RequestError, StaffRouter};
 use crate::types::WorkbinId;

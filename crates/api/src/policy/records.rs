@@ -11,22 +11,20 @@ use super::contacts::find_contact;
 use super::through::{access_through, through_session};
 use super::{Caller, Permission, Rights};
 use crate::contact::LEVEL;
-use crate::edge::http::Params;
-use crate::edge::staff::admin::audit::outcome;
-use crate::edge::staff::contacts::errors::unavailable;
-use crate::edge::staff::records::by_contact::{TextQuery, linked_conversations};
-use crate::edge::staff::records::changed;
-use crate::edge::staff::records::contact_links::{
-    add_late_identifiers, link_page, listed_contact, records_of,
-};
-use crate::edge::staff::records::search::{excerpts, has_missed, readable};
-use crate::edge::staff::search::contact_entries;
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::session::Head;
 use crate::session::event::DeadlineKind;
 use crate::shard::api::background::Scan;
 use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use crate::shard::record_matches;
+use crate::staff::admin::audit::outcome;
+use crate::staff::contacts::errors::unavailable;
+use crate::staff::records::by_contact::{TextQuery, linked_conversations};
+use crate::staff::records::changed;
+use crate::staff::records::contact_links::{add_late_identifiers, link_page, listed_contact, records_of};
+use crate::staff::records::search::{excerpts, has_missed, readable};
+use crate::staff::search::contact_entries;
 use crate::types::{AgentId, ContactId, SessionId};
 
 /// What a list is read for, which selects the audit entry.

@@ -12,11 +12,11 @@ use holdfast_statistics::query::{self, ContributionPage, Cursor, DrillDown, Repo
 use super::conversation::own_summary;
 use super::{Caller, Permission};
 use crate::center::flow::survey::COMMENT_KEY;
-use crate::edge::staff::admin::audit::Outcome;
-use crate::edge::staff::records::contact_links::link_head;
-use crate::edge::staff::statistics::{query_problem, unavailable};
 use crate::json::errors::{Code, Problem};
 use crate::session::Head;
+use crate::staff::admin::audit::Outcome;
+use crate::staff::records::contact_links::link_head;
+use crate::staff::statistics::{query_problem, unavailable};
 use crate::store::rows::Rows;
 use crate::types::{AgentId, SessionId};
 

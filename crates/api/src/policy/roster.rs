@@ -8,19 +8,19 @@ use axum::http::request::Parts;
 
 use super::Backend;
 use super::sessions::{Reply, forward};
+use crate::ApiState;
 use crate::agent::event::AgentAct;
 use crate::center::{Center, Person};
-use crate::edge::ApiState;
-use crate::edge::live::jobs;
-use crate::edge::staff::admin::sign_out_devices;
-use crate::edge::staff::board::recent_overview;
 use crate::json::errors::Problem;
+use crate::live::jobs;
 use crate::shard::account_security::{self, AccountSecurity};
 use crate::shard::api::access::{Access, Accounts};
 use crate::shard::api::overview::Overview;
 use crate::shard::api::{
     AgentSummary, ApplyError, Document, Mailbox, Receipt, RequestError, StaffRouter, Wait,
 };
+use crate::staff::admin::sign_out_devices;
+use crate::staff::board::recent_overview;
 use crate::types::{AgentId, MessageId};
 
 /// See [`StaffRouter`] for the methods. It needs no caller, because signing in uses it.

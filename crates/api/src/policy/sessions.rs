@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use holdfast_mail::credentials;
 
+use crate::ApiState;
+use crate::auth::Customer;
 use crate::center::Center;
-use crate::edge::ApiState;
-use crate::edge::auth::Customer;
 use crate::session::event::{Actor, Demand};
 use crate::session::input::ActRequest;
 use crate::shard::api::access::Access;

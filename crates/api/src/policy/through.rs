@@ -7,20 +7,20 @@ use super::contacts::contact_id_of;
 use super::conversation::own_summary;
 use super::rules::identifying_attribute;
 use super::{Permission, Rights};
+use crate::ApiState;
 use crate::agent::event::Stage;
+use crate::auth::Staff;
 use crate::center::Center;
 use crate::contact::LEVEL;
 use crate::contact::scope::readable_units;
-use crate::edge::ApiState;
-use crate::edge::auth::Staff;
-use crate::edge::http::Params;
-use crate::edge::http::params::Given;
-use crate::edge::staff::contacts::errors::unavailable;
+use crate::http::Params;
+use crate::http::params::Given;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::{Actor, EventKind};
 use crate::session::{Head, RecordState};
 use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, StaffRouter, Summary};
+use crate::staff::contacts::errors::unavailable;
 use crate::types::{ContactId, Purpose, Seq, SessionId};
 
 /// Permission to read one customer's other conversations.
@@ -182,7 +182,7 @@ impl RelatedAccess {
     }
 
     /// The contact whose history lists the customer's conversations; `None` if the attribute does.
-    pub(in crate::edge) fn listed_contact(&self) -> Option<ContactId> {
+    pub(crate) fn listed_contact(&self) -> Option<ContactId> {
         if self.attribute.is_some() { self.linked_contact() } else { self.contact }
     }
 

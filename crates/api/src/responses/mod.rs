@@ -23,9 +23,9 @@ use parking_lot::Mutex;
 
 use crate::center::Label;
 use crate::center::flow::templates::TemplateError;
-use crate::files::library::LibraryId;
 use crate::session::content::Content;
 use crate::shard::api::Document;
+use holdfast_outbound::files::library::LibraryId;
 
 /// All standard responses, by name.
 pub type Responses = BTreeMap<String, Response>;

@@ -8,10 +8,10 @@ use toml::Spanned;
 use super::{Response, Responses};
 use crate::center::flow::templates::{Budget, Variables, check_text};
 use crate::center::{Label, explain};
-use crate::files::library::LibraryId;
 use crate::json::content::ContentJson;
 use crate::limits;
 use crate::session::content::{Content, Rich};
+use holdfast_outbound::files::library::LibraryId;
 
 /// The whole text.
 #[derive(Deserialize)]

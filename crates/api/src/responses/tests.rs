@@ -3,7 +3,7 @@
 use super::*;
 use crate::shard::api::Summary;
 
-const DEMO: &str = include_str!("../../../config/demo-responses.toml");
+const DEMO: &str = include_str!("../../../../config/demo-responses.toml");
 
 fn known(languages: &[&str]) -> Known {
     let mut known = Known::default();

@@ -6,14 +6,14 @@ use std::time::Duration;
 use axum::response::Response;
 
 use super::statistics::today::DayFigures;
+use crate::ApiState;
 use crate::center::{Agent, Center};
-use crate::edge::ApiState;
-use crate::edge::policy::{Caller, Permission, Rights};
-use crate::edge::resource::{Routes, handlers};
 use crate::json::enums::SessionState;
 use crate::json::responses::Shown;
 use crate::json::responses::board::{AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow};
 use crate::json::time::Moment;
+use crate::policy::{Caller, Permission, Rights};
+use crate::resource::{Routes, handlers};
 use crate::session::event::Actor;
 use crate::shard::api::overview::{AgentOverview, Overview, Seen, SessionOverview};
 use crate::shard::api::queues::QueueStatus;
@@ -41,7 +41,7 @@ async fn show(caller: Caller) -> Response {
 }
 
 /// The overview of all nodes, which is refreshed first if it is old.
-pub(in crate::edge) async fn recent_overview(shared: &ApiState, router: &dyn StaffRouter) -> Seen {
+pub(crate) async fn recent_overview(shared: &ApiState, router: &dyn StaffRouter) -> Seen {
     let mut seen = router.overview();
     let is_stale = shared.runtime.now().since(seen.borrow_and_update().at) > MAX_AGE_MS;
     if is_stale {

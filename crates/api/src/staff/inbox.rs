@@ -5,12 +5,12 @@ use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::edge::auth::Session;
-use crate::edge::http::Params;
-use crate::edge::policy::{Caller, InboxRow, InboxView};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::auth::Session;
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
+use crate::policy::{Caller, InboxRow, InboxView};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::{FollowUpReason, RecordState};
 use crate::shard::api::parking::Paging;
 use crate::text::normalize::fold;

@@ -22,14 +22,15 @@ mod workbins;
 use super::ApiState;
 use super::http::layers::Surface;
 use super::resource::Routes;
-use crate::edge::policy::{Permission, Rights};
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
+use crate::policy::{Permission, Rights};
 use crate::session::event::Actor;
 use crate::session::input::Act;
 use crate::shard::api::Principal;
 use crate::types::{Audience, Role};
-pub(crate) use sessions::redact::repeat_redaction;
+#[doc(hidden)]
+pub use sessions::redact::repeat_redaction;
 
 /// The routes of the staff API.
 pub fn routes() -> Routes {

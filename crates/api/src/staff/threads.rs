@@ -7,12 +7,12 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::workbins::{check_access, paging};
-use crate::edge::http::Params;
-use crate::edge::policy::Caller;
-use crate::edge::policy::through::through_session;
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::session::RecordHead;
+use crate::policy::Caller;
+use crate::policy::through::through_session;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::types::SessionId;
 
 pub(super) fn routes() -> Routes {

@@ -6,11 +6,11 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::center::Center;
-use crate::edge::http::Body;
-use crate::edge::policy::{Caller, Permission};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::Body;
 use crate::json::enums::DeliveryReasonJson;
 use crate::json::errors::{Code, Problem};
+use crate::policy::{Caller, Permission};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::Refusal;
 use crate::session::event::MESSAGING_LEVEL;
 use crate::shard::api::Summary;

@@ -9,13 +9,13 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::center::Center;
-use crate::edge::http::Params;
-use crate::edge::policy::{Caller, Permission};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::Params;
 use crate::json::errors::Problem;
 use crate::json::responses::session::RecordHead;
 use crate::json::time::Moment;
 use crate::limits::PAGE_RECORDS;
+use crate::policy::{Caller, Permission};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::{Head, Refusal};
 use crate::shard::api::parking::Paging;
 use crate::types::{SessionId, WorkbinId};

@@ -1,8 +1,8 @@
 //! Expiry, and moving entries to another store.
 
 use holdfast_audit::{Class, Entry, Event, Filter, Outcome, contains, expire, restore};
-use holdfast_core::store::rows::doubles::Fault;
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
+use holdfast_store::store::rows::doubles::Fault;
 
 use crate::support::{DAY, HOUR, MARCH, Node, session};
 

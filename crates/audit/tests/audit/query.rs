@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use holdfast_audit::{Class, Cursor, Event, Filter, Outcome, SCANNED_PARTITIONS, SCANNED_ROWS, query};
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 

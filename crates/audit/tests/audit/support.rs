@@ -7,10 +7,10 @@ use std::sync::atomic::{AtomicBool, AtomicU64};
 use std::time::Duration;
 
 use holdfast_audit::{AuditLog, Entry, Filter, query};
-use holdfast_core::runtime::{Real, Runtime};
-use holdfast_core::store::rows::doubles::{Faulty, Memory};
-use holdfast_core::store::rows::{Mutation, Pending, Table};
-use holdfast_core::types::{SessionId, Time};
+use holdfast_base::types::{SessionId, Time};
+use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::store::rows::doubles::{Faulty, Memory};
+use holdfast_store::store::rows::{Mutation, Pending, Table};
 
 pub const HOUR: u64 = 3_600_000;
 pub const DAY: u64 = 24 * HOUR;

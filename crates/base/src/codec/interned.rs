@@ -15,7 +15,8 @@ pub(super) const TEXT_BYTES_MAX: usize = 256;
 static INTERNER: Interner = Interner::new();
 
 /// Returns a static copy of `text`, or `fallback` if that would exceed a limit.
-pub(crate) fn intern(text: &str, fallback: &'static str) -> &'static str {
+#[doc(hidden)]
+pub fn intern(text: &str, fallback: &'static str) -> &'static str {
     INTERNER.intern(text).unwrap_or(fallback)
 }
 

@@ -18,7 +18,7 @@
 //! `#[store(..)]` and `#[peer(..)]` apply to one format, and `#[row(..)]` to both. Numbers are 0 to 255. A
 //! missing, duplicate or overlapping number is a compile error.
 //!
-//! Another crate can derive rows if its root has `use holdfast_core::codec;`.
+//! Another crate can derive rows if its root has `use holdfast_base::codec;`.
 //!
 //! | Type | Encoding | Implements |
 //! |---|---|---|
@@ -52,8 +52,8 @@
 //! # Hand-written encodings
 //!
 //! For one field, name `put` and `get` functions with the signatures of the [`Field`] methods. With both, the
-//! field has one key and no level. For a whole type, implement [`Field`] or [`Row`] in `store/codec` or
-//! `shard/wire`, and declare its keys in `WIDTH` or `KEYS`; `nested!` makes such a row usable as a field.
+//! field has one key and no level. For a whole type, implement [`Field`] or [`Row`] in the type's
+//! crate, and declare its keys in `WIDTH` or `KEYS`; `nested!` makes such a row usable as a field.
 //!
 //! # `#[derive(Redacted)]`
 //!
@@ -62,11 +62,13 @@
 //! a field prints it with its own `Debug`: use it for configured names, never for what a user typed.
 
 mod fields;
+#[cfg(any(test, feature = "test-util"))]
+pub mod golden;
 pub mod interned;
 mod keys;
 mod redact;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 mod values;
 
 pub use fields::{DecodeError, Decoded, Fields, Writer};
@@ -164,7 +166,9 @@ macro_rules! nested_rows {
 pub use nested_rows as nested;
 
 /// Implements [`Field`] for single-field tuple structs, which are encoded as that field.
-macro_rules! newtypes {
+#[doc(hidden)]
+#[macro_export]
+macro_rules! newtype_fields {
     ($($newtype:ty),+) => {$(
         impl<F> $crate::codec::Field<F> for $newtype {
             fn put(&self, row: &mut $crate::codec::Writer<'_, F>, key: u64) {
@@ -176,4 +180,5 @@ macro_rules! newtypes {
         }
     )+};
 }
-pub(crate) use newtypes;
+#[doc(hidden)]
+pub use newtype_fields as newtypes;

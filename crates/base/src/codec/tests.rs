@@ -1,61 +1,8 @@
-//! Tests of the generated code on made-up types, and the golden-file helpers for the real ones.
+//! Tests of the generated code on made-up types.
 
-use std::collections::BTreeMap;
-use std::fmt::Debug;
-
+use super::golden::{assert_covers, hex};
 use super::interned::{Interner, TEXT_BYTES_MAX, TEXTS_MAX};
-use super::{DecodeError, Decoded, Fields, Keys, Kinds, Redacted, Row, Store, Writer};
-
-pub fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
-}
-
-/// Reads a golden file, relative to the repository. Each line is a name, a space and hexadecimal bytes.
-pub fn golden(file: &str) -> BTreeMap<String, Vec<u8>> {
-    let text =
-        std::fs::read_to_string(format!("{}/../../{file}", env!("CARGO_MANIFEST_DIR"))).unwrap_or_default();
-    let unhex = |hex: &str| -> Vec<u8> {
-        (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap()).collect()
-    };
-    let lines = text.lines().filter_map(|line| line.split_once(' '));
-    lines.map(|(name, hex)| (name.to_owned(), unhex(hex))).collect()
-}
-
-/// Asserts that samples and golden lines correspond one to one, and that each converts to the other.
-#[track_caller]
-pub fn assert_golden<T: PartialEq + Debug>(
-    file: &str,
-    samples: &[(impl AsRef<str>, T)],
-    encode: impl Fn(&T) -> Vec<u8>,
-    decode: impl Fn(&[u8]) -> Decoded<T>,
-    as_written_today: impl Fn(Vec<u8>) -> Vec<u8>,
-) {
-    let (mut lines, mut missing) = (golden(file), String::new());
-    for (name, value) in samples {
-        let (name, written) = (name.as_ref(), hex(&encode(value)));
-        let Some(line) = lines.remove(name) else {
-            missing += &format!("{name} {written}\n");
-            continue;
-        };
-        assert_eq!(decode(&line).as_ref(), Ok(value), "decoding `{name}` of {file}");
-        assert_eq!(written, hex(&as_written_today(line)), "encoding `{name}` of {file}");
-    }
-    assert!(missing.is_empty(), "give each sample its own name, and add these lines to {file}:\n{missing}");
-    assert!(lines.is_empty(), "{file} has lines without a sample: {:?}", lines.keys());
-}
-
-/// Asserts that there is a sample of every variant.
-#[track_caller]
-pub fn assert_covers<'a, F, T: Kinds<F> + 'a>(samples: impl IntoIterator<Item = &'a T>) {
-    let seen: Vec<u64> = samples.into_iter().map(T::kind).collect();
-    let missing: Vec<_> =
-        T::KINDS.iter().filter(|(kind, _)| !seen.contains(kind)).map(|(_, name)| name).collect();
-    assert!(
-        missing.is_empty(),
-        "add a sample and a golden line for {missing:?} of {}",
-        std::any::type_name::<T>()
-    );
-}
+use super::{DecodeError, Decoded, Fields, Keys, Redacted, Row, Store, Writer};
 
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Row)]

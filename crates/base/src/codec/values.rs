@@ -226,3 +226,35 @@ macro_rules! collections_of_strings {
 }
 
 collections_of_strings!(Store, Peer);
+
+/// Two halves of 128 bits.
+impl Field<Peer> for [u8; 32] {
+    const WIDTH: u64 = 2;
+
+    fn put(&self, row: &mut Writer<'_, Peer>, key: u64) {
+        for (key, half) in (key..).zip(self.as_chunks::<16>().0) {
+            row.put(key, &u128::from_be_bytes(*half));
+        }
+    }
+
+    fn get(row: &Fields<'_, Peer>, key: u64) -> Decoded<Self> {
+        let halves = [row.get::<u128>(key)?, row.get(key + 1)?].map(u128::to_be_bytes);
+        Ok(std::array::from_fn(|at| halves[at / 16][at % 16]))
+    }
+}
+
+/// The outcome of an act on a stream.
+impl<T: Field<Peer>, E: Field<Peer>> Row<Peer> for Result<T, E> {
+    const KEYS: Keys = Keys::of(&[4, 5]);
+
+    fn write(&self, row: &mut Writer<'_, Peer>) {
+        match self {
+            Ok(value) => row.put(4, value),
+            Err(error) => row.put(5, error),
+        }
+    }
+
+    fn read(row: &Fields<'_, Peer>) -> Decoded<Self> {
+        if row.has(5) { row.get(5).map(Err) } else { row.get(4).map(Ok) }
+    }
+}

@@ -28,7 +28,7 @@ pub const SOCKET_GATHER_BYTES: usize = 8 * 1024;
 /// Largest backlog of one WebSocket's writes, bytes.
 pub const SOCKET_WRITE_BYTES: usize = 1024 * 1024;
 /// Deliveries that wait for one connection; past that its client must resume. Must be larger than what
-/// [`crate::shard::api::SessionRouter::attach`] sends at once.
+/// `SessionRouter::attach` sends at once.
 pub const MAILBOX_PLACES: usize = 1024;
 /// Deliveries that are rendered before one flush.
 pub const FLUSH_EVERY: usize = 64;

@@ -126,7 +126,8 @@ struct Hit {
 }
 
 /// The characters that a text with percent encoding or backslash escapes stands for, each with its bytes.
-pub(crate) fn decoded_characters(text: &str) -> impl Iterator<Item = (Range<usize>, char)> {
+#[doc(hidden)]
+pub fn decoded_characters(text: &str) -> impl Iterator<Item = (Range<usize>, char)> {
     Reading::Decoded.characters(text)
 }
 
@@ -175,7 +176,8 @@ impl Masks {
     }
 
     /// Whether both have the same rules, and so store any text alike.
-    pub(crate) fn is_same(&self, other: &Self) -> bool {
+    #[doc(hidden)]
+    pub fn is_same(&self, other: &Self) -> bool {
         let is_same = |(a, b): (&Named, &Named)| match (&a.rule, &b.rule) {
             (Rule::Own(a), Rule::Own(b)) => a == b,
             _ => a.name == b.name,

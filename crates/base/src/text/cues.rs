@@ -91,17 +91,20 @@ pub fn is_promise(text: &str) -> bool {
 }
 
 /// Whether an agent's promise is that of a later message.
-pub(crate) fn promises_later_reply(text: &str) -> bool {
+#[doc(hidden)]
+pub fn promises_later_reply(text: &str) -> bool {
     ANY_LATER_REPLY.is_match(&padded(text))
 }
 
 /// Whether a flow's text says that staff will contact the customer, as in "We will call you."
-pub(crate) fn promises_contact(text: &str) -> bool {
+#[doc(hidden)]
+pub fn promises_contact(text: &str) -> bool {
     !super::courtesy::has_question_mark(text) && ANY_CONTACT_PROMISE.is_match(&padded(text))
 }
 
 /// Whether a customer's goodbye expresses satisfaction, unlike "OK", "Bye" or "No, thanks".
-pub(crate) fn is_thanks(text: &str) -> bool {
+#[doc(hidden)]
+pub fn is_thanks(text: &str) -> bool {
     let key = padded(text);
     (text.contains('👍') || ANY_THANKS.is_match(&key)) && !ANY_REFUSAL.is_match(&key)
 }

@@ -1,9 +1,11 @@
 //! Normalization, decoding and comparison of text that people type. Pure.
 
-pub(crate) mod bot_reply;
+#[doc(hidden)]
+pub mod bot_reply;
 pub mod courtesy;
 pub mod cues;
-pub(crate) mod date;
+#[doc(hidden)]
+pub mod date;
 pub mod email;
 pub mod encoding;
 pub mod lookalike;
@@ -12,7 +14,10 @@ pub mod matching;
 mod matching_tests;
 pub mod normalize;
 pub mod number;
-pub(crate) mod own_address;
+#[doc(hidden)]
+pub mod own_address;
 pub mod phone;
-pub(crate) mod salutation;
-pub(crate) mod topic;
+#[doc(hidden)]
+pub mod salutation;
+#[doc(hidden)]
+pub mod topic;

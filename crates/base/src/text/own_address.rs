@@ -56,14 +56,18 @@ static NEUTRAL: LazyLock<Vocabulary> =
     LazyLock::new(|| vocabulary(&[OWN_ADDRESSES, CORRECTIONS, FILLERS, COURTESIES].join(",")));
 
 /// The only address in a message, and the text on both sides of it.
-pub(crate) struct Mention<'a> {
-    pub(crate) address: String,
+#[doc(hidden)]
+pub struct Mention<'a> {
+    #[doc(hidden)]
+    pub address: String,
     before: &'a str,
     after: &'a str,
 }
 
 impl<'a> Mention<'a> {
-    pub(crate) fn find(text: &'a str) -> Option<Self> {
+    /// Finds the email address in a message.
+    #[doc(hidden)]
+    pub fn find(text: &'a str) -> Option<Self> {
         if text.len() > BYTES_MAX {
             return None;
         }
@@ -75,12 +79,14 @@ impl<'a> Mention<'a> {
     }
 
     /// Whether the message says nothing else, as in `It is cora@example.com`.
-    pub(crate) fn is_alone(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_alone(&self) -> bool {
         is_neutral(self.before) && is_neutral(self.after)
     }
 
     /// Whether the address is alone, or directly follows words such as `my email is`.
-    pub(crate) fn is_own(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_own(&self) -> bool {
         let before = format!(" {} ", search_key(self.before));
         let mut gaps = OWN_KEYS.iter().filter_map(|key| before.rsplit_once(key.as_str()));
         self.is_alone() || gaps.any(|(_, gap)| is_neutral(gap))
@@ -108,13 +114,16 @@ impl<'a> Mention<'a> {
 }
 
 /// What a message says about the saved address.
-pub(crate) enum Correction {
+#[doc(hidden)]
+pub enum Correction {
     Clear(String),
     Unclear,
 }
 
 impl Correction {
-    pub(crate) fn find(text: &str, saved: &str) -> Option<Self> {
+    /// Finds a correction of the `saved` address in a message.
+    #[doc(hidden)]
+    pub fn find(text: &str, saved: &str) -> Option<Self> {
         if text.len() > BYTES_MAX {
             return None;
         }

@@ -21,7 +21,8 @@ const SIGN_OFFS: &str = "regards,kind regards,best regards,warm regards,thanks a
 static SIGN_OFF_KEYS: LazyLock<Vocabulary> = LazyLock::new(|| vocabulary(SIGN_OFFS));
 
 /// The text without a salutation and a sign-off. Something always remains of a text that is not blank.
-pub(crate) fn strip(text: &str) -> &str {
+#[doc(hidden)]
+pub fn strip(text: &str) -> &str {
     let text = match text.trim().split_once('\n') {
         Some((first, rest)) if is_salutation(first.trim()) => rest.trim_start(),
         Some(_) | None => text.trim(),

@@ -29,7 +29,8 @@ const TEXT_BYTES_MAX: usize = 1024;
 const NAME_WORDS_MAX: usize = 3;
 
 /// A topic that nothing restates.
-pub(crate) const UNKNOWN: u128 = u128::MAX;
+#[doc(hidden)]
+pub const UNKNOWN: u128 = u128::MAX;
 
 static FILLER_KEYS: LazyLock<BTreeSet<String>> = LazyLock::new(|| words(FILLERS).into_iter().collect());
 
@@ -53,7 +54,8 @@ fn bits(chars: impl Iterator<Item = char>) -> u128 {
 }
 
 /// A Bloom filter of the significant words. It is 0 for a vague opener, a bare number or an address.
-pub(crate) fn of(text: &str) -> u128 {
+#[doc(hidden)]
+pub fn of(text: &str) -> u128 {
     if text.len() > TEXT_BYTES_MAX {
         return UNKNOWN;
     }
@@ -67,12 +69,14 @@ pub(crate) fn of(text: &str) -> u128 {
 }
 
 /// Whether `later` has every significant word of `earlier`.
-pub(crate) const fn restates(later: u128, earlier: u128) -> bool {
+#[doc(hidden)]
+pub const fn restates(later: u128, earlier: u128) -> bool {
     later == earlier && later != UNKNOWN || earlier & !later == 0 && later.count_ones() <= BITS_MAX
 }
 
 /// Whether a text could be the value of a field: a name, or one word with any numbers.
-pub(crate) fn is_detail(text: &str) -> bool {
+#[doc(hidden)]
+pub fn is_detail(text: &str) -> bool {
     let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase);
     let count = |text: &str| terms(text).1.len();
     let mut others = text.split_whitespace().filter(|word| !is_name(word));

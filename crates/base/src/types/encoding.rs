@@ -1,9 +1,9 @@
-//! The encoding of identifiers and times, which is the same in both formats.
+//! The encoding of identifiers, times and audiences.
 
 use std::collections::VecDeque;
 
 use super::{AgentId, Audience, JournalId, MessageId, PartyId, ReservationId, Seq, SessionId, Time};
-use crate::codec::{Decoded, Field, Fields, Peer, Store, Writer, newtypes, not_redacted};
+use crate::codec::{DecodeError, Decoded, Field, Fields, Peer, Store, Writer, newtypes, not_redacted};
 
 not_redacted!(AgentId, Audience, MessageId, PartyId, ReservationId, Seq, SessionId, Time);
 newtypes!(AgentId, MessageId, PartyId, ReservationId, Seq, Time);
@@ -84,3 +84,59 @@ macro_rules! lists_of_ids {
 
 lists_of_ids!(Peer: super::ContactId, SessionId);
 lists_of_ids!(Store: super::ContactId);
+
+/// A code, omitted for `All`, and the party of a direct message. An unknown code is an error, never `All`.
+impl Field<Store> for Audience {
+    const WIDTH: u64 = 2;
+
+    fn put(&self, row: &mut Writer<'_, Store>, key: u64) {
+        match self {
+            Self::All => {}
+            Self::Staff => row.u64(key, 1),
+            Self::Supervisors => row.u64(key, 2),
+            Self::Only(party) => row.put(key, &(3_u64, *party)),
+            Self::Nobody => row.u64(key, 4),
+        }
+    }
+
+    fn get(row: &Fields<'_, Store>, key: u64) -> Decoded<Self> {
+        match row.get(key)? {
+            None => Ok(Self::All),
+            Some(1) => Ok(Self::Staff),
+            Some(2) => Ok(Self::Supervisors),
+            Some(3) => row.get(key + 1).map(Self::Only),
+            Some(4) => Ok(Self::Nobody),
+            Some(value) => Err(DecodeError::Unknown { field: key, value }),
+        }
+    }
+}
+
+/// A code, and the party of a direct message.
+impl Field<Peer> for Audience {
+    const WIDTH: u64 = 2;
+
+    fn put(&self, row: &mut Writer<'_, Peer>, key: u64) {
+        let code = match self {
+            Self::All => 0,
+            Self::Staff => 1,
+            Self::Supervisors => 2,
+            Self::Only(party) => {
+                row.put(key + 1, party);
+                3
+            }
+            Self::Nobody => 4,
+        };
+        row.u64(key, code);
+    }
+
+    fn get(row: &Fields<'_, Peer>, key: u64) -> Decoded<Self> {
+        match row.get(key)? {
+            0 => Ok(Self::All),
+            1 => Ok(Self::Staff),
+            2 => Ok(Self::Supervisors),
+            3 => row.get(key + 1).map(Self::Only),
+            4 => Ok(Self::Nobody),
+            value => Err(DecodeError::Unknown { field: key, value }),
+        }
+    }
+}

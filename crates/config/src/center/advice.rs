@@ -18,7 +18,8 @@ const SHARED_KEY: &str =
 
 impl Problem {
     /// Whether it only suggests an optional system. Editors show it, but it is no fault of a running node.
-    pub(crate) fn is_suggestion(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_suggestion(&self) -> bool {
         self.message == NO_MAIL || self.message == SHARED_KEY
     }
 }

@@ -123,7 +123,8 @@ impl Center {
     }
 
     /// The service's custom flow, unless the built-in flow runs the chat because it has only steps after it.
-    pub(crate) fn chat_flow_of(&self, service: &Service) -> Option<(&str, &Flow)> {
+    #[doc(hidden)]
+    pub fn chat_flow_of(&self, service: &Service) -> Option<(&str, &Flow)> {
         self.flow_of(service).filter(|(_, flow)| !(flow.is_after(0) && self.features(service).with_flow))
     }
 

@@ -17,6 +17,7 @@ mod advice;
 mod catalog;
 mod consistency;
 mod diff;
+mod encoding;
 mod export;
 pub mod level;
 mod lookup;

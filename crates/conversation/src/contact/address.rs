@@ -88,7 +88,8 @@ impl ChannelAddress {
     }
 
     /// The shared address, if this is the thread of a single email.
-    pub(crate) fn shared_sender(address: &str) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn shared_sender(address: &str) -> Option<&str> {
         split_service(split_verified(address).0)
             .filter(|(name, _)| name.starts_with(SINGLE))
             .map(|(_, email)| email)

@@ -37,7 +37,8 @@ enum Evidence {
 
 /// Who states the identifiers of a request.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum StatedBy {
+#[doc(hidden)]
+pub enum StatedBy {
     Conversation,
     /// Staff, an integration or an import.
     Staff,
@@ -77,7 +78,8 @@ impl Identifier {
     }
 
     /// Whether it is an unproven number that many people may type.
-    pub(crate) fn is_guessable(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_guessable(&self) -> bool {
         !self.verified && matches!(self.shape(), Some(Shape::Pattern | Shape::Short))
     }
 
@@ -87,12 +89,8 @@ impl Identifier {
 }
 
 /// Whether a contact, which is one of the `candidates`, probably shares a number with a request only by chance.
-pub(crate) fn is_stranger(
-    contact: &Contact,
-    candidates: &[&Contact],
-    request: &Supplied,
-    by: StatedBy,
-) -> bool {
+#[doc(hidden)]
+pub fn is_stranger(contact: &Contact, candidates: &[&Contact], request: &Supplied, by: StatedBy) -> bool {
     let is_chance = |(number, shape): (&Identifier, Shape)| {
         let address = compare_addresses(contact, number, request);
         let is_confirmed = contact.confirmed_identifiers().into_iter().any(|held| number.finds(held));

@@ -32,13 +32,15 @@ pub struct TagSource {
 
 impl TagSource {
     /// A tag that was set in a conversation.
-    pub(crate) fn of_visit(tag: &str, visit: &Visit) -> Self {
+    #[doc(hidden)]
+    pub fn of_visit(tag: &str, visit: &Visit) -> Self {
         let (conversation, proof) = (Some(visit.session), visit.supplied.proofs().next().cloned());
         Self { tag: tag.to_owned(), conversation, verified: visit.verified, proof, doubt: None }
     }
 
     /// A tag that was set outside any conversation; see [`Contact::doubt`].
-    pub(crate) fn of_contact(tag: &str, doubt: Option<SessionId>) -> Self {
+    #[doc(hidden)]
+    pub fn of_contact(tag: &str, doubt: Option<SessionId>) -> Self {
         Self { tag: tag.to_owned(), conversation: None, verified: doubt.is_none(), proof: None, doubt }
     }
 
@@ -63,7 +65,8 @@ impl Profile {
     }
 
     /// Whether one of these identifiers is proven and opens the profile, which has no other verified subject.
-    pub(crate) fn admits(&self, identifiers: &[Identifier]) -> bool {
+    #[doc(hidden)]
+    pub fn admits(&self, identifiers: &[Identifier]) -> bool {
         let proofs = || identifiers.iter().filter(|identifier| identifier.verified);
         let is_other_subject = |proof: &Identifier| {
             let has_subject = self.identifiers.iter().any(|held| held.verified && held.is_comparable(proof));
@@ -111,7 +114,8 @@ impl Profile {
 }
 
 /// The only candidate that one of the proven identifiers opens.
-pub(crate) fn opened<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Option<Match<'a>> {
+#[doc(hidden)]
+pub fn opened<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Option<Match<'a>> {
     let mut found = candidates.iter().filter_map(|contact| {
         let profile = contact.profiles().iter().find(|profile| profile.admits(identifiers))?;
         Some(Match { contact, profile: profile.id, verified: true })
@@ -121,7 +125,8 @@ pub(crate) fn opened<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) 
 
 impl Contact {
     /// The tags that a conversation's flow may see, sorted.
-    pub(crate) fn tags_for(&self, visit: &Visit) -> Vec<String> {
+    #[doc(hidden)]
+    pub fn tags_for(&self, visit: &Visit) -> Vec<String> {
         let sources: Vec<TagSource> = self.profiles().iter().flat_map(Profile::all_tag_sources).collect();
         let mut tags = self.tags();
         tags.retain(|tag| sources.iter().any(|source| source.tag == *tag && source.reaches(visit)));
@@ -129,13 +134,15 @@ impl Contact {
     }
 
     /// Whether some customer gets a verified link to it.
-    pub(crate) fn has_verified_identifier(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_verified_identifier(&self) -> bool {
         self.held().any(|held| held.verified)
     }
 
     /// The first unverified conversation that shares only typed identifiers with the contact. Either customer
     /// may have typed the other's address, so staff who tag the contact may mean either.
-    pub(crate) fn doubt(&self, visits: &[Visit]) -> Option<SessionId> {
+    #[doc(hidden)]
+    pub fn doubt(&self, visits: &[Visit]) -> Option<SessionId> {
         let is_certain = |one: &Identifier| self.profiles().iter().any(|profile| profile.is_opened_by(one));
         let is_doubtful = |visit: &&Visit| {
             let identifiers = &visit.supplied.identifiers;
@@ -146,13 +153,15 @@ impl Contact {
     }
 
     /// Whether a tag is withheld because of this conversation.
-    pub(crate) fn doubts(&self, session: SessionId) -> bool {
+    #[doc(hidden)]
+    pub fn doubts(&self, session: SessionId) -> bool {
         let mut sources = self.profiles().iter().flat_map(|profile| &profile.tag_sources);
         sources.any(|source| source.doubt == Some(session))
     }
 
     /// Releases the tags that were withheld because of a conversation that staff have confirmed.
-    pub(crate) fn confirm_tags(&mut self, session: SessionId, next_doubt: Option<SessionId>) {
+    #[doc(hidden)]
+    pub fn confirm_tags(&mut self, session: SessionId, next_doubt: Option<SessionId>) {
         for source in self.profiles_mut().iter_mut().flat_map(|profile| &mut profile.tag_sources) {
             if source.doubt == Some(session) {
                 *source = TagSource::of_contact(&source.tag, next_doubt);
@@ -162,7 +171,8 @@ impl Contact {
     }
 
     /// Adds a tag to one profile, unless the contact has no room for it.
-    pub(crate) fn add_tag(&mut self, profile: ContactId, source: TagSource) {
+    #[doc(hidden)]
+    pub fn add_tag(&mut self, profile: ContactId, source: TagSource) {
         let held = self.tags();
         if held.contains(&source.tag) || held.len() < limits::TAGS {
             self.update(profile, |profile| profile.add_tag(source));
@@ -170,7 +180,8 @@ impl Contact {
     }
 
     /// Applies the change of a flow, which removes only what it may see.
-    pub(crate) fn change_tags_for(&mut self, profile: ContactId, visit: &Visit, change: &ContactTags) {
+    #[doc(hidden)]
+    pub fn change_tags_for(&mut self, profile: ContactId, visit: &Visit, change: &ContactTags) {
         let before = self.tags();
         for profile in self.profiles_mut() {
             profile.take_tags(|source| change.remove.contains(&source.tag) && source.reaches(visit));

@@ -163,7 +163,8 @@ impl Link {
     }
 
     /// The link to store instead of `stored`.
-    pub(crate) fn imported(&self, stored: Option<&Self>, decided: u128) -> Self {
+    #[doc(hidden)]
+    pub fn imported(&self, stored: Option<&Self>, decided: u128) -> Self {
         let stamp = stored.map_or(0, |stored| stored.stamp);
         Self { decided, stamp, requests: vec![mark(self.stamp)], ..self.clone() }
     }

@@ -23,7 +23,8 @@ pub fn select<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Opti
 
 /// Like [`select`]. If several contacts hold the deciding identifier, those of these units go first, so that a
 /// duplicate in another unit does not take over a customer.
-pub(crate) fn select_in<'a>(
+#[doc(hidden)]
+pub fn select_in<'a>(
     units: &[String],
     identifiers: &[Identifier],
     candidates: &'a [Contact],
@@ -59,7 +60,8 @@ pub(crate) fn select_in<'a>(
 
 /// The identifiers in the order of matching. A typed customer number such as `forgot` or `123` may be
 /// anyone's answer, so it goes last unless staff entered it in one of the candidates.
-pub(crate) fn ranked(identifiers: &[Identifier], candidates: &[Contact]) -> Vec<Identifier> {
+#[doc(hidden)]
+pub fn ranked(identifiers: &[Identifier], candidates: &[Contact]) -> Vec<Identifier> {
     let is_doubtful = |one: &Identifier| {
         let mut confirmed = candidates.iter().flat_map(Contact::confirmed_identifiers);
         one.kind == IdentifierKind::Customer

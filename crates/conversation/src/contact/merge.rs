@@ -39,7 +39,8 @@ pub fn merge(
 }
 
 /// Those of these profiles whose `merged_with` is outdated, with its current value.
-pub(crate) fn with_new_hints(profiles: &BTreeMap<ContactId, Profile>) -> Vec<Profile> {
+#[doc(hidden)]
+pub fn with_new_hints(profiles: &BTreeMap<ContactId, Profile>) -> Vec<Profile> {
     let parent = |id: &ContactId| {
         let named = profiles.get(&profiles.get(id)?.merged_into?)?;
         named.has_member(*id).then_some(named.id)

@@ -21,7 +21,8 @@
 mod address;
 pub mod attribute_sources;
 mod block;
-pub(crate) mod coincidence;
+#[doc(hidden)]
+pub mod coincidence;
 pub mod disclosure;
 pub mod edit;
 mod identifier;
@@ -46,7 +47,8 @@ mod survival;
 mod tests;
 mod validate;
 mod view;
-pub(crate) mod withdrawal;
+#[doc(hidden)]
+pub mod withdrawal;
 
 pub use address::ChannelAddress;
 pub use block::ContactBlock;
@@ -60,7 +62,8 @@ pub use request::{
     Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactTags,
     Conversation, Edit, Identification, Identify, NewItem, Outcome, Written,
 };
-pub(crate) use search::Probe;
+#[doc(hidden)]
+pub use search::Probe;
 pub use search::{KeyKind, SearchKey, SearchTerm};
 pub use view::Contact;
 

@@ -222,7 +222,8 @@ impl Profile {
     }
 
     /// Like [`Self::add_history`], for a unit that may only read the contact.
-    pub(crate) fn add_year(&mut self, at: Time) {
+    #[doc(hidden)]
+    pub fn add_year(&mut self, at: Time) {
         let year = Year::of(at);
         if !self.years.contains(&year) {
             self.years.push(year);
@@ -299,7 +300,8 @@ impl Link {
     }
 
     /// Its conversation, with the values that it had when it was linked, if those are known.
-    pub(crate) fn visit(&self, conversation: &Conversation) -> Visit {
+    #[doc(hidden)]
+    pub fn visit(&self, conversation: &Conversation) -> Visit {
         let supplied = self.supplied.clone().unwrap_or_else(|| Supplied::by(conversation));
         Visit { session: conversation.session, verified: self.verified, supplied }
     }

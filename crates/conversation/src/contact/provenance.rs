@@ -62,7 +62,9 @@ impl Supplied {
         }
     }
 
-    pub(crate) fn unnamed(identifiers: &[Identifier]) -> Self {
+    /// These identifiers, without a name.
+    #[doc(hidden)]
+    pub fn unnamed(identifiers: &[Identifier]) -> Self {
         Self { identifiers: identifiers.to_vec(), name: None }
     }
 
@@ -85,7 +87,9 @@ impl Supplied {
         self.values().iter().any(|own| own.is_same(value))
     }
 
-    pub(crate) fn without(mut self, removed: &Self) -> Self {
+    /// These values, except for the `removed` ones.
+    #[doc(hidden)]
+    pub fn without(mut self, removed: &Self) -> Self {
         self.identifiers.retain(|own| !removed.has(&Value::Identifier(own.clone())));
         self.name.take_if(|own| removed.has(&Value::Name(own.clone())));
         self
@@ -184,7 +188,8 @@ impl Profile {
     }
 
     /// Records what the requests of the stored profile show, because later requests displace them.
-    pub(crate) fn adopt_sources(&mut self, stored: &Self) {
+    #[doc(hidden)]
+    pub fn adopt_sources(&mut self, stored: &Self) {
         for held in stored.identifiers.iter().filter(|held| stored.is_entered(held)) {
             let value = Value::Identifier(held.clone());
             if self.source(&value).is_none() && self.identifiers.iter().any(|kept| kept.is_same(held)) {
@@ -194,7 +199,8 @@ impl Profile {
     }
 
     /// Drops the sources of values that the profile no longer holds.
-    pub(crate) fn prune_sources(&mut self) {
+    #[doc(hidden)]
+    pub fn prune_sources(&mut self) {
         let held = self.values();
         self.sources.retain(|source| held.iter().any(|value| value.is_same(&source.value)));
         self.tag_sources.retain(|source| self.tags.contains(&source.tag));
@@ -205,7 +211,8 @@ impl Contact {
     /// The typed identifiers that a linked conversation adds to those that are `known` from it. If the contact
     /// has only other values of that kind from elsewhere, the link may be wrong, and adding the identifier would
     /// lead its owner's later conversations here too.
-    pub(crate) fn late_identifiers(&self, conversation: &Conversation, known: &Supplied) -> Vec<Identifier> {
+    #[doc(hidden)]
+    pub fn late_identifiers(&self, conversation: &Conversation, known: &Supplied) -> Vec<Identifier> {
         if !self.is_visible_in(std::slice::from_ref(&conversation.unit)) {
             return Vec::new();
         }
@@ -252,7 +259,8 @@ impl Contact {
     }
 
     /// Records that staff or an import entered these identifiers, so that no conversation takes them along.
-    pub(crate) fn enter(&mut self, identifiers: &[Identifier]) {
+    #[doc(hidden)]
+    pub fn enter(&mut self, identifiers: &[Identifier]) {
         for profile in self.profiles_mut() {
             for held in profile.identifiers.clone() {
                 if identifiers.iter().any(|entered| entered.is_same(&held)) {
@@ -263,7 +271,8 @@ impl Contact {
     }
 
     /// Records the sources after a request that is no conversation has selected the contact, which was `before`.
-    pub(crate) fn record_lookup(&mut self, before: Option<&Self>, identifiers: &[Identifier]) {
+    #[doc(hidden)]
+    pub fn record_lookup(&mut self, before: Option<&Self>, identifiers: &[Identifier]) {
         let known = before.map(Self::profiles).unwrap_or_default();
         let is_new = |one: &Identifier| before.is_none_or(|old| !old.held().any(|held| held.is_same(one)));
         // A lookup of a number that a stranger typed does not make it the contact's own.

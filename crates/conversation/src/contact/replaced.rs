@@ -20,7 +20,8 @@ pub struct Replaced {
 
 impl Supplied {
     /// The typed identifiers for which `current` has a new typed value of the same kind.
-    pub(crate) fn replaced_by(&self, current: &Self) -> Self {
+    #[doc(hidden)]
+    pub fn replaced_by(&self, current: &Self) -> Self {
         let new = current.clone().without(self).identifiers;
         let mut identifiers = self.clone().without(current).identifiers;
         identifiers
@@ -31,7 +32,8 @@ impl Supplied {
 
 impl Profile {
     /// Records a conversation's replaced identifiers, as far as there is room.
-    pub(crate) fn add_replaced(&mut self, conversation: SessionId, identifiers: &[Identifier]) {
+    #[doc(hidden)]
+    pub fn add_replaced(&mut self, conversation: SessionId, identifiers: &[Identifier]) {
         for identifier in identifiers {
             let entry = Replaced { identifier: identifier.clone(), conversation, source: None };
             if !self.replaced.contains(&entry) && self.replaced.len() < limits::IDENTIFIERS {
@@ -41,7 +43,8 @@ impl Profile {
     }
 
     /// Records which identifiers of an unverified conversation its agent removed from the profile, which was `before`.
-    pub(crate) fn record_removals(&mut self, visit: &Visit, before: &Self) {
+    #[doc(hidden)]
+    pub fn record_removals(&mut self, visit: &Visit, before: &Self) {
         for held in before.identifiers.iter().filter(|held| held.scope.is_empty()) {
             let value = Value::Identifier(held.clone());
             let is_removed = !self.identifiers.iter().any(|kept| kept.is_same(held));
@@ -89,7 +92,8 @@ impl Contact {
     }
 
     /// Whether one of its conversations replaced one of these identifiers.
-    pub(crate) fn has_replaced(&self, identifiers: &[Identifier]) -> bool {
+    #[doc(hidden)]
+    pub fn has_replaced(&self, identifiers: &[Identifier]) -> bool {
         self.replaced().any(|it| identifiers.iter().any(|one| one.finds(&it.identifier)))
     }
 }

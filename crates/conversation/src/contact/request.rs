@@ -83,7 +83,8 @@ pub struct Identification {
 impl Identification {
     /// Hides the previous conversation and the tags from those who read the conversation's events. Routing keeps
     /// the previous agent, and the flow keeps its view if the level can store that.
-    pub(crate) fn withhold(&mut self, stores_disclosure: bool) {
+    #[doc(hidden)]
+    pub fn withhold(&mut self, stores_disclosure: bool) {
         let tags = std::mem::take(&mut self.tags);
         if self.verified {
             let all = || Box::new(Disclosure { previous: self.previous.clone(), tags });

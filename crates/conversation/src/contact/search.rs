@@ -95,14 +95,18 @@ impl SearchKey {
 
 /// A word, phrase or number that staff search for.
 pub struct SearchTerm {
-    pub(crate) typed: String,
+    #[doc(hidden)]
+    pub typed: String,
     /// The identifiers that it may stand for.
-    pub(crate) identifiers: Vec<Identifier>,
-    pub(crate) probes: Vec<Probe>,
+    #[doc(hidden)]
+    pub identifiers: Vec<Identifier>,
+    #[doc(hidden)]
+    pub probes: Vec<Probe>,
 }
 
 /// A text that is compared with the keys of one kind.
-pub(crate) struct Probe {
+#[doc(hidden)]
+pub struct Probe {
     pub kind: KeyKind,
     pub text: String,
     pub is_prefix: bool,
@@ -135,7 +139,8 @@ impl SearchTerm {
     }
 
     /// A whole phone number without a country code, if `typed` can be one.
-    pub(crate) fn national_number(typed: &str) -> Option<Self> {
+    #[doc(hidden)]
+    pub fn national_number(typed: &str) -> Option<Self> {
         let text = words(typed).concat();
         let digits = text.strip_prefix('0').unwrap_or(&text);
         let is_national = !typed.trim_start().starts_with('+')
@@ -145,7 +150,9 @@ impl SearchTerm {
         is_national.then(|| Self { typed: typed.to_owned(), identifiers: Vec::new(), probes })
     }
 
-    pub(crate) fn matches_phone(&self, contact: &Contact) -> bool {
+    /// Whether a phone number of the contact matches.
+    #[doc(hidden)]
+    pub fn matches_phone(&self, contact: &Contact) -> bool {
         let phones = contact.held().filter(|held| held.kind == IdentifierKind::Phone);
         phones.flat_map(SearchKey::of_identifier).any(|key| self.matches_key(&key))
     }
@@ -176,7 +183,9 @@ impl SearchTerm {
             || contact.profiles().iter().flat_map(SearchKey::of).any(|key| self.matches_key(&key))
     }
 
-    pub(crate) fn matches_name(&self, name: &str) -> bool {
+    /// Whether the name matches.
+    #[doc(hidden)]
+    pub fn matches_name(&self, name: &str) -> bool {
         SearchKey::of_name(name).iter().any(|key| self.matches_key(key))
     }
 
@@ -196,7 +205,8 @@ impl Probe {
     }
 
     /// Whether it is too short to look up names by, as an initial is.
-    pub(crate) fn is_initial(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_initial(&self) -> bool {
         self.kind == KeyKind::Name && self.text.chars().count() < self.kind.shortest_prefix(&self.text)
     }
 }

@@ -27,12 +27,8 @@ pub fn is_key(key: &str) -> bool {
 }
 
 /// Replaces typed identifiers with the signed ones of the same kind, and keeps the strongest first.
-pub(crate) fn add(
-    center: &Center,
-    policy: &Policy<'_>,
-    data: &BTreeMap<String, String>,
-    all: &mut Vec<Identifier>,
-) {
+#[doc(hidden)]
+pub fn add(center: &Center, policy: &Policy<'_>, data: &BTreeMap<String, String>, all: &mut Vec<Identifier>) {
     for (key, kind) in KEYS {
         if let Some(identifier) = data.get(key).and_then(|value| policy.parse(kind, value).ok()) {
             all.retain(|typed| typed.kind != kind);

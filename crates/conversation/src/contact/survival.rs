@@ -8,7 +8,8 @@ use crate::types::SessionId;
 impl Contact {
     /// Records that a conversation which is being erased supplied these identifiers. They may be the erased
     /// person's, whichever conversation is their source from now on.
-    pub(crate) fn mark_shared(&mut self, erased: &Supplied) {
+    #[doc(hidden)]
+    pub fn mark_shared(&mut self, erased: &Supplied) {
         for source in self.profiles_mut().iter_mut().flat_map(|profile| &mut profile.sources) {
             let is_typed = source.conversation.is_some() && matches!(source.value, Value::Identifier(_));
             source.is_shared |= is_typed && erased.has(&source.value);
@@ -16,7 +17,8 @@ impl Contact {
     }
 
     /// The identifiers that a conversation's agent added for it.
-    pub(crate) fn added_through(&self, session: SessionId, supplied: &Supplied) -> Vec<Identifier> {
+    #[doc(hidden)]
+    pub fn added_through(&self, session: SessionId, supplied: &Supplied) -> Vec<Identifier> {
         let is_from = |held: &Identifier| self.profiles().iter().any(|it| it.supplier(held) == Some(session));
         let mut added = self.identifiers();
         added.retain(|held| is_from(held) && !supplied.identifiers.iter().any(|one| one.is_same(held)));
@@ -25,7 +27,8 @@ impl Contact {
 
     /// The conversations that are the sources of an identifier; `None` if staff entered it or an erased
     /// conversation supplied it too.
-    pub(crate) fn sole_suppliers(&self, one: &Identifier, departure: &Departure) -> Option<Vec<SessionId>> {
+    #[doc(hidden)]
+    pub fn sole_suppliers(&self, one: &Identifier, departure: &Departure) -> Option<Vec<SessionId>> {
         let supplier = |(profile, held): (&Profile, &Identifier)| {
             let value = Value::Identifier(held.clone());
             match profile.source(&value) {

@@ -18,7 +18,8 @@ pub struct Departure {
 /// What left a profile with a conversation.
 #[derive(Clone, Default)]
 pub struct Withdrawn {
-    pub(crate) attributes: BTreeMap<String, String>,
+    #[doc(hidden)]
+    pub attributes: BTreeMap<String, String>,
     identifiers: Vec<Identifier>,
     replaced: Vec<Identifier>,
     tags: Vec<TagSource>,
@@ -27,14 +28,16 @@ pub struct Withdrawn {
 
 impl Withdrawn {
     /// Omits the identifiers that a member of the previous contact still holds.
-    pub(crate) fn leave_with(&mut self, previous: &Contact) {
+    #[doc(hidden)]
+    pub fn leave_with(&mut self, previous: &Contact) {
         self.identifiers.retain(|identifier| !previous.holds(identifier));
     }
 }
 
 impl Profile {
     /// Whether the profile has values that depend on this conversation, unless another one supplies them too.
-    pub(crate) fn depends_on(&self, departure: &Departure) -> bool {
+    #[doc(hidden)]
+    pub fn depends_on(&self, departure: &Departure) -> bool {
         self.values().iter().any(|value| self.is_from(value, departure))
             || self.replaced.iter().any(|it| it.conversation == departure.visit.session)
             || self.identifiers.iter().any(|held| self.is_only_proven(held, &departure.visit))
@@ -80,7 +83,8 @@ impl Profile {
 
     /// Removes what a conversation added. A value that one of the `remaining` conversations also supplied stays,
     /// and gets the first of them as its source.
-    pub(crate) fn withdraw(&mut self, departure: &Departure, remaining: &[Visit]) -> Withdrawn {
+    #[doc(hidden)]
+    pub fn withdraw(&mut self, departure: &Departure, remaining: &[Visit]) -> Withdrawn {
         self.restore_removals(departure.visit.session, |_| true);
         let attributes = self.take_attributes(departure.visit.session);
         let mut added = self.values();
@@ -102,7 +106,8 @@ impl Profile {
     }
 
     /// Like [`Self::withdraw`], for only the `redacted` values of a conversation that stays.
-    pub(crate) fn redact(&mut self, redacted: &Supplied, departure: &Departure, remaining: &[Visit]) {
+    #[doc(hidden)]
+    pub fn redact(&mut self, redacted: &Supplied, departure: &Departure, remaining: &[Visit]) {
         self.restore_removals(departure.visit.session, |value| redacted.has(value));
         let mut added = self.values();
         added.retain(|value| redacted.has(value) && self.is_from(value, departure));
@@ -129,7 +134,8 @@ impl Profile {
 
     /// Adds what a conversation brings along when staff link it to this profile. An identifier that the
     /// customer typed may be a mistake if the profile has only others of its kind, so those replace it.
-    pub(crate) fn receive(&mut self, visit: &Visit, mut withdrawn: Withdrawn) {
+    #[doc(hidden)]
+    pub fn receive(&mut self, visit: &Visit, mut withdrawn: Withdrawn) {
         let as_supplied = |moved: Identifier| Identifier { verified: visit.supplied.proves(&moved), ..moved };
         let is_supplied = |one: &Identifier| visit.supplied.has(&Value::Identifier(one.clone()));
         withdrawn.identifiers.extend(withdrawn.replaced.extract_if(.., |one| is_supplied(one)));
@@ -153,7 +159,8 @@ impl Profile {
     }
 
     /// Like [`Self::receive`], for a conversation that its corrected identifiers led here.
-    pub(crate) fn receive_corrected(&mut self, session: SessionId, mut withdrawn: Withdrawn) {
+    #[doc(hidden)]
+    pub fn receive_corrected(&mut self, session: SessionId, mut withdrawn: Withdrawn) {
         self.add_replaced(session, &withdrawn.replaced);
         for source in std::mem::take(&mut withdrawn.tags) {
             self.add_tag(source);
@@ -165,7 +172,8 @@ impl Profile {
     }
 
     /// Adds only the blocks, which concern the conversation's unit alone.
-    pub(crate) fn receive_blocks(&mut self, withdrawn: Withdrawn) {
+    #[doc(hidden)]
+    pub fn receive_blocks(&mut self, withdrawn: Withdrawn) {
         for block in withdrawn.blocks {
             if !self.blocks.contains(&block) && self.blocks.len() < 2 * limits::UNITS {
                 self.blocks.push(block);
@@ -174,13 +182,15 @@ impl Profile {
     }
 
     /// Restores one identifier of a conversation that has left, so that staff can still find the profile.
-    pub(crate) fn keep_findable(&mut self, identifier: &Identifier, session: SessionId) {
+    #[doc(hidden)]
+    pub fn keep_findable(&mut self, identifier: &Identifier, session: SessionId) {
         self.identifiers.push(identifier.clone());
         self.set_source(Value::Identifier(identifier.clone()), Some(session));
     }
 
     /// Whether a profile without history describes nobody but the customer of a conversation that has left it.
-    pub(crate) fn is_left_over(&self, session: SessionId, request: u128) -> bool {
+    #[doc(hidden)]
+    pub fn is_left_over(&self, session: SessionId, request: u128) -> bool {
         let was_looked_up = self.requests.iter().any(|known| known.is_by_staff() && known.decision.is_some());
         let is_own = self.was_created_by(session, request) && !was_looked_up;
         is_own || self.identifiers.iter().all(|held| self.supplier(held) == Some(session))

@@ -7,7 +7,8 @@ use std::ops::Range;
 use crate::center::Files;
 use crate::codec::{Redacted, Row};
 use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, MediaRef, MessageMeta};
-pub(crate) use crate::session::state::messaging::email::AUTOMATIC_EMAILS;
+#[doc(hidden)]
+pub use crate::session::state::messaging::email::AUTOMATIC_EMAILS;
 use crate::text::salutation;
 use crate::types::SessionId;
 
@@ -64,7 +65,8 @@ pub const CONTINUES: &str = "system.continues";
 /// The userdata with that chat's agent.
 pub const PREVIOUS_AGENT: &str = "system.previous_agent";
 /// The id of the only creation in which a customer has these two keys. A client's id has no space.
-pub(crate) const CONTINUE_ID: &str = "continue chat";
+#[doc(hidden)]
+pub const CONTINUE_ID: &str = "continue chat";
 /// The fact of a received email with its topic. It is not stored with the message.
 pub const TOPIC: &str = "email.topic";
 /// The fact of an email that may answer one in another person's thread: the conversation that a reply token
@@ -149,11 +151,15 @@ pub(super) fn is_signature_file(file: &MediaRef) -> bool {
 }
 
 impl ChannelEvent {
-    pub(crate) fn is_automatic_reply(&self) -> bool {
+    /// Whether the email is an automatic reply.
+    #[doc(hidden)]
+    pub fn is_automatic_reply(&self) -> bool {
         self.facts.get(KIND).is_some_and(|kind| kind == AUTOMATIC_REPLY)
     }
 
-    pub(crate) fn is_note(&self) -> bool {
+    /// Whether the email becomes a note.
+    #[doc(hidden)]
+    pub fn is_note(&self) -> bool {
         self.facts.get(KIND).is_some_and(|kind| kind == NOTE)
     }
 

@@ -1,16 +1,14 @@
-//! Hand-written peer encodings of shared values. A missing or unknown actor, audience or role is an error: a
-//! default could grant more rights than the sender had.
+//! Hand-written peer encodings of session types. A missing actor is an error: a default could grant
+//! more rights than the sender had.
 
-use super::{Fields, Writer};
-use crate::center::StaffRole;
-use crate::codec::{DecodeError, Decoded, Field, Keys, Peer, Row, nested, newtypes};
+use crate::codec::{DecodeError, Decoded, Field, Keys, Peer, Row, nested};
 use crate::session::content::Rich;
 use crate::session::event::{Actor, Target};
 use crate::session::input::BotAct;
-use crate::store::journal::Epoch;
-use crate::types::Audience;
 
-newtypes!(Epoch);
+type Fields<'b> = crate::codec::Fields<'b, Peer>;
+type Writer<'a> = crate::codec::Writer<'a, Peer>;
+
 nested!(Peer: Target);
 
 /// One key each for a party, a staff member, an integration and the system.
@@ -32,59 +30,6 @@ impl Field<Peer> for Actor {
             Some(1) => row.get(key + 1).map(Self::Staff),
             Some(_) => row.get(key + 2).map(Self::Integration),
             None => row.get::<bool>(key + 3)?.then_some(Self::System).ok_or(DecodeError::Missing(key)),
-        }
-    }
-}
-
-/// A code, and the party of a direct message.
-impl Field<Peer> for Audience {
-    const WIDTH: u64 = 2;
-
-    fn put(&self, row: &mut Writer<'_>, key: u64) {
-        let code = match self {
-            Self::All => 0,
-            Self::Staff => 1,
-            Self::Supervisors => 2,
-            Self::Only(party) => {
-                row.put(key + 1, party);
-                3
-            }
-            Self::Nobody => 4,
-        };
-        row.u64(key, code);
-    }
-
-    fn get(row: &Fields<'_>, key: u64) -> Decoded<Self> {
-        match row.get(key)? {
-            0 => Ok(Self::All),
-            1 => Ok(Self::Staff),
-            2 => Ok(Self::Supervisors),
-            3 => row.get(key + 1).map(Self::Only),
-            4 => Ok(Self::Nobody),
-            value => Err(DecodeError::Unknown { field: key, value }),
-        }
-    }
-}
-
-/// An element of a list of roles.
-impl Row<Peer> for StaffRole {
-    const KEYS: Keys = Keys::of(&[1]);
-
-    fn write(&self, row: &mut Writer<'_>) {
-        let code = match self {
-            Self::Agent => 0,
-            Self::Supervisor => 1,
-            Self::Admin => 2,
-        };
-        row.u64(1, code);
-    }
-
-    fn read(row: &Fields<'_>) -> Decoded<Self> {
-        match row.get(1)? {
-            0 => Ok(Self::Agent),
-            1 => Ok(Self::Supervisor),
-            2 => Ok(Self::Admin),
-            value => Err(DecodeError::Unknown { field: 1, value }),
         }
     }
 }

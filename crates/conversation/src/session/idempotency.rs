@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::mem::discriminant;
 use std::sync::Arc;
 
+use crate::codec::Row;
 use crate::masking::Masks;
 use crate::session::content::{Rich, Template};
 use crate::session::event::{
@@ -12,10 +13,29 @@ use crate::session::event::{
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
-use crate::shard::api::Receipt;
 use crate::text::normalize::{fold, line, lines};
 use crate::types::file::FileId;
-use crate::types::{AgentId, Audience, PartyId, ReservationId, Seq, Via};
+use crate::types::{AgentId, Audience, PartyId, ReservationId, Seq, Time, Via};
+
+/// The result of an act, returned only after it is published (promise P1).
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Receipt {
+    /// The act's first event, or the latest event if it changed nothing.
+    #[peer(1)]
+    pub seq: Seq,
+    /// The time of that event.
+    #[peer(2)]
+    pub at: Time,
+    /// Whether the request was a duplicate.
+    #[peer(3)]
+    pub repeated: bool,
+    /// The party that a join or create added.
+    #[peer(4)]
+    pub party: Option<PartyId>,
+    /// The number of masked values.
+    #[peer(5, default)]
+    pub masked: u32,
+}
 
 /// The events after an input's first one that are read to count its masked values.
 pub const LATER_EVENTS: usize = 32;
@@ -315,7 +335,7 @@ fn same_masked_keys(set: &BTreeMap<String, String>, stored: &BTreeMap<String, St
 mod tests {
     use super::*;
     use crate::session::event::Party;
-    use crate::types::{MessageId, Role, Time};
+    use crate::types::{MessageId, Role};
 
     fn event(what: EventKind) -> Event {
         let id = Some(MessageId("invited-1".into()));

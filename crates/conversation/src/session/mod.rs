@@ -28,9 +28,12 @@ mod decide;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod effects;
 pub mod email;
+mod encoding;
 pub mod event;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod follow_up;
+#[doc(hidden)]
+pub mod idempotency;
 pub mod input;
 pub mod lookup;
 #[deny(clippy::wildcard_enum_match_arm)]
@@ -41,12 +44,13 @@ pub mod refusal;
 mod sanitize;
 mod state;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod view;
 
 pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
-pub(crate) use decide::presence::LastSeen;
+#[doc(hidden)]
+pub use decide::presence::LastSeen;
 pub use decide::presence::Presence;
 pub use decide::routing::request::requirements;
 pub use effects::{Effect, OutboundId, PendingEffect, outbound};

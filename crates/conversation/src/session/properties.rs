@@ -30,17 +30,20 @@ pub(crate) enum RateBucket {
 }
 
 /// What an event means outside the session's state.
-pub(crate) struct EventProperties {
+#[doc(hidden)]
+pub struct EventProperties {
     /// Whether the record's head must be written again. The message count and the time of the last activity
     /// alone do not require that.
-    pub(crate) changes_head: bool,
+    #[doc(hidden)]
+    pub changes_head: bool,
     /// The texts of an act that the event stores. Their masked values are counted in this event.
     pub(crate) text: Option<TextField>,
 }
 
 impl Act {
     /// Whether it may change a conversation that has stopped, even an archived one.
-    pub(crate) fn may_follow_stop(&self) -> bool {
+    #[doc(hidden)]
+    pub fn may_follow_stop(&self) -> bool {
         matches!(self, Self::Redact { .. } | Self::ResolveFollowUp(_) | Self::Seen)
             || matches!(self, Self::ReceiveChannelEvent(event) if event.kind.may_follow_stop())
     }
@@ -90,7 +93,8 @@ impl Act {
 }
 
 impl EventKind {
-    pub(crate) fn properties(&self) -> EventProperties {
+    #[doc(hidden)]
+    pub fn properties(&self) -> EventProperties {
         let (changes_head, text) = match self {
             Self::Created(_) => (true, Some(TextField::SessionInit)),
             // Nicknames of staff come from the configuration.

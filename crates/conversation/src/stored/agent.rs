@@ -1,11 +1,11 @@
 //! The stored form of an agent's events and checkpoint.
 
 use super::{Fields, KIND, UNKNOWN, VERSION, Writer, parse};
-use crate::agent::event::{AgentEvent, AgentEventKind, Held};
+use crate::agent::event::{AgentEvent, AgentEventKind};
 use crate::agent::{AgentDay, Past};
-use crate::codec::{Decoded, Keys, Kinds, Row, Store};
+use crate::codec::{Decoded, Field, Kinds, Store};
 use crate::session::event::UnknownEvent;
-use crate::types::{ReservationId, Seq};
+use crate::types::Seq;
 
 /// Appends an event to `out`. Its `seq` is stored in the row's key.
 pub fn encode_agent_event(event: &AgentEvent, out: &mut Vec<u8>) {
@@ -42,19 +42,20 @@ pub fn decode_agent(bytes: &[u8]) -> Decoded<AgentDay> {
     parse(bytes)?.flatten().map(AgentDay::open)
 }
 
-/// A denied reservation is written in full, with a flag; any other only by its id.
-impl Row<Store> for (ReservationId, Past) {
-    const KEYS: Keys = Keys::of(&[1, 6]).union(<Held as Row<Store>>::KEYS);
+/// Follows a reservation's id in a list, with fixed keys. A denied reservation is written in full, with a flag;
+/// any other only by its id.
+impl Field<Store> for Past {
+    /// Keys 2 to 180, the range of `Held`.
+    const WIDTH: u64 = 179;
 
-    fn write(&self, row: &mut Writer<'_>) {
-        row.put(1, &self.0);
-        if let Past::Denied(held) = &self.1 {
+    fn put(&self, row: &mut Writer<'_>, _: u64) {
+        if let Self::Denied(held) = self {
             row.flatten(held);
             row.put(6, &true);
         }
     }
 
-    fn read(row: &Fields<'_>) -> Decoded<Self> {
-        Ok((row.get(1)?, if row.get(6)? { Past::Denied(row.flatten()?) } else { Past::Over }))
+    fn get(row: &Fields<'_>, _: u64) -> Decoded<Self> {
+        Ok(if row.get(6)? { Self::Denied(row.flatten()?) } else { Self::Over })
     }
 }

@@ -3,11 +3,10 @@
 
 pub mod access;
 mod agent;
-pub mod cluster;
 mod content;
 mod session;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 
 pub use access::{decode_person, encode_person};
 pub use agent::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};

@@ -1,10 +1,10 @@
 //! The stored form of a session's events, checkpoint and record head.
 
 use super::{Fields, KIND, UNKNOWN, VERSION, Writer, encode, parse};
-use crate::codec::{DecodeError, Decoded, Field, Keys, Kinds, Row, Store};
+use crate::codec::{Decoded, Field, Keys, Kinds, Row, Store};
 use crate::session::event::{Actor, Entered, Event, EventKind, Notice, StepState, Target, UnknownEvent};
 use crate::session::{Head, IdleTimes, Session};
-use crate::types::{Audience, Seq, SessionId};
+use crate::types::{Seq, SessionId};
 
 /// The kind of [`EventKind::Notice`], and the key of the notice's own kind.
 const NOTICE: u64 = 7;
@@ -108,32 +108,6 @@ impl Field<Store> for Actor {
             Some(1) => row.get(key + 1).map(Self::Staff),
             Some(_) => row.get(key + 2).map(Self::Integration),
             None => Ok(Self::System),
-        }
-    }
-}
-
-/// A code, omitted for `All`, and the party of a direct message. An unknown code is an error, never `All`.
-impl Field<Store> for Audience {
-    const WIDTH: u64 = 2;
-
-    fn put(&self, row: &mut Writer<'_>, key: u64) {
-        match self {
-            Self::All => {}
-            Self::Staff => row.u64(key, 1),
-            Self::Supervisors => row.u64(key, 2),
-            Self::Only(party) => row.put(key, &(3_u64, *party)),
-            Self::Nobody => row.u64(key, 4),
-        }
-    }
-
-    fn get(row: &Fields<'_>, key: u64) -> Decoded<Self> {
-        match row.get(key)? {
-            None => Ok(Self::All),
-            Some(1) => Ok(Self::Staff),
-            Some(2) => Ok(Self::Supervisors),
-            Some(3) => row.get(key + 1).map(Self::Only),
-            Some(4) => Ok(Self::Nobody),
-            Some(value) => Err(DecodeError::Unknown { field: key, value }),
         }
     }
 }

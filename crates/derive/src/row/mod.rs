@@ -1,4 +1,4 @@
-//! `#[derive(Row)]` and `#[derive(Redacted)]`. The `codec` module of `holdfast-core` documents their
+//! `#[derive(Row)]` and `#[derive(Redacted)]`. The `codec` module of `holdfast-base` documents their
 //! attributes and defines the traits that the generated code implements.
 
 mod expand;

@@ -1,4 +1,4 @@
-//! Declarations that must not compile. The tests of `codec` in `holdfast-core` run the generated code.
+//! Declarations that must not compile. The tests of `codec` in `holdfast-base` run the generated code.
 
 #[track_caller]
 fn assert_rejected(source: &str, message: &str) {

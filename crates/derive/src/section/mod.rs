@@ -1,5 +1,5 @@
 //! `#[derive(Section)]`: implements `Section` and `Default` for a table of `center.toml`. The generated code
-//! only builds a `Key` for each field and calls it. `crates/core/src/center/reader/mod.rs` documents the
+//! only builds a `Key` for each field and calls it. `crates/config/src/center/reader/mod.rs` documents the
 //! attributes.
 
 mod member;

@@ -5,7 +5,7 @@ mod scrub;
 
 use std::borrow::Cow;
 
-use holdfast_core::center::is_secret_file_name;
+use holdfast_config::center::is_secret_file_name;
 use serde_json::Value;
 
 pub use self::comments::redact_comments;

@@ -175,7 +175,7 @@ fn only_new_warnings_are_reported() {
 #[test]
 fn admins_are_warned_when_they_remove_their_own_access() {
     let base = center(&agent("sue", "\"admin\"", HASH));
-    let (sue, key) = (Caller::Agent(holdfast_core::types::AgentId("sue".into())), Caller::Key("ops".into()));
+    let (sue, key) = (Caller::Agent(holdfast_base::types::AgentId("sue".into())), Caller::Key("ops".into()));
     for (edit, expected) in [
         (json!({ "section": "agent", "name": "sue", "set": { "nick": "S" } }), [false, false]),
         (json!({ "section": "agent", "name": "sue", "set": { "roles": ["agent"] } }), [true, false]),

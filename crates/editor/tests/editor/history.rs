@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use holdfast_core::center::version::{Provenance, VersionRow, VersionSource, text_hash};
-use holdfast_core::center::{Source, parse};
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
+use holdfast_config::center::version::{Provenance, VersionRow, VersionSource, text_hash};
+use holdfast_config::center::{Source, parse};
 use holdfast_editor::{Overwrite, Proposal};
 use serde_json::{Value, json};
 

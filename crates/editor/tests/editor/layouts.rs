@@ -1,6 +1,6 @@
 //! Edits give the same values, and keep comments, however the tables are written.
 
-use holdfast_core::center::quoted;
+use holdfast_config::center::quoted;
 use proptest::prelude::*;
 use serde_json::{Map, Value, json};
 

@@ -1,10 +1,12 @@
 //! The text and filter keys of a conversation's document.
 
-use holdfast_core::center::{Center, Source, parse};
-use holdfast_core::session::RecordState;
-use holdfast_core::session::content::{Action, Answer, Content, Item, Kind, Rich};
-use holdfast_core::session::event::{DeadlineKind, EventKind, Notice, ReplyDeadlineMissed, TagChange};
-use holdfast_core::types::{Audience, Time};
+use holdfast_base::types::{Audience, Time};
+use holdfast_config::center::{Center, Source, parse};
+use holdfast_conversation::session::RecordState;
+use holdfast_conversation::session::content::{Action, Answer, Content, Item, Kind, Rich};
+use holdfast_conversation::session::event::{
+    DeadlineKind, EventKind, Notice, ReplyDeadlineMissed, TagChange,
+};
 use holdfast_indexer::{Key, conversation_excerpts, parse_query, state_filter};
 use holdfast_search::Filter;
 

@@ -2,17 +2,17 @@
 
 use std::sync::atomic::Ordering::Relaxed;
 
-use holdfast_core::center::Center;
-use holdfast_core::contact::{EntryId, Item};
-use holdfast_core::metrics;
-use holdfast_core::session::event::EventKind;
-use holdfast_core::shard::api::background::SourceError;
-use holdfast_core::store::changes::{Change, ChangeState, Subject};
-use holdfast_core::store::contacts::{keys, rows};
-use holdfast_core::store::rows::{Mutation, Table};
-use holdfast_core::types::{AgentId, ContactId, JournalId};
+use holdfast_base::types::{AgentId, ContactId, JournalId};
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::{EntryId, Item};
+use holdfast_conversation::session::event::EventKind;
 use holdfast_indexer::{Kind, Search, Status, item_excerpts, parse_query};
 use holdfast_search::Request;
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_store::metrics;
+use holdfast_store::store::changes::{Change, ChangeState, Subject};
+use holdfast_store::store::contacts::{keys, rows};
+use holdfast_store::store::rows::{Mutation, Table};
 
 use crate::conversation::{Conversation, UNIT};
 use crate::node::{DAY, HOUR, Node, START};

@@ -3,10 +3,10 @@
 use std::fs;
 use std::time::Duration;
 
-use holdfast_core::shard::api::background::SourceError;
-use holdfast_core::store::changes::ChangeState;
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
 use holdfast_indexer::{Kind, Status};
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_store::store::changes::ChangeState;
 
 use crate::conversation::Conversation;
 use crate::node::{DAY, Node, START};

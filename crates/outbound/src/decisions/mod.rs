@@ -19,7 +19,8 @@ pub use backlog::{Backlog, is_store_behind, last_served};
 pub use entry::{ContactChange, Decision, LoggedTable, Redaction, RowChange};
 pub use location::{Location, StoreLog};
 pub use writer::DecisionLog;
-pub(crate) use writer::report_loss;
+#[doc(hidden)]
+pub use writer::report_loss;
 
 use crate::store::rows::{ReadError, WriteError};
 

@@ -190,7 +190,8 @@ impl Shared {
 }
 
 /// Counts a decision that will not be logged.
-pub(crate) fn report_loss(why: &str) {
+#[doc(hidden)]
+pub fn report_loss(why: &str) {
     metrics::restore().decisions_dropped.inc();
     tracing::error!(why, "the decision log may be incomplete; take a new backup");
 }

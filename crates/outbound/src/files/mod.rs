@@ -21,6 +21,7 @@ pub mod kind;
 pub mod ledger;
 pub mod library;
 mod parts;
+mod records;
 pub mod retrying_store;
 pub mod scanner;
 pub mod slots;

@@ -66,7 +66,7 @@ async fn written(files: &Files) -> Upload {
 async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
     let directory = tempfile::tempdir().expect("a directory");
     let (runtime, rows) = (Real::start(), open(Options::new(directory.path())).expect("a store"));
-    let shards = crate::shard::start(runtime.clone(), rows.clone(), limits::SHARDS).await.expect("shards");
+    let shards = holdfast_shard::start(runtime.clone(), rows.clone(), limits::SHARDS).await.expect("shards");
     let router = shards.router.clone();
     router.apply_center(0, CENTER.into()).await.expect("applied");
     let birth = SessionInit {

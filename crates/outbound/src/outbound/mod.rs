@@ -13,9 +13,11 @@ mod failure;
 pub mod health;
 mod http;
 pub mod http_client;
-pub(crate) mod knowledge;
+#[doc(hidden)]
+pub mod knowledge;
 pub mod link;
-pub(crate) mod model;
+#[doc(hidden)]
+pub mod model;
 pub mod push;
 mod retry;
 mod signature;
@@ -28,7 +30,8 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 
-pub(crate) use self::email::ascii_address;
+#[doc(hidden)]
+pub use self::email::ascii_address;
 pub use self::failure::Failure;
 use self::health::{HealthLog, Kind};
 use self::http_client::LazyClient;
@@ -108,12 +111,14 @@ impl Outbound {
     }
 
     /// Logs the unsubscriptions and unsends that pass through this node.
-    pub(crate) fn log_to(&self, log: &DecisionLog) {
+    #[doc(hidden)]
+    pub fn log_to(&self, log: &DecisionLog) {
         self.0.decisions.get_or_init(|| log.clone());
     }
 
     /// Keeps the ids of requests unique across restores.
-    pub(crate) fn follow_restores(&self, status: StatusCell) {
+    #[doc(hidden)]
+    pub fn follow_restores(&self, status: StatusCell) {
         self.0.status.get_or_init(|| status);
     }
 

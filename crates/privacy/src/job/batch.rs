@@ -5,15 +5,15 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_core::contact::{ContactErasure, provenance};
-use holdfast_core::metrics;
-use holdfast_core::session::Refusal;
-use holdfast_core::shard::api::RequestError;
-use holdfast_core::shard::api::background::supplied::supplied_by;
-use holdfast_core::store::erasure::ERASED;
-use holdfast_core::store::reading;
-use holdfast_core::store::rows::{Batch, Mutation, Table, WriteError};
-use holdfast_core::types::{JournalId, SessionId};
+use holdfast_base::types::{JournalId, SessionId};
+use holdfast_conversation::contact::{ContactErasure, provenance};
+use holdfast_conversation::session::Refusal;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::background::supplied::supplied_by;
+use holdfast_store::metrics;
+use holdfast_store::store::erasure::ERASED;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{Batch, Mutation, Table, WriteError};
 use tokio::sync::MutexGuard;
 
 use super::Job;

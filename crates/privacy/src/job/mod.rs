@@ -20,11 +20,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::join;
-use holdfast_core::metrics;
-use holdfast_core::shard::api::Wait;
-use holdfast_core::shard::api::background::erasure::Eraser;
-use holdfast_core::shard::api::background::{Lease, MaintenanceJob};
-use holdfast_core::types::{JournalId, Time};
+use holdfast_base::types::{JournalId, Time};
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::erasure::Eraser;
+use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_store::metrics;
 use tokio::sync::Mutex;
 
 use crate::api::{Erasure, RetentionPass};

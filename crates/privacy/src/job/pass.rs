@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_core::session::{Head, RecordState};
-use holdfast_core::shard::next_record_month;
-use holdfast_core::store::codec::decode_agent;
-use holdfast_core::store::contacts::HistoryQuery;
-use holdfast_core::store::reading::{self, Proof};
-use holdfast_core::types::{AgentId, ContactId, JournalId, SessionId, Time};
+use holdfast_base::types::{AgentId, ContactId, JournalId, SessionId, Time};
+use holdfast_conversation::session::{Head, RecordState};
+use holdfast_shard_api::next_record_month;
+use holdfast_store::store::codec::decode_agent;
+use holdfast_store::store::contacts::HistoryQuery;
+use holdfast_store::store::reading::{self, Proof};
 
 use super::Job;
 use super::batch::BATCH;

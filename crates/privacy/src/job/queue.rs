@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_core::contact::EntryId;
-use holdfast_core::metrics;
-use holdfast_core::store::revisions::Watch;
-use holdfast_core::store::rows::Refused;
+use holdfast_conversation::contact::EntryId;
+use holdfast_store::metrics;
+use holdfast_store::store::revisions::Watch;
+use holdfast_store::store::rows::Refused;
 
 use super::request::Checked;
 use super::{Job, Retry, TICK};

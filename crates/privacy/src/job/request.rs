@@ -1,11 +1,11 @@
 //! Runs one request. A run starts from what is stored, so the first run, a resumption, a replay and the
 //! recheck are the same work.
 
-use holdfast_core::center::write_duration;
-use holdfast_core::contact::{Contact, EntryId, provenance};
-use holdfast_core::store::erasure::Marker;
-use holdfast_core::store::status::Phase;
-use holdfast_core::types::{ContactId, JournalId, SessionId, Time};
+use holdfast_base::types::{ContactId, JournalId, SessionId, Time};
+use holdfast_config::center::write_duration;
+use holdfast_conversation::contact::{Contact, EntryId, provenance};
+use holdfast_store::store::erasure::Marker;
+use holdfast_store::store::status::Phase;
 
 use super::batch::{BATCH, Turn};
 use super::{Job, JobEvent};

@@ -1,8 +1,8 @@
 //! Follows the configured periods, and starts and finishes passes.
 
-use holdfast_core::metrics;
-use holdfast_core::store::revisions::Watch;
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
+use holdfast_store::metrics;
+use holdfast_store::store::revisions::Watch;
 
 use super::pass::Walk;
 use super::{Job, JobEvent, Retry, TICK};

@@ -4,9 +4,9 @@ mod preview;
 mod transfer;
 
 use bytes::Bytes;
-use holdfast_core::contact::EntryId;
-use holdfast_core::store::rows::Refused;
-use holdfast_core::types::{SessionId, Time};
+use holdfast_base::types::{SessionId, Time};
+use holdfast_conversation::contact::EntryId;
+use holdfast_store::store::rows::Refused;
 
 pub use transfer::{Restore, Restored};
 

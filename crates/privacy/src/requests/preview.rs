@@ -4,15 +4,15 @@ use std::cmp::Reverse;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_core::center::flow::answers;
-use holdfast_core::center::flow::steps::StepAction;
-use holdfast_core::center::integrations::BotProtocol;
-use holdfast_core::center::{Center, Service};
-use holdfast_core::contact::provenance::Supplied;
-use holdfast_core::contact::{Contact, limits};
-use holdfast_core::session::{Head, RecordState};
-use holdfast_core::store::contacts::{HistoryEntry, HistoryQuery};
-use holdfast_core::types::{ContactId, SessionId};
+use holdfast_base::types::{ContactId, SessionId};
+use holdfast_config::center::flow::answers;
+use holdfast_config::center::flow::steps::StepAction;
+use holdfast_config::center::integrations::BotProtocol;
+use holdfast_config::center::{Center, Service};
+use holdfast_conversation::contact::provenance::Supplied;
+use holdfast_conversation::contact::{Contact, limits};
+use holdfast_conversation::session::{Head, RecordState};
+use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
 
 use super::{CONVERSATIONS_MAX, RequestTarget};
 use crate::api::{ErasureCandidate, ErasurePreview, NewErasure};

@@ -1,9 +1,9 @@
 //! Estimates what new or shorter periods would delete, with a bounded number of reads.
 
 use holdfast_audit::{Filter, SCANNED_ROWS};
-use holdfast_core::center::{Center, write_duration};
-use holdfast_core::limits::STORE_PAGE_ROWS;
-use holdfast_core::types::Time;
+use holdfast_base::limits::STORE_PAGE_ROWS;
+use holdfast_base::types::Time;
+use holdfast_config::center::{Center, write_duration};
 
 use super::lists::{MonthList, months};
 use super::{cutoff, kind_and_service, rules};

@@ -1,11 +1,11 @@
 //! Reads the monthly lists of a service's conversations.
 
 use bytes::Bytes;
-use holdfast_core::shard::{FIRST_RECORD, next_record_month, record_month};
-use holdfast_core::store::journal::record::{index_partition, parse_index_key};
-use holdfast_core::store::monthly;
-use holdfast_core::store::rows::{Rows, Slice, Table};
-use holdfast_core::types::{JournalId, SessionId, Time};
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_shard_api::{FIRST_RECORD, next_record_month, record_month};
+use holdfast_store::store::journal::record::{index_partition, parse_index_key};
+use holdfast_store::store::monthly;
+use holdfast_store::store::rows::{Rows, Slice, Table};
 
 use crate::Result;
 use crate::rows::slice;

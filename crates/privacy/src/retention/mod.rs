@@ -5,11 +5,11 @@ pub(crate) mod lists;
 pub(crate) mod rules;
 
 use bytes::Bytes;
-use holdfast_core::center::write_duration;
-use holdfast_core::shard::next_record_month;
-use holdfast_core::store::reading;
-use holdfast_core::store::rows::Table;
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
+use holdfast_config::center::write_duration;
+use holdfast_shard_api::next_record_month;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::Table;
 
 use self::rules::Rules;
 use crate::api::{PendingRetention, RetentionKind, RetentionPass, RetentionRule, RetentionStatus};

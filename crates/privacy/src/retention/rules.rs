@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use holdfast_core::center::{Center, RETENTION_DELAY};
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
+use holdfast_config::center::{Center, RETENTION_DELAY};
 
 use crate::rows::{Pending, Rule, Scope, State};
 use crate::{DAY, HOUR};

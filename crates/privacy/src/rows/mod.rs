@@ -18,12 +18,12 @@ mod state;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_core::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
-use holdfast_core::contact::EntryId;
-use holdfast_core::limits;
-use holdfast_core::store::revisions::Watch;
-use holdfast_core::store::rows::{self, Slice, Swap, Table, WriteError};
-use holdfast_core::types::SessionId;
+use holdfast_base::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
+use holdfast_base::limits;
+use holdfast_base::types::SessionId;
+use holdfast_conversation::contact::EntryId;
+use holdfast_store::store::revisions::Watch;
+use holdfast_store::store::rows::{self, Slice, Swap, Table, WriteError};
 
 pub use request::{Place, Request, RequestTarget, SessionList, Status};
 pub use rule::{FinishedMonth, Pending, Rule, Scope};

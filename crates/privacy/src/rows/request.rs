@@ -1,9 +1,9 @@
 //! The rows of an erasure request.
 
 use bytes::Bytes;
-use holdfast_core::codec::{Decoded, Fields, Row, Store, Writer};
-use holdfast_core::contact::EntryId;
-use holdfast_core::types::{ContactId, SessionId, Time};
+use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
+use holdfast_base::types::{ContactId, SessionId, Time};
+use holdfast_conversation::contact::EntryId;
 
 use super::{Key, get_ids, get_sessions, put_ids, put_sessions};
 

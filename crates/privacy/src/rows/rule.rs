@@ -1,8 +1,8 @@
 //! The row of a retention rule.
 
 use bytes::Bytes;
-use holdfast_core::codec::Row;
-use holdfast_core::types::Time;
+use holdfast_base::codec::Row;
+use holdfast_base::types::Time;
 
 use super::{Key, RULES};
 

@@ -1,8 +1,8 @@
 //! The `state` row. Holds and the committed batch both change it, so one compare-and-set orders them.
 
-use holdfast_core::codec::Row;
-use holdfast_core::contact::EntryId;
-use holdfast_core::types::{AgentId, ContactId, JournalId, SessionId, Time};
+use holdfast_base::codec::Row;
+use holdfast_base::types::{AgentId, ContactId, JournalId, SessionId, Time};
+use holdfast_conversation::contact::EntryId;
 
 use super::{Place, get_sessions, put_sessions};
 

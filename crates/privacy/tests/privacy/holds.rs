@@ -1,12 +1,12 @@
 //! What a hold covers, and that doubt keeps data.
 
 use bytes::Bytes;
-use holdfast_core::shard::api::background::erasure::Holds;
-use holdfast_core::store::contacts::{Backfill, rows};
-use holdfast_core::store::rows::Table;
-use holdfast_core::types::{ContactId, JournalId, SessionId};
+use holdfast_base::types::{ContactId, JournalId, SessionId};
 use holdfast_privacy::PrivacyError;
 use holdfast_privacy::api::{ErasureStatus, NewLegalHold};
+use holdfast_shard_api::api::background::erasure::Holds;
+use holdfast_store::store::contacts::{Backfill, rows};
+use holdfast_store::store::rows::Table;
 
 use super::world::{World, by, center, contact_hold, of_contact, of_session, service_hold, session_hold};
 
@@ -106,7 +106,7 @@ async fn an_unlinked_conversation_is_kept_while_it_may_belong_to_a_held_contact(
     let (held, unlinked) = (world.chat("sales", "ada").await, world.chat("support", "bob").await);
     let contact = world.contact_of(held).await;
     world.hold(contact_hold(contact)).await;
-    let partition = holdfast_core::store::journal::keys::journal(&JournalId::Session(unlinked));
+    let partition = holdfast_store::store::journal::keys::journal(&JournalId::Session(unlinked));
     world.store.damage(Table::RecordHeads, &(partition.into(), Bytes::from_static(b"contact")), None);
     let finished = world.router.contacts().backfill().await.unwrap().unwrap();
     let running = Backfill { is_finished: false, stamp: finished.stamp + 1, ..finished.clone() };

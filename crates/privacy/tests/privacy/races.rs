@@ -7,18 +7,18 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::join;
-use holdfast_core::agent::event::AgentEvent;
-use holdfast_core::center::Center;
-use holdfast_core::runtime::Runtime;
-use holdfast_core::session::event::Event;
-use holdfast_core::shard::api::Wait;
-use holdfast_core::shard::api::background::{Journal, JournalSource, SourceError, Sourced};
-use holdfast_core::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
-};
-use holdfast_core::types::{AgentId, JournalId, SessionId};
+use holdfast_base::types::{AgentId, JournalId, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::agent::event::AgentEvent;
+use holdfast_conversation::session::event::Event;
 use holdfast_privacy::api::{ErasureStatus, NewErasure, NewLegalHold};
 use holdfast_privacy::{JobEvent, Privacy, PrivacyError};
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, Sourced};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::{
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+};
 use parking_lot::Mutex;
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};

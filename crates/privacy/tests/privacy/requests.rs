@@ -3,17 +3,17 @@
 use std::sync::atomic::Ordering::SeqCst;
 
 use bytes::Bytes;
-use holdfast_core::contact::Change;
-use holdfast_core::runtime::Runtime;
-use holdfast_core::shard::thread_successor;
-use holdfast_core::store::contacts::Hasher;
-use holdfast_core::store::journal::keys;
-use holdfast_core::store::journal::record::part_key;
-use holdfast_core::store::rows::Table;
-use holdfast_core::types::{JournalId, SessionId};
+use holdfast_base::types::{JournalId, SessionId};
+use holdfast_conversation::contact::Change;
 use holdfast_privacy::api::ErasureStatus::{Complete, Partial, Running};
 use holdfast_privacy::api::NewErasure;
 use holdfast_privacy::{JobEvent, PrivacyError};
+use holdfast_shard_api::thread_successor;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::journal::record::part_key;
+use holdfast_store::store::rows::Table;
 
 use super::world::{DAY, World, by, center, contact_hold, of_contact, of_session, session_hold};
 

@@ -4,18 +4,18 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
-use holdfast_core::agent::event::AgentAct;
-use holdfast_core::center::{Source, parse};
-use holdfast_core::runtime::Runtime;
-use holdfast_core::shard::api::StaffRouter;
-use holdfast_core::store::journal::record::index_partition;
-use holdfast_core::store::monthly::{BUSY_AFTER, ListWriter};
-use holdfast_core::store::reading::Proof;
-use holdfast_core::store::rows::doubles::Faulty;
-use holdfast_core::store::rows::{Mutation, Table};
-use holdfast_core::types::{AgentId, JournalId, MessageId};
+use holdfast_base::types::{AgentId, JournalId, MessageId};
+use holdfast_config::center::{Source, parse};
+use holdfast_conversation::agent::event::AgentAct;
 use holdfast_privacy::api::{RetentionEstimate, RetentionKind};
 use holdfast_privacy::{JobEvent, Privacy, PrivacyError};
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::journal::record::index_partition;
+use holdfast_store::store::monthly::{BUSY_AFTER, ListWriter};
+use holdfast_store::store::reading::Proof;
+use holdfast_store::store::rows::doubles::Faulty;
+use holdfast_store::store::rows::{Mutation, Table};
 
 use super::world::{DAY, HOUR, START, World, center, contact_hold, of_session, session_hold};
 
@@ -271,7 +271,7 @@ async fn the_estimate_counts_what_a_new_or_shorter_period_adds() {
 async fn the_estimate_does_not_take_a_round_trip_for_each_month() {
     let world = World::new().await;
     let store = Arc::new(Faulty::new(world.store.copy()));
-    let shards = holdfast_core::shard::start(world.clock.clone(), store.clone(), 1).await.unwrap();
+    let shards = holdfast_shard::start(world.clock.clone(), store.clone(), 1).await.unwrap();
     let router: Arc<dyn StaffRouter> = shards.router.clone();
     let new = parse(&[Source { name: "center.toml", text: &center("keep = '1d'", "") }]).unwrap();
     store.delay_reads(Some(|| Box::pin(tokio::time::sleep(Duration::from_millis(100)))));

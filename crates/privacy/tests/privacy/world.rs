@@ -8,22 +8,22 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::{AbortHandle, abortable};
-use holdfast_core::contact::{Change, ChangeRequest};
-use holdfast_core::runtime::Runtime;
-use holdfast_core::runtime::paused::Clock;
-use holdfast_core::session::event::{Actor, SessionInit};
-use holdfast_core::session::input::{Act, ActRequest};
-use holdfast_core::shard::api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
-use holdfast_core::shard::api::background::{Lease, MaintenanceJob};
-use holdfast_core::shard::api::{Principal, StaffRouter, Wait};
-use holdfast_core::shard::{Shards, start};
-use holdfast_core::store::reading::{self, Proof};
-use holdfast_core::store::rows::Table;
-use holdfast_core::store::rows::doubles::Memory;
-use holdfast_core::types::{ContactId, JournalId, MessageId, PartyId, SessionId, Time};
+use holdfast_base::types::{ContactId, JournalId, MessageId, PartyId, SessionId, Time};
+use holdfast_conversation::contact::{Change, ChangeRequest};
+use holdfast_conversation::session::event::{Actor, SessionInit};
+use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_privacy::api::{Erasure, ErasureStatus, NewErasure, NewLegalHold, PlacedHold, RetentionPass};
 use holdfast_privacy::certificate::{self, Statement};
 use holdfast_privacy::{JobEvent, JobPorts, Privacy, PrivacyJob, Requester};
+use holdfast_shard::{Shards, start};
+use holdfast_shard_api::api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
+use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::api::{Principal, StaffRouter, Wait};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::runtime::paused::Clock;
+use holdfast_store::store::reading::{self, Proof};
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::rows::doubles::Memory;
 use parking_lot::Mutex;
 
 /// 2026-03-04 at 12:00 UTC.

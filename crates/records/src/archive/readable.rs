@@ -1,9 +1,9 @@
 //! The readable copy of an entry's data, for people and other programs. An import ignores it.
 
-use holdfast_core::contact::{Item, Note, Profile};
-use holdfast_core::session::event::Event;
-use holdfast_core::store::codec::decode_event;
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
+use holdfast_conversation::contact::{Item, Note, Profile};
+use holdfast_conversation::session::event::Event;
+use holdfast_store::store::codec::decode_event;
 use serde_json::{Value, json};
 
 use crate::body::{ContactBody, JournalBody};

@@ -6,7 +6,7 @@ use std::io::{self, BufWriter, Write as _};
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
 use sha2::{Digest as _, Sha256};
 
 use super::line::{self, PART_BYTES, Part};

@@ -5,8 +5,8 @@ use std::fmt;
 use std::path::Path;
 
 use futures_util::future::{OptionFuture, join};
-use holdfast_core::types::file::FileId;
-use holdfast_core::types::{JournalId, Time};
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{JournalId, Time};
 
 use super::{Node, Observer, TransferError};
 use crate::api::{ExportPage, Exported};

@@ -5,8 +5,8 @@ use std::fmt;
 
 use futures_util::StreamExt as _;
 use futures_util::stream::FuturesOrdered;
-use holdfast_core::types::SessionId;
-use holdfast_core::types::file::FileId;
+use holdfast_base::types::SessionId;
+use holdfast_base::types::file::FileId;
 
 use super::{Node, Observer, TransferError};
 use crate::api::{BATCH_ENTRIES, Batch, EntryResult, Outcome};

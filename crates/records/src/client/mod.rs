@@ -7,8 +7,8 @@ mod import;
 use std::path::Path;
 
 pub use export::{ExportReport, export};
-use holdfast_core::types::SessionId;
-use holdfast_core::types::file::FileId;
+use holdfast_base::types::SessionId;
+use holdfast_base::types::file::FileId;
 pub use import::{ImportReport, Purpose, import};
 
 use crate::api::{Batch, EntryResult, ExportPage};

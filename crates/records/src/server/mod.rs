@@ -14,16 +14,16 @@ mod stored;
 
 use std::sync::Arc;
 
-use holdfast_core::session::event::EventKind;
-use holdfast_core::shard::api::background::{JournalSource, SourceError};
-use holdfast_core::shard::api::{RequestError, StaffRouter, Wait};
-use holdfast_core::store::addresses::{AddressBook, AddressError};
-use holdfast_core::store::contacts::Hasher;
-use holdfast_core::store::reading::{Proof, proof};
-use holdfast_core::store::rows::{ReadError, Refused, Rows, WriteError};
-use holdfast_core::types::file::FileId;
-use holdfast_core::types::{JournalId, SessionId, Time};
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_conversation::session::event::EventKind;
 use holdfast_privacy::{Privacy, PrivacyError};
+use holdfast_shard_api::api::background::{JournalSource, SourceError};
+use holdfast_shard_api::api::{RequestError, StaffRouter, Wait};
+use holdfast_store::store::addresses::{AddressBook, AddressError};
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::reading::{Proof, proof};
+use holdfast_store::store::rows::{ReadError, Refused, Rows, WriteError};
 pub use import::Options;
 
 use crate::Conversation;

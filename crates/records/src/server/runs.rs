@@ -1,7 +1,7 @@
 //! A run gets one audit entry when it starts and one when it ends. Its requests carry a signed token, so no data
 //! moves without the first entry.
 
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
 
 use super::{Records, RecordsError};
 use crate::api::{Action, RecordsRun};

@@ -1,12 +1,12 @@
 //! Reads a record from the store without its owner, as a whole or part by part.
 
 use bytes::Bytes;
-use holdfast_core::store::erasure::Marker;
-use holdfast_core::store::journal::record::{RecordHead, part_key, read_part};
-use holdfast_core::store::journal::{Unreadable, keys};
-use holdfast_core::store::reading::PartitionRows;
-use holdfast_core::store::rows::{ReadError, Row, Rows, Slice, Table};
-use holdfast_core::types::{JournalId, SessionId};
+use holdfast_base::types::{JournalId, SessionId};
+use holdfast_store::store::erasure::Marker;
+use holdfast_store::store::journal::record::{RecordHead, part_key, read_part};
+use holdfast_store::store::journal::{Unreadable, keys};
+use holdfast_store::store::reading::PartitionRows;
+use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Table};
 
 use crate::Conversation;
 use crate::body::{JournalBody, Piece, StoredEvent};

@@ -5,14 +5,14 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_core::contact::is_placeholder;
-use holdfast_core::limits;
-use holdfast_core::session::event::{
+use holdfast_base::limits;
+use holdfast_base::text::normalize::{line, lines};
+use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time, Via};
+use holdfast_conversation::contact::is_placeholder;
+use holdfast_conversation::session::event::{
     Actor, AfterLeave, CloseWhy, ConcludeWhy, Event, EventKind, GoneWhy, LeaveReason, Notice, Party,
     ReservationCommand, SessionInit, StopWhy,
 };
-use holdfast_core::text::normalize::{line, lines};
-use holdfast_core::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time, Via};
 
 use super::userdata::{Userdata, drop_secrets, identifier_kind, take_contact};
 use super::xml::{Body, Entry, Items, Transcript};

@@ -16,10 +16,10 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use holdfast_core::contact::{Doubt, IdentifierKind, SharedNumbers};
-use holdfast_core::session::event::EventKind;
-use holdfast_core::text::normalize::fold;
-use holdfast_core::types::{AgentId, SessionId};
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::{AgentId, SessionId};
+use holdfast_conversation::contact::{Doubt, IdentifierKind, SharedNumbers};
+use holdfast_conversation::session::event::EventKind;
 use holdfast_spreadsheet::{Encoding, SheetError};
 use sha2::{Digest as _, Sha256};
 

@@ -5,9 +5,9 @@ use std::fs::{self, File};
 use std::io::{self, Read, Seek as _};
 use std::path::{Path, PathBuf};
 
-use holdfast_core::center::AGENT_NAME;
-use holdfast_core::text::normalize::fold;
-use holdfast_core::types::AgentId;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::AGENT_NAME;
 use holdfast_spreadsheet::{
     BYTES_MAX, Encoding, ROWS_MAX, Reader, Record, SheetError, Worksheet, clean, header_key, is_workbook,
     shorten,

@@ -1,8 +1,8 @@
 //! Contact attributes and userdata, within the limits of a conversation.
 
-use holdfast_core::contact::{IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading};
-use holdfast_core::limits;
-use holdfast_core::text::normalize::{line, lines};
+use holdfast_base::limits;
+use holdfast_base::text::normalize::{line, lines};
+use holdfast_conversation::contact::{IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading};
 
 use super::xml::Items;
 use super::{Dropped, Settings, Summary};

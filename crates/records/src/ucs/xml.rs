@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::Read as _;
 
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
 use holdfast_spreadsheet::{Encoding, shorten};
 use roxmltree::{Document, Node};
 

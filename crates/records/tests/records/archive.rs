@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use holdfast_core::session::event::{Actor, Event, EventKind, SessionInit, StopWhy};
-use holdfast_core::types::{Audience, Seq, SessionId, Time};
+use holdfast_base::types::{Audience, Seq, SessionId, Time};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, SessionInit, StopWhy};
 use holdfast_records::archive::{
     Archive, ArchiveError, ArchiveWriter, FileName, Filter, Origin, read_conversations,
 };

@@ -4,8 +4,8 @@ use std::cell::Cell;
 use std::path::Path;
 
 use futures_util::FutureExt as _;
-use holdfast_core::types::SessionId;
-use holdfast_core::types::file::FileId;
+use holdfast_base::types::SessionId;
+use holdfast_base::types::file::FileId;
 use holdfast_records::api::{Batch, EntryResult, ExportPage, Exported};
 use holdfast_records::archive::{Archive, ArchiveWriter, Filter, Origin};
 use holdfast_records::client::{Node, Observer, TransferError, export};

@@ -12,11 +12,11 @@ use proptest::test_runner::RngSeed;
 use super::{CENTER, agent, matches, profile, session, skills};
 use crate::center::{Center, Routing};
 use crate::limits;
-use crate::routing::{Matchmaker, Proposal};
 use crate::types::routing::{
     Availability, Preference, RequestId, Requirements, RoutingRequest, Skills, Tier,
 };
 use crate::types::{AgentId, ReservationId, Seq, Time};
+use crate::{Matchmaker, Proposal};
 
 #[derive(Clone, Debug)]
 enum Call {

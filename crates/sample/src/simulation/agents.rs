@@ -1,10 +1,10 @@
 //! Agents' shifts and breaks, and their journals.
 
-use holdfast_core::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
-use holdfast_core::agent::{AgentDay, AgentReceipt, CarriedOver, DevicePresence};
-use holdfast_core::center::{self, Center, StaffRole};
-use holdfast_core::store::codec::encode_agent_event;
-use holdfast_core::types::{AgentId, JournalId, MessageId, Time};
+use holdfast_base::types::{AgentId, JournalId, MessageId, Time};
+use holdfast_config::center::{self, Center, StaffRole};
+use holdfast_conversation::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
+use holdfast_conversation::agent::{AgentDay, AgentReceipt, CarriedOver, DevicePresence};
+use holdfast_store::store::codec::encode_agent_event;
 
 use super::{Simulation, Task};
 use crate::configuration::{CAPACITY, QUEUES};

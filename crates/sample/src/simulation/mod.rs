@@ -8,10 +8,10 @@ mod sessions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_core::center::Center;
-use holdfast_core::store::contacts::Hasher;
-use holdfast_core::store::rows::Mutation;
-use holdfast_core::types::{MessageId, ReservationId, Time};
+use holdfast_base::types::{MessageId, ReservationId, Time};
+use holdfast_config::center::Center;
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::rows::Mutation;
 
 use self::agents::{Agent, Duty};
 use self::sessions::Chat;

@@ -1,16 +1,16 @@
 //! Does for a conversation what a shard worker does: decides inputs, applies their events, performs the
 //! effects, and archives the record.
 
-use holdfast_core::agent::AgentReceipt;
-use holdfast_core::agent::event::AgentInput;
-use holdfast_core::center::Service;
-use holdfast_core::masking::Masks;
-use holdfast_core::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Identified};
-use holdfast_core::session::input::{Act, ActRequest, Input, ReservationReply};
-use holdfast_core::session::{DecisionContext, Effect, Presence, Session};
-use holdfast_core::store::codec::encode_event;
-use holdfast_core::types::routing::RoutingRequest;
-use holdfast_core::types::{MessageId, Previous, Time};
+use holdfast_base::masking::Masks;
+use holdfast_base::types::routing::RoutingRequest;
+use holdfast_base::types::{MessageId, Previous, Time};
+use holdfast_config::center::Service;
+use holdfast_conversation::agent::AgentReceipt;
+use holdfast_conversation::agent::event::AgentInput;
+use holdfast_conversation::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Identified};
+use holdfast_conversation::session::input::{Act, ActRequest, Input, ReservationReply};
+use holdfast_conversation::session::{DecisionContext, Effect, Presence, Session};
+use holdfast_store::store::codec::encode_event;
 
 use super::offers::Place;
 use super::{ChatTask, Simulation, Task};

@@ -3,18 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use holdfast_core::agent::event::{AgentAct, AgentEventKind};
-use holdfast_core::runtime::Real;
-use holdfast_core::session::event::{CloseWhy, Event, EventKind, OfferEnd};
-use holdfast_core::session::{Head, RecordState};
-use holdfast_core::shard::api::StaffRouter;
-use holdfast_core::shard::{self, record_month};
-use holdfast_core::store::journal::record::{index_partition, parse_index_key};
-use holdfast_core::store::reading;
-use holdfast_core::store::rows::embedded::{Options, open};
-use holdfast_core::store::rows::{Rows, Table};
-use holdfast_core::types::{AgentId, JournalId, MessageId, Time};
+use holdfast_base::types::{AgentId, JournalId, MessageId, Time};
+use holdfast_conversation::agent::event::{AgentAct, AgentEventKind};
+use holdfast_conversation::session::event::{CloseWhy, Event, EventKind, OfferEnd};
+use holdfast_conversation::session::{Head, RecordState};
 use holdfast_sample::{Filled, Plan, SAMPLE_KEY, SampleError, fill, is_present};
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::{self as shard, record_month};
+use holdfast_store::runtime::Real;
+use holdfast_store::store::journal::record::{index_partition, parse_index_key};
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::embedded::{Options, open};
+use holdfast_store::store::rows::{Rows, Table};
 
 /// Wednesday, 17 June 2026, 15:30 in Berlin.
 const END: Time = Time(1_781_703_000_000);

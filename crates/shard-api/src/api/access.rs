@@ -116,7 +116,8 @@ impl Access {
     }
 
     /// Replaces the revocations, unless a concurrent read has delivered newer ones.
-    pub(crate) fn replace(&self, revision: u64, all: Vec<Revocation>) {
+    #[doc(hidden)]
+    pub fn replace(&self, revision: u64, all: Vec<Revocation>) {
         let mut revocations: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for one in all {
             revocations.entry(one.agent.clone()).or_default().push(one);
@@ -132,7 +133,8 @@ impl Access {
     }
 
     /// Wakes open streams if users' groups or passwords have changed, which happens without a new configuration version.
-    pub(crate) fn note_people(&self, revision: u64) {
+    #[doc(hidden)]
+    pub fn note_people(&self, revision: u64) {
         self.state
             .send_if_modified(|state| std::mem::replace(&mut state.people_revision, revision) != revision);
     }

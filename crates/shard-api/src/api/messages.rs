@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use crate::agent::AgentRefusal;
 use crate::agent::event::{AgentAct, AgentInput};
+use crate::api::background::erasure::ErasureRequest;
+use crate::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Summary};
 use crate::routing::WaitReport;
 use crate::runtime::oneshot;
 use crate::session::input::{ActRequest, FromAgent, ReservationReply};
-use crate::shard::api::background::erasure::ErasureRequest;
-use crate::shard::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Summary};
 use crate::store::erasure::Marker;
 use crate::store::journal::epoch_start::Chain;
 use crate::types::routing::{Availability, Estimate, RequestId, RoutingRequest};
@@ -35,7 +35,7 @@ impl Reply {
         match self {
             Self::Once(to) => drop(to.send(result)),
             Self::Mail(to, tag) => {
-                to.put(crate::shard::api::Delivery::Answer { tag, result });
+                to.put(crate::api::Delivery::Answer { tag, result });
             }
             Self::Sink(waiter) => waiter.give(result),
             Self::Nobody => {}

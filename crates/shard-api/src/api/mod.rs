@@ -6,6 +6,7 @@ pub mod access;
 pub mod background;
 pub mod capacity;
 pub mod contacts;
+mod corrections;
 mod mailbox;
 pub mod messages;
 pub mod messaging;
@@ -41,25 +42,8 @@ pub use mailbox::{Mailbox, MailboxMeter};
 use request::{Request, Response};
 pub use staffing::AgentSummary;
 
-/// The result of an act, returned only after it is published (promise P1).
-#[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Receipt {
-    /// The act's first event, or the latest event if it changed nothing.
-    #[peer(1)]
-    pub seq: Seq,
-    /// The time of that event.
-    #[peer(2)]
-    pub at: Time,
-    /// Whether the request was a duplicate.
-    #[peer(3)]
-    pub repeated: bool,
-    /// The party that a join or create added.
-    #[peer(4)]
-    pub party: Option<PartyId>,
-    /// The number of masked values.
-    #[peer(5, default)]
-    pub masked: u32,
-}
+#[doc(inline)]
+pub use crate::session::idempotency::Receipt;
 
 /// Why a request failed.
 #[rustfmt::skip]
@@ -437,10 +421,10 @@ pub trait StaffRouter:
     fn look_for_center(&self) -> Wait<()>;
 
     /// The length and staffing of each queue, as last reported by the matchmaker.
-    fn queues(&self) -> BTreeMap<String, crate::shard::api::queues::QueueStatus>;
+    fn queues(&self) -> BTreeMap<String, crate::api::queues::QueueStatus>;
 
     /// The conversations and agents of all nodes, refreshed every second while there is a subscriber.
-    fn overview(&self) -> watch::Receiver<crate::shard::api::overview::Seen>;
+    fn overview(&self) -> watch::Receiver<crate::api::overview::Seen>;
 
     /// Whether this node runs the cluster-wide housekeeping. Two at once are harmless.
     fn keeps_house(&self) -> bool {

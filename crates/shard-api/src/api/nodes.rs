@@ -32,12 +32,34 @@ pub trait Owners: Send + Sync + 'static {
     fn others(&self) -> Vec<Arc<str>>;
 }
 
+/// Implements [`Owners`] for `Arc<Self>`, which another crate cannot do directly.
+#[doc(hidden)]
+pub trait SharedOwners: Send + Sync + 'static {
+    fn owner(&self, shard: u16) -> Owner;
+    fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> Wait<()>;
+    fn others(&self) -> Vec<Arc<str>>;
+}
+
+impl<T: SharedOwners> Owners for Arc<T> {
+    fn owner(&self, shard: u16) -> Owner {
+        T::owner(self, shard)
+    }
+
+    fn changed(&self, shard: u16, from: Owner) -> Wait<()> {
+        T::changed(self, shard, from)
+    }
+
+    fn others(&self) -> Vec<Arc<str>> {
+        T::others(self)
+    }
+}
+
 /// What a node asks another for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Method {
-    /// A [`super::request::Request`]; answered with a [`crate::shard::wire::Answer`].
+    /// A [`super::request::Request`]; answered with a [`crate::wire::Answer`].
     Call,
-    /// A [`crate::shard::wire::PeerNote`]; answered with nothing.
+    /// A [`crate::wire::PeerNote`]; answered with nothing.
     Note,
     /// A `StreamFrame` of the router: one frame up a stream; answered with nothing once it has its place.
     Up,
@@ -67,7 +89,8 @@ pub trait Peers: Send + Sync + 'static {
 
 /// The timeouts that grow with the round-trip time between sites.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Timeout {
+#[doc(hidden)]
+pub enum Timeout {
     /// See [`limits::STORE_SILENT`].
     StoreSilent,
     /// See [`limits::STORE_ASKED`].
@@ -80,7 +103,8 @@ pub(crate) enum Timeout {
 
 impl Timeout {
     /// Its duration on these links.
-    pub(crate) fn on(self, peers: &dyn Peers) -> Duration {
+    #[doc(hidden)]
+    pub fn on(self, peers: &dyn Peers) -> Duration {
         let (millis, round_trips) = match self {
             Self::StoreSilent => (limits::STORE_SILENT, 25),
             Self::StoreAsked => (limits::STORE_ASKED, 15),

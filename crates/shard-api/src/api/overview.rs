@@ -9,11 +9,11 @@ use parking_lot::Mutex;
 use tokio::sync::Notify;
 
 use crate::agent::AgentDay;
+use crate::api::place;
 use crate::codec::{Redacted, Row};
 use crate::runtime::watch;
 use crate::session::event::DeadlineKind;
 use crate::session::{Phase, Session};
-use crate::shard::api::place;
 use crate::store::journal::Epoch;
 use crate::types::{AgentId, Role, SessionId, Time};
 

@@ -5,8 +5,8 @@ use std::sync::Arc;
 pub use holdfast_ownership::View;
 use holdfast_ownership::{Answer, Command};
 
+use crate::api::Wait;
 use crate::runtime::watch;
-use crate::shard::api::Wait;
 
 /// The outcome of a proposal is not known; proposing it again adds nothing.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -40,10 +40,9 @@ impl ChannelState {
     fn of(session: &Session) -> Option<Box<Self>> {
         let origin = session.channel()?;
         let target = session.channel_target().map(|state| &state.target);
-        let outbox = session.messaging.delivery.outbox.as_deref();
         Some(Box::new(Self {
             address: target.map_or(&origin.address, |target| &target.address).clone(),
-            facts: outbox.map(|outbox| outbox.facts.clone()).unwrap_or_default(),
+            facts: session.channel_facts(),
             history: session.send_history(),
             opted_out: session.is_opted_out(),
         }))

@@ -11,12 +11,12 @@ use super::former::{Former, Wanted};
 use super::mask_history::MaskHistory;
 use super::passwords::{self, Overrides};
 use super::secrets::SecretDirectory;
+use crate::api::Document;
 use crate::center::messaging::Messaging;
 use crate::center::{Center, Person, Queue, SecretFiles, Service};
 use crate::masking::Masks;
 use crate::runtime::watch;
 use crate::session::event::TargetKind;
-use crate::shard::api::Document;
 use crate::types::{AgentId, Time, WorkbinId};
 
 /// The configuration as this node knows it.

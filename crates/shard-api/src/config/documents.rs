@@ -3,8 +3,8 @@
 
 use bytes::Bytes;
 
+use crate::api::{Document, RequestError};
 use crate::center::version::text_hash;
-use crate::shard::api::{Document, RequestError};
 use crate::store::journal::keys::number;
 use crate::store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError};
 

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use holdfast_ownership::{Command, Map, State};
 
+use crate::api::ownership::OwnershipLog;
 use crate::limits;
 use crate::runtime::Runtime;
-use crate::shard::api::ownership::OwnershipLog;
 
 /// Raises the level of a cluster.
 #[derive(Clone)]

@@ -8,9 +8,9 @@ use sha2::{Digest as _, Sha256};
 
 use super::accounts::{ATTEMPTS, CONTENDED, swapped, unreadable};
 use super::centers::Centers;
+use crate::api::RequestError;
+use crate::api::access::PasswordOverride;
 use crate::center::Center;
-use crate::shard::api::RequestError;
-use crate::shard::api::access::PasswordOverride;
 use crate::store::journal::keys::number;
 use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Table};

@@ -3,9 +3,9 @@
 
 use bytes::Bytes;
 
+use crate::api::RequestError;
 use crate::center::Person;
-use crate::shard::api::RequestError;
-use crate::shard::config::centers::Centers;
+use crate::config::centers::Centers;
 use crate::store::codec::{decode_person, encode_person};
 use crate::store::journal::keys::number;
 use crate::store::reading;

@@ -3,9 +3,9 @@
 //!
 //! From level 3 on, the text has a partition of its own, and the version's row holds that partition's key.
 
-use crate::shard::api::{ApplyError, RequestError};
-use crate::shard::config::centers::Centers;
-use crate::shard::config::documents::Documents;
+use crate::api::{ApplyError, RequestError};
+use crate::config::centers::Centers;
+use crate::config::documents::Documents;
 use crate::store::rows::{ReadError, Rows};
 
 /// The partition of the versions.

@@ -5,16 +5,16 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 
+use crate::api::{ApplyError, RequestError};
 use crate::center::version::{Provenance, VersionInfo, VersionRow, text_hash};
 use crate::center::{self, Center, Origin, Parsed, Source, StaffRole, level};
+use crate::config::accounts::security::reset_reused_names;
+use crate::config::centers::Centers;
+use crate::config::former::Wanted;
+use crate::config::levels::{Levels, TooEarly};
+use crate::config::{off_thread, people};
 use crate::limits;
 use crate::runtime::Runtime;
-use crate::shard::api::{ApplyError, RequestError};
-use crate::shard::config::accounts::security::reset_reused_names;
-use crate::shard::config::centers::Centers;
-use crate::shard::config::former::Wanted;
-use crate::shard::config::levels::{Levels, TooEarly};
-use crate::shard::config::{off_thread, people};
 use crate::store::journal::keys::number;
 use crate::store::reading;
 use crate::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};

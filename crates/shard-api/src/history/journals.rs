@@ -3,8 +3,8 @@
 
 use bytes::Bytes;
 
+use crate::api::background::SourceError;
 use crate::codec::Decoded;
-use crate::shard::api::background::SourceError;
 use crate::store::journal::adopt::{Verdict, adopt, epoch_of};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::journal::record::{RecordHead, part_key, read_part};

@@ -11,8 +11,8 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 use parking_lot::Mutex;
 
+use crate::api::parking::UnitList;
 use crate::limits;
-use crate::shard::api::parking::UnitList;
 use crate::store::reading::PartitionRows;
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
 use crate::types::{AgentId, Seq, SessionId, Time, WorkbinId};

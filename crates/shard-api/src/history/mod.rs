@@ -5,7 +5,6 @@ pub mod agent_days;
 #[deny(clippy::wildcard_enum_match_arm)]
 pub mod channel_ids;
 pub mod first_month;
-pub mod idempotency;
 pub mod journals;
 pub mod list_rows;
 pub mod reading;
@@ -16,3 +15,5 @@ pub mod redaction;
 pub mod scan;
 pub mod threads;
 pub mod workbins;
+
+pub use crate::session::idempotency;

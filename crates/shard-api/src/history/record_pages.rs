@@ -10,10 +10,10 @@ use jiff::civil::Date;
 
 use super::first_month::FirstMonth;
 use super::records::{FIRST_RECORD, clear_list, date, matches, undelivered_list};
+use crate::api::background::RecordFilter;
+use crate::api::{Principal, RecordPage, RecordQuery};
 use crate::limits;
 use crate::runtime::Runtime;
-use crate::shard::api::background::RecordFilter;
-use crate::shard::api::{Principal, RecordPage, RecordQuery};
 use crate::store::contacts::ContactReader;
 use crate::store::journal::record::{index_key, index_partition, parse_index_key};
 use crate::store::monthly::{self, ListPage};

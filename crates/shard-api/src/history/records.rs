@@ -5,9 +5,9 @@ use futures_util::future::try_join_all;
 use jiff::Timestamp;
 use jiff::civil::Date;
 
+use crate::api::{Principal, RecordQuery};
 use crate::session::event::Actor;
 use crate::session::{Head, RecordState, Undelivered};
-use crate::shard::api::{Principal, RecordQuery};
 use crate::store::contacts::Hasher;
 use crate::store::erasure::ERASED;
 use crate::store::journal::record::{self, index_key, index_partition};

@@ -4,9 +4,9 @@ use bytes::Bytes;
 
 use super::reading::record_part;
 use super::records::erase_attribute_rows;
+use crate::api::{RequestError, StaffRouter};
 use crate::session::event::MessageRedacted;
 use crate::session::redaction::Redactions;
-use crate::shard::api::{RequestError, StaffRouter};
 use crate::store::codec;
 use crate::store::contacts::Hasher;
 use crate::store::journal::record::{RecordHead, rewrite_part};

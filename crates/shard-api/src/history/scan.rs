@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use super::journals::{Location, Sink, decoded};
 use super::reading;
+use crate::api::background::scan::ReadPage;
+use crate::api::background::{Journal, Scan, ScanPage, SourceError};
 use crate::limits;
 use crate::session::Session;
 use crate::session::event::Event;
 use crate::session::redaction::Redactions;
-use crate::shard::api::background::scan::ReadPage;
-use crate::shard::api::background::{Journal, Scan, ScanPage, SourceError};
 use crate::store::codec::decode_event;
 use crate::store::reading::{Proof, proof};
 use crate::store::rows::Rows;

@@ -6,6 +6,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::workbins::BAD_CURSOR;
+use crate::api::parking::Paging;
+use crate::api::request::{FirstMessage, Request, Response};
+use crate::api::{Principal, Receipt, RecordPage, RequestError, Summary, Wait};
 use crate::center::Center;
 use crate::limits;
 use crate::session::event::{
@@ -13,9 +16,6 @@ use crate::session::event::{
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Head, Refusal, Session, email};
-use crate::shard::api::parking::Paging;
-use crate::shard::api::request::{FirstMessage, Request, Response};
-use crate::shard::api::{Principal, Receipt, RecordPage, RequestError, Summary, Wait};
 use crate::store::contacts::{ContactReader, Hasher};
 use crate::store::journal::record;
 use crate::store::rows::{Mutation, ReadError, Rows, Slice, Table};
@@ -162,7 +162,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
 
     /// Starts a conversation with the closed one's nickname, reply address and agent. It has no identity and
     /// joins no thread, because a link may have been passed on.
-    pub(crate) async fn continue_unverified(
+    pub async fn continue_unverified(
         self,
         closed: SessionId,
         party: PartyId,

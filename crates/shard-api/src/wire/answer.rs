@@ -4,11 +4,11 @@ use bytes::Bytes;
 
 use super::frame::{Chunks, chunk, get_event, message, put_event};
 use super::{Fields, KIND, PeerError};
+use crate::api::request::Response;
+use crate::api::staffing::Staffing;
+use crate::api::{EventPage, Summary};
 use crate::center::FilesSent;
 use crate::codec::Decoded;
-use crate::shard::api::request::Response;
-use crate::shard::api::staffing::Staffing;
-use crate::shard::api::{EventPage, Summary};
 use crate::store::codec::{decode_event, decode_head, encode_event, encode_head};
 
 /// The kinds that [`Response`] does not read.

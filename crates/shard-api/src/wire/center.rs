@@ -1,12 +1,9 @@
-//! The public part of the configuration, as an edge receives it. The configuration's own types are encoded by
-//! hand, so that they carry no field numbers.
+//! The public part of the configuration, as an edge receives it.
 
 use super::{Fields, Writer};
 use crate::center::messaging::PublicPush;
-use crate::center::{
-    Appearance, FIELD_KINDS, FieldKind, FormField, Gms, Hours, Label, Repeats, Secret, Side, Upstream,
-};
-use crate::codec::{Decoded, Keys, Peer, Row, nested};
+use crate::center::{Appearance, FormField, Gms, Hours, Label, Secret, Upstream};
+use crate::codec::{Decoded, Keys, Peer, Row};
 
 /// The part of the configuration that the public API needs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
@@ -57,8 +54,6 @@ pub struct PublicService {
     pub resume_by_identity: bool,
 }
 
-nested!(Peer: Appearance, Gms, Hours, PublicPush, Upstream);
-
 /// Older releases read only the default greeting (6), so translations have their own key (16).
 impl Row<Peer> for PublicService {
     const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 17, 110, 111, 112, 113, 114, 119, 140, 220]);
@@ -108,107 +103,5 @@ impl Row<Peer> for PublicService {
             track_page: row.get(114)?,
             resume_by_identity: row.get(119)?,
         })
-    }
-}
-
-impl Row<Peer> for Appearance {
-    const KEYS: Keys = Keys::range(1, 4);
-
-    fn write(&self, row: &mut Writer<'_>) {
-        row.put(1, &self.logo);
-        row.put(2, &self.accent);
-        if let Some(headline) = &self.headline {
-            row.put(3, &headline.0);
-        }
-        row.put(4, &(self.side == Side::Start));
-    }
-
-    fn read(row: &Fields<'_>) -> Decoded<Self> {
-        let headline = Some(Label(row.get(3)?)).filter(|label| !label.0.is_empty());
-        let side = if row.get(4)? { Side::Start } else { Side::End };
-        Ok(Self { logo: row.get(1)?, accent: row.get(2)?, headline, side })
-    }
-}
-
-impl Row<Peer> for PublicPush {
-    const KEYS: Keys = Keys::range(1, 3);
-
-    fn write(&self, row: &mut Writer<'_>) {
-        row.put(1, &self.services);
-        row.put(2, &self.hosts);
-        row.put(3, &self.vapid_key);
-    }
-
-    fn read(row: &Fields<'_>) -> Decoded<Self> {
-        Ok(Self { services: row.get(1)?, hosts: row.get(2)?, vapid_key: row.get(3)? })
-    }
-}
-
-impl Row<Peer> for Upstream {
-    const KEYS: Keys = Keys::range(1, 2);
-
-    fn write(&self, row: &mut Writer<'_>) {
-        row.put(1, &self.url);
-        row.put(2, &self.share);
-    }
-
-    fn read(row: &Fields<'_>) -> Decoded<Self> {
-        Ok(Self { url: row.get(1)?, share: row.get(2)? })
-    }
-}
-
-impl Row<Peer> for Gms {
-    const KEYS: Keys = Keys::range(1, 4);
-
-    fn write(&self, row: &mut Writer<'_>) {
-        row.put(1, &self.prefix);
-        row.put(2, &self.services);
-        row.put(3, &self.later);
-        row.put(4, &(self.repeats == Repeats::Trust));
-    }
-
-    fn read(row: &Fields<'_>) -> Decoded<Self> {
-        let repeats = if row.get(4)? { Repeats::Trust } else { Repeats::Guess };
-        Ok(Self { prefix: row.get(1)?, services: row.get(2)?, later: row.get(3)?, repeats })
-    }
-}
-
-impl Row<Peer> for Hours {
-    const KEYS: Keys = Keys::range(1, 3);
-
-    fn write(&self, row: &mut Writer<'_>) {
-        row.put(1, &self.zone);
-        row.rows(2, self.open.iter(), |row, (day, from, to)| {
-            row.put(1, day);
-            row.put(2, from);
-            row.put(3, to);
-        });
-        row.put(3, &self.closed);
-    }
-
-    fn read(row: &Fields<'_>) -> Decoded<Self> {
-        let open = row.rows(2, |row| Ok((row.get(1)?, row.get(2)?, row.get(3)?)))?;
-        Ok(Self { zone: row.get(1)?, open, closed: row.get(3)? })
-    }
-}
-
-/// The kind is sent by name, and an unknown one is read as text.
-impl Row<Peer> for FormField {
-    const KEYS: Keys = Keys::range(1, 5);
-
-    fn write(&self, row: &mut Writer<'_>) {
-        row.put(1, &self.name);
-        row.put(2, &self.label.0);
-        row.put(3, &FIELD_KINDS.iter().find(|(_, kind)| *kind == self.kind).map(|(name, _)| *name));
-        row.put(4, &self.required);
-        row.put(5, &self.choices);
-    }
-
-    fn read(row: &Fields<'_>) -> Decoded<Self> {
-        let name: String = row.get_or_default(3)?;
-        let kind =
-            FIELD_KINDS.iter().find(|(known, _)| *known == name).map_or(FieldKind::Text, |(_, kind)| *kind);
-        let (label, required, choices) = (Label(row.get(2)?), row.get(4)?, row.get(5)?);
-        Ok(Self { name: row.get(1)?, label, kind, required, choices })
     }
 }

@@ -1,10 +1,9 @@
 //! The errors that one node returns to another. A rejection keeps all its details.
 
 use super::{Fields, KIND, Writer};
-use crate::center::FileRefusal;
-use crate::codec::{DecodeError, Decoded, Keys, Peer, Row, nested};
+use crate::api::RequestError;
+use crate::codec::{Decoded, Keys, Peer, Row, nested};
 use crate::session::Refusal;
-use crate::shard::api::RequestError;
 use crate::store::journal::Epoch;
 use crate::types::Seq;
 
@@ -59,36 +58,6 @@ impl Row<Peer> for PeerError {
             9 => Self::NotOwner { epoch: row.get(4)? },
             10 => Self::Stale { seq: row.get(5)? },
             _ => Self::Refused(row.flatten()?),
-        })
-    }
-}
-
-/// Flattened into a [`Refusal`]: the reason as field 7, and the limit as field 3.
-impl Row<Peer> for FileRefusal {
-    const KEYS: Keys = Keys::of(&[3, 7]);
-
-    fn write(&self, row: &mut Writer<'_>) {
-        let (reason, limit) = match *self {
-            Self::Off => (1, None),
-            Self::TooMany { limit } => (2, Some(limit)),
-            Self::TooLarge { limit } => (3, Some(limit)),
-            Self::Together { limit } => (4, Some(limit)),
-            Self::Type => (5, None),
-            Self::NoAgent => (6, None),
-        };
-        row.u64(7, reason);
-        row.put(3, &limit);
-    }
-
-    fn read(row: &Fields<'_>) -> Decoded<Self> {
-        Ok(match row.get(7)? {
-            1 => Self::Off,
-            2 => Self::TooMany { limit: row.get(3)? },
-            3 => Self::TooLarge { limit: row.get(3)? },
-            4 => Self::Together { limit: row.get(3)? },
-            5 => Self::Type,
-            6 => Self::NoAgent,
-            value => return Err(DecodeError::Unknown { field: 7, value }),
         })
     }
 }

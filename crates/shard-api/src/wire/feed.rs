@@ -3,9 +3,9 @@
 
 use bytes::Bytes;
 
+use super::PublicCenter;
 use super::frame::{Chunks, chunk, message};
-use super::{Fields, PublicCenter, Writer};
-use crate::codec::{DecodeError, Decoded, Field, Peer, Row};
+use crate::codec::{DecodeError, Decoded, Row};
 use crate::store::status::StoreStatus;
 
 /// Bytes of one shard in the body: the index of its owner, and the epoch.
@@ -82,7 +82,9 @@ impl Feed {
 /// The kind, beside those of [`Feed`], of the message with the rotated keys of customers' tokens.
 const ROTATED_KEYS: u64 = 5;
 
-pub(crate) fn encode_rotated_keys(status: &StoreStatus) -> Bytes {
+/// Encodes the message that tells an edge of rotated signing keys.
+#[doc(hidden)]
+pub fn encode_rotated_keys(status: &StoreStatus) -> Bytes {
     let mut out = message(|head| {
         head.put(1, &ROTATED_KEYS);
     });
@@ -91,28 +93,13 @@ pub(crate) fn encode_rotated_keys(status: &StoreStatus) -> Bytes {
 }
 
 /// `None` for any other message.
-pub(crate) fn decode_rotated_keys(bytes: &[u8]) -> Option<StoreStatus> {
+#[doc(hidden)]
+pub fn decode_rotated_keys(bytes: &[u8]) -> Option<StoreStatus> {
     let (head, mut bodies) = Chunks::open(bytes).ok()?;
     if head.get::<u64>(1).ok()? != ROTATED_KEYS {
         return None;
     }
     StoreStatus::from_bytes(bodies.take().ok()?).ok()
-}
-
-/// Two halves of 128 bits.
-impl Field<Peer> for [u8; 32] {
-    const WIDTH: u64 = 2;
-
-    fn put(&self, row: &mut Writer<'_>, key: u64) {
-        for (key, half) in (key..).zip(self.as_chunks::<16>().0) {
-            row.put(key, &u128::from_be_bytes(*half));
-        }
-    }
-
-    fn get(row: &Fields<'_>, key: u64) -> Decoded<Self> {
-        let halves = [row.get::<u128>(key)?, row.get(key + 1)?].map(u128::to_be_bytes);
-        Ok(std::array::from_fn(|at| halves[at / 16][at % 16]))
-    }
 }
 
 fn put_shards(out: &mut Vec<u8>, shards: &[(Option<u16>, u64)]) {

@@ -15,21 +15,21 @@ mod note;
 mod stream;
 #[cfg(test)]
 mod tests;
-mod values;
 
 pub use answer::Answer;
 pub use center::{PublicCenter, PublicService};
 pub use error::PeerError;
 pub use feed::{Feed, OwnerTable};
-pub(crate) use feed::{decode_rotated_keys, encode_rotated_keys};
+#[doc(hidden)]
+pub use feed::{decode_rotated_keys, encode_rotated_keys};
 pub use note::PeerNote;
 pub use stream::{Down, Open, Up};
 
 use bytes::Bytes;
 
+use crate::api::overview::SessionFilter;
+use crate::api::request::Request;
 use crate::codec::{Decoded, Peer};
-use crate::shard::api::overview::SessionFilter;
-use crate::shard::api::request::Request;
 
 type Fields<'b> = crate::codec::Fields<'b, Peer>;
 type Writer<'a> = crate::codec::Writer<'a, Peer>;

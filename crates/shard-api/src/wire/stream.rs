@@ -8,10 +8,10 @@ use bytes::Bytes;
 use super::frame::{Chunks, chunk, get_event, message, put_event};
 use super::{Fields, KIND, PeerError, Writer};
 use crate::agent::event::{AgentEvent, WorkbinAlert};
+use crate::api::{Delivery, Original, Principal, Receipt, RequestError};
 use crate::codec::{Decoded, Keys, Peer, Redacted, Row};
 use crate::session::event::Event;
 use crate::session::input::ActRequest;
-use crate::shard::api::{Delivery, Original, Principal, Receipt, RequestError};
 use crate::store::codec::{decode_agent_event, decode_event, encode_agent_event, encode_event};
 use crate::types::{AgentId, PartyId, Seq, SessionId};
 
@@ -37,13 +37,13 @@ pub enum Open {
 #[peer(tag = 1)]
 #[expect(clippy::large_enum_variant, reason = "nearly every message is a `Submit`")]
 pub enum Up {
-    /// [`crate::shard::api::SessionRouter::submit`], as the principal that opened the stream.
+    /// [`crate::api::SessionRouter::submit`], as the principal that opened the stream.
     #[peer(1)]
     Submit { #[peer(7)] tag: u64, #[peer(8)] ask: ActRequest },
-    /// [`crate::shard::api::SessionRouter::detach`].
+    /// [`crate::api::SessionRouter::detach`].
     #[peer(2)]
     Detach,
-    /// [`crate::shard::api::SessionRouter::attach`]. An agent's stream always starts at the current state.
+    /// [`crate::api::SessionRouter::attach`]. An agent's stream always starts at the current state.
     #[peer(3)]
     Attach { #[peer(4)] from: Seq },
 }
@@ -155,21 +155,6 @@ impl From<Delivery> for Down {
             Delivery::AgentEnded => Self::AgentEnded,
             Delivery::Alert(alert) => Self::Alert(alert),
         }
-    }
-}
-
-impl Row<Peer> for Result<Receipt, PeerError> {
-    const KEYS: Keys = Keys::of(&[4, 5]);
-
-    fn write(&self, row: &mut Writer<'_>) {
-        match self {
-            Ok(receipt) => row.put(4, receipt),
-            Err(error) => row.put(5, error),
-        }
-    }
-
-    fn read(row: &Fields<'_>) -> Decoded<Self> {
-        if row.has(5) { row.get(5).map(Err) } else { row.get(4).map(Ok) }
     }
 }
 

@@ -9,8 +9,8 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 
 use super::{Attempt, Directory, IN_FLIGHT};
+use crate::history::records::{FIRST_RECORD, clear_list, erase_attribute_rows, month, next_month};
 use crate::limits;
-use crate::shard::history::records::{FIRST_RECORD, clear_list, erase_attribute_rows, month, next_month};
 use crate::store::contacts::{Backfill, rows};
 use crate::store::erasure;
 use crate::store::journal::record::{self, index_key, index_partition, parse_index_key};

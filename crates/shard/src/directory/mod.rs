@@ -35,7 +35,7 @@ mod spreadsheet;
 mod survivors;
 mod tags;
 #[cfg(test)]
-pub(in crate::shard) mod tests;
+pub(crate) mod tests;
 mod writing;
 
 use std::collections::VecDeque;
@@ -48,12 +48,12 @@ use futures_util::stream::{FuturesUnordered, StreamExt};
 use parking_lot::Mutex;
 
 use self::locks::Locks;
+use crate::api::RequestError;
+use crate::api::contacts::ToDirectory;
 use crate::contact::{ContactErased, ContactError, ContactRequest, LEVEL, Outcome, provenance};
+use crate::fence::FenceChecks;
 use crate::runtime::mpsc;
-use crate::shard::api::RequestError;
-use crate::shard::api::contacts::ToDirectory;
-use crate::shard::fence::FenceChecks;
-use crate::shard::services::NodeServices;
+use crate::services::NodeServices;
 use crate::store::journal::Epoch;
 use crate::store::rows::{FenceState, ReadError, Refused};
 use crate::types::ContactId;

@@ -8,14 +8,14 @@ use std::time::Duration;
 use futures_util::future::{Either, select};
 
 use crate::agent::event::AgentInput;
+use crate::api::messages::{ToAgent, ToMatchmaker};
+use crate::api::place;
+use crate::api::queues::{QueueStats, QueueStatus};
+use crate::config::centers::Centers;
 use crate::limits;
 use crate::routing::{Ignored, Matchmaker, Proposal};
 use crate::runtime::{Runtime, Steady, mpsc};
-use crate::shard::api::messages::{ToAgent, ToMatchmaker};
-use crate::shard::api::place;
-use crate::shard::api::queues::{QueueStats, QueueStatus};
-use crate::shard::config::centers::Centers;
-use crate::shard::services::local::LocalShards;
+use crate::services::local::LocalShards;
 use crate::types::routing::{RequestId, RoutingRequest};
 use crate::types::{AgentId, ReservationId, SessionId, Time};
 
@@ -274,10 +274,10 @@ fn log_ignored(ignored: &Ignored) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::config::secrets::SecretDirectory;
     use crate::runtime::oneshot;
     use crate::runtime::paused::Clock;
-    use crate::shard::config::secrets::SecretDirectory;
-    use crate::shard::services::local::NoRemoteShards;
+    use crate::services::local::NoRemoteShards;
 
     #[tokio::test(start_paused = true)]
     async fn a_request_that_arrives_after_its_withdrawal_leaves_the_queue() {

@@ -16,17 +16,17 @@ use super::Drain;
 use super::fences::Fences;
 use super::sites::{PARALLEL_HANDOVERS, Probation};
 use super::store_probe::{StoreHistory, StoreProbe, StoreReachability};
+use crate::api::Wait;
+use crate::api::nodes::{Method, Peers};
+use crate::api::ownership::OwnershipLog;
+use crate::api::request::Request;
+use crate::fence::{CheckPace, FenceChecks};
 use crate::limits;
 use crate::runtime::{mpsc, watch};
-use crate::shard::api::Wait;
-use crate::shard::api::nodes::{Method, Peers};
-use crate::shard::api::ownership::OwnershipLog;
-use crate::shard::api::request::Request;
-use crate::shard::fence::{CheckPace, FenceChecks};
-use crate::shard::services::NodeServices;
-use crate::shard::worker::End;
-use crate::shard::worker::workers::{Ended, ShardWorkers};
+use crate::services::NodeServices;
 use crate::store::{journal, rows};
+use crate::worker::End;
+use crate::worker::workers::{Ended, ShardWorkers};
 
 /// Why an incarnation ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -27,15 +27,15 @@ pub use owners::MapOwners;
 
 use self::incarnation::{EndReason, RunningIncarnation};
 use self::sites::{Cause, Isolation, Reach};
+use crate::api::nodes::{Peers, Timeout};
+use crate::api::ownership::OwnershipLog;
+use crate::fence::CheckPace;
+use crate::generation;
 use crate::limits;
 use crate::runtime::{Runtime, mpsc, oneshot, watch};
-use crate::shard::api::nodes::{Peers, Timeout};
-use crate::shard::api::ownership::OwnershipLog;
-use crate::shard::fence::CheckPace;
-use crate::shard::generation;
-use crate::shard::services::NodeServices;
-use crate::shard::takeovers::reason;
+use crate::services::NodeServices;
 use crate::store::rows;
+use crate::takeovers::reason;
 
 /// Whether this node is cut off from the cluster, and should send its clients elsewhere.
 pub type Isolated = watch::Receiver<bool>;

@@ -6,9 +6,9 @@ use holdfast_ownership::{Holding, Incarnation, Shard, State};
 use parking_lot::RwLock;
 use tokio::sync::Notify;
 
-use crate::shard::api::Wait;
-use crate::shard::api::nodes::{Owner, Owners};
-use crate::shard::api::ownership::OwnershipLog;
+use crate::api::Wait;
+use crate::api::nodes::{Owner, SharedOwners};
+use crate::api::ownership::SharedOwnershipLog;
 
 /// Looks up owners in the map, and notifies waiters of changes.
 pub struct MapOwners {
@@ -74,7 +74,7 @@ impl MapOwners {
     }
 }
 
-impl Owners for Arc<MapOwners> {
+impl SharedOwners for MapOwners {
     fn owner(&self, shard: u16) -> Owner {
         let map = &self.ownership_log.view().map;
         let Some(holding) = map.holding(Shard(shard)) else { return Owner::Nobody };
@@ -90,7 +90,7 @@ impl Owners for Arc<MapOwners> {
         }
     }
 
-    fn changed(&self, shard: u16, from: Owner) -> Wait<()> {
+    fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> Wait<()> {
         let (owners, notifier) = (self.clone(), self.notifier(shard));
         Box::pin(async move {
             loop {

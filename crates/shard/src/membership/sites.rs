@@ -10,11 +10,11 @@ use holdfast_ownership::{Incarnation, Join, Map, Reason, State};
 use parking_lot::Mutex;
 
 use super::store_probe::StoreProbe;
+use crate::api::nodes::{Method, Peers, Timeout};
+use crate::api::ownership::OwnershipLog;
+use crate::api::request::Request;
 use crate::runtime::watch;
-use crate::shard::api::nodes::{Method, Peers, Timeout};
-use crate::shard::api::ownership::OwnershipLog;
-use crate::shard::api::request::Request;
-use crate::shard::services::NodeServices;
+use crate::services::NodeServices;
 use crate::store::rows::FenceKey;
 
 /// Shards that a node hands over at once. Each takes about eight round trips, so handing them over one by one

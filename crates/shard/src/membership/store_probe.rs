@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use futures_util::future::{Either, join_all, select};
 
+use crate::api::nodes::{Method, Peers, Timeout};
+use crate::api::request::{Request, Response};
 use crate::limits;
 use crate::runtime::Runtime;
-use crate::shard::api::nodes::{Method, Peers, Timeout};
-use crate::shard::api::request::{Request, Response};
-use crate::shard::wire::Answer;
 use crate::store::rows::{FenceKey, FenceState, Rows};
+use crate::wire::Answer;
 
 /// The result of a probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

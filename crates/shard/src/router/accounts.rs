@@ -4,16 +4,16 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 
-use super::staff::NodeRouter;
+use super::staff::{NodeRouter, for_node_routers};
+use crate::api::access::Accounts;
+use crate::api::{RequestError, Wait};
 use crate::center::sign_in::{Binding, Revocation};
+use crate::config::accounts::{bindings, revocations};
+use crate::config::passwords;
 use crate::limits;
-use crate::shard::api::access::Accounts;
-use crate::shard::api::{RequestError, Wait};
-use crate::shard::config::accounts::{bindings, revocations};
-use crate::shard::config::passwords;
 use crate::types::AgentId;
 
-impl<R: NodeRouter> Accounts for R {
+for_node_routers!(impl Accounts for Router {
     fn revoke(&self, revocation: Revocation) -> Wait<Result<(), RequestError>> {
         let node = self.services().clone();
         Box::pin(async move {
@@ -73,4 +73,4 @@ impl<R: NodeRouter> Accounts for R {
     fn all_nodes_support(&self, level: u32) -> bool {
         self.services().levels.is_supported(level)
     }
-}
+});

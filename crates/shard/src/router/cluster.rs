@@ -6,14 +6,14 @@ use super::owner_search::OwnerSearch;
 use super::staff::{NodeRouter, Sender};
 use super::stream::Target;
 use super::streams::Streams;
+use crate::api::access::Access;
+use crate::api::nodes::Owner;
+use crate::api::place;
+use crate::api::request::{Request, Response};
+use crate::api::{Delivery, Mailbox, Principal, RequestError, SessionRouter, Wait};
 use crate::center::Center;
+use crate::services::NodeServices;
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::access::Access;
-use crate::shard::api::nodes::Owner;
-use crate::shard::api::place;
-use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{Delivery, Mailbox, Principal, RequestError, SessionRouter, Wait};
-use crate::shard::services::NodeServices;
 use crate::types::{AgentId, Seq, SessionId};
 
 /// What a process has behind its router, beside the ground: a node its [`NodeServices`], an edge what it has heard.

@@ -10,7 +10,7 @@ pub struct StreamOpen {
     pub token: u128,
     /// The epoch in which the edge thinks that the other node owns the shard.
     pub epoch: u64,
-    /// A [`crate::shard::wire::Open`].
+    /// A [`crate::wire::Open`].
     pub open: Bytes,
 }
 
@@ -21,7 +21,7 @@ pub struct StreamFrame {
     pub token: u128,
     /// From 0, without a gap.
     pub number: u64,
-    /// A [`crate::shard::wire::Up`].
+    /// A [`crate::wire::Up`].
     pub up: Bytes,
 }
 

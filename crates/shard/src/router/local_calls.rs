@@ -3,17 +3,17 @@
 
 use std::sync::Arc;
 
-use crate::limits;
-use crate::runtime::oneshot;
-use crate::session::input::ActRequest;
-use crate::shard::api::background::import::ToImporter;
-use crate::shard::api::contacts::ToDirectory;
-use crate::shard::api::messages::{
+use crate::api::background::import::ToImporter;
+use crate::api::contacts::ToDirectory;
+use crate::api::messages::{
     ErasureOrder, PendingReply, PublishedQuery, Query, Reply, ReplySink, ToAgent, ToMatchmaker, ToSession,
 };
-use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{Mailbox, Principal, RequestError, Wait};
-use crate::shard::services::local::{LocalShards, Unsent};
+use crate::api::request::{Request, Response};
+use crate::api::{Mailbox, Principal, RequestError, Wait};
+use crate::limits;
+use crate::runtime::oneshot;
+use crate::services::local::{LocalShards, Unsent};
+use crate::session::input::ActRequest;
 use crate::types::routing::Estimate;
 use crate::types::{AgentId, Seq, SessionId};
 

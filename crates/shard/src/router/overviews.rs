@@ -8,9 +8,9 @@ use bytes::Bytes;
 use futures_util::future::join_all;
 
 use super::OwnerSearch;
-use crate::shard::api::nodes::{Method, Owner};
-use crate::shard::api::overview::Overview;
-use crate::shard::wire::Answer;
+use crate::api::nodes::{Method, Owner};
+use crate::api::overview::Overview;
+use crate::wire::Answer;
 
 /// How long a response may take.
 const WITHIN: Duration = Duration::from_millis(700);

@@ -6,15 +6,15 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 
+use crate::api::nodes::{Method, Owner, Owners, Peers};
+use crate::api::request::{Request, Response};
+use crate::api::{RequestError, Wait};
 use crate::limits;
+use crate::router::local_calls::{Called, LocalCalls, Missed};
 use crate::runtime::Runtime;
+use crate::services::local::LocalShards;
 use crate::session::refusal::Refusal;
-use crate::shard::api::nodes::{Method, Owner, Owners, Peers};
-use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{RequestError, Wait};
-use crate::shard::router::local_calls::{Called, LocalCalls, Missed};
-use crate::shard::services::local::LocalShards;
-use crate::shard::wire::{Answer, PeerError};
+use crate::wire::{Answer, PeerError};
 
 /// What calls and streams stand on.
 #[derive(Clone)]

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::api::Wait;
+use crate::api::background::{Lease, MaintenanceJob};
+use crate::config::former::Wanted;
+use crate::services::NodeServices;
 use crate::session::event::INBOX_LEVEL;
-use crate::shard::api::Wait;
-use crate::shard::api::background::{Lease, MaintenanceJob};
-use crate::shard::config::former::Wanted;
-use crate::shard::services::NodeServices;
 use crate::store::rows::ReadError;
 use crate::types::WorkbinId;
 

@@ -6,16 +6,16 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 
+use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
+use crate::api::nodes::{Method, Owner, Owners, Peers};
+use crate::api::request::{Request, Response};
+use crate::api::{RequestError, Wait, place};
 use crate::limits;
 use crate::runtime::Runtime;
-use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
-use crate::shard::api::nodes::{Method, Owner, Owners, Peers};
-use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{RequestError, Wait, place};
-use crate::shard::services::local::RemoteShards;
-use crate::shard::wire::{Answer, PeerError, PeerNote};
+use crate::services::local::RemoteShards;
 use crate::types::routing::Estimate;
 use crate::types::{AgentId, SessionId};
+use crate::wire::{Answer, PeerError, PeerNote};
 
 /// The way to workers of other nodes.
 pub struct PeerShards {

@@ -2,22 +2,22 @@
 
 use std::sync::Arc;
 
-use super::staff::NodeRouter;
+use super::staff::{NodeRouter, for_node_routers};
+use crate::api::messaging::delivery::{Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent};
+use crate::api::messaging::replay::{Replayed, WebhookReplay};
+use crate::api::{EventPage, Principal, RequestError, Wait};
+use crate::history::records;
 use crate::limits;
+use crate::services::NodeServices;
 use crate::session::event::{Actor, DeliveryReason, EventKind, MessageDeleted};
 use crate::session::{Head, Reader, Refusal};
-use crate::shard::api::messaging::delivery::{Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent};
-use crate::shard::api::messaging::replay::{Replayed, WebhookReplay};
-use crate::shard::api::{EventPage, Principal, RequestError, Wait};
-use crate::shard::history::records;
-use crate::shard::services::NodeServices;
 use crate::store::rows::Batch;
 use crate::types::{Seq, SessionId};
 
 /// Milliseconds after which a call starts no further request.
 const REPLAY_FOR: u64 = 5_000;
 
-impl<R: NodeRouter> WebhookReplay for R {
+for_node_routers!(impl WebhookReplay for Router {
     fn replay_webhook(
         self: Arc<Self>,
         name: String,
@@ -41,7 +41,7 @@ impl<R: NodeRouter> WebhookReplay for R {
             Ok(replayed)
         })
     }
-}
+});
 
 fn read(router: &impl NodeRouter, session: SessionId, after: Seq) -> Wait<Result<EventPage, RequestError>> {
     let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };

@@ -12,22 +12,22 @@ use tokio::sync::Notify;
 
 use super::owner_search::OwnerSearch;
 use super::{StreamFrame, StreamOpen};
+use crate::api::messages::{ReplySink, ToSession};
+use crate::api::nodes::{Lost, Method, Owner, Timeout};
+use crate::api::overview::SessionFilter;
+use crate::api::place;
+use crate::api::request::{Request, Response};
+use crate::api::{Delivery, Mailbox, Receipt, RequestError, Wait};
 use crate::limits;
+use crate::router::edge::{Denied, PeerRights};
+use crate::router::local_calls::{Called, Missed};
 use crate::runtime::mpsc;
+use crate::services::NodeServices;
 use crate::session::refusal::Refusal;
-use crate::shard::api::messages::{ReplySink, ToSession};
-use crate::shard::api::nodes::{Lost, Method, Owner, Timeout};
-use crate::shard::api::overview::SessionFilter;
-use crate::shard::api::place;
-use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{Delivery, Mailbox, Receipt, RequestError, Wait};
-use crate::shard::router::edge::{Denied, PeerRights};
-use crate::shard::router::local_calls::{Called, Missed};
-use crate::shard::services::NodeServices;
-use crate::shard::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 use crate::store::journal::Epoch;
 use crate::store::rows::FenceKey;
 use crate::types::Seq;
+use crate::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 
 /// What serves other nodes.
 #[derive(Clone)]

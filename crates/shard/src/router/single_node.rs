@@ -6,18 +6,18 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 
+use crate::api::access::Access;
+use crate::api::messages::{Reply, ToSession};
+use crate::api::request::{Request, Response};
+use crate::api::{Mailbox, Principal, RequestError, SessionRouter, Wait};
 use crate::center::Center;
 use crate::limits;
+use crate::router::local_calls::{Called, LocalCalls, Missed};
+use crate::router::staff::{NodeRouter, Sender};
 use crate::runtime::Runtime;
+use crate::services::NodeServices;
+use crate::services::local::Unsent;
 use crate::session::input::ActRequest;
-use crate::shard::api::access::Access;
-use crate::shard::api::messages::{Reply, ToSession};
-use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{Mailbox, Principal, RequestError, SessionRouter, Wait};
-use crate::shard::router::local_calls::{Called, LocalCalls, Missed};
-use crate::shard::router::staff::{NodeRouter, Sender};
-use crate::shard::services::NodeServices;
-use crate::shard::services::local::Unsent;
 use crate::types::{AgentId, Seq, SessionId};
 
 /// The router of this node.

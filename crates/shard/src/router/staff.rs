@@ -9,25 +9,25 @@ use super::background::{NodeEraser, NodeSource};
 use super::parked_copy::ParkedCopy;
 use super::{OwnerSearch, other_overviews};
 use crate::agent::event::AgentEvent;
-use crate::center::version::{Provenance, VersionInfo};
-use crate::center::{Center, Person};
-use crate::runtime::watch;
-use crate::session::event::INBOX_LEVEL;
-use crate::shard::api::background::erasure::{Eraser, ErasurePorts};
-use crate::shard::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
-use crate::shard::api::overview::{Overview, Seen, SessionFilter};
-use crate::shard::api::parking::{ListCounts, Paging, ParkingLists, Selection, UnitList};
-use crate::shard::api::queues::QueueStatus;
-use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{
+use crate::api::background::erasure::{Eraser, ErasurePorts};
+use crate::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
+use crate::api::overview::{Overview, Seen, SessionFilter};
+use crate::api::parking::{ListCounts, Paging, ParkingLists, Selection, UnitList};
+use crate::api::queues::QueueStatus;
+use crate::api::request::{Request, Response};
+use crate::api::{
     ApplyError, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
     StaffRouter, Wait,
 };
-use crate::shard::config::former::Wanted;
-use crate::shard::config::versions;
-use crate::shard::history::list_rows::List;
-use crate::shard::history::{agent_days, threads};
-use crate::shard::services::NodeServices;
+use crate::center::version::{Provenance, VersionInfo};
+use crate::center::{Center, Person};
+use crate::config::former::Wanted;
+use crate::config::versions;
+use crate::history::list_rows::List;
+use crate::history::{agent_days, threads};
+use crate::runtime::watch;
+use crate::services::NodeServices;
+use crate::session::event::INBOX_LEVEL;
 use crate::store::contacts::ContactReader;
 use crate::types::{AgentId, SessionId, Time, WorkbinId};
 
@@ -59,7 +59,23 @@ pub trait NodeRouter: SessionRouter {
     }
 }
 
-impl<R: NodeRouter> StaffRouter for R {
+/// Repeats an implementation for each [`NodeRouter`], which it names `Router`. A trait of another crate cannot
+/// have a blanket implementation here.
+macro_rules! for_node_routers {
+    ($implementation:item) => {
+        const _: () = {
+            type Router = $crate::router::single_node::SingleNodeRouter;
+            $implementation
+        };
+        const _: () = {
+            type Router = $crate::router::ClusterRouter<$crate::services::NodeServices>;
+            $implementation
+        };
+    };
+}
+pub(super) use for_node_routers;
+
+for_node_routers!(impl StaffRouter for Router {
     fn attach_agent(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>> {
         self.attach_device(agent, device, to)
     }
@@ -146,9 +162,9 @@ impl<R: NodeRouter> StaffRouter for R {
     fn keeps_house(&self) -> bool {
         self.has_matchmaker()
     }
-}
+});
 
-impl<R: NodeRouter> Background for R {
+for_node_routers!(impl Background for Router {
     fn journals(&self) -> Arc<dyn JournalSource> {
         Arc::new(NodeSource { services: Arc::new(self.services().clone()), send: self.sender() })
     }
@@ -169,9 +185,9 @@ impl<R: NodeRouter> Background for R {
     fn maintain(&self, job: Arc<dyn MaintenanceJob>) {
         self.services().maintenance_jobs.send_modify(|jobs| jobs.push(job));
     }
-}
+});
 
-impl<R: NodeRouter> ParkingLists for R {
+for_node_routers!(impl ParkingLists for Router {
     fn workbin(
         &self,
         workbin: WorkbinId,
@@ -301,4 +317,4 @@ impl<R: NodeRouter> ParkingLists for R {
         let rows = self.services().rows.clone();
         Box::pin(async move { threads::list((&*rows, &heads), &hasher, first, &paging).await })
     }
-}
+});

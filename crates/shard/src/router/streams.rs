@@ -8,7 +8,7 @@ use parking_lot::Mutex;
 
 use super::owner_search::OwnerSearch;
 use super::stream::{SessionStream, Target};
-use crate::shard::api::{Mailbox, Principal};
+use crate::api::{Mailbox, Principal};
 use crate::types::AgentId;
 
 /// All streams.

@@ -5,17 +5,17 @@ use std::sync::Arc;
 
 use parking_lot::RwLock;
 
+use crate::api::background::import::ToImporter;
+use crate::api::contacts::{DirectoryError, ToDirectory, identification};
+use crate::api::messages::Reply;
+use crate::api::messages::{ErasureOrder, Msg, PublishedQuery, ToAgent, ToMatchmaker, ToSession};
+use crate::api::request::{Request, Response};
+use crate::api::{Principal, Receipt};
+use crate::api::{RequestError, Wait, place};
 use crate::contact::{ContactRequest, Identification, Identify, Outcome};
 use crate::limits;
 use crate::runtime::{mpsc, oneshot, watch};
 use crate::session::input::ActRequest;
-use crate::shard::api::background::import::ToImporter;
-use crate::shard::api::contacts::{DirectoryError, ToDirectory, identification};
-use crate::shard::api::messages::Reply;
-use crate::shard::api::messages::{ErasureOrder, Msg, PublishedQuery, ToAgent, ToMatchmaker, ToSession};
-use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{Principal, Receipt};
-use crate::shard::api::{RequestError, Wait, place};
 use crate::types::routing::Estimate;
 use crate::types::{AgentId, SessionId};
 

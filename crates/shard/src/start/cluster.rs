@@ -7,24 +7,24 @@ use std::time::Duration;
 use holdfast_ownership::Join;
 
 use super::{LocalSettings, StartError, poll, services};
+use crate::api::StaffRouter;
+use crate::api::nodes::{Method, Owner, Peers};
+use crate::api::outbound::OutboundPort;
+use crate::api::ownership::OwnershipLog;
+use crate::api::place;
+use crate::api::request::Request;
+use crate::config::levels::Levels;
+use crate::fence::CheckPace;
 use crate::limits;
+use crate::membership::{Drain, Isolated, MapOwners, Membership};
+use crate::router::edge::EdgeFeed;
+use crate::router::{ClusterRouter, OwnerSearch, PeerServer, PeerShards};
 use crate::runtime::{Runtime, mpsc, oneshot};
-use crate::shard::api::StaffRouter;
-use crate::shard::api::nodes::{Method, Owner, Peers};
-use crate::shard::api::outbound::OutboundPort;
-use crate::shard::api::ownership::OwnershipLog;
-use crate::shard::api::place;
-use crate::shard::api::request::Request;
-use crate::shard::config::levels::Levels;
-use crate::shard::fence::CheckPace;
-use crate::shard::membership::{Drain, Isolated, MapOwners, Membership};
-use crate::shard::router::edge::EdgeFeed;
-use crate::shard::router::{ClusterRouter, OwnerSearch, PeerServer, PeerShards};
-use crate::shard::services::NodeServices;
-use crate::shard::start::gather::keep_overview;
-use crate::shard::takeovers::TakeoverLog;
-use crate::shard::wire::Answer;
+use crate::services::NodeServices;
+use crate::start::gather::keep_overview;
 use crate::store::rows::Rows;
+use crate::takeovers::TakeoverLog;
+use crate::wire::Answer;
 
 /// The ports of a node to its cluster.
 #[derive(Clone)]

@@ -3,12 +3,12 @@
 
 use std::sync::Arc;
 
+use crate::api::SessionRouter;
+use crate::api::nodes::Peers;
+use crate::router::edge::EdgeView;
+use crate::router::{ClusterRouter, OwnerSearch};
 use crate::runtime::Runtime;
-use crate::shard::api::SessionRouter;
-use crate::shard::api::nodes::Peers;
-use crate::shard::router::edge::EdgeView;
-use crate::shard::router::{ClusterRouter, OwnerSearch};
-use crate::shard::services::local::{LocalShards, NoRemoteShards};
+use crate::services::local::{LocalShards, NoRemoteShards};
 
 /// Creates an edge's router for a cluster with the given number of shards.
 #[must_use]

@@ -4,9 +4,9 @@
 
 use std::time::Duration;
 
-use crate::shard::api::request::Request;
-use crate::shard::router::{OwnerSearch, other_overviews};
-use crate::shard::services::NodeServices;
+use crate::api::request::Request;
+use crate::router::{OwnerSearch, other_overviews};
+use crate::services::NodeServices;
 
 /// The polling interval. A change reaches the browser within two seconds.
 const EVERY: Duration = Duration::from_secs(1);

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::config::accounts::revocations;
+use crate::config::{passwords, people, responses, versions};
 use crate::limits;
-use crate::shard::config::accounts::revocations;
-use crate::shard::config::{passwords, people, responses, versions};
-use crate::shard::services::NodeServices;
+use crate::services::NodeServices;
 use crate::store::revisions::{Revisions, Watch};
 use crate::store::rows::{ReadError, Table};
 use crate::store::status;

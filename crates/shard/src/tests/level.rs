@@ -7,11 +7,11 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use super::life::{Clock, Node, accepted, center, customer, live, session};
+use crate::api::RequestError;
 use crate::codec::Row;
 use crate::session::Refusal;
 use crate::session::input::Act;
-use crate::shard::api::RequestError;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Options, open_at};
 use crate::store::rows::{Rows, Table};
 

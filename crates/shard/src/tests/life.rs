@@ -8,13 +8,13 @@ use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::time::Duration;
 
 use crate::agent::event::{AgentAct, Stage};
+use crate::api::{AgentSummary, Principal, Receipt, RequestError, StaffRouter};
 use crate::center::StaffRole;
 use crate::runtime::{Real, Runtime};
 use crate::session::event::{Actor, Event, SessionInit};
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::{AgentSummary, Principal, Receipt, RequestError, StaffRouter};
-use crate::shard::start;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::start;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
 use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, SessionId, Time};
 

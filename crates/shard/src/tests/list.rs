@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use futures_util::future::join_all;
 
 use super::life::{Clock, Node, SHARDS, accepted, customer, live, session};
+use crate::api::place;
 use crate::session::input::Act;
-use crate::shard::api::place;
 use crate::store::reading;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::types::{JournalId, SessionId};
 
 /// A shard's list, and the sessions on it.

@@ -2,15 +2,15 @@
 //! for a text that only these tests write.
 
 use super::life::{Clock, Node, accepted, customer, live, session};
+use crate::api::RequestError;
 use crate::session::event::{Event, EventKind};
-use crate::shard::api::RequestError;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 
 /// Whoever replays this text panics.
 pub(super) const POISON: &str = "replay this and panic";
 
 /// The failpoint: called for each event that is replayed.
-pub(in crate::shard) fn panic_on(event: &Event) {
+pub(crate) fn panic_on(event: &Event) {
     if let EventKind::Message { text, .. } = &event.what {
         assert_ne!(text, POISON, "poisoned");
     }

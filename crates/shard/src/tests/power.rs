@@ -8,9 +8,9 @@ use std::sync::Arc;
 use futures_util::future::join_all;
 
 use super::life::{Clock, Node, auditor, customer, live, session};
+use crate::api::{Delivery, Mailbox};
 use crate::session::event::Event;
-use crate::shard::api::{Delivery, Mailbox};
-use crate::store::rows::embedded::tests::disk::{Dice, Disk};
+use crate::store::rows::embedded::disk::{Dice, Disk};
 use crate::types::{Seq, SessionId};
 
 const SESSIONS: u64 = 6;

@@ -4,11 +4,11 @@
 use futures_util::stream::{self, StreamExt};
 
 use super::life::{Answer, Clock, Node, accepted, auditor, customer, live, session, staff};
+use crate::api::{Principal, RequestError};
 use crate::session::Phase;
 use crate::session::Refusal;
 use crate::session::input::Act;
-use crate::shard::api::{Principal, RequestError};
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{self, Options};
 use crate::types::{Audience, MessageId, Role, Seq, SessionId};
 

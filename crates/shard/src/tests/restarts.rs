@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use super::life::{Clock, Node, auditor, customer, live, session, staff};
 use crate::agent::event::AgentAct;
+use crate::api::Summary;
 use crate::session::Session;
 use crate::session::event::{AfterLeave, Event};
 use crate::session::input::Act;
-use crate::shard::api::Summary;
-use crate::store::rows::embedded::tests::disk::{Dice, Disk};
+use crate::store::rows::embedded::disk::{Dice, Disk};
 use crate::types::{AgentId, Audience, MessageId, SessionId};
 
 const SESSIONS: u64 = 5;

@@ -7,7 +7,7 @@ use crate::limits;
 use crate::session::event::Notice;
 use crate::session::input::Act;
 use crate::store::reading;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::types::{Audience, JournalId};
 
 /// Userdata of `bytes` in as many keys as there may be.

@@ -2,12 +2,12 @@
 
 use super::life::{Clock, Node, SHARDS, accepted, auditor, center, customer, live, session, staff};
 use crate::agent::event::Stage;
+use crate::api::place;
 use crate::limits;
 use crate::session::event::{EventKind, LeaveReason};
-use crate::shard::api::place;
 use crate::store::reading;
 use crate::store::rows::Rows;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::types::{JournalId, Seq, SessionId};
 
 /// Until the session has left memory: its active row is gone.

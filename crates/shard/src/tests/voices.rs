@@ -1,11 +1,11 @@
 //! Who reads page by page learns who speaks and who types, and counts as somebody who is there.
 
 use super::life::{Clock, Node, accepted, customer, live, session, staff};
+use crate::api::{EventPage, PartyInfo};
 use crate::limits;
 use crate::session::event::{AfterLeave, EventKind};
 use crate::session::input::Act;
-use crate::shard::api::{EventPage, PartyInfo};
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::types::{Role, Seq, SessionId};
 
 async fn page(node: &Node, id: SessionId, from: u64) -> EventPage {

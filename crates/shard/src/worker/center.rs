@@ -5,12 +5,12 @@ use super::journal::{Journals, Machine, OpenJournal, PendingInput};
 use super::{Completion, Worker};
 use crate::agent::AgentDay;
 use crate::agent::event::AgentAct;
+use crate::api::messages::{Reply, ToAgent, ToSession};
 use crate::center::{Agent, Center, StaffRole};
+use crate::config::centers::Place;
 use crate::session::event::{Actor, AfterLeave, Notice};
 use crate::session::input::{Act, FromAgent};
 use crate::session::{DecisionContext, Session};
-use crate::shard::api::messages::{Reply, ToAgent, ToSession};
-use crate::shard::config::centers::Place;
 use crate::types::{Audience, MessageId, Role};
 
 impl Worker {

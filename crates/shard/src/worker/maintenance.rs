@@ -12,9 +12,9 @@ use futures_util::future::select;
 use parking_lot::Mutex;
 
 use super::WorkerServices;
+use crate::api::Wait;
+use crate::api::background::{Lease, MaintenanceJob};
 use crate::runtime::{Runtime, watch};
-use crate::shard::api::Wait;
-use crate::shard::api::background::{Lease, MaintenanceJob};
 use crate::store::journal::Epoch;
 use crate::store::journal::lists::ListClock;
 

@@ -42,18 +42,18 @@ use futures_util::stream::{FuturesUnordered, StreamExt};
 
 use self::journal::{JournalState, Journals, PendingInput};
 use self::publish::Replaced;
+use crate::api::RequestError;
+use crate::api::messages::{Msg, ToMatchmaker, ToSession};
+use crate::api::outbound::Answer;
 use crate::center::Center;
+use crate::fence::FenceChecks;
+use crate::history::reading::Opened;
 use crate::limits;
 use crate::runtime::{Steady, mpsc, oneshot};
+use crate::services::NodeServices;
+use crate::services::recovery::{PendingRecovery, RecoveryPermit};
 use crate::session::OutboundId;
 use crate::session::event::Identified;
-use crate::shard::api::RequestError;
-use crate::shard::api::messages::{Msg, ToMatchmaker, ToSession};
-use crate::shard::api::outbound::Answer;
-use crate::shard::fence::FenceChecks;
-use crate::shard::history::reading::Opened;
-use crate::shard::services::NodeServices;
-use crate::shard::services::recovery::{PendingRecovery, RecoveryPermit};
 use crate::store::journal::Epoch;
 use crate::store::journal::lists::{ActiveList, ListClock};
 

@@ -4,12 +4,12 @@
 
 use super::journal::{AfterPublish, Follower, Item, Journals, Machine, OpenJournal};
 use super::{BUSY, Completion, Key, Worker};
+use crate::api::messages::{Query, Reply, ToAgent, ToMatchmaker, ToSession};
+use crate::api::{Delivery, RequestError};
 use crate::limits;
 use crate::session::event::{Actor, EventKind};
 use crate::session::input::ReservationReply;
 use crate::session::{Presence, Refusal, Session};
-use crate::shard::api::messages::{Query, Reply, ToAgent, ToMatchmaker, ToSession};
-use crate::shard::api::{Delivery, RequestError};
 use crate::store::journal::lists::ListPosition;
 use crate::store::rows::FenceState;
 use crate::types::{JournalId, Seq, Time};

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use super::journal::{Journals, OpenJournal};
 use super::{Completion, Worker};
+use crate::api::Delivery;
 use crate::runtime::oneshot;
-use crate::shard::api::Delivery;
 use crate::types::JournalId;
 
 impl Worker {

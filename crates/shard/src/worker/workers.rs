@@ -10,17 +10,17 @@ use futures_util::FutureExt;
 use futures_util::future::{Either, join, select};
 use parking_lot::Mutex;
 
+use crate::api::messages::Msg;
+use crate::api::place;
+use crate::directory::Directory;
+use crate::fence::FenceChecks;
+use crate::matchmaker::MatchmakerTask;
 use crate::runtime::{mpsc, oneshot};
-use crate::shard::api::messages::Msg;
-use crate::shard::api::place;
-use crate::shard::directory::Directory;
-use crate::shard::fence::FenceChecks;
-use crate::shard::matchmaker::MatchmakerTask;
-use crate::shard::services::NodeServices;
-use crate::shard::worker::maintenance::{Maintenance, StopJobs};
-use crate::shard::worker::{End, Worker, WorkerServices};
+use crate::services::NodeServices;
 use crate::store::journal::Epoch;
 use crate::store::rows::Pending;
+use crate::worker::maintenance::{Maintenance, StopJobs};
+use crate::worker::{End, Worker, WorkerServices};
 
 /// A worker has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_core::agent::event::{AgentEvent, AgentEventKind, Stage};
-use holdfast_core::agent::{AgentDay, Load, NO_ANSWER};
-use holdfast_core::center::Center;
-use holdfast_core::limits::AGENT_DAY_MAX;
-use holdfast_core::types::Time;
+use holdfast_base::limits::AGENT_DAY_MAX;
+use holdfast_base::types::Time;
+use holdfast_config::center::Center;
+use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind, Stage};
+use holdfast_conversation::agent::{AgentDay, Load, NO_ANSWER};
 use holdfast_reports::{Dimensions, IntervalRow, Measure, Quarter, Vector};
 
 use super::{AgentDaySummary, Aggregate, NONE, OTHER, Summary};

@@ -2,9 +2,9 @@
 
 use std::sync::LazyLock;
 
-use holdfast_core::center::flow::steps::{Ask, Step, StepAction};
-use holdfast_core::center::{Center, Hours, Queue, Service, Survey};
-use holdfast_core::types::{AgentId, Time};
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::flow::steps::{Ask, Step, StepAction};
+use holdfast_config::center::{Center, Hours, Queue, Service, Survey};
 
 use super::OTHER;
 

@@ -1,9 +1,9 @@
 //! The totals of a journal, and their stored form. They hold configured names and numbers, but nothing that a
 //! customer typed. Durations are milliseconds of clock time.
 
-use holdfast_core::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
-use holdfast_core::session::event::CloseWhy;
-use holdfast_core::types::{SessionId, Time};
+use holdfast_base::codec::{DecodeError, Decoded, Fields, Row, Store, Writer};
+use holdfast_base::types::{SessionId, Time};
+use holdfast_conversation::session::event::CloseWhy;
 use holdfast_reports::Vector;
 
 const VERSION: u8 = 1;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_core::types::{SessionId, Time};
+use holdfast_base::types::{SessionId, Time};
 use holdfast_reports::local::Zone;
 use holdfast_reports::table::{Cell, Column, Kind};
 use holdfast_reports::{Basis, Dimensions, Measure, Quarter, Vector};

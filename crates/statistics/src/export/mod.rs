@@ -10,11 +10,11 @@ mod datasets;
 mod nightly;
 mod reader;
 
-use holdfast_core::shard::api::background::SourceError;
-use holdfast_core::store::rows::{ReadError, WriteError};
 use holdfast_reports::encoding::DecodeError;
 use holdfast_reports::local::PeriodError;
 use holdfast_reports::table::TableError;
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_store::store::rows::{ReadError, WriteError};
 
 pub use datasets::Dataset;
 pub use nightly::{Location, NightlyExport};

@@ -7,16 +7,16 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_core::metrics;
-use holdfast_core::shard::api::Wait;
-use holdfast_core::shard::api::background::{JournalSource, Lease, MaintenanceJob};
-use holdfast_core::store::changes::LEVEL;
-use holdfast_core::store::rows::Batch;
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
 use holdfast_reports::Day;
 use holdfast_reports::encoding::{DecodeError, Reader, put_integer};
 use holdfast_reports::local::{PERIOD_DAYS_MAX, Period, Zone};
 use holdfast_reports::table::{Format, TableWriter};
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob};
+use holdfast_store::metrics;
+use holdfast_store::store::changes::LEVEL;
+use holdfast_store::store::rows::Batch;
 use jiff::civil::{Date, date};
 use jiff::{Timestamp, ToSpan as _};
 

@@ -5,11 +5,11 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use futures_util::future::try_join_all;
-use holdfast_core::store::rows::{Row, Rows};
-use holdfast_core::types::JournalId;
+use holdfast_base::types::JournalId;
 use holdfast_reports::local::Period;
 use holdfast_reports::table::Cell;
 use holdfast_reports::{IntervalRow, Quarter};
+use holdfast_store::store::rows::{Row, Rows};
 
 use super::datasets::{Closed, Entry};
 use super::{Dataset, ExportError};

@@ -7,12 +7,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::{StreamExt, TryStreamExt, stream};
-use holdfast_core::center::Center;
-use holdfast_core::shard::api::background::{JournalSource, SourceError};
-use holdfast_core::store::changes::ChangeState;
-use holdfast_core::store::rows::ReadError;
-use holdfast_core::types::{JournalId, Seq, Time};
+use holdfast_base::types::{JournalId, Seq, Time};
+use holdfast_config::center::Center;
 use holdfast_reports::{Day, IntervalRow, Quarter};
+use holdfast_shard_api::api::background::{JournalSource, SourceError};
+use holdfast_store::store::changes::ChangeState;
+use holdfast_store::store::rows::ReadError;
 
 use super::derive::{CONCURRENT_JOURNALS, Deriver, Events, Target};
 use super::names;

@@ -6,13 +6,13 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::FutureExt as _;
-use holdfast_core::agent::event::AgentEvent;
-use holdfast_core::center::Center;
-use holdfast_core::session::event::Event;
-use holdfast_core::shard::api::background::{JournalSource, Scan, SourceError};
-use holdfast_core::store::changes::{Change, ChangeState, Subject};
-use holdfast_core::types::{AgentId, JournalId, Seq, Time};
+use holdfast_base::types::{AgentId, JournalId, Seq, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::agent::event::AgentEvent;
+use holdfast_conversation::session::event::Event;
 use holdfast_reports::{Day, IntervalRow, Quarter};
+use holdfast_shard_api::api::background::{JournalSource, Scan, SourceError};
+use holdfast_store::store::changes::{Change, ChangeState, Subject};
 use tokio::sync::Mutex;
 
 use crate::aggregate::{self, AgentContext, Aggregate, DEFINITION_VERSION, Versions};

@@ -1,6 +1,6 @@
 //! How logs, progress reports and differences name journals and times.
 
-use holdfast_core::types::JournalId;
+use holdfast_base::types::JournalId;
 use holdfast_reports::{Day, Quarter};
 use jiff::Timestamp;
 

@@ -6,10 +6,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
-use holdfast_core::runtime::Runtime;
-use holdfast_core::shard::api::background::Lease;
-use holdfast_core::store::rows::{Batch, Mutation, Pending, Refused, Rows};
 use holdfast_reports::{Day, Quarter};
+use holdfast_shard_api::api::background::Lease;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::{Batch, Mutation, Pending, Refused, Rows};
 
 use super::derive::Update;
 use super::finalize::Waiting;

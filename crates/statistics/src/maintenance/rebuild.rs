@@ -2,9 +2,9 @@
 //! in the partition `r`, in the order of their ids, which are never reused.
 
 use bytes::Bytes;
-use holdfast_core::runtime::Runtime;
-use holdfast_core::store::rows::{Batch, Mutation, ReadError, Row, Rows, Table, WriteError};
 use holdfast_reports::Day;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::{Batch, Mutation, ReadError, Row, Rows, Table, WriteError};
 
 use super::walk::{Days, Purpose, WalkProgress};
 use crate::progress::Progress;

@@ -4,13 +4,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_core::metrics;
-use holdfast_core::shard::api::Wait;
-use holdfast_core::shard::api::background::{JournalSource, Lease, MaintenanceJob};
-use holdfast_core::store::changes;
 use holdfast_reports::local::Period;
 use holdfast_reports::metric::QueueFigures;
 use holdfast_reports::{Dimension, Quarter, Vector};
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob};
+use holdfast_store::metrics;
+use holdfast_store::store::changes;
 
 use crate::query::{self, QueryError};
 

@@ -8,15 +8,15 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 use futures_util::{StreamExt, stream};
-use holdfast_core::metrics;
-use holdfast_core::runtime::{Runtime, mpsc};
-use holdfast_core::shard::api::Wait;
-use holdfast_core::shard::api::background::{JournalSource, Lease, MaintenanceJob, SourceError};
-use holdfast_core::store::changes::{self, ChangeState, FeedCursor, FeedReader, RETENTION, SETTLED_AFTER};
-use holdfast_core::store::reading;
-use holdfast_core::store::rows::Rows;
-use holdfast_core::types::{JournalId, Time};
+use holdfast_base::types::{JournalId, Time};
 use holdfast_reports::Day;
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::{JournalSource, Lease, MaintenanceJob, SourceError};
+use holdfast_store::metrics;
+use holdfast_store::runtime::{Runtime, mpsc};
+use holdfast_store::store::changes::{self, ChangeState, FeedCursor, FeedReader, RETENTION, SETTLED_AFTER};
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::Rows;
 use jiff::tz::TimeZone;
 use tokio::sync::Mutex;
 

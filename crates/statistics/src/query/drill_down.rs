@@ -3,12 +3,12 @@
 use std::fmt;
 
 use bytes::Bytes;
-use holdfast_core::store::journal::keys;
-use holdfast_core::store::rows::Rows;
-use holdfast_core::types::{JournalId, SessionId};
+use holdfast_base::types::{JournalId, SessionId};
 use holdfast_reports::local::Period;
 use holdfast_reports::metric::{Figure, Options, Subject};
 use holdfast_reports::{Day, IntervalRow, Quarter, Vector};
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::rows::Rows;
 
 use super::reading::RollupReader;
 use super::{INTERVAL_ROWS_MAX, QueryError, Selection};

@@ -10,8 +10,8 @@ mod report;
 mod selection;
 mod table;
 
-use holdfast_core::store::rows::ReadError;
 use holdfast_reports::encoding::DecodeError;
+use holdfast_store::store::rows::ReadError;
 
 pub use drill_down::{Contribution, ContributionPage, Cursor, DrillDown};
 pub use report::{Report, ReportRow, report, totals_by_unit};

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use futures_util::StreamExt;
 use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
-use holdfast_core::store::rows::{ReadError, Row, Rows};
 use holdfast_reports::{Day, Quarter, Vector};
+use holdfast_store::store::rows::{ReadError, Row, Rows};
 
 use super::selection::{Selection, Source};
 use super::{QueryError, ROLLUP_BYTES_MAX};

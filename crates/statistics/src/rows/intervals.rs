@@ -1,10 +1,10 @@
 //! Writes and reads interval rows. [`holdfast_reports::IntervalRow`] defines their body.
 
 use bytes::Bytes;
-use holdfast_core::store::journal::keys;
-use holdfast_core::store::rows::{Mutation, ReadError, Rows, Table};
-use holdfast_core::types::JournalId;
+use holdfast_base::types::JournalId;
 use holdfast_reports::Quarter;
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::rows::{Mutation, ReadError, Rows, Table};
 
 use super::{Range, after};
 

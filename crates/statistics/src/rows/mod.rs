@@ -15,8 +15,8 @@ pub(crate) mod rollups;
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use holdfast_core::limits;
-use holdfast_core::store::rows::{ReadError, Row, Rows, Slice, Table};
+use holdfast_base::limits;
+use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Table};
 
 pub use intervals::{interval_mutation, read_interval, read_intervals};
 pub use keys::{Resolution, RollupKey};

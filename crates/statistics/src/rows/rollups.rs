@@ -8,10 +8,10 @@ use std::pin::pin;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt, stream};
-use holdfast_core::store::rows::{Mutation, ReadError, Row, Rows, Table};
-use holdfast_core::types::JournalId;
+use holdfast_base::types::JournalId;
 use holdfast_reports::encoding::{DecodeError, Reader, put_bytes};
 use holdfast_reports::{Day, Dimension, IntervalRow, Quarter, Vector};
+use holdfast_store::store::rows::{Mutation, ReadError, Row, Rows, Table};
 
 use super::entry;
 use super::intervals::read_intervals;

@@ -123,7 +123,8 @@ pub fn sockets(surface: &'static str, delta: i64) {
 }
 
 /// The seconds for which polling the configuration has failed.
-pub(crate) fn config_behind() -> &'static IntGauge {
+#[doc(hidden)]
+pub fn config_behind() -> &'static IntGauge {
     &ALL.config_behind
 }
 

@@ -151,17 +151,21 @@ impl AddressBook {
     }
 
     /// Selects the email threads with this topic. The flags of an address are the same in all of them.
-    pub(crate) fn set_topic(&mut self, topic: Option<String>) {
+    #[doc(hidden)]
+    pub fn set_topic(&mut self, topic: Option<String>) {
         self.topic = topic;
     }
 
-    pub(crate) fn topic(&self) -> Option<&str> {
+    /// The email topic that selects the thread, if any.
+    #[doc(hidden)]
+    pub fn topic(&self) -> Option<&str> {
         self.topic.as_deref()
     }
 
     /// Stores which conversation has the email with this `Message-ID`. The earliest write wins, so that a
     /// later email cannot claim the id.
-    pub(crate) async fn store_parent(
+    #[doc(hidden)]
+    pub async fn store_parent(
         &self,
         (channel, id): (&str, &str),
         session: SessionId,
@@ -177,7 +181,9 @@ impl AddressBook {
         Ok(self.rows.write(Batch { mutations: vec![put] }).await?)
     }
 
-    pub(crate) async fn parent(&self, channel: &str, id: &str) -> Result<Option<SessionId>, AddressError> {
+    /// The conversation that was stored for a message id.
+    #[doc(hidden)]
+    pub async fn parent(&self, channel: &str, id: &str) -> Result<Option<SessionId>, AddressError> {
         let value = self.only_value(self.parent_partition(channel, id)).await?;
         Ok(value.and_then(|value| <[u8; 16]>::try_from(&value[..]).ok()).map(SessionId))
     }
@@ -318,7 +324,7 @@ fn decode<T: Row<Store>>(value: &[u8]) -> Result<T, ReadError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::rows::embedded::tests::disk::Disk;
+    use crate::store::rows::embedded::disk::Disk;
     use crate::store::rows::embedded::{Options, open_at};
 
     /// The ids are stored, so the hashes must never change.

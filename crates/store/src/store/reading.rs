@@ -82,10 +82,8 @@ pub async fn open(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Option<Proof
 
 /// Like [`open`], in one round trip if the journal is archived or erased, and with one more read otherwise. A
 /// record is final whenever it is found; only its absence must be read last.
-pub(crate) async fn open_archived(
-    rows: &dyn Rows,
-    id: &JournalId,
-) -> Result<(Read, Option<Proof>), ReadError> {
+#[doc(hidden)]
+pub async fn open_archived(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Option<Proof>), ReadError> {
     let (mut read, mut found) = try_join(heads(rows, id), proof(rows, id)).await?;
     if found.is_none() {
         segments(rows, id, &mut read).await?;

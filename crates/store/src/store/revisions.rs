@@ -58,7 +58,8 @@ struct State {
 
 /// A store that announces its compare-and-set operations, and follows the announcements of other nodes.
 #[derive(Clone)]
-pub(crate) struct Revisions {
+#[doc(hidden)]
+pub struct Revisions {
     rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
     level: Arc<dyn Fn() -> u32 + Send + Sync>,
@@ -67,7 +68,8 @@ pub(crate) struct Revisions {
 
 impl Revisions {
     /// `level` returns the active storage level.
-    pub(crate) fn new(
+    #[doc(hidden)]
+    pub fn new(
         rows: Arc<dyn Rows>,
         runtime: Arc<dyn Runtime>,
         level: impl Fn() -> u32 + Send + Sync + 'static,
@@ -76,18 +78,21 @@ impl Revisions {
     }
 
     /// Whether the storage level allows revision rows.
-    pub(crate) fn is_enabled(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_enabled(&self) -> bool {
         (self.level)() >= LEVEL
     }
 
     /// Watches partitions of `config` or `privacy`.
-    pub(crate) fn watch(&self, table: Table, partitions: &[&[u8]]) -> Watch {
+    #[doc(hidden)]
+    pub fn watch(&self, table: Table, partitions: &[&[u8]]) -> Watch {
         let topics: Option<Vec<Topic>> = partitions.iter().map(|partition| topic(table, partition)).collect();
         Watch { source: topics.map(|topics| (self.clone(), topics)), loaded_at: Mutex::default() }
     }
 
     /// Reads the revisions. After a failure, every watch reads its partitions itself.
-    pub(crate) async fn poll(&self) {
+    #[doc(hidden)]
+    pub async fn poll(&self) {
         if !self.is_enabled() {
             return;
         }

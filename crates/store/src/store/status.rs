@@ -224,17 +224,21 @@ impl StatusCell {
     }
 
     /// Replaces the copy, unless it is newer.
-    pub(crate) fn offer(&self, status: StoreStatus) {
+    #[doc(hidden)]
+    pub fn offer(&self, status: StoreStatus) {
         let new = Arc::new(status);
         self.0.rcu(|known| if known.changed_at < new.changed_at { new.clone() } else { known.clone() });
     }
 
-    pub(crate) fn clear(&self) {
+    /// Resets the status to its default.
+    #[doc(hidden)]
+    pub fn clear(&self) {
         self.0.store(Arc::default());
     }
 
     /// Reads the row, if a store of this level can have it.
-    pub(crate) async fn load(&self, rows: &dyn Rows, level: u32) -> Result<(), ReadError> {
+    #[doc(hidden)]
+    pub async fn load(&self, rows: &dyn Rows, level: u32) -> Result<(), ReadError> {
         if level >= LEVEL {
             self.offer(StoreStatus::read(rows).await?);
         }

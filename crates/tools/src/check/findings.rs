@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use holdfast_core::limits::CHECK_FINDINGS_SHOWN_MAX;
+use holdfast_base::limits::CHECK_FINDINGS_SHOWN_MAX;
 
 /// The kind of a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use super::{Expect, Finding, Kind, check};
 use crate::history::{Line, ReadError, memory, read_file};
-use holdfast_core::limits::CHECK_SHRINK;
+use holdfast_base::limits::CHECK_SHRINK;
 
 /// An encoded history line.
 struct Kept {

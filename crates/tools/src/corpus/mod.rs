@@ -22,8 +22,8 @@ pub use args::CorpusArgs;
 pub use chitchat::convert;
 
 use super::history::Side;
-use holdfast_core::limits::{CORPUS_CONVERSATIONS_MAX, HISTORY_LINE_BYTES_MAX};
-use holdfast_core::text::encoding;
+use holdfast_base::limits::{CORPUS_CONVERSATIONS_MAX, HISTORY_LINE_BYTES_MAX};
+use holdfast_base::text::encoding;
 
 /// One thing that somebody says.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer, de};
 
 use super::{Conversation, Turn};
 use crate::history::Side;
-use holdfast_core::text::normalize::{fold, hint};
+use holdfast_base::text::normalize::{fold, hint};
 
 /// At most so many conversations of a text.
 ///

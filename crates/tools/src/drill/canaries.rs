@@ -11,7 +11,7 @@ use super::args::DrillArgs;
 use crate::check::Expect;
 use crate::clock::Clock;
 use crate::load::{self, Content, Credential, Options, Pace, Playing, Transport};
-use holdfast_core::limits::{DRILL_WARM_UP, LOAD_GLANCE};
+use holdfast_base::limits::{DRILL_WARM_UP, LOAD_GLANCE};
 
 /// Name of their service, and what the names of their agents begin with.
 pub const NAME: &str = "drill";

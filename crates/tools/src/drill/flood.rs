@@ -8,7 +8,7 @@ use tokio::net::TcpStream;
 use tokio::time::timeout;
 
 use crate::clock::Clock;
-use holdfast_core::limits::{DRILL_ANSWER_WAIT, DRILL_FLOOD};
+use holdfast_base::limits::{DRILL_ANSWER_WAIT, DRILL_FLOOD};
 
 /// Opens them all and closes them after a while; ends when they are open.
 pub async fn open(door: &str, lasts: Duration) -> Result<()> {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use holdfast_core::limits::{DRILL_GUARD_LEAST, DRILL_GUARD_SECONDS};
+use holdfast_base::limits::{DRILL_GUARD_LEAST, DRILL_GUARD_SECONDS};
 
 /// What is sent, by how it ended.
 const SENT: &str = "holdfast_send_seconds_count{";

@@ -32,7 +32,7 @@ pub use custom::mend;
 
 use crate::clock::{Clock, random};
 use crate::load::Playing;
-use holdfast_core::limits::DRILL_HOLD_EVERY;
+use holdfast_base::limits::DRILL_HOLD_EVERY;
 use nodes::status::{DrillStatus, Status};
 use nodes::{Nodes, margin};
 use report::{Measured, Report};

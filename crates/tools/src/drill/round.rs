@@ -12,7 +12,7 @@ use super::nodes::{Nodes, margin};
 use super::scenario::{Scenario, Whom};
 use super::{Drill, custom, flood};
 use crate::clock::Clock;
-use holdfast_core::limits::{DRILL_LASTS, DRILL_MS};
+use holdfast_base::limits::{DRILL_LASTS, DRILL_MS};
 
 /// What a round was.
 #[derive(Clone, Debug)]

@@ -5,7 +5,7 @@ use std::time::Duration;
 use clap::ValueEnum;
 use serde_json::{Value, json};
 
-use holdfast_core::limits::DRILL_LASTS;
+use holdfast_base::limits::DRILL_LASTS;
 
 /// A kind of trouble, or of work that an operator does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]

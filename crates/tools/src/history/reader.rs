@@ -4,7 +4,7 @@ use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
 
 use super::line::{Line, VERSION};
-use holdfast_core::limits::HISTORY_LINE_BYTES_MAX;
+use holdfast_base::limits::HISTORY_LINE_BYTES_MAX;
 
 /// Why a history cannot be read.
 #[derive(Debug, thiserror::Error)]

@@ -11,7 +11,7 @@ use std::thread::JoinHandle;
 use anyhow::{Context, Result};
 
 use super::line::{Actor, Header, Line, Side, VERSION};
-use holdfast_core::limits::{HISTORY_ACTOR_BUFFER_BYTES, HISTORY_BUFFERS_IN_FLIGHT};
+use holdfast_base::limits::{HISTORY_ACTOR_BUFFER_BYTES, HISTORY_BUFFERS_IN_FLIGHT};
 
 /// The writer of one history; hands out the logs of actors.
 #[derive(Debug)]

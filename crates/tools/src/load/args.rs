@@ -10,7 +10,7 @@ use clap::{Args, ValueEnum};
 use super::options::{Content, Credential, Options, Pace, Transport};
 use crate::check::Expect;
 use crate::corpus;
-use holdfast_core::text::encoding;
+use holdfast_base::text::encoding;
 
 /// Plays conversations as real customers and agents through the public API, and judges what they saw.
 ///

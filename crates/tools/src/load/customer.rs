@@ -14,7 +14,7 @@ use super::part::{Carrier, Due, Part, micros};
 use super::run::{Counts, Opened, Run};
 use crate::clock::Clock;
 use crate::history::{ActorLog, Line, Micros, Session, Side};
-use holdfast_core::limits::{
+use holdfast_base::limits::{
     LOAD_END_WAIT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_REPEAT_WAIT, LOAD_SILENCE,
 };
 

@@ -36,7 +36,7 @@ pub use strew::CANARIES;
 use super::check::{Report, check_file};
 use super::clock::Clock;
 use super::history::ActorLog;
-use holdfast_core::limits::{LOAD_END_WAIT, LOAD_GLANCE};
+use holdfast_base::limits::{LOAD_END_WAIT, LOAD_GLANCE};
 use run::{Counts, Run};
 
 /// Concurrent sign-ins, which are few because password hashing is expensive for the server.

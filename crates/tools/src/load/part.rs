@@ -14,7 +14,7 @@ use super::strew;
 use crate::history::{
     ActorLog, Answer, Digest, Event as Seen, Line, Listen, Micros, Outcome, Send, Side, digest,
 };
-use holdfast_core::limits::{
+use holdfast_base::limits::{
     LOAD_ANSWER_WAIT, LOAD_LEISURE, LOAD_QUIET, LOAD_RECONNECT_WAIT, LOAD_REPEAT_WAIT,
 };
 

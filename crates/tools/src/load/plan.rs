@@ -8,7 +8,7 @@ use super::options::{Content, Pace};
 use super::part::micros;
 use crate::corpus::{Conversation, Turn};
 use crate::history::{Micros, Side};
-use holdfast_core::limits::LOAD_SLOT_LATE;
+use holdfast_base::limits::LOAD_SLOT_LATE;
 
 /// The messages of one conversation.
 #[derive(Debug)]

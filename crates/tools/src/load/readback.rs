@@ -9,7 +9,7 @@ use super::link::wire;
 use super::part::seen;
 use super::run::{Opened, Run};
 use crate::history::{ActorLog, Event, Line, Transcript};
-use holdfast_core::limits::LOAD_READ_BACK_AT_ONCE;
+use holdfast_base::limits::LOAD_READ_BACK_AT_ONCE;
 
 /// Reads the customers' transcripts concurrently.
 pub(super) async fn customers(run: &Arc<Run>) {

@@ -13,7 +13,7 @@ use super::plan::{Pacer, Script};
 use super::strew;
 use crate::clock::{Clock, random};
 use crate::history::{ActorLog, HistoryWriter, Micros, Side};
-use holdfast_core::masking::{DEFAULT, Masks};
+use holdfast_base::masking::{DEFAULT, Masks};
 
 /// The shared state of a run.
 pub(super) struct Run {
@@ -146,8 +146,8 @@ impl Run {
         // An already installed provider works equally well.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
         let http = reqwest::Client::builder()
-            .connect_timeout(holdfast_core::limits::LOAD_CONNECT_WAIT)
-            .timeout(holdfast_core::limits::LOAD_ANSWER_WAIT)
+            .connect_timeout(holdfast_base::limits::LOAD_CONNECT_WAIT)
+            .timeout(holdfast_base::limits::LOAD_ANSWER_WAIT)
             .tcp_nodelay(true)
             .build()
             .context("cannot create an HTTP client")?;

@@ -105,7 +105,7 @@ impl Run {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use holdfast_core::masking::Masks;
+    use holdfast_base::masking::Masks;
 
     #[test]
     fn every_canary_is_masked() {

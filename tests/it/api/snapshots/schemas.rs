@@ -150,6 +150,6 @@ fn every_notice_kind_can_be_sent() {
     let kinds = schemas.tags("Event", "kind");
     assert_eq!(expected.split_once("one of ").expect("a list").1.split(", ").collect::<BTreeSet<_>>(), kinds);
     for kind in kinds {
-        assert_eq!(error(kind), None, "parse the kind `{kind}` in src/json/acts/mod.rs");
+        assert_eq!(error(kind), None, "parse the kind `{kind}` in crates/outbound/src/json/acts/mod.rs");
     }
 }

@@ -16,8 +16,8 @@ use futures_util::{StreamExt as _, stream};
 use http_body::{Frame, SizeHint};
 
 use super::{Grant, Lapse};
-use crate::edge::ApiState;
-use crate::edge::auth::callers::authenticate;
+use crate::ApiState;
+use crate::auth::callers::authenticate;
 use crate::json::errors::{Code, Problem};
 
 /// The staff WebSocket checks its own grant, because it renews tokens and has close codes.

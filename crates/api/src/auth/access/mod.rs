@@ -7,8 +7,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::callers::{Renewal, password_mark};
+use crate::ApiState;
 use crate::center::StaffRole;
-use crate::edge::ApiState;
 use crate::json::enums;
 use crate::session::event::Actor;
 use crate::shard::api::Principal;

@@ -16,9 +16,9 @@ use tokio::sync::{Mutex, Semaphore, SemaphorePermit};
 use super::clients::Client;
 use super::envelope;
 use super::protocol::CHAT_CHANNEL;
-use crate::edge::ApiState;
-use crate::edge::gms::{operations, upstream};
-use crate::edge::http::forward::without_own;
+use crate::ApiState;
+use crate::gms::{operations, upstream};
+use crate::http::forward::without_own;
 use crate::json::errors::{Code, Problem};
 use crate::limits::REPEAT_AFTER;
 

@@ -8,17 +8,17 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::clients::Client;
-use crate::edge::ApiState;
-use crate::edge::gms::answer::Answer;
-use crate::edge::gms::chat::Chat;
-use crate::edge::gms::events::{self, Cast, Message};
-use crate::edge::gms::form::Form;
-use crate::edge::gms::operations::{self, Operation};
-use crate::edge::gms::position;
-use crate::edge::http::Key;
-use crate::edge::live::follow::{Follower, News};
-use crate::edge::live::paging::{self, SMALL_PAGE_BYTES};
+use crate::ApiState;
+use crate::gms::answer::Answer;
+use crate::gms::chat::Chat;
+use crate::gms::events::{self, Cast, Message};
+use crate::gms::form::Form;
+use crate::gms::operations::{self, Operation};
+use crate::gms::position;
+use crate::http::Key;
 use crate::json::errors::{Code, Problem};
+use crate::live::follow::{Follower, News};
+use crate::live::paging::{self, SMALL_PAGE_BYTES};
 use crate::session::event::{Event, EventKind, LeaveReason};
 use crate::types::Seq;
 

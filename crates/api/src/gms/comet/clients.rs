@@ -11,9 +11,9 @@ use tokio_util::sync::CancellationToken;
 
 use super::bridge;
 use super::relay::Relay;
-use crate::edge::ApiState;
-use crate::edge::http::buffer;
-use crate::edge::http::unread::{Account, Charge};
+use crate::ApiState;
+use crate::http::buffer;
+use crate::http::unread::{Account, Charge};
 use crate::runtime::{Runtime, watch};
 use crate::types::SessionId;
 

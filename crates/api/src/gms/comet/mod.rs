@@ -24,12 +24,12 @@ use axum::response::Response;
 use self::clients::Client;
 use self::protocol::{Caller, Messages, Poll, Reply};
 use super::upstream;
+use crate::ApiState;
 use crate::center::Center;
-use crate::edge::ApiState;
-use crate::edge::http::{Address, buffer};
-use crate::edge::live::socket::accept;
+use crate::http::{Address, buffer};
 use crate::json::errors::{Code, Problem};
 use crate::limits::{POLL_SECONDS, WIRE_BYTES};
+use crate::live::socket::accept;
 
 pub use clients::Clients;
 pub use relay::{Relay, answer_relayed};

@@ -11,9 +11,9 @@ use tokio::sync::SemaphorePermit;
 use super::bridge;
 use super::chats::{self, Line};
 use super::clients::Client;
-use crate::edge::ApiState;
-use crate::edge::gms::form::json;
-use crate::edge::http::buffer;
+use crate::ApiState;
+use crate::gms::form::json;
+use crate::http::buffer;
 use crate::json::errors::{Code, Problem};
 use crate::limits::POLL_SECONDS;
 

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::clients::prefix_of;
 use super::protocol::{self, Caller, Messages};
-use crate::edge::ApiState;
+use crate::ApiState;
 use crate::limits::POLL_SECONDS;
 use crate::shard::api::Wait;
 

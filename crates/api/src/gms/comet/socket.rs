@@ -10,11 +10,11 @@ use futures_util::StreamExt as _;
 
 use super::clients::Client;
 use super::protocol::{self, Caller, Poll, Reply};
-use crate::edge::ApiState;
-use crate::edge::live::paging::SMALL_PAGE_BYTES;
-use crate::edge::live::socket::{self, End};
+use crate::ApiState;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{POLL_SECONDS, SILENT_AFTER};
+use crate::live::paging::SMALL_PAGE_BYTES;
+use crate::live::socket::{self, End};
 use crate::runtime::watch;
 
 /// What a socket is about: the client that it spoke for last, and its poll.

@@ -3,15 +3,15 @@
 use axum::extract::Path;
 use axum::http::StatusCode;
 
+use crate::ApiState;
 use crate::agent::AgentRefusal;
 use crate::agent::event::AgentAct;
-use crate::edge::ApiState;
-use crate::edge::auth::Staff;
-use crate::edge::policy::{AdminAccess, Roster};
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::sign_in::{admin_routes, find_agent, revoke};
+use crate::auth::Staff;
 use crate::json::errors::Problem;
+use crate::policy::{AdminAccess, Roster};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::shard::api::{RequestError, StaffRouter};
+use crate::staff::sign_in::{admin_routes, find_agent, revoke};
 use crate::types::AgentId;
 
 pub(super) fn routes() -> Routes {

@@ -3,12 +3,12 @@
 use axum::Json;
 
 use super::{require_level, unavailable};
-use crate::edge::auth::Staff;
-use crate::edge::http::Params;
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::contacts::{ContactList, ContactSummary, find_contacts};
+use crate::auth::Staff;
+use crate::http::Params;
 use crate::json::errors::Problem;
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
+use crate::staff::contacts::{ContactList, ContactSummary, find_contacts};
 use crate::types::ContactId;
 
 pub(super) fn routes() -> Routes {

@@ -10,9 +10,9 @@ use utoipa::openapi::Required;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::{IntoParams, PartialSchema as _};
 
-use crate::edge::ApiState;
-use crate::edge::http::params::FLAG;
-use crate::edge::http::{Key, Params, body, buffer};
+use crate::ApiState;
+use crate::http::params::FLAG;
+use crate::http::{Key, Params, body, buffer};
 use crate::json::errors::{Code, Problem};
 
 /// The `Idempotency-Key` header: 1 to 128 visible ASCII characters. Without the header it is random, so a retry

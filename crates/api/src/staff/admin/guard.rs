@@ -4,11 +4,11 @@ use axum::extract::{MatchedPath, Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
 
-use crate::edge::auth::Staff;
-use crate::edge::auth::callers::Origin;
-use crate::edge::policy::{Permission, permits};
-use crate::edge::resource::SharedState;
+use crate::auth::Staff;
+use crate::auth::callers::Origin;
 use crate::json::errors::{Code, Problem};
+use crate::policy::{Permission, permits};
+use crate::resource::SharedState;
 
 /// The action in the audit entry of a rejected request.
 pub const REJECTED_REQUEST: &str = "admin_request";
@@ -25,7 +25,7 @@ const WITH_DRY_RUN: &[&str] = &[
 ];
 
 /// Middleware that rejects a request to the admin API unless an admin sent it. It must run inside
-/// [`crate::edge::auth::access::guard::enforce`], which authenticates the caller.
+/// [`crate::auth::access::guard::enforce`], which authenticates the caller.
 pub async fn require_admin(
     State(shared): SharedState,
     request: Request,

@@ -13,13 +13,15 @@ mod import;
 pub mod integrations;
 pub mod privacy;
 mod records;
-pub(crate) mod store;
+#[doc(hidden)]
+pub mod store;
 
 use utoipa_axum::router::OpenApiRouter;
 
 use crate::center::Center;
-use crate::edge::resource::Routes;
+pub use crate::json::errors::conversions::unavailable;
 use crate::json::errors::{Code, Problem};
+use crate::resource::Routes;
 pub use agents::sign_out_devices;
 pub use extract::{DryRun, IdempotencyKey, LargeBody, RawBody};
 
@@ -64,10 +66,4 @@ pub fn require_level(center: &Center) -> Result<(), Problem> {
     }
     let detail = "This requires storage level 3. Add a `[privacy]` section to the configuration.";
     Err(Problem { detail: detail.into(), ..Code::LevelTooLow.into() })
-}
-
-/// The response when the store cannot be read or written.
-pub fn unavailable(error: impl std::fmt::Display) -> Problem {
-    tracing::warn!(%error, "an admin request failed because the store is unavailable");
-    Code::Unknown.into()
 }

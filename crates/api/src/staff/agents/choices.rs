@@ -10,9 +10,9 @@ use utoipa::ToSchema;
 use super::colleagues::ColleagueStatus;
 use crate::center::messaging::Channel;
 use crate::center::{Center, Service};
-use crate::edge::policy::{Caller, Roster};
-use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
+use crate::policy::{Caller, Roster};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::shard::api::overview::Overview;
 
 pub(super) fn routes() -> Routes {

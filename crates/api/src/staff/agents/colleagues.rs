@@ -6,9 +6,9 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::center::Agent;
-use crate::edge::staff::board::agent_state;
 use crate::json::responses::board::AgentRowState;
 use crate::shard::api::overview::{AgentOverview, Overview};
+use crate::staff::board::agent_state;
 use crate::types::AgentId;
 
 /// A colleague's availability, which may be two seconds old. Only the board has the reason for a state.

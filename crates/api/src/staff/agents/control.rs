@@ -9,15 +9,15 @@ use utoipa::ToSchema;
 
 use crate::agent::AgentRefusal;
 use crate::agent::event::AgentAct;
-use crate::edge::http::ids::hashed;
-use crate::edge::http::{Body, Key};
-use crate::edge::policy::{Caller, Permission, Roster};
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::lookup::unknown_agent;
+use crate::http::ids::hashed;
+use crate::http::{Body, Key};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
 use crate::json::{acts, bodies};
+use crate::policy::{Caller, Permission, Roster};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::shard::api::{Receipt, RequestError};
+use crate::staff::lookup::unknown_agent;
 use crate::text::normalize::line;
 use crate::types::{AgentId, MessageId};
 

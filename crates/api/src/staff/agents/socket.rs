@@ -4,12 +4,12 @@ use axum::extract::ws::WebSocketUpgrade;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::response::Response;
 
-use crate::edge::http::Params;
-use crate::edge::live::connection::serve;
-use crate::edge::live::socket::accept;
-use crate::edge::policy::Caller;
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
+use crate::live::connection::serve;
+use crate::live::socket::accept;
+use crate::policy::Caller;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::types::Seq;
 
 pub(super) fn routes() -> Routes {

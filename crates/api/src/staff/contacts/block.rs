@@ -4,13 +4,13 @@ use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::auth::Session;
 use crate::center::read_duration;
-use crate::edge::auth::Session;
-use crate::edge::http::Body;
-use crate::edge::policy::Caller;
-use crate::edge::resource::{Routes, handlers};
+use crate::http::Body;
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
+use crate::policy::Caller;
+use crate::resource::{Routes, handlers};
 use crate::store::addresses::Block;
 
 const DAY: u64 = 24 * 3_600_000;

@@ -5,10 +5,10 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::ContactSummary;
-use crate::edge::http::Params;
-use crate::edge::policy::contacts::ContactUser;
-use crate::edge::resource::{Routes, handlers};
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
+use crate::policy::contacts::ContactUser;
+use crate::resource::{Routes, handlers};
 use crate::types::ContactId;
 
 const PAGE_DEFAULT: usize = 50;

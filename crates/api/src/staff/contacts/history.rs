@@ -9,14 +9,14 @@ use super::bodies::AddItem;
 use super::input::Sanitizer;
 use super::responses::{self, ContactHistory, ItemWritten};
 use crate::contact::{Change, limits};
-use crate::edge::http::{Body, Key, Params};
-use crate::edge::policy::Permission;
-use crate::edge::policy::contacts::{ContactPath, ContactUser, OpenContact};
-use crate::edge::resource::{Routes, handlers};
-use crate::edge::staff::records::contact_links::fill_last_agent;
+use crate::http::{Body, Key, Params};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::session::RecordHead;
 use crate::json::time::Moment;
+use crate::policy::Permission;
+use crate::policy::contacts::{ContactPath, ContactUser, OpenContact};
+use crate::resource::{Routes, handlers};
+use crate::staff::records::contact_links::fill_last_agent;
 use crate::store::contacts::{HistoryCursor, HistoryEntry};
 
 /// Entries in a page of history, unless `limit` is given.

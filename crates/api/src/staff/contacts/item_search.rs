@@ -8,14 +8,14 @@ use utoipa::ToSchema;
 
 use super::responses::ContactItem;
 use crate::contact::EntryId;
-use crate::edge::http::Params;
-use crate::edge::policy::contacts::ContactUser;
-use crate::edge::resource::{Routes, handlers};
-use crate::edge::staff::search::params::{period, require_order, text_query};
-use crate::edge::staff::search::{PAGE, Results, run};
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::search::Snippet;
 use crate::json::time::Moment;
+use crate::policy::contacts::ContactUser;
+use crate::resource::{Routes, handlers};
+use crate::staff::search::params::{period, require_order, text_query};
+use crate::staff::search::{PAGE, Results, run};
 
 pub(super) fn routes() -> Routes {
     handlers![search_contact_items]

@@ -6,10 +6,10 @@ use super::bodies::{MergeContact, SplitContact};
 use super::input::{Sanitizer, contact_id};
 use super::responses::ContactWritten;
 use crate::contact::Change;
-use crate::edge::http::{Body, Key, Params};
-use crate::edge::policy::contacts::{ContactPath, ContactUser};
-use crate::edge::resource::{Routes, handlers};
+use crate::http::{Body, Key, Params};
 use crate::json::errors::Problem;
+use crate::policy::contacts::{ContactPath, ContactUser};
+use crate::resource::{Routes, handlers};
 
 pub(super) fn routes() -> Routes {
     handlers![merge_contacts, split_contact]

@@ -14,7 +14,7 @@ pub mod profile;
 mod responses;
 mod sessions;
 
-use crate::edge::resource::Routes;
+use crate::resource::Routes;
 pub use profile::{find_contacts, typed_identifiers};
 pub use responses::{ContactIdentifier, ContactList, ContactSummary};
 

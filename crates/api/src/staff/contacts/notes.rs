@@ -8,11 +8,11 @@ use super::bodies::AddNote;
 use super::input::Sanitizer;
 use super::responses::{ContactNote, ContactNotes, NoteWritten};
 use crate::contact::{Change, EntryId, provenance};
-use crate::edge::http::{Body, Key, Params};
-use crate::edge::policy::contacts::{ContactPath, ContactUser};
-use crate::edge::resource::{Routes, handlers};
+use crate::http::{Body, Key, Params};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
+use crate::policy::contacts::{ContactPath, ContactUser};
+use crate::resource::{Routes, handlers};
 use crate::types::SessionId;
 
 pub(super) fn routes() -> Routes {

@@ -13,12 +13,12 @@ use super::input::Sanitizer;
 use super::responses::{Contact, ContactList, ContactWritten};
 use crate::center::Center;
 use crate::contact::{Change, Identifier, IdentifierKind, SearchTerm, limits, search_identifiers};
-use crate::edge::http::params::Given;
-use crate::edge::http::{Body, Key, Params};
-use crate::edge::policy::contacts::{ContactPath, ContactUser};
-use crate::edge::resource::{Routes, handlers};
-use crate::edge::staff::records::by_contact::contact_terms;
+use crate::http::params::Given;
+use crate::http::{Body, Key, Params};
 use crate::json::errors::{Code, Problem};
+use crate::policy::contacts::{ContactPath, ContactUser};
+use crate::resource::{Routes, handlers};
+use crate::staff::records::by_contact::contact_terms;
 use crate::store::contacts::ContactReader;
 use crate::types::SessionId;
 

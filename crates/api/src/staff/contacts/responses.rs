@@ -180,7 +180,7 @@ impl From<&Identifier> for ContactIdentifier {
 }
 
 impl ContactSummary {
-    pub(in crate::edge) fn new(contact: &contact::Contact, with_attributes: bool) -> Self {
+    pub(crate) fn new(contact: &contact::Contact, with_attributes: bool) -> Self {
         Self {
             contact_id: contact.id().to_string(),
             names: contact.names(),

@@ -16,13 +16,13 @@ use self::reach::FollowUpReach;
 pub(super) use self::service::config_warnings;
 use super::sessions::start::located;
 use super::workbins::paging;
-use crate::edge::auth::Session;
-use crate::edge::http::Params;
-use crate::edge::policy::Caller;
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::auth::Session;
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::session::RecordHead;
 use crate::json::time::Moment;
+use crate::policy::Caller;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::{FollowUpReason, Head};
 
 pub(super) fn routes() -> Routes {

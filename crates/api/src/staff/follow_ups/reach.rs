@@ -5,12 +5,12 @@ use utoipa::ToSchema;
 
 use super::service;
 use crate::center::Center;
-use crate::edge::policy::{Caller, ListedConversation, ThreadEnd};
-use crate::edge::staff::sessions::channel::templates;
 use crate::json::errors::Problem;
 use crate::json::responses::channel::OfferedTemplate;
+use crate::policy::{Caller, ListedConversation, ThreadEnd};
 use crate::session::Recipient;
 use crate::shard::api::Summary;
+use crate::staff::sessions::channel::templates;
 use crate::types::Time;
 
 /// How a reply reaches the customer.

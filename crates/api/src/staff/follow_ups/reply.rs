@@ -12,20 +12,20 @@ use utoipa::ToSchema;
 
 use super::reach::{self, Via};
 use super::{resolved, service};
+use crate::ApiState;
+use crate::auth::Session;
 use crate::center::Center;
 use crate::contact::signed;
-use crate::edge::ApiState;
-use crate::edge::auth::Session;
-use crate::edge::http::{Body, Key};
-use crate::edge::policy::{Caller, ListedConversation, Permission, ThreadEnd};
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::sessions::compose::EmailThread;
-use crate::edge::staff::sessions::start::{Request, Started, located};
+use crate::http::{Body, Key};
 use crate::json::acts::messaging;
 use crate::json::errors::{Code, Problem};
+use crate::policy::{Caller, ListedConversation, Permission, ThreadEnd};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::event::{Actor, Reopened, SessionInit, StartOnChannel};
 use crate::session::input::Act;
 use crate::shard::api::Summary;
+use crate::staff::sessions::compose::EmailThread;
+use crate::staff::sessions::start::{Request, Started, located};
 
 /// The attributes and userdata keys that hold an email address.
 const EMAIL_KEYS: [&str; 4] = ["email", "mail", "customer.email", "customer.mail"];

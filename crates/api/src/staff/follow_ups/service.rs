@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use holdfast_editor::Finding;
 
 use crate::center::Center;
-use crate::edge::policy::Caller;
 use crate::limits;
+use crate::policy::Caller;
 use crate::session::Head;
 use crate::session::event::FOLLOW_UP_LEVEL;
 use crate::shard::api::StaffRouter;
@@ -54,7 +54,7 @@ fn loses_service_or_channel(unit: &str, old: &Center, new: &Center) -> bool {
 }
 
 /// What `new` changes for listed conversations. It reads one page per unit that loses a service or a channel.
-pub(in crate::edge::staff) async fn config_warnings(router: &dyn StaffRouter, new: &Center) -> Vec<Finding> {
+pub(in crate::staff) async fn config_warnings(router: &dyn StaffRouter, new: &Center) -> Vec<Finding> {
     let (old, mut warnings) = (router.center(), Vec::new());
     for unit in old.units.keys() {
         if old.level < FOLLOW_UP_LEVEL || !loses_service_or_channel(unit, &old, new) {

@@ -13,13 +13,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::problem;
-use crate::edge::http::Params;
-use crate::edge::http::limiter::EXPORTS;
-use crate::edge::policy::{ArticleEditor, Caller};
-use crate::edge::resource::{Binary, Routes, SharedState, handlers};
+use crate::http::Params;
+use crate::http::limiter::EXPORTS;
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
 use crate::outbound::health::Kind;
+use crate::policy::{ArticleEditor, Caller};
+use crate::resource::{Binary, Routes, SharedState, handlers};
 use crate::types::Time;
 
 /// Versions in one page.

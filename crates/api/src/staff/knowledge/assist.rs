@@ -15,12 +15,10 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::problem;
+use crate::ApiState;
+use crate::auth::Session;
 use crate::center::{Center, Service};
-use crate::edge::ApiState;
-use crate::edge::auth::Session;
-use crate::edge::http::{Body, meter};
-use crate::edge::policy::{Caller, Conversation, Permission};
-use crate::edge::resource::{Routes, handlers};
+use crate::http::{Body, meter};
 use crate::json::errors::{Code, Problem};
 use crate::limits::TEXT_BYTES;
 use crate::outbound::bots::knowledge::texts_of;
@@ -28,6 +26,8 @@ use crate::outbound::knowledge::Knowledge;
 use crate::outbound::knowledge::assist::{ModelMasks, Transcript, translate};
 use crate::outbound::knowledge::search::Search;
 use crate::outbound::model::{Client, Feature};
+use crate::policy::{Caller, Conversation, Permission};
+use crate::resource::{Routes, handlers};
 
 /// Assist requests per minute, for each caller on each node.
 const PER_MINUTE: NonZeroU32 = NonZeroU32::new(120).expect("it is not zero");

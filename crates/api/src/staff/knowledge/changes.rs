@@ -18,14 +18,14 @@ use utoipa::ToSchema;
 
 use super::articles::{ArticleContent, catalog, readable};
 use super::problem;
+use crate::ApiState;
 use crate::center::Center;
-use crate::edge::ApiState;
-use crate::edge::http::Body;
-use crate::edge::policy::{ArticleEditor, Caller};
-use crate::edge::resource::{Routes, handlers};
-use crate::edge::staff::admin::{DryRun, LargeBody};
+use crate::http::Body;
 use crate::json::errors::{Code, Problem};
 use crate::outbound::knowledge::LEVEL;
+use crate::policy::{ArticleEditor, Caller};
+use crate::resource::{Routes, handlers};
+use crate::staff::admin::{DryRun, LargeBody};
 
 /// The largest import: its files in Base64, and their names.
 const IMPORT_BYTES: usize = import::BYTES_MAX / 3 * 4 + (1 << 20);

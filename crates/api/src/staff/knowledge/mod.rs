@@ -5,9 +5,9 @@ mod assist;
 mod changes;
 
 pub use self::assist::AssistLimit;
-use crate::edge::resource::Routes;
 use crate::json::errors::{Code, Problem};
 use crate::outbound::knowledge::Error;
+use crate::resource::Routes;
 use crate::shard::api::RequestError;
 use crate::store::rows::{Refused, WriteError};
 

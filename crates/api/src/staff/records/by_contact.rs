@@ -10,13 +10,13 @@ use holdfast_search::{Id, Query};
 
 use crate::center::Center;
 use crate::contact::{IdentifierKind, LEVEL, Policy, SearchTerm, search_identifiers};
-use crate::edge::http::Params;
-use crate::edge::http::params::Given;
-use crate::edge::policy::{Permission, Rights};
-use crate::edge::staff::contacts::errors::unavailable;
-use crate::edge::staff::contacts::typed_identifiers;
-use crate::edge::staff::search::params::text_query;
+use crate::http::Params;
+use crate::http::params::Given;
 use crate::json::errors::Problem;
+use crate::policy::{Permission, Rights};
+use crate::staff::contacts::errors::unavailable;
+use crate::staff::contacts::typed_identifiers;
+use crate::staff::search::params::text_query;
 use crate::store::contacts::ContactReader;
 use crate::types::{SessionId, Time};
 

@@ -13,15 +13,15 @@ use utoipa::ToSchema;
 
 use super::RecordList;
 use super::contact_links::link_page;
-use crate::edge::http::Params;
-use crate::edge::staff::contacts::errors::unavailable;
-use crate::edge::staff::statistics::require_level;
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::session::RecordHead;
 use crate::json::time::Moment;
 use crate::limits::PAGE_RECORDS;
 use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use crate::shard::record_matches;
+use crate::staff::contacts::errors::unavailable;
+use crate::staff::statistics::require_level;
 use crate::store::changes::{self, Change, ChangeState, FeedCursor, FeedScan, Subject};
 use crate::store::rows::Rows;
 use crate::types::{JournalId, SessionId, Time};

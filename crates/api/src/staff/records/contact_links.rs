@@ -8,14 +8,14 @@ use futures_util::future::try_join_all;
 use super::search::readable;
 use crate::center::Center;
 use crate::contact::{LEVEL, Policy, limits};
-use crate::edge::http::Params;
-use crate::edge::policy::contacts::{find_contact, require_level};
-use crate::edge::policy::through::RelatedAccess;
-use crate::edge::staff::contacts::errors::unavailable;
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
+use crate::policy::contacts::{find_contact, require_level};
+use crate::policy::through::RelatedAccess;
 use crate::session::Head;
 use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use crate::shard::record_matches;
+use crate::staff::contacts::errors::unavailable;
 use crate::store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
 use crate::types::{AgentId, ContactId, SessionId};
 
@@ -40,7 +40,7 @@ pub async fn link_head(router: &dyn StaffRouter, head: &mut Head) -> Result<Opti
 }
 
 /// Applies [`link_head`] to a page, and returns the stamps of the linked records.
-pub(in crate::edge) async fn link_page(
+pub(crate) async fn link_page(
     router: &dyn StaffRouter,
     page: &mut RecordPage,
 ) -> Result<BTreeMap<SessionId, u128>, Problem> {
@@ -58,7 +58,7 @@ pub(in crate::edge) async fn link_page(
 
 /// Adds to a linked page the identifiers that customers without an email attribute gave later, for example to a
 /// flow. Heads lack userdata, so those conversations are read. One without a link has no identifier at all.
-pub(in crate::edge) async fn add_late_identifiers(
+pub(crate) async fn add_late_identifiers(
     router: &dyn StaffRouter,
     page: &mut RecordPage,
 ) -> Result<(), Problem> {
@@ -96,7 +96,7 @@ pub fn fill_last_agent(center: &Center, head: &mut Head) {
 
 /// The contact whose records a request lists: the `contact_id` filter, or else the contact of a `through`
 /// conversation.
-pub(in crate::edge) async fn listed_contact(
+pub(crate) async fn listed_contact(
     router: &dyn StaffRouter,
     params: &Params,
     related: Option<&RelatedAccess>,
@@ -117,7 +117,7 @@ pub(in crate::edge) async fn listed_contact(
 }
 
 /// One page of a contact's records that match the query.
-pub(in crate::edge) async fn records_of(
+pub(crate) async fn records_of(
     router: &dyn StaffRouter,
     id: ContactId,
     who: &Principal,

@@ -1,10 +1,10 @@
 //! Records of conversations, including open ones. Agents see the records that they took part in, and
 //! supervisors all records of their units.
 
-pub(in crate::edge) mod by_contact;
-pub(in crate::edge) mod changed;
+pub(crate) mod by_contact;
+pub(crate) mod changed;
 pub mod contact_links;
-pub(in crate::edge) mod search;
+pub(crate) mod search;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,27 +21,27 @@ use utoipa::ToSchema;
 use self::search::Criteria;
 use super::search::params::{period, require_order};
 use super::search::{Coverage, PAGE as SEARCH_PAGE};
+use crate::ApiState;
+use crate::auth::Session;
 use crate::center::Center;
-use crate::edge::ApiState;
-use crate::edge::auth::Session;
-use crate::edge::http::Params;
-use crate::edge::http::layers::StreamError;
-use crate::edge::http::params::{FLAG, Given, choice};
-pub use crate::edge::policy::through as related_sessions;
-use crate::edge::policy::through::through_session;
-use crate::edge::policy::{Caller, ListUse, Read, Records};
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::transcript::{self as transcripts, csv};
+use crate::http::Params;
+use crate::http::layers::StreamError;
+use crate::http::params::{FLAG, Given, choice};
 use crate::json::errors::Problem;
 use crate::json::responses::search::Snippet;
 use crate::json::responses::session::{RecordHead, Transcript};
 use crate::json::time::Moment;
 use crate::limits::PAGE_RECORDS;
+pub use crate::policy::through as related_sessions;
+use crate::policy::through::through_session;
+use crate::policy::{Caller, ListUse, Read, Records};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::RecordState;
 use crate::shard::api::{RecordPage, RecordQuery};
 use crate::shard::is_cursor;
 use crate::store::contacts::HistoryCursor;
 use crate::text::normalize::fold;
+use crate::transcript::{self as transcripts, csv};
 use crate::types::{AgentId, SessionId};
 
 /// Values of the `state` filter. Session states are accepted too.

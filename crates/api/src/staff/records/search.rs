@@ -8,22 +8,22 @@ use utoipa::ToSchema;
 
 use super::by_contact::TextQuery;
 use super::{List, Listed};
+use crate::auth::Session;
 use crate::center::Center;
-use crate::edge::auth::Session;
-use crate::edge::http::Params;
-use crate::edge::http::params::Given;
-use crate::edge::policy::through::through_session;
-use crate::edge::policy::{Caller, Permission, Read, Rights};
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::search::params::TAGS_MAX;
-use crate::edge::staff::search::run;
-use crate::edge::staff::statistics::require_level;
+use crate::http::Params;
+use crate::http::params::Given;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::search::Snippet;
+use crate::policy::through::through_session;
+use crate::policy::{Caller, Permission, Read, Rights};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::Head;
 use crate::session::event::{DeadlineKind, Event, EventKind};
 use crate::shard::api::background::SourceError;
 use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
+use crate::staff::search::params::TAGS_MAX;
+use crate::staff::search::run;
+use crate::staff::statistics::require_level;
 use crate::text::normalize::fold;
 use crate::types::SessionId;
 
@@ -212,7 +212,7 @@ pub async fn has_missed(
     Ok(has_missed)
 }
 
-pub(in crate::edge) fn readable<T>(read: Result<Option<T>, SourceError>) -> Result<Option<T>, Problem> {
+pub(crate) fn readable<T>(read: Result<Option<T>, SourceError>) -> Result<Option<T>, Problem> {
     match read {
         Ok(found) => Ok(found),
         // One damaged conversation must not fail every search that it matches.

@@ -6,14 +6,14 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{apply, base, edits_all, malformed, may_read, not_own};
-use crate::edge::ApiState;
-use crate::edge::http::{Body, Params};
-use crate::edge::policy::{Caller, Permission, Roster};
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::responses::{Wording, edit, read_change};
+use crate::ApiState;
+use crate::http::{Body, Params};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::NewVersion;
 use crate::limits::NAME_CHARS;
+use crate::policy::{Caller, Permission, Roster};
+use crate::resource::{Routes, SharedState, handlers};
+use crate::responses::{Wording, edit, read_change};
 
 pub(super) fn routes() -> Routes {
     handlers![list_entries, put_entry, delete_entry]

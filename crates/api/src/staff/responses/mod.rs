@@ -12,21 +12,21 @@ use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::edge::ApiState;
-use crate::edge::auth::Session;
-use crate::edge::files::{self, NewFile};
-use crate::edge::http::{Key, Params};
-use crate::edge::policy::{Caller, Permission, Reach, Roster};
-use crate::edge::resource::{Binary, Routes, SharedState, handlers};
-use crate::edge::responses::{
-    Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
-};
-use crate::edge::staff::admin::audit::outcome;
+use crate::ApiState;
+use crate::auth::Session;
+use crate::files::{self, NewFile};
+use crate::http::{Key, Params};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::{NewVersion, Written};
 use crate::limits;
+use crate::policy::{Caller, Permission, Reach, Roster};
+use crate::resource::{Binary, Routes, SharedState, handlers};
+use crate::responses::{
+    Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
+};
 use crate::session::event::Actor;
 use crate::shard::api::{ApplyError, Document};
+use crate::staff::admin::audit::outcome;
 use crate::text::encoding;
 use crate::types::{Audience, SessionId};
 
@@ -110,7 +110,7 @@ async fn change(
 ) -> Result<Json<NewVersion>, Problem> {
     caller.rights().require(Permission::EditResponses)?;
     let base = base(&roster, &headers).await?;
-    let body = crate::edge::http::buffer::read(body, limits::RESPONSES_BYTES).await?;
+    let body = crate::http::buffer::read(body, limits::RESPONSES_BYTES).await?;
     let mut text = encoding::text(&body).map_err(|why| malformed(why.to_string()))?;
     let (latest, units) = (shared.responses.of(&base), caller.units());
     let invalid = |findings: Vec<String>| malformed(findings.join("\n"));
@@ -213,7 +213,7 @@ fn edits_all(caller: &Caller) -> bool {
 }
 
 /// Admins read every response, and supervisors the shared ones and those of their units.
-fn may_read(caller: &Caller, response: &crate::edge::responses::Response) -> bool {
+fn may_read(caller: &Caller, response: &crate::responses::Response) -> bool {
     edits_all(caller) || response.is_for(caller.units())
 }
 

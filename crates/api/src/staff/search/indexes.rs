@@ -9,7 +9,7 @@ use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_indexer::{Found, Indexer, Search, SearchError, Status};
 use serde::{Deserialize, Serialize};
 
-use crate::edge::http::limiter::{Limiter, Turn};
+use crate::http::limiter::{Limiter, Turn};
 use crate::json::errors::{Code, Problem};
 use crate::runtime::Runtime;
 use crate::shard::api::Wait;
@@ -94,7 +94,7 @@ impl Indexes {
     }
 
     /// Waits for the turn of one search.
-    pub(in crate::edge::staff) async fn admit(&self, runtime: &dyn Runtime) -> Result<Turn, Problem> {
+    pub(in crate::staff) async fn admit(&self, runtime: &dyn Runtime) -> Result<Turn, Problem> {
         SEARCHES.admit(runtime).await
     }
 

@@ -10,11 +10,11 @@ use holdfast_search::{Hit, Id};
 
 pub use self::indexes::{Indexes, SearchPeers};
 use super::contacts::errors::unavailable;
+use crate::ApiState;
 use crate::contact::{Contact, limits};
-use crate::edge::ApiState;
-use crate::edge::policy::ScopedSearch;
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
+use crate::policy::ScopedSearch;
 use crate::shard::api::StaffRouter;
 use crate::store::contacts::{HistoryEntry, HistoryQuery};
 use crate::types::Time;
@@ -81,7 +81,7 @@ where
 
 /// The ids of a contact's newest conversations or items in these units. The index has no contact ids, because
 /// links change without an event.
-pub(in crate::edge) async fn contact_entries(
+pub(crate) async fn contact_entries(
     router: &dyn StaffRouter,
     contact: &Contact,
     units: &[String],

@@ -6,7 +6,7 @@ use holdfast_search::Query;
 use jiff::tz::TimeZone;
 
 use crate::center::Center;
-use crate::edge::http::Params;
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::types::Time;
 

@@ -3,16 +3,16 @@
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 
+use crate::auth::Session;
 use crate::center::Center;
 use crate::center::messaging::Channel;
 use crate::contact::ChannelAddress;
-use crate::edge::auth::Session;
-use crate::edge::policy::Caller;
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::responses::Known;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::channel::{OfferedTemplate, ReplyQuota, ReplyWindowState, SessionChannel};
 use crate::json::time::Moment;
+use crate::policy::Caller;
+use crate::resource::{Routes, SharedState, handlers};
+use crate::responses::Known;
 use crate::session::content::Template;
 use crate::session::event::{Actor, MESSAGING_LEVEL};
 use crate::shard::api::Summary;
@@ -74,10 +74,7 @@ fn is_human(center: &Center, by: &Actor) -> bool {
 }
 
 /// The templates, with the defaults that the summary's variables can fill in.
-pub(in crate::edge::staff) fn templates<'a>(
-    channel: &'a Channel,
-    summary: &Summary,
-) -> Vec<OfferedTemplate<'a>> {
+pub(in crate::staff) fn templates<'a>(channel: &'a Channel, summary: &Summary) -> Vec<OfferedTemplate<'a>> {
     let context = Known::of(summary, "").into_context();
     let render = |default: &String| Some(Template::collapse(&context.render(default).ok()?));
     let offered = channel.templates.iter().map(|(key, template)| {

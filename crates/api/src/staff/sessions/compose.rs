@@ -3,11 +3,11 @@
 use crate::center::Center;
 use crate::center::messaging::Channel;
 use crate::contact::ChannelAddress;
-use crate::edge::policy::{Caller, Forwarded};
 use crate::json::acts::messaging::{cc_list, email_address};
 use crate::json::bodies::StaffCreate;
 use crate::json::errors::{Code, Problem};
 use crate::outbound::ascii_address;
+use crate::policy::{Caller, Forwarded};
 use crate::session::email;
 use crate::session::event::INBOX_LEVEL;
 
@@ -15,7 +15,7 @@ const SUBJECT_CHARS: usize = 500;
 
 /// Which of an address's threads a new conversation joins. Other channels have only the default one.
 #[derive(Default)]
-pub(in crate::edge::staff) struct EmailThread {
+pub(in crate::staff) struct EmailThread {
     pub topic: Option<String>,
     pub forward: Option<Forwarded>,
 }

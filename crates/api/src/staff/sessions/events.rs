@@ -3,14 +3,14 @@
 use axum::http::HeaderMap;
 use axum::response::Response;
 
-use crate::edge::auth::Session;
-use crate::edge::http::Params;
-use crate::edge::policy::{Caller, Read};
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::transcript as transcripts;
+use crate::auth::Session;
+use crate::http::Params;
 use crate::json::errors::Problem;
 use crate::json::frames::StreamPayload;
 use crate::json::responses::session::{PageJson, Transcript};
+use crate::policy::{Caller, Read};
+use crate::resource::{Routes, SharedState, handlers};
+use crate::transcript as transcripts;
 
 pub(super) fn routes() -> Routes {
     handlers![events, transcript]

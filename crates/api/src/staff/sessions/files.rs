@@ -5,15 +5,15 @@ use axum::body::Body;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
 
-use crate::edge::api::files::{download_route, receive_upload};
-use crate::edge::auth::{Event, Session};
-use crate::edge::files::{self, FileLimits, Link};
-use crate::edge::http::{Key, Params};
-use crate::edge::policy::through::through_session;
-use crate::edge::policy::{Caller, Permission};
-use crate::edge::resource::{Binary, Routes, SharedState, handlers};
+use crate::api::files::{download_route, receive_upload};
+use crate::auth::{Event, Session};
+use crate::files::{self, FileLimits, Link};
+use crate::http::{Key, Params};
 use crate::json::errors::Problem;
 use crate::json::responses::Written;
+use crate::policy::through::through_session;
+use crate::policy::{Caller, Permission};
+use crate::resource::{Binary, Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
     handlers![limits, upload, link, remove].merge(download_route())

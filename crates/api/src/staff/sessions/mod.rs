@@ -13,21 +13,21 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 
 use super::join_act;
+use crate::ApiState;
+use crate::api::ops;
+use crate::api::sessions::{begin, no_service, normalized};
+use crate::auth::Session;
 use crate::center::meant;
-use crate::edge::ApiState;
-use crate::edge::api::ops;
-use crate::edge::api::sessions::{begin, no_service, normalized};
-use crate::edge::auth::Session;
-use crate::edge::policy::{Caller, Permission};
+use crate::policy::{Caller, Permission};
 
-use crate::edge::http::{Body, Key, ids};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::{Body, Key, ids};
 use crate::json::bodies;
 use crate::json::enums::session_state;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::session::SessionStatus;
 use crate::json::responses::{Invited, Written};
 use crate::json::time::Moment;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::Phase;
 use crate::session::event::SessionInit;
 use crate::session::input::Act;

@@ -5,13 +5,13 @@ use std::collections::VecDeque;
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 
-use crate::edge::ApiState;
-use crate::edge::auth::Session;
-use crate::edge::policy::{Caller, Permission};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::ApiState;
+use crate::auth::Session;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::routing::{SessionRouting, VisibleNames};
 use crate::limits::PAGE_EVENTS;
+use crate::policy::{Caller, Permission};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::event::{Event, EventKind};
 use crate::shard::api::Principal;
 use crate::types::{Seq, SessionId};

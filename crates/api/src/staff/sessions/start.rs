@@ -7,15 +7,15 @@ use axum::response::{IntoResponse, Response};
 
 use super::compose::{self, EmailThread};
 use super::invited;
+use crate::ApiState;
 use crate::center::Center;
 use crate::center::messaging::{Channel, ChannelKind};
 use crate::contact::{ChannelAddress, InvalidIdentifier, Policy};
-use crate::edge::ApiState;
-use crate::edge::http::Key;
-use crate::edge::policy::{Caller, Permission};
+use crate::http::Key;
 use crate::json::acts::{messaging, required};
 use crate::json::bodies::StaffCreate;
 use crate::json::errors::{Code, Problem};
+use crate::policy::{Caller, Permission};
 use crate::session::Refusal;
 use crate::session::event::{ChannelOrigin, MESSAGING_LEVEL, Reopened, SessionInit, StartOnChannel};
 use crate::session::input::{Act, ActRequest};
@@ -153,14 +153,14 @@ async fn require_consent(
 }
 
 /// The result of a request to start a conversation.
-pub(in crate::edge::staff) enum Started {
+pub(in crate::staff) enum Started {
     New(SessionId, Receipt),
     /// The thread already has this open conversation.
     Open(SessionId),
 }
 
 impl Started {
-    pub(in crate::edge::staff) fn response(&self, shared: &ApiState) -> Response {
+    pub(in crate::staff) fn response(&self, shared: &ApiState) -> Response {
         match self {
             Self::New(session, receipt) => invited(shared, *session, None, Some(receipt)),
             Self::Open(session) => {
@@ -172,12 +172,12 @@ impl Started {
 }
 
 /// An error that names a conversation.
-pub(in crate::edge::staff) fn located(session: SessionId, problem: Problem) -> Response {
+pub(in crate::staff) fn located(session: SessionId, problem: Problem) -> Response {
     ([(LOCATION, format!("/v1/sessions/{session}"))], problem).into_response()
 }
 
 /// A valid request to start a conversation.
-pub(in crate::edge::staff) struct Request<'a> {
+pub(in crate::staff) struct Request<'a> {
     pub shared: &'a ApiState,
     pub who: Principal,
     pub id: MessageId,

@@ -1,11 +1,11 @@
 //! Which account a provider's user gets. An account belongs to the issuer and subject that first signed in to it,
 //! because an email address can be changed, reused or forged. Never contacts a provider.
 
+use crate::auth::oidc::{Groups, Identity};
 use crate::center::sign_in::Binding;
 use crate::center::{Person, SignIn};
-use crate::edge::auth::oidc::{Groups, Identity};
-use crate::edge::policy::Roster;
 use crate::json::errors::{Code, Problem};
+use crate::policy::Roster;
 use crate::types::AgentId;
 
 /// Groups that an error lists, and characters of each.

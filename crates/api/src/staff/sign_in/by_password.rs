@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use super::{CREDENTIAL_BYTES, device, issue_token, record_sign_in, sign_in_end, verify_password};
-use crate::edge::ApiState;
-use crate::edge::auth::app_secret::SecretCipher;
-use crate::edge::auth::attempts::{Attempt, Who};
-use crate::edge::auth::callers::{Origin, Renewal, password_mark};
-use crate::edge::auth::second_factor;
-use crate::edge::policy::Roster;
+use crate::ApiState;
+use crate::auth::app_secret::SecretCipher;
+use crate::auth::attempts::{Attempt, Who};
+use crate::auth::callers::{Origin, Renewal, password_mark};
+use crate::auth::second_factor;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::SignedIn;
+use crate::policy::Roster;
 use crate::shard::account_security::AccountSecurity;
 use crate::text::normalize::fold;
 use crate::types::{AgentId, Time};

@@ -7,16 +7,16 @@ use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::ApiState;
+use crate::auth::oidc::SUBJECT_BYTES;
 use crate::center::sign_in::{Binding, is_sign_in_name};
-use crate::edge::ApiState;
-use crate::edge::auth::oidc::SUBJECT_BYTES;
-use crate::edge::http::Body;
-use crate::edge::policy::{Caller, Permission, Roster};
+use crate::http::Body;
+use crate::policy::{Caller, Permission, Roster};
 
 use super::providers::find_provider;
 use super::revoke;
-use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::types::AgentId;
 
 pub(super) fn routes() -> Routes {

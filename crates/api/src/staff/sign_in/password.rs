@@ -5,16 +5,16 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{CREDENTIAL_BYTES, issue_token, verify_password};
-use crate::edge::ApiState;
-use crate::edge::auth::attempts::Who;
-use crate::edge::auth::callers::{Renewal, password_mark};
-use crate::edge::auth::password::MIN_CHARS;
-use crate::edge::http::Body;
-use crate::edge::policy::{Caller, Roster};
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::admin::require_level;
+use crate::ApiState;
+use crate::auth::attempts::Who;
+use crate::auth::callers::{Renewal, password_mark};
+use crate::auth::password::MIN_CHARS;
+use crate::http::Body;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::SignedIn;
+use crate::policy::{Caller, Roster};
+use crate::resource::{Routes, SharedState, handlers};
+use crate::staff::admin::require_level;
 use crate::text::normalize::composed;
 use crate::types::AgentId;
 

@@ -8,10 +8,10 @@ use utoipa::ToSchema;
 
 use super::links::can_request_reset;
 use crate::center::{Agent, Center};
-use crate::edge::http::Body;
-use crate::edge::policy::{Caller, Roster};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::Body;
 use crate::json::errors::{Code, Problem};
+use crate::policy::{Caller, Roster};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::shard::account_security::{AccountSecurity, LEVEL};
 use crate::types::AgentId;
 

@@ -8,15 +8,15 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{accounts, links, sign_in_end};
+use crate::ApiState;
+use crate::auth::callers::Renewal;
+use crate::auth::oidc::Return;
 use crate::center::{Center, Passwords, SignIn};
-use crate::edge::ApiState;
-use crate::edge::auth::callers::Renewal;
-use crate::edge::auth::oidc::Return;
-use crate::edge::policy::Roster;
-use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::bodies;
 use crate::json::errors::{Code, Problem};
 use crate::outbound::health::Kind;
+use crate::policy::Roster;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::types::AgentId;
 
 /// Longest parameter that is passed on to a provider. The codes of Entra ID have about 2 KiB.

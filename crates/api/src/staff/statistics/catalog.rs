@@ -7,9 +7,9 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::require_level;
-use crate::edge::policy::Caller;
-use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
+use crate::policy::Caller;
+use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
     handlers![list_metrics]

@@ -10,14 +10,14 @@ use utoipa::ToSchema;
 
 use super::params::{self, malformed};
 use super::require_level;
-use crate::edge::http::Params;
-use crate::edge::http::limiter::REPORTS;
-use crate::edge::http::params::FLAG;
-use crate::edge::policy::{Caller, Contributor};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::Params;
+use crate::http::limiter::REPORTS;
+use crate::http::params::FLAG;
 use crate::json::errors::Problem;
 use crate::json::responses::session::RecordHead;
 use crate::json::time::Moment;
+use crate::policy::{Caller, Contributor};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::text::normalize::fold;
 use crate::types::Time;
 

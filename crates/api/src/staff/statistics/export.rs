@@ -6,12 +6,12 @@ use holdfast_statistics::export::{Dataset, DatasetReader, ExportError};
 use holdfast_statistics::query::QueryError;
 
 use super::{params, query_problem, require_level, unavailable};
-use crate::edge::http::Params;
-use crate::edge::http::download::BodySender;
-use crate::edge::http::limiter::{EXPORTS, Turn};
-use crate::edge::policy::{Caller, Permission};
-use crate::edge::resource::{Binary, Routes, SharedState, handlers};
+use crate::http::Params;
+use crate::http::download::BodySender;
+use crate::http::limiter::{EXPORTS, Turn};
 use crate::json::errors::{Code, Problem};
+use crate::policy::{Caller, Permission};
+use crate::resource::{Binary, Routes, SharedState, handlers};
 
 /// The word for an export in the audit log.
 const AUDITED: &str = "statistics_export";

@@ -4,7 +4,7 @@ mod catalog;
 mod conversations;
 mod export;
 mod params;
-pub(in crate::edge) mod record;
+pub(crate) mod record;
 mod report;
 pub mod today;
 mod unanswered;
@@ -13,8 +13,8 @@ use holdfast_statistics::query::QueryError;
 
 use self::today::TodayCache;
 use crate::center::Center;
-use crate::edge::resource::Routes;
 use crate::json::errors::{Code, Problem};
+use crate::resource::Routes;
 use crate::store::changes::LEVEL;
 use crate::store::rows::ReadError;
 
@@ -30,7 +30,7 @@ pub(super) fn routes() -> Routes {
 /// What the report routes of one node share.
 #[derive(Debug, Default)]
 pub struct Reporting {
-    pub(in crate::edge) today: TodayCache,
+    pub(crate) today: TodayCache,
 }
 
 /// Rejects a request below the storage level of the change feed, which reports and search follow.
@@ -43,7 +43,7 @@ pub fn require_level(center: &Center) -> Result<(), Problem> {
 }
 
 /// The response when the store cannot be read.
-pub(in crate::edge) fn unavailable(error: ReadError) -> Problem {
+pub(crate) fn unavailable(error: ReadError) -> Problem {
     tracing::warn!(error = %error, "cannot read statistics");
     Problem {
         detail: "The statistics cannot be read at the moment. Please try again.".into(),
@@ -51,7 +51,7 @@ pub(in crate::edge) fn unavailable(error: ReadError) -> Problem {
     }
 }
 
-pub(in crate::edge) fn query_problem(error: QueryError) -> Problem {
+pub(crate) fn query_problem(error: QueryError) -> Problem {
     let field = match error {
         QueryError::Read(error) => return unavailable(error),
         QueryError::Damaged(error) => {

@@ -13,10 +13,10 @@ use holdfast_reports::{Basis, Dimension, WAIT_CLASSES};
 use holdfast_statistics::query::Selection;
 
 use crate::center::Center;
-use crate::edge::http::Params;
-use crate::edge::http::params::{FLAG, choice};
-use crate::edge::staff::search::params::TAGS_MAX;
+use crate::http::Params;
+use crate::http::params::{FLAG, choice};
 use crate::json::errors::{Code, Problem};
+use crate::staff::search::params::TAGS_MAX;
 use crate::text::normalize::{fold, hint};
 
 /// Values of one filter.

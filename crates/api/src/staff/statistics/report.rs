@@ -18,13 +18,13 @@ use utoipa::ToSchema;
 
 use super::{params, query_problem, require_level};
 use crate::center::Center;
-use crate::edge::http::Params;
-use crate::edge::http::download::{BodyWriter, json_response};
-use crate::edge::http::limiter::{LARGE_REPORTS, REPORTS};
-use crate::edge::policy::Caller;
-use crate::edge::resource::{Binary, Routes, SharedState, handlers};
+use crate::http::Params;
+use crate::http::download::{BodyWriter, json_response};
+use crate::http::limiter::{LARGE_REPORTS, REPORTS};
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
+use crate::policy::Caller;
+use crate::resource::{Binary, Routes, SharedState, handlers};
 
 /// A report with more values may be streamed, and then keeps its turn for as long as its client takes.
 const LARGE_VALUES: usize = 30_000;

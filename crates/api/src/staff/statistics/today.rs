@@ -12,11 +12,11 @@ use holdfast_statistics::progress;
 use holdfast_statistics::query::{self, QueryError};
 use parking_lot::Mutex;
 
+use crate::ApiState;
 use crate::center::Center;
-use crate::edge::ApiState;
-use crate::edge::policy::{Permission, Rights};
 use crate::json::responses::board::{Today, TodayInboxRow, TodayRow};
 use crate::json::time::Moment;
+use crate::policy::{Permission, Rights};
 use crate::runtime::watch;
 use crate::shard::api::{Principal, StaffRouter};
 use crate::store::changes::LEVEL;

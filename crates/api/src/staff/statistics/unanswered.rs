@@ -12,16 +12,16 @@ use utoipa::ToSchema;
 
 use super::params::{names, period};
 use super::require_level;
-use crate::edge::http::Params;
-use crate::edge::policy::{Caller, ListUse, Permission, Records};
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::knowledge::problem;
-use crate::edge::staff::search::run;
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
+use crate::policy::{Caller, ListUse, Permission, Records};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::lookup::Lookup;
 use crate::shard::api::RecordQuery;
 use crate::shard::api::background::{Scan, SourceError};
+use crate::staff::knowledge::problem;
+use crate::staff::search::run;
 use crate::types::{Audience, Seq, SessionId};
 
 const QUESTIONS_MAX: usize = 200;

@@ -98,7 +98,8 @@ pub struct Draft {
 impl Draft {
     /// The position of the event that a request's receipt names. It is the first, unless the author of a reply
     /// had to join before it.
-    pub(crate) fn position_of_own(drafts: &[Self]) -> usize {
+    #[doc(hidden)]
+    pub fn position_of_own(drafts: &[Self]) -> usize {
         let joins = |first: &Self| matches!(first.what, EventKind::Joined(_) | EventKind::Left { .. });
         let own = drafts.iter().position(|draft| draft.id.is_some());
         own.filter(|_| drafts.first().is_some_and(joins)).unwrap_or(0)

@@ -34,7 +34,8 @@ struct Activity {
 }
 
 /// The part of a [`Presence`] that absence timers need, in compact form.
-pub(crate) struct LastSeen {
+#[doc(hidden)]
+pub struct LastSeen {
     opened: Time,
     parties: Box<[(PartyId, Time, Seq)]>,
 }
@@ -46,12 +47,16 @@ impl Presence {
         Self { opened: now, ..Self::default() }
     }
 
-    pub(crate) fn last_seen(&self) -> LastSeen {
+    /// What must be kept while the session is dormant.
+    #[doc(hidden)]
+    pub fn last_seen(&self) -> LastSeen {
         let parties = self.parties.iter().map(|(party, activity)| (*party, activity.seen, activity.handed));
         LastSeen { opened: self.opened, parties: parties.collect() }
     }
 
-    pub(crate) fn resumed(LastSeen { opened, parties }: LastSeen) -> Self {
+    /// Restores what [`Self::last_seen`] returned.
+    #[doc(hidden)]
+    pub fn resumed(LastSeen { opened, parties }: LastSeen) -> Self {
         let entry = |(party, seen, handed)| (party, Activity { seen, handed, ..Activity::default() });
         Self { opened, typed_at: None, parties: parties.into_iter().map(entry).collect() }
     }
@@ -137,7 +142,8 @@ impl Presence {
     }
 
     /// Whether the party has been seen since it was marked away at `away`.
-    pub(crate) fn returned(&self, party: PartyId, away: Time) -> bool {
+    #[doc(hidden)]
+    pub fn returned(&self, party: PartyId, away: Time) -> bool {
         self.parties.get(&party).is_some_and(|activity| activity.streams > 0 || activity.seen > away)
     }
 

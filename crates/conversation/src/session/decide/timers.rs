@@ -62,7 +62,8 @@ impl Session {
     }
 
     /// The earliest deadline that counts from when a party was last seen.
-    pub(crate) fn absence_deadline(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<Time> {
+    #[doc(hidden)]
+    pub fn absence_deadline(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<Time> {
         let mut deadlines = Vec::new();
         for here in self.present.iter().filter(|_| self.phase == Phase::Online) {
             self.presence_deadline(here, presence, rules, &mut |at, _| deadlines.push(at));

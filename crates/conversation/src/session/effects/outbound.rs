@@ -153,7 +153,8 @@ impl Turn {
 
 impl Session {
     /// The configured name of the destination of the current request.
-    pub(crate) fn outbound_name(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn outbound_name(&self) -> Option<&str> {
         let own = self.flow.as_ref()?.own.as_ref()?;
         let name = own.bot.as_ref().map(|bot| &bot.name).or_else(|| own.request.get(CALL));
         name.map(String::as_str).or_else(|| own.request.contains_key(MAIL).then_some("mail"))

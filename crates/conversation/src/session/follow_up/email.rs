@@ -44,7 +44,9 @@ impl Session {
         self.follow_up.email.failure == Some(DeliveryReason::Unreachable)
     }
 
-    pub(crate) const fn is_email_delayed(&self) -> bool {
+    /// Whether the email to the customer is delayed.
+    #[doc(hidden)]
+    pub const fn is_email_delayed(&self) -> bool {
         self.follow_up.email.is_delayed
     }
 

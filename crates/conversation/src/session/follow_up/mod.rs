@@ -189,7 +189,8 @@ impl Session {
 
     /// A person's first reply to a verified customer's message, other than a request to wait. It also resolves
     /// that customer's conversations in other threads.
-    pub(crate) fn first_verified_answer(&self) -> Option<(Time, Seq)> {
+    #[doc(hidden)]
+    pub fn first_verified_answer(&self) -> Option<(Time, Seq)> {
         self.contact.link.as_ref()?.disclosed().and(self.follow_up.first_answer)
     }
 

@@ -21,7 +21,8 @@ pub struct Recipient {
 
 impl Session {
     /// Only for staff, and only once the chat has closed.
-    pub(crate) fn recipient(&self, reader: &Reader) -> Option<Recipient> {
+    #[doc(hidden)]
+    pub fn recipient(&self, reader: &Reader) -> Option<Recipient> {
         (reader.level() != Level::Customer && self.closed.is_some()).then(|| Recipient {
             nick: self.follow_up.nick.clone(),
             has_email: self.may_email_customer(),

@@ -144,7 +144,8 @@ impl Session {
     }
 
     /// Redacts the state's copies. Returns whether the redaction concerns any.
-    pub(crate) fn redact_state(&mut self, redaction: &MessageRedacted) -> bool {
+    #[doc(hidden)]
+    pub fn redact_state(&mut self, redaction: &MessageRedacted) -> bool {
         self.forget_topics();
         for (name, text) in self.text_fields_mut() {
             if redaction.state.contains(&name) {

@@ -175,7 +175,7 @@ fn a_bot_can_retry_a_conclusion_whose_summary_was_masked() {
     let note = Some("Pays with 4111111111111111".into());
     let act = Act::Conclude { disposition: Some("done".into()), note };
     let retry = crate::session::input::ActRequest { by: play.by("eve"), id, after: None, act };
-    let receipt = crate::shard::history::idempotency::answer(&retry, &play.events[first]).unwrap();
+    let receipt = crate::session::idempotency::answer(&retry, &play.events[first]).unwrap();
     assert_eq!((receipt.repeated, receipt.masked), (true, 1));
 }
 

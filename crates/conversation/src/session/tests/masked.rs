@@ -10,7 +10,7 @@ use crate::session::content::Rich;
 use crate::session::event::{Event, EventKind, Notice, SessionInit};
 use crate::session::input::{Act, ActRequest, BotAct, Input};
 use crate::session::{Presence, Refusal};
-use crate::store::codec::encode_event;
+use crate::stored::encode_event;
 use crate::types::{Audience, MessageId, PartyId, Role, Seq};
 
 const CARD: &str = "4111111111111111";

@@ -2,7 +2,7 @@
 
 mod bots;
 mod center;
-pub(crate) mod content;
+mod content;
 mod endings;
 mod endings_in_line;
 mod files;
@@ -10,7 +10,7 @@ mod flows;
 mod follow_up;
 mod masked;
 mod messaging;
-pub(crate) mod play;
+mod play;
 mod property;
 mod refusals;
 mod talk;
@@ -29,7 +29,7 @@ fn expect_retry_is_recognized(input: &Input, event: &Event) {
         && event.id.is_some()
         && !matches!(request.act, Act::Create { .. })
     {
-        let retry = crate::shard::history::idempotency::answer(request, event);
+        let retry = crate::session::idempotency::answer(request, event);
         assert!(retry.is_ok(), "history/idempotency.rs rejects a retry of {request:?}: {event:?}");
     }
 }

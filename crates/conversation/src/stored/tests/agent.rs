@@ -6,10 +6,10 @@ use proptest::prelude::*;
 
 use crate::agent::AgentDay;
 use crate::agent::event::{AgentEvent, AgentEventKind, ExternalWork, Held, ReleaseWhy, Stage};
-use crate::codec::tests::assert_covers;
+use crate::codec::golden::assert_covers;
 use crate::codec::{DecodeError, Store};
 use crate::session::event::UnknownEvent;
-use crate::store::codec::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};
+use crate::stored::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};
 use crate::types::routing::Reasons;
 use crate::types::*;
 

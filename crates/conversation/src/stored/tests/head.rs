@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::assert_golden;
 use crate::session::{Head, RecordState};
-use crate::store::codec::{decode_head, encode_head};
+use crate::stored::{decode_head, encode_head};
 use crate::types::{AgentId, Seq, SessionId, Time};
 
 fn full() -> Head {

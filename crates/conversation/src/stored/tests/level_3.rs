@@ -2,38 +2,12 @@
 
 use super::samples::sample;
 use crate::codec::Row as _;
+use crate::samples::{eve, identified, reopened, tag_change};
 use crate::session::event::*;
 use crate::types::routing::{Cause, Preference, Reasons, Requirements, Skipped, Tier};
 use crate::types::*;
 
 const RESERVATION: ReservationId = ReservationId(0xfeed_beef);
-
-fn eve() -> AgentId {
-    AgentId("eve".into())
-}
-
-pub(crate) fn identified() -> Identified {
-    let previous = Some(Previous { session: SessionId([6; 16]), agent: eve(), at: Time(42) });
-    let (contact_id, tags) = (ContactId([5; 16]), vec!["pro".into()]);
-    Identified {
-        contact_id,
-        verified: true,
-        previous,
-        tags,
-        covers: Seq(2),
-        stamp: 77,
-        blocked: false,
-        disclosure: None,
-    }
-}
-
-pub(crate) fn reopened() -> Box<Reopened> {
-    Box::new(Reopened { thread: SessionId([1; 16]), reopens: SessionId([2; 16]), last_agent: Some(eve()) })
-}
-
-pub(crate) fn tag_change() -> TagChange {
-    TagChange { of: TagScope::Contact, add: vec!["pro".into()], remove: vec!["new".into()] }
-}
 
 /// Released kinds with new fields or values.
 fn extended() -> Vec<(&'static str, EventKind)> {

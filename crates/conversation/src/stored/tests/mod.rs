@@ -4,8 +4,8 @@
 mod agent;
 mod codes;
 mod head;
-pub(crate) mod level_3;
-pub(crate) mod messaging;
+mod level_3;
+mod messaging;
 mod samples;
 mod session;
 
@@ -20,5 +20,7 @@ fn assert_golden<T: PartialEq + Debug>(
     encode: impl Fn(&T) -> Vec<u8>,
     decode: impl Fn(&[u8]) -> Decoded<T>,
 ) {
-    crate::codec::tests::assert_golden(&format!("tests/golden/{file}"), samples, encode, decode, |line| line);
+    crate::codec::golden::assert_golden(&format!("tests/golden/{file}"), samples, encode, decode, |line| {
+        line
+    });
 }

@@ -2,15 +2,15 @@
 
 use super::assert_golden;
 use super::session::{bytes, state_bytes};
-use crate::codec::tests::assert_covers;
+use crate::codec::golden::assert_covers;
 use crate::codec::{Kinds, Row, Store};
+use crate::samples::content;
 use crate::session::content::Question;
 use crate::session::event::*;
-use crate::session::tests::content;
 use crate::session::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Phase, Session, Work,
 };
-use crate::store::codec::{decode_event, decode_head, decode_session, encode_head};
+use crate::stored::{decode_event, decode_head, decode_session, encode_head};
 use crate::types::file::FileId;
 use crate::types::*;
 
@@ -196,7 +196,7 @@ fn a_listed_conversation_matches_its_golden_lines() {
         line.drain(at + 2..at + 4);
         line
     };
-    crate::codec::tests::assert_golden(
+    crate::codec::golden::assert_golden(
         "tests/golden/record_head_follow_up_v1.hex",
         &head,
         encode_head,

@@ -8,7 +8,7 @@ use super::samples::sample;
 use crate::codec::DecodeError;
 use crate::session::Session;
 use crate::session::event::*;
-use crate::store::codec::{decode_event, decode_session, encode_event, encode_session};
+use crate::stored::{decode_event, decode_session, encode_event, encode_session};
 use crate::types::*;
 
 pub(super) fn bytes(event: &Event) -> Vec<u8> {

@@ -63,7 +63,8 @@ impl ActBody for Retract {
 }
 
 /// Parses one email address, which may be written as `Ann <ann@example.com>`.
-pub(crate) fn email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'a str, Problem> {
+#[doc(hidden)]
+pub fn email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'a str, Problem> {
     let address = email::unwrapped(typed);
     let has_domain = address.parse::<lettre::Address>().is_ok_and(|it| it.domain().contains('.'));
     // With several addresses, all but the last would be taken for its name.
@@ -76,7 +77,8 @@ pub(crate) fn email_address<'a>(field: &'static str, typed: &'a str) -> Result<&
 }
 
 /// Parses `cc` into the list that a conversation stores.
-pub(crate) fn cc_list(typed: &[String]) -> Result<String, Problem> {
+#[doc(hidden)]
+pub fn cc_list(typed: &[String]) -> Result<String, Problem> {
     if typed.len() > crate::session::email::CC_MAX {
         return Err(Problem::malformed("cc", "`cc` must have at most 10 addresses."));
     }

@@ -1,8 +1,11 @@
 //! Every error that a client can receive, with its status, meaning and remedy. `docs/reference/errors.md` is
 //! generated from this table.
 
+#[doc(hidden)]
+pub mod conversions;
 mod field_messages;
 mod problem;
+mod response;
 #[cfg(test)]
 mod tests;
 
@@ -406,7 +409,7 @@ pub fn markdown() -> String {
          `advice`, plus `field`, `limit`, `line`, `column` and `retry_ms` where they apply. Statuses 429 and 503 carry\n\
          `Retry-After`. Programs should match on `code` and `field`: the texts can change between releases. `detail`\n\
          is written for end users, so a page can display it unchanged. `advice` is for developers.\n\n\
-         This page is generated from `src/json/errors/mod.rs`.\n\n\
+         This page is generated from `crates/outbound/src/json/errors/mod.rs`.\n\n\
          | Code | Status | Title | Advice | Default detail |\n|---|---|---|---|---|\n",
     );
     for spec in SPECS {

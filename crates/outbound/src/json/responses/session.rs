@@ -87,7 +87,8 @@ pub struct SessionStatus<'a> {
     /// digits. Empty if the session has no identity.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    pub(crate) identity_hash: Option<String>,
+    #[doc(hidden)]
+    pub identity_hash: Option<String>,
     /// The session's record; for staff only.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

@@ -3,7 +3,8 @@
 
 mod buttons;
 pub mod dialogflow;
-pub(crate) mod knowledge;
+#[doc(hidden)]
+pub mod knowledge;
 pub mod lex;
 pub mod llm;
 pub mod rasa;

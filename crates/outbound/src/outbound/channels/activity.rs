@@ -77,7 +77,8 @@ pub(super) enum ErrorSource {
 
 /// What is wrong with a channel as a whole.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Fault {
+#[doc(hidden)]
+pub enum Fault {
     Outage,
     Credentials,
 }
@@ -94,16 +95,20 @@ impl Fault {
 }
 
 /// The rows of one channel.
-pub(crate) struct LatestActivity(BTreeMap<Key, Activity>);
+#[doc(hidden)]
+pub struct LatestActivity(BTreeMap<Key, Activity>);
 
 impl LatestActivity {
-    pub(crate) fn get(&self, topic: Topic) -> Option<&Activity> {
+    /// The latest activity on a topic.
+    #[doc(hidden)]
+    pub fn get(&self, topic: Topic) -> Option<&Activity> {
         self.0.get(&Key::Topic(topic))
     }
 
     /// The most serious fault that has not ended, with its error. Nodes of release 0.3.0 report theirs only as
     /// [`Topic::Failed`].
-    pub(crate) fn fault(&self) -> Option<(Fault, &Activity)> {
+    #[doc(hidden)]
+    pub fn fault(&self) -> Option<(Fault, &Activity)> {
         let sent_at = self.get(Topic::Sent).map_or(0, |sent| sent.at);
         let has_ended = |key: Key, error: &Activity| {
             self.0.iter().any(|(other, success)| key.is_ended_by(*other) && success.at > error.at)
@@ -231,7 +236,8 @@ impl Channels {
     }
 
     /// Like [`Self::activity`], with the rows that decide the channel's status.
-    pub(crate) async fn latest_activity(&self, channel: &str) -> Result<LatestActivity, ReadError> {
+    #[doc(hidden)]
+    pub async fn latest_activity(&self, channel: &str) -> Result<LatestActivity, ReadError> {
         let slice = Slice {
             table: Table::RecordIndex,
             partition: partition(channel),

@@ -25,7 +25,8 @@ mod mailbox;
 mod outgoing;
 mod profiles;
 mod send;
-pub(crate) mod setup;
+#[doc(hidden)]
+pub mod setup;
 mod smpp;
 mod transport;
 
@@ -40,12 +41,14 @@ use tokio::sync::Semaphore;
 pub use self::account::Account;
 use self::activity::ActivityLog;
 pub use self::activity::{Activity, Topic, is_expiring, is_test_phrase};
-pub(crate) use self::activity::{Fault, LatestActivity};
+#[doc(hidden)]
+pub use self::activity::{Fault, LatestActivity};
 pub(super) use self::attachments::spawn_download;
 pub use self::attachments::{FileHost, ImportError, IncomingFile};
 pub use self::incoming::has_our_correlation;
 pub use self::jobs::JobError;
-pub(crate) use self::mailbox::Unread;
+#[doc(hidden)]
+pub use self::mailbox::Unread;
 use crate::center::Center;
 use crate::files::Files;
 use crate::runtime::{Runtime, watch};

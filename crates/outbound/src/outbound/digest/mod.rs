@@ -39,9 +39,12 @@ const STORE_EVERY: u64 = 60_000;
 
 /// Sends the digests. It does not use the store while nobody gets any.
 #[derive(Clone)]
-pub(crate) struct DigestJob {
-    pub(crate) router: Weak<dyn StaffRouter>,
-    pub(crate) outbound: Outbound,
+#[doc(hidden)]
+pub struct DigestJob {
+    #[doc(hidden)]
+    pub router: Weak<dyn StaffRouter>,
+    #[doc(hidden)]
+    pub outbound: Outbound,
 }
 
 struct Follower {

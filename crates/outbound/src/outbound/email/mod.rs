@@ -17,7 +17,8 @@ use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 
 pub(super) use self::server::Auth;
 use self::server::Server;
-pub(crate) use self::server::ascii_address;
+#[doc(hidden)]
+pub use self::server::ascii_address;
 use self::smtp::Login;
 pub(super) use self::smtp::{AUTH, is_bad_address};
 use super::{Context, Failure, Shared};

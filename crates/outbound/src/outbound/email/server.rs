@@ -90,7 +90,8 @@ pub(super) fn ascii_domain(domain: &str) -> String {
 }
 
 /// An address with its domain in that form.
-pub(crate) fn ascii_address(address: &str) -> String {
+#[doc(hidden)]
+pub fn ascii_address(address: &str) -> String {
     match address.rsplit_once('@') {
         Some((local, domain)) if !domain.is_ascii() => format!("{local}@{}", ascii_domain(domain)),
         Some(_) | None => address.to_owned(),

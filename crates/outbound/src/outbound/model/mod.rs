@@ -65,7 +65,8 @@ pub struct Client {
 
 impl Outbound {
     /// A client for a model of this configuration; `None` without a name, or if its secrets are unreadable.
-    pub(crate) fn model(&self, center: &Center, name: Option<&String>, feature: Feature) -> Option<Client> {
+    #[doc(hidden)]
+    pub fn model(&self, center: &Center, name: Option<&String>, feature: Feature) -> Option<Client> {
         let (name, model) = center.models.get_key_value(name?)?;
         let (label, concurrency, attempts) = feature.spec();
         let create = || Arc::new(Destination::new(Kind::Model, name, concurrency).with_attempts(attempts));
@@ -75,7 +76,8 @@ impl Outbound {
     }
 
     /// Makes one request of the kind for which a model is configured, past its circuit breakers.
-    pub(crate) async fn test_model(&self, center: &Center, name: &str) -> Result<&'static str, Failure> {
+    #[doc(hidden)]
+    pub async fn test_model(&self, center: &Center, name: &str) -> Result<&'static str, Failure> {
         let client = self.model(center, Some(&name.to_owned()), Feature::Indexing);
         let client =
             client.ok_or_else(|| Failure::invalid_request("this node cannot read the secret files"))?;

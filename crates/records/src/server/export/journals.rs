@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_core::contact::ChannelAddress;
-use holdfast_core::session::Head;
-use holdfast_core::session::event::EventKind;
-use holdfast_core::shard::api::background::SourceError;
-use holdfast_core::store::addresses::StoredFlags;
-use holdfast_core::store::codec::encode_head;
-use holdfast_core::store::erasure::{Marker, Stub};
-use holdfast_core::store::reading;
-use holdfast_core::types::{AgentId, JournalId, SessionId, Time};
+use holdfast_base::types::{AgentId, JournalId, SessionId, Time};
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::Head;
+use holdfast_conversation::session::event::EventKind;
+use holdfast_shard_api::api::background::SourceError;
 use holdfast_statistics::transfer;
+use holdfast_store::store::addresses::StoredFlags;
+use holdfast_store::store::codec::encode_head;
+use holdfast_store::store::erasure::{Marker, Stub};
+use holdfast_store::store::reading;
 
 use super::Found;
 use super::large::Continuation;

@@ -1,8 +1,8 @@
 //! Exports a large conversation on pages of its own. It is one entry if it fits, which earlier releases can
 //! import too, and otherwise one piece for each part of its record.
 
-use holdfast_core::store::reading::{Proof, proof};
-use holdfast_core::types::{JournalId, SessionId, Time};
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_store::store::reading::{Proof, proof};
 
 use super::Found;
 use crate::api::ExportPage;

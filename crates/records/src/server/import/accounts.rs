@@ -1,12 +1,12 @@
 //! Imports what surrounds the conversations: accounts, passwords, holds, erasure requests and audit entries.
 
-use holdfast_core::shard::account_security::{self, AccountSecurity};
-use holdfast_core::shard::api::access::PasswordOverride;
-use holdfast_core::shard::{password_overrides, restore_password_overrides};
-use holdfast_core::store::codec::access::{decode_binding, decode_person};
-use holdfast_core::types::AgentId;
+use holdfast_base::types::AgentId;
 use holdfast_privacy::api::PrivacyRecord;
 use holdfast_privacy::{PrivacyError, Restore, Restored};
+use holdfast_shard_api::account_security::{self, AccountSecurity};
+use holdfast_shard_api::api::access::PasswordOverride;
+use holdfast_shard_api::{password_overrides, restore_password_overrides};
+use holdfast_store::store::codec::access::{decode_binding, decode_person};
 
 use super::{Failure, Import, Imported, rejected};
 use crate::Invalid;

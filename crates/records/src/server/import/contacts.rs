@@ -1,8 +1,8 @@
 //! Imports contacts and their items through the contact directory.
 
-use holdfast_core::contact::import::{ContactImport, ContactImported, DeletedNote, ProfileImport};
-use holdfast_core::contact::{self, Contact, ContactRequest, Item, Note, limits};
-use holdfast_core::shard::api::request::Request;
+use holdfast_conversation::contact::import::{ContactImport, ContactImported, DeletedNote, ProfileImport};
+use holdfast_conversation::contact::{self, Contact, ContactRequest, Item, Note, limits};
+use holdfast_shard_api::api::request::Request;
 
 use super::{Failure, Import, Imported, rejected};
 use crate::api::{EntryResult, Outcome};

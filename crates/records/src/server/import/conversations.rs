@@ -1,19 +1,19 @@
 //! Imports a conversation: its record, then its link and the flags of its addresses.
 
 use bytes::Bytes;
-use holdfast_core::center::messaging::ChannelKind;
-use holdfast_core::contact::ChannelAddress;
-use holdfast_core::contact::import::{ContactImport, ContactImported};
-use holdfast_core::session::event::{Actor, EventKind, MessageRedacted, SessionInit};
-use holdfast_core::session::input::{Act, ActRequest};
-use holdfast_core::session::{Head, Session};
-use holdfast_core::shard::api::Principal;
-use holdfast_core::shard::api::background::erasure::Holds as _;
-use holdfast_core::shard::api::background::import::RecordImport;
-use holdfast_core::store::addresses::StoredFlags;
-use holdfast_core::store::reading;
-use holdfast_core::types::file::FileId;
-use holdfast_core::types::{Audience, MessageId, SessionId};
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, MessageId, SessionId};
+use holdfast_config::center::messaging::ChannelKind;
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::contact::import::{ContactImport, ContactImported};
+use holdfast_conversation::session::event::{Actor, EventKind, MessageRedacted, SessionInit};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{Head, Session};
+use holdfast_shard_api::api::Principal;
+use holdfast_shard_api::api::background::erasure::Holds as _;
+use holdfast_shard_api::api::background::import::RecordImport;
+use holdfast_store::store::addresses::StoredFlags;
+use holdfast_store::store::reading;
 
 use super::{Failure, IN_USE, Import, Imported, difference, rejected};
 use crate::api::{EntryResult, Outcome};
@@ -215,7 +215,7 @@ impl Import<'_> {
     async fn redact(&self, session: SessionId, redaction: MessageRedacted) -> Result<(), Failure> {
         let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
         let id = MessageId(format!("import-{}", redaction.seq));
-        holdfast_core::shard::unlist_redacted(&*self.records.router, session, &redaction).await?;
+        holdfast_shard_api::unlist_redacted(&*self.records.router, session, &redaction).await?;
         let act = Act::Redact { redaction, audience: Audience::Nobody };
         self.records.router.ask(who, session, ActRequest { by: Actor::System, id, after: None, act }).await?;
         Ok(())

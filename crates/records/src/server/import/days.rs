@@ -1,11 +1,11 @@
 //! Imports an agent's working day. Days are found by their numbers, so they must have no gaps and be in the order
 //! of their times.
 
-use holdfast_core::agent::AgentDay;
-use holdfast_core::agent::event::AgentEvent;
-use holdfast_core::shard::api::background::import::RecordImport;
-use holdfast_core::store::codec::{decode_agent_event, encode_agent};
-use holdfast_core::types::{AgentId, JournalId, Seq, Time};
+use holdfast_base::types::{AgentId, JournalId, Seq, Time};
+use holdfast_conversation::agent::AgentDay;
+use holdfast_conversation::agent::event::AgentEvent;
+use holdfast_shard_api::api::background::import::RecordImport;
+use holdfast_store::store::codec::{decode_agent_event, encode_agent};
 
 use super::{Failure, Import, Imported, rejected};
 use crate::Invalid;

@@ -6,10 +6,10 @@
 use std::cell::LazyCell;
 use std::mem::discriminant;
 
-use holdfast_core::session::Session;
-use holdfast_core::session::event::{CharRange, Event, EventKind, MessageRedacted};
-use holdfast_core::session::redaction::{CONTENT, RANGES_MAX, TEXT};
-use holdfast_core::types::{Seq, SessionId};
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::{CharRange, Event, EventKind, MessageRedacted};
+use holdfast_conversation::session::redaction::{CONTENT, RANGES_MAX, TEXT};
 
 /// How two copies of one conversation differ.
 #[derive(Debug, Default)]

@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use holdfast_core::session::{Head, Refusal};
-use holdfast_core::shard::api::RequestError;
-use holdfast_core::shard::api::background::erasure::Holds as _;
-use holdfast_core::store::codec::{decode_agent_event, decode_head};
-use holdfast_core::store::rows::Batch;
-use holdfast_core::types::{JournalId, Seq, SessionId, Time};
+use holdfast_base::types::{JournalId, Seq, SessionId, Time};
+use holdfast_conversation::session::{Head, Refusal};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::background::erasure::Holds as _;
 use holdfast_statistics::transfer;
+use holdfast_store::store::codec::{decode_agent_event, decode_head};
+use holdfast_store::store::rows::Batch;
 
 use super::days::WORKED_HERE;
 use super::{Failure, IN_USE, Import, Imported, rejected};

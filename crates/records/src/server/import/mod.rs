@@ -14,13 +14,13 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
-use holdfast_core::center::Center;
-use holdfast_core::masking::Masks;
-use holdfast_core::shard::api::background::import::{RecordImport, RecordImported};
-use holdfast_core::shard::api::request::Request;
-use holdfast_core::store::changes::{self, Change, ChangeState, Subject};
-use holdfast_core::store::rows::Refused;
-use holdfast_core::types::{JournalId, Seq, SessionId, Time};
+use holdfast_base::masking::Masks;
+use holdfast_base::types::{JournalId, Seq, SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_shard_api::api::background::import::{RecordImport, RecordImported};
+use holdfast_shard_api::api::request::Request;
+use holdfast_store::store::changes::{self, Change, ChangeState, Subject};
+use holdfast_store::store::rows::Refused;
 
 use super::{CONCURRENT_ENTRIES, Records, RecordsError};
 use crate::Invalid;
@@ -205,6 +205,6 @@ impl Import<'_> {
 
 const IN_USE: &str = "this store has an open conversation with its id, or the agent is at work";
 
-fn body<T: holdfast_core::codec::Row<holdfast_core::codec::Store>>(entry: &Entry) -> Result<T, Failure> {
+fn body<T: holdfast_base::codec::Row<holdfast_base::codec::Store>>(entry: &Entry) -> Result<T, Failure> {
     entry.body().map_err(|error| rejected(Invalid::from(error)))
 }

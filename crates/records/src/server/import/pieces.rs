@@ -2,12 +2,12 @@
 //! replays all parts from the store, and only then completes the record (protocol rule M5).
 
 use bytes::Bytes;
-use holdfast_core::session::{Head, RecordState};
-use holdfast_core::shard::api::background::import::{RecordEnd, RecordImport, add_to_checksum};
-use holdfast_core::store::codec::encode_head;
-use holdfast_core::store::journal::record::{PART_BYTES, encode_part};
-use holdfast_core::store::reading::{self, Proof};
-use holdfast_core::types::SessionId;
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::{Head, RecordState};
+use holdfast_shard_api::api::background::import::{RecordEnd, RecordImport, add_to_checksum};
+use holdfast_store::store::codec::encode_head;
+use holdfast_store::store::journal::record::{PART_BYTES, encode_part};
+use holdfast_store::store::reading::{self, Proof};
 
 use super::conversations::{OTHER_EVENTS, UNREADABLE};
 use super::{Failure, IN_USE, Import, Imported, rejected};

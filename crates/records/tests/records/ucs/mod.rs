@@ -2,10 +2,10 @@
 
 mod sources;
 
-use holdfast_core::limits;
-use holdfast_core::session::event::{Actor, CloseWhy, EventKind, Notice, SessionInit};
-use holdfast_core::session::{Phase, Session};
-use holdfast_core::types::{AgentId, Audience, PartyId, Role};
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Audience, PartyId, Role};
+use holdfast_conversation::session::event::{Actor, CloseWhy, EventKind, Notice, SessionInit};
+use holdfast_conversation::session::{Phase, Session};
 use holdfast_records::Conversation;
 use holdfast_records::ucs::{Dropped, Settings, Summary, convert_transcript, session_id};
 use proptest::prelude::*;

@@ -3,11 +3,11 @@
 
 use std::sync::Arc;
 
+use crate::api::contacts::DirectoryError;
+use crate::api::{RequestError, Wait};
 use crate::codec::Row;
 use crate::contact::{ContactErased, ContactErasure, Conversation};
 use crate::session::Head;
-use crate::shard::api::contacts::DirectoryError;
-use crate::shard::api::{RequestError, Wait};
 use crate::store::erasure::{Marker, Stub};
 use crate::store::rows::{ReadError, Table};
 use crate::types::{ContactId, JournalId, SessionId};

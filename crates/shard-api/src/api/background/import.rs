@@ -3,10 +3,10 @@
 
 use bytes::Bytes;
 
+use crate::api::RequestError;
 use crate::codec::{Redacted, Row};
 use crate::runtime::oneshot;
 use crate::session::Head;
-use crate::shard::api::RequestError;
 use crate::store::codec::encode_head;
 use crate::store::journal::record::Parts;
 use crate::store::rows::Mutation;

@@ -2,7 +2,8 @@
 
 pub mod erasure;
 pub mod import;
-pub(crate) mod scan;
+#[doc(hidden)]
+pub mod scan;
 pub mod supplied;
 
 use std::collections::BTreeSet;

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use super::{Journal, SourceError};
+use crate::api::Wait;
 use crate::session::Session;
 use crate::session::amendments::Amendments;
 use crate::session::event::Event;
-use crate::shard::api::Wait;
 use crate::types::{Seq, SessionId};
 
 /// Consecutive events of a conversation; never empty.
@@ -22,7 +22,8 @@ pub struct Scan {
     pub state: Session,
     /// Whether the events come from the record, so that no more will follow.
     pub is_archived: bool,
-    pub(crate) read: ReadPage,
+    #[doc(hidden)]
+    pub read: ReadPage,
 }
 
 impl Scan {

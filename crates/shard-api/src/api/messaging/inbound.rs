@@ -3,10 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use crate::api::{RequestError, Wait};
 use crate::codec::Redacted;
 use crate::session::content::Answer;
 use crate::session::event::{DeliveryReason, MediaRef, ReceiptStatus, SendHistory, SessionInit};
-use crate::shard::api::{RequestError, Wait};
+use crate::store::addresses::AddressError;
 pub use crate::store::addresses::{AddressFlags, Block};
 use crate::types::{Seq, SessionId, Time};
 
@@ -188,4 +189,15 @@ pub trait ChannelInbox {
 
     /// Records that the conversation from [`Self::prepare_conversation`] was created.
     fn record_conversation(&self, created: &NextConversation) -> Wait<Result<(), RequestError>>;
+}
+
+impl From<AddressError> for RequestError {
+    fn from(error: AddressError) -> Self {
+        tracing::debug!(
+            target: "holdfast_core::shard::router::inbound",
+            %error,
+            "could not access the rows of a channel address"
+        );
+        Self::Unknown
+    }
 }

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use super::delivery::Cause;
+use crate::api::{RequestError, Wait};
 use crate::session::Head;
-use crate::shard::api::{RequestError, Wait};
 use crate::types::Seq;
 
 /// How far a replay got.

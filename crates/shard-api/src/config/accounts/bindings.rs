@@ -2,8 +2,8 @@
 //! while the account points back to it. Read at sign-in and never cached.
 
 use super::{Cell, unreadable};
+use crate::api::RequestError;
 use crate::center::sign_in::Binding;
-use crate::shard::api::RequestError;
 use crate::store::codec::access::{decode_binding, encode_binding};
 use crate::store::rows::Rows;
 use crate::types::AgentId;

@@ -7,7 +7,7 @@ pub mod security;
 
 use bytes::Bytes;
 
-use crate::shard::api::RequestError;
+use crate::api::RequestError;
 use crate::store::rows::{ReadError, Refused, Rows, Slice, Swap, Table, WriteError};
 
 /// Attempts at a compare-and-set that other nodes keep winning.

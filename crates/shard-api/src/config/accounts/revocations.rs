@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 
 use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
+use crate::api::RequestError;
+use crate::api::access::Access;
 use crate::center::sign_in::Revocation;
-use crate::shard::api::RequestError;
-use crate::shard::api::access::Access;
 use crate::store::codec::access::{decode_revocations, encode_revocations};
 use crate::store::journal::keys::number;
 use crate::store::reading;

@@ -4,10 +4,10 @@
 use futures_util::future::try_join_all;
 
 use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
+use crate::api::RequestError;
 use crate::center::Center;
 use crate::codec::{Decoded, Fields, Row, Store, Writer};
-use crate::shard::api::RequestError;
-use crate::shard::config::passwords::password_mark;
+use crate::config::passwords::password_mark;
 use crate::store::rows::Rows;
 use crate::types::{AgentId, Time};
 
@@ -153,7 +153,7 @@ pub async fn restore(
 /// hash, as after a rollback, the old password works again, so the second factor must stay.
 ///
 /// Call it after `new` is stored, so that an interruption can only leave a second factor in place.
-pub(in crate::shard) async fn reset_reused_names(
+pub(crate) async fn reset_reused_names(
     rows: &dyn Rows,
     (old, new): (&Center, &Center),
     now: Time,

@@ -6,9 +6,9 @@ use std::sync::atomic::Ordering::Relaxed;
 use bytes::Bytes;
 
 use super::{Hint, ListReader};
+use crate::history::list_rows::{List, put};
 use crate::limits::RECORDS_PAGE;
 use crate::session::event::INBOX_LEVEL;
-use crate::shard::history::list_rows::{List, put};
 use crate::store::reading::PartitionRows;
 use crate::store::rows::{Batch, Mutation, ReadError, Table};
 use crate::types::WorkbinId;

@@ -2,9 +2,9 @@
 
 use bytes::Bytes;
 
+use crate::api::parking::UnitList;
+use crate::history::list_rows::{Key, List};
 use crate::session::{Head, Mark};
-use crate::shard::api::parking::UnitList;
-use crate::shard::history::list_rows::{Key, List};
 use crate::store::rows::Mutation;
 use crate::types::{AgentId, Seq, Time};
 
@@ -76,7 +76,8 @@ impl Hint {
         shared.chain(personal).collect()
     }
 
-    pub(crate) const fn is_parked(&self) -> bool {
+    /// Whether it belongs to a unit's list of parked conversations.
+    pub const fn is_parked(&self) -> bool {
         matches!(self.list, List::Unit(UnitList::Parked, _))
     }
 

@@ -8,10 +8,10 @@ use futures_util::future::try_join_all;
 
 use super::hints::{Hint, Label};
 use super::{COUNT_AGE, ListReader, PAGE_AGE, bounds};
+use crate::api::parking::{ListCounts, Paging, Selection, UnitList};
+use crate::api::{RecordPage, RequestError};
 use crate::center::Center;
-use crate::shard::api::parking::{ListCounts, Paging, Selection, UnitList};
-use crate::shard::api::{RecordPage, RequestError};
-use crate::shard::history::list_rows::{Filter, Key, List, Wanted};
+use crate::history::list_rows::{Filter, Key, List, Wanted};
 use crate::store::rows::ReadError;
 use crate::types::WorkbinId;
 

@@ -3,7 +3,7 @@
 
 use super::{AgentNote, MatchmakerNote, PeerNote};
 use crate::agent::event::AgentInput;
-use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
+use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::types::routing::{Availability, RequestId};
 use crate::types::{AgentId, SessionId};
 

@@ -12,17 +12,17 @@ use super::leaves::*;
 use super::refusals::*;
 use super::{covers, kinds, round_trips};
 use crate::agent::event::{ExternalWork, Held, Stage};
+use crate::api::overview::{AgentOverview, Overview, SessionOverview, Totals, Waiting};
+use crate::api::queues::QueueStatus;
+use crate::api::request::Response;
+use crate::api::{AgentSummary, EventPage, PartyInfo, Receipt, RequestError, Summary};
 use crate::center::FilesSent;
 use crate::codec::Peer;
-use crate::codec::tests::assert_covers;
+use crate::codec::golden::assert_covers;
 use crate::session::event::Party;
 use crate::session::{Head, Phase, RecordState};
-use crate::shard::api::overview::{AgentOverview, Overview, SessionOverview, Totals, Waiting};
-use crate::shard::api::queues::QueueStatus;
-use crate::shard::api::request::Response;
-use crate::shard::api::{AgentSummary, EventPage, PartyInfo, Receipt, RequestError, Summary};
-use crate::shard::wire::{Answer, PeerError};
 use crate::types::*;
+use crate::wire::{Answer, PeerError};
 
 kinds!(kind, KINDS, Answer, {
     Answer(Ok(Response::Receipt(_))) => "receipt",
@@ -314,7 +314,7 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         ("position-none", Response::Position(None, None)),
         ("queues", Response::Queues(a_board())),
         ("yes", Response::Yes),
-        ("imported", Response::Imported(crate::shard::api::background::import::RecordImported::Exists)),
+        ("imported", Response::Imported(crate::api::background::import::RecordImported::Exists)),
         ("erased", Response::Erased(crate::store::erasure::Marker { events: 9, files: 2 })),
         ("published", Response::Published(vec![(crate::store::journal::Epoch(806), Seq(9))])),
         ("reopened", Response::Reopened { session: SESSION, receipt: a_receipt() }),

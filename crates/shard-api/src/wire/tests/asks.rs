@@ -1,5 +1,6 @@
 //! Generators and samples of act requests.
 
+use holdfast_conversation::samples::content;
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
@@ -9,7 +10,6 @@ use super::kinds;
 use super::leaves::*;
 use crate::session::event::{Actor, AfterLeave, FollowUpResolved, Notice, Target};
 use crate::session::input::{Act, ActRequest, BotAct};
-use crate::session::tests::content;
 use crate::types::*;
 
 kinds!(by_kind, BYS, Actor, {
@@ -151,7 +151,7 @@ fn acts() -> Vec<(&'static str, Act)> {
 /// The acts of level 3.
 fn contact_center_acts() -> Vec<(&'static str, Act)> {
     use crate::session::event::{Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, SessionInit};
-    use crate::store::codec::tests::level_3::{identified, reopened, tag_change};
+    use holdfast_conversation::samples::{identified, reopened, tag_change};
     let note = || Some("called back".to_owned());
     let (target, mode) = (ConsultTarget::Agent(ann()), ConsultMode::Conference);
     let reservation = Some(PullReservation { id: RESERVATION, deadline: Time(99) });
@@ -194,7 +194,7 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
         .into_iter()
         .chain(contact_center_acts())
         .chain(inbox_acts())
-        .chain(crate::store::codec::tests::messaging::acts())
+        .chain(holdfast_conversation::samples::messaging::acts())
         .map(|(name, act)| (format!("ask-{name}"), an_ask(act)))
         .collect();
     let others = [Actor::Staff(ann()), Actor::Integration("crm".into()), Actor::System];

@@ -5,10 +5,10 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 
 use super::{Message, answers, calls, down, feeds, notes, streams};
+use crate::api::request::Request;
 use crate::codec::DecodeError;
-use crate::shard::api::request::Request;
-use crate::shard::wire::frame::{chunk, message};
-use crate::shard::wire::{Answer, Down, Feed, Open, PeerNote, Up, Writer};
+use crate::wire::frame::{chunk, message};
+use crate::wire::{Answer, Down, Feed, Open, PeerNote, Up, Writer};
 
 /// A decoded message is hardly larger than its input; only the encodings of numbers and maps may grow.
 #[track_caller]

@@ -8,13 +8,13 @@ use super::asks::{BYS, ask, asks, by_kind};
 use super::leaves::*;
 use super::{covers, round_trips};
 use crate::agent::event::AgentAct;
+use crate::api::background::erasure::ErasureRequest;
+use crate::api::background::import::{RecordEnd, RecordImport};
+use crate::api::request::Request;
 use crate::codec::Peer;
-use crate::codec::tests::assert_covers;
+use crate::codec::golden::assert_covers;
 use crate::session::event::Notice;
 use crate::session::input::Act;
-use crate::shard::api::background::erasure::ErasureRequest;
-use crate::shard::api::background::import::{RecordEnd, RecordImport};
-use crate::shard::api::request::Request;
 use crate::store::erasure::{Marker, Stub};
 use crate::store::journal::Epoch;
 use crate::types::{JournalId, MessageId, Seq};
@@ -97,7 +97,7 @@ pub(super) fn samples() -> Vec<(String, Request)> {
             Request::Continue {
                 session: SESSION,
                 party: crate::types::PartyId(1),
-                first: crate::shard::api::request::FirstMessage { key: SESSION, text: "hello".into() },
+                first: crate::api::request::FirstMessage { key: SESSION, text: "hello".into() },
             },
         ),
         ("reopen", Request::Reopen { session: SESSION, party: crate::types::PartyId(1) }),

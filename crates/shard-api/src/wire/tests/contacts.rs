@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use super::leaves::{SESSION, ann};
+use crate::api::request::{Request, Response};
 use crate::codec::Peer;
-use crate::codec::tests::assert_covers;
+use crate::codec::golden::assert_covers;
 use crate::contact::{
     Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactRow,
     ContactTags, Conversation, Edit, EntryId, Identification, Identifier, Identify, NewItem, Outcome,
     Written,
 };
-use crate::shard::api::request::{Request, Response};
 use crate::types::{ContactId, Disclosure, MessageId, Previous, Seq, Time};
 
 const CONTACT: ContactId = ContactId([3; 16]);

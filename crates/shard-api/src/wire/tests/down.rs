@@ -8,10 +8,10 @@ use proptest::prelude::*;
 use super::leaves::*;
 use super::refusals::why;
 use super::{covers, kinds, round_trips};
-use crate::shard::api::{Delivery, Original, RequestError};
-use crate::shard::wire::{Down, PeerError};
+use crate::api::{Delivery, Original, RequestError};
 use crate::store::journal::Epoch;
 use crate::types::{PartyId, Seq, Time};
+use crate::wire::{Down, PeerError};
 
 kinds!(kind, KINDS, Down, {
     Down::Attached(_) => "attached",

@@ -9,7 +9,7 @@ use proptest::prelude::*;
 use super::leaves::*;
 use super::{covers, kinds, round_trips};
 use crate::center::{Appearance, FieldKind, FormField, Gms, Hours, Label, Repeats, Side, Upstream};
-use crate::shard::wire::{Feed, OwnerTable, PublicCenter, PublicService};
+use crate::wire::{Feed, OwnerTable, PublicCenter, PublicService};
 
 kinds!(kind, KINDS, Feed, {
     Feed::Chart(_) => "chart",

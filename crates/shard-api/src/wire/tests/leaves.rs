@@ -6,9 +6,9 @@ use proptest::prelude::*;
 use proptest::sample::select;
 
 use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage, WorkbinAlert};
+use crate::api::{Principal, Receipt};
 use crate::center::StaffRole;
 use crate::session::event::*;
-use crate::shard::api::{Principal, Receipt};
 use crate::types::*;
 
 pub(super) const SESSION: SessionId = SessionId([7; 16]);

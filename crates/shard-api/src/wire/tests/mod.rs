@@ -19,9 +19,9 @@ use std::fmt::Debug;
 use bytes::Bytes;
 use proptest::test_runner::TestCaseError;
 
+use crate::api::request::Request;
 use crate::codec::DecodeError;
-use crate::shard::api::request::Request;
-use crate::shard::wire::{Answer, Down, Feed, Open, PeerNote, Up};
+use crate::wire::{Answer, Down, Feed, Open, PeerNote, Up};
 
 /// The interface of all message types.
 trait Message: Sized + PartialEq + Debug {

@@ -10,13 +10,13 @@ use super::refusals::{agent_refusal, known};
 use super::{covers, kinds, round_trips};
 use crate::agent::AgentRefusal;
 use crate::agent::event::AgentInput;
+use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::runtime::oneshot;
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
-use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
-use crate::shard::wire::note::{AgentNote, MatchmakerNote, PeerNote};
 use crate::types::routing::{Estimate, Preference, Requirements, RoutingRequest, Tier};
 use crate::types::{AgentId, Invitation, Purpose, ReservationId, Seq, Terms, Time};
+use crate::wire::note::{AgentNote, MatchmakerNote, PeerNote};
 
 kinds!(kind, KINDS, PeerNote, {
     PeerNote::Session(_, _, FromAgent::Reserved { terms: Terms { weight: 2, .. }, .. }) => "session-reserved-terms",
@@ -288,7 +288,7 @@ fn a_message_that_is_not_a_note_is_returned() {
     ));
     let (reply, _end) = oneshot::channel();
     assert!(matches!(PeerNote::for_agent(ann(), ToAgent::Summary(reply)), Err(ToAgent::Summary(_))));
-    let (mailbox, _end) = crate::shard::api::Mailbox::open(1);
+    let (mailbox, _end) = crate::api::Mailbox::open(1);
     let detach = ToSession::Detach(mailbox);
     assert!(matches!(PeerNote::for_session(SESSION, detach), Err(ToSession::Detach(_))));
     let clock = ToAgent::Errand(SESSION, AgentInput::Clock);

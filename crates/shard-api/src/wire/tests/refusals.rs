@@ -7,14 +7,14 @@ use proptest::sample::select;
 
 use super::kinds;
 use crate::agent::AgentRefusal;
+use crate::api::RequestError;
 use crate::center::FileRefusal;
 use crate::codec::interned::intern;
 use crate::session::Refusal;
 use crate::session::event::{Demand, Redirect, Reopened, SendHistory};
-use crate::shard::api::RequestError;
-use crate::shard::wire::PeerError;
 use crate::store::journal::Epoch;
 use crate::types::{AgentId, Seq, SessionId};
+use crate::wire::PeerError;
 
 /// Interned before the damage tests fill the interner up to its limit.
 static TEXTS: LazyLock<Vec<&'static str>> = LazyLock::new(|| {

@@ -5,8 +5,8 @@ use proptest::prelude::*;
 use super::asks::{ask, asks};
 use super::leaves::*;
 use super::{covers, kinds, round_trips};
-use crate::shard::wire::{Open, Up};
 use crate::types::Seq;
+use crate::wire::{Open, Up};
 
 kinds!(open_kind, OPENS, Open, {
     Open::Session { .. } => "open-session",

@@ -5,15 +5,15 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 
 use super::{Owner, UNIT, email, empty_store, eventually};
+use crate::api::RecordQuery;
 use crate::contact::{Change, ContactError};
+use crate::history::records::{clear_list, month};
 use crate::session::input::Act;
-use crate::shard::api::RecordQuery;
-use crate::shard::history::records::{clear_list, month};
-use crate::shard::tests::life::{Clock, auditor, birth, center, customer, live, session};
 use crate::store::journal::record::index_partition;
 use crate::store::reading;
 use crate::store::rows::doubles::Fault;
 use crate::store::rows::{Rows, Table};
+use crate::tests::life::{Clock, auditor, birth, center, customer, live, session};
 
 const RECORDS: u64 = 150;
 const PEOPLE: u64 = 3;

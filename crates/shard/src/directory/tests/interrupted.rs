@@ -7,10 +7,10 @@ use std::pin::pin;
 use futures_util::future::{Either, select};
 
 use super::{Owner, UNIT, email, phone, plain};
+use crate::api::request::Request;
 use crate::contact::{Change, ChangeRequest, ContactRequest, Conversation, Edit, NewItem, Outcome};
-use crate::shard::api::request::Request;
-use crate::shard::tests::life::{live, session};
 use crate::store::rows::doubles::Fault;
+use crate::tests::life::{live, session};
 use crate::types::{ContactId, MessageId};
 
 /// Contacts `a` (session 1) and `b` (session 2), `c` (session 3) merged into `b`, and the unlinked session 4.

@@ -8,32 +8,32 @@ mod rules;
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::api::StaffRouter;
+use crate::api::contacts::{DirectoryError, identification};
+use crate::api::request::Request;
 use crate::contact::{
     Change, ChangeRequest, Contact, ContactRequest, Conversation, Identification, Identifier, IdentifierKind,
     Identify, Written,
 };
-use crate::shard::api::StaffRouter;
-use crate::shard::api::contacts::{DirectoryError, identification};
-use crate::shard::api::request::Request;
-use crate::shard::start;
-use crate::shard::tests::life::{self, Clock, Node, SHARDS, session};
+use crate::start;
 use crate::store::contacts::{HistoryEntry, HistoryQuery};
 use crate::store::rows::doubles::Faulty;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
+use crate::tests::life::{self, Clock, Node, SHARDS, session};
 use crate::types::{ContactId, MessageId};
 
 const UNIT: &str = "demo";
 
-pub(in crate::shard) fn email(name: &str) -> Identifier {
+pub(crate) fn email(name: &str) -> Identifier {
     Identifier::normalize(IdentifierKind::Email, &format!("{name}@example.com"), None).unwrap()
 }
 
-pub(in crate::shard) fn phone(number: u64) -> Identifier {
+pub(crate) fn phone(number: u64) -> Identifier {
     Identifier { verified: false, ..Identifier::provider_phone(&format!("4930123{number:04}")) }
 }
 
-pub(in crate::shard) async fn identify(
+pub(crate) async fn identify(
     router: &dyn StaffRouter,
     request: Identify,
 ) -> Result<Identification, DirectoryError> {

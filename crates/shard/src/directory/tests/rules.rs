@@ -8,9 +8,9 @@ use super::{Owner, UNIT, email, eventually, phone, plain};
 use crate::contact::{
     Change, ContactError, ContactTags, Conversation, Edit, Identifier, Identify, NewItem, Written,
 };
-use crate::shard::tests::life::{live, session};
 use crate::store::changes::{FeedScan, List, ListWalk, Subject};
 use crate::store::contacts::HistoryQuery;
+use crate::tests::life::{live, session};
 use crate::types::{AgentId, ContactId, Seq, Time};
 
 fn merge(contact: ContactId, from: ContactId) -> Change {

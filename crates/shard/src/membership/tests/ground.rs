@@ -8,20 +8,20 @@ use futures_util::stream::BoxStream;
 use holdfast_ownership::{Addresses, Answer, Command, Incarnation, Join, Map, Nonce, Shard, State, apply};
 use parking_lot::Mutex;
 
+use crate::api::nodes::{Lost, Method, Peers};
+use crate::api::outbound::NoOutbound;
+use crate::api::ownership::{OwnershipLog, ProposalUnknown, View};
+use crate::api::request::{Request, Response};
+use crate::api::{StaffRouter, Wait};
 use crate::center::level::NEWEST;
+use crate::fence::CheckPace;
 use crate::runtime::{Real, Runtime, watch};
-use crate::shard::api::nodes::{Lost, Method, Peers};
-use crate::shard::api::outbound::NoOutbound;
-use crate::shard::api::ownership::{OwnershipLog, ProposalUnknown, View};
-use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{StaffRouter, Wait};
-use crate::shard::fence::CheckPace;
-use crate::shard::takeovers::TakeoverLog;
-use crate::shard::tests::life::{SHARDS, center};
-use crate::shard::wire::Answer as Read;
-use crate::shard::{Many, NodeIdentity, Ports, start_many};
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
+use crate::takeovers::TakeoverLog;
+use crate::tests::life::{SHARDS, center};
+use crate::wire::Answer as Read;
+use crate::{Many, NodeIdentity, Ports, start_many};
 
 /// An ownership log that applies proposals immediately, without Raft.
 pub struct Agreed {
@@ -205,7 +205,7 @@ async fn node_by(
         peers,
         takeover_log: takeover_log.clone(),
         outside: Arc::new(NoOutbound),
-        local: crate::shard::LocalSettings::default(),
+        local: crate::LocalSettings::default(),
     };
     let addresses = Addresses::default();
     let me = Join { node: name.into(), addresses, zone: String::new(), level: NEWEST, nonce: Nonce(0) };

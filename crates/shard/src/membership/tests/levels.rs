@@ -3,8 +3,8 @@
 use holdfast_ownership::{Addresses, Command, Join, Nonce};
 
 use super::ground::Agreed;
+use crate::config::levels::{Levels, TooEarly};
 use crate::runtime::Real;
-use crate::shard::config::levels::{Levels, TooEarly};
 
 fn join(node: &str, level: u32, nonce: u128) -> Command {
     let (addresses, zone) = (Addresses::default(), String::new());

@@ -6,10 +6,10 @@ use std::time::Duration;
 use holdfast_ownership::{Command, Reason, State};
 
 use super::ground::{Agreed, Node, Slow, node, slow_node, store};
+use crate::api::place;
 use crate::limits::{self, HANDED_OVER_AT_ONCE};
-use crate::shard::api::place;
-use crate::shard::takeovers::{SeenTakeover, What};
-use crate::shard::tests::life::{self, SHARDS, accepted, live, session};
+use crate::takeovers::{SeenTakeover, What};
+use crate::tests::life::{self, SHARDS, accepted, live, session};
 use crate::types::SessionId;
 
 /// Two nodes with half of the shards each.

@@ -5,24 +5,24 @@ use std::time::Duration;
 
 use futures_util::future::{Either, join, join_all, select};
 
+use crate::api::background::erasure::{Eraser, ErasureRequest, SearchPurged, Stopped};
+use crate::api::contacts::{self, DirectoryError};
+use crate::api::nodes::Method;
+use crate::api::request::{Request, Response};
+use crate::api::{Principal, RequestError, Wait};
 use crate::contact::{ContactErased, ContactErasure, ContactRequest, Conversation};
+use crate::router::OwnerSearch;
+use crate::router::staff::Sender;
+use crate::services::NodeServices;
 use crate::session::Head;
 use crate::session::Refusal;
 use crate::session::event::Actor;
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::background::erasure::{Eraser, ErasureRequest, SearchPurged, Stopped};
-use crate::shard::api::contacts::{self, DirectoryError};
-use crate::shard::api::nodes::Method;
-use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{Principal, RequestError, Wait};
-use crate::shard::router::OwnerSearch;
-use crate::shard::router::staff::Sender;
-use crate::shard::services::NodeServices;
-use crate::shard::wire::Answer;
 use crate::store::erasure::{Inventory, Marker, Stub};
 use crate::store::reading::{self, Proof};
 use crate::store::rows::{ReadError, Table};
 use crate::types::{ContactId, JournalId, MessageId, SessionId};
+use crate::wire::Answer;
 
 /// The pauses, in milliseconds, while an owner archives or loads a journal.
 const OWNER_PAUSES: [u64; 12] = [2, 5, 10, 20, 50, 100, 200, 400, 800, 1_500, 3_000, 4_000];

@@ -9,27 +9,27 @@ use bytes::Bytes;
 use futures_util::future::{Either, select};
 use holdfast_ownership::{Map, State};
 
+use crate::api::ownership::OwnershipLog;
 use crate::center::Center;
 use crate::center::messaging::DeriveVapidKey;
+use crate::config::centers::Centers;
 use crate::limits;
+use crate::membership::Isolated;
 use crate::runtime::{Runtime, mpsc};
-use crate::shard::api::ownership::OwnershipLog;
-use crate::shard::config::centers::Centers;
-use crate::shard::membership::Isolated;
-use crate::shard::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
 use crate::store::status::{Phase, StatusCell};
 use crate::types::Time;
+use crate::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
 
 /// The source of the feeds to edges.
 #[derive(Clone)]
 pub struct EdgeFeed {
-    pub(in crate::shard) runtime: Arc<dyn Runtime>,
-    pub(in crate::shard) ownership_log: Arc<dyn OwnershipLog>,
-    pub(in crate::shard) centers: Arc<Centers>,
-    pub(in crate::shard) customers: [u8; 32],
-    pub(in crate::shard) status: StatusCell,
-    pub(in crate::shard) isolated: Isolated,
-    pub(in crate::shard) vapid_key: DeriveVapidKey,
+    pub(crate) runtime: Arc<dyn Runtime>,
+    pub(crate) ownership_log: Arc<dyn OwnershipLog>,
+    pub(crate) centers: Arc<Centers>,
+    pub(crate) customers: [u8; 32],
+    pub(crate) status: StatusCell,
+    pub(crate) isolated: Isolated,
+    pub(crate) vapid_key: DeriveVapidKey,
 }
 
 impl EdgeFeed {

@@ -4,16 +4,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::api::request::{Request, Response};
+use crate::api::staffing::Staffing;
+use crate::api::{Delivery, Principal, Summary};
 use crate::center::Center;
 use crate::session::Head;
 use crate::session::event::{Actor, Event, EventKind, Notice, Party, TargetKind};
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::request::{Request, Response};
-use crate::shard::api::staffing::Staffing;
-use crate::shard::api::{Delivery, Principal, Summary};
-use crate::shard::wire::Open;
 use crate::types::file::FileId;
 use crate::types::{Audience, Role};
+use crate::wire::Open;
 
 /// The kind of peer that sent a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +29,7 @@ pub struct Denied(pub &'static str);
 
 impl PeerRights {
     /// Authorizes a request. An edge does not know units, so a new session gets the unit of its service here.
-    pub(in crate::shard) fn request(self, request: &mut Request, center: &Center) -> Result<(), Denied> {
+    pub(crate) fn request(self, request: &mut Request, center: &Center) -> Result<(), Denied> {
         if self == Self::Node {
             return Ok(());
         }
@@ -56,12 +56,12 @@ impl PeerRights {
     }
 
     /// Authorizes a note. Only journals and the matchmaker send notes, and an edge has neither.
-    pub(in crate::shard) fn note(self) -> Result<(), Denied> {
+    pub(crate) fn note(self) -> Result<(), Denied> {
         if self == Self::Node { Ok(()) } else { Err(Denied("note")) }
     }
 
     /// Authorizes a stream.
-    pub(in crate::shard) fn open(self, open: &Open) -> Result<(), Denied> {
+    pub(crate) fn open(self, open: &Open) -> Result<(), Denied> {
         match (self, open) {
             (Self::Node, _) => Ok(()),
             (Self::Edge, Open::Session { who, .. }) => customer(who),
@@ -160,7 +160,7 @@ impl PeerRights {
 
     /// Authorizes an act, from a call or a stream. Only the session's owner knows whether the party is a
     /// customer, and it rejects any other party.
-    pub(in crate::shard) fn ask(self, who: &Principal, ask: &ActRequest) -> Result<(), Denied> {
+    pub(crate) fn ask(self, who: &Principal, ask: &ActRequest) -> Result<(), Denied> {
         if self == Self::Node {
             return Ok(());
         }
@@ -262,7 +262,7 @@ mod tests {
     #[test]
     fn an_edge_may_manage_a_customers_devices_but_not_act_for_a_channel() {
         let customer = || Actor::Party(PartyId(1));
-        for (name, act) in crate::store::codec::tests::messaging::acts() {
+        for (name, act) in holdfast_conversation::samples::messaging::acts() {
             assert!(!is_allowed(Actor::System, act.clone()), "{name}");
             // The session rejects a customer's template.
             let is_customers = ["send-template", "add-target", "remove-target"].contains(&name);

@@ -13,15 +13,15 @@ use futures_util::future::{Either, select};
 use futures_util::stream::BoxStream;
 use parking_lot::Mutex;
 
+use crate::api::Wait;
+use crate::api::nodes::{Owner, SharedOwners};
 use crate::center::{Asynchronous, Center, FeatureKeys, Service};
 use crate::limits;
+use crate::membership::Isolated;
+use crate::router::CenterSource;
 use crate::runtime::{Runtime, watch};
-use crate::shard::api::Wait;
-use crate::shard::api::nodes::{Owner, Owners};
-use crate::shard::membership::Isolated;
-use crate::shard::router::CenterSource;
-use crate::shard::wire::{Feed, OwnerTable, PublicCenter, decode_rotated_keys};
 use crate::store::status::StatusCell;
+use crate::wire::{Feed, OwnerTable, PublicCenter, decode_rotated_keys};
 
 /// A node and the number of one connection to it.
 type Source = (Arc<str>, u64);
@@ -265,7 +265,7 @@ impl CenterSource for Arc<EdgeView> {
 }
 
 /// An edge owns no shard.
-impl Owners for Arc<EdgeView> {
+impl SharedOwners for EdgeView {
     fn owner(&self, shard: u16) -> Owner {
         let table = self.owners.load();
         let Some((Some(owner), epoch)) = table.shards.get(usize::from(shard)) else { return Owner::Nobody };
@@ -275,7 +275,7 @@ impl Owners for Arc<EdgeView> {
         }
     }
 
-    fn changed(&self, shard: u16, from: Owner) -> Wait<()> {
+    fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> Wait<()> {
         let (view, mut changes) = (self.clone(), self.owner_changes.subscribe());
         Box::pin(async move {
             // The sender lives as long as the view.

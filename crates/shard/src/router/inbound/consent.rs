@@ -2,8 +2,8 @@
 //! signal after a later one, which must then have no effect.
 
 use super::Inbox;
+use crate::api::RequestError;
 use crate::center::messaging::ChannelKind;
-use crate::shard::api::RequestError;
 use crate::store::addresses::{AddressRows, StoredFlags};
 use crate::types::{MessageId, Time};
 

@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 
 use super::Inbox;
 use super::thread::Submission;
+use crate::api::messaging::inbound::{CorrelationId, InboundEvent, InboundKind, InboundMessage};
 use crate::limits;
 use crate::session::content::Rich;
 use crate::session::event::{
     CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
     ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, MediaRef,
 };
-use crate::shard::api::messaging::inbound::{CorrelationId, InboundEvent, InboundKind, InboundMessage};
 use crate::store::addresses::{event_id, message_id};
 use crate::text::normalize::line;
 use crate::types::MessageId;

@@ -2,13 +2,13 @@
 
 use super::Inbox;
 use super::thread::Submission;
+use crate::api::messaging::inbound::{Acknowledged, DropReason};
+use crate::api::request::Request;
+use crate::api::{Principal, RequestError};
 use crate::center::messaging::ChannelKind;
 use crate::contact::ChannelAddress;
 use crate::session::email::{self, AUTOMATIC_EMAILS};
 use crate::session::event::{Actor, SendHistory};
-use crate::shard::api::messaging::inbound::{Acknowledged, DropReason};
-use crate::shard::api::request::Request;
-use crate::shard::api::{Principal, RequestError};
 use crate::store::addresses::{AddressRows, AutomaticEmail, StoredFlags};
 use crate::types::SessionId;
 

@@ -19,18 +19,18 @@ mod thread;
 
 use std::future::Future;
 
-use super::staff::{NodeRouter, Sender};
-use crate::center::messaging::ChannelKind;
-use crate::contact::ChannelAddress;
-use crate::session::Refusal;
-use crate::session::event::{MESSAGING_LEVEL, SendHistory};
-use crate::shard::api::messaging::inbound::{
+use super::staff::{NodeRouter, Sender, for_node_routers};
+use crate::api::messaging::inbound::{
     Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
     ThreadState,
 };
-use crate::shard::api::{RequestError, Wait};
-use crate::shard::services::NodeServices;
-use crate::store::addresses::{AddressBook, AddressError, AddressRows, Latest};
+use crate::api::{RequestError, Wait};
+use crate::center::messaging::ChannelKind;
+use crate::contact::ChannelAddress;
+use crate::services::NodeServices;
+use crate::session::Refusal;
+use crate::session::event::{MESSAGING_LEVEL, SendHistory};
+use crate::store::addresses::{AddressBook, AddressRows, Latest};
 use crate::types::SessionId;
 
 /// Addresses of one customer that are read; further ones are ignored.
@@ -50,14 +50,7 @@ struct Inbox {
     unit: String,
 }
 
-impl From<AddressError> for RequestError {
-    fn from(error: AddressError) -> Self {
-        tracing::debug!(%error, "could not access the rows of a channel address");
-        Self::Unknown
-    }
-}
-
-impl<R: NodeRouter> ChannelInbox for R {
+for_node_routers!(impl ChannelInbox for Router {
     fn receive(&self, channel: &str, mut event: InboundEvent) -> Wait<Result<Acknowledged, RequestError>> {
         with_inbox(self, channel, |mut inbox| async move {
             inbox.book.set_topic(event.facts.remove(crate::session::email::TOPIC));
@@ -162,7 +155,7 @@ impl<R: NodeRouter> ChannelInbox for R {
             inbox.store_latest(&inbox.read(&addresses).await?, &addresses, latest).await
         })
     }
-}
+});
 
 /// Runs a call on a configured channel.
 fn with_inbox<T: Send + 'static, F: Future<Output = Result<T, RequestError>> + Send + 'static>(

@@ -5,12 +5,12 @@ use futures_util::future::try_join_all;
 use super::Inbox;
 use super::email::UNMATCHED;
 use super::thread::Submission;
+use crate::api::messaging::inbound::Acknowledged;
+use crate::api::request::Request;
+use crate::api::{Principal, RequestError};
 use crate::contact::ChannelAddress;
 use crate::session::email;
 use crate::session::event::{Actor, ChannelEventKind};
-use crate::shard::api::messaging::inbound::Acknowledged;
-use crate::shard::api::request::Request;
-use crate::shard::api::{Principal, RequestError};
 use crate::types::SessionId;
 
 /// A conversation that has an email which the new one refers to.

@@ -4,13 +4,13 @@
 use super::consent::{self, Signal};
 use super::thread::Submission;
 use super::{ADDRESSES_MAX, Inbox};
-use crate::contact::{Change, ChangeRequest, ContactRequest, Policy};
-use crate::session::event::ChannelEventKind;
-use crate::shard::api::RequestError;
-use crate::shard::api::messaging::inbound::{
+use crate::api::RequestError;
+use crate::api::messaging::inbound::{
     Acknowledged, AddressFlags, DropReason, InboundEvent, InboundKind, InboundReceipt,
 };
-use crate::shard::api::request::Request;
+use crate::api::request::Request;
+use crate::contact::{Change, ChangeRequest, ContactRequest, Policy};
+use crate::session::event::ChannelEventKind;
 use crate::store::addresses::{AddressRows, Latest, event_id};
 use crate::types::Time;
 

@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::Inbox;
+use crate::api::messaging::inbound::{Acknowledged, DropReason};
+use crate::api::request::Request;
+use crate::api::{Principal, RequestError};
+use crate::history::threads::successor;
 use crate::session::Refusal;
 use crate::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelOrigin, Redirect, Reopened, SendHistory, SessionInit,
 };
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::messaging::inbound::{Acknowledged, DropReason};
-use crate::shard::api::request::Request;
-use crate::shard::api::{Principal, RequestError};
-use crate::shard::history::threads::successor;
 use crate::store::addresses::{AddressRows, Latest};
 use crate::store::erasure::message_ids;
 use crate::types::{MessageId, SessionId};

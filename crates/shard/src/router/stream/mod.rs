@@ -15,17 +15,17 @@ use tokio::sync::Notify;
 use super::StreamFrame;
 use super::owner_search::OwnerSearch;
 use super::streams::Streams;
+use crate::api::messages::ReplySink;
+use crate::api::nodes::{Method, Owner};
+use crate::api::place;
+use crate::api::{Delivery, Mailbox, Principal, Receipt, RequestError, Wait};
 use crate::limits;
+use crate::router::local_calls::Missed;
 use crate::runtime::oneshot;
 use crate::session::input::ActRequest;
 use crate::session::refusal::Refusal;
-use crate::shard::api::messages::ReplySink;
-use crate::shard::api::nodes::{Method, Owner};
-use crate::shard::api::place;
-use crate::shard::api::{Delivery, Mailbox, Principal, Receipt, RequestError, Wait};
-use crate::shard::router::local_calls::Missed;
-use crate::shard::wire;
 use crate::types::{AgentId, Seq, SessionId};
+use crate::wire;
 
 /// What a stream leads to.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

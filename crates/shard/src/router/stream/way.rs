@@ -12,10 +12,10 @@ use tokio::sync::Notify;
 
 use super::super::StreamOpen;
 use super::{Route, SessionStream, Target, Up};
-use crate::shard::api::nodes::{Owner, Timeout};
-use crate::shard::api::{Delivery, RequestError};
-use crate::shard::wire;
+use crate::api::nodes::{Owner, Timeout};
+use crate::api::{Delivery, RequestError};
 use crate::types::SessionId;
+use crate::wire;
 
 impl SessionStream {
     /// The worker that was here has ended.

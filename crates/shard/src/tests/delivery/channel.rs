@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use super::super::life::{Node, accepted, auditor, live, staff};
 use super::{CHANNEL, Call, World, accept, configure, open_on_channel, receive, records};
+use crate::api::messaging::delivery::{Outcome, OutgoingMessage, Payload, Sent};
+use crate::api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
 use crate::session::event::{DeliveryReason, EventKind, ReceiptStatus};
 use crate::session::input::Act;
-use crate::shard::api::messaging::delivery::{Outcome, OutgoingMessage, Payload, Sent};
-use crate::shard::api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
 use crate::types::{Audience, Seq, SessionId};
 
 pub(super) async fn reply(node: &Node, id: SessionId, text: &str) -> u64 {

@@ -5,14 +5,12 @@ use futures_util::future::join;
 use super::super::life::{Node, accepted, auditor, live};
 use super::channel::reply;
 use super::{CHANNEL, World, accept, is_archived, open_on_channel, receive};
+use crate::api::RecordQuery;
+use crate::api::messaging::delivery::Outcome;
+use crate::api::messaging::inbound::{Acknowledged, DropReason, InboundKind, InboundMessage, InboundReceipt};
 use crate::session::Refusal;
 use crate::session::event::{DeliveryReason, EventKind, ReceiptStatus};
 use crate::session::input::Act;
-use crate::shard::api::RecordQuery;
-use crate::shard::api::messaging::delivery::Outcome;
-use crate::shard::api::messaging::inbound::{
-    Acknowledged, DropReason, InboundKind, InboundMessage, InboundReceipt,
-};
 use crate::types::{Seq, SessionId};
 
 /// A receipt that names only the provider's id of a request.

@@ -13,17 +13,17 @@ use std::time::Duration;
 use parking_lot::Mutex;
 
 use super::life::{Clock, Node, SHARDS, center};
+use crate::api::messaging::delivery::{Attempt, Outcome, Payload, Sent, TypingIndicator};
+use crate::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use crate::api::outbound::{Answer, OutboundPort, Request};
+use crate::api::{StaffRouter, place};
+use crate::fence::CheckPace;
 use crate::runtime::watch;
 use crate::session::event::{DeliveryRecorded, EventKind};
-use crate::shard::api::messaging::delivery::{Attempt, Outcome, Payload, Sent, TypingIndicator};
-use crate::shard::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
-use crate::shard::api::outbound::{Answer, OutboundPort, Request};
-use crate::shard::api::{StaffRouter, place};
-use crate::shard::fence::CheckPace;
-use crate::shard::start::{self, Shards};
+use crate::start::{self, Shards};
 use crate::store::reading;
 use crate::store::rows::Pending;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Options, open_at};
 use crate::types::{JournalId, SessionId};
 
@@ -251,7 +251,7 @@ pub(super) async fn open_on_channel(router: &dyn StaffRouter, customer: u64) -> 
 /// The published records of all targets, including those that no client sees.
 pub(super) async fn records(node: &Node, session: SessionId) -> Vec<DeliveryRecorded> {
     let by = crate::session::event::Actor::System;
-    let system = crate::shard::api::Principal { by, roles: Vec::new(), units: Vec::new() };
+    let system = crate::api::Principal { by, roles: Vec::new(), units: Vec::new() };
     let page = node.router.page(system, session, crate::types::Seq(0), 500).await.unwrap();
     let records = page.events.iter().filter_map(|event| match &event.what {
         EventKind::DeliveryRecorded(record) => Some(record.clone()),

@@ -6,11 +6,11 @@ use parking_lot::Mutex;
 
 use super::super::life::{Node, accepted, auditor, customer, live, session, staff};
 use super::{WEBHOOK, World, accept, configure, is_archived, is_listed, records};
+use crate::api::RecordQuery;
+use crate::api::messaging::delivery::Outcome;
+use crate::services::recovery::WOKEN_AT_ONCE;
 use crate::session::event::{DeliveryOutcome, DeliveryReason};
 use crate::session::input::Act;
-use crate::shard::api::RecordQuery;
-use crate::shard::api::messaging::delivery::Outcome;
-use crate::shard::services::recovery::WOKEN_AT_ONCE;
 use crate::types::{Audience, Seq, SessionId};
 
 fn down() -> Outcome {

@@ -6,13 +6,13 @@ use std::pin::pin;
 use futures_util::future::{Either, select};
 
 use super::{CANARY, Owner};
+use crate::api::messaging::inbound::{Acknowledged, InboundKind};
 use crate::session::event::EventKind;
 use crate::session::input::Act;
-use crate::shard::api::messaging::inbound::{Acknowledged, InboundKind};
-use crate::shard::tests::delivery::{CHANNEL, configure, open_on_channel, receive, until};
-use crate::shard::tests::life::{accepted, auditor, live};
 use crate::store::rows::doubles::Fault;
-use crate::store::rows::embedded::tests::disk::Dice;
+use crate::store::rows::embedded::disk::Dice;
+use crate::tests::delivery::{CHANNEL, configure, open_on_channel, receive, until};
+use crate::tests::life::{accepted, auditor, live};
 use crate::types::{JournalId, SessionId};
 
 async fn edit(owner: &Owner) -> Acknowledged {

@@ -6,13 +6,13 @@ use std::pin::pin;
 use futures_util::future::{Either, select};
 
 use super::{CANARY, Owner};
+use crate::api::contacts::DirectoryError;
 use crate::contact::{Change, ChangeRequest, ContactErasure, ContactError, Identify, NewItem, Written};
-use crate::shard::api::contacts::DirectoryError;
-use crate::shard::directory::tests::{email, identify};
-use crate::shard::tests::life::live;
+use crate::directory::tests::{email, identify};
 use crate::store::changes::{ChangeState, FeedScan, Subject};
 use crate::store::rows::Table;
 use crate::store::rows::doubles::Fault;
+use crate::tests::life::live;
 use crate::types::{ContactId, MessageId, SessionId, Time};
 
 /// A contact with one member. The conversations `held` and `excluded` are not erased.

@@ -8,12 +8,12 @@ use futures_util::future::{Either, join, select};
 
 use super::store::Store;
 use super::{CANARY, ERASED, FILE_KEY, Owner};
-use crate::shard::api::request::Request;
-use crate::shard::api::{RecordQuery, RequestError};
-use crate::shard::tests::delivery::until;
-use crate::shard::tests::life::{auditor, live};
+use crate::api::request::Request;
+use crate::api::{RecordQuery, RequestError};
 use crate::store::rows::Table;
 use crate::store::rows::doubles::Fault;
+use crate::tests::delivery::until;
+use crate::tests::life::{auditor, live};
 use crate::types::JournalId;
 
 #[test]

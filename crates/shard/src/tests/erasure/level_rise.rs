@@ -3,16 +3,16 @@
 use bytes::Bytes;
 
 use super::{Arc, CANARY, Clock, Owner, Store, until};
+use crate::api::RecordQuery;
+use crate::history::records::month;
 use crate::session::input::Act;
-use crate::shard::api::RecordQuery;
-use crate::shard::history::records::month;
-use crate::shard::tests::life::{accepted, auditor, birth, center, customer, live, session};
 use crate::store::changes::{List, ListWalk, Subject};
 use crate::store::contacts::Hasher;
 use crate::store::journal::record::{self, index_key, index_partition};
 use crate::store::monthly::{BUCKET, BUSY_AFTER};
 use crate::store::reading;
 use crate::store::rows::{Batch, Rows, Table};
+use crate::tests::life::{accepted, auditor, birth, center, customer, live, session};
 use crate::types::{JournalId, SessionId, Time};
 
 /// 2026-02-04T02:45:00Z, the start of a quarter hour.

@@ -14,21 +14,21 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use parking_lot::Mutex;
 
 use self::store::Store;
+use crate::api::background::erasure::{Eraser, ErasurePorts, FileDeleter, IndexPurger};
+use crate::api::{RecordQuery, RequestError, Wait, place};
 use crate::session::Refusal;
 use crate::session::event::Notice;
 use crate::session::input::Act;
-use crate::shard::api::background::erasure::{Eraser, ErasurePorts, FileDeleter, IndexPurger};
-use crate::shard::api::{RecordQuery, RequestError, Wait, place};
-use crate::shard::tests::delivery::until;
-use crate::shard::tests::life::{Clock, Node, SHARDS, accepted, auditor, birth, center, customer, session};
-use crate::shard::{Shards, start};
 use crate::store::erasure::Marker;
 use crate::store::monthly::ListWriter;
 use crate::store::reading;
 use crate::store::rows::Table;
 use crate::store::rows::doubles::Faulty;
+use crate::tests::delivery::until;
+use crate::tests::life::{Clock, Node, SHARDS, accepted, auditor, birth, center, customer, session};
 use crate::types::file::FileId;
 use crate::types::{Audience, ContactId, JournalId, SessionId};
+use crate::{Shards, start};
 
 /// The text that must not survive.
 const CANARY: &str = "canary";

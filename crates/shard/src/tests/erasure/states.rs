@@ -2,23 +2,23 @@
 
 use super::{CANARY, ERASED, FILE_KEY, Owner};
 use crate::agent::event::AgentAct;
+use crate::api::background::erasure::Stopped;
+use crate::api::parking::Paging;
+use crate::api::request::Request;
+use crate::api::{Delivery, Mailbox, Principal, RequestError};
+use crate::history::records::{clear_list, month};
 use crate::session::event::Park;
 use crate::session::input::Act;
 use crate::session::{Head, Refusal, Session};
-use crate::shard::api::background::erasure::Stopped;
-use crate::shard::api::parking::Paging;
-use crate::shard::api::request::Request;
-use crate::shard::api::{Delivery, Mailbox, Principal, RequestError};
-use crate::shard::history::records::{clear_list, month};
-use crate::shard::tests::delivery::until;
-use crate::shard::tests::life::{accepted, auditor, customer, live, session, staff};
-use crate::shard::tests::poison::POISON;
 use crate::store::codec::encode_head;
 use crate::store::erasure::Marker;
 use crate::store::journal::record::{self, Parts};
 use crate::store::reading;
 use crate::store::rows::Table;
 use crate::store::rows::{Batch, Rows as _};
+use crate::tests::delivery::until;
+use crate::tests::life::{accepted, auditor, customer, live, session, staff};
+use crate::tests::poison::POISON;
 use crate::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId, Time};
 
 const OPEN: Result<Marker, RequestError> = Err(RequestError::Refused(Refusal::SessionOpen));

@@ -2,15 +2,13 @@
 
 use super::super::life::{accepted, auditor, staff};
 use super::{Inbox, stored, text, with_inbox};
+use crate::api::messaging::inbound::{Acknowledged, DropReason, InboundEvent, InboundKind, InboundMessage};
+use crate::api::{Delivery, Mailbox};
 use crate::limits;
 use crate::session::ParkStage;
 use crate::session::content::{Answer, Rich};
 use crate::session::event::{CHANNEL_TEXT_BYTES, Event, EventKind, MediaRef, Park};
 use crate::session::input::Act;
-use crate::shard::api::messaging::inbound::{
-    Acknowledged, DropReason, InboundEvent, InboundKind, InboundMessage,
-};
-use crate::shard::api::{Delivery, Mailbox};
 use crate::types::{Seq, SessionId};
 
 const CARD: &str = "4111 1111 1111 1111";

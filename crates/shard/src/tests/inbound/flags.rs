@@ -1,8 +1,8 @@
 //! Opt-outs and blocks, which outlive conversations.
 
 use super::{Inbox, KIM, stored, text, with_inbox};
+use crate::api::messaging::inbound::{Acknowledged, Block, DropReason, InboundEvent, InboundKind};
 use crate::session::event::{Event, EventKind};
-use crate::shard::api::messaging::inbound::{Acknowledged, Block, DropReason, InboundEvent, InboundKind};
 use crate::types::SessionId;
 
 const BLOCKED: Acknowledged = Acknowledged::Dropped(DropReason::Blocked);

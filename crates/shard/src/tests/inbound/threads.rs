@@ -5,18 +5,16 @@ use futures_util::future::join_all;
 
 use super::super::life::{Clock, accepted, auditor, birth, customer, live, session};
 use super::{Inbox, KIM, stored, text, until, with_inbox};
+use crate::api::RequestError;
+use crate::api::messaging::inbound::{Acknowledged, DropReason, InboundEvent, InboundKind, ThreadState};
+use crate::api::request::Request;
 use crate::contact::{ChannelAddress, Identifier};
 use crate::session::Refusal;
 use crate::session::event::{Event, EventKind};
 use crate::session::input::Act;
-use crate::shard::api::RequestError;
-use crate::shard::api::messaging::inbound::{
-    Acknowledged, DropReason, InboundEvent, InboundKind, ThreadState,
-};
-use crate::shard::api::request::Request;
 use crate::store::addresses::{AddressBook, Latest};
 use crate::store::contacts::Hasher;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::{Batch, Mutation, Rows as _, Table};
 use crate::types::{ContactId, JournalId, PartyId, SessionId};
 
@@ -260,7 +258,7 @@ fn an_erased_conversation_drops_redeliveries_and_passes_new_messages_on() {
 
         inbox.clock.advance(1_000);
         let second = stored(inbox.send("wa", "m2", text("new")).await);
-        assert_eq!(second, crate::shard::history::threads::successor(&inbox.hasher(), first));
+        assert_eq!(second, crate::history::threads::successor(&inbox.hasher(), first));
         assert_eq!(inbox.deliver("wa", &old).await, Acknowledged::Dropped(DropReason::Erased));
         assert_eq!(stored(inbox.send("wa", "m3", text("more")).await), second);
         assert_eq!(inbox.texts(second).await, ["new", "more"]);

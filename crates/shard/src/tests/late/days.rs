@@ -9,14 +9,14 @@ use super::slow::{Oddities, next_owner};
 use super::{reads, reads_list, row, sessions, write};
 use crate::agent::AgentDay;
 use crate::agent::event::{AgentAct, AgentEvent, AgentEventKind, Held, Stage};
-use crate::shard::api::RequestError;
-use crate::shard::api::place;
-use crate::shard::tests::life::{Clock, Node, SHARDS, accepted, customer, live};
-use crate::shard::tests::list::until;
+use crate::api::RequestError;
+use crate::api::place;
 use crate::store::codec;
 use crate::store::journal::record::{RecordHead, put_head};
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::{Mutation, Table};
+use crate::tests::life::{Clock, Node, SHARDS, accepted, customer, live};
+use crate::tests::list::until;
 use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId, Time};
 
 fn ann() -> AgentId {

@@ -12,12 +12,12 @@ use std::sync::Arc;
 use self::slow::{Nth, Oddities, Step, next_owner};
 use super::life::{Clock, Node, SHARDS, accepted, customer, live, session};
 use super::list::{listed, pass_through, until};
+use crate::api::RequestError;
+use crate::api::place;
 use crate::session::Refusal;
-use crate::shard::api::RequestError;
-use crate::shard::api::place;
 use crate::store::journal::lists::{ListPosition, list, stamp};
 use crate::store::journal::{Epoch, claim, keys};
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::{Batch, Mutation, Rows as _, Table};
 use crate::types::{JournalId, SessionId};
 

@@ -6,12 +6,12 @@ use futures_util::future::{Either, select};
 
 use super::slow::{Oddities, next_owner};
 use super::{reads, sessions};
+use crate::api::RecordQuery;
 use crate::runtime::Real;
-use crate::shard::api::RecordQuery;
-use crate::shard::tests::life::{Clock, Node, auditor, live};
-use crate::shard::tests::list::{pass_through, until};
 use crate::store::rows::Table;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
+use crate::tests::life::{Clock, Node, auditor, live};
+use crate::tests::list::{pass_through, until};
 use crate::types::JournalId;
 
 #[test]

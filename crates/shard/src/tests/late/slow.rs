@@ -5,14 +5,14 @@ use std::sync::Arc;
 use bytes::Bytes;
 
 use crate::runtime::watch;
-use crate::shard::start;
-use crate::shard::tests::life::{Clock, Node, SHARDS};
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::start;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
 use crate::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
     WriteError,
 };
+use crate::tests::life::{Clock, Node, SHARDS};
 
 /// What happens in a partition.
 #[derive(Clone, Debug, PartialEq)]

@@ -9,17 +9,17 @@ use tokio::task::yield_now;
 use tokio::time::timeout;
 
 use crate::agent::event::{AgentAct, Stage};
+use crate::api::parking::Paging;
+use crate::api::{Principal, RequestError, capacity};
+use crate::history::workbins;
 use crate::limits;
 use crate::session::event::{EventKind, Park, Pull, UnparkWhy};
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::parking::Paging;
-use crate::shard::api::{Principal, RequestError, capacity};
-use crate::shard::history::workbins;
-use crate::shard::tests::life::{Clock, Node, SHARDS, accepted, center, customer, live, session, staff};
-use crate::shard::tests::list::listed;
 use crate::store::reading;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::{Batch, Mutation, Rows as _, Slice, Table};
+use crate::tests::life::{Clock, Node, SHARDS, accepted, center, customer, live, session, staff};
+use crate::tests::list::listed;
 use crate::types::{AgentId, MessageId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
 
 const HOUR: u64 = 3_600_000;

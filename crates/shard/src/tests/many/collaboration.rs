@@ -7,12 +7,12 @@ use super::fleet::{Fleet, Ship};
 use super::{fleet, node, play};
 use crate::agent::PULL_TIMEOUT;
 use crate::agent::event::{AgentAct, Stage};
+use crate::api::{Principal, RequestError, capacity};
 use crate::limits;
 use crate::session::Refusal;
 use crate::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, Target};
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::{Principal, RequestError, capacity};
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::types::{AgentId, ConsultMode, MessageId, ReservationId, Seq, SessionId, Via};
 
 /// Lets agents pull from the queue, and signs in two of them.

@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::super::life::center;
 use super::fleet::{Fleet, Ship};
 use super::{play, store};
-use crate::shard::api::ApplyError;
+use crate::api::ApplyError;
 
 const SERVICE: &str = "[service.support]\n";
 

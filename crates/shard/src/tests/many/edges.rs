@@ -8,22 +8,22 @@ use super::super::life::{accepted, birth, customer, session, staff};
 use super::fleet::{Edge, Fleet};
 use super::{fleet, node, play};
 use crate::agent::event::AgentAct;
+use crate::api::nodes::{Method, Peers as _};
+use crate::api::place;
+use crate::api::request::Request;
+use crate::api::{Delivery, Mailbox, Principal, Receipt, RequestError};
 use crate::center::StaffRole;
 use crate::center::messaging::PublicPush;
+use crate::router::{StreamFrame, StreamOpen};
 use crate::runtime::mpsc;
 use crate::session::event::{
     Actor, DeliveryTarget, EventKind, RemoveDeliveryTarget, TargetKind, TargetRemoval,
 };
 use crate::session::input::{Act, ActRequest, FromAgent};
 use crate::session::refusal::Refusal;
-use crate::shard::api::nodes::{Method, Peers as _};
-use crate::shard::api::place;
-use crate::shard::api::request::Request;
-use crate::shard::api::{Delivery, Mailbox, Principal, Receipt, RequestError};
-use crate::shard::router::{StreamFrame, StreamOpen};
-use crate::shard::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 use crate::store::journal::Epoch;
 use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, SessionId};
+use crate::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 
 const WITHIN: std::time::Duration = std::time::Duration::from_secs(20);
 

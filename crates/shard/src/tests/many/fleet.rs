@@ -22,21 +22,21 @@ use parking_lot::Mutex;
 use tokio::task::AbortHandle;
 
 use super::strait::Strait;
+use crate::api::nodes::{Lost, Method, Peers};
+use crate::api::outbound::{NoOutbound, OutboundPort};
+use crate::api::ownership::{OwnershipLog, ProposalUnknown};
+use crate::api::{SessionRouter, StaffRouter, Wait};
 use crate::center::level::NEWEST;
+use crate::fence::CheckPace;
+use crate::generation;
+use crate::membership::Isolated;
+use crate::router::PeerServer;
+use crate::router::edge::{EdgeFeed, EdgeView};
 use crate::runtime::{Real, Runtime, mpsc, watch};
-use crate::shard::api::nodes::{Lost, Method, Peers};
-use crate::shard::api::outbound::{NoOutbound, OutboundPort};
-use crate::shard::api::ownership::{OwnershipLog, ProposalUnknown};
-use crate::shard::api::{SessionRouter, StaffRouter, Wait};
-use crate::shard::fence::CheckPace;
-use crate::shard::generation;
-use crate::shard::membership::Isolated;
-use crate::shard::router::PeerServer;
-use crate::shard::router::edge::{EdgeFeed, EdgeView};
-use crate::shard::start::cluster::{Many, NodeIdentity, Ports, start_many};
-use crate::shard::start::edge::start_edge;
-use crate::shard::takeovers::TakeoverLog;
+use crate::start::cluster::{Many, NodeIdentity, Ports, start_many};
+use crate::start::edge::start_edge;
 use crate::store::rows::embedded::Embedded;
+use crate::takeovers::TakeoverLog;
 use crate::types::{SessionId, Time};
 
 /// Shards of the fleet.
@@ -330,7 +330,7 @@ impl Fleet {
             NodeIdentity { shards: SHARDS, secret: self.secret, customers: [9; 32], me, fence_checks };
         let takeover_log = TakeoverLog::new(runtime.clone());
         let (outside, secret_directory) = (self.outside.clone(), self.secret_directory.clone());
-        let local = crate::shard::LocalSettings { secret_directory, public_url: None };
+        let local = crate::LocalSettings { secret_directory, public_url: None };
         let ports = Ports { ownership_log: seat, peers, takeover_log, outside, local };
         let strait = Strait::new(self.store.clone());
         let many = start_many((runtime.clone(), strait.clone()), ports, member).await;
@@ -382,7 +382,7 @@ impl Fleet {
 
     /// Whether a node owns a session's shard now.
     pub fn has(&self, name: &str, session: SessionId) -> bool {
-        self.owner(crate::shard::api::place::shard_of_session(session, SHARDS)).as_deref() == Some(name)
+        self.owner(crate::api::place::shard_of_session(session, SHARDS)).as_deref() == Some(name)
     }
 
     /// How many lives there were.

@@ -24,10 +24,10 @@ use parking_lot::Mutex;
 
 use self::fleet::{Fleet, Ship};
 use super::life::{self, Node, center};
+use crate::api::outbound::{NoOutbound, OutboundPort};
+use crate::api::{RequestError, StaffRouter};
 use crate::session::event::Event;
-use crate::shard::api::outbound::{NoOutbound, OutboundPort};
-use crate::shard::api::{RequestError, StaffRouter};
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
 use crate::types::{MessageId, SessionId};
 

@@ -6,10 +6,10 @@ use super::super::life::{Node, accepted, session, staff};
 use super::fleet::{Fleet, SHARDS, Ship};
 use super::{fleet, node, play};
 use crate::agent::event::AgentAct;
+use crate::api::Mailbox;
+use crate::api::place;
 use crate::limits;
 use crate::session::input::Act;
-use crate::shard::api::Mailbox;
-use crate::shard::api::place;
 use crate::types::{AgentId, MessageId, SessionId};
 
 /// The node that runs the matchmaker, another one, and an agent whose journal that one owns.

@@ -10,10 +10,10 @@ use parking_lot::Mutex;
 
 use super::super::life::{accepted, auditor, center, customer, session};
 use super::{Fleet, Node, Ship, fleet_with, node, play};
+use crate::api::outbound::{Answer, OutboundPort, Request};
 use crate::session::event::{Actor, Event, EventKind, StepState};
 use crate::session::input::{Act, BotAct};
 use crate::session::outbound::{OutboundRequest, Turn};
-use crate::shard::api::outbound::{Answer, OutboundPort, Request};
 use crate::store::rows::Pending;
 use crate::types::{Audience, PartyId, SessionId};
 
@@ -87,9 +87,11 @@ impl Station {
     }
 }
 
-impl OutboundPort for Arc<Station> {
+struct StationPort(Arc<Station>);
+
+impl OutboundPort for StationPort {
     fn ask(&self, request: Request) -> Pending<Answer> {
-        let station = self.clone();
+        let station = self.0.clone();
         Box::pin(async move {
             let slow =
                 u64::try_from(request.id.len() + request.id.bytes().map(usize::from).sum::<usize>()).unwrap();
@@ -159,7 +161,7 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
 async fn insist(node: &Node, id: SessionId, name: &str, act: Act) {
     loop {
         match node.ask(&customer(), id, (name, None, act.clone())).await {
-            Err(crate::shard::api::RequestError::Unknown | crate::shard::api::RequestError::Busy { .. }) => {}
+            Err(crate::api::RequestError::Unknown | crate::api::RequestError::Busy { .. }) => {}
             answer => {
                 accepted(&answer);
                 return;
@@ -213,7 +215,8 @@ fn judge(events: &[Arc<Event>]) {
 fn owners_die_and_everybody_outside_hears_it_once_more_at_most_in_the_same_words() {
     play(async {
         let station = Arc::new(Station::default());
-        let (fleet, store, ships) = fleet_with(&["a", "b", "c", "d"], Arc::new(station.clone())).await;
+        let (fleet, store, ships) =
+            fleet_with(&["a", "b", "c", "d"], Arc::new(StationPort(station.clone()))).await;
         ships[0].router.apply_center(1, format!("{}{FLOW}", center())).await.expect("applied");
         for ship in &ships {
             ship.router.look_for_center().await;

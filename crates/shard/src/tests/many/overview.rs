@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::super::life::{accepted, session};
 use super::fleet::Ship;
 use super::{fleet, node, play};
-use crate::shard::api::overview::{Overview, SessionFilter};
+use crate::api::overview::{Overview, SessionFilter};
 
 /// Waits until a node shows it.
 async fn shows(ship: &Ship, what: &str, so: impl Fn(&Overview) -> bool) {

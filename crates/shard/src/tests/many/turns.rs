@@ -7,9 +7,9 @@ use futures_util::future::{join, join_all, select};
 
 use super::super::life::{Node, accepted, customer, session};
 use super::{fleet, node, play};
+use crate::api::{Delivery, Mailbox};
 use crate::limits;
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::{Delivery, Mailbox};
 use crate::types::{Audience, MessageId, Seq, SessionId};
 
 const SESSIONS: u64 = 192;

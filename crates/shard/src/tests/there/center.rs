@@ -6,7 +6,7 @@ use super::super::life::{Clock, Node, accepted, auditor, center, customer, live,
 use crate::agent::event::AgentAct;
 use crate::session::event::{Event, EventKind, Notice};
 use crate::session::input::Act;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::types::{AgentId, MessageId, SessionId};
 
 /// How soon it reaches everybody.

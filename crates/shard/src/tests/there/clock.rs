@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::super::life::{Clock, Node, accepted, center, customer, live, session, staff};
 use crate::agent::event::AgentAct;
 use crate::session::event::{Event, EventKind, OfferEnd};
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::types::{AgentId, MessageId, SessionId};
 
 const HOUR: i64 = 3_600_000;

@@ -5,28 +5,28 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use super::store;
+use crate::api::messages::{Reply, ToSession};
+use crate::api::{Principal, Receipt, RequestError};
 use crate::codec::{Row, Store};
+use crate::config::former::Wanted;
+use crate::history::redaction::rewritten_part;
 use crate::session::event::{Event, EventKind, MESSAGING_LEVEL, MessageRedacted};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::redaction::{FIELD_LEVEL, Redactions};
 use crate::session::{Presence, Refusal, Session};
-use crate::shard::api::messages::{Reply, ToSession};
-use crate::shard::api::{Principal, Receipt, RequestError};
-use crate::shard::config::former::Wanted;
-use crate::shard::history::redaction::rewritten_part;
-use crate::shard::worker::append::record_metrics;
-use crate::shard::worker::journal::{Journals, PendingInput};
-use crate::shard::worker::read::in_units;
-use crate::shard::worker::requests::{channel, recorded};
-use crate::shard::worker::{Completion, Key, Worker, WorkerServices};
 use crate::store::changes::{self, Change, ChangeState};
 use crate::store::codec;
 use crate::store::journal::record::{RecordHead, rewrite_part};
 use crate::store::rows::Mutation;
 use crate::types::{JournalId, SessionId};
+use crate::worker::append::record_metrics;
+use crate::worker::journal::{Journals, PendingInput};
+use crate::worker::read::in_units;
+use crate::worker::requests::{channel, recorded};
+use crate::worker::{Completion, Key, Worker, WorkerServices};
 
 /// A request to an archived conversation, with the record as it was read.
-pub(in crate::shard::worker) struct Amendment {
+pub(in crate::worker) struct Amendment {
     session: Session,
     head: RecordHead,
     who: Principal,
@@ -35,7 +35,7 @@ pub(in crate::shard::worker) struct Amendment {
 }
 
 /// What the record's events say about a request.
-pub(in crate::shard::worker) enum Finding {
+pub(in crate::worker) enum Finding {
     New,
     Duplicate(Receipt),
     /// The write of the part that a redaction changes.
@@ -43,7 +43,7 @@ pub(in crate::shard::worker) enum Finding {
 }
 
 /// A completed phase of an amendment.
-pub(in crate::shard::worker) enum AmendmentStep {
+pub(in crate::worker) enum AmendmentStep {
     Searched(Box<Amendment>, Result<Finding, RequestError>),
     Stored(SessionId),
 }
@@ -105,11 +105,7 @@ impl Worker {
         });
     }
 
-    pub(in crate::shard::worker) fn on_amendment_step(
-        &mut self,
-        journals: &mut Journals,
-        step: AmendmentStep,
-    ) {
+    pub(in crate::worker) fn on_amendment_step(&mut self, journals: &mut Journals, step: AmendmentStep) {
         let session = match step {
             AmendmentStep::Searched(mut amendment, finding) => {
                 let session = amendment.session.id();

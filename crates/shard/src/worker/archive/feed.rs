@@ -1,10 +1,10 @@
 //! Announces a journal's published events in the change feed. This never delays messages, but a journal
 //! leaves the active list only after a row covers its last event.
 
-use crate::shard::worker::journal::{Journals, Machine, OpenJournal, Stage};
-use crate::shard::worker::{Completion, Key, Worker};
 use crate::store::changes::{self, Change, ChangeState, Subject};
 use crate::types::{JournalId, Seq, Time};
+use crate::worker::journal::{Journals, Machine, OpenJournal, Stage};
+use crate::worker::{Completion, Key, Worker};
 
 /// The most milliseconds for which an event stays unannounced, and between two rows of an agent's open day.
 const ANNOUNCE_WITHIN: u64 = 300_000;

@@ -6,22 +6,20 @@ use std::sync::Arc;
 use bytes::Bytes;
 
 use super::store;
+use crate::api::RequestError;
+use crate::api::background::import::{RecordEnd, RecordImport, RecordImported, ToImporter, add_to_checksum};
+use crate::history::reading::{self, Opened};
+use crate::history::records::{index_names, month};
+use crate::history::{threads, workbins};
 use crate::runtime::Runtime;
-use crate::shard::api::RequestError;
-use crate::shard::api::background::import::{
-    RecordEnd, RecordImport, RecordImported, ToImporter, add_to_checksum,
-};
-use crate::shard::history::reading::{self, Opened};
-use crate::shard::history::records::{index_names, month};
-use crate::shard::history::{threads, workbins};
-use crate::shard::worker::journal::Journals;
-use crate::shard::worker::{BUSY, Completion, Key, Worker};
 use crate::store::codec::decode_head;
 use crate::store::journal::keys;
 use crate::store::journal::record::{self, RecordHead, part_key};
 use crate::store::reading::PartitionRows;
 use crate::store::rows::{Mutation, Rows, Table};
 use crate::types::{JournalId, Seq};
+use crate::worker::journal::Journals;
+use crate::worker::{BUSY, Completion, Key, Worker};
 
 /// Stores one part, independently of the worker.
 struct Importer {
@@ -35,7 +33,7 @@ struct Importer {
 }
 
 impl Worker {
-    pub(in crate::shard::worker) fn import(&mut self, journals: &mut Journals, message: ToImporter) {
+    pub(in crate::worker) fn import(&mut self, journals: &mut Journals, message: ToImporter) {
         let ToImporter { request, reply } = message;
         let key = Key::of(&request.journal);
         let importer = match self.importer(journals, request) {

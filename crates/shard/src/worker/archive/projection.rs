@@ -4,13 +4,11 @@
 use futures_util::future::OptionFuture;
 use xxhash_rust::xxh3::xxh3_64;
 
+use crate::history::list_rows::DAYS_LEVEL;
+use crate::history::records::{index_names, month, undelivered_rows};
+use crate::history::workbins::{self, Hint};
 use crate::session::event::INBOX_LEVEL;
 use crate::session::{Head, Session, Undelivered};
-use crate::shard::history::list_rows::DAYS_LEVEL;
-use crate::shard::history::records::{index_names, month, undelivered_rows};
-use crate::shard::history::workbins::{self, Hint};
-use crate::shard::worker::journal::{Item, Journals, OpenJournal};
-use crate::shard::worker::{Completion, Key, Worker};
 use crate::store::codec::encode_head;
 use crate::store::journal::Epoch;
 use crate::store::journal::adopt::Adopted;
@@ -18,6 +16,8 @@ use crate::store::journal::row::Stored;
 use crate::store::journal::{lists, record};
 use crate::store::rows::{Batch, Mutation};
 use crate::types::{JournalId, Seq, WorkbinEntry};
+use crate::worker::journal::{Item, Journals, OpenJournal};
+use crate::worker::{Completion, Key, Worker};
 
 /// How current a session's head and index rows are.
 #[derive(Clone, Debug, Default)]
@@ -211,7 +211,7 @@ impl OpenJournal {
     /// each with its quoted history, and nobody reads them until an agent does. [`has_changed`] needs the events
     /// that the head does not cover.
     pub(crate) fn shrink_if_queued_email(&mut self) {
-        let is_queued = self.session().is_some_and(|session| session.line.waiting && session.is_on_email());
+        let is_queued = self.session().is_some_and(|session| session.is_in_queue() && session.is_on_email());
         if !is_queued || !self.followers.is_empty() {
             return;
         }
@@ -236,7 +236,7 @@ fn has_changed(journal: &OpenJournal) -> bool {
         return true;
     }
     let since = journal.projection.upto;
-    if journal.session().and_then(|session| session.excerpt.as_ref()).is_some_and(|it| it.changed > since) {
+    if journal.session().is_some_and(|session| session.excerpt_changed_after(since)) {
         return true;
     }
     // Events that otherwise leave the head alone can list it, such as the end of a survey step.

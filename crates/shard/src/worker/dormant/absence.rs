@@ -2,9 +2,9 @@
 //! otherwise restart them, and one that is long enough for dormancy would never fire.
 
 use crate::session::{LastSeen, Presence};
-use crate::shard::worker::Worker;
-use crate::shard::worker::journal::{Machine, OpenJournal};
 use crate::types::Time;
+use crate::worker::Worker;
+use crate::worker::journal::{Machine, OpenJournal};
 
 /// Entries per shard, about 150 bytes each. The timers of a further session restart when it is loaded.
 const ABSENCES_MAX: usize = 4_096;

@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use tokio::sync::OwnedSemaphorePermit;
 
-use crate::shard::worker::journal::{JournalState, Journals};
-use crate::shard::worker::publish::Replaced;
-use crate::shard::worker::{Completion, Key, Worker};
 use crate::store::journal::window::Part;
 use crate::types::JournalId;
+use crate::worker::journal::{JournalState, Journals};
+use crate::worker::publish::Replaced;
+use crate::worker::{Completion, Key, Worker};
 
 /// The longest that a journal keeps a permit, so that one that stays open does not delay other wake-ups.
 const PERMIT_FOR: Duration = Duration::from_secs(5);

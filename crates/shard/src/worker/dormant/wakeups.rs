@@ -2,13 +2,13 @@
 //! them once another row records the journal (rule 20).
 
 use crate::limits;
-use crate::shard::services::recovery::RecoveryQueue;
-use crate::shard::worker::journal::Journals;
-use crate::shard::worker::{Completion, Key, Worker};
+use crate::services::recovery::RecoveryQueue;
 use crate::store::journal::{keys, lists};
 use crate::store::reading::{self, Due};
 use crate::store::rows::{Mutation, ReadError, Rows, Table};
 use crate::types::{JournalId, Time};
+use crate::worker::journal::Journals;
+use crate::worker::{Completion, Key, Worker};
 
 impl Worker {
     pub(crate) fn read_wakeups(&mut self) {
@@ -131,14 +131,14 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
+    use crate::fence::{CheckPace, FenceChecks};
     use crate::runtime::{Real, Runtime, mpsc};
-    use crate::shard::fence::{CheckPace, FenceChecks};
-    use crate::shard::services::local::NoRemoteShards;
-    use crate::shard::start::services;
-    use crate::shard::worker::WorkerServices;
+    use crate::services::local::NoRemoteShards;
+    use crate::start::services;
     use crate::store::journal::Epoch;
     use crate::store::rows::FenceKey;
     use crate::store::rows::embedded::{Options, open};
+    use crate::worker::WorkerServices;
 
     #[tokio::test]
     async fn a_wakeup_stored_during_a_read_of_wakeups_still_fires() {

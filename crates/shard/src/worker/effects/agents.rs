@@ -2,10 +2,10 @@
 //! to the wall clock.
 
 use crate::agent::event::{AgentInput, WorkbinAlert};
-use crate::shard::api::messages::ToAgent;
-use crate::shard::worker::Worker;
-use crate::shard::worker::journal::{NoteContent, NoteTopic, OpenJournal};
+use crate::api::messages::ToAgent;
 use crate::types::{AgentId, Alert, Invitation, Role};
+use crate::worker::Worker;
+use crate::worker::journal::{NoteContent, NoteTopic, OpenJournal};
 
 impl Worker {
     pub(super) fn invite(&mut self, journal: &mut OpenJournal, agent: &AgentId, mut invitation: Invitation) {

@@ -3,12 +3,12 @@
 
 use std::time::Duration;
 
+use crate::api::outbound::Download;
 use crate::limits;
 use crate::session::email;
-use crate::shard::api::outbound::Download;
-use crate::shard::worker::journal::{Journals, OpenJournal};
-use crate::shard::worker::{Completion, Key, Worker};
 use crate::types::Seq;
+use crate::worker::journal::{Journals, OpenJournal};
+use crate::worker::{Completion, Key, Worker};
 
 impl Worker {
     /// Starts the download unless it is running.

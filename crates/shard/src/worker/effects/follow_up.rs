@@ -3,16 +3,16 @@
 
 use std::time::Duration;
 
+use crate::api::RequestError;
 use crate::contact::Link;
 use crate::limits;
+use crate::services::NodeServices;
 use crate::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Head, Session};
-use crate::shard::api::RequestError;
-use crate::shard::services::NodeServices;
-use crate::shard::worker::Worker;
 use crate::store::rows::ReadError;
 use crate::types::{MessageId, Seq, SessionId, Time};
+use crate::worker::Worker;
 
 /// The most conversations of a thread that one reply resolves.
 const EARLIER_MAX: usize = 256;
@@ -36,7 +36,7 @@ struct Reply {
 impl Worker {
     /// Runs for the replies that follow `after` when they are published, and again at archiving in case that
     /// owner failed or the customer was verified later.
-    pub(in crate::shard::worker) fn resolve_earlier(&self, session: &Session, after: Seq) {
+    pub(in crate::worker) fn resolve_earlier(&self, session: &Session, after: Seq) {
         let if_new = |(at, seq): (Time, Seq)| (seq > after).then_some(at);
         let in_thread = session.predecessor().zip(session.first_reply().and_then(if_new));
         let answered_at = session.first_verified_answer().and_then(if_new);

@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
+use crate::api::contacts::DirectoryError;
 use crate::contact::{self, ContactError};
 use crate::limits;
 use crate::session::Session;
 use crate::session::event::{Actor, Identified};
 use crate::session::input::Act;
-use crate::shard::api::contacts::DirectoryError;
-use crate::shard::worker::journal::{Journals, OpenJournal, PendingInput};
-use crate::shard::worker::{Completion, Key, Worker};
 use crate::types::{MessageId, Seq};
+use crate::worker::journal::{Journals, OpenJournal, PendingInput};
+use crate::worker::{Completion, Key, Worker};
 
 impl Worker {
     /// The event that the directory's next result must cover, if the session needs one.

@@ -13,10 +13,10 @@ use super::Worker;
 use super::journal::{Machine, NoteContent, NoteTopic, OpenJournal};
 use crate::agent::event::AgentInput;
 use crate::agent::{AgentEffect, PendingAgentEffect};
+use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::limits;
 use crate::session::Effect;
 use crate::session::input::FromAgent;
-use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::store::journal::record::put_head;
 use crate::types::{JournalId, Seq, Time};
 

@@ -4,20 +4,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use crate::api::outbound::{Answer, Request};
+use crate::config::centers::Place;
+use crate::history::reading;
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Notice};
 use crate::session::input::Act;
 use crate::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry};
 use crate::session::redaction::Redactions;
 use crate::session::{OutboundId, Session};
-use crate::shard::api::outbound::{Answer, Request};
-use crate::shard::config::centers::Place;
-use crate::shard::history::reading;
-use crate::shard::worker::journal::{Journals, Machine, OpenJournal, PendingInput};
-use crate::shard::worker::{Completion, Key, Worker};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
 use crate::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
+use crate::worker::journal::{Journals, Machine, OpenJournal, PendingInput};
+use crate::worker::{Completion, Key, Worker};
 
 /// Events before a bot's turn that are searched for its transcript.
 const TURN_EVENTS: u64 = 200;
@@ -162,7 +162,7 @@ struct TranscriptBuilder {
 
 impl TranscriptBuilder {
     fn new(session: &Session, request: &OutboundRequest) -> Self {
-        let past = session.past.iter().map(|past| (past.id, (past.role, String::new())));
+        let past = session.past_parties().map(|(id, role, _)| (id, (role, String::new())));
         let present = session.parties().map(|(party, _)| (party.id, (party.role, party.nick.clone())));
         let authors: BTreeMap<_, _> = past.chain(present).collect();
         // An email is for the customer whose chat this is, who must not get an invited guest's direct

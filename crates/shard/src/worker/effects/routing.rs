@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use crate::api::messages::ToMatchmaker;
+use crate::api::queues::QueueStats;
 use crate::limits;
 use crate::session::{Effect, Queues};
-use crate::shard::api::messages::ToMatchmaker;
-use crate::shard::api::queues::QueueStats;
-use crate::shard::worker::journal::{Journals, Machine, NoteContent, NoteTopic, OpenJournal};
-use crate::shard::worker::{Key, Worker, wait_metrics};
 use crate::types::routing::{Estimate, RequestId, RoutingRequest};
 use crate::types::{Seq, SessionId, Time};
+use crate::worker::journal::{Journals, Machine, NoteContent, NoteTopic, OpenJournal};
+use crate::worker::{Key, Worker, wait_metrics};
 
 /// The longest interval, in milliseconds, at which a conversation in a backlog repeats its request. The
 /// matchmaker drops a request after three times as long.
@@ -80,7 +80,7 @@ impl Worker {
     /// When a conversation that only waits for an agent must wake, to repeat its request or to check the opening
     /// hours; `None` for any other journal. Thousands may wait for hours, so in a backlog the interval doubles
     /// each time.
-    pub(in crate::shard::worker) fn queued_wake(&self, journal: &OpenJournal) -> Option<Time> {
+    pub(in crate::worker) fn queued_wake(&self, journal: &OpenJournal) -> Option<Time> {
         let (last, _) = journal.sent.get(&NoteTopic::Matchmaker).filter(|_| journal.has_no_work())?;
         let session = journal.session().filter(|it| self.pending_identification(it).is_none())?;
         let effects = session.effects();
@@ -99,7 +99,7 @@ impl Worker {
     }
 
     /// Withdraws the session's requests except those of `wanted`, where `None` is the conversation's own.
-    pub(in crate::shard::worker) fn withdraw_others(
+    pub(in crate::worker) fn withdraw_others(
         &self,
         journal: &mut OpenJournal,
         session: SessionId,

@@ -12,19 +12,14 @@ use std::sync::Arc;
 
 use crate::agent::event::AgentEvent;
 use crate::agent::{AgentDay, DevicePresence};
+use crate::api::messages::{Query, Reply, ToAgent, ToSession};
+use crate::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
 use crate::limits;
 use crate::runtime::oneshot;
 use crate::session::event::{Actor, Event, EventKind, MessageRedacted, ReservationCommand};
 use crate::session::input::{Act, ActRequest, FromAgent, ReservationReply};
 use crate::session::redaction::Redactions;
 use crate::session::{OutboundId, Presence, Reader, Session};
-use crate::shard::api::messages::{Query, Reply, ToAgent, ToSession};
-use crate::shard::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
-use crate::shard::worker::Key;
-use crate::shard::worker::archive::{FeedStatus, Projection};
-use crate::shard::worker::effects::delivery::Deliveries;
-use crate::shard::worker::effects::routing::Registrations;
-use crate::shard::worker::read::Originals;
 use crate::store::codec;
 use crate::store::journal::adopt::Adopted;
 use crate::store::journal::checkpoint::Checkpoint;
@@ -36,6 +31,11 @@ use crate::store::rows::Batch;
 use crate::types::routing::Availability;
 use crate::types::routing::RoutingRequest;
 use crate::types::{AgentId, JournalId, MessageId, PartyId, ReservationId, Seq, SessionId, Time};
+use crate::worker::Key;
+use crate::worker::archive::{FeedStatus, Projection};
+use crate::worker::effects::delivery::Deliveries;
+use crate::worker::effects::routing::Registrations;
+use crate::worker::read::Originals;
 
 /// The state machine of a journal.
 #[derive(Debug)]

@@ -10,7 +10,7 @@
 use std::collections::BTreeMap;
 
 use super::{OpenJournal, PendingInput};
-use crate::shard::worker::Key;
+use crate::worker::Key;
 
 /// The state of a journal. One that is dormant, archived or unknown has no entry in [`Journals`].
 #[derive(Debug)]

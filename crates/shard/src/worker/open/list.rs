@@ -3,16 +3,16 @@
 
 use futures_util::future::OptionFuture;
 
+use crate::history::reading::{self as history, Opened};
 use crate::limits;
-use crate::shard::history::reading::{self as history, Opened};
-use crate::shard::services::recovery::{RecoveryPermit, RecoveryQueue};
-use crate::shard::worker::journal::{JournalState, Journals};
-use crate::shard::worker::publish::Replaced;
-use crate::shard::worker::{Completion, Key, Worker, archive, backoff};
+use crate::services::recovery::{RecoveryPermit, RecoveryQueue};
 use crate::store::journal::lists::{self, ListPosition};
 use crate::store::reading::{self, Active};
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Table, WriteError};
 use crate::types::JournalId;
+use crate::worker::journal::{JournalState, Journals};
+use crate::worker::publish::Replaced;
+use crate::worker::{Completion, Key, Worker, archive, backoff};
 
 /// New rows for listed journals, retried until they are known to be stored.
 #[derive(Debug)]

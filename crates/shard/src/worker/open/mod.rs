@@ -10,10 +10,10 @@ use futures_util::future::Either;
 
 use super::journal::{JournalState, Journals, Machine, OpenJournal, PendingInput, WriteInFlight};
 use super::{BUSY, Completion, Key, Worker};
+use crate::config::former::Wanted;
+use crate::history::reading::{self, HeldBefore, Opened};
 use crate::limits;
-use crate::shard::config::former::Wanted;
-use crate::shard::history::reading::{self, HeldBefore, Opened};
-use crate::shard::services::recovery::RecoveryPermit;
+use crate::services::recovery::RecoveryPermit;
 use crate::store::journal::adopt::{Read, Verdict, adopt};
 use crate::store::journal::claim;
 use crate::store::journal::window::{Part, Window};

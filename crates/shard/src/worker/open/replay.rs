@@ -4,10 +4,6 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
 use crate::session::event::EventKind;
-use crate::shard::worker::Worker;
-use crate::shard::worker::archive::Projection;
-use crate::shard::worker::journal::{Item, Machine, OpenJournal};
-use crate::shard::worker::requests::senders::event_hash;
 use crate::store::codec;
 use crate::store::journal::adopt::{Adopted, Read};
 use crate::store::journal::checkpoint::Checkpoint;
@@ -15,6 +11,10 @@ use crate::store::journal::ids::{Ids, hash};
 use crate::store::journal::row::Stored;
 use crate::store::journal::window::Window;
 use crate::types::{JournalId, Seq};
+use crate::worker::Worker;
+use crate::worker::archive::Projection;
+use crate::worker::journal::{Item, Machine, OpenJournal};
+use crate::worker::requests::senders::event_hash;
 
 impl Worker {
     /// Rebuilds the state that the previous owner had (promise P10).
@@ -82,7 +82,7 @@ fn replay_one(journal: &mut OpenJournal, seq: Seq, stored: &Stored) -> Result<()
             let event = codec::decode_event(seq, &stored.body).map_err(|e| e.to_string())?;
             let id_hash = event_hash(session, &event);
             #[cfg(test)]
-            crate::shard::tests::poison::panic_on(&event);
+            crate::tests::poison::panic_on(&event);
             session.apply(&event);
             crate::metrics::shard().events_later.inc_by(matches!(event.what, EventKind::Unknown(_)).into());
             (Item::Session(Arc::new(event)), id_hash)

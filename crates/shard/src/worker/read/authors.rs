@@ -4,16 +4,16 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use crate::api::{EventPage, PartyInfo};
+use crate::history::reading;
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Notice, Party};
 use crate::session::redaction::Redactions;
 use crate::session::{Ephemeral, Level, Reader};
-use crate::shard::api::{EventPage, PartyInfo};
-use crate::shard::history::reading;
-use crate::shard::worker::journal::{Item, Machine, OpenJournal};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
 use crate::types::{JournalId, PartyId, Seq, Time};
+use crate::worker::journal::{Item, Machine, OpenJournal};
 
 /// Adds the present parties and whether they are typing, and the past ones that events in memory name.
 pub(super) fn add(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, now: Time) {

@@ -16,6 +16,9 @@ use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, Pending
 use super::publish::CallerAhead;
 use super::requests::channel::Incoming;
 use super::{BUSY, Completion, Worker};
+use crate::api::messages::{Query, ToSession};
+use crate::api::staffing::Staffing;
+use crate::api::{AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary};
 use crate::center::Center;
 use crate::center::StaffRole;
 use crate::limits;
@@ -23,11 +26,6 @@ use crate::runtime::oneshot;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Level, Phase, Reader, Refusal, Session};
-use crate::shard::api::messages::{Query, ToSession};
-use crate::shard::api::staffing::Staffing;
-use crate::shard::api::{
-    AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary,
-};
 use crate::store::rows::ReadError;
 use crate::types::{JournalId, Seq};
 

@@ -4,10 +4,10 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use crate::api::{Delivery, Mailbox, Original, Principal};
 use crate::limits;
 use crate::session::event::{Actor, Event};
 use crate::session::{Reader, Session};
-use crate::shard::api::{Delivery, Mailbox, Original, Principal};
 use crate::types::{Role, Seq, Time};
 
 /// The most recent originals, oldest first.

@@ -1,19 +1,15 @@
 //! Tells a background consumer which rows of a journal are published, so that it can read them itself. The
 //! request does not count as use of the journal.
 
-use crate::shard::api::RequestError;
-use crate::shard::api::messages::PublishedQuery;
-use crate::shard::history::journals::chain_up_to;
-use crate::shard::worker::journal::{Journals, OpenJournal};
-use crate::shard::worker::{Key, Worker};
+use crate::api::RequestError;
+use crate::api::messages::PublishedQuery;
+use crate::history::journals::chain_up_to;
 use crate::store::journal::epoch_start::Chain;
+use crate::worker::journal::{Journals, OpenJournal};
+use crate::worker::{Key, Worker};
 
 impl Worker {
-    pub(in crate::shard::worker) fn report_published(
-        &mut self,
-        journals: &mut Journals,
-        query: PublishedQuery,
-    ) {
+    pub(in crate::worker) fn report_published(&mut self, journals: &mut Journals, query: PublishedQuery) {
         let key = Key::of(&query.journal);
         if query.load {
             self.load(journals, key.clone(), None, None);

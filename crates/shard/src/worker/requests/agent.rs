@@ -4,13 +4,13 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use crate::agent::event::{AgentAct, AgentEventKind, AgentInput, Pull};
 use crate::agent::{AgentDraft, AgentReceipt, AgentRefusal};
-use crate::shard::api::messages::{Reply, ToAgent, ToMatchmaker};
-use crate::shard::api::{Delivery, Receipt, RequestError};
-use crate::shard::history::reading::HeldBefore;
-use crate::shard::worker::Worker;
-use crate::shard::worker::journal::{AfterPublish, Machine, OpenJournal};
+use crate::api::messages::{Reply, ToAgent, ToMatchmaker};
+use crate::api::{Delivery, Receipt, RequestError};
+use crate::history::reading::HeldBefore;
 use crate::store::journal::ids::{IdLookup, hash};
 use crate::types::{Invitation, Seq, SessionId};
+use crate::worker::Worker;
+use crate::worker::journal::{AfterPublish, Machine, OpenJournal};
 
 impl Worker {
     pub(super) fn agent_input(&mut self, journal: &mut OpenJournal, input: ToAgent) {

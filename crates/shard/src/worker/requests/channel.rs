@@ -2,6 +2,10 @@
 //! refers to. Both are lookups of message ids (rule 9).
 
 use super::senders::channel_hash;
+use crate::api::messages::Reply;
+use crate::api::{Receipt, RequestError};
+use crate::history::channel_ids::ChannelIds;
+use crate::history::reading;
 use crate::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, Event, EventKind,
     Notice, Redirect, Referenced, following_id,
@@ -9,16 +13,12 @@ use crate::session::event::{
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
 use crate::session::{NextSend, Phase, Session};
-use crate::shard::api::messages::Reply;
-use crate::shard::api::{Receipt, RequestError};
-use crate::shard::history::channel_ids::ChannelIds;
-use crate::shard::history::reading;
-use crate::shard::worker::journal::{AfterPublish, Journals, OpenJournal};
-use crate::shard::worker::{Completion, Key, Worker, WorkerServices};
 use crate::store::journal::Epoch;
 use crate::store::journal::ids::IdLookup;
 use crate::store::rows::ReadError;
 use crate::types::{JournalId, MessageId, Seq};
+use crate::worker::journal::{AfterPublish, Journals, OpenJournal};
+use crate::worker::{Completion, Key, Worker, WorkerServices};
 
 /// Bytes that an echo must have to count as a fragment of our text.
 const ECHO_FRAGMENT_MIN: usize = 32;
@@ -26,15 +26,15 @@ const ECHO_FRAGMENT_MIN: usize = 32;
 const FOLLOWING_MAX: usize = 64;
 
 /// A channel event on its way through the owner.
-pub(in crate::shard::worker) struct Incoming {
-    pub(in crate::shard::worker) by: Actor,
-    pub(in crate::shard::worker) id: MessageId,
-    pub(in crate::shard::worker) event: Box<ChannelEvent>,
-    pub(in crate::shard::worker) reply: Reply,
+pub(in crate::worker) struct Incoming {
+    pub(in crate::worker) by: Actor,
+    pub(in crate::worker) id: MessageId,
+    pub(in crate::worker) event: Box<ChannelEvent>,
+    pub(in crate::worker) reply: Reply,
 }
 
 /// The result of searching stored events for a channel event's ids.
-pub(in crate::shard::worker) struct ChannelSearch {
+pub(in crate::worker) struct ChannelSearch {
     key: Key,
     incoming: Incoming,
     found: Result<ChannelIds, ReadError>,
@@ -83,11 +83,7 @@ impl Worker {
         });
     }
 
-    pub(in crate::shard::worker) fn on_channel_search(
-        &mut self,
-        journals: &mut Journals,
-        search: ChannelSearch,
-    ) {
+    pub(in crate::worker) fn on_channel_search(&mut self, journals: &mut Journals, search: ChannelSearch) {
         // A journal is not unloaded during a search.
         let Some(journal) = journals.get_open(&search.key) else { return };
         journal.searching = false;
@@ -100,7 +96,7 @@ impl Worker {
     }
 
     /// An archived conversation recognizes a duplicate, and otherwise says where the event belongs.
-    pub(in crate::shard::worker) fn serve_channel_event(
+    pub(in crate::worker) fn serve_channel_event(
         &mut self,
         session: Session,
         parts: u32,
@@ -138,7 +134,7 @@ const fn duplicate(event: &Event) -> Receipt {
 
 /// Fills in what an event for an archived conversation refers to. Returns the original result of a duplicate, and
 /// `None` if the event is new and belongs here.
-pub(in crate::shard::worker) async fn search_record(
+pub(in crate::worker) async fn search_record(
     shared: &WorkerServices,
     (session, parts): (&Session, u32),
     (id, event): (&MessageId, &mut ChannelEvent),

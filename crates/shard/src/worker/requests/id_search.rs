@@ -5,22 +5,22 @@ use std::sync::Arc;
 
 use super::Request;
 use super::senders::authors;
+use crate::api::messages::Reply;
+use crate::api::{Principal, RequestError};
+use crate::config::former::Wanted;
+use crate::config::versions;
+use crate::history::{idempotency, reading};
 use crate::masking::Masks;
+use crate::services::NodeServices;
 use crate::session::Session;
 use crate::session::event::Event;
 use crate::session::input::ActRequest;
 use crate::session::redaction::Redactions;
-use crate::shard::api::messages::Reply;
-use crate::shard::api::{Principal, RequestError};
-use crate::shard::config::former::Wanted;
-use crate::shard::config::versions;
-use crate::shard::history::{idempotency, reading};
-use crate::shard::services::NodeServices;
-use crate::shard::worker::journal::{Journals, Machine, OpenJournal};
-use crate::shard::worker::{Completion, Key, Worker};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::Rows;
 use crate::types::{JournalId, Seq};
+use crate::worker::journal::{Journals, Machine, OpenJournal};
+use crate::worker::{Completion, Key, Worker};
 
 /// Where the event with a request's id may be.
 pub(super) enum Location {
@@ -31,7 +31,7 @@ pub(super) enum Location {
 }
 
 /// The result of searching stored events for a message id.
-pub(in crate::shard::worker) struct IdSearch {
+pub(in crate::worker) struct IdSearch {
     key: Key,
     who: Principal,
     request: ActRequest,
@@ -63,7 +63,7 @@ impl Worker {
         });
     }
 
-    pub(in crate::shard::worker) fn on_id_search(&mut self, journals: &mut Journals, search: IdSearch) {
+    pub(in crate::worker) fn on_id_search(&mut self, journals: &mut Journals, search: IdSearch) {
         let IdSearch { key, who, request, reply, found } = search;
         // A journal is not unloaded during a search.
         let Some(journal) = journals.get_open(&key) else { return };

@@ -2,8 +2,8 @@
 //! them.
 
 use crate::codec::{Row, Store};
-use crate::shard::worker::Worker;
-use crate::shard::worker::journal::OpenJournal;
+use crate::worker::Worker;
+use crate::worker::journal::OpenJournal;
 
 impl Worker {
     /// Checks the events of a decision before any of them is applied or appended.

@@ -20,17 +20,17 @@ use super::journal::{AfterPublish, Machine, OpenJournal, PendingInput, Trigger};
 use super::publish::CallerAhead;
 use super::{BUSY, Worker};
 use crate::agent::event::AgentInput;
+use crate::api::messages::{Reply, ToAgent, ToSession};
+use crate::api::{Principal, Receipt, RequestError};
+use crate::history::idempotency;
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Pull};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::{Decision, DecisionContext, Draft, Phase, Refusal, Session};
-use crate::shard::api::messages::{Reply, ToAgent, ToSession};
-use crate::shard::api::{Principal, Receipt, RequestError};
-use crate::shard::history::idempotency;
-use crate::shard::worker::effects::routing::SessionQueues;
 use crate::store::journal::ids::{IdLookup, hash};
 use crate::store::rows::Refused;
 use crate::types::{AgentId, Seq, Time};
+use crate::worker::effects::routing::SessionQueues;
 
 /// A request with its sender and reply channel.
 type Request = (Principal, ActRequest, Reply);
@@ -343,7 +343,7 @@ impl Worker {
                     continue;
                 };
                 let preview = if reader.may_preview() { preview.clone() } else { None };
-                follower.to.put(crate::shard::api::Delivery::Typing {
+                follower.to.put(crate::api::Delivery::Typing {
                     session,
                     party: ephemeral.party,
                     agent: ephemeral.agent.clone().map(Box::new),

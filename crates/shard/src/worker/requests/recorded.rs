@@ -4,16 +4,16 @@
 use super::Request;
 use super::id_search::masks_for_retry;
 use super::senders::authors;
+use crate::api::{Principal, Receipt, RequestError};
+use crate::history::{idempotency, reading};
 use crate::session::input::ActRequest;
 use crate::session::{Refusal, Session};
-use crate::shard::api::{Principal, Receipt, RequestError};
-use crate::shard::history::{idempotency, reading};
-use crate::shard::worker::read::in_units;
-use crate::shard::worker::{Completion, Worker, WorkerServices};
 use crate::types::JournalId;
+use crate::worker::read::in_units;
+use crate::worker::{Completion, Worker, WorkerServices};
 
 impl Worker {
-    pub(in crate::shard::worker) fn serve_retry(
+    pub(in crate::worker) fn serve_retry(
         &mut self,
         session: Session,
         parts: u32,
@@ -29,7 +29,7 @@ impl Worker {
 }
 
 /// The result of the request's first attempt; `None` if the record has no event with its id.
-pub(in crate::shard::worker) async fn original_result(
+pub(in crate::worker) async fn original_result(
     shared: &WorkerServices,
     (session, parts): (&Session, u32),
     (who, request): (&Principal, &ActRequest),

@@ -27,7 +27,7 @@ pub fn canonical(session: &Session, by: &Actor) -> Actor {
     let here =
         session.parties().find(|(known, _)| known.id == *party).and_then(|(known, _)| known.agent.as_ref());
     // A retry may arrive after its sender has left, if the response was lost with a node.
-    let before = || session.past.iter().find(|stay| stay.id == *party).and_then(|stay| stay.agent.as_ref());
+    let before = || session.past_parties().find(|(id, ..)| id == party).and_then(|(.., agent)| agent);
     here.or_else(before).map_or_else(|| by.clone(), |agent| Actor::Staff(agent.clone()))
 }
 
@@ -41,8 +41,7 @@ pub fn authors(session: &Session, who: &Actor, by: &Actor) -> Vec<Actor> {
     if let Some(agent) = staff {
         let here = session.parties().filter(|(known, _)| known.agent.as_ref() == Some(&agent));
         let here = here.map(|(known, _)| known.id);
-        let before =
-            session.past.iter().filter(|stay| stay.agent.as_ref() == Some(&agent)).map(|stay| stay.id);
+        let before = session.past_parties().filter(|(.., own)| *own == Some(&agent)).map(|(id, ..)| id);
         names.extend(here.chain(before).map(Actor::Party));
     }
     names

@@ -1,7 +1,7 @@
 //! Customers' waits in the team inbox, which are judged by their reply target and not as queue entries.
 
-use holdfast_core::session::SPAM;
-use holdfast_core::session::event::{Event, EventKind, InboxWait, InboxWhy};
+use holdfast_conversation::session::SPAM;
+use holdfast_conversation::session::event::{Event, EventKind, InboxWait, InboxWhy};
 use holdfast_reports::Measure;
 
 use super::Tracker;

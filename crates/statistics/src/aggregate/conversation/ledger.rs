@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
 use holdfast_reports::{Dimensions, IntervalRow, Measure, Quarter, Vector};
 
 use crate::aggregate::settings::Elapsed;

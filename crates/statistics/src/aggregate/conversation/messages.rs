@@ -1,7 +1,7 @@
 //! Volume and response times.
 
-use holdfast_core::session::event::{Actor, Event, EventKind, Notice};
-use holdfast_core::types::{Audience, Role, Time};
+use holdfast_base::types::{Audience, Role, Time};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_reports::Measure;
 
 use super::Tracker;

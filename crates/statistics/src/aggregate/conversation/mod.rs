@@ -15,10 +15,10 @@ mod queue;
 
 use std::collections::BTreeMap;
 
-use holdfast_core::messaging_event;
-use holdfast_core::session::Session;
-use holdfast_core::session::event::{Actor, CloseWhy, Event, EventKind, SessionInit, StepState};
-use holdfast_core::types::{AgentId, Audience, SessionId, Time};
+use holdfast_base::types::{AgentId, Audience, SessionId, Time};
+use holdfast_conversation::messaging_event;
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::{Actor, CloseWhy, Event, EventKind, SessionInit, StepState};
 use holdfast_reports::{IntervalRow, Measure, Quarter};
 
 use self::engagements::Engagements;

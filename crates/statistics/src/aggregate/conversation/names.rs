@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_core::session::event::{Actor, Event, EventKind};
-use holdfast_core::types::Seq;
+use holdfast_base::types::Seq;
+use holdfast_conversation::session::event::{Actor, Event, EventKind};
 
 /// Matches the events that are kept.
 macro_rules! kept_event {

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_core::center::Survey;
-use holdfast_core::center::flow::steps::ANSWERED;
-use holdfast_core::session::event::{Actor, CloseWhy, DeadlineKind, ReplyDeadlineMissed};
-use holdfast_core::types::Time;
+use holdfast_base::types::Time;
+use holdfast_config::center::Survey;
+use holdfast_config::center::flow::steps::ANSWERED;
+use holdfast_conversation::session::event::{Actor, CloseWhy, DeadlineKind, ReplyDeadlineMissed};
 use holdfast_reports::{Dimensions, Measure, Quarter, Vector};
 
 use super::ledger::Cell;

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_core::session::event::{Actor, LeaveReason, Party};
-use holdfast_core::types::{AgentId, Audience, PartyId, Role, Time};
+use holdfast_base::types::{AgentId, Audience, PartyId, Role, Time};
+use holdfast_conversation::session::event::{Actor, LeaveReason, Party};
 
 use super::Tracker;
 use super::queue::Requeue;

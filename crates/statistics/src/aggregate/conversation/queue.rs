@@ -1,7 +1,7 @@
 //! Queue entries and offers.
 
-use holdfast_core::session::event::{Actor, CloseWhy, OfferEnd};
-use holdfast_core::types::{AgentId, Role, Time, Via};
+use holdfast_base::types::{AgentId, Role, Time, Via};
+use holdfast_conversation::session::event::{Actor, CloseWhy, OfferEnd};
 use holdfast_reports::Measure;
 
 use super::Tracker;

@@ -1,13 +1,13 @@
 //! Finds agents' working days by time. They are in no list, but their runs are numbered in order.
 
 use bytes::Bytes;
-use holdfast_core::agent::AgentDay;
-use holdfast_core::shard::api::background::{JournalSource, SourceError};
-use holdfast_core::store::codec::decode_agent;
-use holdfast_core::store::journal::keys;
-use holdfast_core::store::journal::record::{RecordHead, part_key};
-use holdfast_core::store::rows::{ReadError, Rows, Slice, Table};
-use holdfast_core::types::{AgentId, JournalId};
+use holdfast_base::types::{AgentId, JournalId};
+use holdfast_conversation::agent::AgentDay;
+use holdfast_shard_api::api::background::{JournalSource, SourceError};
+use holdfast_store::store::codec::decode_agent;
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::journal::record::{RecordHead, part_key};
+use holdfast_store::store::rows::{ReadError, Rows, Slice, Table};
 
 use super::{Days, Position};
 

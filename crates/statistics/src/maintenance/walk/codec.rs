@@ -1,10 +1,10 @@
 //! The stored form of a walk, which is also the cursor of a check.
 
 use bytes::Bytes;
-use holdfast_core::store::changes::{FeedScan, ListWalk};
-use holdfast_core::types::AgentId;
+use holdfast_base::types::AgentId;
 use holdfast_reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
 use holdfast_reports::{Day, Quarter};
+use holdfast_store::store::changes::{FeedScan, ListWalk};
 
 use super::{Days, Position, Purpose, Walk, day_of};
 use crate::stored::small;

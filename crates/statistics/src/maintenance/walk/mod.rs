@@ -15,11 +15,11 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
 use bytes::Bytes;
-use holdfast_core::shard::api::background::{JournalSource, SourceError};
-use holdfast_core::store::changes::{Change, FeedScan, List, ListWalk, Subject};
-use holdfast_core::store::rows::Rows;
-use holdfast_core::types::{AgentId, JournalId, Time};
+use holdfast_base::types::{AgentId, JournalId, Time};
 use holdfast_reports::{Day, Quarter};
+use holdfast_shard_api::api::background::{JournalSource, SourceError};
+use holdfast_store::store::changes::{Change, FeedScan, List, ListWalk, Subject};
+use holdfast_store::store::rows::Rows;
 
 use super::derive::{Reason, Target};
 use super::names::date;

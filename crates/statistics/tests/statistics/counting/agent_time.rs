@@ -1,9 +1,9 @@
 //! Signed-in time, from the events of the agent's state machine.
 
-use holdfast_core::agent::event::{AgentAct, AgentEvent, AgentInput};
-use holdfast_core::agent::{AgentDay, CarriedOver, DevicePresence};
-use holdfast_core::session::event::ReservationCommand;
-use holdfast_core::types::{AgentId, MessageId, ReservationId, SessionId, Terms};
+use holdfast_base::types::{AgentId, MessageId, ReservationId, SessionId, Terms};
+use holdfast_conversation::agent::event::{AgentAct, AgentEvent, AgentInput};
+use holdfast_conversation::agent::{AgentDay, CarriedOver, DevicePresence};
+use holdfast_conversation::session::event::ReservationCommand;
 use holdfast_reports::Dimension::{Agent, Unit};
 use holdfast_reports::{Basis, Measure};
 use holdfast_statistics::aggregate::{AgentContext, agent_day};

@@ -1,6 +1,6 @@
 //! Waits in the team inbox.
 
-use holdfast_core::center::Center;
+use holdfast_config::center::Center;
 use holdfast_reports::Dimension::{Agent, Channel};
 
 use super::script::{Chat, Figures, START, center};

@@ -61,7 +61,7 @@ fn a_lost_or_silent_agent_and_parking_start_new_entries() {
 #[test]
 fn an_overflow_queues_answer_counts_for_the_original_queue() {
     let mut center = center("");
-    let overflow = holdfast_core::center::Overflow { queue: "billing".into(), after: 10_000, skills: None };
+    let overflow = holdfast_config::center::Overflow { queue: "billing".into(), after: 10_000, skills: None };
     center.queues.get_mut("support").unwrap().overflow.push(overflow);
     Chat::new(&center, START)
         .run("0 customer starts; 20 adam answers billing")

@@ -5,19 +5,19 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_core::center::{Center, Source, parse};
-use holdfast_core::masking::Masks;
-use holdfast_core::session::event::{
+use holdfast_base::masking::Masks;
+use holdfast_base::types::{
+    AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Role, Seq, SessionId, Terms,
+    Time,
+};
+use holdfast_config::center::{Center, Source, parse};
+use holdfast_conversation::session::event::{
     Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Consult, ConsultTarget,
     Event, EventKind, Notice, Park, Pull, PullReservation, SessionInit, StartOnChannel, TagChange, TagScope,
     Target,
 };
-use holdfast_core::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
-use holdfast_core::session::{DecisionContext, Effect, Presence, Queues, Refusal, Session};
-use holdfast_core::types::{
-    AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Role, Seq, SessionId, Terms,
-    Time,
-};
+use holdfast_conversation::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
+use holdfast_conversation::session::{DecisionContext, Effect, Presence, Queues, Refusal, Session};
 use holdfast_reports::{Basis, Dimension, Measure, Vector};
 use holdfast_statistics::aggregate::{Aggregate, ConversationSummary, Summary, Versions, conversation};
 

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_core::store::erasure::Marker;
-use holdfast_core::store::journal::keys;
-use holdfast_core::store::rows::Table;
-use holdfast_core::types::JournalId;
+use holdfast_base::types::JournalId;
 use holdfast_statistics::stored::read_summary;
+use holdfast_store::store::erasure::Marker;
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::rows::Table;
 
 use super::world::{History, View, days};
 

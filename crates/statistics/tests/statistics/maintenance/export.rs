@@ -5,13 +5,13 @@ use std::future::{pending, ready};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicUsize, Ordering::SeqCst};
 
-use holdfast_core::metrics;
-use holdfast_core::runtime::Runtime as _;
-use holdfast_core::runtime::paused::Clock;
-use holdfast_core::shard::api::Wait;
-use holdfast_core::shard::api::background::{Lease, MaintenanceJob as _};
-use holdfast_core::store::changes::ChangeState;
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::{Lease, MaintenanceJob as _};
 use holdfast_statistics::export::{Location, NightlyExport};
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime as _;
+use holdfast_store::runtime::paused::Clock;
+use holdfast_store::store::changes::ChangeState;
 use parking_lot::Mutex;
 
 use super::world::{END, History, View, World};

@@ -4,13 +4,13 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
-use holdfast_core::runtime::Runtime;
-use holdfast_core::store::changes::ChangeState;
-use holdfast_core::store::rows::Table;
-use holdfast_core::store::rows::doubles::{Fault, Faulty, Memory};
-use holdfast_core::types::JournalId;
+use holdfast_base::types::JournalId;
 use holdfast_statistics::progress::{day_revisions, status};
 use holdfast_statistics::stored::read_summary;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::changes::ChangeState;
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::rows::doubles::{Fault, Faulty, Memory};
 
 use super::world::{CONVERSATIONS, END, History, Running, View, World, days};
 

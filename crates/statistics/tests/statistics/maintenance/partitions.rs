@@ -7,17 +7,17 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use holdfast_audit::{Class, Entry, Outcome, restore};
-use holdfast_core::contact::{Conversation, Profile};
-use holdfast_core::shard::{dated_workbin_rows, record_month};
-use holdfast_core::store::changes::{Change, ChangeState, Subject};
-use holdfast_core::store::contacts::{Hasher, rows as contact_rows};
-use holdfast_core::store::journal::{lists, record};
-use holdfast_core::store::monthly::{BUSY_AFTER, ListWriter, TRACKED_LISTS};
-use holdfast_core::store::rows::doubles::Memory;
-use holdfast_core::store::rows::{Mutation, Table};
-use holdfast_core::types::{ContactId, JournalId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
+use holdfast_base::types::{ContactId, JournalId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
+use holdfast_conversation::contact::{Conversation, Profile};
 use holdfast_reports::{Dimension, Quarter};
+use holdfast_shard_api::{dated_workbin_rows, record_month};
 use holdfast_statistics::rows::{DayRollups, Resolution, RollupChange, interval_mutation, read_intervals};
+use holdfast_store::store::changes::{Change, ChangeState, Subject};
+use holdfast_store::store::contacts::{Hasher, rows as contact_rows};
+use holdfast_store::store::journal::{lists, record};
+use holdfast_store::store::monthly::{BUSY_AFTER, ListWriter, TRACKED_LISTS};
+use holdfast_store::store::rows::doubles::Memory;
+use holdfast_store::store::rows::{Mutation, Table};
 
 use super::world::{END, History};
 

@@ -5,19 +5,19 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_core::metrics;
-use holdfast_core::runtime::Runtime;
-use holdfast_core::runtime::paused::Clock;
-use holdfast_core::store::changes::{ChangeState, RETENTION};
-use holdfast_core::store::journal::keys;
-use holdfast_core::store::journal::record::part_key;
-use holdfast_core::store::rows::Table;
-use holdfast_core::store::rows::doubles::Memory;
-use holdfast_core::types::{JournalId, Seq, SessionId};
+use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_reports::{Day, Quarter};
 use holdfast_statistics::maintenance::{Check, CheckError, Days, Difference, RebuildError, request_rebuild};
 use holdfast_statistics::progress::day_revisions;
 use holdfast_statistics::stored::{StoredSummary, read_summary};
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::runtime::paused::Clock;
+use holdfast_store::store::changes::{ChangeState, RETENTION};
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::journal::record::part_key;
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::rows::doubles::Memory;
 
 use super::world::{CONVERSATIONS, END, History, View, World, days};
 

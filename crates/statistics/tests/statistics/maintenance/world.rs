@@ -8,30 +8,30 @@ use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
 use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::future::{AbortHandle, abortable};
-use holdfast_core::agent::event::AgentEvent;
-use holdfast_core::center::Center;
-use holdfast_core::runtime::Runtime;
-use holdfast_core::runtime::paused::Clock;
-use holdfast_core::session::event::Event;
-use holdfast_core::shard::api::background::{
-    Journal, JournalSource, Lease, MaintenanceJob, SourceError, Sourced,
-};
-use holdfast_core::shard::api::{StaffRouter, Wait};
-use holdfast_core::shard::start;
-use holdfast_core::store::changes::{Change, ChangeState, Subject};
-use holdfast_core::store::journal::lists::ListClock;
-use holdfast_core::store::journal::{Epoch, keys};
-use holdfast_core::store::rows::doubles::Memory;
-use holdfast_core::store::rows::{Rows, Table};
-use holdfast_core::types::{AgentId, JournalId, Seq, SessionId, Time};
+use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::agent::event::AgentEvent;
+use holdfast_conversation::session::event::Event;
 use holdfast_reports::{Day, Quarter};
 use holdfast_sample::{Plan, fill};
+use holdfast_shard::start;
+use holdfast_shard_api::api::background::{
+    Journal, JournalSource, Lease, MaintenanceJob, SourceError, Sourced,
+};
+use holdfast_shard_api::api::{StaffRouter, Wait};
 use holdfast_statistics::aggregate::Summary;
 use holdfast_statistics::maintenance::{
     Check, Days, Difference, Finalizer, MaintenanceTask, backlog, request_rebuild,
 };
 use holdfast_statistics::progress::status;
 use holdfast_statistics::stored::read_summary;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::runtime::paused::Clock;
+use holdfast_store::store::changes::{Change, ChangeState, Subject};
+use holdfast_store::store::journal::lists::ListClock;
+use holdfast_store::store::journal::{Epoch, keys};
+use holdfast_store::store::rows::doubles::Memory;
+use holdfast_store::store::rows::{Rows, Table};
 use parking_lot::Mutex;
 
 /// 2026-03-04 at 23:50 UTC.

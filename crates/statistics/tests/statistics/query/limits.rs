@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use holdfast_core::store::rows::Mutation;
 use holdfast_reports::local::Step;
 use holdfast_reports::metric::{Metric, Options, Subject};
 use holdfast_reports::{Dimension, Dimensions, IntervalRow, Measure};
@@ -11,6 +10,7 @@ use holdfast_statistics::query::{
     DrillDown, INTERVAL_ROWS_MAX, QueryError, ROLLUP_BYTES_MAX, Selection, report,
 };
 use holdfast_statistics::rows::interval_mutation;
+use holdfast_store::store::rows::Mutation;
 
 use super::store::{Statistics as _, Store, paged};
 use super::{FIRST_DAY, period, session, set};

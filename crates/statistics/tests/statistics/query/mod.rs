@@ -7,7 +7,7 @@ mod store;
 
 use std::collections::BTreeSet;
 
-use holdfast_core::types::{JournalId, SessionId};
+use holdfast_base::types::{JournalId, SessionId};
 use holdfast_reports::Day;
 use holdfast_reports::local::{Period, Zone};
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_core::types::JournalId;
+use holdfast_base::types::JournalId;
 use holdfast_reports::local::{Intervals, Period, Step};
 use holdfast_reports::metric::{Metric, Options, Subject};
 use holdfast_reports::{Basis, Day, Dimension, Dimensions, IntervalRow, Measure, Quarter, Vector};

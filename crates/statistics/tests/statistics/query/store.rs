@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use holdfast_core::store::rows::Mutation;
-use holdfast_core::store::rows::doubles::{Faulty, Memory};
-use holdfast_core::types::JournalId;
+use holdfast_base::types::JournalId;
 use holdfast_reports::{IntervalRow, Quarter};
 use holdfast_statistics::rows::{DayRollups, RollupChange, interval_mutation};
+use holdfast_store::store::rows::Mutation;
+use holdfast_store::store::rows::doubles::{Faulty, Memory};
 
 pub type Store = Faulty<Memory>;
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::*;
 use crate::contact::EntryId;
 use crate::store::journal::record;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
 use crate::store::rows::{Batch, Mutation, Rows};
 use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
@@ -67,8 +67,8 @@ fn stored_forms_are_stable() {
         samples.push((format!("{name}-key"), clustering.into()));
         samples.push((format!("{name}-value"), value.into()));
     }
-    let file = "crates/core/src/store/changes/changes_v1.hex";
-    crate::codec::tests::assert_golden(file, &samples, Vec::clone, |bytes| Ok(bytes.to_vec()), |line| line);
+    let file = "crates/store/src/store/changes/changes_v1.hex";
+    crate::codec::golden::assert_golden(file, &samples, Vec::clone, |bytes| Ok(bytes.to_vec()), |line| line);
 }
 
 #[test]

@@ -90,12 +90,14 @@ impl Hasher {
     }
 
     /// The id of the request by which a conversation selects its contact.
-    pub(crate) fn identification(&self, session: SessionId) -> u128 {
+    #[doc(hidden)]
+    pub fn identification(&self, session: SessionId) -> u128 {
         self.hash("identify", &[&session.0, &0_u64.to_be_bytes()])
     }
 
     /// The contact that a request without identifiers creates, by which its retry finds it.
-    pub(crate) fn unidentified(&self, request: u128) -> ContactId {
+    #[doc(hidden)]
+    pub fn unidentified(&self, request: u128) -> ContactId {
         ContactId(self.hash("unidentified", &[&request.to_be_bytes()]).to_be_bytes())
     }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Backfill, Hasher, keys, rows};
-use crate::codec::tests::assert_golden;
+use crate::codec::golden::assert_golden;
 use crate::contact::disclosure::TagSource;
 use crate::contact::provenance::{Supplied, Visit};
 use crate::contact::{

@@ -18,11 +18,8 @@ const AT_ONCE: usize = 32;
 
 impl ContactReader {
     /// The newest [`limits::VISITS`] conversations of a contact that are not in `except`, newest first.
-    pub(crate) async fn visits(
-        &self,
-        contact: &Contact,
-        except: &[SessionId],
-    ) -> Result<Vec<Visit>, ReadError> {
+    #[doc(hidden)]
+    pub async fn visits(&self, contact: &Contact, except: &[SessionId]) -> Result<Vec<Visit>, ReadError> {
         let mut rows = self.whole_history(contact, except).await?;
         rows.sort_by_key(|row| Reverse(row.at));
         let sessions: Vec<SessionId> =
@@ -36,7 +33,8 @@ impl ContactReader {
     }
 
     /// A conversation and its profile, if it belongs to this contact.
-    pub(crate) async fn visit(
+    #[doc(hidden)]
+    pub async fn visit(
         &self,
         contact: &Contact,
         session: SessionId,
@@ -64,7 +62,8 @@ impl ContactReader {
     }
 
     /// Describes a conversation that leaves the profile that its link names.
-    pub(crate) fn departure(&self, conversation: &Conversation, link: &Link) -> Departure {
+    #[doc(hidden)]
+    pub fn departure(&self, conversation: &Conversation, link: &Link) -> Departure {
         let is_untracked = link.supplied.is_none() || link.contact == ContactId::from(conversation.session);
         let untracked = is_untracked.then(|| self.hasher.identification(conversation.session));
         Departure { visit: link.visit(conversation), untracked }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::owner::{Opened, What};
 use super::{Corner, Ground, all, bodies};
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Options, open_at};
 use crate::types::{Seq, Time};
 

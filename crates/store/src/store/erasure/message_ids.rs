@@ -55,7 +55,7 @@ pub async fn contains(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::codec::tests::assert_golden;
+    use crate::codec::golden::assert_golden;
 
     #[test]
     fn the_row_matches_its_golden_lines() {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::*;
 use crate::store::journal::record::{self, index_key, index_partition};
 use crate::store::rows::Batch;
-use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
 use crate::types::{JournalId, SessionId, Time};
 

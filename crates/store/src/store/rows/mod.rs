@@ -12,7 +12,8 @@ use std::pin::Pin;
 use bytes::Bytes;
 
 pub mod contract;
-pub(crate) mod damage;
+#[doc(hidden)]
+pub mod damage;
 #[cfg(any(test, feature = "test-util"))]
 pub mod doubles;
 pub mod embedded;

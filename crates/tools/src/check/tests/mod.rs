@@ -90,7 +90,7 @@ fn examples_are_bounded_and_counts_are_exact() {
         world.finish().into_iter().filter(|line| !matches!(line, Line::Transcript(_))).collect();
     let report = judge(&lines);
     assert_eq!(report.verdict.lost, 50);
-    assert_eq!(report.findings.len(), holdfast_core::limits::CHECK_FINDINGS_SHOWN_MAX + 1);
+    assert_eq!(report.findings.len(), holdfast_base::limits::CHECK_FINDINGS_SHOWN_MAX + 1);
     assert!(report.findings.iter().any(|finding| finding.to_string() == "lost: and 45 more"));
 }
 

@@ -113,7 +113,7 @@ impl Node {
     /// Makes the store reject writes, or accept them again.
     pub async fn set_store_full(&self, is_full: bool) -> Result<()> {
         let url = format!("{}/v1/drill", self.addresses.ops);
-        let fault = json!({"drill": NAME, "harm": "full_store", "for_ms": holdfast_core::limits::DRILL_MS});
+        let fault = json!({"drill": NAME, "harm": "full_store", "for_ms": holdfast_base::limits::DRILL_MS});
         let request = if is_full { self.http.post(url).json(&fault) } else { self.http.delete(url) };
         send(request.bearer_auth(&self.token)).await.map(drop)
     }

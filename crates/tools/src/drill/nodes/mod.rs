@@ -12,7 +12,7 @@ use secrecy::{ExposeSecret as _, SecretString};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use holdfast_core::limits::{DRILL_ANSWER_WAIT, DRILL_MS};
+use holdfast_base::limits::{DRILL_ANSWER_WAIT, DRILL_MS};
 use status::{DrillStatus, NodeEndpoints, Status};
 
 /// All nodes, by whichever answers.

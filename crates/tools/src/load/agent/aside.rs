@@ -5,7 +5,7 @@ use super::super::part::{masked, micros};
 use super::super::run::Run;
 use super::super::strew::among;
 use crate::history::{ActorLog, Answer, Digest, Line, Micros, Outcome, Send, digest};
-use holdfast_core::limits::{LOAD_ANSWER_WAIT, LOAD_ASIDE_EVERY, LOAD_REPEAT_WAIT};
+use holdfast_base::limits::{LOAD_ANSWER_WAIT, LOAD_ASIDE_EVERY, LOAD_REPEAT_WAIT};
 
 const TEXT: &str = "Between us: has anybody seen this customer before?";
 

@@ -11,7 +11,7 @@ use super::super::run::Run;
 use super::super::strew::canary;
 use super::aside::StaffMessage;
 use crate::history::{ActorLog, Assignment, Line, Micros, Side};
-use holdfast_core::limits::{LOAD_ANSWER_WAIT, LOAD_GLANCE, LOAD_REPEAT_WAIT};
+use holdfast_base::limits::{LOAD_ANSWER_WAIT, LOAD_GLANCE, LOAD_REPEAT_WAIT};
 
 /// The id of the wrap-up request.
 pub(super) const CONCLUDE: &str = "conclude";

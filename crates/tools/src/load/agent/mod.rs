@@ -20,8 +20,8 @@ use super::part::{Carrier, Due, micros};
 use super::run::{Counts, Run};
 use crate::clock::Clock;
 use crate::history::{ActorLog, Micros, Side};
-use holdfast_core::limits::{LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_REPEAT_WAIT};
-use holdfast_core::types::SessionId;
+use holdfast_base::limits::{LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_REPEAT_WAIT};
+use holdfast_base::types::SessionId;
 
 /// The silence after which an agent sends a ping, as on a visible desk.
 const IDLE_PING: Duration = Duration::from_secs(1);

@@ -12,7 +12,7 @@ use super::super::run::Run;
 use super::wire::Page;
 use super::{Connection, Got};
 use crate::clock::Clock;
-use holdfast_core::limits::{LOAD_CONNECT_WAIT, LOAD_INBOX_FRAMES};
+use holdfast_base::limits::{LOAD_CONNECT_WAIT, LOAD_INBOX_FRAMES};
 
 /// How long the server may hold a poll. It is below the client's timeout.
 const POLL_SECONDS: u64 = 5;

@@ -8,7 +8,7 @@ use serde::Deserialize;
 use super::super::run::Run;
 use crate::clock::Clock;
 use crate::history::{Line, Owner, Side};
-use holdfast_core::limits::LOAD_OWNERS_EVERY;
+use holdfast_base::limits::LOAD_OWNERS_EVERY;
 
 /// A node's cluster status.
 #[derive(Deserialize)]

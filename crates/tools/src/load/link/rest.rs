@@ -8,7 +8,7 @@ use serde_json::json;
 use super::super::options::Credential;
 use super::super::run::Run;
 use super::super::strew::canary;
-use holdfast_core::limits::{LOAD_CREATE_WAIT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX};
+use holdfast_base::limits::{LOAD_CREATE_WAIT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX};
 
 /// A created session.
 #[derive(Debug, Deserialize)]

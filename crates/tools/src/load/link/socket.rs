@@ -15,7 +15,7 @@ use tokio_tungstenite::{WebSocketStream, client_async_with_config};
 
 use super::wire::{Op, json};
 use super::{Connection, Got, Refusal};
-use holdfast_core::limits::LOAD_CONNECT_WAIT;
+use holdfast_base::limits::LOAD_CONNECT_WAIT;
 
 /// Frames that are read while writes wait, so that the responses to one read leave in one system call.
 const READS_PER_FLUSH: u32 = 16;

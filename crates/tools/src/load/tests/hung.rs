@@ -12,7 +12,7 @@ use super::options;
 use crate::clock::Clock;
 use crate::load::run::Run;
 use crate::load::{Content, Options, Pace, Report, Transport, check_file, finish, play, progress};
-use holdfast_core::limits::LOAD_GLANCE;
+use holdfast_base::limits::LOAD_GLANCE;
 
 const CUSTOMERS: u64 = 4;
 const AGENTS: u64 = 2;

@@ -16,7 +16,7 @@ use crate::clock::Clock;
 use crate::corpus::{Conversation, Turn};
 use crate::history::Side;
 use fake::{Fake, Faults};
-use holdfast_core::limits::{LOAD_ANSWER_WAIT, LOAD_GLANCE, LOAD_SILENCE};
+use holdfast_base::limits::{LOAD_ANSWER_WAIT, LOAD_GLANCE, LOAD_SILENCE};
 
 const HERE: Carrier<'_> = Carrier { connection: 1, session: None };
 

@@ -11,8 +11,8 @@ use zip::result::ZipResult;
 use zip::write::{SimpleFileOptions, StreamWriter};
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
-use crate::edge::ApiState;
-use crate::edge::http::download::BodySender;
+use crate::ApiState;
+use crate::http::download::BodySender;
 use crate::json::errors::{Code, Problem};
 use crate::types::Time;
 

@@ -8,19 +8,19 @@ use serde_json::{Value, json};
 use super::archive::{Archive, internal};
 use super::conversation::{JSON_END, Outline, Transcript};
 use super::html;
+use crate::ApiState;
 use crate::contact::{Contact, Item, limits};
-use crate::edge::ApiState;
-use crate::edge::http::download::BodySender;
-use crate::edge::staff::admin::unavailable;
-use crate::edge::staff::contacts::ContactSummary;
-use crate::files::FileCopy;
+use crate::http::download::BodySender;
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
 use crate::session::event::Event;
 use crate::shard::api::StaffRouter;
 use crate::shard::api::background::{Scan, SourceError};
+use crate::staff::admin::unavailable;
+use crate::staff::contacts::ContactSummary;
 use crate::store::contacts::{HistoryEntry, HistoryQuery};
 use crate::types::SessionId;
+use holdfast_outbound::files::FileCopy;
 
 type Result<T = ()> = std::result::Result<T, Problem>;
 

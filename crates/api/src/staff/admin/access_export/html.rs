@@ -6,11 +6,11 @@ use quick_xml::escape::escape;
 
 use super::conversation::Transcript;
 use crate::contact::{Contact, Item};
-use crate::edge::staff::contacts::ContactIdentifier;
 use crate::json::enums::RoleJson;
 use crate::json::time::Moment;
 use crate::session::content::Rich;
 use crate::session::event::{Actor, Event, EventKind, Notice};
+use crate::staff::contacts::ContactIdentifier;
 use crate::types::{PartyId, Role, Time};
 
 const STYLE: &str = "body{font:1rem/1.5 system-ui,sans-serif;max-width:48rem;margin:2rem auto;padding:0 1rem}\

@@ -13,14 +13,14 @@ use jiff::tz::TimeZone;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::edge::auth::Staff;
-use crate::edge::http::Params;
-use crate::edge::http::params::FLAG;
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::admin::{require_level, unavailable};
+use crate::auth::Staff;
+use crate::http::Params;
+use crate::http::params::FLAG;
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
+use crate::staff::admin::{require_level, unavailable};
 use crate::store::rows::{ReadError, Rows};
 
 /// The default and the largest size of a page.
@@ -37,7 +37,7 @@ const CSV_HEADERS: [(HeaderName, &str); 2] = [
 const COLUMNS: [&str; 10] =
     ["at", "actor", "action", "object", "detail", "outcome", "count", "address", "node", "request_id"];
 
-pub(in crate::edge::staff::admin) fn routes() -> Routes {
+pub(in crate::staff::admin) fn routes() -> Routes {
     handlers![read_audit_log]
 }
 

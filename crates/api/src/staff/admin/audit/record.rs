@@ -1,11 +1,11 @@
 //! How handlers record an action: each call writes a log line, and from storage level 3 also a stored entry.
-//! A handler describes the action with [`crate::edge::auth::Staff::event`].
+//! A handler describes the action with [`crate::auth::Staff::event`].
 
 use holdfast_audit::{Change, Class, Event, Outcome};
 
-use crate::edge::ApiState;
-use crate::edge::staff::admin::unavailable;
+use crate::ApiState;
 use crate::json::errors::Problem;
+use crate::staff::admin::unavailable;
 
 impl ApiState {
     /// Records a read, a search or a sign-in. It never waits.

@@ -12,14 +12,14 @@ use serde_json::{Map, json};
 use utoipa::{IntoParams, ToSchema};
 
 use super::{ConfigError, Outcome, Submission, Versions, no_version, submit};
+use crate::auth::{Staff, password};
 use crate::center::version::{VersionSource, text_hash};
-use crate::edge::auth::{Staff, password};
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Binary, Routes, SharedState, handlers};
-use crate::edge::staff::admin::{DryRun, IdempotencyKey, LargeBody, RawBody, require_level};
-use crate::edge::staff::follow_ups;
 use crate::json::errors::{Code, Problem};
 use crate::limits::CENTER_BYTES;
+use crate::policy::AdminAccess;
+use crate::resource::{Binary, Routes, SharedState, handlers};
+use crate::staff::admin::{DryRun, IdempotencyKey, LargeBody, RawBody, require_level};
+use crate::staff::follow_ups;
 use crate::text::encoding;
 
 /// Edits, or agents whose passwords are reset, in one request.

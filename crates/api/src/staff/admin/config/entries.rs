@@ -11,11 +11,11 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{ConsoleMode, Versions, public_url};
-use crate::edge::http::Params;
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::Params;
 use crate::json::center_schema::center_schema;
 use crate::json::errors::{Code, Problem};
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
 
 const PAGE_ENTRIES: usize = 100;
 const QUERY_BYTES: usize = 256;

@@ -10,12 +10,12 @@ use utoipa::ToSchema;
 use super::changes::check_count;
 use super::submit::hash_passwords;
 use super::{ConfigError, Versions};
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::admin::LargeBody;
 use crate::json::errors::{Code, Problem};
 use crate::limits::CENTER_BYTES;
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::scenes::play::trial::{self, FlowTrial, FlowTrialScript, TrialError};
+use crate::staff::admin::LargeBody;
 
 /// The actions of one trial.
 const ACTIONS_MAX: usize = 200;

@@ -8,11 +8,11 @@ use utoipa::ToSchema;
 
 use super::{Versions, no_version};
 use crate::center::version::{VersionInfo, VersionSource};
-use crate::edge::http::Params;
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::Params;
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
 
 const PAGE_VERSIONS: usize = 100;
 /// The most consecutive console versions that are examined for overwritten changes.

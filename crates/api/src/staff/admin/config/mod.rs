@@ -23,9 +23,9 @@ use utoipa::ToSchema;
 pub use self::changes::{BaseVersion, RetentionEstimates, ops_routes};
 pub use self::public_url::{Listeners, public_url};
 pub use self::submit::{ConfigError, Outcome, Submission, submit};
-use crate::edge::ApiState;
-use crate::edge::resource::{Routes, SharedState};
+use crate::ApiState;
 use crate::json::errors::{Code, Problem};
+use crate::resource::{Routes, SharedState};
 use crate::shard::api::StaffRouter;
 
 /// Parsed versions that are kept. One with 5,000 agents takes tens of megabytes.

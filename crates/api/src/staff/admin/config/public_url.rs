@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use axum::http::uri::Authority;
 use axum::http::{HeaderMap, Uri, header};
 
-use crate::edge::ApiState;
+use crate::ApiState;
 
 /// The node's listeners, as its settings have them.
 #[derive(Clone, Copy, Debug)]

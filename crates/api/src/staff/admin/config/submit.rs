@@ -12,16 +12,16 @@ use serde_json::json;
 use utoipa::ToSchema;
 
 use super::{ConsoleMode, Versions};
+use crate::ApiState;
+use crate::auth::{Staff, password};
 use crate::center::Center;
 use crate::center::version::{Provenance, VersionSource, text_hash};
-use crate::edge::ApiState;
-use crate::edge::auth::{Staff, password};
-use crate::edge::staff::admin::privacy::privacy;
-use crate::edge::staff::admin::{LEVEL, audit};
-use crate::edge::staff::follow_ups;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::Actor;
 use crate::shard::api::{ApplyError, StaffRouter};
+use crate::staff::admin::privacy::privacy;
+use crate::staff::admin::{LEVEL, audit};
+use crate::staff::follow_ups;
 use crate::text::normalize::line;
 
 const NOTE_BYTES: usize = 400;

@@ -14,11 +14,11 @@ use super::agent_rows::edits;
 use super::json::{ImportPassword, ImportPasswords, ImportResult};
 use super::plan::{Plan, Planned};
 use super::{Import, outdated};
+use crate::auth::password::temporary;
 use crate::center::Center;
 use crate::center::version::VersionSource;
-use crate::edge::auth::password::temporary;
-use crate::edge::staff::admin::config::{ConfigError, ConsoleMode, Outcome, Submission, submit};
 use crate::json::errors::{Code, Problem};
+use crate::staff::admin::config::{ConfigError, ConsoleMode, Outcome, Submission, submit};
 use crate::types::AgentId;
 
 /// What one request asks for.

@@ -14,12 +14,12 @@ use crate::contact::{
     Change, ChangeRequest, Contact, ContactError, ContactRow, Identifier, IdentifierKind, NAME_ATTRIBUTE,
     is_placeholder, limits,
 };
-use crate::edge::http::json_limits::JsonLimits;
-use crate::edge::staff::admin::privacy::privacy;
-use crate::edge::staff::admin::{audit, unavailable};
-use crate::edge::staff::contacts::input::Sanitizer;
+use crate::http::json_limits::JsonLimits;
 use crate::json::errors::{Code, Problem};
 use crate::shard::api::contacts::DirectoryError;
+use crate::staff::admin::privacy::privacy;
+use crate::staff::admin::{audit, unavailable};
+use crate::staff::contacts::input::Sanitizer;
 use crate::text::normalize::fold;
 use crate::types::{ContactId, MessageId};
 

@@ -8,7 +8,7 @@ use super::plan::{Planned, Warnings};
 use crate::contact::{
     ContactRow, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading, SharedNumbers, limits,
 };
-use crate::edge::staff::contacts::input::Sanitizer;
+use crate::staff::contacts::input::Sanitizer;
 
 /// Values that are read in one row; some may be duplicates or placeholders.
 const ENTRIES_MAX: usize = 2 * limits::IDENTIFIERS;

@@ -22,18 +22,18 @@ use holdfast_spreadsheet::{BYTES_MAX, Encoding, Kind, Options, ROWS_MAX, Row, Sh
 use self::json::{ImportPasswords, ImportPreview, ImportRequest, ImportResult};
 use self::plan::{Plan, Planned};
 use super::{IdempotencyKey, RawBody, require_level};
+use crate::ApiState;
+use crate::auth::Staff;
 use crate::center::{Center, meant};
-use crate::edge::ApiState;
-use crate::edge::auth::Staff;
-use crate::edge::http::download::json_response;
-use crate::edge::http::json_limits::JsonLimits;
-use crate::edge::http::limiter::{IMPORTS, LARGE_IMPORTS, Turn};
-use crate::edge::http::{Params, body};
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Binary, Routes, handlers};
-use crate::edge::staff::contacts::profile::if_match;
+use crate::http::download::json_response;
+use crate::http::json_limits::JsonLimits;
+use crate::http::limiter::{IMPORTS, LARGE_IMPORTS, Turn};
+use crate::http::{Params, body};
 use crate::json::errors::{Code, Problem};
+use crate::policy::AdminAccess;
+use crate::resource::{Binary, Routes, handlers};
 use crate::shard::api::StaffRouter;
+use crate::staff::contacts::profile::if_match;
 
 /// The largest body of rows. It leaves room for the largest configuration as JSON.
 const ROWS_BYTES: usize = 16 << 20;

@@ -11,12 +11,12 @@ use super::plan::{Plan, Planned, References, reject_duplicate_names};
 use super::{Import, outdated};
 use crate::center::Center;
 use crate::center::flow::templates::{Budget, Variables, check_text};
-use crate::edge::policy::Roster;
-use crate::edge::responses::{Responses, Wording, edit_all, read_change};
-use crate::edge::staff::responses::base;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{NAME_CHARS, RESPONSES_BYTES};
+use crate::policy::Roster;
+use crate::responses::{Responses, Wording, edit_all, read_change};
 use crate::shard::api::{ApplyError, Document};
+use crate::staff::responses::base;
 use crate::text::normalize::{fold, lines};
 
 /// The plan, and the new document if it differs.

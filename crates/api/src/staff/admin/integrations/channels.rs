@@ -8,13 +8,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::test::{IntegrationFinding, RUNNING};
-use crate::edge::ApiState;
-use crate::edge::auth::Staff;
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::admin::LargeBody;
+use crate::ApiState;
+use crate::auth::Staff;
 use crate::json::errors::{Code, Problem};
 use crate::outbound::channels::setup::{self, TemplateTable, TestRequest, WebhookSetup};
 use crate::outbound::channels::{Account, Channels, NoAccount, is_test_phrase};
+use crate::resource::{Routes, SharedState, handlers};
+use crate::staff::admin::LargeBody;
 
 const BODY_BYTES: usize = 1_024;
 

@@ -11,14 +11,14 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::configured;
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::admin::{LEVEL, unavailable};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
 use crate::outbound::Outbound;
 use crate::outbound::health::{Health, Kind, Snapshot};
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::shard::api::background::JournalSource;
+use crate::staff::admin::{LEVEL, unavailable};
 use crate::store::journal::record::index_partition;
 use crate::store::reading;
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Table};

@@ -5,8 +5,8 @@ mod health;
 mod test;
 
 use crate::center::Center;
-use crate::edge::resource::Routes;
 use crate::outbound::health::{Kind, MAIL};
+use crate::resource::Routes;
 pub use health::publish;
 
 pub(super) fn routes() -> Routes {

@@ -10,13 +10,13 @@ use tokio::sync::Semaphore;
 use utoipa::ToSchema;
 
 use super::configured;
+use crate::ApiState;
+use crate::auth::Staff;
 use crate::center::Center;
-use crate::edge::ApiState;
-use crate::edge::auth::Staff;
-use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::outbound::Outbound;
 use crate::outbound::health::{Kind, Stage, TestFailure};
+use crate::resource::{Routes, SharedState, handlers};
 
 /// The longest test.
 const TIMEOUT: Duration = Duration::from_secs(20);

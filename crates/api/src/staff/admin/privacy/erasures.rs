@@ -11,13 +11,13 @@ use holdfast_privacy::api::{
 use holdfast_privacy::{Requester, Restore};
 
 use super::{audited_id, privacy};
-use crate::edge::auth::Staff;
-use crate::edge::http::Params;
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::admin::audit::outcome;
-use crate::edge::staff::admin::{DryRun, IdempotencyKey, LargeBody, require_level};
+use crate::auth::Staff;
+use crate::http::Params;
 use crate::json::errors::Problem;
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
+use crate::staff::admin::audit::outcome;
+use crate::staff::admin::{DryRun, IdempotencyKey, LargeBody, require_level};
 
 /// The most bytes of a body, which can list 10,000 conversations.
 const BODY_BYTES: usize = 1 << 20;
@@ -26,7 +26,7 @@ pub(super) fn routes() -> Routes {
     handlers![list_erasures, request_erasure, get_erasure, get_erasure_certificate, get_erasure_key]
 }
 
-pub(in crate::edge::staff::admin) fn ops_routes() -> Routes {
+pub(in crate::staff::admin) fn ops_routes() -> Routes {
     handlers![export_erasures, replay_erasure]
 }
 

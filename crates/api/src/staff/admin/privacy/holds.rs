@@ -7,13 +7,13 @@ use holdfast_privacy::Requester;
 use holdfast_privacy::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
 
 use super::audited_id;
-use crate::edge::auth::Staff;
-use crate::edge::http::Body;
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::admin::audit::outcome;
-use crate::edge::staff::admin::{IdempotencyKey, require_level};
+use crate::auth::Staff;
+use crate::http::Body;
 use crate::json::errors::{Code, Problem};
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
+use crate::staff::admin::audit::outcome;
+use crate::staff::admin::{IdempotencyKey, require_level};
 
 pub(super) fn routes() -> Routes {
     handlers![list_holds, place_hold, release_hold]

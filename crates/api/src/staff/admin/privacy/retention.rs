@@ -5,12 +5,12 @@ use axum::http::StatusCode;
 use holdfast_privacy::api::{DateConfirmation, RetentionStatus};
 
 use super::privacy;
-use crate::edge::auth::Staff;
-use crate::edge::http::Body;
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::admin::require_level;
+use crate::auth::Staff;
+use crate::http::Body;
 use crate::json::errors::Problem;
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
+use crate::staff::admin::require_level;
 
 pub(super) fn routes() -> Routes {
     handlers![get_retention, start_retention_pass, confirm_retention_date]

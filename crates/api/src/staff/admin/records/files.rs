@@ -7,31 +7,20 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::StreamExt as _;
 use holdfast_records::api::Action;
-use holdfast_records::server::{FileStore, NamedFile, Records, RecordsError};
+use holdfast_records::server::{NamedFile, Records};
 
 use super::{records, run_action};
-use crate::edge::auth::Staff;
-use crate::edge::http::Params;
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Binary, Routes, SharedState, handlers};
-use crate::files::{FileCopy, Files, Upload};
+use crate::auth::Staff;
+use crate::http::Params;
 use crate::json::errors::{Code, Problem};
-use crate::shard::api::Wait;
+use crate::policy::AdminAccess;
+use crate::resource::{Binary, Routes, SharedState, handlers};
 use crate::types::SessionId;
 use crate::types::file::FileId;
+use holdfast_outbound::files::{FileCopy, Upload};
 
 pub(super) fn routes() -> Routes {
     handlers![export_record_file, import_record_file]
-}
-
-impl FileStore for Files {
-    fn has(&self, session: SessionId, key: u128) -> Wait<Result<bool, RecordsError>> {
-        let files = self.clone();
-        Box::pin(async move {
-            let found = Files::has(&files, FileCopy { session, key }).await;
-            found.map_err(|error| RecordsError::Unavailable(error.to_string()))
-        })
-    }
 }
 
 async fn named(records: &Records, path: &(String, String)) -> Result<(FileCopy, FileId, NamedFile), Problem> {

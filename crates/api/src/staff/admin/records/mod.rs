@@ -14,33 +14,20 @@ use holdfast_records::api::{
 };
 use holdfast_records::archive::Filter;
 use holdfast_records::entry::Section;
-use holdfast_records::server::{FileStore, Options, Records, RecordsError};
+use holdfast_records::server::{FileStore, Options, Records};
 
-use super::{LargeBody, require_level, unavailable};
-use crate::edge::ApiState;
-use crate::edge::auth::Staff;
-use crate::edge::http::params::{FLAG, choice};
-use crate::edge::http::{Body, Params};
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
+use super::{LargeBody, require_level};
+use crate::ApiState;
+use crate::auth::Staff;
+use crate::http::params::{FLAG, choice};
+use crate::http::{Body, Params};
 use crate::json::errors::{Code, Problem};
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::shard::api::StaffRouter;
 
 pub(super) fn routes() -> Routes {
     handlers![start_records_run, finish_records_run, export_records, import_records].merge(files::routes())
-}
-
-impl From<RecordsError> for Problem {
-    fn from(error: RecordsError) -> Self {
-        match error {
-            RecordsError::Unavailable(why) => unavailable(why),
-            RecordsError::Full => Self::retry_after(Code::StoreFull, 5_000),
-            RecordsError::BackfillRunning => Code::BackfillRunning.into(),
-            RecordsError::Cursor => {
-                Self::field(Code::MalformedQuery, "cursor", "`cursor` must be that of the previous page")
-            }
-        }
-    }
 }
 
 fn records(shared: &ApiState, router: &Arc<dyn StaffRouter>) -> Result<Records, Problem> {

@@ -1,21 +1,22 @@
 //! `/v1/admin/store`: the state of restores, signing keys and maintenance. `holdfast store` calls these routes.
 
-pub(crate) mod verify;
+#[doc(hidden)]
+pub mod verify;
 
 use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::unavailable;
+use crate::ApiState;
+use crate::auth::Staff;
+use crate::auth::token::random_secret;
 use crate::center::{read_duration, write_duration};
-use crate::edge::ApiState;
-use crate::edge::auth::Staff;
-use crate::edge::auth::token::random_secret;
-use crate::edge::http::Body;
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::http::Body;
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::Refusal;
 use crate::shard::api::RequestError;
 use crate::store::status::{self, Phase, StoreStatus};

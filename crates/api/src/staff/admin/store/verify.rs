@@ -11,14 +11,14 @@ use futures_util::future::try_join_all;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::edge::auth::Staff;
-use crate::edge::http::Body;
-use crate::edge::policy::AdminAccess;
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::admin::{require_level, unavailable};
+use crate::auth::Staff;
+use crate::http::Body;
 use crate::json::errors::{Code, Problem};
+use crate::policy::AdminAccess;
+use crate::resource::{Routes, SharedState, handlers};
 use crate::shard::api::background::erasure::Eraser;
 use crate::shard::api::background::{JournalSource, SourceError};
+use crate::staff::admin::{require_level, unavailable};
 use crate::store::changes::{List, ListWalk, Subject};
 use crate::store::journal::keys;
 use crate::store::rows::Table;
@@ -38,7 +38,8 @@ pub(super) fn routes() -> Routes {
 /// One step of a verification.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct StoreVerification {
+#[doc(hidden)]
+pub struct StoreVerification {
     /// The `cursor` of the previous page.
     pub cursor: Option<String>,
     /// Whether to delete the rows and files that remain of erased conversations.
@@ -48,7 +49,8 @@ pub(crate) struct StoreVerification {
 
 /// The result for one page of conversations, newest first.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
-pub(crate) struct VerifiedPage {
+#[doc(hidden)]
+pub struct VerifiedPage {
     pub conversations: Vec<VerifiedConversation>,
     /// Absent on the last page.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -58,7 +60,8 @@ pub(crate) struct VerifiedPage {
 
 /// The result for one conversation.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
-pub(crate) struct VerifiedConversation {
+#[doc(hidden)]
+pub struct VerifiedConversation {
     pub session: String,
     pub condition: StoredCondition,
     /// What is wrong; otherwise empty.
@@ -68,7 +71,8 @@ pub(crate) struct VerifiedConversation {
 /// The condition of a stored conversation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum StoredCondition {
+#[doc(hidden)]
+pub enum StoredCondition {
     Intact,
     Erased,
     /// It began while a restored backup was being taken, which has only a fragment of it.

@@ -11,22 +11,22 @@ use axum::response::{IntoResponse, Response};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
+use crate::ApiState;
+use crate::auth::Session;
 use crate::contact::Conversation;
 use crate::decisions::{self, Decision};
-use crate::edge::ApiState;
-use crate::edge::auth::Session;
-use crate::edge::http::{Body, Key};
-use crate::edge::policy::{Caller, Redactable};
-use crate::edge::resource::{Routes, SharedState, handlers};
-use crate::edge::staff::admin::unavailable;
+use crate::http::{Body, Key};
 use crate::json::bodies::TextRange;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
+use crate::policy::{Caller, Redactable};
+use crate::resource::{Routes, SharedState, handlers};
 use crate::session::Refusal;
 use crate::session::event::{CharRange, Event, EventKind, MessageRedacted};
 use crate::session::input::{Act, ActRequest};
 use crate::session::redaction::{CopyFinder, FIELD_LEVEL, Inheritable, Planned, RANGES_MAX, TEXT};
 use crate::shard::api::{Principal, Receipt, RequestError, StaffRouter};
+use crate::staff::admin::unavailable;
 use crate::types::{MessageId, Seq, SessionId};
 
 /// The pauses, in milliseconds, while a conversation that has just stopped waits to be archived.
@@ -84,7 +84,8 @@ async fn redact(
 }
 
 /// Repeats a logged redaction, if the restored store has its event. A hold that was placed later does not stop it.
-pub(crate) async fn repeat_redaction(
+#[doc(hidden)]
+pub async fn repeat_redaction(
     shared: &ApiState,
     router: &Arc<dyn StaffRouter>,
     logged: &decisions::Redaction,

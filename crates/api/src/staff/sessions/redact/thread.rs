@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::{Redactor, Selection, find_event};
-use crate::edge::staff::admin::unavailable;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::{CharRange, EventKind};
 use crate::session::redaction::Inheritable;
 use crate::shard::api::Receipt;
+use crate::staff::admin::unavailable;
 use crate::types::{MessageId, Seq, SessionId};
 
 /// The fields of one other conversation that a request redacts, apart from their copies.

@@ -4,9 +4,9 @@
 use holdfast_mail::credentials::Credential;
 
 use super::super::profile::StaffLanguage;
+use crate::ApiState;
 use crate::center::Agent;
 use crate::center::integrations::Mail;
-use crate::edge::ApiState;
 use crate::session::outbound::Email;
 use crate::types::{AgentId, Time};
 

@@ -42,7 +42,8 @@ impl DecisionBuilder<'_> {
 
 impl MessageRedacted {
     /// The checks that need neither the state nor the text.
-    pub(crate) fn check(&self, by: &Actor) -> Result<(), Refusal> {
+    #[doc(hidden)]
+    pub fn check(&self, by: &Actor) -> Result<(), Refusal> {
         if matches!(by, Actor::Party(_)) {
             return Err(Refusal::NotAllowed);
         }

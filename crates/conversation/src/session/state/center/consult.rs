@@ -91,7 +91,9 @@ impl Session {
         &self.consults.open
     }
 
-    pub(crate) fn find_consult(&self, seq: Seq) -> Option<&OpenConsult> {
+    /// The open consult that the event `seq` requested.
+    #[doc(hidden)]
+    pub fn find_consult(&self, seq: Seq) -> Option<&OpenConsult> {
         self.consults.open.iter().find(|consult| consult.seq == seq)
     }
 
@@ -108,7 +110,8 @@ impl Session {
     }
 
     /// The agents to whom a consult is offered or who take part in one, with their reservations.
-    pub(crate) fn colleagues(&self) -> impl Iterator<Item = &Colleague> {
+    #[doc(hidden)]
+    pub fn colleagues(&self) -> impl Iterator<Item = &Colleague> {
         self.consults.open.iter().filter_map(|consult| consult.colleague.as_ref())
     }
 

@@ -80,7 +80,8 @@ impl Session {
     }
 
     /// Whether the directory has stored a link.
-    pub(crate) fn is_linked(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_linked(&self) -> bool {
         self.contact.link.as_ref().is_some_and(|link| link.is_linked())
     }
 

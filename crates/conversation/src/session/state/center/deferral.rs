@@ -68,7 +68,8 @@ pub struct ReplyOutlook {
 }
 
 impl Session {
-    pub(crate) fn deferral(&self) -> Option<Deferral> {
+    #[doc(hidden)]
+    pub fn deferral(&self) -> Option<Deferral> {
         let name = self.data.get(DEFERRED)?;
         Deferral::ALL.into_iter().find(|deferral| deferral.name() == name)
     }
@@ -128,7 +129,8 @@ impl Session {
     }
 
     /// Whether it is deferred and kept, whether or not the customer stays.
-    pub(crate) fn is_left_message(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_left_message(&self) -> bool {
         self.deferral().is_some() && !self.needs_message()
     }
 

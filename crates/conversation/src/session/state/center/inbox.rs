@@ -103,7 +103,8 @@ impl Session {
 
     /// The recent alerts for the assignee and for mentioned agents. Unlike effects, they are not repeated and
     /// do not keep the conversation in memory.
-    pub(crate) fn inbox_alerts(&self, now: Time) -> Vec<(AgentId, Alert)> {
+    #[doc(hidden)]
+    pub fn inbox_alerts(&self, now: Time) -> Vec<(AgentId, Alert)> {
         let unread =
             self.inbox().and_then(|it| Some((it.assignee.as_ref()?, it.unread?, InboxAlert::Unread)));
         let mentions = self.mentions().iter().map(|it| (&it.agent, it.mark, InboxAlert::Mention));

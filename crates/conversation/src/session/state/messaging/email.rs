@@ -8,9 +8,11 @@ use crate::session::{Phase, Refusal, Session, email};
 use crate::types::{PartyId, Seq, Time};
 
 /// Automatic emails per address, and the milliseconds in which they are counted.
-pub(crate) const AUTOMATIC_EMAILS: (u32, u64) = (5, 24 * HOUR);
+#[doc(hidden)]
+pub const AUTOMATIC_EMAILS: (u32, u64) = (5, 24 * HOUR);
 /// The result of the step at which a flow gave up, because its messages are not sent.
-pub(crate) const HANDED_OVER: &str = "handed_over";
+#[doc(hidden)]
+pub const HANDED_OVER: &str = "handed_over";
 /// Messages and files in one email.
 const BATCH_MESSAGES: usize = 16;
 
@@ -70,16 +72,20 @@ impl Batch {
 
 impl Session {
     /// The milliseconds for which a message waits for further ones; `None` unless the channel is email.
-    pub(crate) fn email_delay(&self) -> Option<u64> {
+    #[doc(hidden)]
+    pub fn email_delay(&self) -> Option<u64> {
         self.channel_target()?.target.details.get(email::SEND_DELAY)?.parse().ok()
     }
 
-    pub(crate) fn is_on_email(&self) -> bool {
+    /// Whether the conversation is on an email channel.
+    #[doc(hidden)]
+    pub fn is_on_email(&self) -> bool {
         self.email_delay().is_some()
     }
 
     /// Whether the next request is an email that no owner can have sent yet (rule D7).
-    pub(crate) fn has_unstarted_email(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_unstarted_email(&self) -> bool {
         self.is_on_email() && self.messaging.delivery.outbox.as_ref().is_some_and(|it| !it.head.is_started)
     }
 

@@ -138,7 +138,8 @@ impl Session {
     }
 
     /// The previous conversation of its thread.
-    pub(crate) fn predecessor(&self) -> Option<SessionId> {
+    #[doc(hidden)]
+    pub fn predecessor(&self) -> Option<SessionId> {
         Some(self.birth.as_ref()?.reopened.as_ref()?.reopens)
     }
 

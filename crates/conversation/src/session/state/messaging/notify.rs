@@ -103,7 +103,8 @@ impl Session {
         self.messaging.notify.customers.iter().find(|customer| customer.party == party)
     }
 
-    pub(crate) fn address_hash(&self) -> Option<u64> {
+    #[doc(hidden)]
+    pub fn address_hash(&self) -> Option<u64> {
         self.given_address().map(|address| address_hash(self.id(), address))
     }
 

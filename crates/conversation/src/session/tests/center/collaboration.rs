@@ -8,7 +8,7 @@ use crate::session::event::{
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::tests::{Play, expect_retry_is_recognized};
 use crate::session::{OpenConsult, Phase, Refusal};
-use crate::store::codec::{decode_session, encode_session};
+use crate::stored::{decode_session, encode_session};
 use crate::types::{AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Seq, Terms};
 
 /// What the property test adds to its scripts. Some lines take several steps, which chance would rarely find.

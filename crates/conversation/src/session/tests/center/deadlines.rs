@@ -4,7 +4,7 @@ use crate::center::{Hours, OnMissed, OnUnanswered, ReplyDeadlines, ServiceText, 
 use crate::session::event::{DeadlineKind, EventKind};
 use crate::session::tests::flows::with;
 use crate::session::tests::{Play, Start};
-use crate::store::codec::{decode_session, encode_session};
+use crate::stored::{decode_session, encode_session};
 use crate::types::{AgentId, Time};
 
 const MINUTE: u64 = 60_000;

@@ -11,7 +11,7 @@ use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::tests::flows::with;
 use crate::session::tests::{Play, Start};
 use crate::session::{Effect, Phase, Refusal};
-use crate::store::codec::{decode_session, encode_session};
+use crate::stored::{decode_session, encode_session};
 use crate::types::file::FileId;
 use crate::types::{AgentId, Audience, MessageId, Seq, WorkbinId};
 

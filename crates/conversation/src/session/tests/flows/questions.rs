@@ -4,7 +4,7 @@ use super::{Play, with};
 use crate::session::Phase;
 use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::Act;
-use crate::store::codec::{decode_session, encode_session};
+use crate::stored::{decode_session, encode_session};
 use crate::types::{Audience, PartyId};
 
 const CANCEL: &str = r#"

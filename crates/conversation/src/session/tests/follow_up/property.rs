@@ -21,7 +21,7 @@ use crate::session::event::{
 use crate::session::input::{Act, BotAct};
 use crate::session::tests::Play;
 use crate::session::tests::flows::with;
-use crate::store::codec::{decode_session, encode_session};
+use crate::stored::{decode_session, encode_session};
 use crate::types::{Audience, Role};
 
 const QUESTION: &str = "Where is my parcel?";

@@ -8,7 +8,7 @@ use crate::session::event::{
 use crate::session::input::Act;
 use crate::session::tests::{Play, Start};
 use crate::session::{Effect, Phase};
-use crate::store::codec;
+use crate::stored as codec;
 use crate::types::file::FileId;
 use crate::types::{Audience, Seq};
 

@@ -8,7 +8,7 @@ use crate::session::event::{
 };
 use crate::session::input::Act;
 use crate::session::{Effect, Phase};
-use crate::store::codec::{decode_session, encode_session};
+use crate::stored::{decode_session, encode_session};
 use crate::types::{Seq, Time};
 
 const TABLES: &str = r#"

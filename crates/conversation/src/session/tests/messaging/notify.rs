@@ -8,7 +8,7 @@ use crate::session::event::{
 use crate::session::input::Act;
 use crate::session::tests::{Play, Start};
 use crate::session::{PUSH_WHILE_PRESENT, Phase};
-use crate::store::codec::{decode_session, encode_session};
+use crate::stored::{decode_session, encode_session};
 use crate::types::{Audience, PartyId, Seq, Time};
 
 const MINUTE: u64 = 60_000;

@@ -6,7 +6,7 @@ use crate::session::event::{CharRange, Event, EventKind, MessageEdited, MessageR
 use crate::session::input::Act;
 use crate::session::redaction::{RANGES_MAX, REDACTIONS_MAX, Redactions};
 use crate::session::tests::{Play, Start};
-use crate::store::codec::{decode_session, encode_session};
+use crate::stored::{decode_session, encode_session};
 use crate::types::{Audience, Seq};
 
 fn redaction(seq: Seq, ranges: &[(u32, u32)]) -> MessageRedacted {

@@ -5,7 +5,7 @@ use crate::center::{Source, parse};
 use crate::session::content::{Rich, Template};
 use crate::session::event::*;
 use crate::session::input::Act;
-use crate::store::codec::{decode_session, encode_session};
+use crate::stored::{decode_session, encode_session};
 use crate::types::{Audience, Seq, Time};
 
 const CENTER: &str = r#"

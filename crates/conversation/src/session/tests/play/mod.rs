@@ -13,6 +13,7 @@ pub use self::render::render;
 use self::render::stamp;
 use crate::center::{self, Center, Queue, Service, StaffRole, Texts, Timers};
 use crate::masking::Masks;
+pub use crate::samples::birth;
 use crate::session::event::*;
 use crate::session::input::*;
 use crate::session::*;
@@ -83,22 +84,6 @@ pub fn center(service: &Service, queue: &Queue) -> Center {
         center.agents.insert(AgentId(name.into()), agent);
     }
     center
-}
-
-/// What a session is born with here.
-pub fn birth() -> SessionInit {
-    SessionInit {
-        service: "chat".into(),
-        unit: "main".into(),
-        config: 7,
-        contact: BTreeMap::new(),
-        identity: None,
-        creator: Actor::System,
-        data: BTreeMap::new(),
-        reopened: None,
-        channel: None,
-        has_excerpt: false,
-    }
 }
 
 /// Where a script begins.

@@ -37,7 +37,8 @@ use holdfast_mail::TrustedServer;
 
 pub(super) use self::imap::Connection;
 use self::reader::Reader;
-pub(crate) use self::review::Unread;
+#[doc(hidden)]
+pub use self::review::Unread;
 use super::Channels;
 use crate::center::Center;
 use crate::center::messaging::Mailbox;
@@ -107,7 +108,8 @@ impl MaintenanceJob for Polling {
 
 impl Channels {
     /// The job that reads all mailboxes.
-    pub(crate) fn mailbox_job(&self) -> Arc<dyn MaintenanceJob> {
+    #[doc(hidden)]
+    pub fn mailbox_job(&self) -> Arc<dyn MaintenanceJob> {
         Arc::new(Polling(self.own.clone()))
     }
 

@@ -20,17 +20,24 @@ const UNAVAILABLE: &str = "unavailable";
 
 /// An email that a person must check.
 #[derive(Default)]
-pub(crate) struct Unread {
-    pub(crate) reason: &'static str,
-    pub(crate) folder: String,
-    pub(crate) arrived: Option<Time>,
-    pub(crate) from: Option<String>,
-    pub(crate) subject: Option<String>,
+#[doc(hidden)]
+pub struct Unread {
+    #[doc(hidden)]
+    pub reason: &'static str,
+    #[doc(hidden)]
+    pub folder: String,
+    #[doc(hidden)]
+    pub arrived: Option<Time>,
+    #[doc(hidden)]
+    pub from: Option<String>,
+    #[doc(hidden)]
+    pub subject: Option<String>,
 }
 
 impl Channels {
     /// One page, newest first, and the UID before which the next one starts.
-    pub(crate) async fn unread_emails(
+    #[doc(hidden)]
+    pub async fn unread_emails(
         &self,
         name: &str,
         mailbox: &Mailbox,

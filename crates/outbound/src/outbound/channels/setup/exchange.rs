@@ -49,7 +49,8 @@ pub fn test_phrase(random: u128) -> String {
 
 impl Channels {
     /// Checks for the test message on all nodes, and replies once it has arrived.
-    pub(crate) async fn test_progress(
+    #[doc(hidden)]
+    pub async fn test_progress(
         &self,
         name: &str,
         request: &TestRequest,
@@ -102,7 +103,8 @@ async fn reply(
 
 impl TestProgress {
     /// What to report if the test gets no further; `None` if it has passed.
-    pub(crate) fn problem(&self, checked: &Checked) -> Option<Finding> {
+    #[doc(hidden)]
+    pub fn problem(&self, checked: &Checked) -> Option<Finding> {
         if self.session.is_none() {
             return Some(Finding::failed(
                 "The test message did not arrive.",

@@ -77,7 +77,8 @@ pub struct TemplateTable {
 
 impl Channels {
     /// What is known about an account without contacting the provider.
-    pub(crate) fn unchecked(&self, account: &Account) -> Checked {
+    #[doc(hidden)]
+    pub fn unchecked(&self, account: &Account) -> Checked {
         let setup = account.adapter.setup(&self.context(account));
         let has_webhook = account.config.kind() != ChannelKind::Smpp && !setup.webhook_url.is_empty();
         Checked {
@@ -97,7 +98,8 @@ impl Channels {
     }
 
     /// Checks an account at its provider, optionally after registering it.
-    pub(crate) async fn inspect(&self, account: &Account, register: bool) -> Checked {
+    #[doc(hidden)]
+    pub async fn inspect(&self, account: &Account, register: bool) -> Checked {
         let mut findings = Vec::new();
         if register {
             findings.push(self.register(account).await);
@@ -122,7 +124,8 @@ impl Channels {
 
 impl Checked {
     /// Adds a finding on whether the webhook URL reaches the channel from this process.
-    pub(crate) async fn probe_webhook(&mut self) {
+    #[doc(hidden)]
+    pub async fn probe_webhook(&mut self) {
         let Some(webhook) = &self.webhook else { return };
         let fix = "Set `messaging.public_url` to the public listener's URL, with a valid certificate, and let \
                    your proxy forward /channels/ to that listener.";
@@ -137,7 +140,8 @@ impl Checked {
     }
 
     /// A template that is approved in several languages gets one table for each.
-    pub(crate) fn template_tables(&self) -> Vec<TemplateTable> {
+    #[doc(hidden)]
+    pub fn template_tables(&self) -> Vec<TemplateTable> {
         let (mut tables, mut keys) = (Vec::new(), BTreeSet::new());
         let plain = self.templates.iter().map(|template| (template.clone(), Vec::new(), None));
         for ((name, language, text), parameters, header) in plain.chain(self.further_templates.clone()) {

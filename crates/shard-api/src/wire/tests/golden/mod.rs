@@ -5,8 +5,8 @@ use super::{Message, answers, calls, down, feeds, notes, streams};
 
 #[track_caller]
 fn assert_golden<T: Message>(file: &str, samples: &[(String, T)]) {
-    let file = format!("crates/core/src/shard/wire/tests/golden/{file}");
-    crate::codec::tests::assert_golden(
+    let file = format!("crates/shard-api/src/wire/tests/golden/{file}");
+    crate::codec::golden::assert_golden(
         &file,
         samples,
         |value| value.bytes().into(),

@@ -9,12 +9,12 @@ use xxhash_rust::xxh3::xxh3_64;
 
 use super::super::fleet::SHARDS;
 use super::super::{fleet, play};
+use crate::api::StaffRouter;
+use crate::api::contacts::DirectoryError;
+use crate::api::place::shard_of_directory;
 use crate::contact::{Contact, Conversation, Identifier, Identify, matching};
-use crate::shard::api::StaffRouter;
-use crate::shard::api::contacts::DirectoryError;
-use crate::shard::api::place::shard_of_directory;
-use crate::shard::directory::tests::{email, identify, phone};
-use crate::shard::tests::life::session;
+use crate::directory::tests::{email, identify, phone};
+use crate::tests::life::session;
 use crate::types::{ContactId, Time};
 
 const CONVERSATIONS: u64 = 240;

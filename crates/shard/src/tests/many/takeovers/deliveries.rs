@@ -10,8 +10,8 @@ use super::super::super::delivery::{
 };
 use super::super::super::life::{Node, auditor};
 use super::super::{fleet_with, node, play};
+use crate::api::RequestError;
 use crate::session::event::{DeliveryOutcome, DeliveryRecorded, TargetId, TargetKind};
-use crate::shard::api::RequestError;
 use crate::types::SessionId;
 
 const CONVERSATIONS: u64 = 24;

@@ -7,10 +7,10 @@ use futures_util::future::{join, join_all};
 use super::super::super::delivery::until;
 use super::super::super::life::{Node, accepted, auditor, customer, session};
 use super::super::{fleet, node, play};
+use crate::api::RequestError;
+use crate::api::parking::Paging;
 use crate::session::event::{EventKind, FollowUpResolved};
 use crate::session::input::Act;
-use crate::shard::api::RequestError;
-use crate::shard::api::parking::Paging;
 use crate::types::SessionId;
 
 /// Waits until the node lists and counts exactly these conversations.

@@ -6,17 +6,17 @@ mod steps;
 mod writes;
 
 use self::steps::{Erasure, Prepared};
-pub(in crate::shard::worker) use self::writes::BackgroundWrites;
+pub(in crate::worker) use self::writes::BackgroundWrites;
 use super::store;
+use crate::api::RequestError;
+use crate::api::messages::ErasureOrder;
 use crate::runtime::oneshot;
 use crate::session::{Refusal, Session};
-use crate::shard::api::RequestError;
-use crate::shard::api::messages::ErasureOrder;
-use crate::shard::worker::journal::{JournalState, Journals, OpenJournal, PendingInput, Stage};
-use crate::shard::worker::{BUSY, Completion, Key, Worker};
 use crate::store::changes;
 use crate::store::erasure::Marker;
 use crate::types::{JournalId, Seq};
+use crate::worker::journal::{JournalState, Journals, OpenJournal, PendingInput, Stage};
+use crate::worker::{BUSY, Completion, Key, Worker};
 
 /// The most erasures that one worker runs at once.
 const ERASURES_MAX: usize = 32;
@@ -24,7 +24,7 @@ const ERASURES_MAX: usize = 32;
 type ErasureReply = oneshot::Sender<Result<Marker, RequestError>>;
 
 /// A completed phase of an erasure.
-pub(in crate::shard::worker) struct ErasureStep {
+pub(in crate::worker) struct ErasureStep {
     id: JournalId,
     reply: ErasureReply,
     phase: Phase,
@@ -38,7 +38,7 @@ enum Phase {
 
 impl Worker {
     /// Starts an erasure, unless the journal is in use.
-    pub(in crate::shard::worker) fn erase(&mut self, journals: &mut Journals, order: ErasureOrder) {
+    pub(in crate::worker) fn erase(&mut self, journals: &mut Journals, order: ErasureOrder) {
         let ErasureOrder { request, reply } = order;
         let id = request.journal.clone();
         let is_quarantined = match self.reserve_for_erasure(journals, &id) {
@@ -100,7 +100,7 @@ impl Worker {
         Ok(std::mem::take(&mut journal.held).into())
     }
 
-    pub(in crate::shard::worker) fn on_erasure_step(&mut self, journals: &mut Journals, step: ErasureStep) {
+    pub(in crate::worker) fn on_erasure_step(&mut self, journals: &mut Journals, step: ErasureStep) {
         let ErasureStep { id, reply, phase } = step;
         if matches!((&phase, &id), (Phase::Marked(_), JournalId::Session(_))) {
             self.reload_after_marker(journals, Key::of(&id));
@@ -130,7 +130,7 @@ impl Worker {
     }
 
     /// The journal has a marker: rejects the waiting inputs, and takes it off the shard's lists.
-    pub(in crate::shard::worker) fn on_marker_found(
+    pub(in crate::worker) fn on_marker_found(
         &mut self,
         journals: &mut Journals,
         (id, marker): (JournalId, Marker),
@@ -151,7 +151,7 @@ impl Worker {
 
     /// Deletes an erased journal's active-list rows. The marker is stored again first, because its writer may
     /// have failed before it reached a quorum (rule 16).
-    pub(in crate::shard::worker) fn unlist_erased(&mut self, id: JournalId, marker: Marker) {
+    pub(in crate::worker) fn unlist_erased(&mut self, id: JournalId, marker: Marker) {
         if self.listing.unended_rows(&id).is_empty() {
             return;
         }

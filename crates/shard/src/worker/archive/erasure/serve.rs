@@ -1,14 +1,14 @@
 //! Responds to the inputs of an erased conversation, from its stub.
 
+use crate::api::messages::ToSession;
+use crate::api::{Principal, RequestError};
 use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, Redirect, Reopened, SendHistory};
 use crate::session::input::Act;
 use crate::session::{Head, Refusal};
-use crate::shard::api::messages::ToSession;
-use crate::shard::api::{Principal, RequestError};
-use crate::shard::worker::journal::PendingInput;
-use crate::shard::worker::{Completion, Worker};
 use crate::store::erasure::Stub;
 use crate::types::SessionId;
+use crate::worker::journal::PendingInput;
+use crate::worker::{Completion, Worker};
 
 impl Worker {
     pub(super) fn serve_erased(&mut self, session: SessionId, input: ToSession) {

@@ -2,21 +2,21 @@
 //! no later step needs.
 
 use super::BackgroundWrites;
+use crate::api::RequestError;
+use crate::api::background::SourceError;
+use crate::api::background::erasure::ErasureRequest;
+use crate::history::journals::{self, Unarchived};
+use crate::history::records::{erase_attribute_rows, index_names, month};
+use crate::history::{threads, workbins};
 use crate::session::{Head, Refusal};
-use crate::shard::api::RequestError;
-use crate::shard::api::background::SourceError;
-use crate::shard::api::background::erasure::ErasureRequest;
-use crate::shard::history::journals::{self, Unarchived};
-use crate::shard::history::records::{erase_attribute_rows, index_names, month};
-use crate::shard::history::{threads, workbins};
-use crate::shard::worker::WorkerServices;
-use crate::shard::worker::archive::store;
 use crate::store::changes::{self, Change, ChangeState, Subject};
 use crate::store::erasure::{Inventory, Marker, Stub, message_ids};
 use crate::store::journal::record;
 use crate::store::reading;
 use crate::store::rows::{Mutation, ReadError};
 use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
+use crate::worker::WorkerServices;
+use crate::worker::archive::store;
 
 /// The most rows of message ids in one write.
 const IDS_PER_WRITE: usize = 64;

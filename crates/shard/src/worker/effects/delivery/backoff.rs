@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use crate::shard::api::messaging::delivery::{Deferral, Outcome};
+use crate::api::messaging::delivery::{Deferral, Outcome};
 use crate::types::Time;
 
 /// The shortest backoff, in milliseconds.

@@ -7,6 +7,10 @@ use super::backoff::{BACKOFF_MAX, Backoff};
 use super::run::Run;
 use super::source::{EventSource, unreadable};
 use super::{AttemptResult, Plan, Sender, Situation, meter, record};
+use crate::api::messaging::delivery::{
+    AMBIGUOUS_ATTEMPTS, Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, SAMPLE_KEY, Sent,
+    TypingIndicator,
+};
 use crate::center::messaging::{Channel, OnUnknown};
 use crate::limits;
 use crate::session::event::{
@@ -14,16 +18,12 @@ use crate::session::event::{
 };
 use crate::session::input::Input;
 use crate::session::{Decision, NextSend, Reader, Session};
-use crate::shard::api::messaging::delivery::{
-    AMBIGUOUS_ATTEMPTS, Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, SAMPLE_KEY, Sent,
-    TypingIndicator,
-};
-use crate::shard::worker::journal::{Machine, OpenJournal};
-use crate::shard::worker::{Completion, Worker};
 use crate::store::addresses;
 use crate::store::journal::Epoch;
 use crate::store::rows::{Pending, ReadError};
 use crate::types::{Audience, Role, Seq, Time};
+use crate::worker::journal::{Machine, OpenJournal};
+use crate::worker::{Completion, Worker};
 
 /// Milliseconds for which a retry waits after a request has loaded its session.
 const LOADED_WAIT: u64 = 5_000;
@@ -77,7 +77,7 @@ pub(super) fn fail_restored(at: &Situation<'_>, restored: Time) -> Option<Box<In
 
 /// Rule B5: whether the conversation is from a backup, and its customer has not written since the restore.
 fn may_be_outdated(session: &Session, restored: Time) -> bool {
-    session.born_at < restored && session.send_history().last_inbound.is_none_or(|at| at < restored)
+    session.born_at() < restored && session.send_history().last_inbound.is_none_or(|at| at < restored)
 }
 
 fn last_inbound(session: &Session) -> LastInbound {

@@ -10,9 +10,9 @@ use crate::session::event::{
     DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus, ReceiptStatus, TargetId, TargetKind,
 };
 use crate::session::{Session, TargetState};
-use crate::shard::worker::Worker;
-use crate::shard::worker::journal::OpenJournal;
 use crate::types::{SessionId, Time};
+use crate::worker::Worker;
+use crate::worker::journal::OpenJournal;
 
 /// Counts a shard's targets that have something to send, also while their sessions are dormant. Each has the
 /// worker's time since which it is due.

@@ -26,18 +26,18 @@ pub(crate) use self::meter::{
 };
 pub(crate) use self::run::Deliveries;
 use self::run::{Run, Status};
+use crate::api::messaging::delivery::{Attempt, Outcome, Payload};
+use crate::api::outbound::OutboundPort;
 use crate::center::Center;
 use crate::limits;
 use crate::session::event::Actor;
 use crate::session::event::{DeliveryRecorded, RemoveDeliveryTarget, TargetId, TargetKind, TargetRemoval};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{NextSend, Phase, Session, TargetState};
-use crate::shard::api::messaging::delivery::{Attempt, Outcome, Payload};
-use crate::shard::api::outbound::OutboundPort;
-use crate::shard::worker::journal::{Journals, OpenJournal, Trigger};
-use crate::shard::worker::{Completion, Key, Worker};
 use crate::store::rows::Pending;
 use crate::types::{MessageId, SessionId, Time};
+use crate::worker::journal::{Journals, OpenJournal, Trigger};
+use crate::worker::{Completion, Key, Worker};
 
 /// Milliseconds for which a release waits for requests whose outcome would otherwise be unknown.
 const DRAIN_FOR: u64 = 2_000;

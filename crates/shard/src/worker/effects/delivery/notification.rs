@@ -7,15 +7,15 @@ use super::backoff::{BACKOFF_MAX, Backoff};
 use super::run::Run;
 use super::source::{EventSource, unreadable};
 use super::{AttemptResult, Plan, Sender, Situation, meter, record, removal};
+use crate::api::messaging::delivery::{Cause, Deferral, Notification, Outcome, Payload};
 use crate::session::Reader;
 use crate::session::event::{
     Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, TargetKind, TargetRemoval,
 };
 use crate::session::input::Input;
-use crate::shard::api::messaging::delivery::{Cause, Deferral, Notification, Outcome, Payload};
-use crate::shard::worker::Worker;
 use crate::store::rows::{Pending, ReadError};
 use crate::types::{Seq, Time};
+use crate::worker::Worker;
 
 /// Milliseconds for which a notification is retried.
 const RETRY_FOR: u64 = 86_400_000;

@@ -4,8 +4,8 @@
 use crate::session::Session;
 use crate::session::event::{TargetId, TargetKind};
 use crate::session::input::Input;
-use crate::shard::worker::journal::OpenJournal;
 use crate::types::{Seq, Time};
+use crate::worker::journal::OpenJournal;
 
 /// The targets of one session.
 #[derive(Debug, Default)]

@@ -5,17 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::api::messaging::delivery::{Author, Deferral, Outcome};
+use crate::history::reading;
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Notice};
 use crate::session::redaction::Redactions;
 use crate::session::{Reader, Session};
-use crate::shard::api::messaging::delivery::{Author, Deferral, Outcome};
-use crate::shard::history::reading;
-use crate::shard::worker::Worker;
-use crate::shard::worker::journal::{Item, OpenJournal};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
 use crate::types::{JournalId, PartyId, Seq};
+use crate::worker::Worker;
+use crate::worker::journal::{Item, OpenJournal};
 
 /// The events of a session as of the start of an attempt.
 pub(super) struct EventSource {

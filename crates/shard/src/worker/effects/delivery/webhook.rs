@@ -7,16 +7,16 @@ use super::backoff::{Backoff, WEBHOOK_BACKOFF_MAX};
 use super::run::Run;
 use super::source::{EventSource, unreadable};
 use super::{AttemptResult, Plan, Sender, Situation, meter, record, removal};
+use crate::api::messaging::delivery::{Cause, Outcome, Payload, WebhookEvent};
 use crate::limits;
 use crate::session::event::{
     DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, TargetKind, TargetRemoval,
 };
 use crate::session::input::Input;
 use crate::session::{Phase, Reader};
-use crate::shard::api::messaging::delivery::{Cause, Outcome, Payload, WebhookEvent};
-use crate::shard::worker::Worker;
 use crate::store::rows::Pending;
 use crate::types::{Seq, Time};
+use crate::worker::Worker;
 
 /// Accepted events after which progress is recorded.
 const RECORD_EVERY: usize = 32;

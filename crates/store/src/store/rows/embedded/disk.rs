@@ -12,18 +12,20 @@ use crate::store::rows::embedded::{OpenError, Place};
 /// The unit of atomic writes.
 const SECTOR: usize = 512;
 /// Two laps of four pages each, so that checkpoints are frequent and some groups exceed a lap.
-pub(super) const LOG: usize = 32 << 10;
+pub const LOG: usize = 32 << 10;
 
 /// A seeded random number generator.
 #[derive(Clone, Debug)]
-pub(crate) struct Dice(u64);
+pub struct Dice(u64);
 
 impl Dice {
-    pub(crate) fn new(seed: u64) -> Self {
+    /// The same seed gives the same numbers.
+    pub fn new(seed: u64) -> Self {
         Self(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) ^ 0xD1B5_4A32_D192_ED03)
     }
 
-    pub(crate) fn below(&mut self, bound: u64) -> u64 {
+    /// A number below `bound`.
+    pub fn below(&mut self, bound: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut x = self.0;
         x = (x ^ (x >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
@@ -31,12 +33,14 @@ impl Dice {
         (x ^ (x >> 31)) % bound
     }
 
-    pub(crate) fn one_in(&mut self, n: u64) -> bool {
+    /// True once in `n` calls, on average.
+    pub fn one_in(&mut self, n: u64) -> bool {
         self.below(n) == 0
     }
 
-    pub(crate) fn index(&mut self, bound: usize) -> usize {
-        usize::try_from(self.below(bound as u64)).unwrap()
+    /// An index below `bound`.
+    pub fn index(&mut self, bound: usize) -> usize {
+        usize::try_from(self.below(bound as u64)).expect("fits in memory")
     }
 }
 
@@ -59,7 +63,7 @@ impl Bytes {
         match write {
             Write::Length(length) => bytes.resize(*length, 0),
             Write::Data(at, data) => {
-                let at = usize::try_from(*at).unwrap();
+                let at = usize::try_from(*at).expect("fits in memory");
                 if bytes.len() < at + data.len() {
                     bytes.resize(at + data.len(), 0);
                 }
@@ -100,7 +104,7 @@ impl Bytes {
 }
 
 /// A hook that runs before each access to the log, when readers must not see the write yet.
-pub(super) type Peek = Box<dyn FnMut() + Send>;
+pub type Peek = Box<dyn FnMut() + Send>;
 
 #[derive(Default)]
 struct State {
@@ -117,7 +121,7 @@ struct State {
 
 /// The disk; clones share it.
 #[derive(Clone, Default)]
-pub(crate) struct Disk {
+pub struct Disk {
     state: Arc<Mutex<State>>,
     peek: Arc<Mutex<Option<Peek>>>,
 }
@@ -129,7 +133,8 @@ impl std::fmt::Debug for Disk {
 }
 
 impl Disk {
-    pub(crate) fn new() -> Self {
+    /// An empty disk.
+    pub fn new() -> Self {
         let disk = Self::default();
         let mut state = disk.state.lock();
         state.log.durable = vec![0; LOG];
@@ -140,34 +145,38 @@ impl Disk {
     }
 
     /// Makes the process die after this many more accesses.
-    pub(crate) fn die_in(&self, accesses: u64) {
+    pub fn die_in(&self, accesses: u64) {
         self.state.lock().left = accesses;
     }
 
-    pub(crate) fn dead(&self) -> bool {
+    /// Whether the disk has stopped working.
+    pub fn dead(&self) -> bool {
         self.state.lock().left == 0
     }
 
-    pub(crate) fn on_death(&self, notify: Arc<tokio::sync::Notify>) {
+    /// Notifies when the disk stops working.
+    pub fn on_death(&self, notify: Arc<tokio::sync::Notify>) {
         self.state.lock().on_death = Some(notify);
     }
 
-    pub(super) fn peek(&self, peek: Option<Peek>) {
+    /// Sets or removes the hook.
+    pub fn peek(&self, peek: Option<Peek>) {
         *self.peek.lock() = peek;
     }
 
     /// Makes syncs of the log, or else of the database, report success without taking effect.
-    pub(crate) fn lie(&self, log: bool) {
+    pub fn lie(&self, log: bool) {
         let mut state = self.state.lock();
         if log { state.log.lies = true } else { state.store.lies = true }
     }
 
-    pub(super) fn set_room(&self, room: Option<usize>) {
+    /// Limits the available space, in bytes.
+    pub fn set_room(&self, room: Option<usize>) {
         self.state.lock().room = room;
     }
 
     /// Simulates a power failure: synced data survives, and a random part of the rest.
-    pub(crate) fn cut(&self, dice: &mut Dice) {
+    pub fn cut(&self, dice: &mut Dice) {
         let mut state = self.state.lock();
         state.store.cut(dice);
         state.log.cut(dice);
@@ -176,7 +185,7 @@ impl Disk {
     }
 
     /// Simulates a process kill, which preserves the page cache.
-    pub(crate) fn kill(&self) {
+    pub fn kill(&self) {
         let mut state = self.state.lock();
         state.left = u64::MAX;
         state.process += 1;
@@ -258,14 +267,14 @@ impl StorageBackend for File {
             return Err(io::Error::other("this process is dead"));
         }
         let bytes = if self.log { &state.log.cached } else { &state.store.cached };
-        let at = usize::try_from(offset).unwrap();
+        let at = usize::try_from(offset).expect("fits in memory");
         let found = bytes.get(at..at + out.len()).ok_or(io::ErrorKind::UnexpectedEof)?;
         out.copy_from_slice(found);
         Ok(())
     }
 
     fn set_len(&self, len: u64) -> io::Result<()> {
-        let len = usize::try_from(len).unwrap();
+        let len = usize::try_from(len).expect("fits in memory");
         self.room_for(len)?;
         self.access(|bytes| bytes.write(Write::Length(len)))
     }
@@ -277,7 +286,7 @@ impl StorageBackend for File {
 
     fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
         self.peek();
-        self.room_for(usize::try_from(offset).unwrap() + data.len())?;
+        self.room_for(usize::try_from(offset).expect("fits in memory") + data.len())?;
         self.access(|bytes| bytes.write(Write::Data(offset, data.to_vec())))
     }
 }

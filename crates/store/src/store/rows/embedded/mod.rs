@@ -33,6 +33,8 @@ use super::{
 use crate::limits;
 
 mod apply;
+#[cfg(any(test, feature = "test-util"))]
+pub mod disk;
 mod file;
 mod flusher;
 mod group;
@@ -45,7 +47,7 @@ mod stats;
 mod writer;
 
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 
 pub use self::file::compact::{CompactError, Compacted, compact};
 pub use self::file::{Die, EXIT_STORE_FAILED, Place, die};

@@ -11,7 +11,7 @@ use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::Play;
 use crate::session::{Effect, Phase, Session};
-use crate::store::codec::{decode_session, encode_session};
+use crate::stored::{decode_session, encode_session};
 use crate::types::{AgentId, Audience, MessageId, Role, Seq};
 
 const QUESTION: &str = "Where is my parcel?";

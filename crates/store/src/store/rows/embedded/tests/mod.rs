@@ -3,12 +3,11 @@
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use super::{Embedded, Options, open, open_at};
+use super::{Embedded, Options, disk, open, open_at};
 use crate::store::rows::contract::{self, Ground};
 
 mod basics;
 mod compaction;
-pub(crate) mod disk;
 mod history;
 mod model;
 mod outage;

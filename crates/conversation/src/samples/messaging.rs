@@ -1,0 +1,151 @@
+//! Samples of the messaging acts and their parts.
+
+use std::collections::BTreeMap;
+
+use crate::session::content::{Answer, Rich, Template};
+use crate::session::event::*;
+use crate::session::input::Act;
+use crate::types::*;
+
+pub(crate) const ADDRESS: &str = "4915112345678";
+pub(crate) const TARGET: TargetId = TargetId(1);
+pub(crate) const SEQ: Seq = Seq(5);
+
+pub(crate) fn map(key: &str, value: &str) -> BTreeMap<String, String> {
+    [(key.to_owned(), value.to_owned())].into()
+}
+
+pub(crate) fn birth() -> SessionInit {
+    let history =
+        SendHistory { last_inbound: Some(Time(42)), sent: 2, automatic_since: Time(40), automatic: 3 };
+    let channel = ChannelOrigin {
+        name: "wa".into(),
+        address: ADDRESS.into(),
+        position: 4,
+        history,
+        ..ChannelOrigin::default()
+    };
+    SessionInit { channel: Some(Box::new(channel)), ..super::birth() }
+}
+
+pub(crate) fn meta() -> MessageMeta {
+    MessageMeta {
+        provider_id: Some("wamid.1".into()),
+        sent_at: Some(Time(42)),
+        reply_to: Some(SEQ),
+        external: true,
+        address: Some(ADDRESS.into()),
+        facts: map("capabilities", "LIST"),
+        ..MessageMeta::default()
+    }
+}
+
+pub(crate) fn media() -> MediaRef {
+    MediaRef {
+        location: "https://media.example.org/1".into(),
+        details: map("key", "media-key"),
+        name: Some("a.pdf".into()),
+        mime: Some("application/pdf".into()),
+        bytes: Some(9),
+    }
+}
+
+pub(crate) fn template() -> Option<Box<Rich>> {
+    let (key, name, language) = ("follow-up".into(), "follow_up".into(), "en".into());
+    Some(Box::new(Rich::Template(Template { key, values: vec!["Kim".into()], name, language })))
+}
+
+pub(crate) fn device() -> DeliveryTarget {
+    DeliveryTarget {
+        party: Some(PartyId(1)),
+        device: Some("phone".into()),
+        details: map("auth", "media-key"),
+        ..DeliveryTarget::new(TargetKind::Push, "web", "https://push.example.org/1")
+    }
+}
+
+pub(crate) fn sent() -> DeliveryRecorded {
+    DeliveryRecorded {
+        part: 1,
+        more: true,
+        provider_id: Some("wamid.2".into()),
+        fallback: true,
+        possibly_duplicated: true,
+        ..DeliveryRecorded::new(TARGET, SEQ, DeliveryOutcome::Sent)
+    }
+}
+
+pub(crate) fn redaction() -> MessageRedacted {
+    MessageRedacted::new(SEQ, vec![CharRange { start: 2, end: 9 }])
+}
+
+fn channel_events() -> Vec<(&'static str, ChannelEventKind)> {
+    let (of, text) = (|| MessageId("c-1".into()), || "in words".to_owned());
+    let message = || ChannelMessage { text: text(), files: vec![media()], reply_to: Some(of()) };
+    let correlation = Some(Correlation { seq: SEQ, part: 1 });
+    let answer = Answer { to: SEQ, picked: vec!["y".into()], values: Vec::new() };
+    let receipt = ChannelReceipt {
+        status: ReceiptStatus::Failed,
+        of: Some(of()),
+        correlation,
+        watermark: Some(Time(42)),
+        reason: Some(DeliveryReason::Unreachable),
+        code: Some("131026".into()),
+        retries: 0,
+    };
+    vec![
+        ("channel-message", ChannelEventKind::Message(message())),
+        ("channel-choice", ChannelEventKind::Choice { text: text(), answer }),
+        ("channel-reaction", ChannelEventKind::Reaction { of: of(), emoji: Some("👍".into()) }),
+        ("channel-edit", ChannelEventKind::Edit { of: of(), text: text() }),
+        ("channel-unsend", ChannelEventKind::Unsend { of: of() }),
+        ("channel-echo", ChannelEventKind::Echo { message: message(), correlation }),
+        ("channel-receipt", ChannelEventKind::Receipt(receipt)),
+        ("channel-typing", ChannelEventKind::Typing { on: true }),
+        ("channel-consent", ChannelEventKind::Consent),
+        ("channel-look-up", ChannelEventKind::LookUp),
+        ("channel-probe", ChannelEventKind::Probe),
+        ("channel-supersede", ChannelEventKind::Supersede),
+    ]
+}
+
+fn receive(kind: ChannelEventKind) -> Act {
+    Act::ReceiveChannelEvent(Box::new(ChannelEvent {
+        address: ADDRESS.into(),
+        provider_id: "wamid.1".into(),
+        sent_at: Some(Time(42)),
+        nick: Some("Kim".into()),
+        facts: map("capabilities", "LIST"),
+        birth: matches!(kind, ChannelEventKind::Message(_)).then(|| Box::new(birth())),
+        search_all: true,
+        opted_out: matches!(kind, ChannelEventKind::Consent),
+        ..ChannelEvent::new("wa", kind)
+    }))
+}
+
+/// One act of each kind, by the name of its golden line.
+pub fn acts() -> Vec<(&'static str, Act)> {
+    let (id, why) = (Some(TARGET), TargetRemoval::Requested);
+    let removal = RemoveDeliveryTarget { kind: TargetKind::Push, id, device: Some("phone".into()), why };
+    let (file, name, mime) = ("f1".into(), "a.pdf".into(), "application/pdf".into());
+    let stored = AttachmentStored { attachment: SEQ, file, name, bytes: 9, mime };
+    let failed = AttachmentFailed { attachment: SEQ, why: AttachmentFailure::Infected, largest: None };
+    let reservation = Some(PullReservation { id: ReservationId(7), deadline: Time(99) });
+    let (birth, nick) = (Box::new(birth()), "Kim".into());
+    let start =
+        StartOnChannel { birth, nick, text: "x".into(), rich: template(), reservation, is_follow_up: false };
+    let (text, audience, reply_to) = (String::new(), Audience::All, Some(SEQ));
+    let acts = [
+        ("send-template", Act::Send { text, rich: template(), audience, reply_to }),
+        ("add-target", Act::AddDeliveryTarget(Box::new(device()))),
+        ("remove-target", Act::RemoveDeliveryTarget(removal)),
+        ("record-delivery", Act::RecordDelivery(sent())),
+        ("resend", Act::Resend { seq: SEQ }),
+        ("attachment-stored", Act::AttachmentStored(Box::new(stored))),
+        ("attachment-failed", Act::AttachmentFailed(failed)),
+        ("retract", Act::Retract { seq: SEQ }),
+        ("redact", Act::Redact { redaction: redaction(), audience }),
+        ("start-on-channel", Act::StartOnChannel(Box::new(start))),
+    ];
+    acts.into_iter().chain(channel_events().into_iter().map(|(name, kind)| (name, receive(kind)))).collect()
+}

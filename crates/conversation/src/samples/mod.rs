@@ -1,0 +1,55 @@
+//! Sample values that the golden tests of stored rows and of peer messages share.
+
+pub mod content;
+pub mod messaging;
+
+use std::collections::BTreeMap;
+
+use crate::session::event::*;
+use crate::types::*;
+
+/// The start of a web chat.
+pub fn birth() -> SessionInit {
+    SessionInit {
+        service: "chat".into(),
+        unit: "main".into(),
+        config: 7,
+        contact: BTreeMap::new(),
+        identity: None,
+        creator: Actor::System,
+        data: BTreeMap::new(),
+        reopened: None,
+        channel: None,
+        has_excerpt: false,
+    }
+}
+
+pub(crate) fn eve() -> AgentId {
+    AgentId("eve".into())
+}
+
+/// A verified returning customer.
+pub fn identified() -> Identified {
+    let previous = Some(Previous { session: SessionId([6; 16]), agent: eve(), at: Time(42) });
+    let (contact_id, tags) = (ContactId([5; 16]), vec!["pro".into()]);
+    Identified {
+        contact_id,
+        verified: true,
+        previous,
+        tags,
+        covers: Seq(2),
+        stamp: 77,
+        blocked: false,
+        disclosure: None,
+    }
+}
+
+/// The link to an earlier conversation.
+pub fn reopened() -> Box<Reopened> {
+    Box::new(Reopened { thread: SessionId([1; 16]), reopens: SessionId([2; 16]), last_agent: Some(eve()) })
+}
+
+/// A change of a contact's tags.
+pub fn tag_change() -> TagChange {
+    TagChange { of: TagScope::Contact, add: vec!["pro".into()], remove: vec!["new".into()] }
+}

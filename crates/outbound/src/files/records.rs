@@ -1,0 +1,17 @@
+//! Tells an export or import of records which files exist.
+
+use holdfast_records::server::{FileStore, RecordsError};
+
+use super::{FileCopy, Files};
+use crate::shard::api::Wait;
+use crate::types::SessionId;
+
+impl FileStore for Files {
+    fn has(&self, session: SessionId, key: u128) -> Wait<Result<bool, RecordsError>> {
+        let files = self.clone();
+        Box::pin(async move {
+            let found = Files::has(&files, FileCopy { session, key }).await;
+            found.map_err(|error| RecordsError::Unavailable(error.to_string()))
+        })
+    }
+}

@@ -1,0 +1,101 @@
+//! Maps the errors of files, contacts, privacy and records to API errors.
+
+use holdfast_privacy::PrivacyError;
+use holdfast_records::server::RecordsError;
+
+use super::{Code, Problem};
+use crate::contact::ContactError;
+use crate::files::FilesError;
+
+/// The response when the store cannot be read or written.
+pub fn unavailable(error: impl std::fmt::Display) -> Problem {
+    tracing::warn!(
+        target: "holdfast::edge::staff::admin",
+        %error,
+        "an admin request failed because the store is unavailable"
+    );
+    Code::Unknown.into()
+}
+
+impl From<FilesError> for Problem {
+    fn from(error: FilesError) -> Self {
+        match error {
+            FilesError::Gone => Code::FileGone.into(),
+            FilesError::Full => Self::retry_after(Code::StoreFull, 5_000),
+            FilesError::Away(why) => {
+                tracing::warn!(target: "holdfast::edge::files", error = %why, "a file store request failed");
+                Code::FileStoreUnavailable.into()
+            }
+        }
+    }
+}
+
+impl From<PrivacyError> for Problem {
+    fn from(error: PrivacyError) -> Self {
+        let text = error.to_string();
+        let (first, rest) = text.split_at_checked(1).unwrap_or(("", &text));
+        let detail = format!("{}{rest}.", first.to_uppercase()).into();
+        let (code, field, limit) = match error {
+            PrivacyError::Unavailable(_) => return unavailable(error),
+            PrivacyError::LevelTooLow => (Code::LevelTooLow, None, None),
+            PrivacyError::Invalid { field: "cursor", .. } => (Code::MalformedQuery, Some("cursor"), None),
+            PrivacyError::Invalid { field, .. } => (Code::Malformed, Some(field), None),
+            PrivacyError::NoSession => (Code::NoSession, None, None),
+            PrivacyError::SessionErased => (Code::SessionErased, None, None),
+            PrivacyError::NoContact => (Code::NoContact, None, None),
+            PrivacyError::NoService => (Code::NoService, None, None),
+            PrivacyError::NoHold => (Code::NoHold, None, None),
+            PrivacyError::NoErasure => (Code::NoErasure, None, None),
+            PrivacyError::NoCertificate => (Code::NoCertificate, None, None),
+            PrivacyError::KeyReused => (Code::MessageIdReused, Some("Idempotency-Key"), None),
+            PrivacyError::CountChanged { .. } => (Code::ErasureChanged, Some("confirmed_count"), None),
+            PrivacyError::BackfillRunning => (Code::BackfillRunning, None, None),
+            PrivacyError::TooMany { limit, .. } => (Code::TooMany, None, Some(limit as u64)),
+            PrivacyError::TooLarge { limit } => (Code::TooLarge, None, Some(limit as u64)),
+        };
+        Self { detail, field: field.map(Into::into), limit, ..code.into() }
+    }
+}
+
+impl From<RecordsError> for Problem {
+    fn from(error: RecordsError) -> Self {
+        match error {
+            RecordsError::Unavailable(why) => unavailable(why),
+            RecordsError::Full => Self::retry_after(Code::StoreFull, 5_000),
+            RecordsError::BackfillRunning => Code::BackfillRunning.into(),
+            RecordsError::Cursor => {
+                Self::field(Code::MalformedQuery, "cursor", "`cursor` must be that of the previous page")
+            }
+        }
+    }
+}
+
+impl From<ContactError> for Problem {
+    fn from(error: ContactError) -> Self {
+        match error {
+            ContactError::NoContact => Code::NoContact.into(),
+            ContactError::SameContact => Code::SameContact.into(),
+            ContactError::NotMerged => Code::NotMerged.into(),
+            ContactError::Ambiguous => {
+                Self::malformed("identifiers", "`identifiers` must not belong to more than one contact.")
+            }
+            ContactError::IdReused => Code::MessageIdReused.into(),
+            ContactError::LevelTooLow => Code::LevelTooLow.into(),
+            ContactError::VersionConflict { current } => {
+                let detail =
+                    format!("The contact is now at version {current}. Read it and apply the change again.");
+                Self { detail: detail.into(), ..Code::VersionConflict.into() }
+            }
+            ContactError::TooLarge { field, limit } => too_large(field, limit),
+            ContactError::Malformed { field, wants } => {
+                Self::field(Code::Malformed, field, format!("`{field}` {wants}."))
+            }
+        }
+    }
+}
+
+/// The error for a field of a contact that would exceed its limit.
+pub fn too_large(field: &'static str, limit: u64) -> Problem {
+    let detail = format!("`{field}` would exceed its limit of {limit}.");
+    Problem { limit: Some(limit), ..Problem::field(Code::TooLarge, field, detail) }
+}

@@ -1,0 +1,7 @@
+//! Encodes and decodes stored values. Events and checkpoints are encoded beside their types.
+
+pub mod cluster;
+
+pub use holdfast_conversation::stored::*;
+
+crate::codec::newtypes!(super::journal::Epoch);
