@@ -93,6 +93,7 @@ impl Act {
 }
 
 impl EventKind {
+    /// What the event means outside the session's state.
     #[doc(hidden)]
     pub fn properties(&self) -> EventProperties {
         let (changes_head, text) = match self {

@@ -68,6 +68,7 @@ pub struct ReplyOutlook {
 }
 
 impl Session {
+    /// Why the customer was asked to leave a message, if they were.
     #[doc(hidden)]
     pub fn deferral(&self) -> Option<Deferral> {
         let name = self.data.get(DEFERRED)?;

@@ -103,6 +103,7 @@ impl Session {
         self.messaging.notify.customers.iter().find(|customer| customer.party == party)
     }
 
+    /// The hash of the email address that the customer gave.
     #[doc(hidden)]
     pub fn address_hash(&self) -> Option<u64> {
         self.given_address().map(|address| address_hash(self.id(), address))
