@@ -122,6 +122,6 @@ pub async fn receive_upload(
         audience: acts::audience(params.number("to")?, params.text("audience"))?,
         length: header(header::CONTENT_LENGTH).and_then(|length| length.parse().ok()),
     };
-    let receipt = files::upload(shared, new, body).await?;
+    let receipt = files::upload_as_asked(shared, new, params, body).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }

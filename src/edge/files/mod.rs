@@ -13,6 +13,7 @@ use utoipa::ToSchema;
 
 pub(crate) use serve::repeat_removal;
 pub use serve::{Link, download, link, remove};
+pub(crate) use upload::upload_as_asked;
 pub use upload::{NewFile, upload, upload_at_least};
 
 use crate::center::{Files as FileRules, FilesSent};
@@ -52,6 +53,8 @@ struct Ground {
     served: bool,
     /// Whether the upload is one that the conversation has already, and so counts against nothing.
     repeats: bool,
+    /// Whether a colleague's reply since `after` rejects it.
+    is_guarded: bool,
 }
 
 impl Ground {
@@ -65,7 +68,7 @@ impl Ground {
         }
         let served = summary.head.parking.is_some()
             || summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
-        Self { rules, sent: summary.files, served, repeats: false }
+        Self { rules, sent: summary.files, served, repeats: false, is_guarded: false }
     }
 }
 

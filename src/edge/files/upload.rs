@@ -11,6 +11,7 @@ use futures_util::StreamExt as _;
 use super::{Ground, store};
 use crate::center::{FileRefusal, Scan as Wanted};
 use crate::edge::ApiState;
+use crate::edge::http::Params;
 use crate::files::kind::Detector;
 use crate::files::scanner::{Scan, ScannerAway, Verdict};
 use crate::files::slots::Slot;
@@ -20,7 +21,7 @@ use crate::limits;
 use crate::metrics;
 use crate::runtime::oneshot;
 use crate::session::RecordState;
-use crate::session::event::{Actor, Event, EventKind, Notice};
+use crate::session::event::{Actor, Event, EventKind, INBOX_LEVEL, Notice};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
 use crate::shard::api::{Principal, Receipt, RequestError};
@@ -68,13 +69,41 @@ pub async fn upload(shared: &Arc<ApiState>, file: NewFile, body: Body) -> Result
 /// As for [`upload`].
 pub async fn upload_at_least(
     shared: &Arc<ApiState>,
+    file: NewFile,
+    at_least: u64,
+    body: Body,
+) -> Result<Receipt, Problem> {
+    run(shared, file, at_least, false, body).await
+}
+
+/// Like [`upload`], with the request's `unless_answered`.
+pub(crate) async fn upload_as_asked(
+    shared: &Arc<ApiState>,
+    file: NewFile,
+    params: &Params,
+    body: Body,
+) -> Result<Receipt, Problem> {
+    const GUARD: &str = "unless_answered";
+    let is_guarded = params.choice(GUARD, &[("true", true), ("false", false)])? == Some(true);
+    if is_guarded && file.audience != Audience::All {
+        return Err(Problem::field(Code::Malformed, GUARD, "`unless_answered` requires the audience `all`."));
+    }
+    if is_guarded && shared.center().level < INBOX_LEVEL {
+        return Err(Code::LevelTooLow.into());
+    }
+    run(shared, file, 0, is_guarded, body).await
+}
+
+async fn run(
+    shared: &Arc<ApiState>,
     mut file: NewFile,
     at_least: u64,
+    is_guarded: bool,
     body: Body,
 ) -> Result<Receipt, Problem> {
     let mut body = body.into_data_stream();
     let (ground, room) = match admit(shared, &mut file, at_least).await {
-        Ok(admitted) => admitted,
+        Ok((ground, room)) => (Ground { is_guarded, ..ground }, room),
         Err(problem) => {
             count(&problem);
             // Who is still sending hears the answer only while somebody listens.
@@ -198,8 +227,12 @@ async fn tell(
         meta: None,
     };
     let (by, after) = (file.who.by.clone(), file.after.map(Seq));
-    let ask =
-        ActRequest { by, id: file.id.clone(), after, act: Act::Notice { notice, audience: file.audience } };
+    let act = if ground.is_guarded {
+        Act::GuardedNotice { notice }
+    } else {
+        Act::Notice { notice, audience: file.audience }
+    };
+    let ask = ActRequest { by, id: file.id.clone(), after, act };
     let said = say(shared, file, ask).await;
     match &said {
         // Nobody waits for that.

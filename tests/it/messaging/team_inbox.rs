@@ -57,6 +57,21 @@ impl Team {
 }
 
 #[tokio::test]
+async fn one_of_two_guarded_files_is_sent_and_a_retry_returns_its_result() {
+    let team = Team::start("", "").await;
+    let after = team.status().await["seq"].clone();
+    let path =
+        format!("/v1/sessions/{}/files?id=f&name=a.png&after={after}&unless_answered=true", team.session);
+    let upload =
+        |agent: &Agent| agent.ask("POST", &path).text_body(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".to_vec());
+    let (first, second) = tokio::join!(upload(&team.ann).send(), upload(&team.ben).send());
+    let (winner, won, lost) =
+        if first.status == 200 { (&team.ann, first, second) } else { (&team.ben, second, first) };
+    assert_eq!(lost.code(), "already_answered");
+    assert_eq!(upload(winner).send().await.good()["seq"], won.good()["seq"]);
+}
+
+#[tokio::test]
 async fn one_of_two_replies_is_sent_and_its_author_keeps_the_thread_across_a_crash_and_the_close() {
     let mut team = Team::start("", "").await;
     let body =

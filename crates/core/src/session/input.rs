@@ -194,6 +194,9 @@ pub enum Act {
     /// Clears the sender's unread mark and mention, up to `after`.
     #[peer(133)]
     Seen,
+    /// Sends a notice to the customer, unless a colleague has replied since `after`.
+    #[peer(134)]
+    GuardedNotice { #[peer(18)] notice: Notice },
     /// Ends the conversation at once, because it is about to be erased.
     #[peer(244)]
     StopForErasure,
@@ -226,7 +229,14 @@ impl Act {
     /// Whether only nodes at the storage level of the inbox know it.
     #[must_use]
     pub const fn needs_inbox_level(&self) -> bool {
-        matches!(self, Self::Reply { .. } | Self::Mention { .. } | Self::Dismiss { .. } | Self::Seen)
+        matches!(
+            self,
+            Self::Reply { .. }
+                | Self::GuardedNotice { .. }
+                | Self::Mention { .. }
+                | Self::Dismiss { .. }
+                | Self::Seen
+        )
     }
 
     /// The initial data of the session that this act may create.

@@ -47,7 +47,7 @@ impl Act {
 
     pub(crate) const fn properties(&self) -> ActProperties {
         let (after_close, rate_limit) = match self {
-            Self::Send { .. } | Self::Reply { .. } | Self::Notice { .. } => {
+            Self::Send { .. } | Self::Reply { .. } | Self::Notice { .. } | Self::GuardedNotice { .. } => {
                 (AfterClose::Rejected, Some(RateBucket::Events))
             }
             Self::Typing { .. } => (AfterClose::Rejected, Some(RateBucket::Typing)),

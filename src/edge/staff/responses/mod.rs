@@ -181,7 +181,8 @@ async fn apply(
 ///
 /// The session gets a copy, as if the caller had uploaded it. Retrying with the same id is safe.
 #[utoipa::path(post, path = "/v1/sessions/{session}/response-files", tag = "responses",
-    params(("response" = String, Query), ("id" = Option<String>, Query)),
+    params(("response" = String, Query), ("id" = Option<String>, Query), ("after" = Option<u64>, Query),
+        ("unless_answered" = Option<bool>, Query)),
     responses((status = 200, body = Written), (status = 404, description = "no_file"),
         (status = 503, description = "unknown: retry with the same id")))]
 async fn send_file(
@@ -203,8 +204,9 @@ async fn send_file(
     }
     let body = Body::from_stream(store.read(stored.copy(), (0, stored.bytes)));
     let (id, length) = (key.id(&shared, params.text("id"))?, Some(stored.bytes));
-    let file = NewFile { who, session, id: id.clone(), after: None, name, audience: Audience::All, length };
-    let receipt = files::upload(&shared, file, body).await?;
+    let after = params.number("after")?;
+    let file = NewFile { who, session, id: id.clone(), after, name, audience: Audience::All, length };
+    let receipt = files::upload_as_asked(&shared, file, &params, body).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 

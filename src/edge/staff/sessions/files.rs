@@ -32,10 +32,12 @@ async fn limits(
 
 /// Send a file
 ///
-/// The body is the raw file. With `audience=staff` it is hidden from the customer.
+/// The body is the raw file. With `audience=staff` it is hidden from the customer. With
+/// `unless_answered=true`, it is rejected if a colleague has replied in the inbox since `after`.
 #[utoipa::path(post, path = "/v1/sessions/{session}/files", tag = "files",
     params(("name" = String, Query), ("id" = Option<String>, Query), ("after" = Option<u64>, Query),
-        ("to" = Option<u32>, Query), ("audience" = Option<String>, Query)),
+        ("to" = Option<u32>, Query), ("audience" = Option<String>, Query),
+        ("unless_answered" = Option<bool>, Query)),
     request_body(content = inline(Binary), content_type = "application/octet-stream"),
     responses((status = 200, body = Written), (status = 413, description = "file_too_large"),
         (status = 415, description = "file_type"), (status = 422, description = "file_harmful"),

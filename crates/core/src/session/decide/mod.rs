@@ -243,6 +243,9 @@ impl Session {
             Act::Notice { notice, audience } => self
                 .notice(caller, notice, *audience, rules)
                 .and_then(|decision| self.admit_to_channel(decision, rules, now)),
+            Act::GuardedNotice { notice } => self
+                .notice(caller, notice, Audience::All, rules)
+                .and_then(|decision| self.admit_to_channel(decision, rules, now)),
             Act::Typing { on, preview } => self.typing(caller, *on, preview.as_deref()),
             Act::Data { set, remove } => self.change_data(caller, set, remove),
             _ => return None,
@@ -311,6 +314,7 @@ impl Session {
             Act::Send { .. }
             | Act::Reply { .. }
             | Act::Notice { .. }
+            | Act::GuardedNotice { .. }
             | Act::Typing { .. }
             | Act::Data { .. }
             | Act::Create { .. }

@@ -83,7 +83,9 @@ impl Act {
                 visit(TextField::Message, Text::Lines(text));
                 rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
             }
-            Self::Notice { notice, audience: _ } => notice.texts_mut(|text| visit(TextField::Notice, text)),
+            Self::Notice { notice, audience: _ } | Self::GuardedNotice { notice } => {
+                notice.texts_mut(|text| visit(TextField::Notice, text));
+            }
             Self::Typing { preview, on: _ } => {
                 preview.iter_mut().for_each(|text| visit(TextField::Other, Text::Preview(text)));
             }

@@ -29,7 +29,7 @@ fn agrees(act: &Act, stored: &EventKind) -> bool {
         }
         Act::StartOnChannel(start) => same_message(&start.text, start.rich.as_deref(), stored),
         Act::Note { text } | Act::Mention { text, .. } => same_fields(&EventKind::note(text), stored),
-        Act::Notice { notice, .. } => same_notice(notice, stored),
+        Act::Notice { notice, .. } | Act::GuardedNotice { notice } => same_notice(notice, stored),
         Act::Data { set, .. } => {
             matches!(stored, EventKind::Data { set: stored, .. } if has_values(set, stored))
         }

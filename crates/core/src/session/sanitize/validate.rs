@@ -71,7 +71,7 @@ impl Sizes {
                 self.text("text", text)?;
                 rich.iter().try_for_each(|rich| self.rich(rich))
             }
-            Act::Notice { notice, .. } => self.notice(notice),
+            Act::Notice { notice, .. } | Act::GuardedNotice { notice } => self.notice(notice),
             Act::Typing { preview, .. } => preview.iter().try_for_each(|text| self.text("preview", text)),
             Act::Data { set, remove } => {
                 self.at_most("data", remove.len(), limits::DATA_KEYS)?;

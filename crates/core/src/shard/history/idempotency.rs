@@ -143,7 +143,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
             same_reply(text, rich.as_deref(), *reply_to, event)
                 && (masked || *audience == event.audience || event.audience != Audience::All)
         }
-        Act::Notice { notice, .. } => {
+        Act::Notice { notice, .. } | Act::GuardedNotice { notice } => {
             let Kind::Notice(stored) = kind else { return false };
             if masked { discriminant(notice) == discriminant(stored) } else { same_notice(notice, stored) }
         }

@@ -26,7 +26,7 @@ impl Session {
         if request.act.needs_inbox_level() && !rules.has_level(INBOX_LEVEL) {
             return Err(Refusal::LevelTooLow { required: INBOX_LEVEL });
         }
-        if matches!(request.act, Act::Reply { is_unguarded: false, .. }) {
+        if matches!(request.act, Act::Reply { is_unguarded: false, .. } | Act::GuardedNotice { .. }) {
             return self.check_unanswered(caller, request.after);
         }
         let completes = matches!(request.act, Act::Conclude { .. } | Act::Dismiss { .. });
@@ -54,6 +54,7 @@ impl<'a> Caller<'a> {
         let is_reply = matches!(
             act,
             Act::Reply { .. }
+                | Act::GuardedNotice { .. }
                 | Act::Send { audience: Audience::All | Audience::Only(_), .. }
                 | Act::Notice {
                     notice: Notice::Url(_) | Notice::File { .. } | Notice::Custom { .. },

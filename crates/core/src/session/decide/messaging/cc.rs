@@ -57,7 +57,10 @@ impl Session {
                 }
                 Some(checked(list)?)
             }
-            Act::Send { .. } | Act::Reply { .. } | Act::Notice { notice: Notice::File { .. }, .. }
+            Act::Send { .. }
+            | Act::Reply { .. }
+            | Act::GuardedNotice { .. }
+            | Act::Notice { notice: Notice::File { .. }, .. }
                 if is_person() =>
             {
                 self.data.get(REPLY_CC).map(String::as_str)

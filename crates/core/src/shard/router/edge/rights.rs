@@ -214,6 +214,7 @@ impl PeerRights {
             | Act::Mention { .. }
             | Act::Dismiss { .. }
             | Act::Seen
+            | Act::GuardedNotice { .. }
             | Act::Disposition { .. }
             | Act::RemoveFile { .. }
             | Act::Identified(_)

@@ -171,7 +171,7 @@ fn contact_center_acts() -> Vec<(&'static str, Act)> {
     ]
 }
 
-fn inbox_acts() -> [(&'static str, Act); 4] {
+fn inbox_acts() -> [(&'static str, Act); 5] {
     let text = || "called".to_owned();
     [
         (
@@ -181,6 +181,7 @@ fn inbox_acts() -> [(&'static str, Act); 4] {
         ("mention", Act::Mention { text: text(), agents: vec![ann()] }),
         ("dismiss", Act::Dismiss { disposition: Some("solved".into()), note: Some(text()), is_spam: true }),
         ("seen", Act::Seen),
+        ("guarded-notice", Act::GuardedNotice { notice: Notice::Url("https://example.org/a".into()) }),
     ]
 }
 
