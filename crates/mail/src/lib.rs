@@ -44,7 +44,7 @@ pub use self::authentication::{AuthenticationResults, Dmarc, TrustedServer};
 pub use self::body::{Attachment, Body, FileLocation};
 pub use self::classify::Kind;
 pub use self::headers::{Headers, REMOVED_ID, Sender};
-pub use self::relay::{Forward, Relay, is_at_public_provider, is_no_reply};
+pub use self::relay::{Forward, Relay, is_at_public_provider, is_no_reply, lines_below_headers};
 pub use self::token::{ReplyToken, ServiceHash, Thread, TokenKey, Topic};
 
 /// The largest email that is read.

@@ -1,6 +1,8 @@
 //! What an email says about its origin if a group, a contact form or a colleague has passed it on. None of it is
 //! authenticated.
 
+use std::ops::Range;
+
 use crate::headers::{self, Headers, Sender};
 use crate::mime::Head;
 use crate::quotes::{
@@ -115,6 +117,22 @@ impl Forward {
         });
         [outer].into_iter().chain(inner).collect()
     }
+}
+
+/// The lines below the headers of a forwarded email; `None` unless the text starts with those headers.
+#[must_use]
+pub fn lines_below_headers(text: &str) -> Option<Range<usize>> {
+    let lines: Vec<&str> = text.split('\n').map(|line| without_marks(line).trim_end()).collect();
+    let is_separator = |line: &str| {
+        line.is_empty() || line.starts_with("---") || line.starts_with("___") || announces_forward(line)
+    };
+    let start = lines.iter().position(|line| !is_separator(line)).filter(|at| label(lines[*at]).is_some())?;
+    let block = lines[start..].split(|line| line.is_empty()).next()?;
+    // Recipients above the subject may wrap, and the text may follow without an empty line.
+    let subject = block.iter().position(|line| has_label(line, SUBJECT_LABELS)).unwrap_or(0);
+    let end = subject + block[subject..].iter().take_while(|line| label(line).is_some()).count();
+    let first = (start + end..lines.len()).find(|at| !lines[*at].is_empty())?;
+    block[..end].iter().any(|line| has_label(line, FROM_LABELS)).then_some(first..lines.len())
 }
 
 /// Whether anyone can get an address in its domain. Only large providers are known.

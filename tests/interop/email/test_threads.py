@@ -8,7 +8,7 @@ import unittest
 import urllib.error
 import zipfile
 
-from harness import Customers, Node, attach, channel, compose, having, parent_of, text_of, until
+from harness import DEMO, Customers, Node, attach, channel, compose, having, parent_of, text_of, until
 from servers import MailServers
 
 TABLES = """
@@ -43,13 +43,17 @@ inbox = true
 leave_message = true
 ask_rating = true
 greeting = "We have your email."
+[agent.forwarder]
+nick = "Fay"
+email = "agent@customer.test"
+units = ["demo"]
 """
 
 
 def setUpModule():
     global servers, node, customers, ann
     servers = unittest.enterModuleContext(MailServers(["help", "polite", "plain", "slow"]))
-    tables = TABLES.replace("PORT", str(servers.ports["smtp"]))
+    tables = TABLES.replace("PORT", str(servers.ports["smtp"])) + re.search("password_hash.*\n", DEMO)[0]
     keys = {"signature": "{{ agent }} at Shop", "forms": ["form@shop.test"], "rate": 100}
     tables += channel(servers, "help", service="team", **keys)
     tables += channel(servers, "polite", service="polite", send_delay="500ms", rate=100)
@@ -114,6 +118,10 @@ def addressed(message, to):
     return message
 
 
+def forwarded_block(sender, subject):
+    return f"---------- Forwarded message ---------\nFrom: {sender}\nSubject: {subject}\nTo: ann@shop.test"
+
+
 class Threads(unittest.TestCase):
     def test_each_subject_is_a_conversation_and_a_redelivery_is_none(self):
         first, second = compose("two", "Cancel it", "Booking 100"), compose("two", "Extend it", "Booking 200")
@@ -158,6 +166,21 @@ class Threads(unittest.TestCase):
             deliver(message, mailbox=mailbox)
             files = node.events(node.session(f"files-{mailbox}"), kind="file")
             self.assertCountEqual([it["name"] for it in files], kept)
+
+    def test_the_preview_of_a_forwarded_email_is_its_text(self):
+        def previews():
+            rows = node.call("/v1/inbox?view=open&limit=50", token=ann)["entries"]
+            return [it["preview"]["text"] for it in rows if "lid" in str(it.get("preview"))]
+
+        blocks = [
+            forwarded_block("gmail@customer.test", "Pot") + "\n\n",
+            "Begin forwarded message:\n\n> From: apple@customer.test\n> Subject: Pot\n>\n> ",
+            "________\nVon: outlook@customer.test\nAn: Ann;\nBen\nBetreff: Pot\n",
+        ]
+        for sender in ("ann@shop.test", "passes"):
+            deliver(*(compose(sender, f"{it}The lid broke", f"Fwd: {n}") for n, it in enumerate(blocks)))
+        until("the rows", lambda: len(previews()) == 6)
+        self.assertEqual(previews(), ["The lid broke"] * 6)
 
     def test_a_newsletter_is_one_conversation(self):
         issues = [compose("news", f"Issue {n}", f"News {n}", Precedence="bulk") for n in range(2)]
@@ -333,33 +356,38 @@ class Compose(unittest.TestCase):
         self.assertEqual([status(node.events, it) for it in (source, copy)], [410, 410])
         self.assertEqual([it for word in words for it in node.call(f"/v1/records?q={word}")["records"]], [])
 
-    def test_retention_leaves_no_forward_that_erasure_cannot_find(self):
+    def test_a_forward_expires_by_its_own_service_and_erasure_finds_it_until_then(self):
         def is_erased(session):
             node.call("/v1/admin/retention/passes", method="POST")
             until("the pass", lambda: not node.call("/v1/admin/retention")["pass_requested"])
             return status(node.events, session) == 410
 
+        def forward(source, mailbox):
+            selection = {"session": source, "messages": [node.events(source, email=True)[0]["seq"]]}
+            copy = write("vendor@customer.test", "Look", channel=mailbox, forward=selection)
+            node.wait(copy, outcome="sent")
+            for session in (copy, source):
+                node.act(session, "conclude", ann)
+            return copy
+
         source, control = (start(compose(it, f"Expire {it}"), "slow") for it in ("source", "control"))
-        forward = {"session": source, "messages": [node.events(source, email=True)[0]["seq"]]}
-        copy = write("vendor@customer.test", "Look", forward=forward)
         target = {"contact_id": node.wait(source, type="identified")[0]["contact_id"]}
-        for session in (source, control):
-            node.act(session, "conclude", ann)
+        kept, brief = forward(source, "help"), forward(control, "slow")
         until("retention", lambda: is_erased(control))
-        self.assertIn(copy, str(node.call("/v1/admin/erasures?dry_run=true", target)))
-        node.act(copy, "conclude", ann)
-        until("the source to expire", lambda: is_erased(source))
-        self.assertEqual(status(node.events, copy), 410)
+        self.assertEqual([status(node.events, it) for it in (kept, brief)], [200, 410])
+        self.assertIn(kept, str(node.call("/v1/admin/erasures?dry_run=true", target)))
 
 
 class Properties(unittest.TestCase):
     """Random emails in rounds, each of which may answer any earlier one. SEED selects another run."""
 
     PEOPLE = ("p0", "p1", "p2")
-    WAYS = ("pass", "pass", "pass", "none", "fail", "form", "group", "forward")
+    FORGED = ("fail", "forged away", "forged forward", "relayed forward")
+    WAYS = ("pass", "pass", "pass", "pass", "none", "form", "group", "forward", *FORGED)
 
-    def generate(self, dice, parents):
-        number, person, way = len(self.written), dice.choice(self.PEOPLE), dice.choice(self.WAYS)
+    def generate(self, dice, way, parents):
+        number = len(self.written)
+        person = "agent" if way.endswith(" forward") else dice.choice(self.PEOPLE)
         text, subject, sender = (
             f"Mark{number}.",
             dice.choice(("Bill", "RE: bill", "Parcel")),
@@ -374,11 +402,15 @@ class Properties(unittest.TestCase):
             return compose("form@shop.test", text, subject, Reply_To=sender, **keys)
         if way == "group":
             return compose("group@lists.test", text, subject, X_Original_From=sender, **keys)
-        if way == "forward":
-            block = f"---------- Forwarded message ---------\nFrom: {sender}\nSubject: {subject}\nTo: ann@shop.test"
-            return compose(
-                "ann@shop.test", f"Secret\n\n{block}\n\n{text}", f"Fwd: {subject}", **keys | {"parent": None}
-            )
+        if way == "forged away":
+            return compose(person, text, subject, "fail", Auto_Submitted="auto-replied")
+        if way.endswith("forward"):
+            named = sender if way == "forward" else f"{dice.choice(self.PEOPLE)}@customer.test"
+            text = f"Secret of a {way}\n\n{forwarded_block(named, subject)}\n\n{text}"
+            keys |= {"parent": None, "dmarc": "fail" if way == "forged forward" else "pass"}
+            if way == "relayed forward":
+                return compose("group@lists.test", text, f"Fwd: {subject}", X_Original_From=sender, **keys)
+            return compose("agent", text, f"Fwd: {subject}", **keys)
         return compose(person, text, subject, dmarc=way, **keys)
 
     def authors(self, events):
@@ -393,7 +425,7 @@ class Properties(unittest.TestCase):
         dice, before = random.Random(int(os.environ.get("SEED", "1"))), set(sessions())
         self.written, parents = [], []
         for turn in range(3):
-            emails = [self.generate(dice, parents) for _ in range(12)]
+            emails = [self.generate(dice, way, parents) for way in dice.sample(self.WAYS, len(self.WAYS))]
             deliver(*emails)
             threads = until("every email in a listed conversation", lambda: self.threads(before))
             for session in threads:
@@ -407,13 +439,15 @@ class Properties(unittest.TestCase):
             events, customer = node.events(session), address(session)
             messages += (authors := self.authors(having(events, type="message")))
             notes += self.authors(having(events, type="note"))
+            self.assertNotRegex(str(having(events, type="note")), "forged|relayed")
             for person, way in authors:
                 self.assertIn(
                     customer,
                     [f"unverified:{person}@customer.test"] + [f"{person}@customer.test"] * (way == "pass"),
                 )
-        for sent in (it for person in self.PEOPLE for it in customers.emails(person)):
-            self.assertNotRegex(text_of(sent), "Secret|Mark")
+        for sent in (it for person in (*self.PEOPLE, "agent") for it in customers.emails(person)):
+            parts = [it.get_content() for it in sent.walk() if not it.is_multipart()]
+            self.assertNotRegex(str([sent["Subject"], parts]), "Secret|Mark")
             for number in re.findall(r"cc(\d+)", sent.get("Cc", "")):
                 copied.append(number)
                 self.assertEqual(self.written[int(number)], (sent["To"].split("@")[0], "pass"))

@@ -1,8 +1,6 @@
 //! Finds expired conversations, contacts and agents' days, and erases them.
 
-use std::collections::BTreeSet;
-
-use holdfast_core::session::{Head, RecordState};
+use holdfast_core::session::RecordState;
 use holdfast_core::shard::next_record_month;
 use holdfast_core::store::codec::decode_agent;
 use holdfast_core::store::contacts::HistoryQuery;
@@ -36,8 +34,6 @@ enum Verdict {
     Kept,
     Held,
     Expired(Expired),
-    /// It has expired, but erasure finds its forwards only through it. These of them are erased first.
-    Forwarded(Vec<Expired>),
 }
 
 /// One pass.
@@ -86,23 +82,14 @@ impl<'a> Walk<'a> {
     /// Counts the verdicts, and erases what has expired. Agents' days stop at a failure, which would leave a
     /// gap.
     async fn apply(&mut self, scope: &Scope, verdicts: Vec<Result<Verdict>>) -> Result<()> {
-        let (mut expired, mut forwards) = (Vec::new(), Vec::new());
+        let mut expired = Vec::new();
         for verdict in verdicts {
             match verdict {
                 Ok(Verdict::Gone) => {}
                 Ok(Verdict::Kept) => self.kept += 1,
                 Ok(Verdict::Held) => self.held += 1,
                 Ok(Verdict::Expired(found)) => expired.push(found),
-                Ok(Verdict::Forwarded(found)) => {
-                    self.kept += 1;
-                    forwards.extend(found);
-                }
                 Err(error) => self.fail(&error),
-            }
-        }
-        for forward in forwards {
-            if !expired.contains(&forward) {
-                expired.push(forward);
             }
         }
         for batch in expired.chunks(BATCH) {
@@ -246,28 +233,6 @@ impl Job {
         if head.service != service {
             return Ok(Verdict::Gone);
         }
-        let (mut pending, mut visited, mut expired) = (vec![head], BTreeSet::from([id]), Vec::new());
-        while let Some(head) = pending.pop() {
-            let found = match self.judge_head(coverage, &head, cutoff).await? {
-                Verdict::Expired(found) => found,
-                verdict @ (Verdict::Gone | Verdict::Kept | Verdict::Held | Verdict::Forwarded(_)) => {
-                    return Ok(verdict);
-                }
-            };
-            let forwards = privacy.forwards_of(&head).await?;
-            match (forwards.is_empty(), head.id == id) {
-                (true, true) => return Ok(Verdict::Expired(found)),
-                (true, false) => expired.push(found),
-                (false, _) => {
-                    pending.extend(forwards.into_iter().map(|it| it.head).filter(|it| visited.insert(it.id)))
-                }
-            }
-        }
-        Ok(Verdict::Forwarded(expired))
-    }
-
-    async fn judge_head(&self, coverage: &Coverage<'_>, head: &Head, cutoff: Time) -> Result<Verdict> {
-        let (privacy, id) = (&self.privacy, head.id);
         let last = head.last_at.max(head.ended.unwrap_or_default());
         if head.state != RecordState::Closed || last >= cutoff {
             return Ok(Verdict::Kept);
@@ -281,8 +246,11 @@ impl Job {
         let is_held = coverage.covers_session(id).await?;
         Ok(if is_held {
             Verdict::Held
-        } else {
+        } else if privacy.forwards_of(&head).await?.is_empty() {
             Verdict::Expired((Subject::Conversation { session: id }, last))
+        } else {
+            // Each forward expires by its own service's rule, and erasure finds it only through its source.
+            Verdict::Kept
         })
     }
 

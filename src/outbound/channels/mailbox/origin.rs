@@ -78,8 +78,10 @@ impl Arrival<'_> {
         let needs_agent = is_anonymous
             || self.is_site_notice(email, &author.address)
             || forward.is_some_and(|it| !self.is_from_agents(email, &author.address, it));
+        // Real automatic replies can fail DMARC too, but have their sender's token.
+        let is_forged = dmarc == Dmarc::Fail && token_of(author).is_none();
         let kind = match email.kind {
-            Kind::AutomaticReply if !is_submission => keys::AUTOMATIC_REPLY,
+            Kind::AutomaticReply if !is_submission && !is_forged => keys::AUTOMATIC_REPLY,
             _ if dmarc == Dmarc::Fail || may_loop || needs_agent || is_no_reply(&sender.address) => {
                 keys::UNATTENDED
             }
@@ -120,7 +122,13 @@ impl Arrival<'_> {
             && self.is_person(headers, author)
             && headers.reply_addresses.iter().all(|it| self.is_internal(&it.address));
         let is_staff = self.is_staff(author);
-        if !is_staff && !is_colleague {
+        // A forger must not write a note in a colleague's name.
+        let is_forged = headers.dmarc(trusted_server(self.mailbox)) == Dmarc::Fail;
+        let is_relayed = headers
+            .from
+            .as_ref()
+            .is_some_and(|from| !is_same(&from.address, author) && !self.is_internal(&from.address));
+        if is_forged || is_relayed || !is_staff && !is_colleague {
             return None;
         }
         let first = |matches: &dyn Fn(&str) -> bool| {

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_mail::{Body, Email, Kind, REMOVED_ID, ReplyToken, ServiceHash, Thread, TokenKey, Unreadable};
+use holdfast_mail::{
+    Body, Email, Kind, REMOVED_ID, ReplyToken, ServiceHash, Thread, TokenKey, Unreadable, lines_below_headers,
+};
 
 use super::download;
 use super::imap::Listed;
@@ -249,12 +251,15 @@ impl Arrival<'_> {
             .as_ref()
             .ok()
             .filter(|body| body.files.len() <= CHANNEL_FILES && origin.forward.is_none());
+        let own_forward = body.filter(|body| !body.forwards.is_empty()).map(|body| body.text.as_str());
+        let forwarded = origin.forward.map(|forward| forward.text.as_str()).or(own_forward);
+        let main_lines = forwarded.and_then(lines_below_headers).or_else(|| body?.main_lines.clone());
         present([
             (keys::KIND, Some(origin.kind.to_owned())),
             (keys::MESSAGE_ID, Some(email.headers.message_id.clone().unwrap_or_default())),
             (keys::REFERENCES, Some(email.headers.references.join(" "))),
             (keys::NEW_LINES, body.and_then(|body| body.new_lines.as_ref()).map(keys::write_range)),
-            (keys::MAIN_LINES, body.and_then(|body| body.main_lines.as_ref()).map(keys::write_range)),
+            (keys::MAIN_LINES, main_lines.as_ref().map(keys::write_range)),
             (keys::WEB_SESSION, web.map(|token| SessionId(token.session).to_string())),
             (keys::RESUMES, (is_recent && origin.kind != keys::UNATTENDED).then(String::new)),
         ])
