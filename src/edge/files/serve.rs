@@ -6,6 +6,7 @@ use std::sync::Arc;
 use axum::body::Body;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -19,8 +20,8 @@ use crate::edge::auth::token::{Claim, SharedFile};
 use crate::edge::http::Params;
 use crate::edge::policy::through::still_holds;
 use crate::edge::policy::{Permission, Rights};
-use crate::files::FileCopy;
 use crate::files::kind::{is_playable, is_shown, served_as};
+use crate::files::{FileCopy, Files, FilesError};
 use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
 use crate::limits;
@@ -180,7 +181,12 @@ pub async fn download(
     if !files.is_available(copy).await? {
         return Err(Code::FileGone.into());
     }
-    let mut response = Response::new(Body::from_stream(files.read(copy, (from, to))));
+    let is_text = file.mime.starts_with("text/") || file.mime.starts_with("message/");
+    let mut response = Response::new(if is_text && file.grant.is_some() {
+        text_for_staff(files.clone(), copy, (from, to), file.bytes)
+    } else {
+        Body::from_stream(files.read(copy, (from, to)))
+    });
     if range.is_some() {
         *response.status_mut() = StatusCode::PARTIAL_CONTENT;
         let part = format!("bytes {from}-{}/{}", to - 1, file.bytes);
@@ -193,6 +199,23 @@ pub async fn download(
         Some(grant) => guard_response(shared, *grant, response),
         None => response,
     })
+}
+
+/// A range of a text file without the customer's private links. Each block is read with a margin, so that no
+/// choice of ranges reveals a link piece by piece.
+fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64), size: u64) -> Body {
+    const BLOCK_BYTES: usize = 1 << 20;
+    const MARGIN_BYTES: u64 = 4096;
+    Body::from_stream(stream::iter((from..to).step_by(BLOCK_BYTES)).then(move |start| {
+        let (first, end) = (start.saturating_sub(MARGIN_BYTES), to.min(start + BLOCK_BYTES as u64));
+        let pieces = files.read(copy, (first, size.min(end + MARGIN_BYTES)));
+        async move {
+            let mut block = pieces.try_collect::<Vec<_>>().await?.concat();
+            holdfast_mail::credentials::overwrite_stored_links(&mut block);
+            block.truncate((end - first) as usize);
+            Ok::<_, FilesError>(block.split_off(block.len().min((start - first) as usize)))
+        }
+    }))
 }
 
 /// The file that a link names, unless the link is invalid, expired, or was issued to staff who have lost access.

@@ -64,6 +64,26 @@ pub(super) fn stored_text<S: serde::Serializer>(text: &str, to: S) -> Result<S::
     to.serialize_str(&holdfast_mail::credentials::without_stored_links(text))
 }
 
+/// Serializes a structure, such as a form's values, without the private links that release 0.4.0 stored in it.
+pub fn stored_texts<S: serde::Serializer>(value: &impl Serialize, to: S) -> Result<S::Ok, S::Error> {
+    use serde_json::Value;
+    fn hide(value: &mut Value) {
+        match value {
+            Value::String(text) => {
+                *text = holdfast_mail::credentials::without_stored_links(text).into_owned()
+            }
+            Value::Array(items) => items.iter_mut().for_each(hide),
+            Value::Object(members) => members.values_mut().for_each(hide),
+            Value::Null | Value::Bool(_) | Value::Number(_) => {}
+        }
+    }
+    let stored = serde_json::to_value(value).map_err(serde::ser::Error::custom)?;
+    let mut hidden = stored.clone();
+    hide(&mut hidden);
+    // A `Value` would reorder the fields.
+    if hidden == stored { value.serialize(to) } else { hidden.serialize(to) }
+}
+
 #[derive(Serialize, ToSchema)]
 #[serde(tag = "type", rename_all = "snake_case")]
 enum EventKindJson<'a> {
@@ -79,6 +99,7 @@ enum EventKindJson<'a> {
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         identity: Option<&'a str>,
+        #[serde(serialize_with = "stored_texts")]
         data: BTreeMap<&'a str, &'a str>,
         /// Staff only: the first session of the thread, if this one continues another.
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -120,9 +141,11 @@ enum EventKindJson<'a> {
         content: Option<ContentJson>,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
+        #[serde(serialize_with = "stored_texts")]
         answer: Option<AnswerJson>,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
+        #[serde(serialize_with = "stored_texts")]
         attributes: Option<&'a BTreeMap<String, String>>,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
@@ -134,6 +157,7 @@ enum EventKindJson<'a> {
     Notice(#[schema(inline)] NoticeJson<'a>),
     /// Userdata changed.
     Data {
+        #[serde(serialize_with = "stored_texts")]
         set: &'a BTreeMap<String, String>,
         removed: &'a [String],
     },

@@ -11,9 +11,16 @@ use crate::types::file::FileId;
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub(super) enum NoticeJson<'a> {
     /// A page to open.
-    Url { url: &'a str },
+    Url {
+        #[serde(serialize_with = "super::stored_text")]
+        url: &'a str,
+    },
     /// Data for programs.
-    Custom { name: &'a str, data: &'a str },
+    Custom {
+        name: &'a str,
+        #[serde(serialize_with = "super::stored_text")]
+        data: &'a str,
+    },
     /// A shared file.
     File {
         file: &'a str,

@@ -156,9 +156,19 @@ async fn a_stored_link_is_hidden_from_readers() {
     // A program's text is stored as it is, as a customer's was in release 0.4.0.
     let text = format!("Try {}, {}.", email.token("resume"), email.token("unsubscribe"));
     reply(&node, &customer.session, json!({ "text": text })).await;
+    let base = format!("{}/v1/sessions/{}", node.staff(), customer.session);
+    let data = json!({ "set": { "customer.question": text } });
+    ask("POST", &format!("{base}/data")).bearer(KEY).json(&data).send().await.good();
     for route in ["events?from=0", "transcript", "transcript?format=xml"] {
         let url = format!("{}/v1/sessions/{}/{route}", node.staff(), customer.session);
         let read = ask("GET", &url).bearer(KEY).send().await.text;
         assert!(read.contains("Try [removed], [removed]."), "{route}: {read}");
+        assert!(!read.contains(email.token("resume")), "{route}: {read}");
     }
+    let file = customer.ask("POST", "/files?id=f&name=email.txt").text(&text).send().await.good();
+    let link = ask("GET", &format!("{base}/files/{}", file["seq"])).bearer(KEY).send().await.good();
+    let url = format!("{}{}", node.staff(), link["url"].as_str().unwrap());
+    let whole = ask("GET", &url).raw().await.2;
+    assert!(whole.len() == text.len() && whole.starts_with(b"Try xxxxxx"), "{whole:?}");
+    assert_eq!(ask("GET", &url).header("range", "bytes=30-59").raw().await.2, whole[30..60]);
 }

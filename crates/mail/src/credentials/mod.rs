@@ -113,6 +113,25 @@ pub fn without_stored_links(text: &str) -> Cow<'_, str> {
     text
 }
 
+/// The same for a part of a stored text file, whose length must not change.
+pub fn overwrite_stored_links(content: &mut [u8]) {
+    // Every token has `AAA`. One of these pairs remains of it after wrapping or Base64.
+    let text = String::from_utf8_lossy(content);
+    if !["AA", "A\0A", "QU", "FB", "BQ"].iter().any(|pair| text.contains(pair)) {
+        return;
+    }
+    for find in [scan::find_plain, scan::find_encoded] {
+        let mut at = 0;
+        while let Some(found) = find(content, at) {
+            at = found.end;
+            // Staff exchange API keys on purpose.
+            if !content[found.start..].starts_with(API_KEY_PREFIX.as_bytes()) {
+                content[found].iter_mut().filter(|it| it.is_ascii_alphanumeric()).for_each(|it| *it = b'x');
+            }
+        }
+    }
+}
+
 /// Whether text or an uncompressed file has a credential. It also reads UTF-16 and quoted-printable.
 pub(crate) fn occur_in(content: impl AsRef<[u8]>) -> bool {
     scan::find_plain(content.as_ref(), 0).or_else(|| scan::find_encoded(content.as_ref(), 0)).is_some()

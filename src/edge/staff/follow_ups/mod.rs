@@ -69,6 +69,7 @@ struct FollowUpDetail<'a> {
     entry: FollowUpItem<'a>,
     reach: FollowUpReach<'a>,
     /// The userdata in the namespace `customer`, such as the answers to the pre-chat form.
+    #[serde(serialize_with = "crate::json::event::stored_texts")]
     data: BTreeMap<&'a str, &'a str>,
 }
 
