@@ -52,6 +52,10 @@ fn bits(chars: impl Iterator<Item = char>) -> u128 {
     (1_u128 << (hash % 127)) | (1_u128 << (hash / 127 % 127))
 }
 
+fn stem(word: &str) -> u128 {
+    bits(word.trim_end_matches('s').chars().take(STEM_CHARS))
+}
+
 /// A Bloom filter of the significant words. It is 0 for a vague opener, a bare number or an address.
 pub(crate) fn of(text: &str) -> u128 {
     if text.len() > TEXT_BYTES_MAX {
@@ -61,7 +65,7 @@ pub(crate) fn of(text: &str) -> u128 {
     if words.is_empty() {
         return 0;
     }
-    let stems = words.iter().map(|word| bits(word.trim_end_matches('s').chars().take(STEM_CHARS)));
+    let stems = words.iter().map(|word| stem(word));
     let endings = numbers.iter().map(|number| bits(number.chars().rev().take(NUMBER_CHARS)));
     stems.chain(endings).fold(0, |all, word| all | word)
 }
@@ -69,6 +73,15 @@ pub(crate) fn of(text: &str) -> u128 {
 /// Whether `later` has every significant word of `earlier`.
 pub(crate) const fn restates(later: u128, earlier: u128) -> bool {
     later == earlier && later != UNKNOWN || earlier & !later == 0 && later.count_ones() <= BITS_MAX
+}
+
+/// Whether a reply states a figure or a link, or has a significant word of the `request`.
+pub(crate) fn addresses(reply: &str, request: u128) -> bool {
+    let is_shared = |word: &String| stem(word) & !request == 0;
+    reply.len() > TEXT_BYTES_MAX
+        || reply.contains("://")
+        || reply.contains(char::is_numeric)
+        || request != UNKNOWN && terms(reply).1.iter().any(is_shared)
 }
 
 /// Whether a text could be the value of a field: a name, or one word with any numbers.

@@ -117,6 +117,9 @@ impl Session {
         exchange.bot.is_prompting = is_prompting;
         if let Some(requests) = &mut exchange.bot.requests {
             requests.advance();
+            if reply == BotReply::Answer {
+                requests.on_answer(text);
+            }
         }
         if exchange.pending >= Some(Wording::Statement) || !exchange.has_reply {
             exchange.bot.answer = Some(BotAnswer::Missing);

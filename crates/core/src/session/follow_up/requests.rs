@@ -31,6 +31,12 @@ pub(super) struct Requests {
     overtaken: u128,
     #[store(8, default)]
     all: u128,
+    /// Whether a statement of the bot has had anything to do with the current request.
+    #[store(9)]
+    is_addressed: bool,
+    /// Whether an earlier request got only an unrelated statement.
+    #[store(10)]
+    was_evaded: bool,
 }
 
 impl Session {
@@ -70,6 +76,8 @@ impl Requests {
         }
         let previous = std::mem::replace(&mut self.current, next);
         self.all |= next;
+        let was_addressed = std::mem::take(&mut self.is_addressed);
+        self.was_evaded |= previous != 0 && !was_addressed && self.answer == Some(BotAnswer::Given);
         match self.answer.take() {
             None => {
                 self.overtaken |= previous;
@@ -84,6 +92,16 @@ impl Requests {
                 *earlier = 0;
             }
         }
+    }
+
+    /// Tracks what reads like an answer. A file or URL has no `text`.
+    pub(super) fn on_answer(&mut self, text: Option<&str>) {
+        self.is_addressed |= text.is_none_or(|text| topic::addresses(text, self.current));
+    }
+
+    /// Whether something that read like an answer may have been a fallback in unknown words.
+    pub(super) fn may_be_evaded(&self, latest: Option<BotAnswer>) -> bool {
+        self.was_evaded || self.current != 0 && !self.is_addressed && latest == Some(BotAnswer::Given)
     }
 
     /// The built-in bot answers only one of several messages in a row.

@@ -21,10 +21,12 @@ impl Session {
         };
         if features.leave_message {
             // The wording of an external bot may have been misread as an answer.
-            let is_doubtful = self.follow_up.exchange.bot.answer.is_some() && !self.has_lookup();
+            let bot = &self.follow_up.exchange.bot;
+            let is_doubtful = bot.answer.is_some() && !self.has_lookup();
+            let may_be_evaded = bot.requests.as_ref().is_some_and(|it| it.may_be_evaded(bot.answer));
             !rules.staffed
                 || self.was_told_to_wait()
-                || is_doubtful && self.may_email_customer()
+                || is_doubtful && (may_be_evaded || self.may_email_customer())
                 || is_closed()
         } else {
             service.asynchronous.enabled

@@ -78,11 +78,21 @@ fn a_promised_reply_is_due_until_the_customer_confirms_the_bots_answer() {
 
 #[test]
 fn an_external_bots_answer_needs_confirmation_if_the_customer_gave_an_address() {
-    let play = asked(taking_messages(BOT), "Beep boop");
+    let play = asked(taking_messages(BOT), ANSWER);
     assert_eq!(
         ending(play, "+1s customer sets customer.email cleo@example.org\n+1s customer closes"),
         UNANSWERED
     );
+}
+
+#[test]
+fn a_statement_that_is_unrelated_to_the_question_needs_confirmation() {
+    for (reply, expected) in [("My circuits are stumped.", UNANSWERED), ("Parcels arrive by noon.", None)] {
+        assert_eq!(ending(asked(taking_messages(BOT), reply), "+1s customer closes"), expected, "{reply}");
+        let mut play = asked(taking_messages(BOT), reply);
+        bot_turn(play.script("+1s customer says Do you accept cards?"), Some(ANSWER), None);
+        assert_eq!(ending(play, "+1s customer closes"), expected, "{reply}");
+    }
 }
 
 #[test]
