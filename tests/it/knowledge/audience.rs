@@ -44,3 +44,26 @@ async fn the_first_page_of_an_export_removes_nothing() {
     let rejected = import(&start("").await, &files(&[("a.json", page)], true)).await;
     assert!(rejected.status == 422 && rejected.text.contains("save its other pages"), "{}", rejected.text);
 }
+
+#[tokio::test]
+async fn a_gap_between_cursor_pages_removes_nothing() {
+    let node = start("").await;
+    let [first, middle, last] = [0, 20, 40].map(|from| {
+        let articles: Vec<_> =
+            (from..from + 20).map(|id| json!({"id": id, "title": "A", "text": "B"})).collect();
+        json!({"articles": articles, "meta": {"has_more": from < 40}}).to_string()
+    });
+    let pages = [("a.json", first.as_str()), ("c.json", last.as_str()), ("b.json", middle.as_str())];
+    import(&node, &files(&pages, true)).await.good();
+    let rejected = import(&node, &files(&pages[..2], true)).await;
+    assert!(rejected.status == 422 && rejected.text.contains("seems to be missing"), "{}", rejected.text);
+
+    let folder = node.scratch().join("export");
+    std::fs::create_dir(&folder).unwrap();
+    for (name, page) in &pages[..2] {
+        std::fs::write(folder.join(name), page).unwrap();
+    }
+    let output = node.command_line(&["knowledge", "import", folder.to_str().unwrap(), "--prune"]).await;
+    assert!(String::from_utf8_lossy(&output.stderr).contains("seems to be missing"), "{output:?}");
+    assert_eq!(import(&node, &files(&pages, true)).await.good()["changes"], json!([]));
+}

@@ -13,6 +13,7 @@ use serde_json::Value;
 use url::Url;
 
 use self::pages::Pages;
+pub use self::pages::PruneLimit;
 use self::records::{Columns, Record};
 use crate::audience::{self, Evidence, Fields, Verdict, words};
 use crate::catalog::ARTICLES_MAX;
@@ -209,6 +210,12 @@ impl Importer {
         self.imported.skipped.push(skipped);
     }
 
+    /// The limit on removals, if the files cannot prove that they are complete.
+    #[must_use]
+    pub fn prune_limit(&self) -> Option<PruneLimit> {
+        self.pages.prune_limit()
+    }
+
     /// The result. `prunes` says that articles which it lacks will be removed.
     pub fn finish(self, prunes: bool) -> Result<Imported, ImportError> {
         self.finish_with_warnings(prunes).map(|(imported, _)| imported)
@@ -224,11 +231,6 @@ impl Importer {
             } else {
                 self.warnings.push(Warning { source_name, message: cause.to_string() });
             }
-        }
-        if let Some(path) = self.pages.unverifiable().filter(|_| prunes) {
-            let message =
-                "these pages have no numbers, so a gap cannot be detected; check the removed articles";
-            self.warnings.push(Warning { source_name: path.to_owned(), message: message.to_owned() });
         }
         self.apply_cascades();
         self.imported.skipped.sort_by_key(|skipped| !skipped.is_error());

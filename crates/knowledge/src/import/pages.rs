@@ -72,10 +72,24 @@ impl Pages {
         self.0.values().filter_map(skipped).collect()
     }
 
-    /// A page of a list with only opaque cursors, which do not reveal a gap between two pages.
-    pub(super) fn unverifiable(&self) -> Option<&str> {
-        let (path, _) = self.0.get(&None)?.iter().find(|(_, page)| page.has_next && page.number.is_none())?;
-        Some(path)
+    pub(super) fn prune_limit(&self) -> Option<PruneLimit> {
+        let pages = self.0.get(&None)?.iter().map(|(_, page)| page);
+        let sizes =
+            pages.filter(|page| page.has_next && page.number.is_none()).map(|page| page.entries.len());
+        // A missing page may also have drafts and new articles, so half of one is suspicious already.
+        sizes.max().map(|size| PruneLimit(size / 2))
+    }
+}
+
+/// The most articles that an export with only opaque cursors may remove. They do not reveal a missing page.
+#[derive(Clone, Copy, Debug)]
+pub struct PruneLimit(usize);
+
+impl PruneLimit {
+    /// Rejects a number of removals that a missing page would explain.
+    pub fn check(self, removed: usize) -> Result<(), Cause> {
+        let why = "so many articles would be removed that a page seems to be missing; save every page, or delete those articles first";
+        if removed > self.0 { Err(Cause::Malformed(why.to_owned())) } else { Ok(()) }
     }
 }
 

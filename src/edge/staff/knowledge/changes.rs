@@ -11,7 +11,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use holdfast_knowledge::Article;
 use holdfast_knowledge::catalog::{Catalog, Change};
-use holdfast_knowledge::import::{self, ImportError, Imported, Importer, Skipped, Warning};
+use holdfast_knowledge::import::{self, ImportError, Imported, Importer, PruneLimit, Skipped, Warning};
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 use utoipa::ToSchema;
@@ -99,6 +99,7 @@ struct Edit {
     editor: ArticleEditor,
     base: Arc<Catalog>,
     is_dry_run: bool,
+    prune_limit: Option<PruneLimit>,
 }
 
 impl FromRequestParts<Arc<ApiState>> for Edit {
@@ -120,7 +121,9 @@ impl FromRequestParts<Arc<ApiState>> for Edit {
             Some(version) if version != "*" && version != base.version.to_string() => {
                 Err(Code::VersionConflict.into())
             }
-            None | Some(_) => Ok(Self { shared: shared.clone(), caller, editor, base, is_dry_run }),
+            None | Some(_) => {
+                Ok(Self { shared: shared.clone(), caller, editor, base, is_dry_run, prune_limit: None })
+            }
         }
     }
 }
@@ -156,6 +159,10 @@ impl Edit {
             .into_iter()
             .map(|change| self.check(change, &masked))
             .collect::<Result<_, _>>()?;
+        if let Some(limit) = self.prune_limit {
+            let removed = changes.iter().filter(|it| matches!(it.change, ArticleChangeKind::Removed));
+            limit.check(removed.count()).map_err(|error| unchanged(Code::Malformed, "files", &error))?;
+        }
         let mut version = self.base.version;
         if !self.is_dry_run && !changes.is_empty() {
             let event = self.caller.event("articles_change").detail(format!("on version {version}"));
@@ -349,14 +356,15 @@ impl ArticleImport {
         }
     }
 
-    fn read(self) -> Result<(Imported, Vec<Warning>), ImportError> {
+    fn read(self) -> Result<(Imported, Vec<Warning>, Option<PruneLimit>), ImportError> {
         let mut importer = Importer::new(self.base_url.as_deref(), self.units)?;
         importer.set_folder(&self.folder);
         for ArticleFile { name, content } in self.files {
             let invalid = |_| std::io::Error::other("`content` must be Base64");
             importer.add(&name, || STANDARD.decode(content).map_err(invalid));
         }
-        importer.finish_with_warnings(self.prune)
+        let limit = importer.prune_limit();
+        importer.finish_with_warnings(self.prune).map(|(imported, warnings)| (imported, warnings, limit))
     }
 }
 
@@ -375,7 +383,7 @@ async fn import_articles(
     let permit = IMPORTS.try_acquire().map_err(|_| Code::Busy)?;
     let (removal, overwrites) = (body.removal(&edit.shared.center()), body.overwrite);
     let (read, _permit) = edit.shared.blocking(move || (body.read(), permit)).await?;
-    let (Imported { mut articles, skipped }, warnings) = read.map_err(|error| match error {
+    let (Imported { mut articles, skipped }, warnings, prune_limit) = read.map_err(|error| match error {
         ImportError::BaseUrl => unchanged(Code::Malformed, "base_url", &error),
         ImportError::TooLarge => unchanged(Code::TooLarge, "files", &error),
         ImportError::Empty(_) | ImportError::Unreadable(_) | ImportError::Incomplete(_) => {
@@ -383,7 +391,7 @@ async fn import_articles(
         }
     })?;
     let kept_internal = if overwrites { Vec::new() } else { edit.keep_settings(&mut articles)? };
-    let changes = edit.apply(articles, removal).await?;
+    let changes = Edit { prune_limit, ..edit }.apply(articles, removal).await?;
     let describe = |it: Skipped| SkippedArticle {
         error: it.is_error(),
         cause: it.cause.to_string(),

@@ -120,6 +120,7 @@ async fn export(node: &Remote, version: Option<u64>) -> anyhow::Result<Vec<u8>> 
 async fn import(options: &Import) -> anyhow::Result<Exit> {
     let mut importer = Importer::new(options.base_url.as_deref(), options.unit.clone()).map_err(wrong)?;
     options.paths.iter().for_each(|path| add(&mut importer, path));
+    let prune_limit = importer.prune_limit().filter(|_| options.prune);
     let (imported, warnings) = importer
         .finish_with_warnings(options.prune)
         .map_err(|error| Wrong(format!("nothing was changed: {error}")))?;
@@ -138,10 +139,19 @@ async fn import(options: &Import) -> anyhow::Result<Exit> {
         "overwrite": options.overwrite,
     });
     let node = Node::for_downloads(&options.node.ops, options.node.key_file.as_deref())?;
-    let query = [("dry_run", if options.dry_run { "true" } else { "false" })];
-    let request = node.request(reqwest::Method::POST, "/v1/admin/knowledge/import", &query);
+    let request = |is_dry_run: bool| {
+        let query = [("dry_run", if is_dry_run { "true" } else { "false" })];
+        node.request(reqwest::Method::POST, "/v1/admin/knowledge/import", &query)
+            .header("if-match", "*")
+            .json(&body)
+    };
+    if let Some(limit) = prune_limit {
+        let preview: Changes = node.send(request(true)).await?.json().await?;
+        let removed = preview.changes.iter().filter(|it| it.change == "removed").count();
+        limit.check(removed).map_err(|error| Wrong(format!("nothing was changed: {error}")))?;
+    }
     let Changes { version, changes, kept_internal } =
-        node.send(request.header("if-match", "*").json(&body)).await?.json().await?;
+        node.send(request(options.dry_run)).await?.json().await?;
     for Change { id, title, change, fields, internal, masked } in &changes {
         let fields = if fields.is_empty() { String::new() } else { format!(" ({})", fields.join(", ")) };
         println!("{change:<8}{id}: {title}{fields} [{}]", if *internal { "internal" } else { "public" });

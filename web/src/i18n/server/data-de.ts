@@ -96,8 +96,8 @@ export default {
     "Markup wie „{}“ wurde entfernt; prüfen Sie den Text oder formatieren Sie das Markup als Code",
   "the export has more pages than these files; save its other pages too":
     "der Export hat weitere Seiten; speichern Sie auch diese",
-  "these pages have no numbers, so a gap cannot be detected; check the removed articles":
-    "ohne Seitennummern bleibt eine Lücke unbemerkt; prüfen Sie die entfernten Artikel",
+  "so many articles would be removed that a page seems to be missing; save every page, or delete those articles first":
+    "es scheint eine Seite zu fehlen; speichern Sie alle Seiten, oder löschen Sie die fehlenden Artikel zuerst",
   "it holds one article or recent changes; save the list of all articles":
     "enthält nur einen Artikel oder die letzten Änderungen; speichern Sie die Liste aller Artikel",
   "only one of its sheets was read; save each sheet as a separate file":
