@@ -23,9 +23,11 @@ fn inbox_time_is_neither_a_queue_wait_nor_handle_time() {
 }
 
 #[test]
-fn a_chat_that_moves_to_the_inbox_flows_out() {
+fn a_chat_that_moves_to_the_inbox_flows_out_and_keeps_its_wait() {
     play("0 customer starts Where?; 10 customer disconnects; 1800 eve says")
-        .expect("offered=1 flow_out=1 answered=0 abandoned=0 timed_out=0 inbox_in_time=1");
+        .expect("offered=1 flow_out=1 answered=0 abandoned=0 timed_out=0 inbox_in_time=1 inbox_reply=1800");
+    play("0 customer starts Where?; 10 customer disconnects; 3601 eve says")
+        .expect("inbox_late=1 inbox_in_time=0");
 }
 
 #[test]

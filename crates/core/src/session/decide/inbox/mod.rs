@@ -44,7 +44,8 @@ impl Session {
         if inbox.unattended.is_none() {
             Some((wait.unattended_at, InboxMove::Report(InboxWhy::Unattended)))
         } else {
-            (wait.is_customers && !self.deadlines.reported).then_some((wait.due, InboxMove::MissTarget))
+            (wait.is_customers && !self.deadlines.reported)
+                .then_some((wait.due.max(self.last_at), InboxMove::MissTarget))
         }
     }
 
@@ -135,10 +136,12 @@ impl DecisionBuilder<'_> {
         let is_customers = !state.deadlines.replied || state.has_open_request();
         // Only a chat that was answered, and then lost its agent, needs nothing.
         let waits = is_customers || state.park.current.is_some() || state.is_in_transfer();
+        // The customer's time in the queue counts.
+        let since = state.deadlines.wait_from.filter(|_| is_customers).unwrap_or(self.now);
         let entered = InboxChanged {
             assignee: state.inherited_assignee(self.rules),
             is_unread: waits,
-            wait: waits.then(|| InboxWait::starting(self.now, is_customers)),
+            wait: waits.then(|| InboxWait::starting(since, is_customers)),
             ..state.inbox_report(InboxWhy::Entered)
         };
         self.withdraw(OfferEnd::Withdrawn);
