@@ -234,6 +234,19 @@ class Threads(unittest.TestCase):
         self.assertEqual(start(late), reopened := start(compose("echo", "XL then", parent=late)))
         node.wait(reopened, type="inbox_changed", state="open")
 
+    def test_an_answer_to_a_completed_chat_returns_to_its_agent(self):
+        body = {"service": "team", "text": "Is it in stock?", "contact": {"email": "back@customer.test"}}
+        chat = node.call("/v1/sessions", body, None, "public")["session"]
+        node.wait(chat, type="inbox_changed")
+        reply = answer(chat, "back", "We have two")
+        node.act(chat, "conclude", ann)
+        for text in ("Please send one", "Please send both"):
+            session = start(compose("back", text, parent=reply))
+            self.assertNotEqual(session, chat)
+            node.wait(session, type="inbox_changed", why="entered", assignee="ann")
+            node.act(session, "transfer", ann, queue="sales")
+            node.act(session, "conclude", ann, dismiss=True)
+
     def test_the_link_to_an_ended_chat_starts_an_unverified_one_with_its_agent(self):
         body = {
             "service": "team",

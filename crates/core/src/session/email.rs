@@ -61,7 +61,7 @@ pub const REPLY_CC: &str = "staff.email_cc";
 pub const FORWARDED_TO: &str = "system.forwarded_to";
 /// The userdata with the ended chat whose link started this one.
 pub const CONTINUES: &str = "system.continues";
-/// The userdata with that chat's agent.
+/// The userdata with that chat's agent, and the same fact of an email that answers an ended chat.
 pub const PREVIOUS_AGENT: &str = "system.previous_agent";
 /// The id of the only creation in which a customer has these two keys. A client's id has no space.
 pub(crate) const CONTINUE_ID: &str = "continue chat";

@@ -8,7 +8,7 @@ use crate::session::email::{self, AUTOMATIC_EMAILS};
 use crate::session::event::{Actor, SendHistory};
 use crate::shard::api::messaging::inbound::{Acknowledged, DropReason};
 use crate::shard::api::request::Request;
-use crate::shard::api::{Principal, RequestError};
+use crate::shard::api::{Principal, RequestError, Summary};
 use crate::store::addresses::{AddressRows, AutomaticEmail, StoredFlags};
 use crate::types::SessionId;
 
@@ -35,6 +35,12 @@ impl Inbox {
             if acknowledged != UNMATCHED {
                 return Ok(Some(acknowledged));
             }
+            let (center, service) =
+                (self.node.centers.current(), self.service_and_unit(&message.event.address).0);
+            if center.services.get(&service).is_some_and(|service| center.features(service).inbox) {
+                let agent = self.summary_of(session).await?.and_then(|summary| summary.head.last_agent);
+                message.event.facts.extend(agent.map(|agent| (email::PREVIOUS_AGENT.to_owned(), agent.0)));
+            }
         }
         if !message.event.is_automatic_reply() {
             return Ok(None);
@@ -53,22 +59,20 @@ impl Inbox {
             return Ok(SendHistory::default());
         };
         for session in [self.next(start.at).session, start.at.session] {
-            let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
-            match (self.send)(Request::Summary { session, who }).await {
-                Ok(response) => {
-                    return Ok(response
-                        .into_summary()?
-                        .staffing
-                        .channel
-                        .map(|it| it.history)
-                        .unwrap_or_default());
-                }
-                // It does not exist, or was erased.
-                Err(RequestError::Refused(_)) => {}
-                Err(error) => return Err(error),
+            if let Some(summary) = self.summary_of(session).await? {
+                return Ok(summary.staffing.channel.map(|it| it.history).unwrap_or_default());
             }
         }
         Ok(SendHistory::default())
+    }
+
+    /// `None` if the conversation does not exist, or was erased.
+    pub(super) async fn summary_of(&self, session: SessionId) -> Result<Option<Summary>, RequestError> {
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        match (self.send)(Request::Summary { session, who }).await {
+            Err(RequestError::Refused(_)) => Ok(None),
+            response => response?.into_summary().map(Some),
+        }
     }
 
     /// See `ChannelInbox::count_email`.

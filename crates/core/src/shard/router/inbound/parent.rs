@@ -7,10 +7,9 @@ use super::email::UNMATCHED;
 use super::thread::Submission;
 use crate::contact::ChannelAddress;
 use crate::session::email;
-use crate::session::event::{Actor, ChannelEventKind};
+use crate::session::event::ChannelEventKind;
+use crate::shard::api::RequestError;
 use crate::shard::api::messaging::inbound::Acknowledged;
-use crate::shard::api::request::Request;
-use crate::shard::api::{Principal, RequestError};
 use crate::types::SessionId;
 
 /// A conversation that has an email which the new one refers to.
@@ -82,12 +81,7 @@ impl Inbox {
         sessions.dedup();
         let mut parents = Vec::new();
         for session in sessions {
-            let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
-            let summary = match (self.send)(Request::Summary { session, who }).await {
-                // It was erased.
-                Err(RequestError::Refused(_)) => continue,
-                response => response?.into_summary()?,
-            };
+            let Some(summary) = self.summary_of(session).await? else { continue };
             let topic = summary.head.topic().map(str::to_owned);
             parents.extend(summary.staffing.channel.map(|state| Parent {
                 session,

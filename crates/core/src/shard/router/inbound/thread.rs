@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use super::Inbox;
 use crate::session::Refusal;
+use crate::session::email::PREVIOUS_AGENT;
 use crate::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelOrigin, Redirect, Reopened, SendHistory, SessionInit,
 };
@@ -15,7 +16,7 @@ use crate::shard::api::{Principal, RequestError};
 use crate::shard::history::threads::successor;
 use crate::store::addresses::{AddressRows, Latest};
 use crate::store::erasure::message_ids;
-use crate::types::{MessageId, SessionId};
+use crate::types::{AgentId, MessageId, SessionId};
 
 /// Requests for one event in one direction. `latest` is rarely more than one conversation behind.
 const STEPS_MAX: usize = 256;
@@ -100,6 +101,7 @@ impl Inbox {
         mut message: Submission,
         addresses: &[String],
     ) -> Result<Acknowledged, RequestError> {
+        let agent = message.event.facts.remove(PREVIOUS_AGENT);
         for step in 0..STEPS_MAX {
             // An open conversation that takes a message with a time at once has ruled out its predecessors.
             let may_be_erased = cursor.at.position > 0 && (step > 0 || message.event.sent_at.is_none());
@@ -107,6 +109,12 @@ impl Inbox {
                 return Ok(Acknowledged::Dropped(DropReason::Erased));
             }
             message.event.birth = self.birth(cursor, &message.event.address, addresses);
+            if let Some((birth, agent)) = message.event.birth.as_deref_mut().zip(agent.clone()) {
+                match &mut birth.reopened {
+                    Some(reopened) => reopened.last_agent = Some(AgentId(agent)),
+                    None => birth.data.extend([(PREVIOUS_AGENT.to_owned(), agent)]),
+                }
+            }
             match self.submit(cursor.at.session, &message).await? {
                 Step::Done(acknowledged) => return Ok(acknowledged),
                 Step::Redirect(Redirect::CheckPrevious(previous)) => {
