@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Measures the pages of the inbox and of the contacts page, and the store traffic of idle desks.
+"""Measures the pages of the inbox and of the contacts page.
 
     benches/inbox.py target/release/holdfast
     HOLDFAST_CASSANDRA=127.0.0.1:9042 benches/inbox.py target/release/holdfast
 
-docs/guides/inbox.md describes the method. Exits with 1 if a limit is exceeded. Linux only.
+Exits with 1 if a p95 exceeds 200 ms. Linux only.
 """
 
 import argparse
@@ -33,9 +33,6 @@ LIMIT_MS = 200
 SETTLE_S = 180
 # Fewer reads per second than this mean that the statistics and the search index have caught up.
 SETTLED_READS = 100
-# One period of the agents' time accounting, and the reads and written rows that are allowed in it.
-IDLE_S = 300
-PER_DESK, PER_AGENT = 1, 15
 MERGED = 17
 CLIENTS = 16
 CAPACITY = 10
@@ -137,20 +134,19 @@ class Node(launcher.Node):
         fields = Path(f"/proc/{self.process.pid}/stat").read_text().rpartition(")")[2].split()
         return 1000 * (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
-    def traffic(self):
-        """The store's reads and written rows so far."""
+    def reads(self):
+        """The store's reads so far."""
         with urllib.request.urlopen(f"http://{self.addresses['ops'].split('/')[-1]}/metrics") as response:
             text = response.read().decode()
         reads = 'store_reads_total|cassandra_read_together_total|cassandra_requests_total.kind="read".*'
-        names = (reads, "store_rows_total|cassandra_rows_total")
-        return [sum(map(int, re.findall(rf"(?m)^holdfast_(?:{name}) (\d+)$", text))) for name in names]
+        return sum(map(int, re.findall(rf"(?m)^holdfast_(?:{reads}) (\d+)$", text)))
 
     def settle(self):
         """Waits for background work, and returns the share of a core that the node then uses."""
         for _ in range(SETTLE_S // 10):
-            cpu, reads = self.cpu_ms(), self.traffic()[0]
+            cpu, reads = self.cpu_ms(), self.reads()
             time.sleep(10)
-            if self.traffic()[0] - reads < 10 * SETTLED_READS:
+            if self.reads() - reads < 10 * SETTLED_READS:
                 break
         # The node has closed idle connections by now.
         self.connections = threading.local()
@@ -174,10 +170,10 @@ class Node(launcher.Node):
         body = {"workbin": "shared" if n % 2 else f"agent:a{n // 2 % agents}", "due": due.isoformat()}
         self.call(f"sessions/{self.add_waiting(n)['session']}/park", body)
 
-    def add_agent(self, n, desks=1):
+    def add_agent(self, n):
         body = {"agent": f"a{n}", "password": "holdfast-demo", "device": "bench"}
         token = self.call("sign-in", body, None)["token"]
-        self.desks.extend([open_desk(self.addresses["staff"], token) for _ in range(desks)])
+        self.desks.append(open_desk(self.addresses["staff"], token))
         return token
 
     def check_desks(self):
@@ -264,42 +260,14 @@ def measure_pages(stack, options):
     return all(passed)
 
 
-def measure_desks(stack, options):
-    """Compares three empty nodes over the same five minutes."""
-    cases = [(1, 1), (1, options.desks), (options.desks, 1)]
-    nodes = [Node(stack, options.binary, options.desks) for _ in cases]
-    for node, (agents, desks) in zip(nodes, cases):
-        for n in range(agents):
-            node.call("agents/me/state", {"state": "ready"}, node.add_agent(n, desks))
-    for node in nodes:
-        node.settle()
-    before = [node.traffic() for node in nodes]
-    time.sleep(IDLE_S)
-    print("| Agents | Desks | Reads | Rows written |\n|---|---|---|---|")
-    totals = []
-    for node, (agents, desks), start in zip(nodes, cases, before):
-        node.check_desks()
-        reads, rows = (now - then for now, then in zip(node.traffic(), start))
-        print(f"| {agents} | {agents * desks} | {reads} | {rows} |")
-        totals.append(reads + rows)
-    per_desk, per_agent = ((total - totals[0]) / options.desks for total in totals[1:])
-    return per_desk < PER_DESK and per_agent < PER_AGENT
-
-
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("binary", type=os.path.abspath)
     parser.add_argument("--conversations", type=int, default=10_000)
     parser.add_argument("--contacts", type=int, default=100_000)
     parser.add_argument("--requests", type=int, default=100, help="per list")
-    parser.add_argument("--desks", type=int, default=100)
-    parts = {"pages": measure_pages, "desks": measure_desks}
-    parser.add_argument("--only", choices=parts)
-    options = parser.parse_args()
-    passed = True
-    for name in [options.only] if options.only else parts:
-        with contextlib.ExitStack() as stack:
-            passed &= parts[name](stack, options)
+    with contextlib.ExitStack() as stack:
+        passed = measure_pages(stack, parser.parse_args())
     sys.exit(0 if passed else 1)
 
 

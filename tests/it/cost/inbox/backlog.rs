@@ -1,4 +1,7 @@
-//! Fills a store with the heads and list rows of a large team, and measures its views on Cassandra.
+//! Fills a store with the heads and list rows of a large team, and measures its views and idle desks on
+//! Cassandra.
+
+use std::time::Duration;
 
 use futures_util::{StreamExt as _, stream};
 use holdfast::cassandra::options::Options;
@@ -10,12 +13,14 @@ use holdfast::store::codec::encode_head;
 use holdfast::store::journal::record;
 use holdfast::store::rows::{Batch, Mutation, Rows};
 use holdfast::types::{AgentId, JournalId, Seq, Time};
+use serde_json::json;
+use tokio::task::JoinHandle;
 
 use super::{DAY, blank_head, parking, team_center};
-use crate::support::Node;
-use crate::support::http::ask;
+use crate::support::http::{Answer, ask};
 use crate::support::node::{KEY, Plan, holdfast, run};
 use crate::support::wait::until;
+use crate::support::{Agent, Node};
 
 pub const VIEWS: [&str; 8] = [
     "mine&agent=a1",
@@ -38,8 +43,8 @@ pub struct Size {
 }
 
 /// The rows that remain of a conversation that arrives, is taken, and is then completed or snoozed. A fifth of
-/// the open ones are never taken, and one in a hundred is in `sales`.
-fn conversation(number: u64, size: Size, now: Time) -> Vec<Mutation> {
+/// the open ones are never taken, and one in a hundred is in `sales`. By default it is `written` on arrival.
+pub fn conversation(number: u64, size: Size, now: Time, written: Option<Time>) -> Vec<Mutation> {
     let at = Time(now.0 - number.wrapping_mul(0x9e37_79b9_7f4a_7c15) % (size.days * DAY));
     let (mark, agent) = (Mark { at, seq: Seq(1) }, AgentId(format!("a{}", number % size.agents)));
     let arrived = Inbox {
@@ -75,7 +80,7 @@ fn conversation(number: u64, size: Size, now: Time) -> Vec<Mutation> {
         (head.inbox, head.parking, head.ended, head.state) = (None, None, Some(at), RecordState::Closed);
     }
     let id = JournalId::Session(head.id);
-    rows.extend(ListHint::writes((&earlier[..], false), &ListHint::of(&head), at));
+    rows.extend(ListHint::writes((&earlier[..], false), &ListHint::of(&head), written.unwrap_or(at)));
     rows.extend([
         record::put_head(&id, encode_head(&head), 1),
         record::index("all", &record_month(at), at, &id, 1),
@@ -87,31 +92,108 @@ pub async fn fill(store: &dyn Rows, size: Size, now: Time) {
     let numbers = stream::iter(0..size.open + size.completed + size.open / 10).chunks(100);
     let write = |numbers: Vec<u64>| async move {
         let mutations: Vec<_> =
-            numbers.into_iter().flat_map(|number| conversation(number, size, now)).collect();
+            numbers.into_iter().flat_map(|number| conversation(number, size, now, None)).collect();
         until("a stored batch", || async { store.write(Batch { mutations: mutations.clone() }).await.ok() })
             .await;
     };
     numbers.for_each_concurrent(8, write).await;
 }
 
-/// The median and p95 of 40 pages, in milliseconds. No first page is shared, because the sizes differ.
-async fn measure(node: &Node, view: &str) -> (u64, u64) {
-    let (clock, mut times, mut cursor) = (Real::start(), Vec::new(), String::new());
-    let mut has_entries = false;
+/// The milliseconds of a request, and its response.
+async fn timed(node: &Node, path: &str) -> (u64, Answer) {
+    let (clock, request) = (Real::start(), ask("GET", &format!("{}{path}", node.staff())).bearer(KEY));
+    let began = clock.monotonic();
+    let response = request.send().await;
+    ((clock.monotonic() - began) / 1_000_000, response)
+}
+
+/// The sorted milliseconds of 40 pages, and whether all were valid. No first page is shared, because the sizes
+/// differ.
+async fn pages(node: &Node, view: &str) -> (Vec<u64>, bool) {
+    let (mut times, mut cursor, mut is_valid, mut has_entries) = (Vec::new(), String::new(), true, false);
     for limit in 11..=50 {
-        let url = format!("{}/v1/inbox?view={view}&limit={limit}{cursor}", node.staff());
-        let request = ask("GET", &url).bearer(KEY);
-        let began = clock.monotonic();
-        let response = request.send().await;
-        times.push((clock.monotonic() - began) / 1_000_000);
-        let page = response.good();
-        assert_eq!(page["partial"], false, "{url}");
+        let (time, response) = timed(node, &format!("/v1/inbox?view={view}&limit={limit}{cursor}")).await;
+        let page = response.json();
+        times.push(time);
+        is_valid &= page["partial"] == false;
         has_entries |= page["entries"][0].is_object();
         cursor = page["cursor"].as_str().map(|cursor| format!("&cursor={cursor}")).unwrap_or_default();
     }
-    assert!(has_entries, "{view} is empty");
     times.sort_unstable();
-    (times[20], times[37])
+    (times, is_valid && has_entries)
+}
+
+/// The first pass starts with an empty cache.
+async fn measure_views(node: &Node) -> bool {
+    let mut has_passed = true;
+    println!("| Pass | View | Median, ms | p95, ms | Maximum, ms | Valid |\n|---|---|---|---|---|---|");
+    for pass in [1, 2] {
+        for view in VIEWS {
+            let (times, is_valid) = pages(node, view).await;
+            println!("| {pass} | `{view}` | {} | {} | {} | {is_valid} |", times[20], times[37], times[39]);
+            has_passed &= is_valid && (pass == 1 || times[37] <= 200);
+        }
+    }
+    has_passed
+}
+
+/// Rewrites five conversations a second, all over the backlog.
+async fn keep_changing(store: &dyn Rows, size: Size, filled: Time) {
+    let clock = Real::start();
+    for number in (0..size.open).cycle() {
+        let mutations = conversation(number, size, filled, Some(clock.now()));
+        drop(store.write(Batch { mutations }).await);
+        clock.sleep(Duration::from_millis(200)).await;
+    }
+}
+
+async fn measure_counts(node: &Node, name: &str, open: u64) -> bool {
+    let (time, response) = timed(node, "/v1/inbox/counts").await;
+    println!("{name}: status {}, {} open, {time} ms.", response.status, response.json()["open"]);
+    response.json()["open"] == open
+}
+
+/// An available agent whose socket follows the board. The task ends if it is disconnected.
+async fn open_desk(node: &Node, number: u64) -> JoinHandle<()> {
+    let mut socket = Agent::sign_in(node, &format!("a{number}")).await.ready().await;
+    socket.send(&json!({"op": "follow", "what": "board"})).await;
+    tokio::spawn(async move {
+        while socket.send(&json!({"op": "ping"})).await
+            && tokio::time::timeout(Duration::from_secs(10), socket.end()).await.is_err()
+        {}
+    })
+}
+
+/// The node's store reads and written rows so far.
+async fn traffic(node: &Node) -> [u64; 2] {
+    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    ["holdfast_cassandra_requests_total{kind=\"read\"", "holdfast_cassandra_rows_total"].map(|name| {
+        let lines = metrics.lines().filter(|line| line.starts_with(name));
+        lines.filter_map(|line| line.rsplit(' ').next()?.parse::<u64>().ok()).sum()
+    })
+}
+
+/// Compares one desk with all of them. The quietest period counts, because background work follows a sign-in.
+async fn measure_desks(node: &Node, agents: u64) -> bool {
+    let (mut desks, mut quietest) = (Vec::new(), [u64::MAX; 2]);
+    for (least, (numbers, periods)) in quietest.iter_mut().zip([(0..1, 2), (1..agents, 3)]) {
+        desks.extend(
+            stream::iter(numbers).map(|it| open_desk(node, it)).buffered(4).collect::<Vec<_>>().await,
+        );
+        for _ in 0..periods {
+            let before = traffic(node).await;
+            Real::start().sleep(Duration::from_millis(15 * agents)).await;
+            let after = traffic(node).await;
+            let (reads, rows) = (after[0] - before[0], after[1] - before[1]);
+            println!(
+                "{} idle desks: {reads} reads and {rows} written rows in {} ms.",
+                desks.len(),
+                15 * agents
+            );
+            *least = (reads + rows).min(*least);
+        }
+    }
+    quietest[1] <= quietest[0] + 50 && !desks.iter().any(JoinHandle::is_finished)
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -135,28 +217,33 @@ async fn inbox_benchmark() {
     let applied = run(schema).await;
     assert!(applied.status.success(), "{applied:?}");
     let plan = settings.iter().fold(Plan::new(), |plan, (name, value)| plan.set(name, value));
-    let node = plan.center(&team_center(size.agents)).start().await;
+    let mut node = plan.center(&team_center(size.agents)).start().await;
     let options = Options::new(vec![server.clone()], &keyspace, "datacenter1");
     let store = Cassandra::open(clock.clone(), options, unchecked());
     store.reachable().await;
-    fill(&*store, size, clock.now()).await;
+    let filled = clock.now();
+    fill(&*store, size, filled).await;
+    println!("Filled in {} s.", clock.now().since(filled) / 1_000);
 
-    println!("| View | Median, ms | p95, ms |\n|---|---|---|");
-    let mut slowest = 0;
-    for view in VIEWS {
-        let (median, p95) = measure(&node, view).await;
-        println!("| `{view}` | {median} | {p95} |");
-        slowest = p95.max(slowest);
-    }
-    let counts = ask("GET", &format!("{}/v1/inbox/counts", node.staff())).bearer(KEY).send().await.good();
-    assert_eq!(counts["open"], open);
+    let views = tokio::select! {
+        has_passed = measure_views(&node) => has_passed,
+        () = keep_changing(&*store, size, filled) => false,
+    };
+    node.stop().await;
+    node.start_again().await;
+    let mut counts = measure_counts(&node, "Counts after a restart", open).await;
     let query = "SELECT max FROM system_views.tombstones_per_read WHERE keyspace_name = ? AND table_name = 'workbins'";
     let session = store.session().expect("a connection");
     let result = session.query_unpaged(query, (keyspace.as_str(),)).await.expect("a result");
     let (tombstones,) = result.into_rows_result().expect("rows").first_row::<(f64,)>().expect("a row");
     println!("At most {tombstones} tombstones in a read. Cassandra warns above 1,000.");
+    let desks = measure_desks(&node, size.agents).await;
+    counts &= measure_counts(&node, "A later count", open).await;
     drop(node);
     // The server finishes this even if the request times out.
     drop(session.query_unpaged(format!("DROP KEYSPACE {keyspace}"), ()).await);
-    assert!(slowest <= 200 && tombstones <= 1_000.0);
+    assert!(
+        views && counts && desks && tombstones <= 1_000.0,
+        "views {views}, counts {counts}, desks {desks}"
+    );
 }

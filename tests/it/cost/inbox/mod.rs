@@ -12,7 +12,7 @@ use holdfast::session::{Head, ParkStage, Parking, Session};
 use holdfast::shard::dated_workbin_rows;
 use holdfast::store::codec::encode_head;
 use holdfast::store::journal::record::put_head;
-use holdfast::store::rows::Table;
+use holdfast::store::rows::{Mutation, Table};
 use holdfast::types::{AgentId, JournalId, Seq, SessionId, Time, WorkbinId};
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
@@ -179,5 +179,31 @@ async fn every_view_of_a_backlog_takes_six_consecutive_reads_and_desks_share_the
         };
         costs.push(cluster.cost(requests).await.1.reads_of(Table::Workbins));
     }
-    assert_eq!(costs[1], costs[2]);
+    // The index of each list, and the one partition that has changed recently.
+    assert!(costs[1].max(costs[2]) <= 5, "{costs:?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn counts_read_only_changed_partitions_and_find_a_row_that_follows_its_pointer() {
+    let cluster = Cluster::with_team(1).await;
+    let (store, size) =
+        (&cluster.store.inner, backlog::Size { open: 100, completed: 0, agents: 1, days: 10 });
+    backlog::fill(&**store, size, Time(START.0 - DAY)).await;
+    let count = async || {
+        cluster.pass(6_000).await;
+        let (counts, cost) = cluster.cost(cluster.get("/v1/inbox/counts")).await;
+        (counts["open"].as_u64().expect("a count"), cost.reads_of(Table::Workbins))
+    };
+    assert_eq!((count().await.0, count().await), (100, (100, 3)));
+    let size = backlog::Size { open: 1, completed: 1, ..size };
+    let completion = backlog::conversation(1, size, Time(START.0 - DAY), Some(cluster.clock.now()));
+    let (late, early): (Vec<_>, Vec<_>) =
+        completion.into_iter().partition(|it| matches!(it, Mutation::Delete { .. }));
+    for (rows, open) in [(early, 100), (late, 99)] {
+        for row in rows {
+            store.apply(row);
+        }
+        assert_eq!(count().await, (open, 5));
+        cluster.pass(1_000).await;
+    }
 }

@@ -3,11 +3,15 @@
 //!
 //! From level 4 on, a list that several agents share has partitions by day, and an index that points to them.
 //! A pointer's key includes the day on which it was written. Readers delete only old pointers to empty
-//! partitions, so they never delete one that a writer is about to need.
+//! partitions, so they never delete one that a writer is about to need. In a unit's list, a pointer's value
+//! is the time of its partition's last change, so that readers can cache the partition.
 
 use std::collections::BTreeMap;
+use std::pin::pin;
+use std::sync::Arc;
 
 use bytes::Bytes;
+use futures_util::FutureExt as _;
 use futures_util::future::try_join_all;
 use parking_lot::Mutex;
 
@@ -30,8 +34,13 @@ const LATER_PARTITIONS: usize = 256;
 /// The same for each round of a bounded read. With the index, a filter's second read and the heads, a page then
 /// takes six consecutive reads.
 const BOUNDED_ROUNDS: [usize; 3] = [16, 64, 128];
-/// Milliseconds for which a node skips an empty partition of an earlier day.
-const EMPTY_AGE: u64 = 60_000;
+/// The same for each round of a count of a unit's list, which must leave the store to other readers.
+const COUNTED_PARTITIONS: usize = 16;
+/// Milliseconds without a change after which a partition is cached, and the longest time for which it is.
+const CACHE_AFTER: u64 = 2_000;
+const CACHE_AGE: u64 = 3_600_000;
+/// The most rows in a node's cache. Each partition counts as one more.
+const CACHE_ROWS: usize = 200_000;
 const PRESENT: &[u8] = &[1];
 const PUT: i64 = 1;
 const DELETE: i64 = 2;
@@ -82,8 +91,72 @@ impl Listed {
     }
 }
 
-/// The partitions of earlier days that a node found empty, and when it did.
-pub type EmptyPartitions = Mutex<BTreeMap<Bytes, Time>>;
+type Entries = Vec<(Key, Bytes)>;
+
+struct Cached {
+    changed: Time,
+    expires: Time,
+    rows: Arc<Entries>,
+}
+
+/// Whole partitions of the units' lists. A row may be stored later than its pointer, so a copy lasts only as
+/// long as the partition had been unchanged. That at most doubles the delay of a late row.
+#[derive(Default)]
+pub struct PartitionCache {
+    /// With their size in rows.
+    partitions: Mutex<(BTreeMap<Bytes, Cached>, usize)>,
+}
+
+impl PartitionCache {
+    fn expire(&self, now: Time) {
+        let (partitions, size) = &mut *self.partitions.lock();
+        partitions.retain(|_, cached| cached.expires > now);
+        *size = partitions.values().map(|cached| cached.rows.len() + 1).sum();
+    }
+
+    /// All rows of a partition; `None` if it has just changed, or does not fit.
+    async fn get(
+        &self,
+        rows: &dyn Rows,
+        partition: &Bytes,
+        (changed, now): (Option<Time>, Time),
+    ) -> Result<Option<Arc<Entries>>, ReadError> {
+        let Some(changed) = changed.filter(|at| at.plus(CACHE_AFTER) <= now) else { return Ok(None) };
+        let free = {
+            let (partitions, size) = &*self.partitions.lock();
+            if let Some(cached) = partitions.get(partition).filter(|cached| cached.changed == changed) {
+                return Ok(Some(cached.rows.clone()));
+            }
+            CACHE_ROWS.saturating_sub(*size).min(limits::STORE_PAGE_ROWS)
+        };
+        let all = read(rows, partition.clone(), Wanted::first(Key::first_of(0), free + 1), free + 1).await?;
+        let all = Arc::new(all.unwrap_or_default());
+        if all.len() >= free {
+            return Ok(None);
+        }
+        let expires = now.plus(now.since(changed).min(CACHE_AGE));
+        let (partitions, size) = &mut *self.partitions.lock();
+        partitions.insert(partition.clone(), Cached { changed, expires, rows: all.clone() });
+        *size += all.len() + 1;
+        Ok(Some(all))
+    }
+
+    /// Like [`read`].
+    async fn read(
+        &self,
+        rows: &dyn Rows,
+        partition: Bytes,
+        (wanted, size): (Wanted<'_>, usize),
+        times: (Option<Time>, Time),
+    ) -> Result<Option<Entries>, ReadError> {
+        let Some(all) = self.get(rows, &partition, times).await? else {
+            return read(rows, partition, wanted, size).await;
+        };
+        let rest = &all[all.partition_point(|(key, _)| *key < wanted.from)..];
+        let found = rest.iter().filter(|(_, value)| wanted.filter.is_none_or(|filter| filter(value)));
+        Ok((!rest.is_empty()).then(|| found.take(wanted.limit).cloned().collect()))
+    }
+}
 
 /// A clustering key. The fields are in sort order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -144,6 +217,7 @@ struct Pointer {
     day: u64,
     part: u8,
     written: u64,
+    changed: Option<Time>,
 }
 
 impl Pointer {
@@ -151,11 +225,12 @@ impl Pointer {
         [&self.day.to_be_bytes()[..], &[self.part], &self.written.to_be_bytes()].concat().into()
     }
 
-    fn parse(bytes: &[u8]) -> Option<Self> {
+    fn parse(bytes: &[u8], value: &[u8]) -> Option<Self> {
+        let changed = <[u8; 8]>::try_from(value).ok().map(|at| Time(u64::from_be_bytes(at)));
         let (day, rest) = bytes.split_first_chunk::<8>()?;
         let (part, written) = rest.split_first()?;
         let written = u64::from_be_bytes(written.try_into().ok()?);
-        Some(Self { day: u64::from_be_bytes(*day), part: *part, written })
+        Some(Self { day: u64::from_be_bytes(*day), part: *part, written, changed })
     }
 }
 
@@ -208,15 +283,35 @@ impl List {
     pub fn put_value(&self, key: Key, value: Bytes, now: Option<Time>) -> Vec<Mutation> {
         let (day, part, now) = (key.day(), self.part(key), now.filter(|_| !self.is_personal()));
         let row = put(self.partition(now.map(|_| day), part), key.bytes(), value);
-        let pointer = now.map(|now| {
-            put(self.index(), Pointer { day, part, written: now.0 / DAY }.bytes(), PRESENT.into())
-        });
-        [row].into_iter().chain(pointer).collect()
+        [row].into_iter().chain(now.map(|now| self.pointer(key, now))).collect()
+    }
+
+    fn pointer(&self, key: Key, now: Time) -> Mutation {
+        let changed = matches!(self, Self::Unit(..)).then_some(now);
+        let clustering =
+            Pointer { day: key.day(), part: self.part(key), written: now.0 / DAY, changed }.bytes();
+        let value =
+            changed.map_or(Bytes::from_static(PRESENT), |at| Bytes::copy_from_slice(&at.0.to_be_bytes()));
+        let timestamp = changed.map_or(PUT, timestamp_at);
+        Mutation::Put { table: Table::Workbins, partition: self.index(), clustering, value, timestamp }
+    }
+
+    fn delete_pointer(&self, pointer: Pointer, now: Time) -> Mutation {
+        let (clustering, timestamp) =
+            (pointer.bytes(), pointer.changed.and(Some(now)).map_or(DELETE, timestamp_at));
+        Mutation::Delete { table: Table::Workbins, partition: self.index(), clustering, timestamp }
+    }
+
+    /// The delete of a row from the partition of its day, and the write that invalidates cached copies.
+    pub fn remove(&self, key: Key, now: Time) -> Vec<Mutation> {
+        let pointer = matches!(self, Self::Unit(..)).then(|| self.pointer(key, now));
+        [self.delete(key, true)].into_iter().chain(pointer).collect()
     }
 
     /// The delete of a row in one of the two layouts.
     pub fn delete(&self, key: Key, is_by_day: bool) -> Mutation {
-        delete(self.partition(is_by_day.then_some(key.day()), self.part(key)), key.bytes())
+        let partition = self.partition(is_by_day.then_some(key.day()), self.part(key));
+        Mutation::Delete { table: Table::Workbins, partition, clustering: key.bytes(), timestamp: DELETE }
     }
 
     /// The first `limit` keys at or after `from` in the partitions that have no day.
@@ -238,38 +333,52 @@ impl List {
         &self,
         rows: &dyn Rows,
         wanted: Wanted<'_>,
-        (now, empty): (Time, &EmptyPartitions),
+        (now, cache): (Time, &PartitionCache),
     ) -> Result<Listed, ReadError> {
         let (mut listed, mut obsolete) = (Listed::default(), Vec::new());
         let mut days = self.pointers(rows, wanted.from.day()).await?;
-        empty.lock().retain(|_, at| at.0.abs_diff(now.0) < EMPTY_AGE);
-        let mut widths = BOUNDED_ROUNDS.to_vec();
-        if !wanted.is_bounded {
-            widths = vec![wanted.limit.min(FIRST_PARTITIONS)];
-            widths.resize(days.len(), LATER_PARTITIONS);
-        }
-        for (round, width) in widths.into_iter().enumerate() {
+        cache.expire(now);
+        let widths = if wanted.is_bounded {
+            BOUNDED_ROUNDS.to_vec()
+        } else if matches!(self, Self::Unit(..)) {
+            vec![COUNTED_PARTITIONS; days.len()]
+        } else {
+            [vec![wanted.limit.min(FIRST_PARTITIONS)], vec![LATER_PARTITIONS; days.len()]].concat()
+        };
+        let mut round = 0;
+        while let Some(&width) = widths.get(round) {
             let limit = wanted.limit.saturating_sub(listed.rows.len());
             if limit == 0 || days.is_empty() {
                 break;
             }
             // A filter that left the first round short matches few rows.
             let size = if round > 0 && wanted.filter.is_some() { usize::MAX } else { limit };
-            let (partitions, mut reads) = (self.next_partitions(&mut days, width, empty), Vec::new());
-            for partition in partitions.keys() {
-                reads.push(read(rows, partition.clone(), Wanted { limit, ..wanted }, size));
+            let (partitions, mut reads) = (self.next_partitions(&mut days, width), Vec::new());
+            for (partition, pointers) in &partitions {
+                let changed = pointers.last().and_then(|pointer| pointer.changed);
+                reads.push(cache.read(
+                    rows,
+                    partition.clone(),
+                    (Wanted { limit, ..wanted }, size),
+                    (changed, now),
+                ));
             }
-            let results = try_join_all(reads).await?;
-            for ((partition, mut pointers), found) in partitions.into_iter().zip(results) {
+            // A round that does not wait for the store is free.
+            let mut reads = pin!(try_join_all(reads));
+            let results = if let Some(cached) = reads.as_mut().now_or_never() {
+                cached?
+            } else {
+                round += 1;
+                reads.await?
+            };
+            for (mut pointers, found) in partitions.into_values().zip(results) {
                 let day = pointers.first().map_or(0, |pointer| pointer.day);
                 if found.is_some() || wanted.from > Key::first_of(day) {
                     // The newest one stays.
                     pointers.pop();
-                } else if day < now.0 / DAY && matches!(self, Self::Unit(..)) {
-                    empty.lock().insert(partition, now);
                 }
                 pointers.retain(|pointer| pointer.written.saturating_add(SETTLED_DAYS) <= now.0 / DAY);
-                obsolete.extend(pointers.iter().map(|pointer| delete(self.index(), pointer.bytes())));
+                obsolete.extend(pointers.iter().map(|pointer| self.delete_pointer(*pointer, now)));
                 listed.rows.extend(found.unwrap_or_default());
             }
         }
@@ -286,15 +395,13 @@ impl List {
         &self,
         days: &mut BTreeMap<u64, Vec<Pointer>>,
         width: usize,
-        empty: &EmptyPartitions,
     ) -> BTreeMap<Bytes, Vec<Pointer>> {
-        let (mut partitions, empty) = (BTreeMap::<Bytes, Vec<Pointer>>::new(), empty.lock());
+        let mut partitions = BTreeMap::<Bytes, Vec<Pointer>>::new();
         while partitions.len() < width
             && let Some((day, pointers)) = days.pop_first()
         {
-            let named = pointers.into_iter().map(|it| (self.partition(Some(day), it.part), it));
-            for (partition, pointer) in named.filter(|(partition, _)| !empty.contains_key(partition)) {
-                partitions.entry(partition).or_default().push(pointer);
+            for pointer in pointers {
+                partitions.entry(self.partition(Some(day), pointer.part)).or_default().push(pointer);
             }
         }
         partitions
@@ -305,7 +412,7 @@ impl List {
         let mut index = PartitionRows::new(rows, Table::Workbins, self.index(), from);
         let mut days = BTreeMap::<u64, Vec<Pointer>>::new();
         while let Some(row) = index.next().await? {
-            Pointer::parse(&row.clustering)
+            Pointer::parse(&row.clustering, &row.value)
                 .into_iter()
                 .for_each(|it| days.entry(it.day).or_default().push(it));
         }
@@ -367,6 +474,6 @@ pub const fn put(partition: Bytes, clustering: Bytes, value: Bytes) -> Mutation 
     Mutation::Put { table: Table::Workbins, partition, clustering, value, timestamp: PUT }
 }
 
-const fn delete(partition: Bytes, clustering: Bytes) -> Mutation {
-    Mutation::Delete { table: Table::Workbins, partition, clustering, timestamp: DELETE }
+fn timestamp_at(time: Time) -> i64 {
+    i64::try_from(time.0).unwrap_or(i64::MAX)
 }

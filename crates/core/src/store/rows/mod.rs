@@ -139,7 +139,7 @@ pub enum Mutation {
         partition: Bytes,
         clustering: Bytes,
         value: Bytes,
-        /// Write timestamp, by protocol rule 20; never a clock.
+        /// Write timestamp, by protocol rule 20. Only the pointers of a unit's lists use a clock.
         timestamp: i64,
     },
     /// Delete one row.
@@ -147,7 +147,7 @@ pub enum Mutation {
         table: Table,
         partition: Bytes,
         clustering: Bytes,
-        /// Write timestamp, by protocol rule 20; never a clock.
+        /// Write timestamp, as for a put.
         timestamp: i64,
     },
     /// Delete a whole partition, regardless of timestamps. The caller must not write to it afterwards,

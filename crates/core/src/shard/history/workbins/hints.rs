@@ -89,6 +89,6 @@ impl Hint {
         let added = current.iter().filter(|hint| !are_stored || !is_among(hint, before));
         let removed = before.iter().filter(|hint| !is_among(hint, current));
         let puts = added.flat_map(|hint| hint.list.put_value(hint.key, hint.label.clone(), Some(now)));
-        puts.chain(removed.map(|hint| hint.list.delete(hint.key, true))).collect()
+        puts.chain(removed.flat_map(|hint| hint.list.remove(hint.key, now))).collect()
     }
 }

@@ -14,7 +14,7 @@ use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use parking_lot::Mutex;
 
 pub use self::hints::Hint;
-use super::list_rows::{DAYS_LEVEL, EmptyPartitions, Key, List, Listed, Wanted, delete_outdated, first};
+use super::list_rows::{DAYS_LEVEL, Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
 use super::recent_reads::RecentReads;
 use crate::limits;
 use crate::runtime::Runtime;
@@ -109,7 +109,7 @@ pub fn follow_up_rows(head: &Head, now: Time) -> Vec<Mutation> {
 #[must_use]
 pub fn erase_rows(head: &Head) -> Vec<Mutation> {
     let follow_up = || head.follow_up.as_ref().map(|entry| follow_up_row(head, entry));
-    let mut deletes = Hint::writes((&Hint::of(head), true), &[], head.last_at);
+    let mut deletes: Vec<_> = Hint::of(head).iter().map(|hint| hint.list.delete(hint.key, true)).collect();
     if let Some((list, key)) = row_of(head).or_else(follow_up) {
         deletes.extend([list.delete(key, false), list.delete(key, true)]);
     }
@@ -130,7 +130,7 @@ pub struct SharedLists {
     /// By list, and whether it is unused.
     unit_counts: RecentReads<(List, bool), Arc<ListCounts>>,
     latest_unit_counts: Mutex<BTreeMap<List, Arc<ListCounts>>>,
-    empty: EmptyPartitions,
+    partitions: PartitionCache,
     /// Whether the workbins are known to have been copied.
     is_copied: AtomicBool,
 }
@@ -307,7 +307,7 @@ impl ListReader {
     }
 
     async fn by_day(&self, list: &List, wanted: Wanted<'_>) -> Result<Listed, ReadError> {
-        list.read_by_day(&*self.rows, wanted, (self.runtime.now(), &self.shared.empty)).await
+        list.read_by_day(&*self.rows, wanted, (self.runtime.now(), &self.shared.partitions)).await
     }
 
     /// The rows of a group workbin from before level 4.
@@ -330,7 +330,9 @@ impl ListReader {
             if !current.contains(&key) && head.as_ref().is_some_and(|head| head.erased || head.seq > key.seq)
             {
                 deletes.extend((!matches!(list, List::Unit(..))).then(|| list.delete(key, false)));
-                deletes.extend((self.level >= DAYS_LEVEL).then(|| list.delete(key, true)));
+                deletes.extend(
+                    list.remove(key, self.runtime.now()).into_iter().filter(|_| self.level >= DAYS_LEVEL),
+                );
             }
             found.push((key, head.filter(|_| current.iter().min() == Some(&key))));
         }
