@@ -20,8 +20,8 @@ from servers import MailServers
 ROUNDS = 4
 # The emails of a round, and then its replies, are spread over at least this time, so that kills hit them.
 PHASE_SECONDS = 8
-# Each kill waits for its share of the emails and replies, so a slow machine gets no more kills than this.
-KILLS_MAX = 90
+# Each kill waits for its share of the emails and replies. A node takes about 15 seconds to return.
+EMAILS_PER_KILL, KILLS_MIN = 66, 9
 SERVICE = '[service.team]\nunit = "demo"\nqueue = "support"\nasync = true\ninbox = true\n'
 
 
@@ -92,7 +92,7 @@ class Cluster:
         for turn in itertools.count():
             due = self.progress() + step
             while self.progress() < due:
-                if finished.wait(0.3):
+                if finished.wait(1):
                     return
             if turn % 3 == 1:
                 with self.servers.dovecot_killed():
@@ -105,6 +105,11 @@ def paced(items):
     for item in items:
         time.sleep(max(PHASE_SECONDS / len(items), 0.03))
         yield item
+
+
+def concurrently(action, items):
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(action, items))
 
 
 def outcomes(events):
@@ -155,10 +160,8 @@ class Drill:
         for name in paced(self.names):
             self.servers.send("help", self.email(name, turn))
         self.cluster.ask("all conversations", self.find_sessions)
-        for name in paced(self.names):
-            self.reply(name, turn)
-        for name in self.names:
-            self.wait(name, lambda events: len(outcomes(events)) > turn)
+        concurrently(lambda name: self.reply(name, turn), paced(self.names))
+        concurrently(lambda name: self.wait(name, lambda events: len(outcomes(events)) > turn), self.names)
         print(f"round {turn + 1} of {ROUNDS}; kills: {dict(self.cluster.kills)}", flush=True)
 
     def verify(self):
@@ -173,8 +176,8 @@ class Drill:
             assert reply["Subject"] == f"Re: Grüße {name}" and reply["Delivered-To"] in people(name)
             assert parent_of(reply) == self.parents[text_of(reply)]
             copies[text_of(reply), reply["Delivered-To"]].append(reply["Message-ID"])
+        concurrently(lambda name: self.wait(name, bool), self.names)
         for name in self.names:
-            self.wait(name, bool)
             events, texts = self.events[name], [f"{name} {turn}" for turn in range(ROUNDS)]
             assert [it["text"] for it in having(events, type="message", email=True)] == texts, events
             session = self.sessions[name]
@@ -196,8 +199,9 @@ def main():
         sys.exit("run `cargo xtask cassandra up --nodes 1`, and export the variables that it prints")
     with MailServers(["help"]) as servers, ThreadPoolExecutor() as pool:
         drill = Drill(servers, max(int(sys.argv[1] if sys.argv[1:] else 2000) // ROUNDS, 1))
-        finished = threading.Event()
-        faults = pool.submit(drill.cluster.disturb, finished, 3 * ROUNDS * len(drill.names) // KILLS_MAX + 1)
+        finished, emails = threading.Event(), ROUNDS * len(drill.names)
+        kills = max(emails // EMAILS_PER_KILL, KILLS_MIN)
+        faults = pool.submit(drill.cluster.disturb, finished, 3 * emails // kills + 1)
         try:
             for turn in range(ROUNDS):
                 drill.round(turn)
