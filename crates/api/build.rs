@@ -1,5 +1,5 @@
-//! Finds the pages. Packaging turns the link `dist` into a copy of `web/dist`. A checkout does not use the link,
-//! because Git for Windows writes it as a text file.
+//! Finds the pages. Packaging turns the link `dist` into a copy of `web/dist`. A checkout does not use the
+//! link, because Git for Windows writes it as a text file.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

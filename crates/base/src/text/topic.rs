@@ -79,7 +79,8 @@ pub const fn restates(later: u128, earlier: u128) -> bool {
 }
 
 /// Whether a reply states a figure or a link, or has a significant word of the `request`.
-pub(crate) fn addresses(reply: &str, request: u128) -> bool {
+#[doc(hidden)]
+pub fn addresses(reply: &str, request: u128) -> bool {
     let is_shared = |word: &String| stem(word) & !request == 0;
     reply.len() > TEXT_BYTES_MAX
         || reply.contains("://")

@@ -161,7 +161,8 @@ pub enum Role {
     #[row(5)] System,
 }
 
-/// What a journal belongs to. Its shard is a stable hash of kind and key, see `holdfast_shard_api::api::place`.
+/// What a journal belongs to. Its shard is a stable hash of kind and key, see
+/// `holdfast_shard_api::api::place`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum JournalId {
     /// A conversation.

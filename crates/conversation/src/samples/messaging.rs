@@ -28,17 +28,6 @@ pub(crate) fn birth() -> SessionInit {
     SessionInit { channel: Some(Box::new(channel)), ..super::birth() }
 }
 
-pub(crate) fn meta() -> MessageMeta {
-    MessageMeta {
-        provider_id: Some("wamid.1".into()),
-        sent_at: Some(Time(42)),
-        reply_to: Some(SEQ),
-        external: true,
-        address: Some(ADDRESS.into()),
-        facts: map("capabilities", "LIST"),
-        ..MessageMeta::default()
-    }
-}
 
 pub(crate) fn media() -> MediaRef {
     MediaRef {

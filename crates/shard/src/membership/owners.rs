@@ -8,7 +8,7 @@ use tokio::sync::Notify;
 
 use crate::api::Wait;
 use crate::api::nodes::{Owner, SharedOwners};
-use crate::api::ownership::SharedOwnershipLog;
+use crate::api::ownership::OwnershipLog;
 
 /// Looks up owners in the map, and notifies waiters of changes.
 pub struct MapOwners {

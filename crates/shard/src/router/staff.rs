@@ -59,8 +59,8 @@ pub trait NodeRouter: SessionRouter {
     }
 }
 
-/// Repeats an implementation for each [`NodeRouter`], which it names `Router`. A trait of another crate cannot
-/// have a blanket implementation here.
+/// Repeats an implementation for each [`NodeRouter`], which it names `Router`. A trait of another crate
+/// cannot have a blanket implementation here.
 macro_rules! for_node_routers {
     ($implementation:item) => {
         const _: () = {

@@ -97,9 +97,8 @@ impl Act {
                 disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::Line(code)));
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
             }
-            Self::Note { text } | Self::Mention { text, agents: _ } => {
-                visit(TextField::Note, Text::Lines(text))
-            }
+            Self::Note { text } => visit(TextField::Note, Text::Lines(text)),
+            Self::Mention { text, agents: _ } => visit(TextField::Note, Text::Lines(text)),
             Self::Disposition { code } => visit(TextField::Disposition, Text::Line(code)),
             Self::Answer { keep, seq: _, result: _ } => visit(TextField::Userdata, Text::Userdata(keep)),
             Self::Turn { acts, party: _, seq: _, done: _ } => acts.iter_mut().for_each(|act| match act {

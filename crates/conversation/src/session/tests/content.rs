@@ -3,10 +3,10 @@
 use super::{Play, Start};
 use crate::samples::content::{content, item, samples};
 use crate::session::Refusal;
-use crate::session::content::{Action, Answer, Content, FieldInput, Item, Kind, LEVEL, Rich};
+use crate::session::content::{Answer, Item, Kind, LEVEL, Rich};
 use crate::session::event::EventKind;
 use crate::session::input::Act;
-use crate::types::{Audience, Seq, Time};
+use crate::types::{Audience, Seq};
 
 fn served() -> Play {
     let mut play = Play::at(Start::Served);

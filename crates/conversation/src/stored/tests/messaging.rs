@@ -1,14 +1,22 @@
 //! Samples of the messaging events, fields and acts.
 
-use std::collections::BTreeMap;
-
 use super::samples::sample;
 use crate::codec::Row as _;
 use crate::samples::messaging::*;
-use crate::session::content::{Answer, Rich, Template};
 use crate::session::event::*;
-use crate::session::input::Act;
 use crate::types::*;
+
+fn meta() -> MessageMeta {
+    MessageMeta {
+        provider_id: Some("wamid.1".into()),
+        sent_at: Some(Time(42)),
+        reply_to: Some(SEQ),
+        external: true,
+        address: Some(ADDRESS.into()),
+        facts: map("capabilities", "LIST"),
+        ..MessageMeta::default()
+    }
+}
 
 /// Earlier kinds with new fields.
 fn extended() -> Vec<(&'static str, EventKind)> {

@@ -68,7 +68,7 @@ pub struct ReplyOutlook {
 }
 
 impl Session {
-    /// Why the customer was asked to leave a message, if they were.
+    /// Why the reply comes later, if it does.
     #[doc(hidden)]
     pub fn deferral(&self) -> Option<Deferral> {
         let name = self.data.get(DEFERRED)?;
