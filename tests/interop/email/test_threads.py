@@ -45,6 +45,7 @@ ask_rating = true
 greeting = "We have your email."
 [agent.forwarder]
 nick = "Fay"
+roles = ["agent"]
 email = "agent@customer.test"
 units = ["demo"]
 """
