@@ -40,10 +40,10 @@ pub struct Attachment {
     pub size: usize,
     /// Whether it is a picture within the text, such as a logo or a screenshot.
     pub is_inline: bool,
-    /// Whether it is an email in any form, such as a `winmail.dat`. Its name has the matching extension.
-    pub is_container: bool,
-    /// Whether files were unpacked from it. They follow it in the list.
-    pub has_files: bool,
+    /// Whether it is an `.eml` that was read, and has no files.
+    pub is_text_email: bool,
+    /// Whether it is any other container whose content was taken out. Its files follow it in the list.
+    pub is_unpacked: bool,
     pub location: FileLocation,
 }
 
@@ -63,6 +63,7 @@ struct Collector {
     files: Vec<Attachment>,
     source_bytes: usize,
     depth: usize,
+    keeps_files_packed: bool,
     budget: Budget,
     /// The text of attached emails, and what replaces the files that may have a credential.
     appendix: String,
@@ -73,17 +74,32 @@ struct Collector {
     concerns_account: bool,
 }
 
+/// What became of a container.
+#[derive(Default)]
+struct Opened {
+    files: Vec<Attachment>,
+    is_kept: bool,
+    is_read: bool,
+}
+
 impl Body {
-    pub(crate) fn read(root: &Part<'_>, headers: &Headers) -> Result<Self, Unreadable> {
-        let mut collector =
-            Collector { concerns_account: headers.concerns_account(), ..Collector::default() };
+    pub(crate) fn read(
+        root: &Part<'_>,
+        headers: &Headers,
+        keeps_files_packed: bool,
+    ) -> Result<Self, Unreadable> {
+        let mut collector = Collector {
+            concerns_account: headers.concerns_account(),
+            keeps_files_packed,
+            ..Collector::default()
+        };
         collector.visit(root, true)?;
         let text = collector.whole_text();
         let mut new_lines = quotes::new_lines(&text, headers).filter(|_| collector.appendix.is_empty());
         let mut main_lines = quotes::main_lines(&text, new_lines.clone(), headers);
         // Staff then see everything. A flow still reads a choice above the quote, but thanks could end the
         // conversation unseen.
-        if let Some(above) = new_lines.take_if(|new| quotes::may_end_with_answer(&text, new.end)) {
+        if let Some(above) = new_lines.take_if(|new| quotes::may_hide_answer(&text, new, headers)) {
             main_lines = Some(main_lines.unwrap_or(above)).filter(|main| quotes::is_choice(&text, main));
         }
         let forwards = collector.forwards(headers, &text);
@@ -186,8 +202,9 @@ impl Collector {
         let (range, container) =
             (part.offset..part.offset + part.content.len(), Container::of(part, &content));
         let unpacked = container.and_then(|container| self.unpack(container, part, &content));
-        let (mut files, is_kept) =
-            unpacked.unwrap_or_else(|| (Vec::new(), !self.withhold_file(part, &content)));
+        let Opened { mut files, is_kept, is_read } = unpacked
+            .unwrap_or_else(|| Opened { is_kept: !self.withhold_file(part, &content), ..Opened::default() });
+        let is_text_email = is_read && files.is_empty() && container == Some(Container::Email);
         for file in &mut files {
             (file.location.range, file.location.encoding) = (range.clone(), encoding);
         }
@@ -196,8 +213,9 @@ impl Collector {
             mime: part.mime.clone(),
             size: content.len(),
             is_inline: part.mime.starts_with("image/") && !is_attached(part),
-            is_container: container.is_some(),
-            has_files: !files.is_empty(),
+            is_text_email,
+            is_unpacked: !files.is_empty()
+                || is_read && matches!(container, Some(Container::Saved | Container::Smime)),
             location: FileLocation { range, digest: digest(&[&content]), encoding },
         });
         for file in own.into_iter().chain(files) {
@@ -228,14 +246,9 @@ impl Collector {
         is_secret
     }
 
-    /// Adds the text of a container. Returns its files, and whether it is also kept as a file itself, which requires
-    /// that no header and no unused alternative has a credential.
-    fn unpack(
-        &mut self,
-        container: Container,
-        part: &Part<'_>,
-        content: &[u8],
-    ) -> Option<(Vec<Attachment>, bool)> {
+    /// Adds the text of a container. It is also kept as a file only if no header and no unused alternative has a
+    /// credential.
+    fn unpack(&mut self, container: Container, part: &Part<'_>, content: &[u8]) -> Option<Opened> {
         let unpacked = container.open(content, part.head.file_name(), self.depth, &mut self.budget)?;
         let (head, _) = mime::head(&unpacked.entity);
         let (headers, root) = (Headers::read(&head), self.budget.parse(&unpacked.entity));
@@ -257,7 +270,7 @@ impl Collector {
                 .any(|name| credentials::occur_in(head.text(name)))
             || is_needed && credentials::occur_in(content);
         self.has_withheld |= is_secret;
-        if container == Container::Email {
+        if matches!(container, Container::Email | Container::Saved) {
             let text = inner.whole_text();
             let fields = ["From", "Date", "Subject"].into_iter().filter(|name| head.has(name));
             let fields: String =
@@ -277,7 +290,11 @@ impl Collector {
                 "A part of this email is not stored, because it may contain a private link.",
             );
         }
-        Some((inner.files, is_needed && !is_secret))
+        if self.keeps_files_packed && !inner.files.is_empty() && !is_secret && !credentials::occur_in(content)
+        {
+            return Some(Opened { is_kept: true, ..Opened::default() });
+        }
+        Some(Opened { files: inner.files, is_kept: is_needed && !is_secret, is_read })
     }
 
     /// Outlook repeats the text of a `winmail.dat` outside it.
@@ -333,7 +350,7 @@ impl FileLocation {
     #[must_use]
     pub fn decode(&self, encoded: &[u8]) -> Option<Vec<u8>> {
         let content = self.encoding.decode(encoded).ok()?;
-        let container = Container::detect(&content).unwrap_or(Container::Email);
+        let container = Container::of_unnamed(&content);
         self.extract(content, Some(container), &mut Budget::default())
     }
 

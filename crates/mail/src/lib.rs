@@ -6,7 +6,7 @@
 //! | `headers`, `authentication` | Addresses, subject and threading; the DMARC result |
 //! | `classify` | Bounces, automatic replies and bulk mail |
 //! | `body`, `alternative`, `html` | The text and the files |
-//! | `unpack` | Attached emails, `winmail.dat` and signed S/MIME |
+//! | `unpack` | Attached emails, `.msg`, `winmail.dat` and signed S/MIME |
 //! | `quotes` | Which lines are new, quoted or a signature |
 //! | `relay` | The author behind a group, a form or a forward |
 //! | `report` | The recipients in a delivery report |
@@ -81,6 +81,16 @@ impl Email {
     /// Reads an email of `size` bytes. If that exceeds [`EMAIL_BYTES`], `raw` need only be its start.
     #[must_use]
     pub fn read(raw: &[u8], size: usize) -> Self {
+        Self::read_with(raw, size, false)
+    }
+
+    /// Like [`Self::read`], but lists a container in place of its files, which release 0.4.0 cannot download.
+    #[must_use]
+    pub fn read_packed(raw: &[u8], size: usize) -> Self {
+        Self::read_with(raw, size, true)
+    }
+
+    fn read_with(raw: &[u8], size: usize, keeps_files_packed: bool) -> Self {
         let (head, body_start) = mime::head(raw);
         let headers = Headers::read(&head);
         let root =
@@ -96,7 +106,7 @@ impl Email {
         let [message_id, date, subject] = ["Message-ID", "Date", "Subject"].map(|name| head.value(name));
         let content = raw[body_start.unwrap_or(0)..].trim_ascii_end();
         let id = digest(&[message_id.as_bytes(), date.as_bytes(), subject.as_bytes(), content]);
-        let body = root.and_then(|root| Body::read(&root, &headers));
+        let body = root.and_then(|root| Body::read(&root, &headers, keeps_files_packed));
         Self { id, headers, kind, tokens, failed_recipients, body }
     }
 }

@@ -2,6 +2,7 @@
 //! format, and new prefix rows for all contacts.
 
 mod fold;
+pub mod salutation;
 
 use std::ops::Range;
 

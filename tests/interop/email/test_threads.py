@@ -158,9 +158,10 @@ class Threads(unittest.TestCase):
 
     def test_only_the_default_types_admit_an_email_as_a_file_and_never_with_a_rejected_file(self):
         page = "<html>Lost</html>"
-        for mailbox, kept in (("help", ["saved.msg", "page.eml"]), ("slow", [])):
+        for mailbox, kept in (("help", ["page.eml"]), ("slow", [])):
             message = attach(compose("files", f"Files for {mailbox}"), b"\xd0\xcf\x11\xe0\0\0", "saved.msg")
             attach(message, b"MZ\x90\0" + bytes(200), "program.eml")
+            attach(message, bytes.fromhex("308006092a864886f70d010703") + bytes(60), "encrypted.p7m")
             message.add_attachment(compose("carrier", page), filename="page.eml")
             message.add_attachment(attach(compose("carrier", page), b"PK\3\4" + bytes(60), "packed.zip"))
             message.replace_header("From", f"files-{mailbox}@customer.test")

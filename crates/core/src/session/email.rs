@@ -32,7 +32,7 @@ pub const MAIN_LINES: &str = "email.main_lines";
 const MAIN_CHARS: &str = "email.main";
 /// The facts with a range of the text: in an act, and in an event.
 pub(super) const RANGES: [(&str, &str); 2] = [(NEW_LINES, NEW_CHARS), (MAIN_LINES, MAIN_CHARS)];
-/// The detail of a file that is an email in any form, such as a `winmail.dat`, and has no known files.
+/// The detail of an attached email that was read and has no files.
 pub const CONTAINER: &str = "email.container";
 /// The fact with the web conversation whose resume email it answers. That one is asked first.
 pub const WEB_SESSION: &str = "email.session";
@@ -133,13 +133,7 @@ fn read_range(value: &str) -> Option<Range<usize>> {
 #[must_use]
 pub fn file_rules(mut rules: Files, file: &MediaRef) -> Files {
     if file.details.contains_key(CONTAINER) && rules.types == Files::default().types {
-        let detected = [
-            "text/html",
-            "application/octet-stream",
-            "application/x-ole-storage",
-            "application/x-x509-ca-cert",
-        ];
-        rules.types.extend(detected.map(String::from));
+        rules.types.extend(["text/html", "application/octet-stream"].map(String::from));
     }
     rules
 }

@@ -2,21 +2,13 @@
 
 use std::sync::LazyLock;
 
+use holdfast_tokens::salutation::{SIGN_OFFS, is_name, opens_salutation};
+
 use super::courtesy::{Vocabulary, consists_of, has_question_mark, is_courtesy, is_greeting, vocabulary};
 
 /// Lines of a sign-off with the name, company and contact details below it.
 const SIGN_OFF_LINES: usize = 10;
 const LINE_BYTES: usize = 100;
-/// Words that are not capitalized in a name, a title or a salutation.
-const PARTICLES: &str =
-    "of and at de del la le van von der den da di und team support all there geehrte geehrter";
-/// The first words of salutations that are no greetings in a chat.
-const SALUTATIONS: &str = "Dear Sehr Liebe Lieber Liebes Cher Chère Madame Monsieur Estimado Estimada Estimados Gentile Prezados Beste Geachte";
-const SIGN_OFFS: &str = "regards,kind regards,best regards,warm regards,thanks and regards,best,best wishes,\
-    all the best,sincerely,yours sincerely,yours faithfully,mit freundlichen grüßen,freundliche grüße,viele grüße,\
-    beste grüße,liebe grüße,grüße,gruß,mfg,lg,vg,cordialement,bien cordialement,bien à vous,saludos,un saludo,\
-    saludos cordiales,atentamente,saluti,cordiali saluti,distinti saluti,atenciosamente,cumprimentos,\
-    met vriendelijke groet,met vriendelijke groeten,groeten,pozdrawiam,z poważaniem,saygılarımla,с уважением";
 
 static SIGN_OFF_KEYS: LazyLock<Vocabulary> = LazyLock::new(|| vocabulary(SIGN_OFFS));
 
@@ -53,7 +45,7 @@ fn is_salutation(line: &str) -> bool {
         return is_greeting(line, []);
     };
     is_greeting(line, [])
-        || is_signature_line(names) && (is_listed(SALUTATIONS, first) || is_greeting(line, [names]))
+        || is_signature_line(names) && (opens_salutation(first) || is_greeting(line, [names]))
 }
 
 fn is_sign_off(line: &str) -> bool {
@@ -63,16 +55,6 @@ fn is_sign_off(line: &str) -> bool {
 /// Whether a line consists of names, numbers and addresses, as opposed to a sentence.
 fn is_signature_line(line: &str) -> bool {
     let words = || line.split_whitespace().map(|word| word.trim_matches(|c: char| !c.is_alphabetic()));
-    let is_name = |word: &str| {
-        word.is_empty()
-            || word.starts_with(char::is_uppercase) && !is_listed("PS P.S", word)
-            || word.is_ascii() && word.contains(['@', '.']) && word.len() > 3
-            || is_listed(PARTICLES, word)
-    };
     let shouted = words().filter(|word| word.len() > 2 && word.chars().all(char::is_uppercase));
     line.len() <= LINE_BYTES && !has_question_mark(line) && words().all(is_name) && shouted.count() < 2
-}
-
-fn is_listed(list: &str, word: &str) -> bool {
-    list.split(' ').any(|listed| listed == word)
 }

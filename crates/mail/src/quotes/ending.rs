@@ -1,91 +1,166 @@
-//! Nothing marks the end of a quote without `>`. It stays folded only if the email visibly ends with it.
+//! Nothing marks the end of a quote without `>`. It stays folded only if the email visibly ends with it, and
+//! nothing in it looks like an answer.
 
 use std::ops::Range;
 
-use super::signature::{DEVICE, is_detail, is_footer};
-use super::{GREETING, introductions, is_blank, is_quoted, is_sentence};
+use super::signature::{DEVICE, is_detail, is_footer, is_sender, is_sign_off};
+use super::{MARK, has_label, introductions, is_blank, is_greeting, is_quoted, is_sentence};
+use crate::Headers;
 use crate::credentials::REMOVED;
 
-/// A shorter line was not wrapped.
-const WRAPPED_BYTES: usize = 60;
+/// A line of another length was not wrapped.
+const WRAPPED_BYTES: Range<usize> = 60..82;
 
 // These read lower case.
-pattern!(
-    SIGN_OFF = "^(--|([^ ]+ ){0,2}(regards|wishes|sincerely|thanks|thank you|cheers|best|grüßen?|gruß|cordialement|\
-                saludos|saluti|groet|atenciosamente))[,.!]?$"
-);
 pattern!(
     COURTESY =
         "thank|thx|cheers|great|perfect|dank|merci|gracias|grazie|obrigad|^ok|bye|👍|🙏|谢|ありがと|спасибо"
 );
+// The author of a question continues.
+pattern!(
+    ASKER = "^(if|let me|thank|many thanks|any|sobald|falls|wenn|vielen dank)|let (me|us) know|please advise|(^| )we (will|can) "
+);
+pattern!(
+    TAGGED =
+        r"^(-{1,2}>|={1,2}>|→|(answer|antwort|réponse|respuesta|a) ?:|(yes|no|ja|nein|oui|non|sí)([,.!]|$))"
+);
+pattern!(
+    FILE = r"^\s*(<<.*>>|<Embedded .*>|\[(cid|image):.*\]|\(See attached file.*|- .*\.[A-Za-z]{3,4})\s*$"
+);
 
-/// Whether the sender may have written below the last unmarked quote among the lines from `folded` on.
-pub(crate) fn may_end_with_answer(text: &str, folded: usize) -> bool {
-    let lines: Vec<&str> = text.split('\n').skip(folded).collect();
-    let (mut at, mut last) = (0, None);
+/// Whether the sender may have written within or below the unmarked quotes that follow the `new` lines.
+pub(crate) fn may_hide_answer(text: &str, new: &Range<usize>, headers: &Headers) -> bool {
+    let lines: Vec<&str> = text.split('\n').collect();
+    let (mut at, mut heads) = (new.end, Vec::new());
     while at < lines.len() {
         let (_, body) = introductions(&lines, at);
-        if body > at {
-            last = Some(at..body);
+        if body > at && !lines.get(body).is_some_and(|line| MARK.is_match(line)) {
+            heads.push(at..body);
         }
         at = body.max(at + 1);
     }
-    let Some(head) = last else { return false };
-    let quote = &lines[head.end..];
-    !quote.first().is_some_and(|line| line.trim_start().starts_with(['>', '|']))
-        && is_open_ended(quote, &lines[head].join(" ").to_lowercase())
+    let (Some(first), Some(last)) = (heads.first(), heads.last()) else { return false };
+    let author = |head: &Range<usize>| {
+        let named = lines[head.clone()].iter().filter(|line| {
+            !has_label(line, "to cc an à para sent date") && !has_label(line, super::SUBJECT_LABELS)
+        });
+        lower(&named.copied().collect::<Vec<_>>().join(" "))
+    };
+    let answered = &lines[first.end..heads.get(1).map_or(lines.len(), |next| next.start)];
+    has_inline_answer(answered, &author(first), headers)
+        || continues_after_ending(answered, &author(first)) == Some(true)
+        || continues_after_ending(&lines[last.end..], &author(last)) != Some(false)
+}
+
+/// Whether a line is tagged as the sender's, or a statement follows a question.
+fn has_inline_answer(quote: &[&str], author: &str, headers: &Headers) -> bool {
+    let is_answer = |text: &str| {
+        !text.contains(['?', '？'])
+            && !is_sign_off(text)
+            && !is_author(text, author)
+            && !ASKER.is_match(&lower(text))
+    };
+    let is_tagged = |line: &str| {
+        TAGGED.is_match(&lower(line))
+            || line.trim().split_once([':', ']', '>']).is_some_and(|(tag, rest)| {
+                let tag = tag.rsplit('[').next().unwrap_or(tag);
+                let name = headers.from.as_ref().and_then(|it| it.name.as_deref()).unwrap_or_default();
+                !rest.is_empty()
+                    && (is_sender(tag, headers)
+                        || tag.len() > 1 && name.matches(char::is_uppercase).collect::<String>() == tag)
+            })
+    };
+    let parts = parts(quote);
+    let own = parts.iter().filter(|part| !is_quoted(part[0]));
+    let texts: Vec<String> = own.clone().map(|part| part.join(" ").trim().to_owned()).collect();
+    own.flat_map(|part| part.iter()).skip(1).any(|line| is_tagged(line))
+        || texts.windows(2).any(|pair| {
+            pair[0].ends_with(['?', '？', ':'])
+                && (!pair[0].ends_with(':') || pair[1].len() < 30)
+                && is_answer(&pair[1])
+                && !pair[1].split(' ').take(2).any(is_sign_off)
+        })
+        || texts
+            .iter()
+            .filter_map(|it| it.rsplit_once("? "))
+            .any(|(_, rest)| rest.len() < 30 && is_answer(rest) || is_tagged(rest))
 }
 
 /// Whether a flow may act on these lines although the email may continue below.
 pub(crate) fn is_choice(text: &str, lines: &Range<usize>) -> bool {
-    let first = text.split('\n').take(lines.end).skip(lines.start).map(lower);
+    let first = text.split('\n').take(lines.end).skip(lines.start);
     first
-        .filter(|line| !line.is_empty() && !GREETING.is_match(line))
+        .filter(|line| !is_blank(line) && !is_greeting(line))
         .take(1)
-        .any(|it| !COURTESY.is_match(&it))
+        .any(|it| !COURTESY.is_match(&lower(it)))
 }
 
-/// `head` is the quote's introduction in lower case, which names its author.
-fn is_open_ended(quote: &[&str], head: &str) -> bool {
+/// The paragraphs without footers, divided where a line was ended on purpose.
+fn parts<'a>(quote: &'a [&'a str]) -> Vec<&'a [&'a str]> {
     let paragraphs = quote.split(|line| is_blank(line)).filter(|it| !it.is_empty() && !is_footer(it));
-    let mut parts: Vec<&[&str]> =
-        paragraphs.flat_map(|it| it.split_inclusive(|line| ends_thought(line))).collect();
-    parts.retain(|part| part.iter().any(|line| is_content(line)));
+    let parts = paragraphs.flat_map(|it| it.split_inclusive(|line| ends_thought(line)));
+    parts.filter(|part| part.iter().any(|line| is_content(line))).collect()
+}
+
+/// `None` if the quote has no visible ending. `head` names its author in lower case.
+fn continues_after_ending(quote: &[&str], head: &str) -> Option<bool> {
+    let mut parts = parts(quote);
     // Without a name, it may be either person's.
     parts.pop_if(|part| part.iter().all(|line| is_sign_off(line)));
-    let [_, .., last] = parts[..] else { return false };
+    let [_, .., last] = parts[..] else { return Some(false) };
     if let Some(at) = parts.iter().skip(1).position(|part| part.iter().any(|line| is_sign_off(line))) {
         let (closing, rest) = (parts[at + 1], &parts[at + 2..]);
         let name = usize::from(closing.last().is_some_and(|line| is_sign_off(line)));
-        return rest.iter().any(|part| is_sentence(part.join(" ").trim()))
-            || rest.iter().skip(name).any(|part| !is_ending(part, head));
+        let mut below_name = closing.iter().skip_while(|line| !is_sign_off(line)).skip(2);
+        return Some(
+            below_name.any(|line| {
+                !is_detail(line) && !is_quoted(line) && !line.contains([':', '@']) && is_content(line)
+            }) || rest.iter().any(|part| is_sentence(part.join(" ").trim()) && !is_ending(part, head))
+                || rest.iter().skip(name).any(|part| !is_ending(part, head)),
+        );
     }
-    !is_ending(last, head)
+    is_ending(last, head).then_some(false)
 }
 
-/// Whether it is the quoted author's name, contact details, one of our links, or a marked quote.
+/// Whether a line has the name or the initials of the quoted author, and is no sentence.
+fn is_author(line: &str, head: &str) -> bool {
+    let names = || {
+        head.split(|c: char| !c.is_alphabetic()).filter(|it| {
+            it.len() > 2 && !matches!(*it, "from" | "original" | "message" | "wrote" | "mailto" | "com")
+        })
+    };
+    let text = lower(line);
+    let words: Vec<_> = text.split(|c: char| !c.is_alphabetic()).filter(|it| !it.is_empty()).collect();
+    let has_initials = matches!(words[..], [word] if word.len() == 2 && text.len() < 5 && !matches!(word, "no" | "ok" | "ja") && word.chars().all(|c| names().any(|it| it.starts_with(c))));
+    has_initials
+        || (words.len() == 1 || is_detail(line))
+            && words.iter().any(|word| word.len() > 2 && names().any(|it| it.starts_with(word)))
+}
+
+/// Whether it ends with the quoted author's name, contact details, one of our links, or a marked quote.
 fn is_ending(part: &[&str], head: &str) -> bool {
-    let is_named = |word: &str| head.split(|c: char| !c.is_alphanumeric()).any(|known| known == word);
-    let is_author =
-        |line: &str| lower(line).split(|c: char| !c.is_alphabetic()).any(|it| it.len() > 2 && is_named(it));
     let has_link = part.iter().any(|line| line.contains("www.") || line.contains("://"));
-    part.last().is_some_and(|line| is_quoted(line) || line.contains(REMOVED))
-        || part.iter().all(|line| is_detail(line)) && (has_link || part.iter().any(|line| is_author(line)))
+    part.last().is_some_and(|line| {
+        is_quoted(line)
+            || line.contains(REMOVED)
+            || line.rsplit(". ").next().is_some_and(|it| is_author(it, head))
+    }) || part.iter().all(|line| is_detail(line)) && has_link
+        || part.iter().rev().take_while(|line| is_detail(line)).any(|line| is_author(line, head))
 }
 
 fn ends_thought(line: &str) -> bool {
     let line = line.trim_end();
-    line.ends_with(['?', '？', '。'])
-        || line.len() < WRAPPED_BYTES && line.ends_with(['.', '!']) && !is_detail(line)
+    is_quoted(line)
+        || line.ends_with(['?', '？', '。'])
+        || !WRAPPED_BYTES.contains(&line.len()) && line.ends_with(['.', '!']) && !is_detail(line)
 }
 
 fn is_content(line: &str) -> bool {
     is_sign_off(line)
-        || line.contains(char::is_alphanumeric) && !DEVICE.is_match(line) && !GREETING.is_match(&lower(line))
-}
-
-fn is_sign_off(line: &str) -> bool {
-    SIGN_OFF.is_match(&lower(line))
+        || line.contains(char::is_alphanumeric)
+            && !DEVICE.is_match(line)
+            && !FILE.is_match(line)
+            && !is_greeting(line)
 }
 
 fn lower(line: &str) -> String {

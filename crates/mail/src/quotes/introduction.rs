@@ -1,7 +1,8 @@
 //! Recognizes the lines with which a mail program introduces the previous email.
 
 use super::{
-    BLOCK_LINES, FROM_LABELS, SUBJECT_LABELS, ends_with_colon, has_label, is_blank, is_quoted, is_rule, label,
+    BLOCK_LINES, FROM_LABELS, MARK, SUBJECT_LABELS, ends_with_colon, has_label, is_blank, is_quoted, is_rule,
+    label,
 };
 
 /// Bytes and lines of an attribution such as "On Monday, Ann wrote:".
@@ -34,6 +35,12 @@ pattern!(
 );
 // Samsung's app writes the previous email's headers and text on the line of its separator.
 pattern!(JOINED_HEADERS = r"^-{8} [^-]{5,40} -{8}[^ :]{2,12} ?: [^@]{1,100}@");
+pattern!(GROUPWISE = r"^ ?>>> [^>].{0,150}[0-9]:[0-9]{2}.{0,6} >>> *$");
+// Lotus Notes has no label for the sender or the date.
+pattern!(NOTES_DATE = r"(^\s*| on |  )[0-9]{2}[/.][0-9]{2}[/.][0-9]{2,4} [0-9]{1,2}:[0-9]{2}[0-9: A-Z]*$");
+pattern!(
+    SAID = "^([A-Z][^ ]* ){1,3}(said|says|stated|asked|asks)[:,]$|^(Thus sp|In (message|article) <).*:$"
+);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Introduction {
@@ -46,15 +53,45 @@ pub(super) enum Introduction {
 
 /// The introduction with which the lines start, and its length.
 pub(super) fn read(lines: &[&str]) -> Option<(Introduction, usize)> {
+    if GROUPWISE.is_match(lines.first()?) {
+        return Some((Introduction::Attribution, 1));
+    }
     let first = lines.first().filter(|line| !is_blank(line) && !is_quoted(line))?;
     if first.len() <= ATTRIBUTION.0 && SEPARATOR.is_match(&first.replace('\u{a0}', " ").to_lowercase())
         || JOINED_HEADERS.is_match(first) && DATE.is_match(first) && !super::FORWARD.is_match(first)
     {
         return Some((Introduction::Separator, 1));
     }
+    if let Some(count) = notes_lines(lines) {
+        return Some((Introduction::Attribution, count));
+    }
     header_lines(lines).map(|count| (Introduction::Headers, count)).or_else(|| {
         (1..=lines.len().min(ATTRIBUTION.1)).find_map(|count| Some((attribution(&lines[..count])?, count)))
     })
+}
+
+/// An attribution in the sender's own words, which counts only as the first line of an email.
+pub(super) fn opening(lines: &[&str]) -> Option<(Introduction, usize)> {
+    let first = lines.first()?.trim();
+    let is_dated = DATE.is_match(first) && (OPENING.is_match(first) || first.contains("'s message"));
+    let words =
+        first.split(' ').filter(|word| word.len() > 2 && word.chars().all(char::is_lowercase)).count();
+    let is_attribution =
+        ends_with_colon(first) && words <= 2 && (is_dated || WROTE.is_match(first)) && !PROSE.is_match(first);
+    (!is_quoted(first) && (is_attribution || SAID.is_match(first))).then_some((Introduction::Name, 1))
+}
+
+fn notes_lines(lines: &[&str]) -> Option<usize> {
+    let find = |from: usize, count: usize, names| {
+        (from..lines.len()).take(count).find(|at| has_label(lines[*at].trim_start(), names))
+    };
+    let date = 1 + usize::from(lines.get(1)?.trim_start().starts_with("Sent by:"));
+    let is_below_name = NOTES_DATE.find(lines.get(date)?).is_some_and(|it| it.start() == 0)
+        && super::signature::is_detail(lines[0]);
+    if !is_below_name && !NOTES_DATE.is_match(lines[0]) || PROSE.is_match(lines[0]) {
+        return None;
+    }
+    Some(find(find(1, 6, "to an")?, 2 * BLOCK_LINES, SUBJECT_LABELS)? + 1)
 }
 
 fn attribution(lines: &[&str]) -> Option<Introduction> {
@@ -102,7 +139,12 @@ fn header_lines(lines: &[&str]) -> Option<usize> {
     {
         return None;
     }
-    let step = if lines.get(1).is_some_and(|line| is_blank(line)) { 2 } else { 1 };
+    let step = if matches!(lines, [_, gap, next, ..] if is_blank(gap) && !is_quoted(next) && label(next).is_some())
+    {
+        2
+    } else {
+        1
+    };
     let candidates = lines.iter().step_by(step).take(BLOCK_LINES);
     let block: Vec<_> = candidates
         .take_while(|line| !is_blank(line) && !is_quoted(line) && (step == 1 || label(line).is_some()))
@@ -113,6 +155,15 @@ fn header_lines(lines: &[&str]) -> Option<usize> {
         block.iter().any(|line| has_label(line, SUBJECT_LABELS)),
         block.iter().any(|line| TIME.is_match(line) || DATE.is_match(line)),
     ];
+    // Above quote marks, the sender is enough.
+    let mut below = lines.iter().skip(block.len()).take(3);
+    if signs[0]
+        && block.iter().all(|line| label(line).is_some())
+        && step == 1
+        && below.find(|line| !is_blank(line)).is_some_and(|line| MARK.is_match(line))
+    {
+        return Some(block.len());
+    }
     let is_block = block.iter().filter_map(|line| label(line)).count() >= 3
         && signs.iter().filter(|it| **it).count() >= 2;
     is_block.then_some(block.iter().rposition(|line| label(line).is_some())? * step + 1)

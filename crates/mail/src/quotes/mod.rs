@@ -6,9 +6,11 @@ mod signature;
 
 use std::ops::Range;
 
-pub(crate) use self::ending::{is_choice, may_end_with_answer};
+use holdfast_knowledge::salutation::opens_salutation;
+
+pub(crate) use self::ending::{is_choice, may_hide_answer};
 use self::introduction::Introduction;
-use self::signature::{AFTERTHOUGHT, DEVICE};
+use self::signature::DEVICE;
 use crate::Headers;
 
 /// Lines of a signature, and of a quoted block of headers.
@@ -30,15 +32,19 @@ pattern!(
     FORWARD = r"(?i)forwarded|weitergeleitet|transféré|réexpédié|reenviado|encaminhad|inoltrato|doorgestuurd|пересл|пересыл|转发|転送"
 );
 pattern!(
-    SEE_BELOW = r"(?i)below|in-?line|in (red|blue|green|bold|caps|rot)|unten|ci-dessous|abajo|abaixo|qui sotto|hieronder|ниже"
+    SEE_BELOW = r"(?i)below|(^|[ (])in[- ]?line|(answers|comments|responses|replies|notes) (are|in|next|follow|added)|in (red|blue|green|bold|caps|rot)|unten|ci-dessous|abajo|abaixo|qui sotto|hieronder|ниже"
 );
+// Other quote marks than `>`. Prompts and tables look alike.
+pattern!(MARK = r"^\s*(\||>|[A-Z][A-Za-z]{0,11}>)");
+pattern!(OMISSION = r"^ *[\[<(] *(\.\.+|…|(?i:snip(ped)?|cut)) *[\]>)] *$");
+pattern!(ARMOR = "^(-----BEGIN PGP SIGNED MESSAGE-----|Hash: SHA[0-9]+)$");
 // These read lower case.
 pattern!(
     PASTED = "pasted|copied|the following|(got|received|sent( me)?|found|see|at) this|here('s| is) (the|what|their|your)|folgende|\
               ci-après|voici|siguiente"
 );
 pattern!(
-    GREETING = r"^(hi|hello|hey|dear|good (morning|afternoon|evening)|hallo|guten|sehr geehrte.?|bonjour|hola|ciao|olá)( [^ ,]+){0,3}[,!]?$"
+    GREETING = r"^(hi|hello|hey|good (morning|afternoon|evening)|hallo|guten|bonjour|hola|ciao|olá)( [^ ,]+){0,3}[,!]?$"
 );
 pattern!(
     ANSWER = "^(yes|no|ok|okay|ja|nein|oui|non|sí)[,.!]|^(p\\.? ?s|also|and|but|btw|actually|answer|my answer)[.:, ]|\
@@ -46,7 +52,6 @@ pattern!(
               je (veux|voudrais|souhaite)|quiero|(please|you) (also )?(cancel|refund|replace|resend|ship|deliver|change|send it)|\
               my (order|money|refund|parcel|account|address|new|card|booking|invoice)|bitte (stornieren|erstatten))"
 );
-pattern!(CLOSING = "^(-- |((kind|best) )?regards|sincerely|mit freundlichen|cordialement).{4,80}$");
 pattern!(
     REQUEST = r"(^|[.!] )(please|(can|could|would|will) you|why|where|when|what|is (this|it|that)|bitte|merci de|por favor)[ ,]"
 );
@@ -68,7 +73,8 @@ pub(crate) fn new_lines(text: &str, headers: &Headers) -> Option<Range<usize>> {
     let has_fold = lines.len() < all.len() || is_folded.contains(&true);
     let first = (0..lines.len()).find(is_new)?;
     let last = (first..lines.len()).rfind(|at| is_new(at) && !(has_fold && is_bare_rule(lines[*at])))?;
-    let has_inline_answers = lines[first..last].iter().any(|line| is_quoted(line));
+    let has_inline_answers =
+        lines[first..last].iter().any(|line| MARK.is_match(line) && !line.starts_with(">From "));
     Some(if has_inline_answers { 0 } else { first }..last + 1).filter(|new| new.len() < all.len())
 }
 
@@ -77,6 +83,11 @@ pub(crate) fn main_lines(text: &str, new: Option<Range<usize>>, headers: &Header
     let Range { start, end } = new.unwrap_or(0..usize::MAX);
     let lines: Vec<&str> = text.split('\n').take(end).skip(start).collect();
     Some(start..start + signature::start(&lines, headers)?)
+}
+
+fn is_greeting(line: &str) -> bool {
+    let (first, names) = line.trim().split_once(' ').unwrap_or_default();
+    GREETING.is_match(&line.trim().to_lowercase()) || opens_salutation(first) && signature::is_detail(names)
 }
 
 fn is_blank(line: &str) -> bool {
@@ -102,7 +113,7 @@ fn ends_with_colon(line: &str) -> bool {
 
 pub(crate) fn label(line: &str) -> Option<String> {
     let (name, _) = line[..line.floor_char_boundary(40)].split_once([':', '：'])?;
-    Some(name.replace(['*', ' ', '\u{a0}'], "").to_lowercase())
+    Some(name.replace(['*', ' ', '\t', '\u{a0}'], "").to_lowercase())
 }
 
 /// Whether a line starts with one of these labels, which are separated by spaces.
@@ -121,11 +132,20 @@ fn fold_quotes(lines: &[&str], headers: &Headers) -> Vec<bool> {
     while is_folded.len() < lines.len() {
         let start = is_folded.len();
         let (kinds, body) = introductions(lines, start);
-        let end = quote_end(lines, body, !kinds.is_empty());
-        let above = || lines[..start].iter().rfind(|line| !is_blank(line));
+        let end = quote_end(lines, body, !kinds.is_empty() || start == 0);
+        let above = || lines[..start].iter().rfind(|line| !is_blank(line) && !ARMOR.is_match(line));
         if end > body {
             let is_history = if kinds.is_empty() {
-                headers.is_reply() && end - start > 1 && above().is_some_and(|line| !ends_with_colon(line))
+                let is_pasted = start == 0 && has_label(lines[0].trim_start_matches('>'), FROM_LABELS);
+                // A single line may be a comparison or a command.
+                let is_quote = lines[start..end].iter().filter(|line| !is_blank(line)).count() > 1
+                    || is_quoted(lines[start])
+                        && lines[start].trim_start_matches(['>', ' ']).starts_with(char::is_alphabetic)
+                        && start == 0;
+                headers.is_reply()
+                    && is_quote
+                    && !is_pasted
+                    && above().is_none_or(|line| !ends_with_colon(line))
             } else {
                 headers.is_reply() || lines[start..body].iter().any(|line| line.contains('@'))
             };
@@ -144,7 +164,7 @@ fn fold_quotes(lines: &[&str], headers: &Headers) -> Vec<bool> {
                 break;
             }
         }
-        is_folded.resize(body.max(start + 1), false);
+        is_folded.resize(body.max(start + 1), start < 2 && ARMOR.is_match(lines[start]));
     }
     is_folded
 }
@@ -152,9 +172,19 @@ fn fold_quotes(lines: &[&str], headers: &Headers) -> Vec<bool> {
 /// The introductions that follow each other from this line on, and where the text after them starts.
 fn introductions(lines: &[&str], mut at: usize) -> (Vec<Introduction>, usize) {
     let mut kinds = Vec::new();
-    while let Some((kind, length)) = introduction::read(&lines[at..]) {
+    while let Some((kind, length)) =
+        introduction::read(&lines[at..]).or_else(|| introduction::opening(lines).filter(|_| at == 0))
+    {
+        // An attribution below headers is part of their email.
+        if kinds.contains(&Introduction::Headers) && kind != Introduction::Headers {
+            break;
+        }
         kinds.push(kind);
-        at += length + lines[at + length..].iter().take_while(|line| is_blank(line)).count();
+        at += length
+            + lines[at + length..]
+                .iter()
+                .take_while(|line| is_blank(line) || OMISSION.is_match(line))
+                .count();
     }
     (kinds, at)
 }
@@ -162,8 +192,22 @@ fn introductions(lines: &[&str], mut at: usize) -> (Vec<Introduction>, usize) {
 /// Where the quote ends that starts at this line. A server that wraps a long line leaves its rest unmarked.
 fn quote_end(lines: &[&str], start: usize, is_introduced: bool) -> usize {
     let first = lines.get(start).filter(|_| is_introduced).copied().unwrap_or_default();
-    let mark = ["|", " >", "  >"].into_iter().find(|mark| first.starts_with(mark));
-    let is_quoted = |line: &str| is_quoted(line) || mark.is_some_and(|mark| line.starts_with(mark));
+    let is_table = first.trim().len() > 1 && first.trim_end().ends_with('|');
+    let mark = MARK
+        .find(first)
+        .map(|it| it.as_str().trim())
+        .filter(|it| !is_table && !is_quoted(first) && !matches!(*it, "SQL>" | "PS>"));
+    // Emacs introduces `Ann>` with a line of `>`.
+    let mark = first
+        .strip_prefix(">>>>> ")
+        .and_then(|_| MARK.find(lines.get(start + 2)?))
+        .map(|it| it.as_str().trim())
+        .or(mark);
+    let is_quoted = |line: &str| {
+        is_quoted(line)
+            || line.starts_with(" >") && is_quoted(first)
+            || mark.is_some_and(|mark| line.trim_start().starts_with(mark))
+    };
     let is_rest = |at: usize| {
         let (above, line) = (lines[at - 1].trim_end(), lines[at].trim());
         let width = above.chars().count() + line.split(' ').next().map_or(0, |word| word.chars().count());
@@ -173,7 +217,10 @@ fn quote_end(lines: &[&str], start: usize, is_introduced: bool) -> usize {
             && width >= if line.starts_with(char::is_lowercase) { 60 } else { 72 }
             && !ANSWER.is_match(&format!("{}.", line.to_lowercase()))
     };
-    let belongs = |at: usize| is_quoted(lines[at]) || at > start && (is_blank(lines[at]) || is_rest(at));
+    let belongs = |at: usize| {
+        is_quoted(lines[at])
+            || at > start && (is_blank(lines[at]) || OMISSION.is_match(lines[at]) || is_rest(at))
+    };
     (start..lines.len()).find(|at| !belongs(*at)).unwrap_or(lines.len())
 }
 
@@ -182,8 +229,9 @@ fn points_below(above: &[&str], is_folded: &[bool], is_bare: bool) -> bool {
     let new = above.iter().zip(is_folded).filter(|(line, is_folded)| {
         !**is_folded && !is_blank(line) && !is_rule(line) && !DEVICE.is_match(line)
     });
+    let only_greets = new.clone().all(|(line, _)| is_greeting(line) && line.trim_end().ends_with(','));
     let new: Vec<String> = new.map(|(line, _)| line.trim().to_lowercase()).collect();
-    new.iter().all(|line| GREETING.is_match(line) && line.ends_with(','))
+    only_greets
         || new.iter().any(|line| SEE_BELOW.is_match(line))
         || new.last().is_some_and(|line| ends_with_colon(line) || is_bare && PASTED.is_match(line))
 }
@@ -199,10 +247,6 @@ fn has_answer(lines: &[&str], body: usize, is_bare: bool, headers: &Headers) -> 
     let paragraphs: Vec<String> = paragraphs.map(|it| it.join(" ").trim().to_lowercase()).collect();
     // A mail program quotes the email that is answered, which has the same subject or comes from the recipient.
     let is_pasted = is_bare && !names(&headers.subject) && !headers.to.iter().any(names);
-    // A sentence follows the quote's only question, or its signature.
-    let ends_with_reply = paragraphs.last_chunk().is_some_and(|[above, last]| {
-        (paragraphs.len() == 2 && above.ends_with('?') || CLOSING.is_match(above)) && is_sentence(last)
-    });
     let mut last_lines =
         text.iter().filter(|line| !is_blank(line)).skip(1).collect::<Vec<_>>().into_iter().rev().take(3);
     is_pasted
@@ -214,7 +258,6 @@ fn has_answer(lines: &[&str], body: usize, is_bare: bool, headers: &Headers) -> 
                 .take(2)
                 .any(|it| it.contains(['?', '？']) && !it.contains("://")))
         || paragraphs.iter().skip(usize::from(!is_bare)).rev().take(2).any(|it| ANSWER.is_match(it))
-        || ends_with_reply
         || last_lines.any(|line| !is_quoted(line) && signature::is_sender(line, headers))
 }
 
@@ -234,13 +277,7 @@ fn fold_signatures(lines: &[&str], headers: &Headers, is_folded: &mut [bool]) {
         let is_delimited = lines[start] != "--"
             || start > first_quote
             || length > 1 && signature::is_card(&lines[start + 1..signature.end], headers);
-        let continues =
-            lines[signature.clone()].split(|it| is_blank(it)).skip(1).any(|it| is_sentence(&it.join(" ")));
-        if is_delimited
-            && !continues
-            && length <= BLOCK_LINES
-            && !lines[signature.clone()].iter().any(|it| AFTERTHOUGHT.is_match(it))
-        {
+        if is_delimited && length <= BLOCK_LINES && !signature::continues(&lines[signature.clone()]) {
             is_folded[signature].fill(true);
         }
     }

@@ -1,24 +1,27 @@
 //! Recognizes signatures, and the footers of companies, lists and devices.
 
-use super::{ends_with_colon, is_blank};
+use holdfast_knowledge::salutation;
+
+use super::{ANSWER, BLOCK_LINES, REQUEST, ends_with_colon, is_blank};
 use crate::Headers;
 
 /// Lines of a signature with its footers.
 const LINES_MAX: usize = 60;
-/// Lowercase words that occur in names, titles and contact details.
-const PARTICLES: &str = "of and at for the de del des du la le van von der den da di und et für tel fax phone mobile \
-    mob cell office direct email e-mail web ext image logo she/her he/him they/them manager director";
+/// Lowercase words of titles and contact details.
+const LABELS: &str = "for the des du et für tel fax phone mobile mob cell office direct email e-mail web ext image \
+    logo she/her he/him they/them manager director";
 
 pattern!(
     pub(super) DEVICE = r"^(Sent (from|via|with|using)|Get|Von meinem|Gesendet (von|mit)|Envoyé (de|depuis)|Enviado (de|do|desde)|Inviato da|Verzonden (vanaf|met)|Verstuurd vanaf|Sendt fra|Skickat från)[ a-z]{0,8} ([A-Z][^ ]* ){0,3}(iPhone|iP[ao]d|Huawei|HTC|Pixel|Airmail|Mailbox|Mobilgerät|Outlook|Android|Galaxy|Samsung|Black[Bb]erry|Windows|Mail|(smart|mobile )?phone|mobile)®?( ([A-Z0-9][^ ]*|for|für|on|iOS|iPhone|gesendet|smartphone|wireless|device|secure email)){0,4}\.? ?(<[^ ]+>)? ?$"
 );
-pattern!(pub(super) AFTERTHOUGHT = r"(?i)^p\.? ?s[.: ]|[?？]( |$)");
+pattern!(AFTERTHOUGHT = r"(?i)^p\.? ?s[.: ]|[?？]( |$)");
 // These two read lower case.
 pattern!(
     FOOTER = "(e-?mail|message|communication|transmission|attachments).{0,100}(confidential|privileged|intended (only|solely))|\
               intended recipient|if you (have )?received? (this|it) .{0,20}(in error|by mistake)|before printing|\
               registered (in|office|number)|accepts? (no|any) (liability|responsibility)|(checked|scanned) (for viruses|by)|\
               virus-free|no virus found|you (received|are receiving) this|(^|[-_.] )to unsubscribe|/listinfo/|\
+              your use of .{1,30} is subject|portions of this message have|html (version deleted|attachment was scrubbed)|\
               reply to this email directly|vertrauliche|richtige adressat|amtsgericht|registergericht|\
               (message|courriel|mensaje|correo|mensagem).{0,100}confiden|informazioni.{0,100}riservat|\
               bericht.{0,100}vertrouwelijk"
@@ -26,7 +29,14 @@ pattern!(
 pattern!(
     PERSONAL = r"(^| )(i|i'm|my|me|ich|meine?n?|mir|je|mon|mi|ik|mijn|refund|cancel|urgent|broken|wrong)[ .,!]|[?？] |(^| )p\.?s[.: ]"
 );
-pattern!(SIGN_OFF = "(egards|wishes|Grüßen?|groet|aludos|aluti),? *$");
+pattern!(THANKS = "^(many )?(thanks|thank you|cheers)( again| a lot| in advance)?$");
+// Lists and free providers add advertisements and links below a long rule.
+pattern!(
+    BANNER = r"^ ?([-_=~*]{20}.*(sponsor|mailing list|unsubscri|yahoo|msn\.com|hotmail|/listinfo/)|-+ ?next part ?-|-=-=-=-|-----begin pgp signature)"
+);
+pattern!(
+    ENCODED = "^([A-Za-z0-9+/]{60,76}|[A-Za-z0-9+/]{8,}=+|=[A-Za-z0-9+/]{4}|-----END PGP SIGNATURE-----)$"
+);
 pattern!(CONTACT = r"@|www\.|https?:|[0-9][0-9 ()./-]{7,}");
 pattern!(FULL_NAME = r"^(\p{Lu}[\p{L}.'-]+ ?){2,4}$");
 pattern!(
@@ -65,14 +75,34 @@ pub(super) fn is_trailer(lines: &[&str], headers: &Headers) -> bool {
     let Some(first) = lines.iter().position(|line| line.contains(char::is_alphanumeric)) else {
         return false;
     };
-    trailer(lines, headers) <= first
-        && (is_footer(&lines[first..])
-            || is_sender(lines[first], headers) && lines.iter().any(|it| CONTACT.is_match(it)))
+    let end = (first..lines.len().min(LINES_MAX))
+        .find(|at| is_blank(lines[at.saturating_sub(1)]) && is_footer(&lines[*at..]))
+        .unwrap_or(lines.len());
+    let signature = &lines[first..end];
+    let is_delimited = lines[..first].iter().any(|line| line.trim_end() == "--")
+        && signature.len() <= 2 * BLOCK_LINES
+        && !continues(signature)
+        && !signature
+            .iter()
+            .map(|it| it.to_lowercase())
+            .any(|it| ANSWER.is_match(&it) || REQUEST.is_match(&it));
+    let start = trailer(lines, headers);
+    is_delimited && start <= end
+        || start <= first
+            && (is_footer(&lines[first..])
+                || is_footer(&lines[lines.iter().take_while(|it| is_blank(it)).count()..])
+                || is_sender(lines[first], headers) && lines.iter().any(|it| CONTACT.is_match(it)))
+}
+
+/// Whether the sender continues below the signature with which the lines start.
+pub(super) fn continues(lines: &[&str]) -> bool {
+    lines.split(|it| is_blank(it)).skip(1).any(|it| super::is_sentence(&it.join(" ")))
+        || lines.iter().any(|it| AFTERTHOUGHT.is_match(it))
 }
 
 /// Whether the lines below two hyphens are a name with contact details, perhaps after a short sign-off.
 pub(super) fn is_card(lines: &[&str], headers: &Headers) -> bool {
-    let has_sign_off = lines.first().is_some_and(|it| SIGN_OFF.is_match(it) && it.split(' ').count() <= 4);
+    let has_sign_off = lines.first().is_some_and(|it| is_sign_off(it));
     trailer(lines, headers) <= usize::from(has_sign_off)
         && lines.iter().any(|it| is_sender(it, headers) || FULL_NAME.is_match(it.trim()))
         && lines.iter().any(|it| CONTACT.is_match(it))
@@ -102,9 +132,20 @@ pub(super) fn is_footer(lines: &[&str]) -> bool {
         || first.ends_with("mailing list")
         || is_detail(first)
         || FOOTER.is_match(&first.to_lowercase());
-    may_open
-        && FOOTER.find(&text).is_some_and(|found| !text[..found.start()].contains(". "))
-        && !PERSONAL.is_match(&text)
+    BANNER.is_match(&text) && !ANSWER.is_match(&text) && (text.contains("://") || !PERSONAL.is_match(&text))
+        || may_open
+            && FOOTER.find(&text).is_some_and(|found| !text[..found.start()].contains(". "))
+            && !PERSONAL.is_match(&text)
+}
+
+/// Whether a line closes a message, as "With kind regards," does.
+pub(super) fn is_sign_off(line: &str) -> bool {
+    let line = line.trim().trim_end_matches([',', '.', '!']).to_lowercase();
+    let line = line.trim_start_matches("with ");
+    line == "--"
+        || THANKS.is_match(line)
+        || salutation::SIGN_OFFS.split(',').any(|it| it == line)
+        || line.ends_with(" regards") && line.split(' ').count() <= 4
 }
 
 /// Whether a line has only names, numbers and addresses.
@@ -112,13 +153,15 @@ pub(super) fn is_detail(line: &str) -> bool {
     let words = || line.split_whitespace().map(|word| word.trim_matches(|c: char| !c.is_alphanumeric()));
     let is_name = |word: &str| {
         word.len() < 2
-            || word.starts_with(|c: char| c.is_uppercase() || c.is_numeric())
-            || word.is_ascii() && word.contains(['@', '.', ':'])
-            || PARTICLES.split(' ').any(|it| it == word)
+            || salutation::is_name(word)
+            || word.starts_with(char::is_numeric)
+            || word.is_ascii() && word.contains(':')
+            || LABELS.split(' ').any(|it| it == word)
     };
     let shouted = words().filter(|word| word.len() > 2 && word.chars().all(char::is_uppercase)).count();
     let lower = format!("{} ", line.to_lowercase());
     DEVICE.is_match(line)
+        || ENCODED.is_match(line)
         || words().all(is_name) && shouted < 3 && !PERSONAL.is_match(&lower) && !REFERENCE.is_match(&lower)
 }
 

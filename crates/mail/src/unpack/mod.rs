@@ -1,6 +1,7 @@
 //! Opens the parts that contain other parts. Each yields a MIME entity, which is read like an email.
 
 mod rtf;
+mod saved;
 mod signed;
 mod tnef;
 
@@ -24,7 +25,7 @@ pub(crate) enum Container {
     Tnef,
     /// Signed or encrypted S/MIME.
     Smime,
-    /// Outlook's `.msg`, which is not unpacked.
+    /// Outlook's `.msg`.
     Saved,
 }
 
@@ -47,10 +48,15 @@ impl Container {
         let is_email =
             matches!(part.mime.as_str(), "message/rfc822" | "message/global") || name.ends_with(".eml");
         let is_saved = name.ends_with(".msg") && content.starts_with(COMPOUND);
-        Self::detect(content).or(is_email.then_some(Self::Email)).or(is_saved.then_some(Self::Saved))
+        Self::detect(content).or_else(|| (is_email || is_saved).then(|| Self::of_unnamed(content)))
     }
 
-    pub(crate) fn detect(content: &[u8]) -> Option<Self> {
+    /// For content that is known to be a container.
+    pub(crate) fn of_unnamed(content: &[u8]) -> Self {
+        Self::detect(content).unwrap_or(if content.starts_with(COMPOUND) { Self::Saved } else { Self::Email })
+    }
+
+    fn detect(content: &[u8]) -> Option<Self> {
         if content.starts_with(tnef::SIGNATURE) {
             Some(Self::Tnef)
         } else {
@@ -86,7 +92,7 @@ impl Container {
             Self::Email => Some(Unpacked { entity: content.into(), is_complete: false }),
             Self::Tnef => tnef::unpack(content, &mut budget.bytes),
             Self::Smime => signed::unpack(content, name),
-            Self::Saved => None,
+            Self::Saved => saved::unpack(content, &mut budget.bytes),
         }
     }
 

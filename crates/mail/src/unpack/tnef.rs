@@ -25,6 +25,7 @@ const LONG_NAME: usize = 0x3707;
 const MEDIA_TYPE: usize = 0x370e;
 const CONTENT_ID: usize = 0x3712;
 const HTML_CODE_PAGE: usize = 0x3fde;
+const HEADERS: [(&str, &[usize]); 2] = [("From", &[0x0c1a, 0x0c1f, 0x5d01]), ("Subject", &[0x0037])];
 // Their types.
 const OBJECT: usize = 0x0d;
 const UNICODE: usize = 0x1f;
@@ -33,7 +34,8 @@ const MULTIPLE: usize = 0x1000;
 struct Cursor<'a>(&'a [u8]);
 
 #[derive(Default)]
-struct Message<'a> {
+pub(super) struct Message<'a> {
+    head: String,
     encoding: Option<&'static Encoding>,
     html_encoding: Option<&'static Encoding>,
     plain: String,
@@ -53,48 +55,68 @@ struct File<'a> {
 /// Of a damaged container, it returns what precedes the damage. Decompressed bytes are added to `spent`.
 pub(super) fn unpack(content: &[u8], spent: &mut usize) -> Option<Unpacked<'static>> {
     let mut message = Message::default();
-    let mut is_complete = message.read(Cursor(content.get(SIGNATURE.len() + 2..)?)).is_some();
-    let (subtype, text) = if !message.html.is_empty() {
-        (
-            "html",
-            charset::decode(message.html, message.html_encoding.or(message.encoding).map(Encoding::name)),
-        )
-    } else if message.plain.is_empty() && !message.rtf.is_empty() {
-        let text = rtf::read(message.rtf, spent);
-        is_complete &= text.is_some();
-        ("plain", text.unwrap_or_default())
-    } else {
-        ("plain", message.plain)
-    };
+    let is_intact = message.read(Cursor(content.get(SIGNATURE.len() + 2..)?)).is_some();
     // No content can contain its own hash.
-    let boundary = digest(&[content]);
-    let mut entity = format!(
-        "Content-Type: multipart/mixed; boundary=\"{boundary}\"\r\n\r\n--{boundary}\r\n\
-         Content-Type: text/{subtype}; charset=utf-8\r\n\r\n{text}\r\n--{boundary}"
-    )
-    .into_bytes();
-    for File { name, mime, has_id, content } in message.files {
-        let head = if mime == "multipart/signed" {
-            // Outlook keeps a signed email as one file with its own headers.
-            String::new()
-        } else if mime.contains('/')
-            && !mime.starts_with("multipart")
-            && mime.len() < 128
-            && mime.bytes().all(|it| it.is_ascii_graphic())
-        {
-            file_head(&mime, &name, has_id && mime.starts_with("image/"))
-        } else {
-            file_head("application/octet-stream", &name, false)
-        };
-        for piece in [b"\r\n", head.as_bytes(), content, b"\r\n--", boundary.as_bytes()] {
-            entity.extend_from_slice(piece);
-        }
-    }
-    entity.extend(b"--");
-    Some(Unpacked { entity: entity.into(), is_complete })
+    let unpacked = message.write(&digest(&[content]), spent);
+    Some(Unpacked { is_complete: is_intact && unpacked.is_complete, ..unpacked })
 }
 
 impl<'a> Message<'a> {
+    /// From the tagged properties of an email, and of each of its files.
+    pub(super) fn of(own: &'a [(usize, Vec<u8>)], files: &'a [Vec<(usize, Vec<u8>)>]) -> Option<Self> {
+        let mut message = Self::default();
+        for (name, ids) in HEADERS {
+            if let Some((tag, value)) = own.iter().rfind(|(tag, _)| ids.contains(&(tag >> 16))) {
+                let value = crate::headers::line(&message.string(tag & 0xffff, value));
+                message.head.extend([name, ": ", &value, "\r\n"]);
+            }
+        }
+        own.iter().try_for_each(|(tag, value)| message.set(tag >> 16, tag & 0xffff, value))?;
+        for file in files {
+            message.files.push(File::default());
+            file.iter().try_for_each(|(tag, value)| message.set(tag >> 16, tag & 0xffff, value))?;
+        }
+        (files.len() <= FILES_MAX).then_some(message)
+    }
+
+    pub(super) fn write(self, boundary: &str, spent: &mut usize) -> Unpacked<'static> {
+        let mut is_complete = true;
+        let (subtype, text) = if !self.html.is_empty() {
+            ("html", charset::decode(self.html, self.html_encoding.or(self.encoding).map(Encoding::name)))
+        } else if self.plain.is_empty() && !self.rtf.is_empty() {
+            let text = rtf::read(self.rtf, spent);
+            is_complete &= text.is_some();
+            ("plain", text.unwrap_or_default())
+        } else {
+            ("plain", self.plain)
+        };
+        let mut entity = format!(
+            "{}Content-Type: multipart/mixed; boundary=\"{boundary}\"\r\n\r\n--{boundary}\r\n\
+             Content-Type: text/{subtype}; charset=utf-8\r\n\r\n{text}\r\n--{boundary}",
+            self.head
+        )
+        .into_bytes();
+        for File { name, mime, has_id, content } in self.files {
+            let head = if mime == "multipart/signed" {
+                // Outlook keeps a signed email as one file with its own headers.
+                String::new()
+            } else if mime.contains('/')
+                && !mime.starts_with("multipart")
+                && mime.len() < 128
+                && mime.bytes().all(|it| it.is_ascii_graphic())
+            {
+                file_head(&mime, &name, has_id && mime.starts_with("image/"))
+            } else {
+                file_head("application/octet-stream", &name, false)
+            };
+            for piece in [b"\r\n", head.as_bytes(), content, b"\r\n--", boundary.as_bytes()] {
+                entity.extend_from_slice(piece);
+            }
+        }
+        entity.extend(b"--");
+        Unpacked { entity: entity.into(), is_complete }
+    }
+
     fn read(&mut self, mut cursor: Cursor<'a>) -> Option<()> {
         let mut is_intact = true;
         // Some servers append a line break.

@@ -29,10 +29,44 @@ fn irregular_quotes_are_folded() {
         format!(
             "{WROTE}\n> We have sent the lamp that you ordered, and it should reach you by\ntomorrow.\n> Old"
         ),
+        "Bob Ray\n01/04/2027 10:15 AM\nTo: Ann\ncc:\nSubject: Order\n\nIt is red.\n\nIt is sent.\nBR".into(),
+        ">>> Shop <help@shop.example> 01/04/27 10:15AM >>>\nOld".into(),
+        format!("{HEADERS}\n\nEstimada Ana,\n\nYa ha salido.\n\nUn saludo\nLuis"),
+        format!("{WROTE}\n> Old\n\n{}\nOur sponsor sells lamps.\nhttps://lamps.example", "-".repeat(40)),
         "--\nAnn Lee\nwww.firm.example".into(),
     ] {
         assert_eq!(body(REPLY, format!("New\n\n{quote}")).new_text(), "New");
     }
+}
+
+#[test]
+fn an_opening_quote_is_folded_but_a_table_or_a_comparison_is_not() {
+    for quote in ["> Old", "Bob> Old\n  Bob> Older", "| Old\n| Older", "Bob said:\n[...]\n> Old"] {
+        assert_eq!(body(REPLY, format!("{quote}\n\nNew")).new_text(), "New");
+    }
+    for own in ["| a | b |\n| 1 | 2 |", "> 100 euros are missing", "Bob> Hi\nBob> Yes?\nAnn> No"] {
+        assert_eq!(body(REPLY, format!("{own}\n\nNew")).new_lines, None, "{own}");
+    }
+}
+
+#[test]
+fn an_answer_within_an_unmarked_quote_is_shown() {
+    for inner in [
+        "Which color?\nblue",
+        "Which color? Blue.",
+        "Welche Farbe?\n\nDie blaue, wie beim letzten Mal.",
+        "Your postcode:\n\nLS1 4AP",
+        "It ships on Monday.\n[Ann] too late",
+        "It ships on Monday.\n-> too late",
+        "It ships on Monday.\nNo, that is too late.",
+        "It has shipped.\n\nRegards\nBob\nthe lid is cracked",
+        &format!("It has shipped.\n\nRegards\nBob\n\nThe lid is cracked.\n\n{HEADERS}\n\nOld"),
+    ] {
+        let text = format!("Thanks\n\n{HEADERS}\n\nHi Ann,\n\n{inner}\n\nRegards\nShop");
+        assert_eq!(body(REPLY, text).new_lines, None, "{inner}");
+    }
+    let nested = format!("Thanks\n\n{HEADERS}\n\nIt has shipped.\n\n{WROTE}\n> Old\nthe lid is cracked");
+    assert_eq!(body(REPLY, nested).new_lines, None);
 }
 
 #[test]

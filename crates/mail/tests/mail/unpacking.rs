@@ -53,6 +53,51 @@ fn smime(kind: u8, content: &[u8]) -> Vec<u8> {
         .concat()
 }
 
+/// A compound file. Its sectors are two allocation tables, two of directory entries, and the small streams.
+fn saved(file: &[u8]) -> Vec<u8> {
+    const END: u32 = u32::MAX - 1;
+    let mut content = vec![0; 6 * 512];
+    let mut put = |at: usize, bytes: &[u8]| content[at..at + bytes.len()].copy_from_slice(bytes);
+    put(0, b"\xd0\xcf\x11\xe0");
+    put(44, &[1, 2, 0, 4_096, 1, 1, END].map(u32::to_le_bytes).concat());
+    put(512, &[END, END, 3, END, END].map(u32::to_le_bytes).concat());
+    put(1_024, &END.to_le_bytes().repeat(8));
+    let entries: [(&str, u32, u32, &[u8]); 6] = [
+        ("Root Entry", END, 1, b""),
+        ("__substg1.0_0037001E", 2, END, b"Parcel"),
+        ("__substg1.0_1000001E", 3, END, b"Lost"),
+        ("__attach_version1.0_#00000000", END, 4, b""),
+        ("__substg1.0_3707001E", 5, END, b"a.zip"),
+        ("__substg1.0_37010102", END, END, file),
+    ];
+    for (id, (name, sibling, child, value)) in entries.into_iter().enumerate() {
+        let (at, start) = (1_536 + 128 * id, if id == 0 { 4 } else { id as u32 });
+        put(at, &name.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
+        put(at + 68, &[END, sibling, child].map(u32::to_le_bytes).concat());
+        put(at + 116, &[start, value.len() as u32].map(u32::to_le_bytes).concat());
+        put(2_560 + 64 * id, value);
+    }
+    content
+}
+
+#[test]
+fn a_saved_outlook_email_yields_its_text_and_files() {
+    let (text, files) = read(&attached("application/octet-stream; name=a.msg", &saved(b"PK")));
+    assert!(text.ends_with("Subject: Parcel\n\nLost"), "{text}");
+    assert_eq!(files, [("a.msg".to_owned(), saved(b"PK")), ("a.zip".to_owned(), b"PK".to_vec())]);
+}
+
+#[test]
+fn beside_release_0_4_every_file_is_a_part_of_the_email_itself() {
+    let inner = attached("image/png", b"x").into_bytes();
+    for content in [winmail(RTF, b"x"), saved(b"x"), smime(2, &inner), inner] {
+        let raw = attached("message/rfc822", &content);
+        let body = Email::read_packed(raw.as_bytes(), 0).body.unwrap();
+        let files: Vec<_> = body.files.iter().map(|it| (it.size, it.is_text_email, it.is_unpacked)).collect();
+        assert_eq!((files, body.text), (vec![(content.len(), false, false)], read(&raw).0));
+    }
+}
+
 #[test]
 fn containers_within_each_other_yield_their_text_and_files() {
     let tnef = attached("application/octet-stream", &winmail(RTF, b"crack\r\n"));
@@ -132,6 +177,19 @@ fn a_wrong_charset_is_corrected_and_a_right_one_is_kept() {
 }
 
 proptest! {
+    #[test]
+    fn a_mutated_saved_email_is_read_and_all_its_files_are_found(
+        edits in prop::collection::vec((1..600_usize, prop_oneof![0..8_u32, any::<u32>()]), 0..24),
+        length in 0..12_000_usize,
+    ) {
+        let mut content = saved(b"x");
+        for (at, number) in edits {
+            content[4 * at..4 * at + 4].copy_from_slice(&number.to_le_bytes());
+        }
+        content.truncate(length);
+        read(&attached("application/octet-stream; name=a.msg", &content));
+    }
+
     #[test]
     fn a_mutated_container_is_read_and_all_its_files_are_found(
         rtf in r"(\\(u|uc|ansicpg|par|pict|'|\*)-?[0-9a-f]{0,11}|[{}\\ a\xe9]){0,12}",

@@ -40,8 +40,8 @@ pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, body: &Body, file:
             (email::CHANNEL, Some(arrival.channel.to_owned())),
             (email::PICTURE, file.is_inline.then(|| file.location.digest.clone())),
             // Its files are judged one by one. It must not carry a rejected one, and needs no other format.
-            (email::CONTAINER, (file.is_container && !file.has_files).then(String::new)),
-            (email::SIGNATURE_FILE, (is_signature || file.has_files).then(String::new)),
+            (email::CONTAINER, file.is_text_email.then(String::new)),
+            (email::SIGNATURE_FILE, (is_signature || file.is_unpacked).then(String::new)),
         ]),
         name: file.name.clone(),
         mime: Some(file.mime.clone()),

@@ -27,6 +27,8 @@ const BATCH: usize = 100;
 const MOVE_INTERVAL: u64 = 500;
 /// Failed fetches after which an email no longer delays the others, and the polls between its further attempts.
 const FETCH_ATTEMPTS: u32 = 3;
+/// A conversation's owner downloads its files. From this level on, it can unpack them.
+const UNPACKING_LEVEL: u32 = 5;
 const RETRY_POLLS: u32 = 30;
 /// Polls that are left out after a rejected login, so that the provider does not lock the account.
 const LOGIN_BACKOFF: u32 = 6;
@@ -179,7 +181,12 @@ impl<'a> Reader<'a> {
         self.report_oldest();
         let wanted = if size > EMAIL_BYTES { HEADER_BYTES } else { EMAIL_BYTES + 1 };
         let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(()) };
-        let email = self.channels.blocking(move || Email::read(&raw, size)).await;
+        let read = if self.channels.router.all_nodes_support(UNPACKING_LEVEL) {
+            Email::read
+        } else {
+            Email::read_packed
+        };
+        let email = self.channels.blocking(move || read(&raw, size)).await;
         let (center, secret) = (self.channels.router.center(), self.channels.router.secret());
         let (channel, mailbox, validity) = (self.name, self.mailbox, self.validity);
         let arrival = Arrival { center: &center, channel, mailbox, secret, validity, listed };
