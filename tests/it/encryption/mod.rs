@@ -8,12 +8,15 @@ mod keys;
 use std::fs;
 use std::path::Path;
 
+use futures_util::future::join_all;
 use holdfast_encryption::keys::Key;
+use holdfast_simulator::Kind;
 use secrecy::ExposeSecret as _;
 use serde_json::json;
 
 use crate::files::copies;
-use crate::restore::story::{chat, closed_chat, contact_of, get, post};
+use crate::messaging::support::Harness;
+use crate::restore::story::{chat, closed_chat, contact_of, get, post, text};
 use crate::support::node::{Plan, center};
 use crate::support::wait::until;
 
@@ -37,7 +40,7 @@ fn configure(home: &Path, settings: &str) {
 }
 
 fn has_word(directory: &Path, word: &str) -> bool {
-    let word = regex::bytes::Regex::new(word).expect("a pattern");
+    let word = regex::bytes::Regex::new(&regex::escape(word)).expect("a pattern");
     copies(directory).iter().any(|file| word.is_match(&fs::read(file).expect("readable")))
 }
 
@@ -67,6 +70,33 @@ async fn text_and_secrets_are_on_disk_only_without_encryption() {
     let ((words, warnings), hidden) = tokio::join!(exposed(Plan::new()), exposed(encrypted(Plan::new())));
     assert_eq!((words.len(), warnings), (7, 3), "{words:?}");
     assert_eq!(hidden, (Vec::new(), 0));
+}
+
+/// The texts and addresses that are found in the store after an exchange on every channel.
+async fn exposed_by_channels(plan: Plan) -> Vec<String> {
+    let plan = plan.set("HOLDFAST_SEARCH__INDEX", "false");
+    let mut harness = Harness::builder(&Kind::ALL).service_keys("inbox = true").start_with(plan).await;
+    let mut words = join_all(Kind::ALL.map(|kind| exchange(&harness, kind))).await;
+    words.extend(["qzquestion", "qzanswer"].map(str::to_owned));
+    harness.node.kill();
+    words.retain(|word| has_word(&harness.node.data(), word));
+    words
+}
+
+/// Returns the customer's address.
+async fn exchange(harness: &Harness, kind: Kind) -> String {
+    let phone = harness.phone(kind, 1);
+    phone.text("qzquestion").await;
+    let session = harness.session(&phone).await;
+    let seq = harness.reply(&session, "qzanswer").await;
+    harness.event(&session, |event| event["of"] == seq && event["outcome"] == "sent").await;
+    text(&harness.event(&session, |event| event["type"] == "delivery_target_added").await["address"])
+}
+
+#[tokio::test]
+async fn channel_addresses_are_on_disk_only_without_encryption() {
+    assert_eq!(exposed_by_channels(Plan::new()).await.len(), Kind::ALL.len() + 2);
+    assert_eq!(exposed_by_channels(encrypted(Plan::new())).await, [""; 0]);
 }
 
 #[tokio::test]

@@ -57,6 +57,10 @@ impl Builder {
     }
 
     pub async fn start(self) -> Harness {
+        self.start_with(Plan::new()).await
+    }
+
+    pub async fn start_with(self, plan: Plan) -> Harness {
         let simulator = Simulator::start(0, 1).await.expect("the simulator starts");
         let service = format!("[service.{SERVICE}]\nunit = \"demo\"\nqueue = \"support\"\nasync = true\n");
         let mut tables = vec![center(), service + &self.service_keys, simulator.messaging_toml()];
@@ -64,7 +68,7 @@ impl Builder {
         tables.extend(self.push.iter().map(|service| simulator.push_toml(*service)));
         tables.extend(self.consumer_keys.map(|keys| simulator.consumer_toml() + &keys));
         tables.push(self.tables);
-        let node = Plan::new().center(&tables.join("\n")).start().await;
+        let node = plan.center(&tables.join("\n")).start().await;
         simulator.connect(&[node.public()]).expect("the node is on loopback");
         Harness { node, simulator }
     }
