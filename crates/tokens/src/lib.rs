@@ -4,6 +4,7 @@
 //! It imports no other crate of this workspace.
 
 mod fold;
+pub mod salutation;
 
 use std::ops::Range;
 
