@@ -1,5 +1,5 @@
 //! Names every public item of `holdfast` 0.4.0, so that removing or moving one does not compile.
-#![expect(unused_imports, reason = "resolving the paths is the check")]
+#![expect(unused_imports, deprecated, reason = "resolving the paths is the check")]
 
 #[rustfmt::skip]
 const _: () = {

@@ -31,7 +31,9 @@ pub type StaffBackend = Extension<Arc<dyn StaffRouter>>;
 pub struct Binary(pub Vec<u8>);
 
 /// Builds [`Routes`] from the names of handlers.
-macro_rules! handlers {
+#[doc(hidden)]
+#[macro_export]
+macro_rules! handler_routes {
     ($($handler:ident),+ $(,)?) => {
         utoipa_axum::router::OpenApiRouter::new()$(.routes({
             let $handler = $crate::http::boxed::boxed($handler);
@@ -39,4 +41,5 @@ macro_rules! handlers {
         }))+
     };
 }
-pub(crate) use handlers;
+#[doc(hidden)]
+pub use handler_routes as handlers;

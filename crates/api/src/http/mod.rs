@@ -3,7 +3,8 @@
 
 pub mod address;
 pub mod body;
-pub(crate) mod boxed;
+#[doc(hidden)]
+pub mod boxed;
 pub mod buffer;
 pub mod download;
 pub mod forward;

@@ -32,7 +32,9 @@ mod sessions;
 pub mod through;
 
 pub(crate) use articles::ArticleEditor;
-pub(crate) use caller::{AdminAccess, Backend, Caller, permits};
+#[doc(hidden)]
+pub use caller::permits;
+pub(crate) use caller::{AdminAccess, Backend, Caller};
 pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
 pub(crate) use follow_ups::{ListedConversation, ThreadEnd, latest_follow_up_count};
 pub(crate) use forward::Forwarded;

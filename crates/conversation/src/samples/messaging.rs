@@ -28,7 +28,6 @@ pub(crate) fn birth() -> SessionInit {
     SessionInit { channel: Some(Box::new(channel)), ..super::birth() }
 }
 
-
 pub(crate) fn media() -> MediaRef {
     MediaRef {
         location: "https://media.example.org/1".into(),

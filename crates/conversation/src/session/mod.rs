@@ -44,7 +44,7 @@ pub mod refusal;
 mod sanitize;
 mod state;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod view;
 

@@ -9,7 +9,7 @@ use holdfast_conversation::session::event::{CloseWhy, Event, EventKind, OfferEnd
 use holdfast_conversation::session::{Head, RecordState};
 use holdfast_sample::{Filled, Plan, SAMPLE_KEY, SampleError, fill, is_present};
 use holdfast_shard_api::api::StaffRouter;
-use holdfast_shard_api::{self as shard, record_month};
+use holdfast_shard_api::record_month;
 use holdfast_store::runtime::Real;
 use holdfast_store::store::journal::record::{index_partition, parse_index_key};
 use holdfast_store::store::reading;
@@ -30,7 +30,7 @@ impl Store {
     async fn new() -> Self {
         let folder = tempfile::tempdir().expect("a folder");
         let rows = open(Options { reserve_bytes: 0, ..Options::new(folder.path()) }).expect("a store");
-        let shards = shard::start(Real::start(), rows.clone(), 4).await.expect("shards");
+        let shards = holdfast_shard::start(Real::start(), rows.clone(), 4).await.expect("shards");
         Self { rows, router: shards.router, _folder: folder }
     }
 

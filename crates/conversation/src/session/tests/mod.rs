@@ -10,7 +10,7 @@ mod flows;
 mod follow_up;
 mod masked;
 mod messaging;
-mod play;
+pub(crate) mod play;
 mod property;
 mod refusals;
 mod talk;

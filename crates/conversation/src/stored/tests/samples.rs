@@ -320,7 +320,7 @@ fn session_with_files() -> Session {
 /// A state and a head with the fields of level 3.
 fn session_at_level_3() -> Session {
     let mut session = Session::new(SessionId([7; 16]));
-    let tags = TagChange { of: TagScope::Conversation, ..super::level_3::tag_change() };
+    let tags = TagChange { of: TagScope::Conversation, ..crate::samples::tag_change() };
     let events = super::level_3::events().into_iter().map(|(_, event)| event);
     for (seq, event) in (1..).zip(events.chain([sample(EventKind::TagsChanged(tags))])) {
         session.apply(&Event { seq: Seq(seq), ..event });
