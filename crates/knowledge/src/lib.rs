@@ -30,7 +30,5 @@ mod terms;
 pub mod texts;
 pub mod vectors;
 
-pub use holdfast_tokens::salutation;
-
 pub use article::{Article, ArticleError, Hash, language_tag};
 pub use audience::Concern;

@@ -16,6 +16,9 @@ pattern!(
     COURTESY =
         "thank|thx|cheers|great|perfect|dank|merci|gracias|grazie|obrigad|^ok|bye|👍|🙏|谢|ありがと|спасибо"
 );
+pattern!(
+    OFFER = "(if you have any (further |other )?questions|not hesitate to|reply to this email)[^.!?]*[.!]?$"
+);
 // The author of a question continues.
 pattern!(
     ASKER = "^(if|let me|thank|many thanks|any|sobald|falls|wenn|vielen dank)|let (me|us) know|please advise|(^| )we (will|can) "
@@ -143,6 +146,7 @@ fn is_ending(part: &[&str], head: &str) -> bool {
     part.last().is_some_and(|line| {
         is_quoted(line)
             || line.contains(REMOVED)
+            || OFFER.is_match(&lower(line))
             || line.rsplit(". ").next().is_some_and(|it| is_author(it, head))
     }) || part.iter().all(|line| is_detail(line)) && has_link
         || part.iter().rev().take_while(|line| is_detail(line)).any(|line| is_author(line, head))

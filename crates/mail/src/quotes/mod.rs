@@ -6,7 +6,7 @@ mod signature;
 
 use std::ops::Range;
 
-use holdfast_knowledge::salutation::opens_salutation;
+use holdfast_tokens::salutation::opens_salutation;
 
 pub(crate) use self::ending::{is_choice, may_hide_answer};
 use self::introduction::Introduction;
@@ -213,7 +213,7 @@ fn quote_end(lines: &[&str], start: usize, is_introduced: bool) -> usize {
         let width = above.chars().count() + line.split(' ').next().map_or(0, |word| word.chars().count());
         is_quoted(above)
             && lines.get(at + 1).is_some_and(|below| is_quoted(below))
-            && above.ends_with(|c: char| c.is_alphanumeric() || ",<=/-".contains(c))
+            && above.ends_with(|c: char| c.is_alphanumeric() || ",;<=/-".contains(c))
             && width >= if line.starts_with(char::is_lowercase) { 60 } else { 72 }
             && !ANSWER.is_match(&format!("{}.", line.to_lowercase()))
     };

@@ -1,6 +1,6 @@
 //! Recognizes signatures, and the footers of companies, lists and devices.
 
-use holdfast_knowledge::salutation;
+use holdfast_tokens::salutation;
 
 use super::{ANSWER, BLOCK_LINES, REQUEST, ends_with_colon, is_blank};
 use crate::Headers;
@@ -32,7 +32,7 @@ pattern!(
 pattern!(THANKS = "^(many )?(thanks|thank you|cheers)( again| a lot| in advance)?$");
 // Lists and free providers add advertisements and links below a long rule.
 pattern!(
-    BANNER = r"^ ?([-_=~*]{20}.*(sponsor|mailing list|unsubscri|yahoo|msn\.com|hotmail|/listinfo/)|-+ ?next part ?-|-=-=-=-|-----begin pgp signature)"
+    BANNER = r"^ ?([-_=~*]{20}.*(sponsor|mailing list|unsubscri|yahoo|msn\.com|hotmail|/listinfo/)|\*{10,} .{200,} \*{10,} $|-+ ?next part ?-|-=-=-=-|-----begin pgp signature)"
 );
 pattern!(
     ENCODED = "^([A-Za-z0-9+/]{60,76}|[A-Za-z0-9+/]{8,}=+|=[A-Za-z0-9+/]{4}|-----END PGP SIGNATURE-----)$"
@@ -75,6 +75,9 @@ pub(super) fn is_trailer(lines: &[&str], headers: &Headers) -> bool {
     let Some(first) = lines.iter().position(|line| line.contains(char::is_alphanumeric)) else {
         return false;
     };
+    if has_addition(&lines[first..]) {
+        return false;
+    }
     let end = (first..lines.len().min(LINES_MAX))
         .find(|at| is_blank(lines[at.saturating_sub(1)]) && is_footer(&lines[*at..]))
         .unwrap_or(lines.len());
@@ -98,6 +101,22 @@ pub(super) fn is_trailer(lines: &[&str], headers: &Headers) -> bool {
 pub(super) fn continues(lines: &[&str]) -> bool {
     lines.split(|it| is_blank(it)).skip(1).any(|it| super::is_sentence(&it.join(" ")))
         || lines.iter().any(|it| AFTERTHOUGHT.is_match(it))
+        || has_addition(lines)
+}
+
+/// Whether a short remark or a number follows the end of a signature or a footer.
+fn has_addition(lines: &[&str]) -> bool {
+    let end = lines.iter().rposition(|line| !is_blank(line)).map_or(0, |at| at + 1);
+    let [.., above, last] = lines[..end] else { return false };
+    let has_ended =
+        above.split_whitespace().next_back().is_none_or(|it| it.ends_with('.') || CONTACT.is_match(it));
+    has_ended
+        && last.len() < 60
+        && last.starts_with(char::is_alphanumeric)
+        && (!is_detail(last) || !last.contains(char::is_alphabetic))
+        && !CONTACT.is_match(last)
+        && !FOOTER.is_match(&last.to_lowercase())
+        && !is_sign_off(last)
 }
 
 /// Whether the lines below two hyphens are a name with contact details, perhaps after a short sign-off.
@@ -124,6 +143,9 @@ fn trailer(lines: &[&str], headers: &Headers) -> usize {
 /// Whether the first paragraph is a notice that software has added.
 pub(super) fn is_footer(lines: &[&str]) -> bool {
     let paragraph = lines.split(|line| is_blank(line)).next().unwrap_or_default();
+    if has_addition(paragraph) {
+        return false;
+    }
     let text = format!("{} ", paragraph.join(" ").to_lowercase());
     // A sentence or a short line before the notice may be the sender's.
     let first =

@@ -1,4 +1,5 @@
 //! Reads an email that Outlook has saved (MS-OXMSG): a compound file (MS-CFB) with a stream for each property.
+//! The `cfb` crate does not bound its allocation table by the size of the file.
 
 use encoding_rs::UTF_16LE;
 

@@ -85,6 +85,8 @@ fn text_within_or_below_a_quote_is_shown() {
         format!("Thanks.\n{WROTE}\n> Old\n\nsend the NEW one\n{NOTICE}"),
         format!("Thanks.\n{WROTE}\n> Old\n\nThe NEW link to unsubscribe fails."),
         format!("Thanks.\nOn 3 Jan 2027 the NEW lamp broke\n{WROTE}\n> Old"),
+        format!("Thanks.\n{WROTE}\n> Old\n\n{NOTICE}\nsend the NEW one"),
+        format!("Thanks.\n{WROTE}\n> Old\n-- \nAnn\n\nsend the NEW one"),
         format!("Thanks.\nNEW {WROTE}\n> Old"),
         "Thanks.\nOn 4.1.2027 at 10:15 I got an error:\n> NEW\n> stopped".into(),
     ] {
