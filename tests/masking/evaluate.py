@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures masking on numbers that other projects generate. See docs/guides/masking.md.
+"""Measures masking on numbers that other projects generate. See docs/performance.md.
 
 Requires: pip install faker schwifty phonenumbers
 """
