@@ -15,13 +15,14 @@ import { fileURLToPath } from "node:url";
 import { normalizePath } from "vite";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { pages } from "./build/pages.ts";
-import { type Budgets, sizes, unindent } from "./build/sizes.ts";
+import { publicOnly } from "./build/publicOnly.ts";
+import { type Budgets, compact, sizes } from "./build/sizes.ts";
 
 const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 /** The pages of each part, and how many bytes each may take. */
 const PARTS: Record<string, Budgets> = {
-  public: { chat: 55_000 },
+  public: { chat: 51_000 },
   staff: { desk: 135_000, watch: 120_000, history: 1_000, reports: 63_000, responses: 60_000, admin: 120_000, wall: 60_000 },
   docs: { docs: 20_000 },
 };
@@ -100,7 +101,7 @@ const build = {
 
 const loader: ViteUserConfig = {
   ...shared,
-  plugins: [unindent, sizes({ chat: 3_500 })],
+  plugins: [publicOnly, compact, sizes({ chat: 3_500 })],
   build: {
     ...build,
     outDir: "dist/public",
@@ -115,7 +116,7 @@ const loader: ViteUserConfig = {
 
 const client: ViteUserConfig = {
   ...shared,
-  plugins: [sizes({ client: 12_000 })],
+  plugins: [compact, sizes({ client: 12_000 })],
   build: {
     ...build,
     outDir: "dist/public",
@@ -148,7 +149,7 @@ export default defineConfig(({ mode }) => {
   const names = Object.keys(budgets);
   return {
     ...shared,
-    plugins: [pages(names), mode === "public" && unindent, sizes(budgets)],
+    plugins: [pages(names), mode === "public" && publicOnly, compact, sizes(budgets)],
     test: { environment: "happy-dom", include: ["{src,client/src}/**/*.test.{ts,tsx}"] },
     server: { port: 7090, proxy: { "/public/": proxy("public"), "/staff/": proxy("staff") } },
     build: {

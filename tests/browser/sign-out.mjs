@@ -129,46 +129,72 @@ test("the next customer gets an empty chat in every tab", async ({ tab }) => {
   await stale.sees("Hello from Bob");
 });
 
-/** Loads a page that passes no token, and lets the widget's wait for one run out. */
-async function outwait(tab, path, ...calls) {
+/** Loads a page that passes no token for an hour. Nothing on it opens the chat. */
+async function waitInVain(tab, path, ...calls) {
   await new Tab(tab.page, tab.site + path).go(...calls);
-  await tab.page.getByRole("button", { name: "Chat with us" }).waitFor({ state: "hidden" });
-  await tab.page.clock.fastForward(60_000);
-}
-
-async function waitInVain(tab, ...page) {
-  await outwait(tab, ...page);
-  await tab.button("Start a new chat").waitFor();
+  await tab.button("Close").waitFor();
+  await tab.page.clock.fastForward(3_600_000);
+  await expect(tab.chat.getByRole("button")).toHaveText(["Start a new chat", /Close/]);
   assert.equal(await tab.inFrame(() => window.sawSecret), false);
 }
 
-test("a stored chat waits for a slow identify, and continues on a page without one", async ({ tab }) => {
+test("a late identify on a new path never shows the previous customer's chat or draft", async ({ tab }) => {
   await tab.page.clock.install();
   await aliceChats(tab);
-  await outwait(tab, "/blog");
-  await tab.sees("secret question");
-  await waitInVain(tab, "/account", ["identify", { pending: true }]);
-  await expect(tab.button("Open chat")).toBeHidden();
-  await waitInVain(tab, "");
-  await expect(tab.button("Open chat")).toBeHidden();
-  await tab.call(BOB);
-  await tab.neverSawAlice();
-});
-
-test("a site that has been slow gets more time on a new path", async ({ tab }) => {
-  await tab.page.clock.install();
-  await aliceChats(tab);
-  await waitInVain(tab, "");
-  await tab.call(ALICE);
   await waitInVain(tab, "/orders");
-  await expect(tab.button("Open chat")).toBeVisible();
   await tab.page.screenshot({ path: `${PICTURES}/widget-identifying.png` });
   await tab.call(BOB);
   await tab.neverSawAlice();
+  await tab.chat.getByLabel("Your question").fill("Bob's secret");
+  await waitInVain(tab, "/cards");
+  await tab.call(BOB);
+  await expect(tab.chat.getByLabel("Your question")).toHaveValue("Bob's secret");
 });
 
-test("a customer continues on a second device", async ({ tab, person }) => {
+test("a page without identify keeps the chat connected and counts replies, but shows none", async ({ node, tab }) => {
+  const early = await tab.another();
+  await early.go(OPEN);
+  await early.isEmpty("");
   await aliceChats(tab);
+  await early.chat.locator(".prompt").waitFor();
+  assert.equal(await early.inFrame(() => window.sawSecret), false);
+  await early.page.goto(`${node.public}/chat?service=help`);
+  await early.page.getByText("To continue your chat").waitFor();
+  assert.equal(await early.page.evaluate(() => window.sawSecret), false);
+
+  const { session } = await tab.inFrame(() => JSON.parse(localStorage.getItem("holdfast.visit.help")));
+  await tab.go(["close"]);
+  const ann = await Staff.signIn(node, "ann");
+  await ann.call("POST", `sessions/${session}/pull`, {});
+  for (const text of ["Hello", "secret reply"]) await ann.call("POST", `sessions/${session}/messages`, { text });
+  // The service's own greeting may count too.
+  await tab.page.getByRole("button", { name: /Chat with us \([23]\)/ }).click();
+  assert.equal(await tab.inFrame(() => window.sawSecret), false);
+  await tab.call(ALICE);
+  await tab.sees("secret reply");
+  await tab.chat.locator("#text").press("Enter");
+  await expect.poll(async () => JSON.stringify(await ann.call("GET", `sessions/${session}/transcript`))).toContain("secret draft");
+});
+
+test("a guest's chat needs no token after a customer who stored nothing", async ({ tab }) => {
+  await tab.go(BOB, OPEN);
+  await tab.isEmpty("Bob");
+  await tab.go();
+  await tab.start("Hello");
+  await tab.go();
+  await tab.sees("Hello");
+});
+
+/** The contact directory learns of a chat shortly after its creation. */
+function isFindable(node) {
+  const body = JSON.stringify({ service: "help", identity: ALICE[1].token });
+  const request = { method: "POST", headers: { "Content-Type": "application/json" }, body };
+  return expect.poll(async () => (await fetch(`${node.public}/v1/sessions/current`, request)).status).toBe(201);
+}
+
+test("a customer continues on a second device", async ({ node, tab, person }) => {
+  await aliceChats(tab);
+  await isFindable(node);
   const phone = new Tab(await person(), tab.site);
   await phone.go(OPEN);
   await phone.chat.getByLabel("Your question").fill("secret from the phone");
@@ -182,7 +208,7 @@ test("a customer continues on a second device", async ({ tab, person }) => {
   await phone.sees("secret question");
 });
 
-test("an ended chat gives way to the next one from another device", async ({ tab, person }) => {
+test("an ended chat gives way to the next one from another device", async ({ node, tab, person }) => {
   await aliceChats(tab);
   await tab.inFrame(async () => {
     const { session, token } = JSON.parse(localStorage.getItem("holdfast.visit.help"));
@@ -192,6 +218,7 @@ test("an ended chat gives way to the next one from another device", async ({ tab
   const phone = new Tab(await person(), tab.site);
   await phone.go(ALICE, OPEN);
   await phone.start("next question");
+  await isFindable(node);
   await tab.go(ALICE, OPEN);
   await tab.sees("next question");
 });
@@ -269,6 +296,7 @@ test("a customer who signs in again finds the reply in a completed chat", async 
   await ann.call("POST", `sessions/${session}/pull`, {});
   await ann.call("POST", `sessions/${session}/messages`, { text: "secret reply" });
   await ann.call("POST", `sessions/${session}/conclude`, {});
+  await isFindable(node);
   await tab.go(ALICE, OPEN);
   await tab.sees("secret reply");
   await tab.button("Start a new chat").click();

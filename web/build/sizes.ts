@@ -1,7 +1,7 @@
 /** Prints what a browser loads for each page, packed, and fails the build when it is more than the page may take. */
 
 import { gzipSync } from "node:zlib";
-import type { Plugin, Rolldown } from "vite";
+import { minifySync, type Plugin, type Rolldown } from "vite";
 
 /** Bytes, packed: everything that the first view of a page loads. */
 export type Budgets = Record<string, number>;
@@ -10,13 +10,29 @@ const LATER = 60_000;
 
 const packed = (source: string | Uint8Array): number => gzipSync(source, { level: 9 }).length;
 
-/** Removes a bundle's indentation and source paths, 5% of its packed size. Line breaks stay, for git. */
-export const unindent: Plugin = {
-  name: "holdfast-unindent",
+/** Where the statements and methods of a syntax tree end. */
+function statementEnds(node: unknown): number[] {
+  if (!node || typeof node !== "object") return [];
+  const { type = "", end = 0 } = node as { type?: string; end?: number };
+  const isStatement = /^(ExpressionStatement|FunctionDeclaration|MethodDefinition|VariableDeclarator)$/.test(type);
+  return [...Object.values(node).flatMap(statementEnds), ...(isStatement ? [end] : [])];
+}
+
+/** Removes a bundle's whitespace, except a line break after each statement, for git. */
+export const compact: Plugin = {
+  name: "holdfast-compact",
   enforce: "post",
-  generateBundle(_, bundle) {
-    for (const chunk of Object.values(bundle))
-      if (chunk.type === "chunk") chunk.code = chunk.code.replace(/^\t+|^\/\/ \S+\n/gm, "");
+  generateBundle: {
+    order: "post",
+    handler(_, bundle) {
+      for (const file of Object.values(bundle)) {
+        if (file.type === "chunk") {
+          const { code } = minifySync(file.fileName, file.code, { compress: false, mangle: false });
+          const starts = [...new Set([0, ...statementEnds(this.parse(code))])].sort((a, b) => a - b);
+          file.code = starts.map((start, at) => code.slice(start, starts[at + 1])).join("\n");
+        } else if (file.fileName.endsWith(".css")) file.source = `${file.source}`.replace(/\n +|\n(?=[\n}])/g, " ");
+      }
+    },
   },
 };
 

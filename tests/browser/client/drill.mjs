@@ -43,11 +43,12 @@ async function drill(args, start) {
 }
 
 function drillScript(args, script, ...more) {
+  const program = script.endsWith(".py") ? "python3" : process.execPath;
   let client;
   const stop = async () => client?.kill("SIGKILL") && once(client, "exit");
   return drill(args, async (url) => {
     await stop();
-    client = spawn(process.execPath, [`${import.meta.dirname}/${script}`, url, ...more], { stdio: "inherit" });
+    client = spawn(program, [`${import.meta.dirname}/${script}`, url, ...more], { stdio: "inherit" });
   }).finally(stop);
 }
 
@@ -79,6 +80,15 @@ for (const [scenario, flaw, finding] of IS_FULL ? FLAWS : FLAWS.slice(0, 1)) {
 if (IS_FULL) {
   test("the polling client passes without a flaw", async ({ folder }) => {
     assert.match(await drillScript([], "polling.mjs", folder), /PASSED\n0$/);
+  });
+
+  test("the library passes where WebSockets are blocked", async ({ folder }) => {
+    assert.match(await drillScript([], "echo.mjs", folder, "polling"), /PASSED\n0$/);
+  });
+
+  test("the manual's Python client passes", async ({ folder }) => {
+    const script = "../../../docs/integration/customer.py";
+    assert.match(await drillScript([], script, "drill", `${folder}/chat.json`, "--echo"), /PASSED\n0$/);
   });
 
   test("the widget passes", async ({ person }) => {

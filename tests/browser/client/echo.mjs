@@ -1,11 +1,11 @@
-// echo.mjs URL FOLDER: the library as a client of the drill, without a DOM and with slow storage.
+// echo.mjs URL FOLDER [polling]: the library as a client of the drill, without a DOM and with slow storage.
 
 import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { WebSocket } from "ws";
 import { createClient } from "../../../web/dist/public/client.js";
 
-const [url, folder] = process.argv.slice(2);
+const [url, folder, polling] = process.argv.slice(2);
 const slow = (use) => (key, value) => sleep(50).then(() => use(`${folder}/${key}`, value));
 const storage = {
   getAllKeys: () => readdir(folder),
@@ -13,6 +13,9 @@ const storage = {
   setItem: slow(writeFile),
   removeItem: slow((file) => rm(file, { force: true })),
 };
-const client = createClient({ urls: [url], service: "drill", storage, WebSocket });
+class BlockedSocket {
+  close() {}
+}
+const client = createClient({ urls: [url], service: "drill", storage, WebSocket: polling ? BlockedSocket : WebSocket });
 const chat = (await client.resume()) ?? (await client.start());
 chat.onEvent(({ type, by, text }) => type === "message" && by !== chat.party && chat.send(text));

@@ -70,6 +70,7 @@ test("a stored chat is hidden from a guest, and deleted with its device for the 
   const chat = await client({ identity: () => jwt("alice") }).start();
   chat.send("secret");
   await chat.registerDevice({ kind: "fcm", token: "t" }, "phone");
+  expect(await client().resume()).toBeNull();
   expect(await client({ identity: () => null }).resume()).toBeNull();
   expect(await client({ identity: () => jwt("bob") }).resume()).toBeNull();
   dispatchEvent(new Event("storage"));
@@ -77,6 +78,49 @@ test("a stored chat is hidden from a guest, and deleted with its device for the 
   expect(chat.getSnapshot()).toMatchObject({ ended: "reset", outbox: [] });
   expect(fetch).toHaveBeenCalledWith("http://a/v1/sessions/s/push/phone", expect.objectContaining({ method: "DELETE" }));
   expect(JSON.stringify(localStorage)).not.toContain("secret");
+});
+
+const asyncStorage = () => ({
+  getAllKeys: async () => Object.keys(localStorage),
+  getItem: async (key: string) => localStorage.getItem(key),
+  setItem: async (key: string, value: string) => localStorage.setItem(key, value),
+  removeItem: async (key: string) => localStorage.removeItem(key),
+});
+
+test.each([
+  ["reset", undefined],
+  ["reset", asyncStorage()],
+  ["resume", undefined],
+] as const)("%s by the next customer clears every service (%#)", async (action, storage) => {
+  const next = client({ storage, identity: () => jwt("bob") });
+  const start = (service: string) => client({ storage, service, identity: () => jwt("alice") }).start();
+  await start("help");
+  const other = await start("loans");
+  other.send("secret");
+  await other.registerDevice({ kind: "fcm", token: "t" }, "phone");
+  await next[action]();
+  await advance();
+  expect(other.getSnapshot()).toMatchObject({ ended: "reset", outbox: [] });
+  expect(fetch).toHaveBeenCalledWith("http://a/v1/sessions/s/push/phone", expect.objectContaining({ method: "DELETE" }));
+  expect(JSON.stringify(localStorage)).not.toContain("secret");
+});
+
+test("a new client notices that the app has cleared its storage", async () => {
+  const storage = asyncStorage();
+  await client({ storage }).start();
+  await advance();
+  localStorage.clear();
+  expect(await client({ storage }).resume()).toBeNull();
+});
+
+test("an upload is retried under one id until it is canceled", async () => {
+  const [chat, abort] = [await client().start(), new AbortController()];
+  fetch.mockClear().mockRejectedValue(new Error());
+  const onRetry = () => fetch.mock.calls.length === 2 && abort.abort();
+  const upload = chat.upload(new Blob(["a"]), "a.txt", { signal: abort.signal, onRetry });
+  await Promise.all([expect(upload).rejects.toMatchObject({ name: "AbortError" }), advance(500)]);
+  const queries = fetch.mock.calls.map(([url]) => `${url}`.split("?")[1]);
+  expect(queries).toEqual([expect.stringContaining("&id="), queries[0]]);
 });
 
 test("a creation that completes after a reset in another tab stores nothing", async () => {

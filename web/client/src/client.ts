@@ -5,13 +5,22 @@ import { listen } from "./base.ts";
 import type { Clock } from "./clock.ts";
 import { Conversation } from "./conversation.ts";
 import { hedged } from "./hedge.ts";
-import { Network, type NetworkOptions, Problem, withRetry } from "./http.ts";
+import { cancel, Network, type NetworkOptions, Problem, withRetry } from "./http.ts";
 import { type AsyncStorage, Store, type SyncStorage } from "./store.ts";
 import { subjectHash } from "./subject.ts";
 import type { OutboxEntry } from "./thread.ts";
 import { type Created, enter, isCreated, type Start, type Visit } from "./visit.ts";
 
 const LOOKUP_TIMEOUT_MS = 3000;
+/** During an upgrade, a request for `identity_hash` may reach a node that omits it. */
+const OWNER_ATTEMPTS = 32;
+/** The subject of a visit that the server could not attribute. It matches no customer. */
+const UNKNOWN = "unknown";
+
+/** Clients share their copy of asynchronous storage, so that a sign-out reaches all of them. */
+const stores = new WeakMap<object, Store>();
+/** The sign-out checks of this page's conversations. A `storage` event reaches only other pages. */
+const resetChecks = new Set<() => void>();
 
 type Token = string | null | undefined;
 
@@ -62,6 +71,7 @@ export class Client {
   /** @internal */
   readonly store: Store;
   private readonly options: ClientOptions;
+  private readonly name: string;
   private readonly key: string;
   private current: Conversation | undefined;
   private creation: Promise<Conversation> | undefined;
@@ -75,8 +85,35 @@ export class Client {
     this.network = new Network(options);
     this.call = this.network.call;
     this.clock = this.network.clock;
-    this.store = new Store(options.storage ?? "localStorage", "holdfast.");
-    this.key = `visit.${options.name ?? options.service}`;
+    const { storage } = options;
+    const shared = storage && stores.get(storage);
+    // After a failed write, only memory has the value.
+    if (!shared?.hasFailed) shared?.reload();
+    this.store = shared ?? new Store(storage ?? "localStorage", "holdfast.");
+    if (storage && this.store.settled) stores.set(storage, this.store);
+    this.name = options.name ?? options.service;
+    this.key = `visit.${this.name}`;
+  }
+
+  /** The stored conversations of all services, by name. Asynchronous storage is loaded once `owner` or `resume` returns. */
+  visits(): Map<string, Visit | null> {
+    return new Map(this.store.keys("visit.").map((key) => [key.slice("visit.".length), this.store.get<Visit>(key)]));
+  }
+
+  /** The `subjectHash` of the stored conversation's customer, or "". It asks the server if an earlier release stored none. */
+  async owner(): Promise<string> {
+    await this.store.settled;
+    const visit = this.stored;
+    if (!visit || (visit.subject ?? UNKNOWN) !== UNKNOWN) return visit?.subject ?? "";
+    let subject = visit.session ? undefined : hashOf(visit.identity);
+    for (let attempt = 0; visit.session && subject === undefined && attempt < OWNER_ATTEMPTS; attempt += 1) {
+      const options = { token: visit.token, path: { session: visit.session } };
+      const status = await withRetry(() => this.call("GET /v1/sessions/{session}", options)).catch(() => null);
+      subject = status ? status.identity_hash : UNKNOWN;
+    }
+    subject ??= UNKNOWN;
+    if (this.stored?.key === visit.key) this.store.set(this.key, { ...this.stored, subject });
+    return subject;
   }
 
   /** The service's title, hours and pre-chat form. */
@@ -98,14 +135,15 @@ export class Client {
 
   /**
    * The stored conversation. If there is none or it has ended, a signed-in customer gets the one that is open on
-   * another device. `preferStored` skips the request that checks for the end.
+   * another device. `preferStored` skips the request that checks for the end. Without an identity, only
+   * `anyOwner` returns a signed-in customer's conversation, which the caller must then not display.
    */
-  async resume({ preferStored = false } = {}): Promise<Conversation | null> {
+  async resume({ preferStored = false, anyOwner = false } = {}): Promise<Conversation | null> {
     let identity = await this.identify();
-    const { service, identity: sign } = this.options;
+    const { service } = this.options;
     const [visit, subject] = [this.stored, hashOf(identity)];
     this.unregister();
-    if (visit?.subject && sign && !identity) {
+    if (visit && visit.subject !== "" && !identity && !anyOwner) {
       this.stop();
       return null;
     }
@@ -135,16 +173,29 @@ export class Client {
     return visit && this.open({ ...visit, subject: subject || visit.subject });
   }
 
-  /** Signs out in every tab: disconnects, unregisters the push device and deletes what is stored. The chat stays open. */
-  async reset(): Promise<void> {
+  /**
+   * Signs out of all conversations, or those in `names`, in every tab: disconnects, unregisters the push devices
+   * and deletes what is stored. The chats stay open.
+   */
+  async reset(names?: readonly string[]): Promise<void> {
     const { store, current } = this;
-    this.stop();
-    current?.clear();
+    if (!names || names.includes(this.name)) {
+      this.stop();
+      current?.clear();
+    }
     if (store.settled) await store.settled;
-    const { session, token, device } = this.stored ?? {};
-    if (device) store.set(`unregister.${session}`, { token, path: { session, device } });
-    this.forget();
-    store.set(`reset.${this.key}`, this.network.uid());
+    for (const name of names ?? this.visits().keys()) {
+      // Earlier releases stored the device only with the widget's push setting.
+      const push = store.get<Visit>(`push.${name.startsWith("invited.") ? this.options.service : name}`);
+      const { session, token, device = push?.device } = store.get<Visit>(`visit.${name}`) ?? {};
+      if (session && device) store.set(`unregister.${session}`, { token, path: { session, device } });
+      store.remove(`visit.${name}`);
+      if (names) store.set(`reset.visit.${name}`, this.network.uid());
+    }
+    const kept = [...this.visits().values()].map((visit) => visit?.session);
+    for (const key of store.keys("session.")) if (!kept.includes(key.split(".")[1])) store.remove(key);
+    if (!names) store.set("reset.all", this.network.uid());
+    for (const check of resetChecks) check();
     this.unregister();
     await store.settled;
   }
@@ -196,11 +247,14 @@ export class Client {
     if (this.current) this.stop();
     if (before.session !== visit.session) this.store.clear(`session.${before.session}.`);
     const [conversation, isCurrent] = [new Conversation(this, visit), this.watch()];
-    this.stopListening = listen(["storage", "pageshow"], () => {
+    const check = () => {
       if (isCurrent()) return;
       this.stop();
       conversation.clear();
-    });
+    };
+    const unlisten = listen(["storage", "pageshow"], check);
+    resetChecks.add(check);
+    this.stopListening = () => resetChecks.delete(check) && unlisten();
     this.current = conversation;
     return conversation;
   }
@@ -219,7 +273,7 @@ export class Client {
 
   /** @internal Returns a check that nothing has stopped this client since, and that no tab has reset it. */
   watch(): () => boolean {
-    const read = () => `${this.turn} ${this.store.get(`reset.${this.key}`)}`;
+    const read = () => `${this.turn} ${this.store.get("reset.all")} ${this.store.get(`reset.${this.key}`)}`;
     const before = read();
     return () => read() === before;
   }
@@ -232,7 +286,8 @@ export class Client {
     const identity = (await this.options.identity?.()) || undefined;
     if (turn !== this.turn || !isCurrent()) cancel();
     const { stored } = this;
-    if (identity && stored && stored.subject !== "" && stored.subject !== hashOf(identity)) await this.reset();
+    if (identity && stored && stored.subject !== "" && stored.subject !== hashOf(identity))
+      await this.reset([...this.visits()].flatMap(([name, visit]) => (visit?.subject === stored.subject ? name : [])));
     return identity;
   }
 
@@ -286,8 +341,4 @@ export class Client {
       withRetry(() => this.network.request("DELETE /v1/sessions/{session}/push/{device}", options)).then(finish, finish);
     }
   }
-}
-
-function cancel(): never {
-  throw Object.assign(new Error("Holdfast: canceled"), { name: "AbortError" });
 }

@@ -14,7 +14,7 @@ import type {
 import type { Client } from "./client.ts";
 import { type ConnectionState, CustomerConnection } from "./customer.ts";
 import { withoutRetracted } from "./events.ts";
-import { withRetry } from "./http.ts";
+import { type UploadOptions, withRetry } from "./http.ts";
 import { Queue } from "./queue.ts";
 import type { OutboxEntry } from "./thread.ts";
 import { Transcript } from "./transcript.ts";
@@ -22,7 +22,6 @@ import type { Created } from "./visit.ts";
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-const UPLOAD_TIMEOUT_MS = 600_000;
 
 export interface State {
   /** In order, with edits, retractions and redactions applied. */
@@ -162,13 +161,14 @@ export class Conversation {
   }
 
   /** Retries under one id, but not across a restart. */
-  upload(file: Blob, name: string): Promise<Written> {
-    const { request, uid } = this.client.network;
-    const options = { file, query: { id: uid(), name }, timeoutMs: UPLOAD_TIMEOUT_MS };
-    const send = () => request("POST /v1/sessions/{session}/files", { ...this.access, ...options }) as Promise<Written>;
-    return withRetry(send, (problem) => {
-      if (this.isStopped || problem.code === "no_file_store") throw problem;
-    });
+  upload(file: Blob, name: string, options: UploadOptions = {}): Promise<Written> {
+    return this.client.network.upload("POST /v1/sessions/{session}/files", () => ({ ...this.access, file, query: { name } }), {
+      ...options,
+      onRetry: (problem) => {
+        if (this.isStopped) throw problem;
+        options.onRetry?.(problem);
+      },
+    }) as Promise<Written>;
   }
 
   /** A link to the file of an event. It is valid for five minutes. */

@@ -122,7 +122,23 @@ test("with long polling, a hung write is sent once more and the poll restarts", 
     sockets[n]?.onclose?.({ code: 1006 });
     await advance(20);
   }
-  expect(requests).toEqual(["wait=0", "m1", "wait=20"]);
+  expect(requests).toEqual(["wait=0", "m1", "wait=5"]);
   await advance(450);
-  expect(requests.slice(3)).toEqual(["m1", "wait=20", "m2"]);
+  expect(requests.slice(3)).toEqual(["m1", "wait=5", "m2"]);
+});
+
+test("a poll leaves a hung node within 15 seconds, although three pooled connections lead to it", async () => {
+  let polls = 0;
+  vi.stubGlobal("fetch", async (_: string, { body, signal }: RequestInit) => {
+    if (body || ++polls === 1) return Response.json({ events: [] });
+    if (polls === 5) return Response.json({ events: [event(2).event] });
+    return new Promise((_, reject) => signal?.addEventListener("abort", reject));
+  });
+  const { thread } = start();
+  for (let n = 0; n < 3; n += 1) {
+    sockets[n]?.onclose?.({ code: 1006 });
+    await advance(20);
+  }
+  await advance(15_000);
+  expect(thread.seq).toBe(2);
 });

@@ -5,6 +5,7 @@
 
 import type { CustomerClientFrame, Frame, Operation, Route, TypingIndicator, Written } from "../../src/api/index.ts";
 import { backoff, wait } from "./base.ts";
+import { hedged } from "./hedge.ts";
 import { type Network, Problem } from "./http.ts";
 import { ReconnectingSocket } from "./socket.ts";
 import { dispatch, type Thread } from "./thread.ts";
@@ -18,6 +19,9 @@ const ROUTES: Record<string, Route<"public">> = {
   leave: "POST /v1/sessions/{session}/leave",
   close: "POST /v1/sessions/{session}/close",
 } satisfies Record<Exclude<CustomerClientFrame["op"], "ping">, Route<"public">>;
+
+/** Short enough to leave a hung node within 15 seconds. */
+const POLL = { waitSeconds: 5, timeoutMs: 8000 };
 
 export type ConnectionState = "connecting" | "connected" | "reconnecting" | "ended";
 
@@ -123,10 +127,12 @@ export class CustomerConnection {
   }
 
   private async fetch(seconds: number): Promise<void> {
-    const { session, thread, token } = this.options;
+    const { session, thread, token, network } = this.options;
     const query = { from: thread.seq, wait: seconds, limit: 500 };
-    const options = { token: token(), path: { session }, query, timeoutMs: (seconds + 10) * 1000 };
-    const page = await this.options.network.call("GET /v1/sessions/{session}/events", options).catch((problem) => {
+    const options = { token: token(), path: { session }, query, timeoutMs: seconds ? POLL.timeoutMs : undefined };
+    const send = () => network.call("GET /v1/sessions/{session}/events", options);
+    // After a failure, other pooled connections may lead to the same hung node.
+    const page = await (seconds ? send : hedged(send, () => network.turn++))().catch((problem) => {
       if (problem.code === "rewound") thread.rewind();
       throw problem;
     });
@@ -142,7 +148,7 @@ export class CustomerConnection {
     thread.connected();
     for (let attempt = 0; this.polling && !this.stopped && loop === this.pollLoop; ) {
       try {
-        await this.fetch(20);
+        await this.fetch(attempt ? 0 : POLL.waitSeconds);
         attempt = 0;
       } catch (problem) {
         if (this.stopIfFatal(problem)) return;

@@ -30,7 +30,19 @@ export class Problem extends Error {
 
 type Values = Record<string, string | number | boolean | null | undefined>;
 
-export interface RequestOptions {
+export interface UploadOptions {
+  /** Receives the number of bytes sent, where the platform has `XMLHttpRequest`. */
+  onProgress?: (sent: number) => void;
+  /** Called before each retry. It may throw to give up. */
+  onRetry?: (problem: Problem) => void;
+  /** Cancels the upload. */
+  signal?: AbortSignal;
+}
+
+/** An upload is retried after this time without progress. */
+const UPLOAD_TIMEOUT_MS = 600_000;
+
+export interface RequestOptions extends Omit<UploadOptions, "onRetry"> {
   token?: string;
   /** Fills the `{placeholders}` of the route. */
   path?: Values;
@@ -85,15 +97,23 @@ export class Network {
   /** Sends one request, and throws a `Problem` unless it succeeds. Prefer the typed `call` and `callStaff`. */
   readonly request = async (route: string, options: RequestOptions = {}): Promise<unknown> => {
     const { turn } = this;
-    const { token, body, header, keepalive, timeoutMs = 10_000 } = options;
+    const { token, body, header, keepalive, signal, onProgress, timeoutMs = 10_000 } = options;
     const [method, template = ""] = route.split(" ");
-    let response: Response | undefined;
+    let response: Reply | undefined;
     let text: string;
     // `AbortSignal.timeout` needs Safari 16.
     const timeout = new AbortController();
-    const timer = setTimeout(() => timeout.abort(), timeoutMs);
+    const abort = () => timeout.abort();
+    let timer = setTimeout(abort, timeoutMs);
+    const progress = (sent: number) => {
+      clearTimeout(timer);
+      timer = setTimeout(abort, timeoutMs);
+      onProgress?.(sent);
+    };
+    const send = this.options.fetch ?? (onProgress && globalThis.XMLHttpRequest ? withProgress(progress) : fetch);
+    signal?.addEventListener("abort", abort);
     try {
-      response = await (this.options.fetch ?? fetch)(this.url(pathOf(template, options)), {
+      response = await send(this.url(pathOf(template, options)), {
         method,
         headers: {
           ...(body === undefined ? {} : { "Content-Type": "application/json" }),
@@ -109,6 +129,7 @@ export class Network {
       throw new Problem(0);
     } finally {
       clearTimeout(timer);
+      signal?.removeEventListener("abort", abort);
       if (turn === this.turn && !(response && response.status < 500)) this.turn += 1;
     }
     this.clock.sync(response.headers.get("Date"));
@@ -119,7 +140,47 @@ export class Network {
 
   /** Calls a route of the public listener. */
   readonly call = this.request as Call<"public">;
+
+  /** Retries under one id. `options` is evaluated for each attempt, because tokens are renewed. */
+  upload(route: string, options: () => RequestOptions, { onRetry, ...more }: UploadOptions): Promise<unknown> {
+    const fixed = { ...more, header: { "Content-Type": "application/octet-stream" }, timeoutMs: UPLOAD_TIMEOUT_MS };
+    const query = { ...options().query, id: this.uid() };
+    return withRetry(
+      () => (more.signal?.aborted ? cancel() : this.request(route, { ...options(), ...fixed, query })),
+      (problem) => {
+        if (problem.code === "no_file_store") throw problem;
+        onRetry?.(problem);
+      },
+    );
+  }
 }
+
+export function cancel(): never {
+  throw Object.assign(new Error("Holdfast: canceled"), { name: "AbortError" });
+}
+
+type Reply = Pick<Response, "ok" | "status" | "text"> & { headers: Pick<Headers, "get"> };
+
+/** A replacement for `fetch`, which reports no upload progress. */
+const withProgress = (onProgress: (sent: number) => void) => (url: string, init: RequestInit) =>
+  new Promise<Reply>((resolve, reject) => {
+    const request = new XMLHttpRequest();
+    request.open(init.method ?? "", url);
+    for (const header of Object.entries(init.headers ?? {})) request.setRequestHeader(...header);
+    init.signal?.addEventListener("abort", () => request.abort());
+    request.upload.onprogress = ({ loaded }) => onProgress(loaded);
+    request.onerror = request.onabort = reject;
+    request.onload = () => {
+      const { status, responseText } = request;
+      resolve({
+        status,
+        ok: status < 300,
+        text: async () => responseText,
+        headers: { get: (name) => request.getResponseHeader(name) },
+      });
+    };
+    request.send(init.body as Blob);
+  });
 
 /** A proxy's error page is not JSON. */
 function parse(text: string): unknown {

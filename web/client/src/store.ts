@@ -30,15 +30,19 @@ function memoryArea(): SyncStorage {
   };
 }
 
+const put = (to: SyncStorage | AsyncStorage, key: string, text: string | null) =>
+  text ? to.setItem(key, text) : to.removeItem(key);
+
 /** Falls back to memory where the browser forbids storage (private mode, or a frame on a strict site). */
 export class Store {
   readonly prefix: string;
   /** For asynchronous storage, its copy in memory. */
   readonly area = memoryArea();
-  /** For asynchronous storage: resolves once it is loaded and all changes so far are written. */
+  /** @internal For asynchronous storage: resolves once it is loaded and all changes so far are written. */
   settled: Promise<unknown> | undefined;
   /** Whether a value could not be saved. */
   hasFailed = false;
+  /** @internal */
   onFailure?: () => void;
   private readonly backing?: AsyncStorage;
   private readonly unsaved = new Set<string>();
@@ -49,7 +53,7 @@ export class Store {
       const found: SyncStorage | AsyncStorage = typeof storage === "string" ? globalThis[storage] : storage;
       if ("getAllKeys" in found) {
         this.backing = found;
-        this.settled = this.load(found).catch(this.fail);
+        this.reload();
       } else {
         found.getItem("probe");
         this.area = found;
@@ -64,22 +68,29 @@ export class Store {
     this.onFailure?.();
   };
 
-  private async load(storage: AsyncStorage): Promise<void> {
-    for (const key of await storage.getAllKeys())
-      if (key.startsWith(this.prefix)) this.area.setItem(key, (await storage.getItem(key)) ?? "");
+  /** @internal Copies asynchronous storage, which the app may have changed, to memory. */
+  reload(): void {
+    const { area, backing, prefix, unsaved } = this;
+    if (!backing) return;
+    const load = async () => {
+      for (const key of new Set([...(await backing.getAllKeys()), ...this.keys("").map((key) => prefix + key)])) {
+        const text = key.startsWith(prefix) && (await backing.getItem(key));
+        if (!unsaved.has(key)) put(area, key, text || null);
+      }
+    };
+    this.settled = Promise.resolve(this.settled).then(load).catch(this.fail);
   }
 
   private write(key: string, text: string | null): void {
-    const put = (to: SyncStorage | AsyncStorage, value: string | null) => (value ? to.setItem(key, value) : to.removeItem(key));
     const { area, backing, unsaved } = this;
     try {
-      put(area, text);
+      put(area, key, text);
     } catch {
       this.fail();
     }
     if (!backing || unsaved.has(key)) return;
     unsaved.add(key);
-    this.settled = this.settled?.then(() => unsaved.delete(key) && put(backing, area.getItem(key))).catch(this.fail);
+    this.settled = this.settled?.then(() => unsaved.delete(key) && put(backing, key, area.getItem(key))).catch(this.fail);
   }
 
   get<T>(key: string): T | null {

@@ -1,6 +1,6 @@
 /** The running conversation: waiting in line, talking, the end and what can be done then. */
 
-import { Attach, Composer, Pending, Timeline, TypingIndicator, Uploads } from "../conversation/index.ts";
+import { Attach, Composer, Pending, Timeline, TypingIndicator, Uploads } from "../conversation/view.ts";
 import { BubbleIcon, Button, DownloadIcon } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";

@@ -3,12 +3,12 @@
 import { useSignal } from "@preact/signals";
 import type { TargetedSubmitEvent } from "preact";
 import type { FieldShown as Asked, ServiceShown } from "../api/index.ts";
-import { draft } from "../conversation/index.ts";
+import { draft } from "../conversation/view.ts";
 import { Button, Field } from "../ui/index.tsx";
-import { asked } from "./asked.ts";
 import type { Chat } from "./chat.ts";
 import { t } from "./i18n.ts";
 import { takesMessage } from "./service.ts";
+import { draftScope } from "./site/customer.ts";
 import { known } from "./site/host.ts";
 import { store } from "./storage.ts";
 
@@ -113,7 +113,7 @@ export function Form({ chat, service, hidden }: FormProps) {
 
 function AskedField({ field, trouble }: { field: Asked; trouble: string | undefined }) {
   const { name, label, kind, required, choices } = field;
-  const kept = draft(store, `field.${asked.service}/${name}`);
+  const kept = draft(store, `field.${draftScope}/${name}`);
   const given = (known.value as Record<string, string | undefined>)[name];
   return (
     <Field

@@ -1,20 +1,20 @@
 /** The customer's page: a greeting with the form, then the conversation. */
 
-import type { Signal } from "@preact/signals";
+import { type Signal, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { ServiceShown } from "../api/index.ts";
-import { withoutMarkup } from "../conversation/index.ts";
+import { withoutMarkup } from "../conversation/view.ts";
 import { day, daysBetween, time } from "../i18n/index.ts";
 import { displayTitle } from "../i18n/names.ts";
 import { Avatar, Button, CloseIcon } from "../ui/index.tsx";
-import { asked } from "./asked.ts";
+import { asked, isHosted } from "./asked.ts";
 import { Conversation } from "./Conversation.tsx";
 import type { Chat } from "./chat.ts";
 import { Form } from "./Form.tsx";
 import { Header } from "./Header.tsx";
 import { t } from "./i18n.ts";
 import { takesMessage } from "./service.ts";
-import { discardStoredChat, hasTimedOut, isAdmitted, isTokenPending } from "./site/customer.ts";
+import { discardStoredChat, lockedFor } from "./site/customer.ts";
 import { isShown, tellSite } from "./site/host.ts";
 import { replyTime } from "./waiting.ts";
 
@@ -23,12 +23,13 @@ export function Page({ chat, service: { value: service } }: { chat: Chat; servic
   const isForm = chat.view.value !== "talk";
   const unread = chat.unread.count.value;
   document.title = unread ? `(${unread}) ${title}` : title;
-  const peek = isShown.value ? null : chat.unread.preview.value;
+  const peek = isShown.value || lockedFor.value ? null : chat.unread.preview.value;
   useEffect(() => tellSite("unread", { count: unread }), [unread]);
   useEffect(() => {
     document.documentElement.classList.toggle("peeks", !!peek);
     tellSite("peek", { on: !!peek });
   }, [!!peek]);
+  if (lockedFor.value) return <Locked chat={chat} />;
   if (peek) return <Peek {...peek} onClose={() => (chat.unread.preview.value = null)} />;
   return (
     <main
@@ -45,20 +46,18 @@ export function Page({ chat, service: { value: service } }: { chat: Chat; servic
   );
 }
 
-/** Shown until the site has identified its customer, or the visitor has chosen how to continue. */
-export function Connecting() {
-  const canOpen = hasTimedOut.value && !isTokenPending.value;
+/** Most sites pass a token within seconds, and their customers need no explanation. It changes only the notice. */
+const isLate = signal(!isHosted);
+setTimeout(() => (isLate.value = true), 3000);
+
+/** Shown instead of a stored chat until the site has identified its customer. */
+export function Locked({ chat }: { chat?: Chat }) {
+  const explains = chat && isLate.value;
   return (
     <main class="chat prompt">
-      {canOpen ? (
-        <Button primary onClick={() => (isAdmitted.value = true)}>
-          {t("peek.open")}
-        </Button>
-      ) : (
-        <p role="status">{t("line.connecting")}</p>
-      )}
-      {hasTimedOut.value && <Button onClick={discardStoredChat}>{t("menu.new")}</Button>}
-      <Button onClick={() => tellSite("close")}>{t("menu.close")}</Button>
+      <p role="status">{t(!explains ? "line.connecting" : chat.ended.value === "token" ? "refused.gone" : "locked.signIn")}</p>
+      {explains && <Button onClick={discardStoredChat}>{t("menu.new")}</Button>}
+      {isHosted && <Button onClick={() => tellSite("close")}>{t("menu.close")}</Button>}
     </main>
   );
 }

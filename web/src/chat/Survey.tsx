@@ -2,7 +2,7 @@
 
 import type { TargetedSubmitEvent } from "preact";
 import type { EventOf } from "../api/index.ts";
-import type { ConversationView } from "../conversation/index.ts";
+import type { ConversationView } from "../conversation/view.ts";
 import { Button, Field, StarIcon } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { focusTimeline } from "./focus.ts";

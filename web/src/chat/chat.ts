@@ -8,18 +8,18 @@ import {
   Problem,
   type ServiceShown,
   type Start,
+  uid,
   type Visit,
 } from "../../client/src/index.ts";
-import { draft, messageText } from "../conversation/index.ts";
+import { draft, messageText } from "../conversation/view.ts";
 import { errorText } from "../i18n/index.ts";
-import { uid } from "../transport/index.ts";
 import { asked } from "./asked.ts";
 import { t } from "./i18n.ts";
 import { type FormValues, newVisit } from "./newVisit.ts";
 import { Push } from "./notify/push.ts";
 import { partnerOf } from "./partner.ts";
 import { PageReporter } from "./site/currentPage.ts";
-import { mayShow } from "./site/customer.ts";
+import { draftScope, lockedFor, lockIfPrivate, mayLoad, noteNewChat } from "./site/customer.ts";
 import { appDevice, isShown, known, sitePage } from "./site/host.ts";
 import { client, newClient, store, storedVisit } from "./storage.ts";
 import { isLooking, Unread } from "./unread.ts";
@@ -63,8 +63,8 @@ export class Chat {
   readonly unread = new Unread();
   readonly idle = new Idle();
   readonly push: Push;
-  readonly question = draft(store, `question.${asked.service}`);
-  readonly text = draft(store, `draft.${asked.service}`);
+  readonly question = draft(store, `question.${draftScope}`);
+  readonly text = draft(store, `draft.${draftScope}`);
   readonly partner = computed(() => (this.model.value ? partnerOf(this.model.value) : null));
   /** Whether the next message continues the ended conversation in a new one. */
   readonly canReopen = computed(
@@ -88,22 +88,29 @@ export class Chat {
     if (linked) this.name = `invited.${linked.session}`;
     if (resume && !isUsable(storedVisit(this.name))) void this.enter({ resume: resume.token, invited: resume.session });
     else void this.enter();
-    window.addEventListener("storage", ({ key }) => key === `${store.prefix}visit.${this.name}` && this.elsewhere());
+    let session = storedVisit(this.name)?.session;
+    window.addEventListener("storage", () => {
+      const before = session;
+      session = storedVisit(this.name)?.session;
+      if (session !== before) this.elsewhere();
+    });
     // A customer who signs in may have a conversation on another device.
     let { token } = known.peek();
     known.subscribe((next) => {
-      if (next.token && next.token !== token) queueMicrotask(() => this.elsewhere(true));
+      const wasLocked = lockedFor.peek();
+      if (next.token && next.token !== token) queueMicrotask(() => (wasLocked ? this.enterIdentified() : this.elsewhere(true)));
       token = next.token;
     });
     computed(() => this.state.value?.step ?? "").subscribe((step) => (this.step.value = step));
     effect(() => this.looked());
     effect(() => {
       const [page, conversation] = [sitePage.value, this.conversation.value];
-      if (page && conversation && this.line.value === "connected") this.pages.report(conversation, page);
+      if (page && conversation && !lockedFor.value && this.line.value === "connected") this.pages.report(conversation, page);
       else this.pages.stop();
     });
     effect(() => {
-      if (appDevice.value && !this.ended.value) this.conversation.value?.registerDevice(appDevice.value).catch(console.error);
+      if (appDevice.value && !lockedFor.value && !this.ended.value)
+        this.conversation.value?.registerDevice(appDevice.value).catch(console.error);
     });
     effect(() => {
       if (this.ended.value) this.idle.over();
@@ -129,6 +136,7 @@ export class Chat {
 
   /** Begins a conversation with what the form holds. */
   begin(fields: FormValues): void {
+    if (!this.isInvited) noteNewChat();
     void this.enter(newVisit(fields, this.isInvited));
   }
 
@@ -188,7 +196,6 @@ export class Chat {
     this.client?.stop();
     const own = newClient({
       name: this.name,
-      // Without a token, `site/customer.ts` has decided that the stored chat may be shown.
       identity: known.peek().token && !this.isInvited ? () => known.peek().token : undefined,
       onRetry: () => (this.request.value &&= "reconnecting"),
     });
@@ -199,7 +206,8 @@ export class Chat {
       this.request.value = "connecting";
     }
     try {
-      const conversation = await (fields ? own.start(fields) : own.resume({ preferStored: true }));
+      // A locked chat connects too, so that it keeps its queue position and counts replies.
+      const conversation = await (fields ? own.start(fields) : own.resume({ preferStored: true, anyOwner: true }));
       if (!conversation || this.client !== own) return;
       if (creating) this.pages.created(conversation.session, creating.data?.["customer.page"] ?? "");
       else if (!stored) this.text.value ||= this.question.value;
@@ -216,6 +224,13 @@ export class Chat {
       this.trouble.value = entryError(creating, problem);
       this.show(null);
     }
+  }
+
+  /** Replaces the connection of a locked page, which had no identity. */
+  private enterIdentified(): void {
+    this.show(null);
+    this.unread.clear();
+    void this.enter();
   }
 
   private open(conversation: Conversation): void {
@@ -263,7 +278,9 @@ export class Chat {
   /** Another tab or device has begun a conversation: a tab with the form shows it, and any other stays. */
   private elsewhere(asksServer = false): void {
     const visit = storedVisit(this.name);
-    if (this.view.value === "form" && (visit ? visit.session && mayShow(visit) : asksServer)) void this.enter();
+    if (this.view.value !== "form" || !(visit ? visit.session && mayLoad(visit) : asksServer)) return;
+    if (visit && !this.isInvited && !known.peek().token) lockIfPrivate();
+    void this.enter();
   }
 
   /** Somebody looks at the page: nothing is unread, and the others may know how far it was read. */

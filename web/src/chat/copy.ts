@@ -1,7 +1,7 @@
 /** The conversation as a text to keep. */
 
 import type { Event } from "../api/index.ts";
-import { type ConversationView, describeForCustomer } from "../conversation/index.ts";
+import { type ConversationView, describeForCustomer } from "../conversation/view.ts";
 import { day, fullTime, time } from "../i18n/index.ts";
 import { t } from "./i18n.ts";
 

@@ -1,6 +1,6 @@
 /** Moves a link's token from the address to storage, where a sign-out can delete it. The history entry keeps its key. */
 
-import { Store } from "../transport/index.ts";
+import { Store } from "../../client/src/index.ts";
 
 const store = new Store("localStorage", "holdfast.");
 

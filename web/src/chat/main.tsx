@@ -4,16 +4,15 @@ import { effect, signal } from "@preact/signals";
 import { render } from "preact";
 import type { ServiceShown } from "../api/index.ts";
 import { CUSTOMER_LANGUAGES, setLanguage } from "../i18n/index.ts";
-import { wait } from "../transport/index.ts";
 import { accentTokens } from "../ui/color.ts";
 import { PREVIEW_SERVICE } from "../ui/preview.ts";
 import { asked, isHosted, wantedLanguages } from "./asked.ts";
 import { Chat } from "./chat.ts";
 import { Prompt } from "./notify/Prompt.tsx";
 import { loadPush } from "./notify/push.ts";
-import { Connecting, Page } from "./Page.tsx";
+import { Locked, Page } from "./Page.tsx";
 import { describe, followPreview } from "./service.ts";
-import { followSite, isAdmitted, resets } from "./site/customer.ts";
+import { followSite, isReady, resets } from "./site/customer.ts";
 import { tellSite } from "./site/host.ts";
 
 import "./polyfills.ts";
@@ -47,7 +46,9 @@ const show = (found: ServiceShown | null) => {
 };
 const described = asked.service === PREVIEW_SERVICE ? followPreview(show) : describe().then(show);
 root.classList.add("early");
-void Promise.race([Promise.all([spoken, described]), wait(500)]).then(() => root.classList.remove("early"));
+void Promise.race([Promise.all([spoken, described]), new Promise((done) => setTimeout(done, 500))]).then(() =>
+  root.classList.remove("early"),
+);
 // A link that differs only in its fragment does not load the page again by itself.
 window.addEventListener("hashchange", () => location.reload());
 // Whoever comes into the page finds the cursor where one writes; on a phone the keyboard would hide half of it.
@@ -70,5 +71,5 @@ function startChat(page: HTMLElement): void {
 }
 
 if (page && (asked.notify || asked.unsubscribe)) render(<Prompt service={service} />, page);
-else if (page) isAdmitted.subscribe((isOn) => (isOn ? startChat(page) : render(<Connecting />, page)));
-if (isHosted) void followSite();
+else if (page) isReady.subscribe((isOn) => (isOn ? startChat(page) : render(<Locked />, page)));
+void followSite();

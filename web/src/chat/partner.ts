@@ -1,6 +1,6 @@
 /** The member of staff whom the widget's header shows. */
 
-import type { ConversationView } from "../conversation/index.ts";
+import type { ConversationView } from "../conversation/view.ts";
 
 export interface Partner {
   nick: string;

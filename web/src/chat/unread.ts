@@ -3,10 +3,11 @@
 import { signal } from "@preact/signals";
 import { app } from "./asked.ts";
 import { ring } from "./notify/sound.ts";
+import { lockedFor } from "./site/customer.ts";
 import { isShown } from "./site/host.ts";
 
 export const isLooking = (): boolean =>
-  isShown.peek() && document.visibilityState === "visible" && (!!app || document.hasFocus());
+  isShown.peek() && !lockedFor.peek() && document.visibilityState === "visible" && (!!app || document.hasFocus());
 
 export class Unread {
   readonly count = signal(0);

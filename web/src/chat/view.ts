@@ -2,8 +2,9 @@
 
 import { computed, signal } from "@preact/signals";
 import type { Conversation, State } from "../../client/src/index.ts";
-import { Files } from "../conversation/files/files.ts";
-import type { ConversationView } from "../conversation/index.ts";
+import { Files, type FileTransport } from "../conversation/files/files.ts";
+import type { ConversationView } from "../conversation/view.ts";
+import { client } from "./storage.ts";
 
 export function viewOf(conversation: Conversation) {
   const { session, subscribe, getSnapshot } = conversation;
@@ -19,7 +20,11 @@ export function viewOf(conversation: Conversation) {
     answers: part("answers"),
     read: part("read"),
     originals: signal(new Map()),
-    files: new Files(session, () => conversation.access.token),
+    files: new Files(session, {
+      call: client.call as unknown as FileTransport["call"],
+      token: () => conversation.access.token,
+      upload: ({ file }, name, options) => conversation.upload(file, name, options),
+    }),
     send: (text, more) => conversation.send(text, more),
     isMine: (party) => party === conversation.party,
     party: (party = 0) => getSnapshot().parties.get(party),

@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { Event } from "../api/index.ts";
-import { type ConversationView, resetsIdle } from "../conversation/index.ts";
+import { type ConversationView, resetsIdle } from "../conversation/view.ts";
 import { day, daysBetween, period, time } from "../i18n/index.ts";
 import { t } from "./i18n.ts";
 import { client } from "./storage.ts";

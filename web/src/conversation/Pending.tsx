@@ -1,9 +1,9 @@
 /** Unsent and rejected writes. A rejected one shows the reason and can be edited or discarded. */
 
 import type { ComponentChildren } from "preact";
+import type { OutboxEntry } from "../../client/src/index.ts";
 import type { ProblemDetails } from "../api/index.ts";
 import { errorText, t } from "../i18n/index.ts";
-import type { OutboxEntry } from "../transport/index.ts";
 import { Button, ClockIcon } from "../ui/index.tsx";
 import { introText } from "./content/answers.ts";
 import type { ConversationView } from "./model.ts";

@@ -2,8 +2,6 @@
 
 import type { Event, EventOf, NoticeKind } from "../api/index.ts";
 
-export { redactText, withoutRetracted } from "../../client/src/unstable.ts";
-
 /** The text of a message or the name of a shared file; null for other events. */
 export function messageText(event: Event): string | null {
   if (event.type === "message") return newText(event);

@@ -2,8 +2,8 @@
 
 import { batch, type ReadonlySignal, signal } from "@preact/signals";
 import type { Answer, Event, Frame, OriginalText, Party, SendOp } from "../api/index.ts";
-import { dispatch, type OutboxEntry, Transcript, type TranscriptOptions } from "../transport/index.ts";
-import { Files } from "./files/files.ts";
+import { dispatch, network, type OutboxEntry, Transcript, type TranscriptOptions } from "../transport/index.ts";
+import { Files, type FileTransport } from "./files/files.ts";
 
 export interface ModelOptions extends Omit<TranscriptOptions, "onChange"> {
   /** Authorizes file requests. Without it, files are unavailable. */
@@ -18,6 +18,16 @@ type Signals = "events" | "parties" | "outbox" | "typists" | "answers" | "origin
 export type ConversationView = Pick<ConversationModel, "session" | "files" | "send" | "isMine" | "party" | "withdraw"> & {
   readonly [Name in Signals]: ReadonlySignal<ConversationModel[Name]["value"]>;
 };
+
+const staffFiles = (session: string, token: () => string): FileTransport => ({
+  call: network.request as FileTransport["call"],
+  token,
+  upload: ({ file, audience, response, guard }, name, options) => {
+    const route = `POST /v1/sessions/{session}/${response ? "response-files" : "files"}`;
+    const query = { ...(response ? { response } : { audience, name }), ...(guard && { unless_answered: true, ...guard }) };
+    return network.upload(route, () => ({ token: token(), path: { session }, query, file }), options);
+  },
+});
 
 export class ConversationModel extends Transcript {
   /** Ordered by `seq`, without duplicates. */
@@ -37,7 +47,7 @@ export class ConversationModel extends Transcript {
 
   constructor(options: ModelOptions) {
     super({ ...options, onChange: () => this.publish() });
-    this.files = options.token ? new Files(this.session, options.token, options.through) : null;
+    this.files = options.token ? new Files(this.session, staffFiles(this.session, options.token), options.through) : null;
     this.outbox.value = [...this.thread.outbox];
   }
 

@@ -2,8 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { Event, EventOf, Frame, OriginalText } from "../api/index.ts";
-import { clock } from "../transport/index.ts";
-import { redactText } from "./events.ts";
+import { clock, redactText } from "../transport/index.ts";
 import { ConversationModel } from "./model.ts";
 
 /** The longest time that unmasked text is shown, even if the local clock is wrong. */

@@ -7,7 +7,7 @@
  * conversation, and the button comes back.
  */
 
-import { subjectHash } from "../../client/src/subject.ts";
+import { subjectHash } from "../../client/src/index.ts";
 import { address, ownScript, read, type Settings } from "./settings.ts";
 import { icon, paintButton, placeFrame } from "./style.ts";
 
@@ -18,12 +18,6 @@ type Message = Record<string, unknown>;
 const RESET = "holdfast.site.reset";
 /** The hash of the last customer that a frame has confirmed. */
 const CUSTOMER = "holdfast.site.customer";
-/** The hashed paths of the latest 100 pages that passed a token, at 16 characters each. */
-const PAGES = "holdfast.site.pages";
-const PAGES_LENGTH_MAX = 1600;
-/** The longest time from this script's start to a page's first token, up to a minute. */
-const SLOWEST = "holdfast.site.slowest";
-const SLOWEST_MAX_MS = 60_000;
 
 /** Reads the site's storage, after writing `value` if given. It is empty where the site forbids storage. */
 function stored(area: "localStorage" | "sessionStorage", key: string, value?: string): string {
@@ -49,7 +43,6 @@ function widget(settings: Settings) {
   let hasPeek = false;
   let unread = 0;
   let tries = 0;
-  let startedAt = Date.now();
   let resetAt = "";
   let tracking: ReturnType<typeof setInterval> | undefined;
 
@@ -74,7 +67,6 @@ function widget(settings: Settings) {
     post(message);
   };
   const pendingReset = () => Number(resetAt || stored("localStorage", RESET));
-  const slowest = () => Number(stored("localStorage", SLOWEST));
   const postReset = () => pendingReset() && post({ holdfast: "reset", at: pendingReset() });
   /** Only a frame can delete the previous customer's chat. It is invisible until it has done so. */
   const changeCustomer = () => {
@@ -131,12 +123,9 @@ function widget(settings: Settings) {
     ready: () => {
       isReady = true;
       postReset();
-      if (stored("localStorage", PAGES).includes(subjectHash(location.pathname))) {
-        post({ holdfast: "identify", known: { pending: true } });
-      }
       told.forEach(post);
       // The frame shows nothing that it has stored before this message.
-      post({ holdfast: "shown", on: isOpen, slowest: slowest() });
+      post({ holdfast: "shown", on: isOpen });
     },
     reset: () => {
       resetAt = stored("localStorage", RESET, "");
@@ -189,13 +178,6 @@ function widget(settings: Settings) {
     close: () => toggle(false),
     /** Who the visitor is: `{token}`, a signed identity, or `{name, email, phone}` to fill in the form. */
     identify: (known: Message) => {
-      const path = subjectHash(location.pathname);
-      const pages = path + stored("localStorage", PAGES).replace(path, "");
-      if (known?.["token"]) {
-        stored("localStorage", PAGES, pages.slice(0, PAGES_LENGTH_MAX));
-        stored("localStorage", SLOWEST, `${Math.min(SLOWEST_MAX_MS, Math.max(slowest(), Date.now() - startedAt))}`);
-        startedAt = Infinity;
-      }
       const last = stored("localStorage", CUSTOMER);
       if (last && known?.["token"] && last !== subjectHash(`${known["token"]}`)) changeCustomer();
       tell({ holdfast: "identify", known });

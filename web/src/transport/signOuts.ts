@@ -1,6 +1,6 @@
 /** Notifies every tab of a sign-out, because only a tab itself can clear its memory and session storage. */
 
-import { Store, uid } from "../../client/src/unstable.ts";
+import { Store, uid } from "../../client/src/index.ts";
 
 /** A tab that shows another page at the time is notified when it returns. A new tab is notified of past ones. */
 export class SignOuts {

@@ -3,13 +3,13 @@
 import { signal, useSignal } from "@preact/signals";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import type { TextRange } from "../../api/index.ts";
-import { redactText } from "../../conversation/events.ts";
 import type { ConversationView } from "../../conversation/model.ts";
 import { StaffConversationModel } from "../../conversation/staffModel.ts";
 import { hasLevel3 } from "../../staff/choices.ts";
 import { callStaff, isAdmin, isSupervisor } from "../../staff/me.ts";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
+import { redactText } from "../../transport/index.ts";
 import { FORWARDED_TO } from "../email.ts";
 import { tChannel } from "../i18n.ts";
 import { locate, type Selected, toRanges } from "./ranges.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { redactText } from "../../conversation/events.ts";
+import { redactText } from "../../transport/index.ts";
 import { locate, toRanges } from "./ranges.ts";
 
 test("a selection after emoji becomes a range of scalar values", () => {

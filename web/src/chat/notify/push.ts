@@ -1,9 +1,8 @@
 /** "Notify me": remembers the customer's choice, and registers this browser with each of their conversations. */
 
 import { effect, type ReadonlySignal, signal } from "@preact/signals";
-import type { Conversation, Problem } from "../../../client/src/index.ts";
+import { type Conversation, type Problem, type Store, uid } from "../../../client/src/index.ts";
 import type { ServiceShown } from "../../api/index.ts";
-import { type Store, uid } from "../../transport/index.ts";
 import { asked, isFramed } from "../asked.ts";
 import type { Subscription } from "./subscription.ts";
 

@@ -1,9 +1,8 @@
 /** Two soft notes when something was said while nobody looks. Browsers allow them once somebody has clicked or typed on the page. */
 
 import { effect, signal } from "@preact/signals";
-import { Store } from "../../transport/index.ts";
+import { store } from "../storage.ts";
 
-const store = new Store("localStorage", "holdfast.");
 export const hasSound = signal(store.get<boolean>("sound") ?? true);
 effect(() => store.set("sound", hasSound.value));
 

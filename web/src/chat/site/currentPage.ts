@@ -1,7 +1,6 @@
 /** Reports the site's current page as the userdata `customer.page`, for a service with `track_page`. */
 
-import type { Conversation } from "../../../client/src/index.ts";
-import { type Store, uid } from "../../transport/index.ts";
+import { type Conversation, type Store, uid } from "../../../client/src/index.ts";
 import { asked } from "../asked.ts";
 import { client } from "../storage.ts";
 

@@ -1,54 +1,74 @@
-/** Decides whether the stored chat belongs to the site's current customer, and deletes it if it does not. */
+/**
+ * Shows a customer's stored chat only on a page that has identified that customer, and deletes it for another one.
+ * A late token looks like none, so neither time nor a click reveals the chat.
+ */
 
 import { signal } from "@preact/signals";
-import { subjectHash, type Visit, withRetry } from "../../../client/src/index.ts";
-import { discardDrafts } from "../../conversation/composer/draft.ts";
-import { SignOuts, wait } from "../../transport/index.ts";
+import { subjectHash, type Visit } from "../../../client/src/index.ts";
+import { discardDrafts, hasDrafts } from "../../conversation/composer/draft.ts";
+import { SignOuts } from "../../transport/signOuts.ts";
 import { app, asked, isHosted } from "../asked.ts";
 import { noteWidget } from "../link.ts";
 import { client, deleteServices, serviceOf, store, storedVisit } from "../storage.ts";
 import { data, known, onSite, strings, tellSite } from "./host.ts";
 
-/** A page that is not known to pass a token, and passes none within this time, counts as one that never does. */
-const IDENTIFY_WITHIN_MS = 5000;
-/** A site that has been slow before gets this multiple of its longest delay. */
-const SLOW_SITE_FACTOR = 10;
-/** During an upgrade, a request for `identity_hash` may reach a node that omits it. */
-const LOOKUP_ATTEMPTS = 8;
-/** The subject of a visit that the server could not attribute. It matches no customer. */
-const UNKNOWN = "unknown";
 const ALL_SERVICES = "*";
+const OWNER = `owner.${asked.service}`;
 
 /** The customer whom the site identified last for a service. They also own its drafts and anonymous visit. */
 interface Owner {
   hash: string;
   at: number;
+  /** The stored visit began later, on a page without a token. */
+  hasGuest?: true;
 }
 
-/** Whether the page may show and use what the browser has stored. */
-export const isAdmitted = signal(!isHosted);
+/** Whether the site's queued calls have arrived, so that the page may use what the browser has stored. */
+export const isReady = signal(false);
+/** The customer whom the site must identify before the page shows its chat, or "". */
+export const lockedFor = signal("");
 /** Grows whenever this page must drop the previous customer's state. */
 export const resets = signal(0);
-/** Whether this page has announced a token, or passed one on an earlier visit. An app always passes one. */
-export const isTokenPending = signal(!!app);
-export const hasTimedOut = signal(false);
 
 /** The loader names its frame, and like an app sends `shown` after the queued calls. */
 let hasQueuedCalls = window.name === "holdfast-loader" || !!app;
-/** The longest time that the site has taken to pass a token in this browser. */
-let slowest = 0;
 /** This page's calls before this time were made for a previous customer. */
 let replacedAt = 0;
 
 const hashOf = (token: string | undefined): string => (token ? subjectHash(token) : "");
 /** The hash of the customer whom this page has identified, or "". */
-export const currentSubject = (): string => hashOf(known.peek().token);
+const currentSubject = (): string => hashOf(known.peek().token);
 const ownerOf = (service: string): string => storedVisit(service)?.subject || (store.get<Owner>(`owner.${service}`)?.hash ?? "");
 /** A time in the future was stored before the clock was set back, and does not count. */
 const isBefore = (at: number, time = 0): boolean => at < time && time <= Date.now();
 
-/** Whether a visit that another tab has started may be shown in this one. */
-export const mayShow = ({ subject }: Visit): boolean => !currentSubject() || subject === "" || subject === currentSubject();
+const isDraft = (name: string): boolean =>
+  /^holdfast\.(question|draft|field)\./.test(name) && serviceOf(name.slice(store.prefix.length)) === asked.service;
+
+/** The owner of the stored chat or drafts, unless there are none or this page has identified that customer. */
+function otherOwner(): string {
+  const visit = storedVisit();
+  const isPrivate = visit ? visit.subject || !store.get<Owner>(OWNER)?.hasGuest : hasDrafts(store, isDraft);
+  return isPrivate && ownerOf(asked.service) !== currentSubject() ? ownerOf(asked.service) : "";
+}
+
+/** Call it before the page loads a stored chat. Only a token or a reset lifts the lock, because the chat stays in memory. */
+export function lockIfPrivate(): void {
+  lockedFor.value = lockedFor.peek() || otherOwner();
+}
+
+/** A chat that begins without a token needs none to continue. */
+export function noteNewChat(): void {
+  const owner = store.get<Owner>(OWNER);
+  if (owner && !currentSubject()) store.set(OWNER, { ...owner, hasGuest: true } satisfies Owner);
+}
+
+const link = asked.invited ?? asked.resume;
+/** The name under which drafts are stored. A link opens its own conversation, but not a signed-in customer's drafts. */
+export const draftScope = link && otherOwner() ? `invited.${link.session}` : asked.service;
+
+/** Whether a visit that another tab has started may be loaded in this one. */
+export const mayLoad = ({ subject }: Visit): boolean => !currentSubject() || subject === "" || subject === currentSubject();
 
 function clearCalls(): void {
   known.value = {};
@@ -61,6 +81,7 @@ const signOuts = new SignOuts("customer", (service) => {
   if (!matches(asked.service)) return;
   if (!currentSubject() || currentSubject() !== ownerOf(asked.service)) clearCalls();
   resets.value += 1;
+  if (lockedFor.peek()) lockedFor.value = otherOwner();
 });
 
 function reset(at: number): void {
@@ -74,11 +95,10 @@ function reset(at: number): void {
   tellSite("reset");
 }
 
-function identify({ pending, ...given }: Record<string, string>, at: number): void {
-  isTokenPending.value ||= pending === "true";
+function identify(given: Record<string, string>, at: number): void {
   const [hash, previous] = [hashOf(given["token"]), ownerOf(asked.service)];
   const isChange = hash && previous && hash !== previous;
-  const ownedAt = store.get<Owner>(`owner.${asked.service}`)?.at ?? 0;
+  const ownedAt = store.get<Owner>(OWNER)?.at ?? 0;
   if (isChange && isBefore(at, ownedAt)) {
     replacedAt = ownedAt;
     return clearCalls();
@@ -87,16 +107,16 @@ function identify({ pending, ...given }: Record<string, string>, at: number): vo
   known.value = { ...known.value, ...given };
   if (!hash) return;
   // A site may give one person another `sub` for each service, so services with other owners stay.
-  const services = new Set(store.keys("").flatMap((key) => serviceOf(key) ?? []));
-  const lost = [...services].filter((service) => isChange && ownerOf(service) === previous);
-  if (isChange) deleteServices((service) => lost.includes(service) || service.startsWith("invited."));
-  store.set(`owner.${asked.service}`, { hash, at: isBefore(at, ownedAt) ? ownedAt : at } satisfies Owner);
+  const lost = isChange ? deleteServices((service) => ownerOf(service) === previous || service.startsWith("invited.")) : [];
+  store.set(OWNER, { hash, at: isBefore(at, ownedAt) ? ownedAt : at } satisfies Owner);
   for (const service of lost) signOuts.announce(service);
+  if (hash === lockedFor.peek()) lockedFor.value = "";
 }
 
-function admit(): void {
-  const isSettled = !ownerOf(asked.service) || currentSubject() === ownerOf(asked.service);
-  if (!hasQueuedCalls && isSettled) isAdmitted.value = true;
+function start(): void {
+  if (hasQueuedCalls || isReady.peek()) return;
+  if (!link) lockIfPrivate();
+  isReady.value = true;
 }
 
 /** Deletes the hidden chat from the browser, so that an unidentified visitor can start their own. */
@@ -107,44 +127,25 @@ export function discardStoredChat(): void {
   [known.value, data.value] = calls;
 }
 
-/** Adds the subject to a visit that an earlier release stored. */
-async function attributeVisit(): Promise<void> {
-  const visit = storedVisit();
-  if (!visit || (visit.subject ?? UNKNOWN) !== UNKNOWN) return;
-  let subject = visit.session ? undefined : hashOf(visit.identity);
-  for (let attempt = 0; visit.session && subject === undefined && attempt < LOOKUP_ATTEMPTS; attempt += 1) {
-    const options = { token: visit.token, path: { session: visit.session } };
-    const status = await withRetry(() => client.call("GET /v1/sessions/{session}", options)).catch(() => null);
-    subject = status ? status.identity_hash : UNKNOWN;
-  }
-  const latest = storedVisit();
-  if (latest?.key === visit.key) store.set(`visit.${asked.service}`, { ...latest, subject: subject ?? UNKNOWN });
-}
-
 /** Asks the site for its calls, and follows them from then on. */
 export async function followSite(): Promise<void> {
-  noteWidget();
-  const attributed = attributeVisit();
+  if (isHosted) noteWidget();
+  const attributed = client.owner();
   onSite(async (message) => {
     await attributed;
     signOuts.check();
     const at = ("at" in message && message.at) || Date.now();
     const isCurrent = !isBefore(at, replacedAt) && !isBefore(at, store.get<number>("resetAt") ?? 0);
-    if (message.holdfast === "shown") [hasQueuedCalls, slowest] = [false, message.slowest ?? slowest];
+    if (message.holdfast === "shown") hasQueuedCalls = false;
     if (message.holdfast === "reset") reset(at);
     if (message.holdfast === "identify" && isCurrent) identify(strings(message.known), at);
     if (message.holdfast === "set" && isCurrent) data.value = { ...data.value, ...strings(message.data) };
     // The site learns only the hash of a token that it has passed itself.
     if (message.holdfast === "reset") tellSite("customer", { hash: "" });
     if (message.holdfast === "identify" && message.known?.token) tellSite("customer", { hash: hashOf(`${message.known.token}`) });
-    admit();
+    start();
   });
   tellSite("ready");
   await attributed;
-  admit();
-  resets.subscribe(admit);
-  await wait(IDENTIFY_WITHIN_MS);
-  hasTimedOut.value = true;
-  await wait(SLOW_SITE_FACTOR * slowest - IDENTIFY_WITHIN_MS);
-  if (!hasQueuedCalls && !isTokenPending.value && !currentSubject()) isAdmitted.value = true;
+  start();
 }

@@ -1,7 +1,7 @@
 /** Text that survives a reload until it is sent or discarded. */
 
 import { effect, type Signal, signal } from "@preact/signals";
-import { Store } from "../../transport/index.ts";
+import { Store } from "../../../client/src/index.ts";
 
 const drafts = new Map<string, Signal<string>>();
 /** Drafts are per tab: sending in one tab must not clear what is being typed in another. */
@@ -21,6 +21,11 @@ export function draft(store: Store, key: string): Signal<string> {
   drafts.set(name, text);
   return text;
 }
+
+/** Whether a page of this tab would start with text in a draft that `matches`, which gets keys like `discardDrafts`. */
+export const hasDrafts = (store: Store, matches: (name: string) => boolean): boolean =>
+  store.keys("").some((key) => matches(store.prefix + key)) ||
+  tabStore.keys("").some((name) => matches(name) && tabStore.get(name));
 
 /** Discards this tab's drafts. `matches` gets each key with the prefix of its store. */
 export function discardDrafts(matches: (name: string) => boolean): void {

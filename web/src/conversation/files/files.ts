@@ -1,11 +1,12 @@
-/**
- * The files of one conversation: sequential uploads, and download links. An upload keeps its id across
- * retries, so a lost response creates no duplicate.
- */
+/** The files of one conversation: sequential uploads, and download links. */
 
 import { signal } from "@preact/signals";
 import type { Call, FileLimits, Link, ProblemDetails } from "../../api/index.ts";
-import { backoff, base, isRetryable, request, uid, wait } from "../../transport/index.ts";
+import { base } from "../../transport/base.ts";
+import { type Problem, type UploadOptions, uid } from "../../../client/src/index.ts";
+
+/** Staff only: the server rejects the file if a colleague has replied since `after`. */
+export type Guard = { after: number } | undefined;
 
 export interface Upload {
   id: string;
@@ -13,6 +14,7 @@ export interface Upload {
   audience: string;
   /** The standard response that the file belongs to. The server already has its bytes. */
   response?: string;
+  guard?: Guard;
   /** Bytes uploaded. */
   sent: number;
   error?: ProblemDetails;
@@ -23,8 +25,12 @@ const MAX_RETRIES = 4;
 /** The server accepts a link for five minutes. */
 const LINK_REUSE_MS = 240_000;
 
-/** Both listeners have the file routes; only staff may pass `through`. */
-const call = request as Call<"staff">;
+export interface FileTransport {
+  /** Both listeners have the file routes; only staff may pass `through`. */
+  call: Call<"staff">;
+  token: () => string;
+  upload: (upload: Upload, name: string, options: UploadOptions) => Promise<unknown>;
+}
 
 export class Files {
   readonly uploads = signal<readonly Upload[]>([]);
@@ -35,29 +41,29 @@ export class Files {
    */
   readonly through: string;
   private readonly session: string;
-  private readonly token: () => string;
+  private readonly transport: FileTransport;
   private readonly links = new Map<number, { link: Promise<Link>; until: number }>();
-  private current: { id: string; request: XMLHttpRequest } | null = null;
-  private isBusy = false;
+  private current: { id: string; request: AbortController } | null = null;
 
-  constructor(session: string, token: () => string, through = "") {
+  constructor(session: string, transport: FileTransport, through = "") {
     this.through = through;
     this.session = session;
-    this.token = token;
+    this.transport = transport;
   }
 
   async loadLimits(): Promise<void> {
     if (this.limits.value) return;
-    const options = { token: this.token(), path: { session: this.session } };
-    this.limits.value = await call("GET /v1/sessions/{session}/files", options).catch(() => null);
+    const options = { token: this.transport.token(), path: { session: this.session } };
+    this.limits.value = await this.transport.call("GET /v1/sessions/{session}/files", options).catch(() => null);
   }
 
-  add(files: Iterable<File>, audience = "all"): void {
+  add(files: Iterable<File>, audience = "all", guard?: Guard): void {
     const largest = this.limits.value?.largest ?? Number.POSITIVE_INFINITY;
     const more = [...files].map((file) => ({
       id: uid(),
       file,
       audience,
+      guard,
       sent: 0,
       // Rejected locally, so that the user need not wait for the upload to fail.
       ...(file.size > largest ? { error: { code: "file_too_large" as const, status: 413, limit: largest } } : {}),
@@ -66,8 +72,8 @@ export class Files {
     void this.run();
   }
 
-  addFromResponse(response: string, name: string): void {
-    this.uploads.value = [...this.uploads.value, { id: uid(), file: new File([], name), audience: "all", response, sent: 0 }];
+  addFromResponse(response: string, name: string, guard?: Guard): void {
+    this.uploads.value = [...this.uploads.value, { id: uid(), file: new File([], name), audience: "all", response, guard, sent: 0 }];
     void this.run();
   }
 
@@ -78,8 +84,8 @@ export class Files {
   }
 
   retry(id: string): void {
-    // The server rejected the old id, so this is a new upload.
-    this.update(id, ({ error: _, ...one }) => ({ ...one, id: uid(), sent: 0 }));
+    // The server rejected the old id, so this is a new upload. The user has seen any colleague's reply by now.
+    this.update(id, ({ error: _, guard: __, ...one }) => ({ ...one, id: uid(), sent: 0 }));
     void this.run();
   }
 
@@ -88,8 +94,8 @@ export class Files {
     const cached = this.links.get(seq);
     // The wall clock, because timers stop while the device sleeps.
     if (cached && !isFresh && Date.now() < cached.until) return cached.link;
-    const options = { token: this.token(), path: { session: this.session, seq }, query: { through: this.through } };
-    const pending = call("GET /v1/sessions/{session}/files/{seq}", options).then((link) => ({
+    const options = { token: this.transport.token(), path: { session: this.session, seq }, query: { through: this.through } };
+    const pending = this.transport.call("GET /v1/sessions/{session}/files/{seq}", options).then((link) => ({
       ...link,
       url: new URL(link.url.slice(1), base).href,
     }));
@@ -99,7 +105,7 @@ export class Files {
   }
 
   remove(seq: number): Promise<unknown> {
-    return call("DELETE /v1/sessions/{session}/files/{seq}", { token: this.token(), path: { session: this.session, seq } });
+    return this.transport.call("DELETE /v1/sessions/{session}/files/{seq}", { token: this.transport.token(), path: { session: this.session, seq } });
   }
 
   private update(id: string, change: (upload: Upload) => Upload): void {
@@ -107,52 +113,22 @@ export class Files {
   }
 
   private async run(): Promise<void> {
-    if (this.isBusy) return;
-    this.isBusy = true;
-    for (let attempt = 0; ; ) {
-      const next = this.uploads.value.find((upload) => !upload.error);
-      if (!next) break;
-      const error = await this.post(next);
-      // Offline, it retries indefinitely. If the server keeps failing, the user decides.
-      const givesUp = error?.code === "no_file_store" || (attempt >= MAX_RETRIES && !!error?.status);
-      if (error && isRetryable(error.status ?? 0) && !givesUp) {
-        this.update(next.id, (upload) => ({ ...upload, sent: 0 }));
-        await wait(Math.max(error.retry_ms ?? 0, backoff(attempt)));
-        attempt += 1;
-        continue;
-      }
-      attempt = 0;
-      if (error) this.update(next.id, (upload) => ({ ...upload, error }));
-      else this.cancel(next.id);
-    }
-    this.isBusy = false;
-  }
-
-  /** Resolves to the error, if any. Uses XMLHttpRequest because `fetch` reports no upload progress. */
-  private post({ id, file, audience, response }: Upload): Promise<ProblemDetails | null> {
-    return new Promise((done) => {
-      const request = new XMLHttpRequest();
-      const name = encodeURIComponent(file.name || "file");
-      const to = response ? `response-files?response=${encodeURIComponent(response)}` : `files?audience=${audience}&name=${name}`;
-      request.open("POST", new URL(`v1/sessions/${this.session}/${to}&id=${id}`, base));
-      request.setRequestHeader("Authorization", `Bearer ${this.token()}`);
-      request.setRequestHeader("Content-Type", "application/octet-stream");
-      request.upload.onprogress = ({ loaded }) => this.update(id, (upload) => ({ ...upload, sent: loaded }));
-      request.onloadend = () => {
-        this.current = null;
-        const { status, responseText } = request;
-        done(status >= 200 && status < 300 ? null : { ...parseProblem(responseText), status });
-      };
-      this.current = { id, request };
-      request.send(file);
-    });
-  }
-}
-
-function parseProblem(text: string): ProblemDetails {
-  try {
-    return JSON.parse(text) as ProblemDetails;
-  } catch {
-    return {};
+    const next = this.uploads.value.find((upload) => !upload.error);
+    if (this.current || !next) return;
+    const [{ id, file }, request] = [next, new AbortController()];
+    let retries = 0;
+    const onProgress = (sent: number) => this.update(id, (upload) => ({ ...upload, sent }));
+    // Offline, it retries indefinitely. If the server keeps failing, the user decides.
+    const onRetry = (problem: Problem) => {
+      if (retries++ >= MAX_RETRIES && problem.status) throw problem;
+      onProgress(0);
+    };
+    this.current = { id, request };
+    await this.transport.upload(next, file.name || "file", { signal: request.signal, onProgress, onRetry }).then(
+      () => this.cancel(id),
+      ({ details, status }: Problem) => this.update(id, (upload) => ({ ...upload, error: { ...details, status } })),
+    );
+    this.current = null;
+    void this.run();
   }
 }

@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 import { type ComponentChildren, h } from "preact";
 import { useMemo } from "preact/hooks";
-import { backoff, base, wait } from "../../transport/index.ts";
+import { base } from "../../transport/base.ts";
 import { linkify, misleads, safeHref } from "./links.ts";
 import type { Markup, Node } from "./markdown.ts";
 
@@ -22,7 +22,7 @@ async function load(): Promise<void> {
     try {
       parser.value = await (import.meta.env.PROD ? (import(/* @vite-ignore */ url) as Promise<Parser>) : import("./markdown.ts"));
     } catch {
-      await wait(backoff(attempt));
+      await new Promise((retry) => setTimeout(retry, 50 * 2 ** attempt));
     }
   }
   loading = undefined;

@@ -9,7 +9,6 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Event } from "../../api/index.ts";
 import { t } from "../../i18n/index.ts";
 import type { Reply } from "../content/RichContent.tsx";
-import { withoutRetracted } from "../events.ts";
 import { SharedFile } from "../files/SharedFile.tsx";
 import type { ConversationView } from "../model.ts";
 import { loadMarkdown } from "../text/Text.tsx";
@@ -73,15 +72,13 @@ export function Timeline({
   const top = useRef(0);
   const fromEnd = useRef(0);
   const shown = useSignal(PAGE_ROWS);
-  const isCustomer = !!customer;
   const all = useMemo(
     () =>
       computed(() => {
         model.parties.value;
-        const visible = isCustomer ? withoutRetracted(events.value) : events.value;
-        return fold(rows(visible, { model, describe: (event) => describe(event, model), unread }));
+        return fold(rows(events.value, { model, describe: (event) => describe(event, model), unread }));
       }),
-    [model, events, describe, unread, isCustomer],
+    [model, events, describe, unread],
   );
   const sending = useMemo(
     () => computed(() => model.outbox.value.findLast(({ frame }) => frame.op === "send")?.n),

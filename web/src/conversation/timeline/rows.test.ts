@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Event } from "../../api/index.ts";
+import { withoutRetracted } from "../../transport/index.ts";
 import { isSend } from "../composer/keys.ts";
-import { withoutRetracted } from "../events.ts";
 import { rows } from "./rows.ts";
 
 const model = { isMine: (by: number | undefined) => by === 1, party: () => undefined };

@@ -1,7 +1,8 @@
 /** What the desk has to know of a conversation, gathered event by event: who it is, who waits for whom, what is left to do. Pure. */
 
 import type { CenterEvent, Event, EventOf, IgnoredEvent, MessagingEvent, Party, TextRange } from "../../api/index.ts";
-import { redactText, resetsIdle } from "../../conversation/events.ts";
+import { resetsIdle } from "../../conversation/events.ts";
+import { redactText } from "../../transport/index.ts";
 import { type CenterFacts, centerChanges, NO_CENTER_FACTS } from "./center.ts";
 
 /**

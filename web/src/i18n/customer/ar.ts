@@ -94,6 +94,7 @@ const ar: CustomerTexts = {
   "menu.sound": "الصوت",
   "menu.end": "إنهاء المحادثة",
   "menu.new": "بدء محادثة جديدة",
+  "locked.signIn": "لمتابعة المحادثة، يُرجى تسجيل الدخول أو العودة إلى الصفحة التي بدأت فيها.",
   "peek.open": "فتح المحادثة",
   "copy.title": "محادثة {day}",
 

@@ -93,6 +93,8 @@ const de: CustomerTexts = {
   "menu.sound": "Ton",
   "menu.end": "Chat beenden",
   "menu.new": "Neuen Chat beginnen",
+  "locked.signIn":
+    "Um Ihren Chat fortzusetzen, melden Sie sich an oder kehren Sie zu der Seite zurück, auf der Sie ihn begonnen haben.",
   "peek.open": "Chat öffnen",
   "copy.title": "Chat vom {day}",
 

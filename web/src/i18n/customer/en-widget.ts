@@ -50,6 +50,7 @@ export default {
   "menu.sound": "Sound",
   "menu.end": "End chat",
   "menu.new": "Start a new chat",
+  "locked.signIn": "To continue your chat, sign in or go back to the page where you started it.",
   "peek.open": "Open chat",
   "copy.title": "Chat transcript, {day}",
 

@@ -92,6 +92,7 @@ const es: CustomerTexts = {
   "menu.sound": "Sonido",
   "menu.end": "Terminar el chat",
   "menu.new": "Iniciar un chat nuevo",
+  "locked.signIn": "Para continuar su chat, inicie sesión o vuelva a la página donde lo empezó.",
   "peek.open": "Abrir el chat",
   "copy.title": "Chat – {day}",
 

@@ -93,6 +93,7 @@ const fr: CustomerTexts = {
   "menu.sound": "Son",
   "menu.end": "Terminer le chat",
   "menu.new": "Démarrer un nouveau chat",
+  "locked.signIn": "Pour poursuivre votre chat, connectez-vous ou revenez à la page où vous l’avez commencé.",
   "peek.open": "Ouvrir le chat",
   "copy.title": "Chat – {day}",
 

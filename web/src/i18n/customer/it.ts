@@ -92,6 +92,7 @@ const it: CustomerTexts = {
   "menu.sound": "Suono",
   "menu.end": "Termina la chat",
   "menu.new": "Inizia una nuova chat",
+  "locked.signIn": "Per continuare la chat, acceda o torni alla pagina in cui l’ha iniziata.",
   "peek.open": "Apri la chat",
   "copy.title": "Chat – {day}",
 

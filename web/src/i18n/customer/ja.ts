@@ -89,6 +89,7 @@ const ja: CustomerTexts = {
   "menu.sound": "音",
   "menu.end": "チャットを終了する",
   "menu.new": "新しいチャットを始める",
+  "locked.signIn": "チャットを続けるには、ログインするか、チャットを開始したページに戻ってください。",
   "peek.open": "チャットを開く",
   "copy.title": "チャット {day}",
 

@@ -92,6 +92,7 @@ const nl: CustomerTexts = {
   "menu.sound": "Geluid",
   "menu.end": "Chat beëindigen",
   "menu.new": "Nieuwe chat beginnen",
+  "locked.signIn": "Log in of ga terug naar de pagina waar de chat begon om verder te chatten.",
   "peek.open": "Chat openen",
   "copy.title": "Chat van {day}",
 

@@ -94,6 +94,7 @@ const pl: CustomerTexts = {
   "menu.sound": "Dźwięk",
   "menu.end": "Zakończ czat",
   "menu.new": "Rozpocznij nowy czat",
+  "locked.signIn": "Aby kontynuować czat, zaloguj się lub wróć na stronę, na której się rozpoczął.",
   "peek.open": "Otwórz czat",
   "copy.title": "Czat – {day}",
 

@@ -92,6 +92,7 @@ const pt: CustomerTexts = {
   "menu.sound": "Som",
   "menu.end": "Encerrar o chat",
   "menu.new": "Iniciar um novo chat",
+  "locked.signIn": "Para continuar o chat, entre na sua conta ou volte à página onde o iniciou.",
   "peek.open": "Abrir o chat",
   "copy.title": "Chat – {day}",
 

@@ -92,6 +92,7 @@ const tr: CustomerTexts = {
   "menu.sound": "Ses",
   "menu.end": "Sohbeti bitir",
   "menu.new": "Yeni sohbet başlat",
+  "locked.signIn": "Sohbete devam etmek için oturum açın veya sohbeti başlattığınız sayfaya dönün.",
   "peek.open": "Sohbeti aç",
   "copy.title": "Sohbet – {day}",
 

@@ -89,6 +89,7 @@ const zh: CustomerTexts = {
   "menu.sound": "声音",
   "menu.end": "结束聊天",
   "menu.new": "开始新的聊天",
+  "locked.signIn": "如需继续聊天，请登录或返回开始聊天的页面。",
   "peek.open": "打开聊天",
   "copy.title": "聊天记录 {day}",
 
