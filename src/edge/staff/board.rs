@@ -157,16 +157,19 @@ impl<'a> View<'a> {
         let visible = self.center.queues.iter().filter(|(name, queue)| is_visible(name, &queue.unit));
         let row = |(name, _): (&'a String, _)| {
             let known = all.queues.get(name).copied().unwrap_or_default();
-            let staff = || all.agents.iter().filter(|line| line.is_here && line.queues.contains(name));
-            let ready = staff().filter(|line| line.is_ready && line.load() < line.capacity).count();
+            let (mut staffed, mut ready) = (0_u32, 0);
+            for line in all.agents.iter().filter(|line| line.is_here && line.queues.contains(name)) {
+                staffed += 1;
+                ready += u32::from(line.is_ready && line.load() < line.capacity);
+            }
             // The overview is incomplete while a node does not report.
             let fallback = queues.get(name).copied().filter(|_| !all.silent.is_empty()).unwrap_or_default();
             QueueRow {
                 queue: name,
                 waiting: known.count.max(fallback.waiting),
                 longest_since: known.since.map(Moment),
-                staffed: u32::try_from(staff().count()).unwrap_or(u32::MAX).max(fallback.staffed.into()),
-                ready: u32::try_from(ready).unwrap_or(u32::MAX),
+                staffed: staffed.max(fallback.staffed.into()),
+                ready,
                 wait_s: queues.get(name).and_then(|queue| queue.wait_s),
             }
         };
@@ -175,10 +178,18 @@ impl<'a> View<'a> {
 
     /// The visible agents, and how many of them were omitted.
     fn agents(&self, all: &'a Overview) -> (Vec<AgentRow<'a>>, u32) {
+        // Every desk gets a board twice a second, so an agent's must not sort all of their colleagues.
+        if !self.supervises() {
+            let Actor::Staff(own) = &self.who.by else { return (Vec::new(), 0) };
+            let line = all.agents.iter().rfind(|line| line.agent == *own);
+            return (
+                Vec::from_iter(self.center.agents.get_key_value(own).map(|it| agent_row(it, line, all))),
+                0,
+            );
+        }
         let lines: BTreeMap<&AgentId, &AgentOverview> =
             all.agents.iter().map(|line| (&line.agent, line)).collect();
-        let is_supervised =
-            |agent: &Agent| self.supervises() && agent.units.iter().any(|unit| self.who.units.contains(unit));
+        let is_supervised = |agent: &Agent| agent.units.iter().any(|unit| self.who.units.contains(unit));
         let seen =
             self.center.agents.iter().filter(|(name, agent)| self.is_self(name) || is_supervised(agent));
         let mut rows: Vec<_> =

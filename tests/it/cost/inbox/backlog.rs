@@ -154,8 +154,8 @@ async fn measure_counts(node: &Node, name: &str, open: u64) -> bool {
 }
 
 /// An available agent whose socket follows the board. The task ends if it is disconnected.
-async fn open_desk(node: &Node, number: u64) -> JoinHandle<()> {
-    let mut socket = Agent::sign_in(node, &format!("a{number}")).await.ready().await;
+async fn open_desk(agent: Agent) -> JoinHandle<()> {
+    let mut socket = agent.ready().await;
     socket.send(&json!({"op": "follow", "what": "board"})).await;
     tokio::spawn(async move {
         while socket.send(&json!({"op": "ping"})).await
@@ -177,9 +177,9 @@ async fn traffic(node: &Node) -> [u64; 2] {
 async fn measure_desks(node: &Node, agents: u64) -> bool {
     let (mut desks, mut quietest) = (Vec::new(), [u64::MAX; 2]);
     for (least, (numbers, periods)) in quietest.iter_mut().zip([(0..1, 2), (1..agents, 3)]) {
-        desks.extend(
-            stream::iter(numbers).map(|it| open_desk(node, it)).buffered(4).collect::<Vec<_>>().await,
-        );
+        let sign_in = |number: u64| async move { Agent::sign_in(node, &format!("a{number}")).await };
+        let team: Vec<_> = stream::iter(numbers).map(sign_in).buffered(4).collect().await;
+        desks.extend(stream::iter(team).map(open_desk).buffered(16).collect::<Vec<_>>().await);
         for _ in 0..periods {
             let before = traffic(node).await;
             Real::start().sleep(Duration::from_millis(15 * agents)).await;
