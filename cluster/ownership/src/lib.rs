@@ -2,6 +2,8 @@
 //! randomness, and ordered collections only), so every node that applies the same log holds the same map. It
 //! does not detect failures: [`Command::Depose`] reports them.
 //!
+//! It imports no other crate of this workspace. Start at `apply.rs`.
+//!
 //! It implements rules 1 to 3 and 13 of the ownership protocol. A shard leaves a live incarnation only through
 //! a release that the incarnation proposed (trace F5), and every change of owner raises the shard's epoch, even
 //! back to the same node. Commands are idempotent, because a proposal with an unknown outcome is retried.

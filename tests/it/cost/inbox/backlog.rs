@@ -154,6 +154,7 @@ async fn measure_counts(node: &Node, name: &str, open: u64) -> bool {
 }
 
 /// An available agent whose socket follows the board. The task ends if it is disconnected.
+#[expect(clippy::disallowed_methods, reason = "the task belongs to the test, not to a node")]
 async fn open_desk(agent: Agent) -> JoinHandle<()> {
     let mut socket = agent.ready().await;
     socket.send(&json!({"op": "follow", "what": "board"})).await;
