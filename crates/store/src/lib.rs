@@ -1,4 +1,4 @@
-//! Storage, and the process's [`runtime`] and [`metrics`]. The runtime is the only source of time, randomness
+//! Storage, and the process's [`runtime`] and `metrics`. The runtime is the only source of time, randomness
 //! and tasks, so that a simulation can replace it.
 //!
 //! It imports the layers up to `conversation`. Start at [`store::rows::Rows`], and then read
