@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
 import { SECRET, serve } from "../flows/outside.mjs";
 import { center, Staff } from "../screenshots/shop.mjs";
-import { look } from "../support/browser.mjs";
+import { hold, look } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { test } from "../support/fixtures.mjs";
 import { until } from "../support/node.mjs";
@@ -82,7 +82,7 @@ class InboxUser extends DeskUser {
 }
 
 const STEPS = {
-  async "an agent sees and changes only what the policy allows"({ ann, sue }) {
+  async "an agent sees and changes only what the policy allows"({ ann, sue, api }) {
     for (const user of [ann, sue]) {
       await user.go("Inbox");
       await user.go("Team");
@@ -90,6 +90,10 @@ const STEPS = {
     await sue.lists([...NAMES.slice(0, 4), "Yuki Sato"]);
     await ann.lists(NAMES.slice(0, 4));
     await sue.list().getByText("Do you ship to Japan?").waitFor();
+    // A reload that began before the selection ends while its dialog is open.
+    const release = await hold(sue.page, /view=waiting/);
+    await sue.page.keyboard.press("Shift");
+    await sue.page.waitForRequest(/view=waiting/);
     await sue.list().getByLabel("Select Hannah Weber").press("Space");
     await ann.read("Mei Chen");
     await ann.page.getByText("Take this conversation to read it.").waitFor();
@@ -100,6 +104,9 @@ const STEPS = {
     await ann.act("Take", "Diego Álvarez");
     await ann.results("Hannah Weber: Taken", "Diego Álvarez: Taken");
     await sue.press("Complete");
+    await expect.poll(async () => (await api.call("GET", "inbox?view=waiting")).entries).toHaveLength(3);
+    release();
+    await sue.lists(["Hannah Weber", "Mei Chen", "Sean Murphy", "Yuki Sato"]);
     await inspect(sue.page, "inbox-close");
     await sue.press("Complete", sue.dialog());
     await sue.results(/Hannah Weber: \W?Ann\W? has taken/);

@@ -46,6 +46,7 @@ unit = "main"
 queue = "support"
 async = true
 `;
+const TEMPLATE = '[channel.whatsapp.template.news]\ntext = "We have news."';
 
 async function initialCenter(folder) {
   await writeFile(path.join(folder, "password"), PASSWORD);
@@ -126,7 +127,7 @@ test("a morning with three agents, twenty messages and ten live chats", async ({
   const servers = spawn(path.join(import.meta.dirname, "../../interop/email/run.sh"), ["serve"], options);
   const { table, root } = JSON.parse(await once(servers.stdout, "data"));
   const { control } = await startSimulator(BINARY);
-  const center = [await initialCenter(folder), table, await control("config?service=mail&channel=whatsapp")].join("\n");
+  const center = [await initialCenter(folder), table, await control("config?service=mail&channel=whatsapp"), TEMPLATE].join("\n");
   const cluster = await startCluster(center, { SSL_CERT_FILE: path.join(root, "ca.pem") });
   await control("nodes", [cluster.public]);
 
@@ -177,11 +178,18 @@ test("a morning with three agents, twenty messages and ten live chats", async ({
     await ann.reply(answer, "Send");
     await listed(answer);
   }
+  await ann.press("Send a template");
+  const { session } = await listed("Which city?");
+  await cluster.ask("staff", `/v1/sessions/${session}/messages`, { token, body: { id: "first", text: "Or the postcode." } });
+  await ann.sees("Or the postcode.");
+  await ann.press("Send template");
+  await ann.page.getByText("a colleague has just replied").waitFor();
+  await ann.page.locator(".throw-away").click();
   await despiteFailure("Which street?", () => ann.signOut());
   await whatsapp(2, "Mill Lane 4");
   email(1, "Subject: Re: Order 1\nIn-Reply-To: <order1@customer.test>", "The blue one");
   await Promise.all(["Mill Lane 4", "The blue one"].map(listed));
-  assert.equal((await open()).length, 19);
+  await expect.poll(open).toHaveLength(19);
   await expect.poll(() => copies(1, "It arrives today.")).toBe(1);
 
   await Promise.all([...agents.map(({ page }) => page.close()), ...cluster.nodes.map((node) => node.kill())]);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
-import { look } from "../support/browser.mjs";
+import { hold, look } from "../support/browser.mjs";
 import { BINARY, test } from "../support/fixtures.mjs";
 import { mailboxServers, mailServer } from "../support/mail.mjs";
 import { DeskUser } from "./setup.mjs";
@@ -47,9 +47,7 @@ test("Cc, forward, compose and the link to an ended chat", async ({ startNode, p
   const ann = await DeskUser.arrive(await person(), node, "ann");
   const { page } = ann;
   await ann.view("Team");
-  let release;
-  const released = new Promise((resolve) => (release = resolve));
-  await page.route("**/v1/sessions/*/channel", (route) => released.then(() => route.continue()));
+  const release = await hold(page, "**/v1/sessions/*/channel");
   await ann.open("Cora Lind");
   await ann.phase("open");
   assert.equal(await ann.box().count(), 0, "an email has no composer until its recipients are known");
@@ -86,6 +84,7 @@ test("Cc, forward, compose and the link to an ended chat", async ({ startNode, p
   await ann.open("Wendy");
   await page.locator("#write").fill("On its way.");
   await ann.button("Send and complete").click();
+  await ann.phase("done");
   await expect.poll(() => emails.length).toBe(1);
   const wendy = await person();
   await wendy.goto(node.public + /chat.shop.test(\S+)/.exec(emails[0].text)[1]);

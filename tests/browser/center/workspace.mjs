@@ -3,7 +3,8 @@
 
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
-import { activate, LAPTOP, look } from "../support/browser.mjs";
+import { Staff } from "../screenshots/shop.mjs";
+import { activate, hold, LAPTOP, look } from "../support/browser.mjs";
 import { Caller } from "../support/caller.mjs";
 import { test } from "../support/fixtures.mjs";
 import { DeskUser } from "./setup.mjs";
@@ -42,10 +43,27 @@ const STEPS = {
     await inspect(ann, "snoozed");
   },
 
+  async "a late response does not change the open conversation"({ ann }) {
+    const release = await hold(ann.page, "**/pull");
+    await activate(ann.page, "Resume");
+    await ann.open("Marie");
+    const response = ann.page.waitForResponse("**/pull");
+    release();
+    await (await response).finished();
+    await ann.row("Tom Becker").waitFor({ state: "detached" });
+    await expect(ann.page.locator(".sheet > header h2")).toContainText("Marie");
+  },
+
   async "spam leaves with one click, and needs no follow-up"({ ann }) {
     await ann.view("Team");
+    // The composer appears late, and leaves the focus where the agent has put it.
+    const release = await hold(ann.page, "**/channel");
     await ann.open("Best Rank");
-    await activate(ann.page, "Mark as spam");
+    await ann.button("Mark as spam").focus();
+    release();
+    await ann.button("Send a file").waitFor();
+    await expect(ann.button("Mark as spam")).toBeFocused();
+    await keys(ann, "Enter");
     await ann.row("Best Rank").waitFor({ state: "detached" });
     await ann.open("Amira");
     await expect(ann.box()).toBeFocused();
@@ -88,8 +106,17 @@ const STEPS = {
     await ann.page.getByText("a colleague has just replied").waitFor();
     await activate(ann.page, "Send anyway");
     await ben.sees("No, sorry.");
+  },
+
+  async "a reply that arrives while a file is chosen holds it back"({ ann, ben }) {
+    const [chooser] = await Promise.all([ann.page.waitForEvent("filechooser"), ann.button("Send a file").click()]);
     await ben.say("We can, in fact.");
     await ann.sees("We can, in fact.");
+    await chooser.setFiles({ name: "form.pdf", mimeType: "application/pdf", buffer: Buffer.from("%PDF-1.4\n") });
+    await ann.page.getByText("a colleague has just replied").waitFor();
+    await inspect(ann, "file");
+    await ann.page.locator(".files .why button").first().click();
+    await ben.log().getByText("form.pdf").waitFor();
   },
 
   async "a mention and an assignment arrive under Mine"({ ann, ben }) {
@@ -102,7 +129,7 @@ const STEPS = {
     await ann.page.getByRole("option", { name: "Ben" }).waitFor();
     await inspect(ann, "open");
     await keys(ann, "Enter", "?", "Enter");
-    await ben.row(/Jonas.*Mentioned/).press("Enter");
+    await Promise.all([ben.page.waitForResponse("**/seen"), ben.row(/Jonas.*Mentioned/).press("Enter")]);
     await ben.sees("Is this covered, @Ben");
     await expect(ben.page.locator(".assign")).toHaveText("Assign");
     await ann.open("Mateo");
@@ -127,12 +154,28 @@ const STEPS = {
     await ben.page.locator(".embedded #write").waitFor();
   },
 
-  async "a snoozed live chat continues in the inbox, and a long message is shown from its start"({ ben, node }) {
-    const text = `Can I return it?${"\nA line of the signature".repeat(60)}`;
+  async "a colleague who is mentioned in a live chat sees the customer's history, and answers by note"({ ann, ben, node }) {
+    const options = { service: "care", contact: { email: "rosa@example.com" } };
+    const [earlier, sue] = await Promise.all([Caller.come(node, "Rosa", "Is it in stock?", options), Staff.signIn(node, "sue")]);
+    await sue.call("POST", `sessions/${earlier.session}/conclude`, { dismiss: true });
     await ben.page.goto(node.staff);
     await ben.setReady(true);
-    const rosa = await Caller.come(node, "Rosa", "Hello", { service: "care" });
+    const rosa = await Caller.come(node, "Rosa", "Hello", options);
     await ben.accept();
+    await ben.whisper("@Ann do you know her?");
+    await ann.view("Mine");
+    await ann.open("Rosa");
+    await ann.say("She asked before.");
+    await ben.sees("She asked before.");
+    assert.ok(!(await rosa.texts()).includes("She asked before."));
+    await inspect(ann, "guest");
+    await ann.side().locator(".past button").click();
+    await ann.sees("Is it in stock?");
+    return { rosa };
+  },
+
+  async "a snoozed live chat continues in the inbox, and a long message is shown from its start"({ ben, rosa }) {
+    const text = `Can I return it?${"\nA line of the signature".repeat(60)}`;
     await activate(ben.page, "Snooze");
     await ben.page
       .getByRole("button", { name: /^Snooze until/ })
@@ -145,7 +188,6 @@ const STEPS = {
     await ben.reload();
     const [message, roll] = [ben.log().getByText("Can I return it?"), ben.page.locator(".roll")];
     await expect.poll(async () => Math.abs((await message.boundingBox()).y - (await roll.boundingBox()).y)).toBeLessThan(50);
-    return { rosa };
   },
 
   async "a customer's message during a draft keeps the conversation open"({ ben, rosa }) {

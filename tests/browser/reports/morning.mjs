@@ -24,7 +24,7 @@ test("the demo opens on a morning that can be worked, and that reports judge by 
   await names("unattended").toEqual(["Amira", "Best", "Greta", "Jonas", "Lucy"]);
   await names("parked").toEqual(["Marie", "Oliver"]);
   const sue = await signIn(node, "sue");
-  expect(await sue("/v1/board")).toMatchObject({ open: [], waiting: [] });
+  await expect.poll(() => sue("/v1/board")).toMatchObject({ open: [], waiting: [] });
   const report = () => sue(`/v1/statistics?from=${daysAgo(3)}&to=${daysAgo(-1)}&metrics=started,inbox_replies,inbox_late`);
   await expect.poll(report).toMatchObject({ total: { metrics: { started: 12, inbox_replies: 7, inbox_late: 1 } } });
   await expect.poll(() => sue("/v1/inbox/counts")).toMatchObject({ open: 9, unattended: 5 });

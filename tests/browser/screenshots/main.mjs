@@ -53,7 +53,7 @@ async function conversation(maria, ann) {
   await ann.sees("Great, thank you! Will it arrive by Friday?");
 }
 
-async function deskAndWidget(person, node, maria, ann) {
+async function deskAndWidget(node, maria, ann) {
   await shoot(maria.page, "widget", { width: 860, height: 800 });
   const widget = await maria.page.locator("iframe").screenshot();
   await ann.write("/");
@@ -62,7 +62,18 @@ async function deskAndWidget(person, node, maria, ann) {
   await ann.box().fill("Yes, it should arrive on Thursday.");
   await Caller.come(node, "Omar Haddad", "Where is my order 48302?");
   await ann.page.locator(".offer").waitFor();
-  const desk = await shoot(ann.page, "desk");
+  await shoot(ann.page, "desk");
+  return widget;
+}
+
+/** The demo's morning, alone and beside the widget. */
+async function inbox(person, node, widget) {
+  const ann = new Agent(await person(), "Ann");
+  await ann.signIn(node.staff, "ann", PASSWORD);
+  await ann.open("Hannah");
+  await ann.write("Sorry about the mix-up, Hannah. The pan ships today and arrives on Thursday.");
+  await ann.page.locator(".line.here:not(.unread)").waitFor();
+  const desk = await shoot(ann.page, "inbox");
   const both = await person();
   await both.setViewportSize({ width: 1838, height: 816 });
   const image = (png, radius) =>
@@ -169,11 +180,14 @@ try {
     await (await Staff.signIn(node, "ann")).work(ANNS_CHATS);
     const maria = new Visitor(await person(), "Maria", `http://127.0.0.1:${site.address().port}/`);
     await conversation(maria, ann);
-    await deskAndWidget(person, node, maria, ann);
+    const widget = await deskAndWidget(node, maria, ann);
     await supervisorPages(new Supervisor(await person(), "Sue"), node, ann);
     await adminConsole(await person(), node);
     await referencePages(await person(), node, admin.token);
-    await withSampleData(binary, [], async (sample) => reports(await person(), sample));
+    await withSampleData(binary, ["--sample-inbox"], async (sample) => {
+      await inbox(person, sample, widget);
+      await reports(await person(), sample);
+    });
   });
   console.log(`screenshots: written to ${folder}`);
 } finally {

@@ -40,6 +40,14 @@ export async function openPage(browser, viewport = WINDOW, options = {}) {
   return context.newPage();
 }
 
+/** Holds back the page's matching requests, until the returned function is called. */
+export async function hold(page, url) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route(url, (route) => released.then(() => route.fallback()));
+  return release;
+}
+
 /** Presses a button by keyboard. Unlike `click`, `press` alone does not wait until it is enabled. */
 export const activate = (within, name) => within.getByRole("button", { name, exact: true, disabled: false }).press("Enter");
 

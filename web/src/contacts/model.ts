@@ -89,8 +89,14 @@ export class ContactModel {
   }
 
   private readHistory(contact: string, cursor: string): Promise<ContactHistory> {
-    const query = { through: this.through, cursor, limit: PAGE_ENTRIES };
-    return callStaff("GET /v1/contacts/{contact}/history", { path: { contact }, query });
+    const page = { cursor, limit: PAGE_ENTRIES };
+    const query = { ...page, through: this.through };
+    return callStaff("GET /v1/contacts/{contact}/history", { path: { contact }, query }).catch(async (problem) => {
+      if (!(problem instanceof Problem) || problem.retryable || !this.through) throw problem;
+      // An agent who does not hold the conversation sees the records that they may list anyway.
+      const { records, cursor } = await callStaff("GET /v1/records", { query: { ...page, contact_id: contact } });
+      return { cursor, entries: records.map((record) => ({ at: record.started, record })) };
+    });
   }
 }
 

@@ -1,7 +1,7 @@
 /** The staff workspace: the views, their list, the open conversation and its contact. */
 
 import { useComputed, useSignal } from "@preact/signals";
-import { useEffect, useMemo } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { ContactSummary } from "../api/index.ts";
 import { NewMessageButton, redactionCount } from "../channels/index.ts";
 import { ContactDialog } from "../contacts/index.ts";
@@ -78,9 +78,13 @@ function Work({ desk }: { desk: Desk }) {
     window.addEventListener("keydown", onKey);
     return () => window.removeEventListener("keydown", onKey);
   }, [desk]);
-  useEffect(() => {
+  const row = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
     isPerson.value = false;
-    document.querySelector(".line.here")?.scrollIntoView({ block: "nearest" });
+    // The keyboard continues from the row of the conversation that was closed.
+    if (!chosen && document.activeElement === document.body) row.current?.focus();
+    row.current = document.querySelector(`.line[data-session="${CSS.escape(chosen ?? "")}"]`);
+    row.current?.scrollIntoView({ block: "nearest" });
   }, [chosen]);
   // A redaction also changes the copies of its text.
   useEffect(() => {

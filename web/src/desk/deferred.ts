@@ -19,3 +19,4 @@ export const ItemSheet = deferred(async () => (await import("./search/index.ts")
 export const Matches = deferred(async () => (await import("./search/index.ts")).Matches);
 export const RecordDetails = deferred(async () => (await import("./search/index.ts")).RecordDetails);
 export const Directory = deferred(async () => (await import("./inbox/Directory.tsx")).Directory);
+export const Earlier = deferred(async () => (await import("./side/Earlier.tsx")).Earlier);

@@ -1,7 +1,7 @@
 /** Notes about a contact, which staff see in each of the contact's conversations. */
 
 import { useSignal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ContactNote } from "../../api/index.ts";
 import { Text } from "../../conversation/index.ts";
 import { shortDay } from "../../i18n/index.ts";
@@ -82,7 +82,7 @@ function Note({ note: { text, author, at }, onDelete }: { note: ContactNote; onD
 
 function NewNote({ busy, onSave, onCancel }: { busy: boolean; onSave: (text: string) => void; onCancel: () => void }) {
   const field = useRef<HTMLTextAreaElement>(null);
-  useEffect(() => field.current?.focus(), []);
+  useLayoutEffect(() => field.current?.focus(), []);
   return (
     <form
       class="new-note"

@@ -52,7 +52,7 @@ export function Composer(props: ComposerProps) {
     current.style.height = `${current.scrollHeight}px`;
   }, [text]);
   useEffect(() => {
-    if (focus && !document.activeElement?.closest("[popover]")) textarea.current?.focus();
+    if (focus) textarea.current?.focus();
     return () => notifier.stop();
   }, []);
 

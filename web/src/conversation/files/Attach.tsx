@@ -4,18 +4,28 @@ import { useEffect, useRef } from "preact/hooks";
 import { t } from "../../i18n/index.ts";
 import { Button, ClipIcon } from "../../ui/index.tsx";
 import type { ConversationView } from "../model.ts";
+import type { Guard } from "./files.ts";
 
-export function Attach({ model, audience = "all", low = false }: { model: ConversationView; audience?: string; low?: boolean }) {
+interface AttachProps {
+  model: ConversationView;
+  audience?: string;
+  low?: boolean;
+  /** Called before the file chooser covers the conversation. */
+  guard?: () => Guard;
+}
+
+export function Attach({ model, audience = "all", low = false, guard }: AttachProps) {
   const { files } = model;
   const input = useRef<HTMLInputElement>(null);
   const isAllowed = !!files?.limits.value?.allowed;
-  const to = useRef(audience);
-  to.current = audience;
+  const chooserGuard = useRef<Guard>(undefined);
+  const add = useRef<(list: File[]) => void>(undefined);
+  add.current = (list) => files?.add(list, audience, guard?.());
   useEffect(() => void files?.loadLimits(), [files]);
   useEffect(() => {
     const target = input.current?.closest<HTMLElement>("section");
     if (!files || !target || !isAllowed) return;
-    return receive(target, (list) => files.add(list, to.current));
+    return receive(target, (list) => add.current?.(list));
   }, [files, isAllowed]);
   if (!files || !isAllowed) return null;
   return (
@@ -26,8 +36,9 @@ export function Attach({ model, audience = "all", low = false }: { model: Conver
         hidden
         multiple
         accept={files.limits.value?.types.join(",")}
+        onClick={() => (chooserGuard.current = guard?.())}
         onChange={({ currentTarget }) => {
-          files.add(currentTarget.files ?? [], audience);
+          files.add(currentTarget.files ?? [], audience, chooserGuard.current);
           // Allows choosing the same file again.
           currentTarget.value = "";
         }}

@@ -8,19 +8,25 @@ import type { Upload } from "./files.ts";
 /** Statuses for which a retry is pointless. */
 const PERMANENT = [410, 413, 415, 422];
 
-export function Uploads({ model }: { model: ConversationView }) {
+interface UploadsProps {
+  model: ConversationView;
+  /** Staff pages pass `staffErrorText`. */
+  explain?: typeof errorText | undefined;
+}
+
+export function Uploads({ model, explain }: UploadsProps) {
   const { files } = model;
   if (!files?.uploads.value.length) return null;
   return (
     <div class="pending files" role="group" aria-label={t("file.pending")}>
       {files.uploads.value.map((one) => (
-        <UploadRow key={one.id} upload={one} model={model} />
+        <UploadRow key={one.id} upload={one} model={model} explain={explain} />
       ))}
     </div>
   );
 }
 
-function UploadRow({ upload: { id, file, sent, audience, error }, model }: { upload: Upload; model: ConversationView }) {
+function UploadRow({ upload: { id, file, sent, audience, error }, model, explain = errorText }: UploadsProps & { upload: Upload }) {
   const name = isolate(file.name);
   const drop = () => model.files?.cancel(id);
   return (
@@ -37,7 +43,7 @@ function UploadRow({ upload: { id, file, sent, audience, error }, model }: { upl
       </div>
       {error ? (
         <div class="why" role="alert">
-          <p>{errorText(error)}</p>
+          <p>{explain(error)}</p>
           {!PERMANENT.includes(error.status ?? 0) && <Button onClick={() => model.files?.retry(id)}>{t("file.again")}</Button>}
           <Button bare onClick={drop}>
             {t("talk.throwAway")}

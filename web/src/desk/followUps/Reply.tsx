@@ -1,7 +1,7 @@
 /** The reply to a closed conversation, and how its customer can be reached. */
 
 import type { TargetedSubmitEvent } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { FollowUpReach, ProblemDetails } from "../../api/index.ts";
 import { filledTemplate, TemplateFields } from "../../channels/index.ts";
 import { draft } from "../../conversation/index.ts";
@@ -44,7 +44,7 @@ interface ReplyProps {
 export function Reply({ desk, session, reach, title, problem, isReopening, onClose }: ReplyProps) {
   const status = problem ? explain(problem) : "";
   const form = useRef<HTMLFormElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (isReopening) form.current?.querySelector<HTMLElement>("textarea, select, button")?.focus();
   }, []);
   const { busy, error, run } = useAction(explain);
@@ -66,13 +66,13 @@ export function Reply({ desk, session, reach, title, problem, isReopening, onClo
       const route = isReopening ? "POST /v1/records/{session}/reopen" : "POST /v1/follow-ups/{session}/reply";
       const reply = await callStaff(route, { path: { session }, header, body });
       resolved();
-      desk.showAssigned(reply.session);
+      desk.showAssigned(reply.session, session);
     });
   };
   const dismiss = async () => {
     await callStaff("POST /v1/follow-ups/{session}/dismiss", { path: { session } });
     resolved();
-    onClose();
+    if (desk.chosen.peek() === session) onClose();
   };
   const canReply = !!reach && reach.via !== "none";
   return (

@@ -1,7 +1,7 @@
 /** The buttons and dialogs of the bulk actions, and their results. */
 
 import { useSignal } from "@preact/signals";
-import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
 import { asked } from "../../staff/address.ts";
 import { availableTags, choices, resultName, serviceOf, tagTitle } from "../../staff/choices.ts";
@@ -28,7 +28,7 @@ type DialogProps = ActionProps & { onClose: () => void };
 const KEEP_HOURS = [1, 4, 24];
 const HOUR_MS = 3_600_000;
 
-const DIALOGS = { assign: AssignDialog, tag: TagDialog, close: CloseDialog };
+type BulkDialog = typeof CloseDialog;
 
 /** Appears below the list while rows are selected. */
 export function BulkBar({ desk }: { desk: Desk }) {
@@ -43,8 +43,11 @@ export function BulkBar({ desk }: { desk: Desk }) {
   const rest = listed
     .map(({ session }) => session)
     .filter((session) => (view.value === "mine" && !asked.value["agent"]) || !desk.isActive(session));
+  // A dialog keeps the rows that it was opened for, whatever happens to the list behind it.
+  const [open, setOpen] = useState<{ Dialog: BulkDialog; entries: InboxEntry[] } | null>(null);
   const run = async (action: Action) => {
-    await bulk.run(entries, view.peek() === "all" ? onCurrent(action) : action);
+    setOpen(null);
+    await bulk.run(open?.entries ?? entries, view.peek() === "all" ? onCurrent(action) : action);
     desk.lists.refresh();
   };
   return (
@@ -58,45 +61,39 @@ export function BulkBar({ desk }: { desk: Desk }) {
             </Button>
             <Button bare small icon={CloseIcon} iconLabel={t("select.none")} onClick={() => bulk.clear()} />
           </div>
-          <BulkActions entries={entries} isBusy={bulk.isRunning} onRun={(action) => void run(action)} />
+          <BulkActions entries={entries} isBusy={bulk.isRunning} onRun={run} onOpen={(Dialog) => setOpen({ Dialog, entries })} />
         </div>
       )}
+      {open && <open.Dialog entries={open.entries} onRun={run} onClose={() => setOpen(null)} />}
       <Results bulk={bulk} />
     </>
   );
 }
 
-function BulkActions({ entries, isBusy, onRun }: ActionProps & { isBusy: boolean }) {
-  const open = useSignal<keyof typeof DIALOGS | null>(null);
-  const Dialog = open.value && DIALOGS[open.value];
+function BulkActions({ entries, isBusy, onRun, onOpen }: ActionProps & { isBusy: boolean; onOpen: (dialog: BulkDialog) => void }) {
   const canClose = !isBusy && entries.some(({ status }) => status !== "closed");
   const canChange = !isBusy && entries.some(({ status }) => status !== "closed" && status !== "follow_up");
-  const run = (action: Action) => {
-    open.value = null;
-    onRun(action);
-  };
   return (
     <div class="row" role="group" aria-label={t("actions")}>
-      <Button small disabled={!canChange} onClick={() => run(take)}>
+      <Button small disabled={!canChange} onClick={() => onRun(take)}>
         {t("take")}
       </Button>
-      <Button small disabled={!canChange} onClick={() => (open.value = "assign")}>
+      <Button small disabled={!canChange} onClick={() => onOpen(AssignDialog)}>
         {t("assign")}
       </Button>
       {availableTags().length > 0 && (
-        <Button small disabled={!canChange} onClick={() => (open.value = "tag")}>
+        <Button small disabled={!canChange} onClick={() => onOpen(TagDialog)}>
           {t("tag")}
         </Button>
       )}
-      <Button small disabled={!canClose} onClick={() => (open.value = "close")}>
+      <Button small disabled={!canClose} onClick={() => onOpen(CloseDialog)}>
         {t("close")}
       </Button>
       {entries.every(({ inbox }) => inbox) && (
-        <Button small disabled={!canClose} onClick={() => run(markSpam)}>
+        <Button small disabled={!canClose} onClick={() => onRun(markSpam)}>
           {t("spam")}
         </Button>
       )}
-      {Dialog && <Dialog entries={entries} onRun={run} onClose={() => (open.value = null)} />}
     </div>
   );
 }
@@ -191,7 +188,7 @@ function Results({ bulk }: { bulk: Bulk }) {
   const box = useRef<HTMLElement>(null);
   const [total, results] = [bulk.total.value, bulk.results.value];
   const [done, failed] = [results.filter(({ isDone }) => isDone), results.filter(({ isDone }) => !isDone)];
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (document.activeElement?.matches("body, .list-tools button")) box.current?.focus();
   }, [results]);
   if (total === 0) return null;

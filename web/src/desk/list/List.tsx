@@ -92,6 +92,18 @@ function useAssigned(desk: Desk): InboxEntry[] {
   return mention.current ? [mention.current, ...entries] : entries;
 }
 
+/** A selected row stays when a reload no longer has it, so that its action and the reason for a failure are shown. */
+function useKeptSelection(desk: Desk, loaded: InboxEntry[]): InboxEntry[] {
+  const shown = useRef(loaded);
+  const rows = [...loaded];
+  shown.current.forEach((entry, at) => {
+    const isKept = desk.bulk.selected.value.includes(entry.session) && !desk.isActive(entry.session);
+    if (isKept && !rows.some(({ session }) => session === entry.session)) rows.splice(at, 0, entry);
+  });
+  shown.current = rows;
+  return rows;
+}
+
 export function List({ desk, view }: { desk: Desk; view: ListView }) {
   const { value: wanted } = asked;
   const isOwn = view === "mine" && (wanted["agent"] ?? desk.agent) === desk.agent;
@@ -102,8 +114,8 @@ export function List({ desk, view }: { desk: Desk; view: ListView }) {
   const isWanted = (entry: InboxEntry) => matches(entry, wanted);
   const board = view === "open" && isSupervisor.value ? desk.board.value : null;
   const onBoard = board ? fromBoard(board).filter(isWanted) : [];
-  const stored = (isOwn ? assigned : listing.entries.value).filter(isWanted);
-  const groups = grouped([...onBoard.slice(0, boardRows.value), ...stored], isOwn);
+  const loaded = [...onBoard.slice(0, boardRows.value), ...(isOwn ? assigned : listing.entries.value)];
+  const groups = grouped(useKeptSelection(desk, loaded).filter(isWanted), isOwn);
   const entries = groups.flatMap(([, rows]) => rows);
   const chats = (part: Part) =>
     order[part]

@@ -64,7 +64,7 @@ export const TAGS = "conversation-tags";
 
 export function Sheet({ desk, one, onPerson }: SheetProps) {
   const { model } = one;
-  const { service, queue, phase, thread, audience, data } = one.facts.value;
+  const { service, queue, phase, thread, audience, data, wasMentioned, isClosed } = one.facts.value;
   const channel = useSessionChannel(model);
   useQuestionInView(one);
   const canWrite = phase === "open" && audience === "all";
@@ -115,11 +115,12 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
             onEdit={(text, entry) => one.writeAgain(text, entry)}
             actions={(entry) => <Again one={one} entry={entry} />}
           />
-          <Uploads model={model} />
+          <Uploads model={model} explain={staffErrorText} />
         </StaffTimeline>
       )}
       <Notices desk={desk} one={one} />
-      {phase === "open" ? <WriteWhenReady desk={desk} one={one} channel={channel} /> : <Done desk={desk} one={one} />}
+      {phase !== "open" && <Done desk={desk} one={one} />}
+      {(phase === "open" || (wasMentioned && !isClosed)) && <WriteWhenReady desk={desk} one={one} channel={channel} />}
       {serves && one.dialog.value === "invite" && <InviteDialog one={one} onClose={closeDialog} />}
       {serves && one.dialog.value === "park" && <ParkDialog one={one} onClose={closeDialog} />}
       {one.dialog.value === "routing" && <Routing session={one.session} name={name} onClose={closeDialog} />}

@@ -1,7 +1,7 @@
 /** The composer of the desk: to the customer, or to colleagues; then it turns plum before the first letter. */
 
 import { useSignal } from "@preact/signals";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { SessionChannel } from "../../api/index.ts";
 import {
   ChannelNotice,
@@ -41,8 +41,8 @@ interface WriteProps {
 }
 
 /**
- * Someone who is typing does not read what arrives. The returned function ends the draft, and gives the last
- * `seq` that was shown when it began.
+ * Someone who is typing does not read what arrives. The returned function gives the last `seq` that was shown
+ * when the draft began.
  */
 function useDraftStart(one: Conversation): () => number {
   const began = one.draft("began");
@@ -50,16 +50,14 @@ function useDraftStart(one: Conversation): () => number {
   useLayoutEffect(() => {
     began.value = hasDraft ? began.value || String(one.lastShown) : "";
   });
-  return () => {
-    const seq = Math.min(Number(began.value) || Infinity, one.lastShown);
-    began.value = "";
-    return seq;
-  };
+  return () => Math.min(Number(began.value) || Infinity, one.lastShown);
 }
 
 export function Write({ desk, one, name, channel }: WriteProps) {
-  const { audience, inbox, unit, service } = one.facts.value;
-  const isCoach = audience !== "all";
+  const { audience, inbox, unit, service, phase } = one.facts.value;
+  // A mentioned colleague has not joined the chat, and can write only notes.
+  const isGuest = phase !== "open";
+  const isCoach = isGuest || audience !== "all";
   const to: To = isCoach ? "staff" : one.to.value;
   const isWhisper = to === "staff";
   const isEmail = channel?.kind === "email" && !isWhisper;
@@ -86,26 +84,31 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     document.querySelector<HTMLTextAreaElement>("#write")?.form?.requestSubmit();
     next.current = null;
   };
-  const endDraft = useDraftStart(one);
+  const draftStart = useDraftStart(one);
+  const dialogStart = useMemo(draftStart, [one.dialog.value]);
+  const guard = (after: number) => (inbox && !isWhisper ? { unless_answered: true, after } : undefined);
+  useLayoutEffect(() => {
+    if (desk.wantsToWrite) document.getElementById("write")?.focus();
+  }, []);
   const send = (said: string) => {
     one.fresh.value = undefined;
     const mentions = mentionedIn(said, team);
     // A note needs no party, so writing one neither joins nor takes the conversation.
-    if (isWhisper && (inbox || mentions.length > 0)) return void one.model.thread.post({ op: "note", text: said, mentions });
-    const after = isWhisper ? one.lastShown : endDraft();
-    const guard = inbox ? { unless_answered: true, after } : {};
+    if (isWhisper && (inbox || isGuest || mentions.length > 0)) return void one.model.thread.post({ op: "note", text: said, mentions });
+    const after = draftStart();
     const cc = isEmail && channel.cc ? { cc: replyCc(one.model, one.facts.value.data) } : {};
     const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};
     const id = one.model.send(withChoices(said, content), {
       audience: to,
       ...quoted,
-      ...guard,
+      ...guard(after),
       ...cc,
       ...(content ? { content } : {}),
     });
     if (isWhisper) return;
-    if (file.value) one.model.files?.addFromResponse(...attached(file.value));
+    if (file.value) one.model.files?.addFromResponse(...attached(file.value), guard(after));
     if (next.current) one.afterSending(id, next.current, after);
+    one.draft("began").value = "";
     quote.value = "";
     file.value = "";
     shown.value = "";
@@ -119,7 +122,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   return (
     <div class="writes">
       {obstacle && <ChannelNotice obstacle={obstacle} onTemplate={onTemplate} />}
-      {one.hasModel && !found && <AssistBar one={one} onSend={isWhisper || obstacle ? undefined : send} />}
+      {one.hasModel && !found && !isGuest && <AssistBar one={one} onSend={isWhisper || obstacle ? undefined : send} />}
       {found && <Responses finder={finder} customer={customer} channel={channel} onTake={() => void take()} />}
       <Replying one={one} me={desk.agent} />
       {mention.suggestions}
@@ -143,7 +146,6 @@ export function Write({ desk, one, name, channel }: WriteProps) {
         }}
         list={found?.length ? { id: RESPONSES, row: `${RESPONSES}-${finder.at.value}` } : mention.list}
         disabled={obstacle === "optedOut"}
-        focus={desk.wantsToWrite}
         hint={
           isWhisper
             ? tDesk(team.length ? "mention.hint" : "write.whisperHint")
@@ -190,7 +192,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
               </>
             )}
             <div class="row tools">
-              {!obstacle && <Attach model={one.model} audience={to} low />}
+              {!obstacle && !isGuest && <Attach model={one.model} audience={to} guard={() => guard(draftStart())} low />}
               {!isWhisper && obstacle !== "optedOut" && (
                 <>
                   <Button
@@ -239,7 +241,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
       {channel && one.dialog.value === "template" && (
         <TemplateDialog
           templates={channel.templates}
-          onSend={(filled) => one.model.thread.post({ op: "send", ...filled })}
+          onSend={(filled) => one.model.thread.post({ op: "send", ...filled, ...guard(dialogStart) })}
           onClose={() => (one.dialog.value = null)}
         />
       )}

@@ -2,13 +2,12 @@
 
 import { hasLevel3, serviceOf } from "../../staff/choices.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
-import { Articles, RecordDetails } from "../deferred.ts";
+import { Articles, Earlier, RecordDetails } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
 import { Contact } from "./Contact.tsx";
-import { Earlier } from "./Earlier.tsx";
 import { People } from "./People.tsx";
 import { Person } from "./Person.tsx";
 

@@ -22,6 +22,8 @@ export interface CenterFacts {
   inbox: EventOf<"inbox_changed"> | null;
   /** The `seq` of a note that mentions the agent, until they have seen it. */
   mention: number;
+  /** A mentioned agent may write notes without joining. */
+  wasMentioned: boolean;
   tags: readonly string[];
   /** The reply deadline that was missed, until the customer gets a reply. */
   overdue: DeadlineKind | null;
@@ -34,6 +36,7 @@ export const NO_CENTER_FACTS: CenterFacts = {
   parked: null,
   inbox: null,
   mention: 0,
+  wasMentioned: false,
   tags: [],
   overdue: null,
 };

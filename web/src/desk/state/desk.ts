@@ -13,7 +13,7 @@ import { Bulk } from "../inbox/actions.ts";
 import { followBoard, showBoard } from "./board.ts";
 import { Conversation, type Source } from "./conversation.ts";
 import { isActive } from "./facts.ts";
-import { isFocused } from "./focus.ts";
+import { focusedElement, isFocused } from "./focus.ts";
 import { Lists } from "./lists.ts";
 import { Offers } from "./offers.ts";
 import { arrange, type Order, PARTS, steady } from "./order.ts";
@@ -119,13 +119,18 @@ export class Desk {
     return own?.state !== "not_ready" || own.busy > 0 || this.wanted.value === "ready";
   }
 
-  /** Whether the composer may take the focus when it appears: somebody has chosen the conversation, it did not come by itself. */
-  wantsToWrite = false;
+  /** Where the focus was when the user chose the conversation; false if the composer must not take it. */
+  private chosenFrom: EventTarget | null | false = false;
+
+  /** The composer can appear late, and must not take the focus from a control that the user has moved to. */
+  get wantsToWrite(): boolean {
+    return this.chosenFrom !== false && (this.chosenFrom === focusedElement || document.activeElement === document.body);
+  }
 
   /** Opens a conversation on the desk. */
   choose(session: string | null, byHand = true): void {
     // On a phone, the keyboard would cover the question.
-    this.wantsToWrite = byHand && !isNarrow();
+    this.chosenFrom = byHand && !isNarrow() && focusedElement;
     const before = this.current.peek();
     batch(() => {
       const shown = {
@@ -150,9 +155,10 @@ export class Desk {
   async pull(session: string, from?: string | null): Promise<void> {
     if (this.pulling.value.has(session)) return;
     this.pulling.value = new Set(this.pulling.value).add(session);
+    const shown = this.chosen.peek();
     try {
       await retryStaff("POST /v1/sessions/{session}/pull", { path: { session }, body: { id: uid(), ...(from && { from }) } });
-      this.showAssigned(session);
+      this.showAssigned(session, shown);
     } catch (problem) {
       this.trouble.value = problemText(problem);
     } finally {
@@ -161,10 +167,10 @@ export class Desk {
     }
   }
 
-  /** Shows a conversation that the server has just assigned to the agent. */
-  showAssigned(session: string): void {
+  /** Shows a conversation that the server has just assigned to the agent, unless they have moved on from `shown`. */
+  showAssigned(session: string, shown = this.chosen.peek()): void {
     this.open(session, "own");
-    this.choose(session);
+    if (shown === this.chosen.peek()) this.choose(session);
     this.lists.refresh();
   }
 

@@ -131,7 +131,7 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "delivery_target_removed":
       return event.target === facts.email?.target ? { ...facts, email: null } : facts;
     case "note":
-      return event.mentions?.includes(agent) ? { ...facts, mention: event.seq } : facts;
+      return event.mentions?.includes(agent) ? { ...facts, mention: event.seq, wasMentioned: true } : facts;
     case "transferred":
       return facts.inbox && "step" in event.to ? done({ ...facts, inbox: null, parked: null }, event.at) : facts;
     case "idle_alert":

@@ -9,3 +9,9 @@ const look = () => {
 };
 for (const event of ["focus", "blur"]) window.addEventListener(event, look);
 document.addEventListener("visibilitychange", look);
+
+/** The element that has the focus, or that gets it back when a dialog closes. */
+export let focusedElement: EventTarget | null = null;
+addEventListener("focusin", ({ target }) => {
+  if (!(target as Element).closest?.("dialog")) focusedElement = target;
+});

@@ -5,7 +5,7 @@ const en = {
   find: "Search responses",
   "new": "New response",
   none: "No responses found.",
-  choose: "Select a response or create one. Agents insert responses by typing / on the desk.",
+  choose: "Select a response or create one. Agents insert responses by typing / in the message box.",
   back: "Back to list",
   name: "Name",
   "name.taken": "A response named {name} already exists. Choose another name.",
