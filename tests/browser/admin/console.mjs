@@ -46,7 +46,7 @@ function record(page, responses) {
 async function createEachKind(ann, cluster) {
   await ann.create("Skills", "German");
   await ann.create("Tags", "VIP");
-  await ann.create("Workbins", "Follow-up");
+  await ann.create("Shared folders", "Follow-up");
   await ann.create("Opening hours", "Office");
   await ann.field("Date to add").fill("2030-12-25");
   await ann.press("Add to Holidays");
@@ -77,7 +77,7 @@ async function createEachKind(ann, cluster) {
   await ann.field("Greeting in German").fill("Guten Tag");
   for (const group of ["Retention and masking", "Survey and wrap-up", "Deadlines and timers"]) await ann.press(group);
   await ann.select("Masks", "Order number");
-  await ann.field("Dispositions 1").fill("paid");
+  await ann.field("Outcomes 1").fill("paid");
   await ann.press("Timers");
   await ann.page.getByRole("checkbox", { name: "Off", exact: true }).check();
   await ann.create("Bots", "Helper");
@@ -192,7 +192,7 @@ async function twoAdmins(ann, bob, stored) {
   const lose = async (route) => route.fetch().then(() => route.fulfill({ status: 503, json: {} }));
   await ann.page.route(isApply, lose, { times: 1 });
   await bob.page.route(isApply, (route) => ann.apply(4).then(() => route.continue()), { times: 1 });
-  await bob.press("Apply as version 4");
+  await bob.press("Apply changes");
   await bob.change().getByText("Someone else also changed “Priority”").waitFor();
   await bob.change().getByText("Queue Front desk · Title: Front desk").waitFor();
   await look(bob.page, "admin-conflict");
@@ -209,7 +209,7 @@ async function overwriteAndReapply(ann, cluster, stored, older) {
   await cluster.command(["apply", "older.toml"]);
   await ann.page.goto(`${cluster.staff}/admin?page=versions&version=6`);
   await ann.press("Reapply the console's changes");
-  await ann.press("Apply as version 7");
+  await ann.press("Apply changes");
   await ann.page.getByRole("heading", { level: 1, name: "Version 7" }).waitFor();
   assert.match(await stored(), /priority = 7/);
 }

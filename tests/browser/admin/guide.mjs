@@ -152,7 +152,7 @@ async function changeAndRollBack(ann) {
   await ann.press(`${named("Roll back")} to version 4`);
   await ann.page.getByRole("dialog").getByText(`Greeting: “${GREETING}” instead of “A greeting by mistake”`).waitFor();
   await look(ann.page, "admin-rollback");
-  await ann.press(`${named("Apply")} as version 6`);
+  await ann.press(`${named("Apply")} changes`);
   await ann.page.getByRole("heading", { level: 1, name: "Version 6" }).waitFor();
 }
 

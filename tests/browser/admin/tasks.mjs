@@ -55,7 +55,7 @@ export async function secondService(ann) {
   await ann.create("Agents", "Ben");
   await ann.change().getByText("Some required fields are still empty").waitFor();
   await expect(page.locator(".admin .error")).toHaveCount(0);
-  await ann.press("Apply as version 7");
+  await ann.press("Apply changes");
   await ann.change().getByRole("link", { name: "Agent Ben · Password" }).click();
   await expect(ann.field("Password")).toBeFocused();
   await ann.seesNoKeys();

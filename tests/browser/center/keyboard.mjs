@@ -47,35 +47,55 @@ class Typist extends DeskUser {
 
 /** For each view: a customer, their question, and a task. */
 const VIEWS = {
-  Team: ["Greta", "reissue invoice", async (sue, inspect) => {
-    await sue.use(sue.page.locator(".assign"));
-    const field = sue.page.locator("#transfer input");
-    await expect(field).toBeFocused();
-    await inspect("assign");
-    await sue.page.keyboard.press("Enter");
-    await expect(sue.page.locator(".assign")).toHaveText("Sue");
-  }],
-  Mine: ["Greta", "reissue invoice", async (sue) => {
-    await sue.use(sue.button("Complete"));
-    await sue.phase("done");
-  }],
-  Open: ["Lucy", "change the delivery address", async (sue) => {
-    await sue.enter(sue.box(), "Yes, until noon.");
-    await sue.sees("Yes, until noon.");
-  }],
-  Snoozed: ["Marie", /./, async (sue, inspect) => {
-    await sue.use(sue.button("Snooze"));
-    await inspect("snooze");
-    await sue.page.keyboard.press("Escape");
-    await expect(sue.button("Snooze")).toBeFocused();
-  }],
+  Team: [
+    "Greta",
+    "reissue invoice",
+    async (sue, inspect) => {
+      await sue.use(sue.page.locator(".assign"));
+      const field = sue.page.locator("#transfer input");
+      await expect(field).toBeFocused();
+      await inspect("assign");
+      await sue.page.keyboard.press("Enter");
+      await expect(sue.page.locator(".assign")).toHaveText("Sue");
+    },
+  ],
+  Mine: [
+    "Greta",
+    "reissue invoice",
+    async (sue) => {
+      await sue.use(sue.button("Complete"));
+      await sue.phase("done");
+    },
+  ],
+  Open: [
+    "Lucy",
+    "change the delivery address",
+    async (sue) => {
+      await sue.enter(sue.box(), "Yes, until noon.");
+      await sue.sees("Yes, until noon.");
+    },
+  ],
+  Snoozed: [
+    "Marie",
+    /./,
+    async (sue, inspect) => {
+      await sue.use(sue.button("Snooze"));
+      await inspect("snooze");
+      await sue.page.keyboard.press("Escape");
+      await expect(sue.button("Snooze")).toBeFocused();
+    },
+  ],
   "Follow-up": ["Greta", "reissue invoice", (sue) => sue.tabTo(sue.page.getByLabel("Your reply"))],
-  All: ["Hannah", "Can it arrive by Friday?", async (sue, inspect) => {
-    await sue.page.keyboard.press("Alt+p");
-    await sue.tabTo(sue.button("Contact actions"));
-    await inspect("contact");
-    await sue.page.keyboard.press("Escape");
-  }],
+  All: [
+    "Hannah",
+    "Can it arrive by Friday?",
+    async (sue, inspect) => {
+      await sue.page.keyboard.press("Alt+p");
+      await sue.tabTo(sue.button("Contact actions"));
+      await inspect("contact");
+      await sue.page.keyboard.press("Escape");
+    },
+  ],
 };
 
 for (const [size, viewport] of Object.entries(SIZES)) {

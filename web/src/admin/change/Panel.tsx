@@ -218,7 +218,7 @@ function Apply({ draft, children }: { draft: Draft; children: ComponentChildren 
           diff && isValid && <CopyButton text={diffText(diff)} label={t("change.diff")} />
         ) : (
           <Button type="submit" primary disabled={!isValid && !isIncomplete}>
-            {t("change.apply", { version: activeVersion.value + 1 })}
+            {t("change.apply")}
           </Button>
         )}
         <Button disabled={draft.applying.value !== "no"} onClick={discard} onBlur={() => (isDiscarding.value = false)}>

@@ -48,7 +48,7 @@ export function Restore({
   return (
     <FormDialog
       title={t(`restore.${kind}`, { version })}
-      action={isReadOnly.value ? undefined : t("change.apply", { version: base + 1 })}
+      action={isReadOnly.value ? undefined : t("change.apply")}
       disabled={busy.value || !outcome || outcome.errors.length > 0 || outcome.version === base}
       error={error.value}
       onSubmit={() => void run(apply)}

@@ -20,7 +20,7 @@ export default {
   "change.sending": "Wird angewendet …",
   "change.retrying": "Der Server hat die Änderung noch nicht bestätigt. Neuer Versuch; sie wird nur einmal angewendet.",
   "change.note": "Notiz für den Versionsverlauf",
-  "change.apply": "Als Version {version} anwenden",
+  "change.apply": "Änderungen anwenden",
   "change.discard": "Verwerfen",
   "change.discardAll": "Alles verwerfen?",
   "change.applied": "Als Version {version} angewendet.",

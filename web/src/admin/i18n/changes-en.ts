@@ -20,7 +20,7 @@ export default {
   "change.sending": "Applying…",
   "change.retrying": "The server has not confirmed the change yet. Trying again; it will be applied only once.",
   "change.note": "Note for the version history",
-  "change.apply": "Apply as version {version}",
+  "change.apply": "Apply changes",
   "change.discard": "Discard",
   "change.discardAll": "Discard all edits?",
   "change.applied": "Applied as version {version}.",

@@ -75,7 +75,7 @@ export default {
   "state.new": "neu",
   "state.changed": "geändert",
   "state.deleted": "gelöscht",
-  "new.title": "{kind}: neuer Eintrag",
+  "new.title": "{kind} hinzufügen",
   "new.signInName": "Anmeldename",
   "new.rule": "Der Name braucht lateinische Buchstaben oder Ziffern. Er lässt sich später nicht ändern.",
   "new.storedAs": "Er wird als „{name}“ gespeichert und lässt sich später nicht ändern.",

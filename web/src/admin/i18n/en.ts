@@ -73,7 +73,7 @@ export default {
   "state.new": "new",
   "state.changed": "changed",
   "state.deleted": "deleted",
-  "new.title": "{kind}: new entry",
+  "new.title": "Add: {kind}",
   "new.signInName": "Sign-in name",
   "new.rule": "The name needs Latin letters or digits. It cannot be changed later.",
   "new.storedAs": "It will be stored as “{name}”, which cannot be changed later.",

@@ -2,7 +2,7 @@
 
 export default {
   "help.flow": "A flow decides what happens in a chat: it greets, asks questions and chooses a queue.",
-  "help.channel": "Customers write by email or in a messenger, and agents answer in the desk.",
+  "help.channel": "Customers write by email or in a messenger, and agents answer in the inbox.",
   "help.oneUnit:unit": "If parts of your company must not see each other's conversations, add an entry for each.",
   "help.oneUnit:units": "Select your company to grant access to its conversations.",
   "help.service": "A service is a chat that customers can start, with its own widget, hours and queue.",

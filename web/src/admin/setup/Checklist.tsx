@@ -1,14 +1,15 @@
 /** From an empty configuration to a first answered chat. */
 
 import { useEffect, useRef } from "preact/hooks";
-import { callStaff } from "../../staff/index.ts";
+import { callStaff, pageAddress } from "../../staff/index.ts";
 import { isSupervisor } from "../../staff/me.ts";
 import { useResource } from "../../staff/requests.ts";
 import { CheckIcon } from "../../ui/index.tsx";
+import { tAdmin } from "../i18n.ts";
 import { activeVersion, countOf, listEntries } from "../model/center.ts";
 import type { StoredEntry } from "../model/edits.ts";
 import type { Values } from "../model/values.ts";
-import { entryName } from "../model/words.ts";
+import { entryName, sectionTitle } from "../model/words.ts";
 import { Link } from "../parts/Link.tsx";
 import { Loaded } from "../parts/Loaded.tsx";
 import { Company } from "./Company.tsx";
@@ -99,6 +100,21 @@ function Progress({ service }: { service: StoredEntry | undefined }) {
       {service && open === "team" && <Team service={service} />}
       {service && open === "widget" && <Widget service={service} />}
       {service && open === "test" && <TestChat service={service} isDone={test} />}
+      {open === "test" && <NextSteps />}
     </>
+  );
+}
+
+function NextSteps() {
+  return (
+    <p class="row wrap">
+      <b>{t("next")}</b>
+      {["channel", "mail", "tag"].map((section) => (
+        <Link key={section} to={{ section }}>
+          {sectionTitle(section)}
+        </Link>
+      ))}
+      <a href={`${pageAddress("responses")}?tab=articles`}>{tAdmin("nav.articles")}</a>
+    </p>
   );
 }

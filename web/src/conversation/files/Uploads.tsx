@@ -26,7 +26,11 @@ export function Uploads({ model, explain }: UploadsProps) {
   );
 }
 
-function UploadRow({ upload: { id, file, sent, audience, error }, model, explain = errorText }: UploadsProps & { upload: Upload }) {
+function UploadRow({
+  upload: { id, file, sent, audience, error },
+  model,
+  explain = errorText,
+}: UploadsProps & { upload: Upload }) {
   const name = isolate(file.name);
   const drop = () => model.files?.cancel(id);
   return (

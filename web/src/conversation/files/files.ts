@@ -73,7 +73,10 @@ export class Files {
   }
 
   addFromResponse(response: string, name: string, guard?: Guard): void {
-    this.uploads.value = [...this.uploads.value, { id: uid(), file: new File([], name), audience: "all", response, guard, sent: 0 }];
+    this.uploads.value = [
+      ...this.uploads.value,
+      { id: uid(), file: new File([], name), audience: "all", response, guard, sent: 0 },
+    ];
     void this.run();
   }
 

@@ -70,7 +70,12 @@ export function BulkBar({ desk }: { desk: Desk }) {
   );
 }
 
-function BulkActions({ entries, isBusy, onRun, onOpen }: ActionProps & { isBusy: boolean; onOpen: (dialog: BulkDialog) => void }) {
+function BulkActions({
+  entries,
+  isBusy,
+  onRun,
+  onOpen,
+}: ActionProps & { isBusy: boolean; onOpen: (dialog: BulkDialog) => void }) {
   const canClose = !isBusy && entries.some(({ status }) => status !== "closed");
   const canChange = !isBusy && entries.some(({ status }) => status !== "closed" && status !== "follow_up");
   return (

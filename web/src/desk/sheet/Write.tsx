@@ -94,7 +94,8 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     one.fresh.value = undefined;
     const mentions = mentionedIn(said, team);
     // A note needs no party, so writing one neither joins nor takes the conversation.
-    if (isWhisper && (inbox || isGuest || mentions.length > 0)) return void one.model.thread.post({ op: "note", text: said, mentions });
+    if (isWhisper && (inbox || isGuest || mentions.length > 0))
+      return void one.model.thread.post({ op: "note", text: said, mentions });
     const after = draftStart();
     const cc = isEmail && channel.cc ? { cc: replyCc(one.model, one.facts.value.data) } : {};
     const quoted = quote.value && !isWhisper ? { reply_to: Number(quote.value) } : {};

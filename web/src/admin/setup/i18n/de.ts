@@ -32,5 +32,6 @@ export default {
   "test.answer": "Nehmen Sie den Chat im Posteingang an und antworten Sie.",
   "test.done": "Ihr erster Chat hat einen Agenten erreicht.",
   "test.frame": "Ihr Widget",
+  next: "Als Nächstes einrichten:",
   "test.website": "In Ihre Website einbinden",
 } as const;

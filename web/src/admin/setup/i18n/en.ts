@@ -32,5 +32,6 @@ export default {
   "test.answer": "In the inbox, accept the chat and reply.",
   "test.done": "Your first chat has reached an agent.",
   "test.frame": "Your widget",
+  next: "Set up next:",
   "test.website": "Add it to your website",
 } as const;
