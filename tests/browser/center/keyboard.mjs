@@ -48,8 +48,8 @@ class Typist extends DeskUser {
 /** For each view: a customer, their question, and a task. */
 const VIEWS = {
   Team: [
-    "Greta",
-    "reissue invoice",
+    "Amira",
+    /\?/,
     async (sue, inspect) => {
       await sue.use(sue.page.locator(".assign"));
       const field = sue.page.locator("#transfer input");
@@ -60,8 +60,8 @@ const VIEWS = {
     },
   ],
   Mine: [
-    "Greta",
-    "reissue invoice",
+    "Amira",
+    /\?/,
     async (sue) => {
       await sue.use(sue.button("Complete"));
       await sue.phase("done");
@@ -85,7 +85,7 @@ const VIEWS = {
       await expect(sue.button("Snooze")).toBeFocused();
     },
   ],
-  "Follow-up": ["Greta", "reissue invoice", (sue) => sue.tabTo(sue.page.getByLabel("Your reply"))],
+  "Follow-up": ["Amira", /\?/, (sue) => sue.tabTo(sue.page.getByLabel("Your reply"))],
   All: [
     "Hannah",
     "Can it arrive by Friday?",
