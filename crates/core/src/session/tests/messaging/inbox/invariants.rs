@@ -183,6 +183,10 @@ proptest! {
         if play.session.inbox().is_some() {
             let reply = Act::Reply { text: REPLY.into(), rich: None, reply_to: None, cc: None, is_unguarded: false };
             prop_assert_eq!(race(&mut play, &agents, &reply), 1);
+            if play.session.channel().is_none() {
+                let link = Act::GuardedNotice { notice: Notice::Url("https://example.org/a".into()) };
+                prop_assert_eq!(race(&mut play, &agents, &link), 1);
+            }
             let from = play.session.inbox_assignee().cloned();
             agents.retain(|agent| from.as_ref().is_none_or(|from| from.0 != *agent));
             let take = Act::Pull(Pull { from, ..Pull::default() });
