@@ -107,7 +107,10 @@ export class Admin extends Agent {
   }
 
   async apply(version) {
-    await this.page.getByText(`Version ${version - 1} is active`).first().waitFor({ state: "attached" });
+    await this.page
+      .getByText(`Version ${version - 1} is active`)
+      .first()
+      .waitFor({ state: "attached" });
     await this.press("Apply changes");
     await this.change().getByText(`Applied as version ${version}.`).waitFor();
   }

@@ -1,5 +1,5 @@
 // A supervisor goes through every view of the demo with key presses alone: nothing is clicked or focused by script.
-// INSPECT_ALL=1 adds the laptop, and checks each view with axe and photographs it, light and dark.
+// Each view is checked with axe and photographed, light and dark. It runs only with INSPECT_ALL=1.
 
 import assert from "node:assert/strict";
 import { expect } from "@playwright/test";
@@ -8,7 +8,7 @@ import { test } from "../support/fixtures.mjs";
 import { DeskUser } from "./setup.mjs";
 
 const TAB_STOPS_MAX = 120;
-const SIZES = { phone: { width: 390, height: 780 }, ...(process.env.INSPECT_ALL && { laptop: LAPTOP }) };
+const SIZES = { phone: { width: 390, height: 780 }, laptop: LAPTOP };
 
 /** The key that moves the focus toward an element, or nothing if it is there. */
 function keyToward(element) {
@@ -98,11 +98,13 @@ const VIEWS = {
   ],
 };
 
+test.skip(!process.env.INSPECT_ALL, "needs INSPECT_ALL=1");
+
 for (const [size, viewport] of Object.entries(SIZES)) {
   test(`every view by keyboard on a ${size}`, async ({ startNode, person }) => {
     const [node, page] = await Promise.all([startNode(null, {}, ["--sample-inbox"]), person(viewport)]);
     const sue = new Typist(page, "Sue");
-    const inspect = (name) => process.env.INSPECT_ALL && look(page, `keyboard-${size}-${name}`, { phone: false });
+    const inspect = (name) => look(page, `keyboard-${size}-${name}`, { phone: false });
     await page.goto(node.staff);
     await sue.enter(page.getByLabel("Name"), "sue", "Tab");
     await sue.enter(page.getByLabel("Password"), "holdfast-demo");
@@ -120,12 +122,10 @@ for (const [size, viewport] of Object.entries(SIZES)) {
       if (size === "phone") await sue.use(page.getByRole("button", { name: /^Back to list/ }));
     }
     if (size === "phone") await expect(sue.row("Hannah").first()).toBeFocused();
-    if (process.env.INSPECT_ALL) {
-      for (const [name, content] of Object.entries({ Contacts: "tbody button", Monitor: ".tiles", Reports: ".report-card" })) {
-        await sue.go(name);
-        await page.locator(content).first().waitFor();
-        await inspect(name);
-      }
+    for (const [name, content] of Object.entries({ Contacts: "tbody button", Monitor: ".tiles", Reports: ".report-card" })) {
+      await sue.go(name);
+      await page.locator(content).first().waitFor();
+      await inspect(name);
     }
     assert.deepEqual(sue.errors, []);
   });

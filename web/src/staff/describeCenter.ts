@@ -2,7 +2,7 @@
 
 import type { CenterEvent, ConsultEndReason, Event, EventOf, Party } from "../api/index.ts";
 import type { ConversationView } from "../conversation/index.ts";
-import { fullTime, isolate } from "../i18n/index.ts";
+import { dayAndTime, isolate } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { agentName, queueTitle, tagTitle, workbinTitle } from "./choices.ts";
 
@@ -25,7 +25,7 @@ export function describeCenter(event: Event, model: ConversationView): string | 
     case "consult_ended":
       return consultEnded(event, model);
     case "parked": {
-      const text = tStaff(event.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: fullTime(event.due) });
+      const text = tStaff(event.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: dayAndTime(event.due) });
       return event.workbin && !event.workbin.startsWith("agent:") ? `${text} (${workbinTitle(event.workbin)})` : text;
     }
     case "unparked":

@@ -1,9 +1,9 @@
 /** The files of one conversation: sequential uploads, and download links. */
 
 import { signal } from "@preact/signals";
+import { type Problem, type UploadOptions, uid } from "../../../client/src/index.ts";
 import type { Call, FileLimits, Link, ProblemDetails } from "../../api/index.ts";
 import { base } from "../../transport/base.ts";
-import { type Problem, type UploadOptions, uid } from "../../../client/src/index.ts";
 
 /** Staff only: the server rejects the file if a colleague has replied since `after`. */
 export type Guard = { after: number } | undefined;
@@ -108,7 +108,10 @@ export class Files {
   }
 
   remove(seq: number): Promise<unknown> {
-    return this.transport.call("DELETE /v1/sessions/{session}/files/{seq}", { token: this.transport.token(), path: { session: this.session, seq } });
+    return this.transport.call("DELETE /v1/sessions/{session}/files/{seq}", {
+      token: this.transport.token(),
+      path: { session: this.session, seq },
+    });
   }
 
   private update(id: string, change: (upload: Upload) => Upload): void {
