@@ -1,286 +1,111 @@
-import { Ar as e, Fr as t, Mn as n, Mr as r, Ur as i, Xn as a, Yn as o, Zn as s, b as c, er as l, fn as u, jr as d, kr as f, nr as p, tr as m, y as h } from "./shared.js";
-import { $ as g, J as _, Q as v, S as y, T as b, V as x, W as S, Y as C, _ as w, et as T, g as E, it as D, k as O, nt as k, ot as A, rt as j, tt as M, v as N, x as P } from "./words.js";
-// src/admin/model/edits.ts
-var F = "password_hash", I = (e, t) => e.section === t.section && e.name === t.name, L = ({ base: e, values: t }) => t ? C(e ?? {}, t) : [];
-function R({ key: e, message: t }, { section: n, base: r, values: i }) {
-	if (!e || n === "flow") return !1;
-	let a = (n === "agent" && e === "password" ? F : e).split(".");
-	return D(r, a) === void 0 ? t.startsWith("is missing") || !r && D(i, a.slice(0, 1)) === void 0 : !1;
+import{Dr as e,Er as t,Jn as n,Kn as r,Or as i,Qn as a,Tr as o,Xn as s,Zn as c,b as l,jr as u,kn as d,ln as f,qn as p,y as m,zr as h}from"./shared.js";import{$ as g,J as _,Q as v,S as y,T as b,V as x,W as S,Y as C,_ as w,et as T,g as E,it as D,k as O,nt as k,ot as A,rt as j,tt as M,v as N,x as P}from"./words.js";var F=`password_hash`
+,I=(e,t)=>e.section===t.section&&e.name===t.name
+,L=({base:e,values:t})=>t?C(e??{},t):[]
+;function R({key:e,message:t},{section:n,base:r,values:i}){if(!e||n===`flow`)return!1;let a=(n===`agent`&&e===`password`?F:e).split(`.`)
+;return D(r,a)===void 0?t.startsWith(`is missing`)||!r&&D(i,a.slice(0,1))===void 0:!1}
+function z(e){let{section:t,name:n,base:r,values:i}=e
+,a=n?{section:t,name:n}:{section:t}
+;if(!i)return{...a,delete:!0};let o=n&&!r?{...a,create:!0}:a
+;if(t===`flow`){let{toml:e,...t}=i
+;return{...o,toml:String(e),...`steps`in t&&{set:t}}}for(let n
+ of L(e)){let[e,r]=[j(n),D(i,n)]
+;r===void 0?o.unset=[...o.unset??[],e]:t===`agent`&&e===`password_hash`?o.password=String(r):o.set={...o.set,[e]:r}
+}return o}
+function B(e,t){return{...e,values:A(e.values,t,D(e.base,t))}}
+function V(e,t){let n=e=>e!==void 0&&!T(e)
+,r=t.findIndex((r,i)=>n(D(e,t.slice(0,i+1))))
+;return r<0?t:t.slice(0,r+1)}
+function H(e,t,n){let r={...e,version:t.version,base:t.base}
+;if(!e.values||e.base&&!t.base||e.section===`flow`){let i=!k(e.base,t.base)||n.length>0
+;return{...r,conflicts:i?[[]]:e.conflicts}}let i=t.base??{}
+,a=new Map(e.conflicts.map(e=>[j(e),e]))
+;for(let r
+ of L(e)){let o=V(t.base,r)
+,[s,c,l]=[e.base,t.base,e.values].map(e=>D(e,o))
+;!n.some(e=>M(e,j(o)))&&k(s,c)||k(c,l)||a.set(j(o),o),i=A(i,o,l)
+}return{...r,values:_(i),conflicts:[...a.values()]}}
+function U(e,t){let n=e=>!g(e)&&!v(e)
+;return L(e).filter(r=>{let i=D(e.values,r)
+;return j(r)===`password_hash`?i!==void 0:x(S(t,r),i,n)}).reduce(B,e)}
+var W=300
+,G=e=>e instanceof p&&e.status===412
+,K=class{constructor(e){this.entries=i([]),this.note=i(``),this.lostSecrets=i(!1),this.intervening=i(null),this.applying=i(`no`),this.applyProblem=i(null),this.applied=i(null),this.generation=i(0),this.check=i(null),this.base=t(()=>Math.min(...this.entries.value.map(({version:e})=>e))),this.edits=t(()=>this.entries.value.map(z)),this.input=t(()=>JSON.stringify([this.base.value,w.value,this.edits.value])),this.isChecked=t(()=>this.check.value?.input===this.input.value),this.hasConflicts=t(()=>this.entries.value.some(({conflicts:e})=>e.length>0)),this.hasSecrets=t(()=>this.entries.value.some(e=>U(e,P(e.section))!==e)),this.showsMissing=i(!1),this.errors=t(()=>{let{outcome:e,entries:t=[]}=this.check.value??{}
+;return(e?.errors??[]).filter(e=>{let n=t[e.edit??-1]
+;return this.showsMissing.value||b.value||!n||!R(e,n)})}),this.newKeys=new Map,this.isChecking=!1,this.isStopped=!1,this.store=new r(`sessionStorage`,`holdfast.admin.${e}.`);
+let n=this.store.get(`draft`)
+;this.entries.value=n?.entries??[],this.note.value=n?.note??``,this.lostSecrets.value=n?.hadSecrets??!1
 }
-function z(e) {
-	let { section: t, name: n, base: r, values: i } = e, a = n ? {
-		section: t,
-		name: n
-	} : { section: t };
-	if (!i) return {
-		...a,
-		delete: !0
-	};
-	let o = n && !r ? {
-		...a,
-		create: !0
-	} : a;
-	if (t === "flow") {
-		let { toml: e, ...t } = i;
-		return {
-			...o,
-			toml: String(e),
-			..."steps" in t && { set: t }
-		};
-	}
-	for (let n of L(e)) {
-		let [e, r] = [j(n), D(i, n)];
-		r === void 0 ? o.unset = [...o.unset ?? [], e] : t === "agent" && e === "password_hash" ? o.password = String(r) : o.set = {
-			...o.set,
-			[e]: r
-		};
-	}
-	return o;
+start(){let t=e(()=>{let e=this.entries.value.map(e=>U(e,P(e.section)))
+;N.value=e.some(({section:e,base:t})=>e===`unit`&&!t);
+let t=this.lostSecrets.value&&e.length>0||this.hasSecrets.value
+,n=e.filter(({base:e,values:t})=>!k(e,t))
+;this.store.set(`draft`,{entries:n,note:this.note.value,hadSecrets:t})
+})
+,n=e(()=>{if(this.isChecked.value||this.applying.value!==`no`||!this.input.value)return;let e=setTimeout(()=>void this.validate(),W)
+;return()=>clearTimeout(e)})
+;return()=>{this.isStopped=!0,t(),n()
+}}
+find(e){return this.entries.value.find(t=>I(t,e))}
+put({section:e,name:t,version:n,base:r},i){this.replace({...this.find({section:e,name:t})??{section:e,name:t,version:n,base:r,conflicts:[]},values:i})
 }
-function B(e, t) {
-	return {
-		...e,
-		values: A(e.values, t, D(e.base, t))
-	};
+revert(e,t){let n=this.find(e)
+;n&&this.replace(B(n,t))
 }
-function V(e, t) {
-	let n = (e) => e !== void 0 && !T(e), r = t.findIndex((r, i) => n(D(e, t.slice(0, i + 1))));
-	return r < 0 ? t : t.slice(0, r + 1);
+keep(e,t){let n=this.find(e)
+;n&&this.replace({...n,conflicts:n.conflicts.filter(e=>e!==t)})
 }
-function H(e, t, n) {
-	let r = {
-		...e,
-		version: t.version,
-		base: t.base
-	};
-	if (!e.values || e.base && !t.base || e.section === "flow") {
-		let i = !k(e.base, t.base) || n.length > 0;
-		return {
-			...r,
-			conflicts: i ? [[]] : e.conflicts
-		};
-	}
-	let i = t.base ?? {}, a = new Map(e.conflicts.map((e) => [j(e), e]));
-	for (let r of L(e)) {
-		let o = V(t.base, r), [s, c, l] = [
-			e.base,
-			t.base,
-			e.values
-		].map((e) => D(e, o));
-		!n.some((e) => M(e, j(o))) && k(s, c) || k(c, l) || a.set(j(o), o), i = A(i, o, l);
-	}
-	return {
-		...r,
-		values: _(i),
-		conflicts: [...a.values()]
-	};
+discard(){o(()=>{this.setEntries([]),this.note.value=``,this.lostSecrets.value=!1
+})
 }
-function U(e, t) {
-	let n = (e) => !g(e) && !v(e);
-	return L(e).filter((r) => {
-		let i = D(e.values, r);
-		return j(r) === "password_hash" ? i !== void 0 : x(S(t, r), i, n);
-	}).reduce(B, e);
+async generateKey(){let{key:e,key_sha256:t}=await d(`POST /v1/admin/keys/generate`,{})
+;return this.newKeys.set(t,e),t}
+async apply(){if(this.applying.peek()!==`no`)return;this.applying.value=`sending`,this.applyProblem.value=null;
+let e={"If-Match":String(this.base.peek()),"Idempotency-Key":c()}
+,t={edits:this.edits.peek(),note:this.note.peek().trim()||void 0}
+,r=this.entries.peek().flatMap(({name:e,values:t})=>{let n=this.newKeys.get(String(t?.key_sha256))
+;return n?[{name:e,key:n}]:[]})
+;try{let i=await n(()=>d(`POST /v1/admin/config/changes`,{header:e,body:t,timeoutMs:E}),()=>this.applying.value=`retrying`)
+;this.newKeys.clear(),o(()=>{this.discard(),this.applied.value={outcome:i,keys:r},this.generation.value+=1,O(i.version)
+})
+}catch(e){if(!(e instanceof p))throw e;this.check.value=null,this.applyProblem.value=e
+}finally{this.applying.value=`no`
+}}
+replace(e){if(this.applying.peek()!==`no`)return;let t=this.entries.peek()
+,n=t.some(t=>I(t,e))
+;o(()=>{this.setEntries(n?t.map(t=>I(t,e)?e:t):[...t,e]),!n&&!e.base&&(this.showsMissing.value=!1),this.applied.value=null,this.applyProblem.value=null
+})
 }
-// src/admin/model/draft.ts
-var W = 300, G = (e) => e instanceof a && e.status === 412, K = class {
-	constructor(t) {
-		this.entries = r([]), this.note = r(""), this.lostSecrets = r(!1), this.intervening = r(null), this.applying = r("no"), this.applyProblem = r(null), this.applied = r(null), this.generation = r(0), this.check = r(null), this.base = e(() => Math.min(...this.entries.value.map(({ version: e }) => e))), this.edits = e(() => this.entries.value.map(z)), this.input = e(() => JSON.stringify([
-			this.base.value,
-			w.value,
-			this.edits.value
-		])), this.isChecked = e(() => this.check.value?.input === this.input.value), this.hasConflicts = e(() => this.entries.value.some(({ conflicts: e }) => e.length > 0)), this.hasSecrets = e(() => this.entries.value.some((e) => U(e, P(e.section)) !== e)), this.showsMissing = r(!1), this.errors = e(() => {
-			let { outcome: e, entries: t = [] } = this.check.value ?? {};
-			return (e?.errors ?? []).filter((e) => {
-				let n = t[e.edit ?? -1];
-				return this.showsMissing.value || b.value || !n || !R(e, n);
-			});
-		}), this.newKeys = new Map(), this.isChecking = !1, this.isStopped = !1, this.store = new o("sessionStorage", `holdfast.admin.${t}.`);
-		let n = this.store.get("draft");
-		this.entries.value = n?.entries ?? [], this.note.value = n?.note ?? "", this.lostSecrets.value = n?.hadSecrets ?? !1;
-	}
-	start() {
-		let e = d(() => {
-			let e = this.entries.value.map((e) => U(e, P(e.section)));
-			N.value = e.some(({ section: e, base: t }) => e === "unit" && !t);
-			let t = this.lostSecrets.value && e.length > 0 || this.hasSecrets.value, n = e.filter(({ base: e, values: t }) => !k(e, t));
-			this.store.set("draft", {
-				entries: n,
-				note: this.note.value,
-				hadSecrets: t
-			});
-		}), t = d(() => {
-			if (this.isChecked.value || this.applying.value !== "no" || !this.input.value) return;
-			let e = setTimeout(() => void this.validate(), W);
-			return () => clearTimeout(e);
-		});
-		return () => {
-			this.isStopped = !0, e(), t();
-		};
-	}
-	find(e) {
-		return this.entries.value.find((t) => I(t, e));
-	}
-	put({ section: e, name: t, version: n, base: r }, i) {
-		this.replace({
-			...this.find({
-				section: e,
-				name: t
-			}) ?? {
-				section: e,
-				name: t,
-				version: n,
-				base: r,
-				conflicts: []
-			},
-			values: i
-		});
-	}
-	revert(e, t) {
-		let n = this.find(e);
-		n && this.replace(B(n, t));
-	}
-	keep(e, t) {
-		let n = this.find(e);
-		n && this.replace({
-			...n,
-			conflicts: n.conflicts.filter((e) => e !== t)
-		});
-	}
-	discard() {
-		f(() => {
-			this.setEntries([]), this.note.value = "", this.lostSecrets.value = !1;
-		});
-	}
-	async generateKey() {
-		let { key: e, key_sha256: t } = await n("POST /v1/admin/keys/generate", {});
-		return this.newKeys.set(t, e), t;
-	}
-	async apply() {
-		if (this.applying.peek() !== "no") return;
-		this.applying.value = "sending", this.applyProblem.value = null;
-		let e = {
-			"If-Match": String(this.base.peek()),
-			"Idempotency-Key": m()
-		}, t = {
-			edits: this.edits.peek(),
-			note: this.note.peek().trim() || void 0
-		}, r = this.entries.peek().flatMap(({ name: e, values: t }) => {
-			let n = this.newKeys.get(String(t?.key_sha256));
-			return n ? [{
-				name: e,
-				key: n
-			}] : [];
-		});
-		try {
-			let i = await s(() => n("POST /v1/admin/config/changes", {
-				header: e,
-				body: t,
-				timeoutMs: E
-			}), () => this.applying.value = "retrying");
-			this.newKeys.clear(), f(() => {
-				this.discard(), this.applied.value = {
-					outcome: i,
-					keys: r
-				}, this.generation.value += 1, O(i.version);
-			});
-		} catch (e) {
-			if (!(e instanceof a)) throw e;
-			this.check.value = null, this.applyProblem.value = e;
-		} finally {
-			this.applying.value = "no";
-		}
-	}
-	replace(e) {
-		if (this.applying.peek() !== "no") return;
-		let t = this.entries.peek(), n = t.some((t) => I(t, e));
-		f(() => {
-			this.setEntries(n ? t.map((t) => I(t, e) ? e : t) : [...t, e]), !n && !e.base && (this.showsMissing.value = !1), this.applied.value = null, this.applyProblem.value = null;
-		});
-	}
-	setEntries(e) {
-		let t = ({ base: e, values: t }, n) => !k(D(e, n), D(t, n));
-		this.entries.value = e.filter((e) => t(e, [])).map((e) => ({
-			...e,
-			conflicts: e.conflicts.filter((n) => t(e, n))
-		})), this.entries.peek().length > 0 || (this.showsMissing.value = !1, this.intervening.value = null, this.applyProblem.value = null, this.check.value = null);
-	}
-	async validate() {
-		if (this.isChecking) return;
-		this.isChecking = !0;
-		let e = () => !this.isStopped && this.entries.peek().length > 0 && !this.isChecked.peek();
-		for (let t = 0; e() && this.applying.peek() === "no"; t += 1) {
-			let [e, n] = [this.input.peek(), this.entries.peek()];
-			try {
-				let r = await this.dryRun();
-				r && this.entries.peek().length > 0 ? this.check.value = {
-					input: e,
-					entries: n,
-					outcome: r
-				} : await p(l(t));
-			} catch (r) {
-				let i = r instanceof a ? r : new a(0);
-				i.retryable ? await p(Math.max(i.retryAfterMs, l(t))) : this.check.value = {
-					input: e,
-					entries: n,
-					problem: i
-				};
-			}
-		}
-		this.isChecking = !1;
-	}
-	async dryRun() {
-		let e = this.base.peek();
-		try {
-			return await n("POST /v1/admin/config/changes", {
-				query: { dry_run: !0 },
-				header: { "If-Match": String(e) },
-				body: { edits: this.edits.peek() },
-				timeoutMs: E
-			});
-		} catch (t) {
-			if (!G(t)) throw t;
-			await this.rebase(t.details, e);
-		}
-	}
-	async rebase({ version: e, changes: t, conflicts: n }, r) {
-		O(e);
-		let i = await Promise.all(this.entries.peek().map(y)), a = this.entries.peek().map((r) => {
-			let a = i.find((e) => I(e, r)), o = [...n, ...t].filter((e) => e.secret && I(e, r)).map(({ key: e = "" }) => e);
-			return a ? H(r, {
-				...a,
-				version: Math.min(e, a.version)
-			}, o) : r;
-		});
-		f(() => {
-			e > r && (this.intervening.value = {
-				version: e,
-				changes: [...this.intervening.peek()?.changes ?? [], ...t]
-			}), this.setEntries(a);
-		});
-	}
-}, q = i(null);
-function J() {
-	let e = t(q);
-	if (!e) throw Error("useDraft needs a DraftContext");
-	return e;
+setEntries(e){let t=({base:e,values:t},n)=>!k(D(e,n),D(t,n))
+;this.entries.value=e.filter(e=>t(e,[])).map(e=>({...e,conflicts:e.conflicts.filter(n=>t(e,n))})),this.entries.peek().length>0||(this.showsMissing.value=!1,this.intervening.value=null,this.applyProblem.value=null,this.check.value=null)
 }
-// src/admin/parts/Link.tsx
-function Y(e) {
-	let t = Object.fromEntries(Object.keys(c.peek()).map((e) => [e, ""]));
-	h({
-		...t,
-		...e
-	}, { step: !0 });
+async validate(){if(this.isChecking)return;this.isChecking=!0;
+let e=()=>!this.isStopped&&this.entries.peek().length>0&&!this.isChecked.peek()
+;for(let t=0
+;e()&&this.applying.peek()===`no`;t+=1){let[e,n]=[this.input.peek(),this.entries.peek()]
+;try{let r=await this.dryRun()
+;r&&this.entries.peek().length>0?this.check.value={input:e,entries:n,outcome:r}:await a(s(t))
+}catch(r){let i=r instanceof p?r:new p(0)
+;i.retryable?await a(Math.max(i.retryAfterMs,s(t))):this.check.value={input:e,entries:n,problem:i}
+}}this.isChecking=!1
 }
-function X({ to: e, children: t, ...n }) {
-	return u("a", {
-		...n,
-		href: typeof e == "string" ? e : `?${new URLSearchParams(e)}`,
-		onClick: (t) => {
-			typeof e == "string" || t.ctrlKey || t.metaKey || t.shiftKey || (t.preventDefault(), Y(e));
-		},
-		children: t
-	});
+async dryRun(){let e=this.base.peek()
+;try{return await d(`POST /v1/admin/config/changes`,{query:{dry_run:!0},header:{"If-Match":String(e)},body:{edits:this.edits.peek()},timeoutMs:E})}catch(t){if(!G(t))throw t;await this.rebase(t.details,e)
+}}
+async rebase({version:e,changes:t,conflicts:n},r){O(e);
+let i=await Promise.all(this.entries.peek().map(y))
+,a=this.entries.peek().map(r=>{let a=i.find(e=>I(e,r))
+,o=[...n,...t].filter(e=>e.secret&&I(e,r)).map(({key:e=``})=>e)
+;return a?H(r,{...a,version:Math.min(e,a.version)},o):r})
+;o(()=>{e>r&&(this.intervening.value={version:e,changes:[...this.intervening.peek()?.changes??[],...t]}),this.setEntries(a)
+})
 }
-export { J as a, z as c, q as i, Y as n, I as o, K as r, L as s, X as t };
+}
+,q=h(null)
+;function J(){let e=u(q)
+;if(!e)throw Error(`useDraft needs a DraftContext`);return e}
+function Y(e){let t=Object.fromEntries(Object.keys(l.peek()).map(e=>[e,``]))
+;m({...t,...e},{step:!0})
+}
+function X({to:e,children:t,...n}){return f(`a`,{...n,href:typeof e==`string`?e:`?${new URLSearchParams(e)}`,onClick:t=>{typeof e==`string`||t.ctrlKey||t.metaKey||t.shiftKey||(t.preventDefault(),Y(e))
+},children:t})}
+export{J as a,z as c,q as i,Y as n,I as o,K as r,L as s,X as t};

@@ -1,1 +1,1 @@
-export { t as default } from "./Invite.js";
+export{t as default}from"./Invite.js";

@@ -1,77 +1,11 @@
-import { Er as e, Sn as t, bn as n, ct as r, fn as i, ft as a, mn as o, vn as s, yn as c } from "./shared.js";
-import { C as l, D as u, E as d, S as f, T as p, w as m } from "./work.js";
-/* empty css        */
-// src/desk/commands/KeyList.tsx
-var h = {
-	commands: "commands.title",
-	keys: "keys.title",
-	accept: "keys.accept",
-	decline: "keys.decline",
-	ready: "own.toggle",
-	next: "keys.next",
-	previous: "keys.previous",
-	nth: "keys.nth",
-	whisper: "write.toColleagues",
-	transfer: "transfer.long",
-	person: "person.long",
-	finish: "finish.long",
-	part: "keys.part",
-	write: "keys.write",
-	invite: "invite.long",
-	tag: "tags.add",
-	park: "park.long",
-	sendAndPark: "park.send",
-	sendAndComplete: "finish.send"
-};
-function g(e) {
-	return e === "park" || e === "sendAndPark" ? s.value?.services.some(t) ?? !1 : e === "sendAndComplete" ? c() : e === "tag" ? o().length > 0 : e !== "invite" || n();
+import{Sr as e,_n as t,at as n,dn as r,gn as i,hn as a,ln as o,lt as s,yn as c}from"./shared.js";import{C as l,D as u,E as d,S as f,T as p,w as m}from"./work.js";var h={commands:`commands.title`,keys:`keys.title`,accept:`keys.accept`,decline:`keys.decline`,ready:`own.toggle`,next:`keys.next`,previous:`keys.previous`,nth:`keys.nth`,whisper:`write.toColleagues`,transfer:`transfer.long`,person:`person.long`,finish:`finish.long`,part:`keys.part`,write:`keys.write`,invite:`invite.long`,tag:`tags.add`,park:`park.long`,sendAndPark:`park.send`,sendAndComplete:`finish.send`}
+;function g(e){return e===`park`||e===`sendAndPark`?a.value?.services.some(c)??!1:e===`sendAndComplete`?i():e===`tag`?r().length>0:e!==`invite`||t()}
+function _({onClose:t}){let r=e(null)
+,i=e(``)
+,a=(e,t)=>{if(r.value!==t||[`Control`,`Alt`,`Shift`,`Meta`,`Tab`].includes(e.key))return;e.preventDefault(),e.stopPropagation();
+let n=e.key===`Escape`?null:d(e)
+,a=n===null||/^(Ctrl|Alt) |^F\d+$/.test(n)
+;i.value=a&&m(t,n)?``:u(a?`keys.taken`:`keys.bare`,{key:n??``}),r.value=null
 }
-function _({ onClose: t }) {
-	let n = e(null), o = e(""), s = (e, t) => {
-		if (n.value !== t || [
-			"Control",
-			"Alt",
-			"Shift",
-			"Meta",
-			"Tab"
-		].includes(e.key)) return;
-		e.preventDefault(), e.stopPropagation();
-		let r = e.key === "Escape" ? null : d(e), i = r === null || /^(Ctrl|Alt) |^F\d+$/.test(r);
-		o.value = i && m(t, r) ? "" : u(i ? "keys.taken" : "keys.bare", { key: r ?? "" }), n.value = null;
-	};
-	return i(r, {
-		label: u("keys.title"),
-		class: "key-list",
-		onClose: t,
-		children: [
-			i("h2", { children: u("keys.title") }),
-			i("dl", { children: Object.keys(l).filter(g).map((e) => i("div", { children: [i("dt", { children: u(h[e]) }), i("dd", { children: f.includes(e) ? i("kbd", { children: p(e) }) : i("button", {
-				type: "button",
-				"aria-label": u("keys.change", {
-					command: u(h[e]),
-					key: p(e)
-				}),
-				onClick: () => n.value = e,
-				onKeyDown: (t) => s(t, e),
-				onBlur: () => n.value = null,
-				children: i("kbd", { children: n.value === e ? u("keys.press") : p(e) })
-			}) })] }, e)) }),
-			i("p", {
-				class: "trouble",
-				role: "alert",
-				children: o.value
-			}),
-			i("div", {
-				class: "row",
-				children: [i("span", {
-					class: "grow small-text soft",
-					children: u("keys.how")
-				}), i(a, {
-					onClick: t,
-					children: u("keys.close")
-				})]
-			})
-		]
-	});
-}
-export { _ as KeyList };
+;return o(n,{label:u(`keys.title`),class:`key-list`,onClose:t,children:[o(`h2`,{children:u(`keys.title`)}),o(`dl`,{children:Object.keys(l).filter(g).map(e=>o(`div`,{children:[o(`dt`,{children:u(h[e])}),o(`dd`,{children:f.includes(e)?o(`kbd`,{children:p(e)}):o(`button`,{type:`button`,"aria-label":u(`keys.change`,{command:u(h[e]),key:p(e)}),onClick:()=>r.value=e,onKeyDown:t=>a(t,e),onBlur:()=>r.value=null,children:o(`kbd`,{children:r.value===e?u(`keys.press`):p(e)})})})]},e))}),o(`p`,{class:`trouble`,role:`alert`,children:i.value}),o(`div`,{class:`row`,children:[o(`span`,{class:`grow small-text soft`,children:u(`keys.how`)}),o(s,{onClick:t,children:u(`keys.close`)})]})]})}
+export{_ as KeyList};

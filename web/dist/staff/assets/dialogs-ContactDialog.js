@@ -1,82 +1,8 @@
-import { $ as e, Ln as t, Sr as n, at as r, ct as i, dt as a, fn as o, ft as s, or as c } from "./shared.js";
-import { a as l, d as u, n as d, u as f } from "./contacts.js";
-import { i as p, n as m } from "./labels.js";
-// src/contacts/dialogs/ContactDialog.tsx
-function h({ summary: a, conversation: l, actions: u, onOpen: d, onClose: h }) {
-	let { busy: v, error: y, run: b } = e(), x = async (e) => {
-		await b(() => f(e, a.contact_id)) && h();
-	};
-	return o(i, {
-		label: m(a),
-		class: "form-dialog contact-dialog",
-		onClose: h,
-		children: [t.value ? o(g, {
-			id: a.contact_id,
-			actions: u,
-			onOpen: d
-		}) : o(_, {
-			summary: a,
-			actions: u
-		}), o("div", {
-			class: "contact-section",
-			children: [o(r, { text: y.value }), o("div", {
-				class: "row actions",
-				children: [o(s, {
-					onClick: h,
-					children: c("form.close")
-				}), l && o(s, {
-					disabled: v.value,
-					onClick: () => void x(l.session),
-					children: o("span", {
-						class: "cut",
-						children: p("link.named", { name: n(l.name) })
-					})
-				})]
-			})]
-		})]
-	});
+import{Pn as e,X as t,at as n,ct as r,ln as i,lt as a,nr as o,nt as s,vr as c}from"./shared.js";import{a as l,d as u,n as d,u as f}from"./contacts.js";import{i as p,n as m}from"./labels.js";function h({summary:r,conversation:l,actions:u,onOpen:d,onClose:h}){let{busy:v,error:y,run:b}=t()
+,x=async e=>{await b(()=>f(e,r.contact_id))&&h()
 }
-function g({ id: e, actions: t, onOpen: n }) {
-	return o(d, {
-		contact: u(e),
-		actions: t,
-		onOpen: n
-	});
-}
-function _({ summary: e, actions: t }) {
-	let r = m(e);
-	return o("section", {
-		class: "contact-section",
-		children: [
-			o("div", {
-				class: "row who",
-				children: [o(a, {
-					name: r,
-					class: "big"
-				}), o("div", {
-					class: "grow",
-					children: [o("h2", {
-						dir: "auto",
-						children: r
-					}), o("p", {
-						class: "small-text soft",
-						children: e.names.slice(1).map(n).join(", ")
-					})]
-				})]
-			}),
-			o("div", {
-				class: "contact-actions",
-				children: t
-			}),
-			o("dl", {
-				class: "facts",
-				children: o(l, { identifiers: e.identifiers })
-			}),
-			o("p", {
-				class: "small-text soft",
-				children: p("summaryOnly")
-			})
-		]
-	});
-}
-export { h as ContactDialog };
+;return i(n,{label:m(r),class:`form-dialog contact-dialog`,onClose:h,children:[e.value?i(g,{id:r.contact_id,actions:u,onOpen:d}):i(_,{summary:r,actions:u}),i(`div`,{class:`contact-section`,children:[i(s,{text:y.value}),i(`div`,{class:`row actions`,children:[i(a,{onClick:h,children:o(`form.close`)}),l&&i(a,{disabled:v.value,onClick:()=>void x(l.session),children:i(`span`,{class:`cut`,children:p(`link.named`,{name:c(l.name)})})})]})]})]})}
+function g({id:e,actions:t,onOpen:n}){return i(d,{contact:u(e),actions:t,onOpen:n})}
+function _({summary:e,actions:t}){let n=m(e)
+;return i(`section`,{class:`contact-section`,children:[i(`div`,{class:`row who`,children:[i(r,{name:n,class:`big`}),i(`div`,{class:`grow`,children:[i(`h2`,{dir:`auto`,children:n}),i(`p`,{class:`small-text soft`,children:e.names.slice(1).map(c).join(`, `)})]})]}),i(`div`,{class:`contact-actions`,children:t}),i(`dl`,{class:`facts`,children:i(l,{identifiers:e.identifiers})}),i(`p`,{class:`small-text soft`,children:p(`summaryOnly`)})]})}
+export{h as ContactDialog};

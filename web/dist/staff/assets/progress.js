@@ -1,11 +1,4 @@
-import { Mr as e, jr as t } from "./shared.js";
-import { L as n } from "./words.js";
-// src/admin/setup/progress.ts
-var r = [
-	"company",
-	"team",
-	"widget",
-	"test"
-], i = e(r.find((e) => e === n.get("step")) ?? null);
-t(() => void n.set("step", i.value));
-export { i as n, r as t };
+import{Dr as e,Or as t}from"./shared.js";import{L as n}from"./words.js";var r=[`company`,`team`,`widget`,`test`]
+,i=t(r.find(e=>e===n.get(`step`))??null)
+;e(()=>void n.set(`step`,i.value));
+export{i as n,r as t};

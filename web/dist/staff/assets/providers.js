@@ -1,97 +1,21 @@
-import { br as e, xr as t } from "./shared.js";
-// src/admin/sections/channel/i18n.ts
-var n = t({
-	add: "Add a channel",
-	service: "Messaging",
-	"service.new": "The new service “{name}”",
-	"service.about": "Unlike a website chat, it keeps conversations open for days. Choose your flow to ask and route here too; otherwise only the agents of this queue get these customers.",
-	steps: "Set-up steps",
-	"step.account": "Account",
-	"step.connect": "Connect",
-	"step.templates": "Templates",
-	"step.test": "Test message",
-	next: "Next: {step}",
-	guide: "Where to find the values",
-	applyFirst: "Apply the change to continue. Holdfast then checks the connection.",
-	unapplied: "This channel has unapplied changes. Checks and tests use the applied version.",
-	check: "Connection check",
-	checking: "Checking the account at the provider…",
-	"check.again": "Check again",
-	"check.edit": "Edit the account",
-	passed: "Passed:",
-	failed: "Failed:",
-	pending: "Pending:",
-	webhook: "Let the provider send messages to Holdfast",
-	"webhook.url": "Webhook URL",
-	"webhook.token": "Verify token",
-	"webhook.fields": "Fields to subscribe to",
-	register: "Register at the provider",
-	"register.meta": "Subscribes your Meta app to this account.",
-	"register.telegram": "A bot has one webhook, so any other system stops receiving its messages.",
-	"templates.help": "More than 24 hours after a customer's last message, WhatsApp accepts only approved templates. Select those that agents may send, and apply the change.",
-	"templates.none": "No approved templates were found. You can create them in WhatsApp Manager, and add them here later.",
-	"templates.search": "Search templates",
-	"templates.shown": "Showing {shown} of {count}",
-	"templates.value": "[Value {number}]",
-	"templates.header": "Public URL of the file in the header",
-	"test.send": "Send this message to the channel, as a customer would",
-	"test.email": "Send an email with only this text in its body",
-	"test.emailHint": "The email must come from another address, and arrive in the inbox, not in spam or the review folder.",
-	"test.help": "Then return to this page. Holdfast replies only to this text, so the test is safe while customers use the channel. Agents see it as an ordinary conversation.",
-	"test.waiting": "Waiting for your message",
-	"test.received": "Your message arrived",
-	"test.sending": "Sending a reply",
-	"test.sent": "The provider accepted the reply",
-	"test.delivering": "Waiting for a receipt. Open the reply on your phone.",
-	"test.delivered": "The reply was delivered",
-	"test.passed": "The channel works.",
-	"test.noReceipts": "It sends no delivery receipts, so check that you got the reply.",
-	"test.stuck": "Nothing happens?",
-	"test.again": "Start a new test",
-	email: "A mailbox, through IMAP and SMTP.",
-	"email.guide": "Use a mailbox that only receives customer email.\nChoose your mail provider below.\nCreate an app password, or OAuth credentials if the provider requires them.",
-	whatsapp: "A business number on Meta's Cloud API.",
-	"whatsapp.guide": "At developers.facebook.com, create a business app and add WhatsApp.\nCopy both IDs from WhatsApp > API Setup, and the app secret from App settings > Basic.\nIn your business portfolio, add a system user and generate a permanent token that may send and manage WhatsApp messages.",
-	messenger: "Messages to your Facebook page.",
-	"messenger.guide": "At developers.facebook.com, create a business app and add Messenger.\nIn the Messenger API settings, connect the page, copy its ID and generate its token.\nCopy the app secret from App settings > Basic.",
-	instagram: "Direct messages to a professional account.",
-	"instagram.guide": "In Instagram's message settings, allow access for connected tools.\nAt developers.facebook.com, create a business app and add Instagram.\nUnder API setup with Instagram login, add the account, and copy its ID, the Instagram app secret and a token. The token lasts 60 days.",
-	telegram: "A Telegram bot. It needs only a token.",
-	"telegram.guide": "In Telegram, send /newbot to @BotFather.\nCopy the token from the reply.",
-	twilio: "Text and picture messages on a Twilio number.",
-	"twilio.guide": "In the Twilio Console, buy a number with SMS.\nCopy the Account SID and the primary Auth Token.",
-	smpp: "A direct connection to an SMS center.",
-	"smpp.guide": "Ask your provider for one transceiver bind per node, with delivery receipts.\nHave it allow the IP address of every node.",
-	apple: "Messages for Business on Apple devices.",
-	"apple.guide": "In Apple Business Register, register a messaging platform. Apple issues its ID and secret.\nRegister your business with that platform, and copy the business ID.",
-	wechat: "Messages to a service account.",
-	"wechat.guide": "In the developer settings, copy the AppID and the original ID, and generate an AppSecret.\nAdd the IP address of every node to the allowlist.\nChoose a token of up to 32 letters and digits, and let WeChat generate the AES key.",
-	x: "Direct messages to your account.",
-	"x.guide": "In the X Developer Console, create an app that may read and write direct messages.\nCopy its API key and secret, and generate an access token and secret. The token starts with the user ID.\nIn the account's settings, allow message requests from everyone.",
-	open: "Your own system, through signed requests.",
-	"open.guide": "Enter the URL at which your system receives messages.\nGenerate a secret below, and give it to that system.",
-	"mailbox.provider": "Mail provider",
-	"mailbox.gmail": "Gmail (untested)",
-	"mailbox.microsoft": "Microsoft 365 (untested)",
-	"mailbox.other": "Other",
-	"mailbox.gmail.help": "Turn on 2-Step Verification in the Google account, create an app password, and enter it below.",
-	"mailbox.microsoft.help": "In Microsoft Entra, register an app with the permissions IMAP.AccessAsApp and SMTP.SendAsApp, and give it access to the mailbox.",
-	"mailbox.other.help": "Your provider lists its servers in its instructions for mail programs.",
-	"mailbox.tenant": "Directory (tenant) ID",
-	"mailbox.tenant.help": "It is on the app's overview page, with the client ID.",
-	"mailbox.share": "Send all email from this mailbox",
-	"mailbox.share.help": "Also invitations, transcripts, and replies to customers who have left a chat."
-}, { de: () => e(() => import("./channel-de.js"), [], import.meta.url) }), r = [
-	"email",
-	"whatsapp",
-	"messenger",
-	"instagram",
-	"telegram",
-	"twilio",
-	"smpp",
-	"apple",
-	"wechat",
-	"x",
-	"open"
-], i = (e) => r.find((t) => t === String(e).trim().toLowerCase());
-export { i as n, n as r, r as t };
+import{_r as e,gr as t}from"./shared.js";var n=e({add:`Add a channel`,service:`Messaging`,"service.new":`The new service “{name}”`,"service.about":`Unlike a website chat, it keeps conversations open for days. Choose your flow to ask and route here too; otherwise only the agents of this queue get these customers.`,steps:`Set-up steps`,"step.account":`Account`,"step.connect":`Connect`,"step.templates":`Templates`,"step.test":`Test message`,next:`Next: {step}`,guide:`Where to find the values`,applyFirst:`Apply the change to continue. Holdfast then checks the connection.`,unapplied:`This channel has unapplied changes. Checks and tests use the applied version.`,check:`Connection check`,checking:`Checking the account at the provider…`,"check.again":`Check again`,"check.edit":`Edit the account`,passed:`Passed:`,failed:`Failed:`,pending:`Pending:`,webhook:`Let the provider send messages to Holdfast`,"webhook.url":`Webhook URL`,"webhook.token":`Verify token`,"webhook.fields":`Fields to subscribe to`,register:`Register at the provider`,"register.meta":`Subscribes your Meta app to this account.`,"register.telegram":`A bot has one webhook, so any other system stops receiving its messages.`,"templates.help":`More than 24 hours after a customer's last message, WhatsApp accepts only approved templates. Select those that agents may send, and apply the change.`,"templates.none":`No approved templates were found. You can create them in WhatsApp Manager, and add them here later.`,"templates.search":`Search templates`,"templates.shown":`Showing {shown} of {count}`,"templates.value":`[Value {number}]`,"templates.header":`Public URL of the file in the header`,"test.send":`Send this message to the channel, as a customer would`,"test.email":`Send an email with only this text in its body`,"test.emailHint":`The email must come from another address, and arrive in the inbox, not in spam or the review folder.`,"test.help":`Then return to this page. Holdfast replies only to this text, so the test is safe while customers use the channel. Agents see it as an ordinary conversation.`,"test.waiting":`Waiting for your message`,"test.received":`Your message arrived`,"test.sending":`Sending a reply`,"test.sent":`The provider accepted the reply`,"test.delivering":`Waiting for a receipt. Open the reply on your phone.`,"test.delivered":`The reply was delivered`,"test.passed":`The channel works.`,"test.noReceipts":`It sends no delivery receipts, so check that you got the reply.`,"test.stuck":`Nothing happens?`,"test.again":`Start a new test`,email:`A mailbox, through IMAP and SMTP.`,"email.guide":`Use a mailbox that only receives customer email.
+Choose your mail provider below.
+Create an app password, or OAuth credentials if the provider requires them.`,whatsapp:`A business number on Meta's Cloud API.`,"whatsapp.guide":`At developers.facebook.com, create a business app and add WhatsApp.
+Copy both IDs from WhatsApp > API Setup, and the app secret from App settings > Basic.
+In your business portfolio, add a system user and generate a permanent token that may send and manage WhatsApp messages.`,messenger:`Messages to your Facebook page.`,"messenger.guide":`At developers.facebook.com, create a business app and add Messenger.
+In the Messenger API settings, connect the page, copy its ID and generate its token.
+Copy the app secret from App settings > Basic.`,instagram:`Direct messages to a professional account.`,"instagram.guide":`In Instagram's message settings, allow access for connected tools.
+At developers.facebook.com, create a business app and add Instagram.
+Under API setup with Instagram login, add the account, and copy its ID, the Instagram app secret and a token. The token lasts 60 days.`,telegram:`A Telegram bot. It needs only a token.`,"telegram.guide":`In Telegram, send /newbot to @BotFather.
+Copy the token from the reply.`,twilio:`Text and picture messages on a Twilio number.`,"twilio.guide":`In the Twilio Console, buy a number with SMS.
+Copy the Account SID and the primary Auth Token.`,smpp:`A direct connection to an SMS center.`,"smpp.guide":`Ask your provider for one transceiver bind per node, with delivery receipts.
+Have it allow the IP address of every node.`,apple:`Messages for Business on Apple devices.`,"apple.guide":`In Apple Business Register, register a messaging platform. Apple issues its ID and secret.
+Register your business with that platform, and copy the business ID.`,wechat:`Messages to a service account.`,"wechat.guide":`In the developer settings, copy the AppID and the original ID, and generate an AppSecret.
+Add the IP address of every node to the allowlist.
+Choose a token of up to 32 letters and digits, and let WeChat generate the AES key.`,x:`Direct messages to your account.`,"x.guide":`In the X Developer Console, create an app that may read and write direct messages.
+Copy its API key and secret, and generate an access token and secret. The token starts with the user ID.
+In the account's settings, allow message requests from everyone.`,open:`Your own system, through signed requests.`,"open.guide":`Enter the URL at which your system receives messages.
+Generate a secret below, and give it to that system.`,"mailbox.provider":`Mail provider`,"mailbox.gmail":`Gmail (untested)`,"mailbox.microsoft":`Microsoft 365 (untested)`,"mailbox.other":`Other`,"mailbox.gmail.help":`Turn on 2-Step Verification in the Google account, create an app password, and enter it below.`,"mailbox.microsoft.help":`In Microsoft Entra, register an app with the permissions IMAP.AccessAsApp and SMTP.SendAsApp, and give it access to the mailbox.`,"mailbox.other.help":`Your provider lists its servers in its instructions for mail programs.`,"mailbox.tenant":`Directory (tenant) ID`,"mailbox.tenant.help":`It is on the app's overview page, with the client ID.`,"mailbox.share":`Send all email from this mailbox`,"mailbox.share.help":`Also invitations, transcripts, and replies to customers who have left a chat.`},{de:()=>t(()=>import(`./channel-de.js`),[],import.meta.url)})
+,r=[`email`,`whatsapp`,`messenger`,`instagram`,`telegram`,`twilio`,`smpp`,`apple`,`wechat`,`x`,`open`]
+,i=e=>r.find(t=>t===String(e).trim().toLowerCase())
+;export{i as n,n as r,r as t};

@@ -1,1 +1,1 @@
-export { t as Routing } from "./Routing.js";
+export{t as Routing}from"./Routing.js";

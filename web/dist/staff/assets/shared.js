@@ -1,3522 +1,1572 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./account-forms.js","./forms.css"])))=>i.map(i=>d[i]);
-// node_modules/preact/dist/preact.mjs
-var e, t, n, r, i, a, o, s, c, l, u, d, f = Symbol.for("pv"), p = {}, m = [], h = /^m(i|n|o|s|text|space)$/, g = Array.isArray, _ = m.slice, v = Object.assign;
-function y(e) {
-	e && e.parentNode && e.remove();
+const __vite__mapDeps=(i,m=__vite__mapDeps,d=m.f||(m.f=[`./account-forms.js`,`./forms.css`]))=>i.map(i=>d[i])
+;var e
+,t
+,n
+,r
+,i
+,a
+,o
+,s
+,c
+,l
+,u
+,d
+,f=Symbol.for(`pv`)
+,p={}
+,m=[]
+,h=/^m(i|n|o|s|text|space)$/
+,g=Array.isArray
+,_=m.slice
+,v=Object.assign
+;function y(e){e&&e.parentNode&&e.remove()
 }
-function b(e, t, n) {
-	var r, i, a, o = {}, s = arguments.length;
-	for (a in t) a == "key" ? r = t[a] : a == "ref" && typeof e != "function" ? i = t[a] : o[a] = t[a];
-	return s > 2 && (o.children = s > 3 ? _.call(arguments, 2) : n), x(e, o, r, i, null);
+function b(e,t,n){var r
+,i
+,a
+,o={}
+,s=arguments.length
+;for(a in t)a==`key`?r=t[a]:a==`ref`&&typeof e!=`function`?i=t[a]:o[a]=t[a];
+return s>2&&(o.children=s>3?_.call(arguments,2):n),x(e,o,r,i,null)}
+function x(n,r,i,a,o){var s={type:n,props:r,key:i,ref:a,__k:null,__:null,__b:0,__e:null,__c:null,constructor:f,__v:o||++t,__i:-1,__u:0}
+;return!o&&e.vnode&&e.vnode(s),s}
+function S(e){return e.children}
+function C(e,t){this.props=e,this.context=t,this.__g=0
 }
-function x(n, r, i, a, o) {
-	var s = {
-		type: n,
-		props: r,
-		key: i,
-		ref: a,
-		__k: null,
-		__: null,
-		__b: 0,
-		__e: null,
-		__c: null,
-		constructor: f,
-		__v: o || ++t,
-		__i: -1,
-		__u: 0
-	};
-	return !o && e.vnode && e.vnode(s), s;
+function ee(e,t){if(t!=null){for(var n
+;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)return n.__e;if(typeof e.type!=`function`||e.props.__P)return null}return e.__&&ee(e.__,e.__i+1)}
+function w(t){(8&t.__g||(t.__g|=8,r.push(t),a++))&&i==e.debounceRendering||((i=e.debounceRendering)||queueMicrotask)(T)
 }
-function S(e) {
-	return e.children;
+function T(){try{for(var t
+,n
+,s
+,c
+,l
+,u
+,d
+,p=1
+;r.length;)if(e.__k&&e.__k(),r.length>p&&r.sort(o),t=r.shift(),p=r.length,t&&8&t.__g&&(l=t.__P)&&(c=(n=t.__v).__e,u=[],d=[],(s=v({constructor:f},n)).__v=n.__v+1,e.vnode&&e.vnode(s),se(l,s,n,t.__n,l.namespaceURI,32&n.__u?[c]:null,u,c||ee(n),32&n.__u,d),s.__v=n.__v,s.__.__k[s.__i]=s,D(u,s,d),n.__=n.__e=null,s.__e!=c))for(;(s=s.__)&&s.__c&&!s.props.__P;)s.__e=null,s.__k.some(function(e){return e&&(s.__e=e.__e)})
+}finally{(a=r.length)&&(i||queueMicrotask)(T)
+}}
+function te(e,t,n,r,i,a,o,s,c,l,u){var d
+,f
+,h
+,_
+,v
+,y
+,b
+,x=r.__k||m
+;for(g(t)||(t=[t]),c=ne(n,t,x,c,y=t.length),d=0;d<y;d++)(h=n.__k[d])!=null&&(f=~h.__i&&x[h.__i]||p,h.__i=d,b=se(e,h,f,i,a,o,s,c,l,u),_=h.__e,(f.ref!=h.ref||8&f.__u)&&(f.ref&&O(f.ref,null,h,f),h.ref&&u.push(h.ref,h.__c||_,h)),v||=_,!(4&h.__u)||h.__v&&c&&c==f.__e&&typeof h.type==`function`?typeof h.type==`function`&&b!==void 0?c=b:_&&(c=_.nextSibling):c=E(h,c,e,!f.__v),f.__&&(f.__=f.__e=null),h.__u&=-21);
+return n.__e=v,c}
+function ne(e,t,n,r,i){var a
+,o
+,s
+,c
+,l
+,u
+,d
+,p
+,m
+,h=n.length
+,_=h
+,v=0
+,y=0
+,b=e.__k=Array(i)
+;for(a=0;a<i;a++)(o=t[a])!=null&&typeof o!=`boolean`&&typeof o!=`function`?(typeof o!=`object`||o.constructor===String?o=b[a]=x(null,o):g(o)?o=b[a]=x(S,{children:o}):o.constructor===f&&o.__b?o=b[a]=x(o.type,o.props,o.key,o.ref,o.__v):b[a]=o,c=a+v,o.__=e,o.__b=e.__b+1,s=null,~(l=o.__i=re(o,n,c,_))&&(_--,(s=n[l])&&(s.__u|=2)),s&&s.__v?(o.__u|=16,l==c-1?v--:l==c+1?v++:l!=c&&(l>c?v--:v++,y=1)):(~l||(i>h?v--:i<h&&v++),typeof o.type!=`function`&&(o.__u|=4))):b[a]=null;
+if(y){for(u=[],d=[],a=0;a<i;a++)if((o=b[a])&&16&o.__u){for(v=0,p=u.length;v<p;)u[m=v+p>>1]<o.__i?v=m+1:p=m;
+u[v]=o.__i,d[a]=v+1
+}for(v=u.length;a--;)d[a]&&(d[a]==v?v--:b[a].__u|=4)
+}if(_)for(a=0;a<h;a++)!(s=n[a])||2&s.__u||(s.__e==r&&(r=ee(s)),de(s,s));
+return r}
+function E(e,t,n,r){var i
+,a
+,o
+,s
+,c
+;if(typeof e.type==`function`){if(e.props.__P)return t;if(i=e.__k)for(a=0;a<i.length;a++)(o=i[a])&&(o.__=e,t=E(o,t,n,!1));
+return t}for(t&&!t.parentNode&&(t=ee(e))&&!t.parentNode&&(t=null),s=e.__e,c=t;c&&c.nodeType==8;)c=c.nextSibling;
+for(s!=c&&(!r&&n.moveBefore&&s.parentNode?n.moveBefore(s,t):n.insertBefore(s,t||null)),t=s;(t&&=t.nextSibling)&&t.nodeType==8&&!t.data.startsWith(`$s`););return t}
+function re(e,t,n,r){var i
+,a=e.key
+,o=e.type
+,s=t[n]
+,c=s&&!(2&s.__u)
+;if(s===null&&a==null||c&&a==s.key&&o==s.type)return n;if(r>+!!c){for(i=n-1;i>=0;i--)if((s=t[i])&&!(2&s.__u)&&a==s.key&&o==s.type)return i;for(i=n+1;i<t.length;i++)if((s=t[i])&&!(2&s.__u)&&a==s.key&&o==s.type)return i}return-1}
+function ie(e,t,n){n??=``,t[0]==`-`?e.setProperty(t,n):e[t]=n
 }
-function C(e, t) {
-	this.props = e, this.context = t, this.__g = 0;
+function ae(e,t,n,r,i){var a
+,o
+;if(t==`style`){if(typeof n==`string`)e.style.cssText=n;
+else{if(typeof r==`string`&&(e.style.cssText=r=``),r)for(t in r)n&&t in n||ie(e.style,t);
+if(n)for(t in n)r&&n[t]===r[t]||ie(e.style,t,n[t])
+}}else if(t[0]==`o`&&t[1]==`n`)typeof n!=`function`&&(n=null),(e.__e||={})[t]=n,n&&typeof r==`function`||(o=u[t]||(u[t]=oe(t)),(e.__a||={})[t]=l,a=t!=(t=t.replace(c,`$1`)),(t=t.slice(2))[0]<`a`&&(t=t.toLowerCase()),n?e.addEventListener(t,o,a):e.removeEventListener(t,o,a));
+else{if(i==`http://www.w3.org/2000/svg`)t=t.replace(/xlink(H|:h)/,`h`).replace(/sName$/,`s`);
+else if(t!=`width`&&t!=`height`&&t!=`href`&&t!=`list`&&t!=`form`&&t!=`tabIndex`&&t!=`download`&&t!=`rowSpan`&&t!=`colSpan`&&t!=`role`&&t!=`popover`&&t in e)try{e[t]=n??``;
+return}catch{}if(typeof n==`function`)return;n==null||!1===n&&t[4]!=`-`?e.removeAttribute(t):e.setAttribute(t,t==`popover`&&n==1?``:n)
+}}
+function oe(t){return function(n){var r=this.__e
+;if(r){if(r=r[t],n[s]==null)n[s]=l++;
+else if(n[s]<this.__a[t])return;return r(e.event?e.event(n):n)}}}
+function se(t,n,r,i,a,o,s,c,l,u){var d
+,p
+,h
+,g
+,_
+,b
+,x
+,w
+,T
+,ne
+,E
+,re
+,ie
+,ae
+,oe
+,se
+,D
+,O
+,k=n.type
+;if(n.constructor!==f)return null;128&r.__u&&(l=32&r.__u,d=r.__c.__z)&&(n.__u|=l,p=o=[],d.nodeType==8?c=ce(d,o):o.push(d),c=o[0]||c),(d=e.__b)&&d(n);
+e:if(typeof k==`function`){h=s.length;
+try{if(w=n.props,T=(d=k.prototype)&&d.render,ne=(d=k.contextType)&&i[d.__c],E=d?ne?ne.props.value:d.__:i,(g=r.__c)?(n.__c=g,2&g.__g&&(g.__g|=1)):(T?n.__c=g=new k(w,E):(n.__c=g=new C(w,E),g.constructor=k,g.render=fe),ne&&ne.sub(g),g.state||(g.state={}),g.__n=i,g.__g|=8,g.__h=[],g.__k=[]),T&&(g.__s||(g.__s=g.state),k.getDerivedStateFromProps&&(g.__s==g.state&&(g.__s=v({},g.__s)),v(g.__s,k.getDerivedStateFromProps(w,g.__s)))),_=g.props,b=g.state,g.__v=n,r.__c){if(w!==_&&T&&!k.getDerivedStateFromProps&&g.componentWillReceiveProps&&g.componentWillReceiveProps(w,E),n.__v==r.__v&&!(8&g.__g)||!(4&g.__g)&&g.shouldComponentUpdate&&!1===g.shouldComponentUpdate(w,g.__s,E)){n.__v!=r.__v&&(g.props=w,g.state=g.__s,g.__g&=-9),n.__e=r.__e,n.__k=r.__k,n.__k.some(function(e){e&&(e.__=n)
+}),m.push.apply(g.__h,g.__k),g.__k=[],g.__h.length&&s.push(g),c=ee(r);
+break e}g.componentWillUpdate&&g.componentWillUpdate(w,g.__s,E),T&&g.componentDidUpdate&&g.__h.push(function(){g.componentDidUpdate(_,b,x)
+})
+}else T&&!k.getDerivedStateFromProps&&g.componentWillMount&&g.componentWillMount(),T&&g.componentDidMount&&g.__h.push(g.componentDidMount);
+g.context=E,g.props=w,g.__P=t,g.__g&=-5,re=e.__r,ie=T?1:25;
+do g.__g&=-9,re&&re(n),d=g.render(g.props,g.state=g.__s,g.context);
+while(8&g.__g&&--ie);T&&(m.push.apply(g.__h,g.__k),g.__k=[]),g.state=g.__s,g.getChildContext&&(i=v({},i,g.getChildContext())),T&&r.__c&&g.getSnapshotBeforeUpdate&&(x=g.getSnapshotBeforeUpdate(_,b)),ae=d&&d.type===S&&d.key==null?d.props.children:d,w.__P&&(d=c,a=(t=w.__P).namespaceURI,l=o=null,r.props&&r.props.__P!=t&&(r.__k.some(function(e){e&&de(e,e)
+}),r.__k=null),c=r.__k&&ee(r,0)),c=te(t,ae,n,r,i,a,o,s,c,l,u),w.__P&&(n.__e=null,c=d),n.__u&=-161,p&&p.some(y),g.__h.length&&s.push(g),1&g.__g&&(g.__g&=-4)
+}catch(t){if(s.length=h,n.__v=null,l||o){if(t&&t.then){if(n.__u|=128|l,o){for(~(D=o.indexOf(c||void 0))||(D=o.length);(O=o[D-1])&&O.nodeType==8;)D--;
+for(;D<o.length;D++)if(O=o[D]){if(o[D]=null,oe){if(O==se)break}else{if(O.nodeType!=8)break;O.data.startsWith(`$s`)&&(se=ce(oe=O))
+}}}if(!oe){for(;c&&c.nodeType==8&&c.nextSibling;)c=c.nextSibling;
+oe=c
+}(d=ce(oe=n.__c.__z||(n.__c.__z=oe)))?(n.__e=oe,c=d):n.__e=c,c&&=c.nextSibling
+}else o&&o.some(y)
+}else n.__e=r.__e;
+n.__k||=r.__k||[],n.__k.some(function(e){e&&(e.__=n)
+}),t&&t.then||le(n),(d=r.__c)&&d.__v!=n&&((n.__c=d).__v=n),e.__e(t,n,r)
+}}else c=n.__e=ue(r.__e,n,r,i,a,o,s,l,u,t);
+return(d=e.diffed)&&d(n),c}
+function ce(e,t){if(e&&e.nodeType==8&&e.data.startsWith(`$s`))for(var n=1
+;e=e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith(`$s`))n++;
+else if(e.data.startsWith(`/$s`)&&!--n)return e}t&&t.push(e)
+}}
+function le(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(le))
 }
-function ee(e, t) {
-	if (t != null) {
-		for (var n; t < e.__k.length; t++) if ((n = e.__k[t]) && n.__e) return n.__e;
-		if (typeof e.type != "function" || e.props.__P) return null;
-	}
-	return e.__ && ee(e.__, e.__i + 1);
+function D(t,n,r){for(var i=0
+;i<r.length;)O(r[i++],r[i++],r[i++]);
+e.__c&&e.__c(n,t),t.some(function(n){try{t=n.__h,n.__h=[],t.some(function(e){e.call(n)
+})
+}catch(t){e.__e(t,n.__v)
+}})
 }
-function w(t) {
-	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(T);
+function ue(t,n,r,i,a,o,s,c,l,u){var d
+,f
+,m
+,g
+,v
+,b
+,x
+,S
+,C=r.props||p
+,w=n.props
+,T=n.type
+;if(T==`svg`?a=`http://www.w3.org/2000/svg`:T==`math`?a=`http://www.w3.org/1998/Math/MathML`:a||=`http://www.w3.org/1999/xhtml`,o){for(d=0;d<o.length;d++)if((v=o[d])&&(T?v.localName==T:v.nodeType==3)){t=v,o[d]=null;
+break}}if(!t){if(S=u.ownerDocument||document,!T)return S.createTextNode(w);t=S.createElementNS(a,T,w.is?w:u),c&&=(e.__m&&e.__m(n,o),!1),o=null
+}if(T){if(u=T==`template`&&t.content||t,o=T==`textarea`&&w.defaultValue!=null?null:o&&_.call(u.childNodes),!c&&o)for(C={},d=0;d<t.attributes.length;d++)C[(v=t.attributes[d]).name]=v.value;
+for(d in C)v=C[d],d==`dangerouslySetInnerHTML`?m=v:d==`children`||d in w||d==`value`&&`defaultValue`in w||d==`checked`&&`defaultChecked`in w||ae(t,d,null,v,a);
+for(d in w)v=w[d],d==`children`?g=v:d==`dangerouslySetInnerHTML`?f=v:d==`value`?b=v:d==`checked`?x=v:c&&typeof v!=`function`||C[d]===v||ae(t,d,v,C[d],a);
+f?(c||m&&(f.__html==m.__html||f.__html==t.innerHTML)||(t.innerHTML=f.__html),n.__k=[]):(m&&(t.textContent=``),(T==`foreignObject`||a==`http://www.w3.org/1998/Math/MathML`&&h.test(T))&&(a=`http://www.w3.org/1999/xhtml`),te(u,g,n,r,i,a,o,s,o?o[0]:r.__k&&ee(r,0),c,l),o&&o.some(y)),c&&T!=`textarea`||(d=`value`,T==`progress`&&b==null?t.removeAttribute(d):b==null||b===t[d]&&(T!=`progress`||b)||ae(t,d,b,C[d],a),d=`checked`,x!=null&&x!=t[d]&&ae(t,d,x,C[d],a))
+}else C===w||c&&t.data==w||(t.data=w);
+return t}
+function O(t,n,r,i){try{typeof t==`function`?n?n.__x=t(n)||1:(i&&=i.__c||i.__e)&&(n=i.__x)&&(i.__x=null,typeof n==`function`?n():t(null)):t.current=n
+}catch(t){e.__e(t,r)
+}}
+function de(t,n,r){var i
+,a
+,o
+,s
+;if(e.unmount&&e.unmount(t),!(i=t.ref)||i.current&&i.current!=t.__e||O(i,null,n,t),i=t.__c){if(i.componentWillUnmount)try{i.componentWillUnmount()
+}catch(t){e.__e(t,n)
+}i.__P=i.__n=null
+}if(i=t.__k)for(s=0;s<i.length;s++)i[s]&&de(i[s],n,typeof t.type!=`function`||r&&!t.props.__P);
+r||((i=t.__c)&&(i=i.__z)&&(a=ce(i,o=[]))&&(i==t.__e&&o.some(y),y(a),y(i)),y(t.__e)),t.__e=t.__c=t.__=null
 }
-function T() {
-	try {
-		for (var t, n, s, c, l, u, d, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], d = [], (s = v({ constructor: f }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), se(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, d), s.__v = n.__v, s.__.__k[s.__i] = s, D(u, s, d), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
-			return e && (s.__e = e.__e);
-		});
-	} finally {
-		(a = r.length) && (i || queueMicrotask)(T);
-	}
+function fe(e,t,n){return this.constructor(e,n)}
+function k(t,n){var r
+,i
+,a
+,o
+;e.__&&e.__(t,n),n.nodeType==9&&(n=n.documentElement),i=(r=t&&32&t.__u)?null:n.__k,n.__k=x(S,{children:[t]}),a=[],o=[],se(n,n.__k,i||p,p,n.namespaceURI,i?null:n.firstChild?_.call(n.childNodes):null,a,i?i.__e:n.firstChild,r,o),D(a,n.__k,o),n.__k.props.children=null
 }
-function te(e, t, n, r, i, a, o, s, c, l, u) {
-	var d, f, h, _, v, y, b, x = r.__k || m;
-	for (g(t) || (t = [t]), c = ne(n, t, x, c, y = t.length), d = 0; d < y; d++) (h = n.__k[d]) != null && (f = ~h.__i && x[h.__i] || p, h.__i = d, b = se(e, h, f, i, a, o, s, c, l, u), _ = h.__e, (f.ref != h.ref || 8 & f.__u) && (f.ref && O(f.ref, null, h, f), h.ref && u.push(h.ref, h.__c || _, h)), v ||= _, !(4 & h.__u) || h.__v && c && c == f.__e && typeof h.type == "function" ? typeof h.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(h, c, e, !f.__v), f.__ && (f.__ = f.__e = null), h.__u &= -21);
-	return n.__e = v, c;
+function pe(e){function t(e){var n
+,r
+;return this.getChildContext||(n=new Set,(r={})[t.__c]=this,this.getChildContext=function(){return r},this.shouldComponentUpdate=function(e){this.props.value!=e.value&&n.forEach(function(e){e.__g|=4,w(e)
+})
+},this.sub=function(e){n.add(e);
+var t=e.componentWillUnmount
+;e.componentWillUnmount=function(){n.delete(e),t&&t.call(e)
 }
-function ne(e, t, n, r, i) {
-	var a, o, s, c, l, u, d, p, m, h = n.length, _ = h, v = 0, y = 0, b = e.__k = Array(i);
-	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = b[a] = x(null, o) : g(o) ? o = b[a] = x(S, { children: o }) : o.constructor === f && o.__b ? o = b[a] = x(o.type, o.props, o.key, o.ref, o.__v) : b[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = re(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > h ? v-- : i < h && v++), typeof o.type != "function" && (o.__u |= 4))) : b[a] = null;
-	if (y) {
-		for (u = [], d = [], a = 0; a < i; a++) if ((o = b[a]) && 16 & o.__u) {
-			for (v = 0, p = u.length; v < p;) u[m = v + p >> 1] < o.__i ? v = m + 1 : p = m;
-			u[v] = o.__i, d[a] = v + 1;
-		}
-		for (v = u.length; a--;) d[a] && (d[a] == v ? v-- : b[a].__u |= 4);
-	}
-	if (_) for (a = 0; a < h; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), de(s, s));
-	return r;
+}),e.children}
+return t.__c=`__cC`+d++,t.__=e,t.Provider=(t.Consumer=function(e,t){return e.children(t)}).contextType=t,t}
+e={__e:function(e,t,n,r){for(var i
+,o
+,s
+;t=t.__;)if((i=t.__c)&&(t=i.__v)&&!(1&i.__g)){i.__g|=4;
+try{if((s=(o=i.constructor)&&o.getDerivedStateFromError)&&i.setState(o.getDerivedStateFromError(e)),i.componentDidCatch&&(i.componentDidCatch(e,r||{}),s=1),s&&8&i.__g)return void(i.__g|=2)}catch(t){e=t
+}}throw a=0,e}},t=0,n=function(e){return e!=null&&e.constructor===f},C.prototype.setState=function(e,t){var n=this.__s
+;n&&n!=this.state||(n=this.__s=v({},this.state)),typeof e==`function`&&(e=e(v({},n),this.props)),e&&(v(n,e),this.__v&&(t&&this.__k.push(t),w(this)))
+},C.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push(e),w(this))
+},C.prototype.render=S,r=[],a=0,o=function(e,t){return e.__v.__b-t.__v.__b},s=Symbol(),c=/(PointerCapture)$|Capture$/i,l=0,u={},d=0;
+var me={"talk.messages":`Messages`,"talk.pending":`Unsent messages`,"talk.you":`You`,"talk.someone":`Someone`,"talk.earlier":`Show earlier messages`,"talk.new":`New`,"talk.typing":`{name} is typing`,"talk.sent":`Sent`,"talk.read":`Read`,"talk.sending":`Sending…`,"talk.takeBack":`Edit`,"talk.throwAway":`Discard`,"talk.joined":`{name} joined the chat`,"talk.left":`{name} left the chat`,"talk.away":`{name} is away`,"talk.back":`{name} is back`,"talk.renamed":`Name changed to {name}`,"talk.shared":`{name} shared a link`,"talk.file":`{name} sent the file {file}`,"talk.retracted":`Message retracted`,"talk.ended":`The chat has ended`,"talk.endedEmpty":`The chat has ended because everyone left`,"talk.endedWait":`The chat has ended because no agent was available`,"talk.endedIdle":`The chat has ended due to inactivity`,"write.label":`Message`,"write.hint":`Type a message`,"write.send":`Send`,"file.send":`Send a file`,"file.pending":`Uploads in progress`,"file.progress":`Upload progress of {file}`,"file.sent":`{sent} of {all}`,"file.cancel":`Cancel upload of {file}`,"file.again":`Retry`,"file.open":`Open {file}`,"file.save":`Download`,"file.options":`Options for {file}`,"file.sure":`Delete for everyone?`,"file.gone":`{file} was deleted`,"file.trouble":`This file cannot be opened right now.`,"form.optional":`optional`,"form.choose":`Select an option`,"refused.tooLong":`This message is too long. Shorten it and try again.`,"refused.text":`This text contains characters that cannot be sent. Edit it and try again.`,"refused.ended":`Not sent because the chat has ended.`,"refused.gone":`This chat is no longer available. Please start a new one.`,"refused.busy":`Too many requests. Please wait a moment and try again.`,"refused.service":`Chat is not available here. Please contact us another way.`,"refused.signIn":`Please sign in on this website first, then open the chat again.`,"refused.invitation":`This invitation has expired or was already used. Please ask for a new one.`,"refused.link":`This link is no longer valid. Please start a new chat.`,"refused.fileLarge":`This file is too large. The maximum size is {size}.`,"refused.fileFull":`Not sent because this chat has reached its file limit.`,"refused.fileType":`This file type is not allowed.`,"refused.fileHarmful":`This file was blocked by the virus scanner.`,"refused.fileEarly":`You can send files once an agent has joined.`,"refused.files":`File uploads are not available in this chat.`,"refused.other":`Something went wrong. Please try again.`}
+,he
+,A
+,ge
+,_e=Object.is
+,et=0
+,tt=[]
+,nt=[]
+,j=e
+,rt=j.__r
+,it=j.diffed
+,at=j.__c
+,ot=j.unmount
+;function st(e){var t=he++
+;j.__h&&j.__h(A,t,et||e),et=0;
+var n=A.__H||(A.__H={__:[],__h:[]})
+;return n.__[t]||(n.__[t]={})}
+function ct(e){return et=1,lt(cn,e)}
+function lt(e,t,n){var r
+,i=st(2)
+;return i.t=e,i.__c||(i.__=[n?n(t):cn(void 0,t),function(e){var t=(i.__N||i.__)[0]
+,n=i.t(t,e)
+;_e(t,n)||(i.__N=[n,i.__[1]],i.__c.setState({}))
+}],i.__c=A,A.__f||(A.__f=!0,A.shouldComponentUpdate=(r=A.shouldComponentUpdate,function(e,t,n){var i=this.__H
+;if(!i)return!0;var a=!1
+,o=this.props!=e
+;if(i.__.some(function(e){e.__N&&(a=!0,_e(e.__[0],e.__N[0])||(o=!0))
+}),r){var s=r.call(this,e,t,n)
+;return a?s||o:s}return!a||o}))),i.__}
+function ut(e,t){var n=st(3)
+;!j.__s&&sn(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,A.__H.__h.push(n))
 }
-function E(e, t, n, r) {
-	var i, a, o, s, c;
-	if (typeof e.type == "function") {
-		if (e.props.__P) return t;
-		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = E(o, t, n, !1));
-		return t;
-	}
-	for (t && !t.parentNode && (t = ee(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
-	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
-	return t;
+function dt(e,t){var n=st(4)
+;!j.__s&&sn(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,A.__h.push(n))
 }
-function re(e, t, n, r) {
-	var i, a = e.key, o = e.type, s = t[n], c = s && !(2 & s.__u);
-	if (s === null && a == null || c && a == s.key && o == s.type) return n;
-	if (r > +!!c) {
-		for (i = n - 1; i >= 0; i--) if ((s = t[i]) && !(2 & s.__u) && a == s.key && o == s.type) return i;
-		for (i = n + 1; i < t.length; i++) if ((s = t[i]) && !(2 & s.__u) && a == s.key && o == s.type) return i;
-	}
-	return -1;
+function ft(e){return et=5,pt(function(){return{current:e}},[])}
+function pt(e,t){var n=st(7)
+;return sn(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
+function mt(e,t){return et=8,pt(function(){return e},t)}
+function ht(e){var t=A.context[e.__c]
+,n=st(9)
+;return n.c=e,t?(n.__??(n.__=!0,t.sub(A)),t.props.value):e.__}
+function gt(){for(var e=st(11)
+,t=A.__v
+;!e.__;){var n=t.__c||t
+,r=n.__m||!t.__&&(n.__m=[`P0`,0])
+;r&&(e.__=r[0]+`-`+r[1]++),t=t.__
+}return e.__}
+function _t(e){for(var t
+,n=[]
+,r=function(){try{an(t)
+}catch(r){e?j.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw r},n.push(t))
+}}
+;t=nt.shift();)r();
+nt=n
 }
-function ie(e, t, n) {
-	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
-}
-function ae(e, t, n, r, i) {
-	var a, o;
-	if (t == "style") {
-		if (typeof n == "string") e.style.cssText = n;
-		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ie(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || ie(e.style, t, n[t]);
-		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = oe(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
-	else {
-		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
-		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
-			e[t] = n ?? "";
-			return;
-		} catch {}
-		if (typeof n == "function") return;
-		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
-	}
-}
-function oe(t) {
-	return function(n) {
-		var r = this.__e;
-		if (r) {
-			if (r = r[t], n[s] == null) n[s] = l++;
-			else if (n[s] < this.__a[t]) return;
-			return r(e.event ? e.event(n) : n);
-		}
-	};
-}
-function se(t, n, r, i, a, o, s, c, l, u) {
-	var d, p, h, g, _, b, x, w, T, ne, E, re, ie, ae, oe, se, D, O, k = n.type;
-	if (n.constructor !== f) return null;
-	128 & r.__u && (l = 32 & r.__u, d = r.__c.__z) && (n.__u |= l, p = o = [], d.nodeType == 8 ? c = ce(d, o) : o.push(d), c = o[0] || c), (d = e.__b) && d(n);
-	e: if (typeof k == "function") {
-		h = s.length;
-		try {
-			if (w = n.props, T = (d = k.prototype) && d.render, ne = (d = k.contextType) && i[d.__c], E = d ? ne ? ne.props.value : d.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new k(w, E) : (n.__c = g = new C(w, E), g.constructor = k, g.render = fe), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), k.getDerivedStateFromProps && (g.__s == g.state && (g.__s = v({}, g.__s)), v(g.__s, k.getDerivedStateFromProps(w, g.__s)))), _ = g.props, b = g.state, g.__v = n, r.__c) {
-				if (w !== _ && T && !k.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
-					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
-						e && (e.__ = n);
-					}), m.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
-					break e;
-				}
-				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, E), T && g.componentDidUpdate && g.__h.push(function() {
-					g.componentDidUpdate(_, b, x);
-				});
-			} else T && !k.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = E, g.props = w, g.__P = t, g.__g &= -5, re = e.__r, ie = T ? 1 : 25;
-			do
-				g.__g &= -9, re && re(n), d = g.render(g.props, g.state = g.__s, g.context);
-			while (8 & g.__g && --ie);
-			T && (m.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = v({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (x = g.getSnapshotBeforeUpdate(_, b)), ae = d && d.type === S && d.key == null ? d.props.children : d, w.__P && (d = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && de(e, e);
-			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ae, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = d), n.__u &= -161, p && p.some(y), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
-		} catch (t) {
-			if (s.length = h, n.__v = null, l || o) {
-				if (t && t.then) {
-					if (n.__u |= 128 | l, o) {
-						for (~(D = o.indexOf(c || void 0)) || (D = o.length); (O = o[D - 1]) && O.nodeType == 8;) D--;
-						for (; D < o.length; D++) if (O = o[D]) {
-							if (o[D] = null, oe) {
-								if (O == se) break;
-							} else {
-								if (O.nodeType != 8) break;
-								O.data.startsWith("$s") && (se = ce(oe = O));
-							}
-						}
-					}
-					if (!oe) {
-						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						oe = c;
-					}
-					(d = ce(oe = n.__c.__z || (n.__c.__z = oe))) ? (n.__e = oe, c = d) : n.__e = c, c &&= c.nextSibling;
-				} else o && o.some(y);
-			} else n.__e = r.__e;
-			n.__k ||= r.__k || [], n.__k.some(function(e) {
-				e && (e.__ = n);
-			}), t && t.then || le(n), (d = r.__c) && d.__v != n && ((n.__c = d).__v = n), e.__e(t, n, r);
-		}
-	} else c = n.__e = ue(r.__e, n, r, i, a, o, s, l, u, t);
-	return (d = e.diffed) && d(n), c;
-}
-function ce(e, t) {
-	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
-		if (e.nodeType == 8) {
-			if (e.data.startsWith("$s")) n++;
-			else if (e.data.startsWith("/$s") && !--n) return e;
-		}
-		t && t.push(e);
-	}
-}
-function le(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(le));
-}
-function D(t, n, r) {
-	for (var i = 0; i < r.length;) O(r[i++], r[i++], r[i++]);
-	e.__c && e.__c(n, t), t.some(function(n) {
-		try {
-			t = n.__h, n.__h = [], t.some(function(e) {
-				e.call(n);
-			});
-		} catch (t) {
-			e.__e(t, n.__v);
-		}
-	});
-}
-function ue(t, n, r, i, a, o, s, c, l, u) {
-	var d, f, m, g, v, b, x, S, C = r.props || p, w = n.props, T = n.type;
-	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
-		for (d = 0; d < o.length; d++) if ((v = o[d]) && (T ? v.localName == T : v.nodeType == 3)) {
-			t = v, o[d] = null;
-			break;
-		}
-	}
-	if (!t) {
-		if (S = u.ownerDocument || document, !T) return S.createTextNode(w);
-		t = S.createElementNS(a, T, w.is ? w : u), c &&= (e.__m && e.__m(n, o), !1), o = null;
-	}
-	if (T) {
-		if (u = T == "template" && t.content || t, o = T == "textarea" && w.defaultValue != null ? null : o && _.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(v = t.attributes[d]).name] = v.value;
-		for (d in C) v = C[d], d == "dangerouslySetInnerHTML" ? m = v : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || ae(t, d, null, v, a);
-		for (d in w) v = w[d], d == "children" ? g = v : d == "dangerouslySetInnerHTML" ? f = v : d == "value" ? b = v : d == "checked" ? x = v : c && typeof v != "function" || C[d] === v || ae(t, d, v, C[d], a);
-		f ? (c || m && (f.__html == m.__html || f.__html == t.innerHTML) || (t.innerHTML = f.__html), n.__k = []) : (m && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && h.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, g, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(y)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || ae(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && ae(t, d, x, C[d], a));
-	} else C === w || c && t.data == w || (t.data = w);
-	return t;
-}
-function O(t, n, r, i) {
-	try {
-		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
-	} catch (t) {
-		e.__e(t, r);
-	}
-}
-function de(t, n, r) {
-	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || O(i, null, n, t), i = t.__c) {
-		if (i.componentWillUnmount) try {
-			i.componentWillUnmount();
-		} catch (t) {
-			e.__e(t, n);
-		}
-		i.__P = i.__n = null;
-	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && de(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = ce(i, o = [])) && (i == t.__e && o.some(y), y(a), y(i)), y(t.__e)), t.__e = t.__c = t.__ = null;
-}
-function fe(e, t, n) {
-	return this.constructor(e, n);
-}
-function k(t, n) {
-	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = x(S, { children: [t] }), a = [], o = [], se(n, n.__k, i || p, p, n.namespaceURI, i ? null : n.firstChild ? _.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), D(a, n.__k, o), n.__k.props.children = null;
-}
-function pe(e) {
-	function t(e) {
-		var n, r;
-		return this.getChildContext || (n = new Set(), (r = {})[t.__c] = this, this.getChildContext = function() {
-			return r;
-		}, this.shouldComponentUpdate = function(e) {
-			this.props.value != e.value && n.forEach(function(e) {
-				e.__g |= 4, w(e);
-			});
-		}, this.sub = function(e) {
-			n.add(e);
-			var t = e.componentWillUnmount;
-			e.componentWillUnmount = function() {
-				n.delete(e), t && t.call(e);
-			};
-		}), e.children;
-	}
-	return t.__c = "__cC" + d++, t.__ = e, t.Provider = (t.Consumer = function(e, t) {
-		return e.children(t);
-	}).contextType = t, t;
-}
-e = { __e: function(e, t, n, r) {
-	for (var i, o, s; t = t.__;) if ((i = t.__c) && (t = i.__v) && !(1 & i.__g)) {
-		i.__g |= 4;
-		try {
-			if ((s = (o = i.constructor) && o.getDerivedStateFromError) && i.setState(o.getDerivedStateFromError(e)), i.componentDidCatch && (i.componentDidCatch(e, r || {}), s = 1), s && 8 & i.__g) return void (i.__g |= 2);
-		} catch (t) {
-			e = t;
-		}
-	}
-	throw a = 0, e;
-} }, t = 0, n = function(e) {
-	return e != null && e.constructor === f;
-}, C.prototype.setState = function(e, t) {
-	var n = this.__s;
-	n && n != this.state || (n = this.__s = v({}, this.state)), typeof e == "function" && (e = e(v({}, n), this.props)), e && (v(n, e), this.__v && (t && this.__k.push(t), w(this)));
-}, C.prototype.forceUpdate = function(e) {
-	this.__v && (this.__g |= 4, e && this.__h.push(e), w(this));
-}, C.prototype.render = S, r = [], a = 0, o = function(e, t) {
-	return e.__v.__b - t.__v.__b;
-}, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {}, d = 0;
-// src/i18n/customer/en.ts
-var me = {
-	"talk.messages": "Messages",
-	"talk.pending": "Unsent messages",
-	"talk.you": "You",
-	"talk.someone": "Someone",
-	"talk.earlier": "Show earlier messages",
-	"talk.new": "New",
-	"talk.typing": "{name} is typing",
-	"talk.sent": "Sent",
-	"talk.read": "Read",
-	"talk.sending": "Sending…",
-	"talk.takeBack": "Edit",
-	"talk.throwAway": "Discard",
-	"talk.joined": "{name} joined the chat",
-	"talk.left": "{name} left the chat",
-	"talk.away": "{name} is away",
-	"talk.back": "{name} is back",
-	"talk.renamed": "Name changed to {name}",
-	"talk.shared": "{name} shared a link",
-	"talk.file": "{name} sent the file {file}",
-	"talk.retracted": "Message retracted",
-	"talk.ended": "The chat has ended",
-	"talk.endedEmpty": "The chat has ended because everyone left",
-	"talk.endedWait": "The chat has ended because no agent was available",
-	"talk.endedIdle": "The chat has ended due to inactivity",
-	"write.label": "Message",
-	"write.hint": "Type a message",
-	"write.send": "Send",
-	"file.send": "Send a file",
-	"file.pending": "Uploads in progress",
-	"file.progress": "Upload progress of {file}",
-	"file.sent": "{sent} of {all}",
-	"file.cancel": "Cancel upload of {file}",
-	"file.again": "Retry",
-	"file.open": "Open {file}",
-	"file.save": "Download",
-	"file.options": "Options for {file}",
-	"file.sure": "Delete for everyone?",
-	"file.gone": "{file} was deleted",
-	"file.trouble": "This file cannot be opened right now.",
-	"form.optional": "optional",
-	"form.choose": "Select an option",
-	"refused.tooLong": "This message is too long. Shorten it and try again.",
-	"refused.text": "This text contains characters that cannot be sent. Edit it and try again.",
-	"refused.ended": "Not sent because the chat has ended.",
-	"refused.gone": "This chat is no longer available. Please start a new one.",
-	"refused.busy": "Too many requests. Please wait a moment and try again.",
-	"refused.service": "Chat is not available here. Please contact us another way.",
-	"refused.signIn": "Please sign in on this website first, then open the chat again.",
-	"refused.invitation": "This invitation has expired or was already used. Please ask for a new one.",
-	"refused.link": "This link is no longer valid. Please start a new chat.",
-	"refused.fileLarge": "This file is too large. The maximum size is {size}.",
-	"refused.fileFull": "Not sent because this chat has reached its file limit.",
-	"refused.fileType": "This file type is not allowed.",
-	"refused.fileHarmful": "This file was blocked by the virus scanner.",
-	"refused.fileEarly": "You can send files once an agent has joined.",
-	"refused.files": "File uploads are not available in this chat.",
-	"refused.other": "Something went wrong. Please try again."
-}, he, A, ge, _e = Object.is, et = 0, tt = [], nt = [], j = e, rt = j.__r, it = j.diffed, at = j.__c, ot = j.unmount;
-function st(e) {
-	var t = he++;
-	j.__h && j.__h(A, t, et || e), et = 0;
-	var n = A.__H || (A.__H = {
-		__: [],
-		__h: []
-	});
-	return n.__[t] || (n.__[t] = {});
-}
-function ct(e) {
-	return et = 1, lt(cn, e);
-}
-function lt(e, t, n) {
-	var r, i = st(2);
-	return i.t = e, i.__c || (i.__ = [n ? n(t) : cn(void 0, t), function(e) {
-		var t = (i.__N || i.__)[0], n = i.t(t, e);
-		_e(t, n) || (i.__N = [n, i.__[1]], i.__c.setState({}));
-	}], i.__c = A, A.__f || (A.__f = !0, A.shouldComponentUpdate = (r = A.shouldComponentUpdate, function(e, t, n) {
-		var i = this.__H;
-		if (!i) return !0;
-		var a = !1, o = this.props != e;
-		if (i.__.some(function(e) {
-			e.__N && (a = !0, _e(e.__[0], e.__N[0]) || (o = !0));
-		}), r) {
-			var s = r.call(this, e, t, n);
-			return a ? s || o : s;
-		}
-		return !a || o;
-	}))), i.__;
-}
-function ut(e, t) {
-	var n = st(3);
-	!j.__s && sn(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, A.__H.__h.push(n));
-}
-function dt(e, t) {
-	var n = st(4);
-	!j.__s && sn(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, A.__h.push(n));
-}
-function ft(e) {
-	return et = 5, pt(function() {
-		return { current: e };
-	}, []);
-}
-function pt(e, t) {
-	var n = st(7);
-	return sn(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
-}
-function mt(e, t) {
-	return et = 8, pt(function() {
-		return e;
-	}, t);
-}
-function ht(e) {
-	var t = A.context[e.__c], n = st(9);
-	return n.c = e, t ? (n.__ ?? (n.__ = !0, t.sub(A)), t.props.value) : e.__;
-}
-function gt() {
-	for (var e = st(11), t = A.__v; !e.__;) {
-		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
-		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
-	}
-	return e.__;
-}
-function _t(e) {
-	for (var t, n = [], r = function() {
-		try {
-			an(t);
-		} catch (r) {
-			e ? j.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
-				throw r;
-			}, n.push(t));
-		}
-	}; t = nt.shift();) r();
-	nt = n;
-}
-function en() {
-	var e;
-	do
-		for (_t(1); e = tt.shift();) {
-			var t = e.__H;
-			if (e.__P && t) try {
-				t.__h.some(an), t.__h.some(on), t.__h = [];
-			} catch (n) {
-				t.__h = [], j.__e(n, e.__v);
-			}
-		}
-	while (nt.length);
-}
-j.__k = _t, j.__r = function(e) {
-	rt && rt(e);
-	var t = e.__c, n = t.__H;
-	n && (A == t ? t.__h = [] : (n.__h.some(an), n.__h.some(on)), n.__h = [], n.__.some(function(e) {
-		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), A = t, he = 0;
-}, j.diffed = function(e) {
-	it && it(e);
-	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && rn(tt.push(t)), t.__H.__.some(function(e) {
-		e.u && (e.__H = e.u);
-	})), A = null;
-}, j.__c = function(e, t) {
-	t.some(function(e) {
-		try {
-			e.__h.some(an), e.__h = e.__h.filter(function(e) {
-				return !e.__ || on(e);
-			});
-		} catch (t) {
-			e.__h = [function() {
-				throw t;
-			}];
-		}
-	}), at && at(e, t);
-}, j.unmount = function(e) {
-	ot && ot(e);
-	var t, n, r = e.__c;
-	r && r.__H && (r.__H.__.some(function(r) {
-		try {
-			if (r.__P && r.__c) {
-				if (n === void 0) {
-					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
-					n &&= n.__c;
-				}
-				r.__P = n, rn(nt.push(r));
-			} else an(r);
-		} catch (e) {
-			t = e;
-		}
-	}), r.__H = void 0, t && j.__e(t, r.__v));
+function en(){var e
+;do for(_t(1);e=tt.shift();){var t=e.__H
+;if(e.__P&&t)try{t.__h.some(an),t.__h.some(on),t.__h=[]
+}catch(n){t.__h=[],j.__e(n,e.__v)
+}}while(nt.length)}
+j.__k=_t,j.__r=function(e){rt&&rt(e);
+var t=e.__c
+,n=t.__H
+;n&&(A==t?t.__h=[]:(n.__h.some(an),n.__h.some(on)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
+})),A=t,he=0
+},j.diffed=function(e){it&&it(e);
+var t=e.__c
+;t&&t.__H&&(t.__H.__h.length&&rn(tt.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
+})),A=null
+},j.__c=function(e,t){t.some(function(e){try{e.__h.some(an),e.__h=e.__h.filter(function(e){return!e.__||on(e)})
+}catch(t){e.__h=[function(){throw t}]
+}}),at&&at(e,t)
+},j.unmount=function(e){ot&&ot(e);
+var t
+,n
+,r=e.__c
+;r&&r.__H&&(r.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;
+n&&=n.__c
+}r.__P=n,rn(nt.push(r))
+}else an(r)
+}catch(e){t=e
+}}),r.__H=void 0,t&&j.__e(t,r.__v))
 };
-var tn = typeof requestAnimationFrame == "function";
-function nn(e) {
-	var t = function() {
-		clearTimeout(n), tn && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = tn && requestAnimationFrame(t);
+var tn=typeof requestAnimationFrame==`function`
+;function nn(e){var t=function(){clearTimeout(n),tn&&cancelAnimationFrame(r),setTimeout(e)
 }
-function rn(e) {
-	e != 1 && ge == j.requestAnimationFrame || ((ge = j.requestAnimationFrame) || nn)(en);
+,n=setTimeout(t,35)
+,r=tn&&requestAnimationFrame(t)
 }
-function an(e) {
-	var t = e.__c;
-	typeof t == "function" && (e.__c = void 0, t());
+function rn(e){e!=1&&ge==j.requestAnimationFrame||((ge=j.requestAnimationFrame)||nn)(en)
 }
-function on(e) {
-	e.__c = e.__();
+function an(e){var t=e.__c
+;typeof t==`function`&&(e.__c=void 0,t())
 }
-function sn(e, t) {
-	return !e || e.length != t.length || t.some(function(t, n) {
-		return !_e(t, e[n]);
-	});
+function on(e){e.__c=e.__()
 }
-function cn(e, t) {
-	return typeof t == "function" ? t(e) : t;
+function sn(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!_e(t,e[n])})}
+function cn(e,t){return typeof t==`function`?t(e):t}
+var ln=Symbol.for(`preact-signals`)
+;function un(){if(N>1)N--;
+else{var e
+,t=!1
+;for((function(){var e=er
+;for(er=void 0;e!==void 0;){var t=e.S
+;if(t.v===e.v)for(var n=t.t
+;n!==void 0;n=n.x)n.i===e.i&&(n.i=t.i);
+e=e.o
+}})();mn!==void 0;){var n=mn
+;for(mn=void 0,hn++;n!==void 0;){var r=n.u
+;if(n.u=void 0,n.f&=-3,!(8&n.f)&&rr(n))try{n.c()
+}catch(n){t||=(e=n,!0)
+}n=r
+}}if(hn=0,N--,t)throw e}}
+function dn(e){if(N>0)return e();_n=++gn,N++;
+try{return e()}finally{un()
+}}
+var fn
+,M=void 0
+;function pn(e){var t=M
+,n=fn
+;fn=M=void 0;
+try{return e()}finally{M=t,fn=n
+}}
+var mn=void 0
+,N=0
+,hn=0
+,gn=0
+,_n=0
+,er=void 0
+,tr=0
+;function nr(e){if(M!==void 0){var t=e.n
+;if(t===void 0||t.t!==M)return t={i:0,S:e,p:M.s,n:void 0,t:M,e:void 0,x:void 0,r:t},M.s!==void 0&&(M.s.n=t),M.s=t,e.n=t,32&M.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=M.s,t.n=void 0,M.s.n=t,M.s=t),t}}
+function P(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
 }
-// node_modules/@preact/signals-core/dist/signals-core.module.js
-var ln = Symbol.for("preact-signals");
-function un() {
-	if (N > 1) N--;
-	else {
-		var e, t = !1;
-		for ((function() {
-			var e = er;
-			for (er = void 0; e !== void 0;) {
-				var t = e.S;
-				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
-				e = e.o;
-			}
-		})(); mn !== void 0;) {
-			var n = mn;
-			for (mn = void 0, hn++; n !== void 0;) {
-				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && rr(n)) try {
-					n.c();
-				} catch (n) {
-					t ||= (e = n, !0);
-				}
-				n = r;
-			}
-		}
-		if (hn = 0, N--, t) throw e;
-	}
+P.prototype.brand=ln,P.prototype.h=function(){return!0},P.prototype.S=function(e){var t=this
+,n=this.t
+;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?pn(function(){var e
+;(e=t.W)==null||e.call(t)
+}):n.e=e)
+},P.prototype.U=function(e){var t=this
+;if(this.t!==void 0){var n=e.e
+,r=e.x
+;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&pn(function(){var e
+;(e=t.Z)==null||e.call(t)
+}))
+}},P.prototype.subscribe=function(e){var t=this
+;return I(function(){var n=t.value
+;pn(function(){return e(n)})
+},{name:`sub`})},P.prototype.valueOf=function(){return this.value},P.prototype.toString=function(){return this.value+``},P.prototype.toJSON=function(){return this.value},P.prototype.peek=function(){var e=this
+;return pn(function(){return e.value})},Object.defineProperty(P.prototype,"value",{get:function(){var e=nr(this)
+;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(hn>100)throw Error(`Cycle detected`);{let e=this
+;N!==0&&hn===0&&e.l!==_n&&(e.l=_n,er={S:e,v:e.v,i:e.i,o:er})
+}this.v=e,this.i++,tr++,N++;
+try{for(var t=this.t
+;t!==void 0;t=t.x)t.t.N()
+}finally{un()
+}}}});
+function F(e,t){return new P(e,t)}
+function rr(e){for(var t=e.s
+;t!==void 0;t=t.n)if(t.S.i!==t.i||!t.S.h()||t.S.i!==t.i)return!0;return!1}
+function ir(e){for(var t=e.s
+;t!==void 0;t=t.n){var n=t.S.n
+;if(n!==void 0&&(t.r=n),t.S.n=t,t.i=-1,t.n===void 0){e.s=t;
+break}}}
+function ar(e){for(var t=e.s
+,n=void 0
+;t!==void 0;){var r=t.p
+;t.i===-1?(t.S.U(t),r!==void 0&&(r.n=t.n),t.n!==void 0&&(t.n.p=r)):n=t,t.S.n=t.r,t.r!==void 0&&(t.r=void 0),t=r
+}e.s=n
 }
-function dn(e) {
-	if (N > 0) return e();
-	_n = ++gn, N++;
-	try {
-		return e();
-	} finally {
-		un();
-	}
+function or(e,t){P.call(this,void 0,t),this.x=e,this.s=void 0,this.g=tr-1,this.f=4
 }
-var fn, M = void 0;
-function pn(e) {
-	var t = M, n = fn;
-	fn = M = void 0;
-	try {
-		return e();
-	} finally {
-		M = t, fn = n;
-	}
+or.prototype=new P,or.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===tr))return!0;if(this.g=tr,this.f|=1,this.i>0&&!rr(this))return this.f&=-2,!0;var e=M
+;try{ir(this),M=this;
+var t=this.x()
+;(16&this.f||this.v!==t||this.i===0)&&(this.v=t,this.f&=-17,this.i++)
+}catch(e){this.v=e,this.f|=16,this.i++
+}return M=e,ar(this),this.f&=-2,!0},or.prototype.S=function(e){if(this.t===void 0){this.f|=36;
+for(var t=this.s
+;t!==void 0;t=t.n)t.S.S(t)
+}P.prototype.S.call(this,e)
+},or.prototype.U=function(e){if(this.t!==void 0&&(P.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
+for(var t=this.s
+;t!==void 0;t=t.n)t.S.U(t)
+}},or.prototype.N=function(){if(!(2&this.f)){this.f|=6;
+for(var e=this.t
+;e!==void 0;e=e.x)e.t.N()
+}},Object.defineProperty(or.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=nr(this)
+;if(this.h(),e!==void 0&&(e.i=this.i),16&this.f)throw this.v;return this.v}});
+function sr(e,t){return new or(e,t)}
+function cr(e){var t=e.j
+;if(e.j=void 0,typeof t==`function`){N++;
+var n=M
+;M=void 0;
+try{t()
+}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,lr(e),t}finally{M=n,un()
+}}}
+function lr(e){for(var t=e.s
+;t!==void 0;t=t.n)t.S.U(t);
+e.s=void 0,cr(e)
 }
-var mn = void 0, N = 0, hn = 0, gn = 0, _n = 0, er = void 0, tr = 0;
-function nr(e) {
-	if (M !== void 0) {
-		var t = e.n;
-		if (t === void 0 || t.t !== M) return t = {
-			i: 0,
-			S: e,
-			p: M.s,
-			n: void 0,
-			t: M,
-			e: void 0,
-			x: void 0,
-			r: t
-		}, M.s !== void 0 && (M.s.n = t), M.s = t, e.n = t, 32 & M.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = M.s, t.n = void 0, M.s.n = t, M.s = t), t;
-	}
+function ur(e){if(M!==this)throw Error(`Out-of-order effect`);ar(this),M=e,this.f&=-2;
+try{8&this.f&&lr(this)
+}finally{un()
+}}
+function dr(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,fn&&fn.push(this)
 }
-function P(e, t) {
-	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
-}
-P.prototype.brand = ln, P.prototype.h = function() {
-	return !0;
-}, P.prototype.S = function(e) {
-	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? pn(function() {
-		var e;
-		(e = t.W) == null || e.call(t);
-	}) : n.e = e);
-}, P.prototype.U = function(e) {
-	var t = this;
-	if (this.t !== void 0) {
-		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && pn(function() {
-			var e;
-			(e = t.Z) == null || e.call(t);
-		}));
-	}
-}, P.prototype.subscribe = function(e) {
-	var t = this;
-	return I(function() {
-		var n = t.value;
-		pn(function() {
-			return e(n);
-		});
-	}, { name: "sub" });
-}, P.prototype.valueOf = function() {
-	return this.value;
-}, P.prototype.toString = function() {
-	return this.value + "";
-}, P.prototype.toJSON = function() {
-	return this.value;
-}, P.prototype.peek = function() {
-	var e = this;
-	return pn(function() {
-		return e.value;
-	});
-}, Object.defineProperty(P.prototype, "value", {
-	get: function() {
-		var e = nr(this);
-		return e !== void 0 && (e.i = this.i), this.v;
-	},
-	set: function(e) {
-		if (e !== this.v) {
-			if (hn > 100) throw Error("Cycle detected");
-			{
-				let e = this;
-				N !== 0 && hn === 0 && e.l !== _n && (e.l = _n, er = {
-					S: e,
-					v: e.v,
-					i: e.i,
-					o: er
-				});
-			}
-			this.v = e, this.i++, tr++, N++;
-			try {
-				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
-			} finally {
-				un();
-			}
-		}
-	}
-});
-function F(e, t) {
-	return new P(e, t);
-}
-function rr(e) {
-	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
-	return !1;
-}
-function ir(e) {
-	for (var t = e.s; t !== void 0; t = t.n) {
-		var n = t.S.n;
-		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
-			e.s = t;
-			break;
-		}
-	}
-}
-function ar(e) {
-	for (var t = e.s, n = void 0; t !== void 0;) {
-		var r = t.p;
-		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
-	}
-	e.s = n;
-}
-function or(e, t) {
-	P.call(this, void 0, t), this.x = e, this.s = void 0, this.g = tr - 1, this.f = 4;
-}
-or.prototype = new P(), or.prototype.h = function() {
-	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === tr)) return !0;
-	if (this.g = tr, this.f |= 1, this.i > 0 && !rr(this)) return this.f &= -2, !0;
-	var e = M;
-	try {
-		ir(this), M = this;
-		var t = this.x();
-		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
-	} catch (e) {
-		this.v = e, this.f |= 16, this.i++;
-	}
-	return M = e, ar(this), this.f &= -2, !0;
-}, or.prototype.S = function(e) {
-	if (this.t === void 0) {
-		this.f |= 36;
-		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
-	}
-	P.prototype.S.call(this, e);
-}, or.prototype.U = function(e) {
-	if (this.t !== void 0 && (P.prototype.U.call(this, e), this.t === void 0)) {
-		this.f &= -33;
-		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
-	}
-}, or.prototype.N = function() {
-	if (!(2 & this.f)) {
-		this.f |= 6;
-		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
-	}
-}, Object.defineProperty(or.prototype, "value", { get: function() {
-	if (1 & this.f) throw Error("Cycle detected");
-	var e = nr(this);
-	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
-	return this.v;
-} });
-function sr(e, t) {
-	return new or(e, t);
-}
-function cr(e) {
-	var t = e.j;
-	if (e.j = void 0, typeof t == "function") {
-		N++;
-		var n = M;
-		M = void 0;
-		try {
-			t();
-		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, lr(e), t;
-		} finally {
-			M = n, un();
-		}
-	}
-}
-function lr(e) {
-	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, cr(e);
-}
-function ur(e) {
-	if (M !== this) throw Error("Out-of-order effect");
-	ar(this), M = e, this.f &= -2;
-	try {
-		8 & this.f && lr(this);
-	} finally {
-		un();
-	}
-}
-function dr(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, fn && fn.push(this);
-}
-dr.prototype.c = function() {
-	var e = this.S();
-	try {
-		if (8 & this.f || this.x === void 0) return;
-		var t = this.x();
-		typeof t == "function" && (this.j = t);
-	} finally {
-		e();
-	}
-}, dr.prototype.S = function() {
-	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, cr(this), ir(this), N++;
-	var e = M;
-	return M = this, ur.bind(this, e);
-}, dr.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = mn, mn = this);
-}, dr.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || lr(this);
-}, dr.prototype.dispose = function() {
-	this.d();
+dr.prototype.c=function(){var e=this.S()
+;try{if(8&this.f||this.x===void 0)return;var t=this.x()
+;typeof t==`function`&&(this.j=t)
+}finally{e()
+}},dr.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,cr(this),ir(this),N++;
+var e=M
+;return M=this,ur.bind(this,e)},dr.prototype.N=function(){2&this.f||(this.f|=2,this.u=mn,mn=this)
+},dr.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||lr(this)
+},dr.prototype.dispose=function(){this.d()
 };
-function I(e, t) {
-	var n = new dr(e, t);
-	try {
-		n.c();
-	} catch (e) {
-		throw n.d(), e;
-	}
-	var r = n.d.bind(n);
-	return r[Symbol.dispose] = r, r;
-}
-// node_modules/@preact/signals/dist/signals.module.js
-var fr, pr, mr, hr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, gr = [], _r = [];
-I(function() {
-	fr = this.N;
+function I(e,t){var n=new dr(e,t)
+;try{n.c()
+}catch(e){throw n.d(),e}var r=n.d.bind(n)
+;return r[Symbol.dispose]=r,r}
+var fr
+,pr
+,mr
+,hr=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
+,gr=[]
+,_r=[]
+;I(function(){fr=this.N
 })();
-function ei(t, n) {
-	e[t] = n.bind(null, e[t] || function() {});
+function ei(t,n){e[t]=n.bind(null,e[t]||function(){})
 }
-function ti(e) {
-	if (mr) {
-		var t = mr;
-		mr = void 0, t();
-	}
-	mr = e && e.S();
+function ti(e){if(mr){var t=mr
+;mr=void 0,t()
+}mr=e&&e.S()
 }
-function ni(e) {
-	var t = this, r = e.data, i = L(r);
-	i.name = "ReactiveDom", i.value = r;
-	var a = pt(function() {
-		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
-			r.__c.__$f |= 4;
-			break;
-		}
-		var a = sr(function() {
-			var e = i.value.value;
-			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = sr(function() {
-			return !Array.isArray(a.value) && !n(a.value);
-		}), s = I(function() {
-			if (this.N = ui, o.value) {
-				var t = a.value;
-				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
-			}
-		}), c = t.__$u.d;
-		return t.__$u.d = function() {
-			s(), c.call(this);
-		}, [o, a];
-	}, []), o = a[0], s = a[1];
-	return o.value ? s.peek() : s.value;
-}
-ni.displayName = "ReactiveTextNode", Object.defineProperties(P.prototype, {
-	constructor: {
-		configurable: !0,
-		value: b(S, null).constructor
-	},
-	type: {
-		configurable: !0,
-		value: ni
-	},
-	props: {
-		configurable: !0,
-		get: function() {
-			var e = this;
-			return { data: { get value() {
-				return e.value;
-			} } };
-		}
-	},
-	__b: {
-		configurable: !0,
-		value: 1
-	}
-}), ei("__b", function(e, t) {
-	if (ti(), pr = void 0, typeof t.type == "string") {
-		var n, r = t.props;
-		for (var i in r) if (i !== "children") {
-			var a = r[i];
-			a instanceof P && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
-		}
-	}
-	e(t);
-}), ei("__r", function(e, t) {
-	if (e(t), t.type !== S) {
-		ti();
-		var n, r = t.__c;
-		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
-			var n;
-			return I(function() {
-				n = this;
-			}, { name: t }), n.c = e, n;
-		}(function(e) {
-			return function() {
-				var t;
-				hr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
-			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), pr = r, ti(n);
-	}
-}), ei("__e", function(e, t, n, r) {
-	ti(), pr = void 0, e(t, n, r);
-}), ei("diffed", function(e, t) {
-	ti(), pr = void 0;
-	var n;
-	if (typeof t.type == "string" && (n = t.__e)) {
-		var r = t.__np, i = t.props, a = n.U;
-		if (a) for (var o in a) {
-			var s = a[o];
-			s === void 0 || r && o in r || (s.d(), a[o] = void 0);
-		}
-		if (r) for (var c in a || (a = {}, n.U = a), r) {
-			var l = a[c], u = r[c];
-			l === void 0 ? (l = ri(n, c, u, i), a[c] = l) : l.o(u, i);
-		}
-	}
-	e(t);
+function ni(e){var t=this
+,r=e.data
+,i=L(r)
+;i.name=`ReactiveDom`,i.value=r;
+var a=pt(function(){for(var e=t
+,r=t.__v
+;r=r.__;)if(r.__c){r.__c.__$f|=4;
+break}var a=sr(function(){var e=i.value.value
+;return e===0?0:!0===e?``:e||``})
+,o=sr(function(){return!Array.isArray(a.value)&&!n(a.value)})
+,s=I(function(){if(this.N=ui,o.value){var t=a.value
+;e.__v&&e.__v.__e&&e.__v.__e.nodeType===3&&(e.__v.__e.data=t)
+}})
+,c=t.__$u.d
+;return t.__$u.d=function(){s(),c.call(this)
+},[o,a]},[])
+,o=a[0]
+,s=a[1]
+;return o.value?s.peek():s.value}
+ni.displayName=`ReactiveTextNode`,Object.defineProperties(P.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ni},props:{configurable:!0,get:function(){var e=this
+;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),ei(`__b`,function(e,t){if(ti(),pr=void 0,typeof t.type==`string`){var n
+,r=t.props
+;for(var i
+ in r)if(i!==`children`){var a=r[i]
+;a instanceof P&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
+}}e(t)
+}),ei(`__r`,function(e,t){if(e(t),t.type!==S){ti();
+var n
+,r=t.__c
+;r&&(r.__$f&=-2,(n=r.__$u)===void 0&&(r.__$u=n=function(e,t){var n
+;return I(function(){n=this
+},{name:t}),n.c=e,n}(function(e){return function(){var t
+;hr&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
+}}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),pr=r,ti(n)
+}}),ei(`__e`,function(e,t,n,r){ti(),pr=void 0,e(t,n,r)
+}),ei(`diffed`,function(e,t){ti(),pr=void 0;
+var n
+;if(typeof t.type==`string`&&(n=t.__e)){var r=t.__np
+,i=t.props
+,a=n.U
+;if(a)for(var o
+ in a){var s=a[o]
+;s===void 0||r&&o in r||(s.d(),a[o]=void 0)
+}if(r)for(var c
+ in a||(a={},n.U=a),r){var l=a[c]
+,u=r[c]
+;l===void 0?(l=ri(n,c,u,i),a[c]=l):l.o(u,i)
+}}e(t)
 });
-function ri(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = F(n);
-	return {
-		o: function(e, t) {
-			a.value = e, r = t;
-		},
-		d: I(function() {
-			this.N = ui;
-			var n = a.value.value;
-			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
-		})
-	};
+function ri(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
+,a=F(n)
+;return{o:function(e,t){a.value=e,r=t
+},d:I(function(){this.N=ui;
+var n=a.value.value
+;r[t]!==n&&(r[t]=n,i?e[t]=n:n!=null&&(!1!==n||t[4]===`-`)?e.setAttribute(t,n):e.removeAttribute(t))
+})}}
+ei(`unmount`,function(e,t){if(typeof t.type==`string`){var n=t.__e
+;if(n){var r=n.U
+;if(r)for(var i
+ in n.U=void 0,r){var a=r[i]
+;a&&a.d()
+}}var o=t.__np
+;if(o){var s=t.props
+;for(var c
+ in o)s[c]=o[c]
+}t.__np=void 0
+}else{var l=t.__c
+;if(l){l.__$f|=8;
+var u=l.__$u
+;u&&(l.__$u=void 0,u.d());
+var d=l.__$m
+;if(d){l.__$m=void 0;
+for(var f
+;f=d.pop();)f[Symbol.dispose]&&f[Symbol.dispose]()
+}}}e(t)
+}),ei(`__k`,function(e){return pn(e)}),ei(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
+}),C.prototype.shouldComponentUpdate=function(e,t){if(this.__R)return!0;var n=this.__$u
+,r=n&&n.s!==void 0
+;for(var i
+ in t)return!0;if(this.__f||typeof this.u==`boolean`&&!0===this.u){var a=2&this.__$f
+;if(!(r||a||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var o
+ in e)if(o!==`__source`&&e[o]!==this.props[o])return!0;for(var s
+ in this.props)if(!(s in e))return!0;return!1};
+function L(e,t){return pt(function(){return F(e,t)},[])}
+function ii(e,t){var n=ft(e)
+;return n.current=e,pr.__$f|=4,pt(function(){return sr(function(){return n.current()},t)},[])}
+var ai=typeof requestAnimationFrame>`u`?setTimeout:function(e){var t=function(){clearTimeout(n),cancelAnimationFrame(r),e()
 }
-ei("unmount", function(e, t) {
-	if (typeof t.type == "string") {
-		var n = t.__e;
-		if (n) {
-			var r = n.U;
-			if (r) for (var i in n.U = void 0, r) {
-				var a = r[i];
-				a && a.d();
-			}
-		}
-		var o = t.__np;
-		if (o) {
-			var s = t.props;
-			for (var c in o) s[c] = o[c];
-		}
-		t.__np = void 0;
-	} else {
-		var l = t.__c;
-		if (l) {
-			l.__$f |= 8;
-			var u = l.__$u;
-			u && (l.__$u = void 0, u.d());
-			var d = l.__$m;
-			if (d) {
-				l.__$m = void 0;
-				for (var f; f = d.pop();) f[Symbol.dispose] && f[Symbol.dispose]();
-			}
-		}
-	}
-	e(t);
-}), ei("__k", function(e) {
-	return pn(e);
-}), ei("__h", function(e, t, n, r) {
-	r < 3 && (t.__$f |= 2), e(t, n, r);
-}), C.prototype.shouldComponentUpdate = function(e, t) {
-	if (this.__R) return !0;
-	var n = this.__$u, r = n && n.s !== void 0;
-	for (var i in t) return !0;
-	if (this.__f || typeof this.u == "boolean" && !0 === this.u) {
-		var a = 2 & this.__$f;
-		if (!(r || a || 4 & this.__$f) || 1 & this.__$f) return !0;
-	} else if (!(r || 4 & this.__$f) || 3 & this.__$f) return !0;
-	for (var o in e) if (o !== "__source" && e[o] !== this.props[o]) return !0;
-	for (var s in this.props) if (!(s in e)) return !0;
-	return !1;
-};
-function L(e, t) {
-	return pt(function() {
-		return F(e, t);
-	}, []);
+,n=setTimeout(t,35)
+,r=requestAnimationFrame(t)
 }
-function ii(e, t) {
-	var n = ft(e);
-	return n.current = e, pr.__$f |= 4, pt(function() {
-		return sr(function() {
-			return n.current();
-		}, t);
-	}, []);
+,oi=function(e){queueMicrotask(function(){queueMicrotask(e)
+})
 }
-var ai = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
-	var t = function() {
-		clearTimeout(n), cancelAnimationFrame(r), e();
-	}, n = setTimeout(t, 35), r = requestAnimationFrame(t);
-}, oi = function(e) {
-	queueMicrotask(function() {
-		queueMicrotask(e);
-	});
-};
-function si() {
-	dn(function() {
-		for (var e; e = gr.shift();) fr.call(e);
-	});
+;function si(){dn(function(){for(var e
+;e=gr.shift();)fr.call(e)
+})
 }
-function ci() {
-	gr.push(this) === 1 && (e.requestAnimationFrame || ai)(si);
+function ci(){gr.push(this)===1&&(e.requestAnimationFrame||ai)(si)
 }
-function li() {
-	dn(function() {
-		for (var e; e = _r.shift();) fr.call(e);
-	});
+function li(){dn(function(){for(var e
+;e=_r.shift();)fr.call(e)
+})
 }
-function ui() {
-	_r.push(this) === 1 && (e.requestAnimationFrame || oi)(li);
+function ui(){_r.push(this)===1&&(e.requestAnimationFrame||oi)(li)
 }
-function di(e, t) {
-	var n = ft(e);
-	n.current = e;
-	var r = pr;
-	ut(function() {
-		return I(function() {
-			if (this.N = ci, !(r && 8 & r.__$f)) return n.current();
-		}, t);
-	}, []);
+function di(e,t){var n=ft(e)
+;n.current=e;
+var r=pr
+;ut(function(){return I(function(){if(this.N=ci,!(r&&8&r.__$f))return n.current()},t)},[])
 }
-// src/i18n/translate.ts
-var R = F("en"), fi = F(null), pi = [
-	"ar",
-	"fa",
-	"he",
-	"ur"
-], mi = "en", hi = [], gi = (e) => `⁨${e}⁩`;
-function _i(e, t = {}) {
-	let n = F({
-		code: "en",
-		texts: e
-	}), r = async (r) => {
-		let i = t[r];
-		n.value = i ? {
-			code: r,
-			texts: (await i()).default
-		} : {
-			code: "en",
-			texts: e
-		};
-	};
-	return hi.push(r), mi !== "en" && r(mi).catch(() => {}), (t, r = {}) => {
-		let { code: i, texts: a } = n.value, o = a[t] ?? e[t];
-		return function(e, t, n) {
-			return e.replace(/\{(\w+)\}/g, (e, r) => {
-				let i = t[r];
-				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
-			});
-		}(typeof o == "object" ? ea(o, i, r) : String(o), r, i);
-	};
+var R=F(`en`)
+,fi=F(null)
+,pi=[`ar`,`fa`,`he`,`ur`]
+,mi=`en`
+,hi=[]
+,gi=e=>`⁨${e}⁩`
+;function _i(e,t={}){let n=F({code:`en`,texts:e})
+,r=async r=>{let i=t[r]
+;n.value=i?{code:r,texts:(await i()).default}:{code:`en`,texts:e}
 }
-function ea(e, t, { count: n = 0 }) {
-	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
+;return hi.push(r),mi!==`en`&&r(mi).catch(()=>{}),(t,r={})=>{let{code:i,texts:a}=n.value
+,o=a[t]??e[t]
+;return function(e,t,n){return e.replace(/\{(\w+)\}/g,(e,r)=>{let i=t[r]
+;return typeof i==`number`?new Intl.NumberFormat(n).format(i):i??e})}(typeof o==`object`?ea(o,i,r):String(o),r,i)}}
+function ea(e,t,{count:n=0}){return e[new Intl.PluralRules(t).select(Number(n))]??e.other}
+function ta(e,t){for(let n
+ of e){let e=n.toLowerCase().split(/[-_]/)[0]??``
+;if(t.includes(e))return e}return`en`}
+async function na(e,t){let n=ta([fi.peek()??``,...e],t)
+;mi=n;
+try{await Promise.all(hi.map(e=>e(n)))
+}catch{await Promise.all(hi.map(e=>e(`en`)))
+}R.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=R.value,document.documentElement.dir=pi.includes(n)?`rtl`:`ltr`
 }
-function ta(e, t) {
-	for (let n of e) {
-		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
-		if (t.includes(e)) return e;
-	}
-	return "en";
+var ra=(function(){let e=typeof document<`u`&&document.createElement(`link`).relList
+;return e&&e.supports&&e.supports(`modulepreload`)?`modulepreload`:`preload`})()
+,ia=function(e,t){return new URL(e,t).href}
+,aa={}
+,oa={}
+,sa=function(e){return e.pathname.endsWith(`.css`)}
+,ca=function(e,t,n){if(t in e)return e[t];let r=n()
+;if(!r){e[t]=void 0;
+return}let i=r.then(()=>{e[t]=void 0
+},n=>{throw delete e[t],n})
+;return e[t]=i,i}
+,z=function(e,t,n){let r=Promise.resolve()
+;if(t&&t.length>0){let e
+,i=document.querySelector(`meta[property=csp-nonce]`)
+,a=i?.nonce||i?.getAttribute(`nonce`)
+;r=function(e){return Promise.all(e.map(e=>Promise.resolve(e).then(e=>({status:`fulfilled`,value:e}),e=>({status:`rejected`,reason:e}))))}(t.map(t=>{var r
+;t=ia(t,n);
+let i=(r=t,import.meta.resolve?new URL(import.meta.resolve(r)):new URL(r,import.meta.url))
+,o=sa(i)
+;return ca(aa,i.href,()=>{if(e===void 0){e={all:new Set,styles:new Set};
+let t=document.getElementsByTagName(`link`)
+;for(let n=t.length-1
+;n>=0;n--){let r=t[n]
+;e.all.add(r.href),r.rel===`stylesheet`&&e.styles.add(r.href)
+}}let t=o?e.styles:e.all
+,n=o?oa[i.href]:void 0
+;if(!n&&t.has(i.href))return;let r=document.createElement(`link`)
+;if(r.rel=o?`stylesheet`:ra,o||(r.as=`script`),r.crossOrigin=``,r.href=i.href,a&&r.setAttribute(`nonce`,a),n&&delete oa[i.href],n?.isConnected?n.replaceWith(r):document.head.appendChild(r),o)return new Promise((e,t)=>{let n=a=>{r.removeEventListener(`load`,n),r.removeEventListener(`error`,n),a.type===`error`?(oa[i.href]=r,t(Error(`Unable to preload CSS for ${i}`))):e(a)
 }
-async function na(e, t) {
-	let n = ta([fi.peek() ?? "", ...e], t);
-	mi = n;
-	try {
-		await Promise.all(hi.map((e) => e(n)));
-	} catch {
-		await Promise.all(hi.map((e) => e("en")));
-	}
-	R.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = R.value, document.documentElement.dir = pi.includes(n) ? "rtl" : "ltr";
+;r.addEventListener(`load`,n),r.addEventListener(`error`,n)
+})})}).filter(e=>e!==void 0))
+}function i(e){let t=new Event(`vite:preloadError`,{cancelable:!0})
+;if(t.payload=e,window.dispatchEvent(t),!t.defaultPrevented)throw e}
+return r.then(t=>{for(let e
+ of t||[])e.status===`rejected`&&i(e.reason);
+return e().catch(i)})}
+,la={ar:()=>z(()=>import(`./customer-ar.js`),[],import.meta.url),de:()=>z(()=>import(`./customer-de.js`),[],import.meta.url),es:()=>z(()=>import(`./customer-es.js`),[],import.meta.url),fr:()=>z(()=>import(`./customer-fr.js`),[],import.meta.url),it:()=>z(()=>import(`./customer-it.js`),[],import.meta.url),ja:()=>z(()=>import(`./customer-ja.js`),[],import.meta.url),nl:()=>z(()=>import(`./customer-nl.js`),[],import.meta.url),pl:()=>z(()=>import(`./customer-pl.js`),[],import.meta.url),pt:()=>z(()=>import(`./customer-pt.js`),[],import.meta.url),tr:()=>z(()=>import(`./customer-tr.js`),[],import.meta.url),zh:()=>z(()=>import(`./customer-zh.js`),[],import.meta.url)}
+,ua=[`en`,...Object.keys(la)]
+,da=_i(me,la)
+,fa=[`byte`,`kilobyte`,`megabyte`,`gigabyte`]
+;function pa(e){let t=e<1e3?0:Math.min(3,Math.floor(Math.log2(e)/10)||1)
+,n=e/1024**t
+,r=t?`short`:`long`
+,i={style:`unit`,unit:fa[t]??`byte`,unitDisplay:r,maximumFractionDigits:+(n<10)}
+;return new Intl.NumberFormat(R.value,i).format(n)}
+var ma={too_large:`refused.tooLong`,malformed_field:`refused.text`,session_closed:`refused.ended`,session_stopped:`refused.ended`,not_in_session:`refused.gone`,wrong_session:`refused.gone`,no_session:`refused.gone`,token_missing:`refused.gone`,token_bad:`refused.gone`,token_expired:`refused.gone`,too_fast:`refused.busy`,too_many:`refused.busy`,too_many_sessions:`refused.busy`,no_service:`refused.service`,identity_required:`refused.signIn`,identity_bad:`refused.signIn`,file_too_large:`refused.fileLarge`,files_full:`refused.fileFull`,too_many_files:`refused.fileFull`,file_type:`refused.fileType`,file_harmful:`refused.fileHarmful`,no_agent_yet:`refused.fileEarly`,files_off:`refused.files`,no_file_store:`refused.files`}
+,ha=({code:e,limit:t=0})=>da(e&&ma[e]||`refused.other`,{size:pa(t)})
+,ga=new Map
+;function _a(e,t){let n=`${R.value} ${e}`
+,r=ga.get(n)
+;if(r)return r;let i=new Intl.DateTimeFormat(R.value,t)
+;return ga.set(n,i),i}
+function eo(e){try{return new Intl.DisplayNames([R.value],{type:`language`}).of(e)??e}catch{return e}}
+var to={hour:`numeric`,minute:`2-digit`}
+,no=e=>_a(`time`,to).format(new Date(e))
+,ro=e=>_a(`clock`,{...to,second:`2-digit`}).format(new Date(e))
+,io=e=>_a(`full`,{dateStyle:`full`,timeStyle:`short`}).format(new Date(e))
+;function ao(e,t){let n=e=>new Date(e).setHours(12,0,0,0)
+;return Math.round((n(t)-n(e))/864e5)}
+function oo(e){let t=new Intl.RelativeTimeFormat(R.value,{numeric:`auto`}).format(e,`day`)
+;return t.charAt(0).toLocaleUpperCase(R.value)+t.slice(1)}
+function so(e,t=Date.now()){let n=ao(e,t)
+;if(n===0||n===1)return oo(-n);let r=new Date(e).getFullYear()===new Date(t).getFullYear()
+,i={weekday:`long`,day:`numeric`,month:`long`}
+;return _a(r?`day`:`year`,r?i:{...i,year:`numeric`}).format(new Date(e))}
+function co(e,t=Date.now()){let n=new Date(e).getFullYear()===new Date(t).getFullYear()
+,r={day:`numeric`,month:`short`}
+;return _a(n?`short`:`shortYear`,n?r:{...r,year:`numeric`}).format(new Date(e))}
+function lo(e,t=Date.now()){let n=ao(t,e)
+;return n===0?no(e):Math.abs(n)===1?`${oo(n)} ${no(e)}`:`${n>0&&n<7?_a(`weekday`,{weekday:`short`}).format(new Date(e)):co(e,t)} ${no(e)}`}
+var uo={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, or a reply failed`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
+,fo=[`en`,`de`]
+,B=_i(uo,{de:()=>z(()=>import(`./staff-de.js`),[],import.meta.url)})
+;function V(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
+var po=e=>e.replace(/`([^`]*)`/g,`“$1”`)
+;function H(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
+var mo=e=>20+Math.random()*Math.min(4e3,100*2**e)
+,ho=e=>new Promise(t=>setTimeout(t,e))
+;function go(e,t){for(let n
+ of e)globalThis.addEventListener?.(n,t,!0);
+return()=>{for(let n
+ of e)globalThis.removeEventListener?.(n,t,!0)
+}}
+var _o=e=>e.type===`message`||e.type===`notice`&&e.kind===`file`
+,es=(e,t)=>[...e].map((e,n)=>!t[0]||t.some(({start:e,end:t})=>n>=e&&n<t)?`*`:e).join(``)
+,ts=class{constructor(){this.skew=0
 }
-// \0vite/preload-helper.js
-var ra = (function() {
-	let e = typeof document < "u" && document.createElement("link").relList;
-	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), ia = function(e, t) {
-	return new URL(e, t).href;
-}, aa = {}, oa = {}, sa = function(e) {
-	return e.pathname.endsWith(".css");
-}, ca = function(e, t, n) {
-	if (t in e) return e[t];
-	let r = n();
-	if (!r) {
-		e[t] = void 0;
-		return;
-	}
-	let i = r.then(() => {
-		e[t] = void 0;
-	}, (n) => {
-		throw delete e[t], n;
-	});
-	return e[t] = i, i;
-}, z = function(e, t, n) {
-	let r = Promise.resolve();
-	if (t && t.length > 0) {
-		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
-		r = function(e) {
-			return Promise.all(e.map((e) => Promise.resolve(e).then((e) => ({
-				status: "fulfilled",
-				value: e
-			}), (e) => ({
-				status: "rejected",
-				reason: e
-			}))));
-		}(t.map((t) => {
-			var r;
-			t = ia(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = sa(i);
-			return ca(aa, i.href, () => {
-				if (e === void 0) {
-					e = {
-						all: new Set(),
-						styles: new Set()
-					};
-					let t = document.getElementsByTagName("link");
-					for (let n = t.length - 1; n >= 0; n--) {
-						let r = t[n];
-						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
-					}
-				}
-				let t = o ? e.styles : e.all, n = o ? oa[i.href] : void 0;
-				if (!n && t.has(i.href)) return;
-				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : ra, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete oa[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
-					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (oa[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
-					};
-					r.addEventListener("load", n), r.addEventListener("error", n);
-				});
-			});
-		}).filter((e) => e !== void 0));
-	}
-	function i(e) {
-		let t = new Event("vite:preloadError", { cancelable: !0 });
-		if (t.payload = e, window.dispatchEvent(t), !t.defaultPrevented) throw e;
-	}
-	return r.then((t) => {
-		for (let e of t || []) e.status === "rejected" && i(e.reason);
-		return e().catch(i);
-	});
-}, la = {
-	ar: () => z(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => z(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => z(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => z(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => z(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => z(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => z(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => z(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => z(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => z(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => z(() => import("./customer-zh.js"), [], import.meta.url)
-}, ua = ["en", ...Object.keys(la)], da = _i(me, la), fa = [
-	"byte",
-	"kilobyte",
-	"megabyte",
-	"gigabyte"
-];
-function pa(e) {
-	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = t ? "short" : "long", i = {
-		style: "unit",
-		unit: fa[t] ?? "byte",
-		unitDisplay: r,
-		maximumFractionDigits: +(n < 10)
-	};
-	return new Intl.NumberFormat(R.value, i).format(n);
+sync(e){let t=Date.parse(e??``)+500-Date.now()
+;Number.isNaN(t)||(this.skew=Math.abs(t)>2e3?t:0)
 }
-// src/i18n/errors.ts
-var ma = {
-	too_large: "refused.tooLong",
-	malformed_field: "refused.text",
-	session_closed: "refused.ended",
-	session_stopped: "refused.ended",
-	not_in_session: "refused.gone",
-	wrong_session: "refused.gone",
-	no_session: "refused.gone",
-	token_missing: "refused.gone",
-	token_bad: "refused.gone",
-	token_expired: "refused.gone",
-	too_fast: "refused.busy",
-	too_many: "refused.busy",
-	too_many_sessions: "refused.busy",
-	no_service: "refused.service",
-	identity_required: "refused.signIn",
-	identity_bad: "refused.signIn",
-	file_too_large: "refused.fileLarge",
-	files_full: "refused.fileFull",
-	too_many_files: "refused.fileFull",
-	file_type: "refused.fileType",
-	file_harmful: "refused.fileHarmful",
-	no_agent_yet: "refused.fileEarly",
-	files_off: "refused.files",
-	no_file_store: "refused.files"
-}, ha = ({ code: e, limit: t = 0 }) => da(e && ma[e] || "refused.other", { size: pa(t) }), ga = new Map();
-function _a(e, t) {
-	let n = `${R.value} ${e}`, r = ga.get(n);
-	if (r) return r;
-	let i = new Intl.DateTimeFormat(R.value, t);
-	return ga.set(n, i), i;
+now(){return Date.now()+this.skew}
+secondsUntil(e){return Math.max(0,Math.ceil((Date.parse(e)-this.now())/1e3))}
 }
-function eo(e) {
-	try {
-		return new Intl.DisplayNames([R.value], { type: "language" }).of(e) ?? e;
-	} catch {
-		return e;
-	}
+,ns=e=>e===0||e===429||e>=500
+,U=class extends Error{constructor(e,t,n){let r=t?.detail||t?.title
+;super(r||(e?`the server returned HTTP ${e}`:`the server cannot be reached`)),this.status=e,this.details=t??{},this.code=t?.code,this.retryAfterMs=Number(n)>0?Number(n)*1e3:0
 }
-var to = {
-	hour: "numeric",
-	minute: "2-digit"
-}, no = (e) => _a("time", to).format(new Date(e)), ro = (e) => _a("clock", {
-	...to,
-	second: "2-digit"
-}).format(new Date(e)), io = (e) => _a("full", {
-	dateStyle: "full",
-	timeStyle: "short"
-}).format(new Date(e));
-function ao(e, t) {
-	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
-	return Math.round((n(t) - n(e)) / 864e5);
+get retryable(){return ns(this.status)}
 }
-function oo(e) {
-	let t = new Intl.RelativeTimeFormat(R.value, { numeric: "auto" }).format(e, "day");
-	return t.charAt(0).toLocaleUpperCase(R.value) + t.slice(1);
+,rs=6e5
+;function is(e,{path:t={},query:n={}}){let r=Object.entries(n).filter(([,e])=>(e??``)!==``).map(e=>e.map(e=>encodeURIComponent(e??``)).join(`=`)).join(`&`)
+;return e.replace(/\{(\w+)\}/g,(e,n)=>encodeURIComponent(t[n]??``))+(r&&`?${r}`)}
+var as=class{constructor(e){this.clock=new ts,this.turn=0,this.uid=()=>H(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
+,{token:r,body:i,header:a,keepalive:o,signal:s,onProgress:c,timeoutMs:l=1e4}=t
+,[u,d=``]=e.split(` `)
+,f
+,p
+,m=new AbortController
+,h=()=>m.abort()
+,g=setTimeout(h,l)
+,_=this.options.fetch??(c&&globalThis.XMLHttpRequest?ss(e=>{clearTimeout(g),g=setTimeout(h,l),c?.(e)
+}):fetch)
+;s?.addEventListener(`abort`,h);
+try{f=await _(this.url(is(d,t)),{method:u,headers:{...i===void 0?{}:{"Content-Type":`application/json`},...r?{Authorization:`Bearer ${r}`}:{},...a},body:t.file??JSON.stringify(i),signal:m.signal,keepalive:o}),p=await f.text()
+}catch{throw new U(0)}finally{clearTimeout(g),s?.removeEventListener(`abort`,h),n===this.turn&&!(f&&f.status<500)&&(this.turn+=1)
+}this.clock.sync(f.headers.get(`Date`));
+let v=cs(p)
+;if(f.ok)return v;throw new U(f.status,v,f.headers.get(`Retry-After`))},this.call=this.request,this.options=e
 }
-function so(e, t = Date.now()) {
-	let n = ao(e, t);
-	if (n === 0 || n === 1) return oo(-n);
-	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
-		weekday: "long",
-		day: "numeric",
-		month: "long"
-	};
-	return _a(r ? "day" : "year", r ? i : {
-		...i,
-		year: "numeric"
-	}).format(new Date(e));
+url(e){let{urls:t}=this.options
+;return t[this.turn%t.length]?.replace(/\/$/,``)+e}
+upload(e,t,{onRetry:n,...r}){let i={...r,header:{"Content-Type":`application/octet-stream`},timeoutMs:rs}
+,a={...t().query,id:this.uid()}
+;return ls(()=>r.signal?.aborted?os():this.request(e,{...t(),...i,query:a}),e=>{if(e.code===`no_file_store`)throw e;n?.(e)
+})}
 }
-function co(e, t = Date.now()) {
-	let n = new Date(e).getFullYear() === new Date(t).getFullYear(), r = {
-		day: "numeric",
-		month: "short"
-	};
-	return _a(n ? "short" : "shortYear", n ? r : {
-		...r,
-		year: "numeric"
-	}).format(new Date(e));
+;function os(){throw Object.assign(Error(`Holdfast: canceled`),{name:`AbortError`})}
+var ss=e=>(t,n)=>new Promise((r,i)=>{let a=new XMLHttpRequest
+;a.open(n.method??``,t);
+for(let e
+ of Object.entries(n.headers??{}))a.setRequestHeader(...e);
+n.signal?.addEventListener(`abort`,()=>a.abort()),a.upload.onprogress=({loaded:t})=>e(t),a.onerror=a.onabort=i,a.onload=()=>{let{status:e,responseText:t}=a
+;r({status:e,ok:e<300,text:async()=>t,headers:{get:e=>a.getResponseHeader(e)}})
+},a.send(n.body)
+})
+;function cs(e){try{return e?JSON.parse(e):null}catch{return null}}
+async function ls(e,t=()=>{}){for(let n=0
+;;n+=1)try{return await e()}catch(e){if(!(e instanceof U)||!e.retryable)throw e;t(e),await ho(Math.max(e.retryAfterMs,mo(n)))
+}}
+var us=200
+,ds=4e3
+,fs=4
+,ps=4
+,ms=5e3
+,hs=class{constructor(e){this.responseTime=0,this.backoff=1,this.refilledAt=0,this.silentSince=0,this.unanswered=0,this.timedWrite=null,this.probe=null,this.jitter=1+e/4
 }
-function lo(e, t = Date.now()) {
-	let n = ao(t, e);
-	return n === 0 ? no(e) : Math.abs(n) === 1 ? `${oo(n)} ${no(e)}` : `${n > 0 && n < 7 ? _a("weekday", { weekday: "short" }).format(new Date(e)) : co(e, t)} ${no(e)}`;
+get delay(){return Math.min(ds,Math.max(us,fs*this.responseTime)*this.backoff)*this.jitter}
+connected(e,t){this.measure(e,t),this.silentSince=t,this.unanswered=0,this.timedWrite=this.probe=null
 }
-// src/i18n/staff/en.ts
-var uo = {
-	"event.queued": "In queue: {queue}",
-	"event.offered": "Offered to {agent}",
-	"event.offerEnded": "{agent} did not accept the offer",
-	"event.assigned": "Assigned to {agent}",
-	"event.concluded": "{agent} completed wrap-up",
-	"event.transferred": "Transferred to {to}",
-	"event.disposition": "Outcome: {code}",
-	"event.note": "Note",
-	"talk.original": "Masked in the transcript. Visible to you until {time}.",
-	"event.customerData": "{name} (customer)",
-	"event.data": "Saved: {data}",
-	"event.idle": "The chat is inactive and will close soon",
-	"event.stopped": "Conversation completed",
-	"event.toColleagues": "Internal note from {name}",
-	"event.toSupervisors": "{name} to supervisors",
-	"event.toOne": "{name} to {only}",
-	"event.identified": "Linked to a contact (unverified)",
-	"event.identifiedVerified": "Linked to a contact (verified)",
-	"event.relinked": "Linked to another contact",
-	"event.invited.consult": "{from} asked {to} for a consult",
-	"event.invited.conference": "{from} invited {to} to a conference",
-	"event.invitationDeclined": "{name} declined the invitation",
-	"event.invitationTimedOut": "The invitation to {name} expired",
-	"event.invitationUnavailable": "{name} is unavailable for the invitation",
-	"event.invitationCancelled": "The invitation to {name} was canceled",
-	"event.consultBegan": "{name} joined as a consultant, hidden from the customer",
-	"event.consultEnded": "The consult with {name} ended",
-	"event.warmTransfer": "Warm transfer to {name}",
-	"event.taken": "{name} took the conversation",
-	"event.parked": "Snoozed until {due}",
-	"event.parkedToClose": "Snoozed; closes on {due}",
-	"event.unparked": "Resumed",
-	"event.unparked.message": "Open again: the customer wrote",
-	"event.unparked.due": "Open again: it is due, or a reply failed",
-	"event.tags": "Tags: {changes}",
-	"event.contactTags": "Contact tags: {changes}",
-	"event.followedUp": "Followed up in a later conversation",
-	"event.followUpDismissed": "{name} dismissed the follow-up",
-	"event.missedFirstReply": "The deadline for the first reply was missed",
-	"event.missedNextReply": "The deadline for the next reply was missed",
-	"workbin.own": "Me",
-	"workbin.personal": "{name}",
-	"tags.find": "Find a tag",
-	"tags.remove": "Remove tag {tag}",
-	"part.failed": "This part of the page did not load. Please reload the page.",
-	"form.cancel": "Cancel",
-	"form.close": "Close",
-	"deferred.closed": "Asked to leave a message: outside opening hours",
-	"deferred.unstaffed": "Asked to leave a message: no agent was signed in",
-	"deferred.full": "Asked to leave a message: the queue was full",
-	"deferred.slow": "Asked to leave a message: the wait was long",
-	"customer.visitor": "Visitor {code}",
-	"role.customer": "Customer",
-	"role.agent": "Agent",
-	"role.supervisor": "Supervisor",
-	"role.bot": "Bot",
-	"role.flow": "Automated message",
-	"role.system": "System",
-	"role.integration": "Integration",
-	"page.all": "Pages",
-	"page.inbox": "Inbox",
-	"page.contacts": "Contacts",
-	"page.watch": "Monitor",
-	"page.responses": "Responses",
-	"page.reports": "Reports",
-	"page.admin": "Admin",
-	"self.menu": "{name}: account and sign out",
-	"self.language": "Language",
-	"self.browserLanguage": "Same as browser",
-	"self.secondFactor": "Two-step verification",
-	"self.signOut": "Sign out",
-	"password.change": "Change password",
-	"password.choose": "Choose a password",
-	"password.temporary": "Your password is temporary. Choose your own to continue.",
-	"password.current": "Current password",
-	"password.new": "New password",
-	"password.hint": "at least {length} characters",
-	"password.again": "Repeat the new password",
-	"password.save": "Save password",
-	"password.done": "Your password has been changed. Your other devices are signed out.",
-	"password.short": "The new password must have at least {length} characters.",
-	"password.differs": "The two entries of the new password differ.",
-	"password.same": "The new password must differ from the current one.",
-	"password.wrong": "The current password is incorrect.",
-	"password.none": "You sign in with your company account. Change your password there.",
-	"status.keys": "Shortcuts:",
-	"status.current": "Updated {time}",
-	"status.lost": "Offline. Last updated {time}",
-	"status.away": "Offline. Reconnecting…",
-	"choose.none": "No matches",
-	"signIn.title": "Sign in to Holdfast",
-	"signIn.name": "Name or email",
-	"signIn.forgot": "Forgot password?",
-	"signIn.password": "Password",
-	"signIn.go": "Sign in",
-	"signIn.silent": "The server is not responding. Try again in a moment.",
-	"refused.offerOver": "The offer expired or was accepted by another agent.",
-	"refused.notAssigned": "This conversation is not assigned to you. Accept or join it first.",
-	"refused.signedOut": "You were signed out. Sign in again to continue your conversations.",
-	"refused.signIn": "Incorrect name or password.",
-	"refused.attempts": "Too many attempts. Try again in a minute.",
-	"refused.state": "This action is not possible in your current status.",
-	"refused.target": "This queue or agent no longer exists. Choose another.",
-	"refused.disposition": "This outcome no longer exists. Choose another.",
-	"refused.notAllowed": "You do not have permission to do this.",
-	"refused.atCapacity": "You do not have enough free capacity. Complete or snooze a conversation first.",
-	"refused.alreadyAssigned": "Another agent has already taken this conversation.",
-	"refused.alreadyInvited": "This colleague or queue is already invited or taking part.",
-	"refused.noConsult": "This invitation or consult has already ended.",
-	"refused.notAsync": "Conversations of this service cannot be snoozed.",
-	"refused.unreadMessages": "Still open: the customer has just written. Read the new message first.",
-	"refused.noTag": "This tag no longer exists. Choose another.",
-	"refused.noContact": "This contact does not exist or belongs to another unit.",
-	"refused.sameContact": "These are already the same contact.",
-	"refused.notMerged": "These contacts are no longer merged.",
-	"refused.versionConflict": "The contact was changed in the meantime. Save again to apply your changes to the new version.",
-	"refused.replyWindowClosed": "The reply window is closed. Send a template, or wait until the customer writes.",
-	"refused.optedOut": "The customer has opted out of messages on this channel.",
-	"refused.noChannel": "This channel is no longer configured.",
-	"refused.noTemplate": "This template is no longer configured.",
-	"refused.noMessage": "This message is no longer available.",
-	"refused.notFailed": "This message has already been sent again.",
-	"refused.alreadySent": "A message to a channel cannot be retracted.",
-	"refused.retractExpired": "It is too late to retract this message.",
-	"refused.noIdentifier": "This visitor cannot be blocked, because they gave no email address, phone number or customer number.",
-	"refused.onHold": "A legal hold protects this data. An admin must release it first.",
-	"refused.erased": "This conversation was erased.",
-	"refused.levelTooLow": "This feature is not enabled on the server.",
-	"refused.alreadyAnswered": "Not sent: a colleague has just replied. Read their reply first.",
-	"event.inInbox": "Waiting for the team",
-	"event.folded": "{count} events",
-	"wait.seconds": "{count} s",
-	"wait.minutes": "{count} min",
-	"wait.hours": "{count} h",
-	"wait.days": "{count} d"
-}, fo = ["en", "de"], B = _i(uo, { de: () => z(() => import("./staff-de.js"), [], import.meta.url) });
-// src/i18n/names.ts
-function V(e, t = e) {
-	if (t && t !== e) return t;
-	let n = e.replaceAll("_", " ").trim();
-	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
+written(e){this.unanswered===0&&(this.silentSince=this.timedWrite=e),this.unanswered+=1
 }
-var po = (e) => e.replace(/`([^`]*)`/g, "“$1”");
-// client/src/base.ts
-function H(e = crypto) {
-	return Array.from(e.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
+received(e,t){let n=e.pong?this.probe:null
+;this.silentSince=t,this.probe=null,(n||e.ack||e.refused)&&(this.measure(n?n.sentAt:this.timedWrite,t),this.unanswered=n?0:Math.max(0,this.unanswered-1),this.timedWrite=null,this.backoff=1)
 }
-var mo = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ho = (e) => new Promise((t) => setTimeout(t, e));
-function go(e, t) {
-	for (let n of e) globalThis.addEventListener?.(n, t, !0);
-	return () => {
-		for (let n of e) globalThis.removeEventListener?.(n, t, !0);
-	};
+dueAt(e){return this.probe?.nextAt??this.silentSince+(this.unanswered?this.delay:e)}
+poll(e,t){let{probe:n,delay:r}=this
+;return t<this.dueAt(e)?null:n?(n.nextAt=t+r,n.tries+=1,this.backoff*=2,n.tries>ps?`lost`:this.spend(t)?`second`:null):(this.probe={sentAt:t,nextAt:t+r,tries:0},`ping`)}
+spend(e){let t=Math.max(this.refilledAt,e)
+;return t-e>3*ms?!1:(this.refilledAt=t+ms,!0)}
+measure(e,t){e!==null&&(this.responseTime+=(Math.min(ds,t-e)-this.responseTime)/4)
 }
-// client/src/events.ts
-var _o = (e) => e.type === "message" || e.type === "notice" && e.kind === "file";
-function es(e) {
-	let t = new Map(e.map((e) => [e.seq, e]));
-	for (let n of e) {
-		let e = n.type === "message_edited" && t.get(n.of);
-		e && e.type === "message" && t.set(n.of, {
-			...e,
-			text: n.text
-		}), n.type === "message_deleted" && (t.delete(n.seq), t.set(n.of, {
-			...n,
-			seq: n.of,
-			at: t.get(n.of)?.at ?? n.at
-		}));
-	}
-	return [...t.values()].sort((e, t) => e.seq - t.seq);
 }
-var ts = (e, t) => [...e].map((e, n) => !t[0] || t.some(({ start: e, end: t }) => n >= e && n < t) ? "*" : e).join(""), ns = class {
-	constructor() {
-		this.skew = 0;
-	}
-	sync(e) {
-		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (this.skew = Math.abs(t) > 2e3 ? t : 0);
-	}
-	now() {
-		return Date.now() + this.skew;
-	}
-	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - this.now()) / 1e3));
-	}
-}, rs = (e) => e === 0 || e === 429 || e >= 500, U = class extends Error {
-	constructor(e, t, n) {
-		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
-	}
-	get retryable() {
-		return rs(this.status);
-	}
-};
-function is(e, { path: t = {}, query: n = {} }) {
-	let r = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&");
-	return e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? "")) + (r && `?${r}`);
+,gs={visible:1500,hidden:25e3}
+,_s={after:15e3,longest:3e3}
+,ec=1
+,tc=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new hs(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
-var as = class {
-	constructor(e) {
-		this.clock = new ns(), this.turn = 0, this.uid = () => H(this.options.crypto), this.request = async (e, t = {}) => {
-			let { turn: n } = this, { token: r, body: i, header: a, keepalive: o, timeoutMs: s = 1e4 } = t, [c, l = ""] = e.split(" "), u, d, f = new AbortController(), p = setTimeout(() => f.abort(), s);
-			try {
-				u = await (this.options.fetch ?? fetch)(this.url(is(l, t)), {
-					method: c,
-					headers: {
-						...i === void 0 ? {} : { "Content-Type": "application/json" },
-						...r ? { Authorization: `Bearer ${r}` } : {},
-						...a
-					},
-					body: t.file ?? JSON.stringify(i),
-					signal: f.signal,
-					keepalive: o
-				}), d = await u.text();
-			} catch {
-				throw new U(0);
-			} finally {
-				clearTimeout(p), n === this.turn && !(u && u.status < 500) && (this.turn += 1);
-			}
-			this.clock.sync(u.headers.get("Date"));
-			let m = os(d);
-			if (u.ok) return m;
-			throw new U(u.status, m, u.headers.get("Retry-After"));
-		}, this.call = this.request, this.options = e;
-	}
-	url(e) {
-		let { urls: t } = this.options;
-		return t[this.turn % t.length]?.replace(/\/$/, "") + e;
-	}
-};
-function os(e) {
-	try {
-		return e ? JSON.parse(e) : null;
-	} catch {
-		return null;
-	}
+start(){this.stopListening=go([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
 }
-async function ss(e, t = () => {}) {
-	for (let n = 0;; n += 1) try {
-		return await e();
-	} catch (e) {
-		if (!(e instanceof U) || !e.retryable) throw e;
-		t(e), await ho(Math.max(e.retryAfterMs, mo(n)));
-	}
+stop(){this.stopListening?.(),this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,this.stopped=!0,this.closeSocket()
 }
-// client/src/watchdog.ts
-var cs = 200, ls = 4e3, us = 4, ds = 4, fs = 5e3, ps = class {
-	constructor(e) {
-		this.responseTime = 0, this.backoff = 1, this.refilledAt = 0, this.silentSince = 0, this.unanswered = 0, this.timedWrite = null, this.probe = null, this.jitter = 1 + e / 4;
-	}
-	get delay() {
-		return Math.min(ls, Math.max(cs, us * this.responseTime) * this.backoff) * this.jitter;
-	}
-	connected(e, t) {
-		this.measure(e, t), this.silentSince = t, this.unanswered = 0, this.timedWrite = this.probe = null;
-	}
-	written(e) {
-		this.unanswered === 0 && (this.silentSince = this.timedWrite = e), this.unanswered += 1;
-	}
-	received(e, t) {
-		let n = e.pong ? this.probe : null;
-		this.silentSince = t, this.probe = null, (n || e.ack || e.refused) && (this.measure(n ? n.sentAt : this.timedWrite, t), this.unanswered = n ? 0 : Math.max(0, this.unanswered - 1), this.timedWrite = null, this.backoff = 1);
-	}
-	dueAt(e) {
-		return this.probe?.nextAt ?? this.silentSince + (this.unanswered ? this.delay : e);
-	}
-	poll(e, t) {
-		let { probe: n, delay: r } = this;
-		return t < this.dueAt(e) ? null : n ? (n.nextAt = t + r, n.tries += 1, this.backoff *= 2, n.tries > ds ? "lost" : this.spend(t) ? "second" : null) : (this.probe = {
-			sentAt: t,
-			nextAt: t + r,
-			tries: 0
-		}, "ping");
-	}
-	spend(e) {
-		let t = Math.max(this.refilledAt, e);
-		return t - e > 3 * fs ? !1 : (this.refilledAt = t + fs, !0);
-	}
-	measure(e, t) {
-		e !== null && (this.responseTime += (Math.min(ls, t - e) - this.responseTime) / 4);
-	}
-}, ms = {
-	visible: 1500,
-	hidden: 25e3
-}, hs = {
-	after: 15e3,
-	longest: 3e3
-}, gs = 1, _s = class {
-	constructor(e) {
-		this.lastReceivedAt = 0, this.watchdog = new ps(Math.random()), this.socket = null, this.second = null, this.opened = !1, this.stopped = !1, this.attempt = 0, this.lastActiveAt = Date.now(), this.retryTimer = null, this.options = e;
-	}
-	start() {
-		this.stopListening = go(["online", "visibilitychange"], () => this.isActive && this.probe()), this.connect();
-	}
-	stop() {
-		this.stopListening?.(), this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null, this.stopped = !0, this.closeSocket();
-	}
-	get open() {
-		return this.socket?.readyState === gs && this.opened;
-	}
-	send(e) {
-		return e.op !== "ping" && (this.lastActiveAt = Date.now()), this.open ? (this.socket?.send(JSON.stringify(e)), "id" in e && (this.watchdog.written(performance.now()), this.schedule()), !0) : (this.retryTimer && this.connect(), !1);
-	}
-	probe() {
-		this.retryTimer ? this.connect() : this.opened && this.check(0);
-	}
-	reconnect() {
-		this.socket && this.drop();
-	}
-	get isActive() {
-		return this.options.network.isActive ?? !globalThis.document?.hidden;
-	}
-	get pingAfter() {
-		return this.isActive ? this.options.pingAfterMs ?? ms.visible : ms.hidden;
-	}
-	schedule() {
-		clearTimeout(this.timer), this.opened && (this.timer = setTimeout(() => this.check(this.pingAfter), this.watchdog.dueAt(this.pingAfter) - performance.now()));
-	}
-	check(e) {
-		let t = this.watchdog.poll(e, performance.now());
-		t === "ping" && this.send({ op: "ping" }), t === "lost" && this.drop(), t === "second" && (this.closeSecond(), this.options.network.turn += 1, this.second = this.createSocket()), this.schedule();
-	}
-	createSocket() {
-		let e = performance.now(), { token: t, network: n, path: r } = this.options, i = n.url(`/${r()}`).replace(/^http/, "ws"), a = ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`], o = new (n.options.WebSocket ?? WebSocket)(i, a);
-		return o.onerror = () => {}, o.onopen = () => this.onOpen(o, e), o;
-	}
-	connect() {
-		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null, this.socket = this.createSocket(), this.socket.onclose = ({ code: e }) => void this.drop(e);
-		let e = Math.min(8e3, 1e3 * 2 ** Math.max(0, this.attempt - 1));
-		this.timer = setTimeout(() => void this.drop(), e);
-	}
-	receive(e, t) {
-		this.lastReceivedAt = Date.now(), this.watchdog.received(t, performance.now()), this.closeSecond(), this.schedule(), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
-	}
-	migrate(e, t) {
-		this.socket === e && (this.options.busy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.network.turn += 1, this.options.onDisconnect(), this.connect()));
-	}
-	onOpen(e, t) {
-		e === this.second && (this.second = null, this.closeSocket(), this.options.onDisconnect()), this.socket = e, e.onmessage = ({ data: t }) => this.receive(e, JSON.parse(t)), e.onclose = ({ code: e }) => void this.drop(e), this.attempt = 0, this.lastReceivedAt = Date.now(), this.opened = !0, this.watchdog.connected(t, performance.now()), this.schedule(), this.options.onConnect();
-	}
-	closeSecond() {
-		this.second?.close(), this.second = null;
-	}
-	closeSocket() {
-		clearTimeout(this.timer), this.closeSecond();
-		let e = this.socket;
-		this.socket = null, this.opened = !1, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
-	}
-	idleDelay() {
-		return this.attempt === 1 && Date.now() - this.lastActiveAt > hs.after ? Math.random() * hs.longest : 0;
-	}
-	async drop(e) {
-		let t = this.opened, n = t && this.options.busy() && this.watchdog.spend(performance.now());
-		if (this.closeSocket(), t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, this.options.network.turn += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (n ? this.connect() : this.retryTimer = setTimeout(() => this.connect(), mo(this.attempt) + this.idleDelay()));
-	}
-};
-// client/src/store.ts
-function ec() {
-	let e = new Map();
-	return {
-		getItem: (t) => e.get(t) ?? null,
-		setItem: (t, n) => void e.set(t, n),
-		removeItem: (t) => void e.delete(t),
-		key: (t) => [...e.keys()][t] ?? null,
-		get length() {
-			return e.size;
-		}
-	};
+get open(){return this.socket?.readyState===ec&&this.opened}
+send(e){return e.op!==`ping`&&(this.lastActiveAt=Date.now()),this.open?(this.socket?.send(JSON.stringify(e)),`id`in e&&(this.watchdog.written(performance.now()),this.schedule()),!0):(this.retryTimer&&this.connect(),!1)}
+probe(){this.retryTimer?this.connect():this.opened&&this.check(0)
 }
-var W = class {
-	constructor(e, t) {
-		this.area = ec(), this.hasFailed = !1, this.unsaved = new Set(), this.fail = () => {
-			this.hasFailed = !0, this.onFailure?.();
-		}, this.prefix = t;
-		try {
-			let t = typeof e == "string" ? globalThis[e] : e;
-			"getAllKeys" in t ? (this.backing = t, this.settled = this.load(t).catch(this.fail)) : (t.getItem("probe"), this.area = t);
-		} catch {
-			this.fail();
-		}
-	}
-	async load(e) {
-		for (let t of await e.getAllKeys()) t.startsWith(this.prefix) && this.area.setItem(t, await e.getItem(t) ?? "");
-	}
-	write(e, t) {
-		let n = (t, n) => n ? t.setItem(e, n) : t.removeItem(e), { area: r, backing: i, unsaved: a } = this;
-		try {
-			n(r, t);
-		} catch {
-			this.fail();
-		}
-		i && !a.has(e) && (a.add(e), this.settled = this.settled?.then(() => a.delete(e) && n(i, r.getItem(e))).catch(this.fail));
-	}
-	get(e) {
-		try {
-			return JSON.parse(this.area.getItem(this.prefix + e) ?? "null");
-		} catch {
-			return null;
-		}
-	}
-	set(e, t) {
-		this.write(this.prefix + e, JSON.stringify(t));
-	}
-	remove(e) {
-		this.write(this.prefix + e, null);
-	}
-	clear(e) {
-		for (let t of this.keys(e)) this.remove(t);
-	}
-	keys(e) {
-		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
-	}
-}, tc = 3e3, nc = (e) => `${e.seq} ${e.at} ${e.type}`, rc = 0;
-function ic() {
-	return rc = Math.max(rc + 1, Date.now() * 1e3);
+reconnect(){this.socket&&this.drop()
 }
-var ac = class {
-	constructor(e) {
-		this.seq = 0, this.live = !1, this.inFlight = null, this.fingerprints = new Map(), this.unverified = !1, this.verifyFailed = !1, this.isDisposed = !1, this.options = e;
-		let { name: t, store: n } = e;
-		this.knownSeq = n.get(`${t}.seq`) ?? 0;
-		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
-		this.outbox = r.filter((e) => !!e?.frame).sort((e, t) => e.n - t.n);
-	}
-	get from() {
-		return this.verifyFailed ? this.seq : Math.max(0, this.seq - 1);
-	}
-	resume() {
-		let { from: e } = this;
-		return this.unverified = this.seq > 0 && !this.verifyFailed, this.verifyFailed = !1, e;
-	}
-	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === nc(e));
-	}
-	accept(e) {
-		if (e.seq <= this.seq || this.isDisposed) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, nc(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
-		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
-		this.options.onEvent(e), t && this.remove(t);
-	}
-	post(e) {
-		let t = {
-			...e,
-			id: e.id ?? (this.options.uid ?? H)()
-		};
-		(e.op === "send" || e.op === "notice") && (t.after = Math.min(t.after ?? 1e400, this.knownSeq));
-		let n = {
-			n: ic(),
-			at: new Date().toISOString(),
-			frame: t,
-			state: "sending"
-		};
-		return this.outbox.push(n), this.persist(n), this.changed(), this.live || this.options.onOffline?.(), t.id;
-	}
-	connected() {
-		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
-			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, tc), this.sendNext();
-	}
-	get busy() {
-		return this.live && this.inFlight !== null;
-	}
-	disconnected() {
-		this.live = !1, this.inFlight = null;
-	}
-	acknowledge({ id: e, seq: t }) {
-		this.clearInFlight(e);
-		let n = this.outbox.find((t) => t.frame.id === e);
-		n && (n.state = "sent", t !== void 0 && (n.seq = t), this.unpersist(n), n.frame.op !== "send" || t && t <= this.seq) && this.remove(n), this.changed();
-	}
-	reject(e) {
-		if (e.code === "rewound") return this.rewind();
-		let { id: t = "", status: n = 0, code: r, retry_ms: i = 0 } = e;
-		this.clearInFlight(t);
-		let a = this.outbox.find((e) => e.frame.id === t);
-		if (!a || a.state === "sent") return this.changed();
-		rs(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
-	}
-	end() {
-		for (let { frame: e, state: t } of this.outbox) e.op === "send" && t === "sending" && this.reject({
-			id: e.id,
-			status: 410,
-			code: "session_closed"
-		});
-	}
-	rewind() {
-		this.disconnected(), this.seq = 0, this.knownSeq = 0, this.unverified = !1, this.fingerprints.clear(), this.options.store.remove(`${this.options.name}.seq`);
-		for (let e of this.outbox.filter((e) => e.state !== "refused")) e.state = "sending", e.frame.after && (e.frame.after = 0), this.persist(e);
-		this.options.onRewind();
-	}
-	remove(e) {
-		this.clearInFlight(e.frame.id), this.unpersist(e), this.outbox = this.outbox.filter((t) => t.n !== e.n), this.changed();
-	}
-	dispose() {
-		let { name: e, store: t } = this.options;
-		this.disconnected(), clearTimeout(this.verifyTimer), this.isDisposed = !0, t.clear(`${e}.`);
-	}
-	sendNext() {
-		if (!this.live || this.inFlight) return;
-		let e = this.outbox.find((e) => e.state === "sending");
-		if (!e) return;
-		this.inFlight = e.frame.id, e.tried || (e.tried = !0, this.persist(e));
-		let t = () => this.inFlight === e.frame.id && this.options.transmit(e.frame), { settled: n } = this.options.store;
-		n ? n.then(t) : t();
-	}
-	clearInFlight(e) {
-		this.inFlight === e && (this.inFlight = null);
-	}
-	persist(e) {
-		this.isDisposed || this.options.store.set(`${this.options.name}.out.${e.n}`, e);
-	}
-	unpersist(e) {
-		this.options.store.remove(`${this.options.name}.out.${e.n}`);
-	}
-	changed() {
-		this.options.onOutbox(this.outbox), this.sendNext();
-	}
-};
-function oc(e, t) {
-	if (t.event && !e.matchesHistory(t.event)) e.rewind();
-	else if (t.event) e.accept(t.event);
-	else if (t.ack) e.acknowledge(t.ack);
-	else if (t.refused) e.reject(t.refused);
-	else return !1;
-	return !0;
+get isActive(){return this.options.network.isActive??!globalThis.document?.hidden}
+get pingAfter(){return this.isActive?this.options.pingAfterMs??gs.visible:gs.hidden}
+schedule(){clearTimeout(this.timer),this.opened&&(this.timer=setTimeout(()=>this.check(this.pingAfter),this.watchdog.dueAt(this.pingAfter)-performance.now()))
 }
-// client/src/transcript.ts
-var sc = 30, cc = 8e3, lc = class {
-	constructor(e) {
-		this.mine = new Set(), this.eventList = [], this.partyMap = new Map(), this.answerMap = new Map(), this.readUpTo = 0, this.typingMap = new Map(), this.flushedAt = -30, this.typingTimers = new Map(), this.markedRead = 0;
-		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.thread = new ac({
-			name: `session.${t}`,
-			store: n,
-			transmit: r,
-			uid: e.uid,
-			onEvent: (e) => this.apply(e),
-			onOutbox: () => this.scheduleFlush(),
-			onRewind: () => {
-				this.clear(), i();
-			},
-			onUnverified: i,
-			...a && { onOffline: a }
-		});
-	}
-	isMine(e) {
-		return e !== void 0 && this.mine.has(e);
-	}
-	party(e) {
-		return e === void 0 ? void 0 : this.partyMap.get(e);
-	}
-	setTyping({ party: e, on: t, preview: n = "" }) {
-		clearTimeout(this.typingTimers.get(e)), this.typingTimers.delete(e);
-		let r = new Map(this.typingMap);
-		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
-			party: e,
-			on: !1
-		}), cc))), (r.size || this.typingMap.size) && (this.typingMap = r, this.scheduleFlush());
-	}
-	markRead() {
-		let e = this.eventList.filter((e) => _o(e) && e.by !== void 0 && !this.mine.has(e.by)).pop();
-		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
-			op: "notice",
-			kind: "read",
-			seq: e.seq
-		}));
-	}
-	dispose() {
-		clearTimeout(this.flushTimer);
-		for (let e of this.typingTimers.values()) clearTimeout(e);
-		this.thread.dispose();
-	}
-	redact({ of: e, ranges: t, field: n }) {
-		this.eventList = this.eventList.map((r) => {
-			if (r.seq !== e) return r;
-			let { content: i, answer: a, ...o } = r, s = n === "text" ? r : o, c = n ?? "text";
-			return this.answerMap = new Map([...this.answerMap].filter(([, e]) => e !== a)), {
-				...s,
-				[c]: s[c] && ts(s[c], t)
-			};
-		});
-	}
-	apply(e) {
-		e.type === "message_redacted" && this.redact(e), e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), _o(e) && e.by !== void 0 && this.setTyping({
-			party: e.by,
-			on: !1
-		}), this.scheduleFlush();
-	}
-	addParty(e) {
-		this.partyMap = new Map(this.partyMap).set(e.party, e), this.options.isMe(e) && this.mine.add(e.party);
-	}
-	applyNotice(e) {
-		let t = this.party(e.by);
-		e.kind === "nick" && t && e.nick && (this.partyMap = new Map(this.partyMap).set(t.party, {
-			...t,
-			nick: e.nick
-		})), e.kind === "read" && e.read && (this.isMine(e.by) ? this.markedRead = Math.max(this.markedRead, e.read) : this.readUpTo = Math.max(this.readUpTo, e.read));
-	}
-	clear() {
-		this.eventList = [], this.partyMap = new Map(), this.mine.clear(), this.answerMap = new Map(), this.readUpTo = 0, this.markedRead = 0, this.flush();
-	}
-	scheduleFlush() {
-		if (this.flushTimer !== void 0) return;
-		let e = performance.now() - this.flushedAt;
-		e >= sc ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), sc - e);
-	}
-	flush() {
-		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), this.options.onChange();
-	}
-}, uc = class {
-	constructor(e, t) {
-		this.announced = new W("localStorage", `holdfast.signOuts.${e}.`), this.handledByTab = new W("sessionStorage", this.announced.prefix), this.handled = new Map(this.handledByTab.keys("").map((e) => [e, this.handledByTab.get(e)])), this.clearTab = t;
-		for (let e of ["storage", "pageshow"]) globalThis.addEventListener?.(e, () => this.check());
-		this.check();
-	}
-	announce(e) {
-		this.announced.set(e, H()), this.handle(e);
-	}
-	check() {
-		for (let e of this.announced.keys("")) this.announced.get(e) !== this.handled.get(e) && this.handle(e);
-	}
-	handle(e) {
-		let t = this.announced.get(e);
-		this.handled.set(e, t), this.handledByTab.set(e, t), this.clearTab(e);
-	}
-}, dc = import.meta.url, fc = new URL("..", dc), pc = new as({ urls: [fc.href] }), { clock: mc, request: hc } = pc, gc = new Map(), _c = new W("sessionStorage", "holdfast.tab.");
-function el(e, t) {
-	let n = e.prefix + t, r = gc.get(n);
-	if (r) return r;
-	let i = F(_c.get(n) ?? e.get(t) ?? "");
-	return I(() => {
-		_c.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), gc.set(n, i), i;
+check(e){let t=this.watchdog.poll(e,performance.now())
+;t===`ping`&&this.send({op:`ping`}),t===`lost`&&this.drop(),t===`second`&&(this.closeSecond(),this.options.network.turn+=1,this.second=this.createSocket()),this.schedule()
 }
-function tl(e) {
-	for (let [t, n] of gc) e(t) && (n.value = "");
-	for (let t of _c.keys("").filter(e)) _c.remove(t);
+createSocket(){let e=performance.now()
+,{token:t,network:n,path:r}=this.options
+,i=n.url(`/${r()}`).replace(/^http/,`ws`)
+,a=[`holdfast.v1`,`bearer.${typeof t==`string`?t:t()}`]
+,o=new(n.options.WebSocket??WebSocket)(i,a)
+;return o.onerror=()=>{},o.onopen=()=>this.onOpen(o,e),o}
+connect(){this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,this.socket=this.createSocket(),this.socket.onclose=({code:e})=>void this.drop(e);
+let e=Math.min(8e3,1e3*2**Math.max(0,this.attempt-1))
+;this.timer=setTimeout(()=>void this.drop(),e)
 }
-// src/staff/steps.ts
-function nl() {
-	let e = new URLSearchParams(globalThis.location?.hash.slice(1)), t = e.get("account");
-	return t ? {
-		kind: "link",
-		link: {
-			account: t,
-			key: e.get("key") ?? "",
-			expires: Number(e.get("expires")) || 0
-		}
-	} : null;
+receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeSecond(),this.schedule(),t.pong||(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
 }
-var rl = F(nl());
-globalThis.addEventListener?.("hashchange", () => nl() && location.reload());
-function il() {
-	let e = new URLSearchParams(globalThis.location?.search);
-	return e.has("state") && (e.has("code") || e.has("error"));
+migrate(e,t){this.socket===e&&(this.options.busy()&&Date.now()<t?setTimeout(()=>this.migrate(e,t),20):(this.closeSocket(),this.options.network.turn+=1,this.options.onDisconnect(),this.connect()))
 }
-// src/staff/storage.ts
-var G = new W("sessionStorage", "holdfast.desk."), K = new W("localStorage", "holdfast."), al = new W("localStorage", "holdfast.desk."), ol = typeof window < "u" && window.parent === window;
-function sl() {
-	let [, e, t] = ol && /\bholdfast_open=(\w{32})(\w{32})/.exec(document.cookie) || [];
-	return e && t ? {
-		id: e,
-		mask: t
-	} : null;
+onOpen(e,t){e===this.second&&(this.second=null,this.closeSocket(),this.options.onDisconnect()),this.socket=e,e.onmessage=({data:t})=>this.receive(e,JSON.parse(t)),e.onclose=({code:e})=>void this.drop(e),this.attempt=0,this.lastReceivedAt=Date.now(),this.opened=!0,this.watchdog.connected(t,performance.now()),this.schedule(),this.options.onConnect()
 }
-function cl(e, t) {
-	let n = e.length - t.length, r = [...t].map((t, r) => e.charCodeAt(n + r) ^ Number.parseInt(t, 16));
-	return e.slice(0, n) + String.fromCharCode(...r);
+closeSecond(){this.second?.close(),this.second=null
 }
-function ll() {
-	let [e, t] = [al.get("me"), sl()];
-	if (!e || !t || e.session !== t.id) return null;
-	let n = cl(e.token, t.mask);
-	return n.slice(-12) === al.get("rejected") ? null : {
-		...e,
-		token: n
-	};
+closeSocket(){clearTimeout(this.timer),this.closeSecond();
+let e=this.socket
+;this.socket=null,this.opened=!1,e&&(e.onopen=e.onmessage=e.onclose=null,e.close())
 }
-function ul(e) {
-	let t = sl();
-	return t && al.set("me", {
-		...e,
-		token: cl(e.token, t.mask),
-		session: t.id
-	}), ll()?.token === e.token;
+idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>_s.after?Math.random()*_s.longest:0}
+async drop(e){let t=this.opened
+,n=t&&this.options.busy()&&this.watchdog.spend(performance.now())
+;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),mo(this.attempt)+this.idleDelay()))
 }
-var dl = () => G.get("me"), fl = () => dl() ?? ll(), pl = () => !dl() && sl() ? al : G;
-function ml(e, t, n) {
-	typeof window < "u" && (window.addEventListener("storage", ({ key: r }) => (r === null || r === e.prefix + t) && n()), window.addEventListener("pageshow", ({ persisted: e }) => e && n()));
 }
-// src/staff/me.ts
-var hl = () => rl.peek() !== null || il(), q = F(hl() ? null : fl()), gl = sr(() => q.value?.roles?.includes("supervisor") ?? q.value !== null), _l = sr(() => q.value?.roles?.includes("admin") ?? !1), eu = F(), tu = (e, t) => hc(e, {
-	token: q.peek()?.token,
-	...t
-}), J = tu, nu = ((e, t) => ss(() => tu(e, t)));
-function ru() {
-	let e = K.get("device") ?? `desk-${H().slice(0, 8)}`;
-	return K.set("device", e), e;
+;function nc(){let e=new Map
+;return{getItem:t=>e.get(t)??null,setItem:(t,n)=>void e.set(t,n),removeItem:t=>void e.delete(t),key:t=>[...e.keys()][t]??null,get length(){return e.size}}}
+var rc=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
+,W=class{constructor(e,t){this.area=nc(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
+},this.prefix=t;
+try{let t=typeof e==`string`?globalThis[e]:e
+;`getAllKeys`in t?(this.backing=t,this.reload()):(t.getItem(`probe`),this.area=t)
+}catch{this.fail()
+}}
+reload(){let{area:e,backing:t,prefix:n,unsaved:r}=this
+;if(!t)return;let i=async()=>{for(let i
+ of new Set([...await t.getAllKeys(),...this.keys(``).map(e=>n+e)])){let a=i.startsWith(n)&&await t.getItem(i)
+;r.has(i)||rc(e,i,a||null)
+}}
+;this.settled=Promise.resolve(this.settled).then(i).catch(this.fail)
 }
-async function iu(e, t, n) {
-	let r = {
-		agent: e,
-		password: t,
-		device: ru()
-	};
-	try {
-		au(await (n ? J("POST /v1/sign-in/second-factor", { body: {
-			...r,
-			code: n
-		} }) : J("POST /v1/sign-in", { body: r })), t);
-	} catch (n) {
-		let r = n instanceof U && n.code;
-		if (r !== "second_factor_required" && r !== "second_factor_setup_required") throw n;
-		rl.value = {
-			kind: r === "second_factor_required" ? "code" : "setup",
-			credentials: {
-				agent: e,
-				password: t
-			}
-		};
-	}
+write(e,t){let{area:n,backing:r,unsaved:i}=this
+;try{rc(n,e,t)
+}catch{this.fail()
+}r&&!i.has(e)&&(i.add(e),this.settled=this.settled?.then(()=>i.delete(e)&&rc(r,e,n.getItem(e))).catch(this.fail))
 }
-function au(e, t) {
-	let { agent: n, token: r, must_change_password: i } = e;
-	i ? rl.value = {
-		kind: "temporary",
-		credentials: {
-			agent: n,
-			password: t
-		},
-		token: r
-	} : uu(e);
+get(e){try{return JSON.parse(this.area.getItem(this.prefix+e)??`null`)}catch{return null}}
+set(e,t){this.write(this.prefix+e,JSON.stringify(t))
 }
-function ou() {
-	rl.value = null, cu();
+remove(e){this.write(this.prefix+e,null)
 }
-var Y = {
-	done: 0,
-	pending: null
-};
-async function su(e) {
-	let t = e.then((e) => {
-		Y.done += 1, uu(e);
-	});
-	Y.pending = t.catch(() => {}).then(() => Y.pending = null), await t;
+clear(e){for(let t
+ of this.keys(e))this.remove(t)
 }
-function cu() {
-	let e = fl();
-	hl() || e?.token === q.peek()?.token || (Y.done += 1, eu.value = void 0, q.value = e);
+keys(e){return Array.from({length:this.area.length},(e,t)=>this.area.key(t)??``).filter(t=>t.startsWith(this.prefix+e)).map(e=>e.slice(this.prefix.length))}
 }
-ml(al, "me", cu);
-function lu({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
-	let a = JSON.parse(JSON.stringify({
-		token: e,
-		agent: t,
-		nick: n,
-		roles: r,
-		expires_at: i
-	}));
-	return function(e, t) {
-		t && G.remove("preferences"), (t || dl() || !ul(e)) && G.set("me", e);
-	}(a, q.peek()?.agent !== t), a;
+,ic=3e3
+,ac=e=>`${e.seq} ${e.at} ${e.type}`
+,oc=0
+;function sc(){return oc=Math.max(oc+1,Date.now()*1e3)}
+var cc=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
+let{name:t,store:n}=e
+;this.knownSeq=n.get(`${t}.seq`)??0;
+let r=n.keys(`${t}.out.`).map(e=>n.get(e))
+;this.outbox=r.filter(e=>!!e?.frame).sort((e,t)=>e.n-t.n)
 }
-function uu(e) {
-	let t = lu(e);
-	eu.value = void 0, rl.value = null, q.value = t;
+get from(){return this.verifyFailed?this.seq:Math.max(0,this.seq-1)}
+resume(){let{from:e}=this
+;return this.unverified=this.seq>0&&!this.verifyFailed,this.verifyFailed=!1,e}
+matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===ac(e))}
+accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,ac(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
+let t=this.outbox.find(t=>t.seq===e.seq||e.id&&t.frame.id===e.id)
+;this.options.onEvent(e),t&&this.remove(t)
 }
-function du(e) {
-	let t = q.peek();
-	t && function(e) {
-		pl() === G ? G.remove("me") : al.set("rejected", e.slice(-12));
-	}(t.token), eu.value = e, q.value = null;
+post(e){let t={...e,id:e.id??(this.options.uid??H)()}
+;(e.op===`send`||e.op===`notice`)&&(t.after=Math.min(t.after??1/0,this.knownSeq));
+let n={n:sc(),at:new Date().toISOString(),frame:t,state:`sending`}
+;return this.outbox.push(n),this.persist(n),this.changed(),this.live||this.options.onOffline?.(),t.id}
+connected(){this.live=!0,clearTimeout(this.verifyTimer),this.verifyTimer=setTimeout(()=>{this.unverified&&(this.verifyFailed=!0,this.options.onUnverified())
+},ic),this.sendNext()
 }
-var fu = "sign_out_unconfirmed", pu = 6, mu = new uc("staff", (e) => {
-	let t = [
-		`desk.${e}.session.`,
-		`admin.${e}.`,
-		`articles.${e}.`,
-		`responses.${e}.`
-	];
-	(q.peek()?.agent ?? e) === e && t.push("watch.session.", "unanswered.");
-	let n = new W("sessionStorage", "holdfast.");
-	for (let e of t) tl((t) => t.startsWith(n.prefix + e)), n.clear(e);
+get busy(){return this.live&&this.inFlight!==null}
+disconnected(){this.live=!1,this.inFlight=null
+}
+acknowledge({id:e,seq:t}){this.clearInFlight(e);
+let n=this.outbox.find(t=>t.frame.id===e)
+;n&&(n.state=`sent`,t!==void 0&&(n.seq=t),this.unpersist(n),n.frame.op!==`send`||t&&t<=this.seq)&&this.remove(n),this.changed()
+}
+reject(e){if(e.code===`rewound`)return this.rewind();let{id:t=``,status:n=0,code:r,retry_ms:i=0}=e
+;this.clearInFlight(t);
+let a=this.outbox.find(e=>e.frame.id===t)
+;if(!a||a.state===`sent`)return this.changed();ns(n)||r===`unknown`?setTimeout(()=>this.sendNext(),Math.max(i,500+Math.random()*500)):(a.state=`refused`,a.refusal=e,a.frame.text?this.persist(a):this.unpersist(a),this.changed())
+}
+end(){for(let{frame:e,state:t}
+of this.outbox)e.op===`send`&&t===`sending`&&this.reject({id:e.id,status:410,code:`session_closed`})
+}
+rewind(){this.disconnected(),this.seq=0,this.knownSeq=0,this.unverified=!1,this.fingerprints.clear(),this.options.store.remove(`${this.options.name}.seq`);
+for(let e
+ of this.outbox.filter(e=>e.state!==`refused`))e.state=`sending`,e.frame.after&&(e.frame.after=0),this.persist(e);
+this.options.onRewind()
+}
+remove(e){this.clearInFlight(e.frame.id),this.unpersist(e),this.outbox=this.outbox.filter(t=>t.n!==e.n),this.changed()
+}
+dispose(){let{name:e,store:t}=this.options
+;this.disconnected(),clearTimeout(this.verifyTimer),this.isDisposed=!0,t.clear(`${e}.`)
+}
+sendNext(){if(!this.live||this.inFlight)return;let e=this.outbox.find(e=>e.state===`sending`)
+;if(!e)return;this.inFlight=e.frame.id,e.tried||(e.tried=!0,this.persist(e));
+let t=()=>this.inFlight===e.frame.id&&this.options.transmit(e.frame)
+,{settled:n}=this.options.store
+;n?n.then(t):t()
+}
+clearInFlight(e){this.inFlight===e&&(this.inFlight=null)
+}
+persist(e){this.isDisposed||this.options.store.set(`${this.options.name}.out.${e.n}`,e)
+}
+unpersist(e){this.options.store.remove(`${this.options.name}.out.${e.n}`)
+}
+changed(){this.options.onOutbox(this.outbox),this.sendNext()
+}
+}
+;function lc(e,t){if(t.event&&!e.matchesHistory(t.event))e.rewind();
+else if(t.event)e.accept(t.event);
+else if(t.ack)e.acknowledge(t.ack);
+else if(t.refused)e.reject(t.refused);
+else return!1;return!0}
+var uc=30
+,dc=8e3
+,fc=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map,this.markedRead=0;
+let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
+;this.options=e,this.session=t,this.thread=new cc({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
+},onUnverified:i,...a&&{onOffline:a}})
+}
+isMine(e){return e!==void 0&&this.mine.has(e)}
+party(e){return e===void 0?void 0:this.partyMap.get(e)}
+setTyping({party:e,on:t,preview:n=``}){clearTimeout(this.typingTimers.get(e)),this.typingTimers.delete(e);
+let r=new Map(this.typingMap)
+;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),dc))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
+}
+markRead(){let e=this.eventList.filter(e=>_o(e)&&e.by!==void 0&&!this.mine.has(e.by)).pop()
+;!e||e.seq<=this.markedRead||!this.thread.live||(this.markedRead=e.seq,this.thread.post({op:`notice`,kind:`read`,seq:e.seq}))
+}
+dispose(){clearTimeout(this.flushTimer);
+for(let e
+ of this.typingTimers.values())clearTimeout(e);
+this.thread.dispose()
+}
+redact({of:e,ranges:t,field:n}){this.eventList=this.eventList.map(r=>{if(r.seq!==e)return r;let{content:i,answer:a,...o}=r
+,s=n===`text`?r:o
+,c=n??`text`
+;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&es(s[c],t)}})
+}
+apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),_o(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),this.scheduleFlush()
+}
+addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
+}
+applyNotice(e){let t=this.party(e.by)
+;e.kind===`nick`&&t&&e.nick&&(this.partyMap=new Map(this.partyMap).set(t.party,{...t,nick:e.nick})),e.kind===`read`&&e.read&&(this.isMine(e.by)?this.markedRead=Math.max(this.markedRead,e.read):this.readUpTo=Math.max(this.readUpTo,e.read))
+}
+clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.flush()
+}
+scheduleFlush(){if(this.flushTimer!==void 0)return;let e=performance.now()-this.flushedAt
+;e>=uc?this.flush():this.flushTimer=setTimeout(()=>this.flush(),uc-e)
+}
+flush(){clearTimeout(this.flushTimer),this.flushTimer=void 0,this.flushedAt=performance.now(),this.options.onChange()
+}
+}
+,pc=import.meta.url
+,mc=new URL(`..`,pc)
+,hc=class{constructor(e,t){this.announced=new W(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new W(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
+for(let e
+ of[`storage`,`pageshow`])globalThis.addEventListener?.(e,()=>this.check());
+this.check()
+}
+announce(e){this.announced.set(e,H()),this.handle(e)
+}
+check(){for(let e
+ of this.announced.keys(``))this.announced.get(e)!==this.handled.get(e)&&this.handle(e)
+}
+handle(e){let t=this.announced.get(e)
+;this.handled.set(e,t),this.handledByTab.set(e,t),this.clearTab(e)
+}
+}
+,gc=new as({urls:[mc.href]})
+,{clock:_c,request:el}=gc
+,tl=new Map
+,nl=new W(`sessionStorage`,`holdfast.tab.`)
+;function rl(e,t){let n=e.prefix+t
+,r=tl.get(n)
+;if(r)return r;let i=F(nl.get(n)??e.get(t)??``)
+;return I(()=>{nl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
+}),tl.set(n,i),i}
+function il(e){for(let[t,n]
+of tl)e(t)&&(n.value=``);
+for(let t
+ of nl.keys(``).filter(e))nl.remove(t)
+}
+function al(){let e=new URLSearchParams(globalThis.location?.hash.slice(1))
+,t=e.get(`account`)
+;return t?{kind:`link`,link:{account:t,key:e.get(`key`)??``,expires:Number(e.get(`expires`))||0}}:null}
+var ol=F(al())
+;globalThis.addEventListener?.(`hashchange`,()=>al()&&location.reload());
+function sl(){let e=new URLSearchParams(globalThis.location?.search)
+;return e.has(`state`)&&(e.has(`code`)||e.has(`error`))}
+var G=new W(`sessionStorage`,`holdfast.desk.`)
+,K=new W(`localStorage`,`holdfast.`)
+,cl=new W(`localStorage`,`holdfast.desk.`)
+,ll=typeof window<`u`&&window.parent===window
+;function ul(){let[,e,t]=ll&&/\bholdfast_open=(\w{32})(\w{32})/.exec(document.cookie)||[]
+;return e&&t?{id:e,mask:t}:null}
+function dl(e,t){let n=e.length-t.length
+,r=[...t].map((t,r)=>e.charCodeAt(n+r)^Number.parseInt(t,16))
+;return e.slice(0,n)+String.fromCharCode(...r)}
+function fl(){let[e,t]=[cl.get(`me`),ul()]
+;if(!e||!t||e.session!==t.id)return null;let n=dl(e.token,t.mask)
+;return n.slice(-12)===cl.get(`rejected`)?null:{...e,token:n}}
+function pl(e){let t=ul()
+;return t&&cl.set(`me`,{...e,token:dl(e.token,t.mask),session:t.id}),fl()?.token===e.token}
+var ml=()=>G.get(`me`)
+,hl=()=>ml()??fl()
+,gl=()=>!ml()&&ul()?cl:G
+;function _l(e,t,n){typeof window<`u`&&(window.addEventListener(`storage`,({key:r})=>(r===null||r===e.prefix+t)&&n()),window.addEventListener(`pageshow`,({persisted:e})=>e&&n()))
+}
+var eu=()=>ol.peek()!==null||sl()
+,q=F(eu()?null:hl())
+,tu=sr(()=>q.value?.roles?.includes(`supervisor`)??q.value!==null)
+,nu=sr(()=>q.value?.roles?.includes(`admin`)??!1)
+,ru=F()
+,iu=(e,t)=>el(e,{token:q.peek()?.token,...t})
+,J=iu
+,au=((e,t)=>ls(()=>iu(e,t)))
+;function ou(){let e=K.get(`device`)??`desk-${H().slice(0,8)}`
+;return K.set(`device`,e),e}
+async function su(e,t,n){let r={agent:e,password:t,device:ou()}
+;try{cu(await(n?J(`POST /v1/sign-in/second-factor`,{body:{...r,code:n}}):J(`POST /v1/sign-in`,{body:r})),t)
+}catch(n){let r=n instanceof U&&n.code
+;if(r!==`second_factor_required`&&r!==`second_factor_setup_required`)throw n;ol.value={kind:r===`second_factor_required`?`code`:`setup`,credentials:{agent:e,password:t}}
+}}
+function cu(e,t){let{agent:n,token:r,must_change_password:i}=e
+;i?ol.value={kind:`temporary`,credentials:{agent:n,password:t},token:r}:pu(e)
+}
+function lu(){ol.value=null,du()
+}
+var Y={done:0,pending:null}
+;async function uu(e){let t=e.then(e=>{Y.done+=1,pu(e)
+})
+;Y.pending=t.catch(()=>{}).then(()=>Y.pending=null),await t
+}
+function du(){let e=hl()
+;eu()||e?.token===q.peek()?.token||(Y.done+=1,ru.value=void 0,q.value=e)
+}
+_l(cl,`me`,du);
+function fu({token:e,agent:t,nick:n,roles:r,expires_at:i}){let a=JSON.parse(JSON.stringify({token:e,agent:t,nick:n,roles:r,expires_at:i}))
+;return function(e,t){t&&G.remove(`preferences`),(t||ml()||!pl(e))&&G.set(`me`,e)
+}(a,q.peek()?.agent!==t),a}
+function pu(e){let t=fu(e)
+;ru.value=void 0,ol.value=null,q.value=t
+}
+function mu(e){let t=q.peek()
+;t&&function(e){gl()===G?G.remove(`me`):cl.set(`rejected`,e.slice(-12))
+}(t.token),ru.value=e,q.value=null
+}
+var hu=`sign_out_unconfirmed`
+,gu=6
+,_u=new hc(`staff`,e=>{let t=[`desk.${e}.session.`,`admin.${e}.`,`articles.${e}.`,`responses.${e}.`]
+;(q.peek()?.agent??e)===e&&t.push(`watch.session.`,`unanswered.`);
+let n=new W(`sessionStorage`,`holdfast.`)
+;for(let e
+ of t)il(t=>t.startsWith(n.prefix+e)),n.clear(e)
+})
+;async function ed(){let{value:e}=q
+,t=gl()
+;if(mu(),t.remove(`me`),K.set(`signedOut`,!0),e){cl.clear(`${e.agent}.session.`),_u.announce(e.agent);
+for(let t=0
+;t<gu&&!q.peek();t+=1)try{await J(`POST /v1/sign-out`,{token:e.token,body:{}});
+return}catch(e){if(e instanceof U&&e.status===401)return;await ho(mo(t))
+}q.peek()||(ru.value=hu)
+}}
+var X=F(null)
+;async function td(){try{X.value=await J(`GET /v1/choices`,{})
+}catch(e){e instanceof U&&e.status===404&&(X.value=null)
+}return X.value!==null}
+var nd=e=>V(e,X.value?.queues.find(t=>t.queue===e)?.title)
+,rd=e=>V(e,X.value?.services.find(t=>t.service===e)?.title)
+,id=e=>X.value?.agents.find(t=>t.agent===e)?.nick||e
+,ad=e=>V(e)
+,od=e=>X.value?.services.find(t=>t.service===e)
+,sd=()=>X.value?.contacts===!0
+,cd=()=>X.value?.redact_fields===!0
+,ld=e=>X.value?.channels?.find(t=>t.channel===e)
+,ud=new Map([[`sms`,`SMS`],[`whatsapp`,`WhatsApp`]])
+;function dd(e){let t=ld(e)?.title
+;return V(e,t&&t!==e?t:ud.get(e))}
+var fd=(e,t)=>V(e,od(t)?.steps?.find(t=>t.step===e)?.title)
+,pd=e=>V(e,X.value?.tags?.find(t=>t.tag===e)?.title)
+,md=e=>(X.value?.tags??[]).filter(({units:t})=>!e||t.includes(e)).map(({tag:e})=>e)
+,hd=(e={})=>Object.entries(e).map(([e,t])=>`${V(e)} ${t}`).join(`, `)
+,gd=F([])
+;function _d(e){let t=e.match(/^agent:(.*)/)?.[1]
+;return t===void 0?V(e,gd.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?B(`workbin.own`):B(`workbin.personal`,{name:id(t)})}
+var ef=e=>e.async||e.leave_message
+,tf=()=>X.value?.services.some(({inbox:e})=>e)??!1
+,nf=Symbol.for(`pv`)
+,rf=0
+;function Z(t,n,r,i,a,o){n||={};
+var s
+,c
+,l=n
+;if(`ref`in l&&typeof t!=`function`)for(c in l={},n)c==`ref`?s=n[c]:l[c]=n[c];
+var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:nf,__v:--rf,__i:-1,__u:0}
+;return(a||o)&&(u.__source=a,u.__self=o),e.vnode&&e.vnode(u),u}
+var af=`M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18`
+,Q=e=>({size:t,mirror:n,class:r})=>Z(`svg`,{class:`icon ${t??``} ${n?`turn`:``} ${r??``}`,viewBox:`0 0 16 16`,"aria-hidden":`true`,children:e()})
+,of=Q(()=>Z(`path`,{d:af,transform:`scale(0.667)`,"stroke-width":`1.7`}))
+,sf=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`2.5`,width:`12`,height:`11`,rx:`2`}),Z(`path`,{d:`M6 2.5v11M8.5 6h3M8.5 9h3`})]}))
+,cf=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 12.5a6.2 6.2 0 1 1 10 0`}),Z(`path`,{d:`M8 9.5 10.3 6M8 9.5h0`})]}))
+,lf=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5`}),Z(`path`,{d:`M2.5 2.5v3h3M8 5v3.2l2 1.3`})]}))
+,uf=Q(()=>Z(`path`,{d:`M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5`}))
+,df=Q(()=>Z(S,{children:[Z(`path`,{d:`M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14`}),Z(`circle`,{cx:`9.8`,cy:`5`,r:`1.8`}),Z(`circle`,{cx:`6`,cy:`11`,r:`1.8`})]}))
+,ff=Q(()=>Z(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
+,pf=Q(()=>Z(S,{children:[Z(`circle`,{cx:`7`,cy:`7`,r:`4.5`}),Z(`path`,{d:`M10.4 10.4 14 14`})]}))
+,mf=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z`}),Z(`path`,{d:`M6 6c0 2.3 1.7 4 4 4`})]}))
+,hf=Q(()=>Z(S,{children:[Z(`path`,{d:`M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z`}),Z(`path`,{d:`M5.3 7h0M8 7h0M10.7 7h0`})]}))
+,gf=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3`,width:`12`,height:`10`,rx:`2`}),Z(`path`,{d:`M2 6.3h12`})]}))
+,_f=Q(()=>Z(S,{children:[Z(`path`,{d:`M14 2.5 2 7.2l4.3 1.9L8.5 13.5z`}),Z(`path`,{d:`M14 2.5 6.3 9.1`})]}))
+,ep=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`3`}),Z(`circle`,{cx:`8`,cy:`8`,r:`2.4`}),Z(`path`,{d:`M11.2 4.8h0`})]}))
+,tp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3.5`,width:`12`,height:`9`,rx:`1.5`}),Z(`path`,{d:`M2.5 4.5 8 8.7l5.5-4.2`})]}))
+,np=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`3.4`,r:`1.4`}),Z(`path`,{d:`M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7`})]}))
+,rp=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 10V8a5 5 0 0 1 10 0v2`}),Z(`rect`,{x:`2`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`}),Z(`rect`,{x:`11.4`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`})]}))
+,ip=Q(()=>Z(`path`,{d:`M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4`}))
+,ap=Q(()=>Z(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
+,op=Q(()=>Z(S,{children:[Z(`path`,{d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}),Z(`path`,{d:`M5.8 8l1.6 1.6 3-3.4`})]}))
+,sp=Q(()=>Z(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
+,cp=Q(()=>Z(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
+,lp=Q(()=>Z(S,{children:[Z(`path`,{d:`M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z`}),Z(`circle`,{cx:`8`,cy:`8`,r:`1.7`})]}))
+,up=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`8`,height:`8`,rx:`1.5`}),Z(`path`,{d:`M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6`})]}))
+,dp=Q(()=>Z(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
+,fp=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
+,pp=Q(()=>Z(`path`,{d:`M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11`}))
+,mp=Q(()=>Z(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
+,hp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`2.5`}),Z(`path`,{d:`M9.3 5.3l-2.6 5.4`})]}))
+,gp=Q(()=>Z(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
+,_p=Q(()=>Z(`path`,{d:`M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0`}))
+,em=Q(()=>Z(`path`,{d:`M3 8h9.5M8.5 4l4 4-4 4`}))
+,tm=Q(()=>Z(`path`,{"stroke-dasharray":`2 2.2`,d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}))
+,nm=Q(()=>Z(S,{children:[Z(`circle`,{cx:`6.5`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4`})]}))
+,rm=Q(()=>Z(`path`,{d:`M8 3v10M3 8h10`}))
+,im=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`3.5`,width:`11`,height:`10`,rx:`2`}),Z(`path`,{d:`M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5`})]}))
+,am=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
+,om=Q(()=>Z(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
+,sm=Q(()=>Z(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
+,cm=Q(()=>Z(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
+,lm=Q(()=>Z(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
+,um=Q(()=>Z(S,{children:[Z(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),Z(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
+,dm=Q(()=>Z(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
+,fm=Q(()=>Z(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
+,pm=Q(()=>Z(`path`,{d:`M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0`}))
+,mm=Q(()=>Z(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
+,hm=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`6`}),Z(`path`,{d:`M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0`})]}))
+,gm=Q(()=>Z(`path`,{d:`M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0`}))
+,_m=Q(()=>Z(`path`,{d:`M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5`}))
+,eh=Q(()=>Z(`path`,{d:`M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14`}))
+,th=Q(()=>Z(`path`,{d:`M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5`}))
+,nh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4`})]}))
+,rh=Q(()=>Z(`path`,{d:`M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5`}))
+,ih=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.75`}),Z(`path`,{d:`m4 4 8 8`})]}))
+;function $({primary:e,bare:t,small:n,icon:r,iconLabel:i,children:a,class:o,...s}){let c=[e&&`main`,t&&`bare`,n&&`low`,i&&`only`,o].filter(Boolean).join(` `)
+,l=i?{"aria-label":i,title:i}:{}
+;return Z(`button`,{type:`button`,class:`button ${c}`,...l,...s,children:[r&&Z(r,{}),a]})}
+function ah({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=gt()
+,u=o??l
+,d=n?`${u}-trouble`:void 0
+,f={id:u,class:`field ${s??``}`,"aria-describedby":d,"aria-invalid":n?!0:void 0}
+;return Z(`div`,{class:`labelled`,children:[Z(`label`,{class:`label`,for:u,children:[e,` `,t&&Z(`span`,{class:`soft`,children:t})]}),i?Z(`select`,{...f,...c,children:[a!==void 0&&Z(`option`,{value:``,children:a}),i.map(e=>Z(`option`,{value:e.value,children:e.label},e.value))]}):r?Z(`textarea`,{rows:r,dir:`auto`,...f,...c}):Z(`input`,{dir:`auto`,...f,...c}),n&&Z(`p`,{class:`trouble`,id:d,children:n})]})}
+function oh({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
+;return Z(`span`,{class:`face ${t?`ours`:``} ${r??``}`,"aria-hidden":`true`,children:n?Z(n,{}):i})}
+var sh=()=>gl().get(`preferences`)
+,ch=()=>(sh()??{language:K.get(`language`)}).language
+;async function lh(e){e!==fi.peek()&&(fi.value=e,await na(navigator.languages,fo))
+}
+function uh(e){return gl().set(`preferences`,{language:e}),K.set(`language`,e),lh(e)}
+fi.value=ch(),_l(cl,`preferences`,()=>void lh(ch()));
+async function dh(){if(sh())return;let e=q.peek()?.agent
+,t=await au(`GET /v1/agents/me/account`,{}).catch(()=>null)
+;t&&q.peek()?.agent===e&&(t.share_sign_in&&function(){let e=ml()
+;e&&ll&&(ul()||(document.cookie=`holdfast_open=${H()}${H()}; Path=/; SameSite=Lax`),pl(e)&&G.remove(`me`))
+}(),await uh(t.language))
+}
+var fh=Promise.resolve()
+;async function ph(e){let t=()=>uh(e).then(()=>J(`PUT /v1/agents/me/language`,{body:{language:e}}))
+;await(fh=fh.then(t,t)).catch(e=>{if(!(e instanceof U)||e.code!==`level_too_low`)throw e})
+}
+var mh=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
+;function hh({label:e,class:t,onClose:n,children:r}){let i=ft(null)
+,a=ft(!0)
+;return dt(()=>{let{current:e}=i
+;return e?.showModal(),()=>{a.current=!1,e?.close()
+}},[]),Z(`dialog`,{ref:i,class:t,"aria-label":e,onClose:()=>a.current&&n(),onClick:({target:e,currentTarget:t})=>{e===t&&n()
+},children:r})}
+function gh({title:e,action:t,disabled:n,error:r,isFinal:i,onSubmit:a,onClose:o,children:s}){return Z(hh,{label:e,class:`form-dialog`,onClose:o,children:Z(`form`,{onSubmit:e=>{e.preventDefault(),n||a?.(new FormData(e.currentTarget))
+},children:[Z(`h2`,{children:e}),s,Z(_h,{text:r}),Z(`div`,{class:`row actions`,children:[!i&&Z($,{onClick:o,children:B(t?`form.cancel`:`form.close`)}),t&&Z($,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
+var _h=({text:e})=>e?Z(`p`,{class:`error-line`,role:`alert`,children:e}):null
+;function eg({onSelect:e,detail:t,status:n,children:r,...i}){return Z(`label`,{class:`option`,children:[Z(`input`,{type:`radio`,...i,onChange:e}),Z(`span`,{class:`grow`,children:[Z(`span`,{class:`cut`,dir:`auto`,children:r}),t&&Z(`span`,{class:`small-text soft`,children:t})]}),n&&Z(`span`,{class:`small-text soft`,children:n})]})}
+var tg=600
+,ng=e=>e.replace(/[\\^$.*+?()[\]{}|]/g,`\\$&`)
+;function rg(e){let t=Object.entries(e).sort(([e],[t])=>t.length-e.length).map(([e,t])=>({pattern:RegExp(`^${e.split(`{}`).map(ng).join(`(.*?)`)}$`,`s`),text:t}))
+;return function e(n){if(n.length>tg)return n;for(let{pattern:r,text:i}
+of t){let t=r.exec(n)?.slice(1)
+;if(t)return i.replace(/\{([*-]?)\}/g,(n,r)=>{let i=t.shift()??``
+;return r===`*`?e(i):r?``:i})}return n}}
+var ig=F(e=>e)
+,ag=()=>R.value.toLowerCase().startsWith(`de`)
+;I(()=>{ag()&&z(()=>import(`./server-de.js`).then(e=>ig.value=rg(e.default),()=>{}),[],import.meta.url)
 });
-async function hu() {
-	let { value: e } = q, t = pl();
-	if (du(), t.remove("me"), K.set("signedOut", !0), e) {
-		al.clear(`${e.agent}.session.`), mu.announce(e.agent);
-		for (let t = 0; t < pu && !q.peek(); t += 1) try {
-			await J("POST /v1/sign-out", {
-				token: e.token,
-				body: {}
-			});
-			return;
-		} catch (e) {
-			if (e instanceof U && e.status === 401) return;
-			await ho(mo(t));
-		}
-		q.peek() || (eu.value = fu);
-	}
+var og=e=>ag()?ig.value(e):e
+,sg=e=>og(e)===e?`en`:R.value
+,cg={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
+;function lg(e){let t=e.code&&cg[e.code]
+;return t?B(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&og(e.detail??``)||ha(e)}
+var ug=(e,t=lg)=>e instanceof U?t(e.details):String(e)
+,dg=class{constructor(e){this.data=F(null),this.problem=F(null),this.generation=0,this.read=e
 }
-// src/staff/choices.ts
-var X = F(null);
-async function gu() {
-	try {
-		X.value = await J("GET /v1/choices", {});
-	} catch (e) {
-		e instanceof U && e.status === 404 && (X.value = null);
-	}
-	return X.value !== null;
+async load(){this.generation+=1;
+let{generation:e}=this
+;for(let t=0
+;e===this.generation;t+=1)try{let t=await this.read()
+;if(e!==this.generation)return;this.data.value=t,this.problem.value=null;
+return}catch(n){if(!(n instanceof U))throw n;if(!n.retryable){e===this.generation&&(this.problem.value=n);
+return}await ho(Math.max(n.retryAfterMs,mo(t)))
+}}
+cancel(){this.generation+=1
 }
-var _u = (e) => V(e, X.value?.queues.find((t) => t.queue === e)?.title), ed = (e) => V(e, X.value?.services.find((t) => t.service === e)?.title), td = (e) => X.value?.agents.find((t) => t.agent === e)?.nick || e, nd = (e) => V(e), rd = (e) => X.value?.services.find((t) => t.service === e), id = () => X.value?.contacts === !0, ad = () => X.value?.redact_fields === !0, od = (e) => X.value?.channels?.find((t) => t.channel === e), sd = new Map([["sms", "SMS"], ["whatsapp", "WhatsApp"]]);
-function cd(e) {
-	let t = od(e)?.title;
-	return V(e, t && t !== e ? t : sd.get(e));
 }
-var ld = (e, t) => V(e, rd(t)?.steps?.find((t) => t.step === e)?.title), ud = (e) => V(e, X.value?.tags?.find((t) => t.tag === e)?.title), dd = (e) => (X.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), fd = (e = {}) => Object.entries(e).map(([e, t]) => `${V(e)} ${t}`).join(", "), pd = F([]);
-function md(e) {
-	let t = e.match(/^agent:(.*)/)?.[1];
-	return t === void 0 ? V(e, pd.value.find((t) => t.workbin === e)?.title) : t === q.value?.agent ? B("workbin.own") : B("workbin.personal", { name: td(t) });
+;function fg(e,t,n=null){let r=pt(()=>new dg(e),[t])
+;return ut(()=>(r.load(),()=>r.cancel()),[r,n]),r}
+function pg(e=lg){let t=L(!1)
+,n=L(``)
+;return{busy:t,error:n,run:async r=>{if(t.peek())return!1;t.value=!0,n.value=``;
+try{return await r(),!0}catch(t){return n.value=ug(t,e),!1}finally{t.value=!1
+}}}}
+function mg(e){let t=F(null)
+,n=!1
+,r=()=>{n||(n=!0,e().then(e=>t.value=e,()=>t.value=`failed`))
 }
-var hd = (e) => e.async || e.leave_message, gd = () => X.value?.services.some(({ inbox: e }) => e) ?? !1, _d = Symbol.for("pv"), ef = 0;
-function Z(t, n, r, i, a, o) {
-	n ||= {};
-	var s, c, l = n;
-	if ("ref" in l && typeof t != "function") for (c in l = {}, n) c == "ref" ? s = n[c] : l[c] = n[c];
-	var u = {
-		type: t,
-		props: l,
-		key: r,
-		ref: s,
-		__k: null,
-		__: null,
-		__b: 0,
-		__e: null,
-		__c: null,
-		constructor: _d,
-		__v: --ef,
-		__i: -1,
-		__u: 0
-	};
-	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
+;return setTimeout(r),e=>{r();
+let{value:n}=t
+;return n===`failed`?Z(`p`,{class:`error-line`,role:`alert`,children:B(`part.failed`)}):n&&Z(n,{...e})}}
+var hg=mg(async()=>(await z(async()=>{let{Step:e}=await import(`./account-forms.js`)
+;return{Step:e}},__vite__mapDeps([0,1]),import.meta.url)).Step)
+,gg=mg(async()=>(await z(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
+;return{PasswordDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).PasswordDialog)
+,_g=mg(async()=>(await z(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
+;return{SecondFactorDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).SecondFactorDialog)
+;function e_(){let e=q.value?.nick??q.value?.agent??``
+,t=L(!1)
+,n=L(null)
+,r=()=>n.value=null
+;return ut(()=>void dh(),[]),Z(`div`,{class:`self`,children:[Z(`button`,{type:`button`,popovertarget:`self`,"aria-label":B(`self.menu`,{name:e}),title:e,children:Z(oh,{name:e,highlighted:!0})}),Z(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Z(`p`,{children:Z(`b`,{dir:`auto`,children:e})}),t.value&&Z(t_,{}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:B(`password.change`)}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:B(`self.secondFactor`)}),Z($,{small:!0,onClick:()=>void ed(),children:B(`self.signOut`)})]}),n.value===`password`&&Z(gg,{onClose:r}),n.value===`secondFactor`&&Z(_g,{onClose:r})]})}
+function t_(){let e=L(``)
+,t=t=>{e.value=``,ph(t||null).catch(t=>e.value=ug(t))
 }
-// src/ui/logo.ts
-var tf = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
-	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
-	viewBox: "0 0 16 16",
-	"aria-hidden": "true",
-	children: e()
-}), nf = Q(() => Z("path", {
-	d: tf,
-	transform: "scale(0.667)",
-	"stroke-width": "1.7"
-})), rf = Q(() => Z(S, { children: [Z("rect", {
-	x: "2",
-	y: "2.5",
-	width: "12",
-	height: "11",
-	rx: "2"
-}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), af = Q(() => Z(S, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), of = Q(() => Z(S, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), sf = Q(() => Z("path", { d: "M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5" })), cf = Q(() => Z(S, { children: [
-	Z("path", { d: "M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14" }),
-	Z("circle", {
-		cx: "9.8",
-		cy: "5",
-		r: "1.8"
-	}),
-	Z("circle", {
-		cx: "6",
-		cy: "11",
-		r: "1.8"
-	})
-] })), lf = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), uf = Q(() => Z(S, { children: [Z("circle", {
-	cx: "7",
-	cy: "7",
-	r: "4.5"
-}), Z("path", { d: "M10.4 10.4 14 14" })] })), df = Q(() => Z(S, { children: [Z("path", { d: "M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z" }), Z("path", { d: "M6 6c0 2.3 1.7 4 4 4" })] })), ff = Q(() => Z(S, { children: [Z("path", { d: "M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z" }), Z("path", { d: "M5.3 7h0M8 7h0M10.7 7h0" })] })), pf = Q(() => Z(S, { children: [Z("rect", {
-	x: "2",
-	y: "3",
-	width: "12",
-	height: "10",
-	rx: "2"
-}), Z("path", { d: "M2 6.3h12" })] })), mf = Q(() => Z(S, { children: [Z("path", { d: "M14 2.5 2 7.2l4.3 1.9L8.5 13.5z" }), Z("path", { d: "M14 2.5 6.3 9.1" })] })), hf = Q(() => Z(S, { children: [
-	Z("rect", {
-		x: "2.5",
-		y: "2.5",
-		width: "11",
-		height: "11",
-		rx: "3"
-	}),
-	Z("circle", {
-		cx: "8",
-		cy: "8",
-		r: "2.4"
-	}),
-	Z("path", { d: "M11.2 4.8h0" })
-] })), gf = Q(() => Z(S, { children: [Z("rect", {
-	x: "2",
-	y: "3.5",
-	width: "12",
-	height: "9",
-	rx: "1.5"
-}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), _f = Q(() => Z(S, { children: [Z("circle", {
-	cx: "8",
-	cy: "3.4",
-	r: "1.4"
-}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), ep = Q(() => Z(S, { children: [
-	Z("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
-	Z("rect", {
-		x: "2",
-		y: "9.3",
-		width: "2.6",
-		height: "4",
-		rx: "1"
-	}),
-	Z("rect", {
-		x: "11.4",
-		y: "9.3",
-		width: "2.6",
-		height: "4",
-		rx: "1"
-	})
-] })), tp = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), np = Q(() => Z("path", {
-	d: "M3.5 8h0M8 8h0M12.5 8h0",
-	"stroke-width": "2"
-})), rp = Q(() => Z(S, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), ip = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), ap = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), op = Q(() => Z(S, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
-	cx: "8",
-	cy: "8",
-	r: "1.7"
-})] })), sp = Q(() => Z(S, { children: [Z("rect", {
-	x: "2.5",
-	y: "2.5",
-	width: "8",
-	height: "8",
-	rx: "1.5"
-}), Z("path", { d: "M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" })] })), cp = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), lp = Q(() => Z(S, { children: [Z("circle", {
-	cx: "8",
-	cy: "8",
-	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), up = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), dp = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), fp = Q(() => Z(S, { children: [Z("rect", {
-	x: "2.5",
-	y: "2.5",
-	width: "11",
-	height: "11",
-	rx: "2.5"
-}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), pp = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), mp = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), hp = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), gp = Q(() => Z("path", {
-	"stroke-dasharray": "2 2.2",
-	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), _p = Q(() => Z(S, { children: [Z("circle", {
-	cx: "6.5",
-	cy: "5.5",
-	r: "2.5"
-}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), em = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), tm = Q(() => Z(S, { children: [Z("rect", {
-	x: "2.5",
-	y: "3.5",
-	width: "11",
-	height: "10",
-	rx: "2"
-}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), nm = Q(() => Z(S, { children: [Z("circle", {
-	cx: "8",
-	cy: "8",
-	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), rm = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), im = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), am = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), om = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), sm = Q(() => Z(S, { children: [Z("rect", {
-	x: "3",
-	y: "5.5",
-	width: "10",
-	height: "7.5",
-	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), cm = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), lm = Q(() => Z("path", { d: "M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z" })), um = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), dm = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), fm = Q(() => Z(S, { children: [Z("circle", {
-	cx: "8",
-	cy: "8",
-	r: "6"
-}), Z("path", { d: "M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0" })] })), pm = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), mm = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), hm = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), gm = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), _m = Q(() => Z(S, { children: [Z("circle", {
-	cx: "8",
-	cy: "5.5",
-	r: "2.5"
-}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] })), eh = Q(() => Z("path", { d: "M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" })), th = Q(() => Z(S, { children: [Z("circle", {
-	cx: "8",
-	cy: "8",
-	r: "5.75"
-}), Z("path", { d: "m4 4 8 8" })] }));
-// src/ui/index.tsx
-function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
-	let c = [
-		e && "main",
-		t && "bare",
-		n && "low",
-		i && "only",
-		o
-	].filter(Boolean).join(" "), l = i ? {
-		"aria-label": i,
-		title: i
-	} : {};
-	return Z("button", {
-		type: "button",
-		class: `button ${c}`,
-		...l,
-		...s,
-		children: [r && Z(r, {}), a]
-	});
+,n=e=>new Intl.DisplayNames(e,{type:`language`}).of(e)??e
+;return Z(S,{children:[Z(ah,{label:B(`self.language`),emptyLabel:B(`self.browserLanguage`),choices:fo.map(e=>({value:e,label:n(e)})),value:fi.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(_h,{text:e.value})]})}
+var n_=5e3
+,r_=F(_c.now())
+,i_=F(!0)
+,a_=F(_c.now())
+;function o_(e){let t=Date.now()
+,n=()=>{let n=e()
+;i_.value=Date.now()-(n||t)<n_,n&&(a_.value=n+_c.skew),i_.value&&(r_.value=_c.now())
 }
-function nh({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
-	let l = gt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
-		id: u,
-		class: `field ${s ?? ""}`,
-		"aria-describedby": d,
-		"aria-invalid": n ? !0 : void 0
-	};
-	return Z("div", {
-		class: "labelled",
-		children: [
-			Z("label", {
-				class: "label",
-				for: u,
-				children: [
-					e,
-					" ",
-					t && Z("span", {
-						class: "soft",
-						children: t
-					})
-				]
-			}),
-			i ? Z("select", {
-				...f,
-				...c,
-				children: [a !== void 0 && Z("option", {
-					value: "",
-					children: a
-				}), i.map((e) => Z("option", {
-					value: e.value,
-					children: e.label
-				}, e.value))]
-			}) : r ? Z("textarea", {
-				rows: r,
-				dir: "auto",
-				...f,
-				...c
-			}) : Z("input", {
-				dir: "auto",
-				...f,
-				...c
-			}),
-			n && Z("p", {
-				class: "trouble",
-				id: d,
-				children: n
-			})
-		]
-	});
+;n();
+let r=setInterval(n,1e3)
+;return()=>clearInterval(r)}
+var s_=e=>Math.max(0,Math.floor((r_.value-Date.parse(e))/1e3))
+,c_=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
+;function l_(e){let[t,n]=c_.find(([,t])=>e>=t)??[`seconds`,1]
+;return B(`wait.${t}`,{count:Math.max(0,Math.floor(e/n))})}
+function u_(e){let t=Math.round(e)>=3600
+,[n,r]=t?[`hours`,`minutes`]:[`minutes`,`seconds`]
+,i=Math.max(0,Math.round(t?e/60:e))
+,[a,o]=[B(`wait.${n}`,{count:Math.floor(i/60)}),B(`wait.${r}`,{count:i%60})]
+;return i<60?o:i%60?`${a} ${o}`:a}
+var d_=e=>e===`inbox`||e===`contacts`
+,f_=()=>tu.value||!!q.value?.roles?.includes(`agent`)
+,p_=[{page:`inbox`,icon:eh,word:`page.inbox`},{page:`contacts`,icon:nh,word:`page.contacts`,isShown:f_},{page:`watch`,icon:cf,word:`page.watch`,isShown:()=>tu.value},{page:`reports`,icon:uf,word:`page.reports`},{page:`responses`,icon:hp,word:`page.responses`,isShown:()=>tu.value||nu.value},{page:`admin`,icon:df,word:`page.admin`,isShown:()=>nu.value}]
+,m_=e=>new URL(e||`.`,mc).href
+,h_=e=>`${m_(``)}?${new URLSearchParams(e)}`
+,g_=`holdfast-desk`
+,__=`holdfast-beside`
+;function e1(){try{return window.opener?.name===g_}catch{return!1}}
+function t1(e,t,n=!0){return d_(t)?d_(e)?{href:`#${t}`,target:void 0}:{href:`${m_(``)}#${t}`,target:n||e1()?g_:void 0,onClick:({currentTarget:e})=>{e1()&&(e.search=window.opener.location.search)
+}}:{href:m_(t),target:d_(e)&&n?__:void 0}}
+function n1({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return ut(()=>o_(()=>t.lastReceivedAt),[t]),ut(()=>{d_(e)&&(window.name=g_)
+},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":B(`page.all`),children:[Z(of,{class:`mark`}),p_.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{...t1(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:B(r)})]},t)),Z(e_,{})]}),o,Z(`footer`,{class:`status ${i_.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[B(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(r1,{state:t.state.value})]})]})}
+function r1({state:e}){let t=ro(a_.value)
+;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${i_.value?`on`:``}`}),B(i_.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:i_.value?``:B(`status.away`)})]})}
+var i1=`popup-`
+,a1=500
+,o1=()=>window.parent!==window
+,s1=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
+;function c1(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
 }
-function rh({ name: e, highlighted: t, icon: n, class: r }) {
-	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
-	return Z("span", {
-		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
-		"aria-hidden": "true",
-		children: n ? Z(n, {}) : i
-	});
+,r=({source:t,origin:r,data:i})=>{t===e&&r===location.origin&&typeof i?.sso==`string`&&n(new URLSearchParams(i.sso))
 }
-// src/staff/language.ts
-var ih = () => pl().get("preferences"), ah = () => (ih() ?? { language: K.get("language") }).language;
-async function oh(e) {
-	e !== fi.peek() && (fi.value = e, await na(navigator.languages, fo));
+,i=setInterval(()=>e.closed&&n(null),a1)
+;addEventListener(`message`,r)
+})}
+var l1=45e3
+,u1=1e3
+,d1=()=>J(`GET /v1/sign-in`,{timeoutMs:l1})
+;async function f1(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
+;return btoa(String.fromCharCode(...t)).replaceAll(`+`,`-`).replaceAll(`/`,`_`).replaceAll(`=`,``)}
+async function p1(e){if(!isSecureContext)return{reason:`insecure`};if(o1())return m1(e);let t=await h1(e,H())
+;return`reason`in t?t:(G.set(`sso`,t.pending),location.assign(t.url),null)}
+async function m1(e){let t=s1()
+;if(!t)return{reason:`blocked`};let n=await h1(e,i1+H())
+;if(`reason`in n)return t.close(),n;t.location.href=n.url.href;
+let r=await c1(t)
+;return r?_1(r,n.pending,pu):{reason:`denied`}}
+async function h1(e,t){let n=await d1().catch(()=>null)
+;if(!n)return{reason:`silent`};let r=n.providers.find(t=>t.provider===e)
+;if(!r?.authorize||!/^https?:\/\/[^/]/.test(r.authorize))return{reason:`unavailable`};let[i,a]=[H(),H()+H()]
+,o={provider:e,issuer:r.issuer,state:t,nonce:i,verifier:a,page:location.href}
+,s=new URL(r.authorize)
+,c={response_type:`code`,client_id:r.client,redirect_uri:mc.href,scope:r.scope,state:t,nonce:i,code_challenge:await f1(a),code_challenge_method:`S256`,...K.get(`signedOut`)?{max_age:`0`}:{}}
+;for(let[e,t]
+of Object.entries(c))s.searchParams.set(e,t);
+return{url:s,pending:o}}
+async function g1(){let e=new URLSearchParams(location.search)
+;if(function(e){let t=window.opener
+;return!t||!e.get(`state`)?.startsWith(`popup-`)?!1:(t.postMessage({sso:e.toString()},location.origin),!0)}(e))return;let t=G.get(`sso`)
+;G.remove(`sso`),history.replaceState(null,``,t?.page??mc.href);
+let n=await _1(e,t,fu)
+;n&&G.set(`ssoFailure`,n),location.reload()
 }
-function sh(e) {
-	return pl().set("preferences", { language: e }), K.set("language", e), oh(e);
+async function _1(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
+,[s,c]=[e.get(`iss`),e.get(`code`)]
+;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,u1)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:mc.href,device:ou()},timeoutMs:l1})),K.remove(`signedOut`),null}catch(e){return!(e instanceof U)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:po(e.message)}}}
+var e0={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
+,t0={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
+,n0=_i(e0,{de:async()=>({default:t0})})
+,r0=e=>e&&{text:n0(e.reason),detail:e.detail}
+;function i0(){let e=ol.value
+;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(of,{class:`mark`}),!e&&Z(`h1`,{children:B(`signIn.title`)}),e?Z(hg,{step:e}):Z(a0,{})]})})}
+function a0(){let{value:e}=L(sl())
+;return ut(()=>{e&&g1()
+},[e]),e?Z(`p`,{role:`status`,children:n0(`finishing`)}):Z(o0,{})}
+function o0(){let e=L(K.get(`methods`))
+,t=L(null)
+;ut(()=>{t.value=r0(function(){let e=G.get(`ssoFailure`)
+;return G.remove(`ssoFailure`),e}()),ls(d1).then(t=>{K.set(`methods`,t),e.value=t
+},()=>e.value=null)
+},[e,t]);
+let n=e.value?.providers??[]
+,r=ru.value
+,i=r&&(r===`sign_out_unconfirmed`?n0(`unconfirmed`):lg({code:r}))
+,a=Z(s0,{onForgot:async()=>{ol.value={kind:`forgot`,byEmail:!!(await d1().catch(()=>e.peek()))?.password_reset}
+},isMain:n.length===0,onTrouble:e=>t.value={text:e}})
+,o=e.value?.passwords===`admins`
+;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=r0(await p1(e)),children:n0(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:n0(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:n0(`admins`)}),a]}):a]})}
+function s0({isMain:e,onForgot:t,onTrouble:n}){let r=L(!1)
+,i=async e=>{let t=new FormData(e)
+,i=e=>String(t.get(e)??``)
+;r.value=!0;
+try{await su(i(`agent`).trim(),i(`password`))
+}catch(e){n(!(e instanceof U)||e.status===0?B(`signIn.silent`):lg(e.details)),r.value=!1
+}}
+;return Z(`form`,{id:`sign-in`,onSubmit:e=>{e.preventDefault(),i(e.currentTarget)
+},children:[Z(ah,{label:B(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(ah,{label:B(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:B(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:B(`signIn.forgot`)})]})}
+var c0=4
+,l0=24e4
+,u0=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
-fi.value = ah(), ml(al, "preferences", () => void oh(ah()));
-async function ch() {
-	if (ih()) return;
-	let e = q.peek()?.agent, t = await nu("GET /v1/agents/me/account", {}).catch(() => null);
-	t && q.peek()?.agent === e && (t.share_sign_in && function() {
-		let e = dl();
-		e && ol && (sl() || (document.cookie = `holdfast_open=${H()}${H()}; Path=/; SameSite=Lax`), ul(e) && G.remove("me"));
-	}(), await sh(t.language));
+async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
+;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
 }
-var lh = Promise.resolve();
-async function uh(e) {
-	let t = () => sh(e).then(() => J("PUT /v1/agents/me/language", { body: { language: e } }));
-	await (lh = lh.then(t, t)).catch((e) => {
-		if (!(e instanceof U) || e.code !== "level_too_low") throw e;
-	});
+add(e,t=`all`,n){let r=this.limits.value?.largest??1/0
+,i=[...e].map(e=>({id:H(),file:e,audience:t,guard:n,sent:0,...e.size>r?{error:{code:`file_too_large`,status:413,limit:r}}:{}}))
+;this.uploads.value=[...this.uploads.value,...i],this.run()
 }
-var dh = () => document.documentElement.lang.startsWith("de") ? "de" : "en";
-// src/staff/parts/Dialog.tsx
-function fh({ label: e, class: t, onClose: n, children: r }) {
-	let i = ft(null), a = ft(!0);
-	return dt(() => {
-		let { current: e } = i;
-		return e?.showModal(), () => {
-			a.current = !1, e?.close();
-		};
-	}, []), Z("dialog", {
-		ref: i,
-		class: t,
-		"aria-label": e,
-		onClose: () => a.current && n(),
-		onClick: ({ target: e, currentTarget: t }) => {
-			e === t && n();
-		},
-		children: r
-	});
+addFromResponse(e,t,n){this.uploads.value=[...this.uploads.value,{id:H(),file:new File([],t),audience:`all`,response:e,guard:n,sent:0}],this.run()
 }
-// src/staff/parts/FormDialog.tsx
-function ph({ title: e, action: t, disabled: n, error: r, isFinal: i, onSubmit: a, onClose: o, children: s }) {
-	return Z(fh, {
-		label: e,
-		class: "form-dialog",
-		onClose: o,
-		children: Z("form", {
-			onSubmit: (e) => {
-				e.preventDefault(), n || a?.(new FormData(e.currentTarget));
-			},
-			children: [
-				Z("h2", { children: e }),
-				s,
-				Z(mh, { text: r }),
-				Z("div", {
-					class: "row actions",
-					children: [!i && Z($, {
-						onClick: o,
-						children: B(t ? "form.cancel" : "form.close")
-					}), t && Z($, {
-						type: "submit",
-						primary: !0,
-						disabled: n,
-						children: t
-					})]
-				})
-			]
-		})
-	});
+cancel(e){this.current?.id===e&&this.current.request.abort(),this.uploads.value=this.uploads.value.filter(t=>t.id!==e)
 }
-var mh = ({ text: e }) => e ? Z("p", {
-	class: "error-line",
-	role: "alert",
-	children: e
-}) : null;
-function hh({ onSelect: e, detail: t, status: n, children: r, ...i }) {
-	return Z("label", {
-		class: "option",
-		children: [
-			Z("input", {
-				type: "radio",
-				...i,
-				onChange: e
-			}),
-			Z("span", {
-				class: "grow",
-				children: [Z("span", {
-					class: "cut",
-					dir: "auto",
-					children: r
-				}), t && Z("span", {
-					class: "small-text soft",
-					children: t
-				})]
-			}),
-			n && Z("span", {
-				class: "small-text soft",
-				children: n
-			})
-		]
-	});
+retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:H(),sent:0})),this.run()
 }
-// src/i18n/server/patterns.ts
-var gh = 600, _h = (e) => e.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-function eg(e) {
-	let t = Object.entries(e).sort(([e], [t]) => t.length - e.length).map(([e, t]) => ({
-		pattern: RegExp(`^${e.split("{}").map(_h).join("(.*?)")}$`, "s"),
-		text: t
-	}));
-	return function e(n) {
-		if (n.length > gh) return n;
-		for (let { pattern: r, text: i } of t) {
-			let t = r.exec(n)?.slice(1);
-			if (t) return i.replace(/\{([*-]?)\}/g, (n, r) => {
-				let i = t.shift() ?? "";
-				return r === "*" ? e(i) : r ? "" : i;
-			});
-		}
-		return n;
-	};
+link(e,t=!1){let n=this.links.get(e)
+;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
+,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),mc).href}))
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+l0}),i}
+remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
+update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
-// src/i18n/server/index.ts
-var tg = F((e) => e), ng = () => R.value.toLowerCase().startsWith("de");
-I(() => {
-	ng() && z(() => import("./server-de.js").then((e) => tg.value = eg(e.default), () => {}), [], import.meta.url);
-});
-var rg = (e) => ng() ? tg.value(e) : e, ig = (e) => rg(e) === e ? "en" : R.value, ag = {
-	offer_over: "refused.offerOver",
-	not_assigned: "refused.notAssigned",
-	not_in_session: "refused.notAssigned",
-	not_signed_in: "refused.signedOut",
-	token_missing: "refused.signedOut",
-	token_bad: "refused.signedOut",
-	token_expired: "refused.signedOut",
-	sign_in_failed: "refused.signIn",
-	too_many_attempts: "refused.attempts",
-	agent_state: "refused.state",
-	no_target: "refused.target",
-	no_disposition: "refused.disposition",
-	not_allowed: "refused.notAllowed",
-	at_capacity: "refused.atCapacity",
-	already_assigned: "refused.alreadyAssigned",
-	already_answered: "refused.alreadyAnswered",
-	already_invited: "refused.alreadyInvited",
-	no_consult: "refused.noConsult",
-	not_async: "refused.notAsync",
-	unread_messages: "refused.unreadMessages",
-	no_tag: "refused.noTag",
-	no_contact: "refused.noContact",
-	same_contact: "refused.sameContact",
-	not_merged: "refused.notMerged",
-	version_conflict: "refused.versionConflict",
-	reply_window_closed: "refused.replyWindowClosed",
-	opted_out: "refused.optedOut",
-	no_channel: "refused.noChannel",
-	no_template: "refused.noTemplate",
-	no_message: "refused.noMessage",
-	not_failed: "refused.notFailed",
-	already_sent: "refused.alreadySent",
-	retract_expired: "refused.retractExpired",
-	no_identifier: "refused.noIdentifier",
-	on_hold: "refused.onHold",
-	session_erased: "refused.erased",
-	level_too_low: "refused.levelTooLow"
-};
-function og(e) {
-	let t = e.code && ag[e.code];
-	return t ? B(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && rg(e.detail ?? "") || ha(e);
+async run(){let e=this.uploads.value.find(e=>!e.error)
+;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
+,i=0
+,a=e=>this.update(t,t=>({...t,sent:e}))
+,o=e=>{if(i++>=c0&&e.status)throw e;a(0)
 }
-// src/staff/requests.ts
-var sg = (e, t = og) => e instanceof U ? t(e.details) : String(e), cg = class {
-	constructor(e) {
-		this.data = F(null), this.problem = F(null), this.generation = 0, this.read = e;
-	}
-	async load() {
-		this.generation += 1;
-		let { generation: e } = this;
-		for (let t = 0; e === this.generation; t += 1) try {
-			let t = await this.read();
-			if (e !== this.generation) return;
-			this.data.value = t, this.problem.value = null;
-			return;
-		} catch (n) {
-			if (!(n instanceof U)) throw n;
-			if (!n.retryable) {
-				e === this.generation && (this.problem.value = n);
-				return;
-			}
-			await ho(Math.max(n.retryAfterMs, mo(t)));
-		}
-	}
-	cancel() {
-		this.generation += 1;
-	}
-};
-function lg(e, t, n = null) {
-	let r = pt(() => new cg(e), [t]);
-	return ut(() => (r.load(), () => r.cancel()), [r, n]), r;
+;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
-function ug(e = og) {
-	let t = L(!1), n = L("");
-	return {
-		busy: t,
-		error: n,
-		run: async (r) => {
-			if (t.peek()) return !1;
-			t.value = !0, n.value = "";
-			try {
-				return await r(), !0;
-			} catch (t) {
-				return n.value = sg(t, e), !1;
-			} finally {
-				t.value = !1;
-			}
-		}
-	};
 }
-// src/staff/parts/deferred.tsx
-function dg(e) {
-	let t = F(null), n = !1, r = () => {
-		n || (n = !0, e().then((e) => t.value = e, () => t.value = "failed"));
-	};
-	return setTimeout(r), (e) => {
-		r();
-		let { value: n } = t;
-		return n === "failed" ? Z("p", {
-			class: "error-line",
-			role: "alert",
-			children: B("part.failed")
-		}) : n && Z(n, { ...e });
-	};
+,d0=(e,t)=>({call:gc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
+,l={...i?{response:i}:{audience:r,name:o},...a&&{unless_answered:!0,...a}}
+;return gc.upload(c,()=>({token:t(),path:{session:e},query:l,file:n}),s)}})
+,f0=class extends fc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=F([]),this.parties=F(new Map),this.outbox=F([]),this.typists=F(new Map),this.answers=F(new Map),this.originals=F(new Map),this.read=F(0),this.files=e.token?new u0(this.session,d0(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
 }
-// src/staff/account/deferred.ts
-var fg = dg(async () => (await z(async () => {
-	let { Step: e } = await import("./account-forms.js");
-	return { Step: e };
-}, __vite__mapDeps([0,1]), import.meta.url)).Step), pg = dg(async () => (await z(async () => {
-	let { PasswordDialog: e } = await import("./account-forms.js");
-	return { PasswordDialog: e };
-}, __vite__mapDeps([0,1]), import.meta.url)).PasswordDialog), mg = dg(async () => (await z(async () => {
-	let { SecondFactorDialog: e } = await import("./account-forms.js");
-	return { SecondFactorDialog: e };
-}, __vite__mapDeps([0,1]), import.meta.url)).SecondFactorDialog);
-// src/staff/account/Menu.tsx
-function hg() {
-	let e = q.value?.nick ?? q.value?.agent ?? "", t = L(!1), n = L(null), r = () => n.value = null;
-	return ut(() => void ch(), []), Z("div", {
-		class: "self",
-		children: [
-			Z("button", {
-				type: "button",
-				popovertarget: "self",
-				"aria-label": B("self.menu", { name: e }),
-				title: e,
-				children: Z(rh, {
-					name: e,
-					highlighted: !0
-				})
-			}),
-			Z("div", {
-				id: "self",
-				popover: "auto",
-				class: "menu",
-				onBeforeToggle: ({ newState: e }) => t.value = e === "open",
-				children: [
-					Z("p", { children: Z("b", {
-						dir: "auto",
-						children: e
-					}) }),
-					t.value && Z(gg, {}),
-					Z($, {
-						small: !0,
-						popovertarget: "self",
-						onClick: () => n.value = "password",
-						children: B("password.change")
-					}),
-					Z($, {
-						small: !0,
-						popovertarget: "self",
-						onClick: () => n.value = "secondFactor",
-						children: B("self.secondFactor")
-					}),
-					Z($, {
-						small: !0,
-						onClick: () => void hu(),
-						children: B("self.signOut")
-					})
-				]
-			}),
-			n.value === "password" && Z(pg, { onClose: r }),
-			n.value === "secondFactor" && Z(mg, { onClose: r })
-		]
-	});
+receive(e){return e.typing?(this.setTyping(e.typing),!0):lc(this.thread,e)}
+send(e,t={}){return this.thread.post({op:`send`,text:e,...t})}
+withdraw(e){return this.thread.remove(e),e.frame.text??``}
+resend(e){let{id:t,after:n,...r}=e.frame
+;this.thread.remove(e),this.thread.post(r)
 }
-function gg() {
-	let e = L(""), t = (t) => {
-		e.value = "", uh(t || null).catch((t) => e.value = sg(t));
-	}, n = (e) => new Intl.DisplayNames(e, { type: "language" }).of(e) ?? e;
-	return Z(S, { children: [Z(nh, {
-		label: B("self.language"),
-		emptyLabel: B("self.browserLanguage"),
-		choices: fo.map((e) => ({
-			value: e,
-			label: n(e)
-		})),
-		value: fi.value ?? "",
-		onChange: ({ currentTarget: { value: e } }) => t(e)
-	}), Z(mh, { text: e.value })] });
+publish(){dn(()=>{this.parties.value=this.partyMap,this.typists.value=this.typingMap,this.read.value=this.readUpTo,this.answers.value=this.answerMap,this.events.value.length===this.eventList.length&&this.eventList.length||(this.events.value=[...this.eventList]),this.outbox.value=this.thread.outbox.map(e=>({...e}))
+})
 }
-// src/staff/time.ts
-var _g = 5e3, e_ = F(mc.now()), t_ = F(!0), n_ = F(mc.now());
-function r_(e) {
-	let t = Date.now(), n = () => {
-		let n = e();
-		t_.value = Date.now() - (n || t) < _g, n && (n_.value = n + mc.skew), t_.value && (e_.value = mc.now());
-	};
-	n();
-	let r = setInterval(n, 1e3);
-	return () => clearInterval(r);
 }
-var i_ = (e) => Math.max(0, Math.floor((e_.value - Date.parse(e)) / 1e3)), a_ = [
-	["days", 86400],
-	["hours", 3600],
-	["minutes", 60]
-];
-function o_(e) {
-	let [t, n] = a_.find(([, t]) => e >= t) ?? ["seconds", 1];
-	return B(`wait.${t}`, { count: Math.max(0, Math.floor(e / n)) });
+,p0=9e5
+;function m0(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
+;if(t===`cc`&&`cc`in e)return{...e,cc:es(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
+;return r}return e.type===`joined`?{...e,party:{...e.party,nick:es(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
+var h0=class extends f0{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=F({})
 }
-function s_(e) {
-	let t = Math.round(e) >= 3600, [n, r] = t ? ["hours", "minutes"] : ["minutes", "seconds"], i = Math.max(0, Math.round(t ? e / 60 : e)), [a, o] = [B(`wait.${n}`, { count: Math.floor(i / 60) }), B(`wait.${r}`, { count: i % 60 })];
-	return i < 60 ? o : i % 60 ? `${a} ${o}` : a;
+receive(e){return e.typing?.agent&&!e.typing.party?(this.composing.value={...this.composing.value,[e.typing.agent]:e.typing.on?_c.now():0},!0):e.original?(this.showOriginal(e.original),e.typing&&this.setTyping(e.typing),!0):super.receive(e)}
+showRedaction(e){let t={...e,type:`message_redacted`,seq:0,at:``,audience:`staff`}
+;this.redact(t),this.options.onEvent?.(t),this.events.value=[...this.eventList]
 }
-// src/staff/Frame.tsx
-var c_ = (e) => e === "inbox" || e === "contacts", l_ = () => gl.value || !!q.value?.roles?.includes("agent"), u_ = [
-	{
-		page: "inbox",
-		icon: hm,
-		word: "page.inbox"
-	},
-	{
-		page: "contacts",
-		icon: _m,
-		word: "page.contacts",
-		isShown: l_
-	},
-	{
-		page: "watch",
-		icon: af,
-		word: "page.watch",
-		isShown: () => gl.value
-	},
-	{
-		page: "reports",
-		icon: sf,
-		word: "page.reports"
-	},
-	{
-		page: "responses",
-		icon: fp,
-		word: "page.responses",
-		isShown: () => gl.value || _l.value
-	},
-	{
-		page: "admin",
-		icon: cf,
-		word: "page.admin",
-		isShown: () => _l.value
-	}
-], d_ = (e) => new URL(e || ".", fc).href, f_ = (e) => `${d_("")}?${new URLSearchParams(e)}`, p_ = "holdfast-desk", m_ = "holdfast-beside";
-function h_() {
-	try {
-		return window.opener?.name === p_;
-	} catch {
-		return !1;
-	}
+showStored(e){let t=new Map(e.map(e=>[e.seq,e]))
+;this.eventList=this.eventList.map(e=>t.get(e.seq)??e),this.showRedaction({of:0,ranges:[],field:`nick`})
 }
-function g_(e, t, n = !0) {
-	return c_(t) ? c_(e) ? {
-		href: `#${t}`,
-		target: void 0
-	} : {
-		href: `${d_("")}#${t}`,
-		target: n || h_() ? p_ : void 0,
-		onClick: ({ currentTarget: e }) => {
-			h_() && (e.search = window.opener.location.search);
-		}
-	} : {
-		href: d_(t),
-		target: c_(e) && n ? m_ : void 0
-	};
+dispose(){for(let e
+ of this.originalTimers.values())clearTimeout(e);
+super.dispose()
 }
-function __({ page: e, socket: t, status: n, onKeys: r, isServing: i = !1, class: a, children: o }) {
-	return ut(() => r_(() => t.lastReceivedAt), [t]), ut(() => {
-		c_(e) && (window.name = p_);
-	}, [e]), Z("div", {
-		class: `staff ${a ?? ""}`,
-		children: [
-			Z("nav", {
-				class: "rail",
-				"aria-label": B("page.all"),
-				children: [
-					Z(nf, { class: "mark" }),
-					u_.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
-						...g_(e, t, i),
-						"aria-current": t === e ? "page" : void 0,
-						children: [Z(n, { size: "large" }), Z("span", { children: B(r) })]
-					}, t)),
-					Z(hg, {})
-				]
-			}),
-			o,
-			Z("footer", {
-				class: `status ${t_.value ? "" : "lost"}`,
-				children: [
-					n,
-					Z("span", { class: "grow" }),
-					r && Z("button", {
-						type: "button",
-						class: "keys",
-						onClick: r,
-						children: [
-							B("status.keys"),
-							" ",
-							Z("kbd", { children: "?" })
-						]
-					}),
-					Z(e1, { state: t.state.value })
-				]
-			})
-		]
-	});
+redact(e){e.field!==`cc`&&super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?m0(t,e):t);
+for(let t
+ of e.field===`nick`?this.eventList:[])t.type===`joined`&&this.addParty(t.party),t.type===`notice`&&this.applyNotice(t);
+this.hideOriginal(e.of)
 }
-function e1({ state: e }) {
-	let t = ro(n_.value);
-	return Z(S, { children: [Z("span", {
-		id: "line",
-		"data-state": e,
-		class: "row as-of",
-		children: [Z("span", { class: `dot ${t_.value ? "on" : ""}` }), B(t_.value ? "status.current" : "status.lost", { time: t })]
-	}), Z("span", {
-		class: "unseen",
-		role: "status",
-		children: t_.value ? "" : B("status.away")
-	})] });
+showOriginal(e){let{seq:t,until:n}=e
+,r=Math.min(Date.parse(n)-Date.now(),p0)
+;r>0&&(clearTimeout(this.originalTimers.get(t)),this.originals.value=new Map(this.originals.value).set(t,e),this.originalTimers.set(t,setTimeout(()=>this.hideOriginal(t),r)))
 }
-// src/staff/sso/popup.ts
-var t1 = "popup-", n1 = 500, r1 = () => window.parent !== window, i1 = () => window.open("", "_blank", "popup,width=520,height=680");
-function a1(e) {
-	return new Promise((t) => {
-		let n = (n) => {
-			clearInterval(i), removeEventListener("message", r), e.close(), t(n);
-		}, r = ({ source: t, origin: r, data: i }) => {
-			t === e && r === location.origin && typeof i?.sso == "string" && n(new URLSearchParams(i.sso));
-		}, i = setInterval(() => e.closed && n(null), n1);
-		addEventListener("message", r);
-	});
+hideOriginal(e){let t=new Map(this.originals.value)
+;t.delete(e)&&(this.originals.value=t)
 }
-// src/staff/sso/flow.ts
-var o1 = 45e3, s1 = 1e3, c1 = () => J("GET /v1/sign-in", { timeoutMs: o1 });
-async function l1(e) {
-	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
-	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function u1(e) {
-	if (!isSecureContext) return { reason: "insecure" };
-	if (r1()) return d1(e);
-	let t = await f1(e, H());
-	return "reason" in t ? t : (G.set("sso", t.pending), location.assign(t.url), null);
+,g0={before:18e5,retry:6e4}
+,_0=1e3
+,ev=2**31-1
+,tv=class{constructor(e,t){this.state=F(`connecting`),this.models=F(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
 }
-async function d1(e) {
-	let t = i1();
-	if (!t) return { reason: "blocked" };
-	let n = await f1(e, t1 + H());
-	if ("reason" in n) return t.close(), n;
-	t.location.href = n.url.href;
-	let r = await a1(t);
-	return r ? m1(r, n.pending, uu) : { reason: "denied" };
+createSocket(){return new tc({network:gc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=Y.done,q.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
+ of this.models.value.values())e.thread.disconnected();
+this.state.value=`reconnecting`
+},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:_0})}
+start(){this.socket.start(),this.scheduleRenewal()
 }
-async function f1(e, t) {
-	let n = await c1().catch(() => null);
-	if (!n) return { reason: "silent" };
-	let r = n.providers.find((t) => t.provider === e);
-	if (!r?.authorize || !/^https?:\/\/[^/]/.test(r.authorize)) return { reason: "unavailable" };
-	let [i, a] = [H(), H() + H()], o = {
-		provider: e,
-		issuer: r.issuer,
-		state: t,
-		nonce: i,
-		verifier: a,
-		page: location.href
-	}, s = new URL(r.authorize), c = {
-		response_type: "code",
-		client_id: r.client,
-		redirect_uri: fc.href,
-		scope: r.scope,
-		state: t,
-		nonce: i,
-		code_challenge: await l1(a),
-		code_challenge_method: "S256",
-		...K.get("signedOut") ? { max_age: "0" } : {}
-	};
-	for (let [e, t] of Object.entries(c)) s.searchParams.set(e, t);
-	return {
-		url: s,
-		pending: o
-	};
+stop(){clearTimeout(this.renewTimer),this.socket.stop();
+for(let e
+ of this.models.value.values())e.thread.disconnected();
+this.state.value=`ended`
 }
-async function p1() {
-	let e = new URLSearchParams(location.search);
-	if (function(e) {
-		let t = window.opener;
-		return !t || !e.get("state")?.startsWith("popup-") ? !1 : (t.postMessage({ sso: e.toString() }, location.origin), !0);
-	}(e)) return;
-	let t = G.get("sso");
-	G.remove("sso"), history.replaceState(null, "", t?.page ?? fc.href);
-	let n = await m1(e, t, lu);
-	n && G.set("ssoFailure", n), location.reload();
+get lastReceivedAt(){return this.socket.lastReceivedAt}
+send(e){return this.socket.send(e)}
+probe(){this.socket.probe()
 }
-async function m1(e, t, n) {
-	if (!t || t.state !== e.get("state")) return { reason: "stale" };
-	let { provider: r, issuer: i, verifier: a, nonce: o } = t, [s, c] = [e.get("iss"), e.get("code")];
-	if (s && i && s.replace(/\/+$/, "") !== i.replace(/\/+$/, "")) return { reason: "stale" };
-	if (!c) return {
-		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, s1)
-	};
-	try {
-		return n(await J("POST /v1/sign-in", {
-			body: {
-				provider: r,
-				code: c,
-				verifier: a,
-				nonce: o,
-				redirect: fc.href,
-				device: ru()
-			},
-			timeoutMs: o1
-		})), K.remove("signedOut"), null;
-	} catch (e) {
-		return !(e instanceof U) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
-			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: po(e.message)
-		};
-	}
+open(e,{serverStarts:t,serverResumes:n,...r}={}){let i=this.models.value.get(e)
+;if(i)return i;let a=new h0({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
+;return this.models.value=new Map(this.models.value).set(e,a),n&&this.resumedByServer.add(e),this.unopened.delete(e)&&!t&&!n&&this.socket.send({op:`unwatch`,session:e}),(t||n?this.socket.open:this.socket.send({op:`watch`,session:e,from:a.thread.resume()}))&&a.thread.connected(),a}
+adopt(e){this.resumedByServer.delete(e)
 }
-// src/staff/sso/i18n.ts
-var h1 = {
-	continue: "Continue with {title}",
-	admins: "Administrator sign-in",
-	or: "or use a password",
-	finishing: "Signing you in…",
-	insecure: "Single sign-on requires HTTPS. Open this page at its https:// address.",
-	unavailable: "The identity provider is unavailable. Try again in a moment.",
-	stale: "This sign-in has expired or was started in another tab. Please try again.",
-	blocked: "The browser blocked the sign-in window. Allow pop-ups for this site and try again.",
-	denied: "The identity provider did not sign you in.",
-	noGroup: "Your account has no access to Holdfast.",
-	rejected: "Sign-in failed.",
-	silent: "The server is not responding. Try again in a moment.",
-	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, g1 = {
-	continue: "Weiter mit {title}",
-	admins: "Anmeldung für Administratoren",
-	or: "oder mit Passwort",
-	finishing: "Sie werden angemeldet…",
-	insecure: "Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.",
-	unavailable: "Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.",
-	stale: "Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.",
-	blocked: "Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.",
-	denied: "Der Identitätsanbieter hat Sie nicht angemeldet.",
-	noGroup: "Ihr Konto hat keinen Zugriff auf Holdfast.",
-	rejected: "Die Anmeldung ist fehlgeschlagen.",
-	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
-	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, _1 = _i(h1, { de: async () => ({ default: g1 }) }), e0 = (e) => e && {
-	text: _1(e.reason),
-	detail: e.detail
-};
-function t0() {
-	let e = rl.value;
-	return Z("main", {
-		class: "sign-in",
-		children: Z("div", {
-			class: "methods",
-			children: [
-				Z(nf, { class: "mark" }),
-				!e && Z("h1", { children: B("signIn.title") }),
-				e ? Z(fg, { step: e }) : Z(n0, {})
-			]
-		})
-	});
+rewatch(e){let t=this.models.value.get(e)
+;t&&this.socket.send({op:`watch`,session:e,from:t.thread.resume()})&&t.thread.connected()
 }
-function n0() {
-	let { value: e } = L(il());
-	return ut(() => {
-		e && p1();
-	}, [e]), e ? Z("p", {
-		role: "status",
-		children: _1("finishing")
-	}) : Z(r0, {});
+close(e){let t=this.models.value.get(e)
+;if(!t)return;this.socket.send({op:`unwatch`,session:e}),this.resumedByServer.delete(e),t.dispose();
+let n=new Map(this.models.value)
+;n.delete(e),this.models.value=n
 }
-function r0() {
-	let e = L(K.get("methods")), t = L(null);
-	ut(() => {
-		t.value = e0(function() {
-			let e = G.get("ssoFailure");
-			return G.remove("ssoFailure"), e;
-		}()), ss(c1).then((t) => {
-			K.set("methods", t), e.value = t;
-		}, () => e.value = null);
-	}, [e, t]);
-	let n = e.value?.providers ?? [], r = eu.value, i = r && (r === "sign_out_unconfirmed" ? _1("unconfirmed") : og({ code: r })), a = Z(i0, {
-		onForgot: async () => {
-			rl.value = {
-				kind: "forgot",
-				byEmail: !!(await c1().catch(() => e.peek()))?.password_reset
-			};
-		},
-		isMain: n.length === 0,
-		onTrouble: (e) => t.value = { text: e }
-	}), o = e.value?.passwords === "admins";
-	return Z(S, { children: [
-		Z("p", {
-			class: "trouble",
-			role: "alert",
-			children: [t.value?.text ?? i, t.value?.detail && Z("small", {
-				dir: "auto",
-				children: t.value.detail
-			})]
-		}),
-		n.map(({ provider: e, title: n }, r) => Z($, {
-			primary: r === 0,
-			onClick: async () => t.value = e0(await u1(e)),
-			children: _1("continue", { title: n })
-		}, e)),
-		n.length > 0 && !o && Z("p", {
-			class: "or soft",
-			children: _1("or")
-		}),
-		o ? Z("details", { children: [Z("summary", {
-			class: "soft",
-			children: _1("admins")
-		}), a] }) : a
-	] });
+onConnect(){this.tokenChangesAtConnect=this.tokenChangesAtAttempt,this.unopened.clear(),this.state.value=`connected`;
+for(let{session:e,thread:t}
+of this.models.value.values())this.resumedByServer.has(e)||this.socket.send({op:`watch`,session:e,from:t.resume()});
+for(let{thread:e}
+of this.models.value.values())e.connected();
+this.options.onConnect?.()
 }
-function i0({ isMain: e, onForgot: t, onTrouble: n }) {
-	let r = L(!1), i = async (e) => {
-		let t = new FormData(e), i = (e) => String(t.get(e) ?? "");
-		r.value = !0;
-		try {
-			await iu(i("agent").trim(), i("password"));
-		} catch (e) {
-			n(!(e instanceof U) || e.status === 0 ? B("signIn.silent") : og(e.details)), r.value = !1;
-		}
-	};
-	return Z("form", {
-		id: "sign-in",
-		onSubmit: (e) => {
-			e.preventDefault(), i(e.currentTarget);
-		},
-		children: [
-			Z(nh, {
-				label: B("signIn.name"),
-				id: "agent",
-				name: "agent",
-				autocomplete: "username",
-				autocapitalize: "none",
-				spellcheck: !1,
-				required: !0,
-				autofocus: e
-			}),
-			Z(nh, {
-				label: B("signIn.password"),
-				id: "password",
-				name: "password",
-				type: "password",
-				autocomplete: "current-password",
-				required: !0
-			}),
-			Z($, {
-				type: "submit",
-				primary: e,
-				disabled: r.value,
-				children: B("signIn.go")
-			}),
-			Z($, {
-				bare: !0,
-				onClick: t,
-				children: B("signIn.forgot")
-			})
-		]
-	});
+receive(e){e.token&&q.value?.agent===this.who.agent&&(pu({...q.value,...e.token}),this.scheduleRenewal());
+let t=e.session??e.ack?.session??e.refused?.session
+;(t?this.models.value.get(t):void 0)?.receive(e)&&e.refused?.code!==`session_erased`||(t&&e.event&&this.unopened.add(t),this.options.onFrame(e))
 }
-// src/conversation/events.ts
-function a0(e) {
-	return e.type === "message" ? c0(e) : e.type === "notice" && e.kind === "file" ? e.name : null;
+async isStillSignedIn(e){if(this.state.value=`reconnecting`,e%3!=0)return!0;try{await J(`GET /v1/agents/me`,{})
+}catch(e){return!(e instanceof U)||e.status!==401||(this.end(e.code),!1)}return!0}
+end(e){Y.pending?Y.pending.then(()=>this.state.peek()!==`ended`&&this.end(e)):Y.done===this.tokenChangesAtConnect?(this.stop(),mu(e)):(this.tokenChangesAtConnect=Y.done,this.socket.stop(),this.socket=this.createSocket(),this.start())
 }
-var o0 = {
-	url: !0,
-	custom: !0,
-	file: !0,
-	nick: !1,
-	read: !1
-}, s0 = ({ kind: e }) => o0[e] ?? !0;
-function c0({ text: e, new_text: t }) {
-	return t ? [...e].slice(t.start, t.end).join("") : e;
+scheduleRenewal(){clearTimeout(this.renewTimer);
+let e=Date.parse(q.value?.expires_at??``)
+;if(Number.isNaN(e))return;let t=e-Date.now()
+,n=Math.min(ev,Math.max(0,t-Math.min(g0.before,t/2)))
+;this.renewTimer=setTimeout(()=>void this.renew(),n)
 }
-// src/conversation/files/files.ts
-var l0 = 4, u0 = 24e4, d0 = hc, f0 = class {
-	constructor(e, t, n = "") {
-		this.uploads = F([]), this.limits = F(null), this.links = new Map(), this.current = null, this.isBusy = !1, this.through = n, this.session = e, this.token = t;
-	}
-	async loadLimits() {
-		if (this.limits.value) return;
-		let e = {
-			token: this.token(),
-			path: { session: this.session }
-		};
-		this.limits.value = await d0("GET /v1/sessions/{session}/files", e).catch(() => null);
-	}
-	add(e, t = "all") {
-		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: H(),
-			file: e,
-			audience: t,
-			sent: 0,
-			...e.size > n ? { error: {
-				code: "file_too_large",
-				status: 413,
-				limit: n
-			} } : {}
-		}));
-		this.uploads.value = [...this.uploads.value, ...r], this.run();
-	}
-	addFromResponse(e, t) {
-		this.uploads.value = [...this.uploads.value, {
-			id: H(),
-			file: new File([], t),
-			audience: "all",
-			response: e,
-			sent: 0
-		}], this.run();
-	}
-	cancel(e) {
-		this.current?.id === e && this.current.request.abort(), this.uploads.value = this.uploads.value.filter((t) => t.id !== e);
-	}
-	retry(e) {
-		this.update(e, ({ error: e, ...t }) => ({
-			...t,
-			id: H(),
-			sent: 0
-		})), this.run();
-	}
-	link(e, t = !1) {
-		let n = this.links.get(e);
-		if (n && !t && Date.now() < n.until) return n.link;
-		let r = d0("GET /v1/sessions/{session}/files/{seq}", {
-			token: this.token(),
-			path: {
-				session: this.session,
-				seq: e
-			},
-			query: { through: this.through }
-		}).then((e) => ({
-			...e,
-			url: new URL(e.url.slice(1), fc).href
-		}));
-		return r.catch(() => this.links.delete(e)), this.links.set(e, {
-			link: r,
-			until: Date.now() + u0
-		}), r;
-	}
-	remove(e) {
-		return d0("DELETE /v1/sessions/{session}/files/{seq}", {
-			token: this.token(),
-			path: {
-				session: this.session,
-				seq: e
-			}
-		});
-	}
-	update(e, t) {
-		this.uploads.value = this.uploads.value.map((n) => n.id === e ? t(n) : n);
-	}
-	async run() {
-		if (!this.isBusy) {
-			this.isBusy = !0;
-			for (let e = 0;;) {
-				let t = this.uploads.value.find((e) => !e.error);
-				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= l0 && !!n?.status;
-				n && rs(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
-					...e,
-					sent: 0
-				})), await ho(Math.max(n.retry_ms ?? 0, mo(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
-					...e,
-					error: n
-				})) : this.cancel(t.id));
-			}
-			this.isBusy = !1;
-		}
-	}
-	post({ id: e, file: t, audience: n, response: r }) {
-		return new Promise((i) => {
-			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, fc)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
-				...e,
-				sent: t
-			})), a.onloadend = () => {
-				this.current = null;
-				let { status: e, responseText: t } = a;
-				i(e >= 200 && e < 300 ? null : {
-					...p0(t),
-					status: e
-				});
-			}, this.current = {
-				id: e,
-				request: a
-			}, a.send(t);
-		});
-	}
-};
-function p0(e) {
-	try {
-		return JSON.parse(e);
-	} catch {
-		return {};
-	}
+async renew(){let{value:e}=q
+;if(e){try{let t=await J(`POST /v1/agents/me/token`,{body:{}})
+;q.peek()===e&&pu({...e,...t})
+}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(g0.retry)
+}this.scheduleRenewal()
+}}
 }
-// src/conversation/model.ts
-var m0 = class extends lc {
-	constructor(e) {
-		super({
-			...e,
-			onChange: () => this.publish()
-		}), this.events = F([]), this.parties = F(new Map()), this.outbox = F([]), this.typists = F(new Map()), this.answers = F(new Map()), this.originals = F(new Map()), this.read = F(0), this.files = e.token ? new f0(this.session, e.token, e.through) : null, this.outbox.value = [...this.thread.outbox];
-	}
-	receive(e) {
-		return e.typing ? (this.setTyping(e.typing), !0) : oc(this.thread, e);
-	}
-	send(e, t = {}) {
-		return this.thread.post({
-			op: "send",
-			text: e,
-			...t
-		});
-	}
-	withdraw(e) {
-		return this.thread.remove(e), e.frame.text ?? "";
-	}
-	resend(e) {
-		let { id: t, after: n, ...r } = e.frame;
-		this.thread.remove(e), this.thread.post(r);
-	}
-	publish() {
-		dn(() => {
-			this.parties.value = this.partyMap, this.typists.value = this.typingMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, this.events.value.length === this.eventList.length && this.eventList.length || (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
-		});
-	}
-}, h0 = 9e5;
-function g0(e, { field: t, ranges: n }) {
-	let r = (e, r = {}) => Object.fromEntries(Object.entries(r).map(([r, i]) => [r, `${e}.${r}` === t ? ts(i, n) : i]));
-	if (t === "cc" && "cc" in e) return {
-		...e,
-		cc: ts(e.cc?.join(", ") ?? "", n).split(", ")
-	};
-	if (e.type === "message" && t !== "text") {
-		let { template: t, attributes: n, ...r } = e;
-		return r;
-	}
-	return e.type === "joined" ? {
-		...e,
-		party: {
-			...e.party,
-			nick: ts(e.party.nick, n)
-		}
-	} : e.type === "data" ? {
-		...e,
-		set: r("data", e.set)
-	} : e.type === "created" ? {
-		...e,
-		contact: r("contact", e.contact),
-		data: r("data", e.data)
-	} : e;
+,nv=4
+,rv=8
+;function iv({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=L(!1)
+,d=gt()
+,f=i??`menu-${d}`
+,p=ft(null)
+,m=e=>{let t=p.current?.getBoundingClientRect()
+;if(!t)return;let{offsetWidth:n,offsetHeight:r}=e
+,i=getComputedStyle(e).direction===`rtl`?t.right-n:t.left
+,a=t.bottom+nv
+;e.style.left=`${Math.max(rv,Math.min(i,innerWidth-n-rv))}px`,e.style.top=`${a+r>innerHeight-rv?Math.max(rv,t.top-nv-r):a}px`
 }
-var _0 = class extends m0 {
-	constructor(...e) {
-		super(...e), this.originalTimers = new Map(), this.composing = F({});
-	}
-	receive(e) {
-		return e.typing?.agent && !e.typing.party ? (this.composing.value = {
-			...this.composing.value,
-			[e.typing.agent]: e.typing.on ? mc.now() : 0
-		}, !0) : e.original ? (this.showOriginal(e.original), e.typing && this.setTyping(e.typing), !0) : super.receive(e);
-	}
-	showRedaction(e) {
-		let t = {
-			...e,
-			type: "message_redacted",
-			seq: 0,
-			at: "",
-			audience: "staff"
-		};
-		this.redact(t), this.options.onEvent?.(t), this.events.value = [...this.eventList];
-	}
-	showStored(e) {
-		let t = new Map(e.map((e) => [e.seq, e]));
-		this.eventList = this.eventList.map((e) => t.get(e.seq) ?? e), this.showRedaction({
-			of: 0,
-			ranges: [],
-			field: "nick"
-		});
-	}
-	dispose() {
-		for (let e of this.originalTimers.values()) clearTimeout(e);
-		super.dispose();
-	}
-	redact(e) {
-		e.field !== "cc" && super.redact(e), this.eventList = this.eventList.map((t) => t.seq === e.of ? g0(t, e) : t);
-		for (let t of e.field === "nick" ? this.eventList : []) t.type === "joined" && this.addParty(t.party), t.type === "notice" && this.applyNotice(t);
-		this.hideOriginal(e.of);
-	}
-	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), h0);
-		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => this.hideOriginal(t), r)));
-	}
-	hideOriginal(e) {
-		let t = new Map(this.originals.value);
-		t.delete(e) && (this.originals.value = t);
-	}
-}, ev = {
-	before: 18e5,
-	retry: 6e4
-}, tv = 1e3, nv = 2 ** 31 - 1, rv = class {
-	constructor(e, t) {
-		this.state = F("connecting"), this.models = F(new Map()), this.tokenChangesAtAttempt = 0, this.resumedByServer = new Set(), this.unopened = new Set(), this.options = t, this.who = e, this.tokenChangesAtConnect = Y.done, this.socket = this.createSocket();
-	}
-	createSocket() {
-		return new _s({
-			network: pc,
-			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
-			token: () => (this.tokenChangesAtAttempt = Y.done, q.value?.token ?? this.who.token),
-			onFrame: (e) => this.receive(e),
-			onConnect: () => this.onConnect(),
-			onDisconnect: () => {
-				for (let e of this.models.value.values()) e.thread.disconnected();
-				this.state.value = "reconnecting";
-			},
-			onEnd: () => this.end("token_expired"),
-			onLost: (e) => this.isStillSignedIn(e),
-			busy: () => [...this.models.value.values()].some((e) => e.thread.busy),
-			pingAfterMs: tv
-		});
-	}
-	start() {
-		this.socket.start(), this.scheduleRenewal();
-	}
-	stop() {
-		clearTimeout(this.renewTimer), this.socket.stop();
-		for (let e of this.models.value.values()) e.thread.disconnected();
-		this.state.value = "ended";
-	}
-	get lastReceivedAt() {
-		return this.socket.lastReceivedAt;
-	}
-	send(e) {
-		return this.socket.send(e);
-	}
-	probe() {
-		this.socket.probe();
-	}
-	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
-		let i = this.models.value.get(e);
-		if (i) return i;
-		let a = new _0({
-			session: e,
-			store: this.options.store,
-			isMe: (e) => e.agent === q.value?.agent,
-			token: () => q.peek()?.token ?? "",
-			transmit: (t) => void this.socket.send({
-				...t,
-				session: e
-			}),
-			reconnect: () => this.socket.reconnect(),
-			probe: () => this.socket.probe(),
-			...r
-		});
-		return this.models.value = new Map(this.models.value).set(e, a), n && this.resumedByServer.add(e), this.unopened.delete(e) && !t && !n && this.socket.send({
-			op: "unwatch",
-			session: e
-		}), (t || n ? this.socket.open : this.socket.send({
-			op: "watch",
-			session: e,
-			from: a.thread.resume()
-		})) && a.thread.connected(), a;
-	}
-	adopt(e) {
-		this.resumedByServer.delete(e);
-	}
-	rewatch(e) {
-		let t = this.models.value.get(e);
-		t && this.socket.send({
-			op: "watch",
-			session: e,
-			from: t.thread.resume()
-		}) && t.thread.connected();
-	}
-	close(e) {
-		let t = this.models.value.get(e);
-		if (!t) return;
-		this.socket.send({
-			op: "unwatch",
-			session: e
-		}), this.resumedByServer.delete(e), t.dispose();
-		let n = new Map(this.models.value);
-		n.delete(e), this.models.value = n;
-	}
-	onConnect() {
-		this.tokenChangesAtConnect = this.tokenChangesAtAttempt, this.unopened.clear(), this.state.value = "connected";
-		for (let { session: e, thread: t } of this.models.value.values()) this.resumedByServer.has(e) || this.socket.send({
-			op: "watch",
-			session: e,
-			from: t.resume()
-		});
-		for (let { thread: e } of this.models.value.values()) e.connected();
-		this.options.onConnect?.();
-	}
-	receive(e) {
-		e.token && q.value?.agent === this.who.agent && (uu({
-			...q.value,
-			...e.token
-		}), this.scheduleRenewal());
-		let t = e.session ?? e.ack?.session ?? e.refused?.session;
-		(t ? this.models.value.get(t) : void 0)?.receive(e) && e.refused?.code !== "session_erased" || (t && e.event && this.unopened.add(t), this.options.onFrame(e));
-	}
-	async isStillSignedIn(e) {
-		if (this.state.value = "reconnecting", e % 3 != 0) return !0;
-		try {
-			await J("GET /v1/agents/me", {});
-		} catch (e) {
-			return !(e instanceof U) || e.status !== 401 || (this.end(e.code), !1);
-		}
-		return !0;
-	}
-	end(e) {
-		Y.pending ? Y.pending.then(() => this.state.peek() !== "ended" && this.end(e)) : Y.done === this.tokenChangesAtConnect ? (this.stop(), du(e)) : (this.tokenChangesAtConnect = Y.done, this.socket.stop(), this.socket = this.createSocket(), this.start());
-	}
-	scheduleRenewal() {
-		clearTimeout(this.renewTimer);
-		let e = Date.parse(q.value?.expires_at ?? "");
-		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(nv, Math.max(0, t - Math.min(ev.before, t / 2)));
-		this.renewTimer = setTimeout(() => void this.renew(), n);
-	}
-	async renew() {
-		let { value: e } = q;
-		if (e) {
-			try {
-				let t = await J("POST /v1/agents/me/token", { body: {} });
-				q.peek() === e && uu({
-					...e,
-					...t
-				});
-			} catch (e) {
-				if (!(e instanceof U) || !e.retryable) return;
-				await ho(ev.retry);
-			}
-			this.scheduleRenewal();
-		}
-	}
-}, iv = 4, av = 8;
-function ov({ label: e, icon: t, worded: n, form: r, id: i, class: a, lazy: o, text: s, onToggle: c, children: l }) {
-	let u = L(!1), d = gt(), f = i ?? `menu-${d}`, p = ft(null), m = (e) => {
-		let t = p.current?.getBoundingClientRect();
-		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + iv;
-		e.style.left = `${Math.max(av, Math.min(i, innerWidth - n - av))}px`, e.style.top = `${a + r > innerHeight - av ? Math.max(av, t.top - iv - r) : a}px`;
-	};
-	return Z(S, { children: [Z("span", {
-		ref: p,
-		class: "opener",
-		children: Z($, {
-			small: !0,
-			bare: !!n,
-			popovertarget: f,
-			...n ? {} : { iconLabel: e },
-			title: e,
-			class: a,
-			children: [Z(t, { ...n ? {} : { size: "small" } }), n && Z("span", {
-				class: "word",
-				children: s ?? e
-			})]
-		})
-	}), Z("div", {
-		id: f,
-		popover: "auto",
-		role: "group",
-		"aria-label": e,
-		class: "menu",
-		onBeforeToggle: ({ newState: e }) => u.value = e === "open",
-		onToggle: (e) => {
-			let t = e.currentTarget;
-			c?.(t.matches(":popover-open")), t.matches(":popover-open") && (m(t), sv(t));
-		},
-		onClick: (e) => {
-			!r && e.target.closest("button") && e.currentTarget.hidePopover();
-		},
-		onKeyDown: (e) => {
-			if (r || !["ArrowDown", "ArrowUp"].includes(e.key)) return;
-			let t = [...e.currentTarget.querySelectorAll("button")];
-			t[(t.indexOf(document.activeElement) + (e.key === "ArrowDown" ? 1 : -1) + t.length) % t.length]?.focus(), e.preventDefault();
-		},
-		children: (!o || u.value) && l
-	})] });
+;return Z(S,{children:[Z(`span`,{ref:p,class:`opener`,children:Z($,{small:!0,bare:!!n,popovertarget:f,...n?{}:{iconLabel:e},title:e,class:a,children:[Z(t,{...n?{}:{size:`small`}}),n&&Z(`span`,{class:`word`,children:s??e})]})}),Z(`div`,{id:f,popover:`auto`,role:`group`,"aria-label":e,class:`menu`,onBeforeToggle:({newState:e})=>u.value=e===`open`,onToggle:e=>{let t=e.currentTarget
+;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(m(t),av(t))
+},onClick:e=>{!r&&e.target.closest(`button`)&&e.currentTarget.hidePopover()
+},onKeyDown:e=>{if(r||![`ArrowDown`,`ArrowUp`].includes(e.key))return;let t=[...e.currentTarget.querySelectorAll(`button`)]
+;t[(t.indexOf(document.activeElement)+(e.key===`ArrowDown`?1:-1)+t.length)%t.length]?.focus(),e.preventDefault()
+},children:(!o||u.value)&&l})]})}
+function av(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
 }
-function sv(e) {
-	e.contains(document.activeElement) || e.querySelector("[autofocus], input, select, button")?.focus();
+var ov=e=>{let t=document.getElementById(e)
+;t?.togglePopover()&&av(t)
 }
-var cv = (e) => {
-	let t = document.getElementById(e);
-	t?.togglePopover() && sv(t);
-}, lv = (e) => e && e !== "Customer" ? e : "", uv = (e, t) => lv(e) || B("customer.visitor", { code: t.slice(-4).toUpperCase() }), dv = "system.deferred", fv = [
-	"closed",
-	"unstaffed",
-	"full",
-	"slow"
-], pv = (e) => fv.find((t) => t === e[dv]), mv = (e) => pv(e) !== void 0;
-function hv(e) {
-	let t = pv(e);
-	return t ? B(`deferred.${t}`) : null;
+,sv=e=>e&&e!==`Customer`?e:``
+,cv=(e,t)=>sv(e)||B(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
+,lv=`system.deferred`
+,uv=[`closed`,`unstaffed`,`full`,`slow`]
+,dv=e=>uv.find(t=>t===e[lv])
+,fv=e=>dv(e)!==void 0
+;function pv(e){let t=dv(e)
+;return t?B(`deferred.${t}`):null}
+var mv={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
+,hv=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>mv[e]??e).trim()
+;function gv(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
+;return Object.fromEntries(e)}
+var _v=F(gv())
+;addEventListener(`popstate`,()=>_v.value=gv());
+function ey(e,{step:t=!1}={}){let n=Object.entries({..._v.peek(),...e}).filter(([,e])=>e!==``)
+,r=new URLSearchParams(n).toString()
+,i=`${location.pathname}${r&&`?${r}`}`
+;t?history.pushState(null,``,i):history.replaceState(null,``,i),_v.value=Object.fromEntries(n)
 }
-// src/i18n/fold.ts
-var gv = {
-	ı: "i",
-	ß: "ss",
-	ø: "o",
-	ł: "l",
-	đ: "d",
-	æ: "ae",
-	œ: "oe",
-	ς: "σ"
-}, _v = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => gv[e] ?? e).trim();
-// src/staff/address.ts
-function ey() {
-	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
-	return Object.fromEntries(e);
+function ty(e,t=()=>ey(e,{step:!0})){let n=Object.entries({..._v.value,...e}).filter(([,e])=>e!==``)
+;return{href:`?${new URLSearchParams(n)}`,onClick:e=>{e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),t())
+}}}
+var ny=[30,60,120,300,600,1800]
+,ry=new W(`localStorage`,`holdfast.watch.`)
+,iy=F(ry.get(`limit`)??120)
+,ay=sr(()=>{let e=Number(_v.value.limit)
+;return e>0?e:iy.value})
+;function oy(e){iy.value=e,ry.set(`limit`,e)
 }
-var ty = F(ey());
-addEventListener("popstate", () => ty.value = ey());
-function ny(e, { step: t = !1 } = {}) {
-	let n = Object.entries({
-		...ty.peek(),
-		...e
-	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), ty.value = Object.fromEntries(n);
+function sy(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((r_.value-Date.parse(e))/1e3))
+;return{seconds:t,part:Math.min(1,t/ay.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,ay.value)}}
+var cy=()=>!!X.value?.services.some(({inbox:e})=>e)
+;function ly(e){return fg(()=>J(`GET /v1/inbox/counts`,{}),``,e).data.value?.channels.map(e=>({...e,channel:e.channel??`web`}))}
+var uy=(e,t,n)=>e.reduce((e,r)=>e+(!n||r.channel===n?r[t]:0),0)
+;function dy(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
+;return n>100?`hot`:n>0?`warm`:``}
+function fy(e){return new Set(e).size===1?e[0]??null:null}
+var py=new W(`sessionStorage`,`holdfast.unanswered.`)
+,my=e=>void py.set(`question`,e.replace(/\s+/g,` `))
+;function hy(){let e=py.get(`question`)??``
+;return py.remove(`question`),e}
+function gy(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
+;Object.assign(document.createElement(`a`),{href:n,download:t}).click(),setTimeout(()=>URL.revokeObjectURL(n),6e4)
 }
-function ry(e, t = () => ny(e, { step: !0 })) {
-	let n = Object.entries({
-		...ty.value,
-		...e
-	}).filter(([, e]) => e !== "");
-	return {
-		href: `?${new URLSearchParams(n)}`,
-		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), t());
-		}
-	};
+function _y(e,t){let n=new Intl.NumberFormat(R.peek()).format(.5).includes(`,`)?`;`:`,`
+,r=e=>{let t=e.replace(/^[=+@-]/,`'$&`)
+;return/[",;\r\n]/.test(t)?`"${t.replaceAll(`"`,`""`)}"`:t}
+;gy(`﻿${t.map(e=>`${e.map(r).join(n)}\r
+`).join(``)}`,e)
 }
-// src/staff/waitLimit.ts
-var iy = [
-	30,
-	60,
-	120,
-	300,
-	600,
-	1800
-], ay = new W("localStorage", "holdfast.watch."), oy = F(ay.get("limit") ?? 120), sy = sr(() => {
-	let e = Number(ty.value.limit);
-	return e > 0 ? e : oy.value;
-});
-function cy(e) {
-	oy.value = e, ay.set("limit", e);
-}
-function ly(e) {
-	if (!e) return {
-		seconds: 0,
-		part: 0,
-		heat: ""
-	};
-	let t = Math.max(0, Math.floor((e_.value - Date.parse(e)) / 1e3));
-	return {
-		seconds: t,
-		part: Math.min(1, t / sy.value),
-		heat: function(e, t) {
-			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
-		}(t, sy.value)
-	};
-}
-// src/staff/backlog.ts
-var uy = () => !!X.value?.services.some(({ inbox: e }) => e);
-function dy(e) {
-	return lg(() => J("GET /v1/inbox/counts", {}), "", e).data.value?.channels.map((e) => ({
-		...e,
-		channel: e.channel ?? "web"
-	}));
-}
-var fy = (e, t, n) => e.reduce((e, r) => e + (!n || r.channel === n ? r[t] : 0), 0);
-// src/staff/serviceLevel.ts
-function py(e, t) {
-	if (e === null || t === null) return "";
-	let n = Math.round(t * 1e3) - Math.round(e * 1e3);
-	return n > 100 ? "hot" : n > 0 ? "warm" : "";
-}
-function my(e) {
-	return new Set(e).size === 1 ? e[0] ?? null : null;
-}
-// src/staff/articleQuestion.ts
-var hy = new W("sessionStorage", "holdfast.unanswered."), gy = (e) => void hy.set("question", e.replace(/\s+/g, " "));
-function _y() {
-	let e = hy.get("question") ?? "";
-	return hy.remove("question"), e;
-}
-// src/staff/saveFile.ts
-function e2(e, t) {
-	let n = URL.createObjectURL(new Blob([e], { type: "application/octet-stream" }));
-	Object.assign(document.createElement("a"), {
-		href: n,
-		download: t
-	}).click(), setTimeout(() => URL.revokeObjectURL(n), 6e4);
-}
-// src/staff/csv.ts
-function t2(e, t) {
-	let n = new Intl.NumberFormat(R.peek()).format(.5).includes(",") ? ";" : ",", r = (e) => {
-		let t = e.replace(/^[=+@-]/, "'$&");
-		return /[",;\r\n]/.test(t) ? `"${t.replaceAll("\"", "\"\"")}"` : t;
-	};
-	e2(`﻿${t.map((e) => `${e.map(r).join(n)}\r
-`).join("")}`, e);
-}
-var n2 = (e) => t2("passwords.csv", [["name", "password"], ...e.map(({ name: e, password: t }) => [e, t])]);
-// src/ui/color.ts
-function r2(e) {
-	let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
-	return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
-}
-var i2 = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function a2(e) {
-	let [t, n, r] = e.map((e) => {
-		let t = e / 255;
-		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
-	});
-	return .2126 * t + .7152 * n + .0722 * r;
-}
-var o2 = (e) => a2(e) > .179 ? "#000" : "#fff", s2 = "_preview";
-export { ug as $, es as $n, fp as $t, rv as A, md as An, sr as Ar, rm as At, d_ as B, nu as Bn, ut as Br, of as Bt, dv as C, _u as Cn, R as Cr, cp as Ct, lv as D, fd as Dn, di as Dr, sp as Dt, uv as E, ed as En, L as Er, im as Et, s0 as F, au as Fn, ht as Fr, cm as Ft, t_ as G, el as Gn, _m as Gt, g_ as H, hu as Hn, k as Hr, gf as Ht, t0 as I, _l as In, ft as Ir, af as It, i_ as J, hc as Jn, em as Jt, r_ as K, fc as Kn, df as Kt, e1 as L, gl as Ln, dt as Lr, nm as Lt, m0 as M, J as Mn, F as Mr, gm as Mt, a0 as N, ou as Nn, pt as Nr, op as Nt, ov as O, ld as On, pn as Or, rf as Ot, c0 as P, ru as Pn, mt as Pr, ap as Pt, sg as Q, ts as Qn, hp as Qt, __ as R, q as Rn, gt as Rr, ep as Rt, _v as S, hd as Sn, gi as Sr, ip as St, mv as T, rd as Tn, ii as Tr, lp as Tt, n_ as U, du as Un, pe as Ur, np as Ut, l_ as V, iu as Vn, S as Vr, mp as Vt, s_ as W, ll as Wn, b as Wr, up as Wt, dg as X, U as Xn, dp as Xt, o_ as Y, W as Yn, eh as Yt, cg as Z, ss as Zn, uf as Zt, cy as _, cd as _n, pa as _r, th as _t, t2 as a, hm as an, fo as ar, mh as at, ty as b, id as bn, z as br, tm as bt, gy as c, rp as cn, ro as cr, fh as ct, py as d, tf as dn, ao as dr, rh as dt, cf as en, mo as er, lg as et, uy as f, Z as fn, io as fr, $ as ft, sy as g, od as gn, ha as gr, dm as gt, iy as h, ad as hn, no as hr, _f as ht, i2 as i, tp as in, po as ir, rg as it, _0 as j, pd as jn, I as jr, mm as jt, cv as k, ud as kn, dn as kr, lf as kt, _y as l, um as ln, so as lr, dh as lt, dy as m, dd as mn, co as mr, _p as mt, r2 as n, lm as nn, ho as nr, ng as nt, n2 as o, gp as on, B as or, ph as ot, fy as p, td as pn, eo as pr, nh as pt, e_ as q, mc as qn, mf as qt, o2 as r, pm as rn, V as rr, ig as rt, e2 as s, om as sn, to as sr, hh as st, s2 as t, ff as tn, H as tr, og as tt, my as u, pf as un, lo as ur, ch as ut, ly as v, X as vn, ua as vr, sm as vt, hv as w, nd as wn, na as wr, pp as wt, ry as x, gu as xn, _i as xr, hf as xt, ny as y, gd as yn, da as yr, am as yt, f_ as z, su as zn, ct as zr, fm as zt };
+var e2=e=>_y(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
+;function t2(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
+,n=t?.match(t.length===3?/./g:/../g)
+;return n?n.map(e=>Number.parseInt(e.repeat(3-e.length),16)):null}
+var n2=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
+;function r2(e){let[t,n,r]=e.map(e=>{let t=e/255
+;return t<=.04045?t/12.92:((t+.055)/1.055)**2.4})
+;return .2126*t+.7152*n+.0722*r}
+var i2=e=>r2(e)>.179?`#000`:`#fff`
+,a2=`_preview`
+;export{ag as $,V as $n,fm as $t,tv as A,lu as An,mt as Ar,lp as At,a_ as B,mu as Bn,b as Br,ap as Bt,lv as C,rd as Cn,di as Cr,sm as Ct,sv as D,_d as Dn,I as Dr,om as Dt,cv as E,pd as En,sr as Er,ff as Et,n1 as F,q as Fn,ct as Fr,rp as Ft,s_ as G,mc as Gn,rm as Gt,i_ as H,rl as Hn,nh as Ht,h_ as I,uu as In,ut as Ir,hm as It,dg as J,ls as Jn,pf as Jt,l_ as K,W as Kn,rh as Kt,m_ as L,au as Ln,S as Lr,lf as Lt,f0 as M,cu as Mn,ft as Mr,dm as Mt,i0 as N,nu as Nn,dt as Nr,cf as Nt,iv as O,gd as On,F as Or,_m as Ot,r1 as P,tu as Pn,gt as Pr,am as Pt,lg as Q,ho as Qn,hf as Qt,f_ as R,su as Rn,k as Rr,_p as Rt,hv as S,od as Sn,L as Sr,fp as St,fv as T,fd as Tn,dn as Tr,sf as Tt,o_ as U,_c as Un,mf as Ut,u_ as V,fl as Vn,pp as Vt,r_ as W,el as Wn,_f as Wt,pg as X,mo as Xn,hp as Xt,ug as Y,es as Yn,em as Yt,fg as Z,H as Zn,df as Zt,oy as _,sd as _n,_i as _r,im as _t,_y as a,op as an,so as ar,hh as at,_v as b,nd as bn,na as br,dp as bt,my as c,af as cn,io as cr,oh as ct,dy as d,md as dn,no as dr,nm as dt,gm as en,po as er,sg as et,cy as f,cd as fn,ha as fr,np as ft,ay as g,tf as gn,z as gr,cm as gt,ny as h,X as hn,da as hr,um as ht,n2 as i,lm as in,ro as ir,eg as it,h0 as j,ou as jn,ht as jr,cp as jt,ov as k,J as kn,pt as kr,th as kt,hy as l,Z as ln,eo as lr,$ as lt,ly as m,dd as mn,ua as mr,ih as mt,t2 as n,eh as nn,B as nr,_h as nt,e2 as o,pm as on,lo as or,mh as ot,uy as p,ld as pn,pa as pr,mm as pt,mg as q,U as qn,mp as qt,i2 as r,tm as rn,to as rr,gh as rt,gy as s,gf as sn,ao as sr,dh as st,a2 as t,ip as tn,fo as tr,og as tt,fy as u,id as un,co as ur,ah as ut,sy as v,td as vn,gi as vr,ep as vt,pv as w,hd as wn,pn as wr,up as wt,ty as x,ad as xn,ii as xr,gp as xt,ey as y,ef as yn,R as yr,sp as yt,t1 as z,ed as zn,pe as zr,tp as zt};
