@@ -173,7 +173,9 @@ test("a page without identify keeps the chat connected and counts replies, but s
   await tab.call(ALICE);
   await tab.sees("secret reply");
   await tab.chat.locator("#text").press("Enter");
-  await expect.poll(async () => JSON.stringify(await ann.call("GET", `sessions/${session}/transcript`))).toContain("secret draft");
+  await expect
+    .poll(async () => JSON.stringify(await ann.call("GET", `sessions/${session}/transcript`)))
+    .toContain("secret draft");
 });
 
 test("a guest's chat needs no token after a customer who stored nothing", async ({ tab }) => {

@@ -98,7 +98,9 @@ test("an app starts a verified chat, and its device is notified", async ({ start
   await hears({ holdfast: "unread", count: 1 });
 
   await page.goto("about:blank");
-  await expect.poll(async () => (await cluster.ask("staff", `${session}/transcript`)).events.map(({ type }) => type)).toContain("away");
+  await expect
+    .poll(async () => (await cluster.ask("staff", `${session}/transcript`)).events.map(({ type }) => type))
+    .toContain("away");
   const [[request, response]] = await Promise.all([once(gateway, "request"), say("It is on its way")]);
   assert.equal((await json(request)).deviceId, "phone-7");
   response.end();
