@@ -61,9 +61,10 @@ export function Finish({ one }: { one: Conversation }) {
     <form
       id={FINISH}
       class="conclude"
+      hidden={phase === "done"}
       onSubmit={(sent) => {
         sent.preventDefault();
-        submit(sent.currentTarget);
+        if (phase !== "done") submit(sent.currentTarget);
       }}
     >
       <Choose

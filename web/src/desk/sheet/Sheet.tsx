@@ -25,6 +25,7 @@ import { isOverdue, isServing } from "../state/facts.ts";
 import { view } from "../state/view.ts";
 import { Done, Next } from "./Done.tsx";
 import { describeOnDesk } from "./describe.ts";
+import { Finish } from "./Finish.tsx";
 import { Header } from "./Header.tsx";
 import { Past } from "./Past.tsx";
 import { Write } from "./Write.tsx";
@@ -121,6 +122,8 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
       <Notices desk={desk} one={one} />
       {phase !== "open" && <Done desk={desk} one={one} />}
       {(phase === "open" || (wasMentioned && !isClosed)) && <WriteWhenReady desk={desk} one={one} channel={channel} />}
+      {/* It is hidden. Scripts written for release 0.4 expect the form to stay in the page. */}
+      {phase === "done" && one.isHeld && <Finish one={one} />}
       {serves && one.dialog.value === "invite" && <InviteDialog one={one} onClose={closeDialog} />}
       {serves && one.dialog.value === "park" && <ParkDialog one={one} onClose={closeDialog} />}
       {one.dialog.value === "routing" && <Routing session={one.session} name={name} onClose={closeDialog} />}
