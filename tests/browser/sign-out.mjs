@@ -89,7 +89,8 @@ class Tab {
 }
 
 const test = base.extend({
-  node: async ({ startNode }, use) => use(await startNode(CENTER)),
+  centerText: [CENTER, { option: true }],
+  node: async ({ startNode, centerText }, use) => use(await startNode(centerText)),
   tab: async ({ node, person }, use) => {
     const site = http.createServer((request, response) => {
       const calls = new URLSearchParams(request.url.split("?")[1]).get("calls");
@@ -176,6 +177,20 @@ test("a page without identify keeps the chat connected and counts replies, but s
   await expect
     .poll(async () => JSON.stringify(await ann.call("GET", `sessions/${session}/transcript`)))
     .toContain("secret draft");
+});
+
+test.describe("without resume_by_identity", () => {
+  test.use({ centerText: CENTER.replace(", resume_by_identity = true", "") });
+
+  test("only a page that never identifies continues the chat without a token", async ({ tab }) => {
+    await tab.page.clock.install();
+    await aliceChats(tab);
+    await new Tab(tab.page, `${tab.site}/blog`).go();
+    await tab.sees("secret question");
+    await waitInVain(tab, "");
+    await tab.call(BOB);
+    await tab.neverSawAlice();
+  });
 });
 
 test("a guest's chat needs no token after a customer who stored nothing", async ({ tab }) => {

@@ -12,7 +12,7 @@ import { Prompt } from "./notify/Prompt.tsx";
 import { loadPush } from "./notify/push.ts";
 import { Locked, Page } from "./Page.tsx";
 import { describe, followPreview } from "./service.ts";
-import { followSite, isReady, resets } from "./site/customer.ts";
+import { continueWithoutToken, followSite, isReady, resets } from "./site/customer.ts";
 import { tellSite } from "./site/host.ts";
 
 import "./polyfills.ts";
@@ -67,6 +67,7 @@ function startChat(page: HTMLElement): void {
     render(<Page key={count} chat={chat} service={service} />, page);
     toWriting();
   });
+  service.subscribe((found) => found && !found.resume_by_identity && continueWithoutToken());
   effect(() => tellSite("talking", { on: !!chat.model.value && !chat.ended.value }));
 }
 

@@ -18,6 +18,9 @@ type Message = Record<string, unknown>;
 const RESET = "holdfast.site.reset";
 /** The hash of the last customer that a frame has confirmed. */
 const CUSTOMER = "holdfast.site.customer";
+/** The hashed paths of the latest 100 pages that passed a token, at 16 characters each. */
+const PAGES = "holdfast.site.pages";
+const PAGES_LENGTH_MAX = 1600;
 
 /** Reads the site's storage, after writing `value` if given. It is empty where the site forbids storage. */
 function stored(area: "localStorage" | "sessionStorage", key: string, value?: string): string {
@@ -125,7 +128,7 @@ function widget(settings: Settings) {
       postReset();
       told.forEach(post);
       // The frame shows nothing that it has stored before this message.
-      post({ holdfast: "shown", on: isOpen });
+      post({ holdfast: "shown", on: isOpen, identifies: stored("localStorage", PAGES).includes(subjectHash(location.pathname)) });
     },
     reset: () => {
       resetAt = stored("localStorage", RESET, "");
@@ -178,6 +181,9 @@ function widget(settings: Settings) {
     close: () => toggle(false),
     /** Who the visitor is: `{token}`, a signed identity, or `{name, email, phone}` to fill in the form. */
     identify: (known: Message) => {
+      const path = subjectHash(location.pathname);
+      const pages = path + stored("localStorage", PAGES).replace(path, "");
+      if (known?.["token"]) stored("localStorage", PAGES, pages.slice(0, PAGES_LENGTH_MAX));
       const last = stored("localStorage", CUSTOMER);
       if (last && known?.["token"] && last !== subjectHash(`${known["token"]}`)) changeCustomer();
       tell({ holdfast: "identify", known });

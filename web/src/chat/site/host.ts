@@ -19,7 +19,7 @@ export interface Known {
 /** `at` is the time of the site's call. The loader of an earlier release sends none. */
 type FromSite =
   | { holdfast: "page"; page: string }
-  | { holdfast: "shown"; on: boolean }
+  | { holdfast: "shown"; on: boolean; identifies?: boolean }
   | { holdfast: "device"; kind: PushRegistration["kind"]; token: string }
   | { holdfast: "identify"; known: Known; at?: number }
   | { holdfast: "reset"; at: number }
