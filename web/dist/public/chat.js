@@ -38,14 +38,16 @@ function h(e,t,n){let r=t===`open`&&d()
 }
 var g=`holdfast.site.reset`
 ,_=`holdfast.site.customer`
-;function v(e,t,n){try{return n&&window[e].setItem(t,n),n===``&&window[e].removeItem(t),window[e].getItem(t)??``}catch{return``}}
-var y=window
-,b=function(){let e=document.currentScript
+,v=`holdfast.site.pages`
+,y=1600
+;function b(e,t,n){try{return n&&window[e].setItem(t,n),n===``&&window[e].removeItem(t),window[e].getItem(t)??``}catch{return``}}
+var x=window
+,S=function(){let e=document.currentScript
 ;return e?.src?e:[...document.querySelectorAll(`script[src*="/chat.js"]`)].pop()??null}()
-,x=y.Holdfast
-,S=Array.isArray(x)?x:[]
-;if(b&&x&&!Array.isArray(x))x.use(r(b));
-else if(b){let t=function(t){let n=document.createElement(`div`)
+,C=x.Holdfast
+,w=Array.isArray(C)?C:[]
+;if(S&&C&&!Array.isArray(C))C.use(r(S));
+else if(S){let t=function(t){let n=document.createElement(`div`)
 ,r=document.createElement(`button`)
 ,a=document.createElement(`span`)
 ,o=[]
@@ -55,57 +57,60 @@ else if(b){let t=function(t){let n=document.createElement(`div`)
 ,u=!1
 ,d=!1
 ,p=0
-,y=0
-,b=``
-,x
-,S=e=>`holdfast.${e}.${t.service}`
-,C=(e,t)=>v(`sessionStorage`,S(e),t?`1`:``)
-,w=e=>!!v(`sessionStorage`,S(e))
-,T=()=>{document.body&&!n.isConnected&&document.body.append(n),c&&!c.isConnected&&document.documentElement.append(c)
+,x=0
+,S=``
+,C
+,w=e=>`holdfast.${e}.${t.service}`
+,T=(e,t)=>b(`sessionStorage`,w(e),t?`1`:``)
+,E=e=>!!b(`sessionStorage`,w(e))
+,D=()=>{document.body&&!n.isConnected&&document.body.append(n),c&&!c.isConnected&&document.documentElement.append(c)
 }
-,E=(e,t)=>{for(let[n,r]
+,O=(e,t)=>{for(let[n,r]
 of[...s])n===e&&r(t)
 }
-,D=e=>{l&&c?.contentWindow?.postMessage(e,t.origin.origin)
+,k=e=>{l&&c?.contentWindow?.postMessage(e,t.origin.origin)
 }
-,O=e=>{e.at=Date.now(),o.push(e),D(e)
+,A=e=>{e.at=Date.now(),o.push(e),k(e)
 }
-,k=()=>Number(b||v(`localStorage`,g))
-,A=()=>k()&&D({holdfast:`reset`,at:k()})
-,j=()=>{c?c.style.opacity=`0`:N(),M()
+,j=()=>Number(S||b(`localStorage`,g))
+,M=()=>j()&&k({holdfast:`reset`,at:j()})
+,N=()=>{c?c.style.opacity=`0`:F(),P()
 }
-,M=()=>{let e=t.label||`Chat with us`
+,P=()=>{let e=t.label||`Chat with us`
 ;c&&(c.title=e,h(c,u?`open`:d?`peek`:`closed`,t)),m(r,t,!u||!l),r.setAttribute(`aria-expanded`,`${u}`),r.setAttribute(`aria-label`,e+(p?` (${p})`:``)),a.textContent=`${t.label}${p?` (${p})`:``}`.trim()
 }
-,N=()=>{let e=c??document.createElement(`iframe`)
-;e.name=`holdfast-loader`,e.allow=`autoplay`,e.src=i(t),c=e,l=!1,T(),setTimeout(()=>{!l&&c===e&&y++<5&&N()
+,F=()=>{let e=c??document.createElement(`iframe`)
+;e.name=`holdfast-loader`,e.allow=`autoplay`,e.src=i(t),c=e,l=!1,D(),setTimeout(()=>{!l&&c===e&&x++<5&&F()
 },8e3)
 }
-,P=e=>{e!==u&&(u=e,d=!1,e&&!c&&N(),C(`open`,e),M(),D({holdfast:`shown`,on:e}),(e&&c?c:r).focus(),E(e?`open`:`close`))
+,I=e=>{e!==u&&(u=e,d=!1,e&&!c&&F(),T(`open`,e),P(),k({holdfast:`shown`,on:e}),(e&&c?c:r).focus(),O(e?`open`:`close`))
 }
-,F=()=>{((u=w(`open`))||w(`talking`)||k())&&N(),T(),M()
+,L=()=>{((u=E(`open`))||E(`talking`)||j())&&F(),D(),P()
 }
-,I={ready:()=>{l=!0,A(),o.forEach(D),D({holdfast:`shown`,on:u})
-},reset:()=>{b=v(`localStorage`,g,``)
-},customer:({hash:e})=>{v(`localStorage`,_,`${e}`),c&&(c.style.opacity=``)
-},track:()=>{let e=()=>document.hidden||D({holdfast:`page`,page:location.origin+location.pathname})
-;clearInterval(x),x=setInterval(e,1e3),e()
-},close:()=>P(!1),open:()=>P(!0),peek:({on:e})=>{d=!!e
-},unread:({count:e})=>{p=Number(e)||0,E(`unread`,p)
-},talking:({on:e})=>{!!e!==w(`talking`)&&E(e?`started`:`ended`),C(`talking`,!!e)
+,R={ready:()=>{l=!0,M(),o.forEach(k),k({holdfast:`shown`,on:u,identifies:b(`localStorage`,v).includes(e(location.pathname))})
+},reset:()=>{S=b(`localStorage`,g,``)
+},customer:({hash:e})=>{b(`localStorage`,_,`${e}`),c&&(c.style.opacity=``)
+},track:()=>{let e=()=>document.hidden||k({holdfast:`page`,page:location.origin+location.pathname})
+;clearInterval(C),C=setInterval(e,1e3),e()
+},close:()=>I(!1),open:()=>I(!0),peek:({on:e})=>{d=!!e
+},unread:({count:e})=>{p=Number(e)||0,O(`unread`,p)
+},talking:({on:e})=>{!!e!==E(`talking`)&&O(e?`started`:`ended`),T(`talking`,!!e)
 }}
-;addEventListener(`message`,({origin:e,source:n,data:r})=>{c&&n===c.contentWindow&&e===t.origin.origin&&(I[r?.holdfast]?.(r),M())
-}),n.attachShadow({mode:`open`}).append(r),r.type=`button`,r.append(f(),a),r.onclick=()=>P(!u),addEventListener(`resize`,M),addEventListener(`DOMContentLoaded`,T);
-let L=new MutationObserver(T)
+;addEventListener(`message`,({origin:e,source:n,data:r})=>{c&&n===c.contentWindow&&e===t.origin.origin&&(R[r?.holdfast]?.(r),P())
+}),n.attachShadow({mode:`open`}).append(r),r.type=`button`,r.append(f(),a),r.onclick=()=>I(!u),addEventListener(`resize`,P),addEventListener(`DOMContentLoaded`,D);
+let z=new MutationObserver(D)
 ;for(let e
- of[document,document.documentElement])L.observe(e,{childList:!0});
-return F(),{open:()=>P(!0),close:()=>P(!1),identify:t=>{let n=v(`localStorage`,_)
-;n&&t?.token&&n!==e(`${t.token}`)&&j(),O({holdfast:`identify`,known:t})
-},reset:()=>{o=[],b=`${Date.now()}`,v(`localStorage`,g,b),j(),A()
-},set:e=>O({holdfast:`set`,data:e}),on:(e,t)=>{let n=[e,t]
-;return s.push(n),()=>void s.splice(s.indexOf(n),1)},use:e=>{e.service!==t.service&&(t=e,clearInterval(x),c?.remove(),c=void 0,p=0,F())
-}}}(r(b))
-;y.Holdfast=t;
+ of[document,document.documentElement])z.observe(e,{childList:!0});
+return L(),{open:()=>I(!0),close:()=>I(!1),identify:t=>{let n=e(location.pathname)
+,r=n+b(`localStorage`,v).replace(n,``)
+;t?.token&&b(`localStorage`,v,r.slice(0,y));
+let i=b(`localStorage`,_)
+;i&&t?.token&&i!==e(`${t.token}`)&&N(),A({holdfast:`identify`,known:t})
+},reset:()=>{o=[],S=`${Date.now()}`,b(`localStorage`,g,S),N(),M()
+},set:e=>A({holdfast:`set`,data:e}),on:(e,t)=>{let n=[e,t]
+;return s.push(n),()=>void s.splice(s.indexOf(n),1)},use:e=>{e.service!==t.service&&(t=e,clearInterval(C),c?.remove(),c=void 0,p=0,L())
+}}}(r(S))
+;x.Holdfast=t;
 for(let[e,...n]
-of S)t[e](...n)
+of w)t[e](...n)
 }})();

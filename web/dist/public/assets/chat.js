@@ -622,15 +622,15 @@ function ha(e,t){let n=function(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e
 ,o=a?n:ma(n,da)
 ,s=ua(i,da)>=4.5?da:fa
 ;return{"--accent":sa(i),"--on-accent":sa(s),"--call":sa(o),"--on-call":la(o),...a&&{"--fill":sa(n),"--on-fill":la(n)},"--mine":sa(pa(n,r,.84))}}
-function ga(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
-var _a=e=>20+Math.random()*Math.min(4e3,100*2**e)
-,eo=e=>new Promise(t=>setTimeout(t,e))
-;function to(e,t){for(let n
+function U(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
+var ga=e=>20+Math.random()*Math.min(4e3,100*2**e)
+,_a=e=>new Promise(t=>setTimeout(t,e))
+;function eo(e,t){for(let n
  of e)globalThis.addEventListener?.(n,t,!0);
 return()=>{for(let n
  of e)globalThis.removeEventListener?.(n,t,!0)
 }}
-var no=class{constructor(){this.skew=0
+var to=class{constructor(){this.skew=0
 }
 sync(e){let t=Date.parse(e??``)+500-Date.now()
 ;Number.isNaN(t)||(this.skew=Math.abs(t)>2e3?t:0)
@@ -638,16 +638,16 @@ sync(e){let t=Date.parse(e??``)+500-Date.now()
 now(){return Date.now()+this.skew}
 secondsUntil(e){return Math.max(0,Math.ceil((Date.parse(e)-this.now())/1e3))}
 }
-,ro=e=>e===0||e===429||e>=500
-,U=class extends Error{constructor(e,t,n){let r=t?.detail||t?.title
+,no=e=>e===0||e===429||e>=500
+,ro=class extends Error{constructor(e,t,n){let r=t?.detail||t?.title
 ;super(r||(e?`the server returned HTTP ${e}`:`the server cannot be reached`)),this.status=e,this.details=t??{},this.code=t?.code,this.retryAfterMs=Number(n)>0?Number(n)*1e3:0
 }
-get retryable(){return ro(this.status)}
+get retryable(){return no(this.status)}
 }
 ,io=6e5
 ;function ao(e,{path:t={},query:n={}}){let r=Object.entries(n).filter(([,e])=>(e??``)!==``).map(e=>e.map(e=>encodeURIComponent(e??``)).join(`=`)).join(`&`)
 ;return e.replace(/\{(\w+)\}/g,(e,n)=>encodeURIComponent(t[n]??``))+(r&&`?${r}`)}
-var oo=class{constructor(e){this.clock=new no,this.turn=0,this.uid=()=>ga(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
+var oo=class{constructor(e){this.clock=new to,this.turn=0,this.uid=()=>U(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
 ,{token:r,body:i,header:a,keepalive:o,signal:s,onProgress:c,timeoutMs:l=1e4}=t
 ,[u,d=``]=e.split(` `)
 ,f
@@ -659,10 +659,10 @@ var oo=class{constructor(e){this.clock=new no,this.turn=0,this.uid=()=>ga(this.o
 }):fetch)
 ;s?.addEventListener(`abort`,h);
 try{f=await _(this.url(ao(d,t)),{method:u,headers:{...i===void 0?{}:{"Content-Type":`application/json`},...r?{Authorization:`Bearer ${r}`}:{},...a},body:t.file??JSON.stringify(i),signal:m.signal,keepalive:o}),p=await f.text()
-}catch{throw new U(0)}finally{clearTimeout(g),s?.removeEventListener(`abort`,h),n===this.turn&&!(f&&f.status<500)&&(this.turn+=1)
+}catch{throw new ro(0)}finally{clearTimeout(g),s?.removeEventListener(`abort`,h),n===this.turn&&!(f&&f.status<500)&&(this.turn+=1)
 }this.clock.sync(f.headers.get(`Date`));
 let v=lo(p)
-;if(f.ok)return v;throw new U(f.status,v,f.headers.get(`Retry-After`))},this.call=this.request,this.options=e
+;if(f.ok)return v;throw new ro(f.status,v,f.headers.get(`Retry-After`))},this.call=this.request,this.options=e
 }
 url(e){let{urls:t}=this.options
 ;return t[this.turn%t.length]?.replace(/\/$/,``)+e}
@@ -682,7 +682,7 @@ n.signal?.addEventListener(`abort`,()=>a.abort()),a.upload.onprogress=({loaded:t
 })
 ;function lo(e){try{return e?JSON.parse(e):null}catch{return null}}
 async function uo(e,t=()=>{}){for(let n=0
-;;n+=1)try{return await e()}catch(e){if(!(e instanceof U)||!e.retryable)throw e;t(e),await eo(Math.max(e.retryAfterMs,_a(n)))
+;;n+=1)try{return await e()}catch(e){if(!(e instanceof ro)||!e.retryable)throw e;t(e),await _a(Math.max(e.retryAfterMs,ga(n)))
 }}
 var fo=[1e3,2e3,2e3]
 ;function po(e,t=()=>{}){let n=0
@@ -690,7 +690,7 @@ var fo=[1e3,2e3,2e3]
 ;return new Promise((i,a)=>{let o=()=>{let e=fo[n]
 ;e&&(r=setTimeout(s,e*(1+Math.random()/4)))
 }
-,s=()=>{n+=1,t(),e().then(i,e=>{e instanceof U&&e.retryable||a(e)
+,s=()=>{n+=1,t(),e().then(i,e=>{e instanceof ro&&e.retryable||a(e)
 }),o()
 }
 ;e().then(i,a),o()
@@ -723,7 +723,7 @@ measure(e,t){e!==null&&(this.responseTime+=(Math.min(ho,t-e)-this.responseTime)/
 ,is=1
 ,as=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new ts(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
-start(){this.stopListening=to([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
+start(){this.stopListening=eo([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
 }
 stop(){this.stopListening?.(),this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,this.stopped=!0,this.closeSocket()
 }
@@ -765,7 +765,7 @@ let e=this.socket
 idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>rs.after?Math.random()*rs.longest:0}
 async drop(e){let t=this.opened
 ,n=t&&this.options.busy()&&this.watchdog.spend(performance.now())
-;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),_a(this.attempt)+this.idleDelay()))
+;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),ga(this.attempt)+this.idleDelay()))
 }
 }
 ,os=3e3
@@ -786,7 +786,7 @@ accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerp
 let t=this.outbox.find(t=>t.seq===e.seq||e.id&&t.frame.id===e.id)
 ;this.options.onEvent(e),t&&this.remove(t)
 }
-post(e){let t={...e,id:e.id??(this.options.uid??ga)()}
+post(e){let t={...e,id:e.id??(this.options.uid??U)()}
 ;(e.op===`send`||e.op===`notice`)&&(t.after=Math.min(t.after??1/0,this.knownSeq));
 let n={n:ls(),at:new Date().toISOString(),frame:t,state:`sending`}
 ;return this.outbox.push(n),this.persist(n),this.changed(),this.live||this.options.onOffline?.(),t.id}
@@ -803,7 +803,7 @@ let n=this.outbox.find(t=>t.frame.id===e)
 reject(e){if(e.code===`rewound`)return this.rewind();let{id:t=``,status:n=0,code:r,retry_ms:i=0}=e
 ;this.clearInFlight(t);
 let a=this.outbox.find(e=>e.frame.id===t)
-;if(!a||a.state===`sent`)return this.changed();ro(n)||r===`unknown`?setTimeout(()=>this.sendNext(),Math.max(i,500+Math.random()*500)):(a.state=`refused`,a.refusal=e,a.frame.text?this.persist(a):this.unpersist(a),this.changed())
+;if(!a||a.state===`sent`)return this.changed();no(n)||r===`unknown`?setTimeout(()=>this.sendNext(),Math.max(i,500+Math.random()*500)):(a.state=`refused`,a.refusal=e,a.frame.text?this.persist(a):this.unpersist(a),this.changed())
 }
 end(){for(let{frame:e,state:t}
 of this.outbox)e.op===`send`&&t===`sending`&&this.reject({id:e.id,status:410,code:`session_closed`})
@@ -858,9 +858,9 @@ transmit(e){this.polling?this.post(e):this.socket.send(e)
 }
 receive(e){e.typing?this.options.onTyping(e.typing):ds(this.options.thread,e)
 }
-async onLost(e){if(this.polling)return eo(3e4).then(()=>!0);if(this.options.onState(`reconnecting`),e<3||e%3!=0)return!0;try{await this.fetch(0)
+async onLost(e){if(this.polling)return _a(3e4).then(()=>!0);if(this.options.onState(`reconnecting`),e<3||e%3!=0)return!0;try{await this.fetch(0)
 }catch(e){return!this.stopIfFatal(e)}return this.stopped||this.poll(),!0}
-stopIfFatal(e){return!(e instanceof U)||![401,403,404,410].includes(e.status)?!1:(this.stop(),this.options.onEnd(e.status===410?`over`:`token`),!0)}
+stopIfFatal(e){return!(e instanceof ro)||![401,403,404,410].includes(e.status)?!1:(this.stop(),this.options.onEnd(e.status===410?`over`:`token`),!0)}
 async fetch(e){let{session:t,thread:n,token:r,network:i}=this.options
 ,a={from:n.seq,wait:e,limit:500}
 ,o={token:r(),path:{session:t},query:a,timeoutMs:e?ps.timeoutMs:void 0}
@@ -874,7 +874,7 @@ async poll(){let{thread:e,onState:t}=this.options
 ;this.polling=!0,t(`connected`),e.connected();
 for(let e=0
 ;this.polling&&!this.stopped&&n===this.pollLoop;){try{await this.fetch(e?0:ps.waitSeconds),e=0
-}catch(r){if(this.stopIfFatal(r)||n!==this.pollLoop)return;e+=1,t(`reconnecting`),await eo(_a(e))
+}catch(r){if(this.stopIfFatal(r)||n!==this.pollLoop)return;e+=1,t(`reconnecting`),await _a(ga(e))
 }e===0&&this.polling&&t(`connected`)
 }}
 async post(e,t=!1){let{session:n,thread:r,token:i}=this.options
@@ -886,7 +886,7 @@ async post(e,t=!1){let{session:n,thread:r,token:i}=this.options
 ,d=setTimeout(()=>!t&&u()&&c.spend(performance.now())&&this.post(e,!0),2*c.delay)
 ;try{let e=await this.options.network.request(fs[a]??``,{token:i(),path:{session:n},body:o})
 ;c.measure(l,performance.now()),t&&u()&&this.poll(),s&&r.acknowledge({...e,id:s})
-}catch(e){if(!s||t||!(e instanceof U))return;let{status:n,code:i,message:a,retryAfterMs:o}=e
+}catch(e){if(!s||t||!(e instanceof ro))return;let{status:n,code:i,message:a,retryAfterMs:o}=e
 ;r.reject({...e.details,id:s,status:n,code:i,detail:a,retry_ms:o})
 }finally{clearTimeout(d)
 }}
@@ -1143,7 +1143,7 @@ open(e,t){let n=t?{...e,...t,issued:Date.now()}:e
 let[r,i]=[new dc(this,n),this.watch()]
 ,a=()=>{i()||(this.stop(),r.clear())
 }
-,o=to([`storage`,`pageshow`],a)
+,o=eo([`storage`,`pageshow`],a)
 ;return al.add(a),this.stopListening=()=>al.delete(a)&&o(),this.current=r,r}
 async retry(e){let t=this.watch()
 ,n=0
@@ -1164,7 +1164,7 @@ async findSuccessor({session:e,token:t,party:n},r){let i=tl
 ,o={service:this.options.service,identity:r}
 ;return a?null:this.call(`POST /v1/sessions/current`,{body:o,timeoutMs:i})}
 async refresh(e){try{let t=e&&await this.options.identity?.()
-;return t&&sl(t)===e?t:void 0}catch{throw new U(0)}}
+;return t&&sl(t)===e?t:void 0}catch{throw new ro(0)}}
 create(e){let{key:t,subject:n,contact:r,invitation:i,text:a}=e
 ,{turn:o}=this
 ;return this.creation??=this.retry(async()=>(await this.store.settled,el(this.call,{...e,identity:await this.refresh(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
@@ -1565,7 +1565,7 @@ reset(){this.conversation=null,this.choice.value=this.store.get(s_),this.hasFail
 }
 async toggle(){let[e,t,{key:n}]=[this.choice.value,c_.value,this]
 ;if(this.hasFailed.value=!1,e)return this.choose(null),this.send(e,!1);try{let e=await(eu?t?.subscribeInWindow():t?.subscribe(n))
-;e&&this.choose({device:ga(),key:n,subscription:e}),this.conversation&&this.follow(this.conversation)
+;e&&this.choose({device:U(),key:n,subscription:e}),this.conversation&&this.follow(this.conversation)
 }catch{this.hasFailed.value=!0
 }}
 choose(e){this.choice.value=e,e?this.store.set(s_,e):this.store.remove(s_)
@@ -1602,7 +1602,7 @@ let r=this.store.get(this.key)
 ;if(i.page===n||i.count>=__)return;let a=Math.min(i.at+g_-Date.now(),g_)
 ;this.timer=setTimeout(()=>{let e={...i,count:i.count+1,at:Date.now()}
 ;this.store.set(this.key,e);
-let r={id:ga(),set:{"customer.page":n}}
+let r={id:U(),set:{"customer.page":n}}
 ;Q.call(`POST /v1/sessions/{session}/data`,{...t,body:r}).then(()=>this.store.set(this.key,{...e,page:n}),()=>null)
 },a)
 }
@@ -1614,7 +1614,7 @@ for(let e
  of[`storage`,`pageshow`])globalThis.addEventListener?.(e,()=>this.check());
 this.check()
 }
-announce(e){this.announced.set(e,ga()),this.handle(e)
+announce(e){this.announced.set(e,U()),this.handle(e)
 }
 check(){for(let e
  of this.announced.keys(``))this.announced.get(e)!==this.handled.get(e)&&this.handle(e)
@@ -1624,87 +1624,90 @@ handle(e){let t=this.announced.get(e)
 }
 }
 ,n1=`*`
-,r1=`owner.${W.service}`
-,i1=F(!1)
+,r1=5e3
+,i1=`owner.${W.service}`
+,a1=F(!1)
 ,$=F(``)
-,a1=F(0)
-,o1=window.name===`holdfast-loader`||!!tu
-,s1=0
-,c1=e=>e?gc(e):``
-,l1=()=>c1(Y.peek().token)
-,u1=e=>p_(e)?.subject||(Z.get(`owner.${e}`)?.hash??``)
-,d1=(e,t=0)=>e<t&&t<=Date.now()
-,f1=e=>/^holdfast\.(question|draft|field)\./.test(e)&&m_(e.slice(Z.prefix.length))===W.service
-;function p1(){let e=p_()
-;return(e?e.subject||!Z.get(r1)?.hasGuest:md(Z,f1))&&u1(W.service)!==l1()?u1(W.service):``}
-function m1(){$.value=$.peek()||p1()
+,o1=F(0)
+,s1=window.name===`holdfast-loader`||!!tu
+,c1=!!tu
+,l1=!0
+,u1=0
+,d1=e=>e?gc(e):``
+,f1=()=>d1(Y.peek().token)
+,p1=e=>p_(e)?.subject||(Z.get(`owner.${e}`)?.hash??``)
+,m1=(e,t=0)=>e<t&&t<=Date.now()
+,h1=e=>/^holdfast\.(question|draft|field)\./.test(e)&&m_(e.slice(Z.prefix.length))===W.service
+;function g1(){let e=p_()
+;return(e?e.subject||!Z.get(i1)?.hasGuest:md(Z,h1))&&p1(W.service)!==f1()?p1(W.service):``}
+function _1(){l1&&($.value=$.peek()||g1())
 }
-function h1(){let e=Z.get(r1)
-;e&&!l1()&&Z.set(r1,{...e,hasGuest:!0})
+function e0(){let e=Z.get(i1)
+;e&&!f1()&&Z.set(i1,{...e,hasGuest:!0})
 }
-var g1=W.invited??W.resume
-,_1=g1&&p1()?`invited.${g1.session}`:W.service
-,e0=({subject:e})=>!l1()||e===``||e===l1()
-;function t0(){Y.value={},_g.value={}
+var t0=W.invited??W.resume
+,n0=t0&&g1()?`invited.${t0.session}`:W.service
+,r0=({subject:e})=>!f1()||e===``||e===f1()
+;function i0(){Y.value={},_g.value={}
 }
-var n0=new t1(`customer`,e=>{let t=t=>!!t&&[n1,t].includes(e)
-;hd(e=>t(m_(e.slice(Z.prefix.length)))),t(W.service)&&(l1()&&l1()===u1(W.service)||t0(),a1.value+=1,$.peek()&&($.value=p1()))
+var a0=new t1(`customer`,e=>{let t=t=>!!t&&[n1,t].includes(e)
+;hd(e=>t(m_(e.slice(Z.prefix.length)))),t(W.service)&&(f1()&&f1()===p1(W.service)||i0(),o1.value+=1,$.peek()&&($.value=g1()))
 })
-;function r0(e,t){let[n,r]=[c1(e.token),u1(W.service)]
+;function o0(e,t){let[n,r]=[d1(e.token),p1(W.service)]
 ,i=n&&r&&n!==r
-,a=Z.get(r1)?.at??0
-;if(i&&d1(t,a))return s1=a,t0();if(n&&l1()&&n!==l1()&&t0(),Y.value={...Y.value,...e},!n)return;let o=i?h_(e=>u1(e)===r||e.startsWith(`invited.`)):[]
-;Z.set(r1,{hash:n,at:d1(t,a)?a:t});
+,a=Z.get(i1)?.at??0
+;if(i&&m1(t,a))return u1=a,i0();if(n&&f1()&&n!==f1()&&i0(),Y.value={...Y.value,...e},!n)return;let o=i?h_(e=>p1(e)===r||e.startsWith(`invited.`)):[]
+;Z.set(i1,{hash:n,at:m1(t,a)?a:t});
 for(let e
- of o)n0.announce(e);
+ of o)a0.announce(e);
 n===$.peek()&&($.value=``)
 }
-function i0(){o1||i1.peek()||(g1||m1(),i1.value=!0)
+function s0(){s1||a1.peek()||(t0||_1(),a1.value=!0)
 }
-function a0(){h_(e=>e===W.service||e.startsWith(`invited.`));
+function c0(){h_(e=>e===W.service||e.startsWith(`invited.`));
 let e=[Y.value,_g.value]
-;n0.announce(W.service),[Y.value,_g.value]=e
+;a0.announce(W.service),[Y.value,_g.value]=e
 }
-var o0=F(Z.get(`sound`)??!0)
-;L(()=>Z.set(`sound`,o0.value));
-var s0=null
-;function c0(){if(o0.value&&navigator.userActivation?.hasBeenActive!==!1)try{s0??=new AudioContext;
+var l0=F(Z.get(`sound`)??!0)
+;L(()=>Z.set(`sound`,l0.value));
+var u0=null
+;function d0(){if(l0.value&&navigator.userActivation?.hasBeenActive!==!1)try{u0??=new AudioContext;
 for(let[e,t]
-of[[0,660],[.12,880]])l0(s0,s0.currentTime+e,t)
+of[[0,660],[.12,880]])f0(u0,u0.currentTime+e,t)
 }catch{}}
-function l0(e,t,n){let r=e.createOscillator()
+function f0(e,t,n){let r=e.createOscillator()
 ,i=e.createGain()
 ;r.frequency.value=n,i.gain.setValueAtTime(1e-4,t),i.gain.exponentialRampToValueAtTime(.12,t+.02),i.gain.exponentialRampToValueAtTime(1e-4,t+.3),r.connect(i).connect(e.destination),r.start(t),r.stop(t+.32)
 }
-var u0=()=>hg.peek()&&!$.peek()&&document.visibilityState===`visible`&&(!!tu||document.hasFocus())
-,d0=class{constructor(){this.count=F(0),this.preview=F(null)
+var p0=()=>hg.peek()&&!$.peek()&&document.visibilityState===`visible`&&(!!tu||document.hasFocus())
+,m0=class{constructor(){this.count=F(0),this.preview=F(null)
 }
-add(e,t){this.count.value+=1,hg.value||(this.preview.value={name:e,text:t}),c0()
+add(e,t){this.count.value+=1,hg.value||(this.preview.value={name:e,text:t}),d0()
 }
 clear(){this.count.value=0,this.preview.value=null
 }
 }
-,f0=4
-,p0=24e4
-,m0=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+,h0=4
+,g0=24e4
+,_0=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
 }
 add(e,t=`all`,n){let r=this.limits.value?.largest??1/0
-,i=[...e].map(e=>({id:ga(),file:e,audience:t,guard:n,sent:0,...e.size>r?{error:{code:`file_too_large`,status:413,limit:r}}:{}}))
+,i=[...e].map(e=>({id:U(),file:e,audience:t,guard:n,sent:0,...e.size>r?{error:{code:`file_too_large`,status:413,limit:r}}:{}}))
 ;this.uploads.value=[...this.uploads.value,...i],this.run()
 }
-addFromResponse(e,t,n){this.uploads.value=[...this.uploads.value,{id:ga(),file:new File([],t),audience:`all`,response:e,guard:n,sent:0}],this.run()
+addFromResponse(e,t,n){this.uploads.value=[...this.uploads.value,{id:U(),file:new File([],t),audience:`all`,response:e,guard:n,sent:0}],this.run()
 }
 cancel(e){this.current?.id===e&&this.current.request.abort(),this.uploads.value=this.uploads.value.filter(t=>t.id!==e)
 }
-retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:ga(),sent:0})),this.run()
+retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:U(),sent:0})),this.run()
 }
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
 ,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),mf).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+p0}),i}
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+g0}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1712,18 +1715,18 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=f0&&e.status)throw e;a(0)
+,o=e=>{if(i++>=h0&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-;function h0(e){let{session:t,subscribe:n,getSnapshot:r}=e
+;function ev(e){let{session:t,subscribe:n,getSnapshot:r}=e
 ,i=F(r())
 ,a=e=>I(()=>i.value[e])
-;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:F(new Map),files:new m0(t,{call:Q.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e}}
-function g0(e,t){if(!e)return t?J(`reply.within`,{time:oa(t)}):J(`reply.soon`);let n=ra(Date.now(),e)
+;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:F(new Map),files:new _0(t,{call:Q.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e}}
+function tv(e,t){if(!e)return t?J(`reply.within`,{time:oa(t)}):J(`reply.soon`);let n=ra(Date.now(),e)
 ;return J(n<1?`reply.today`:n===1?`reply.tomorrow`:`reply.day`,{day:ia(e),time:H(e)})}
-var _0=class{constructor(){this.left=F(null)
+var nv=class{constructor(){this.left=F(null)
 }
 count(e){this.over();
 let t=()=>{this.left.value=Q.clock.secondsUntil(e)
@@ -1733,17 +1736,17 @@ let t=()=>{this.left.value=Q.clock.secondsUntil(e)
 over(){clearInterval(this.timer),this.left.value=null
 }
 }
-,ev=[`customer`,`agent`,`supervisor`,`bot`]
-;function tv(e,t){return e.type===`message`?ev.includes(t.party(e.by)?.role??``):e.type===`notice`?ef(e):e.type===`closed`}
-var nv=6e4
-,rv=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
-;function iv({resume:e,invitation:t},n){return n instanceof U?e?J(`refused.link`):t&&[401,403,404,410].includes(n.status)?J(`refused.invitation`):gi(n.details):gi({})}
-var av=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
-,ov=class{constructor(e){this.view=F(`form`),this.model=F(null),this.conversation=I(()=>this.model.value?.conversation),this.state=I(()=>this.model.value?.state.value),this.request=F(``),this.line=I(()=>this.request.value||(this.state.value?.connection??``)),this.ended=I(()=>this.state.value?.ended??``),this.step=F(``),this.survey=I(()=>this.ended.value?av.get(this.step.value):void 0),this.asks=I(()=>this.step.value!==``&&!this.survey.value),this.trouble=F(``),this.unread=new d0,this.idle=new _0,this.question=pd(Z,`question.${_1}`),this.text=pd(Z,`draft.${_1}`),this.partner=I(()=>this.model.value?d_(this.model.value):null),this.canReopen=I(()=>this.ended.value===`over`&&(this.keepsThread||!!(W.resume&&this.service.value?.continue))),this.pages=new e1(Z),this.email=``,this.name=W.service,this.service=e,this.push=new u_(Z,e);
+,rv=[`customer`,`agent`,`supervisor`,`bot`]
+;function iv(e,t){return e.type===`message`?rv.includes(t.party(e.by)?.role??``):e.type===`notice`?ef(e):e.type===`closed`}
+var av=6e4
+,ov=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
+;function sv({resume:e,invitation:t},n){return n instanceof ro?e?J(`refused.link`):t&&[401,403,404,410].includes(n.status)?J(`refused.invitation`):gi(n.details):gi({})}
+var cv=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
+,lv=class{constructor(e){this.view=F(`form`),this.model=F(null),this.conversation=I(()=>this.model.value?.conversation),this.state=I(()=>this.model.value?.state.value),this.request=F(``),this.line=I(()=>this.request.value||(this.state.value?.connection??``)),this.ended=I(()=>this.state.value?.ended??``),this.step=F(``),this.survey=I(()=>this.ended.value?cv.get(this.step.value):void 0),this.asks=I(()=>this.step.value!==``&&!this.survey.value),this.trouble=F(``),this.unread=new m0,this.idle=new nv,this.question=pd(Z,`question.${n0}`),this.text=pd(Z,`draft.${n0}`),this.partner=I(()=>this.model.value?d_(this.model.value):null),this.canReopen=I(()=>this.ended.value===`over`&&(this.keepsThread||!!(W.resume&&this.service.value?.continue))),this.pages=new e1(Z),this.email=``,this.name=W.service,this.service=e,this.push=new u_(Z,e);
 let t=p_()
-,n=rv(t)&&t?.session===W.resume?.session?null:W.resume
+,n=ov(t)&&t?.session===W.resume?.session?null:W.resume
 ,r=W.invited??n
-;r&&(this.name=`invited.${r.session}`),n&&!rv(p_(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
+;r&&(this.name=`invited.${r.session}`),n&&!ov(p_(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
 let i=p_(this.name)?.session
 ;window.addEventListener(`storage`,()=>{let e=i
 ;(i=p_(this.name)?.session)!==e&&this.elsewhere()
@@ -1755,12 +1758,12 @@ let{token:a}=Y.peek()
 ;e&&t&&!$.value&&this.line.value===`connected`?this.pages.report(t,e):this.pages.stop()
 }),L(()=>{gg.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(gg.value).catch(console.error)
 }),L(()=>{this.ended.value&&this.idle.over(),this.findReply()
-}),setInterval(()=>hg.value&&this.findReply(),nv),document.addEventListener(`visibilitychange`,()=>{this.looked(),this.findReply()
+}),setInterval(()=>hg.value&&this.findReply(),av),document.addEventListener(`visibilitychange`,()=>{this.looked(),this.findReply()
 }),window.addEventListener(`focus`,()=>this.looked())
 }
 get isInvited(){return this.name!==W.service}
 get keepsThread(){return!this.isInvited&&!!this.service.value?.reopen}
-begin(e){this.isInvited||h1(),this.enter(o_(e,this.isInvited))
+begin(e){this.isInvited||e0(),this.enter(o_(e,this.isInvited))
 }
 say(e){let t=this.conversation.value
 ;!t||!this.canReopen.value||this.asks.value?t?.send(e):this.keepsThread?this.reopen(t,e):this.enter({text:e,invited:t.session,continues:t.access.token})
@@ -1774,7 +1777,7 @@ again(){let e=this.state.value?.outbox.flatMap(({frame:e})=>e.op===`send`&&e.tex
 reset(){this.leave(),this.push.reset(),this.trouble.value=``,this.unread.clear(),this.elsewhere()
 }
 async reopen(e,t){if(this.text.value=t,this.request.value)return;this.request.value=`connecting`;
-let n=e.getSnapshot().events.some(e=>e.type===`flow`&&e.step===`survey.comment`&&e.state!==`begun`)&&await Q.call(`POST /v1/sessions/{session}/messages`,{...e.access,body:{id:ga(),text:t}}).catch(()=>null)
+let n=e.getSnapshot().events.some(e=>e.type===`flow`&&e.step===`survey.comment`&&e.state!==`begun`)&&await Q.call(`POST /v1/sessions/{session}/messages`,{...e.access,body:{id:U(),text:t}}).catch(()=>null)
 ,r=n||this.conversation.value!==e?e:await e.reopen().catch(()=>null)
 ;if(this.conversation.value===e){if(this.request.value=``,!r)return this.again();n||this.open(r),this.text.value.startsWith(t)&&(this.text.value=this.text.value.slice(t.length).trimStart(),n||this.say(t))
 }}
@@ -1787,19 +1790,19 @@ try{let i=await(e?r.start(e):r.resume({preferStored:!0,anyOwner:!0}))
 ;if(!i||this.client!==r)return;n?this.pages.created(i.session,n.data?.[`customer.page`]??``):t||(this.text.value||=this.question.value),(n||!t)&&(this.question.value=``),this.open(i);
 let a=t&&!n&&Y.peek().token&&await r.resume()
 ;a&&a!==i&&this.client===r&&this.open(a)
-}catch(e){if(this.client!==r||!n)return;n.resume&&(this.name=W.service),e instanceof U&&(this.question.value||=n.text??``),this.trouble.value=iv(n,e),this.show(null)
+}catch(e){if(this.client!==r||!n)return;n.resume&&(this.name=W.service),e instanceof ro&&(this.question.value||=n.text??``),this.trouble.value=sv(n,e),this.show(null)
 }}
 enterIdentified(){this.show(null),this.unread.clear(),this.enter()
 }
 open(e){e.onEvent(t=>this.happened(t,e)),this.email=p_(this.name)?.email??``,this.push.follow(e),this.show(e)
 }
-show(e){nn(()=>{this.idle.over(),this.model.value=e&&h0(e),this.request.value=``,this.view.value=e?`talk`:`form`
+show(e){nn(()=>{this.idle.over(),this.model.value=e&&ev(e),this.request.value=``,this.view.value=e?`talk`:`form`
 })
 }
 happened(e,t){let n=this.model.value
-;if(n?.conversation!==t)return;e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),tv(e,n)&&this.idle.over(),e.type===`message_deleted`&&(this.unread.preview.value=null);
+;if(n?.conversation!==t)return;e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),iv(e,n)&&this.idle.over(),e.type===`message_deleted`&&(this.unread.preview.value=null);
 let r=gd(e)
-;r===null||n.isMine(e.by)||Q.clock.now()-Date.parse(e.at)>6e4||(u0()||this.unread.add(n.party(e.by)?.nick??``,r),this.looked())
+;r===null||n.isMine(e.by)||Q.clock.now()-Date.parse(e.at)>6e4||(p0()||this.unread.add(n.party(e.by)?.nick??``,r),this.looked())
 }
 async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=await this.conversation.value?.followUp().catch(()=>null)
 ;e&&this.open(e)
@@ -1807,105 +1810,105 @@ async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=awa
 leave(){this.conversation.value?.forget(),this.client?.stop(),this.client=void 0,this.name=W.service,this.show(null)
 }
 elsewhere(e=!1){let t=p_(this.name)
-;this.view.value===`form`&&(t?t.session&&e0(t):e)&&(t&&!this.isInvited&&!Y.peek().token&&m1(),this.enter())
+;this.view.value===`form`&&(t?t.session&&r0(t):e)&&(t&&!this.isInvited&&!Y.peek().token&&_1(),this.enter())
 }
-looked(){hg.value&&u0()&&(this.unread.clear(),this.conversation.value?.markRead())
+looked(){hg.value&&p0()&&(this.unread.clear(),this.conversation.value?.markRead())
 }
 }
-;function sv(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+;function uv(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
 ;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
-var cv=e=>e.replace(/[\u2066-\u2069]/g,``)
-;function lv(e){let t=t=>e.isMine(t)?J(`talk.you`):e.party(t)?.nick||J(`talk.someone`)
+var dv=e=>e.replace(/[\u2066-\u2069]/g,``)
+;function fv(e){let t=t=>e.isMine(t)?J(`talk.you`):e.party(t)?.nick||J(`talk.someone`)
 ;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${H(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${H(n.at)} ${t(n.by)}: ${n.url}`];let r=lm(n,e)
-;return r?[`${H(n.at)} ${cv(r)}`]:[]})}
-function uv(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
-,r=[t,na(n),``,...lv(e),``].join(`\r
+;return r?[`${H(n.at)} ${dv(r)}`]:[]})}
+function pv(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
+,r=[t,na(n),``,...fv(e),``].join(`\r
 `)
 ,i=document.createElement(`a`)
-;i.href=URL.createObjectURL(new Blob([`﻿`,r],{type:`text/plain;charset=utf-8`})),i.download=`${J(`copy.title`,{day:cv(ia(n))})}.txt`,i.click(),setTimeout(()=>URL.revokeObjectURL(i.href),1e4)
+;i.href=URL.createObjectURL(new Blob([`﻿`,r],{type:`text/plain;charset=utf-8`})),i.download=`${J(`copy.title`,{day:dv(ia(n))})}.txt`,i.click(),setTimeout(()=>URL.revokeObjectURL(i.href),1e4)
 }
-var dv=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
-;function fv({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
+var mv=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
+;function hv({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
 ,n=e.outbox.value.some(({frame:e,state:t})=>e.answer&&t!==`refused`)
 ;if(!t?.content||n||e.answers.value.has(t.seq))return null;let{items:r}=t.content
-,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),dv()
+,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),mv()
 }
 ;return G(`div`,{class:`stars`,role:`group`,"aria-label":J(`survey.rating`),children:r.map(({id:e=``,title:t=``},n)=>G(q,{bare:!0,icon:nd,iconLabel:J(`survey.stars`,{count:n+1,all:r.length}),onClick:()=>i(e,t)},e))})}
-function pv({chat:e,model:t}){let n=()=>{e.step.value=``,dv()
+function gv({chat:e,model:t}){let n=()=>{e.step.value=``,mv()
 }
 ;return G(`form`,{class:`comment`,onSubmit:e=>{e.preventDefault();
 let r=String(new FormData(e.currentTarget).get(`comment`)).trim()
 ;r&&t.send(r),n()
 },children:[G(id,{label:J(`survey.comment`),hint:J(`form.optional`),name:`comment`,lines:2,maxLength:1e3}),G(`div`,{class:`row`,children:[G(q,{type:`submit`,primary:!0,class:`grow`,children:J(`write.send`)}),G(q,{bare:!0,onClick:n,children:J(`survey.skip`)})]})]})}
-var mv=e=>e?.open===!1&&!!(e.leave_message||e.async)
-,hv=()=>Q.service(W.language||navigator.language).catch(()=>null)
-,gv=[`name`,`email`,`phone`]
-,_v={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
-,ey={name:`name`,email:`email`,phone:`tel`}
-;function ty(e){let t=e?.fields??[]
+var _v=e=>e?.open===!1&&!!(e.leave_message||e.async)
+,ey=()=>Q.service(W.language||navigator.language).catch(()=>null)
+,ty=[`name`,`email`,`phone`]
+,ny={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
+,ry={name:`name`,email:`email`,phone:`tel`}
+;function iy(e){let t=e?.fields??[]
 ,n=e=>t.some(({name:t})=>t===e.name)?[]:[{...e,choices:[]}]
 ,r=n({name:`name`,label:J(`form.name`),kind:`text`,required:t.length===0})
 ,i=n({name:`email`,label:J(`form.address`),kind:`email`,required:!1})
-;return[...r,...mv(e)&&e?.reply_by_email?i:[],...t]}
-var ny=e=>/^\S+@\S+\.\S+$/.test(e)
-;function ry(e,t){let n={}
+;return[...r,..._v(e)&&e?.reply_by_email?i:[],...t]}
+var ay=e=>/^\S+@\S+\.\S+$/.test(e)
+;function oy(e,t){let n={}
 ;for(let{name:r,kind:i,required:a}
 of e){let e=t[r]?.trim()??``
-;a&&!e?n[r]=J(`form.missing`):i===`email`&&e&&!ny(e)&&(n[r]=J(`form.email`))
+;a&&!e?n[r]=J(`form.missing`):i===`email`&&e&&!ay(e)&&(n[r]=J(`form.email`))
 }return n}
-function iy({chat:e,service:t,hidden:n}){let r=R({})
-,i=ty(t)
+function sy({chat:e,service:t,hidden:n}){let r=R({})
+,i=iy(t)
 ,a=e.view.value===`starting`
 ;return G(`form`,{id:`welcome`,class:`form`,hidden:n,onSubmit:t=>{if(t.preventDefault(),a)return;let n=t.currentTarget
 ,o=new FormData(n)
 ,s=e=>String(o.get(e)??``)
 ,c=Object.fromEntries(i.map(({name:e})=>[e,s(`field.${e}`)]))
 ,l=s(`first`)
-;e.question.value=l,r.value=ry(i,c);
+;e.question.value=l,r.value=oy(i,c);
 let u=Object.keys(r.value)[0]
 ;if(u)return n.querySelector(`[name="field.${u}"]`)?.focus();let d=Object.entries(c).flatMap(([e,t])=>t.trim()?[[e,t.trim()]]:[])
 ,f=c.name?.trim()
-;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>gv.includes(e))),data:Object.fromEntries(d.filter(([e])=>!gv.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
+;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>ty.includes(e))),data:Object.fromEntries(d.filter(([e])=>!ty.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
 },noValidate:!0,children:[G(id,{label:J(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
-}}),i.map(e=>G(ay,{field:e,trouble:r.value[e.name]},e.name)),G(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),G(q,{type:`submit`,primary:!0,"aria-disabled":a,children:J(a?`line.connecting`:mv(t)?`form.send`:`form.start`)})]})}
-function ay({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
-,s=pd(Z,`field.${_1}/${n}`)
+}}),i.map(e=>G(cy,{field:e,trouble:r.value[e.name]},e.name)),G(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),G(q,{type:`submit`,primary:!0,"aria-disabled":a,children:J(a?`line.connecting`:_v(t)?`form.send`:`form.start`)})]})}
+function cy({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
+,s=pd(Z,`field.${n0}/${n}`)
 ,c=Y.value[n]
-;return G(id,{label:r,hint:a?``:J(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:_v[i],autocomplete:ey[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:J(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
+;return G(id,{label:r,hint:a?``:J(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:ny[i],autocomplete:ry[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:J(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
 }})}
-function oy({chat:e}){let t=e.conversation.value
+function ly({chat:e}){let t=e.conversation.value
 ,n=e.partner.value||e.ended.value?null:e.state.value?.status??null
 ,r=!!n&&rc(n)
 ,i=!e.partner.value&&!!e.state.value?.queue
-;return G(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[G(`div`,{role:`status`,children:r?G(cy,{status:n,email:ly(e)}):i&&G(sy,{status:n})}),r&&t&&G(uy,{status:n,conversation:t,known:ly(e)},t.session)]})}
-function sy({status:e}){let{position:t,wait_s:n}=e?.queue??{}
+;return G(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[G(`div`,{role:`status`,children:r?G(dy,{status:n,email:fy(e)}):i&&G(uy,{status:n})}),r&&t&&G(py,{status:n,conversation:t,known:fy(e)},t.session)]})}
+function uy({status:e}){let{position:t,wait_s:n}=e?.queue??{}
 ;if(!t)return G(`b`,{children:J(`wait.moment`)});let r=e?.reply?.leave_after_s
 ,i=!r&&(e?.reply||e?.async)
 ;return G(x,{children:[G(`b`,{children:J(`wait.place`,{count:t})}),n!==void 0&&G(`p`,{children:J(`wait.estimate`,{count:Math.max(1,Math.round(n/60))})}),G(`p`,{class:`soft`,children:[r&&`${J(`wait.limit`,{time:oa(r)})} `,J(i?`wait.more`:`wait.details`)]})]})}
-function cy({status:{reply:e={},queue:t},email:n}){let r=g0(e.opens_at,e.within_s)
+function dy({status:{reply:e={},queue:t},email:n}){let r=tv(e.opens_at,e.within_s)
 ;return e.needs_message?G(x,{children:[G(`b`,{children:J(`form.leave`)}),G(`p`,{children:r})]}):G(x,{children:[G(`b`,{children:r}),e.deferred===`slow`&&!e.opens_at&&t.position&&G(`p`,{children:J(`wait.place`,{count:t.position})}),G(`p`,{class:`soft`,children:e.by_email&&n?J(`reply.email`,{email:ti(n)}):J(`reply.here`)})]})}
-function ly({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
-function uy({status:{reply:e={}},conversation:t,known:n}){let r=R(!1)
+function fy({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
+function py({status:{reply:e={}},conversation:t,known:n}){let r=R(!1)
 ,i=R(``)
 ;return!e.asks_email&&!r.value?e.by_email&&n&&!e.needs_message?G(q,{bare:!0,class:`change`,onClick:()=>r.value=!0,children:J(`reply.change`)}):null:G(`form`,{class:`address`,onSubmit:a=>{a.preventDefault();
 let o=String(new FormData(a.currentTarget).get(`email`)).trim()
-,s=ny(o)&&!(e.asks_email&&o===n)
-;i.value=s?``:J(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,dv())
+,s=ay(o)&&!(e.asks_email&&o===n)
+;i.value=s?``:J(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,mv())
 },noValidate:!0,children:[G(id,{label:J(`reply.ask`),name:`email`,type:`email`,dir:`ltr`,autocomplete:`email`,maxLength:254,defaultValue:n,error:i.value}),G(q,{type:`submit`,children:J(`reply.save`)})]})}
-function dy({chat:e,title:t}){let n=e.model.value
+function my({chat:e,title:t}){let n=e.model.value
 ,r=e.ended.value!==``
 ,i=r&&!e.asks.value
 ,a=e.survey.value
 ,o=!i||e.canReopen.value&&a!==`comment`
-;return G(`section`,{id:`chat`,hidden:!n,"aria-label":t,children:[n&&G(dg,{model:n,id:`log`,customer:i?`over`:(e,t)=>n.send(e,{answer:t}),children:[a===`stars`&&G(fv,{model:n}),G(um,{model:n}),G(am,{model:n,id:`pending`,onEdit:t=>e.text.value=py(e.text.value,t)}),G(sf,{model:n}),e.ended.value===`token`&&G(`p`,{class:`event`,children:J(`refused.gone`)})]},n.session),G(oy,{chat:e}),G(fy,{chat:e}),n&&a===`comment`&&G(pv,{chat:e,model:n}),n&&o&&G(ud,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!i&&G(nf,{model:n}),onSend:t=>e.say(t),onTyping:(t,n)=>e.conversation.value?.typing(t,n)}),G(`div`,{id:`after`,hidden:!r||e.canReopen.value||a===`comment`,children:[G(q,{primary:!a,id:`again`,icon:gu,onClick:()=>e.again(),children:J(`menu.new`)}),G(q,{icon:mu,onClick:()=>n&&uv(n,t),children:J(`menu.save`)})]})]})}
-function fy({chat:e}){let t=e.idle.left.value
+;return G(`section`,{id:`chat`,hidden:!n,"aria-label":t,children:[n&&G(dg,{model:n,id:`log`,customer:i?`over`:(e,t)=>n.send(e,{answer:t}),children:[a===`stars`&&G(hv,{model:n}),G(um,{model:n}),G(am,{model:n,id:`pending`,onEdit:t=>e.text.value=gy(e.text.value,t)}),G(sf,{model:n}),e.ended.value===`token`&&G(`p`,{class:`event`,children:J(`refused.gone`)})]},n.session),G(ly,{chat:e}),G(hy,{chat:e}),n&&a===`comment`&&G(gv,{chat:e,model:n}),n&&o&&G(ud,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!i&&G(nf,{model:n}),onSend:t=>e.say(t),onTyping:(t,n)=>e.conversation.value?.typing(t,n)}),G(`div`,{id:`after`,hidden:!r||e.canReopen.value||a===`comment`,children:[G(q,{primary:!a,id:`again`,icon:gu,onClick:()=>e.again(),children:J(`menu.new`)}),G(q,{icon:mu,onClick:()=>n&&pv(n,t),children:J(`menu.save`)})]})]})}
+function hy({chat:e}){let t=e.idle.left.value
 ;return G(x,{children:[G(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?J(`idle.left`,{count:t}):J(`idle.over`)}),G(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`reconnecting`,children:J(`line.reconnecting`)}),e.push.hasFailed.value&&G(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:J(`notify.failed`)})]})}
-var py=(e,t)=>e.trim()?`${t}
+var gy=(e,t)=>e.trim()?`${t}
 ${e}`:t
-;function my({chat:e,title:t,logo:n}){let r=e.partner.value
+;function _y({chat:e,title:t,logo:n}){let r=e.partner.value
 ,i=e.line.value
-;return G(`header`,{children:[r?G(ad,{name:r.nick??``,highlighted:!0}):n&&G(`img`,{class:`logo`,src:n,alt:``}),G(`div`,{class:`grow`,children:[G(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),G(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${J(`line.here`)}`:i&&i!==`reconnecting`?J(`line.${i}`):``})]}),e.model.value&&G(hy,{chat:e,title:t}),nu&&G(q,{bare:!0,iconLabel:J(`menu.close`),icon:au,onClick:()=>X(`close`)})]})}
-function hy({chat:e,title:t}){let n=R(!1)
+;return G(`header`,{children:[r?G(ad,{name:r.nick??``,highlighted:!0}):n&&G(`img`,{class:`logo`,src:n,alt:``}),G(`div`,{class:`grow`,children:[G(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),G(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${J(`line.here`)}`:i&&i!==`reconnecting`?J(`line.${i}`):``})]}),e.model.value&&G(e2,{chat:e,title:t}),nu&&G(q,{bare:!0,iconLabel:J(`menu.close`),icon:au,onClick:()=>X(`close`)})]})}
+function e2({chat:e,title:t}){let n=R(!1)
 ,r=j(null)
 ,i=e.model.value
 ,a=!!e.push.choice.value
@@ -1917,73 +1920,76 @@ let o=e=>()=>{n.value=!1,e()
 }
 ;return G(`div`,{class:`menu`,ref:r,onKeyDown:e=>{e.key===`Escape`&&n.value&&(e.stopPropagation(),n.value=!1,r.current?.querySelector(`button`)?.focus())
 },children:[G(q,{bare:!0,iconLabel:J(`menu.open`),icon:ou,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
-}}),G(`div`,{class:`items`,hidden:!n.value,children:[G(q,{bare:!0,icon:mu,onClick:o(()=>i&&uv(i,t)),children:J(`menu.save`)}),G(q,{bare:!0,icon:rd,"aria-pressed":o0.value,onClick:()=>{o0.value=!o0.value
-},children:[J(`menu.sound`),o0.value?G(su,{}):null]}),c_.value&&!e.ended.value&&G(q,{bare:!0,id:`notify`,icon:gu,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[J(`notify.button`),a?G(su,{}):null]}),e.ended.value?G(q,{bare:!0,icon:gu,onClick:o(()=>e.again()),children:J(`menu.new`)}):G(q,{bare:!0,id:`end`,icon:hu,onClick:o(()=>e.conversation.value?.close()),children:J(`menu.end`)})]})]})}
-function gy({chat:e,service:{value:t}}){let n=W.title||sv(W.service,t?.title)
+}}),G(`div`,{class:`items`,hidden:!n.value,children:[G(q,{bare:!0,icon:mu,onClick:o(()=>i&&pv(i,t)),children:J(`menu.save`)}),G(q,{bare:!0,icon:rd,"aria-pressed":l0.value,onClick:()=>{l0.value=!l0.value
+},children:[J(`menu.sound`),l0.value?G(su,{}):null]}),c_.value&&!e.ended.value&&G(q,{bare:!0,id:`notify`,icon:gu,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[J(`notify.button`),a?G(su,{}):null]}),e.ended.value?G(q,{bare:!0,icon:gu,onClick:o(()=>e.again()),children:J(`menu.new`)}):G(q,{bare:!0,id:`end`,icon:hu,onClick:o(()=>e.conversation.value?.close()),children:J(`menu.end`)})]})]})}
+function t2({chat:e,service:{value:t}}){let n=W.title||uv(W.service,t?.title)
 ,r=e.view.value!==`talk`
 ,i=e.unread.count.value
 ;document.title=i?`(${i}) ${n}`:n;
 let a=hg.value||$.value?null:e.unread.preview.value
 ;return ot(()=>X(`unread`,{count:i}),[i]),ot(()=>{document.documentElement.classList.toggle(`peeks`,!!a),X(`peek`,{on:!!a})
-},[!!a]),$.value?G(e2,{chat:e}):a?G(t2,{...a,onClose:()=>e.unread.preview.value=null}):G(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&X(`close`)
-},children:[G(my,{chat:e,title:n,logo:t?.appearance?.logo}),r&&G(n2,{service:t}),G(iy,{chat:e,service:t,hidden:!r}),G(dy,{chat:e,title:n})]})}
-var _y=F(!nu)
-;setTimeout(()=>_y.value=!0,3e3);
-function e2({chat:e}){let t=e&&_y.value
-;return G(`main`,{class:`chat prompt`,children:[G(`p`,{role:`status`,children:J(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&G(q,{onClick:a0,children:J(`menu.new`)}),nu&&G(q,{onClick:()=>X(`close`),children:J(`menu.close`)})]})}
-function t2({name:e,text:t,onClose:n}){return G(`div`,{class:`peek`,children:[G(ad,{name:e,highlighted:!0}),G(`button`,{type:`button`,class:`said`,"aria-label":J(`peek.open`),onClick:()=>X(`open`),children:[G(`b`,{dir:`auto`,children:e}),G(`span`,{dir:`auto`,children:im(t)})]}),G(q,{bare:!0,iconLabel:J(`menu.close`),icon:hu,onClick:n})]})}
-function n2({service:e}){var t
+},[!!a]),$.value?G(r2,{chat:e}):a?G(i2,{...a,onClose:()=>e.unread.preview.value=null}):G(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&X(`close`)
+},children:[G(_y,{chat:e,title:n,logo:t?.appearance?.logo}),r&&G(a2,{service:t}),G(sy,{chat:e,service:t,hidden:!r}),G(my,{chat:e,title:n})]})}
+var n2=F(!nu)
+;setTimeout(()=>n2.value=!0,3e3);
+function r2({chat:e}){let t=e&&n2.value
+;return G(`main`,{class:`chat prompt`,children:[G(`p`,{role:`status`,children:J(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&G(q,{onClick:c0,children:J(`menu.new`)}),nu&&G(q,{onClick:()=>X(`close`),children:J(`menu.close`)})]})}
+function i2({name:e,text:t,onClose:n}){return G(`div`,{class:`peek`,children:[G(ad,{name:e,highlighted:!0}),G(`button`,{type:`button`,class:`said`,"aria-label":J(`peek.open`),onClick:()=>X(`open`),children:[G(`b`,{dir:`auto`,children:e}),G(`span`,{dir:`auto`,children:im(t)})]}),G(q,{bare:!0,iconLabel:J(`menu.close`),icon:hu,onClick:n})]})}
+function a2({service:e}){var t
 ;let n=e?.open===!1
-,r=mv(e)
-;return G(`div`,{class:`hello`,children:[G(`h2`,{dir:`auto`,children:r?J(`form.leave`):n?(t=e.opens_at)?ra(Date.now(),t)===0?J(`form.opensToday`,{time:H(t)}):J(`form.opens`,{day:ia(t),time:H(t)}):J(`form.closed`):e?.appearance?.headline||J(`form.hello`)}),r&&G(`p`,{children:g0(e?.opens_at)}),e?.greeting&&!n&&G(`p`,{dir:`auto`,children:e.greeting}),G(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:G(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
-function r2(e){let t=this.length-1
+,r=_v(e)
+;return G(`div`,{class:`hello`,children:[G(`h2`,{dir:`auto`,children:r?J(`form.leave`):n?(t=e.opens_at)?ra(Date.now(),t)===0?J(`form.opensToday`,{time:H(t)}):J(`form.opens`,{day:ia(t),time:H(t)}):J(`form.closed`):e?.appearance?.headline||J(`form.hello`)}),r&&G(`p`,{children:tv(e?.opens_at)}),e?.greeting&&!n&&G(`p`,{dir:`auto`,children:e.greeting}),G(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:G(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
+function o2(e){let t=this.length-1
 ;for(;t>=0&&!e(this[t],t,this);)--t;
 return t}
-function i2(e){return this[this.findLastIndex(e)]}
+function s2(e){return this[this.findLastIndex(e)]}
 for(let[e,t]
-of Object.entries({findLast:i2,findLastIndex:r2}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
-var a2=F(null)
-,o2=document.documentElement
-;o2.classList.toggle(`framed`,nu),[`light`,`dark`].includes(W.theme)&&o2.classList.add(W.theme);
-function s2(){let e=W.theme?W.theme===`dark`:c2.matches
-,t=W.accent||a2.value?.appearance?.accent||``
-;o2.style.cssText=``;
+of Object.entries({findLast:s2,findLastIndex:o2}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
+var c2=F(null)
+,l2=document.documentElement
+;l2.classList.toggle(`framed`,nu),[`light`,`dark`].includes(W.theme)&&l2.classList.add(W.theme);
+function u2(){let e=W.theme?W.theme===`dark`:d2.matches
+,t=W.accent||c2.value?.appearance?.accent||``
+;l2.style.cssText=``;
 for(let[n,r]
-of Object.entries(ha(t,e)??{}))o2.style.setProperty(n,r)
+of Object.entries(ha(t,e)??{}))l2.style.setProperty(n,r)
 }
-var c2=matchMedia(`(prefers-color-scheme: dark)`)
-;c2.addEventListener(`change`,s2),L(s2);
-var l2=document.getElementById(`page`)
-,u2=async function(e,t){let n=ii([hr.peek()??``,...e],t)
+var d2=matchMedia(`(prefers-color-scheme: dark)`)
+;d2.addEventListener(`change`,u2),L(u2);
+var f2=document.getElementById(`page`)
+,p2=async function(e,t){let n=ii([hr.peek()??``,...e],t)
 ;_r=n;
 try{await Promise.all(ei.map(e=>e(n)))
 }catch{await Promise.all(ei.map(e=>e(`en`)))
 }z.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=z.value,document.documentElement.dir=gr.includes(n)?`rtl`:`ltr`
 }(_l,fi)
-,d2=e=>{a2.value=e,e?.track_page&&X(`track`),l_(e)
+,m2=e=>{c2.value=e,e?.track_page&&X(`track`),l_(e)
 }
-,f2=W.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>eu&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
+,h2=W.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>eu&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
 },!0)
-}(d2):hv().then(d2)
-;o2.classList.add(`early`),Promise.race([Promise.all([u2,f2]),new Promise(e=>setTimeout(e,500))]).then(()=>o2.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
-var p2=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
+}(m2):ey().then(m2)
+;l2.classList.add(`early`),Promise.race([Promise.all([p2,h2]),new Promise(e=>setTimeout(e,500))]).then(()=>l2.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
+var g2=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
 }
-;window.addEventListener(`focus`,p2),l2&&(W.notify||W.unsubscribe)?O(G(function({service:{value:e}}){let t=R(`ask`)
+;window.addEventListener(`focus`,g2);
+function _2(e){let[t,n]=[new lv(c2),o1.peek()]
+;o1.subscribe(r=>{r>n&&t.reset(),O(G(t2,{chat:t,service:c2},r),e),g2()
+}),c2.subscribe(e=>e&&!e.resume_by_identity&&(setTimeout(()=>{(l1=c1||!!f1())||($.value=``)
+},nu?r1:0),void 0)),L(()=>X(`talking`,{on:!!t.model.value&&!t.ended.value}))
+}
+f2&&(W.notify||W.unsubscribe)?O(G(function({service:{value:e}}){let t=R(`ask`)
 ,{unsubscribe:n}=W
 ,r=n?`emails`:`notify`
-,i=W.title||sv(W.service,e?.title)
+,i=W.title||uv(W.service,e?.title)
 ,a=async()=>{if(!n)return c_.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
 ;await uo(()=>Q.call(`POST /v1/sessions/{session}/unsubscribe`,{path:{session:t},query:{token:r}}))
 }
-;return document.title=i,G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:i}),G(`p`,{role:`status`,children:J(`${r}.${t.value}`)}),G(q,{primary:!0,hidden:t.value===`done`,disabled:!n&&!c_.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:J(`${r}.button`)})]})},{service:a2}),l2):l2&&i1.subscribe(e=>e?function(e){let[t,n]=[new ov(a2),a1.peek()]
-;a1.subscribe(r=>{r>n&&t.reset(),O(G(gy,{chat:t,service:a2},r),e),p2()
-}),L(()=>X(`talking`,{on:!!t.model.value&&!t.ended.value}))
-}(l2):O(G(e2,{}),l2)),async function(){nu&&ul();
+;return document.title=i,G(`main`,{class:`chat prompt`,children:[G(`h1`,{dir:`auto`,children:i}),G(`p`,{role:`status`,children:J(`${r}.${t.value}`)}),G(q,{primary:!0,hidden:t.value===`done`,disabled:!n&&!c_.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:J(`${r}.button`)})]})},{service:c2}),f2):f2&&a1.subscribe(e=>e?_2(f2):O(G(r2,{}),f2)),async function(){nu&&ul();
 let e=Q.owner()
-;t_(async t=>{await e,n0.check();
+;t_(async t=>{await e,a0.check();
 let n=`at`in t&&t.at||Date.now()
-,r=!d1(n,s1)&&!d1(n,Z.get(`resetAt`)??0)
-;t.holdfast===`shown`&&(o1=!1),t.holdfast===`reset`&&function(e){t0(),e!==Z.get(`resetAt`)&&(h_(()=>!0),Z.set(`resetAt`,e),n0.announce(n1)),X(`reset`)
-}(n),t.holdfast===`identify`&&r&&r0(n_(t.known),n),t.holdfast===`set`&&r&&(_g.value={..._g.value,...n_(t.data)}),t.holdfast===`reset`&&X(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&X(`customer`,{hash:c1(`${t.known.token}`)}),i0()
-}),X(`ready`),await e,i0()
+,r=!m1(n,u1)&&!m1(n,Z.get(`resetAt`)??0)
+;t.holdfast===`shown`&&([s1,c1]=[!1,c1||!!t.identifies]),t.holdfast===`reset`&&function(e){i0(),e!==Z.get(`resetAt`)&&(h_(()=>!0),Z.set(`resetAt`,e),a0.announce(n1)),X(`reset`)
+}(n),t.holdfast===`identify`&&r&&o0(n_(t.known),n),t.holdfast===`set`&&r&&(_g.value={..._g.value,...n_(t.data)}),t.holdfast===`reset`&&X(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&X(`customer`,{hash:d1(`${t.known.token}`)}),s0()
+}),X(`ready`),await e,s0()
 }();
