@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 use axum::http::{StatusCode, header};
-use axum::routing::get;
+use axum::routing::{MethodRouter, get};
 use axum::{Extension, Router, middleware};
 use utoipa::openapi::path::{Operation, Parameter, ParameterBuilder, ParameterIn, PathItem};
 use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityRequirement, SecurityScheme};
@@ -40,18 +40,16 @@ pub(super) fn api(surface: Surface) -> (Router<Arc<ApiState>>, OpenApi) {
 /// A listener's API routes, plus their document at `/openapi.json` and the schema of structured messages.
 pub fn documented(surface: Surface) -> Router<Arc<ApiState>> {
     let (router, document) = api(surface);
-    let text: Arc<str> = document.to_json().unwrap_or_default().into();
-    let schema: Arc<str> = content::schema().to_string().into();
-    let unique = Arc::new(LazyLock::new(move || with_unique_ids(api(surface).1)));
-    let unique =
-        move || async move { ([(header::CONTENT_TYPE, "application/json")], String::clone(&unique)) };
-    let json = |text: Arc<str>| {
-        get(move || async move { ([(header::CONTENT_TYPE, "application/json")], text.to_string()) })
-    };
     check_parameters(router, &document)
-        .route("/openapi.json", json(text))
-        .route("/openapi-unique.json", get(unique))
-        .route("/content.schema.json", json(schema))
+        .route("/openapi.json", lazy_json(move || api(surface).1.to_json().unwrap_or_default()))
+        .route("/openapi-unique.json", lazy_json(move || with_unique_ids(api(surface).1)))
+        .route("/content.schema.json", lazy_json(|| content::schema().to_string()))
+}
+
+/// Serves a document that is rendered for its first request, so that it does not delay the startup.
+fn lazy_json(render: impl FnOnce() -> String + Send + 'static) -> MethodRouter<Arc<ApiState>> {
+    let text = Arc::new(LazyLock::new(render));
+    get(move || async move { ([(header::CONTENT_TYPE, "application/json")], String::clone(&text)) })
 }
 
 /// Some released operation ids repeat, which many generators reject. Each is unique within its tag.

@@ -103,6 +103,6 @@ const ADDRESS: &str = r"(?x)
 /// Finds all email addresses.
 pub(super) fn addresses(text: &str) -> Vec<Range<usize>> {
     static PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(ADDRESS).ok());
-    let pattern = PATTERN.as_ref().filter(|_| text.contains('@'));
+    let pattern = if text.contains('@') { PATTERN.as_ref() } else { None };
     pattern.into_iter().flat_map(|pattern| pattern.find_iter(text)).map(|found| found.range()).collect()
 }
