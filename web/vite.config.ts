@@ -150,7 +150,8 @@ export default defineConfig(({ mode }) => {
   return {
     ...shared,
     plugins: [pages(names), mode === "public" && publicOnly, compact, sizes(budgets)],
-    test: { environment: "happy-dom", include: ["{src,client/src}/**/*.test.{ts,tsx}"] },
+    // This pool loads happy-dom once, instead of once for each file.
+    test: { environment: "happy-dom", pool: "vmThreads", include: ["{src,client/src}/**/*.test.{ts,tsx}"] },
     server: { port: 7090, proxy: { "/public/": proxy("public"), "/staff/": proxy("staff") } },
     build: {
       ...build,

@@ -54,9 +54,11 @@ fn damaged_rows_are_refused_or_read_as_something_else() {
     let golden = golden();
     assert!(golden.len() > 20, "{} rows", golden.len());
     let mut draw = drawing(1);
+    let rounds =
+        if !cfg!(debug_assertions) || std::env::var_os("FULL_SWEEPS").is_some() { TIMES } else { TIMES / 4 };
     // A target with text seeds would reject every row at its first byte.
     for (name, read) in readers::all().filter(|(name, _)| mutations::seeds(name).is_empty()) {
-        for (row, times) in golden.iter().flat_map(|row| (0..TIMES).map(move |time| (row, time))) {
+        for (row, times) in golden.iter().flat_map(|row| (0..rounds).map(move |time| (row, time))) {
             let mut damaged = row.clone();
             for _ in 0..times % (DAMAGES + 1) {
                 let at = usize::try_from(draw() % damaged.len() as u64).unwrap_or(0);

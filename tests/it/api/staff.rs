@@ -130,9 +130,9 @@ async fn an_agent_who_comes_back_is_shown_what_was_missed() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
-    let (known, forgotten) =
-        (Customer::create(&node, "support").await, Customer::create(&node, "support").await);
+    let known = Customer::create(&node, "support").await;
     ann.accept(&mut desk, &known.session).await;
+    let forgotten = Customer::create(&node, "support").await;
     ann.accept(&mut desk, &forgotten.session).await;
     let seq = ann.say(&mut desk, &known.session, ("a1", "Hello")).await;
     drop(desk);

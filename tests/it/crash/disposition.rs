@@ -7,15 +7,14 @@ use super::super::support::wait::until;
 use super::super::support::{Agent, Customer, Node};
 use super::{Dice, instant};
 
-const ROUNDS: u64 = 6;
-
 #[tokio::test]
 async fn a_disposition_survives_kills_and_is_filed_once() {
+    let rounds: u64 = if std::env::var_os("FULL_SWEEPS").is_some() { 6 } else { 2 };
     let mut dice = Dice::new();
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let (mut kills, mut asked) = (0, 0);
-    for round in 0..ROUNDS {
+    for round in 0..rounds {
         let mut desk = ann.ready().await;
         let customer = Customer::create(&node, "support").await;
         let session = customer.session.clone();
@@ -53,7 +52,7 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         let head = ann.ask("GET", &format!("/v1/records/{session}")).send().await.good();
         assert_eq!(head["disposition"], "solved", "round {round}");
     }
-    println!("seed {}: {ROUNDS} interactions, {kills} kills, {asked} requests", dice.seed);
+    println!("seed {}: {rounds} interactions, {kills} kills, {asked} requests", dice.seed);
 }
 
 /// Asks under the same id, through a kill at some instant after the request has left, until it is answered.

@@ -182,9 +182,10 @@ async fn join_without_trusted_certificate_fails_with_reason() {
     founder.cluster.bootstrap(1, 8, PATIENCE).await.expect("founded");
     let (plain, foreign) =
         (TestMember::start("b", None).await, TestMember::start("c", Some(&Authority::new())).await);
-    let why = plain.join(&founder).await.expect_err("it speaks no TLS").to_string();
+    let (without_tls, untrusted) = tokio::join!(plain.join(&founder), foreign.join(&founder));
+    let why = without_tls.expect_err("it speaks no TLS").to_string();
     assert!(why.contains("the other node uses TLS and this one does not"), "{why}");
-    let why = foreign.join(&founder).await.expect_err("nobody believes it").to_string();
+    let why = untrusted.expect_err("nobody believes it").to_string();
     assert!(why.contains("not signed by a CA in this node's tls_ca"), "{why}");
     until("the founder counts both", || founder.wires.dialer.counters().figures().refused_tls >= 2).await;
     // The reverse: a node with TLS that dials one without.

@@ -19,9 +19,10 @@ fn assert_bounded<T: Message>(bytes: &[u8]) {
     }
 }
 
-/// Tries every prefix and every change of one byte.
+/// Tries every prefix and changes of each byte: all with `FULL_SWEEPS`, or else a sample.
 #[track_caller]
 fn survives<T: Message>(samples: Vec<(String, T)>) {
+    let step = if std::env::var_os("FULL_SWEEPS").is_some() { 1 } else { 5 };
     // The time grows with the square of the length, and one channel event stands for the others.
     let is_tried = |name: &str| !name.contains("-channel") || name.ends_with("channel-receipt");
     for (name, value) in samples.into_iter().filter(|(name, _)| is_tried(name)) {
@@ -35,7 +36,7 @@ fn survives<T: Message>(samples: Vec<(String, T)>) {
         }
         let mut damaged = bytes.to_vec();
         for at in 0..damaged.len() {
-            for byte in (0..=u8::MAX).filter(|byte| *byte != bytes[at]) {
+            for byte in (0..=u8::MAX).step_by(step).filter(|byte| *byte != bytes[at]) {
                 damaged[at] = byte;
                 assert_bounded::<T>(&damaged);
             }
