@@ -40,7 +40,8 @@ impl InFlight {
         Self { shared: shared.clone(), request: Some(request), late: AtomicBool::new(false) }
     }
 
-    /// Sends the request, and continues with one that its completion releases, which saves a task.
+    /// Sends the request. If its completion unblocks other requests, this task sends one of them too, which
+    /// avoids spawning a task for it.
     async fn run_chain(mut self) {
         while self.request.is_some() {
             let result = self.run().await;
@@ -50,7 +51,7 @@ impl InFlight {
         }
     }
 
-    /// Sends the request in the caller's task. Requests that its completion releases are spawned.
+    /// Sends the request in the caller's task. Each request that it unblocks is sent in a new task.
     pub(super) async fn run_inline(mut self) -> Result<(), WriteError> {
         let result = self.run().await;
         let next = self.complete(&result);

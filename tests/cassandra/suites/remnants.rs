@@ -10,7 +10,7 @@ use crate::servers::Servers;
 use crate::support::node::{Node, Plan};
 use crate::support::wait::until;
 
-/// Enough that quorum reads are unlikely to include the same server for all of them.
+/// With this many conversations, it is unlikely that every quorum read includes the same server.
 const CONVERSATIONS: usize = 12;
 
 async fn verify(node: &Node, options: &[&str], code: i32, expected: &str) {

@@ -36,7 +36,8 @@ pub struct Caller {
 }
 
 impl Caller {
-    /// Starts a task that takes a pipe at the first call, and ends after a long time without one.
+    /// Starts a task that acquires a pipe at the first call. The task exits after `CALLER_IDLE` with neither
+    /// a pipe nor a call.
     pub(super) fn start(net: &Arc<Net>, route: Route) -> Self {
         let (calls, inbox) = mpsc::channel(limits::CALLS_WAITING);
         let actor = Actor { net: net.clone(), route, pipe: None, next: 0, waiting: BTreeMap::new() };
@@ -116,7 +117,8 @@ impl Actor {
         }
     }
 
-    /// Bounds the pending calls, starting with the abandoned ones.
+    /// Limits the pending calls: drops those whose callers have stopped waiting, and disconnects if too many
+    /// remain.
     fn prune_waiting(&mut self) {
         if self.waiting.len() >= limits::CALLS_WAITING {
             self.waiting.retain(|_, reply| !reply.is_closed());

@@ -3,8 +3,8 @@
 //! ownership map, the lists, both together, and erasure. Each rule has a mutation, under which a test
 //! requires a counterexample. Breadth-first search makes that the shortest one.
 //!
-//! `cargo test --release -p holdfast-core --test model` searches the full bounds, and a debug build smaller
-//! ones. Models that are too large for an exhaustive search get random walks. `HOLDFAST_MODEL_TRACES=dir`
+//! `cargo test --release -p holdfast-core --test model` searches the full bounds. A debug build uses smaller
+//! bounds. Models that are too large for an exhaustive search get random walks. `HOLDFAST_MODEL_TRACES=dir`
 //! saves every counterexample in the format that [`search`] describes.
 
 mod erasure;

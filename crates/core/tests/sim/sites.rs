@@ -1,4 +1,4 @@
-//! Nodes in three sites, with one replica of the store in each. The scripts take the failure detector's part.
+//! Nodes in three sites, with one replica of the store in each. The test scripts act as the failure detector.
 
 use std::time::Duration;
 

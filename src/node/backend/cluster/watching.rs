@@ -215,8 +215,9 @@ fn is_active_incarnation(map: &Map, me: &PeerId) -> bool {
         && map.state(Incarnation(me.incarnation)).is_some_and(State::owns)
 }
 
-/// Whether a lost link should trigger an immediate election: it must lead to an active leader. This node
-/// closes links to ended incarnations itself, and a leader that stops cleanly transfers its leadership.
+/// Whether a lost link should trigger an immediate election. It does only if the peer is the leader and is
+/// active. This node closes links to ended incarnations itself, and a leader that stops cleanly transfers its
+/// leadership.
 ///
 /// A node that is leaving starts no election, because a healthy leader closes the link to it. That can happen
 /// before the node learns that it has left, so this applies from the start of its drain.

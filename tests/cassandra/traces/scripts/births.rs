@@ -14,7 +14,8 @@ use super::super::stage::Play;
 use super::super::through::Through;
 use super::AB;
 
-/// The second generation raises `fenced_below` and crashes before fencing the first. The third trusts it.
+/// The second generation raises `fenced_below` and crashes before fencing the first. The third generation
+/// trusts `fenced_below`, and does not fence the first either.
 pub async fn the_mark_is_raised_early(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let m = e0.bear("m");

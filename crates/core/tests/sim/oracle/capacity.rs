@@ -29,7 +29,7 @@ fn offered(terms: &Terms) -> u32 {
 struct Day {
     /// The highest sum of offered weights.
     most: u32,
-    /// The reservations that it inherited. `ended` has those that it passed on.
+    /// The reservations held at the start of the day. `ended` has those held at its end.
     began: BTreeSet<ReservationId>,
     ended: BTreeSet<ReservationId>,
 }

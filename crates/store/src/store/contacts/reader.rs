@@ -112,7 +112,7 @@ impl ContactReader {
         self.contact_with_hint(session, None).await
     }
 
-    /// Like [`Self::contact_of`], with one round trip less if the link names the `hint`.
+    /// Like [`Self::contact_of`], but saves a round trip if `hint` is the linked contact.
     pub async fn contact_with_hint(
         &self,
         session: SessionId,

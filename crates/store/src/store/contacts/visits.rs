@@ -1,4 +1,5 @@
-//! Reads what the conversations of a profile supplied, and what the profile is without some of them.
+//! Reads the values that each conversation supplied to a profile, and computes the profile without the values
+//! of selected conversations.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -47,8 +48,8 @@ impl ContactReader {
         Ok(supplied.map(|supplied| (id, Visit { session, verified, supplied })))
     }
 
-    /// What a conversation from below level 4 supplied. Its head lacks the channel address, so it may have
-    /// supplied any of that channel, and proves none.
+    /// Estimates the values supplied by a conversation that was stored below level 4. Its head lacks the
+    /// channel address, so all of the profile's addresses on that channel count as supplied, but unverified.
     fn estimate(&self, head: &Head, profile: &Profile) -> Supplied {
         let mut supplied = Supplied::by(&self.conversation(head));
         for address in &profile.identifiers {
@@ -61,7 +62,7 @@ impl ContactReader {
         supplied
     }
 
-    /// Describes a conversation that leaves the profile that its link names.
+    /// Describes the removal of a conversation from its linked profile.
     #[doc(hidden)]
     pub fn departure(&self, conversation: &Conversation, link: &Link) -> Departure {
         let is_untracked = link.supplied.is_none() || link.contact == ContactId::from(conversation.session);
@@ -105,7 +106,8 @@ impl ContactReader {
         if link.first.is_none()
             && let Some(strongest) = self.conversation(head).identifiers.first()
         {
-            // A link from below level 4 does not name it, but its id was derived from this identifier.
+            // A link written below level 4 does not record the original profile, but that profile's id was
+            // derived from this identifier.
             ids.push(self.hasher.contact(strongest, 0));
             ids.extend(self.listed(self.hasher.identifier(strongest), limits::CANDIDATES).await?);
         }
