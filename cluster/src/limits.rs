@@ -18,7 +18,8 @@ pub const LOCAL_PIPE_FRAMES: usize = 64;
 pub const ENTRIES_PER_APPEND: u64 = 128;
 /// Requests in flight per append stream.
 pub const APPENDS_UNDER_WAY: usize = 16;
-/// Outstanding replies to dropped streams, above which the pipe is replaced.
+/// The maximum number of replies that may be outstanding for dropped streams. With more, the pipe is
+/// replaced.
 pub const REPLIES_OWED: usize = 8;
 /// The timeout for an append's reply, after which the pipe is replaced. Heartbeats use a separate pipe.
 pub const APPEND_STALL: Duration = Duration::from_millis(1000);

@@ -45,7 +45,7 @@ async fn under_load(ground: &dyn Ground, scenario: impl Future<Output = ()>) -> 
 async fn wait_for_progress(history: &History) {
     let (wanted, until) = (history.answered() + 20, Instant::now() + WAIT);
     while history.answered() < wanted {
-        assert!(Instant::now() < until, "proposals are no longer answered");
+        assert!(Instant::now() < until, "proposals have stopped succeeding");
         a_moment().await;
     }
 }
@@ -113,7 +113,7 @@ pub async fn cut_off(ground: &dyn Ground) -> Option<Duration> {
         let (owner, _) = held(&alone.map(), Shard(0));
         let depose = Command::Depose { incarnation: owner.expect("owned"), reason: Reason::Silent };
         let answer = alone.propose(depose, Duration::from_millis(300)).await;
-        assert!(answer.is_err(), "a member that is cut off was answered {answer:?}");
+        assert!(answer.is_err(), "a proposal succeeded at an isolated member: {answer:?}");
         ground.heal();
     })
     .await;
@@ -137,7 +137,7 @@ async fn rejoin(ground: &dyn Ground) {
 
 /// Waits until a proposal succeeds at a member other than `excluded`.
 async fn wait_for_failover(ground: &dyn Ground, excluded: usize) {
-    let other = (0..ground.size()).find(|at| *at != excluded).expect("there are several");
+    let other = (0..ground.size()).find(|at| *at != excluded).expect("a second member exists");
     // This command changes nothing; only its response matters.
     let answer = insist(ground, other, &Command::SetLevel { level: 0 }).await;
     assert_eq!(answer, Answer::Unchanged);

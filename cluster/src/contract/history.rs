@@ -71,18 +71,18 @@ impl History {
         match member.propose(command, super::WAIT / 10).await {
             Ok(Answer::Released { epoch, .. }) => {
                 let seen = held(&member.map(), shard).1;
-                assert!(seen >= epoch, "member {at} was answered {epoch} and sees {seen}");
+                assert!(seen >= epoch, "member {at} confirmed epoch {epoch}, but its map shows {seen}");
                 self.raised.lock().push(Raised { shard, epoch, began, ended: Instant::now(), member: at });
                 true
             }
             Ok(Answer::Unchanged) => true,
-            Ok(other) => panic!("a release was answered {other:?}"),
+            Ok(other) => panic!("unexpected result of a release: {other:?}"),
             Err(ProposeError::Unknown) => {
                 self.unknown.fetch_add(1, Relaxed);
                 false
             }
             Err(ProposeError::NoLeader | ProposeError::Busy) => false,
-            Err(ProposeError::Refused(refusal)) => panic!("a release was refused: {refusal}"),
+            Err(ProposeError::Refused(refusal)) => panic!("a release was rejected: {refusal}"),
         }
     }
 
@@ -92,14 +92,17 @@ impl History {
         let mut raised = self.raised.lock().clone();
         raised.sort_by_key(|at| (at.shard, at.epoch));
         for pair in raised.windows(2).filter(|pair| pair[0].shard == pair[1].shard) {
-            assert!(pair[0].epoch != pair[1].epoch, "one epoch was begun twice: {pair:?}");
+            assert!(pair[0].epoch != pair[1].epoch, "two releases returned the same epoch: {pair:?}");
         }
         for shard in (0..SHARDS).map(Shard) {
             let mine: Vec<&Raised> = raised.iter().filter(|at| at.shard == shard).collect();
             in_order(&mine);
             let last = mine.last().map_or(Epoch(0), |at| at.epoch);
             let holds = held(end, shard).1;
-            assert!(last <= holds, "{last} of shard {shard} was answered, and the map ends at {holds}");
+            assert!(
+                last <= holds,
+                "epoch {last} of shard {shard} was acknowledged, but the final map has {holds}"
+            );
         }
     }
 }

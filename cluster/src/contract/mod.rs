@@ -91,7 +91,7 @@ pub fn join_of(at: usize, nonce: u128) -> Command {
 pub async fn insist(ground: &dyn Ground, at: usize, command: &Command) -> Answer {
     let until = Instant::now() + WAIT;
     loop {
-        let member = ground.member(at).expect("the check lets this member run");
+        let member = ground.member(at).expect("the member should be running");
         match member.propose(command.clone(), WAIT / 4).await {
             Ok(answer) => return answer,
             Err(error) => assert!(Instant::now() < until, "member {at}: {command}: {error}"),
@@ -106,7 +106,7 @@ pub async fn led(ground: &dyn Ground) -> usize {
         if let Some(leader) = ground.leader() {
             return leader;
         }
-        assert!(Instant::now() < until, "nobody leads");
+        assert!(Instant::now() < until, "no leader was elected in time");
         a_moment().await;
     }
 }
@@ -120,7 +120,7 @@ pub async fn settled(ground: &dyn Ground) -> Arc<View> {
         let views: Vec<Arc<View>> = members.iter().map(|member| member.map()).collect();
         let newest = views.iter().max_by_key(|view| view.applied).expect("somebody runs");
         let Some(behind) = views.iter().position(|view| view.applied < newest.applied) else {
-            assert!(views.iter().all(|view| view.map == newest.map), "two maps at index {}", newest.applied);
+            assert!(views.iter().all(|view| view.map == newest.map), "the maps differ at {}", newest.applied);
             return newest.clone();
         };
         let mut changed = members[behind].changed();

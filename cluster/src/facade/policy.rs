@@ -99,8 +99,8 @@ impl<'a> Facts<'a> {
         counts.values().map(|count| count * (count - 1) / 2).sum()
     }
 
-    /// Each option is a candidate and the voters that it would join. Returns the voters of the best option,
-    /// including its candidate.
+    /// Picks the best candidate for promotion, and returns the resulting set of voters. Each option pairs a
+    /// candidate with the voters that it would join.
     fn best(&self, options: impl Iterator<Item = (&'a Member, BTreeSet<u64>)>) -> Option<BTreeSet<u64>> {
         let ranked = options.map(|(new, mut voters)| {
             voters.insert(new.id);

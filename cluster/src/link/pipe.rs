@@ -20,7 +20,7 @@ pub enum Broken {
     /// The connection failed, or a write timed out.
     #[error("the pipe broke: {0}")]
     Io(#[from] io::Error),
-    /// The frame exceeds [`limits::FRAME_BYTES`]. Only after this error is the pipe still usable.
+    /// The frame exceeds [`limits::FRAME_BYTES`]. This is the only error that leaves the pipe usable.
     #[error("a frame of {0} bytes is too large")]
     TooLarge(usize),
 }

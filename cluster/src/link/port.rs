@@ -27,7 +27,7 @@ use super::words::{ConnectionKind, PeerId};
 /// A callback that gets an authenticated peer and its source address.
 pub type Met = Arc<dyn Fn(&PeerId, IpAddr) + Send + Sync>;
 
-/// The handlers for each connection kind. The handshake rejects a kind that has none.
+/// The handlers for each connection kind. The handshake rejects a connection whose kind has no handler.
 #[derive(Clone, Default)]
 pub struct Services {
     /// Calls and streams.

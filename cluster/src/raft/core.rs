@@ -158,9 +158,9 @@ impl Core {
         self.me
     }
 
-    /// Whether a greeting is addressed to this member. A leader must name its random id, which it can only
-    /// have learned from this member. Before its first join, the member adopts the cluster of such a
-    /// greeting.
+    /// Whether a greeting is addressed to this member. A leader's greeting must contain this member's random
+    /// id, which the leader can only have learned from this member. A member that has not joined a cluster
+    /// yet adopts the cluster that such a greeting names.
     pub fn is_addressed_by(&self, greeting: &Greeting) -> bool {
         let ours = self.cluster();
         let named = greeting.to == Some(self.me);

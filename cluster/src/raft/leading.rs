@@ -44,8 +44,8 @@ impl Core {
         }
     }
 
-    /// Resumes replication to a restarted node. It gets shards once its join is committed, and their
-    /// conversations pause until it has applied that entry.
+    /// Resumes replication to a restarted node. The node is assigned shards as soon as its join is committed,
+    /// and the conversations in those shards pause until the node has applied the join.
     async fn reset_backoff(&self, name: &NodeName) {
         for member in self.members().iter().filter(|member| member.peer.name.as_ref() == Some(name)) {
             // This fails only if Raft has stopped, which the write reports.
@@ -70,7 +70,8 @@ impl Core {
         }
         // The member is evidently reachable, so replication to it can resume immediately.
         let _ = self.raft().trigger().reset_backoff([member]).await;
-        // A learner with the same name and another id is this node before its disk was wiped.
+        // A learner with the same name but a different id is left over from before the joining node's disk
+        // was wiped.
         let same = |at: &&Member| at.peer.name == peer.name && at.id != member && !at.votes;
         let former: BTreeSet<u64> = members.iter().filter(same).map(|at| at.id).collect();
         if !former.is_empty() {
@@ -137,7 +138,8 @@ impl Core {
             .map_or(LeaderReply::Unknown, |()| LeaderReply::Done)
     }
 
-    /// Completes an interrupted change of the voters, and returns the new voters and the result, if there is one.
+    /// Completes an interrupted change of the voters. Returns the new voters and the result, or `None` if no
+    /// change was pending.
     ///
     /// A change takes two entries. If the leader or its lease is lost between them, openraft stays in the joint
     /// configuration, which also needs a quorum of the old voters.

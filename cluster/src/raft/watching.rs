@@ -13,7 +13,7 @@ use crate::transport::Peer;
 /// Logs the error that stops Raft. The module of openraft that would log it is filtered out as too noisy.
 pub(super) async fn log_failure(raft: Raft) {
     let mut metrics = raft.metrics();
-    // The task ends with the sender, so it must not keep Raft alive.
+    // This task ends when Raft drops the channel's sender, so it must not keep Raft alive.
     drop(raft);
     while metrics.changed().await.is_ok() {
         let state = metrics.borrow_watched().running_state.clone();

@@ -135,7 +135,7 @@ impl Members {
         };
         let arrived = tokio::time::timeout(WAIT, waiting).await;
         let states: Vec<_> = (0..self.slots.len()).filter_map(|at| self.status(at)).collect();
-        assert!(arrived.is_ok(), "not so in time: {what}: {states:#?}");
+        assert!(arrived.is_ok(), "timed out waiting until {what}: {states:#?}");
     }
 
     fn status(&self, at: usize) -> Option<holdfast_cluster::Status> {
@@ -181,7 +181,7 @@ impl Members {
 
     /// Drops all frames to a member. Its own frames still arrive over existing pipes.
     pub fn deafen(&self, at: usize) {
-        let Wire::Local(network) = &self.wire else { panic!("this ground cannot cut") };
+        let Wire::Local(network) = &self.wire else { panic!("this fixture does not support partitions") };
         let address = |at: usize| self.slots[at].address.lock().clone();
         for other in (0..self.slots.len()).filter(|other| *other != at) {
             network.deafen(&address(at), &address(other));
@@ -244,7 +244,7 @@ impl Ground for Members {
     }
 
     fn cut_off(&self, at: usize) {
-        let Wire::Local(network) = &self.wire else { panic!("this ground cannot cut") };
+        let Wire::Local(network) = &self.wire else { panic!("this fixture does not support partitions") };
         let all: Vec<String> = self.slots.iter().map(|slot| slot.address.lock().clone()).collect();
         let others: Vec<&str> = all.iter().map(String::as_str).collect();
         network.isolate(&all[at], &others);

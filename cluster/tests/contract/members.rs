@@ -51,7 +51,7 @@ async fn a_lost_voter_is_replaced_and_returns_as_a_learner() {
     let incarnation = members.cluster(0).map().map.nodes()[&name_of(2)].incarnation;
     insist(&members, 0, &Command::Depose { incarnation, reason: Reason::PortRefuses }).await;
     let voters = || names(&members.cluster(0).status().voters);
-    members.until("n3 votes for n2", || voters() == ["n0", "n1", "n3"]).await;
+    members.until("n3 replaces n2 as a voter", || voters() == ["n0", "n1", "n3"]).await;
     members.open(2).await;
     insist(&members, 2, &join_of(2, 99)).await;
     settled(&members).await;
@@ -69,7 +69,7 @@ async fn votes_move_to_the_electorate_even_from_the_leader_and_return_after_an_o
     let members = local(4).configured(chosen).founded(16).await;
     bootstrapped(&members).await;
     let voters = || names(&members.cluster(1).status().voters);
-    members.until("who was chosen votes", || voters() == ["n1", "n2", "n3"]).await;
+    members.until("the preferred nodes are the voters", || voters() == ["n1", "n2", "n3"]).await;
     members.close(3).await;
     let incarnation = members.cluster(1).map().map.nodes()[&name_of(3)].incarnation;
     insist(&members, 1, &Command::Depose { incarnation, reason: Reason::PortRefuses }).await;
@@ -91,7 +91,7 @@ async fn a_node_with_a_wiped_disk_replaces_its_old_member() {
     members.open(wiped).await;
     let cluster = members.cluster(wiped);
     assert_ne!(cluster.status().member, former);
-    assert!(!cluster.map().map.is_founded(), "the old member's mail was taken by the new one");
+    assert!(!cluster.map().map.is_founded(), "the new member accepted entries addressed to the old one");
     cluster.join(&[members.peer(leader)], WAIT).await.unwrap();
     insist(&members, wiped, &join_of(wiped, 99)).await;
     members.until("it votes again", || cluster.status().votes && cluster.status().voters.len() == 3).await;
@@ -146,7 +146,7 @@ async fn leadership_is_handed_over_in_milliseconds() {
     members.end().await;
 }
 
-/// The other nodes release shards to it from the moment at which its join is committed.
+/// Other nodes start releasing shards to a restarted node as soon as its join is committed.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restarted_node_applies_its_join_without_waiting_for_the_leaders_backoff() {
     const SHORTEST_BACKOFF: Duration = Duration::from_millis(50);
@@ -289,7 +289,7 @@ async fn a_slow_network_loses_no_proposal() {
     let term = members.cluster(0).status().term;
     network.delay(Duration::from_millis(8));
     holdfast_cluster::contract::calm(&members).await;
-    assert_eq!(members.cluster(0).status().term, term, "the leader was taken for dead");
+    assert_eq!(members.cluster(0).status().term, term, "the link delay caused an election");
     members.end().await;
 }
 

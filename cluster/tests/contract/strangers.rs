@@ -25,7 +25,7 @@ async fn closes(network: &Network, members: &Members, frames: &[Bytes]) -> bool 
             return true;
         }
     }
-    timeout(WAIT, pipe.recv()).await.expect("neither an answer nor an end").is_err()
+    timeout(WAIT, pipe.recv()).await.expect("the member should respond or close the pipe").is_err()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

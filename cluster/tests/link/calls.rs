@@ -37,7 +37,7 @@ async fn a_slow_call_does_not_delay_those_behind_it() {
     let calls = calls_to(&b).await;
     let gated = calls.call(GATED, "slow".into(), TIMEOUT);
     let others = async {
-        until("the slow one is at work", || b.work.begun.load(Ordering::SeqCst) == 1).await;
+        until("the slow call has started", || b.work.begun.load(Ordering::SeqCst) == 1).await;
         for number in 0..100_u32 {
             let body = Bytes::copy_from_slice(&number.to_be_bytes());
             assert_eq!(calls.call(ECHO, body.clone(), TIMEOUT).await, Ok(body));
@@ -64,7 +64,7 @@ async fn a_call_that_is_dropped_is_cancelled_at_the_peer() {
     let calls = calls_to(&b).await;
     let asked = tokio::time::timeout(TIMEOUT, async {
         tokio::select! {
-            _never = calls.call(HANG, Bytes::new(), TIMEOUT) => panic!("it hangs"),
+            _never = calls.call(HANG, Bytes::new(), TIMEOUT) => panic!("the call should never complete"),
             () = until("it has begun", || b.work.begun.load(Ordering::SeqCst) == 1) => {}
         }
     });
@@ -90,7 +90,7 @@ async fn a_link_that_dies_leaves_its_calls_unknown_and_later_ones_unsent() {
         b.port.stop().await;
     });
     assert_eq!(hanging, Err(Unknown::LinkLost.into()));
-    assert_eq!(b.work.ended.load(Ordering::SeqCst), 1, "a stop waits for the handlers that it ends");
+    assert_eq!(b.work.ended.load(Ordering::SeqCst), 1, "stopping waits for the canceled handlers");
     soon(calls.closed()).await;
     assert_eq!(calls.call(ECHO, Bytes::new(), TIMEOUT).await, Err(NotSent::NoLink.into()));
 }

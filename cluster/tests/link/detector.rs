@@ -46,7 +46,7 @@ async fn a_node_that_falls_silent_is_suspected_and_one_that_comes_back_is_not() 
     assert!(waited >= limits::SUSPECT_AFTER - limits::BEAT_EVERY, "{waited:?}");
     assert_eq!(a.suspects(3), None);
     b.identity.set_incarnation(2);
-    until("it is heard again", || a.suspects_nobody()).await;
+    until("heartbeats resume", || a.suspects_nobody()).await;
     assert_eq!(a.detector.figures().withdrawn, 1);
     assert!(a.detector.figures().suspect_after >= limits::SUSPECT_AFTER * 2);
     drop(c);
@@ -57,7 +57,7 @@ async fn heartbeats_of_a_new_incarnation_do_not_count_for_the_old_one() {
     let [a, b, _c] = three().await;
     a.wait_for_heartbeats(20).await;
     b.identity.set_incarnation(9);
-    until("the old life is silent", || a.suspects(2) == Some(Reason::Silent)).await;
+    until("the old incarnation times out", || a.suspects(2) == Some(Reason::Silent)).await;
     a.know(&[b.peer()]);
     assert!(a.suspects_nobody());
     a.wait_for_heartbeats(20).await;
@@ -104,7 +104,7 @@ async fn a_killed_process_is_suspected_within_milliseconds() {
     let killed = Instant::now();
     until("it is suspected", || a.suspects(2).is_some()).await;
     println!("suspected {:?} after the kill", killed.elapsed());
-    assert_eq!(a.suspects(2), Some(Reason::PortClosed), "long before its silence says so");
+    assert_eq!(a.suspects(2), Some(Reason::PortClosed), "the closed port is detected before the timeout");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -116,22 +116,23 @@ async fn a_frozen_process_is_suspected_until_it_resumes() {
     println!("suspected {:?} after the stop", stopped.elapsed());
     assert_eq!(a.suspects(2), Some(Reason::Silent));
     b.signal("-CONT");
-    until("it is heard again", || a.suspects_nobody()).await;
+    until("heartbeats resume", || a.suspects_nobody()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_frozen_process_suspects_no_peer_when_it_resumes() {
     let (a, b) = pair().await;
     b.signal("-STOP");
-    // Freezes it for longer than the timeout. The heartbeats that it misses are buffered in its sockets.
+    // Keeps the child frozen for longer than the timeout. The heartbeats sent to it meanwhile are buffered in
+    // its sockets.
     until("it is suspected", || a.suspects(2).is_some()).await;
     b.signal("-CONT");
-    until("it is heard again", || a.suspects_nobody()).await;
+    until("heartbeats resume", || a.suspects_nobody()).await;
     a.wait_for_heartbeats(20).await;
     assert!(b.suspicions().is_empty(), "{:?}", b.suspicions());
     // As a control, it does report a real failure.
     a.die().await;
-    until("it suspects the dead", || b.suspicions().len() == 1).await;
+    until("the dead node is suspected", || b.suspicions().len() == 1).await;
     assert!(b.suspicions()[0].contains("PortClosed"), "{:?}", b.suspicions());
 }
 

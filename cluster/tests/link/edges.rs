@@ -62,7 +62,7 @@ async fn an_edge_is_served_by_the_edge_handler() {
     let begun = |work: &Work| work.begun.load(std::sync::atomic::Ordering::SeqCst);
     assert_eq!((begun(&node.edges), begun(&node.nodes)), (1, 0));
     let again = edge("of edges").dial(&node.addr, to("b"), ConnectionKind::Edge).await.unwrap();
-    until("both are welcomed", || node.figures().welcomed == 2).await;
+    until("both handshakes succeed", || node.figures().welcomed == 2).await;
     assert_eq!(node.port.edges(), 1, "one edge, however many connections it has");
     links.stop().await;
     drop(again);

@@ -100,7 +100,7 @@ async fn a_reflected_challenge_is_rejected() {
     two.write_all(&challenge).await.unwrap();
     let mut rest = Vec::new();
     soon(two.read_to_end(&mut rest)).await.unwrap();
-    assert_eq!(rest.len(), 42, "nothing but its own challenge");
+    assert_eq!(rest.len(), 42, "the port should send only its challenge");
     until("it is counted", || b.figures().broken_hellos == 1).await;
 }
 
@@ -126,7 +126,7 @@ async fn unauthenticated_connections_are_limited_and_release_their_permits() {
     for _ in 0..limits::STRANGERS + 5 {
         strangers.push(TcpStream::connect(b.addr).await.unwrap());
     }
-    until("five are crowded out", || b.figures().crowded_out == 5).await;
+    until("five excess connections are closed", || b.figures().crowded_out == 5).await;
     drop(strangers);
     until("the others are gone", || b.figures().broken_hellos == limits::STRANGERS as u64).await;
     dialer("a").dial(&b.addr.to_string(), to("b"), ConnectionKind::Calls).await.unwrap();

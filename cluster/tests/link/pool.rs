@@ -41,7 +41,11 @@ async fn a_link_comes_up_and_carries_calls_and_pipes() {
     pipe.send("x".into()).await.unwrap();
     assert_eq!(soon(pipe.recv()).await.unwrap(), "Ask x");
     assert_eq!(states(&observed), [LinkState::Connected]);
-    assert_eq!(links.states(), [(PeerId::new("b", 7), LinkState::Connected)], "and none to itself");
+    assert_eq!(
+        links.states(),
+        [(PeerId::new("b", 7), LinkState::Connected)],
+        "the node has no link to itself"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -142,7 +146,7 @@ async fn a_removed_peer_loses_its_link_and_a_new_incarnation_keeps_it() {
     })
     .await;
     assert_eq!(outcome, Err(Unknown::LinkLost.into()));
-    assert_eq!(b.figures().welcomed, 1, "one connection served both lives");
+    assert_eq!(b.figures().welcomed, 1, "both incarnations should share one connection");
     assert_eq!(links.call("b", ECHO, Bytes::new(), TIMEOUT).await, Err(NotSent::NoLink.into()));
 }
 

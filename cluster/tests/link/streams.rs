@@ -27,7 +27,7 @@ async fn items_arrive_in_order_and_the_end_has_its_code() {
         assert_eq!(item(&mut stream).await, number);
     }
     assert_eq!(soon(stream.recv()).await, Pushed::End(u16::MAX));
-    assert_eq!(soon(stream.recv()).await, Pushed::End(u16::MAX), "and so for ever");
+    assert_eq!(soon(stream.recv()).await, Pushed::End(u16::MAX), "later calls return the same end");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -49,7 +49,7 @@ async fn a_slow_reader_blocks_only_its_own_producer() {
     until("the credit is used up", || pushed() == limits::STREAM_ITEMS as usize).await;
     let mut large = calls.open(COUNT, ask(2000, 64 * 1024)).unwrap();
     let most = limits::STREAM_ITEMS as usize + limits::STREAM_BYTES as usize / (64 * 1024);
-    until("that of the other one too", || pushed() == most).await;
+    until("the other stream's credit is used up", || pushed() == most).await;
     // Calls on the same connection are not blocked.
     for number in 0..100_u32 {
         let body = Bytes::from(number.to_string());

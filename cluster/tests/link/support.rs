@@ -209,7 +209,7 @@ pub async fn until(what: &str, condition: impl Fn() -> bool) {
             turn().await;
         }
     });
-    assert!(waited.await.is_ok(), "never so: {what}");
+    assert!(waited.await.is_ok(), "timed out waiting until {what}");
 }
 
 /// Sleeps for one polling interval.

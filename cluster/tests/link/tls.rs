@@ -148,7 +148,7 @@ async fn an_abandoned_handshake_is_not_a_tls_rejection() {
 async fn fault(dialer: &Dialer, addr: &str) -> TlsFault {
     match soon(dialer.dial(addr, to("b"), ConnectionKind::Calls)).await {
         Err(DialError::Hello(HelloError::Tls(fault))) => fault,
-        other => panic!("not a fault of TLS: {other:?}"),
+        other => panic!("expected a TLS error, got {other:?}"),
     }
 }
 
@@ -181,11 +181,11 @@ async fn plain_and_tls_do_not_mix() {
     let authority = Authority::new();
     let b = Node::start_tls("b", authority.server_tls()).await;
     assert_eq!(fault(&dialer("a"), &b.addr.to_string()).await, TlsFault::Wanted);
-    until("the port knows why, too", || b.figures().refused_tls == 1).await;
+    until("the port counts the TLS rejection", || b.figures().refused_tls == 1).await;
     let c = Node::start("c").await;
     let dialer = tls_dialer("a", "secret", authority.client_tls());
     assert_eq!(fault(&dialer, &c.addr.to_string()).await, TlsFault::Plain);
-    until("the other side knows why, too", || c.figures().refused_tls == 1).await;
+    until("the peer counts the TLS rejection", || c.figures().refused_tls == 1).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -24,7 +24,7 @@ pub struct Watched {
     pub links: Arc<Links>,
     pub detector: Arc<Detector>,
     pub addr: SocketAddr,
-    /// In a [`Process`], the parent holds it instead.
+    /// The port reservation. `None` in a child [`Process`], whose parent holds the reservation.
     _reserved: Option<Reserved>,
 }
 
@@ -98,7 +98,7 @@ impl Watched {
     /// Waits for `more` additional heartbeats.
     pub async fn wait_for_heartbeats(&self, more: u64) {
         let before = self.detector.figures().beats_heard;
-        until("beats are heard", || self.detector.figures().beats_heard >= before + more).await;
+        until("heartbeats arrive", || self.detector.figures().beats_heard >= before + more).await;
     }
 
     /// Closes all sockets, like a killed process.
@@ -134,7 +134,7 @@ impl Process {
             .unwrap();
         let mut lines = BufReader::new(child.stdout.take().unwrap()).lines().map_while(Result::ok);
         let address = |line: String| Some(line.split_once("listening on ")?.1.to_owned());
-        let addr = lines.find_map(address).expect("it says where it listens");
+        let addr = lines.find_map(address).expect("the child should print its address");
         let said = Arc::<Mutex<Vec<String>>>::default();
         let into = Arc::clone(&said);
         let reader = std::thread::Builder::new();
@@ -161,7 +161,7 @@ impl Drop for Process {
     }
 }
 
-/// The other process of [`Process`]; ends when its parent does.
+/// The entry point of the child that [`Process`] starts. It exits when its parent does.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "started by other tests"]
 async fn process() {

@@ -17,8 +17,8 @@ fn command() -> impl Strategy<Value = Command> {
         });
     prop_oneof![
         1 => (6..9_u32, 7..9_u16).prop_map(|(generation, shards)| Command::Found { generation, shards }),
-        // Avoids the nonces of `Log::join`, whose join would otherwise count as a retry of an evicted
-        // incarnation's.
+        // These nonces differ from those that `Log::join` uses. Otherwise, its join could be mistaken for a
+        // retry of the join of an evicted incarnation.
         6 => (0..NODES.len(), 1000..1030_u128).prop_map(|(node, nonce)| join(NODES[node], nonce)),
         4 => life().prop_map(|incarnation| Command::Depose { incarnation, reason: Reason::Silent }),
         4 => release,
@@ -63,8 +63,8 @@ proptest! {
     fn a_change_of_owner_raises_the_epoch_and_nothing_lowers_it(script in script()) {
         run(&script, |before, command, after| {
             for ((shard, was), (_, is)) in before.shards().zip(after.shards()) {
-                assert!(is.epoch >= was.epoch, "{shard} by {command}");
-                assert!(is.owner == was.owner || is.epoch > was.epoch, "{shard} by {command}");
+                assert!(is.epoch >= was.epoch, "{command} lowered the epoch of {shard}");
+                assert!(is.owner == was.owner || is.epoch > was.epoch, "{command}: {shard} kept its epoch");
                 assert_eq!(is.epoch.generation(), 7);
             }
         });
@@ -75,7 +75,7 @@ proptest! {
         run(&script, |_, command, after| {
             for (shard, holding) in after.shards() {
                 let state = holding.owner.map(|owner| after.state(owner).unwrap());
-                assert!(state.is_none_or(State::owns), "{shard} is of {state:?} by {command}");
+                assert!(state.is_none_or(State::owns), "after {command}, the owner of {shard} is {state:?}");
             }
         });
     }
@@ -88,7 +88,7 @@ proptest! {
                 let released = matches!(command, Command::Release { shard: of, epoch, by, .. }
                     if (*of, *epoch, *by) == (shard, was.epoch, owner));
                 let ended = !after.state(owner).unwrap().owns();
-                assert!(released || ended, "{shard} was taken by {command}");
+                assert!(released || ended, "{command} moved {shard} without a release or eviction");
             }
         });
     }
@@ -113,7 +113,7 @@ proptest! {
             let _ = log.put(command);
             let orphans = log.map.shards().filter(|(_, holding)| holding.owner.is_none()).count();
             let up = log.map.in_state(State::Up).count();
-            prop_assert!(orphans == 0 || up == 0, "{} shards wait beside {up} by {command}", orphans);
+            prop_assert!(orphans == 0 || up == 0, "{command}: {} unowned shards, {up} nodes up", orphans);
         }
     }
 
@@ -153,7 +153,7 @@ proptest! {
             let answer = apply(&mut again, command, before.newest.0.max(after.newest.0) + 1000);
             // `Forget` drops a node's nonces, so a retried join after it starts a new incarnation.
             if before.newest != after.newest || !matches!(command, Command::Join(_)) {
-                assert_eq!(&again, after, "{command} came again and was answered {answer:?}");
+                assert_eq!(&again, after, "a retry of {command} changed the map: {answer:?}");
             }
         });
     }

@@ -12,7 +12,7 @@ use tokio::time::Instant;
 use crate::detector::suspicion::{Finding, Reason, Suspicion};
 use crate::link::{LinkState, PeerId};
 
-/// Unreachable peers whose return is logged.
+/// The maximum number of unreachable peers that are remembered so that their recovery can be logged.
 const REMEMBERED_OUTAGES: usize = 1_024;
 
 /// The nodes that should be evicted, by incarnation.
@@ -51,7 +51,7 @@ struct Counts {
     named: [AtomicU64; 4],
 }
 
-/// Suspicion with a clock.
+/// Drives [`Suspicion`] with the real clock.
 #[derive(Debug)]
 pub(super) struct DetectorTask {
     began: Instant,
@@ -139,7 +139,8 @@ impl DetectorTask {
         }
     }
 
-    /// Counts, logs and publishes, all under the lock, so that verdicts never go back in time.
+    /// Counts, logs and publishes the findings. This happens under the lock, so that older verdicts never
+    /// overwrite newer ones.
     fn note(&self, suspicion: &Suspicion, findings: impl IntoIterator<Item = Finding>) {
         let mut found = false;
         for finding in findings {

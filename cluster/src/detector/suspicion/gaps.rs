@@ -17,7 +17,8 @@ impl Gaps {
         self.0.push_back(gap);
     }
 
-    /// The 99th percentile: the maximum of fewer than 100 samples, and zero of none.
+    /// The 99th percentile of the gaps. With fewer than 100 samples this is the largest gap, and with no
+    /// samples it is zero.
     pub(super) fn p99(&self) -> Duration {
         let mut sorted: Vec<Duration> = self.0.iter().copied().collect();
         sorted.sort_unstable();
@@ -45,6 +46,6 @@ mod tests {
         (0..3).for_each(|_| gaps.note(millis(300)));
         assert_eq!(gaps.p99(), millis(300));
         (0..limits::GAPS_KEPT).for_each(|_| gaps.note(millis(40)));
-        assert_eq!(gaps.p99(), millis(40), "what is old is forgotten");
+        assert_eq!(gaps.p99(), millis(40), "old gaps leave the window");
     }
 }

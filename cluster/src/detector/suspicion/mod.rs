@@ -78,7 +78,7 @@ pub enum Finding {
     },
 }
 
-/// How often a node was suspected wrongly, and when last.
+/// How often a node was wrongly suspected, and when that last happened.
 #[derive(Clone, Copy, Debug)]
 struct FalseAlarms {
     times: u32,
@@ -127,7 +127,8 @@ impl Suspicion {
             match subject.suspected {
                 // This node was the isolated one, so its suspicions evicted no peer.
                 Some(_) if peers.is_empty() => self.tokens.refund(subject.token),
-                // No timeout would have avoided this eviction, however soon the process restarts.
+                // A longer timeout would not have prevented this eviction, so it is not a false alarm even if
+                // the process restarts quickly.
                 Some(Reason::PortClosed) | None => {}
                 Some(Reason::Unreachable | Reason::Silent | Reason::NeverHeard) => {
                     let until = subject.longest_wait_ends();

@@ -52,8 +52,9 @@ impl Subject {
         gap
     }
 
-    /// Records a link change, and returns a reason if it shows a failure. A closed port shows none before the
-    /// first connection: the peer may be starting, or its address may be wrong.
+    /// Records a link change, and returns a reason if the change shows that the peer has failed. Before the
+    /// first connection, a closed port does not count as a failure: the peer may be starting, or its address
+    /// may be wrong.
     pub(super) fn link(&mut self, state: LinkState, now: Moment) -> Option<Reason> {
         let reason = match state {
             LinkState::Refused if self.was_up => Reason::PortClosed,
@@ -98,7 +99,8 @@ impl Subject {
         usual * 2_u32.pow(false_alarms.min(limits::WRONGS))
     }
 
-    /// The last moment at which a beat shows that a longer timeout would have avoided its eviction.
+    /// When the longest possible timeout would expire. A heartbeat that arrives by then shows that a longer
+    /// timeout would have prevented the peer's eviction.
     pub(super) fn longest_wait_ends(&self) -> Moment {
         self.silent_since() + self.suspect_after(limits::WRONGS)
     }

@@ -4,7 +4,7 @@
 use super::Moment;
 use crate::detector::limits;
 
-/// Permission for one eviction, or for those of one zone.
+/// Permission to evict one node, or all nodes of one zone.
 #[derive(Debug)]
 pub(super) struct Token;
 

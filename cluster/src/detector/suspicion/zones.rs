@@ -11,7 +11,8 @@ use crate::detector::limits;
 /// because their last heartbeats did not arrive at the same moment.
 const OUTAGE_SILENCE: Duration = limits::BEAT_EVERY.saturating_mul(5);
 
-/// The zones other than this node's, which evidently has not failed as a whole.
+/// Tracks the zones of other nodes. This node's own zone is excluded: while this node runs, that zone has not
+/// failed completely.
 #[derive(Debug, Default)]
 pub(super) struct Zones {
     by_node: BTreeMap<String, String>,

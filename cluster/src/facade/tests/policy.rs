@@ -174,7 +174,7 @@ fn zones_without_a_voter_come_first() {
 #[test]
 fn the_electorate_is_promoted_first() {
     let cluster = Fixture::new(3).voter(1, "n0").learner(2, "a").learner(3, "n1").learner(4, "n2");
-    assert_eq!(cluster.next(), change(&[1, 2, 3], false), "without an electorate by name");
+    assert_eq!(cluster.next(), change(&[1, 2, 3], false), "without an electorate, voters are chosen by name");
     assert_eq!(cluster.electorate(&["n0", "n1", "n2"]).next(), change(&[1, 3, 4], false));
 }
 
@@ -184,14 +184,14 @@ fn a_substitute_votes_until_the_preferred_voter_returns() {
     assert_eq!(cluster().voter(3, "n2").learner(4, "a").lost(3).next(), change(&[1, 2, 4], false));
     let back = cluster().learner(3, "n2").voter(4, "a");
     assert_eq!(back.next(), change(&[1, 2, 3], false));
-    assert_eq!(back.down("n2").next(), None, "not to one that is down");
+    assert_eq!(back.down("n2").next(), None, "a node that is down must not get its vote back");
 }
 
 #[test]
 fn a_substitute_transfers_leadership_to_a_preferred_voter() {
     let cluster = || Fixture::new(3).voter(1, "a").voter(2, "n0").voter(3, "n1").learner(4, "n2");
     let chosen = cluster().electorate(&["n0", "n1", "n2"]);
-    assert_eq!(chosen.next(), None, "it does not remove itself");
+    assert_eq!(chosen.next(), None, "the leader must not remove itself");
     assert_eq!(successor_of_substitute(&chosen.facts()), Some(&NodeName::from("n0")));
     assert_eq!(successor_of_substitute(&chosen.down("n0").facts()), Some(&NodeName::from("n1")));
     assert_eq!(successor_of_substitute(&cluster().facts()), None);

@@ -50,7 +50,7 @@ impl ClientState {
     }
 }
 
-/// Cancels its call unless the outcome arrived before.
+/// A guard that cancels its call when it is dropped, unless the outcome has already arrived.
 struct Waiter<'a>(&'a ClientState, u64);
 
 impl Drop for Waiter<'_> {

@@ -62,7 +62,7 @@ mod tests {
         assert!(credit.try_take(1000));
         assert!(!credit.try_take(1));
         credit.give(1, 900);
-        assert!(!credit.try_take(1), "nothing is left yet");
+        assert!(!credit.try_take(1), "no credit is available yet");
         credit.give(0, 100);
         assert!(credit.try_take(1));
     }

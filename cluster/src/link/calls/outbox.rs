@@ -71,7 +71,8 @@ impl Outbox {
     }
 }
 
-/// The permits that a body needs. The outbox holds more than the largest body, so waiting for them ends.
+/// The number of permits that a body needs. The outbox is larger than the largest body, so enough permits
+/// eventually become available.
 fn size(body: &Bytes) -> u32 {
     u32::try_from(body.len()).unwrap_or(u32::MAX)
 }

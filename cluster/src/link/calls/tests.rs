@@ -123,7 +123,7 @@ async fn an_acceptor_enforces_the_deadline() {
             let _ = timeout(Duration::from_millis(1), std::future::pending::<()>()).await;
         }
     };
-    timeout(PATIENCE, given_up).await.expect("nobody cancels it, and it ends");
+    timeout(PATIENCE, given_up).await.expect("the call should end without being canceled");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -139,7 +139,7 @@ async fn cancellations_and_credit_for_unknown_ids_are_ignored() {
     }
     connection.wire.send(frame(Head::Reply { id: 1 }, b"")).await.unwrap();
     closed(connection).await;
-    assert_eq!(counters.figures().protocol_errors, 1, "only the last one");
+    assert_eq!(counters.figures().protocol_errors, 1, "only the last frame violates the protocol");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -166,7 +166,11 @@ async fn a_dialer_rejects_items_beyond_their_credit() {
     closed(connection).await;
     assert_eq!(counters.figures().protocol_errors, 1);
     for _ in 0..limits::STREAM_ITEMS {
-        assert_eq!(stream.recv().await, Pushed::Item("x".into()), "what had credit is still given");
+        assert_eq!(
+            stream.recv().await,
+            Pushed::Item("x".into()),
+            "items within the credit are still delivered"
+        );
     }
     assert_eq!(stream.recv().await, Pushed::Reset);
 }
@@ -222,7 +226,7 @@ async fn an_outbox_is_bounded_in_frames_and_in_bytes() {
     let bodies = (0..).take_while(|_| outbox.try_send(head, body.clone()) == Ok(())).count();
     assert_eq!(bodies, limits::OUTBOX_BYTES / limits::BODY_BYTES);
     assert_eq!(outbox.try_send(head, body.clone()), Err(Unsent::Full));
-    assert_eq!(outbox.try_send(head, Bytes::new()), Ok(()), "what has no body still fits");
+    assert_eq!(outbox.try_send(head, Bytes::new()), Ok(()), "a frame without a body still fits");
     drop(waiting);
     assert_eq!(outbox.try_send(head, Bytes::new()), Err(Unsent::Gone));
 }

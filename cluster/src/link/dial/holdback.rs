@@ -117,7 +117,10 @@ mod tests {
         assert!(held.wait("x:1", &to("b"), ConnectionKind::Beats).is_some());
         assert_eq!(held.wait("x:1", &to("b"), ConnectionKind::Calls), None);
         held.release("x:1", &to("b"), ConnectionKind::Calls);
-        assert!(held.wait("x:1", &to("b"), ConnectionKind::Beats).is_some(), "another lane proves nothing");
+        assert!(
+            held.wait("x:1", &to("b"), ConnectionKind::Beats).is_some(),
+            "a successful connection of another kind does not clear the backoff"
+        );
     }
 
     #[test]

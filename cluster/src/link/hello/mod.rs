@@ -118,7 +118,8 @@ impl Challenge {
         Self { magic: MAGIC, oldest: VERSIONS.0, newest: VERSIONS.1, nonce: nonce() }
     }
 
-    /// The newest common version. Without one, returns this release's newest, which the acceptor rejects.
+    /// The newest version that both sides support. If there is none, returns this release's newest version,
+    /// which the acceptor then rejects.
     fn common(&self) -> u8 {
         let newest = self.newest.min(VERSIONS.1);
         if newest >= self.oldest.max(VERSIONS.0) { newest } else { VERSIONS.1 }

@@ -107,7 +107,7 @@ fn the_newest_common_version_is_chosen() {
     let of = |oldest, newest| Challenge { oldest, newest, ..Challenge::fresh() }.common();
     assert_eq!(of(1, 1), 1);
     assert_eq!(of(1, 9), VERSIONS.1);
-    assert_eq!(of(9, 9), VERSIONS.1, "the other side refuses it then");
+    assert_eq!(of(9, 9), VERSIONS.1, "without a common version, the newest is offered");
 }
 
 #[test]
@@ -150,5 +150,8 @@ fn an_edge_can_authenticate_only_edge_connections() {
         );
     }
     assert_eq!(Identity::with_edges("blue", "b", (b"s", b"s")).unwrap_err(), IdentityError::Shared);
-    assert!(identity("b", "s").key(ConnectionKind::Edge).is_none(), "a node without edges believes nobody");
+    assert!(
+        identity("b", "s").key(ConnectionKind::Edge).is_none(),
+        "a node that serves no edges has no edge key"
+    );
 }

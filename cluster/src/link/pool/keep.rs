@@ -131,8 +131,9 @@ impl PeerLink {
         }
     }
 
-    /// Waits for the backoff, or until the peer connects to this node. Nudges are not stored, or two nodes
-    /// could trigger each other's reconnections forever.
+    /// Waits until the backoff ends, or until the peer connects to this node (a *nudge*). A nudge that
+    /// arrives outside this wait is discarded; otherwise, two nodes could trigger each other's reconnections
+    /// forever.
     async fn pause(&self, wait: Duration) {
         let _ = timeout(wait, self.nudged.notified()).await;
     }

@@ -1,7 +1,7 @@
 //! Opens connections in background tasks, and holds each one until it is needed.
 //!
 //! A handshake takes at least three round trips, and openraft cancels a heartbeat when the next one is due.
-//! A handshake that was canceled with it would never complete on a slow link.
+//! If canceling the heartbeat also canceled its handshake, no connection could be opened on a slow link.
 //!
 //! A spare has carried only its greeting, and is never put back, so no client can read another one's replies.
 

@@ -24,9 +24,10 @@ pub struct Appending<'c, S> {
     ended: bool,
     /// Replies that are still to come.
     waiting: usize,
-    /// For a heartbeat: when it stops waiting for its own reply, if `has_late_reply`.
+    /// The time at which a heartbeat stops waiting for its own reply. It applies only if `has_late_reply` is
+    /// set.
     deadline: Option<Instant>,
-    /// Whether the member has accepted an earlier stream's request during this one.
+    /// Whether a successful reply to an earlier stream's request has arrived during this stream.
     has_late_reply: bool,
 }
 
@@ -48,7 +49,8 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
         Self { client, input, ended: false, waiting: 0, deadline: None, has_late_reply: false }
     }
 
-    /// A stream of one heartbeat. After `patience`, a late reply to an earlier heartbeat counts for it.
+    /// Creates a stream for one heartbeat. If its reply has not arrived after `patience`, a late reply to an
+    /// earlier heartbeat is accepted instead.
     ///
     /// openraft cancels a heartbeat when the next one is due. If all replies took longer, the leader would lose its
     /// lease and reject every write, while its heartbeats kept the others from electing a new one. Counting late

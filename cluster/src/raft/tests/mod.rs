@@ -1,4 +1,4 @@
-//! openraft's own suite over the log and the machine on a real disk.
+//! Runs openraft's storage test suite against the log and the state machine, on a real disk.
 
 mod golden;
 mod machine;

@@ -118,7 +118,7 @@ fn buffered_heartbeats_of_a_killed_process_do_not_clear_it() {
         }
         world.link(2, LinkState::Refused);
         world.now += 20;
-        // They were in the socket when it died.
+        // These heartbeats were already buffered in the socket when the peer died.
         (0..3).for_each(|_| world.beat(&peer(2)));
         world.run(5_000, |number| number != 2);
         assert_eq!((world.suspected.len(), &world.withdrawn[..]), (1, &[][..]));
@@ -300,12 +300,12 @@ fn suspicions_by_timeout_are_rate_limited() {
     (1..=30).for_each(|number| world.link(number, LinkState::Connected));
     world.run(5_000, |_| true);
     world.run(2_000, |number| number > 25);
-    assert_eq!(world.suspected.len(), 10, "a third of thirty");
+    assert_eq!(world.suspected.len(), 10, "the budget should cover a third of the 30 peers");
     // Failures that a link shows are not limited.
     (11..=20).for_each(|number| world.link(number, LinkState::Unreachable));
     assert_eq!(world.suspected.len(), 20);
     world.run(30_000, |number| number > 25);
-    assert_eq!(world.suspected.len(), 25, "the rest follows with time");
+    assert_eq!(world.suspected.len(), 25, "the others should be suspected as the budget refills");
 }
 
 #[test]
@@ -319,7 +319,7 @@ fn irregular_heartbeats_lengthen_the_timeout() {
     let silent_since = world.now;
     world.run(5_000, |_| false);
     let waited = world.suspected[0].0 - silent_since;
-    assert!((2_000..=2_040).contains(&waited), "eight times 250, not {waited}");
+    assert!((2_000..=2_040).contains(&waited), "expected a timeout of 8 x 250 ms, got {waited}");
 }
 
 #[test]
@@ -352,7 +352,7 @@ proptest! {
                 world.note(found);
             }
             for peer in world.peers.clone() {
-                // At least one beat of a stall is in the socket, unless it was short.
+                // After a long stall, the socket holds at least one buffered heartbeat.
                 (0..queued.max(usize::from(stall > 500))).for_each(|_| world.beat(&peer));
             }
             world.now = world.now.next_multiple_of(10);
