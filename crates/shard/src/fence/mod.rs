@@ -104,8 +104,8 @@ impl FenceChecks {
     /// Requests a check that begins after this call. Returns the lowest check number that qualifies.
     #[must_use]
     pub fn request(&self) -> u64 {
-        // Check n is sent after `begun` becomes n, so any check with a higher number than this load returns
-        // is sent after the load.
+        // Check n is sent only after `begun` is set to n. Any check with a number above the value read here
+        // is therefore sent after this read.
         let need = CheckOrder::need(self.numbers.begun.load(SeqCst));
         self.numbers.wanted.fetch_max(need, SeqCst);
         // If the channel is full, a wake-up is already pending, and the task reads `wanted` after receiving

@@ -58,8 +58,9 @@ impl CheckOrder {
         Self { pace, begun: 0, wanted: 0, clean: 0, pending_checks, last: None, latency: 0, failed: (0, 0) }
     }
 
-    /// The lowest check that satisfies a request made after check `begun` started. A check that is already in
-    /// flight does not, because the store may have executed it before the requester's write (rule 10).
+    /// The lowest check number that satisfies a request made after check `begun` started. A check that is
+    /// already in flight cannot satisfy the request, because the store may have executed it before the
+    /// requester's write (rule 10).
     #[must_use]
     pub const fn need(begun: u64) -> u64 {
         begun + 1

@@ -29,12 +29,12 @@ fn a_check_does_not_cover_a_later_request() {
     let late = CheckOrder::need(order.begun());
     order.want(late);
     order.record_clean(1, 10);
-    assert!(early <= order.clean(), "the look began after it was asked for");
-    assert!(late > order.clean(), "the look was under way before it was asked for");
-    assert_eq!(order.next(20), Next::Begin(2), "another one is for it");
+    assert!(early <= order.clean(), "a check covers requests made before it began");
+    assert!(late > order.clean(), "a check does not cover requests made after it began");
+    assert_eq!(order.next(20), Next::Begin(2), "the late request needs a second check");
     order.record_clean(2, 10);
     assert!(late <= order.clean());
-    assert_eq!(order.next(40), Next::Rest, "nobody needs more");
+    assert_eq!(order.next(40), Next::Rest, "all requests are satisfied");
 }
 
 #[test]
@@ -57,14 +57,14 @@ fn checks_in_flight_are_limited_and_spread_over_their_latency() {
     order.want(2);
     assert_eq!(order.next(200), Next::Begin(2));
     order.want(3);
-    assert_eq!(order.next(210), Next::Wait(250), "half of what one takes");
+    assert_eq!(order.next(210), Next::Wait(250), "checks start half a latency apart");
     assert_eq!(order.next(250), Next::Begin(3));
     order.want(4);
     assert_eq!(order.next(10_000), Next::Rest, "two are in flight");
     order.record_clean(3, 100);
-    assert_eq!(order.next(10_000), Next::Begin(4), "the one that is late holds nobody up");
+    assert_eq!(order.next(10_000), Next::Begin(4), "a slow check does not block the next one");
     order.record_clean(2, 9_900);
-    assert_eq!(order.clean(), 3, "a late answer takes nothing back");
+    assert_eq!(order.clean(), 3, "a late result does not lower the highest clean number");
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn an_error_is_not_clean_and_is_retried_with_backoff() {
         assert_eq!(order.next(now), Next::Begin(number));
         order.record_failure(number, now);
         assert_eq!(order.clean(), 0);
-        let Next::Wait(at) = order.next(now) else { panic!("no pause") };
+        let Next::Wait(at) = order.next(now) else { panic!("expected a backoff") };
         waits.push((at - now) / 1_000_000);
         now = at;
     }
@@ -105,7 +105,7 @@ fn a_later_check_in_flight_covers_the_requests_of_a_failed_one() {
     order.want(2);
     assert_eq!(order.next(0), Next::Begin(2));
     order.record_failure(1, 10);
-    assert_eq!(order.next(10), Next::Rest, "the second serves both");
+    assert_eq!(order.next(10), Next::Rest, "the second check satisfies both requests");
     order.record_clean(2, 10);
     assert_eq!((order.clean(), order.next(20)), (2, Next::Rest));
 }
@@ -130,7 +130,7 @@ impl Rows for Gate {
         let (answer, answered) = oneshot::channel();
         let asks = self.0.clone();
         Box::pin(async move {
-            asks.send(answer).await.expect("the test waits for looks");
+            asks.send(answer).await.expect("the test should be receiving fence checks");
             answered.await.expect("the test answers")
         })
     }
@@ -155,7 +155,7 @@ type Asked = mpsc::Receiver<oneshot::Sender<Result<FenceState, ReadError>>>;
 /// The next fence check, if one begins within ten seconds.
 async fn next(asked: &mut Asked) -> oneshot::Sender<Result<FenceState, ReadError>> {
     let check = tokio::time::timeout(Duration::from_secs(10), asked.recv()).await;
-    check.expect("somebody needs a look").expect("the looker lives")
+    check.expect("a fence check should begin").expect("the fence task should be running")
 }
 
 fn fence_checks(in_flight: usize) -> (FenceChecks, Asked) {
@@ -170,7 +170,7 @@ fn fence_checks(in_flight: usize) -> (FenceChecks, Asked) {
 #[tokio::test]
 async fn a_waiter_is_not_released_by_a_check_that_was_already_sent() {
     let (fence_checks, mut asked) = fence_checks(1);
-    assert_eq!(fence_checks.now(), None, "this store does not answer at once");
+    assert_eq!(fence_checks.now(), None, "this store does not respond synchronously");
     let early = fence_checks.answered(fence_checks.request());
     let first = next(&mut asked).await;
     let mut late = Box::pin(fence_checks.answered(fence_checks.request()));
@@ -178,12 +178,12 @@ async fn a_waiter_is_not_released_by_a_check_that_was_already_sent() {
     first.send(Ok(FenceState::Clean)).unwrap();
     early.await;
     let second = next(&mut asked).await;
-    assert!((&mut late).now_or_never().is_none(), "its storing became known after the first look was sent");
+    assert!((&mut late).now_or_never().is_none(), "the first check was sent before this request");
     second.send(Ok(FenceState::Clean)).unwrap();
     late.await;
-    assert!((&mut later).now_or_never().is_some(), "one look serves all who came before it");
+    assert!((&mut later).now_or_never().is_some(), "one check satisfies all earlier requests");
     tokio::task::yield_now().await;
-    assert!(asked.try_recv().is_err(), "and nobody needs a third");
+    assert!(asked.try_recv().is_err(), "no third check is needed");
 }
 
 #[tokio::test]
@@ -205,11 +205,8 @@ async fn a_fence_notifies_all_workers_and_releases_no_waiter() {
     next(&mut asked).await.send(Ok(FenceState::Fenced)).unwrap();
     one.await;
     other.await;
-    assert!(
-        (&mut served).now_or_never().is_none(),
-        "nobody is told that anything is clean, nor that it failed"
-    );
+    assert!((&mut served).now_or_never().is_none(), "a waiter gets no result once the fence is found");
     let _ = fence_checks.request();
     tokio::task::yield_now().await;
-    assert!(asked.try_recv().is_err(), "nothing more is looked for");
+    assert!(asked.try_recv().is_err(), "no further check is sent");
 }

@@ -97,8 +97,9 @@ pub async fn finish(rows: &dyn Rows, taken: &Cluster) -> Result<bool, Generation
     Ok(known.generation == taken.generation)
 }
 
-/// Whether the generation of an existing Raft log is still active. If it is the newest, this finishes it. An
-/// older one stays active only while its successor is incomplete and has not fenced it.
+/// Whether the generation of an existing Raft log is still active. If it is the newest generation, this call
+/// also marks it as finished. An older generation stays active only while its successor is incomplete and has
+/// not fenced it.
 ///
 /// # Errors
 /// The store failed. It is safe to retry.

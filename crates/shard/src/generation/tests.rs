@@ -33,11 +33,13 @@ fn the_replication_is_recorded_once_and_changed_only_explicitly() {
         crate::store::rows::embedded::open(crate::store::rows::embedded::Options::new(directory.path()));
     let rows = store.expect("it opens");
     done(async {
-        note_replication(&*rows, "dc1:3", Change::First).await.expect("nothing is there to be noted in");
-        generation(&*rows, 4, [1; 32]).await.expect("the first birth");
+        note_replication(&*rows, "dc1:3", Change::First)
+            .await
+            .expect("a missing cluster row is not an error");
+        generation(&*rows, 4, [1; 32]).await.expect("the first generation starts");
         note_replication(&*rows, "dc1:3", Change::First).await.expect("noted");
         note_replication(&*rows, "dc1:5", Change::First).await.expect("left as it is");
-        let born = generation(&*rows, 4, [2; 32]).await.expect("the second birth");
+        let born = generation(&*rows, 4, [2; 32]).await.expect("the second generation starts");
         assert_eq!(born.replication.as_deref(), Some("dc1:3"));
         assert_eq!((born.generation, born.secret), (2, [1; 32]));
         note_replication(&*rows, "dc1:5", Change::OnPurpose).await.expect("noted");

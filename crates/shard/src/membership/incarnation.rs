@@ -65,7 +65,7 @@ enum Done {
     Proposed,
     /// The periodic fence check has finished.
     Probed(StoreReachability),
-    /// The delay before workers are notified again of changed owners has passed.
+    /// It is time to repeat the notification to workers that shard owners have changed.
     Paused,
 }
 

@@ -46,7 +46,7 @@ impl Isolation {
         self.published.subscribe()
     }
 
-    /// Returns whether this changed the cause.
+    /// Records whether `cause` applies, and returns whether that is a change.
     pub(super) fn set(&self, cause: Cause, applies: bool) -> bool {
         let mut causes = self.causes.lock();
         let has_changed = std::mem::replace(&mut causes[cause as usize], applies) != applies;
@@ -124,8 +124,9 @@ impl Reach {
     }
 }
 
-/// The incarnations that followed a network failure, and when this node first saw each. A link that flaps
-/// would otherwise interrupt a third of all conversations every time.
+/// The incarnations that joined after a network failure, and when this node first saw each of them.
+/// Rebalancing to them is delayed; otherwise, a flapping link would interrupt a third of all conversations
+/// each time it fails.
 #[derive(Default)]
 pub(super) struct Probation(BTreeMap<Incarnation, Duration>);
 

@@ -62,8 +62,9 @@ pub(super) struct StoreProbe {
 }
 
 impl StoreProbe {
-    /// Checks this node's fence, and asks the other nodes if that times out. If one of them reaches the
-    /// store, it waits a little longer, because the store may just have recovered for all.
+    /// Checks this node's fence. If the check times out, asks the other nodes whether they reach the store.
+    /// If one does, this node waits a little longer for its own check, because the store may just have
+    /// recovered for all nodes.
     pub(super) async fn run(self) -> StoreReachability {
         let mut answer = Box::pin(self.answer());
         if let Some(state) = self.within(Timeout::StoreSilent, &mut answer).await {

@@ -43,8 +43,8 @@ struct EncodedEvent<'a> {
 }
 
 impl Worker {
-    /// Appends a session's events. Returns the first one's seq and time, or the last event's if there are
-    /// none.
+    /// Appends a session's events, and returns the seq and time of the first one. If there is nothing to
+    /// append, returns those of the journal's last event.
     pub(super) fn append_session(
         &mut self,
         journal: &mut OpenJournal,
@@ -116,7 +116,8 @@ impl Worker {
         let mut list = None;
         if events > 0 {
             if journal.stage.advance(Trigger::Append) {
-                // A deadline passed while it was being unloaded. It now stays for the usual time.
+                // A deadline fired while the journal was being unloaded. Keep the journal in memory for
+                // another full idle period.
                 journal.used = self.now();
             }
             // An adopted journal must be claimed before anything is appended.
@@ -215,7 +216,8 @@ impl Worker {
         }
         journal.window.stored(first, last);
         if flight.claim && journal.is_idle() {
-            // The claim adopted nothing, so no publication follows that would set the timer for dormancy.
+            // Publishing normally sets the dormancy timer. This claim left nothing to publish, so the timer
+            // is set here.
             self.schedule(journal);
         }
         let took = Duration::from_nanos(self.shared.runtime.monotonic().saturating_sub(flight.sent));

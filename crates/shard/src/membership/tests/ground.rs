@@ -76,11 +76,11 @@ impl Agreed {
         let mut changed = self.changed.subscribe();
         let waiting = async {
             while !is_so(self) {
-                changed.changed().await.expect("the map lives");
+                changed.changed().await.expect("the map's channel is open");
             }
         };
         let waited = tokio::time::timeout(Duration::from_secs(10), waiting).await;
-        assert!(waited.is_ok(), "never came: {what}; {:?}", self.map());
+        assert!(waited.is_ok(), "timed out waiting until {what}; {:?}", self.map());
     }
 }
 

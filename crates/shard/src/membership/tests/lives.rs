@@ -19,9 +19,9 @@ async fn two(ownership_log: &Arc<Agreed>) -> (Node, Node) {
     let owns = |name: &'static str, count: u16| {
         move |ownership_log: &Agreed| ownership_log.shards(name).len() == usize::from(count)
     };
-    ownership_log.until("one has everything", owns("one", SHARDS)).await;
+    ownership_log.until("node one owns all shards", owns("one", SHARDS)).await;
     let two = node("two", ownership_log, &store).await;
-    ownership_log.until("two has its half", owns("two", SHARDS / 2)).await;
+    ownership_log.until("node two owns half of the shards", owns("two", SHARDS / 2)).await;
     (one, two)
 }
 
@@ -55,7 +55,7 @@ async fn until(node: &Node, what: &str, is_so: impl Fn(&SeenTakeover) -> bool) -
         }
     };
     let found = tokio::time::timeout(Duration::from_secs(10), looking).await;
-    found.unwrap_or_else(|_| panic!("never came: {what}; {:?}", node.takeover_log.entries()))
+    found.unwrap_or_else(|_| panic!("timed out waiting until {what}; {:?}", node.takeover_log.entries()))
 }
 
 #[test]
@@ -66,7 +66,11 @@ fn a_drained_node_hands_over_all_shards_and_returns_as_a_new_incarnation() {
         let (aside, _) = ownership_log.life("one").expect("it joined");
         ownership_log.does(&Command::Drain { incarnation: aside });
         ownership_log.until("one has nothing", |ownership_log| ownership_log.shards("one").is_empty()).await;
-        assert_eq!(ownership_log.life("one"), Some((aside, State::Draining)), "it lives and is a member");
+        assert_eq!(
+            ownership_log.life("one"),
+            Some((aside, State::Draining)),
+            "the drained node remains a member"
+        );
         create_everywhere(&two, &ownership_log, "two").await;
         let entry = until(&two, "the hand-over is acknowledged", |entry| {
             entry.what == What::HandOver && entry.life == aside && entry.phases.acknowledged.is_some()
@@ -80,7 +84,7 @@ fn a_drained_node_hands_over_all_shards_and_returns_as_a_new_incarnation() {
             life.is_some_and(|(life, state)| life != aside && state == State::Up)
                 && ownership_log.shards("one").len() == usize::from(SHARDS / 2)
         };
-        ownership_log.until("one has its half again", back).await;
+        ownership_log.until("node one owns half of the shards again", back).await;
         drop((one, two));
     });
 }
@@ -93,13 +97,13 @@ fn handovers_wait_for_the_next_owner_to_read_its_journals() {
         let all = |name: &'static str, count: usize| {
             move |ownership_log: &Agreed| ownership_log.shards(name).len() == count
         };
-        ownership_log.until("one has everything", all("one", usize::from(SHARDS))).await;
+        ownership_log.until("node one owns all shards", all("one", usize::from(SHARDS))).await;
         let _two = node("two", &ownership_log, &store).await;
-        ownership_log.until("two has the first", all("two", HANDED_OVER_AT_ONCE)).await;
+        ownership_log.until("node two owns the first shards", all("two", HANDED_OVER_AT_ONCE)).await;
         let (aside, _) = ownership_log.life("one").expect("it joined");
         ownership_log.does(&Command::Drain { incarnation: aside });
         slow.open();
-        ownership_log.until("two has everything", all("two", usize::from(SHARDS))).await;
+        ownership_log.until("node two owns all shards", all("two", usize::from(SHARDS))).await;
         assert_eq!(slow.waiting.lock().1, HANDED_OVER_AT_ONCE);
     });
 }
@@ -113,7 +117,7 @@ fn a_drained_node_can_still_be_stopped() {
         ownership_log.does(&Command::Drain { incarnation: aside });
         one.many.stop(Duration::from_secs(10)).await;
         let ended = |ownership_log: &Agreed| ownership_log.life("one") == Some((aside, State::Gone));
-        ownership_log.until("its life is over, and fenced", ended).await;
+        ownership_log.until("the incarnation is evicted and fenced", ended).await;
         assert_eq!(ownership_log.shards("two").len(), usize::from(SHARDS));
     });
 }
@@ -154,6 +158,6 @@ fn an_evicted_node_without_peers_is_isolated_immediately() {
         let told = tokio::time::timeout(soon, isolated.wait_for(|isolated| *isolated)).await;
         assert!(told.is_ok_and(|told| told.is_ok()));
         *ownership_log.closed.lock() = false;
-        assert!(isolated.wait_for(|isolated| !isolated).await.is_ok(), "it has another life");
+        assert!(isolated.wait_for(|isolated| !isolated).await.is_ok(), "rejoining should end the isolation");
     });
 }

@@ -81,7 +81,7 @@ pub enum AfterPublish {
     ToAgent(AgentId, ReservationId, ReservationReply),
     /// A session gets the reply of an agent's journal.
     ToSession(SessionId, FromAgent),
-    /// A caller gets the state as of its request, now that this is published.
+    /// A caller gets the state as it was when the request arrived, now that this state is published.
     Summary(oneshot::Sender<Result<Summary, RequestError>>, Box<Result<Summary, RequestError>>),
     /// The same for an agent.
     AgentSummary(oneshot::Sender<Result<AgentSummary, RequestError>>, AgentSummary),
@@ -99,9 +99,9 @@ pub struct Follower {
     pub known: Seq,
     /// What it may see; only for a session.
     pub reader: Option<Reader>,
-    /// The party that counts as connected while this follows.
+    /// The party that counts as connected while this follower is attached.
     pub party: Option<PartyId>,
-    /// The device that counts as connected while this follows.
+    /// The device that counts as connected while this follower is attached.
     pub device: Option<String>,
 }
 
@@ -128,7 +128,8 @@ impl PendingInput {
             Self::Session(ToSession::Query(_, query)) => query.refuse(error),
             Self::Agent(ToAgent::Summary(reply)) => drop(reply.send(Err(error))),
             Self::Agent(ToAgent::Attach(_, _, reply)) => drop(reply.send(Err(error))),
-            // State machines resend what got no response, and a closed connection needs none.
+            // These inputs need no error: state machines resend messages that get no response, and a closed
+            // connection expects no response.
             Self::Session(ToSession::Agent(..) | ToSession::Detach(_))
             | Self::Agent(
                 ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Told(..) | ToAgent::Detach(_),
@@ -210,7 +211,7 @@ pub struct OpenJournal {
     pub ids: Ids,
     /// Which epoch each seq belongs to, in-flight events included.
     pub chain: Chain,
-    /// What was read, until the claim is sent.
+    /// The events adopted from the store. They are kept here until the claim is sent.
     pub adopted: Option<Adopted>,
     /// The last published and all in-flight events.
     pub recent: VecDeque<Recent>,
@@ -382,8 +383,8 @@ impl OpenJournal {
         from >= self.window.published() || self.recent.front().is_some_and(|first| first.seq <= from.next())
     }
 
-    /// The last event that readers get: the last published one, but in a quarantined journal at most the last
-    /// one that its machine applied.
+    /// The last event that readers may get. Normally this is the last published event. In a quarantined
+    /// journal, it is capped at the last event that the state machine applied.
     #[must_use]
     pub fn readable(&self) -> Seq {
         let published = self.window.published();

@@ -29,7 +29,8 @@ pub enum Stage {
     Active,
     /// Its wake-up is being stored, or waits for a fence check (rule 20).
     GoingDormant,
-    /// It is in use again. It cannot start to go dormant before the outcome of the last attempt is known.
+    /// The journal is in use again. A new attempt to make it dormant must wait until the outcome of the
+    /// canceled attempt is known.
     DormancyCanceled,
     /// Its active-list rows are being deleted. Inputs wait, and then load it again.
     Unlisting,
