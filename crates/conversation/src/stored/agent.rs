@@ -42,8 +42,8 @@ pub fn decode_agent(bytes: &[u8]) -> Decoded<AgentDay> {
     parse(bytes)?.flatten().map(AgentDay::open)
 }
 
-/// Follows a reservation's id in a list, with fixed keys. A denied reservation is written in full, with a
-/// flag; any other only by its id.
+/// In a list, these fields follow the reservation's id and use fixed keys. A denied reservation is written in
+/// full, with a flag. For any other reservation, only the id is written.
 impl Field<Store> for Past {
     /// Keys 2 to 180, the range of `Held`.
     const WIDTH: u64 = 179;

@@ -19,10 +19,11 @@ const LATEST: Bytes = Bytes::from_static(b"latest");
 const PARENT: Bytes = Bytes::from_static(b"parent");
 /// The ids of clients have no spaces, so they never collide with derived ones.
 const ID_PREFIX: &str = "channel ";
-/// Attempts to change flags while others change them too.
+/// The maximum number of compare-and-set attempts when other nodes change the flags concurrently.
 const SWAP_TRIES: usize = 8;
 
-/// The id of the event that stores a provider's message, or that records the sending of ours.
+/// Derives an event id from a provider's message id. The event either stores an inbound message or records
+/// that an outbound one was sent.
 #[must_use]
 pub fn message_id(hasher: &Hasher, channel: &str, provider_id: &str) -> MessageId {
     event_id(hasher, &[channel, provider_id])
@@ -35,7 +36,8 @@ pub fn event_id(hasher: &Hasher, parts: &[&str]) -> MessageId {
     MessageId(format!("{ID_PREFIX}{:032x}", hasher.hash("channel event", &parts)))
 }
 
-/// Whether an id is derived from a provider's. Such ids have one scope per session, for any author.
+/// Whether an id is derived from a provider's message id. Such ids are deduplicated across the whole session,
+/// regardless of the author.
 #[must_use]
 pub fn is_channel_id(id: &MessageId) -> bool {
     id.0.starts_with(ID_PREFIX)
@@ -54,7 +56,7 @@ pub struct Latest {
     pub position: u32,
 }
 
-/// What outlives the conversations of an address.
+/// The state of an address that persists across its conversations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AddressFlags {
     pub opted_out: bool,
@@ -107,7 +109,8 @@ pub struct AddressRows {
     pub latest: Option<Latest>,
     pub flags: StoredFlags,
     partition: Bytes,
-    /// The partition of `latest`. Each topic has its own, because a sender may have any number of them.
+    /// The partition of the `latest` row. Each email topic has its own partition, because a sender may have
+    /// any number of topics.
     thread_partition: Bytes,
     stored_flags: Option<Bytes>,
 }

@@ -80,8 +80,9 @@ pub async fn open(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Option<Proof
     Ok((read, proof))
 }
 
-/// Like [`open`], in one round trip if the journal is archived or erased, and with one more read otherwise. A
-/// record is final whenever it is found; only its absence must be read last.
+/// Like [`open`], but takes only one round trip if the journal is archived or erased. Otherwise it costs one
+/// extra read. Finding a record is conclusive at any time, but if none is found, the record must be read
+/// again after the journal.
 #[doc(hidden)]
 pub async fn open_archived(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Option<Proof>), ReadError> {
     let (mut read, mut found) = try_join(heads(rows, id), proof(rows, id)).await?;

@@ -30,7 +30,7 @@ const TOPICS: u64 = 64;
 
 /// How long after an announcement its change may still arrive.
 const CHANGE_WITHIN: Duration = Duration::from_secs(10);
-/// The interval of reading a watched partition although nothing was announced.
+/// How often a watched partition is read even if no change was announced.
 const RELOAD_EVERY: Duration = Duration::from_secs(60);
 /// How long the result of a poll counts as current.
 const POLL_VALID_FOR: Duration = Duration::from_secs(2);
@@ -48,7 +48,8 @@ struct State {
     revisions: BTreeMap<Topic, u64>,
     /// When each topic was last seen to change.
     changed_at: BTreeMap<Topic, Duration>,
-    /// The first successful poll. Nodes that reach the level a moment later may announce nothing until then.
+    /// The time of the first successful poll. Other nodes may see the new storage level slightly later, and
+    /// do not announce their changes until they do.
     first_poll: Option<Duration>,
     /// The last poll, if it succeeded.
     last_poll: Option<Duration>,
@@ -120,8 +121,9 @@ impl Revisions {
         Ok(rows.iter().filter_map(|row| Some((*row.clustering.first()?, number(&row.value)))).collect())
     }
 
-    /// Raises a revision, which is also the row's timestamp. Concurrent writers may store the same value; it
-    /// still changes during the call of each. The clock only avoids the values of unfinished earlier writes.
+    /// Raises a topic's revision, which is also the row's write timestamp. Concurrent writers may store the
+    /// same value, but the revision still changes during each writer's call. The clock is used only to avoid
+    /// reusing the value of an earlier write that has not finished.
     async fn announce(&self, topic: Topic) -> Result<(), WriteError> {
         let stored = self.read_revisions().await.map_err(|error| WriteError::Unknown(error.0))?;
         let revision = stored.get(&topic).map_or(0, |old| old.saturating_add(1)).max(self.runtime.now().0);

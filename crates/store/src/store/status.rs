@@ -21,9 +21,9 @@ pub const RETIRED_KEYS_KEPT: u64 = 365 * 86_400_000;
 const VERSION: u8 = 1;
 /// Milliseconds in which every node and edge learns a new key, before any of them signs with it.
 const DISTRIBUTION: u64 = 10_000;
-/// The most keys of a ring, and the most lost periods. The oldest are dropped.
+/// The maximum number of keys in a ring, and of lost periods. Beyond it, the oldest are dropped.
 const ENTRIES_MAX: usize = 64;
-/// Attempts at a change while other writers win.
+/// The maximum number of compare-and-set attempts when other writers change the row concurrently.
 const ATTEMPTS: usize = 8;
 
 /// The content of the row.
@@ -43,7 +43,7 @@ pub struct StoreStatus {
     /// Logged decisions before this time were abandoned by a restore without the log.
     #[store(6, default)]
     pub replay_from: Time,
-    /// From the start of each restored backup to its restore.
+    /// One period per restore, from the start of the backup to the time of the restore.
     #[store(7)]
     pub lost: Vec<LostPeriod>,
     #[store(8)]
@@ -159,8 +159,9 @@ impl StoreStatus {
             if has_log { (Phase::Replaying, self.replay_from) } else { (Phase::Held, lost.to) };
     }
 
-    /// Appends the time of the last restore before `written` to an id that names a seq. A restored journal reuses
-    /// the seqs of its lost events, and receivers drop the ids that they know.
+    /// Makes an id that contains a seq unique across restores, by appending the time of the last restore
+    /// before `written`. This is needed because a restored journal reuses the seqs of its lost events, and
+    /// receivers drop ids that they have already seen.
     #[must_use]
     pub fn unique_id(&self, id: &str, written: Time) -> String {
         let restore = self.lost.iter().rfind(|lost| lost.to <= written);

@@ -1,4 +1,5 @@
-//! The numbers of enums without fields, most of which no golden line contains. Entries are only added.
+//! Pins the stored numbers of fieldless enums, because most of them appear in no golden line. Add entries,
+//! but never change existing ones.
 
 use crate::agent::event::{ReleaseWhy, Stage};
 use crate::codec::{Kinds, Store};

@@ -118,7 +118,7 @@ fn authors_and_audiences() -> Vec<(&'static str, Event)> {
     ]
 }
 
-/// An invited customer, who has a holder.
+/// The join event of an invited customer, whose `holder` field is set.
 fn invited() -> (&'static str, Event) {
     let holder = Some(MessageId("join-1".into()));
     let (id, role, audience) = (PartyId(1), Role::Customer, Audience::All);

@@ -16,7 +16,7 @@ use crate::types::Time;
 /// stored in the order of their times.
 const OVERLAP: u64 = 10_000;
 
-/// Milliseconds per event that pass before an open journal is returned again.
+/// The delay before an open journal is returned again, in milliseconds for each event in the journal.
 const PAUSE_PER_EVENT: u64 = 50;
 
 /// Milliseconds before a deferred change is returned again.

@@ -130,7 +130,8 @@ pub async fn delete_expired(rows: &dyn Rows, cursor: FeedCursor, now: Time) -> R
     record_expiry(rows, end).await
 }
 
-/// Records the first quarter hour that is not deleted. It is also the timestamp, so it never moves back.
+/// Records the first quarter hour that has not been deleted. That number is also the write timestamp, so the
+/// stored value never decreases.
 async fn record_expiry(rows: &dyn Rows, quarter: u64) -> Result<(), ExpiryError> {
     let put = Mutation::Put {
         table: Table::Changes,

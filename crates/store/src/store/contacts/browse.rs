@@ -8,11 +8,12 @@ use crate::contact::Contact;
 use crate::store::rows::{ReadError, Table};
 use crate::types::ContactId;
 
-/// The partitions of the list that each round reads. Ids are spread evenly, so a round follows only if the
-/// partitions are nearly empty.
+/// How many partitions of the list are read in each round. Ids are spread evenly, so a further round is
+/// needed only if the partitions are nearly empty.
 const ROUNDS: [usize; 3] = [2, 30, 224];
 
-/// A position from `last` up to `next` that reveals neither id, because they may belong to other units.
+/// A cursor position between `last` and `next`. It must not reveal either id, because those contacts may
+/// belong to other units.
 fn position_between(mut last: ContactId, next: ContactId) -> ContactId {
     let shared = last.0.iter().zip(next.0).take_while(|(one, other)| **one == *other).count();
     last.0.iter_mut().skip(shared + 1).for_each(|byte| *byte = u8::MAX);
@@ -20,7 +21,8 @@ fn position_between(mut last: ContactId, next: ContactId) -> ContactId {
 }
 
 impl ContactReader {
-    /// The contacts of these units among the next `limit` profiles, and the `after` of the next page.
+    /// Reads the next `limit` profiles, and returns the contacts that belong to the given units. Also returns
+    /// the `after` cursor for the next page.
     pub async fn browse(
         &self,
         units: &[String],

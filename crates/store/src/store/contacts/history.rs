@@ -102,7 +102,7 @@ impl HistoryEntry {
     }
 }
 
-/// One page of history, newest first. It may be short although there is a cursor.
+/// One page of history, newest first. A page may have fewer entries than requested even if more pages follow.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HistoryPage {
     pub entries: Vec<HistoryEntry>,

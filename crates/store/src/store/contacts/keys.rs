@@ -95,7 +95,8 @@ impl Hasher {
         self.hash("identify", &[&session.0, &0_u64.to_be_bytes()])
     }
 
-    /// The contact that a request without identifiers creates, by which its retry finds it.
+    /// The id of the contact that a request without identifiers creates. It is derived from the request, so a
+    /// retry finds the same contact.
     #[doc(hidden)]
     pub fn unidentified(&self, request: u128) -> ContactId {
         ContactId(self.hash("unidentified", &[&request.to_be_bytes()]).to_be_bytes())

@@ -1,7 +1,8 @@
 //! The rows that find a profile by the start of a [`SearchKey`]. Everything here is part of the storage format.
 //!
-//! The partition is a keyed hash of the key's shortest prefix. The clustering key has one byte of the hash of each
-//! longer prefix, so one row serves all of them with a range read, and holds no text.
+//! The partition key is a keyed hash of the search key's shortest prefix. Each longer prefix is hashed too,
+//! and contributes one byte to the *path* in the clustering key. A range read therefore finds the same row
+//! for any of these prefixes, and the row holds no text.
 
 use std::collections::BTreeSet;
 
@@ -57,7 +58,8 @@ impl Progress {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PrefixRow {
     partition: Bytes,
-    /// The path, padded with zeros; a bit for each length of the path at which a word ends; the profile's id.
+    /// Three parts: the path, padded with zeros; a bit mask of the path positions at which a word ends; and
+    /// the profile's id.
     clustering: Bytes,
 }
 
@@ -101,7 +103,8 @@ impl Place {
         partition(b'x', &(self.head ^ u128::from(part)).to_be_bytes())
     }
 
-    /// The bit for a word that ends after this many characters. All ends beyond the path share one.
+    /// The mask bit for a word that ends after `chars` characters. All words that end beyond the path share
+    /// the last bit.
     fn end_bit(&self, chars: usize) -> u16 {
         chars.checked_sub(self.head_chars).map_or(0, |length| 1 << length.min(PATH_BYTES))
     }

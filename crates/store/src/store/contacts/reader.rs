@@ -40,8 +40,9 @@ impl ContactReader {
         Self { rows, center, hasher }
     }
 
-    /// The contact that an id stands for: the survivor if it was merged, or the own contact of a conversation
-    /// that is linked to no other.
+    /// Resolves an id to its contact. The id of a merged contact resolves to the survivor. A conversation's
+    /// id resolves to a contact built from that conversation, unless the conversation is linked to a
+    /// different contact.
     pub async fn contact(&self, id: ContactId) -> Result<Option<Contact>, ReadError> {
         if let Some(contact) = self.merged(id).await? {
             return Ok(Some(contact).filter(|contact| !contact.survivor().erased));
@@ -76,7 +77,8 @@ impl ContactReader {
         Ok(Some(contact))
     }
 
-    /// Those of these profiles that exist. It reads only the ones that are not in `fetched`.
+    /// Returns the profiles with these ids, omitting any that do not exist. Profiles that are already in
+    /// `fetched` are not read again.
     async fn fetch(&self, ids: &[ContactId], fetched: &mut Fetched) -> Result<Vec<Profile>, ReadError> {
         let missing: Vec<ContactId> = ids.iter().copied().filter(|id| !fetched.contains_key(id)).collect();
         let reads: Vec<_> = missing.iter().map(|id| self.profile(*id)).collect();
@@ -196,8 +198,8 @@ impl ContactReader {
         self.single(keys::BACKFILL).await
     }
 
-    /// The lists of `record_index` that hold the records with an attribute value. The backfill moves rows
-    /// from the first to the second, so they must be read in this order.
+    /// The two lists in `record_index` that hold the records with an attribute value. The backfill moves rows
+    /// from the first list to the second, so the lists must be read in that order.
     pub async fn record_lists(
         &self,
         clear: String,
@@ -210,7 +212,8 @@ impl ContactReader {
         Ok(is_running.then_some(clear).into_iter().chain([self.hasher.record_list(key, value)]).collect())
     }
 
-    /// The first contacts that are listed under a search term. Their profiles may lack it.
+    /// The first `limit` contacts that are listed under a search term. A listed profile does not necessarily
+    /// contain the term.
     pub async fn listed(&self, term: u128, limit: usize) -> Result<Vec<ContactId>, ReadError> {
         let page = self.page(Table::Contacts, keys::term(term), Bytes::new(), limit).await?;
         Ok(page.rows.iter().filter_map(|row| row.clustering[..].try_into().ok()).map(ContactId).collect())

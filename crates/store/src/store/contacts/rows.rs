@@ -48,8 +48,8 @@ pub struct Backfill {
 }
 
 impl Backfill {
-    /// Whether the first pass has ended. Nothing waits for a later one, because a change of the configuration
-    /// must not make requests fail.
+    /// Whether the first backfill pass has finished. Requests do not depend on later passes, because a
+    /// configuration change must not make them fail.
     #[must_use]
     pub const fn has_linked_all(&self) -> bool {
         self.is_finished || self.is_repeat

@@ -15,15 +15,17 @@ use crate::types::{ContactId, Time};
 /// Contacts that a search reads for one term, and that any search reads in total.
 const LISTED_PER_TERM: usize = 200;
 const LISTED_TOTAL: usize = 600;
-/// Until all profiles have prefix rows, a search reads every one of them if there are at most this many.
+/// Until all profiles have prefix rows, a search scans all profiles, provided that there are at most this
+/// many.
 const SCANNED_MAX: usize = 2_000;
 /// Reads in flight.
 const READS_AT_ONCE: usize = 64;
 
 impl ContactReader {
-    /// The contacts of these units that hold one of the identifiers, then those that match `name` as a whole,
-    /// and then those with a name in which each of its words starts a word. If there are none, those in
-    /// whose conversations one of the identifiers was typed and then replaced.
+    /// Searches the contacts of the given units. Contacts that hold one of the identifiers come first,
+    /// followed by those that match the whole `name`, and then by those where each word of `name` is a prefix
+    /// of a word in the contact's name. If nothing matches, returns the contacts for which one of the
+    /// identifiers was typed in a conversation and later replaced.
     pub async fn search(
         &self,
         identifiers: &[Identifier],
@@ -76,8 +78,8 @@ impl ContactReader {
         self.collect_or_scan(listed, is_indexed, is_wanted).await
     }
 
-    /// The contacts of these units that hold one of the `readings` of a phone number. If there are none, those
-    /// that have it as a national number of any country.
+    /// Searches the given units for contacts that hold one of the `readings` (possible interpretations) of a
+    /// phone number. If nothing matches, searches for `typed` as a national number of any country.
     pub async fn search_phone(
         &self,
         readings: &[Identifier],
@@ -100,7 +102,7 @@ impl ContactReader {
         terms: &[SearchTerm],
         units: &[String],
     ) -> Result<Vec<Contact>, ReadError> {
-        // Common words can make a rare full name.
+        // Also search for the full name, which can be rare even if each of its words is common.
         let words: Vec<&str> = terms.iter().map(|term| term.typed.as_str()).collect();
         let whole = (terms.len() > 1).then(|| SearchTerm::new(&words.join(" "), Vec::new()));
         let all: Vec<&SearchTerm> = terms.iter().chain(&whole).collect();
@@ -140,7 +142,7 @@ impl ContactReader {
         Ok(Listing { ids, is_complete })
     }
 
-    /// Where the prefix rows may omit profiles, it adds those that are listed under the exact name or word.
+    /// If the prefix rows may omit profiles, adds the profiles that are listed under the exact name or word.
     async fn add_exact(&self, term: &SearchTerm, listing: &mut Listing) -> Result<(), ReadError> {
         if !listing.is_complete {
             let exact = names::words(&term.typed).join(" ");
@@ -259,7 +261,8 @@ impl ContactReader {
     }
 }
 
-/// The listed profiles. Each listing divides the same weight among its profiles, and the heaviest come first.
+/// Ranks the listed profiles by total weight, highest first. Each listing divides the same weight among its
+/// profiles, so a match on a rare term counts for more.
 fn ranked(listings: &[Listing]) -> Vec<ContactId> {
     const WEIGHT: usize = 1 << 20;
     let mut weights: BTreeMap<ContactId, usize> = BTreeMap::new();

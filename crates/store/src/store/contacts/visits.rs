@@ -70,7 +70,7 @@ impl ContactReader {
         Departure { visit: link.visit(conversation), untracked }
     }
 
-    /// A contact without what these conversations added to it. Nothing is written.
+    /// Computes the contact without the values that these conversations supplied. Nothing is written.
     pub async fn without(
         &self,
         mut contact: Contact,

@@ -25,17 +25,17 @@ pub async fn record_then_nothing(corner: &Corner) {
     assert!(owner.strike(&id).await);
     let mut next = corner.owner(2);
     next.fence(owner.incarnation()).await.answered();
-    assert_eq!(next.list().await, Ok(vec![]), "it is off the list");
+    assert_eq!(next.list().await, Ok(vec![]), "the journal is removed from the active list");
     assert_eq!(next.open(&id).await, Ok(Opened::Over(proof.clone())));
     let read = next.read_heads(&id).await.answered();
-    assert!(read.cuts.is_empty() && read.checkpoint.is_none(), "nothing but the record is there");
+    assert!(read.cuts.is_empty() && read.checkpoint.is_none(), "only the record remains");
     // A retry that arrives after archiving. The store may keep its rows, but the record takes precedence
     // (rule 17).
     assert!(land(&*corner.rows, late).await);
     assert_eq!(next.open(&id).await, Ok(Opened::Over(proof)));
 }
 
-/// The exception to records that never change: each redaction replaces a part.
+/// A redaction replaces a part of a record, although stored parts are otherwise immutable.
 pub async fn rewritten_part(corner: &Corner) {
     let id = corner.session(1);
     let mut owner = corner.owner(1);
@@ -88,7 +88,7 @@ pub async fn half_deleted(corner: &Corner) {
         let mut next = corner.owner(2 * steps + 2);
         next.fence(owner.incarnation()).await.answered();
         let listed = next.list().await.answered().contains(&id);
-        assert!(listed, "after {steps} steps it is listed still, so that somebody finishes");
+        assert!(listed, "after {steps} steps, the journal must stay listed for the next owner");
         assert_eq!(next.open(&id).await, Ok(Opened::Over(proof.clone())), "after {steps} steps");
         next.bury(&id, proof.last).await;
         assert!(next.strike(&id).await);

@@ -18,11 +18,15 @@ pub async fn late_delete(corner: &Corner) {
     assert_eq!(first.look().await, Ok(true));
     let late = first.unlist(&id);
     let (mut second, _) = corner.after(&first, 2, &id).await;
-    assert_eq!(second.list().await, Ok(vec![id.clone()]), "it is listed still");
+    assert_eq!(second.list().await, Ok(vec![id.clone()]), "the journal is still listed");
     assert_eq!(second.say(&id, &[b"b"]).await, Ok(true));
     assert!(land(&*corner.rows, late).await);
     let (mut third, _) = corner.after(&second, 3, &id).await;
-    assert_eq!(third.list().await, Ok(vec![id.clone()]), "the second owner's row is its own");
+    assert_eq!(
+        third.list().await,
+        Ok(vec![id.clone()]),
+        "the late delete must not remove the second owner's row"
+    );
     assert_eq!(third.known(&id), bodies(&["a", "b"]));
 }
 
@@ -40,19 +44,19 @@ pub async fn wake_and_sleep(corner: &Corner) {
         assert_eq!(owner.sleep(&id, due).await, Ok(true));
         let mut next = corner.owner(round + 1);
         next.fence(owner.incarnation()).await.answered();
-        assert_eq!(next.list().await, Ok(vec![other.clone()]), "it sleeps");
-        assert_eq!(next.due(due).await, Ok(vec![(due, id.clone())]), "and will be woken");
+        assert_eq!(next.list().await, Ok(vec![other.clone()]), "a dormant journal is not on the active list");
+        assert_eq!(next.due(due).await, Ok(vec![(due, id.clone())]), "a dormant journal has a wake-up");
         next.open(&id).await.answered();
         assert_eq!(next.say(&id, &[b"more"]).await, Ok(true));
         let woken = next.woken(due, &id);
         assert!(land(&*corner.rows, vec![woken]).await);
         let mut listed = next.list().await.answered();
         listed.sort();
-        assert_eq!(listed, [id.clone(), other.clone()], "it is awake");
-        assert_eq!(next.due(due).await, Ok(vec![]), "and not to be woken");
+        assert_eq!(listed, [id.clone(), other.clone()], "a woken journal is listed again");
+        assert_eq!(next.due(due).await, Ok(vec![]), "a woken journal has no wake-up");
         owner = next;
     }
-    assert!(matches!(owner.open(&other).await, Ok(Opened::Journal(_))), "whoever was never touched is there");
+    assert!(matches!(owner.open(&other).await, Ok(Opened::Journal(_))), "the untouched journal still exists");
 }
 
 /// The wake-up mark never hides a pending wake-up, even if an evicted owner's clock was ahead.
@@ -71,7 +75,11 @@ pub async fn marks_of_sleepers(corner: &Corner) {
     assert!(land(&*corner.rows, vec![late]).await);
     let mut third = corner.owner(3);
     third.fence(second.incarnation()).await.answered();
-    assert_eq!(third.due(Time(6_000)).await, Ok(vec![(Time(5_000), id.clone())]), "it wakes all the same");
+    assert_eq!(
+        third.due(Time(6_000)).await,
+        Ok(vec![(Time(5_000), id.clone())]),
+        "the late mark must not hide the wake-up"
+    );
     third.open(&id).await.answered();
     assert_eq!(third.say(&id, &[b"b"]).await, Ok(true));
     let (woken, mark) = (third.woken(Time(5_000), &id), third.mark_wakeups(Time(6_000)));
@@ -116,12 +124,12 @@ pub async fn many_ends(corner: &Corner, full: bool) {
     let graves = u64::try_from(limits::LIST_TOMBSTONES).expect("small");
     assert!(marks >= (ends - graves) / graves / 2, "{marks} marks for {ends} ends");
     let active = reading::active(&*corner.rows, corner.shard).await.answered();
-    assert!(active.mark.k > 0, "the reading begins above the graves");
+    assert!(active.mark.k > 0, "the read should start after the tombstones");
     let mut next = corner.owner(2);
     next.fence(owner.incarnation()).await.answered();
     let mut listed = next.list().await.answered();
     listed.sort();
     let mut expected = old.clone();
     expected.sort();
-    assert_eq!(listed, expected, "everybody who lives, once");
+    assert_eq!(listed, expected, "every open journal is listed exactly once");
 }

@@ -95,7 +95,7 @@ impl Ground {
             match rows.compare_and_set(Table::Config, key(), known.clone(), next).await {
                 Ok(Swap::Won) => return Self { rows, run: last + 1, full },
                 Ok(Swap::Lost(found)) => known = found,
-                Err(error) => panic!("a healthy store answers a claim: {error}"),
+                Err(error) => panic!("compare-and-set failed on a healthy store: {error}"),
             }
         }
     }
@@ -157,7 +157,7 @@ impl<T, E: std::fmt::Display> Answered<T> for Result<T, E> {
     fn answered(self) -> T {
         match self {
             Ok(answer) => answer,
-            Err(error) => panic!("a healthy store gives an answer: {error}"),
+            Err(error) => panic!("an operation failed on a healthy store: {error}"),
         }
     }
 }

@@ -43,11 +43,14 @@ pub async fn big_events(corner: &Corner) {
     }
     let (mut next, opened) = corner.after(&owner, 2, &id).await;
     assert_eq!(opened, Opened::Journal(Seq(6)));
-    assert!(next.known(&id) == owner.published(&id), "every byte of it");
+    assert!(next.known(&id) == owner.published(&id), "the successor adopts every event unchanged");
     next.take(&id);
     next.store(&id).await;
     assert_eq!(next.look().await, Ok(true));
-    assert!(next.published(&id) == owner.published(&id), "and after it was written again");
+    assert!(
+        next.published(&id) == owner.published(&id),
+        "the events are unchanged after the claim rewrites them"
+    );
 }
 
 /// A long journal is opened from its checkpoint, and read back page by page.

@@ -19,13 +19,17 @@ pub async fn birth(corner: &Corner) {
     ];
     for part in parts {
         assert_eq!(owner.look().await, Ok(true));
-        assert_eq!(owner.published(&id), bodies(&[]), "a part of the birth is not stored yet");
+        assert_eq!(
+            owner.published(&id),
+            bodies(&[]),
+            "nothing is published while the creation is partly stored"
+        );
         assert!(owner.send(&id, part).await);
     }
-    assert_eq!(owner.published(&id), bodies(&[]), "stored, but not looked at");
+    assert_eq!(owner.published(&id), bodies(&[]), "nothing is published before the fence check");
     assert_eq!(owner.look().await, Ok(true));
     assert_eq!(owner.published(&id), bodies(&["a"]));
-    assert_eq!(owner.list().await, Ok(vec![id]), "and listed");
+    assert_eq!(owner.list().await, Ok(vec![id]), "the new journal is on the active list");
 }
 
 /// A successor adopts all acknowledged events. It publishes those above the watermark only after its claim
@@ -43,13 +47,13 @@ pub async fn adopts(corner: &Corner) {
     assert_eq!(
         second.published(&id),
         bodies(&["a", "b"]),
-        "what the last row calls final may be shown at once"
+        "events up to the watermark are published immediately"
     );
     second.take(&id);
     second.store(&id).await;
     assert_eq!(second.look().await, Ok(true));
     assert_eq!(second.published(&id), bodies(&["a", "b", "c"]));
-    assert_eq!(first.say(&id, &[b"late"]).await, Ok(false), "the first owner looks and ends");
+    assert_eq!(first.say(&id, &[b"late"]).await, Ok(false), "the evicted owner finds its fence");
     assert!(first.is_fenced());
     assert_eq!(first.published(&id), bodies(&["a", "b", "c"]));
     assert_eq!(second.say(&id, &[b"d"]).await, Ok(true));
@@ -98,17 +102,17 @@ pub async fn torn_take(corner: &Corner) {
         torn.send(&id, part).await;
         torn.send(&id, |what| matches!(what, What::Active(_) | What::Events(..))).await;
         assert_eq!(torn.look().await, Ok(true));
-        assert_eq!(torn.published(&id), bodies(&["a"]), "half a take shows nothing that it adopted");
+        assert_eq!(torn.published(&id), bodies(&["a"]), "a partial claim publishes no adopted event");
         let (mut next, _) = corner.after(&torn, base + 3, &id).await;
         let known = next.known(&id);
         let epoch_start = if number == 0 { bodies(&["a", "b", "c"]) } else { bodies(&["a", "b"]) };
-        assert_eq!(known, epoch_start, "without its cut an epoch's rows are not the journal");
+        assert_eq!(known, epoch_start, "an epoch's rows are adopted only if its epoch start is stored");
         assert_eq!(next.say(&id, &[b"d"]).await, Ok(true));
         torn.store(&id).await;
         assert_eq!(torn.look().await, Ok(false));
         let (last, _) = corner.after(&next, base + 4, &id).await;
         let expected: Vec<_> = known.into_iter().chain(bodies(&["d"])).collect();
-        assert_eq!(last.known(&id), expected, "and the other half, come late, changes nothing");
+        assert_eq!(last.known(&id), expected, "the rest of the claim arrives late and has no effect");
     }
 }
 
@@ -138,11 +142,11 @@ pub async fn one_take_per_epoch(corner: &Corner) {
     let (mut second, _) = corner.after(&first, 2, &id).await;
     assert_eq!(second.say(&id, &[b"b"]).await, Ok(true));
     assert_eq!(second.open(&id).await, Ok(Opened::Journal(Seq(2))));
-    assert_eq!(second.published(&id), bodies(&["a", "b"]), "it is this epoch's own word already");
+    assert_eq!(second.published(&id), bodies(&["a", "b"]), "this epoch has already published these events");
     assert_eq!(second.say(&id, &[b"c"]).await, Ok(true));
     assert!(
         second.writes(&id).iter().all(|write| !matches!(write.what, What::Cut | What::Tail(_))),
-        "no second take"
+        "the journal must not be claimed twice in one epoch"
     );
     let (third, _) = corner.after(&second, 3, &id).await;
     assert_eq!(third.known(&id), bodies(&["a", "b", "c"]));
@@ -176,8 +180,8 @@ pub async fn generations(corner: &Corner) {
         new.fence(whole).await.answered();
     }
     assert_eq!(new.open(&id).await, Ok(Opened::Journal(Seq(1))));
-    assert_eq!(old.say(&id, &[b"late"]).await, Ok(false), "deposed with its generation");
-    assert_eq!(new.say(&id, &[b"b"]).await, Ok(true), "a larger generation with a smaller number");
+    assert_eq!(old.say(&id, &[b"late"]).await, Ok(false), "the generation's fence applies to the old owner");
+    assert_eq!(new.say(&id, &[b"b"]).await, Ok(true), "the new generation wins despite its lower counter");
     assert_eq!(old.open(&id).await, Ok(Opened::Deposed), "it finds a later epoch");
     let mut between = corner.owner_in(1, 7);
     between.open(&id).await.answered();
@@ -199,11 +203,19 @@ pub async fn checkpoints(corner: &Corner) {
         assert_eq!(second.say(&id, &[text.as_bytes()]).await, Ok(true));
     }
     assert!(land(&*corner.rows, vec![second.checkpoint(&id)]).await);
-    assert!(land(&*corner.rows, vec![early]).await, "a zombie's checkpoint lands late");
+    assert!(land(&*corner.rows, vec![early]).await, "the evicted owner's checkpoint is stored late");
     assert_eq!(second.say(&id, &[b"g"]).await, Ok(true));
     let (third, opened) = corner.after(&second, 3, &id).await;
     assert_eq!(opened, Opened::Journal(Seq(7)));
     assert_eq!(third.opened_from(&id), Some(Seq(6)), "the newest one wins");
-    assert_eq!((third.rows_read(&id), third.known(&id)), (1, bodies(&["g"])), "and nothing below it is read");
-    assert_eq!(first.open(&id).await, Ok(Opened::Deposed), "its writer's epoch is above the first owner's");
+    assert_eq!(
+        (third.rows_read(&id), third.known(&id)),
+        (1, bodies(&["g"])),
+        "no event before the checkpoint is read"
+    );
+    assert_eq!(
+        first.open(&id).await,
+        Ok(Opened::Deposed),
+        "a checkpoint of a later epoch reveals the eviction"
+    );
 }

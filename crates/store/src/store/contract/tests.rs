@@ -54,7 +54,7 @@ async fn without_fences_an_acknowledged_event_is_lost() {
         assert_eq!(
             third.known(&id).starts_with(&first.published(&id)),
             rule,
-            "what was shown is there, by the rule"
+            "published events survive only if the rule is enabled"
         );
     }
 }
@@ -71,7 +71,7 @@ async fn without_a_fence_check_an_acknowledged_event_is_lost() {
     first.say(&id, &[b"b"]).await.unwrap();
     let (third, _) = corner.after(&second, 3, &id).await;
     assert_eq!(first.published(&id), bodies(&["a", "b"]));
-    assert_eq!(third.known(&id), bodies(&["a", "c"]), "b was shown and is not there");
+    assert_eq!(third.known(&id), bodies(&["a", "c"]), "b was published and then lost");
 }
 
 #[tokio::test]
@@ -89,13 +89,13 @@ async fn without_waiting_for_the_claim_an_acknowledged_event_is_lost() {
     let mut third = corner.owner(3).with(|rules| rules.take_before_ack = false);
     third.fence(second.incarnation()).await.unwrap();
     third.open(&id).await.unwrap();
-    assert_eq!(third.published(&id), bodies(&["a", "b"]), "shown without a take");
+    assert_eq!(third.published(&id), bodies(&["a", "b"]), "b is published without a claim");
     second.send(&id, |what| matches!(what, What::Cut)).await;
     let (fourth, opened) = corner.after(&third, 4, &id).await;
     assert_eq!(
         (opened, fourth.known(&id)),
         (Opened::Journal(Seq(1)), bodies(&["a"])),
-        "b was shown and is not there"
+        "b was published and then lost"
     );
 }
 
@@ -129,7 +129,11 @@ async fn without_reading_the_record_last_an_archived_session_restarts() {
     let mut read = second.read_heads(&id).await.unwrap();
     second.read_segments(&id, &mut read).await.unwrap();
     let late = second.read_record(&id).await.unwrap();
-    assert_eq!(second.adopt(&id, read.clone(), early), Opened::Empty, "an id that was used is taken for new");
+    assert_eq!(
+        second.adopt(&id, read.clone(), early),
+        Opened::Empty,
+        "the archived journal is mistaken for a new one"
+    );
     assert_eq!(second.adopt(&id, read, late), Opened::Over(proof));
 }
 

@@ -1,5 +1,5 @@
-//! Finds the rows and files of a journal, and orders the deletion of its rows. Damaged rows are deleted like any
-//! other, but name no files.
+//! Finds the rows and files of a journal, and determines the order in which the rows are deleted. Damaged
+//! rows are deleted too, but any file references in them cannot be read.
 
 use std::collections::BTreeSet;
 
@@ -29,14 +29,15 @@ pub struct Inventory {
     pub marker: Option<Marker>,
     /// The marker that follows from the record, if part 0 is stored.
     pub recorded: Option<Marker>,
-    /// The conversation's heads, the most reliable first: a stub, the record's, the stored one, and the one
-    /// that follows from the first event.
+    /// The available versions of the conversation's head, most reliable first: the stub, the head derived
+    /// from the record, the stored head, and the head derived from the first event.
     pub heads: Vec<Head>,
     /// The keys of the stored files that any event names, including ghosts.
     pub files: BTreeSet<u128>,
     /// The ids that are derived from a provider's, with the times of their events.
     pub channel_ids: Vec<(MessageId, Time)>,
-    /// The keys of the record's stored parts, and of those that part 0 counts.
+    /// The keys of the record's parts: those found in the store, and those that should exist according to
+    /// part 0.
     parts: BTreeSet<Bytes>,
     /// The first empty segment after the last known event.
     last_segment: u32,
@@ -177,7 +178,7 @@ impl Inventory {
         segments.chain([heads]).chain(parts).collect()
     }
 
-    /// The tables that differ from those of a completely erased journal.
+    /// The tables whose rows show that the journal is not completely erased.
     #[must_use]
     pub fn remnants(&self) -> Vec<Table> {
         let has_stub = self.heads.first().is_some_and(|head| head.erased);

@@ -10,8 +10,8 @@ use crate::store::journal::record::put_head;
 use crate::store::rows::Mutation;
 use crate::types::{JournalId, Seq, SessionId, Time};
 
-/// The fields of a head that an erasure keeps. None of them describes the customer. The default is the stub of
-/// a conversation of which nothing was stored.
+/// The fields of a head that an erasure keeps. None of them describes the customer. The default value is used
+/// for a conversation that has no stored data.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub struct Stub {
     #[peer(1)]

@@ -81,8 +81,9 @@ impl ListClock {
         stamp(self.epoch, self.k)
     }
 
-    /// The timestamp of an amended record's head. It grows like [`Self::draw`], and lies in the upper half of the
-    /// epoch, above the heads whose counter is a seq.
+    /// The timestamp for an amended record's head. Like [`Self::draw`], it grows with each call. It comes
+    /// from the upper half of the epoch's counter range, so it beats the heads that use a seq as their
+    /// counter.
     pub fn draw_high(&mut self) -> i64 {
         self.k += 2;
         stamp(self.epoch, K_MAX / 2 + self.k / 2)
@@ -300,8 +301,8 @@ impl ActiveList {
         all
     }
 
-    /// Up to `count` journals from the low end that should get a new row, because theirs is from an earlier
-    /// epoch or keeps the mark below too many tombstones.
+    /// Up to `count` journals from the start of the list that should get a new row. A journal qualifies if
+    /// its row is from an earlier epoch, or if that row prevents the mark from skipping many tombstones.
     #[must_use]
     pub fn entries_to_relist(&self, count: usize) -> Vec<JournalId> {
         let tombstone_count: usize = self.tombstones.values().sum();
@@ -315,7 +316,7 @@ impl ActiveList {
 
     /// Advances the mark if that skips enough tombstones, and returns it. `next` is the next free position.
     pub fn advance(&mut self, next: ListPosition) -> Option<ListPosition> {
-        // An empty list gets no further deletes, so it does not wait for a full chunk of them.
+        // An empty list gets no further deletes, so its mark advances without waiting for `CHUNK` deletes.
         if !self.is_complete || (self.recent_deletes < CHUNK && !self.rows.is_empty()) {
             return None;
         }

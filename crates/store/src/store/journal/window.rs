@@ -165,9 +165,9 @@ impl Window {
     }
 }
 
-/// Rule 11: the end of the last complete decision up to which all events are stored, provided that the claim
-/// and the active-list row are too. `events` yields `(is stored, ends its decision)` for each unpublished
-/// event.
+/// Rule 11: the last seq that may be published. It must end a decision, and all events up to it must be
+/// stored. The claim and the active-list row must be stored too. `events` yields `(is stored, ends its
+/// decision)` for each unpublished event.
 #[must_use]
 pub fn publishable(
     claim: Part,

@@ -50,7 +50,7 @@ fn after(key: &[u8]) -> Bytes {
 /// One page of a month.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ListPage {
-    /// The entries, newest first. There may be none although more follow.
+    /// The entries, newest first. This may be empty even if more pages follow.
     pub rows: Vec<Row>,
     /// The key at which the next page starts; `None` at the end of the range.
     pub next: Option<Bytes>,
@@ -71,7 +71,8 @@ impl ListPage {
 /// Reads a forward slice of a month's partition together with its buckets.
 pub async fn read(rows: &dyn Rows, month: Slice) -> Result<ListPage, ReadError> {
     let mut page = read_partition(rows, month.clone()).await?;
-    // The pointer of a quarter hour that the slice starts in is before the slice.
+    // If the slice starts within a quarter hour, that quarter hour's pointer sorts before the slice and was
+    // not read.
     let first = Some(pointer(&month.from)).filter(|first| first[..] < month.from[..]);
     let listed = page.rows.iter().filter_map(|row| Pointer::try_from(&row.clustering[..]).ok());
     let pointers: Vec<Pointer> = first.into_iter().chain(listed).collect();
@@ -85,7 +86,8 @@ pub async fn read(rows: &dyn Rows, month: Slice) -> Result<ListPage, ReadError> 
     Ok(page)
 }
 
-/// Reads buckets in rounds, each of as many as the earlier ones suggest will fill the page.
+/// Reads buckets in rounds. The sizes of the buckets read so far give an estimate of how many more are needed
+/// to fill the page.
 async fn read_buckets(rows: &dyn Rows, month: Slice, pointers: &[Pointer]) -> Result<ListPage, ReadError> {
     let start = |pointer: Pointer| month.from.clone().max(Bytes::copy_from_slice(&pointer));
     let (mut found, mut done, most) = (Vec::<Row>::new(), 0, pointers.len().min(BUCKETS_PER_PAGE));
@@ -119,8 +121,9 @@ async fn read_partition(rows: &dyn Rows, slice: Slice) -> Result<ListPage, ReadE
 
 /// The deletes of an entry from a month, from its bucket, and from the month's clear-text form if it has one.
 ///
-/// If the quarter hour has a bucket, only rows that exist are deleted from the months. A tombstone for every
-/// entry of a busy list would make them as large as they were without buckets.
+/// If the quarter hour has a bucket, the entry is deleted from a month's partition only if it exists there.
+/// Otherwise, a tombstone for every entry of a busy list would make that partition as large as it would be
+/// without buckets.
 pub async fn deletes(
     rows: &dyn Rows,
     (month, clear): (Bytes, Option<Bytes>),

@@ -8,20 +8,20 @@ use parking_lot::Mutex;
 use super::{bucket, pointer};
 use crate::store::rows::{Mutation, Table};
 
-/// The writes to one day of a list after which a process uses buckets for that day. Counting by day keeps
-/// nearly empty buckets, each of which costs a read, out of small installations.
+/// Once a process has written this many entries for one list and day, it uses buckets for that day. Counting
+/// per day spares small installations nearly empty buckets, each of which would cost a read.
 pub const BUSY_AFTER: u32 = 4_000;
 
 const DAY: u64 = 86_400_000;
 
-/// The most days of lists whose writes are counted at once.
+/// The maximum number of (list, day) pairs whose writes are counted at once.
 pub const TRACKED_LISTS: usize = 4_096;
 
 /// One process's counts of list writes. It may be used only from level 3 on.
 ///
-/// The counts are a Misra-Gries summary. They are never too high, so the list of one customer's email address
-/// gets no pointers, which an erasure would leave behind. They are too low by at most one in
-/// [`TRACKED_LISTS`] of all writes.
+/// The counts are a Misra-Gries summary, which never overestimates. A small list, such as that of one
+/// customer's email address, therefore gets no pointers; an erasure would leave those behind. A count is
+/// underestimated by at most the total number of writes divided by [`TRACKED_LISTS`].
 #[derive(Debug, Default)]
 pub struct ListWriter {
     counts: Mutex<BTreeMap<(Bytes, u64), u32>>,
@@ -56,7 +56,7 @@ impl ListWriter {
     fn count(&self, day: (Bytes, u64)) -> u32 {
         let mut counts = self.counts.lock();
         if let Some(count) = counts.get_mut(&day) {
-            // The limit lets past days leave the summary.
+            // Cap the count, so that the counts of past days can decay to zero and be removed.
             *count = (*count + 1).min(2 * BUSY_AFTER);
             return *count;
         }

@@ -12,8 +12,8 @@ use crate::types::{JournalId, Seq, Time};
 const READS: usize = 20;
 
 impl Owner {
-    /// Deletes the rows that the one at `place` replaces. That row must be stored and covered by a fence
-    /// check.
+    /// Deletes the active-list rows that the new row at `place` replaces. The new row must be stored and
+    /// covered by a fence check.
     pub(super) async fn replaced(&mut self, id: &JournalId, place: ListPosition) {
         let old = self.listing.replaced_rows(id, place);
         let deletes = self.unlists(id, old);
@@ -131,7 +131,7 @@ impl Owner {
         }
         assert!(self.write(parts.close(id).into_iter().collect()).await, "a part is stored");
         let proof = RecordHead { parts: parts.count(), last, state: b"state".to_vec() };
-        assert!(self.write(vec![proof.put(id)]).await, "the proof is stored");
+        assert!(self.write(vec![proof.put(id)]).await, "part 0 of the record is stored");
         Ok(proof)
     }
 

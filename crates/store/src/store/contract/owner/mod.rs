@@ -223,7 +223,7 @@ impl Owner {
                 return;
             }
         }
-        panic!("a healthy store stores");
+        panic!("the write failed in every attempt");
     }
 
     /// Makes one attempt, and returns whether the write is stored.

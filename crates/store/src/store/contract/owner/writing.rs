@@ -103,7 +103,7 @@ impl Owner {
                 return;
             }
         }
-        panic!("a healthy store stores");
+        panic!("the prepared writes failed in every attempt");
     }
 
     /// Updates the window for a confirmed write.

@@ -36,7 +36,7 @@ fn golden_rows_stay_readable() {
     assert_eq!(
         golden("row"),
         Stored::new(Seq(3), 0, b"hello").value,
-        "a row without more is written as ever"
+        "the encoding of a single-event decision must not change"
     );
     let known = WriterState { last_final: Seq(3), is_listed: true };
     let listed = Stored::new(known, 0, b"hello");

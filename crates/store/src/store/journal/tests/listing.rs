@@ -63,11 +63,11 @@ fn a_row_replaces_only_lower_rows_of_its_journal() {
     assert_eq!(
         owner.listing.replaced_rows(&id(1), first),
         [old],
-        "what lies above is not known to be stored"
+        "only rows below the confirmed position are replaced"
     );
     assert_eq!(owner.listing.replaced_rows(&id(1), second), [first]);
     assert_eq!(owner.listing.replaced_rows(&id(1), second), []);
-    assert_eq!(owner.listing.places(&id(2)).len(), 1, "nobody else's");
+    assert_eq!(owner.listing.places(&id(2)).len(), 1, "other journals keep their rows");
     assert_eq!(owner.listing.remove_all(&id(1)), [second]);
     assert_eq!(owner.listing.own(&id(1)), None);
 }
@@ -83,8 +83,12 @@ fn rows_of_earlier_epochs_are_relisted_unless_ending_or_already_relisted() {
     assert_eq!(owner.listing.entries_to_relist(2), [id(3), id(4)]);
     let mut unread = ActiveList::new(epoch(2));
     unread.found(ListPosition::default(), &found, false);
-    assert_eq!(unread.entries_to_relist(9), [], "nothing moves past rows that cannot be read");
-    assert_eq!(ActiveList::new(epoch(2)).entries_to_relist(9), [], "nor before the list is read");
+    assert_eq!(unread.entries_to_relist(9), [], "nothing is relisted if some rows cannot be decoded");
+    assert_eq!(
+        ActiveList::new(epoch(2)).entries_to_relist(9),
+        [],
+        "nothing is relisted before the list is read"
+    );
 }
 
 #[test]
@@ -121,10 +125,10 @@ fn the_mark_never_passes_a_row_and_leaves_few_tombstones_above_it() {
             graves = graves.split_off(&mark);
         }
         let bound = limits::LIST_TOMBSTONES.max(2 * 200) + limits::LIST_MARK_EVERY + 500;
-        assert!(graves.len() <= bound, "{} graves after {n} ends", graves.len());
+        assert!(graves.len() <= bound, "{} tombstones after {n} journals ended", graves.len());
     }
     for n in 0..old {
-        assert!(owner.listing.places(&id(n))[0] >= mark, "everybody is listed above the mark");
+        assert!(owner.listing.places(&id(n))[0] >= mark, "the mark must not pass a listed journal");
     }
     assert!((10..=150).contains(&marks), "{marks} marks");
     assert!(relisted < 30_000 / 2, "{relisted} rows were listed anew");
@@ -162,10 +166,10 @@ fn the_mark_advances_when_the_oldest_journal_ends_last() {
 #[test]
 fn marks_round_trip() {
     let place = ListPosition { epoch: Epoch::new(7, 9), k: 70_000 };
-    let Mutation::Put { value, clustering, .. } = mark_active(3, place, 5) else { panic!("a put") };
-    assert!(clustering.is_empty(), "in front of all rows");
+    let Mutation::Put { value, clustering, .. } = mark_active(3, place, 5) else { panic!("expected a put") };
+    assert!(clustering.is_empty(), "the mark sorts before all other rows");
     assert_eq!(keys::parse_place(&read_mark(&value).unwrap()).unwrap(), place);
-    let Mutation::Put { value, .. } = mark_wakeups(3, Time(1 << 40), 5) else { panic!("a put") };
+    let Mutation::Put { value, .. } = mark_wakeups(3, Time(1 << 40), 5) else { panic!("expected a put") };
     assert_eq!(keys::due_of(&read_mark(&value).unwrap()), Time(1 << 40));
     assert!(read_mark(&[1, 0xa0]).is_err() && read_mark(&[2]).is_err() && read_mark(&[]).is_err());
     let key = keys::active(place, &id(5));

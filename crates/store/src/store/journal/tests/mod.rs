@@ -106,7 +106,11 @@ fn a_claim_copies_the_rows_above_the_watermark_byte_for_byte() {
         .iter()
         .map(|w| matches!(w, Mutation::Put { value, .. } if *value == row("b", 1).value))
         .collect();
-    assert_eq!((writes.len(), values.iter().filter(|is| **is).count()), (3, 1), "cut, b and c; a is final");
+    assert_eq!(
+        (writes.len(), values.iter().filter(|is| **is).count()),
+        (3, 1),
+        "the claim holds the epoch start, b and c; a is already final"
+    );
 }
 
 #[test]
@@ -130,7 +134,7 @@ fn only_whole_decisions_are_published() {
     window.stored(Seq(1), Seq(3));
     assert_eq!(window.publishable(), Some(Seq(1)));
     window.publish(Seq(1));
-    assert_eq!(window.publishable(), None, "two of three events of a decision");
+    assert_eq!(window.publishable(), None, "a partly stored decision is not publishable");
     window.stored(Seq(5), Seq(5));
     window.stored(Seq(4), Seq(4));
     assert_eq!(window.publishable(), Some(Seq(4)));
@@ -164,7 +168,7 @@ fn a_decision_is_adopted_whole_or_not_at_all() {
 #[test]
 fn an_incomplete_decision_of_the_current_epoch_is_kept() {
     let own = decided(&[("a", 0), ("b", 1)], 0);
-    assert_eq!(texts(&adopt(&own, epoch(1))), "a b", "its key has a content for ever");
+    assert_eq!(texts(&adopt(&own, epoch(1))), "a b", "a key of this epoch must never be reused");
 }
 
 #[test]
@@ -228,7 +232,7 @@ fn stored_values_round_trip() {
         ids: vec![1, 0, 3],
         state: vec![9; 40],
     };
-    let Mutation::Put { value, timestamp, .. } = point.put(&ID) else { panic!("a put") };
+    let Mutation::Put { value, timestamp, .. } = point.put(&ID) else { panic!("expected a put") };
     assert_eq!((Checkpoint::read(&value).unwrap(), timestamp), (point, 12));
     for id in [ID, JournalId::Agent(AgentId("ann".into()), 3)] {
         assert_eq!(keys::parse_journal(&keys::journal(&id)).unwrap(), id);
@@ -244,7 +248,7 @@ fn record_part_boundaries_depend_only_on_the_events() {
     let closed: Vec<_> = (1..=5).filter_map(|n| parts.push(&ID, Seq(n), body.clone())).collect();
     let last = parts.close(&ID).unwrap();
     assert_eq!((closed.len(), parts.count()), (2, 3));
-    let Mutation::Put { value, .. } = last else { panic!("a put") };
+    let Mutation::Put { value, .. } = last else { panic!("expected a put") };
     let events = record::read_part(&value).unwrap();
     assert_eq!(events.iter().map(|(seq, _)| seq.0).collect::<Vec<_>>(), [5]);
 }
@@ -279,7 +283,7 @@ fn a_missing_required_field_is_an_error() {
         assert!(Stored::read(bytes::Bytes::copy_from_slice(empty)).is_err());
     }
     let odd = [1, 0xa2, 0x00, 0x05, 0x01, 0x83, 0x01, 0x02, 0x03];
-    assert!(EpochStart::read(&odd).is_err(), "a chain of one and a half pairs");
+    assert!(EpochStart::read(&odd).is_err(), "a chain with an incomplete pair is invalid");
     assert!(record::read_part(&[1, 0x9f, 0xff]).is_err(), "a list without a length");
 }
 

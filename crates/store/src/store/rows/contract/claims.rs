@@ -14,15 +14,23 @@ pub async fn won_and_lost(ground: &Ground) {
             let key = (ground.partition("claim"), Bytes::from_static(b"c"));
             ground.rows.compare_and_set(table, key, expected.cloned(), value.clone())
         };
-        assert_eq!(claim(Some(&two), &one).await, Ok(Swap::Lost(None)), "nothing is there yet");
-        assert_eq!(claim(None, &one).await, Ok(Swap::Won), "absent as expected");
-        assert_eq!(claim(None, &two).await, Ok(Swap::Lost(Some(one.clone()))), "it is there by now");
-        assert_eq!(claim(Some(&two), &two).await, Ok(Swap::Lost(Some(one.clone()))), "other content");
+        assert_eq!(claim(Some(&two), &one).await, Ok(Swap::Lost(None)), "the row does not exist yet");
+        assert_eq!(claim(None, &one).await, Ok(Swap::Won), "the insert succeeds if the row is absent");
+        assert_eq!(
+            claim(None, &two).await,
+            Ok(Swap::Lost(Some(one.clone()))),
+            "the insert fails if the row exists"
+        );
+        assert_eq!(
+            claim(Some(&two), &two).await,
+            Ok(Swap::Lost(Some(one.clone()))),
+            "the update fails if the value differs"
+        );
         let rows = ground.rows_of(table, &ground.partition("claim")).await;
-        assert_eq!(rows, [row(b"c", b"one")], "a lost claim changes nothing");
-        assert_eq!(claim(Some(&one), &two).await, Ok(Swap::Won), "content as expected");
+        assert_eq!(rows, [row(b"c", b"one")], "a failed compare-and-set changes nothing");
+        assert_eq!(claim(Some(&one), &two).await, Ok(Swap::Won), "the update succeeds if the value matches");
         let rows = ground.rows_of(table, &ground.partition("claim")).await;
-        assert_eq!(rows, [row(b"c", b"two")], "a won claim is read");
+        assert_eq!(rows, [row(b"c", b"two")], "a read returns the updated value");
     }
 }
 
@@ -32,10 +40,13 @@ pub async fn one_of_many(ground: &Ground) {
     let claims = (0_u8..20).map(|i| ground.rows.compare_and_set(Table::Config, key(), None, vec![i].into()));
     let answers = join_all(claims).await;
     let won: Vec<usize> = (0..20).filter(|i| answers[*i] == Ok(Swap::Won)).collect();
-    assert_eq!(won.len(), 1, "one claim of twenty wins: {answers:?}");
+    assert_eq!(won.len(), 1, "exactly one compare-and-set should succeed: {answers:?}");
     let winner = Bytes::from(vec![u8::try_from(won[0]).expect("one of twenty")]);
     let lost = Ok(Swap::Lost(Some(winner)));
-    assert!(answers.iter().all(|a| *a == Ok(Swap::Won) || *a == lost), "all others hear of it: {answers:?}");
+    assert!(
+        answers.iter().all(|a| *a == Ok(Swap::Won) || *a == lost),
+        "the losers should get the winner's value: {answers:?}"
+    );
 }
 
 /// A fence check finds only its incarnation's fence and its generation's, and fences have the documented
@@ -49,22 +60,30 @@ pub async fn fences(ground: &Ground) {
         assert_eq!(look(number).await, Ok(FenceState::Clean), "nothing is fenced yet");
     }
     for _ in 0..2 {
-        assert_eq!(ground.rows.fence(of(17)).await, Ok(()), "a fence is stored, also again");
+        assert_eq!(ground.rows.fence(of(17)).await, Ok(()), "storing a fence is idempotent");
     }
     assert_eq!(look(17).await, Ok(FenceState::Fenced), "fenced");
     for number in [1, 33, 16] {
-        assert_eq!(look(number).await, Ok(FenceState::Clean), "{number} is not 17, though its bucket may be");
+        assert_eq!(look(number).await, Ok(FenceState::Clean), "the fence of 17 must not apply to {number}");
     }
     let rows = ground.rows_of(Table::Fences, &fences::partition(of(1))).await;
-    assert_eq!(keys(&rows), [fences::clustering(17)], "17 lies in the bucket of its remainder by 16");
+    assert_eq!(keys(&rows), [fences::clustering(17)], "the fence of 17 is in bucket 17 % 16");
     assert_eq!(ground.rows.fence(of(0)).await, Ok(()), "a whole generation is fenced");
     for number in [1, 16, 17, 33, 1 << 40] {
-        assert_eq!(look(number).await, Ok(FenceState::Fenced), "{number} is of a fenced generation");
+        assert_eq!(look(number).await, Ok(FenceState::Fenced), "the generation's fence applies to {number}");
     }
     let rows = ground.rows_of(Table::Fences, &fences::partition(of(17))).await;
-    assert_eq!(keys(&rows), [fences::clustering(0), fences::clustering(17)], "row 0 stands in each bucket");
+    assert_eq!(
+        keys(&rows),
+        [fences::clustering(0), fences::clustering(17)],
+        "row 0 is stored in every bucket"
+    );
     let next = FenceKey { generation: generation + 1, number: 17 };
-    assert_eq!(ground.rows.check_fence(next).await, Ok(FenceState::Clean), "the next generation");
+    assert_eq!(
+        ground.rows.check_fence(next).await,
+        Ok(FenceState::Clean),
+        "the next generation is not fenced"
+    );
 }
 
 fn keys(rows: &[crate::store::rows::Row]) -> Vec<Bytes> {

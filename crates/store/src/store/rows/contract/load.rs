@@ -19,7 +19,11 @@ pub async fn read_your_writes(ground: &Ground) {
         let (key, value) = (i.to_be_bytes(), format!("value {i}"));
         ground.write(vec![put(Table::Journal, &partition, &key, value.as_bytes())]).await;
         let rows = ground.rows_of(Table::Journal, &partition).await;
-        assert_eq!(rows.last(), Some(&row(&key, value.as_bytes())), "the row that was just stored");
+        assert_eq!(
+            rows.last(),
+            Some(&row(&key, value.as_bytes())),
+            "a read returns the row that was just stored"
+        );
     }
 }
 
@@ -30,7 +34,7 @@ pub async fn many_writers(ground: &Ground) {
     for i in 0..10 {
         total += ground.rows_of(Table::Journal, &place(ground, i)).await.len();
     }
-    assert_eq!(total, usize::from(ROWS * WRITERS), "every row of every writer");
+    assert_eq!(total, usize::from(ROWS * WRITERS), "every writer's rows are stored");
 }
 
 /// Concurrent readers of small and large partitions each get exactly their own rows, in order.

@@ -80,7 +80,7 @@ impl Ground {
                 Err(error) => failed = Some(error),
             }
         }
-        panic!("a read of a healthy store is answered: {failed:?}")
+        panic!("a read failed on a healthy store: {failed:?}")
     }
 
     /// All rows of a partition.

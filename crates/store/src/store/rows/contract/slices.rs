@@ -18,7 +18,11 @@ pub async fn order(ground: &Ground) {
     let mut sorted = keys;
     sorted.sort_unstable();
     let expected: Vec<Row> = sorted.iter().map(|key| row(key, key)).collect();
-    assert_eq!(ground.rows_of(Table::Journal, &partition).await, expected, "rows lie in the order of bytes");
+    assert_eq!(
+        ground.rows_of(Table::Journal, &partition).await,
+        expected,
+        "rows are sorted by their key bytes"
+    );
 }
 
 /// `from` is inclusive, `to` is exclusive, and both may name keys that are not there.
@@ -92,7 +96,7 @@ pub async fn empty_keys(ground: &Ground) {
     assert_eq!(
         ground.rows_of(Table::Journal, &ground.partition("nobody")).await,
         [],
-        "no partition, no rows"
+        "a missing partition has no rows"
     );
 }
 
@@ -119,7 +123,7 @@ pub async fn big_values(ground: &Ground) {
     ground.write(vec![put(Table::Records, &partition, b"1", &value)]).await;
     ground.write(vec![put(Table::Records, &partition, b"2", &value)]).await;
     let page = ground.read(Slice { bytes: 1_000, ..whole(Table::Records, &partition) }).await;
-    assert!(page.rows == [row(b"1", &value)] && page.more, "the first of two big rows, alone");
+    assert!(page.rows == [row(b"1", &value)] && page.more, "the page holds only the first large row");
     let rows = ground.rows_of(Table::Records, &partition).await;
     assert!(rows == [row(b"1", &value), row(b"2", &value)], "both big rows, unchanged");
 }
@@ -136,15 +140,23 @@ pub async fn partition_delete(ground: &Ground) {
     for _ in 0..2 {
         let mutations = vec![Mutation::DeletePartition { table: Table::Journal, partition: gone.clone() }];
         let stored = ground.rows.write(Batch { mutations }).await;
-        assert_eq!(stored, Ok(()), "a partition is deleted, also when nothing is left of it");
+        assert_eq!(stored, Ok(()), "a partition delete is idempotent");
         assert_eq!(ground.rows_of(Table::Journal, &gone).await, [], "a deleted partition is empty");
     }
-    assert_eq!(ground.rows_of(Table::Journal, &kept).await, [row(b"k", b"kept")], "the neighbour");
-    assert_eq!(ground.rows_of(Table::Heads, &gone).await, [row(b"k", b"head")], "the same key elsewhere");
+    assert_eq!(
+        ground.rows_of(Table::Journal, &kept).await,
+        [row(b"k", b"kept")],
+        "other partitions are unaffected"
+    );
+    assert_eq!(
+        ground.rows_of(Table::Heads, &gone).await,
+        [row(b"k", b"head")],
+        "other tables are unaffected"
+    );
     ground
         .write(vec![delete_at(Table::Heads, &gone, b"k", 2), delete_at(Table::Heads, &gone, b"no", 2)])
         .await;
-    assert_eq!(ground.rows_of(Table::Heads, &gone).await, [], "single rows, one of them absent");
+    assert_eq!(ground.rows_of(Table::Heads, &gone).await, [], "row deletes succeed even if a row is absent");
 }
 
 async fn fill(ground: &Ground, partition: &Bytes, count: u8) {

@@ -9,23 +9,36 @@ pub async fn larger_wins(ground: &Ground) {
         let partition = ground.partition("larger");
         ground.write(vec![put_at(table, &partition, b"k", (b"five", 5))]).await;
         ground.write(vec![put_at(table, &partition, b"k", (b"three", 3))]).await;
-        assert_eq!(ground.rows_of(table, &partition).await, [row(b"k", b"five")], "{table:?}: an older put");
+        assert_eq!(
+            ground.rows_of(table, &partition).await,
+            [row(b"k", b"five")],
+            "{table:?}: an older put is ignored"
+        );
         ground.write(vec![delete_at(table, &partition, b"k", 4)]).await;
         assert_eq!(
             ground.rows_of(table, &partition).await,
             [row(b"k", b"five")],
-            "{table:?}: an older delete"
+            "{table:?}: an older delete is ignored"
         );
         ground.write(vec![put_at(table, &partition, b"k", (b"six", 6))]).await;
-        assert_eq!(ground.rows_of(table, &partition).await, [row(b"k", b"six")], "{table:?}: a newer put");
+        assert_eq!(
+            ground.rows_of(table, &partition).await,
+            [row(b"k", b"six")],
+            "{table:?}: a newer put wins"
+        );
         ground.write(vec![delete_at(table, &partition, b"k", 7)]).await;
-        assert_eq!(ground.rows_of(table, &partition).await, [], "{table:?}: a newer delete");
+        assert_eq!(ground.rows_of(table, &partition).await, [], "{table:?}: a newer delete wins");
         ground.write(vec![put_at(table, &partition, b"k", (b"eight", 8))]).await;
-        assert_eq!(ground.rows_of(table, &partition).await, [row(b"k", b"eight")], "{table:?}: back again");
+        assert_eq!(
+            ground.rows_of(table, &partition).await,
+            [row(b"k", b"eight")],
+            "{table:?}: a newer put restores the row"
+        );
     }
 }
 
-/// At equal timestamps a delete wins over a put, and the larger value over the smaller unless they are encrypted.
+/// At equal timestamps, a delete wins over a put. Of two puts, the larger value wins, unless the store is
+/// encrypted.
 pub async fn equal_timestamps(ground: &Ground) {
     let partition = ground.partition("equal");
     for values in [[b"aa", b"bb"], [b"bb", b"aa"]] {
@@ -35,7 +48,7 @@ pub async fn equal_timestamps(ground: &Ground) {
     }
     let rows = ground.rows_of(Table::ActiveSessions, &partition).await;
     let larger = [row(b"aa", b"bb"), row(b"bb", b"bb")];
-    assert!(ground.rows.is_encrypted() || rows == larger, "the larger value, in both orders: {rows:?}");
+    assert!(ground.rows.is_encrypted() || rows == larger, "the larger value wins in either order: {rows:?}");
     ground.write(vec![delete_at(Table::ActiveSessions, &partition, b"aa", 5)]).await;
     let left = ground.rows_of(Table::ActiveSessions, &partition).await;
     assert_eq!(left, rows[1..], "a delete of the same timestamp wins");

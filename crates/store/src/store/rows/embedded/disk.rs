@@ -164,7 +164,8 @@ impl Disk {
         *self.peek.lock() = peek;
     }
 
-    /// Makes syncs of the log, or else of the database, report success without taking effect.
+    /// Makes syncs report success without taking effect. This applies to the log if `log` is true, and
+    /// otherwise to the database.
     pub fn lie(&self, log: bool) {
         let mut state = self.state.lock();
         if log { state.log.lies = true } else { state.store.lies = true }

@@ -1,5 +1,6 @@
-//! Decides how many writes a commit waits for. A sync costs as much CPU time as several messages, and small
-//! commits keep every other stage of a send from batching its work too. Pure: it has no clock and no lock.
+//! Decides how many writes a commit waits for. Batching matters because a sync costs as much CPU time as
+//! several messages, and because small commits also prevent batching in the other stages of a send. This
+//! module has no clock and no lock.
 
 use std::time::Duration;
 
@@ -12,8 +13,9 @@ const SHARE: (usize, usize) = (4, 5);
 
 /// The number of writes that the next commit waits for.
 ///
-/// The `committed` writes of the last commit and those that were `waiting` when it ended were in flight at the
-/// same time, so there are at least that many writers. One or two writers never wait.
+/// `committed` counts the writes of the last commit, and `waiting` those that were queued when it ended. All
+/// of them were in flight at the same time, so their sum is a lower bound on the number of writers. With only
+/// one or two writers, a commit never waits.
 pub(super) const fn wanted(committed: usize, waiting: usize) -> usize {
     (committed + waiting) * SHARE.0 / SHARE.1
 }

@@ -48,7 +48,7 @@ impl Directory {
         Self::install(&self.path, Self::draft(&self.path, 1 << 20)?)
     }
 
-    /// An empty database that is not the store's yet, and its file.
+    /// Creates an empty database under a temporary name, and returns it with its file.
     pub(super) fn draft(dir: &Path, cache: usize) -> Result<(File, Database), OpenError> {
         let draft = dir.join(DRAFT);
         let failed = |e| OpenError::io(&draft, e);
@@ -125,7 +125,8 @@ impl Place for Directory {
         if !path.try_exists().map_err(|e| OpenError::io(&path, e))? {
             self.create()?;
         }
-        // An interrupted compaction leaves a copy of rows that may be erased later.
+        // Remove any draft left by an interrupted compaction, because later erasures would miss the rows in
+        // it.
         let draft = self.path.join(DRAFT);
         match std::fs::remove_file(&draft) {
             Err(e) if e.kind() != io::ErrorKind::NotFound => Err(OpenError::io(&draft, e)),
