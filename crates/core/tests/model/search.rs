@@ -168,7 +168,7 @@ where
     let failures =
         model.properties().into_iter().filter(|property| property.expectation.discovery_is_failure());
     let failed = failures.filter(|property| found.traces.contains_key(property.name)).count();
-    assert!(failed > 0, "{name}: {steps} steps at random do not notice");
+    assert!(failed > 0, "{name}: no violation was found in {steps} random steps");
     steps
 }
 
@@ -204,7 +204,7 @@ where
     if found.traces.keys().any(|property| !reachable.contains(property)) {
         let shortest = search(name, model).traces;
         let failed = shortest.iter().find(|(property, _)| !reachable.contains(*property));
-        let (property, (steps, text)) = failed.expect("what was found once is found again");
+        let (property, (steps, text)) = failed.expect("the second search should find the same violation");
         panic!("{property} fails after {steps} steps\n{text}");
     }
     for property in reachable {
@@ -223,7 +223,7 @@ where
     let broken = expected.iter().filter_map(|property| Some((property, found.traces.get(*property)?)));
     let Some((property, (steps, text))) = broken.min_by_key(|(_, (steps, _))| *steps) else {
         let others: Vec<_> = found.traces.values().map(|(_, text)| text.as_str()).collect();
-        panic!("{name}: the model does not notice; it found {}", others.join("\n"));
+        panic!("{name}: the expected violation was not found; found {}", others.join("\n"));
     };
     eprintln!("mutation {name}: {property} fails after {steps} steps\n{text}");
     if let Ok(folder) = std::env::var("HOLDFAST_MODEL_TRACES") {

@@ -90,7 +90,7 @@ pub fn scripted(names: &[String], sessions: u64, script: impl FnOnce(&World, &Cl
 fn prepare(seed: u64, world: World, (chance, breaks): (&Rng, Breaks), names: &[String]) -> Stage {
     let (oracle, met) = (Oracle::new(&world), Coverage::default());
     let begun = begin(&world, (chance, breaks), (names, &met));
-    let cluster = begun.expect("a cluster begins on a store where nothing goes wrong");
+    let cluster = begun.expect("the cluster should start on a store without faults");
     let ground = ClientEnv {
         world: world.clone(),
         chance: chance.fork(),

@@ -41,7 +41,7 @@ enum Write {
     DeleteIndex,
     Stub,
     DeleteFile,
-    /// Of the journal, or of the record's parts.
+    /// Deletes the events, in the journal or in the record's parts.
     DeleteEvents,
     DeletePartZero,
     /// An evicted owner's rewrite of a part.
@@ -116,7 +116,8 @@ impl Erasure {
         view.has(Write::Marker) && self.broken != Some(Break::MarkerNotRead)
     }
 
-    /// The writes of an owner, in order. It can delete only what the rows that it saw name.
+    /// An owner's writes, in order. An owner can delete only data that is referenced by the rows that it
+    /// read.
     fn plan(&self, saw: Writes) -> Vec<Write> {
         use Write::{DeleteEvents, DeleteFile, DeleteIndex, DeletePartZero, Marker, Stub};
         let mut plan = match self.broken {

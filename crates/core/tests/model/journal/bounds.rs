@@ -97,7 +97,8 @@ fn rules_hold_with_quarantines() {
 
 #[test]
 fn rules_hold_for_direct_store_readers() {
-    // Events are read first, so that the epoch starts behind their watermarks are already on a quorum.
+    // The reader reads events before heads, so every epoch start that an event's watermark depends on is
+    // already on a quorum.
     let with = |m: Journal| m.with(|m| (m.reader, m.order) = (true, Order::JournalFirst));
     check("2 owners and a reader x2", with(Journal::of(3, 2)));
     check("2 owners and a reader x2, read repair", with(Journal::of(3, 2)).with(|m| m.repair = true));

@@ -101,7 +101,7 @@ pub enum Break {
     RaiseFirst,
     /// Trace F8: a generation assigns shards and reads before the fences are stored.
     GrantFirst,
-    /// Trace F8: a generation reads before the fences are stored, but waits for them to write.
+    /// Trace F8: a generation reads before the fences are stored, and delays only its writes until they are.
     ReadFirst,
     /// Trace F8: only one bucket is fenced.
     OneBucket,

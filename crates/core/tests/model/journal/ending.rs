@@ -49,7 +49,8 @@ impl Journal {
         }
     }
 
-    /// Stores the record, again if it was only found, and then sends the delete of the active-list row.
+    /// Stores the record, and then sends the delete of the active-list row. An owner that found an existing
+    /// record stores it again.
     pub fn unlist(&self, s: &mut State, e: u8) {
         self.store_record(s, e);
         s.listed[1][usize::from(e)] = 1;

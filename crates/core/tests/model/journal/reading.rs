@@ -26,7 +26,8 @@ impl Journal {
         if self.life && (owner.step == 4 || first) {
             self.record_acts(s, e, out);
         } else if owner.step < 4 {
-            // An additional early read of the record counts only if it finds one.
+            // An owner may also read the record early. That read has an effect only if it finds the record,
+            // so only that case is modeled.
             if self.life && owner.step == 0 && s.record > 0 && !self.is_reader(e) {
                 out.push(Act::Record { e, seen: true });
             }

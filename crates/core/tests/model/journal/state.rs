@@ -123,7 +123,7 @@ pub struct Owner {
     pub list: List,
     /// How many of them are adopted.
     pub adopted: u8,
-    /// Adopted rows at or below are final.
+    /// Adopted rows up to and including this seq are final.
     pub watermark: u8,
     /// The items of its claim: the epoch start and the rewritten rows.
     pub claim: u64,

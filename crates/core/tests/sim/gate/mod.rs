@@ -14,8 +14,8 @@ use crate::run::Outcome;
 const SEEDS: u64 = if cfg!(debug_assertions) { 4 } else { 100 };
 /// The number of seeds that are run twice to check determinism.
 const TWICE: u64 = if cfg!(debug_assertions) { 1 } else { 10 };
-/// The seeds within which a mutation must be detected; the rarest shows in 3% of them. A debug build skips
-/// this.
+/// A mutation must be detected within this many seeds. The hardest one to detect fails 3% of seeds. A debug
+/// build skips this test.
 const MUTATED: u64 = if cfg!(debug_assertions) { 0 } else { 300 };
 /// From this many seeds on, all required situations must have occurred.
 const ENOUGH: usize = 100;
@@ -65,7 +65,7 @@ fn every_seed_keeps_every_promise() {
     }
     let missed: Vec<_> = WANTED.into_iter().filter(|&what| met(what).count() == 0).collect();
     let is_proof = missed.is_empty() || outcomes.len() < ENOUGH;
-    assert!(is_proof, "nothing was proved, for no seed met: {}", missed.join(", "));
+    assert!(is_proof, "no seed covered these required situations: {}", missed.join(", "));
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn a_seed_is_reproducible_event_by_event() {
     let again = run_seeds("the first once more", &wanted, Breaks::default());
     for outcome in first {
         let seed = outcome.seed;
-        assert_eq!(outcome.hash, again[&seed].hash, "seed {seed} went another way the second time");
+        assert_eq!(outcome.hash, again[&seed].hash, "seed {seed} is not deterministic");
     }
 }
 
@@ -128,7 +128,7 @@ fn every_mutation_is_found() {
             missed.push(name);
         }
     }
-    assert!(missed.is_empty(), "no seed finds: {}", missed.join(", "));
+    assert!(missed.is_empty(), "no seed detected these mutations: {}", missed.join(", "));
 }
 
 /// Counts the seeds by the first promise that they violated.

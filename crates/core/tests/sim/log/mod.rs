@@ -33,7 +33,8 @@ struct State {
     seated: u64,
     /// There is no leader until this time.
     leaderless_until: u64,
-    /// The rate of unknown outcomes, per thousand. `stale` is that of delayed map updates.
+    /// `unsure` is the rate of unknown outcomes, and `stale` is the rate of delayed map updates. Both are per
+    /// thousand.
     unsure: u64,
     stale: u64,
     changes: u64,
@@ -53,7 +54,7 @@ impl Log {
     pub fn found(world: &World, (chance, met): (&Rng, &Coverage), (generation, shards): (u32, u16)) -> Self {
         let mut map = Map::default();
         let founded = apply(&mut map, &Command::Found { generation, shards }, 1);
-        assert_eq!(founded, Ok(Answer::Done), "a new map is founded");
+        assert_eq!(founded, Ok(Answer::Done), "bootstrapping a new map should succeed");
         let state = State {
             view: Arc::new(View { map: Arc::new(map), applied: 1 }),
             seats: BTreeMap::new(),

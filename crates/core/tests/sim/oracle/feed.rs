@@ -1,5 +1,6 @@
-//! The change feed: a consumer that moves from node to node, and keeps only its cursor, learns every journal's
-//! final seq. No journal leaves the active list with an event that no row covers.
+//! Checks the change feed. A consumer must learn every journal's final seq, even if it moves between nodes
+//! and keeps only its cursor. A journal may leave the active list only when a change row covers its last
+//! event.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

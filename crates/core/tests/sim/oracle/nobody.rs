@@ -15,8 +15,8 @@ use crate::log::Log;
 use crate::store::Store;
 
 impl Oracle {
-    /// The acknowledged sessions that are not archived yet or, if there are none, other unfinished listed
-    /// journals.
+    /// Describes the acknowledged sessions that are not archived yet. Once all are archived, describes any
+    /// other unfinished journals on the active lists.
     pub fn waits_for(&self, store: &Store) -> Vec<String> {
         let sessions = self.0.sessions.lock();
         let born =
@@ -36,7 +36,8 @@ impl Oracle {
         over(store).map(|(_, id)| format!("P6: {id:?} is still listed")).collect()
     }
 
-    /// Those of them whose row the current owner wrote or must have read, and should therefore have deleted.
+    /// The archived journals that the current owner should have unlisted, because it either wrote their
+    /// active-list row or must have read it.
     pub fn overlooked_rows(&self, store: &Store, log: &Log) -> Vec<String> {
         let known = |(shard, place, row): &Listed| {
             place.epoch.0 >= log.epoch(*shard) || store.was_read(row, log.since(*shard))
@@ -68,7 +69,7 @@ fn listed(store: &Store) -> Vec<(Listed, JournalId)> {
     store.table(Table::ActiveSessions).into_iter().filter_map(read).collect()
 }
 
-/// Those of them that have a record.
+/// The journals that are on an active list and have a record.
 fn over(store: &Store) -> impl Iterator<Item = (Listed, JournalId)> {
     listed(store).into_iter().filter(|(_, id)| is_recorded(store, id))
 }

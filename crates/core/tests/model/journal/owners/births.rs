@@ -12,7 +12,7 @@ impl Journal {
         self.generations.get(usize::from(e)).copied().unwrap_or(0)
     }
 
-    /// An owner's fence bucket. Those of one generation alternate.
+    /// An owner's fence bucket. The owners of one generation alternate between the two buckets.
     fn bucket(&self, e: u8) -> u8 {
         (0..e).filter(|other| self.generation(*other) == self.generation(e)).count() as u8 % 2
     }

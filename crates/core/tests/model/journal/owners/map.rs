@@ -82,11 +82,12 @@ fn summary(log: &[Entry]) -> MapSummary {
 
 fn replay(log: &[Entry]) -> MapSummary {
     let mut map = Map::default();
-    apply(&mut map, &Command::Found { generation: 1, shards: 1 }, 1).expect("an empty map is founded");
+    apply(&mut map, &Command::Found { generation: 1, shards: 1 }, 1)
+        .expect("bootstrapping an empty map should succeed");
     let mut owners = [NONE; OWNERS];
     for (at, entry) in (0..).zip(log) {
         apply(&mut map, &command(*entry, at), FIRST + u64::from(at))
-            .expect("only what may be asked is asked");
+            .expect("the model proposes only valid commands");
         let holding = map.holding(Shard(0)).expect("there is one shard");
         let given = usize::try_from(holding.epoch.counter()).expect("a small number");
         if (1..=OWNERS).contains(&given) {
@@ -143,8 +144,8 @@ impl Journal {
         log
     }
 
-    /// Whether epoch `e` has an owner whose node has not rejoined, which would have stopped its workers
-    /// (rule 3).
+    /// Whether epoch `e` has an owner whose node has not rejoined. A node that rejoins first stops its
+    /// workers (rule 3).
     pub fn is_granted(&self, s: &State, e: u8) -> bool {
         if self.nodes == 0 {
             return true;
