@@ -23,7 +23,8 @@ const CLOSE: &str = "close";
 
 /// The silence after which a customer in an active conversation sends a ping, as in a visible widget.
 const IDLE_PING: Duration = Duration::from_millis(1_500);
-/// The longest wait before a customer checks what no frame announces, such as the end of the run.
+/// The longest interval at which a customer polls for changes that arrive without a frame, such as the end of
+/// the run.
 const CHECK_EVERY: Duration = Duration::from_secs(1);
 
 /// Why a customer stopped listening to a connection.
@@ -148,7 +149,8 @@ impl Customer {
         Ok(link)
     }
 
-    /// HTTP has no handshake, so a second connection without a WebSocket first checks that it is better.
+    /// Opens a connection. The HTTP transports have no handshake, so a second HTTP connection first sends a
+    /// probe to decide whether it should replace the silent one.
     fn connect(&self, attempt: usize, is_second: bool) -> Connecting<Link> {
         let (run, number, from) = (Arc::clone(&self.run), self.number, self.part.last_seq);
         Box::pin(async move {

@@ -224,8 +224,8 @@ impl Part {
     }
 
     /// Truncates this side's script at the run's deadline. A customer without an agent stops expecting the
-    /// agent's turns. An agent who has accepted but not joined defers this, or the customer would leave
-    /// before the agent has received everything.
+    /// agent's turns. An agent who has accepted the offer but not joined yet truncates later; otherwise, the
+    /// customer would leave before the agent has received all messages.
     fn truncate_script(&mut self) {
         if !self.open && self.side == Side::Agent {
             return;

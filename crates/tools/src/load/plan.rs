@@ -54,7 +54,8 @@ impl Script {
             Self::Recorded { turns, places } => {
                 let place = *places[side as usize].get(k as usize)?;
                 let turn = &turns[place as usize];
-                // Of the turns before it, k are of its own side.
+                // `place` turns precede this one. `k` of them are from this side, and the rest are from the
+                // other.
                 Some(Cue { needs: place - k, at_ms: turn.at_ms })
             }
             Self::Synthetic { .. } if side == Side::Customer => Some(Cue { needs: 0, at_ms: 0 }),

@@ -52,7 +52,7 @@ pub(super) struct Counts {
     pub reconnected: AtomicU64,
     /// Second connections that clients began to open because their first was silent.
     pub second_opened: AtomicU64,
-    /// Those that a client moved to.
+    /// The number of second connections that replaced a client's first connection.
     pub second_used: AtomicU64,
     /// The latest rejection, for display.
     pub refusal: Mutex<Option<String>>,

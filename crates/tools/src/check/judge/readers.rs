@@ -18,9 +18,9 @@ pub(super) fn judge(run: &Run, findings: &mut Findings) {
     }
 }
 
-/// The transcript to compare a reader with, and whether it has exactly the reader's visibility. It prefers
-/// the reader's own, then one of the same side. An agent's transcript is a superset of a customer's, so it
-/// can still reveal ghosts, but not gaps.
+/// Selects the transcript to compare with a reader's live events, and returns whether it has exactly the
+/// reader's visibility. The reader's own transcript is preferred, then another from the same side. An agent's
+/// transcript is a superset of a customer's, so it can reveal ghosts in a customer's stream, but not gaps.
 fn view<'a>(run: &Run, session: &'a Session, actor: u32) -> (Option<&'a View>, bool) {
     let whole = || session.present.iter().filter(|(_, presence)| presence.view.whole.is_some());
     let own = whole().find(|(other, _)| *other == actor);
@@ -57,8 +57,8 @@ impl Reader<'_> {
         }
     }
 
-    /// The index of the event after `from`. It is unknown for 0, because the server decides where a late
-    /// joiner starts.
+    /// The transcript index of the event after seq `from`. Returns `None` if `from` is 0, because the server
+    /// decides where a late joiner's stream starts.
     fn after(&self, from: u64) -> Option<u32> {
         self.view.and_then(|view| view.places.get(&from)).map(|place| place + 1)
     }

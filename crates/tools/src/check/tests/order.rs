@@ -80,8 +80,8 @@ fn a_temporarily_rejected_send_may_be_stored_later() {
 
 #[test]
 fn a_retry_is_not_ordered_after_intervening_sends() {
-    // The socket fails after a is sent, which may have stored it. The next socket carries b and then the
-    // retry.
+    // The socket fails after message a is sent, so a may have been stored. The next socket carries message b
+    // and then the retry of a.
     let did = [
         ("send", "a", 1, 4),
         ("send", "b", 1, 5),

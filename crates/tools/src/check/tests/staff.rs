@@ -28,7 +28,7 @@ fn a_staff_only_message_must_not_reach_the_customer() {
     assert!(report.verdict.is_ok(), "{} {:?}", report.verdict, report.findings);
     let report = judge(&staff_only(true));
     assert_eq!(kinds(&report), [Kind::Exposed]);
-    assert_eq!(report.verdict.exposed, 2, "live, and in the transcript");
+    assert_eq!(report.verdict.exposed, 2, "the message is exposed both live and in the transcript");
 }
 
 #[test]
@@ -46,7 +46,10 @@ fn an_agent_must_stay_within_capacity() {
         let assignments = (1..).zip(assignments).map(assignment);
         judge(&lines.iter().cloned().chain(assignments).collect::<Vec<_>>())
     };
-    assert!(with([(0, 10), (5, 20), (10, 30)]).verdict.is_ok(), "the third comes when the first has gone");
+    assert!(
+        with([(0, 10), (5, 20), (10, 30)]).verdict.is_ok(),
+        "the third assignment starts when the first ends"
+    );
     assert_eq!(kinds(&with([(0, 11), (5, 20), (10, 30)])), [Kind::Overloaded]);
 }
 
@@ -80,7 +83,7 @@ fn timers_must_fire_on_time() {
     };
     assert!(judged(5_900_000, Some(1_000)).verdict.is_ok());
     assert_eq!(kinds(&judged(6_100_000, Some(1_000))), [Kind::Late]);
-    assert!(judged(6_100_000, None).verdict.is_ok(), "nobody has said that the clocks agree");
+    assert!(judged(6_100_000, None).verdict.is_ok(), "timers are not checked without --latest");
 }
 
 #[test]

@@ -176,5 +176,5 @@ pub(super) fn first_send(lines: &[Line<'static>]) -> Send<'static> {
         Line::Send(send) => Some(send.clone()),
         _ => None,
     });
-    found.expect("somebody said something")
+    found.expect("the history should contain a send")
 }

@@ -28,7 +28,8 @@ pub(super) struct Chat {
     /// The current wake-up time. Other entries in the heap are stale.
     pub wake: Option<Micros>,
     /// A substitute connection number for the history. A conversation that is transferred back is streamed
-    /// from its start, which would look like duplicates under the socket's number.
+    /// again from its start. If those events were recorded under the socket's own number, the checker would
+    /// report them as duplicates.
     again: Option<u32>,
     /// The queue that offered it, which is also the target of a transfer.
     queue: String,
@@ -42,7 +43,7 @@ pub(super) struct Chat {
     concluding: Option<Micros>,
     /// The staff-only message.
     pub aside: StaffMessage,
-    /// The start of a certain assignment that is not in the history yet.
+    /// The start of a confirmed assignment that has not been written to the history yet.
     assigned_since: Option<Micros>,
 }
 
@@ -104,7 +105,8 @@ impl Chat {
         self.assigned_since = Some(now);
     }
 
-    /// The assignment has ended. If the server ended it, the time is unknown, so the period proves nothing.
+    /// Discards the assignment without recording it. If the server ended it, the end time is unknown, so the
+    /// capacity check cannot use the period.
     pub fn forget_assignment(&mut self) {
         self.assigned_since = None;
     }
@@ -117,8 +119,8 @@ impl Chat {
         }
     }
 
-    /// Accepts the offer or requests a transfer when that is due. Returns a time if no message may be sent
-    /// before it.
+    /// Accepts the offer or requests a transfer, if either is due. If messages must be held back, returns the
+    /// time until which they wait.
     pub fn accept_or_transfer(
         &mut self,
         (run, log): (&Run, &mut ActorLog),

@@ -25,7 +25,8 @@ use holdfast_base::types::SessionId;
 
 /// The silence after which an agent sends a ping, as on a visible desk.
 const IDLE_PING: Duration = Duration::from_secs(1);
-/// The longest wait before an agent checks what no frame announces, such as the end of the run.
+/// The longest interval at which an agent polls for changes that arrive without a frame, such as the end of
+/// the run.
 const CHECK_EVERY: Duration = Duration::from_millis(350);
 
 /// One agent's client.
@@ -44,7 +45,8 @@ pub(super) struct Desk {
     ready_at: Option<Micros>,
     /// The node has announced its shutdown, so nothing more is sent on this connection.
     leaving: bool,
-    /// Whether all chats have been woken for the end of the run, which no frame would do.
+    /// Whether all chats have been woken for the end of the run. No frame announces the end, so they must be
+    /// woken explicitly.
     late: bool,
     /// The sessions that this connection has unwatched, whose remaining events are ignored.
     left: HashSet<SessionId>,
@@ -126,7 +128,8 @@ impl Desk {
         Ok((self.log, self.token))
     }
 
-    /// The next node if this one is stopping, and otherwise the agent's first node.
+    /// Selects the node to reconnect to: the next node if the current one is stopping, and otherwise the
+    /// agent's first node.
     const fn next_attempt(&self, attempt: usize) -> usize {
         if self.leaving { attempt + 1 } else { 0 }
     }
@@ -428,7 +431,8 @@ impl Desk {
     }
 }
 
-/// The id of "ready" on a connection. The server would take an earlier run's id for a retry.
+/// The id of the "ready" request on a connection. It includes the run's name, because the server would treat
+/// an id from an earlier run as a retry.
 fn ready_id(run: &Run, connection: u32) -> String {
     format!("ready-{}-{connection}", run.name)
 }

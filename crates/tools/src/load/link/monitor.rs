@@ -45,7 +45,8 @@ pub(in super::super) struct Monitor<C> {
     second: Option<Second<C>>,
     /// Second connections since the current connection opened.
     tries: usize,
-    /// Only moved to an earlier time while it runs, so that a frame costs no timer operation.
+    /// While this timer runs, it is only ever reset to an earlier time, so receiving a frame needs no timer
+    /// operation.
     timer: Pin<Box<Sleep>>,
     timer_at: Option<Micros>,
 }
@@ -135,7 +136,7 @@ impl<C: Connection> Monitor<C> {
                 Turn::Timer
             }
             Some(Action::OpenSecond) => {
-                // Each of the other addresses in turn, or the only one again.
+                // Rotate through the other addresses. If there is only one address, use it again.
                 let offset = 1 + self.tries % self.addresses.saturating_sub(1).max(1);
                 self.tries += 1;
                 Turn::OpenSecond(offset)

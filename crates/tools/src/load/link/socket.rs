@@ -17,7 +17,8 @@ use super::wire::{Op, json};
 use super::{Connection, Got, Refusal};
 use holdfast_base::limits::LOAD_CONNECT_WAIT;
 
-/// Frames that are read while writes wait, so that the responses to one read leave in one system call.
+/// The maximum number of frames to read before flushing queued writes. Delaying the flush sends the responses
+/// to several frames in one system call.
 const READS_PER_FLUSH: u32 = 16;
 
 /// A WebSocket.

@@ -8,7 +8,7 @@ use crate::history::Micros;
 const DELAY_MIN: Micros = 200_000;
 /// The longest delay, before jitter.
 const DELAY_MAX: Micros = 4_000_000;
-/// The delay in response times. It covers the round trips of a new connection.
+/// The delay as a multiple of the average response time. It allows for the round trips of a new connection.
 const RESPONSE_TIMES: u64 = 4;
 /// Doublings after which the shortest delay has reached the longest.
 const DOUBLINGS_MAX: u32 = 5;
@@ -60,7 +60,7 @@ pub(in super::super) struct Watchdog {
     silent_since: Micros,
     /// Writes without a response. A pong resets it, so that a slow store costs one ping per write.
     unanswered: u32,
-    /// When the oldest of them was sent, if it was sent while there was no other.
+    /// When the oldest unanswered write was sent. It is set only if no other write was pending at that time.
     timed_write: Option<Micros>,
     probe: Option<Probe>,
 }

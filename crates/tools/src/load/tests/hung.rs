@@ -1,4 +1,4 @@
-//! Load clients whose node hangs, and whose store does.
+//! Tests how load clients react to a hung node and to a hung store.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
@@ -85,8 +85,8 @@ async fn with_fault(fake: &Fake, change: impl FnOnce(&mut Options), fault: impl 
     report
 }
 
-/// Hangs the connections numbered lower than `below` until `clients` clients have reconnected. The node then
-/// receives their old sends.
+/// Suspends the connections with numbers less than `below` until the given number of clients have
+/// reconnected. It then resumes them, so the node receives the old sends late.
 async fn hang(run: &Run, proxy: &Proxy, below: u64, clients: u64) {
     proxy.hangs_below.send_replace(below);
     until("the clients move", || run.counts.second_used.load(Relaxed) >= clients).await;
@@ -136,7 +136,7 @@ async fn a_hung_store_moves_no_client() {
     let fake = Fake::start(2, Faults::NONE).await;
     let fault = async |run: &Run| {
         fake.set_store_hangs(true);
-        // Further pings follow the idle time, long after a second connection would have opened.
+        // Repeated pings are sent only after the idle time. By then, any second connection would have opened.
         until("the customers ping", || fake.pings_behind_sends() >= 4 * CUSTOMERS).await;
         fake.set_store_hangs(false);
         assert!(progress::second_connections(&run.counts).ends_with(", used 0"));

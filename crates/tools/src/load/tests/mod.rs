@@ -105,7 +105,7 @@ async fn customers_can_use_long_polling() {
 async fn transports_can_be_mixed() {
     let fake = Fake::start(1, Faults::NONE).await;
     ok_on(&fake, |options| options.transport = Transport::Mixed).await;
-    assert_eq!(fake.sockets(), 4 + 2, "of 10 customers and 2 agents");
+    assert_eq!(fake.sockets(), 4 + 2, "4 of the 10 customers and both agents use WebSockets");
 }
 
 #[tokio::test]
@@ -268,7 +268,7 @@ async fn synthetic_senders_stop_by_the_clock() {
         options.expect = 4.into();
     })
     .await;
-    assert!(report.verdict.acknowledged >= 4, "everybody has said something, however slow the machine is");
+    assert!(report.verdict.acknowledged >= 4, "at least 4 messages are acknowledged, even on a slow machine");
 }
 
 #[tokio::test]

@@ -53,7 +53,7 @@ fn paces_give_intended_starts() {
     let closing = Pacer::new(Pace::Rate(1_000.0));
     closing.seat_empty();
     assert_eq!([5, 9_000].map(|now| closing.intended(&cue, 0, now)), [5, 9_000]);
-    assert!((58_999_000..=59_001_000).contains(&late), "{late}: slots that nobody could take are let go");
+    assert!((58_999_000..=59_001_000).contains(&late), "{late}: slots that are too old should be skipped");
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn invalid_options_are_rejected() {
         crate::load::LoadArgs::from_arg_matches(&matches)
     };
     let why = |line: &str| parse(line).unwrap().options().unwrap_err().to_string();
-    assert!(parse("load").is_err(), "neither corpus nor synthetic");
+    assert!(parse("load").is_err(), "either --corpus or --synthetic is required");
     assert!(parse("load --corpus x --synthetic").is_err());
     assert!(why("load --synthetic --password x").contains("--duration"));
     assert!(why("load --synthetic --duration 1").contains("--password"));
