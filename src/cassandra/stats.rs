@@ -142,7 +142,7 @@ pub struct Stats {
     median_micros: AtomicU64,
 }
 
-/// Each sample moves the median by its value divided by this.
+/// Each sample moves the estimated median by `median / MEDIAN_STEPS`.
 const MEDIAN_STEPS: u64 = 512;
 /// The smallest step, in microseconds.
 const MEDIAN_STEP_MIN: u64 = 10;

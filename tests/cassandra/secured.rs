@@ -34,9 +34,9 @@ fn valid_options() -> Option<Options> {
 async fn connect_error(options: &Options) -> String {
     let tried = tokio::time::timeout(TIMEOUT, connect::upkeep(options)).await.expect("an answer comes");
     match tried {
-        Ok(_) => panic!("let in"),
+        Ok(_) => panic!("the connection should have been rejected"),
         Err(error @ (ConnectError::Driver { .. } | ConnectError::Tls { .. })) => error.to_string(),
-        Err(other) => panic!("another refusal: {other}"),
+        Err(other) => panic!("unexpected error: {other}"),
     }
 }
 
@@ -76,7 +76,7 @@ async fn wrong_password_is_rejected_and_reported() {
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
     });
-    let told = told.await.expect("the trouble is told");
+    let told = told.await.expect("the store reports the error");
     assert!(!told.contains("a guess"), "{told}");
     assert_eq!(store.admits(), Some(Refused::Busy));
     store.close();

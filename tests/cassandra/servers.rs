@@ -76,6 +76,6 @@ async fn servers_can_be_partitioned_killed_and_restored() {
         session.query_unpaged(write(Consistency::Quorum), ()).await.expect("two of three are a quorum");
         session.query_unpaged(write(Consistency::All), ()).await.expect_err(fault);
         servers.mend();
-        session.query_unpaged(write(Consistency::All), ()).await.expect("each reaches each");
+        session.query_unpaged(write(Consistency::All), ()).await.expect("all servers are connected");
     }
 }

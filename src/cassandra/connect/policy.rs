@@ -71,7 +71,7 @@ pub(in super::super) fn decide(
             | DbError::ServerError
             | DbError::TruncateError
             | DbError::IsBootstrapping => next,
-            // This coordinator's view of the live replicas may be stale, so one more is worth asking.
+            // This coordinator's view of the live replicas may be stale, so try one other coordinator.
             DbError::Unavailable { .. } if !std::mem::replace(once, true) => next,
             // Enough replicas sent digests, but the one that was asked for the data did not respond.
             DbError::ReadTimeout { received, required, data_present: false, .. } if received >= required => {

@@ -70,7 +70,7 @@ async fn read_paged(
     replicas: Replicas,
 ) -> Result<Page, ReadError> {
     let mut collector = Collector::new(&slice);
-    // The ranges that are left, the next one last.
+    // A stack of the ranges that remain to be read.
     let mut ranges = vec![(slice.from.clone(), slice.to.clone())];
     let mut halved = 0;
     while let Some((from, to)) = ranges.pop() {
@@ -172,8 +172,8 @@ pub(super) struct Collector {
 impl Collector {
     pub(super) fn new(slice: &Slice) -> Self {
         let estimate = match slice.table {
-            // Most records are a small part 0 and one more. A page of exactly two rows would need a second
-            // request to find the end.
+            // Most records consist of a small part 0 and one other part. With a page size of exactly two
+            // rows, a second request would be needed to find the end.
             Table::Records if slice.from.is_empty() => 1 << 19,
             Table::Records => 1 << 20,
             Table::Heads => 2 << 10,

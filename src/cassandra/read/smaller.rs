@@ -10,8 +10,9 @@ pub(in super::super) fn after(key: &[u8]) -> Bytes {
 /// An inclusive start and an optional exclusive end.
 pub(in super::super) type Range = (Bytes, Option<Bytes>);
 
-/// Halvings per split. A rejected read costs the server far more than an empty one, and 16 pieces isolate the
-/// dense part with a quarter of the rejections that bisection needs.
+/// How many times a rejected range is halved in one split, which gives 16 pieces. A rejected read costs the
+/// server far more than an empty one. Compared with bisection, 16 pieces need only a quarter as many rejected
+/// reads to isolate the tombstones.
 const DEPTH: u32 = 4;
 
 /// Splits a range into up to 16 consecutive pieces.

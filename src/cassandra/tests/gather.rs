@@ -17,9 +17,9 @@ fn an_extra_row_shows_that_more_follow() {
     assert_eq!(collector.page_size(), 3, "two rows, and an extra one");
     collector.take(row(b"1", b"v"));
     collector.take(row(b"2", b"v"));
-    assert!(!collector.full, "just enough");
+    assert!(!collector.full, "rows up to the limit fit");
     collector.take(row(b"3", b"v"));
-    assert!(collector.full && collector.rows.len() == 2, "one too many");
+    assert!(collector.full && collector.rows.len() == 2, "a row beyond the limit is dropped");
 }
 
 #[test]
@@ -30,14 +30,18 @@ fn a_record_of_two_parts_takes_one_request() {
 #[test]
 fn pages_follow_the_size_of_the_rows() {
     let mut collector = Collector::new(&slice());
-    assert_eq!(collector.page_size(), 1_025, "a mebibyte of rows of a kibibyte, and one");
+    assert_eq!(collector.page_size(), 1_025, "1,024 rows of 1 KiB, plus one extra row");
     collector.take(row(b"1", &vec![0; CASSANDRA_PAGE_BYTES]));
     assert_eq!(collector.page_size(), 2, "large rows come in small pages");
     let small = Collector::new(&Slice { bytes: 10, ..slice() });
-    assert_eq!(small.page_size(), 2, "few bytes are wanted");
+    assert_eq!(small.page_size(), 2, "a small byte limit gives a small page");
     let mut tiny = Collector::new(&slice());
     tiny.take(row(b"1", b""));
-    assert_eq!(tiny.page_size(), i32::try_from(CASSANDRA_PAGE_ROWS).expect("fits"), "never more than that");
+    assert_eq!(
+        tiny.page_size(),
+        i32::try_from(CASSANDRA_PAGE_ROWS).expect("fits"),
+        "the page size is capped"
+    );
 }
 
 #[test]
@@ -46,7 +50,11 @@ fn the_unread_part_starts_after_the_last_row() {
     let mut collector = Collector::new(&range);
     assert_eq!(collector.rest(&range), (range.from.clone(), range.to.clone()), "nothing was read");
     collector.take(row(b"a", b"of an earlier range"));
-    assert_eq!(collector.rest(&range), (range.from.clone(), range.to.clone()), "nothing of this range");
+    assert_eq!(
+        collector.rest(&range),
+        (range.from.clone(), range.to.clone()),
+        "rows of an earlier range are ignored"
+    );
     collector.take(row(b"c", b""));
     assert_eq!(collector.rest(&range), (Bytes::from_static(b"c\0"), range.to.clone()), "forward");
     let back = Slice { reverse: true, ..range.clone() };

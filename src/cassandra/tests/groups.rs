@@ -23,7 +23,7 @@ fn mutations_are_grouped_by_table_and_partition() {
         groups.iter().map(|g| (g.key.table, g.key.partition.clone(), g.changes.len())).collect();
     assert_eq!(seen, [(Table::Journal, a.clone(), 2), (Table::Heads, a, 2), (Table::Journal, b, 1)]);
     assert_eq!(groups.iter().map(|g| g.bytes).sum::<usize>(), weight, "every byte is in a group");
-    assert!(split(Vec::new()).is_empty(), "nothing, no group");
+    assert!(split(Vec::new()).is_empty(), "an empty batch has no groups");
 }
 
 #[test]
@@ -37,5 +37,5 @@ fn only_a_single_row_may_exceed_the_request_limits() {
     let values = [&half, &big, &half, &half];
     let rows = values.iter().enumerate().map(|(i, value)| put(Table::Records, &a, &i.to_be_bytes(), value));
     let sizes: Vec<_> = split(rows.collect()).iter().map(|g| g.changes.len()).collect();
-    assert_eq!(sizes, [2, 1, 1], "the big one alone, the small ones together where they fit");
+    assert_eq!(sizes, [2, 1, 1], "the large row gets its own group, and small rows share one if they fit");
 }

@@ -25,16 +25,16 @@ fn twice(error: &RequestAttemptError, idempotent: bool) -> [RetryDecision; 2] {
 fn idempotent_requests_are_retried_after_coordinator_errors() {
     let consistency = Consistency::LocalQuorum;
     let unavailable = db(DbError::Unavailable { consistency, required: 2, alive: 1 });
-    assert_eq!(twice(&unavailable, true), [NEXT, NO_RETRY], "two opinions are enough");
+    assert_eq!(twice(&unavailable, true), [NEXT, NO_RETRY], "an unavailable quorum is retried once");
     for error in [DbError::Overloaded, DbError::ServerError, DbError::IsBootstrapping] {
-        assert_eq!(twice(&db(error), true), [NEXT, NEXT], "a matter of one node");
+        assert_eq!(twice(&db(error), true), [NEXT, NEXT], "a coordinator's own error is retried elsewhere");
     }
     let broken = RequestAttemptError::BrokenConnectionError(BrokenConnectionErrorKind::ChannelError.into());
-    assert_eq!(twice(&broken, true), [NEXT, NEXT], "a broken connection");
+    assert_eq!(twice(&broken, true), [NEXT, NEXT], "a connection error is retried elsewhere");
     let write_type = WriteType::Simple;
     let timeout = db(DbError::WriteTimeout { consistency, received: 1, required: 2, write_type });
-    assert_eq!(twice(&timeout, true), [NO_RETRY, NO_RETRY], "the write's owner repeats it");
-    assert_eq!(twice(&db(DbError::Invalid), true), [NO_RETRY, NO_RETRY], "wrong everywhere");
+    assert_eq!(twice(&timeout, true), [NO_RETRY, NO_RETRY], "only the owner retries a write timeout");
+    assert_eq!(twice(&db(DbError::Invalid), true), [NO_RETRY, NO_RETRY], "an invalid request is not retried");
 }
 
 #[test]
@@ -43,7 +43,7 @@ fn a_compare_and_set_is_retried_only_if_it_was_not_sent() {
     let consistency = Consistency::LocalQuorum;
     let unavailable = db(DbError::Unavailable { consistency, required: 2, alive: 1 });
     for error in [broken, unavailable, db(DbError::Overloaded), db(DbError::ServerError)] {
-        assert_eq!(twice(&error, false), [NO_RETRY, NO_RETRY], "it may have been decided");
+        assert_eq!(twice(&error, false), [NO_RETRY, NO_RETRY], "the request may already have been applied");
     }
     assert_eq!(twice(&RequestAttemptError::UnableToAllocStreamId, false), [NEXT, NEXT], "nothing was sent");
 }
@@ -68,5 +68,5 @@ fn a_burst_of_fast_responses_barely_moves_the_median() {
     assert!(quick > Duration::from_millis(4) && quick.saturating_mul(2) > stats.median(), "{quick:?}");
     answers(20_000, 2);
     let idle = stats.median();
-    assert!(idle < Duration::from_micros(2_100), "it follows for good: {idle:?}");
+    assert!(idle < Duration::from_micros(2_100), "the median should follow a lasting change: {idle:?}");
 }

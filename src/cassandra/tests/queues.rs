@@ -85,7 +85,7 @@ fn background_writes_wait_for_an_urgent_one_or_an_idle_node() {
     let mut queues = queues(2, 4);
     let first = sent(queues.push([background(1)]), &[1]);
     assert!(queues.push([background(2)]).is_empty() && queues.push([background(3)]).is_empty());
-    assert!(queues.try_alone(urgent(4).group).is_err(), "it would overtake them");
+    assert!(queues.try_alone(urgent(4).group).is_err(), "a write must not overtake queued writes");
     let second = sent(queues.push([urgent(4)]), &[2, 3, 4]);
     assert!(queues.push([background(5)]).is_empty() && queues.complete(&first, STORED).is_empty());
     sent(queues.complete(&second, STORED), &[5]);

@@ -66,16 +66,25 @@ async fn only_trusted_certificates_are_accepted() {
     let by_name = signed(directory.path(), "name", "cassandra-1.example");
     let us = signed(directory.path(), "us", "holdfast");
     let trust = |ca: &Signed, any_name| Tls { ca: ca.chain.clone(), identity: None, any_name };
-    assert!(agree(server(&by_address, None), &trust(&by_address, false)).await, "signed, and its address");
-    assert!(!agree(server(&by_name, None), &trust(&by_name, false)).await, "signed, and another name");
-    assert!(agree(server(&by_name, None), &trust(&by_name, true)).await, "any name will do");
-    assert!(!agree(server(&by_name, None), &trust(&by_address, true)).await, "but not any signature");
-    assert!(!agree(server(&by_address, None), &trust(&by_name, false)).await, "nor its address alone");
+    assert!(
+        agree(server(&by_address, None), &trust(&by_address, false)).await,
+        "a trusted certificate with a matching address is accepted"
+    );
+    assert!(!agree(server(&by_name, None), &trust(&by_name, false)).await, "a name mismatch is rejected");
+    assert!(agree(server(&by_name, None), &trust(&by_name, true)).await, "any_name accepts a name mismatch");
+    assert!(
+        !agree(server(&by_name, None), &trust(&by_address, true)).await,
+        "any_name still rejects an untrusted certificate"
+    );
+    assert!(
+        !agree(server(&by_address, None), &trust(&by_name, false)).await,
+        "an untrusted certificate is rejected even if its address matches"
+    );
 
     let asks = || server(&by_address, Some(&us));
-    assert!(!agree(asks(), &trust(&by_address, false)).await, "a server that asks who we are");
+    assert!(!agree(asks(), &trust(&by_address, false)).await, "the server requires a client certificate");
     let known = Tls { identity: Some((us.chain.clone(), us.key.clone())), ..trust(&by_address, false) };
-    assert!(agree(asks(), &known).await, "and is told");
+    assert!(agree(asks(), &known).await, "the client certificate is accepted");
 }
 
 #[test]
@@ -86,6 +95,8 @@ fn an_error_names_the_unusable_file() {
     assert!(error.contains("missing.pem"), "{error}");
     let empty = directory.path().join("empty.pem");
     std::fs::write(&empty, "").expect("written");
-    let error = config(&Tls { ca: empty, ..Tls::default() }).expect_err("nothing in it").to_string();
+    let error = config(&Tls { ca: empty, ..Tls::default() })
+        .expect_err("an empty file should be rejected")
+        .to_string();
     assert!(error.contains("empty.pem") && error.contains("no certificate"), "{error}");
 }

@@ -30,8 +30,8 @@ pub(in super::super) struct PartitionWrites {
 }
 
 impl PartitionWrites {
-    /// Whether an acknowledgement or a response usually waits for them. The others archive a journal, or are
-    /// derived from its published events.
+    /// Whether an acknowledgement or a response usually waits for these writes. Writes that are not urgent
+    /// either archive a journal or are derived from its published events.
     pub(super) fn is_urgent(&self) -> bool {
         match self.key.table {
             Table::Journal | Table::Heads => self.changes != [Change::DeletePartition],

@@ -50,7 +50,7 @@ pub(in super::super) struct Completion {
 #[derive(Clone, Copy, Debug)]
 pub(in super::super) struct Bounds {
     pub per_partition: usize,
-    /// Full requests may exceed it.
+    /// The limit across all partitions. A request that is full is sent even beyond this limit.
     pub total: usize,
 }
 
@@ -80,7 +80,8 @@ impl WriteQueues {
         self.queues.is_empty() && self.ready.is_empty() && self.in_flight == 0
     }
 
-    /// Makes a request of a group that would be sent at once and by itself; otherwise returns the group.
+    /// If the group can be sent immediately in its own request, returns that request. Otherwise, gives the
+    /// group back to the caller.
     pub(in super::super) fn try_alone(
         &mut self,
         group: PartitionWrites,
@@ -136,7 +137,7 @@ impl WriteQueues {
         self.take_due()
     }
 
-    /// Returns the requests to send if all ready writes were urgent.
+    /// Treats all ready writes as urgent, and returns the requests to send.
     pub(in super::super) fn flush(&mut self) -> Vec<WriteRequest> {
         std::iter::from_fn(|| (!self.ready.is_empty() && self.may_send(true)).then(|| self.take_request()))
             .collect()

@@ -97,7 +97,7 @@ impl Ground {
 
     /// Reads a whole partition, bypassing the proxies.
     pub async fn rows(&self, table: Table, partition: &Bytes) -> Vec<Row> {
-        let page = self.truth.read(whole(table, partition)).await.expect("the truth answers");
+        let page = self.truth.read(whole(table, partition)).await.expect("the direct read succeeds");
         page.rows
     }
 }

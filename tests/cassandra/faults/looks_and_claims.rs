@@ -24,13 +24,13 @@ async fn failed_fence_check_is_not_clean() {
         for fenced in [false, true] {
             let of = incarnation(&ground);
             if fenced {
-                ground.truth.fence(of).await.expect("the truth takes a fence");
+                ground.truth.fence(of).await.expect("the direct connection should store the fence");
             }
             let on = On::statement("from fences").carrying(&fences::partition(of));
             let rules = ground.always(&on, action);
             let heard = promised("a look", ground.store.check_fence(of)).await;
             assert!(heard.is_err(), "{action:?}, fenced {fenced}: {heard:?}");
-            assert!(rules.count() > 0, "{action:?}: the fault was made");
+            assert!(rules.count() > 0, "{action:?}: the fault was not injected");
             rules.end();
             let expected = if fenced { FenceState::Fenced } else { FenceState::Clean };
             assert_eq!(
@@ -49,7 +49,7 @@ async fn retried_fence_check_sees_fence() {
     let faults = of_reads().into_iter().chain([Fault::Unprepared]).map(Action::Answer).collect::<Vec<_>>();
     join_all(faults.iter().map(async |action| {
         let of = incarnation(&ground);
-        ground.truth.fence(of).await.expect("the truth takes a fence");
+        ground.truth.fence(of).await.expect("the direct connection should store the fence");
         let on = On::statement("from fences").carrying(&fences::partition(of));
         let rules = ground.proxies[0].once(on, action.clone());
         let heard = promised("a look", ground.store.check_fence(of)).await;
@@ -72,7 +72,7 @@ async fn cas_without_definite_response_is_unknown() {
             let key = (ground.key("claim"), Bytes::from_static(b"c"));
             if let Some(before) = before.clone() {
                 let won = ground.truth.compare_and_set(Table::Config, key.clone(), None, before).await;
-                assert_eq!(won, Ok(Swap::Won), "the truth claims");
+                assert_eq!(won, Ok(Swap::Won), "the compare-and-set succeeds on the direct connection");
             }
             let on = On::statement(" config ").carrying(&key.0);
             let rules = ground.always(&on, &action);
@@ -81,11 +81,11 @@ async fn cas_without_definite_response_is_unknown() {
                 ground.store.compare_and_set(Table::Config, key.clone(), before.clone(), mine.clone());
             let heard = promised("a claim", claim).await;
             assert!(matches!(heard, Err(WriteError::Unknown(_))), "{action:?}: {heard:?}");
-            assert_eq!(rules.count(), 1, "{action:?}: it is sent once");
+            assert_eq!(rules.count(), 1, "{action:?}: the request must not be retried");
             rules.end();
             let there = ground.rows(Table::Config, &key.0).await.into_iter().next().map(|row| row.value);
             let expected = if lands { Some(mine) } else { before };
-            assert_eq!(there, expected, "{action:?}: what is there now");
+            assert_eq!(there, expected, "{action:?}: unexpected stored value");
         }
     }
 }

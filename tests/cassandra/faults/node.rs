@@ -60,16 +60,16 @@ async fn messages_are_stored_once_under_every_fault() {
     let first = |proxy: &Proxy| proxy.rule(On::statement("insert into config"), (0, 1), Action::Swallow);
     let first = proxies.iter().map(first).collect::<Vec<_>>();
     let node = start(&options, &proxies).await;
-    assert!(first.iter().any(|made| made.count() > 0), "the node began without a contact center");
+    assert!(first.iter().any(|made| made.count() > 0), "the configuration write was not intercepted");
     let ordered = order(&proxies);
-    let report = load::run(load(&node)).await.expect("the load was played");
+    let report = load::run(load(&node)).await.expect("the load run completes");
     report.print();
     let made = |fault: &ScheduledFault| fault.hits.iter().map(Hits::count).sum::<usize>();
     let (count, all) = (ordered.iter().filter(|fault| made(fault) > 0).count(), ordered.len());
     eprintln!("{count} of {all} faults were made");
     assert!(report.verdict.is_ok(), "{}", report.verdict);
     for fault in ordered.iter().filter(|fault| FREQUENT_STATEMENTS.contains(&fault.statement)) {
-        assert!(made(fault) > 0, "{:?} at `{}` was not made", fault.action, fault.statement);
+        assert!(made(fault) > 0, "{:?} at `{}` was not injected", fault.action, fault.statement);
     }
 }
 

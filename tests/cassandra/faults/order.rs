@@ -19,7 +19,7 @@ async fn reordered_responses_match_their_requests() {
         let value = number.to_be_bytes();
         assert_eq!(write(&ground.store, &[put(Table::Journal, key, b"k", &value)]).await, Ok(()));
         let page = promised("a read", ground.store.read(whole(Table::Journal, key))).await.expect("a page");
-        assert_eq!(page.rows, [row(b"k", &value)], "each reads its own");
+        assert_eq!(page.rows, [row(b"k", &value)], "each read gets its own row");
     });
     join_all(rounds).await;
 }

@@ -40,7 +40,7 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
     }
     eprintln!("{} writes of {WRITE_BYTES} bytes were taken in", waiting.len());
     assert_eq!(ground.store.admits(), Some(Refused::Busy));
-    // A caller that does not is rejected at the hard limit.
+    // A caller that skips the admission check is rejected at the hard limit.
     let mut pushed = Vec::new();
     for row in 0..2 * limits::CASSANDRA_HELD_BYTES as usize / WRITE_BYTES {
         let mutations = vec![large(1 << 32 | row)];
@@ -51,16 +51,19 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
     let answers = join(join_all(pushed), join_all(waiting));
     let (heard, waited) = in_time("answers of frozen servers", answers).await;
     assert!(heard.iter().all(Result::is_err), "nothing is stored");
-    assert!(heard.contains(&Err(WriteError::Refused(Refused::Busy))), "the bound refuses");
+    assert!(
+        heard.contains(&Err(WriteError::Refused(Refused::Busy))),
+        "writes beyond the hard limit are rejected"
+    );
     let unknown = waited.iter().filter(|heard| matches!(heard, Err(WriteError::Unknown(_)))).count();
-    assert_eq!(unknown, waited.len(), "what was sent is unknown");
+    assert_eq!(unknown, waited.len(), "sent writes have an unknown outcome");
     in_time("the circuit", async {
         while stats.circuit_opened.load(Relaxed) == opened {
             tokio::task::yield_now().await;
         }
     })
     .await;
-    assert_eq!(ground.store.admits(), Some(Refused::Busy), "nothing is taken in");
+    assert_eq!(ground.store.admits(), Some(Refused::Busy), "new input is rejected");
     ground.proxies.iter().for_each(|proxy| proxy.freeze(false));
     in_time("the servers to be back", ground.store.reachable()).await;
     ground.store_at_last(&[put(Table::Journal, &ground.key("thawed"), b"k", b"v")]).await;
@@ -70,7 +73,11 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
         }
     })
     .await;
-    assert_eq!((stats.held.load(Relaxed), stats.queued.load(Relaxed)), (0, 0), "nothing is left behind");
+    assert_eq!(
+        (stats.held.load(Relaxed), stats.queued.load(Relaxed)),
+        (0, 0),
+        "no write remains held or queued"
+    );
     assert!(!stats.circuit_open.load(Relaxed), "the circuit is closed");
 }
 

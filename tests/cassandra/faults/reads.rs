@@ -33,7 +33,11 @@ fn slices(partition: &Bytes) -> [Slice; 4] {
 async fn filled(ground: &Ground, about: &str) -> (Bytes, On) {
     let partition = ground.key(about);
     let rows = (0..ROWS).map(|row| put(Table::Journal, &partition, &row.to_be_bytes(), b"row"));
-    assert_eq!(write(&ground.truth, &rows.collect::<Vec<_>>()).await, Ok(()), "the truth takes rows");
+    assert_eq!(
+        write(&ground.truth, &rows.collect::<Vec<_>>()).await,
+        Ok(()),
+        "the direct connection should store the rows"
+    );
     let on = On::statement("from journal").carrying(&partition);
     (partition, on)
 }
@@ -125,5 +129,5 @@ async fn assert_readable(ground: &Ground, slice: Slice) {
         keys.reverse();
     }
     let found = page.rows.iter().map(|row| row.clustering.to_vec()).collect::<Vec<_>>();
-    assert_eq!((found, page.more), (keys, false), "everything, in order");
+    assert_eq!((found, page.more), (keys, false), "all rows are returned in order");
 }

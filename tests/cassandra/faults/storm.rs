@@ -36,12 +36,12 @@ async fn repeated_disconnects_lose_no_writes() {
     };
     let ((keys, repeats), storms) = join(writing, breaking).await;
     eprintln!("{repeats} repeats in {storms} storms");
-    assert!(repeats > 0, "the storms were felt");
+    assert!(repeats > 0, "the broken connections should cause retries");
     for key in keys {
         let rows = ground.rows(Table::Journal, &key).await;
         let expected = (0..ROWS).map(|row| Bytes::from(vec![row])).collect::<Vec<_>>();
         let found = rows.into_iter().map(|row| row.clustering).collect::<Vec<_>>();
-        assert_eq!(found, expected, "every row once");
+        assert_eq!(found, expected, "every row is stored exactly once");
     }
 }
 

@@ -85,8 +85,8 @@ impl TestWrite {
         let rules = ground.always(&self.on, &action);
         let heard = write(&ground.store, &self.mutations).await;
         assert!(matches!(heard, Err(WriteError::Unknown(_))), "{way:?} under {what}: {heard:?}");
-        assert!(rules.count() > 0, "{way:?} under {what}: the fault was made");
-        assert_eq!(self.landed(ground).await, lands, "{way:?} under {what}: whether it has landed");
+        assert!(rules.count() > 0, "{way:?} under {what}: the fault was not injected");
+        assert_eq!(self.landed(ground).await, lands, "{way:?} under {what}: unexpected stored state");
         rules.end();
         ground.store_at_last(&self.mutations).await;
         assert!(self.landed(ground).await, "{way:?} after {what}: the same bytes are stored, once");
@@ -142,9 +142,12 @@ async fn write_with_transient_fault_is_stored_or_unknown() {
             let heard = write(&ground.store, &written.mutations).await;
             let known = heard.is_ok();
             assert!(known || matches!(heard, Err(WriteError::Unknown(_))), "{way:?}, {fault:?}: {heard:?}");
-            assert!(!known || written.landed(&ground).await, "{way:?}, {fault:?}: stored is stored");
+            assert!(
+                !known || written.landed(&ground).await,
+                "{way:?}, {fault:?}: a confirmed write must be stored"
+            );
             ground.store_at_last(&written.mutations).await;
-            assert!(written.landed(&ground).await, "{way:?}, {fault:?}: at last");
+            assert!(written.landed(&ground).await, "{way:?}, {fault:?}: the retry must be stored");
         }))
         .await;
     }
@@ -186,10 +189,13 @@ async fn late_write_has_no_effect() {
     let heard = write(&ground.store, &row).await;
     assert!(matches!(heard, Err(WriteError::Unknown(_))), "{heard:?}");
     rules.end();
-    assert!(ground.rows(table, &partition).await.is_empty(), "it has not landed");
+    assert!(ground.rows(table, &partition).await.is_empty(), "the held write is not stored yet");
     ground.store_at_last(&row).await;
     ground.store_at_last(&[delete_at(table, &partition, b"a", 2)]).await;
-    assert!(late.land(ground.proxies[0].server()).await.expect("the server takes it") > 0, "it lands now");
+    assert!(
+        late.land(ground.proxies[0].server()).await.expect("the server takes it") > 0,
+        "the held write is delivered"
+    );
     assert!(ground.rows(table, &partition).await.is_empty(), "the later delete wins");
 }
 
@@ -209,9 +215,9 @@ async fn failing_row_does_not_starve_coalesced_writes() {
     tokio::select! {
         biased;
         _ = others => {}
-        () = never => panic!("a fault is made to it"),
+        () = never => panic!("the faulty write must never succeed"),
     }
-    assert!(rules.count() > 0 && !bad.landed(&ground).await, "it was tried beside them");
+    assert!(rules.count() > 0 && !bad.landed(&ground).await, "the faulty write was attempted but not stored");
     for good in good {
         assert!(good.landed(&ground).await, "stored");
     }

@@ -34,7 +34,7 @@ impl Late {
         send(&mut server, Frame { version: 4, ..Frame::answer(0, opcode::STARTUP, STARTUP.to_vec()) })
             .await?;
         let ready = answer(&mut server).await?;
-        assert_eq!(ready.opcode, opcode::READY, "a server without passwords");
+        assert_eq!(ready.opcode, opcode::READY, "the server must not require authentication");
         let mut well = BTreeMap::new();
         for (stream, request) in (0..).zip(waiting) {
             send(&mut server, Frame { stream, ..request }).await?;

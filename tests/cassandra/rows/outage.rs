@@ -28,8 +28,8 @@ async fn recovers_from_outage() {
     let options = Options { contact_points: vec![wire.address.clone()], ..prepared };
     let store = Cassandra::open(Real::start(), options, unchecked());
 
-    assert_eq!(store.admits(), Some(Refused::Busy), "nothing is taken in before there is a session");
-    assert!(store.trouble().is_some(), "and it says so");
+    assert_eq!(store.admits(), Some(Refused::Busy), "input is rejected until there is a session");
+    assert!(store.trouble().is_some(), "the store reports why it is unavailable");
     assert_unavailable(&store).await;
 
     wire.mend();
@@ -42,7 +42,10 @@ async fn recovers_from_outage() {
     wire.cut();
     within("the circuit's opening", until(|| store.admits() == Some(Refused::Busy))).await;
     assert_unavailable(&store).await;
-    assert!(store.stats().circuit_opened.load(std::sync::atomic::Ordering::Relaxed) >= 1, "it is counted");
+    assert!(
+        store.stats().circuit_opened.load(std::sync::atomic::Ordering::Relaxed) >= 1,
+        "the opening of the circuit breaker is counted"
+    );
 
     // A write that is still queued when the connection returns needs no retry.
     wire.mend();
@@ -54,7 +57,7 @@ async fn recovers_from_outage() {
     store.close();
     assert_eq!(store.admits(), Some(Refused::Closing));
     let refused = store.write(batch(b"late")).await;
-    assert_eq!(refused, Err(WriteError::Refused(Refused::Closing)), "nothing is taken in any more");
+    assert_eq!(refused, Err(WriteError::Refused(Refused::Closing)), "a closed store rejects writes");
 }
 
 /// Checks that requests fail quickly, and that writes are reported as definitely not stored.
@@ -68,7 +71,7 @@ async fn assert_unavailable(store: &Cassandra) {
     let answers = tokio::time::timeout(patience, async { tokio::join!(write, read, look) }).await;
     let (write, read, look) = answers.expect("the answers come soon");
     assert_eq!(write, Err(WriteError::Refused(Refused::Busy)), "a write is refused");
-    assert!(read.is_err() && look.is_err(), "a read fails, and a look is not clean");
+    assert!(read.is_err() && look.is_err(), "reads and fence checks fail");
 }
 
 async fn until(holds: impl Fn() -> bool) {

@@ -43,7 +43,7 @@ async fn rejected_range_is_read_in_parts() {
             |(proxy, when): (&Proxy, _)| proxy.rule(on.clone(), when, Action::Answer(Fault::ReadFailure));
         let rules: Vec<Hits> = times.map(refuse).collect();
         let page = store.read(Slice { reverse, limit, ..whole(Table::ActiveSessions, &partition) }).await;
-        let page = page.expect("the list is read all the same");
+        let page = page.expect("the read should succeed despite the rejections");
         let mut expected = keys.clone();
         if reverse {
             expected.reverse();
@@ -54,7 +54,7 @@ async fn rejected_range_is_read_in_parts() {
         assert!(found == expected, "every row once, in order: reverse {reverse}, limit {limit}");
         assert_eq!(page.more, more, "reverse {reverse}, limit {limit}");
         let halved = store.stats().halved.load(Relaxed);
-        assert!(halved > refusals, "the server did refuse");
+        assert!(halved > refusals, "the rejected ranges should have been split");
         refusals = halved;
         rules.iter().for_each(Hits::end);
     }

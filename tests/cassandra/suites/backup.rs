@@ -25,7 +25,7 @@ use crate::faults::node::support::{self, Customer, Desk};
 
 /// Customers who write during the backup.
 const WRITERS: usize = 4;
-/// The messages of each before the backup begins, and at least after it ends.
+/// Each customer sends this many messages before the backup begins, and at least this many after it ends.
 const MESSAGES: usize = 5;
 
 /// The runbook's blocks of commands, in order.
@@ -179,7 +179,8 @@ impl Writer {
         until("more messages", || async { (self.sent.load(SeqCst) >= count).then_some(()) }).await;
     }
 
-    /// The restored conversation has at least the `acknowledged` messages, without gaps, and takes another.
+    /// Checks that the restored conversation has at least `acknowledged` messages without gaps, and accepts a
+    /// new message.
     async fn continues(&self, acknowledged: usize) {
         let (sent, seq) = (self.sent.load(SeqCst), self.seq.load(SeqCst));
         let rejected = self.customer.ask("GET", &format!("/events?from={seq}")).send().await;

@@ -26,7 +26,7 @@ async fn look(fresh: &Fresh, change: impl FnOnce(&mut ClusterConfig)) -> (Facts,
 
 #[track_caller]
 fn is(findings: &[Finding], code: &str, severity: Severity, words: &str) {
-    let found = findings.iter().find(|finding| finding.code == code).expect("every code comes out");
+    let found = findings.iter().find(|finding| finding.code == code).expect("every code has a finding");
     assert!(found.severity == severity && found.message.contains(words), "{found}");
 }
 

@@ -123,7 +123,7 @@ async fn node_waits_for_cassandra_and_survives_outage() {
     node.ready();
     node.metric("holdfast_cassandra_connected 1");
     way.abort();
-    assert!(way.await.expect_err("it was ended").is_cancelled());
+    assert!(way.await.expect_err("the relay was aborted").is_cancelled());
     node.metric("holdfast_cassandra_circuit_open 1");
     assert_eq!(node.get("/readyz").map(|(status, _)| status), Some(200), "no other node could do better");
 

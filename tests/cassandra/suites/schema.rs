@@ -56,7 +56,7 @@ async fn steps_match_full_schema_and_are_idempotent() {
     let mut told = Vec::new();
     let did = steps.apply_told(steps.config(), &mut |progress| told.push(progress)).await.expect("applied");
     assert_eq!(did, all());
-    assert_eq!(told.len(), all() + 1, "the keyspace and each statement");
+    assert_eq!(told.len(), all() + 1, "progress is reported for the keyspace and for each statement");
     assert_eq!(told[0], Progress::Made(steps.options.keyspace.clone()));
     whole.run(&format!("CREATE KEYSPACE @ WITH replication = {}", whole.one().cql())).await;
     for statement in statements(WHOLE) {
@@ -71,7 +71,7 @@ async fn steps_match_full_schema_and_are_idempotent() {
     let status = schema::status(&steps.session, &steps.options.keyspace).await;
     assert_eq!(status, Ok(SchemaStatus::Current { step: newest() }));
     whole.run("ALTER TABLE @.fences WITH default_time_to_live = 60").await;
-    assert_ne!(by_steps, described(&whole).await, "a difference would be seen");
+    assert_ne!(by_steps, described(&whole).await, "the comparison detects a changed table option");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -106,7 +106,7 @@ async fn two_runners_execute_each_statement_once() {
     let (one, two) = tokio::join!(fresh.apply(fresh.config()), fresh.apply(fresh.config()));
     assert_eq!(one.expect("one ends well") + two.expect("two ends well"), all());
     let state = Book::of(&fresh.session, &fresh.options.keyspace).read().await.expect("read");
-    assert_eq!(state.lease, None, "the lease is given back");
+    assert_eq!(state.lease, None, "the lease is released");
     assert!(state.notes.values().all(|note| note.statements == note.of));
 }
 
@@ -210,11 +210,11 @@ async fn a_keyspace_is_never_altered() {
     fresh
         .run("CREATE KEYSPACE @ WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}")
         .await;
-    let refused = fresh.apply(config.clone()).await.expect_err("it knows no data centres");
+    let refused = fresh.apply(config.clone()).await.expect_err("SimpleStrategy should be rejected");
     assert!(matches!(refused, SchemaError::Strategy { .. }), "{refused}");
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.one().cql())).await;
     config.replication = Some(fresh.replicas(3));
-    let refused = fresh.apply(config).await.expect_err("it has one replica");
+    let refused = fresh.apply(config).await.expect_err("a different replication should be rejected");
     assert!(matches!(refused, SchemaError::Replication { .. }), "{refused}");
 }
 

@@ -183,7 +183,9 @@ impl<'p, 's> Owner<'p, 's> {
             Verdict::Deposed => Opened::Deposed,
             Verdict::Empty => self.opened(before, None),
             Verdict::Adopted(adopted) => self.opened(before, Some(&adopted)),
-            Verdict::Damaged { last, promised } => panic!("{promised:?} was published, {last:?} is there"),
+            Verdict::Damaged { last, promised } => {
+                panic!("events up to {promised:?} were published, but the journal ends at {last:?}")
+            }
         }
     }
 
@@ -216,7 +218,7 @@ impl<'p, 's> Owner<'p, 's> {
 
     /// The write of its epoch start.
     pub fn epoch_start(&self) -> Flight {
-        self.heads.clone().expect("it has opened the session, or creates it")
+        self.heads.clone().expect("the owner must open or create the session first")
     }
 
     /// Both parts of its claim.

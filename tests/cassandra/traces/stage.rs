@@ -94,9 +94,11 @@ impl<'s> Play<'s> {
     /// The `number`th trace of this run.
     pub fn new(stage: &'s Stage, turns: &'s Turns, (run, number): (u128, u16)) -> Self {
         let id = JournalId::Session(SessionId((run ^ u128::from(number)).to_be_bytes()));
-        // 30 bits of the run and the number leave room for the few generations of a trace.
+        // The generation has 30 bits, derived from `run` and `number`. The lowest four bits are left free for
+        // the trace's later generations.
         let generation = u32::try_from((run >> 90) & 0x3fff).expect("14 bits") << 16 | u32::from(number) << 4;
-        // Full nodes derive their generations from these bits, so those do not collide either.
+        // Full nodes derive their generations from these bits of the salt, so their generations also differ
+        // between traces.
         let salt = run ^ (u128::from(number) << 104);
         Self { stage, player: turns.join(), salt, id, generation, history: History::default() }
     }
@@ -219,7 +221,7 @@ impl<'s> Play<'s> {
         Real::start().beside(Box::new(move || {
             let _ = told.send(live(run));
         }));
-        hears.await.expect("the lives end well")
+        hears.await.expect("the nodes finish without a panic")
     }
 
     /// Stores a fence on `pair`.

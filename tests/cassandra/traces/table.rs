@@ -37,7 +37,7 @@ const EXEMPTIONS: [(&str, &str); 5] = [
 
 /// The variants of a model's `Break`.
 fn mutations() -> BTreeSet<&'static str> {
-    let bodies = MODELS.map(|model| model.split("enum Break {").nth(1).expect("it has breaks"));
+    let bodies = MODELS.map(|model| model.split("enum Break {").nth(1).expect("a Break enum"));
     let bodies = bodies.map(|body| body.split('}').next().expect("its end"));
     let lines = bodies.into_iter().flat_map(str::lines).map(str::trim);
     lines.filter(|line| !line.starts_with("//")).filter_map(|line| line.strip_suffix(',')).collect()
@@ -59,10 +59,13 @@ fn every_mutation_and_trace_is_replayed_or_exempted() {
     let missing = wanted().difference(&covered).copied().collect::<Vec<_>>();
     assert!(
         missing.is_empty(),
-        "no script of tests/cassandra/traces replays {missing:?}: write one, or say why not"
+        "no script in tests/cassandra/traces replays {missing:?}: add a script or an exemption"
     );
     let unknown = covered.difference(&wanted()).copied().collect::<Vec<_>>();
-    assert!(unknown.is_empty(), "{unknown:?} is no mutation and no trace: take it away, or correct its name");
+    assert!(
+        unknown.is_empty(),
+        "{unknown:?} is neither a mutation nor a trace: remove it or correct its name"
+    );
     let both = replayed.intersection(&elsewhere).copied().collect::<Vec<_>>();
-    assert!(both.is_empty(), "{both:?} is replayed after all: say no longer why not");
+    assert!(both.is_empty(), "{both:?} has a script: remove its exemption");
 }

@@ -1,6 +1,6 @@
 //! Schedules concurrent traces, which share one network topology. Traces that need the current topology
-//! proceed. When all are waiting, the most requested one is applied, after messages to the isolated server
-//! have expired.
+//! proceed. When all traces are waiting, the scheduler lets the messages queued for the isolated server
+//! expire, and then switches to the most requested topology.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;

@@ -52,7 +52,7 @@ impl History {
     /// Requires the session to have been found in the list, if any of its events are published.
     pub fn listed(&self, found: bool) {
         let lives = self.owners.borrow().values().any(|known| !known.borrow().published.is_empty());
-        self.must("P6: a living session is not listed", found || !lives);
+        self.must("P6: an open session is not listed", found || !lives);
     }
 
     /// Records a violation unless `holds`.

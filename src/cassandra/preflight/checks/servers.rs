@@ -177,7 +177,8 @@ fn thresholds(facts: &Facts) -> Finding {
     Finding::warn("thresholds", format!("too low: {}", list(&low)))
 }
 
-/// Rows are written with client timestamps that guardrails may reject: small numbers, and for erasures the largest.
+/// Cassandra's guardrails may reject the timestamps that Holdfast writes: most are small numbers, and those
+/// of erasures are close to `i64::MAX`.
 fn timestamps(facts: &Facts) -> Finding {
     let rejecting_guardrail = |info: &ServerInfo| {
         let get = |name: &str| info.settings.get(name).map(String::as_str);

@@ -42,11 +42,11 @@ fn every_step_is_idempotent_and_matches_its_file() {
                 || (words.starts_with("ALTER TABLE ")
                     && (words.contains(" WITH ") || words.contains(" ADD IF NOT EXISTS ")));
             assert!(words.contains(" ${keyspace}."), "step {at} names no keyspace: {words}");
-            assert!(again, "step {at} cannot be done twice: {words}");
+            assert!(again, "step {at} is not idempotent: {words}");
         }
     }
     let folder = std::fs::read_dir(format!("{}/cql/steps", env!("CARGO_MANIFEST_DIR"))).expect("there");
-    assert_eq!(folder.count(), STEPS.len(), "a file without a step");
+    assert_eq!(folder.count(), STEPS.len(), "every CQL file must be listed in STEPS");
 }
 
 const TWO: [Step; 2] = [
@@ -116,7 +116,7 @@ fn a_missing_step_is_reported_with_its_remedy() {
 
 #[test]
 fn replication_is_parsed_and_formatted_per_data_center() {
-    let two: Replication = "dc1:3, dc-2:5".parse().expect("it is right");
+    let two: Replication = "dc1:3, dc-2:5".parse().expect("the syntax is valid");
     assert_eq!(two.cql(), "{'class': 'NetworkTopologyStrategy', 'dc-2': 5, 'dc1': 3}");
     assert_eq!((two.factor("dc1"), two.factor("dc3"), two.to_string()), (3, 0, "dc-2:5,dc1:3".into()));
     for wrong in ["", "dc1", "dc1:0", "dc1:x", "dc1:3,dc1:3", "SimpleStrategy:3", "d'c:1", ":3", "dc1:99"] {
@@ -136,8 +136,8 @@ fn replication_is_parsed_and_formatted_per_data_center() {
 
 #[test]
 fn a_keyspace_is_created_but_never_altered() {
-    let three: Replication = "dc1:3".parse().expect("it is right");
-    let one: Replication = "dc1:1".parse().expect("it is right");
+    let three: Replication = "dc1:3".parse().expect("the syntax is valid");
+    let one: Replication = "dc1:1".parse().expect("the syntax is valid");
     assert!(matches!(decide("k", None, None), Err(SchemaError::NoKeyspace(_))));
     let made = decide("k", None, Some(&three)).expect("it can be made").expect("a statement");
     assert!(made.starts_with("CREATE KEYSPACE IF NOT EXISTS k WITH replication = {'class': 'Net"), "{made}");
@@ -146,14 +146,16 @@ fn a_keyspace_is_created_but_never_altered() {
     let found = keyspace(&three, true);
     assert_eq!(decide("k", Some(&found), None), Ok(None));
     assert_eq!(decide("k", Some(&found), Some(&three)), Ok(None));
-    let refused = decide("k", Some(&found), Some(&one)).expect_err("another replication");
+    let refused =
+        decide("k", Some(&found), Some(&one)).expect_err("a different replication should be rejected");
     assert!(refused.to_string().contains("replication dc1:3, not dc1:1"), "{refused}");
     let simple = keyspace(&Replication::Other("SimpleStrategy".into()), true);
     assert!(matches!(decide("k", Some(&simple), None), Err(SchemaError::Strategy { .. })));
     assert!(matches!(decide("k", Some(&keyspace(&three, false)), None), Err(SchemaError::NotDurable(_))));
 }
 
-/// A release's file follows the code until that release is published, and is then frozen.
+/// A release's file of statements is kept in sync with the code until that release is published, and is then
+/// frozen.
 #[test]
 fn the_statements_of_this_release_are_kept_for_the_next_ones() {
     let release = env!("CARGO_PKG_VERSION");

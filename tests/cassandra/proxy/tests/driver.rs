@@ -58,7 +58,7 @@ impl Ground {
 
 /// Creates a table while connected to all servers, so that they reach schema agreement.
 async fn made(table: &str) {
-    let points = contact_points().expect("they were there before");
+    let points = contact_points().expect("the contact points are set");
     let session = SessionBuilder::new().known_nodes(points).build().await.expect("a session");
     let keyspace = "CREATE KEYSPACE IF NOT EXISTS hf_proxy WITH replication = \
                     {'class': 'NetworkTopologyStrategy', 'replication_factor': 1}";
@@ -78,8 +78,8 @@ async fn injects_errors_before_or_after_the_write() {
     ground.proxy.once(On::statement("INSERT INTO errors"), Action::AnswerAfter(Fault::WriteTimeout));
     let heard = ground.write("2").await;
     assert!(matches!(db(&heard), Some(DbError::WriteTimeout { received: 1, required: 2, .. })), "{heard:?}");
-    assert!(!ground.is_there("1").await, "it was not sent on");
-    assert!(ground.is_there("2").await, "it landed all the same");
+    assert!(!ground.is_there("1").await, "the request was not forwarded");
+    assert!(ground.is_there("2").await, "the write is stored despite the error");
     ground.proxy.once(On::statement("SELECT v"), Action::Answer(Fault::ReadFailure));
     let heard = ground.session.execute_unpaged(&ground.select, ("0",)).await.map(|_| ());
     assert!(matches!(db(&heard), Some(DbError::ReadFailure { numfailures: 1, .. })), "{heard:?}");
@@ -91,7 +91,7 @@ async fn driver_reprepares_after_unprepared_error() {
     ground.proxy.once(On::statement("INSERT INTO forgotten"), Action::Answer(Fault::Unprepared));
     let prepared = ground.proxy.always(On::prepare("INSERT INTO forgotten"), Action::Count);
     ground.write("1").await.expect("stored");
-    assert_eq!(prepared.count(), 1, "the driver asked again");
+    assert_eq!(prepared.count(), 1, "the driver prepared the statement again");
     assert!(ground.is_there("1").await);
 }
 
@@ -126,7 +126,7 @@ async fn late_write_is_delivered_on_demand() {
     ground.write("key two").await.expect("another row");
     let heard = ground.write("key one").await;
     assert!(matches!(db(&heard), Some(DbError::WriteTimeout { .. })), "{heard:?}");
-    assert!(!ground.is_there("key one").await, "not yet");
+    assert!(!ground.is_there("key one").await, "the write is not delivered yet");
     assert_eq!(late.land(ground.proxy.server()).await.expect("landed"), 1);
     assert!(ground.is_there("key one").await, "landed");
 }
@@ -138,7 +138,7 @@ async fn held_write_is_forwarded_when_gate_opens() {
     let mut hits = ground.proxy.once(On::statement("INSERT INTO held"), Action::Hold(held));
     let (written, ()) = tokio::join!(ground.write("1"), async {
         hits.reach(1).await;
-        assert!(!ground.is_there("1").await, "it waits");
+        assert!(!ground.is_there("1").await, "the write is still held");
         gate.send(true).expect("somebody waits");
     });
     written.expect("stored in the end");
@@ -170,7 +170,7 @@ async fn frozen_proxy_times_out_and_closed_proxy_rejects() {
     ground.proxy.freeze(false);
     ground.write("2").await.expect("thawed");
     ground.proxy.close();
-    ground.write("3").await.expect_err("nobody is there");
+    ground.write("3").await.expect_err("the proxy is closed");
     ground.proxy.open().await;
     reconnected(&ground).await;
     let mut connections = ground.proxy.connections();

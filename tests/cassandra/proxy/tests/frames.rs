@@ -33,11 +33,11 @@ async fn frame_round_trips() {
 #[tokio::test]
 async fn rejects_malformed_frames() {
     let cut_off = Frame::read(&mut &EXECUTE[..20]).await;
-    assert!(cut_off.is_err(), "a body that ends too early");
+    assert!(cut_off.is_err(), "a truncated body is rejected");
     let other = Frame::read(&mut &b"\x05\x00\x00\x07\x0a\x00\x00\x00\x00"[..]).await;
-    assert!(other.is_err(), "another version");
+    assert!(other.is_err(), "an unsupported version is rejected");
     let huge = Frame::read(&mut &b"\x04\x00\x00\x07\x0a\x7f\x00\x00\x00"[..]).await;
-    assert!(huge.is_err(), "more than any test sends");
+    assert!(huge.is_err(), "an oversized frame is rejected");
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn parses_statements_of_requests() {
     let batch = request(opcode::BATCH, BATCH);
     assert_eq!(body::runs(&batch), [text("X"), prepared()]);
     let cut_off = request(opcode::BATCH, &BATCH[..9]);
-    assert_eq!(body::runs(&cut_off), [], "a body that cannot be read runs nothing");
+    assert_eq!(body::runs(&cut_off), [], "a malformed body yields no statements");
 }
 
 #[test]
@@ -73,9 +73,9 @@ fn parses_prepared_statement_id() {
     let plain = answer(0, b"\x00\x00\x00\x04\x00\x02id");
     assert_eq!(body::prepared(&plain).as_deref(), Some(&b"id"[..]));
     let warned = answer(0x08, b"\x00\x01\x00\x02no\x00\x00\x00\x04\x00\x02id");
-    assert_eq!(body::prepared(&warned).as_deref(), Some(&b"id"[..]), "behind a warning");
+    assert_eq!(body::prepared(&warned).as_deref(), Some(&b"id"[..]), "the id is found after a warning");
     let rows = answer(0, b"\x00\x00\x00\x02\x00\x02id");
-    assert_eq!(body::prepared(&rows), None, "rows are no statement");
+    assert_eq!(body::prepared(&rows), None, "a result with rows has no statement id");
 }
 
 #[test]

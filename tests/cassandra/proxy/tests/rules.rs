@@ -36,16 +36,16 @@ fn normalizes_statement_text() {
 fn matches_by_statement_text() {
     let mut rules = rules();
     rules.add(On::statement("INSERT INTO journal"), (0, 9), Action::Swallow);
-    assert!(hit(&mut rules, &execute("w", "")), "its id was learnt");
-    assert!(!hit(&mut rules, &execute("s", "")), "another statement");
-    assert!(!hit(&mut rules, &execute("x", "")), "an id that nobody has seen");
+    assert!(hit(&mut rules, &execute("w", "")), "a known prepared id matches");
+    assert!(!hit(&mut rules, &execute("s", "")), "a different statement does not match");
+    assert!(!hit(&mut rules, &execute("x", "")), "an unknown id does not match");
     let text = b"\x00\x00\x00\x19insert into ks.journal ()".to_vec();
     let query = Frame { opcode: opcode::QUERY, body: text.clone().into(), ..execute("", "") };
-    assert!(hit(&mut rules, &query), "as text");
+    assert!(hit(&mut rules, &query), "an unprepared query matches");
     let prepare = Frame { opcode: opcode::PREPARE, body: text.into(), ..execute("", "") };
-    assert!(!hit(&mut rules, &prepare), "preparing does not run it");
+    assert!(!hit(&mut rules, &prepare), "a statement rule does not match a PREPARE");
     rules.add(On::prepare("INSERT INTO journal"), (0, 9), Action::Swallow);
-    assert!(hit(&mut rules, &prepare), "but can be named");
+    assert!(hit(&mut rules, &prepare), "a prepare rule matches a PREPARE");
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn matches_values_and_ignores_system_queries() {
     rules.add(On::ours().carrying(b"row 7"), (0, 9), Action::Swallow);
     assert!(hit(&mut rules, &execute("w", "..row 7..")));
     assert!(!hit(&mut rules, &execute("w", "..row 8..")));
-    assert!(!hit(&mut rules, &execute("s", "..row 7..")), "the driver's own");
+    assert!(!hit(&mut rules, &execute("s", "..row 7..")), "the driver's system queries do not match");
 }
 
 #[test]

@@ -105,7 +105,10 @@ impl Run {
         // Retry after an unknown outcome, until some node has applied the configuration.
         while router.center().version == 0 {
             let applied = router.apply_center(0, CENTER.into()).await;
-            assert!(!matches!(applied, Err(ApplyError::Invalid(_))), "it is a configuration: {applied:?}");
+            assert!(
+                !matches!(applied, Err(ApplyError::Invalid(_))),
+                "the configuration is invalid: {applied:?}"
+            );
         }
         Node { router, generation, rows, told }
     }
@@ -127,7 +130,7 @@ async fn started(told: &Arc<TestRuntime>, rows: &Arc<dyn Rows>, how: holdfast::s
         match holdfast::shard::start_with(told.clone(), rows.clone(), how).await {
             Ok(shards) => return shards,
             Err(StartError::Generation(GenerationError::Store(_)) | StartError::Config(_)) => {}
-            Err(error) => panic!("it starts: {error}"),
+            Err(error) => panic!("the node failed to start: {error}"),
         }
     }
 }
@@ -182,7 +185,7 @@ impl Node {
                 Err(RequestError::Unknown | RequestError::Busy { .. }) => {
                     self.pause(Duration::from_millis(20)).await
                 }
-                Err(error) => panic!("a question is refused: {error}"),
+                Err(error) => panic!("the query was rejected: {error}"),
             }
         }
     }

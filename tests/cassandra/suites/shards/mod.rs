@@ -34,10 +34,10 @@ fn acknowledged_messages_survive_restart() {
         (node.generation, last)
     });
     run.live(async |node| {
-        assert!(node.generation > before.0, "each life is a generation of its own");
+        assert!(node.generation > before.0, "each start takes a new generation");
         for id in &all {
             let (_, repeated) = surely(async || node.say(*id, "m1", "hello").await).await;
-            assert!(repeated, "the same message again is the same message");
+            assert!(repeated, "a retry is recognized as a duplicate");
         }
         assert_eq!(
             surely(async || node.say(all[0], "m2", "is anybody there?").await).await,
@@ -53,12 +53,12 @@ fn acknowledged_messages_survive_restart() {
     run.live(async |node| {
         for id in &all {
             let (proof, removed) = (recorded(&node, *id).await, gone(&node, *id).await);
-            assert!(proof > Seq(0) && removed, "a record and nothing else");
+            assert!(proof > Seq(0) && removed, "only the record remains");
             assert_eq!(node.page(*id).await.phase, Phase::Stopped);
         }
         assert_eq!(node.texts(all[1]).await, ["hello", "and now"]);
         let (_, repeated) = surely(async || node.say(all[1], "m3", "and now").await).await;
-        assert!(repeated, "the record knows it, too");
+        assert!(repeated, "a duplicate is also recognized after archiving");
     });
 }
 
@@ -73,13 +73,13 @@ fn fenced_node_acknowledges_nothing() {
         surely(async || old.say(id, "m1", "before").await).await;
         let new = run.node().await;
         let stale = old.say(id, "m2", "between").await;
-        assert_eq!(stale, Err(RequestError::Unknown), "not acknowledged, and not said to have failed");
+        assert_eq!(stale, Err(RequestError::Unknown), "a fenced node reports an unknown outcome");
         while !old.gave_up() {
             // The node responds to pending requests before it gives up.
             old.pause(Duration::from_millis(5)).await;
         }
         let (seq, _) = surely(async || new.say(id, "m2", "between").await).await;
-        assert_eq!(new.texts(id).await, ["before", "between"], "once, whoever stored it");
+        assert_eq!(new.texts(id).await, ["before", "between"], "the message is stored exactly once");
         assert_eq!(surely(async || new.say(id, "m2", "between").await).await, (seq, true));
         surely(async || new.ask(customer(), id, "bye", Act::Close).await).await;
         recorded(&new, id).await;

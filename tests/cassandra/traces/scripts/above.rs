@@ -46,7 +46,7 @@ async fn created(node: &Node, keyed: bool) -> SessionId {
     let edge = ApiState::new((router, signer), Real::start(), audit, Default::default(), None);
     let key = Key(keyed.then(|| "a key of 128 random bits".to_owned()));
     let id = key.session(&edge, "support", &Caller::Anonymous);
-    let id = id.unwrap_or_else(|_| panic!("the key is long enough"));
+    let id = id.unwrap_or_else(|_| panic!("the idempotency key was rejected"));
     surely(async || node.create(id).await).await;
     id
 }
@@ -69,7 +69,7 @@ pub async fn the_record_forgets_ids(play: &Play<'_>, kept: bool) {
         (first, again.map(|receipt| receipt.seq).ok())
     });
     let (first, again) = told.await;
-    play.history.must("P3: what is sent again after the end is told otherwise", again == Some(first));
+    play.history.must("P3: a retry after archiving got a different response", again == Some(first));
 }
 
 /// A store that strips message ids from records.
@@ -92,7 +92,7 @@ fn without_ids(mutation: &mut Mutation) {
         event.id = None;
         let mut body = Vec::new();
         codec::encode_event(&event, &mut body);
-        assert!(parts.push(&any, seq, body.into()).is_none(), "it was one part and is smaller now");
+        assert!(parts.push(&any, seq, body.into()).is_none(), "the events should still fit into one part");
     }
     let Some(Mutation::Put { value: shorter, .. }) = parts.close(&any) else { return };
     *value = shorter;
@@ -128,7 +128,7 @@ async fn refused_and_adopted(run: &Run, id: SessionId, kept: bool) -> Vec<String
         new
     };
     let (answer, new) = futures_util::future::join(answer, taken_over).await;
-    assert_eq!(answer, Err(RequestError::Unknown), "nobody is told that it failed");
+    assert_eq!(answer, Err(RequestError::Unknown), "the outcome is reported as unknown");
     surely(async || new.say(id, if kept { "m2" } else { "m3" }, SECOND).await).await;
     new.texts(id).await
 }
@@ -157,8 +157,8 @@ fn is_second(mutation: &Mutation) -> bool {
 
 // -- F14 --
 
-/// A matchmaker's view of free capacity is only a hint, and the agent's journal grants it. Here the first
-/// matchmaker is unaware that it was evicted.
+/// A matchmaker's view of free capacity is only a hint; capacity is granted by the agent's journal. Here the
+/// first matchmaker is unaware that it was evicted.
 pub async fn capacity_is_granted_where_it_is_soft(play: &Play<'_>, kept: bool) {
     let mut agent = at_work(play).await;
     let announced = day(&agent.published()).free();
@@ -173,7 +173,7 @@ pub async fn capacity_is_granted_where_it_is_soft(play: &Play<'_>, kept: bool) {
         }
         granted += u32::from(free);
     }
-    play.history.must("P9: an agent is promised more than once", granted <= announced);
+    play.history.must("P9: an agent's capacity was granted twice", granted <= announced);
 }
 
 /// A reservation counts only once it is published, so an evicted owner cannot grant one.
@@ -185,13 +185,13 @@ pub async fn a_deposed_owner_grants_capacity(play: &Play<'_>, kept: bool) {
     e1.look(AB).await;
     let mut granted = 0;
     for (owner, reservation) in [(&mut e0, 1), (&mut e1, 2)] {
-        assert!(reserves(owner, reservation), "each knows of free capacity");
+        assert!(reserves(owner, reservation), "each owner sees free capacity");
         let reserved = owner.append(&format!("reserved {reservation}"));
         play.land(&reserved, &AB).await;
         owner.look(AB).await;
         granted += u32::from(!kept || owner.published() == owner.all());
     }
-    play.history.must("P9: an agent is promised more than once", granted <= 1);
+    play.history.must("P9: an agent's capacity was granted twice", granted <= 1);
 }
 
 /// An evicted node cannot publish, so it makes no offers even if it hosts the agent, the customer and a
@@ -210,7 +210,7 @@ pub async fn a_deposed_node_goes_on_offering(play: &Play<'_>, kept: bool) {
             works(&old, "ready", AgentAct::State { ready: true, reason: None }).await;
             let new = run.node().await;
             let agent = new.told(async |router| router.agent(ann()).await).await;
-            assert!(agent.ready, "and that they are ready");
+            assert!(agent.ready, "the new node should see the agent as ready");
             let (there, here) = (run.session(1), run.session(2));
             let began = if kept {
                 old.create(there).await.is_ok()
@@ -225,7 +225,7 @@ pub async fn a_deposed_node_goes_on_offering(play: &Play<'_>, kept: bool) {
             1 + u32::from(began)
         })
     });
-    play.history.must("P9: an agent is promised more than once", offers.await <= 1);
+    play.history.must("P9: an agent's capacity was granted twice", offers.await <= 1);
 }
 
 fn ann() -> AgentId {

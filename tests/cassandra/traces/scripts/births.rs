@@ -22,8 +22,8 @@ pub async fn the_mark_is_raised_early(play: &Play<'_>, kept: bool) {
     write_cluster_row(play).await;
     let fenced = if kept { Err(WriteError::Unknown("it dies".to_owned())) } else { Ok(()) };
     let second = born(play, Some(fenced)).await;
-    assert_eq!(second.is_none(), kept, "a generation whose fences are not stored is not born");
-    let third = born(play, None).await.expect("it is born");
+    assert_eq!(second.is_none(), kept, "a generation must not start before its fences are stored");
+    let third = born(play, None).await.expect("the generation starts");
     let mut e2 = Owner::of_generation(play, third, 1);
     e2.open(AB).await;
     play.land_all(&m, &AB).await;
@@ -35,7 +35,7 @@ pub async fn a_generation_grants_early(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let m = e0.bear("m");
     write_cluster_row(play).await;
-    let second = born(play, if kept { None } else { Some(Ok(())) }).await.expect("it is born");
+    let second = born(play, if kept { None } else { Some(Ok(())) }).await.expect("the generation starts");
     let mut e1 = Owner::of_generation(play, second, 1);
     e1.open(AB).await;
     play.land_all(&m, &AB).await;
@@ -45,12 +45,12 @@ pub async fn a_generation_grants_early(play: &Play<'_>, kept: bool) {
     e1.look(AB).await;
 }
 
-/// A generation only reads while its fences are in flight.
+/// A generation reads, but does not write, while its fences are in flight.
 pub async fn a_generation_reads_early(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let m = e0.bear("m");
     write_cluster_row(play).await;
-    let second = born(play, if kept { None } else { Some(Ok(())) }).await.expect("it is born");
+    let second = born(play, if kept { None } else { Some(Ok(())) }).await.expect("the generation starts");
     let mut e1 = Owner::of_generation(play, second, 1);
     let (heads, journal) = (e1.read_heads(AB).await, e1.read_journal(AB).await);
     play.land_all(&m, &AB).await;

@@ -5,7 +5,7 @@ use super::super::owner::{Opened, Owner};
 use super::super::stage::Play;
 use super::{A, AB, BC};
 
-/// Rule 16: the record is written only after the last event is published. Stored is not enough.
+/// Rule 16: the record is written only after the last event is published, not merely stored.
 pub async fn the_record_is_early(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     play.land_all(&e0.bear("m"), &AB).await;
@@ -32,7 +32,7 @@ pub async fn the_record_is_read_first(play: &Play<'_>, kept: bool) {
     let (e0, mut e1) = (closed(play).await, Owner::new(play, 2));
     play.fence(e0.incarnation, AB).await;
     let early = !kept && e1.finds_record(AB).await;
-    assert!(!early, "it is not stored yet");
+    assert!(!early, "the record is not stored yet");
     play.land(&e0.record(), &AB).await;
     play.land(&e0.delete(), &AB).await;
     let (heads, journal) = (e1.read_heads(AB).await, e1.read_journal(AB).await);
@@ -69,7 +69,7 @@ pub async fn created_unread(play: &Play<'_>, kept: bool) {
     let (e0, mut e1) = (closed(play).await, Owner::new(play, 2));
     play.land(&e0.record(), &AB).await;
     play.fence(e0.incarnation, AB).await;
-    assert!(!play.lists(AB).await, "it is over and not listed");
+    assert!(!play.lists(AB).await, "the archived session is not listed");
     if kept && e1.open(AB).await == Opened::Over {
         return;
     }

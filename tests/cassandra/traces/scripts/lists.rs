@@ -17,7 +17,8 @@ pub async fn the_active_row_is_not_awaited(play: &Play<'_>, kept: bool) {
     taken_over(play, &e0).await;
 }
 
-/// Rule 20: a claim is complete when the active row is written in its own epoch, even if the session is listed.
+/// Rule 20: an owner's claim is complete only when it has written an active-list row in its own epoch, even
+/// if an earlier owner has listed the session.
 pub async fn relies_on_the_former_row(play: &Play<'_>, kept: bool) {
     let mut e0 = listed(play).await;
     let asleep = e0.unlist();
@@ -87,7 +88,7 @@ async fn listed<'p, 's>(play: &'p Play<'s>) -> Owner<'p, 's> {
 async fn next<'p, 's>(play: &'p Play<'s>, e0: &Owner<'p, 's>) -> Owner<'p, 's> {
     let mut e1 = Owner::new(play, 2);
     play.fence(e0.incarnation, AB).await;
-    assert!(play.lists(AB).await, "it is listed so far");
+    assert!(play.lists(AB).await, "the session is still listed");
     e1.open(AB).await;
     play.land_all(&e1.take(), &AB).await;
     e1

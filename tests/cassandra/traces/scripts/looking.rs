@@ -5,7 +5,7 @@ use super::super::owner::Owner;
 use super::super::stage::Play;
 use super::{A, AB, AC, BC, C};
 
-/// Rule 11: stored is not enough.
+/// Rule 11: a stored event may be published only after a clean fence check.
 pub async fn without_a_look(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     let m = e0.bear("m");

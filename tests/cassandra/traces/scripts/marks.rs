@@ -11,7 +11,8 @@ use super::AB;
 /// Enough deleted rows to make the list advance its mark.
 const DEAD: u32 = 256;
 
-/// Rule 20: the active row is finally deleted only after the last event is published. Stored is not enough.
+/// Rule 20: a finished session's active-list row is deleted only after its last event is published, not
+/// merely stored.
 pub async fn the_last_delete_is_early(play: &Play<'_>, kept: bool) {
     let mut e0 = listed(play).await;
     let close = e0.append("close");
@@ -21,7 +22,7 @@ pub async fn the_last_delete_is_early(play: &Play<'_>, kept: bool) {
     }
     play.fence(e0.incarnation, AB).await;
     e0.look(AB).await;
-    assert!(e0.is_ended(), "its close is not published");
+    assert!(e0.is_ended(), "E0 stops without publishing the closing event");
     play.history.listed(play.lists(AB).await || e0.finds_record(AB).await);
 }
 

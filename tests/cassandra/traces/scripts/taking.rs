@@ -41,7 +41,7 @@ pub async fn a_lazy_cut(play: &Play<'_>, kept: bool) {
     play.land_all(&m, &[A]).await;
     play.fence(e1.incarnation, AC).await;
     e2.open(AC).await;
-    assert!(e2.send("m").is_none(), "it is there already");
+    assert!(e2.send("m").is_none(), "the message is a duplicate");
     play.land(&e2.repeats(), &BC).await;
     e2.waits_for_heads = kept;
     if kept {

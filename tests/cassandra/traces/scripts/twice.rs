@@ -65,7 +65,7 @@ pub async fn old_ids_are_not_paged_for(play: &Play<'_>, kept: bool) {
     let hashes = all[all.len() - ids::WINDOW..].iter().map(|message| hash(message)).collect::<Vec<_>>();
     let window = Ids::open(&hashes, Seq(all.len() as u64));
     let found = window.look_up(hash("message 0"), Some(Seq(0)));
-    assert_eq!(found, IdLookup::Before(Seq(0)), "the window does not reach so far");
+    assert_eq!(found, IdLookup::Before(Seq(0)), "the id is older than the window");
     let paged = if kept { e1.send("message 0") } else { Some(e1.append("message 0")) };
     if let Some(again) = paged {
         play.land(&again, &AB).await;
