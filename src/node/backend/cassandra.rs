@@ -89,7 +89,8 @@ pub(super) async fn start(
     let stats = store.stats();
     metrics::before_scrape(move || figures::cassandra(&stats));
     let starting = Starting { settings, runtime, store: &store, told: LastFindings::default() };
-    // The first checks precede any write. Those of the cluster row need the key.
+    // The first round of checks runs before any write. The checks of an encrypted cluster row need the key,
+    // so they run later.
     let mut facts = starting.wait_until_checked(&refusal, life, None).await?;
     let OpenStore { rows: direct, keys } = open_for_node(settings, store.clone(), &**runtime, life).await?;
     let cipher = keys.as_ref().map(Keys::cipher);

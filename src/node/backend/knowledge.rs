@@ -1,4 +1,4 @@
-//! Starts a node's knowledge base, and fills the demo's.
+//! Starts a node's knowledge base, and stores the demo's articles.
 
 use std::sync::Arc;
 

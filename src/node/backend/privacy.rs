@@ -1,4 +1,4 @@
-//! Connects the job that erases with the statistics and the audit log.
+//! Connects the erasure job to the statistics and the audit log.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

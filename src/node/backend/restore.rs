@@ -33,14 +33,16 @@ use crate::store::status::{Phase, StatusCell, StoreStatus};
 use crate::types::{MessageId, SessionId};
 
 const HEARTBEAT: Duration = Duration::from_secs(60);
-/// An idle cluster also writes entries, so that a bucket's lifecycle rule never empties the log.
+/// A log entry is written after this many heartbeats even if the cluster is idle, so that a bucket's
+/// lifecycle rule never empties the log.
 const HEARTBEATS_PER_ENTRY: u64 = 360;
 const POLL: Duration = Duration::from_millis(100);
 /// The pause of the job while it is idle, and after a failure.
 const PAUSE: Duration = Duration::from_secs(2);
 /// The erasure requests that are repeated at once.
 const WINDOW: usize = 100;
-/// The polls after which a failing request is left to an admin, who needs the API to resolve it.
+/// After this many polls, the restore stops waiting for a failing request. An admin must resolve it, which
+/// requires the API to be available.
 const FAILING_POLLS: u32 = 600;
 
 /// Why a relative path does not suit a cluster.
@@ -271,7 +273,8 @@ impl Replay {
     async fn repeat(&self, decision: &Decision) -> anyhow::Result<()> {
         let (session, result) = match decision {
             Decision::Started { .. } | Decision::RowChanged { .. } => return Ok(()),
-            // A request would load the empty journal, which cannot be erased while it is in memory.
+            // Skip conversations that the backup lacks. A request would load an empty journal, which cannot
+            // be erased while it is in memory.
             Decision::Unsubscribed { session, .. }
             | Decision::Unsent { session, .. }
             | Decision::FileRemoved { session, .. }
@@ -321,7 +324,7 @@ impl Replay {
     async fn act(&self, session: SessionId, id: MessageId, act: Act) -> Result<(), Problem> {
         let request = ActRequest { by: Actor::System, id, after: None, act };
         match self.router.ask(system(), session, request).await {
-            // The conversation has ended, or lacks what the act would remove.
+            // A rejection means that the conversation has ended, or does not contain the data to remove.
             Ok(_) | Err(RequestError::Refused(_)) => Ok(()),
             Err(error) => Err(error.into()),
         }
@@ -370,7 +373,8 @@ fn system() -> Principal {
     Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() }
 }
 
-/// Fails if a retry may succeed. One damaged conversation must not block the whole restore.
+/// Returns an error only if a retry may succeed, because one damaged conversation must not block the whole
+/// restore.
 fn settle(subject: &str, result: Result<(), Problem>) -> anyhow::Result<()> {
     let Err(problem) = result else { return Ok(()) };
     let (status, error) = (problem.code.spec().status, format!("{subject}: {}", problem.detail));

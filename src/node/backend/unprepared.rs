@@ -96,14 +96,15 @@ async fn check_within(
     Ok(found.filter(|found| stops_a_member(settings, found)))
 }
 
-/// Whether `found` prevents the start. A missing log does not if each node keeps its own part of the log and
-/// this node joins a cluster, because its disk may be new.
+/// Whether `found` prevents this node from starting. The only exception is a missing log on a node that keeps
+/// its own part of the log and is joining a cluster, because that node's disk may be new.
 fn stops_a_member(settings: &Settings, found: &Unprepared) -> bool {
     !(matches!(found, Unprepared::LogLost(_)) && is_per_node(settings) && !settings.cluster.join.is_empty())
 }
 
-/// Repeats a failed [`check`] in the background, and stops the node if it finds something. Until then the log is
-/// not written, because a new entry would hide that the store is behind.
+/// Retries a failed [`check`] in the background, and stops the node if the store turns out to be an
+/// unprepared backup. Logging is suspended until the check completes, because a new entry would hide that the
+/// store is behind the log.
 pub(super) fn check_later(settings: &Settings, runtime: &Arc<dyn Runtime>, log: &DecisionLog) {
     log.set_suspended(true);
     let (settings, own, log) = (settings.clone(), runtime.clone(), log.clone());

@@ -113,7 +113,7 @@ mod tests {
         assert_eq!(news(&[&bad, &other]), 1);
         assert_eq!(news(&[&bad, &other]), 0);
         assert_eq!(news(&[&worse, &other]), 1);
-        assert_eq!(news(&[&good, &other]), 1, "that it holds again is news");
+        assert_eq!(news(&[&good, &other]), 1, "a resolved problem is logged");
         assert_eq!(news(&[&good, &other]), 0);
     }
 }

@@ -266,7 +266,8 @@ impl Founding<'_> {
         self.settings.cluster.found == Found::Once
     }
 
-    /// Among nodes with seeds, only designated voters may bootstrap, because the seeds lead only to them.
+    /// Whether this node may bootstrap. A node with seed addresses may do so only if it is a designated
+    /// voter, because other nodes can find only those voters through the seeds.
     fn may_bootstrap(&self) -> bool {
         let (cluster, name) = (&self.settings.cluster, &self.settings.node.name);
         let is_chosen = cluster.electorate.is_empty() || cluster.electorate.contains(name);

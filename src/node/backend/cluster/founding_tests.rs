@@ -105,7 +105,7 @@ impl Seat {
                     let center = Some(demo::CENTER.to_owned());
                     apply_initial_center(member.router.as_ref(), &at, center)
                         .await
-                        .expect("all begin with the same");
+                        .expect("the initial configuration should be applied");
                 }
                 *started.lock() = Some(member);
             }));
@@ -247,7 +247,7 @@ async fn wiped_nodes_bootstrap_again_after_refound() {
     nodes = start_from(0, &rows, &seats, SHORT_TIMEOUT).await;
     until("all wait", || nodes.iter().all(|node| node.what.waits_for("holdfast cluster refound 1"))).await;
     generation::abandon(&*rows, 2).await.expect("answered");
-    assert_eq!(taken(&rows).await, (1, 1), "another one was meant");
+    assert_eq!(taken(&rows).await, (1, 1), "abandoning a different generation changes nothing");
     for _ in 0..2 {
         generation::abandon(&*rows, 1).await.expect("answered");
     }
@@ -290,7 +290,7 @@ async fn node_that_crashes_during_bootstrap_is_replaced_and_rejoins() {
         let (rows, seats) = (store(), seats());
         let held = BlockingStore::up(&rows, claim, is_done);
         let mut founder = seats[0].start(&held.rows(), &seats, LONG_TIMEOUT).await;
-        until("it is half-way", || held.reached.load(Ordering::SeqCst)).await;
+        until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
         founder.kill();
         assert_eq!(taken(&rows).await, (1, 0));
         let mut nodes = start_from(1, &rows, &seats, SHORT_TIMEOUT).await;
@@ -305,7 +305,7 @@ async fn interrupted_bootstrap_resumes_after_quick_restart() {
     let (rows, seats) = (store(), seats());
     let held = BlockingStore::up(&rows, 2, false);
     let mut founder = seats[0].start(&held.rows(), &seats, LONG_TIMEOUT).await;
-    until("it is half-way", || held.reached.load(Ordering::SeqCst)).await;
+    until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
     founder.kill();
     let nodes = start_from(0, &rows, &seats, LONG_TIMEOUT).await;
     assert_eq!(one(&nodes, &rows).await, 1);
@@ -317,7 +317,7 @@ async fn node_that_crashed_before_logging_its_generation_joins_its_successor() {
     let (config, nobody) = (Config::new("a", &seats[0].address()), Network::default().transport("a"));
     let log = seats[0].folder.path().join("raft");
     let founder = Cluster::open(&log, config, nobody).await.expect("an empty directory opens");
-    founder.bootstrap(1, limits::SHARDS, Duration::ZERO).await.expect_err("it has no time to say it");
+    founder.bootstrap(1, limits::SHARDS, Duration::ZERO).await.expect_err("the bootstrap should time out");
     founder.stop().await;
     drop(founder);
     let mut nodes = start_from(1, &rows, &seats, LONG_TIMEOUT).await;
@@ -331,7 +331,7 @@ async fn preempted_node_joins_the_faster_bootstrap() {
     let (rows, seats) = (store(), seats());
     let held = BlockingStore::up(&rows, 2, false);
     let founder = seats[0].start(&held.rows(), &seats, LONG_TIMEOUT).await;
-    until("it is half-way", || held.reached.load(Ordering::SeqCst)).await;
+    until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
     let mut nodes = start_from(1, &rows, &seats, SHORT_TIMEOUT).await;
     assert!(one(&nodes, &rows).await > 1);
     held.free.store(true, Ordering::SeqCst);
@@ -410,7 +410,7 @@ impl Rows for BlockingStore {
             }
             if is_held {
                 reached.store(true, Ordering::SeqCst);
-                until("the claim may go on", || free.load(Ordering::SeqCst)).await;
+                until("the compare-and-set is unblocked", || free.load(Ordering::SeqCst)).await;
             }
             rows.compare_and_set(table, key, expected, value).await
         })

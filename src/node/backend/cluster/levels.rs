@@ -1,5 +1,6 @@
-//! The leader gives a new map the level of the store, so that no older release joins, also after a restore or a
-//! new bootstrap. A higher level is raised by a configuration that needs it (`shard/config/levels.rs`).
+//! The leader raises a new ownership map to the store's level. This keeps older releases from joining, even
+//! after a restore or a new bootstrap. The level rises further only when a configuration requires it
+//! (`shard/config/levels.rs`).
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
@@ -70,7 +71,8 @@ impl Levels {
 /// The minimum level of a map that has nodes.
 const FIRST: u32 = 1;
 
-/// The store's level, or the highest below it that all nodes support, if the map does not have it yet.
+/// The level to raise the map to: the store's level, capped at the highest level that all nodes support.
+/// Returns `None` if the map has already reached it.
 fn due(map: &Map, stored: u32) -> Option<u32> {
     let all = map.nodes().values().map(|node| node.level).min()?;
     Some(all.min(stored)).filter(|level| *level > map.level())
@@ -91,6 +93,6 @@ mod tests {
         assert_eq!(due(&story.map, 2), Some(1));
         story.tell(&Command::SetLevel { level: 1 });
         story.join("old", 2);
-        assert_eq!(due(&story.map, 1), None, "all understand 2, and the older release may still come back");
+        assert_eq!(due(&story.map, 1), None, "the level stays at 1 although all nodes support 2");
     }
 }

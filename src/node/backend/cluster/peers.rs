@@ -25,8 +25,8 @@ use crate::shard::router::edge::EdgeFeed;
 const LANE: u16 = 1;
 /// A stream: the cluster updates for an edge.
 const FEED: u16 = 2;
-/// A stream with one item: a relayed CometD response. As calls, long polls would use up the slots for
-/// messages.
+/// A stream with one item: a relayed CometD response. If long polls were relayed as calls, they would use up
+/// the call slots that messages need.
 const RELAY: u16 = 3;
 
 /// A call: an edge's heartbeat.

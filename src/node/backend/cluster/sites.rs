@@ -22,7 +22,7 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 const PROBES: usize = 10;
 /// The shortest time between two warnings about a slow link.
 const WARN_EVERY: Duration = Duration::from_secs(600);
-/// How long the older side of a cut link has to evict the younger one.
+/// When a link is cut, the younger incarnation waits this long so that the older one can evict it first.
 const HEAD_START: Duration = Duration::from_secs(2);
 /// How often a yielding node checks whether it has become the leader.
 const LEADER_POLL: Duration = Duration::from_millis(20);
@@ -133,8 +133,8 @@ impl Prober {
         }
         let sent = probes.len();
         let responses: Vec<_> = join_all(probes).await.into_iter().flatten().collect();
-        // An evicted leader cannot evict the nodes that it does not reach, and they would never learn of the
-        // shards that they were given.
+        // An evicted leader that reaches only some nodes hands over its leadership. It may not evict the
+        // unreachable nodes, and they would never learn which shards they were assigned.
         if (1..sent).contains(&responses.len()) && self.is_evicted() {
             super::watching::hand_over_leadership(&self.cluster).await;
         }

@@ -120,7 +120,7 @@ async fn until(what: &str, condition: impl Fn() -> bool) {
             tokio::time::sleep(Duration::from_millis(2)).await;
         }
     });
-    assert!(waited.await.is_ok(), "never so: {what}");
+    assert!(waited.await.is_ok(), "timed out waiting until {what}");
 }
 
 async fn three(authority: &Authority) -> [TestMember; 3] {
@@ -151,7 +151,9 @@ async fn cluster_keeps_working_during_ca_rotation() {
         until("no handshake is in progress", || nodes.iter().all(TestMember::has_finished_handshakes)).await;
         for node in &nodes {
             issuer.issue(node.folder.path(), &believed);
-            assert!(node.mutual.as_ref().expect("TLS").reload().expect("good files"));
+            assert!(
+                node.mutual.as_ref().expect("TLS").reload().expect("the certificate files should be valid")
+            );
         }
         for (number, node) in nodes.iter().enumerate() {
             node.agrees(number as u128 + 10).await;
@@ -183,9 +185,9 @@ async fn join_without_trusted_certificate_fails_with_reason() {
     let (plain, foreign) =
         (TestMember::start("b", None).await, TestMember::start("c", Some(&Authority::new())).await);
     let (without_tls, untrusted) = tokio::join!(plain.join(&founder), foreign.join(&founder));
-    let why = without_tls.expect_err("it speaks no TLS").to_string();
+    let why = without_tls.expect_err("a node without TLS is rejected").to_string();
     assert!(why.contains("the other node uses TLS and this one does not"), "{why}");
-    let why = untrusted.expect_err("nobody believes it").to_string();
+    let why = untrusted.expect_err("an untrusted node is rejected").to_string();
     assert!(why.contains("not signed by a CA in this node's tls_ca"), "{why}");
     until("the founder counts both", || founder.wires.dialer.counters().figures().refused_tls >= 2).await;
     // The reverse: a node with TLS that dials one without.

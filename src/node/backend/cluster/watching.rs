@@ -112,7 +112,8 @@ impl Watcher {
         self.detector.link(peer, state);
         let leader = self.cluster.status().leader;
         let (map, me) = (&self.cluster.map().map, self.identity.id());
-        // Between sites, a lost connection says more about the network than about the leader.
+        // Between sites, a lost connection usually indicates a network fault, so only a closed port counts as
+        // the loss of the leader.
         let is_lost =
             if self.has_sites { state == LinkState::Refused } else { state != LinkState::Connected };
         if is_lost && needs_election(map, &me, peer, leader.as_ref()) {
@@ -244,7 +245,10 @@ mod tests {
         let voters = ["a", "b", "c"].map(NodeName::from);
         assert!(is_majority(&voters, &BTreeSet::from(["b"])));
         assert!(!is_majority(&voters, &BTreeSet::from(["b", "c"])));
-        assert!(is_majority(&voters, &BTreeSet::from(["x", "y", "z"])), "they only listen");
+        assert!(
+            is_majority(&voters, &BTreeSet::from(["x", "y", "z"])),
+            "non-voters do not affect the majority"
+        );
         assert!(is_majority(&[], &BTreeSet::from(["b"])));
     }
 
@@ -288,9 +292,9 @@ mod tests {
         assert!(is_active_incarnation(&story.map, &first));
         assert!(!is_active_incarnation(&story.map, &PeerId::new("a", 0)), "it has not joined");
         story.tell(&Command::Drain { incarnation });
-        assert!(is_active_incarnation(&story.map, &first), "it gives its shards away, and is heard");
+        assert!(is_active_incarnation(&story.map, &first), "a draining node is still active");
         story.tell(&Command::Depose { incarnation, reason: Reason::Silent });
-        assert!(!is_active_incarnation(&story.map, &first), "nobody beats to it, so it hears nobody");
+        assert!(!is_active_incarnation(&story.map, &first), "an evicted node is not active");
         let second = PeerId::new("a", story.join("a", 1).0);
         assert!(is_active_incarnation(&story.map, &second) && !is_active_incarnation(&story.map, &first));
     }

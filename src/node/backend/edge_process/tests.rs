@@ -173,7 +173,7 @@ pub(in crate::node::backend) async fn until(what: &str, condition: impl Fn() -> 
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
     });
-    assert!(waited.await.is_ok(), "never so: {what}");
+    assert!(waited.await.is_ok(), "timed out waiting until {what}");
 }
 
 /// Retries a request on 503, as clients do.
@@ -305,7 +305,7 @@ async fn conversation_survives_node_and_edge_failures() {
     let left = (owner + 1) % 3;
     cleo.say(&nodes[left].what.public, "m7").await;
     let (all, _) = cleo.hear(&second.what.public, 0).await;
-    assert_eq!(all, ["m0", "m1", "m2", "m3", "m4", "m5", "m6", "m7"], "each once, in order");
+    assert_eq!(all, ["m0", "m1", "m2", "m3", "m4", "m5", "m6", "m7"], "each message appears once, in order");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -321,14 +321,14 @@ async fn edge_without_nodes_fails_fast_and_recovers() {
     let path = format!("/v1/sessions/{}", cleo.session);
     let asked = ask(&edge.what.public, ("GET", &path), &cleo.token, None);
     let answered = tokio::time::timeout(Duration::from_secs(5), asked).await;
-    let (status, problem) = answered.expect("nobody waits for what will not come");
+    let (status, problem) = answered.expect("an edge without nodes should fail the request promptly");
     assert_eq!(
         (status, problem["code"].as_str()),
         (StatusCode::SERVICE_UNAVAILABLE, Some("cut_off")),
         "{problem}"
     );
     let said = tokio::time::timeout(Duration::from_secs(5), cleo.listen(&edge.what.public)).await;
-    let said = said.expect("nor does a stream that begins now wait for it");
+    let said = said.expect("a new stream should also end promptly");
     assert!(said.contains(r#""resume":true"#), "{said}");
 
     // The edge accepts a new generation at the same address, which recovers the conversation from the store.
@@ -343,7 +343,7 @@ async fn edge_serves_only_customer_routes() {
     let rows = store();
     let node = node(rows, "a", Vec::new()).await;
     let edge = edge("dmz", vec![node.what.address.clone()]).await;
-    assert!(edge.what.within.is_none(), "nothing for staff, nothing for admins");
+    assert!(edge.what.within.is_none(), "an edge has no staff or admin routes");
     for route in [
         ("POST", "/v1/sign-in"),
         ("GET", "/v1/agents/me"),
@@ -359,7 +359,7 @@ async fn edge_serves_only_customer_routes() {
     }
     let cleo = Customer::create(&edge.what.public).await;
     let again = Customer::create(&node.what.public).await;
-    assert_eq!(cleo.session, again.session, "a repeated create finds the first, wherever it comes in");
+    assert_eq!(cleo.session, again.session, "a retried creation returns the same session");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -372,7 +372,7 @@ async fn edge_with_wrong_secret_is_rejected_with_reason() {
     let runtime = Real::start();
     let starting = start(&settings, runtime, (&life, None));
     tokio::select! {
-        _ = starting => panic!("it must not serve"),
+        _ = starting => panic!("an edge with the wrong secret must not start"),
         () = until("it says why", || {
             life.waits_for().is_some_and(|why| why.contains("the other node has a different secret"))
         }) => {}

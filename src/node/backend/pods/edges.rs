@@ -64,7 +64,7 @@ mod tests {
         assert!(tick(&edges, limits::EDGE_GONE - 1).is_empty());
         edges.heard(&other);
         assert!(edges.silent().iter().eq([&one]));
-        assert!(edges.silent().iter().eq([&one]), "until somebody was told");
+        assert!(edges.silent().iter().eq([&one]), "a silent edge is reported until it is handled");
         edges.forget(&one);
         assert!(edges.silent().is_empty());
     }
@@ -86,8 +86,8 @@ mod tests {
         edges.heard(&other);
         assert!(tick(&edges, limits::EDGE_GONE * 2).is_empty());
         edges.heard(&one);
-        assert_eq!(edges.silent(), [other], "somebody is there who can serve instead");
+        assert_eq!(edges.silent(), [other], "another edge can take the traffic");
         tick(&edges, limits::EDGE_FORGOTTEN);
-        assert!(edges.silent_ticks.lock().is_empty(), "nobody is remembered for ever");
+        assert!(edges.silent_ticks.lock().is_empty(), "silent edges are eventually forgotten");
     }
 }

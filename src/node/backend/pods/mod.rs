@@ -283,13 +283,13 @@ mod tests {
         let server = format!("http://{}", socket.local_addr().expect("an address"));
         tokio::spawn(async move { axum::serve(socket, axum::Router::new().fallback(serve)).await });
         let pods = Pods::at(&server, folder.path().into()).expect("an account");
-        pods.unready("holdfast-1", DEPOSED, 1_000).await.expect("it is told");
-        let (uri, headers, body) = heard.lock().pop().expect("it was heard");
+        pods.unready("holdfast-1", DEPOSED, 1_000).await.expect("the pod is marked as not ready");
+        let (uri, headers, body) = heard.lock().pop().expect("a request was received");
         assert_eq!(uri, "/api/v1/namespaces/chat/pods/holdfast-1/status");
         assert_eq!(headers["authorization"], "Bearer secret");
         assert!(body.contains("\"lastTransitionTime\":\"1970-01-01T00:00:01Z\""), "{body}");
-        pods.unready("gone", SILENT, 0).await.expect("it is in no Service");
-        let denied = pods.unready("denied", SILENT, 0).await.expect_err("nobody was told");
+        pods.unready("gone", SILENT, 0).await.expect("a deleted pod counts as success");
+        let denied = pods.unready("denied", SILENT, 0).await.expect_err("the request is denied");
         assert!(denied.to_string().contains("403"), "{denied}");
     }
 
@@ -322,6 +322,6 @@ mod tests {
         let pods = Pods::at(&server, folder.path().into()).expect("an account");
         pods.unready("holdfast-1", DEPOSED, 0).await.expect_err("another authority");
         write("ca.crt", &new);
-        pods.unready("holdfast-1", DEPOSED, 0).await.expect("it is told");
+        pods.unready("holdfast-1", DEPOSED, 0).await.expect("the pod is marked as not ready");
     }
 }

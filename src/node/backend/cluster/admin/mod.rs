@@ -91,8 +91,8 @@ impl RaftAdmin {
         Ok(true)
     }
 
-    /// No successor fences an incarnation that owned no shards, and the map may forget it only once it is
-    /// fenced.
+    /// Stores an incarnation's fence, which is required before the map can forget it. If the incarnation
+    /// owned no shards, no successor has done this.
     async fn fence(&self, generation: u32, incarnation: Incarnation) -> Result<(), Unable> {
         let key = rows::FenceKey { generation, number: incarnation.0 };
         let stored = self.rows.fence(key).await;
