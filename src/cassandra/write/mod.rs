@@ -19,8 +19,8 @@ pub(super) mod group;
 mod in_flight;
 pub(super) mod queues;
 
-/// The longest time that a background write waits to share a request with an urgent write. Waiting for the
-/// request in flight is not enough, because an inline request completes only when its caller polls it.
+/// The longest time that a background write waits to share a request with an urgent write. Without this
+/// timeout, it could wait indefinitely behind an inline request whose caller has stopped polling it.
 const BACKGROUND_WAIT: Duration = Duration::from_millis(50);
 
 /// A group that is waiting or in flight. It has no ticket if its caller sends it.

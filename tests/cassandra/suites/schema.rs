@@ -104,7 +104,7 @@ async fn two_runners_execute_each_statement_once() {
     // Create the keyspace first, because the lease does not cover that statement.
     fresh.run(&format!("CREATE KEYSPACE @ WITH replication = {}", fresh.one().cql())).await;
     let (one, two) = tokio::join!(fresh.apply(fresh.config()), fresh.apply(fresh.config()));
-    assert_eq!(one.expect("one ends well") + two.expect("two ends well"), all());
+    assert_eq!(one.expect("runner 1 succeeds") + two.expect("runner 2 succeeds"), all());
     let state = Book::of(&fresh.session, &fresh.options.keyspace).read().await.expect("read");
     assert_eq!(state.lease, None, "the lease is released");
     assert!(state.notes.values().all(|note| note.statements == note.of));

@@ -1,4 +1,5 @@
-//! Recognizes the outage of a whole zone, whose evictions share one token.
+//! Recognizes the outage of a whole zone. Evicting all its nodes takes only one token from the eviction
+//! rate limiter.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

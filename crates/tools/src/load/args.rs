@@ -14,11 +14,12 @@ use holdfast_base::text::encoding;
 
 /// Plays conversations as real customers and agents through the public API, and judges what they saw.
 ///
-/// Customers create sessions, agents sign in, accept offers and answer; each turn waits until its side has seen what came
-/// before it. A client that loses its node connects to the next --url, resumes from its last seq and repeats unanswered
-/// sends under their ids, so that nodes may be killed during the run. At the end every transcript is read back, the
-/// history is written and judged as `holdfast check` does: the verdict is the last line, and the exit code says the same.
-/// Ctrl-C ends the typing early; what was said until then is judged.
+/// Customers create sessions; agents sign in, accept offers and reply. A client sends its next message only
+/// after it has received the preceding ones. A client that loses its node connects to the next --url, resumes
+/// from its last seq and retries unacknowledged sends with the same ids, so nodes may be killed during the
+/// run. At the end, every transcript is read back, and the history is written and verified as by `holdfast
+/// check`. The last output line and the exit code both report the result. Ctrl-C stops sending; the messages
+/// sent so far are still verified.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "Examples:
   holdfast load --corpus target/corpus/chitchat.jsonl --agents-count 20 --password secret --sessions 200 --conversations 1000
@@ -111,7 +112,7 @@ pub struct LoadArgs {
     /// History file to write, for `holdfast check`
     #[arg(long, default_value = "history.jsonl", value_name = "FILE")]
     pub history: PathBuf,
-    /// What the run must reach
+    /// Thresholds that the run must meet to pass
     #[command(flatten)]
     pub expect: Expect,
 }

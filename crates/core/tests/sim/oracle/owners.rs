@@ -8,5 +8,5 @@ use super::Session;
 /// Checks that no other message was acknowledged with this seq.
 pub(super) fn acknowledged(session: &Session, id: &MessageId, receipt: &Receipt) -> Option<String> {
     let (other, _) = session.acked.iter().find(|(of, seq)| **seq == receipt.seq.0 && *of != id)?;
-    Some(format!("P5: {} is acknowledged for {} and was for {}", receipt.seq, id.0, other.0))
+    Some(format!("P5: seq {} was acknowledged for both {} and {}", receipt.seq, id.0, other.0))
 }

@@ -80,7 +80,7 @@ impl Port {
         }
     }
 
-    /// Delivers rows that were not awaited late, or never.
+    /// Randomly delays or drops rows that the writer does not wait for.
     fn send_late(&self, batch: Batch) {
         let (store, chance) = (self.store.clone(), &self.store.0.chance);
         if batch.mutations.is_empty() || chance.happens(500) {

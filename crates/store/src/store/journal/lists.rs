@@ -291,8 +291,8 @@ impl ActiveList {
         self.places(id).iter().copied().filter(|place| !ends(place)).collect()
     }
 
-    /// Excludes the rows of an ending journal from relisting, and returns them. They hold the mark back until
-    /// they are removed.
+    /// Excludes the rows of an ending journal from relisting, and returns them. The mark cannot advance past
+    /// them until they are removed.
     pub fn begin_end(&mut self, id: &JournalId) -> Vec<ListPosition> {
         let all = self.places(id).to_vec();
         for place in &all {

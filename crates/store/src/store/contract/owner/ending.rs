@@ -77,7 +77,8 @@ impl Owner {
         lists::mark_wakeups(self.shard, from, self.stamps.draw())
     }
 
-    /// Relists the journals that hold the mark back. Returns their new positions and the writes.
+    /// Relists the journals whose rows prevent the active-list mark, where reads start, from advancing.
+    /// Returns their new positions and the writes.
     pub fn tend(&mut self) -> (Vec<(JournalId, ListPosition)>, Vec<Mutation>) {
         let mut anew = Vec::new();
         let mut writes = Vec::new();

@@ -11,7 +11,8 @@ use crate::store::rows::embedded::{OpenError, Place};
 
 /// The unit of atomic writes.
 const SECTOR: usize = 512;
-/// Two laps of four pages each, so that checkpoints are frequent and some groups exceed a lap.
+/// The size of the write-ahead log in bytes. Each half holds only four pages, so that checkpoints are
+/// frequent and some group commits do not fit in one half.
 pub const LOG: usize = 32 << 10;
 
 /// A seeded random number generator.
