@@ -219,7 +219,13 @@ impl<'a> Coverage<'a> {
             let Some(head) = self.privacy.find_head(session).await? else {
                 return self.covers_contact_of(session, None).await;
             };
-            next = self.privacy.source_of(&head).await?;
+            let links = self.privacy.links_of(&head).await?;
+            if let Some(contact) = links.contact
+                && self.covers_contact(contact).await?
+            {
+                return Ok(true);
+            }
+            next = self.privacy.source_of(&head, &links).await?;
             if self.covers_head(head).await? {
                 return Ok(true);
             }
@@ -246,6 +252,7 @@ impl<'a> Coverage<'a> {
         for Member { head, .. } in self.privacy.thread_members(checked, End::Stored).await? {
             let session = head.id;
             if session != checked.id
+                && !head.erased
                 && (self.names(&HoldTarget::Session { session })
                     || self.covers_contact_of(session, Some(&head)).await?)
             {

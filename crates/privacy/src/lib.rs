@@ -13,6 +13,7 @@
 //! | `holds` | Places and releases holds, and decides what they cover |
 //! | `contact_holds` | The changes to contacts that a hold forbids |
 //! | `threads` | Reads the conversations of a thread |
+//! | `forwards` | Links forwards and their sources, also after one has expired |
 //! | `requests` | Previews, accepts and lists erasure requests; exports and restores them |
 //! | `retention` | When a period takes effect; status and estimates |
 //! | `certificate` | Signs and verifies certificates |
@@ -24,6 +25,7 @@ pub mod certificate;
 mod contact_holds;
 mod error;
 pub mod export_file;
+mod forwards;
 mod hold_list;
 mod holds;
 mod job;

@@ -32,32 +32,7 @@ pub(crate) fn thread_of(head: &Head) -> SessionId {
 }
 
 impl Privacy {
-    /// The conversations of the threads in which this one's messages were forwarded.
-    pub(crate) async fn forwards_of(&self, source: &Head) -> Result<Vec<Member>> {
-        let mut members = Vec::new();
-        for copy in source.email.as_ref().map(|links| links.forwards.clone()).unwrap_or_default() {
-            let Some(copy) = SessionId::parse(&copy) else { continue };
-            // A stub names no source, but later conversations of its thread may quote the forward.
-            if let Some(head) = self
-                .find_head(copy)
-                .await?
-                .filter(|head| head.erased || head.forwarded_from() == Some(source.id))
-            {
-                members.extend(self.thread_members(&head, End::Newest).await?);
-            }
-        }
-        Ok(members)
-    }
-
-    /// The conversation whose messages this one's thread forwards.
-    pub(crate) async fn source_of(&self, head: &Head) -> Result<Option<SessionId>> {
-        match head.thread.filter(|_| head.topic().is_some() && head.forwarded_from().is_none()) {
-            Some(first) => Ok(self.find_head(first).await?.and_then(|first| first.forwarded_from())),
-            None => Ok(head.forwarded_from()),
-        }
-    }
-
-    /// The conversations of a thread that have no stub, in two reads each. It also walks on from the named one,
+    /// The conversations and stubs of a thread, in two reads each. It also walks on from the named one,
     /// because a restored backup can lack an earlier one.
     pub(crate) async fn thread_members(&self, named: &Head, end: End) -> Result<Vec<Member>> {
         let (hasher, reader, rows) = (Hasher::new(&self.secret), self.contacts(), self.source.rows());
@@ -73,9 +48,7 @@ impl Privacy {
                 }
                 let Some(head) = head else { break };
                 next = thread_following(&*rows, &hasher, &head).await?;
-                if !head.erased {
-                    members.push(Member { head, link });
-                }
+                members.push(Member { head, link });
             }
         }
         Ok(members)

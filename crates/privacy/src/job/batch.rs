@@ -157,6 +157,11 @@ impl Job {
     /// period.
     async fn prepare(&self, entry: &BatchEntry) -> Result<()> {
         self.stop(&entry.subject).await?;
+        if let Subject::Conversation { session } = entry.subject
+            && entry.cause == Cause::Retention
+        {
+            self.privacy.keep_links(session).await?;
+        }
         let (source, reader) = (&*self.privacy.source, self.privacy.contacts());
         if let Subject::Conversation { session } = entry.subject
             && entry.cause == Cause::Request

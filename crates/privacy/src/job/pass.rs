@@ -246,11 +246,8 @@ impl Job {
         let is_held = coverage.covers_session(id).await?;
         Ok(if is_held {
             Verdict::Held
-        } else if privacy.forwards_of(&head).await?.is_empty() {
-            Verdict::Expired((Subject::Conversation { session: id }, last))
         } else {
-            // Each forward expires by its own service's rule, and erasure finds it only through its source.
-            Verdict::Kept
+            Verdict::Expired((Subject::Conversation { session: id }, last))
         })
     }
 
@@ -264,6 +261,11 @@ impl Job {
         let history =
             reader.history(&contact, &HistoryQuery { units, limit: 1, cursor: None, items: false }).await?;
         if !history.entries.is_empty() {
+            return Ok(Verdict::Kept);
+        }
+        // Erasure finds the forwards of its expired conversations through it.
+        let sources = privacy.expired_sources(&contact).await?;
+        if !privacy.forwards_of(sources).await?.is_empty() {
             return Ok(Verdict::Kept);
         }
         if Coverage::new(privacy, holds.clone()).covers_contact(id).await? {

@@ -1,7 +1,6 @@
 //! Finds what an erasure request covers. It only reads.
 
 use std::cmp::Reverse;
-use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::{ContactId, SessionId};
@@ -139,21 +138,14 @@ impl Privacy {
         Ok(selection)
     }
 
-    /// Adds the threads in which the candidates' messages were forwarded, and their forwards in turn.
+    /// Adds the candidates' forwards, and removes the stubs, which only lead to those.
     async fn add_forwards(&self, found: &mut Candidates) -> Result<()> {
-        let mut sources: Vec<Head> = found.values().map(|candidate| candidate.head.clone()).collect();
-        while let Some(source) = sources.pop() {
-            for Member { head, .. } in self.forwards_of(&source).await? {
-                if let Entry::Vacant(entry) = found.entry(head.id) {
-                    sources.push(head.clone());
-                    entry.insert(Candidate { head, is_verified: false, is_excluded: false });
-                }
-            }
-            if found.len() > CONVERSATIONS_MAX {
-                return Err(TOO_LARGE);
-            }
+        let sources: Vec<Head> = found.values().map(|candidate| candidate.head.clone()).collect();
+        found.retain(|_, candidate| !candidate.head.erased);
+        for head in self.forwards_of(sources).await? {
+            found.entry(head.id).or_insert(Candidate { head, is_verified: false, is_excluded: false });
         }
-        Ok(())
+        if found.len() > CONVERSATIONS_MAX { Err(TOO_LARGE) } else { Ok(()) }
     }
 
     /// Adds the profiles that the conversations had before staff moved them, and that nobody else uses.
@@ -187,18 +179,22 @@ impl Privacy {
             }
             query.cursor = page.cursor;
             if query.cursor.is_none() {
-                return Ok(found);
+                break;
             }
         }
+        for head in self.expired_sources(contact).await? {
+            found.insert(head.id, Candidate { head, is_verified: false, is_excluded: false });
+        }
+        Ok(found)
     }
 
-    /// The conversations of a thread that are not erased yet.
+    /// The conversations of a thread that are not erased yet, and its stubs.
     async fn thread(&self, session: SessionId) -> Result<Candidates> {
         let mut found = Candidates::new();
         for Member { head, link } in
             self.thread_members(&self.require_head(session).await?, End::Newest).await?
         {
-            if self.marker(head.id).await?.is_none() {
+            if head.erased || self.marker(head.id).await?.is_none() {
                 let is_verified = link.is_some_and(|link| link.verified);
                 found.insert(head.id, Candidate { head, is_verified, is_excluded: false });
             }
@@ -216,6 +212,12 @@ impl Privacy {
         members.retain(|member| !found.contains_key(&member.head.id));
         let (reader, mut others) = (self.contacts(), BTreeSet::new());
         for Member { head, link } in members {
+            if head.erased {
+                if self.links_of(&head).await?.contact == Some(ContactId::from(head.id)) {
+                    found.insert(head.id, Candidate { head, is_verified: false, is_excluded: false });
+                }
+                continue;
+            }
             let other = match link {
                 Some(link) => reader.stored_contact(link.contact).await?.map(|contact| contact.id()),
                 None => None,

@@ -10,6 +10,8 @@
 //! | `requests` | Inverted time of the request, id | Nothing |
 //! | `rechecks` | Due time, id | Nothing |
 //! | `retention` | [`Scope`] | [`Rule`] |
+//! | `links` and a conversation's id | Empty | `ExpiredLinks`, from level 5 on |
+//! | `sources` and a contact's id | A conversation's id | Nothing, from level 5 on |
 
 mod request;
 mod rule;
@@ -106,6 +108,7 @@ pub fn fuzzed(bytes: &[u8]) {
     check::<SessionList>(bytes);
     check::<Rule>(bytes);
     check::<HoldChange>(bytes);
+    check::<crate::forwards::ExpiredLinks>(bytes);
 }
 
 fn put_ids<T: Copy>(row: &mut Writer<'_, Store>, key: u64, ids: &[T], bytes: impl Fn(T) -> [u8; 16]) {
@@ -198,7 +201,7 @@ impl Privacy {
         Ok(write.await.map(drop)?)
     }
 
-    /// Adds a key to [`REQUESTS`] or [`RECHECKS`].
+    /// Adds a key to a list such as [`REQUESTS`].
     pub(crate) async fn insert_key(&self, key: Key) -> Result<()> {
         self.insert(key, &Listed { is_listed: true }).await
     }
