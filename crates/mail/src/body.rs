@@ -30,6 +30,7 @@ pub struct Body {
     pub files: Vec<Attachment>,
     /// The email that it forwards, inline or attached, and then those within that one.
     pub forwards: Vec<Forward>,
+    pub(crate) unmarked_head: Option<Range<usize>>,
 }
 
 /// A file in an email.
@@ -50,7 +51,7 @@ pub struct Attachment {
 /// Where a file is within its email. Conversations store its `Display` form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileLocation {
-    /// Its encoded bytes, or those of the outermost container that it was unpacked from.
+    /// Its encoded bytes, or those of the outermost container that encodes them again.
     pub range: Range<usize>,
     /// A hash of its content.
     pub digest: String,
@@ -103,7 +104,8 @@ impl Body {
             main_lines = Some(main_lines.unwrap_or(above)).filter(|main| quotes::is_choice(&text, main));
         }
         let forwards = collector.forwards(headers, &text);
-        Ok(Self { text, new_lines, main_lines, forwards, files: collector.files })
+        let unmarked_head = quotes::unmarked_head(&text, headers).filter(|_| collector.appendix.is_empty());
+        Ok(Self { text, new_lines, main_lines, unmarked_head, forwards, files: collector.files })
     }
 
     /// The text without its folded lines.
@@ -205,8 +207,22 @@ impl Collector {
         let Opened { mut files, is_kept, is_read } = unpacked
             .unwrap_or_else(|| Opened { is_kept: !self.withhold_file(part, &content), ..Opened::default() });
         let is_text_email = is_read && files.is_empty() && container == Some(Container::Email);
-        for file in &mut files {
-            (file.location.range, file.location.encoding) = (range.clone(), encoding);
+        if container == Some(Container::Email) && *content == *part.content {
+            for FileLocation { range, .. } in files.iter_mut().map(|file| &mut file.location) {
+                *range = part.offset + range.start..part.offset + range.end;
+            }
+        } else if self.keeps_files_packed {
+            // Their container has a credential, and release 0.4.0 cannot download them without it.
+            for file in std::mem::take(&mut files) {
+                self.describe_file(
+                    &file.name.unwrap_or(file.mime),
+                    "Not stored during an upgrade. It remains in the mailbox.",
+                );
+            }
+        } else {
+            for file in &mut files {
+                (file.location.range, file.location.encoding) = (range.clone(), encoding);
+            }
         }
         let own = is_kept.then(|| Attachment {
             name: container.map(|it| it.file_name(name)).or_else(|| name.map(headers::line)),
@@ -240,10 +256,14 @@ impl Collector {
         if is_secret {
             let name = headers::line(part.head.file_name().unwrap_or(&part.mime));
             let text = text.as_deref().unwrap_or("Not stored, because it may contain a private link.");
-            self.has_withheld = true;
-            append(&mut self.appendix, &format!("---------- Attached file: {name} ----------\n{text}"));
+            self.describe_file(&name, text);
         }
         is_secret
+    }
+
+    fn describe_file(&mut self, name: &str, text: &str) {
+        self.has_withheld = true;
+        append(&mut self.appendix, &format!("---------- Attached file: {name} ----------\n{text}"));
     }
 
     /// Adds the text of a container. It is also kept as a file only if no header and no unused alternative has a
@@ -256,6 +276,7 @@ impl Collector {
             depth: self.depth + 1,
             source_bytes: self.source_bytes,
             budget: self.budget,
+            keeps_files_packed: self.keeps_files_packed,
             concerns_account: self.concerns_account || headers.concerns_account(),
             ..Self::default()
         };

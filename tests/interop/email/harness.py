@@ -87,6 +87,11 @@ def compose(sender, text, subject="Order", dmarc="pass", parent=None, **headers)
     return message
 
 
+def quoted(parent):
+    """The parent as Outlook quotes it."""
+    return f"\n\nFrom: {parent['From']}\nSent: Monday\nSubject: {parent['Subject']}\n\n{text_of(parent)}"
+
+
 def attach(message, content, name="notes.txt"):
     message.add_attachment(content, "text", "plain", filename=name)
     return message

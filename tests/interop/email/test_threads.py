@@ -8,7 +8,7 @@ import unittest
 import urllib.error
 import zipfile
 
-from harness import DEMO, Customers, Node, attach, channel, compose, having, parent_of, text_of, until
+from harness import DEMO, Customers, Node, attach, channel, compose, having, quoted, parent_of, text_of, until
 from servers import MailServers
 
 TABLES = """
@@ -177,7 +177,7 @@ class Threads(unittest.TestCase):
         blocks = [
             forwarded_block("gmail@customer.test", "Pot") + "\n\n",
             "Begin forwarded message:\n\n> From: apple@customer.test\n> Subject: Pot\n>\n> ",
-            "________\nVon: outlook@customer.test\nAn: Ann;\nBen\nBetreff: Pot\n",
+            "________\nVon: quoted@customer.test\nAn: Ann;\nBen\nBetreff: Pot\n",
         ]
         for sender in ("ann@shop.test", "passes"):
             deliver(*(compose(sender, f"{it}The lid broke", f"Fwd: {n}") for n, it in enumerate(blocks)))
@@ -204,8 +204,20 @@ class Threads(unittest.TestCase):
         survey = received("rates", "rate this")
         self.assertNotIn("\n", text_of(survey))
         self.assertEqual([text_of(it) for it in customers.emails("watcher")], ["Solved"])
-        deliver(compose("rates", "5", parent=survey), mailbox="polite")
+        deliver(compose("rates", "5" + quoted(survey), parent=survey), mailbox="polite")
         self.assertEqual(node.texts(session), ["Rate me", "5"])
+
+    def test_an_unmarked_quote_is_folded_unless_it_adds_to_what_was_sent(self):
+        body = {"service": "team", "text": "Lamp?", "contact": {"email": "quotes1@customer.test"}}
+        chat = node.call("/v1/sessions", body, None, "public")["session"]
+        node.wait(chat, type="inbox_changed")
+        for name, session in (("quotes1", chat), ("quotes2", start(compose("quotes2", "Any lamp?")))):
+            node.act(session, "messages", ann, text="Which **color**?\n\nWe have red.\n\nIt ships today.")
+            sent = received(name, "Which color")
+            text = "Thanks" + quoted(sent)
+            texts = (text, text.replace("today.", "today. too late"), text + "\nred")
+            deliver(*(compose(name, it, parent=sent) for it in texts))
+            self.assertRegex("|".join(node.texts(session)[-3:]), r"(?s)^Thanks\|.*too late.*\|.*\nred$")
 
     def test_replies_are_formatted_and_load_nothing(self):
         text = "**Bold** <img src=x> ![a](https://shop.test/a.png) [b](javascript:c)\n- one\n- two"
@@ -371,7 +383,7 @@ class Compose(unittest.TestCase):
         self.assertEqual([status(node.events, it) for it in (source, copy)], [410, 410])
         self.assertEqual([it for word in words for it in node.call(f"/v1/records?q={word}")["records"]], [])
 
-    def test_a_forward_expires_by_its_own_service_and_erasure_finds_it_until_then(self):
+    def test_a_forward_outlives_its_source_and_is_still_exported_held_and_erased(self):
         def is_erased(session):
             node.call("/v1/admin/retention/passes", method="POST")
             until("the pass", lambda: not node.call("/v1/admin/retention")["pass_requested"])
@@ -388,9 +400,15 @@ class Compose(unittest.TestCase):
         source, control = (start(compose(it, f"Expire {it}"), "slow") for it in ("source", "control"))
         target = {"contact_id": node.wait(source, type="identified")[0]["contact_id"]}
         kept, brief = forward(source, "help"), forward(control, "slow")
-        until("retention", lambda: is_erased(control))
-        self.assertEqual([status(node.events, it) for it in (kept, brief)], [200, 410])
-        self.assertIn(kept, str(node.call("/v1/admin/erasures?dry_run=true", target)))
+        until("retention", lambda: all(map(is_erased, (source, control, brief))))
+        with zipfile.ZipFile(io.BytesIO(node.call("/v1/admin/access-exports", target))) as archive:
+            self.assertIn(b"Expire source", b"".join(map(archive.read, archive.namelist())))
+        hold = node.call("/v1/admin/holds", target | {"reference": "Case"})["hold"]["id"]
+        preview = node.call("/v1/admin/erasures?dry_run=true", target)["conversations"]
+        self.assertEqual({it["session"]: it["held"] for it in preview}, {kept: True})
+        node.call(f"/v1/admin/holds/{hold}", method="DELETE")
+        node.call("/v1/admin/erasures", target | {"reference": "R", "confirmed_count": 1})
+        until("the erasure", lambda: status(node.events, kept) == 410)
 
 
 class Properties(unittest.TestCase):

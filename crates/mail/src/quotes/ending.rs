@@ -28,20 +28,26 @@ pattern!(
         r"^(-{1,2}>|={1,2}>|→|(answer|antwort|réponse|respuesta|a) ?:|(yes|no|ja|nein|oui|non|sí)([,.!]|$))"
 );
 pattern!(
-    FILE = r"^\s*(<<.*>>|<Embedded .*>|\[(cid|image):.*\]|\(See attached file.*|- .*\.[A-Za-z]{3,4})\s*$"
+    pub(super) FILE = r"^\s*(<<.*>>|<Embedded .*>|\[(cid|image):.*\]|\(See attached file.*|- .*\.[A-Za-z]{3,4})\s*$"
 );
 
-/// Whether the sender may have written within or below the unmarked quotes that follow the `new` lines.
-pub(crate) fn may_hide_answer(text: &str, new: &Range<usize>, headers: &Headers) -> bool {
-    let lines: Vec<&str> = text.split('\n').collect();
-    let (mut at, mut heads) = (new.end, Vec::new());
+/// The introductions of unmarked quotes from this line on.
+pub(super) fn unmarked_heads(lines: &[&str], mut at: usize) -> Vec<Range<usize>> {
+    let mut heads = Vec::new();
     while at < lines.len() {
-        let (_, body) = introductions(&lines, at);
+        let (_, body) = introductions(lines, at);
         if body > at && !lines.get(body).is_some_and(|line| MARK.is_match(line)) {
             heads.push(at..body);
         }
         at = body.max(at + 1);
     }
+    heads
+}
+
+/// Whether the sender may have written within or below the unmarked quotes that follow the `new` lines.
+pub(crate) fn may_hide_answer(text: &str, new: &Range<usize>, headers: &Headers) -> bool {
+    let lines: Vec<&str> = text.split('\n').collect();
+    let heads = unmarked_heads(&lines, new.end);
     let (Some(first), Some(last)) = (heads.first(), heads.last()) else { return false };
     let author = |head: &Range<usize>| {
         let named = lines[head.clone()].iter().filter(|line| {
@@ -110,7 +116,10 @@ fn continues_after_ending(quote: &[&str], head: &str) -> Option<bool> {
     let mut parts = parts(quote);
     // Without a name, it may be either person's.
     parts.pop_if(|part| part.iter().all(|line| is_sign_off(line)));
-    let [_, .., last] = parts[..] else { return Some(false) };
+    let Some(&last) = parts.last() else { return Some(false) };
+    if parts.len() == 1 {
+        return (is_one_thought(quote, last) || is_ending(last, head)).then_some(false);
+    }
     if let Some(at) = parts.iter().skip(1).position(|part| part.iter().any(|line| is_sign_off(line))) {
         let (closing, rest) = (parts[at + 1], &parts[at + 2..]);
         let name = usize::from(closing.last().is_some_and(|line| is_sign_off(line)));
@@ -123,6 +132,20 @@ fn continues_after_ending(quote: &[&str], head: &str) -> Option<bool> {
         );
     }
     is_ending(last, head).then_some(false)
+}
+
+/// Whether nothing before the last line of a quote's only part can be the end of an email.
+fn is_one_thought(quote: &[&str], part: &[&str]) -> bool {
+    let last = quote.iter().rposition(|line| Some(line) == part.last()).unwrap_or(0);
+    let before = &quote[..last];
+    let is_signed = matches!(part, [.., above, name] if is_sign_off(above) && is_detail(name));
+    let is_open = |line: &str| {
+        !line.contains(char::is_alphanumeric)
+            || line.trim_end().ends_with([',', ':'])
+            || is_greeting(line) && line.trim().contains(' ')
+            || WRAPPED_BYTES.contains(&line.len()) && !line.trim_end().ends_with(['.', '!'])
+    };
+    is_signed || before.iter().all(|line| is_open(line))
 }
 
 /// Whether a line has the name or the initials of the quoted author, and is no sentence.

@@ -2,6 +2,7 @@
 
 mod ending;
 mod introduction;
+mod known;
 mod signature;
 
 use std::ops::Range;
@@ -10,6 +11,7 @@ use holdfast_tokens::salutation::opens_salutation;
 
 pub(crate) use self::ending::{is_choice, may_hide_answer};
 use self::introduction::Introduction;
+pub(crate) use self::known::unmarked_head;
 use self::signature::DEVICE;
 use crate::Headers;
 

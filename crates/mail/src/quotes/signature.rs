@@ -27,7 +27,7 @@ pattern!(
               bericht.{0,100}vertrouwelijk"
 );
 pattern!(
-    PERSONAL = r"(^| )(i|i'm|my|me|ich|meine?n?|mir|je|mon|mi|ik|mijn|refund|cancel|urgent|broken|wrong)[ .,!]|[?？] |(^| )p\.?s[.: ]"
+    pub(super) PERSONAL = r"(^| )(i|i'm|my|me|ich|meine?n?|mir|je|mon|mi|ik|mijn|refund|cancel|urgent|broken|wrong)[ .,!]|[?？] |(^| )p\.?s[.: ]"
 );
 pattern!(THANKS = "^(many )?(thanks|thank you|cheers)( again| a lot| in advance)?$");
 // Lists and free providers add advertisements and links below a long rule.
@@ -102,6 +102,13 @@ pub(super) fn continues(lines: &[&str]) -> bool {
     lines.split(|it| is_blank(it)).skip(1).any(|it| super::is_sentence(&it.join(" ")))
         || lines.iter().any(|it| AFTERTHOUGHT.is_match(it))
         || has_addition(lines)
+        || ends_with_remark(lines)
+}
+
+/// Whether a line of prose directly follows a signature that has none.
+fn ends_with_remark(lines: &[&str]) -> bool {
+    let end = lines.iter().rposition(|line| !is_blank(line)).unwrap_or(0);
+    end > 1 && lines[..end].iter().all(|line| is_detail(line)) && has_addition(&["", lines[end]])
 }
 
 /// Whether a short remark or a number follows the end of a signature or a footer.

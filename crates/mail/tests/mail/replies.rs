@@ -1,6 +1,6 @@
 //! Quotes and signatures as mail programs write them, and reports that lack their headers.
 
-use holdfast_mail::Kind;
+use holdfast_mail::{Body, Kind};
 
 use crate::{body, email};
 
@@ -112,6 +112,54 @@ fn an_unmarked_quote_is_folded_only_if_the_email_visibly_ends_with_it() {
         let read = body(REPLY, format!("{above}\n\n{HEADERS}\n\nWhich one?\nblue"));
         assert_eq!((read.new_lines, read.main_lines), (None, main));
     }
+}
+
+#[test]
+fn an_answer_below_a_minimal_quote_or_a_signature_is_shown() {
+    let unmarked = ["Hi", "It has shipped", NOTICE].map(|quote| format!("{HEADERS}\n\n{quote}"));
+    for quote in unmarked.into_iter().chain([format!("{WROTE}\n> Old\n-- \nAnn Lee\nFirm Ltd")]) {
+        assert_eq!(body(REPLY, format!("New\n\n{quote}")).new_text(), "New");
+        for answer in ["\nder Deckel fehlt", "\n\nThe lid is cracked.", "\n\n4711"] {
+            let text = format!("New\n\n{quote}{answer}");
+            assert!(body(REPLY, &text).new_text().ends_with(answer), "{text}");
+        }
+    }
+}
+
+const SENT: &str =
+    "Hi Ann,\n\nWhich color? See the list (https://shop.example/a).\n\n1. Red\n2. Blue\n\nBoth ship today";
+
+fn compared(text: &str) -> Body {
+    let email = email(REPLY, text);
+    let mut body = email.body.unwrap();
+    body.compare_quote(&["Yes", SENT, "Bob", SENT, NOTICE].map(String::from), &email.headers);
+    body
+}
+
+#[test]
+fn a_known_quote_is_folded_in_any_format_and_any_addition_is_shown() {
+    for quote in [
+        format!("{SENT}\n\n-- \n{NOTICE}"),
+        "Hi Ann, Which\n*color*? See the\u{a0}list<https://scan.example/?u=1>.\n  * Red\n  * Blue\nBoth ship\ntoday".into(),
+        format!("[EXTERNAL]\n\n{SENT}\n\nSent from my iPhone"),
+    ] {
+        assert_eq!(compared(&format!("5\n\n_____\n{HEADERS}\n\n{quote}")).new_text(), "5", "{quote}");
+        for at in quote.match_indices('\n').map(|(at, _)| at).chain([quote.len()]).skip(2) {
+            for answer in [" too late", "\nBlue", "\n\nYes\n", "\n2", " 👍", "\nhttps://photos.example/1"] {
+                let text = format!("5\n\n{HEADERS}\n\n{}{answer}{}", &quote[..at], &quote[at..]);
+                let read = compared(&text);
+                assert_eq!((read.new_lines, read.main_lines), (None, None), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_choice_is_read_below_a_known_quote_and_beside_an_unknown_notice() {
+    assert_eq!(compared(&format!("{HEADERS}\n\n{SENT}\n\n2")).new_text(), "2");
+    let read = compared(&format!("2\n\n{HEADERS}\n\nUlkoinen viesti\n\n{SENT}"));
+    assert_eq!((read.new_lines, read.main_lines), (None, Some(0..1)));
+    assert_eq!(compared(&format!("2\n\n{HEADERS}\n\nAnother email.")).new_text(), "2");
 }
 
 #[test]

@@ -99,6 +99,21 @@ fn beside_release_0_4_every_file_is_a_part_of_the_email_itself() {
 }
 
 #[test]
+fn beside_release_0_4_a_file_next_to_a_credential_needs_no_unpacking_or_is_named() {
+    let key = format!("hk_{}", "0123456789abcdef".repeat(4));
+    let raw = format!("Content-Type: message/rfc822\n\nSubject: {key}\nContent-Type: image/png\n\nphoto");
+    for read in [Email::read, Email::read_packed] {
+        let files = read(raw.as_bytes(), 0).body.unwrap().files;
+        assert_eq!(files.iter().map(|it| &raw[it.location.range.clone()]).collect::<Vec<_>>(), ["photo"]);
+    }
+    let packed = attached("application/ms-tnef", &winmail(&key, b"x"));
+    for raw in [format!("Content-Type: message/rfc822\n\n{packed}"), packed] {
+        let body = Email::read_packed(raw.as_bytes(), 0).body.unwrap();
+        assert!(body.files.is_empty() && body.text.contains("Schäden.txt") && !body.text.contains("hk_"));
+    }
+}
+
+#[test]
 fn containers_within_each_other_yield_their_text_and_files() {
     let tnef = attached("application/octet-stream", &winmail(RTF, b"crack\r\n"));
     let file = ("Schäden.txt".to_owned(), b"crack\r\n".to_vec());

@@ -158,7 +158,7 @@ fn approved(account: &Account, sent: &Template) -> adapter::Template {
     }
 }
 
-fn content(content: &Content) -> adapter::Content {
+pub(super) fn content(content: &Content) -> adapter::Content {
     let kind = match content.kind {
         Kind::QuickReplies => ContentKind::QuickReplies,
         Kind::List => ContentKind::List,

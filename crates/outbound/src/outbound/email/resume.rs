@@ -69,7 +69,10 @@ pub(in crate::outbound) async fn send(
         transcript,
     };
     let links = center.public_url().map(|base| Links::new(shared, base, attempt, notification));
-    let footer = links.as_ref().map(|links| links.footer(service, language)).unwrap_or_default();
+    let footer = links
+        .as_ref()
+        .map(|it| footer(service, language, [it.resume.as_str(), it.unsubscribe_page.as_str()]))
+        .unwrap_or_default();
     let body = if center.features(service).inbox {
         Content::Reply(as_reply(&email.transcript, reply_to, footer))
     } else {
@@ -185,12 +188,13 @@ impl Links {
             one_click: format!("{base}/v1/sessions/{}/unsubscribe?token={token}", attempt.session),
         }
     }
+}
 
-    fn footer(&self, service: &Service, language: &str) -> String {
-        let resume = service.localized(ServiceText::ResumeLink, language);
-        let unsubscribe = service.localized(ServiceText::ResumeUnsubscribe, language);
-        format!("{resume}\n{}\n\n{unsubscribe}\n{}\n", self.resume, self.unsubscribe_page)
-    }
+/// The end of the email, with the links to resume and to unsubscribe.
+pub(in crate::outbound) fn footer(service: &Service, language: &str, links: [&str; 2]) -> String {
+    let resume = service.localized(ServiceText::ResumeLink, language);
+    let unsubscribe = service.localized(ServiceText::ResumeUnsubscribe, language);
+    format!("{resume}\n{}\n\n{unsubscribe}\n{}\n", links[0], links[1])
 }
 
 async fn deliver(

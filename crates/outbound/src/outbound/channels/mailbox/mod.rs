@@ -5,6 +5,7 @@
 //! | `connect`, `imap` | The IMAP connection and its commands |
 //! | `reader` | Polls one mailbox |
 //! | `origin` | Decides who wrote an email |
+//! | `quoted` | Collects the texts that a reply may quote |
 //! | `receive` | Decides where an email belongs, and converts it |
 //! | `thread` | Topics, Cc addresses, and emails for another person's thread |
 //! | `review` | Lists what could not be read |
@@ -18,6 +19,7 @@ mod connect;
 mod download;
 mod imap;
 mod origin;
+mod quoted;
 mod reader;
 mod receive;
 mod refresh;

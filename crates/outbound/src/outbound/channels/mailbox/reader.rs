@@ -186,7 +186,10 @@ impl<'a> Reader<'a> {
         } else {
             Email::read_packed
         };
-        let email = self.channels.blocking(move || read(&raw, size)).await;
+        let email = match self.channels.blocking(move || read(&raw, size)).await {
+            Some(email) => self.channels.compare_quote(self.name, self.mailbox, email).await,
+            None => None,
+        };
         let (center, secret) = (self.channels.router.center(), self.channels.router.secret());
         let (channel, mailbox, validity) = (self.name, self.mailbox, self.validity);
         let arrival = Arrival { center: &center, channel, mailbox, secret, validity, listed };

@@ -1,0 +1,169 @@
+//! Compares a quote without `>` with the texts that it may repeat. Only whole texts count, because an answer
+//! often repeats a word or a line of the question.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use super::ending::{FILE, unmarked_heads};
+use super::signature::{DEVICE, PERSONAL, is_card, is_footer};
+use super::{
+    ANSWER_BYTES, FORWARD_SUBJECT, announces_forward, is_bare_rule, is_blank, is_choice, is_greeting,
+    main_lines, new_lines,
+};
+use crate::{Body, Headers};
+
+/// The least and the most bytes at either end of a known text by which it is recognized.
+const EXCERPT: (usize, usize) = (8, 20);
+/// Partial matches that are continued.
+const MATCHES_MAX: usize = 64;
+/// Paragraphs of a quote that may be notices.
+const PARAGRAPHS_MAX: usize = 200;
+
+// List numbers, the times of a transcript, and link targets.
+pattern!(
+    FORMATTING =
+        r"^([0-9]{1,2}[.)]|[0-9]{2}:[0-9]{2})\s|^[0-9-]{10} \(UTC\)$|[<(\[](https?|mailto|tel):[^ >]+[>)\]]"
+);
+// Scanners rewrite links.
+pattern!(LINK = r"https?://[^ ]+|\[removed\]");
+// What the recipient's server adds above our text.
+pattern!(
+    WARNING = r"(?i)^\W*((caution|warning|external)\W+)*(external( e-?mail| sender)?\W*$|this (e-?mail|message) (originated|came|is|was sent) from (outside|an external)|you don.t often get email from)"
+);
+
+/// The lines of a quote, reduced to what wrapping and formatting preserve.
+struct Quote<'a> {
+    lines: &'a [&'a str],
+    text: String,
+    /// Where each line starts in `text`, and where the last one ends.
+    offsets: Vec<usize>,
+    known: Vec<String>,
+}
+
+impl Body {
+    /// Whether [`Self::compare_quote`] has anything to compare.
+    #[must_use]
+    pub fn has_unmarked_quote(&self) -> bool {
+        self.unmarked_head.is_some()
+    }
+
+    /// Folds an unmarked quote that only repeats `known` texts, in their order, and shows one that
+    /// adds to them. A quote of anything else is left as it is.
+    pub fn compare_quote(&mut self, known: &[String], headers: &Headers) {
+        let Some(head) = self.unmarked_head.clone() else { return };
+        let lines: Vec<&str> = self.text.split('\n').collect();
+        let quote = Quote::new(lines.get(head.end..).unwrap_or_default(), known);
+        let matched = quote.known_lines(|part| quote.is_notice(part, headers));
+        let has_known_start = quote.known.iter().any(|known| quote.text.starts_with(known));
+        if matched == 0 && !has_known_start && !quote.has_excerpt(&quote.text) {
+            return;
+        }
+        let last = lines[..head.start].iter().rposition(|line| !is_blank(line) && !is_bare_rule(line));
+        let above = 0..last.map_or(0, |last| last + 1);
+        let fold = |own: Range<usize>| {
+            let new = new_lines(&lines[own.clone()].join("\n"), headers).unwrap_or(0..own.len());
+            let new = own.start + new.start..own.start + new.end;
+            (Some(new.clone()), main_lines(&self.text, Some(new), headers))
+        };
+        let may_be_notice = |part: Range<usize>| quote.may_be_notice(part, headers);
+        (self.new_lines, self.main_lines) = if matched == quote.lines.len() {
+            if above.is_empty() { (None, None) } else { fold(above) }
+        } else if lines[above.clone()].iter().all(|it| is_blank(it) || is_greeting(it) || DEVICE.is_match(it))
+        {
+            let (new, main) = if matched == 0 { (None, None) } else { fold(head.end + matched..lines.len()) };
+            (new.clone().filter(|_| above.is_empty()), main.or(new))
+        } else if quote.known_lines(may_be_notice) == quote.lines.len() {
+            let (new, main) = fold(above);
+            (None, main.or(new).filter(|main| is_choice(&self.text, main)))
+        } else {
+            (None, None)
+        };
+    }
+}
+
+/// The lines that introduce the first unmarked quote, unless the email is a forward.
+pub(crate) fn unmarked_head(text: &str, headers: &Headers) -> Option<Range<usize>> {
+    let is_reply =
+        headers.has_reply_prefix || headers.is_reply() && !FORWARD_SUBJECT.is_match(&headers.subject);
+    let lines: Vec<&str> = is_reply.then(|| text.split('\n').collect())?;
+    let mut head = unmarked_heads(&lines, 0).into_iter().next()?;
+    // A long subject is wrapped.
+    if let [.., last, next] = lines.get(..=head.end)?
+        && !is_blank(last)
+        && headers.subject.ends_with(next.trim())
+        && !last.trim_end().ends_with(next.trim())
+    {
+        head.end += 1;
+    }
+    (!lines[..head.end].iter().any(|line| announces_forward(line))).then_some(head)
+}
+
+/// Letters, digits, question marks and emoji, in lower case.
+fn reduce(line: &str) -> String {
+    let mut text = LINK.replace_all(&FORMATTING.replace_all(line.trim(), ""), "🔗").to_lowercase();
+    text.retain(|c| c.is_alphanumeric() || matches!(c, '?' | '\u{2600}'..='\u{2bff}' | '\u{1f000}'..));
+    text
+}
+
+impl<'a> Quote<'a> {
+    fn new(lines: &'a [&'a str], known: &[String]) -> Self {
+        let (mut text, mut offsets) = (String::new(), vec![0]);
+        for line in lines {
+            text.push_str(&reduce(line));
+            offsets.push(text.len());
+        }
+        let mut known: Vec<String> = known.iter().map(|it| it.lines().map(reduce).collect()).collect();
+        known.retain(|it| !it.is_empty());
+        known.dedup();
+        Self { lines, text, offsets, known }
+    }
+
+    /// The number of leading lines that consist of at least one known text, and of paragraphs to skip.
+    fn known_lines(&self, skips: impl Fn(Range<usize>) -> bool) -> usize {
+        let (mut skipped, mut start) = (BTreeMap::new(), 0);
+        for paragraph in self.lines.split(|line| is_blank(line)).take(PARAGRAPHS_MAX) {
+            let end = start + paragraph.len();
+            if self.offsets[start] < self.offsets[end] && skips(start..end) {
+                skipped.insert(self.offsets[start], self.offsets[end]);
+            }
+            start = end + 1;
+        }
+        let onward = |from| std::iter::successors(Some(from), |at| skipped.get(at).copied());
+        let mut ends = BTreeSet::new();
+        for known in &self.known {
+            let starts = onward(0).chain(ends.iter().rev().take(MATCHES_MAX).copied());
+            let found: Vec<usize> = starts.filter(|at| self.text[*at..].starts_with(known)).collect();
+            ends.extend(found.into_iter().flat_map(|at| onward(at + known.len())));
+        }
+        self.offsets.iter().rposition(|at| ends.contains(at)).unwrap_or(0)
+    }
+
+    /// Whether a reduced text has the start or the end of a known one.
+    fn has_excerpt(&self, text: &str) -> bool {
+        self.known.iter().filter(|known| known.len() >= EXCERPT.0).any(|known| {
+            let end = known.floor_char_boundary(known.len().saturating_sub(EXCERPT.1));
+            text.contains(&known[..known.floor_char_boundary(EXCERPT.1)]) || text.contains(&known[end..])
+        })
+    }
+
+    /// Whether software has added this paragraph. A footer of ours must match exactly.
+    fn is_notice(&self, part: Range<usize>, headers: &Headers) -> bool {
+        let lines = &self.lines[part.clone()];
+        let is_added = is_footer(lines)
+            || part.start == 0 && WARNING.is_match(&lines.join(" "))
+            || lines[0].trim_end() == "--" && is_card(&lines[1..], headers)
+            || lines.iter().all(|line| DEVICE.is_match(line) || FILE.is_match(line));
+        is_added && !self.has_excerpt(&self.text[self.offsets[part.start]..self.offsets[part.end]])
+    }
+
+    /// A server's unrecognized notice is shown, but must not keep its users from answering a menu.
+    fn may_be_notice(&self, part: Range<usize>, headers: &Headers) -> bool {
+        let lines = &self.lines[part.clone()];
+        let text = format!("{} ", lines.join(" ").to_lowercase());
+        (part.start == 0 || text.len() > ANSWER_BYTES)
+            && !PERSONAL.is_match(&text)
+            && !self.has_excerpt(&reduce(&text))
+            || is_card(lines, headers)
+            || self.is_notice(part, headers)
+    }
+}
