@@ -1,4 +1,4 @@
-//! Many idle WebSockets in one thread: each says hello, then only answers pings. Never sends a message.
+//! Non-blocking WebSockets, of which one thread can serve thousands.
 
 use std::io::{BufReader, ErrorKind, Read as _, Write as _};
 use std::net::{SocketAddr, TcpStream};
@@ -21,7 +21,8 @@ pub struct Idle {
 impl Idle {
     /// Opens the socket of a session.
     pub fn open(address: SocketAddr, path: &str, token: &str) -> anyhow::Result<Self> {
-        let mut stream = TcpStream::connect(address)?;
+        let mut stream = TcpStream::connect_timeout(&address, http::Timeouts::DEFAULT.connect)?;
+        stream.set_read_timeout(Some(http::Timeouts::DEFAULT.response))?;
         let request = format!(
             "GET {path} HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {token}\r\nconnection: upgrade\r\nupgrade: \
              websocket\r\nsec-websocket-version: 13\r\nsec-websocket-key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"
@@ -37,37 +38,48 @@ impl Idle {
 
     /// Reads what is there and answers pings; an error when the other side has closed.
     pub fn attend(&mut self) -> anyhow::Result<()> {
-        let mut buffer = [0; 4096];
+        self.receive(&mut [0; 4096], |_| {})
+    }
+
+    /// Sends a text of at most 125 bytes.
+    pub fn send(&mut self, text: &str) -> anyhow::Result<()> {
+        assert!(text.len() <= 125, "a longer frame has another header");
+        let header = [0x81, 0x80 | text.len() as u8, 0, 0, 0, 0];
+        Ok(self.stream.write_all(&[&header[..], text.as_bytes()].concat())?)
+    }
+
+    /// Like [`Self::attend`], and passes each text frame on.
+    pub fn receive(&mut self, buffer: &mut [u8], mut on_text: impl FnMut(&[u8])) -> anyhow::Result<()> {
         loop {
-            match self.stream.read(&mut buffer) {
+            match self.stream.read(buffer) {
                 Ok(0) => bail!("the node closed an idle socket"),
                 Ok(count) => self.rest.extend_from_slice(&buffer[..count]),
                 Err(error) if error.kind() == ErrorKind::WouldBlock => break,
                 Err(error) => return Err(error).context("an idle socket failed"),
             }
         }
-        while let Some((kind, length)) = frame(&self.rest) {
-            self.rest.drain(..length);
+        while let Some((kind, from, end)) = frame(&self.rest) {
             match kind {
+                1 => on_text(&self.rest[from..end]),
                 9 => self.stream.write_all(&PONG)?,
                 8 => bail!("the node sent a close frame to an idle socket"),
                 _ => {}
             }
+            self.rest.drain(..end);
         }
-        self.rest.shrink_to_fit();
         Ok(())
     }
 }
 
-/// Kind and length of the first whole frame of a server.
-fn frame(bytes: &[u8]) -> Option<(u8, usize)> {
+/// The kind, the start of the payload and the end of the first whole frame of a server.
+fn frame(bytes: &[u8]) -> Option<(u8, usize, usize)> {
     let (first, second) = (*bytes.first()?, *bytes.get(1)?);
     let (from, length) = match second & 0x7f {
         126 => (4, usize::from(*bytes.get(2)?) << 8 | usize::from(*bytes.get(3)?)),
         127 => (10, bytes.get(2..10)?.iter().fold(0, |sum, byte| sum << 8 | usize::from(*byte))),
         short => (2, usize::from(short)),
     };
-    (bytes.len() >= from + length).then_some((first & 0x0f, from + length))
+    (bytes.len() >= from + length).then_some((first & 0x0f, from, from + length))
 }
 
 /// Begins this task again with more open files, if it has too few for so many sockets.

@@ -3,6 +3,8 @@
 //! conversation: `holdfast load` does, and its verdict must be ok for a figure to count.
 
 mod beside;
+mod calls;
+pub mod center;
 mod conversations;
 mod dormant;
 mod floor;
@@ -43,6 +45,7 @@ Examples:
   cargo xtask bench sends --binary /usr/local/bin/holdfast
   cargo xtask bench peers --baseline old/holdfast
   cargo xtask bench conversations --baseline old/holdfast
+  cargo xtask bench center --baseline old/holdfast
   cargo xtask bench sockets --count 9000
   cargo xtask bench dormant --count 1000000    # fills several GB in a few minutes; --again reuses them
   cargo xtask bench parked --count 100000
@@ -76,6 +79,8 @@ enum What {
     Peers(peers::Args),
     /// Whole conversations per CPU second of three nodes and Cassandra, compared with another release
     Conversations(conversations::Args),
+    /// CPU time, memory and downloads per desk, with 1,000 and 10,000 agents
+    Center(center::Args),
     /// Memory per idle WebSocket, and send latency with 10,000 idle connections
     Sockets(sockets::Args),
     /// Memory and startup time with a million dormant sessions
@@ -124,6 +129,7 @@ fn measure(what: &What) -> anyhow::Result<Report> {
         What::Sends(args) => sends::run(args),
         What::Peers(args) => peers::run(args),
         What::Conversations(args) => conversations::run(args),
+        What::Center(args) => center::run(args),
         What::Sockets(args) => sockets::run(args),
         What::Dormant(args) => dormant::run(args),
         What::Parked(args) => parked::run(args),

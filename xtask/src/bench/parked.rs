@@ -10,14 +10,13 @@ use holdfast_testkit::http::Client;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
+use super::calls::{call, in_parallel, text};
 use super::folder;
 use super::server::{Center, Server};
 use crate::load::center::{PASSWORD, PREFIX};
 use crate::machine::{self, settled_memory};
 use crate::report::{Bound, Report, median};
 
-/// Connections that fill the store.
-const WRITERS: u64 = 32;
 /// The longest wait for dormancy or for an offer.
 const PATIENCE: Duration = Duration::from_secs(300);
 /// Statistics read each change again for two minutes, also after a restart.
@@ -99,42 +98,17 @@ fn start(data: &Path, center: &Center) -> anyhow::Result<Server> {
     Server::start_with(data, center, (false, &SETTINGS))
 }
 
-fn call(client: &Client, path: &str, token: Option<&str>, body: Option<Value>) -> anyhow::Result<Value> {
-    let (method, body) = (if body.is_some() { "POST" } else { "GET" }, body.map(|body| body.to_string()));
-    let answer = client.send(method, path, (token, body.as_deref()))?;
-    ensure!(answer.status < 300, "{method} {path}: {} {}", answer.status, answer.body);
-    Ok(serde_json::from_str(&answer.body).unwrap_or_default())
-}
-
-fn text(value: &Value) -> anyhow::Result<String> {
-    value.as_str().map(str::to_owned).context("a field of the response is missing")
-}
-
 pub fn fill(server: &Server, center: &Center, count: u64) -> anyhow::Result<Vec<Parked>> {
     eprintln!("--- parking {count} conversations");
-    std::thread::scope(|scope| {
-        let share = |writer: u64| (count + writer) / WRITERS;
-        let writers: Vec<_> =
-            (0..WRITERS).map(|writer| scope.spawn(move || park(server, center, share(writer)))).collect();
-        let mut all = Vec::new();
-        for writer in writers {
-            all.extend(writer.join().ok().context("a writer panicked")??);
-        }
-        Ok(all)
-    })
-}
-
-fn park(server: &Server, center: &Center, count: u64) -> anyhow::Result<Vec<Parked>> {
-    let (public, staff) = (Client::new(server.public), Client::new(server.staff));
-    let one = |_| {
+    let connect = || (Client::new(server.public), Client::new(server.staff));
+    in_parallel(count as usize, connect, |(public, staff), _| {
         let body = json!({"service": "parked", "text": "Where is my parcel?"});
-        let created = call(&public, "/v1/sessions", None, Some(body))?;
+        let created = call(public, "/v1/sessions", None, Some(body))?;
         let path = format!("/v1/sessions/{}", text(&created["session"])?);
         let body = json!({"workbin": format!("agent:{PREFIX}1")});
-        call(&staff, &format!("{path}/park"), Some(&center.key), Some(body))?;
+        call(staff, &format!("{path}/park"), Some(&center.key), Some(body))?;
         Ok(Parked { path, token: text(&created["token"])? })
-    };
-    (0..count).map(one).collect()
+    })
 }
 
 fn wait_until_dormant(server: &Server) -> anyhow::Result<()> {

@@ -6,8 +6,9 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::http::Client;
 use holdfast_testkit::wait::{now, pause};
-use serde_json::Value;
+use serde_json::json;
 
+use super::calls::{call, in_parallel, text};
 use super::idle::{Idle, need_files};
 use super::server::{Center, Server};
 use super::{folder, machine};
@@ -28,9 +29,6 @@ pub struct Args {
     seconds: u64,
 }
 
-/// Connections over which sessions are created at once.
-const CREATORS: usize = 8;
-
 /// Measures.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     need_files(args.count + args.silent)?;
@@ -39,7 +37,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let center = Center::write("sockets", 1, 1)?;
     let server = Server::start(&folder().join("sockets"), &center, true)?;
     let empty = settled_memory(server.pid())?;
-    let sessions = create_all(&server, args.count)?;
+    let sessions = in_parallel(args.count, || Client::new(server.public), |public, _| create(public))?;
     let with_sessions = settled_memory(server.pid())?;
     let mut sockets = Vec::with_capacity(args.count);
     for (session, token) in &sessions {
@@ -78,38 +76,10 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     Ok(report)
 }
 
-/// Sessions with their tokens.
-fn create_all(server: &Server, count: usize) -> anyhow::Result<Vec<(String, String)>> {
-    let share = count.div_ceil(CREATORS);
-    std::thread::scope(|scope| {
-        let creators: Vec<_> = (0..CREATORS)
-            .map(|number| {
-                scope.spawn(move || create(server, share.min(count.saturating_sub(number * share))))
-            })
-            .collect();
-        let mut all = Vec::with_capacity(count);
-        for creator in creators {
-            all.extend(creator.join().map_err(|_| anyhow::anyhow!("a creator panicked"))??);
-        }
-        Ok(all)
-    })
-}
-
-fn create(server: &Server, count: usize) -> anyhow::Result<Vec<(String, String)>> {
-    let client = Client::new(server.public);
-    (0..count)
-        .map(|_| {
-            let answer = client.send(
-                "POST",
-                "/v1/sessions",
-                (None, Some("{\"service\":\"default\",\"nick\":\"Idle\"}")),
-            )?;
-            ensure!(answer.status == 201, "no session: {} {}", answer.status, answer.body);
-            let entered: Value = serde_json::from_str(&answer.body)?;
-            let field = |name: &str| entered[name].as_str().map(ToOwned::to_owned).context("no such field");
-            Ok((field("session")?, field("token")?))
-        })
-        .collect()
+/// A new session and its token.
+fn create(public: &Client) -> anyhow::Result<(String, String)> {
+    let created = call(public, "/v1/sessions", None, Some(json!({"service": "default", "nick": "Idle"})))?;
+    Ok((text(&created["session"])?, text(&created["token"])?))
 }
 
 fn attend(sockets: &mut [Idle]) -> anyhow::Result<()> {
@@ -135,8 +105,8 @@ fn server_share(server: &Server) -> anyhow::Result<f64> {
 
 /// The 99th percentile of 200 sends of one customer, one after the other.
 fn probe(server: &Server) -> anyhow::Result<f64> {
-    let (session, token) = create(server, 1)?.pop().context("one was made")?;
     let client = Client::new(server.public);
+    let (session, token) = create(&client)?;
     let mut waits = Vec::new();
     for number in 0..200 {
         let began = now();

@@ -3,12 +3,13 @@
 use std::fmt::Write as _;
 use std::time::Duration;
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::{Context as _, bail};
 use holdfast_testkit::cluster::plan::NodeSlot;
 use holdfast_testkit::http;
 use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
+use crate::bench::calls::call;
 use crate::load::center::PASSWORD;
 
 const QUESTION: &str =
@@ -32,19 +33,6 @@ pub fn center(clients: usize, password_hash: &str, key_hash: &str) -> anyhow::Re
         )?;
     }
     Ok(text)
-}
-
-/// Posts a body, or gets the path without one.
-pub fn call(
-    to: &http::Client,
-    path: &str,
-    token: Option<&str>,
-    body: Option<Value>,
-) -> anyhow::Result<Value> {
-    let (method, body) = (if body.is_some() { "POST" } else { "GET" }, body.map(|body| body.to_string()));
-    let response = to.send(method, path, (token, body.as_deref()))?;
-    ensure!(response.status < 300, "{method} {path}: {} {}", response.status, response.body);
-    Ok(serde_json::from_str(&response.body).unwrap_or_default())
 }
 
 fn text<'a>(value: &'a Value, field: &str) -> anyhow::Result<&'a str> {

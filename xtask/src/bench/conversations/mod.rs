@@ -14,7 +14,8 @@ use holdfast_testkit::cluster::whole::Guard;
 use holdfast_testkit::http;
 use holdfast_testkit::wait::{Wait, now};
 
-use self::client::{Client, call};
+use self::client::Client;
+use super::calls::call;
 use super::{existing_file, folder, holdfast};
 use crate::drill::stage;
 use crate::load::center;

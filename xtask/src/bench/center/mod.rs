@@ -1,0 +1,259 @@
+//! `bench center`: what a desk costs one node as the number of agents grows. Queues, supervisors and work
+//! grow in proportion.
+
+pub mod desks;
+mod requests;
+mod work;
+
+use std::fmt::Write as _;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+use anyhow::ensure;
+use holdfast_testkit::wait::{now, pause};
+
+use self::desks::{Desks, TEAM, supervises};
+use self::requests::Occasion;
+use self::work::{Actor, Conversation};
+use super::calls::in_parallel;
+use super::idle::need_files;
+use super::server::{Center, Server};
+use super::{existing_file, folder, holdfast};
+use crate::machine;
+use crate::report::{Bound, Report};
+
+/// One in so many agents holds an open chat and a parked conversation.
+const FILLED_EVERY: usize = 5;
+/// For so many agents a chat starts in each round: 864,000 a day for 10,000 agents.
+const AGENTS_PER_CHAT: usize = 200;
+const ROUND: Duration = Duration::from_secs(5);
+
+#[derive(Debug, clap::Args)]
+pub struct Args {
+    /// The sizes to measure, smallest first
+    #[arg(long, value_delimiter = ',', default_value = "1000,10000")]
+    agents: Vec<usize>,
+    /// Seconds of each phase: quiet, with one change a second, and busy, with chats and inbox work
+    #[arg(long, default_value_t = 20)]
+    seconds: u64,
+    /// Also measure this binary, with the requests of its own pages
+    #[arg(long, value_name = "FILE")]
+    baseline: Option<PathBuf>,
+}
+
+/// The figures of one binary at one size.
+struct Run<'a> {
+    report: &'a mut Report,
+    agents: usize,
+    is_baseline: bool,
+    phase: Duration,
+}
+
+pub fn run(args: &Args) -> anyhow::Result<Report> {
+    ensure!(args.agents.iter().all(|agents| *agents >= TEAM), "--agents must be at least {TEAM}");
+    need_files(args.agents.iter().copied().max().unwrap_or(0) + 500)?;
+    let mut report = Report::new("center");
+    machine::note_load(&mut report)?;
+    let baseline = args.baseline.as_deref().map(existing_file).transpose()?;
+    for (binary, is_baseline) in [(holdfast(), false)].into_iter().chain(baseline.map(|it| (it, true))) {
+        let mut smallest = None;
+        for &agents in &args.agents {
+            let mut run =
+                Run { report: &mut report, agents, is_baseline, phase: Duration::from_secs(args.seconds) };
+            match (run.measure(&binary), smallest) {
+                (Ok(per_desk), None) => smallest = Some(per_desk),
+                (Ok(per_desk), Some(smallest)) => run.compare(per_desk, smallest),
+                (Err(error), _) if is_baseline => run.report.note(format!("the baseline failed: {error:#}")),
+                (Err(error), _) => return Err(error),
+            }
+        }
+    }
+    Ok(report)
+}
+
+fn queue_of(desk: usize) -> String {
+    format!("team-{}", desk / TEAM)
+}
+
+/// Uses the team inbox if the binary has it.
+fn configure(binary: &Path, agents: usize) -> anyhow::Result<Center> {
+    let center = Center::write("center", 0, 0)?;
+    let mut text = std::fs::read_to_string(&center.file)?;
+    text += "[service.chat]\nunit = 'load'\nqueue = 'load'\ntimers = { absent_after = '1h', leave_after = '2h' }\n\
+             [service.mail]\nunit = 'load'\nqueue = 'load'\nasync = true\n";
+    let with_inbox = format!("{text}inbox = true\n");
+    std::fs::write(&center.file, &with_inbox)?;
+    if Command::new(binary).args(["config", "check"]).arg(&center.file).output()?.status.success() {
+        text = with_inbox;
+    }
+    for desk in (0..agents).step_by(TEAM) {
+        writeln!(text, "[queue.{}]\nunit = 'load'\npull = true", queue_of(desk))?;
+    }
+    text += &desks::configuration(agents, "load", queue_of)?;
+    std::fs::write(&center.file, text)?;
+    Ok(center)
+}
+
+fn p99(mut values: Vec<f64>) -> f64 {
+    values.sort_unstable_by(f64::total_cmp);
+    values.get(values.len() * 99 / 100).copied().unwrap_or(f64::NAN)
+}
+
+/// The cores that the node uses during this time.
+fn cores(server: &Server, time: Duration) -> anyhow::Result<f64> {
+    let (began, before) = (now(), machine::cpu(server.pid())?);
+    pause(time);
+    Ok((machine::cpu(server.pid())? - before) / began.elapsed().as_secs_f64())
+}
+
+/// Calls `step` with 0, 1 and so on at a fixed pace, and returns how often it succeeded.
+fn repeat(
+    desks: &Desks,
+    (mut due, every, end): (Instant, Duration, Instant),
+    mut step: impl FnMut(usize) -> anyhow::Result<()>,
+) -> usize {
+    let (mut number, mut succeeded) = (0, 0);
+    while due.max(now()) < end {
+        pause(due.saturating_duration_since(now()));
+        succeeded += usize::from(step(number).inspect_err(|error| desks.fail(&error.to_string())).is_ok());
+        (number, due) = (number + 1, due + every);
+    }
+    succeeded
+}
+
+impl Run<'_> {
+    /// The baseline has no limits.
+    fn figure(&mut self, name: &str, value: f64, unit: &'static str, most: Option<f64>) {
+        let name =
+            format!("{}{} agents: {name}", if self.is_baseline { "baseline, " } else { "" }, self.agents);
+        eprintln!("    {name}: {value:.2} {unit}");
+        let bound = most.filter(|_| !self.is_baseline).map_or(Bound::None, Bound::Most);
+        self.report.bounded(name, value, (unit, bound));
+    }
+
+    fn compare(&mut self, per_desk: [f64; 3], smallest: [f64; 3]) {
+        for (at, name) in ["quiet CPU", "busy CPU", "memory"].into_iter().enumerate() {
+            self.figure(
+                &format!("growth of {name} per desk"),
+                per_desk[at] / smallest[at],
+                "times",
+                Some(1.5),
+            );
+        }
+    }
+
+    /// Returns what each desk adds to the node: quiet and busy cores, and bytes of memory.
+    fn measure(&mut self, binary: &Path) -> anyhow::Result<[f64; 3]> {
+        eprintln!("--- {} with {} agents", binary.display(), self.agents);
+        let (center, connections) = (configure(binary, self.agents)?, (self.agents + 500).to_string());
+        let settings = [
+            ("HOLDFAST_CREATE__PER_NODE", "0"),
+            ("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "500"),
+            ("HOLDFAST_LISTEN__STAFF__CONNECTIONS", connections.as_str()),
+        ];
+        let data = folder().join("center");
+        let server = Server::start_binary((binary, data.as_path()), &center, (true, &settings[..]))?;
+        machine::settled_memory(server.pid())?;
+        let (idle, empty) = (cores(&server, self.phase / 8)?, machine::anonymous_memory(server.pid())?);
+        let node = (&server, center.key.as_str());
+        let (desks, parked) =
+            Desks::start_after(&[server.staff], self.agents, |desks| self.prepare(node, desks))?;
+        let (quiet, busy) = (self.quiet(node, &desks)?, self.busy(node, &desks, &parked)?);
+        let (memory, figures) = (machine::anonymous_memory(server.pid())?, desks.figures());
+        self.figure("CPU without desks", idle, "cores", None);
+        self.figure("memory without desks", empty / 1e6, "MB", None);
+        self.figure("memory", memory / 1e6, "MB", None);
+        self.figure("lost sockets", figures.reconnects as f64, "", Some(0.0));
+        self.figure("failed requests", figures.failures as f64, "", Some(0.0));
+        Ok([quiet - idle, busy - idle, memory - empty].map(|total| total / self.agents as f64))
+    }
+
+    /// Fills the center, and takes the figures that need no load. Returns the parked conversations.
+    fn prepare(
+        &mut self,
+        (server, key): (&Server, &str),
+        desks: &Desks,
+    ) -> anyhow::Result<Vec<Conversation>> {
+        let actor = || Actor::new(server, key, desks);
+        let parked =
+            in_parallel(self.agents / FILLED_EVERY, actor, |actor, at| actor.fill(at * FILLED_EVERY))?;
+        in_parallel(self.agents, actor, |actor, desk| actor.set_ready(desk, !supervises(desk)))?;
+        for (name, occasion, most) in [
+            ("page load", Occasion::PageLoad, None),
+            ("reconnect", Occasion::Reconnect, Some(100.0)),
+            ("picker", Occasion::OpenPicker, Some(100.0)),
+        ] {
+            for (whose, desk) in [("an agent's", 0), ("a supervisor's", TEAM - 1)] {
+                self.figure(
+                    &format!("{whose} {name}"),
+                    desks.download(desk, occasion)? as f64 / 1e3,
+                    "KB",
+                    most,
+                );
+            }
+        }
+        let listed = actor().list_parked()?;
+        let wrong = parked.iter().filter(|it| listed.iter().filter(|id| **id == it.session).count() != 1);
+        self.figure("parked, but not listed once", wrong.count() as f64, "", Some(0.0));
+        Ok(parked)
+    }
+
+    /// Measures one phase after a round of warm-up, and returns the node's cores.
+    fn observe(&mut self, name: &str, server: &Server, desks: &Desks) -> anyhow::Result<f64> {
+        pause(ROUND);
+        desks.take_delays();
+        let before = desks.figures().bytes;
+        let used = cores(server, self.phase)?;
+        let (bytes, delays) = ((desks.figures().bytes - before) as f64, desks.take_delays());
+        let seconds = self.phase.as_secs_f64();
+        self.figure(&format!("{name}, CPU"), used, "cores", Some(1.0));
+        self.figure(&format!("{name}, sent to pages"), bytes / 1e6 / seconds, "MB/s", None);
+        self.figure(&format!("{name}, list reloads"), delays.len() as f64 / seconds, "1/s", None);
+        self.figure(&format!("{name}, list reload, p99"), p99(delays), "ms", None);
+        Ok(used)
+    }
+
+    /// Each second, one agent starts or ends a break.
+    fn quiet(&mut self, (server, key): (&Server, &str), desks: &Desks) -> anyhow::Result<f64> {
+        let pace = (now(), Duration::from_secs(1), now() + ROUND + self.phase);
+        std::thread::scope(|scope| {
+            scope.spawn(move || {
+                let actor = Actor::new(server, key, desks);
+                repeat(desks, pace, |step| actor.set_ready(1, step % 2 == 1))
+            });
+            self.observe("quiet", server, desks)
+        })
+    }
+
+    /// Chats go to each team in turn, and every other one is followed by inbox work.
+    fn busy(
+        &mut self,
+        (server, key): (&Server, &str),
+        desks: &Desks,
+        parked: &[Conversation],
+    ) -> anyhow::Result<f64> {
+        let (agents, began, time) = (self.agents, now(), ROUND + self.phase);
+        let threads = agents.div_ceil(AGENTS_PER_CHAT);
+        let work = &|thread: usize| {
+            let (actor, mut sends) = (Actor::new(server, key, desks), Vec::new());
+            let pace = (began + ROUND.mul_f64(thread as f64 / threads as f64), ROUND, began + time);
+            let chats = repeat(desks, pace, |round| {
+                let number = round * threads + thread;
+                actor.chat(number * TEAM % agents, &mut sends)?;
+                let at = number % parked.len();
+                if number % 2 == 1 { Ok(()) } else { actor.follow_up(at * FILLED_EVERY, &parked[at]) }
+            });
+            (chats, sends)
+        };
+        std::thread::scope(|scope| {
+            let running: Vec<_> = (0..threads).map(|thread| scope.spawn(move || work(thread))).collect();
+            let used = self.observe("busy", server, desks);
+            let (chats, sends): (Vec<usize>, Vec<Vec<f64>>) =
+                running.into_iter().filter_map(|it| it.join().ok()).unzip();
+            self.figure("busy, chats", chats.iter().sum::<usize>() as f64 / time.as_secs_f64(), "1/s", None);
+            self.figure("busy, send, p99", p99(sends.concat()), "ms", None);
+            used
+        })
+    }
+}
