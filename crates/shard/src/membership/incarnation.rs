@@ -200,6 +200,7 @@ impl RunningIncarnation {
     /// Starts fences, workers and handovers to match the map.
     fn apply_map(&mut self, map: &Arc<Map>) {
         self.services.takeover_log.saw(map, Some(self.me));
+        self.services.list_writer.set_nodes(map.in_state(State::Up).count());
         self.apply_operators_drain(map);
         let granted: Vec<(Shard, Epoch)> = map.owned_by(self.me).collect();
         for (shard, epoch) in granted {

@@ -30,9 +30,8 @@ const AGENTS: u64 = 10_000;
 const DAILY: u64 = 1_000_000;
 const CONTACTS: u64 = 200_000_000;
 const PARKED: u64 = 7 * DAILY;
-const NODES: u64 = 10;
-/// Starts of a node in one month.
-const STARTS: u64 = 50;
+/// Starts of each node in one month.
+const STARTS: u64 = 5;
 /// Writes to monthly lists for one conversation.
 const LIST_WRITES: u64 = 30;
 
@@ -81,12 +80,15 @@ fn list_entry(at: Time) -> Mutation {
 }
 
 /// The month's own partition and the largest bucket of a list that holds every conversation.
-fn record_list() -> (u64, u64) {
+fn record_list(nodes: u64) -> (u64, u64) {
     let (writer, mut own, mut buckets) = (ListWriter::default(), Sizes::default(), Sizes::default());
+    writer.set_nodes(nodes as usize);
     for day in 0..31 {
         let entries = vec![list_entry(MARCH.plus(day * 96 * Quarter::MILLIS)); BUSY_AFTER as usize];
         let starts = if day == 0 { STARTS } else { 0 };
-        writer.place(entries).iter().for_each(|row| own.add(row, NODES + starts));
+        let entry = entries[0].clone();
+        let in_month = writer.place(entries).iter().filter(|row| **row == entry).count() as u64;
+        own.add(&entry, in_month * nodes * (1 + starts));
     }
     // The writes that the writers may fail to count.
     own.add(&list_entry(MARCH), 31 * DAILY * LIST_WRITES / TRACKED_LISTS as u64);
@@ -208,10 +210,11 @@ async fn statistics() -> (u64, u64, u64) {
 
 #[tokio::test(start_paused = true)]
 async fn no_partition_passes_100_mb_at_a_million_conversations_a_day() {
-    let ((own, bucket), (all_contacts, name)) = (record_list(), contacts());
+    let ((own, bucket), (all_contacts, name)) = (record_list(30), contacts());
     let (intervals, quarter_rollups, daily_rollups) = statistics().await;
     let sizes = [
-        ("record list, month", own),
+        ("record list, month, 7 nodes", record_list(7).0),
+        ("record list, month, 30 nodes", own),
         ("record list, bucket", bucket),
         ("change feed", change_feed()),
         ("interval rows", intervals),

@@ -1,6 +1,8 @@
 //! Detects busy lists, and moves their new entries to buckets.
 
 use std::collections::BTreeMap;
+use std::sync::atomic::AtomicU32;
+use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
 use parking_lot::Mutex;
@@ -11,6 +13,8 @@ use crate::store::rows::{Mutation, Table};
 /// Once a process has written this many entries for one list and day, it uses buckets for that day. Counting
 /// per day spares small installations nearly empty buckets, each of which would cost a read.
 pub const BUSY_AFTER: u32 = 4_000;
+/// The most halvings of [`BUSY_AFTER`], so that the list of one customer stays far from busy.
+const HALVINGS_MAX: u32 = 3;
 
 const DAY: u64 = 86_400_000;
 
@@ -25,17 +29,22 @@ pub const TRACKED_LISTS: usize = 4_096;
 #[derive(Debug, Default)]
 pub struct ListWriter {
     counts: Mutex<BTreeMap<(Bytes, u64), u32>>,
+    halvings: AtomicU32,
 }
 
 impl ListWriter {
+    /// Halves the threshold at 8, 16 and 32 nodes, because each node fills the month's partition up to it.
+    pub fn set_nodes(&self, nodes: usize) {
+        self.halvings.store((nodes / 4).max(1).ilog2().min(HALVINGS_MAX), Relaxed);
+    }
+
     /// Replaces each entry of a busy list with a pointer and an entry in the bucket, in this order. Every
     /// write to `record_index` must be an entry of a monthly list; other mutations are returned unchanged.
     pub fn place(&self, mutations: impl IntoIterator<Item = Mutation>) -> Vec<Mutation> {
-        let mut placed = Vec::new();
+        let (mut placed, threshold) = (Vec::new(), BUSY_AFTER >> self.halvings.load(Relaxed));
         for mut mutation in mutations {
             if let Mutation::Put { table: Table::RecordIndex, partition, clustering, .. } = &mut mutation
-                && self.count((partition.clone(), !u64::from_be_bytes(pointer(clustering)) / DAY))
-                    > BUSY_AFTER
+                && self.count((partition.clone(), !u64::from_be_bytes(pointer(clustering)) / DAY)) > threshold
             {
                 let pointer = pointer(clustering);
                 placed.push(Mutation::Put {
