@@ -183,7 +183,9 @@ async fn stored_text(rows: &dyn Rows, row: &Row) -> Result<Result<StoredText, Re
     Ok(found.and_then(|found| utf8(&found.value)).map(|text| StoredText { version, level, text }))
 }
 
-fn text_partition(hash: &str) -> Bytes {
+/// The partition of the text with this hash.
+#[must_use]
+pub fn text_partition(hash: &str) -> Bytes {
     format!("{TEXT_KIND}{hash}").into()
 }
 

@@ -13,20 +13,24 @@ const SUPPORTED: [&str; 2] = ["4.1", "5.0"];
 /// Clock skew between servers above which the check warns.
 const MAX_SKEW_MS: u64 = 2_000;
 
+const MUTATION_KIB: u64 = 2_048;
+
 /// Setting, minimum and unit. The minimums cover the tombstones that one slice may read, and, with headroom,
 /// the largest single-partition and multi-partition batches.
-const THRESHOLDS: [(&str, u64, &str); 3] = [
-    ("tombstone_failure_threshold", 100_000, ""),
-    ("max_mutation_size", 2_048, " KiB"),
-    ("batch_size_fail_threshold", 8, " KiB"),
-];
+const fn minimums(mutation_kib: u64) -> [(&'static str, u64, &'static str); 3] {
+    [
+        ("tombstone_failure_threshold", 100_000, ""),
+        ("max_mutation_size", mutation_kib, " KiB"),
+        ("batch_size_fail_threshold", 8, " KiB"),
+    ]
+}
 
 pub(super) fn run(facts: &Facts) -> [Finding; 8] {
     [
         servers(facts),
         versions(facts),
         commitlog(facts),
-        thresholds(facts),
+        thresholds(facts, 0),
         timestamps(facts),
         hints(facts),
         paxos(facts),
@@ -158,10 +162,12 @@ fn kib(text: &str) -> Option<u64> {
     }
 }
 
-fn thresholds(facts: &Facts) -> Finding {
+/// The configuration is written as one mutation, and gets a quarter of its size as headroom.
+pub(crate) fn thresholds(facts: &Facts, configuration_bytes: usize) -> Finding {
+    let mutation_kib = MUTATION_KIB.max(configuration_bytes as u64 * 5 / 4 / 1_024);
     let mut low = Vec::new();
     for (server, info) in facts.responding() {
-        for (name, minimum, unit) in THRESHOLDS {
+        for (name, minimum, unit) in minimums(mutation_kib) {
             let found = info.settings.get(name).and_then(|value| kib(value));
             if let Some(found) = found.filter(|found| *found < minimum) {
                 low.push(format!(

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::checks::{CODES, run};
+use super::checks::{CODES, run, thresholds};
 use super::facts::{ClusterConfig, Facts, Fences, Server, ServerInfo, TableOptions};
 use super::{Finding, Severity, expected, worst};
 use crate::cassandra::schema::SchemaStatus;
@@ -280,4 +280,10 @@ fn every_code_has_its_heading_in_the_runbook() {
         assert!(page.lines().any(|line| line == format!("### {code}")), "{code} has no heading");
     }
     assert_eq!(Finding::warn("ttl", "x").runbook(), "docs/runbook/cassandra.md#ttl");
+}
+
+#[test]
+fn the_largest_mutation_must_hold_the_configuration_with_headroom() {
+    assert_eq!(thresholds(&healthy(), 3 << 20).severity, Severity::Ok);
+    assert!(thresholds(&healthy(), 4 << 20).message.contains("must be at least 5120 KiB"));
 }

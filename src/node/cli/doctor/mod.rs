@@ -3,6 +3,7 @@
 
 mod backfill;
 mod backups;
+mod configuration;
 mod encryption;
 mod machine;
 mod sites;
@@ -105,7 +106,9 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     let reader = RowReader { cipher: cipher.as_ref(), ..reader };
     match preflight::check_with(&session, &Real::start(), cluster_config(settings), reader.cipher).await {
         Ok((facts, found)) => {
-            findings.extend(found);
+            let sized = preflight::checks::thresholds(&facts, configuration::size(reader).await.unwrap_or(0));
+            findings
+                .extend(found.into_iter().map(|it| if it.code == sized.code { sized.clone() } else { it }));
             findings.push(placement(settings).check(&session, &facts));
         }
         Err(error) => findings.push(Finding::refuse("connection", error.to_string())),
