@@ -8,7 +8,7 @@ export const hasInbox = (): boolean => !!choices.value?.services.some(({ inbox }
 
 /** Counts all of the caller's units, and reloads when `revision` changes. Web chats have the channel `web`, as in reports. */
 export function useBacklog(revision: unknown) {
-  const counts = useResource(() => callStaff("GET /v1/inbox/counts", {}), "", revision).data.value;
+  const counts = useResource(() => callStaff("GET /v1/inbox/counts", { query: { agents: "none" } }), "", revision).data.value;
   return counts?.channels.map((row) => ({ ...row, channel: row.channel ?? "web" }));
 }
 

@@ -70,7 +70,7 @@ impl Caller {
     }
 
     /// The backlog of the caller's units.
-    pub async fn inbox_counts(&self) -> Result<InboxCounts, Problem> {
+    pub async fn inbox_counts(&self, by_agent: bool) -> Result<InboxCounts, Problem> {
         self.rights().require(Permission::ListInbox)?;
         let own = self.rights().limited_to(Permission::SeeAgents)?;
         let (open, unattended, parked) = tokio::try_join!(
@@ -79,8 +79,8 @@ impl Caller {
             self.unit_counts(UnitList::Parked),
         )?;
         let channels = side_by_side([&open[..], &unattended[..]], |counts| &counts.channels).into_iter();
-        let agents = side_by_side([&open[..], &parked[..]], |counts| &counts.agents).into_iter();
-        let agents = agents.filter(|(agent, _)| own.is_none() || own == agent.as_ref());
+        let agents = by_agent.then(|| side_by_side([&open[..], &parked[..]], |counts| &counts.agents));
+        let agents = agents.into_iter().flatten().filter(|(agent, _)| own.is_none() || own == agent.as_ref());
         Ok(InboxCounts {
             open: open.iter().map(|counts| counts.total).sum(),
             unattended: team_count(&self.shared.center(), &self.who, &unattended),

@@ -185,10 +185,12 @@ async fn list_inbox(shared: SharedState, caller: Caller, params: Params) -> Resu
 /// Count the conversations in the team inbox
 ///
 /// The numbers lag by five seconds, and by up to a minute in a long list. They are 0 below storage level 5.
-#[utoipa::path(get, path = "/v1/inbox/counts", tag = "inbox",
+/// `agents=none` leaves the list of agents empty.
+#[utoipa::path(get, path = "/v1/inbox/counts", tag = "inbox", params(("agents" = Option<String>, Query)),
     responses((status = 200, body = InboxCounts), (status = 403, description = "not_allowed")))]
-async fn count_inbox(caller: Caller) -> Result<Json<InboxCounts>, Problem> {
-    caller.inbox_counts().await.map(Json)
+async fn count_inbox(caller: Caller, params: Params) -> Result<Json<InboxCounts>, Problem> {
+    let by_agent = params.choice("agents", &[("all", true), ("none", false)])?.unwrap_or(true);
+    caller.inbox_counts(by_agent).await.map(Json)
 }
 
 /// Get the current inbox entry of a conversation

@@ -223,22 +223,6 @@ impl Center {
         queue.filter(|_| exists && assignee.is_none_or(is_in_unit))
     }
 
-    /// Whether an agent of the unit sees an unattended conversation by default.
-    #[must_use]
-    pub fn is_shown_unattended(
-        &self,
-        agent: &AgentId,
-        unit: &str,
-        queue: Option<&str>,
-        assignee: Option<&AgentId>,
-    ) -> bool {
-        let queue = self.team_queue(unit, queue, assignee);
-        self.agents.get(agent).is_some_and(|known| {
-            known.units.iter().any(|own| own == unit)
-                && queue.is_none_or(|queue| known.serves().iter().any(|own| own == queue))
-        })
-    }
-
     /// Finds an agent by a name that a user typed, as [`meant`] does.
     #[must_use]
     pub fn agent(&self, typed: &str) -> Option<(&AgentId, &Agent)> {

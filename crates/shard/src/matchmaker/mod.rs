@@ -33,6 +33,8 @@ const SILENT_ROUNDS_MAX: u8 = 4;
 /// A request that is not repeated for this many rounds has ended: its withdrawal was lost, or overtook it
 /// between two nodes. This is three times the longest interval at which a backlog repeats its requests.
 const STALE_ROUNDS_MAX: u8 = 36;
+/// Publishing the statistics visits every queue, so it then pauses for a millisecond per this many queues.
+const QUEUES_PER_MS: u64 = 20;
 
 /// The matchmaker's task.
 pub struct MatchmakerTask {
@@ -44,6 +46,7 @@ pub struct MatchmakerTask {
     queue_stats: Arc<QueueStats>,
     inbox: mpsc::Receiver<ToMatchmaker>,
     matchmaker: Matchmaker,
+    next_statistics: Time,
     next_estimates: Time,
     next_full_estimates: Time,
     /// When it started, by the wall clock.
@@ -106,6 +109,7 @@ impl MatchmakerTask {
             centers,
             queue_stats,
             inbox,
+            next_statistics: Time(0),
             next_estimates: Time(0),
             next_full_estimates: Time(0),
         }
@@ -113,10 +117,12 @@ impl MatchmakerTask {
 
     /// Runs until all senders are dropped.
     pub async fn run(mut self) {
+        let mut deferred_until: Option<Time> = None;
         loop {
             let mut messages = Vec::new();
             let now = self.steady.now();
             let wake = if self.is_settling(now) { Some(self.settled) } else { self.matchmaker.next_wake() };
+            let wake = wake.into_iter().chain(deferred_until).min();
             let wait = wake.map_or(1_000, |at| at.since(now).clamp(1, 1_000));
             let sleep = self.runtime.sleep(Duration::from_millis(wait));
             let receive = Box::pin(self.inbox.recv_many(&mut messages, limits::SHARD_TURN));
@@ -135,7 +141,10 @@ impl MatchmakerTask {
             if !self.is_settling(now) {
                 self.propose(now);
             }
-            self.publish_statistics(now);
+            deferred_until = (now < self.next_statistics).then_some(self.next_statistics);
+            if deferred_until.is_none() {
+                self.publish_statistics(now);
+            }
             self.send_estimates(now);
             self.matchmaker.take_ignored().iter().for_each(log_ignored);
         }
@@ -209,8 +218,9 @@ impl MatchmakerTask {
         }
     }
 
-    fn publish_statistics(&self, now: Time) {
+    fn publish_statistics(&mut self, now: Time) {
         let center = self.centers.current();
+        self.next_statistics = now.plus(center.queues.len() as u64 / QUEUES_PER_MS);
         let status = |name: &String| QueueStatus {
             waiting: self.matchmaker.waiting(name),
             staffed: self.matchmaker.staffed(name),

@@ -120,12 +120,12 @@ fn parking(agent: AgentId, due: Time) -> Parking {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_workbins_of_300_agents_are_listed_completely_once_they_are_copied() {
-    let cluster = Cluster::with_team(300).await;
+async fn the_workbins_of_2000_agents_are_listed_completely_once_they_are_copied() {
+    let cluster = Cluster::with_team(2_000).await;
     let store = &cluster.store.inner;
     // These are the rows that an earlier release wrote.
-    for number in 0..300 {
-        let parking = parking(AgentId(format!("a{number}")), START.plus(DAY + number * DAY / 20));
+    for number in 0..2_000 {
+        let parking = parking(AgentId(format!("a{number}")), START.plus(DAY + number * DAY / 130));
         let entry = parking.entry();
         let head = Head { parking: Some(Box::new(parking)), ..blank_head(number) };
         store.apply(put_head(&JournalId::Session(head.id), encode_head(&head), 1));
@@ -136,8 +136,33 @@ async fn the_workbins_of_300_agents_are_listed_completely_once_they_are_copied()
     assert_eq!(cluster.get("/v1/inbox?view=parked").await["partial"], true);
     cluster.copy_parked().await;
     let listed = cluster.inbox_view(KEY, "parked&limit=50").await;
-    let expected: Vec<_> = (0..300).map(|number| format!("agent:a{number}")).collect();
+    let expected: Vec<_> = (0..2_000).map(|number| format!("agent:a{number}")).collect();
     assert_eq!(listed.iter().map(|entry| text(&entry["workbin"])).collect::<Vec<_>>(), expected);
+    let mut next = Some(String::new());
+    while let Some(cursor) = next {
+        let page = cluster.get_within(6, &format!("/v1/inbox?view=parked&limit=50{cursor}")).await;
+        next = page["cursor"].as_str().map(|cursor| format!("&cursor={cursor}"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_figures_of_many_queues_are_published_in_batches() {
+    let cluster = Cluster::start(NEWEST).await;
+    let queues: String = (0..1_000).map(|number| format!("[queue.q{number}]\nunit = 'demo'\n")).collect();
+    cluster.nodes[0].router.apply_center(1, team_center(0) + &queues).await.expect("a valid configuration");
+    cluster.pass(2_000).await;
+    let waiting = || cluster.nodes.iter().map(|node| node.router.queues()["support"].waiting).max();
+    let (began, mut seen) = (cluster.clock.now(), Vec::new());
+    for _ in 0..10 {
+        call(&cluster.nodes[0].public, "/v1/sessions", "", json!({"service": "team", "text": "Hello"})).await;
+        cluster.pass(1).await;
+        seen.push(waiting());
+    }
+    seen.dedup();
+    let most = 2 + cluster.clock.now().since(began) / 50;
+    assert!(most < 10 && seen.len() as u64 <= most, "{seen:?} exceeds {most} updates");
+    cluster.pass(100).await;
+    assert_eq!(waiting(), Some(10));
 }
 
 #[tokio::test(start_paused = true)]
@@ -169,6 +194,8 @@ async fn every_view_of_a_backlog_takes_six_consecutive_reads_and_desks_share_the
     }
     assert_eq!(cluster.inbox_view(KEY, "open&limit=50").await.len(), 600);
     assert_eq!(cluster.inbox_view(KEY, "open&queue=sales").await.len(), 6);
+    let totals = cluster.get("/v1/inbox/counts?agents=none").await;
+    assert_eq!((&totals["open"], &totals["agents"]), (&json!(600), &json!([])));
     let mut costs = Vec::new();
     for desks in [1, 1, 30] {
         cluster.pass(10_000).await;

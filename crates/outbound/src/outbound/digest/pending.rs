@@ -1,6 +1,6 @@
 //! The work that is new to each recipient, and when its digest is due. Pure.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::center::{Agent, Center, StaffRole};
 use crate::session::{Head, RecordState};
@@ -112,22 +112,52 @@ impl Recipient {
         url.filter(|url| !url.is_empty())
     }
 
-    fn is_concerned(&self, center: &Center, (unit, reason): &Topic) -> bool {
-        let Self::Agent(name) = self else { return true };
-        let Some(account) = center.agents.get(name).filter(|it| it.units.contains(unit)) else {
-            return false;
-        };
-        match reason {
-            Reason::Unread(agent) | Reason::Mention(agent) => agent == name,
+    /// The audiences that it belongs to.
+    fn audiences<'a>(&'a self, center: &'a Center) -> Vec<Audience<'a>> {
+        let Self::Agent(name) = self else { return vec![Audience::Webhooks] };
+        let Some(account) = center.agents.get(name) else { return Vec::new() };
+        let mut all = Vec::new();
+        for unit in &account.units {
+            all.extend([Audience::Agent(unit, name), Audience::Team(unit, None)]);
+            all.extend(account.serves().iter().map(|queue| Audience::Team(unit, Some(queue.as_str()))));
+            all.extend(account.roles.contains(&StaffRole::Supervisor).then_some(Audience::Supervisors(unit)));
+        }
+        all
+    }
+}
+
+/// Recipients, within a unit. Topics are indexed by them, so that nobody examines all colleagues' topics.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Audience<'a> {
+    Webhooks,
+    Agent(&'a str, &'a AgentId),
+    /// The agents of a queue, or of all.
+    Team(&'a str, Option<&'a str>),
+    Supervisors(&'a str),
+}
+
+/// The topics that concern each audience.
+fn by_audience<'a>(
+    center: &Center,
+    topics: impl Iterator<Item = &'a Topic>,
+) -> BTreeMap<Audience<'a>, Vec<&'a Topic>> {
+    let served: BTreeSet<&String> = center.agents.values().flat_map(Agent::serves).collect();
+    let mut index = BTreeMap::<Audience<'a>, Vec<&'a Topic>>::new();
+    for topic in topics {
+        let (unit, mut audiences) = (topic.0.as_str(), vec![Audience::Webhooks]);
+        match &topic.1 {
+            Reason::Unread(agent) | Reason::Mention(agent) => audiences.push(Audience::Agent(unit, agent)),
             Reason::Unattended { queue, assignee } => {
-                let serves =
-                    |agent: &Agent| queue.as_ref().is_some_and(|queue| agent.serves().contains(queue));
-                assignee.as_ref() == Some(name)
-                    || center.is_shown_unattended(name, unit, queue.as_deref(), assignee.as_ref())
-                    || account.roles.contains(&StaffRole::Supervisor) && !center.agents.values().any(serves)
+                let is_served = queue.as_ref().is_some_and(|queue| served.contains(queue));
+                audiences
+                    .push(Audience::Team(unit, center.team_queue(unit, queue.as_deref(), assignee.as_ref())));
+                audiences.extend(assignee.as_ref().map(|agent| Audience::Agent(unit, agent)));
+                audiences.extend((!is_served).then_some(Audience::Supervisors(unit)));
             }
         }
+        audiences.into_iter().for_each(|audience| index.entry(audience).or_default().push(topic));
     }
+    index
 }
 
 impl Pending {
@@ -163,13 +193,14 @@ impl Pending {
         for item in self.items.values().flatten().filter(|item| item.number > covered) {
             topics.entry(&item.topic).or_default().push(item);
         }
-        let mut digests = Vec::new();
+        let (index, mut digests) = (by_audience(center, topics.keys().copied()), Vec::new());
         for (to, progress) in self.recipients.iter_mut().filter(|(_, it)| it.not_before <= now) {
             let mut digest = Digest { to: to.clone(), counts: BTreeMap::new(), is_overdue: false };
-            for (topic, items) in &topics {
-                let mut new = items.iter().filter(|item| item.number > progress.covered);
+            let audiences = to.audiences(center);
+            for topic in audiences.iter().filter_map(|audience| index.get(audience)).flatten() {
+                let mut new = topics[topic].iter().filter(|item| item.number > progress.covered);
                 let count = new.clone().count();
-                if count > 0 && to.is_concerned(center, topic) {
+                if count > 0 {
                     digest.counts.insert((*topic).clone(), count);
                     digest.is_overdue |= new.any(|item| now.since(item.at) >= GRACE);
                 }
