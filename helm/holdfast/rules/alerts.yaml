@@ -68,11 +68,11 @@ groups:
           or max by (namespace, job) (
             holdfast_cassandra_connected == 0 and increase(holdfast_cassandra_connect_failures_total[5m]) > 0
           )
-        for: 1m
+        for: 30s
         labels: {severity: critical}
         annotations:
           summary: No Cassandra quorum responds.
-          description: Nodes of {{ $labels.job }} reject new messages; open conversations remain readable.
+          description: Nodes of {{ $labels.job }} cannot store messages; open conversations remain readable.
           runbook_url: docs/runbook/alerts.md#holdfaststoreaway
       - alert: HoldfastStoreFull
         expr: holdfast_store_full == 1
@@ -166,6 +166,15 @@ groups:
           summary: A node, learner or edge is down.
           description: Prometheus cannot scrape {{ or $labels.pod $labels.instance }} of {{ $labels.job }}.
           runbook_url: docs/runbook/alerts.md#holdfasttargetdown
+      - alert: HoldfastNodeDiskFull
+        # The range keeps the alert if the node exits.
+        expr: last_over_time(holdfast_raft_disk_full[10m]) == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: A node's disk is full.
+          description: Less than 16 MiB are free for the Raft log of {{ $labels.instance }}.
+          runbook_url: docs/runbook/alerts.md#holdfastnodediskfull
       - alert: HoldfastNotReady
         expr: holdfast_ready == 0
         for: 10m

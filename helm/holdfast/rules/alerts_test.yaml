@@ -729,3 +729,14 @@ tests:
           - {labels: '{alertname="HoldfastNoEdgeReady", severity="critical", job="deleted"}', value: 1}
           - {labels: '{alertname="HoldfastNoEdgeReady", severity="critical", job="unready"}', value: 1}
           - {labels: '{alertname="HoldfastNoEdgeReady", severity="critical", job="unscraped"}', value: 1}
+
+  - name: a full disk under the Raft log, also after the node has exited
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_raft_disk_full{job="bad"}', values: 0 1 stale}
+      - {series: 'holdfast_raft_disk_full{job="good"}', values: 1 0+0x5}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing", job!=""})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="HoldfastNodeDiskFull", job="bad"}', value: 1}

@@ -10,7 +10,7 @@ use super::layers::SECRETS;
 use crate::text::normalize::{distance, fold};
 
 /// Variables of the command line's tools, and those of the project's own tests; each after `HOLDFAST_`.
-pub const OTHERS: [&str; 49] = [
+pub const OTHERS: [&str; 50] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
     "BENCH_AGAIN",
@@ -44,6 +44,7 @@ pub const OTHERS: [&str; 49] = [
     "ORACLE_DIR",
     "PHONES",
     "POLLERS",
+    "PROMETHEUS_URL",
     "RELEASE",
     "REQUIRE_CASSANDRA",
     "REVERSE_TIES",

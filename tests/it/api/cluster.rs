@@ -1,5 +1,9 @@
 //! The cluster's routes and commands on a node that has none: it says so, to admins only.
 
+use axum::routing::get;
+use axum::{Json, Router};
+use serde_json::json;
+
 use super::super::support::http::ask;
 use super::super::support::{Agent, Node};
 
@@ -21,6 +25,30 @@ async fn a_node_on_the_embedded_store_has_no_cluster_and_says_so() {
     let drain = node.command_line(&["cluster", "drain", "n1"]).await;
     assert_eq!(drain.status.code(), Some(1));
     assert!(String::from_utf8_lossy(&drain.stderr).contains("not a cluster member"), "{drain:?}");
+}
+
+#[tokio::test]
+async fn status_names_the_firing_alerts_even_without_a_report() {
+    let node = Node::start().await;
+    let alerts = [
+        ("HoldfastWatchdog", "firing"),
+        ("HoldfastStoreFull", "firing"),
+        ("HoldfastNotReady", "pending"),
+        ("Other", "firing"),
+    ];
+    let alerts = alerts.map(|(name, state)| json!({"labels": {"alertname": name}, "state": state}));
+    let body = json!({"data": {"alerts": alerts}});
+    let routes: Router =
+        Router::new().route("/api/v1/alerts", get(move || std::future::ready(Json(body.clone()))));
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    let arguments = ["cluster", "status", "--prometheus", url.as_str()];
+    let output = tokio::select! {
+        output = node.command_line(&arguments) => output,
+        ended = axum::serve(listener, routes).into_future() => panic!("{ended:?}"),
+    };
+    let text = String::from_utf8_lossy(&output.stderr);
+    assert!(text.contains("alerts: 1 firing") && text.contains("HoldfastStoreFull"), "{text}");
 }
 
 #[tokio::test]

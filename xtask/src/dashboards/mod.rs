@@ -2,6 +2,7 @@
 //! serve without it as well. Never talks to a Grafana.
 
 mod boards;
+mod faults;
 mod known;
 pub mod live;
 mod panel;
@@ -41,6 +42,8 @@ enum What {
     Rules,
     /// Run every panel's query against a real cluster under load, with one node killed
     Live(live::Args),
+    /// Inject six faults into a real cluster, and check the first alert of each; takes 45 minutes
+    Alerts(faults::Args),
 }
 
 /// Does it.
@@ -49,6 +52,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Write => write(),
         What::Rules => promtool::rules(),
         What::Live(args) => live::run(args),
+        What::Alerts(args) => faults::run(args),
     }
 }
 

@@ -61,8 +61,8 @@ const ALL: [Slo; 4] = [
         alert: "HoldfastCustomersWaitLong",
         summary: "Customers wait more than a minute for an agent, or abandon the queue.",
         objective: 0.9,
-        all: "holdfast_queue_wait_seconds_count",
-        good: r#"holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}"#,
+        all: r#"holdfast_queue_wait_seconds_count{queue!="drill"}"#,
+        good: r#"holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}"#,
         accidents: 5,
         // More agents are a matter of the next hour, not of whoever keeps the machines.
         wakes: false,
@@ -162,6 +162,10 @@ impl Slo {
                 burns.iter().map(|(short, long, factor, _)| self.burns((short, long), *factor)).collect();
             let _ = writeln!(out, "      - alert: {}\n        expr: |-", self.alert);
             let _ = writeln!(out, "          {}", conditions.join("\n          or\n          "));
+            if self.wakes {
+                // The alert for the cause, such as a store outage, fires first.
+                out.push_str("        for: 1m\n");
+            }
             let _ = writeln!(out, "        labels: {{severity: {severity}, slo: {}}}", self.name);
             let _ = writeln!(out, "        annotations:\n          summary: {}", self.summary);
             let _ = writeln!(

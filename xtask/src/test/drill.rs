@@ -70,6 +70,13 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let status = drill.status().context("holdfast drill cannot be run")?;
     ensure!(!broken.exists(), "the custom scenario's fault was not repaired");
     ensure!(status.success(), "holdfast drill: {status}");
+    let page = std::fs::read_to_string(report.join("report.html"))?;
+    ensure!(page.contains(guard.0.plan.store.keyspace()), "the report does not name the keyspace");
+    let looks = guard.0.nodes().map(|node| node.look()).collect::<anyhow::Result<Vec<_>>>()?;
+    let sum = |name: &str, label: &str| looks.iter().map(|look| look.sum(name, label)).sum::<f64>();
+    ensure!(sum("holdfast_canary_sends_total", "") > 0.0, "the canaries were counted as customers");
+    let failovers = |phase: &str| sum("holdfast_takeover_seconds_count", &format!("\"{phase}\""));
+    eprintln!("    failovers: {} of the drill, {} others", failovers("drill_read"), failovers("read"));
     Ok(())
 }
 

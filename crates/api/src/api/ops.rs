@@ -32,7 +32,7 @@ pub async fn write(
         return Err(Code::LevelTooLow.into());
     }
     let request = ActRequest { by: who.by.clone(), id: id.clone(), after: after.map(Seq), act };
-    let sent = Sent::begin(&shared.runtime);
+    let sent = Sent::begin(&shared.runtime).with_id(&id);
     let result = shared.sessions().perform(who, session, request).await.map_err(Problem::from);
     sent.answered(result.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
     let receipt = result?;

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::runtime::Runtime;
+use crate::types::MessageId;
 
 /// One answered request: how long it took and what came of it.
 pub fn request(surface: &'static str, outcome: &'static str, seconds: f64) {
@@ -16,13 +17,25 @@ pub struct Sent {
     runtime: Arc<dyn Runtime>,
     began: u64,
     outcome: &'static str,
+    is_canary: bool,
 }
 
 impl Sent {
     /// It is here.
     #[must_use]
     pub fn begin(runtime: &Arc<dyn Runtime>) -> Self {
-        Self { runtime: Arc::clone(runtime), began: runtime.monotonic(), outcome: outcome(503) }
+        Self {
+            runtime: Arc::clone(runtime),
+            began: runtime.monotonic(),
+            outcome: outcome(503),
+            is_canary: false,
+        }
+    }
+
+    /// Counts the change separately if a drill sent it.
+    pub(crate) fn with_id(mut self, id: &MessageId) -> Self {
+        self.is_canary = id.0.ends_with(MessageId::CANARY_SUFFIX);
+        self
     }
 
     /// It is answered, over HTTP with this status or over a WebSocket with what would have it.
@@ -33,6 +46,10 @@ impl Sent {
 
 impl Drop for Sent {
     fn drop(&mut self) {
+        if self.is_canary {
+            crate::metrics::cluster().canary_sends.with_label_values(&[self.outcome]).inc();
+            return;
+        }
         let took = Duration::from_nanos(self.runtime.monotonic().saturating_sub(self.began));
         crate::metrics::sent(self.outcome, took.as_secs_f64());
     }

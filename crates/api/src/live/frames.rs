@@ -201,7 +201,7 @@ impl Connection {
         let tag = self.next_tag;
         self.next_tag += 1;
         let watch = matches!(act, Act::Accept { .. } | Act::Join { .. } | Act::Pull(_));
-        let sent = Sent::begin(&self.shared.runtime);
+        let sent = Sent::begin(&self.shared.runtime).with_id(id);
         let request = ActRequest { by: self.peer.who.by.clone(), id: id.clone(), after, act };
         let pending = request.act.may_need_capacity().then(|| Box::new(request.clone()));
         self.asked.push_back(Asked { tag, session, id: id.clone(), watch, follows, pending, sent });

@@ -92,8 +92,11 @@ fn tell(entry: &SeenTakeover) {
     let (gained, sessions) = (entry.gained, entry.sessions);
     match entry.what {
         What::Takeover => {
+            // A drill's failovers must not spend the error budget.
+            let is_drill = entry.at.0 / 1_000 < crate::metrics::cluster().drill_end.get().unsigned_abs();
+            let prefix = if is_drill { "drill_" } else { "" };
             for (phase, since) in entry.phases.over() {
-                crate::metrics::takeover(phase, since.as_secs_f64());
+                crate::metrics::takeover(&format!("{prefix}{phase}"), since.as_secs_f64());
             }
             tracing::info!(
                 peer,

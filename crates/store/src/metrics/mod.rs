@@ -108,7 +108,7 @@ pub fn sent(outcome: &'static str, seconds: f64) {
 }
 
 /// Notes how long a takeover took until a phase was over.
-pub fn takeover(phase: &'static str, seconds: f64) {
+pub fn takeover(phase: &str, seconds: f64) {
     ALL.cluster.takeovers.with_label_values(&[phase]).observe(seconds);
 }
 

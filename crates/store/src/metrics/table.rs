@@ -72,6 +72,10 @@ metrics! {
     SEND_SECONDS = Histogram "holdfast_send_seconds" ["outcome"] "seconds"
         "Send latency, including forwarding to the owner, by outcome: `ok`, `refused`, `unknown` (also if \
          the client disconnected first), `failed`.";
+    CANARY_SENDS = Counter "holdfast_canary_sends_total" ["outcome"] "messages"
+        "A drill's messages, which `holdfast_send_seconds` omits.";
+    DRILL_END = Gauge "holdfast_drill_end_timestamp_seconds" [] "unix time"
+        "When the last drill ended; in the future while one runs.";
     SESSIONS_ACTIVE = Gauge "holdfast_sessions_active" [] "sessions"
         "Sessions loaded in memory.";
     SESSIONS_QUARANTINED = Gauge "holdfast_sessions_quarantined" [] "sessions"
@@ -142,7 +146,9 @@ metrics! {
         "Shards that this node handed over gracefully to another node.";
     TAKEOVER_SECONDS = Histogram "holdfast_takeover_seconds" ["phase"] "seconds"
         "Failover time until each phase: `deposed` (evicted), `fenced`, `read`, `acknowledged`; \
-         `handed_over` is a graceful handover. See docs/runbook/cluster.md.";
+         `handed_over` is a graceful handover. During a drill, the four phases start with `drill_`.";
+    RAFT_DISK_FULL = Gauge "holdfast_raft_disk_full" [] "0 or 1"
+        "1 while the Raft log's file system has less than 16 MiB free.";
     SHARDS_OWNED = Gauge "holdfast_shards_owned" [] "shards"
         "Shards owned by this node.";
     LIVES_ENDED = Counter "holdfast_lives_ended_total" ["why"] "incarnations"

@@ -37,7 +37,8 @@ Exit codes:
    1  failed: a limit was exceeded, or a message was lost, duplicated or reordered
    2  invalid command line
    3  not started: a safety check failed
-   4  aborted; all faults were repaired"
+   4  aborted; all faults were repaired
+   5  inconclusive: the cluster was slow before the fault"
 )]
 pub struct DrillArgs {
     /// Scenarios to run, in order
@@ -73,6 +74,12 @@ pub struct DrillArgs {
     /// Directory for report.html, report.json and the history
     #[arg(long, default_value = "drill-report", value_name = "FOLDER")]
     pub report: PathBuf,
+    /// Write to a dated subdirectory of --report, and delete all but the newest N of these
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
+    pub keep: Option<u16>,
+    /// Who runs the drill, for the report, which also names the key
+    #[arg(long, value_name = "NAME")]
+    pub operator: Option<String>,
     /// URL of any node's ops listener; the other nodes are discovered from it
     #[arg(long, value_name = "URL", env = "HOLDFAST_OPS_URL", default_value = "http://127.0.0.1:7082")]
     pub ops: String,

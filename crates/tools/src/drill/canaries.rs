@@ -14,13 +14,13 @@ use crate::load::{self, Content, Credential, Options, Pace, Playing, Transport};
 use holdfast_base::limits::{DRILL_WARM_UP, LOAD_GLANCE};
 
 /// Name of their service, and what the names of their agents begin with.
-pub const NAME: &str = "drill";
+pub const NAME: &str = load::CANARY_SERVICE;
 /// Agents that listen.
 pub const AGENTS: usize = 4;
 /// Conversations at once.
-const SESSIONS: usize = 40;
+pub(super) const SESSIONS: usize = 40;
 /// Messages a second, of all together.
-const RATE: f64 = 100.0;
+pub(super) const RATE: f64 = 100.0;
 /// Bytes of a message.
 const SIZE: usize = 100;
 /// Longer than any drill: they are told when to end.

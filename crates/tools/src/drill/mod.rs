@@ -19,12 +19,12 @@ mod scenario;
 use std::io::{BufRead as _, IsTerminal as _};
 use std::path::PathBuf;
 use std::process::ExitCode;
+use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use holdfast_pauses::evaluate::Evaluator;
 use holdfast_pauses::history::History;
-use holdfast_pauses::limits::Suite;
 use holdfast_pauses::window::Span;
+use tokio::signal::unix::{SignalKind, signal};
 
 pub use args::DrillArgs;
 pub use client::ClientDrillArgs;
@@ -35,12 +35,14 @@ use crate::load::Playing;
 use holdfast_base::limits::DRILL_HOLD_EVERY;
 use nodes::status::{DrillStatus, Status};
 use nodes::{Nodes, margin};
-use report::{Measured, Report};
+use report::{Measured, Report, Subject, files};
 use round::{Round, now};
 use scenario::Scenario;
 
 /// Nothing was begun.
 const NOT_BEGUN: u8 = 3;
+/// Time to verify the messages after a signal. Kubernetes kills a pod 30 seconds after SIGTERM.
+const SIGNAL_GRACE: Duration = Duration::from_secs(20);
 
 /// A drill under way.
 struct Drill<'a> {
@@ -49,10 +51,18 @@ struct Drill<'a> {
     canaries: &'a Playing,
 }
 
+/// A drill whose canaries are running.
+struct Prepared {
+    nodes: Nodes,
+    canaries: Playing,
+    subject: Subject,
+    folder: PathBuf,
+}
+
 /// What became of the preparations.
 enum Begun {
     /// The canaries talk.
-    Yes(Nodes, Playing),
+    Yes(Box<Prepared>),
     /// Nothing is to be done, with the exit code that says so.
     No(u8),
 }
@@ -73,8 +83,8 @@ impl DrillArgs {
         };
         runtime.block_on(async {
             match self.begin().await {
-                Ok(Begun::Yes(nodes, canaries)) => {
-                    self.play(&nodes, canaries).await.unwrap_or_else(failed(report::BROKEN_OFF))
+                Ok(Begun::Yes(prepared)) => {
+                    self.play(*prepared).await.unwrap_or_else(failed(report::BROKEN_OFF))
                 }
                 Ok(Begun::No(code)) => ExitCode::from(code),
                 Err(error) => failed(NOT_BEGUN)(error),
@@ -93,24 +103,66 @@ impl DrillArgs {
         let doors =
             if self.urls.is_empty() { nodes.doors()? } else { (self.urls.clone(), self.staff_urls.clone()) };
         nodes.hold().await?;
-        std::fs::create_dir_all(&self.report).context("--report")?;
+        let subject = Subject::gather(self, &nodes).await?;
+        let folder = files::prepare(&self.report, self.keep, timestamp()?).context("--report")?;
         eprintln!("--- starting canary conversations");
-        let canaries = canaries::start(self, doors, &self.history()).await?;
-        Ok(Begun::Yes(nodes, canaries))
+        let canaries = canaries::start(self, doors, &folder.join(files::HISTORY)).await?;
+        Ok(Begun::Yes(Box::new(Prepared { nodes, canaries, subject, folder })))
     }
 
-    fn history(&self) -> PathBuf {
-        self.report.join("history.jsonl")
-    }
-
-    async fn play(&self, nodes: &Nodes, canaries: Playing) -> Result<ExitCode> {
-        let began = jiff::Timestamp::from_microsecond(i64::try_from(now())?)?.to_string();
-        let (rounds, broken) = self.drill(nodes, &canaries).await;
+    async fn play(&self, Prepared { nodes, canaries, subject, folder }: Prepared) -> Result<ExitCode> {
+        let (began, scenarios) = (timestamp()?.to_string(), self.scenarios.clone());
+        let mut report = Report { began, subject, scenarios, most: self.most, ..Report::default() };
+        let (mut terminate, mut interrupt) =
+            (signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?);
+        let mut signalled = async || {
+            tokio::select! {
+                _ = terminate.recv() => "interrupted by SIGTERM".to_owned(),
+                _ = interrupt.recv() => "interrupted by Ctrl-C".to_owned(),
+            }
+        };
+        let (mut rounds, mut patience) = (Vec::new(), self.patience().max(SIGNAL_GRACE));
+        let drill = Drill { args: self, nodes: &nodes, canaries: &canaries };
+        report.broken = tokio::select! {
+            done = drill.scenarios(&mut rounds) => done.err().map(|error| format!("{error:#}")),
+            why = signalled() => {
+                patience = SIGNAL_GRACE;
+                Some(why)
+            }
+            // It never ends before the others.
+            () = keep(&nodes) => None,
+        };
+        nodes.heal().await;
         eprintln!("--- verifying transcripts");
         canaries.end();
-        let judged = canaries.report().await?;
-        let report =
-            self.tell((nodes, began), (rounds, broken), &judged, &History::read(&self.history())?)?;
+        let checked = tokio::select! {
+            checked = canaries.report() => checked.map_err(|error| format!("{error:#}")),
+            why = signalled() => Err(why),
+            () = Clock::sleep(patience), if report.broken.is_some() => Err("timed out".to_owned()),
+        };
+        let file = folder.join(files::HISTORY);
+        let history = match checked {
+            Ok(checked) => {
+                checked.findings.iter().for_each(|finding| println!("{finding}"));
+                report.verdict = Some(checked.verdict);
+                report.checksum = Some(files::sha256(&file)?);
+                History::read(&file)?
+            }
+            Err(why) => {
+                report.broken.get_or_insert(why);
+                // The history is incomplete, so nothing is measured.
+                History::default()
+            }
+        };
+        // Behind one address, a customer's node is unknown.
+        let homes = nodes.endpoints.iter().filter(|_| self.urls.is_empty());
+        let homes: Vec<_> = homes.map(|node| node.name.clone()).collect();
+        report.rounds = rounds.into_iter().map(|round| Measured::of(round, &history, &homes)).collect();
+        report.ended = timestamp()?.to_string();
+        report.evaluate()?;
+        report.print(self.verbose);
+        report.write(&folder, &history)?;
+        eprintln!("full report: {}", folder.join("report.html").display());
         Ok(report.exit_code())
     }
 
@@ -154,56 +206,10 @@ impl DrillArgs {
         std::io::stdin().lock().read_line(&mut answer)?;
         Ok(answer.trim() == "yes")
     }
+}
 
-    /// All rounds that could be done, and what ended them early. Everything is healed afterwards.
-    async fn drill(&self, nodes: &Nodes, canaries: &Playing) -> (Vec<Round>, Option<String>) {
-        let drill = Drill { args: self, nodes, canaries };
-        let mut rounds = Vec::new();
-        let all = async {
-            for scenario in &self.scenarios {
-                drill.scenario(*scenario, &mut rounds).await?;
-            }
-            Ok::<_, anyhow::Error>(())
-        };
-        let broken = tokio::select! {
-            done = all => done.err().map(|error| format!("{error:#}")),
-            _ = tokio::signal::ctrl_c() => Some("interrupted by Ctrl-C".to_owned()),
-            // It never ends before the others.
-            () = keep(nodes) => None,
-        };
-        nodes.heal().await;
-        (rounds, broken)
-    }
-
-    fn tell(
-        &self,
-        (nodes, began): (&Nodes, String),
-        (rounds, broken): (Vec<Round>, Option<String>),
-        judged: &crate::check::Report,
-        history: &History,
-    ) -> Result<Report> {
-        // Behind one address nobody knows where a customer is.
-        let homes = if self.urls.is_empty() {
-            nodes.endpoints.iter().map(|node| node.name.clone()).collect()
-        } else {
-            Vec::new()
-        };
-        let rounds: Vec<_> = rounds.into_iter().map(|round| Measured::of(round, history, &homes)).collect();
-        let evaluator = Evaluator { pause_limit: self.most, ..Evaluator::new(Suite::Operator) };
-        let mut findings = Vec::new();
-        for scenario in &self.scenarios {
-            let own = rounds.iter().filter(|measured| measured.round.scenario == *scenario);
-            let impacts: Vec<_> = own.map(|measured| &measured.impact).collect();
-            findings.extend(evaluator.evaluate(&scenario.name(), &impacts)?);
-        }
-        judged.findings.iter().for_each(|finding| println!("{finding}"));
-        let verdict = Some((judged.verdict.is_ok(), judged.verdict.to_string()));
-        let report = Report { began, rounds, findings, verdict, broken };
-        report.write(&self.report, history)?;
-        report.print(self.verbose);
-        eprintln!("full report: {}", self.report.join("report.html").display());
-        Ok(report)
-    }
+fn timestamp() -> Result<jiff::Timestamp> {
+    Ok(jiff::Timestamp::from_microsecond(i64::try_from(now())?)?)
 }
 
 /// Keeps other drills away for as long as it is waited for.
@@ -216,6 +222,13 @@ async fn keep(nodes: &Nodes) {
 }
 
 impl Drill<'_> {
+    async fn scenarios(&self, rounds: &mut Vec<Round>) -> Result<()> {
+        for scenario in &self.args.scenarios {
+            self.scenario(*scenario, rounds).await?;
+        }
+        Ok(())
+    }
+
     async fn scenario(&self, scenario: Scenario, rounds: &mut Vec<Round>) -> Result<()> {
         eprintln!("--- {}: measuring the baseline", scenario.name());
         let from = now();

@@ -76,6 +76,8 @@ impl Drill<'_> {
     /// Does it once.
     pub async fn round(&self, (scenario, number): (Scenario, u32), quiet: Span) -> Result<Round> {
         let status = self.whole().await.context("the cluster has not fully recovered")?;
+        // A node that was restarted no longer knows of the drill.
+        self.nodes.hold().await?;
         let victims = margin::victims(scenario, &status);
         let suspected = suspected(&self.nodes.metrics().await);
         let from = now();

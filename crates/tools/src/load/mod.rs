@@ -102,6 +102,9 @@ impl Playing {
     }
 }
 
+/// The service of a drill's conversations.
+pub(crate) const CANARY_SERVICE: &str = "drill";
+
 /// Closes the history once all clients have dropped the run.
 async fn finish(mut run: Arc<Run>) -> Result<()> {
     let deadline = run.now() + part::micros(LOAD_END_WAIT);

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use super::CANARY_SERVICE;
 use super::link::wire::{Ack, Event, Refused, Say};
 use super::options::Content;
 use super::run::{Counts, Run, Talk};
@@ -17,6 +18,7 @@ use crate::history::{
 use holdfast_base::limits::{
     LOAD_ANSWER_WAIT, LOAD_LEISURE, LOAD_QUIET, LOAD_RECONNECT_WAIT, LOAD_REPEAT_WAIT,
 };
+use holdfast_base::types::MessageId;
 
 /// One side's part of one conversation.
 pub(super) struct Part {
@@ -279,7 +281,7 @@ impl Part {
         if run.options.strew && place.is_multiple_of(3) {
             text = strew::among(&text, place / 3).into();
         }
-        let id = message_id(self.side, pending.turn);
+        let id = message_id(run, self.side, pending.turn);
         log.write(&Line::Send(Send {
             a: log.number(),
             s: self.session,
@@ -335,7 +337,7 @@ impl Part {
         log.write(&Line::Answer(Answer {
             a: log.number(),
             s: self.session,
-            m: message_id(self.side, pending.turn).into(),
+            m: message_id(&self.run, self.side, pending.turn).into(),
             n: pending.attempts,
             e: self.moved,
             r: outcome,
@@ -401,16 +403,19 @@ fn prefix(side: Side) -> char {
     }
 }
 
-fn message_id(side: Side, turn: u32) -> String {
+fn message_id(run: &Run, side: Side, turn: u32) -> String {
     let mut id = String::with_capacity(11);
     id.push(prefix(side));
     // Writing to a String does not fail.
     let _ = write!(id, "{turn}");
+    if run.options.service == CANARY_SERVICE {
+        id.push_str(MessageId::CANARY_SUFFIX);
+    }
     id
 }
 
 fn turn_of(side: Side, id: &str) -> Option<u32> {
-    id.strip_prefix(prefix(side))?.parse().ok()
+    id.strip_prefix(prefix(side))?.trim_end_matches(MessageId::CANARY_SUFFIX).parse().ok()
 }
 
 pub(super) fn micros(wait: Duration) -> Micros {

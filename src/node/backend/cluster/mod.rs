@@ -54,6 +54,9 @@ use crate::shard::takeovers::TakeoverLog;
 use crate::shard::{Many, NodeIdentity, Ports};
 use crate::store::rows::Rows;
 
+/// Below this much free space, the Raft log's disk counts as full.
+const DISK_FULL_BYTES: u64 = 16 << 20;
+
 /// The inputs of [`start`].
 pub(super) struct Ground<'a> {
     pub settings: &'a Settings,
@@ -122,14 +125,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     wires.observed.watched_by(watching.clone());
     watching.start();
     sites::start(ground.runtime, &cluster, &wires.links, settings.round_trip());
-    // The registry outlives the node, and must not keep the detector's thread running.
-    let (counted, detector, links) = (cluster.clone(), Arc::downgrade(&wires.detector), wires.links.clone());
-    let (counters, port) = (wires.dialer.counters().clone(), wires.port.clone());
-    metrics::before_scrape(move || {
-        let Some(detector) = detector.upgrade() else { return };
-        figures::copy(&counted, (&detector, &links), &counters);
-        figures::edges(&port);
-    });
+    export_metrics(&cluster, &wires, log.directory.clone());
     let ownership_log = Arc::new(RaftOwnershipLog::new(cluster.clone(), wires.detector.clone()));
     let peers = Arc::new(LinkedPeers::new(wires.links.clone(), settings.round_trip()));
     let member = NodeIdentity {
@@ -140,6 +136,8 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         fence_checks: ground.fence_checks,
     };
     let admin = Arc::new(RaftAdmin {
+        name: settings.cluster.name.clone(),
+        keyspace: settings.store.cassandra.keyspace.clone(),
         cluster: cluster.clone(),
         links: wires.links.clone(),
         port: wires.port.clone(),
@@ -160,6 +158,21 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     let relay = LinkedRelay { me: settings.node.name.clone(), links, served };
     let stop: Stop = Box::new(move |deadline| Box::pin(stop(many, wires, cluster, deadline)));
     Ok(Member { router, outside, admin, stop, relay, isolated })
+}
+
+fn export_metrics(cluster: &Cluster, wires: &PeerNetwork, directory: PathBuf) {
+    // The registry outlives the node, and must not keep the detector's thread running.
+    let (counted, detector, links) = (cluster.clone(), Arc::downgrade(&wires.detector), wires.links.clone());
+    let (counters, port) = (wires.dialer.counters().clone(), wires.port.clone());
+    metrics::before_scrape(move || {
+        let Some(detector) = detector.upgrade() else { return };
+        figures::copy(&counted, (&detector, &links), &counters);
+        figures::edges(&port);
+        if let Ok(space) = rustix::fs::statvfs(&directory) {
+            let free = space.f_bavail.saturating_mul(space.f_frsize);
+            metrics::cluster().disk_full.set(i64::from(free < DISK_FULL_BYTES));
+        }
+    });
 }
 
 fn raft_config(settings: &Settings, address: &str) -> holdfast_cluster::Config {

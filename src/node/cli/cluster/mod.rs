@@ -1,6 +1,7 @@
 //! `cluster`: how the cluster stands, and what an operator does to its nodes, asked of any node that runs. Prints and asks;
 //! every decision is the node's.
 
+mod alerts;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -20,8 +21,8 @@ use crate::limits;
 /// Subcommands of `cluster`.
 #[derive(Debug, Subcommand)]
 pub enum Cluster {
-    /// Show nodes, shards, Raft state and recent failovers. Exits with 1 if a shard has no owner or there is
-    /// no leader (no quorum).
+    /// Show nodes, shards, Raft, the store, recent failovers and alerts. Exits with 1 if a shard has no
+    /// owner, there is no leader (no quorum), or the store is unavailable.
     Status(Status),
     /// Make a node a Raft voter. Rarely needed: voters are chosen and replaced automatically.
     Promote(Whom),
@@ -57,6 +58,9 @@ pub struct Status {
     /// Print the full status as JSON, in the format of /cluster.json
     #[arg(long)]
     pub json: bool,
+    /// Also list the alerts that are firing in this Prometheus
+    #[arg(long, value_name = "URL", env = "HOLDFAST_PROMETHEUS_URL", hide_env_values = true)]
+    pub prometheus: Option<String>,
     /// The node to ask.
     #[command(flatten)]
     pub node: Remote,
@@ -101,12 +105,21 @@ pub fn run(command: &Cluster) -> anyhow::Result<Exit> {
 
 fn status(options: &Status) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
-    let text = block_on(node.cluster())?;
-    let report = read(&text)?;
+    let firing = options.prometheus.as_deref().map(|url| block_on(alerts::firing(url)));
+    let summary = alerts::render(firing.as_ref());
+    let status = block_on(node.get::<serde_json::Value>("/cluster.json", &[("probe", "true")]));
+    if firing.as_ref().is_some_and(|firing| status.is_err() || (options.json && firing.is_err())) {
+        eprintln!("{summary}");
+    }
+    let mut status = status?;
+    let report = read(&status.to_string())?;
+    if let (Some(Ok(firing)), Some(fields)) = (firing, status.as_object_mut()) {
+        fields.insert("alerts".to_owned(), firing.into());
+    }
     if options.json {
-        println!("{text}");
+        println!("{status}");
     } else {
-        print!("{}", table::render(&report));
+        println!("{}\n{summary}", table::render(&report));
     }
     Ok(if is_served(&report) { Exit::Stopped } else { Exit::Failed })
 }
@@ -115,9 +128,11 @@ fn read(text: &str) -> anyhow::Result<Report> {
     serde_json::from_str(text).context("cannot parse the node's response; does it run a different release?")
 }
 
-/// Whether somebody leads, and every shard has an owner.
+/// Whether there is a leader, every shard has an owner, and the store is available.
 fn is_served(report: &Report) -> bool {
-    report.raft.leader.is_some() && report.shards.iter().all(|shard| shard.owner.is_some())
+    report.raft.leader.is_some()
+        && report.shards.iter().all(|shard| shard.owner.is_some())
+        && report.store.as_ref().is_none_or(|store| store.error.is_none())
 }
 
 fn act(word: &str, whom: &Whom, then: &str) -> anyhow::Result<Exit> {

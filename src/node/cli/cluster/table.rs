@@ -49,6 +49,13 @@ fn head(report: &Report) -> String {
     if let Some(failed) = &raft.failed {
         let _ = write!(text, "\nRAFT HAS FAILED ON {}, RESTART THE NODE: {failed}", report.node);
     }
+    if let Some(store) = &report.store {
+        let (keyspace, replication) = (&store.keyspace, store.replication.as_deref().unwrap_or("unknown"));
+        let _ = match &store.error {
+            Some(error) => write!(text, "\nstore: UNAVAILABLE TO {}: {error}", report.node),
+            None => write!(text, "\nstore: available; keyspace {keyspace}, replication {replication}"),
+        };
+    }
     text.push('\n');
     text
 }

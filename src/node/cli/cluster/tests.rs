@@ -1,6 +1,6 @@
 //! The table that people read, by an example.
 
-use super::super::super::ops::cluster::{Node, Phase, Raft, Report, Shard, Takeover};
+use super::super::super::ops::cluster::{Node, Phase, Raft, Report, Shard, Store, Takeover};
 use super::*;
 
 fn node(name: &str, state: &str, shards: usize) -> Node {
@@ -53,6 +53,8 @@ fn report() -> Report {
         nodes,
         shards: [(2, Some("n1")), (3, Some("n1")), (5, Some("n2"))].map(shard).into(),
         edges: 2,
+        cluster: String::new(),
+        store: None,
         takeovers: vec![takeover],
     }
 }
@@ -97,4 +99,11 @@ fn what_a_node_answers_is_read_back() {
     let text = serde_json::to_string(&report()).expect("JSON");
     assert_eq!(read(&text).expect("read"), report());
     assert!(read("{}").is_err());
+}
+
+#[test]
+fn a_store_outage_fails_the_status() {
+    let store = Store { error: Some("no quorum".into()), ..Store::default() };
+    let report = Report { store: Some(store), ..report() };
+    assert!(!is_served(&report) && table::render(&report).contains("store: UNAVAILABLE TO n1: no quorum"));
 }

@@ -9,7 +9,7 @@ mod tests;
 use std::sync::Arc;
 
 use axum::extract::State;
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::routing::{get, post};
 use axum::{Json, Router};
 use holdfast_audit::Class;
@@ -21,12 +21,17 @@ use super::trail::{self, Trail};
 use super::{Inside, Ops, Problem};
 use crate::shard::api::Wait;
 
-pub use report::{Node, Phase, Raft, Report, Shard, Takeover};
+pub use report::{Node, Phase, Raft, Report, Shard, Store, Takeover};
 
 /// The cluster as operators reach it.
 pub trait ClusterAdmin: Send + Sync + 'static {
     /// How it stands, as this node sees it.
     fn report(&self) -> Report;
+
+    /// The report after a test read, which finds a store outage before the circuit breaker does.
+    fn probe(&self) -> Wait<Report> {
+        Box::pin(std::future::ready(self.report()))
+    }
 
     /// Does something to a node of it; whether that changed anything.
     fn act(&self, act: Act, node: &str) -> Wait<Result<bool, Unable>>;
@@ -107,9 +112,11 @@ pub(super) fn routes() -> Router<Ops> {
     })
 }
 
-async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Report>, Problem> {
+async fn status(State(ops): State<Ops>, uri: Uri, headers: HeaderMap) -> Result<Json<Report>, Problem> {
     let (inside, _) = admin(&ops, &headers, "look at the cluster")?;
-    Ok(Json(cluster_admin(inside)?.report()))
+    let cluster = cluster_admin(inside)?;
+    let probes = uri.query().is_some_and(|query| query.split('&').any(|pair| pair == "probe=true"));
+    Ok(Json(if probes { cluster.probe().await } else { cluster.report() }))
 }
 
 async fn act(

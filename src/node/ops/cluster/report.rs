@@ -27,6 +27,22 @@ pub struct Report {
     pub edges: usize,
     /// Takeovers and hand-overs that this node saw, oldest first.
     pub takeovers: Vec<Takeover>,
+    /// The cluster's name.
+    #[serde(default)]
+    pub cluster: String,
+    /// The store; older releases do not report it.
+    pub store: Option<Store>,
+}
+
+/// Cassandra as one node sees it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Store {
+    /// The cluster's keyspace.
+    pub keyspace: String,
+    /// The data center and replication factor, such as `dc1:3`. Only a probe reads it.
+    pub replication: Option<String>,
+    /// Why the node cannot store messages now.
+    pub error: Option<String>,
 }
 
 /// How the agreement on the map stands, as the node sees it.

@@ -28,6 +28,8 @@ impl ClusterAdmin for Recorder {
             nodes: vec![Node { name: "n1".into(), ..Node::default() }],
             shards: Vec::new(),
             edges: 0,
+            cluster: String::new(),
+            store: None,
             takeovers: Vec::new(),
         }
     }

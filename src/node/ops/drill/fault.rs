@@ -12,12 +12,13 @@ use super::super::{Inside, Ops, Problem};
 use super::store::{self, Trouble};
 use super::{clock, halt};
 use crate::limits::{DRILL_AHEAD_MS, DRILL_SLOW_MS, DRILL_SOON_MS, DRILL_UNDRAIN_TRIES};
+use crate::metrics;
 
 /// A fault. Variant and field names are part of the API and, through `Debug`, of the audit log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Fault {
-    /// No fault; only locks out other drills.
+    /// No fault; locks out other drills, and marks failovers as a drill's.
     Hold,
     /// Shifts the clock forward, or backward if negative.
     Clock { ahead_ms: i64 },
@@ -63,7 +64,7 @@ pub(super) async fn inject(
 ) -> Result<(), Problem> {
     let runtime = &ops.runtime;
     match *fault {
-        Fault::Hold => {}
+        Fault::Hold => metrics::cluster().drill_end.set(unix_seconds(ops, duration)),
         Fault::Clock { ahead_ms } => clock::shift(ahead_ms, duration),
         Fault::Freeze => {
             halt::begin(runtime, duration).await.map_err(|reason| conflict("no_freezing", reason))?
@@ -85,10 +86,16 @@ pub(super) async fn inject(
 }
 
 /// Clears the clock, network and store faults early. A frozen node cannot receive this request.
-pub(super) fn clear_all() {
+pub(super) fn clear_all(ops: &Ops) {
     clock::shift(0, Duration::ZERO);
     holdfast_cluster::link::cut_off(Duration::ZERO);
     store::end();
+    let end = &metrics::cluster().drill_end;
+    end.set(end.get().min(unix_seconds(ops, Duration::ZERO)));
+}
+
+fn unix_seconds(ops: &Ops, from_now: Duration) -> i64 {
+    i64::try_from(ops.runtime.now().0 / 1_000 + from_now.as_secs()).unwrap_or(i64::MAX)
 }
 
 /// Drains this node and schedules the undrain, so that it recovers even if the drill has gone.

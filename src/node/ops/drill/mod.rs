@@ -159,7 +159,7 @@ fn refusal(ops: &Ops, drills: bool, asked: &Asked, person: &Person) -> Option<Pr
 /// Ends whatever a drill has done here that is not over by itself yet.
 async fn healed(State(ops): State<Ops>, trail: Trail, headers: HeaderMap) -> Result<StatusCode, Problem> {
     let (_, person) = admin(&ops, &headers, WHAT)?;
-    fault::clear_all();
+    fault::clear_all(&ops);
     ops.drill.release();
     audit(&person.name, WHAT, "ended", "done");
     trail.record(Class::Change, &trail.event(&person, "drill").detail("ended"), Outcome::Done);

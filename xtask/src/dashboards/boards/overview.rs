@@ -3,6 +3,9 @@
 use super::{messaging, records, routing};
 use crate::dashboards::panel::{Board, Row, lines, number, stack, times};
 
+const WITHOUT_CASSANDRA: &str = "count(holdfast_cassandra_circuit_open == 1 or (holdfast_cassandra_connected == 0 \
+    and holdfast_cassandra_connect_failures_total > 0)) or vector(0)";
+
 pub const BOARD: Board = Board {
     name: "overview",
     title: "Overview",
@@ -40,11 +43,40 @@ pub const BOARD: Board = Board {
                 ),
                 number(("Nodes up", "none"), "Nodes that own shards.", &[("max(holdfast_nodes_up)", "")]),
                 number(
+                    ("Cassandra unavailable", "none"),
+                    "Nodes that reach no Cassandra quorum.",
+                    &[(WITHOUT_CASSANDRA, "")],
+                )
+                .red_from(1.0),
+                number(
                     ("Alerts", "none"),
                     "Firing alerts. Each has a section in the runbook.",
                     &[(r#"count(ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"}) or vector(0)"#, "")],
                 )
                 .red_from(1.0),
+            ],
+        },
+        Row {
+            title: "Causes",
+            panels: &[
+                stack(
+                    ("Firing alerts", "none"),
+                    "The firing alerts by name. Each has a section in the runbook.",
+                    &[(
+                        r#"count by (alertname) (ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"})"#,
+                        "{{alertname}}",
+                    )],
+                )
+                .quiet("no alert is firing"),
+                lines(
+                    ("Store problems", "none"),
+                    "Nodes that cannot store messages or their Raft log, by cause.",
+                    &[
+                        (WITHOUT_CASSANDRA, "Cassandra unavailable"),
+                        ("sum(holdfast_store_full)", "embedded store full"),
+                        ("sum(holdfast_raft_disk_full)", "Raft disk full"),
+                    ],
+                ),
             ],
         },
         Row {

@@ -82,7 +82,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn people() -> People {
+pub(super) fn people() -> People {
     People {
         sessions: 40,
         rate: 40.0,

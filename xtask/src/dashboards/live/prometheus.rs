@@ -23,7 +23,7 @@ const PATIENCE: Duration = Duration::from_secs(150);
 /// One that runs; killed when this value goes.
 pub struct Prometheus {
     process: Child,
-    address: SocketAddr,
+    pub address: SocketAddr,
 }
 
 /// What is scraped: its name and its ops listener.
@@ -78,7 +78,7 @@ impl Prometheus {
     }
 
     /// What it answers to one of its routes.
-    fn ask(&self, route: &str, parameters: &[(&str, &str)]) -> anyhow::Result<Value> {
+    pub fn ask(&self, route: &str, parameters: &[(&str, &str)]) -> anyhow::Result<Value> {
         let parameters: Vec<_> =
             parameters.iter().map(|(name, value)| format!("{name}={}", encoded(value))).collect();
         let answer = probe(self.address, &format!("/api/v1/{route}?{}", parameters.join("&")), None)?.body;

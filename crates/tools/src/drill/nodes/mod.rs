@@ -77,6 +77,12 @@ impl Nodes {
         Status::read(&text)
     }
 
+    /// The first node's status, with the store's replication.
+    pub async fn probe(&self) -> Result<Value> {
+        let text = self.send(self.http.get(format!("{}/cluster.json?probe=true", self.first))).await?;
+        Ok(serde_json::from_str(&text)?)
+    }
+
     /// How the cluster stands, as each node that answers sees it.
     pub async fn statuses(&self) -> Vec<Status> {
         let asked = self.endpoints.iter().map(|node| async { self.ask_status(&self.ops(node)).await.ok() });

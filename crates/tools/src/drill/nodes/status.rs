@@ -11,6 +11,9 @@ use serde_json::Value;
 pub struct Status {
     /// The node that was asked.
     pub node: String,
+    /// Its release.
+    #[serde(default)]
+    pub release: String,
     /// Its clock, milliseconds since 1970.
     pub at: u64,
     /// The agreement on the map.

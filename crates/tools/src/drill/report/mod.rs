@@ -1,19 +1,26 @@
-//! What a drill has found, for people at a terminal, for programs, and as a page. Never judges.
+//! What a drill has found, for people at a terminal, for programs, and as a page.
 
+pub mod files;
 mod page;
+mod prose;
+mod subject;
 mod table;
 
 use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Context as _, Result};
-use holdfast_pauses::evaluate::Finding;
+use holdfast_pauses::evaluate::{Evaluator, Finding};
 use holdfast_pauses::history::History;
-use holdfast_pauses::impact::{Fault, Group, Impact, Victims};
+use holdfast_pauses::impact::{Fault, Group, Impact, Victims, pooled_baseline};
+use holdfast_pauses::limits::Suite;
 use holdfast_pauses::window::Percentiles;
 use serde_json::{Value, json};
 
 use super::round::Round;
+use super::scenario::Scenario;
+use crate::check::Verdict;
+pub use subject::Subject;
 
 /// A round and its impact on the canaries.
 #[derive(Debug)]
@@ -53,34 +60,113 @@ impl Measured {
 pub struct Report {
     /// When it began, as RFC 3339.
     pub began: String,
+    pub ended: String,
+    pub subject: Subject,
+    pub scenarios: Vec<Scenario>,
+    /// The operator's objective, in milliseconds above the baseline.
+    pub most: Option<f64>,
+    /// The history's SHA-256, if it is complete.
+    pub checksum: Option<String>,
     /// All rounds.
     pub rounds: Vec<Measured>,
     /// What was promised, and what became of it.
     pub findings: Vec<Finding>,
-    /// Whether every message is there, once and in order, and the words for it.
-    pub verdict: Option<(bool, String)>,
+    /// Whether every message is there, once and in order.
+    pub verdict: Option<Verdict>,
     /// Why it was broken off, if it was.
     pub broken: Option<String>,
 }
 
 /// A drill that could not be brought to its end.
 pub const BROKEN_OFF: u8 = 4;
+/// A drill whose baseline was unhealthy.
+const INCONCLUSIVE: u8 = 5;
+/// The highest p99 of a healthy baseline in milliseconds, as in the latency objective.
+const HEALTHY_BASELINE: f64 = 500.0;
+
+/// The result of a drill.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Outcome {
+    Passed,
+    Failed,
+    Inconclusive,
+    Aborted,
+}
+
+impl Outcome {
+    fn word(self) -> &'static str {
+        match self {
+            Self::Passed => "passed",
+            Self::Failed => "failed",
+            Self::Inconclusive => "inconclusive",
+            Self::Aborted => "aborted",
+        }
+    }
+}
 
 impl Report {
-    /// Whether everything was as promised.
-    #[must_use]
-    pub fn is_passed(&self) -> bool {
-        let ok = self.verdict.as_ref().is_some_and(|(is_ok, _)| *is_ok);
-        ok && self.broken.is_none() && self.findings.iter().all(Finding::holds)
+    /// Compares the rounds with their limits.
+    pub fn evaluate(&mut self) -> Result<()> {
+        let evaluator = Evaluator { pause_limit: self.most, ..Evaluator::new(Suite::Operator) };
+        for scenario in self.scenarios.iter().filter(|_| self.verdict.is_some()) {
+            let findings = evaluator.evaluate(&scenario.name(), &self.impacts(*scenario))?;
+            self.findings.extend(findings);
+        }
+        Ok(())
     }
 
-    /// 0 when it is passed, 1 when something was not as promised, 4 when it was broken off.
+    fn impacts(&self, scenario: Scenario) -> Vec<&Impact> {
+        self.rounds.iter().filter(|one| one.round.scenario == scenario).map(|one| &one.impact).collect()
+    }
+
+    /// A scenario's findings, each with what it measures.
+    fn findings_of(&self, scenario: Scenario) -> impl Iterator<Item = (&str, &Finding)> {
+        let prefix = format!("{}: ", scenario.name());
+        self.findings.iter().filter_map(move |one| Some((one.what.strip_prefix(prefix.as_str())?, one)))
+    }
+
+    /// The p99 pause before a scenario; NaN without messages.
+    fn baseline(&self, scenario: Scenario) -> f64 {
+        pooled_baseline(&self.impacts(scenario)).p99
+    }
+
+    fn baseline_limit(&self) -> f64 {
+        self.most.map_or(HEALTHY_BASELINE, |most| most.max(HEALTHY_BASELINE))
+    }
+
+    fn is_healthy(&self, scenario: Scenario) -> bool {
+        self.baseline(scenario) <= self.baseline_limit()
+    }
+
+    /// An unhealthy baseline excuses neither a lost message nor a miss in another scenario.
+    fn outcome(&self) -> Outcome {
+        let has_missed =
+            |one: &Scenario| self.is_healthy(*one) && self.findings_of(*one).any(|(_, found)| !found.holds());
+        if self.broken.is_some() {
+            Outcome::Aborted
+        } else if !self.verdict.as_ref().is_some_and(Verdict::is_ok) || self.scenarios.iter().any(has_missed)
+        {
+            Outcome::Failed
+        } else if self.scenarios.iter().all(|one| self.is_healthy(*one)) {
+            Outcome::Passed
+        } else {
+            Outcome::Inconclusive
+        }
+    }
+
+    fn is_passed(&self) -> bool {
+        self.outcome() == Outcome::Passed
+    }
+
+    /// The exit code, as the help lists it.
     #[must_use]
     pub fn exit_code(&self) -> ExitCode {
-        match self.broken {
-            Some(_) => ExitCode::from(BROKEN_OFF),
-            None => ExitCode::from(u8::from(!self.is_passed())),
-        }
+        ExitCode::from(match self.outcome() {
+            Outcome::Passed => 0,
+            Outcome::Failed => 1,
+            Outcome::Aborted => BROKEN_OFF,
+            Outcome::Inconclusive => INCONCLUSIVE,
+        })
     }
 
     /// Prints the summary, after the table of rounds if `verbose`. The last line is the result.
@@ -112,7 +198,9 @@ impl Report {
         });
         json!({
             "began": self.began, "passed": self.is_passed(), "broken_off": self.broken,
-            "verdict": self.verdict.as_ref().map(|(_, words)| words),
+            "verdict": self.verdict.as_ref().map(ToString::to_string),
+            "result": self.outcome().word(), "summary": prose::result(self), "ended": self.ended,
+            "subject": self.subject, "objective_ms": self.most, "history_sha256": self.checksum,
             "findings": findings.collect::<Vec<_>>(),
             "rounds": self.rounds.iter().map(round).collect::<Vec<_>>(),
         })
@@ -142,7 +230,6 @@ fn after(measured: &Measured) -> f64 {
 mod tests {
     use holdfast_pauses::window::{Message, Span};
 
-    use super::super::scenario::Scenario;
     use super::*;
 
     fn report() -> Report {
@@ -171,13 +258,14 @@ mod tests {
         let history = History { messages, ..History::default() };
         let rounds = vec![Measured::of(round, &history, &["n<2>".into(), "n3".into()])];
         let finding = Finding { what: "kill: pause".into(), found: 120.0, most: 504.0, unit: "ms" };
-        let verdict = Some((true, "verdict: ok typed=9".into()));
+        let verdict = Some(Verdict { typed: 9, acknowledged: 9, delivered: 9, ..Verdict::default() });
         Report {
             began: "2026-01-01T00:00:00Z".into(),
             rounds,
             findings: vec![finding],
             verdict,
-            broken: None,
+            scenarios: vec![Scenario::Kill],
+            ..Report::default()
         }
     }
 
@@ -187,10 +275,30 @@ mod tests {
         for part in ["kill", "n<2>", "120/120/120", "found 3 · deposed 9"] {
             assert!(text.contains(part), "{part}: {text}");
         }
-        assert_eq!(
-            table::summary(&report()),
-            "\nok      kill: pause: 120 ms (limit 504 ms)\nverdict: ok typed=9\ndrill: passed\n"
-        );
+        let text = table::summary(&report());
+        for part in [
+            "at most 500 ms plus the baseline.",
+            "the p99 pause was 4 ms. This baseline is healthy",
+            "Of 9 test messages, 9 were acknowledged",
+            "\nok      kill: pause: 120 ms (limit 504 ms)\nverdict: ok typed=9",
+            "\ndrill: passed\n",
+        ] {
+            assert!(text.contains(part), "{part}: {text}");
+        }
+    }
+
+    #[test]
+    fn an_unhealthy_baseline_is_inconclusive_unless_a_message_is_lost() {
+        let mut report = report();
+        for baseline in [vec![], vec![f64::INFINITY], vec![1_762.0]] {
+            report.rounds[0].impact.baseline = baseline;
+            assert!(table::summary(&report).ends_with("drill: INCONCLUSIVE\n"));
+        }
+        report.most = Some(2_000.0);
+        assert!(report.is_passed());
+        (report.most, report.verdict) = (None, Some(Verdict { lost: 1, ..Verdict::default() }));
+        assert_eq!(report.outcome(), Outcome::Failed);
+        assert!(prose::result(&report).ends_with("Violations: 1 lost."));
     }
 
     #[test]

@@ -6,27 +6,44 @@ use holdfast_pauses::chart::{Mark, escape, render};
 use holdfast_pauses::history::History;
 use holdfast_pauses::window::Span;
 
-use super::{Report, after};
+use super::{Report, after, prose};
 
-const STYLE: &str = "body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;max-width:80rem;padding:0 1rem;color:#1c2733}\
-    table{border-collapse:collapse;margin:1rem 0}td,th{padding:.3rem .8rem;text-align:left;border-bottom:1px solid #d8dee4}\
-    td.n{text-align:right;font-variant-numeric:tabular-nums}.ok{color:#1a7f37}.bad{color:#c0392b;font-weight:600}\
-    svg{width:100%;height:auto;border:1px solid #d8dee4}";
+const STYLE: &str = "body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;max-width:64rem;padding:0 1rem;\
+    color:#1c2733}h2{font-size:1.15rem;margin:2rem 0 .5rem}table{border-collapse:collapse;width:100%}\
+    td,th{padding:.3rem .8rem .3rem 0;text-align:left;border-bottom:1px solid #d8dee4}\
+    th+td{overflow-wrap:anywhere}td.n{font-variant-numeric:tabular-nums}\
+    header{border-left:6px solid;padding:.1rem 1.2rem;background:#f6f8fa;color:#9a6700}\
+    header p{color:#1c2733}.passed{color:#1a7f37}.failed{color:#c0392b}svg{width:100%;height:auto}";
+
+const METHOD: &str = "<h2>Method</h2>\n<p>The drill held test conversations on the running cluster, injected \
+    each fault, and compared what was sent with what was received and stored. A <i>pause</i> lasts from a \
+    message's intended send time to its acknowledgement. The <i>p99 pause</i> is the one that 99 % of the \
+    conversations never exceeded, and the <i>baseline</i> is its value before the fault. A conversation is \
+    <i>affected</i> if the targeted node owned it or held its customer's connection.</p>\n<p>To verify the \
+    evidence, compare the output of <code>sha256sum history.jsonl</code> with the checksum above, and run \
+    <code>holdfast check history.jsonl</code>. The cluster's audit log records the faults that its nodes \
+    injected.</p>\n";
 
 /// The page.
 pub fn page(report: &Report, history: &History) -> String {
-    let (class, word) = if report.is_passed() { ("ok", "passed") } else { ("bad", "FAILED") };
+    let word = report.outcome().word();
     let mut page = format!(
-        "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Drill at \
-         {0}</title><style>{STYLE}</style>\n<h1>Drill at {0}: <span class=\"{class}\">{word}</span></h1>\n",
-        escape(&report.began)
+        "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Failover drill at {}</title>\
+         <style>{STYLE}</style>\n<header class={word}><h1>Failover drill: {word}</h1><p>{}</p></header>\n\
+         <h2>What was tested</h2>\n<table>\n",
+        escape(&report.began),
+        escape(&prose::result(report))
     );
-    let words = report.broken.iter().chain(report.verdict.as_ref().map(|(_, words)| words));
-    for words in words {
+    for (label, fact) in prose::facts(report) {
         // Writing to a String does not fail.
-        let _ = writeln!(page, "<p>{}</p>", escape(words));
+        let _ = writeln!(page, "<tr><th>{label}<td>{}", escape(&fact));
     }
-    promises(&mut page, report);
+    page.push_str("</table>\n");
+    for scenario in &report.scenarios {
+        let lines: Vec<_> = prose::scenario(report, *scenario).iter().map(|line| escape(line)).collect();
+        let _ =
+            writeln!(page, "<h2>{}</h2>\n<ul><li>{}</ul>", escape(&scenario.words()), lines.join("\n<li>"));
+    }
     let marks: Vec<Mark> = report.rounds.iter().map(|measured| mark(&measured.round)).collect();
     let picture = render(
         "pause of each message over time; red: from the fault until full recovery",
@@ -35,28 +52,12 @@ pub fn page(report: &Report, history: &History) -> String {
     );
     let _ = writeln!(page, "<h2>Pauses seen by clients</h2>\n{picture}");
     rounds(&mut page, report);
-    page
+    page + METHOD
 }
 
 fn mark(round: &super::super::round::Round) -> Mark {
     let span = Span { from: round.fault.from, to: round.settled };
     Mark { span, label: format!("{} {}", round.scenario.name(), round.number) }
-}
-
-fn promises(page: &mut String, report: &Report) {
-    page.push_str("<table><tr><th>check<th>measured<th>limit<th>\n");
-    for one in &report.findings {
-        let (class, word) = if one.holds() { ("ok", "ok") } else { ("bad", "MISSED") };
-        let _ = writeln!(
-            page,
-            "<tr><td>{}<td class=n>{:.0} {unit}<td class=n>{:.0} {unit}<td class={class}>{word}",
-            escape(&one.what),
-            one.found,
-            one.most,
-            unit = one.unit
-        );
-    }
-    page.push_str("</table>\n");
 }
 
 fn rounds(page: &mut String, report: &Report) {

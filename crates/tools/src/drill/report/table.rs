@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use holdfast_pauses::evaluate::Finding;
 
-use super::{Measured, Report, after};
+use super::{Measured, Outcome, Report, after, prose};
 
 /// A line for each round.
 pub fn rounds(report: &Report) -> String {
@@ -21,10 +21,18 @@ pub fn rounds(report: &Report) -> String {
     text
 }
 
-/// Each limit, the verdict, and a last line with the result.
+/// The report's sentences, each limit, the verdict, and a last line with the result.
 pub fn summary(report: &Report) -> String {
     let mut text = String::from("\n");
     // Writing to a String does not fail.
+    for (label, fact) in prose::facts(report) {
+        let _ = writeln!(text, "{label}: {fact}");
+    }
+    for scenario in &report.scenarios {
+        let _ =
+            writeln!(text, "\n{}\n  {}", scenario.words(), prose::scenario(report, *scenario).join("\n  "));
+    }
+    let _ = writeln!(text, "\n{}\n", prose::result(report));
     for finding in &report.findings {
         let Finding { what, found, most, unit } = finding;
         let word = if finding.holds() { "ok    " } else { "MISSED" };
@@ -33,10 +41,15 @@ pub fn summary(report: &Report) -> String {
     if let Some(why) = &report.broken {
         let _ = writeln!(text, "ABORTED  {why}");
     }
-    if let Some((_, words)) = &report.verdict {
-        let _ = writeln!(text, "{words}");
+    if let Some(verdict) = &report.verdict {
+        let _ = writeln!(text, "{verdict}");
     }
-    let _ = writeln!(text, "drill: {}", if report.is_passed() { "passed" } else { "FAILED" });
+    let word = match report.outcome() {
+        Outcome::Passed => "passed",
+        Outcome::Inconclusive => "INCONCLUSIVE",
+        Outcome::Failed | Outcome::Aborted => "FAILED",
+    };
+    let _ = writeln!(text, "drill: {word}");
     text
 }
 

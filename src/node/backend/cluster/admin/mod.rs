@@ -15,17 +15,22 @@ use holdfast_cluster::{Cluster, MemberError, ProposeError};
 
 use super::figures;
 use crate::limits;
-use crate::node::ops::cluster::{Act, ClusterAdmin, Report, Unable};
+use crate::node::ops::cluster::{Act, ClusterAdmin, Report, Store, Unable};
 use crate::runtime::Runtime;
 use crate::shard::api::Wait;
+use crate::shard::generation;
 use crate::shard::takeovers::TakeoverLog;
-use crate::store::rows::{self, Rows};
+use crate::store::rows::{self, Refused, Rows};
 
 const TIMEOUT: Duration = Duration::from_millis(limits::OPERATE_WITHIN);
+/// The longest wait for the test read.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Implements [`ClusterAdmin`] for a member of the Raft cluster.
 #[derive(Clone)]
 pub(super) struct RaftAdmin {
+    pub name: String,
+    pub keyspace: String,
     pub cluster: Cluster,
     pub links: Arc<Links>,
     pub port: Arc<Port>,
@@ -46,7 +51,24 @@ impl ClusterAdmin for RaftAdmin {
             edges: self.port.edges(),
             links,
         };
-        report::build(view, &self.takeover_log.entries())
+        let report = report::build(view, &self.takeover_log.entries());
+        Report { cluster: self.name.clone(), store: Some(self.store()), ..report }
+    }
+
+    fn probe(&self) -> Wait<Report> {
+        let admin = self.clone();
+        Box::pin(async move {
+            let read = tokio::select! {
+                read = generation::stored(&*admin.rows) => read.map_err(|error| error.to_string()),
+                () = admin.runtime.sleep(PROBE_TIMEOUT) => Err(format!("no response within {PROBE_TIMEOUT:?}")),
+            };
+            let mut store = admin.store();
+            match read {
+                Ok(row) => store.replication = row.and_then(|row| row.replication),
+                Err(error) => store.error = Some(format!("a test read of Cassandra failed ({error})")),
+            }
+            Report { store: Some(store), ..admin.report() }
+        })
     }
 
     fn act(&self, act: Act, node: &str) -> Wait<Result<bool, Unable>> {
@@ -64,6 +86,14 @@ impl ClusterAdmin for RaftAdmin {
 }
 
 impl RaftAdmin {
+    fn store(&self) -> Store {
+        let error = self.rows.admits().map(|why| match why {
+            Refused::Busy => "Cassandra is unreachable or overloaded".to_owned(),
+            Refused::Full | Refused::Closing => why.to_string(),
+        });
+        Store { keyspace: self.keyspace.clone(), replication: None, error }
+    }
+
     async fn promote(&self, node: &NodeName) -> Result<bool, Unable> {
         let status = self.cluster.status();
         if status.voters.contains(node) {

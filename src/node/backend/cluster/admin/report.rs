@@ -34,6 +34,8 @@ pub(super) fn build(view: NodeView<'_>, entries: &[SeenTakeover]) -> Report {
         edges: view.edges,
         takeovers: entries.iter().map(takeover).collect(),
         raft: raft(view.status),
+        cluster: String::new(),
+        store: None,
     }
 }
 

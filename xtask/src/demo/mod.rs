@@ -1,6 +1,9 @@
 //! `cargo xtask demo`: builds Holdfast, starts one node with the demo contact center and prints where to chat. Never
 //! touches a store outside of the build folder unless told to.
 
+mod balancer;
+mod cluster;
+
 use std::net::{Ipv4Addr, SocketAddr};
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
@@ -40,6 +43,7 @@ Arguments after -- are passed to `holdfast serve`.
 
 Examples:
   cargo xtask demo
+  cargo xtask demo --cluster
   cargo xtask demo --channels
   cargo xtask demo -- --public 0.0.0.0:7080")]
 pub struct Args {
@@ -52,6 +56,17 @@ pub struct Args {
     /// Add WhatsApp, SMS and the other messaging channels, with simulated providers and a phone page
     #[arg(long, conflicts_with = "flows")]
     channels: bool,
+    /// Start three empty nodes, and a page that kills and freezes them during a chat. Starts Cassandra,
+    /// which needs Java 17 and Maven, unless HOLDFAST_CASSANDRA=host:port names one
+    #[arg(long, conflicts_with_all = ["flows", "channels", "serve", "fresh"])]
+    cluster: bool,
+    /// The cluster's port for customers; staff use the next one, ops the second and the page the tenth
+    #[arg(long, default_value_t = 7080, requires = "cluster")]
+    #[arg(value_parser = clap::value_parser!(u16).range(1..65_500))]
+    port: u16,
+    /// Use this binary instead of building one
+    #[arg(long, value_name = "FILE")]
+    binary: Option<PathBuf>,
     /// Port of the phone page; after changing it, start with --fresh
     #[arg(long, default_value_t = 7090, value_name = "PORT")]
     phone_port: u16,
@@ -72,7 +87,14 @@ pub struct Args {
 /// Builds, then becomes the node, so that Ctrl-C reaches it.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let profile = if args.release { Profile::Release } else { Profile::Debug };
-    let binary = binaries::build("holdfast", profile, &[])?;
+    let binary = match &args.binary {
+        Some(file) => file.canonicalize().with_context(|| format!("cannot find {}", file.display()))?,
+        None => binaries::build("holdfast", profile, &[])?,
+    };
+    if args.cluster {
+        let folder = args.data.clone().unwrap_or_else(|| step::target().join("demo-cluster"));
+        return cluster::run(binary, &folder, args.port);
+    }
     let name = match (args.flows, args.channels) {
         (true, _) => "demo-flows",
         (false, true) => "demo-channels",

@@ -1,0 +1,60 @@
+//! The directory of a drill's report, and the checksum of its history.
+
+use std::io::{BufRead as _, BufReader, Result};
+use std::path::{Path, PathBuf};
+
+use aws_lc_rs::digest::{Context, SHA256};
+
+/// The file with every send, acknowledgement and delivery.
+pub const HISTORY: &str = "history.jsonl";
+/// The name of a kept report's directory, which sorts by time.
+const DATED: &str = "drill-%Y%m%dT%H%M%SZ";
+
+/// Creates the directory of this run. With `keep`, it first deletes the oldest dated ones.
+pub fn prepare(root: &Path, keep: Option<u16>, now: jiff::Timestamp) -> Result<PathBuf> {
+    std::fs::create_dir_all(root)?;
+    let Some(keep) = keep else { return Ok(root.to_owned()) };
+    let mut earlier = Vec::new();
+    for entry in std::fs::read_dir(root)? {
+        let entry = entry?;
+        if jiff::civil::DateTime::strptime(DATED, entry.file_name().as_encoded_bytes()).is_ok() {
+            // Runs that wrote no report go first, so that they cannot displace all evidence.
+            earlier.push((entry.path().join("report.html").exists(), entry.path()));
+        }
+    }
+    earlier.sort_unstable();
+    for (_, folder) in earlier.iter().rev().skip(usize::from(keep).saturating_sub(1)) {
+        std::fs::remove_dir_all(folder)?;
+    }
+    let folder = root.join(now.strftime(DATED).to_string());
+    std::fs::create_dir_all(&folder)?;
+    Ok(folder)
+}
+
+/// The checksum as `sha256sum` prints it.
+pub fn sha256(file: &Path) -> Result<String> {
+    let (mut reader, mut digest) = (BufReader::new(std::fs::File::open(file)?), Context::new(&SHA256));
+    while !reader.fill_buf()?.is_empty() {
+        digest.update(reader.buffer());
+        reader.consume(reader.buffer().len());
+    }
+    Ok(digest.finish().as_ref().iter().map(|byte| format!("{byte:02x}")).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_oldest_dated_reports_are_deleted() {
+        let root = tempfile::tempdir().unwrap();
+        let run = |second| prepare(root.path(), Some(2), jiff::Timestamp::constant(second, 0)).unwrap();
+        let other = prepare(&root.path().join("drill-notes"), None, jiff::Timestamp::MIN).unwrap();
+        let (first, second) = (run(1), run(2));
+        std::fs::write(first.join("report.html"), "").unwrap();
+        std::fs::write(second.join("report.html"), "abc").unwrap();
+        let (unfinished, last) = (run(3), run(4));
+        assert!(other.exists() && !first.exists() && !unfinished.exists() && last.exists());
+        assert!(sha256(&second.join("report.html")).unwrap().starts_with("ba7816bf8f01cfea"));
+    }
+}

@@ -1,0 +1,117 @@
+//! The report in sentences, for the page and the terminal. Pure.
+
+use holdfast_pauses::evaluate::Finding;
+use holdfast_pauses::limits::{Check, Limit, Suite, checks};
+
+use super::super::canaries::{RATE, SESSIONS};
+use super::super::scenario::Scenario;
+use super::{Outcome, Report, after};
+use crate::check::Verdict;
+
+/// What was tested, when and by whom, with a label for each fact.
+pub fn facts(report: &Report) -> Vec<(&'static str, String)> {
+    let subject = &report.subject;
+    let releases: Vec<_> =
+        subject.releases.iter().map(|(node, release)| format!("{node} (Holdfast {release})")).collect();
+    let facts = [
+        ("Cluster", subject.cluster.clone()),
+        ("Nodes", Some(releases.join(", "))),
+        ("Cassandra keyspace", subject.keyspace.clone()),
+        ("Replication (data center:copies)", subject.replication.clone()),
+        ("Operator", subject.operator.clone()),
+        ("Authenticated as", subject.authenticated_as.clone()),
+        ("Period", Some(format!("{} to {}", report.began, report.ended))),
+        ("Test load", Some(format!("{SESSIONS} conversations, {RATE} messages per second in total"))),
+        ("SHA-256 of history.jsonl", report.checksum.clone()),
+    ];
+    facts
+        .into_iter()
+        .map(|(label, fact)| (label, fact.unwrap_or_else(|| "not recorded".to_owned())))
+        .collect()
+}
+
+/// The overall result, and what happened to the messages.
+pub fn result(report: &Report) -> String {
+    let outcome = match report.outcome() {
+        Outcome::Passed => "The cluster met every objective.".to_owned(),
+        Outcome::Failed => "The cluster missed at least one objective.".to_owned(),
+        Outcome::Aborted => format!("The drill did not finish: {}.", report.broken.as_deref().unwrap_or("")),
+        Outcome::Inconclusive => {
+            "The cluster was unhealthy before a fault, so the pauses prove nothing. Find \
+                                  the cause, and repeat the drill."
+                .to_owned()
+        }
+    };
+    let unverified = || "The messages could not be verified.".to_owned();
+    format!("{outcome} {}", report.verdict.as_ref().map_or_else(unverified, messages))
+}
+
+fn messages(verdict: &Verdict) -> String {
+    let violations = [
+        (verdict.lost, "lost"),
+        (verdict.duplicated, "duplicated"),
+        (verdict.reordered, "out of order"),
+        (verdict.changed, "changed"),
+        (verdict.exposed, "shown to the wrong audience"),
+        (verdict.ghosts, "that should not exist"),
+        (verdict.unknown, "without a response"),
+        (verdict.overloaded + verdict.late + verdict.two_owners, "of routing or ownership"),
+    ];
+    let found =
+        violations.iter().filter(|(count, _)| *count > 0).map(|(count, what)| format!("{count} {what}"));
+    let found = found.chain(verdict.missed()).collect::<Vec<_>>().join(", ");
+    let violations = if found.is_empty() {
+        "None was lost, duplicated, reordered, changed or shown to the wrong audience".to_owned()
+    } else {
+        format!("Violations: {found}")
+    };
+    let Verdict { typed, acknowledged, delivered, .. } = verdict;
+    format!(
+        "Of {typed} test messages, {acknowledged} were acknowledged and {delivered} delivered. {violations}."
+    )
+}
+
+/// A scenario's objective, baseline, rounds and measurements.
+pub fn scenario(report: &Report, scenario: Scenario) -> Vec<String> {
+    let checks = checks(Suite::Operator, &scenario.name()).into_iter().flatten();
+    let objectives: String = checks.filter_map(|check| objective(check, report.most)).collect();
+    let source = if report.most.is_some() { "set by the operator" } else { "Holdfast's default" };
+    let mut lines =
+        vec![format!("Objective ({source}): every message arrives once and in order{objectives}.")];
+    let (baseline, limit) = (report.baseline(scenario), report.baseline_limit());
+    lines.push(if baseline.is_finite() {
+        let health = if report.is_healthy(scenario) { "healthy (at most" } else { "unhealthy (above" };
+        format!(
+            "Before the fault, the p99 pause was {baseline:.0} ms. This baseline is {health} {limit:.0} ms)."
+        )
+    } else {
+        "No baseline could be measured.".to_owned()
+    });
+    for measured in report.rounds.iter().filter(|measured| measured.round.scenario == scenario) {
+        let round = &measured.round;
+        let target = if round.victims.is_empty() { "no node".to_owned() } else { round.victims.join(", ") };
+        let (number, seconds) = (round.number, after(measured) / 1e3);
+        lines.push(format!(
+            "Round {number} targeted {target}. All nodes were in service after {seconds:.1} s."
+        ));
+    }
+    lines.extend(report.findings_of(scenario).map(|(what, finding)| {
+        let Finding { found, most, unit, .. } = finding;
+        let side = if finding.holds() { "within" } else { "ABOVE" };
+        let text = format!("The {what} came to {found:.0} {unit}");
+        format!("{}, {side} the limit of {}.", text.trim_end(), format!("{most:.0} {unit}").trim_end())
+    }));
+    lines
+}
+
+fn objective(check: Check, most: Option<f64>) -> Option<String> {
+    let Check::P99(group, limit) = check else {
+        return matches!(check, Check::NoFailure(_)).then(|| "; no request fails".to_owned());
+    };
+    let limit = match most.map_or(limit, Limit::AboveBaseline) {
+        Limit::Absolute(ms) => format!("{ms} ms"),
+        Limit::AboveBaseline(ms) => format!("{ms} ms plus the baseline"),
+        Limit::AboveTimeout(ms) => format!("{ms} ms plus the baseline and the heartbeat timeout"),
+    };
+    Some(format!("; the p99 pause of {} is at most {limit}", group.label()))
+}

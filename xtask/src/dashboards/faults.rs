@@ -1,0 +1,210 @@
+//! `cargo xtask dashboards alerts`: breaks a real cluster under a real Prometheus with the shipped rules.
+//! The first alert must name each fault, and the action in its runbook entry must clear it.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, ensure};
+use holdfast_testkit::cassandra::{Cluster as Servers, ClusterLayout, Settings, Version};
+use holdfast_testkit::cluster::ready;
+use holdfast_testkit::cluster::store::Store;
+use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::wait::{Wait, now, pause};
+
+use super::live::prometheus::Prometheus;
+use crate::cluster::Program;
+use crate::drill::play::{People, Play};
+use crate::drill::stage;
+use crate::load::center;
+use crate::step;
+
+/// The last number of its Cassandra server's address.
+const FIRST: u8 = 186;
+const WAIT: Wait = Wait::within(Duration::from_secs(480)).every(2_000);
+/// The alerts of a healthy new cluster.
+const EXPECTED: [&str; 2] = ["HoldfastWatchdog", "HoldfastBackupMissing"];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+enum Fault {
+    Disk,
+    Edges,
+    DecisionLog,
+    Learner,
+    Voter,
+    Cassandra,
+}
+
+/// The options.
+#[derive(Debug, clap::Args)]
+pub struct Args {
+    /// Minutes to watch the healthy cluster first
+    #[arg(long, default_value_t = 16, value_name = "MINUTES")]
+    healthy: u64,
+    /// Faults to inject, in order
+    #[arg(long, value_enum, value_delimiter = ',')]
+    #[arg(default_value = "disk,edges,decision-log,learner,voter,cassandra")]
+    fault: Vec<Fault>,
+    #[command(flatten)]
+    program: Program,
+}
+
+/// Starts four nodes, two edges, Cassandra and Prometheus, and injects each fault under a light load.
+pub fn run(args: &Args) -> Result<()> {
+    let (binary, folder) = (args.program.get()?, std::path::absolute(step::target().join("alerts"))?);
+    if folder.exists() {
+        fs::remove_dir_all(&folder)?;
+    }
+    let (log, file) = (folder.join("decisions"), folder.join("center.toml"));
+    fs::create_dir_all(&log)?;
+    let (_mount, disk) = small_disk(&folder.join("disk"))?;
+    let servers = Servers::ours(ClusterLayout { first: FIRST }, Settings::of(1, Version::V5_0))?;
+    let store = Store::at(servers.contact_points(), 1, "alerts");
+    store.prepare(&binary, true)?;
+    let people = People { sessions: 4, rate: 1.0, agents: 1, ..super::live::people() };
+    center::write(&binary, &file, (people.sessions, people.agents))?;
+    let mut plan = stage::draw(folder.join("cluster"), (binary, store), 3)?;
+    plan.put_in_front(2);
+    plan.variables.push(("HOLDFAST_DECISION_LOG__URL", log.display().to_string()));
+    let (mut guard, key) = stage::settle(plan, &file)?;
+    let number = guard.0.plan.add()?.number;
+    let (cluster, learner) = (&guard.0, guard.0.node(number)?);
+    fs::create_dir_all(learner.data())?;
+    std::os::unix::fs::symlink(&disk, learner.raft())?;
+    cluster.up()?;
+    let slots = cluster.plan.nodes.iter().chain(&cluster.plan.edges);
+    let targets: Vec<_> = slots.map(|slot| (slot.name(), slot.ops())).collect();
+    let prometheus = Prometheus::start(&folder, &targets, 5)?;
+    let _load = Play::start(cluster, (&people, None), &folder.join("history.jsonl"))?;
+    let scene = Scene { cluster, servers: &servers, prometheus, key, log, filler: disk.join("filler") };
+    eprintln!("--- watch the healthy cluster for {} minutes", args.healthy);
+    pause(Duration::from_secs(args.healthy * 60));
+    let fired = scene.alerts("max_over_time(ALERTS{alertstate=\"firing\"}[1d])")?;
+    println!("healthy: unexpected alerts: {fired:?}\n{}", scene.status()?.1);
+    let mut is_ok = fired.is_empty();
+    for fault in &args.fault {
+        is_ok &= scene.check(*fault)?;
+    }
+    ensure!(is_ok, "an alert was wrong; see above");
+    Ok(())
+}
+
+/// Mounts a small file system without root, in a namespace that lasts as long as the child's input.
+fn small_disk(at: &Path) -> Result<(Child, PathBuf)> {
+    fs::create_dir_all(at)?;
+    let script = r#"mount -t tmpfs -o size=64m tmpfs "$0" && mkdir -m 700 "$0/raft" && exec cat"#;
+    let mut child =
+        Command::new("unshare").args(["-Urm", "sh", "-c", script]).arg(at).stdin(Stdio::piped()).spawn()?;
+    let path = PathBuf::from(format!("/proc/{}/root{}/raft", child.id(), at.display()));
+    WAIT.until("the small disk", || {
+        ensure!(child.try_wait()?.is_none(), "cannot mount a tmpfs; user namespaces are required");
+        Ok(path.exists().then_some(()))
+    })?;
+    Ok((child, path))
+}
+
+struct Scene<'a> {
+    cluster: &'a Cluster,
+    servers: &'a Servers,
+    prometheus: Prometheus,
+    key: String,
+    log: PathBuf,
+    filler: PathBuf,
+}
+
+impl Scene<'_> {
+    /// The names in the result of a query, without the expected ones.
+    fn alerts(&self, query: &str) -> Result<BTreeSet<String>> {
+        let found = WAIT.retry("Prometheus", || self.prometheus.ask("query", &[("query", query)]))?;
+        let names =
+            found.as_array().into_iter().flatten().filter_map(|one| one["metric"]["alertname"].as_str());
+        Ok(names.filter(|name| !EXPECTED.contains(name)).map(str::to_owned).collect())
+    }
+
+    /// Runs a command as an admin of the first node. Returns whether it succeeded, and its output.
+    fn holdfast(&self, arguments: &[&str]) -> Result<(bool, String)> {
+        let mut command = Command::new(&self.cluster.plan.binary);
+        command.args(arguments).env("HOLDFAST_KEY", &self.key).stderr(Stdio::inherit());
+        command.env("HOLDFAST_OPS_URL", format!("http://{}", self.cluster.plan.slot(1)?.ops()));
+        let output = command.output()?;
+        Ok((output.status.success(), String::from_utf8(output.stdout)?))
+    }
+
+    fn status(&self) -> Result<(bool, String)> {
+        self.holdfast(&["cluster", "status", "--prometheus", &format!("http://{}", self.prometheus.address)])
+    }
+
+    /// Whether the first alert and `cluster status` named the cause.
+    fn check(&self, fault: Fault) -> Result<bool> {
+        eprintln!("--- fault: {fault:?}");
+        let firing = || self.alerts("ALERTS{alertstate=\"firing\"}");
+        let (before, began) = (firing()?, now());
+        let (alert, detail) = self.inject(fault)?;
+        let first =
+            WAIT.until("an alert", || Ok(Some(&firing()? - &before).filter(|new| !new.is_empty())))?;
+        let (seconds, (is_served, status)) = (began.elapsed().as_secs(), self.status()?);
+        let is_named =
+            first.iter().all(|name| name == alert) && status.contains(alert) && status.contains(&detail);
+        let is_ok = is_named && is_served == (fault != Fault::Cassandra);
+        self.repair(fault)?;
+        WAIT.until("the alert to clear", || Ok((!firing()?.contains(alert)).then_some(())))?;
+        ready::wait(self.cluster)?;
+        let word = if is_ok { "ok" } else { "WRONG" };
+        println!("{status}{word}  {fault:?}: {first:?} after {seconds} s; the runbook's action cleared it");
+        Ok(is_ok)
+    }
+
+    /// Returns the alert that must fire, and a text that the status must contain.
+    fn inject(&self, fault: Fault) -> Result<(&'static str, String)> {
+        Ok(match fault {
+            Fault::Voter | Fault::Learner => {
+                let votes = usize::from(fault == Fault::Voter);
+                let mut nodes = self.cluster.nodes().skip(1);
+                let node = nodes
+                    .find(|node| node.look().is_ok_and(|look| look.count("holdfast_raft_votes") == votes));
+                let node = node.context("no node has this role")?;
+                node.kill()?;
+                ("HoldfastTargetDown", format!("cannot scrape {}", node.slot.name()))
+            }
+            Fault::Edges => {
+                self.cluster.edges().try_for_each(|edge| edge.kill())?;
+                ("HoldfastNoEdgeReady", "Every edge".to_owned())
+            }
+            Fault::Cassandra => {
+                self.servers.kill_all()?;
+                ("HoldfastStoreAway", "store: UNAVAILABLE".to_owned())
+            }
+            Fault::DecisionLog => {
+                fs::rename(&self.log, self.log.with_extension("moved"))?;
+                fs::write(&self.log, "")?;
+                let file = self.log.with_extension("toml");
+                fs::write(&file, self.holdfast(&["export"])?.1 + "\n[unit.added]\ntitle = \"Added\"\n")?;
+                ensure!(self.holdfast(&["apply", &file.display().to_string()])?.0, "cannot apply a change");
+                ("HoldfastDecisionLogBehind", "unwritten decisions".to_owned())
+            }
+            Fault::Disk => {
+                ensure!(fs::write(&self.filler, vec![0_u8; 65 << 20]).is_err(), "the disk did not fill");
+                ("HoldfastNodeDiskFull", "log of n4".to_owned())
+            }
+        })
+    }
+
+    /// The action of the alert's runbook entry.
+    fn repair(&self, fault: Fault) -> Result<()> {
+        match fault {
+            Fault::Voter | Fault::Learner | Fault::Edges => self.cluster.up().map(drop),
+            Fault::Cassandra => self.servers.mend(),
+            Fault::DecisionLog => {
+                fs::remove_file(&self.log)?;
+                Ok(fs::rename(self.log.with_extension("moved"), &self.log)?)
+            }
+            Fault::Disk => {
+                fs::remove_file(&self.filler)?;
+                self.cluster.node(4)?.end()?;
+                self.cluster.up().map(drop)
+            }
+        }
+    }
+}
