@@ -1,9 +1,14 @@
-# A cluster to look at: three nodes, one server of Apache Cassandra, and Prometheus.
+# A demo cluster: three nodes behind one address, Apache Cassandra, Prometheus and Grafana.
 #
-#   docker compose up --build       the first time the program is compiled, which takes a while
+#   docker compose up --build       the first run compiles Holdfast, which takes a while
 #
-# Chat as a customer at http://127.0.0.1:7080/?service=support, answer as ann (password holdfast-demo) at http://127.0.0.1:7081.
-# Then `docker compose kill n1`: the conversation goes on at http://127.0.0.1:7180 and http://127.0.0.1:7181.
+# Chat at http://127.0.0.1:7080/?service=support, and answer at http://127.0.0.1:7081 as ann, password
+# holdfast-demo. Then run `docker compose kill n1` or `pause n1`: the chat continues in the same tabs, and
+# http://127.0.0.1:3000 shows the shards move. `docker compose start n1` or `unpause n1` brings the node back.
+#
+# To view http://127.0.0.1:7082/cluster, paste the token that this returns:
+#
+#   curl 127.0.0.1:7081/v1/sign-in --json '{"agent":"sue","password":"holdfast-demo","device":"ops"}'
 #
 # The contact center is the demo, whose passwords everybody knows, and one server of Cassandra is no redundancy: for customers
 # see docs/runbook/cluster.md, or the Helm chart.
@@ -51,7 +56,6 @@ services:
     <<: *node
     command: ["serve", "--demo"]
     environment: {<<: *settings, HOLDFAST_NODE__NAME: n1, HOLDFAST_CLUSTER__ADVERTISE: "n1:7083"}
-    ports: ["127.0.0.1:7080:7080", "127.0.0.1:7081:7081", "127.0.0.1:7082:7082"]
     volumes: ["n1:/var/lib/holdfast"]
 
   n2:
@@ -67,6 +71,23 @@ services:
     environment: {<<: *settings, HOLDFAST_NODE__NAME: n3, HOLDFAST_CLUSTER__ADVERTISE: "n3:7083"}
     ports: ["127.0.0.1:7280:7080", "127.0.0.1:7281:7081", "127.0.0.1:7282:7082"]
     volumes: ["n3:/var/lib/holdfast"]
+
+  balancer:
+    image: haproxy:3.2
+    depends_on: [n1, n2, n3]
+    ports: ["127.0.0.1:7080-7082:7080-7082"]
+    volumes: ["./deploy/haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro"]
+
+  grafana:
+    image: grafana/grafana:12.1.0
+    ports: ["127.0.0.1:3000:3000"]
+    environment:
+      GF_AUTH_ANONYMOUS_ENABLED: "true"
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/holdfast/dashboards/overview.json
+    volumes:
+      - ./deploy/grafana/datasources.yaml:/etc/grafana/provisioning/datasources/holdfast.yaml:ro
+      - ./deploy/grafana/dashboards.yaml:/etc/grafana/provisioning/dashboards/holdfast.yaml:ro
+      - ./helm/holdfast/dashboards:/etc/holdfast/dashboards:ro
 
   prometheus:
     image: prom/prometheus:v3.5.0

@@ -16,30 +16,30 @@ const PHASES = {
 const PHASE_NAMES = { deposed: "evicted" };
 const phaseName = (phase) => PHASE_NAMES[phase] ?? phase;
 
-const at = (id) => document.getElementById(id);
+export const at = (id) => document.getElementById(id);
 /** The first epoch of each shard that this page saw. */
 const first = new Map();
 /** Owners in the order of their names keep their colours. */
 const colours = new Map();
 
-function el(name, text = "", ...children) {
+export function el(name, text = "", ...children) {
   const node = document.createElement(name);
   if (text !== "") node.textContent = text;
   node.append(...children.filter(Boolean));
   return node;
 }
 
-function tagged(node, classes) {
+export function tagged(node, classes) {
   node.className = classes;
   return node;
 }
 
-function paint(node, colour) {
+export function paint(node, colour) {
   if (colour) node.style.setProperty("--colour", `var(${colour})`);
   return node;
 }
 
-function colourOf(owner) {
+export function colourOf(owner) {
   if (owner === null || owner === undefined) return "--nobody";
   if (!colours.has(owner)) colours.set(owner, `--owner-${colours.size % COLOURS}`);
   return colours.get(owner);
@@ -97,6 +97,7 @@ function showRaft(report) {
   const parts = [
     raft.leader ? `leader ${raft.leader}, term ${raft.term}` : null,
     `generation ${report.generation}, level ${report.level}`,
+    report.store && !report.store.error ? "store available" : null,
     report.edges ? `connected edges: ${report.edges}` : null,
     `applied index ${raft.applied}${behind > 0 ? `, ${behind} behind the log` : ""}`,
     raft.quorum_silent_ms === null ? null : `last quorum contact ${raft.quorum_silent_ms} ms ago`,
@@ -104,7 +105,8 @@ function showRaft(report) {
   const line = el("span", parts.filter(Boolean).join(" · "));
   const nobody = raft.leader ? null : tagged(el("span", "No leader. "), "bad");
   const failed = raft.failed && tagged(el("span", `Raft has failed on this node: ${raft.failed} `), "bad");
-  at("raft").replaceChildren(...[failed, nobody, line].filter(Boolean));
+  const store = report.store?.error && tagged(el("span", `The store is unavailable: ${report.store.error}. `), "bad");
+  at("raft").replaceChildren(...[store, failed, nobody, line].filter(Boolean));
 }
 
 function shardCell(shard) {
@@ -117,7 +119,7 @@ function shardCell(shard) {
   return paint(node, colourOf(shard.owner));
 }
 
-function showShards(report) {
+export function showShards(report) {
   const counts = new Map();
   for (const { owner } of report.shards) counts.set(owner, (counts.get(owner) ?? 0) + 1);
   const owners = [...counts].sort(([a], [b]) => (a === null) - (b === null) || String(a).localeCompare(String(b)));
@@ -218,7 +220,7 @@ async function look() {
     return false;
   }
   const headers = { authorization: `Bearer ${token}` };
-  const answer = await fetch("cluster.json", { headers, cache: "no-store", signal: AbortSignal.timeout(WAIT_MS) });
+  const answer = await fetch("cluster.json?probe=true", { headers, cache: "no-store", signal: AbortSignal.timeout(WAIT_MS) });
   if (answer.ok) {
     show(await answer.json());
     at("enter").hidden = true;
@@ -252,11 +254,14 @@ async function keepLooking() {
   asking = false;
 }
 
-at("enter").addEventListener("submit", (event) => {
-  event.preventDefault();
-  sessionStorage.setItem(KEPT, at("token").value.trim());
-  at("token").value = "";
+// The failover demo imports this module for its grid of shards, and has no sign-in form.
+if (at("enter")) {
+  at("enter").addEventListener("submit", (event) => {
+    event.preventDefault();
+    sessionStorage.setItem(KEPT, at("token").value.trim());
+    at("token").value = "";
+    keepLooking();
+  });
+  at("leave").addEventListener("click", () => askForToken(""));
   keepLooking();
-});
-at("leave").addEventListener("click", () => askForToken(""));
-keepLooking();
+}

@@ -152,7 +152,7 @@ async function referencePages(page, node, token) {
   await page.locator("details[open]").evaluate((card) => card.closest("section").scrollIntoView());
   await shoot(page, "api-docs", { width: 1024, height: 720 });
   // A real cluster needs Cassandra, so this page is given a sample report.
-  await page.route("**/cluster.json", (route) => route.fulfill({ json: sampleReport(version) }));
+  await page.route("**/cluster.json*", (route) => route.fulfill({ json: sampleReport(version) }));
   await page.goto(`${node.ops}/cluster`);
   await page.getByLabel("Admin API key or token").fill(token);
   await page.keyboard.press("Enter");

@@ -69,6 +69,8 @@ pub fn run(args: &Args) -> Result<()> {
     plan.put_in_front(2);
     plan.variables.push(("HOLDFAST_DECISION_LOG__URL", log.display().to_string()));
     let (mut guard, key) = stage::settle(plan, &file)?;
+    // With the key, the load would poll every node for its shards.
+    guard.0.plan.key = None;
     let number = guard.0.plan.add()?.number;
     let (cluster, learner) = (&guard.0, guard.0.node(number)?);
     fs::create_dir_all(learner.data())?;

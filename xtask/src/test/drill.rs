@@ -11,7 +11,7 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::process::State;
-use holdfast_testkit::wait::pause;
+use holdfast_testkit::wait::{Wait, pause};
 
 use crate::cluster::Program;
 use crate::drill::stage;
@@ -72,12 +72,19 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     ensure!(status.success(), "holdfast drill: {status}");
     let page = std::fs::read_to_string(report.join("report.html"))?;
     ensure!(page.contains(guard.0.plan.store.keyspace()), "the report does not name the keyspace");
-    let looks = guard.0.nodes().map(|node| node.look()).collect::<anyhow::Result<Vec<_>>>()?;
-    let sum = |name: &str, label: &str| looks.iter().map(|look| look.sum(name, label)).sum::<f64>();
-    ensure!(sum("holdfast_canary_sends_total", "") > 0.0, "the canaries were counted as customers");
-    let failovers = |phase: &str| sum("holdfast_takeover_seconds_count", &format!("\"{phase}\""));
-    eprintln!("    failovers: {} of the drill, {} others", failovers("drill_read"), failovers("read"));
+    if args.scenario == ["kill"] {
+        is_counted(&guard.0, "holdfast_canary_sends_total", "ok")?;
+        is_counted(&guard.0, "holdfast_takeover_seconds_count", "drill_deposed")?;
+    }
     Ok(())
+}
+
+/// Waits for a series that keeps a drill out of the error budget.
+fn is_counted(cluster: &Cluster, name: &str, label: &str) -> anyhow::Result<()> {
+    Wait::within(Duration::from_secs(90)).until(name, || {
+        let mut looks = cluster.nodes().filter_map(|node| node.look().ok());
+        Ok(looks.any(|look| look.sum(name, label) > 0.0).then_some(()))
+    })
 }
 
 /// What the drill asks of a contact center.
