@@ -104,6 +104,7 @@ pub struct ApiState {
     pub decisions: OnceLock<DecisionLog>,
     /// The legal holds that requests have read.
     pub(super) holds: HoldCache,
+    pub(super) heartbeats: crate::policy::presence::Heartbeats,
     /// On a node, its client for external systems.
     pub outbound: OnceLock<Arc<Outbound>>,
     /// On a node, the stored audit log.
@@ -133,6 +134,7 @@ impl ApiState {
             runtime,
             signer,
             passwords: Passwords::default(),
+            heartbeats: Default::default(),
             providers: Providers::default(),
             attempts: Attempts::default(),
             creations: Creations::new(bounds),

@@ -40,7 +40,7 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
             ("erasure on Cassandra", "xtask drill erasure".to_owned()),
             ("erasure on the embedded store", "xtask drill erasure --embedded".to_owned()),
             // The same row of faults each time: what fails now and then is not believed.
-            ("random fault injection", "xtask nemesis --minutes 3 --seed 1".to_owned()),
+            ("random fault injection", "xtask nemesis --minutes 3 --seed 1 --cassandra 3".to_owned()),
         ];
     }
     let minutes = args.minutes;

@@ -52,7 +52,9 @@ impl FromRequestParts<Arc<ApiState>> for Caller {
 
     async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
         let staff = Arc::new(Staff::from_request_parts(parts, shared).await?);
-        Ok(Self { shared: shared.clone(), router: Backend::of(parts)?, staff })
+        let caller = Self { shared: shared.clone(), router: Backend::of(parts)?, staff };
+        super::presence::note(&caller, parts);
+        Ok(caller)
     }
 }
 

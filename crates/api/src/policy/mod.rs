@@ -23,6 +23,7 @@ mod inbox_counts;
 mod lists;
 mod mailbox;
 mod orphans;
+pub(crate) mod presence;
 mod records;
 mod reply_address;
 mod reports;

@@ -94,9 +94,9 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     people::center(&plan.binary, &center, args.sessions)?;
     let (guard, key) = settle(plan, &center)?;
     let history = folder().join("history.jsonl");
-    let play = people::begin(&guard.0, args.sessions, &history)?;
     let endpoints = PublicEndpoints::of(&guard.0.plan.nodes);
     let sleepers = sleepers::begin(&guard.0.plan.nodes, &endpoints)?;
+    let play = people::begin(&guard.0, args.sessions, &history)?;
     let visitors = visitors::begin(&endpoints, seed);
     let servers = servers.as_deref().cloned().filter(|_| args.cassandra > 1);
     let mut scene = Scene { cluster: &guard.0, cuts, servers, key, play, dice: Dice(seed) };

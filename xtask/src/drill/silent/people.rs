@@ -124,11 +124,16 @@ impl Desk {
         Ok(self.guests(count)?.into_iter().map(|guest| guest.session).collect())
     }
 
-    /// Customers whom an agent has taken.
+    /// Customers whom an agent has accepted. Only a few wait at a time, so that no offer expires.
     pub fn guests(&self, count: u32) -> anyhow::Result<Vec<Guest>> {
-        let guests = self.create("talk", count)?;
-        let (began, mut taken) = (now(), std::collections::BTreeSet::new());
-        while taken.len() < guests.len() {
+        const WAITING: u32 = 8;
+        let (mut guests, mut began, mut taken) = (Vec::new(), now(), std::collections::BTreeSet::new());
+        while taken.len() < count as usize {
+            if taken.len() >= guests.len() {
+                let missing = count - guests.len() as u32;
+                guests.extend(self.create("talk", missing.min(WAITING))?);
+                began = now();
+            }
             ensure!(began.elapsed() < PATIENCE, "{} of {count} conversations were offered", taken.len());
             let me = self.ask(&self.staff, ("GET", "/v1/agents/me"), (Some(&self.talker), None))?;
             for offer in me["offers"].as_array().context("no offers")? {
