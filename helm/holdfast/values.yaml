@@ -138,10 +138,26 @@ encryption:
     # Instead of that Secret: the file to which an injected Vault agent writes the token.
     tokenFile: ""
 
+# A CronJob that makes a Medusa backup consistent. See the chart's README.
+backup:
+  enabled: false
+  schedule: "0 2 * * *"
+  # The longest that a backup may take.
+  timeoutMinutes: 120
+  # Secret with an admin's API key in `key`.
+  secretName: ""
+  # A container that backs up all Cassandra servers, and exits with 0 when that has succeeded.
+  container: {}
+  # That container's ServiceAccount and volumes.
+  serviceAccountName: ""
+  extraVolumes: []
+  # With tls.ops: the https:// URL that its certificate names. Add a private CA to caBundle.
+  opsUrl: ""
+
 # Runs `holdfast store restore` as a Job, and no nodes. See the chart's README.
 restore:
   enabled: false
-  # The content of the backup's file `started`.
+  # The content of the file `started` from holdfast-backup. Not needed with Medusa.
   backupStarted: ""
   # Abandons all decisions since the backup.
   withoutLog: false
@@ -431,6 +447,13 @@ drill:
   rounds: 1
   # Your objective (`--most`): the pause limit, in milliseconds above the baseline. null: each scenario's own.
   most: null
+  # Who is responsible for the drills, for their reports.
+  operator: ""
+  reports:
+    # A PersistentVolumeClaim that keeps each run's report and history. Without it, only the log remains.
+    existingClaim: ""
+    # Older runs are deleted.
+    keep: 52
   # Secret with `key` (an admin's API key) and `password` (of the agents from `holdfast drill --canaries`).
   secretName: ""
 

@@ -39,7 +39,7 @@ fn common_values_reach_every_pod() {
         assert!(pod.matches(&spread["labelSelector"]["matchLabels"]), "{}", pod.of);
         seen.insert(pod.of);
     }
-    assert_eq!(seen.len(), 7, "{seen:?}");
+    assert_eq!(seen.len(), 8, "{seen:?}");
 }
 
 #[test]
@@ -99,6 +99,22 @@ fn services_routes_monitors_and_drills_take_their_values() {
     assert_eq!(monitor["spec"]["endpoints"][0]["relabelings"][0]["targetLabel"], "region");
     assert_eq!(monitor["spec"]["endpoints"][0]["metricRelabelings"][0]["action"], "labeldrop");
     assert!(objects.pods().iter().any(|pod| list(&pod.container()["args"]).contains(&json!("--most=2000"))));
+}
+
+#[test]
+fn drills_keep_their_reports_and_a_backup_runs_inside_its_pause() {
+    let Some(tools) = tools() else { return };
+    let objects = render(&tools, PLATFORM, "backup.timeoutMinutes=30,backup.serviceAccountName=medusa");
+    let pod =
+        |name: &str| objects.one("CronJob", name)["spec"]["jobTemplate"]["spec"]["template"]["spec"].clone();
+    let (drill, backup) = (pod("chat-holdfast-drill"), pod("chat-holdfast-backup"));
+    assert!(list(&drill["containers"][0]["args"]).contains(&json!("--keep=52")));
+    assert_eq!(drill["volumes"][2]["persistentVolumeClaim"]["claimName"], "drills");
+    assert_eq!(backup["initContainers"][0]["args"][3], "--expires=30m");
+    assert_eq!(backup["initContainers"][1]["image"], "example.com/medusa-client");
+    assert!(backup["initContainers"][1]["volumeMounts"].is_null(), "it must not get the admin's key");
+    assert_eq!(backup["automountServiceAccountToken"], true);
+    assert_eq!(backup["containers"][0]["args"][2], "end");
 }
 
 #[test]

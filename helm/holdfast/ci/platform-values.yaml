@@ -15,7 +15,11 @@ podSecurityContext: {runAsUser: "", runAsGroup: "", fsGroup: ""}
 containerSecurityContext: {runAsNonRoot: true}
 learners: {enabled: true}
 edges: {enabled: true, secretName: holdfast-edge}
-drill: {enabled: true, secretName: holdfast-drill, most: 2000}
+drill: {enabled: true, secretName: holdfast-drill, most: 2000, operator: "Ops: chat", reports: {existingClaim: drills}}
+backup:
+  enabled: true
+  secretName: holdfast-backup
+  container: {image: example.com/medusa-client, resources: {requests: {cpu: 10m}, limits: {memory: 128Mi}}}
 tests: {agentsSecretName: holdfast-agents}
 services:
   staff: {type: LoadBalancer, loadBalancerClass: example.com/internal, loadBalancerSourceRanges: [10.0.0.0/8]}

@@ -4,6 +4,7 @@ at Kubernetes. */}}
 {{- $name := include "holdfast.name" . }}
 {{- $pod := dict "root" . "pool" "jobs" "component" "drill" }}
 {{- $folders := dict "drill" .Values.drill.secretName }}
+{{- $claim := (.Values.drill.reports).existingClaim }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -48,15 +49,30 @@ spec:
                 - --ops=http://{{ $name }}-ops:7082
                 - --key-file=/etc/holdfast/drill/key
                 - --password-file=/etc/holdfast/drill/password
+                {{- with .Values.drill.operator }}
+                - {{ print "--operator=" . | quote }}
+                {{- end }}
+                {{- if $claim }}
+                - --report=/var/lib/holdfast-drills
+                - --keep={{ .Values.drill.reports.keep | default 52 | int }}
+                {{- else }}
                 - --report=/tmp/drill
+                {{- end }}
               resources:
                 requests: {cpu: 100m, memory: 64Mi}
                 limits: {memory: 512Mi}
               volumeMounts:
                 {{- include "holdfast.mounts" $folders | trim | nindent 16 }}
                 - {name: tmp, mountPath: /tmp}
+                {{- if $claim }}
+                - {name: reports, mountPath: /var/lib/holdfast-drills}
+                {{- end }}
           volumes:
             {{- include "holdfast.volumes" $folders | trim | nindent 12 }}
             - name: tmp
               emptyDir: {sizeLimit: 256Mi}
+            {{- with $claim }}
+            - name: reports
+              persistentVolumeClaim: {claimName: {{ quote . }}}
+            {{- end }}
 {{- end }}

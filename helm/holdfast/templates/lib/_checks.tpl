@@ -31,6 +31,14 @@
 {{- if ge (int .Values.stop.notice) (int .Values.stop.deadline) -}}
 {{- $found = append $found "stop.notice must be shorter than stop.deadline, to leave time for transferring conversations." -}}
 {{- end -}}
+{{- if (.Values.backup).enabled -}}
+{{- if not (and (eq .Values.store "cassandra") .Values.backup.secretName (.Values.backup.container).image) -}}
+{{- $found = append $found "backup: it requires store=cassandra, backup.secretName and backup.container.image." -}}
+{{- end -}}
+{{- if and (include "holdfast.doorSecret" (dict "root" . "door" "ops")) (not .Values.backup.opsUrl) -}}
+{{- $found = append $found "backup.opsUrl is missing: with tls.ops, set the https:// URL that the certificate names." -}}
+{{- end -}}
+{{- end -}}
 {{- if .Values.drill.enabled -}}
 {{- if eq .Values.store "embedded" -}}
 {{- $found = append $found "drill: failover requires several nodes. Set store to cassandra." -}}

@@ -29,6 +29,14 @@ const EDGE_SECRET: &str = "a-public-secret-for-the-edges-of-the-test";
 const _: () = assert!(EDGE_SECRET.len() >= 32);
 /// The port on the machine beside the nodes to which the channel sends.
 const PROVIDER_PORT: u16 = 7090;
+/// The key of a taint on every machine. DNS and Cassandra tolerate it too.
+const TAINT: &str = "dedicated";
+/// A user id such as OpenShift assigns, which the image does not know.
+const USER: u32 = 1_000_680_000;
+/// The claim for the drill's reports.
+pub const REPORTS: &str = "drill-reports";
+/// The drill's objective in milliseconds. All machines of the test share a few cores.
+const DRILL_OBJECTIVE: u32 = 5_000;
 
 /// The release.
 pub struct Release {
@@ -47,6 +55,8 @@ impl Release {
         step::run("the namespace", silent(&mut kubectl(&["create", "namespace", NAMESPACE])))?;
         step::run("restrict it", silent(&mut kubectl(&["label", "namespace", NAMESPACE, strict])))?;
         Store { nodes: "1".to_owned(), namespace: NAMESPACE.to_owned() }.up()?;
+        taint()?;
+        release.claim_for_reports()?;
         release.secrets(people)?;
         std::fs::write(release.values(), format!("{:#}\n", values()))?;
         Ok(release)
@@ -54,6 +64,20 @@ impl Release {
 
     fn values(&self) -> PathBuf {
         self.folder.join("values.json")
+    }
+
+    fn claim_for_reports(&self) -> anyhow::Result<()> {
+        let claim = json!({
+            "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": REPORTS},
+            "spec": {
+                "accessModes": ["ReadWriteOnce"], "storageClassName": "network",
+                "resources": {"requests": {"storage": "1Gi"}},
+            },
+        });
+        let file = self.folder.join("reports.json");
+        std::fs::write(&file, claim.to_string())?;
+        let mut create = kubectl(&["--namespace", NAMESPACE, "create", "--filename"]);
+        step::run("the claim for drill reports", silent(create.arg(file))).map(drop)
     }
 
     fn secrets(&self, (sessions, agents): (u32, u32)) -> anyhow::Result<()> {
@@ -159,6 +183,10 @@ impl Release {
     pub fn uninstall(&self) -> anyhow::Result<()> {
         let mut helm = self.helm(&["uninstall", NAME, "--wait", "--timeout", PATIENCE]);
         step::run("helm uninstall", silent(&mut helm))?;
+        step::run(
+            "remove the taint",
+            silent(&mut kubectl(&["taint", "nodes", "--all", &format!("{TAINT}-")])),
+        )?;
         remove()
     }
 }
@@ -167,6 +195,11 @@ impl Release {
 pub fn remove() -> anyhow::Result<()> {
     let mut delete = kubectl(&["delete", "namespace", NAMESPACE, "--ignore-not-found", "--timeout=120s"]);
     step::run("no namespace of an earlier test", silent(&mut delete)).map(drop)
+}
+
+fn taint() -> anyhow::Result<()> {
+    let mut taint = kubectl(&["taint", "nodes", "--all", "--overwrite", &format!("{TAINT}=chat:NoSchedule")]);
+    step::run("taint every machine", silent(&mut taint)).map(drop)
 }
 
 fn silent(command: &mut Command) -> &mut Command {
@@ -204,6 +237,8 @@ fn values() -> serde_json::Value {
     json!({
         "image": {"repository": "localhost/holdfast", "tag": "dev", "pullPolicy": "Never"},
         "store": "cassandra",
+        "tolerations": [{"key": TAINT, "operator": "Exists"}],
+        "podSecurityContext": {"runAsUser": USER, "runAsGroup": 0, "fsGroup": USER},
         "cassandra": {
             "contactPoints": ["cassandra"], "datacenter": "datacenter1", "replication": "datacenter1:1",
         },
@@ -225,7 +260,15 @@ fn values() -> serde_json::Value {
             "enabled": true, "secretName": "holdfast-edge",
             "resources": {"requests": {"cpu": "50m", "memory": "64Mi"}, "limits": {"memory": "512Mi"}},
         },
-        "drill": {"enabled": true, "secretName": "holdfast-drill", "scenarios": ["kill", "freeze", "cut-peers"]},
+        "drill": {
+            "enabled": true, "secretName": "holdfast-drill", "scenarios": ["kill", "freeze", "cut-peers"],
+            "most": DRILL_OBJECTIVE, "reports": {"existingClaim": REPORTS},
+        },
+        // It is started manually, and its container stands in for Medusa.
+        "backup": {
+            "enabled": true, "secretName": "holdfast-drill", "schedule": "0 0 29 2 *",
+            "container": {"image": "localhost/holdfast:dev", "args": ["--version"]},
+        },
         "tests": {"agentsSecretName": "holdfast-agents", "service": "default"},
     })
 }

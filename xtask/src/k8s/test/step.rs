@@ -8,7 +8,7 @@ use anyhow::{Context as _, ensure};
 
 use super::machines::{away, drain};
 use super::pods::{self, Pod};
-use super::release::{NAME, NAMESPACE, Release};
+use super::release::{NAME, NAMESPACE, REPORTS, Release};
 use crate::drill::play::Play;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
@@ -52,7 +52,7 @@ pub enum Step {
     LoseVolume,
     /// Replace the volume of the first pod, which bootstrapped the cluster
     LoseFirst,
-    /// Run the chart's drills as a Job
+    /// Run the chart's drill and backup Jobs
     Drills,
     /// Freeze Cassandra until alerts fire
     HangStore,
@@ -130,7 +130,7 @@ fn passed_over() -> anyhow::Result<()> {
     Ok(())
 }
 
-/// By hand, as its README says. Its bounds are of machines of their own; here all of them are one.
+/// Starts the chart's drill and backup manually. Both Jobs must succeed, and the report must outlast its pod.
 fn drills(play: &mut Play) -> anyhow::Result<()> {
     let in_namespace = |arguments: &[&str]| kubectl(&[&["--namespace", NAMESPACE], arguments].concat());
     let (from, job) = (format!("--from=cronjob/{NAME}-drill"), "job/drill-1");
@@ -143,9 +143,17 @@ fn drills(play: &mut Play) -> anyhow::Result<()> {
     play.alive()?;
     let said = String::from_utf8_lossy(&said.stdout);
     eprintln!("{said}");
-    let is_whole = said.contains("verdict: ok") && !said.contains("ABORTED");
-    ensure!(is_whole, "the drills were aborted, or the verdict is not ok");
-    Ok(())
+    let completion = |job| in_namespace(&["wait", "--for=condition=complete", "--timeout=90s", job]);
+    step::run("the drill's Job succeeds", &mut completion(job))?;
+    let query = format!("jsonpath={{.items[?(@.spec.claimRef.name==\"{REPORTS}\")].spec.hostPath.path}}");
+    let volume = String::from_utf8(kubectl(&["get", "pv", "--output", &query]).output()?.stdout)?;
+    let mut runs =
+        std::fs::read_dir(&volume).with_context(|| format!("cannot read the volume {volume}"))?.flatten();
+    ensure!(runs.any(|run| run.path().join("report.html").is_file()), "{volume} has no drill report");
+    pods::settle(NODES, &mut || play.alive())?;
+    let from = format!("--from=cronjob/{NAME}-backup");
+    step::run("start the backup", &mut in_namespace(&["create", "job", &from, "backup-1"]))?;
+    step::run("the backup's Job succeeds", &mut completion("job/backup-1")).map(drop)
 }
 
 /// As somebody does it by hand.
