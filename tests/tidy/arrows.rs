@@ -11,7 +11,7 @@ const ORDER: [(&str, &str); 8] = [
     ("crates/shard-api/src/", "api wire config history"),
     (
         "crates/shard/src/",
-        "fence generation takeovers services matchmaker directory worker membership router start",
+        "fence generation restore takeovers services matchmaker directory worker membership router start",
     ),
     ("crates/outbound/src/", "files decisions json outbound"),
     ("src/", "cassandra node resolver"),

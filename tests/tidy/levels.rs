@@ -16,6 +16,9 @@ const RELEASED: u32 = 4;
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
 /// a type, or a type and a field number.
 const EXEMPT: &[(&str, &str)] = &[
+    ("BackupPause", BACKUP),
+    ("StoreStatus 10", BACKUP),
+    ("StoreStatus 11", BACKUP),
     ("BotAnswer", CHECKPOINT),
     ("BotDialog", CHECKPOINT),
     ("Exchange 126", CHECKPOINT),
@@ -35,6 +38,7 @@ const EXEMPT: &[(&str, &str)] = &[
     ("Seen", INBOX),
     ("Session 130", INBOX),
 ];
+const BACKUP: &str = "its writers check `status::BACKUP_LEVEL`";
 const INBOX: &str = "part of, or derived from, the inbox's events of level 5";
 const ENCRYPTED: &str = "only in an encrypted store, which no earlier release opens";
 const CHECKPOINT: &str = "part of a checkpoint, derived from released events";

@@ -9,6 +9,7 @@
 //! |---|---|
 //! | [`fence`] | Detects this node's eviction, with one check for all its shards |
 //! | [`generation`] | The number that each start of a cluster takes |
+//! | [`restore`] | Reconciles a backup whose tables were copied in any order |
 //! | [`takeovers`] | The takeover log for operators |
 //! | `services` | Node-wide services, independent of shard ownership |
 //! | [`matchmaker`] | The task around [`holdfast_routing`] |
@@ -32,6 +33,7 @@ pub mod fence;
 pub mod generation;
 pub mod matchmaker;
 pub mod membership;
+pub mod restore;
 pub mod router;
 mod services;
 mod start;

@@ -17,7 +17,7 @@ use crate::edge::files::repeat_removal;
 use crate::edge::policy::contact_log::ContactLog;
 use crate::edge::staff::repeat_redaction;
 use crate::files::FileCopy;
-use crate::files::backend::{Bucket, open_bucket, open_directory};
+use crate::files::backend::{Bucket, open_bucket_with, open_directory};
 use crate::json::errors::{Code, Problem};
 use crate::metrics;
 use crate::node::config::{ExportAt, Settings, StoreKind};
@@ -80,10 +80,10 @@ pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Option<Lo
                 (settings.decision_log.endpoint.clone(), settings.decision_log.region.clone());
             let bucket =
                 Bucket { name: name.to_owned(), endpoint, region, key: settings.decision_log_bucket_key() };
-            Some(Location::new(
-                open_bucket(&bucket).context("cannot use the bucket of decision_log.url")?,
-                prefix,
-            ))
+            let open = |checksum| {
+                open_bucket_with(&bucket, checksum).context("cannot use the bucket of decision_log.url")
+            };
+            Some(Location::new(open(None)?, prefix).or_with_checksums(open(Some("sha256"))?))
         }
     })
 }

@@ -5,6 +5,7 @@ mod cluster;
 mod inbox;
 mod lists;
 mod polling;
+mod waits;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -51,7 +52,7 @@ impl Cost {
 }
 
 /// Posts a body, or gets the path if the body is null.
-async fn call(routes: &Router, path: &str, token: &str, body: Value) -> Value {
+pub async fn call(routes: &Router, path: &str, token: &str, body: Value) -> Value {
     let mut request = if body.is_null() { Request::get(path) } else { Request::post(path) };
     if !token.is_empty() {
         request = request.header("authorization", format!("Bearer {token}"));

@@ -7,7 +7,7 @@ use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use axum::http::StatusCode;
+use axum::http::{HeaderMap, StatusCode};
 use axum::routing;
 use holdfast::store::rows::{Batch, Mutation, Rows as _, Table, embedded};
 use parking_lot::Mutex;
@@ -24,7 +24,7 @@ fn entries(path: &Path) -> BTreeSet<PathBuf> {
     listed.flatten().flat_map(|entry| entries(&entry.path())).collect()
 }
 
-async fn all_logged(node: &Node) {
+pub(super) async fn all_logged(node: &Node) {
     until("the log", || async { has_metric(node, "holdfast_decisions_pending 0").await.then_some(()) }).await;
 }
 
@@ -147,6 +147,24 @@ async fn an_empty_or_deleted_bucket_stops_the_start_and_an_unavailable_one_is_ch
     until("the wait", || ready(node.log().contains("this node waits").then_some(()))).await;
     *listing.lock() = empty;
     assert_eq!(node.ended().await.code(), Some(1), "it fails before it serves");
+}
+
+#[tokio::test]
+async fn a_bucket_with_object_lock_in_the_region_of_the_environment_gets_the_log() {
+    let put = |headers: HeaderMap| {
+        let is_valid = headers.contains_key("x-amz-checksum-sha256")
+            && headers["authorization"].to_str().is_ok_and(|signature| signature.contains("/eu-north-1/"));
+        ready((if is_valid { StatusCode::OK } else { StatusCode::BAD_REQUEST }, [("etag", "\"1\"")]))
+    };
+    let s3 = routing::get(|| ready("<ListBucketResult></ListBucketResult>")).put(put);
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let endpoint = format!("http://{}", listener.local_addr().unwrap());
+    #[expect(clippy::disallowed_methods, reason = "the test's own server")]
+    tokio::spawn(axum::serve(listener, axum::Router::new().fallback_service(s3)).into_future());
+    let plan = Plan::new().set(LOG_VARIABLE, "s3://log/a").set("HOLDFAST_DECISION_LOG__ENDPOINT", &endpoint);
+    let plan = plan.set("AWS_ACCESS_KEY_ID", "test-key").set("AWS_SECRET_ACCESS_KEY", "test-secret");
+    all_logged(&plan.set("AWS_METADATA_ENDPOINT", &endpoint).set("AWS_REGION", "eu-north-1").start().await)
+        .await;
 }
 
 /// Makes a stopped node's store look as if it was last served long ago.

@@ -6,6 +6,7 @@ mod keys;
 mod log;
 mod removals;
 pub mod story;
+mod unordered;
 mod verify;
 
 use std::fs;

@@ -18,6 +18,7 @@ def tour(documents):
         assert not ops.request("GET /v1/admin/store", KEY).json()["held"]
         for action in ["release", "key-rotations", "verifications"]:
             ops.request(f"POST /v1/admin/store/{action}", KEY, json={})
+        ops.request("POST /v1/admin/store/backup-pause", KEY, json={"expires": "0s"})
         ops.request("POST /v1/admin/store/maintenance", KEY, json={"task": "backup"})
         staff.request(f"DELETE /v1/admin/holds/{hold['id']}", KEY, 204)
         until("the erasure", lambda: staff.request(f"GET {request}", KEY).json()["status"] == "complete")

@@ -9,8 +9,8 @@ use super::entry::{Decision, MARKER_PARTITION, Name, RowChange, fingerprint, rec
 use super::{LogError, StoreLog};
 use crate::store::journal::keys::number;
 use crate::store::reading;
-use crate::store::rows::{Batch, ReadError, Rows, Swap, Table};
-use crate::store::status::{Phase, StoreStatus};
+use crate::store::rows::{Batch, Mutation, ReadError, Rows, Swap, Table};
+use crate::store::status::{BackupPause, Phase, StoreStatus};
 use crate::types::Time;
 
 /// Milliseconds by which the clocks of two nodes may differ, as for the change feed.
@@ -74,6 +74,31 @@ async fn lacks_newest(
         }
     }
     Ok(false)
+}
+
+/// Deletes the receipts from a backup's pause, because the backup may lack their decisions. `now`
+/// must not exceed the `timestamp_base` that the restore sets afterwards.
+pub async fn forget_receipts(
+    log: &StoreLog,
+    rows: &dyn Rows,
+    pause: BackupPause,
+    now: Time,
+) -> Result<(), LogError> {
+    let day_of = |at| Name { at, restored_at: at, random: 0 }.day();
+    let (days, times) = (day_of(pause.from)..=day_of(pause.until), pause.from..=pause.until);
+    for day in log.days().await?.into_iter().filter(|day| days.contains(day)) {
+        let delete = |name: Name| Mutation::Delete {
+            table: Table::Audit,
+            partition: receipts_partition(&day),
+            clustering: name.to_string().into(),
+            timestamp: now.0.cast_signed(),
+        };
+        let names = log.names(&day).await?.into_iter().filter(|name| times.contains(&name.at));
+        for chunk in names.map(delete).collect::<Vec<_>>().chunks(CHUNK) {
+            rows.write(Batch { mutations: chunk.to_vec() }).await?;
+        }
+    }
+    Ok(())
 }
 
 impl Backlog {
@@ -152,7 +177,8 @@ impl Backlog {
 
     /// Records that the store has all these decisions.
     pub async fn store_receipts(&self, rows: &dyn Rows) -> Result<(), LogError> {
-        let receipts: Vec<_> = self.missing.iter().map(Name::receipt).collect();
+        let timestamp = StoreStatus::read(rows).await?.timestamp_base.unwrap_or_default().0.cast_signed() + 1;
+        let receipts: Vec<_> = self.missing.iter().map(|name| name.receipt(timestamp)).collect();
         for chunk in receipts.chunks(CHUNK) {
             rows.write(Batch { mutations: chunk.to_vec() }).await?;
         }

@@ -186,13 +186,13 @@ impl Name {
     }
 
     /// The row that says that the store has this decision. It is in `audit`, which a backup copies first.
-    pub fn receipt(&self) -> Mutation {
+    pub fn receipt(&self, timestamp: i64) -> Mutation {
         Mutation::Put {
             table: Table::Audit,
             partition: receipts_partition(&self.day()),
             clustering: self.to_string().into(),
             value: Bytes::from_static(&[VERSION]),
-            timestamp: 1,
+            timestamp,
         }
     }
 }

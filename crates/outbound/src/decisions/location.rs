@@ -2,6 +2,7 @@
 //! because the configuration can contain credentials, and so that nobody else can add a decision.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
 use futures_util::TryStreamExt as _;
 use holdfast_encryption::cipher::SingleUseCipher;
@@ -20,20 +21,34 @@ const ENTRY_BYTES: u64 = 64 << 20;
 pub struct Location {
     objects: Arc<dyn ObjectStore>,
     prefix: String,
+    with_checksums: Arc<dyn ObjectStore>,
+    sends_checksums: Arc<AtomicBool>,
 }
 
 impl Location {
     /// Makes no request.
     #[must_use]
     pub fn new(objects: Arc<dyn ObjectStore>, prefix: &str) -> Self {
-        Self { objects, prefix: prefix.to_owned() }
+        Self {
+            with_checksums: objects.clone(),
+            objects,
+            prefix: prefix.to_owned(),
+            sends_checksums: Arc::default(),
+        }
+    }
+
+    /// Adds a client that sends checksums. Object Lock requires them and some servers reject
+    /// them, so the retry of a failed write uses the other client.
+    #[must_use]
+    pub fn or_with_checksums(self, with_checksums: Arc<dyn ObjectStore>) -> Self {
+        Self { with_checksums, ..self }
     }
 
     /// The log of the store with this secret.
     #[must_use]
     pub fn of_store(&self, secret: &[u8; 32]) -> StoreLog {
         let prefix = format!("{}/{}", self.prefix, Self::folder_of(secret));
-        StoreLog { root: Self::new(self.objects.clone(), &prefix), hasher: Hasher::new(secret) }
+        StoreLog { root: Self { prefix, ..self.clone() }, hasher: Hasher::new(secret) }
     }
 
     /// The name of that store's folder.
@@ -85,7 +100,10 @@ impl StoreLog {
     }
 
     pub(super) async fn put(&self, name: Name, content: Vec<u8>) -> Result<(), LogError> {
-        self.root.objects.put(&self.key(name), self.cipher(name).encrypt(&content).into()).await?;
+        let has_checksum = self.root.sends_checksums.load(Relaxed);
+        let objects = if has_checksum { &self.root.with_checksums } else { &self.root.objects };
+        let result = objects.put(&self.key(name), self.cipher(name).encrypt(&content).into()).await;
+        result.inspect_err(|_| self.root.sends_checksums.store(!has_checksum, Relaxed))?;
         Ok(())
     }
 

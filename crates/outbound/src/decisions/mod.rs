@@ -15,7 +15,7 @@ mod location;
 mod rows;
 mod writer;
 
-pub use backlog::{Backlog, is_store_behind, last_served};
+pub use backlog::{Backlog, forget_receipts, is_store_behind, last_served};
 pub use entry::{ContactChange, Decision, LoggedTable, Redaction, RowChange};
 pub use location::{Location, StoreLog};
 pub use writer::DecisionLog;

@@ -177,7 +177,7 @@ impl Shared {
             return Err(LogError::Unavailable("it could not be listed since the node started".into()));
         }
         if !*has_receipt {
-            self.rows.write(Batch { mutations: vec![name.receipt()] }).await?;
+            self.rows.write(Batch { mutations: vec![name.receipt(1)] }).await?;
             *has_receipt = true;
         }
         log.put(name, content.to_vec()).await?;

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures_util::StreamExt as _;
 use futures_util::stream::{self, BoxStream};
-use object_store::aws::AmazonS3Builder;
+use object_store::aws::{AmazonS3Builder, AmazonS3ConfigKey};
 use object_store::buffered::BufWriter;
 use object_store::local::LocalFileSystem;
 use object_store::path::Path as Key;
@@ -188,6 +188,11 @@ pub fn open_directory(path: &Path) -> io::Result<(Arc<dyn ObjectStore>, PathBuf)
 
 /// The store of a bucket, which is not contacted yet.
 pub fn open_bucket(bucket: &Bucket) -> Result<Arc<dyn ObjectStore>, FilesError> {
+    open_bucket_with(bucket, std::env::var("AWS_CHECKSUM_ALGORITHM").ok().as_deref())
+}
+
+/// The same with a checksum on uploads, such as `sha256`. Object Lock requires one.
+pub fn open_bucket_with(bucket: &Bucket, checksum: Option<&str>) -> Result<Arc<dyn ObjectStore>, FilesError> {
     let mut builder = match &bucket.key {
         Some((name, secret)) => {
             AmazonS3Builder::new().with_access_key_id(name).with_secret_access_key(secret.expose_secret())
@@ -195,6 +200,9 @@ pub fn open_bucket(bucket: &Bucket) -> Result<Arc<dyn ObjectStore>, FilesError> 
         None => AmazonS3Builder::from_env(),
     };
     builder = builder.with_bucket_name(&bucket.name).with_region(&bucket.region);
+    if let Some(algorithm) = checksum {
+        builder = builder.with_config(AmazonS3ConfigKey::Checksum, algorithm);
+    }
     // Files are deleted one at a time, and not every S3 server implements DeleteObjects.
     builder = builder.with_disable_bulk_delete(true);
     if let Some(endpoint) = &bucket.endpoint {

@@ -46,6 +46,7 @@ impl Sweeper {
             self.runtime.sleep(Duration::from_millis(limits::SWEEP_EVERY)).await;
             if self.router.keeps_house()
                 && !self.router.journals().status().get().is_held()
+                && self.router.journals().status().get().active_pause(self.runtime.now()).is_none()
                 && let Err(error) = self.sweep(self.runtime.now()).await
             {
                 tracing::warn!(%error, "file cleanup failed and will be retried");

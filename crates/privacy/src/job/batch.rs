@@ -63,6 +63,9 @@ impl Turn<'_> {
 
     /// Erases at most [`BATCH`] subjects, except those that a hold covers. Returns the number of those.
     pub async fn erase(&mut self, subjects: &[Subject], cause: Cause) -> Result<u64> {
+        if matches!(cause, Cause::Request) {
+            self.job.wait_for_snapshots().await;
+        }
         self.keep_pace().await;
         let entries = self.commit(subjects, cause).await?;
         self.finish(&entries).await?;

@@ -59,12 +59,28 @@ impl Job {
         polled.rules = Some(stored.clone());
         let (state, rules) = self.follow_rules(polled.state.clone(), stored).await?;
         if state.is_pass_due(self.privacy.now(), self.clock(), rules.values().any(|rule| rule.keep.is_some()))
+            && self.backup_age().is_none()
         {
             return self.pass(state.pass_requests, rules).await;
         }
         let is_idle = !rules::has_periods(&center) && !rules.values().any(Rule::is_set);
         polled.idle_version = is_idle.then_some(center.version);
         Ok(())
+    }
+
+    /// The milliseconds since a backup's pause began, while it lasts.
+    pub(super) fn backup_age(&self) -> Option<u64> {
+        let now = self.privacy.now();
+        self.privacy.source.status().get().active_pause(now).map(|pause| now.0.abs_diff(pause.from.0))
+    }
+
+    /// Gives a backup that has just begun the time to take its snapshots.
+    pub(super) async fn wait_for_snapshots(&self) {
+        /// Milliseconds.
+        const LONGEST_WAIT: u64 = 300_000;
+        while self.backup_age().is_some_and(|age| age < LONGEST_WAIT) {
+            self.sleep(TICK).await;
+        }
     }
 
     /// Brings the stored rules and the trusted time up to date.
@@ -111,6 +127,7 @@ impl Job {
         let (state, rules) = self.follow_rules(state, stored).await?;
         let (center, now) = (self.privacy.source.center(), self.privacy.now());
         let rule = rules.get(scope).filter(|rule| rule.config <= center.version && !state.is_paused(now));
+        let rule = rule.filter(|_| self.backup_age().is_none());
         // The configuration may have changed during the reads. This cannot make the rule stricter.
         let keep = rule.and_then(|rule| rule.following(scope, &center, now, true).keep);
         Ok(keep.map(|keep| cutoff(now, keep)))
@@ -131,7 +148,9 @@ impl Job {
             walk.expire(scope).await;
         }
         let (state, now) = (privacy.state().await?, privacy.now());
-        let Some(pass) = state.pass.filter(|_| !state.is_paused(now)) else { return Ok(()) };
+        let Some(pass) = state.pass.filter(|_| !state.is_paused(now) && self.backup_age().is_none()) else {
+            return Ok(());
+        };
         if pass.conversations > 0 || pass.contacts > 0 {
             self.purge_search().await;
         }

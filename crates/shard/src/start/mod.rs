@@ -24,6 +24,7 @@ use crate::config::{responses, versions};
 use crate::fence::{CheckPace, FenceChecks};
 use crate::generation::{self, GenerationError};
 use crate::limits;
+use crate::restore::Rebased;
 use crate::router::single_node::SingleNodeRouter;
 use crate::runtime::Runtime;
 use crate::services::NodeServices;
@@ -178,6 +179,10 @@ pub async fn services(
     revocations::load(&*rows, &access).await.map_err(StartError::Config)?;
     let status = StatusCell::default();
     status.load(&*rows, centers.current().level).await.map_err(StartError::Config)?;
+    let rows: Arc<dyn Rows> = match status.get().timestamp_base {
+        Some(base) => Arc::new(Rebased { rows, base }),
+        None => rows,
+    };
     secrets::watch(&centers);
     let local_shards = LocalShards::open(shards, away);
     let takeover_log = TakeoverLog::new(runtime.clone());

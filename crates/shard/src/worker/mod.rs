@@ -125,7 +125,7 @@ enum Completion {
     WakePermit(Option<tokio::sync::OwnedSemaphorePermit>),
     WakePermitExpired(Key),
     Dormancy(Key, dormant::DormancyStep),
-    Archived(JournalId),
+    Archived(JournalId, Option<Time>),
     Imported(Key),
     Amendment(archive::AmendmentStep),
     Erasure(Box<archive::ErasureStep>),
@@ -387,7 +387,7 @@ impl Worker {
             Completion::Downloaded(key, attachment) => Self::on_downloaded(journals, &key, attachment),
             Completion::Imported(key) => self.resume_inputs(journals, key),
             Completion::Amendment(step) => self.on_amendment_step(journals, step),
-            Completion::Archived(id) => self.on_archived(journals, &id),
+            Completion::Archived(id, deletion) => self.on_archiver_done(journals, &id, deletion),
             Completion::Erasure(step) => self.on_erasure_step(journals, *step),
             Completion::Outbound(key, outbound, answer) => {
                 self.on_outbound_response(journals, key, outbound, answer)

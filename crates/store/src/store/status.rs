@@ -13,14 +13,16 @@ use crate::types::Time;
 
 /// The storage level of the row.
 pub const LEVEL: u32 = 4;
+/// The storage level from which all nodes honor a [`BackupPause`] and a timestamp base.
+pub const BACKUP_LEVEL: u32 = 5;
 /// The row's partition.
 pub const PARTITION: &[u8] = b"status";
 /// Milliseconds for which a retired key is kept, so that the unsubscribe links of old emails still work.
 pub const RETIRED_KEYS_KEPT: u64 = 365 * 86_400_000;
 
 const VERSION: u8 = 1;
-/// Milliseconds in which every node and edge learns a new key, before any of them signs with it.
-const DISTRIBUTION: u64 = 10_000;
+/// Milliseconds in which every node and edge learns of a change, such as a new key or a pause.
+pub const DISTRIBUTION: u64 = 10_000;
 /// The maximum number of keys in a ring, and of lost periods. Beyond it, the oldest are dropped.
 const ENTRIES_MAX: usize = 64;
 /// The maximum number of compare-and-set attempts when other writers change the row concurrently.
@@ -50,6 +52,21 @@ pub struct StoreStatus {
     pub backed_up_at: Option<Time>,
     #[store(9)]
     pub repaired_at: Option<Time>,
+    /// It stays after its expiry, so that a restore finds it in the backup.
+    #[store(10)]
+    pub backup_pause: Option<BackupPause>,
+    /// Rule B9: what nodes add to constant write timestamps since the last restore.
+    #[store(11)]
+    pub timestamp_base: Option<Time>,
+}
+
+/// Rule B7: a period in which the tables may be copied in any order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct BackupPause {
+    #[store(1)]
+    pub from: Time,
+    #[store(2)]
+    pub until: Time,
 }
 
 /// How far the last restore has progressed.
@@ -150,10 +167,23 @@ impl StoreStatus {
         self.phase != Phase::Normal
     }
 
+    /// The pause for a backup, unless it has ended.
+    #[must_use]
+    pub fn active_pause(&self, now: Time) -> Option<BackupPause> {
+        self.backup_pause.filter(|pause| now < pause.until)
+    }
+
+    /// Begins or extends the pause, so that it lasts at least `millis` more. Zero ends it.
+    pub fn pause_for(&mut self, now: Time, millis: u64) {
+        let pause = self.active_pause(now).unwrap_or(BackupPause { from: now, until: now });
+        self.backup_pause =
+            (millis > 0).then(|| BackupPause { until: pause.until.max(now.plus(millis)), ..pause });
+    }
+
     /// Records a restore, and invalidates all staff tokens.
     pub fn begin_restore(&mut self, staff_secret: [u8; 32], lost: LostPeriod, has_log: bool) {
         self.staff_keys = KeyRing { keys: vec![SigningKey::new(staff_secret, Time(0))] };
-        self.restored_at = Some(lost.to);
+        (self.restored_at, self.backup_pause) = (Some(lost.to), None);
         push_bounded(&mut self.lost, lost);
         (self.phase, self.replay_from) =
             if has_log { (Phase::Replaying, self.replay_from) } else { (Phase::Held, lost.to) };

@@ -29,11 +29,13 @@ use crate::session::redaction::Redactions;
 use crate::store::changes::{self, Change, ChangeState};
 use crate::store::codec;
 use crate::store::journal::epoch_start::Chain;
+use crate::store::journal::lists;
 use crate::store::journal::record::{Parts, RecordHead, delete_journal};
 use crate::store::journal::row::Stored;
 use crate::store::reading::{self, Proof};
 use crate::store::rows::{Batch, Mutation, Rows};
-use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq};
+use crate::store::status::StatusCell;
+use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq, Time};
 
 /// Where the record comes from.
 enum Record {
@@ -56,6 +58,8 @@ struct Listing {
 struct Archiver {
     rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
+    status: StatusCell,
+    shard: u16,
     id: JournalId,
     chain: Chain,
     last: Seq,
@@ -102,8 +106,12 @@ impl Worker {
         waiting: Vec<PendingInput>,
     ) {
         let key = Key::of(&id);
-        // A wake-up after the end is obsolete.
-        self.forget_wakeups(&id, None);
+        // During a backup, a journal outlives its archiving and already has a wake-up for its deletion.
+        let is_paused = self.shared.status.get().active_pause(self.wall_clock()).is_some();
+        let remove = remove && (!is_paused || self.wakeups.contains_key(&key));
+        if !remove {
+            self.forget_wakeups(&id, None);
+        }
         // An owner that finds a record for a listed journal unlists it in its own epoch, even if a request
         // opened it.
         if remove || !self.listing.unended_rows(&id).is_empty() {
@@ -143,16 +151,30 @@ impl Worker {
         let places = self.listing.begin_end(&id);
         let unlists = self.unlists(&id, places);
         let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
-        let archiver = Archiver { rows, runtime, id: id.clone(), chain, last, record, listing, unlists };
+        let (status, shard) = (self.shared.status.clone(), self.shard);
+        let archiver =
+            Archiver { rows, runtime, status, shard, id: id.clone(), chain, last, record, listing, unlists };
         let writer = self.writes.begin(&id);
         self.wait(async move {
-            archiver.run().await;
+            let deletion = archiver.run().await;
             drop(writer);
-            Completion::Archived(id)
+            Completion::Archived(id, deletion)
         });
     }
 
-    /// The record is stored and the journal deleted.
+    /// An archiver has finished. `deletion` is the wake-up that it stored instead of deleting the journal.
+    pub(super) fn on_archiver_done(
+        &mut self,
+        journals: &mut Journals,
+        id: &JournalId,
+        deletion: Option<Time>,
+    ) {
+        self.forget_wakeups(id, deletion);
+        deletion.into_iter().for_each(|at| self.schedule_wakeup(at));
+        self.on_archived(journals, id);
+    }
+
+    /// The record is stored and the journal is off the active list.
     pub(super) fn on_archived(&mut self, journals: &mut Journals, id: &JournalId) {
         let key = Key::of(id);
         // The list may have been read during the archiving, and named the journal again.
@@ -264,7 +286,8 @@ pub(super) const fn denial(message: &FromAgent) -> Option<(ReservationId, Reserv
 
 impl Archiver {
     /// Runs the steps in order. A write with an unknown outcome is retried with the same bytes.
-    async fn run(self) {
+    /// Returns the time to which a backup has postponed the deletion (rule B7).
+    async fn run(self) -> Option<Time> {
         let proof = match &self.record {
             Record::New(state, redactions) => self.build(state.clone(), redactions).await,
             Record::Found(head) => Proof::Record((**head).clone()),
@@ -273,7 +296,8 @@ impl Archiver {
             Proof::Record(head) => head,
             Proof::Erased(marker) => {
                 self.store(vec![marker.put(&self.id)]).await;
-                return self.store(self.unlists.clone()).await;
+                self.store(self.unlists.clone()).await;
+                return None;
             }
         };
         self.store(vec![head.put(&self.id)]).await;
@@ -281,12 +305,21 @@ impl Archiver {
         if let Some(change) = &self.listing.change {
             changes::announce(&*self.rows, &*self.runtime, change.clone()).await;
         }
-        let (segments, heads) = delete_journal(&self.id, self.last);
-        for segment in segments {
-            self.store(vec![segment]).await;
+        // All are postponed by the same time, so that they are not due at once.
+        let now = self.runtime.now();
+        let deletion =
+            self.status.get().active_pause(now).map(|pause| now.plus(pause.until.since(pause.from)));
+        if let Some(at) = deletion {
+            self.store(vec![lists::wake_at(self.shard, at, &self.id, 1)]).await;
+        } else {
+            let (segments, heads) = delete_journal(&self.id, self.last);
+            for segment in segments {
+                self.store(vec![segment]).await;
+            }
+            self.store(vec![heads]).await;
         }
-        self.store(vec![heads]).await;
         self.store(self.unlists.clone()).await;
+        deletion
     }
 
     /// Writes the event parts and returns part 0. If a previous owner is concurrently deleting the journal,

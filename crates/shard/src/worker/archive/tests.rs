@@ -29,6 +29,8 @@ async fn archive(before: Vec<Mutation>, record: Record) -> Vec<Mutation> {
     let archiver = Archiver {
         rows: rows.clone(),
         runtime: Real::start(),
+        status: Default::default(),
+        shard: 0,
         id: ID,
         chain: vec![(Epoch::new(1, 1), Seq(3))],
         last: Seq(3),

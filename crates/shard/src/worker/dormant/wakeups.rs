@@ -37,6 +37,13 @@ impl Worker {
         next.into_iter().for_each(|at| self.schedule_wakeup(at));
         self.wakeups_from = Some(from);
         for (at, id) in due {
+            if matches!(id, JournalId::Agent(..)) {
+                // A day is never dormant, so this is a postponed deletion (rule B7).
+                let delete = lists::woken(self.shard, at, &id, self.stamps.draw());
+                self.write_best_effort(vec![delete]);
+                self.read_earlier_day(id, false);
+                continue;
+            }
             self.wakeups.entry(Key::of(&id)).or_default().push(at);
             self.on_woken(journals, id);
         }

@@ -100,7 +100,7 @@ impl Worker {
         self.open_more();
     }
 
-    fn read_earlier_day(&mut self, id: JournalId, is_retry: bool) {
+    pub(crate) fn read_earlier_day(&mut self, id: JournalId, is_retry: bool) {
         let (rows, recovery) = (self.shared.rows.clone(), self.shared.recovery.clone());
         self.wait(async move {
             let _again = if is_retry { recovery.again().await } else { None };

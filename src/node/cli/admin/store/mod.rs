@@ -1,5 +1,6 @@
 //! `holdfast store`: restores, verification, keys and compaction.
 
+mod backup;
 mod encryption;
 mod restore;
 mod verify;
@@ -28,6 +29,9 @@ const ROUTE: &str = "/v1/admin/store";
 pub enum Command {
     /// Rewrite the embedded store's files so that they contain no deleted data. Stop the node first.
     Compact(Compact),
+    /// Begin and end a backup with Medusa or another snapshot tool.
+    #[command(subcommand)]
+    Backup(backup::Backup),
     /// Prepare a restored backup, so that it undoes no erasure, opt-out or revocation. Stop all nodes first.
     Restore(restore::Restore),
     /// List, add and remove the keys of an encrypted store.
@@ -131,6 +135,7 @@ async fn with_store(
 pub fn run(command: Command) -> anyhow::Result<Exit> {
     match command {
         Command::Compact(Compact { local }) => compact(&local.settings()?),
+        Command::Backup(backup) => block_on(backup.run()),
         Command::Restore(restore) => block_on(restore.run()),
         Command::Encryption(command) => block_on(command.run()),
         Command::Verify { repair, node } => block_on(verify::run(&node, repair)),
@@ -159,6 +164,7 @@ fn print_status(status: &Value) -> Exit {
     println!("Last recorded repair:     {}", time("repaired_at"));
     println!("End of key overlap:       {}", time("overlap_ends_at"));
     println!("Encryption at rest:       {}", if status["encrypted"] == true { "on" } else { "off" });
+    println!("End of backup pause:      {}", time("backup_pause_ends_at"));
     Exit::Stopped
 }
 

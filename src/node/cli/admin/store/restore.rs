@@ -3,20 +3,21 @@
 use anyhow::{Context as _, bail, ensure};
 use clap::Args;
 
-use super::{Local, with_store};
-use crate::decisions::{Backlog, Location};
+use super::{Local, backup, with_store};
+use crate::decisions::{Backlog, Location, forget_receipts};
 use crate::edge::auth::token::random_secret;
 use crate::json::time;
 use crate::node::backend::restore::{NOT_SHARED, is_per_node, location, missing_directory};
 use crate::node::cli::Wrong;
-use crate::node::config::StoreKind;
+use crate::node::config::{Settings, StoreKind};
 use crate::node::encryption::OpenStore;
 use crate::node::exit::Exit;
 use crate::outbound::knowledge::drop_lost_articles;
 use crate::runtime::Real;
+use crate::shard::restore::Reconciler;
 use crate::shard::{generation, stored_level};
 use crate::store::rows::Rows;
-use crate::store::status::{self, LostPeriod, StatusCell, StoreStatus};
+use crate::store::status::{self, BackupPause, LostPeriod, StatusCell, StoreStatus};
 use crate::types::Time;
 
 /// Options of `store restore`.
@@ -26,7 +27,7 @@ Run it with the nodes' settings, after the backup is in place and before any nod
 the decision log has recorded since the backup, signs out all staff, and suspends deliveries and retention until
 `holdfast store release`. If it is interrupted, run it again. See docs/runbook/backup.md.")]
 pub struct Restore {
-    /// When a Cassandra backup began, so that `verify` does not report later conversations as damaged
+    /// When `holdfast-backup` began, so that `verify` does not report later conversations as damaged
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
     backup_started: Option<Time>,
     /// Abandon all decisions since the backup: erased data, old passwords and removed keys return
@@ -58,7 +59,7 @@ impl Restore {
             .into());
         }
         let prepare = async |OpenStore { rows, .. }: OpenStore| {
-            let founded = self.prepare(&*rows, location).await?;
+            let founded = self.prepare(&settings, &*rows, location).await?;
             if settings.store.kind == StoreKind::Cassandra {
                 generation::abandon(&*rows, founded).await?;
             }
@@ -77,12 +78,42 @@ impl Restore {
         Ok(Exit::Stopped)
     }
 
+    /// Reconciles a backup that was taken during a pause, and returns that pause.
+    async fn reconcile(
+        &self,
+        settings: &Settings,
+        rows: &dyn Rows,
+        shards: u16,
+    ) -> anyhow::Result<Option<BackupPause>> {
+        let status = StoreStatus::read(rows).await?;
+        let pause = status.active_pause(self.backup_started.unwrap_or_default());
+        if settings.store.kind != StoreKind::Cassandra {
+            return Ok(pause);
+        }
+        if let Some(BackupPause { from: began, .. }) = pause {
+            backup::reconcile(settings, &Reconciler { rows, shards, began, now: Real::start().now() })
+                .await?;
+        } else if self.backup_started.is_none() && !status.is_held() {
+            eprintln!(
+                "warning: the backup began without `holdfast store backup begin`; it is consistent only if \
+                 holdfast-backup took it, or if no node was running"
+            );
+        }
+        Ok(pause)
+    }
+
     /// Returns the backup's generation.
-    async fn prepare(&self, rows: &dyn Rows, location: Option<Location>) -> anyhow::Result<u32> {
+    async fn prepare(
+        &self,
+        settings: &Settings,
+        rows: &dyn Rows,
+        location: Option<Location>,
+    ) -> anyhow::Result<u32> {
         let cluster = generation::stored(rows).await?.context("the store is empty; load the backup first")?;
         if stored_level(rows).await? < status::LEVEL {
             bail!("the backup is below storage level 4; see docs/runbook/backup.md#without-a-decision-log");
         }
+        let pause = self.reconcile(settings, rows, cluster.shards).await?;
         if let Some(location) = &location {
             let log = location.of_store(&cluster.secret);
             if !log.exists().await? || log.days().await?.is_empty() {
@@ -97,6 +128,9 @@ impl Restore {
                      restore's backup in place again first",
                     String::from_utf8_lossy(&time::Moment(replay_from).text())
                 );
+            }
+            if let Some(pause) = pause {
+                forget_receipts(&log, rows, pause, Real::start().now()).await?;
             }
             let backlog = Backlog::read(&log, rows, replay_from).await?;
             ensure!(
@@ -119,8 +153,15 @@ impl Restore {
             }
             Err(error) => eprintln!("warning: cannot check the articles: {error}"),
         }
-        let lost = LostPeriod { from: self.backup_started.unwrap_or(now), to: now };
-        let begin = move |status: &mut StoreStatus| status.begin_restore(random_secret(), lost, has_log);
+        let lost = LostPeriod {
+            from: self.backup_started.or(pause.map(|pause| pause.from)).unwrap_or(now),
+            to: now,
+        };
+        let base = (stored_level(rows).await? >= status::BACKUP_LEVEL).then_some(now);
+        let begin = move |status: &mut StoreStatus| {
+            status.begin_restore(random_secret(), lost, has_log);
+            status.timestamp_base = base;
+        };
         StatusCell::default().update(rows, now, begin).await?;
         Ok(cluster.fenced_below)
     }

@@ -38,6 +38,7 @@ export default {
   cluster_change: "Cluster geändert",
   store_verify: "Speicher geprüft",
   store_repair: "Speicher repariert",
+  backup_pause: "Sicherung begonnen oder beendet",
   backup_record: "Sicherung vermerkt",
   repair_record: "Reparatur vermerkt",
   encryption_keys_list: "Speicherschlüssel aufgelistet",

@@ -38,6 +38,7 @@ export default {
   cluster_change: "Changed the cluster",
   store_verify: "Verified the store",
   store_repair: "Repaired the store",
+  backup_pause: "Started or ended a backup",
   backup_record: "Recorded a backup",
   repair_record: "Recorded a repair",
   encryption_keys_list: "Listed the encryption keys",

@@ -25,9 +25,11 @@ const DAY: u64 = 86_400_000;
 /// It exceeds the lifetime of every token.
 const DEFAULT_OVERLAP: u64 = 31 * DAY;
 const OVERLAP_MAX: u64 = 366 * DAY;
+const PAUSE_MAX: u64 = DAY / 2;
 
 pub(super) fn routes() -> Routes {
-    let own: Routes = handlers![get_store_status, release_restore, rotate_keys, record_maintenance];
+    let own: Routes =
+        handlers![get_store_status, release_restore, rotate_keys, pause_for_backup, record_maintenance];
     own.merge(verify::routes())
 }
 
@@ -49,6 +51,17 @@ struct StoreReport {
     backed_up_at: Option<Moment>,
     #[schema(required)]
     repaired_at: Option<Moment>,
+    /// When the pause for a backup expires; null if none is active.
+    #[schema(required)]
+    backup_pause_ends_at: Option<Moment>,
+}
+
+/// A pause for a backup.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct BackupPauseRequest {
+    /// When it ends by itself, up to `12h`. `0s` ends it now.
+    expires: String,
 }
 
 /// A rotation of the signing keys.
@@ -84,7 +97,17 @@ fn report(shared: &ApiState, router: &AdminAccess) -> Json<StoreReport> {
         overlap_ends_at: status.customer_keys.overlap_ends().map(Moment),
         backed_up_at: status.backed_up_at.map(Moment),
         repaired_at: status.repaired_at.map(Moment),
+        backup_pause_ends_at: status.active_pause(shared.runtime.now()).map(|pause| Moment(pause.until)),
     })
+}
+
+fn require(shared: &ApiState, required: u32) -> Result<(), Problem> {
+    if shared.center().level >= required {
+        return Ok(());
+    }
+    let detail = format!("This requires storage level {required}; see docs/runbook/upgrade.md.");
+    let problem = Problem::from(RequestError::Refused(Refusal::LevelTooLow { required }));
+    Err(Problem { detail: detail.into(), ..problem })
 }
 
 async fn update(
@@ -93,11 +116,7 @@ async fn update(
     event: holdfast_audit::Event,
     change: impl Fn(&mut StoreStatus) + Send,
 ) -> Result<Json<StoreReport>, Problem> {
-    if shared.center().level < status::LEVEL {
-        let detail = format!("This requires storage level {}; see docs/runbook/upgrade.md.", status::LEVEL);
-        let problem = Problem::from(RequestError::Refused(Refusal::LevelTooLow { required: status::LEVEL }));
-        return Err(Problem { detail: detail.into(), ..problem });
-    }
+    require(shared, status::LEVEL)?;
     let (cell, rows) = (router.journals().status(), router.journals().rows());
     let work = async { cell.update(&*rows, shared.runtime.now(), change).await.map_err(unavailable) };
     shared.audit_change(event, work).await?;
@@ -151,6 +170,26 @@ async fn rotate_keys(
     };
     let event = caller.event("keys_rotate").detail(format!("overlap {}", write_duration(overlap)));
     update(&shared, &router, event, rotate).await
+}
+
+/// Begin, extend or end the pause for a backup
+///
+/// From ten seconds after the response until the pause ends, Cassandra's tables may be copied in any order.
+#[utoipa::path(post, path = "/v1/admin/store/backup-pause", tag = "admin", request_body = BackupPauseRequest,
+    responses((status = 200, body = StoreReport), (status = 409, description = "level_too_low"),
+        (status = 422, description = "malformed_field")))]
+async fn pause_for_backup(
+    shared: SharedState,
+    router: AdminAccess,
+    caller: Staff,
+    Body(body): Body<BackupPauseRequest>,
+) -> Result<Json<StoreReport>, Problem> {
+    let millis = read_duration(&body.expires).filter(|millis| *millis <= PAUSE_MAX).ok_or_else(|| {
+        Problem::malformed("expires", "`expires` must be a duration from 0s to 12h, such as \"2h\".")
+    })?;
+    require(&shared, status::BACKUP_LEVEL)?;
+    let (now, event) = (shared.runtime.now(), caller.event("backup_pause").detail(write_duration(millis)));
+    update(&shared, &router, event, move |status: &mut StoreStatus| status.pause_for(now, millis)).await
 }
 
 /// Record a finished backup or repair

@@ -161,7 +161,7 @@ impl Worker {
         self.wait(async move {
             store(&*rows, &*runtime, vec![marker.put(&id)]).await;
             store(&*rows, &*runtime, unlists).await;
-            Completion::Archived(id)
+            Completion::Archived(id, None)
         });
     }
 }

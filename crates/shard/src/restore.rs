@@ -1,0 +1,229 @@
+//! Rules B8 and B9: makes a backup consistent whose tables and servers were copied at different times. It has
+//! every write from before its pause, and any subset of the later ones.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+
+use crate::api::place::shard_of_journal;
+use crate::store::codec;
+use crate::store::erasure::Inventory;
+use crate::store::journal::adopt::{Read, Verdict, adopt, epoch_of};
+use crate::store::journal::epoch_start::EpochStart;
+use crate::store::journal::record::part_key;
+use crate::store::journal::row::Stored;
+use crate::store::journal::{Epoch, Unreadable, keys, lists};
+use crate::store::reading::{self, PartitionRows, Proof};
+use crate::store::rows::{
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
+    WriteError,
+};
+use crate::types::{JournalId, Seq, Time};
+
+/// Milliseconds by which the clocks of two nodes may differ.
+const CLOCK_SKEW: u64 = 90_000;
+/// Mutations that are written at once.
+const CHUNK: usize = 64;
+
+/// Why a journal was not reconciled. It is safe to retry.
+#[derive(Debug, thiserror::Error)]
+pub enum ReconcileError {
+    #[error(transparent)]
+    Read(#[from] ReadError),
+    #[error(transparent)]
+    Write(#[from] WriteError),
+}
+
+/// The journal that a partition of `heads` or `journal` belongs to.
+pub fn journal_of(table: Table, partition: &[u8]) -> Result<JournalId, Unreadable> {
+    let suffix = if table == Table::Journal { size_of::<u32>() } else { 0 };
+    keys::parse_journal(&partition[..partition.len().saturating_sub(suffix)])
+}
+
+/// Reconciles the journals of a restored store, while no node runs.
+pub struct Reconciler<'a> {
+    pub rows: &'a dyn Rows,
+    pub shards: u16,
+    /// When the backup's pause began.
+    pub began: Time,
+    /// It must not exceed the `timestamp_base` that the restore sets afterwards.
+    pub now: Time,
+}
+
+/// A stored event that names a watermark.
+struct Promise {
+    at: (Epoch, Seq),
+    watermark: Seq,
+    is_recent: bool,
+}
+
+impl Reconciler<'_> {
+    /// Cuts a journal back to its last complete decision, and has its owner load it. Returns whether it was
+    /// inconsistent. Damage that is older than the backup is left for `store verify` to report.
+    pub async fn reconcile(&self, id: &JournalId) -> Result<bool, ReconcileError> {
+        let (mut writes, exists) = match self.plan(id).await {
+            Err(error) if error.is_damage() => return Ok(false),
+            planned => planned?,
+        };
+        let was_torn = !writes.is_empty();
+        writes.extend(exists.then(|| lists::wake_at(shard_of_journal(id, self.shards), self.now, id, 1)));
+        for chunk in writes.chunks(CHUNK) {
+            self.rows.write(Batch { mutations: chunk.to_vec() }).await?;
+        }
+        Ok(was_torn)
+    }
+
+    /// The corrections, and whether an owner can load the journal after them.
+    async fn plan(&self, id: &JournalId) -> Result<(Vec<Mutation>, bool), ReadError> {
+        // Otherwise a row on a single replica could appear after this decision.
+        Inventory::read_all_replicas(self.rows, id).await?;
+        let delete = |table, clustering| self.delete(table, keys::journal(id).into(), clustering);
+        let mut writes = match reading::proof(self.rows, id).await? {
+            None => Vec::new(),
+            Some(Proof::Record(head)) if !self.has_parts(id, head.parts).await? => {
+                vec![delete(Table::Records, part_key(0))]
+            }
+            Some(Proof::Record(_) | Proof::Erased(_)) => return Ok((Vec::new(), true)),
+        };
+        let mut read = reading::heads(self.rows, id).await?;
+        let (checkpoint, starts) = (read.checkpoint.take(), read.cuts.clone());
+        read.cuts.values_mut().for_each(|start| start.watermark = Seq(0));
+        let mut promises = self.read_events(id, &mut read).await?;
+        let (chain, last) = match adopt(&read, Epoch(u64::MAX)) {
+            Verdict::Adopted(adopted) => (adopted.chain, adopted.last),
+            Verdict::Empty | Verdict::Deposed | Verdict::Damaged { .. } => (Vec::new(), Seq(0)),
+        };
+        promises.retain(|promise| promise.watermark > last || last == Seq(0));
+        let ahead = checkpoint.filter(|it| epoch_of(&it.chain, it.seq) != epoch_of(&chain, it.seq));
+        if read.damage.is_some()
+            || promises.iter().any(|promise| !promise.is_recent)
+            || ahead.as_ref().is_some_and(|it| !self.is_recent(state_time(id, &it.state)))
+        {
+            return Ok((Vec::new(), false));
+        }
+        writes.extend(ahead.map(|_| delete(Table::Heads, Bytes::new())));
+        for Promise { at: (epoch, seq), .. } in promises {
+            let partition = keys::segment_partition(id, keys::segment(seq));
+            writes.push(self.delete(Table::Journal, partition, keys::event(epoch, seq)));
+        }
+        for (epoch, start) in starts {
+            let (table, clustering) = (Table::Heads, keys::epoch_start(epoch));
+            if last == Seq(0) {
+                writes.push(delete(table, clustering));
+            } else if start.watermark > last {
+                let value = EpochStart { watermark: last, ..start }.bytes().into();
+                let (partition, timestamp) = (keys::journal(id).into(), self.now.0.cast_signed());
+                writes.push(Mutation::Put { table, partition, clustering, value, timestamp });
+            }
+        }
+        Ok((writes, last > Seq(0)))
+    }
+
+    async fn has_parts(&self, id: &JournalId, count: u32) -> Result<bool, ReadError> {
+        let mut parts = PartitionRows::new(self.rows, Table::Records, keys::journal(id).into(), part_key(1));
+        for part in 1..=count {
+            if parts.next().await?.is_none_or(|row| row.clustering != part_key(part)) {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Adds all events to `read` without their contents and watermarks, and returns the watermarks.
+    async fn read_events(&self, id: &JournalId, read: &mut Read) -> Result<Vec<Promise>, ReadError> {
+        let mut promises = Vec::new();
+        for segment in 0..u32::MAX {
+            let (partition, known) = (keys::segment_partition(id, segment), promises.len());
+            let mut rows = PartitionRows::new(self.rows, Table::Journal, partition, Bytes::new());
+            while let Some(row) = rows.next().await? {
+                let Some(at) = read.note(keys::parse_event(&row.clustering)) else { continue };
+                let Some(stored) = read.note(Stored::read(row.value)) else { continue };
+                let is_recent = self.is_recent(event_time(id, at.1, &stored.body));
+                promises.push(Promise { at, watermark: stored.last_final, is_recent });
+                read.rows.insert(at, Stored::new(Seq(0), stored.rows_left, &[]));
+            }
+            if promises.len() == known {
+                break;
+            }
+        }
+        Ok(promises)
+    }
+
+    fn is_recent(&self, at: Option<Time>) -> bool {
+        at.is_some_and(|at| at.plus(CLOCK_SKEW) >= self.began)
+    }
+
+    fn delete(&self, table: Table, partition: Bytes, clustering: Bytes) -> Mutation {
+        Mutation::Delete { table, partition, clustering, timestamp: self.now.0.cast_signed() }
+    }
+}
+
+fn event_time(id: &JournalId, seq: Seq, body: &[u8]) -> Option<Time> {
+    match id {
+        JournalId::Session(_) => codec::decode_event(seq, body).ok().map(|event| event.at),
+        JournalId::Agent(..) => codec::decode_agent_event(seq, body).ok().map(|event| event.at),
+    }
+}
+
+fn state_time(id: &JournalId, state: &[u8]) -> Option<Time> {
+    match id {
+        JournalId::Session(_) => codec::decode_session(state).ok().map(|session| session.last_at()),
+        JournalId::Agent(..) => codec::decode_agent(state).ok().map(|day| day.last_at()),
+    }
+}
+
+/// Rule B9: a store whose checkpoints, record parts and list rows beat those of lost events.
+pub(crate) struct Rebased {
+    pub rows: Arc<dyn Rows>,
+    pub base: Time,
+}
+
+impl Rows for Rebased {
+    fn write(&self, mut batch: Batch) -> Pending<Result<(), WriteError>> {
+        for mutation in &mut batch.mutations {
+            // Larger timestamps hold an epoch or a time, and have grown by themselves.
+            if let Mutation::Put { table, timestamp, .. } | Mutation::Delete { table, timestamp, .. } =
+                mutation
+                && matches!(*table, Table::Heads | Table::Records | Table::Workbins)
+                && u32::try_from(*timestamp).is_ok()
+            {
+                *timestamp += self.base.0.cast_signed();
+            }
+        }
+        self.rows.write(batch)
+    }
+
+    fn admits(&self) -> Option<Refused> {
+        self.rows.admits()
+    }
+
+    fn is_encrypted(&self) -> bool {
+        self.rows.is_encrypted()
+    }
+
+    fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.rows.read(slice)
+    }
+
+    fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.rows.read_all_replicas(slice)
+    }
+
+    fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
+        self.rows.check_fence(of)
+    }
+
+    fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
+        self.rows.fence(of)
+    }
+
+    fn compare_and_set(
+        &self,
+        table: Table,
+        key: (Bytes, Bytes),
+        expected: Option<Bytes>,
+        value: Bytes,
+    ) -> Pending<Result<Swap, WriteError>> {
+        self.rows.compare_and_set(table, key, expected, value)
+    }
+}

@@ -1,0 +1,256 @@
+//! Backups whose tables and servers are copied at different times, as Medusa's are (rules B7 to B9).
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use holdfast::edge;
+use holdfast::runtime::Runtime as _;
+use holdfast::runtime::paused::Clock;
+use holdfast::shard::restore::{Reconciler, journal_of};
+use holdfast::store::rows::doubles::{Faulty, Memory};
+use holdfast::store::rows::{Mutation, Rows, Table};
+use holdfast::store::status::{StatusCell, StoreStatus};
+use holdfast::types::{JournalId, Time};
+use serde_json::{Value, json};
+
+use super::story::{chat, hold, text};
+use super::{LOG, LOG_VARIABLE, command};
+use crate::cost::call;
+use crate::support::in_process::InProcess;
+use crate::support::node::{KEY, Plan, center};
+
+const START: Time = Time(1_781_703_000_000);
+const TABLES: &str = r#"
+[service.inbox]
+unit = "demo"
+queue = "support"
+async = true
+[workbin.returns]
+unit = "demo"
+"#;
+
+/// A node on a simulated clock. A chat is the response to its creation.
+struct Site {
+    clock: Arc<Clock>,
+    node: InProcess,
+    public: Router,
+    staff: Router,
+}
+
+impl Site {
+    async fn start(clock: &Arc<Clock>, rows: Arc<dyn Rows>) -> Self {
+        let node = InProcess::start_on(clock.clone(), rows).await;
+        let (api, router) = (node.api(), node.shards.router.clone());
+        if router.center().version == 0 {
+            router.apply_center(0, center() + TABLES).await.expect("a configuration");
+        }
+        Self {
+            clock: clock.clone(),
+            node,
+            public: edge::public(api.clone()),
+            staff: edge::staff(api, router, &[]),
+        }
+    }
+
+    async fn pass(&self, seconds: u64) {
+        self.clock.sleep(Duration::from_secs(seconds)).await;
+    }
+
+    async fn stop(self) {
+        self.node.shards.stop(Duration::from_secs(5)).await;
+    }
+
+    async fn pause(&self) {
+        let ops = edge::admin(self.node.api(), self.node.shards.router.clone());
+        call(&ops, "/v1/admin/store/backup-pause", KEY, json!({"expires": "3m"})).await;
+    }
+
+    async fn open(&self) -> Value {
+        let chat = call(&self.public, "/v1/sessions", "", json!({"service": "inbox", "nick": "Cleo"})).await;
+        self.say(&chat, "aardvark").await;
+        chat
+    }
+
+    async fn say(&self, chat: &Value, word: &str) {
+        call(
+            &self.public,
+            &path(chat, "/messages"),
+            &text(&chat["token"]),
+            json!({"id": word, "text": word}),
+        )
+        .await;
+    }
+
+    async fn act(&self, chat: &Value, act: &str, body: Value) -> Value {
+        call(&self.staff, &path(chat, act), KEY, body).await
+    }
+
+    /// Parks the chat, and lets it become dormant, which writes a checkpoint.
+    async fn park(&self, chat: &Value) {
+        self.act(chat, "/park", json!({"workbin": "returns", "due": "2026-06-18T13:30:00Z"})).await;
+        self.pass(40).await;
+    }
+
+    async fn sign_in(&self) -> String {
+        let body = json!({"agent": "ann", "password": "holdfast-demo", "device": "desk"});
+        text(&call(&self.staff, "/v1/sign-in", "", body).await["token"])
+    }
+
+    /// The chat has its first message, is in the workbin if it is parked, and can be continued and archived.
+    async fn check(&self, chat: &Value) {
+        let listed = call(&self.staff, "/v1/workbins/returns", KEY, Value::Null).await.to_string();
+        let (session, events) =
+            (text(&chat["session"]), self.act(chat, "/events", Value::Null).await.to_string());
+        let count = |kind: &str| events.matches(&format!(r#""type":"{kind}""#)).count();
+        assert_eq!(listed.contains(&session), count("parked") > count("unparked"), "{events} {listed}");
+        let is_open = count("closed") == 0;
+        if is_open {
+            self.say(chat, "zebra").await;
+            self.act(chat, "/close", json!({})).await;
+        }
+        self.pass(2).await;
+        let record = call(&self.staff, &format!("/v1/records/{session}/transcript"), KEY, Value::Null)
+            .await
+            .to_string();
+        assert!(record.contains("aardvark") && record.contains("zebra") == is_open, "{record}");
+    }
+}
+
+fn path(chat: &Value, rest: &str) -> String {
+    format!("/v1/sessions/{}{rest}", text(&chat["session"]))
+}
+
+fn journals(store: &Memory) -> BTreeSet<JournalId> {
+    let of =
+        |table| store.table(table).into_keys().map(move |key| journal_of(table, &key.0).expect("a journal"));
+    of(Table::Heads).chain(of(Table::Journal)).collect()
+}
+
+fn table_of(mutation: &Mutation) -> Table {
+    let (Mutation::Put { table, .. }
+    | Mutation::Delete { table, .. }
+    | Mutation::DeletePartition { table, .. }) = mutation;
+    *table
+}
+
+/// What `holdfast store restore` does on Cassandra. Returns the number of inconsistent journals.
+async fn reconcile(store: &Memory, began: Time, now: Time) -> usize {
+    let (reconciler, mut torn) = (Reconciler { rows: store, shards: 4, began, now }, 0);
+    for id in journals(store) {
+        torn += usize::from(reconciler.reconcile(&id).await.expect("a store"));
+    }
+    let finish = |status: &mut StoreStatus| (status.backup_pause, status.timestamp_base) = (None, Some(now));
+    StatusCell::default().update(store, now, finish).await.expect("a store");
+    torn
+}
+
+/// Which of the writes each backup has: all but one table, one table, one record part, or random ones.
+fn backups(writes: &[Mutation]) -> Vec<Vec<bool>> {
+    let mut all: Vec<Vec<bool>> = Vec::new();
+    for table in [Table::Heads, Table::Journal, Table::Records, Table::Workbins, Table::ActiveSessions] {
+        for is_late in [false, true] {
+            all.push(writes.iter().map(|write| (table_of(write) == table) == is_late).collect());
+        }
+    }
+    for part in (0..writes.len()).filter(|at| table_of(&writes[*at]) == Table::Records) {
+        all.push((0..writes.len()).map(|at| at == part).collect());
+    }
+    let mut seed = 1_u64;
+    let mut keeps = || {
+        seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+        seed >> 62 != 0
+    };
+    all.extend((0..12).map(|_| writes.iter().map(|_| keeps()).collect::<Vec<_>>()));
+    all
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
+    let (clock, store) = (Clock::starting(START), Arc::new(Faulty::new(Arc::new(Memory::default()))));
+    let site = Site::start(&clock, store.clone()).await;
+    let chats = [site.open().await, site.open().await, site.open().await];
+    let [archived, parked, moved] = &chats;
+    site.park(parked).await;
+    site.pause().await;
+    let (began, base, known) = (clock.now(), store.inner.copy(), store.written().len());
+    for (chat, word) in [(archived, "a"), (archived, "b"), (parked, "c"), (moved, "d"), (moved, "e")] {
+        site.say(chat, word).await;
+    }
+    site.act(archived, "/close", json!({})).await;
+    site.park(parked).await;
+    site.stop().await;
+    let site = Site::start(&clock, store.clone()).await;
+    for word in ["f", "g", "h"] {
+        site.say(moved, word).await;
+    }
+    site.stop().await;
+    // A failover in a cluster takes no generation, but this restart did.
+    for (key, (_, value)) in store.inner.table(Table::Cluster) {
+        base.damage(Table::Cluster, &key, Some(value));
+    }
+
+    let (writes, mut torn) = (store.written().split_off(known), 0);
+    assert!(writes.iter().any(|write| table_of(write) == Table::Records));
+    for (number, kept) in backups(&writes).into_iter().enumerate() {
+        println!("backup {number}");
+        let backup = base.copy();
+        writes
+            .iter()
+            .zip(kept)
+            .filter(|(_, is_kept)| *is_kept)
+            .for_each(|(write, _)| backup.apply(write.clone()));
+        torn += reconcile(&backup, began, clock.now()).await;
+        assert_eq!(reconcile(&backup, began, clock.now()).await, 0);
+        let site = Site::start(&clock, backup.clone()).await;
+        site.pass(40).await;
+        for chat in &chats {
+            site.check(chat).await;
+        }
+        clock.until("the deletion of all journals", async || journals(&backup).is_empty()).await;
+        site.stop().await;
+    }
+    assert!(torn > 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn damage_from_before_the_backup_is_not_cut_away() {
+    let (clock, store) = (Clock::starting(START), Arc::new(Memory::default()));
+    let site = Site::start(&clock, store.clone()).await;
+    site.open().await;
+    site.stop().await;
+    store.damage(Table::Journal, store.table(Table::Journal).keys().next().unwrap(), None);
+    assert_eq!(reconcile(&store, START.plus(600_000), START.plus(900_000)).await, 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn journals_are_deleted_after_a_forgotten_pause_even_by_another_owner() {
+    let (clock, store) = (Clock::starting(START), Arc::new(Memory::default()));
+    let site = Site::start(&clock, store.clone()).await;
+    site.pause().await;
+    site.act(&site.open().await, "/close", json!({})).await;
+    call(&site.staff, "/v1/sign-out", &site.sign_in().await, json!({})).await;
+    site.pass(10).await;
+    assert_eq!((journals(&store).len(), store.table(Table::Records).len()), (2, 4));
+    site.stop().await;
+    let _successor = Site::start(&clock, store.clone()).await;
+    clock.until("the deletion of both journals", async || journals(&store).is_empty()).await;
+}
+
+#[tokio::test]
+async fn the_decisions_of_a_pause_are_replayed_despite_their_receipts() {
+    let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
+    let (customer, _) = chat(&node, "support", "quokka").await;
+    let pause = json!({"expires": "1h"});
+    node.admin("POST", "/v1/admin/store/backup-pause").json(&pause).send().await.good();
+    hold(&node, &customer.session).await;
+    super::log::all_logged(&node).await;
+    node.kill();
+    command(&node, "store restore", 0, "Newest entry").await;
+    node.start_again().await;
+    command(&node, "store backup end", 1, "no backup pause is active").await;
+    node.admin("POST", "/v1/admin/store/backup-pause").json(&pause).send().await.good();
+    command(&node, "store backup end", 0, "Last recorded backup:     20").await;
+    command(&node, "store status", 0, "End of backup pause:      none").await;
+}
