@@ -355,6 +355,14 @@ impl Rows for Cassandra {
         })
     }
 
+    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        let shared = self.shared.clone();
+        Box::pin(async move {
+            let link = shared.reach().await.map_err(|away| shared.away(&away))?;
+            read::committed(&shared, &link, slice).await
+        })
+    }
+
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
         let shared = self.shared.clone();
         eager(async move {

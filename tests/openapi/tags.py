@@ -17,6 +17,7 @@ def tags_and_deadlines(documents):
         created = public.request("POST /v1/sessions", status=201, json={"service": "urgent"}).json()
         path = f"/v1/sessions/{created['session']}"
         assert staff.request("GET /v1/choices", KEY).json()["tags"][0]["tag"] == "refund"
+        assert staff.request("GET /v1/colleagues?availability=true", KEY).json()["agents"]
         staff.request(f"POST {path}/tags", KEY, json={"add": ["refund"]})
         staff.request(f"POST {path}/tags", KEY, 422, json={"add": ["unknown"]})
 

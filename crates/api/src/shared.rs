@@ -17,9 +17,10 @@ use super::files::relay::FileRelay;
 use super::gms::Clients;
 use super::http::address::Proxies;
 use super::live::drain::StaggeredClose;
-use super::policy::OrphanCache;
+use super::policy::{Boards, OrphanCache};
 use super::responses::Latest;
 use super::staff::admin::config::Console;
+use super::staff::agents::colleagues::Directory;
 use super::staff::knowledge::AssistLimit;
 use super::staff::search::Indexes;
 use super::staff::statistics::Reporting;
@@ -99,6 +100,8 @@ pub struct ApiState {
     pub console: Console,
     /// The removed workbins that still hold conversations.
     pub orphans: OrphanCache,
+    pub(super) boards: Boards,
+    pub(super) directory: Directory,
     /// On a node, the decision log, if one is configured.
     #[doc(hidden)]
     pub decisions: OnceLock<DecisionLog>,
@@ -151,6 +154,8 @@ impl ApiState {
             indexes: Indexes::default(),
             console: Console::default(),
             orphans: OrphanCache::default(),
+            boards: Boards::default(),
+            directory: Directory::default(),
             decisions: OnceLock::new(),
             holds: HoldCache::default(),
             outbound: OnceLock::new(),

@@ -145,6 +145,10 @@ impl Rows for Encrypted {
         self.read_with(slice, |slice| self.inner.read_all_replicas(slice))
     }
 
+    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.read_with(slice, |slice| self.inner.read_committed(slice))
+    }
+
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
         self.inner.check_fence(of)
     }

@@ -26,6 +26,8 @@ pub(super) mod smaller;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Replicas {
     Quorum,
+    /// A quorum, even in a table whose reads are serial.
+    Committed,
     All,
 }
 
@@ -48,6 +50,12 @@ pub(super) async fn slice(shared: &Arc<Shared>, link: &Link, slice: Slice) -> Re
 pub(super) async fn all_replicas(shared: &Shared, link: &Link, slice: Slice) -> Result<Page, ReadError> {
     let _permit = permit(shared).await?;
     read_paged(shared, link, slice, Replicas::All).await
+}
+
+/// Reads a slice without Paxos.
+pub(super) async fn committed(shared: &Shared, link: &Link, slice: Slice) -> Result<Page, ReadError> {
+    let _permit = permit(shared).await?;
+    read_paged(shared, link, slice, Replicas::Committed).await
 }
 
 /// Waits briefly if the node is at its limit of concurrent reads, which a few lists or reports can reach.
@@ -116,8 +124,10 @@ async fn read_range(
     while !collector.full {
         let mut statement = statement.clone();
         statement.set_page_size(collector.page_size());
-        if replicas == Replicas::All {
-            statement.set_consistency(Consistency::All);
+        match replicas {
+            Replicas::Quorum => {}
+            Replicas::Committed => statement.set_consistency(Consistency::LocalQuorum),
+            Replicas::All => statement.set_consistency(Consistency::All),
         }
         shared.stats.sent(Kind::Read);
         let began = shared.runtime.monotonic();
@@ -133,7 +143,7 @@ async fn read_range(
         };
         let failed = response.as_ref().err().map(fault::of);
         match replicas {
-            Replicas::Quorum => shared.ended(Kind::Read, began, failed),
+            Replicas::Quorum | Replicas::Committed => shared.ended(Kind::Read, began, failed),
             // One missing replica must not open the circuit breaker.
             Replicas::All => shared.record(Kind::Read, began, failed),
         }

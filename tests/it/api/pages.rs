@@ -194,3 +194,73 @@ async fn an_agent_reads_earlier_conversations_of_the_person_they_talk_to_and_of_
     assert_eq!(crate::support::http::ask("GET", &url).send().await.code(), "link_over");
     assert_eq!(invite().await.code(), "not_in_session");
 }
+
+#[tokio::test]
+async fn a_desk_searches_its_colleagues_instead_of_loading_them() {
+    let hash = center().lines().find(|line| line.starts_with("password_hash")).expect("a hash").to_owned();
+    let account = |id: &str, nick: &str, unit: &str| {
+        format!("[agent.{id}]\nnick = '{nick}'\nunits = ['{unit}']\nroles = ['agent']\n{hash}\n")
+    };
+    let crowd: String =
+        (0..1_000).map(|n| account(&format!("a{n}"), &format!("Aaron Zoeller {n}"), "demo")).collect();
+    let text = [center(), crowd, account("z", "Zoë", "demo"), account("hidden", "Zoe", "other")].concat();
+    let node = Plan::new().center(&text).start().await;
+    let sue = Agent::sign_in(&node, "sue").await;
+    let get = async |path: &str| sue.ask("GET", &format!("/v1/{path}")).send().await;
+    let ids = |page: &Value| -> Vec<String> {
+        page["agents"].as_array().unwrap().iter().map(|it| it["agent"].as_str().unwrap().to_owned()).collect()
+    };
+    for (path, bytes) in
+        [("choices?agents=none", 5_000), ("workbins?agents=none", 500), ("colleagues", 25_000)]
+    {
+        assert!(get(path).await.good().to_string().len() < bytes, "{path}");
+    }
+    let revision = get("choices?agents=none").await.good()["revision"].as_str().unwrap().to_owned();
+    let again = format!("/v1/choices?agents=none&unless={revision}");
+    assert_eq!(sue.ask("GET", &again).send().await.status, 204);
+
+    assert_eq!(ids(&get("colleagues?q=ZOE&limit=2").await.good()), ["z", "a0"]);
+    assert_eq!(ids(&get("colleagues?q=999+aar").await.good()), ["a999"]);
+    assert_eq!(ids(&get("colleagues?agent=z,hidden&agent=A7").await.good()), ["a7", "z"]);
+    assert!(ids(&get("colleagues?unit=other").await.good()).is_empty());
+    let picker = get("colleagues?availability=true").await.good();
+    assert_eq!(
+        (&picker["agents"][0]["agent"], &picker["agents"][1]["workbin"]),
+        (&json!("sue"), &json!(true))
+    );
+    assert_eq!(picker["available"], json!({"sales": 0, "support": 0}));
+
+    let (mut paged, mut cursor) = (Vec::new(), Some(String::new()));
+    while let Some(from) = cursor {
+        let page = get(&format!("colleagues?limit=500&cursor={from}")).await.good();
+        paged.extend(ids(&page));
+        cursor = page["cursor"].as_str().map(str::to_owned);
+    }
+    paged.sort();
+    assert_eq!(paged, ids(&get("choices?agent=ignored").await.good()));
+    assert_eq!(Agent::sign_in(&node, "ann").await.ask("GET", &again).send().await.status, 200);
+}
+
+#[tokio::test]
+async fn a_follower_gets_only_its_parts_and_no_frame_for_other_changes() {
+    let node = Node::start().await;
+    let (sue, ann) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "ann").await);
+    let board = |frame: &Value| frame.get("board").cloned();
+    let follow = async |agent: &Agent, parts: Value| {
+        let mut socket = agent.socket().await.expect("a socket");
+        assert!(socket.send(&json!({"op": "follow", "what": "board", "parts": parts})).await);
+        socket.find(|frame| frame["board"]["follow_ups"].as_u64()).await;
+        socket
+    };
+    let mut watch = follow(&sue, Value::Null).await;
+    let desks = [follow(&sue, json!(["queues"])).await, follow(&ann, json!(["queues", "waiting"])).await];
+    let lunch = json!({"state": "not_ready", "reason": "lunch"});
+    ann.ask("POST", "/v1/agents/me/state").json(&lunch).send().await.good();
+    watch.find(|frame| row(&frame["board"]["agents"], "reason", "lunch")).await;
+    Customer::create(&node, "sales").await;
+    for mut desk in desks {
+        let next = desk.find(board).await;
+        assert_eq!(row(&next["queues"], "queue", "sales").expect("the queue")["waiting"], 1, "{next}");
+        assert_eq!(json!([next["agents"], next["waiting"], next["today"]]), json!([[], [], null]));
+    }
+}

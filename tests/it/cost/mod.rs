@@ -30,6 +30,7 @@ struct Cost {
     reads: BTreeMap<Table, usize>,
     writes: BTreeMap<Table, usize>,
     swaps: usize,
+    committed_reads: usize,
     fence_checks: usize,
 }
 
@@ -48,6 +49,7 @@ impl Cost {
             + self.reads_of(Table::Config)
             + self.reads_of(Table::Privacy)
             + self.swaps
+            - self.committed_reads
     }
 }
 
@@ -80,9 +82,11 @@ impl Cluster {
         let store = &self.store;
         let (written, swaps, checks) = (store.written().len(), store.swaps(), store.fence_checks());
         store.take_reads();
+        let committed = store.committed_reads();
         let result = work.await;
+        let committed_reads = store.committed_reads() - committed;
         let (swaps, fence_checks) = (store.swaps() - swaps, store.fence_checks() - checks);
-        let mut cost = Cost { swaps, fence_checks, ..Cost::default() };
+        let mut cost = Cost { swaps, committed_reads, fence_checks, ..Cost::default() };
         for slice in store.take_reads() {
             *cost.reads.entry(slice.table).or_default() += 1;
         }

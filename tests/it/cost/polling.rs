@@ -39,14 +39,14 @@ async fn assert_revoked_within_a_second(cluster: &Cluster, device: &str) {
 
 #[tokio::test(start_paused = true)]
 async fn a_stored_revocation_arrives_even_if_its_writer_is_killed() {
-    let cluster = Cluster::start(NEWEST).await;
-    for (swaps, device) in ["after the entry", "after its revision"].into_iter().enumerate() {
+    let (mixed, cluster) = (Cluster::start([4, NEWEST[1], NEWEST[2]]).await, Cluster::start(NEWEST).await);
+    for (cluster, swaps, device) in [(&mixed, 0, "entry"), (&mixed, 1, "revision"), (&cluster, 0, "entry")] {
         cluster.store.hang_swap_after(swaps);
         tokio::select! {
             _ = cluster.nodes[0].router.revoke(revocation(device)) => panic!("the writer must hang"),
             () = cluster.clock.sleep(Duration::from_millis(5)) => {}
         }
-        assert_revoked_within_a_second(&cluster, device).await;
+        assert_revoked_within_a_second(cluster, device).await;
     }
 
     // A writer whose clock was far ahead must not hide later announcements.
@@ -63,6 +63,34 @@ async fn a_stored_revocation_arrives_even_if_its_writer_is_killed() {
     cluster.nodes[1].router.revoke(revocation("acknowledged")).await.unwrap();
     assert_revoked_within_a_second(&cluster, "acknowledged").await;
     assert_golden("revisions", &clustering, &store.table(table)[&(REVISIONS, clustering.clone())]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn sign_outs_are_followed_without_paxos() {
+    let cluster = Cluster::start(NEWEST).await;
+    let (store, writer) = (&cluster.store, &cluster.nodes[0].router);
+    let (committed, _) = (store.committed_reads(), store.take_reads());
+    writer.revoke(revocation("desk")).await.unwrap();
+    assert_revoked_within_a_second(&cluster, "desk").await;
+    let reads = store.take_reads().into_iter().filter(|slice| slice.partition.starts_with(b"revocations"));
+    let (whole, buckets): (Vec<_>, Vec<_>) = reads.partition(|slice| slice.to.is_none());
+    assert_eq!(buckets.len(), store.committed_reads() - committed);
+    assert!((3..=6).contains(&whole.len()), "{} serial reads on three nodes", whole.len());
+
+    let agent = |number: u32| AgentId(format!("agent{number}"));
+    let minute = async {
+        for number in 0..300 {
+            writer.revoke(Revocation { agent: agent(number), ..revocation("desk") }).await.unwrap();
+            let signs_in = &cluster.nodes[1].router;
+            signs_in.refresh_revocations_of(&agent(number)).await.unwrap();
+            assert!(signs_in.access().unwrap().cutoff(&agent(number), "desk").is_some());
+            let polls = cluster.nodes[2].router.access().unwrap();
+            assert!(number < 4 || polls.cutoff(&agent(number - 4), "desk").is_some());
+            cluster.pass(200).await;
+        }
+    };
+    let ((), cost) = cluster.cost(minute).await;
+    assert!(cost.paxos() <= 300 + 30, "one for each sign-out, and those of an idle minute: {cost:?}");
 }
 
 #[tokio::test(start_paused = true)]

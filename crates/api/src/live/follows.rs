@@ -1,22 +1,23 @@
 //! What a supervisor's socket follows beside conversations: the board, and agents, each of whose conversations it joins silently. Never decides
 //! who may see what: the board is rendered for the caller, and a session's owner lets them in or not.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+
+use axum::extract::ws::Message;
 
 use crate::agent::event::Stage;
 use crate::auth::callers::actor_name;
 use crate::json::errors::{Code, Problem};
-use crate::json::frames::{FollowedSession, Frame, StaffServerFrame};
-use crate::policy::{Permission, Rights, latest_follow_up_count, latest_unattended_count};
+use crate::json::frames::{BoardPart, FollowedSession, Frame, StaffServerFrame};
+use crate::policy::{Permission, Rights, board_frame};
 use crate::runtime::watch;
 use crate::session::event::AfterLeave;
 use crate::session::input::{Act, ActRequest};
 use crate::shard::api::AgentSummary;
-use crate::shard::api::overview::{Overview, Seen};
+use crate::shard::api::overview::Seen;
 use crate::staff;
 use crate::staff::admin::audit::{Event, Outcome};
-use crate::staff::statistics::today::{self, DayFigures};
 use crate::text::normalize::fold;
 use crate::types::{AgentId, Seq, SessionId};
 
@@ -39,10 +40,9 @@ pub struct Follows {
 #[derive(Debug)]
 struct Board {
     number: u64,
-    shown: Option<(Arc<Overview>, u64)>,
-    today: Option<Arc<DayFigures>>,
-    /// The numbers of follow-ups and of unattended conversations.
-    counts: (Option<u32>, Option<u32>),
+    parts: Option<BTreeSet<BoardPart>>,
+    /// The hash of the last frame.
+    shown: Option<u64>,
 }
 
 /// An agent, and their conversations.
@@ -100,7 +100,7 @@ impl Connection {
             What::Board => {
                 let event = Event::new(actor_name(&self.peer.who.by), "record_list").object("board");
                 self.shared.audit_hourly(&event, Outcome::Done);
-                at.follows.board = Some(Board { number, shown: None, today: None, counts: (None, None) });
+                at.follows.board = Some(Board { number, parts: frame.parts.clone(), shown: None });
                 jobs::board(&self.jobs, number, at.router.overview(), true);
             }
             What::Agent(agent) => {
@@ -142,23 +142,12 @@ impl Connection {
     pub(super) fn board_seen(&mut self, number: u64, seen: watch::Receiver<Seen>) {
         let Some(at) = self.peer.agent.as_mut() else { return };
         let Some(board) = at.follows.board.as_mut().filter(|board| board.number == number) else { return };
-        let (now, center) = (seen.borrow().clone(), at.router.center());
-        let is_same = board
-            .shown
-            .as_ref()
-            .is_some_and(|(shown, version)| Arc::ptr_eq(shown, &now.overview) && *version == center.version);
-        let today = today::latest(&self.shared, &*at.router, &self.peer.who);
-        let is_same_today = board.today.as_ref().map(Arc::as_ptr) == today.as_ref().map(Arc::as_ptr);
-        let follow_ups = latest_follow_up_count(&*at.router, &self.peer.who);
-        let counts = (follow_ups, latest_unattended_count(&*at.router, &self.peer.who));
-        if !is_same || !is_same_today || counts != board.counts {
-            board.counts = counts;
-            board.today.clone_from(&today);
-            board.shown = Some((Arc::clone(&now.overview), center.version));
-            let mut board =
-                staff::board::board(&center, &self.peer.who, &now, &at.router.queues(), today.as_deref());
-            (board.follow_ups, board.unattended) = counts;
-            self.out.push_staff(&StaffServerFrame::Board { board });
+        let now = seen.borrow().clone();
+        if let Some((hash, text)) =
+            board_frame(&self.shared, &*at.router, &now, &self.peer.who, board.parts.as_ref())
+            && board.shown.replace(hash) != Some(hash)
+        {
+            self.out.frames.push(Message::Text(text));
         }
         jobs::board(&self.jobs, number, seen, false);
     }

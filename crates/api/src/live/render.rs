@@ -14,6 +14,13 @@ pub struct Out {
 /// Most frames are smaller than this.
 const FRAME_BYTES: usize = 512;
 
+pub(crate) fn serialize(frame: &StaffServerFrame<'_>) -> Option<Utf8Bytes> {
+    // Growing the buffer write by write would copy most frames several times.
+    let mut buffer = Vec::with_capacity(FRAME_BYTES);
+    serde_json::to_writer(&mut buffer, frame).ok()?;
+    Utf8Bytes::try_from(buffer).ok()
+}
+
 impl Out {
     /// Adds a frame that both sockets carry.
     pub fn push(&mut self, frame: CustomerServerFrame<'_>) {
@@ -22,13 +29,7 @@ impl Out {
 
     /// Adds a frame of the staff socket.
     pub fn push_staff(&mut self, frame: &StaffServerFrame<'_>) {
-        // Growing the buffer write by write would copy most frames several times.
-        let mut buffer = Vec::with_capacity(FRAME_BYTES);
-        if serde_json::to_writer(&mut buffer, frame).is_ok()
-            && let Ok(text) = Utf8Bytes::try_from(buffer)
-        {
-            self.frames.push(Message::Text(text));
-        }
+        self.frames.extend(serialize(frame).map(Message::Text));
     }
 
     /// Frees a large queue after a flush, because most sockets are idle most of the time.

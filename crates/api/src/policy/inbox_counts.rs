@@ -1,6 +1,6 @@
 //! The counts of the team inbox, as far as the caller may see them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use futures_util::future::try_join_all;
@@ -24,24 +24,40 @@ pub(super) fn team_queues<'a>(center: &'a Center, who: &Principal) -> Option<&'a
 }
 
 fn team_count(center: &Center, who: &Principal, counts: &[Arc<ListCounts>]) -> u32 {
-    let own = team_queues(center, who);
-    let teams = counts.iter().flat_map(|counts| &counts.teams);
-    let shown = teams.filter(|(queue, _)| own.zip(queue.as_ref()).is_none_or(|(own, it)| own.contains(it)));
-    shown.map(|(_, count)| count).sum()
+    let Some(own) = team_queues(center, who) else {
+        return counts.iter().flat_map(|counts| counts.teams.values()).sum();
+    };
+    let teams: BTreeSet<_> = own.iter().cloned().map(Some).chain([None]).collect();
+    counts.iter().flat_map(|counts| teams.iter().filter_map(move |team| counts.teams.get(team))).sum()
 }
 
 fn may_count(center: &Center, who: &Principal) -> bool {
     center.level >= INBOX_LEVEL && Rights::new(center, who).may(Permission::ListInbox)
 }
 
-/// The count for the caller's board.
-pub fn latest_unattended_count(router: &dyn StaffRouter, who: &Principal) -> Option<u32> {
-    let center = Some(router.center()).filter(|center| may_count(center, who))?;
-    let counts: Vec<_> =
-        who.units.iter().filter_map(|unit| router.latest_unit_counts(UnitList::Unattended, unit)).collect();
-    let count = team_count(&center, who, &counts);
-    let is_used = count > 0 || who.units.iter().any(|unit| center.unit_has_inbox(unit));
-    (is_used && counts.len() == who.units.len()).then_some(count.min(UNATTENDED_MAX))
+/// The unattended conversations of a caller's units, as they were last counted.
+pub(super) struct Unattended {
+    counts: Vec<Arc<ListCounts>>,
+    has_inbox: bool,
+}
+
+impl Unattended {
+    pub(super) fn latest(router: &dyn StaffRouter, who: &Principal) -> Option<Self> {
+        let center = Some(router.center()).filter(|center| may_count(center, who))?;
+        let counts: Vec<_> = who
+            .units
+            .iter()
+            .filter_map(|unit| router.latest_unit_counts(UnitList::Unattended, unit))
+            .collect();
+        let has_inbox = who.units.iter().any(|unit| center.unit_has_inbox(unit));
+        (counts.len() == who.units.len()).then_some(Self { counts, has_inbox })
+    }
+
+    /// The count for the board of anyone with the same roles and units.
+    pub(super) fn count(&self, center: &Center, who: &Principal) -> Option<u32> {
+        let count = team_count(center, who, &self.counts);
+        (count > 0 || self.has_inbox).then_some(count.min(UNATTENDED_MAX))
+    }
 }
 
 /// Adds up the units' counts of two lists, by key.

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use axum::Json;
 use axum::response::{IntoResponse as _, Response};
 
-use super::{Caller, Conversation, Permission, latest_follow_up_count, latest_unattended_count, orphans};
+use super::inbox_counts::Unattended;
+use super::{Caller, Conversation, Permission, latest_follow_up_count, orphans};
 use crate::center::{Agent, StaffRole};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::board::Board;
@@ -15,7 +16,7 @@ use crate::live::follows::Follows;
 use crate::shard::api::RecordPage;
 use crate::shard::api::parking::Paging;
 use crate::staff::admin::audit::Outcome;
-use crate::staff::board::{board, recent_overview};
+use crate::staff::board::{View, recent_overview};
 use crate::staff::statistics::today;
 use crate::types::{AgentId, WorkbinId};
 
@@ -35,9 +36,11 @@ impl Caller {
         );
         self.audit_list("board");
         let (center, follow_ups) = (router.center(), latest_follow_up_count(router, &self.who));
-        let board = board(&center, &self.who, &seen, &router.queues(), today.as_deref());
-        Json(Board { follow_ups, unattended: latest_unattended_count(router, &self.who), ..board })
-            .into_response()
+        let unattended = Unattended::latest(router, &self.who).and_then(|it| it.count(&center, &self.who));
+        let (view, snapshot) =
+            (View { center: &center, who: &self.who, parts: None }, shared.boards.snapshot(router, &seen));
+        let board = view.board(&seen, &snapshot.index, &router.queues(), today.as_deref());
+        Json(Board { follow_ups, unattended, ..board }).into_response()
     }
 
     /// The caller's end of the staff socket, which applies the policy to each frame.

@@ -9,6 +9,7 @@
 
 mod articles;
 mod blocks;
+mod boards;
 mod caller;
 #[doc(hidden)]
 pub mod contact_log;
@@ -33,6 +34,7 @@ mod sessions;
 pub mod through;
 
 pub(crate) use articles::ArticleEditor;
+pub(crate) use boards::{Boards, board_frame};
 #[doc(hidden)]
 pub use caller::permits;
 pub(crate) use caller::{AdminAccess, Backend, Caller};
@@ -40,7 +42,6 @@ pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
 pub(crate) use follow_ups::{ListedConversation, ThreadEnd, latest_follow_up_count};
 pub(crate) use forward::Forwarded;
 pub(crate) use inbox::{InboxRow, InboxView};
-pub(crate) use inbox_counts::latest_unattended_count;
 pub use orphans::OrphanCache;
 pub(crate) use records::{ListUse, Records, ScopedSearch};
 pub(crate) use reports::Contributor;

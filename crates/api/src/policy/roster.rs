@@ -15,12 +15,11 @@ use crate::json::errors::Problem;
 use crate::live::jobs;
 use crate::shard::account_security::{self, AccountSecurity};
 use crate::shard::api::access::{Access, Accounts};
-use crate::shard::api::overview::Overview;
 use crate::shard::api::{
     AgentSummary, ApplyError, Document, Mailbox, Receipt, RequestError, StaffRouter, Wait,
 };
 use crate::staff::admin::sign_out_devices;
-use crate::staff::board::recent_overview;
+use crate::staff::board::{Index, recent_overview};
 use crate::types::{AgentId, MessageId};
 
 /// See [`StaffRouter`] for the methods. It needs no caller, because signing in uses it.
@@ -110,15 +109,9 @@ impl Roster {
         sign_out_devices(shared, &*self.0, agent, except).await
     }
 
-    /// The overview of all nodes, without its conversations.
-    pub async fn availability(&self, shared: &ApiState) -> Overview {
-        let all = recent_overview(shared, &*self.0).await.overview;
-        Overview {
-            agents: all.agents.clone(),
-            queues: all.queues.clone(),
-            silent: all.silent.clone(),
-            shards: all.shards,
-            ..Overview::default()
-        }
+    /// The states of the agents on all nodes.
+    pub(crate) async fn availability(&self, shared: &ApiState) -> Arc<Index> {
+        let seen = recent_overview(shared, &*self.0).await;
+        Arc::clone(&shared.boards.snapshot(&*self.0, &seen).index)
     }
 }

@@ -1,6 +1,7 @@
 //! The live board: queues, agents and open conversations, filtered by the caller's units and roles.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::response::Response;
@@ -9,13 +10,14 @@ use super::statistics::today::DayFigures;
 use crate::ApiState;
 use crate::center::{Agent, Center};
 use crate::json::enums::SessionState;
+use crate::json::frames::BoardPart;
 use crate::json::responses::Shown;
 use crate::json::responses::board::{AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow};
 use crate::json::time::Moment;
 use crate::policy::{Caller, Permission, Rights};
 use crate::resource::{Routes, handlers};
 use crate::session::event::Actor;
-use crate::shard::api::overview::{AgentOverview, Overview, Seen, SessionOverview};
+use crate::shard::api::overview::{AgentOverview, Overview, Seen, SessionOverview, Totals};
 use crate::shard::api::queues::QueueStatus;
 use crate::shard::api::{Principal, StaffRouter};
 use crate::types::AgentId;
@@ -63,31 +65,57 @@ pub fn board<'a>(
     queues: &BTreeMap<String, QueueStatus>,
     today: Option<&'a DayFigures>,
 ) -> Board<'a> {
-    let (all, view) = (&*seen.overview, View { center, who });
-    let (waiting, open): (Vec<_>, Vec<_>) =
-        all.sessions.iter().filter(|line| view.sees(line)).partition(|line| line.waits.is_some());
-    let (agents, omitted) = view.agents(all);
-    let total = |count: fn(&crate::shard::api::overview::Totals) -> u32| -> u32 {
-        let units = all.units.iter().filter(|(unit, _)| view.supervises() && who.units.contains(unit));
-        units.map(|(_, totals)| count(totals)).sum()
-    };
-    let omitted_rows =
-        |total: u32, shown: usize| total.saturating_sub(u32::try_from(shown).unwrap_or(u32::MAX));
-    Board {
-        at: Moment(seen.at),
-        queues: view.queues(all, queues),
-        more: More {
-            waiting: omitted_rows(total(|totals| totals.waiting), waiting.len()),
-            agents: omitted,
-            open: omitted_rows(total(|totals| totals.open), open.len()),
-        },
-        waiting: waiting.into_iter().map(waiting_row).collect(),
-        agents,
-        open: open.into_iter().map(open_row).collect(),
-        partial: !all.silent.is_empty(),
-        follow_ups: None,
-        unattended: None,
-        today: today.map(|figures| figures.json(center, who)),
+    View { center, who, parts: None }.board(seen, &Index::new(&seen.overview), queues, today)
+}
+
+/// What all boards derive from an overview, so that each takes only lookups.
+#[derive(Default)]
+pub(crate) struct Index {
+    overview: Arc<Overview>,
+    /// By queue: the signed-in agents, and those who can take an offer.
+    staffing: HashMap<String, (u32, u32)>,
+    /// Positions in the overview's sessions, by agent.
+    assigned: HashMap<AgentId, Vec<usize>>,
+    /// The same for waiting ones, by queue.
+    waiting: HashMap<String, Vec<usize>>,
+}
+
+fn can_accept(line: &AgentOverview) -> bool {
+    line.is_here && line.is_ready && line.load() < line.capacity
+}
+
+impl Index {
+    pub(crate) fn new(overview: &Arc<Overview>) -> Self {
+        let mut index = Self { overview: Arc::clone(overview), ..Self::default() };
+        for line in overview.agents.iter().filter(|line| line.is_here) {
+            for queue in BTreeSet::from_iter(&line.queues) {
+                let (staffed, ready) = index.staffing.entry(queue.clone()).or_default();
+                *staffed += 1;
+                *ready += u32::from(can_accept(line));
+            }
+        }
+        for (at, line) in overview.sessions.iter().enumerate() {
+            if let Some(agent) = &line.agent {
+                index.assigned.entry(agent.clone()).or_default().push(at);
+            }
+            if let (Some(queue), Some(_)) = (&line.queue, line.waits) {
+                index.waiting.entry(queue.clone()).or_default().push(at);
+            }
+        }
+        index
+    }
+
+    /// An agent's state and the capacity in use.
+    pub(super) fn status(&self, agent: &AgentId) -> (AgentRowState, u32) {
+        let line = self.overview.agent(agent);
+        (agent_state(agent, line, &self.overview), line.map_or(0, AgentOverview::load))
+    }
+
+    /// How many agents of a queue can take an offer, apart from `caller`.
+    pub(super) fn available(&self, queue: &str, caller: Option<&AgentId>) -> u32 {
+        let own = caller.and_then(|agent| self.overview.agent(agent));
+        let counts = own.is_some_and(|line| can_accept(line) && line.queues.iter().any(|own| own == queue));
+        self.staffing.get(queue).map_or(0, |(_, ready)| ready - u32::from(counts))
     }
 }
 
@@ -118,12 +146,58 @@ fn open_row(line: &SessionOverview) -> OpenRow<'_> {
 }
 
 /// Filters the overview for one caller.
-struct View<'a> {
-    center: &'a Center,
-    who: &'a Principal,
+pub(crate) struct View<'a> {
+    pub center: &'a Center,
+    pub who: &'a Principal,
+    /// `None` selects all.
+    pub parts: Option<&'a BTreeSet<BoardPart>>,
 }
 
 impl<'a> View<'a> {
+    /// See [`board`]. `index` must be that of `seen`.
+    pub(crate) fn board(
+        &self,
+        seen: &'a Seen,
+        index: &Index,
+        queues: &BTreeMap<String, QueueStatus>,
+        today: Option<&'a DayFigures>,
+    ) -> Board<'a> {
+        let all = &*seen.overview;
+        let (waiting, more_waiting) = self.sessions(all, index, BoardPart::Waiting, |totals| totals.waiting);
+        let (open, more_open) = self.sessions(all, index, BoardPart::Open, |totals| totals.open);
+        let (agents, omitted) =
+            if self.shows(BoardPart::Agents) { self.agents(all) } else { (Vec::new(), 0) };
+        Board {
+            at: Moment(seen.at),
+            queues: if self.shows(BoardPart::Queues) { self.queues(index, queues) } else { Vec::new() },
+            more: More { waiting: more_waiting, agents: omitted, open: more_open },
+            waiting: waiting.into_iter().map(waiting_row).collect(),
+            agents,
+            open: open.into_iter().map(open_row).collect(),
+            partial: !all.silent.is_empty(),
+            follow_ups: None,
+            unattended: None,
+            today: today.filter(|_| self.shows(BoardPart::Today)).map(|it| it.json(self.center, self.who)),
+        }
+    }
+
+    pub(crate) fn shows(&self, part: BoardPart) -> bool {
+        self.parts.is_none_or(|parts| parts.contains(&part))
+    }
+
+    /// Whether everyone with the same roles and units sees the same board.
+    pub(crate) fn is_shared(&self) -> bool {
+        self.supervises() && self.account().is_some_and(|(_, own)| self.is_colleague(own))
+    }
+
+    pub(crate) fn account(&self) -> Option<(&'a AgentId, &'a Agent)> {
+        self.center.agents.get_key_value(Rights::at_least(self.who).account()?)
+    }
+
+    fn is_colleague(&self, agent: &Agent) -> bool {
+        agent.units.iter().any(|unit| self.who.units.contains(unit))
+    }
+
     fn supervises(&self) -> bool {
         Rights::at_least(self.who).unit_wide(Permission::SeeAgents)
     }
@@ -132,36 +206,54 @@ impl<'a> View<'a> {
         matches!(&self.who.by, Actor::Staff(own) if own == agent)
     }
 
-    fn sees(&self, line: &SessionOverview) -> bool {
-        let is_own = line.agent.as_ref().is_some_and(|agent| self.is_self(agent));
-        Rights::at_least(self.who).covers(Permission::SeeAgents, &line.unit, is_own || self.may_pull(line))
+    /// The visible conversations of a part, and how many the overview omits.
+    fn sessions(
+        &self,
+        all: &'a Overview,
+        index: &Index,
+        part: BoardPart,
+        total: fn(&Totals) -> u32,
+    ) -> (Vec<&'a SessionOverview>, u32) {
+        if !self.shows(part) {
+            return (Vec::new(), 0);
+        }
+        let is_visible = |line: &&SessionOverview| {
+            line.waits.is_some() == (part == BoardPart::Waiting)
+                && Rights::at_least(self.who).covers(Permission::SeeAgents, &line.unit, true)
+        };
+        if !self.supervises() {
+            return (self.own(index).into_iter().map(|at| &all.sessions[at]).filter(is_visible).collect(), 0);
+        }
+        let lines: Vec<_> = all.sessions.iter().filter(is_visible).collect();
+        let units = all.units.iter().filter(|(unit, _)| self.who.units.contains(unit));
+        let shown = u32::try_from(lines.len()).unwrap_or(u32::MAX);
+        (lines, units.map(|(_, totals)| total(totals)).sum::<u32>().saturating_sub(shown))
     }
 
-    /// Whether the conversation waits in a queue from which this agent may pull.
-    fn may_pull(&self, line: &SessionOverview) -> bool {
-        let (Actor::Staff(agent), Some(queue), Some(_)) = (&self.who.by, &line.queue, line.waits) else {
-            return false;
-        };
-        self.center.allows_pull(agent, queue)
+    /// The positions of the conversations that an agent has or may pull.
+    fn own(&self, index: &Index) -> BTreeSet<usize> {
+        let Some((name, agent)) = self.account() else { return BTreeSet::new() };
+        let pullable = agent
+            .queues
+            .iter()
+            .filter_map(|queue| index.waiting.get(queue).filter(|_| self.center.allows_pull(name, queue)));
+        pullable.chain(index.assigned.get(name)).flatten().copied().collect()
     }
 
     /// The queues that an agent serves; for other callers, all queues of their units.
-    fn queues(&self, all: &'a Overview, queues: &BTreeMap<String, QueueStatus>) -> Vec<QueueRow<'a>> {
-        let own = match &self.who.by {
-            Actor::Staff(agent) if !self.supervises() => self.center.agents.get(agent),
-            _ => None,
+    fn queues(&self, index: &Index, queues: &BTreeMap<String, QueueStatus>) -> Vec<QueueRow<'a>> {
+        let (all, configured) = (&*index.overview, &self.center.queues);
+        let visible: BTreeSet<&'a String> = match self.account().filter(|_| !self.supervises()) {
+            Some((_, agent)) => agent.queues.iter().filter(|name| configured.contains_key(*name)).collect(),
+            None => configured
+                .iter()
+                .filter(|(_, it)| self.who.units.contains(&it.unit))
+                .map(|(name, _)| name)
+                .collect(),
         };
-        let is_visible = |name: &String, unit: &String| {
-            own.map_or_else(|| self.who.units.contains(unit), |agent| agent.queues.contains(name))
-        };
-        let visible = self.center.queues.iter().filter(|(name, queue)| is_visible(name, &queue.unit));
-        let row = |(name, _): (&'a String, _)| {
+        let row = |name: &'a String| {
             let known = all.queues.get(name).copied().unwrap_or_default();
-            let (mut staffed, mut ready) = (0_u32, 0);
-            for line in all.agents.iter().filter(|line| line.is_here && line.queues.contains(name)) {
-                staffed += 1;
-                ready += u32::from(line.is_ready && line.load() < line.capacity);
-            }
+            let (staffed, ready) = index.staffing.get(name).copied().unwrap_or_default();
             // The overview is incomplete while a node does not report.
             let fallback = queues.get(name).copied().filter(|_| !all.silent.is_empty()).unwrap_or_default();
             QueueRow {
@@ -173,27 +265,17 @@ impl<'a> View<'a> {
                 wait_s: queues.get(name).and_then(|queue| queue.wait_s),
             }
         };
-        visible.map(row).collect()
+        visible.into_iter().map(row).collect()
     }
 
     /// The visible agents, and how many of them were omitted.
     fn agents(&self, all: &'a Overview) -> (Vec<AgentRow<'a>>, u32) {
-        // Every desk gets a board twice a second, so an agent's must not sort all of their colleagues.
         if !self.supervises() {
-            let Actor::Staff(own) = &self.who.by else { return (Vec::new(), 0) };
-            let line = all.agents.iter().rfind(|line| line.agent == *own);
-            return (
-                Vec::from_iter(self.center.agents.get_key_value(own).map(|it| agent_row(it, line, all))),
-                0,
-            );
+            return (Vec::from_iter(self.account().map(|own| agent_row(own, all))), 0);
         }
-        let lines: BTreeMap<&AgentId, &AgentOverview> =
-            all.agents.iter().map(|line| (&line.agent, line)).collect();
-        let is_supervised = |agent: &Agent| agent.units.iter().any(|unit| self.who.units.contains(unit));
         let seen =
-            self.center.agents.iter().filter(|(name, agent)| self.is_self(name) || is_supervised(agent));
-        let mut rows: Vec<_> =
-            seen.map(|(name, agent)| agent_row((name, agent), lines.get(name).copied(), all)).collect();
+            self.center.agents.iter().filter(|(name, agent)| self.is_self(name) || self.is_colleague(agent));
+        let mut rows: Vec<_> = seen.map(|agent| agent_row(agent, all)).collect();
         rows.sort_by_key(|row| row.state == AgentRowState::SignedOut);
         let omitted = rows.len().saturating_sub(AGENTS_MAX);
         rows.truncate(AGENTS_MAX);
@@ -201,7 +283,7 @@ impl<'a> View<'a> {
     }
 }
 
-pub(super) fn agent_state(name: &AgentId, line: Option<&AgentOverview>, all: &Overview) -> AgentRowState {
+fn agent_state(name: &AgentId, line: Option<&AgentOverview>, all: &Overview) -> AgentRowState {
     match line {
         Some(line) if line.is_here && line.is_ready => AgentRowState::Ready,
         Some(line) if line.is_here => AgentRowState::NotReady,
@@ -210,11 +292,8 @@ pub(super) fn agent_state(name: &AgentId, line: Option<&AgentOverview>, all: &Ov
     }
 }
 
-fn agent_row<'a>(
-    (name, agent): (&'a AgentId, &'a Agent),
-    line: Option<&'a AgentOverview>,
-    all: &Overview,
-) -> AgentRow<'a> {
+fn agent_row<'a>((name, agent): (&'a AgentId, &'a Agent), all: &'a Overview) -> AgentRow<'a> {
+    let line = all.agent(name);
     AgentRow {
         agent: &name.0,
         nick: &agent.nick,

@@ -2,7 +2,7 @@
 //! data from [`super::policy`].
 
 pub mod admin;
-mod agents;
+pub(super) mod agents;
 pub mod board;
 pub(super) mod contacts;
 mod follow_ups;

@@ -72,8 +72,14 @@ struct WorkbinItem<'a> {
 /// the personal workbins of the agents in those units. The workbin of a removed agent or group is listed as a
 /// group workbin while it holds conversations.
 #[utoipa::path(get, path = "/v1/workbins", tag = "workbins",
+    params(("agents" = Option<String>, Query,
+        description = "`none` omits colleagues' personal workbins; see `GET /v1/colleagues`")),
     responses((status = 200, body = WorkbinList), (status = 409, description = "level_too_low")))]
-async fn list_workbins(shared: SharedState, caller: Caller) -> Result<Response, Problem> {
+async fn list_workbins(
+    shared: SharedState,
+    caller: Caller,
+    params: Result<Params, Problem>,
+) -> Result<Response, Problem> {
     let center = shared.center();
     check_access(&center, &caller)?;
     let groups = center.workbins.iter().filter(|(_, workbin)| caller.may_open_group(&workbin.unit));
@@ -83,12 +89,18 @@ async fn list_workbins(shared: SharedState, caller: Caller) -> Result<Response, 
         personal: false,
         own: false,
     });
-    let personal = center.agents.iter().filter(|(id, agent)| caller.may_open_personal(id, agent));
+    // Earlier releases accept any query.
+    let (has_all, own) =
+        (params.unwrap_or_default().text("agents") != Some("none"), caller.rights().account());
+    let personal = center
+        .agents
+        .iter()
+        .filter(|(id, agent)| (has_all || own == Some(*id)) && caller.may_open_personal(id, agent));
     let personal = personal.map(|(id, agent)| WorkbinSummary {
         workbin: WorkbinId::Agent(id.clone()).to_string(),
         title: &agent.nick,
         personal: true,
-        own: caller.rights().account() == Some(id),
+        own: own == Some(id),
     });
     let mut workbins: Vec<_> = groups.chain(personal).collect();
     let orphans = caller.orphaned_workbins().await?;

@@ -3,6 +3,7 @@
 
 use std::borrow::Cow;
 
+use holdfast_tokens::{Kind, Tokens};
 use icu_normalizer::{ComposingNormalizer, ComposingNormalizerBorrowed};
 
 const NFC: ComposingNormalizerBorrowed<'static> = ComposingNormalizer::new_nfc();
@@ -61,6 +62,14 @@ pub fn line(text: &str) -> Cow<'_, str> {
 pub fn fold(name: &str) -> String {
     let is_padding = |c: char| c.is_whitespace() || c.is_control() || is_invisible(c);
     NFC.normalize(&NFKC.normalize(name.trim_matches(is_padding)).to_lowercase()).into_owned()
+}
+
+/// The words of a text as searches compare them: without case, accents and punctuation, separated by spaces.
+#[must_use]
+pub fn searchable(text: &str) -> String {
+    let tokens = Tokens::of(text);
+    let words = tokens.list().iter().filter(|token| token.kind != Kind::Pair);
+    words.map(|token| tokens.text(token)).collect::<Vec<_>>().join(" ")
 }
 
 /// Whether a character is invisible without being a space.

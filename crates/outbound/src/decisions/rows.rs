@@ -143,6 +143,10 @@ impl Rows for DecisionLog {
         self.0.rows.read_all_replicas(slice)
     }
 
+    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.0.rows.read_committed(slice)
+    }
+
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
         self.0.rows.check_fence(of)
     }

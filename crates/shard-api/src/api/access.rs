@@ -2,12 +2,16 @@
 //! are bound to. Never verifies a token.
 
 use std::collections::BTreeMap;
+use std::sync::atomic::AtomicU64;
 
-use super::{RequestError, Wait};
+use super::{RequestError, Wait, place};
 use crate::center::sign_in::{Binding, Revocation};
 use crate::codec::{Decoded, Fields, Redacted, Row, Store, Writer};
 use crate::runtime::watch;
 use crate::types::{AgentId, Time};
+
+/// A sign-out wakes the streams of only one of so many groups of agents.
+const WAKE_GROUPS: u16 = 32;
 
 /// The stored state of staff accounts, shared by all nodes.
 pub trait Accounts {
@@ -16,6 +20,11 @@ pub trait Accounts {
 
     /// Reads the revocations that other nodes have stored since the last poll.
     fn refresh_revocations(&self) -> Wait<Result<(), RequestError>>;
+
+    /// The same, but at least for this agent.
+    fn refresh_revocations_of(&self, _agent: &AgentId) -> Wait<Result<(), RequestError>> {
+        self.refresh_revocations()
+    }
 
     /// The identity that an account is bound to.
     fn binding(&self, agent: AgentId) -> Wait<Result<Option<Binding>, RequestError>>;
@@ -80,13 +89,17 @@ impl PasswordOverride {
 #[derive(Debug, Default)]
 pub struct Access {
     state: watch::Sender<State>,
+    groups: [watch::Sender<()>; WAKE_GROUPS as usize],
     /// Concurrent writers on one node would only lose to each other.
     pub(crate) writer: tokio::sync::Mutex<()>,
+    /// The revision row as it was last loaded.
+    pub(crate) revision: AtomicU64,
+    /// The hash of each bucket that was added, so that an unchanged one is not decoded again.
+    pub(crate) applied: parking_lot::Mutex<BTreeMap<Vec<u8>, u64>>,
 }
 
 #[derive(Debug, Default)]
 struct State {
-    revision: u64,
     people_revision: u64,
     revocations: BTreeMap<AgentId, Vec<Revocation>>,
 }
@@ -103,39 +116,56 @@ impl Access {
     /// Completes at the next change of the revocations, of passwords, or of the groups of single sign-on users.
     #[must_use]
     pub fn changed(&self) -> Wait<()> {
-        let mut state = self.state.subscribe();
-        Box::pin(async move {
-            if state.changed().await.is_err() {
-                std::future::pending::<()>().await;
-            }
-        })
+        next_change(self.state.subscribe())
     }
 
-    pub(crate) fn revision(&self) -> u64 {
-        self.state.borrow().revision
+    /// Like [`Self::changed`], but ignores most revocations of other agents.
+    #[must_use]
+    pub fn changed_for(&self, agent: &AgentId) -> Wait<()> {
+        next_change(self.group(agent).subscribe())
     }
 
-    /// Replaces the revocations, unless a concurrent read has delivered newer ones.
-    #[doc(hidden)]
-    pub fn replace(&self, revision: u64, all: Vec<Revocation>) {
-        let mut revocations: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for one in all {
-            revocations.entry(one.agent.clone()).or_default().push(one);
-        }
+    fn group(&self, agent: &AgentId) -> &watch::Sender<()> {
+        &self.groups[usize::from(place::shard_of_agent(agent, WAKE_GROUPS))]
+    }
+
+    /// Adds revocations. An entry is dropped only for one that covers it, so reads may finish in any order.
+    pub(crate) fn add(&self, entries: Vec<Revocation>) {
+        let covers = |one: &Revocation, other: &Revocation| {
+            one.cutoff >= other.cutoff && (one.device.is_none() || one.device == other.device)
+        };
         self.state.send_if_modified(|state| {
-            let is_newer =
-                revision > state.revision || (revision == state.revision && revocations != state.revocations);
-            if is_newer {
-                (state.revision, state.revocations) = (revision, revocations);
+            let mut has_changed = false;
+            for new in entries {
+                let own = state.revocations.entry(new.agent.clone()).or_default();
+                if !own.iter().any(|old| covers(old, &new)) {
+                    own.retain(|old| !covers(&new, old));
+                    // A woken stream waits for this lock, and so sees the entry.
+                    self.group(&new.agent).send_replace(());
+                    own.push(new);
+                    has_changed = true;
+                }
             }
-            is_newer
+            has_changed
         });
     }
 
     /// Wakes open streams if users' groups or passwords have changed, which happens without a new configuration version.
     #[doc(hidden)]
     pub fn note_people(&self, revision: u64) {
-        self.state
-            .send_if_modified(|state| std::mem::replace(&mut state.people_revision, revision) != revision);
+        if self
+            .state
+            .send_if_modified(|state| std::mem::replace(&mut state.people_revision, revision) != revision)
+        {
+            self.groups.iter().for_each(|group| group.send_replace(()));
+        }
     }
+}
+
+fn next_change<T: Send + Sync + 'static>(mut receiver: watch::Receiver<T>) -> Wait<()> {
+    Box::pin(async move {
+        if receiver.changed().await.is_err() {
+            std::future::pending::<()>().await;
+        }
+    })
 }

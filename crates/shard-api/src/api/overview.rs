@@ -2,7 +2,7 @@
 //! journals, and a node collects them from the others while a page is open. The data is bounded and not
 //! stored.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
 use parking_lot::Mutex;
@@ -194,6 +194,8 @@ pub struct Overviews {
 struct Part {
     epoch: Option<Epoch>,
     sessions: HashMap<SessionId, SessionOverview>,
+    /// Those of them that wait.
+    waiting: HashSet<SessionId>,
     agents: HashMap<AgentId, AgentOverview>,
 }
 
@@ -231,11 +233,14 @@ impl Overviews {
         }
         if !matches!(session.phase(), Phase::Online | Phase::Offline) || session.paused().is_some() {
             part.sessions.remove(&session.id());
+            part.waiting.remove(&session.id());
             return;
         }
         let is_same = part.sessions.get(&session.id()).is_some_and(|line| line.is_of(session));
         if !is_same {
             part.sessions.insert(session.id(), SessionOverview::of(session));
+            part.waiting.remove(&session.id());
+            part.waiting.extend(session.waits_since().map(|_| session.id()));
         }
     }
 
@@ -245,6 +250,7 @@ impl Overviews {
         let is_free = part.sessions.get(&session).is_some_and(|line| line.agent.is_none());
         if part.epoch == Some(epoch) && is_free {
             part.sessions.remove(&session);
+            part.waiting.remove(&session);
         }
     }
 
@@ -281,8 +287,13 @@ impl Overviews {
     #[must_use]
     pub fn filtered(&self, filter: &SessionFilter) -> Overview {
         let mut found = Vec::new();
-        for part in &self.shards {
-            found.extend(filter.select(part.lock().sessions.values()));
+        for id in &filter.sessions {
+            let shard = place::shard_of_session(*id, self.shards.len() as u16);
+            found.extend(self.shards[usize::from(shard)].lock().sessions.get(id).cloned());
+        }
+        for part in self.shards.iter().filter(|_| filter.sessions.is_empty()) {
+            let part = part.lock();
+            found.extend(filter.select(part.waiting.iter().filter_map(|id| part.sessions.get(id))));
         }
         Overview { sessions: filter.select(found.iter()), ..Overview::default() }
     }
@@ -311,6 +322,13 @@ impl Overviews {
             Arc::make_mut(&mut seen.overview).sessions.iter_mut().for_each(|line| line.nick = None);
             false
         });
+    }
+
+    /// The number of calls of [`Self::expire`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn expiries(&self) -> u64 {
+        *self.expiries.lock()
     }
 
     /// Collects an overview and publishes it, unless it has expired meanwhile.
@@ -362,7 +380,7 @@ impl Overview {
             (is_open, is_open && line.overdue.is_none(), line.waits.unwrap_or(line.since), line.id)
         });
         let mut told: HashMap<(String, bool), usize> = HashMap::new();
-        let mut known = std::collections::HashSet::new();
+        let mut known = HashSet::new();
         self.sessions.retain(|line| {
             let count = told.entry((line.unit.clone(), line.waits.is_some())).or_default();
             *count += 1;
@@ -372,6 +390,12 @@ impl Overview {
         self.agents.dedup_by(|one, other| one.agent == other.agent);
         self.silent.sort_unstable();
         self
+    }
+
+    /// Finds an agent, after [`Self::in_order`].
+    #[must_use]
+    pub fn agent(&self, agent: &AgentId) -> Option<&AgentOverview> {
+        self.agents.binary_search_by(|line| line.agent.cmp(agent)).ok().map(|at| &self.agents[at])
     }
 
     /// Whether the owner of this agent's journal did not respond.

@@ -11,14 +11,22 @@ use crate::center::sign_in::{Binding, Revocation};
 use crate::config::accounts::{bindings, revocations};
 use crate::config::passwords;
 use crate::limits;
+use crate::services::NodeServices;
 use crate::types::AgentId;
+
+fn refresh(node: &NodeServices, buckets: Option<Vec<u8>>) -> Wait<Result<(), RequestError>> {
+    let (rows, access) = (node.rows.clone(), node.access.clone());
+    Box::pin(async move {
+        revocations::load_committed(&*rows, &access, buckets).await.map_err(|_| RequestError::Unknown)
+    })
+}
 
 for_node_routers!(impl Accounts for Router {
     fn revoke(&self, revocation: Revocation) -> Wait<Result<(), RequestError>> {
         let node = self.services().clone();
         Box::pin(async move {
-            let put =
-                Box::pin(revocations::put(&*node.rows, &node.access, &revocation, node.runtime.patient()));
+            let (now, level) = (node.runtime.patient(), node.centers.current().level);
+            let put = Box::pin(revocations::put(&*node.rows, &node.access, &revocation, now, level));
             match select(put, node.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT))).await {
                 Either::Left((result, _)) => result,
                 Either::Right(_) => Err(RequestError::Unknown),
@@ -27,8 +35,11 @@ for_node_routers!(impl Accounts for Router {
     }
 
     fn refresh_revocations(&self) -> Wait<Result<(), RequestError>> {
-        let (rows, access) = (self.services().rows.clone(), self.services().access.clone());
-        Box::pin(async move { revocations::load(&*rows, &access).await.map_err(|_| RequestError::Unknown) })
+        refresh(self.services(), None)
+    }
+
+    fn refresh_revocations_of(&self, agent: &AgentId) -> Wait<Result<(), RequestError>> {
+        refresh(self.services(), Some(vec![revocations::bucket_of(agent)]))
     }
 
     fn binding(&self, agent: AgentId) -> Wait<Result<Option<Binding>, RequestError>> {

@@ -1,4 +1,4 @@
-//! Collects the overviews of the other nodes.
+//! Collects the overviews of the other nodes, and serves this node's.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -6,14 +6,35 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::join_all;
+use parking_lot::Mutex;
 
 use super::OwnerSearch;
 use crate::api::nodes::{Method, Owner};
 use crate::api::overview::Overview;
+use crate::api::request::Response;
+use crate::services::NodeServices;
 use crate::wire::Answer;
 
 /// How long a response may take.
 const WITHIN: Duration = Duration::from_millis(700);
+
+/// How long an owner reuses its encoded overview.
+pub const OVERVIEW_CACHED_FOR: Duration = Duration::from_millis(500);
+
+/// The response that all other nodes get, with the time and the number of expiries before it was computed.
+#[derive(Default)]
+pub(super) struct EncodedOverview(Mutex<Option<(Duration, u64, Bytes)>>);
+
+impl EncodedOverview {
+    pub(super) fn get(&self, services: &NodeServices) -> Bytes {
+        let mut cached = self.0.lock();
+        let (now, expiries) =
+            (Duration::from_nanos(services.runtime.monotonic()), services.overviews.expiries());
+        cached.take_if(|(at, before, _)| now >= *at + OVERVIEW_CACHED_FOR || *before != expiries);
+        let encode = || Answer(Ok(Response::Overview(Box::new(services.overviews.here())))).encode();
+        cached.get_or_insert_with(|| (now, expiries, encode())).2.clone()
+    }
+}
 
 /// Sends the request to every other node, and names the shards of those that do not respond.
 pub async fn other_overviews(search: &OwnerSearch, request: &Bytes) -> Overview {

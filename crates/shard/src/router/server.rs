@@ -10,6 +10,7 @@ use futures_util::future::{Either, select};
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 
+use super::overviews::EncodedOverview;
 use super::owner_search::OwnerSearch;
 use super::{StreamFrame, StreamOpen};
 use crate::api::messages::{ReplySink, ToSession};
@@ -36,6 +37,7 @@ pub struct PeerServer {
     search: OwnerSearch,
     streams: Known,
     rights: PeerRights,
+    overview: Arc<EncodedOverview>,
     /// When something that was denied was last told to the log, by the monotonic clock.
     told: Arc<AtomicU64>,
 }
@@ -47,7 +49,14 @@ impl PeerServer {
     /// By the workers of this ground.
     #[must_use]
     pub fn new(services: NodeServices, search: OwnerSearch) -> Self {
-        Self { services, search, streams: Arc::default(), rights: PeerRights::Node, told: Arc::default() }
+        Self {
+            services,
+            search,
+            streams: Arc::default(),
+            rights: PeerRights::Node,
+            overview: Arc::default(),
+            told: Arc::default(),
+        }
     }
 
     /// The same for edges, which have fewer rights and streams of their own.
@@ -64,7 +73,8 @@ impl PeerServer {
                 Method::Call => {
                     let mut request = Request::decode(&body).map_err(|_| Lost)?;
                     Ok(match serve.rights.request(&mut request, &serve.services.centers.current()) {
-                        Ok(()) => serve.answer(request, &body).await.encode(),
+                        Ok(()) if matches!(request, Request::Overview) => serve.overview(&body),
+                        Ok(()) => serve.answer(request).await.encode(),
                         Err(denied) => serve.log_denied(&from, denied).encode(),
                     })
                 }
@@ -100,19 +110,17 @@ impl PeerServer {
         Answer(Err(PeerError::Refused(Refusal::NotAllowed.into())))
     }
 
-    async fn answer(&self, request: Request, body: &[u8]) -> Answer {
+    fn overview(&self, body: &[u8]) -> Bytes {
+        let Ok(filter) = SessionFilter::decode(body) else { return self.overview.get(&self.services) };
+        Answer(Ok(Response::Overview(Box::new(self.services.overviews.filtered(&filter))))).encode()
+    }
+
+    async fn answer(&self, request: Request) -> Answer {
         let shard = request.shard(self.search.local_shards.count());
         match &request {
             // Any node can say that.
             Request::StoreAnswers => return self.store().await,
             Request::PurgeSearch => return self.purge_search().await,
-            Request::Overview => {
-                let overview = match SessionFilter::decode(body) {
-                    Ok(filter) => self.services.overviews.filtered(&filter),
-                    Err(_) => self.services.overviews.here(),
-                };
-                return Answer(Ok(Response::Overview(Box::new(overview))));
-            }
             closed @ (Request::Reopen { .. } | Request::Continue { .. }) => {
                 let search = self.search.clone();
                 let reopened =

@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use crate::api::request::Request;
-use crate::router::{OwnerSearch, other_overviews};
+use crate::router::{OVERVIEW_CACHED_FOR, OwnerSearch, other_overviews};
 use crate::services::NodeServices;
 
 /// The polling interval. A change reaches the browser within two seconds.
@@ -14,9 +14,15 @@ const EVERY: Duration = Duration::from_secs(1);
 /// Refreshes this node's overview while it has a subscriber. `search` reaches the other nodes, and is `None`
 /// on a single node.
 pub async fn keep_overview(services: NodeServices, search: Option<OwnerSearch>) {
+    let mut expiries = 0;
     loop {
         services.overviews.wanted().await;
         let collect = async {
+            let before = std::mem::replace(&mut expiries, services.overviews.expiries());
+            if before != expiries && search.is_some() {
+                // Another node's cache may still hold an erased name.
+                services.runtime.sleep(OVERVIEW_CACHED_FOR).await;
+            }
             let mut all = services.overviews.here();
             if let Some(search) = &search {
                 all = all.with(other_overviews(search, &Request::Overview.encode()).await);

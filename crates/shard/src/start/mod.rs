@@ -176,7 +176,7 @@ pub async fn services(
     versions::load((&*rows, &*runtime), &centers).await.map_err(StartError::Config)?;
     responses::load(&*rows, &centers).await.map_err(StartError::Config)?;
     let access = Arc::new(Access::default());
-    revocations::load(&*rows, &access).await.map_err(StartError::Config)?;
+    revocations::reload(&*rows, &access).await.map_err(StartError::Config)?;
     let status = StatusCell::default();
     status.load(&*rows, centers.current().level).await.map_err(StartError::Config)?;
     let rows: Arc<dyn Rows> = match status.get().timestamp_base {

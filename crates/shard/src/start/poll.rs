@@ -6,6 +6,7 @@ use std::time::Duration;
 use crate::config::accounts::revocations;
 use crate::config::{passwords, people, responses, versions};
 use crate::limits;
+use crate::runtime::watch;
 use crate::services::NodeServices;
 use crate::store::revisions::{Revisions, Watch};
 use crate::store::rows::{ReadError, Table};
@@ -21,8 +22,24 @@ pub(super) fn start(services: NodeServices) -> NodeServices {
         Revisions::new(services.rows.clone(), services.runtime.clone(), move || centers.current().level);
     let services =
         NodeServices { rows: Arc::new(revisions.clone()), revisions: Some(revisions.clone()), ..services };
-    services.runtime.spawn(Box::pin(run(services.clone(), revisions)));
+    let (polled, polls) = watch::channel(Ok(()));
+    services.runtime.spawn(Box::pin(poll(services.clone(), revisions.clone(), polled)));
+    services.runtime.spawn(Box::pin(run(services.clone(), revisions, polls)));
     services
+}
+
+/// Follows revisions and revocations at quorum. It is a separate task, so that no Paxos round delays a sign-out.
+async fn poll(services: NodeServices, revisions: Revisions, polled: watch::Sender<Result<(), ReadError>>) {
+    let mut result = Ok(());
+    loop {
+        services.runtime.sleep(Duration::from_millis(limits::CENTER_EVERY)).await;
+        revisions.poll().await;
+        if revisions.is_enabled() {
+            let buckets = revisions.changing_buckets().filter(|_| result.is_ok());
+            result = revocations::load_committed(&*services.rows, &services.access, buckets).await;
+        }
+        drop(polled.send_replace(result.clone()));
+    }
 }
 
 /// One watch for each kind of row, so that a sign-out does not reload the configuration.
@@ -33,18 +50,21 @@ struct Watches {
     status: Watch,
 }
 
-async fn run(services: NodeServices, revisions: Revisions) {
+async fn run(
+    services: NodeServices,
+    revisions: Revisions,
+    mut polls: watch::Receiver<Result<(), ReadError>>,
+) {
     let watches = Watches {
-        revocations: revisions.watch(Table::Config, &[&revocations::LIST[..], &revocations::REVISION[..]]),
+        revocations: revisions.watch(Table::Config, &[&revocations::LIST[..]]).deferred(),
         versions: revisions.watch(Table::Config, &[versions::KIND, people::KIND, &passwords::PARTITION[..]]),
         responses: revisions.watch(Table::Config, &[responses::KIND]),
         status: revisions.watch(Table::Config, &[status::PARTITION]),
     };
     let (mut current_at, mut has_warned) = (services.runtime.monotonic(), false);
-    loop {
-        services.runtime.sleep(Duration::from_millis(limits::CENTER_EVERY)).await;
-        revisions.poll().await;
-        let result = watches.refresh(&services, revisions.is_enabled()).await;
+    while polls.changed().await.is_ok() {
+        let polled = polls.borrow_and_update().clone();
+        let result = polled.and(watches.refresh(&services, revisions.is_enabled()).await);
         let now = services.runtime.monotonic();
         if result.is_ok() {
             (current_at, has_warned) = (now, false);

@@ -265,7 +265,9 @@ async fn with_damaged(
         .await
 }
 
-async fn all_pages<F: Future<Output = Result<Page, ReadError>>>(
+/// Like [`partition`], with another way to read each page.
+#[doc(hidden)]
+pub async fn all_pages<F: Future<Output = Result<Page, ReadError>>>(
     read: impl Fn(Slice) -> F,
     table: Table,
     partition: Bytes,

@@ -1,5 +1,5 @@
 //! Lets the nodes of a cluster notice changes of the tables `config` and `privacy` without reading them, which
-//! takes a Paxos round (protocol rules V1 to V3).
+//! takes a Paxos round (protocol rules V1 to V4).
 //!
 //! Each partition of those tables is hashed to a *topic*, and each topic has a revision row. A writer raises it
 //! before its compare-and-set, so the announcement does not depend on the writer's survival.
@@ -23,10 +23,18 @@ use crate::runtime::Runtime;
 /// The storage level from which every node announces its changes.
 pub const LEVEL: u32 = 4;
 
+/// The storage level from which each bucket of [`REVOCATIONS`] has a topic of its own too.
+#[doc(hidden)]
+pub const BUCKET_LEVEL: u32 = 5;
+/// The partition of `config` that changes at each sign-out. Its rows are buckets with a one-byte key.
+#[doc(hidden)]
+pub const REVOCATIONS: Bytes = Bytes::from_static(b"revocations");
+
 /// The partition of all revision rows, in `record_index`.
 const PARTITION: Bytes = Bytes::from_static(b"revisions");
 /// Part of the storage format.
 const TOPICS: u64 = 64;
+const FIRST_BUCKET_TOPIC: Topic = 64;
 
 /// How long after an announcement its change may still arrive.
 const CHANGE_WITHIN: Duration = Duration::from_secs(10);
@@ -51,6 +59,8 @@ struct State {
     /// The time of the first successful poll. Other nodes may see the new storage level slightly later, and
     /// do not announce their changes until they do.
     first_poll: Option<Duration>,
+    /// The same for [`BUCKET_LEVEL`].
+    first_bucket_poll: Option<Duration>,
     /// The last poll, if it succeeded.
     last_poll: Option<Duration>,
     /// The topics of this node's changes that no announcement covers yet.
@@ -88,7 +98,7 @@ impl Revisions {
     #[doc(hidden)]
     pub fn watch(&self, table: Table, partitions: &[&[u8]]) -> Watch {
         let topics: Option<Vec<Topic>> = partitions.iter().map(|partition| topic(table, partition)).collect();
-        Watch { source: topics.map(|topics| (self.clone(), topics)), loaded_at: Mutex::default() }
+        Watch { source: topics.map(|topics| (self.clone(), topics)), ..Watch::default() }
     }
 
     /// Reads the revisions. After a failure, every watch reads its partitions itself.
@@ -98,18 +108,37 @@ impl Revisions {
             return;
         }
         let unannounced = std::mem::take(&mut self.state.lock().unannounced);
-        for topic in unannounced {
-            self.announce_late(topic).await;
+        if !unannounced.is_empty() {
+            self.announce_late(&Vec::from_iter(unannounced)).await;
         }
         let found = self.read_revisions().await.ok();
-        let (now, mut state) = (self.clock(), self.state.lock());
+        let (now, has_buckets, mut state) = (self.clock(), self.has_buckets(), self.state.lock());
         state.last_poll = found.is_some().then_some(now);
         state.first_poll = state.first_poll.or(state.last_poll);
+        state.first_bucket_poll = state.first_bucket_poll.or(state.last_poll.filter(|_| has_buckets));
         for (topic, revision) in found.unwrap_or_default() {
             if state.revisions.insert(topic, revision) != Some(revision) {
                 state.changed_at.insert(topic, now);
             }
         }
+    }
+
+    fn has_buckets(&self) -> bool {
+        (self.level)() >= BUCKET_LEVEL
+    }
+
+    /// The buckets of [`REVOCATIONS`] whose announced change may still arrive; `None` if any may change.
+    #[doc(hidden)]
+    pub fn changing_buckets(&self) -> Option<Vec<u8>> {
+        let (now, state) = (self.clock(), self.state.lock());
+        let is_recent = |at: &Duration| now < *at + CHANGE_WITHIN;
+        state.last_poll.and(state.first_poll).filter(|at| !is_recent(at))?;
+        if state.first_bucket_poll.as_ref().is_none_or(is_recent) {
+            let changed_at = state.changed_at.get(&topic(Table::Config, &REVOCATIONS)?);
+            return (!changed_at.is_some_and(is_recent)).then(Vec::new);
+        }
+        let changing = state.changed_at.iter().filter(|(_, at)| is_recent(at));
+        Some(changing.filter_map(|(topic, _)| topic.checked_sub(FIRST_BUCKET_TOPIC)).collect())
     }
 
     fn clock(&self) -> Duration {
@@ -124,33 +153,38 @@ impl Revisions {
     /// Raises a topic's revision, which is also the row's write timestamp. Concurrent writers may store the
     /// same value, but the revision still changes during each writer's call. The clock is used only to avoid
     /// reusing the value of an earlier write that has not finished.
-    async fn announce(&self, topic: Topic) -> Result<(), WriteError> {
+    async fn announce(&self, topics: &[Topic]) -> Result<(), WriteError> {
         let stored = self.read_revisions().await.map_err(|error| WriteError::Unknown(error.0))?;
-        let revision = stored.get(&topic).map_or(0, |old| old.saturating_add(1)).max(self.runtime.now().0);
-        let put = Mutation::Put {
-            table: Table::RecordIndex,
-            partition: PARTITION,
-            clustering: vec![topic].into(),
-            value: Bytes::copy_from_slice(&revision.to_be_bytes()),
-            timestamp: revision.cast_signed(),
+        let put = |topic: &Topic| {
+            let revision = stored.get(topic).map_or(0, |old| old.saturating_add(1)).max(self.runtime.now().0);
+            Mutation::Put {
+                table: Table::RecordIndex,
+                partition: PARTITION,
+                clustering: vec![*topic].into(),
+                value: Bytes::copy_from_slice(&revision.to_be_bytes()),
+                timestamp: revision.cast_signed(),
+            }
         };
-        self.rows.write(Batch { mutations: vec![put] }).await
+        let mutations = topics.iter().map(put).collect();
+        self.rows.write(Batch { mutations }).await
     }
 
     /// Announces a change that has already happened, or leaves that to the next poll.
-    async fn announce_late(&self, topic: Topic) {
-        if !self.is_enabled() || self.announce(topic).await.is_err() {
-            self.state.lock().unannounced.insert(topic);
+    async fn announce_late(&self, topics: &[Topic]) {
+        if !self.is_enabled() || self.announce(topics).await.is_err() {
+            self.state.lock().unannounced.extend(topics);
         }
     }
 
-    /// Whether a read that began at `loaded_at` has seen every change of these topics.
-    fn is_current(&self, topics: &[Topic], loaded_at: Duration) -> bool {
+    /// Whether a read that began at `loaded_at` has seen every change of these topics. With `is_deferred`,
+    /// changes count only once no more are expected.
+    fn is_current(&self, topics: &[Topic], loaded_at: Duration, is_deferred: bool) -> bool {
         let (now, state) = (self.clock(), self.state.lock());
         let changed_at = topics.iter().filter_map(|topic| state.changed_at.get(topic).copied()).max();
+        let settles_at = changed_at.max(state.first_poll).map(|at| at + CHANGE_WITHIN);
         state.last_poll.is_some_and(|at| now < at + POLL_VALID_FOR)
             && now < loaded_at + RELOAD_EVERY
-            && changed_at.max(state.first_poll).is_some_and(|at| loaded_at >= at + CHANGE_WITHIN)
+            && settles_at.is_some_and(|at| loaded_at >= at || (is_deferred && now < at))
     }
 }
 
@@ -175,6 +209,10 @@ impl Rows for Revisions {
         self.rows.read_all_replicas(slice)
     }
 
+    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.rows.read_committed(slice)
+    }
+
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
         self.rows.check_fence(of)
     }
@@ -193,17 +231,20 @@ impl Rows for Revisions {
         let Some(topic) = topic(table, &key.0) else {
             return self.rows.compare_and_set(table, key, expected, value);
         };
-        let this = self.clone();
+        let (this, mut topics) = (self.clone(), vec![topic]);
+        if key.0 == REVOCATIONS && self.has_buckets() {
+            topics.extend(key.1.first().and_then(|bucket| bucket.checked_add(FIRST_BUCKET_TOPIC)));
+        }
         Box::pin(async move {
             let (began, is_announced) = (this.clock(), this.is_enabled());
             if is_announced {
-                this.announce(topic).await?;
+                this.announce(&topics).await?;
             }
             let result = this.rows.compare_and_set(table, key, expected, value).await;
             let ended = this.clock();
             this.state.lock().changed_at.insert(topic, ended);
             if !is_announced || ended >= began + CHANGE_WITHIN / 2 {
-                this.announce_late(topic).await;
+                this.announce_late(&topics).await;
             }
             result
         })
@@ -216,14 +257,22 @@ pub struct Watch {
     source: Option<(Revisions, Vec<Topic>)>,
     /// When the last successful read began.
     loaded_at: Mutex<Option<Duration>>,
+    is_deferred: bool,
 }
 
 impl Watch {
+    /// Reads only once no more changes are expected, for a caller that follows them at quorum until then.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn deferred(self) -> Self {
+        Self { is_deferred: true, ..self }
+    }
+
     /// Runs `load` if the partitions may have changed since it last succeeded, and otherwise returns `None`.
     pub async fn refresh<T, E>(&self, load: impl Future<Output = Result<T, E>>) -> Result<Option<T>, E> {
         let Some((revisions, topics)) = &self.source else { return load.await.map(Some) };
         let (began, loaded_at) = (revisions.clock(), *self.loaded_at.lock());
-        if loaded_at.is_some_and(|at| revisions.is_current(topics, at)) {
+        if loaded_at.is_some_and(|at| revisions.is_current(topics, at, self.is_deferred)) {
             return Ok(None);
         }
         let loaded = load.await?;

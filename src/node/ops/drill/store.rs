@@ -124,6 +124,10 @@ impl Rows for FaultyStore {
         self.ask(|rows| rows.read_all_replicas(slice))
     }
 
+    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.ask(|rows| rows.read_committed(slice))
+    }
+
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
         self.ask(move |rows| rows.check_fence(of))
     }

@@ -126,8 +126,11 @@ impl Grant {
         let Some(access) = shared.sessions().access() else { return Lapse::Ended };
         loop {
             // Subscribe before checking, so that no change is missed in between.
-            let (revoked, reconfigured) =
-                (access.changed(), shared.sessions().renewed(shared.center().version));
+            let revoked = match &self.holder {
+                Holder::Agent { agent, .. } => access.changed_for(agent),
+                Holder::Key { .. } => access.changed(),
+            };
+            let reconfigured = shared.sessions().renewed(shared.center().version);
             if let Err(lapse) = self.check(&shared) {
                 return lapse;
             }

@@ -3,17 +3,19 @@
 use std::collections::BTreeSet;
 
 use axum::Json;
+use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use utoipa::ToSchema;
+use xxhash_rust::xxh3::xxh3_64;
 
-use super::colleagues::ColleagueStatus;
+use super::colleagues::AgentChoice;
 use crate::center::messaging::Channel;
 use crate::center::{Center, Service};
+use crate::http::Params;
 use crate::json::errors::Problem;
 use crate::policy::{Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::api::overview::Overview;
 
 pub(super) fn routes() -> Routes {
     handlers![list]
@@ -24,6 +26,10 @@ pub(super) fn routes() -> Routes {
 struct Choices<'a> {
     /// Version of the configuration.
     version: u64,
+    /// With `agents=none`: the value for `unless`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    revision: Option<String>,
     /// Whether the contact routes are available, which requires storage level 3.
     contacts: bool,
     /// Whether texts other than messages and notes can be redacted, which requires storage level 4.
@@ -65,17 +71,6 @@ struct TagChoice<'a> {
     title: &'a str,
     /// The caller's units that may set it.
     units: Vec<&'a str>,
-}
-
-/// An agent or supervisor.
-#[derive(Serialize, ToSchema)]
-struct AgentChoice<'a> {
-    agent: &'a str,
-    nick: &'a str,
-    units: &'a [String],
-    queues: &'a [String],
-    #[serde(flatten)]
-    status: ColleagueStatus<'a>,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -171,11 +166,34 @@ fn steps<'a>(center: &'a Center, service: &Service) -> Vec<StepChoice<'a>> {
 ///
 /// Units, queues, agents, services with their dispositions, channels and not-ready reasons, within the caller's
 /// units.
-#[utoipa::path(get, path = "/v1/choices", tag = "agents", responses((status = 200, body = Choices)))]
-async fn list(shared: SharedState, roster: Roster, caller: Caller) -> Result<Response, Problem> {
-    let seen = roster.availability(&shared).await;
-    let center = shared.center();
-    Ok(Json(choices(&center, caller.units(), &seen)).into_response())
+#[utoipa::path(get, path = "/v1/choices", tag = "agents",
+    params(
+        ("agents" = Option<String>, Query, description = "`none` omits them; see `GET /v1/colleagues`"),
+        ("unless" = Option<String>, Query, description = "With `agents=none`: the client's `revision`")),
+    responses((status = 200, body = Choices), (status = 204, description = "That revision is current")))]
+async fn list(
+    shared: SharedState,
+    roster: Roster,
+    caller: Caller,
+    params: Result<Params, Problem>,
+) -> Response {
+    // Earlier releases accept any query.
+    let (center, units, params) = (shared.center(), caller.units(), params.unwrap_or_default());
+    if params.text("agents") != Some("none") {
+        let index = roster.availability(&shared).await;
+        let agents =
+            center.agents.iter().filter(|(_, agent)| agent.units.iter().any(|it| units.contains(it)));
+        let agents = agents.map(|(id, agent)| AgentChoice::new(id, agent, &index)).collect();
+        return Json(Choices { agents, ..choices(&center, units) }).into_response();
+    }
+    // Single sign-on adds accounts and changes rights without a new version.
+    let caller = (caller.rights().account(), caller.grant.rights);
+    let inputs = (env!("CARGO_PKG_VERSION"), center.version, center.level, center.agents.len(), caller);
+    let revision = format!("{:016x}", xxh3_64(format!("{inputs:?}").as_bytes()));
+    if params.text("unless") == Some(revision.as_str()) {
+        return StatusCode::NO_CONTENT.into_response();
+    }
+    Json(Choices { revision: Some(revision), ..choices(&center, units) }).into_response()
 }
 
 fn tags<'a>(center: &'a Center, units: &[String]) -> Vec<TagChoice<'a>> {
@@ -190,16 +208,16 @@ fn tags<'a>(center: &'a Center, units: &[String]) -> Vec<TagChoice<'a>> {
     choices.filter(|choice| !choice.units.is_empty()).collect()
 }
 
-fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> Choices<'a> {
+fn choices<'a>(center: &'a Center, units: &[String]) -> Choices<'a> {
     let is_own_unit = |unit: &String| units.contains(unit);
     let of_units = || center.units.iter().filter(|(name, _)| is_own_unit(name));
     let queues = center.queues.iter().filter(|(_, queue)| is_own_unit(&queue.unit));
-    let agents = center.agents.iter().filter(|(_, agent)| agent.units.iter().any(is_own_unit));
     let services = center.services.iter().filter(|(_, service)| is_own_unit(&service.unit));
     let reasons: BTreeSet<&str> =
         of_units().flat_map(|(_, unit)| unit.reasons.iter().map(String::as_str)).collect();
     Choices {
         version: center.version,
+        revision: None,
         tags: tags(center, units),
         contacts: center.level >= crate::contact::LEVEL,
         redact_fields: center.level >= crate::session::redaction::FIELD_LEVEL,
@@ -212,15 +230,7 @@ fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> 
                 pull: known.pull,
             })
             .collect(),
-        agents: agents
-            .map(|(agent, known)| AgentChoice {
-                agent: &agent.0,
-                nick: &known.nick,
-                units: &known.units,
-                queues: &known.queues,
-                status: ColleagueStatus::new(agent, known, overview),
-            })
-            .collect(),
+        agents: Vec::new(),
         services: services
             .map(|(service, known)| ServiceChoice {
                 service,

@@ -1,7 +1,7 @@
 //! The signed-in agent: status, availability, and a long poll for clients without a WebSocket.
 
 mod choices;
-mod colleagues;
+pub(crate) mod colleagues;
 mod control;
 mod socket;
 
@@ -30,7 +30,11 @@ use crate::text::normalize::line;
 use crate::types::AgentId;
 
 pub(super) fn routes() -> Routes {
-    handlers![show, state, events].merge(choices::routes()).merge(control::routes()).merge(socket::routes())
+    handlers![show, state, events]
+        .merge(choices::routes())
+        .merge(colleagues::routes())
+        .merge(control::routes())
+        .merge(socket::routes())
 }
 
 /// An agent's state, offers and sessions.

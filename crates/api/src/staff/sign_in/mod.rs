@@ -147,7 +147,7 @@ async fn sign_in_end(
     agent: &AgentId,
     device: &str,
 ) -> Result<Time, Problem> {
-    roster.refresh_revocations().await?;
+    roster.refresh_revocations_of(agent).await?;
     let cutoff = roster.access().and_then(|access| access.cutoff(agent, device)).unwrap_or(Time(0));
     Ok(shared.runtime.now().plus(STAFF_TOKEN).max(cutoff.plus(1)))
 }

@@ -1,7 +1,7 @@
 //! What a client sends over WebSocket.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -58,8 +58,19 @@ pub enum Op {
     Body,
 }
 
+/// A part of the board that a follower can select.
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Eq, PartialOrd, Ord, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum BoardPart {
+    Queues,
+    Waiting,
+    Agents,
+    Open,
+    Today,
+}
+
 /// One flat, borrowed shape for every [`Op`], so that parsing a message neither buffers nor copies. Add no
-/// fields: a frame that does not fit is parsed as the REST body of its act.
+/// fields for acts: a frame that does not fit is parsed as the REST body of its act.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Frame<'a> {
@@ -98,6 +109,7 @@ pub struct Frame<'a> {
     pub state: Option<Text<'a>>,
     pub reason: Option<Text<'a>>,
     pub what: Option<Text<'a>>,
+    pub parts: Option<BTreeSet<BoardPart>>,
 }
 
 impl Frame<'_> {
@@ -178,7 +190,13 @@ pub enum StaffOp {
     /// Decline an offer.
     Decline { id: Option<String>, session: String, reservation: String },
     /// Receive the board (`what` is `board`), or silently join every session of an agent (`agent:NAME`).
-    Follow { id: Option<String>, what: String },
+    /// With `parts`, the board's other lists are empty.
+    Follow {
+        id: Option<String>,
+        what: String,
+        #[schema(inline)]
+        parts: Option<Vec<BoardPart>>,
+    },
     /// Stop following.
     Unfollow { id: Option<String>, what: String },
 }

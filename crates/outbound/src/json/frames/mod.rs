@@ -3,5 +3,5 @@
 mod client;
 mod server;
 
-pub use client::{Frame, Op, StaffOp, Text};
+pub use client::{BoardPart, Frame, Op, StaffOp, Text};
 pub use server::*;

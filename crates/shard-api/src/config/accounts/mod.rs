@@ -27,8 +27,8 @@ impl Cell {
         Self { partition: partition.into(), key: 0 }
     }
 
-    async fn read(&self, rows: &dyn Rows) -> Result<Option<Bytes>, ReadError> {
-        let slice = Slice {
+    fn slice(&self) -> Slice {
+        Slice {
             table: Table::Config,
             partition: self.partition.clone(),
             from: vec![self.key].into(),
@@ -36,8 +36,11 @@ impl Cell {
             limit: 1,
             bytes: usize::MAX,
             reverse: false,
-        };
-        Ok(rows.read(slice).await?.rows.pop().map(|row| row.value))
+        }
+    }
+
+    async fn read(&self, rows: &dyn Rows) -> Result<Option<Bytes>, ReadError> {
+        Ok(rows.read(self.slice()).await?.rows.pop().map(|row| row.value))
     }
 
     /// Compare-and-set; `false` if the row does not hold `old`.

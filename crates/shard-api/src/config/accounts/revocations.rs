@@ -1,11 +1,14 @@
-//! Revoked staff tokens in the store: a fixed number of rows, and a revision row that nodes poll. Every write
-//! condenses the expired entries of its row, so the size depends on the agents and on the sign-outs of one token
-//! lifetime. Never holds a token.
+//! Revoked staff tokens in the store: a fixed number of buckets, and a revision row for earlier releases. Every
+//! write condenses the expired entries of its bucket, so the size depends on the agents and on the sign-outs of
+//! one token lifetime. Never holds a token.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
+use futures_util::future::try_join_all;
+use xxhash_rust::xxh3::xxh3_64;
 
 use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
 use crate::api::RequestError;
@@ -14,16 +17,19 @@ use crate::center::sign_in::Revocation;
 use crate::store::codec::access::{decode_revocations, encode_revocations};
 use crate::store::journal::keys::number;
 use crate::store::reading;
-use crate::store::rows::{ReadError, Rows, Table};
-use crate::types::Time;
+use crate::store::revisions::{BUCKET_LEVEL, REVOCATIONS};
+use crate::store::rows::{ReadError, Row, Rows, Table};
+use crate::types::{AgentId, Time};
 
 /// The partition of the entries.
-pub const LIST: Bytes = Bytes::from_static(b"revocations");
+pub const LIST: Bytes = REVOCATIONS;
 /// The partition of the revision row.
 pub const REVISION: Bytes = Bytes::from_static(b"revocations-revision");
 
 /// Rows that the agents are spread over.
 const BUCKETS: u8 = 64;
+/// More buckets than this are cheaper to read as a whole partition.
+const SEPARATE_READS: usize = 8;
 /// Entries of one agent. Beyond that the two oldest become one for all devices, which revokes more, never less.
 const ENTRIES_PER_AGENT: usize = 512;
 /// Milliseconds that an entry outlives its tokens, for nodes whose clocks are behind.
@@ -31,61 +37,93 @@ const GRACE: u64 = 3_600_000;
 /// The agents of a row whose expired entries are remembered. The oldest are dropped.
 const EXPIRED_PER_BUCKET: usize = 256;
 
-/// Updates this node's copy; a single read when nothing has changed.
+/// Updates this node's copy below storage level 4; a single read when nothing has changed.
 ///
 /// # Errors
 /// The store does not respond, or holds a row that this release cannot read.
 pub async fn load(rows: &dyn Rows, access: &Access) -> Result<(), ReadError> {
-    let revision = stored_revision(rows).await?;
-    if revision <= access.revision() { Ok(()) } else { load_entries(rows, access, revision).await }
-}
-
-/// Like [`load`], but also finds an entry whose writer failed before it raised the revision.
-pub async fn reload(rows: &dyn Rows, access: &Access) -> Result<(), ReadError> {
-    let revision = stored_revision(rows).await?;
-    load_entries(rows, access, revision).await
-}
-
-async fn stored_revision(rows: &dyn Rows) -> Result<u64, ReadError> {
-    Ok(Cell::single(REVISION).read(rows).await?.map_or(0, |bytes| number(&bytes)))
-}
-
-async fn load_entries(rows: &dyn Rows, access: &Access, revision: u64) -> Result<(), ReadError> {
-    let mut all = Vec::new();
-    for row in reading::partition(rows, Table::Config, LIST, Bytes::new()).await? {
-        all.extend(
-            decode_revocations(&row.value).map_err(|error| ReadError(format!("revocations: {error}")))?,
-        );
+    let revision = Cell::single(REVISION).read(rows).await?.map_or(0, |bytes| number(&bytes));
+    if revision > access.revision.load(Relaxed) {
+        reload(rows, access).await?;
+        access.revision.store(revision, Relaxed);
     }
-    access.replace(revision, all);
     Ok(())
+}
+
+/// Reads all buckets serially, which also completes a compare-and-set whose coordinator has failed.
+pub async fn reload(rows: &dyn Rows, access: &Access) -> Result<(), ReadError> {
+    apply(access, &reading::partition(rows, Table::Config, LIST, Bytes::new()).await?)
+}
+
+/// Reads some buckets, or all, without Paxos. This finds every acknowledged revocation in them.
+pub async fn load_committed(
+    rows: &dyn Rows,
+    access: &Access,
+    buckets: Option<Vec<u8>>,
+) -> Result<(), ReadError> {
+    let Some(buckets) = buckets.filter(|buckets| buckets.len() <= SEPARATE_READS) else {
+        let all = reading::all_pages(|slice| rows.read_committed(slice), Table::Config, LIST, Bytes::new());
+        return apply(access, &all.await?);
+    };
+    let reads: Vec<_> =
+        buckets.into_iter().map(|key| rows.read_committed(Cell { partition: LIST, key }.slice())).collect();
+    try_join_all(reads).await?.iter().try_for_each(|page| apply(access, &page.rows))
+}
+
+fn apply(access: &Access, buckets: &[Row]) -> Result<(), ReadError> {
+    let mut applied = access.applied.lock();
+    for row in buckets {
+        let hash = xxh3_64(&row.value);
+        if applied.get(&row.clustering[..]) != Some(&hash) {
+            access.add(
+                decode_revocations(&row.value).map_err(|error| ReadError(format!("revocations: {error}")))?,
+            );
+            applied.insert(row.clustering.to_vec(), hash);
+        }
+    }
+    Ok(())
+}
+
+/// The bucket that holds an agent's revocations.
+#[must_use]
+pub fn bucket_of(agent: &AgentId) -> u8 {
+    agent.0.bytes().fold(0_u8, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte)) % BUCKETS
 }
 
 /// Stores a revocation and applies it on this node.
 ///
 /// # Errors
 /// The outcome is unknown or the write was rejected; a retry is safe.
-pub async fn put(rows: &dyn Rows, access: &Access, new: &Revocation, now: Time) -> Result<(), RequestError> {
-    let writer = access.writer.lock().await;
-    append(rows, new, now).await?;
+pub async fn put(
+    rows: &dyn Rows,
+    access: &Access,
+    new: &Revocation,
+    now: Time,
+    level: u32,
+) -> Result<(), RequestError> {
+    let _writer = access.writer.lock().await;
+    access.add(append(rows, new, now).await?);
+    if level >= BUCKET_LEVEL {
+        return Ok(());
+    }
     let revision = Cell::single(REVISION);
     let old = revision.read(rows).await.map_err(unreadable)?;
     let next = old.as_ref().map_or(0, |bytes| number(bytes)) + 1;
     // Losing is as good as winning: the revision has changed after the entry was stored, so every node reloads.
-    revision.swap(rows, old, next.to_be_bytes().to_vec()).await?;
-    drop(writer);
-    load(rows, access).await.map_err(unreadable)
+    revision.swap(rows, old, next.to_be_bytes().to_vec()).await.map(drop)
 }
 
-async fn append(rows: &dyn Rows, new: &Revocation, now: Time) -> Result<(), RequestError> {
-    let hash = new.agent.0.bytes().fold(0_u8, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte));
-    let bucket = Cell { partition: LIST, key: hash % BUCKETS };
+/// Returns the bucket's entries.
+async fn append(rows: &dyn Rows, new: &Revocation, now: Time) -> Result<Vec<Revocation>, RequestError> {
+    let bucket = Cell { partition: LIST, key: bucket_of(&new.agent) };
     for _ in 0..ATTEMPTS {
-        let old = bucket.read(rows).await.map_err(unreadable)?;
+        // A stale value only loses the compare-and-set, which commits the current one.
+        let old =
+            rows.read_committed(bucket.slice()).await.map_err(unreadable)?.rows.pop().map(|row| row.value);
         let entries = old.as_deref().map(decode_revocations).transpose().map_err(unreadable)?;
         let entries = merge(entries.unwrap_or_default(), new.clone(), now);
         if bucket.swap(rows, old, encode_revocations(&entries)).await? {
-            return Ok(());
+            return Ok(entries);
         }
     }
     Err(CONTENDED)
@@ -122,7 +160,6 @@ fn merge(entries: Vec<Revocation>, new: Revocation, now: Time) -> Vec<Revocation
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::types::AgentId;
 
     fn entry(agent: &str, device: u64) -> Revocation {
         Revocation { agent: AgentId(agent.into()), device: Some(format!("d{device}")), cutoff: Time(device) }
@@ -136,7 +173,7 @@ mod tests {
         }
         assert_eq!(entries.len(), ENTRIES_PER_AGENT + 1);
         let access = Access::default();
-        access.replace(1, decode_revocations(&encode_revocations(&entries)).unwrap());
+        access.add(decode_revocations(&encode_revocations(&entries)).unwrap());
         for device in 1..=2_000 {
             assert!(access.cutoff(&AgentId("ann".into()), &format!("d{device}")) >= Some(Time(device)));
         }
@@ -151,7 +188,7 @@ mod tests {
     fn a_writer_whose_clock_is_ahead_revives_no_token() {
         let (access, ann) = (Access::default(), AgentId("ann".into()));
         let entries = vec![entry("ann", 5), entry("ann", 9)];
-        access.replace(1, merge(entries, entry("ben", 100 * GRACE), Time(99 * GRACE)));
+        access.add(merge(entries, entry("ben", 100 * GRACE), Time(99 * GRACE)));
         assert_eq!(["d5", "d9"].map(|device| access.cutoff(&ann, device)), [Some(Time(9)); 2]);
     }
 }

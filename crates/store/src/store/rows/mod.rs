@@ -276,6 +276,12 @@ pub trait Rows: Send + Sync + 'static {
         self.read(slice)
     }
 
+    /// Like [`Self::read`], but never through Paxos, so it may miss a compare-and-set that has not reported
+    /// success. A wrapper must forward it.
+    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.read(slice)
+    }
+
     /// Protocol rule 10: reads the fences of the incarnation and its generation. An error does not count as
     /// clean.
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>>;

@@ -34,6 +34,7 @@ struct State {
     written: Vec<Mutation>,
     fence_checks: usize,
     swaps: usize,
+    committed_reads: usize,
     /// The number of the compare-and-set whose response never arrives.
     hanging_swap: Option<usize>,
     read_delay: Option<fn() -> Pending<()>>,
@@ -86,6 +87,11 @@ impl<R: Rows + ?Sized> Faulty<R> {
     /// The number of fence checks so far.
     pub fn fence_checks(&self) -> usize {
         self.state.lock().fence_checks
+    }
+
+    /// The number of reads so far that avoided Paxos.
+    pub fn committed_reads(&self) -> usize {
+        self.state.lock().committed_reads
     }
 
     /// The number of compare-and-set operations so far.
@@ -182,6 +188,11 @@ impl<R: Rows + ?Sized> Rows for Faulty<R> {
             delay().await;
             read.await
         })
+    }
+
+    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.state.lock().committed_reads += 1;
+        self.read(slice)
     }
 
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {

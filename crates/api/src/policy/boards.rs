@@ -1,0 +1,104 @@
+//! The board's frames. What followers have in common is computed once for each refresh of the overview.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, OnceLock};
+
+use axum::extract::ws::Utf8Bytes;
+use parking_lot::Mutex;
+use xxhash_rust::xxh3::xxh3_64;
+
+use super::follow_ups::latest_follow_up_count;
+use super::inbox_counts::Unattended;
+use crate::ApiState;
+use crate::center::{Center, StaffRole};
+use crate::json::frames::{BoardPart, StaffServerFrame};
+use crate::json::responses::board::Board;
+use crate::live::render::serialize;
+use crate::shard::api::overview::Seen;
+use crate::shard::api::queues::QueueStatus;
+use crate::shard::api::{Principal, StaffRouter};
+use crate::staff::board::{Index, View};
+use crate::staff::statistics::today::{self, DayFigures};
+
+/// The latest snapshot.
+#[derive(Default)]
+pub struct Boards(Mutex<Option<Arc<Snapshot>>>);
+
+/// One refresh of the overview, under one configuration.
+pub(super) struct Snapshot {
+    seen: Seen,
+    center: Arc<Center>,
+    pub index: Arc<Index>,
+    queues: BTreeMap<String, QueueStatus>,
+    groups: Mutex<BTreeMap<GroupKey, Arc<Group>>>,
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct GroupKey {
+    roles: Vec<StaffRole>,
+    units: Vec<String>,
+    is_bot: bool,
+    parts: Option<BTreeSet<BoardPart>>,
+}
+
+/// What followers with equal rights and parts share.
+struct Group {
+    today: Option<Arc<DayFigures>>,
+    follow_ups: Option<u32>,
+    unattended: Option<Unattended>,
+    /// Only for supervisors.
+    frame: OnceLock<Option<(u64, Utf8Bytes)>>,
+}
+
+impl Boards {
+    pub(super) fn snapshot(&self, router: &dyn StaffRouter, seen: &Seen) -> Arc<Snapshot> {
+        let (center, mut latest) = (router.center(), self.0.lock());
+        let index = match latest.as_ref().filter(|it| Arc::ptr_eq(&it.seen.overview, &seen.overview)) {
+            Some(it) if it.seen.at == seen.at && Arc::ptr_eq(&it.center, &center) => return Arc::clone(it),
+            Some(it) => Arc::clone(&it.index),
+            None => Arc::new(Index::new(&seen.overview)),
+        };
+        let (seen, queues) = (seen.clone(), router.queues());
+        Arc::clone(latest.insert(Arc::new(Snapshot {
+            seen,
+            center,
+            index,
+            queues,
+            groups: Mutex::default(),
+        })))
+    }
+}
+
+/// An account's frame, with a hash of everything in it except the time.
+pub fn board_frame(
+    shared: &Arc<ApiState>,
+    router: &dyn StaffRouter,
+    seen: &Seen,
+    who: &Principal,
+    parts: Option<&BTreeSet<BoardPart>>,
+) -> Option<(u64, Utf8Bytes)> {
+    let snapshot = shared.boards.snapshot(router, seen);
+    let view = View { center: &snapshot.center, who, parts };
+    let is_bot = view.account().is_some_and(|(_, own)| own.is_bot);
+    let key = GroupKey { roles: who.roles.clone(), units: who.units.clone(), is_bot, parts: parts.cloned() };
+    let group = Arc::clone(snapshot.groups.lock().entry(key).or_insert_with(|| {
+        Arc::new(Group {
+            today: if view.shows(BoardPart::Today) { today::latest(shared, router, who) } else { None },
+            follow_ups: latest_follow_up_count(router, who),
+            unattended: Unattended::latest(router, who),
+            frame: OnceLock::new(),
+        })
+    }));
+    let render = || {
+        let board = Board {
+            follow_ups: group.follow_ups,
+            unattended: group.unattended.as_ref().and_then(|it| it.count(view.center, who)),
+            ..view.board(seen, &snapshot.index, &snapshot.queues, group.today.as_deref())
+        };
+        let text = serialize(&StaffServerFrame::Board { board })?;
+        // The time is the first field.
+        let hash = xxh3_64(text.as_str().split_once(',')?.1.as_bytes());
+        Some((hash, text))
+    };
+    if view.is_shared() { group.frame.get_or_init(render).clone() } else { render() }
+}
