@@ -42,7 +42,9 @@ class Node(launcher.Node):
         proxy = self.loop.run_until_complete(asyncio.start_server(self.forward, self.store[0], 0))
         threading.Thread(target=self.loop.run_forever, daemon=True).start()
         point = f"{self.store[0]}:{proxy.sockets[0].getsockname()[1]}"
-        super().__init__([binary], directory, settings | {"HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS": point}, flags)
+        super().__init__(
+            [binary], directory, settings | {"HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS": point}, flags
+        )
 
     async def forward(self, requests, client):
         responses, server = await asyncio.open_connection(*self.store)
@@ -65,7 +67,9 @@ class Node(launcher.Node):
         self.loop.call_later(1, server.close)
 
     def call(self, path, token=None, body=None):
-        headers = {"content-type": "application/json"} | ({"authorization": f"Bearer {token}"} if token else {})
+        headers = {"content-type": "application/json"} | (
+            {"authorization": f"Bearer {token}"} if token else {}
+        )
         with contextlib.closing(http.client.HTTPConnection(self.addresses["staff"].split("/")[-1])) as wire:
             method, data = ("GET", None) if body is None else ("POST", json.dumps(body))
             wire.request(method, f"/v1/{path}", data, headers)
@@ -87,7 +91,9 @@ def start(stack, binaries, agents):
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         if not nodes:
             (directory / "center.toml").write_text(center)
-        flags = ["--name", f"n{number}"] + (["--join", nodes[0].addresses["peer"].split("/")[-1]] if nodes else [])
+        flags = ["--name", f"n{number}"] + (
+            ["--join", nodes[0].addresses["peer"].split("/")[-1]] if nodes else []
+        )
         nodes.append(stack.enter_context(Node(binary, directory, settings, flags)))
     return nodes
 

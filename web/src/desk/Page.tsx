@@ -1,11 +1,12 @@
 /** The staff workspace: the views, their list, the open conversation and its contact. */
 
-import { useComputed, useSignal } from "@preact/signals";
+import { useComputed, useSignal, useSignalEffect } from "@preact/signals";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { ContactSummary } from "../api/index.ts";
 import { NewMessageButton, redactionCount } from "../channels/index.ts";
 import { ContactDialog } from "../contacts/index.ts";
 import { asked } from "../staff/address.ts";
+import { isLarge } from "../staff/choices.ts";
 import { Frame, me, SignIn } from "../staff/index.ts";
 import { beginAlarm } from "./alarm/index.ts";
 import { type Command, commands, type Page as PageActs, press } from "./commands/commands.ts";
@@ -19,6 +20,7 @@ import { NewMessage } from "./sheet/NewMessage.tsx";
 import { Sheet } from "./sheet/Sheet.tsx";
 import { Trouble } from "./sheet/Trouble.tsx";
 import { Side } from "./side/Side.tsx";
+import { isPaletteOpen } from "./state/board.ts";
 import { Desk } from "./state/desk.ts";
 import { view } from "./state/view.ts";
 
@@ -62,6 +64,14 @@ function Work({ desk }: { desk: Desk }) {
     }),
     [desk],
   );
+  // In a large center, the waiting chats arrive just after the palette has opened.
+  const hasWaiting = useComputed(() => isLarge.value && !!desk.board.value?.waiting.length).value;
+  useSignalEffect(() => {
+    isPaletteOpen.value = palette.value !== null;
+  });
+  useEffect(() => {
+    if (hasWaiting && palette.peek()) palette.value = commands(desk, page);
+  }, [hasWaiting]);
 
   useEffect(() => {
     const onKey = (key: KeyboardEvent) => {

@@ -1,19 +1,109 @@
 /** What there is to choose from: queues, colleagues, results. Older servers do not say it; then people write names by hand. */
 
-import { signal } from "@preact/signals";
-import type { ChannelChoice, Choices, ServiceChoice, WorkbinSummary } from "../api/index.ts";
+import { batch, computed, signal } from "@preact/signals";
+import type { AgentChoice, ChannelChoice, Choices, ColleaguePage, ServiceChoice, WorkbinSummary } from "../api/index.ts";
 import { displayTitle } from "../i18n/names.ts";
 import { tStaff } from "../i18n/staff.ts";
-import { Problem } from "../transport/index.ts";
+import { Problem, wait } from "../transport/index.ts";
 import { callStaff, me } from "./me.ts";
+
+/** The colleagues that one request returns. */
+const PAGE = 100;
+/** The accounts whose names fit into one URL. */
+const LOOKUP_BATCH = 50;
+/** For more unknown accounts than this, the whole list is cheaper. */
+const LOOKUPS_MAX = 1000;
+const TIMEOUT_MS = 5000;
+const ALL_VALID_MS = 30_000;
 
 /** Null: not known yet, or an older server. */
 export const choices = signal<Choices | null>(null);
+/** Whether the colleagues exceed one page. `choices` then has only those that were searched or looked up. */
+export const isLarge = signal(false);
+/** In a large center: by queue, the colleagues who can take an offer. */
+export const availableIn = signal<Record<string, number> | undefined>(undefined);
 
-/** Asks for them anew. Returns whether this server says them at all. */
+const byAccount = computed(() => new Map(choices.value?.agents.map((one) => [one.agent, one])));
+/** The accounts that were looked up, even if they do not exist, and those that are next. */
+const lookups = { requested: new Set<string>(), next: [] as string[] };
+let all: { at: number; loaded: Promise<Choices | null> } | undefined;
+
+interface ColleagueQuery {
+  q?: string;
+  agent?: string;
+  unit?: string;
+  availability?: boolean;
+}
+
+async function readAll(): Promise<ColleaguePage> {
+  if (!all || Date.now() - all.at > ALL_VALID_MS) all = { at: Date.now(), loaded: callStaff("GET /v1/choices", {}) };
+  return { agents: (await all.loaded)?.agents ?? [], cursor: null };
+}
+
+/** A node of the previous release has no search, and lists everyone instead. */
+const readColleagues = (query: ColleagueQuery): Promise<ColleaguePage> =>
+  callStaff("GET /v1/colleagues", { query: { limit: PAGE, ...query }, timeoutMs: TIMEOUT_MS }).catch((problem) =>
+    problem instanceof Problem && problem.status === 404 ? readAll() : Promise.reject(problem),
+  );
+
+/** Adds or updates colleagues. `first` are moved to the front. */
+function addColleagues(found: AgentChoice[], first: AgentChoice[] = []): void {
+  const known = choices.peek();
+  if (!known) return;
+  const agents = new Map([...first, ...known.agents, ...found].map((one) => [one.agent, one]));
+  choices.value = { ...known, agents: [...agents.values()] };
+}
+
+/** Adds the best matches to `choices`. Returns whether there are more. */
+export async function searchColleagues(query: ColleagueQuery): Promise<boolean> {
+  const { agents, cursor, available } = await readColleagues(query);
+  addColleagues(agents, agents);
+  if (query.availability) availableIn.value = available;
+  return cursor !== null;
+}
+
+async function lookUp(): Promise<void> {
+  const [wanted, found] = [lookups.next.splice(0), [] as AgentChoice[]];
+  try {
+    if (wanted.length > LOOKUPS_MAX) return addColleagues((await readAll()).agents);
+    for (let at = 0; at < wanted.length; at += LOOKUP_BATCH) {
+      found.push(...(await readColleagues({ agent: wanted.slice(at, at + LOOKUP_BATCH).join(",") })).agents);
+    }
+    addColleagues(found);
+  } catch {
+    await wait(TIMEOUT_MS);
+    for (const agent of wanted) lookups.requested.delete(agent);
+    // Names that are still shown are rendered, and so requested, again.
+    addColleagues(found);
+  }
+}
+
+/** An unknown account is looked up, and whatever shows it is rendered again. */
+export function colleague(agent: string): AgentChoice | undefined {
+  const known = byAccount.value.get(agent);
+  if (!known && agent && isLarge.value && !lookups.requested.has(agent)) {
+    lookups.requested.add(agent);
+    if (lookups.next.push(agent) === 1) setTimeout(lookUp);
+  }
+  return known;
+}
+
+/** Reloads them. Returns whether this server has them at all. */
 export async function learnChoices(): Promise<boolean> {
   try {
-    choices.value = await callStaff("GET /v1/choices", {});
+    const known = choices.peek();
+    const query = known && !isLarge.peek() ? {} : { agents: "none", unless: known?.revision ?? "" };
+    const next = await callStaff("GET /v1/choices", { query });
+    if (!next) return true;
+    const { agents, cursor } = next.revision ? await readColleagues({}) : { ...next, cursor: null };
+    // A concurrent call has loaded this revision, and searches may have added to it.
+    if (next.revision && next.revision === choices.peek()?.revision) return true;
+    all = undefined;
+    lookups.requested.clear();
+    batch(() => {
+      isLarge.value = cursor !== null || agents.length > PAGE;
+      choices.value = { ...next, agents };
+    });
   } catch (problem) {
     // Without an answer the last ones hold.
     if (problem instanceof Problem && problem.status === 404) choices.value = null;
@@ -27,7 +117,7 @@ export const queueTitle = (queue: string): string =>
 export const serviceTitle = (service: string): string =>
   displayTitle(service, choices.value?.services.find((one) => one.service === service)?.title);
 
-export const agentName = (agent: string): string => choices.value?.agents.find((one) => one.agent === agent)?.nick || agent;
+export const agentName = (agent: string): string => colleague(agent)?.nick || agent;
 
 /** What came of a conversation: "money_back" is the center's word, people read "Money back". */
 export const resultName = (code: string): string => displayTitle(code);

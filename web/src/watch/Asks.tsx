@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import { isolate } from "../i18n/index.ts";
 import { Routing } from "../routing/Routing.tsx";
 import { choices, queueTitle } from "../staff/choices.ts";
+import { colleagueLabel, useColleagues } from "../staff/colleagues.tsx";
 import { type Choice, Choose, meant } from "../staff/parts/Choose.tsx";
 import { Dialog } from "../staff/parts/Dialog.tsx";
 import { Button, Field } from "../ui/index.tsx";
@@ -27,10 +28,10 @@ function targets(): Choice[] {
   const agents = choices.value?.agents ?? [];
   return [
     ...queues.map(({ queue }) => ({ value: `queue ${queue}`, label: queueTitle(queue), group: tWatch("hand.queue") })),
-    ...agents.map(({ agent, nick, queues: own }) => ({
-      value: `agent ${agent}`,
-      label: nick || agent,
-      hint: own.map(queueTitle).join(", "),
+    ...agents.map((one) => ({
+      value: `agent ${one.agent}`,
+      label: colleagueLabel(one),
+      hint: one.queues.map(queueTitle).join(", "),
       group: tWatch("hand.colleague"),
     })),
   ];
@@ -44,6 +45,7 @@ interface AskProps {
 function HandOn({ asks: { session, name }, supervisor }: AskProps) {
   const text = useSignal("");
   const trouble = useSignal("");
+  useColleagues(() => [text.value.trim()]);
   const all = targets();
   const close = () => (supervisor.dialog.value = null);
   const submit = (form: HTMLFormElement) => {

@@ -5,6 +5,7 @@ import type { ConsultMode } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { tStaff } from "../../i18n/staff.ts";
 import { choices } from "../../staff/choices.ts";
+import { useAvailability } from "../../staff/colleagues.tsx";
 import { me, retryStaff } from "../../staff/index.ts";
 import { find } from "../../staff/parts/Choose.tsx";
 import { FormDialog, Option } from "../../staff/parts/FormDialog.tsx";
@@ -13,7 +14,7 @@ import { uid } from "../../transport/index.ts";
 import { Field } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { colleagueErrorText, type Invitee, invitees, useAvailability } from "./invitees.ts";
+import { colleagueErrorText, type Invitee, invitees } from "./invitees.ts";
 
 const MODES = ["consult", "conference"] as const;
 /** Rows shown at once; typing finds the others. */
@@ -25,8 +26,8 @@ export function InviteDialog({ one, onClose }: { one: Conversation; onClose: () 
   const mode = useSignal<ConsultMode>("consult");
   const note = one.draft("invite");
   const { busy, error, run } = useAction(colleagueErrorText);
-  useAvailability();
   const facts = one.facts.value;
+  useAvailability(text.value, true, facts.unit);
   const found = find(invitees(choices.value, facts, me.value?.agent ?? ""), text.value).slice(0, SHOWN);
   const enabled = found.filter(({ disabled }) => !disabled);
   // A search selects its best match, so that typing a name and pressing Enter is enough.

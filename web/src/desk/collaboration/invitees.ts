@@ -1,10 +1,10 @@
 /** The colleagues and queues that can be invited to a conversation or take it over, and their availability. */
 
-import { useEffect } from "preact/hooks";
 import type { AgentChoice, Choices, ProblemDetails } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { learnChoices, queueTitle, skillLevels } from "../../staff/choices.ts";
+import { availableIn, isLarge, queueTitle, skillLevels } from "../../staff/choices.ts";
+import { colleagueLabel } from "../../staff/colleagues.tsx";
 import type { Choice } from "../../staff/parts/Choose.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Facts } from "../state/facts.ts";
@@ -15,18 +15,6 @@ export interface Invitee extends Choice {
   disabled: boolean;
   /** Why a transfer to it would keep the customer waiting; empty if it would not. */
   warning: string;
-}
-
-const REFRESH_MS = 3000;
-
-/** Keeps the colleagues' states current while a picker is open. */
-export function useAvailability(isOpen = true): void {
-  useEffect(() => {
-    if (!isOpen) return;
-    void learnChoices();
-    const timer = setInterval(learnChoices, REFRESH_MS);
-    return () => clearInterval(timer);
-  }, [isOpen]);
 }
 
 /** Queues, then signed-in colleagues, then the others. */
@@ -61,7 +49,7 @@ function colleagueRow(colleague: AgentChoice): Invitee {
   const { agent, nick, skills, queues } = colleague;
   return {
     value: `agent ${agent}`,
-    label: nick || agent,
+    label: colleagueLabel(colleague),
     hint: [skillLevels(skills), queues.map(queueTitle).join(", ")].filter(Boolean).join(" · "),
     target: { agent },
     status: statusOf(colleague),
@@ -78,7 +66,9 @@ function statusOf({ state, load, capacity }: AgentChoice): string {
 }
 
 function queueRow(queue: string, colleagues: readonly AgentChoice[]): Invitee {
-  const count = colleagues.filter(({ state, queues }) => state === "ready" && queues.includes(queue)).length;
+  const available = isLarge.value ? availableIn.value?.[queue] : undefined;
+  const isStaffed = available ?? colleagues.some((one) => one.queues.includes(queue) && mayAccept(one));
+  const count = available ?? colleagues.filter(({ state, queues }) => state === "ready" && queues.includes(queue)).length;
   return {
     value: `queue ${queue}`,
     label: queueTitle(queue),
@@ -86,7 +76,7 @@ function queueRow(queue: string, colleagues: readonly AgentChoice[]): Invitee {
     target: { queue },
     status: tDesk("invite.available", { count }),
     disabled: false,
-    warning: colleagues.some((one) => one.queues.includes(queue) && mayAccept(one)) ? "" : tDesk("transfer.queueAway"),
+    warning: isStaffed ? "" : tDesk("transfer.queueAway"),
   };
 }
 

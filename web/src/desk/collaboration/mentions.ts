@@ -32,5 +32,17 @@ export function mentionedIn(text: string, team: readonly Colleague[]): string[] 
   return [...new Set(found)];
 }
 
+const SEARCHED = { mentions: 20, words: 5 };
+
+/** The searches that find everyone whom a note may mention. A word is added only while too many match. */
+export const mentionSearches = (text: string, hasMore: (text: string) => boolean): string[] =>
+  afterSigns(text)
+    .slice(0, SEARCHED.mentions)
+    .flatMap((rest) => {
+      const words = rest.match(/[\p{L}\p{M}\p{N}]+/gu)?.slice(0, SEARCHED.words) ?? [];
+      const searches = words.map((_, at) => words.slice(0, at + 1).join(" "));
+      return searches.filter((_, at) => searches.slice(0, at).every(hasMore));
+    });
+
 /** The start of a name that is being typed at the end of the text. */
 export const typedName = (text: string): string | undefined => /(?:^|[\s(,;])@(\S*)$/.exec(text)?.[1];

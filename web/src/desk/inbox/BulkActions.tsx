@@ -5,11 +5,12 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
 import { asked } from "../../staff/address.ts";
 import { availableTags, choices, resultName, serviceOf, tagTitle } from "../../staff/choices.ts";
+import { useAvailability } from "../../staff/colleagues.tsx";
 import { customerName } from "../../staff/customerName.ts";
 import { Choose, meant } from "../../staff/parts/Choose.tsx";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { Button, CheckIcon, CloseIcon, Field, WarningIcon } from "../../ui/index.tsx";
-import { transferTargets, useAvailability } from "../collaboration/invitees.ts";
+import { transferTargets } from "../collaboration/invitees.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
@@ -104,8 +105,8 @@ function BulkActions({
 }
 
 function AssignDialog({ entries, onRun, onClose }: DialogProps) {
-  useAvailability();
   const text = useSignal("");
+  useAvailability(text.value);
   const targets = transferTargets(choices.value);
   const target = meant(targets, text.value);
   const agent = choices.value?.agents.find((one) => target && "agent" in target.target && one.agent === target.target.agent);

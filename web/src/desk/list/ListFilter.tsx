@@ -1,7 +1,9 @@
 /** Narrows the list while the user types. Enter searches the text of all conversations. */
 
+import { Fragment } from "preact";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, channelTitle, choices, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { colleagueLabel, useColleagueFilter } from "../../staff/colleagues.tsx";
 import { duration, isSupervisor } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { limit } from "../../staff/waitLimit.ts";
@@ -23,7 +25,7 @@ function options(): Record<(typeof FILTERS)[number], { value: string; label: str
       { value: "web", label: t("filter.web") },
       ...channels.map(({ channel }) => ({ value: channel, label: channelTitle(channel) })),
     ],
-    agent: hasColleagues ? agents.map(({ agent }) => ({ value: agent, label: agentName(agent) })) : [],
+    agent: hasColleagues ? agents.map((one) => ({ value: one.agent, label: colleagueLabel(one) })) : [],
     unit: units.map(({ unit, title }) => ({ value: unit, label: title || unit })),
   };
 }
@@ -31,6 +33,7 @@ function options(): Record<(typeof FILTERS)[number], { value: string; label: str
 export function ListFilter() {
   const [wanted, all] = [asked.value, options()];
   const text = wanted["text"] ?? "";
+  const colleagues = useColleagueFilter();
   const searchAll = () => ask({ ...toView("all"), q: text.trim() }, { step: true });
   return (
     <>
@@ -48,21 +51,25 @@ export function ListFilter() {
         <Menu label={t("filter")} icon={SlidersIcon} class="bare" form lazy>
           <form>
             {FILTERS.filter((name) => all[name].length > 1).map((name) => (
-              <Field
-                key={name}
-                label={t(`filter.${name}`)}
-                emptyLabel={t("filter.any")}
-                choices={all[name]}
-                value={wanted[name] ?? ""}
-                onChange={({ currentTarget }) => ask({ [name]: currentTarget.value })}
-              />
+              <Fragment key={name}>
+                {name === "agent" && colleagues.field}
+                <Field
+                  label={t(`filter.${name}`)}
+                  emptyLabel={t("filter.any")}
+                  choices={name === "agent" ? colleagues.narrow(all.agent, wanted[name]) : all[name]}
+                  value={wanted[name] ?? ""}
+                  onChange={({ currentTarget }) => ask({ [name]: currentTarget.value })}
+                />
+              </Fragment>
             ))}
           </form>
         </Menu>
       </div>
       <div class="chips">
         {FILTERS.filter((name) => wanted[name]).map((name) => {
-          const label = all[name].find(({ value }) => value === wanted[name])?.label ?? wanted[name] ?? "";
+          const label =
+            all[name].find(({ value }) => value === wanted[name])?.label ??
+            (name === "agent" ? agentName : String)(wanted[name] ?? "");
           return (
             <button
               key={name}

@@ -4,7 +4,8 @@ import { useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import type { OnDue } from "../../api/index.ts";
 import { dayAndTime } from "../../i18n/index.ts";
-import { serviceOf, workbins, workbinTitle } from "../../staff/choices.ts";
+import { choices, isLarge, serviceOf, workbins, workbinTitle } from "../../staff/choices.ts";
+import { useColleagueFilter } from "../../staff/colleagues.tsx";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { clock } from "../../transport/index.ts";
 import { Button, Field } from "../../ui/index.tsx";
@@ -21,7 +22,13 @@ export function ParkDialog({ one, onClose }: { one: Conversation; onClose: () =>
   const parkForMs = (serviceOf(one.facts.peek().service)?.park_for_s ?? 0) * 1000;
   const due = useSignal(localInputValue(opened + parkForMs));
   const note = one.draft("park");
-  const available = workbins.value.map(({ workbin }) => ({ value: workbin, label: workbinTitle(workbin) }));
+  const picked = useSignal("");
+  const { field, narrow } = useColleagueFilter();
+  const personal =
+    choices.value?.agents.filter(({ workbin }) => isLarge.value && workbin).map(({ agent }) => `agent:${agent}`) ?? [];
+  const names = new Set([...workbins.value.map(({ workbin }) => workbin), ...personal, picked.value].filter(Boolean));
+  const available = [...names].map((value) => ({ value, label: workbinTitle(value) }));
+  const chosen = picked.value || available[0]?.value;
   const park = (fields: FormData) => {
     const [workbin, text] = [String(fields.get("workbin") ?? ""), note.value.trim()];
     one.park({
@@ -52,7 +59,16 @@ export function ParkDialog({ one, onClose }: { one: Conversation; onClose: () =>
         ))}
       </div>
       {available.length > 1 && !one.facts.value.inbox && (
-        <Field label={tDesk("park.workbin")} name="workbin" choices={available} />
+        <>
+          {field}
+          <Field
+            label={tDesk("park.workbin")}
+            name="workbin"
+            choices={narrow(available, chosen)}
+            value={chosen}
+            onChange={({ currentTarget }) => (picked.value = currentTarget.value)}
+          />
+        </>
       )}
       <Field
         label={tDesk("park.onDue")}

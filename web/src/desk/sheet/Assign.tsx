@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { Operation } from "../../api/index.ts";
 import { tStaff } from "../../i18n/staff.ts";
 import { agentName, choices, queueTitle, serviceOf } from "../../staff/choices.ts";
+import { colleagueLabel, useAvailability } from "../../staff/colleagues.tsx";
 import { type Choice, find } from "../../staff/parts/Choose.tsx";
 import { Menu, toggleMenu } from "../../staff/parts/Menu.tsx";
 import { Button, PersonIcon } from "../../ui/index.tsx";
@@ -25,8 +26,11 @@ function targetsOf({ inbox, unit, service }: Facts, me: string): Target[] {
   const queues = choices.value?.queues.filter((queue) => queue.unit === unit) ?? [];
   return [
     ...(from === me ? [] : [row(me, tDesk("assign.me"), "", { op: "pull", ...(from && { from }) })]),
-    ...colleagues.map(({ agent, state }) =>
-      row(agent, agentName(agent), state === "signed_out" ? tDesk("invite.signedOut") : "", { op: "transfer", agent }),
+    ...colleagues.map((one) =>
+      row(one.agent, colleagueLabel(one), one.state === "signed_out" ? tDesk("invite.signedOut") : "", {
+        op: "transfer",
+        agent: one.agent,
+      }),
     ),
     ...queues.map(({ queue }) => row(queue, queueTitle(queue), tDesk("assign.queue"), { op: "transfer", queue })),
     ...(serviceOf(service)?.steps ?? []).map(({ step, title }) =>
@@ -37,6 +41,8 @@ function targetsOf({ inbox, unit, service }: Facts, me: string): Target[] {
 
 export function Assign({ one, me }: { one: Conversation; me: string }) {
   const text = useSignal("");
+  const isOpen = useSignal(false);
+  useAvailability(text.value, isOpen.value, one.facts.value.unit);
   const assignee = one.facts.value.inbox?.assignee;
   const all = targetsOf(one.facts.value, me);
   const found = find(all, text.value).slice(0, SHOWN);
@@ -48,8 +54,9 @@ export function Assign({ one, me }: { one: Conversation; me: string }) {
       text={assignee ? agentName(assignee) : tDesk("assign.go")}
       icon={PersonIcon}
       worded
-      onToggle={(isOpen) => {
-        if (!isOpen) text.value = "";
+      onToggle={(open) => {
+        isOpen.value = open;
+        if (!open) text.value = "";
       }}
     >
       <input

@@ -3,11 +3,12 @@
 import { useSignal } from "@preact/signals";
 import { isolate } from "../../i18n/index.ts";
 import { choices, serviceOf } from "../../staff/choices.ts";
+import { useAvailability } from "../../staff/colleagues.tsx";
 import { me } from "../../staff/index.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, Field, TransferIcon } from "../../ui/index.tsx";
-import { transferTargets, useAvailability } from "../collaboration/invitees.ts";
+import { transferTargets } from "../collaboration/invitees.ts";
 import { Summary } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
@@ -36,7 +37,7 @@ export function Transfer({ one }: { one: Conversation }) {
   const note = one.draft("transfer");
   const returns = useSignal(true);
   const isOpen = useSignal(false);
-  useAvailability(isOpen.value);
+  useAvailability(text.value, isOpen.value);
   const staff = transferTargets(choices.value, me.value?.agent);
   const ofKind = (kind: string) => staff.filter(({ value }) => value.startsWith(kind));
   const all = [...ofKind(QUEUE), ...stepsOf(one.facts.value.service), ...ofKind(AGENT)];

@@ -17,8 +17,9 @@ import {
 import { Attach, Composer, isSend } from "../../conversation/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
 import { agentName, serviceOf } from "../../staff/choices.ts";
+import { useColleagues } from "../../staff/colleagues.tsx";
 import { Button, CloseIcon, EyeOffIcon, FileIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
-import { mentionedIn, teamOf } from "../collaboration/mentions.ts";
+import { mentionedIn, mentionSearches, teamOf } from "../collaboration/mentions.ts";
 import { Replying, useMentions } from "../collaboration/Together.tsx";
 import { commandOf, keyOf } from "../commands/keys.ts";
 import { AssistBar } from "../deferred.ts";
@@ -74,7 +75,9 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const content = isWhisper ? undefined : beside(shown.value, lines.value);
   const canPark = one.canPark && !isWhisper && !obstacle;
   const canComplete = !!inbox && canPark;
-  const team = isWhisper && (inbox || serviceOf(service)?.inbox) ? teamOf(unit).filter(({ agent }) => agent !== desk.agent) : [];
+  const mayMention = isWhisper && (inbox || serviceOf(service)?.inbox);
+  useColleagues((hasMore) => (mayMention ? ["", ...mentionSearches(text.value, hasMore)] : []), unit);
+  const team = mayMention ? teamOf(unit).filter(({ agent }) => agent !== desk.agent) : [];
   const mention = useMentions(text, team);
   const notified = mentionedIn(text.value, team).map(agentName).join(", ");
   /** Set only while "Send and snooze" or "Send and complete" submits the form. */

@@ -1,16 +1,55 @@
-/** How many wait in the agent's queues. Older servers do not say it; then the desk says nothing of it. */
+/** What a desk follows and reloads on each connection: the board, the choices and its lists. */
 
-import type { Signal } from "@preact/signals";
+import { computed, type Signal, signal } from "@preact/signals";
 import type { Board } from "../../api/index.ts";
-import { choices, learnChoices, mayPark, workbins } from "../../staff/choices.ts";
+import { choices, isLarge, learnChoices, mayPark, workbins } from "../../staff/choices.ts";
 import { callStaff, type StaffSocket } from "../../staff/index.ts";
+import { wait } from "../../transport/index.ts";
+import type { Desk } from "./desk.ts";
+import { view } from "./view.ts";
 
-/** Begins anew with each connection: it may lead to another server. */
-export async function followBoard(socket: StaffSocket): Promise<void> {
-  if (await learnChoices()) socket.send({ op: "follow", what: "board" });
-  if (!choices.peek()?.services.some(mayPark)) return;
+/** Thousands of desks reconnect when a node fails, so they spread their reloads over this time. */
+const SPREAD_MS = 5000;
+
+export const isPaletteOpen = signal(false);
+/** In a large center the board's conversations change every second, so they are followed only while shown. */
+export const needsRows = computed(() => !isLarge.value || isPaletteOpen.value || view.value === "open" || view.value === "all");
+
+let isWhole = false;
+
+/** For a node of the previous release, which rejects `parts`. It lasts as long as the connection. */
+export function followWholeBoard(socket: StaffSocket): void {
+  isWhole = socket.send({ op: "follow", what: "board" });
+}
+
+export function followBoard(socket: StaffSocket): void {
+  if (isWhole || socket.state.peek() !== "connected") return;
+  socket.send({ op: "follow", what: "board", parts: needsRows.peek() ? ["queues", "waiting", "open"] : ["queues"] });
+}
+
+let workbinsRevision: string | undefined;
+
+async function loadWorkbins(): Promise<void> {
+  const { services, revision } = choices.peek() ?? {};
+  if (!services?.some(mayPark) || (revision && revision === workbinsRevision)) return;
+  const list = await callStaff("GET /v1/workbins", { query: isLarge.peek() ? { agents: "none" } : {} }).catch(() => null);
   // Without them, a conversation is snoozed in the agent's own workbin.
-  workbins.value = (await callStaff("GET /v1/workbins", {}).catch(() => null))?.workbins ?? workbins.peek();
+  if (list) [workbins.value, workbinsRevision] = [list.workbins, revision];
+}
+
+/** Runs for each connection, which may lead to another node. */
+export async function catchUp({ socket, lists, board }: Desk): Promise<void> {
+  isWhole = false;
+  const isSpread = isLarge.peek() && board.peek() !== null;
+  if (isSpread) {
+    followBoard(socket);
+    await wait(Math.random() * SPREAD_MS);
+    if (socket.state.peek() !== "connected") return;
+  }
+  await learnChoices();
+  if (!isSpread) followBoard(socket);
+  await loadWorkbins();
+  lists.refresh(isSpread ? [0] : undefined);
 }
 
 /** A queue that neither the choices nor the previous board had means that the configuration has changed. */

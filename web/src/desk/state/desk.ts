@@ -10,7 +10,7 @@ import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
 import { Bulk } from "../inbox/actions.ts";
-import { followBoard, showBoard } from "./board.ts";
+import { catchUp, followBoard, followWholeBoard, needsRows, showBoard } from "./board.ts";
 import { Conversation, type Source } from "./conversation.ts";
 import { isActive } from "./facts.ts";
 import { focusedElement, isFocused } from "./focus.ts";
@@ -91,6 +91,7 @@ export class Desk {
 
   start(): void {
     this.ends.push(this.visits.start(), this.rechecks.start());
+    this.ends.push(needsRows.subscribe(() => followBoard(this.socket)));
     this.socket.start();
     if (!this.only) this.ends.push(this.lists.start());
     // The configuration may have changed since the connection opened, so each conversation reloads it.
@@ -262,7 +263,7 @@ export class Desk {
   private onConnect(): void {
     this.since = Date.now();
     this.offered.proveAgain();
-    void followBoard(this.socket).then(() => this.lists.refresh());
+    void catchUp(this);
     const before = new Set(this.conversations.value.keys());
     setTimeout(() => this.settle(before), SETTLE);
   }
@@ -283,6 +284,7 @@ export class Desk {
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);
     else if (frame.agent) this.own.value = frame.agent;
     else if (frame.board) showBoard(this.board, frame.board);
+    else if (frame.refused?.field === "parts") followWholeBoard(this.socket);
     else if (frame.refused?.code === "session_erased" && frame.refused.session) this.closeErased(frame.refused.session);
     else if (frame.event && frame.session) {
       const isReleased = this.visits.released.has(frame.session);

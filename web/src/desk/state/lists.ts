@@ -49,14 +49,14 @@ export class Lists {
   }
 
   /** Call this when a list has probably changed. */
-  refresh(): void {
+  refresh(delays = REFRESH_DELAYS_MS): void {
     if (this.desk.only) return;
     for (const timer of this.refreshes) clearTimeout(timer);
     const reload = () => {
       this.revision.value += 1;
       void this.mine.load();
     };
-    this.refreshes = REFRESH_DELAYS_MS.map((delay) => setTimeout(reload, delay));
+    this.refreshes = delays.map((delay) => setTimeout(reload, delay));
   }
 
   entryOf(session: string): InboxEntry | undefined {

@@ -94,6 +94,7 @@ const de: StaffTexts = {
   "status.current": "Stand: {time}",
   "status.lost": "Keine Verbindung. So war es um {time}",
   "status.away": "Keine Verbindung. Sie wird wiederhergestellt.",
+  "choose.colleague": "Kollegen suchen",
   "choose.none": "Nichts heißt so",
   "signIn.title": "Bei Holdfast anmelden",
   "signIn.name": "Name oder E-Mail",

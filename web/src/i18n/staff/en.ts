@@ -92,6 +92,7 @@ const en = {
   "status.current": "Updated {time}",
   "status.lost": "Offline. Last updated {time}",
   "status.away": "Offline. Reconnecting…",
+  "choose.colleague": "Find a colleague",
   "choose.none": "No matches",
   "signIn.title": "Sign in to Holdfast",
   "signIn.name": "Name or email",

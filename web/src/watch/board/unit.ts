@@ -1,7 +1,7 @@
 /** The board of one part of the company. */
 
 import type { Board } from "../../api/index.ts";
-import { choices } from "../../staff/choices.ts";
+import { choices, colleague } from "../../staff/choices.ts";
 
 /** What belongs to one part of the company. */
 export function inUnit(board: Board, unit: string): Board {
@@ -9,12 +9,11 @@ export function inUnit(board: Board, unit: string): Board {
   if (!unit || !known) return board;
   const queues = new Set(known.queues.filter((queue) => queue.unit === unit).map(({ queue }) => queue));
   const services = new Set(known.services.filter((service) => service.unit === unit).map(({ service }) => service));
-  const agents = new Set(known.agents.filter(({ units }) => units.includes(unit)).map(({ agent }) => agent));
   const isOurs = ({ service }: { service: string }) => services.has(service);
   return {
     ...board,
     queues: board.queues.filter(({ queue }) => queues.has(queue)),
-    agents: board.agents.filter(({ agent }) => agents.has(agent)),
+    agents: board.agents.filter(({ agent }) => colleague(agent)?.units.includes(unit)),
     waiting: board.waiting.filter(isOurs),
     open: board.open.filter(isOurs),
     today: board.today && { ...board.today, queues: board.today.queues.filter(({ queue }) => queues.has(queue)) },

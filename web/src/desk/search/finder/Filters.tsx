@@ -13,6 +13,7 @@ import {
   serviceTitle,
   tagTitle,
 } from "../../../staff/choices.ts";
+import { colleagueLabel, useColleagues } from "../../../staff/colleagues.tsx";
 import { isSupervisor } from "../../../staff/index.ts";
 import { type Choice, Choose, meant } from "../../../staff/parts/Choose.tsx";
 import { Menu } from "../../../staff/parts/Menu.tsx";
@@ -36,18 +37,20 @@ export function Filters() {
   );
 }
 
+const agentChoices = (): Choice[] => choices.value?.agents.map((one) => ({ value: one.agent, label: colleagueLabel(one) })) ?? [];
+
 function Form({ held }: { held: Asked }) {
-  const agent = useSignal(held["agent"] ? agentName(held["agent"]) : "");
+  /** Null until it is edited. */
+  const agent = useSignal<string | null>(null);
   const trouble = useSignal("");
-  const known = choices.value;
-  const agents: Choice[] = (known?.agents ?? []).map(({ agent: value, nick }) => ({ value, label: nick || value }));
   const isItems = viewOf(held) === "items";
 
   const submit = (form: HTMLFormElement) => {
     const fields = new FormData(form);
     const text = (name: string) => String(fields.get(name) ?? "").trim();
     const typed = text("agent");
-    const choice = meant(agents, typed);
+    const agents = agentChoices();
+    const choice = agent.value === null && typed ? { value: held["agent"] } : meant(agents, typed);
     if (typed && agents.length && !choice) {
       trouble.value = tHistory("filter.unknown", { name: isolate(typed) });
       return;
@@ -87,7 +90,7 @@ function Form({ held }: { held: Asked }) {
           defaultValue={held["contact"] ?? ""}
         />
       )}
-      {!isItems && isSupervisor.value && <Agent agents={agents} text={agent} trouble={trouble} />}
+      {!isItems && isSupervisor.value && <Agent held={held["agent"] ?? ""} text={agent} trouble={trouble} />}
       {!isItems && <Selects held={held} />}
       <Button type="submit" primary>
         {tHistory("filter.go")}
@@ -132,13 +135,14 @@ function Selects({ held }: { held: Asked }) {
 }
 
 /** A part of its own: a letter that is typed here leaves the other fields as they are. */
-function Agent({ agents, text, trouble }: { agents: Choice[]; text: Signal<string>; trouble: Signal<string> }) {
+function Agent({ held, text, trouble }: { held: string; text: Signal<string | null>; trouble: Signal<string> }) {
+  useColleagues(() => (text.value ? [text.value] : []));
   return (
     <Choose
       name="agent"
       label={tHistory("filter.agent")}
-      choices={agents}
-      text={text.value}
+      choices={agentChoices()}
+      text={text.value ?? agentName(held)}
       onText={(next) => {
         text.value = next;
         trouble.value = "";
@@ -158,10 +162,22 @@ interface SelectProps {
 
 function Select({ name, held, any, all }: SelectProps) {
   const value = held[name] ?? "";
+  // A search for colleagues renders the form again.
+  const chosen = useSignal(value);
   const label = tHistory(`filter.${name}`);
   if (!all) return <Field label={label} name={name} defaultValue={value} />;
   const list = all.map(([key = "", word = key]) => ({ value: key, label: word }));
   // What the address asks for stays, also when it is offered no more.
   if (value && !list.some((one) => one.value === value)) list.push({ value, label: value });
-  return <Field key={list.length} label={label} name={name} choices={list} emptyLabel={any} value={value} />;
+  return (
+    <Field
+      key={list.length}
+      label={label}
+      name={name}
+      choices={list}
+      emptyLabel={any}
+      value={chosen.value}
+      onChange={({ currentTarget }) => (chosen.value = currentTarget.value)}
+    />
+  );
 }
