@@ -29,6 +29,8 @@ pub struct Options {
     pub lane_requests: usize,
     /// Write requests in flight in total; further writes wait and are batched across partitions.
     pub write_requests: usize,
+    /// The minimum interval between write requests, except for full ones, claims and fences.
+    pub write_pace: Duration,
     /// After this time a read has failed, and the outcome of a write is unknown.
     pub request_timeout: Duration,
     /// The shortest delay before an idempotent request is also sent to a second server. The delay grows with
@@ -73,6 +75,7 @@ impl Options {
             connections_per_node: limits::CASSANDRA_CONNECTIONS_PER_NODE,
             lane_requests: limits::CASSANDRA_LANE_REQUESTS,
             write_requests: limits::CASSANDRA_WRITE_REQUESTS,
+            write_pace: Duration::ZERO,
             request_timeout: Duration::from_millis(limits::CASSANDRA_REQUEST_MS),
             speculate_after: Duration::from_millis(limits::CASSANDRA_SPECULATE_MS),
             compress: false,

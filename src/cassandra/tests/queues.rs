@@ -47,6 +47,25 @@ fn sent(mut requests: Vec<WriteRequest>, expected: &[u8]) -> WriteRequest {
 }
 
 #[test]
+fn writes_wait_for_the_end_of_a_pause_unless_a_takeover_needs_them() {
+    let mut queues = queues(2, 10);
+    let first = sent(queues.push([urgent(1)]), &[1]);
+    assert!(queues.pause());
+    assert!(queues.try_alone(urgent(2).group).is_err());
+    assert!(queues.push([urgent(2), background(3)]).is_empty());
+    assert!(queues.complete(&first, STORED).is_empty() && queues.flush().is_empty());
+    sent(queues.resume(), &[2, 3]);
+    assert!(queues.pause());
+    for table in [Table::Heads, Table::Fences] {
+        sent(queues.push([item(table, 4, 1, b"v"), urgent(5)]), &[4, 5]);
+        assert!(!queues.pause(), "one timer is enough");
+    }
+    sent(queues.push([large(6)]), &[6]);
+    assert!(!queues.pause() && queues.resume().is_empty());
+    assert!(!queues.pause(), "an idle node sends its next write at once");
+}
+
+#[test]
 fn the_waiting_rows_of_a_partition_share_a_request() {
     let mut queues = queues(1, 10);
     let first = sent(queues.push([urgent(1)]), &[1]);

@@ -30,6 +30,13 @@ pub(in super::super) struct PartitionWrites {
 }
 
 impl PartitionWrites {
+    /// Whether a takeover may be waiting for them. In `heads`, only the checkpoint has an empty key.
+    pub(super) fn is_claim_or_fence(&self) -> bool {
+        let is_keyed =
+            |change: &Change| matches!(change, Change::Put { clustering, .. } if !clustering.is_empty());
+        matches!(self.key.table, Table::Heads | Table::Fences) && self.changes.iter().any(is_keyed)
+    }
+
     /// Whether an acknowledgement or a response usually waits for these writes. Writes that are not urgent
     /// either archive a journal or are derived from its published events.
     pub(super) fn is_urgent(&self) -> bool {

@@ -102,11 +102,25 @@ fn submit(shared: &Arc<Shared>, mut groups: Vec<PartitionWrites>) -> Submitted {
     Submitted::Queued(result)
 }
 
-/// Changes the queues, and updates the gauge of waiting writes.
-fn with_queues<T>(shared: &Shared, change: impl FnOnce(&mut queues::WriteQueues) -> T) -> T {
+/// Changes the queues, updates the gauge of waiting writes, and times the pause of a write pace.
+fn with_queues<T>(shared: &Arc<Shared>, change: impl FnOnce(&mut queues::WriteQueues) -> T) -> T {
     let mut queues = shared.queues.lock();
     let result = change(&mut queues);
     let waiting = i64::try_from(queues.waiting()).unwrap_or(i64::MAX);
     shared.stats.queued.store(waiting, std::sync::atomic::Ordering::Relaxed);
+    let pauses = !shared.options.write_pace.is_zero() && queues.pause();
+    drop(queues);
+    // Without a runtime the process is exiting.
+    if pauses && tokio::runtime::Handle::try_current().is_ok() {
+        resume_later(shared);
+    }
     result
+}
+
+fn resume_later(shared: &Arc<Shared>) {
+    let (pause, paused) = (shared.runtime.sleep(shared.options.write_pace), shared.clone());
+    shared.runtime.spawn(Box::pin(async move {
+        pause.await;
+        in_flight::spawn(&paused, with_queues(&paused, queues::WriteQueues::resume));
+    }));
 }

@@ -7,7 +7,8 @@
 //! - at once, if no request is in flight or they fill one;
 //! - while few requests are in flight, if one of their writes is urgent.
 //!
-//! Background writes therefore join the next urgent one, and never wait on an idle node.
+//! Background writes therefore join the next urgent one, and never wait on an idle node. With a write pace, a
+//! pause follows each request, during which only full requests, claims and fences are sent.
 
 use std::collections::{HashMap, HashSet, VecDeque};
 
@@ -36,6 +37,9 @@ pub(in super::super) struct WriteQueues {
     /// server always rejects cannot block other partitions.
     failed: HashSet<Key>,
     bounds: Bounds,
+    /// Whether a request was made since the last [`Self::pause`].
+    has_sent: bool,
+    is_paused: bool,
 }
 
 /// How a request completed.
@@ -66,7 +70,7 @@ struct Queue {
 impl WriteQueues {
     pub(in super::super) fn new(bounds: Bounds) -> Self {
         let (queues, ready, failed) = (HashMap::new(), VecDeque::new(), HashSet::new());
-        Self { queues, ready, in_flight: 0, waiting: 0, failed, bounds }
+        Self { queues, ready, in_flight: 0, waiting: 0, failed, bounds, has_sent: false, is_paused: false }
     }
 
     /// The number of items that have not been sent.
@@ -88,13 +92,14 @@ impl WriteQueues {
     ) -> Result<WriteRequest, PartitionWrites> {
         let has_room = |queue: &Queue| queue.in_flight < self.bounds.per_partition;
         if !self.ready.is_empty()
-            || !self.may_send(group.is_urgent())
+            || !self.may_send_group(&group)
             || !self.queues.get(&group.key).is_none_or(has_room)
         {
             return Err(group);
         }
         self.queues.entry(group.key.clone()).or_default().in_flight += 1;
         self.in_flight += 1;
+        self.has_sent = true;
         let (rows, bytes) = (group.changes.len(), group.bytes);
         Ok(WriteRequest { items: vec![Item { group, ticket: None }], partitions: 1, rows, bytes })
     }
@@ -139,8 +144,19 @@ impl WriteQueues {
 
     /// Treats all ready writes as urgent, and returns the requests to send.
     pub(in super::super) fn flush(&mut self) -> Vec<WriteRequest> {
-        std::iter::from_fn(|| (!self.ready.is_empty() && self.may_send(true)).then(|| self.take_request()))
-            .collect()
+        let is_due = |queues: &Self| !queues.ready.is_empty() && !queues.is_paused && queues.may_send(true);
+        std::iter::from_fn(|| is_due(self).then(|| self.take_request())).collect()
+    }
+
+    /// Starts a pause if a request was just made. After `true`, the caller must call [`Self::resume`].
+    pub(in super::super) fn pause(&mut self) -> bool {
+        std::mem::take(&mut self.has_sent) && !std::mem::replace(&mut self.is_paused, true)
+    }
+
+    /// Ends the pause, and returns the requests to send.
+    pub(in super::super) fn resume(&mut self) -> Vec<WriteRequest> {
+        self.is_paused = false;
+        self.take_due()
     }
 
     fn release(&mut self, key: &Key) {
@@ -164,6 +180,10 @@ impl WriteQueues {
         self.in_flight == 0 || (is_urgent && self.in_flight < self.bounds.total)
     }
 
+    fn may_send_group(&self, group: &PartitionWrites) -> bool {
+        self.may_send(group.is_urgent()) && (!self.is_paused || group.is_claim_or_fence())
+    }
+
     fn is_due(&self) -> bool {
         let queues = || self.ready.iter().filter_map(|key| self.queues.get(key));
         // The count is checked first, which bounds the loops.
@@ -171,9 +191,7 @@ impl WriteQueues {
             || queues().map(|queue| queue.bytes).sum::<usize>() >= limits::CASSANDRA_TOGETHER_BYTES
             || self.ready.iter().any(|key| self.failed.contains(key))
             || (self.may_send(true)
-                && queues()
-                    .flat_map(|queue| &queue.waiting)
-                    .any(|item| self.may_send(item.group.is_urgent())))
+                && queues().flat_map(|queue| &queue.waiting).any(|item| self.may_send_group(&item.group)))
     }
 
     /// Takes the items of the first ready queue, and of the following ones while they fit.
@@ -197,6 +215,7 @@ impl WriteQueues {
             break;
         }
         self.in_flight += 1;
+        self.has_sent = true;
         request
     }
 }

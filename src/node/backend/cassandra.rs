@@ -52,6 +52,7 @@ pub fn options(settings: &Settings) -> Options {
         options.write_requests = WRITE_REQUESTS_ACROSS_SITES;
     }
     options.connections_per_node = given.connections;
+    options.write_pace = Duration::from_millis(given.write_pace_ms);
     options.request_timeout = Duration::from_millis(given.timeout_ms);
     options.speculate_after = Duration::from_millis(given.speculative_ms);
     options
@@ -97,8 +98,10 @@ pub(super) async fn start(
     if cipher.is_some() {
         facts = starting.wait_until_checked(&refusal, life, cipher.as_ref()).await?;
     }
-    let apart = Duration::from_millis(settings.store.cassandra.look_pace_ms);
-    let fence_checks = CheckPace { apart, in_flight: settings.store.cassandra.looks_in_flight };
+    let given = &settings.store.cassandra;
+    // Otherwise the shards of one paced write would each start a check.
+    let apart = Duration::from_millis(given.look_pace_ms.max(given.write_pace_ms));
+    let fence_checks = CheckPace { apart, in_flight: given.looks_in_flight };
     let rows = FaultyStore::around(direct.clone(), runtime.clone(), settings.node.drills);
     let (rows, decisions) = restore::logged(settings, runtime, rows, life).await?;
     let join_within = Duration::from_millis(limits::JOIN_WITHIN);

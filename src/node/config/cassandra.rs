@@ -35,6 +35,8 @@ pub struct Cassandra {
     pub tls_verify_host: bool,
     /// Connections to each server.
     pub connections: usize,
+    /// The minimum interval between write requests, in milliseconds.
+    pub write_pace_ms: u64,
     /// Least time from one look to the next, milliseconds.
     pub look_pace_ms: u64,
     /// Looks in flight at once.
@@ -59,6 +61,7 @@ impl Default for Cassandra {
             tls_key: None,
             tls_verify_host: true,
             connections: crate::limits::CASSANDRA_CONNECTIONS_PER_NODE,
+            write_pace_ms: 0,
             look_pace_ms: 0,
             looks_in_flight: limits::LOOKS_IN_FLIGHT,
             speculative_ms: 60,
@@ -150,6 +153,7 @@ fn numbers(given: &Cassandra, problems: &mut Vec<Problem>) {
     let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
     let checks = [
         ("store.cassandra.connections", count(given.connections), 1..=64),
+        ("store.cassandra.write_pace_ms", given.write_pace_ms, 0..=100),
         ("store.cassandra.look_pace_ms", given.look_pace_ms, 0..=1_000),
         (
             "store.cassandra.looks_in_flight",

@@ -129,6 +129,12 @@ pub const KEYS: [Key; 88] = [
     ),
     key("store.cassandra.connections", "1", "an integer from 1 to 64", "Connections per server."),
     key(
+        "store.cassandra.write_pace_ms",
+        "0",
+        "milliseconds, an integer from 0 to 100",
+        "Batches writes and fence checks at this interval. A send takes up to twice this much longer.",
+    ),
+    key(
         "store.cassandra.look_pace_ms",
         "0",
         "milliseconds, an integer from 0 to 1000",
