@@ -112,6 +112,12 @@ pub struct Takeover {
     /// release]
     #[arg(long, value_name = "FILE")]
     later: Option<PathBuf>,
+    /// Signed-in desks in the crowd scenario, which make the pages' requests
+    #[arg(long, default_value_t = 0, value_name = "N")]
+    desks: usize,
+    /// The nodes' `store.cassandra.write_pace_ms`
+    #[arg(long, value_name = "MS")]
+    write_pace: Option<u8>,
     /// Print every round and figure, not only the summary
     #[arg(long)]
     verbose: bool,

@@ -132,7 +132,7 @@ impl Scenario {
     pub fn nodes(self) -> u8 {
         match self {
             Self::TwoInARow => 5,
-            Self::RestartAll | Self::Busy => 1,
+            Self::RestartAll | Self::Busy | Self::FullLoad => 1,
             _ => 3,
         }
     }

@@ -24,7 +24,7 @@ use super::scenario::{Ground, Scenario};
 use super::scene::clock::{micros, unix};
 use super::scene::round::Round;
 use super::scene::side::Side;
-use super::scene::{Scene, growth};
+use super::scene::{Scene, crowd, growth};
 use super::{Takeover, folder, silent};
 use crate::load::center;
 
@@ -101,7 +101,9 @@ impl Stage {
             return Ok(load(args, &guard.0, (people, &history)));
         }
         let side = Side::start(&args.program.simulator()?, binary, &folder)?;
-        let (guard, key) = self.settle(plan, people, &side.configuration)?;
+        let tables = (self.ground == Ground::Crowd).then(|| crowd::configuration(binary, args.desks));
+        let tables = side.configuration.clone() + &tables.transpose()?.unwrap_or_default();
+        let (guard, key) = self.settle(plan, people, &tables)?;
         let servers = servers.as_deref().cloned();
         ensure!(
             servers.is_some() || self.ground != Ground::Zone,
@@ -119,6 +121,7 @@ impl Stage {
             servers,
             next: next.map(Path::to_owned),
             next_pretends: args.later.is_none(),
+            desks: args.desks,
             key,
             window,
             quiet_every: args.quiet_every,
@@ -150,6 +153,8 @@ impl Stage {
         let mut people = asked.clone();
         if self.ground == Ground::Crowd {
             people.sessions = asked.crowd;
+            // A socket watches at most 256 conversations.
+            people.agents = asked.agents.max(asked.crowd.div_ceil(250));
             people.talkers = asked.talkers.or(Some(asked.crowd.div_ceil(20)));
         }
         if self.ground == Ground::Load {
@@ -197,7 +202,10 @@ impl Stage {
         let needed = self.scenarios.iter().map(|scenario| scenario.nodes()).max().unwrap_or(3);
         let nodes = args.nodes.unwrap_or(needed.max(3));
         ensure!(nodes >= needed, "these scenarios need {needed} nodes");
-        draw(self.folder().join("cluster"), program, nodes)
+        let mut plan = draw(self.folder().join("cluster"), program, nodes)?;
+        let pace = args.write_pace.map(|ms| ("HOLDFAST_STORE__CASSANDRA__WRITE_PACE_MS", ms.to_string()));
+        plan.variables.extend(pace);
+        Ok(plan)
     }
 
     /// Starts the cluster, with `tables` added to the contact center.

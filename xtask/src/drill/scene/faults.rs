@@ -27,8 +27,7 @@ impl Scene {
             | Scenario::KillLeader
             | Scenario::TwoInARow
             | Scenario::AddressOwner
-            | Scenario::AddressEdge
-            | Scenario::Crowd => self.kill(round),
+            | Scenario::AddressEdge => self.kill(round),
             Scenario::Stop | Scenario::AddressEdgeStop => self.stop(round),
             Scenario::ZoneKill => self.kill_zone(round),
             Scenario::ZoneStop => self.stop_zone(round),
@@ -41,7 +40,9 @@ impl Scene {
             Scenario::AddRemove => self.add_remove(round),
             Scenario::Busy => self.busy(round),
             Scenario::CutPeers | Scenario::CutStore | Scenario::AddressEdgeCut => self.cut(round),
-            Scenario::Silent | Scenario::FullLoad => anyhow::bail!("this scenario uses its own clients"),
+            Scenario::Silent | Scenario::FullLoad | Scenario::Crowd => {
+                anyhow::bail!("this scenario uses its own clients")
+            }
         }
     }
 

@@ -29,6 +29,8 @@ struct Count {
     proposals: f64,
     /// Messages acknowledged.
     messages: f64,
+    /// Requests to Cassandra, of every kind.
+    requests: f64,
     /// Memory of all nodes, MiB.
     memory: f64,
     /// Files of the Raft logs, KiB.
@@ -45,6 +47,7 @@ impl Count {
             entries: applied.fold(0.0, f64::max),
             proposals: sum("holdfast_proposals"),
             messages: sum("holdfast_sends_acknowledged_total"),
+            requests: sum("holdfast_cassandra_requests_total"),
             memory: memory.sum(),
             disk: cluster.nodes().map(|node| size(&node.raft())).sum::<u64>() as f64 / 1024.0,
         }
@@ -93,6 +96,7 @@ fn tell(round: &mut Round, load: &str, (before, after, seconds): (&Count, &Count
         round.fact(format!("{what} per second at {load}"), grown / seconds, ("", bound));
     };
     rate("messages", after.messages - before.messages, Bound::None);
+    rate("Cassandra requests", after.requests - before.requests, Bound::None);
     rate("proposals", after.proposals - before.proposals, Bound::Most(FEW));
     rate("Raft log entries", after.entries - before.entries, Bound::Most(FEW));
     round.fact(format!("memory of all nodes at {load}"), after.memory, ("MiB", Bound::None));

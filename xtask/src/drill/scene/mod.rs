@@ -1,6 +1,7 @@
 //! A cluster with people on it, and what is done to it round by round. Never judges: it notes when what was done and seen.
 
 pub mod clock;
+pub mod crowd;
 mod cuts;
 mod faults;
 pub mod growth;
@@ -53,6 +54,8 @@ pub struct Scene {
     pub next: Option<PathBuf>,
     /// Whether that one writes, on purpose, what no release knows.
     pub next_pretends: bool,
+    /// Signed-in desks in the `crowd` scenario.
+    pub desks: usize,
     /// The key of an admin.
     pub key: String,
     /// How long people are looked at before a fault and after it.
@@ -90,10 +93,11 @@ impl Scene {
 
     /// Injects the fault, and waits until the cluster has settled.
     fn inject(&mut self, scenario: Scenario, number: u32) -> anyhow::Result<Round> {
+        let mut probes = (scenario == Scenario::Crowd).then(|| self.start_probes()).transpose()?;
         self.play.call_home()?;
-        let quiet_from = self.is_quiet(number).then(unix);
+        let quiet_from = (probes.is_some() || self.is_quiet(number)).then(unix);
         if quiet_from.is_some() {
-            self.play.wait(self.window)?;
+            self.play.wait(probes.as_ref().map_or(self.window, crowd::Probes::lead))?;
         }
         let looks = self.looks();
         let victims = who::victims(scenario, number, &looks);
@@ -106,11 +110,15 @@ impl Scene {
         round.suspect_after = suspect_after.fold(0.0, f64::max);
         round.owners = owners;
         round.homes = if scenario.is_edge() { round.victims.clone() } else { self.play.homes.clone() };
-        self.act(&mut round)?;
+        match &mut probes {
+            Some(probes) => self.kill_in_crowd(&mut round, probes)?,
+            None => self.act(&mut round)?,
+        }
         ready::wait(self.cluster())?;
         round.settled = unix();
         round.fault.to = round.fault.to.max(at + micros(scenario.window(self.window)));
         self.let_pass(&round)?;
+        probes.iter().try_for_each(|probes| probes.add_timers(&mut round))?;
         let after = self.looks();
         round.phases = phases::phases(&looks, &after);
         round.new_terms = phases::term(&after).saturating_sub(phases::term(&looks));

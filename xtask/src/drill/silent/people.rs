@@ -33,9 +33,15 @@ const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Writes the contact center: a queue with somebody who accepts, and one with people who do not.
 pub fn center(binary: &Path, file: &Path) -> anyhow::Result<()> {
+    let text = format!("[unit.load]\ntitle = \"Load\"\n\n{}", tables(binary)?);
+    std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))
+}
+
+/// Its tables, except for the unit.
+pub fn tables(binary: &Path) -> anyhow::Result<String> {
     let hash = hash(binary)?;
     let mut text = format!(
-        "[unit.load]\ntitle = \"Load\"\n\n[queue.talk]\nunit = \"load\"\noffer_timeout = \"30s\"\n\n[queue.line]\nunit = \"load\"\n\
+        "[queue.talk]\nunit = \"load\"\noffer_timeout = \"30s\"\n\n[queue.line]\nunit = \"load\"\n\
          offer_timeout = \"{OFFER_MS}ms\"\n\n[service.talk]\nunit = \"load\"\nqueue = \"talk\"\nanonymous = true\n\
          [service.talk.timers]\nidle_alert_after = \"{ALERT_MS}ms\"\nidle_close_after = \"{CLOSE_MS}ms\"\nwrap_up_max = \"1s\"\n\n\
          [service.line]\nunit = \"load\"\nqueue = \"line\"\nanonymous = true\n",
@@ -48,7 +54,7 @@ pub fn center(binary: &Path, file: &Path) -> anyhow::Result<()> {
              queues = [\"{queue}\"]\ncapacity = {capacity}\npassword_hash = \"{hash}\"\n"
         )?;
     }
-    std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))
+    Ok(text)
 }
 
 /// A customer.
