@@ -90,6 +90,16 @@ async fn a_stream_is_reset_when_its_link_dies() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn all_producers_of_a_closed_link_end() {
+    let b = Node::start("b").await;
+    let calls = calls_to(&b).await;
+    let streams: Vec<_> = (0..200).map(|_| calls.open(QUIET, Bytes::new()).unwrap()).collect();
+    until("all have begun", || b.work.begun.load(Ordering::SeqCst) == streams.len()).await;
+    calls.close();
+    until("all have ended", || b.work.ended.load(Ordering::SeqCst) == streams.len()).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn open_streams_are_limited() {
     let b = Node::start("b").await;
     let calls = calls_to(&b).await;

@@ -17,6 +17,7 @@ use super::files::relay::FileRelay;
 use super::gms::Clients;
 use super::http::address::Proxies;
 use super::live::drain::StaggeredClose;
+use super::live::pacer::Pacer;
 use super::policy::{Boards, OrphanCache};
 use super::responses::Latest;
 use super::staff::admin::config::Console;
@@ -26,10 +27,7 @@ use super::staff::search::Indexes;
 use super::staff::statistics::Reporting;
 use crate::decisions::DecisionLog;
 use crate::json::errors::{Code, Problem};
-use crate::limits::{
-    CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER, QUIET_EACH_US,
-    QUIET_LONGEST,
-};
+use crate::limits::{CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER};
 use crate::outbound::Outbound;
 use crate::outbound::channels::Channels;
 use crate::outbound::knowledge::Knowledge;
@@ -204,6 +202,7 @@ impl ApiState {
 /// The long-lived connections of a node, as a stop needs to know them.
 #[derive(Debug, Default)]
 pub struct Streams {
+    pacer: Pacer,
     /// WebSockets.
     pub sockets: StaggeredClose,
     /// Server-sent events and long polls.
@@ -249,14 +248,14 @@ impl ApiState {
         }));
     }
 
-    /// How long a session on a socket waits until it catches up with a new owner, by when something was last said in it. When an
-    /// owner dies, the many who are quiet would stand in the way of those who talk; the more there are, the longer they take.
+    /// How long a subscription waits until it resumes after a failover. `moved` is the monotonic time of its
+    /// last event, or 0 if it had none. Active conversations do not wait.
     pub fn resubscribe_delay(&self, moved: u64) -> Duration {
-        if self.runtime.monotonic().saturating_sub(moved) < QUIET_AFTER * 1_000_000 {
+        let now = self.runtime.monotonic();
+        if moved > 0 && now.saturating_sub(moved) < QUIET_AFTER * 1_000_000 {
             return Duration::ZERO;
         }
-        let longest = (self.streams.sockets.count() * QUIET_EACH_US).min(QUIET_LONGEST * 1_000);
-        Duration::from_micros((self.runtime.random() % u128::from(longest + 1)) as u64)
+        self.streams.pacer.delay(now / 1_000, self.runtime.random() as u64)
     }
 }
 

@@ -158,7 +158,8 @@ export class ReconnectingSocket {
     this.watchdog.received(frame, performance.now());
     this.closeSecond();
     this.schedule();
-    if (!frame.pong) this.lastActiveAt = this.lastReceivedAt;
+    // In a large center the board changes every second, also on an idle desk.
+    if (!frame.pong && !("board" in frame)) this.lastActiveAt = this.lastReceivedAt;
     if (frame.resume) this.migrate(socket, Date.now() + frame.resume.within_ms / 2);
     else this.options.onFrame(frame);
   }

@@ -25,6 +25,11 @@ use crate::link::tasks::Tasks;
 use crate::link::wire::{Connection, Reading};
 use crate::link::words::PeerId;
 
+/// The most batches in which the streams of a failed link are aborted.
+const ABORT_BATCHES: usize = 16;
+const ABORT_BATCH_MIN: usize = 64;
+const ABORT_PAUSE: Duration = Duration::from_millis(60);
+
 /// The state that a port's connections share.
 #[derive(Clone)]
 pub(crate) struct Host {
@@ -71,6 +76,7 @@ pub(crate) async fn serve(connection: Connection, host: &Host) {
         () = serving.read(reader) => {}
         _ended = write(waiting, writer, Vec::new) => {}
     }
+    serving.abort_gradually().await;
 }
 
 impl Drop for Serving<'_> {
@@ -82,6 +88,18 @@ impl Drop for Serving<'_> {
 }
 
 impl Serving<'_> {
+    /// Aborts all calls now, and the streams in batches. A failed peer leaves thousands, and freeing them all
+    /// at once would delay the takeover of its shards.
+    #[expect(clippy::disallowed_methods, reason = "the link has its own clock")]
+    async fn abort_gradually(&self) {
+        let batch = self.work.lock().len().div_ceil(ABORT_BATCHES).max(ABORT_BATCH_MIN);
+        self.work.lock().extract_if(|_, it| it.credit.is_none()).for_each(|(_, call)| call.task.abort());
+        while self.work.lock().len() > batch {
+            self.work.lock().extract_if(|_, _| true).take(batch).for_each(|(_, stream)| stream.task.abort());
+            tokio::time::sleep(ABORT_PAUSE).await;
+        }
+    }
+
     async fn read(&self, mut reader: FramedRead<Reading, LengthDelimitedCodec>) {
         while let Some(frame) = next(&mut reader).await {
             let understood = match frame.ok().and_then(decode) {

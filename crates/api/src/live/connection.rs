@@ -389,11 +389,14 @@ impl Connection {
 
     /// Streams a session here from `from`.
     pub(super) fn watch(&mut self, session: SessionId, from: Seq) {
-        if self.watches.begin(session, from, self.shared.runtime.monotonic()) {
+        if self.watches.begin(session, from, 0) {
             if self.is_staff() {
                 // The session's owner checks access later.
                 let event = Event::new(actor_name(&self.peer.who.by), EVENTS_READ).object(session);
                 self.shared.audit_hourly(&event, Outcome::Requested);
+            }
+            if from > Seq(0) && self.watches.are_many() {
+                return self.resume(session);
             }
             self.attach(session, from, 0);
         }

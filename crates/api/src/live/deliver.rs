@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use futures_util::FutureExt as _;
+
 use crate::json::errors::{Code, Problem};
 use crate::json::event::EventJson;
 use crate::json::frames::{
@@ -55,7 +57,10 @@ impl Connection {
                     self.out.push_staff(&StaffServerFrame::Alert { alert });
                 }
             }
-            Delivery::AgentEnded => self.attach_agent(),
+            Delivery::AgentEnded => match self.shared.resubscribe_delay(0) {
+                Duration::ZERO => self.attach_agent(),
+                delay => self.jobs.push(Box::pin(self.shared.runtime.sleep(delay).map(|()| Done::AgentDue))),
+            },
         }
         Ok(())
     }
@@ -127,17 +132,23 @@ impl Connection {
         if resume {
             // The owner moved or restarted: go on from the last seq without troubling the client.
             (watch.catching, watch.hurried) = (true, false);
-            let (last, tries, moved) = (watch.last, watch.tries, watch.moved);
-            match self.shared.resubscribe_delay(moved) {
-                Duration::ZERO => self.attach(session, last, tries),
-                a_while => {
-                    watch.rests = true;
-                    jobs::delay(&self.jobs, &self.shared, session, a_while);
-                }
-            }
+            self.resume(session);
             return Ok(());
         }
         self.over(session)
+    }
+
+    /// Attaches a watch again: later, if it is quiet and many others are resuming.
+    pub(super) fn resume(&mut self, session: SessionId) {
+        let Some(watch) = self.watches.get(session) else { return };
+        let (last, tries, moved) = (watch.last, watch.tries, watch.moved);
+        match self.shared.resubscribe_delay(moved) {
+            Duration::ZERO => self.attach(session, last, tries),
+            a_while => {
+                watch.rests = true;
+                jobs::delay(&self.jobs, &self.shared, session, a_while);
+            }
+        }
     }
 
     /// A session that has left it to others catches up now.
@@ -166,6 +177,7 @@ impl Connection {
             Done::Attached(session, result) => self.attached(session, result)?,
             Done::Page(session, result) => self.page(session, result)?,
             Done::Rested(session) => self.rested(session),
+            Done::AgentDue => self.attach_agent(),
             Done::Hurried => {}
             Done::Completed(tag, result) => self.answer(tag, result),
             Done::Board(number, seen) => self.board_seen(number, seen),

@@ -41,6 +41,8 @@ pub enum Done {
     Page(SessionId, Result<EventPage, RequestError>),
     /// A session has left it to others to catch up first.
     Rested(SessionId),
+    /// The delay before the agent's own journal is attached again is over.
+    AgentDue,
     /// A session's owner was asked something, which is all that was wanted.
     Hurried,
     /// The result of the request with this tag, which needed an agent's capacity.

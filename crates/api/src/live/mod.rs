@@ -10,6 +10,7 @@ pub mod follows;
 pub mod frames;
 mod inbox;
 pub mod jobs;
+pub(super) mod pacer;
 pub(super) mod paging;
 pub mod render;
 mod seldom;

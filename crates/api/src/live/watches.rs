@@ -5,6 +5,9 @@ use std::collections::BTreeMap;
 use crate::limits::WATCHES;
 use crate::types::{Seq, SessionId};
 
+/// The watches of a reconnected client that always resume at once.
+const FEW_WATCHES: usize = 16;
+
 /// How one session is streamed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Watch {
@@ -16,7 +19,7 @@ pub struct Watch {
     pub hurried: bool,
     /// Whether it leaves it to others to catch up first.
     pub rests: bool,
-    /// When something was last said in it, in ticks.
+    /// When something was last said in it, in ticks; 0 if nothing was.
     pub moved: u64,
     /// Attaches that failed in a row.
     pub tries: u8,
@@ -51,6 +54,11 @@ impl Subscriptions {
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.0.len() >= WATCHES
+    }
+
+    /// Whether more sessions are watched than a person works on at once.
+    pub(super) fn are_many(&self) -> bool {
+        self.0.len() > FEW_WATCHES
     }
 
     /// Whether several sessions are watched.

@@ -37,9 +37,9 @@ pub const IN_FLIGHT: usize = 64;
 /// A session on a WebSocket in which nothing was said for so long leaves it to others to catch up first when its owner has
 /// changed, milliseconds.
 pub const QUIET_AFTER: u64 = 15_000;
-/// For how long: by chance up to so many microseconds for each WebSocket of the node.
+/// Microseconds between two such sessions that catch up.
 pub const QUIET_EACH_US: u64 = 2_000;
-/// Longest such time, milliseconds.
+/// Their longest delay, in milliseconds.
 pub const QUIET_LONGEST: u64 = 3_000;
 /// Frames of one WebSocket that wait until their sessions have caught up; past that it is not read.
 pub const HELD_FRAMES: usize = 8;

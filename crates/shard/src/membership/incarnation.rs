@@ -19,6 +19,7 @@ use super::store_probe::{StoreHistory, StoreProbe, StoreReachability};
 use crate::api::Wait;
 use crate::api::nodes::{Method, Peers};
 use crate::api::ownership::OwnershipLog;
+use crate::api::place;
 use crate::api::request::Request;
 use crate::fence::{CheckPace, FenceChecks};
 use crate::limits;
@@ -66,7 +67,7 @@ enum Done {
     /// The periodic fence check has finished.
     Probed(StoreReachability),
     /// It is time to repeat the notification to workers that shard owners have changed.
-    Paused,
+    Paused { with_matchmaker: bool },
 }
 
 /// An input to the incarnation's event loop.
@@ -96,6 +97,8 @@ pub(super) struct RunningIncarnation {
     is_drained_by_operator: bool,
     /// The sum of all epochs when workers were last notified. Any change of owner raises it.
     notified_epochs: u64,
+    /// The epoch of the matchmaker's shard at that time.
+    matchmaker_epoch: Option<Epoch>,
     pausing: bool,
     store_history: StoreHistory,
     probation: Probation,
@@ -127,6 +130,7 @@ impl RunningIncarnation {
             draining: None,
             is_drained_by_operator: false,
             notified_epochs: 0,
+            matchmaker_epoch: None,
             pausing: false,
             store_history: StoreHistory::default(),
             probation: Probation::default(),
@@ -265,9 +269,12 @@ impl RunningIncarnation {
         if self.notified_epochs != moved && !self.pausing {
             self.notified_epochs = moved;
             self.pausing = true;
-            self.services.local_shards.owners_changed();
+            let shard = Shard(place::shard_of_matchmaker(self.services.local_shards.count()));
+            let epoch = map.holding(shard).map(|holding| holding.epoch);
+            let with_matchmaker = std::mem::replace(&mut self.matchmaker_epoch, epoch) != epoch;
+            self.services.local_shards.shards_moved(with_matchmaker);
             let pause = self.services.runtime.sleep(Duration::from_millis(limits::MOVED_AGAIN));
-            self.jobs.push(Box::pin(pause.map(|()| Done::Paused)));
+            self.jobs.push(Box::pin(pause.map(move |()| Done::Paused { with_matchmaker })));
         }
     }
 
@@ -351,9 +358,9 @@ impl RunningIncarnation {
                     crate::metrics::cluster().handed_over.inc();
                 }
             }
-            Done::Paused => {
+            Done::Paused { with_matchmaker } => {
                 self.pausing = false;
-                self.services.local_shards.owners_changed();
+                self.services.local_shards.shards_moved(with_matchmaker);
             }
             Done::Probed(reach) => {
                 self.services.takeover_log.tell();

@@ -1,7 +1,7 @@
 //! All streams of a node: one for each connection and what it reaches. A stream goes when nothing of it is unanswered and nobody
 //! follows by it. Never sends anything itself.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use parking_lot::Mutex;
@@ -14,7 +14,7 @@ use crate::types::AgentId;
 /// All streams.
 pub(super) struct Streams {
     search: OwnerSearch,
-    streams: Mutex<HashMap<(u64, Target), Arc<SessionStream>>>,
+    streams: Mutex<BTreeMap<(u64, Target), Arc<SessionStream>>>,
 }
 
 impl Streams {
@@ -42,7 +42,8 @@ impl Streams {
             *number == to.number() && matches!(of, Target::Agent(known, _) if known == agent)
         };
         let streams = self.streams.lock();
-        let stream = streams.iter().find(|(key, _)| is_it(key)).map(|(_, stream)| stream.clone());
+        let first = streams.range((to.number(), Target::Agent(agent.clone(), String::new()))..).next();
+        let stream = first.filter(|(key, _)| is_it(key)).map(|(_, stream)| stream.clone());
         drop(streams);
         stream.into_iter().for_each(|stream| stream.detach());
     }

@@ -2,6 +2,7 @@
 //! lost on the way, is said again by whoever wants it.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 use parking_lot::RwLock;
 
@@ -28,6 +29,7 @@ pub struct LocalShards {
     away: Arc<dyn RemoteShards>,
     /// Counts the workers that came.
     came: Arc<watch::Sender<u64>>,
+    matchmaker_moves: Arc<AtomicU64>,
 }
 
 /// The way to workers and a matchmaker of other nodes. A message to nobody, or one that is lost, is said again later.
@@ -88,6 +90,7 @@ impl LocalShards {
             directory: Arc::default(),
             away,
             came: Arc::new(watch::channel(0).0),
+            matchmaker_moves: Arc::default(),
         }
     }
 
@@ -306,6 +309,17 @@ impl LocalShards {
     /// Tells every worker that is here, and the matchmaker, that shards have changed their owners. One whose queue is full
     /// misses it, and says again later what nobody answers.
     pub fn owners_changed(&self) {
+        self.shards_moved(true);
+    }
+
+    /// How often the workers were notified that the matchmaker may have moved.
+    pub(crate) fn matchmaker_moves(&self) -> u64 {
+        self.matchmaker_moves.load(Relaxed)
+    }
+
+    /// Like [`Self::owners_changed`], for a caller that knows whether the matchmaker's shard has moved.
+    pub(crate) fn shards_moved(&self, with_matchmaker: bool) {
+        self.matchmaker_moves.fetch_add(with_matchmaker.into(), Relaxed);
         for shard in self.shards.iter() {
             if let Some(worker) = &*shard.read() {
                 let _ = worker.try_send(Msg::OwnersChanged);

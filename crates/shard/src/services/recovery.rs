@@ -1,9 +1,10 @@
 //! Limits the concurrency of background reads after a takeover, so that client requests are served first.
 //! There are few permits while the node or its store is busy. There are more while no requests arrive, or
-//! while additional reads do not raise the latency, as with a distant store.
+//! while additional reads do not raise the latency, as with a distant store. A large takeover gets many,
+//! because its timers wait for these reads, and the store combines concurrent ones into cheaper requests.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use futures_util::future::OptionFuture;
@@ -20,6 +21,15 @@ pub const WOKEN_AT_ONCE: usize = 256;
 /// Milliseconds from the start of a failover in which only journals with waiting requests are read.
 const SENDERS_FIRST: u64 = 60;
 
+/// A takeover is large from when this many listed journals are unread until none is.
+const LARGE_FROM: usize = 256;
+
+/// The fewest permits in a large takeover.
+const LARGE_PERMITS: usize = 48;
+
+/// Milliseconds after [`SENDERS_FIRST`] until it gets them. The node is still closing the failed node's streams.
+const LARGE_AFTER: u64 = 250;
+
 /// The number of sequential reads that open a journal. A list takes one.
 const READS_PER_JOURNAL: u64 = 3;
 
@@ -34,6 +44,7 @@ pub struct RecoveryQueue {
     repeats: Arc<Semaphore>,
     woken: Arc<Semaphore>,
     width: Mutex<RecoveryWidth>,
+    unread: Arc<AtomicUsize>,
     /// The monotonic time until which a recent request keeps the number of permits low.
     few_until: AtomicU64,
     /// Until when no permit is given out, by the monotonic clock.
@@ -47,11 +58,12 @@ pub struct RecoveryPermit(OwnedSemaphorePermit);
 
 /// Counts a journal in the `recovering` gauge until it is dropped.
 #[derive(Debug)]
-pub struct PendingRecovery(());
+pub struct PendingRecovery(Arc<AtomicUsize>);
 
 impl Drop for PendingRecovery {
     fn drop(&mut self) {
         crate::metrics::shard().recovering.dec();
+        self.0.fetch_sub(1, Ordering::Relaxed);
     }
 }
 
@@ -66,7 +78,8 @@ impl RecoveryQueue {
         let woken = Arc::new(Semaphore::new(WOKEN_AT_ONCE));
         tell(width.now);
         let (width, few_until, deferred_until) = (Mutex::new(width), AtomicU64::new(0), AtomicU64::new(0));
-        Arc::new(Self { gate, marks, repeats, woken, width, few_until, deferred_until, runtime })
+        let unread = Arc::default();
+        Arc::new(Self { gate, marks, repeats, woken, width, unread, few_until, deferred_until, runtime })
     }
 
     /// Raises the minimum number of permits, for a cluster that spans sites.
@@ -132,7 +145,8 @@ impl RecoveryQueue {
     /// Counts a journal as awaiting recovery until the returned guard is dropped.
     pub fn expect(&self) -> PendingRecovery {
         crate::metrics::shard().recovering.inc();
-        PendingRecovery(())
+        self.unread.fetch_add(1, Ordering::Relaxed);
+        PendingRecovery(self.unread.clone())
     }
 
     /// Opens a journal under a permit, and adapts the number of permits to the latency. A slow read also
@@ -158,7 +172,7 @@ impl RecoveryQueue {
     }
 
     fn after_rest(&self, nanos: u64, is_quick: bool, release: impl FnOnce() + Send + 'static) {
-        if is_quick || !self.is_asked() {
+        if is_quick || !self.is_asked() || self.width.lock().is_large {
             return release();
         }
         let rest = Duration::from_nanos(nanos).min(Duration::from_millis(limits::RECOVERY_REST));
@@ -181,6 +195,10 @@ impl RecoveryQueue {
 
     /// Adjusts the number of permits to the target. Only free permits can be removed.
     fn fit(&self, width: &mut RecoveryWidth) {
+        let unread = self.unread.load(Ordering::Relaxed);
+        let widens_at = self.deferred_until.load(Ordering::Relaxed) + LARGE_AFTER * 1_000_000;
+        let least = if width.is_large { 1 } else { LARGE_FROM };
+        width.is_large = unread >= least && self.runtime.monotonic() >= widens_at;
         let wanted = width.wanted(self.is_asked());
         if wanted > width.given {
             self.gate.add_permits(wanted - width.given);
@@ -208,18 +226,24 @@ struct RecoveryWidth {
     /// Consecutive fast reads since the last change. An increase requires several, because other work also
     /// needs the CPU and the store.
     earned: u32,
+    /// Whether a large takeover is in progress.
+    is_large: bool,
 }
 
 impl RecoveryWidth {
     fn new(processors: usize) -> Self {
         let (least, most) = limits::RECOVERIES_IN_ALL.into_inner();
         let fewest = processors.saturating_mul(limits::RECOVERIES).clamp(least, most);
-        Self { given: fewest, now: fewest, fewest, quickest: u64::MAX, earned: 0 }
+        Self { given: fewest, now: fewest, fewest, quickest: u64::MAX, earned: 0, is_large: false }
     }
 
     /// The target number of permits. `is_asked` is true if the node has recently received a request.
     fn wanted(&self, is_asked: bool) -> usize {
-        if is_asked { self.now } else { self.now.max(limits::RECOVERIES_UNASKED) }
+        match (self.is_large, is_asked) {
+            (true, _) => self.now.max(LARGE_PERMITS),
+            (false, true) => self.now,
+            (false, false) => self.now.max(limits::RECOVERIES_UNASKED),
+        }
     }
 
     /// Whether a latency of `nanos` is close to the baseline.
@@ -338,6 +362,25 @@ mod tests {
             drop(turns.next());
             assert_eq!(turns.gate.available_permits(), fewest, "from the first on");
         });
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_large_takeover_has_many_permits_after_the_first_senders_and_until_its_end() {
+        let queue = RecoveryQueue::new(crate::runtime::paused::Clock::starting(crate::types::Time(1_000)));
+        let permits = || {
+            drop(queue.next());
+            queue.gate.available_permits()
+        };
+        queue.few_until.store(u64::MAX, Ordering::Relaxed);
+        let few = permits();
+        queue.defer();
+        let mut unread: Vec<_> = (0..LARGE_FROM).map(|_| queue.expect()).collect();
+        assert_eq!(permits(), few);
+        queue.runtime.sleep(Duration::from_millis(SENDERS_FIRST + LARGE_AFTER)).await;
+        for (left, expected) in [(LARGE_FROM, LARGE_PERMITS), (1, LARGE_PERMITS), (0, few)] {
+            unread.truncate(left);
+            assert_eq!(permits(), expected, "with {} unread", unread.len());
+        }
     }
 
     #[test]

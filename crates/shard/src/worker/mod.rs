@@ -207,6 +207,8 @@ pub struct Worker {
     wakeups: BTreeMap<Key, Vec<Time>>,
     woken: dormant::Woken,
     absences: BTreeMap<Key, dormant::Absence>,
+    /// The count of the matchmaker's moves when effects were last resent.
+    matchmaker_moves: u64,
     /// Whether anything was acknowledged in this epoch.
     has_acknowledged: bool,
     deposed: bool,
@@ -237,6 +239,7 @@ impl Worker {
             center: shared.centers.current(),
             steady: Steady::new(shared.runtime.clone()),
             clock_offset: 0,
+            matchmaker_moves: shared.local_shards.matchmaker_moves(),
             shared,
             shard,
             epoch,
@@ -317,18 +320,9 @@ impl Worker {
         if self.deposed { End::Deposed } else { End::Stopped }
     }
 
-    /// Resends unanswered effects, because they may have been lost with another shard's owner.
-    fn resend_effects(&mut self, journals: &mut Journals) {
-        for journal in journals.all_open() {
-            journal.sent.clear();
-            self.effects(journal);
-            self.after_change(journal);
-        }
-    }
-
     /// Notifies waiting callers once all journals of the active list are open.
     fn notify_recovered(&mut self) {
-        if self.is_listed && self.to_open.is_empty() && self.opening == 0 {
+        if !self.is_recovering() && self.opening == 0 {
             // The caller may have stopped waiting.
             self.recovering.drain(..).for_each(|reply| reply.send(()).unwrap_or_default());
         }

@@ -28,7 +28,7 @@ use crate::types::{AgentId, Seq, SessionId};
 use crate::wire;
 
 /// What a stream leads to.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Target {
     /// A session.
     Session(SessionId),

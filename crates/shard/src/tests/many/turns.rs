@@ -6,11 +6,13 @@ use std::time::Duration;
 use futures_util::future::{join, join_all, select};
 
 use super::super::life::{Node, accepted, customer, session};
+use super::fleet::SHARDS;
 use super::{fleet, node, play};
+use crate::api::place::{shard_of_agent, shard_of_session};
 use crate::api::{Delivery, Mailbox};
 use crate::limits;
 use crate::session::input::{Act, ActRequest};
-use crate::types::{Audience, MessageId, Seq, SessionId};
+use crate::types::{AgentId, Audience, MessageId, Seq, SessionId};
 
 const SESSIONS: u64 = 192;
 /// How many turns there are on the two processors of a simulation.
@@ -159,6 +161,46 @@ fn who_says_something_does_not_wait_for_those_who_only_listen() {
             let (heard, ()) = join(listening, asking).await;
             assert!(heard.iter().all(Result::is_ok), "everybody who follows hears in the end: {heard:?}");
             assert!(strait.most() < limits::RECOVERIES_UNASKED, "who follows took their turns");
+        })
+        .await;
+    });
+}
+
+#[test]
+fn reconnecting_desks_do_not_read_their_journals_ahead_of_a_sender() {
+    play(async {
+        let (fleet, store, ships) = fleet(&["a", "b"]).await;
+        let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
+        for id in &sessions {
+            accepted(&node(&ships[0], &store).create(*id).await);
+        }
+        let own = sessions.iter().copied().find(|id| fleet.has("a", *id)).expect("a has some");
+        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("b", *id)).collect();
+        let strait = ships[0].strait();
+        strait.hold_openings(true);
+        ships[1].kill();
+        while_asked(&node(&ships[0], &store), own, async {
+            fleet.depose("b");
+            strait.held(TURNS).await;
+            let asked = lost.into_iter().find(|id| !strait.holds(*id)).expect("not all have a permit");
+            // The agents share its shard, which is therefore still recovering.
+            let agents = (0..10_000).map(|number| AgentId(format!("desk-{number}")));
+            let agents =
+                agents.filter(|agent| shard_of_agent(agent, SHARDS) == shard_of_session(asked, SHARDS));
+            let summaries = join_all(agents.take(30).map(|agent| ships[0].router.agent(agent)));
+            let (owner, who) = (node(&ships[0], &store), customer());
+            let opening = async {
+                strait.holds_in_time(asked).await;
+                ships[0].pass(50).await;
+                let reads = strait.most();
+                strait.hold_openings(false);
+                reads
+            };
+            let saying = join(owner.say(&who, asked, ("m", None, "hello")), opening);
+            let (summaries, (said, reads)) = join(summaries, saying).await;
+            accepted(&said);
+            assert!(summaries.iter().all(Result::is_ok), "{summaries:?}");
+            assert!(reads < summaries.len(), "{reads} journals were read at once");
         })
         .await;
     });

@@ -186,7 +186,7 @@ impl Worker {
             journal.projection.upto = published;
             return;
         }
-        let permit = OptionFuture::from(is_due.then(|| self.recovery_permit()));
+        let permit = OptionFuture::from(is_due.then(|| self.shared.recovery.next()));
         let mutations = self.head_rows(journal);
         if mutations.is_empty() {
             return;

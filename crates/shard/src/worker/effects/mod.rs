@@ -10,7 +10,7 @@ mod outbound;
 pub(super) mod routing;
 
 use super::Worker;
-use super::journal::{Machine, NoteContent, NoteTopic, OpenJournal};
+use super::journal::{Journals, Machine, NoteContent, NoteTopic, OpenJournal};
 use crate::agent::event::AgentInput;
 use crate::agent::{AgentEffect, PendingAgentEffect};
 use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
@@ -34,6 +34,23 @@ impl Worker {
                 self.session_effects(journal);
             }
             Machine::Agent(..) => self.agent_effects(journal),
+        }
+    }
+
+    /// Resends unanswered effects, because they may have been lost with another shard's owner. Senders are
+    /// waiting, so this skips idle conversations, and announces agents only to a new matchmaker.
+    pub(super) fn resend_effects(&mut self, journals: &mut Journals) {
+        let moves = self.shared.local_shards.matchmaker_moves();
+        let is_same_matchmaker = std::mem::replace(&mut self.matchmaker_moves, moves) == moves;
+        for journal in journals.all_open() {
+            let has_alert = journal.sent.keys().any(|topic| matches!(topic, NoteTopic::Alert(..)));
+            journal
+                .sent
+                .retain(|_, (_, sent)| is_same_matchmaker && matches!(sent, NoteContent::Announce(_)));
+            if has_alert || self.next_resend(journal).is_some() {
+                self.effects(journal);
+                self.after_change(journal);
+            }
         }
     }
 

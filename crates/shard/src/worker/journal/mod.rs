@@ -149,6 +149,14 @@ impl PendingInput {
         }
     }
 
+    /// Whether reconnecting clients cause it, so that thousands arrive during a takeover.
+    pub fn is_of_reconnect(&self) -> bool {
+        match self {
+            Self::Session(input) => self.only_follows() || matches!(input, ToSession::Detach(_)),
+            Self::Agent(_) => !self.is_change(),
+        }
+    }
+
     /// Whether it only attaches a follower to a session.
     pub fn only_follows(&self) -> bool {
         matches!(self, Self::Session(ToSession::Query(_, Query::Attach { .. })))

@@ -1,10 +1,13 @@
 //! The shard's active list (rule 20): its journals, the positions of their rows, and the mark where reading
 //! starts. A row is never deleted before its replacement is stored and checked.
 
-use futures_util::future::OptionFuture;
+use std::time::Duration;
+
+use futures_util::future::{OptionFuture, select};
 
 use crate::history::reading::{self as history, Opened};
 use crate::limits;
+use crate::runtime::oneshot;
 use crate::services::recovery::{RecoveryPermit, RecoveryQueue};
 use crate::store::journal::lists::{self, ListPosition};
 use crate::store::reading::{self, Active};
@@ -13,6 +16,9 @@ use crate::types::JournalId;
 use crate::worker::journal::{JournalState, Journals};
 use crate::worker::publish::Replaced;
 use crate::worker::{Completion, Key, Worker, archive, backoff};
+
+/// The longest that a follower lets the listed journals go first. Its request times out after ten seconds.
+const FOLLOWERS_YIELD: Duration = Duration::from_secs(4);
 
 /// New rows for listed journals, retried until they are known to be stored.
 #[derive(Debug)]
@@ -57,15 +63,33 @@ impl Worker {
             self.replaced.extend(self.listing.own(&id).map(|place| Replaced::ByRow(id.clone(), place)));
             self.to_open.push((id, self.shared.recovery.expect()));
         }
+        // The last is opened first: conversations, whose timers customers notice, from the newest.
+        self.to_open.sort_by_key(|(id, _)| matches!(id, JournalId::Session(_)));
         self.is_listed = true;
         self.open_more();
         // Dormant journals are less urgent than active ones.
         self.schedule_wakeup(self.wall_clock().plus(limits::SLEEPERS_AFTER));
     }
 
-    /// A permit for takeover work that no request is waiting for. All shards share the permits.
-    pub(crate) fn recovery_permit(&self) -> impl Future<Output = Option<RecoveryPermit>> + Send + 'static {
-        self.shared.recovery.next()
+    /// Whether the active list, or a journal on it, still waits to be read.
+    pub(crate) fn is_recovering(&self) -> bool {
+        !self.is_listed || !self.to_open.is_empty()
+    }
+
+    /// A permit to read a journal for its followers. During a takeover they would fill the queue for permits,
+    /// ahead of the lists and wake-ups that timers depend on. Most of their journals are listed anyway.
+    pub(super) fn follower_permit(&mut self) -> impl Future<Output = Option<RecoveryPermit>> + Send + use<> {
+        let recovered = self.is_recovering().then(|| {
+            let (reply, recovered) = oneshot::channel();
+            self.recovering.retain(|waiter| !waiter.is_closed());
+            self.recovering.push(reply);
+            select(recovered, self.shared.runtime.sleep(FOLLOWERS_YIELD))
+        });
+        let recovery = self.shared.recovery.clone();
+        async move {
+            OptionFuture::from(recovered).await;
+            recovery.next().await
+        }
     }
 
     /// Opens the listed journals one at a time as permits arrive, so that requests are not delayed. A request
@@ -73,7 +97,7 @@ impl Worker {
     pub(crate) fn open_more(&mut self) {
         if !self.to_open.is_empty() && !self.admitting {
             self.admitting = true;
-            let permit = self.recovery_permit();
+            let permit = self.shared.recovery.next();
             self.wait(async move { Completion::Admitted(permit.await) });
         }
         self.notify_recovered();

@@ -25,7 +25,7 @@ impl Worker {
     pub(super) fn deliver(&mut self, journals: &mut Journals, key: Key, input: PendingInput) {
         // When an owner fails, all followers of its sessions arrive here at once. Their journals wait for a
         // permit, so that senders are not delayed by them.
-        let is_urgent = !input.only_follows();
+        let is_urgent = if self.is_recovering() { !input.is_of_reconnect() } else { !input.only_follows() };
         match journals.get(&key) {
             Some(JournalState::Open(journal)) => {
                 let last = journal.window.last();
@@ -45,7 +45,7 @@ impl Worker {
             None => {
                 journals.queue(key.clone(), vec![input]);
                 if !is_urgent {
-                    let permit = self.recovery_permit();
+                    let permit = self.follower_permit();
                     return self.wait(async move { Completion::PermitGranted(key, permit.await) });
                 }
             }

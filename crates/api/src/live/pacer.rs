@@ -1,0 +1,50 @@
+//! Spreads the subscriptions that can wait. When a node fails, thousands resume at once and would delay the
+//! senders.
+
+use std::time::Duration;
+
+use parking_lot::Mutex;
+
+use crate::limits::{QUIET_EACH_US, QUIET_LONGEST};
+
+/// Subscriptions that resume without a delay. One shard's handover seldom has more.
+const BURST: u64 = 32;
+/// The shortest delay of the others, in which the takeover serves the waiting senders.
+const SHORTEST_US: u64 = 400_000;
+/// Delays end on multiples of this, so that subscriptions share their writes to the new owner.
+const TICK_US: u64 = 20_000;
+
+/// A leaky bucket: the monotonic microsecond at which it is empty.
+#[derive(Debug, Default)]
+pub(crate) struct Pacer(Mutex<u64>);
+
+impl Pacer {
+    /// The delay of one more subscription. It is random when the bucket is full.
+    pub(crate) fn delay(&self, now_us: u64, random: u64) -> Duration {
+        let capacity = QUIET_LONGEST * 1_000 - SHORTEST_US;
+        let mut empty_at = self.0.lock();
+        let backlog = empty_at.saturating_sub(now_us);
+        *empty_at = now_us + capacity.min(backlog + QUIET_EACH_US);
+        if backlog < BURST * QUIET_EACH_US {
+            return Duration::ZERO;
+        }
+        let delay =
+            SHORTEST_US + if backlog + QUIET_EACH_US < capacity { backlog } else { random % capacity };
+        Duration::from_micros(delay - (now_us + delay) % TICK_US)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_few_resume_at_once_and_a_crowd_is_spread_behind_the_senders() {
+        let pacer = Pacer::default();
+        let delays: Vec<_> = (0..5_000).map(|n| pacer.delay(0, n * 7_919).as_millis()).collect();
+        let count = |range: std::ops::Range<u128>| delays.iter().filter(|it| range.contains(*it)).count();
+        assert_eq!((count(0..1), count(400..3_000)), (32, 5_000 - 32));
+        assert!((4..30).all(|tenth| count(tenth * 100..tenth * 100 + 100) < 250));
+        assert_eq!(pacer.delay(3_000_000, 1), Duration::ZERO);
+    }
+}
