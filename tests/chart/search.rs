@@ -57,8 +57,14 @@ fn the_console_mode_reaches_nodes_and_learners() {
 #[test]
 fn edges_get_no_search_settings() {
     let Some(tools) = tools() else { return };
-    let objects = tools.render(&["--set", CLUSTER, "--set", "settings.search.max_age=730d"]);
+    let objects = tools.render(&[
+        "--set",
+        CLUSTER,
+        "--set",
+        "settings.search.max_age=730d,settings.search.voters_only=true",
+    ]);
     assert_eq!(variable(&objects, "HOLDFAST_SEARCH__MAX_AGE"), [Some("730d"), Some("730d"), None]);
+    assert_eq!(variable(&objects, "HOLDFAST_SEARCH__VOTERS_ONLY"), [Some("true"), Some("true"), None]);
 }
 
 #[test]

@@ -16,6 +16,7 @@ use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
 use crate::document::{Key, Kind, state_filter};
+use crate::peers::{Alone, CopyRequest, IndexPeers};
 use crate::task;
 
 /// The longest wait for a commit or other disk work when stopping. Abandoning it does not damage the index.
@@ -93,16 +94,37 @@ pub struct Indexer {
     shared: Arc<Shared>,
     runtime: Arc<dyn Runtime>,
     stop: watch::Sender<()>,
+    directory: PathBuf,
+    peers: Arc<dyn IndexPeers>,
 }
 
 impl Indexer {
     /// Starts the task, which waits for level 3. If the directory is unusable, it logs the error and retries.
     #[must_use]
     pub fn start(options: Options, source: Arc<dyn JournalSource>) -> Self {
+        Self::start_with_peers(options, source, Arc::new(Alone))
+    }
+
+    /// Like [`Self::start`], for a node of a cluster.
+    #[must_use]
+    pub fn start_with_peers(
+        options: Options,
+        source: Arc<dyn JournalSource>,
+        peers: Arc<dyn IndexPeers>,
+    ) -> Self {
+        let directory = options.directory.clone();
         let (shared, runtime) = (Arc::<Shared>::default(), source.runtime());
         let (stop, stopping) = watch::channel(());
-        runtime.spawn(Box::pin(task::run(options, source, shared.clone(), stopping)));
-        Self { shared, runtime, stop }
+        runtime.spawn(Box::pin(task::run(options, source, peers.clone(), shared.clone(), stopping)));
+        Self { shared, runtime, stop, directory, peers }
+    }
+
+    /// Serves a peer that copies this index. `None` if it is not complete, or the request cannot be met.
+    pub async fn serve_copy(&self, request: &[u8]) -> Option<Vec<u8>> {
+        let request: CopyRequest =
+            serde_json::from_slice(request).ok().filter(|_| self.status() == Status::Complete)?;
+        let (directory, is_kept) = (self.directory.clone(), self.peers.should_index());
+        blocking(&*self.runtime, move || Ok(request.serve(&directory, is_kept)?)).await.ok()
     }
 
     /// The state as of the last commit.

@@ -10,6 +10,7 @@
 //! | `document` | Documents and their filter keys |
 //! | `handle` | Starts and stops the task, and answers searches |
 //! | `task` | Follows the change feed, rebuilds the index and runs the nightly work |
+//! | `peers` | Opens the index or copies a peer's, and decides whether this node keeps one |
 //! | `progress` | The task's position, which each commit stores |
 //! | `apply` | Reads changed conversations and items, and replaces their documents |
 
@@ -17,6 +18,7 @@ mod apply;
 mod document;
 mod handle;
 mod overflow;
+mod peers;
 mod progress;
 mod streamed;
 mod task;
@@ -24,5 +26,6 @@ mod text;
 
 pub use document::{Key, Kind, conversation_document, state_filter, unanswered_filter};
 pub use handle::{Found, Indexer, Options, Search, SearchError, Status};
+pub use peers::IndexPeers;
 pub use streamed::scan_excerpts;
 pub use text::{conversation_excerpts, item_excerpts, parse_query, query_parts};

@@ -25,6 +25,8 @@ pub(crate) struct Progress {
     /// Set after an erasure or a redaction.
     pub purge_at: Option<Time>,
     pub is_purging: bool,
+    /// The configured regions when the index was created. After a change, peers rebuild instead of copying it.
+    pub phone_regions: Option<Vec<String>>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -37,6 +39,7 @@ struct Stored {
     recheck_at: u64,
     reread: Vec<u8>,
     purge_at: Option<u64>,
+    phone_regions: Option<Vec<String>>,
 }
 
 impl Progress {
@@ -53,6 +56,7 @@ impl Progress {
             recheck_at,
             reread: FeedScan::new(cursor.time(), cursor.time()),
             purge_at: None,
+            phone_regions: None,
             is_purging: false,
         }
     }
@@ -69,6 +73,7 @@ impl Progress {
             recheck_at: Time(stored.recheck_at),
             reread: FeedScan::resume(&stored.reread, Time(0))?,
             purge_at: stored.purge_at.map(Time),
+            phone_regions: stored.phone_regions,
             is_purging: false,
         })
     }
@@ -82,6 +87,7 @@ impl Progress {
             recheck: self.recheck.to_bytes(),
             recheck_at: self.recheck_at.0,
             reread: self.reread.position().to_vec(),
+            phone_regions: self.phone_regions.clone(),
             // An interrupted purge starts again at once.
             purge_at: if self.is_purging { Some(0) } else { self.purge_at.map(|at| at.0) },
         })

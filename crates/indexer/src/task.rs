@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_search::{Index, IndexError, Opened, Writer};
+use holdfast_search::{Index, IndexError, Writer};
 use holdfast_shard_api::api::background::JournalSource;
 use holdfast_store::metrics;
 use holdfast_store::runtime::{Runtime, Steady, watch};
@@ -16,12 +16,12 @@ use holdfast_store::store::changes::{
 use holdfast_store::store::rows::ReadError;
 
 use crate::apply::{Applier, Batch, Job, Outcome};
-use crate::document::FORMAT;
 use crate::handle::{Options, Published, Shared};
+use crate::peers::IndexPeers;
 use crate::progress::{self, Progress};
 
 /// The pause after a pass that left no work.
-const PAUSE: Duration = Duration::from_secs(1);
+pub(crate) const PAUSE: Duration = Duration::from_secs(1);
 /// The same while a request waits for a purge.
 const PURGE_PAUSE: Duration = Duration::from_millis(50);
 const LEVEL_PAUSE: Duration = Duration::from_millis(250);
@@ -45,6 +45,11 @@ const MISSED_AFTER: u64 = 30_000;
 /// Disk space for the small files of a commit.
 const COMMIT_BYTES: u64 = 1 << 20;
 
+/// Milliseconds between checks for a peer's index that can replace this one.
+const PEER_CHECK_EVERY: u64 = 60_000;
+/// Milliseconds for which a former voter keeps its index, because a vote often moves back.
+const RETIRE_AFTER: u64 = 600_000;
+
 /// Why a pass ended early.
 #[derive(Debug, thiserror::Error)]
 enum Failure {
@@ -63,24 +68,26 @@ impl From<ReadError> for Failure {
 }
 
 /// What lasts while the index is closed and opened again.
-struct Context {
-    options: Options,
-    applier: Applier,
-    runtime: Arc<dyn Runtime>,
-    shared: Arc<Shared>,
-    /// The time up to which changes are searchable; `u64::MAX` below level 3.
-    as_of: AtomicU64,
+pub(crate) struct Context {
+    pub options: Options,
+    pub applier: Applier,
+    pub runtime: Arc<dyn Runtime>,
+    pub peers: Arc<dyn IndexPeers>,
+    pub shared: Arc<Shared>,
+    /// The time up to which changes are searchable; `u64::MAX` while no index is expected.
+    pub as_of: AtomicU64,
 }
 
 /// Runs until `stopping` changes or closes, and drops it when the index is closed.
 pub async fn run(
     options: Options,
     source: Arc<dyn JournalSource>,
+    peers: Arc<dyn IndexPeers>,
     shared: Arc<Shared>,
     mut stopping: watch::Receiver<()>,
 ) {
     let (runtime, applier) = (source.runtime(), Applier::new(source, &options.secret));
-    let context = Context { options, applier, runtime, shared, as_of: AtomicU64::new(u64::MAX) };
+    let context = Context { options, applier, runtime, peers, shared, as_of: AtomicU64::new(u64::MAX) };
     tokio::select! {
         _ = stopping.changed() => {}
         () = context.maintain() => {}
@@ -100,14 +107,19 @@ impl Context {
             self.runtime.sleep(LEVEL_PAUSE).await;
         }
         self.as_of.store(self.runtime.now().0, Ordering::Relaxed);
-        let mut backoff = Duration::ZERO;
+        let (mut backoff, mut is_replaced) = (Duration::ZERO, false);
         loop {
             let opened_at = self.runtime.monotonic();
-            let error = match Task::open(self).await {
-                Ok(task) => task.run().await,
-                Err(error) => error,
+            let work = async {
+                self.stand_by(is_replaced).await?;
+                Task::open(self).await?.run().await
             };
-            tracing::warn!(%error, "the search index is closed and will be opened again");
+            let result = work.await;
+            is_replaced = result.is_ok();
+            match result {
+                Ok(()) => tracing::info!("a peer's search index replaces this node's"),
+                Err(error) => tracing::warn!(%error, "the search index is closed and will be opened again"),
+            }
             self.close().await;
             let has_worked = Duration::from_nanos(self.runtime.monotonic() - opened_at) > REOPEN_MAX;
             backoff = if has_worked { PAUSE } else { (backoff * 2).clamp(PAUSE, REOPEN_MAX) };
@@ -124,7 +136,7 @@ impl Context {
         }
     }
 
-    async fn close(&self) {
+    pub(crate) async fn close(&self) {
         metrics::reports().search_rebuilding.set(0);
         metrics::reports().search_free.set(0);
         let published = self.shared.published.lock().take();
@@ -136,6 +148,11 @@ impl Context {
             tracing::warn!(%error, "the search index was not closed");
         }
     }
+}
+
+pub(crate) fn free_bytes(directory: &std::path::Path) -> Result<u64, IndexError> {
+    let space = rustix::fs::statvfs(directory).map_err(std::io::Error::from)?;
+    Ok(space.f_bavail.saturating_mul(space.f_frsize))
 }
 
 /// The work on one open index.
@@ -155,23 +172,16 @@ struct Task<'a> {
     opened_at: Time,
     /// The last request that the running or finished purge covers.
     purge_request: u64,
+    /// A copy discards the rebuild so far, so one that has failed is not repeated.
+    has_tried_copy: bool,
+    peers_checked_at: Time,
+    /// The last time at which this node was expected to index.
+    needed_at: Time,
 }
 
 impl<'a> Task<'a> {
     async fn open(context: &'a Context) -> Result<Self, IndexError> {
-        let mut owner =
-            format!("{:032x}", context.applier.hasher.hash("search index", &[&FORMAT.to_be_bytes()]));
-        // An index from before a restore lists lost conversations.
-        owner.extend(context.applier.source.status().get().restored_at.map(|at| format!("-{}", at.0)));
-        let directory = context.options.directory.clone();
-        let opening = context.applier.with_slot(move |slot| {
-            let Opened { writer, payload, discarded } = Writer::open(&directory, &owner)?;
-            Ok((slot.insert(writer).index(), payload, discarded))
-        });
-        let (index, payload, discarded) = opening.await?;
-        if let Some(error) = discarded {
-            tracing::warn!(%error, "the search index cannot be used and is rebuilt");
-        }
+        let (index, payload, has_tried_copy) = context.open_or_copy().await?;
         context.shared.is_suspect.store(false, Ordering::Relaxed);
         let (now, clock) = (context.runtime.now(), Steady::new(context.runtime.clone()));
         let stored = payload.as_deref().and_then(Progress::decode).filter(|it| !it.cursor.is_expired(now));
@@ -188,9 +198,13 @@ impl<'a> Task<'a> {
             committed_at: clock.now(),
             commit_turn: Time(0),
             opened_at: now,
+            has_tried_copy,
+            peers_checked_at: now,
+            needed_at: now,
             purge_request: *context.shared.purges_done.borrow(),
             clock,
         };
+        task.progress.phone_regions.get_or_insert_with(|| context.phone_regions());
         if is_outdated {
             tracing::warn!("the search index is older than the change feed and is rebuilt");
             context.applier.with_writer(|writer| writer.delete_before(u64::MAX)).await?;
@@ -200,13 +214,16 @@ impl<'a> Task<'a> {
         task.progress.purge_at = task.progress.purge_at.map(|_| now);
         task.limit_age(now).await?;
         task.publish();
+        if has_tried_copy && !task.progress.is_rebuilding() {
+            tracing::info!("the search index is complete");
+        }
         Ok(task)
     }
 
-    /// Returns only when the index has failed.
-    async fn run(mut self) -> IndexError {
+    /// Returns when the index has failed or is replaced.
+    async fn run(mut self) -> Result<(), IndexError> {
         let mut is_paused = false;
-        loop {
+        while !self.is_replaced().await? {
             let result = self.pass().await;
             let has_more = matches!(result, Ok(true));
             match result {
@@ -215,12 +232,27 @@ impl<'a> Task<'a> {
                     tracing::warn!(%error, "search indexing is paused");
                 }
                 Ok(_) | Err(Failure::Paused(_)) => {}
-                Err(Failure::Index(error)) => return error,
+                Err(Failure::Index(error)) => return Err(error),
             }
             if !has_more {
                 self.pause().await;
             }
         }
+        Ok(())
+    }
+
+    /// Whether a peer has an index that makes this one unnecessary, or that can be copied to end a rebuild.
+    async fn is_replaced(&mut self) -> Result<bool, IndexError> {
+        let now = self.context.runtime.now();
+        if now.since(self.peers_checked_at) < PEER_CHECK_EVERY {
+            return Ok(false);
+        }
+        self.peers_checked_at = now;
+        if !self.context.peers.should_index() {
+            return Ok(now.since(self.needed_at) >= RETIRE_AFTER && self.context.has_successor().await);
+        }
+        self.needed_at = now;
+        Ok(self.progress.is_rebuilding() && !self.has_tried_copy && !self.context.sources().await?.is_empty())
     }
 
     /// A new request for a purge ends the pause.
@@ -266,8 +298,7 @@ impl<'a> Task<'a> {
             if writer.is_deleted() {
                 return Err(std::io::Error::other("its files were deleted").into());
             }
-            let space = rustix::fs::statvfs(&directory).map_err(std::io::Error::from)?;
-            Ok(space.f_bavail.saturating_mul(space.f_frsize))
+            free_bytes(&directory)
         });
         let free = free.await?;
         let usable = free.checked_sub(self.context.options.reserve.saturating_mul(2));

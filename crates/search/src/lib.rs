@@ -13,7 +13,10 @@ mod reference;
 mod request;
 mod snippets;
 
-pub use index::{Discarded, Document, Index, IndexError, Opened, Writer, is_index_file};
+pub use index::{
+    Discarded, Document, Index, IndexError, Manifest, Opened, Replica, Writer, has_index, is_index_file,
+    read_chunk,
+};
 pub use phone::PhoneTerms;
 pub use query::{Query, QueryError};
 pub use request::{Filter, Hit, Id, PAGE_HITS, Page, Request};

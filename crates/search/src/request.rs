@@ -33,6 +33,8 @@ pub struct Request {
     pub after: Option<Hit>,
     /// The page size, which is kept between 1 and [`PAGE_HITS`].
     pub limit: usize,
+    /// Allows [`Page::total_is_minimum`]. The hits are the same. An earlier release ignores it.
+    pub bounded: bool,
 }
 
 /// Matches documents that have the key `name` with one of the values. An empty list matches nothing.
@@ -58,6 +60,9 @@ pub struct Page {
     pub hits: Vec<Hit>,
     /// The number of matches on all pages.
     pub total: u64,
+    /// Whether counting stopped early.
+    #[serde(default)]
+    pub total_is_minimum: bool,
     /// Whether another page follows.
     pub more: bool,
 }

@@ -111,7 +111,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let Running { router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close } = running;
     let holds = Arc::new(edge::staff::admin::privacy::privacy(&*router));
     let files = files::open(settings, &runtime, rows.clone(), holds, keys)?;
-    let indexer = settings.search.index.then(|| start_indexer(settings, &*router));
+    let indexer = settings.search.index.then(|| start_indexer(settings, &*router, relay.as_ref()));
     router.support_erasure(erasure::ports(&settings.node.name, files.clone(), indexer.clone()));
     let signer =
         auth::token::Signer::new(&router.secret()).rotating(router.journals().status(), runtime.clone());
@@ -190,14 +190,21 @@ fn start_audit_log(settings: &Settings, router: &dyn StaffRouter) -> AuditLog {
 }
 
 /// An unusable directory does not stop the node: the indexer logs the error and retries.
-fn start_indexer(settings: &Settings, router: &dyn StaffRouter) -> Indexer {
+fn start_indexer(
+    settings: &Settings,
+    router: &dyn StaffRouter,
+    relay: Option<&cluster::peers::LinkedRelay>,
+) -> Indexer {
     let options = holdfast_indexer::Options {
         directory: settings.search_directory(),
         max_age: settings.search.max_age.map(Millis::duration),
         reserve: settings.store.reserve.0,
         secret: router.secret(),
     };
-    let indexer = Indexer::start(options, router.journals());
+    let indexer = match relay.map(|relay| relay.index_peers(settings.search.voters_only)) {
+        Some(peers) => Indexer::start_with_peers(options, router.journals(), peers),
+        None => Indexer::start(options, router.journals()),
+    };
     router.filter_records_with(Arc::new(indexer.clone()));
     indexer
 }

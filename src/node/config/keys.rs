@@ -382,6 +382,7 @@ pub const KEYS: [Key; 88] = [
         "true, false",
         "Whether this node keeps a search index. A node without one forwards searches to a peer.",
     ),
+    key("search.voters_only", "false", "true, false", "In a cluster, only Raft voters index."),
     key(
         "search.directory",
         "",

@@ -15,6 +15,9 @@ const MAX_AGE_MIN: Millis = Millis(86_400_000);
 pub struct Search {
     /// Whether this node keeps an index.
     pub index: bool,
+    /// Whether a node of a cluster keeps one only while it is a Raft voter.
+    #[serde(default)]
+    pub voters_only: bool,
     /// Where the index is, if not in its default place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub directory: Option<PathBuf>,
@@ -25,7 +28,7 @@ pub struct Search {
 
 impl Default for Search {
     fn default() -> Self {
-        Self { index: true, directory: None, max_age: None }
+        Self { index: true, voters_only: false, directory: None, max_age: None }
     }
 }
 

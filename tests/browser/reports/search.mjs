@@ -149,16 +149,18 @@ async function explainsAReversedPeriod({ page }) {
 }
 
 async function explainsAnIncompleteOrMissingIndex({ page, button }) {
-  // A real rebuild of five conversations ends before the page could show it.
+  // A real rebuild of five conversations ends before the page could show it, and all of them are counted.
   await page.route(
     /v1\/records\?q=/,
     async (route) => {
       const json = { ...(await (await route.fetch()).json()), complete_from: "2026-03-01T12:00:00.000Z" };
-      await route.fulfill({ json });
+      const isBounded = route.request().url().includes("exact_total=false");
+      await route.fulfill({ json: { ...json, total: 12_345, total_is_minimum: isBounded, cursor: "0".repeat(48) } });
     },
     { times: 1 },
   );
   await search(page, "grinder");
+  await page.getByText("At least 10,000 results, newest first").waitFor();
   await page.getByText("Older results may be missing").waitFor();
   await page.setViewportSize({ width: 360, height: 740 });
   await look(page, "search-incomplete-phone");

@@ -1,8 +1,8 @@
-//! Three nodes with their background jobs in one process, on a store in memory and a paused clock.
+//! Nodes with their background jobs in one process, on a store in memory and a paused clock.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::future::ready;
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use axum::Router;
@@ -25,7 +25,7 @@ use holdfast::shard::{LocalSettings, Many, NodeIdentity, Ports, generation, star
 use holdfast::store::rows::doubles::{Faulty, Memory};
 use holdfast::types::{JournalId, Time};
 use holdfast_cluster::ownership::{Addresses, Answer, Command, Join, Map, NodeName, Nonce, apply};
-use holdfast_indexer::{Indexer, Options};
+use holdfast_indexer::{IndexPeers, Indexer, Options};
 use holdfast_privacy::{JobEvent, JobPorts, Privacy, PrivacyJob};
 use holdfast_statistics::maintenance::{Finalizer, MaintenanceTask, ServiceLevelMetrics};
 use parking_lot::Mutex;
@@ -35,6 +35,8 @@ use crate::support::node::center;
 
 /// Wednesday, 17 June 2026, 13:30 UTC.
 pub const START: Time = Time(1_781_703_000_000);
+/// The first nodes, which keep a search index.
+pub const VOTERS: usize = 3;
 const SHARDS: u16 = 6;
 const SECRET: [u8; 32] = [7; 32];
 
@@ -43,6 +45,7 @@ pub struct Cluster {
     /// Counts the calls of all nodes.
     pub store: Arc<Faulty<Memory>>,
     pub nodes: Vec<Member>,
+    indexers: Arc<Indexers>,
 }
 
 pub struct Member {
@@ -51,19 +54,20 @@ pub struct Member {
     pub staff: Router,
     pub indexer: Indexer,
     _running: Many,
-    _directory: TempDir,
+    pub directory: TempDir,
 }
 
 impl Cluster {
     /// Starts nodes that support these storage levels, and lets the work that follows a first start finish.
-    pub async fn start(levels: [u32; 3]) -> Self {
+    pub async fn start<const N: usize>(levels: [u32; N]) -> Self {
         let (clock, store) = (Clock::starting(START), Arc::new(Faulty::new(Arc::new(Memory::default()))));
         let generation =
             generation::generation(&*store, SHARDS, SECRET).await.expect("a generation").generation;
         let view = Mutex::new(Arc::new(View { map: Arc::default(), applied: 0 }));
         let log = Arc::new(SharedLog { view, changed: watch::channel(0).0 });
         log.propose(Command::Found { generation, shards: SHARDS }).await.expect("a new map");
-        let (mut cluster, servers) = (Self { clock, store, nodes: Vec::new() }, Servers::default());
+        let (mut cluster, servers) =
+            (Self { clock, store, nodes: Vec::new(), indexers: Arc::default() }, Servers::default());
         for level in levels {
             cluster.join(level, log.clone(), servers.clone()).await;
         }
@@ -97,9 +101,11 @@ impl Cluster {
         let identity = NodeIdentity { shards: SHARDS, secret: SECRET, customers: [9; 32], me, fence_checks };
         let running =
             start_many((self.clock.clone(), self.store.clone()), ports, identity).await.expect("a node");
-        servers.lock().insert(name, running.serve.clone());
+        servers.lock().insert(name.clone(), running.serve.clone());
         let (router, directory) = (running.router.clone(), tempfile::tempdir().expect("a directory"));
-        let indexer = start_jobs(&*router, &directory);
+        let peers = IndexLinks { votes: self.nodes.len() < VOTERS, indexers: Arc::downgrade(&self.indexers) };
+        let indexer = start_jobs(&*router, &directory, peers);
+        self.indexers.lock().insert(name, indexer.clone());
         let limits = (Bounds { per_address: 0, per_node: 0 }, Proxies::new(Vec::new()));
         let api = ApiState::new(
             (router.clone(), Signer::new(&SECRET)),
@@ -109,11 +115,11 @@ impl Cluster {
             None,
         );
         let (public, staff) = (edge::public(api.clone()), edge::staff(api, router.clone(), &[]));
-        self.nodes.push(Member { router, public, staff, indexer, _running: running, _directory: directory });
+        self.nodes.push(Member { router, public, staff, indexer, _running: running, directory });
     }
 }
 
-fn start_jobs(router: &dyn StaffRouter, directory: &TempDir) -> Indexer {
+fn start_jobs(router: &dyn StaffRouter, directory: &TempDir, peers: IndexLinks) -> Indexer {
     let statistics = MaintenanceTask::new(router.journals());
     let (privacy, ports) =
         (Privacy::new(router.journals(), &SECRET), Arc::new(Unaudited(statistics.finalizer())));
@@ -122,7 +128,7 @@ fn start_jobs(router: &dyn StaffRouter, directory: &TempDir) -> Indexer {
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
     let options =
         Options { directory: directory.path().join("search"), max_age: None, reserve: 0, secret: SECRET };
-    let indexer = Indexer::start(options, router.journals());
+    let indexer = Indexer::start_with_peers(options, router.journals(), Arc::new(peers));
     router.filter_records_with(Arc::new(indexer.clone()));
     indexer
 }
@@ -188,5 +194,27 @@ impl Peers for Links {
         let (sender, mut receiver) = mpsc::channel::<Bytes>(64);
         self.clock.spawn(Box::pin(async move { server.stream(&from, open, sender).await }));
         Ok(stream::poll_fn(move |context| receiver.poll_recv(context)).boxed())
+    }
+}
+
+type Indexers = Mutex<BTreeMap<String, Indexer>>;
+
+struct IndexLinks {
+    votes: bool,
+    indexers: Weak<Indexers>,
+}
+
+impl IndexPeers for IndexLinks {
+    fn should_index(&self) -> bool {
+        self.votes
+    }
+
+    fn others(&self) -> Vec<String> {
+        self.indexers.upgrade().map(|all| all.lock().keys().cloned().collect()).unwrap_or_default()
+    }
+
+    fn call(&self, node: &str, request: Vec<u8>, _: Duration) -> Wait<Option<Vec<u8>>> {
+        let indexer = self.indexers.upgrade().and_then(|all| all.lock().get(node).cloned());
+        Box::pin(async move { indexer?.serve_copy(&request).await })
     }
 }

@@ -5,6 +5,7 @@ mod cluster;
 mod inbox;
 mod lists;
 mod polling;
+mod search;
 mod waits;
 
 use std::collections::BTreeMap;

@@ -3,6 +3,8 @@
 #[cfg(test)]
 mod conversation;
 #[cfg(test)]
+mod copying;
+#[cfg(test)]
 mod documents;
 #[cfg(test)]
 mod following;

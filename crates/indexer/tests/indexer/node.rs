@@ -12,7 +12,7 @@ use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::agent::event::AgentEvent;
 use holdfast_conversation::session::event::Event;
-use holdfast_indexer::{Found, Indexer, Kind, Options, Search, Status, parse_query};
+use holdfast_indexer::{Found, IndexPeers, Indexer, Kind, Options, Search, Status, parse_query};
 use holdfast_search::Request;
 use holdfast_shard_api::api::Wait;
 use holdfast_shard_api::api::background::{Journal, JournalSource, SourceError, Sourced};
@@ -72,6 +72,7 @@ pub struct Source {
     store: Arc<embedded::Embedded>,
     clock: Arc<Clock>,
     pub level: AtomicU32,
+    pub center: Mutex<Center>,
     pub journals: Mutex<BTreeMap<SessionId, Result<Vec<Event>, SourceError>>>,
     /// How often each conversation was read.
     reads: Mutex<BTreeMap<SessionId, usize>>,
@@ -87,7 +88,7 @@ impl JournalSource for Source {
     }
 
     fn center(&self) -> Arc<Center> {
-        let mut center = Center::default();
+        let mut center = self.center.lock().clone();
         (center.version, center.level) = (1, self.level.load(Relaxed));
         Arc::new(center)
     }
@@ -127,6 +128,7 @@ impl Node {
             clock: Arc::new(Clock { real: Real::start(), skipped: AtomicU64::new(0) }),
             level: AtomicU32::new(3),
             journals: Mutex::default(),
+            center: Mutex::default(),
             reads: Mutex::default(),
         };
         let options = Options {
@@ -140,6 +142,10 @@ impl Node {
 
     pub fn start(&mut self) {
         self.indexer = Some(Indexer::start(self.options.clone(), self.source.clone()));
+    }
+
+    pub fn start_with_peers(&mut self, peers: Arc<dyn IndexPeers>) {
+        self.indexer = Some(Indexer::start_with_peers(self.options.clone(), self.source.clone(), peers));
     }
 
     pub async fn start_and_complete(&mut self) {

@@ -12,9 +12,9 @@ use super::{IndexError, guarded};
 
 const LOCK_FILE: &str = "search.lock";
 /// Tantivy's list of segments, which also holds the payload.
-const META_FILE: &str = "meta.json";
+pub(crate) const META_FILE: &str = "meta.json";
 /// Tantivy's list of its own files.
-const MANAGED_FILE: &str = ".managed.json";
+pub(crate) const MANAGED_FILE: &str = ".managed.json";
 
 /// Why an existing index was replaced with an empty one.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -46,7 +46,9 @@ pub fn lock(directory: &Path) -> Result<File, IndexError> {
     }
 }
 
-pub(crate) fn has_index(directory: &Path) -> bool {
+/// Whether a directory holds an index, usable or not.
+#[must_use]
+pub fn has_index(directory: &Path) -> bool {
     directory.join(META_FILE).exists()
 }
 
@@ -88,14 +90,20 @@ fn verify(index: &tantivy::Index, directory: &Path) -> Result<(), IndexError> {
     Ok(())
 }
 
-/// Creates an empty index. It deletes only the files of an index, in case the directory holds other data.
-pub fn create(directory: &Path) -> Result<tantivy::Index, IndexError> {
+/// Deletes the other files of an index, and only those, in case the directory holds other data.
+pub(crate) fn retain(directory: &Path, keep: impl Fn(&str) -> bool) -> std::io::Result<()> {
     for entry in fs::read_dir(directory)? {
         let entry = entry?;
-        if entry.file_name().to_str().is_some_and(is_index_file) {
+        if entry.file_name().to_str().is_some_and(|name| is_index_file(name) && !keep(name)) {
             fs::remove_file(entry.path())?;
         }
     }
+    Ok(())
+}
+
+/// Creates an empty index.
+pub fn create(directory: &Path) -> Result<tantivy::Index, IndexError> {
+    retain(directory, |_| false)?;
     let settings = IndexSettings { docstore_compress_dedicated_thread: false, ..IndexSettings::default() };
     let files = MmapDirectory::open(directory).map_err(TantivyError::from)?;
     Ok(tantivy::Index::create(files, schema(), settings)?)
@@ -104,9 +112,12 @@ pub fn create(directory: &Path) -> Result<tantivy::Index, IndexError> {
 /// Whether a file of this name belongs to an index.
 #[must_use]
 pub fn is_index_file(name: &str) -> bool {
+    is_segment_file(name) || name == META_FILE || name == MANAGED_FILE
+}
+
+pub(crate) fn is_segment_file(name: &str) -> bool {
     const EXTENSIONS: [&str; 8] = ["idx", "pos", "term", "store", "fast", "fieldnorm", "del", "temp"];
     let is_segment = |id: &str| id.len() == 32 && id.bytes().all(|byte| byte.is_ascii_hexdigit());
-    let is_segment_file = name.split('.').next().is_some_and(is_segment)
-        && name.rsplit('.').next().is_some_and(|extension| EXTENSIONS.contains(&extension));
-    is_segment_file || name == META_FILE || name == MANAGED_FILE
+    name.split('.').next().is_some_and(is_segment)
+        && name.rsplit('.').next().is_some_and(|extension| EXTENSIONS.contains(&extension))
 }

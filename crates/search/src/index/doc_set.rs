@@ -28,6 +28,10 @@ impl Docs {
         self.words[doc as usize / 64] & (1 << (doc % 64)) != 0
     }
 
+    pub(crate) fn len(&self) -> u32 {
+        self.words.iter().filter(|word| **word != 0).map(|word| word.count_ones()).sum()
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         self.words.iter().all(|word| *word == 0)
     }

@@ -16,18 +16,42 @@ use crate::Request;
 use crate::query::{Clause, Phrase, Term};
 use crate::reference::Reference;
 
+/// A posting list that is this many times longer than the candidates is searched instead of read.
+const SEEK_RATIO: u32 = 32;
+
 /// The matching documents, including deleted ones.
 pub(crate) fn matching(segment: &SegmentReader, request: &Request) -> tantivy::Result<Docs> {
     let exact = segment.inverted_index(EXACT)?;
-    let mut docs = Docs::all(segment.max_doc());
+    // Words narrow the set first: most filters match most documents, and positions are the slowest to read.
+    let (phrases, words): (Vec<_>, Vec<_>) = clauses(request).partition(|clause| reads_positions(clause));
+    let mut docs = with_clauses(segment, request, words, Docs::all(segment.max_doc()))?;
     for filter in &request.filters {
         let keys = filter.any_of.iter().map(|value| key_term(&filter.name, value));
         docs = with_any(&exact, keys.chain(filter.granted.iter().map(id_term)), &docs)?;
     }
+    with_clauses(segment, request, phrases, docs)
+}
+
+pub(crate) fn has_phrase(request: &Request) -> bool {
+    clauses(request).any(reads_positions)
+}
+
+fn clauses(request: &Request) -> impl Iterator<Item = &Clause> {
+    request.query.iter().flat_map(|query| &query.clauses)
+}
+
+fn reads_positions(clause: &Clause) -> bool {
+    clause.phrases.iter().any(|phrase| phrase.terms.len() > 1)
+}
+
+fn with_clauses(
+    segment: &SegmentReader,
+    request: &Request,
+    clauses: Vec<&Clause>,
+    mut docs: Docs,
+) -> tantivy::Result<Docs> {
+    let exact = segment.inverted_index(EXACT)?;
     let scopes: &[Scope] = if request.restricted { &[OPEN, RESTRICTED] } else { &[OPEN] };
-    let mut clauses: Vec<&Clause> = request.query.iter().flat_map(|query| &query.clauses).collect();
-    // Reading positions is the slowest step, so single words narrow the set first.
-    clauses.sort_by_key(|clause| clause.phrases.iter().any(|phrase| phrase.terms.len() > 1));
     for clause in clauses {
         let phones = scopes.iter().flat_map(|scope| clause.phones.iter().map(|term| scope.phone_term(term)));
         let mut by_alternative = with_any(&exact, phones.chain(clause.granted.iter().map(id_term)), &docs)?;
@@ -61,10 +85,15 @@ fn with_any(
     terms: impl Iterator<Item = Vec<u8>>,
     candidates: &Docs,
 ) -> io::Result<Docs> {
-    let mut docs = candidates.cleared();
+    let (mut docs, count) = (candidates.cleared(), candidates.len());
     for term in terms {
-        if let Some(info) = field.terms().get(term)? {
+        let Some(info) = field.terms().get(term)? else { continue };
+        if info.doc_freq / SEEK_RATIO < count {
             insert_postings(field, &info, &mut docs)?;
+        } else if count > 0 {
+            let mut postings = field.read_postings_from_terminfo(&info, IndexRecordOption::Basic)?;
+            let found = candidates.iter().filter(|doc| postings.doc() <= *doc && postings.seek(*doc) == *doc);
+            found.for_each(|doc| docs.insert(doc));
         }
     }
     docs.intersect(candidates);

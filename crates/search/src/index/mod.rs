@@ -3,10 +3,12 @@
 mod directory;
 mod doc_set;
 mod matching;
+mod replica;
 mod schema;
 mod writer;
 
 use std::collections::HashSet;
+use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
@@ -14,11 +16,17 @@ use tantivy::columnar::ColumnValues;
 use tantivy::schema::IndexRecordOption;
 use tantivy::{DocSet as _, IndexReader, Searcher, SegmentReader, TERMINATED, Term};
 
-pub use self::directory::{Discarded, is_index_file};
+pub use self::directory::{Discarded, has_index, is_index_file};
+pub use self::replica::{Manifest, Replica, read_chunk};
 pub use self::schema::Document;
 use self::schema::{Column, EXACT, ID_HIGH, ID_LOW, TIME, VERSION, id_term};
 pub use self::writer::{Opened, Writer};
 use crate::{Filter, Hit, Id, PAGE_HITS, Page, Request};
+
+/// A bounded search stops counting after this many matches.
+const COUNTED_MATCHES: u64 = 10_000;
+/// With a phrase it also stops after this many documents, because a rare phrase of common words is slow.
+const COUNTED_PHRASE_DOCUMENTS: u64 = 500_000;
 
 /// Why an operation on the index failed.
 #[derive(Debug, thiserror::Error)]
@@ -80,11 +88,26 @@ impl Index {
 }
 
 fn page(searcher: &Searcher, request: &Request) -> Result<Page, IndexError> {
-    let mut collector = Collector::new(request);
+    let (period, mut segments) = (request.from.unwrap_or(0)..request.to.unwrap_or(u64::MAX), Vec::new());
     for segment in searcher.segment_readers() {
-        collector.collect(segment)?;
+        segments.push((segment, column(segment, &TIME)?));
     }
-    Ok(collector.finish())
+    segments.retain(|(_, times)| times.max_value() >= period.start && times.min_value() < period.end);
+    segments.sort_by_key(|(_, times)| std::cmp::Reverse(times.max_value()));
+    let (mut collector, mut searched, mut total_is_minimum) = (Collector::new(request), 0, false);
+    for (segment, times) in segments {
+        let has_counted = collector.total >= COUNTED_MATCHES
+            || (searched >= COUNTED_PHRASE_DOCUMENTS && matching::has_phrase(request));
+        if request.bounded && has_counted && collector.is_off_page(&*times) {
+            total_is_minimum = true;
+        } else {
+            collector.collect(segment, &*times, &period)?;
+            searched += u64::from(segment.num_docs());
+        }
+    }
+    let Collector { mut hits, total, overflow, .. } = collector;
+    hits.sort_unstable();
+    Ok(Page { hits, total, total_is_minimum, more: overflow.is_some() })
 }
 
 /// Tantivy trusts its files, and can panic if one has changed on disk.
@@ -114,21 +137,28 @@ impl<'a> Collector<'a> {
         Self { request, ids, limit, total: 0, hits: Vec::new(), overflow: None }
     }
 
-    fn collect(&mut self, segment: &SegmentReader) -> tantivy::Result<()> {
+    /// Whether all of these times belong to later pages, or all to earlier ones.
+    fn is_off_page(&self, times: &dyn ColumnValues<u64>) -> bool {
+        self.overflow.is_some_and(|next| times.max_value() < next.time)
+            || self.request.after.is_some_and(|after| times.min_value() > after.time)
+    }
+
+    fn collect(
+        &mut self,
+        segment: &SegmentReader,
+        times: &dyn ColumnValues<u64>,
+        period: &Range<u64>,
+    ) -> tantivy::Result<()> {
         let request = self.request;
-        let times = column(segment, &TIME)?;
-        let (from, to) = (request.from.unwrap_or(0), request.to.unwrap_or(u64::MAX));
-        if times.max_value() < from || times.min_value() >= to {
-            return Ok(());
-        }
         let (high, low) = (column(segment, &ID_HIGH)?, column(segment, &ID_LOW)?);
         for doc in matching::matching(segment, request)?.iter().filter(|doc| !segment.is_deleted(*doc)) {
             let time = times.get_val(doc);
-            if (from..to).contains(&time) {
+            if period.contains(&time) {
                 let id = (u128::from(high.get_val(doc)) << 64) | u128::from(low.get_val(doc));
                 self.push(Hit { time, id: id.to_be_bytes() });
             }
         }
+        self.trim();
         Ok(())
     }
 
@@ -153,11 +183,5 @@ impl<'a> Collector<'a> {
             self.overflow = Some(*self.hits.select_nth_unstable(self.limit).1);
             self.hits.truncate(self.limit);
         }
-    }
-
-    fn finish(mut self) -> Page {
-        self.trim();
-        self.hits.sort_unstable();
-        Page { hits: self.hits, total: self.total, more: self.overflow.is_some() }
     }
 }

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use holdfast_search::{Discarded, Document, IndexError, Opened, Request, Writer};
+use holdfast_search::{Discarded, Document, IndexError, Opened, Replica, Request, Writer, read_chunk};
 
 use crate::support::{Fixture, OWNER, document, id, phones};
 
@@ -118,4 +118,18 @@ fn old_documents_are_deleted_by_time() {
     assert!(fixture.writer.delete_before(u64::MAX).unwrap());
     fixture.add([]);
     assert_eq!(fixture.search(&Request::default()).total, 0);
+}
+
+#[test]
+fn a_copy_reads_and_writes_only_the_files_of_segments() {
+    let (directory, folder) = (tempfile::tempdir().unwrap(), format!("{}.x", "0".repeat(32)));
+    let replica = Replica::empty(directory.path()).unwrap();
+    fs::create_dir(directory.path().join(&folder)).unwrap();
+    for name in ["store.redb", "meta.json", &format!("{folder}/../other.idx")] {
+        fs::write(directory.path().join(name), "other data").unwrap();
+        assert!(
+            read_chunk(directory.path(), name, 0).is_err() && replica.append(name, b"x").is_err(),
+            "{name}"
+        );
+    }
 }

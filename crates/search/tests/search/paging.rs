@@ -25,6 +25,44 @@ fn pages_list_every_match_once_newest_first() {
 }
 
 #[test]
+fn a_bounded_search_skips_segments_and_finds_the_hits_of_a_full_scan() {
+    // Segments are not written in order, and equal times span their borders.
+    let mut fixture = Fixture::with([]);
+    for range in [100..205, 205..10_305, 0..100, 10_310..10_315] {
+        fixture.add(range.map(|number| Document {
+            id: id(number),
+            time: number as u64 / 10,
+            ..Document::default()
+        }));
+    }
+    for (after, to, counted) in [
+        (None, None, 10_105),
+        (Some(216), None, 10_210),
+        (Some(105), None, 10_310),
+        (Some(50), None, 10_205),
+        (None, Some(900), 9_000),
+    ] {
+        let after = after.map(|number| Hit { time: number as u64 / 10, id: id(number) });
+        let request = Request { after, to, limit: 5, ..Request::default() };
+        let (full, bounded) =
+            (fixture.search(&request), fixture.search(&Request { bounded: true, ..request }));
+        assert_eq!((&bounded.hits, bounded.more), (&full.hits, full.more), "{after:?}");
+        assert_eq!((bounded.total, bounded.total_is_minimum), (counted, counted < full.total), "{after:?}");
+        assert!(!full.total_is_minimum);
+    }
+}
+
+#[test]
+fn a_common_key_filters_a_rare_word() {
+    let fixture = Fixture::with((0..700).map(|number| Document {
+        keys: vec![("unit".to_owned(), if number % 3 == 0 { "a" } else { "b" }.to_owned())],
+        ..document(number, &[if [0, 1, 300, 301, 302, 699].contains(&number) { "rare" } else { "" }])
+    }));
+    let filters = vec![Filter { name: "unit".to_owned(), any_of: vec!["b".to_owned()], granted: Vec::new() }];
+    assert_eq!(numbers(&fixture.search(&Request { filters, ..request("rare") })), [1, 301, 302]);
+}
+
+#[test]
 fn invalid_cursors_are_rejected() {
     for cursor in ["", "null", &"g".repeat(48), &"é".repeat(24), &format!("+{}", "0".repeat(47))] {
         assert_eq!(Hit::from_cursor(cursor), None, "{cursor}");

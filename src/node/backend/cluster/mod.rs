@@ -155,7 +155,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     wires.served_edges.serves(many.serve.for_edges(), Some(ForEdges { edge_feed, edges }));
     let (router, isolated) = (many.router.clone(), many.isolated.clone());
     let (links, served) = (wires.links.clone(), wires.served.clone());
-    let relay = LinkedRelay { me: settings.node.name.clone(), links, served };
+    let relay = LinkedRelay { me: settings.node.name.clone(), links, served, cluster: cluster.clone() };
     let stop: Stop = Box::new(move |deadline| Box::pin(stop(many, wires, cluster, deadline)));
     Ok(Member { router, outside, admin, stop, relay, isolated })
 }

@@ -6,9 +6,11 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{BoxStream, StreamExt as _};
+use holdfast_cluster::Cluster;
 use holdfast_cluster::link::{
     Handler, LinkState, Links, NotSent, PeerId, Push, Refused, Subscription, TunnelHandler,
 };
+use holdfast_indexer::IndexPeers;
 
 use crate::edge::staff::search::SearchPeers;
 use crate::edge::{self, ApiState, Relay, answer_relayed};
@@ -33,6 +35,8 @@ const RELAY: u16 = 3;
 const HERE: u16 = 4;
 /// A call: a search of this node's index, or a request for its state.
 const SEARCH: u16 = 370;
+/// A call: the list of this node's index files, or a part of one.
+const INDEX_COPY: u16 = 371;
 /// A call that every release rejects immediately, which measures the round-trip time.
 pub(super) const PING: u16 = 0;
 
@@ -99,14 +103,42 @@ impl SearchPeers for LinkedPeers {
     }
 }
 
+struct LinkedIndexes {
+    links: Arc<Links>,
+    cluster: Cluster,
+    voters_only: bool,
+}
+
+impl IndexPeers for LinkedIndexes {
+    fn should_index(&self) -> bool {
+        !self.voters_only || self.cluster.status().votes
+    }
+
+    fn others(&self) -> Vec<String> {
+        self.links.states().into_iter().map(|(peer, _)| peer.name.to_string()).collect()
+    }
+
+    fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> Wait<Option<Vec<u8>>> {
+        let (links, node) = (self.links.clone(), node.to_owned());
+        Box::pin(async move {
+            links.call(&node, INDEX_COPY, Bytes::from(request), within).await.ok().map(Vec::from)
+        })
+    }
+}
+
 /// Relays CometD requests between nodes, and serves the file requests of edges.
 pub(in crate::node::backend) struct LinkedRelay {
     pub(super) me: String,
     pub(super) links: Arc<Links>,
     pub(super) served: Arc<Served>,
+    pub(super) cluster: Cluster,
 }
 
 impl LinkedRelay {
+    pub(in crate::node::backend) fn index_peers(&self, voters_only: bool) -> Arc<dyn IndexPeers> {
+        Arc::new(LinkedIndexes { links: self.links.clone(), cluster: self.cluster.clone(), voters_only })
+    }
+
     /// Enables inbound and outbound relaying.
     pub(in crate::node::backend) fn connect(self, api: &Arc<ApiState>) {
         // A node builds its API once.
@@ -208,6 +240,10 @@ impl Handler for Served {
                 // Edges are served without an API, so they cannot search.
                 let api = self.api.get().and_then(Weak::upgrade).ok_or_else(refused)?;
                 return api.indexes.answer_peer(&*api.runtime, &body).await.ok_or_else(refused);
+            }
+            if number == INDEX_COPY {
+                let api = self.api.get().and_then(Weak::upgrade).ok_or_else(refused)?;
+                return api.indexes.serve_copy(&body).await.ok_or_else(refused);
             }
             let method = method(number).ok_or_else(refused)?;
             serve.call(&from.name, method, body).await.map_err(|Lost| refused())

@@ -14,6 +14,8 @@ export class Finds {
   readonly refusal = signal<ProblemDetails | null>(null);
   /** The number of all matches, if the server counted them. */
   readonly total = signal<number | null>(null);
+  /** The server stopped counting early. */
+  readonly isMinimum = signal(false);
   /** The time from which the index is complete, if it lacks older entries. */
   readonly completeFrom = signal("");
   /** Conversations that count toward a report's figure but were erased, or that the user may not open. */
@@ -75,6 +77,7 @@ export class Finds {
       if (turn !== this.turn) return;
       this.results.value = append(cursor ? this.results.peek() : [], page.results, filters.get("metric") ?? "");
       if (!cursor) this.total.value = page.total ?? null;
+      if (!cursor) this.isMinimum.value = page.total_is_minimum ?? false;
       this.unlisted.value = (cursor ? this.unlisted.peek() : 0) + (page.erased ?? 0) + (page.hidden ?? 0);
       this.completeFrom.value = page.complete_from ?? "";
       this.cursor = page.cursor;

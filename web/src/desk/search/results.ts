@@ -15,6 +15,7 @@ export interface Page {
   results: Result[];
   cursor: string | null;
   total?: number;
+  total_is_minimum?: boolean;
   complete_from?: string;
   erased?: number;
   hidden?: number;
@@ -23,13 +24,14 @@ export interface Page {
 export async function readPage(view: View, filters: URLSearchParams, cursor: string | null): Promise<Page> {
   const paging = { limit: filters.has("q") ? SEARCH_PAGE : PAGE, ...(cursor ? { cursor } : {}) };
   const query = { ...Object.fromEntries(filters), ...paging };
+  const bounded = { ...query, exact_total: false };
   switch (view) {
     case "conversations": {
-      const { records, erased: _, ...page } = await callStaff("GET /v1/records", { query });
+      const { records, erased: _, ...page } = await callStaff("GET /v1/records", { query: bounded });
       return { ...page, results: records.map((head) => ({ id: head.session, head })) };
     }
     case "items": {
-      const { items, ...page } = await callStaff("GET /v1/contacts/items", { query });
+      const { items, ...page } = await callStaff("GET /v1/contacts/items", { query: bounded });
       return { ...page, results: items.map((found) => ({ id: found.item.item_id, found })) };
     }
     case "figure": {

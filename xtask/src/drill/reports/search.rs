@@ -41,7 +41,7 @@ pub fn lose_index(cluster: &Cluster, key: &str, total: u32, report: &mut Report)
         restart(cluster, victim.slot.number)?;
     }
     let (mut searches, mut incomplete) = (0_u32, Vec::new());
-    while rebuilds(victim)? == before {
+    while rebuilds(victim)? == before || (has_peers && searches == 0) {
         ensure!(began.elapsed() < PATIENCE, "the index was not rebuilt within {PATIENCE:?}");
         // A single node has no peer to ask, so it responds from its incomplete index.
         for node in cluster.nodes().filter(|node| has_peers && node.look().is_ok_and(|look| look.is_ready)) {

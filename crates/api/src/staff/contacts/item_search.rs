@@ -14,7 +14,7 @@ use crate::json::responses::search::Snippet;
 use crate::json::time::Moment;
 use crate::policy::contacts::ContactUser;
 use crate::resource::{Routes, handlers};
-use crate::staff::search::params::{period, require_order, text_query};
+use crate::staff::search::params::{is_bounded, period, require_order, text_query};
 use crate::staff::search::{PAGE, Results, run};
 
 pub(super) fn routes() -> Routes {
@@ -27,6 +27,10 @@ struct FoundItems {
     items: Vec<FoundItem>,
     /// The number of matches on all pages.
     total: u64,
+    /// True if counting stopped early, which `exact_total=false` allows. Otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    total_is_minimum: Option<bool>,
     /// Present while the index is being rebuilt: earlier items may be missing.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -57,14 +61,20 @@ struct FoundItem {
 #[utoipa::path(get, path = "/v1/contacts/items", tag = "contacts",
     params(("q" = Option<String>, Query), ("contact_id" = Option<String>, Query), ("through" = Option<String>, Query),
         ("from" = Option<String>, Query), ("to" = Option<String>, Query), ("zone" = Option<String>, Query),
-        ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
+        ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query), ("exact_total" = Option<bool>, Query)),
     responses((status = 200, body = FoundItems), (status = 403, description = "not_allowed"),
         (status = 503, description = "search_unavailable")))]
 async fn search_contact_items(user: ContactUser, params: Params) -> Result<Json<FoundItems>, Problem> {
     let outcome = search(&user, &params).await;
     let Results { entries: items, cursor, coverage } =
         user.audited("item_search", user.readable().join(","), outcome)?;
-    Ok(Json(FoundItems { items, total: coverage.total, complete_from: coverage.complete_from, cursor }))
+    Ok(Json(FoundItems {
+        items,
+        total: coverage.total,
+        total_is_minimum: coverage.total_is_minimum,
+        complete_from: coverage.complete_from,
+        cursor,
+    }))
 }
 
 async fn search(user: &ContactUser, params: &Params) -> Result<Results<FoundItem>, Problem> {
@@ -76,7 +86,8 @@ async fn search(user: &ContactUser, params: &Params) -> Result<Results<FoundItem
     let limit = params.number("limit")?.unwrap_or(PAGE.1).clamp(1, PAGE.0);
 
     let (from, to) = (from.map(|from| from.0), to.map(|to| to.0));
-    let request = Request { query: query.clone(), from, to, after, limit, ..Request::default() };
+    let bounded = is_bounded(params)?;
+    let request = Request { query: query.clone(), from, to, after, limit, bounded, ..Request::default() };
     let search = user.item_search(params, request).await?;
     let query = query.as_ref();
     run(&user.shared, search, |id| check(user, query, EntryId(u128::from_be_bytes(id)))).await

@@ -72,6 +72,10 @@ struct RecordList<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     total: Option<u64>,
+    /// True if counting stopped early, which `exact_total=false` allows. Otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    total_is_minimum: Option<bool>,
     /// Present while the index is being rebuilt: conversations that started earlier may be missing.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -98,7 +102,7 @@ struct RecordList<'a> {
 /// filters are `channel` (a name or `web`), `data.KEY=VALUE` (userdata), `tag` (up to eight, repeated or
 /// comma-separated; all must match) and `missed_deadline` (`first`, `next`, `idle`, `none`). They need
 /// storage level 3, and `q`, `channel` and `data.KEY` a search index. `zone` is the IANA time zone of a
-/// `from` or `to` without an offset (default UTC).
+/// `from` or `to` without an offset (default UTC). `exact_total=false` keeps searches of a large archive fast.
 ///
 /// `format=csv` returns the whole list, or one page if `limit` or `cursor` is given; the next cursor is then
 /// in the `x-next-cursor` header. `separator` is `comma`, `semicolon` or `tab`. `bom=true` adds the byte
@@ -118,7 +122,7 @@ struct RecordList<'a> {
         ("undelivered" = Option<String>, Query), ("q" = Option<String>, Query), ("channel" = Option<String>, Query),
         ("data.KEY" = Option<String>, Query), ("tag" = Option<String>, Query),
         ("missed_deadline" = Option<String>, Query), ("zone" = Option<String>, Query),
-        ("changed_since" = Option<String>, Query)),
+        ("changed_since" = Option<String>, Query), ("exact_total" = Option<bool>, Query)),
     responses((status = 200, content((RecordList = "application/json"), (String = "text/csv")),
         headers(("x-next-cursor" = String, description = "The next cursor of a CSV page"))),
         (status = 409, description = "level_too_low"), (status = 410, description = "changes_expired"),
@@ -149,7 +153,7 @@ async fn respond(
     caller: &Caller,
     params: &Params,
     mut query: RecordQuery,
-    criteria: Criteria,
+    mut criteria: Criteria,
 ) -> Result<Response, Problem> {
     let usage = if criteria.needs_index() { ListUse::Search } else { ListUse::List };
     let records = caller.records(params, &query, usage).await?;
@@ -161,6 +165,8 @@ async fn respond(
     }
     let as_csv = params.choice("format", &FORMATS)?.unwrap_or(false);
     let records = if as_csv { records.for_export()? } else { records };
+    // CSV has no total.
+    criteria.is_bounded |= as_csv;
     let separator = params.choice("separator", &csv::SEPARATORS)?.unwrap_or(b',');
     let bom = if params.choice("bom", &FLAG)? == Some(true) { csv::MARK } else { &[] };
     let is_paged = params.text("limit").or(params.text("cursor")).is_some();
@@ -301,6 +307,7 @@ fn json_page(Listed { page, snippets, coverage }: &Listed, stamps: &BTreeMap<Ses
         records: records.collect(),
         cursor: page.cursor.as_deref(),
         total: coverage.map(|coverage| coverage.total),
+        total_is_minimum: coverage.and_then(|coverage| coverage.total_is_minimum),
         complete_from: coverage.and_then(|coverage| coverage.complete_from),
         ..RecordList::default()
     };

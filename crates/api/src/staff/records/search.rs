@@ -21,7 +21,7 @@ use crate::session::Head;
 use crate::session::event::{DeadlineKind, Event, EventKind};
 use crate::shard::api::background::SourceError;
 use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
-use crate::staff::search::params::TAGS_MAX;
+use crate::staff::search::params::{TAGS_MAX, is_bounded};
 use crate::staff::search::run;
 use crate::staff::statistics::require_level;
 use crate::text::normalize::fold;
@@ -51,6 +51,7 @@ pub(super) struct Criteria {
     data: Vec<(String, Given)>,
     tags: Vec<String>,
     missed: Option<Missed>,
+    pub(super) is_bounded: bool,
 }
 
 impl Criteria {
@@ -66,6 +67,7 @@ impl Criteria {
             channel: params.text("channel").map(fold),
             data: params.below("data.").map(|(key, given)| (key.to_owned(), given.clone())).collect(),
             tags,
+            is_bounded: is_bounded(params)?,
             missed: params.choice("missed_deadline", &MISSED.map(|missed| (missed.0, missed)))?,
         };
         if !criteria.is_empty() {
@@ -169,6 +171,7 @@ impl List {
             from: self.query.from.map(|from| from.0),
             to: self.query.to.map(|to| to.0),
             after,
+            bounded: self.criteria.is_bounded,
             limit: self.query.limit,
             ..Request::default()
         };

@@ -93,6 +93,11 @@ impl Indexes {
         serde_json::to_vec(&response).ok().map(Bytes::from)
     }
 
+    /// Serves a peer that copies this node's index.
+    pub async fn serve_copy(&self, request: &[u8]) -> Option<Bytes> {
+        self.local.get()?.serve_copy(request).await.map(Bytes::from)
+    }
+
     /// Waits for the turn of one search.
     pub(in crate::staff) async fn admit(&self, runtime: &dyn Runtime) -> Result<Turn, Problem> {
         SEARCHES.admit(runtime).await

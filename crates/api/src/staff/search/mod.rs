@@ -40,6 +40,8 @@ pub(super) struct Results<T> {
 #[derive(Clone, Copy, Default)]
 pub(super) struct Coverage {
     pub total: u64,
+    /// True or absent.
+    pub total_is_minimum: Option<bool>,
     pub complete_from: Option<Moment>,
 }
 
@@ -70,7 +72,9 @@ where
         let last = found.page.hits.last().copied().filter(|_| found.page.more);
         let complete_from = found.complete_from.map(|from| Moment(Time(from)));
         results.cursor = last.as_ref().map(Hit::cursor);
-        results.coverage = Coverage { total: found.page.total.saturating_sub(dropped), complete_from };
+        let total_is_minimum = found.page.total_is_minimum.then_some(true);
+        results.coverage =
+            Coverage { total: found.page.total.saturating_sub(dropped), total_is_minimum, complete_from };
         if last.is_none() || results.entries.len() >= limit {
             break;
         }

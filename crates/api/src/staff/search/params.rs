@@ -7,6 +7,7 @@ use jiff::tz::TimeZone;
 
 use crate::center::Center;
 use crate::http::Params;
+use crate::http::params::FLAG;
 use crate::json::errors::{Code, Problem};
 use crate::types::Time;
 
@@ -17,6 +18,11 @@ pub const TAGS_MAX: usize = 8;
 pub fn text_query(center: &Center, params: &Params) -> Result<Option<Query>, Problem> {
     let invalid = |error| Problem::field(Code::MalformedQuery, "q", format!("`q` {error}."));
     params.words("q").map(|text| parse_query(text, center).map_err(invalid)).transpose()
+}
+
+/// Whether counting may stop early. Released clients expect an exact `total`.
+pub fn is_bounded(params: &Params) -> Result<bool, Problem> {
+    Ok(params.choice("exact_total", &FLAG)? == Some(false))
 }
 
 /// `from` and `to`. Without an offset they are in `zone`, or else in UTC.

@@ -108,13 +108,17 @@ function Controls() {
   );
 }
 
+/** The server stops counting at some point after this number. */
+const COUNTED = 10_000;
+
 /** The number of results, or the progress of the search. */
-function count({ state, results, total, isSlow }: Finds): string {
+function count({ state, results, total, isMinimum, isSlow }: Finds): string {
   const loaded = results.value.length;
   if (state.value === "asks") return tHistory(isSlow.value ? "finds.slow" : "finds.asks");
   if (loaded === 0) return "";
   const all = state.value === "all" ? loaded : total.value;
   if (all === null) return tHistory("finds.some", { count: loaded });
+  if (isMinimum.value && state.value !== "all") return tHistory("finds.least", { count: Math.max(loaded, Math.min(all, COUNTED)) });
   return tHistory(viewOf(asked.value) === "items" ? "items.all" : "finds.all", { count: all });
 }
 

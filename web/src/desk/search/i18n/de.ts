@@ -29,6 +29,7 @@ const de: HistoryTexts = {
 
   "finds.title": "Gefundene Gespräche",
   "finds.some": "Bisher {count}, das neueste zuerst",
+  "finds.least": "Mindestens {count} Treffer, der neueste zuerst",
   "finds.all": { one: "{count} Gespräch", other: "{count} Gespräche, das neueste zuerst" },
   "finds.asks": "Wird gesucht",
   "finds.slow": "Der Server antwortet noch nicht. Die Suche geht von selbst weiter.",

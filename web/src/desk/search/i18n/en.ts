@@ -27,6 +27,7 @@ const en = {
 
   "finds.title": "Search results",
   "finds.some": "{count} loaded, newest first",
+  "finds.least": "At least {count} results, newest first",
   "finds.all": { one: "{count} conversation", other: "{count} conversations, newest first" },
   "finds.asks": "Searching…",
   "finds.slow": "The server is not responding. Retrying…",

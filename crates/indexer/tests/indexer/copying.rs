@@ -1,0 +1,183 @@
+//! Copies of a peer's index, and nodes that gain or lose their vote.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst};
+use std::time::Duration;
+
+use holdfast_base::types::Time;
+use holdfast_indexer::{IndexPeers, Indexer, Status};
+use holdfast_search::is_index_file;
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_store::store::changes::ChangeState;
+
+use crate::conversation::Conversation;
+use crate::node::{DAY, HOUR, Node, START};
+
+/// Changes the response to the call with this number. The first two calls of a copy are for the manifest.
+type Fault = fn(usize, Vec<u8>) -> Option<Vec<u8>>;
+const INTACT: Fault = |_, response| Some(response);
+
+struct Link {
+    peer: Indexer,
+    votes: AtomicBool,
+    calls: AtomicUsize,
+    fault: Fault,
+    /// Holds every call after the first chunk while it is locked.
+    gate: Arc<tokio::sync::Mutex<()>>,
+}
+
+impl Link {
+    fn to(peer: &Node, fault: Fault) -> Arc<Self> {
+        let peer = peer.indexer().clone();
+        Arc::new(Self { peer, votes: true.into(), calls: 0.into(), fault, gate: Arc::default() })
+    }
+}
+
+impl IndexPeers for Link {
+    fn should_index(&self) -> bool {
+        self.votes.load(SeqCst)
+    }
+
+    fn others(&self) -> Vec<String> {
+        vec!["peer".to_owned()]
+    }
+
+    fn call(&self, _: &str, request: Vec<u8>, _: Duration) -> Wait<Option<Vec<u8>>> {
+        let (peer, fault, gate) = (self.peer.clone(), self.fault, self.gate.clone());
+        let number = self.calls.fetch_add(1, SeqCst);
+        Box::pin(async move {
+            if number > 2 {
+                drop(gate.lock().await);
+            }
+            fault(number, peer.serve_copy(&request).await?)
+        })
+    }
+}
+
+fn conversation(number: u128) -> Conversation {
+    Conversation::new(number, Time(START.0 - 2 * DAY)).saying("hello")
+}
+
+/// Each node has its own store with the same history, so that a test decides which of them sees an erasure.
+async fn new_node() -> Node {
+    let node = Node::new();
+    node.store(&[1, 2, 3, 4, 5].map(conversation)).await;
+    node
+}
+
+async fn complete_peer() -> Node {
+    let mut peer = new_node().await;
+    peer.start_and_complete().await;
+    // Commits the end of the rebuild.
+    peer.indexer().purge().await;
+    peer
+}
+
+async fn erase(node: &Node, number: u128) {
+    node.source.journals.lock().remove(&conversation(number).id);
+    node.write([node.change(&conversation(number), ChangeState::Erased).put()]).await;
+}
+
+/// A purge replaces a segment, so the erased terms are gone when these files are.
+fn term_files(node: &Node) -> Vec<String> {
+    node.files().0.into_iter().filter(|name| name.ends_with(".term")).collect()
+}
+
+#[tokio::test]
+async fn a_copy_reads_no_record_and_purges_earlier_and_later_erasures() {
+    for is_erased_at_peer in [true, false] {
+        let (peer, mut node) = (complete_peer().await, new_node().await);
+        if is_erased_at_peer {
+            erase(&peer, 1).await;
+            peer.expect("hello", &[2, 3, 4, 5]).await;
+        } else {
+            erase(&node, 1).await;
+        }
+        let copied = term_files(&peer);
+        node.skip(1_000);
+        node.start_with_peers(Link::to(&peer, INTACT));
+        node.expect("hello", &[2, 3, 4, 5]).await;
+        node.until("the purge", async || term_files(&node).iter().all(|name| !copied.contains(name))).await;
+        assert_eq!(node.reads(&conversation(2)), 0);
+        node.stop().await;
+    }
+}
+
+#[tokio::test]
+async fn a_copy_continues_when_the_peer_purges_its_files() {
+    let (peer, mut node) = (complete_peer().await, new_node().await);
+    let (link, before) = (Link::to(&peer, INTACT), term_files(&peer));
+    let gate = link.gate.lock().await;
+    node.start_with_peers(link.clone());
+    node.until("the first chunk", async || link.calls.load(SeqCst) > 3).await;
+    erase(&peer, 1).await;
+    peer.indexer().purge().await;
+    drop(gate);
+    node.expect("hello", &[2, 3, 4, 5]).await;
+    assert!(node.files().0.iter().all(|name| !name.starts_with(&before[0][..32])));
+    assert_eq!(node.reads(&conversation(2)), 0);
+    node.stop().await;
+}
+
+#[tokio::test]
+async fn a_node_rebuilds_if_no_peer_sends_a_usable_index() {
+    type Setup = fn(&mut Node);
+    let cases: [(&str, Fault, Setup); 5] = [
+        ("an earlier release", |_, _| None, |_| {}),
+        ("the peer fails", |call, response| (call < 3).then_some(response), |_| {}),
+        ("damage", |call, it| Some(if call == 2 { [&[!it[0]][..], &it[1..]].concat() } else { it }), |_| {}),
+        ("another cluster", INTACT, |node| node.options.secret = [2; 32]),
+        ("another phone region", INTACT, |node| {
+            node.source.center.lock().contacts.get_or_insert_default().phone_region = Some("DE".to_owned());
+        }),
+    ];
+    let peer = complete_peer().await;
+    for (case, fault, setup) in cases {
+        let mut node = new_node().await;
+        setup(&mut node);
+        node.start_with_peers(Link::to(&peer, fault));
+        node.expect("hello", &[1, 2, 3, 4, 5]).await;
+        assert_eq!(node.reads(&conversation(2)), 1, "{case}");
+        node.stop().await;
+    }
+}
+
+#[tokio::test]
+async fn a_rebuild_ends_with_a_copy_when_a_peer_appears() {
+    let (peer, mut node) = (complete_peer().await, new_node().await);
+    node.source.journals.lock().insert(conversation(5).id, Err(SourceError::Unavailable("no owner".into())));
+    node.start_with_peers(Link::to(&peer, |call, response| (call > 0).then_some(response)));
+    node.expect("hello", &[1, 2, 3, 4]).await;
+    node.skip(HOUR);
+    node.expect("hello", &[1, 2, 3, 4, 5]).await;
+    node.stop().await;
+}
+
+#[tokio::test]
+async fn an_index_follows_the_vote_but_the_last_one_stays() {
+    let (peer, mut node) = (complete_peer().await, new_node().await);
+    let link = Link::to(&peer, INTACT);
+    link.votes.store(false, SeqCst);
+    node.start_with_peers(link.clone());
+    node.indexer().purge().await;
+    assert!(!node.options.directory.exists());
+    link.votes.store(true, SeqCst);
+    node.expect("hello", &[1, 2, 3, 4, 5]).await;
+    node.stop().await;
+
+    // The node returns as a learner, and at first no peer has an index.
+    let link = Link::to(&peer, |call, response| (call > 0).then_some(response));
+    link.votes.store(false, SeqCst);
+    node.start_with_peers(link.clone());
+    node.expect("hello", &[1, 2, 3, 4, 5]).await;
+    node.skip(HOUR);
+    node.until("the first check", async || link.calls.load(SeqCst) > 0).await;
+    node.indexer().purge().await;
+    assert_eq!(node.indexer().status(), Status::Complete);
+    node.skip(HOUR);
+    node.until("the handover", async || node.indexer().status() == Status::Unavailable).await;
+    node.indexer().purge().await;
+    let mut files = std::fs::read_dir(&node.options.directory).unwrap();
+    assert!(!files.any(|file| is_index_file(file.unwrap().file_name().to_str().unwrap())));
+}

@@ -1,0 +1,46 @@
+//! What search indexes read from the store as a cluster grows, and when one of them is lost.
+
+use holdfast::store::rows::Table;
+use holdfast_indexer::{Kind, Search, Status, parse_query};
+use holdfast_search::Request;
+
+use super::cluster::{Cluster, Member, VOTERS};
+use super::{Cost, NEWEST};
+
+fn record_reads(cost: &Cost) -> usize {
+    [Table::Records, Table::RecordHeads, Table::Journal].into_iter().map(|table| cost.reads_of(table)).sum()
+}
+
+async fn reads_of_a_conversation(cluster: &Cluster) -> usize {
+    let agent = cluster.sign_in().await;
+    cluster.pass(10_000).await;
+    let work = async { tokio::join!(cluster.converse(&agent, "support", 500), cluster.pass(30_000)) };
+    record_reads(&cluster.cost(work).await.1)
+}
+
+async fn matches(node: &Member) -> Option<u64> {
+    let center = node.router.journals().center();
+    let request = Request { query: parse_query("parcel", &center).ok(), ..Request::default() };
+    let search = Search { kind: Kind::Conversation, units: center.units.keys().cloned().collect(), request };
+    node.indexer.search(search).await.ok().map(|found| found.page.total)
+}
+
+#[tokio::test(start_paused = true)]
+async fn six_nodes_read_as_much_as_three_and_replace_an_index_without_reading_a_record() {
+    let of_three = reads_of_a_conversation(&Cluster::start(NEWEST).await).await;
+    let cluster = Cluster::start([NEWEST[0]; 6]).await;
+    let of_six = reads_of_a_conversation(&cluster).await;
+    println!("record reads for a conversation: {of_three} with three nodes, {of_six} with six");
+    assert!((VOTERS..=of_three).contains(&of_six), "{of_six} with six nodes, {of_three} with three");
+    assert!(cluster.nodes[VOTERS..].iter().all(|node| !node.directory.path().join("search").exists()));
+
+    let (node, directory) = (&cluster.nodes[0], cluster.nodes[0].directory.path());
+    std::fs::rename(directory.join("search"), directory.join("deleted")).expect("an index");
+    let replacing = async {
+        cluster.clock.until("the loss", async || node.indexer.status() != Status::Complete).await;
+        cluster.clock.until("the copy", async || matches(node).await == Some(1)).await;
+        cluster.pass(5_000).await;
+    };
+    let ((), cost) = cluster.cost(replacing).await;
+    assert_eq!(record_reads(&cost), 0, "{cost:?}");
+}
