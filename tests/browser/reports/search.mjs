@@ -154,6 +154,8 @@ async function explainsAnIncompleteOrMissingIndex({ page, button }) {
     /v1\/records\?q=/,
     async (route) => {
       const json = { ...(await (await route.fetch()).json()), complete_from: "2026-03-01T12:00:00.000Z" };
+      // A full page keeps the end of the list, which would load the next one, out of view.
+      json.records = Array.from({ length: 20 }, (_, row) => ({ ...json.records[0], session: String(row).padStart(32, "0") }));
       const isBounded = route.request().url().includes("exact_total=false");
       await route.fulfill({ json: { ...json, total: 12_345, total_is_minimum: isBounded, cursor: "0".repeat(48) } });
     },

@@ -53,6 +53,7 @@ export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<bool
   const question = query(asked);
   question.set("limit", String(PAGE));
   question.set("format", kind);
+  question.set("exact_total", "false");
   const parts: string[] = [];
   try {
     for (let cursor: string | null = null, first = true; first || cursor; first = false) {
