@@ -8,7 +8,7 @@ import unittest
 import urllib.error
 import zipfile
 
-from harness import DEMO, Customers, Node, attach, channel, compose, having, quoted, parent_of, text_of, until
+from harness import DEMO, Customers, Node, attach, channel, compose, having, parent_of, quoted, text_of, until
 from servers import MailServers
 
 TABLES = """
