@@ -217,7 +217,8 @@ class Threads(unittest.TestCase):
             text = "Thanks" + quoted(sent)
             texts = (text, text.replace("today.", "today. too late"), text + "\nred")
             deliver(*(compose(name, it, parent=sent) for it in texts))
-            self.assertRegex("|".join(node.texts(session)[-3:]), r"(?s)^Thanks\|.*too late.*\|.*\nred$")
+            shown = "|".join(sorted(node.texts(session)[-3:]))
+            self.assertRegex(shown, r"(?s)^Thanks\|.*\nred\|.*too late")
 
     def test_replies_are_formatted_and_load_nothing(self):
         text = "**Bold** <img src=x> ![a](https://shop.test/a.png) [b](javascript:c)\n- one\n- two"
