@@ -127,38 +127,38 @@ groups:
       - record: holdfast:slo_errors:ratio_rate5m
         labels: {slo: queue}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[5m]))
-            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count[5m]))
+          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[5m]))
+            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count{queue!="drill"}[5m]))
       - record: holdfast:slo_errors:ratio_rate30m
         labels: {slo: queue}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[30m]))
-            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count[30m]))
+          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[30m]))
+            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count{queue!="drill"}[30m]))
       - record: holdfast:slo_errors:ratio_rate1h
         labels: {slo: queue}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[1h]))
-            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count[1h]))
+          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[1h]))
+            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count{queue!="drill"}[1h]))
       - record: holdfast:slo_errors:increase1h
         labels: {slo: queue}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_queue_wait_seconds_count[1h]))
-            - sum by (namespace, job) (increase(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[1h]))
+          sum by (namespace, job) (increase(holdfast_queue_wait_seconds_count{queue!="drill"}[1h]))
+            - sum by (namespace, job) (increase(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[1h]))
       - record: holdfast:slo_errors:ratio_rate2h
         labels: {slo: queue}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[2h]))
-            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count[2h]))
+          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[2h]))
+            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count{queue!="drill"}[2h]))
       - record: holdfast:slo_errors:ratio_rate6h
         labels: {slo: queue}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[6h]))
-            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count[6h]))
+          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[6h]))
+            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count{queue!="drill"}[6h]))
       - record: holdfast:slo_errors:increase6h
         labels: {slo: queue}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_queue_wait_seconds_count[6h]))
-            - sum by (namespace, job) (increase(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[6h]))
+          sum by (namespace, job) (increase(holdfast_queue_wait_seconds_count{queue!="drill"}[6h]))
+            - sum by (namespace, job) (increase(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[6h]))
   - name: holdfast-slo-slow
     interval: 2m
     rules:
@@ -256,28 +256,28 @@ groups:
       - record: holdfast:slo_errors:ratio_rate1d
         labels: {slo: queue}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[1d]))
-            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count[1d]))
+          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[1d]))
+            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count{queue!="drill"}[1d]))
       - record: holdfast:slo_errors:increase1d
         labels: {slo: queue}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_queue_wait_seconds_count[1d]))
-            - sum by (namespace, job) (increase(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[1d]))
+          sum by (namespace, job) (increase(holdfast_queue_wait_seconds_count{queue!="drill"}[1d]))
+            - sum by (namespace, job) (increase(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[1d]))
       - record: holdfast:slo_errors:ratio_rate3d
         labels: {slo: queue}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[3d]))
-            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count[3d]))
+          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[3d]))
+            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count{queue!="drill"}[3d]))
       - record: holdfast:slo_errors:increase3d
         labels: {slo: queue}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_queue_wait_seconds_count[3d]))
-            - sum by (namespace, job) (increase(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[3d]))
+          sum by (namespace, job) (increase(holdfast_queue_wait_seconds_count{queue!="drill"}[3d]))
+            - sum by (namespace, job) (increase(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[3d]))
       - record: holdfast:slo_errors:ratio_rate30d
         labels: {slo: queue}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[30d]))
-            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count[30d]))
+          1 - sum by (namespace, job) (rate(holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}[30d]))
+            / sum by (namespace, job) (rate(holdfast_queue_wait_seconds_count{queue!="drill"}[30d]))
   - name: holdfast-slo-alerts
     rules:
       - record: holdfast:slo_burn:rate1h
@@ -297,6 +297,7 @@ groups:
           (holdfast:slo_errors:ratio_rate30m{slo="sends"} > 0.006
             and holdfast:slo_errors:ratio_rate6h{slo="sends"} * holdfast:slo_known:ratio6h{slo="sends"} > 0.006
             and holdfast:slo_errors:increase6h{slo="sends"} > 20)
+        for: 1m
         labels: {severity: critical, slo: sends}
         annotations:
           summary: Sends are failing and clients have to retry them.
@@ -311,6 +312,7 @@ groups:
           (holdfast:slo_errors:ratio_rate6h{slo="sends"} > 0.001
             and holdfast:slo_errors:ratio_rate3d{slo="sends"} * holdfast:slo_known:ratio3d{slo="sends"} > 0.001
             and holdfast:slo_errors:increase3d{slo="sends"} > 20)
+        for: 1m
         labels: {severity: warning, slo: sends}
         annotations:
           summary: Sends are failing and clients have to retry them.
@@ -333,6 +335,7 @@ groups:
           (holdfast:slo_errors:ratio_rate30m{slo="latency"} > 0.03
             and holdfast:slo_errors:ratio_rate6h{slo="latency"} * holdfast:slo_known:ratio6h{slo="latency"} > 0.03
             and holdfast:slo_errors:increase6h{slo="latency"} > 20)
+        for: 1m
         labels: {severity: critical, slo: latency}
         annotations:
           summary: Acknowledgements take longer than half a second.
@@ -347,6 +350,7 @@ groups:
           (holdfast:slo_errors:ratio_rate6h{slo="latency"} > 0.005
             and holdfast:slo_errors:ratio_rate3d{slo="latency"} * holdfast:slo_known:ratio3d{slo="latency"} > 0.005
             and holdfast:slo_errors:increase3d{slo="latency"} > 20)
+        for: 1m
         labels: {severity: warning, slo: latency}
         annotations:
           summary: Acknowledgements take longer than half a second.
