@@ -100,12 +100,12 @@ impl Desk {
         self.tasks.push((now() + delay, task));
     }
 
-    /// The backoff of an idle page.
-    fn reconnect_later(&mut self) {
+    /// An idle page delays its first attempt. In 0.4.0, board frames keep it from being idle.
+    fn reconnect_later(&mut self, pages: &Pages) {
         self.turn += 1;
         self.attempts += 1;
-        let longest =
-            (100_u64 << self.attempts.min(6)).min(4_000) + if self.attempts == 1 { 3_000 } else { 0 };
+        let idle = if self.attempts == 1 && *pages != Pages::Earlier { 3_000 } else { 0 };
+        let longest = (100_u64 << self.attempts.min(6)).min(4_000) + idle;
         self.schedule(Duration::from_millis(20) + jitter(self.turn, longest), Task::Connect);
     }
 }
@@ -122,7 +122,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 struct Shared {
     staff: Vec<SocketAddr>,
-    pages: Pages,
+    pages: Vec<Pages>,
     tokens: Vec<String>,
     desks: Vec<Mutex<Desk>>,
     /// The desk and the reservation, by conversation.
@@ -155,11 +155,17 @@ impl Desks {
             let body = json!({"agent": name(number), "password": PASSWORD, "device": "bench"});
             text(&call(&clients[number % staff.len()], "/v1/sign-in", None, Some(body))?["token"])
         })?;
-        let choices = call(&Client::new(staff[0]), "/v1/choices?agents=none", Some(&tokens[0]), None)?;
+        let load = |clients: &Vec<Client>, number: usize| {
+            Pages::load(&clients[number % staff.len()], &tokens[number])
+        };
+        let pages = match load(&clients(), 0)? {
+            Pages::Earlier => vec![Pages::Earlier; count],
+            Pages::Current(_) => in_parallel(count, clients, load)?,
+        };
         let desk = |turn| Mutex::new(Desk { turn, tasks: vec![(now(), Task::Connect)], ..Desk::default() });
         let desks = Self(Arc::new(Shared {
             staff: staff.to_vec(),
-            pages: text(&choices["revision"]).map_or(Pages::Earlier, Pages::Current),
+            pages,
             tokens,
             desks: (0..count).map(desk).collect(),
             offers: Mutex::default(),
@@ -194,7 +200,9 @@ impl Desks {
         if number % TEAM < 2 {
             desk.schedule(jitter(number, 5_000), Task::Read(Occasion::PollTeamList));
         }
-        desk.socket.as_mut().map_or(Ok(()), |socket| socket.send(self.0.pages.follow(supervises(number))))
+        desk.socket
+            .as_mut()
+            .map_or(Ok(()), |socket| socket.send(self.0.pages[number].follow(supervises(number))))
     }
 
     pub fn figures(&self) -> Figures {
@@ -239,7 +247,7 @@ impl Desks {
         let mut bytes = self.0.read(&Client::new(self.0.staff[0]), number, occasion)?;
         if matches!(occasion, Occasion::PageLoad | Occasion::Reconnect) {
             let mut socket = Idle::open(self.0.staff[0], SOCKET, &self.0.tokens[number])?;
-            socket.send(self.0.pages.follow(false))?;
+            socket.send(self.0.pages[number].follow(false))?;
             Wait::within(TIMEOUTS.response).until("the board", || {
                 let mut has_board = false;
                 socket.receive(&mut [0; 4_096], |frame| {
@@ -277,7 +285,7 @@ impl Shared {
                     self.reconnects.fetch_add(1, Relaxed);
                     desk.socket = None;
                     desk.lost_at.get_or_insert(at);
-                    desk.reconnect_later();
+                    desk.reconnect_later(&self.pages[number]);
                 }
                 desk.tasks.retain(|(due, task)| *due > at || jobs.send((number, at, *task)).is_err());
             }
@@ -335,12 +343,13 @@ impl Shared {
     fn connect(&self, number: usize, address: SocketAddr) {
         let opened = Idle::open(address, SOCKET, &self.tokens[number]);
         let mut desk = lock(&self.desks[number]);
-        let Ok(mut socket) = opened else { return desk.reconnect_later() };
+        let Ok(mut socket) = opened else { return desk.reconnect_later(&self.pages[number]) };
         if desk.lost_at.is_some() {
-            if socket.send(self.pages.follow(supervises(number))).is_err() {
-                return desk.reconnect_later();
+            if socket.send(self.pages[number].follow(supervises(number))).is_err() {
+                return desk.reconnect_later(&self.pages[number]);
             }
-            let delay = if self.pages == Pages::Earlier { Duration::ZERO } else { jitter(number, 5_000) };
+            let delay =
+                if self.pages[number] == Pages::Earlier { Duration::ZERO } else { jitter(number, 5_000) };
             desk.schedule(delay, Task::Read(Occasion::Reconnect));
         }
         desk.socket = Some(socket);
@@ -365,7 +374,7 @@ impl Shared {
     /// Returns the size of the responses.
     fn read(&self, client: &Client, number: usize, occasion: Occasion) -> anyhow::Result<usize> {
         let mut bytes = 0;
-        for path in self.pages.paths(occasion, &name(number)) {
+        for path in self.pages[number].paths(occasion, &name(number)) {
             let response = client.send("GET", &path, (Some(self.tokens[number].as_str()), None))?;
             ensure!(response.status < 300, "GET {path}: {} {}", response.status, response.body);
             bytes += response.body.len();

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use holdfast_testkit::http::Client;
+
 /// Something that makes a page read from the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Occasion {
@@ -30,15 +32,23 @@ impl Occasion {
 }
 
 /// The pages that a server has.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Pages {
     /// Those of 0.4.0.
     Earlier,
-    /// With the revision of the choices.
+    /// With the revision of one agent's choices.
     Current(String),
 }
 
 impl Pages {
+    /// Finds the revision without parsing the whole response.
+    pub fn load(staff: &Client, token: &str) -> anyhow::Result<Self> {
+        let response = staff.send("GET", "/v1/choices?agents=none", (Some(token), None))?;
+        anyhow::ensure!(response.status == 200, "GET /v1/choices: {} {}", response.status, response.body);
+        let revision = response.body.split('"').skip_while(|part| *part != "revision").nth(2);
+        Ok(revision.map_or(Self::Earlier, |revision| Self::Current(revision.to_owned())))
+    }
+
     /// The frame that follows the board.
     pub const fn follow(&self, is_watch_page: bool) -> &'static str {
         match self {
