@@ -33,7 +33,7 @@ EXECUTE, LOCAL_SERIAL = 0x0A, b"\0\x09"
 
 
 class Node(launcher.Node):
-    """Reaches Cassandra through its own proxy, which delays requests and counts those for revocations."""
+    """Reaches Cassandra through its own proxy, which delays requests and counts the serial reads."""
 
     def __init__(self, binary, directory, settings, flags):
         self.serial_reads, self.fatal_text, self.killed_at = 0, None, None
@@ -58,9 +58,9 @@ class Node(launcher.Node):
             while header := await requests.readexactly(9):
                 body = await requests.readexactly(int.from_bytes(header[5:]))
                 self.loop.call_later(ROUND_TRIP_S, server.write, header + body)
-                if header[4] == EXECUTE and b"revocations" in body:
+                if header[4] == EXECUTE:
                     self.serial_reads += body.startswith(LOCAL_SERIAL, 2 + int.from_bytes(body[:2]))
-                    if self.fatal_text and self.fatal_text in body:
+                    if self.fatal_text and b"revocations" in body and self.fatal_text in body:
                         self.process.kill()
                         self.killed_at = time.monotonic()
         responder.cancel()
@@ -128,8 +128,10 @@ def main(stack):
     args = parser.parse_args()
     nodes = start(stack, (args.binaries * 3)[:3], args.count)
     time.sleep(QUIET_S)
+    token = nodes[0].sign_in(0)
     take_serial_reads(nodes)
-    results = [cycle(nodes, 0)]
+    nodes[0].call("sign-out", token, {})
+    results = [spread(nodes, token, time.monotonic())]
     time.sleep(QUIET_S)
     print(f"one sign-out on the first node: serial reads {take_serial_reads(nodes)}")
 

@@ -50,6 +50,7 @@ async fn a_stored_revocation_arrives_even_if_its_writer_is_killed() {
     }
 
     // A writer whose clock was far ahead must not hide later announcements.
+    let cluster = mixed;
     let (clustering, timestamp) = (Bytes::from(vec![(xxh3_64(b"revocations") % 64) as u8]), 1_i64 << 48);
     let (table, value) = (Table::RecordIndex, Bytes::copy_from_slice(&timestamp.to_be_bytes()));
     let store = &cluster.store.inner;

@@ -56,7 +56,7 @@ async fn run(
     mut polls: watch::Receiver<Result<(), ReadError>>,
 ) {
     let watches = Watches {
-        revocations: revisions.watch(Table::Config, &[&revocations::LIST[..]]).deferred(),
+        revocations: revisions.watch_revocations(),
         versions: revisions.watch(Table::Config, &[versions::KIND, people::KIND, &passwords::PARTITION[..]]),
         responses: revisions.watch(Table::Config, &[responses::KIND]),
         status: revisions.watch(Table::Config, &[status::PARTITION]),

@@ -23,7 +23,8 @@ use crate::runtime::Runtime;
 /// The storage level from which every node announces its changes.
 pub const LEVEL: u32 = 4;
 
-/// The storage level from which each bucket of [`REVOCATIONS`] has a topic of its own too.
+/// The storage level from which each bucket of [`REVOCATIONS`] has a topic of its own, so that a sign-out
+/// does not reload the partitions with the same hash.
 #[doc(hidden)]
 pub const BUCKET_LEVEL: u32 = 5;
 /// The partition of `config` that changes at each sign-out. Its rows are buckets with a one-byte key.
@@ -59,8 +60,6 @@ struct State {
     /// The time of the first successful poll. Other nodes may see the new storage level slightly later, and
     /// do not announce their changes until they do.
     first_poll: Option<Duration>,
-    /// The same for [`BUCKET_LEVEL`].
-    first_bucket_poll: Option<Duration>,
     /// The last poll, if it succeeded.
     last_poll: Option<Duration>,
     /// The topics of this node's changes that no announcement covers yet.
@@ -101,6 +100,14 @@ impl Revisions {
         Watch { source: topics.map(|topics| (self.clone(), topics)), ..Watch::default() }
     }
 
+    /// Watches [`REVOCATIONS`], but reads only once no more changes are expected. Until then, the caller
+    /// follows [`Self::changing_buckets`].
+    #[doc(hidden)]
+    pub fn watch_revocations(&self) -> Watch {
+        let topics = (FIRST_BUCKET_TOPIC..=Topic::MAX).chain(topic(Table::Config, &REVOCATIONS)).collect();
+        Watch { source: Some((self.clone(), topics)), is_deferred: true, ..Watch::default() }
+    }
+
     /// Reads the revisions. After a failure, every watch reads its partitions itself.
     #[doc(hidden)]
     pub async fn poll(&self) {
@@ -108,23 +115,18 @@ impl Revisions {
             return;
         }
         let unannounced = std::mem::take(&mut self.state.lock().unannounced);
-        if !unannounced.is_empty() {
-            self.announce_late(&Vec::from_iter(unannounced)).await;
+        for topic in unannounced {
+            self.announce_late(topic).await;
         }
         let found = self.read_revisions().await.ok();
-        let (now, has_buckets, mut state) = (self.clock(), self.has_buckets(), self.state.lock());
+        let (now, mut state) = (self.clock(), self.state.lock());
         state.last_poll = found.is_some().then_some(now);
         state.first_poll = state.first_poll.or(state.last_poll);
-        state.first_bucket_poll = state.first_bucket_poll.or(state.last_poll.filter(|_| has_buckets));
         for (topic, revision) in found.unwrap_or_default() {
             if state.revisions.insert(topic, revision) != Some(revision) {
                 state.changed_at.insert(topic, now);
             }
         }
-    }
-
-    fn has_buckets(&self) -> bool {
-        (self.level)() >= BUCKET_LEVEL
     }
 
     /// The buckets of [`REVOCATIONS`] whose announced change may still arrive; `None` if any may change.
@@ -133,9 +135,8 @@ impl Revisions {
         let (now, state) = (self.clock(), self.state.lock());
         let is_recent = |at: &Duration| now < *at + CHANGE_WITHIN;
         state.last_poll.and(state.first_poll).filter(|at| !is_recent(at))?;
-        if state.first_bucket_poll.as_ref().is_none_or(is_recent) {
-            let changed_at = state.changed_at.get(&topic(Table::Config, &REVOCATIONS)?);
-            return (!changed_at.is_some_and(is_recent)).then(Vec::new);
+        if state.changed_at.get(&topic(Table::Config, &REVOCATIONS)?).is_some_and(is_recent) {
+            return None;
         }
         let changing = state.changed_at.iter().filter(|(_, at)| is_recent(at));
         Some(changing.filter_map(|(topic, _)| topic.checked_sub(FIRST_BUCKET_TOPIC)).collect())
@@ -153,26 +154,23 @@ impl Revisions {
     /// Raises a topic's revision, which is also the row's write timestamp. Concurrent writers may store the
     /// same value, but the revision still changes during each writer's call. The clock is used only to avoid
     /// reusing the value of an earlier write that has not finished.
-    async fn announce(&self, topics: &[Topic]) -> Result<(), WriteError> {
+    async fn announce(&self, topic: Topic) -> Result<(), WriteError> {
         let stored = self.read_revisions().await.map_err(|error| WriteError::Unknown(error.0))?;
-        let put = |topic: &Topic| {
-            let revision = stored.get(topic).map_or(0, |old| old.saturating_add(1)).max(self.runtime.now().0);
-            Mutation::Put {
-                table: Table::RecordIndex,
-                partition: PARTITION,
-                clustering: vec![*topic].into(),
-                value: Bytes::copy_from_slice(&revision.to_be_bytes()),
-                timestamp: revision.cast_signed(),
-            }
+        let revision = stored.get(&topic).map_or(0, |old| old.saturating_add(1)).max(self.runtime.now().0);
+        let put = Mutation::Put {
+            table: Table::RecordIndex,
+            partition: PARTITION,
+            clustering: vec![topic].into(),
+            value: Bytes::copy_from_slice(&revision.to_be_bytes()),
+            timestamp: revision.cast_signed(),
         };
-        let mutations = topics.iter().map(put).collect();
-        self.rows.write(Batch { mutations }).await
+        self.rows.write(Batch { mutations: vec![put] }).await
     }
 
     /// Announces a change that has already happened, or leaves that to the next poll.
-    async fn announce_late(&self, topics: &[Topic]) {
-        if !self.is_enabled() || self.announce(topics).await.is_err() {
-            self.state.lock().unannounced.extend(topics);
+    async fn announce_late(&self, topic: Topic) {
+        if !self.is_enabled() || self.announce(topic).await.is_err() {
+            self.state.lock().unannounced.insert(topic);
         }
     }
 
@@ -231,20 +229,19 @@ impl Rows for Revisions {
         let Some(topic) = topic(table, &key.0) else {
             return self.rows.compare_and_set(table, key, expected, value);
         };
-        let (this, mut topics) = (self.clone(), vec![topic]);
-        if key.0 == REVOCATIONS && self.has_buckets() {
-            topics.extend(key.1.first().and_then(|bucket| bucket.checked_add(FIRST_BUCKET_TOPIC)));
-        }
+        let bucket = key.1.first().filter(|_| key.0 == REVOCATIONS && (self.level)() >= BUCKET_LEVEL);
+        let topic = bucket.and_then(|bucket| bucket.checked_add(FIRST_BUCKET_TOPIC)).unwrap_or(topic);
+        let this = self.clone();
         Box::pin(async move {
             let (began, is_announced) = (this.clock(), this.is_enabled());
             if is_announced {
-                this.announce(&topics).await?;
+                this.announce(topic).await?;
             }
             let result = this.rows.compare_and_set(table, key, expected, value).await;
             let ended = this.clock();
             this.state.lock().changed_at.insert(topic, ended);
             if !is_announced || ended >= began + CHANGE_WITHIN / 2 {
-                this.announce_late(&topics).await;
+                this.announce_late(topic).await;
             }
             result
         })
@@ -261,13 +258,6 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Reads only once no more changes are expected, for a caller that follows them at quorum until then.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn deferred(self) -> Self {
-        Self { is_deferred: true, ..self }
-    }
-
     /// Runs `load` if the partitions may have changed since it last succeeded, and otherwise returns `None`.
     pub async fn refresh<T, E>(&self, load: impl Future<Output = Result<T, E>>) -> Result<Option<T>, E> {
         let Some((revisions, topics)) = &self.source else { return load.await.map(Some) };

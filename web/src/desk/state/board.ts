@@ -13,7 +13,7 @@ const SPREAD_MS = 5000;
 
 export const isPaletteOpen = signal(false);
 /** In a large center the board's conversations change every second, so they are followed only while shown. */
-export const needsRows = computed(() => !isLarge.value || isPaletteOpen.value || view.value === "open" || view.value === "all");
+const needsRows = computed(() => !isLarge.value || isPaletteOpen.value || view.value === "open" || view.value === "all");
 
 let isWhole = false;
 
@@ -22,7 +22,10 @@ export function followWholeBoard(socket: StaffSocket): void {
   isWhole = socket.send({ op: "follow", what: "board" });
 }
 
-export function followBoard(socket: StaffSocket): void {
+/** Returns the function that ends it. */
+export const followShownParts = (socket: StaffSocket): (() => void) => needsRows.subscribe(() => followBoard(socket));
+
+function followBoard(socket: StaffSocket): void {
   if (isWhole || socket.state.peek() !== "connected") return;
   socket.send({ op: "follow", what: "board", parts: needsRows.peek() ? ["queues", "waiting", "open"] : ["queues"] });
 }

@@ -10,7 +10,7 @@ import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
 import { Bulk } from "../inbox/actions.ts";
-import { catchUp, followBoard, followWholeBoard, needsRows, showBoard } from "./board.ts";
+import { catchUp, followShownParts, followWholeBoard, showBoard } from "./board.ts";
 import { Conversation, type Source } from "./conversation.ts";
 import { isActive } from "./facts.ts";
 import { focusedElement, isFocused } from "./focus.ts";
@@ -70,7 +70,6 @@ export class Desk {
     this.agent = me.agent;
     this.store = new Store("localStorage", `holdfast.desk.${me.agent}.`);
     this.tab = new Store("sessionStorage", `holdfast.desk.${me.agent}.`);
-
     this.socket = new StaffSocket(me, {
       store: this.store,
       onFrame: (frame) => this.receive(frame),
@@ -90,8 +89,7 @@ export class Desk {
   }
 
   start(): void {
-    this.ends.push(this.visits.start(), this.rechecks.start());
-    this.ends.push(needsRows.subscribe(() => followBoard(this.socket)));
+    this.ends.push(this.visits.start(), this.rechecks.start(), followShownParts(this.socket));
     this.socket.start();
     if (!this.only) this.ends.push(this.lists.start());
     // The configuration may have changed since the connection opened, so each conversation reloads it.
