@@ -27,7 +27,7 @@ const BATCH: usize = 100;
 const MOVE_INTERVAL: u64 = 500;
 /// Failed fetches after which an email no longer delays the others, and the polls between its further attempts.
 const FETCH_ATTEMPTS: u32 = 3;
-/// A conversation's owner downloads its files. From this level on, it can unpack them.
+/// A conversation's owner downloads its files. Below this level, it may be unable to unpack them.
 const UNPACKING_LEVEL: u32 = 5;
 const RETRY_POLLS: u32 = 30;
 /// Polls that are left out after a rejected login, so that the provider does not lock the account.
@@ -181,7 +181,7 @@ impl<'a> Reader<'a> {
         self.report_oldest();
         let wanted = if size > EMAIL_BYTES { HEADER_BYTES } else { EMAIL_BYTES + 1 };
         let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(()) };
-        let read = if self.channels.router.all_nodes_support(UNPACKING_LEVEL) {
+        let read = if self.channels.router.center().level >= UNPACKING_LEVEL {
             Email::read
         } else {
             Email::read_packed
