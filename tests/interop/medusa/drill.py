@@ -10,6 +10,7 @@ import json
 import os
 import random
 import shutil
+import signal
 import subprocess
 import threading
 import time
@@ -166,7 +167,7 @@ class Drill:
                 self.holdfast("store backup begin", node)
                 self.expected.update(load.acknowledged[:])
                 closed = load.closed
-                self.medusa("backup", "--backup-name", name, "--mode", "full")
+                self.medusa("backup", "--backup-name", name, "--mode", "full", "--keep-snapshot")
                 closed = load.closed - closed
                 self.holdfast("store backup end", node)
             finally:
@@ -211,6 +212,7 @@ def main():
     parser.add_argument("--first", type=int, default=71, help="the first server is 127.0.0.FIRST")
     drill = Drill(parser.parse_args())
     os.environ["CARGO_TARGET_DIR"] = str(TARGET)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     shutil.rmtree(HOME, ignore_errors=True)
     HOME.mkdir(parents=True)
     try:
