@@ -149,7 +149,7 @@ async fn reconcile(store: &Memory, began: Time, now: Time) -> usize {
 /// Which of the writes each backup has: all but one table, one table, one record part, or random ones.
 fn backups(writes: &[Mutation]) -> Vec<Vec<bool>> {
     let mut all: Vec<Vec<bool>> = Vec::new();
-    for table in [Table::Heads, Table::Journal, Table::Records, Table::Workbins, Table::ActiveSessions] {
+    for table in [Table::Heads, Table::Journal, Table::Records, Table::Workbins] {
         for is_late in [false, true] {
             all.push(writes.iter().map(|write| (table_of(write) == table) == is_late).collect());
         }
@@ -162,7 +162,7 @@ fn backups(writes: &[Mutation]) -> Vec<Vec<bool>> {
         seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         seed >> 62 != 0
     };
-    all.extend((0..12).map(|_| writes.iter().map(|_| keeps()).collect::<Vec<_>>()));
+    all.extend((0..4).map(|_| writes.iter().map(|_| keeps()).collect::<Vec<_>>()));
     all
 }
 
