@@ -1,13 +1,19 @@
 //! `bench dormant`: what a million sleeping sessions add to a node's memory and to its start after SIGKILL.
 
+use std::time::Duration;
+
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::http;
+use holdfast_testkit::wait::pause;
 use serde_json::Value;
 
 use super::server::{Center, Server};
 use super::{fill, folder, ids, machine};
-use crate::machine::settled_memory;
+use crate::machine::{anonymous_memory, settled_memory};
 use crate::report::{Bound, Report};
+
+/// Two minutes after their start, the indexer and the statistics read the newest conversations once more.
+const RECHECKS_AFTER: Duration = Duration::from_secs(130);
 
 /// Sleeping sessions.
 #[derive(Debug, clap::Args)]
@@ -24,6 +30,7 @@ pub struct Args {
 struct Taken {
     start: f64,
     memory: f64,
+    anonymous: f64,
 }
 
 /// Measures.
@@ -37,7 +44,12 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         fill(&["dormant", &args.count.to_string()], &data, &center.file)?
     };
     machine::note_load(&mut report)?;
-    Server::backfill(&data, &center)?;
+    let server = Server::start(&data, &center, false)?;
+    if !args.again {
+        pause(RECHECKS_AFTER);
+    }
+    server.wait_until_idle(&center)?;
+    server.stop()?;
     let empty = folder().join("dormant-empty");
     Server::start(&empty, &center, true)?.kill()?;
     let without = take(&empty, &center)?;
@@ -56,6 +68,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         (with.memory - without.memory) / 1e6,
         ("MB", Bound::Most(50.0)),
     );
+    report.figure("of that, without mapped files", (with.anonymous - without.anonymous) / 1e6, "MB");
     report.figure("store on disk", size(&data)? / 1e6, "MB");
     Ok(report)
 }
@@ -73,7 +86,11 @@ fn take(data: &std::path::Path, center: &Center) -> anyhow::Result<Taken> {
         server.kill()?;
     }
     let server = Server::start(data, center, false)?;
-    let taken = Taken { start: server.started_in.as_secs_f64(), memory: settled_memory(server.pid())? };
+    let taken = Taken {
+        start: server.started_in.as_secs_f64(),
+        memory: settled_memory(server.pid())?,
+        anonymous: anonymous_memory(server.pid())?,
+    };
     server.kill()?;
     Ok(taken)
 }
