@@ -4,6 +4,7 @@
 #
 #   tests/interop/encryption/run.sh [-k NAME]                 the tests
 #   tests/interop/encryption/run.sh cost [SECONDS [ROUNDS]]   sends per second and bytes, with and without
+#   tests/interop/encryption/run.sh python                    prints the interpreter that has the packages
 #
 # HOLDFAST_BIN        the binary (default: target/debug/holdfast)
 # HOLDFAST_CASSANDRA  one Cassandra server, as HOST:PORT; without it, only the embedded store is used
@@ -19,5 +20,6 @@ export HOLDFAST_BIN=${HOLDFAST_BIN:-$PWD/target/debug/holdfast} PYTHONDONTWRITEB
 [ -d "$work/venv" ] || python3 -m venv "$work/venv"
 python=$work/venv/bin/python
 "$python" -m pip install --quiet --disable-pip-version-check cryptography cbor2 cassandra-driver
+if [ "${1:-}" = python ]; then exec echo "$python"; fi
 if [ "${1:-}" = cost ]; then exec "$python" "$here/cost.py" "${@:2}"; fi
 exec "$python" -m unittest discover --verbose --start-directory "$here" "$@"

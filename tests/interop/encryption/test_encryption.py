@@ -1,46 +1,16 @@
 """What a copy of the data reveals, and how nodes behave when Vault or a key is missing."""
 
-import base64
-import hashlib
 import os
 import shutil
 import signal
 import unittest
 from pathlib import Path
 
-import cbor2
-from cryptography.hazmat.primitives.ciphers.aead import AESGCMSIV
-from cryptography.hazmat.primitives.hashes import SHA256
-from cryptography.hazmat.primitives.kdf.hkdf import HKDF
+from formats import data_key, decrypt_file, decrypt_row
 from harness import CASSANDRA, PASSWORD, Installation, Node, Vault, call, nodetool, request
 from launcher import until
 
 needs_cassandra = unittest.skipUnless(CASSANDRA, "needs HOLDFAST_CASSANDRA")
-
-
-def decrypt(key, info, associated, stored):
-    """This and the next two functions follow the formats in docs/runbook/encryption.md."""
-    cipher = AESGCMSIV(HKDF(SHA256(), 32, None, info).derive(key))
-    return cipher.decrypt(hashlib.sha256(associated).digest()[:12], stored, associated)
-
-
-def decrypt_row(key, table, partition, clustering, value):
-    assert value[0] == 0xE1, table
-    associated = b"".join(
-        len(part).to_bytes(4, "big") + part for part in (table.encode(), partition, clustering)
-    )
-    return decrypt(key, b"holdfast rows", associated, value[1:])
-
-
-def decrypt_file(key, path):
-    stored, name, size = (
-        path.read_bytes(),
-        bytes.fromhex(path.parent.name.replace("-", "") + path.name),
-        65_552,
-    )
-    for number, at in enumerate(range(0, len(stored), size)):
-        associated = name + number.to_bytes(8, "big") + bytes([at + size >= len(stored)])
-        yield decrypt(key, b"holdfast files", associated, stored[at : at + size])
 
 
 def converse(node, word, file_bytes=200_000):
@@ -134,10 +104,7 @@ class Encryption(unittest.TestCase):
         node.stop()
         rows = site.rows()
         [key_row] = [row for row in rows if row[:2] == ("cluster", b"encryption")]
-        [copy] = cbor2.loads(key_row[3][1:])[1]
-        key = decrypt(
-            base64.b64decode((site.home / "key").read_text()), b"holdfast key wrapping", b"", copy[2]
-        )
+        key = data_key(site.home / "key", key_row[3])
         values = [decrypt_row(key, *row) for row in rows if row != key_row and row[0] != "fences"]
         self.assertIn(site.word.encode(), b"".join(values))
         self.assertEqual(b"".join(decrypt_file(key, next(site.home.glob("uploads/*/*/*")))), content)

@@ -354,7 +354,8 @@ pub fn without_token(nodes: &[SocketAddr], path: &str, number: u32, body: &Value
     post_numbered(&Staff::new(nodes.to_vec(), String::new()), path, number, body)
 }
 
-fn post_numbered(client: &Staff, path: &str, number: u32, body: &Value) -> anyhow::Result<Value> {
+/// The same through a given client.
+pub fn post_numbered(client: &Staff, path: &str, number: u32, body: &Value) -> anyhow::Result<Value> {
     let key = format!("reports-drill-{number:016}");
     let answer = client.send(path, ("idempotency-key", &key), Some(body))?;
     ensure!(answer.status < 300, "POST {path}: {} {}", answer.status, answer.body);

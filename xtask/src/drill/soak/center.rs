@@ -21,11 +21,12 @@ pub const KEEP_DAYS: u32 = 3;
 pub const LOAD: (u32, u32) = (6, 1);
 
 /// Each service with its queue and its other keys.
-const SERVICES: [(&str, &str, &str); 7] = [
+const SERVICES: [(&str, &str, &str); 8] = [
     ("web", "front", ""),
     ("bot", "front", "flow = \"triage\""),
     ("inbox", "front", "async = true\npark_for = \"7d\"\nwake_prefer_for = \"0s\""),
     ("mail", "front", "async = true"),
+    ("team", "front", "async = true\ninbox = true\npark_for = \"7d\""),
     ("unstaffed", "unstaffed", ""),
     ("early", "early", "hours = \"early\"\nleave_message = true"),
     ("late", "late", "hours = \"late\"\nleave_message = true"),

@@ -25,6 +25,8 @@ pub enum Customer {
     Gms(String),
     WhatsApp(String),
     Email(String),
+    /// Email to the team inbox, where an address can have several open conversations.
+    Thread(String),
 }
 
 #[derive(Clone)]
@@ -133,15 +135,21 @@ impl Chat {
                 let action = json!({"type": "text", "text": message});
                 soak.simulator.text(&format!("phones/{phone}"), Some(&action)).map(drop)
             }
-            Customer::Email(address) => {
-                soak.mail.send(address, &self.id(), &message, soak.clock.now())?;
-                // An email has no acknowledgement. The first one shows as an offer.
-                if !self.session.is_empty() {
-                    STEP.retry("an email to be stored", || self.verify_stored(soak))?;
-                }
-                Ok(())
+            Customer::Email(address) => self.email(soak, (address, "help"), "Subject: Order", &message),
+            Customer::Thread(address) => {
+                let headers = soak.mail.thread_headers(address, self.number)?;
+                self.email(soak, (address, "team"), &headers, &message)
             }
         }
+    }
+
+    fn email(&self, soak: &Soak, route: (&str, &str), headers: &str, body: &str) -> anyhow::Result<()> {
+        soak.mail.send(route, &self.id(), headers, body, soak.clock.now())?;
+        // An email has no acknowledgement. The first one shows as an offer, or in the inbox.
+        if !self.session.is_empty() {
+            STEP.retry("an email to be stored", || self.verify_stored(soak))?;
+        }
+        Ok(())
     }
 
     /// Sends the agent's next message.
@@ -180,7 +188,13 @@ impl Chat {
                 self.post_form(soak, &format!("/{}/refresh", self.session), &form)?.to_string()
             }
             Customer::WhatsApp(phone) => received_words(&soak.simulator, phone)?.join(" "),
-            Customer::Email(address) => soak.mail.received(address)?,
+            Customer::Email(address) => soak.mail.received(address)?.concat(),
+            Customer::Thread(address) => {
+                let (emails, reply) = (soak.mail.received(address)?, format!("out:{}:", self.number));
+                let own = emails.iter().filter(|email| email.contains(&reply) || email.contains(INTERNAL));
+                // The HTML part repeats the text.
+                own.filter_map(|email| email.split("text/html").next()).collect()
+            }
         })
     }
 

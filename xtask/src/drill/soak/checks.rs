@@ -40,6 +40,12 @@ pub fn after_shift(soak: &Soak) {
     soak.check("follow-up list", STEP.retry("the follow-up list", follow_ups));
     let parked = || list(soak, "/v1/workbins/soak?limit=100", &[Sequel::Wake]);
     soak.check("workbin", STEP.retry("the workbin", parked));
+    for (view, sequels) in
+        [("parked", &[Sequel::Wake, Sequel::Unsnooze][..]), ("open", &[][..]), ("unattended", &[][..])]
+    {
+        let path = format!("/v1/inbox?view={view}&limit=50");
+        soak.check("inbox views", STEP.retry(&path, || list(soak, &path, sequels)));
+    }
     background_work(soak);
     let chats = recent(soak);
     soak.check("transcripts", concurrently(&chats, |chat| chat.verify_stored(soak).map(drop)));
@@ -79,8 +85,8 @@ fn list(soak: &Soak, path: &str, sequels: &[Sequel]) -> anyhow::Result<()> {
 fn totals(soak: &Soak) -> anyhow::Result<()> {
     let mut expected = lock(&soak.ledger).totals.clone();
     if !lock(&soak.ledger).pending.is_empty() {
-        // The messages of an open conversation may be counted five minutes late.
-        expected.retain(|metric, _| !metric.ends_with("_messages"));
+        // The messages and replies of an open conversation may be counted five minutes late.
+        expected.retain(|metric, _| !metric.ends_with("_messages") && *metric != "inbox_replies");
     }
     let metrics = expected.keys().copied().collect::<Vec<_>>().join(",");
     let (from, to) = (soak.clock.date(1)?, soak.clock.date(soak.clock.day())?);
@@ -112,7 +118,7 @@ pub fn search(soak: &Soak, canary: &str) -> anyhow::Result<()> {
 fn access(soak: &Soak, chats: &[Chat]) -> anyhow::Result<()> {
     let mut paths = vec![format!("/v1/records?q={INTERNAL}"), "/v1/records?limit=20".to_owned()];
     if !lock(&soak.ledger).pending.is_empty() {
-        paths.extend(["/v1/follow-ups", "/v1/workbins/soak"].map(str::to_owned));
+        paths.extend(["/v1/follow-ups", "/v1/workbins/soak", "/v1/inbox?view=parked"].map(str::to_owned));
     }
     let sample = chats.iter().step_by(7);
     paths.extend(sample.clone().map(Chat::transcript_path));

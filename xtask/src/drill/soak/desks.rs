@@ -16,7 +16,7 @@ use crate::drill::Staff;
 use crate::drill::channels::{items, text};
 use crate::load::center::PASSWORD;
 
-const LISTS: [&str; 3] = ["/v1/workbins/soak", "/v1/follow-ups", "/v1/inbox?view=mine"];
+const LISTS: [&str; 4] = ["/v1/workbins/soak", "/v1/follow-ups", "/v1/inbox?view=mine", "/v1/inbox/counts"];
 const LISTS_EVERY: Duration = Duration::from_secs(30);
 
 /// An accepted offer that no script has taken yet.

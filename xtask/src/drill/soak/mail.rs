@@ -16,7 +16,7 @@ use crate::drill::channels::text;
 use crate::step;
 
 pub struct Mail {
-    /// The channel's table for `center.toml`.
+    /// The channels' tables for `center.toml`.
     pub table: String,
     process: Child,
     root: PathBuf,
@@ -27,7 +27,11 @@ pub struct Mail {
 impl Mail {
     pub fn start(binary: &Path) -> anyhow::Result<Self> {
         let mut command = Command::new(step::root().join("tests/interop/email/run.sh"));
-        command.arg("serve").env("HOLDFAST_BIN", binary).stdin(Stdio::piped()).stdout(Stdio::piped());
+        command
+            .args(["serve", "team"])
+            .env("HOLDFAST_BIN", binary)
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped());
         let (mut process, mut line) = (command.spawn()?, String::new());
         BufReader::new(process.stdout.take().context("no output")?).read_line(&mut line)?;
         let started: Value = serde_json::from_str(&line)
@@ -41,15 +45,22 @@ impl Mail {
         self.root.join("ca.pem")
     }
 
-    /// Puts an email into the channel's inbox, as if it had arrived at this Unix time.
-    pub fn send(&self, from: &str, id: &str, body: &str, time: u64) -> anyhow::Result<()> {
-        let (draft, inbox) = (self.root.join(id), self.root.join("mail/help/new"));
+    /// Puts an email into a mailbox, as if it had arrived at this Unix time. `headers` include its subject.
+    pub fn send(
+        &self,
+        (from, mailbox): (&str, &str),
+        id: &str,
+        headers: &str,
+        body: &str,
+        time: u64,
+    ) -> anyhow::Result<()> {
+        let (draft, inbox) = (self.root.join(id), self.root.join(format!("mail/{mailbox}/new")));
         let (domain, date) = (from.rsplit('@').next().unwrap_or_default(), clock::format(time, "-R")?);
         let mut file = File::create(&draft)?;
         write!(
             file,
             "Authentication-Results: mx.shop.test; dmarc=pass header.from={domain}\r\nFrom: {from}\r\n\
-             To: help@shop.test\r\nSubject: Order\r\nDate: {date}\r\nMessage-ID: <{id}@{domain}>\r\n\r\n\
+             To: {mailbox}@shop.test\r\n{headers}\r\nDate: {date}\r\nMessage-ID: <{id}@{domain}>\r\n\r\n\
              {body}\r\n"
         )?;
         file.set_modified(UNIX_EPOCH + Duration::from_secs(time))?;
@@ -57,8 +68,19 @@ impl Mail {
         Ok(std::fs::rename(draft, inbox.join(id))?)
     }
 
-    /// The text of all emails to an address.
-    pub fn received(&self, address: &str) -> anyhow::Result<String> {
+    /// The headers of a conversation's next email. An answer has another subject, so only the id of our last
+    /// email leads to its thread.
+    pub fn thread_headers(&self, address: &str, number: u32) -> anyhow::Result<String> {
+        let (received, reply) = (self.received(address)?, format!("out:{number}:"));
+        let Some(last) = received.iter().rfind(|email| email.contains(&reply)) else {
+            return Ok(format!("Subject: Order {number}"));
+        };
+        let id = last.split_once("\nMessage-ID:").and_then(|(_, rest)| rest.split_whitespace().next());
+        Ok(format!("Subject: One more thing\r\nIn-Reply-To: {}", id.context("a reply has no Message-ID")?))
+    }
+
+    /// All emails to an address.
+    pub fn received(&self, address: &str) -> anyhow::Result<Vec<String>> {
         let mut received = lock(&self.received);
         // Postfix creates the folder with the first email.
         let folder = std::fs::read_dir(self.root.join("mail/customers/new"));
@@ -68,7 +90,7 @@ impl Mail {
             received.push(std::fs::read_to_string(&file)?);
             std::fs::remove_file(file)?;
         }
-        Ok(received.iter().filter(|email| email.contains(address)).map(String::as_str).collect())
+        Ok(received.iter().filter(|email| email.contains(address)).cloned().collect())
     }
 }
 

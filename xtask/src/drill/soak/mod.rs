@@ -8,8 +8,10 @@ mod clock;
 mod costs;
 mod day;
 mod desks;
+mod encryption;
 mod faults;
 mod ledger;
+mod library;
 mod link;
 mod mail;
 mod measures;
@@ -39,6 +41,7 @@ use crate::providers::Simulator;
 use crate::report::{Bound, Report};
 use crate::{machine, step};
 use clock::Clock;
+use encryption::Encryption;
 use ledger::Ledger;
 use mail::Mail;
 use measures::Measures;
@@ -54,10 +57,10 @@ const SCRAPE_SECONDS: u32 = 10;
 /// The size of a run.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
-It needs root (for its mail servers), Postfix, Dovecot, libfaketime and Prometheus. The binary
-must be dynamically linked, with the provider simulator beside it. The plots (days.svg), their values
-(days.json) and the logs are in target/drill/soak. Growth is checked in runs of at least 28 days. Exits with 1
-if a check fails or a limit is missed.
+It needs root (for its mail servers), Postfix, Dovecot, libfaketime, Prometheus, Node.js and Python with venv.
+The binary must be dynamically linked, with the provider simulator beside it. The plots (days.svg), their
+values (days.json) and the logs are in target/drill/soak. Growth is checked in runs of at least 28 days. Exits
+with 1 if a check fails or a limit is missed.
 
 Examples:
   cargo xtask soak                 # an hour for 30 days; with preload and maintenance, over two on two cores
@@ -93,6 +96,7 @@ struct Soak {
     cluster: Guard,
     servers: Servers,
     clock: Clock,
+    encryption: Encryption,
     simulator: Simulator,
     mail: Mail,
     _bot: Bot,
@@ -111,6 +115,8 @@ struct Soak {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     ensure!(is_root(), "the soak test needs root, because it starts private Postfix and Dovecot instances");
     ensure!(step::installed(PROMETHEUS), "the soak test needs Prometheus (package prometheus)");
+    output(library::node().args(["-e", "WebSocket"]))
+        .context("the soak test needs Node.js 20.10 or later")?;
     let programs = (args.program.get()?, args.program.simulator()?);
     let (began, mut report) = (now(), Report::new("soak"));
     machine::note_load(&mut report)?;
@@ -143,6 +149,7 @@ impl Soak {
         }
         let decisions = home.join("decisions");
         std::fs::create_dir_all(&decisions).context("cannot write to the build directory")?;
+        let encryption = Encryption::prepare(&home)?;
         let (clock, mail, bot) = (Clock::start(&home)?, Mail::start(&binary)?, Bot::start()?);
         let simulator = Simulator::start_with(&simulator, 0, 1, &clock.variables)?;
         clock::unlink_shared_memory(simulator.pid());
@@ -152,6 +159,7 @@ impl Soak {
         let mut plan = stage::draw(home.join("cluster"), (binary, servers.store.clone()), 3)?;
         plan.variables.clone_from(&clock.variables);
         plan.variables.push(("HOLDFAST_DECISION_LOG__URL", decisions.display().to_string()));
+        plan.variables.push(("HOLDFAST_ENCRYPTION__KEY_FILE", encryption.key_file.display().to_string()));
         plan.variables.push(("SSL_CERT_FILE", mail.certificate().display().to_string()));
         let (public, staff): (Vec<_>, Vec<_>) =
             plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
@@ -178,6 +186,7 @@ impl Soak {
             cluster,
             servers,
             clock,
+            encryption,
             simulator,
             mail,
             supervisor,

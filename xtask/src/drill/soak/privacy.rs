@@ -90,8 +90,8 @@ pub fn scan_sstables(soak: &Soak) -> anyhow::Result<()> {
         let (files, mut has_kept, mut wrong) = (soak.servers.sstables(server, "")?, false, Vec::new());
         eprintln!("--- search {} SSTables of server {server} for erased text", files.len());
         for file in files {
-            let found = soak.servers.find_in_dump(&file, &words)?;
-            has_kept |= found.contains(&&*kept);
+            let found = soak.encryption.find(&soak.servers, &file, &words)?;
+            has_kept |= found.contains(&kept);
             let erased = found.into_iter().filter(|word| *word != kept);
             wrong.extend(erased.map(|word| format!("{word} is in {}", file.display())));
         }

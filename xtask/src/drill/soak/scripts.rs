@@ -1,11 +1,11 @@
 //! What customers and agents do in each kind of conversation.
 
-use anyhow::{bail, ensure};
-use serde_json::json;
+use anyhow::{Context as _, bail, ensure};
+use serde_json::{Value, json};
 
 use super::chat::{Chat, Customer, ERASED, INTERNAL, canary};
 use super::desks::Desks;
-use super::{STEP, Soak, clock, lock, post_once};
+use super::{STEP, Soak, clock, library, lock, post_once};
 use crate::drill::Staff;
 use crate::drill::channels::{items, text};
 use crate::drill::scene::side::bot;
@@ -17,7 +17,7 @@ const REGULARS: u32 = 200;
 pub type Kind = (&'static str, fn(&Scripts<'_>) -> anyhow::Result<()>);
 
 const PARKED: Kind = ("parking", |scripts| scripts.park());
-/// A day's customers repeat this sequence. A third of them are parked.
+/// A day's customers repeat this sequence. A third of them are parked or snoozed.
 pub const MIX: [Kind; 15] = [
     ("email", |scripts| scripts.on_channel(|number| Customer::Email(format!("c{number}@customer.test")))),
     ("bot with handover", |scripts| scripts.bot()),
@@ -32,8 +32,8 @@ pub const MIX: [Kind; 15] = [
     ("closed hours", |scripts| scripts.leave_message()),
     PARKED,
     ("abandoned question", |scripts| scripts.abandon()),
-    TEN_MESSAGES,
-    PARKED,
+    ("client library", |scripts| scripts.library()),
+    ("email threads in the inbox", |scripts| scripts.threads()),
 ];
 /// The conversation for which `docs/runbook/store-costs.md` has a budget.
 pub const TEN_MESSAGES: Kind = ("web chat", |scripts| scripts.ten_messages());
@@ -53,6 +53,7 @@ pub enum Sequel {
     Reply,
     Dismiss,
     Wake,
+    Unsnooze,
 }
 
 impl Sequel {
@@ -62,6 +63,7 @@ impl Sequel {
             Self::Reply => "reply to a follow-up",
             Self::Dismiss => "dismissal of a follow-up",
             Self::Wake => "waking a parked chat",
+            Self::Unsnooze => "answer in a snoozed thread",
         }
     }
 }
@@ -99,10 +101,14 @@ impl Scripts<'_> {
     /// An agent accepts, writes a note, and replies.
     fn answer(&self, chat: &mut Chat) -> anyhow::Result<&Staff> {
         let agent = self.assigned(chat)?;
+        self.note_and_reply(chat, agent)?;
+        Ok(agent)
+    }
+
+    fn note_and_reply(&self, chat: &mut Chat, agent: &Staff) -> anyhow::Result<()> {
         chat.act(agent, "notes", json!({"text": format!("{INTERNAL} {}", chat.canary)}))?;
         chat.reply(self.soak, agent)?;
-        chat.verify_received(self.soak)?;
-        Ok(agent)
+        chat.verify_received(self.soak)
     }
 
     fn close(&self, chat: &Chat, agent: &Staff) -> anyhow::Result<()> {
@@ -176,10 +182,66 @@ impl Scripts<'_> {
     fn park(&self) -> anyhow::Result<()> {
         let mut chat = self.web("inbox")?;
         let agent = self.answer(&mut chat)?;
-        let status = agent.get(&format!("/v1/sessions/{}", chat.session))?;
-        chat.act(agent, "park", json!({"workbin": "soak", "after": status["seq"]}))?;
+        chat.act(agent, "park", json!({"workbin": "soak", "after": last_seq(&chat, agent)?}))?;
         self.postpone(Sequel::Wake, chat);
         Ok(())
+    }
+
+    fn library(&self) -> anyhow::Result<()> {
+        let mut chat = Chat::new(self.soak, &self.canary(), |_| Customer::Web(String::new()));
+        let question = chat.next_text("ask");
+        let mut client = library::Client::start(self.soak, chat.number, &question)?;
+        chat.adopt(&client.read()?);
+        self.count("customer_messages");
+        let agent = self.answer(&mut chat)?;
+        chat.next_text("in");
+        STEP.retry("the library's answer", || chat.verify_stored(self.soak))?;
+        self.count("customer_messages");
+        chat.reply(self.soak, agent)?;
+        self.close(&chat, agent)?;
+        let words = client.read()?;
+        ensure!(words == json!(chat.words), "the library has {words}, not {:?}", chat.words);
+        self.record_end(chat);
+        Ok(())
+    }
+
+    /// A customer writes about two subjects. One conversation is completed, and the other snoozed.
+    fn threads(&self) -> anyhow::Result<()> {
+        let address = format!("t{}@customer.test", self.number());
+        let start = || Chat::new(self.soak, &self.canary(), |_| Customer::Thread(address.clone()));
+        let mut snoozed = start();
+        let agent = self.ask_in_inbox(&mut snoozed)?;
+        self.complete_in_inbox(start())?;
+        snoozed.act(agent, "park", json!({"after": last_seq(&snoozed, agent)?}))?;
+        self.postpone(Sequel::Unsnooze, snoozed);
+        Ok(())
+    }
+
+    /// The customer writes. An agent finds the message in the inbox, writes a note, and replies.
+    fn ask_in_inbox(&self, chat: &mut Chat) -> anyhow::Result<&Staff> {
+        chat.write(self.soak)?;
+        let (agent, word) = (self.any_agent(chat), chat.words.last().cloned().unwrap_or_default());
+        chat.session = STEP.every(500).retry("an entry in the inbox", || {
+            let page = agent.get("/v1/inbox?view=open&limit=50")?;
+            let entry =
+                items(&page["entries"]).iter().find(|it| text(&it["preview"]["text"]).contains(&word));
+            Ok(text(&entry.with_context(|| format!("no preview has {word}"))?["session"]).to_owned())
+        })?;
+        self.note_and_reply(chat, agent)?;
+        self.count("inbox_replies");
+        Ok(agent)
+    }
+
+    fn complete_in_inbox(&self, mut chat: Chat) -> anyhow::Result<()> {
+        let agent = self.ask_in_inbox(&mut chat)?;
+        chat.act(agent, "conclude", json!({"disposition": "solved", "after": last_seq(&chat, agent)?}))?;
+        self.count("closed");
+        self.record_end(chat);
+        Ok(())
+    }
+
+    fn any_agent(&self, chat: &Chat) -> &Staff {
+        &self.desks.agents[chat.number as usize % self.desks.agents.len()]
     }
 
     /// Writes to the service of tomorrow's shift.
@@ -241,11 +303,12 @@ impl Scripts<'_> {
 
     /// Continues one of yesterday's conversations.
     pub fn resume(&self, sequel: Sequel, chat: Chat) -> anyhow::Result<()> {
-        let agent = &self.desks.agents[chat.number as usize % self.desks.agents.len()];
+        let agent = self.any_agent(&chat);
         let entry = format!("/v1/follow-ups/{}", chat.session);
         match sequel {
             Sequel::Answer => return self.serve(chat),
             Sequel::Wake => return self.ask(chat),
+            Sequel::Unsnooze => return self.complete_in_inbox(chat),
             Sequel::Dismiss => drop(agent.post(&format!("{entry}/dismiss"), &json!({}))?),
             Sequel::Reply => {
                 let mut next = Chat::new(self.soak, &self.canary(), |_| chat.customer.clone());
@@ -259,4 +322,8 @@ impl Scripts<'_> {
         self.record_end(chat);
         Ok(())
     }
+}
+
+fn last_seq(chat: &Chat, agent: &Staff) -> anyhow::Result<Value> {
+    Ok(agent.get(&format!("/v1/sessions/{}", chat.session))?["seq"].take())
 }

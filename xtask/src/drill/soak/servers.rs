@@ -161,15 +161,9 @@ impl Servers {
         Ok(files)
     }
 
-    /// Those of the words that `sstabledump` finds in a data file.
-    pub fn find_in_dump<'a>(&self, file: &Path, words: &[&'a str]) -> anyhow::Result<Vec<&'a str>> {
-        let arguments = self.home.join(DUMP_ARGUMENTS);
-        let hex = |word: &&str| word.bytes().map(|byte| format!("{byte:02x}")).collect::<String>();
-        let script = r#"set -o pipefail; "$0" "@$1" "$2" | { grep -oF "$3" || [ $? = 1 ]; } | sort -u"#;
-        let mut dump = Command::new("bash");
-        dump.args(["-c", script]).args([&self.java, &arguments]).arg(file);
-        let found = output(dump.arg(words.iter().map(hex).collect::<Vec<_>>().join("\n")))?;
-        Ok(words.iter().copied().filter(|word| found.contains(&hex(word))).collect())
+    /// The command line of `sstabledump`.
+    pub fn dump_command(&self) -> [String; 2] {
+        [self.java.display().to_string(), format!("@{}", self.home.join(DUMP_ARGUMENTS).display())]
     }
 }
 

@@ -1,6 +1,8 @@
 //! `cargo xtask drill upgrade`: follows `docs/runbook/upgrade.md` on a cluster that the previous release has
-//! created and filled. Under load it upgrades, rolls back, upgrades again and raises the storage level.
+//! created and filled. Under load it upgrades, rolls back, upgrades again, raises the storage level and
+//! switches the team inbox on.
 
+mod backlog;
 mod operator;
 mod records;
 
@@ -29,6 +31,7 @@ use super::{folder, stage};
 use crate::cluster::Program;
 use crate::load::center;
 use crate::report::{Bound, Report};
+use backlog::Backlog;
 use operator::{Operator, Release};
 use records::Records;
 
@@ -44,7 +47,7 @@ const CALM: Duration = Duration::from_secs(4);
 #[derive(Debug, clap::Args)]
 #[command(after_help = "The node logs are in target/drill/upgrade. To use an existing Cassandra, set
 HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a request fails, a node is evicted or logs an error, or a
-conversation is missing from the record lists, contacts, reports or search.
+conversation is missing from the inbox, record lists, contacts, reports or search.
 
 Examples:
   cargo xtask drill upgrade --from ../previous/target/release/holdfast
@@ -95,6 +98,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         operator: Operator::new(cluster, [previous, current]),
         play: Play::start(cluster, (&args.people(), None), &load_history)?,
         records: Records::new(&cluster.plan, &key),
+        backlog: Backlog::new(&cluster.plan),
         report: Report::new("upgrade"),
         history: history.ended(),
         restarts: Vec::new(),
@@ -104,7 +108,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let traffic = Traffic::continuous(&cluster.plan, args.conversations, SPACING);
     tally.add(traffic.run_during(|| drill.follow_runbook(&traffic))?);
 
-    let Drill { mut operator, play, mut records, mut report, history: old, restarts } = drill;
+    let Drill { mut operator, play, mut records, mut report, history: old, restarts, .. } = drill;
     let (pressure, load) = (sampler.stop(), judge_load(play, &load_history, &mut report)?);
     let timeline = Timeline::read(operator.cluster(), cassandra.as_deref())?;
     for (name, span, new_terms) in &restarts {
@@ -132,11 +136,13 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 fn write_center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<String> {
     center::write(binary, file, (sessions, LOAD_AGENTS))?;
     let (key, key_hash) = key::generate(binary)?;
+    let hash = center::hash(binary)?;
     let text = format!(
         "{}\n[unit.drill]\ntitle = \"Drill\"\n\n\
-         [key.drill]\nroles = [\"supervisor\", \"admin\"]\nunits = [\"drill\"]\nkey_sha256 = \"{key_hash}\"\n\n{}",
+         [key.drill]\nroles = [\"supervisor\", \"admin\"]\nunits = [\"drill\"]\nkey_sha256 = \"{key_hash}\"\n\n{}\n{}",
         std::fs::read_to_string(file)?,
-        traffic::configuration(&center::hash(binary)?)
+        traffic::configuration(&hash),
+        backlog::configuration(&hash)
     );
     std::fs::write(file, text)?;
     Ok(key)
@@ -147,6 +153,7 @@ struct Drill {
     operator: Operator,
     play: Play,
     records: Records,
+    backlog: Backlog,
     report: Report,
     /// The conversations that ended before the load started.
     history: Vec<Record>,
@@ -177,7 +184,11 @@ impl Drill {
         self.check("after the second upgrade", Release::Current, traffic)?;
 
         self.operator.raise_level()?;
-        self.check("at level 5", Release::Current, traffic)
+        self.check("at level 5", Release::Current, traffic)?;
+
+        self.operator.enable_inbox()?;
+        self.play.wait(CALM)?;
+        self.backlog.check(&mut self.report)
     }
 
     fn replace(&mut self, number: u8, release: Release) -> anyhow::Result<()> {
@@ -190,9 +201,10 @@ impl Drill {
         self.play.call_home()
     }
 
-    /// Checks all conversations that have ended, while all nodes run `release`.
+    /// Adds to the backlog, and checks all conversations that have ended, while all nodes run `release`.
     fn check(&mut self, phase: &str, release: Release, traffic: &Traffic) -> anyhow::Result<()> {
         self.play.wait(CALM)?;
+        self.backlog.grow()?;
         ensure!(!traffic.is_over(), "a scripted conversation failed");
         let all = [self.history.clone(), traffic.ended()].concat();
         self.records.check(phase, (&all, release), &mut self.report)

@@ -104,26 +104,33 @@ impl Operator {
         Ok(found)
     }
 
-    /// Applies a configuration that needs level 5 through one node.
-    fn apply_new_level(&self, number: u8) -> anyhow::Result<(bool, String)> {
+    /// Applies a configuration that needs level 5, with further tables, through one node.
+    fn apply_new_level(&self, number: u8, tables: &str) -> anyhow::Result<(bool, String)> {
         let plan = &self.cluster.plan;
         let file = plan.center.with_file_name("center-5.toml");
-        std::fs::write(&file, std::fs::read_to_string(&plan.center)? + RAISE_LEVEL)?;
+        std::fs::write(&file, std::fs::read_to_string(&plan.center)? + RAISE_LEVEL + tables)?;
         let url = format!("http://{}", plan.slot(number)?.ops());
         self.try_run(Release::Current, &["apply", &file.to_string_lossy(), "--ops", &url])
     }
 
     /// While only node 1 is upgraded, it must reject level 5 and name the others. Returns what went wrong.
     pub fn try_early_raise(&self) -> anyhow::Result<Option<String>> {
-        let (is_applied, output) = self.apply_new_level(1)?;
+        let (is_applied, output) = self.apply_new_level(1, "")?;
         let names_old_nodes = (2..=NODES).all(|number| output.contains(&format!("n{number}")));
         Ok((is_applied || !names_old_nodes).then_some(output))
     }
 
     pub fn raise_level(&self) -> anyhow::Result<()> {
         eprintln!("--- raise the level to 5");
-        let (is_applied, output) = self.apply_new_level(1)?;
+        let (is_applied, output) = self.apply_new_level(1, "")?;
         ensure!(is_applied, "cannot raise the level: {output}");
+        Ok(())
+    }
+
+    pub fn enable_inbox(&self) -> anyhow::Result<()> {
+        eprintln!("--- switch the team inbox on");
+        let (is_applied, output) = self.apply_new_level(1, "\n[service_defaults]\ninbox = true\n")?;
+        ensure!(is_applied, "cannot switch the inbox on: {output}");
         Ok(())
     }
 

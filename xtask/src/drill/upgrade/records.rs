@@ -193,7 +193,7 @@ fn in_parallel<T: Sync, R: Send>(
 }
 
 /// Repeats a check until it finds no difference, and returns the last differences.
-fn eventually(mut check: impl FnMut() -> anyhow::Result<Vec<String>>) -> anyhow::Result<Vec<String>> {
+pub fn eventually(mut check: impl FnMut() -> anyhow::Result<Vec<String>>) -> anyhow::Result<Vec<String>> {
     let (began, mut shown) = (now(), now());
     loop {
         let differences = check()?;
