@@ -13,7 +13,7 @@ const WRONG: [&str; 7] = [
     "tests/it/encryption/keys.rs",
     "tests/tidy/",
     "docs/guides/process-settings.md",
-    "CHANGELOG.md",
+    "changelog/",
     "web/",
 ];
 

@@ -1,35 +1,41 @@
-//! Turns a version's section of the changelog into release notes.
+//! Turns a version's page of the changelog into release notes.
 
-use anyhow::{Context as _, ensure};
+use anyhow::ensure;
 
 /// The changes of one version.
-pub struct Section<'a> {
+pub struct Page<'a> {
     /// Whether its heading marks it as unreleased.
     pub is_unreleased: bool,
+    version: &'a str,
     body: &'a str,
 }
 
-/// Finds the section whose heading starts with `version`.
-pub fn section<'a>(changelog: &'a str, version: &str) -> anyhow::Result<Section<'a>> {
-    let sections = changelog.trim_start_matches("## ").split("\n## ");
-    let (heading, body) = sections
-        .filter_map(|section| section.split_once('\n'))
-        .find(|(heading, _)| heading.split_whitespace().next() == Some(version))
-        .with_context(|| format!("CHANGELOG.md must have a section \"## {version}\""))?;
-    ensure!(!body.trim().is_empty(), "the section of {version} in CHANGELOG.md is empty");
-    Ok(Section { is_unreleased: heading.to_lowercase().contains("unreleased"), body: body.trim() })
+/// The path of a version's page in the repository.
+pub fn path(version: &str) -> String {
+    format!("changelog/{version}.md")
 }
 
-impl Section<'_> {
+/// Parses the page of `version`.
+pub fn page<'a>(text: &'a str, version: &'a str) -> anyhow::Result<Page<'a>> {
+    let (heading, body) = text.split_once('\n').unwrap_or((text, ""));
+    let is_titled = heading.split_whitespace().take(3).eq(["#", "Holdfast", version]);
+    ensure!(is_titled, "{} must start with \"# Holdfast {version}\"", path(version));
+    ensure!(!body.trim().is_empty(), "{} lists no changes", path(version));
+    Ok(Page { is_unreleased: heading.to_lowercase().contains("unreleased"), version, body: body.trim() })
+}
+
+impl Page<'_> {
     /// The text for a release page, which shows every line break and cannot resolve relative links. `files`
     /// is the URL of the repository's root directory at the release's tag.
     pub fn notes(&self, files: &str) -> String {
         let mut parts = unwrap_lines(self.body).split("](").map(str::to_owned).collect::<Vec<_>>();
         for link in parts.iter_mut().skip(1) {
             if link.starts_with('#') {
-                link.insert_str(0, &format!("{files}/CHANGELOG.md"));
+                link.insert_str(0, &format!("{files}/{}", path(self.version)));
+            } else if link.starts_with("../") {
+                link.replace_range(..2, files);
             } else if !link.starts_with("https://") && !link.starts_with("http://") {
-                link.insert_str(0, &format!("{files}/"));
+                link.insert_str(0, &format!("{files}/changelog/"));
             }
         }
         parts.join("](")
@@ -62,16 +68,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn notes_hold_one_version_with_absolute_links_and_unwrapped_lines() {
-        let changelog = "# Changelog\n\n## 2.0.0\n\nNewer.\n\n## 1.0.0\n\nSee [a](docs/a.md#b),\n[c](#c) and \
+    fn notes_have_absolute_links_and_unwrapped_lines() {
+        let changelog = "# Holdfast 1.0.0\n\nSee [a](../docs/a.md#b), [b](0.9.0.md),\n[c](#c) and \
                          [d](https://example.org/d).\n\n### Added\n- One\n  item.\n- Two.\n\n1. First\n2. Second\n\n\
-                         ```\nrun this\nand this\n```\n\n## 0.9.0\n\nOlder.\n";
+                         ```\nrun this\nand this\n```\n";
         assert_eq!(
-            section(changelog, "1.0.0").unwrap().notes("https://example.com/v1"),
-            "See [a](https://example.com/v1/docs/a.md#b), [c](https://example.com/v1/CHANGELOG.md#c) and \
+            page(changelog, "1.0.0").unwrap().notes("https://example.com/v1"),
+            "See [a](https://example.com/v1/docs/a.md#b), [b](https://example.com/v1/changelog/0.9.0.md), \
+             [c](https://example.com/v1/changelog/1.0.0.md#c) and \
              [d](https://example.org/d).\n\n### Added\n- One item.\n- Two.\n\n1. First\n2. Second\n\n\
              ```\nrun this\nand this\n```\n"
         );
-        assert!(section("## 1.0.0\n\n## 0.9.0\n\nOlder.\n", "1.0.0").is_err());
+        assert!(page("# Holdfast 1.0.0\n\n", "1.0.0").is_err());
     }
 }

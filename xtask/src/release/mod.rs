@@ -63,7 +63,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     match &args.action {
         Action::CheckTag { tag } => {
             let chart = read(&step::root().join(CHART).join("Chart.yaml"))?;
-            let problems = tag_problems(tag, VERSION, &chart, &read(&step::root().join("CHANGELOG.md"))?)?;
+            let problems =
+                tag_problems(tag, VERSION, &chart, &read(&step::root().join(changelog::path(VERSION)))?)?;
             ensure!(problems.is_empty(), "{tag} cannot be released:\n  {}", problems.join("\n  "));
             println!("{tag} matches the crates, the chart and the changelog");
             Ok(())
@@ -85,9 +86,9 @@ fn tag_problems(tag: &str, version: &str, chart: &str, changelog: &str) -> anyho
     for key in ["version", "appVersion"].into_iter().filter(|key| chart[key] != version) {
         problems.push(format!("{key} in Chart.yaml must be {version}, but is {}", chart[key]));
     }
-    match changelog::section(changelog, version) {
-        Ok(section) if section.is_unreleased => {
-            problems.push(format!("CHANGELOG.md still marks {version} as unreleased"));
+    match changelog::page(changelog, version) {
+        Ok(page) if page.is_unreleased => {
+            problems.push(format!("the changelog still marks {version} as unreleased"));
         }
         Ok(_) => {}
         Err(error) => problems.push(error.to_string()),
@@ -174,7 +175,7 @@ mod tests {
     fn a_tag_must_match_the_crates_the_chart_and_the_changelog() {
         let problems =
             |tag, chart, changelog| tag_problems(tag, "1.2.3", chart, changelog).unwrap().join("; ");
-        let released = "## 1.2.3\n\nFaster.\n";
+        let released = "# Holdfast 1.2.3\n\nFaster.\n";
         assert_eq!(problems("v1.2.3", MATCHING, released), "");
         for tag in ["v1.2.4", "1.2.3", "v1.2.3-rc.1"] {
             assert_eq!(
@@ -183,10 +184,10 @@ mod tests {
             );
         }
         assert_eq!(
-            problems("v1.2.3", "version: 1.2.2\n", "## 1.2.3 (unreleased)\n\nFaster.\n"),
+            problems("v1.2.3", "version: 1.2.2\n", "# Holdfast 1.2.3 (unreleased)\n\nFaster.\n"),
             "version in Chart.yaml must be 1.2.3, but is \"1.2.2\"; appVersion in Chart.yaml must be 1.2.3, but \
-             is null; CHANGELOG.md still marks 1.2.3 as unreleased"
+             is null; the changelog still marks 1.2.3 as unreleased"
         );
-        assert!(problems("v1.2.3", MATCHING, "## 1.2.30\n\nFaster.\n").contains("## 1.2.3"));
+        assert!(problems("v1.2.3", MATCHING, "# Holdfast 1.2.30\n\nFaster.\n").contains("# Holdfast 1.2.3"));
     }
 }

@@ -75,10 +75,10 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     );
     write(&output.assets().join("SHA256SUMS"), checksums(&assets)?)?;
 
-    let changelog = read(&step::root().join("CHANGELOG.md"))?;
-    let changes = changelog::section(&changelog, VERSION)?.notes(&format!("{source}/blob/v{VERSION}"));
+    let changelog = read(&step::root().join(changelog::path(VERSION)))?;
+    let changes = changelog::page(&changelog, VERSION)?.notes(&format!("{source}/blob/v{VERSION}"));
     let notes = format!(
-        "{changes}\n### Installation\n\n\
+        "{changes}\n## Installation\n\n\
          - Static Linux binaries are attached, with their SBOMs and `SHA256SUMS`.\n\
          - Image for x86-64 and ARM64: `{image}`\n\
          - Kubernetes: `helm install holdfast {charts}/holdfast --version {VERSION}`\n"
