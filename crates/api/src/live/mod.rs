@@ -15,6 +15,7 @@ pub(super) mod paging;
 pub mod render;
 mod seldom;
 pub mod socket;
+mod tune;
 pub mod watches;
 
 #[cfg(test)]

@@ -4,6 +4,7 @@
 pub mod local;
 pub mod page_reads;
 pub mod recovery;
+mod tune;
 
 use std::sync::{Arc, OnceLock};
 
