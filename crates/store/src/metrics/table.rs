@@ -146,7 +146,7 @@ metrics! {
         "Shards that this node handed over gracefully to another node.";
     TAKEOVER_SECONDS = Histogram "holdfast_takeover_seconds" ["phase"] "seconds"
         "Failover time until each phase: `deposed` (evicted), `fenced`, `read`, `acknowledged`; \
-         `handed_over` is a graceful handover. During a drill, the four phases start with `drill_`.";
+         `handed_over` is a graceful handover. Drills add the prefix `drill_`.";
     RAFT_DISK_FULL = Gauge "holdfast_raft_disk_full" [] "0 or 1"
         "1 while the Raft log's file system has less than 16 MiB free.";
     SHARDS_OWNED = Gauge "holdfast_shards_owned" [] "shards"

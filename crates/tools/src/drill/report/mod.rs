@@ -14,7 +14,7 @@ use holdfast_pauses::evaluate::{Evaluator, Finding};
 use holdfast_pauses::history::History;
 use holdfast_pauses::impact::{Fault, Group, Impact, Victims, pooled_baseline};
 use holdfast_pauses::limits::Suite;
-use holdfast_pauses::window::Percentiles;
+use holdfast_pauses::window::{Percentiles, fault_pauses};
 use serde_json::{Value, json};
 
 use super::round::Round;
@@ -40,7 +40,12 @@ impl Measured {
             heartbeat_timeout_ms: round.suspected,
             ..Fault::default()
         };
-        Self { round, impact: Impact::of(fault, history) }
+        let mut impact = Impact::of(fault, history);
+        if impact.baseline.is_empty() {
+            // No message completed within the window, so the pending ones show how slow the cluster was.
+            impact.baseline = fault_pauses(&history.messages, round.quiet).into_values().collect();
+        }
+        Self { round, impact }
     }
 
     /// The pauses of the baseline, of the affected conversations and of the others.
