@@ -46,6 +46,8 @@ pub struct Cluster {
     pub store: Arc<Faulty<Memory>>,
     pub nodes: Vec<Member>,
     indexers: Arc<Indexers>,
+    log: Arc<SharedLog>,
+    servers: Servers,
 }
 
 pub struct Member {
@@ -59,17 +61,23 @@ pub struct Member {
 
 impl Cluster {
     /// Starts nodes that support these storage levels, and lets the work that follows a first start finish.
-    pub async fn start<const N: usize>(levels: [u32; N]) -> Self {
+    pub async fn start(levels: [u32; 3]) -> Self {
         let (clock, store) = (Clock::starting(START), Arc::new(Faulty::new(Arc::new(Memory::default()))));
         let generation =
             generation::generation(&*store, SHARDS, SECRET).await.expect("a generation").generation;
         let view = Mutex::new(Arc::new(View { map: Arc::default(), applied: 0 }));
         let log = Arc::new(SharedLog { view, changed: watch::channel(0).0 });
         log.propose(Command::Found { generation, shards: SHARDS }).await.expect("a new map");
-        let (mut cluster, servers) =
-            (Self { clock, store, nodes: Vec::new(), indexers: Arc::default() }, Servers::default());
+        let mut cluster = Self {
+            clock,
+            store,
+            nodes: Vec::new(),
+            indexers: Arc::default(),
+            log,
+            servers: Servers::default(),
+        };
         for level in levels {
-            cluster.join(level, log.clone(), servers.clone()).await;
+            cluster.join(level).await;
         }
         cluster.pass(5_000).await;
         cluster.nodes[0].router.apply_center(0, center()).await.expect("a valid configuration");
@@ -82,7 +90,8 @@ impl Cluster {
         self.clock.sleep(Duration::from_millis(millis)).await;
     }
 
-    async fn join(&mut self, level: u32, log: Arc<SharedLog>, servers: Servers) {
+    pub async fn join(&mut self, level: u32) {
+        let (log, servers) = (self.log.clone(), self.servers.clone());
         let name = format!("n{}", self.nodes.len());
         let ports = Ports {
             ownership_log: log,

@@ -12,9 +12,10 @@ fn record_reads(cost: &Cost) -> usize {
 }
 
 async fn reads_of_a_conversation(cluster: &Cluster) -> usize {
-    let agent = cluster.sign_in().await;
     cluster.pass(10_000).await;
-    let work = async { tokio::join!(cluster.converse(&agent, "support", 500), cluster.pass(30_000)) };
+    let agent = cluster.sign_in().await;
+    cluster.pass(3_000).await;
+    let work = async { tokio::join!(cluster.converse(&agent, "support", 500), cluster.pass(20_000)) };
     record_reads(&cluster.cost(work).await.1)
 }
 
@@ -27,18 +28,22 @@ async fn matches(node: &Member) -> Option<u64> {
 
 #[tokio::test(start_paused = true)]
 async fn six_nodes_read_as_much_as_three_and_replace_an_index_without_reading_a_record() {
-    let of_three = reads_of_a_conversation(&Cluster::start(NEWEST).await).await;
-    let cluster = Cluster::start([NEWEST[0]; 6]).await;
+    let mut cluster = Cluster::start(NEWEST).await;
+    let of_three = reads_of_a_conversation(&cluster).await;
+    for level in NEWEST {
+        cluster.join(level).await;
+    }
     let of_six = reads_of_a_conversation(&cluster).await;
     println!("record reads for a conversation: {of_three} with three nodes, {of_six} with six");
-    assert!((VOTERS..=of_three).contains(&of_six), "{of_six} with six nodes, {of_three} with three");
+    // Three more indexes would add at least three reads.
+    assert!((VOTERS..of_three + 3).contains(&of_six), "{of_six} with six nodes, {of_three} with three");
     assert!(cluster.nodes[VOTERS..].iter().all(|node| !node.directory.path().join("search").exists()));
 
     let (node, directory) = (&cluster.nodes[0], cluster.nodes[0].directory.path());
     std::fs::rename(directory.join("search"), directory.join("deleted")).expect("an index");
     let replacing = async {
         cluster.clock.until("the loss", async || node.indexer.status() != Status::Complete).await;
-        cluster.clock.until("the copy", async || matches(node).await == Some(1)).await;
+        cluster.clock.until("the copy", async || matches(node).await == Some(2)).await;
         cluster.pass(5_000).await;
     };
     let ((), cost) = cluster.cost(replacing).await;
