@@ -35,7 +35,10 @@ test("a desk searches the colleagues of a large center", async ({ startNode, per
   // Without jitter, a reconnecting desk reloads at once.
   const reconnect = async () => {
     await page.evaluate(() => (Math.random = () => 0));
-    const [response] = await Promise.all([page.waitForResponse(/choices.*unless=/), sockets.at(-1).close()]);
+    const [response] = await Promise.all([
+      page.waitForResponse(/choices.*unless=/),
+      ...sockets.splice(0).map((socket) => socket.close()),
+    ]);
     return response.status();
   };
   const [rosa, maria] = await Promise.all([Caller.come(node, "Rosa", "Hello"), Staff.signIn(node, "m0")]);
