@@ -20,7 +20,7 @@ pub type Reader = fn(&[u8]);
 pub const READERS: [(&str, Reader); 5] = [
     ("raft-log", raft_log),
     ("raft-frames", |bytes| {
-        // The frames of calls, then the first frames of pipes and snapshots.
+        // Requests and responses, then the frames that start a connection and a snapshot transfer.
         frame_of::<wire::Request>(bytes);
         frame_of::<wire::Response>(bytes);
         frame_of::<wire::Greeting>(bytes);
@@ -46,7 +46,7 @@ fn raft_log(bytes: &[u8]) {
         let frame = frame::encode(1, &ops).unwrap_or_default();
         let is_read =
             matches!(frame::decode(&frame, Some(0)), frame::Found::Frame { ops: read, .. } if read == ops);
-        assert!(is_read, "a frame is read as something else");
+        assert!(is_read, "the frame does not round-trip");
     }
 }
 
@@ -55,14 +55,14 @@ fn ownership(bytes: &[u8]) {
     let mut map = Map::default();
     // With few shards, commands often affect each other.
     let founded = apply(&mut map, &Command::Found { generation: 1, shards: 4 }, 1);
-    assert!(founded.is_ok(), "a new map is founded");
+    assert!(founded.is_ok(), "bootstrapping a new map should succeed");
     for (command, index) in postcard::from_bytes::<Vec<Command>>(bytes).into_iter().flatten().zip(2..) {
         let _ = apply(&mut map, &command, index);
     }
     let stored = postcard::to_stdvec(&map).unwrap_or_default();
     assert!(
         postcard::from_bytes(&stored).is_ok_and(|read: Map| read == map),
-        "a map is read as something else"
+        "the decoded map differs from the original"
     );
 }
 
@@ -78,6 +78,6 @@ fn value_of<T: Serialize + DeserializeOwned>(bytes: &[u8]) {
     if let Ok(value) = postcard::from_bytes::<T>(bytes) {
         let once = postcard::to_stdvec(&value).unwrap_or_default();
         let again = postcard::from_bytes::<T>(&once).ok().and_then(|value| postcard::to_stdvec(&value).ok());
-        assert!(again == Some(once), "what was written is read as something else");
+        assert!(again == Some(once), "the value does not round-trip");
     }
 }

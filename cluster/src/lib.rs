@@ -1,6 +1,6 @@
 //! # Shard ownership
 //!
-//! Of this workspace, it imports only `ownership`. Start at `facade/`.
+//! This crate's only workspace dependency is `ownership`. Start at `facade/`.
 //!
 //! Replicates which node owns which shard in which epoch. It knows nothing of chat, and exposes no type of its
 //! Raft library.

@@ -39,7 +39,7 @@ pub const SNAPSHOT_BYTES_MAX: usize = 16 << 20;
 pub const CALLS_WAITING: usize = 256;
 /// Calls handled concurrently per pipe.
 pub const CALLS_SERVED: usize = 256;
-/// How long an idle caller task without a pipe is kept.
+/// How long the task that sends calls to a member is kept while it is idle and disconnected.
 pub const CALLER_IDLE: Duration = Duration::from_secs(30);
 /// How long the leader works on a request before it reports an unknown outcome.
 pub const ASK_SERVED: Duration = Duration::from_secs(5);

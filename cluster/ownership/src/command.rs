@@ -92,7 +92,7 @@ pub enum Reason {
 pub enum Answer {
     /// The map changed.
     Done,
-    /// The command had already taken effect, or it released a shard that its sender does not own.
+    /// The command had already taken effect, or it tried to release a shard that its sender does not own.
     Unchanged,
     /// The new incarnation. A retried join returns the same one.
     Joined(Incarnation),

@@ -126,7 +126,8 @@ impl Map {
         self.shards().filter(mine).map(|(shard, holding)| (shard, holding.epoch))
     }
 
-    /// An incarnation's state, or `None` if its number has not been reached. A pruned incarnation is `Gone`.
+    /// An incarnation's state, or `None` if its number is 0 or above the newest incarnation's. A pruned
+    /// incarnation is `Gone`.
     #[must_use]
     pub fn state(&self, incarnation: Incarnation) -> Option<State> {
         let was_issued = (1..=self.newest.0).contains(&incarnation.0);

@@ -109,7 +109,7 @@ pub async fn cut_off(ground: &dyn Ground) -> Option<Duration> {
         wait_for_failover(ground, leader).await;
         gap = began.elapsed();
         // An isolated leader must acknowledge nothing, even if it still considers itself the leader.
-        let alone = ground.member(leader).expect("it runs");
+        let alone = ground.member(leader).expect("it should be running");
         let (owner, _) = held(&alone.map(), Shard(0));
         let depose = Command::Depose { incarnation: owner.expect("owned"), reason: Reason::Silent };
         let answer = alone.propose(depose, Duration::from_millis(300)).await;
@@ -126,7 +126,7 @@ pub async fn cut_off(ground: &dyn Ground) -> Option<Duration> {
 async fn rejoin(ground: &dyn Ground) {
     let view = settled(ground).await;
     for at in 0..ground.size() {
-        let node = view.map.nodes().get(&super::name_of(at)).expect("it joined");
+        let node = view.map.nodes().get(&super::name_of(at)).expect("the node should have joined");
         if !view.map.state(node.incarnation).is_some_and(crate::ownership::State::owns) {
             insist(ground, at, &join_of(at, u128::from(node.incarnation.0) << 32)).await;
         }

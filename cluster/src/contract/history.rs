@@ -16,7 +16,7 @@ pub const SHARDS: u16 = 2;
 
 /// A successful release, with the new epoch and the times of request and response.
 #[derive(Clone, Copy, Debug)]
-#[expect(dead_code, reason = "who was answered is for the message of a failed check")]
+#[expect(dead_code, reason = "`member` appears only in failure messages")]
 struct Raised {
     shard: Shard,
     epoch: Epoch,

@@ -118,7 +118,7 @@ pub async fn settled(ground: &dyn Ground) -> Arc<View> {
     loop {
         let members: Vec<_> = (0..ground.size()).filter_map(|at| ground.member(at)).collect();
         let views: Vec<Arc<View>> = members.iter().map(|member| member.map()).collect();
-        let newest = views.iter().max_by_key(|view| view.applied).expect("somebody runs");
+        let newest = views.iter().max_by_key(|view| view.applied).expect("a member should be running");
         let Some(behind) = views.iter().position(|view| view.applied < newest.applied) else {
             assert!(views.iter().all(|view| view.map == newest.map), "the maps differ at {}", newest.applied);
             return newest.clone();
@@ -127,7 +127,7 @@ pub async fn settled(ground: &dyn Ground) -> Arc<View> {
         let arrived = timeout_at(until, changed.wait_for(|applied| *applied >= newest.applied)).await;
         assert!(
             matches!(arrived, Ok(Ok(_))),
-            "a member stays at {} of {}",
+            "a member has applied only {} of {} entries",
             views[behind].applied,
             newest.applied
         );

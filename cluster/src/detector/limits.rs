@@ -14,7 +14,7 @@ pub const SUSPECT_AFTER: Duration = Duration::from_millis(500);
 pub const SUSPECT_AT_MOST: Duration = Duration::from_secs(10);
 /// The timeout as a multiple of the p99 of recent heartbeat gaps.
 pub const GAPS: u32 = 8;
-/// Gaps sampled per peer: about 13 seconds.
+/// The number of heartbeat gaps that are kept per peer. They span about 13 seconds.
 pub const GAPS_KEPT: usize = 256;
 /// The timeout for a new peer's first heartbeat.
 pub const FIRST_BEAT: Duration = Duration::from_secs(3);
@@ -27,7 +27,8 @@ pub const WRONGS: u32 = 3;
 pub const WRONG_FOR: Duration = Duration::from_secs(600);
 /// The size limit of each history, such as false alarms and evicted suspects.
 pub const REMEMBERED: usize = 512;
-/// The minimum budget of evictions by timeout; [`SILENT_SHARE`] raises it in large clusters.
+/// Evictions after a heartbeat timeout are rate-limited by a budget. This is its minimum size;
+/// [`SILENT_SHARE`] raises it in large clusters.
 pub const SILENT_AT_ONCE: usize = 2;
 /// The budget allows one eviction by timeout for every this many peers.
 pub const SILENT_SHARE: usize = 3;

@@ -16,8 +16,8 @@ pub struct Config {
     pub timing: Timing,
     /// The target number of voters: 1, 3 or 5.
     pub voters: usize,
-    /// The preferred voters; other nodes vote only as substitutes. Empty means no preference. This keeps votes
-    /// away from autoscaled nodes.
+    /// The preferred voters; other nodes vote only as substitutes. Empty means no preference. Use it to avoid
+    /// making autoscaled nodes voters.
     pub electorate: BTreeSet<NodeName>,
     /// How long a voter may be down before it is replaced.
     pub replace_after: Duration,
@@ -48,7 +48,7 @@ impl Default for Timing {
 }
 
 impl Timing {
-    /// The defaults, raised where links with this round-trip time need more.
+    /// The default timing, with each duration lengthened if it is too short for this round-trip time.
     #[must_use]
     pub fn for_round_trip(round_trip: Duration) -> Self {
         let default = Self::default();

@@ -63,7 +63,7 @@ impl Cluster {
         timeout_at(until, known).await.map_err(late)?.map(drop).map_err(stopped_error)
     }
 
-    /// Tries each contact in turn until one admits this member. Returns the cluster's id.
+    /// Tries each seed node and known member in turn until one admits this member. Returns the cluster's id.
     async fn request_admission(
         &self,
         via: &[Peer],

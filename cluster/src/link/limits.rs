@@ -80,8 +80,8 @@ pub const STREAM_BYTES: u32 = 256 * 1024;
 
 /// Tunnels of all edges that a node serves at once.
 pub const TUNNELS: usize = 256;
-/// Concurrent tunnel handshakes per edge, so that its clients cannot exhaust [`STRANGERS`] and lock nodes
-/// out.
+/// Concurrent tunnel handshakes per edge. Without this limit, its clients could use up a node's
+/// unauthenticated connections ([`STRANGERS`]) and lock other nodes out.
 pub const TUNNEL_HELLOS: usize = 4;
 /// How long a tunnel's reader may stall. It reads at the speed of a client, which may be a slow phone.
 pub const TUNNEL_STALLED: Duration = Duration::from_secs(120);
@@ -102,5 +102,5 @@ pub const REFUSED_FIRST: Duration = Duration::from_secs(1);
 pub const REFUSED_LAST: Duration = Duration::from_secs(10);
 /// Entries in the handshake backoff table, and in the table of known addresses.
 pub const HELD_BACK: usize = 1024;
-/// How often a blocked connection checks whether a drill's partition has ended.
+/// How often a blocked connection checks whether a simulated network partition has ended.
 pub const CUT_GLANCE: Duration = Duration::from_millis(50);

@@ -1,5 +1,5 @@
-//! Pipes carry ordered frames over a dedicated connection, so other traffic cannot delay them. The user
-//! matches responses to requests, and reconnects.
+//! Pipes carry ordered frames over a dedicated connection, so other traffic cannot delay them. The caller is
+//! responsible for matching responses to requests, and for reconnecting.
 
 use std::io;
 

@@ -281,13 +281,13 @@ impl std::fmt::Debug for Port {
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "the link is a shell with a clock of its own")]
+#[expect(clippy::disallowed_methods, reason = "peer connections use the real clock")]
 async fn pause() {
     tokio::time::sleep(limits::ACCEPT_PAUSE).await;
 }
 
-/// A connection that ends during the handshake is not a TLS rejection: a peer abandons one whenever the request
-/// that it was dialing for times out.
+/// A connection that ends during the handshake is not a TLS rejection: a peer abandons its handshake whenever
+/// the request that needed the connection times out.
 fn handshake_error(error: std::io::Error) -> HelloError {
     TlsFault::of(&error).map_or(HelloError::Io(error), HelloError::Tls)
 }

@@ -71,8 +71,8 @@ pub enum ConnectionKind {
     Pipe(PipeLane),
     /// Calls and streams of an edge, which have their own secret and handler.
     Edge,
-    /// Raw bytes from an edge, authenticated with the edge secret. A node of an older release just
-    /// disconnects, which does not make the edge back off on its other connection kinds.
+    /// Raw bytes from an edge, authenticated with the edge secret. A node whose release lacks tunnels
+    /// disconnects without a rejection, so the edge's other connections to it are not delayed by a backoff.
     Tunnel,
 }
 

@@ -154,8 +154,8 @@ impl Segments {
         Ok(())
     }
 
-    /// Deletes segments whose entries are all purged. It goes strictly from the oldest, because a newer
-    /// segment may hold the truncation of an older one's entries.
+    /// Deletes segments whose entries are all purged. The oldest is deleted first, because a newer segment
+    /// may hold an `Op::Truncate` that removes an older one's entries.
     fn unlink_purged(&mut self, ops: &[Op]) -> io::Result<()> {
         let purged =
             ops.iter().filter_map(|op| if let Op::Purge { upto, .. } = op { Some(*upto) } else { None });

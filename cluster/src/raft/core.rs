@@ -1,4 +1,5 @@
-//! A Raft member: openraft with its log, state machine, network and identity. The facade chooses the voters.
+//! A Raft member: openraft with its log, state machine, network and identity. `facade::policy` chooses the
+//! voters.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};

@@ -202,7 +202,7 @@ fn reset() -> Broken {
 
 #[expect(clippy::disallowed_methods, reason = "a test network uses tokio's clock")]
 async fn wait_until(due: Instant) {
-    // A timer would round an undelayed frame up to the next millisecond.
+    // Skip the timer if there is no delay, because it would wait until the next millisecond.
     if due > Instant::now() {
         tokio::time::sleep_until(due).await;
     }

@@ -106,7 +106,7 @@ impl Members {
 
     /// A running member.
     pub fn cluster(&self, at: usize) -> Cluster {
-        self.slots[at].running.lock().as_ref().expect("it runs").cluster.clone()
+        self.slots[at].running.lock().as_ref().expect("it should be running").cluster.clone()
     }
 
     /// A member's address.

@@ -70,7 +70,7 @@ async fn a_connection_reset_on_a_slow_link_causes_no_election() {
     let leader = idle_leader(&members).await;
     tokio::time::pause();
     let term = members.cluster(leader).status().term;
-    // Lets heartbeats that a busy machine has delayed catch up.
+    // Waits for any heartbeats that were delayed because the machine is busy.
     tokio::time::sleep(Duration::from_secs(1)).await;
     for round_trip in [10, 20, 40].map(Duration::from_millis) {
         network.delay(round_trip / 2);

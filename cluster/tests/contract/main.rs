@@ -37,9 +37,9 @@ async fn keeps_the_contract(wire: Wire, size: usize) {
     for _ in 0..3 {
         killed.push(contract::leader_killed(ground).await);
     }
-    println!("{size} members: leader killed, first answer of the next after {}", shown(&killed));
+    println!("{size} members: leader killed, the new leader responded after {}", shown(&killed));
     if let Some(gap) = contract::cut_off(ground).await {
-        println!("{size} members: leader cut off, first answer of the next after {} ms", gap.as_millis());
+        println!("{size} members: leader cut off, the new leader responded after {} ms", gap.as_millis());
     }
     contract::restarted(ground).await;
     members.end().await;

@@ -31,7 +31,7 @@ fn names(of: &[NodeName]) -> Vec<String> {
 async fn a_new_node_stays_a_learner_unless_voters_are_missing() {
     let members = local(4).founded(16).await;
     bootstrapped(&members).await;
-    members.until("three vote", || members.cluster(0).status().voters.len() == 3).await;
+    members.until("there are 3 voters", || members.cluster(0).status().voters.len() == 3).await;
     assert_eq!(names(&members.cluster(0).status().voters), ["n0", "n1", "n2"]);
     assert_eq!(names(&members.cluster(0).status().learners), ["n3"]);
     let listener = members.cluster(3);
@@ -46,7 +46,7 @@ async fn a_lost_voter_is_replaced_and_returns_as_a_learner() {
     let soon = |config| Config { replace_after: Duration::from_millis(200), ..config };
     let members = local(4).configured(soon).founded(16).await;
     bootstrapped(&members).await;
-    members.until("three vote", || members.cluster(0).status().voters.len() == 3).await;
+    members.until("there are 3 voters", || members.cluster(0).status().voters.len() == 3).await;
     members.close(2).await;
     let incarnation = members.cluster(0).map().map.nodes()[&name_of(2)].incarnation;
     insist(&members, 0, &Command::Depose { incarnation, reason: Reason::PortRefuses }).await;
@@ -195,7 +195,7 @@ async fn an_early_election_does_not_wait_for_the_lease() {
     for _ in 0..7 {
         times.push(measure_early_election(&members).await);
     }
-    println!("leader killed and election hurried, first answer of the next after {}", shown(&times));
+    println!("leader killed and election hurried, the new leader responded after {}", shown(&times));
     times.sort();
     assert!(times[times.len() / 2] < Duration::from_millis(300), "{}", shown(&times));
     members.end().await;

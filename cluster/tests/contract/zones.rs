@@ -1,4 +1,4 @@
-//! The voters of real members across the loss and return of a zone.
+//! Tests how the set of Raft voters changes when a zone fails and recovers.
 
 use std::time::Duration;
 

@@ -130,7 +130,7 @@ async fn a_frozen_process_suspects_no_peer_when_it_resumes() {
     until("heartbeats resume", || a.suspects_nobody()).await;
     a.wait_for_heartbeats(20).await;
     assert!(b.suspicions().is_empty(), "{:?}", b.suspicions());
-    // As a control, it does report a real failure.
+    // Check that the child still detects a real failure.
     a.die().await;
     until("the dead node is suspected", || b.suspicions().len() == 1).await;
     assert!(b.suspicions()[0].contains("PortClosed"), "{:?}", b.suspicions());

@@ -11,7 +11,8 @@ use tracing::{Event, Level, Metadata, Subscriber};
 use super::support::until;
 use super::watched::Watched;
 
-/// No other test uses this name, and the subscriber is global because the detector has its own thread.
+/// A name that no other test uses, so that this test can identify its log lines. The subscriber sees those of
+/// all tests: it must be global, because the detector has its own thread.
 const PEER: &str = "returning";
 
 /// Records the levels of the lines whose `peer` field is [`PEER`].

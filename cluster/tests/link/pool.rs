@@ -93,7 +93,7 @@ async fn a_nudge_ends_the_wait_for_a_peer_that_is_back() {
     until("it is closed", || states(&observed) == [LinkState::Refused]).await;
     // Lets the backoff grow.
     let began = tokio::time::Instant::now();
-    until("they are", || began.elapsed() > limits::RETRY_LAST).await;
+    until("the backoff has grown", || began.elapsed() > limits::RETRY_LAST).await;
     let _again = b.again().await;
     let back = tokio::time::Instant::now();
     until("it is up", || {

@@ -220,5 +220,5 @@ async fn turn() {
 
 /// Fails instead of hanging.
 pub async fn soon<T>(what: impl Future<Output = T>) -> T {
-    tokio::time::timeout(TIMEOUT, what).await.expect("in time")
+    tokio::time::timeout(TIMEOUT, what).await.expect("the future should complete before the timeout")
 }

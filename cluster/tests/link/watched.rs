@@ -118,7 +118,7 @@ pub struct Process {
 }
 
 impl Process {
-    /// Starts `name`, which knows `peer`.
+    /// Starts the node `name` in a child process, with `peer` as its only peer.
     pub fn start(name: &str, incarnation: u64, peer: &Peer) -> Self {
         let reserved = Reserved::loopback();
         let at = reserved.address();

@@ -59,7 +59,7 @@ impl Node {
     }
 
     fn ended(&mut self) -> ExitStatus {
-        until("a node to end", || self.process.exit_status().expect("it runs"))
+        until("a node to end", || self.process.exit_status().expect("its status should be readable"))
     }
 }
 

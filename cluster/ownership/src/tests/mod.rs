@@ -53,7 +53,7 @@ impl Log {
             let Some((shard, to)) = next else { return moved };
             assert!(matches!(self.release(shard, Some(to)), Ok(Answer::Released { .. })));
             moved += 1;
-            assert!(moved <= 10 * usize::from(self.map.shard_count()), "the plan never ends");
+            assert!(moved <= 10 * usize::from(self.map.shard_count()), "rebalancing does not converge");
         }
     }
 

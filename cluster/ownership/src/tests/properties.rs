@@ -17,8 +17,8 @@ fn command() -> impl Strategy<Value = Command> {
         });
     prop_oneof![
         1 => (6..9_u32, 7..9_u16).prop_map(|(generation, shards)| Command::Found { generation, shards }),
-        // These nonces differ from those that `Log::join` uses. Otherwise, its join could be mistaken for a
-        // retry of the join of an evicted incarnation.
+        // These nonces differ from those that `Log::join` uses. Otherwise, the map could treat a new join as
+        // a retry, and return an evicted incarnation.
         6 => (0..NODES.len(), 1000..1030_u128).prop_map(|(node, nonce)| join(NODES[node], nonce)),
         4 => life().prop_map(|incarnation| Command::Depose { incarnation, reason: Reason::Silent }),
         4 => release,

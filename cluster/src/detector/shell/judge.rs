@@ -58,8 +58,8 @@ pub(super) struct DetectorTask {
     suspicion: Mutex<Suspicion>,
     verdicts: watch::Sender<Verdicts>,
     counts: Counts,
-    /// The peers that were logged as unreachable. By name, because a peer usually returns as a new
-    /// incarnation.
+    /// The peers that were logged as unreachable. They are keyed by name, because a peer usually returns as a
+    /// new incarnation.
     unreachable: Mutex<BTreeSet<Arc<str>>>,
 }
 

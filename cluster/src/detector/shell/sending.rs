@@ -87,7 +87,7 @@ async fn send(mut pipe: Pipe, dialer: &Dialer, judge: &DetectorTask) {
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "the detector is a shell with a clock of its own")]
+#[expect(clippy::disallowed_methods, reason = "the detector's I/O layer uses the real clock")]
 async fn sleep(wait: Duration) {
     tokio::time::sleep(wait).await;
 }

@@ -120,8 +120,8 @@ impl Suspicion {
             self.subjects.extract_if(.., |key, _| !wanted(key)).map(|(_, gone)| gone).collect();
         for subject in gone {
             if subject.is_linked() {
-                // Remember the link: if this node was evicted, it watches the same peers after it rejoins,
-                // and gets no new link event.
+                // Remember that the link is up. If this node was evicted, it watches the same peers after it
+                // rejoins, but their links are not reported again.
                 self.linked(subject.peer.incarnation);
             }
             match subject.suspected {

@@ -14,7 +14,7 @@ pub(super) struct Subject {
     pub(super) peer: PeerId,
     /// Why it is suspected, if it is.
     pub(super) suspected: Option<Reason>,
-    /// The token that the current suspicion has cost, if any.
+    /// The token that the current suspicion took from the eviction rate limiter, if any.
     pub(super) token: Option<Token>,
     since: Moment,
     last_beat: Option<Moment>,
@@ -22,7 +22,7 @@ pub(super) struct Subject {
     min_timeout: Duration,
     /// Whether its link has ever been up.
     was_up: bool,
-    /// When its link showed that it had failed.
+    /// When a connection attempt found the peer's port closed or its host unreachable.
     failed_at: Option<Moment>,
 }
 

@@ -1,5 +1,5 @@
-//! The token bucket that limits evictions by timeout. An immediate suspicion, after a closed port or an
-//! unreachable host, needs no token.
+//! The token bucket that limits how many nodes are evicted for missing heartbeats. An immediate suspicion,
+//! after a closed port or an unreachable host, needs no token.
 
 use super::Moment;
 use crate::detector::limits;

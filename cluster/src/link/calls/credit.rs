@@ -23,7 +23,7 @@ impl Credit {
         Self { left: Mutex::new(Left { items: items.into(), bytes: bytes.into() }), more: Notify::new() }
     }
 
-    /// Returns the credit of items that the reader has consumed.
+    /// Restores the credit for items that the reader has consumed.
     pub(super) fn give(&self, items: u32, bytes: u32) {
         let mut left = self.left.lock();
         left.items = left.items.saturating_add(items.into());

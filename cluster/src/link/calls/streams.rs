@@ -85,7 +85,8 @@ impl Subscription {
         Self { id, items, calls, owed: (0, 0), ended: None }
     }
 
-    /// Receives the next item. After the end, every call returns that end again. Cancel safe.
+    /// Receives the next item. Once the stream has ended, every call returns the reason why it ended. Cancel
+    /// safe.
     pub async fn recv(&mut self) -> Pushed {
         if let Some(end) = &self.ended {
             return end.clone();

@@ -1,5 +1,5 @@
-//! A process's cluster, name, incarnation and handshake keys. An edge holds only the edge secret, so a
-//! compromised edge cannot impersonate a node.
+//! A process's cluster, name, incarnation and handshake keys. An edge (a process that serves only customers)
+//! holds only the edge secret, so a compromised edge cannot impersonate a node.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -105,7 +105,7 @@ impl Links {
         calls.call(method, body, within).await
     }
 
-    /// Opens a stream that a peer pushes.
+    /// Opens a stream of items from a peer.
     pub fn open(&self, peer: &str, method: u16, body: Bytes) -> Result<Subscription, NotSent> {
         let calls = self.kept(peer).and_then(|kept| kept.calls());
         calls.ok_or(NotSent::NoLink)?.open(method, body)
@@ -117,7 +117,7 @@ impl Links {
         kept.pipe(lane).await
     }
 
-    /// One attempt of an edge to open a tunnel to a node.
+    /// Makes one attempt to open a tunnel from this edge to a node.
     pub async fn tunnel(&self, peer: &str) -> Result<Tunnel, ConnectError> {
         let _turn = self.tunnel_hellos.acquire().await;
         let kept = self.kept(peer).ok_or(ConnectError::NoPeer)?;

@@ -18,7 +18,7 @@ use crate::link::limits;
 static CUT: AtomicU64 = AtomicU64::new(0);
 static BEGAN: LazyLock<std::time::Instant> = LazyLock::new(now);
 
-#[expect(clippy::disallowed_methods, reason = "the link is a shell with a clock of its own")]
+#[expect(clippy::disallowed_methods, reason = "peer connections use the real clock")]
 fn now() -> std::time::Instant {
     std::time::Instant::now()
 }
@@ -55,7 +55,7 @@ impl DrillCut {
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "the link is a shell with a clock of its own")]
+#[expect(clippy::disallowed_methods, reason = "peer connections use the real clock")]
 fn poll_delay() -> Sleep {
     tokio::time::sleep_until(Instant::now() + limits::CUT_GLANCE)
 }

@@ -107,7 +107,7 @@ pub(crate) fn rehome(io: &mut Io) -> io::Result<()> {
     }
 }
 
-/// Sets how long the peer may accept no data before the connection fails.
+/// Makes the connection fail if the peer accepts no data for this long.
 pub(crate) fn set_stall_timeout(io: &Io, within: Duration) -> io::Result<()> {
     let socket = match io {
         Either::Left(socket) => socket,

@@ -39,6 +39,6 @@ fn copy(from: &Path) -> tempfile::TempDir {
 fn refusal(dir: &Path) -> OpenError {
     match recover::open(dir, SIZE) {
         Err(error) => error,
-        Ok(_) => panic!("it opened"),
+        Ok(_) => panic!("opening the log should have failed"),
     }
 }

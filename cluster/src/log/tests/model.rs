@@ -6,7 +6,8 @@ use proptest::prelude::*;
 use super::super::{Contents, Op};
 use super::{files, open};
 
-/// A random step. Its argument is relative, so it is valid in any state.
+/// A random step. Its argument is interpreted relative to the log's current indexes, so the step is valid in
+/// any state.
 #[derive(Clone, Debug)]
 enum Step {
     Append(u8),

@@ -87,7 +87,7 @@ fn every_write_after_a_failed_one_fails() {
         });
         let durable = tells.recv_timeout(WAIT).unwrap();
         failed += usize::from(!durable);
-        assert!(failed == 0 || !durable, "a write after a failed one was called durable");
+        assert!(failed == 0 || !durable, "a write succeeded after an earlier one had failed");
     }
     assert!(failed > 0);
     // This one would fit into the file that is still open.

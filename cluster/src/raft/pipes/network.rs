@@ -47,7 +47,7 @@ pub struct Net {
     pub cluster: RwLock<Option<u128>>,
     /// All tasks of the member.
     pub tasks: TaskTracker,
-    /// The runtime of those tasks, regardless of the caller's.
+    /// The runtime on which those tasks run, even if they are spawned from another one.
     pub home: Handle,
     /// Cancels those tasks.
     pub stop: CancellationToken,
@@ -88,7 +88,7 @@ impl Net {
         Ok(pipe)
     }
 
-    /// The shared caller for a member and lane.
+    /// The shared handle that sends calls to a member on this lane.
     pub fn caller(self: &Arc<Self>, to: Option<u64>, peer: &Peer, lane: Lane) -> Caller {
         let mut callers = self.callers.lock();
         callers.retain(|_, caller| caller.is_open());

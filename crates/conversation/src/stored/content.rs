@@ -1,4 +1,4 @@
-//! The encoding of a message's structured part, which is the same in both formats.
+//! The encoding of a message's structured part, which is the same in the store and between nodes.
 
 use std::collections::BTreeMap;
 

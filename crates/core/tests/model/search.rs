@@ -127,7 +127,7 @@ where
     found
 }
 
-#[expect(clippy::disallowed_methods, reason = "how long a search took is told to people and decides nothing")]
+#[expect(clippy::disallowed_methods, reason = "the duration of a search is only printed")]
 fn now() -> std::time::Instant {
     std::time::Instant::now()
 }

@@ -182,16 +182,16 @@ impl Stage {
     /// Ends the faults, waits for all requests, stops the clients, and waits for the sessions to end.
     fn heal(&self) {
         self.broken.store(true, Ordering::Relaxed);
-        self.world.note(&format!("nothing breaks any more, after {} turns", self.world.hash().1));
+        self.world.note(&format!("fault injection ends after {} polls", self.world.hash().1));
         self.cluster.calm();
         self.world.run_until(ANSWERS, || !self.oracle.has_no_failures() || self.is_silent());
         if self.oracle.has_no_failures() && !self.is_silent() && !self.world.is_spinning() {
             let waiting = self.talking.load(Ordering::Relaxed);
             self.oracle
-                .hangs(vec![format!("P6: {waiting} customers wait for an answer, though all is well")]);
+                .hangs(vec![format!("P6: {waiting} customers still have no response after the faults")]);
         }
         self.ground.over.store(true, Ordering::Relaxed);
-        self.world.note(&format!("everybody goes home, after {} turns", self.world.hash().1));
+        self.world.note(&format!("all clients stop after {} polls", self.world.hash().1));
         let mut open = Vec::new();
         for _ in 0..ENDS {
             if !self.oracle.has_no_failures() || self.world.is_spinning() {
@@ -219,7 +219,7 @@ impl Stage {
             if self.oracle.stale_rows(store).is_empty() {
                 return;
             }
-            self.ground.met.see("a list named somebody who had ended");
+            self.ground.met.see("an archived journal was still on the active list");
             for node in self.cluster.nodes().living() {
                 self.cluster.depose(&node.name, Reason::Silent);
             }
@@ -249,7 +249,7 @@ impl Stage {
 
     fn outcome(&self, seed: u64, met: &Coverage) -> Outcome {
         if self.world.is_spinning() {
-            self.oracle.hangs(vec!["P11: somebody does the same again and again, without a pause".into()]);
+            self.oracle.hangs(vec!["P11: livelock: the run exceeded its limit on task polls".into()]);
         }
         Outcome {
             seed,

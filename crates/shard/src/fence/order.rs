@@ -100,7 +100,8 @@ impl CheckOrder {
         Next::Begin(self.begun)
     }
 
-    /// The earliest start of the next check, given the backoff, the minimum interval and the spreading.
+    /// The earliest start of the next check, given the backoff, the minimum interval and the even spacing of
+    /// concurrent checks.
     fn earliest(&self) -> u64 {
         let Some(last) = self.last else { return self.failed.1 };
         let apart = u64::try_from(self.pace.apart.as_nanos()).unwrap_or(u64::MAX);

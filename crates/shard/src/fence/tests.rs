@@ -119,11 +119,11 @@ impl Rows for Gate {
     }
 
     fn write(&self, _: Batch) -> Pending<Result<(), WriteError>> {
-        unreachable!("a looker does not write")
+        unreachable!("the fence task never writes")
     }
 
     fn read(&self, _: Slice) -> Pending<Result<Page, ReadError>> {
-        unreachable!("a looker reads nothing but fences")
+        unreachable!("the fence task reads only fences")
     }
 
     fn check_fence(&self, _: FenceKey) -> Pending<Result<FenceState, ReadError>> {
@@ -136,7 +136,7 @@ impl Rows for Gate {
     }
 
     fn fence(&self, _: FenceKey) -> Pending<Result<(), WriteError>> {
-        unreachable!("a looker does not fence")
+        unreachable!("the fence task never stores a fence")
     }
 
     fn compare_and_set(
@@ -146,7 +146,7 @@ impl Rows for Gate {
         _: Option<Bytes>,
         _: Bytes,
     ) -> Pending<Result<Swap, WriteError>> {
-        unreachable!("a looker claims nothing")
+        unreachable!("the fence task never uses compare-and-set")
     }
 }
 

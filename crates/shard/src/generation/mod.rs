@@ -34,10 +34,11 @@ pub enum GenerationError {
 /// Takes the next generation and fences all earlier ones, after which the caller may read journals.
 ///
 /// # Errors
-/// The store failed, or has a different number of shards. A number that was already taken is never used.
+/// The store failed, or has a different number of shards. If this call had already taken a generation number,
+/// that number stays unused.
 pub async fn generation(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Result<Cluster, GenerationError> {
     let taken = begin(rows, shards, secret).await?;
-    // The earlier generations are fenced even if a later one wins this race.
+    // Even if a later generation supersedes this one before `finish`, the earlier ones are already fenced.
     finish(rows, &taken).await?;
     Ok(Cluster { fenced_below: taken.generation, ..taken })
 }

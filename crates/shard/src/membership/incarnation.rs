@@ -376,7 +376,7 @@ impl RunningIncarnation {
     }
 
     /// Schedules the next periodic fence check. It detects an eviction or a lost store connection even on an
-    /// idle node, before a client's request has to.
+    /// idle node, before a client's request runs into the failure.
     fn probe_store(&mut self) {
         let pause = self.services.runtime.sleep(Duration::from_millis(limits::IDLE_LOOK_MS));
         let map = self.ownership_log.view().map.clone();

@@ -30,7 +30,7 @@ pub(super) const CHECK_EVERY: Duration = Duration::from_millis(500);
 pub(super) enum Cause {
     /// It was evicted and cannot rejoin.
     Evicted,
-    /// It reaches neither the store nor another site, so it cannot learn of its eviction.
+    /// It reaches neither the store nor another site, so it cannot find out whether it was evicted.
     Minority,
 }
 

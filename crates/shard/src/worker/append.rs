@@ -1,5 +1,5 @@
 //! Numbers and timestamps the events of a decision, and stores them in one write, which is retried with the
-//! same bytes until its outcome is known. Discloses nothing.
+//! same bytes until its outcome is known. This module does not acknowledge or publish events.
 
 use std::sync::Arc;
 use std::time::Duration;

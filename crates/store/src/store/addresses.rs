@@ -17,7 +17,7 @@ const VERSION: u8 = 1;
 const FLAGS: Bytes = Bytes::from_static(b"flags");
 const LATEST: Bytes = Bytes::from_static(b"latest");
 const PARENT: Bytes = Bytes::from_static(b"parent");
-/// The ids of clients have no spaces, so they never collide with derived ones.
+/// Message ids that clients choose contain no spaces, so they never collide with derived ones.
 const ID_PREFIX: &str = "channel ";
 /// The maximum number of compare-and-set attempts when other nodes change the flags concurrently.
 const SWAP_TRIES: usize = 8;
@@ -209,8 +209,8 @@ impl AddressBook {
         SessionId(self.hash("channel thread", channel, address, self.topic()))
     }
 
-    /// Reads the partitions of these addresses in parallel. Each address is followed by its alternative form,
-    /// and none is listed twice.
+    /// Reads the partitions of these addresses in parallel. If a phone number has a second notation, the
+    /// result lists that right after it. No address is listed twice.
     pub async fn read(
         &self,
         channel: &str,
@@ -229,7 +229,7 @@ impl AddressBook {
         futures_util::future::try_join_all(reads).await
     }
 
-    /// The flags of an address as the provider wrote it. An invalid address has none.
+    /// The flags of an address, which is given in the provider's notation. An invalid address has none.
     pub async fn flags(
         &self,
         (channel, kind): (&str, ChannelKind),

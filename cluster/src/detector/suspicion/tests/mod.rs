@@ -132,7 +132,7 @@ fn buffered_heartbeats_of_a_killed_process_do_not_clear_it() {
 #[test]
 fn a_false_alarm_refunds_its_token() {
     let mut world = World::of(2);
-    // Uses every token before the bucket can refill.
+    // Without refunds, these two false alarms would empty the token bucket that limits suspicions.
     for silence in [700, 1_300] {
         world.run(500, |_| true);
         world.run(silence, |number| number == 1);
@@ -301,7 +301,7 @@ fn suspicions_by_timeout_are_rate_limited() {
     world.run(5_000, |_| true);
     world.run(2_000, |number| number > 25);
     assert_eq!(world.suspected.len(), 10, "the budget should cover a third of the 30 peers");
-    // Failures that a link shows are not limited.
+    // Suspicions caused by a link failure are not rate-limited.
     (11..=20).for_each(|number| world.link(number, LinkState::Unreachable));
     assert_eq!(world.suspected.len(), 20);
     world.run(30_000, |number| number > 25);

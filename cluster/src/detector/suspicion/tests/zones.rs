@@ -1,4 +1,4 @@
-//! The eviction budget of nine nodes in zones, which is two tokens.
+//! Tests how zone outages count against the eviction rate limit. With nine nodes, its bucket has two tokens.
 
 use super::*;
 

@@ -9,7 +9,7 @@ use crate::types::*;
 
 const RESERVATION: ReservationId = ReservationId(0xfeed_beef);
 
-/// Released kinds with new fields or values.
+/// Event kinds from earlier releases that have gained fields or values at level 3.
 fn extended() -> Vec<(&'static str, EventKind)> {
     let (reservation, queue) = (RESERVATION, || "support".to_owned());
     let skills = || [("contracts".to_owned(), 3)].into();

@@ -246,7 +246,7 @@ fn every_kind_of_event_and_notice_matches_its_golden_line() {
     assert_golden("session_event_v1.hex", &samples, bytes, |row| decode_event(Seq(3), row));
 }
 
-/// Kinds up to 22 are released, and a released level never grows.
+/// Event kinds up to 22 predate level 3. Nothing may be added to a level once it is released.
 #[test]
 fn released_events_keep_their_levels_and_new_kinds_require_level_3() {
     for (name, event) in all_samples() {

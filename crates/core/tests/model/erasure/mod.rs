@@ -31,7 +31,7 @@ enum Break {
     StubFirst,
     /// E4: the events are deleted before the files that they name.
     EventsFirst,
-    /// E5: deletes only beat the archiver's constant timestamp.
+    /// E5: the timestamp of deletes exceeds the archiver's, but not that of a redaction.
     LowTimestamp,
 }
 
@@ -64,7 +64,7 @@ impl Writes {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Owner {
-    /// The writes that its inventory saw.
+    /// The writes that it saw when it read the conversation's rows.
     saw: Option<Writes>,
     /// The number of its writes that are sent. All but the last are stored.
     sent: usize,

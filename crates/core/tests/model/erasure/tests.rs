@@ -1,4 +1,4 @@
-//! Erasure holds with and without a record, and fails with each of its rules broken.
+//! The erasure invariants hold with and without a record, and breaking any one rule violates them.
 
 use super::{Break, COMPLETE, Erasure, FINAL, NEVER_EMPTY};
 use crate::search::{fails, holds};

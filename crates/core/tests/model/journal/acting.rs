@@ -1,5 +1,6 @@
-//! Rules 8 to 13: an owner's actions after adoption, using the production `Window` and `Ids`. A write reaches
-//! its quorum in the step of the fence check that needs it, because nothing else depends on that moment.
+//! Rules 8 to 13: an owner's actions after adoption, using the production `Window` and `Ids`. The model
+//! stores a write on a quorum in the same step that starts its fence check, because no other action depends
+//! on when the write completes.
 
 use holdfast_core::store::journal::ids::{IdLookup, Ids};
 use holdfast_core::store::journal::window::Window;

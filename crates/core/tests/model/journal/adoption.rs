@@ -176,7 +176,7 @@ impl Journal {
     }
 }
 
-/// The item with this epoch and seq. If there are two, returns the one that a read would.
+/// The item with this epoch and seq. If there are two, returns the one that wins in a read.
 fn item(s: &State, of: u8, seq: u8, seen: u64) -> u8 {
     let slots = (of * SLOTS as u8..).take(SLOTS).filter(|item| s.row(*item).seq == seq);
     slots.max_by_key(|item| (seen & (1 << item) != 0, s.row(*item).msg)).expect("a key that was read exists")

@@ -22,7 +22,7 @@ fn check_huge(name: &str, model: Journal) {
     if huge() {
         check(name, model);
     } else {
-        eprintln!("model journal {name}: left to HOLDFAST_MODEL=huge");
+        eprintln!("model journal {name}: skipped without HOLDFAST_MODEL=huge");
     }
 }
 
@@ -131,9 +131,9 @@ fn rules_hold_with_small_windows() {
 #[test]
 fn old_message_ids() {
     let with = |m: Journal| m.with(|m| (m.ids, m.window) = (Some(1), Some(1)));
-    check("2x2, ids of 1 event", with(Journal::of(2, 2)));
-    check("2x3, ids of 1 event", with(Journal::of(2, 3)));
-    check_large("3x2, ids of 1 event", with(Journal::of(3, 2)));
+    check("2x2, 1 id in memory", with(Journal::of(2, 2)));
+    check("2x3, 1 id in memory", with(Journal::of(2, 3)));
+    check_large("3x2, 1 id in memory", with(Journal::of(3, 2)));
 }
 
 #[test]

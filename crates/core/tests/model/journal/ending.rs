@@ -1,6 +1,7 @@
 //! Rules 14 to 17: archiving. Any owner that knows the record to be stored may delete the journal's
 //! partitions and its active-list row, in either order. The record and list rows are modeled without
-//! replicas, as unsent, sent or stored, because a reader of a single key cannot distinguish more.
+//! replicas, as unsent, sent or stored, because only these three states affect what a read of a single key
+//! can return.
 
 use holdfast_core::store::journal::lists::stamp;
 

@@ -11,17 +11,17 @@ pub const KEPT: &str = "P1/P5 published is adopted";
 /// P1: no owner finds a watermark beyond the end of the chain.
 pub const WHOLE_STORE: &str = "P1 nothing is found damaged";
 /// P1: an acknowledged event never changes.
-pub const SAME: &str = "P1 what was answered stays";
+pub const SAME: &str = "P1 acknowledged events never change";
 /// P2 and P4: of any two owners' published events, one sequence is a prefix of the other.
-pub const ALIKE: &str = "P2/P4 published alike";
+pub const ALIKE: &str = "P2/P4 all owners publish the same sequence";
 /// P3: no message appears twice.
 pub const ONCE: &str = "P3 once";
 /// P4: a direct reader of the store shows no ghost.
-pub const SHOWN: &str = "P4 shown is true";
+pub const SHOWN: &str = "P4 readers see no ghost";
 /// P4: the record matches the journal.
 pub const RECORD: &str = "P4 record is true";
 /// Rule 12: a client that has seen an event is never told that it does not exist.
-pub const AHEAD: &str = "P1 shown is not denied";
+pub const AHEAD: &str = "P1 a published event is never reported missing";
 /// P6: a session is listed until it is archived.
 pub const LISTED: &str = "P6 listed";
 /// A decision is published and adopted whole or not at all.

@@ -57,7 +57,7 @@ pub struct Row {
     pub seq: u8,
     /// The message's index.
     pub msg: u8,
-    /// Rows of its decision that follow.
+    /// The number of later rows that belong to the same decision.
     pub more: u8,
     /// Its watermark.
     pub last_final: u8,

@@ -1,4 +1,5 @@
-//! An owner's actions: listing, acknowledging, dormancy, waking, archiving and moving the mark.
+//! An owner's actions: listing, acknowledging, dormancy, waking, archiving and moving the *mark*, the stored
+//! position at which reads of the active list start.
 
 use super::state::{Kind, Need, OWNERS, Residency, State, WRITES, Write, place};
 use super::{Act, Break, List};

@@ -2,8 +2,9 @@
 //! reads the active list and the wake-ups in either order while writes arrive, and must find the session
 //! (P6).
 //!
-//! It covers two layouts: a single row that is inserted and deleted, and rows at positions with a mark.
-//! Events are not modeled; a clean fence check stands for an acknowledgement.
+//! It covers two layouts. In one, a single row is inserted and deleted. In the other, each insert has a new
+//! position, and reads start at a stored position, the *mark*. Events are not modeled; a clean fence check
+//! stands for an acknowledgement.
 
 mod acting;
 mod reading;
@@ -145,7 +146,7 @@ impl Model for List {
                     middle.need == Need::Awake && slept && last.found_active
                 },
             ),
-            Property::sometimes("a sleeper is found by its wake-up alone", |list, s: &State| {
+            Property::sometimes("a dormant session is found by its wake-up alone", |list, s: &State| {
                 let (middle, last) = (s.of(list.owners - 2), s.of(list.owners - 1));
                 middle.need == Need::Dormant && last.has_read() && last.found_wake && !last.found_active
             }),

@@ -40,7 +40,8 @@ impl List {
         match owner.rows_read {
             0 => {
                 out.push(Act::ReadMark { e, mark: 0 });
-                // No owner waits for a mark's write, so a read may return any of them.
+                // A mark is the stored position at which reads start. No owner waits until its mark is
+                // stored, so a read may return any mark that was sent.
                 out.extend(s.all(Kind::Mark).map(|(_, _, mark)| Act::ReadMark { e, mark: mark.to }));
             }
             1 => self.row_acts(s, e, out),

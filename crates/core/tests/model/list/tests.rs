@@ -73,7 +73,7 @@ fn rows_are_deleted_without_a_fence_check() {
 
 #[test]
 fn a_mark_passes_live_rows() {
-    broken("mark passes rows on their way", true, Break::MarkPassesOwn);
+    broken("reads start after rows in flight", true, Break::MarkPassesOwn);
     broken("mark passes rows of others", true, Break::MarkPassesFound);
     broken("mark by an owner that has not read", true, Break::MarkUnread);
 }

@@ -1,4 +1,5 @@
-//! Steps of the list model as text. A row or mark is named by its owner and counter.
+//! Steps of the list model as text. A row or mark (the position at which reads start) is named by its owner
+//! and counter.
 
 use super::state::{State, WRITES};
 use super::{Act, List};
@@ -25,12 +26,12 @@ impl Traceable for List {
             }
             Act::List(e) => format!("E{e} sends the active row {}", next(e)),
             Act::Rely(e) => format!("E{e} relies on the row that is there"),
-            Act::BeginCheck(e) => format!("E{e} what it sent is stored; it looks"),
+            Act::BeginCheck(e) => format!("E{e} has stored its write and begins a fence check"),
             Act::Clean { e, ack } => format!(
                 "E{e} {:?} to {:?}, {}",
                 before.of(e).residency,
                 after.of(e).residency,
-                if ack { "answers" } else { "answers nobody" }
+                if ack { "acknowledges" } else { "acknowledges nothing" }
             ),
             Act::GoingDormant(e) => format!("E{e} sends the wake-up {}", next(e)),
             Act::Cancel(e) => format!("E{e} stays awake"),

@@ -110,7 +110,7 @@ impl Model for Session {
                 promises.all(|promise| (promise.condition)(&session.journal, &s.journal))
             }),
             Property::always("P6 found", |session, s: &State| list::found(&session.list, &s.list)),
-            Property::sometimes("a sleeper is answered by the next owner", |session, s: &State| {
+            Property::sometimes("the next owner appends to a dormant session", |session, s: &State| {
                 (1..session.journal.owners).any(|e| {
                     let owner = s.list.of(e);
                     owner.found_wake && !owner.found_active && s.journal.answers(e)

@@ -13,7 +13,8 @@ use crate::net::Node;
 use crate::store::weather::FaultRates;
 use crate::world::{Rng, World};
 
-/// The largest injected clock offset, in milliseconds. Other nodes are up to three seconds ahead.
+/// The largest injected clock offset, in milliseconds. Without this fault, a node's clock is up to three
+/// seconds ahead.
 const SET: u64 = 40_000;
 /// Milliseconds to wait for a session that is becoming dormant.
 const PATIENCE: u32 = 30_000;
@@ -182,7 +183,7 @@ impl Faults {
     /// Withholds the store's responses from a node, and sometimes evicts it.
     fn cut_store(&self) {
         let Some(node) = self.victim() else { return };
-        self.world.note(&format!("{} does not hear the store", node.name));
+        self.world.note(&format!("{} receives no responses from the store", node.name));
         node.port.cut(true);
         if self.chance.happens(500) {
             self.noticed(node.name.clone(), (100, 1_500));
@@ -246,7 +247,7 @@ impl Faults {
     }
 
     /// Waits until a session is becoming dormant, then evicts all nodes and cuts them off from the store. The
-    /// next owner finds the session on both lists.
+    /// next owner finds both the session's active-list row and its wake-up.
     fn evict_during_dormancy(&self) {
         self.beside(|faults| async move {
             for _ in 0..PATIENCE {

@@ -44,7 +44,7 @@ struct Inner {
     secret: [u8; 32],
     groups: AtomicU64,
     running: Mutex<BTreeMap<String, Many>>,
-    /// The nodes that are starting, because two faults may restart the same one.
+    /// The nodes that are starting. This prevents two faults from restarting the same node concurrently.
     starting: Mutex<BTreeSet<String>>,
 }
 

@@ -41,7 +41,7 @@ fn every_seed_keeps_every_promise() {
     let outcomes = &*PLAYED;
     let of = |number: fn(&Outcome) -> u64| outcomes.values().map(number).sum::<u64>();
     println!(
-        "{} seeds: {} inputs, {} changes of owner, {} turns, {} s of their time",
+        "{} seeds: {} inputs, {} changes of owner, {} polls, {} s of virtual time",
         outcomes.len(),
         of(|o| o.inputs),
         of(|o| o.changes),
@@ -73,7 +73,7 @@ fn a_seed_is_reproducible_event_by_event() {
     let first = PLAYED.values().take(usize::try_from(TWICE).unwrap_or(1));
     let (from, seeds) = (PLAYED.keys().next().copied().unwrap_or(1), TWICE.min(PLAYED.len() as u64));
     let wanted = Wanted { from, seeds, minutes: None, first: false };
-    let again = run_seeds("the first once more", &wanted, Breaks::default());
+    let again = run_seeds("determinism check", &wanted, Breaks::default());
     for outcome in first {
         let seed = outcome.seed;
         assert_eq!(outcome.hash, again[&seed].hash, "seed {seed} is not deterministic");
@@ -87,7 +87,7 @@ fn one_seed_can_be_looked_at() {
     outcome.notes.iter().for_each(|note| println!("{note}"));
     let Outcome { met, inputs, changes, hash, seconds, .. } = &outcome;
     met.iter().for_each(|(what, times)| println!("{times:>9}  {what}"));
-    println!("{inputs} inputs, {changes} changes, {seconds} s, {} turns, hash {:x}", hash.1, hash.0);
+    println!("{inputs} inputs, {changes} changes, {seconds} s, {} polls, hash {:x}", hash.1, hash.0);
     assert!(outcome.failures.is_empty(), "{}", told(&outcome));
 }
 

@@ -75,7 +75,7 @@ pub fn told(outcome: &Outcome) -> String {
 }
 
 impl<'a> Progress<'a> {
-    #[expect(clippy::disallowed_methods, reason = "whoever waits is told in real time; no world sees it")]
+    #[expect(clippy::disallowed_methods, reason = "progress reports use real time, outside the simulation")]
     fn new(name: &'a str, wanted: &'a Wanted) -> Self {
         let (played, failed) = (AtomicU64::new(0), AtomicU64::new(0));
         Self { name, wanted, began: Instant::now(), told: Mutex::default(), played, failed }

@@ -61,7 +61,7 @@ impl OwnershipLog for LogClient {
             log.reached().await;
             if log.fails() {
                 log.perhaps_later(command);
-                return Err(ProposalUnknown("nobody knows what became of it".into()));
+                return Err(ProposalUnknown("the proposal timed out".into()));
             }
             let joins = matches!(command, Command::Join(_));
             let answer = log.apply(&command);

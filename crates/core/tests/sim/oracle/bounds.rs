@@ -2,7 +2,7 @@
 
 use crate::store::Store;
 
-/// The window, plus the events of one input that may exceed it.
+/// The limit on unpublished events, plus an allowance because the last accepted input may exceed that limit.
 const MAX_IN_FLIGHT: usize = 32 + 16;
 
 pub(super) fn audit(store: &Store) -> Option<String> {

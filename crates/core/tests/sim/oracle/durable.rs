@@ -28,7 +28,7 @@ pub(super) fn shown(session: &Session, event: &Arc<Event>) -> Option<String> {
 /// Checks that a rejection does not imply lost data.
 pub(super) fn refused(ask: &ActRequest, error: &RequestError) -> Option<String> {
     let why = unsound(error)?;
-    Some(format!("P1: {} meets a session that {why}: published events are missing", ask.id.0))
+    Some(format!("P1: {} finds that the session {why}: published events are missing", ask.id.0))
 }
 
 /// Describes the errors that are impossible with a durable store and correct state machines.
@@ -48,7 +48,7 @@ pub(super) fn audit(session: &Session, record: &[Event]) -> Vec<String> {
         match event {
             Some(event) if event.id.as_ref() == Some(id) && says(session, id, event) => {}
             Some(event) => {
-                found.push(format!("P1: {} was acknowledged at {seq}, where {:?} stands", id.0, event.what))
+                found.push(format!("P1: {} was acknowledged at {seq}, which holds {:?}", id.0, event.what))
             }
             None => found.push(format!("P1: {} was acknowledged at {seq} and is lost", id.0)),
         }

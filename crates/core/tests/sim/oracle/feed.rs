@@ -81,7 +81,7 @@ impl Consumer {
         }
     }
 
-    /// The records whose final seq it has not processed.
+    /// The records whose final seq this consumer has not processed.
     pub fn missed(&self, store: &Store) -> Vec<String> {
         let progress = self.0.lock();
         let records = store.table(Table::Records).into_iter().filter(|(_, part)| *part == part_key(0));

@@ -19,12 +19,12 @@ pub(super) fn audit(session: &Session, record: &[Event]) -> Vec<String> {
     for (seq, event) in &session.shown {
         let stands = usize::try_from(*seq).ok().and_then(|seq| record.get(seq.checked_sub(1)?));
         if stands != Some(&**event) {
-            found.push(format!("P4: {:?} was shown at {seq}, where {:?} stands", event.what, stands));
+            found.push(format!("P4: {:?} was shown at {seq}, which holds {:?}", event.what, stands));
         }
     }
     for (id, why) in session.refused.iter().filter(|(id, _)| !session.acked.contains_key(*id)) {
         if let Some(event) = record.iter().find(|event| event.id.as_ref() == Some(id)) {
-            found.push(format!("P4: {} was refused ({why}) and stands at {}", id.0, event.seq));
+            found.push(format!("P4: {} was rejected ({why}) but is stored at {}", id.0, event.seq));
         }
     }
     found

@@ -22,13 +22,13 @@ impl Oracle {
         let born =
             sessions.iter().filter(|(_, session)| session.acked.keys().any(|asked| asked.0 == "create"));
         let open = born.filter(|(id, _)| !is_recorded(store, &JournalId::Session(**id)));
-        let open: Vec<String> = open.map(|(id, _)| format!("P6: {id} does not come to its end")).collect();
+        let open: Vec<String> = open.map(|(id, _)| format!("P6: {id} has not been archived")).collect();
         if !open.is_empty() {
             return open;
         }
         let listed = listed(store).into_iter().map(|(_, id)| id);
         let open = listed.filter(|id| is_there(store, id) && !is_recorded(store, id));
-        open.map(|id| format!("P6: {id:?} is listed and does not come to its end")).collect()
+        open.map(|id| format!("P6: {id:?} is listed and has not been archived")).collect()
     }
 
     /// The archived journals that are still listed. A row of a journal that was never created is harmless.
@@ -45,7 +45,7 @@ impl Oracle {
         let forgotten = over(store).filter(|(row, _)| known(row));
         forgotten
             .map(|((shard, place, _), id)| {
-                format!("P6: the owner of shard {shard} forgets {id:?}, listed at {place:?}")
+                format!("P6: the owner of shard {shard} did not unlist {id:?} at {place:?}")
             })
             .collect()
     }

@@ -13,7 +13,7 @@ use super::Session;
 pub(super) fn acknowledged(session: &Session, id: &MessageId, receipt: &Receipt) -> Option<String> {
     let first = *session.acked.get(id)?;
     (first != receipt.seq.0)
-        .then(|| format!("P3: {} was acknowledged at {first} and is at {} again", id.0, receipt.seq))
+        .then(|| format!("P3: {} was acknowledged at {first} and again at {}", id.0, receipt.seq))
 }
 
 /// Checks that a duplicate is recognized, and gets the original seq.
@@ -46,7 +46,7 @@ pub(super) fn audit(record: &[Event]) -> Vec<String> {
     for event in record {
         let Some(id) = &event.id else { continue };
         if let Some(first) = places.insert(id, event.seq.0) {
-            found.push(format!("P3: {} stands at {first} and at {}", id.0, event.seq));
+            found.push(format!("P3: {} is stored at both {first} and {}", id.0, event.seq));
         }
     }
     found

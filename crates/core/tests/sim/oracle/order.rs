@@ -9,7 +9,7 @@ use super::{Level, Session};
 
 /// Checks that a reader's seqs increase.
 pub(super) fn shown(after: Seq, event: &Arc<Event>) -> Option<String> {
-    (event.seq <= after).then(|| format!("P2: a reader who had come to {after} is shown {}", event.seq))
+    (event.seq <= after).then(|| format!("P2: a reader at seq {after} received seq {}", event.seq))
 }
 
 /// Checks that the record has no gap, and that no reader skipped a visible event.

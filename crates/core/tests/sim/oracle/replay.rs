@@ -19,7 +19,7 @@ pub(super) fn parts(store: &Store, id: &JournalId) -> Result<(RecordHead, Parts)
     let rows: Vec<(Bytes, Bytes)> = store.all(Table::Records, &keys::journal(id).into());
     let (first, rest) = rows.split_first().ok_or("there is no record")?;
     if first.0 != part_key(0) {
-        return Err("the record has no proof".into());
+        return Err("the record has no part 0".into());
     }
     let proof = RecordHead::read(&first.1).map_err(|error| error.to_string())?;
     let mut events = Vec::new();
@@ -46,7 +46,7 @@ pub(super) fn audit(store: &Store, id: SessionId, record: &[Event]) -> Vec<Strin
     });
     match sealed {
         Ok(sealed) if sealed == machine => Vec::new(),
-        Ok(_) => vec!["P10: a replay gives another state than the owner sealed".into()],
+        Ok(_) => vec!["P10: the replayed state differs from the archived one".into()],
         Err(why) => vec![format!("P10: {why}")],
     }
 }

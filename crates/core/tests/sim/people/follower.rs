@@ -43,7 +43,7 @@ impl Follower {
         while !self.ground.is_over() {
             let node = self.ground.node().await;
             if self.last > 0 && before.replace(node.name.clone()).is_some_and(|before| before != node.name) {
-                self.ground.met.see("a follower went on at another node");
+                self.ground.met.see("a follower resumed at another node");
             }
             match self.connect(&node).await {
                 End::Again => self.ground.pause((5, 200)).await,

@@ -114,7 +114,7 @@ impl ClientEnv {
                     self.oracle.acknowledged((session, who), ask, &receipt);
                     let now = self.log.epoch(place::shard_of_session(session, self.shards));
                     if receipt.repeated && tries > 1 && now != epoch {
-                        self.met.see("a repeat was answered across a takeover");
+                        self.met.see("a retry was deduplicated after a takeover");
                     }
                     return Some(Ok(receipt));
                 }

@@ -67,7 +67,7 @@ pub fn center() -> String {
     format!("{CENTER}{}", AGENTS.iter().map(agent).collect::<String>())
 }
 
-/// A session of a seed, by number.
+/// Derives a session id from the run's seed and the session's number.
 pub fn session(seed: u64, number: u64) -> SessionId {
     let mut id = [0; 16];
     id[..8].copy_from_slice(&seed.wrapping_mul(0x9e37_79b9_7f4a_7c15).to_be_bytes());

@@ -1,6 +1,7 @@
 //! A store with three replicas and only the guarantees that the protocol assumes. A successful write is on
 //! two replicas, and a read asks two at different times. A write may arrive late, in part or on one replica
-//! only, and its outcome may stay unknown. Acknowledged data is lost only under a mutation.
+//! only, and its outcome may stay unknown. Acknowledged data is lost only if a test deliberately breaks that
+//! guarantee.
 //!
 //! | Module | Purpose |
 //! |---|---|
@@ -43,7 +44,7 @@ static CIPHER: LazyLock<Option<RowCipher>> = LazyLock::new(|| {
     std::env::var_os("HOLDFAST_SIM_ENCRYPTED").and(Key::from_bytes(&[7; 32])).as_ref().map(RowCipher::new)
 });
 
-/// A stored value as its writer passed it.
+/// The plaintext of a stored value.
 fn decrypted(key: RowKey<'_>, value: &Bytes) -> Bytes {
     CIPHER.as_ref().map_or_else(|| value.clone(), |cipher| cipher.decrypt(key, value).expect("an intact row"))
 }

@@ -32,7 +32,7 @@ pub struct Replica {
 }
 
 impl Cell {
-    /// The larger timestamp wins; at equal ones a delete, then the larger value.
+    /// The larger timestamp wins. On a tie, a delete beats a value, and a larger value beats a smaller one.
     fn beats(&self, other: &Self) -> bool {
         let rank = |cell: &Self| (cell.timestamp, cell.value.is_none());
         rank(self).cmp(&rank(other)).then_with(|| tie_break(&self.value, &other.value)).is_gt()

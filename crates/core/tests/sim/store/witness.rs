@@ -83,7 +83,7 @@ impl Witness {
             && self.going_dormant.get(&journal).is_some_and(|by| *by < rank(epoch))
         {
             self.going_dormant.remove(&journal);
-            self.met.see("a takeover met a session that fell asleep");
+            self.met.see("a session was taken over while becoming dormant");
         }
     }
 
@@ -111,7 +111,7 @@ impl Witness {
         let (least, most) = (landed.iter().min().copied(), landed.iter().max().copied());
         let torn = least.is_some_and(|least| least < QUORUM) && most.is_some_and(|most| most >= QUORUM);
         if torn && mutations.iter().any(|mutation| epoch_start_of(mutation).is_some()) {
-            self.met.see("a take was torn");
+            self.met.see("a claim was partly stored");
         }
     }
 
@@ -130,7 +130,7 @@ impl Witness {
         if let Some((row, epoch, seq)) = row_of(mutation)
             && is_ghost(replica, &journal(&row.0), (epoch, seq))
         {
-            self.met.see("a row landed behind a cut");
+            self.met.see("a late row arrived as a ghost");
         }
         if let Mutation::Delete { table: Table::ActiveSessions, partition, clustering, timestamp } = mutation
             && is_listed_later(replica, partition, (clustering, *timestamp))

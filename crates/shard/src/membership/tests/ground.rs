@@ -219,7 +219,7 @@ async fn node_by(
     let many = start_many((runtime, store.clone()), ports, member).await.expect("it starts");
     let router = many.router.clone();
     if router.center().version == 0 {
-        router.apply_center(0, center()).await.expect("it is applied");
+        router.apply_center(0, center()).await.expect("the configuration should be valid");
     }
     Node { many, takeover_log, router }
 }

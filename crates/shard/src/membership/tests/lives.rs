@@ -63,9 +63,9 @@ fn a_drained_node_hands_over_all_shards_and_returns_as_a_new_incarnation() {
     live(async {
         let ownership_log = Agreed::new();
         let (one, two) = two(&ownership_log).await;
-        let (aside, _) = ownership_log.life("one").expect("it joined");
+        let (aside, _) = ownership_log.life("one").expect("the node should have joined");
         ownership_log.does(&Command::Drain { incarnation: aside });
-        ownership_log.until("one has nothing", |ownership_log| ownership_log.shards("one").is_empty()).await;
+        ownership_log.until("one is drained", |ownership_log| ownership_log.shards("one").is_empty()).await;
         assert_eq!(
             ownership_log.life("one"),
             Some((aside, State::Draining)),
@@ -100,7 +100,7 @@ fn handovers_wait_for_the_next_owner_to_read_its_journals() {
         ownership_log.until("node one owns all shards", all("one", usize::from(SHARDS))).await;
         let _two = node("two", &ownership_log, &store).await;
         ownership_log.until("node two owns the first shards", all("two", HANDED_OVER_AT_ONCE)).await;
-        let (aside, _) = ownership_log.life("one").expect("it joined");
+        let (aside, _) = ownership_log.life("one").expect("the node should have joined");
         ownership_log.does(&Command::Drain { incarnation: aside });
         slow.open();
         ownership_log.until("node two owns all shards", all("two", usize::from(SHARDS))).await;
@@ -113,7 +113,7 @@ fn a_drained_node_can_still_be_stopped() {
     live(async {
         let ownership_log = Agreed::new();
         let (one, _two) = two(&ownership_log).await;
-        let (aside, _) = ownership_log.life("one").expect("it joined");
+        let (aside, _) = ownership_log.life("one").expect("the node should have joined");
         ownership_log.does(&Command::Drain { incarnation: aside });
         one.many.stop(Duration::from_secs(10)).await;
         let ended = |ownership_log: &Agreed| ownership_log.life("one") == Some((aside, State::Gone));
@@ -127,7 +127,7 @@ fn a_takeover_is_logged_from_detection_to_acknowledgement() {
     live(async {
         let ownership_log = Agreed::new();
         let (_one, two) = two(&ownership_log).await;
-        let (lost, _) = ownership_log.life("one").expect("it joined");
+        let (lost, _) = ownership_log.life("one").expect("the node should have joined");
         *ownership_log.closed.lock() = true;
         two.takeover_log.found(lost);
         ownership_log.does(&Command::Depose { incarnation: lost, reason: Reason::Silent });
@@ -149,7 +149,7 @@ fn an_evicted_node_without_peers_is_isolated_immediately() {
     live(async {
         let ownership_log = Agreed::new();
         let (one, _two) = two(&ownership_log).await;
-        let (lost, _) = ownership_log.life("one").expect("it joined");
+        let (lost, _) = ownership_log.life("one").expect("the node should have joined");
         (*ownership_log.closed.lock(), *ownership_log.alone.lock()) = (true, true);
         ownership_log.does(&Command::Depose { incarnation: lost, reason: Reason::Silent });
         let mut isolated = one.many.isolated.clone();

@@ -1,5 +1,5 @@
 //! A journal in memory: its state machine, and the state around it that must survive a panic of the machine.
-//! Performs no I/O and decides no input.
+//! This module performs no I/O, and does not run inputs through the state machine.
 
 mod gauge;
 mod state;
@@ -93,7 +93,7 @@ pub enum AfterPublish {
 #[derive(Debug)]
 pub struct Follower {
     pub to: Mailbox,
-    /// The reader, for a session; the system for an agent's journal.
+    /// Who follows the session. For an agent's journal, this is always the system principal.
     pub who: Principal,
     /// The last event that it had when it attached.
     pub known: Seq,
@@ -184,7 +184,7 @@ pub struct WriteInFlight {
 pub enum NoteTopic {
     /// To the matchmaker: a session's request for an agent, or an agent's availability.
     Matchmaker,
-    /// To the matchmaker: the request of a consult with a queue.
+    /// To the matchmaker: a request to consult any agent of a queue.
     Consult(Seq),
     /// To an agent's journal.
     Command(ReservationId, ReservationCommand),
@@ -348,7 +348,7 @@ impl OpenJournal {
         self.recent.push_back(Recent { seq, item, bytes });
     }
 
-    /// Removes the text from memory, so that readers of recent events need no check.
+    /// Removes the text from memory, so that readers of recent events need not apply redactions.
     fn redact(&mut self, redaction: &MessageRedacted) {
         self.originals.forget(redaction.seq);
         let recent = self.recent.iter_mut().find(|recent| recent.seq == redaction.seq);

@@ -29,7 +29,7 @@ pub enum List {
 }
 
 impl List {
-    /// The partition that lists this time, and the start of its month.
+    /// Returns the partition for entries with the time `at`, and the start of that partition's month.
     fn month(self, at: Time) -> (Bytes, Time) {
         let at = at.max(FIRST_MONTH);
         let instant = i64::try_from(at.0).ok().and_then(|millis| Timestamp::from_millisecond(millis).ok());

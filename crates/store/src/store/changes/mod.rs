@@ -29,8 +29,8 @@ pub const LEVEL: u32 = 3;
 /// Milliseconds within which the store must confirm a row, or its writer stores another.
 pub const TIMELY: u64 = 30_000;
 
-/// Milliseconds after which no row of a given time is still expected: [`TIMELY`], plus 90 seconds for the
-/// difference between two nodes' clocks.
+/// The longest that a row may take to appear, in milliseconds after the time in its key: [`TIMELY`], plus 90
+/// seconds for the difference between two nodes' clocks.
 pub const SETTLED_AFTER: u64 = 120_000;
 
 /// Milliseconds for which rows are kept.

@@ -30,7 +30,7 @@ impl FeedScan {
         Self { from: time_key(from), until }
     }
 
-    /// Continues at a [`Self::position`]; `None` if the bytes are not one.
+    /// Continues at a [`Self::position`]; `None` if the bytes are not a valid position.
     #[must_use]
     pub fn resume(position: &[u8], until: Time) -> Option<Self> {
         (8..=128).contains(&position.len()).then(|| Self { from: Bytes::copy_from_slice(position), until })

@@ -16,8 +16,8 @@ pub const KEY: (&[u8], &[u8]) = (b"cluster", b"");
 pub struct Cluster {
     /// The newest generation that was taken.
     pub generation: u32,
-    /// All generations below this one are fenced. The newest may be used only once this has reached it (trace
-    /// F8).
+    /// All generations below this one are fenced. The newest generation may be used only once this field
+    /// equals `generation` (trace F8).
     pub fenced_below: u32,
     /// The number of shards, fixed at the first bootstrap.
     pub shards: u16,

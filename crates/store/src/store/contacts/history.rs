@@ -16,7 +16,7 @@ use crate::types::{SessionId, Time};
 
 /// History rows that one page examines before it ends with a cursor.
 const EXAMINED: usize = 1_000;
-/// The fewest rows of one read.
+/// The minimum number of rows that a read requests.
 const BATCH: usize = 16;
 /// The years whose rows are read at once.
 const YEARS_AT_ONCE: usize = 8;
@@ -168,7 +168,7 @@ impl ContactReader {
         Ok(rows.into_iter().filter_map(session).collect())
     }
 
-    /// The history of a conversation that is its own contact and has no rows.
+    /// The history of a contact that has no stored profile: only the conversation from which it was derived.
     async fn own_history(&self, contact: &Contact, query: &HistoryQuery) -> Result<HistoryPage, ReadError> {
         let head = self.head(SessionId(contact.id().0)).await?;
         let head = head.filter(|head| query.cursor.is_none() && query.units.contains(&head.unit));

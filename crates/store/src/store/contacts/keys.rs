@@ -60,7 +60,8 @@ impl Hasher {
             .collect()
     }
 
-    /// The search term of one of [`names::terms`], for the contacts whose id starts with a hexadecimal digit.
+    /// The search term for `term`, which is one of [`names::terms`]. It lists only the contacts whose id
+    /// starts with the hexadecimal digit `digit`.
     #[must_use]
     pub fn name(&self, term: &str, digit: u8) -> u128 {
         self.hash("name", &[term.as_bytes()]) ^ u128::from(digit)
@@ -143,7 +144,7 @@ pub fn item(item: EntryId) -> Bytes {
     partition(b'i', &item.0.to_be_bytes())
 }
 
-/// The partition of the list of all contacts that holds this one.
+/// This contact's partition in the list of all contacts.
 #[must_use]
 pub fn list(contact: ContactId) -> Bytes {
     partition(b'a', &contact.0[..1])

@@ -20,7 +20,7 @@ use crate::types::ContactId;
 /// The storage level from which these rows are written.
 pub const LEVEL: u32 = 4;
 
-/// The characters after the shortest prefix that a row distinguishes.
+/// How many characters after the shortest prefix contribute a byte to the path.
 const PATH_BYTES: usize = 12;
 /// The rows that a search reads from each partition.
 const ROWS_PER_PART: usize = 200;
@@ -32,7 +32,7 @@ pub struct Progress {
     /// The stamp of the last write.
     #[store(1)]
     pub stamp: u64,
-    /// The partitions of the list of all contacts that are done.
+    /// How many partitions of the contact list have been processed.
     #[store(2)]
     pub buckets: u64,
 }

@@ -39,7 +39,8 @@ pub struct Backfill {
     pub records: u64,
     #[store(7)]
     pub is_finished: bool,
-    /// The phone regions under which the records were read, separated by commas; `None` below level 4.
+    /// The regions with which this pass parses the records' phone numbers, separated by commas; `None` below
+    /// level 4.
     #[store(170, level = 4)]
     pub phone_regions: Option<String>,
     /// Whether this is a later pass, for a new phone region. It only links records.

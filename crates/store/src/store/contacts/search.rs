@@ -58,7 +58,7 @@ impl ContactReader {
         let mut words: Vec<_> =
             names::words(name).iter().map(|word| SearchTerm::start_of_name(word)).collect();
         let titles = words.iter().position(|word| !word.is_title()).unwrap_or(0);
-        // `Fr. M.` is more likely the start of a name.
+        // Drop leading titles, unless only initials follow: in `Fr. M.`, `Fr.` probably abbreviates a name.
         if words[titles..].iter().flat_map(|word| &word.probes).any(|probe| !probe.is_initial()) {
             words.drain(..titles);
         }
@@ -116,7 +116,8 @@ impl ContactReader {
         self.collect_or_scan(ranked(&listings), is_indexed, is_wanted).await
     }
 
-    /// The listing of each term, in two rounds of reads, and whether all profiles have prefix rows.
+    /// Finds each term's candidate profiles in two rounds of reads. Also returns whether all profiles have
+    /// prefix rows.
     async fn listings(&self, terms: &[&SearchTerm]) -> Result<(Vec<Listing>, bool), ReadError> {
         let reads: Vec<_> = terms.iter().map(|term| self.listing(term)).collect();
         let (progress, mut listings) = try_join(self.prefix_progress(), try_join_all(reads)).await?;

@@ -98,7 +98,7 @@ pub async fn half_deleted(corner: &Corner) {
     }
 }
 
-/// Erased is a final state: from the marker on, every owner finds it, whatever is deleted or written late.
+/// Erased is a final state: once the marker is stored, every owner finds it, despite deletes and late writes.
 pub async fn erased(corner: &Corner) {
     let (id, late) = erase_in_steps(corner).await;
     let marker = Marker { events: 2, files: 0 };

@@ -1,4 +1,5 @@
-//! The active list and the wake-up list (rule 20): late deletes, dormancy, marks and tombstones.
+//! The active list and the wake-up list (rule 20): late deletes, dormancy, marks and tombstones. A list's
+//! *mark* is the stored position at which its reads start.
 
 use super::owner::{Opened, land};
 use super::{Answered as _, Corner, bodies};
@@ -122,7 +123,7 @@ pub async fn many_ends(corner: &Corner, full: bool) {
         }
     }
     let graves = u64::try_from(limits::LIST_TOMBSTONES).expect("small");
-    assert!(marks >= (ends - graves) / graves / 2, "{marks} marks for {ends} ends");
+    assert!(marks >= (ends - graves) / graves / 2, "only {marks} marks for {ends} ended journals");
     let active = reading::active(&*corner.rows, corner.shard).await.answered();
     assert!(active.mark.k > 0, "the read should start after the tombstones");
     let mut next = corner.owner(2);

@@ -123,7 +123,7 @@ pub async fn torn_decision(corner: &Corner) {
     first.open(&id).await.answered();
     assert_eq!(first.say(&id, &[b"a"]).await, Ok(true));
     first.append(&id, &[b"b", b"c", b"d"]);
-    let decided = first.writes(&id).last().expect("it was decided").mutations.clone();
+    let decided = first.writes(&id).last().expect("a write should be prepared").mutations.clone();
     assert!(land(&*corner.rows, decided[..2].to_vec()).await);
     let (mut second, opened) = corner.after(&first, 2, &id).await;
     assert_eq!(opened, Opened::Journal(Seq(1)));

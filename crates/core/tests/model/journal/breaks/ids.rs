@@ -20,15 +20,15 @@ fn an_id_outside_the_window_counts_as_new() {
 
 #[test]
 fn a_retry_carries_a_new_after() {
-    assert_violates("after renewed at a repeat", short(2, 2), &[Break::AfterRenewed], &[ONCE]);
+    assert_violates("retry with a newer after-seq", short(2, 2), &[Break::AfterRenewed], &[ONCE]);
 }
 
 #[test]
 fn an_owner_that_is_behind_the_sender_accepts() {
-    assert_violates("stale owner accepts, after dishonest", short(2, 2), &[Break::StaleAccepts], &[ONCE]);
+    assert_violates("overstated after-seq accepted", short(2, 2), &[Break::StaleAccepts], &[ONCE]);
 }
 
 #[test]
 fn the_duplicate_search_matches_ghosts() {
-    assert_violates("paging off the chain", short(2, 3), &[Break::PagingOffChain], &[SAME]);
+    assert_violates("duplicate search matches ghosts", short(2, 3), &[Break::PagingOffChain], &[SAME]);
 }

@@ -16,7 +16,7 @@ fn events_are_published_without_a_fence_check() {
 
 #[test]
 fn the_fence_check_begins_before_the_write_is_stored() {
-    assert_loses_events("look before the store has ended", Journal::of(2, 1), &[Break::EarlyLook]);
+    assert_loses_events("fence check before the write is stored", Journal::of(2, 1), &[Break::EarlyLook]);
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn a_reader_of_the_store_reads_the_heads_first() {
 #[test]
 fn a_client_that_is_ahead_is_rejected_after_an_earlier_fence_check() {
     let model = Journal::of(2, 2);
-    assert_violates("denied by an earlier look", model, &[Break::AheadByEarlierLook], &[AHEAD]);
+    assert_violates("client rejected by a stale fence check", model, &[Break::AheadByEarlierLook], &[AHEAD]);
 }
 
 #[test]

@@ -10,7 +10,7 @@ fn only_the_last_owner_is_fenced_and_the_epoch_start_is_deferred() {
     let broken = [Break::FenceLastOnly, Break::LazyCut];
     for (name, model) in [("3x2", Journal::of(3, 2)), ("4x1", Journal::of(4, 1))] {
         let model = model.with(|m| (m.repair, m.rewrite) = (true, false));
-        assert_loses_events(&format!("as written first, {name}"), model, &broken);
+        assert_loses_events(&format!("last owner fenced only, epoch start deferred, {name}"), model, &broken);
     }
 }
 

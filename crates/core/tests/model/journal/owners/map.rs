@@ -115,7 +115,7 @@ fn life(place: u8) -> Incarnation {
 
 fn command(entry: Entry, at: u8) -> Command {
     match entry {
-        Entry::Free => unreachable!("what is free is not written"),
+        Entry::Free => unreachable!("unused log entries are never applied"),
         Entry::Join(node) => Command::Join(Join {
             node: format!("n{node}").as_str().into(),
             addresses: Addresses { peer: String::new(), doors: BTreeMap::new() },

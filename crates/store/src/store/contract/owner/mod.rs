@@ -108,7 +108,7 @@ pub struct Owner {
     stamps: ListClock,
     listing: ActiveList,
     journals: BTreeMap<JournalId, Journal>,
-    /// The wake-up mark, once it has been read.
+    /// The stored time from which wake-ups are read; `None` until this owner has loaded it.
     wake_mark: Option<Time>,
     wake_marked: bool,
     fenced: bool,

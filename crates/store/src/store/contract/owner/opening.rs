@@ -31,7 +31,7 @@ impl Owner {
     /// Rule 4: stores an evicted incarnation's fence. Number 0 fences a whole generation.
     ///
     /// # Errors
-    /// The fence may not be stored, so nothing may be read yet.
+    /// The fence might not be stored, so the caller must not read yet.
     pub async fn fence(&self, of: FenceKey) -> Result<(), String> {
         if !self.rules.fence_first {
             return Ok(());
@@ -131,7 +131,7 @@ impl Owner {
         Ok(ids)
     }
 
-    /// Reads the wake-ups from the mark up to `now`.
+    /// Reads the wake-ups from the list's stored start position (its *mark*) up to `now`.
     ///
     /// # Errors
     /// The store does not respond.
