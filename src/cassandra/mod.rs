@@ -5,8 +5,9 @@
 //! [`claim`] is a lightweight transaction. The [`connect::circuit`] breaker holds requests back while no quorum
 //! responds.
 //!
-//! A write to one partition that is sent at once takes the queues' lock twice, and needs no task or channel.
-//! Only the driver copies keys and values. A queued write needs a channel, but usually shares a request.
+//! A single-partition write that need not wait is cheap: it locks the write queues twice, and needs no task
+//! or channel. Only the driver copies keys and values. A queued write needs a channel, but usually shares a
+//! request.
 //!
 //! A write that times out is [`WriteError::Unknown`]. Its owner retries it; the driver does not.
 

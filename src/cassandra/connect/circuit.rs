@@ -1,5 +1,5 @@
-//! The circuit breaker, which opens when all requests have failed for a while as if no quorum were available.
-//! It has no I/O or clock.
+//! The circuit breaker. It opens when, for a while, every request has failed with an error that suggests a
+//! missing quorum. It has no I/O or clock.
 
 use crate::limits;
 

@@ -156,7 +156,7 @@ pub(super) fn balancing(options: &Options, shuffle: bool) -> Arc<dyn LoadBalanci
     builder.token_aware(true).permit_dc_failover(false).enable_shuffling_replicas(shuffle).build()
 }
 
-/// In a datacenter without servers, every request would fail with an empty plan.
+/// In a datacenter without servers, every request would fail, because the driver has nowhere to send it.
 fn has_datacenter(session: &Session, wanted: &str) -> Result<(), ConnectError> {
     let state = session.get_cluster_state();
     let mut found: Vec<String> =

@@ -18,7 +18,8 @@ pub(crate) struct Placement {
 }
 
 impl Placement {
-    /// Compares it with the driver's view of the topology, which includes servers that are down.
+    /// Compares these expectations with the driver's view of the topology, which includes servers that are
+    /// down.
     pub(crate) fn check(&self, session: &Session, facts: &Facts) -> Finding {
         let state = session.get_cluster_state();
         let servers = state.get_nodes_info().iter();

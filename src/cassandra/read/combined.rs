@@ -1,5 +1,6 @@
 //! Combines small reads into multi-partition requests. A takeover opens thousands of journals with three
-//! similar reads each, and a busy server spends more on a request than on a partition.
+//! similar reads each, and for a busy server an extra request costs more than an extra partition in a
+//! request.
 //!
 //! A few such reads are sent immediately; further ones wait, and then share a request. If a combined result
 //! is truncated or fails, the read is repeated alone, so a caller never gets a partial result.
@@ -26,8 +27,8 @@ pub(in super::super) struct Shape {
 }
 
 impl Shape {
-    /// Returns `None` unless this is a typical read of a takeover: a journal's heads or segment, the first
-    /// row of a record, or a list's mark.
+    /// Returns `None` unless this is a typical read of a takeover: a journal's `heads` partition or segment,
+    /// the first row of a record, or the row that holds a list's start position.
     pub(in super::super) fn of(slice: &Slice) -> Option<Self> {
         let is_common = match slice.table {
             Table::Heads | Table::Journal => slice.from.is_empty() && slice.to.is_none(),

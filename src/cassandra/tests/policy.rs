@@ -48,7 +48,8 @@ fn a_compare_and_set_is_retried_only_if_it_was_not_sent() {
     assert_eq!(twice(&RequestAttemptError::UnableToAllocStreamId, false), [NEXT, NEXT], "nothing was sent");
 }
 
-/// Otherwise, a busy store's next pause would trigger speculation for every request.
+/// If a burst lowered the median much, a busy store's next pause would trigger speculative execution of every
+/// request.
 #[test]
 fn a_burst_of_fast_responses_barely_moves_the_median() {
     let stats = Stats::default();

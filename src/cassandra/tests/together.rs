@@ -38,7 +38,7 @@ fn waiting_reads_of_the_same_shape_are_combined() {
         );
     }
     let asked = |waiting: &mut Waiting| {
-        let combined_read = waiting.ended().expect("somebody waits");
+        let combined_read = waiting.ended().expect("a read is queued");
         combined_read.asked.into_iter().map(|asked| asked.partition).collect::<Vec<_>>()
     };
     assert_eq!(asked(&mut waiting), [0, 2, 4].map(partition));
@@ -70,7 +70,7 @@ fn only_the_reads_of_a_takeover_are_combined() {
     let list = slice(Table::ActiveSessions);
     assert!(Shape::of(&list).is_none());
     let mark = Slice { limit: 1, to: Some(partition(1)), ..list };
-    assert!(Shape::of(&mark).is_some(), "reads of a list's mark can be combined");
+    assert!(Shape::of(&mark).is_some(), "reads of a list's start position can be combined");
     assert!(
         Shape::of(&Slice { from: partition(1), ..slice(Table::Journal) }).is_none(),
         "a read that starts after a checkpoint is not combined"

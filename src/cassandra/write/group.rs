@@ -1,4 +1,4 @@
-//! Splits a batch into groups of one partition.
+//! Groups a batch's mutations by partition.
 
 use bytes::Bytes;
 

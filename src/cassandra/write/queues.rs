@@ -4,7 +4,7 @@
 //! Each partition has a queue with a limit on its requests in flight. A queue that has writes and is below
 //! that limit is *ready*. The ready queues are sent in order, several to a request:
 //!
-//! - at once, if no request is in flight or they fill one;
+//! - at once, if no request is in flight or their writes fill a request;
 //! - while few requests are in flight, if one of their writes is urgent.
 //!
 //! Background writes therefore join the next urgent one, and never wait on an idle node. With a write pace, a

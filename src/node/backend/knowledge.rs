@@ -18,7 +18,8 @@ pub(super) fn start(router: &dyn StaffRouter, outbound: &Outbound) -> Arc<Knowle
     knowledge
 }
 
-/// Stores the first version, unless another node was faster. A busy store is no reason to stop.
+/// Stores the demo's articles as the first version of the knowledge base, unless another node has done so. A
+/// store error is logged, and does not fail startup.
 pub(super) async fn fill_demo(router: &dyn StaffRouter) -> anyhow::Result<()> {
     let (mut importer, empty) = (Importer::default(), Catalog::default());
     importer.add("demo-articles.jsonl", || Ok(DEMO_ARTICLES.into()));

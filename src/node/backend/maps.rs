@@ -20,7 +20,7 @@ impl Story {
     /// Applies a command. For a join, the result is the new incarnation.
     pub(super) fn tell(&mut self, command: &Command) -> Incarnation {
         self.index += 1;
-        apply(&mut self.map, command, self.index).expect("the map takes it");
+        apply(&mut self.map, command, self.index).expect("the command applies");
         Incarnation(self.index)
     }
 

@@ -287,7 +287,7 @@ async fn apply_demo_responses(router: &dyn StaffRouter) -> anyhow::Result<()> {
     }
 }
 
-/// Notifies HTTP clients first, while the node can still respond to them.
+/// The first shutdown step: tells HTTP clients to use another node, while this one can still respond to them.
 fn part(edges: Arc<edge::ApiState>) -> Box<dyn FnOnce() -> Pending<()> + Send> {
     Box::new(move || Box::pin(async move { edges.part().await }))
 }

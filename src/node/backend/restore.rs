@@ -39,7 +39,7 @@ const HEARTBEATS_PER_ENTRY: u64 = 360;
 const POLL: Duration = Duration::from_millis(100);
 /// The pause of the job while it is idle, and after a failure.
 const PAUSE: Duration = Duration::from_secs(2);
-/// The erasure requests that are repeated at once.
+/// The number of erasure requests that are replayed concurrently.
 const WINDOW: usize = 100;
 /// After this many polls, the restore stops waiting for a failing request. An admin must resolve it, which
 /// requires the API to be available.
@@ -58,7 +58,8 @@ pub(in crate::node) fn is_per_node(settings: &Settings) -> bool {
     settings.store.kind == StoreKind::Cassandra && is_relative(settings)
 }
 
-/// The error for a directory with an absolute path that does not exist, as on a share that is not mounted.
+/// Returns an error if the decision log's directory has an absolute path and does not exist, for example
+/// because a network share is not mounted.
 pub(in crate::node) fn missing_directory(settings: &Settings) -> Option<anyhow::Error> {
     let Some(ExportAt::Directory(path)) = settings.decision_log.at() else { return None };
     (path.is_absolute() && !path.exists()).then(|| {
@@ -88,7 +89,8 @@ pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Option<Lo
     })
 }
 
-/// The store that the node must use, and its log. Fails if the store is a backup that was not prepared.
+/// The store that the node must use, and its log. Fails if the store is a backup on which
+/// `holdfast store restore` has not run.
 pub(super) async fn logged(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,

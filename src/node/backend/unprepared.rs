@@ -14,7 +14,7 @@ use crate::shard::generation;
 use crate::store::rows::Rows;
 use crate::store::status::StoreStatus;
 
-/// How long the comparison may delay a start.
+/// How long startup waits for the first comparison of the store with its decision log.
 const START_TIMEOUT: Duration = Duration::from_secs(5);
 /// The timeout of each retry of the comparison, and the delay before it.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(60);

@@ -67,7 +67,7 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
     ground.proxies.iter().for_each(|proxy| proxy.freeze(false));
     in_time("the servers to be back", ground.store.reachable()).await;
     ground.store_at_last(&[put(Table::Journal, &ground.key("thawed"), b"k", b"v")]).await;
-    in_time("room", async {
+    in_time("freeing the write capacity", async {
         while stats.held_bytes.load(Relaxed) > 0 || ground.store.admits().is_some() {
             tokio::task::yield_now().await;
         }

@@ -35,7 +35,7 @@ async fn repeated_disconnects_lose_no_writes() {
         storms
     };
     let ((keys, repeats), storms) = join(writing, breaking).await;
-    eprintln!("{repeats} repeats in {storms} storms");
+    eprintln!("{repeats} retries after {storms} rounds of disconnects");
     assert!(repeats > 0, "the broken connections should cause retries");
     for key in keys {
         let rows = ground.rows(Table::Journal, &key).await;

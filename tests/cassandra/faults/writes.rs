@@ -58,7 +58,7 @@ impl TestWrite {
             }
         };
         if matches!(way, WriteKind::Delete | WriteKind::DeletePartition) {
-            write(&ground.truth, &before).await.expect("the truth takes rows");
+            write(&ground.truth, &before).await.expect("the direct write succeeds");
         }
         let on = On::statement(text).carrying(&partition);
         Self { way, table, partition, mutations, on }

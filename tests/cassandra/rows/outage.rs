@@ -21,7 +21,7 @@ async fn recovers_from_outage() {
     let Some(points) = contact_points() else { return };
     let prepared = keyspace::prepared(points.clone()).await;
     if keyspace::nodes(&prepared).await > 1 {
-        eprintln!("\n!!! SKIPPED: a wire to one node says nothing about a cluster of several\n");
+        eprintln!("\n!!! SKIPPED: needs a single server, because the relay disconnects only one\n");
         return;
     }
     let wire = Wire::cut_to(&points[0]).await;

@@ -1,5 +1,6 @@
-//! Runs the runbook's commands twice: a backup under traffic, decisions after it, and a restore into an empty
-//! keyspace. Everything acknowledged before a backup is restored, and no later decision is undone.
+//! Runs the runbook's commands in two rounds. Each takes a backup under traffic, makes changes that go to the
+//! decision log, and restores the backup into an empty keyspace. Everything acknowledged before a backup is
+//! restored, and no later decision is undone.
 
 #[path = "../../it/restore/story.rs"]
 pub mod story;

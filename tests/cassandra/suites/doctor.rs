@@ -1,4 +1,4 @@
-//! Checks that the doctor detects violated assumptions on a real cluster.
+//! Tests that the preflight checks of `holdfast doctor` detect violated assumptions on a real cluster.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -66,7 +66,7 @@ async fn inspects_cluster_before_and_after_first_start() {
 
     let store = store(&fresh).await;
     for generation in 1..=2 {
-        let born = generation::generation(&*store, 256, [9; 32]).await.expect("born");
+        let born = generation::generation(&*store, 256, [9; 32]).await.expect("claimed");
         assert_eq!(born.generation, generation);
     }
     let (facts, findings) = look(&fresh, |_| {}).await;
@@ -86,7 +86,7 @@ async fn detects_altered_table_options() {
     fresh.tables().await;
     let store = store(&fresh).await;
     for _ in 0..2 {
-        generation::generation(&*store, 256, [9; 32]).await.expect("born");
+        generation::generation(&*store, 256, [9; 32]).await.expect("claimed");
     }
     fresh.run("ALTER TABLE @.fences WITH default_time_to_live = 86400").await;
     fresh.run("ALTER TABLE @.journal WITH read_repair = 'NONE'").await;
@@ -99,13 +99,13 @@ async fn detects_altered_table_options() {
     is(&findings, "compaction", Severity::Warn, "journal has TimeWindowCompactionStrategy");
 
     // Fences written in the meantime keep their TTL after the table option is reset.
-    generation::generation(&*store, 256, [9; 32]).await.expect("born");
+    generation::generation(&*store, 256, [9; 32]).await.expect("claimed");
     fresh.run("ALTER TABLE @.fences WITH default_time_to_live = 0").await;
     let (_, findings) = look(&fresh, |_| {}).await;
     is(&findings, "ttl", Severity::Ok, "");
     is(&findings, "fences", Severity::Refuse, "of generation 2 have a TTL");
     fresh.run("DELETE FROM @.fences WHERE bucket = 0x0000000203").await;
-    generation::generation(&*store, 256, [9; 32]).await.expect("born");
+    generation::generation(&*store, 256, [9; 32]).await.expect("claimed");
     fresh.run("DELETE FROM @.fences WHERE bucket = 0x0000000305").await;
     let (_, findings) = look(&fresh, |_| {}).await;
     is(&findings, "fences", Severity::Refuse, "1 fences of generation 3 are missing");
@@ -136,7 +136,7 @@ async fn a_replication_change_is_rejected_until_accepted() {
     let Some(fresh) = Fresh::of("replicas").await else { return };
     fresh.tables().await;
     let store = store(&fresh).await;
-    generation::generation(&*store, 256, [9; 32]).await.expect("born");
+    generation::generation(&*store, 256, [9; 32]).await.expect("claimed");
     let (noted, later) = (fresh.replicas(1).to_string(), fresh.replicas(3).to_string());
     generation::note_replication(&*store, &noted, Change::First).await.expect("noted");
     let (_, findings) = look(&fresh, |_| {}).await;

@@ -39,7 +39,8 @@ async fn a_list_that_became_busy_is_read_in_order_and_its_entries_can_be_deleted
     let (writer, month) = (ListWriter::default(), index_partition(&list, MONTH));
     let entry = |at: &Time| index(&list, MONTH, *at, &ID, 1);
 
-    // Three entries in each of 20 quarter hours. The first 20 precede the buckets, and five are in both places.
+    // Three entries in each of 20 quarter hours. The first 20 entries go to the month's partition and the
+    // last 45 to buckets, so five are in both.
     let times: Vec<Time> = (0..60).map(|third| START.plus(third * BUCKET / 3)).collect();
     let quiet = writer.place(times[..20].iter().map(entry));
     writer.place(vec![entry(&START); BUSY_AFTER as usize]);

@@ -125,7 +125,7 @@ async fn node_waits_for_cassandra_and_survives_outage() {
     way.abort();
     assert!(way.await.expect_err("the relay was aborted").is_cancelled());
     node.metric("holdfast_cassandra_circuit_open 1");
-    assert_eq!(node.get("/readyz").map(|(status, _)| status), Some(200), "no other node could do better");
+    assert_eq!(node.get("/readyz").map(|(status, _)| status), Some(200), "the node must stay ready");
 
     let _way = tokio::spawn(passage(door, server));
     node.metric("holdfast_cassandra_circuit_open 0");

@@ -122,7 +122,8 @@ impl<'p, 's> Owner<'p, 's> {
 
     // -- opening --
 
-    /// Reads the heads, journal and record from `pair`, and adopts the result.
+    /// Reads the `heads` table, the journal and the record from the two replicas in `pair`, and adopts the
+    /// result.
     pub async fn open(&mut self, pair: Pair) -> Opened {
         let heads = self.read_heads(pair).await;
         let journal = self.read_journal(pair).await;

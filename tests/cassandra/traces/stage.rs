@@ -110,7 +110,7 @@ impl<'s> Play<'s> {
         }
     }
 
-    /// Like [`Self::land_all`], but batched to need fewer turns.
+    /// Like [`Self::land_all`], but in batches, so that it waits for the network topology less often.
     pub async fn land_together(&self, flights: &[Flight], on: &[usize]) {
         for some in flights.chunks(256) {
             let together = some.iter().flat_map(|flight| flight.mutations().to_vec()).collect();
@@ -229,8 +229,8 @@ impl<'s> Play<'s> {
         self.land(&Flight::new(fences::mutations(of)), &pair).await;
     }
 
-    /// The session's positions in the active list, read from `pair` starting at the mark, as a new owner
-    /// would.
+    /// The session's positions in the active list, read from `pair` as a new owner would: from the list's
+    /// stored start position (its *mark*).
     pub async fn places(&self, pair: Pair) -> Vec<ListPosition> {
         let active = self.ask(pair, async |rows| reading::active(rows, SHARD).await).await;
         active.rows.into_iter().filter(|(_, id)| *id == self.id).map(|(place, _)| place).collect()

@@ -21,18 +21,18 @@ const TRACES: [&str; 25] = [
 const EXEMPTIONS: [(&str, &str); 5] = [
     (
         "F8a",
-        "a voter that lost its disk is Raft's affair: the store sees nothing of it; the cluster crate's tests take disks away",
+        "a voter's loss of its disk affects only Raft, not the store; the cluster crate tests it",
     ),
     (
         "F15d",
-        "a second take in one epoch is F7 again: one key with two contents, which goes_on_without_memory replays",
+        "a second claim in one epoch gives a key two values, as in F7; see goes_on_without_memory",
     ),
     (
         "OldMap",
-        "the store sees an owner that was never fenced, as in FenceLastOnly; which map it was is the map's affair",
+        "the store sees an owner that was never fenced, as in FenceLastOnly, whichever map was used",
     ),
     ("AheadByEarlierLook", "what a client is told changes nothing in the store"),
-    ("FencedEarly", "the same: the store sees an owner that was never fenced"),
+    ("FencedEarly", "as in FenceLastOnly, the store sees an owner that was never fenced"),
 ];
 
 /// The variants of a model's `Break`.

@@ -50,7 +50,7 @@ impl Turns {
         Self { cable, expiry, state, now: watch::Sender::new(Links::Whole), stirred }
     }
 
-    /// Registers a trace. All must register before the first turn.
+    /// Registers a trace. All traces must register before any of them requests a topology.
     pub fn join(&self) -> Player<'_> {
         self.state.borrow_mut().players += 1;
         Player(self)

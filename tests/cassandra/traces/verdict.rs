@@ -71,7 +71,7 @@ impl History {
         harm
     }
 
-    /// P1 to P5 and P11.
+    /// Finds violations of guarantees P1 to P5 and P11 in `docs/promises.md`.
     fn journal(&self) -> Vec<String> {
         let mut harm = Vec::new();
         let owners = self.owners.borrow();
@@ -96,7 +96,7 @@ impl History {
         });
         let tails = owners.values().map(|known| known.borrow().tail);
         tails.filter(|tail| *tail > window::EVENTS).for_each(|tail| {
-            harm.push(format!("P11: a take repeats {tail} events, the window is {}", window::EVENTS));
+            harm.push(format!("P11: a claim rewrites {tail} events, the window is {}", window::EVENTS));
         });
         harm
     }
@@ -132,6 +132,6 @@ impl History {
         };
         let told = self.told.borrow();
         let broken = told.iter().filter(|(message, stored)| known(message) != *stored);
-        broken.map(|(message, stored)| format!("{message:?}: stored is {stored}, it was said")).collect()
+        broken.map(|(message, stored)| format!("{message:?} was misreported as stored={stored}")).collect()
     }
 }

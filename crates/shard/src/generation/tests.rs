@@ -61,6 +61,6 @@ fn a_generation_can_be_taken_from_a_row_of_a_later_release() {
     done(async {
         let made = rows.compare_and_set(Table::Cluster, key(), None, later.into()).await.expect("claimed");
         assert_eq!(made, Swap::Won);
-        assert_eq!(generation(&*rows, 4, [1; 32]).await.expect("born").generation, 4);
+        assert_eq!(generation(&*rows, 4, [1; 32]).await.expect("claimed").generation, 4);
     });
 }

@@ -19,7 +19,7 @@ use crate::store::rows::damage::read_past_damage;
 use crate::store::rows::{Page, ReadError, Row, Rows, Slice, Table};
 use crate::types::{JournalId, Seq, Time};
 
-/// A clustering key between a list's mark and its first row.
+/// A clustering key between a list's *mark* (the row that tells readers where to start) and its first entry.
 pub const AFTER_MARK: Bytes = Bytes::from_static(&[0]);
 
 /// Rows in the first read, when their size is still unknown. With the longest texts, that is 2 MiB.
@@ -68,8 +68,8 @@ pub enum Proof {
     Erased(Marker),
 }
 
-/// Rule 5: reads the heads, the segments from the checkpoint on, and only then the record. In the opposite
-/// order, a concurrent archiver could hide both the record and the journal.
+/// Rule 5: reads the epoch starts and the checkpoint, then the segments from the checkpoint on, and only then
+/// the record. In the opposite order, a concurrent archiver could hide both the record and the journal.
 ///
 /// # Errors
 /// The store does not respond.
@@ -254,7 +254,8 @@ pub async fn partition(
     all_pages(|slice| rows.read(slice), table, partition, from).await
 }
 
-/// Like [`partition`], for a caller that ignores the values or records those that it cannot decode.
+/// Like [`partition`], but returns a damaged row with an empty value instead of failing. The caller must
+/// either ignore the values or handle decoding errors.
 async fn with_damaged(
     rows: &dyn Rows,
     table: Table,

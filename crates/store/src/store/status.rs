@@ -11,7 +11,7 @@ use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Swap, Table, WriteError};
 use crate::types::Time;
 
-/// The storage level of the row.
+/// The lowest level at which a store can have this row.
 pub const LEVEL: u32 = 4;
 /// The storage level from which all nodes honor a [`BackupPause`] and a timestamp base.
 pub const BACKUP_LEVEL: u32 = 5;
@@ -77,7 +77,7 @@ pub enum Phase {
     #[store(1)] Normal,
     /// Nodes repeat the logged decisions, and serve no clients.
     #[store(2)] Replaying,
-    /// Nodes serve clients, and wait for the operator's release.
+    /// Nodes serve clients, but outbound requests and deletion by age wait for `holdfast store release`.
     #[store(3)] Held,
 }
 

@@ -9,11 +9,12 @@ use clap::Args;
 use super::search::Searched;
 use super::{Expect, Report};
 
-/// Judges a history that `holdfast load` wrote, and says so in the last line and in the exit code.
+/// Checks a history that `holdfast load` wrote. The last line and the exit code give the verdict.
 ///
-/// ok (exit code 0) means: every message that was typed was acknowledged or refused, every acknowledged one was shown
-/// live to the other side and stands in the transcript once, in order and byte for byte, and nobody was shown anything
-/// else. BROKEN (exit code 1) comes with a few lines for each kind of finding. Exit code 2: the file is no history.
+/// ok (exit code 0) means: every message that was typed was acknowledged or refused, every acknowledged one
+/// was shown live to the other side and appears in the transcript once, in order and byte for byte, and
+/// nobody was shown anything else. BROKEN (exit code 1) comes with a few lines for each kind of finding. Exit
+/// code 2: the file is not a valid history.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "Examples:
   holdfast check target/load/history.jsonl --expect 1000
@@ -27,7 +28,7 @@ pub struct CheckArgs {
     /// After `holdfast load --strew`: a file or directory to search for unmasked test values (repeatable)
     #[arg(long, value_name = "PATH")]
     pub search: Vec<PathBuf>,
-    /// What the run must have reached
+    /// The thresholds that the run must meet
     #[command(flatten)]
     pub expect: Expect,
 }

@@ -1,4 +1,5 @@
-//! Searches a server's files, such as its store and logs, for the canaries that `holdfast load --strew` sent.
+//! Searches a server's files, such as its store and logs, for *canaries*: the sensitive test values that
+//! `holdfast load --strew` sent, which the server must mask.
 
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};

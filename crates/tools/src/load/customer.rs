@@ -37,8 +37,8 @@ enum End {
     Home,
     /// The node is stopping: connect to another one immediately.
     Leaving,
-    /// The old connection was silent. Holds its replacement, and the offset from the old address to the new
-    /// one.
+    /// The old connection was silent. Holds the new connection, and how many places further down the address
+    /// list its node is.
     Moved(Link, usize),
 }
 

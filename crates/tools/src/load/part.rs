@@ -78,7 +78,7 @@ pub(super) enum Due {
 /// The connection details that determine a send's format.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Carrier<'a> {
-    /// Number of the WebSocket, 0 for requests.
+    /// The WebSocket's number, or 0 for HTTP requests.
     pub connection: u32,
     /// The session's id, if the socket carries several sessions.
     pub session: Option<&'a str>,
@@ -276,7 +276,8 @@ impl Part {
             Counts::add(&run.counts.repeated);
         }
         let mut text = run.talks[self.number].script.text(self.side, pending.turn);
-        // About every third message gets a canary, at positions that vary between conversations.
+        // About every third message gets a sensitive test value that the server must mask, at positions that
+        // vary between conversations.
         let place = self.number + 7 * pending.turn as usize + 3 * self.side as usize;
         if run.options.strew && place.is_multiple_of(3) {
             text = strew::among(&text, place / 3).into();

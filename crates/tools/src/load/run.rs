@@ -192,7 +192,7 @@ impl Run {
         u64::try_from(at).unwrap_or(0).saturating_sub(self.began_unix_ms).saturating_mul(1_000)
     }
 
-    /// A random delay of an agent.
+    /// A random delay before an agent accepts an offer or wraps up.
     pub fn hesitation(&self) -> Micros {
         let part = (random() as u32) as f64 / f64::from(u32::MAX);
         super::part::micros(self.options.hesitation.mul_f64(part))

@@ -1,6 +1,6 @@
-//! Canaries for testing masking: card numbers, IBANs and email addresses in six scripts. They are sent in
-//! messages and all other text inputs, and `holdfast check --search` then looks for them in the server's
-//! files.
+//! *Canaries* are test values that the server must mask: card numbers, IBANs and email addresses in six
+//! writing systems. They are sent in messages and all other text inputs, and `holdfast check --search` then
+//! looks for them in the server's files.
 
 use std::sync::{Arc, LazyLock};
 

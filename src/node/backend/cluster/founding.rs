@@ -2,9 +2,9 @@
 //! bootstraps a new generation (protocol trace F8). A node with seeds bootstraps only with `cluster.found =
 //! "once"`.
 //!
-//! The cluster row arbitrates. A bootstrapping node claims a generation, fences all earlier ones and
-//! initializes its Raft log. It then marks the generation as finished in the row, and only after that admits
-//! other nodes.
+//! The store's cluster row decides which node bootstraps. A bootstrapping node claims a generation, fences
+//! all earlier ones and initializes its Raft log. It then marks the generation as finished in the row, and
+//! only after that admits other nodes.
 //!
 //! A generation whose bootstrap is unfinished therefore has no other members. A node that finds the row
 //! unchanged after a full join attempt claims the next generation, and only one of the competitors finishes.

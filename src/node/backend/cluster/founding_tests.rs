@@ -215,7 +215,7 @@ async fn wiped_node_rejoins_and_never_bootstraps() {
         nodes[at].kill();
         seats[at].wipe().await;
         // Otherwise the test could mistake the old incarnation for the new one.
-        until("it is missed", || (0..3).all(|other| other == at || nodes[other].what.misses(seats[at].name)))
+        until("it is down", || (0..3).all(|other| other == at || nodes[other].what.misses(seats[at].name)))
             .await;
         nodes[at] = seats[at].start(&rows, &seats, LONG_TIMEOUT).await;
     }

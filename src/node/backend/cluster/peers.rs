@@ -1,4 +1,5 @@
-//! Carries the router's calls and lanes, and the messages of edges, over the peer links in both directions.
+//! Carries the router's calls and event streams, and the messages of edges, over the peer links in both
+//! directions.
 
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
@@ -23,7 +24,7 @@ use crate::shard::api::nodes::{Lost, Method, Peers};
 use crate::shard::router::PeerServer;
 use crate::shard::router::edge::EdgeFeed;
 
-/// A stream: a lane of the router.
+/// A stream: the events that a router has subscribed to.
 const LANE: u16 = 1;
 /// A stream: the cluster updates for an edge.
 const FEED: u16 = 2;

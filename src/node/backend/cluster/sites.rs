@@ -42,7 +42,7 @@ pub(super) fn start(
 }
 
 /// Whether this node delays the eviction of a suspect. When a link is cut, both ends suspect each other and
-/// both reach a quorum through the third site. Without an order, both would be evicted.
+/// both reach a quorum through the third site. If neither waited, each would evict the other.
 pub(super) fn yields_to(suspect: Incarnation, me: Incarnation, reason: Reason) -> bool {
     reason != Reason::PortClosed && suspect < me
 }
@@ -133,8 +133,8 @@ impl Prober {
         }
         let sent = probes.len();
         let responses: Vec<_> = join_all(probes).await.into_iter().flatten().collect();
-        // An evicted leader that reaches only some nodes hands over its leadership. It may not evict the
-        // unreachable nodes, and they would never learn which shards they were assigned.
+        // An evicted leader that reaches only some nodes hands over its leadership. It is not allowed to
+        // evict the unreachable nodes, and while it leads they cannot learn which shards they were assigned.
         if (1..sent).contains(&responses.len()) && self.is_evicted() {
             super::watching::hand_over_leadership(&self.cluster).await;
         }

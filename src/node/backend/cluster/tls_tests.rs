@@ -189,7 +189,7 @@ async fn join_without_trusted_certificate_fails_with_reason() {
     assert!(why.contains("the other node uses TLS and this one does not"), "{why}");
     let why = untrusted.expect_err("an untrusted node is rejected").to_string();
     assert!(why.contains("not signed by a CA in this node's tls_ca"), "{why}");
-    until("the founder counts both", || founder.wires.dialer.counters().figures().refused_tls >= 2).await;
+    until("node a rejects both", || founder.wires.dialer.counters().figures().refused_tls >= 2).await;
     // The reverse: a node with TLS that dials one without.
     let addr = plain.address.to_string();
     let dialed =

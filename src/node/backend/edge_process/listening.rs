@@ -1,5 +1,5 @@
-//! Subscribes an edge to the feed of every node in the map, and sends heartbeats to them. While no link
-//! delivers a feed, it falls back to the seed addresses.
+//! Subscribes an edge to the *feed* (the stream of cluster updates) of every node in the ownership map, and
+//! sends heartbeats to those nodes. While no link delivers a feed, it falls back to the seed addresses.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

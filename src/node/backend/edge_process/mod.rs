@@ -53,7 +53,8 @@ async fn start(
     let identity = Identity::of_edge(&settings.cluster.name, &settings.node.name, secret.as_bytes())?;
     let counters = Arc::<LinkCounters>::default();
     let dialer = Dialer::new(identity, tls.as_deref().map(Mutual::outward), counters.clone());
-    // Link state changes are ignored, because the feed shows whether a node is reachable.
+    // Link state changes are ignored, because a node's stream of cluster updates shows whether it is
+    // reachable.
     let links = Links::new(dialer.clone(), Arc::new(|_, _| {}));
     let heard = EdgeView::start(runtime.clone());
     let listening =

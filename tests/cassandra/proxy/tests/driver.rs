@@ -139,7 +139,7 @@ async fn held_write_is_forwarded_when_gate_opens() {
     let (written, ()) = tokio::join!(ground.write("1"), async {
         hits.reach(1).await;
         assert!(!ground.is_there("1").await, "the write is still held");
-        gate.send(true).expect("somebody waits");
+        gate.send(true).expect("the proxy is waiting at the gate");
     });
     written.expect("stored in the end");
     assert!(ground.is_there("1").await);

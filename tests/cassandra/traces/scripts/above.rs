@@ -1,6 +1,6 @@
-//! Guarantees above the journal: idempotent creation and deduplication after archiving (F12), unknown
-//! outcomes (F13) and agent capacity (F14). Most of these traces run full nodes. Two run the agent state
-//! machine on a scripted journal.
+//! Guarantees of the layers that build on the journal: idempotent creation and deduplication after archiving
+//! (F12), unknown outcomes (F13) and agent capacity (F14). Most of these traces run full nodes. Two run the
+//! agent state machine on a scripted journal.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -8,7 +8,7 @@ use super::super::owner::Owner;
 use super::super::stage::Play;
 use super::AB;
 
-/// Rule 4.
+/// Rule 4: the previous owner is fenced before its successor reads the journal.
 pub async fn nobody_is_fenced(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     let m = e0.bear("m");

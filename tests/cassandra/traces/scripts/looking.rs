@@ -45,7 +45,7 @@ pub async fn the_journal_is_read_early(play: &Play<'_>, kept: bool) {
     e1.adopt(&heads, journal);
 }
 
-/// Rule 5: the heads are read after the last fence is stored.
+/// Rule 5: the epoch starts are read after the last fence is stored.
 pub async fn the_heads_are_read_early(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     let m = e0.bear("m");
@@ -89,8 +89,8 @@ pub async fn a_reader_shows_the_store(play: &Play<'_>, kept: bool) {
     e1.look(AB).await;
 }
 
-/// Trace F6: such a reader reads the journal before the heads, so that the heads are at least as recent as
-/// the rows.
+/// Trace F6: a reader that does not own the shard reads the events before the epoch starts, so that the epoch
+/// starts are at least as recent as the events.
 pub async fn a_reader_reads_the_heads_first(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     let [epoch_start, late] = e0.bear("m");

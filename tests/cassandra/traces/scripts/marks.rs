@@ -1,5 +1,6 @@
-//! Rule 20 and the list's low-water mark. A row is deleted only when the session can be found another way,
-//! and the mark never passes a live row. The production `ActiveList` computes the marks.
+//! Rule 20 and the active list's *mark*, the position at which reads start. A row is deleted only when the
+//! session can be found another way, and the mark never passes a live row. The production `ActiveList`
+//! computes the marks.
 
 use holdfast::store::journal::lists::{ActiveList, ListPosition};
 use holdfast::types::{JournalId, SessionId};

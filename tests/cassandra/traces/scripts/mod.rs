@@ -35,7 +35,7 @@ pub struct Trace {
     pub repaired: bool,
 }
 
-// The replica names used in `docs/protocol.md`.
+// The three replicas, and the pairs of them that form a quorum.
 const A: usize = 0;
 const B: usize = 1;
 const C: usize = 2;

@@ -1,5 +1,5 @@
-//! Rule 18 and trace F10: projections reflect only published events. Their timestamps, including those of
-//! deletes, are derived from the epoch and seq.
+//! Rule 18 and trace F10: *projections* (rows derived from a journal, such as its record head) reflect only
+//! published events. Their timestamps, including those of deletes, are derived from the epoch and seq.
 
 use holdfast::store::journal::lists::stamp;
 use holdfast::store::journal::{keys, record};

@@ -109,8 +109,8 @@ pub async fn a_checkpoint_is_not_published(play: &Play<'_>, kept: bool) {
     e2.open(AB).await;
 }
 
-/// Rules 8 and 14: creating a session also requires a claim. Here the successor reads the journal before the
-/// heads.
+/// Rules 8 and 14: creating a session also requires a claim. Here the successor reads the events before the
+/// epoch starts.
 pub async fn the_cut_of_a_birth_is_not_awaited(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     let [_nowhere, m] = e0.bear("m");
@@ -145,8 +145,9 @@ pub async fn the_repeats_are_not_awaited(play: &Play<'_>, kept: bool) {
     e2.adopt(&heads, journal);
 }
 
-/// Rule 19: E1's read of the heads is slow. A responds before E2 starts, and C responds when it has E2's
-/// checkpoint but not its epoch start. The checkpoint's epoch tells E1 that it was superseded.
+/// Rule 19: E1's read of the `heads` table is slow. Replica A responds before E2 starts, and replica C
+/// responds when it has E2's checkpoint but not its epoch start. The checkpoint's epoch tells E1 that it was
+/// superseded.
 pub async fn a_newer_owners_checkpoint_is_used(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
     let [epoch_start, _nowhere] = e0.bear("l");

@@ -16,7 +16,7 @@ pub enum Kind {
 pub enum Order {
     /// Heads, then the segments.
     HeadsFirst,
-    /// Segments, then the heads.
+    /// Segments, then the `heads` partition.
     JournalFirst,
 }
 

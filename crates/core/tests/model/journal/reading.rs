@@ -83,7 +83,7 @@ impl Journal {
         TOMBS | rows | points.sum::<u64>() | (0..=e).map(|of| 1 << epoch_start_item(of)).sum::<u64>()
     }
 
-    /// Rule 4.
+    /// Rule 4: owner `e` fences every evicted predecessor.
     pub fn fence(&self, s: &mut State, e: u8) {
         let deposed: u8 =
             (0..e).filter(|i| s.released & (1 << i) == 0 && self.on_the_map(e, *i)).map(|i| 1 << i).sum();

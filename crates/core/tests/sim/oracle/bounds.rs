@@ -1,4 +1,4 @@
-//! P11: a journal's writes in flight stay bounded, however the store behaves (rule 9).
+//! Guarantee P11: a journal's writes in flight stay bounded, however the store behaves (rule 9).
 
 use crate::store::Store;
 

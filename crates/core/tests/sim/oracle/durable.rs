@@ -1,4 +1,5 @@
-//! P1: an acknowledged message keeps its seq and text. Unacknowledged ones may or may not be stored.
+//! Guarantee P1: an acknowledged message keeps its seq and text. Unacknowledged ones may or may not be
+//! stored.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! P4: every event that a reader saw is in the final transcript, unchanged.
+//! Guarantee P4: every event that a reader saw is in the final transcript, unchanged.
 
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
-//! P6: once faults and requests stop, every session and working day ends by its own timers and leaves the
-//! active list. Only a row that arrived after the current owner read the list may remain, until a later owner
-//! finds the record and deletes it.
+//! Guarantee P6: once faults and requests stop, every session and working day ends by its own timers and
+//! leaves the active list. Only a row that arrived after the current owner read the list may remain, until a
+//! later owner finds the record and deletes it.
 
 use bytes::Bytes;
 use holdfast_core::store::journal::keys;

@@ -1,4 +1,4 @@
-//! P3: a message id is stored once, and every retry returns the first result, through any node.
+//! Guarantee P3: a message id is stored once, and every retry returns the first result, through any node.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

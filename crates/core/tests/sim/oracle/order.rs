@@ -1,4 +1,5 @@
-//! P2: every reader receives the events that it may see in the same order, without gaps or duplicates.
+//! Guarantee P2: every reader receives the events that it may see in the same order, without gaps or
+//! duplicates.
 
 use std::sync::Arc;
 

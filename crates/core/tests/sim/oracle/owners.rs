@@ -1,4 +1,5 @@
-//! P5: only one owner acknowledges messages. Two owners would assign the same seq to different messages.
+//! Guarantee P5: only one owner acknowledges messages. Two owners would assign the same seq to different
+//! messages.
 
 use holdfast_core::shard::api::Receipt;
 use holdfast_core::types::MessageId;

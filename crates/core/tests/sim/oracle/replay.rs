@@ -1,4 +1,4 @@
-//! P10: replaying a record's events reproduces the state that was archived with them.
+//! Guarantee P10: replaying a record's events reproduces the state that was archived with them.
 
 use bytes::Bytes;
 use holdfast_core::session::Session as Machine;

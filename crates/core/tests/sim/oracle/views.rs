@@ -1,4 +1,4 @@
-//! P7: readers receive only events for their audience, in streams and pages alike.
+//! Guarantee P7: readers receive only events for their audience, in streams and pages alike.
 
 use std::sync::Arc;
 

@@ -99,7 +99,8 @@ pub fn parse_place(key: &[u8]) -> Result<ListPosition, Unreadable> {
     Ok(ListPosition { epoch: Epoch(number(epoch)), k })
 }
 
-/// Clustering key of an active-list row. The mark's key is empty, so it sorts first.
+/// Clustering key of an active-list row. The empty key, which sorts first, is reserved for the list's *mark*:
+/// the row that tells readers where to start.
 #[must_use]
 pub fn active(at: ListPosition, id: &JournalId) -> Bytes {
     [&place(at)[..], &journal(id)].concat().into()
@@ -114,7 +115,7 @@ pub fn parse_active(key: &[u8]) -> Result<(ListPosition, JournalId), Unreadable>
     Ok((parse_place(place)?, parse_journal(id)?))
 }
 
-/// Clustering key of a wake-up. The mark's key is empty, so it sorts first.
+/// Clustering key of a wake-up. As in the active list, the empty key is reserved for the mark.
 #[must_use]
 pub fn wakeup(due: Time, id: &JournalId) -> Bytes {
     [&due.0.to_be_bytes()[..], &journal(id)].concat().into()

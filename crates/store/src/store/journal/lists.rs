@@ -10,8 +10,8 @@
 //!   once, by its own epoch.
 //! - *Deletes.* A row may be deleted, or passed by the mark, only after a replacement is stored: a higher row
 //!   of the same journal, its wake-up or its record. A higher row or a wake-up also needs a clean fence check
-//!   that began after it was stored. It was then on a quorum before this owner's fence, so every successor
-//!   finds it, whichever list it reads first.
+//!   that began after it was stored. That check proves that the replacement was on a quorum before this
+//!   owner's fence, so every successor finds the replacement, whichever list it reads first.
 //! - *Marks.* An owner moves the mark only after reading the whole list from the previous mark. The mark
 //!   never passes a row that is in flight, and never moves back within an epoch. Its timestamp has its
 //!   writer's epoch.

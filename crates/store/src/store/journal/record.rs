@@ -74,7 +74,8 @@ pub fn encode_part(events: &[(Seq, Bytes)]) -> Vec<u8> {
     value
 }
 
-/// Adds or replaces a part of a complete record. `stamp` (rule 20) beats an archiver and every earlier owner.
+/// Adds or replaces a part of a complete record. With `stamp` (rule 20), this write overrides those of an
+/// archiver and of every earlier owner.
 #[must_use]
 pub fn rewrite_part(id: &JournalId, part: u32, events: &[(Seq, Bytes)], stamp: i64) -> Mutation {
     stamped(put(id, part, encode_part(events)), stamp)
@@ -151,7 +152,8 @@ pub fn part_key(part: u32) -> Bytes {
     part.to_be_bytes().to_vec().into()
 }
 
-/// The deletes of a journal's segments and of its heads. Send them in that order, after the record is stored.
+/// The deletes of a journal's segments and of its `heads` partition (epoch starts and checkpoint). Send them
+/// in that order, after the record is stored.
 #[must_use]
 pub fn delete_journal(id: &JournalId, last: Seq) -> (Vec<Mutation>, Mutation) {
     let segments = (0..=keys::segment(last)).map(|n| Mutation::DeletePartition {

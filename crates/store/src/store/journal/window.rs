@@ -5,10 +5,10 @@ use std::collections::VecDeque;
 
 use crate::types::Seq;
 
-/// Unpublished events at which a journal accepts no further input.
+/// A journal accepts no further input while it has this many unpublished events.
 pub const EVENTS: usize = 32;
 
-/// Unpublished bytes at which a journal accepts no further input.
+/// A journal accepts no further input while it has this many unpublished bytes.
 pub const BYTES: usize = 256 * 1024;
 
 /// The in-flight part of one journal in one epoch.

@@ -22,7 +22,7 @@ use super::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
 
 pub use writer::{BUSY_AFTER, ListWriter, TRACKED_LISTS};
 
-/// Milliseconds of a list that share a bucket. Part of the storage format.
+/// The time span of one bucket, in milliseconds. Part of the storage format.
 pub const BUCKET: u64 = 900_000;
 
 /// The most buckets that one page reads.
@@ -135,7 +135,8 @@ pub async fn deletes(
     if !has_bucket || exists(rows, &month, &key).await? {
         partitions.push(month);
     }
-    // A tombstone would store the erased value in its partition key.
+    // The clear-text list's partition key contains the value being erased, and a tombstone would store that
+    // key. Delete from that list only if the entry exists.
     if let Some(clear) = clear
         && exists(rows, &clear, &key).await?
     {

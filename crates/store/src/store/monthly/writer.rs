@@ -11,7 +11,7 @@ use super::{bucket, pointer};
 use crate::store::rows::{Mutation, Table};
 
 /// Once a process has written this many entries for one list and day, it uses buckets for that day. Counting
-/// per day spares small installations nearly empty buckets, each of which would cost a read.
+/// per day keeps small installations from creating nearly empty buckets, each of which would cost a read.
 pub const BUSY_AFTER: u32 = 4_000;
 /// The most halvings of [`BUSY_AFTER`], so that the list of one customer stays far from busy.
 const HALVINGS_MAX: u32 = 3;

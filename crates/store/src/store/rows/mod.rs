@@ -41,7 +41,7 @@ pub enum Table {
     RecordHeads,
     /// `(journal) / part`: archived journals. Part 0 is written last, and marks a record as complete.
     Records,
-    /// `(index name and value) / time descending, journal`: lists of records, a projection.
+    /// `(index name and value) / time descending, journal`: lists of records, derived from published events.
     RecordIndex,
     /// `(kind) / version`: versioned configuration.
     Config,

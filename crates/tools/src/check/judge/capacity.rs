@@ -1,5 +1,5 @@
-//! P9: no agent has more concurrent conversations than their capacity. The check counts only periods in which
-//! a conversation is known to have been assigned.
+//! Guarantee P9: no agent has more concurrent conversations than their capacity. The check counts only
+//! periods in which a conversation is known to have been assigned.
 
 use crate::check::findings::{Findings, Kind};
 use crate::check::model::{AssignedPeriod, Run};

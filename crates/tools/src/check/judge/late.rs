@@ -1,4 +1,4 @@
-//! P6: timers fire on time, even across a takeover. This relies on the server's event timestamps.
+//! Guarantee P6: timers fire on time, even across a takeover. This relies on the server's event timestamps.
 
 use crate::check::findings::{Findings, Kind};
 use crate::check::model::{Run, Seen, View};

@@ -1,5 +1,5 @@
-//! P2 for one sender: a message is stored after those that were acknowledged before it was sent, and after
-//! earlier ones on the same WebSocket. Running maxima keep this check linear.
+//! Guarantee P2 for one sender: a message is stored after those that were acknowledged before it was sent,
+//! and after earlier ones on the same WebSocket. Running maxima keep this check linear.
 
 use std::collections::HashMap;
 

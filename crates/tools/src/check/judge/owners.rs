@@ -1,4 +1,4 @@
-//! P5: a shard has one owner in each epoch.
+//! Guarantee P5: a shard has one owner in each epoch.
 
 use crate::check::findings::{Findings, Kind};
 use crate::check::model::Run;

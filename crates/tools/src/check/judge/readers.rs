@@ -1,5 +1,5 @@
-//! P2 and P4: each connection receives the transcript's events in order, unchanged and without gaps. Also
-//! checks that messages reached the other side.
+//! Guarantees P2 and P4: each connection receives the transcript's events in order, unchanged and without
+//! gaps. Also checks that messages reached the other side.
 
 use std::collections::HashMap;
 
@@ -20,7 +20,8 @@ pub(super) fn judge(run: &Run, findings: &mut Findings) {
 
 /// Selects the transcript to compare with a reader's live events, and returns whether it has exactly the
 /// reader's visibility. The reader's own transcript is preferred, then another from the same side. An agent's
-/// transcript is a superset of a customer's, so it can reveal ghosts in a customer's stream, but not gaps.
+/// transcript is a superset of a customer's, so it can show that a customer received an event that was not
+/// stored, but not that the customer missed one.
 fn view<'a>(run: &Run, session: &'a Session, actor: u32) -> (Option<&'a View>, bool) {
     let whole = || session.present.iter().filter(|(_, presence)| presence.view.whole.is_some());
     let own = whole().find(|(other, _)| *other == actor);

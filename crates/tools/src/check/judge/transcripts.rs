@@ -1,4 +1,5 @@
-//! P1 and P3: every acknowledged message is in each final transcript exactly once, at its seq and unchanged.
+//! Guarantees P1 and P3: every acknowledged message is in each final transcript exactly once, at its seq and
+//! unchanged.
 
 use std::collections::{HashMap, HashSet};
 

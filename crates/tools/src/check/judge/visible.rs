@@ -1,5 +1,5 @@
-//! P7: no customer sees a staff-only event, live or in a transcript. P8: no reader sees a value that must be
-//! masked.
+//! Guarantee P7: no customer sees a staff-only event, live or in a transcript. P8: no reader sees a value
+//! that must be masked.
 
 use crate::check::findings::{Findings, Kind};
 use crate::check::model::{Named, Run, Seen};

@@ -14,7 +14,7 @@ fn history(did: &[SenderStep], stored_seqs: &[&'static str]) -> Vec<Line<'static
         Line::Actor(Actor { a: 2, name: "agent".into(), side: Side::Agent }),
         Line::Listen(Listen { a: 2, s: 1, c: 9, from: 0, b: 0 }),
     ];
-    let seq = |id: &str| stored_seqs.iter().position(|stand| *stand == id).expect("it stands") as u64 + 1;
+    let seq = |id: &str| stored_seqs.iter().position(|stand| *stand == id).expect("it is stored") as u64 + 1;
     for (t, &(what, id, n, c)) in (1..).zip(did) {
         let (a, s, m) = (1, 1, id.into());
         lines.push(match what {

@@ -1,4 +1,5 @@
-//! Sends one staff-only message in some conversations, so that the checker can verify P7.
+//! Sends one staff-only message in some conversations, so that the checker can verify that no customer sees
+//! it (guarantee P7).
 
 use super::super::link::wire::{Ack, Refused, Say};
 use super::super::part::{masked, micros};

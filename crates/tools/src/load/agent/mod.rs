@@ -23,7 +23,7 @@ use crate::history::{ActorLog, Micros, Side};
 use holdfast_base::limits::{LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_REPEAT_WAIT};
 use holdfast_base::types::SessionId;
 
-/// The silence after which an agent sends a ping, as on a visible desk.
+/// The silence after which an agent sends a ping, as the agent's web page does while it is visible.
 const IDLE_PING: Duration = Duration::from_secs(1);
 /// The longest interval at which an agent polls for changes that arrive without a frame, such as the end of
 /// the run.
@@ -59,8 +59,8 @@ enum End {
     Lost,
     /// The token is no longer accepted.
     Denied,
-    /// The old connection was silent. Holds its replacement, and the offset from the old address to the new
-    /// one.
+    /// The old connection was silent. Holds the new connection, and how many places further down the address
+    /// list its node is.
     Moved(Box<SocketLink>, usize),
 }
 
@@ -196,7 +196,7 @@ impl Desk {
                 }
                 Turn::Moved(second, offset) => return End::Moved(Box::new(second), offset),
             }
-            // Leave only when no response is pending, including that to an accepted offer.
+            // Leave only when every request, including the acceptance of an offer, has its response.
             let leaves = self.leaving || (attempt > 0 && run.calls_home() != calls);
             if leaves && !self.chats.values().any(Chat::waits) {
                 return End::Left;

@@ -67,9 +67,10 @@ impl HttpLink {
         Self::succeeds(run.http.get(format!("{base}/v1/services/{}", run.options.service))).await
     }
 
-    /// Whether a second connection to `base` should replace a silent one. With a single address, the silent
-    /// node cannot be pinged, so the cause may just be a slow store. The probe then reads the session's
-    /// state, which waits for pending writes and so succeeds only if the store responds.
+    /// Whether a second connection to `base` should replace a silent one. A single address may be a load
+    /// balancer, so the client cannot ping the silent node to distinguish a hung node from a slow store. The
+    /// probe then reads the session's state, which waits for pending writes and so succeeds only if the store
+    /// responds.
     pub async fn takes_over(run: &Run, (base, session, token): (&str, &str, &str)) -> bool {
         if run.options.urls.len() > 1 {
             return Self::responds(run, base).await;

@@ -1,5 +1,5 @@
 //! Applies the [`Watchdog`] to a client's connection: waits for frames, pings, and races a second connection
-//! against a silent first one. The caller resends its unacknowledged writes after a move.
+//! against a silent first one. After switching connections, the caller resends its unacknowledged writes.
 
 use std::pin::Pin;
 use std::sync::Arc;
@@ -71,7 +71,8 @@ impl<C: Connection> Monitor<C> {
         self.watchdog.connected(began, self.run.now());
     }
 
-    /// The connection is lost. Returns whether the budget allows a reconnect without backoff.
+    /// The connection is lost. Returns whether the rate limit on new connections allows a reconnect without
+    /// backoff.
     pub fn lost(&mut self) -> bool {
         self.second = None;
         self.watchdog.spend(self.run.now())

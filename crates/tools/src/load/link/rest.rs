@@ -92,7 +92,7 @@ impl Run {
         }
     }
 
-    /// A transcript as JSON, from the first of `paths` that knows it; `None` if none does.
+    /// A transcript as JSON, from the first of `paths` that returns status 200; `None` if none does.
     pub async fn transcript(&self, urls: &[String], paths: &[String], token: &str) -> Option<String> {
         for path in paths {
             let read = |base: &str| self.http.get(format!("{base}{path}")).bearer_auth(token);

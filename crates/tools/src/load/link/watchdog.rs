@@ -4,7 +4,8 @@
 
 use crate::history::Micros;
 
-/// The shortest delay. A hung node's shards move after about three times this.
+/// The shortest wait for a response before the client pings or opens a second connection. The cluster takes
+/// about three times as long to reassign a hung node's shards.
 const DELAY_MIN: Micros = 200_000;
 /// The longest delay, before jitter.
 const DELAY_MAX: Micros = 4_000_000;

@@ -118,7 +118,7 @@ impl Fake {
         self.server.changed.send_replace(());
     }
 
-    /// Pings on WebSockets that had a waiting send, and reads of a state while the store hung.
+    /// Pings on WebSockets that had a waiting send, plus requests for a session's state while the store hung.
     pub fn pings_behind_sends(&self) -> u64 {
         self.server.pings.load(Ordering::Relaxed)
     }

@@ -71,7 +71,7 @@ async fn with_fault(fake: &Fake, change: impl FnOnce(&mut Options), fault: impl 
     change(&mut options);
     let run = Arc::new(Run::new(options.clone()).unwrap());
     let script = async {
-        until("all talk", || run.talks.iter().all(|talk| talk.planned.load(Relaxed) > 0)).await;
+        until("all are sending", || run.talks.iter().all(|talk| talk.planned.load(Relaxed) > 0)).await;
         fault(&run).await;
         let acked = run.counts.acked.load(Relaxed);
         until("sends continue", || run.counts.acked.load(Relaxed) > acked + 20).await;

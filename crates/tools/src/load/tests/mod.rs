@@ -114,7 +114,7 @@ async fn clients_leave_a_stopping_node_without_retries() {
     let report = ok_on(&fake, |_| {}).await;
     assert_eq!((report.verdict.typed, report.verdict.retried), (TYPED, 0));
     // Not every announcement causes a reconnect: two may coincide, or the client may be finished.
-    assert!(fake.sockets() >= 12 + 10, "{} for 10 customers and 2 agents, told 15 times", fake.sockets());
+    assert!(fake.sockets() >= 12 + 10, "{} sockets for 12 clients and 15 shutdown notices", fake.sockets());
 }
 
 #[tokio::test]

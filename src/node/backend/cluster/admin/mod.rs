@@ -1,5 +1,5 @@
 //! Cluster administration: the status report, and promoting, draining and removing nodes. An operation that
-//! would leave a shard or a vote without a node is rejected with the step that must come first.
+//! would leave a shard without an owner, or remove a running node, is rejected, and the error says why.
 
 mod plan;
 mod report;

@@ -136,7 +136,7 @@ impl Owner {
         Ok(proof)
     }
 
-    /// Archiving, step 2: deletes the segments, then the heads.
+    /// Archiving, step 2: deletes the segments, then the `heads` partition.
     pub async fn bury(&mut self, id: &JournalId, last: Seq) {
         let (segments, heads) = delete_journal(id, last);
         for segment in segments {

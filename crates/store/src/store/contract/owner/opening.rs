@@ -39,7 +39,8 @@ impl Owner {
         self.rows.fence(of).await.map_err(|error| error.to_string())
     }
 
-    /// Reads the heads, the segments and then the record (rule 5), and adopts the result (rule 6).
+    /// Reads the `heads` partition, the segments and then the record (rule 5), and adopts the result (rule
+    /// 6).
     ///
     /// # Errors
     /// The store does not respond.

@@ -1,4 +1,5 @@
-//! The in-memory active list: positions, deletes, relisting and the mark.
+//! The in-memory active list: positions, deletes, relisting (moving a journal's row to a new position) and
+//! the mark (the position at which reads start).
 
 use std::collections::BTreeMap;
 

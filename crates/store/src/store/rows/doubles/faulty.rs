@@ -43,7 +43,7 @@ struct State {
 /// One client's connection to a store.
 pub struct Faulty<R: ?Sized = dyn Rows> {
     pub inner: Arc<R>,
-    /// Faults apply only to batches with such a mutation.
+    /// Faults apply only to batches in which a mutation matches this predicate.
     affects: fn(&Mutation) -> bool,
     state: Mutex<State>,
     held: watch::Sender<Vec<Batch>>,
@@ -99,8 +99,8 @@ impl<R: Rows + ?Sized> Faulty<R> {
         self.state.lock().swaps
     }
 
-    /// Rejects new input as a full store does. Writes still succeed, because a full store has space reserved
-    /// for them.
+    /// Simulates a full store, which rejects new input. Writes still succeed, because a full store has space
+    /// reserved for them.
     pub fn fill(&self) {
         self.state.lock().is_full = true;
     }

@@ -1,5 +1,6 @@
 //! The flusher thread, which commits each finished lap to the database in one transaction (a *checkpoint*),
-//! and reopens the database after an error. Meanwhile the writer continues in the next lap.
+//! and reopens the database after an error. A *lap* is one pass over half of the write-ahead log. During a
+//! flush, the writer continues in the next lap.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -118,8 +119,8 @@ fn flush_until_stored(shared: &Shared, lap: &Frozen) -> bool {
         }
     }
     drop(outage);
-    // New snapshots now include the lap. Readers take their snapshot and the layers under this lock, so they
-    // cannot miss it.
+    // New snapshots now include the lap. Readers take their snapshot and the in-memory changes under this
+    // lock, so they find the lap in at least one of them.
     shared.layers.write().flushing = None;
     shared.stats.checkpointed(now() - began);
     shared.handover.flushed();

@@ -219,7 +219,7 @@ impl Shared {
         database::open(backend, &self.place.name(), self.options.cache_bytes)
     }
 
-    /// Replays the log into the database, and starts a new lap.
+    /// Replays the log into the database, and starts a new *lap* (one pass over half of the log).
     fn open_log(&self, database: &Database) -> Result<Wal, OpenError> {
         let log = self.guarded(self.place.log()?);
         let catch_up = || {

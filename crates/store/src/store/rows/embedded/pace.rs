@@ -24,7 +24,7 @@ pub(super) const fn wanted(committed: usize, waiting: usize) -> usize {
 mod tests {
     use super::*;
 
-    /// The size of successive commits, if each writer returns before the wait ends.
+    /// The sizes of successive commits, if each writer submits its next write within `GATHER_WITHIN`.
     fn commits(writers: usize, arriving_per_sync: usize) -> impl Iterator<Item = usize> {
         std::iter::successors(Some(1), move |committed| {
             let waiting = arriving_per_sync.min(writers - committed);

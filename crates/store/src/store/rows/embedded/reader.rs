@@ -42,8 +42,8 @@ fn answer(shared: &Shared, reads: Vec<Read>) {
         return refuse(reads, &ReadError("the store is being reopened".into()));
     };
     // One snapshot serves the whole batch: it is taken after the reads arrived, so it has every write that
-    // they must see. The layers stay locked meanwhile, or a concurrently flushed lap could be missing from
-    // both.
+    // they must see. The in-memory layers stay locked meanwhile. Otherwise, changes that are being flushed
+    // could be missing from both the snapshot and the layers.
     let layers = shared.layers.read();
     let view = view(database);
     let ranges: Vec<_> = reads.iter().map(|read| Keys::of(&read.slice)).collect();

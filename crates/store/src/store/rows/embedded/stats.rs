@@ -20,7 +20,7 @@ pub struct Stats {
     pub commit_buckets: [AtomicU64; COMMIT_BUCKETS_MICROS.len() + 1],
     /// Sum of the times of all groups, in microseconds.
     pub commit_micros: AtomicU64,
-    /// Checkpoints: laps of the log that went into the database.
+    /// Checkpoints: flushes of the write-ahead log's changes to the database.
     pub checkpoints: AtomicU64,
     /// Sum of the times of all checkpoints, in microseconds.
     pub checkpoint_micros: AtomicU64,

@@ -157,7 +157,8 @@ impl Writer {
         Ok(())
     }
 
-    /// Waits for the previous lap's flush, hands the current lap to the flusher, and starts the next.
+    /// Waits for the previous flush, hands the current *lap* (one pass over half of the log) to the flusher,
+    /// and starts the next.
     fn rotate_lap(&mut self) -> Result<(), Ended> {
         self.wait_for_flusher()?;
         let mut layers = self.shared.layers.write();

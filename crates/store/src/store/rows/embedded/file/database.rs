@@ -15,7 +15,7 @@ pub(in super::super) const ROWS: TableDefinition<'_, &'static [u8], &'static [u8
     TableDefinition::new("rows");
 /// The file's format version.
 const META: TableDefinition<'_, &'static str, u32> = TableDefinition::new("meta");
-/// The last lap of the write-ahead log that the database includes.
+/// The last *lap* (one pass over half of the write-ahead log) that the database includes.
 const LOG: TableDefinition<'_, &'static str, u64> = TableDefinition::new("log");
 /// The format of keys, values and log that this release writes and reads.
 const FORMAT: u32 = 1;

@@ -83,8 +83,8 @@ impl Directory {
         match own.parent().map(File::open) {
             None => Ok(()),
             Some(Ok(parent)) => parent.sync_all(),
-            // The parent is not readable, so sync the whole file system instead. This is rare enough to
-            // afford.
+            // The parent is not readable, so sync the whole file system instead. That is slow, but rarely
+            // needed.
             Some(Err(error)) if error.kind() == io::ErrorKind::PermissionDenied => {
                 Ok(rustix::fs::syncfs(File::open(dir)?)?)
             }

@@ -1,4 +1,4 @@
-//! The write-ahead log, which makes a group's changes durable with one write and one sync.
+//! The write-ahead log, which makes a *group* of concurrent writes durable with one file write and one sync.
 //!
 //! A durable redb commit takes two syncs, and writes every touched page plus the allocator state for fast
 //! recovery. That is too slow for each group, so redb commits only once per *lap*: one pass over half of this

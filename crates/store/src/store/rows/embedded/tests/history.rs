@@ -69,7 +69,8 @@ impl History {
         }
     }
 
-    /// Like `shown`, but without the check, for a read that may predate writes that are acknowledged by now.
+    /// Like `shown`, but does not check the values, because newer writes may have been acknowledged since the
+    /// read.
     pub(super) fn shown_late(&mut self, table: Table, partition: u8, found: &BTreeMap<u8, u64>) {
         for (key, value) in found {
             let Some(line) = self.rows.get_mut(&(table, partition, *key)) else { continue };

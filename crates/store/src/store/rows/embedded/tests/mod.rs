@@ -43,7 +43,7 @@ async fn the_store_passes_the_rows_contract() {
     contract::all(&ground(&home.open())).await;
 }
 
-/// The log is tiny here, so reads hit the current lap, the lap being flushed and the database.
+/// The log is tiny here, so reads hit unflushed changes, changes being flushed and the database.
 #[tokio::test]
 async fn the_store_passes_the_rows_contract_across_laps() {
     let store = open_at(Box::new(disk::Disk::new()), powercut::options()).unwrap();

@@ -1,4 +1,4 @@
-//! Compares random writes and reads with an ordered map, while laps are being flushed.
+//! Compares random writes and reads with an ordered map, while the log is being flushed to the database.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;

@@ -38,7 +38,7 @@ struct Run {
     cuts: u64,
 }
 
-/// A process on the disk.
+/// A simulated process that has opened the store on the test's disk.
 struct Process {
     store: Arc<Embedded>,
     writer: Writer,
@@ -149,8 +149,8 @@ impl Run {
                     sent.into_iter().for_each(|sent| self.history.acked(sent));
                 }
                 Some(Err(_)) if step == Step::Stop => {}
-                Some(Err(e)) => return Err(format!("a living store answered {e}")),
-                None => return Err("a step left somebody without an answer".into()),
+                Some(Err(e)) => return Err(format!("a running store failed a write: {e}")),
+                None => return Err("a write has no response after the writer's step".into()),
             }
         }
         Ok(())
@@ -200,7 +200,7 @@ impl Run {
         match read(&process.store, table, partition) {
             Some(found) => self.history.shown(table, partition, &found),
             None if self.disk.dead() => Ok(()),
-            None => Err("a living store did not answer a read".into()),
+            None => Err("a running store did not respond to a read".into()),
         }
     }
 
