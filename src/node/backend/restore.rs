@@ -67,7 +67,7 @@ pub(in crate::node) fn missing_directory(settings: &Settings) -> Option<anyhow::
     })
 }
 
-/// The configured location. A directory is created, and a bucket is not contacted yet.
+/// Opens the decision log's configured location. Creates a missing directory, but does not contact a bucket.
 pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Option<Location>> {
     Ok(match settings.decision_log.at() {
         None => None,

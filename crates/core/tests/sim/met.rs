@@ -12,7 +12,7 @@ pub const WANTED: [&str; 20] = [
     "a claim was partly stored",
     "a late row arrived as a ghost",
     "a list row's delete landed after a takeover",
-    "a look found a fence",
+    "a fence check found a fence",
     "a retry was deduplicated after a takeover",
     "an owner was killed",
     "a living owner was deposed",

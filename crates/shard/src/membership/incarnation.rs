@@ -444,8 +444,8 @@ struct Shutdown {
 }
 
 impl Shutdown {
-    /// Stops the remaining workers, evicts this incarnation and stores its fence, so that successors need
-    /// not. Gives up after a timeout.
+    /// Stops the remaining workers, evicts this incarnation and stores its fence, so that successors do not
+    /// have to store it. Gives up after a timeout.
     async fn run_with_timeout(self) {
         let within = Duration::from_millis(limits::FAREWELL);
         let late = self.services.runtime.sleep(within * 2);

@@ -34,7 +34,7 @@ pub(super) async fn show(run: Arc<Run>) {
     }
 }
 
-/// The summary line that counts the connections that clients opened because their first one was silent.
+/// The summary line for second connections. A client opens one when its first connection is unresponsive.
 pub(super) fn second_connections(counts: &Counts) -> String {
     let (opened, used) = (&counts.second_opened, &counts.second_used);
     format!(

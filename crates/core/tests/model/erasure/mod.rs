@@ -89,7 +89,7 @@ impl State {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {
     Read(usize, Writes),
-    /// The owner's last write is stored, and it sends the next or responds.
+    /// The owner's pending write is stored. The owner then sends its next write, or responds if none remains.
     Continue(usize),
     Redact,
 }

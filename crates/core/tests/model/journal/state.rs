@@ -97,7 +97,7 @@ pub enum Phase {
     /// It has not finished reading.
     #[default]
     Waiting,
-    /// It has adopted.
+    /// It has read the journal and adopted its events.
     Open,
     /// It found the record.
     Over,

@@ -67,13 +67,13 @@ fn the_last_delete_is_sent_early() {
 
 #[test]
 fn rows_are_deleted_without_a_fence_check() {
-    broken("delete without a look", false, Break::DeleteWithoutLook);
-    broken("delete without a look, places", true, Break::DeleteWithoutLook);
+    broken("delete without a fence check", false, Break::DeleteWithoutLook);
+    broken("delete without a fence check, places", true, Break::DeleteWithoutLook);
 }
 
 #[test]
 fn a_mark_passes_live_rows() {
     broken("reads start after rows in flight", true, Break::MarkPassesOwn);
     broken("mark passes rows of others", true, Break::MarkPassesFound);
-    broken("mark by an owner that has not read", true, Break::MarkUnread);
+    broken("mark advances before the list is read", true, Break::MarkUnread);
 }

@@ -105,7 +105,7 @@ impl Witness {
         }
     }
 
-    /// Records an unknown outcome. `landed` has each mutation's number of replicas.
+    /// Records an unknown outcome. `landed` counts the replicas that each mutation has reached.
     pub fn unknown(&mut self, mutations: &[Mutation], landed: &[usize]) {
         self.met.see("a write had no certain outcome");
         let (least, most) = (landed.iter().min().copied(), landed.iter().max().copied());
@@ -122,7 +122,7 @@ impl Witness {
 
     /// A fence check has found a fence.
     pub fn fence_found(&self) {
-        self.met.see("a look found a fence");
+        self.met.see("a fence check found a fence");
     }
 
     /// A mutation reaches a replica.
