@@ -116,7 +116,7 @@ impl Part {
         self.session
     }
 
-    /// Continues the script after these numbers of sent and received turns.
+    /// Resumes the script after `said` turns have been sent and `seen` turns received.
     pub fn resume_script(&mut self, (said, seen): (u32, u32)) {
         (self.next, self.settled, self.seen) = (said, said, seen);
     }

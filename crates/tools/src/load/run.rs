@@ -80,7 +80,7 @@ pub(super) struct Talk {
     pub broken: AtomicBool,
     /// The latest planned send time. Inactivity before it is not a stall.
     pub planned: AtomicU64,
-    /// The first agent's numbers of sent and received turns at the transfer, if there was one.
+    /// How many turns the first agent had sent and received when it transferred the conversation.
     pub handed: OnceLock<(u32, u32)>,
     /// The customer has left.
     pub left: AtomicBool,

@@ -17,8 +17,9 @@
 //!   writer's epoch.
 //! - *Later epochs.* An owner that finds a position or mark of a later epoch has been evicted.
 //! - *Wake-ups.* That list's mark is a time before which no wake-up is pending. An evicted owner with a fast
-//!   clock could write one that is too high. Each owner therefore stores its own mark, no higher than the one
-//!   it found, before or with its first wake-up, and postpones any earlier wake-up to that mark.
+//!   clock could write one that is too high. Each owner therefore stores its own mark no later than its first
+//!   wake-up. This mark is no higher than the one it found. If a new wake-up would be due before the mark,
+//!   the owner postpones it to the mark's time.
 //!
 //! An evicted owner's late active-list mark is harmless: it hides only positions of its own and earlier
 //! epochs. Either that owner saw such a row and followed *Deletes*, or no acknowledgement depended on the

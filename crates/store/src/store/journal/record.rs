@@ -81,7 +81,8 @@ pub fn rewrite_part(id: &JournalId, part: u32, events: &[(Seq, Bytes)], stamp: i
     stamped(put(id, part, encode_part(events)), stamp)
 }
 
-/// Stores a part that [`Parts`] has built on another node. `stamp` beats an earlier attempt to import it.
+/// Stores a part that [`Parts`] has built on another node. With `stamp` (rule 20), this write overrides
+/// those of earlier import attempts.
 #[must_use]
 pub fn import_part(id: &JournalId, part: u32, value: Bytes, stamp: i64) -> Mutation {
     stamped(put(id, part, value.into()), stamp)

@@ -121,8 +121,8 @@ impl RaftAdmin {
         Ok(true)
     }
 
-    /// Stores an incarnation's fence, which is required before the map can forget it. If the incarnation
-    /// owned no shards, no successor has done this.
+    /// Stores an incarnation's fence, which is required before the map can forget it. A takeover normally
+    /// stores the fence, but evicting an incarnation without shards causes no takeover.
     async fn fence(&self, generation: u32, incarnation: Incarnation) -> Result<(), Unable> {
         let key = rows::FenceKey { generation, number: incarnation.0 };
         let stored = self.rows.fence(key).await;
