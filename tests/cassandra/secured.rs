@@ -72,7 +72,7 @@ async fn wrong_password_is_rejected_and_reported() {
             if let Some(trouble) = store.trouble().filter(incorrect) {
                 return trouble;
             }
-            #[expect(clippy::disallowed_methods, reason = "the condition is asked for again and again")]
+            #[expect(clippy::disallowed_methods, reason = "the test polls the condition")]
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
     });

@@ -47,7 +47,7 @@ async fn recovers_from_outage() {
         "the opening of the circuit breaker is counted"
     );
 
-    // A write that is still queued when the connection returns needs no retry.
+    // Writes may fail until the store has reconnected, so the test retries.
     wire.mend();
     let stored =
         within("a write that is repeated", async { while store.write(batch(b"after")).await.is_err() {} });
@@ -69,14 +69,14 @@ async fn assert_unavailable(store: &Cassandra) {
     let read = store.read(whole(Table::Journal, &partition));
     let look = store.check_fence(FenceKey { generation: 1, number: 1 });
     let answers = tokio::time::timeout(patience, async { tokio::join!(write, read, look) }).await;
-    let (write, read, look) = answers.expect("the answers come soon");
+    let (write, read, look) = answers.expect("requests should fail quickly during an outage");
     assert_eq!(write, Err(WriteError::Refused(Refused::Busy)), "a write is refused");
     assert!(read.is_err() && look.is_err(), "reads and fence checks fail");
 }
 
 async fn until(holds: impl Fn() -> bool) {
     while !holds() {
-        #[expect(clippy::disallowed_methods, reason = "the condition is asked for again and again")]
+        #[expect(clippy::disallowed_methods, reason = "the test polls the condition")]
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
 }

@@ -16,7 +16,7 @@ use crate::transport::Broken;
 
 type Reply = Result<StreamAppendResult<Types>, RPCError<Types>>;
 
-/// One stream of openraft over the client's pipe.
+/// An openraft `AppendEntries` stream that uses the client's connection.
 pub struct Appending<'c, S> {
     client: &'c mut Client,
     input: S,
@@ -39,7 +39,7 @@ enum Event {
     Stale {
         is_accepted: bool,
     },
-    /// A heartbeat's own reply is overdue, but an earlier one has arrived.
+    /// The reply to this heartbeat is overdue, but the reply to an earlier heartbeat has arrived.
     Overdue,
 }
 

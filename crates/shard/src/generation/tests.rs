@@ -43,7 +43,7 @@ fn the_replication_is_recorded_once_and_changed_only_explicitly() {
         assert_eq!(born.replication.as_deref(), Some("dc1:3"));
         assert_eq!((born.generation, born.secret), (2, [1; 32]));
         note_replication(&*rows, "dc1:5", Change::OnPurpose).await.expect("noted");
-        let stored = stored(&*rows).await.expect("read").expect("there");
+        let stored = stored(&*rows).await.expect("read").expect("the cluster row should exist");
         assert_eq!(stored, Cluster { replication: Some("dc1:5".into()), ..born });
     });
 }

@@ -45,7 +45,8 @@ fn every_step_is_idempotent_and_matches_its_file() {
             assert!(again, "step {at} is not idempotent: {words}");
         }
     }
-    let folder = std::fs::read_dir(format!("{}/cql/steps", env!("CARGO_MANIFEST_DIR"))).expect("there");
+    let folder = std::fs::read_dir(format!("{}/cql/steps", env!("CARGO_MANIFEST_DIR")))
+        .expect("cql/steps should be readable");
     assert_eq!(folder.count(), STEPS.len(), "every CQL file must be listed in STEPS");
 }
 
@@ -59,7 +60,7 @@ const TWO: [Step; 2] = [
 ];
 
 fn note(step: &Step, statements: u32) -> Note {
-    let of = u32::try_from(step.statements().len()).expect("few");
+    let of = u32::try_from(step.statements().len()).expect("the statement count should fit in a u32");
     Note { statements, of, digest: step.digest(), release: "9".into(), ..Note::default() }
 }
 

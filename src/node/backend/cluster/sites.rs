@@ -47,7 +47,8 @@ pub(super) fn yields_to(suspect: Incarnation, me: Incarnation, reason: Reason) -
     reason != Reason::PortClosed && suspect < me
 }
 
-/// The leader does not yield, so the loss of a node or a site is handled without this delay.
+/// Waits for [`HEAD_START`], or until this node is the leader. The leader never waits, so it can evict a
+/// failed node or site immediately.
 pub(super) async fn wait_unless_leader(cluster: &Cluster, runtime: &dyn Runtime) {
     for _ in 0..HEAD_START.as_millis() / LEADER_POLL.as_millis() {
         if cluster.status().leads {

@@ -33,11 +33,11 @@ pub enum Break {
     LastDeleteEarly,
     /// A row is deleted as soon as its replacement is stored, without a fence check.
     DeleteWithoutLook,
-    /// A mark passes rows that are in flight.
+    /// The mark advances past rows that are in flight, so reads skip them.
     MarkPassesOwn,
     /// A mark is written by an owner that has not read the list.
     MarkUnread,
-    /// A mark passes live rows of earlier owners.
+    /// The mark advances past live rows of earlier owners, so reads skip them.
     MarkPassesFound,
 }
 

@@ -84,7 +84,7 @@ pub struct Owner {
     /// Rows that it knows and has not deleted, by epoch.
     pub known: [u8; OWNERS],
     pub residency: Residency,
-    /// One more than the write index of its last active-list row that a clean fence check covered; 0 if none.
+    /// Its last active-list row covered by a clean fence check, as a 1-based write index; 0 if none.
     pub settled: u8,
     /// A fence check is in flight.
     pub fence_check: bool,

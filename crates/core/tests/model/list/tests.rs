@@ -74,6 +74,6 @@ fn rows_are_deleted_without_a_fence_check() {
 #[test]
 fn a_mark_passes_live_rows() {
     broken("reads start after rows in flight", true, Break::MarkPassesOwn);
-    broken("mark passes rows of others", true, Break::MarkPassesFound);
+    broken("mark advances past earlier owners' rows", true, Break::MarkPassesFound);
     broken("mark advances before the list is read", true, Break::MarkUnread);
 }

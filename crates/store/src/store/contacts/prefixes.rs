@@ -26,7 +26,7 @@ const PATH_BYTES: usize = 12;
 const ROWS_PER_PART: usize = 200;
 const PROGRESS: Bytes = Bytes::from_static(b"w");
 
-/// The progress of writing the rows of the profiles that were stored below [`LEVEL`].
+/// The progress of the backfill, which adds prefix rows for profiles stored before [`LEVEL`] was active.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub struct Progress {
     /// The stamp of the last write.
@@ -135,7 +135,7 @@ pub(super) struct Listing {
 }
 
 impl ContactReader {
-    /// How far the prefix rows of earlier profiles are written.
+    /// Reads the progress of the prefix backfill.
     pub async fn prefix_progress(&self) -> Result<Progress, ReadError> {
         let stored = if self.center.level >= LEVEL { self.single(PROGRESS).await? } else { None };
         Ok(stored.unwrap_or_default())

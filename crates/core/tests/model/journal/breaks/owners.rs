@@ -31,7 +31,7 @@ fn adopted_rows_do_not_count_in_the_window() {
 #[cfg_attr(debug_assertions, ignore = "takes minutes without --release")]
 fn fences_are_taken_from_an_outdated_map() {
     let model = Journal::of(3, 1).with(|m| m.nodes = 3);
-    assert_loses_events("fences of a map older than the grant", model, &[Break::OldMap]);
+    assert_loses_events("fences taken from an outdated ownership map", model, &[Break::OldMap]);
 }
 
 #[test]
