@@ -118,7 +118,8 @@ function count({ state, results, total, isMinimum, isSlow }: Finds): string {
   if (loaded === 0) return "";
   const all = state.value === "all" ? loaded : total.value;
   if (all === null) return tHistory("finds.some", { count: loaded });
-  if (isMinimum.value && state.value !== "all") return tHistory("finds.least", { count: Math.max(loaded, Math.min(all, COUNTED)) });
+  if (isMinimum.value && state.value !== "all")
+    return tHistory("finds.least", { count: Math.max(loaded, Math.min(all, COUNTED)) });
   return tHistory(viewOf(asked.value) === "items" ? "items.all" : "finds.all", { count: all });
 }
 
