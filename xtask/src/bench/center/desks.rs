@@ -151,14 +151,21 @@ impl Desks {
     ) -> anyhow::Result<(Self, T)> {
         ensure!(count > 0 && !staff.is_empty(), "there must be at least one desk and one node");
         let clients = || staff.iter().copied().map(Client::new).collect::<Vec<_>>();
-        let tokens = in_parallel(count, clients, |clients, number| {
+        let sign_in = |clients: &Vec<Client>, number: usize| {
             let body = json!({"agent": name(number), "password": PASSWORD, "device": "bench"});
             text(&call(&clients[number % staff.len()], "/v1/sign-in", None, Some(body))?["token"])
+        };
+        let first = Pages::load(&Client::new(staff[0]), &sign_in(&clients(), 0)?)?;
+        // In an earlier release's cluster, concurrent sign-ins contend in Paxos until they time out.
+        let in_turn = (matches!(first, Pages::Earlier) && staff.len() > 1).then(|| Mutex::new(()));
+        let tokens = in_parallel(count, clients, |clients, number| {
+            let _turn = in_turn.as_ref().map(lock);
+            sign_in(clients, number)
         })?;
         let load = |clients: &Vec<Client>, number: usize| {
             Pages::load(&clients[number % staff.len()], &tokens[number])
         };
-        let pages = match load(&clients(), 0)? {
+        let pages = match first {
             Pages::Earlier => vec![Pages::Earlier; count],
             Pages::Current(_) => in_parallel(count, clients, load)?,
         };
