@@ -38,15 +38,20 @@ const SHOWN: u64 = 100;
 const SERVICE: &str = "async";
 /// The agent who serves them all.
 const AGENT: &str = "load-1";
+/// The age of dormant sessions in milliseconds. All start at once, and the statistics keep a row in memory for
+/// each conversation of the current quarter hour, which would measure that burst instead of dormancy.
+const DORMANT_AGE: u64 = 3 * 3_600_000;
 
 fn main() -> Result<()> {
     let args: Vec<String> = std::env::args().skip(1).filter(|arg| arg != "--bench").collect();
     let words: Vec<&str> = args.iter().map(String::as_str).collect();
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
     match words[..] {
-        ["dormant", dir, center, count] => runtime.block_on(fill(dir, center, (count.parse()?, 2))),
+        ["dormant", dir, center, count] => {
+            runtime.block_on(fill(dir, center, (count.parse()?, 2), DORMANT_AGE))
+        }
         ["long", dir, center, count, events] => {
-            runtime.block_on(fill(dir, center, (count.parse()?, events.parse()?)))
+            runtime.block_on(fill(dir, center, (count.parse()?, events.parse()?), 0))
         }
         _ => {
             println!("fill dormant DIR CENTER COUNT | fill long DIR CENTER COUNT EVENTS");
@@ -55,7 +60,7 @@ fn main() -> Result<()> {
     }
 }
 
-async fn fill(dir: &str, center: &str, (count, texts): (u64, u64)) -> Result<()> {
+async fn fill(dir: &str, center: &str, (count, texts): (u64, u64), age: u64) -> Result<()> {
     let text = std::fs::read_to_string(center).with_context(|| format!("cannot read {center}"))?;
     let runtime = Real::start();
     let store = open(Options::new(dir))?;
@@ -65,7 +70,7 @@ async fn fill(dir: &str, center: &str, (count, texts): (u64, u64)) -> Result<()>
     shards.stop(std::time::Duration::from_secs(30)).await;
     let sources = [Source { name: center, text: &text }];
     let center = parse(&sources).map_err(|found| anyhow::anyhow!("{center}: {} problems", found.len()))?;
-    let story = Story::new(&Center { version, ..center }, runtime.now(), texts)?;
+    let story = Story::new(&Center { version, ..center }, Time(runtime.now().0 - age), texts)?;
     let mut filler = Filler { story, epoch, stamps: (0..SHARDS).map(|_| ListClock::new(epoch)).collect() };
     let mut out =
         Out { store: store.clone(), batch: Vec::new(), under_way: std::collections::VecDeque::new() };
