@@ -34,5 +34,6 @@ def decrypt_file(key, path):
 
 
 def data_key(key_file, key_row):
+    """The name of the data key's only copy, and the key."""
     [copy] = cbor2.loads(key_row[1:])[1]
-    return decrypt(base64.b64decode(key_file.read_text()), b"holdfast key wrapping", b"", copy[2])
+    return copy[1], decrypt(base64.b64decode(key_file.read_text()), b"holdfast key wrapping", b"", copy[2])

@@ -22,7 +22,7 @@ def rows(dump):
 
 
 def main(key_file, key_row, words, file, *command):
-    key, found = data_key(Path(key_file), bytes.fromhex(key_row)), set()
+    (_, key), found = data_key(Path(key_file), bytes.fromhex(key_row)), set()
     pattern = re.compile("|".join(map(re.escape, words.split(","))).encode())
     table = re.findall(r"/(\w+)-[0-9a-f]{32}/", file)[-1]
     # The migration history has other columns, and no customer data.

@@ -104,7 +104,7 @@ class Encryption(unittest.TestCase):
         node.stop()
         rows = site.rows()
         [key_row] = [row for row in rows if row[:2] == ("cluster", b"encryption")]
-        key = data_key(site.home / "key", key_row[3])
+        key_name, key = data_key(site.home / "key", key_row[3])
         values = [decrypt_row(key, *row) for row in rows if row != key_row and row[0] != "fences"]
         self.assertIn(site.word.encode(), b"".join(values))
         self.assertEqual(b"".join(decrypt_file(key, next(site.home.glob("uploads/*/*/*")))), content)
@@ -112,7 +112,7 @@ class Encryption(unittest.TestCase):
         for settings in (site.key_file("wrong"), {}):
             site.key = settings
             self.assertEqual(node.spawn().process.wait(180), 2)
-            self.assertIn(copy[1], site.log("n1"))
+            self.assertIn(key_name, site.log("n1"))
         if released := os.environ.get("RELEASED_BIN"):
             node.spawn(released).wait_for("cluster row cannot be read").stop()
         self.assertEqual(site.rows(), rows)
