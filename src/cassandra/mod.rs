@@ -1,4 +1,5 @@
-//! The [`Rows`] store on Apache Cassandra, using the `scylla` driver. It knows no protocol rules.
+//! The [`Rows`] store on Apache Cassandra, using the `scylla` driver. It is independent of the journal
+//! protocol.
 //!
 //! [`options`] describe the cluster, and [`connect`] opens the session and maintains it in the background.
 //! [`mod@write`] batches concurrent writes, [`read`] pages through slices and combines similar reads, and a
@@ -9,7 +10,7 @@
 //! or channel. Only the driver copies keys and values. A queued write needs a channel, but usually shares a
 //! request.
 //!
-//! A write that times out is [`WriteError::Unknown`]. Its owner retries it; the driver does not.
+//! A write that times out is [`WriteError::Unknown`]. The caller retries it; the driver does not.
 
 use std::future::Future;
 use std::sync::Arc;
@@ -134,7 +135,7 @@ impl Cassandra {
     /// Waits until the store is available or closed.
     pub async fn reachable(&self) {
         let mut opens = self.shared.opens.subscribe();
-        // An error means that the sender is gone, and with it the store.
+        // An error means that the store has been dropped.
         let _ = opens.wait_for(|open| *open || self.shared.closing.load(Acquire)).await;
     }
 

@@ -29,7 +29,7 @@ pub struct Options {
     pub lane_requests: usize,
     /// Write requests in flight in total; further writes wait and are batched across partitions.
     pub write_requests: usize,
-    /// The minimum interval between write requests, except for full ones, claims and fences.
+    /// The minimum interval between write requests. Full batches, journal claims and fences are exempt.
     pub write_pace: Duration,
     /// After this time a read has failed, and the outcome of a write is unknown.
     pub request_timeout: Duration,

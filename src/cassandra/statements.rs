@@ -87,7 +87,7 @@ impl Prepared {
             .await;
         let mut prepared = prepared.into_iter().collect::<Result<Vec<_>, ConnectError>>()?.into_iter();
         let tables = Table::ALL.iter().map_while(|_| statements(&mut prepared)).collect();
-        let fence_check = prepared.next().expect("the last text is the look's");
+        let fence_check = prepared.next().expect("the fence check is the last prepared statement");
         Ok(Self { tables, fence_check })
     }
 }

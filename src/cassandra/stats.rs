@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use crate::limits;
 
-/// Upper bounds of the latencies' buckets, in microseconds; a last bucket holds what is slower.
+/// Upper bounds of the latency histogram, in microseconds. One extra bucket counts slower requests.
 pub const LATENCY_BUCKETS_MICROS: [u64; 14] = [
     500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000, 2_000_000,
     5_000_000, 10_000_000,
@@ -102,13 +102,13 @@ pub struct Stats {
     pub requests: [Requests; Kind::ALL.len()],
     /// Requests that were retried at another server.
     pub retries: AtomicU64,
-    /// Requests that were sent to a second node because the first was slow.
+    /// Requests that were sent to a second server because the first was slow.
     pub speculated: AtomicU64,
     /// Write requests that carried more than one row.
     pub batches: AtomicU64,
     /// Rows put or deleted.
     pub rows: AtomicU64,
-    /// Bytes of keys and values in them.
+    /// Bytes of keys and values in those rows.
     pub bytes: AtomicU64,
     /// Groups of rows that shared another group's request.
     pub merged: AtomicU64,
@@ -116,7 +116,7 @@ pub struct Stats {
     pub queued: AtomicI64,
     /// Batches that wait or are in flight.
     pub held: AtomicI64,
-    /// Bytes of keys and values in them.
+    /// Bytes of keys and values in those batches.
     pub held_bytes: AtomicI64,
     /// Batches rejected because the queues were full or the circuit breaker was open.
     pub refused_busy: AtomicU64,
@@ -138,7 +138,7 @@ pub struct Stats {
     pub circuit_open: AtomicBool,
     /// Times that the circuit opened.
     pub circuit_opened: AtomicU64,
-    /// A running median of all requests, microseconds.
+    /// The estimated median latency of all requests, in microseconds.
     median_micros: AtomicU64,
 }
 
@@ -188,8 +188,9 @@ impl Stats {
     }
 
     /// Moves the estimate one step toward the sample, so that it settles at the median. Steps are small
-    /// because responses come in bursts: if a fast burst lowered it much, the next pause would trigger
-    /// speculation for every request. A step that is lost in a race does not matter.
+    /// because responses come in bursts: if a burst of fast responses lowered the estimate sharply, the next
+    /// pause would trigger speculative execution for every request. A step that is lost in a race does not
+    /// matter.
     fn step_median(&self, micros: u64) {
         let median = self.median_micros.load(Relaxed);
         let step = (median / MEDIAN_STEPS).max(MEDIAN_STEP_MIN);

@@ -28,7 +28,7 @@ async fn altered(points: Vec<String>, schema: &str) -> Options {
 async fn made(options: Options, schema: &str) -> Options {
     let name = format!("hf_test_{:08x}", xxhash_rust::xxh3::xxh3_64(schema.as_bytes()) >> 32);
     let options = Options { keyspace: name.clone(), ..options };
-    let session = connect::upkeep(&options).await.expect("the cluster under test answers");
+    let session = connect::upkeep(&options).await.expect("Cassandra should be reachable");
     let copies = session.get_cluster_state().get_nodes_info().len().min(3);
     let made = session
         .query_unpaged(
@@ -39,16 +39,16 @@ async fn made(options: Options, schema: &str) -> Options {
             (),
         )
         .await;
-    made.expect("the keyspace is made");
+    made.expect("the keyspace should be created");
     for statement in statements(schema, &name) {
-        session.query_unpaged(statement, ()).await.expect("the table is made");
+        session.query_unpaged(statement, ()).await.expect("the table should be created");
     }
     options
 }
 
 /// The number of Cassandra servers.
 pub async fn nodes(options: &Options) -> usize {
-    let session = connect::upkeep(options).await.expect("the cluster under test answers");
+    let session = connect::upkeep(options).await.expect("Cassandra should be reachable");
     session.get_cluster_state().get_nodes_info().len()
 }
 

@@ -4,8 +4,8 @@
 //! `cargo xtask cassandra up` prints these variables:
 //! - `HOLDFAST_CASSANDRA`: contact points as `host:port,…`, node 1 first.
 //! - `HOLDFAST_CASSANDRA_XTASK` and `_FIRST`: set if tests may disrupt the servers; see [`servers`]. The
-//!   program accepts `cassandra kill|restart|pause|resume|cut|heal N` and `cassandra mend`. Tests on three
-//!   servers run one at a time.
+//!   first variable names a program that accepts `cassandra kill|restart|pause|resume|cut|heal N` and
+//!   `cassandra mend`. Tests on three servers run one at a time.
 //! - `HOLDFAST_CASSANDRA_USER`, `_PASSWORD`, `_CA` (a PEM file): set if the servers require TLS and a
 //!   password. Only tests in a module named `secured` run against those.
 //!

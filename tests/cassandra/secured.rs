@@ -21,7 +21,7 @@ fn valid_options() -> Option<Options> {
     let points = contact_points()?;
     let said = |name: &str| std::env::var(format!("HOLDFAST_CASSANDRA_{name}")).ok();
     let (Some(user), Some(password), Some(ca)) = (said("USER"), said("PASSWORD"), said("CA")) else {
-        eprintln!("\n!!! SKIPPED: the servers under test ask for no password and speak no TLS\n");
+        eprintln!("\n!!! SKIPPED: needs servers that require TLS and a password\n");
         return None;
     };
     let mut options = Options::new(points, "unnamed", &keyspace::datacenter());
@@ -32,7 +32,9 @@ fn valid_options() -> Option<Options> {
 
 /// Expects the connection to fail, and returns the error.
 async fn connect_error(options: &Options) -> String {
-    let tried = tokio::time::timeout(TIMEOUT, connect::upkeep(options)).await.expect("an answer comes");
+    let tried = tokio::time::timeout(TIMEOUT, connect::upkeep(options))
+        .await
+        .expect("connecting should not time out");
     match tried {
         Ok(_) => panic!("the connection should have been rejected"),
         Err(error @ (ConnectError::Driver { .. } | ConnectError::Tls { .. })) => error.to_string(),
@@ -45,11 +47,11 @@ async fn reads_and_writes_with_tls_and_password() {
     let Some(options) = valid_options() else { return };
     let options = keyspace::prepared_by(options).await;
     let store = Cassandra::open(Real::start(), options, unchecked());
-    tokio::time::timeout(TIMEOUT, store.reachable()).await.expect("the store is reached");
+    tokio::time::timeout(TIMEOUT, store.reachable()).await.expect("the store should connect");
     let partition = Bytes::from(format!("secured/{:032x}", Real::start().random()));
     let mutations = vec![put(Table::Journal, &partition, b"key", b"row")];
     assert_eq!(store.write(Batch { mutations }).await, Ok(()));
-    let page = store.read(whole(Table::Journal, &partition)).await.expect("it is read");
+    let page = store.read(whole(Table::Journal, &partition)).await.expect("the read should succeed");
     assert_eq!(page.rows.first().map(|row| &*row.value), Some(&b"row"[..]));
     let nobody = FenceKey { generation: 0x000F_FFFF, number: 7 };
     assert_eq!(store.check_fence(nobody).await, Ok(FenceState::Clean));
@@ -63,7 +65,7 @@ async fn wrong_password_is_rejected_and_reported() {
         Some(Credentials { user: "cassandra".into(), password: "a guess".to_owned().into() });
     let why = connect_error(&options).await.to_lowercase();
     assert!(why.contains("incorrect") || why.contains("authentication"), "{why}");
-    assert!(!why.contains("a guess"), "no password in an error: {why}");
+    assert!(!why.contains("a guess"), "the error must not contain the password: {why}");
     // The store reports the error and keeps retrying, because the password may be corrected on the server.
     let store = Cassandra::open(Real::start(), options, unchecked());
     let incorrect = |trouble: &String| trouble.to_lowercase().contains("incorrect");
@@ -94,9 +96,9 @@ async fn missing_credentials_are_rejected() {
 async fn untrusted_server_certificate_is_rejected() {
     let Some(mut options) = valid_options() else { return };
     let stranger = rcgen::generate_simple_self_signed(vec!["localhost".into()]).expect("a certificate");
-    let folder = tempfile::tempdir().expect("a directory");
+    let folder = tempfile::tempdir().expect("a temporary directory");
     let ca = folder.path().join("stranger.pem");
-    std::fs::write(&ca, stranger.cert.pem()).expect("written");
+    std::fs::write(&ca, stranger.cert.pem()).expect("the file should be writable");
     options.tls = Some(Tls { ca, identity: None, any_name: true });
     let why = connect_error(&options).await.to_lowercase();
     assert!(

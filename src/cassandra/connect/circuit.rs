@@ -33,8 +33,8 @@ impl Circuit {
     }
 
     /// Records a failure that suggests a missing quorum. Returns true if that opens the circuit, which
-    /// requires both enough failures and enough time: one dead server also causes a burst, but successes soon
-    /// follow.
+    /// requires both enough failures and enough time: one dead server also causes a burst of failures, but
+    /// successes soon follow.
     pub(in super::super) fn failed(&mut self, now: u64) -> bool {
         if self.faults == 0 {
             self.since = now;

@@ -62,7 +62,7 @@ pub enum ConnectError {
     Silent(String),
 }
 
-/// How long maintenance waits for a silent server. It leaves time to retry the request at another one.
+/// The keepalive timeout of maintenance sessions. It leaves time to retry the request at another server.
 const UPKEEP_SILENCE: Duration = Duration::from_secs(10);
 
 /// Opens a session for maintenance, such as schema changes, with a long timeout and no speculative execution.
@@ -77,7 +77,8 @@ pub async fn upkeep(options: &Options) -> Result<Session, ConnectError> {
     };
     let stats = Arc::new(Stats::default());
     let profile = profile(&options, &stats).speculative_execution_policy(None).build();
-    // A server's GC pause must not end a command that may have no other server to fail over to.
+    // Use a long keepalive timeout to tolerate GC pauses, because there may be no other server to fail over
+    // to.
     session(&options, profile, UPKEEP_SILENCE).await
 }
 
@@ -130,7 +131,7 @@ fn builder(options: &Options, profile: ExecutionProfile) -> Result<SessionBuilde
     Ok(builder)
 }
 
-/// The settings of every request. Only the local quorum counts.
+/// The settings of every request. All use a quorum of the local datacenter.
 fn profile(
     options: &Options,
     stats: &Arc<Stats>,
@@ -146,7 +147,7 @@ fn profile(
 }
 
 /// Prefers the replicas in the configured rack, then the other replicas, then the rest of the datacenter.
-/// Compare-and-set does not shuffle them, which reduces Paxos contention.
+/// Compare-and-set does not shuffle the replicas, which reduces Paxos contention.
 pub(super) fn balancing(options: &Options, shuffle: bool) -> Arc<dyn LoadBalancingPolicy> {
     let (builder, datacenter) = (DefaultPolicy::builder(), options.datacenter.clone());
     let builder = match options.rack.clone() {
@@ -156,7 +157,7 @@ pub(super) fn balancing(options: &Options, shuffle: bool) -> Arc<dyn LoadBalanci
     builder.token_aware(true).permit_dc_failover(false).enable_shuffling_replicas(shuffle).build()
 }
 
-/// In a datacenter without servers, every request would fail, because the driver has nowhere to send it.
+/// Checks that the datacenter has a server. Otherwise the driver could not route any request.
 fn has_datacenter(session: &Session, wanted: &str) -> Result<(), ConnectError> {
     let state = session.get_cluster_state();
     let mut found: Vec<String> =

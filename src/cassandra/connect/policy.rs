@@ -1,6 +1,6 @@
 //! The driver's policies for retries and speculative execution. They never lower the consistency level, or
-//! resend a non-idempotent request. A write that timed out is retried only by its owner, because retrying at
-//! both layers would multiply the load.
+//! resend a non-idempotent request. A write that timed out is retried only by the store's caller, because
+//! retrying at both layers would multiply the load.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
@@ -87,9 +87,9 @@ pub(in super::super) fn decide(
     }
 }
 
-/// Also sends a request to a second server after a bounded multiple of the median latency. One paused server
-/// slows a third of the requests and leaves the median unchanged, so it is bypassed. An overloaded cluster
-/// raises the median, so its load is not doubled.
+/// Speculative execution: sends a slow request to a second server too. The delay is a multiple of the median
+/// latency, within fixed bounds. If one of three servers pauses, the median stays low, so its requests are
+/// soon sent elsewhere. An overloaded cluster raises the median, so its load is not doubled.
 #[derive(Debug)]
 pub struct Speculation {
     after: Duration,

@@ -1,5 +1,4 @@
-//! The table options declared in this binary's schema, against which an operator's changes are detected.
-//! Pure.
+//! Parses the table options in this binary's schema, so that the checks can detect an operator's changes.
 
 use std::collections::BTreeMap;
 

@@ -3,7 +3,7 @@
 //! request.
 //!
 //! A few such reads are sent immediately; further ones wait, and then share a request. If a combined result
-//! is truncated or fails, the read is repeated alone, so a caller never gets a partial result.
+//! is truncated or fails, the read is repeated in its own request, so a caller never gets a partial result.
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::Arc;
@@ -53,7 +53,7 @@ impl Shape {
     }
 }
 
-/// A waiting read. Dropping its sender makes the caller read alone.
+/// A waiting read. Dropping its sender makes the caller send its own request.
 #[derive(Debug)]
 pub(in super::super) struct WaitingRead {
     pub partition: Bytes,
@@ -135,8 +135,8 @@ pub(super) fn plan_read(shared: &Arc<Shared>, slice: &Slice) -> ReadPlan {
     }
 }
 
-/// Waits for a combined result, and applies the slice's limits. Returns `None` if the slice must be read
-/// alone.
+/// Waits for a combined result, and applies the slice's limits. Returns `None` if the slice must be read in
+/// its own request.
 pub(super) async fn await_combined(slice: &Slice, answer: oneshot::Receiver<Vec<Row>>) -> Option<Page> {
     let rows = answer.await.ok()?;
     let mut collector = Collector::new(slice);

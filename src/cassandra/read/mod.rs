@@ -1,6 +1,6 @@
-//! Reads slices and fences. A slice is read in pages, whose size is estimated from the requested bytes. If the
-//! server rejects a range, usually because of tombstones, its parts are read in turn. A result is complete
-//! unless it says that more rows follow.
+//! Reads slices and fences. A slice is read in pages, whose size is estimated from the requested bytes. If
+//! the server rejects a range, usually because of tombstones, the range is split and read piece by piece. A
+//! result is complete unless its `more` flag is set.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
@@ -58,7 +58,8 @@ pub(super) async fn committed(shared: &Shared, link: &Link, slice: Slice) -> Res
     read_paged(shared, link, slice, Replicas::Committed).await
 }
 
-/// Waits briefly if the node is at its limit of concurrent reads, which a few lists or reports can reach.
+/// Waits briefly if the node is at its limit of concurrent reads. A few list or report queries at once are
+/// enough to reach that limit.
 async fn permit(shared: &Shared) -> Result<SemaphorePermit<'_>, ReadError> {
     if let Ok(permit) = shared.reading.try_acquire() {
         return Ok(permit);
@@ -172,7 +173,7 @@ pub(super) struct Collector {
     bytes: usize,
     max_rows: usize,
     max_bytes: usize,
-    /// The assumed bytes of a row, until one has been read.
+    /// The assumed row size in bytes, until one has been read.
     estimate: usize,
     reverse: bool,
     /// Whether a row exceeded the limits.
@@ -243,7 +244,7 @@ impl Collector {
 }
 
 /// Protocol rule 10: reads row 0 and the incarnation's own row in one request, and is clean only if neither
-/// exists. The liveness probe makes the same read, and is counted under its own kind.
+/// exists. The liveness probe makes the same read, but passes a different `kind` for the metrics.
 pub(super) async fn check_fence(
     shared: &Shared,
     link: &Link,

@@ -30,7 +30,7 @@ impl Replication {
         )
     }
 
-    /// Replicas in one data centre; 0 where there are none.
+    /// The replication factor in one data center, or 0 if it has no replicas.
     #[must_use]
     pub fn factor(&self, datacenter: &str) -> u32 {
         match self {

@@ -95,8 +95,8 @@ impl<'a> Runner<'a> {
         Self { session, runtime, config, book, lease, did: 0 }
     }
 
-    /// Applies the missing statements, and returns their number. A compatible schema of a later release, as
-    /// after a rollback, is left unchanged.
+    /// Applies the missing statements, and returns their number. If a later release has applied a compatible
+    /// schema, for example before a rollback, nothing is changed.
     ///
     /// # Errors
     /// See [`SchemaError`]. The next run resumes after the last recorded statement.

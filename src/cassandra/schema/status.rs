@@ -1,4 +1,4 @@
-//! Compares the migration steps recorded in a keyspace with those that this binary knows. Pure.
+//! Compares the migration steps recorded in a keyspace with those that this binary knows. It does no I/O.
 
 use std::collections::BTreeMap;
 

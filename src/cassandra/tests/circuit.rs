@@ -8,7 +8,7 @@ use crate::limits::{CASSANDRA_CIRCUIT_FAULTS, CASSANDRA_CIRCUIT_MS};
 fn a_burst_of_failures_does_not_open_the_circuit() {
     let mut circuit = Circuit::default();
     assert!((0..1_000).all(|_| !circuit.failed(10)), "simultaneous failures do not open the circuit");
-    assert!(!circuit.is_open(), "closed");
+    assert!(!circuit.is_open(), "the circuit should stay closed");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The limits of a slice, and the unread part of a rejected range.
+//! Tests of `Collector`: how it applies a slice's limits, and where it resumes after a range is rejected.
 
 use bytes::Bytes;
 
@@ -14,7 +14,7 @@ fn slice() -> Slice {
 #[test]
 fn an_extra_row_shows_that_more_follow() {
     let mut collector = Collector::new(&Slice { limit: 2, ..slice() });
-    assert_eq!(collector.page_size(), 3, "two rows, and an extra one");
+    assert_eq!(collector.page_size(), 3, "the page size should be the limit plus one");
     collector.take(row(b"1", b"v"));
     collector.take(row(b"2", b"v"));
     assert!(!collector.full, "rows up to the limit fit");
@@ -39,7 +39,7 @@ fn pages_follow_the_size_of_the_rows() {
     tiny.take(row(b"1", b""));
     assert_eq!(
         tiny.page_size(),
-        i32::try_from(CASSANDRA_PAGE_ROWS).expect("fits"),
+        i32::try_from(CASSANDRA_PAGE_ROWS).expect("the limit fits in i32"),
         "the page size is capped"
     );
 }

@@ -20,7 +20,7 @@ fn midpoints_of_sample_ranges() {
         Some(&[0xff, 0xff, 0x80][..]),
         "the midpoint of a range with an open end"
     );
-    assert_eq!(middle(b"a", Some(b"a\0")), None, "neighbours");
+    assert_eq!(middle(b"a", Some(b"a\0")), None, "no key lies between consecutive keys");
     assert_eq!(middle(b"b", Some(b"a")), None, "a reversed range has no midpoint");
     assert_eq!(middle(b"", Some(b"")), None, "an empty range has no midpoint");
 }
@@ -33,7 +33,10 @@ fn pieces_cover_the_range() {
         (Bytes::from_static(b"a"), Some(Bytes::from_static(b"a\0"))),
     ] {
         let all = pieces(range.clone());
-        assert!(all.windows(2).all(|pair| pair[0].1.as_ref() == Some(&pair[1].0)), "no gap: {all:?}");
+        assert!(
+            all.windows(2).all(|pair| pair[0].1.as_ref() == Some(&pair[1].0)),
+            "pieces must be contiguous: {all:?}"
+        );
         let ends = (all.first().map(|piece| &piece.0), all.last().map(|piece| &piece.1));
         assert_eq!(ends, (Some(&range.0), Some(&range.1)), "the pieces cover the whole range");
     }

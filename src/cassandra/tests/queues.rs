@@ -1,4 +1,4 @@
-//! When writes are sent, and which of them share a request.
+//! Tests of when writes are sent, and which of them share a request.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -58,7 +58,7 @@ fn writes_wait_for_the_end_of_a_pause_unless_a_takeover_needs_them() {
     assert!(queues.pause());
     for table in [Table::Heads, Table::Fences] {
         sent(queues.push([item(table, 4, 1, b"v"), urgent(5)]), &[4, 5]);
-        assert!(!queues.pause(), "one timer is enough");
+        assert!(!queues.pause(), "an active pause must not start a second timer");
     }
     sent(queues.push([large(6)]), &[6]);
     assert!(!queues.pause() && queues.resume().is_empty());

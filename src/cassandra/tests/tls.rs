@@ -20,39 +20,39 @@ struct Signed {
 }
 
 fn signed(directory: &Path, file: &str, name: &str) -> Signed {
-    let made = rcgen::generate_simple_self_signed(vec![name.to_owned()]).expect("a certificate");
+    let made = rcgen::generate_simple_self_signed(vec![name.to_owned()]).expect("a valid certificate");
     let (chain, key) = (directory.join(format!("{file}.pem")), directory.join(format!("{file}.key")));
-    std::fs::write(&chain, made.cert.pem()).expect("written");
-    std::fs::write(&key, made.signing_key.serialize_pem()).expect("written");
+    std::fs::write(&chain, made.cert.pem()).expect("the file should be writable");
+    std::fs::write(&key, made.signing_key.serialize_pem()).expect("the file should be writable");
     Signed { chain, key }
 }
 
 fn read(pair: &Signed) -> (CertificateDer<'static>, PrivateKeyDer<'static>) {
-    let chain = CertificateDer::from_pem_file(&pair.chain).expect("a certificate");
-    (chain, PrivateKeyDer::from_pem_file(&pair.key).expect("a key"))
+    let chain = CertificateDer::from_pem_file(&pair.chain).expect("a valid certificate");
+    (chain, PrivateKeyDer::from_pem_file(&pair.key).expect("a valid private key"))
 }
 
 fn server(own: &Signed, clients: Option<&Signed>) -> ServerConfig {
     let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
     let builder = ServerConfig::builder_with_provider(provider.clone());
-    let builder = builder.with_safe_default_protocol_versions().expect("versions");
+    let builder = builder.with_safe_default_protocol_versions().expect("supported TLS versions");
     let builder = match clients {
         None => builder.with_no_client_auth(),
         Some(clients) => {
             let mut roots = RootCertStore::empty();
-            roots.add(read(clients).0).expect("a root");
+            roots.add(read(clients).0).expect("a valid root certificate");
             let verifier = WebPkiClientVerifier::builder_with_provider(Arc::new(roots), provider);
-            builder.with_client_cert_verifier(verifier.build().expect("a verifier"))
+            builder.with_client_cert_verifier(verifier.build().expect("a valid client verifier"))
         }
     };
     let (chain, key) = read(own);
-    builder.with_single_cert(vec![chain], key).expect("a pair")
+    builder.with_single_cert(vec![chain], key).expect("the key should match the certificate")
 }
 
 /// Whether the handshake succeeds on both sides.
 async fn agree(server: ServerConfig, tls: &Tls) -> bool {
     let (near, far) = tokio::io::duplex(64 << 10);
-    let connector = TlsConnector::from(config(tls).expect("the files are good"));
+    let connector = TlsConnector::from(config(tls).expect("the TLS files should be valid"));
     let name = ServerName::IpAddress(std::net::IpAddr::from([127, 0, 0, 1]).into());
     let acceptor = TlsAcceptor::from(Arc::new(server));
     let (client, server) = tokio::join!(connector.connect(name, near), acceptor.accept(far));
@@ -61,7 +61,7 @@ async fn agree(server: ServerConfig, tls: &Tls) -> bool {
 
 #[tokio::test]
 async fn only_trusted_certificates_are_accepted() {
-    let directory = tempfile::tempdir().expect("a directory");
+    let directory = tempfile::tempdir().expect("a temporary directory");
     let by_address = signed(directory.path(), "address", "127.0.0.1");
     let by_name = signed(directory.path(), "name", "cassandra-1.example");
     let us = signed(directory.path(), "us", "holdfast");
@@ -89,12 +89,12 @@ async fn only_trusted_certificates_are_accepted() {
 
 #[test]
 fn an_error_names_the_unusable_file() {
-    let directory = tempfile::tempdir().expect("a directory");
+    let directory = tempfile::tempdir().expect("a temporary directory");
     let missing = directory.path().join("missing.pem");
     let error = config(&Tls { ca: missing, ..Tls::default() }).expect_err("no such file").to_string();
     assert!(error.contains("missing.pem"), "{error}");
     let empty = directory.path().join("empty.pem");
-    std::fs::write(&empty, "").expect("written");
+    std::fs::write(&empty, "").expect("the file should be writable");
     let error = config(&Tls { ca: empty, ..Tls::default() })
         .expect_err("an empty file should be rejected")
         .to_string();

@@ -1,4 +1,4 @@
-//! Which reads are combined.
+//! Tests of which reads are combined into one request.
 
 use bytes::Bytes;
 
@@ -48,13 +48,14 @@ fn waiting_reads_of_the_same_shape_are_combined() {
     assert!(waiting.offer(shape(Table::Heads), partition(9)).is_some(), "the other slots are still in use");
 }
 
-/// A partition's rows can be passed to only one caller.
+/// Two reads of one partition cannot share a request, because its rows are handed to only one caller.
 #[test]
 fn a_combined_request_is_bounded_and_has_distinct_partitions() {
     let mut waiting = busy();
     let (mut answers, numbers) = (Vec::new(), [0, 0].into_iter().chain(1..=CASSANDRA_COMPANY));
     for number in numbers {
-        answers.push(waiting.offer(shape(Table::Heads), partition(number)).expect("it waits"));
+        answers
+            .push(waiting.offer(shape(Table::Heads), partition(number)).expect("the read should be queued"));
     }
     let sizes = [waiting.ended(), waiting.ended()].map(|combined_read| combined_read.map(|c| c.asked.len()));
     assert_eq!(

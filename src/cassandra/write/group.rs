@@ -30,7 +30,8 @@ pub(in super::super) struct PartitionWrites {
 }
 
 impl PartitionWrites {
-    /// Whether a takeover may be waiting for them. In `heads`, only the checkpoint has an empty key.
+    /// Whether these writes include a claim or a fence, which a takeover may be waiting for. In `heads`,
+    /// every row with a non-empty key belongs to a claim.
     pub(super) fn is_claim_or_fence(&self) -> bool {
         let is_keyed =
             |change: &Change| matches!(change, Change::Put { clustering, .. } if !clustering.is_empty());

@@ -1,5 +1,5 @@
-//! Sends one write request through the driver. When it completes or is canceled, its queues are released for
-//! the writes that wait there. [`super::queues`] decides what is batched.
+//! Sends one write request through the driver. When it completes or is canceled, the writes that are queued
+//! behind it may be sent. [`super::queues`] decides what is batched.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
@@ -86,7 +86,7 @@ impl InFlight {
 }
 
 impl Drop for InFlight {
-    /// On cancellation the outcome is unknown, and the queues must keep moving.
+    /// On cancellation the outcome is unknown. The request must still be completed, to unblock queued writes.
     fn drop(&mut self) {
         let next = self.complete(&Err(WriteError::Unknown("the request was canceled".into())));
         // Without a runtime the process is exiting, so no caller is waiting.

@@ -1,6 +1,6 @@
 //! Writes: a batch is split into one group per partition, each group enters its partition's queue, and
-//! waiting groups are sent as one request ([`in_flight`]). `Ok` once every group is stored. Retries are left
-//! to the shard's owner.
+//! waiting groups are sent as one request ([`in_flight`]). A batch succeeds once every group is stored.
+//! Retries are left to the shard's owner.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
@@ -102,7 +102,8 @@ fn submit(shared: &Arc<Shared>, mut groups: Vec<PartitionWrites>) -> Submitted {
     Submitted::Queued(result)
 }
 
-/// Changes the queues, updates the gauge of waiting writes, and times the pause of a write pace.
+/// Changes the queues, updates the gauge of waiting writes, and starts the pause timer if `write_pace` is
+/// set.
 fn with_queues<T>(shared: &Arc<Shared>, change: impl FnOnce(&mut queues::WriteQueues) -> T) -> T {
     let mut queues = shared.queues.lock();
     let result = change(&mut queues);

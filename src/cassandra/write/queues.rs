@@ -7,8 +7,8 @@
 //! - at once, if no request is in flight or their writes fill a request;
 //! - while few requests are in flight, if one of their writes is urgent.
 //!
-//! Background writes therefore join the next urgent one, and never wait on an idle node. With a write pace, a
-//! pause follows each request, during which only full requests, claims and fences are sent.
+//! Background writes therefore join the next urgent one, and never wait on an idle node. If `write_pace` is
+//! set, a pause follows each request, during which only full requests, claims and fences are sent.
 
 use std::collections::{HashMap, HashSet, VecDeque};
 
@@ -33,8 +33,8 @@ pub(in super::super) struct WriteQueues {
     /// Requests that are neither complete nor late.
     in_flight: usize,
     waiting: usize,
-    /// Partitions whose last request failed. They share no request until one succeeds, so that a row that the
-    /// server always rejects cannot block other partitions.
+    /// Partitions whose last request failed. Each is sent in its own request until one succeeds, so that a
+    /// row that the server always rejects cannot block other partitions.
     failed: HashSet<Key>,
     bounds: Bounds,
     /// Whether a request was made since the last [`Self::pause`].

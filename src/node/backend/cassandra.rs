@@ -27,7 +27,8 @@ use crate::runtime::Runtime;
 use crate::shard::fence::CheckPace;
 use crate::store::rows::Pending;
 
-/// Write requests in flight in a cluster that spans sites, where each spends most of its time on the network.
+/// The limit on write requests in flight when the cluster spans sites. It is higher because each request
+/// spends most of its time on the network.
 const WRITE_REQUESTS_ACROSS_SITES: usize = 32;
 
 /// What the settings expect of Cassandra's racks.
@@ -99,7 +100,8 @@ pub(super) async fn start(
         facts = starting.wait_until_checked(&refusal, life, cipher.as_ref()).await?;
     }
     let given = &settings.store.cassandra;
-    // Otherwise the shards of one paced write would each start a check.
+    // Space fence checks at least as far apart as writes. Otherwise, every shard with rows in one write
+    // request would start its own check.
     let apart = Duration::from_millis(given.look_pace_ms.max(given.write_pace_ms));
     let fence_checks = CheckPace { apart, in_flight: given.looks_in_flight };
     let rows = FaultyStore::around(direct.clone(), runtime.clone(), settings.node.drills);

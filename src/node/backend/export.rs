@@ -13,7 +13,8 @@ use crate::node::config::{ExportAt, Settings};
 use crate::node::file_modes::{create_shared_directory, share};
 use crate::shard::api::{StaffRouter, Wait};
 
-/// A directory that cannot be used stops the node's start. A bucket is first contacted by the export.
+/// Registers the export job. An unusable directory fails startup. A bucket is not contacted until the first
+/// export.
 pub(super) fn start(settings: &Settings, router: &dyn StaffRouter) -> anyhow::Result<()> {
     let export = &settings.export;
     let location = match settings.export_at() {
@@ -49,7 +50,7 @@ pub(super) fn start(settings: &Settings, router: &dyn StaffRouter) -> anyhow::Re
 }
 
 /// Runs a file operation off the runtime, because a network file system can block.
-#[expect(clippy::disallowed_methods, reason = "like the object store's own file operations")]
+#[expect(clippy::disallowed_methods, reason = "file I/O needs a blocking thread, as in `object_store`")]
 async fn if_local(path: Option<PathBuf>, operation: fn(&Path) -> std::io::Result<()>) -> Result<(), String> {
     let Some(path) = path else { return Ok(()) };
     let result = tokio::task::spawn_blocking(move || operation(&path)).await;

@@ -36,7 +36,7 @@ pub(super) fn embedded(stats: &Stats) {
     store.full.set(i64::from(stats.full.load(Relaxed)));
 }
 
-/// Copies the number of follow-ups of each unit, and has them counted again for the next scrape.
+/// Copies the number of follow-ups of each unit, and triggers a recount for the next scrape.
 pub(super) fn follow_ups(router: &dyn StaffRouter) {
     let (gauge, center) = (&metrics::shard().follow_ups, router.center());
     gauge.reset();

@@ -237,8 +237,8 @@ async fn initialize(
     Ok(())
 }
 
-/// Returns whether it applied the configuration. Retries unknown outcomes, which occur while the store is
-/// starting.
+/// Applies the initial configuration if the store has none, and returns whether it did. Retries unknown
+/// outcomes, which occur while the store is starting.
 async fn apply_initial_center(
     router: &dyn StaffRouter,
     runtime: &Arc<dyn Runtime>,

@@ -37,7 +37,7 @@ const HEARTBEAT: Duration = Duration::from_secs(60);
 /// lifecycle rule never empties the log.
 const HEARTBEATS_PER_ENTRY: u64 = 360;
 const POLL: Duration = Duration::from_millis(100);
-/// The pause of the job while it is idle, and after a failure.
+/// How long the replay job sleeps while it is idle, and after a failure.
 const PAUSE: Duration = Duration::from_secs(2);
 /// The number of erasure requests that are replayed concurrently.
 const WINDOW: usize = 100;
@@ -45,7 +45,7 @@ const WINDOW: usize = 100;
 /// requires the API to be available.
 const FAILING_POLLS: u32 = 600;
 
-/// Why a relative path does not suit a cluster.
+/// The warning for a cluster whose decision log has a relative path.
 pub(in crate::node) const NOT_SHARED: &str = "decision_log.url is a relative path, so each node logs to its own \
      disk; copy the entries of all nodes into one shared directory or bucket, and set its full path or URL";
 
@@ -89,8 +89,8 @@ pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Option<Lo
     })
 }
 
-/// The store that the node must use, and its log. Fails if the store is a backup on which
-/// `holdfast store restore` has not run.
+/// Wraps the store so that its decisions are logged, and returns it together with the log. Fails if the store
+/// is a backup on which `holdfast store restore` has not run.
 pub(super) async fn logged(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,
@@ -207,7 +207,8 @@ fn copy_metrics(status: &StoreStatus) {
     }
 }
 
-/// Repeats the decisions that need a conversation's owner or the contact directory. Every step is idempotent.
+/// Replays the logged decisions that need a conversation's owner or the contact directory. Every step is
+/// idempotent.
 #[derive(Clone)]
 struct ReplayJob {
     log: StoreLog,

@@ -8,7 +8,7 @@ use crate::node::cli::routing::progress;
 use crate::runtime::Runtime;
 use crate::shard::api::StaffRouter;
 
-/// Stores any history, and returns the initial configuration.
+/// Stores the sample history if the options ask for it, and returns the initial configuration.
 pub(super) async fn center(
     options: &SampleOptions,
     router: &dyn StaffRouter,
@@ -21,7 +21,7 @@ pub(super) async fn center(
     Ok(text.map(|text| text + inbox))
 }
 
-/// Returns the configuration that fits the history, or `None` if the store is not empty.
+/// Generates the history. Returns the matching configuration, or `None` if the store is not empty.
 async fn fill(
     options: &SampleOptions,
     router: &dyn StaffRouter,
@@ -31,7 +31,7 @@ async fn fill(
     ensure!(end <= runtime.now(), "--sample-end must not be in the future");
     let plan = Plan::new(options.sample_conversations, options.sample_days, end)?;
     let rows = router.journals().rows();
-    // Nothing can be stored before the first configuration.
+    // A store without a configuration cannot hold any conversations, so it counts as empty.
     if router.center().version > 0 {
         if !holdfast_sample::is_present(&*rows).await? {
             tracing::warn!(

@@ -172,7 +172,7 @@ async fn compare(settings: &Settings, rows: &dyn Rows) -> anyhow::Result<Option<
     let Some(cluster) = generation::stored(rows).await? else { return Ok(None) };
     let folder = format!("{}/{}", url.trim_end_matches('/'), Location::folder_of(&cluster.secret));
     let lost = needs_log.then_some(Unprepared::LogLost(folder));
-    // Opening would create the directory of a share that is not mounted.
+    // Do not open a missing directory. That would create it, although it may be an unmounted network share.
     let Some(location) = (if is_absent { None } else { location(settings)? }) else { return Ok(lost) };
     let log = location.of_store(&cluster.secret);
     if !log.exists().await? {

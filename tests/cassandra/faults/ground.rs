@@ -92,7 +92,7 @@ impl Ground {
                 tokio::task::yield_now().await;
             }
         };
-        in_time("a repeat", again).await;
+        in_time("retrying the write", again).await;
     }
 
     /// Reads a whole partition, bypassing the proxies.
@@ -126,7 +126,7 @@ pub async fn write(store: &Cassandra, mutations: &[Mutation]) -> Result<(), Writ
 /// Panics if the store exceeds its own request timeout.
 pub async fn promised<T>(what: &str, answer: impl Future<Output = T>) -> T {
     let answer = tokio::time::timeout(RESPONSE_TIMEOUT, answer).await;
-    answer.unwrap_or_else(|_| panic!("{what} has no answer after {RESPONSE_TIMEOUT:?}"))
+    answer.unwrap_or_else(|_| panic!("{what} got no response within {RESPONSE_TIMEOUT:?}"))
 }
 
 /// Panics if the future takes longer than a minute.

@@ -10,7 +10,7 @@ use crate::proxy::{Action, Fault, On};
 
 fn incarnation(ground: &Ground) -> FenceKey {
     let key = ground.key("look");
-    let generation = u32::try_from(xxhash_rust::xxh3::xxh3_64(&key) >> 33).expect("31 bits");
+    let generation = u32::try_from(xxhash_rust::xxh3::xxh3_64(&key) >> 33).expect("31 bits fit in u32");
     FenceKey { generation, number: 3 }
 }
 
@@ -36,7 +36,7 @@ async fn failed_fence_check_is_not_clean() {
             assert_eq!(
                 promised("a fence check", ground.store.check_fence(of)).await,
                 Ok(expected),
-                "without the fault"
+                "the check should succeed once the fault is removed"
             );
         }
     }))

@@ -16,7 +16,7 @@ use crate::contact_points;
 use crate::keyspace;
 use crate::proxy::{Action, Fault, Hits, On, Proxy, before};
 
-#[expect(dead_code, reason = "the end-to-end tests use all of it")]
+#[expect(dead_code, reason = "this module is shared with the end-to-end tests, which use the rest")]
 #[path = "../../it/support/mod.rs"]
 pub mod support;
 
@@ -40,7 +40,7 @@ const RARE_STATEMENTS: [&str; 10] = [
     "from records",
 ];
 
-/// Executions of a statement that pass between two of its faults.
+/// The number of successful executions of a statement between two injected faults.
 const FAULT_SPACING: usize = 3;
 
 /// A scheduled fault and its hit counters.
@@ -66,7 +66,7 @@ async fn messages_are_stored_once_under_every_fault() {
     report.print();
     let made = |fault: &ScheduledFault| fault.hits.iter().map(Hits::count).sum::<usize>();
     let (count, all) = (ordered.iter().filter(|fault| made(fault) > 0).count(), ordered.len());
-    eprintln!("{count} of {all} faults were made");
+    eprintln!("{count} of {all} faults were injected");
     assert!(report.verdict.is_ok(), "{}", report.verdict);
     for fault in ordered.iter().filter(|fault| FREQUENT_STATEMENTS.contains(&fault.statement)) {
         assert!(made(fault) > 0, "{:?} at `{}` was not injected", fault.action, fault.statement);
@@ -76,14 +76,14 @@ async fn messages_are_stored_once_under_every_fault() {
 /// Creates a dedicated keyspace with the current schema.
 async fn applied(points: &[String]) -> Options {
     let options = Options::new(points.to_vec(), "hf_own_faults", &keyspace::datacenter());
-    let session = connect::upkeep(&options).await.expect("the cluster under test answers");
+    let session = connect::upkeep(&options).await.expect("Cassandra should be reachable");
     let drop = format!("DROP KEYSPACE IF EXISTS {}", options.keyspace);
-    session.query_unpaged(drop, ()).await.expect("dropped");
+    session.query_unpaged(drop, ()).await.expect("the keyspace should be dropped");
     let copies = format!("{}:{}", options.datacenter, points.len().min(3));
-    let copies = Some(copies.parse().expect("a replication"));
+    let copies = Some(copies.parse().expect("the replication should be valid"));
     let session = std::sync::Arc::new(session);
     let config = MigrationConfig::new(&options.keyspace, copies, "a test");
-    Runner::new(&session, Real::start(), config).run(&mut |_| {}).await.expect("the tables are made");
+    Runner::new(&session, Real::start(), config).run(&mut |_| {}).await.expect("the schema is applied");
     options
 }
 
@@ -142,7 +142,7 @@ fn load(node: &Node) -> load::Options {
         hesitation: Duration::ZERO,
         transport: Transport::Ws,
         pace: Pace::Fast,
-        content: Content::Corpus(corpus::read(&sample, usize::MAX).expect("the sample")),
+        content: Content::Corpus(corpus::read(&sample, usize::MAX).expect("the corpus should be readable")),
         sessions: 12,
         conversations: 40,
         duration: None,

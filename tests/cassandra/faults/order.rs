@@ -18,7 +18,9 @@ async fn reordered_responses_match_their_requests() {
     let rounds = keys.iter().map(async |(number, key)| {
         let value = number.to_be_bytes();
         assert_eq!(write(&ground.store, &[put(Table::Journal, key, b"k", &value)]).await, Ok(()));
-        let page = promised("a read", ground.store.read(whole(Table::Journal, key))).await.expect("a page");
+        let page = promised("a read", ground.store.read(whole(Table::Journal, key)))
+            .await
+            .expect("the read should succeed");
         assert_eq!(page.rows, [row(b"k", &value)], "each read gets its own row");
     });
     join_all(rounds).await;

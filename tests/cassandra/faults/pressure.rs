@@ -38,7 +38,7 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
         assert!(held <= limits::CASSANDRA_HELD_BYTES, "{held} bytes are held");
         tokio::task::yield_now().await;
     }
-    eprintln!("{} writes of {WRITE_BYTES} bytes were taken in", waiting.len());
+    eprintln!("{} writes of {WRITE_BYTES} bytes were accepted", waiting.len());
     assert_eq!(ground.store.admits(), Some(Refused::Busy));
     // A caller that skips the admission check is rejected at the hard limit.
     let mut pushed = Vec::new();
@@ -49,7 +49,7 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
     }
     // Poll both together: a write may be driven by its caller, with others of its partition queued behind it.
     let answers = join(join_all(pushed), join_all(waiting));
-    let (heard, waited) = in_time("answers of frozen servers", answers).await;
+    let (heard, waited) = in_time("failing the writes to frozen servers", answers).await;
     assert!(heard.iter().all(Result::is_err), "nothing is stored");
     assert!(
         heard.contains(&Err(WriteError::Refused(Refused::Busy))),
@@ -57,7 +57,7 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
     );
     let unknown = waited.iter().filter(|heard| matches!(heard, Err(WriteError::Unknown(_)))).count();
     assert_eq!(unknown, waited.len(), "sent writes have an unknown outcome");
-    in_time("the circuit", async {
+    in_time("opening the circuit breaker", async {
         while stats.circuit_opened.load(Relaxed) == opened {
             tokio::task::yield_now().await;
         }
@@ -65,7 +65,7 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
     .await;
     assert_eq!(ground.store.admits(), Some(Refused::Busy), "new input is rejected");
     ground.proxies.iter().for_each(|proxy| proxy.freeze(false));
-    in_time("the servers to be back", ground.store.reachable()).await;
+    in_time("reconnecting", ground.store.reachable()).await;
     ground.store_at_last(&[put(Table::Journal, &ground.key("thawed"), b"k", b"v")]).await;
     in_time("freeing the write capacity", async {
         while stats.held_bytes.load(Relaxed) > 0 || ground.store.admits().is_some() {
@@ -103,7 +103,7 @@ async fn write_to_frozen_servers_is_stored_once() {
 async fn one_frozen_server_of_three_does_not_block_requests() {
     let Some(ground) = Ground::new().await else { return };
     if ground.proxies.len() < 3 {
-        eprintln!("\n!!! SKIPPED: another replica needs three servers\n");
+        eprintln!("\n!!! SKIPPED: needs three servers\n");
         return;
     }
     for frozen in &ground.proxies {

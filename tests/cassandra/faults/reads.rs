@@ -10,7 +10,7 @@ use holdfast::store::rows::{Rows, Slice, Table};
 use super::ground::{Ground, in_time, of_reads, promised, write};
 use crate::proxy::{Action, Fault, On};
 
-/// More than one page.
+/// Enough rows to need more than one page.
 const ROWS: u16 = 1_500;
 
 /// The key after the last row.
@@ -50,7 +50,7 @@ async fn rejected_read_is_an_error() {
         for action in [Action::Answer(fault), Action::AnswerAfter(fault)] {
             for slice in slices(&partition).into_iter().filter(|slice| fails_quickly(fault, slice)) {
                 let rules = ground.always(&on, &action);
-                let heard = in_time("a read that is refused", ground.store.read(slice.clone())).await;
+                let heard = in_time("a rejected read", ground.store.read(slice.clone())).await;
                 assert!(
                     heard.is_err(),
                     "{action:?}, {slice:?}: {} rows",
@@ -102,7 +102,7 @@ async fn failed_second_page_fails_the_read() {
             let rules = ground.proxies.iter().map(|proxy| proxy.rule(on.clone(), (1, 1), action.clone()));
             let rules = rules.collect::<Vec<_>>();
             let heard = in_time("a read of several pages", ground.store.read(slice.clone())).await;
-            assert!(pages.count() > 1, "it has more than one page");
+            assert!(pages.count() > 1, "the read should request more than one page");
             if let Ok(page) = heard {
                 assert_eq!((page.rows.len(), page.more), (usize::from(ROWS), false), "{action:?}, {slice:?}");
             }

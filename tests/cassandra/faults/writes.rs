@@ -52,7 +52,7 @@ impl TestWrite {
             ),
             WriteKind::Fence => {
                 let generation = xxhash_rust::xxh3::xxh3_64(&partition) >> 33;
-                let of = FenceKey { generation: u32::try_from(generation).expect("31 bits"), number: 7 };
+                let of = FenceKey { generation: u32::try_from(generation).expect("fits in u32"), number: 7 };
                 (table, partition) = (Table::Fences, fences::partition(of));
                 (fences::mutations(of), "insert into fences")
             }
@@ -89,7 +89,7 @@ impl TestWrite {
         assert_eq!(self.landed(ground).await, lands, "{way:?} under {what}: unexpected stored state");
         rules.end();
         ground.store_at_last(&self.mutations).await;
-        assert!(self.landed(ground).await, "{way:?} after {what}: the same bytes are stored, once");
+        assert!(self.landed(ground).await, "{way:?} after {what}: the retry must be stored");
     }
 }
 
@@ -193,7 +193,7 @@ async fn late_write_has_no_effect() {
     ground.store_at_last(&row).await;
     ground.store_at_last(&[delete_at(table, &partition, b"a", 2)]).await;
     assert!(
-        late.land(ground.proxies[0].server()).await.expect("the server takes it") > 0,
+        late.land(ground.proxies[0].server()).await.expect("the server should be reachable") > 0,
         "the held write is delivered"
     );
     assert!(ground.rows(table, &partition).await.is_empty(), "the later delete wins");
@@ -207,7 +207,7 @@ async fn failing_row_does_not_starve_coalesced_writes() {
     let written =
         (0..8).map(async |number| TestWrite::new(&ground, WriteKind::Put, &format!("beside/{number}")).await);
     let written = join_all(written).await;
-    let (bad, good) = written.split_first().expect("eight");
+    let (bad, good) = written.split_first().expect("the list is not empty");
     let rules = ground.always(&bad.on, &Action::Answer(Fault::WriteFailure));
     let others = join_all(good.iter().map(|good| ground.store_at_last(&good.mutations)));
     let never = async { while write(&ground.store, &bad.mutations).await.is_err() {} };
@@ -219,7 +219,7 @@ async fn failing_row_does_not_starve_coalesced_writes() {
     }
     assert!(rules.count() > 0 && !bad.landed(&ground).await, "the faulty write was attempted but not stored");
     for good in good {
-        assert!(good.landed(&ground).await, "stored");
+        assert!(good.landed(&ground).await, "every healthy write should be stored");
     }
     rules.end();
     ground.store_at_last(&bad.mutations).await;

@@ -160,5 +160,5 @@ fn text(bytes: Bytes) -> Option<String> {
 }
 
 fn length(of: usize) -> [u8; 2] {
-    u16::try_from(of).expect("a short string").to_be_bytes()
+    u16::try_from(of).expect("the length should fit in u16").to_be_bytes()
 }

@@ -23,7 +23,7 @@ pub enum Fault {
     BatchTimeout,
     /// A `WriteTimeout` of a compare-and-set.
     CasTimeout,
-    /// A replica failed while writing: it may be stored.
+    /// A replica failed during a write. The write may still be stored.
     WriteFailure,
     /// Too few replicas responded in time.
     ReadTimeout,

@@ -161,7 +161,7 @@ fn give(to: &UnboundedSender<Frame>, frame: Frame) {
     let _ = to.send(frame);
 }
 
-#[expect(clippy::disallowed_methods, reason = "an answer that comes late is what the proxy is for")]
+#[expect(clippy::disallowed_methods, reason = "the proxy delays responses in real time")]
 async fn pause(length: std::time::Duration) {
     tokio::time::sleep(length).await;
 }

@@ -111,7 +111,7 @@ impl Proxy {
         self.rule(on, (0, 1), action)
     }
 
-    /// Passes `skip` matching requests, then applies `action` to the next `times`.
+    /// Ignores the first `skip` matching requests, then applies `action` to the next `times`.
     pub fn rule(&self, on: On, (skip, times): (usize, usize), action: Action) -> Hits {
         let given = self.shared.rules.lock().add(on, (skip, times), action);
         Hits { seen: given.hits, over: given.over }

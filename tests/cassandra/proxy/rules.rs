@@ -95,9 +95,9 @@ impl On {
 #[derive(Debug)]
 struct Rule {
     on: On,
-    /// Matches to pass before acting.
+    /// The number of matching requests to ignore before the action applies.
     skip: usize,
-    /// Matches to act on.
+    /// The number of matching requests to which the action still applies.
     times: usize,
     action: Action,
     hits: watch::Sender<usize>,

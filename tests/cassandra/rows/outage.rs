@@ -33,14 +33,14 @@ async fn recovers_from_outage() {
     assert_unavailable(&store).await;
 
     wire.mend();
-    within("the first session", store.reachable()).await;
-    assert_eq!((store.admits(), store.trouble()), (None, None), "open");
+    within("connecting", store.reachable()).await;
+    assert_eq!((store.admits(), store.trouble()), (None, None), "the store should be available");
     let partition = Bytes::from(format!("outage/{:032x}", Real::start().random()));
     let batch = |key: &[u8]| Batch { mutations: vec![put(Table::Journal, &partition, key, b"row")] };
     assert_eq!(store.write(batch(b"before")).await, Ok(()));
 
     wire.cut();
-    within("the circuit's opening", until(|| store.admits() == Some(Refused::Busy))).await;
+    within("opening the circuit breaker", until(|| store.admits() == Some(Refused::Busy))).await;
     assert_unavailable(&store).await;
     assert!(
         store.stats().circuit_opened.load(std::sync::atomic::Ordering::Relaxed) >= 1,
@@ -49,11 +49,10 @@ async fn recovers_from_outage() {
 
     // Writes may fail until the store has reconnected, so the test retries.
     wire.mend();
-    let stored =
-        within("a write that is repeated", async { while store.write(batch(b"after")).await.is_err() {} });
+    let stored = within("retrying the write", async { while store.write(batch(b"after")).await.is_err() {} });
     stored.await;
-    let page = store.read(whole(Table::Journal, &partition)).await.expect("a read is answered again");
-    assert_eq!(page.rows.len(), 2, "what was stored before is there");
+    let page = store.read(whole(Table::Journal, &partition)).await.expect("reads should work again");
+    assert_eq!(page.rows.len(), 2, "the rows from before and after the outage should both exist");
     store.close();
     assert_eq!(store.admits(), Some(Refused::Closing));
     let refused = store.write(batch(b"late")).await;
@@ -70,7 +69,7 @@ async fn assert_unavailable(store: &Cassandra) {
     let look = store.check_fence(FenceKey { generation: 1, number: 1 });
     let answers = tokio::time::timeout(patience, async { tokio::join!(write, read, look) }).await;
     let (write, read, look) = answers.expect("requests should fail quickly during an outage");
-    assert_eq!(write, Err(WriteError::Refused(Refused::Busy)), "a write is refused");
+    assert_eq!(write, Err(WriteError::Refused(Refused::Busy)), "the write should be rejected");
     assert!(read.is_err() && look.is_err(), "reads and fence checks fail");
 }
 
@@ -84,6 +83,6 @@ async fn until(holds: impl Fn() -> bool) {
 async fn within<T>(what: &str, wait: impl Future<Output = T>) -> T {
     match tokio::time::timeout(TIMEOUT, wait).await {
         Ok(value) => value,
-        Err(_) => panic!("{what} takes too long"),
+        Err(_) => panic!("{what} timed out"),
     }
 }

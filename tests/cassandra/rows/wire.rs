@@ -18,9 +18,9 @@ impl Wire {
     pub async fn cut_to(node: &str) -> Self {
         // Listen on the server's IP address: the driver discovers that address, but keeps the contact point's
         // port.
-        let (host, _) = node.rsplit_once(':').expect("host and port");
+        let (host, _) = node.rsplit_once(':').expect("the address should be host:port");
         let listener = TcpListener::bind((host, 0)).await.expect("a free port on the node's address");
-        let address = listener.local_addr().expect("it is bound").to_string();
+        let address = listener.local_addr().expect("the listener should be bound").to_string();
         let whole = Arc::new(watch::Sender::new(false));
         spawn(serve(listener, node.to_owned(), whole.clone()));
         Self { address, whole }
@@ -56,7 +56,7 @@ async fn carry(mut near: TcpStream, node: &str, mut state: watch::Receiver<bool>
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "a test owns its runtime")]
+#[expect(clippy::disallowed_methods, reason = "the relay runs directly on the test's tokio runtime")]
 fn spawn(task: impl Future<Output = ()> + Send + 'static) {
     tokio::spawn(task);
 }

@@ -60,7 +60,7 @@ impl Operator {
             return None;
         };
         let target = PathBuf::from(variable("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
-        let target = std::path::absolute(target).expect("a path");
+        let target = std::path::absolute(target).expect("the target path should be valid");
         let data = target.join(format!("cassandra/at-{first}/node-1/data/data"));
         let options = &fresh.options;
         let desk = Desk::new();
@@ -79,7 +79,7 @@ impl Operator {
         // The test server has its own management port, which only xtask knows.
         let ours = std::env::vars().filter(|(name, _)| name.starts_with("HOLDFAST_CASSANDRA"));
         let ours: String = ours.map(|(name, value)| format!("export {name}='{value}'\n")).collect();
-        let here = std::env::current_dir().expect("a folder");
+        let here = std::env::current_dir().expect("the working directory should exist");
         let nodetool = format!(
             "#!/bin/sh\n{ours}[ \"$1\" = -h ] && shift 2\ncd '{}' && exec '{xtask}' cassandra nodetool 1 -- \"$@\"\n",
             here.display()
@@ -87,18 +87,19 @@ impl Operator {
         desk.program("nodetool", &nodetool);
         desk.program(
             "holdfast-backup",
-            &std::fs::read_to_string("deploy/holdfast-backup").expect("the script"),
+            &std::fs::read_to_string("deploy/holdfast-backup").expect("the backup script should be readable"),
         );
         Some(Self { desk, data })
     }
 
     async fn run(&self, step: Step) {
-        let runbook = std::fs::read_to_string("docs/runbook/backup.md").expect("the runbook");
-        let block = runbook.split("```bash\n").nth(step as usize).expect("a block of commands");
+        let runbook = std::fs::read_to_string("docs/runbook/backup.md").expect("a readable runbook");
+        let block = runbook.split("```bash\n").nth(step as usize).expect("one bash block per step");
         self.desk.runs(block.split("```").next().unwrap_or_default()).await;
     }
 
-    /// Returns the writers, each with its number of acknowledged messages when the backup began.
+    /// Takes a backup while customers send messages. Returns those customers, each with its number of
+    /// acknowledged messages when the backup began.
     async fn back_up_under_traffic(&self, node: &Node) -> Vec<(Arc<Writer>, usize)> {
         let (is_over, mut tasks, mut writers) =
             (Arc::new(AtomicBool::new(false)), JoinSet::new(), Vec::new());
@@ -125,12 +126,13 @@ impl Operator {
     async fn lose_everything_and_restore(&self, fresh: &Fresh, node: &mut Node) {
         node.kill();
         fresh.run("DROP KEYSPACE @").await;
-        std::fs::remove_dir_all(self.data.join(&fresh.options.keyspace)).expect("removed");
-        std::fs::remove_dir_all(node.data()).expect("removed");
+        std::fs::remove_dir_all(self.data.join(&fresh.options.keyspace))
+            .expect("the directory should be removed");
+        std::fs::remove_dir_all(node.data()).expect("the directory should be removed");
         self.run(Step::Schema).await;
         self.run(Step::Import).await;
         let [log, away] = ["decisions", "away"].map(|name| self.desk.folder().join(name));
-        std::fs::rename(&log, &away).expect("moved");
+        std::fs::rename(&log, &away).expect("the decision log should be renamed");
         node.spawn();
         assert!(
             !node.ended().await.success() && node.log().contains("is missing or empty"),
@@ -138,14 +140,14 @@ impl Operator {
             node.log()
         );
         self.desk.runs("{ holdfast doctor || true; } | grep 'is missing or empty'").await;
-        std::fs::rename(&away, &log).expect("moved");
+        std::fs::rename(&away, &log).expect("the decision log should be renamed");
         self.run(Step::Prepare).await;
-        std::fs::remove_dir_all(self.desk.folder().join("backup")).expect("removed");
+        std::fs::remove_dir_all(self.desk.folder().join("backup")).expect("the directory should be removed");
         node.start_again().await;
     }
 }
 
-/// Limits the traffic, which would otherwise take the CPU from `nodetool`.
+/// Limits the traffic, which would otherwise starve `nodetool` of CPU time.
 fn pace() -> Interval {
     let mut interval = tokio::time::interval(Duration::from_millis(500));
     interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -170,7 +172,7 @@ impl Writer {
                 let response = self.customer.send(&format!("m{number}"), &number.to_string()).await;
                 response.json()["seq"].as_u64().filter(|_| response.status < 300)
             });
-            self.seq.store(usize::try_from(seq.await).expect("a small number"), SeqCst);
+            self.seq.store(usize::try_from(seq.await).expect("the seq fits in usize"), SeqCst);
             self.sent.store(number, SeqCst);
         }
     }

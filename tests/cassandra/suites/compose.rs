@@ -74,13 +74,13 @@ async fn the_nodes_bootstrap_one_cluster_and_share_its_shards() {
     let output = run(file.services["schema"].process(&fresh)).await;
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 
-    let home = tempfile::tempdir().expect("a folder");
+    let home = tempfile::tempdir().expect("a temporary directory");
     let mut running = Running(Vec::new());
     for (at, name) in NODES.iter().enumerate() {
         let mut node = file.services[*name].process(&fresh);
         node.env("HOLDFAST_LISTEN__HOST", address(at))
             .env("HOLDFAST_STORE__DIRECTORY", home.path().join(name));
-        running.0.push(node.spawn().expect("it starts"));
+        running.0.push(node.spawn().expect("the node should start"));
     }
     until("three nodes to share 256 shards", || async {
         let mut owned = Vec::new();

@@ -19,7 +19,7 @@ async fn look(fresh: &Fresh, change: impl FnOnce(&mut ClusterConfig)) -> (Facts,
     };
     change(&mut cluster_config);
     let looked = preflight::check(&fresh.session, &fresh.runtime, cluster_config).await;
-    let (facts, findings) = looked.expect("the cluster answers");
+    let (facts, findings) = looked.expect("Cassandra should be reachable");
     assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), CODES);
     (facts, findings)
 }
@@ -59,14 +59,14 @@ async fn inspects_cluster_before_and_after_first_start() {
         for name in
             ["commitlog_sync", "tombstone_failure_threshold", "hinted_handoff_enabled", "max_mutation_size"]
         {
-            assert!(info.settings.contains_key(name), "{} did not say {name}: {info:?}", server.address);
+            assert!(info.settings.contains_key(name), "{} did not report {name}: {info:?}", server.address);
         }
         assert!(info.ahead_ms.abs() < 2_000, "{info:?}");
     }
 
     let store = store(&fresh).await;
     for generation in 1..=2 {
-        let born = generation::generation(&*store, 256, [9; 32]).await.expect("claimed");
+        let born = generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
         assert_eq!(born.generation, generation);
     }
     let (facts, findings) = look(&fresh, |_| {}).await;
@@ -86,7 +86,7 @@ async fn detects_altered_table_options() {
     fresh.tables().await;
     let store = store(&fresh).await;
     for _ in 0..2 {
-        generation::generation(&*store, 256, [9; 32]).await.expect("claimed");
+        generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     }
     fresh.run("ALTER TABLE @.fences WITH default_time_to_live = 86400").await;
     fresh.run("ALTER TABLE @.journal WITH read_repair = 'NONE'").await;
@@ -99,17 +99,17 @@ async fn detects_altered_table_options() {
     is(&findings, "compaction", Severity::Warn, "journal has TimeWindowCompactionStrategy");
 
     // Fences written in the meantime keep their TTL after the table option is reset.
-    generation::generation(&*store, 256, [9; 32]).await.expect("claimed");
+    generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     fresh.run("ALTER TABLE @.fences WITH default_time_to_live = 0").await;
     let (_, findings) = look(&fresh, |_| {}).await;
     is(&findings, "ttl", Severity::Ok, "");
     is(&findings, "fences", Severity::Refuse, "of generation 2 have a TTL");
     fresh.run("DELETE FROM @.fences WHERE bucket = 0x0000000203").await;
-    generation::generation(&*store, 256, [9; 32]).await.expect("claimed");
+    generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     fresh.run("DELETE FROM @.fences WHERE bucket = 0x0000000305").await;
     let (_, findings) = look(&fresh, |_| {}).await;
     is(&findings, "fences", Severity::Refuse, "1 fences of generation 3 are missing");
-    // The runbook's repair.
+    // Restore the missing fence as the runbook describes.
     fresh
         .run("INSERT INTO @.fences (bucket, incarnation, body) VALUES (0x0000000305, 0x0000000000000000, 0x)")
         .await;
@@ -128,7 +128,7 @@ async fn accept(fresh: &Fresh, store: &Cassandra, replication: &str) {
         fresh.runtime.sleep(Duration::from_millis(100)).await;
         noted = generation::note_replication(store, replication, Change::OnPurpose).await;
     }
-    noted.expect("noted");
+    noted.expect("the replication should be recorded");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -136,9 +136,11 @@ async fn a_replication_change_is_rejected_until_accepted() {
     let Some(fresh) = Fresh::of("replicas").await else { return };
     fresh.tables().await;
     let store = store(&fresh).await;
-    generation::generation(&*store, 256, [9; 32]).await.expect("claimed");
+    generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     let (noted, later) = (fresh.replicas(1).to_string(), fresh.replicas(3).to_string());
-    generation::note_replication(&*store, &noted, Change::First).await.expect("noted");
+    generation::note_replication(&*store, &noted, Change::First)
+        .await
+        .expect("the replication should be recorded");
     let (_, findings) = look(&fresh, |_| {}).await;
     is(&findings, "replication_changed", Severity::Ok, &noted);
 

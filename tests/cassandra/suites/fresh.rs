@@ -29,7 +29,7 @@ impl Fresh {
     /// Drops the keyspace of `test`. Returns `None` if the test is skipped.
     pub async fn of(test: &str) -> Option<Self> {
         let options = Options::new(contact_points()?, &format!("hf_own_{test}"), &keyspace::datacenter());
-        let session = Arc::new(connect::upkeep(&options).await.expect("the cluster under test answers"));
+        let session = Arc::new(connect::upkeep(&options).await.expect("Cassandra should be reachable"));
         let fresh = Self { options, session, runtime: Real::start() };
         fresh.run(&format!("DROP KEYSPACE IF EXISTS {}", fresh.options.keyspace)).await;
         Some(fresh)
@@ -42,7 +42,7 @@ impl Fresh {
 
     /// Replication factor `count` in the data center under test.
     pub fn replicas(&self, count: u32) -> Replication {
-        format!("{}:{count}", self.options.datacenter).parse().expect("a replication")
+        format!("{}:{count}", self.options.datacenter).parse().expect("the replication should be valid")
     }
 
     /// Runs a statement, with `@` replaced by the keyspace.
@@ -63,12 +63,12 @@ impl Fresh {
             match self.apply(self.config()).await {
                 Err(SchemaError::Server { .. }) => {}
                 done => {
-                    done.expect("applied");
+                    done.expect("the schema should be applied");
                     return;
                 }
             }
         }
-        self.apply(self.config()).await.expect("applied");
+        self.apply(self.config()).await.expect("the schema should be applied");
     }
 
     /// Runs a migration on a new session, and returns the number of statements executed.
@@ -82,7 +82,7 @@ impl Fresh {
         config: MigrationConfig,
         say: &mut (dyn FnMut(Progress) + Send),
     ) -> Result<usize, SchemaError> {
-        let session = connect::upkeep(&self.options).await.expect("the cluster under test answers");
+        let session = connect::upkeep(&self.options).await.expect("Cassandra should be reachable");
         Runner::new(&session, self.runtime.clone(), config).run(say).await
     }
 }

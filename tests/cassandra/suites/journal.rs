@@ -27,40 +27,40 @@ async fn contract() {
 
 /// After 100,000 sessions have ended in one shard, a takeover reads the active list within 100 ms.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a minute of writing; `cargo xtask test --long` runs it alone, on one server"]
+#[ignore = "takes a minute; `cargo xtask test --long` runs it alone, on one server"]
 async fn active_list_is_fast_after_many_sessions_end() {
     let Some(ground) = ground(true).await else { return };
     let corner = ground.corner(30);
     contract::lists::many_ends(&corner, true).await;
     let mut next = corner.owner(9);
-    let took = fastest(5, async || drop(next.list().await.expect("answered"))).await;
-    eprintln!("a list after 100,000 ends: {took:?}");
+    let took = fastest(5, async || drop(next.list().await.expect("the read should succeed"))).await;
+    eprintln!("reading the active list after 100,000 sessions ended took {took:?}");
     assert!(took <= Duration::from_millis(100), "{took:?}");
 }
 
 /// A session of 100,000 events opens in 50 ms, from its checkpoint.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "a minute of writing; `cargo xtask test --long` runs it alone, on one server"]
+#[ignore = "takes a minute; `cargo xtask test --long` runs it alone, on one server"]
 async fn long_session_opens_quickly() {
     let Some(ground) = ground(true).await else { return };
     let corner = ground.corner(31);
     contract::sizes::long_journal(&corner, true).await;
     let (mut next, id) = (corner.owner(9), corner.session(1));
-    let took = fastest(5, async || drop(next.open(&id).await.expect("answered"))).await;
+    let took = fastest(5, async || drop(next.open(&id).await.expect("the read should succeed"))).await;
     eprintln!("a session of 100,000 events opens in {took:?}");
     assert!(took <= Duration::from_millis(50), "{took:?}");
 }
 
 /// A session of 1 GB works, in partitions below 100 MB.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "minutes of writing and 3 GB of disk; `cargo xtask test --long` runs it alone, on one server"]
+#[ignore = "takes minutes and 3 GB of disk; `cargo xtask test --long` runs it alone, on one server"]
 async fn supports_gigabyte_session() {
     let Some(ground) = ground(true).await else { return };
     contract::sizes::large_journal(&ground.corner(29), 1 << 30).await;
 }
 
 /// The best of several timings, to exclude noise from other processes.
-#[expect(clippy::disallowed_methods, reason = "a stop watch")]
+#[expect(clippy::disallowed_methods, reason = "the test measures real elapsed time")]
 async fn fastest(tries: u32, mut act: impl AsyncFnMut()) -> Duration {
     let mut shortest = Duration::MAX;
     for _ in 0..tries {

@@ -16,12 +16,12 @@ const START: Time = Time(1_770_000_300_000);
 const MONTH: &str = "2026-02";
 const ID: JournalId = JournalId::Session(SessionId([7; 16]));
 
-/// The keys of a month from `from` on, read in pages of `limit`.
+/// A month's keys starting at `from`, read in pages of `limit`.
 async fn keys(rows: &dyn Rows, month: &Bytes, from: Bytes, limit: usize) -> Vec<Bytes> {
     let (mut found, mut next) = (Vec::new(), Some(from));
     while let Some(from) = next {
         let slice = Slice { from, limit, ..whole(Table::RecordIndex, month) };
-        let page = monthly::read(rows, slice).await.expect("a page");
+        let page = monthly::read(rows, slice).await.expect("the read should succeed");
         found.extend(page.rows.into_iter().map(|row| row.clustering));
         next = page.next;
     }
@@ -45,9 +45,9 @@ async fn a_list_that_became_busy_is_read_in_order_and_its_entries_can_be_deleted
     let quiet = writer.place(times[..20].iter().map(entry));
     writer.place(vec![entry(&START); BUSY_AFTER as usize]);
     for mutations in [quiet, writer.place(times[15..].iter().map(entry))] {
-        store.write(Batch { mutations }).await.expect("written");
+        store.write(Batch { mutations }).await.expect("the write should succeed");
     }
-    let stored = store.read(whole(Table::RecordIndex, &month)).await.expect("the month");
+    let stored = store.read(whole(Table::RecordIndex, &month)).await.expect("the read should succeed");
     assert_eq!(stored.rows.len(), 20 + 15, "the early entries, and one pointer for each bucket");
 
     let mut expected: Vec<Bytes> = times.iter().rev().map(|at| index_key(*at, &ID)).collect();
@@ -59,8 +59,10 @@ async fn a_list_that_became_busy_is_read_in_order_and_its_entries_can_be_deleted
     // One entry is only in the month, one in both places, and one only in its bucket.
     for key in [3, 17, 40].map(|number| index_key(times[number], &ID)) {
         expected.retain(|kept| *kept != key);
-        let mutations = monthly::deletes(&*store, (month.clone(), None), key, 2).await.expect("deletes");
-        store.write(Batch { mutations }).await.expect("deleted");
+        let mutations = monthly::deletes(&*store, (month.clone(), None), key, 2)
+            .await
+            .expect("the lookups should succeed");
+        store.write(Batch { mutations }).await.expect("the deletes should succeed");
     }
     assert_eq!(keys(&*store, &month, Bytes::new(), 7).await, expected);
 }

@@ -1,7 +1,7 @@
 //! Runs the real binary against Cassandra: a missing schema, an outage, and a second node on the same
 //! keyspace.
 
-#![expect(clippy::disallowed_methods, reason = "a proxy runs in tasks of the test")]
+#![expect(clippy::disallowed_methods, reason = "the test spawns its TCP relay directly on tokio")]
 
 use std::net::{SocketAddr, ToSocketAddrs as _};
 use std::process::{Command, ExitStatus};
@@ -16,7 +16,7 @@ use super::fresh::Fresh;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Blocks the test's own thread; its tasks run on the runtime's workers.
+/// Polls until `check` returns a value. This blocks only the test's thread, so spawned tasks keep running.
 fn until<T>(what: &str, mut check: impl FnMut() -> Option<T>) -> T {
     Wait::within(TIMEOUT).every(50).until(what, || Ok(check())).expect("the condition holds")
 }
@@ -34,7 +34,7 @@ struct Node {
 impl Node {
     /// Starts a node on the test's keyspace.
     fn start(fresh: &Fresh, points: &str) -> Self {
-        let directory = tempfile::tempdir().expect("a directory");
+        let directory = tempfile::tempdir().expect("a temporary directory");
         let mut command = Command::new(env!("CARGO_BIN_EXE_holdfast"));
         command.args(["serve", "--demo", "--store", "cassandra", "--contact-points", points]);
         command.args(["--data", "data"]).current_dir(directory.path());
@@ -82,7 +82,7 @@ async fn second_node_stops_idle_first_node() {
     let mut second = Node::start(&fresh, &points);
     second.ready();
     assert_eq!(first.ended().code(), Some(holdfast::runtime::EXIT_GAVE_UP));
-    assert!(second.process.stop(TIMEOUT).expect("it exits").success());
+    assert!(second.process.stop(TIMEOUT).expect("the node should exit").success());
 }
 
 /// Relays TCP connections to a server until dropped.
@@ -103,19 +103,19 @@ async fn passage(from: SocketAddr, to: String) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn node_waits_for_cassandra_and_survives_outage() {
     let Some(fresh) = Fresh::of("away").await else { return };
-    let server = fresh.options.contact_points.first().expect("one").clone();
+    let server = fresh.options.contact_points.first().expect("there should be a contact point").clone();
     // The driver uses the server's IP address with the contact point's port, so the relay must listen there.
     let host = server.rsplit_once(':').map_or(server.as_str(), |(host, _)| host);
     let one = fresh.session.get_cluster_state().get_nodes_info().len() == 1;
     let Some(port) = reserve(host).filter(|_| one) else {
-        eprintln!("\n!!! SKIPPED: this takes a cluster of one server, on this machine\n");
+        eprintln!("\n!!! SKIPPED: needs a single server on this machine\n");
         return;
     };
     let door = port.address();
     fresh.tables().await;
     let node = Node::start(&fresh, &door.to_string());
     let starting = || node.get("/readyz").filter(|(_, body)| body.contains("waiting for Cassandra"));
-    let (status, body) = until("the node to say what it waits for", starting);
+    let (status, body) = until("the node to report that it is waiting for Cassandra", starting);
     assert!(status == 503 && body.contains("\"phase\":\"starting\""), "{status} {body}");
     assert_eq!(node.get("/livez").map(|(status, _)| status), Some(200));
 

@@ -18,7 +18,7 @@ use super::documents::store;
 use super::fresh::Fresh;
 use crate::support::node::Plan;
 
-/// Each row as a statement, `@` for the keyspace.
+/// The file with one `INSERT` statement per row, in which `@` stands for the keyspace.
 const TABLES: &str = "tables.cql";
 const OPENED: &str = "opened-cassandra.jsonl";
 const LOG: &str = "decisions-cassandra.tar.gz";
@@ -39,7 +39,7 @@ async fn open(folder: &Path, (test, story): (&str, &Story)) -> Option<Played> {
     let (plan, mut known) = (plan_on(folder, &fresh), kept(folder));
     if folder.join(LOG).exists() {
         extract(&folder.join(LOG), &log_beside(&plan.data()));
-        known.extend(serde_json::from_str::<Names>(&read(folder, NAMES)).expect("names"));
+        known.extend(serde_json::from_str::<Names>(&read(folder, NAMES)).expect("a valid names file"));
     }
     let node = plan.start().await;
     Some(story.play(node.addresses(), &mut known).await)
@@ -56,9 +56,9 @@ async fn continues_from_tables_of_earlier_releases() {
 
 /// Records this build's tables in the newest release folder, which `released::record` must create first.
 #[tokio::test]
-#[ignore = "it makes files, once for each release"]
+#[ignore = "generates fixture files; run it once per release"]
 async fn record_tables() {
-    let folder: PathBuf = releases().pop().expect("there is one");
+    let folder: PathBuf = releases().pop().expect("a release folder should exist");
     let Some(fresh) = Fresh::of("recorded").await else { return };
     fresh.tables().await;
     let mut node = plan_on(&folder, &fresh).start().await;
@@ -66,19 +66,19 @@ async fn record_tables() {
     Story::read(&folder, "requests.jsonl").play(node.addresses(), &mut known).await;
     node.kill();
     restore(&node.data(), &store(&fresh)).await;
-    std::fs::remove_dir_all(node.data()).expect("removed");
+    std::fs::remove_dir_all(node.data()).expect("the data directory should be removed");
     node.start_again().await;
     Story::read(&folder, "data.jsonl").play(node.addresses(), &mut known).await.expect_accepted();
     node.kill();
     pack(&folder.join(LOG), &log_beside(&node.data()));
     save_names(&folder.join(NAMES), known);
-    std::fs::write(folder.join(TABLES), rows(&fresh).await).expect("written");
+    std::fs::write(folder.join(TABLES), rows(&fresh).await).expect("the file should be writable");
     let opened = Story::read(&folder, "opened.jsonl").without_answers();
-    let first = open(&folder, ("recorded_1", &opened)).await.expect("a cluster");
-    let second = open(&folder, ("recorded_2", &opened)).await.expect("a cluster");
+    let first = open(&folder, ("recorded_1", &opened)).await.expect("Cassandra should be configured");
+    let second = open(&folder, ("recorded_2", &opened)).await.expect("Cassandra should be configured");
     let lines = first.both(&second, true);
-    let lines = lines.iter().map(|line| serde_json::to_string(line).expect("JSON") + "\n");
-    std::fs::write(folder.join(OPENED), lines.collect::<String>()).expect("written");
+    let lines = lines.iter().map(|line| serde_json::to_string(line).expect("a line is serializable") + "\n");
+    std::fs::write(folder.join(OPENED), lines.collect::<String>()).expect("the file should be writable");
 }
 
 async fn rows(fresh: &Fresh) -> String {
@@ -87,10 +87,10 @@ async fn rows(fresh: &Fresh) -> String {
         let (name, partition, clustering) = columns(table);
         let keyspace = &fresh.options.keyspace;
         let query = format!("SELECT {partition}, {clustering}, body, WRITETIME(body) FROM {keyspace}.{name}");
-        let found = fresh.session.query_unpaged(query, ()).await.expect("an answer");
-        let found = found.into_rows_result().expect("rows");
-        for row in found.rows::<(Vec<u8>, Vec<u8>, Vec<u8>, i64)>().expect("blobs") {
-            let (one, two, body, at) = row.expect("a row");
+        let found = fresh.session.query_unpaged(query, ()).await.expect("the query should succeed");
+        let found = found.into_rows_result().expect("the result should be a row set");
+        for row in found.rows::<(Vec<u8>, Vec<u8>, Vec<u8>, i64)>().expect("the column types should match") {
+            let (one, two, body, at) = row.expect("the row should decode");
             let hex =
                 |bytes: &[u8]| bytes.iter().fold("0x".to_owned(), |text, byte| format!("{text}{byte:02x}"));
             let values = [one, two, body].map(|bytes| hex(&bytes)).join(", ");

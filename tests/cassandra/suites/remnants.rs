@@ -1,4 +1,5 @@
-//! A server misses erasures, and returns after the others have purged the tombstones.
+//! Tests that `holdfast store verify --repair` deletes erased rows that reappear. One server is down during
+//! the erasures, and returns after the others have purged their tombstones.
 
 use holdfast::cassandra::schema::runner::MigrationConfig;
 use scylla::statement::{Consistency, Statement};
@@ -19,14 +20,15 @@ async fn verify(node: &Node, options: &[&str], code: i32, expected: &str) {
     assert!(output.status.code() == Some(code) && text.contains(expected), "expected {expected}:\n{text}");
 }
 
-/// Counts the customers' messages in the journals of all servers, and copies them to any that lacks one.
+/// Counts the customers' messages in the journals of all servers. As a side effect, read repair copies each
+/// message to the servers that lack it.
 async fn stored_messages(fresh: &Fresh) -> usize {
     let mut select = Statement::new(format!("SELECT body FROM {}.journal", fresh.options.keyspace));
     select.set_consistency(Consistency::All);
     let result =
         until("all servers", || async { fresh.session.query_unpaged(select.clone(), ()).await.ok() });
-    let rows = result.await.into_rows_result().expect("rows");
-    let bodies = rows.rows::<(Vec<u8>,)>().expect("bodies").map(|row| row.expect("a body").0);
+    let rows = result.await.into_rows_result().expect("the result should be a row set");
+    let bodies = rows.rows::<(Vec<u8>,)>().expect("a blob column").map(|row| row.expect("a decodable row").0);
     bodies.filter(|body| String::from_utf8_lossy(body).contains("belongs to customer")).count()
 }
 
@@ -36,7 +38,7 @@ async fn verify_deletes_erased_rows_that_only_one_server_has() {
     let Some(fresh) = Fresh::of("remnants").await else { return };
     let keyspace = &fresh.options.keyspace;
     fresh.apply(MigrationConfig::new(keyspace, Some(fresh.replicas(3)), "a test")).await.unwrap();
-    // Hints expire with the tombstones.
+    // A grace period of 0 lets tombstones be purged immediately, and also makes hints expire.
     fresh.run("ALTER TABLE @.journal WITH gc_grace_seconds = 0").await;
     let node =
         store(&fresh).iter().fold(Plan::new(), |plan, (name, value)| plan.set(name, value)).start().await;

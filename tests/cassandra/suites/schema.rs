@@ -21,7 +21,7 @@ fn all() -> usize {
 }
 
 fn newest() -> u32 {
-    STEPS.last().expect("there are steps").number
+    STEPS.last().expect("STEPS should not be empty").number
 }
 
 /// Describes the tables and columns, excluding keyspace names, ids and the migration table.
@@ -34,10 +34,15 @@ async fn described(fresh: &Fresh) -> BTreeMap<String, serde_json::Value> {
         ("types", "type_name"),
     ] {
         let query = format!("SELECT JSON * FROM system_schema.{part} WHERE keyspace_name = ?");
-        let found = fresh.session.query_unpaged(query, (&fresh.options.keyspace,)).await.expect("read");
-        for row in found.into_rows_result().expect("rows").rows::<(String,)>().expect("texts") {
-            let mut row: serde_json::Value = serde_json::from_str(&row.expect("a text").0).expect("JSON");
-            let fields = row.as_object_mut().expect("an object");
+        let found = fresh
+            .session
+            .query_unpaged(query, (&fresh.options.keyspace,))
+            .await
+            .expect("the read should succeed");
+        for row in found.into_rows_result().expect("a row set").rows::<(String,)>().expect("a text column") {
+            let mut row: serde_json::Value =
+                serde_json::from_str(&row.expect("a decodable row").0).expect("valid JSON");
+            let fields = row.as_object_mut().expect("each row should be a JSON object");
             fields.remove("id");
             fields.remove("keyspace_name");
             let name = format!("{part} {} {}", fields["table_name"], fields[key]);
@@ -52,9 +57,12 @@ async fn described(fresh: &Fresh) -> BTreeMap<String, serde_json::Value> {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn steps_match_full_schema_and_are_idempotent() {
     let Some(steps) = Fresh::of("steps").await else { return };
-    let whole = Fresh::of("whole").await.expect("there is a cluster");
+    let whole = Fresh::of("whole").await.expect("Cassandra should be configured");
     let mut told = Vec::new();
-    let did = steps.apply_told(steps.config(), &mut |progress| told.push(progress)).await.expect("applied");
+    let did = steps
+        .apply_told(steps.config(), &mut |progress| told.push(progress))
+        .await
+        .expect("the migration should succeed");
     assert_eq!(did, all());
     assert_eq!(told.len(), all() + 1, "progress is reported for the keyspace and for each statement");
     assert_eq!(told[0], Progress::Made(steps.options.keyspace.clone()));
@@ -78,11 +86,12 @@ async fn steps_match_full_schema_and_are_idempotent() {
 async fn a_maintenance_request_outlasts_a_pause_of_the_servers() {
     let Some(fresh) = Fresh::of("paused").await else { return };
     let servers: Vec<_> =
-        fresh.options.contact_points.iter().map(|it| it.parse().expect("an address")).collect();
+        fresh.options.contact_points.iter().map(|it| it.parse().expect("an address with a port")).collect();
     let proxies = proxy::before(&servers).await;
     let contact_points = proxies.iter().map(|proxy| proxy.address().to_string()).collect();
-    let session =
-        connect::upkeep(&Options { contact_points, ..fresh.options.clone() }).await.expect("connected");
+    let session = connect::upkeep(&Options { contact_points, ..fresh.options.clone() })
+        .await
+        .expect("the session should connect");
     let freeze = |is_frozen| {
         for proxy in &proxies {
             proxy.freeze(is_frozen);
@@ -90,7 +99,7 @@ async fn a_maintenance_request_outlasts_a_pause_of_the_servers() {
     };
     freeze(true);
     let pause = async {
-        // A node's own connections are closed after two seconds at most.
+        // Pause for longer than the two seconds after which a regular session would close its connections.
         fresh.runtime.sleep(Duration::from_secs(3)).await;
         freeze(false);
     };
@@ -105,7 +114,8 @@ async fn two_runners_execute_each_statement_once() {
     fresh.run(&format!("CREATE KEYSPACE @ WITH replication = {}", fresh.one().cql())).await;
     let (one, two) = tokio::join!(fresh.apply(fresh.config()), fresh.apply(fresh.config()));
     assert_eq!(one.expect("runner 1 succeeds") + two.expect("runner 2 succeeds"), all());
-    let state = Book::of(&fresh.session, &fresh.options.keyspace).read().await.expect("read");
+    let state =
+        Book::of(&fresh.session, &fresh.options.keyspace).read().await.expect("the read should succeed");
     assert_eq!(state.lease, None, "the lease is released");
     assert!(state.notes.values().all(|note| note.statements == note.of));
 }
@@ -123,10 +133,10 @@ async fn interrupted_migration_resumes() {
         config.statements_at_most = Some(3);
         match fresh.apply(config).await {
             Err(SchemaError::Stopped(3)) => {
-                let state = book.read().await.expect("read");
+                let state = book.read().await.expect("the read should succeed");
                 let done: u32 = state.notes.values().map(|note| note.statements).sum();
                 assert_eq!(done as usize, 3 * runs);
-                let left = state.lease.expect("the killed run's lease is there");
+                let left = state.lease.expect("the killed run should still hold its lease");
                 assert_eq!(left.owner, format!("run {runs}"));
                 // Release the lease instead of waiting 90 seconds for it to expire.
                 assert_eq!(book.give_back(&left).await, Ok(true));
@@ -149,7 +159,7 @@ async fn lease_is_taken_over_after_expiry() {
     let Some(fresh) = Fresh::of("lease").await else { return };
     fresh.run(&format!("CREATE KEYSPACE @ WITH replication = {}", fresh.one().cql())).await;
     let book = Book::of(&fresh.session, &fresh.options.keyspace);
-    book.make().await.expect("made");
+    book.make().await.expect("the schema_steps table should be created");
     let lease = |owner: &str, seconds| Lease {
         run: Uuid::from_u128(fresh.runtime.random()),
         owner: owner.into(),
@@ -160,7 +170,7 @@ async fn lease_is_taken_over_after_expiry() {
     assert_eq!(book.take(&other).await, Ok(false));
     assert_eq!(book.keep(&other).await, Ok(false));
     assert_eq!(book.give_back(&other).await, Ok(false));
-    let seen = book.read().await.expect("read").lease.expect("held");
+    let seen = book.read().await.expect("the read should succeed").lease.expect("the lease should be held");
     assert!(seen.owner == "a dead one" && seen.seconds <= 2, "{seen:?}");
 
     let mut impatient = fresh.config();
@@ -173,7 +183,7 @@ async fn lease_is_taken_over_after_expiry() {
     assert!(matches!(&told[0], Progress::Waits { owner, .. } if owner == "a dead one"), "{:?}", told[0]);
 
     // The previous holder can no longer record progress.
-    let state = book.read().await.expect("read");
+    let state = book.read().await.expect("the read should succeed");
     assert_eq!(book.note(&dead, 1, &state.notes[&1]).await, Ok(false));
 }
 
@@ -195,7 +205,8 @@ async fn newer_schema_is_left_unchanged() {
     assert_eq!(fresh.apply(fresh.config()).await, Ok(0));
     assert_eq!(schema::status(&fresh.session, &fresh.options.keyspace).await, Ok(newer));
     fresh.run(&note(later)).await;
-    let status = schema::status(&fresh.session, &fresh.options.keyspace).await.expect("read");
+    let status =
+        schema::status(&fresh.session, &fresh.options.keyspace).await.expect("the read should succeed");
     assert!(matches!(status, SchemaStatus::TooNew { .. }) && !status.is_usable(), "{status}");
     assert_eq!(fresh.apply(fresh.config()).await, Err(SchemaError::Incompatible(status)));
 }
@@ -225,9 +236,9 @@ async fn statements_of_every_release_run_on_the_newest_schema() {
     fresh.tables().await;
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/cql/releases");
     let mut releases = 0;
-    for file in std::fs::read_dir(folder).expect("there are releases").flatten() {
+    for file in std::fs::read_dir(folder).expect("cql/releases should be readable").flatten() {
         releases += 1;
-        let text = std::fs::read_to_string(file.path()).expect("readable");
+        let text = std::fs::read_to_string(file.path()).expect("the file should be readable");
         let statements = statements(&text);
         assert!(statements.len() > 50, "{:?} has {} statements", file.file_name(), statements.len());
         for statement in statements {

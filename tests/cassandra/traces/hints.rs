@@ -18,7 +18,7 @@ pub struct Unhinted {
 impl Unhinted {
     /// Returns `None`, and prints the reason, if the test is skipped.
     pub async fn new(options: &Options) -> Option<Self> {
-        let session = connect::upkeep(options).await.expect("a session");
+        let session = connect::upkeep(options).await.expect("Cassandra should be reachable");
         let patience = duration(&setting(&session, "write_request_timeout").await);
         if setting(&session, "hinted_handoff_enabled").await == "false" {
             return Some(Self { patience, changed: None });
@@ -47,12 +47,17 @@ fn tell(servers: &Servers, what: &str) {
 
 async fn setting(session: &Session, name: &str) -> String {
     let text = format!("SELECT value FROM system_views.settings WHERE name = '{name}'");
-    let rows = session.query_unpaged(text, ()).await.expect("settings").into_rows_result().expect("rows");
-    rows.first_row::<(String,)>().expect("a setting").0
+    let rows = session
+        .query_unpaged(text, ())
+        .await
+        .expect("readable settings")
+        .into_rows_result()
+        .expect("a row set");
+    rows.first_row::<(String,)>().expect("the setting should exist").0
 }
 
 fn duration(text: &str) -> Duration {
     let digits = text.trim_end_matches(|end: char| !end.is_ascii_digit());
-    let number = digits.parse().expect("a number and its unit");
+    let number = digits.parse().expect("the duration should start with a number");
     if text.ends_with("ms") { Duration::from_millis(number) } else { Duration::from_secs(number) }
 }

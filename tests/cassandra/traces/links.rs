@@ -75,9 +75,9 @@ fn last(server: SocketAddr) -> u8 {
 fn nft(script: &str) {
     let mut nft = Command::new("nft");
     let child = nft.args(["-f", "-"]).stdin(Stdio::piped()).spawn();
-    let mut child = child.expect("nft (package nftables) cuts links, as root");
-    let input = child.stdin.take().expect("it was piped");
-    (&input).write_all(script.as_bytes()).expect("nft reads its rules");
+    let mut child = child.expect("nft should start; install nftables and run as root");
+    let input = child.stdin.take().expect("stdin should be piped");
+    (&input).write_all(script.as_bytes()).expect("nft should read the rules from stdin");
     drop(input);
-    assert!(child.wait().expect("nft ends").success(), "nft refused:\n{script}");
+    assert!(child.wait().expect("nft should exit").success(), "nft rejected these rules:\n{script}");
 }

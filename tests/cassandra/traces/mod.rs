@@ -41,7 +41,7 @@ async fn each_trace_is_safe_only_with_its_rule() {
     for (repairs, stage) in stages.iter().enumerate() {
         for kept in [true, false] {
             for trace in &traces {
-                let number = u16::try_from(plays.len()).expect("some hundred traces");
+                let number = u16::try_from(plays.len()).expect("the number of runs fits in u16");
                 let play = Play::new(stage, &turns, (run, number));
                 plays.push((trace, play, (repairs == 1, kept)));
             }
@@ -63,7 +63,7 @@ async fn played(trace: &Trace, play: Play<'_>, (repairs, kept): (bool, bool)) ->
     match (harm.is_empty(), harmless) {
         (true, true) | (false, false) => None,
         (false, true) => Some(format!("{} ({where_}, rule kept: {kept}): {}", trace.name, harm.join("; "))),
-        (true, false) => Some(format!("{} ({where_}): without its rule it did no harm", trace.name)),
+        (true, false) => Some(format!("{} ({where_}): breaking its rule caused no violation", trace.name)),
     }
 }
 

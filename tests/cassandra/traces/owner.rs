@@ -56,7 +56,7 @@ pub struct Owner<'p, 's> {
     /// The key that its fence checks read.
     pub incarnation: FenceKey,
     known: Rc<RefCell<Known>>,
-    /// The events after those that were final when it opened the session.
+    /// The events above the watermark that the owner found when it opened the session, including its own.
     slots: Vec<Slot>,
     chain: Chain,
     /// The number of events before `slots`.
@@ -64,7 +64,7 @@ pub struct Owner<'p, 's> {
     heads: Option<Flight>,
     repeated: Flight,
     listed: Option<Flight>,
-    /// The position of its active row.
+    /// The position of its active-list row.
     pub place: ListPosition,
     ended: bool,
     /// Issues timestamps for list rows.
@@ -73,7 +73,7 @@ pub struct Owner<'p, 's> {
     pub waits_for_heads: bool,
     /// Whether publishing waits for the rewritten rows.
     pub waits_for_repeats: bool,
-    /// Whether publishing waits for the active row.
+    /// Whether publishing waits for the active-list row.
     pub waits_for_list: bool,
     /// Set to allow publishing part of a decision.
     pub publishes_halves: bool,
@@ -156,26 +156,26 @@ impl<'p, 's> Owner<'p, 's> {
         parts.iter().any(|row| row.clustering == record::part_key(0))
     }
 
-    /// Computes and adopts the prefix from these rows.
+    /// Determines which of these rows belong to the journal (rule 6), and adopts them.
     pub fn adopt(&mut self, heads: &[Row], journal: Vec<Row>) -> Opened {
         let mut read = Read::default();
         for row in heads {
             if row.clustering.is_empty() {
-                let point = Checkpoint::read(&row.value).expect("a checkpoint");
+                let point = Checkpoint::read(&row.value).expect("the checkpoint should decode");
                 // When merging responses from different times, the higher seq wins, as it would by timestamp.
                 if read.checkpoint.as_ref().is_none_or(|known| known.seq < point.seq) {
                     read.checkpoint = Some(point);
                 }
             } else {
                 let epoch = Epoch(keys::number(&row.clustering));
-                read.cuts.insert(epoch, EpochStart::read(&row.value).expect("a cut"));
+                read.cuts.insert(epoch, EpochStart::read(&row.value).expect("the epoch start should decode"));
             }
         }
         let above = read.checkpoint.as_ref().map_or(Seq(0), |point| point.seq);
         for row in journal {
-            let (epoch, seq) = keys::parse_event(&row.clustering).expect("a key");
+            let (epoch, seq) = keys::parse_event(&row.clustering).expect("the event key should decode");
             if seq > above {
-                read.rows.insert((epoch, seq), Stored::read(row.value).expect("a row"));
+                read.rows.insert((epoch, seq), Stored::read(row.value).expect("the row should decode"));
             }
         }
         (self.twist)(&mut read, self.epoch);
@@ -222,7 +222,7 @@ impl<'p, 's> Owner<'p, 's> {
         self.heads.clone().expect("the owner must open or create the session first")
     }
 
-    /// Both parts of its claim.
+    /// The two writes of its claim: the epoch start, and the rewrite of the adopted rows.
     pub fn take(&self) -> [Flight; 2] {
         [self.epoch_start(), self.repeats()]
     }
@@ -254,7 +254,7 @@ impl<'p, 's> Owner<'p, 's> {
     /// Appends several events as one decision.
     pub fn decide(&mut self, messages: &[&str]) -> Vec<Flight> {
         self.play.history.decided(messages);
-        let after = (0..u32::try_from(messages.len()).expect("a few")).rev();
+        let after = (0..u32::try_from(messages.len()).expect("the event count fits in u32")).rev();
         messages.iter().zip(after).map(|(message, after)| self.append_part(message, after)).collect()
     }
 
@@ -272,7 +272,7 @@ impl<'p, 's> Owner<'p, 's> {
         flight
     }
 
-    /// Writes the active row at the epoch's next position. Publishing then waits for it.
+    /// Writes the active-list row at the epoch's next position. Publishing then waits for it.
     pub fn list(&mut self) -> Flight {
         let (place, timestamp) = self.stamps.place();
         self.list_at(place, timestamp)
@@ -285,7 +285,7 @@ impl<'p, 's> Owner<'p, 's> {
         listing
     }
 
-    /// Deletes its latest active row.
+    /// Deletes its latest active-list row.
     pub fn unlist(&mut self) -> Flight {
         self.play.unlisting(self.place, self.stamps.draw())
     }

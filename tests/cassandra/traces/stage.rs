@@ -96,7 +96,8 @@ impl<'s> Play<'s> {
         let id = JournalId::Session(SessionId((run ^ u128::from(number)).to_be_bytes()));
         // The generation has 30 bits, derived from `run` and `number`. The lowest four bits are left free for
         // the trace's later generations.
-        let generation = u32::try_from((run >> 90) & 0x3fff).expect("14 bits") << 16 | u32::from(number) << 4;
+        let generation =
+            u32::try_from((run >> 90) & 0x3fff).expect("fits in u32") << 16 | u32::from(number) << 4;
         // Full nodes derive their generations from these bits of the salt, so their generations also differ
         // between traces.
         let salt = run ^ (u128::from(number) << 104);
@@ -215,7 +216,7 @@ impl<'s> Play<'s> {
         let turn = self.player.turn(Links::Whole).await;
         turn.writes();
         // Acquire the permit within the turn. Holding it while waiting for a turn could deadlock.
-        let _leave = self.stage.lives.acquire().await.expect("it is never closed");
+        let _leave = self.stage.lives.acquire().await.expect("the semaphore is never closed");
         let run = Run::on(self.stage.options.clone(), self.salt);
         let (told, hears) = oneshot::channel();
         Real::start().beside(Box::new(move || {
@@ -247,12 +248,12 @@ impl<'s> Play<'s> {
         self.ask(pair, read).await.due.iter().any(|(_, id)| *id == self.id)
     }
 
-    /// A write that inserts the active row.
+    /// A write that inserts the active-list row.
     pub fn listing(&self, place: ListPosition, timestamp: i64) -> Flight {
         Flight::new(vec![lists::list(SHARD, &self.id, (place, timestamp))])
     }
 
-    /// A write that deletes the active row.
+    /// A write that deletes the active-list row.
     pub fn unlisting(&self, place: ListPosition, timestamp: i64) -> Flight {
         Flight::new(vec![lists::unlist(SHARD, &self.id, place, timestamp)])
     }
@@ -282,5 +283,5 @@ impl<'s> Play<'s> {
 /// The topology that isolates the server outside `pair`.
 fn without(pair: &[usize]) -> Links {
     let pair = pair.iter().copied().collect::<BTreeSet<_>>();
-    Links::Without((0..3).find(|server| !pair.contains(server)).expect("two of three"))
+    Links::Without((0..3).find(|server| !pair.contains(server)).expect("one server is outside the pair"))
 }

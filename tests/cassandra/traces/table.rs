@@ -19,26 +19,17 @@ const TRACES: [&str; 25] = [
 
 /// Exemptions and their reasons.
 const EXEMPTIONS: [(&str, &str); 5] = [
-    (
-        "F8a",
-        "a voter's loss of its disk affects only Raft, not the store; the cluster crate tests it",
-    ),
-    (
-        "F15d",
-        "a second claim in one epoch gives a key two values, as in F7; see goes_on_without_memory",
-    ),
-    (
-        "OldMap",
-        "the store sees an owner that was never fenced, as in FenceLastOnly, whichever map was used",
-    ),
-    ("AheadByEarlierLook", "what a client is told changes nothing in the store"),
+    ("F8a", "a voter's loss of its disk affects only Raft, not the store; the cluster crate tests it"),
+    ("F15d", "a second claim in one epoch gives a key two values, as in F7; see goes_on_without_memory"),
+    ("OldMap", "the store sees an owner that was never fenced, as in FenceLastOnly, whichever map was used"),
+    ("AheadByEarlierLook", "it affects only a response to a client, not the store"),
     ("FencedEarly", "as in FenceLastOnly, the store sees an owner that was never fenced"),
 ];
 
 /// The variants of a model's `Break`.
 fn mutations() -> BTreeSet<&'static str> {
     let bodies = MODELS.map(|model| model.split("enum Break {").nth(1).expect("a Break enum"));
-    let bodies = bodies.map(|body| body.split('}').next().expect("its end"));
+    let bodies = bodies.map(|body| body.split('}').next().expect("the enum should have a closing brace"));
     let lines = bodies.into_iter().flat_map(str::lines).map(str::trim);
     lines.filter(|line| !line.starts_with("//")).filter_map(|line| line.strip_suffix(',')).collect()
 }
@@ -52,7 +43,7 @@ fn wanted() -> BTreeSet<&'static str> {
 
 #[test]
 fn every_mutation_and_trace_is_replayed_or_exempted() {
-    assert!(mutations().len() > 40, "the models are read: {:?}", mutations());
+    assert!(mutations().len() > 40, "too few mutations were parsed from the models: {:?}", mutations());
     let replayed = scripts::all().iter().flat_map(|trace| trace.replays).copied().collect::<BTreeSet<_>>();
     let elsewhere = EXEMPTIONS.iter().map(|(name, _)| *name).collect::<BTreeSet<_>>();
     let covered = replayed.union(&elsewhere).copied().collect::<BTreeSet<_>>();

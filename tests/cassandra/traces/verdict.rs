@@ -1,5 +1,6 @@
 //! The invariants checked after each trace. Acknowledged messages are kept once and in one order, active
-//! sessions are listed, records match the journal, decisions are atomic, and responses remain true.
+//! sessions are listed, records match the journal, decisions are atomic, and no response is contradicted
+//! later.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -22,7 +22,7 @@ use crate::types::{JournalId, Seq, Time};
 /// A clustering key between a list's *mark* (the row that tells readers where to start) and its first entry.
 pub const AFTER_MARK: Bytes = Bytes::from_static(&[0]);
 
-/// Rows in the first read, when their size is still unknown. With the longest texts, that is 2 MiB.
+/// The row limit of the first read, before row sizes are known. With maximum-length texts, this reads 2 MiB.
 const FIRST_ROWS: usize = 64;
 
 /// The contents of a shard's active list.
@@ -59,7 +59,7 @@ pub struct Due {
     pub from: Bytes,
 }
 
-/// The row that proves that a journal is over.
+/// The row that proves that a journal is archived or erased.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Proof {
     /// Part 0 of its record.
@@ -69,7 +69,8 @@ pub enum Proof {
 }
 
 /// Rule 5: reads the epoch starts and the checkpoint, then the segments from the checkpoint on, and only then
-/// the record. In the opposite order, a concurrent archiver could hide both the record and the journal.
+/// the record. In the opposite order, the reader could miss both: an archiver could store the record and
+/// delete the journal between the two reads.
 ///
 /// # Errors
 /// The store does not respond.
@@ -93,8 +94,8 @@ pub async fn open_archived(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Opt
     Ok((read, found))
 }
 
-/// The journal's marker, or else part 0 of its record. `None` is conclusive only if the journal was read
-/// first.
+/// Reads the journal's erasure marker, or else part 0 of its record. `None` is conclusive only if the journal
+/// was read first.
 ///
 /// # Errors
 /// The store does not respond, or the row cannot be decoded.
@@ -167,8 +168,8 @@ pub async fn segments(rows: &dyn Rows, id: &JournalId, read: &mut Read) -> Resul
     }
 }
 
-/// Reads a shard's mark, then its active list in ascending order. A journal that is relisted meanwhile is
-/// therefore found at its old or its new position.
+/// Reads a shard's mark, then its active list in ascending order. A journal whose row moves to a higher
+/// position during the read is therefore found at its old or its new position.
 ///
 /// # Errors
 /// The store does not respond.
@@ -212,8 +213,8 @@ pub async fn mark(rows: &dyn Rows, table: Table, shard: u16) -> Result<Option<By
     page.rows.first().map(|row| lists::read_mark(&row.value)).transpose().map_err(unreadable)
 }
 
-/// Reads one page of the wake-ups that are due. `from` is where the previous read ended; the journals before
-/// it are awake or have a later wake-up.
+/// Reads one page of the wake-ups that are due. `from` is where the previous read ended; earlier wake-ups
+/// have already been handled or rescheduled.
 ///
 /// # Errors
 /// The store does not respond.
@@ -241,7 +242,7 @@ pub async fn due(rows: &dyn Rows, shard: u16, from: Bytes, now: Time) -> Result<
     Ok(found)
 }
 
-/// Reads all rows of a partition from a clustering key on.
+/// Reads all rows of a partition starting at the clustering key `from`.
 ///
 /// # Errors
 /// The store does not respond.
@@ -266,7 +267,7 @@ async fn with_damaged(
         .await
 }
 
-/// Like [`partition`], with another way to read each page.
+/// Like [`partition`], but calls `read` to fetch each page.
 #[doc(hidden)]
 pub async fn all_pages<F: Future<Output = Result<Page, ReadError>>>(
     read: impl Fn(Slice) -> F,
@@ -288,7 +289,7 @@ pub async fn all_pages<F: Future<Output = Result<Page, ReadError>>>(
     }
 }
 
-/// The rows of a partition that may be too large for memory.
+/// Iterates, page by page, over a partition that may be too large for memory.
 pub struct PartitionRows<'a> {
     store: &'a dyn Rows,
     /// `None` after the last page.
@@ -297,7 +298,7 @@ pub struct PartitionRows<'a> {
 }
 
 impl<'a> PartitionRows<'a> {
-    /// The bytes of one read: a record's part 0 and a full part.
+    /// The byte limit of one read, enough for a record's part 0 and a full part.
     const READ_BYTES: usize = 2 << 20;
 
     /// Starts at the clustering key `from`.

@@ -1,8 +1,9 @@
-//! Lets the nodes of a cluster notice changes of the tables `config` and `privacy` without reading them, which
-//! takes a Paxos round (protocol rules V1 to V4).
+//! Lets the nodes of a cluster notice changes of the tables `config` and `privacy` without polling them
+//! directly, because each read of those tables takes a Paxos round (protocol rules V1 to V4).
 //!
-//! Each partition of those tables is hashed to a *topic*, and each topic has a revision row. A writer raises it
-//! before its compare-and-set, so the announcement does not depend on the writer's survival.
+//! Each partition of those tables is hashed to a *topic*, and each topic has a revision row. A writer
+//! *announces* a change by raising the revision before its compare-and-set, so other nodes notice the change
+//! even if the writer crashes right after it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -24,7 +25,7 @@ use crate::runtime::Runtime;
 pub const LEVEL: u32 = 4;
 
 /// The storage level from which each bucket of [`REVOCATIONS`] has a topic of its own, so that a sign-out
-/// does not reload the partitions with the same hash.
+/// does not make nodes reload unrelated partitions that hash to the same topic.
 #[doc(hidden)]
 pub const BUCKET_LEVEL: u32 = 5;
 /// The partition of `config` that changes at each sign-out. Its rows are buckets with a one-byte key.
@@ -33,11 +34,11 @@ pub const REVOCATIONS: Bytes = Bytes::from_static(b"revocations");
 
 /// The partition of all revision rows, in `record_index`.
 const PARTITION: Bytes = Bytes::from_static(b"revisions");
-/// Part of the storage format.
+/// The number of topics to which partitions are hashed. Part of the storage format.
 const TOPICS: u64 = 64;
 const FIRST_BUCKET_TOPIC: Topic = 64;
 
-/// How long after an announcement its change may still arrive.
+/// The longest expected delay between an announcement and the change itself.
 const CHANGE_WITHIN: Duration = Duration::from_secs(10);
 /// How often a watched partition is read even if no change was announced.
 const RELOAD_EVERY: Duration = Duration::from_secs(60);
@@ -62,7 +63,7 @@ struct State {
     first_poll: Option<Duration>,
     /// The last poll, if it succeeded.
     last_poll: Option<Duration>,
-    /// The topics of this node's changes that no announcement covers yet.
+    /// The topics that this node has changed and must still announce.
     unannounced: BTreeSet<Topic>,
 }
 
@@ -100,8 +101,8 @@ impl Revisions {
         Watch { source: topics.map(|topics| (self.clone(), topics)), ..Watch::default() }
     }
 
-    /// Watches [`REVOCATIONS`], but reads only once no more changes are expected. Until then, the caller
-    /// follows [`Self::changing_buckets`].
+    /// Watches [`REVOCATIONS`], but defers reloading until no more changes are expected. Until then, the
+    /// caller reads the buckets that [`Self::changing_buckets`] returns.
     #[doc(hidden)]
     pub fn watch_revocations(&self) -> Watch {
         let topics = (FIRST_BUCKET_TOPIC..=Topic::MAX).chain(topic(Table::Config, &REVOCATIONS)).collect();
@@ -175,7 +176,7 @@ impl Revisions {
     }
 
     /// Whether a read that began at `loaded_at` has seen every change of these topics. With `is_deferred`,
-    /// changes count only once no more are expected.
+    /// the read still counts as current while further changes are expected.
     fn is_current(&self, topics: &[Topic], loaded_at: Duration, is_deferred: bool) -> bool {
         let (now, state) = (self.clock(), self.state.lock());
         let changed_at = topics.iter().filter_map(|topic| state.changed_at.get(topic).copied()).max();

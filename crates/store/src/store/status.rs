@@ -21,7 +21,8 @@ pub const PARTITION: &[u8] = b"status";
 pub const RETIRED_KEYS_KEPT: u64 = 365 * 86_400_000;
 
 const VERSION: u8 = 1;
-/// Milliseconds in which every node and edge learns of a change, such as a new key or a pause.
+/// The time, in milliseconds, within which every node and edge learns of a change, such as a new key or a
+/// pause.
 pub const DISTRIBUTION: u64 = 10_000;
 /// The maximum number of keys in a ring, and of lost periods. Beyond it, the oldest are dropped.
 const ENTRIES_MAX: usize = 64;
@@ -42,7 +43,7 @@ pub struct StoreStatus {
     pub phase: Phase,
     #[store(5)]
     pub restored_at: Option<Time>,
-    /// Logged decisions before this time were abandoned by a restore without the log.
+    /// Logged decisions before this time are never replayed, because a restore ran without the decision log.
     #[store(6, default)]
     pub replay_from: Time,
     /// One period per restore, from the start of the backup to the time of the restore.
@@ -52,10 +53,10 @@ pub struct StoreStatus {
     pub backed_up_at: Option<Time>,
     #[store(9)]
     pub repaired_at: Option<Time>,
-    /// It stays after its expiry, so that a restore finds it in the backup.
+    /// The pause is kept after it expires, so that a restore finds it in the backup.
     #[store(10)]
     pub backup_pause: Option<BackupPause>,
-    /// Rule B9: what nodes add to constant write timestamps since the last restore.
+    /// Rule B9: the offset that nodes add to constant write timestamps since the last restore.
     #[store(11)]
     pub timestamp_base: Option<Time>,
 }
@@ -81,7 +82,7 @@ pub enum Phase {
     #[store(3)] Held,
 }
 
-/// A period of which a restored backup has only fragments.
+/// A period whose writes are partly or entirely missing from a restored backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub struct LostPeriod {
     #[store(1)]
@@ -90,8 +91,8 @@ pub struct LostPeriod {
     pub to: Time,
 }
 
-/// The secrets behind one class of tokens. In its methods, `None` stands for the store's own secret, which signs
-/// until the first rotation.
+/// The signing secrets for one class of tokens. In its methods, `None` stands for the store's own secret,
+/// which is used until the first rotation.
 #[derive(Clone, Default, PartialEq, Eq, Row)]
 pub struct KeyRing {
     /// Oldest first.
@@ -198,7 +199,7 @@ impl StoreStatus {
         restore.map_or_else(|| id.to_owned(), |lost| format!("{id}.{}", lost.to.0))
     }
 
-    /// The part that an edge may know.
+    /// A copy with only the fields that may be sent to an edge process.
     #[must_use]
     pub fn for_edges(&self) -> Self {
         Self { changed_at: self.changed_at, customer_keys: self.customer_keys.clone(), ..Self::default() }
@@ -232,7 +233,7 @@ async fn read_with_bytes(rows: &dyn Rows) -> Result<(StoreStatus, Option<Bytes>)
     Ok((status.unwrap_or_default(), stored))
 }
 
-/// Why the row may not have been changed.
+/// Why an update of the row failed or has an unknown outcome.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum StatusError {
     #[error(transparent)]
@@ -254,7 +255,7 @@ impl StatusCell {
         self.0.load_full()
     }
 
-    /// Replaces the copy, unless it is newer.
+    /// Replaces the copy if `status` is newer.
     #[doc(hidden)]
     pub fn offer(&self, status: StoreStatus) {
         let new = Arc::new(status);

@@ -16,7 +16,7 @@ pub struct Figures {
     pub ack: Histogram<u64>,
     /// Until the other side receives the message.
     pub screen: Histogram<u64>,
-    /// Longest wait for an acknowledgement of each session.
+    /// Each session's longest wait for an acknowledgement.
     pub pause: Histogram<u64>,
     /// Acknowledged messages per second between the first send and the last acknowledgement.
     pub sends_per_second: f64,
@@ -61,7 +61,7 @@ impl Figures {
 }
 
 fn histogram() -> Histogram<u64> {
-    Histogram::new_with_bounds(1, 3_600_000_000, 3).expect("the bounds are constants in their allowed range")
+    Histogram::new_with_bounds(1, 3_600_000_000, 3).expect("the constant bounds are valid")
 }
 
 impl fmt::Display for Figures {

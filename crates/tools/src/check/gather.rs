@@ -40,8 +40,8 @@ pub(super) struct Gather {
     unknown: HashSet<MessageIndex>,
     /// Each actor's index in `Session::present`.
     places: HashMap<(u32, u32), usize>,
-    /// Message ids that appeared in an event before their send, because different actors' lines are
-    /// unordered.
+    /// Message ids that appeared in an event before the line that records their send. This can happen because
+    /// the lines of different actors are not ordered.
     names: Names,
     /// Event types.
     kinds: Names,
@@ -51,7 +51,7 @@ impl Default for Gather {
     fn default() -> Self {
         let mut kinds = Names::default();
         let message = kinds.number("message");
-        debug_assert_eq!(message, MESSAGE, "the first number");
+        debug_assert_eq!(message, MESSAGE, "the type `message` must be interned first");
         let (run, ids, open, unknown) = Default::default();
         Self { run, ids, open, unknown, places: HashMap::new(), names: Names::default(), kinds }
     }
@@ -230,5 +230,5 @@ fn resolve(session: &mut Session, typed: impl Fn(u32) -> Option<MessageIndex>) {
 }
 
 fn index(len: usize) -> u32 {
-    u32::try_from(len).expect("a history of four billion messages would not fit in memory")
+    u32::try_from(len).expect("a history that fits in memory has fewer than 2^32 entries")
 }

@@ -116,7 +116,7 @@ pub(super) struct Presence {
     pub view: View,
 }
 
-/// A session's server id, and its actors in order of appearance.
+/// The id that the server gave a session, and its actors in order of appearance.
 #[derive(Debug, Default)]
 pub(super) struct Session {
     pub id: Box<str>,
@@ -148,7 +148,7 @@ pub(super) struct Run {
     pub owners: BTreeMap<(u32, u64), Vec<Box<str>>>,
     /// The session and seq of each event with an unmasked sensitive value.
     pub unmasked: Vec<(u32, u64)>,
-    /// Names of the types of events, by number.
+    /// Event type names, indexed by their interned number.
     pub kinds: Vec<Box<str>>,
     /// The latest time in the history.
     pub ended: Micros,

@@ -10,7 +10,7 @@ use holdfast_base::limits::CHECK_SHRINK;
 /// An encoded history line.
 struct Kept {
     bytes: Vec<u8>,
-    /// The actor and session, if the line is a transcript's event or its count.
+    /// The actor and session, if the line holds a transcript's event or its event count.
     of: Option<(u32, u32)>,
     counts: bool,
 }
@@ -83,7 +83,7 @@ fn keep(line: Line<'_>) -> Kept {
         Line::Kept(event) => Line::Kept(crate::history::Event { x: None, ..event }),
         other => other,
     };
-    let mut bytes = serde_json::to_vec(&line).expect("a line that was read can be written");
+    let mut bytes = serde_json::to_vec(&line).expect("a parsed line is serializable");
     bytes.push(b'\n');
     Kept { bytes, of, counts }
 }
@@ -93,7 +93,7 @@ fn written(line: &Kept, all: &[&Kept]) -> Vec<u8> {
     let Some((a, s)) = line.of.filter(|_| line.counts) else { return line.bytes.clone() };
     let count = all.iter().filter(|other| !other.counts && other.of == line.of).count() as u64;
     let line = Line::Transcript(crate::history::Transcript { a, s, count });
-    let mut bytes = serde_json::to_vec(&line).expect("numbers can be written");
+    let mut bytes = serde_json::to_vec(&line).expect("a transcript line is serializable");
     bytes.push(b'\n');
     bytes
 }

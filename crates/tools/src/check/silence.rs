@@ -7,7 +7,7 @@ use crate::history::Micros;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Silence {
     pub length: Micros,
-    /// The time from the start of the run.
+    /// When the period began, relative to the start of the run.
     pub began: Micros,
 }
 

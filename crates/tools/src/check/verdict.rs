@@ -13,9 +13,9 @@ use super::model::Run;
 pub struct Verdict {
     /// Messages that were sent at least once.
     pub typed: u64,
-    /// Of these, acknowledged.
+    /// Messages that were acknowledged.
     pub acknowledged: u64,
-    /// Acknowledged ones that the other side was shown live.
+    /// Acknowledged messages that the other side received live.
     pub delivered: u64,
     /// Permanently rejected and never acknowledged.
     pub refused: u64,

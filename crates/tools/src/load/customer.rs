@@ -1,5 +1,5 @@
-//! A load customer. It creates a session, waits for an agent, sends its turns and closes, reconnecting
-//! whenever its connection is lost.
+//! A simulated customer for load runs. It creates a session, waits for an agent, sends its turns and closes,
+//! reconnecting whenever its connection is lost.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -21,7 +21,8 @@ use holdfast_base::limits::{
 /// The id of the request that closes the session.
 const CLOSE: &str = "close";
 
-/// The silence after which a customer in an active conversation sends a ping, as in a visible widget.
+/// The idle time after which a customer in an active conversation sends a ping, as the chat widget does while
+/// it is visible.
 const IDLE_PING: Duration = Duration::from_millis(1_500);
 /// The longest interval at which a customer polls for changes that arrive without a frame, such as the end of
 /// the run.
@@ -123,7 +124,8 @@ impl Customer {
         }
     }
 
-    /// A customer with an unacknowledged message reconnects at once, unless that has happened too often.
+    /// Waits before reconnecting. The wait is skipped if a message is unacknowledged, unless connections have
+    /// been lost too often.
     async fn wait_after_loss(&mut self) {
         Counts::add(&self.run.counts.reconnected);
         let backoff = if self.monitor.lost() { Duration::ZERO } else { self.run.jitter(LOAD_RECONNECT_WAIT) };
@@ -149,8 +151,8 @@ impl Customer {
         Ok(link)
     }
 
-    /// Opens a connection. The HTTP transports have no handshake, so a second HTTP connection first sends a
-    /// probe to decide whether it should replace the silent one.
+    /// Opens a connection. The HTTP transports have no handshake, so a replacement for an unresponsive HTTP
+    /// connection (`is_second`) is used only if a probe request succeeds.
     fn connect(&self, attempt: usize, is_second: bool) -> Connecting<Link> {
         let (run, number, from) = (Arc::clone(&self.run), self.number, self.part.last_seq);
         Box::pin(async move {
@@ -219,7 +221,7 @@ impl Customer {
         }
     }
 
-    /// The silence after which the customer sends a ping although nothing is unacknowledged.
+    /// The idle time after which the customer sends a ping when no request is pending.
     fn idle_ping(&self, link: &Link) -> Duration {
         match link {
             Link::Socket(_) if !self.part.is_quiet(self.run.now()) => IDLE_PING,

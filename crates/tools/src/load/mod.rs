@@ -39,7 +39,7 @@ use super::history::ActorLog;
 use holdfast_base::limits::{LOAD_END_WAIT, LOAD_GLANCE};
 use run::{Counts, Run};
 
-/// Concurrent sign-ins, which are few because password hashing is expensive for the server.
+/// The limit on concurrent sign-ins. It is low because password hashing is expensive for the server.
 const SIGN_INS_AT_ONCE: usize = 2;
 /// Exit code of a run that was interrupted twice.
 const INTERRUPTED: i32 = 130;
@@ -82,8 +82,7 @@ impl Playing {
         self.run.upgrade().map(|run| run.counts.acked.load(Ordering::Relaxed))
     }
 
-    /// Returns clients to their first nodes. After failovers, they are concentrated on the nodes that stayed
-    /// up.
+    /// Tells each client to reconnect to its original node. This rebalances them after failovers.
     pub fn call_home(&self) {
         self.run.upgrade().iter().for_each(|run| run.call_home());
     }
@@ -102,7 +101,7 @@ impl Playing {
     }
 }
 
-/// The service of a drill's conversations.
+/// The service name for the test conversations of a drill.
 pub(crate) const CANARY_SERVICE: &str = "drill";
 
 /// Closes the history once all clients have dropped the run.
@@ -147,7 +146,7 @@ async fn interrupted(run: Arc<Run>) {
     }
 }
 
-/// Returns clients to their first nodes on SIGUSR1.
+/// Tells clients to reconnect to their original nodes on SIGUSR1.
 async fn called_home(run: Arc<Run>) {
     let Ok(mut calls) = signal(SignalKind::user_defined1()) else { return };
     while calls.recv().await.is_some() {

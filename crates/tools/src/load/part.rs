@@ -41,7 +41,7 @@ pub(super) struct Part {
     known: u64,
     /// The turns without a final response, oldest first.
     pending: VecDeque<Pending>,
-    /// Intended start of the next turn, once it is possible.
+    /// The intended send time of the next turn, set once the turns that it depends on have arrived.
     planned: Option<Micros>,
     /// The time of the last progress.
     pub moved: Micros,
@@ -226,8 +226,8 @@ impl Part {
     }
 
     /// Truncates this side's script at the run's deadline. A customer without an agent stops expecting the
-    /// agent's turns. An agent who has accepted the offer but not joined yet truncates later; otherwise, the
-    /// customer would leave before the agent has received all messages.
+    /// agent's turns. An agent who has accepted the offer does not truncate until after joining; otherwise,
+    /// the customer would leave before the agent has received all messages.
     fn truncate_script(&mut self) {
         if !self.open && self.side == Side::Agent {
             return;
@@ -242,7 +242,7 @@ impl Part {
         }
     }
 
-    /// The intended start of the next turn, if it is possible now.
+    /// The intended send time of the next turn, or `None` if no turn can be scheduled now.
     fn plan(&mut self, now: Micros) -> Option<Micros> {
         if self.run.is_late() {
             self.truncate_script();

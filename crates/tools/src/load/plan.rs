@@ -26,7 +26,7 @@ pub(super) enum Script {
 pub(super) struct Cue {
     /// Turns of the other side that must be seen first.
     pub needs: u32,
-    /// When it was recorded, milliseconds after the beginning.
+    /// The turn's recorded time, in milliseconds from the start of the conversation.
     pub at_ms: u64,
 }
 
@@ -104,12 +104,13 @@ impl Pacer {
         Self { pace, began: OnceLock::new(), slots: AtomicU64::new(0), emptying: AtomicBool::new(false) }
     }
 
-    /// The intended send time of a turn that became possible at `now`, in a conversation that started at
+    /// The intended send time of a turn that became ready to send at `now`, in a conversation that started at
     /// `began`.
     ///
-    /// In an open loop, each turn takes the next slot even if that has passed, so queuing counts as latency.
-    /// Slots older than [`LOAD_SLOT_LATE`] are skipped, because they indicate too few ready senders rather
-    /// than a slow server: turns wait for each other, and few conversations remain at the end.
+    /// At a fixed rate (open loop), each turn takes the next time slot, even one in the past, so queuing
+    /// counts as latency. Slots older than [`LOAD_SLOT_LATE`] are skipped, because they indicate too few
+    /// ready senders rather than a slow server: turns wait for each other, and few conversations remain at
+    /// the end.
     pub fn intended(&self, cue: &Cue, began: Micros, now: Micros) -> Micros {
         match self.pace {
             Pace::Fast => now,

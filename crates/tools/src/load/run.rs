@@ -90,7 +90,7 @@ pub(super) struct Talk {
     pub agent: AtomicU32,
     /// Set once by the customer.
     pub session: OnceLock<Opened>,
-    /// The customer's log, kept for the transcript after the customer has gone.
+    /// The customer's log, kept after the customer leaves so that the final transcript can be added to it.
     pub log: Mutex<Option<ActorLog>>,
 }
 

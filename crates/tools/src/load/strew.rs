@@ -11,7 +11,7 @@ use super::run::Run;
 /// The masks that the service must enable.
 pub const MASKS: [&str; 3] = ["card", "iban", "email"];
 
-/// The digit zero of Latin, Arabic, Devanagari, Bengali, Thai and full-width digits.
+/// The digit zero in the Latin, Arabic, Devanagari, Bengali, Thai and full-width forms.
 const ZEROS: [char; 6] = ['0', '\u{660}', '\u{966}', '\u{9e6}', '\u{e50}', '\u{ff10}'];
 
 const ADDRESSES: [&str; 6] = [
@@ -23,7 +23,7 @@ const ADDRESSES: [&str; 6] = [
     "محمد@مثال.مصر",
 ];
 
-/// A card number, an IBAN and an email address for each script.
+/// A card number, an IBAN and an email address for each writing system.
 pub static CANARIES: LazyLock<Vec<String>> = LazyLock::new(|| {
     let in_script = |text: &str, zero: char| -> String {
         let digit = |c: char| c.to_digit(10).and_then(|digit| char::from_u32(u32::from(zero) + digit));
@@ -31,7 +31,7 @@ pub static CANARIES: LazyLock<Vec<String>> = LazyLock::new(|| {
     };
     let of_script = |(at, zero): (usize, &char)| {
         let (card, account) = (card(at as u64), account(at as u64));
-        // Every second one is written in groups of four.
+        // For every second writing system, the numbers are written in groups of four characters.
         let written = |text: String| if at % 2 == 1 { grouped(&text) } else { text };
         [in_script(&written(card), *zero), in_script(&written(account), *zero), ADDRESSES[at].to_owned()]
     };

@@ -29,7 +29,8 @@ fn datacenter(facts: &Facts) -> Finding {
     Finding::refuse("datacenter", message)
 }
 
-/// Only a warning: a remote contact point still serves discovery, and no request is routed to it.
+/// Only a warning: a remote contact point still works for discovering the cluster, and no request is routed
+/// to it.
 fn contact_points(facts: &Facts) -> Finding {
     let is_remote = |point: &&String| {
         let host = point.rsplit_once(':').map_or(point.as_str(), |(host, _)| host).trim_matches(['[', ']']);

@@ -1,5 +1,5 @@
-//! Turns facts into findings. Pure. Every run yields a finding for every code, passed or not, so a missing
-//! metric means that no check ran.
+//! Turns the observed state of a cluster into findings, without I/O. Every run yields a finding for every
+//! code, passed or not, so a missing metric means that no check ran.
 
 mod cluster;
 mod keyspace;

@@ -15,8 +15,8 @@ const MAX_SKEW_MS: u64 = 2_000;
 
 const MUTATION_KIB: u64 = 2_048;
 
-/// Setting, minimum and unit. The minimums cover the tombstones that one slice may read, and, with headroom,
-/// the largest single-partition and multi-partition batches.
+/// Each threshold's name, minimum value and unit. The minimums allow for the tombstones that one read may
+/// scan, and for the largest single-partition and multi-partition batches plus headroom.
 const fn minimums(mutation_kib: u64) -> [(&'static str, u64, &'static str); 3] {
     [
         ("tombstone_failure_threshold", 100_000, ""),
@@ -85,7 +85,7 @@ fn group_servers<T: Ord>(
     found
 }
 
-/// Where a write is when a server acknowledges it, from best to worst.
+/// How durable a write is when a server acknowledges it, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Durability {
     /// On disk.
@@ -162,7 +162,8 @@ fn kib(text: &str) -> Option<u64> {
     }
 }
 
-/// The configuration is written as one mutation, and gets a quarter of its size as headroom.
+/// Checks the servers' size thresholds. The contact center's configuration is written as one mutation, so
+/// `max_mutation_size` must exceed its size by 25%.
 pub(crate) fn thresholds(facts: &Facts, configuration_bytes: usize) -> Finding {
     let mutation_kib = MUTATION_KIB.max(configuration_bytes as u64 * 5 / 4 / 1_024);
     let mut low = Vec::new();

@@ -30,7 +30,8 @@ pub async fn gather(
     gather_with(session, runtime, config, None).await
 }
 
-/// Without its cipher, an encrypted store's cluster row and fences are not examined.
+/// Like [`gather`], with an optional cipher. Without one, an encrypted store's cluster row and fences are not
+/// examined.
 pub(super) async fn gather_with(
     session: &Arc<Session>,
     runtime: &Arc<dyn Runtime>,

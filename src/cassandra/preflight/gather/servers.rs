@@ -1,5 +1,5 @@
 //! Queries each server of the configured datacenter for its version, settings and clock. A server that does
-//! not respond in time is listed without them.
+//! not respond in time is listed without these details.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use crate::runtime::Runtime;
 
 /// Servers queried concurrently.
 const CONCURRENCY: usize = 8;
-/// Servers queried in one run.
+/// The maximum number of servers queried in one run.
 const MAX_SERVERS: usize = 64;
 /// Timeout of one query.
 const TIMEOUT: Duration = Duration::from_secs(5);

@@ -34,7 +34,7 @@ fn healthy() -> Facts {
             contact_points: vec!["10.0.0.1:9042".into(), "cassandra.example:9042".into()],
         },
         schema: Some(SchemaStatus::Current { step: 1 }),
-        keyspace: Some(Keyspace { replication: "dc1:3".parse().expect("valid"), durable: true }),
+        keyspace: Some(Keyspace { replication: "dc1:3".parse().expect("valid replication"), durable: true }),
         tables: expected::tables(),
         cluster: Some(Cluster {
             generation: 4,
@@ -68,7 +68,7 @@ fn assert_problem(code: &str, severity: Severity, expected_text: &str, change: i
 }
 
 fn keyspace(facts: &mut Facts, replication: &str) {
-    let replication = replication.parse().expect("valid");
+    let replication = replication.parse().expect("valid replication");
     facts.keyspace = Some(Keyspace { replication, durable: true });
 }
 
@@ -122,7 +122,7 @@ fn changed_replication_fails_with_instructions() {
         raise,
     );
     assert_problem("replication_changed", Severity::Refuse, "dc2:3 was recorded", |facts| {
-        facts.cluster.as_mut().expect("present").replication = Some("dc2:3".into());
+        facts.cluster.as_mut().expect("set by the fixture").replication = Some("dc2:3".into());
     });
 }
 
@@ -131,10 +131,10 @@ fn an_unsuitable_keyspace_fails() {
     let missing = problems_after(|facts| facts.keyspace = None);
     assert!(missing.iter().any(|finding| finding.message.contains("schema apply --replication \"dc1:3\"")));
     assert_problem("durable_writes", Severity::Refuse, "commit log", |facts| {
-        facts.keyspace.as_mut().expect("present").durable = false;
+        facts.keyspace.as_mut().expect("set by the fixture").durable = false;
     });
     let elsewhere = problems_after(|facts| facts.config.datacenter = "dc9".into());
-    let found = elsewhere.iter().find(|finding| finding.code == "datacenter").expect("reported");
+    let found = elsewhere.iter().find(|finding| finding.code == "datacenter").expect("a datacenter finding");
     assert_eq!(found.severity, Severity::Refuse);
     assert!(found.message.contains("no server is in datacenter dc9; the cluster has: dc1"), "{found:?}");
 }
@@ -161,10 +161,10 @@ fn altered_table_options_are_reported() {
 #[test]
 fn the_cluster_row_and_fences_are_checked() {
     assert_problem("shards", Severity::Refuse, "created with 64 shards", |facts| {
-        facts.cluster.as_mut().expect("present").shards = 64;
+        facts.cluster.as_mut().expect("set by the fixture").shards = 64;
     });
     assert_problem("generation", Severity::Warn, "not completed", |facts| {
-        facts.cluster.as_mut().expect("present").generation = 5;
+        facts.cluster.as_mut().expect("set by the fixture").generation = 5;
     });
     assert_problem("fences", Severity::Refuse, "missing", |facts| {
         facts.fences = Some(Fences { generation: 3, missing: vec![7], expiring: 0 });
@@ -178,13 +178,13 @@ fn the_cluster_row_and_fences_are_checked() {
 fn server_versions_clocks_and_settings_are_checked() {
     assert_problem("servers", Severity::Warn, "10.0.0.2", |facts| facts.servers[1].info = None);
     assert_problem("versions", Severity::Warn, "3.11", |facts| {
-        facts.servers[1].info.as_mut().expect("present").version = "3.11.2".into();
+        facts.servers[1].info.as_mut().expect("set by the fixture").version = "3.11.2".into();
     });
     assert_problem("versions", Severity::Warn, "mixed", |facts| {
-        facts.servers[1].info.as_mut().expect("present").version = "4.1.10-SNAPSHOT".into();
+        facts.servers[1].info.as_mut().expect("set by the fixture").version = "4.1.10-SNAPSHOT".into();
     });
     assert_problem("clocks", Severity::Warn, "10.0.0.3", |facts| {
-        facts.servers[2].info.as_mut().expect("present").ahead_ms = 60_000;
+        facts.servers[2].info.as_mut().expect("set by the fixture").ahead_ms = 60_000;
     });
     assert_problem("thresholds", Severity::Warn, "max_mutation_size = 1024 KiB", |facts| {
         set(facts, 0, "max_mutation_size", "1MiB");
@@ -233,10 +233,10 @@ fn commit_log_durability_is_checked() {
             set(facts, 1, name, value);
         });
         let synced = problems_after(|facts| set(facts, 1, name, value));
-        assert_eq!(synced, [], "irrelevant with group or batch sync");
+        assert_eq!(synced, [], "this setting should not matter with group or batch sync");
     }
     assert_problem("commitlog", Severity::Warn, "could not be read on 10.0.0.2", |facts| {
-        facts.servers[1].info.as_mut().expect("present").settings.remove("commitlog_sync");
+        facts.servers[1].info.as_mut().expect("set by the fixture").settings.remove("commitlog_sync");
     });
 }
 

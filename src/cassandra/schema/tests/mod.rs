@@ -33,7 +33,7 @@ fn every_step_is_idempotent_and_matches_its_file() {
         assert_eq!(step.number, at, "steps are numbered without a gap");
         let path = format!("{}/cql/steps/{at:04}_{}.cql", env!("CARGO_MANIFEST_DIR"), step.name);
         assert_eq!(std::fs::read_to_string(&path).ok().as_deref(), Some(step.text), "{path}");
-        assert!(step.needs() < step.number, "{} needs itself", step.name);
+        assert!(step.needs() < step.number, "step {} may only need an earlier step", step.name);
         assert!(!step.statements().is_empty());
         for statement in step.statements() {
             let words = statement.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -140,7 +140,8 @@ fn a_keyspace_is_created_but_never_altered() {
     let three: Replication = "dc1:3".parse().expect("the syntax is valid");
     let one: Replication = "dc1:1".parse().expect("the syntax is valid");
     assert!(matches!(decide("k", None, None), Err(SchemaError::NoKeyspace(_))));
-    let made = decide("k", None, Some(&three)).expect("it can be made").expect("a statement");
+    let made =
+        decide("k", None, Some(&three)).expect("the replication is valid").expect("a CREATE statement");
     assert!(made.starts_with("CREATE KEYSPACE IF NOT EXISTS k WITH replication = {'class': 'Net"), "{made}");
     let keyspace =
         |replication: &Replication, durable| Keyspace { replication: replication.clone(), durable };
@@ -155,8 +156,8 @@ fn a_keyspace_is_created_but_never_altered() {
     assert!(matches!(decide("k", Some(&keyspace(&three, false)), None), Err(SchemaError::NotDurable(_))));
 }
 
-/// A release's file of statements is kept in sync with the code until that release is published, and is then
-/// frozen.
+/// `cql/releases` has one file per release, listing the statements that it prepares. Each file is kept in
+/// sync with the code until that release is published, and is then frozen.
 #[test]
 fn the_statements_of_this_release_are_kept_for_the_next_ones() {
     let release = env!("CARGO_PKG_VERSION");
@@ -170,7 +171,7 @@ fn the_statements_of_this_release_are_kept_for_the_next_ones() {
     }
     let path = format!("{}/cql/releases/{release}.cql", env!("CARGO_MANIFEST_DIR"));
     if std::env::var_os("HOLDFAST_BLESS").is_some() {
-        std::fs::write(&path, &page).expect("written");
+        std::fs::write(&path, &page).expect("the file should be writable");
     }
     assert_eq!(std::fs::read_to_string(&path).unwrap_or_default(), page, "{path} is out of date");
 }

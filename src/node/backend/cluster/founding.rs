@@ -7,8 +7,9 @@
 //! only after that admits other nodes.
 //!
 //! A generation whose bootstrap is unfinished therefore has no other members. A node that finds the row
-//! unchanged after a full join attempt claims the next generation, and only one of the competitors finishes.
-//! Once a bootstrap has finished, nodes with empty directories wait to join that cluster.
+//! unchanged after a full join attempt claims the next generation. If several nodes compete, only one
+//! finishes its bootstrap. Once a bootstrap has finished, nodes with empty directories wait to join that
+//! cluster.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -241,7 +242,8 @@ impl Founding<'_> {
         Ok(stored.taken)
     }
 
-    /// Grows with each failed bootstrap. Otherwise nodes with slow disks could preempt each other forever.
+    /// The timeout of a join attempt, which grows with each failed bootstrap. Otherwise nodes with slow disks
+    /// could preempt each other forever.
     fn join_timeout(&self, row: &Row) -> Duration {
         self.within * row.generation.saturating_sub(row.fenced_below).clamp(1, limits::FOUNDERS_WAITED_FOR)
     }
@@ -277,7 +279,7 @@ impl Founding<'_> {
     /// A random cluster secret for the first generation.
     fn secret(&self) -> [u8; 32] {
         let drawn = [self.runtime.random().to_be_bytes(), self.runtime.random().to_be_bytes()].concat();
-        drawn.try_into().expect("twice 16 bytes are 32")
+        drawn.try_into().expect("two u128 values make 32 bytes")
     }
 
     async fn row(&self) -> anyhow::Result<Option<Row>> {

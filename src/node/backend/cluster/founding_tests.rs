@@ -47,7 +47,7 @@ impl Node {
     /// Its generation and the nodes that own shards, or `None` until it has started.
     fn sees(&self) -> Option<(u32, Vec<String>)> {
         let started = self.started.lock();
-        let report = started.as_ref()?.as_ref().expect("it starts").admin.report();
+        let report = started.as_ref()?.as_ref().expect("the node should start").admin.report();
         let up = report.nodes.iter().filter(|node| node.state == "up" && node.shards > 0);
         Some((report.generation, up.map(|node| node.name.clone()).collect()))
     }
@@ -70,7 +70,11 @@ impl Node {
 }
 
 fn seats() -> Vec<Seat> {
-    let seat = |name| Seat { name, port: Reserved::loopback(), folder: TempDir::new().expect("a directory") };
+    let seat = |name| Seat {
+        name,
+        port: Reserved::loopback(),
+        folder: TempDir::new().expect("a temporary directory"),
+    };
     ["a", "b", "c"].map(seat).into()
 }
 
@@ -122,7 +126,7 @@ impl Seat {
 
     async fn wipe(&self) {
         until("the directory is free", || self.is_free()).await;
-        std::fs::remove_dir_all(self.folder.path().join("raft")).expect("it had a log");
+        std::fs::remove_dir_all(self.folder.path().join("raft")).expect("the Raft directory should exist");
     }
 }
 
@@ -150,19 +154,22 @@ async fn one<'a>(nodes: impl IntoIterator<Item = &'a Process<Node>>, rows: &Arc<
         seen.set(generation());
         seen.get().is_some()
     };
-    until("all are in one cluster", is_one).await;
-    let generation = seen.get().expect("it was seen");
+    until("all nodes are in one cluster", is_one).await;
+    let generation = seen.get().expect("the wait should have recorded a generation");
     assert_eq!(taken(rows).await, (generation, generation));
     generation
 }
 
 async fn all_vote(nodes: &[Process<Node>]) {
-    until("all vote", || nodes.iter().all(|node| node.what.sees_three_voters())).await;
+    until("all nodes are voters", || nodes.iter().all(|node| node.what.sees_three_voters())).await;
 }
 
 /// The latest claimed generation and the latest finished one.
 async fn taken(rows: &Arc<dyn Rows>) -> (u32, u32) {
-    let row = generation::stored(&**rows).await.expect("it is read").expect("it is there");
+    let row = generation::stored(&**rows)
+        .await
+        .expect("the read should succeed")
+        .expect("the cluster row should exist");
     (row.generation, row.fenced_below)
 }
 
@@ -182,7 +189,7 @@ async fn a_bootstrap_waits_for_the_decision_log_of_its_store() {
     let marker = Mutation::Put { table: Table::Audit, partition, clustering, value, timestamp: 1 };
     rows.write(Batch { mutations: vec![marker] }).await.unwrap();
     let node = seats[0].start(&rows, &seats, LONG_TIMEOUT).await;
-    until("it waits", || node.what.waits_for("is missing or empty")).await;
+    until("the node waits", || node.what.waits_for("is missing or empty")).await;
     assert_eq!(taken(&rows).await, (1, 0));
 
     let secret = generation::stored(&*rows).await.unwrap().unwrap().secret;
@@ -197,7 +204,7 @@ async fn node_outside_the_electorate_waits_for_bootstrap() {
     let (rows, seats) = (store(), seats());
     let told = &seats[..2];
     let mut nodes = vec![seats[2].start(&rows, told, LONG_TIMEOUT).await];
-    until("it waits", || nodes[0].what.waits_for("waiting for another node to bootstrap")).await;
+    until("the node waits", || nodes[0].what.waits_for("waiting for another node to bootstrap")).await;
     for seat in told {
         nodes.push(seat.start(&rows, told, LONG_TIMEOUT).await);
     }
@@ -208,15 +215,17 @@ async fn node_outside_the_electorate_waits_for_bootstrap() {
 async fn wiped_node_rejoins_and_never_bootstraps() {
     let (rows, seats) = (store(), seats());
     let mut nodes = start_from(0, &rows, &seats, LONG_TIMEOUT).await;
-    // The node that bootstrapped is not special.
+    // Wipe each node in turn, including the one that bootstrapped.
     for at in 0..3 {
         assert_eq!(one(&nodes, &rows).await, 1);
         all_vote(&nodes).await;
         nodes[at].kill();
         seats[at].wipe().await;
         // Otherwise the test could mistake the old incarnation for the new one.
-        until("it is down", || (0..3).all(|other| other == at || nodes[other].what.misses(seats[at].name)))
-            .await;
+        until("the killed node is evicted", || {
+            (0..3).all(|other| other == at || nodes[other].what.misses(seats[at].name))
+        })
+        .await;
         nodes[at] = seats[at].start(&rows, &seats, LONG_TIMEOUT).await;
     }
     assert_eq!(one(&nodes, &rows).await, 1);
@@ -224,7 +233,7 @@ async fn wiped_node_rejoins_and_never_bootstraps() {
     nodes.iter_mut().for_each(Process::kill);
     seats[2].wipe().await;
     nodes[2] = seats[2].start(&rows, &seats, SHORT_TIMEOUT).await;
-    until("it says what to do", || nodes[2].what.waits_for("holdfast cluster refound 1")).await;
+    until("the node suggests `refound`", || nodes[2].what.waits_for("holdfast cluster refound 1")).await;
     assert!(nodes[2].what.waits_for(&seats[0].address()), "{:?}", nodes[2].what.life.waits_for());
     assert_eq!(taken(&rows).await, (1, 1));
     for at in 0..2 {
@@ -245,11 +254,14 @@ async fn wiped_nodes_bootstrap_again_after_refound() {
         seat.wipe().await;
     }
     nodes = start_from(0, &rows, &seats, SHORT_TIMEOUT).await;
-    until("all wait", || nodes.iter().all(|node| node.what.waits_for("holdfast cluster refound 1"))).await;
-    generation::abandon(&*rows, 2).await.expect("answered");
+    until("all nodes suggest `refound`", || {
+        nodes.iter().all(|node| node.what.waits_for("holdfast cluster refound 1"))
+    })
+    .await;
+    generation::abandon(&*rows, 2).await.expect("the store should respond");
     assert_eq!(taken(&rows).await, (1, 1), "abandoning a different generation changes nothing");
     for _ in 0..2 {
-        generation::abandon(&*rows, 1).await.expect("answered");
+        generation::abandon(&*rows, 1).await.expect("the store should respond");
     }
     assert!(one(&nodes, &rows).await > 2);
     let level = || Some(nodes[0].what.started.lock().as_ref()?.as_ref().ok()?.admin.report().level);
@@ -265,7 +277,7 @@ async fn refound_rewrites_the_fences_that_a_restored_backup_lacks() {
     rows.compare_and_set(Table::Cluster, key, None, row.bytes()).await.unwrap();
     let fence = async |generation| rows.check_fence(FenceKey { generation, number: 5 }).await.unwrap();
     generation::abandon(&*rows, 9).await.unwrap();
-    assert_eq!(fence(2).await, FenceState::Clean, "a wrong number changes nothing");
+    assert_eq!(fence(2).await, FenceState::Clean, "abandoning a different generation changes nothing");
     generation::abandon(&*rows, 3).await.unwrap();
     assert_eq!((fence(1).await, fence(2).await), (FenceState::Fenced, FenceState::Fenced));
     assert_eq!(fence(3).await, FenceState::Clean, "a running cluster is not affected");
@@ -277,7 +289,7 @@ async fn a_failed_configuration_read_at_startup_is_retried() {
     let faulty = BlockingStore::up(&rows, usize::MAX, false);
     faulty.fails_config_reads.store(true, Ordering::SeqCst);
     let node = seats[0].start(&faulty.rows(), &seats[..1], LONG_TIMEOUT).await;
-    until("it reports the error", || node.what.waits_for("injected timeout")).await;
+    until("the node reports the error", || node.what.waits_for("injected timeout")).await;
     faulty.fails_config_reads.store(false, Ordering::SeqCst);
     assert_eq!(one([&node], &rows).await, 1);
     assert_eq!(node.what.life.waits_for(), None);

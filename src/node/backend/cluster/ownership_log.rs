@@ -1,4 +1,5 @@
-//! The Raft cluster as the shards use it. A proposal that times out is reported as unknown.
+//! Adapts the Raft cluster to the shards' ownership interface. A proposal that times out is reported as
+//! unknown.
 
 use std::sync::Arc;
 use std::time::Duration;

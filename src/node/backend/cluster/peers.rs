@@ -38,13 +38,13 @@ const HERE: u16 = 4;
 const SEARCH: u16 = 370;
 /// A call: the list of this node's index files, or a part of one.
 const INDEX_COPY: u16 = 371;
-/// A call that every release rejects immediately, which measures the round-trip time.
+/// A call for measuring the round-trip time. Every release rejects it immediately.
 pub(super) const PING: u16 = 0;
 
 /// The rejection code for an unknown method, or a node that is still starting.
 const NOT_SERVED: u16 = 1;
 
-/// The links as the router's transport to other nodes.
+/// Implements the router's transport to other nodes over the peer links.
 pub(in crate::node::backend) struct LinkedPeers {
     links: Arc<Links>,
     round_trip: Option<Duration>,

@@ -1,5 +1,5 @@
 //! Reports the nodes, voters and shards of each zone. In a cluster that spans sites, it also measures the
-//! round-trip times, and decides which side of a cut link stays in the cluster.
+//! round-trip times, and decides which side stays in the cluster when the link between two sites fails.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,7 +24,7 @@ const PROBES: usize = 10;
 const WARN_EVERY: Duration = Duration::from_secs(600);
 /// When a link is cut, the younger incarnation waits this long so that the older one can evict it first.
 const HEAD_START: Duration = Duration::from_secs(2);
-/// How often a yielding node checks whether it has become the leader.
+/// How often a node that is delaying an eviction checks whether it has become the leader.
 const LEADER_POLL: Duration = Duration::from_millis(20);
 
 pub(super) fn start(
@@ -168,6 +168,6 @@ mod tests {
         for reason in [Reason::Silent, Reason::NeverHeard, Reason::Unreachable] {
             assert!(yields_to(older, younger, reason) && !yields_to(younger, older, reason));
         }
-        assert!(!yields_to(older, younger, Reason::PortClosed), "a dead process evicts no node");
+        assert!(!yields_to(older, younger, Reason::PortClosed), "a dead process is evicted without delay");
     }
 }

@@ -21,13 +21,14 @@ struct Authority(holdfast_testkit::tls::Authority);
 
 impl Authority {
     fn new() -> Self {
-        Self(holdfast_testkit::tls::Authority::generate().expect("an authority"))
+        Self(holdfast_testkit::tls::Authority::generate().expect("the CA should be generated"))
     }
 
     /// Writes a node's key, certificate and trusted CAs.
     fn issue(&self, folder: &Path, believed: &[&Self]) {
-        let issued = self.0.issue(&["127.0.0.1"]).expect("a certificate");
-        let write = |name: &str, text: String| std::fs::write(folder.join(name), text).expect("written");
+        let issued = self.0.issue(&["127.0.0.1"]).expect("the CA should issue a certificate");
+        let write =
+            |name: &str, text: String| std::fs::write(folder.join(name), text).expect("a writable file");
         write("key.pem", issued.signing_key.serialize_pem());
         write("node.pem", issued.cert.pem());
         write("ca.pem", believed.iter().map(|authority| authority.0.certificate.pem()).collect());
@@ -51,7 +52,7 @@ fn settings(name: &str) -> Settings {
 
 impl TestMember {
     async fn start(name: &str, authority: Option<&Authority>) -> Self {
-        let folder = TempDir::new().expect("a directory");
+        let folder = TempDir::new().expect("a temporary directory");
         let mutual = authority.map(|authority| {
             authority.issue(folder.path(), &[authority]);
             let file = |name: &str| folder.path().join(name);
@@ -61,16 +62,19 @@ impl TestMember {
                 ca: file("ca.pem"),
                 name: None,
             };
-            Arc::new(Mutual::open(files).expect("good files"))
+            Arc::new(Mutual::open(files).expect("the TLS files should be valid"))
         });
-        let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
-        let address = socket.local_addr().expect("an address");
-        let apart = RaftThread::start(&*Real::start()).expect("a thread");
-        let wires = wires((&settings(name), apart), &[7; 32], mutual.as_deref()).expect("wires");
+        let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port should be free");
+        let address = socket.local_addr().expect("the socket should be bound");
+        let apart = RaftThread::start(&*Real::start()).expect("the Raft thread should start");
+        let wires = wires((&settings(name), apart), &[7; 32], mutual.as_deref())
+            .expect("the peer network should start");
         wires.port.serve(socket);
         let config = holdfast_cluster::Config::new(name, &address.to_string());
         let linked = Arc::new(RaftTransport::new(wires.dialer.clone(), Real::start()));
-        let cluster = Cluster::open(&folder.path().join("raft"), config, linked).await.expect("it opens");
+        let cluster = Cluster::open(&folder.path().join("raft"), config, linked)
+            .await
+            .expect("the Raft log should open");
         wires.pipes.serves(cluster.clone());
         Self { wires, cluster, mutual, address, folder }
     }
@@ -97,7 +101,7 @@ impl TestMember {
     async fn agrees(&self, nonce: u128) {
         let me = me(&settings(&self.cluster.name().0), self.address.to_string());
         let command = Command::Join(Join { nonce: Nonce(nonce), ..me });
-        self.cluster.propose(command, PATIENCE).await.expect("a majority answers");
+        self.cluster.propose(command, PATIENCE).await.expect("the proposal should be committed");
     }
 
     fn has_finished_handshakes(&self) -> bool {
@@ -113,7 +117,7 @@ impl TestMember {
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "a test waits for a condition")]
+#[expect(clippy::disallowed_methods, reason = "the test polls in real time")]
 async fn until(what: &str, condition: impl Fn() -> bool) {
     let waited = tokio::time::timeout(PATIENCE, async {
         while !condition() {
@@ -126,9 +130,9 @@ async fn until(what: &str, condition: impl Fn() -> bool) {
 async fn three(authority: &Authority) -> [TestMember; 3] {
     let [a, b, c] = ["a", "b", "c"].map(|name| TestMember::start(name, Some(authority)));
     let (a, b, c) = (a.await, b.await, c.await);
-    a.cluster.bootstrap(1, 8, PATIENCE).await.expect("founded");
+    a.cluster.bootstrap(1, 8, PATIENCE).await.expect("the bootstrap should succeed");
     for joins in [&b, &c] {
-        joins.join(&a).await.expect("it joins");
+        joins.join(&a).await.expect("the node should join");
     }
     a.knows(&[&b, &c]);
     b.knows(&[&a, &c]);
@@ -152,7 +156,7 @@ async fn cluster_keeps_working_during_ca_rotation() {
         for node in &nodes {
             issuer.issue(node.folder.path(), &believed);
             assert!(
-                node.mutual.as_ref().expect("TLS").reload().expect("the certificate files should be valid")
+                node.mutual.as_ref().expect("TLS is enabled").reload().expect("the files should be valid")
             );
         }
         for (number, node) in nodes.iter().enumerate() {
@@ -181,7 +185,7 @@ async fn cluster_keeps_working_during_ca_rotation() {
 async fn join_without_trusted_certificate_fails_with_reason() {
     let authority = Authority::new();
     let founder = TestMember::start("a", Some(&authority)).await;
-    founder.cluster.bootstrap(1, 8, PATIENCE).await.expect("founded");
+    founder.cluster.bootstrap(1, 8, PATIENCE).await.expect("the bootstrap should succeed");
     let (plain, foreign) =
         (TestMember::start("b", None).await, TestMember::start("c", Some(&Authority::new())).await);
     let (without_tls, untrusted) = tokio::join!(plain.join(&founder), foreign.join(&founder));

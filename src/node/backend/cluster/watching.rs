@@ -138,8 +138,8 @@ impl Watcher {
     /// Proposes to evict every active suspect.
     ///
     /// An evicted node proposes nothing, because after a pause it would suspect all its peers. Neither does a
-    /// node without a majority: its proposals would be committed after the partition heals, when they are no
-    /// longer true.
+    /// node without a majority: its proposals would be committed after the partition heals, when the
+    /// suspicions are out of date.
     fn evict_suspects(&self, verdicts: &Verdicts) {
         let map = self.cluster.map().map.clone();
         if !self.is_up(&map) || !hears_majority(&self.cluster, verdicts) {
@@ -220,15 +220,15 @@ fn is_active_incarnation(map: &Map, me: &PeerId) -> bool {
 /// active. This node closes links to ended incarnations itself, and a leader that stops cleanly transfers its
 /// leadership.
 ///
-/// A node that is leaving starts no election, because a healthy leader closes the link to it. That can happen
-/// before the node learns that it has left, so this applies from the start of its drain.
+/// A node that is leaving starts no election, because a healthy leader closes the link to it. The link may
+/// close before the node learns that it has left, so a node counts as leaving as soon as it starts draining.
 fn needs_election(map: &Map, me: &PeerId, peer: &PeerId, leader: Option<&NodeName>) -> bool {
     let is_staying = map.state(Incarnation(me.incarnation)) == Some(State::Up);
     let is_up = map.state(Incarnation(peer.incarnation)).is_some_and(State::owns);
     is_staying && is_up && leader.is_some_and(|leader| leader.0 == *peer.name)
 }
 
-/// Spares the other nodes an election timeout when the leader stops.
+/// Transfers Raft leadership, so that the other nodes need not wait for an election timeout.
 pub(super) async fn hand_over_leadership(cluster: &Cluster) {
     if let Err(error) = cluster.hand_over_leadership(Duration::from_millis(limits::FAREWELL)).await {
         tracing::warn!(%error, "could not transfer Raft leadership; the other nodes will hold an election");
@@ -258,13 +258,13 @@ mod tests {
         let incarnation = story.join("a", 1);
         let (a, leader) = (PeerId::new("a", incarnation.0), NodeName::from("a"));
         let me = PeerId::new("c", story.join("c", 1).0);
-        assert!(needs_election(&story.map, &me, &a, Some(&leader)), "its link was lost");
+        assert!(needs_election(&story.map, &me, &a, Some(&leader)), "losing the leader triggers an election");
         assert!(!needs_election(&story.map, &me, &a, Some(&NodeName::from("b"))));
         assert!(!needs_election(&story.map, &me, &a, None));
         story.tell(&Command::Depose { incarnation, reason: Reason::Stopped });
         assert!(
             !needs_election(&story.map, &me, &a, Some(&leader)),
-            "its link was dropped, and it hands on the lead"
+            "a leader that stops cleanly transfers its leadership, so no election is needed"
         );
     }
 
@@ -278,10 +278,10 @@ mod tests {
         story.tell(&Command::Drain { incarnation });
         assert!(
             !needs_election(&story.map, &me, &leader, Some(&name)),
-            "the leader applies its departure first"
+            "a draining node must not start an election"
         );
         story.tell(&Command::Depose { incarnation, reason: Reason::Stopped });
-        assert!(!needs_election(&story.map, &me, &leader, Some(&name)), "it has left");
+        assert!(!needs_election(&story.map, &me, &leader, Some(&name)), "a departed node starts no election");
     }
 
     #[test]
@@ -290,7 +290,10 @@ mod tests {
         let incarnation = story.join("a", 1);
         let first = PeerId::new("a", incarnation.0);
         assert!(is_active_incarnation(&story.map, &first));
-        assert!(!is_active_incarnation(&story.map, &PeerId::new("a", 0)), "it has not joined");
+        assert!(
+            !is_active_incarnation(&story.map, &PeerId::new("a", 0)),
+            "a node is inactive until it joins"
+        );
         story.tell(&Command::Drain { incarnation });
         assert!(is_active_incarnation(&story.map, &first), "a draining node is still active");
         story.tell(&Command::Depose { incarnation, reason: Reason::Silent });

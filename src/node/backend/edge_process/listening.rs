@@ -101,7 +101,7 @@ impl Subscriptions {
                     let relieved = Box::pin(async { drop(linked.wait_for(|count| *count > 0).await) });
                     if let Either::Right(((), listening)) = select(listening, relieved).await {
                         // Keep the seed's feed briefly, so that clients are not disconnected before the new
-                        // one delivers.
+                        // feed delivers its first update.
                         let a_moment = self.runtime.sleep(Duration::from_millis(limits::EDGE_SILENT));
                         select(listening, a_moment).await;
                     }

@@ -38,9 +38,9 @@ pub(in crate::node::backend) struct Process<T> {
 impl<T: Send + 'static> Process<T> {
     pub async fn start(starting: impl Future<Output = T> + Send + 'static) -> Self {
         let threads = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build();
-        let threads = threads.expect("threads");
+        let threads = threads.expect("the runtime should be built");
         let started = tokio::time::timeout(PATIENCE, threads.spawn(starting)).await;
-        let what = started.expect("it starts in time").expect("it starts");
+        let what = started.expect("startup should not time out").expect("startup should not panic");
         Self { threads: Some(threads), what }
     }
 }
@@ -97,11 +97,11 @@ async fn node_at(
     reserved: Arc<Reserved>,
 ) -> Process<Node> {
     Process::start(async move {
-        let folder = TempDir::new().expect("a directory");
+        let folder = TempDir::new().expect("a temporary directory");
         let mut settings = settings(name, &join);
         settings.store.directory = folder.path().to_owned();
         let socket = port(reserved.address()).await;
-        let address = socket.local_addr().expect("an address").to_string();
+        let address = socket.local_addr().expect("the socket should be bound").to_string();
         let (runtime, life) = (Real::start(), Lifecycle::default());
         let peer = Peering { socket: Some(socket), tls: None };
         let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };
@@ -116,14 +116,14 @@ async fn node_at(
             fence_checks,
             join_within,
         };
-        let member = cluster::start(ground).await.expect("a member");
+        let member = cluster::start(ground).await.expect("the node should join its cluster");
         apply_initial_center(
             member.router.as_ref(),
             &runtime,
             join.is_empty().then(|| demo::CENTER.to_owned()),
         )
         .await
-        .expect("applied");
+        .expect("the initial configuration should be applied");
         let admin = member.admin.clone();
         let running = Running {
             keys: None,
@@ -137,8 +137,16 @@ async fn node_at(
             stop: member.stop,
             close: Box::new(|| -> Pending<()> { Box::pin(std::future::ready(())) }),
         };
-        let Built { public, within, .. } = built(settings, runtime.clone(), running).expect("built");
-        Node { address, port: reserved, public, staff: within.expect("a node").staff, admin, _folder: folder }
+        let Built { public, within, .. } =
+            built(settings, runtime.clone(), running).expect("the backend should be built");
+        Node {
+            address,
+            port: reserved,
+            public,
+            staff: within.expect("a node has staff routes").staff,
+            admin,
+            _folder: folder,
+        }
     })
     .await
 }
@@ -146,7 +154,7 @@ async fn node_at(
 async fn edge(name: &'static str, join: Vec<String>) -> Process<Built> {
     Process::start(async move {
         let (settings, life) = (settings(name, &join), Lifecycle::default());
-        start(&settings, Real::start(), (&life, None)).await.expect("it serves")
+        start(&settings, Real::start(), (&life, None)).await.expect("the edge should start")
     })
     .await
 }
@@ -159,14 +167,14 @@ async fn three(rows: &Arc<dyn Rows>) -> Vec<Process<Node>> {
     for name in ["b", "c"] {
         nodes.push(node(rows.clone(), name, via.clone()).await);
     }
-    until("each owns a share", || {
+    until("the shards are balanced across all nodes", || {
         nodes[0].what.admin.report().nodes.iter().filter(|node| node.shards > 60).count() == 3
     })
     .await;
     nodes
 }
 
-#[expect(clippy::disallowed_methods, reason = "a test waits for a condition")]
+#[expect(clippy::disallowed_methods, reason = "the test polls in real time")]
 pub(in crate::node::backend) async fn until(what: &str, condition: impl Fn() -> bool) {
     let waited = tokio::time::timeout(PATIENCE, async {
         while !condition() {
@@ -177,7 +185,7 @@ pub(in crate::node::backend) async fn until(what: &str, condition: impl Fn() -> 
 }
 
 /// Retries a request on 503, as clients do.
-#[expect(clippy::disallowed_methods, reason = "a client waits before it repeats")]
+#[expect(clippy::disallowed_methods, reason = "the test sleeps in real time between retries")]
 async fn answered(
     router: &Router,
     route: (&str, &str),
@@ -204,9 +212,10 @@ async fn ask(
     let request =
         request.header("content-type", "application/json").header("idempotency-key", "k".repeat(32));
     let body = body.map_or_else(Body::empty, |body| Body::from(body.to_string()));
-    let answer = router.clone().oneshot(request.body(body).expect("a request")).await.expect("an answer");
+    let answer =
+        router.clone().oneshot(request.body(body).expect("a valid request")).await.expect("a response");
     let status = answer.status();
-    let body = to_bytes(answer.into_body(), 1 << 20).await.expect("a body");
+    let body = to_bytes(answer.into_body(), 1 << 20).await.expect("a readable body");
     (status, serde_json::from_slice(&body).unwrap_or_default())
 }
 
@@ -221,7 +230,7 @@ impl Customer {
         let (status, made) =
             answered(router, ("POST", "/v1/sessions"), "", Some(json!({"service": "support"}))).await;
         assert_eq!(status, StatusCode::CREATED, "{made}");
-        let text = |name: &str| made[name].as_str().expect("a text").to_owned();
+        let text = |name: &str| made[name].as_str().expect("the field should be a string").to_owned();
         Self { session: text("session"), token: text("token") }
     }
 
@@ -249,10 +258,10 @@ impl Customer {
         let path = format!("/v1/sessions/{}/events?from={from}&wait=20", self.session);
         let (status, page) = answered(router, ("GET", &path), &self.token, None).await;
         assert_eq!(status, StatusCode::OK, "{page}");
-        let events = page["events"].as_array().expect("events").clone();
+        let events = page["events"].as_array().expect("`events` should be an array").clone();
         let said = events.iter().filter(|event| event["id"].as_str().is_some_and(|id| id.starts_with('m')));
         let texts = said.filter_map(|event| event["text"].as_str().map(ToOwned::to_owned)).collect();
-        (texts, page["next"].as_u64().expect("a seq"))
+        (texts, page["next"].as_u64().expect("the seq should be a number"))
     }
 
     /// Reads the event stream until it ends.
@@ -260,17 +269,20 @@ impl Customer {
         let request = Request::get(format!("/v1/sessions/{}/events?from=0", self.session))
             .header("authorization", format!("Bearer {}", self.token))
             .header("accept", "text/event-stream");
-        let answer = router.clone().oneshot(request.body(Body::empty()).expect("a request")).await;
-        let body = to_bytes(answer.expect("an answer").into_body(), 1 << 20).await.expect("a body");
+        let answer = router.clone().oneshot(request.body(Body::empty()).expect("a valid request")).await;
+        let body = to_bytes(answer.expect("a response").into_body(), 1 << 20).await.expect("a readable body");
         String::from_utf8_lossy(&body).into_owned()
     }
 
     /// The index of the node that owns the session.
     fn owner(&self, nodes: &[Process<Node>], asked: usize) -> usize {
-        let id = SessionId::parse(&self.session).expect("an id");
+        let id = SessionId::parse(&self.session).expect("the session id should be valid");
         let shard = usize::from(place::shard_of_session(id, crate::limits::SHARDS));
-        let owner = nodes[asked].what.admin.report().shards[shard].owner.clone().expect("somebody owns it");
-        ["a", "b", "c"].iter().position(|name| *name == owner).expect("one of three")
+        let owner = nodes[asked].what.admin.report().shards[shard]
+            .owner
+            .clone()
+            .expect("the shard should have an owner");
+        ["a", "b", "c"].iter().position(|name| *name == owner).expect("the owner should be a known node")
     }
 }
 
@@ -315,7 +327,7 @@ async fn edge_without_nodes_fails_fast_and_recovers() {
     let edge = edge("dmz", vec![only.what.address.clone()]).await;
     let cleo = Customer::create(&edge.what.public).await;
     cleo.say(&edge.what.public, "m0").await;
-    until("the node counts it", || only.what.admin.report().edges == 1).await;
+    until("the node reports one connected edge", || only.what.admin.report().edges == 1).await;
     only.kill();
     until("the edge is not ready", || (edge.what.check)().is_err()).await;
     let path = format!("/v1/sessions/{}", cleo.session);
@@ -373,12 +385,12 @@ async fn edge_with_wrong_secret_is_rejected_with_reason() {
     let starting = start(&settings, runtime, (&life, None));
     tokio::select! {
         _ = starting => panic!("an edge with the wrong secret must not start"),
-        () = until("it says why", || {
+        () = until("the edge reports the wrong secret", || {
             life.waits_for().is_some_and(|why| why.contains("the other node has a different secret"))
         }) => {}
     }
     // The edge secret does not authenticate a node.
-    let identity = Identity::new("holdfast", "thief", SECRET.as_bytes()).expect("an identity");
+    let identity = Identity::new("holdfast", "thief", SECRET.as_bytes()).expect("a valid identity");
     let thief = Dialer::new(identity, None, Arc::default());
     let dialed = thief.dial(&node.what.address, Addressee::Any, ConnectionKind::Calls).await;
     assert!(matches!(dialed, Err(DialError::Hello(HelloError::Secret))), "{dialed:?}");
@@ -388,7 +400,7 @@ async fn edge_with_wrong_secret_is_rejected_with_reason() {
 async fn the_tunnel_of_an_edge_leads_to_files_and_nowhere_else() {
     let node = node(store(), "a", Vec::new()).await;
     let cleo = Customer::create(&node.what.public).await;
-    let identity = Identity::of_edge("holdfast", "dmz", SECRET.as_bytes()).expect("an identity");
+    let identity = Identity::of_edge("holdfast", "dmz", SECRET.as_bytes()).expect("a valid identity");
     let links = Links::new(Dialer::new(identity, None, Arc::default()), Arc::new(|_, _| {}));
     links.set_peers(&[Peer::new("a", 0, &node.what.address)]);
     let tunnels = files::Tunnels::new(links, Real::start());
@@ -400,8 +412,8 @@ async fn the_tunnel_of_an_edge_leads_to_files_and_nowhere_else() {
         ("/v1/records".to_owned(), &cleo.token, 404),
     ] {
         let request = Request::get(&path).header("authorization", format!("Bearer {token}"));
-        let answer = tunnels.send(request.body(Body::empty()).expect("a request")).await;
-        assert_eq!(answer.expect("an answer").status(), status, "{path}");
+        let answer = tunnels.send(request.body(Body::empty()).expect("a valid request")).await;
+        assert_eq!(answer.expect("a response").status(), status, "{path}");
     }
 }
 
@@ -422,13 +434,13 @@ async fn a_customer_quotes_a_message_through_an_edge() {
     let path = format!("/v1/sessions/{}/messages", cleo.session);
     let send = |body| answered(&edge.what.public, ("POST", &path), &cleo.token, Some(body));
     let (_, first) = send(json!({"id": "m0", "text": "First"})).await;
-    let seq = first["seq"].as_u64().expect("a seq");
+    let seq = first["seq"].as_u64().expect("the seq should be a number");
     let (status, response) = send(json!({"id": "m1", "text": "Second", "reply_to": seq})).await;
     assert_eq!(status, StatusCode::OK, "{response}");
 }
 
 /// Repeats a search until its response passes a check.
-#[expect(clippy::disallowed_methods, reason = "a test waits for a condition")]
+#[expect(clippy::disallowed_methods, reason = "the test polls in real time")]
 async fn search_until(staff: &Router, token: &str, check: impl Fn(&Value) -> bool) {
     let searching = async {
         while !check(&ask(staff, ("GET", "/v1/records?q=forwarded"), token, None).await.1) {
@@ -446,7 +458,7 @@ async fn a_node_without_an_index_forwards_searches_to_the_peer_that_has_one() {
     customer.say(&public, "forwarded").await;
     let body = json!({"agent": "sue", "password": "holdfast-demo", "device": "test"});
     let (_, signed_in) = answered(&staff, ("POST", "/v1/sign-in"), "", Some(body)).await;
-    let token = signed_in["token"].as_str().expect("a token");
+    let token = signed_in["token"].as_str().expect("the sign-in should return a token");
     let leave = format!("/v1/sessions/{}/leave", customer.session);
     answered(&public, ("POST", &leave), &customer.token, Some(json!({"then": "close"}))).await;
 

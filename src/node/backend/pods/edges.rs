@@ -1,5 +1,5 @@
 //! Tracks the heartbeats of edges. Silence is counted in ticks instead of time, so that a node that was
-//! paused does not blame the edges.
+//! paused does not mistake its own pause for a failure of the edges.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

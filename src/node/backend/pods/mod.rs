@@ -205,7 +205,7 @@ impl Pods {
 
 fn client(authorities: &[u8]) -> anyhow::Result<reqwest::Client> {
     let client = reqwest::Client::builder()
-        // The API server is inside the cluster, whatever HTTPS_PROXY says.
+        // The API server is inside the cluster, so ignore HTTPS_PROXY.
         .no_proxy()
         .tls_certs_only(reqwest::Certificate::from_pem_bundle(authorities)?)
         .timeout(Duration::from_millis(limits::KUBERNETES_WITHIN));
@@ -260,13 +260,13 @@ mod tests {
     }
 
     #[tokio::test]
-    #[expect(clippy::disallowed_methods, reason = "a test runs its own server")]
+    #[expect(clippy::disallowed_methods, reason = "the test spawns a mock server directly on tokio")]
     async fn patches_pod_status() {
         // Another test may have installed it already.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
-        let folder = tempfile::tempdir().expect("a folder");
+        let folder = tempfile::tempdir().expect("a temporary directory");
         for (file, text) in [("ca.crt", ""), ("namespace", "chat\n"), ("token", "secret\n")] {
-            std::fs::write(folder.path().join(file), text).expect("it is written");
+            std::fs::write(folder.path().join(file), text).expect("the file should be writable");
         }
         let heard = Arc::<Mutex<Vec<(String, HeaderMap, String)>>>::default();
         let ear = heard.clone();
@@ -279,10 +279,10 @@ mod tests {
             ear.lock().push((uri.to_string(), headers, body));
             status
         });
-        let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
-        let server = format!("http://{}", socket.local_addr().expect("an address"));
+        let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port should be free");
+        let server = format!("http://{}", socket.local_addr().expect("the socket should be bound"));
         tokio::spawn(async move { axum::serve(socket, axum::Router::new().fallback(serve)).await });
-        let pods = Pods::at(&server, folder.path().into()).expect("an account");
+        let pods = Pods::at(&server, folder.path().into()).expect("the account files should be valid");
         pods.unready("holdfast-1", DEPOSED, 1_000).await.expect("the pod is marked as not ready");
         let (uri, headers, body) = heard.lock().pop().expect("a request was received");
         assert_eq!(uri, "/api/v1/namespaces/chat/pods/holdfast-1/status");
@@ -299,10 +299,11 @@ mod tests {
         let mut router = crate::node::config::Listen::default().ops;
         router.address.set_port(0);
         let [certificate, key] = ["server.pem", "server.key"].map(|file| folder.join(file));
-        std::fs::write(&certificate, made.cert.pem()).expect("it is written");
-        std::fs::write(&key, made.signing_key.serialize_pem()).expect("it is written");
+        std::fs::write(&certificate, made.cert.pem()).expect("the file should be writable");
+        std::fs::write(&key, made.signing_key.serialize_pem()).expect("the file should be writable");
         (router.tls_certificate, router.tls_key) = (Some(certificate), Some(key));
-        let listener = crate::node::listeners::Listener::bind("ops", &router).expect("it opens");
+        let listener =
+            crate::node::listeners::Listener::bind("ops", &router).expect("the port should be free");
         let (url, runtime) = (listener.url(), crate::runtime::Real::start());
         let app = crate::node::listeners::App::Http(axum::Router::new().fallback(|| async { "{}" }));
         runtime.spawn(Box::pin(listener.serve(app, runtime.clone(), Default::default())));
@@ -312,15 +313,16 @@ mod tests {
     #[tokio::test]
     async fn trusts_rotated_ca_without_restart() {
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
-        let folder = tempfile::tempdir().expect("a folder");
-        let write =
-            |file: &str, text: &str| std::fs::write(folder.path().join(file), text).expect("it is written");
+        let folder = tempfile::tempdir().expect("a temporary directory");
+        let write = |file: &str, text: &str| {
+            std::fs::write(folder.path().join(file), text).expect("the file should be writable")
+        };
         let (_, old) = secured(folder.path()).await;
         let (server, new) = secured(folder.path()).await;
         ["namespace", "token"].into_iter().for_each(|file| write(file, "x"));
         write("ca.crt", &old);
-        let pods = Pods::at(&server, folder.path().into()).expect("an account");
-        pods.unready("holdfast-1", DEPOSED, 0).await.expect_err("another authority");
+        let pods = Pods::at(&server, folder.path().into()).expect("the account files should be valid");
+        pods.unready("holdfast-1", DEPOSED, 0).await.expect_err("the old CA should not verify the server");
         write("ca.crt", &new);
         pods.unready("holdfast-1", DEPOSED, 0).await.expect("the pod is marked as not ready");
     }

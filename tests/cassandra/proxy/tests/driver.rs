@@ -37,7 +37,7 @@ impl Ground {
         let session = builder.build().await.expect("a session through the proxy");
         let insert = session.prepare(format!("INSERT INTO hf_proxy.{table} (k, v) VALUES (?, ?)")).await;
         let select = session.prepare(format!("SELECT v FROM hf_proxy.{table} WHERE k = ?")).await;
-        let (insert, select) = (insert.expect("prepared"), select.expect("prepared"));
+        let (insert, select) = (insert.expect("a valid statement"), select.expect("a valid statement"));
         let salt = holdfast::runtime::Real::start().random();
         Some(Self { proxy, session, insert, select, salt })
     }
@@ -51,27 +51,32 @@ impl Ground {
     }
 
     async fn is_there(&self, key: &str) -> bool {
-        let found = self.session.execute_unpaged(&self.select, (self.salted(key),)).await.expect("read");
-        found.into_rows_result().expect("rows").rows_num() == 1
+        let found = self
+            .session
+            .execute_unpaged(&self.select, (self.salted(key),))
+            .await
+            .expect("the read should succeed");
+        found.into_rows_result().expect("the result should be a row set").rows_num() == 1
     }
 }
 
 /// Creates a table while connected to all servers, so that they reach schema agreement.
 async fn made(table: &str) {
     let points = contact_points().expect("the contact points are set");
-    let session = SessionBuilder::new().known_nodes(points).build().await.expect("a session");
+    let session =
+        SessionBuilder::new().known_nodes(points).build().await.expect("Cassandra should be reachable");
     let keyspace = "CREATE KEYSPACE IF NOT EXISTS hf_proxy WITH replication = \
                     {'class': 'NetworkTopologyStrategy', 'replication_factor': 1}";
     let made = format!("CREATE TABLE IF NOT EXISTS hf_proxy.{table} (k text PRIMARY KEY, v text)");
     for statement in [keyspace, &made] {
-        session.query_unpaged(statement, ()).await.expect("a table");
+        session.query_unpaged(statement, ()).await.expect("the schema change should succeed");
     }
 }
 
 #[tokio::test]
 async fn injects_errors_before_or_after_the_write() {
     let Some(ground) = Ground::new("errors").await else { return };
-    ground.write("0").await.expect("stored");
+    ground.write("0").await.expect("the write should succeed");
     ground.proxy.once(On::statement("INSERT INTO errors"), Action::Answer(Fault::Overloaded));
     let heard = ground.write("1").await;
     assert!(matches!(db(&heard), Some(DbError::Overloaded)), "{heard:?}");
@@ -90,7 +95,7 @@ async fn driver_reprepares_after_unprepared_error() {
     let Some(ground) = Ground::new("forgotten").await else { return };
     ground.proxy.once(On::statement("INSERT INTO forgotten"), Action::Answer(Fault::Unprepared));
     let prepared = ground.proxy.always(On::prepare("INSERT INTO forgotten"), Action::Count);
-    ground.write("1").await.expect("stored");
+    ground.write("1").await.expect("the write should succeed");
     assert_eq!(prepared.count(), 1, "the driver prepared the statement again");
     assert!(ground.is_there("1").await);
 }
@@ -123,12 +128,12 @@ async fn late_write_is_delivered_on_demand() {
     let late = Late::default();
     let on = On::statement("INSERT INTO late").carrying(b"key one");
     ground.proxy.once(on, Action::Late(late.clone(), Some(Fault::WriteTimeout)));
-    ground.write("key two").await.expect("another row");
+    ground.write("key two").await.expect("a write of another key should succeed");
     let heard = ground.write("key one").await;
     assert!(matches!(db(&heard), Some(DbError::WriteTimeout { .. })), "{heard:?}");
     assert!(!ground.is_there("key one").await, "the write is not delivered yet");
-    assert_eq!(late.land(ground.proxy.server()).await.expect("landed"), 1);
-    assert!(ground.is_there("key one").await, "landed");
+    assert_eq!(late.land(ground.proxy.server()).await.expect("the server should be reachable"), 1);
+    assert!(ground.is_there("key one").await, "the late write should be stored");
 }
 
 #[tokio::test]
@@ -141,7 +146,7 @@ async fn held_write_is_forwarded_when_gate_opens() {
         assert!(!ground.is_there("1").await, "the write is still held");
         gate.send(true).expect("the proxy is waiting at the gate");
     });
-    written.expect("stored in the end");
+    written.expect("the write should succeed once it is released");
     assert!(ground.is_there("1").await);
 }
 
@@ -150,12 +155,12 @@ async fn reorders_and_delays_responses() {
     let Some(ground) = Ground::new("orders").await else { return };
     let order = tokio::sync::Mutex::new(Vec::new());
     let one = async |key: &'static str| {
-        ground.write(key).await.expect("stored");
+        ground.write(key).await.expect("the write should succeed");
         order.lock().await.push(key);
     };
     ground.proxy.rule(On::statement("INSERT INTO orders"), (0, 2), Action::Shuffle(Shuffle::of(2)));
     tokio::join!(one("first"), one("second"));
-    assert_eq!(order.lock().await.len(), 2, "no answer is lost");
+    assert_eq!(order.lock().await.len(), 2, "both writes should get a response");
     let by = Duration::from_millis(100);
     ground.proxy.once(On::statement("INSERT INTO orders").carrying(b"slow"), Action::Delay(by));
     tokio::join!(one("slow"), one("fast"));
@@ -168,7 +173,7 @@ async fn frozen_proxy_times_out_and_closed_proxy_rejects() {
     ground.proxy.freeze(true);
     assert!(matches!(ground.write("1").await, Err(ExecutionError::RequestTimeout(_))));
     ground.proxy.freeze(false);
-    ground.write("2").await.expect("thawed");
+    ground.write("2").await.expect("writes should succeed after the proxy resumes");
     ground.proxy.close();
     ground.write("3").await.expect_err("the proxy is closed");
     ground.proxy.open().await;
@@ -187,7 +192,7 @@ async fn reconnected(ground: &Ground) {
             tokio::task::yield_now().await;
         }
     };
-    tokio::time::timeout(Duration::from_secs(20), again).await.expect("the driver comes back");
+    tokio::time::timeout(Duration::from_secs(20), again).await.expect("the driver should reconnect");
 }
 
 fn db(heard: &Result<(), ExecutionError>) -> Option<&DbError> {

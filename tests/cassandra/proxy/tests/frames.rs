@@ -10,7 +10,8 @@ use super::super::frame::{Frame, opcode};
 const EXECUTE: &[u8] =
     b"\x04\x00\x00\x07\x0a\x00\x00\x00\x10\x00\x02id\x00\x06\x01\x00\x01\x00\x00\x00\x03abc";
 
-/// A `BATCH` of a text without values and a prepared statement with a null and a value.
+/// A `BATCH` of two statements: an unprepared one without values, and a prepared one with a null and a
+/// non-null value.
 const BATCH: &[u8] =
     b"\x01\x00\x02\x00\x00\x00\x00\x01X\x00\x00\x01\x00\x02id\x00\x02\xff\xff\xff\xff\x00\x00\x00\x01v\x00\x06\x00";
 
@@ -27,7 +28,7 @@ async fn frame_round_trips() {
         assert_eq!((frame.version, frame.flags, frame.stream, frame.opcode), (4, 0, 7, opcode::EXECUTE));
         assert_eq!(frame.bytes(), EXECUTE);
     }
-    assert_eq!(Frame::read(&mut from).await.unwrap(), None, "closed between two frames");
+    assert_eq!(Frame::read(&mut from).await.unwrap(), None, "EOF between frames is not an error");
 }
 
 #[tokio::test]

@@ -32,7 +32,7 @@ pub type Answer = Result<Receipt, RequestError>;
 pub struct Life;
 
 impl Life {
-    /// Few, so that each has several sessions.
+    /// The number of shards. It is small, so that each shard has several sessions.
     pub const SHARDS: u16 = 4;
 }
 
@@ -115,7 +115,7 @@ impl Run {
 
     /// Starts this run at a generation derived from the salt, because fence keys are not salted.
     async fn found(&self, rows: &dyn Rows) {
-        let generation = 1 + (u32::try_from(self.salt >> 100).expect("28 bits") & 0x7_ffff);
+        let generation = 1 + (u32::try_from(self.salt >> 100).expect("28 bits fit in u32") & 0x7_ffff);
         let (shards, secret, replication) = (Life::SHARDS, [7; 32], None);
         let cluster = Cluster { generation, fenced_below: generation, shards, secret, replication };
         let key = (Bytes::from_static(KEY.0), Bytes::from_static(KEY.1));
@@ -231,7 +231,7 @@ fn auditor() -> Principal {
 /// Builds the Tokio runtime for one node.
 pub fn runtime() -> tokio::runtime::Runtime {
     let mut builder = tokio::runtime::Builder::new_multi_thread();
-    builder.worker_threads(2).enable_all().build().expect("a runtime")
+    builder.worker_threads(2).enable_all().build().expect("the runtime should be built")
 }
 
 /// The real runtime, except that `give_up` sets a flag instead of exiting.

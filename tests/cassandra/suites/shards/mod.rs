@@ -89,7 +89,7 @@ fn fenced_node_acknowledges_nothing() {
 /// Prints acknowledgement latency for different numbers of concurrent fence checks. Only asserts that every
 /// message is acknowledged.
 #[test]
-#[ignore = "a minute of sending; `cargo xtask test --long` runs it alone, on one server"]
+#[ignore = "takes a minute; `cargo xtask test --long` runs it alone, on one server"]
 fn measure_concurrent_fence_checks() {
     let Some(points) = contact_points() else { return };
     for (round, in_flight) in [(0, 1), (0, 2), (0, 4), (1, 1), (1, 2), (1, 4)] {
@@ -115,7 +115,7 @@ fn measure_concurrent_fence_checks() {
 }
 
 /// Sends messages sequentially for `time`, and returns their latencies.
-#[expect(clippy::disallowed_methods, reason = "a stop watch")]
+#[expect(clippy::disallowed_methods, reason = "the test measures real elapsed time")]
 async fn sends(node: &Node, id: SessionId, time: Duration) -> Vec<Duration> {
     accepted(&node.create(id).await);
     let (began, mut took) = (Instant::now(), Vec::new());
@@ -134,7 +134,7 @@ async fn sends(node: &Node, id: SessionId, time: Duration) -> Vec<Duration> {
 /// Expects success. Returns the seq, and whether the command was a duplicate.
 #[track_caller]
 pub fn accepted(answer: &life::Answer) -> (Seq, bool) {
-    let receipt = answer.as_ref().unwrap_or_else(|error| panic!("refused: {error}"));
+    let receipt = answer.as_ref().unwrap_or_else(|error| panic!("the command failed: {error}"));
     (receipt.seq, receipt.repeated)
 }
 

@@ -1,6 +1,8 @@
 //! Guarantees of the layers that build on the journal: idempotent creation and deduplication after archiving
 //! (F12), unknown outcomes (F13) and agent capacity (F14). Most of these traces run full nodes. Two run the
 //! agent state machine on a scripted journal.
+//!
+//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -87,8 +89,8 @@ fn without_ids(mutation: &mut Mutation) {
     }
     // The journal id only affects the key, so any id will do.
     let (mut parts, any) = (Parts::default(), holdfast::types::JournalId::Session(SessionId([0; 16])));
-    for (seq, body) in record::read_part(value).expect("a part") {
-        let mut event = codec::decode_event(seq, &body).expect("an event");
+    for (seq, body) in record::read_part(value).expect("the record part should decode") {
+        let mut event = codec::decode_event(seq, &body).expect("the event should decode");
         event.id = None;
         let mut body = Vec::new();
         codec::encode_event(&event, &mut body);
@@ -284,7 +286,7 @@ fn day(events: &[String]) -> AgentDay {
             "ready" => AgentEventKind::State { ready: true, reason: None, by: None },
             reserved => {
                 let number = reserved.rsplit(' ').next().and_then(|number| number.parse::<u128>().ok());
-                let number = number.expect("a reservation's number");
+                let number = number.expect("the event should end with a reservation number");
                 AgentEventKind::Reserved {
                     reservation: ReservationId(number),
                     session: SessionId(number.to_be_bytes()),

@@ -1,6 +1,8 @@
 //! Trace F8: a generation claims its number, fences all earlier ones and raises `fenced_below` before it
 //! grants shards or reads. These traces run the production code, and break the rule by dropping its fence
 //! writes.
+//!
+//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use std::sync::Arc;
 

@@ -1,4 +1,6 @@
 //! Rules 5, 15 and 16: an archived session never continues (trace F9).
+//!
+//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use super::super::flight::Flight;
 use super::super::owner::{Opened, Owner};

@@ -1,5 +1,7 @@
 //! Rules 1 to 4 and 13: every owner that could still acknowledge is fenced before the journal is read (traces
 //! F1, F5, F8).
+//!
+//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast::store::rows::{FenceKey, fences};
 

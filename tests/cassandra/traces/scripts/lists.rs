@@ -1,4 +1,6 @@
 //! Rules 14 and 20: an active session stays listed despite late deletes (traces F9, F15).
+//!
+//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast::store::journal::lists::ListClock;
 
@@ -7,7 +9,7 @@ use super::super::owner::Owner;
 use super::super::stage::Play;
 use super::AB;
 
-/// Rule 14: the first ack waits for the active row.
+/// Rule 14: the first acknowledgement waits until the active-list row is stored.
 pub async fn the_active_row_is_not_awaited(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let (m, _nowhere) = (e0.bear("m"), e0.list());
@@ -47,7 +49,8 @@ pub async fn timestamps_from_clocks(play: &Play<'_>, kept: bool) {
     taken_over(play, &e1).await;
 }
 
-/// Rule 20: the counter k belongs to the worker, so it does not restart when a session is unloaded.
+/// Rule 20: the counter in list timestamps (`k`) belongs to the shard's worker, so it does not restart when a
+/// session is unloaded.
 pub async fn k_begins_again(play: &Play<'_>, kept: bool) {
     let mut e0 = listed(play).await;
     play.land(&e0.unlist(), &AB).await;
@@ -59,7 +62,7 @@ pub async fn k_begins_again(play: &Play<'_>, kept: bool) {
     taken_over(play, &e0).await;
 }
 
-/// Rule 20: when a session wakes, its active row is stored before the first ack.
+/// Rule 20: when a session wakes, its active-list row is stored before the first acknowledgement.
 pub async fn wakes_unlisted(play: &Play<'_>, kept: bool) {
     let mut e0 = listed(play).await;
     play.land(&e0.unlist(), &AB).await;

@@ -1,6 +1,8 @@
 //! Rule 20 and the active list's *mark*, the position at which reads start. A row is deleted only when the
-//! session can be found another way, and the mark never passes a live row. The production `ActiveList`
-//! computes the marks.
+//! session can be found another way, and an owner never moves the mark beyond a live row, which would hide
+//! that row from readers. The production `ActiveList` computes the marks.
+//!
+//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast::store::journal::lists::{ActiveList, ListPosition};
 use holdfast::types::{JournalId, SessionId};
@@ -27,8 +29,8 @@ pub async fn the_last_delete_is_early(play: &Play<'_>, kept: bool) {
     play.history.listed(play.lists(AB).await || e0.finds_record(AB).await);
 }
 
-/// A clean fence check precedes the delete. It proves that the wake-up was stored before any later owner read
-/// the wake-up list.
+/// A dormant session's active-list row is deleted only after a clean fence check. The check proves that the
+/// wake-up was stored before any later owner read the wake-up list.
 pub async fn a_row_is_deleted_without_a_look(play: &Play<'_>, kept: bool) {
     let mut e0 = listed(play).await;
     let wakeup = play.wakeup(e0.stamps.draw());
@@ -41,7 +43,7 @@ pub async fn a_row_is_deleted_without_a_look(play: &Play<'_>, kept: bool) {
     play.history.listed(play.lists(AB).await || asleep);
 }
 
-/// The mark does not pass a row that is in flight.
+/// An owner must not move the mark beyond a row that is still being written.
 pub async fn a_mark_passes_a_row_on_its_way(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let m = e0.bear("m");
@@ -60,12 +62,12 @@ pub async fn a_mark_passes_a_row_on_its_way(play: &Play<'_>, kept: bool) {
     play.history.listed(play.lists(AB).await);
 }
 
-/// The mark does not pass an earlier owner's row until that row has been replaced.
+/// An owner must not move the mark beyond an earlier owner's row until that row has been replaced.
 pub async fn a_mark_passes_a_row_that_was_found(play: &Play<'_>, kept: bool) {
     let (e0, mut e1) = (listed(play).await, Owner::new(play, 2));
     play.fence(e0.incarnation, AB).await;
     let found = play.places(AB).await.into_iter().map(|place| (place, play.id.clone())).collect::<Vec<_>>();
-    assert_eq!(found.len(), 1, "it is listed once");
+    assert_eq!(found.len(), 1, "the session should have exactly one active-list row");
     let mut listing = ActiveList::new(e1.epoch);
     listing.found(ListPosition::default(), if kept { &found } else { &[] }, true);
     marked_and_taken_over(play, &mut e1, &mut listing).await;

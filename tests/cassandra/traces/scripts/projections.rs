@@ -1,5 +1,7 @@
 //! Rule 18 and trace F10: *projections* (rows derived from a journal, such as its record head) reflect only
 //! published events. Their timestamps, including those of deletes, are derived from the epoch and seq.
+//!
+//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast::store::journal::lists::stamp;
 use holdfast::store::journal::{keys, record};
@@ -10,7 +12,8 @@ use super::super::owner::Owner;
 use super::super::stage::Play;
 use super::AB;
 
-/// Greater than any timestamp derived from an epoch, as wall-clock time is in a young cluster.
+/// A stand-in for a wall-clock timestamp. Like a real one in a new cluster, it exceeds every timestamp that
+/// is derived from an epoch.
 const CLOCK: i64 = i64::MAX - 4_000;
 
 /// The record head shows an event that a later epoch start excludes, and the next owner does not overwrite
@@ -53,7 +56,7 @@ pub async fn projections_by_clocks(play: &Play<'_>, kept: bool) {
     play.land(&own, &AB).await;
     play.land(&late, &AB).await;
     let shows = found(play).await;
-    play.history.must("F10: the head is older than what was projected", shows == Some(e1.published()));
+    play.history.must("F10: a late write replaced a newer record head", shows == Some(e1.published()));
 }
 
 /// The record head of an active session is erased. The next event must restore it.
@@ -69,13 +72,13 @@ pub async fn erased_by_a_clock(play: &Play<'_>, kept: bool) {
         timestamp: if kept { stamp(e0.epoch, 1) } else { CLOCK },
     };
     play.land(&Flight::new(vec![erased]), &AB).await;
-    assert_eq!(found(play).await, None, "it is erased");
+    assert_eq!(found(play).await, None, "the record head should be deleted");
     let n = e0.append("n");
     play.land(&n, &AB).await;
     e0.look(AB).await;
     play.land(&head(play, &e0.published(), stamp(e0.epoch, 2)), &AB).await;
     let shows = found(play).await;
-    play.history.must("F10: an old delete hides what was projected since", shows == Some(e0.published()));
+    play.history.must("F10: an old delete hides a newer record head", shows == Some(e0.published()));
 }
 
 /// Writes a record head that contains the messages.

@@ -1,5 +1,7 @@
-//! Rules 6, 7, 8 and 19: all later owners agree on the prefix that an owner continued from (traces F3, F4,
-//! F11, F15).
+//! Rules 6, 7, 8 and 19: once an owner has adopted and published events, all later owners adopt the same ones
+//! (traces F3, F4, F11, F15).
+//!
+//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast::store::journal::adopt::{self, Read};
 use holdfast::store::journal::epoch_start::EpochStart;
@@ -160,7 +162,7 @@ pub async fn a_newer_owners_checkpoint_is_used(play: &Play<'_>, kept: bool) {
     let m = e2.append("m");
     play.land_all(&[e2.epoch_start(), m], &AB).await;
     e2.look(AB).await;
-    play.land(&e2.checkpoint().expect("it has published"), &[C]).await;
+    play.land(&e2.checkpoint().expect("E2 should have published an event"), &[C]).await;
     found.extend(heads(C).await);
     if !kept {
         e1.twist = |read, mine| read.checkpoint.iter_mut().for_each(|point| point.writer = mine);
@@ -169,8 +171,8 @@ pub async fn a_newer_owners_checkpoint_is_used(play: &Play<'_>, kept: bool) {
     e1.adopt(&found, journal);
 }
 
-/// Rule 9: adopted rows count toward the window. Otherwise each takeover would add a window of rows for the
-/// next owner to rewrite.
+/// Rule 9: adopted rows count toward the limit on unpublished events. Otherwise each takeover could add that
+/// many more rows for the next owner to rewrite.
 pub async fn adopted_rows_do_not_count(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
     let mut flights = e0.bear("message 0").to_vec();

@@ -1,4 +1,6 @@
 //! A decision with several events is published and adopted atomically.
+//!
+//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast::store::journal::Epoch;
 use holdfast::store::journal::adopt::Read;

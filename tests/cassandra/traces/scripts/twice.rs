@@ -1,4 +1,6 @@
 //! Rule 9 and trace F7: a key is never written with two values, and retried messages are deduplicated.
+//!
+//! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast::store::journal::ids::{self, IdLookup, Ids};
 use holdfast::store::journal::row::Stored;
@@ -44,7 +46,7 @@ pub async fn ids_are_not_looked_up(play: &Play<'_>, kept: bool) {
     e1.look(AB).await;
 }
 
-/// Rule 9: an id older than the window is looked up in the journal.
+/// Rule 9: a message id that is too old to be in memory is looked up in the journal.
 pub async fn old_ids_are_not_paged_for(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     let mut flights = e0.bear("message 0").to_vec();
@@ -136,7 +138,7 @@ pub async fn rows_off_the_chain_are_found(play: &Play<'_>, kept: bool) {
         play.ask(AB, rows).await.iter().any(|(_, stored)| is_m(stored))
     } else {
         let rows = e1.read_journal(AB).await.into_iter();
-        rows.map(|row| Stored::read(row.value).expect("a row")).any(|stored| is_m(&stored))
+        rows.map(|row| Stored::read(row.value).expect("a decodable row")).any(|stored| is_m(&stored))
     };
     if !found {
         let m = e1.append("m");

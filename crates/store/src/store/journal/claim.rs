@@ -30,7 +30,7 @@ pub fn birth(id: &JournalId, mine: Epoch) -> Mutation {
     put_epoch_start(id, mine, &EpochStart::default())
 }
 
-/// One event as a row.
+/// The mutation that stores one event.
 #[must_use]
 pub fn put_event(id: &JournalId, epoch: Epoch, seq: Seq, stored: &Stored) -> Mutation {
     Mutation::Put {

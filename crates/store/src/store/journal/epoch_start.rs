@@ -34,7 +34,7 @@ impl EpochStart {
         let mut to = Encoder::new(&mut out);
         to.map(2)
             .and_then(|e| e.u8(0)?.u64(self.watermark.0)?.u8(1)?.encode(numbers(&self.chain)))
-            .expect("a vector takes all bytes");
+            .expect("writing to a Vec cannot fail");
         out
     }
 

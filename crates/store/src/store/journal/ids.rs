@@ -36,7 +36,7 @@ pub fn hash(sender: &str, id: &str) -> u64 {
 }
 
 impl Ids {
-    /// The window of a journal that ends at `last`, from the hashes of its last events.
+    /// Builds the index for a journal that ends at `last`, from the hashes of its last events.
     #[must_use]
     pub fn open(hashes: &[u64], last: Seq) -> Self {
         let mut ids = Self { last: Seq(last.0 - (hashes.len() as u64).min(last.0)), ..Self::default() };
@@ -61,7 +61,7 @@ impl Ids {
         Seq(self.last.0 + 1 - self.hashes.len() as u64)
     }
 
-    /// Looks an id up. `after` is the last seq that the sender knew when it first sent it.
+    /// Looks an id up. `after` is the last seq that the sender knew when it first sent the message.
     #[must_use]
     pub fn look_up(&self, hash: u64, after: Option<Seq>) -> IdLookup {
         let (early, late) = self.hashes.as_slices();

@@ -8,11 +8,11 @@ use super::{Epoch, Unreadable};
 use crate::limits;
 use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
 
-/// Events per partition. This keeps a partition under 100 MB with the largest events, and lets a journal open
-/// from its checkpoint by reading one or two segments.
+/// Events per partition. This keeps a partition under 100 MB with the largest events, and lets an owner load
+/// a journal from its checkpoint by reading one or two segments.
 pub const SEGMENT: u64 = 1024;
 
-const _: () = assert!(SEGMENT * limits::EVENT_BYTES as u64 <= 100_000_000, "a segment fits a partition");
+const _: () = assert!(SEGMENT * limits::EVENT_BYTES as u64 <= 100_000_000, "a segment must fit in 100 MB");
 
 /// The segment that contains `seq`.
 #[must_use]
@@ -70,7 +70,7 @@ pub fn parse_event(key: &[u8]) -> Result<(Epoch, Seq), Unreadable> {
     }
 }
 
-/// Clustering key of an epoch start; the checkpoint's is empty and sorts before every epoch start.
+/// Clustering key of an epoch start. The checkpoint shares the partition, under the empty key.
 #[must_use]
 pub fn epoch_start(epoch: Epoch) -> Bytes {
     epoch.0.to_be_bytes().to_vec().into()

@@ -6,25 +6,25 @@
 //! written. Tombstones then collect at the low end, and the **mark**, a row that sorts first, tells readers
 //! where to start. These rules ensure that a successor still finds every journal:
 //!
-//! - *Rows.* A journal may have several rows, and any one of them lists it. Each position is written only
-//!   once, by its own epoch.
-//! - *Deletes.* A row may be deleted, or passed by the mark, only after a replacement is stored: a higher row
-//!   of the same journal, its wake-up or its record. A higher row or a wake-up also needs a clean fence check
-//!   that began after it was stored. That check proves that the replacement was on a quorum before this
-//!   owner's fence, so every successor finds the replacement, whichever list it reads first.
-//! - *Marks.* An owner moves the mark only after reading the whole list from the previous mark. The mark
-//!   never passes a row that is in flight, and never moves back within an epoch. Its timestamp has its
-//!   writer's epoch.
+//! - *Rows.* A journal may have several rows, and one is enough for a successor to find it. Each position is
+//!   written only once, by the owner in that position's epoch.
+//! - *Deletes.* An owner may delete a row, or move the mark beyond it, only after a replacement is stored: a
+//!   higher row of the same journal, its wake-up or its record. A higher row or a wake-up also needs a clean
+//!   fence check that began after it was stored. That check proves that the replacement was on a quorum
+//!   before this owner's fence, so every successor finds the replacement, whichever list it reads first.
+//! - *Marks.* An owner moves the mark only after reading the whole list from the previous mark. It never
+//!   moves the mark beyond a row that is still being written, and never moves it back. The mark's write
+//!   timestamp contains the owner's epoch.
 //! - *Later epochs.* An owner that finds a position or mark of a later epoch has been evicted.
 //! - *Wake-ups.* That list's mark is a time before which no wake-up is pending. An evicted owner with a fast
-//!   clock could write one that is too high. Each owner therefore stores its own mark no later than its first
-//!   wake-up. This mark is no higher than the one it found. If a new wake-up would be due before the mark,
-//!   the owner postpones it to the mark's time.
+//!   clock could write one that is too high. Each owner therefore overwrites the mark by the time it stores
+//!   its first wake-up, using a time no later than the mark that it read. If a new wake-up would be due
+//!   before the mark, the owner postpones it to the mark's time.
 //!
 //! An evicted owner's late active-list mark is harmless: it hides only positions of its own and earlier
-//! epochs. Either that owner saw such a row and followed *Deletes*, or no acknowledgement depended on the
-//! row. A lost or late mark only makes a read longer. A deleted row that reappears is either below the mark
-//! or overridden by the record (rule 17).
+//! epochs. Either that owner saw such a row and stored a replacement as described under *Deletes*, or no
+//! acknowledgement depended on the row. A lost or late mark only makes a read longer. A deleted row that
+//! reappears is either below the mark or overridden by the record (rule 17).
 
 use std::collections::BTreeMap;
 
@@ -83,8 +83,8 @@ impl ListClock {
     }
 
     /// The timestamp for an amended record's head. Like [`Self::draw`], it grows with each call. It comes
-    /// from the upper half of the epoch's counter range, so it beats the heads that use a seq as their
-    /// counter.
+    /// from the upper half of the epoch's counter range, so it is higher than the timestamps of earlier
+    /// heads, which use a seq as their counter.
     pub fn draw_high(&mut self) -> i64 {
         self.k += 2;
         stamp(self.epoch, K_MAX / 2 + self.k / 2)
@@ -174,7 +174,7 @@ pub fn mark_wakeups(shard: u16, from: Time, timestamp: i64) -> Mutation {
 
 fn mark(table: Table, shard: u16, from: &[u8], timestamp: i64) -> Mutation {
     let mut value = vec![VERSION];
-    Encoder::new(&mut value).map(1).and_then(|e| e.u8(0)?.bytes(from)).expect("a vector takes all bytes");
+    Encoder::new(&mut value).map(1).and_then(|e| e.u8(0)?.bytes(from)).expect("writing to a Vec cannot fail");
     Mutation::Put {
         table,
         partition: keys::shard(shard),
@@ -211,7 +211,8 @@ struct Listed {
 #[derive(Clone, Debug)]
 pub struct ActiveList {
     epoch: Epoch,
-    /// Every row that the mark must not pass, including those in flight.
+    /// The rows that readers must still find, including those being written. They limit how far the mark can
+    /// advance.
     rows: BTreeMap<ListPosition, Listed>,
     /// The positions of each journal, in ascending order.
     places: BTreeMap<JournalId, Vec<ListPosition>>,
@@ -238,8 +239,9 @@ impl ActiveList {
         }
     }
 
-    /// Adds the rows that were read from `mark` on. `is_complete` means that all of them could be decoded. Rows of
-    /// this epoch are skipped: they are already known, and may have been deleted during the read.
+    /// Adds the rows that were read from `mark` onward. `is_complete` means that all of them could be
+    /// decoded. Rows of this epoch are skipped: they are already known, and may have been deleted during the
+    /// read.
     pub fn found(&mut self, mark: ListPosition, rows: &[(ListPosition, JournalId)], is_complete: bool) {
         self.mark = mark;
         self.is_complete = is_complete;

@@ -6,7 +6,8 @@
 //! a clean fence check, so the owner's fence was incomplete when that check began. Every later owner reads
 //! after the fence is complete, and therefore sees those rows. It follows the highest epoch start that it
 //! finds. That is either the publisher's, or that of a successor whose claim, by induction, includes the
-//! event. A claim that is not on a quorum has published nothing, so it is safe to follow or to miss.
+//! event. An owner whose claim is not on a quorum has published nothing, so it does not matter whether a
+//! successor sees that claim.
 
 pub mod adopt;
 pub mod checkpoint;
@@ -31,7 +32,7 @@ use minicbor::{Decoder, decode};
 pub struct Epoch(pub u64);
 
 impl Epoch {
-    /// The epoch `counter` of a generation.
+    /// Combines a generation and a counter.
     #[must_use]
     pub const fn new(generation: u32, counter: u32) -> Self {
         Self(((generation as u64) << 32) | counter as u64)

@@ -20,7 +20,8 @@ pub struct RecordHead {
     pub parts: u32,
     /// The last seq.
     pub last: Seq,
-    /// The final state: a session's, or the reservations that carry over to an agent's next day.
+    /// The final state: the session's state or, for an agent, the reservations that carry over to the next
+    /// working day.
     pub state: Vec<u8>,
 }
 
@@ -67,9 +68,9 @@ pub fn encode_part(events: &[(Seq, Bytes)]) -> Vec<u8> {
     let mut value = Vec::with_capacity(events.iter().map(|(_, body)| body.len() + 16).sum::<usize>() + 16);
     value.push(VERSION);
     let mut to = Encoder::new(&mut value);
-    to.array(events.len() as u64 * 2).expect("a vector takes all bytes");
+    to.array(events.len() as u64 * 2).expect("writing to a Vec cannot fail");
     for (seq, body) in events {
-        to.u64(seq.0).and_then(|e| e.bytes(body)).expect("a vector takes all bytes");
+        to.u64(seq.0).and_then(|e| e.bytes(body)).expect("writing to a Vec cannot fail");
     }
     value
 }
@@ -109,7 +110,7 @@ impl RecordHead {
         Encoder::new(&mut value)
             .map(3)
             .and_then(|e| e.u8(0)?.u32(self.parts)?.u8(1)?.u64(self.last.0)?.u8(2)?.bytes(&self.state))
-            .expect("a vector takes all bytes");
+            .expect("writing to a Vec cannot fail");
         put(id, 0, value)
     }
 

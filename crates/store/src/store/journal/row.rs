@@ -57,7 +57,7 @@ impl Stored {
             }
             to.u8(0)?.u64(last_final.0)?.u8(1)?.bytes(body).map(drop)
         };
-        fields().expect("a vector takes all bytes");
+        fields().expect("writing to a Vec cannot fail");
         let value = Bytes::from(value);
         let body = value.slice(value.len() - body.len()..);
         Self { value, last_final, is_listed, body, rows_left: more }

@@ -27,7 +27,7 @@ struct Slot {
     stored: bool,
     /// The last event of its decision.
     ends: bool,
-    /// It was adopted, so an earlier owner may have published it.
+    /// The event was adopted, so an earlier owner may have published it.
     adopted: bool,
 }
 
@@ -43,8 +43,8 @@ pub enum Part {
 
 impl Window {
     /// The window of a journal that was adopted up to `last`, and is known to be published up to `watermark`.
-    /// `is_claimed` means that this owner claimed and unloaded the journal earlier in this epoch, so all of it is
-    /// published.
+    /// `is_claimed` means that this owner claimed and unloaded the journal earlier in this epoch, so all of
+    /// its events are published.
     #[must_use]
     pub fn open(watermark: Seq, last: Seq, is_claimed: bool) -> Self {
         if is_claimed {

@@ -25,13 +25,13 @@ pub use writer::{BUSY_AFTER, ListWriter, TRACKED_LISTS};
 /// The time span of one bucket, in milliseconds. Part of the storage format.
 pub const BUCKET: u64 = 900_000;
 
-/// The most buckets that one page reads.
+/// The maximum number of buckets that are read for one page.
 const BUCKETS_PER_PAGE: usize = 16;
 
 /// A pointer's key. It sorts before the entries of its quarter hour, and after all newer ones.
 type Pointer = [u8; 8];
 
-/// The pointer of the quarter hour in which an entry's key, or any other position in a list, falls.
+/// The pointer for the quarter hour that contains `key`, which is an entry's key or any other list position.
 fn pointer(key: &[u8]) -> Pointer {
     let inverted: Pointer = std::array::from_fn(|at| key.get(at).copied().unwrap_or(0));
     let time = !u64::from_be_bytes(inverted);
@@ -57,8 +57,8 @@ pub struct ListPage {
 }
 
 impl ListPage {
-    /// Adds the entries of another partition that was read from the same key, and keeps the range that is
-    /// complete in both.
+    /// Adds the entries of another partition that was read from the same key, and truncates the result where
+    /// the first of the two pages ends.
     pub fn merge(&mut self, other: Self) {
         self.next = self.next.take().into_iter().chain(other.next).min();
         self.rows.extend(other.rows);
@@ -119,7 +119,8 @@ async fn read_partition(rows: &dyn Rows, slice: Slice) -> Result<ListPage, ReadE
     Ok(ListPage { rows: page.rows, next })
 }
 
-/// The deletes of an entry from a month, from its bucket, and from the month's clear-text form if it has one.
+/// Builds the mutations that delete an entry from its month's partition and from its bucket. `clear` is the
+/// same list's partition under its older, unhashed key, if there is one.
 ///
 /// If the quarter hour has a bucket, the entry is deleted from a month's partition only if it exists there.
 /// Otherwise, a tombstone for every entry of a busy list would make that partition as large as it would be
@@ -147,8 +148,8 @@ pub async fn deletes(
     Ok(partitions.into_iter().map(delete).collect())
 }
 
-/// The deletes of an entry that may be written again with an older timestamp. The next writer may choose
-/// either partition, so both get a tombstone.
+/// Builds the deletes for an entry that may be written again with an older timestamp. The next writer may
+/// choose either partition, so both get a tombstone.
 #[must_use]
 pub fn lasting_deletes(month: Bytes, key: &Bytes, timestamp: i64) -> Vec<Mutation> {
     let table = Table::RecordIndex;

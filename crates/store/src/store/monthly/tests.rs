@@ -1,4 +1,4 @@
-//! Buckets on the embedded store.
+//! Tests of monthly lists and their quarter-hour buckets, using the embedded store.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -86,7 +86,8 @@ async fn any_range_is_read_in_order_wherever_its_entries_are() {
     let (mut mutations, mut all) = (Vec::new(), BTreeSet::new());
     let times = (0..40).flat_map(|quarter| [0, 1, 9, BUCKET - 1].map(|ms| START.plus(quarter * BUCKET + ms)));
     for (at, number) in times.zip(0_u32..) {
-        // In the month, in a bucket, or in both. The last quarter hours have no bucket.
+        // Write each entry to the month's partition, to a bucket, or to both. The last quarter hours have no
+        // bucket.
         let (in_month, in_bucket) = (number % 3 != 0 || number >= 140, number % 3 != 1 && number < 140);
         mutations.extend(in_month.then(|| entry("all", at)));
         mutations.extend(writer.place(in_bucket.then(|| entry("all", at))));
@@ -143,7 +144,7 @@ fn a_lasting_delete_covers_the_entry_wherever_it_is_written_next() {
         let Some(Mutation::Put { table, partition, clustering, .. }) =
             writer.place([entry("all", START)]).pop()
         else {
-            panic!("the entry is the last mutation")
+            panic!("the last mutation should be the entry's put")
         };
         assert!(deletes.contains(&Mutation::Delete { table, partition, clustering, timestamp: 2 }));
     }

@@ -1,4 +1,5 @@
-//! Detects busy lists, and moves their new entries to buckets.
+//! Detects monthly lists with many writes (*busy* lists), and redirects their new entries to quarter-hour
+//! partitions (*buckets*).
 
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicU32;
@@ -13,7 +14,7 @@ use crate::store::rows::{Mutation, Table};
 /// Once a process has written this many entries for one list and day, it uses buckets for that day. Counting
 /// per day keeps small installations from creating nearly empty buckets, each of which would cost a read.
 pub const BUSY_AFTER: u32 = 4_000;
-/// The most halvings of [`BUSY_AFTER`], so that the list of one customer stays far from busy.
+/// How often [`BUSY_AFTER`] may be halved. The limit keeps the threshold far above one customer's writes.
 const HALVINGS_MAX: u32 = 3;
 
 const DAY: u64 = 86_400_000;
@@ -33,7 +34,8 @@ pub struct ListWriter {
 }
 
 impl ListWriter {
-    /// Halves the threshold at 8, 16 and 32 nodes, because each node fills the month's partition up to it.
+    /// Halves the threshold at 8, 16 and 32 nodes, because every node may write that many entries per day to
+    /// the month's partition.
     pub fn set_nodes(&self, nodes: usize) {
         self.halvings.store((nodes / 4).max(1).ilog2().min(HALVINGS_MAX), Relaxed);
     }

@@ -8,7 +8,7 @@ use bytes::Bytes;
 
 use super::{FenceKey, Mutation, Table};
 
-/// Partitions per generation, which spreads its fences.
+/// The number of partitions over which a generation's fences are spread.
 pub const BUCKETS: u64 = 16;
 
 /// Fences are immutable, so their timestamp is constant.
@@ -53,6 +53,6 @@ pub fn parse(partition: &[u8], clustering: &[u8]) -> Option<FenceKey> {
 
 fn bucket_partition(generation: u32, bucket: u64) -> Bytes {
     let mut key = generation.to_be_bytes().to_vec();
-    key.push(u8::try_from(bucket).expect("a bucket is a remainder of 16"));
+    key.push(u8::try_from(bucket).expect("bucket numbers are below 16"));
     key.into()
 }

@@ -114,7 +114,7 @@ impl Table {
 
     /// Whether rows can be overwritten, so that timestamps must be compared. The other tables' rows are
     /// immutable. A redaction does replace a part in `Records`, but the embedded store applies writes in
-    /// order and has no late writer.
+    /// order and never receives a delayed write from an earlier owner.
     #[must_use]
     pub const fn rewritten(self) -> bool {
         !matches!(self, Self::Journal | Self::Fences | Self::Records)
@@ -131,7 +131,7 @@ pub fn tie_break<T: Ord>(a: T, b: T) -> Ordering {
 }
 
 /// One change. The larger timestamp wins; at equal timestamps a delete wins, then the larger stored value.
-/// Encryption does not keep the order of values, so callers must accept either of them.
+/// Encryption does not keep the order of values, so callers must not rely on which of two such puts wins.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mutation {
     /// Write a whole row.
@@ -140,7 +140,8 @@ pub enum Mutation {
         partition: Bytes,
         clustering: Bytes,
         value: Bytes,
-        /// Write timestamp, by protocol rule 20. Only the pointers of a unit's lists use a clock.
+        /// Write timestamp, by protocol rule 20. Only the pointer rows of a unit's lists in `Workbins` use
+        /// the wall clock.
         timestamp: i64,
     },
     /// Delete one row.
@@ -255,8 +256,8 @@ pub enum Swap {
 
 /// A store. Every method may be called from any task, and concurrent writes may be applied in any order.
 pub trait Rows: Send + Sync + 'static {
-    /// Why new input should be rejected now, if it should. This does no I/O. An owner calls it before
-    /// deciding an input, because the resulting write cannot be abandoned.
+    /// Returns the reason for rejecting new input, or `None` if the store can accept it. This does no I/O. An
+    /// owner calls it before deciding an input, because the resulting write cannot be abandoned.
     fn admits(&self) -> Option<Refused>;
 
     /// Whether values are encrypted at rest. A wrapper must forward it.

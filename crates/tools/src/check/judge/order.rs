@@ -1,5 +1,6 @@
 //! Guarantee P2 for one sender: a message is stored after those that were acknowledged before it was sent,
-//! and after earlier ones on the same WebSocket. Running maxima keep this check linear.
+//! and after earlier ones on the same WebSocket. Tracking only the highest seq so far keeps the check's time
+//! linear.
 
 use std::collections::HashMap;
 
@@ -53,7 +54,8 @@ impl Sender<'_> {
                 )
             });
         }
-        // A rejected attempt does not order later sends, because a retry may store its message after them.
+        // A rejected attempt imposes no order on later sends, because a retry may store its message after
+        // them.
         let carried = !matches!(attempt.reply, Reply::Refused | Reply::Again);
         if attempt.connection != 0 && carried {
             let highest = self.sent.entry(attempt.connection).or_default();

@@ -18,8 +18,8 @@ pub(super) fn judge(run: &Run, findings: &mut Findings) {
     }
 }
 
-/// Selects the transcript to compare with a reader's live events, and returns whether it has exactly the
-/// reader's visibility. The reader's own transcript is preferred, then another from the same side. An agent's
+/// Selects the transcript to compare with a reader's live events, and returns whether the reader is allowed
+/// to see all of it. The reader's own transcript is preferred, then another from the same side. An agent's
 /// transcript is a superset of a customer's, so it can show that a customer received an event that was not
 /// stored, but not that the customer missed one.
 fn view<'a>(run: &Run, session: &'a Session, actor: u32) -> (Option<&'a View>, bool) {

@@ -61,7 +61,7 @@ pub(super) fn judge(run: &Run, findings: &mut Findings) -> StoredSeqs {
     stored_seqs
 }
 
-/// A session's numbers of complete transcripts.
+/// How many complete transcripts a session has: in total, and read by staff.
 #[derive(Clone, Copy, Default)]
 struct Views {
     all: u32,
@@ -75,7 +75,7 @@ impl Views {
     }
 }
 
-/// Where and how often a message occurs in one view.
+/// Where and how often a message occurs in one transcript.
 struct Occurrence {
     view: u32,
     seq: u64,
@@ -83,7 +83,7 @@ struct Occurrence {
     times: u32,
 }
 
-/// Adds the occurrences of all messages of a session; returns how many complete views it has.
+/// Adds the occurrences of all messages of a session; returns how many complete transcripts it has.
 fn collect(run: &Run, session: &Session, occurrences: &mut HashMap<MessageIndex, Vec<Occurrence>>) -> Views {
     let mut views = Views::default();
     for (actor, presence) in session.present.iter().filter(|(_, p)| p.view.whole.is_some()) {

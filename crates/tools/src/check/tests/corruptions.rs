@@ -125,7 +125,7 @@ pub(super) fn recount(lines: &mut [Line<'static>]) {
 }
 
 fn place(lines: &[Line<'static>], s: u32, which: impl Fn(&Line<'_>) -> bool) -> usize {
-    lines.iter().position(|line| session(line) == s && which(line)).expect("the line is there")
+    lines.iter().position(|line| session(line) == s && which(line)).expect("a line should match")
 }
 
 /// The actor that receives a message.
@@ -167,7 +167,7 @@ fn show_late(lines: &mut Vec<Line<'static>>, s: u32, id: &str) {
 fn change(lines: &mut [Line<'static>], s: u32, which: &dyn Fn(&Line<'_>) -> bool) {
     for line in lines.iter_mut().filter(|line| session(line) == s && which(line)) {
         if let Line::Event(event) | Line::Kept(event) = line {
-            let text = format!("{} ", event.x.clone().expect("texts are kept here"));
+            let text = format!("{} ", event.x.clone().expect("test events should include their text"));
             event.h = digest(&text);
             event.x = Some(text.into());
         }
@@ -176,7 +176,7 @@ fn change(lines: &mut [Line<'static>], s: u32, which: &dyn Fn(&Line<'_>) -> bool
 
 fn ghost(lines: &mut Vec<Line<'static>>, s: u32) {
     let last = lines.iter().rposition(|line| matches!(line, Line::Event(e) if e.s == s));
-    let at = last.expect("something was shown");
+    let at = last.expect("the session should have a live event");
     let Line::Event(event) = lines[at].clone() else { unreachable!() };
     let ghost = Event { q: event.q + 1, y: "notice".into(), m: Some("nobody".into()), ..event };
     lines.insert(at + 1, Line::Event(ghost));
@@ -208,7 +208,7 @@ fn found(way: Way) {
     let mut lines = good();
     corrupt(&mut lines, way, 2, "t3");
     let report = judge(&lines);
-    let expected = WAYS.iter().find(|(each, _)| *each == way).expect("each way is in the table").1;
+    let expected = WAYS.iter().find(|(each, _)| *each == way).expect("WAYS should list every variant").1;
     assert!(!report.verdict.is_ok(), "{way:?}: {}", report.verdict);
     assert!(kinds(&report).contains(&expected), "{way:?}: {:?}", report.findings);
     assert!(report.verdict.to_string().starts_with("verdict: BROKEN "));

@@ -14,7 +14,7 @@ fn history(did: &[SenderStep], stored_seqs: &[&'static str]) -> Vec<Line<'static
         Line::Actor(Actor { a: 2, name: "agent".into(), side: Side::Agent }),
         Line::Listen(Listen { a: 2, s: 1, c: 9, from: 0, b: 0 }),
     ];
-    let seq = |id: &str| stored_seqs.iter().position(|stand| *stand == id).expect("it is stored") as u64 + 1;
+    let seq = |id: &str| stored_seqs.iter().position(|stand| *stand == id).expect("unknown id") as u64 + 1;
     for (t, &(what, id, n, c)) in (1..).zip(did) {
         let (a, s, m) = (1, 1, id.into());
         lines.push(match what {
@@ -80,8 +80,8 @@ fn a_temporarily_rejected_send_may_be_stored_later() {
 
 #[test]
 fn a_retry_is_not_ordered_after_intervening_sends() {
-    // The socket fails after message a is sent, so a may have been stored. The next socket carries message b
-    // and then the retry of a.
+    // The socket fails after message `a` is sent, so `a` may have been stored. The next socket carries `b`
+    // and then the retry of `a`.
     let did = [
         ("send", "a", 1, 4),
         ("send", "b", 1, 5),

@@ -20,8 +20,8 @@ fn each_fault_is_shown_in_a_few_lines_without_a_text() {
         let path = folder.path().join("history.jsonl");
         std::fs::write(&path, memory(&lines)).unwrap();
         let report = judge(&lines);
-        let finding = report.findings.iter().find(|finding| finding.kind == kind).expect("it is found");
-        let few = shrink(&path, Expect::from(1), finding).unwrap().expect("it can be shown");
+        let finding = report.findings.iter().find(|finding| finding.kind == kind).expect("missing finding");
+        let few = shrink(&path, Expect::from(1), finding).unwrap().expect("shrinking should succeed");
         assert!((1..=12).contains(&few.len()), "{way:?}, {finding}: {} lines of {all}: {few:#?}", few.len());
         assert!(!few.iter().any(|line| line.contains("quoted")), "{few:#?}");
     }

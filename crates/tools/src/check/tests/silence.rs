@@ -1,4 +1,4 @@
-//! The longest gap in handwritten sequences of sends and acknowledgements.
+//! Tests of the longest gap between acknowledgements, using handwritten timelines.
 
 use super::super::model::{Message, Run};
 use super::super::silence::Silence;

@@ -22,7 +22,7 @@ pub(super) struct StaffMessage {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum State {
-    /// It is finished, or this conversation has none.
+    /// The message has its final response, or this conversation sends no such message.
     Over,
     /// It is to be sent at this time.
     Due(Micros),
@@ -49,7 +49,7 @@ impl StaffMessage {
         matches!(self.state, State::Sent(_))
     }
 
-    /// Schedules a retry if the lost connection had the message pending.
+    /// Schedules a retry if the connection was lost before the response arrived.
     pub fn disconnected(&mut self) {
         if matches!(self.state, State::Sent(_)) {
             self.state = State::Due(0);

@@ -25,7 +25,7 @@ pub(super) struct Chat {
     pub number: usize,
     pub part: Part,
     pub reservation: String,
-    /// The current wake-up time. Other entries in the heap are stale.
+    /// The current wake-up time. Any other entries for this chat in `Desk::wakes` are stale.
     pub wake: Option<Micros>,
     /// A substitute connection number for the history. A conversation that is transferred back is streamed
     /// again from its start. If those events were recorded under the socket's own number, the checker would
@@ -111,7 +111,8 @@ impl Chat {
         self.assigned_since = None;
     }
 
-    /// Writes the assignment to the history, ending at the last moment when it was certain.
+    /// Writes the assignment to the history, ending at `until`, the last time at which the agent certainly
+    /// still had the conversation.
     pub fn note_end(&mut self, log: &mut ActorLog, (agent_capacity, until): (Option<u32>, Micros)) {
         if let (Some(from), Some(k)) = (self.assigned_since.take(), agent_capacity) {
             let (a, s) = (log.number(), self.part.session());

@@ -1,5 +1,5 @@
-//! A load agent. It becomes ready, accepts this run's offers, sends its turns and wraps up. One WebSocket
-//! carries all its sessions, and is reopened whenever it is lost.
+//! A simulated contact center agent for load runs. It becomes ready, accepts this run's offers, sends its
+//! turns and wraps up. One WebSocket carries all its sessions, and is reopened whenever it is lost.
 
 mod aside;
 mod chat;
@@ -23,7 +23,7 @@ use crate::history::{ActorLog, Micros, Side};
 use holdfast_base::limits::{LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_REPEAT_WAIT};
 use holdfast_base::types::SessionId;
 
-/// The silence after which an agent sends a ping, as the agent's web page does while it is visible.
+/// The idle time after which an agent sends a ping, as the agent's web page does while it is visible.
 const IDLE_PING: Duration = Duration::from_secs(1);
 /// The longest interval at which an agent polls for changes that arrive without a frame, such as the end of
 /// the run.
@@ -65,7 +65,7 @@ enum End {
 }
 
 impl Desk {
-    /// The desk of agent `index`, who has signed in.
+    /// Creates the client for agent `index`, who has signed in.
     pub fn new(run: &Arc<Run>, index: usize, token: String) -> Self {
         let name = format!("agent {}", run.options.agents[index].agent);
         let log = run.history.actor(&name, Side::Agent);
@@ -134,7 +134,8 @@ impl Desk {
         if self.leaving { attempt + 1 } else { 0 }
     }
 
-    /// An agent with an unacknowledged write reconnects at once, unless that has happened too often.
+    /// Waits before reconnecting. The wait is skipped if a request is unacknowledged, unless connections have
+    /// been lost too often.
     async fn wait_after_loss(&mut self) {
         Counts::add(&self.run.counts.reconnected);
         if !(self.monitor.lost() && self.chats.values().any(Chat::waits)) {
@@ -356,7 +357,7 @@ impl Desk {
         self.advance(link, session);
     }
 
-    /// An offer that ended before this agent joined is another agent's now.
+    /// Drops the chat if its offer ended before this agent joined, because it will go to another agent.
     fn offer_ended(&mut self, ended: &OfferEnded<'_>) {
         if ended.why.as_ref().is_some_and(|why| why.0 == "accepted") {
             return;

@@ -34,7 +34,7 @@ struct Shared {
     run: Arc<Run>,
     /// Address of the node.
     base: String,
-    /// Address of the session at one node.
+    /// The session's URL on that node.
     session: String,
     token: String,
     frames: Sender<Got>,

@@ -50,13 +50,13 @@ impl Refusal {
     }
 }
 
-/// What a [`Monitor`] needs of a connection.
+/// The operations that a [`Monitor`] requires of a connection.
 pub(super) trait Connection {
     /// Sends what is queued, and returns the next frame. Cancel safe.
     fn next(&mut self) -> impl Future<Output = Got> + Send;
     /// Requests a pong, which a node sends without using its store.
     fn ping(&mut self);
-    /// The number of writes since the last call that the server will acknowledge.
+    /// How many requests that expect an acknowledgement were sent since the last call.
     fn take_writes(&mut self) -> u32;
 }
 
@@ -64,7 +64,7 @@ pub(super) trait Connection {
 pub(super) enum Link {
     /// Both directions on a WebSocket.
     Socket(Box<SocketLink>),
-    /// Requests, and a stream or polls.
+    /// HTTP requests for sending, and server-sent events or long polling for receiving.
     Http(HttpLink),
 }
 
@@ -77,7 +77,7 @@ impl Link {
         }
     }
 
-    /// Number of the connection for the history's events.
+    /// The connection number that the history records for received events.
     pub fn number(&self) -> u32 {
         match self {
             Self::Socket(socket) => socket.number,

@@ -22,11 +22,11 @@ pub(in super::super) type Connecting<C> = BoxFuture<'static, Result<C, Refusal>>
 /// Why [`Monitor::next`] returned.
 pub(in super::super) enum Turn<C> {
     Got(Got),
-    /// The caller's wait may be over.
+    /// The caller should check its timers.
     Timer,
     /// Connect to the address at this offset from the current one, and pass the attempt to [`Monitor::race`].
     OpenSecond(usize),
-    /// That connection opened while the first was still silent.
+    /// The second connection opened while the first was still unresponsive. Holds it and its address offset.
     Moved(C, usize),
 }
 
@@ -43,7 +43,7 @@ pub(in super::super) struct Monitor<C> {
     /// How many addresses the client knows.
     addresses: usize,
     second: Option<Second<C>>,
-    /// Second connections since the current connection opened.
+    /// The number of attempts to open a second connection since the current connection opened.
     tries: usize,
     /// While this timer runs, it is only ever reset to an earlier time, so receiving a frame needs no timer
     /// operation.
@@ -65,7 +65,7 @@ impl<C: Connection> Monitor<C> {
         }
     }
 
-    /// The client uses a new connection, which it began to open at `began`.
+    /// Records that the client switched to a new connection, which it began to open at `began`.
     pub fn connected(&mut self, began: Micros) {
         (self.second, self.tries) = (None, 0);
         self.watchdog.connected(began, self.run.now());
@@ -91,14 +91,14 @@ impl<C: Connection> Monitor<C> {
         self.watchdog.received(kind, self.run.now());
     }
 
-    /// Responds to [`Turn::OpenSecond`].
+    /// Registers the connection attempt that [`Turn::OpenSecond`] requested.
     pub fn race(&mut self, connecting: Connecting<C>, offset: usize) {
         Counts::add(&self.run.counts.second_opened);
         self.second = Some(Second { connecting, offset, began: self.run.now() });
     }
 
-    /// Waits for a frame, for at most `wait`. `idle` is the silence after which a client that only listens
-    /// sends a ping.
+    /// Waits for a frame, for at most `wait`. A client without pending requests sends a ping after receiving
+    /// nothing for `idle`.
     pub async fn next(&mut self, link: &mut C, wait: Duration, idle: Duration) -> Turn<C> {
         let (now, idle) = (self.run.now(), micros(idle));
         for _ in 0..link.take_writes() {
@@ -111,7 +111,7 @@ impl<C: Connection> Monitor<C> {
         }
         let is_racing = self.second.is_some();
         let second = OptionFuture::from(self.second.as_mut().map(|second| &mut second.connecting));
-        // Frames go first: after a stall of this process, the timer and the response are both ready.
+        // Check for frames first. After this process stalls, the timer and the response may both be ready.
         tokio::select! {
             biased;
             got = link.next() => Turn::Got(got),
@@ -120,7 +120,8 @@ impl<C: Connection> Monitor<C> {
         }
     }
 
-    /// After a failure, the watchdog decides when to try again.
+    /// Handles the result of opening a second connection. After a failure, the watchdog decides when to try
+    /// again.
     fn opened(&mut self, opened: Result<C, Refusal>) -> Turn<C> {
         let (Some(second), Ok(link)) = (self.second.take(), opened) else { return Turn::Timer };
         Counts::add(&self.run.counts.second_used);

@@ -49,7 +49,7 @@ async fn ask(run: &Run, url: &str) -> Option<Vec<Shard>> {
     serde_json::from_str::<Cluster>(&answer.text().await.ok()?).ok().map(|cluster| cluster.shards)
 }
 
-/// An epoch as one number: the generation in the upper, the counter in the lower 32 bits.
+/// An epoch as one number: the generation in the upper 32 bits, and the counter in the lower.
 fn number(epoch: &str) -> Option<u64> {
     let (generation, counter) = epoch.split_once('.')?;
     Some(generation.parse::<u64>().ok()? << 32 | counter.parse::<u64>().ok()?)

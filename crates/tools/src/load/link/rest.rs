@@ -35,7 +35,8 @@ pub(in super::super) struct Answer {
 }
 
 impl Run {
-    /// Creates the session of conversation `number`. Retries use the same key, so they create only one.
+    /// Creates the session of conversation `number`. Retries use the same key, so they cannot create a second
+    /// session.
     pub async fn create(&self, number: usize) -> Result<Created> {
         let mut body = json!({
             "service": self.options.service,
@@ -80,7 +81,7 @@ impl Run {
         serde_json::from_str::<Me>(&answer.body).ok()?.capacity
     }
 
-    /// Stops offers to an agent whose run is over, so that no real customer waits for them.
+    /// Sets an agent to `not_ready` at the end of the run, so that no real customer is routed to that agent.
     pub(crate) async fn set_unavailable(&self, token: &str, index: usize) {
         let body = json!({ "id": format!("not-ready-{}", self.name), "state": "not_ready" });
         let set =

@@ -26,7 +26,7 @@ pub(in super::super) struct SocketLink {
     stream: WebSocketStream<TcpStream>,
     /// Its number in the history.
     pub number: u32,
-    /// Frames that leave with the next flush. The client's window of unacknowledged writes limits them.
+    /// Frames to send at the next flush. The client's limit on unacknowledged writes bounds this queue.
     queue: VecDeque<String>,
     /// Frames read since the oldest unflushed frame was queued; `None` if all are flushed.
     unflushed_reads: Option<u32>,

@@ -1,6 +1,6 @@
-//! Decides when a client pings a silent connection, opens a second one, or gives the first one up. Pure: the
-//! caller supplies the time. The rule is documented in `docs/integration/streaming.md`, and
-//! `web/client/src/watchdog.ts` implements it for the pages.
+//! Decides when a client pings a silent connection, opens a second one, or abandons the first. It does no
+//! I/O, and the caller supplies the time. The rule is documented in `docs/integration/streaming.md`, and
+//! `web/client/src/watchdog.ts` implements it for browsers.
 
 use crate::history::Micros;
 
@@ -11,13 +11,13 @@ const DELAY_MIN: Micros = 200_000;
 const DELAY_MAX: Micros = 4_000_000;
 /// The delay as a multiple of the average response time. It allows for the round trips of a new connection.
 const RESPONSE_TIMES: u64 = 4;
-/// Doublings after which the shortest delay has reached the longest.
+/// The maximum backoff exponent, which is enough to grow `DELAY_MIN` to `DELAY_MAX`.
 const DOUBLINGS_MAX: u32 = 5;
-/// Tries of a second connection after one ping, before the first connection counts as lost.
+/// Attempts to open a second connection after an unanswered ping, before the first connection counts as lost.
 const TRIES: u32 = 4;
 /// Connections that a client may open in a burst.
 const BUDGET: u64 = 4;
-/// The time in which the budget regains one connection.
+/// The budget is a token bucket, which gains one connection per this interval.
 const BUDGET_REFILL: Micros = 5_000_000;
 
 /// The kinds of frames that the watchdog distinguishes.
@@ -54,7 +54,7 @@ pub(in super::super) struct Watchdog {
     jitter: f64,
     /// The moving average of the times to an acknowledgement, a pong or a completed handshake.
     response_time: Micros,
-    /// Tries of a second connection since the last pong or response.
+    /// The backoff exponent: attempts to open a second connection since the last pong or response.
     doublings: u32,
     /// When the budget is full again.
     refilled_at: Micros,
@@ -81,7 +81,7 @@ impl Watchdog {
         }
     }
 
-    /// The client uses a new connection, which it began to open at `began`.
+    /// Records that the client switched to a new connection, which it began to open at `began`.
     pub fn connected(&mut self, began: Micros, now: Micros) {
         self.measure(began, now);
         (self.silent_since, self.unanswered, self.timed_write, self.probe) = (now, 0, None, None);
@@ -113,7 +113,8 @@ impl Watchdog {
         }
     }
 
-    /// When [`Self::poll`] is due. `idle` is the silence after which a client that only listens sends a ping.
+    /// When [`Self::poll`] is due. A client without pending requests sends a ping after receiving nothing for
+    /// `idle`.
     pub fn due_at(&self, idle: Micros) -> Micros {
         match self.probe {
             Some(probe) => probe.next_at,

@@ -11,7 +11,7 @@ use serde_json::value::RawValue;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 pub(in super::super) struct Text<'a>(#[serde(borrow)] pub Cow<'a, str>);
 
-/// Any frame from the server. Unused kinds leave all fields empty.
+/// Any frame from the server. For a kind of frame that the load tool ignores, all fields are `None`.
 #[derive(Debug, Default, Deserialize)]
 pub(in super::super) struct Frame<'a> {
     #[serde(borrow)]
@@ -102,7 +102,7 @@ pub(in super::super) struct Event<'a> {
 }
 
 impl<'a> Event<'a> {
-    /// Who joined, if this is a `joined`.
+    /// The party that joined, if this is a `joined` event.
     pub fn joined(&self) -> Option<Joined<'a>> {
         if self.kind.0 != "joined" {
             return None;
@@ -174,7 +174,7 @@ pub(in super::super) struct Page<'a> {
     pub resume: Option<IgnoredAny>,
 }
 
-/// A message to send, as frame (`op` and, for staff, `session` set) or as body of a request.
+/// A message to send. A WebSocket frame sets `op` and, for staff, `session`; an HTTP body sets neither.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub(in super::super) struct Say<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -194,7 +194,7 @@ impl Say<'_> {
         /// The size of everything but the text.
         const FIELDS_BYTES: usize = 160;
         let mut bytes = Vec::with_capacity(self.text.len() + FIELDS_BYTES);
-        serde_json::to_writer(&mut bytes, self).expect("a Vec takes all bytes");
+        serde_json::to_writer(&mut bytes, self).expect("writing to a Vec cannot fail");
         String::from_utf8(bytes).expect("JSON is UTF-8")
     }
 }
@@ -243,5 +243,5 @@ pub(in super::super) enum Op<'a> {
 
 /// The JSON of a frame or body.
 pub(in super::super) fn json(value: &impl Serialize) -> String {
-    serde_json::to_string(value).expect("texts, numbers and constant names always have a JSON form")
+    serde_json::to_string(value).expect("requests are always serializable")
 }

@@ -101,7 +101,7 @@ impl Fake {
         Self { ports, server }
     }
 
-    /// Events of a type in all sessions.
+    /// Counts the events of a type in all sessions.
     pub fn counts(&self, kind: &str) -> usize {
         let sessions: Vec<String> = self.server.world.lock().sessions.keys().cloned().collect();
         sessions.iter().map(|session| self.server.counts(session, kind)).sum()
@@ -144,7 +144,7 @@ fn router(server: Server) -> Router {
 }
 
 impl Inner {
-    /// Whether the node is about to stop, by the count of sends.
+    /// Whether this frame triggers a shutdown announcement (see `Faults::leave_every`).
     fn leaves(&self, frame: &Value) -> bool {
         let sends = self.sends.load(Ordering::Relaxed) + 1;
         frame["op"] == "send" && self.faults.leave_every > 0 && sends.is_multiple_of(self.faults.leave_every)
@@ -174,7 +174,7 @@ impl Inner {
         self.after(session, 0).iter().filter(|event| event["type"] == kind).count()
     }
 
-    /// Sessions that an agent is in.
+    /// The sessions that an agent has joined.
     fn of(&self, agent: &str) -> Vec<String> {
         let world = self.world.lock();
         let is_in =
@@ -419,7 +419,7 @@ fn offers(server: &Server, agent: &str, told: &mut HashSet<String>) -> Vec<Value
     waiting.map(offer).collect()
 }
 
-/// Handles a frame. `None` disconnects, and null sends no response.
+/// Handles a frame. Returns the response, JSON null for no response, or `None` to disconnect.
 fn operate(
     server: &Server,
     watched: &mut HashMap<String, u64>,

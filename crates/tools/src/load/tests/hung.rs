@@ -89,7 +89,7 @@ async fn with_fault(fake: &Fake, change: impl FnOnce(&mut Options), fault: impl 
 /// reconnected. It then resumes them, so the node receives the old sends late.
 async fn hang(run: &Run, proxy: &Proxy, below: u64, clients: u64) {
     proxy.hangs_below.send_replace(below);
-    until("the clients move", || run.counts.second_used.load(Relaxed) >= clients).await;
+    until("the clients switch connections", || run.counts.second_used.load(Relaxed) >= clients).await;
     proxy.hangs_below.send_replace(0);
 }
 
@@ -101,7 +101,7 @@ async fn clients_of_a_hung_node_move_without_duplicates_or_reordering() {
         options.urls.insert(0, proxy.url.clone());
         options.staff_urls.insert(0, proxy.url.clone());
     };
-    // Every other client starts at the proxy.
+    // Half of the clients connect through the proxy first.
     let fault = async |run: &Run| hang(run, &proxy, u64::MAX, u64::midpoint(CUSTOMERS, AGENTS)).await;
     let report = with_fault(&fake, change, fault).await;
     assert!(report.verdict.retried >= CUSTOMERS / 2, "{}", report.verdict);
@@ -154,7 +154,7 @@ async fn a_hung_store_moves_no_polling_customer_behind_one_address() {
     };
     let fault = async |run: &Run| {
         fake.set_store_hangs(true);
-        until("the customers try twice", || fake.pings_behind_sends() >= 2 * CUSTOMERS).await;
+        until("each customer probes twice", || fake.pings_behind_sends() >= 2 * CUSTOMERS).await;
         assert_eq!(run.counts.second_used.load(Relaxed), 0);
         fake.set_store_hangs(false);
     };

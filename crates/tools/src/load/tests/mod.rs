@@ -193,7 +193,7 @@ async fn an_early_end_does_not_wait_for_recorded_pauses() {
     let fake = Fake::start(1, Faults::NONE).await;
     let folder = tempfile::tempdir().unwrap();
     let mut options = options(&fake, &folder);
-    let Content::Corpus(conversations) = &mut options.content else { unreachable!("it has scripts") };
+    let Content::Corpus(conversations) = &mut options.content else { unreachable!("expected a corpus") };
     for conversation in conversations {
         conversation.turns[3..].iter_mut().for_each(|turn| turn.at_ms = 3_600_000);
     }

@@ -48,7 +48,7 @@ fn paces_give_intended_starts() {
     assert_eq!(at(Pace::Recorded(2.0), 3_500_000), 3_500_000);
     let open = Pacer::new(Pace::Rate(1_000.0));
     let starts: Vec<_> = [5, 5, 9_000].map(|now| open.intended(&cue, 0, now)).into();
-    assert_eq!(starts, [5, 1_005, 2_005], "a slot that has passed stays the intended start");
+    assert_eq!(starts, [5, 1_005, 2_005], "a missed slot should remain the intended send time");
     let late = open.intended(&cue, 0, 60_000_000);
     let closing = Pacer::new(Pace::Rate(1_000.0));
     closing.seat_empty();
@@ -100,7 +100,7 @@ fn invalid_options_are_rejected() {
     let good = parse("load --synthetic --duration 1 --password x --sessions 7 --agents-count 2").unwrap();
     let options = good.options().unwrap();
     assert_eq!((options.conversations, options.agents[1].agent.as_str()), (7, "load-2"));
-    assert!(!format!("{options:?}").contains("password: \"x"), "no secret in a debug line");
+    assert!(!format!("{options:?}").contains("password: \"x"), "Debug output must not contain the password");
 }
 
 #[test]

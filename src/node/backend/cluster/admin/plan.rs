@@ -1,5 +1,5 @@
 //! Decides from the ownership map whether an operation on a node is allowed, and which command performs it.
-//! Pure.
+//! It does no I/O.
 
 use holdfast_cluster::ownership::{Command, Incarnation, Map, NodeName, Reason, State};
 

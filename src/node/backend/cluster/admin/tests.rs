@@ -57,13 +57,15 @@ fn is_rejected<T: std::fmt::Debug>(plan: Result<T, Unable>) -> bool {
 fn a_node_is_drained_once_and_only_while_another_is_up() {
     let mut fixture = Fixture::new();
     let b = NodeName::from("b");
-    let planned = plan::drain(&fixture.0, &b).expect("allowed").expect("a command");
+    let planned = plan::drain(&fixture.0, &b)
+        .expect("the plan should be accepted")
+        .expect("the plan should have a command");
     assert_eq!(planned, Command::Drain { incarnation: fixture.incarnation("b") });
     fixture.apply(planned);
     assert_eq!(plan::drain(&fixture.0, &b), Ok(None));
     fixture.evict("c");
     assert!(is_rejected(plan::drain(&fixture.0, &"a".into())), "no node could take its shards");
-    assert!(is_rejected(plan::drain(&fixture.0, &"c".into())), "it is not up");
+    assert!(is_rejected(plan::drain(&fixture.0, &"c".into())), "an evicted node cannot be drained");
     assert_eq!(plan::drain(&fixture.0, &"d".into()), Err(Unable::NoSuchNode));
 }
 
@@ -74,10 +76,12 @@ fn an_undrained_node_rejoins_as_a_new_incarnation() {
     assert_eq!(plan::undrain(&fixture.0, &b), Ok(None));
     let drained = fixture.incarnation("b");
     fixture.apply(Command::Drain { incarnation: drained });
-    let planned = plan::undrain(&fixture.0, &b).expect("allowed").expect("a command");
+    let planned = plan::undrain(&fixture.0, &b)
+        .expect("the plan should be accepted")
+        .expect("the plan should have a command");
     assert_eq!(planned, Command::Depose { incarnation: drained, reason: Reason::Operator });
     fixture.apply(planned);
-    assert!(is_rejected(plan::undrain(&fixture.0, &b)), "it has to join first");
+    assert!(is_rejected(plan::undrain(&fixture.0, &b)), "an evicted node cannot be undrained");
     fixture.join("b");
     assert_eq!(plan::undrain(&fixture.0, &b), Ok(None));
     assert!(plan::drain(&fixture.0, &b).is_ok_and(|planned| planned.is_some()));
@@ -87,27 +91,27 @@ fn an_undrained_node_rejoins_as_a_new_incarnation() {
 fn only_a_stopped_node_can_be_removed() {
     let mut fixture = Fixture::new();
     let (a, c) = (NodeName::from("a"), NodeName::from("c"));
-    assert!(is_rejected(plan::remove(&fixture.0, (&a, &c), true)), "it is up");
+    assert!(is_rejected(plan::remove(&fixture.0, (&a, &c), true)), "a running node cannot be removed");
     let incarnation = fixture.incarnation("c");
     fixture.apply(Command::Drain { incarnation });
-    assert!(is_rejected(plan::remove(&fixture.0, (&a, &c), true)), "it is still running");
+    assert!(is_rejected(plan::remove(&fixture.0, (&a, &c), true)), "a draining node cannot be removed");
     fixture.evict("c");
-    let removal = plan::remove(&fixture.0, (&a, &c), true).expect("allowed");
+    let removal = plan::remove(&fixture.0, (&a, &c), true).expect("the plan should be accepted");
     assert_eq!((removal.fence, removal.forget), (Some(incarnation), true));
     fixture.fence("c");
-    let removal = plan::remove(&fixture.0, (&a, &c), false).expect("allowed");
+    let removal = plan::remove(&fixture.0, (&a, &c), false).expect("the plan should be accepted");
     assert_eq!((removal.fence, removal.forget), (None, true));
-    assert!(is_rejected(plan::remove(&fixture.0, (&a, &a), true)), "this node responds, so it is up");
+    assert!(is_rejected(plan::remove(&fixture.0, (&a, &a), true)), "a node cannot remove itself");
     assert_eq!(plan::remove(&fixture.0, (&a, &"d".into()), false), Err(Unable::NoSuchNode));
-    let removal =
-        plan::remove(&fixture.0, (&a, &"d".into()), true).expect("a member that never joined the map");
+    let removal = plan::remove(&fixture.0, (&a, &"d".into()), true)
+        .expect("a Raft member that is not in the map should be removable");
     assert_eq!((removal.fence, removal.forget), (None, false));
 }
 
 #[test]
 fn the_report_reflects_the_map_and_raft_status() {
     let mut fixture = Fixture::new();
-    let shard = fixture.0.holding(Shard(3)).expect("it exists");
+    let shard = fixture.0.holding(Shard(3)).expect("shard 3 should exist");
     let (by, to) = (fixture.incarnation("a"), fixture.incarnation("b"));
     fixture.apply(Command::Release { shard: Shard(3), epoch: shard.epoch, by, to: Some(to) });
     fixture.evict("c");

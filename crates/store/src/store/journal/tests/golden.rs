@@ -16,9 +16,11 @@ use crate::types::{Seq, Time};
 /// Loads a golden row. Each line has a name, a space and hexadecimal bytes.
 fn golden(name: &str) -> Bytes {
     let path = format!("{}/../../tests/golden/journal_v1.hex", env!("CARGO_MANIFEST_DIR"));
-    let text = std::fs::read_to_string(path).expect("golden rows are part of the repository");
-    let line =
-        text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')).expect("a golden row");
+    let text = std::fs::read_to_string(path).expect("the golden file should be readable");
+    let line = text
+        .lines()
+        .find_map(|line| line.strip_prefix(name)?.strip_prefix(' '))
+        .expect("the row should exist");
     (0..line.len() / 2).map(|at| u8::from_str_radix(&line[2 * at..2 * at + 2], 16).unwrap()).collect()
 }
 
@@ -53,7 +55,7 @@ fn a_journal_of_rows_without_decisions_is_adopted_row_by_row() {
     for seq in 1..=3 {
         read.rows.insert((epoch(1), Seq(seq)), Stored::read(golden("row")).unwrap());
     }
-    let Verdict::Adopted(adopted) = adopt(&read, epoch(2)) else { panic!("adopted") };
+    let Verdict::Adopted(adopted) = adopt(&read, epoch(2)) else { panic!("expected Adopted") };
     assert_eq!(adopted.last, Seq(3));
 }
 

@@ -41,7 +41,7 @@ impl Owner {
         }
     }
 
-    /// Relists journals as the worker does after each one ends. Returns their number.
+    /// Relists journals as the worker does whenever a journal ends. Returns how many were relisted.
     fn relist(&mut self) -> usize {
         let relisted = self.listing.entries_to_relist(limits::LIST_ANEW);
         for id in &relisted {
@@ -121,7 +121,7 @@ fn the_mark_never_passes_a_row_and_leaves_few_tombstones_above_it() {
             relisted += 1;
         }
         if let Some(next) = owner.listing.advance(owner.stamps.next()) {
-            assert!(next > mark, "a mark never goes back");
+            assert!(next > mark, "the mark must only advance");
             (mark, marks) = (next, marks + 1);
             graves = graves.split_off(&mark);
         }
@@ -129,10 +129,10 @@ fn the_mark_never_passes_a_row_and_leaves_few_tombstones_above_it() {
         assert!(graves.len() <= bound, "{} tombstones after {n} journals ended", graves.len());
     }
     for n in 0..old {
-        assert!(owner.listing.places(&id(n))[0] >= mark, "the mark must not pass a listed journal");
+        assert!(owner.listing.places(&id(n))[0] >= mark, "a live row must not be below the mark");
     }
-    assert!((10..=150).contains(&marks), "{marks} marks");
-    assert!(relisted < 30_000 / 2, "{relisted} rows were listed anew");
+    assert!((10..=150).contains(&marks), "the mark advanced {marks} times");
+    assert!(relisted < 30_000 / 2, "{relisted} journals were relisted");
 }
 
 #[test]
@@ -149,7 +149,7 @@ fn relisting_costs_less_than_one_row_per_ended_journal() {
         relisted += owner.relist();
         let _ = owner.listing.advance(owner.stamps.next());
     }
-    assert!(relisted > 0 && relisted <= 15_000, "{relisted} rows were listed anew");
+    assert!(relisted > 0 && relisted <= 15_000, "{relisted} journals were relisted");
 }
 
 #[test]

@@ -92,7 +92,7 @@ fn a_checkpoint_replaces_everything_below_it() {
         ids: vec![],
         state: vec![],
     });
-    let Verdict::Adopted(adopted) = adopt(&read, epoch(3)) else { panic!("adopted") };
+    let Verdict::Adopted(adopted) = adopt(&read, epoch(3)) else { panic!("expected Adopted") };
     assert_eq!((adopted.last, adopted.watermark), (Seq(6), Seq(5)));
     assert_eq!(adopted.chain, vec![(epoch(1), Seq(5)), (epoch(2), Seq(6))]);
 }
@@ -100,7 +100,7 @@ fn a_checkpoint_replaces_everything_below_it() {
 #[test]
 fn a_claim_copies_the_rows_above_the_watermark_byte_for_byte() {
     let read = read(&[(1, &[])], &[(1, 1, "a", 0), (1, 2, "b", 1), (1, 3, "c", 1)]);
-    let Verdict::Adopted(adopted) = adopt(&read, epoch(2)) else { panic!("adopted") };
+    let Verdict::Adopted(adopted) = adopt(&read, epoch(2)) else { panic!("expected Adopted") };
     let writes = claim::claim(&ID, epoch(2), &adopted);
     let values: Vec<_> = writes
         .iter()
@@ -109,7 +109,7 @@ fn a_claim_copies_the_rows_above_the_watermark_byte_for_byte() {
     assert_eq!(
         (writes.len(), values.iter().filter(|is| **is).count()),
         (3, 1),
-        "the claim holds the epoch start, b and c; a is already final"
+        "the claim should hold the epoch start and events 2 and 3; event 1 is already published"
     );
 }
 
@@ -154,7 +154,7 @@ fn a_decision_is_adopted_whole_or_not_at_all() {
     let whole = decided(&[("a", 0), ("b", 2), ("c", 1), ("d", 0)], 1);
     assert_eq!(texts(&adopt(&whole, epoch(2))), "a b c d");
     let torn = decided(&[("a", 0), ("b", 2), ("c", 1)], 1);
-    let Verdict::Adopted(adopted) = adopt(&torn, epoch(2)) else { panic!("adopted") };
+    let Verdict::Adopted(adopted) = adopt(&torn, epoch(2)) else { panic!("expected Adopted") };
     assert_eq!((adopted.last, adopted.chain, adopted.rows.len()), (Seq(1), vec![(epoch(1), Seq(1))], 1));
     // If its last row arrives after the claim, the decision stays outside the chain.
     let mut later = whole;
@@ -284,7 +284,7 @@ fn a_missing_required_field_is_an_error() {
     }
     let odd = [1, 0xa2, 0x00, 0x05, 0x01, 0x83, 0x01, 0x02, 0x03];
     assert!(EpochStart::read(&odd).is_err(), "a chain with an incomplete pair is invalid");
-    assert!(record::read_part(&[1, 0x9f, 0xff]).is_err(), "a list without a length");
+    assert!(record::read_part(&[1, 0x9f, 0xff]).is_err(), "an indefinite-length array is invalid");
 }
 
 #[test]

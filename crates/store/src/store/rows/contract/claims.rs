@@ -41,7 +41,7 @@ pub async fn one_of_many(ground: &Ground) {
     let answers = join_all(claims).await;
     let won: Vec<usize> = (0..20).filter(|i| answers[*i] == Ok(Swap::Won)).collect();
     assert_eq!(won.len(), 1, "exactly one compare-and-set should succeed: {answers:?}");
-    let winner = Bytes::from(vec![u8::try_from(won[0]).expect("one of twenty")]);
+    let winner = Bytes::from(vec![u8::try_from(won[0]).expect("the index is below 20")]);
     let lost = Ok(Swap::Lost(Some(winner)));
     assert!(
         answers.iter().all(|a| *a == Ok(Swap::Won) || *a == lost),
@@ -53,7 +53,7 @@ pub async fn one_of_many(ground: &Ground) {
 /// keys.
 pub async fn fences(ground: &Ground) {
     let generation =
-        u32::try_from(xxhash_rust::xxh3::xxh3_64(ground.salt.as_bytes()) >> 33).expect("31 bits");
+        u32::try_from(xxhash_rust::xxh3::xxh3_64(ground.salt.as_bytes()) >> 33).expect("31 bits fit in u32");
     let of = |number| FenceKey { generation, number };
     let look = |number| ground.rows.check_fence(of(number));
     for number in [1, 16, 17, 33] {
@@ -62,7 +62,7 @@ pub async fn fences(ground: &Ground) {
     for _ in 0..2 {
         assert_eq!(ground.rows.fence(of(17)).await, Ok(()), "storing a fence is idempotent");
     }
-    assert_eq!(look(17).await, Ok(FenceState::Fenced), "fenced");
+    assert_eq!(look(17).await, Ok(FenceState::Fenced), "the check should find the stored fence");
     for number in [1, 33, 16] {
         assert_eq!(look(number).await, Ok(FenceState::Clean), "the fence of 17 must not apply to {number}");
     }

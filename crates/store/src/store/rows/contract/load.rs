@@ -60,7 +60,7 @@ async fn write_and_read(ground: &Ground, writer: u16) {
         ground.write(vec![put(Table::Journal, &partition, &key, &key)]).await;
         let rows = ground.rows_of(Table::Journal, &partition).await;
         let found = rows.iter().filter(|row| row.clustering.starts_with(&writer.to_be_bytes())).count();
-        assert_eq!(found, usize::from(i) + 1, "writer {writer} finds all it has written");
+        assert_eq!(found, usize::from(i) + 1, "writer {writer} should read back all of its rows");
     }
 }
 

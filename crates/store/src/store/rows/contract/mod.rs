@@ -68,7 +68,7 @@ impl Ground {
                 break;
             }
         }
-        assert_eq!(stored, Ok(()), "a write into a healthy store is stored");
+        assert_eq!(stored, Ok(()), "a write to a healthy store should succeed");
     }
 
     /// Reads a slice, retrying errors. Panics if all attempts fail.
@@ -86,7 +86,7 @@ impl Ground {
     /// All rows of a partition.
     pub async fn rows_of(&self, table: Table, partition: &Bytes) -> Vec<Row> {
         let page = self.read(whole(table, partition)).await;
-        assert!(!page.more, "a page without a limit holds everything");
+        assert!(!page.more, "the whole partition should fit in one page");
         page.rows
     }
 }

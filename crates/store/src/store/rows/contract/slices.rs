@@ -46,7 +46,7 @@ pub async fn bounds(ground: &Ground) {
                 keys.reverse();
             }
             assert_eq!(keys_of(&page.rows), keys, "the slice {expected:?}, reverse {reverse}");
-            assert!(!page.more, "nothing was left out of {expected:?}");
+            assert!(!page.more, "`more` should be false for {expected:?}");
         }
     }
 }
@@ -67,11 +67,11 @@ pub async fn limits(ground: &Ground) {
     for (limit, bytes, count, more) in cases {
         let page = ground.read(Slice { limit, bytes, ..whole(Table::Journal, &partition) }).await;
         assert_eq!(keys_of(&page.rows), (0..count).collect::<Vec<_>>(), "limit {limit}, bytes {bytes}");
-        assert_eq!(page.more, more, "whether limit {limit}, bytes {bytes} leaves rows out");
+        assert_eq!(page.more, more, "wrong `more` flag with limit {limit}, bytes {bytes}");
     }
 }
 
-/// The largest key comes first, and the limit counts from there.
+/// A reverse read starts at the largest key, and applies the limit in that order.
 pub async fn reverse(ground: &Ground) {
     let partition = ground.partition("reverse");
     fill(ground, &partition, 10).await;
@@ -79,7 +79,7 @@ pub async fn reverse(ground: &Ground) {
     assert_eq!((keys_of(&page.rows), page.more), (vec![9, 8, 7], true), "the last three rows");
     let to = Some(Bytes::from_static(&[2]));
     let page = ground.read(Slice { limit: 3, to, reverse: true, ..whole(Table::Journal, &partition) }).await;
-    assert_eq!((keys_of(&page.rows), page.more), (vec![1, 0], false), "the rows before the third, backward");
+    assert_eq!((keys_of(&page.rows), page.more), (vec![1, 0], false), "keys below 2, in descending order");
 }
 
 /// Empty clustering keys and empty values are valid.
@@ -119,13 +119,13 @@ pub async fn partitions_are_apart(ground: &Ground) {
 /// A value of 1 MiB round-trips, and is returned even if it exceeds the byte limit.
 pub async fn big_values(ground: &Ground) {
     let partition = ground.partition("big");
-    let value: Vec<u8> = (0..BIG).map(|i| u8::try_from(i % 251).expect("a remainder of 251")).collect();
+    let value: Vec<u8> = (0..BIG).map(|i| u8::try_from(i % 251).expect("the value is below 251")).collect();
     ground.write(vec![put(Table::Records, &partition, b"1", &value)]).await;
     ground.write(vec![put(Table::Records, &partition, b"2", &value)]).await;
     let page = ground.read(Slice { bytes: 1_000, ..whole(Table::Records, &partition) }).await;
     assert!(page.rows == [row(b"1", &value)] && page.more, "the page holds only the first large row");
     let rows = ground.rows_of(Table::Records, &partition).await;
-    assert!(rows == [row(b"1", &value), row(b"2", &value)], "both big rows, unchanged");
+    assert!(rows == [row(b"1", &value), row(b"2", &value)], "both large rows should be read back unchanged");
 }
 
 /// A partition delete removes all its rows, affects no other partition, and is idempotent.

@@ -64,11 +64,11 @@ pub async fn repeats(ground: &Ground) {
         assert_eq!(
             ground.rows_of(table, &partition).await,
             [row(b"k", b"once")],
-            "{table:?}: a repeated put"
+            "{table:?}: puts should be idempotent"
         );
     }
     for _ in 0..2 {
         ground.write(vec![delete_at(Table::Wakeups, &partition, b"k", 10)]).await;
-        assert_eq!(ground.rows_of(Table::Wakeups, &partition).await, [], "a repeated delete");
+        assert_eq!(ground.rows_of(Table::Wakeups, &partition).await, [], "deletes should be idempotent");
     }
 }

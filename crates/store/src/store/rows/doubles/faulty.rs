@@ -1,4 +1,4 @@
-//! A wrapper that counts, fails and holds calls to a store.
+//! A store wrapper for tests that counts calls, and injects failures and delays.
 
 use std::future::ready;
 use std::sync::Arc;
@@ -25,9 +25,9 @@ pub enum Fault {
 
 #[derive(Default)]
 struct State {
-    /// The writes that still pass, and what happens to later ones.
+    /// How many more writes succeed, and the fault that applies to later ones.
     fault: Option<(usize, Fault)>,
-    /// The reads that still pass before one fails.
+    /// How many more reads succeed before one fails.
     reads_until_failure: Option<usize>,
     is_full: bool,
     reads: Vec<Slice>,
@@ -50,29 +50,29 @@ pub struct Faulty<R: ?Sized = dyn Rows> {
 }
 
 impl<R: Rows + ?Sized> Faulty<R> {
-    /// Passes every call on until a fault is set.
+    /// Forwards every call to `inner` until a fault is set.
     pub fn new(inner: Arc<R>) -> Self {
         Self { inner, affects: |_| true, state: Mutex::default(), held: watch::Sender::default() }
     }
 
-    /// Restricts faults to some writes. The others always pass, and are not counted.
+    /// Restricts faults to some writes. The others are always forwarded, and are not counted.
     #[must_use]
     pub fn only(self, affects: fn(&Mutation) -> bool) -> Self {
         Self { affects, ..self }
     }
 
-    /// Lets `passing` more writes pass, and applies the fault to all later ones.
+    /// Lets `passing` more writes succeed, and applies the fault to all later ones.
     pub fn after_writes(&self, passing: usize, fault: Fault) {
         self.state.lock().fault = Some((passing, fault));
     }
 
-    /// Lets `passing` more reads pass, and fails the next one.
+    /// Lets `passing` more reads succeed, and fails the next one.
     pub fn fail_read_after(&self, passing: usize) {
         self.state.lock().reads_until_failure = Some(passing);
     }
 
-    /// Lets `passing` more compare-and-set operations pass. The next one is applied but never returns, as if
-    /// its writer were killed.
+    /// Lets `passing` more compare-and-set operations complete. The next one is applied but never returns, as
+    /// if its writer were killed.
     pub fn hang_swap_after(&self, passing: usize) {
         let mut state = self.state.lock();
         state.hanging_swap = Some(state.swaps + passing);
@@ -118,10 +118,10 @@ impl<R: Rows + ?Sized> Faulty<R> {
 
     /// Completes when a write is held.
     pub async fn holds(&self) {
-        self.held.subscribe().wait_for(|held| !held.is_empty()).await.expect("`self` has the sender");
+        self.held.subscribe().wait_for(|held| !held.is_empty()).await.expect("`self` keeps the channel open");
     }
 
-    /// Recovers, stores the held writes even if their writers have ended, and lets the writers continue.
+    /// Ends all faults, stores the held writes (even if their callers were canceled), and wakes the callers.
     pub async fn release(&self) {
         self.recover();
         for batch in self.held() {

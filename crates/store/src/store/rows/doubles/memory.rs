@@ -18,7 +18,7 @@ use crate::store::rows::{
 /// Rows by clustering key, each with its timestamp. A deleted row has no value.
 type Partition = BTreeMap<Bytes, (i64, Option<Bytes>)>;
 
-/// Every call completes at once.
+/// An in-memory store whose calls complete immediately.
 #[derive(Default)]
 pub struct Memory {
     partitions: Mutex<BTreeMap<(Table, Bytes), Partition>>,
@@ -34,7 +34,7 @@ impl Memory {
         Self { page_rows: Some(rows), ..Self::default() }
     }
 
-    /// A backup of its rows.
+    /// Copies the rows into a new store, to simulate a backup.
     pub fn copy(&self) -> Arc<Self> {
         Arc::new(Self { partitions: Mutex::new(self.partitions.lock().clone()), ..Self::default() })
     }

@@ -41,7 +41,7 @@ impl Dice {
 
     /// An index below `bound`.
     pub fn index(&mut self, bound: usize) -> usize {
-        usize::try_from(self.below(bound as u64)).expect("fits in memory")
+        usize::try_from(self.below(bound as u64)).expect("the value fits in usize")
     }
 }
 
@@ -64,7 +64,7 @@ impl Bytes {
         match write {
             Write::Length(length) => bytes.resize(*length, 0),
             Write::Data(at, data) => {
-                let at = usize::try_from(*at).expect("fits in memory");
+                let at = usize::try_from(*at).expect("the value fits in usize");
                 if bytes.len() < at + data.len() {
                     bytes.resize(at + data.len(), 0);
                 }
@@ -104,7 +104,8 @@ impl Bytes {
     }
 }
 
-/// A hook that runs before each access to the log, when readers must not see the write yet.
+/// A hook that runs before each write or sync of the log. Tests use it to check that unsynced writes are
+/// invisible.
 pub type Peek = Box<dyn FnMut() + Send>;
 
 #[derive(Default)]
@@ -120,7 +121,7 @@ struct State {
     on_death: Option<Arc<tokio::sync::Notify>>,
 }
 
-/// The disk; clones share it.
+/// A simulated disk. Clones refer to the same disk.
 #[derive(Clone, Default)]
 pub struct Disk {
     state: Arc<Mutex<State>>,
@@ -269,14 +270,14 @@ impl StorageBackend for File {
             return Err(io::Error::other("this process is dead"));
         }
         let bytes = if self.log { &state.log.cached } else { &state.store.cached };
-        let at = usize::try_from(offset).expect("fits in memory");
+        let at = usize::try_from(offset).expect("the value fits in usize");
         let found = bytes.get(at..at + out.len()).ok_or(io::ErrorKind::UnexpectedEof)?;
         out.copy_from_slice(found);
         Ok(())
     }
 
     fn set_len(&self, len: u64) -> io::Result<()> {
-        let len = usize::try_from(len).expect("fits in memory");
+        let len = usize::try_from(len).expect("the value fits in usize");
         self.room_for(len)?;
         self.access(|bytes| bytes.write(Write::Length(len)))
     }
@@ -288,7 +289,7 @@ impl StorageBackend for File {
 
     fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
         self.peek();
-        self.room_for(usize::try_from(offset).expect("fits in memory") + data.len())?;
+        self.room_for(usize::try_from(offset).expect("the value fits in usize") + data.len())?;
         self.access(|bytes| bytes.write(Write::Data(offset, data.to_vec())))
     }
 }

@@ -32,7 +32,7 @@ struct State {
 impl Handover {
     pub(super) fn put(&self, lap: Arc<Frozen>) {
         let before = self.state.lock().lap.replace(lap);
-        assert!(before.is_none(), "a lap is left only when the one before it is flushed");
+        assert!(before.is_none(), "the previous lap must be flushed before the next is handed over");
         self.changed.notify_all();
     }
 
@@ -158,7 +158,7 @@ fn reopen(shared: &Shared) -> bool {
         }
         match shared.open_database() {
             Ok(database) => {
-                // Clear the flag first, so that a failure on the new database is not overwritten.
+                // Clear the flag first, so that a request to reopen the new database cannot be lost.
                 shared.handover.state.lock().needs_reopen = false;
                 *shared.database.write() = Some(database);
                 shared.stats.reopened.fetch_add(1, Ordering::Relaxed);

@@ -53,7 +53,7 @@ pub(super) struct Deletion {
 #[derive(Debug, Default)]
 pub(super) struct Progress {
     outcomes: Vec<Outcome>,
-    /// The number of partitions that each of `Group::deletions` has finished.
+    /// For each entry of `Group::deletions`, the number of partitions that are now fully deleted.
     gone: Vec<usize>,
 }
 
@@ -144,7 +144,7 @@ impl Group {
                 (Job::CompareAndSet { reply, .. }, Outcome::CompareAndSet(claim)) => {
                     drop(reply.send(Ok(claim)))
                 }
-                (Job::CompareAndSet { .. }, _) => unreachable!("a claim's outcome is a claim"),
+                (Job::CompareAndSet { .. }, _) => unreachable!("the outcome must match the kind of job"),
             }
         }
     }

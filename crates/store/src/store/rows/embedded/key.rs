@@ -36,7 +36,7 @@ pub(super) const fn tag(table: Table) -> u8 {
     }
 }
 
-/// Whether a partition key can be stored; its length has two bytes.
+/// Whether a partition key can be stored; its length must fit in two bytes.
 pub(super) fn fits(partition: &[u8]) -> bool {
     u16::try_from(partition.len()).is_ok()
 }
@@ -45,7 +45,7 @@ pub(super) fn fits(partition: &[u8]) -> bool {
 pub(super) fn prefix(out: &mut Vec<u8>, table: Table, partition: &[u8]) {
     out.clear();
     out.push(tag(table));
-    let length = u16::try_from(partition.len()).expect("the length was checked when the batch came in");
+    let length = u16::try_from(partition.len()).expect("the key length was validated before queueing");
     out.extend_from_slice(&length.to_be_bytes());
     out.extend_from_slice(partition);
 }
@@ -74,7 +74,7 @@ pub(super) fn table_range(table: Table) -> std::ops::Range<[u8; 1]> {
     [tag(table)]..[tag(table) + 1]
 }
 
-/// The partition and clustering key within a key of the file; `None` if it is damaged.
+/// Splits a database key into its partition and clustering keys; `None` if it is damaged.
 pub(super) fn split(key: &[u8]) -> Option<(&[u8], &[u8])> {
     let length = u16::from_be_bytes(key.get(1..HEAD)?.try_into().ok()?);
     key.get(HEAD..)?.split_at_checked(usize::from(length))

@@ -56,7 +56,7 @@ pub use self::stats::{COMMIT_BUCKETS_MICROS, Stats};
 /// How to open a store.
 #[derive(Clone)]
 pub struct Options {
-    /// The directory; created if it is missing. One process at a time.
+    /// The directory; created if it is missing. Only one process may use it at a time.
     pub dir: PathBuf,
     /// Free bytes below which new input is rejected.
     pub reserve_bytes: u64,
@@ -66,7 +66,7 @@ pub struct Options {
     pub readers: usize,
     /// The fatal error handler.
     pub die: Die,
-    /// No threads: the test steps writer, flusher and readers itself.
+    /// Starts no threads, so that a test can run the writer, flusher and readers step by step.
     #[cfg(test)]
     pub(crate) by_hand: bool,
 }
@@ -346,7 +346,7 @@ impl Drop for Embedded {
 
 #[expect(
     clippy::disallowed_methods,
-    reason = "the store's threads are outside every simulation, as its files are"
+    reason = "the store's threads never run in a simulation, so they may read the real clock"
 )]
 fn now() -> std::time::Instant {
     std::time::Instant::now()
@@ -377,10 +377,10 @@ impl Rows for Embedded {
             | Mutation::Delete { partition, .. }
             | Mutation::DeletePartition { partition, .. } => key::fits(partition),
         };
-        assert!(batch.mutations.iter().all(fits), "a partition key is shorter than 64 KiB");
+        assert!(batch.mutations.iter().all(fits), "a partition key must be shorter than 64 KiB");
         let (reply, answer) = oneshot::channel();
         let weight = weigh(&batch.mutations);
-        assert!(weight.bytes <= limits::STORE_QUEUE_BYTES, "a batch is smaller than the queue");
+        assert!(weight.bytes <= limits::STORE_QUEUE_BYTES, "a batch must fit in the write queue");
         let queued = self.shared.enqueue(Job::Write { batch, reply }, weight);
         Box::pin(async move {
             queued.map_err(WriteError::Refused)?;
@@ -389,7 +389,7 @@ impl Rows for Embedded {
     }
 
     fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
-        assert!(key::fits(&slice.partition), "a partition key is shorter than 64 KiB");
+        assert!(key::fits(&slice.partition), "a partition key must be shorter than 64 KiB");
         let (reply, answer) = oneshot::channel();
         self.shared.stats.reads.fetch_add(1, Ordering::Relaxed);
         let queued = self.shared.reads.push(Read { slice, reply }, Weight { ops: 1, bytes: 0 });
@@ -419,8 +419,8 @@ impl Rows for Embedded {
     ) -> Pending<Result<Swap, WriteError>> {
         let is_claimed =
             matches!(table, Table::Cluster | Table::Config | Table::ChannelAddresses | Table::Privacy);
-        assert!(is_claimed, "this table is never changed by compare-and-set");
-        assert!(key::fits(&key.0), "a partition key is shorter than 64 KiB");
+        assert!(is_claimed, "this table does not support compare-and-set");
+        assert!(key::fits(&key.0), "a partition key must be shorter than 64 KiB");
         let (reply, answer) = oneshot::channel();
         let weight = Weight { ops: 1, bytes: value.len() };
         let job = Job::CompareAndSet { at: (table, key.0, key.1), values: (expected, value), reply };

@@ -1,6 +1,6 @@
 //! Decides how many writes a commit waits for. Batching matters because a sync costs as much CPU time as
-//! several messages, and because small commits also prevent batching in the other stages of a send. This
-//! module has no clock and no lock.
+//! processing several messages. Small commits also reduce batching in the other stages of message processing.
+//! This module has no clock and no lock.
 
 use std::time::Duration;
 

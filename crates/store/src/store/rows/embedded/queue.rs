@@ -80,7 +80,8 @@ impl<T> Queue<T> {
         Ok(())
     }
 
-    /// Waits until `wanted` entries are queued, but no longer than `within`. Only for a queue with one consumer.
+    /// Waits until `wanted` entries are queued, but no longer than `within`. The queue must have only one
+    /// consumer.
     pub(super) fn gather(&self, wanted: usize, within: Duration) {
         let mut state = self.state.lock();
         if state.entries.len() < wanted && !state.closed {

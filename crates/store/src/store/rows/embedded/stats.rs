@@ -3,7 +3,7 @@
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
-/// Upper bounds of the commit time's buckets, in microseconds; a last bucket holds what is slower.
+/// Upper bounds of the commit latency histogram, in microseconds. One extra bucket counts slower commits.
 pub const COMMIT_BUCKETS_MICROS: [u64; 10] =
     [250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 100_000, 500_000, 2_000_000];
 
@@ -12,17 +12,18 @@ pub const COMMIT_BUCKETS_MICROS: [u64; 10] =
 pub struct Stats {
     /// Groups of writes that became durable.
     pub commits: AtomicU64,
-    /// Rows put or deleted by them.
+    /// Rows put or deleted by those commits.
     pub rows: AtomicU64,
-    /// Bytes of keys and values in them.
+    /// Bytes of keys and values in those commits.
     pub bytes: AtomicU64,
-    /// Groups per bucket of [`COMMIT_BUCKETS_MICROS`], not cumulative; the last entry is everything slower.
+    /// Commits per bucket of [`COMMIT_BUCKETS_MICROS`], not cumulative. The last entry is the overflow
+    /// bucket.
     pub commit_buckets: [AtomicU64; COMMIT_BUCKETS_MICROS.len() + 1],
-    /// Sum of the times of all groups, in microseconds.
+    /// Total duration of all commits, in microseconds.
     pub commit_micros: AtomicU64,
     /// Checkpoints: flushes of the write-ahead log's changes to the database.
     pub checkpoints: AtomicU64,
-    /// Sum of the times of all checkpoints, in microseconds.
+    /// Total duration of all checkpoints, in microseconds.
     pub checkpoint_micros: AtomicU64,
     /// Queued operations.
     pub queue_depth: AtomicU64,

@@ -170,7 +170,8 @@ impl Writer {
         Ok(())
     }
 
-    /// Commits changes that exceed a lap directly to the database, under a lap number that the log skips.
+    /// Commits changes that are too large for the log directly to the database. They use up a lap number, but
+    /// nothing is written to the log for that lap.
     fn store_without_log(&mut self, changes: Changes) -> Result<(), Ended> {
         self.rotate_lap()?;
         self.wait_for_flusher()?;

@@ -1,6 +1,6 @@
-//! Rewrites a stopped store so that its files hold only live rows. An interruption at any point leaves a complete
-//! store: the log is cleared only after the database holds all of it, and the copy replaces the database by a
-//! rename.
+//! Rewrites a stopped store so that its files hold only live rows. An interruption at any point leaves a
+//! complete store: the log is cleared only after the database holds all of the log's changes, and the copy
+//! replaces the database by a rename.
 
 use std::path::Path;
 
@@ -35,7 +35,7 @@ pub enum CompactError {
     Failed(#[from] Error),
 }
 
-/// Compacts the store in `options.dir`. `progress` gets the numbers of copied rows and of all rows.
+/// Compacts the store in `options.dir`. `progress` receives the number of rows copied so far and the total.
 ///
 /// # Errors
 /// There is no store, another process is using it, or a file cannot be read or written.
@@ -50,7 +50,7 @@ pub fn compact(options: Options, progress: &mut dyn FnMut(u64, u64)) -> Result<C
     let old = shared.database.write().take().ok_or(Error::DatabaseClosed)?;
     let replaced = replace(&old, (&dir, &before), progress);
     if replaced.is_err() {
-        // If this fails too, the next start removes it.
+        // If this fails too, the next start removes the temporary file.
         let _ = std::fs::remove_file(dir.join(DRAFT));
     }
     let bytes_after = std::fs::metadata(dir.join(STORE)).map_err(Error::from)?.len();
@@ -65,7 +65,7 @@ fn replace(
     use std::os::unix::fs::{MetadataExt, fchown};
 
     let (file, mut new) = Directory::draft(dir, CACHE_BYTES)?;
-    // The node must be able to open it even if root runs this.
+    // Keep the original owner, so that the node can open the file even if root runs the compaction.
     fchown(&file, Some(before.uid()), Some(before.gid())).map_err(Error::from)?;
     file.set_permissions(before.permissions()).map_err(Error::from)?;
     let rows = copy(old, &new, progress)?;

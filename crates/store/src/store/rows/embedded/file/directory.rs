@@ -125,8 +125,8 @@ impl Place for Directory {
         if !path.try_exists().map_err(|e| OpenError::io(&path, e))? {
             self.create()?;
         }
-        // Remove any draft left by an interrupted compaction, because later erasures would miss the rows in
-        // it.
+        // Remove any draft left by an interrupted compaction, because it would keep copies of rows that are
+        // erased later.
         let draft = self.path.join(DRAFT);
         match std::fs::remove_file(&draft) {
             Err(e) if e.kind() != io::ErrorKind::NotFound => Err(OpenError::io(&draft, e)),

@@ -52,7 +52,7 @@ pub trait Place: fmt::Debug + Send + Sync + 'static {
     /// The file system could not be queried.
     fn free_bytes(&self) -> io::Result<u64>;
 
-    /// Name for messages.
+    /// The store's name in error messages.
     fn name(&self) -> String;
 }
 

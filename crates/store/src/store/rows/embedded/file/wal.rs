@@ -107,7 +107,7 @@ impl Wal {
         self.at = 0;
     }
 
-    /// Overwrites the log with zeros. All of it must be durable in the database.
+    /// Overwrites the log with zeros. All of its changes must already be durable in the database.
     pub(in super::super) fn clear(&mut self) -> io::Result<()> {
         let (length, zeros) = (self.backend.len()?, vec![0; 1 << 20]);
         for offset in (0..length).step_by(zeros.len()) {
@@ -128,8 +128,8 @@ impl Wal {
         let mut head = [0; HEAD];
         self.backend.read(self.position(), &mut head)?;
         let word =
-            |i: usize| u64::from_le_bytes(head[i..i + 8].try_into().expect("eight of thirty-two bytes"));
-        let length = u32::from_le_bytes(head[..4].try_into().expect("four of thirty-two bytes")) as usize;
+            |i: usize| u64::from_le_bytes(head[i..i + 8].try_into().expect("the slice is 8 bytes long"));
+        let length = u32::from_le_bytes(head[..4].try_into().expect("the slice is 4 bytes long")) as usize;
         if (word(12), word(20)) != (self.lap, self.index) || self.at + padded(length) > self.half {
             return Ok(None);
         }
@@ -170,7 +170,7 @@ fn size(key: &Bytes, change: Option<&Bytes>) -> usize {
 /// Encodes the key's length, the value's length or `DELETED`, the key and the value. Four bytes suffice for a
 /// length, because a batch is far smaller than 4 GiB.
 fn push(out: &mut Vec<u8>, key: &Bytes, change: Option<&Bytes>) {
-    let length = |bytes: &Bytes| u32::try_from(bytes.len()).expect("a batch is smaller than the queue");
+    let length = |bytes: &Bytes| u32::try_from(bytes.len()).expect("a batch is smaller than 4 GiB");
     out.extend_from_slice(&length(key).to_le_bytes());
     out.extend_from_slice(&change.map_or(DELETED, length).to_le_bytes());
     out.extend_from_slice(key);

@@ -1,4 +1,4 @@
-//! Opening and closing, and the errors that an operator can meet.
+//! Tests of opening and closing the store, and of the errors that operators may see.
 
 use super::*;
 use crate::store::rows::contract::{put, row};

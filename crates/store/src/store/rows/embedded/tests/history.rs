@@ -1,5 +1,5 @@
-//! The oracle of the power failure tests: each row's writes in order, and the oldest value that it may still
-//! have.
+//! The oracle of the power failure tests. It records each row's writes in order, and tracks which of them a
+//! read may still return.
 
 use std::collections::BTreeMap;
 
@@ -10,9 +10,10 @@ pub(super) type At = (Table, u8, u8);
 
 #[derive(Debug)]
 struct Line {
-    /// The values in the order of the writes; `None` is a delete. The first one is what was there at the start.
+    /// The values in the order of the writes; `None` is a delete. The first entry is the initial value.
     writes: Vec<Option<u64>>,
-    /// The index of the last write that was acknowledged or seen by a reader. Earlier values must not return.
+    /// The index of the last write that was acknowledged or seen by a reader. Reads must never return an
+    /// earlier value.
     floor: usize,
 }
 
@@ -57,14 +58,14 @@ impl History {
                 Some(position) => line.floor += position,
                 None => {
                     return Err(format!(
-                        "{table:?} {partition}/{key}: found {value:?}, but only {:?} may be there",
+                        "{table:?} {partition}/{key}: found {value:?}, expected one of {:?}",
                         &line.writes[line.floor..]
                     ));
                 }
             }
         }
         match found.keys().find(|key| !self.rows.contains_key(&(table, partition, **key))) {
-            Some(key) => Err(format!("{table:?} {partition}/{key}: nobody wrote it")),
+            Some(key) => Err(format!("{table:?} {partition}/{key}: this row was never written")),
             None => Ok(()),
         }
     }

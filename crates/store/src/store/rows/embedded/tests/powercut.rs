@@ -1,4 +1,4 @@
-//! Power failures and kills under load lose no row that was acknowledged or read.
+//! Tests that every row that was acknowledged or read survives power failures and process kills under load.
 //!
 //! The test steps the writer and the readers on one thread, so a seed reproduces a run exactly.
 
@@ -31,9 +31,9 @@ struct Run {
     disk: Disk,
     dice: Dice,
     history: History,
-    /// Grows with each write: the value and the timestamp of a row.
+    /// Incremented for each write, and used as both the row's value and its timestamp.
     clock: u64,
-    /// This and `cuts` are counted to verify that the run was not trivial.
+    /// Acknowledged writes and power failures (`cuts`) are counted to verify that the run was not trivial.
     acked: u64,
     cuts: u64,
 }
@@ -56,18 +56,18 @@ impl Run {
         }
     }
 
-    /// `None` when the process died while it opened the store.
+    /// Starts a process. Returns `None` if it dies while opening the store.
     fn start(&mut self) -> Result<Option<Process>, String> {
         let options = Options { by_hand: true, ..options() };
         match Shared::open(Box::new(self.disk.clone()), options) {
             Ok((shared, wal)) => {
-                // A store that is closing does not wait for a dead disk to come back.
+                // Mark the store as closing, so that it does not retry forever after the disk fails.
                 *shared.closing.0.lock() = true;
                 let writer = Writer::new(shared.clone(), wal);
                 Ok(Some(Process { store: Arc::new(Embedded { shared, threads: Mutex::default() }), writer }))
             }
             Err(_) if self.disk.dead() => Ok(None),
-            Err(e) => Err(format!("the store does not open: {e}")),
+            Err(e) => Err(format!("cannot open the store: {e}")),
         }
     }
 
@@ -209,7 +209,7 @@ impl Run {
         for table in TABLES {
             for partition in 0..PARTITIONS {
                 let partition = u8::try_from(partition).unwrap();
-                let found = read(&process.store, table, partition).ok_or("no answer after a start")?;
+                let found = read(&process.store, table, partition).ok_or("read failed after restart")?;
                 self.history.shown(table, partition, &found)?;
             }
         }
@@ -248,7 +248,7 @@ fn a_thousand_power_failures_lose_nothing() {
         acked += run.acked;
         cuts += run.cuts;
     }
-    assert!(acked > 20_000 && cuts >= 1_000, "{acked} writes acknowledged, {cuts} cuts");
+    assert!(acked > 20_000 && cuts >= 1_000, "only {acked} acknowledged writes and {cuts} power failures");
 }
 
 #[test]
