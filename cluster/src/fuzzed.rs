@@ -39,7 +39,8 @@ pub const READERS: [(&str, Reader); 5] = [
     }),
 ];
 
-/// A fuzzer cannot guess checksums, so the input is used both as a raw frame and as a frame's operations.
+/// A fuzzer cannot guess checksums, so besides decoding the input as a frame, this also parses it as a list
+/// of operations and builds a valid frame from them.
 fn raft_log(bytes: &[u8]) {
     let _ = (frame::decode(bytes, None), frame::has_later_frame(bytes, 0));
     if let Ok(ops) = postcard::from_bytes::<Vec<Op>>(bytes) {

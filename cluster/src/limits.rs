@@ -6,17 +6,17 @@ pub use crate::ownership::limits::*;
 
 /// The size of a log segment, in bytes.
 pub const SEGMENT_BYTES: u64 = 1 << 20;
-/// Writes queued for the log's writer thread.
+/// The maximum number of writes queued for the log's writer thread.
 pub const WAL_QUEUE: usize = 4096;
-/// Operations per group commit.
+/// The maximum number of operations per group commit.
 pub const WAL_GROUP: usize = 8192;
 /// The maximum size of a Raft frame, which the transport must support.
 pub const FRAME_BYTES_MAX: usize = 1 << 20;
-/// Frames in flight in an in-process pipe.
+/// The maximum number of frames in flight in an in-process pipe.
 pub const LOCAL_PIPE_FRAMES: usize = 64;
-/// Entries per frame. The largest entry is a join of 5 KiB, so these always fit.
+/// The maximum number of entries per frame. They always fit, because the largest entry (a join) is 5 KiB.
 pub const ENTRIES_PER_APPEND: u64 = 128;
-/// Requests in flight per append stream.
+/// The maximum number of requests in flight per append stream.
 pub const APPENDS_UNDER_WAY: usize = 16;
 /// The maximum number of replies that may be outstanding for dropped streams. With more, the pipe is
 /// replaced.
@@ -29,35 +29,35 @@ pub const SEND_WAIT: Duration = Duration::from_millis(1000);
 pub const CONNECT_WAIT: Duration = Duration::from_millis(1000);
 /// The timeout for the greeting on an accepted pipe.
 pub const GREETING_WAIT: Duration = Duration::from_secs(2);
-/// How long a whole snapshot may take.
+/// The timeout for transferring a whole snapshot.
 pub const SNAPSHOT_WAIT: Duration = Duration::from_secs(10);
-/// Bytes of a snapshot in one frame.
+/// The maximum number of snapshot bytes per frame.
 pub const SNAPSHOT_CHUNK: usize = 256 << 10;
-/// Bytes of a snapshot.
+/// The maximum size of a snapshot.
 pub const SNAPSHOT_BYTES_MAX: usize = 16 << 20;
-/// Queued calls per member.
+/// The maximum number of queued calls per member.
 pub const CALLS_WAITING: usize = 256;
-/// Calls handled concurrently per pipe.
+/// The maximum number of calls handled concurrently per pipe.
 pub const CALLS_SERVED: usize = 256;
-/// How long the task that sends calls to a member is kept while it is idle and disconnected.
+/// The task that sends calls to a member exits after it has been idle and disconnected for this long.
 pub const CALLER_IDLE: Duration = Duration::from_secs(30);
 /// How long the leader works on a request before it reports an unknown outcome.
 pub const ASK_SERVED: Duration = Duration::from_secs(5);
-/// Pending proposals per node.
+/// The maximum number of pending proposals per node.
 pub const PROPOSALS: usize = 256;
-/// Open incoming pipes.
+/// The maximum number of open incoming pipes.
 pub const PIPES: usize = 1024;
 /// The delay before a proposal is retried, unless the leader changes first.
 pub const RETRY_PAUSE: Duration = Duration::from_millis(10);
 /// The delay between rounds of join attempts.
 pub const JOIN_PAUSE: Duration = Duration::from_millis(100);
-/// Consecutive redirects that are followed without a delay.
+/// How many consecutive redirects are followed without a delay.
 pub const LEADER_HINTS: usize = 3;
 /// How long to wait for a stopped member to unlock its directory.
 pub const RELEASE_WAIT: Duration = Duration::from_secs(5);
 /// How often the leader reviews the set of voters.
 pub const POLICY_EVERY: Duration = Duration::from_millis(500);
-/// Entries by which a learner may lag and still be promoted.
+/// A learner is promoted only if it lags by at most this many entries.
 pub const VOTER_LAG: u64 = 100;
 /// The capacity of openraft's internal channels.
 pub const RAFT_QUEUE: u64 = 4096;

@@ -12,7 +12,7 @@ use crate::limits;
 /// Applies the command at log position `index`.
 ///
 /// # Errors
-/// The command was rejected, and the map is unchanged.
+/// Returns the reason if the command is rejected. The map is then unchanged.
 pub fn apply(map: &mut Map, command: &Command, index: u64) -> Result<Answer, Refusal> {
     if let Command::Found { generation, shards } = command {
         return bootstrap(map, *generation, *shards);

@@ -11,7 +11,7 @@ use super::words::{Addresses, Epoch, Incarnation, NodeName, Nonce, Shard};
 pub enum Command {
     /// Bootstraps the map; the first command of a new log.
     Found {
-        /// The generation taken from the store, from 1 to 2^20 − 1.
+        /// The generation number that was allocated in the store, from 1 to 2^20 − 1.
         generation: u32,
         /// The number of shards, which never changes.
         shards: u16,

@@ -4,9 +4,9 @@
 //!
 //! It imports no other crate of this workspace. Start at `apply.rs`.
 //!
-//! It implements rules 1 to 3 and 13 of the ownership protocol. A shard leaves a live incarnation only through
-//! a release that the incarnation proposed (trace F5), and every change of owner raises the shard's epoch, even
-//! back to the same node. Commands are idempotent, because a proposal with an unknown outcome is retried.
+//! It implements rules 1 to 3 and 13 of the ownership protocol. An active incarnation loses a shard only by
+//! releasing it (trace F5). Every assignment raises the shard's epoch, even if the owner stays the same.
+//! Commands are idempotent, because a proposal with an unknown outcome is retried.
 
 mod apply;
 mod command;

@@ -53,7 +53,8 @@ fn largest_deficit(deficits: &BTreeMap<Incarnation, usize>) -> Option<Incarnatio
     deficits.iter().fold(None, first).filter(|(_, deficit)| *deficit > 0).map(|(at, _)| at)
 }
 
-/// The target number of shards for each incarnation that is up. The most loaded ones keep the remainder.
+/// The target number of shards for each incarnation that is up. If the shards do not divide evenly, the most
+/// loaded incarnations keep one extra each.
 fn targets(map: &Map) -> BTreeMap<Incarnation, usize> {
     let loads = loads(map);
     let owned = map.shards().filter(|(_, holding)| holding.owner.is_some()).count();

@@ -32,8 +32,8 @@ impl From<&str> for NodeName {
     }
 }
 
-/// A node from joining until its eviction. The number is the log index of the join, so it is never 0 and
-/// never reused within a generation.
+/// One period of a node's membership, from its join until its eviction. The number is the log index of the
+/// join, so it is never 0 and never reused within a generation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Incarnation(pub u64);
 
@@ -61,13 +61,13 @@ impl fmt::Display for Shard {
 pub struct Epoch(pub u64);
 
 impl Epoch {
-    /// The epoch `counter` of a generation.
+    /// Builds an epoch from its generation and counter.
     #[must_use]
     pub const fn new(generation: u32, counter: u32) -> Self {
         Self(((generation as u64) << 32) | counter as u64)
     }
 
-    /// The generation that the cluster took at its bootstrap.
+    /// The generation that was allocated when the cluster was bootstrapped.
     #[must_use]
     pub const fn generation(self) -> u32 {
         (self.0 >> 32) as u32

@@ -1,4 +1,5 @@
-//! The contract's checks. Each restores all members before it returns, so they can run in sequence.
+//! The checks that every implementation of the replicated map must pass. Each restores all members before it
+//! returns, so they can run in sequence.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -109,15 +110,18 @@ pub async fn cut_off(ground: &dyn Ground) -> Option<Duration> {
         wait_for_failover(ground, leader).await;
         gap = began.elapsed();
         // An isolated leader must acknowledge nothing, even if it still considers itself the leader.
-        let alone = ground.member(leader).expect("it should be running");
+        let alone = ground.member(leader).expect("the isolated leader should be running");
         let (owner, _) = held(&alone.map(), Shard(0));
-        let depose = Command::Depose { incarnation: owner.expect("owned"), reason: Reason::Silent };
+        let depose = Command::Depose {
+            incarnation: owner.expect("shard 0 should have an owner"),
+            reason: Reason::Silent,
+        };
         let answer = alone.propose(depose, Duration::from_millis(300)).await;
         assert!(answer.is_err(), "a proposal succeeded at an isolated member: {answer:?}");
         ground.heal();
     })
     .await;
-    // The eviction that it proposed may have been committed after the partition healed.
+    // The eviction that the isolated leader proposed may have been committed after the partition healed.
     rejoin(ground).await;
     Some(gap)
 }
@@ -137,7 +141,7 @@ async fn rejoin(ground: &dyn Ground) {
 
 /// Waits until a proposal succeeds at a member other than `excluded`.
 async fn wait_for_failover(ground: &dyn Ground, excluded: usize) {
-    let other = (0..ground.size()).find(|at| *at != excluded).expect("a second member exists");
+    let other = (0..ground.size()).find(|at| *at != excluded).expect("the group should have a second member");
     // This command changes nothing; only its response matters.
     let answer = insist(ground, other, &Command::SetLevel { level: 0 }).await;
     assert_eq!(answer, Answer::Unchanged);

@@ -49,7 +49,7 @@ impl History {
         self.unknown.load(Relaxed)
     }
 
-    /// Proposes at one member until the history ends.
+    /// Sends proposals through one member until the workload is stopped.
     pub async fn run(&self, ground: &dyn Ground, at: usize, lane: usize) {
         for round in lane.. {
             if self.over.load(Relaxed) {
@@ -112,7 +112,7 @@ fn in_order(raised: &[&Raised]) {
     let mut earliest_end: Option<&Raised> = None;
     for at in raised.iter().rev() {
         if let Some(higher) = earliest_end {
-            assert!(at.began <= higher.ended, "{at:?} was asked for after {higher:?} was answered");
+            assert!(at.began <= higher.ended, "{at:?} started after {higher:?} had finished");
         }
         if earliest_end.is_none_or(|higher| at.ended < higher.ended) {
             earliest_end = Some(at);
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    #[should_panic(expected = "was asked for after")]
+    #[should_panic(expected = "started after")]
     fn a_later_proposal_with_a_lower_epoch_is_detected() {
         in_order(&[&raised(1, 5, 9), &raised(2, 6, 8), &raised(3, 1, 3)]);
     }

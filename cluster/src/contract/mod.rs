@@ -51,7 +51,7 @@ pub trait Ground: Send + Sync {
     /// How many members there are, running or not.
     fn size(&self) -> usize;
 
-    /// A member, if it runs.
+    /// The member at this index, or `None` if it is not running.
     fn member(&self, at: usize) -> Option<Arc<dyn Agreement>>;
 
     /// The leader, as far as the members know.
@@ -141,6 +141,6 @@ pub async fn a_moment() {
 
 /// A shard's owner and epoch.
 fn held(view: &View, shard: Shard) -> (Option<Incarnation>, Epoch) {
-    let holding = view.map.holding(shard).expect("the check's shards exist");
+    let holding = view.map.holding(shard).expect("the shard should exist");
     (holding.owner, holding.epoch)
 }

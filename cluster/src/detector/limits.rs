@@ -10,7 +10,7 @@ pub const TICK: Duration = Duration::from_millis(20);
 pub const STALL: Duration = Duration::from_millis(40);
 /// The minimum heartbeat timeout.
 pub const SUSPECT_AFTER: Duration = Duration::from_millis(500);
-/// The maximum timeout that irregular heartbeats can cause. False alarms multiply it further.
+/// Irregular heartbeats raise a peer's timeout up to this value. False alarms can raise it further.
 pub const SUSPECT_AT_MOST: Duration = Duration::from_secs(10);
 /// The timeout as a multiple of the p99 of recent heartbeat gaps.
 pub const GAPS: u32 = 8;
@@ -30,15 +30,15 @@ pub const REMEMBERED: usize = 512;
 /// Evictions after a heartbeat timeout are rate-limited by a budget. This is its minimum size;
 /// [`SILENT_SHARE`] raises it in large clusters.
 pub const SILENT_AT_ONCE: usize = 2;
-/// The budget allows one eviction by timeout for every this many peers.
+/// The number of peers is divided by this value to give the size of the eviction budget.
 pub const SILENT_SHARE: usize = 3;
 /// The time in which an empty eviction budget refills.
 pub const SILENT_PER: Duration = Duration::from_secs(30);
-/// Peers that are watched.
+/// The maximum number of monitored peers.
 pub const SUBJECTS: usize = 256;
-/// Incoming heartbeat connections, one per peer.
+/// The maximum number of incoming heartbeat connections. Each peer has one.
 pub const LISTENERS: usize = 512;
-/// Connections that wait for the detector's thread.
+/// The maximum number of connections that are queued for the detector's thread.
 pub const INTAKE: usize = 64;
 /// The initial and maximum backoff for reopening a heartbeat connection.
 pub const RETRY: (Duration, Duration) = (Duration::from_millis(20), Duration::from_secs(1));

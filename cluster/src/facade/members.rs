@@ -1,5 +1,5 @@
 //! Raft membership: joining, promotion, removal and leadership transfer. This is separate from joining the
-//! ownership map, which takes a `Command::Join`.
+//! ownership map, which requires a `Command::Join`.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

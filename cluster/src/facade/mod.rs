@@ -111,8 +111,8 @@ impl Cluster {
         &self.config.name
     }
 
-    /// Serves an incoming pipe until it fails or the member stops. A pipe beyond the limit is closed
-    /// immediately.
+    /// Serves an incoming Raft connection (a pipe) until it fails or the member stops. A pipe beyond the
+    /// limit is closed immediately.
     ///
     /// `from` is the authenticated sender, if known. While that node is evicted, it may not evict others: an
     /// isolated node suspects all its peers, and its proposals can arrive after the partition heals.

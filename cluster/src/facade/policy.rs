@@ -121,7 +121,8 @@ impl<'a> Facts<'a> {
         }))
     }
 
-    /// Grows to the next odd number, because an even one tolerates no additional failure.
+    /// Adds voters until their count reaches the next odd number. An even count would not tolerate more
+    /// failures.
     fn grow(&self) -> Option<BTreeSet<u64>> {
         let mut voters = self.voters();
         let missing = if voters.len().is_multiple_of(2) { 1 } else { 2 };
@@ -135,7 +136,8 @@ impl<'a> Facts<'a> {
         Some(voters)
     }
 
-    /// Moves a vote to a zone with fewer voters. This is not urgent, so it waits until all voters respond.
+    /// Replaces a voter with a learner from a zone that has fewer voters. This is not urgent, so it waits
+    /// until all voters respond.
     fn rebalance(&self) -> Option<BTreeSet<u64>> {
         let voters = self.voters();
         let has_manual_voters = voters.len() > self.config.voters;
@@ -176,7 +178,8 @@ pub fn next(facts: &Facts<'_>) -> Option<Change> {
     Some(Change { voters, drop_others: false })
 }
 
-/// The next leader, if the current one is a substitute: it cannot be replaced while it leads.
+/// Chooses the next leader if the current one is a substitute. A substitute must give up leadership before it
+/// can be replaced as a voter.
 #[must_use]
 pub fn successor_of_substitute<'a>(facts: &Facts<'a>) -> Option<&'a NodeName> {
     facts
@@ -186,7 +189,8 @@ pub fn successor_of_substitute<'a>(facts: &Facts<'a>) -> Option<&'a NodeName> {
     facts.best_leader(|voter| facts.is_preferred(voter) && facts.is_up(voter) && facts.is_in_sync(voter))
 }
 
-/// The next leader when the current one stops. Any voter that may be alive is better than an election timeout.
+/// The next leader when the current one stops. Trying any voter that may be alive is better than waiting for
+/// an election timeout.
 #[must_use]
 pub fn successor_at_stop<'a>(facts: &Facts<'a>) -> Option<&'a NodeName> {
     facts.best_leader(|voter| facts.is_in_sync(voter) || !is_down(facts.map, voter))

@@ -40,8 +40,8 @@ pub(super) enum TimedOut {
 impl Cluster {
     /// Proposes a command, and waits until its effect is visible in this node's [`Cluster::map`].
     ///
-    /// Commands are idempotent, and are retried while their outcome is unknown. A release that an earlier
-    /// attempt applied returns [`Answer::Unchanged`]; the map then shows the new owner.
+    /// Commands are idempotent, and are retried while their outcome is unknown. If an earlier attempt already
+    /// applied a shard release, the result is [`Answer::Unchanged`]; the map then shows the new owner.
     ///
     /// # Errors
     /// The command was rejected, or this node did not apply it within `wait`.

@@ -48,7 +48,7 @@ pub struct Status {
     pub proposals_unsent: u64,
     /// Proposals that were not sent because too many were pending.
     pub proposals_busy: u64,
-    /// The fatal error, such as a disk failure, that stopped the member. It must then be restarted.
+    /// The fatal error, such as a disk failure, that stopped the member. The member must then be restarted.
     pub failed: Option<String>,
 }
 

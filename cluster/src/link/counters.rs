@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 /// Declares the counters once: the live atomics and the copy that is exported.
 macro_rules! counters {
     ($($(#[$doc:meta])* $name:ident),* $(,)?) => {
-        /// Counters of the peer port, live.
+        /// The live counters of the peer port.
         #[derive(Debug, Default)]
         pub struct LinkCounters { $($(#[$doc])* pub $name: AtomicU64,)* }
 

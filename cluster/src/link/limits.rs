@@ -8,7 +8,7 @@ use std::time::Duration;
 pub const FRAME_BYTES: usize = 4 * 1024 * 1024;
 /// The maximum size of a request, response or stream item, which leaves room for the header.
 pub const BODY_BYTES: usize = FRAME_BYTES - 64;
-/// Buffered bytes at which a connection writes without waiting for a flush.
+/// Once this many bytes are buffered, a connection writes them without waiting for a flush.
 pub const GATHER_BYTES: usize = 64 * 1024;
 /// The initial size of a connection's read buffer.
 pub const READ_BYTES: usize = 16 * 1024;
@@ -26,11 +26,11 @@ pub const HELLO_WITHIN: Duration = Duration::from_secs(2);
 pub const FIRST_WORD_WITHIN: Duration = Duration::from_millis(500);
 /// How long name resolution and the TCP connect may take together.
 pub const CONNECT_WITHIN: Duration = Duration::from_secs(1);
-/// Unauthenticated connections. Further ones are closed immediately.
+/// The maximum number of unauthenticated connections. Further ones are closed immediately.
 pub const STRANGERS: usize = 64;
-/// All incoming connections: six for each of 256 peers, plus some that are being replaced.
+/// The maximum number of incoming connections: six for each of 256 peers, plus some that are being replaced.
 pub const CONNECTIONS: usize = 2048;
-/// Connections of edges that a node serves.
+/// The maximum number of connections from edges to one node.
 pub const EDGES: usize = 64;
 /// The delay after a failed `accept`, for example when file descriptors run out.
 pub const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
@@ -41,54 +41,54 @@ pub const BACKLOG: u32 = 1024;
 
 // --- sockets ---
 
-/// Data that a peer has not acknowledged for this long ends the connection.
+/// The connection is closed if sent data stays unacknowledged for this long.
 pub const USER_TIMEOUT: Duration = Duration::from_secs(5);
 /// An idle connection is probed this often.
 pub const KEEP_ALIVE: Duration = Duration::from_secs(2);
-/// Probes without an answer that end a connection.
+/// The connection is closed after this many unanswered probes.
 pub const KEEP_ALIVE_PROBES: u32 = 3;
 /// A write that makes no progress for this long ends the connection.
 pub const WRITE_WITHIN: Duration = Duration::from_secs(10);
 
 // --- calls ---
 
-/// Calls in flight to one peer. Further ones fail immediately.
+/// The maximum number of calls in flight to one peer. Further ones fail immediately.
 pub const CALLS_IN_FLIGHT: usize = 1024;
-/// Calls of one peer that are handled at once.
+/// The maximum number of concurrent calls from one peer.
 pub const CALLS_PER_PEER: usize = 1024;
-/// Calls of all peers that are handled at once.
+/// The maximum number of concurrent calls from all peers together.
 pub const CALLS_AT_ONCE: usize = 4096;
-/// Calls of all edges that are handled at once.
+/// The maximum number of concurrent calls from all edges together.
 pub const EDGE_CALLS_AT_ONCE: usize = 2048;
-/// Frames that wait to be written to one connection.
+/// The maximum number of frames in a connection's send queue.
 pub const OUTBOX_FRAMES: usize = 4096;
-/// Bytes of bodies that wait to be written to one connection.
+/// The maximum total size of the frame bodies in a connection's send queue.
 pub const OUTBOX_BYTES: usize = 8 * 1024 * 1024;
 /// The longest deadline that a call may have.
 pub const CALL_WITHIN: Duration = Duration::from_secs(60);
 
 // --- streams ---
 
-/// Streams that one peer may hold open.
+/// The maximum number of open streams per peer.
 pub const STREAMS_PER_PEER: usize = 16 * 1024;
 /// A stream's flow control window, in items.
 pub const STREAM_ITEMS: u32 = 256;
-/// A stream's flow control window, in bytes. One item may overdraw it.
+/// A stream's flow control window, in bytes. One item may exceed it.
 pub const STREAM_BYTES: u32 = 256 * 1024;
 
 // --- tunnels ---
 
-/// Tunnels of all edges that a node serves at once.
+/// The maximum number of open tunnels from all edges to one node.
 pub const TUNNELS: usize = 256;
-/// Concurrent tunnel handshakes per edge. Without this limit, its clients could use up a node's
-/// unauthenticated connections ([`STRANGERS`]) and lock other nodes out.
+/// The maximum number of concurrent tunnel handshakes per edge. Without it, the edge's clients could use up a
+/// node's unauthenticated connections ([`STRANGERS`]) and lock other nodes out.
 pub const TUNNEL_HELLOS: usize = 4;
 /// How long a tunnel's reader may stall. It reads at the speed of a client, which may be a slow phone.
 pub const TUNNEL_STALLED: Duration = Duration::from_secs(120);
 
 // --- pool ---
 
-/// Peers that are kept connected.
+/// The maximum number of peers in the connection pool.
 pub const PEERS: usize = 256;
 /// The initial reconnection backoff, which doubles after each failure.
 pub const RETRY_FIRST: Duration = Duration::from_millis(5);
@@ -100,7 +100,7 @@ pub const RETRY_LAST: Duration = Duration::from_secs(1);
 pub const REFUSED_FIRST: Duration = Duration::from_secs(1);
 /// The maximum backoff after a rejected handshake.
 pub const REFUSED_LAST: Duration = Duration::from_secs(10);
-/// Entries in the handshake backoff table, and in the table of known addresses.
+/// The maximum number of entries in the handshake backoff table, and in the table of known addresses.
 pub const HELD_BACK: usize = 1024;
 /// How often a blocked connection checks whether a simulated network partition has ended.
 pub const CUT_GLANCE: Duration = Duration::from_millis(50);

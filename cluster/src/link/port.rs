@@ -103,7 +103,7 @@ impl Port {
         })
     }
 
-    /// The next connections use this certificate.
+    /// Sets the TLS configuration for future connections.
     pub fn replace_tls(&self, tls: Arc<ServerConfig>) {
         self.tls.store(Some(tls));
     }
@@ -286,8 +286,8 @@ async fn pause() {
     tokio::time::sleep(limits::ACCEPT_PAUSE).await;
 }
 
-/// A connection that ends during the handshake is not a TLS rejection: a peer abandons its handshake whenever
-/// the request that needed the connection times out.
+/// Classifies a TLS handshake error. A connection that ends during the handshake is not a TLS rejection: a
+/// peer abandons its handshake whenever the request that needed the connection times out.
 fn handshake_error(error: std::io::Error) -> HelloError {
     TlsFault::of(&error).map_or(HelloError::Io(error), HelloError::Tls)
 }

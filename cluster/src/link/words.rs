@@ -67,12 +67,13 @@ pub enum ConnectionKind {
     Calls,
     /// Heartbeats of the failure detector.
     Beats,
-    /// A pipe of frames in order.
+    /// A pipe, which carries frames in order.
     Pipe(PipeLane),
     /// Calls and streams of an edge, which have their own secret and handler.
     Edge,
-    /// Raw bytes from an edge, authenticated with the edge secret. A node whose release lacks tunnels
-    /// disconnects without a rejection, so the edge's other connections to it are not delayed by a backoff.
+    /// Raw bytes from an edge, authenticated with the edge secret. An older node that does not support
+    /// tunnels just disconnects. That does not count as a rejected handshake, so it starts no backoff for the
+    /// edge's other connections to that node.
     Tunnel,
 }
 

@@ -82,8 +82,8 @@ fn whole(bytes: &[u8]) -> Option<&[u8]> {
     bytes.get(..HEADER + usize::try_from(len).ok()?).filter(|frame| frame.len() > HEADER)
 }
 
-/// Whether `bytes` contains a valid frame with a number above `before`. If so, invalid data ahead of it is
-/// corruption rather than a torn final write.
+/// Whether `bytes` contains a valid frame with a number above `before`. If so, invalid data that precedes
+/// that frame is corruption rather than a torn final write.
 pub fn has_later_frame(bytes: &[u8], before: u64) -> bool {
     // Checking the number first is cheap, and rules out almost every offset.
     let likely = |at: &usize| (before + 1..=before + FRAMES_MAX).contains(&number(&bytes[*at..]));
@@ -92,5 +92,5 @@ pub fn has_later_frame(bytes: &[u8], before: u64) -> bool {
     (0..bytes.len().saturating_sub(HEADER)).filter(likely).any(is_whole)
 }
 
-/// More frames than fit into a segment.
+/// An upper bound on the number of frames in a segment.
 const FRAMES_MAX: u64 = 1 << 32;

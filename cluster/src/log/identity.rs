@@ -75,7 +75,7 @@ pub fn replace(dir: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
 #[must_use]
 pub fn random_u64() -> u64 {
     let mut bytes = [0; 8];
-    aws_lc_rs::rand::fill(&mut bytes).expect("the system's random source answers");
+    aws_lc_rs::rand::fill(&mut bytes).expect("the system's random number generator should be available");
     u64::from_le_bytes(bytes).max(1)
 }
 

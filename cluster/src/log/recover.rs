@@ -94,7 +94,8 @@ fn index_of(op: &Op) -> u64 {
     if let Op::Put { index, .. } = op { *index } else { 0 }
 }
 
-/// A gap in the indexes reveals lost frames that the frame numbers did not, such as a missing first segment.
+/// Checks that the entry indexes have no gap. This detects losses that the check of frame numbers misses,
+/// such as a missing first segment.
 fn check_gaps(dir: &Path, end: &End, contents: &Contents) -> Result<(), OpenError> {
     let purged = contents.purged.as_ref().map(|(upto, _)| *upto);
     let first = contents.entries.keys().next().copied();

@@ -16,7 +16,7 @@ const SLOW_COMMIT: Duration = Duration::from_millis(100);
 
 /// Changes, and a callback for when they are durable.
 pub struct Job {
-    /// In this order.
+    /// The operations, in the order in which they are written.
     pub ops: Vec<Op>,
     /// Called once, from the writer's thread.
     pub done: Box<dyn FnOnce(io::Result<()>) + Send>,

@@ -28,7 +28,7 @@ const SPARES_EVERY: Duration = Duration::from_millis(500);
 /// A member of the Raft group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
-    /// A random id, generated with its directory.
+    /// A random id, generated when the member's directory is initialized.
     pub id: u64,
     /// Its name and address.
     pub peer: Peer,
@@ -119,7 +119,8 @@ impl Core {
         Ok(core)
     }
 
-    /// Keeps connections open between voters, so that a change of leader waits for no handshake.
+    /// Keeps connections open between voters, so that a change of leader does not have to wait for a
+    /// handshake.
     async fn maintain_spares(self: Arc<Self>) {
         let mut ticks = interval(SPARES_EVERY);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -159,9 +160,9 @@ impl Core {
         self.me
     }
 
-    /// Whether a greeting is addressed to this member. A leader's greeting must contain this member's random
-    /// id, which the leader can only have learned from this member. A member that has not joined a cluster
-    /// yet adopts the cluster that such a greeting names.
+    /// Whether a greeting (a connection's first frame) is addressed to this member. A leader's greeting must
+    /// contain this member's random id, which the leader can only have learned from this member. A member
+    /// that has not joined a cluster yet adopts the cluster that such a greeting names.
     pub fn is_addressed_by(&self, greeting: &Greeting) -> bool {
         let ours = self.cluster();
         let named = greeting.to == Some(self.me);

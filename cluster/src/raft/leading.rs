@@ -48,7 +48,7 @@ impl Core {
     /// and the conversations in those shards pause until the node has applied the join.
     async fn reset_backoff(&self, name: &NodeName) {
         for member in self.members().iter().filter(|member| member.peer.name.as_ref() == Some(name)) {
-            // This fails only if Raft has stopped, which the write reports.
+            // This fails only if Raft has stopped, in which case the proposal that follows fails too.
             let _ = self.raft().trigger().reset_backoff([member.id]).await;
         }
     }

@@ -78,7 +78,8 @@ pub(crate) struct Stored {
 }
 
 impl Machine {
-    /// An empty machine that keeps its snapshot in `dir`. openraft fills it from there and from the log.
+    /// An empty machine that keeps its snapshot in `dir`. openraft restores its state from that snapshot and
+    /// the log.
     pub fn new(dir: &Path, published: Arc<PublishedMap>) -> Self {
         Self { state: State::default(), dir: dir.to_owned(), published, stored: Arc::default() }
     }
@@ -98,8 +99,8 @@ impl Machine {
         }
     }
 
-    /// Replaces the snapshot on disk unless that is newer. A slow build must not overwrite a snapshot that
-    /// was installed meanwhile, because the entries between the two are purged.
+    /// Replaces the snapshot on disk unless the existing one is newer. A slow build must not overwrite a
+    /// snapshot that was installed meanwhile, because the entries between the two are purged.
     fn store(&self, meta: &SnapshotMeta, map: &[u8]) -> io::Result<()> {
         let mut newest = self.stored.lock();
         if *newest > meta.last_log_id {

@@ -6,7 +6,7 @@
 //! | `storage` | openraft's log storage, on [`crate::log`] |
 //! | `machine` | The state machine and its snapshots |
 //! | `pipes` | The network between members |
-//! | `core`, `leading`, `watching` | The member, its requests as the leader, and views of its state |
+//! | `core`, `leading`, `watching` | The member, the requests it handles as leader, and views of its state |
 
 mod core;
 mod leading;

@@ -87,7 +87,7 @@ impl RaftLogReader<Types> for Storage {
     }
 }
 
-/// Detects empty ranges, on some of which `BTreeMap::range` panics.
+/// Whether the range is empty. `BTreeMap::range` panics on some empty ranges.
 fn is_empty((start, end): (Bound<u64>, Bound<u64>)) -> bool {
     let first = match start {
         Bound::Included(at) => at,

@@ -10,7 +10,8 @@ use super::types::Raft;
 use crate::facade::Status;
 use crate::transport::Peer;
 
-/// Logs the error that stops Raft. The module of openraft that would log it is filtered out as too noisy.
+/// Logs the error that stops Raft. openraft logs it too, but in a module that the log filter excludes as too
+/// noisy.
 pub(super) async fn log_failure(raft: Raft) {
     let mut metrics = raft.metrics();
     // This task ends when Raft drops the channel's sender, so it must not keep Raft alive.

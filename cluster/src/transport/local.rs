@@ -50,7 +50,7 @@ impl std::fmt::Debug for Network {
 }
 
 impl Network {
-    /// Pipes to `address` go to `accept` from now on.
+    /// Registers `accept` as the handler of new pipes to `address`.
     pub fn listen(&self, address: &str, accept: Accept) {
         self.state.lock().listeners.insert(address.to_owned(), accept);
     }
@@ -61,7 +61,7 @@ impl Network {
         self.reset(address);
     }
 
-    /// All pipes of `address` are reset. New ones can be made.
+    /// Resets all pipes to and from `address`. New ones can still be opened.
     pub fn reset(&self, address: &str) {
         self.change(|(a, b)| a == address || b == address, |faults| faults.resets += 1);
     }
@@ -119,7 +119,7 @@ impl Network {
         }
     }
 
-    /// The two ends of a new pipe, or why there is none.
+    /// Creates both ends of a new pipe, or returns the reason why it cannot be opened.
     fn pipe(&self, from: &str, to: &str) -> Result<(End, End, Accept), &'static str> {
         let mut state = self.state.lock();
         let pair = (from.to_owned(), to.to_owned());

@@ -41,7 +41,7 @@ pub enum Lane {
 
 /// Opens pipes to peers.
 pub trait Transport: Send + Sync + 'static {
-    /// A pipe to a peer. Its other end goes to the peer's [`crate::Cluster::serve`].
+    /// Opens a pipe to a peer. Its other end is passed to the peer's [`crate::Cluster::serve`].
     fn connect<'a>(&'a self, to: &'a Peer, lane: Lane) -> BoxFuture<'a, Result<Box<dyn Pipe>, Unreachable>>;
 }
 

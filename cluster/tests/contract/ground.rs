@@ -35,7 +35,7 @@ pub struct Members {
 struct Slot {
     dir: TempDir,
     address: Mutex<String>,
-    /// Only on TCP.
+    /// The reserved port, if the members use TCP.
     port: Option<Reserved>,
     running: Mutex<Option<Running>>,
 }
@@ -100,13 +100,14 @@ impl Members {
             self.cluster(0).promote(&name, WAIT).await.unwrap();
         }
         let all = self.slots.len();
-        self.until("all vote", || (0..all).all(|at| self.cluster(at).status().voters.len() == all)).await;
+        self.until("all are voters", || (0..all).all(|at| self.cluster(at).status().voters.len() == all))
+            .await;
         self
     }
 
     /// A running member.
     pub fn cluster(&self, at: usize) -> Cluster {
-        self.slots[at].running.lock().as_ref().expect("it should be running").cluster.clone()
+        self.slots[at].running.lock().as_ref().expect("the member should be running").cluster.clone()
     }
 
     /// A member's address.
@@ -119,7 +120,7 @@ impl Members {
         self.slots[at].dir.path().to_owned()
     }
 
-    /// Empties the disk of a member that does not run.
+    /// Empties the disk of a stopped member.
     pub fn wipe(&self, at: usize) {
         for entry in std::fs::read_dir(self.dir(at)).unwrap() {
             std::fs::remove_file(entry.unwrap().path()).unwrap();

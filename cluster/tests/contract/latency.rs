@@ -103,7 +103,10 @@ async fn late_heartbeat_replies_renew_the_lease() {
     network.delay(Duration::from_secs(60));
     tokio::time::sleep(Duration::from_secs(2)).await;
     let status = leader.status();
-    assert!(status.quorum_silent_ms.is_none_or(|millis| millis > 1_000), "no replies: {status:?}");
+    assert!(
+        status.quorum_silent_ms.is_none_or(|millis| millis > 1_000),
+        "the lease was renewed without replies: {status:?}"
+    );
     tokio::time::resume();
     members.end().await;
 }
@@ -158,7 +161,7 @@ async fn an_interrupted_change_of_voters_is_completed() {
     members.close(1).await;
     // Dropping the request abandons the change after its first entry.
     tokio::select! {
-        result = leader.promote(&learner, WAIT) => panic!("the change has no quorum: {result:?}"),
+        result = leader.promote(&learner, WAIT) => panic!("completed without a quorum: {result:?}"),
         () = members.until("the change has begun", || leader.status().changing) => {}
     }
     members.open(1).await;

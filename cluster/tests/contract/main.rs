@@ -1,7 +1,7 @@
-//! Runs the contract on three and five real Raft members, over channels and TCP. To see the measurements, run
-//! `cargo test -p holdfast-cluster --test contract -- --nocapture`.
+//! Runs the checks of `holdfast_cluster::contract` on three and five real Raft members, over channels and
+//! TCP. To see the measurements, run `cargo test -p holdfast-cluster --test contract -- --nocapture`.
 
-#![expect(clippy::disallowed_methods, reason = "a test runs its tasks on tokio itself")]
+#![expect(clippy::disallowed_methods, reason = "these tests spawn tasks directly on tokio")]
 
 #[cfg(test)]
 mod ground;
@@ -48,7 +48,7 @@ async fn keeps_the_contract(wire: Wire, size: usize) {
 /// The seeds of the random fault tests, which `HOLDFAST_STORM` overrides.
 fn seeds() -> Vec<u64> {
     let named = std::env::var("HOLDFAST_STORM").unwrap_or_else(|_| "1 2 3".to_owned());
-    named.split_whitespace().map(|seed| seed.parse().expect("HOLDFAST_STORM holds numbers")).collect()
+    named.split_whitespace().map(|seed| seed.parse().expect("HOLDFAST_STORM must list numbers")).collect()
 }
 
 /// To reproduce a failure: `HOLDFAST_STORM=seed cargo test -p holdfast-cluster --test contract storms`.

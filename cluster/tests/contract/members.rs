@@ -73,7 +73,7 @@ async fn votes_move_to_the_electorate_even_from_the_leader_and_return_after_an_o
     members.close(3).await;
     let incarnation = members.cluster(1).map().map.nodes()[&name_of(3)].incarnation;
     insist(&members, 1, &Command::Depose { incarnation, reason: Reason::PortRefuses }).await;
-    members.until("n0 stands in for n3", || voters() == ["n0", "n1", "n2"]).await;
+    members.until("n0 replaces n3 as a voter", || voters() == ["n0", "n1", "n2"]).await;
     members.open(3).await;
     insist(&members, 3, &join_of(3, 99)).await;
     members.until("n3 votes again", || voters() == ["n1", "n2", "n3"]).await;
@@ -95,7 +95,7 @@ async fn a_node_with_a_wiped_disk_replaces_its_old_member() {
     cluster.join(&[members.peer(leader)], WAIT).await.unwrap();
     insist(&members, wiped, &join_of(wiped, 99)).await;
     members.until("it votes again", || cluster.status().votes && cluster.status().voters.len() == 3).await;
-    members.until("the old one is dropped", || members.cluster(leader).status().learners.is_empty()).await;
+    members.until("its old member is gone", || members.cluster(leader).status().learners.is_empty()).await;
     settled(&members).await;
     members.end().await;
 }
@@ -114,7 +114,7 @@ async fn a_new_node_gets_a_snapshot_after_the_log_is_purged() {
             insist(&members, 0, &Command::Fenced { incarnation }).await;
         }
     }
-    members.until("a snapshot", || members.cluster(0).status().snapshot > 400).await;
+    members.until("a snapshot is taken", || members.cluster(0).status().snapshot > 400).await;
     members.open(1).await;
     members.cluster(1).join(&[members.peer(0)], WAIT).await.unwrap();
     let view = settled(&members).await;
@@ -221,7 +221,7 @@ async fn any_node_but_the_last_voter_can_be_removed() {
     let leader = led(&members).await;
     let (stays, goes) = ((leader + 1) % 3, leader);
     members.cluster(stays).remove(&name_of(goes), WAIT).await.unwrap();
-    members.until("it is gone", || members.cluster(stays).status().voters.len() == 2).await;
+    members.until("the old leader is removed", || members.cluster(stays).status().voters.len() == 2).await;
     members.close(goes).await;
     let last = (0..3).find(|at| *at != goes && *at != stays).unwrap();
     members.cluster(stays).remove(&name_of(last), WAIT).await.unwrap();
@@ -314,7 +314,7 @@ async fn a_disk_failure_stops_the_member_and_is_reported() {
 
 /// A join that fills the log quickly.
 fn wide_join(nonce: u128) -> Command {
-    let Command::Join(mut join) = join_of(0, nonce) else { unreachable!("it is a join") };
+    let Command::Join(mut join) = join_of(0, nonce) else { unreachable!("`join_of` always returns a join") };
     let wide = |at| (format!("door{at}"), "x".repeat(250));
     join.addresses.doors = (0..8).map(wide).collect();
     Command::Join(join)

@@ -13,7 +13,7 @@ use crate::ground::{Members, Wire};
 
 /// Makes `lanes` concurrent proposals at one member. They are duplicate joins, so the map does not grow.
 async fn measure(members: &Members, at: usize, lanes: usize) -> String {
-    // The figures of a debug build mean nothing.
+    // A debug build makes few proposals, because its timings are not meaningful.
     const EACH: u64 = if cfg!(debug_assertions) { 10 } else { 150 };
     let cluster = members.cluster(at);
     let slowest = AtomicU64::new(0);

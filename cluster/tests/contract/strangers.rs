@@ -8,7 +8,8 @@ use tokio::time::timeout;
 
 use crate::ground::{Members, Wire};
 
-/// A greeting as it is sent: version, cluster, member, purpose (0 entries, 1 snapshot, 2 calls).
+/// Encodes a pipe's first frame, the greeting: version, cluster, member, purpose (0 entries, 1 snapshot, 2
+/// calls).
 fn greeting(cluster: Option<u128>, to: Option<u64>, purpose: u8) -> Bytes {
     postcard::to_extend(&(cluster, to, purpose), vec![1]).unwrap().into()
 }

@@ -12,7 +12,7 @@ use crate::ground::{Members, Wire};
 const ZONES: [&str; 4] = ["a", "b", "c", "b"];
 
 async fn join(members: &Members, index: usize, nonce: u128) {
-    let Command::Join(join) = join_of(index, nonce) else { unreachable!("it is a join") };
+    let Command::Join(join) = join_of(index, nonce) else { unreachable!("`join_of` always returns a join") };
     insist(members, index, &Command::Join(Join { zone: ZONES[index].to_owned(), ..join })).await;
 }
 

@@ -65,7 +65,7 @@ async fn a_call_that_is_dropped_is_cancelled_at_the_peer() {
     let asked = tokio::time::timeout(TIMEOUT, async {
         tokio::select! {
             _never = calls.call(HANG, Bytes::new(), TIMEOUT) => panic!("the call should never complete"),
-            () = until("it has begun", || b.work.begun.load(Ordering::SeqCst) == 1) => {}
+            () = until("the call starts", || b.work.begun.load(Ordering::SeqCst) == 1) => {}
         }
     });
     asked.await.unwrap();
@@ -86,7 +86,7 @@ async fn a_link_that_dies_leaves_its_calls_unknown_and_later_ones_unsent() {
     let b = Node::start("b").await;
     let calls = calls_to(&b).await;
     let (hanging, ()) = tokio::join!(calls.call(HANG, Bytes::new(), TIMEOUT), async {
-        until("it has begun", || b.work.begun.load(Ordering::SeqCst) == 1).await;
+        until("the call starts", || b.work.begun.load(Ordering::SeqCst) == 1).await;
         b.port.stop().await;
     });
     assert_eq!(hanging, Err(Unknown::LinkLost.into()));
@@ -102,7 +102,7 @@ async fn dropping_the_last_handle_closes_the_connection_and_cancels_its_calls() 
     let other = calls.clone();
     let asked = tokio::select! {
         _never = other.call(HANG, Bytes::new(), TIMEOUT) => false,
-        () = until("it has begun", || b.work.begun.load(Ordering::SeqCst) == 1) => true,
+        () = until("the call starts", || b.work.begun.load(Ordering::SeqCst) == 1) => true,
     };
     assert!(asked);
     drop((calls, other));
@@ -118,11 +118,11 @@ async fn a_call_beyond_the_in_flight_limit_fails_immediately() {
         let calls = calls.clone();
         hanging.spawn(async move { calls.call(HANG, Bytes::new(), TIMEOUT).await });
     }
-    until("all have begun", || b.work.begun.load(Ordering::SeqCst) == limits::CALLS_IN_FLIGHT).await;
+    until("all calls start", || b.work.begun.load(Ordering::SeqCst) == limits::CALLS_IN_FLIGHT).await;
     assert_eq!(calls.call(ECHO, Bytes::new(), TIMEOUT).await, Err(NotSent::Busy.into()));
     // Canceled calls no longer count against the limit.
     hanging.shutdown().await;
-    until("all have ended", || b.work.ended.load(Ordering::SeqCst) == limits::CALLS_IN_FLIGHT).await;
+    until("all calls end", || b.work.ended.load(Ordering::SeqCst) == limits::CALLS_IN_FLIGHT).await;
     assert_eq!(calls.call(ECHO, "on".into(), TIMEOUT).await, Ok("on".into()));
 }
 
@@ -138,7 +138,7 @@ async fn a_busy_peer_rejects_a_call_without_starting_it() {
             hanging.spawn(async move { calls.call(HANG, Bytes::new(), TIMEOUT).await });
         }
     }
-    until("all have begun", || b.work.begun.load(Ordering::SeqCst) == limits::CALLS_AT_ONCE).await;
+    until("all calls start", || b.work.begun.load(Ordering::SeqCst) == limits::CALLS_AT_ONCE).await;
     let one_more = calls_to(&b).await;
     assert_eq!(one_more.call(ECHO, Bytes::new(), TIMEOUT).await, Err(NotSent::PeerBusy.into()));
     assert_eq!(b.work.begun.load(Ordering::SeqCst), limits::CALLS_AT_ONCE);

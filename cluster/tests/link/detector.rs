@@ -40,7 +40,7 @@ async fn a_node_that_falls_silent_is_suspected_and_one_that_comes_back_is_not() 
     // Simulates a hang: the port is open and the link is up, but heartbeats stop.
     b.identity.set_incarnation(0);
     let silent = Instant::now();
-    until("it is suspected", || a.suspects(2) == Some(Reason::Silent)).await;
+    until("b is suspected", || a.suspects(2) == Some(Reason::Silent)).await;
     let waited = silent.elapsed();
     println!("suspected after {waited:?} of silence");
     assert!(waited >= limits::SUSPECT_AFTER - limits::BEAT_EVERY, "{waited:?}");
@@ -102,7 +102,7 @@ async fn a_killed_process_is_suspected_within_milliseconds() {
     let (a, b) = pair().await;
     b.signal("-KILL");
     let killed = Instant::now();
-    until("it is suspected", || a.suspects(2).is_some()).await;
+    until("b is suspected", || a.suspects(2).is_some()).await;
     println!("suspected {:?} after the kill", killed.elapsed());
     assert_eq!(a.suspects(2), Some(Reason::PortClosed), "the closed port is detected before the timeout");
 }
@@ -112,7 +112,7 @@ async fn a_frozen_process_is_suspected_until_it_resumes() {
     let (a, b) = pair().await;
     b.signal("-STOP");
     let stopped = Instant::now();
-    until("it is suspected", || a.suspects(2).is_some()).await;
+    until("b is suspected", || a.suspects(2).is_some()).await;
     println!("suspected {:?} after the stop", stopped.elapsed());
     assert_eq!(a.suspects(2), Some(Reason::Silent));
     b.signal("-CONT");
@@ -125,7 +125,7 @@ async fn a_frozen_process_suspects_no_peer_when_it_resumes() {
     b.signal("-STOP");
     // Keeps the child frozen for longer than the timeout. The heartbeats sent to it meanwhile are buffered in
     // its sockets.
-    until("it is suspected", || a.suspects(2).is_some()).await;
+    until("b is suspected", || a.suspects(2).is_some()).await;
     b.signal("-CONT");
     until("heartbeats resume", || a.suspects_nobody()).await;
     a.wait_for_heartbeats(20).await;
@@ -142,7 +142,7 @@ async fn a_node_never_suspects_itself() {
     a.know(&[a.peer()]);
     // Longer than the timeout for the first heartbeat.
     let began = Instant::now();
-    until("time has passed", || began.elapsed() > limits::FIRST_BEAT + limits::SUSPECT_AFTER).await;
+    until("the timeout has passed", || began.elapsed() > limits::FIRST_BEAT + limits::SUSPECT_AFTER).await;
     assert!(a.suspects_nobody());
     assert_eq!(a.detector.figures().beats_sent, 0);
 }
@@ -154,6 +154,6 @@ async fn a_node_that_dies_is_suspected_by_both_others() {
     c.wait_for_heartbeats(20).await;
     assert!(a.links.connected("b").await && c.links.connected("b").await);
     b.die().await;
-    until("both suspect it", || a.suspects(2).is_some() && c.suspects(2).is_some()).await;
+    until("a and c suspect b", || a.suspects(2).is_some() && c.suspects(2).is_some()).await;
     assert_eq!((a.suspects(3), c.suspects(1)), (None, None));
 }

@@ -48,7 +48,7 @@ fn edge(secret: &str) -> Dialer {
 async fn failed(node: &Node, dialer: &Dialer, lane: ConnectionKind) -> HelloError {
     match dialer.dial(&node.addr, Addressee::Any, lane).await {
         Err(DialError::Hello(error)) => error,
-        other => panic!("expected a failed hello, got {other:?}"),
+        other => panic!("expected a failed handshake, got {other:?}"),
     }
 }
 
@@ -63,10 +63,10 @@ async fn an_edge_is_served_by_the_edge_handler() {
     assert_eq!((begun(&node.edges), begun(&node.nodes)), (1, 0));
     let again = edge("of edges").dial(&node.addr, to("b"), ConnectionKind::Edge).await.unwrap();
     until("both handshakes succeed", || node.figures().welcomed == 2).await;
-    assert_eq!(node.port.edges(), 1, "one edge, however many connections it has");
+    assert_eq!(node.port.edges(), 1, "an edge with two connections should be counted once");
     links.stop().await;
     drop(again);
-    until("it is counted as gone", || node.port.edges() == 0).await;
+    until("the port counts no edges", || node.port.edges() == 0).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -80,7 +80,7 @@ async fn edge_and_node_secrets_are_not_interchangeable() {
     assert!(matches!(failed(&node, &thief, ConnectionKind::Calls).await, HelloError::Secret));
     assert!(matches!(failed(&node, &edge("guess"), ConnectionKind::Edge).await, HelloError::Secret));
     assert!(matches!(failed(&node, &dialer("a"), ConnectionKind::Edge).await, HelloError::Keyless));
-    until("all are counted", || node.figures().refused_secret == 2).await;
+    until("both wrong secrets are counted", || node.figures().refused_secret == 2).await;
     assert_eq!(node.figures().welcomed, 0);
 }
 

@@ -18,7 +18,7 @@ async fn refusal(
 ) -> HelloError {
     match dialer.dial(&node.addr.to_string(), to, lane).await {
         Err(DialError::Hello(error)) => error,
-        other => panic!("expected a failed hello, got {other:?}"),
+        other => panic!("expected a failed handshake, got {other:?}"),
     }
 }
 
@@ -29,7 +29,7 @@ async fn a_handshake_with_the_same_secret_identifies_the_peer() {
     assert_eq!(connection.peer().to_string(), "b#7");
     let any = dialer("new").dial(&b.addr.to_string(), Addressee::Any, ConnectionKind::Calls).await.unwrap();
     assert_eq!(any.peer().to_string(), "b#7");
-    until("both are counted", || b.figures().welcomed == 2).await;
+    until("both handshakes are counted", || b.figures().welcomed == 2).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -38,7 +38,7 @@ async fn a_wrong_secret_is_rejected_without_revealing_the_node() {
     let stranger = dialer_of("blue", "a", "guess");
     let error = refusal(&b, &stranger, to("b"), ConnectionKind::Calls).await;
     assert!(matches!(error, HelloError::Secret) && error.is_refusal(), "{error:?}");
-    until("it is counted", || b.figures().refused_secret == 1).await;
+    until("the failed handshake is counted", || b.figures().refused_secret == 1).await;
     assert_eq!(b.figures().welcomed, 0);
     assert_eq!(stranger.counters().figures().hellos_refused, 1);
 }
@@ -60,7 +60,7 @@ async fn a_wrong_cluster_node_or_connection_kind_gets_a_specific_error() {
         of(refusal(&b, &dialer("b"), Addressee::Any, ConnectionKind::Calls).await),
         HelloRefusal::Itself
     );
-    until("all are counted", || b.figures().refused_named == 5).await;
+    until("all rejections are counted", || b.figures().refused_named == 5).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -101,7 +101,7 @@ async fn a_reflected_challenge_is_rejected() {
     let mut rest = Vec::new();
     soon(two.read_to_end(&mut rest)).await.unwrap();
     assert_eq!(rest.len(), 42, "the port should send only its challenge");
-    until("it is counted", || b.figures().broken_hellos == 1).await;
+    until("the failed handshake is counted", || b.figures().broken_hellos == 1).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -116,7 +116,7 @@ async fn garbage_and_silence_are_closed_and_counted() {
     let mut silent = TcpStream::connect(b.addr).await.unwrap();
     soon(silent.read_to_end(&mut answer)).await.unwrap();
     assert!(began.elapsed() >= limits::HELLO_WITHIN - Duration::from_millis(100));
-    until("both are counted", || b.figures().broken_hellos == 2).await;
+    until("both handshakes are counted", || b.figures().broken_hellos == 2).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -128,7 +128,7 @@ async fn unauthenticated_connections_are_limited_and_release_their_permits() {
     }
     until("five excess connections are closed", || b.figures().crowded_out == 5).await;
     drop(strangers);
-    until("the others are gone", || b.figures().broken_hellos == limits::STRANGERS as u64).await;
+    until("the other connections close", || b.figures().broken_hellos == limits::STRANGERS as u64).await;
     dialer("a").dial(&b.addr.to_string(), to("b"), ConnectionKind::Calls).await.unwrap();
 }
 

@@ -1,6 +1,6 @@
 //! Tests of the peer port's public API, on loopback.
 
-#![expect(clippy::unwrap_used, reason = "a test may fail")]
+#![expect(clippy::unwrap_used, reason = "test helpers report failures by panicking")]
 
 mod calls;
 mod detector;

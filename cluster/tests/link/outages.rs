@@ -11,8 +11,8 @@ use tracing::{Event, Level, Metadata, Subscriber};
 use super::support::until;
 use super::watched::Watched;
 
-/// A name that no other test uses, so that this test can identify its log lines. The subscriber sees those of
-/// all tests: it must be global, because the detector has its own thread.
+/// A name that no other test uses, so that this test can identify its log lines. The detector logs from its
+/// own thread, so the subscriber must be global and also receives the lines of other tests.
 const PEER: &str = "returning";
 
 /// Records the levels of the lines whose `peer` field is [`PEER`].
@@ -51,7 +51,7 @@ async fn an_outage_is_one_warning_and_the_return_as_a_new_incarnation_is_one_lin
     a.wait_for_heartbeats(10).await;
 
     b.die().await;
-    until("it is suspected", || a.suspects(2).is_some()).await;
+    until("b is suspected", || a.suspects(2).is_some()).await;
     // The cluster evicts it, so the suspicion is never withdrawn.
     a.know(&[]);
     assert_eq!(*lines.lock(), [Level::WARN]);

@@ -64,13 +64,13 @@ async fn a_dead_peer_is_detected_within_milliseconds_and_reconnected_later() {
     links.set_peers(&[peer(&b)]);
     assert!(soon(links.connected("b")).await);
     // Only a link that has been stable is reopened without backoff.
-    until("it is steady", {
+    until("the link is stable", {
         let began = tokio::time::Instant::now();
         move || began.elapsed() > limits::STEADY
     })
     .await;
     let (hanging, ()) = tokio::join!(links.call("b", HANG, Bytes::new(), TIMEOUT), async {
-        until("it has begun", || b.work.begun.load(std::sync::atomic::Ordering::SeqCst) == 1).await;
+        until("the call starts", || b.work.begun.load(std::sync::atomic::Ordering::SeqCst) == 1).await;
         b.port.stop().await;
     });
     let died = tokio::time::Instant::now();
@@ -90,18 +90,18 @@ async fn a_nudge_ends_the_wait_for_a_peer_that_is_back() {
     b.port.stop().await;
     let (links, observed) = links();
     links.set_peers(&[peer(&b)]);
-    until("it is closed", || states(&observed) == [LinkState::Refused]).await;
+    until("the closed port is detected", || states(&observed) == [LinkState::Refused]).await;
     // Lets the backoff grow.
     let began = tokio::time::Instant::now();
     until("the backoff has grown", || began.elapsed() > limits::RETRY_LAST).await;
     let _again = b.again().await;
     let back = tokio::time::Instant::now();
-    until("it is up", || {
+    until("the link is up", || {
         links.nudge("b");
         states(&observed) == [LinkState::Refused, LinkState::Connected]
     })
     .await;
-    println!("up {:?} after it was back", back.elapsed());
+    println!("the link was up {:?} after the peer restarted", back.elapsed());
     assert!(back.elapsed() < limits::RETRY_LAST / 4);
     links.nudge("b");
     links.nudge("nobody");
@@ -112,16 +112,16 @@ async fn a_rejected_handshake_is_retried_with_backoff() {
     let b = Node::start_with("b", "another secret", true).await;
     let (links, observed) = links();
     links.set_peers(&[peer(&b)]);
-    until("it is refused", || states(&observed) == [LinkState::TurnedAway]).await;
+    until("the handshake is rejected", || states(&observed) == [LinkState::TurnedAway]).await;
     for _ in 0..100 {
         let connected = links.connect("b", PipeLane::Append).await;
         assert!(matches!(connected, Err(ConnectError::Dial(DialError::HeldBack { .. }))), "{connected:?}");
     }
     assert_eq!(b.figures().refused_secret, 1);
-    until("it is tried again", || b.figures().refused_secret == 2).await;
-    // A nudge skips the backoff.
+    until("the handshake is retried", || b.figures().refused_secret == 2).await;
+    // `nudge` reconnects without waiting for the backoff.
     links.nudge("b");
-    until("it is tried again", || b.figures().refused_secret == 3).await;
+    until("the handshake is retried", || b.figures().refused_secret == 3).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -140,7 +140,7 @@ async fn a_removed_peer_loses_its_link_and_a_new_incarnation_keeps_it() {
     let calls = links.call("b", HANG, Bytes::new(), TIMEOUT);
     let (outcome, ()) = soon(async {
         tokio::join!(calls, async {
-            until("it has begun", || b.work.begun.load(std::sync::atomic::Ordering::SeqCst) == 1).await;
+            until("the call starts", || b.work.begun.load(std::sync::atomic::Ordering::SeqCst) == 1).await;
             links.set_peers(&[]);
         })
     })

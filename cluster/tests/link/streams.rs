@@ -68,9 +68,9 @@ async fn dropping_a_reader_cancels_its_producer() {
     for method in [QUIET, COUNT] {
         let before = b.work.ended.load(Ordering::SeqCst);
         let stream = calls.open(method, ask(1_000_000, 100)).unwrap();
-        until("it has begun", || b.work.begun.load(Ordering::SeqCst) == before + 1).await;
+        until("the producer starts", || b.work.begun.load(Ordering::SeqCst) == before + 1).await;
         drop(stream);
-        until("it has ended", || b.work.ended.load(Ordering::SeqCst) == before + 1).await;
+        until("the producer ends", || b.work.ended.load(Ordering::SeqCst) == before + 1).await;
     }
     assert_eq!(calls.call(ECHO, "on".into(), TIMEOUT).await, Ok("on".into()));
 }
@@ -81,7 +81,7 @@ async fn a_stream_is_reset_when_its_link_dies() {
     let mut stream = calls_to(&b).await.open(QUIET, Bytes::new()).unwrap();
     let (pushed, ()) = soon(async {
         tokio::join!(stream.recv(), async {
-            until("it has begun", || b.work.begun.load(Ordering::SeqCst) == 1).await;
+            until("the producer starts", || b.work.begun.load(Ordering::SeqCst) == 1).await;
             b.port.stop().await;
         })
     })
@@ -94,9 +94,9 @@ async fn all_producers_of_a_closed_link_end() {
     let b = Node::start("b").await;
     let calls = calls_to(&b).await;
     let streams: Vec<_> = (0..200).map(|_| calls.open(QUIET, Bytes::new()).unwrap()).collect();
-    until("all have begun", || b.work.begun.load(Ordering::SeqCst) == streams.len()).await;
+    until("all producers start", || b.work.begun.load(Ordering::SeqCst) == streams.len()).await;
     calls.close();
-    until("all have ended", || b.work.ended.load(Ordering::SeqCst) == streams.len()).await;
+    until("all producers end", || b.work.ended.load(Ordering::SeqCst) == streams.len()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -113,9 +113,9 @@ async fn open_streams_are_limited() {
         tokio::task::yield_now().await;
     }
     assert_eq!(calls.open(QUIET, Bytes::new()).unwrap_err(), NotSent::Busy);
-    until("all have begun", || b.work.begun.load(Ordering::SeqCst) == limits::STREAMS_PER_PEER).await;
+    until("all producers start", || b.work.begun.load(Ordering::SeqCst) == limits::STREAMS_PER_PEER).await;
     drop(streams);
-    until("all have ended", || b.work.ended.load(Ordering::SeqCst) == limits::STREAMS_PER_PEER).await;
+    until("all producers end", || b.work.ended.load(Ordering::SeqCst) == limits::STREAMS_PER_PEER).await;
     let mut stream = calls.open(COUNT, ask(1, 4)).unwrap();
     assert_eq!(item(&mut stream).await, 0);
 }

@@ -157,7 +157,7 @@ impl Node {
         Self { port, addr, work, counters, reserved }
     }
 
-    /// Another process at the same address.
+    /// Starts a new node at the same address, as after a restart.
     pub async fn again(&self) -> Self {
         Self::start_full(Arc::clone(&self.reserved), "b", "secret", (true, None)).await
     }
@@ -183,12 +183,12 @@ pub fn dialer_of(cluster: &str, name: &str, secret: &str) -> Dialer {
     Dialer::new(identity, None, Arc::default())
 }
 
-/// Calls to `node` from the node `a`.
+/// Opens a connection for calls from the node `a` to `node`.
 pub async fn calls_to(node: &Node) -> Calls {
     calls_through(&dialer("a"), node).await
 }
 
-/// Calls to `node` through this dialer.
+/// Opens a connection for calls to `node` with this dialer.
 pub async fn calls_through(dialer: &Dialer, node: &Node) -> Calls {
     let connection = dialer.dial(&node.addr.to_string(), to("b"), ConnectionKind::Calls).await.unwrap();
     Calls::start(connection, dialer.counters()).unwrap()
@@ -218,7 +218,7 @@ async fn turn() {
     let _ = tokio::time::timeout(Duration::from_millis(1), nothing.acquire()).await;
 }
 
-/// Fails instead of hanging.
+/// Awaits a future, and panics if it takes longer than `TIMEOUT`.
 pub async fn soon<T>(what: impl Future<Output = T>) -> T {
     tokio::time::timeout(TIMEOUT, what).await.expect("the future should complete before the timeout")
 }

@@ -69,7 +69,8 @@ impl Authority {
         self.client_tls_with(own.map(Self::issue), Some(NAME))
     }
 
-    /// A client configuration that trusts `self`, and expects `name` or else the peer's address.
+    /// A client configuration that trusts `self`, and expects the server's certificate to be issued for
+    /// `name`, or for the server's address if `name` is `None`.
     fn client_tls_with(&self, own: Option<Issued>, name: Option<&'static str>) -> Arc<DialerTls> {
         let config = ClientConfig::builder_with_provider(Arc::new(default_provider()));
         let config = config.with_safe_default_protocol_versions().unwrap();
@@ -128,7 +129,7 @@ async fn a_peer_without_a_trusted_certificate_is_rejected() {
     let dialer = tls_dialer("a", "secret", other.client_tls_of(Some(&authority)));
     assert_eq!(fault(&dialer, &addr).await, TlsFault::Issuer);
     // The last dialer may disconnect before its alert is read.
-    until("all are counted", || b.figures().refused_tls + b.figures().broken_hellos == 4).await;
+    until("all four failures are counted", || b.figures().refused_tls + b.figures().broken_hellos == 4).await;
     assert!(b.figures().refused_tls >= 3);
     assert_eq!(b.figures().welcomed, 0);
 }
@@ -140,7 +141,8 @@ async fn an_abandoned_handshake_is_not_a_tls_rejection() {
     // The header of a handshake record whose body never follows.
     tokio::io::AsyncWriteExt::write_all(&mut stream, &[0x16, 3, 1, 0, 100]).await.unwrap();
     drop(stream);
-    until("it is counted", || b.figures().refused_tls + b.figures().broken_hellos == 1).await;
+    until("the failed handshake is counted", || b.figures().refused_tls + b.figures().broken_hellos == 1)
+        .await;
     assert_eq!(b.figures().refused_tls, 0);
 }
 
@@ -222,5 +224,5 @@ async fn tls_heartbeat_connections_move_to_the_detector_thread() {
     assert!(a.suspects_nobody() && b.suspects_nobody());
     assert!(soon(a.links.connected("b")).await);
     b.die().await;
-    until("it is suspected", || a.suspects(2).is_some()).await;
+    until("b is suspected", || a.suspects(2).is_some()).await;
 }

@@ -8,7 +8,7 @@ use super::{
     Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, Refusal, Shard, apply,
 };
 
-/// A map with the log's index of its last command.
+/// A map, and the log index of the last command applied to it.
 #[derive(Clone, Default)]
 struct Log {
     map: Map,

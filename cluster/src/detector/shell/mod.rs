@@ -84,7 +84,8 @@ impl Detector {
         self.judge.link(peer, state);
     }
 
-    /// The current suspects. The reader proposes the eviction of those that are still up in the map.
+    /// The current suspects. The caller is expected to propose the eviction of those that are still up in the
+    /// map.
     #[must_use]
     pub fn verdicts(&self) -> watch::Receiver<Verdicts> {
         self.judge.verdicts()

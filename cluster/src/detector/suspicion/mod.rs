@@ -29,7 +29,7 @@ use subject::Subject;
 use tokens::Tokens;
 use zones::Zones;
 
-/// Round trips without a heartbeat before a peer is suspected, so that TCP can retransmit several times.
+/// The minimum heartbeat timeout in round trips. It gives TCP time to retransmit several times.
 const TIMEOUT_ROUND_TRIPS: u32 = 25;
 
 /// A point in time, as the duration since the detector began.
@@ -112,8 +112,8 @@ impl Suspicion {
         Self::default()
     }
 
-    /// Replaces the watched peers by those that are up in the map, ignoring incarnation 0. A node that is not
-    /// up itself passes an empty list.
+    /// Replaces the watched peers by those that are up in the map, ignoring incarnation 0. The list is empty
+    /// if this node itself is not up.
     pub fn watch(&mut self, peers: &[PeerId], now: Moment) {
         let wanted = |incarnation: &u64| peers.iter().any(|peer| peer.incarnation == *incarnation);
         let gone: Vec<Subject> =
@@ -147,7 +147,7 @@ impl Suspicion {
         }
     }
 
-    /// Applies to the peers that are added from now on.
+    /// Sets the round-trip time for the peers that are added from now on.
     pub(super) fn set_round_trip(&mut self, round_trip: Duration) {
         self.round_trip = round_trip;
     }
@@ -263,7 +263,7 @@ impl Suspicion {
         each.max().unwrap_or(self.min_timeout())
     }
 
-    /// The detector's thread runs at every tick, so a longer pause means that this node was stalled.
+    /// Records a stall of this node if much more than one tick interval has passed since the last call.
     fn record_stall(&mut self, now: Moment) {
         let late = now.saturating_sub(self.last_active);
         self.last_active = self.last_active.max(now);

@@ -41,8 +41,8 @@ impl Subject {
         }
     }
 
-    /// Records a heartbeat and returns the gap before it. A gap that caused a suspicion is not sampled,
-    /// because it already counts as a false alarm.
+    /// Records a heartbeat and returns the gap before it. A gap that caused a suspicion is left out of the
+    /// gap statistics, because it already counts as a false alarm.
     pub(super) fn record_beat(&mut self, now: Moment) -> Duration {
         let gap = self.last_beat.map_or(Duration::ZERO, |last_beat| now.saturating_sub(last_beat));
         if self.last_beat.is_some() && self.suspected.is_none() {

@@ -36,7 +36,7 @@ impl Tokens {
         one_left.then_some(Token)
     }
 
-    /// Returns the token of a withdrawn suspicion, if it had one.
+    /// Puts the token of a withdrawn suspicion back into the bucket, if the suspicion had taken one.
     pub(super) fn refund(&mut self, token: Option<Token>) {
         if token.is_some() {
             self.used = (self.used - 1.0).max(0.0);

@@ -8,8 +8,9 @@ use super::Moment;
 use super::subject::Subject;
 use crate::detector::limits;
 
-/// How long all nodes of a zone must have been silent when its token is taken. This is less than the timeout,
-/// because their last heartbeats did not arrive at the same moment.
+/// One token covers a whole zone only if all of its nodes had been silent for this long when the token was
+/// taken. This is shorter than the heartbeat timeout, because their last heartbeats arrive at different
+/// times.
 const OUTAGE_SILENCE: Duration = limits::BEAT_EVERY.saturating_mul(5);
 
 /// Tracks the zones of other nodes. This node's own zone is excluded: while this node runs, that zone has not

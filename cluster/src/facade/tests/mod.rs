@@ -1,6 +1,6 @@
 //! Tests of `Cluster` on an in-process network.
 
-#![expect(clippy::disallowed_methods, reason = "a test runs its tasks on tokio itself")]
+#![expect(clippy::disallowed_methods, reason = "these tests spawn tasks directly on tokio")]
 
 mod policy;
 

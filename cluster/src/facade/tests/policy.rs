@@ -184,7 +184,7 @@ fn a_substitute_votes_until_the_preferred_voter_returns() {
     assert_eq!(cluster().voter(3, "n2").learner(4, "a").lost(3).next(), change(&[1, 2, 4], false));
     let back = cluster().learner(3, "n2").voter(4, "a");
     assert_eq!(back.next(), change(&[1, 2, 3], false));
-    assert_eq!(back.down("n2").next(), None, "a node that is down must not get its vote back");
+    assert_eq!(back.down("n2").next(), None, "a node that is down must not become a voter again");
 }
 
 #[test]

@@ -21,7 +21,7 @@ use crate::link::tasks::Tasks;
 use crate::link::wire::{Connection, Reading};
 use crate::link::words::{ConnectionKind, PeerId};
 
-/// One connection for calls. Cheap to clone; the connection closes with its last clone.
+/// One connection for calls. Cheap to clone; the connection closes when the last clone is dropped.
 #[derive(Clone, Debug)]
 pub struct Calls {
     peer: PeerId,
@@ -31,7 +31,7 @@ pub struct Calls {
     _last: Arc<DropGuard>,
 }
 
-/// What a call, a subscription and the connection's task share.
+/// The state shared by calls, subscriptions and the connection's task.
 #[derive(Clone, Debug)]
 pub(super) struct ClientState {
     pub(super) pending: Pending,
@@ -85,7 +85,7 @@ impl Calls {
         tasks: &Tasks,
     ) -> io::Result<Self> {
         let is_for_calls = matches!(connection.lane, ConnectionKind::Calls | ConnectionKind::Edge);
-        assert!(is_for_calls, "calls need a connection of their lane");
+        assert!(is_for_calls, "the connection's kind must be `Calls` or `Edge`");
         let peer = connection.peer.clone();
         let (outbox, waiting) = Outbox::new();
         let line = ClientState { pending: Pending::default(), outbox, counters: Arc::clone(counters) };

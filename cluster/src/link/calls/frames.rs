@@ -14,8 +14,9 @@ use crate::link::limits;
 /// The maximum size of an encoded header.
 const HEAD_BYTES: usize = limits::FRAME_BYTES - limits::BODY_BYTES;
 
-/// A frame's header. The dialer assigns each call or stream its `id`. Variants are encoded by position, so
-/// add new ones only at the end.
+/// A frame's header. Each variant's comment names its sender: the dialer, which opened the connection, or the
+/// acceptor. The dialer assigns the `id` of each call or stream. Variants are encoded by position, so add new
+/// ones only at the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Head {
     /// Dialer: starts a call that times out after `left_ms`.

@@ -1,5 +1,6 @@
-//! Multiplexes calls and streams over one connection. Only the dialer makes requests, and responses may
-//! arrive in any order. Nothing is retried, and errors distinguish "not executed" from "outcome unknown".
+//! Multiplexes calls and streams over one connection. Only the side that opened it makes requests, and
+//! responses may arrive in any order. Nothing is retried, and errors distinguish "not executed" from "outcome
+//! unknown".
 
 mod client;
 mod credit;

@@ -54,7 +54,7 @@ impl Outbox {
         })
     }
 
-    /// Queues a frame as soon as there is room. A future that is dropped has sent nothing.
+    /// Queues a frame as soon as there is room. If the future is dropped early, nothing is queued.
     pub(super) async fn send(&self, head: Head, body: Bytes) -> Result<(), Unsent> {
         let counted = self.counted(&body).await?;
         self.frames.send(Message { head, body, _counted: counted }).await.map_err(|_| Unsent::Gone)

@@ -25,7 +25,7 @@ use crate::link::tasks::Tasks;
 use crate::link::wire::{Connection, Reading};
 use crate::link::words::PeerId;
 
-/// The most batches in which the streams of a failed link are aborted.
+/// The maximum number of batches in which the streams of a failed link are aborted.
 const ABORT_BATCHES: usize = 16;
 const ABORT_BATCH_MIN: usize = 64;
 const ABORT_PAUSE: Duration = Duration::from_millis(60);
@@ -88,9 +88,9 @@ impl Drop for Serving<'_> {
 }
 
 impl Serving<'_> {
-    /// Aborts all calls now, and the streams in batches. A failed peer leaves thousands, and freeing them all
-    /// at once would delay the takeover of its shards.
-    #[expect(clippy::disallowed_methods, reason = "the link has its own clock")]
+    /// Aborts all calls now, and the streams in batches. A failed peer can leave thousands of streams, and
+    /// freeing them all at once would delay the takeover of its shards.
+    #[expect(clippy::disallowed_methods, reason = "peer links always use the real clock")]
     async fn abort_gradually(&self) {
         let batch = self.work.lock().len().div_ceil(ABORT_BATCHES).max(ABORT_BATCH_MIN);
         self.work.lock().extract_if(|_, it| it.credit.is_none()).for_each(|(_, call)| call.task.abort());

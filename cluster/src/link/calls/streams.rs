@@ -55,7 +55,7 @@ impl Inbox {
     pub(super) fn put(&self, item: Bytes) -> bool {
         let before = self.held.fetch_add(item.len(), Ordering::Relaxed);
         let room = self.to.capacity() > 1 && before < limits::STREAM_BYTES as usize;
-        // A closed channel is no violation: items can still arrive after the reader has canceled.
+        // A closed channel is not a protocol violation: items can still arrive after the reader has canceled.
         room && !matches!(self.to.try_send(Pushed::Item(item)), Err(mpsc::error::TrySendError::Full(_)))
     }
 
@@ -101,8 +101,8 @@ impl Subscription {
         pushed
     }
 
-    /// Returns credit once half the window is consumed, so the producer is never blocked while the reader
-    /// waits.
+    /// Grants the producer more credit once half the window is consumed, so that the producer and the reader
+    /// never wait for each other at the same time.
     async fn return_credit(&mut self) {
         let (items, bytes) = self.owed;
         if items < limits::STREAM_ITEMS / 2 && bytes < limits::STREAM_BYTES / 2 {

@@ -76,10 +76,10 @@ async fn raw_acceptor() -> (Calls, Arc<LinkCounters>, Connection) {
     (calls, Arc::clone(dialer.counters()), accepted)
 }
 
-/// Waits until the other side closes the wire.
+/// Waits until the other side closes the connection.
 async fn closed(mut connection: Connection) {
     let all = async { while let Some(Ok(_)) = connection.wire.next().await {} };
-    timeout(PATIENCE, all).await.expect("the other side closes the connection");
+    timeout(PATIENCE, all).await.expect("the other side should close the connection");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -72,8 +72,8 @@ impl HelloBackoff {
     }
 }
 
-/// Errors that need an operator back off exponentially. Transient ones, such as a stale DNS record, always
-/// get the shortest delay.
+/// The delay before the next attempt. It grows exponentially for errors that an operator must fix. Transient
+/// errors, such as a stale DNS record, always get the shortest delay.
 fn pause(why: &HelloError, times: u32) -> Duration {
     let lasting = match why {
         HelloError::Secret | HelloError::Keyless | HelloError::Impostor => true,

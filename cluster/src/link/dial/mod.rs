@@ -85,8 +85,8 @@ pub struct DialerTls {
 }
 
 impl DialerTls {
-    /// `name` is expected in every peer's certificate. By default, the host of the peer's address is
-    /// expected.
+    /// If `name` is given, every peer's certificate must be valid for it. Otherwise, the certificate must be
+    /// valid for the host in the peer's address.
     #[must_use]
     pub fn new(config: Arc<ClientConfig>, name: Option<ServerName<'static>>) -> Arc<Self> {
         Arc::new(Self { config: ArcSwap::from(config), name })
@@ -107,7 +107,8 @@ impl DialerTls {
     }
 }
 
-/// Classifies a TLS handshake error. An invalid host name is a problem of the address, not a TLS rejection.
+/// Classifies a TLS handshake error. An invalid host name counts as a connection failure, not as a TLS
+/// rejection.
 fn failed(error: io::Error) -> DialError {
     match TlsFault::of(&error) {
         Some(fault) => HelloError::Tls(fault).into(),

@@ -32,7 +32,7 @@ pub(crate) const MAGIC: [u8; 4] = *b"HFP2";
 /// The oldest and newest supported versions of the protocol that follows the handshake.
 pub(crate) const VERSIONS: (u8, u8) = (1, 1);
 
-/// 32 fresh random bytes of one side.
+/// 32 random bytes, which each side generates anew for every handshake.
 pub(crate) type Nonce = [u8; 32];
 /// HMAC-SHA256 of a transcript.
 pub(crate) type Proof = [u8; 32];
@@ -229,7 +229,7 @@ impl<'a> Transcript<'a> {
         proof
     }
 
-    /// Compared in constant time.
+    /// Verifies the proof in constant time.
     fn is_proved_by(&self, key: &hmac::Key, proof: &Proof) -> bool {
         hmac::verify(key, &self.bytes(), proof).is_ok()
     }
@@ -237,6 +237,6 @@ impl<'a> Transcript<'a> {
 
 fn nonce() -> Nonce {
     let mut bytes = [0; 32];
-    rand::fill(&mut bytes).expect("a system without random numbers cannot run TLS or a hello");
+    rand::fill(&mut bytes).expect("the system's random number generator should be available");
     bytes
 }

@@ -17,7 +17,7 @@ pub(crate) fn codec(most: usize) -> LengthDelimitedCodec {
     LengthDelimitedCodec::builder().max_frame_length(most).new_codec()
 }
 
-/// Frames a new stream, with the small size limit that applies before authentication.
+/// Adds framing to a new stream, with the small size limit that applies before authentication.
 pub(crate) fn unauthenticated(io: Io) -> Wire {
     Framed::with_capacity(io, codec(limits::HELLO_BYTES), limits::READ_BYTES)
 }

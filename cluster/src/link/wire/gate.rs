@@ -1,5 +1,5 @@
-//! Simulates a temporary network partition for drills. It delays all peer traffic, without losing bytes or
-//! closing connections.
+//! Simulates a temporary network partition for failure drills. It delays all peer traffic, without losing
+//! bytes or closing connections.
 
 use std::future::Future as _;
 use std::io;

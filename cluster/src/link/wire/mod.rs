@@ -31,7 +31,8 @@ pub(crate) type Reading = Either<Gated<OwnedReadHalf>, ReadHalf<TlsStream<Socket
 /// The writing half of [`Io`].
 pub(crate) type Writing = Either<Gated<OwnedWriteHalf>, WriteHalf<TlsStream<Socket>>>;
 
-/// A TCP stream that can move to another runtime, even when wrapped in TLS. It is empty after a failed move.
+/// A TCP stream that can move to another runtime, even when wrapped in TLS. The stream is `None` after a
+/// failed move.
 #[derive(Debug)]
 pub(crate) struct Socket(Option<TcpStream>, DrillCut);
 

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use super::segments::Segments;
 use super::{Contents, Op, OpenError, recover};
 
-/// Small enough that a test fills several.
+/// The segment size. It is small, so that a test fills several segments.
 const SIZE: u64 = 1 << 12;
 
 fn open(dir: &Path) -> (Segments, Contents) {

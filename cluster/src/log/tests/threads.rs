@@ -1,6 +1,6 @@
 //! The writer thread: ordering, group commit and disk failures.
 
-#![expect(clippy::disallowed_methods, reason = "a test waits and measures in real time")]
+#![expect(clippy::disallowed_methods, reason = "these tests wait and measure in real time")]
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::channel;
@@ -41,7 +41,7 @@ fn retake(dir: &std::path::Path) -> Lock {
     }
 }
 
-/// Writes and waits until it is durable.
+/// Writes a vote and waits until it is durable.
 fn write(wal: &Wal) {
     let (told, tells) = channel();
     wal.submit(vec![Op::Vote(vec![7; 200])], move |result| told.send(result.is_ok()).unwrap());
@@ -90,7 +90,7 @@ fn every_write_after_a_failed_one_fails() {
         assert!(failed == 0 || !durable, "a write succeeded after an earlier one had failed");
     }
     assert!(failed > 0);
-    // This one would fit into the file that is still open.
+    // This write must fail too, although it would fit into the segment that is still open.
     wal.submit(vec![Op::Vote(vec![1])], move |result| told.send(result.is_ok()).unwrap());
     assert!(!tells.recv_timeout(WAIT).unwrap());
 }

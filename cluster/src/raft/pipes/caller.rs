@@ -36,8 +36,8 @@ pub struct Caller {
 }
 
 impl Caller {
-    /// Starts a task that acquires a pipe at the first call. The task exits after `CALLER_IDLE` with neither
-    /// a pipe nor a call.
+    /// Starts a task that acquires a pipe at the first call. The task exits if it is disconnected and
+    /// receives no call for `CALLER_IDLE`.
     pub(super) fn start(net: &Arc<Net>, route: Route) -> Self {
         let (calls, inbox) = mpsc::channel(limits::CALLS_WAITING);
         let actor = Actor { net: net.clone(), route, pipe: None, next: 0, waiting: BTreeMap::new() };

@@ -132,7 +132,8 @@ pub struct Client {
     /// Reused across streams: openraft opens one for every burst of entries and every heartbeat. The mutex is
     /// never locked; it only makes the client `Sync`.
     pipe: Mutex<Option<Box<dyn Pipe>>>,
-    /// Outstanding replies to dropped streams. They arrive before those of the next stream.
+    /// The number of replies still expected for streams that were dropped. They arrive before the next
+    /// stream's replies.
     pub(super) owed: usize,
 }
 

@@ -3,7 +3,8 @@
 //! A handshake takes at least three round trips, and openraft cancels a heartbeat when the next one is due.
 //! If canceling the heartbeat also canceled its handshake, no connection could be opened on a slow link.
 //!
-//! A spare has carried only its greeting, and is never put back, so no client can read another one's replies.
+//! Such a connection is a *spare*. Only the greeting has been sent on it, and it is never returned after use,
+//! so one client cannot receive another client's replies.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -82,7 +83,7 @@ impl Net {
                 spare =
                     self.spawn_connect(route.clone(), spare).await.map_err(|error| error.to_string())??;
             }
-            Ok(spare.take().expect("a successful attempt stores its pipe"))
+            Ok(spare.take().expect("a successful connection attempt should have stored its pipe"))
         };
         timeout(limits::CONNECT_WAIT, taking).await.map_err(|_| timed_out(route))?
     }

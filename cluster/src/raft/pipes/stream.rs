@@ -35,7 +35,7 @@ pub struct Appending<'c, S> {
 enum Event {
     Request(Option<AppendEntriesRequest<Types>>),
     Reply(StreamAppendResult<Types>),
-    /// A reply to a stream before this one.
+    /// A reply to a request of an earlier stream.
     Stale {
         is_accepted: bool,
     },
@@ -44,7 +44,7 @@ enum Event {
 }
 
 impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending<'c, S> {
-    /// A stream over the pipe that the client has.
+    /// Creates a stream over the client's current connection.
     pub fn new(client: &'c mut Client, input: S) -> Self {
         Self { client, input, ended: false, waiting: 0, deadline: None, has_late_reply: false }
     }
@@ -52,9 +52,10 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
     /// Creates a stream for one heartbeat. If its reply has not arrived after `patience`, a late reply to an
     /// earlier heartbeat is accepted instead.
     ///
-    /// openraft cancels a heartbeat when the next one is due. If all replies took longer, the leader would lose its
-    /// lease and reject every write, while its heartbeats kept the others from electing a new one. Counting late
-    /// replies overstates the lease, which is safe as long as no read relies on it: heartbeats commit nothing.
+    /// openraft cancels a heartbeat when the next one is due. If all replies took longer, the leader would
+    /// lose its lease and reject every write, while its heartbeats kept the others from electing a new one.
+    /// Accepting late replies makes the lease last longer than it should. That is safe because heartbeats
+    /// commit nothing, provided that no read relies on the lease.
     pub fn heartbeat(client: &'c mut Client, input: S, patience: Duration) -> Self {
         let mut stream = Self::new(client, input);
         stream.deadline = Some(Instant::now() + patience);
@@ -71,7 +72,7 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
                 Ok(None) => {}
                 Ok(Some(reply)) => {
                     if reply.is_err() {
-                        // The receiver closes after a conflict or a higher vote.
+                        // The receiver closes the connection after it reports a conflict or a higher vote.
                         self.abandon();
                     }
                     return Some((Ok(reply), self));
@@ -113,7 +114,7 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
         timeout(limits::APPEND_STALL, self.first()).await.map_err(stalled)?
     }
 
-    #[expect(clippy::disallowed_methods, reason = "Raft runs on the clock of Tokio")]
+    #[expect(clippy::disallowed_methods, reason = "Raft uses tokio's clock")]
     async fn first(&mut self) -> Result<Event, Broken> {
         let (owed, waiting, ended) = (self.client.owed, self.waiting, self.ended);
         let overdue = self.deadline.filter(|_| ended && self.has_late_reply);
@@ -131,8 +132,8 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
         }
     }
 
-    /// Takes the pipe out of the client while sending, so that cancellation drops a pipe with a partial
-    /// frame.
+    /// Takes the pipe out of the client while sending, so that the pipe is dropped if the send is canceled in
+    /// the middle of a frame.
     async fn send(&mut self, request: &AppendEntriesRequest<Types>) -> Result<(), Broken> {
         let frame = encode(request)?;
         let mut pipe = self.client.pipe().take().ok_or_else(|| Broken("closed".to_owned()))?;

@@ -36,7 +36,7 @@ pub enum Purpose {
     Calls,
 }
 
-/// The head of a snapshot; its bytes follow in frames.
+/// The header of a snapshot. The snapshot's data follows in separate frames.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct SnapshotHead {
     /// The leader's vote.
@@ -59,7 +59,7 @@ pub enum Request {
 /// The response to a call.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Response {
-    /// To a vote or pre-vote.
+    /// The response to a vote or pre-vote request.
     Vote(VoteResponse<Types>),
     /// The leadership transfer was received.
     Transfer,
@@ -98,7 +98,7 @@ pub enum LeaderReply {
         cluster: u128,
     },
     Done,
-    /// Nothing was done. Retry, at this leader if one is given.
+    /// Nothing was done. The sender should retry, using the given leader if there is one.
     Elsewhere(Option<(u64, Peer)>),
     /// The request was rejected.
     Impossible(String),

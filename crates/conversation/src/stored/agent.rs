@@ -23,7 +23,8 @@ pub fn encode_agent_event(event: &AgentEvent, out: &mut Vec<u8>) {
 /// Decodes the event that is stored at `seq`. An unknown kind is kept as raw bytes.
 ///
 /// # Errors
-/// The row is damaged, or a known kind has an unknown code, whose meaning must not be guessed.
+/// The row is damaged, or an event of a known kind contains an unknown enum value, whose meaning must not be
+/// guessed.
 pub fn decode_agent_event(seq: Seq, bytes: &[u8]) -> Decoded<AgentEvent> {
     let row = parse(bytes)?;
     let (at, id, kind) = (row.get(2)?, row.get(3)?, row.get(KIND)?);
@@ -42,10 +43,10 @@ pub fn decode_agent(bytes: &[u8]) -> Decoded<AgentDay> {
     parse(bytes)?.flatten().map(AgentDay::open)
 }
 
-/// In a list, these fields follow the reservation's id and use fixed keys. A denied reservation is written in
-/// full, with a flag. For any other reservation, only the id is written.
+/// Encodes a past reservation as a list entry. Its fields follow the reservation's id and use fixed keys. A
+/// denied reservation is written in full, with a flag. For any other reservation, only the id is written.
 impl Field<Store> for Past {
-    /// Keys 2 to 180, the range of `Held`.
+    /// Reserves keys 2 to 180, the range that `Held` uses.
     const WIDTH: u64 = 179;
 
     fn put(&self, row: &mut Writer<'_>, _: u64) {

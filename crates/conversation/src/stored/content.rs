@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::codec::{DecodeError, Decoded, Field, Fields, Writer};
 use crate::session::content::{Answer, Content, Kind, Rich, Template};
 
-/// One key each for content, an answer, attributes and a template.
+/// Each variant has its own key: content, answer, attributes and template, in that order.
 impl<F> Field<F> for Rich
 where
     Content: Field<F>,
@@ -29,7 +29,7 @@ where
         Self::get_optional(row, key)?.ok_or(DecodeError::Missing(key))
     }
 
-    /// Content of an unknown kind is dropped, because the message's text is its fallback.
+    /// Content of an unknown kind is dropped, because the message's plain text can be shown instead.
     fn get_optional(row: &Fields<'_, F>, key: u64) -> Decoded<Option<Self>> {
         if row.has(key) {
             return match row.nested(key)?.get::<Kind>(1) {

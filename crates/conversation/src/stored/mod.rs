@@ -21,8 +21,8 @@ const VERSION: u8 = 1;
 
 /// The key of an event's kind.
 const KIND: u64 = 1;
-/// The kind of `Unknown` events. No release stores it, so the Cargo feature `next` can use it to simulate a
-/// future release's events.
+/// The kind number of `Unknown` events. No release stores it, so the Cargo feature `next` can use it to
+/// simulate a future release's events.
 const UNKNOWN: u64 = 0;
 
 fn encode(fill: impl FnOnce(&mut Writer<'_>)) -> Vec<u8> {

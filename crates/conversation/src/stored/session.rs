@@ -6,7 +6,7 @@ use crate::session::event::{Actor, Entered, Event, EventKind, Notice, StepState,
 use crate::session::{Head, IdleTimes, Session};
 use crate::types::{Seq, SessionId};
 
-/// The kind of [`EventKind::Notice`], and the key of the notice's own kind.
+/// The kind number of [`EventKind::Notice`]. The field `NOTICE_KIND` says which type of notice it is.
 const NOTICE: u64 = 7;
 const NOTICE_KIND: u64 = 15;
 
@@ -31,7 +31,8 @@ pub fn encode_event(event: &Event, out: &mut Vec<u8>) {
 /// Decodes the event that is stored at `seq`. An unknown kind of event or notice is kept as raw bytes.
 ///
 /// # Errors
-/// The row is damaged, or a known kind has an unknown code, whose meaning must not be guessed.
+/// The row is damaged, or an event of a known kind contains an unknown enum value, whose meaning must not be
+/// guessed.
 pub fn decode_event(seq: Seq, bytes: &[u8]) -> Decoded<Event> {
     let row = parse(bytes)?;
     Ok(Event {
@@ -89,7 +90,8 @@ pub fn decode_head(id: SessionId, bytes: &[u8]) -> Decoded<Head> {
     Ok(Head { id, ..parse(bytes)?.flatten()? })
 }
 
-/// One key each for a party, a staff member and an integration; none for the system.
+/// A party, a staff member and an integration each have their own key. If none is present, the actor is the
+/// system.
 impl Field<Store> for Actor {
     const WIDTH: u64 = 3;
 

@@ -34,7 +34,7 @@ pub fn large() -> bool {
     ["large", "huge"].contains(&size().as_str())
 }
 
-/// Whether the search is larger than CI has time for.
+/// Whether to also run the searches that take too long for CI.
 pub fn huge() -> bool {
     size() == "huge"
 }
@@ -179,8 +179,8 @@ where
     M::State: Clone + PartialEq + Hash + Send + Sync + 'static,
     M::Action: Clone + PartialEq,
 {
-    let seed =
-        std::env::var("HOLDFAST_MODEL_SEED").map_or(1, |seed| seed.parse().expect("a seed is a number"));
+    let seed = std::env::var("HOLDFAST_MODEL_SEED")
+        .map_or(1, |seed| seed.parse().expect("the seed must be a number"));
     let began = now();
     let checker = model.clone().checker().finish_when(HasDiscoveries::AnyFailures).target_state_count(steps);
     let checker = checker.spawn_simulation(seed, UniformChooser).join();
@@ -228,8 +228,8 @@ where
     eprintln!("mutation {name}: {property} fails after {steps} steps\n{text}");
     if let Ok(folder) = std::env::var("HOLDFAST_MODEL_TRACES") {
         let file = std::path::Path::new(&folder).join(format!("{}.trace", name.replace([' ', '/'], "-")));
-        std::fs::create_dir_all(&folder).expect("the folder of the traces can be made");
-        std::fs::write(file, text).expect("a trace can be written");
+        std::fs::create_dir_all(&folder).expect("creating the trace directory should succeed");
+        std::fs::write(file, text).expect("writing the trace should succeed");
     }
     *steps
 }

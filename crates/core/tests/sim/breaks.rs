@@ -18,9 +18,9 @@ pub enum Break {
     CutNotAwaited,
     /// An acknowledgement does not wait for the journal's rows.
     RowsNotAwaited,
-    /// The first acknowledgement does not wait for the active row.
+    /// The first acknowledgement does not wait for the active-list row.
     ListNotAwaited,
-    /// The journal is deleted before the record is at quorum.
+    /// The journal is deleted before the record is stored on a quorum.
     RecordNotAwaited,
     /// The record is not read when a journal is opened.
     RecordNotLookedFor,

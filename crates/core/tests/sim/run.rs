@@ -30,10 +30,10 @@ const BEGINS: Duration = Duration::from_secs(60);
 const BREAKS: Duration = Duration::from_secs(280);
 /// The time within which all requests must complete after the faults end.
 const ANSWERS: Duration = Duration::from_secs(240);
-/// How long sessions may take to end by themselves, seconds.
+/// How long sessions may take to end by themselves, in seconds.
 const ENDS: u64 = 1_500;
 
-/// The maximum rounds of takeovers for clearing the active lists. `ROUND_SECONDS` limits each.
+/// How many rounds of takeovers may be forced to clear the active lists. Each lasts at most `ROUND_SECONDS`.
 const TAKEOVER_ROUNDS: u64 = 16;
 const ROUND_SECONDS: u64 = 10;
 

@@ -10,7 +10,7 @@ use crate::world::World;
 
 pub const ROUND_TRIP: Duration = Duration::from_millis(40);
 
-/// Only the nodes of these tests have a site, which is the start of their name.
+/// A node's site, which is the part of its name before the hyphen. Nodes of other tests have none.
 pub fn site_of(name: &str) -> Option<&str> {
     name.split_once('-').map(|(site, _)| site)
 }
@@ -92,13 +92,13 @@ fn nine_nodes_lose_a_site_and_rebalance_a_minute_after_its_return() {
         sites.evict("a");
         assert!(
             sites.within(3, || cluster.log().map().unfenced().count() == 0),
-            "two sites store the fences"
+            "the two remaining sites should store the fences"
         );
         assert!(!sites.within(10, || sites.isolated() != sites.nodes("a")));
 
         cluster.calm();
         assert!(sites.within(5, || sites.is_up("a") && sites.isolated().is_empty()));
-        assert!(!sites.within(54, || sites.shards("a") > 0), "the site is on probation");
+        assert!(!sites.within(54, || sites.shards("a") > 0), "a returning site must wait for shards");
         assert!(sites.within(12, || sites.is_balanced()));
     });
 }

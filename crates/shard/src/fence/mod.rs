@@ -127,7 +127,7 @@ impl FenceChecks {
         }
     }
 
-    /// Completes after a clean fence check that begins now, and never if the incarnation is fenced.
+    /// Completes after a clean fence check that begins now. Never completes if the incarnation is fenced.
     pub fn confirm(&self) -> Pending<()> {
         if self.now() == Some(FenceState::Clean) {
             return Box::pin(std::future::ready(()));
@@ -225,8 +225,8 @@ impl FenceTask {
         })
     }
 
-    /// Records a check's result. An error covers no request and is retried; it returns `Clean` only so that
-    /// the task continues.
+    /// Records a check's result. A failed check satisfies no request and is retried. In that case, this
+    /// function returns `Clean` only to keep the task running.
     fn answered(&mut self, number: u64, began: u64, answer: Result<FenceState, ReadError>) -> FenceState {
         let now = self.runtime.monotonic();
         let took = now.saturating_sub(began);

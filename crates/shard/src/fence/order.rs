@@ -9,7 +9,7 @@ use crate::limits;
 /// Limits the rate of fence checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CheckPace {
-    /// The most checks in flight. Their starts are spread over the average latency.
+    /// The maximum number of checks in flight. Their starts are spread over the average latency.
     pub in_flight: usize,
     /// The minimum interval between the starts of two checks.
     pub apart: Duration,

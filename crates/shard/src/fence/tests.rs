@@ -1,5 +1,5 @@
-//! Which check satisfies which request: in the scheduler, and in the task with a store that the test
-//! controls.
+//! Tests which fence check satisfies which request. The scheduler is tested alone, and the task is tested
+//! with a mock store.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -60,7 +60,7 @@ fn checks_in_flight_are_limited_and_spread_over_their_latency() {
     assert_eq!(order.next(210), Next::Wait(250), "checks start half a latency apart");
     assert_eq!(order.next(250), Next::Begin(3));
     order.want(4);
-    assert_eq!(order.next(10_000), Next::Rest, "two are in flight");
+    assert_eq!(order.next(10_000), Next::Rest, "at most two checks may be in flight");
     order.record_clean(3, 100);
     assert_eq!(order.next(10_000), Next::Begin(4), "a slow check does not block the next one");
     order.record_clean(2, 9_900);
@@ -131,7 +131,7 @@ impl Rows for Gate {
         let asks = self.0.clone();
         Box::pin(async move {
             asks.send(answer).await.expect("the test should be receiving fence checks");
-            answered.await.expect("the test answers")
+            answered.await.expect("the test should respond to the fence check")
         })
     }
 

@@ -26,7 +26,7 @@ pub enum GenerationError {
     /// A store operation failed, or its outcome is unknown.
     #[error("the outcome of the store operation is unknown: {0}")]
     Store(String),
-    /// The row is of a later release or damaged.
+    /// The cluster row is damaged, or was written by a later release.
     #[error(transparent)]
     Unreadable(#[from] Unreadable),
 }
@@ -43,8 +43,8 @@ pub async fn generation(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Resul
     Ok(Cluster { fenced_below: taken.generation, ..taken })
 }
 
-/// Step 1: takes the next generation and fences all earlier ones. It must not be used before [`finish`].
-/// Until then, other nodes see it as incomplete, and may supersede it.
+/// Step 1: takes the next generation and fences all earlier ones. The new generation must not be used before
+/// [`finish`]. Until then, other nodes see it as incomplete, and may supersede it.
 ///
 /// # Errors
 /// As for [`generation`].
@@ -59,7 +59,7 @@ pub async fn begin(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Result<Clu
     }
 }
 
-/// Like `begin`, but returns `None` if the row has changed since it was `seen`. Of several nodes that try to
+/// Like `begin`, but returns `None` if the cluster row no longer equals `seen`. Of several nodes that try to
 /// bootstrap concurrently, at most one succeeds.
 ///
 /// # Errors
@@ -164,7 +164,8 @@ pub enum Change {
     OnPurpose,
 }
 
-/// Records the replication that quorums use. Does nothing before the first generation.
+/// Records the store's replication settings, on which quorums depend. Does nothing before the first
+/// generation.
 ///
 /// # Errors
 /// The store failed. It is safe to retry.
@@ -223,8 +224,8 @@ async fn take(
     match rows.compare_and_set(Table::Cluster, key(), expected, next.bytes()).await {
         Ok(Swap::Won) => Ok(Taken::Now(next)),
         Ok(Swap::Lost(found)) => Ok(Taken::Not(found.map(with_bytes).transpose()?)),
-        // The write may have succeeded, but so may another node's identical one. This node must not use the
-        // number.
+        // Even if the row now has this number, another node may have written it, so this node must not use
+        // it.
         Err(WriteError::Unknown(_)) => Ok(Taken::Not(read(rows).await?)),
         Err(refused @ WriteError::Refused(_)) => Err(GenerationError::Store(refused.to_string())),
     }

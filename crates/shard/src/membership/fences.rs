@@ -24,7 +24,8 @@ pub(super) struct Fences {
 
 impl Fences {
     /// Registers a shard that `map` assigns to this node, and returns the fence writes to start. The shard
-    /// waits for every evicted incarnation in that map, not only its last owner (trace F1).
+    /// waits for the fences of all evicted incarnations in that map, not only that of its last owner (trace
+    /// F1).
     pub(super) fn granted(&mut self, (shard, epoch): (Shard, Epoch), map: &Map) -> Vec<Incarnation> {
         let needs: BTreeSet<Incarnation> =
             map.unfenced().filter(|incarnation| !self.stored.contains(incarnation)).collect();
@@ -55,7 +56,7 @@ impl Fences {
         self.waiting.iter().any(|waiting| waiting.shard == shard && waiting.epoch == epoch)
     }
 
-    /// Drops the stored fences that the map no longer lists as pending.
+    /// Stops tracking the stored fences that the map no longer lists as pending.
     pub(super) fn tidy(&mut self, map: &Map) {
         let unfenced: BTreeSet<Incarnation> = map.unfenced().collect();
         self.stored.retain(|incarnation| unfenced.contains(incarnation));

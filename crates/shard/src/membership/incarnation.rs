@@ -201,7 +201,7 @@ impl RunningIncarnation {
         .await
     }
 
-    /// Starts fences, workers and handovers to match the map.
+    /// Starts fence writes, workers and handovers to match the map.
     fn apply_map(&mut self, map: &Arc<Map>) {
         self.services.takeover_log.saw(map, Some(self.me));
         self.services.list_writer.set_nodes(map.in_state(State::Up).count());

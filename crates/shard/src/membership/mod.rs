@@ -1,5 +1,5 @@
-//! This node's part in the ownership map. It joins, runs the shards that it is assigned and hands them over.
-//! After an eviction, it stops all workers before it rejoins (rules 3, 4 and 13).
+//! This node's cluster membership. The node joins the ownership map, runs the shards that it is assigned, and
+//! hands them over. After an eviction, it stops all workers before it rejoins (rules 3, 4 and 13).
 //!
 //! | Module | Purpose |
 //! |---|---|
@@ -7,7 +7,7 @@
 //! | `fences` | Holds shards back until the necessary fences are stored |
 //! | `owners` | The router's view of the map |
 //! | `sites` | The additional rules of a cluster that spans sites |
-//! | `store_probe` | Distinguishes a store outage from this node's loss of the store |
+//! | `store_probe` | Distinguishes a store outage from a failure of this node's connection to it |
 
 mod fences;
 mod incarnation;
@@ -69,8 +69,8 @@ struct RejoinBackoff {
 }
 
 impl RejoinBackoff {
-    /// The delay starts with the second short incarnation in a row, so a wrongly suspected node rejoins
-    /// immediately.
+    /// Returns the delay after an incarnation that lasted this long. It is zero until two incarnations in a
+    /// row have been short, so a wrongly suspected node rejoins immediately.
     fn after(&mut self, lasted: Duration) -> Duration {
         self.short = if lasted < Duration::from_millis(limits::SHORT_LIFE) { self.short + 1 } else { 0 };
         let Some(doublings) = self.short.checked_sub(2) else { return Duration::ZERO };
@@ -117,7 +117,8 @@ impl Membership {
     }
 
     async fn run_incarnations(mut self) {
-        // The first join never waits for links, because the previous process may still own shards.
+        // Unlike a rejoin, the first join does not wait until all sites are reachable, because this node's
+        // previous process may still own shards.
         let (mut joined, mut rest) = (self.join(Duration::ZERO).await, RejoinBackoff::default());
         while let Some(incarnation) = joined {
             let began = self.services.runtime.monotonic();
@@ -220,8 +221,8 @@ impl Membership {
         }
     }
 
-    /// Terminates the process if a newer cluster was bootstrapped, because this one may never have a quorum
-    /// again.
+    /// Terminates the process if a newer cluster was bootstrapped, because the old cluster may never have a
+    /// quorum again.
     async fn exit_if_superseded(&self) {
         let map = self.ownership_log.view().map.clone();
         if let Ok(Some(stored)) = generation::stored(&*self.services.rows).await
@@ -248,7 +249,7 @@ impl Membership {
         }
     }
 
-    /// Waits until the store responds, because joining earlier would attract shards that this node cannot
+    /// Waits until the store responds, because this node would otherwise be assigned shards that it cannot
     /// read. Returns false if the node is stopped first.
     async fn wait_for_store(&mut self, incarnation: Incarnation) -> bool {
         let generation = self.ownership_log.view().map.generation();
@@ -279,8 +280,8 @@ impl Membership {
         }
     }
 
-    /// Handles a found fence. If a later generation exists, rejoining this one is useless, so the process
-    /// terminates and looks for the new cluster when it restarts.
+    /// Called when this node finds its own fence. If a later generation exists, rejoining the old cluster is
+    /// useless, so the process terminates and looks for the new cluster when it restarts.
     async fn fenced(&self) {
         let generation = self.ownership_log.view().map.generation();
         match generation::stored(&*self.services.rows).await {

@@ -17,8 +17,8 @@ use crate::runtime::watch;
 use crate::services::NodeServices;
 use crate::store::rows::FenceKey;
 
-/// Shards that a node hands over at once. Each takes about eight round trips, so handing them over one by one
-/// could exceed the stop deadline.
+/// The number of shards that a node hands over concurrently. Each takes about eight round trips, so handing
+/// them over one by one could exceed the stop deadline.
 pub(super) const PARALLEL_HANDOVERS: usize = 8;
 /// How long a node must stay up after a network failure before shards are rebalanced to it.
 const PROBATION: Duration = Duration::from_secs(60);
@@ -69,8 +69,9 @@ pub(super) struct Reach {
 }
 
 impl Reach {
-    /// Whether some active nodes respond and others do not. If this node rejoined now, it and those others
-    /// would evict each other again. If none responds, all may be dead, and only a join can replace them.
+    /// Whether some active nodes respond and others do not. If this node rejoined now, it and the unreachable
+    /// nodes would evict each other again. Returns false if no node responds, because they may all be dead,
+    /// and this node must then join to replace them.
     pub(super) async fn is_partial(&self) -> bool {
         let responses = self.call_all(self.active_nodes(None)).await;
         responses.contains(&true) && responses.contains(&false)

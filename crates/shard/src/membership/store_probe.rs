@@ -1,4 +1,4 @@
-//! Detects that this node has lost the store while others still reach it. The caller then ends the
+//! Detects that this node cannot reach the store although other nodes can. The caller then ends the
 //! incarnation, so that another node can continue its conversations.
 
 use std::sync::Arc;

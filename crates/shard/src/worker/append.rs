@@ -1,5 +1,6 @@
-//! Numbers and timestamps the events of a decision, and stores them in one write, which is retried with the
-//! same bytes until its outcome is known. This module does not acknowledge or publish events.
+//! Appends the events of a decision: assigns their numbers and times, and stores them in one write. The write
+//! is retried with the same bytes until its outcome is known. This module does not acknowledge or publish
+//! events.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,7 +29,7 @@ use crate::types::{Seq, Time, Via};
 struct WriteBuilder {
     mutations: Vec<Mutation>,
     first: Seq,
-    /// Events of the decision that are not added yet.
+    /// The number of the decision's events that have not been added yet.
     remaining: u32,
     /// The position of its active-list row.
     list: Option<ListPosition>,
@@ -81,7 +82,7 @@ impl Worker {
         first.unwrap_or(now_at)
     }
 
-    /// The same for an agent's journal.
+    /// Like `append_session`, for an agent's journal.
     pub(super) fn append_agent(
         &mut self,
         journal: &mut OpenJournal,
@@ -108,8 +109,8 @@ impl Worker {
         first.unwrap_or((last, now))
     }
 
-    /// Starts a write with the rows that publishing in this epoch requires: the epoch start of a new journal,
-    /// and the active-list row.
+    /// Starts a write with any rows that must be stored before events can be published in this epoch: the
+    /// epoch start of a new journal, and the active-list row.
     fn begin_write(&mut self, journal: &mut OpenJournal, events: usize) -> WriteBuilder {
         let first = journal.window.last().next();
         let mut mutations = Vec::with_capacity(events + 2);
@@ -141,7 +142,7 @@ impl Worker {
         let known = WriterState { last_final: published, is_listed: journal.projection.covered(published) };
         let stored = Stored::new(known, write.remaining, body);
         let placed = journal.window.push(stored.value.len(), write.remaining == 0);
-        assert_eq!(placed, seq, "the window and the state machine must number events alike");
+        assert_eq!(placed, seq, "the window and the state machine must assign the same seq");
         extend(&mut journal.chain, self.epoch, seq);
         journal.ids.push(id_hash);
         journal.remember(seq, item, stored.value.len());

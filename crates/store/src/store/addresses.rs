@@ -51,7 +51,7 @@ pub struct Latest {
     pub thread: SessionId,
     #[store(2)]
     pub session: SessionId,
-    /// Counted from 0.
+    /// The conversation's position in the thread, counted from 0.
     #[store(3, default)]
     pub position: u32,
 }
@@ -95,7 +95,7 @@ pub struct StoredFlags {
 /// An email that counts toward its recipient's limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub struct AutomaticEmail {
-    /// The same in every attempt.
+    /// Identifies the email. It is the same in every attempt to send it.
     #[store(1, level = 5)]
     pub id: u64,
     #[store(2, level = 5)]
@@ -203,14 +203,14 @@ impl AddressBook {
         Ok(stored.first().map(|row| row.value.clone()))
     }
 
-    /// The first conversation of the thread that this address would begin.
+    /// The id of the first conversation in this address's thread, whether or not it exists yet.
     #[must_use]
     pub fn first_conversation(&self, channel: &str, address: &ChannelAddress) -> SessionId {
         SessionId(self.hash("channel thread", channel, address, self.topic()))
     }
 
-    /// Reads the partitions of these addresses in parallel. If a phone number has a second notation, the
-    /// result lists that right after it. No address is listed twice.
+    /// Reads the partitions of these addresses in parallel. If a phone number has an alternative notation,
+    /// the rows for that notation directly follow the number's own. No address is listed twice.
     pub async fn read(
         &self,
         channel: &str,
@@ -240,7 +240,8 @@ impl AddressBook {
         Ok(AddressFlags::of(&self.read(channel, address.as_slice()).await?, now))
     }
 
-    /// Stores the `latest` row of these addresses. Its timestamp is the position, so it never moves back.
+    /// Stores the `latest` row of these addresses. The write timestamp is the position in the thread, so an
+    /// earlier conversation never replaces a later one.
     pub async fn store_latest(&self, rows: &[&AddressRows], latest: Latest) -> Result<(), AddressError> {
         let put = |rows: &&AddressRows| Mutation::Put {
             table: Table::ChannelAddresses,
@@ -256,7 +257,8 @@ impl AddressBook {
         Ok(self.rows.write(Batch { mutations }).await?)
     }
 
-    /// Changes the flags by compare-and-set, and updates `rows`. Nothing is written if `change` changes nothing.
+    /// Changes the flags by compare-and-set, and updates `rows`. Nothing is written if `change` leaves the
+    /// flags as they are.
     pub async fn change_flags(
         &self,
         rows: &mut AddressRows,

@@ -98,12 +98,12 @@ fn a_closed_port_after_a_lost_link_is_suspected_immediately() {
         world.link(2, LinkState::Connected);
         world.run(1_000, |_| true);
         world.link(2, LinkState::Resetting);
-        assert_eq!(world.suspected, [], "a reset alone proves nothing");
+        assert_eq!(world.suspected, [], "a reset alone must not cause a suspicion");
         world.link(2, state);
         assert_eq!(world.suspected, [(1_000, 2, reason)]);
         world.link(2, state);
         world.run(5_000, |number| number != 2);
-        assert_eq!(world.suspected.len(), 1, "it is suspected once");
+        assert_eq!(world.suspected.len(), 1, "the peer should be suspected only once");
     }
 }
 
@@ -123,7 +123,7 @@ fn buffered_heartbeats_of_a_killed_process_do_not_clear_it() {
         world.run(5_000, |number| number != 2);
         assert_eq!((world.suspected.len(), &world.withdrawn[..]), (1, &[][..]));
         assert!(world.suspicion.verdicts().contains_key(&2));
-        // Continued heartbeats override a closed port.
+        // If heartbeats keep arriving, the suspicion is withdrawn even though the port is closed.
         world.run(100, |_| true);
         assert_eq!(world.withdrawn, [2]);
     }
@@ -157,7 +157,7 @@ fn an_isolated_node_rejoins_with_all_its_tokens() {
     }
     world.run(5_000, |_| true);
     let (suspected, silent_since) = (world.suspected.len(), world.now);
-    assert_eq!(suspected, 6, "it suspected both peers each time");
+    assert_eq!(suspected, 6, "both peers should have been suspected in each round");
     world.run(1_000, |number| number == 1);
     assert!(
         world.suspected.get(suspected).is_some_and(|(at, ..)| *at < silent_since + 600),
@@ -337,7 +337,8 @@ fn the_longest_gap_and_stall_are_reported_once() {
 }
 
 proptest! {
-    /// Heartbeats sent during this node's stall are read afterwards, before or after the first tick.
+    /// Heartbeats are buffered while this node is stalled. When it resumes, it may read them either before or
+    /// after its first tick.
     #[test]
     fn a_stalled_node_suspects_no_peer(
         stalls in prop::collection::vec((0_u64..3_000, 41_u64..60_000, any::<bool>(), 0_usize..20), 1..20),

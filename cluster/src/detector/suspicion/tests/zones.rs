@@ -1,4 +1,4 @@
-//! Tests how zone outages count against the eviction rate limit. With nine nodes, its bucket has two tokens.
+//! Tests how zone outages count against the eviction rate limit. With nine nodes, the limiter has two tokens.
 
 use super::*;
 

@@ -27,7 +27,7 @@ fn state_bytes(day: &AgentDay) -> Vec<u8> {
     out
 }
 
-/// Few ids, so that events refer to the same reservation.
+/// Often picks from only four ids, so that several events refer to the same reservation.
 fn reservation() -> impl Strategy<Value = ReservationId> {
     prop_oneof![(0..4_u128), any::<u128>()].prop_map(ReservationId)
 }

@@ -1,4 +1,4 @@
-//! Golden record heads.
+//! Golden tests of the stored format of record heads (conversation summaries).
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Samples of the session events and fields of level 3.
+//! Samples of the session events and fields that were added at feature level 3.
 
 use super::samples::sample;
 use crate::codec::Row as _;

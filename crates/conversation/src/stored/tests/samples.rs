@@ -190,9 +190,9 @@ fn a_listed_conversation_matches_its_golden_lines() {
         session.apply(&event);
     }
     let head = [("resolved", session.head())];
-    // The line has the retired key 7, between the seq and `replied_in`.
+    // The golden line still contains key 7, which is no longer written, between the seq and `replied_in`.
     let without_retired_key = |mut line: Vec<u8>| {
-        let at = line.windows(4).position(|bytes| bytes == [4, 3, 7, 1]).expect("the retired key");
+        let at = line.windows(4).position(|bytes| bytes == [4, 3, 7, 1]).expect("key 7 should be present");
         line.drain(at + 2..at + 4);
         line
     };
@@ -265,7 +265,7 @@ fn a_checkpoint_keeps_the_open_question() {
     }
 }
 
-/// A state with every optional field that `full_session` leaves empty.
+/// A state that sets every optional field that `full_session` leaves empty.
 fn session_with_optional_fields() -> Session {
     let (mut session, agent) = (full_session(), AgentId("eve".into()));
     let bot =

@@ -277,7 +277,7 @@ fn unknown_kinds_are_kept_as_raw_bytes() {
         assert_eq!((event.at, &event.what), (Time(5), &EventKind::Unknown(UnknownEvent(row.to_vec()))));
         assert_eq!(bytes(&event), row);
     }
-    // An unknown code in a known kind is an error.
+    // An unknown enum value in an event of a known kind is an error.
     let mut closed = bytes(&sample(EventKind::Closed { why: CloseWhy::Asked, verdict: None }));
     let why = closed.len() - 2;
     closed[why] = 0x17;

@@ -1,6 +1,7 @@
-//! The erasure model: successive owners erase one conversation, each may stop after any write or continue after
-//! its eviction, and a redaction's rewrite arrives at any time. A write that is sent but not stored may or may
-//! not be visible to each read. Erased is a final state: the conversation is never found empty or readable again.
+//! The erasure model: successive owners erase one conversation. Each owner may stop after any write, or
+//! continue after its eviction. A redaction's delayed write may arrive at any time. A write that is sent but
+//! not stored may or may not be visible to each read. Erased is a final state: the conversation is never
+//! found empty or readable again.
 
 mod tests;
 
@@ -13,7 +14,7 @@ use crate::search::Traceable;
 
 const OWNERS: usize = 3;
 
-/// Rule 14: the id is never free again.
+/// Rule 14: an erased conversation's id must never appear unused.
 const NEVER_EMPTY: &str = "E1 an erased conversation is never found empty";
 const FINAL: &str = "E1 erased is final";
 const COMPLETE: &str = "E4 nothing remains";
@@ -21,13 +22,14 @@ const COMPLETE: &str = "E4 nothing remains";
 /// A mutation that breaks one rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Break {
-    /// E1: readers start at part 0.
+    /// E1: readers skip the marker and start at part 0.
     MarkerNotRead,
     /// E2: the marker is stored after the deletes.
     MarkerLast,
     /// E2: an owner that finds the marker does not store it again.
     FoundMarkerTrusted,
-    /// E4: the stub replaces the head before the index rows that it names are deleted.
+    /// E4: the stub replaces the head before the index rows are deleted, although the head is needed to find
+    /// them.
     StubFirst,
     /// E4: the events are deleted before the files that they name.
     EventsFirst,
@@ -66,7 +68,7 @@ impl Writes {
 struct Owner {
     /// The writes that it saw when it read the conversation's rows.
     saw: Option<Writes>,
-    /// The number of its writes that are sent. All but the last are stored.
+    /// The number of writes that it has sent. All but the last are stored.
     sent: usize,
 }
 

@@ -11,7 +11,7 @@ use super::config::{Break, Journal, Kind};
 use super::state::{NONE, Phase, Row, SEQS, SLOTS, State, checkpoint_item, epoch_start_item};
 
 impl Journal {
-    /// Whether the owner of this epoch still acts.
+    /// Whether the owner of this epoch can still take steps.
     pub fn acts_still(&self, s: &State, e: u8) -> bool {
         let released = s.released & (1 << e) != 0 && !self.goes_on_after_release();
         let replaced = self.same_node.is_some_and(|(old, new)| old == e && s.of(new).fenced);
@@ -133,7 +133,7 @@ impl Journal {
             IdLookup::New => true,
             IdLookup::Before(_) if self.has(Break::NoPaging) => true,
             IdLookup::Before(from) => {
-                let from = usize::try_from(from.0).expect("a small seq");
+                let from = usize::try_from(from.0).expect("the seq should fit in a usize");
                 let ghost = self.has(Break::PagingOffChain)
                     && s.rows.iter().any(|row| row.seq > after && row.msg == msg);
                 ghost || !has(&owner.list.get()[from..first])
@@ -148,7 +148,8 @@ impl Journal {
             && s.rows.iter().any(|row| row.seq > after && row.msg == msg)
             && after + 1 < s.of(e).list.len;
         if ghost {
-            // The message was acknowledged as a duplicate of a ghost, so it is lost.
+            // The message was acknowledged as a duplicate of a ghost (a row outside the journal's chain), so
+            // it is lost.
             s.changed = true;
             return;
         }

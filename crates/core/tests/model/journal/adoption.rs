@@ -25,11 +25,11 @@ pub fn epoch(e: u8) -> Epoch {
 }
 
 fn owner_of(epoch: Epoch) -> u8 {
-    u8::try_from(epoch.counter() - 1).expect("an owner's epoch")
+    u8::try_from(epoch.counter() - 1).expect("the owner's index should fit in a u8")
 }
 
 fn small(seq: Seq) -> u8 {
-    u8::try_from(seq.0).expect("a small seq")
+    u8::try_from(seq.0).expect("the seq should fit in a u8")
 }
 
 fn chain(of: &EpochStartRow) -> Chain {
@@ -71,7 +71,7 @@ impl Journal {
     fn take_up(&self, s: &mut State, e: u8, adopted: &Adopted) {
         let mut list = List::default();
         for seq in 1..=small(adopted.last) {
-            let of = epoch_of(&adopted.chain, Seq(u64::from(seq))).expect("the chain covers the prefix");
+            let of = epoch_of(&adopted.chain, Seq(u64::from(seq))).expect("the chain should cover this seq");
             list.push(item(s, owner_of(of), seq, s.of(e).seen));
         }
         self.open(s, e, list, (small(adopted.watermark), adopted.claimed));
@@ -105,7 +105,7 @@ impl Journal {
         for mutation in mutations {
             let Mutation::Put { table, clustering, value, .. } = mutation else { continue };
             if *table == Table::Heads {
-                let epoch_start = EpochStart::read(value).expect("a cut that was just written");
+                let epoch_start = EpochStart::read(value).expect("the claim's epoch start should decode");
                 let place = &mut s.cuts[usize::from(e)];
                 place.watermark = small(epoch_start.watermark);
                 place.chain = [0; OWNERS];
@@ -114,7 +114,7 @@ impl Journal {
                 }
                 items |= 1 << epoch_start_item(e);
             } else if self.rewrite {
-                let (of, seq) = keys::parse_event(clustering).expect("an event's key");
+                let (of, seq) = keys::parse_event(clustering).expect("the key should be an event key");
                 items |= 1 << item(s, owner_of(of), small(seq), u64::MAX);
             }
         }
@@ -137,7 +137,7 @@ impl Journal {
         }
         read.checkpoint = if heads && self.points { self.point(s, e) } else { None };
         let from = read.checkpoint.as_ref().map(|point| {
-            (epoch_of(&point.chain, point.seq).expect("a checkpoint's chain covers it"), point.seq.next())
+            (epoch_of(&point.chain, point.seq).expect("the chain should cover the seq"), point.seq.next())
         });
         for (item, row) in (0..).zip(&s.rows).filter(|(item, row)| has(*item) && row.seq > 0) {
             let key = (epoch(item / SLOTS as u8), Seq(u64::from(row.seq)));
@@ -160,7 +160,7 @@ impl Journal {
         if self.has(Break::TornDroppedAnywhere) { 0 } else { last_final }
     }
 
-    /// The checkpoint that wins among those that were seen.
+    /// Of the checkpoints that the owner has seen, the one with the highest seq.
     fn point(&self, s: &State, e: u8) -> Option<Checkpoint> {
         let all = (1..=SLOTS as u8).flat_map(|seq| (0..self.owners).map(move |of| (seq, of)));
         let (seq, of) =
@@ -179,7 +179,7 @@ impl Journal {
 /// The item with this epoch and seq. If there are two, returns the one that wins in a read.
 fn item(s: &State, of: u8, seq: u8, seen: u64) -> u8 {
     let slots = (of * SLOTS as u8..).take(SLOTS).filter(|item| s.row(*item).seq == seq);
-    slots.max_by_key(|item| (seen & (1 << item) != 0, s.row(*item).msg)).expect("a key that was read exists")
+    slots.max_by_key(|item| (seen & (1 << item) != 0, s.row(*item).msg)).expect("the row should exist")
 }
 
 /// Mutation of rule 6: takes each seq from the highest epoch, ignoring chains.

@@ -1,5 +1,5 @@
 //! Exhaustive searches of the unmutated protocol in each configuration. A debug build uses only the small
-//! bounds.
+//! bounds. In a search's name, `3x2` means three owners and two messages.
 
 use super::config::{Journal, Kind, Order};
 use crate::search::{holds, holds_on_walks, huge, large};
@@ -108,12 +108,12 @@ fn rules_hold_for_direct_store_readers() {
 fn rules_hold_with_two_event_decisions() {
     let of = |owners, kinds: &[Kind]| Journal::of(owners, 0).with(|m| m.kinds = kinds.to_vec());
     let two = [Kind::Single, Kind::Double];
-    check("2 owners, an event and a decision of two", of(2, &two));
-    check("2 owners, two decisions of two", of(2, &[Kind::Double; 2]));
-    check("3 owners, a decision of two", of(3, &two[1..]));
-    check_huge("3 owners, an event and a decision of two", of(3, &two));
+    check("2 owners, one event and a two-event decision", of(2, &two));
+    check("2 owners, two decisions of two events each", of(2, &[Kind::Double; 2]));
+    check("3 owners, a two-event decision", of(3, &two[1..]));
+    check_huge("3 owners, one event and a two-event decision", of(3, &two));
     check_large(
-        "2 owners, two events and a decision of two",
+        "2 owners, two events and a two-event decision",
         of(2, &[Kind::Single, Kind::Single, Kind::Double]),
     );
 }

@@ -33,7 +33,7 @@ pub enum Break {
     FencedEarly,
     /// Rule 5: the first of the two reads may begin before the fences are stored.
     EarlyRead,
-    /// Rule 11: published when stored, without a fence check.
+    /// Rule 11: events are published as soon as they are stored, without a fence check.
     NoLook,
     /// Rule 11: the fence check begins before the writes are stored.
     EarlyLook,
@@ -61,7 +61,7 @@ pub enum Break {
     ReplicaForgets,
     /// Trace F6: a direct reader of the store shows events above the watermark.
     ReaderShowsAll,
-    /// Rule 14: the first ack does not wait for the active row.
+    /// Rule 14: the first acknowledgement does not wait for the active-list row.
     ListNotAwaited,
     /// Rule 16: the record is written and the session unlisted before its last event is published.
     EarlyRecord,
@@ -114,7 +114,7 @@ pub enum Break {
 /// The journal model.
 #[derive(Clone, Debug)]
 pub struct Journal {
-    /// Owners, at most 4.
+    /// The number of successive owners, at most 4.
     pub owners: u8,
     /// The number of nodes in the production ownership map. With 0, owners take over without a map.
     pub nodes: u8,
@@ -132,9 +132,9 @@ pub struct Journal {
     pub purge: bool,
     /// Whether adopted rows above the watermark are written again.
     pub rewrite: bool,
-    /// How many events may be above the published seq.
+    /// The maximum number of unpublished events.
     pub window: Option<u8>,
-    /// How many message ids are known without reading.
+    /// How many message ids an owner keeps in memory.
     pub ids: Option<u8>,
     /// Whether checkpoints are written.
     pub points: bool,

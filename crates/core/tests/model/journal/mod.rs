@@ -1,6 +1,6 @@
 //! The journal model: successive owners and three replicas, where a sent row may reach any replica at any
-//! time, or never. It has no clock. [`state`] defines the store, and an owner passes through [`reading`],
-//! [`adoption`], [`acting`] and [`ending`].
+//! time, or never. It has no clock. [`state`] defines the store, and an owner's steps are defined, in order,
+//! in [`reading`], [`adoption`], [`acting`] and [`ending`].
 //!
 //! Throughout, `e` is the index of an owner and its epoch, and `s` is the state.
 

@@ -7,7 +7,7 @@ use super::config::{Break, Journal, Kind};
 use super::state::{NONE, Phase, State};
 
 /// P1 and P5: an owner's published events are a prefix of what every later owner adopts.
-pub const KEPT: &str = "P1/P5 published is adopted";
+pub const KEPT: &str = "P1/P5 later owners adopt all published events";
 /// P1: no owner finds a watermark beyond the end of the chain.
 pub const WHOLE_STORE: &str = "P1 nothing is found damaged";
 /// P1: an acknowledged event never changes.
@@ -15,21 +15,21 @@ pub const SAME: &str = "P1 acknowledged events never change";
 /// P2 and P4: of any two owners' published events, one sequence is a prefix of the other.
 pub const ALIKE: &str = "P2/P4 all owners publish the same sequence";
 /// P3: no message appears twice.
-pub const ONCE: &str = "P3 once";
+pub const ONCE: &str = "P3 no message appears twice";
 /// P4: a direct reader of the store shows no ghost.
 pub const SHOWN: &str = "P4 readers see no ghost";
 /// P4: the record matches the journal.
-pub const RECORD: &str = "P4 record is true";
+pub const RECORD: &str = "P4 the record matches the journal";
 /// Rule 12: a client that has seen an event is never told that it does not exist.
 pub const AHEAD: &str = "P1 a published event is never reported missing";
 /// P6: a session is listed until it is archived.
-pub const LISTED: &str = "P6 listed";
+pub const LISTED: &str = "P6 a session is listed until it is archived";
 /// A decision is published and adopted whole or not at all.
-pub const DECIDED: &str = "whole decisions";
-/// No claim is longer than the window.
-pub const BOUNDED: &str = "P11 tail is bounded";
+pub const DECIDED: &str = "decisions are published and adopted whole";
+/// A claim never rewrites more events than the window of unpublished events allows.
+pub const BOUNDED: &str = "P11 a claim fits in the window";
 /// The journal is not deleted before the record is stored.
-pub const KEPT_UNTIL_RECORDED: &str = "P1 deleted after the record";
+pub const KEPT_UNTIL_RECORDED: &str = "P1 the record is stored before the journal is deleted";
 
 /// The properties that apply to a configuration.
 pub fn all(config: &Journal) -> Vec<Property<Journal>> {

@@ -73,7 +73,7 @@ impl Journal {
         }
     }
 
-    /// Items of owners up to this one, and tombstones.
+    /// The items that this owner or an earlier one can write, and the tombstones, as a bit set.
     fn older(&self, e: u8) -> u64 {
         if self.is_reader(e) || self.has(Break::NewerPointUsed) {
             return u64::MAX;

@@ -25,7 +25,7 @@ pub const NONE: u8 = 0xff;
 const EPOCH_START: u8 = 16;
 const CHECKPOINT: u8 = 20;
 const TOMB: u8 = 36;
-/// The tombstones: two segments, heads.
+/// The bits of the tombstones for the two segments and the `heads` partition.
 pub const TOMBS: u64 = 0b111 << TOMB;
 const JOURNAL: u64 = 0xffff | 0b11 << TOMB;
 const HEADS: u64 = 0xf_ffff << EPOCH_START | 0b100 << TOMB;
@@ -40,7 +40,7 @@ pub const fn checkpoint_item(e: u8, seq: u8) -> u8 {
     CHECKPOINT + e * SLOTS as u8 + seq - 1
 }
 
-/// The item of a tombstone: segment 0, segment 1, heads.
+/// The item of a tombstone. Parts 0 and 1 are the segments, and part 2 is the `heads` partition.
 pub const fn tomb_item(part: u8) -> u8 {
     TOMB + part
 }
@@ -109,7 +109,7 @@ pub enum Phase {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Owner {
     pub phase: Phase,
-    /// Its fences are stored.
+    /// It has stored its predecessors' fences.
     pub fenced: bool,
     /// The replica responses that it has received: two per table.
     pub step: u8,
@@ -119,7 +119,7 @@ pub struct Owner {
     pub seen: u64,
     /// It read the record before the journal, and found none.
     pub missed: bool,
-    /// Adopted and own rows.
+    /// The rows that it adopted, followed by those that it wrote.
     pub list: List,
     /// How many of them are adopted.
     pub adopted: u8,
@@ -185,7 +185,8 @@ pub struct State {
     pub after: [u8; MESSAGES],
     /// Per message, its kind.
     pub kinds: [u8; MESSAGES],
-    /// The active-list inserts, then their deletes, by epoch: 0 not sent, 1 sent, 2 stored.
+    /// The state of each epoch's active-list insert (first array) and delete (second array): 0 not sent, 1
+    /// sent, 2 stored.
     pub listed: [[u8; OWNERS]; 2],
     /// The record: 0 not sent, 1 sent, 2 stored.
     pub record: u8,
@@ -310,7 +311,7 @@ impl State {
     }
 }
 
-/// The items of a table: 0 heads, 1 journal.
+/// The bit set of a table's items. Table 0 is `heads`, and table 1 is `journal`.
 pub fn items(table: usize) -> u64 {
     [HEADS, JOURNAL][table]
 }

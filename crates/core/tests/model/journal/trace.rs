@@ -1,9 +1,10 @@
 //! Formats transitions for counterexamples.
 //!
-//! `land ITEM REPLICA…` lists the arrivals before the next step. An item is `row:OWNER.SEQ` (an event),
-//! `cut:OWNER` (an epoch start), `point:OWNER.SEQ` (a checkpoint) or `tomb:PART`. A step is `NUMBER OWNER
-//! VERB …`, with the verbs `fence`, `read TABLE REPLICA`, `adopt COUNT WATERMARK`, `send`, `look` (a fence
-//! check), `publish`, `release`, `reload`, `save`, `record`, `seal`, `unlist` and `delete`.
+//! `land ITEM REPLICA…` says that an item reaches these replicas before the next step. An item is
+//! `row:OWNER.SEQ` (an event), `cut:OWNER` (an epoch start), `point:OWNER.SEQ` (a checkpoint) or `tomb:PART`.
+//! A step is `NUMBER OWNER VERB …`, with the verbs `fence`, `read TABLE REPLICA`, `adopt COUNT WATERMARK`,
+//! `send`, `look` (a fence check), `publish`, `release`, `reload`, `save`, `record`, `seal`, `unlist` and
+//! `delete`.
 
 use super::Act;
 use super::config::{Journal, Order};

@@ -47,7 +47,8 @@ impl List {
         }
     }
 
-    /// The highest valid mark: the lowest known live row, or else the next free position.
+    /// The highest position at which reads may safely start: that of the first live row that the owner knows,
+    /// or the next free position if it knows none.
     fn mark(&self, s: &State, e: u8) -> u8 {
         let owner = s.of(e);
         let known = (0..OWNERS as u8).flat_map(|of| (0..WRITES).map(move |at| (of, at)));
@@ -171,7 +172,7 @@ impl List {
         s.owner(e).settled = 0;
     }
 
-    /// Deletes the rows below the last one that a fence check has covered.
+    /// Deletes the rows that are superseded, because a newer row is stored and a later fence check was clean.
     pub fn supersede(&self, s: &mut State, e: u8) {
         let settled = s.of(e).settled;
         if !self.places || settled == 0 {

@@ -23,9 +23,9 @@ use state::Kind;
 pub enum Break {
     /// An owner relies on its predecessor's active-list row.
     RelyOnFormer,
-    /// An ack does not wait for the active row.
+    /// An acknowledgement does not wait for the active-list row.
     AckBeforeRow,
-    /// Timestamps come from clocks, and an earlier owner's is ahead.
+    /// Timestamps come from clocks, and an earlier owner's clock is ahead.
     ClockStamps,
     /// The timestamp counter belongs to the session, and restarts when it is unloaded.
     CounterPerSession,
@@ -63,7 +63,7 @@ pub enum Act {
     ReadRows { e: u8, seen: u32 },
     /// The wake-up is read.
     ReadWake { e: u8, found: bool },
-    /// An active row is sent.
+    /// An active-list row is sent.
     List(u8),
     /// Mutation: the owner relies on its predecessor's row.
     Rely(u8),
@@ -79,7 +79,7 @@ pub enum Act {
     Forget(u8),
     /// The record is stored, then the rows are deleted.
     Close(u8),
-    /// A mark is sent.
+    /// A write that advances the mark is sent.
     Mark(u8),
 }
 
@@ -137,9 +137,9 @@ impl Model for List {
 
     fn properties(&self) -> Vec<Property<Self>> {
         vec![
-            Property::always("P6 found", found),
+            Property::always("P6 the session is found", found),
             Property::sometimes(
-                "a session that was put to sleep is answered and found again",
+                "a dormant session wakes, and the next owner finds it on the active list",
                 |list, s: &State| {
                     let (middle, last) = (s.of(list.owners - 2), s.of(list.owners - 1));
                     let slept = list.owners < 3 || middle.found_wake && !middle.found_active;
@@ -156,7 +156,7 @@ impl Model for List {
 
 /// P6: an owner that has read both lists has found every unarchived session that a predecessor acknowledged.
 pub fn found(list: &List, s: &State) -> bool {
-    // A fenced owner has no obligations.
+    // A fenced owner is not required to find the session.
     let mut owners = (1..list.owners).filter(|e| s.of(*e).has_read() && s.fences & (1 << e) == 0);
     owners.all(|e| {
         let needs = (0..e).rev().map(|old| s.of(old).need).find(|need| *need != Need::Nothing);

@@ -12,7 +12,7 @@ pub enum Kind {
     /// An unused slot.
     #[default]
     Nothing,
-    /// An active row.
+    /// An active-list row.
     List,
     /// The delete of the active-list row, in the variant where a session has a single row.
     Unlist,
@@ -30,7 +30,7 @@ pub struct Write {
     pub kind: Kind,
     /// For a mark, the position at which reads start.
     pub to: u8,
-    /// Its counter.
+    /// The counter in its write timestamp.
     pub k: u8,
     /// Known to be on a quorum.
     pub stored: bool,
@@ -79,12 +79,13 @@ pub struct Owner {
     pub wake_read: bool,
     /// The session was on the active list.
     pub found_active: bool,
-    /// Its wake-up was there.
+    /// The read found the session's wake-up.
     pub found_wake: bool,
     /// Rows that it knows and has not deleted, by epoch.
     pub known: [u8; OWNERS],
     pub residency: Residency,
-    /// Its last active-list row covered by a clean fence check, as a 1-based write index; 0 if none.
+    /// The index (from 1) of its latest confirmed active-list write, or 0 if there is none. A write is
+    /// confirmed once it is stored and a later fence check is clean.
     pub settled: u8,
     /// A fence check is in flight.
     pub fence_check: bool,

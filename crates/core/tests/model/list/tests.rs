@@ -1,9 +1,10 @@
-//! The list model passes within its bounds, and fails under each mutation.
+//! The list model passes within its bounds, and fails under each mutation. The *mark* is the stored position
+//! at which reads of the active list start.
 
 use super::{Break, List};
 use crate::search::{fails, holds, huge, large};
 
-const FOUND: &[&str] = &["P6 found"];
+const FOUND: &[&str] = &["P6 the session is found"];
 
 fn list(owners: u8, writes: usize, places: bool) -> List {
     List { places, ..List::of(owners, writes) }
@@ -29,24 +30,24 @@ fn rules_hold_with_a_single_row() {
 
 #[test]
 fn rules_hold_with_positions_and_a_mark() {
-    holds("list with places 2 owners, 4 writes each", list(2, 4, true));
+    holds("list with positions, 2 owners, 4 writes each", list(2, 4, true));
     if large() {
-        holds("list with places 3 owners, 2 writes each", list(3, 2, true));
+        holds("list with positions, 3 owners, 2 writes each", list(3, 2, true));
     }
     if huge() {
-        holds("list with places 3 owners, 3 writes each", list(3, 3, true));
+        holds("list with positions, 3 owners, 3 writes each", list(3, 3, true));
     }
 }
 
 #[test]
 fn an_owner_relies_on_the_row_of_the_owner_before() {
-    broken("relying on the former row", false, Break::RelyOnFormer);
+    broken("owner relies on its predecessor's row", false, Break::RelyOnFormer);
 }
 
 #[test]
 fn an_ack_does_not_wait_for_the_row() {
-    broken("ack before the row", false, Break::AckBeforeRow);
-    broken("ack before the row, places", true, Break::AckBeforeRow);
+    broken("acknowledged before the row is stored", false, Break::AckBeforeRow);
+    broken("acknowledged before the row is stored, with positions", true, Break::AckBeforeRow);
 }
 
 #[test]
@@ -62,13 +63,13 @@ fn a_counter_per_session() {
 #[test]
 fn the_last_delete_is_sent_early() {
     broken("last delete before the last event", false, Break::LastDeleteEarly);
-    broken("last delete before the last event, places", true, Break::LastDeleteEarly);
+    broken("last delete before the last event, with positions", true, Break::LastDeleteEarly);
 }
 
 #[test]
 fn rows_are_deleted_without_a_fence_check() {
     broken("delete without a fence check", false, Break::DeleteWithoutLook);
-    broken("delete without a fence check, places", true, Break::DeleteWithoutLook);
+    broken("delete without a fence check, with positions", true, Break::DeleteWithoutLook);
 }
 
 #[test]

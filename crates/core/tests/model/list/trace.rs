@@ -13,7 +13,7 @@ impl Traceable for List {
     fn describe(&self, before: &State, act: &Act, after: &State) -> Vec<String> {
         let next = |e: u8| name(super::state::place(e, before.count(e)));
         let line = match *act {
-            Act::Fence(e) => format!("E{e} fence all before"),
+            Act::Fence(e) => format!("E{e} fences all earlier owners"),
             Act::ReadMark { e, mark } => {
                 format!("E{e} reads the mark {}", if mark == 0 { "-".into() } else { name(mark) })
             }
@@ -22,10 +22,10 @@ impl Traceable for List {
                 format!("E{e} has read the active list: {}", seen.join(" "))
             }
             Act::ReadWake { e, found } => {
-                format!("E{e} reads the wake-up: {}", if found { "there" } else { "absent" })
+                format!("E{e} reads the wake-up: {}", if found { "found" } else { "absent" })
             }
             Act::List(e) => format!("E{e} sends the active row {}", next(e)),
-            Act::Rely(e) => format!("E{e} relies on the row that is there"),
+            Act::Rely(e) => format!("E{e} relies on its predecessor's row"),
             Act::BeginCheck(e) => format!("E{e} has stored its write and begins a fence check"),
             Act::Clean { e, ack } => format!(
                 "E{e} {:?} to {:?}, {}",

@@ -1,6 +1,6 @@
 //! Composes the journal and list models, to check that a successor finds every session with an acknowledged
-//! event, across dormancy, handovers and takeovers. It is too large for an exhaustive search, so it gets
-//! random walks.
+//! event, across dormancy, handovers and takeovers. It is too large for an exhaustive search, so it is
+//! checked with random walks.
 
 mod tests;
 
@@ -104,12 +104,14 @@ impl Model for Session {
 
     fn properties(&self) -> Vec<Property<Self>> {
         vec![
-            Property::always("the journal keeps its promises", |session, s: &State| {
+            Property::always("the journal's invariants hold", |session, s: &State| {
                 let promises = session.journal.properties().into_iter();
                 let mut promises = promises.filter(|property| property.expectation.discovery_is_failure());
                 promises.all(|promise| (promise.condition)(&session.journal, &s.journal))
             }),
-            Property::always("P6 found", |session, s: &State| list::found(&session.list, &s.list)),
+            Property::always("P6 the session is found", |session, s: &State| {
+                list::found(&session.list, &s.list)
+            }),
             Property::sometimes("the next owner appends to a dormant session", |session, s: &State| {
                 (1..session.journal.owners).any(|e| {
                     let owner = s.list.of(e);

@@ -20,5 +20,5 @@ fn rules_hold_through_dormancy_under_three_owners() {
 
 #[test]
 fn an_unlisted_session_is_acknowledged() {
-    fails_on_walks("answered and not listed", Session { answers_unlisted: true, ..session() });
+    fails_on_walks("acknowledged while unlisted", Session { answers_unlisted: true, ..session() });
 }

@@ -16,7 +16,7 @@ use crate::world::{Rng, World};
 /// The largest injected clock offset, in milliseconds. Without this fault, a node's clock is up to three
 /// seconds ahead.
 const SET: u64 = 40_000;
-/// Milliseconds to wait for a session that is becoming dormant.
+/// How long to wait, in milliseconds, for any session to start becoming dormant.
 const PATIENCE: u32 = 30_000;
 
 /// The fault injector.

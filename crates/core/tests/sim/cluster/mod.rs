@@ -26,7 +26,7 @@ use crate::store::port::Port;
 use crate::world::process::Process;
 use crate::world::{FOREVER, Group, Rng, World};
 
-/// Shards of every simulated cluster.
+/// The number of shards in every simulated cluster.
 pub const SHARDS: u16 = 8;
 
 /// A shared handle to the cluster.
@@ -52,8 +52,9 @@ impl Cluster {
     /// Bootstraps a cluster without nodes.
     pub async fn found(world: &World, (chance, breaks): (&Rng, Breaks), met: &Coverage) -> Self {
         let store = Store::new(world, (chance, breaks), met);
-        let born =
-            generation::generation(&*Port::new(&store).rows(), SHARDS, [7; 32]).await.expect("a generation");
+        let born = generation::generation(&*Port::new(&store).rows(), SHARDS, [7; 32])
+            .await
+            .expect("taking the first generation should succeed");
         let log = Log::found(world, (chance, met), (born.generation, SHARDS));
         let inner = Inner {
             world: world.clone(),
@@ -158,7 +159,7 @@ impl Cluster {
         }
     }
 
-    /// Whether a running node sends its clients elsewhere.
+    /// Whether a running node considers itself isolated, and therefore sends its clients to other nodes.
     pub fn is_isolated(&self, name: &str) -> bool {
         self.0.running.lock().get(name).is_some_and(|many| *many.isolated.borrow())
     }
@@ -195,9 +196,9 @@ impl Cluster {
     pub fn depose(&self, name: &str, reason: Reason) {
         if let Some(incarnation) = self.0.log.life(name) {
             if self.0.nodes.get(name).is_some_and(|node| !node.process.is_dead()) {
-                self.0.met.see("a living owner was deposed");
+                self.0.met.see("a running owner was evicted");
             }
-            // It may have ended just now.
+            // The result is ignored, because the incarnation may already have ended.
             let _ = self.0.log.apply(&Command::Depose { incarnation, reason });
         }
     }

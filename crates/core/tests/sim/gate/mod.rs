@@ -14,10 +14,10 @@ use crate::run::Outcome;
 const SEEDS: u64 = if cfg!(debug_assertions) { 4 } else { 100 };
 /// The number of seeds that are run twice to check determinism.
 const TWICE: u64 = if cfg!(debug_assertions) { 1 } else { 10 };
-/// A mutation must be detected within this many seeds. The hardest one to detect fails 3% of seeds. A debug
-/// build skips this test.
+/// A mutation must be detected within this many seeds. The hardest one is detected by only 3% of seeds. A
+/// debug build skips the mutation test.
 const MUTATED: u64 = if cfg!(debug_assertions) { 0 } else { 300 };
-/// From this many seeds on, all required situations must have occurred.
+/// A run with at least this many seeds must cover all situations in `WANTED`.
 const ENOUGH: usize = 100;
 /// The minimum number of inputs per seed.
 const INPUTS: u64 = 2_000;

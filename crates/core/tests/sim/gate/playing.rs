@@ -45,7 +45,7 @@ pub fn run_seeds(name: &str, wanted: &Wanted, breaks: Breaks) -> BTreeMap<u64, O
                 for number in std::iter::from_fn(left).take_while(|_| !progress.is_over()) {
                     let outcome = played(wanted.from + number, breaks);
                     progress.tells(&outcome, breaks.0.is_none());
-                    // Drop the trace, because those of thousands of seeds would exhaust the memory.
+                    // Drop the trace, because keeping it for thousands of seeds would exhaust memory.
                     outcomes.lock().insert(outcome.seed, Outcome { notes: Vec::new(), ..outcome });
                 }
             });
@@ -71,7 +71,7 @@ pub fn played(seed: u64, breaks: Breaks) -> Outcome {
 /// Formats a seed's failures, and the command that reproduces them.
 pub fn told(outcome: &Outcome) -> String {
     let Outcome { seed, failures, .. } = outcome;
-    format!("seed {seed}: {}\n  again: cargo xtask sim --seed {seed}", failures.join("\n  "))
+    format!("seed {seed}: {}\n  reproduce: cargo xtask sim --seed {seed}", failures.join("\n  "))
 }
 
 impl<'a> Progress<'a> {

@@ -34,7 +34,7 @@ impl LogClient {
         Arc::new(Self { log: log.clone(), seen, number })
     }
 
-    /// Starts or ends a partition from the log.
+    /// Starts or ends a network partition between this process and the log.
     pub fn cut(&self, off: bool) {
         self.seen.cut.shut(off);
     }
@@ -114,7 +114,7 @@ impl Log {
         let unsure = self.0.state.lock().unsure;
         let fails = self.0.chance.happens(unsure);
         if fails {
-            self.0.met.see("a proposal to the log had no certain outcome");
+            self.0.met.see("a proposal to the log had an unknown outcome");
         }
         fails
     }

@@ -7,5 +7,5 @@ const MAX_IN_FLIGHT: usize = 32 + 16;
 
 pub(super) fn audit(store: &Store) -> Option<String> {
     let most = store.witness(|witness| witness.most());
-    (most > MAX_IN_FLIGHT).then(|| format!("P11: {most} rows of one journal were under way at once"))
+    (most > MAX_IN_FLIGHT).then(|| format!("P11: {most} rows of one journal were in flight at once"))
 }

@@ -1,5 +1,5 @@
-//! Promise P9: at every event of an agent's journals, the weights of their offers and of the conversations that
-//! came from offers are within their capacity. Consults, pulls and external work may exceed it.
+//! Guarantee P9: the total weight of an agent's pending and accepted offers never exceeds the agent's
+//! capacity. Consultations, conversations that the agent pulls, and external work may exceed it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +17,7 @@ use crate::store::Store;
 /// Checks an agent's current summary.
 pub(super) fn stands(name: &str, capacity: u32, summary: &AgentSummary) -> Option<String> {
     let held: u32 = summary.held.values().map(|held| offered(&held.terms)).sum();
-    (held > capacity).then(|| format!("P9: {name} holds {held} of {capacity}"))
+    (held > capacity).then(|| format!("P9: {name} has load {held} but capacity {capacity}"))
 }
 
 fn offered(terms: &Terms) -> u32 {
@@ -52,7 +52,7 @@ pub(super) fn audit(store: &Store) -> Vec<String> {
                 }
             };
             if day.most > capacity {
-                found.push(format!("P9: {name} held {} of {capacity} on day {run}", day.most));
+                found.push(format!("P9: {name} had load {} but capacity {capacity} on day {run}", day.most));
             }
             if day.began != before.ended {
                 let (began, ended) = (&day.began, &before.ended);

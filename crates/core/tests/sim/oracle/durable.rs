@@ -36,7 +36,7 @@ pub(super) fn refused(ask: &ActRequest, error: &RequestError) -> Option<String> 
 pub(super) fn unsound(error: &RequestError) -> Option<&'static str> {
     match error {
         RequestError::Quarantined => Some("is quarantined"),
-        RequestError::Refused(Refusal::Rewound) => Some("ends before what was shown"),
+        RequestError::Refused(Refusal::Rewound) => Some("lacks events that a client has seen"),
         _ => None,
     }
 }

@@ -23,7 +23,8 @@ use crate::store::Store;
 /// The time between two passes of the consumer, and between two checks of the active list.
 const PAUSE: Duration = Duration::from_secs(5);
 
-/// A small batch, so that changes also wait inside the reader when its node is killed.
+/// The batch size. It is small, so that the reader may still hold unprocessed changes when its node is
+/// killed.
 const BATCH: usize = 8;
 
 /// What the consumer has stored.
@@ -38,7 +39,8 @@ struct Progress {
 pub struct Consumer(Arc<Mutex<Progress>>);
 
 impl Consumer {
-    /// Runs it on one node after another, and checks the active list while it runs.
+    /// Starts a consumer that moves to another node whenever its node dies, and a task that checks the active
+    /// list.
     pub fn start(cluster: &Cluster, oracle: &Oracle) -> Self {
         let consumer = Self::default();
         cluster.spawn(consumer.clone().move_between_nodes(cluster.clone(), oracle.clone()));
@@ -61,7 +63,7 @@ impl Consumer {
         }
     }
 
-    /// Follows the feed by this node's clock until the node is killed.
+    /// Reads the feed, using this node's clock, until the node is killed.
     async fn follow(self, node: Node) {
         let cursor = *self.0.lock().cursor.get_or_insert(FeedCursor::starting(node.process.now()));
         let mut reader = FeedReader::new(cursor);
@@ -86,9 +88,9 @@ impl Consumer {
         let progress = self.0.lock();
         let records = store.table(Table::Records).into_iter().filter(|(_, part)| *part == part_key(0));
         let missed = records.filter_map(|(journal, _)| {
-            let id = keys::parse_journal(&journal).expect("a record's key names its journal");
+            let id = keys::parse_journal(&journal).expect("a record's key should be a journal id");
             let parts = store.all(Table::Records, &journal);
-            let last = RecordHead::read(&parts[0].1).expect("part 0 is readable").last;
+            let last = RecordHead::read(&parts[0].1).expect("part 0 should decode").last;
             let processed = progress.processed.get(&Subject::Journal(id.clone()));
             (processed != Some(&(last, ChangeState::Archived)))
                 .then(|| format!("feed: {id:?} was archived at {last}, but the consumer has {processed:?}"))
@@ -97,19 +99,19 @@ impl Consumer {
     }
 }
 
-/// The journals that are not on the active list although no change row covers their checkpoint.
+/// Reports the journals that left the active list before a change row covered their checkpoint.
 fn unlisted_too_early(store: &Store) -> Vec<String> {
     let rows = store.table(Table::ActiveSessions);
     let listed: BTreeSet<JournalId> =
         rows.iter().filter_map(|(_, row)| Some(keys::parse_active(row).ok()?.1)).collect();
     let mut found = Vec::new();
     for (journal, _) in store.table(Table::Heads).into_iter().filter(|(_, epoch)| epoch.is_empty()) {
-        let id = keys::parse_journal(&journal).expect("a checkpoint's key names its journal");
+        let id = keys::parse_journal(&journal).expect("a checkpoint's key should be a journal id");
         if listed.contains(&id) {
             continue;
         }
         let heads = store.all(Table::Heads, &journal);
-        let seq = Checkpoint::read(&heads[0].1).expect("a checkpoint is readable").seq;
+        let seq = Checkpoint::read(&heads[0].1).expect("the checkpoint should decode").seq;
         if announced(store, &journal) < seq {
             found.push(format!("feed: {id:?} left the active list at {seq}, which no change row covers"));
         }

@@ -1,6 +1,6 @@
 //! Guarantee P6: once faults and requests stop, every session and working day ends by its own timers and
-//! leaves the active list. Only a row that arrived after the current owner read the list may remain, until a
-//! later owner finds the record and deletes it.
+//! leaves the active list. The only exception is a list row that arrived after the current owner read the
+//! list. It remains until a later owner finds that the journal is archived, and deletes the row.
 
 use bytes::Bytes;
 use holdfast_core::store::journal::keys;

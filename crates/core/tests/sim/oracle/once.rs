@@ -25,10 +25,10 @@ pub(super) fn repeated(
     match again {
         Ok(receipt) if receipt.repeated && receipt.seq == first.seq => None,
         Ok(receipt) => Some(format!(
-            "P3: a repeat of {} is answered with {} (repeated: {}), the first time with {}",
+            "P3: a duplicate of {} got seq {} (repeated: {}), but the original got seq {}",
             id.0, receipt.seq, receipt.repeated, first.seq
         )),
-        Err(error) => Some(format!("P3: a repeat of {} is refused: {error}", id.0)),
+        Err(error) => Some(format!("P3: a duplicate of {} was rejected: {error}", id.0)),
     }
 }
 

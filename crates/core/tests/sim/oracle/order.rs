@@ -26,7 +26,7 @@ pub(super) fn audit(session: &Session, record: &[Event]) -> Vec<String> {
         let missed = between.clone().find(|event| sees(*level, event));
         if let Some(missed) = missed {
             found.push(format!(
-                "P2: a reader was shown {seq} after {after}, without {}: {:?}",
+                "P2: a reader received seq {seq} after {after}, skipping {}: {:?}",
                 missed.seq, missed.what
             ));
         }

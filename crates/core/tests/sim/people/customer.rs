@@ -28,7 +28,7 @@ struct Customer {
     said: Vec<(ActRequest, Receipt)>,
 }
 
-/// The most sessions per customer. An agent may close one before all messages are sent.
+/// The maximum number of sessions per customer. An agent may close one before all messages are sent.
 const SESSIONS: u64 = 6;
 
 /// Runs one customer, who starts a new session if the previous one ends early.

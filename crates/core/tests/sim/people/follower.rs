@@ -29,7 +29,7 @@ struct Follower {
     last: u64,
 }
 
-/// What follows the end of a connection.
+/// What the reader does after a connection ends.
 enum End {
     /// Reconnect and resume.
     Again,

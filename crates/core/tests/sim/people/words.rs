@@ -117,7 +117,7 @@ pub fn message(text: &str, audience: Audience) -> Act {
     Act::say(text, audience)
 }
 
-/// A request with this id and `after`.
+/// Builds a request with this id. `after` is the last seq that the sender knows.
 pub fn ask(who: &Principal, (id, after): (&str, Option<u64>), act: Act) -> ActRequest {
     ActRequest { by: who.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act }
 }

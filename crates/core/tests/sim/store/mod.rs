@@ -34,9 +34,9 @@ use crate::breaks::{Break, Breaks};
 use crate::met::Coverage;
 use crate::world::{Rng, World};
 
-/// Copies of every row.
+/// The number of copies of every row.
 pub const REPLICAS: usize = 3;
-/// The replicas that must confirm an operation.
+/// The number of replicas that must confirm an operation.
 pub const QUORUM: usize = 2;
 
 /// Set by `HOLDFAST_SIM_ENCRYPTED`. The key is fixed, so that a seed reproduces a run.
@@ -46,7 +46,10 @@ static CIPHER: LazyLock<Option<RowCipher>> = LazyLock::new(|| {
 
 /// The plaintext of a stored value.
 fn decrypted(key: RowKey<'_>, value: &Bytes) -> Bytes {
-    CIPHER.as_ref().map_or_else(|| value.clone(), |cipher| cipher.decrypt(key, value).expect("an intact row"))
+    CIPHER.as_ref().map_or_else(
+        || value.clone(),
+        |cipher| cipher.decrypt(key, value).expect("the stored row should decrypt"),
+    )
 }
 
 /// The store.
@@ -94,7 +97,8 @@ impl Store {
         self.0.state.lock().weather = weather;
     }
 
-    /// Stops or restarts a replica. Returns false instead of stopping a second one.
+    /// Stops or restarts a replica. At most one may be down, so an attempt to stop a second one does nothing
+    /// and returns false.
     pub fn down(&self, replica: usize, down: bool) -> bool {
         let mut state = self.0.state.lock();
         if down && state.down.contains(&true) {

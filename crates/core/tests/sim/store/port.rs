@@ -1,5 +1,5 @@
-//! Implements `Rows` on the simulated store for one process. Partitions from the store and most protocol
-//! mutations are injected here.
+//! Implements `Rows` on the simulated store for one process. Network partitions between the process and the
+//! store, and most protocol mutations, are injected here.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -60,7 +60,7 @@ impl Port {
         self.store.0.breaks.is(what)
     }
 
-    /// Whether a write's success waits for this row. Only a protocol mutation makes it false.
+    /// Whether this row must be stored before its write is confirmed. True unless a `Break` is active.
     fn counts(&self, mutation: &Mutation) -> bool {
         let table = match mutation {
             Mutation::Put { table, clustering, .. } => {

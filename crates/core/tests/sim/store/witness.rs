@@ -39,7 +39,7 @@ impl Witness {
         Self { met, number: 0, unknown, stored, flying, most: 0, going_dormant: BTreeMap::new() }
     }
 
-    /// The most rows of one journal that an owner had in flight (P11).
+    /// The largest number of rows that an owner had in flight for one journal (P11).
     pub fn most(&self) -> usize {
         self.most
     }
@@ -60,7 +60,7 @@ impl Witness {
                 self.going_dormant.remove(&journal(&row.0));
             }
             if taken.is_some_and(|taken| taken > epoch) && self.unknown.contains(&row) {
-                self.met.see("an unknown write was adopted");
+                self.met.see("a write with an unknown outcome was adopted");
             }
             if !self.stored.contains(&row) {
                 self.unknown.insert(row.clone());
@@ -107,7 +107,7 @@ impl Witness {
 
     /// Records an unknown outcome. `landed` counts the replicas that each mutation has reached.
     pub fn unknown(&mut self, mutations: &[Mutation], landed: &[usize]) {
-        self.met.see("a write had no certain outcome");
+        self.met.see("a write had an unknown outcome");
         let (least, most) = (landed.iter().min().copied(), landed.iter().max().copied());
         let torn = least.is_some_and(|least| least < QUORUM) && most.is_some_and(|most| most >= QUORUM);
         if torn && mutations.iter().any(|mutation| epoch_start_of(mutation).is_some()) {
@@ -140,16 +140,16 @@ impl Witness {
     }
 }
 
-/// The situation that a single mutation shows, if any.
+/// The situation that this mutation covers by itself, if any.
 fn met_by(mutation: &Mutation) -> Option<&'static str> {
     if let Mutation::Delete { table: Table::Wakeups, clustering, .. } = mutation {
         let is_session = matches!(keys::parse_wakeup(clustering), Ok((_, JournalId::Session(_))));
-        return is_session.then_some("a sleeping session was woken");
+        return is_session.then_some("a dormant session was woken");
     }
     let Mutation::Put { table, partition, clustering, value, .. } = mutation else { return None };
     match table {
         Table::Wakeups if matches!(keys::parse_wakeup(clustering), Ok((_, JournalId::Session(_)))) => {
-            Some("a session slept")
+            Some("a session became dormant")
         }
         Table::Journal if partition.first() == Some(&b'a') => {
             let body = Stored::read(decrypted((*table, &partition[..], &clustering[..]), value)).ok()?.body;
@@ -180,7 +180,7 @@ fn epoch_start_of(mutation: &Mutation) -> Option<(Bytes, Epoch, EpochStart)> {
     Some((partition.clone(), Epoch(keys::number(clustering)), EpochStart::read(&value).ok()?))
 }
 
-/// The journal of a segment.
+/// Extracts the journal's key from a segment's partition key.
 fn journal(partition: &Bytes) -> Bytes {
     partition.slice(..partition.len().saturating_sub(4))
 }

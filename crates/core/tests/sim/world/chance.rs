@@ -46,7 +46,7 @@ impl Rng {
         usize::try_from(self.below(length as u64)).unwrap_or(0)
     }
 
-    /// Returns true in `share` of a thousand cases.
+    /// Returns true with probability `share` / 1000.
     pub fn happens(&self, share: u64) -> bool {
         self.below(1_000) < share
     }

@@ -1,5 +1,5 @@
 //! A deterministic single-threaded executor with virtual time. The seed decides the order of ready tasks, so
-//! it always produces the same run and the same trace hash.
+//! a given seed always produces the same run and the same trace hash.
 
 pub mod chance;
 mod gate;

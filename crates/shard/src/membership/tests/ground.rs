@@ -76,7 +76,7 @@ impl Agreed {
         let mut changed = self.changed.subscribe();
         let waiting = async {
             while !is_so(self) {
-                changed.changed().await.expect("the map's channel is open");
+                changed.changed().await.expect("the map's channel should be open");
             }
         };
         let waited = tokio::time::timeout(Duration::from_secs(10), waiting).await;
@@ -166,7 +166,7 @@ impl Peers for Slowly {
 pub fn store() -> Arc<Embedded> {
     let options =
         Options { reserve_bytes: 0, cache_bytes: 1 << 20, die: Arc::new(|_| ()), ..Options::new("unused") };
-    open_at(Box::new(Disk::new()), options).expect("it opens")
+    open_at(Box::new(Disk::new()), options).expect("the store should open")
 }
 
 /// A running node and its takeover log.
@@ -216,7 +216,7 @@ async fn node_by(
         me,
         fence_checks: CheckPace::default(),
     };
-    let many = start_many((runtime, store.clone()), ports, member).await.expect("it starts");
+    let many = start_many((runtime, store.clone()), ports, member).await.expect("the node should start");
     let router = many.router.clone();
     if router.center().version == 0 {
         router.apply_center(0, center()).await.expect("the configuration should be valid");

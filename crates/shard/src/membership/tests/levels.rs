@@ -1,4 +1,5 @@
-//! The level cannot rise while an older release may return, and that release cannot join afterwards.
+//! The feature level cannot be raised while any node in the map runs an older release. Once it is raised,
+//! such a node cannot join.
 
 use holdfast_ownership::{Addresses, Command, Join, Nonce};
 

@@ -30,7 +30,7 @@ async fn create_everywhere(node: &Node, ownership_log: &Agreed, name: &str) {
     let there = |shard: &holdfast_ownership::Shard| -> SessionId {
         let all = (1..10_000).map(session);
         let mut here = all.filter(|id| place::shard_of_session(*id, SHARDS) == shard.0);
-        here.next().expect("there are enough sessions")
+        here.next().expect("some session id should map to this shard")
     };
     for id in ownership_log.shards(name).iter().map(there) {
         let asked = crate::session::input::ActRequest {
@@ -132,10 +132,10 @@ fn a_takeover_is_logged_from_detection_to_acknowledgement() {
         two.takeover_log.found(lost);
         ownership_log.does(&Command::Depose { incarnation: lost, reason: Reason::Silent });
         let of = move |entry: &SeenTakeover| entry.what == What::Takeover && entry.life == lost;
-        until(&two, "everything is read", |entry| of(entry) && entry.phases.read.is_some()).await;
+        until(&two, "all journals are read", |entry| of(entry) && entry.phases.read.is_some()).await;
         create_everywhere(&two, &ownership_log, "two").await;
         let done = |entry: &SeenTakeover| of(entry) && entry.phases.acknowledged.is_some();
-        let entry = until(&two, "it is acknowledged", done).await;
+        let entry = until(&two, "the new owner acknowledges an event", done).await;
         assert_eq!((entry.node.0.as_str(), entry.why), ("one", Some(Reason::Silent)));
         assert!(entry.found_here);
         assert_eq!((entry.shards, entry.gained), (2, 2));

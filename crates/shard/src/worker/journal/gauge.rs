@@ -1,9 +1,9 @@
-//! Counts open and quarantined journals. A journal is uncounted when it is dropped, whether it was unloaded
-//! or its worker ended.
+//! Counts open and quarantined journals. A journal is removed from the counts when it is dropped, whether it
+//! was unloaded or its worker ended.
 
 use crate::metrics::{self, IntGauge};
 
-/// One open journal.
+/// Counts one open journal until it is dropped.
 #[derive(Debug)]
 pub(crate) struct OpenGauge {
     gauges: [IntGauge; 2],
@@ -22,7 +22,8 @@ impl OpenGauge {
         Self { gauges, quarantined: false }
     }
 
-    /// Its state machine failed, so it accepts no more inputs in this epoch.
+    /// Marks the journal as quarantined: its state machine failed, so it accepts no more inputs in this
+    /// epoch.
     pub(crate) fn quarantine(&mut self) {
         if !std::mem::replace(&mut self.quarantined, true) {
             self.gauges[1].inc();
@@ -49,7 +50,8 @@ mod tests {
 
     #[test]
     fn a_dropped_journal_is_not_counted() {
-        let gauges = ["active", "quarantined"].map(|name| IntGauge::new(name, name).expect("a gauge"));
+        let gauges = ["active", "quarantined"]
+            .map(|name| IntGauge::new(name, name).expect("the gauge name should be valid"));
         let counts = || gauges.each_ref().map(IntGauge::get);
         let (_healthy, mut failed) =
             (OpenGauge::counted_in(gauges.clone()), OpenGauge::counted_in(gauges.clone()));

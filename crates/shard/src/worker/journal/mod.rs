@@ -83,7 +83,7 @@ pub enum AfterPublish {
     ToSession(SessionId, FromAgent),
     /// A caller gets the state as it was when the request arrived, now that this state is published.
     Summary(oneshot::Sender<Result<Summary, RequestError>>, Box<Result<Summary, RequestError>>),
-    /// The same for an agent.
+    /// Like `Summary`, for an agent's journal.
     AgentSummary(oneshot::Sender<Result<AgentSummary, RequestError>>, AgentSummary),
     /// The matchmaker learns that a reservation was granted.
     Reserved(ReservationId),
@@ -149,7 +149,8 @@ impl PendingInput {
         }
     }
 
-    /// Whether reconnecting clients cause it, so that thousands arrive during a takeover.
+    /// Whether this kind of input comes from reconnecting clients. Thousands of these arrive during a
+    /// takeover.
     pub fn is_of_reconnect(&self) -> bool {
         match self {
             Self::Session(input) => self.only_follows() || matches!(input, ToSession::Detach(_)),
@@ -221,9 +222,9 @@ pub struct OpenJournal {
     pub chain: Chain,
     /// The events adopted from the store. They are kept here until the claim is sent.
     pub adopted: Option<Adopted>,
-    /// The last published and all in-flight events.
+    /// The most recently published events, followed by all events in flight.
     pub recent: VecDeque<Recent>,
-    /// Their bytes.
+    /// The total size of the events in `recent`.
     pub recent_bytes: usize,
     /// The unmasked text of recent messages, for staff.
     pub originals: Originals,
@@ -245,7 +246,7 @@ pub struct OpenJournal {
     /// Milliseconds by which its clock is ahead of the worker's. The clock starts at the wall-clock time, but
     /// not before the last event, and then runs monotonically.
     pub clock_offset: i64,
-    /// How current the stored head of its record is.
+    /// Tracks how up to date the conversation's stored summary (its record head) is.
     pub projection: Projection,
     pub feed: FeedStatus,
     /// Counts it in the metrics, and records whether it is quarantined.
@@ -357,7 +358,7 @@ impl OpenJournal {
         }
     }
 
-    /// What must be applied to events that are read from the journal's rows.
+    /// The redactions to apply to events that are read from the journal's rows.
     #[must_use]
     pub fn redactions(&self) -> Redactions {
         self.session().map(Session::redactions).unwrap_or_default()
@@ -409,7 +410,7 @@ impl OpenJournal {
         }
     }
 
-    /// Whether neither the protocol nor a client keeps it in memory.
+    /// Whether it has no followers and no work in progress.
     #[must_use]
     pub fn is_idle(&self) -> bool {
         self.followers.is_empty() && self.has_no_work()

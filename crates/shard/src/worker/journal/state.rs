@@ -23,7 +23,7 @@ pub enum JournalState {
     Open(Box<OpenJournal>),
 }
 
-/// How far an open journal is on its way out of memory.
+/// An open journal's progress toward being unloaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stage {
     Active,
@@ -32,7 +32,8 @@ pub enum Stage {
     /// The journal is in use again. A new attempt to make it dormant must wait until the outcome of the
     /// canceled attempt is known.
     DormancyCanceled,
-    /// Its active-list rows are being deleted. Inputs wait, and then load it again.
+    /// Its active-list rows are being deleted. Inputs wait until that is done, and then cause it to be
+    /// reloaded.
     Unlisting,
     /// Its record is being stored and its rows deleted (rule 16). Inputs wait.
     Archiving,
@@ -79,7 +80,7 @@ impl Stage {
         std::mem::replace(self, next) != next
     }
 
-    /// Whether the journal is on its way out of memory.
+    /// Whether the journal is being unloaded.
     pub const fn is_leaving(self) -> bool {
         match self {
             Self::Active | Self::DormancyCanceled => false,
@@ -109,12 +110,13 @@ impl Journals {
         self.0.values_mut().filter_map(JournalState::as_open)
     }
 
-    /// From not loaded to `Queued`.
+    /// Marks a journal that is not loaded as `Queued`.
     pub fn queue(&mut self, key: Key, waiting: Vec<PendingInput>) {
         self.0.entry(key).or_insert(JournalState::Queued(waiting));
     }
 
-    /// From not loaded or `Queued` to `Loading`. Returns false if the journal is already loading or open.
+    /// Marks an unloaded or queued journal as `Loading`. Returns false if the journal is already loading or
+    /// open.
     pub fn start_loading(&mut self, key: &Key) -> bool {
         let waiting = match self.0.get_mut(key) {
             None => Vec::new(),
@@ -136,24 +138,24 @@ impl Journals {
         Some(waiting)
     }
 
-    /// After [`Self::finish_loading`], back to `Loading` for another read.
+    /// Marks a journal as `Loading` again, if it needs another read after [`Self::finish_loading`].
     pub fn reload(&mut self, key: Key, waiting: Vec<PendingInput>) {
         self.0.insert(key, JournalState::Loading(waiting));
     }
 
-    /// After [`Self::finish_loading`], to `Open`.
+    /// Adds a journal as `Open`. Call it after [`Self::finish_loading`].
     pub fn insert(&mut self, journal: OpenJournal) {
         self.0.insert(journal.key(), JournalState::Open(Box::new(journal)));
     }
 
-    /// From `Open` to not loaded.
+    /// Removes and returns the journal, if it is open.
     pub fn remove(&mut self, key: &Key) -> Option<Box<OpenJournal>> {
         self.get_open(key)?;
         let JournalState::Open(journal) = self.0.remove(key)? else { return None };
         Some(journal)
     }
 
-    /// From `Queued` or `Loading` to not loaded, for all journals. Their inputs get no response.
+    /// Removes all journals that are `Queued` or `Loading`. Their inputs get no response.
     pub fn cancel_loading(&mut self) {
         self.0.retain(|_, state| state.as_open().is_some());
     }

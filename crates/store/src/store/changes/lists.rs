@@ -1,4 +1,4 @@
-//! Resumable walks of the monthly lists of all records and all contact items, newest first.
+//! Resumable iteration over the monthly lists of all records and all contact items, newest first.
 
 use bytes::Bytes;
 use jiff::Timestamp;
@@ -22,7 +22,7 @@ const VERSION: u8 = 1;
 /// A list in `record_index`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum List {
-    /// All conversations by their start, including open and dormant ones.
+    /// All conversations, ordered by start time, including open and dormant ones.
     Records,
     /// All contact items by their time.
     Items,
@@ -63,7 +63,7 @@ pub fn list_item(id: EntryId, at: Time) -> Mutation {
     }
 }
 
-/// The clustering key before all entries of this time and after all newer ones.
+/// The key at which the entries with this time begin. Newer entries sort before it.
 fn newest_first(at: Time) -> Bytes {
     Bytes::copy_from_slice(&(u64::MAX - at.0).to_be_bytes())
 }
@@ -94,7 +94,8 @@ impl ListWalk {
         Self::between(list, Time(0), now.plus(2 * DAY))
     }
 
-    /// Every entry after this time has been returned; `None` once the walk is finished.
+    /// The time that the walk has reached, or `None` once it is finished. All newer entries have been
+    /// returned.
     #[must_use]
     pub fn reached(&self) -> Option<Time> {
         time_of(&self.from)

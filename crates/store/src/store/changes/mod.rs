@@ -1,5 +1,5 @@
-//! The change feed: rows that announce that a journal or a contact item has changed. A row carries no content,
-//! so a consumer reads the subject itself. The rules are in `docs/protocol.md`.
+//! The change feed: rows that announce that a journal or a contact item has changed. A row carries no
+//! content, so a consumer must read the journal or item itself. The rules are in `docs/protocol.md`.
 //!
 //! | Module | Purpose |
 //! |---|---|
@@ -26,14 +26,14 @@ pub use write::{announce, try_announce};
 /// The storage level from which change rows are written.
 pub const LEVEL: u32 = 3;
 
-/// Milliseconds within which the store must confirm a row, or its writer stores another.
+/// The store must confirm a row within this many milliseconds. Otherwise, the writer stores a new row.
 pub const TIMELY: u64 = 30_000;
 
 /// The longest that a row may take to appear, in milliseconds after the time in its key: [`TIMELY`], plus 90
 /// seconds for the difference between two nodes' clocks.
 pub const SETTLED_AFTER: u64 = 120_000;
 
-/// Milliseconds for which rows are kept.
+/// How long rows are kept, in milliseconds.
 pub const RETENTION: u64 = 35 * DAY;
 
 const DAY: u64 = 86_400_000;

@@ -1,5 +1,6 @@
-//! Follows the feed. Each row is read when it is new, and again once it has settled, which finds the rows of
-//! slow writes and of writers whose clocks are behind. Only the second reading moves the cursor.
+//! Follows the change feed with two scans. The first reads rows while they are new. The second rereads them
+//! once they are *settled* (older than [`SETTLED_AFTER`]), to find rows that appeared late because the write
+//! was slow or the writer's clock was behind. Only the second scan moves the cursor.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,8 +13,8 @@ use crate::store::journal::Unreadable;
 use crate::store::rows::{ReadError, Rows};
 use crate::types::Time;
 
-/// Milliseconds by which a reading of new rows overlaps the previous one, because concurrent writes are not
-/// stored in the order of their times.
+/// Each scan of new rows overlaps the previous one by this many milliseconds, because concurrent writes are
+/// not stored in the order of their times.
 const OVERLAP: u64 = 10_000;
 
 /// The delay before an open journal is returned again, in milliseconds for each event in the journal.
@@ -22,10 +23,10 @@ const PAUSE_PER_EVENT: u64 = 50;
 /// Milliseconds before a deferred change is returned again.
 const RETRY_AFTER: u64 = 2_000;
 
-/// The most subjects that wait to be returned. At this number, no further rows are read.
+/// No further rows are read while this many subjects are waiting to be returned.
 const WAITING: usize = 100_000;
 
-/// The most rows that each of the two readings fetches in one call.
+/// The maximum number of rows that each of the two scans fetches in one call.
 const ROWS: usize = 10_000;
 
 const VERSION: u8 = 1;
@@ -91,11 +92,11 @@ struct Waiting {
 /// One consumer's view of the feed.
 #[derive(Debug)]
 pub struct FeedReader {
-    /// The second reading.
+    /// The second scan, which reads settled rows.
     settled: FeedScan,
-    /// The first reading.
+    /// The first scan, which reads new rows.
     fresh: FeedScan,
-    /// The keys of the rows that the first reading has found and the second has not reached.
+    /// The keys of the rows that the first scan has found and the second has not reached.
     seen: BTreeSet<Bytes>,
     waiting: BTreeMap<Subject, Waiting>,
     /// The `since` of each change in the last batch, in case the consumer defers it.
@@ -152,7 +153,7 @@ impl FeedReader {
         self.add(Waiting { change, since, retry_at: now.plus(RETRY_AFTER) });
     }
 
-    /// Continues the second reading, and returns whether it has reached the rows that are not yet settled.
+    /// Continues the second scan, and returns whether it has reached the rows that are not yet settled.
     async fn read_settled(&mut self, rows: &dyn Rows, now: Time) -> Result<bool, ReadError> {
         let horizon = FeedCursor::starting(now).0;
         if self.settled.reached() > horizon {
@@ -170,7 +171,7 @@ impl FeedReader {
         Ok(self.settled.is_finished())
     }
 
-    /// Continues the first reading, and returns whether it has reached `now`.
+    /// Continues the first scan, and returns whether it has reached `now`.
     async fn read_fresh(&mut self, rows: &dyn Rows, now: Time) -> Result<bool, ReadError> {
         let (until, floor) = (now.plus(1), self.settled.reached());
         self.fresh = if self.fresh.is_finished() || self.fresh.reached() < floor {

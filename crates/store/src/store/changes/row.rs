@@ -37,7 +37,7 @@ impl Subject {
     }
 }
 
-/// The subject's state. Of two changes of one subject, the greater state prevails.
+/// The subject's state. When two changes of one subject are merged, the variant that is declared later wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ChangeState {
     /// The journal has no record yet, so it is read through its owner. It may be closed or dormant.
@@ -93,8 +93,9 @@ struct Body {
 }
 
 impl Change {
-    /// Whether a consumer that has processed the subject up to this seq and state must read it again. An open
-    /// agent journal always counts, because its time passes without events.
+    /// Whether a consumer that has processed the subject up to this seq and state must read it again. An
+    /// agent's open journal must always be reread, because the agent's working time grows even without new
+    /// events.
     #[must_use]
     pub fn is_news(&self, processed: Option<(Seq, ChangeState)>) -> bool {
         let Some((seq, state)) = processed else { return true };
@@ -116,7 +117,8 @@ impl Change {
         self.state = self.state.max(other.state);
     }
 
-    /// The row. Writers use [`super::announce`], which also handles a late confirmation.
+    /// The write that stores this change. Writers should use [`super::announce`], which also handles a late
+    /// confirmation.
     #[must_use]
     pub fn put(&self) -> Mutation {
         let mut value = Vec::new();

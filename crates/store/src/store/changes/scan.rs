@@ -9,7 +9,7 @@ use crate::store::journal::keys;
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table, WriteError};
 use crate::types::Time;
 
-/// The most partitions that one call reads or deletes: one day.
+/// The maximum number of partitions that one call reads or deletes. They cover one day.
 const PARTITIONS: u64 = DAY / QUARTER;
 
 /// The partition of the row that records how far the feed has been deleted.
@@ -54,13 +54,13 @@ impl FeedScan {
         self.reached() >= self.until
     }
 
-    /// The same position with another end.
+    /// A copy of this scan with a different end time.
     pub(super) fn until(&self, until: Time) -> Self {
         Self { from: self.from.clone(), until }
     }
 
-    /// Up to `limit` further rows. The result may be empty before the scan is finished. After an error the
-    /// position is unchanged.
+    /// Up to `limit` further rows. The result may be empty even if the scan is not finished. After an error
+    /// the position is unchanged.
     pub async fn next(&mut self, rows: &dyn Rows, limit: usize) -> Result<Vec<Change>, ReadError> {
         let (mut scan, mut changes) = (self.clone(), Vec::new());
         for _ in 0..PARTITIONS {
@@ -103,8 +103,9 @@ pub enum ExpiryError {
     Write(#[from] WriteError),
 }
 
-/// Deletes up to a day of the partitions that are older than [`RETENTION`] and behind the stored `cursor`.
-/// It records its own progress. The first call only marks where the feed begins, a day before `cursor`.
+/// Deletes partitions that are older than both [`RETENTION`] and the stored `cursor`, at most one day's worth
+/// per call. It records its own progress. The first call only marks where the feed begins, a day before
+/// `cursor`.
 pub async fn delete_expired(rows: &dyn Rows, cursor: FeedCursor, now: Time) -> Result<(), ExpiryError> {
     let slice = Slice {
         table: Table::Changes,

@@ -1,4 +1,4 @@
-//! Stored forms, the reader, expiry and list walks, on the embedded store.
+//! Tests the change feed on the embedded store: stored formats, the reader, expiry and list iteration.
 
 use std::sync::Arc;
 
@@ -124,7 +124,7 @@ async fn the_cursor_stays_before_deferred_and_paused_changes() {
     assert_eq!(read(&mut reader, &*rows, 500_001).await, []);
     assert_eq!(read(&mut reader, &*rows, 505_000).await, [open(9_000, 10_002)]);
     put(&*rows, &[change(506_000, 1, 10_003, ChangeState::Archived)]).await;
-    assert_eq!(read(&mut reader, &*rows, 506_000).await.len(), 1, "a record is read without a pause");
+    assert_eq!(read(&mut reader, &*rows, 506_000).await.len(), 1, "archiving is reported at once");
 }
 
 #[tokio::test]

@@ -8,7 +8,8 @@ use crate::runtime::Runtime;
 use crate::store::rows::{Batch, Rows};
 
 /// Writes the change once, with the current time. Returns whether the store confirmed the row within
-/// [`TIMELY`]; otherwise consumers may already have passed its time, and the caller must write another.
+/// [`TIMELY`]; otherwise consumers may already have read beyond the row's time, and the caller must write a
+/// new row.
 pub async fn try_announce(rows: &dyn Rows, runtime: &dyn Runtime, change: Change) -> bool {
     let change = Change { at: runtime.now(), ..change };
     let is_stored = rows.write(Batch { mutations: vec![change.put()] }).await.is_ok();

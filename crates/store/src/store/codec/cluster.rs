@@ -49,7 +49,7 @@ impl Cluster {
                     None => Ok(e),
                 }
             })
-            .expect("a vector takes all bytes");
+            .expect("writing to a `Vec` cannot fail");
         out.into()
     }
 

@@ -1,4 +1,5 @@
-//! Pages through all contacts in the order of their ids. No key holds a name, so there is no order by name.
+//! Pages through all contacts in the order of their ids. They cannot be ordered by name, because keys contain
+//! no names.
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
@@ -36,7 +37,7 @@ impl ContactReader {
         let after = last.map(|last| following.map_or(last, |next| position_between(last, next)));
         let reads: Vec<_> = ids.iter().map(|id| self.stored_contact(*id)).collect();
         let stored = try_join_all(reads).await?;
-        // A merged contact is listed once, under its survivor's id.
+        // A merged contact is listed once, under the id of the profile that survived the merge.
         let contacts = stored.into_iter().zip(&ids).filter_map(|(contact, id)| {
             contact.filter(|contact| contact.id() == *id && contact.is_visible_in(units))
         });

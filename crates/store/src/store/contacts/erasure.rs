@@ -1,4 +1,4 @@
-//! The reads and deletes of erasure and retention. All deletes have the timestamp [`ERASED`].
+//! Finds and deletes contact rows for erasure and retention. All deletes have the timestamp [`ERASED`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,10 +13,11 @@ use crate::store::journal::keys::journal;
 use crate::store::rows::{Mutation, ReadError, Table};
 use crate::types::{ContactId, JournalId, SessionId, Time};
 
-/// The rows of the list of all contacts that one call examines.
+/// How many rows of the contact list one call examines.
 const LIST_PAGE: usize = 500;
 
-/// A history row, whether or not its link or item agrees with it.
+/// A row of a contact's history. It may be stale: it has not been checked against the conversation's link or
+/// the item.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HistoryRow {
     pub profile: ContactId,
@@ -35,7 +36,7 @@ impl HistoryRow {
         }
     }
 
-    /// The conversation, unless the row is an item's.
+    /// The conversation's id, or `None` if the row refers to an item.
     #[must_use]
     pub const fn session(&self) -> Option<SessionId> {
         match self.subject {
@@ -81,8 +82,8 @@ impl ContactReader {
         row.map(|row| decode(&row.value).map(|ListValue { changed }| changed)).transpose()
     }
 
-    /// One page of the profiles whose id starts with the byte `bucket` and whose last change precedes `before`.
-    /// Also returns the `after` of the next page, if there is one.
+    /// One page of the profiles whose id starts with the byte `bucket` and whose last change precedes
+    /// `before`. Also returns the `after` cursor for the next page, if there is one.
     pub async fn changed_before(
         &self,
         bucket: u8,

@@ -1,4 +1,4 @@
-//! A contact's history: the conversations and items of all its members, newest first.
+//! A contact's history: the conversations and items of all its merged profiles (*members*), newest first.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -14,11 +14,11 @@ use crate::session::Head;
 use crate::store::rows::{ReadError, Table};
 use crate::types::{SessionId, Time};
 
-/// History rows that one page examines before it ends with a cursor.
+/// After examining this many history rows, a request returns a cursor even if its page is not full.
 const EXAMINED: usize = 1_000;
 /// The minimum number of rows that a read requests.
 const BATCH: usize = 16;
-/// The years whose rows are read at once.
+/// How many years of history are read concurrently.
 const YEARS_AT_ONCE: usize = 8;
 
 /// The last entry of a page; the next page begins after it.
@@ -147,8 +147,8 @@ impl ContactReader {
         Ok(HistoryPage { entries, cursor: None })
     }
 
-    /// The conversations of these units among a contact's newest `limit` history rows. Their links are not read,
-    /// so one may belong to another contact by now.
+    /// The conversations of these units among a contact's newest `limit` history rows. Their links are not
+    /// read, so some of the conversations may belong to another contact by now.
     pub async fn listed_conversations(
         &self,
         contact: &Contact,

@@ -11,13 +11,14 @@ use crate::contact::{EntryId, Identifier, Profile, Year, names};
 use crate::store::journal::keys::number;
 use crate::types::{ContactId, SessionId, Time};
 
-/// The clustering key of the link row in `record_heads`. The head's is empty.
+/// The clustering key of the link row in `record_heads`. The head row has the empty key.
 pub const LINK: Bytes = Bytes::from_static(b"contact");
 
 /// The partition of the backfill's progress.
 pub const BACKFILL: Bytes = Bytes::from_static(b"b");
 
-/// The partitions of a name's search term, because millions of contacts may share a common name.
+/// The number of partitions per name search term. One is not enough, because millions of contacts may share a
+/// common name.
 pub const NAME_PARTS: u8 = 16;
 
 /// HMAC-SHA256, cut to 16 bytes, with a key that is derived from the store's secret.
@@ -34,7 +35,7 @@ impl Hasher {
         Self(keyed(&key))
     }
 
-    /// The hash of several parts for one purpose.
+    /// Hashes `parts`. `purpose` provides domain separation.
     #[must_use]
     pub fn hash(&self, purpose: &str, parts: &[&[u8]]) -> u128 {
         let mut mac = self.0.clone();
@@ -60,8 +61,8 @@ impl Hasher {
             .collect()
     }
 
-    /// The search term for `term`, which is one of [`names::terms`]. It lists only the contacts whose id
-    /// starts with the hexadecimal digit `digit`.
+    /// The hashed search term for one of a name's [`names::terms`]. Its partition lists only the contacts
+    /// whose id starts with the hexadecimal digit `digit`.
     #[must_use]
     pub fn name(&self, term: &str, digit: u8) -> u128 {
         self.hash("name", &[term.as_bytes()]) ^ u128::from(digit)

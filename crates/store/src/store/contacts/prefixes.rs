@@ -22,7 +22,7 @@ pub const LEVEL: u32 = 4;
 
 /// How many characters after the shortest prefix contribute a byte to the path.
 const PATH_BYTES: usize = 12;
-/// The rows that a search reads from each partition.
+/// The maximum number of rows that a search reads from each partition.
 const ROWS_PER_PART: usize = 200;
 const PROGRESS: Bytes = Bytes::from_static(b"w");
 
@@ -38,7 +38,7 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// The number of those partitions.
+    /// The total number of partitions in the contact list.
     pub const BUCKETS: u64 = 256;
 
     /// Whether every profile has its rows.
@@ -47,7 +47,7 @@ impl Progress {
         self.buckets >= Self::BUCKETS
     }
 
-    /// Writes it with its stamp.
+    /// The write that stores the progress, with `stamp` as its timestamp.
     #[must_use]
     pub fn put(&self) -> Mutation {
         put(PROGRESS, Bytes::new(), encode(self), self.stamp)
@@ -77,7 +77,7 @@ impl PrefixRow {
     }
 }
 
-/// Where the keys that start with a text are stored.
+/// The location of the search keys that start with a given text.
 struct Place {
     head: u128,
     head_chars: usize,
@@ -94,7 +94,7 @@ impl Place {
         let head_chars = kind.shortest_prefix(text).min(text.chars().count());
         let ends = text.char_indices().map(|(at, _)| at).chain([text.len()]).skip(head_chars);
         let mut hashes = ends.map(|end| hasher.hash(purpose, &[&text.as_bytes()[..end]]));
-        let head = hashes.next().expect("the head is no longer than the text");
+        let head = hashes.next().expect("the shortest prefix is never longer than the text");
         let path = hashes.take(PATH_BYTES).map(|hash| hash.to_be_bytes()[0].clamp(1, 254)).collect();
         Self { head, head_chars, path }
     }

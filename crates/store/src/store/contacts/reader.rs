@@ -19,7 +19,8 @@ use crate::store::reading;
 use crate::store::rows::{Page, ReadError, Row, Rows, Slice, Table};
 use crate::types::{ContactId, JournalId, SessionId};
 
-/// The notes of each profile that are read at once. Longer lists are read in turn, which bounds the memory.
+/// Up to this many notes are read from all profiles concurrently. Profiles with more notes are then read one
+/// at a time, to limit memory use.
 const NOTES_AT_ONCE: usize = 100;
 
 /// The profile rows that one lookup has read.
@@ -34,7 +35,7 @@ pub struct ContactReader {
 }
 
 impl ContactReader {
-    /// A reader under one version of the configuration.
+    /// Creates a reader that uses this version of the configuration.
     #[must_use]
     pub fn new(rows: Arc<dyn Rows>, center: Arc<Center>, hasher: Hasher) -> Self {
         Self { rows, center, hasher }
@@ -87,7 +88,8 @@ impl ContactReader {
         Ok(ids.iter().filter_map(|id| fetched.get(id)?.clone()).collect())
     }
 
-    /// Follows `merged_into` as long as both rows agree.
+    /// Follows `merged_into` to the surviving profile. Stops early if the target does not list the profile as
+    /// a member.
     async fn survivor(&self, mut profile: Profile, fetched: &mut Fetched) -> Result<Profile, ReadError> {
         for _ in 0..2 * limits::MEMBERS {
             let Some(named) = profile.merged_into else { break };
@@ -109,7 +111,7 @@ impl ContactReader {
         Ok(self.head_and_link(session).await?.1)
     }
 
-    /// A conversation's link, with the survivor as its contact.
+    /// A conversation's link. If its contact was merged, the result names the surviving profile.
     pub async fn contact_of(&self, session: SessionId) -> Result<Option<Link>, ReadError> {
         self.contact_with_hint(session, None).await
     }
@@ -130,7 +132,7 @@ impl ContactReader {
         Ok(Some(Link { contact, ..link }))
     }
 
-    /// A record's head; `None` also if it is erased.
+    /// A record's head, or `None` if it is missing or erased.
     pub async fn head(&self, session: SessionId) -> Result<Option<Head>, ReadError> {
         Ok(self.head_and_link(session).await?.0)
     }
@@ -159,7 +161,7 @@ impl ContactReader {
         Ok((head.map_err(|error| ReadError(error.to_string()))?, value(&keys::LINK).map(decode).transpose()?))
     }
 
-    /// What the directory needs to know of a recorded conversation.
+    /// Extracts the details that the contact directory needs from a conversation's head.
     #[must_use]
     pub fn conversation(&self, head: &Head) -> Conversation {
         let policy = Policy::new(&self.center, Some(&head.service));

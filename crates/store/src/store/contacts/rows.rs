@@ -16,7 +16,7 @@ pub(super) const VERSION: u8 = 1;
 const NOTE_WRITTEN: u64 = 1;
 const NOTE_DELETED: u64 = 2;
 
-/// The progress of linking the records that were created below level 3.
+/// The progress of the backfill, which links records to contacts if they predate feature level 3.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Backfill {
     /// The stamp of the last write.
@@ -28,13 +28,13 @@ pub struct Backfill {
     /// Records that began after this time are not read.
     #[store(3)]
     pub until: Time,
-    /// Every record that began before this time is done.
+    /// Every record that began before this time has been processed.
     #[store(4)]
     pub reached: Time,
-    /// The last record that is done, which began at `reached`.
+    /// The last processed record, which began at `reached`.
     #[store(5)]
     pub last: Option<SessionId>,
-    /// The number of records that are done.
+    /// The number of processed records.
     #[store(6)]
     pub records: u64,
     #[store(7)]
@@ -49,8 +49,8 @@ pub struct Backfill {
 }
 
 impl Backfill {
-    /// Whether the first backfill pass has finished. Requests do not depend on later passes, because a
-    /// configuration change must not make them fail.
+    /// Whether the first backfill pass has finished. Later passes are ignored, because a configuration change
+    /// can start one and must not cause requests to fail.
     #[must_use]
     pub const fn has_linked_all(&self) -> bool {
         self.is_finished || self.is_repeat

@@ -12,13 +12,13 @@ use crate::contact::{Contact, Identifier, SearchTerm, limits, names};
 use crate::store::rows::ReadError;
 use crate::types::{ContactId, Time};
 
-/// Contacts that a search reads for one term, and that any search reads in total.
+/// The maximum number of contacts that a search reads per term. `LISTED_TOTAL` is the limit for all terms.
 const LISTED_PER_TERM: usize = 200;
 const LISTED_TOTAL: usize = 600;
 /// Until all profiles have prefix rows, a search scans all profiles, provided that there are at most this
 /// many.
 const SCANNED_MAX: usize = 2_000;
-/// Reads in flight.
+/// The number of concurrent reads in a batch.
 const READS_AT_ONCE: usize = 64;
 
 impl ContactReader {

@@ -14,7 +14,7 @@ use crate::session::Head;
 use crate::store::rows::ReadError;
 use crate::types::{ContactId, SessionId};
 
-/// Links that are read at once.
+/// The number of link rows that are read concurrently.
 const AT_ONCE: usize = 32;
 
 impl ContactReader {
@@ -33,7 +33,8 @@ impl ContactReader {
         Ok(visits)
     }
 
-    /// A conversation and its profile, if it belongs to this contact.
+    /// The id of a conversation's profile and the values that the conversation supplied, or `None` if the
+    /// conversation does not belong to this contact.
     #[doc(hidden)]
     pub async fn visit(
         &self,
@@ -48,8 +49,9 @@ impl ContactReader {
         Ok(supplied.map(|supplied| (id, Visit { session, verified, supplied })))
     }
 
-    /// Estimates the values supplied by a conversation that was stored below level 4. Its head lacks the
-    /// channel address, so all of the profile's addresses on that channel count as supplied, but unverified.
+    /// Estimates the values supplied by a conversation that was stored before level 4 was active. Its head
+    /// lacks the channel address, so all of the profile's addresses on that channel count as supplied, but
+    /// unverified.
     fn estimate(&self, head: &Head, profile: &Profile) -> Supplied {
         let mut supplied = Supplied::by(&self.conversation(head));
         for address in &profile.identifiers {
@@ -106,8 +108,8 @@ impl ContactReader {
         if link.first.is_none()
             && let Some(strongest) = self.conversation(head).identifiers.first()
         {
-            // A link written below level 4 does not record the original profile, but that profile's id was
-            // derived from this identifier.
+            // A link written before level 4 was active does not record the original profile, but that
+            // profile's id was derived from this identifier.
             ids.push(self.hasher.contact(strongest, 0));
             ids.extend(self.listed(self.hasher.identifier(strongest), limits::CANDIDATES).await?);
         }

@@ -48,8 +48,9 @@ pub async fn rewritten_part(corner: &Corner) {
     }
 }
 
-/// A rewrite beats a late archiver, and a later owner's rewrite beats that of an evicted one. This is required
-/// only of a store that several nodes share: the embedded one has no late writes, and keeps no timestamps here.
+/// A rewritten record part is not overwritten by a delayed write from the archiver or from an evicted owner.
+/// This is required only of a store that several nodes share: the embedded one has no late writes, and keeps
+/// no timestamps here.
 pub async fn late_writes_lose_to_a_rewrite(corner: &Corner) {
     let id = corner.session(1);
     let mut owner = corner.owner(1);
@@ -57,10 +58,10 @@ pub async fn late_writes_lose_to_a_rewrite(corner: &Corner) {
     assert_eq!(owner.say(&id, &[b"secret"]).await, Ok(true));
     rewrite(corner, &id, (2, 1), b"***ret").await;
     owner.record(&id).await.answered();
-    assert_eq!(events(corner, &id, 1).await, [b"***ret"], "the late archiver loses");
+    assert_eq!(events(corner, &id, 1).await, [b"***ret"], "the archiver must not undo the rewrite");
     rewrite(corner, &id, (3, 1), b"******").await;
     rewrite(corner, &id, (2, 9), b"***re*").await;
-    assert_eq!(events(corner, &id, 1).await, [b"******"], "the evicted owner loses");
+    assert_eq!(events(corner, &id, 1).await, [b"******"], "an evicted owner must not undo the rewrite");
 }
 
 async fn rewrite(corner: &Corner, id: &JournalId, (epoch, k): (u32, u32), body: &[u8]) {
@@ -116,10 +117,11 @@ pub async fn late_writes_lose_to_an_erasure(corner: &Corner) {
     assert_eq!(Inventory::read(&*corner.rows, &id).await.answered().remnants(), []);
 }
 
-/// Erases a conversation that has both its journal and its record. Also returns writes of its first owner.
+/// Erases a conversation that has both its journal and its record. Returns its id, and writes of its first
+/// owner that the caller can deliver late.
 async fn erase_in_steps(corner: &Corner) -> (JournalId, Vec<Mutation>) {
     let id = corner.session(1);
-    let JournalId::Session(session) = id else { unreachable!("the id is a session's") };
+    let JournalId::Session(session) = id else { unreachable!("`session` always returns a session id") };
     let mut owner = corner.owner(1);
     owner.open(&id).await.answered();
     assert_eq!(owner.say(&id, &[b"secret"]).await, Ok(true));
@@ -132,7 +134,7 @@ async fn erase_in_steps(corner: &Corner) -> (JournalId, Vec<Mutation>) {
     late.extend([proof.put(&id), record::put_head(&id, b"secret".to_vec(), stamp)]);
 
     let inventory = Inventory::read(&*corner.rows, &id).await.answered();
-    let marker = inventory.recorded.expect("the record is stored");
+    let marker = inventory.recorded.expect("the record should be stored");
     for step in [marker.put(&id), Stub::default().put(session)].into_iter().chain(inventory.deletes()) {
         assert!(land(&*corner.rows, vec![step]).await);
         assert_eq!(corner.owner(2).open(&id).await, Ok(Opened::Erased(marker)));
@@ -154,7 +156,7 @@ async fn events(corner: &Corner, id: &JournalId, parts: u32) -> Vec<Vec<u8>> {
             reverse: false,
         };
         let page = corner.rows.read(slice).await.answered();
-        let events = read_part(&page.rows[0].value).expect("a part of this release");
+        let events = read_part(&page.rows[0].value).expect("the record part should decode");
         all.extend(events.into_iter().map(|(_, body)| body));
     }
     all

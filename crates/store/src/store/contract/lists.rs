@@ -60,7 +60,7 @@ pub async fn wake_and_sleep(corner: &Corner) {
     assert!(matches!(owner.open(&other).await, Ok(Opened::Journal(_))), "the untouched journal still exists");
 }
 
-/// The wake-up mark never hides a pending wake-up, even if an evicted owner's clock was ahead.
+/// Reads of the wake-up list never start after a pending wake-up, even if an evicted owner's clock was ahead.
 pub async fn marks_of_sleepers(corner: &Corner) {
     let id = corner.session(1);
     let mut first = corner.owner(1);
@@ -85,7 +85,8 @@ pub async fn marks_of_sleepers(corner: &Corner) {
     assert_eq!(third.say(&id, &[b"b"]).await, Ok(true));
     let (woken, mark) = (third.woken(Time(5_000), &id), third.mark_wakeups(Time(6_000)));
     assert!(land(&*corner.rows, vec![woken, mark]).await);
-    // A wake-up before the mark, from a clock that is behind, is moved up to the mark.
+    // A clock that is behind can produce a wake-up time before the mark. Such a wake-up is postponed to the
+    // mark.
     assert_eq!(third.sleep(&id, Time(100)).await, Ok(true));
     let mut fourth = corner.owner(4);
     fourth.fence(third.incarnation()).await.answered();
@@ -122,8 +123,8 @@ pub async fn many_ends(corner: &Corner, full: bool) {
             marks += 1;
         }
     }
-    let graves = u64::try_from(limits::LIST_TOMBSTONES).expect("small");
-    assert!(marks >= (ends - graves) / graves / 2, "only {marks} marks for {ends} ended journals");
+    let graves = u64::try_from(limits::LIST_TOMBSTONES).expect("the limit should fit in a u64");
+    assert!(marks >= (ends - graves) / graves / 2, "the mark moved only {marks} times for {ends} journals");
     let active = reading::active(&*corner.rows, corner.shard).await.answered();
     assert!(active.mark.k > 0, "the read should start after the tombstones");
     let mut next = corner.owner(2);

@@ -90,7 +90,7 @@ impl Ground {
         loop {
             let last = known
                 .as_ref()
-                .map_or(0, |bytes| u32::from_be_bytes(bytes[..4].try_into().expect("four bytes")));
+                .map_or(0, |bytes| u32::from_be_bytes(bytes[..4].try_into().expect("the slice has 4 bytes")));
             let next = Bytes::copy_from_slice(&(last + 1).to_be_bytes());
             match rows.compare_and_set(Table::Config, key(), known.clone(), next).await {
                 Ok(Swap::Won) => return Self { rows, run: last + 1, full },
@@ -106,7 +106,7 @@ impl Ground {
         let at = self.run * 32 + u32::from(check);
         Corner {
             rows: self.rows.clone(),
-            shard: u16::try_from(at % 0x1_0000).expect("a remainder"),
+            shard: u16::try_from(at % 0x1_0000).expect("a value below 65,536 fits in a u16"),
             generation: 1 + (at * 8) % 0xf_0000,
             salt: u64::from(at),
         }

@@ -20,7 +20,7 @@ pub async fn across_segments(corner: &Corner) {
         let (mut next, opened) = corner.after(&owner, base + 3, &id).await;
         assert_eq!(opened, Opened::Journal(Seq(last)));
         let texts: Vec<_> = (1..=last).map(text).collect();
-        assert!(next.known(&id) == texts, "without a checkpoint all of it is read");
+        assert!(next.known(&id) == texts, "without a checkpoint, all events should be read");
         next.take(&id);
         next.store(&id).await;
         assert_eq!(next.look().await, Ok(true));
@@ -38,7 +38,9 @@ pub async fn big_events(corner: &Corner) {
     let mut owner = corner.owner(1);
     owner.open(&id).await.answered();
     for n in 0..6_u8 {
-        let body: Vec<u8> = (0..1 << 20).map(|at| n ^ u8::try_from(at % 251).expect("a remainder")).collect();
+        let body: Vec<u8> = (0..1 << 20)
+            .map(|at| n ^ u8::try_from(at % 251).expect("a value below 251 fits in a u8"))
+            .collect();
         assert_eq!(owner.say(&id, &[&body]).await, Ok(true));
     }
     let (mut next, opened) = corner.after(&owner, 2, &id).await;
@@ -69,7 +71,7 @@ pub async fn long_journal(corner: &Corner, full: bool) {
     while at < Seq(last) {
         let page = reading::rows(&*corner.rows, &id, &chain, (at, Seq(last)), 500).await.answered();
         for (seq, stored) in page {
-            assert_eq!((seq, &stored.body[..]), (at.next(), &text(seq.0)[..]), "in order, without a hole");
+            assert_eq!((seq, &stored.body[..]), (at.next(), &text(seq.0)[..]), "wrong or missing event");
             at = seq;
         }
     }

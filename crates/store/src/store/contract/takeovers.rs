@@ -58,7 +58,7 @@ pub async fn adopts(corner: &Corner) {
     assert_eq!(first.published(&id), bodies(&["a", "b", "c"]));
     assert_eq!(second.say(&id, &[b"d"]).await, Ok(true));
     let (third, _) = corner.after(&second, 3, &id).await;
-    assert_eq!(third.known(&id), bodies(&["a", "b", "c", "d"]), "the late row is off the chain");
+    assert_eq!(third.known(&id), bodies(&["a", "b", "c", "d"]), "the late row must not be adopted");
 }
 
 /// A row that arrives after the successor's claim is a ghost, which no later owner adopts.
@@ -182,7 +182,7 @@ pub async fn generations(corner: &Corner) {
     assert_eq!(new.open(&id).await, Ok(Opened::Journal(Seq(1))));
     assert_eq!(old.say(&id, &[b"late"]).await, Ok(false), "the generation's fence applies to the old owner");
     assert_eq!(new.say(&id, &[b"b"]).await, Ok(true), "the new generation wins despite its lower counter");
-    assert_eq!(old.open(&id).await, Ok(Opened::Deposed), "it finds a later epoch");
+    assert_eq!(old.open(&id).await, Ok(Opened::Deposed), "the old owner should find the later epoch");
     let mut between = corner.owner_in(1, 7);
     between.open(&id).await.answered();
     assert_eq!(between.look().await, Ok(false), "a skipped generation is fenced, too");
@@ -207,7 +207,7 @@ pub async fn checkpoints(corner: &Corner) {
     assert_eq!(second.say(&id, &[b"g"]).await, Ok(true));
     let (third, opened) = corner.after(&second, 3, &id).await;
     assert_eq!(opened, Opened::Journal(Seq(7)));
-    assert_eq!(third.opened_from(&id), Some(Seq(6)), "the newest one wins");
+    assert_eq!(third.opened_from(&id), Some(Seq(6)), "the newest checkpoint should be used");
     assert_eq!(
         (third.rows_read(&id), third.known(&id)),
         (1, bodies(&["g"])),

@@ -21,20 +21,21 @@ use crate::types::{JournalId, MessageId, Seq, Time};
 
 type ReadSlice<'a> = &'a (dyn Fn(Slice) -> Pending<Result<Page, ReadError>> + Sync);
 
-/// What is stored of one journal.
+/// The rows and files that are stored for one journal.
 #[derive(Debug)]
 pub struct Inventory {
     id: JournalId,
-    /// The marker of an earlier attempt.
+    /// The erasure marker that an earlier attempt stored, if any.
     pub marker: Option<Marker>,
-    /// The marker that follows from the record, if part 0 is stored.
+    /// The marker computed from the record, if part 0 is stored.
     pub recorded: Option<Marker>,
     /// The available versions of the conversation's head, most reliable first: the stub, the head derived
     /// from the record, the stored head, and the head derived from the first event.
     pub heads: Vec<Head>,
-    /// The keys of the stored files that any event names, including ghosts.
+    /// The keys of the stored files that events refer to, including events outside the journal's chain
+    /// (ghosts).
     pub files: BTreeSet<u128>,
-    /// The ids that are derived from a provider's, with the times of their events.
+    /// The message ids that are derived from a provider's ids, with the times of their events.
     pub channel_ids: Vec<(MessageId, Time)>,
     /// The keys of the record's parts: those found in the store, and those that should exist according to
     /// part 0.
@@ -157,9 +158,9 @@ impl Inventory {
         self.channel_ids.extend(event.id.filter(is_channel_id).map(|id| (id, event.at)));
     }
 
-    /// The deletes of the journal and the record, to be stored one after the other. Segments go from the last
-    /// to the first and part 0 last of all, so that an interrupted erasure leaves nothing that the next
-    /// inventory would miss.
+    /// The deletes of the journal and the record, to be stored one after the other. Segments are deleted in
+    /// reverse order, and the record's part 0 is deleted last, so that an interrupted erasure leaves nothing
+    /// that the next inventory would miss.
     #[must_use]
     pub fn deletes(&self) -> Vec<Mutation> {
         let partition = Bytes::from(keys::journal(&self.id));

@@ -8,7 +8,7 @@ use crate::types::{MessageId, SessionId, Time};
 
 /// The storage level of these rows.
 pub const LEVEL: u32 = 4;
-/// Milliseconds after its arrival for which a message may be delivered again: 30 days.
+/// How long after a message's arrival its provider may redeliver it: 30 days, in milliseconds.
 const REDELIVERED_WITHIN: u64 = 30 * 86_400_000;
 
 fn partition(thread: SessionId) -> Bytes {
@@ -60,7 +60,7 @@ mod tests {
     #[test]
     fn the_row_matches_its_golden_lines() {
         let row = put(SessionId([7; 16]), &(MessageId("c-1".into()), Time(42)), Time(43));
-        let Some(Mutation::Put { partition, clustering, value, .. }) = row else { panic!("a row") };
+        let Some(Mutation::Put { partition, clustering, value, .. }) = row else { panic!("expected a put") };
         let samples = [("partition", partition), ("clustering", clustering), ("value", value)];
         let decode = |bytes: &[u8]| Ok(Bytes::copy_from_slice(bytes));
         assert_golden(

@@ -32,7 +32,7 @@ pub struct Marker {
 }
 
 impl Marker {
-    /// The row.
+    /// The write that stores this marker.
     #[must_use]
     pub fn put(&self, id: &JournalId) -> Mutation {
         let mut value = Vec::new();
@@ -49,7 +49,7 @@ impl Marker {
     /// Decodes the row's value.
     ///
     /// # Errors
-    /// The value is of a newer version or damaged.
+    /// The value is damaged or has a newer version.
     pub fn read(value: &[u8]) -> Result<Self, Unreadable> {
         let marker = Fields::<Store>::read(VERSION, value).and_then(|row| row.flatten());
         marker.map_err(|error| Unreadable::new("erasure marker", error))

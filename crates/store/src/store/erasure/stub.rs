@@ -35,7 +35,7 @@ pub struct Stub {
 }
 
 impl Stub {
-    /// The stub of a head, which may itself be a stub.
+    /// Builds the stub from a head. That head may already be a stub.
     #[must_use]
     pub fn of(head: &Head) -> Self {
         Self {
@@ -51,7 +51,7 @@ impl Stub {
         }
     }
 
-    /// The stub as it is stored and read.
+    /// Converts the stub to a `Head`, the form in which it is stored.
     #[must_use]
     pub fn head(self, id: SessionId) -> Head {
         let Self { seq, service, unit, config, started, ended, last_at, thread, channel } = self;
@@ -89,7 +89,7 @@ impl Stub {
         }
     }
 
-    /// The row, which replaces the conversation's head for good.
+    /// The write that permanently replaces the conversation's head with this stub.
     #[must_use]
     pub fn put(self, id: SessionId) -> Mutation {
         put_head(&JournalId::Session(id), encode_head(&self.head(id)), ERASED)

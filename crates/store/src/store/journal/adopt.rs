@@ -1,5 +1,5 @@
-//! Rule 6: selects the stored rows that make up a journal. The caller must have read them after storing the
-//! fences, and the record last (rules 4 and 5).
+//! Rule 6: selects the stored rows that make up a journal. The caller must first store the fences, then read
+//! these rows, and then read the record (rules 4 and 5).
 
 use std::collections::BTreeMap;
 

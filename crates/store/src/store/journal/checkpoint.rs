@@ -27,7 +27,8 @@ pub struct Checkpoint {
 }
 
 impl Checkpoint {
-    /// The row. Its timestamp is the seq, so the newest checkpoint wins without a clock.
+    /// The write that stores this checkpoint. Its timestamp is the seq, so the newest checkpoint wins without
+    /// a clock.
     #[must_use]
     pub fn put(&self, id: &JournalId) -> Mutation {
         Mutation::Put {
@@ -49,7 +50,7 @@ impl Checkpoint {
                 e.u8(0)?.u64(self.seq.0)?.u8(1)?.u64(self.writer.0)?.u8(2)?.encode(numbers(&self.chain))?;
                 e.u8(3)?.bytes(&ids)?.u8(4)?.bytes(&self.state)
             })
-            .expect("a vector takes all bytes");
+            .expect("writing to a `Vec` cannot fail");
         out
     }
 

@@ -14,7 +14,7 @@ fn fenced_below_is_raised_before_the_fences_are_stored() {
 
 #[test]
 fn a_generation_grants_before_the_fences_are_stored() {
-    assert_loses_events("grant before the fences", born(&[0, 1]), &[Break::GrantFirst]);
+    assert_loses_events("shards assigned before fencing", born(&[0, 1]), &[Break::GrantFirst]);
 }
 
 #[test]

@@ -31,7 +31,7 @@ fn the_record_is_written_before_the_last_event_is_published() {
 
 #[test]
 fn the_journal_is_deleted_before_the_record_is_stored() {
-    assert_loses_events("journal expires before the record", with_archiving(1), &[Break::EarlyDelete]);
+    assert_loses_events("journal deleted before archiving", with_archiving(1), &[Break::EarlyDelete]);
 }
 
 #[test]
@@ -48,12 +48,12 @@ fn a_found_record_is_not_stored_again() {
 
 #[test]
 fn the_record_is_not_read() {
-    assert_loses_events("record not looked for", with_archiving(1), &[Break::NoRecordRead]);
+    assert_loses_events("record not read", with_archiving(1), &[Break::NoRecordRead]);
 }
 
 #[test]
 fn the_record_is_read_first() {
-    assert_loses_events("record looked for before the journal", with_archiving(1), &[Break::RecordReadFirst]);
+    assert_loses_events("record read before the journal", with_archiving(1), &[Break::RecordReadFirst]);
 }
 
 #[test]

@@ -10,12 +10,12 @@ fn short(owners: u8, messages: usize) -> Journal {
 
 #[test]
 fn only_own_events_are_searched() {
-    assert_violates("no look-up in the adopted prefix", Journal::of(3, 2), &[Break::NoLookUp], &[ONCE]);
+    assert_violates("adopted events are not searched", Journal::of(3, 2), &[Break::NoLookUp], &[ONCE]);
 }
 
 #[test]
 fn an_id_outside_the_window_counts_as_new() {
-    assert_violates("no paging for old ids", short(2, 2), &[Break::NoPaging], &[ONCE]);
+    assert_violates("older events are not searched", short(2, 2), &[Break::NoPaging], &[ONCE]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Mutations of ownership and of the window (rules 1, 4, 9 and 13).
+//! Mutations of ownership and of the limit on unpublished events (rules 1, 4, 9 and 13).
 
 use super::super::config::{Break, Journal};
 use super::super::properties::BOUNDED;
@@ -7,7 +7,7 @@ use super::{assert_loses_events, assert_violates};
 #[test]
 fn a_released_owner_finishes() {
     let model = Journal::of(2, 1).with(|m| m.handover = true);
-    assert_loses_events("release, then finish and ack", model, &[Break::ReleaseThenFinish]);
+    assert_loses_events("owner acknowledges after its release", model, &[Break::ReleaseThenFinish]);
 }
 
 #[test]

@@ -19,7 +19,7 @@ fn a_stale_owner_uses_a_newer_owners_checkpoint() {
 fn a_checkpoint_includes_unpublished_events() {
     let model = Journal::of(3, 2).with(|m| (m.points, m.window) = (true, Some(1)));
     assert_violates(
-        "checkpoint of what is not published",
+        "checkpoint includes unpublished events",
         model,
         &[Break::UnpublishedPoint],
         &[KEPT, ALIKE, ONCE],

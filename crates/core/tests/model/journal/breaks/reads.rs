@@ -11,7 +11,7 @@ fn no_fence_is_written() {
 
 #[test]
 fn events_are_published_without_a_fence_check() {
-    assert_loses_events("no look", Journal::of(2, 1), &[Break::NoLook]);
+    assert_loses_events("no fence check", Journal::of(2, 1), &[Break::NoLook]);
 }
 
 #[test]
@@ -52,18 +52,18 @@ fn fences_vanish() {
 
 #[test]
 fn a_replica_loses_its_data() {
-    assert_loses_events("a replica forgets", Journal::of(2, 1), &[Break::ReplicaForgets]);
+    assert_loses_events("a replica loses its data", Journal::of(2, 1), &[Break::ReplicaForgets]);
 }
 
 #[test]
 fn adopted_events_are_published_without_a_fence_check() {
     assert_loses_events(
-        "adopted prefix without look, rewriting",
+        "adopted events published without a fence check, rewriting",
         Journal::of(3, 2),
         &[Break::AdoptedNotLookedFor],
     );
     let repair = Journal::of(3, 2).with(|m| (m.repair, m.rewrite) = (true, false));
-    assert_loses_events("adopted prefix without look, read repair", repair, &[Break::AdoptedNotLookedFor]);
+    assert_loses_events("adopted, no fence check, read repair", repair, &[Break::AdoptedNotLookedFor]);
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn a_reader_shows_all_that_the_store_holds() {
     for repair in [false, true] {
         let order = Order::JournalFirst;
         let model = Journal::of(3, 2).with(|m| (m.reader, m.repair, m.order) = (true, repair, order));
-        let name = if repair { "a reader shows the store, read repair" } else { "a reader shows the store" };
+        let name = if repair { "reader ignores watermark, read repair" } else { "reader ignores watermark" };
         assert_violates(name, model, &[Break::ReaderShowsAll], &[SHOWN]);
     }
 }
@@ -91,5 +91,5 @@ fn a_client_that_is_ahead_is_rejected_after_an_earlier_fence_check() {
 #[test]
 fn an_old_incarnation_uses_the_fence_checks_of_the_new_one() {
     let model = Journal::of(3, 1).with(|m| m.same_node = Some((0, 2)));
-    assert_loses_events("looks of another incarnation", model, &[Break::OldIncarnation]);
+    assert_loses_events("fence checks of another incarnation are used", model, &[Break::OldIncarnation]);
 }

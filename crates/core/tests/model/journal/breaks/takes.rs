@@ -16,30 +16,30 @@ fn only_the_last_owner_is_fenced_and_the_epoch_start_is_deferred() {
 
 #[test]
 fn no_epoch_starts_are_written() {
-    assert_violates("no cut", Journal::of(3, 2), &[Break::NoCut], &[ONCE, KEPT]);
+    assert_violates("no epoch start", Journal::of(3, 2), &[Break::NoCut], &[ONCE, KEPT]);
 }
 
 #[test]
 fn the_epoch_start_is_deferred_to_the_first_new_event() {
     if large() {
-        assert_loses_events("lazy cut, rewriting", Journal::of(4, 1), &[Break::LazyCut]);
+        assert_loses_events("epoch start deferred, rewriting", Journal::of(4, 1), &[Break::LazyCut]);
         let repair = Journal::of(4, 1).with(|m| (m.repair, m.rewrite) = (true, false));
-        assert_loses_events("lazy cut, read repair", repair, &[Break::LazyCut]);
+        assert_loses_events("epoch start deferred, read repair", repair, &[Break::LazyCut]);
     }
 }
 
 #[test]
 fn publishing_does_not_wait_for_the_epoch_start() {
-    assert_loses_events("heads part not awaited", Journal::of(3, 2), &[Break::HeadsNotAwaited]);
+    assert_loses_events("epoch start not awaited", Journal::of(3, 2), &[Break::HeadsNotAwaited]);
     let other = Journal::of(3, 2).with(|m| m.order = Order::JournalFirst);
-    assert_loses_events("heads part not awaited, segments first", other, &[Break::HeadsNotAwaited]);
+    assert_loses_events("epoch start not awaited, segments first", other, &[Break::HeadsNotAwaited]);
 }
 
 #[test]
 fn publishing_does_not_wait_for_the_rewritten_rows() {
-    assert_loses_events("journal part not awaited", Journal::of(3, 1), &[Break::JournalNotAwaited]);
+    assert_loses_events("rewritten rows not awaited", Journal::of(3, 1), &[Break::JournalNotAwaited]);
     let other = Journal::of(3, 1).with(|m| m.order = Order::JournalFirst);
-    assert_loses_events("journal part not awaited, segments first", other, &[Break::JournalNotAwaited]);
+    assert_loses_events("rewritten rows not awaited, segments first", other, &[Break::JournalNotAwaited]);
 }
 
 #[test]

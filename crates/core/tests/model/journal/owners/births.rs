@@ -1,6 +1,7 @@
-//! Trace F8: the start of a generation. It takes a number, stores row 0 in every fence bucket of the
-//! generations from `fenced_below` on, and raises `fenced_below`. Only then may it assign shards and read. A
-//! start may stop at any step while older generations keep running. The model has two buckets instead of 16.
+//! Trace F8: the start of a generation. A new generation first allocates its number. It then fences each
+//! earlier generation from `fenced_below` on, by storing row 0 in all of that generation's fence buckets, and
+//! raises `fenced_below`. Only then may it assign shards and read. A start may stop at any step while older
+//! generations keep running. The model has two buckets instead of 16.
 
 use super::super::Act;
 use super::super::config::{Break, Journal};
@@ -42,7 +43,7 @@ impl Journal {
         }
     }
 
-    /// Applies one such step.
+    /// Applies one step of starting a generation.
     pub fn birth(&self, s: &mut State, act: Act) {
         let births = &mut s.births;
         match act {

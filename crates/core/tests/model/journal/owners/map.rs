@@ -88,13 +88,13 @@ fn replay(log: &[Entry]) -> MapSummary {
     for (at, entry) in (0..).zip(log) {
         apply(&mut map, &command(*entry, at), FIRST + u64::from(at))
             .expect("the model proposes only valid commands");
-        let holding = map.holding(Shard(0)).expect("there is one shard");
-        let given = usize::try_from(holding.epoch.counter()).expect("a small number");
+        let holding = map.holding(Shard(0)).expect("shard 0 should exist");
+        let given = usize::try_from(holding.epoch.counter()).expect("the counter should fit in a usize");
         if (1..=OWNERS).contains(&given) {
             owners[given - 1] = holding.owner.map_or(NONE, place);
         }
     }
-    let holding = map.holding(Shard(0)).expect("there is one shard");
+    let holding = map.holding(Shard(0)).expect("shard 0 should exist");
     let lives = |state| map.in_state(state).map(|life| 1 << place(life)).sum();
     MapSummary {
         owners,
@@ -106,7 +106,7 @@ fn replay(log: &[Entry]) -> MapSummary {
 }
 
 fn place(life: Incarnation) -> u8 {
-    u8::try_from(life.0 - FIRST).expect("a short log")
+    u8::try_from(life.0 - FIRST).expect("the log position should fit in a u8")
 }
 
 fn life(place: u8) -> Incarnation {

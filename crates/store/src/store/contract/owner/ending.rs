@@ -8,7 +8,7 @@ use crate::store::reading;
 use crate::store::rows::{Mutation, ReadError};
 use crate::types::{JournalId, Seq, Time};
 
-/// Attempts to read each page while building a record.
+/// How often a failed page read is retried while building a record.
 const READS: usize = 20;
 
 impl Owner {
@@ -20,7 +20,8 @@ impl Owner {
         self.write(deletes).await;
     }
 
-    /// Dormancy, step 1: returns the wake-up row, plus the mark if this is the epoch's first wake-up.
+    /// Dormancy, step 1: returns the wake-up row, and for the epoch's first wake-up also the list's *mark*,
+    /// the stored position at which reads start.
     ///
     /// # Errors
     /// The wake-up mark could not be read.
@@ -77,8 +78,8 @@ impl Owner {
         lists::mark_wakeups(self.shard, from, self.stamps.draw())
     }
 
-    /// Relists the journals whose rows prevent the active-list mark, where reads start, from advancing.
-    /// Returns their new positions and the writes.
+    /// Gives the oldest journals on the active list new rows at its end, so that reads can start later and
+    /// skip tombstones. Returns their new positions and the writes.
     pub fn tend(&mut self) -> (Vec<(JournalId, ListPosition)>, Vec<Mutation>) {
         let mut anew = Vec::new();
         let mut writes = Vec::new();
@@ -130,9 +131,9 @@ impl Owner {
                 }
             }
         }
-        assert!(self.write(parts.close(id).into_iter().collect()).await, "a part is stored");
+        assert!(self.write(parts.close(id).into_iter().collect()).await, "the last part should be stored");
         let proof = RecordHead { parts: parts.count(), last, state: b"state".to_vec() };
-        assert!(self.write(vec![proof.put(id)]).await, "part 0 of the record is stored");
+        assert!(self.write(vec![proof.put(id)]).await, "part 0 of the record should be stored");
         Ok(proof)
     }
 
@@ -140,9 +141,9 @@ impl Owner {
     pub async fn bury(&mut self, id: &JournalId, last: Seq) {
         let (segments, heads) = delete_journal(id, last);
         for segment in segments {
-            assert!(self.write(vec![segment]).await, "a segment is deleted");
+            assert!(self.write(vec![segment]).await, "the segment should be deleted");
         }
-        assert!(self.write(vec![heads]).await, "the heads are deleted");
+        assert!(self.write(vec![heads]).await, "the `heads` partition should be deleted");
         self.journals.remove(id);
     }
 
@@ -161,13 +162,13 @@ impl Owner {
             self.listing.listed(at.0, id);
             births.push(lists::list(self.shard, id, at));
         }
-        assert!(land(&*self.rows, births).await, "rows of the list are stored");
+        assert!(land(&*self.rows, births).await, "the active-list rows should be stored");
         let mut ends = Vec::new();
         for id in ids {
             let places = self.listing.remove_all(id);
             ends.extend(self.unlists(id, places));
         }
-        assert!(land(&*self.rows, ends).await, "rows of the list are deleted");
+        assert!(land(&*self.rows, ends).await, "the active-list rows should be deleted");
     }
 
     fn unlists(&mut self, id: &JournalId, places: Vec<ListPosition>) -> Vec<Mutation> {

@@ -24,7 +24,7 @@ pub use writing::Covers;
 
 /// Protocol rules that a test can disable, to show what each prevents. All are enabled by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::struct_excessive_bools, reason = "each is one rule, on or off")]
+#[expect(clippy::struct_excessive_bools, reason = "each flag enables one independent rule")]
 pub struct Rules {
     /// Rule 4: fences are stored before anything is read.
     pub fence_first: bool,
@@ -92,7 +92,7 @@ pub struct Journal {
     adopted: Option<Adopted>,
     window: Window,
     chain: Chain,
-    /// Every event from the checkpoint on, adopted and own.
+    /// Every event from the checkpoint on, whether adopted or written by this owner.
     events: BTreeMap<Seq, Bytes>,
     writes: Vec<Write>,
 }
@@ -209,11 +209,11 @@ impl Owner {
     }
 
     fn journal(&self, id: &JournalId) -> &Journal {
-        self.journals.get(id).expect("the journal was opened")
+        self.journals.get(id).expect("the journal must be opened first")
     }
 
     fn journal_mut(&mut self, id: &JournalId) -> &mut Journal {
-        self.journals.get_mut(id).expect("the journal was opened")
+        self.journals.get_mut(id).expect("the journal must be opened first")
     }
 
     /// Retries a write with the same bytes until it is stored.
