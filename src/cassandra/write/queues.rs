@@ -30,7 +30,7 @@ pub(in super::super) struct WriteRequest {
 pub(in super::super) struct WriteQueues {
     queues: HashMap<Key, Queue>,
     ready: VecDeque<Key>,
-    /// Requests that are neither complete nor late.
+    /// The number of requests in flight, excluding slow ones that were reported to [`Self::late`].
     in_flight: usize,
     waiting: usize,
     /// Partitions whose last request failed. Each is sent in its own request until one succeeds, so that a

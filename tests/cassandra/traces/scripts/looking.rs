@@ -91,8 +91,8 @@ pub async fn a_reader_shows_the_store(play: &Play<'_>, kept: bool) {
     e1.look(AB).await;
 }
 
-/// Trace F6: a reader that does not own the shard reads the events before the epoch starts, so that the epoch
-/// starts are at least as recent as the events.
+/// Trace F6: a reader that does not own the shard reads the events first, and then the epoch-start rows, so
+/// that those rows are at least as recent as the events.
 pub async fn a_reader_reads_the_heads_first(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     let [epoch_start, late] = e0.bear("m");

@@ -111,8 +111,8 @@ pub async fn a_checkpoint_is_not_published(play: &Play<'_>, kept: bool) {
     e2.open(AB).await;
 }
 
-/// Rules 8 and 14: creating a session also requires a claim. Here the successor reads the events before the
-/// epoch starts.
+/// Rules 8 and 14: creating a session also requires a claim. Here the successor reads the events first, and
+/// then the epoch-start rows.
 pub async fn the_cut_of_a_birth_is_not_awaited(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     let [_nowhere, m] = e0.bear("m");

@@ -190,7 +190,7 @@ fn a_listed_conversation_matches_its_golden_lines() {
         session.apply(&event);
     }
     let head = [("resolved", session.head())];
-    // The golden line still contains key 7, which is no longer written, between the seq and `replied_in`.
+    // Key 7 is no longer written, but the golden line still contains it between the seq and `replied_in`.
     let without_retired_key = |mut line: Vec<u8>| {
         let at = line.windows(4).position(|bytes| bytes == [4, 3, 7, 1]).expect("key 7 should be present");
         line.drain(at + 2..at + 4);

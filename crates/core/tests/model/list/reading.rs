@@ -8,7 +8,8 @@ use super::state::{Kind, OWNERS, State, WRITES, Write, place};
 use super::{Act, Break, List};
 
 impl List {
-    /// The production write timestamp. The clock mutation reverses the order of the owners.
+    /// Computes a write's timestamp with the production code. `Break::ClockStamps` simulates clock skew by
+    /// giving later owners lower timestamps.
     pub fn stamp(&self, e: u8, write: &Write) -> i64 {
         let clock = if self.has(Break::ClockStamps) { OWNERS as u8 - e } else { e };
         stamp(Epoch::new(1, u32::from(clock) + 1), u32::from(write.k))
