@@ -8,7 +8,7 @@ import { now } from "../../staff/index.ts";
 import { find } from "../../staff/parts/Choose.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { type Colleague, handleOf, typedName } from "./mentions.ts";
+import { type Colleague, candidates, handleOf, typedName } from "./mentions.ts";
 
 const SUGGESTIONS = 5;
 const TYPING_TIMEOUT_MS = 8000;
@@ -24,7 +24,7 @@ export function useMentions(text: Signal<string>, team: readonly Colleague[]) {
     typed === undefined
       ? []
       : find(
-          team.map((one) => ({ ...one, value: one.agent, label: one.nick || one.agent })),
+          candidates(typed, team).map((one) => ({ ...one, value: one.agent, label: one.nick || one.agent })),
           typed,
         ).slice(0, SUGGESTIONS);
   const active = Math.min(at.value, found.length - 1);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mentionedIn } from "./mentions.ts";
+import { candidates, mentionedIn, typedName } from "./mentions.ts";
 
 const TEAM = Object.entries({ ann: "Ann", lee: "Ann Lee", jm: "Jürgen", kim1: "Kim", kim2: "Kim" }).map(([agent, nick]) => ({
   agent,
@@ -14,4 +14,19 @@ test.each([
   ["Meet @ Ann's desk", []],
 ])("%s notifies %j", (text, agents) => {
   expect(mentionedIn(text, TEAM)).toEqual(agents);
+});
+
+test.each([
+  ["Ask @Paul As", ["pa"]],
+  ["@Ann, or @paul ", ["pa", "pz"]],
+  ["@Ann L", ["al"]],
+  ["@Ann ", []],
+  ["@Paul Ash ", []],
+  ["@Ann please look", []],
+])("suggestions continue after a space only within a name: %s", (text, expected) => {
+  const team = Object.entries({ a: "Ann", al: "Ann Lee", pa: "Paul Ash", pz: "Paul Zim" }).map(([agent, nick]) => ({
+    agent,
+    nick,
+  }));
+  expect(candidates(typedName(text) ?? "", team).map(({ agent }) => agent)).toEqual(expected);
 });

@@ -45,4 +45,12 @@ export const mentionSearches = (text: string, hasMore: (text: string) => boolean
     });
 
 /** The start of a name that is being typed at the end of the text. */
-export const typedName = (text: string): string | undefined => /(?:^|[\s(,;])@(\S*)$/.exec(text)?.[1];
+export const typedName = (text: string): string | undefined => /(?:^|[\s(,;])@(\S*|\S+(?: [^\s@]*){1,4})$/.exec(text)?.[1];
+
+/** After a space, the text must continue a name. A whole name and a space end the mention. */
+export function candidates(typed: string, team: readonly Colleague[]): readonly Colleague[] {
+  if (!typed.includes(" ")) return team;
+  const start = fold(typed);
+  if (typed.endsWith(" ") && team.some(({ agent, nick }) => agent === start || fold(nick) === start)) return [];
+  return team.filter(({ nick }) => ` ${fold(nick)}`.includes(` ${start}${typed.endsWith(" ") ? " " : ""}`));
+}
