@@ -112,7 +112,7 @@ fn entries(list: &str, is_enough: bool) -> impl Iterator<Item = (String, bool)> 
 /// Whether a text has a question mark, in any script.
 #[must_use]
 pub fn has_question_mark(text: &str) -> bool {
-    text.contains(QUESTION_MARKS)
+    if text.is_ascii() { text.contains('?') } else { text.contains(QUESTION_MARKS) }
 }
 
 /// Whether a message consists only of thanks, a goodbye or emoji. It may address one of `names`. In doubt it
@@ -133,7 +133,11 @@ pub fn is_goodbye_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -
 pub fn is_greeting<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
     text.len() <= BYTES_MAX
         && text.contains(char::is_alphanumeric)
-        && consists_of(&OPENINGS, &text.replace(QUESTION_MARKS, " "), names)
+        && if has_question_mark(text) {
+            consists_of(&OPENINGS, &text.replace(QUESTION_MARKS, " "), names)
+        } else {
+            consists_of(&OPENINGS, text, names)
+        }
 }
 
 /// The phrases of a list for [`consists_of`], each of which is enough by itself.

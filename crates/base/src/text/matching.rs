@@ -43,12 +43,25 @@ const NEGATING_EMOJI: &str = "👎❌❎✖✗✘🚫⛔🙅🛑";
 const NEGATIVE_WORDS: &str =
     "no,not,bad,nein,non,nao,nee,nej,nei,nie,ne,hayir,нет,ні,οχι,لا,לא,नहीं,いいえ,否,不,不是,아니요";
 
+/// Which bytes are ASCII, but no letter or digit.
+static IS_SEPARATOR: [bool; 256] = {
+    let (mut table, mut byte) = ([false; 256], 0_u8);
+    while byte.is_ascii() {
+        table[byte as usize] = !byte.is_ascii_alphanumeric();
+        byte += 1;
+    }
+    table
+};
+
 /// The words of a text in comparable form, separated by single spaces: `¡ENVÍO nº ２!` becomes `envio no 2`.
 #[must_use]
 pub fn search_key(text: &str) -> String {
     // This runs for every message, so only the words that need the Unicode tables use them.
-    let mut key = String::with_capacity(text.len());
-    for part in text.split(|c: char| c.is_ascii() && !c.is_ascii_alphanumeric()) {
+    let (mut key, mut rest) = (String::with_capacity(text.len()), text);
+    while !rest.is_empty() {
+        let end = rest.bytes().position(|byte| IS_SEPARATOR[usize::from(byte)]).unwrap_or(rest.len());
+        let part = &rest[..end];
+        rest = rest.get(end + 1..).unwrap_or("");
         let words = if part.is_ascii() { part } else { &Key::of(part).words };
         if !key.is_empty() && !words.is_empty() {
             key.push(' ');

@@ -37,14 +37,29 @@ static FILLER_KEYS: LazyLock<BTreeSet<String>> = LazyLock::new(|| words(FILLERS)
 /// In a script without spaces, each character counts as a word.
 fn words(text: &str) -> Vec<String> {
     let key = search_key(text);
+    if key.is_ascii() {
+        return key.split_terminator(' ').map(str::to_owned).collect();
+    }
     key.split(' ').flat_map(|word| word.split_inclusive(is_unspaced)).map(str::to_owned).collect()
 }
 
 /// The numbers and the other significant words. Email addresses are neither.
 fn terms(text: &str) -> (Vec<String>, Vec<String>) {
     let is_address = |part: &str| part.contains('@') && part.is_ascii();
-    let all = text.split_whitespace().filter(|part| !is_address(part)).flat_map(words);
-    all.filter(|word| !FILLER_KEYS.contains(word)).partition(|word| word.contains(char::is_numeric))
+    let all = if text.is_ascii() && !text.contains('@') {
+        words(text)
+    } else {
+        text.split_whitespace().filter(|part| !is_address(part)).flat_map(words).collect()
+    };
+    all.into_iter().filter(|word| !FILLER_KEYS.contains(word)).partition(|word| has_digit(word))
+}
+
+fn has_digit(text: &str) -> bool {
+    if text.is_ascii() {
+        text.bytes().any(|byte| byte.is_ascii_digit())
+    } else {
+        text.contains(char::is_numeric)
+    }
 }
 
 /// Two bits, chosen by the FNV-1a hash.
@@ -84,7 +99,7 @@ pub fn addresses(reply: &str, request: u128) -> bool {
     let is_shared = |word: &String| stem(word) & !request == 0;
     reply.len() > TEXT_BYTES_MAX
         || reply.contains("://")
-        || reply.contains(char::is_numeric)
+        || has_digit(reply)
         || request != UNKNOWN && terms(reply).1.iter().any(is_shared)
 }
 
