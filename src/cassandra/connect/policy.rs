@@ -88,8 +88,9 @@ pub(in super::super) fn decide(
 }
 
 /// Speculative execution: sends a slow request to a second server too. The delay is a multiple of the median
-/// latency, within fixed bounds. If one of three servers pauses, the median stays low, so its requests are
-/// soon sent elsewhere. An overloaded cluster raises the median, so its load is not doubled.
+/// latency, within fixed bounds. If one of three servers pauses, the median stays low, so requests to the
+/// paused server are soon sent to another. An overloaded cluster raises the median, so its load is not
+/// doubled.
 #[derive(Debug)]
 pub struct Speculation {
     after: Duration,

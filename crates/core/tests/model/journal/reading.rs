@@ -60,7 +60,8 @@ impl Journal {
             if (0..on).any(twin) {
                 continue;
             }
-            // A later owner's rows would only make this one stop, which it may do at any time anyway.
+            // Rows of later epochs are omitted: seeing one would only stop this owner, and the model already
+            // lets an owner stop at any time.
             let pending = s.sent & table & !s.on[usize::from(on)] & !owner.seen & self.older(e);
             let mut land = pending;
             loop {
@@ -119,7 +120,8 @@ impl Journal {
         }
     }
 
-    /// Reads the record in one step. A stored record is always seen, and one that is only sent may be.
+    /// Reads the record in one step. The read always finds a stored record, but may miss one whose write is
+    /// still in flight.
     pub fn read_record(&self, s: &mut State, e: u8, seen: bool) {
         if seen {
             if self.repair {

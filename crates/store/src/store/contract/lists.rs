@@ -60,7 +60,7 @@ pub async fn wake_and_sleep(corner: &Corner) {
     assert!(matches!(owner.open(&other).await, Ok(Opened::Journal(_))), "the untouched journal still exists");
 }
 
-/// Reads of the wake-up list never start after a pending wake-up, even if an evicted owner's clock was ahead.
+/// The wake-up list's mark never hides a pending wake-up, even if an evicted owner's clock was ahead.
 pub async fn marks_of_sleepers(corner: &Corner) {
     let id = corner.session(1);
     let mut first = corner.owner(1);

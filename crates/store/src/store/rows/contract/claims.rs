@@ -49,8 +49,8 @@ pub async fn one_of_many(ground: &Ground) {
     );
 }
 
-/// A fence check finds only its incarnation's fence and its generation's, and fences have the documented
-/// keys.
+/// A fence check reports an incarnation as fenced only if that incarnation or its whole generation has a
+/// fence. Also checks that fences are stored under the documented keys.
 pub async fn fences(ground: &Ground) {
     let generation =
         u32::try_from(xxhash_rust::xxh3::xxh3_64(ground.salt.as_bytes()) >> 33).expect("31 bits fit in u32");
