@@ -14,7 +14,7 @@ pub struct Note {
     pub of: u32,
     /// Digest of the step's text.
     pub digest: String,
-    /// The newest step that a node must know in order to run once this one is applied.
+    /// The minimum schema version (a step number) that a node must support after this step is applied.
     pub needs: u32,
     /// The release that applied it.
     pub release: String,
@@ -45,7 +45,7 @@ pub enum SchemaStatus {
     TooNew {
         /// The newest applied step.
         step: u32,
-        /// The step that a node must know to run.
+        /// The minimum schema version (a step number) that a node must support.
         needs: u32,
         /// The newest step that this binary knows.
         known: u32,

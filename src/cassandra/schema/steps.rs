@@ -48,7 +48,7 @@ impl Step {
         statements(self.text)
     }
 
-    /// The step that a release must know in order to run once this one is applied.
+    /// The minimum schema version (a step number) that a release must support after this step is applied.
     #[must_use]
     pub fn needs(&self) -> u32 {
         let said = self.text.lines().find_map(|line| line.strip_prefix("-- needs:"));

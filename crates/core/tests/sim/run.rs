@@ -37,7 +37,8 @@ const ENDS: u64 = 1_500;
 const TAKEOVER_ROUNDS: u64 = 16;
 const ROUND_SECONDS: u64 = 10;
 
-/// Seconds within which a consumer must have read the feed twice, allowing for clocks that are ahead.
+/// The timeout, in seconds, for the consumer to read each change feed row twice (rule H5). It includes a
+/// margin for clock skew.
 const FEED_READ: u64 = 200;
 
 /// The result of one seed.

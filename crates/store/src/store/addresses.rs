@@ -29,7 +29,7 @@ pub fn message_id(hasher: &Hasher, channel: &str, provider_id: &str) -> MessageI
     event_id(hasher, &[channel, provider_id])
 }
 
-/// The id of a provider's event that these parts identify.
+/// Derives an event id by hashing `parts`, which together identify a provider's event.
 #[must_use]
 pub fn event_id(hasher: &Hasher, parts: &[&str]) -> MessageId {
     let parts: Vec<&[u8]> = parts.iter().map(|part| part.as_bytes()).collect();

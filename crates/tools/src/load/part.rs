@@ -25,7 +25,7 @@ pub(super) struct Part {
     run: Arc<Run>,
     number: usize,
     side: Side,
-    /// The session's number in the history.
+    /// The number that identifies the session in the history file.
     session: u32,
     /// Whether this side may send, which requires an agent to have joined.
     pub open: bool,
@@ -111,7 +111,7 @@ impl Part {
         }
     }
 
-    /// The session's number in the history.
+    /// The number that identifies the session in the history file.
     pub fn session(&self) -> u32 {
         self.session
     }

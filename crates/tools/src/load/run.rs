@@ -99,7 +99,7 @@ pub(super) struct Talk {
 pub(super) struct Opened {
     pub id: String,
     pub token: String,
-    /// Its number in the history.
+    /// The number that identifies the session in the history file.
     pub number: u32,
 }
 

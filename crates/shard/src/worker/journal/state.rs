@@ -15,7 +15,8 @@ use crate::worker::Key;
 /// The state of a journal. One that is dormant, archived or unknown has no entry in [`Journals`].
 #[derive(Debug)]
 pub enum JournalState {
-    /// Only followers wait for it, so it is read when the node's recovery queue permits.
+    /// The journal is not read until the node's recovery queue grants a permit, because none of its inputs is
+    /// urgent: they come from clients that are following its events or reconnecting.
     Queued(Vec<PendingInput>),
     /// It is being read, and its inputs wait.
     Loading(Vec<PendingInput>),

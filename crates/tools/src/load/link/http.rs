@@ -23,7 +23,7 @@ const POLL_WAIT: Duration = Duration::from_secs(POLL_SECONDS).saturating_add(LOA
 pub(in super::super) struct HttpLink {
     shared: Arc<Shared>,
     inbox: Receiver<Got>,
-    /// Its number in the history.
+    /// The number that identifies this connection in the history file.
     pub number: u32,
     writes: u32,
     /// Ends the tasks of this link when it is dropped.
@@ -67,10 +67,10 @@ impl HttpLink {
         Self::succeeds(run.http.get(format!("{base}/v1/services/{}", run.options.service))).await
     }
 
-    /// Whether a second connection to `base` should replace a silent one. A single address may be a load
-    /// balancer, so the client cannot ping the silent node to distinguish a hung node from a slow store. The
-    /// probe then reads the session's state, which waits for pending writes and so succeeds only if the store
-    /// responds.
+    /// Whether a second connection to `base` should replace a silent one. If only one URL is configured, it
+    /// may be a load balancer, so a ping may reach another node and cannot show whether the silent node hangs
+    /// or the store is slow. The probe then reads the session's state, which waits for pending writes and so
+    /// succeeds only if the store responds.
     pub async fn takes_over(run: &Run, (base, session, token): (&str, &str, &str)) -> bool {
         if run.options.urls.len() > 1 {
             return Self::responds(run, base).await;
@@ -84,7 +84,8 @@ impl HttpLink {
         !response.status().is_server_error() && response.bytes().await.is_ok()
     }
 
-    /// Whether a ping reaches the same node as the other requests. A single address may be a load balancer.
+    /// Whether a ping reaches the same node as the other requests. If only one URL is configured, it may be a
+    /// load balancer.
     pub fn can_ping(&self) -> bool {
         self.shared.run.options.urls.len() > 1
     }

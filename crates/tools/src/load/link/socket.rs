@@ -24,7 +24,7 @@ const READS_PER_FLUSH: u32 = 16;
 /// A WebSocket.
 pub(in super::super) struct SocketLink {
     stream: WebSocketStream<TcpStream>,
-    /// Its number in the history.
+    /// The number that identifies this connection in the history file.
     pub number: u32,
     /// Frames to send at the next flush. The client's limit on unacknowledged writes bounds this queue.
     queue: VecDeque<String>,
