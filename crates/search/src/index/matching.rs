@@ -22,14 +22,39 @@ const SEEK_RATIO: u32 = 32;
 /// The matching documents, including deleted ones.
 pub(crate) fn matching(segment: &SegmentReader, request: &Request) -> tantivy::Result<Docs> {
     let exact = segment.inverted_index(EXACT)?;
-    // Words narrow the set first: most filters match most documents, and positions are the slowest to read.
-    let (phrases, words): (Vec<_>, Vec<_>) = clauses(request).partition(|clause| reads_positions(clause));
+    let text = segment.inverted_index(OPEN.field)?;
+    // The rarest conditions narrow the set first, so that long posting lists are searched instead of read.
+    let (phrases, mut words): (Vec<&Clause>, Vec<&Clause>) =
+        clauses(request).partition(|clause| reads_positions(clause));
+    words.sort_by_cached_key(|clause| {
+        clause.phrases.iter().flat_map(|phrase| &phrase.terms).map(|term| cost(&text, term)).min()
+    });
     let mut docs = with_clauses(segment, request, words, Docs::all(segment.max_doc()))?;
+    let mut broad = Vec::new();
     for filter in &request.filters {
         let keys = filter.any_of.iter().map(|value| key_term(&filter.name, value));
-        docs = with_any(&exact, keys.chain(filter.granted.iter().map(id_term)), &docs)?;
+        let most = keys.clone().map(|key| frequency(&exact, &key)).max().unwrap_or(0);
+        let terms = keys.chain(filter.granted.iter().map(id_term));
+        if most <= segment.max_doc() / 4 {
+            docs = with_any(&exact, terms, &docs)?;
+        } else if most < segment.max_doc() {
+            broad.push(terms);
+        }
     }
-    with_clauses(segment, request, phrases, docs)
+    docs = with_clauses(segment, request, phrases, docs)?;
+    for terms in broad {
+        docs = with_any(&exact, terms, &docs)?;
+    }
+    Ok(docs)
+}
+
+/// The number of documents with a term. An error counts as none, and recurs when the term is read.
+fn frequency(field: &InvertedIndexReader, term: &[u8]) -> u32 {
+    field.terms().get(term).ok().flatten().map_or(0, |info| info.doc_freq)
+}
+
+fn cost(field: &InvertedIndexReader, term: &Term) -> u32 {
+    if term.is_prefix { u32::MAX } else { frequency(field, term.text.as_bytes()) }
 }
 
 pub(crate) fn has_phrase(request: &Request) -> bool {
@@ -88,13 +113,7 @@ fn with_any(
     let (mut docs, count) = (candidates.cleared(), candidates.len());
     for term in terms {
         let Some(info) = field.terms().get(term)? else { continue };
-        if info.doc_freq / SEEK_RATIO < count {
-            insert_postings(field, &info, &mut docs)?;
-        } else if count > 0 {
-            let mut postings = field.read_postings_from_terminfo(&info, IndexRecordOption::Basic)?;
-            let found = candidates.iter().filter(|doc| postings.doc() <= *doc && postings.seek(*doc) == *doc);
-            found.for_each(|doc| docs.insert(doc));
-        }
+        insert_candidates(field, &info, (candidates, count), &mut docs)?;
     }
     docs.intersect(candidates);
     Ok(docs)
@@ -104,12 +123,14 @@ fn with_phrase(field: &InvertedIndexReader, phrase: &Phrase, mut candidates: Doc
     if let Some(reference) = Reference::of(phrase) {
         return in_sequence(field, &reference, &with_pieces(field, &reference, &candidates)?);
     }
-    for term in &phrase.terms {
+    let mut terms: Vec<&Term> = phrase.terms.iter().collect();
+    terms.sort_by_cached_key(|term| cost(field, term));
+    for term in terms {
         if candidates.is_empty() {
             return Ok(candidates);
         }
-        let mut docs = candidates.cleared();
-        expand(field, term, |info| insert_postings(field, info, &mut docs))?;
+        let (mut docs, count) = (candidates.cleared(), candidates.len());
+        expand(field, term, |info| insert_candidates(field, info, (&candidates, count), &mut docs))?;
         candidates.intersect(&docs);
     }
     let [before @ .., last] = &phrase.terms[..] else { return Ok(candidates.cleared()) };
@@ -238,6 +259,25 @@ fn expand(
     while terms.advance() {
         each(terms.value())?;
     }
+    Ok(())
+}
+
+/// Inserts at least those of the candidates that have the term.
+fn insert_candidates(
+    field: &InvertedIndexReader,
+    info: &TermInfo,
+    (candidates, count): (&Docs, u32),
+    docs: &mut Docs,
+) -> io::Result<()> {
+    if count == 0 {
+        return Ok(());
+    }
+    if info.doc_freq / SEEK_RATIO < count {
+        return insert_postings(field, info, docs);
+    }
+    let mut postings = field.read_postings_from_terminfo(info, IndexRecordOption::Basic)?;
+    let found = candidates.iter().filter(|doc| postings.doc() <= *doc && postings.seek(*doc) == *doc);
+    found.for_each(|doc| docs.insert(doc));
     Ok(())
 }
 

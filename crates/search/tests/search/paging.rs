@@ -56,8 +56,14 @@ fn a_bounded_search_skips_segments_and_finds_the_hits_of_a_full_scan() {
 fn a_common_key_filters_a_rare_word() {
     let fixture = Fixture::with((0..700).map(|number| Document {
         keys: vec![("unit".to_owned(), if number % 3 == 0 { "a" } else { "b" }.to_owned())],
-        ..document(number, &[if [0, 1, 300, 301, 302, 699].contains(&number) { "rare" } else { "" }])
+        ..document(
+            number,
+            &[if [0, 1, 300, 301, 302, 699].contains(&number) { "common rare" } else { "common" }],
+        )
     }));
+    for typed in ["common rare", "\"common rare\"", "rare com*"] {
+        assert_eq!(fixture.find(typed), [0, 1, 300, 301, 302, 699], "{typed}");
+    }
     let filters = vec![Filter { name: "unit".to_owned(), any_of: vec!["b".to_owned()], granted: Vec::new() }];
     assert_eq!(numbers(&fixture.search(&Request { filters, ..request("rare") })), [1, 301, 302]);
 }
