@@ -15,7 +15,7 @@ const PING_AFTER_MS = { visible: 1500, hidden: 25_000 };
  * An idle client delays its reconnect, so that active clients do not queue behind the many idle ones when a
  * node fails. Sending a frame reconnects at once.
  */
-const IDLE_MS = { after: 15_000, longest: 3000 };
+const IDLE_MS = { after: 15_000, shortest: 500, spread: 2500 };
 
 const OPEN = 1;
 
@@ -212,7 +212,7 @@ export class ReconnectingSocket {
 
   private idleDelay(): number {
     const isIdle = this.attempt === 1 && Date.now() - this.lastActiveAt > IDLE_MS.after;
-    return isIdle ? Math.random() * IDLE_MS.longest : 0;
+    return isIdle ? IDLE_MS.shortest + Math.random() * IDLE_MS.spread : 0;
   }
 
   private async drop(code?: number): Promise<void> {

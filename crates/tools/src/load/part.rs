@@ -20,6 +20,9 @@ use holdfast_base::limits::{
 };
 use holdfast_base::types::MessageId;
 
+/// An idle client leaves this time to the takeover, as the pages do.
+const IDLE_DELAY_MIN: Duration = Duration::from_millis(500);
+
 /// One side's part of one conversation.
 pub(super) struct Part {
     run: Arc<Run>,
@@ -186,9 +189,13 @@ impl Part {
             return Duration::ZERO;
         }
         let now = self.run.now();
-        let longest = if self.is_quiet(now) { LOAD_LEISURE } else { LOAD_RECONNECT_WAIT };
+        let (shortest, longest) = if self.is_quiet(now) {
+            (IDLE_DELAY_MIN, LOAD_LEISURE)
+        } else {
+            (Duration::ZERO, LOAD_RECONNECT_WAIT)
+        };
         let next = self.planned.map_or(longest, |at| Duration::from_micros(at.saturating_sub(now)));
-        self.run.random_up_to(longest).min(next)
+        (shortest + self.run.random_up_to(longest.saturating_sub(shortest))).min(next)
     }
 
     /// Whether nothing has happened in the conversation for a long time.
