@@ -147,7 +147,11 @@ impl Connection {
             board_frame(&self.shared, &*at.router, &now, &self.peer.who, board.parts.as_ref())
             && board.shown.replace(hash) != Some(hash)
         {
+            let pause = self.shared.boards.pause_after(text.len(), self.shared.runtime.monotonic());
             self.out.frames.push(Message::Text(text));
+            if let Some(pause) = pause {
+                return jobs::board_after(&self.jobs, &self.shared, number, seen, pause);
+            }
         }
         jobs::board(&self.jobs, number, seen, false);
     }

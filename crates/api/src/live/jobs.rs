@@ -174,6 +174,22 @@ pub fn board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, is_first
     }));
 }
 
+/// Waits for something new on the board, and at least for this time.
+pub(super) fn board_after(
+    jobs: &Jobs,
+    shared: &ApiState,
+    number: u64,
+    mut seen: watch::Receiver<Seen>,
+    pause: Duration,
+) {
+    let over = shared.runtime.sleep(pause);
+    jobs.push(Box::pin(async move {
+        over.await;
+        let _ = seen.changed().await;
+        Done::Board(number, seen)
+    }));
+}
+
 /// Asks how a followed agent stands, again after a while.
 pub fn followed(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, whom: (u64, AgentId), again: bool) {
     let (router, pause) = (Arc::clone(&at.router), again.then(|| shared.runtime.sleep(FOLLOW_EVERY)));

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
+use std::time::Duration;
 
 use axum::extract::ws::Utf8Bytes;
 use parking_lot::Mutex;
@@ -20,9 +21,18 @@ use crate::shard::api::{Principal, StaffRouter};
 use crate::staff::board::{Index, View};
 use crate::staff::statistics::today::{self, DayFigures};
 
-/// The latest snapshot.
+/// Frames of this size share [`BYTES_PER_SECOND`], so that hundreds of supervisors do not saturate a node.
+const LARGE_BYTES: usize = 16 * 1024;
+const BYTES_PER_SECOND: u64 = 32_000_000;
+const PAUSE_MAX_NANOS: u64 = 10_000_000_000;
+
+/// What the followers on a node share.
 #[derive(Default)]
-pub struct Boards(Mutex<Option<Arc<Snapshot>>>);
+pub struct Boards {
+    latest: Mutex<Option<Arc<Snapshot>>>,
+    /// The monotonic time until which large frames have used the bandwidth.
+    used_until: Mutex<u64>,
+}
 
 /// One refresh of the overview, under one configuration.
 pub(super) struct Snapshot {
@@ -51,8 +61,18 @@ struct Group {
 }
 
 impl Boards {
+    /// How long a follower waits after a frame of this size. Below the limit, that ends before the next refresh.
+    pub(crate) fn pause_after(&self, bytes: usize, now: u64) -> Option<Duration> {
+        (bytes >= LARGE_BYTES).then(|| {
+            let mut until = self.used_until.lock();
+            let pause = until.saturating_sub(now) + bytes as u64 * 1_000_000_000 / BYTES_PER_SECOND;
+            *until = now + pause.min(PAUSE_MAX_NANOS);
+            Duration::from_nanos(*until - now)
+        })
+    }
+
     pub(super) fn snapshot(&self, router: &dyn StaffRouter, seen: &Seen) -> Arc<Snapshot> {
-        let (center, mut latest) = (router.center(), self.0.lock());
+        let (center, mut latest) = (router.center(), self.latest.lock());
         let index = match latest.as_ref().filter(|it| Arc::ptr_eq(&it.seen.overview, &seen.overview)) {
             Some(it) if it.seen.at == seen.at && Arc::ptr_eq(&it.center, &center) => return Arc::clone(it),
             Some(it) => Arc::clone(&it.index),
@@ -101,4 +121,18 @@ pub fn board_frame(
         Some((hash, text))
     };
     if view.is_shared() { group.frame.get_or_init(render).clone() } else { render() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn large_frames_share_a_bandwidth_and_small_ones_never_wait() {
+        let boards = Boards::default();
+        let pauses: Vec<_> = (0..2_000).filter_map(|_| boards.pause_after(320_000, 0)).collect();
+        assert_eq!([0, 499, 1_999].map(|at| pauses[at].as_millis()), [10, 5_000, 10_000]);
+        assert_eq!(boards.pause_after(1_000, 0), None);
+        assert_eq!(boards.pause_after(320_000, PAUSE_MAX_NANOS), Some(Duration::from_millis(10)));
+    }
 }

@@ -154,7 +154,7 @@ impl Run<'_> {
         ];
         let data = folder().join("center");
         let server = Server::start_binary((binary, data.as_path()), &center, (true, &settings[..]))?;
-        machine::settled_memory(server.pid())?;
+        server.wait_until_idle(&center)?;
         let (idle, empty) = (cores(&server, self.phase / 8)?, machine::anonymous_memory(server.pid())?);
         let node = (&server, center.key.as_str());
         let (desks, parked) =
