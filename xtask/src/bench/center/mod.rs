@@ -143,7 +143,7 @@ impl Run<'_> {
         }
     }
 
-    /// Returns what each desk adds to the node: quiet and busy cores, and bytes of memory.
+    /// Returns the quiet and busy cores per desk, and the bytes of memory that each adds.
     fn measure(&mut self, binary: &Path) -> anyhow::Result<[f64; 3]> {
         eprintln!("--- {} with {} agents", binary.display(), self.agents);
         let (center, connections) = (configure(binary, self.agents)?, (self.agents + 500).to_string());
@@ -154,19 +154,18 @@ impl Run<'_> {
         ];
         let data = folder().join("center");
         let server = Server::start_binary((binary, data.as_path()), &center, (true, &settings[..]))?;
-        server.wait_until_idle(&center)?;
-        let (idle, empty) = (cores(&server, self.phase / 8)?, machine::anonymous_memory(server.pid())?);
+        machine::settled_memory(server.pid())?;
+        let empty = machine::anonymous_memory(server.pid())?;
         let node = (&server, center.key.as_str());
         let (desks, parked) =
             Desks::start_after(&[server.staff], self.agents, |desks| self.prepare(node, desks))?;
         let (quiet, busy) = (self.quiet(node, &desks)?, self.busy(node, &desks, &parked)?);
         let (memory, figures) = (machine::anonymous_memory(server.pid())?, desks.figures());
-        self.figure("CPU without desks", idle, "cores", None);
         self.figure("memory without desks", empty / 1e6, "MB", None);
         self.figure("memory", memory / 1e6, "MB", None);
         self.figure("lost sockets", figures.reconnects as f64, "", Some(0.0));
         self.figure("failed requests", figures.failures as f64, "", Some(0.0));
-        Ok([quiet - idle, busy - idle, memory - empty].map(|total| total / self.agents as f64))
+        Ok([quiet, busy, memory - empty].map(|total| total / self.agents as f64))
     }
 
     /// Fills the center, and takes the figures that need no load. Returns the parked conversations.
