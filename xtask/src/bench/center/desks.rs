@@ -104,9 +104,10 @@ impl Desk {
     fn reconnect_later(&mut self, pages: &Pages) {
         self.turn += 1;
         self.attempts += 1;
-        let idle = if self.attempts == 1 && *pages != Pages::Earlier { 3_000 } else { 0 };
+        let (shortest, idle) =
+            if self.attempts == 1 && *pages != Pages::Earlier { (520, 2_500) } else { (20, 0) };
         let longest = (100_u64 << self.attempts.min(6)).min(4_000) + idle;
-        self.schedule(Duration::from_millis(20) + jitter(self.turn, longest), Task::Connect);
+        self.schedule(Duration::from_millis(shortest) + jitter(self.turn, longest), Task::Connect);
     }
 }
 
