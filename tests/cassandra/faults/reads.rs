@@ -16,8 +16,8 @@ const ROWS: u16 = 1_500;
 /// The key after the last row.
 const END: [u8; 2] = ROWS.to_be_bytes();
 
-/// Bounds the requests for a slice that always fails, on three servers. The adapter splits a rejected range,
-/// and must give up soon.
+/// The maximum number of requests, summed over all three servers, for a slice whose reads always fail. The
+/// adapter splits a rejected range, and must give up soon.
 const MAX_REQUESTS: usize = 3 * (limits::CASSANDRA_HALVES + 1);
 
 /// One slice for each of the four read statements.

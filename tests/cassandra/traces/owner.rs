@@ -56,7 +56,7 @@ pub struct Owner<'p, 's> {
     /// The key that its fence checks read.
     pub incarnation: FenceKey,
     known: Rc<RefCell<Known>>,
-    /// The events above the watermark that the owner found when it opened the session, including its own.
+    /// The adopted events above the watermark, followed by the events that this owner has appended.
     slots: Vec<Slot>,
     chain: Chain,
     /// The number of events before `slots`.

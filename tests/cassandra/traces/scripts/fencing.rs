@@ -48,7 +48,7 @@ pub async fn a_shard_is_handed_on_unrecovered(play: &Play<'_>, kept: bool) {
     e0.look(AB).await;
 }
 
-/// Trace F5: the shard is moved although its owner has neither been evicted nor released it.
+/// Trace F5: the shard is moved although its owner has not released it and has not been evicted.
 pub async fn a_shard_is_moved_live(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     let m = e0.bear("m");

@@ -16,7 +16,7 @@ use super::AB;
 /// Trace F7: a worker that has lost its state must not continue in the same incarnation.
 pub async fn goes_on_without_memory(play: &Play<'_>, kept: bool) {
     let mut first_life = Owner::new(play, 1);
-    // With equal timestamps the greater value wins, so "z" overwrites the later write.
+    // In the same epoch, "z" and "a" have the same key and timestamp, so the greater value, "z", wins.
     let z = first_life.bear("z");
     let mut second_life = Owner::new(play, if kept { 2 } else { 1 });
     if kept {
