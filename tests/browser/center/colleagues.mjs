@@ -11,7 +11,7 @@ import { DeskUser } from "./setup.mjs";
 
 const DEMO = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
 const account = (name, nick) =>
-  `[agent.${name}]\nnick = "${nick}"\nunits = ["u"]\nroles = ["agent"]\nqueues = ["q"]\n${/password_hash = ".*"/.exec(DEMO)[0]}\n`;
+  `[agent.${name}]\nnick = "${nick}"\nunits = ["u"]\nroles = ["agent", "supervisor"]\nqueues = ["q"]\n${/password_hash = ".*"/.exec(DEMO)[0]}\n`;
 const CENTER = `unit.u.title = "Shop"
 queue.q = { unit = "u", pull = true }
 service.support = { unit = "u", queue = "q", async = true, inbox = true }
@@ -21,7 +21,7 @@ ${account("ann", "Ann")}${account("zu", "Maria Zuñiga")}${account("zoe", "Zoë"
 
 test("a desk searches the colleagues of a large center", async ({ startNode, person }) => {
   const [node, page] = await Promise.all([startNode(CENTER), person(LAPTOP)]);
-  const inspect = (name) => process.env.INSPECT_ALL && look(page, `colleagues-${name}`);
+  const inspect = (name) => process.env.INSPECT_ALL && look(page, `colleagues-${name}`, { phone: false });
   const [requests, sockets] = [[], []];
   let isOld = false;
   page.on("request", (request) => requests.push(request.url().replace(`${node.staff}/v1/`, "")));
@@ -69,6 +69,15 @@ test("a desk searches the colleagues of a large center", async ({ startNode, per
     await expect(page.locator(".assign")).toHaveText("Zoë");
   });
 
+  await test.step("the monitor finds an agent", async () => {
+    await page.goto(`${node.staff}/watch`);
+    await page.getByLabel("Find by name").fill("nobody");
+    await page.getByText("No matches").waitFor();
+    await page.getByLabel("Find by name").fill("ann");
+    await expect(page.locator(".agents li")).toHaveText([/Ann/]);
+    await inspect("monitor");
+  });
+
   await test.step("names are looked up, and a reconnect downloads nothing", async () => {
     await page.goto(`${node.staff}/?view=team&open=${session}`);
     await expect(page.locator(".assign")).toHaveText("Zoë");
@@ -88,8 +97,11 @@ test("a desk searches the colleagues of a large center", async ({ startNode, per
       .first()
       .waitFor();
     await ann.button("Filter").click();
-    await page.getByLabel("Find a colleague", { exact: true }).fill("yan");
-    await expect(page.getByRole("combobox", { name: "Agent" }).locator("option")).toHaveText([/./, "Yan (y1)", "Yan (y2)"]);
+    const field = page.getByRole("combobox", { name: "Agent" });
+    await field.fill("yan");
+    await expect(page.getByRole("option", { name: "Yan" })).toHaveText(["Yan (y1)", "Yan (y2)"]);
+    await page.getByRole("option", { name: "Yan (y1)" }).click();
+    await expect(page).toHaveURL(/agent=y1/);
     await inspect("filter");
   });
 });

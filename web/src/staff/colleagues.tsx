@@ -3,9 +3,9 @@
 import { computed, signal, useComputed, useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useMemo } from "preact/hooks";
 import type { AgentChoice } from "../api/index.ts";
-import { fold } from "../i18n/fold.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { choices, isLarge, learnChoices, searchColleagues } from "./choices.ts";
+import { type Choice, Choose } from "./parts/Choose.tsx";
 
 const DEBOUNCE_MS = 100;
 const REFRESH_MS = 3000;
@@ -32,8 +32,11 @@ function holdEnter(): () => void {
   return () => stop.abort();
 }
 
-/** Searches for each text once. `hasMore` tells whether an earlier search had too many matches. */
-export function useColleagues(texts: (hasMore: (text: string) => boolean) => string[], unit = "", availability = false): void {
+/**
+ * Searches for each text once. `hasMore` tells whether an earlier search had too many matches.
+ * Returns what to show in place of an empty list.
+ */
+export function useColleagues(texts: (hasMore: (text: string) => boolean) => string[], unit = "", availability = false): string {
   const revision = useComputed(() => choices.value?.revision).value;
   /** Null after a failure. */
   const results = useMemo(() => signal(new Map<string, boolean | null>()), [revision, unit, availability]);
@@ -54,36 +57,57 @@ export function useColleagues(texts: (hasMore: (text: string) => boolean) => str
   }, [JSON.stringify(wanted), results]);
   const isPending = wanted.some((text) => text !== "" && !results.value.has(text));
   useLayoutEffect(() => (isPending ? holdEnter() : undefined), [isPending]);
+  const hasFailed = wanted.some((text) => results.value.get(text) === null);
+  return tStaff(isPending ? "choose.searching" : hasFailed ? "choose.failed" : "choose.none");
 }
 
 /** Also keeps the colleagues' states current while a picker is open. */
-export function useAvailability(text: string, isOpen = true, unit = ""): void {
-  useColleagues(() => (isOpen ? [text.trim()] : []), unit, isOpen);
+export function useAvailability(text: string, isOpen = true, unit = ""): string {
   useEffect(() => {
     if (!isOpen) return;
     void learnChoices();
     const timer = setInterval(() => isLarge.peek() || learnChoices(), REFRESH_MS);
     return () => clearInterval(timer);
   }, [isOpen]);
+  return useColleagues(() => (isOpen ? [text.trim()] : []), unit, isOpen);
 }
 
-/** For a select of colleagues: in a large center, a field that narrows its options. */
-export function useColleagueFilter(unit = "") {
-  const text = useSignal("");
-  useColleagues(() => (text.value ? [text.value] : []), unit);
-  const field = isLarge.value && (
-    <input
-      type="search"
-      class="field"
-      aria-label={tStaff("choose.colleague")}
-      placeholder={tStaff("choose.colleague")}
-      value={text.value}
-      onInput={({ currentTarget }) => (text.value = currentTarget.value)}
-      onKeyDown={(key) => key.key === "Enter" && key.preventDefault()}
-    />
+interface ColleagueFieldProps {
+  label: string;
+  choices: readonly Choice[];
+  /** The name of what is chosen. */
+  chosen: string;
+  /** Gets an empty value when the field is cleared. */
+  onChange: (value: string) => void;
+  unit?: string | undefined;
+}
+
+/** Replaces a select of colleagues in a large center. */
+export function ColleagueField({ label, choices: all, chosen, onChange, unit }: ColleagueFieldProps) {
+  const typed = useSignal<string | null>(null);
+  const empty = useColleagues(() => (typed.value === null ? [] : [typed.value.trim()]), unit);
+  return (
+    <div
+      class="colleague-field"
+      onFocusOut={() => (typed.value = null)}
+      onKeyDownCapture={(key) => key.key === "Enter" && key.preventDefault()}
+    >
+      <Choose
+        name="colleague"
+        label={label}
+        hint={tStaff("choose.colleague")}
+        choices={all}
+        empty={empty}
+        text={typed.value ?? chosen}
+        onText={(text) => {
+          typed.value = text;
+          if (!text) onChange("");
+        }}
+        onChoose={({ value }) => {
+          typed.value = null;
+          onChange(value);
+        }}
+      />
+    </div>
   );
-  const words = fold(text.value).split(/\s+/);
-  const narrow = (options: { value: string; label: string }[], chosen: string | undefined) =>
-    options.filter(({ value, label }) => value === chosen || words.every((word) => fold(`${label} ${value}`).includes(word)));
-  return { field, narrow };
 }

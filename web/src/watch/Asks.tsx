@@ -45,7 +45,7 @@ interface AskProps {
 function HandOn({ asks: { session, name }, supervisor }: AskProps) {
   const text = useSignal("");
   const trouble = useSignal("");
-  useColleagues(() => [text.value.trim()]);
+  const empty = useColleagues(() => [text.value.trim()]);
   const all = targets();
   const close = () => (supervisor.dialog.value = null);
   const submit = (form: HTMLFormElement) => {
@@ -78,6 +78,7 @@ function HandOn({ asks: { session, name }, supervisor }: AskProps) {
         <Choose
           name="target"
           label={tWatch("hand.to")}
+          empty={empty}
           choices={all}
           text={text.value}
           onText={(next) => {

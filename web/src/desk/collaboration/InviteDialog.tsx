@@ -3,7 +3,6 @@
 import { useSignal } from "@preact/signals";
 import type { ConsultMode } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
-import { tStaff } from "../../i18n/staff.ts";
 import { choices } from "../../staff/choices.ts";
 import { useAvailability } from "../../staff/colleagues.tsx";
 import { me, retryStaff } from "../../staff/index.ts";
@@ -27,7 +26,7 @@ export function InviteDialog({ one, onClose }: { one: Conversation; onClose: () 
   const note = one.draft("invite");
   const { busy, error, run } = useAction(colleagueErrorText);
   const facts = one.facts.value;
-  useAvailability(text.value, true, facts.unit);
+  const empty = useAvailability(text.value, true, facts.unit);
   const found = find(invitees(choices.value, facts, me.value?.agent ?? ""), text.value).slice(0, SHOWN);
   const enabled = found.filter(({ disabled }) => !disabled);
   // A search selects its best match, so that typing a name and pressing Enter is enough.
@@ -69,7 +68,7 @@ export function InviteDialog({ one, onClose }: { one: Conversation; onClose: () 
               {invitee.label}
             </Option>
           ))}
-          {found.length === 0 && <p class="soft">{tStaff("choose.none")}</p>}
+          {found.length === 0 && <p class="soft">{empty}</p>}
         </div>
       </fieldset>
       <fieldset class="options">

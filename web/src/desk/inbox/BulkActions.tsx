@@ -106,7 +106,7 @@ function BulkActions({
 
 function AssignDialog({ entries, onRun, onClose }: DialogProps) {
   const text = useSignal("");
-  useAvailability(text.value);
+  const empty = useAvailability(text.value);
   const targets = transferTargets(choices.value);
   const target = meant(targets, text.value);
   const agent = choices.value?.agents.find((one) => target && "agent" in target.target && one.agent === target.target.agent);
@@ -126,6 +126,7 @@ function AssignDialog({ entries, onRun, onClose }: DialogProps) {
       <Choose
         name="target"
         label={tDesk("transfer.to")}
+        empty={empty}
         choices={targets}
         text={text.value}
         onText={(next) => (text.value = next)}

@@ -1,9 +1,8 @@
 /** Narrows the list while the user types. Enter searches the text of all conversations. */
 
-import { Fragment } from "preact";
 import { ask, asked } from "../../staff/address.ts";
-import { agentName, channelTitle, choices, queueTitle, serviceTitle } from "../../staff/choices.ts";
-import { colleagueLabel, useColleagueFilter } from "../../staff/colleagues.tsx";
+import { agentName, channelTitle, choices, isLarge, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { ColleagueField, colleagueLabel } from "../../staff/colleagues.tsx";
 import { duration, isSupervisor } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { limit } from "../../staff/waitLimit.ts";
@@ -33,7 +32,6 @@ function options(): Record<(typeof FILTERS)[number], { value: string; label: str
 export function ListFilter() {
   const [wanted, all] = [asked.value, options()];
   const text = wanted["text"] ?? "";
-  const colleagues = useColleagueFilter();
   const searchAll = () => ask({ ...toView("all"), q: text.trim() }, { step: true });
   return (
     <>
@@ -50,18 +48,26 @@ export function ListFilter() {
         />
         <Menu label={t("filter")} icon={SlidersIcon} class="bare" form lazy>
           <form>
-            {FILTERS.filter((name) => all[name].length > 1).map((name) => (
-              <Fragment key={name}>
-                {name === "agent" && colleagues.field}
+            {FILTERS.filter((name) => all[name].length > 1).map((name) =>
+              name === "agent" && isLarge.value ? (
+                <ColleagueField
+                  key={name}
+                  label={t("filter.agent")}
+                  choices={all.agent}
+                  chosen={agentName(wanted[name] ?? "")}
+                  onChange={(agent) => ask({ agent })}
+                />
+              ) : (
                 <Field
+                  key={name}
                   label={t(`filter.${name}`)}
                   emptyLabel={t("filter.any")}
-                  choices={name === "agent" ? colleagues.narrow(all.agent, wanted[name]) : all[name]}
+                  choices={all[name]}
                   value={wanted[name] ?? ""}
                   onChange={({ currentTarget }) => ask({ [name]: currentTarget.value })}
                 />
-              </Fragment>
-            ))}
+              ),
+            )}
           </form>
         </Menu>
       </div>

@@ -5,7 +5,7 @@ import { useMemo } from "preact/hooks";
 import type { OnDue } from "../../api/index.ts";
 import { dayAndTime } from "../../i18n/index.ts";
 import { choices, isLarge, serviceOf, workbins, workbinTitle } from "../../staff/choices.ts";
-import { useColleagueFilter } from "../../staff/colleagues.tsx";
+import { ColleagueField } from "../../staff/colleagues.tsx";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
 import { clock } from "../../transport/index.ts";
 import { Button, Field } from "../../ui/index.tsx";
@@ -23,12 +23,12 @@ export function ParkDialog({ one, onClose }: { one: Conversation; onClose: () =>
   const due = useSignal(localInputValue(opened + parkForMs));
   const note = one.draft("park");
   const picked = useSignal("");
-  const { field, narrow } = useColleagueFilter();
   const personal =
     choices.value?.agents.filter(({ workbin }) => isLarge.value && workbin).map(({ agent }) => `agent:${agent}`) ?? [];
-  const names = new Set([...workbins.value.map(({ workbin }) => workbin), ...personal, picked.value].filter(Boolean));
+  const names = new Set([...workbins.value.map(({ workbin }) => workbin), ...personal]);
   const available = [...names].map((value) => ({ value, label: workbinTitle(value) }));
-  const chosen = picked.value || available[0]?.value;
+  const chosen = picked.value || available[0]?.value || "";
+  const hasChoice = available.length > 1 && !one.facts.value.inbox;
   const park = (fields: FormData) => {
     const [workbin, text] = [String(fields.get("workbin") ?? ""), note.value.trim()];
     one.park({
@@ -58,15 +58,15 @@ export function ParkDialog({ one, onClose }: { one: Conversation; onClose: () =>
           </Button>
         ))}
       </div>
-      {available.length > 1 && !one.facts.value.inbox && (
+      {hasChoice && !isLarge.value && <Field label={tDesk("park.workbin")} name="workbin" choices={available} />}
+      {hasChoice && isLarge.value && (
         <>
-          {field}
-          <Field
+          <input type="hidden" name="workbin" value={chosen} />
+          <ColleagueField
             label={tDesk("park.workbin")}
-            name="workbin"
-            choices={narrow(available, chosen)}
-            value={chosen}
-            onChange={({ currentTarget }) => (picked.value = currentTarget.value)}
+            choices={available}
+            chosen={workbinTitle(chosen)}
+            onChange={(value) => (picked.value = value)}
           />
         </>
       )}

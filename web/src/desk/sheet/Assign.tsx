@@ -2,7 +2,6 @@
 
 import { useSignal } from "@preact/signals";
 import type { Operation } from "../../api/index.ts";
-import { tStaff } from "../../i18n/staff.ts";
 import { agentName, choices, queueTitle, serviceOf } from "../../staff/choices.ts";
 import { colleagueLabel, useAvailability } from "../../staff/colleagues.tsx";
 import { type Choice, find } from "../../staff/parts/Choose.tsx";
@@ -42,7 +41,7 @@ function targetsOf({ inbox, unit, service }: Facts, me: string): Target[] {
 export function Assign({ one, me }: { one: Conversation; me: string }) {
   const text = useSignal("");
   const isOpen = useSignal(false);
-  useAvailability(text.value, isOpen.value, one.facts.value.unit);
+  const empty = useAvailability(text.value, isOpen.value, one.facts.value.unit);
   const assignee = one.facts.value.inbox?.assignee;
   const all = targetsOf(one.facts.value, me);
   const found = find(all, text.value).slice(0, SHOWN);
@@ -78,7 +77,7 @@ export function Assign({ one, me }: { one: Conversation; me: string }) {
           <bdi class="cut">{label}</bdi> <span class="soft small-text">{status}</span>
         </Button>
       ))}
-      {found.length === 0 && <p class="soft">{tStaff("choose.none")}</p>}
+      {found.length === 0 && <p class="soft">{empty}</p>}
     </Menu>
   );
 }

@@ -37,7 +37,7 @@ export function Transfer({ one }: { one: Conversation }) {
   const note = one.draft("transfer");
   const returns = useSignal(true);
   const isOpen = useSignal(false);
-  useAvailability(text.value, isOpen.value);
+  const empty = useAvailability(text.value, isOpen.value);
   const staff = transferTargets(choices.value, me.value?.agent);
   const ofKind = (kind: string) => staff.filter(({ value }) => value.startsWith(kind));
   const all = [...ofKind(QUEUE), ...stepsOf(one.facts.value.service), ...ofKind(AGENT)];
@@ -63,7 +63,17 @@ export function Transfer({ one }: { one: Conversation }) {
     form.closest<HTMLElement>("[popover]")?.hidePopover();
   };
   return (
-    <Menu id={TRANSFER} label={tDesk("transfer.go")} icon={TransferIcon} worded form onToggle={(open) => (isOpen.value = open)}>
+    <Menu
+      id={TRANSFER}
+      label={tDesk("transfer.go")}
+      icon={TransferIcon}
+      worded
+      form
+      onToggle={(open) => {
+        isOpen.value = open;
+        if (!open) [text.value, trouble.value] = ["", ""];
+      }}
+    >
       <form
         class="transfer"
         onSubmit={(sent) => {
@@ -84,6 +94,7 @@ export function Transfer({ one }: { one: Conversation }) {
         <Choose
           name="target"
           label={tDesk(hasSteps ? "transfer.toOrStep" : choices.value ? "transfer.to" : "transfer.name")}
+          empty={empty}
           choices={all}
           text={text.value}
           onText={(next) => {

@@ -1,7 +1,8 @@
 /** The filter bar. Every control writes to the page's address. */
 
 import { ask } from "../../staff/address.ts";
-import { useColleagueFilter } from "../../staff/colleagues.tsx";
+import { isLarge } from "../../staff/choices.ts";
+import { ColleagueField } from "../../staff/colleagues.tsx";
 import { isSupervisor } from "../../staff/index.ts";
 import { Button } from "../../ui/index.tsx";
 import { t } from "../i18n.ts";
@@ -93,22 +94,28 @@ function Period({ selection: { preset, range } }: { selection: Selection }) {
 function Filter({ dimension, filters }: { dimension: Dimension; filters: Selection["filters"] }) {
   const value = filters[dimension] ?? "";
   const known = dimension === "agent" && !isSupervisor.value ? [] : valuesOf(dimension, filters.unit);
-  const { field, narrow } = useColleagueFilter(filters.unit);
-  const search = dimension === "agent" && isSupervisor.value && field;
-  if (!value && !search && known.length < (dimension === "tag" ? 1 : 2)) return null;
-  const all = [...new Set([...known, value])].filter(Boolean).map((id) => ({ value: id, label: nameOf(dimension, id) }));
-  const options = narrow(all, value).map((one): Option => [one.value, one.label]);
+  if (dimension === "agent" && isSupervisor.value && isLarge.value) {
+    const all = known.map((id) => ({ value: id, label: nameOf(dimension, id), hint: id }));
+    return (
+      <ColleagueField
+        label={t("one.agent")}
+        choices={all}
+        chosen={nameOf(dimension, value)}
+        unit={filters.unit}
+        onChange={(agent) => change({ agent })}
+      />
+    );
+  }
+  if (!value && known.length < (dimension === "tag" ? 1 : 2)) return null;
+  const options = [...new Set([...known, value])].flatMap((id): Option[] => (id ? [[id, nameOf(dimension, id)]] : []));
   options.sort(([, a], [, b]) => a.localeCompare(b));
   return (
-    <>
-      {search}
-      <Select
-        label={t(`one.${dimension}`)}
-        value={value}
-        isActive={value !== ""}
-        options={[["", t(`all.${dimension}`)], ...options]}
-        onChange={(next) => change({ [dimension]: next })}
-      />
-    </>
+    <Select
+      label={t(`one.${dimension}`)}
+      value={value}
+      isActive={value !== ""}
+      options={[["", t(`all.${dimension}`)], ...options]}
+      onChange={(next) => change({ [dimension]: next })}
+    />
   );
 }

@@ -51,9 +51,12 @@ interface ChooseProps {
   onText: (text: string) => void;
   hint?: string;
   trouble?: string;
+  onChoose?: (choice: Choice) => void;
+  /** Replaces "No matches". */
+  empty?: string;
 }
 
-export function Choose({ name, label, choices, text, onText, hint, trouble }: ChooseProps) {
+export function Choose({ name, label, choices, text, onText, hint, trouble, onChoose, empty }: ChooseProps) {
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLDivElement>(null);
@@ -62,7 +65,8 @@ export function Choose({ name, label, choices, text, onText, hint, trouble }: Ch
   // What was chosen is shown among all others; what is typed finds its own, also when it is a whole name.
   const isTyped = useSignal(false);
   const isChosen = !isTyped.value && meant(choices, text) !== undefined;
-  const found = find(choices, isChosen ? "" : text).slice(0, SHOWN);
+  const matches = find(choices, isChosen ? "" : text);
+  const found = matches.slice(0, SHOWN);
   const show = (open: boolean) => {
     isOpen.value = open && choices.length > 0;
     at.value = Math.max(0, isChosen ? found.findIndex(({ label: one }) => one === text) : 0);
@@ -71,6 +75,7 @@ export function Choose({ name, label, choices, text, onText, hint, trouble }: Ch
   const pointed = (typed: string) => (typed === text ? found[at.value] : find(choices, typed)[0]);
   const take = (choice: Choice | undefined) => {
     if (choice) onText(choice.label);
+    if (choice) onChoose?.(choice);
     isTyped.value = false;
     isOpen.value = false;
   };
@@ -155,9 +160,9 @@ export function Choose({ name, label, choices, text, onText, hint, trouble }: Ch
             <span class="soft small-text cut">{choice.status || (choice.hint ?? choice.group)}</span>
           </div>
         ))}
-        {found.length === 0 && (
+        {(found.length === 0 || matches.length > SHOWN) && (
           <div tabIndex={-1} class="soft" role="option" aria-selected="false" aria-disabled="true">
-            {tStaff("choose.none")}
+            {found.length > 0 ? tStaff("choose.more") : (empty ?? tStaff("choose.none"))}
           </div>
         )}
       </div>

@@ -1,10 +1,14 @@
 /** Agents by what they can take. One press follows all conversations of one, also those that come. */
 
+import { useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { AgentRow } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
-import { agentName, hasInbox, hasLevel3, skillLevels } from "../../staff/choices.ts";
+import { asked } from "../../staff/address.ts";
+import { agentName, choices, hasInbox, hasLevel3, isLarge, queueTitle, skillLevels } from "../../staff/choices.ts";
+import { useColleagues } from "../../staff/colleagues.tsx";
 import { callStaff, inboxAddress, secondsSince, waitTime } from "../../staff/index.ts";
+import { find } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { problemText, Resource } from "../../staff/requests.ts";
 import { Button, EyeIcon, MoreIcon } from "../../ui/index.tsx";
@@ -12,15 +16,43 @@ import { tWatch } from "../i18n.ts";
 import type { SupervisorState } from "../state.ts";
 import { type Group, groups, loadOf } from "./board.ts";
 
+/** The board is limited to 1,000 agents, so the search also supplies rows. */
+function search(rows: readonly AgentRow[], text: string, unit: string): AgentRow[] {
+  const live = new Map(rows.map((row) => [row.agent, row]));
+  const known = (choices.value?.agents ?? []).filter(({ units }) => !unit || units.includes(unit));
+  const all = known.map((one) => ({
+    one,
+    value: one.agent,
+    label: one.nick,
+    hint: [skillLevels(one.skills), ...one.queues.map(queueTitle)].join(" "),
+  }));
+  return find(all, text).map(({ one }) => live.get(one.agent) ?? { ...one, busy: one.load, reason: null, since: null });
+}
+
 export function Agents({ agents, supervisor }: { agents: readonly AgentRow[]; supervisor: SupervisorState }) {
   const here = agents.filter(({ state }) => state === "ready" || state === "not_ready").length;
-  const all = [...groups(agents)].filter(([, list]) => list.length > 0);
+  const typed = useSignal("");
+  const [text, unit] = [isLarge.value ? typed.value.trim() : "", asked.value["unit"] ?? ""];
+  const empty = useColleagues(() => (text ? [text] : []), unit, true);
+  const all = [...groups(text ? search(agents, text, unit) : agents)].filter(([, list]) => list.length > 0);
   return (
-    <section class="card agents" aria-labelledby="agents">
+    <section class={isLarge.value ? "card agents many" : "card agents"} aria-labelledby="agents">
       <h2 id="agents">
         {tWatch("agents.title")} <span>{tWatch("agents.signedIn", { count: here })}</span>
       </h2>
-      {all.length === 0 && <p class="none">{tWatch("agents.none")}</p>}
+      {isLarge.value && (
+        <div class="group">
+          <input
+            type="search"
+            class="field"
+            aria-label={tWatch("agents.find")}
+            placeholder={tWatch("agents.find")}
+            value={typed.value}
+            onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
+          />
+        </div>
+      )}
+      {all.length === 0 && <p class="none">{text ? empty : tWatch("agents.none")}</p>}
       {all.map(([group, list]) => (
         <div key={group} class="group">
           <h3>

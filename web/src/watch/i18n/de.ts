@@ -53,6 +53,7 @@ const de: WatchTexts = {
 
   "agents.title": "Kollegen",
   "agents.signedIn": "{count} angemeldet",
+  "agents.find": "Name, Warteschlange oder Fähigkeit suchen",
   "agents.look": "Bitte nachsehen",
   "agents.room": "Bereit",
   "agents.full": "Voll",

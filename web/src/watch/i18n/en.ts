@@ -50,6 +50,7 @@ const en = {
 
   "agents.title": "Agents",
   "agents.signedIn": "{count} signed in",
+  "agents.find": "Find by name, queue or skill",
   "agents.look": "Needs attention",
   "agents.room": "Available",
   "agents.full": "At capacity",

@@ -136,11 +136,12 @@ function Selects({ held }: { held: Asked }) {
 
 /** A part of its own: a letter that is typed here leaves the other fields as they are. */
 function Agent({ held, text, trouble }: { held: string; text: Signal<string | null>; trouble: Signal<string> }) {
-  useColleagues(() => (text.value ? [text.value] : []));
+  const empty = useColleagues(() => (text.value ? [text.value] : []));
   return (
     <Choose
       name="agent"
       label={tHistory("filter.agent")}
+      empty={empty}
       choices={agentChoices()}
       text={text.value ?? agentName(held)}
       onText={(next) => {
