@@ -15,7 +15,6 @@ pub(super) mod paging;
 pub mod render;
 mod seldom;
 pub mod socket;
-mod tune;
 pub mod watches;
 
 #[cfg(test)]

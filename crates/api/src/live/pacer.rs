@@ -21,16 +21,15 @@ pub(crate) struct Pacer(Mutex<u64>);
 impl Pacer {
     /// The delay of one more subscription. It is random when the bucket is full.
     pub(crate) fn delay(&self, now_us: u64, random: u64) -> Duration {
-        let tune = |name: &str, default: u64| super::tune::tune(name, default, now_us * 1_000);
-        let shortest = tune("SHORTEST", SHORTEST_US);
-        let capacity = tune("LONGEST", QUIET_LONGEST) * 1_000 - shortest;
+        let capacity = QUIET_LONGEST * 1_000 - SHORTEST_US;
         let mut empty_at = self.0.lock();
         let backlog = empty_at.saturating_sub(now_us);
         *empty_at = now_us + capacity.min(backlog + QUIET_EACH_US);
-        if backlog < tune("BURST", BURST) * QUIET_EACH_US {
+        if backlog < BURST * QUIET_EACH_US {
             return Duration::ZERO;
         }
-        let delay = shortest + if backlog + QUIET_EACH_US < capacity { backlog } else { random % capacity };
+        let delay =
+            SHORTEST_US + if backlog + QUIET_EACH_US < capacity { backlog } else { random % capacity };
         Duration::from_micros(delay - (now_us + delay) % TICK_US)
     }
 }

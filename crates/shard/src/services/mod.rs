@@ -4,7 +4,6 @@
 pub mod local;
 pub mod page_reads;
 pub mod recovery;
-mod tune;
 
 use std::sync::{Arc, OnceLock};
 

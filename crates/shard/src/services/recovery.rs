@@ -96,10 +96,6 @@ impl RecoveryQueue {
         self.few_until.store(self.runtime.monotonic() + nanos, Ordering::Relaxed);
     }
 
-    fn tune(&self, name: &str, default: u64) -> u64 {
-        super::tune::tune(name, default, self.runtime.monotonic())
-    }
-
     fn is_asked(&self) -> bool {
         self.runtime.monotonic() < self.few_until.load(Ordering::Relaxed)
     }
@@ -107,10 +103,8 @@ impl RecoveryQueue {
     /// A failover begins. On a node with traffic, the requests that have waited for it go first.
     pub fn defer(&self) {
         if self.is_asked() {
-            self.deferred_until.store(
-                self.runtime.monotonic() + self.tune("FIRST", SENDERS_FIRST) * 1_000_000,
-                Ordering::Relaxed,
-            );
+            self.deferred_until
+                .store(self.runtime.monotonic() + SENDERS_FIRST * 1_000_000, Ordering::Relaxed);
         }
     }
 
@@ -202,9 +196,7 @@ impl RecoveryQueue {
     /// Adjusts the number of permits to the target. Only free permits can be removed.
     fn fit(&self, width: &mut RecoveryWidth) {
         let unread = self.unread.load(Ordering::Relaxed);
-        let widens_at =
-            self.deferred_until.load(Ordering::Relaxed) + self.tune("AFTER", LARGE_AFTER) * 1_000_000;
-        width.large = self.tune("PERMITS", LARGE_PERMITS as u64) as usize;
+        let widens_at = self.deferred_until.load(Ordering::Relaxed) + LARGE_AFTER * 1_000_000;
         let least = if width.is_large { 1 } else { LARGE_FROM };
         width.is_large = unread >= least && self.runtime.monotonic() >= widens_at;
         let wanted = width.wanted(self.is_asked());
@@ -236,20 +228,19 @@ struct RecoveryWidth {
     earned: u32,
     /// Whether a large takeover is in progress.
     is_large: bool,
-    large: usize,
 }
 
 impl RecoveryWidth {
     fn new(processors: usize) -> Self {
         let (least, most) = limits::RECOVERIES_IN_ALL.into_inner();
         let fewest = processors.saturating_mul(limits::RECOVERIES).clamp(least, most);
-        Self { given: fewest, now: fewest, fewest, quickest: u64::MAX, earned: 0, is_large: false, large: 0 }
+        Self { given: fewest, now: fewest, fewest, quickest: u64::MAX, earned: 0, is_large: false }
     }
 
     /// The target number of permits. `is_asked` is true if the node has recently received a request.
     fn wanted(&self, is_asked: bool) -> usize {
         match (self.is_large, is_asked) {
-            (true, _) => self.now.max(self.large),
+            (true, _) => self.now.max(LARGE_PERMITS),
             (false, true) => self.now,
             (false, false) => self.now.max(limits::RECOVERIES_UNASKED),
         }
