@@ -20,6 +20,8 @@ export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
   const here = agents.filter(({ state }) => state === "ready" || state === "not_ready");
   const ready = here.filter((agent) => agent.state === "ready" && loadOf(agent) < agent.capacity);
   const room = ready.reduce((sum, agent) => sum + agent.capacity - loadOf(agent), 0);
+  // A large center's board omits agents.
+  const atLeast = (count: number) => (more.agents > 0 ? `${count}+` : count);
   const before = queues.map(({ queue }) => minutes(trend, queue, now.value)[0]);
   const hourAgo = before.every((count) => count !== undefined)
     ? before.reduce((sum, count) => (sum ?? 0) + (count ?? 0), 0)
@@ -41,14 +43,14 @@ export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
       />
       <Tile
         name={tWatch("tile.room")}
-        value={String(ready.length)}
-        more={tWatch("tile.signedIn", { count: here.length })}
-        heat={waiting > 0 && ready.length === 0 ? "hot" : ""}
+        value={String(atLeast(ready.length))}
+        more={tWatch("tile.signedIn", { count: atLeast(here.length) })}
+        heat={waiting > 0 && ready.length === 0 && more.agents === 0 ? "hot" : ""}
       />
       <Tile
         name={tWatch("tile.open")}
         value={String(open.filter(isActive).length + more.open)}
-        more={tWatch("tile.more", { count: room })}
+        more={tWatch("tile.more", { count: atLeast(room) })}
       />
       {board.unattended !== undefined && (
         <Tile
