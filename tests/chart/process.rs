@@ -132,6 +132,7 @@ fn every_setting_of_the_program_can_be_reached_and_none_twice() {
             made.extend(names.filter(|name| name.starts_with("HOLDFAST_")).map(ToOwned::to_owned));
         }
     });
+    assert!(made.remove("HOLDFAST_OPS_URL"), "the backup Job must set this command-line option");
     // The program does not look at variables that it does not know.
     let known: BTreeSet<String> = KEYS.iter().map(holdfast::node::config::Key::variable).collect();
     assert_eq!(
