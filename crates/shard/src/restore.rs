@@ -209,6 +209,10 @@ impl Rows for Rebased {
         self.rows.read_all_replicas(slice)
     }
 
+    fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
+        self.rows.read_committed(slice)
+    }
+
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
         self.rows.check_fence(of)
     }
