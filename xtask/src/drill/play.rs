@@ -96,8 +96,17 @@ impl Play {
         load.args(["--sessions", &people.sessions.to_string(), "--transport", &people.transport]);
         load.args(["--agents-count", &people.agents.to_string()]);
         if let Some(talkers) = people.talkers {
+            // More than 200 new conversations a second overload two cores.
+            let ramp = people.sessions.div_ceil(200);
             // Who only listens is no conversation that is stuck.
-            load.args(["--talkers", &talkers.to_string(), "--patience", DURATION, "--ramp", "20"]);
+            load.args([
+                "--talkers",
+                &talkers.to_string(),
+                "--patience",
+                DURATION,
+                "--ramp",
+                &ramp.to_string(),
+            ]);
         }
         let homes = if one.is_some() { Vec::new() } else { cluster.numbers() };
         Self::of(load, homes, history)

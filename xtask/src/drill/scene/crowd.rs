@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use holdfast_testkit::http::probe;
+use holdfast_testkit::wait::pause;
 
 use super::Scene;
 use super::clock::{micros, unix};
@@ -18,6 +19,10 @@ use crate::report::Bound;
 
 /// Conversations without a connected client, whose idle alerts are due just after the fault.
 const TIMERS: u32 = 45;
+/// From an alert to the close. A slow setup must not end them.
+const CLOSE_MS: u64 = 60_000;
+/// For the load of the sign-ins to pass.
+const DESKS_SETTLE: Duration = Duration::from_secs(10);
 /// Polling more often would take CPU time from the takeover.
 const POLL_EVERY: Duration = Duration::from_millis(250);
 const TIMER_LIMIT: (&str, Bound) = ("ms", Bound::Most(5_000.0));
@@ -26,7 +31,7 @@ const DESK_LIMIT: (&str, Bound) = ("ms", Bound::Most(10_000.0));
 /// The tables to add to `center.toml`. The desks serve an empty queue.
 pub fn configuration(binary: &Path, count: usize) -> anyhow::Result<String> {
     let agents = desks::configuration(count, "load", |_| "desks".to_owned())?;
-    Ok(format!("\n{}\n[queue.desks]\nunit = \"load\"\n\n{agents}", people::tables(binary)?))
+    Ok(format!("\n{}\n[queue.desks]\nunit = \"load\"\n\n{agents}", people::tables(binary, CLOSE_MS)?))
 }
 
 /// The desks and timers of one round.
@@ -49,7 +54,8 @@ impl Probes {
         for session in &self.sessions {
             let events = self.agent.events(session)?;
             let time = |key: &str, value: &str| {
-                parse_timestamp(events.iter().find(|event| event[key] == value)?["at"].as_str()?)
+                let mut since = events.iter().skip_while(|event| event["id"] != WORD);
+                parse_timestamp(since.find(|event| event[key] == value)?["at"].as_str()?)
             };
             let due = time("id", WORD).context("an acknowledged message is missing")? + ALERT_MS * 1_000;
             let fired = time("type", "idle_alert");
@@ -66,6 +72,9 @@ impl Scene {
         let nodes = &self.cluster().plan.nodes;
         let staff: Vec<_> = nodes.iter().map(|slot| slot.staff()).collect();
         let desks = (self.desks > 0).then(|| Desks::start(&staff, self.desks)).transpose()?;
+        if desks.is_some() {
+            pause(DESKS_SETTLE);
+        }
         let agent = Desk::talker(*nodes.first().context("a cluster has a node")?)?;
         let sessions = agent.talks(TIMERS)?;
         let first_due = unix() + ALERT_MS * 1_000;

@@ -33,17 +33,17 @@ const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Writes the contact center: a queue with somebody who accepts, and one with people who do not.
 pub fn center(binary: &Path, file: &Path) -> anyhow::Result<()> {
-    let text = format!("[unit.load]\ntitle = \"Load\"\n\n{}", tables(binary)?);
+    let text = format!("[unit.load]\ntitle = \"Load\"\n\n{}", tables(binary, CLOSE_MS)?);
     std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))
 }
 
 /// Its tables, except for the unit.
-pub fn tables(binary: &Path) -> anyhow::Result<String> {
+pub fn tables(binary: &Path, close_ms: u64) -> anyhow::Result<String> {
     let hash = hash(binary)?;
     let mut text = format!(
         "[queue.talk]\nunit = \"load\"\noffer_timeout = \"30s\"\n\n[queue.line]\nunit = \"load\"\n\
          offer_timeout = \"{OFFER_MS}ms\"\n\n[service.talk]\nunit = \"load\"\nqueue = \"talk\"\nanonymous = true\n\
-         [service.talk.timers]\nidle_alert_after = \"{ALERT_MS}ms\"\nidle_close_after = \"{CLOSE_MS}ms\"\nwrap_up_max = \"1s\"\n\n\
+         [service.talk.timers]\nidle_alert_after = \"{ALERT_MS}ms\"\nidle_close_after = \"{close_ms}ms\"\nwrap_up_max = \"1s\"\n\n\
          [service.line]\nunit = \"load\"\nqueue = \"line\"\nanonymous = true\n",
     );
     let deaf = (1..=DEAF).map(|number| (format!("deaf-{number}"), "line", 100));
