@@ -95,7 +95,7 @@ measure(e,t){e!==null&&(this.responseTime+=(Math.min(_,t-e)-this.responseTime)/4
 }
 }
 ,S={visible:1500,hidden:25e3}
-,C={after:15e3,longest:3e3}
+,C={after:15e3,shortest:500,spread:2500}
 ,ee=1
 ,te=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new x(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
@@ -126,7 +126,7 @@ connect(){this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,th
 let e=Math.min(8e3,1e3*2**Math.max(0,this.attempt-1))
 ;this.timer=setTimeout(()=>void this.drop(),e)
 }
-receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeSecond(),this.schedule(),t.pong||(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
+receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeSecond(),this.schedule(),!t.pong&&!(`board`in t)&&(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
 }
 migrate(e,t){this.socket===e&&(this.options.busy()&&Date.now()<t?setTimeout(()=>this.migrate(e,t),20):(this.closeSocket(),this.options.network.turn+=1,this.options.onDisconnect(),this.connect()))
 }
@@ -138,17 +138,17 @@ closeSocket(){clearTimeout(this.timer),this.closeSecond();
 let e=this.socket
 ;this.socket=null,this.opened=!1,e&&(e.onopen=e.onmessage=e.onclose=null,e.close())
 }
-idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>C.after?Math.random()*C.longest:0}
+idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>C.after?C.shortest+Math.random()*C.spread:0}
 async drop(e){let n=this.opened
 ,r=n&&this.options.busy()&&this.watchdog.spend(performance.now())
 ;if(this.closeSocket(),n&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(r?this.connect():this.retryTimer=setTimeout(()=>this.connect(),t(this.attempt)+this.idleDelay()))
 }
 }
-,w=3e3
-,T=e=>`${e.seq} ${e.at} ${e.type}`
-,E=0
-;function D(){return E=Math.max(E+1,Date.now()*1e3)}
-var O=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
+,ne=3e3
+,w=e=>`${e.seq} ${e.at} ${e.type}`
+,T=0
+;function E(){return T=Math.max(T+1,Date.now()*1e3)}
+var D=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
 let{name:t,store:n}=e
 ;this.knownSeq=n.get(`${t}.seq`)??0;
 let r=n.keys(`${t}.out.`).map(e=>n.get(e))
@@ -157,17 +157,17 @@ let r=n.keys(`${t}.out.`).map(e=>n.get(e))
 get from(){return this.verifyFailed?this.seq:Math.max(0,this.seq-1)}
 resume(){let{from:e}=this
 ;return this.unverified=this.seq>0&&!this.verifyFailed,this.verifyFailed=!1,e}
-matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===T(e))}
-accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,T(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
+matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===w(e))}
+accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,w(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
 let t=this.outbox.find(t=>t.seq===e.seq||e.id&&t.frame.id===e.id)
 ;this.options.onEvent(e),t&&this.remove(t)
 }
 post(t){let n={...t,id:t.id??(this.options.uid??e)()}
 ;(t.op===`send`||t.op===`notice`)&&(n.after=Math.min(n.after??1/0,this.knownSeq));
-let r={n:D(),at:new Date().toISOString(),frame:n,state:`sending`}
+let r={n:E(),at:new Date().toISOString(),frame:n,state:`sending`}
 ;return this.outbox.push(r),this.persist(r),this.changed(),this.live||this.options.onOffline?.(),n.id}
 connected(){this.live=!0,clearTimeout(this.verifyTimer),this.verifyTimer=setTimeout(()=>{this.unverified&&(this.verifyFailed=!0,this.options.onUnverified())
-},w),this.sendNext()
+},ne),this.sendNext()
 }
 get busy(){return this.live&&this.inFlight!==null}
 disconnected(){this.live=!1,this.inFlight=null
@@ -209,7 +209,7 @@ unpersist(e){this.options.store.remove(`${this.options.name}.out.${e.n}`)
 changed(){this.options.onOutbox(this.outbox),this.sendNext()
 }
 }
-;function ne(e,t){if(t.event&&!e.matchesHistory(t.event))e.rewind();
+;function O(e,t){if(t.event&&!e.matchesHistory(t.event))e.rewind();
 else if(t.event)e.accept(t.event);
 else if(t.ack)e.acknowledge(t.ack);
 else if(t.refused)e.reject(t.refused);
@@ -232,7 +232,7 @@ probe(){this.socket.probe()
 }
 transmit(e){this.polling?this.post(e):this.socket.send(e)
 }
-receive(e){e.typing?this.options.onTyping(e.typing):ne(this.options.thread,e)
+receive(e){e.typing?this.options.onTyping(e.typing):O(this.options.thread,e)
 }
 async onLost(e){if(this.polling)return n(3e4).then(()=>!0);if(this.options.onState(`reconnecting`),e<3||e%3!=0)return!0;try{await this.fetch(0)
 }catch(e){return!this.stopIfFatal(e)}return this.stopped||this.poll(),!0}
@@ -301,7 +301,7 @@ async read(){let{turn:e}=this
 ,z=8e3
 ,B=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map,this.markedRead=0;
 let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
-;this.options=e,this.session=t,this.thread=new O({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
+;this.options=e,this.session=t,this.thread=new D({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
 },onUnverified:i,...a&&{onOffline:a}})
 }
 isMine(e){return e!==void 0&&this.mine.has(e)}

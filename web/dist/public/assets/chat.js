@@ -719,7 +719,7 @@ measure(e,t){e!==null&&(this.responseTime+=(Math.min(ho,t-e)-this.responseTime)/
 }
 }
 ,ns={visible:1500,hidden:25e3}
-,rs={after:15e3,longest:3e3}
+,rs={after:15e3,shortest:500,spread:2500}
 ,is=1
 ,as=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new ts(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
@@ -750,7 +750,7 @@ connect(){this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,th
 let e=Math.min(8e3,1e3*2**Math.max(0,this.attempt-1))
 ;this.timer=setTimeout(()=>void this.drop(),e)
 }
-receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeSecond(),this.schedule(),t.pong||(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
+receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeSecond(),this.schedule(),!t.pong&&!(`board`in t)&&(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
 }
 migrate(e,t){this.socket===e&&(this.options.busy()&&Date.now()<t?setTimeout(()=>this.migrate(e,t),20):(this.closeSocket(),this.options.network.turn+=1,this.options.onDisconnect(),this.connect()))
 }
@@ -762,7 +762,7 @@ closeSocket(){clearTimeout(this.timer),this.closeSecond();
 let e=this.socket
 ;this.socket=null,this.opened=!1,e&&(e.onopen=e.onmessage=e.onclose=null,e.close())
 }
-idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>rs.after?Math.random()*rs.longest:0}
+idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>rs.after?rs.shortest+Math.random()*rs.spread:0}
 async drop(e){let t=this.opened
 ,n=t&&this.options.busy()&&this.watchdog.spend(performance.now())
 ;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),ga(this.attempt)+this.idleDelay()))

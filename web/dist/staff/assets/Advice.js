@@ -1,2 +1,2 @@
-import{b as e,et as t,ln as n,tt as r}from"./shared.js";import{r as i}from"./Fold.js";function a({text:a,section:o=`channel`}){return n(i,{section:o,name:e.value.name,lang:t(a),text:r(a).replace(/(run) `holdfast channel try NAME --register`/gi,(e,t)=>`${t===`Run`?`Choose`:`choose`} “Register at the provider” under Connect`)})}
+import{ct as e,gn as t,st as n,w as r}from"./shared.js";import{r as i}from"./Fold.js";function a({text:a,section:o=`channel`}){return t(i,{section:o,name:r.value.name,lang:n(a),text:e(a).replace(/(run) `holdfast channel try NAME --register`/gi,(e,t)=>`${t===`Run`?`Choose`:`choose`} “Register at the provider” under Connect`)})}
 export{a as t};

@@ -1,19 +1,19 @@
-import{Fr as e,Mr as t,Nr as n,Rt as r,ln as i,lt as a}from"./shared.js";import{D as o,S as s,a as c,i as l,n as u}from"./figures.js";import{i as d,n as f,t as p}from"./scales.js";function m({axis:t,controls:n,...d}){let{slots:f,series:p,title:m,target:h,kind:g}=d
+import{Gr as e,Gt as t,Hr as n,Ur as r,gn as i,gt as a}from"./shared.js";import{D as o,S as s,a as c,i as l,n as u}from"./figures.js";import{i as d,n as f,t as p}from"./scales.js";function m({axis:n,controls:r,...d}){let{slots:f,series:p,title:m,target:h,kind:g}=d
 ,[_,v]=e(!1)
 ,[b,x]=e(-1)
 ,S=({name:e,isProvisional:t})=>t?`${e} (${o(`chart.provisional`)})`:e
 ,C=f[b]
-,w=i(a,{small:!0,bare:!0,icon:r,"aria-pressed":_,onClick:()=>v(!_),children:o(`chart.table`)})
+,w=i(a,{small:!0,bare:!0,icon:t,"aria-pressed":_,onClick:()=>v(!_),children:o(`chart.table`)})
 ,T=()=>f.map((e,t)=>({key:String(t),name:S(e),cells:p.flatMap(({cells:e})=>e[t]??[])}))
-;return i(l,{...d,note:C?S(C):d.note,controls:[n,w],children:_?i(`div`,{class:`chart`,children:i(u,{label:m,name:t,columns:p,rows:T()})}):i(`div`,{class:`chart`,children:[i(`ul`,{class:`legend`,children:[p.map(({key:e,title:t,definition:n,mark:r,color:a,cells:o})=>i(`li`,{class:`key-${r} ${a}`,children:[i(c,{definition:n,children:t}),` `,i(`b`,{children:o[b]?.text})]},e)),h!=null&&i(`li`,{class:`key-line target`,children:o(`target.is`,{target:s(h,g)})})]}),i(y,{...d,label:o(`chart.image`,{title:m}),onHover:x})]})})}
+;return i(l,{...d,note:C?S(C):d.note,controls:[r,w],children:_?i(`div`,{class:`chart`,children:i(u,{label:m,name:n,columns:p,rows:T()})}):i(`div`,{class:`chart`,children:[i(`ul`,{class:`legend`,children:[p.map(({key:e,title:t,definition:n,mark:r,color:a,cells:o})=>i(`li`,{class:`key-${r} ${a}`,children:[i(c,{definition:n,children:t}),` `,i(`b`,{children:o[b]?.text})]},e)),h!=null&&i(`li`,{class:`key-line target`,children:o(`target.is`,{target:s(h,g)})})]}),i(y,{...d,label:o(`chart.image`,{title:m}),onHover:x})]})})}
 var h=184
 ,g={top:8,right:12,bottom:22,left:52}
 ,_=44
 ,v=12
-;function y(r){let{slots:a,series:o,kind:c,target:l,strides:u,labelWidth:m=64,label:y,onHover:x}=r
-,S=t(null)
+;function y(t){let{slots:a,series:o,kind:c,target:l,strides:u,labelWidth:m=64,label:y,onHover:x}=t
+,S=n(null)
 ,[C,w]=e(600)
-;n(()=>{let e=new ResizeObserver(([e])=>e&&w(e.contentRect.width))
+;r(()=>{let e=new ResizeObserver(([e])=>e&&w(e.contentRect.width))
 ;return S.current&&e.observe(S.current),()=>e.disconnect()},[]);
 let T=o.filter(({mark:e})=>e===`bar`)
 ,E=o.filter(({mark:e})=>e===`line`)

@@ -1,8 +1,8 @@
-import{Sr as e,ln as t,lt as n,wt as r,yt as i}from"./shared.js";import{lt as a}from"./words.js";function o({text:o,label:s}){let c=e(null)
+import{Et as e,Mr as t,gn as n,gt as r,jt as i}from"./shared.js";import{lt as a}from"./words.js";function o({text:o,label:s}){let c=t(null)
 ;if(!navigator.clipboard)return null;let l=async()=>{let e=await navigator.clipboard.writeText(o).then(()=>!0,()=>!1)
 ;c.value={text:o,succeeded:e}
 }
 ,u=c.value?.text===o?c.value:null
-;return t(n,{small:!0,icon:u?.succeeded?i:r,title:s,onClick:()=>void l(),children:t(`span`,{"aria-live":`polite`,children:a(u?u.succeeded?`copy.done`:`copy.failed`:`copy`)})})}
-function s({text:e,label:n}){return t(`div`,{class:`admin-copy`,role:`group`,"aria-label":n,children:[t(`code`,{class:`grow`,children:e}),t(o,{text:e,label:n})]})}
+;return n(r,{small:!0,icon:u?.succeeded?e:i,title:s,onClick:()=>void l(),children:n(`span`,{"aria-live":`polite`,children:a(u?u.succeeded?`copy.done`:`copy.failed`:`copy`)})})}
+function s({text:e,label:t}){return n(`div`,{class:`admin-copy`,role:`group`,"aria-label":t,children:[n(`code`,{class:`grow`,children:e}),n(o,{text:e,label:t})]})}
 export{s as n,o as t};

@@ -1,97 +1,97 @@
-import{Ct as e,Et as t,Ir as n,Ln as r,Lr as i,Lt as a,Mr as o,Ot as s,Rt as c,Sr as l,St as u,X as ee,Z as d,Zn as te,b as f,cr as p,kn as m,ln as h,lt as g,nt as _,on as v,or as y,rt as b,yt as x}from"./shared.js";import{A as S,D as ne,H as C,I as re,T as w,W as T,_ as E,a as D,c as ie,f as O,g as k,i as A,it as j,k as ae,lt as M,n as oe,rt as N,u as P,x as F}from"./words.js";import{a as I,n as se,s as ce,t as L}from"./Link.js";import{t as R}from"./Loaded.js";import{t as z}from"./Notice.js";import{t as B}from"./Sheet.js";import{t as le}from"./Fold.js";import{t as V}from"./Consequences.js";import{n as ue,t as de}from"./Copy.js";var H=400
-,U={same:` `,added:`+`,removed:`-`}
-,et=({hunks:e})=>e.flatMap(({old_start:e,new_start:t,lines:n})=>{let r=e=>n.filter(({kind:t})=>t!==e).length
-;return[`@@ -${e},${r(`added`)} +${t},${r(`removed`)} @@`,...n.map(({kind:e,text:t})=>U[e]+t)]}).join(`
+import{At as e,Et as t,Ft as n,Gt as r,Hr as i,Kr as a,Mr as o,Nt as s,Wt as c,gn as l,gr as u,gt as d,it as f,kt as p,lt as m,pn as h,qn as ee,qr as g,rt as te,sr as ne,ut as _,vr as v,w as re,zn as y}from"./shared.js";import{A as b,D as ie,H as x,I as ae,T as S,W as C,_ as w,a as T,c as oe,f as E,g as D,i as O,it as k,k as se,lt as A,n as ce,rt as j,u as M,x as N}from"./words.js";import{a as P,n as le,s as ue,t as F}from"./Link.js";import{t as I}from"./Loaded.js";import{t as L}from"./Notice.js";import{t as R}from"./Sheet.js";import{t as de}from"./Fold.js";import{t as z}from"./Consequences.js";import{n as et,t as tt}from"./Copy.js";var B=400
+,V={same:` `,added:`+`,removed:`-`}
+,nt=({hunks:e})=>e.flatMap(({old_start:e,new_start:t,lines:n})=>{let r=e=>n.filter(({kind:t})=>t!==e).length
+;return[`@@ -${e},${r(`added`)} +${t},${r(`removed`)} @@`,...n.map(({kind:e,text:t})=>V[e]+t)]}).join(`
 `)
-;function W({diff:e}){let t=e.hunks.flatMap(({old_start:e,new_start:t,lines:n})=>{let[r,i]=[e,t]
+;function H({diff:e}){let t=e.hunks.flatMap(({old_start:e,new_start:t,lines:n})=>{let[r,i]=[e,t]
 ;return n.map(({kind:e,text:t},n)=>{let a=e===`removed`?r:i
 ;return e!==`added`&&(r+=1),e!==`removed`&&(i+=1),{kind:e,text:t,number:a,isFirst:n===0}})})
-;return t.length===0?null:h(le,{title:M(`change.showText`),reveal:re.value,children:h(`figure`,{class:`admin-diff`,tabIndex:0,dir:`ltr`,"aria-label":M(`change.diff`),children:[t.slice(0,H).map(({kind:e,text:t,number:n,isFirst:r},i)=>h(`div`,{class:`${e} ${r?`first`:``}`,children:[h(`span`,{"aria-hidden":`true`,children:n}),h(`span`,{children:U[e]}),h(`code`,{children:t})]},i)),(e.truncated||t.length>H)&&h(`figcaption`,{children:M(`change.truncated`)})]})})}
-var G=50
-;function K({section:e,path:t,from:n,to:r,only:i}){let a=T(F(e),t)
-,o={label:P(e,t),from:O(a,n),to:O(a,r)}
-;if(i===`fact`||C(a)&&o.from===o.to)return M(`words.replaced`,o);if(r===void 0&&a.default===void 0)return M(`words.removed`,o);if(i===`new`||n===void 0&&a.default===void 0)return M(`words.set`,o);let s=!C(a)&&[`text`,`localized`].includes(a[`x-kind`]??``)
-;return M(s?`words.changedText`:`words.changed`,o)}
-function tt({section:e,name:t,key:n,kind:r,from:i,to:a,secret:o}){let s=A({section:e,name:t})
-;if(!n)return M(`words.entry.${r}`,{entry:s});let c=o||e===`flow`?`fact`:void 0
-;return`${s} · ${K({section:e,path:n.split(`.`),from:i,to:a,only:c})}`}
-function q({changes:e,count:t=e.length}){return h(`ul`,{class:`admin-words`,children:[e.slice(0,G).map((e,t)=>h(`li`,{children:tt(e)},t)),t>G&&h(`li`,{children:M(`words.more`,{count:t-G})})]})}
-var nt=400
-;function rt(){let e=I()
-,t=(e.applied.value?.outcome.version??-1)>=E.value&&!f.value.page
+;return t.length===0?null:l(de,{title:A(`change.showText`),reveal:ae.value,children:l(`figure`,{class:`admin-diff`,tabIndex:0,dir:`ltr`,"aria-label":A(`change.diff`),children:[t.slice(0,B).map(({kind:e,text:t,number:n,isFirst:r},i)=>l(`div`,{class:`${e} ${r?`first`:``}`,children:[l(`span`,{"aria-hidden":`true`,children:n}),l(`span`,{children:V[e]}),l(`code`,{children:t})]},i)),(e.truncated||t.length>B)&&l(`figcaption`,{children:A(`change.truncated`)})]})})}
+var U=50
+;function W({section:e,path:t,from:n,to:r,only:i}){let a=C(N(e),t)
+,o={label:M(e,t),from:E(a,n),to:E(a,r)}
+;if(i===`fact`||x(a)&&o.from===o.to)return A(`words.replaced`,o);if(r===void 0&&a.default===void 0)return A(`words.removed`,o);if(i===`new`||n===void 0&&a.default===void 0)return A(`words.set`,o);let s=!x(a)&&[`text`,`localized`].includes(a[`x-kind`]??``)
+;return A(s?`words.changedText`:`words.changed`,o)}
+function rt({section:e,name:t,key:n,kind:r,from:i,to:a,secret:o}){let s=O({section:e,name:t})
+;if(!n)return A(`words.entry.${r}`,{entry:s});let c=o||e===`flow`?`fact`:void 0
+;return`${s} · ${W({section:e,path:n.split(`.`),from:i,to:a,only:c})}`}
+function G({changes:e,count:t=e.length}){return l(`ul`,{class:`admin-words`,children:[e.slice(0,U).map((e,t)=>l(`li`,{children:rt(e)},t)),t>U&&l(`li`,{children:A(`words.more`,{count:t-U})})]})}
+var it=400
+;function at(){let e=P()
+,t=(e.applied.value?.outcome.version??-1)>=w.value&&!re.value.page
 ,n=e.entries.value.length>0
-;return!n&&!t&&!e.lostSecrets.value?null:h(`aside`,{class:`admin-change`,id:`change`,"aria-label":M(`change.title`),children:[e.lostSecrets.value&&h(z,{kind:`warning`,children:M(`change.lostSecrets`)}),h(n?it:at,{draft:e})]})}
-function it({draft:e}){let n=e.entries.value
-,{outcome:r,entries:a}=e.check.value??{}
-,o=e.intervening.value
-,s=l(!1)
-,u=s.value||e.hasConflicts.value
-;return h(i,{children:[h(`div`,{class:`details ${u?`open`:``}`,tabIndex:0,role:`group`,"aria-label":M(`change.title`),children:[u&&h(`h2`,{children:M(`change.title`)}),r&&h(V,{outcome:{...r,errors:e.errors.value},entries:a}),u&&n.map(e=>h(st,{entry:e},`${e.section} ${e.name}`)),o&&h(z,{children:[h(`p`,{role:`status`,children:M(`change.intervening`,{version:o.version})}),u&&h(q,{changes:o.changes})]}),u&&r&&h(W,{diff:r.diff}),w.value?h(z,{children:M(`readOnly`)}):u&&h(J,{note:e.note})]}),h(ut,{draft:e,children:h(g,{bare:!0,icon:u?t:c,"aria-expanded":u,onClick:()=>s.value=!s.value,children:h(`b`,{children:M(`change.pending`,{count:n.length})})})})]})}
-function at({draft:e}){let t=e.applied.value
-,r=o(null)
-;if(n(()=>{document.activeElement===document.body&&r.current?.focus()
-},[t]),!t)return null;let{version:i,applied:a}=t.outcome
-;return h(`div`,{class:`row wrap`,children:[h(`p`,{class:`row`,role:`status`,tabIndex:-1,ref:r,children:[h(x,{}),M(a?`change.applied`:`change.same`,{version:i})]}),h(L,{to:{page:`versions`,version:String(i)},children:M(`change.review`)})]})}
-function ot(){let e=I()
+;return!n&&!t&&!e.lostSecrets.value?null:l(`aside`,{class:`admin-change`,id:`change`,"aria-label":A(`change.title`),children:[e.lostSecrets.value&&l(L,{kind:`warning`,children:A(`change.lostSecrets`)}),l(n?ot:st,{draft:e})]})}
+function ot({draft:e}){let t=e.entries.value
+,{outcome:n,entries:i}=e.check.value??{}
+,a=e.intervening.value
+,c=o(!1)
+,u=c.value||e.hasConflicts.value
+;return l(g,{children:[l(`div`,{class:`details ${u?`open`:``}`,tabIndex:0,role:`group`,"aria-label":A(`change.title`),children:[u&&l(`h2`,{children:A(`change.title`)}),n&&l(z,{outcome:{...n,errors:e.errors.value},entries:i}),u&&t.map(e=>l(lt,{entry:e},`${e.section} ${e.name}`)),a&&l(L,{children:[l(`p`,{role:`status`,children:A(`change.intervening`,{version:a.version})}),u&&l(G,{changes:a.changes})]}),u&&n&&l(H,{diff:n.diff}),S.value?l(L,{children:A(`readOnly`)}):u&&l(K,{note:e.note})]}),l(en,{draft:e,children:l(d,{bare:!0,icon:u?s:r,"aria-expanded":u,onClick:()=>c.value=!c.value,children:l(`b`,{children:A(`change.pending`,{count:t.length})})})})]})}
+function st({draft:e}){let n=e.applied.value
+,r=i(null)
+;if(a(()=>{document.activeElement===document.body&&r.current?.focus()
+},[n]),!n)return null;let{version:o,applied:s}=n.outcome
+;return l(`div`,{class:`row wrap`,children:[l(`p`,{class:`row`,role:`status`,tabIndex:-1,ref:r,children:[l(t,{}),A(s?`change.applied`:`change.same`,{version:o})]}),l(F,{to:{page:`versions`,version:String(o)},children:A(`change.review`)})]})}
+function ct(){let e=P()
 ,t=e.applied.value
-;return t?.keys.length?h(b,{title:M(`key.title`),onClose:()=>e.applied.value={...t,keys:[]},children:[h(`p`,{children:M(`key.once`)}),t.keys.map(({name:e,key:t})=>h(`div`,{class:`labelled`,children:[h(`b`,{children:e}),h(ue,{text:t,label:e})]},e))]}):null}
-function st({entry:t}){let n=I()
+;return t?.keys.length?l(_,{title:A(`key.title`),onClose:()=>e.applied.value={...t,keys:[]},children:[l(`p`,{children:A(`key.once`)}),t.keys.map(({name:e,key:t})=>l(`div`,{class:`labelled`,children:[l(`b`,{children:e}),l(et,{text:t,label:e})]},e))]}):null}
+function lt({entry:t}){let n=P()
 ,{section:r,name:i,base:a,values:o,conflicts:s}=t
-,c=A(t)
-,l=e=>r===`flow`?M(`words.steps`):K({section:r,path:e,from:j(a,e),to:j(o,e),only:a?void 0:`new`})
-;return h(`div`,{class:`entry`,children:[h(`div`,{class:`row`,children:[h(`h3`,{class:`grow`,children:h(L,{to:i?{section:r,name:i}:{section:r},children:M(`words.entry.${o?a?`changed`:`added`:`removed`}`,{entry:c})})}),h(g,{bare:!0,small:!0,icon:e,iconLabel:M(`change.undo`,{entry:c}),onClick:()=>n.revert(t,[])})]}),h(`ul`,{class:`admin-words`,children:ce(t).slice(0,r===`flow`?1:void 0).filter(e=>!ie(r,e)).map(e=>h(`li`,{children:l(e)},N(e)))}),s.map(e=>h(ct,{entry:t,path:e},N(e)))]})}
-function ct({entry:e,path:t}){let n=I()
+,c=O(t)
+,u=e=>r===`flow`?A(`words.steps`):W({section:r,path:e,from:k(a,e),to:k(o,e),only:a?void 0:`new`})
+;return l(`div`,{class:`entry`,children:[l(`div`,{class:`row`,children:[l(`h3`,{class:`grow`,children:l(F,{to:i?{section:r,name:i}:{section:r},children:A(`words.entry.${o?a?`changed`:`added`:`removed`}`,{entry:c})})}),l(d,{bare:!0,small:!0,icon:e,iconLabel:A(`change.undo`,{entry:c}),onClick:()=>n.revert(t,[])})]}),l(`ul`,{class:`admin-words`,children:ue(t).slice(0,r===`flow`?1:void 0).filter(e=>!oe(r,e)).map(e=>l(`li`,{children:u(e)},j(e)))}),s.map(e=>l(ut,{entry:t,path:e},j(e)))]})}
+function ut({entry:e,path:t}){let n=P()
 ,{section:r,base:i,values:a}=e
 ,o=t.length>0&&r!==`flow`
-,s=T(F(r),t)
-,c=(e,n)=>o?`${M(e)}: ${O(s,j(n,t))}`:M(e)
-,l=o?P(r,t):A(e)
-;return h(z,{kind:`error`,children:[h(`p`,{children:M(i?`conflict.changed`:`conflict.deleted`,{label:l})}),r===`flow`&&i&&h(`textarea`,{class:`field`,readOnly:!0,rows:6,"aria-label":M(`conflict.theirText`),value:String(i.toml)}),h(`div`,{class:`choices-of-conflict`,children:[h(g,{small:!0,onClick:()=>n.keep(e,t),children:c(`conflict.mine`,a)}),h(g,{small:!0,onClick:()=>n.revert(e,t),children:c(`conflict.theirs`,i)})]})]})}
-function lt(e){let{outcome:t,problem:n}=e.check.value??{}
-;if(e.applying.value!==`no`)return{Icon:u,text:M(`change.${e.applying.value}`)};if(!e.isChecked.value)return{Icon:u,text:M(`change.checking`)};if(n)return{Icon:v,text:D(n.details)};if(e.hasConflicts.value)return{Icon:v,text:M(`change.conflicts`)};let r=e.errors.value.length
-,i=t?t.warnings.length+t.retention.length+Number(t.removes_own_access):0
-;return r>0?{Icon:v,text:M(`change.errors`,{count:r})}:t?.errors.length?{Icon:s,text:M(`change.incomplete`),isIncomplete:!0}:{Icon:x,text:i>0?M(`change.warnings`,{count:i}):M(`change.valid`),isValid:!0}}
-function ut({draft:e,children:t}){let{Icon:n,text:r,isValid:i,isIncomplete:a}=lt(e)
-,o=l(!1)
-,s=e.check.value?.outcome?.diff
-,c=e.applyProblem.value
-;return h(`form`,{onSubmit:t=>{t.preventDefault(),a&&(e.showsMissing.value=!0),i&&!w.value&&e.apply()
-},children:[t,h(`p`,{class:`verdict soft`,role:`status`,children:[h(n,{size:`small`}),r]}),h(_,{text:c?D(c.details):``}),h(`div`,{class:`row wrap`,children:[w.value?s&&i&&h(de,{text:et(s),label:M(`change.diff`)}):h(g,{type:`submit`,primary:!0,disabled:!i&&!a,children:M(`change.apply`)}),h(g,{disabled:e.applying.value!==`no`,onClick:()=>{o.value&&e.discard(),o.value=!0
-},onBlur:()=>o.value=!1,children:M(o.value?`change.discardAll`:`change.discard`)})]})]})}
-function J({note:e}){return ne.value<3?null:h(`label`,{class:`labelled`,children:[h(`span`,{class:`soft small-text`,children:M(`change.note`)}),h(`input`,{class:`field`,dir:`auto`,maxLength:nt,value:e.value,onInput:({currentTarget:t})=>e.value=t.value})]})}
-function Y(){let e=l([])
+,s=C(N(r),t)
+,c=(e,n)=>o?`${A(e)}: ${E(s,k(n,t))}`:A(e)
+,u=o?M(r,t):O(e)
+;return l(L,{kind:`error`,children:[l(`p`,{children:A(i?`conflict.changed`:`conflict.deleted`,{label:u})}),r===`flow`&&i&&l(`textarea`,{class:`field`,readOnly:!0,rows:6,"aria-label":A(`conflict.theirText`),value:String(i.toml)}),l(`div`,{class:`choices-of-conflict`,children:[l(d,{small:!0,onClick:()=>n.keep(e,t),children:c(`conflict.mine`,a)}),l(d,{small:!0,onClick:()=>n.revert(e,t),children:c(`conflict.theirs`,i)})]})]})}
+function dt(e){let{outcome:r,problem:i}=e.check.value??{}
+;if(e.applying.value!==`no`)return{Icon:p,text:A(`change.${e.applying.value}`)};if(!e.isChecked.value)return{Icon:p,text:A(`change.checking`)};if(i)return{Icon:h,text:T(i.details)};if(e.hasConflicts.value)return{Icon:h,text:A(`change.conflicts`)};let a=e.errors.value.length
+,o=r?r.warnings.length+r.retention.length+Number(r.removes_own_access):0
+;return a>0?{Icon:h,text:A(`change.errors`,{count:a})}:r?.errors.length?{Icon:n,text:A(`change.incomplete`),isIncomplete:!0}:{Icon:t,text:o>0?A(`change.warnings`,{count:o}):A(`change.valid`),isValid:!0}}
+function en({draft:e,children:t}){let{Icon:n,text:r,isValid:i,isIncomplete:a}=dt(e)
+,s=o(!1)
+,c=e.check.value?.outcome?.diff
+,u=e.applyProblem.value
+;return l(`form`,{onSubmit:t=>{t.preventDefault(),a&&(e.showsMissing.value=!0),i&&!S.value&&e.apply()
+},children:[t,l(`p`,{class:`verdict soft`,role:`status`,children:[l(n,{size:`small`}),r]}),l(m,{text:u?T(u.details):``}),l(`div`,{class:`row wrap`,children:[S.value?c&&i&&l(tt,{text:nt(c),label:A(`change.diff`)}):l(d,{type:`submit`,primary:!0,disabled:!i&&!a,children:A(`change.apply`)}),l(d,{disabled:e.applying.value!==`no`,onClick:()=>{s.value&&e.discard(),s.value=!0
+},onBlur:()=>s.value=!1,children:A(s.value?`change.discardAll`:`change.discard`)})]})]})}
+function K({note:e}){return ie.value<3?null:l(`label`,{class:`labelled`,children:[l(`span`,{class:`soft small-text`,children:A(`change.note`)}),l(`input`,{class:`field`,dir:`auto`,maxLength:it,value:e.value,onInput:({currentTarget:t})=>e.value=t.value})]})}
+function q(){let e=o([])
 ;return{cursors:e,cursor:e.value.at(-1)}}
-function X({pages:{cursors:e},next:t}){return!t&&e.value.length===0?null:h(`div`,{class:`row`,children:[h(g,{small:!0,"aria-disabled":e.value.length===0,onClick:()=>e.value=e.value.slice(0,-1),children:M(`list.previous`)}),h(`span`,{class:`soft`,role:`status`,children:M(`list.page`,{page:e.value.length+1})}),h(g,{small:!0,"aria-disabled":!t,onClick:()=>{t&&t!==e.value.at(-1)&&(e.value=[...e.value,t])
-},children:M(`list.next`)})]})}
-function Z({kind:e,version:t,onClose:n}){let a=l(t).peek()
-,o=`POST /v1/admin/config/${e}`
-,s=E.value
-,c={header:{"If-Match":String(s)},timeoutMs:k}
-,u=d(()=>S(m(o,{...c,query:{dry_run:!0},body:{version:a}})),String(s))
-,f=l(``)
-,{busy:p,error:g,run:_}=ee(D)
-,v=u.data.value
-,y=async()=>{let e={...c.header,"Idempotency-Key":te()}
-,t={version:a,note:f.value.trim()||void 0}
-,i=await S(r(o,{...c,header:e,body:t}))
-;ae(i.version),n(),se({page:`versions`,version:String(i.version)})
+function J({pages:{cursors:e},next:t}){return!t&&e.value.length===0?null:l(`div`,{class:`row`,children:[l(d,{small:!0,"aria-disabled":e.value.length===0,onClick:()=>e.value=e.value.slice(0,-1),children:A(`list.previous`)}),l(`span`,{class:`soft`,role:`status`,children:A(`list.page`,{page:e.value.length+1})}),l(d,{small:!0,"aria-disabled":!t,onClick:()=>{t&&t!==e.value.at(-1)&&(e.value=[...e.value,t])
+},children:A(`list.next`)})]})}
+function Y({kind:e,version:t,onClose:n}){let r=o(t).peek()
+,i=`POST /v1/admin/config/${e}`
+,a=w.value
+,s={header:{"If-Match":String(a)},timeoutMs:D}
+,c=f(()=>b(y(i,{...s,query:{dry_run:!0},body:{version:r}})),String(a))
+,u=o(``)
+,{busy:d,error:p,run:m}=te(T)
+,h=c.data.value
+,v=async()=>{let e={...s.header,"Idempotency-Key":ne()}
+,t={version:r,note:u.value.trim()||void 0}
+,a=await b(ee(i,{...s,header:e,body:t}))
+;se(a.version),n(),le({page:`versions`,version:String(a.version)})
 }
-;return h(b,{title:M(`restore.${e}`,{version:a}),action:w.value?void 0:M(`change.apply`),disabled:p.value||!v||v.errors.length>0||v.version===s,error:g.value,onSubmit:()=>void _(y),onClose:n,children:[e===`rollback`&&h(`p`,{class:`soft`,children:M(`restore.explain`)}),h(R,{resource:u,children:e=>h(i,{children:[e.version===s&&!e.errors.length&&h(`p`,{children:M(`change.same`,{version:s})}),h(q,{changes:e.changes,count:e.change_count}),h(W,{diff:e.diff}),h(V,{outcome:e})]})}),w.value?h(z,{children:M(`readOnly`)}):h(J,{note:f})]})}
-var Q=e=>m(`GET /v1/admin/config/versions/{version}`,{path:{version:e},timeoutMs:k})
-,dt=[`seed`,`apply`,`console`,`import`,`rollback`,`reapply`]
-;function en(e){let t=dt.find(t=>t===e)
-;return t?M(`source.${t}`):e}
-var $=(e=``)=>e.replace(/^agent:/,``).replace(/^key:/,`${oe(`key`)} `)
-;function tn(){let e=Y()
+;return l(_,{title:A(`restore.${e}`,{version:r}),action:S.value?void 0:A(`change.apply`),disabled:d.value||!h||h.errors.length>0||h.version===a,error:p.value,onSubmit:()=>void m(v),onClose:n,children:[e===`rollback`&&l(`p`,{class:`soft`,children:A(`restore.explain`)}),l(I,{resource:c,children:e=>l(g,{children:[e.version===a&&!e.errors.length&&l(`p`,{children:A(`change.same`,{version:a})}),l(G,{changes:e.changes,count:e.change_count}),l(H,{diff:e.diff}),l(z,{outcome:e})]})}),S.value?l(L,{children:A(`readOnly`)}):l(K,{note:u})]})}
+var X=e=>y(`GET /v1/admin/config/versions/{version}`,{path:{version:e},timeoutMs:D})
+,tn=[`seed`,`apply`,`console`,`import`,`rollback`,`reapply`]
+;function Z(e){let t=tn.find(t=>t===e)
+;return t?A(`source.${t}`):e}
+var Q=(e=``)=>e.replace(/^agent:/,``).replace(/^key:/,`${ce(`key`)} `)
+;function nn(){let e=q()
 ,{cursor:t}=e
-,n=d(()=>m(`GET /v1/admin/config/versions`,{query:{cursor:t}}),t??``,E.value)
-;return h(B,{title:M(`page.versions`),children:[h(R,{resource:n,children:({versions:e})=>h(`table`,{class:`admin-table`,children:[h(`thead`,{children:h(`tr`,{children:[`version`,`time`,`author`,`source`,`note`].map(e=>h(`th`,{children:M(`versions.${e}`)},e))})}),h(`tbody`,{children:e.map(({version:e,time:t,author:n,source:r,note:i})=>h(`tr`,{children:[h(`td`,{children:[h(L,{to:{page:`versions`,version:String(e)},children:M(`versions.number`,{version:e})}),` `,e===E.value&&h(`span`,{class:`chip`,children:M(`versions.active`)})]}),h(`td`,{children:t&&y(t)}),h(`td`,{children:$(n)}),h(`td`,{children:en(r)}),h(`td`,{dir:`auto`,children:i})]},e))})]})}),h(X,{pages:e,next:n.data.value?.cursor})]})}
-function nn({version:e}){let t=d(()=>Q(e),String(e))
-,n=l(!1)
-,r=e===E.value
-,o=r?e-1:e
-,s=t.data.value&&o>0&&h(g,{small:!0,icon:a,onClick:()=>n.value=!0,children:M(`restore.rollback`,{version:o})})
-;return h(B,{title:M(`versions.number`,{version:e}),parent:h(L,{to:{page:`versions`},children:M(`page.versions`)}),actions:s,children:[h(R,{resource:t,children:e=>h(i,{children:[h(`p`,{class:`soft`,children:[r&&M(`versions.active`),e.time&&p(e.time),$(e.author),en(e.source)].filter(Boolean).join(` · `)}),e.note&&h(`p`,{dir:`auto`,children:e.note}),h(rn,{detail:e}),h(q,{changes:e.changes,count:e.change_count}),h(W,{diff:e.diff})]})}),n.value&&h(Z,{kind:`rollback`,version:o,onClose:()=>n.value=!1})]})}
-function rn({detail:{version:e,overwritten:t}}){let n=l(!1)
-;return t?.changes.length?h(z,{kind:`warning`,children:[h(`div`,{class:`admin-rows`,children:[h(`p`,{children:M(`restore.overwritten`,{version:e,versions:t.versions.map(e=>e.version).join(`, `),count:t.versions.length})}),h(q,{changes:t.changes,count:t.change_count}),h(g,{small:!0,onClick:()=>n.value=!0,children:M(`restore.reapply`)})]}),n.value&&h(Z,{kind:`reapply`,version:e,onClose:()=>n.value=!1})]}):null}
-export{Q as a,ot as c,$ as i,rt as l,nn as n,X as o,tn as r,Y as s,rn as t,q as u};
+,n=f(()=>y(`GET /v1/admin/config/versions`,{query:{cursor:t}}),t??``,w.value)
+;return l(R,{title:A(`page.versions`),children:[l(I,{resource:n,children:({versions:e})=>l(`table`,{class:`admin-table`,children:[l(`thead`,{children:l(`tr`,{children:[`version`,`time`,`author`,`source`,`note`].map(e=>l(`th`,{children:A(`versions.${e}`)},e))})}),l(`tbody`,{children:e.map(({version:e,time:t,author:n,source:r,note:i})=>l(`tr`,{children:[l(`td`,{children:[l(F,{to:{page:`versions`,version:String(e)},children:A(`versions.number`,{version:e})}),` `,e===w.value&&l(`span`,{class:`chip`,children:A(`versions.active`)})]}),l(`td`,{children:t&&u(t)}),l(`td`,{children:Q(n)}),l(`td`,{children:Z(r)}),l(`td`,{dir:`auto`,children:i})]},e))})]})}),l(J,{pages:e,next:n.data.value?.cursor})]})}
+function rn({version:e}){let t=f(()=>X(e),String(e))
+,n=o(!1)
+,r=e===w.value
+,i=r?e-1:e
+,a=t.data.value&&i>0&&l(d,{small:!0,icon:c,onClick:()=>n.value=!0,children:A(`restore.rollback`,{version:i})})
+;return l(R,{title:A(`versions.number`,{version:e}),parent:l(F,{to:{page:`versions`},children:A(`page.versions`)}),actions:a,children:[l(I,{resource:t,children:e=>l(g,{children:[l(`p`,{class:`soft`,children:[r&&A(`versions.active`),e.time&&v(e.time),Q(e.author),Z(e.source)].filter(Boolean).join(` · `)}),e.note&&l(`p`,{dir:`auto`,children:e.note}),l($,{detail:e}),l(G,{changes:e.changes,count:e.change_count}),l(H,{diff:e.diff})]})}),n.value&&l(Y,{kind:`rollback`,version:i,onClose:()=>n.value=!1})]})}
+function $({detail:{version:e,overwritten:t}}){let n=o(!1)
+;return t?.changes.length?l(L,{kind:`warning`,children:[l(`div`,{class:`admin-rows`,children:[l(`p`,{children:A(`restore.overwritten`,{version:e,versions:t.versions.map(e=>e.version).join(`, `),count:t.versions.length})}),l(G,{changes:t.changes,count:t.change_count}),l(d,{small:!0,onClick:()=>n.value=!0,children:A(`restore.reapply`)})]}),n.value&&l(Y,{kind:`reapply`,version:e,onClose:()=>n.value=!1})]}):null}
+export{X as a,ct as c,Q as i,at as l,rn as n,J as o,nn as r,q as s,$ as t,G as u};

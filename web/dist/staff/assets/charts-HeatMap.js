@@ -1,6 +1,6 @@
-import{b as e,d as t,ln as n,y as r}from"./shared.js";import{C as i,D as a,E as o,S as s,f as c,i as l,r as u,y as d}from"./figures.js";import{r as f}from"./scales.js";var p=[1,2,3,4,5,6,7]
+import{C as e,d as t,gn as n,w as r}from"./shared.js";import{C as i,D as a,E as o,S as s,f as c,i as l,r as u,y as d}from"./figures.js";import{r as f}from"./scales.js";var p=[1,2,3,4,5,6,7]
 ,m=Array.from({length:24},(e,t)=>t)
-;function h({view:h,metrics:g}){let _=c(g,e.value.heat)
+;function h({view:h,metrics:g}){let _=c(g,r.value.heat)
 ,v=h.kind(_)
 ,y=(h.data.weekdays?.rows??[]).flatMap(({weekday:e=0,hour:t=0,metrics:n})=>{let r=n[_]??null
 ;return r===null||r===0&&v===`count`?[]:{weekday:e,hour:t,value:r}})
@@ -14,5 +14,5 @@ import{b as e,d as t,ln as n,y as r}from"./shared.js";import{C as i,D as a,E as 
 ,T=S&&{value:s(S.value,v),day:o(S.weekday),hour:d(S.hour)}
 ,E=[T&&a(b?`heat.low`:`heat.peak`,T),C&&a(`target.is`,{target:s(C,v)})]
 ,D=g.map(e=>[e,a(`metric.${e}`)])
-;return n(l,{title:a(`heat.title`),definition:h.column(_).definition,note:E.filter(Boolean).join(` · `),controls:n(u,{label:a(`heat.metric`),value:_,options:D,onChange:e=>r({heat:e})}),children:n(`div`,{class:`scroller`,role:`group`,"aria-label":a(`heat.title`),tabIndex:0,children:n(`table`,{class:`heat-map`,children:[n(`thead`,{children:n(`tr`,{children:[n(`th`,{scope:`col`,children:n(`span`,{class:`unseen`,children:a(`heat.day`)})}),m.map(e=>n(`th`,{scope:`col`,children:i(e)},e))]})}),n(`tbody`,{children:p.map(e=>n(`tr`,{children:[n(`th`,{scope:`row`,children:o(e)}),m.map(t=>w(e,t))]},e))})]})})})}
+;return n(l,{title:a(`heat.title`),definition:h.column(_).definition,note:E.filter(Boolean).join(` · `),controls:n(u,{label:a(`heat.metric`),value:_,options:D,onChange:t=>e({heat:t})}),children:n(`div`,{class:`scroller`,role:`group`,"aria-label":a(`heat.title`),tabIndex:0,children:n(`table`,{class:`heat-map`,children:[n(`thead`,{children:n(`tr`,{children:[n(`th`,{scope:`col`,children:n(`span`,{class:`unseen`,children:a(`heat.day`)})}),m.map(e=>n(`th`,{scope:`col`,children:i(e)},e))]})}),n(`tbody`,{children:p.map(e=>n(`tr`,{children:[n(`th`,{scope:`row`,children:o(e)}),m.map(t=>w(e,t))]},e))})]})})})}
 export{h as HeatMap};

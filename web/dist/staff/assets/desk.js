@@ -1,2 +1,2 @@
-import{Rr as e,br as t,ln as n,tr as r}from"./shared.js";import{t as i}from"./work.js";var a=document.getElementById(`page`)
-;await t(navigator.languages,r),a&&e(n(i,{}),a);
+import{Ar as e,Jr as t,dr as n,gn as r}from"./shared.js";import{t as i}from"./work.js";var a=document.getElementById(`page`)
+;await e(navigator.languages,n),a&&t(r(i,{}),a);

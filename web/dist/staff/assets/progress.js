@@ -1,4 +1,4 @@
-import{Dr as e,Or as t}from"./shared.js";import{L as n}from"./words.js";var r=[`company`,`team`,`widget`,`test`]
+import{Lr as e,Rr as t}from"./shared.js";import{L as n}from"./words.js";var r=[`company`,`team`,`widget`,`test`]
 ,i=t(r.find(e=>e===n.get(`step`))??null)
 ;e(()=>void n.set(`step`,i.value));
 export{i as n,r as t};

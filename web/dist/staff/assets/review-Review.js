@@ -1,11 +1,11 @@
-import{Lr as e,Sr as t,Z as n,_r as r,gr as i,kn as a,ln as o,lt as s,or as c}from"./shared.js";var l={title:`Check for unreadable email: {title}`,help:`Open these in a mail program. To remove one from this list, move or delete it there.`,none:`There is nothing to check.`,loading:`Checking the mailbox…`,failed:`The mailbox cannot be reached. Try again later.`,more:`Show older email`,folder:`Folder: {folder}`,too_large:`Larger than 40 MB`,too_complex:`Too many parts`,malformed:`Damaged`,unreadable:`Damaged, or too many parts`,no_sender:`No sender address`,own_address:`Sent from your own address`,unknown_bounce:`Delivery report for an unknown email`,rejected:`Could not be stored`,unavailable:`The mail server cannot open it`}
-,u=r(l,{de:()=>i(()=>import(`./review-de.js`),[],import.meta.url)})
+import{Dr as e,Er as t,Mr as n,gn as r,gr as i,gt as a,it as o,qr as s,zn as c}from"./shared.js";var l={title:`Check for unreadable email: {title}`,help:`Open these in a mail program. To remove one from this list, move or delete it there.`,none:`There is nothing to check.`,loading:`Checking the mailbox…`,failed:`The mailbox cannot be reached. Try again later.`,more:`Show older email`,folder:`Folder: {folder}`,too_large:`Larger than 40 MB`,too_complex:`Too many parts`,malformed:`Damaged`,unreadable:`Damaged, or too many parts`,no_sender:`No sender address`,own_address:`Sent from your own address`,unknown_bounce:`Delivery report for an unknown email`,rejected:`Could not be stored`,unavailable:`The mail server cannot open it`}
+,u=e(l,{de:()=>t(()=>import(`./review-de.js`),[],import.meta.url)})
 ,d=3e4
-;function f({name:t}){let r=n(()=>a(`GET /v1/channels`,{}),`channels`).data.value?.channels.filter(e=>e.kind===`email`&&(!t||e.name===t))
-;return o(e,{children:r?.map(e=>o(p,{name:e.name,title:e.title},e.name))})}
-function p({name:e,title:n}){let r=t(!1)
-;return o(`details`,{class:`email-review`,onToggle:({currentTarget:e})=>r.value=e.open,children:[o(`summary`,{children:u(`title`,{title:n})}),r.value&&o(m,{name:e})]})}
-function m({name:r,cursor:i}){let f=t(!1)
-,p=n(()=>a(`GET /v1/channels/{name}/review`,{path:{name:r},query:{cursor:i},timeoutMs:d}).catch(()=>`failed`),r).data.value
-;return!p||p===`failed`?o(`p`,{role:`status`,children:u(p??`loading`)}):o(e,{children:[!i&&o(`p`,{class:`soft`,children:u(p.emails.length>0?`help`:`none`)}),o(`ul`,{children:p.emails.map(({reason:e,folder:t,received_at:n,from:r,subject:i},a)=>o(`li`,{children:[o(`b`,{children:u(Object.hasOwn(l,e)?e:`unreadable`)}),o(`p`,{dir:`auto`,children:[r,i].filter(Boolean).join(` · `)}),o(`p`,{class:`soft`,children:[n&&c(n),u(`folder`,{folder:t})].filter(Boolean).join(` · `)})]},a))}),p.cursor&&(f.value?o(m,{name:r,cursor:p.cursor}):o(s,{small:!0,onClick:()=>f.value=!0,children:u(`more`)}))]})}
+;function f({name:e}){let t=o(()=>c(`GET /v1/channels`,{}),`channels`).data.value?.channels.filter(t=>t.kind===`email`&&(!e||t.name===e))
+;return r(s,{children:t?.map(e=>r(p,{name:e.name,title:e.title},e.name))})}
+function p({name:e,title:t}){let i=n(!1)
+;return r(`details`,{class:`email-review`,onToggle:({currentTarget:e})=>i.value=e.open,children:[r(`summary`,{children:u(`title`,{title:t})}),i.value&&r(m,{name:e})]})}
+function m({name:e,cursor:t}){let f=n(!1)
+,p=o(()=>c(`GET /v1/channels/{name}/review`,{path:{name:e},query:{cursor:t},timeoutMs:d}).catch(()=>`failed`),e).data.value
+;return!p||p===`failed`?r(`p`,{role:`status`,children:u(p??`loading`)}):r(s,{children:[!t&&r(`p`,{class:`soft`,children:u(p.emails.length>0?`help`:`none`)}),r(`ul`,{children:p.emails.map(({reason:e,folder:t,received_at:n,from:a,subject:o},s)=>r(`li`,{children:[r(`b`,{children:u(Object.hasOwn(l,e)?e:`unreadable`)}),r(`p`,{dir:`auto`,children:[a,o].filter(Boolean).join(` · `)}),r(`p`,{class:`soft`,children:[n&&i(n),u(`folder`,{folder:t})].filter(Boolean).join(` · `)})]},s))}),p.cursor&&(f.value?r(m,{name:e,cursor:p.cursor}):r(a,{small:!0,onClick:()=>f.value=!0,children:u(`more`)}))]})}
 export{f as default};

@@ -235,10 +235,10 @@ var me={"talk.messages":`Messages`,"talk.pending":`Unsent messages`,"talk.you":`
 ;j.__h&&j.__h(A,t,et||e),et=0;
 var n=A.__H||(A.__H={__:[],__h:[]})
 ;return n.__[t]||(n.__[t]={})}
-function ct(e){return et=1,lt(cn,e)}
+function ct(e){return et=1,lt(sn,e)}
 function lt(e,t,n){var r
 ,i=st(2)
-;return i.t=e,i.__c||(i.__=[n?n(t):cn(void 0,t),function(e){var t=(i.__N||i.__)[0]
+;return i.t=e,i.__c||(i.__=[n?n(t):sn(void 0,t),function(e){var t=(i.__N||i.__)[0]
 ,n=i.t(t,e)
 ;_e(t,n)||(i.__N=[n,i.__[1]],i.__c.setState({}))
 }],i.__c=A,A.__f||(A.__f=!0,A.shouldComponentUpdate=(r=A.shouldComponentUpdate,function(e,t,n){var i=this.__H
@@ -247,48 +247,48 @@ function lt(e,t,n){var r
 ;if(i.__.some(function(e){e.__N&&(a=!0,_e(e.__[0],e.__N[0])||(o=!0))
 }),r){var s=r.call(this,e,t,n)
 ;return a?s||o:s}return!a||o}))),i.__}
-function ut(e,t){var n=st(3)
-;!j.__s&&sn(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,A.__H.__h.push(n))
+function M(e,t){var n=st(3)
+;!j.__s&&on(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,A.__H.__h.push(n))
 }
-function dt(e,t){var n=st(4)
-;!j.__s&&sn(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,A.__h.push(n))
+function ut(e,t){var n=st(4)
+;!j.__s&&on(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,A.__h.push(n))
 }
-function ft(e){return et=5,pt(function(){return{current:e}},[])}
-function pt(e,t){var n=st(7)
-;return sn(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
-function mt(e,t){return et=8,pt(function(){return e},t)}
-function ht(e){var t=A.context[e.__c]
+function dt(e){return et=5,ft(function(){return{current:e}},[])}
+function ft(e,t){var n=st(7)
+;return on(n.__H,t)&&(n.__=e(),n.__H=t),n.__}
+function pt(e,t){return et=8,ft(function(){return e},t)}
+function mt(e){var t=A.context[e.__c]
 ,n=st(9)
 ;return n.c=e,t?(n.__??(n.__=!0,t.sub(A)),t.props.value):e.__}
-function gt(){for(var e=st(11)
+function ht(){for(var e=st(11)
 ,t=A.__v
 ;!e.__;){var n=t.__c||t
 ,r=n.__m||!t.__&&(n.__m=[`P0`,0])
 ;r&&(e.__=r[0]+`-`+r[1]++),t=t.__
 }return e.__}
-function _t(e){for(var t
+function gt(e){for(var t
 ,n=[]
-,r=function(){try{an(t)
+,r=function(){try{rn(t)
 }catch(r){e?j.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw r},n.push(t))
 }}
 ;t=nt.shift();)r();
 nt=n
 }
-function en(){var e
-;do for(_t(1);e=tt.shift();){var t=e.__H
-;if(e.__P&&t)try{t.__h.some(an),t.__h.some(on),t.__h=[]
+function _t(){var e
+;do for(gt(1);e=tt.shift();){var t=e.__H
+;if(e.__P&&t)try{t.__h.some(rn),t.__h.some(an),t.__h=[]
 }catch(n){t.__h=[],j.__e(n,e.__v)
 }}while(nt.length)}
-j.__k=_t,j.__r=function(e){rt&&rt(e);
+j.__k=gt,j.__r=function(e){rt&&rt(e);
 var t=e.__c
 ,n=t.__H
-;n&&(A==t?t.__h=[]:(n.__h.some(an),n.__h.some(on)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
+;n&&(A==t?t.__h=[]:(n.__h.some(rn),n.__h.some(an)),n.__h=[],n.__.some(function(e){e.__N&&(e.__=e.__N),e.u=e.__N=void 0
 })),A=t,he=0
 },j.diffed=function(e){it&&it(e);
 var t=e.__c
-;t&&t.__H&&(t.__H.__h.length&&rn(tt.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
+;t&&t.__H&&(t.__H.__h.length&&nn(tt.push(t)),t.__H.__.some(function(e){e.u&&(e.__H=e.u)
 })),A=null
-},j.__c=function(e,t){t.some(function(e){try{e.__h.some(an),e.__h=e.__h.filter(function(e){return!e.__||on(e)})
+},j.__c=function(e,t){t.some(function(e){try{e.__h.some(rn),e.__h=e.__h.filter(function(e){return!e.__||an(e)})
 }catch(t){e.__h=[function(){throw t}]
 }}),at&&at(e,t)
 },j.unmount=function(e){ot&&ot(e);
@@ -297,174 +297,174 @@ var t
 ,r=e.__c
 ;r&&r.__H&&(r.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;
 n&&=n.__c
-}r.__P=n,rn(nt.push(r))
-}else an(r)
+}r.__P=n,nn(nt.push(r))
+}else rn(r)
 }catch(e){t=e
 }}),r.__H=void 0,t&&j.__e(t,r.__v))
 };
-var tn=typeof requestAnimationFrame==`function`
-;function nn(e){var t=function(){clearTimeout(n),tn&&cancelAnimationFrame(r),setTimeout(e)
+var en=typeof requestAnimationFrame==`function`
+;function tn(e){var t=function(){clearTimeout(n),en&&cancelAnimationFrame(r),setTimeout(e)
 }
 ,n=setTimeout(t,35)
-,r=tn&&requestAnimationFrame(t)
+,r=en&&requestAnimationFrame(t)
 }
-function rn(e){e!=1&&ge==j.requestAnimationFrame||((ge=j.requestAnimationFrame)||nn)(en)
+function nn(e){e!=1&&ge==j.requestAnimationFrame||((ge=j.requestAnimationFrame)||tn)(_t)
 }
-function an(e){var t=e.__c
+function rn(e){var t=e.__c
 ;typeof t==`function`&&(e.__c=void 0,t())
 }
-function on(e){e.__c=e.__()
+function an(e){e.__c=e.__()
 }
-function sn(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!_e(t,e[n])})}
-function cn(e,t){return typeof t==`function`?t(e):t}
-var ln=Symbol.for(`preact-signals`)
-;function un(){if(N>1)N--;
+function on(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!_e(t,e[n])})}
+function sn(e,t){return typeof t==`function`?t(e):t}
+var cn=Symbol.for(`preact-signals`)
+;function ln(){if(P>1)P--;
 else{var e
 ,t=!1
-;for((function(){var e=er
-;for(er=void 0;e!==void 0;){var t=e.S
+;for((function(){var e=_n
+;for(_n=void 0;e!==void 0;){var t=e.S
 ;if(t.v===e.v)for(var n=t.t
 ;n!==void 0;n=n.x)n.i===e.i&&(n.i=t.i);
 e=e.o
-}})();mn!==void 0;){var n=mn
-;for(mn=void 0,hn++;n!==void 0;){var r=n.u
-;if(n.u=void 0,n.f&=-3,!(8&n.f)&&rr(n))try{n.c()
+}})();pn!==void 0;){var n=pn
+;for(pn=void 0,mn++;n!==void 0;){var r=n.u
+;if(n.u=void 0,n.f&=-3,!(8&n.f)&&nr(n))try{n.c()
 }catch(n){t||=(e=n,!0)
 }n=r
-}}if(hn=0,N--,t)throw e}}
-function dn(e){if(N>0)return e();_n=++gn,N++;
-try{return e()}finally{un()
+}}if(mn=0,P--,t)throw e}}
+function un(e){if(P>0)return e();gn=++hn,P++;
+try{return e()}finally{ln()
 }}
-var fn
-,M=void 0
-;function pn(e){var t=M
-,n=fn
-;fn=M=void 0;
-try{return e()}finally{M=t,fn=n
+var dn
+,N=void 0
+;function fn(e){var t=N
+,n=dn
+;dn=N=void 0;
+try{return e()}finally{N=t,dn=n
 }}
-var mn=void 0
-,N=0
+var pn=void 0
+,P=0
+,mn=0
 ,hn=0
 ,gn=0
-,_n=0
-,er=void 0
-,tr=0
-;function nr(e){if(M!==void 0){var t=e.n
-;if(t===void 0||t.t!==M)return t={i:0,S:e,p:M.s,n:void 0,t:M,e:void 0,x:void 0,r:t},M.s!==void 0&&(M.s.n=t),M.s=t,e.n=t,32&M.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=M.s,t.n=void 0,M.s.n=t,M.s=t),t}}
-function P(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
+,_n=void 0
+,er=0
+;function tr(e){if(N!==void 0){var t=e.n
+;if(t===void 0||t.t!==N)return t={i:0,S:e,p:N.s,n:void 0,t:N,e:void 0,x:void 0,r:t},N.s!==void 0&&(N.s.n=t),N.s=t,e.n=t,32&N.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=N.s,t.n=void 0,N.s.n=t,N.s=t),t}}
+function F(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
 }
-P.prototype.brand=ln,P.prototype.h=function(){return!0},P.prototype.S=function(e){var t=this
+F.prototype.brand=cn,F.prototype.h=function(){return!0},F.prototype.S=function(e){var t=this
 ,n=this.t
-;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?pn(function(){var e
+;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?fn(function(){var e
 ;(e=t.W)==null||e.call(t)
 }):n.e=e)
-},P.prototype.U=function(e){var t=this
+},F.prototype.U=function(e){var t=this
 ;if(this.t!==void 0){var n=e.e
 ,r=e.x
-;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&pn(function(){var e
+;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&fn(function(){var e
 ;(e=t.Z)==null||e.call(t)
 }))
-}},P.prototype.subscribe=function(e){var t=this
-;return I(function(){var n=t.value
-;pn(function(){return e(n)})
-},{name:`sub`})},P.prototype.valueOf=function(){return this.value},P.prototype.toString=function(){return this.value+``},P.prototype.toJSON=function(){return this.value},P.prototype.peek=function(){var e=this
-;return pn(function(){return e.value})},Object.defineProperty(P.prototype,"value",{get:function(){var e=nr(this)
-;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(hn>100)throw Error(`Cycle detected`);{let e=this
-;N!==0&&hn===0&&e.l!==_n&&(e.l=_n,er={S:e,v:e.v,i:e.i,o:er})
-}this.v=e,this.i++,tr++,N++;
+}},F.prototype.subscribe=function(e){var t=this
+;return R(function(){var n=t.value
+;fn(function(){return e(n)})
+},{name:`sub`})},F.prototype.valueOf=function(){return this.value},F.prototype.toString=function(){return this.value+``},F.prototype.toJSON=function(){return this.value},F.prototype.peek=function(){var e=this
+;return fn(function(){return e.value})},Object.defineProperty(F.prototype,"value",{get:function(){var e=tr(this)
+;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(mn>100)throw Error(`Cycle detected`);{let e=this
+;P!==0&&mn===0&&e.l!==gn&&(e.l=gn,_n={S:e,v:e.v,i:e.i,o:_n})
+}this.v=e,this.i++,er++,P++;
 try{for(var t=this.t
 ;t!==void 0;t=t.x)t.t.N()
-}finally{un()
+}finally{ln()
 }}}});
-function F(e,t){return new P(e,t)}
-function rr(e){for(var t=e.s
+function I(e,t){return new F(e,t)}
+function nr(e){for(var t=e.s
 ;t!==void 0;t=t.n)if(t.S.i!==t.i||!t.S.h()||t.S.i!==t.i)return!0;return!1}
-function ir(e){for(var t=e.s
+function rr(e){for(var t=e.s
 ;t!==void 0;t=t.n){var n=t.S.n
 ;if(n!==void 0&&(t.r=n),t.S.n=t,t.i=-1,t.n===void 0){e.s=t;
 break}}}
-function ar(e){for(var t=e.s
+function ir(e){for(var t=e.s
 ,n=void 0
 ;t!==void 0;){var r=t.p
 ;t.i===-1?(t.S.U(t),r!==void 0&&(r.n=t.n),t.n!==void 0&&(t.n.p=r)):n=t,t.S.n=t.r,t.r!==void 0&&(t.r=void 0),t=r
 }e.s=n
 }
-function or(e,t){P.call(this,void 0,t),this.x=e,this.s=void 0,this.g=tr-1,this.f=4
+function ar(e,t){F.call(this,void 0,t),this.x=e,this.s=void 0,this.g=er-1,this.f=4
 }
-or.prototype=new P,or.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===tr))return!0;if(this.g=tr,this.f|=1,this.i>0&&!rr(this))return this.f&=-2,!0;var e=M
-;try{ir(this),M=this;
+ar.prototype=new F,ar.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===er))return!0;if(this.g=er,this.f|=1,this.i>0&&!nr(this))return this.f&=-2,!0;var e=N
+;try{rr(this),N=this;
 var t=this.x()
 ;(16&this.f||this.v!==t||this.i===0)&&(this.v=t,this.f&=-17,this.i++)
 }catch(e){this.v=e,this.f|=16,this.i++
-}return M=e,ar(this),this.f&=-2,!0},or.prototype.S=function(e){if(this.t===void 0){this.f|=36;
+}return N=e,ir(this),this.f&=-2,!0},ar.prototype.S=function(e){if(this.t===void 0){this.f|=36;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.S(t)
-}P.prototype.S.call(this,e)
-},or.prototype.U=function(e){if(this.t!==void 0&&(P.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
+}F.prototype.S.call(this,e)
+},ar.prototype.U=function(e){if(this.t!==void 0&&(F.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.U(t)
-}},or.prototype.N=function(){if(!(2&this.f)){this.f|=6;
+}},ar.prototype.N=function(){if(!(2&this.f)){this.f|=6;
 for(var e=this.t
 ;e!==void 0;e=e.x)e.t.N()
-}},Object.defineProperty(or.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=nr(this)
+}},Object.defineProperty(ar.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=tr(this)
 ;if(this.h(),e!==void 0&&(e.i=this.i),16&this.f)throw this.v;return this.v}});
-function sr(e,t){return new or(e,t)}
-function cr(e){var t=e.j
-;if(e.j=void 0,typeof t==`function`){N++;
-var n=M
-;M=void 0;
+function L(e,t){return new ar(e,t)}
+function or(e){var t=e.j
+;if(e.j=void 0,typeof t==`function`){P++;
+var n=N
+;N=void 0;
 try{t()
-}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,lr(e),t}finally{M=n,un()
+}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,sr(e),t}finally{N=n,ln()
 }}}
-function lr(e){for(var t=e.s
+function sr(e){for(var t=e.s
 ;t!==void 0;t=t.n)t.S.U(t);
-e.s=void 0,cr(e)
+e.s=void 0,or(e)
 }
-function ur(e){if(M!==this)throw Error(`Out-of-order effect`);ar(this),M=e,this.f&=-2;
-try{8&this.f&&lr(this)
-}finally{un()
+function cr(e){if(N!==this)throw Error(`Out-of-order effect`);ir(this),N=e,this.f&=-2;
+try{8&this.f&&sr(this)
+}finally{ln()
 }}
-function dr(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,fn&&fn.push(this)
+function lr(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,dn&&dn.push(this)
 }
-dr.prototype.c=function(){var e=this.S()
+lr.prototype.c=function(){var e=this.S()
 ;try{if(8&this.f||this.x===void 0)return;var t=this.x()
 ;typeof t==`function`&&(this.j=t)
 }finally{e()
-}},dr.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,cr(this),ir(this),N++;
-var e=M
-;return M=this,ur.bind(this,e)},dr.prototype.N=function(){2&this.f||(this.f|=2,this.u=mn,mn=this)
-},dr.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||lr(this)
-},dr.prototype.dispose=function(){this.d()
+}},lr.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,or(this),rr(this),P++;
+var e=N
+;return N=this,cr.bind(this,e)},lr.prototype.N=function(){2&this.f||(this.f|=2,this.u=pn,pn=this)
+},lr.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||sr(this)
+},lr.prototype.dispose=function(){this.d()
 };
-function I(e,t){var n=new dr(e,t)
+function R(e,t){var n=new lr(e,t)
 ;try{n.c()
 }catch(e){throw n.d(),e}var r=n.d.bind(n)
 ;return r[Symbol.dispose]=r,r}
-var fr
-,pr
-,mr
-,hr=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
-,gr=[]
-,_r=[]
-;I(function(){fr=this.N
+var ur
+,dr
+,fr
+,pr=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
+,mr=[]
+,hr=[]
+;R(function(){ur=this.N
 })();
-function ei(t,n){e[t]=n.bind(null,e[t]||function(){})
+function gr(t,n){e[t]=n.bind(null,e[t]||function(){})
 }
-function ti(e){if(mr){var t=mr
-;mr=void 0,t()
-}mr=e&&e.S()
+function _r(e){if(fr){var t=fr
+;fr=void 0,t()
+}fr=e&&e.S()
 }
-function ni(e){var t=this
+function ei(e){var t=this
 ,r=e.data
-,i=L(r)
+,i=z(r)
 ;i.name=`ReactiveDom`,i.value=r;
-var a=pt(function(){for(var e=t
+var a=ft(function(){for(var e=t
 ,r=t.__v
 ;r=r.__;)if(r.__c){r.__c.__$f|=4;
-break}var a=sr(function(){var e=i.value.value
+break}var a=L(function(){var e=i.value.value
 ;return e===0?0:!0===e?``:e||``})
-,o=sr(function(){return!Array.isArray(a.value)&&!n(a.value)})
-,s=I(function(){if(this.N=ui,o.value){var t=a.value
+,o=L(function(){return!Array.isArray(a.value)&&!n(a.value)})
+,s=R(function(){if(this.N=ci,o.value){var t=a.value
 ;e.__v&&e.__v.__e&&e.__v.__e.nodeType===3&&(e.__v.__e.data=t)
 }})
 ,c=t.__$u.d
@@ -473,23 +473,23 @@ break}var a=sr(function(){var e=i.value.value
 ,o=a[0]
 ,s=a[1]
 ;return o.value?s.peek():s.value}
-ni.displayName=`ReactiveTextNode`,Object.defineProperties(P.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ni},props:{configurable:!0,get:function(){var e=this
-;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),ei(`__b`,function(e,t){if(ti(),pr=void 0,typeof t.type==`string`){var n
+ei.displayName=`ReactiveTextNode`,Object.defineProperties(F.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ei},props:{configurable:!0,get:function(){var e=this
+;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),gr(`__b`,function(e,t){if(_r(),dr=void 0,typeof t.type==`string`){var n
 ,r=t.props
 ;for(var i
  in r)if(i!==`children`){var a=r[i]
-;a instanceof P&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
+;a instanceof F&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
 }}e(t)
-}),ei(`__r`,function(e,t){if(e(t),t.type!==S){ti();
+}),gr(`__r`,function(e,t){if(e(t),t.type!==S){_r();
 var n
 ,r=t.__c
 ;r&&(r.__$f&=-2,(n=r.__$u)===void 0&&(r.__$u=n=function(e,t){var n
-;return I(function(){n=this
+;return R(function(){n=this
 },{name:t}),n.c=e,n}(function(e){return function(){var t
-;hr&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
-}}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),pr=r,ti(n)
-}}),ei(`__e`,function(e,t,n,r){ti(),pr=void 0,e(t,n,r)
-}),ei(`diffed`,function(e,t){ti(),pr=void 0;
+;pr&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
+}}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),dr=r,_r(n)
+}}),gr(`__e`,function(e,t,n,r){_r(),dr=void 0,e(t,n,r)
+}),gr(`diffed`,function(e,t){_r(),dr=void 0;
 var n
 ;if(typeof t.type==`string`&&(n=t.__e)){var r=t.__np
 ,i=t.props
@@ -500,17 +500,17 @@ var n
 }if(r)for(var c
  in a||(a={},n.U=a),r){var l=a[c]
 ,u=r[c]
-;l===void 0?(l=ri(n,c,u,i),a[c]=l):l.o(u,i)
+;l===void 0?(l=ti(n,c,u,i),a[c]=l):l.o(u,i)
 }}e(t)
 });
-function ri(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
-,a=F(n)
+function ti(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
+,a=I(n)
 ;return{o:function(e,t){a.value=e,r=t
-},d:I(function(){this.N=ui;
+},d:R(function(){this.N=ci;
 var n=a.value.value
 ;r[t]!==n&&(r[t]=n,i?e[t]=n:n!=null&&(!1!==n||t[4]===`-`)?e.setAttribute(t,n):e.removeAttribute(t))
 })}}
-ei(`unmount`,function(e,t){if(typeof t.type==`string`){var n=t.__e
+gr(`unmount`,function(e,t){if(typeof t.type==`string`){var n=t.__e
 ;if(n){var r=n.U
 ;if(r)for(var i
  in n.U=void 0,r){var a=r[i]
@@ -529,7 +529,7 @@ var d=l.__$m
 for(var f
 ;f=d.pop();)f[Symbol.dispose]&&f[Symbol.dispose]()
 }}}e(t)
-}),ei(`__k`,function(e){return pn(e)}),ei(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
+}),gr(`__k`,function(e){return fn(e)}),gr(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
 }),C.prototype.shouldComponentUpdate=function(e,t){if(this.__R)return!0;var n=this.__$u
 ,r=n&&n.s!==void 0
 ;for(var i
@@ -537,86 +537,86 @@ for(var f
 ;if(!(r||a||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var o
  in e)if(o!==`__source`&&e[o]!==this.props[o])return!0;for(var s
  in this.props)if(!(s in e))return!0;return!1};
-function L(e,t){return pt(function(){return F(e,t)},[])}
-function ii(e,t){var n=ft(e)
-;return n.current=e,pr.__$f|=4,pt(function(){return sr(function(){return n.current()},t)},[])}
-var ai=typeof requestAnimationFrame>`u`?setTimeout:function(e){var t=function(){clearTimeout(n),cancelAnimationFrame(r),e()
+function z(e,t){return ft(function(){return I(e,t)},[])}
+function ni(e,t){var n=dt(e)
+;return n.current=e,dr.__$f|=4,ft(function(){return L(function(){return n.current()},t)},[])}
+var ri=typeof requestAnimationFrame>`u`?setTimeout:function(e){var t=function(){clearTimeout(n),cancelAnimationFrame(r),e()
 }
 ,n=setTimeout(t,35)
 ,r=requestAnimationFrame(t)
 }
-,oi=function(e){queueMicrotask(function(){queueMicrotask(e)
+,ii=function(e){queueMicrotask(function(){queueMicrotask(e)
 })
 }
-;function si(){dn(function(){for(var e
-;e=gr.shift();)fr.call(e)
+;function ai(){un(function(){for(var e
+;e=mr.shift();)ur.call(e)
 })
 }
-function ci(){gr.push(this)===1&&(e.requestAnimationFrame||ai)(si)
+function oi(){mr.push(this)===1&&(e.requestAnimationFrame||ri)(ai)
 }
-function li(){dn(function(){for(var e
-;e=_r.shift();)fr.call(e)
+function si(){un(function(){for(var e
+;e=hr.shift();)ur.call(e)
 })
 }
-function ui(){_r.push(this)===1&&(e.requestAnimationFrame||oi)(li)
+function ci(){hr.push(this)===1&&(e.requestAnimationFrame||ii)(si)
 }
-function di(e,t){var n=ft(e)
+function li(e,t){var n=dt(e)
 ;n.current=e;
-var r=pr
-;ut(function(){return I(function(){if(this.N=ci,!(r&&8&r.__$f))return n.current()},t)},[])
+var r=dr
+;M(function(){return R(function(){if(this.N=oi,!(r&&8&r.__$f))return n.current()},t)},[])
 }
-var R=F(`en`)
-,fi=F(null)
-,pi=[`ar`,`fa`,`he`,`ur`]
-,mi=`en`
-,hi=[]
-,gi=e=>`⁨${e}⁩`
-;function _i(e,t={}){let n=F({code:`en`,texts:e})
+var B=I(`en`)
+,ui=I(null)
+,di=[`ar`,`fa`,`he`,`ur`]
+,fi=`en`
+,pi=[]
+,mi=e=>`⁨${e}⁩`
+;function hi(e,t={}){let n=I({code:`en`,texts:e})
 ,r=async r=>{let i=t[r]
 ;n.value=i?{code:r,texts:(await i()).default}:{code:`en`,texts:e}
 }
-;return hi.push(r),mi!==`en`&&r(mi).catch(()=>{}),(t,r={})=>{let{code:i,texts:a}=n.value
+;return pi.push(r),fi!==`en`&&r(fi).catch(()=>{}),(t,r={})=>{let{code:i,texts:a}=n.value
 ,o=a[t]??e[t]
 ;return function(e,t,n){return e.replace(/\{(\w+)\}/g,(e,r)=>{let i=t[r]
-;return typeof i==`number`?new Intl.NumberFormat(n).format(i):i??e})}(typeof o==`object`?ea(o,i,r):String(o),r,i)}}
-function ea(e,t,{count:n=0}){return e[new Intl.PluralRules(t).select(Number(n))]??e.other}
-function ta(e,t){for(let n
+;return typeof i==`number`?new Intl.NumberFormat(n).format(i):i??e})}(typeof o==`object`?gi(o,i,r):String(o),r,i)}}
+function gi(e,t,{count:n=0}){return e[new Intl.PluralRules(t).select(Number(n))]??e.other}
+function _i(e,t){for(let n
  of e){let e=n.toLowerCase().split(/[-_]/)[0]??``
 ;if(t.includes(e))return e}return`en`}
-async function na(e,t){let n=ta([fi.peek()??``,...e],t)
-;mi=n;
-try{await Promise.all(hi.map(e=>e(n)))
-}catch{await Promise.all(hi.map(e=>e(`en`)))
-}R.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=R.value,document.documentElement.dir=pi.includes(n)?`rtl`:`ltr`
+async function ea(e,t){let n=_i([ui.peek()??``,...e],t)
+;fi=n;
+try{await Promise.all(pi.map(e=>e(n)))
+}catch{await Promise.all(pi.map(e=>e(`en`)))
+}B.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=B.value,document.documentElement.dir=di.includes(n)?`rtl`:`ltr`
 }
-var ra=(function(){let e=typeof document<`u`&&document.createElement(`link`).relList
+var ta=(function(){let e=typeof document<`u`&&document.createElement(`link`).relList
 ;return e&&e.supports&&e.supports(`modulepreload`)?`modulepreload`:`preload`})()
-,ia=function(e,t){return new URL(e,t).href}
-,aa={}
-,oa={}
-,sa=function(e){return e.pathname.endsWith(`.css`)}
-,ca=function(e,t,n){if(t in e)return e[t];let r=n()
+,na=function(e,t){return new URL(e,t).href}
+,ra={}
+,ia={}
+,aa=function(e){return e.pathname.endsWith(`.css`)}
+,oa=function(e,t,n){if(t in e)return e[t];let r=n()
 ;if(!r){e[t]=void 0;
 return}let i=r.then(()=>{e[t]=void 0
 },n=>{throw delete e[t],n})
 ;return e[t]=i,i}
-,z=function(e,t,n){let r=Promise.resolve()
+,V=function(e,t,n){let r=Promise.resolve()
 ;if(t&&t.length>0){let e
 ,i=document.querySelector(`meta[property=csp-nonce]`)
 ,a=i?.nonce||i?.getAttribute(`nonce`)
 ;r=function(e){return Promise.all(e.map(e=>Promise.resolve(e).then(e=>({status:`fulfilled`,value:e}),e=>({status:`rejected`,reason:e}))))}(t.map(t=>{var r
-;t=ia(t,n);
+;t=na(t,n);
 let i=(r=t,import.meta.resolve?new URL(import.meta.resolve(r)):new URL(r,import.meta.url))
-,o=sa(i)
-;return ca(aa,i.href,()=>{if(e===void 0){e={all:new Set,styles:new Set};
+,o=aa(i)
+;return oa(ra,i.href,()=>{if(e===void 0){e={all:new Set,styles:new Set};
 let t=document.getElementsByTagName(`link`)
 ;for(let n=t.length-1
 ;n>=0;n--){let r=t[n]
 ;e.all.add(r.href),r.rel===`stylesheet`&&e.styles.add(r.href)
 }}let t=o?e.styles:e.all
-,n=o?oa[i.href]:void 0
+,n=o?ia[i.href]:void 0
 ;if(!n&&t.has(i.href))return;let r=document.createElement(`link`)
-;if(r.rel=o?`stylesheet`:ra,o||(r.as=`script`),r.crossOrigin=``,r.href=i.href,a&&r.setAttribute(`nonce`,a),n&&delete oa[i.href],n?.isConnected?n.replaceWith(r):document.head.appendChild(r),o)return new Promise((e,t)=>{let n=a=>{r.removeEventListener(`load`,n),r.removeEventListener(`error`,n),a.type===`error`?(oa[i.href]=r,t(Error(`Unable to preload CSS for ${i}`))):e(a)
+;if(r.rel=o?`stylesheet`:ta,o||(r.as=`script`),r.crossOrigin=``,r.href=i.href,a&&r.setAttribute(`nonce`,a),n&&delete ia[i.href],n?.isConnected?n.replaceWith(r):document.head.appendChild(r),o)return new Promise((e,t)=>{let n=a=>{r.removeEventListener(`load`,n),r.removeEventListener(`error`,n),a.type===`error`?(ia[i.href]=r,t(Error(`Unable to preload CSS for ${i}`))):e(a)
 }
 ;r.addEventListener(`load`,n),r.addEventListener(`error`,n)
 })})}).filter(e=>e!==void 0))
@@ -625,57 +625,57 @@ let t=document.getElementsByTagName(`link`)
 return r.then(t=>{for(let e
  of t||[])e.status===`rejected`&&i(e.reason);
 return e().catch(i)})}
-,la={ar:()=>z(()=>import(`./customer-ar.js`),[],import.meta.url),de:()=>z(()=>import(`./customer-de.js`),[],import.meta.url),es:()=>z(()=>import(`./customer-es.js`),[],import.meta.url),fr:()=>z(()=>import(`./customer-fr.js`),[],import.meta.url),it:()=>z(()=>import(`./customer-it.js`),[],import.meta.url),ja:()=>z(()=>import(`./customer-ja.js`),[],import.meta.url),nl:()=>z(()=>import(`./customer-nl.js`),[],import.meta.url),pl:()=>z(()=>import(`./customer-pl.js`),[],import.meta.url),pt:()=>z(()=>import(`./customer-pt.js`),[],import.meta.url),tr:()=>z(()=>import(`./customer-tr.js`),[],import.meta.url),zh:()=>z(()=>import(`./customer-zh.js`),[],import.meta.url)}
-,ua=[`en`,...Object.keys(la)]
-,da=_i(me,la)
-,fa=[`byte`,`kilobyte`,`megabyte`,`gigabyte`]
-;function pa(e){let t=e<1e3?0:Math.min(3,Math.floor(Math.log2(e)/10)||1)
+,sa={ar:()=>V(()=>import(`./customer-ar.js`),[],import.meta.url),de:()=>V(()=>import(`./customer-de.js`),[],import.meta.url),es:()=>V(()=>import(`./customer-es.js`),[],import.meta.url),fr:()=>V(()=>import(`./customer-fr.js`),[],import.meta.url),it:()=>V(()=>import(`./customer-it.js`),[],import.meta.url),ja:()=>V(()=>import(`./customer-ja.js`),[],import.meta.url),nl:()=>V(()=>import(`./customer-nl.js`),[],import.meta.url),pl:()=>V(()=>import(`./customer-pl.js`),[],import.meta.url),pt:()=>V(()=>import(`./customer-pt.js`),[],import.meta.url),tr:()=>V(()=>import(`./customer-tr.js`),[],import.meta.url),zh:()=>V(()=>import(`./customer-zh.js`),[],import.meta.url)}
+,ca=[`en`,...Object.keys(sa)]
+,la=hi(me,sa)
+,ua=[`byte`,`kilobyte`,`megabyte`,`gigabyte`]
+;function da(e){let t=e<1e3?0:Math.min(3,Math.floor(Math.log2(e)/10)||1)
 ,n=e/1024**t
 ,r=t?`short`:`long`
-,i={style:`unit`,unit:fa[t]??`byte`,unitDisplay:r,maximumFractionDigits:+(n<10)}
-;return new Intl.NumberFormat(R.value,i).format(n)}
-var ma={too_large:`refused.tooLong`,malformed_field:`refused.text`,session_closed:`refused.ended`,session_stopped:`refused.ended`,not_in_session:`refused.gone`,wrong_session:`refused.gone`,no_session:`refused.gone`,token_missing:`refused.gone`,token_bad:`refused.gone`,token_expired:`refused.gone`,too_fast:`refused.busy`,too_many:`refused.busy`,too_many_sessions:`refused.busy`,no_service:`refused.service`,identity_required:`refused.signIn`,identity_bad:`refused.signIn`,file_too_large:`refused.fileLarge`,files_full:`refused.fileFull`,too_many_files:`refused.fileFull`,file_type:`refused.fileType`,file_harmful:`refused.fileHarmful`,no_agent_yet:`refused.fileEarly`,files_off:`refused.files`,no_file_store:`refused.files`}
-,ha=({code:e,limit:t=0})=>da(e&&ma[e]||`refused.other`,{size:pa(t)})
-,ga=new Map
-;function _a(e,t){let n=`${R.value} ${e}`
-,r=ga.get(n)
-;if(r)return r;let i=new Intl.DateTimeFormat(R.value,t)
-;return ga.set(n,i),i}
-function eo(e){try{return new Intl.DisplayNames([R.value],{type:`language`}).of(e)??e}catch{return e}}
-var to={hour:`numeric`,minute:`2-digit`}
-,no=e=>_a(`time`,to).format(new Date(e))
-,ro=e=>_a(`clock`,{...to,second:`2-digit`}).format(new Date(e))
-,io=e=>_a(`full`,{dateStyle:`full`,timeStyle:`short`}).format(new Date(e))
-;function ao(e,t){let n=e=>new Date(e).setHours(12,0,0,0)
+,i={style:`unit`,unit:ua[t]??`byte`,unitDisplay:r,maximumFractionDigits:+(n<10)}
+;return new Intl.NumberFormat(B.value,i).format(n)}
+var fa={too_large:`refused.tooLong`,malformed_field:`refused.text`,session_closed:`refused.ended`,session_stopped:`refused.ended`,not_in_session:`refused.gone`,wrong_session:`refused.gone`,no_session:`refused.gone`,token_missing:`refused.gone`,token_bad:`refused.gone`,token_expired:`refused.gone`,too_fast:`refused.busy`,too_many:`refused.busy`,too_many_sessions:`refused.busy`,no_service:`refused.service`,identity_required:`refused.signIn`,identity_bad:`refused.signIn`,file_too_large:`refused.fileLarge`,files_full:`refused.fileFull`,too_many_files:`refused.fileFull`,file_type:`refused.fileType`,file_harmful:`refused.fileHarmful`,no_agent_yet:`refused.fileEarly`,files_off:`refused.files`,no_file_store:`refused.files`}
+,pa=({code:e,limit:t=0})=>la(e&&fa[e]||`refused.other`,{size:da(t)})
+,ma=new Map
+;function ha(e,t){let n=`${B.value} ${e}`
+,r=ma.get(n)
+;if(r)return r;let i=new Intl.DateTimeFormat(B.value,t)
+;return ma.set(n,i),i}
+function ga(e){try{return new Intl.DisplayNames([B.value],{type:`language`}).of(e)??e}catch{return e}}
+var _a={hour:`numeric`,minute:`2-digit`}
+,eo=e=>ha(`time`,_a).format(new Date(e))
+,to=e=>ha(`clock`,{..._a,second:`2-digit`}).format(new Date(e))
+,no=e=>ha(`full`,{dateStyle:`full`,timeStyle:`short`}).format(new Date(e))
+;function ro(e,t){let n=e=>new Date(e).setHours(12,0,0,0)
 ;return Math.round((n(t)-n(e))/864e5)}
-function oo(e){let t=new Intl.RelativeTimeFormat(R.value,{numeric:`auto`}).format(e,`day`)
-;return t.charAt(0).toLocaleUpperCase(R.value)+t.slice(1)}
-function so(e,t=Date.now()){let n=ao(e,t)
-;if(n===0||n===1)return oo(-n);let r=new Date(e).getFullYear()===new Date(t).getFullYear()
+function io(e){let t=new Intl.RelativeTimeFormat(B.value,{numeric:`auto`}).format(e,`day`)
+;return t.charAt(0).toLocaleUpperCase(B.value)+t.slice(1)}
+function ao(e,t=Date.now()){let n=ro(e,t)
+;if(n===0||n===1)return io(-n);let r=new Date(e).getFullYear()===new Date(t).getFullYear()
 ,i={weekday:`long`,day:`numeric`,month:`long`}
-;return _a(r?`day`:`year`,r?i:{...i,year:`numeric`}).format(new Date(e))}
-function co(e,t=Date.now()){let n=new Date(e).getFullYear()===new Date(t).getFullYear()
+;return ha(r?`day`:`year`,r?i:{...i,year:`numeric`}).format(new Date(e))}
+function oo(e,t=Date.now()){let n=new Date(e).getFullYear()===new Date(t).getFullYear()
 ,r={day:`numeric`,month:`short`}
-;return _a(n?`short`:`shortYear`,n?r:{...r,year:`numeric`}).format(new Date(e))}
-function lo(e,t=Date.now()){let n=ao(t,e)
-;return n===0?no(e):Math.abs(n)===1?`${oo(n)} ${no(e)}`:`${n>0&&n<7?_a(`weekday`,{weekday:`short`}).format(new Date(e)):co(e,t)} ${no(e)}`}
-var uo={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, or a reply failed`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
-,fo=[`en`,`de`]
-,B=_i(uo,{de:()=>z(()=>import(`./staff-de.js`),[],import.meta.url)})
-;function V(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+;return ha(n?`short`:`shortYear`,n?r:{...r,year:`numeric`}).format(new Date(e))}
+function so(e,t=Date.now()){let n=ro(t,e)
+;return n===0?eo(e):Math.abs(n)===1?`${io(n)} ${eo(e)}`:`${n>0&&n<7?ha(`weekday`,{weekday:`short`}).format(new Date(e)):oo(e,t)} ${eo(e)}`}
+var co={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, or a reply failed`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
+,lo=[`en`,`de`]
+,H=hi(co,{de:()=>V(()=>import(`./staff-de.js`),[],import.meta.url)})
+;function uo(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
 ;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
-var po=e=>e.replace(/`([^`]*)`/g,`“$1”`)
-;function H(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
-var mo=e=>20+Math.random()*Math.min(4e3,100*2**e)
-,ho=e=>new Promise(t=>setTimeout(t,e))
-;function go(e,t){for(let n
+var fo=e=>e.replace(/`([^`]*)`/g,`“$1”`)
+;function U(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
+var po=e=>20+Math.random()*Math.min(4e3,100*2**e)
+,mo=e=>new Promise(t=>setTimeout(t,e))
+;function ho(e,t){for(let n
  of e)globalThis.addEventListener?.(n,t,!0);
 return()=>{for(let n
  of e)globalThis.removeEventListener?.(n,t,!0)
 }}
-var _o=e=>e.type===`message`||e.type===`notice`&&e.kind===`file`
-,es=(e,t)=>[...e].map((e,n)=>!t[0]||t.some(({start:e,end:t})=>n>=e&&n<t)?`*`:e).join(``)
-,ts=class{constructor(){this.skew=0
+var go=e=>e.type===`message`||e.type===`notice`&&e.kind===`file`
+,_o=(e,t)=>[...e].map((e,n)=>!t[0]||t.some(({start:e,end:t})=>n>=e&&n<t)?`*`:e).join(``)
+,es=class{constructor(){this.skew=0
 }
 sync(e){let t=Date.parse(e??``)+500-Date.now()
 ;Number.isNaN(t)||(this.skew=Math.abs(t)>2e3?t:0)
@@ -683,16 +683,16 @@ sync(e){let t=Date.parse(e??``)+500-Date.now()
 now(){return Date.now()+this.skew}
 secondsUntil(e){return Math.max(0,Math.ceil((Date.parse(e)-this.now())/1e3))}
 }
-,ns=e=>e===0||e===429||e>=500
-,U=class extends Error{constructor(e,t,n){let r=t?.detail||t?.title
+,ts=e=>e===0||e===429||e>=500
+,W=class extends Error{constructor(e,t,n){let r=t?.detail||t?.title
 ;super(r||(e?`the server returned HTTP ${e}`:`the server cannot be reached`)),this.status=e,this.details=t??{},this.code=t?.code,this.retryAfterMs=Number(n)>0?Number(n)*1e3:0
 }
-get retryable(){return ns(this.status)}
+get retryable(){return ts(this.status)}
 }
-,rs=6e5
-;function is(e,{path:t={},query:n={}}){let r=Object.entries(n).filter(([,e])=>(e??``)!==``).map(e=>e.map(e=>encodeURIComponent(e??``)).join(`=`)).join(`&`)
+,ns=6e5
+;function rs(e,{path:t={},query:n={}}){let r=Object.entries(n).filter(([,e])=>(e??``)!==``).map(e=>e.map(e=>encodeURIComponent(e??``)).join(`=`)).join(`&`)
 ;return e.replace(/\{(\w+)\}/g,(e,n)=>encodeURIComponent(t[n]??``))+(r&&`?${r}`)}
-var as=class{constructor(e){this.clock=new ts,this.turn=0,this.uid=()=>H(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
+var is=class{constructor(e){this.clock=new es,this.turn=0,this.uid=()=>U(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
 ,{token:r,body:i,header:a,keepalive:o,signal:s,onProgress:c,timeoutMs:l=1e4}=t
 ,[u,d=``]=e.split(` `)
 ,f
@@ -700,24 +700,24 @@ var as=class{constructor(e){this.clock=new ts,this.turn=0,this.uid=()=>H(this.op
 ,m=new AbortController
 ,h=()=>m.abort()
 ,g=setTimeout(h,l)
-,_=this.options.fetch??(c&&globalThis.XMLHttpRequest?ss(e=>{clearTimeout(g),g=setTimeout(h,l),c?.(e)
+,_=this.options.fetch??(c&&globalThis.XMLHttpRequest?os(e=>{clearTimeout(g),g=setTimeout(h,l),c?.(e)
 }):fetch)
 ;s?.addEventListener(`abort`,h);
-try{f=await _(this.url(is(d,t)),{method:u,headers:{...i===void 0?{}:{"Content-Type":`application/json`},...r?{Authorization:`Bearer ${r}`}:{},...a},body:t.file??JSON.stringify(i),signal:m.signal,keepalive:o}),p=await f.text()
-}catch{throw new U(0)}finally{clearTimeout(g),s?.removeEventListener(`abort`,h),n===this.turn&&!(f&&f.status<500)&&(this.turn+=1)
+try{f=await _(this.url(rs(d,t)),{method:u,headers:{...i===void 0?{}:{"Content-Type":`application/json`},...r?{Authorization:`Bearer ${r}`}:{},...a},body:t.file??JSON.stringify(i),signal:m.signal,keepalive:o}),p=await f.text()
+}catch{throw new W(0)}finally{clearTimeout(g),s?.removeEventListener(`abort`,h),n===this.turn&&!(f&&f.status<500)&&(this.turn+=1)
 }this.clock.sync(f.headers.get(`Date`));
-let v=cs(p)
-;if(f.ok)return v;throw new U(f.status,v,f.headers.get(`Retry-After`))},this.call=this.request,this.options=e
+let v=ss(p)
+;if(f.ok)return v;throw new W(f.status,v,f.headers.get(`Retry-After`))},this.call=this.request,this.options=e
 }
 url(e){let{urls:t}=this.options
 ;return t[this.turn%t.length]?.replace(/\/$/,``)+e}
-upload(e,t,{onRetry:n,...r}){let i={...r,header:{"Content-Type":`application/octet-stream`},timeoutMs:rs}
+upload(e,t,{onRetry:n,...r}){let i={...r,header:{"Content-Type":`application/octet-stream`},timeoutMs:ns}
 ,a={...t().query,id:this.uid()}
-;return ls(()=>r.signal?.aborted?os():this.request(e,{...t(),...i,query:a}),e=>{if(e.code===`no_file_store`)throw e;n?.(e)
+;return cs(()=>r.signal?.aborted?as():this.request(e,{...t(),...i,query:a}),e=>{if(e.code===`no_file_store`)throw e;n?.(e)
 })}
 }
-;function os(){throw Object.assign(Error(`Holdfast: canceled`),{name:`AbortError`})}
-var ss=e=>(t,n)=>new Promise((r,i)=>{let a=new XMLHttpRequest
+;function as(){throw Object.assign(Error(`Holdfast: canceled`),{name:`AbortError`})}
+var os=e=>(t,n)=>new Promise((r,i)=>{let a=new XMLHttpRequest
 ;a.open(n.method??``,t);
 for(let e
  of Object.entries(n.headers??{}))a.setRequestHeader(...e);
@@ -725,18 +725,18 @@ n.signal?.addEventListener(`abort`,()=>a.abort()),a.upload.onprogress=({loaded:t
 ;r({status:e,ok:e<300,text:async()=>t,headers:{get:e=>a.getResponseHeader(e)}})
 },a.send(n.body)
 })
-;function cs(e){try{return e?JSON.parse(e):null}catch{return null}}
-async function ls(e,t=()=>{}){for(let n=0
-;;n+=1)try{return await e()}catch(e){if(!(e instanceof U)||!e.retryable)throw e;t(e),await ho(Math.max(e.retryAfterMs,mo(n)))
+;function ss(e){try{return e?JSON.parse(e):null}catch{return null}}
+async function cs(e,t=()=>{}){for(let n=0
+;;n+=1)try{return await e()}catch(e){if(!(e instanceof W)||!e.retryable)throw e;t(e),await mo(Math.max(e.retryAfterMs,po(n)))
 }}
-var us=200
-,ds=4e3
+var ls=200
+,us=4e3
+,ds=4
 ,fs=4
-,ps=4
-,ms=5e3
-,hs=class{constructor(e){this.responseTime=0,this.backoff=1,this.refilledAt=0,this.silentSince=0,this.unanswered=0,this.timedWrite=null,this.probe=null,this.jitter=1+e/4
+,ps=5e3
+,ms=class{constructor(e){this.responseTime=0,this.backoff=1,this.refilledAt=0,this.silentSince=0,this.unanswered=0,this.timedWrite=null,this.probe=null,this.jitter=1+e/4
 }
-get delay(){return Math.min(ds,Math.max(us,fs*this.responseTime)*this.backoff)*this.jitter}
+get delay(){return Math.min(us,Math.max(ls,ds*this.responseTime)*this.backoff)*this.jitter}
 connected(e,t){this.measure(e,t),this.silentSince=t,this.unanswered=0,this.timedWrite=this.probe=null
 }
 written(e){this.unanswered===0&&(this.silentSince=this.timedWrite=e),this.unanswered+=1
@@ -746,29 +746,29 @@ received(e,t){let n=e.pong?this.probe:null
 }
 dueAt(e){return this.probe?.nextAt??this.silentSince+(this.unanswered?this.delay:e)}
 poll(e,t){let{probe:n,delay:r}=this
-;return t<this.dueAt(e)?null:n?(n.nextAt=t+r,n.tries+=1,this.backoff*=2,n.tries>ps?`lost`:this.spend(t)?`second`:null):(this.probe={sentAt:t,nextAt:t+r,tries:0},`ping`)}
+;return t<this.dueAt(e)?null:n?(n.nextAt=t+r,n.tries+=1,this.backoff*=2,n.tries>fs?`lost`:this.spend(t)?`second`:null):(this.probe={sentAt:t,nextAt:t+r,tries:0},`ping`)}
 spend(e){let t=Math.max(this.refilledAt,e)
-;return t-e>3*ms?!1:(this.refilledAt=t+ms,!0)}
-measure(e,t){e!==null&&(this.responseTime+=(Math.min(ds,t-e)-this.responseTime)/4)
+;return t-e>3*ps?!1:(this.refilledAt=t+ps,!0)}
+measure(e,t){e!==null&&(this.responseTime+=(Math.min(us,t-e)-this.responseTime)/4)
 }
 }
-,gs={visible:1500,hidden:25e3}
-,_s={after:15e3,longest:3e3}
-,ec=1
-,tc=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new hs(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
+,hs={visible:1500,hidden:25e3}
+,gs={after:15e3,shortest:500,spread:2500}
+,_s=1
+,ec=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new ms(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
-start(){this.stopListening=go([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
+start(){this.stopListening=ho([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
 }
 stop(){this.stopListening?.(),this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,this.stopped=!0,this.closeSocket()
 }
-get open(){return this.socket?.readyState===ec&&this.opened}
+get open(){return this.socket?.readyState===_s&&this.opened}
 send(e){return e.op!==`ping`&&(this.lastActiveAt=Date.now()),this.open?(this.socket?.send(JSON.stringify(e)),`id`in e&&(this.watchdog.written(performance.now()),this.schedule()),!0):(this.retryTimer&&this.connect(),!1)}
 probe(){this.retryTimer?this.connect():this.opened&&this.check(0)
 }
 reconnect(){this.socket&&this.drop()
 }
 get isActive(){return this.options.network.isActive??!globalThis.document?.hidden}
-get pingAfter(){return this.isActive?this.options.pingAfterMs??gs.visible:gs.hidden}
+get pingAfter(){return this.isActive?this.options.pingAfterMs??hs.visible:hs.hidden}
 schedule(){clearTimeout(this.timer),this.opened&&(this.timer=setTimeout(()=>this.check(this.pingAfter),this.watchdog.dueAt(this.pingAfter)-performance.now()))
 }
 check(e){let t=this.watchdog.poll(e,performance.now())
@@ -784,7 +784,7 @@ connect(){this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,th
 let e=Math.min(8e3,1e3*2**Math.max(0,this.attempt-1))
 ;this.timer=setTimeout(()=>void this.drop(),e)
 }
-receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeSecond(),this.schedule(),t.pong||(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
+receive(e,t){this.lastReceivedAt=Date.now(),this.watchdog.received(t,performance.now()),this.closeSecond(),this.schedule(),!t.pong&&!(`board`in t)&&(this.lastActiveAt=this.lastReceivedAt),t.resume?this.migrate(e,Date.now()+t.resume.within_ms/2):this.options.onFrame(t)
 }
 migrate(e,t){this.socket===e&&(this.options.busy()&&Date.now()<t?setTimeout(()=>this.migrate(e,t),20):(this.closeSocket(),this.options.network.turn+=1,this.options.onDisconnect(),this.connect()))
 }
@@ -796,16 +796,16 @@ closeSocket(){clearTimeout(this.timer),this.closeSecond();
 let e=this.socket
 ;this.socket=null,this.opened=!1,e&&(e.onopen=e.onmessage=e.onclose=null,e.close())
 }
-idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>_s.after?Math.random()*_s.longest:0}
+idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>gs.after?gs.shortest+Math.random()*gs.spread:0}
 async drop(e){let t=this.opened
 ,n=t&&this.options.busy()&&this.watchdog.spend(performance.now())
-;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),mo(this.attempt)+this.idleDelay()))
+;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),po(this.attempt)+this.idleDelay()))
 }
 }
-;function nc(){let e=new Map
+;function tc(){let e=new Map
 ;return{getItem:t=>e.get(t)??null,setItem:(t,n)=>void e.set(t,n),removeItem:t=>void e.delete(t),key:t=>[...e.keys()][t]??null,get length(){return e.size}}}
-var rc=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
-,W=class{constructor(e,t){this.area=nc(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
+var nc=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
+,G=class{constructor(e,t){this.area=tc(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
 },this.prefix=t;
 try{let t=typeof e==`string`?globalThis[e]:e
 ;`getAllKeys`in t?(this.backing=t,this.reload()):(t.getItem(`probe`),this.area=t)
@@ -814,14 +814,14 @@ try{let t=typeof e==`string`?globalThis[e]:e
 reload(){let{area:e,backing:t,prefix:n,unsaved:r}=this
 ;if(!t)return;let i=async()=>{for(let i
  of new Set([...await t.getAllKeys(),...this.keys(``).map(e=>n+e)])){let a=i.startsWith(n)&&await t.getItem(i)
-;r.has(i)||rc(e,i,a||null)
+;r.has(i)||nc(e,i,a||null)
 }}
 ;this.settled=Promise.resolve(this.settled).then(i).catch(this.fail)
 }
 write(e,t){let{area:n,backing:r,unsaved:i}=this
-;try{rc(n,e,t)
+;try{nc(n,e,t)
 }catch{this.fail()
-}r&&!i.has(e)&&(i.add(e),this.settled=this.settled?.then(()=>i.delete(e)&&rc(r,e,n.getItem(e))).catch(this.fail))
+}r&&!i.has(e)&&(i.add(e),this.settled=this.settled?.then(()=>i.delete(e)&&nc(r,e,n.getItem(e))).catch(this.fail))
 }
 get(e){try{return JSON.parse(this.area.getItem(this.prefix+e)??`null`)}catch{return null}}
 set(e,t){this.write(this.prefix+e,JSON.stringify(t))
@@ -833,11 +833,11 @@ clear(e){for(let t
 }
 keys(e){return Array.from({length:this.area.length},(e,t)=>this.area.key(t)??``).filter(t=>t.startsWith(this.prefix+e)).map(e=>e.slice(this.prefix.length))}
 }
-,ic=3e3
-,ac=e=>`${e.seq} ${e.at} ${e.type}`
-,oc=0
-;function sc(){return oc=Math.max(oc+1,Date.now()*1e3)}
-var cc=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
+,rc=3e3
+,ic=e=>`${e.seq} ${e.at} ${e.type}`
+,ac=0
+;function oc(){return ac=Math.max(ac+1,Date.now()*1e3)}
+var sc=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
 let{name:t,store:n}=e
 ;this.knownSeq=n.get(`${t}.seq`)??0;
 let r=n.keys(`${t}.out.`).map(e=>n.get(e))
@@ -846,17 +846,17 @@ let r=n.keys(`${t}.out.`).map(e=>n.get(e))
 get from(){return this.verifyFailed?this.seq:Math.max(0,this.seq-1)}
 resume(){let{from:e}=this
 ;return this.unverified=this.seq>0&&!this.verifyFailed,this.verifyFailed=!1,e}
-matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===ac(e))}
-accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,ac(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
+matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===ic(e))}
+accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,ic(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
 let t=this.outbox.find(t=>t.seq===e.seq||e.id&&t.frame.id===e.id)
 ;this.options.onEvent(e),t&&this.remove(t)
 }
-post(e){let t={...e,id:e.id??(this.options.uid??H)()}
+post(e){let t={...e,id:e.id??(this.options.uid??U)()}
 ;(e.op===`send`||e.op===`notice`)&&(t.after=Math.min(t.after??1/0,this.knownSeq));
-let n={n:sc(),at:new Date().toISOString(),frame:t,state:`sending`}
+let n={n:oc(),at:new Date().toISOString(),frame:t,state:`sending`}
 ;return this.outbox.push(n),this.persist(n),this.changed(),this.live||this.options.onOffline?.(),t.id}
 connected(){this.live=!0,clearTimeout(this.verifyTimer),this.verifyTimer=setTimeout(()=>{this.unverified&&(this.verifyFailed=!0,this.options.onUnverified())
-},ic),this.sendNext()
+},rc),this.sendNext()
 }
 get busy(){return this.live&&this.inFlight!==null}
 disconnected(){this.live=!1,this.inFlight=null
@@ -868,7 +868,7 @@ let n=this.outbox.find(t=>t.frame.id===e)
 reject(e){if(e.code===`rewound`)return this.rewind();let{id:t=``,status:n=0,code:r,retry_ms:i=0}=e
 ;this.clearInFlight(t);
 let a=this.outbox.find(e=>e.frame.id===t)
-;if(!a||a.state===`sent`)return this.changed();ns(n)||r===`unknown`?setTimeout(()=>this.sendNext(),Math.max(i,500+Math.random()*500)):(a.state=`refused`,a.refusal=e,a.frame.text?this.persist(a):this.unpersist(a),this.changed())
+;if(!a||a.state===`sent`)return this.changed();ts(n)||r===`unknown`?setTimeout(()=>this.sendNext(),Math.max(i,500+Math.random()*500)):(a.state=`refused`,a.refusal=e,a.frame.text?this.persist(a):this.unpersist(a),this.changed())
 }
 end(){for(let{frame:e,state:t}
 of this.outbox)e.op===`send`&&t===`sending`&&this.reject({id:e.id,status:410,code:`session_closed`})
@@ -898,25 +898,25 @@ unpersist(e){this.options.store.remove(`${this.options.name}.out.${e.n}`)
 changed(){this.options.onOutbox(this.outbox),this.sendNext()
 }
 }
-;function lc(e,t){if(t.event&&!e.matchesHistory(t.event))e.rewind();
+;function cc(e,t){if(t.event&&!e.matchesHistory(t.event))e.rewind();
 else if(t.event)e.accept(t.event);
 else if(t.ack)e.acknowledge(t.ack);
 else if(t.refused)e.reject(t.refused);
 else return!1;return!0}
-var uc=30
-,dc=8e3
-,fc=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map,this.markedRead=0;
+var lc=30
+,uc=8e3
+,dc=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map,this.markedRead=0;
 let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
-;this.options=e,this.session=t,this.thread=new cc({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
+;this.options=e,this.session=t,this.thread=new sc({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
 },onUnverified:i,...a&&{onOffline:a}})
 }
 isMine(e){return e!==void 0&&this.mine.has(e)}
 party(e){return e===void 0?void 0:this.partyMap.get(e)}
 setTyping({party:e,on:t,preview:n=``}){clearTimeout(this.typingTimers.get(e)),this.typingTimers.delete(e);
 let r=new Map(this.typingMap)
-;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),dc))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
+;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),uc))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
 }
-markRead(){let e=this.eventList.filter(e=>_o(e)&&e.by!==void 0&&!this.mine.has(e.by)).pop()
+markRead(){let e=this.eventList.filter(e=>go(e)&&e.by!==void 0&&!this.mine.has(e.by)).pop()
 ;!e||e.seq<=this.markedRead||!this.thread.live||(this.markedRead=e.seq,this.thread.post({op:`notice`,kind:`read`,seq:e.seq}))
 }
 dispose(){clearTimeout(this.flushTimer);
@@ -927,9 +927,9 @@ this.thread.dispose()
 redact({of:e,ranges:t,field:n}){this.eventList=this.eventList.map(r=>{if(r.seq!==e)return r;let{content:i,answer:a,...o}=r
 ,s=n===`text`?r:o
 ,c=n??`text`
-;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&es(s[c],t)}})
+;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&_o(s[c],t)}})
 }
-apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),_o(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),this.scheduleFlush()
+apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),go(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),this.scheduleFlush()
 }
 addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
 }
@@ -939,19 +939,19 @@ applyNotice(e){let t=this.party(e.by)
 clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.flush()
 }
 scheduleFlush(){if(this.flushTimer!==void 0)return;let e=performance.now()-this.flushedAt
-;e>=uc?this.flush():this.flushTimer=setTimeout(()=>this.flush(),uc-e)
+;e>=lc?this.flush():this.flushTimer=setTimeout(()=>this.flush(),lc-e)
 }
 flush(){clearTimeout(this.flushTimer),this.flushTimer=void 0,this.flushedAt=performance.now(),this.options.onChange()
 }
 }
-,pc=import.meta.url
-,mc=new URL(`..`,pc)
-,hc=class{constructor(e,t){this.announced=new W(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new W(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
+,fc=import.meta.url
+,pc=new URL(`..`,fc)
+,mc=class{constructor(e,t){this.announced=new G(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new G(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
 for(let e
  of[`storage`,`pageshow`])globalThis.addEventListener?.(e,()=>this.check());
 this.check()
 }
-announce(e){this.announced.set(e,H()),this.handle(e)
+announce(e){this.announced.set(e,U()),this.handle(e)
 }
 check(){for(let e
  of this.announced.keys(``))this.announced.get(e)!==this.handled.get(e)&&this.handle(e)
@@ -960,30 +960,30 @@ handle(e){let t=this.announced.get(e)
 ;this.handled.set(e,t),this.handledByTab.set(e,t),this.clearTab(e)
 }
 }
-,gc=new as({urls:[mc.href]})
-,{clock:_c,request:el}=gc
-,tl=new Map
-,nl=new W(`sessionStorage`,`holdfast.tab.`)
-;function rl(e,t){let n=e.prefix+t
-,r=tl.get(n)
-;if(r)return r;let i=F(nl.get(n)??e.get(t)??``)
-;return I(()=>{nl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
-}),tl.set(n,i),i}
-function il(e){for(let[t,n]
-of tl)e(t)&&(n.value=``);
+,hc=new is({urls:[pc.href]})
+,{clock:gc,request:_c}=hc
+,el=new Map
+,tl=new G(`sessionStorage`,`holdfast.tab.`)
+;function nl(e,t){let n=e.prefix+t
+,r=el.get(n)
+;if(r)return r;let i=I(tl.get(n)??e.get(t)??``)
+;return R(()=>{tl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
+}),el.set(n,i),i}
+function rl(e){for(let[t,n]
+of el)e(t)&&(n.value=``);
 for(let t
- of nl.keys(``).filter(e))nl.remove(t)
+ of tl.keys(``).filter(e))tl.remove(t)
 }
-function al(){let e=new URLSearchParams(globalThis.location?.hash.slice(1))
+function il(){let e=new URLSearchParams(globalThis.location?.hash.slice(1))
 ,t=e.get(`account`)
 ;return t?{kind:`link`,link:{account:t,key:e.get(`key`)??``,expires:Number(e.get(`expires`))||0}}:null}
-var ol=F(al())
-;globalThis.addEventListener?.(`hashchange`,()=>al()&&location.reload());
-function sl(){let e=new URLSearchParams(globalThis.location?.search)
+var al=I(il())
+;globalThis.addEventListener?.(`hashchange`,()=>il()&&location.reload());
+function ol(){let e=new URLSearchParams(globalThis.location?.search)
 ;return e.has(`state`)&&(e.has(`code`)||e.has(`error`))}
-var G=new W(`sessionStorage`,`holdfast.desk.`)
-,K=new W(`localStorage`,`holdfast.`)
-,cl=new W(`localStorage`,`holdfast.desk.`)
+var K=new G(`sessionStorage`,`holdfast.desk.`)
+,sl=new G(`localStorage`,`holdfast.`)
+,cl=new G(`localStorage`,`holdfast.desk.`)
 ,ll=typeof window<`u`&&window.parent===window
 ;function ul(){let[,e,t]=ll&&/\bholdfast_open=(\w{32})(\w{32})/.exec(document.cookie)||[]
 ;return e&&t?{id:e,mask:t}:null}
@@ -995,30 +995,30 @@ function fl(){let[e,t]=[cl.get(`me`),ul()]
 ;return n.slice(-12)===cl.get(`rejected`)?null:{...e,token:n}}
 function pl(e){let t=ul()
 ;return t&&cl.set(`me`,{...e,token:dl(e.token,t.mask),session:t.id}),fl()?.token===e.token}
-var ml=()=>G.get(`me`)
+var ml=()=>K.get(`me`)
 ,hl=()=>ml()??fl()
-,gl=()=>!ml()&&ul()?cl:G
+,gl=()=>!ml()&&ul()?cl:K
 ;function _l(e,t,n){typeof window<`u`&&(window.addEventListener(`storage`,({key:r})=>(r===null||r===e.prefix+t)&&n()),window.addEventListener(`pageshow`,({persisted:e})=>e&&n()))
 }
-var eu=()=>ol.peek()!==null||sl()
-,q=F(eu()?null:hl())
-,tu=sr(()=>q.value?.roles?.includes(`supervisor`)??q.value!==null)
-,nu=sr(()=>q.value?.roles?.includes(`admin`)??!1)
-,ru=F()
-,iu=(e,t)=>el(e,{token:q.peek()?.token,...t})
+var eu=()=>al.peek()!==null||ol()
+,q=I(eu()?null:hl())
+,tu=L(()=>q.value?.roles?.includes(`supervisor`)??q.value!==null)
+,nu=L(()=>q.value?.roles?.includes(`admin`)??!1)
+,ru=I()
+,iu=(e,t)=>_c(e,{token:q.peek()?.token,...t})
 ,J=iu
-,au=((e,t)=>ls(()=>iu(e,t)))
-;function ou(){let e=K.get(`device`)??`desk-${H().slice(0,8)}`
-;return K.set(`device`,e),e}
+,au=((e,t)=>cs(()=>iu(e,t)))
+;function ou(){let e=sl.get(`device`)??`desk-${U().slice(0,8)}`
+;return sl.set(`device`,e),e}
 async function su(e,t,n){let r={agent:e,password:t,device:ou()}
 ;try{cu(await(n?J(`POST /v1/sign-in/second-factor`,{body:{...r,code:n}}):J(`POST /v1/sign-in`,{body:r})),t)
-}catch(n){let r=n instanceof U&&n.code
-;if(r!==`second_factor_required`&&r!==`second_factor_setup_required`)throw n;ol.value={kind:r===`second_factor_required`?`code`:`setup`,credentials:{agent:e,password:t}}
+}catch(n){let r=n instanceof W&&n.code
+;if(r!==`second_factor_required`&&r!==`second_factor_setup_required`)throw n;al.value={kind:r===`second_factor_required`?`code`:`setup`,credentials:{agent:e,password:t}}
 }}
 function cu(e,t){let{agent:n,token:r,must_change_password:i}=e
-;i?ol.value={kind:`temporary`,credentials:{agent:n,password:t},token:r}:pu(e)
+;i?al.value={kind:`temporary`,credentials:{agent:n,password:t},token:r}:pu(e)
 }
-function lu(){ol.value=null,du()
+function lu(){al.value=null,du()
 }
 var Y={done:0,pending:null}
 ;async function uu(e){let t=e.then(e=>{Y.done+=1,pu(e)
@@ -1030,344 +1030,377 @@ function du(){let e=hl()
 }
 _l(cl,`me`,du);
 function fu({token:e,agent:t,nick:n,roles:r,expires_at:i}){let a=JSON.parse(JSON.stringify({token:e,agent:t,nick:n,roles:r,expires_at:i}))
-;return function(e,t){t&&G.remove(`preferences`),(t||ml()||!pl(e))&&G.set(`me`,e)
+;return function(e,t){t&&K.remove(`preferences`),(t||ml()||!pl(e))&&K.set(`me`,e)
 }(a,q.peek()?.agent!==t),a}
 function pu(e){let t=fu(e)
-;ru.value=void 0,ol.value=null,q.value=t
+;ru.value=void 0,al.value=null,q.value=t
 }
 function mu(e){let t=q.peek()
-;t&&function(e){gl()===G?G.remove(`me`):cl.set(`rejected`,e.slice(-12))
+;t&&function(e){gl()===K?K.remove(`me`):cl.set(`rejected`,e.slice(-12))
 }(t.token),ru.value=e,q.value=null
 }
 var hu=`sign_out_unconfirmed`
 ,gu=6
-,_u=new hc(`staff`,e=>{let t=[`desk.${e}.session.`,`admin.${e}.`,`articles.${e}.`,`responses.${e}.`]
+,_u=new mc(`staff`,e=>{let t=[`desk.${e}.session.`,`admin.${e}.`,`articles.${e}.`,`responses.${e}.`]
 ;(q.peek()?.agent??e)===e&&t.push(`watch.session.`,`unanswered.`);
-let n=new W(`sessionStorage`,`holdfast.`)
+let n=new G(`sessionStorage`,`holdfast.`)
 ;for(let e
- of t)il(t=>t.startsWith(n.prefix+e)),n.clear(e)
+ of t)rl(t=>t.startsWith(n.prefix+e)),n.clear(e)
 })
 ;async function ed(){let{value:e}=q
 ,t=gl()
-;if(mu(),t.remove(`me`),K.set(`signedOut`,!0),e){cl.clear(`${e.agent}.session.`),_u.announce(e.agent);
+;if(mu(),t.remove(`me`),sl.set(`signedOut`,!0),e){cl.clear(`${e.agent}.session.`),_u.announce(e.agent);
 for(let t=0
 ;t<gu&&!q.peek();t+=1)try{await J(`POST /v1/sign-out`,{token:e.token,body:{}});
-return}catch(e){if(e instanceof U&&e.status===401)return;await ho(mo(t))
+return}catch(e){if(e instanceof W&&e.status===401)return;await mo(po(t))
 }q.peek()||(ru.value=hu)
 }}
-var X=F(null)
-;async function td(){try{X.value=await J(`GET /v1/choices`,{})
-}catch(e){e instanceof U&&e.status===404&&(X.value=null)
+var td=100
+,nd=50
+,rd=1e3
+,id=5e3
+,ad=3e4
+,X=I(null)
+,od=I(!1)
+,sd=I(void 0)
+,cd=L(()=>new Map(X.value?.agents.map(e=>[e.agent,e])))
+,ld={requested:new Set,next:[]}
+,ud
+;async function dd(){return(!ud||Date.now()-ud.at>ad)&&(ud={at:Date.now(),loaded:J(`GET /v1/choices`,{})}),{agents:(await ud.loaded)?.agents??[],cursor:null}}
+var fd=e=>J(`GET /v1/colleagues`,{query:{limit:td,...e},timeoutMs:id}).catch(e=>e instanceof W&&e.status===404?dd():Promise.reject(e))
+;function pd(e,t=[]){let n=X.peek()
+;if(!n)return;let r=new Map([...t,...n.agents,...e].map(e=>[e.agent,e]))
+;X.value={...n,agents:[...r.values()]}
+}
+async function md(e){let{agents:t,cursor:n,available:r}=await fd(e)
+;return pd(t,t),e.availability&&(sd.value=r),n!==null}
+async function hd(){let[e,t]=[ld.next.splice(0),[]]
+;try{if(e.length>rd)return pd((await dd()).agents);for(let n=0
+;n<e.length;n+=nd)t.push(...(await fd({agent:e.slice(n,n+nd).join(`,`)})).agents);
+pd(t)
+}catch{await mo(id);
+for(let t
+ of e)ld.requested.delete(t);
+pd(t)
+}}
+function gd(e){let t=cd.value.get(e)
+;return!t&&e&&od.value&&!ld.requested.has(e)&&(ld.requested.add(e),ld.next.push(e)===1&&setTimeout(hd)),t}
+async function _d(){try{let e=X.peek()
+,t=await J(`GET /v1/choices`,{query:e&&!od.peek()?{}:{agents:`none`,unless:e?.revision??``}})
+;if(!t)return!0;let{agents:n,cursor:r}=t.revision?await fd({}):{...t,cursor:null}
+;if(t.revision&&t.revision===X.peek()?.revision)return!0;ud=void 0,ld.requested.clear(),un(()=>{od.value=r!==null||n.length>td,X.value={...t,agents:n}
+})
+}catch(e){e instanceof W&&e.status===404&&(X.value=null)
 }return X.value!==null}
-var nd=e=>V(e,X.value?.queues.find(t=>t.queue===e)?.title)
-,rd=e=>V(e,X.value?.services.find(t=>t.service===e)?.title)
-,id=e=>X.value?.agents.find(t=>t.agent===e)?.nick||e
-,ad=e=>V(e)
-,od=e=>X.value?.services.find(t=>t.service===e)
-,sd=()=>X.value?.contacts===!0
-,cd=()=>X.value?.redact_fields===!0
-,ld=e=>X.value?.channels?.find(t=>t.channel===e)
-,ud=new Map([[`sms`,`SMS`],[`whatsapp`,`WhatsApp`]])
-;function dd(e){let t=ld(e)?.title
-;return V(e,t&&t!==e?t:ud.get(e))}
-var fd=(e,t)=>V(e,od(t)?.steps?.find(t=>t.step===e)?.title)
-,pd=e=>V(e,X.value?.tags?.find(t=>t.tag===e)?.title)
-,md=e=>(X.value?.tags??[]).filter(({units:t})=>!e||t.includes(e)).map(({tag:e})=>e)
-,hd=(e={})=>Object.entries(e).map(([e,t])=>`${V(e)} ${t}`).join(`, `)
-,gd=F([])
-;function _d(e){let t=e.match(/^agent:(.*)/)?.[1]
-;return t===void 0?V(e,gd.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?B(`workbin.own`):B(`workbin.personal`,{name:id(t)})}
-var ef=e=>e.async||e.leave_message
-,tf=()=>X.value?.services.some(({inbox:e})=>e)??!1
-,nf=Symbol.for(`pv`)
-,rf=0
+var ef=e=>uo(e,X.value?.queues.find(t=>t.queue===e)?.title)
+,tf=e=>uo(e,X.value?.services.find(t=>t.service===e)?.title)
+,nf=e=>gd(e)?.nick||e
+,rf=e=>uo(e)
+,af=e=>X.value?.services.find(t=>t.service===e)
+,of=()=>X.value?.contacts===!0
+,sf=()=>X.value?.redact_fields===!0
+,cf=e=>X.value?.channels?.find(t=>t.channel===e)
+,lf=new Map([[`sms`,`SMS`],[`whatsapp`,`WhatsApp`]])
+;function uf(e){let t=cf(e)?.title
+;return uo(e,t&&t!==e?t:lf.get(e))}
+var df=(e,t)=>uo(e,af(t)?.steps?.find(t=>t.step===e)?.title)
+,ff=e=>uo(e,X.value?.tags?.find(t=>t.tag===e)?.title)
+,pf=e=>(X.value?.tags??[]).filter(({units:t})=>!e||t.includes(e)).map(({tag:e})=>e)
+,mf=(e={})=>Object.entries(e).map(([e,t])=>`${uo(e)} ${t}`).join(`, `)
+,hf=I([])
+;function gf(e){let t=e.match(/^agent:(.*)/)?.[1]
+;return t===void 0?uo(e,hf.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?H(`workbin.own`):H(`workbin.personal`,{name:nf(t)})}
+var _f=e=>e.async||e.leave_message
+,ep=()=>X.value?.services.some(({inbox:e})=>e)??!1
+,tp=Symbol.for(`pv`)
+,np=0
 ;function Z(t,n,r,i,a,o){n||={};
 var s
 ,c
 ,l=n
 ;if(`ref`in l&&typeof t!=`function`)for(c in l={},n)c==`ref`?s=n[c]:l[c]=n[c];
-var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:nf,__v:--rf,__i:-1,__u:0}
+var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:tp,__v:--np,__i:-1,__u:0}
 ;return(a||o)&&(u.__source=a,u.__self=o),e.vnode&&e.vnode(u),u}
-var af=`M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18`
+var rp=`M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18`
 ,Q=e=>({size:t,mirror:n,class:r})=>Z(`svg`,{class:`icon ${t??``} ${n?`turn`:``} ${r??``}`,viewBox:`0 0 16 16`,"aria-hidden":`true`,children:e()})
-,of=Q(()=>Z(`path`,{d:af,transform:`scale(0.667)`,"stroke-width":`1.7`}))
-,sf=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`2.5`,width:`12`,height:`11`,rx:`2`}),Z(`path`,{d:`M6 2.5v11M8.5 6h3M8.5 9h3`})]}))
-,cf=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 12.5a6.2 6.2 0 1 1 10 0`}),Z(`path`,{d:`M8 9.5 10.3 6M8 9.5h0`})]}))
-,lf=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5`}),Z(`path`,{d:`M2.5 2.5v3h3M8 5v3.2l2 1.3`})]}))
-,uf=Q(()=>Z(`path`,{d:`M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5`}))
-,df=Q(()=>Z(S,{children:[Z(`path`,{d:`M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14`}),Z(`circle`,{cx:`9.8`,cy:`5`,r:`1.8`}),Z(`circle`,{cx:`6`,cy:`11`,r:`1.8`})]}))
-,ff=Q(()=>Z(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
-,pf=Q(()=>Z(S,{children:[Z(`circle`,{cx:`7`,cy:`7`,r:`4.5`}),Z(`path`,{d:`M10.4 10.4 14 14`})]}))
-,mf=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z`}),Z(`path`,{d:`M6 6c0 2.3 1.7 4 4 4`})]}))
-,hf=Q(()=>Z(S,{children:[Z(`path`,{d:`M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z`}),Z(`path`,{d:`M5.3 7h0M8 7h0M10.7 7h0`})]}))
-,gf=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3`,width:`12`,height:`10`,rx:`2`}),Z(`path`,{d:`M2 6.3h12`})]}))
-,_f=Q(()=>Z(S,{children:[Z(`path`,{d:`M14 2.5 2 7.2l4.3 1.9L8.5 13.5z`}),Z(`path`,{d:`M14 2.5 6.3 9.1`})]}))
-,ep=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`3`}),Z(`circle`,{cx:`8`,cy:`8`,r:`2.4`}),Z(`path`,{d:`M11.2 4.8h0`})]}))
-,tp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3.5`,width:`12`,height:`9`,rx:`1.5`}),Z(`path`,{d:`M2.5 4.5 8 8.7l5.5-4.2`})]}))
-,np=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`3.4`,r:`1.4`}),Z(`path`,{d:`M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7`})]}))
-,rp=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 10V8a5 5 0 0 1 10 0v2`}),Z(`rect`,{x:`2`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`}),Z(`rect`,{x:`11.4`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`})]}))
-,ip=Q(()=>Z(`path`,{d:`M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4`}))
-,ap=Q(()=>Z(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
-,op=Q(()=>Z(S,{children:[Z(`path`,{d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}),Z(`path`,{d:`M5.8 8l1.6 1.6 3-3.4`})]}))
-,sp=Q(()=>Z(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
-,cp=Q(()=>Z(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
-,lp=Q(()=>Z(S,{children:[Z(`path`,{d:`M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z`}),Z(`circle`,{cx:`8`,cy:`8`,r:`1.7`})]}))
-,up=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`8`,height:`8`,rx:`1.5`}),Z(`path`,{d:`M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6`})]}))
-,dp=Q(()=>Z(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
-,fp=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
-,pp=Q(()=>Z(`path`,{d:`M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11`}))
-,mp=Q(()=>Z(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
-,hp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`2.5`}),Z(`path`,{d:`M9.3 5.3l-2.6 5.4`})]}))
-,gp=Q(()=>Z(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
-,_p=Q(()=>Z(`path`,{d:`M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0`}))
-,em=Q(()=>Z(`path`,{d:`M3 8h9.5M8.5 4l4 4-4 4`}))
-,tm=Q(()=>Z(`path`,{"stroke-dasharray":`2 2.2`,d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}))
-,nm=Q(()=>Z(S,{children:[Z(`circle`,{cx:`6.5`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4`})]}))
-,rm=Q(()=>Z(`path`,{d:`M8 3v10M3 8h10`}))
-,im=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`3.5`,width:`11`,height:`10`,rx:`2`}),Z(`path`,{d:`M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5`})]}))
-,am=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
-,om=Q(()=>Z(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
-,sm=Q(()=>Z(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
-,cm=Q(()=>Z(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
-,lm=Q(()=>Z(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
-,um=Q(()=>Z(S,{children:[Z(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),Z(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
-,dm=Q(()=>Z(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
-,fm=Q(()=>Z(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
-,pm=Q(()=>Z(`path`,{d:`M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0`}))
-,mm=Q(()=>Z(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
-,hm=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`6`}),Z(`path`,{d:`M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0`})]}))
-,gm=Q(()=>Z(`path`,{d:`M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0`}))
-,_m=Q(()=>Z(`path`,{d:`M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5`}))
-,eh=Q(()=>Z(`path`,{d:`M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14`}))
-,th=Q(()=>Z(`path`,{d:`M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5`}))
-,nh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4`})]}))
-,rh=Q(()=>Z(`path`,{d:`M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5`}))
-,ih=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.75`}),Z(`path`,{d:`m4 4 8 8`})]}))
+,ip=Q(()=>Z(`path`,{d:rp,transform:`scale(0.667)`,"stroke-width":`1.7`}))
+,ap=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`2.5`,width:`12`,height:`11`,rx:`2`}),Z(`path`,{d:`M6 2.5v11M8.5 6h3M8.5 9h3`})]}))
+,op=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 12.5a6.2 6.2 0 1 1 10 0`}),Z(`path`,{d:`M8 9.5 10.3 6M8 9.5h0`})]}))
+,sp=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5`}),Z(`path`,{d:`M2.5 2.5v3h3M8 5v3.2l2 1.3`})]}))
+,cp=Q(()=>Z(`path`,{d:`M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5`}))
+,lp=Q(()=>Z(S,{children:[Z(`path`,{d:`M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14`}),Z(`circle`,{cx:`9.8`,cy:`5`,r:`1.8`}),Z(`circle`,{cx:`6`,cy:`11`,r:`1.8`})]}))
+,up=Q(()=>Z(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
+,dp=Q(()=>Z(S,{children:[Z(`circle`,{cx:`7`,cy:`7`,r:`4.5`}),Z(`path`,{d:`M10.4 10.4 14 14`})]}))
+,fp=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z`}),Z(`path`,{d:`M6 6c0 2.3 1.7 4 4 4`})]}))
+,pp=Q(()=>Z(S,{children:[Z(`path`,{d:`M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z`}),Z(`path`,{d:`M5.3 7h0M8 7h0M10.7 7h0`})]}))
+,mp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3`,width:`12`,height:`10`,rx:`2`}),Z(`path`,{d:`M2 6.3h12`})]}))
+,hp=Q(()=>Z(S,{children:[Z(`path`,{d:`M14 2.5 2 7.2l4.3 1.9L8.5 13.5z`}),Z(`path`,{d:`M14 2.5 6.3 9.1`})]}))
+,gp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`3`}),Z(`circle`,{cx:`8`,cy:`8`,r:`2.4`}),Z(`path`,{d:`M11.2 4.8h0`})]}))
+,_p=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3.5`,width:`12`,height:`9`,rx:`1.5`}),Z(`path`,{d:`M2.5 4.5 8 8.7l5.5-4.2`})]}))
+,em=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`3.4`,r:`1.4`}),Z(`path`,{d:`M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7`})]}))
+,tm=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 10V8a5 5 0 0 1 10 0v2`}),Z(`rect`,{x:`2`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`}),Z(`rect`,{x:`11.4`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`})]}))
+,nm=Q(()=>Z(`path`,{d:`M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4`}))
+,rm=Q(()=>Z(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
+,im=Q(()=>Z(S,{children:[Z(`path`,{d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}),Z(`path`,{d:`M5.8 8l1.6 1.6 3-3.4`})]}))
+,am=Q(()=>Z(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
+,om=Q(()=>Z(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
+,sm=Q(()=>Z(S,{children:[Z(`path`,{d:`M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z`}),Z(`circle`,{cx:`8`,cy:`8`,r:`1.7`})]}))
+,cm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`8`,height:`8`,rx:`1.5`}),Z(`path`,{d:`M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6`})]}))
+,lm=Q(()=>Z(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
+,um=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
+,dm=Q(()=>Z(`path`,{d:`M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11`}))
+,fm=Q(()=>Z(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
+,pm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`2.5`}),Z(`path`,{d:`M9.3 5.3l-2.6 5.4`})]}))
+,mm=Q(()=>Z(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
+,hm=Q(()=>Z(`path`,{d:`M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0`}))
+,gm=Q(()=>Z(`path`,{d:`M3 8h9.5M8.5 4l4 4-4 4`}))
+,_m=Q(()=>Z(`path`,{"stroke-dasharray":`2 2.2`,d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}))
+,eh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`6.5`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4`})]}))
+,th=Q(()=>Z(`path`,{d:`M8 3v10M3 8h10`}))
+,nh=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`3.5`,width:`11`,height:`10`,rx:`2`}),Z(`path`,{d:`M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5`})]}))
+,rh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
+,ih=Q(()=>Z(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
+,ah=Q(()=>Z(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
+,oh=Q(()=>Z(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
+,sh=Q(()=>Z(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
+,ch=Q(()=>Z(S,{children:[Z(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),Z(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
+,lh=Q(()=>Z(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
+,uh=Q(()=>Z(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
+,dh=Q(()=>Z(`path`,{d:`M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0`}))
+,fh=Q(()=>Z(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
+,ph=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`6`}),Z(`path`,{d:`M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0`})]}))
+,mh=Q(()=>Z(`path`,{d:`M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0`}))
+,hh=Q(()=>Z(`path`,{d:`M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5`}))
+,gh=Q(()=>Z(`path`,{d:`M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14`}))
+,_h=Q(()=>Z(`path`,{d:`M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5`}))
+,eg=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4`})]}))
+,tg=Q(()=>Z(`path`,{d:`M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5`}))
+,ng=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.75`}),Z(`path`,{d:`m4 4 8 8`})]}))
 ;function $({primary:e,bare:t,small:n,icon:r,iconLabel:i,children:a,class:o,...s}){let c=[e&&`main`,t&&`bare`,n&&`low`,i&&`only`,o].filter(Boolean).join(` `)
 ,l=i?{"aria-label":i,title:i}:{}
 ;return Z(`button`,{type:`button`,class:`button ${c}`,...l,...s,children:[r&&Z(r,{}),a]})}
-function ah({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=gt()
+function rg({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=ht()
 ,u=o??l
 ,d=n?`${u}-trouble`:void 0
 ,f={id:u,class:`field ${s??``}`,"aria-describedby":d,"aria-invalid":n?!0:void 0}
 ;return Z(`div`,{class:`labelled`,children:[Z(`label`,{class:`label`,for:u,children:[e,` `,t&&Z(`span`,{class:`soft`,children:t})]}),i?Z(`select`,{...f,...c,children:[a!==void 0&&Z(`option`,{value:``,children:a}),i.map(e=>Z(`option`,{value:e.value,children:e.label},e.value))]}):r?Z(`textarea`,{rows:r,dir:`auto`,...f,...c}):Z(`input`,{dir:`auto`,...f,...c}),n&&Z(`p`,{class:`trouble`,id:d,children:n})]})}
-function oh({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
+function ig({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
 ;return Z(`span`,{class:`face ${t?`ours`:``} ${r??``}`,"aria-hidden":`true`,children:n?Z(n,{}):i})}
-var sh=()=>gl().get(`preferences`)
-,ch=()=>(sh()??{language:K.get(`language`)}).language
-;async function lh(e){e!==fi.peek()&&(fi.value=e,await na(navigator.languages,fo))
+var ag=()=>gl().get(`preferences`)
+,og=()=>(ag()??{language:sl.get(`language`)}).language
+;async function sg(e){e!==ui.peek()&&(ui.value=e,await ea(navigator.languages,lo))
 }
-function uh(e){return gl().set(`preferences`,{language:e}),K.set(`language`,e),lh(e)}
-fi.value=ch(),_l(cl,`preferences`,()=>void lh(ch()));
-async function dh(){if(sh())return;let e=q.peek()?.agent
+function cg(e){return gl().set(`preferences`,{language:e}),sl.set(`language`,e),sg(e)}
+ui.value=og(),_l(cl,`preferences`,()=>void sg(og()));
+async function lg(){if(ag())return;let e=q.peek()?.agent
 ,t=await au(`GET /v1/agents/me/account`,{}).catch(()=>null)
 ;t&&q.peek()?.agent===e&&(t.share_sign_in&&function(){let e=ml()
-;e&&ll&&(ul()||(document.cookie=`holdfast_open=${H()}${H()}; Path=/; SameSite=Lax`),pl(e)&&G.remove(`me`))
-}(),await uh(t.language))
+;e&&ll&&(ul()||(document.cookie=`holdfast_open=${U()}${U()}; Path=/; SameSite=Lax`),pl(e)&&K.remove(`me`))
+}(),await cg(t.language))
 }
-var fh=Promise.resolve()
-;async function ph(e){let t=()=>uh(e).then(()=>J(`PUT /v1/agents/me/language`,{body:{language:e}}))
-;await(fh=fh.then(t,t)).catch(e=>{if(!(e instanceof U)||e.code!==`level_too_low`)throw e})
+var ug=Promise.resolve()
+;async function dg(e){let t=()=>cg(e).then(()=>J(`PUT /v1/agents/me/language`,{body:{language:e}}))
+;await(ug=ug.then(t,t)).catch(e=>{if(!(e instanceof W)||e.code!==`level_too_low`)throw e})
 }
-var mh=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
-;function hh({label:e,class:t,onClose:n,children:r}){let i=ft(null)
-,a=ft(!0)
-;return dt(()=>{let{current:e}=i
+var fg=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
+;function pg({label:e,class:t,onClose:n,children:r}){let i=dt(null)
+,a=dt(!0)
+;return ut(()=>{let{current:e}=i
 ;return e?.showModal(),()=>{a.current=!1,e?.close()
 }},[]),Z(`dialog`,{ref:i,class:t,"aria-label":e,onClose:()=>a.current&&n(),onClick:({target:e,currentTarget:t})=>{e===t&&n()
 },children:r})}
-function gh({title:e,action:t,disabled:n,error:r,isFinal:i,onSubmit:a,onClose:o,children:s}){return Z(hh,{label:e,class:`form-dialog`,onClose:o,children:Z(`form`,{onSubmit:e=>{e.preventDefault(),n||a?.(new FormData(e.currentTarget))
-},children:[Z(`h2`,{children:e}),s,Z(_h,{text:r}),Z(`div`,{class:`row actions`,children:[!i&&Z($,{onClick:o,children:B(t?`form.cancel`:`form.close`)}),t&&Z($,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
-var _h=({text:e})=>e?Z(`p`,{class:`error-line`,role:`alert`,children:e}):null
-;function eg({onSelect:e,detail:t,status:n,children:r,...i}){return Z(`label`,{class:`option`,children:[Z(`input`,{type:`radio`,...i,onChange:e}),Z(`span`,{class:`grow`,children:[Z(`span`,{class:`cut`,dir:`auto`,children:r}),t&&Z(`span`,{class:`small-text soft`,children:t})]}),n&&Z(`span`,{class:`small-text soft`,children:n})]})}
-var tg=600
-,ng=e=>e.replace(/[\\^$.*+?()[\]{}|]/g,`\\$&`)
-;function rg(e){let t=Object.entries(e).sort(([e],[t])=>t.length-e.length).map(([e,t])=>({pattern:RegExp(`^${e.split(`{}`).map(ng).join(`(.*?)`)}$`,`s`),text:t}))
-;return function e(n){if(n.length>tg)return n;for(let{pattern:r,text:i}
+function mg({title:e,action:t,disabled:n,error:r,isFinal:i,onSubmit:a,onClose:o,children:s}){return Z(pg,{label:e,class:`form-dialog`,onClose:o,children:Z(`form`,{onSubmit:e=>{e.preventDefault(),n||a?.(new FormData(e.currentTarget))
+},children:[Z(`h2`,{children:e}),s,Z(hg,{text:r}),Z(`div`,{class:`row actions`,children:[!i&&Z($,{onClick:o,children:H(t?`form.cancel`:`form.close`)}),t&&Z($,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
+var hg=({text:e})=>e?Z(`p`,{class:`error-line`,role:`alert`,children:e}):null
+;function gg({onSelect:e,detail:t,status:n,children:r,...i}){return Z(`label`,{class:`option`,children:[Z(`input`,{type:`radio`,...i,onChange:e}),Z(`span`,{class:`grow`,children:[Z(`span`,{class:`cut`,dir:`auto`,children:r}),t&&Z(`span`,{class:`small-text soft`,children:t})]}),n&&Z(`span`,{class:`small-text soft`,children:n})]})}
+var _g=600
+,e_=e=>e.replace(/[\\^$.*+?()[\]{}|]/g,`\\$&`)
+;function t_(e){let t=Object.entries(e).sort(([e],[t])=>t.length-e.length).map(([e,t])=>({pattern:RegExp(`^${e.split(`{}`).map(e_).join(`(.*?)`)}$`,`s`),text:t}))
+;return function e(n){if(n.length>_g)return n;for(let{pattern:r,text:i}
 of t){let t=r.exec(n)?.slice(1)
 ;if(t)return i.replace(/\{([*-]?)\}/g,(n,r)=>{let i=t.shift()??``
 ;return r===`*`?e(i):r?``:i})}return n}}
-var ig=F(e=>e)
-,ag=()=>R.value.toLowerCase().startsWith(`de`)
-;I(()=>{ag()&&z(()=>import(`./server-de.js`).then(e=>ig.value=rg(e.default),()=>{}),[],import.meta.url)
+var n_=I(e=>e)
+,r_=()=>B.value.toLowerCase().startsWith(`de`)
+;R(()=>{r_()&&V(()=>import(`./server-de.js`).then(e=>n_.value=t_(e.default),()=>{}),[],import.meta.url)
 });
-var og=e=>ag()?ig.value(e):e
-,sg=e=>og(e)===e?`en`:R.value
-,cg={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
-;function lg(e){let t=e.code&&cg[e.code]
-;return t?B(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&og(e.detail??``)||ha(e)}
-var ug=(e,t=lg)=>e instanceof U?t(e.details):String(e)
-,dg=class{constructor(e){this.data=F(null),this.problem=F(null),this.generation=0,this.read=e
+var i_=e=>r_()?n_.value(e):e
+,a_=e=>i_(e)===e?`en`:B.value
+,o_={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
+;function s_(e){let t=e.code&&o_[e.code]
+;return t?H(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&i_(e.detail??``)||pa(e)}
+var c_=(e,t=s_)=>e instanceof W?t(e.details):String(e)
+,l_=class{constructor(e){this.data=I(null),this.problem=I(null),this.generation=0,this.read=e
 }
 async load(){this.generation+=1;
 let{generation:e}=this
 ;for(let t=0
 ;e===this.generation;t+=1)try{let t=await this.read()
 ;if(e!==this.generation)return;this.data.value=t,this.problem.value=null;
-return}catch(n){if(!(n instanceof U))throw n;if(!n.retryable){e===this.generation&&(this.problem.value=n);
-return}await ho(Math.max(n.retryAfterMs,mo(t)))
+return}catch(n){if(!(n instanceof W))throw n;if(!n.retryable){e===this.generation&&(this.problem.value=n);
+return}await mo(Math.max(n.retryAfterMs,po(t)))
 }}
 cancel(){this.generation+=1
 }
 }
-;function fg(e,t,n=null){let r=pt(()=>new dg(e),[t])
-;return ut(()=>(r.load(),()=>r.cancel()),[r,n]),r}
-function pg(e=lg){let t=L(!1)
-,n=L(``)
+;function u_(e,t,n=null){let r=ft(()=>new l_(e),[t])
+;return M(()=>(r.load(),()=>r.cancel()),[r,n]),r}
+function d_(e=s_){let t=z(!1)
+,n=z(``)
 ;return{busy:t,error:n,run:async r=>{if(t.peek())return!1;t.value=!0,n.value=``;
-try{return await r(),!0}catch(t){return n.value=ug(t,e),!1}finally{t.value=!1
+try{return await r(),!0}catch(t){return n.value=c_(t,e),!1}finally{t.value=!1
 }}}}
-function mg(e){let t=F(null)
+function f_(e){let t=I(null)
 ,n=!1
 ,r=()=>{n||(n=!0,e().then(e=>t.value=e,()=>t.value=`failed`))
 }
 ;return setTimeout(r),e=>{r();
 let{value:n}=t
-;return n===`failed`?Z(`p`,{class:`error-line`,role:`alert`,children:B(`part.failed`)}):n&&Z(n,{...e})}}
-var hg=mg(async()=>(await z(async()=>{let{Step:e}=await import(`./account-forms.js`)
+;return n===`failed`?Z(`p`,{class:`error-line`,role:`alert`,children:H(`part.failed`)}):n&&Z(n,{...e})}}
+var p_=f_(async()=>(await V(async()=>{let{Step:e}=await import(`./account-forms.js`)
 ;return{Step:e}},__vite__mapDeps([0,1]),import.meta.url)).Step)
-,gg=mg(async()=>(await z(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
+,m_=f_(async()=>(await V(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
 ;return{PasswordDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).PasswordDialog)
-,_g=mg(async()=>(await z(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
+,h_=f_(async()=>(await V(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
 ;return{SecondFactorDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).SecondFactorDialog)
-;function e_(){let e=q.value?.nick??q.value?.agent??``
-,t=L(!1)
-,n=L(null)
+;function g_(){let e=q.value?.nick??q.value?.agent??``
+,t=z(!1)
+,n=z(null)
 ,r=()=>n.value=null
-;return ut(()=>void dh(),[]),Z(`div`,{class:`self`,children:[Z(`button`,{type:`button`,popovertarget:`self`,"aria-label":B(`self.menu`,{name:e}),title:e,children:Z(oh,{name:e,highlighted:!0})}),Z(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Z(`p`,{children:Z(`b`,{dir:`auto`,children:e})}),t.value&&Z(t_,{}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:B(`password.change`)}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:B(`self.secondFactor`)}),Z($,{small:!0,onClick:()=>void ed(),children:B(`self.signOut`)})]}),n.value===`password`&&Z(gg,{onClose:r}),n.value===`secondFactor`&&Z(_g,{onClose:r})]})}
-function t_(){let e=L(``)
-,t=t=>{e.value=``,ph(t||null).catch(t=>e.value=ug(t))
+;return M(()=>void lg(),[]),Z(`div`,{class:`self`,children:[Z(`button`,{type:`button`,popovertarget:`self`,"aria-label":H(`self.menu`,{name:e}),title:e,children:Z(ig,{name:e,highlighted:!0})}),Z(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Z(`p`,{children:Z(`b`,{dir:`auto`,children:e})}),t.value&&Z(__,{}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:H(`password.change`)}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:H(`self.secondFactor`)}),Z($,{small:!0,onClick:()=>void ed(),children:H(`self.signOut`)})]}),n.value===`password`&&Z(m_,{onClose:r}),n.value===`secondFactor`&&Z(h_,{onClose:r})]})}
+function __(){let e=z(``)
+,t=t=>{e.value=``,dg(t||null).catch(t=>e.value=c_(t))
 }
 ,n=e=>new Intl.DisplayNames(e,{type:`language`}).of(e)??e
-;return Z(S,{children:[Z(ah,{label:B(`self.language`),emptyLabel:B(`self.browserLanguage`),choices:fo.map(e=>({value:e,label:n(e)})),value:fi.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(_h,{text:e.value})]})}
-var n_=5e3
-,r_=F(_c.now())
-,i_=F(!0)
-,a_=F(_c.now())
-;function o_(e){let t=Date.now()
+;return Z(S,{children:[Z(rg,{label:H(`self.language`),emptyLabel:H(`self.browserLanguage`),choices:lo.map(e=>({value:e,label:n(e)})),value:ui.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(hg,{text:e.value})]})}
+var e1=5e3
+,t1=I(gc.now())
+,n1=I(!0)
+,r1=I(gc.now())
+;function i1(e){let t=Date.now()
 ,n=()=>{let n=e()
-;i_.value=Date.now()-(n||t)<n_,n&&(a_.value=n+_c.skew),i_.value&&(r_.value=_c.now())
+;n1.value=Date.now()-(n||t)<e1,n&&(r1.value=n+gc.skew),n1.value&&(t1.value=gc.now())
 }
 ;n();
 let r=setInterval(n,1e3)
 ;return()=>clearInterval(r)}
-var s_=e=>Math.max(0,Math.floor((r_.value-Date.parse(e))/1e3))
-,c_=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
-;function l_(e){let[t,n]=c_.find(([,t])=>e>=t)??[`seconds`,1]
-;return B(`wait.${t}`,{count:Math.max(0,Math.floor(e/n))})}
-function u_(e){let t=Math.round(e)>=3600
+var a1=e=>Math.max(0,Math.floor((t1.value-Date.parse(e))/1e3))
+,o1=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
+;function s1(e){let[t,n]=o1.find(([,t])=>e>=t)??[`seconds`,1]
+;return H(`wait.${t}`,{count:Math.max(0,Math.floor(e/n))})}
+function c1(e){let t=Math.round(e)>=3600
 ,[n,r]=t?[`hours`,`minutes`]:[`minutes`,`seconds`]
 ,i=Math.max(0,Math.round(t?e/60:e))
-,[a,o]=[B(`wait.${n}`,{count:Math.floor(i/60)}),B(`wait.${r}`,{count:i%60})]
+,[a,o]=[H(`wait.${n}`,{count:Math.floor(i/60)}),H(`wait.${r}`,{count:i%60})]
 ;return i<60?o:i%60?`${a} ${o}`:a}
-var d_=e=>e===`inbox`||e===`contacts`
-,f_=()=>tu.value||!!q.value?.roles?.includes(`agent`)
-,p_=[{page:`inbox`,icon:eh,word:`page.inbox`},{page:`contacts`,icon:nh,word:`page.contacts`,isShown:f_},{page:`watch`,icon:cf,word:`page.watch`,isShown:()=>tu.value},{page:`reports`,icon:uf,word:`page.reports`},{page:`responses`,icon:hp,word:`page.responses`,isShown:()=>tu.value||nu.value},{page:`admin`,icon:df,word:`page.admin`,isShown:()=>nu.value}]
-,m_=e=>new URL(e||`.`,mc).href
-,h_=e=>`${m_(``)}?${new URLSearchParams(e)}`
-,g_=`holdfast-desk`
-,__=`holdfast-beside`
-;function e1(){try{return window.opener?.name===g_}catch{return!1}}
-function t1(e,t,n=!0){return d_(t)?d_(e)?{href:`#${t}`,target:void 0}:{href:`${m_(``)}#${t}`,target:n||e1()?g_:void 0,onClick:({currentTarget:e})=>{e1()&&(e.search=window.opener.location.search)
-}}:{href:m_(t),target:d_(e)&&n?__:void 0}}
-function n1({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return ut(()=>o_(()=>t.lastReceivedAt),[t]),ut(()=>{d_(e)&&(window.name=g_)
-},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":B(`page.all`),children:[Z(of,{class:`mark`}),p_.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{...t1(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:B(r)})]},t)),Z(e_,{})]}),o,Z(`footer`,{class:`status ${i_.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[B(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(r1,{state:t.state.value})]})]})}
-function r1({state:e}){let t=ro(a_.value)
-;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${i_.value?`on`:``}`}),B(i_.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:i_.value?``:B(`status.away`)})]})}
-var i1=`popup-`
-,a1=500
-,o1=()=>window.parent!==window
-,s1=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
-;function c1(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
+var l1=e=>e===`inbox`||e===`contacts`
+,u1=()=>tu.value||!!q.value?.roles?.includes(`agent`)
+,d1=[{page:`inbox`,icon:gh,word:`page.inbox`},{page:`contacts`,icon:eg,word:`page.contacts`,isShown:u1},{page:`watch`,icon:op,word:`page.watch`,isShown:()=>tu.value},{page:`reports`,icon:cp,word:`page.reports`},{page:`responses`,icon:pm,word:`page.responses`,isShown:()=>tu.value||nu.value},{page:`admin`,icon:lp,word:`page.admin`,isShown:()=>nu.value}]
+,f1=e=>new URL(e||`.`,pc).href
+,p1=e=>`${f1(``)}?${new URLSearchParams(e)}`
+,m1=`holdfast-desk`
+,h1=`holdfast-beside`
+;function g1(){try{return window.opener?.name===m1}catch{return!1}}
+function _1(e,t,n=!0){return l1(t)?l1(e)?{href:`#${t}`,target:void 0}:{href:`${f1(``)}#${t}`,target:n||g1()?m1:void 0,onClick:({currentTarget:e})=>{g1()&&(e.search=window.opener.location.search)
+}}:{href:f1(t),target:l1(e)&&n?h1:void 0}}
+function e0({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return M(()=>i1(()=>t.lastReceivedAt),[t]),M(()=>{l1(e)&&(window.name=m1)
+},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":H(`page.all`),children:[Z(ip,{class:`mark`}),d1.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{..._1(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:H(r)})]},t)),Z(g_,{})]}),o,Z(`footer`,{class:`status ${n1.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[H(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(t0,{state:t.state.value})]})]})}
+function t0({state:e}){let t=to(r1.value)
+;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${n1.value?`on`:``}`}),H(n1.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:n1.value?``:H(`status.away`)})]})}
+var n0=`popup-`
+,r0=500
+,i0=()=>window.parent!==window
+,a0=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
+;function o0(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
 }
 ,r=({source:t,origin:r,data:i})=>{t===e&&r===location.origin&&typeof i?.sso==`string`&&n(new URLSearchParams(i.sso))
 }
-,i=setInterval(()=>e.closed&&n(null),a1)
+,i=setInterval(()=>e.closed&&n(null),r0)
 ;addEventListener(`message`,r)
 })}
-var l1=45e3
-,u1=1e3
-,d1=()=>J(`GET /v1/sign-in`,{timeoutMs:l1})
-;async function f1(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
+var s0=45e3
+,c0=1e3
+,l0=()=>J(`GET /v1/sign-in`,{timeoutMs:s0})
+;async function u0(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
 ;return btoa(String.fromCharCode(...t)).replaceAll(`+`,`-`).replaceAll(`/`,`_`).replaceAll(`=`,``)}
-async function p1(e){if(!isSecureContext)return{reason:`insecure`};if(o1())return m1(e);let t=await h1(e,H())
-;return`reason`in t?t:(G.set(`sso`,t.pending),location.assign(t.url),null)}
-async function m1(e){let t=s1()
-;if(!t)return{reason:`blocked`};let n=await h1(e,i1+H())
+async function d0(e){if(!isSecureContext)return{reason:`insecure`};if(i0())return f0(e);let t=await p0(e,U())
+;return`reason`in t?t:(K.set(`sso`,t.pending),location.assign(t.url),null)}
+async function f0(e){let t=a0()
+;if(!t)return{reason:`blocked`};let n=await p0(e,n0+U())
 ;if(`reason`in n)return t.close(),n;t.location.href=n.url.href;
-let r=await c1(t)
-;return r?_1(r,n.pending,pu):{reason:`denied`}}
-async function h1(e,t){let n=await d1().catch(()=>null)
+let r=await o0(t)
+;return r?h0(r,n.pending,pu):{reason:`denied`}}
+async function p0(e,t){let n=await l0().catch(()=>null)
 ;if(!n)return{reason:`silent`};let r=n.providers.find(t=>t.provider===e)
-;if(!r?.authorize||!/^https?:\/\/[^/]/.test(r.authorize))return{reason:`unavailable`};let[i,a]=[H(),H()+H()]
+;if(!r?.authorize||!/^https?:\/\/[^/]/.test(r.authorize))return{reason:`unavailable`};let[i,a]=[U(),U()+U()]
 ,o={provider:e,issuer:r.issuer,state:t,nonce:i,verifier:a,page:location.href}
 ,s=new URL(r.authorize)
-,c={response_type:`code`,client_id:r.client,redirect_uri:mc.href,scope:r.scope,state:t,nonce:i,code_challenge:await f1(a),code_challenge_method:`S256`,...K.get(`signedOut`)?{max_age:`0`}:{}}
+,c={response_type:`code`,client_id:r.client,redirect_uri:pc.href,scope:r.scope,state:t,nonce:i,code_challenge:await u0(a),code_challenge_method:`S256`,...sl.get(`signedOut`)?{max_age:`0`}:{}}
 ;for(let[e,t]
 of Object.entries(c))s.searchParams.set(e,t);
 return{url:s,pending:o}}
-async function g1(){let e=new URLSearchParams(location.search)
+async function m0(){let e=new URLSearchParams(location.search)
 ;if(function(e){let t=window.opener
-;return!t||!e.get(`state`)?.startsWith(`popup-`)?!1:(t.postMessage({sso:e.toString()},location.origin),!0)}(e))return;let t=G.get(`sso`)
-;G.remove(`sso`),history.replaceState(null,``,t?.page??mc.href);
-let n=await _1(e,t,fu)
-;n&&G.set(`ssoFailure`,n),location.reload()
+;return!t||!e.get(`state`)?.startsWith(`popup-`)?!1:(t.postMessage({sso:e.toString()},location.origin),!0)}(e))return;let t=K.get(`sso`)
+;K.remove(`sso`),history.replaceState(null,``,t?.page??pc.href);
+let n=await h0(e,t,fu)
+;n&&K.set(`ssoFailure`,n),location.reload()
 }
-async function _1(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
+async function h0(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
 ,[s,c]=[e.get(`iss`),e.get(`code`)]
-;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,u1)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:mc.href,device:ou()},timeoutMs:l1})),K.remove(`signedOut`),null}catch(e){return!(e instanceof U)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:po(e.message)}}}
-var e0={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
-,t0={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
-,n0=_i(e0,{de:async()=>({default:t0})})
-,r0=e=>e&&{text:n0(e.reason),detail:e.detail}
-;function i0(){let e=ol.value
-;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(of,{class:`mark`}),!e&&Z(`h1`,{children:B(`signIn.title`)}),e?Z(hg,{step:e}):Z(a0,{})]})})}
-function a0(){let{value:e}=L(sl())
-;return ut(()=>{e&&g1()
-},[e]),e?Z(`p`,{role:`status`,children:n0(`finishing`)}):Z(o0,{})}
-function o0(){let e=L(K.get(`methods`))
-,t=L(null)
-;ut(()=>{t.value=r0(function(){let e=G.get(`ssoFailure`)
-;return G.remove(`ssoFailure`),e}()),ls(d1).then(t=>{K.set(`methods`,t),e.value=t
+;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,c0)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:pc.href,device:ou()},timeoutMs:s0})),sl.remove(`signedOut`),null}catch(e){return!(e instanceof W)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:fo(e.message)}}}
+var g0={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
+,_0={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
+,ev=hi(g0,{de:async()=>({default:_0})})
+,tv=e=>e&&{text:ev(e.reason),detail:e.detail}
+;function nv(){let e=al.value
+;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(ip,{class:`mark`}),!e&&Z(`h1`,{children:H(`signIn.title`)}),e?Z(p_,{step:e}):Z(rv,{})]})})}
+function rv(){let{value:e}=z(ol())
+;return M(()=>{e&&m0()
+},[e]),e?Z(`p`,{role:`status`,children:ev(`finishing`)}):Z(iv,{})}
+function iv(){let e=z(sl.get(`methods`))
+,t=z(null)
+;M(()=>{t.value=tv(function(){let e=K.get(`ssoFailure`)
+;return K.remove(`ssoFailure`),e}()),cs(l0).then(t=>{sl.set(`methods`,t),e.value=t
 },()=>e.value=null)
 },[e,t]);
 let n=e.value?.providers??[]
 ,r=ru.value
-,i=r&&(r===`sign_out_unconfirmed`?n0(`unconfirmed`):lg({code:r}))
-,a=Z(s0,{onForgot:async()=>{ol.value={kind:`forgot`,byEmail:!!(await d1().catch(()=>e.peek()))?.password_reset}
+,i=r&&(r===`sign_out_unconfirmed`?ev(`unconfirmed`):s_({code:r}))
+,a=Z(av,{onForgot:async()=>{al.value={kind:`forgot`,byEmail:!!(await l0().catch(()=>e.peek()))?.password_reset}
 },isMain:n.length===0,onTrouble:e=>t.value={text:e}})
 ,o=e.value?.passwords===`admins`
-;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=r0(await p1(e)),children:n0(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:n0(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:n0(`admins`)}),a]}):a]})}
-function s0({isMain:e,onForgot:t,onTrouble:n}){let r=L(!1)
+;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=tv(await d0(e)),children:ev(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:ev(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:ev(`admins`)}),a]}):a]})}
+function av({isMain:e,onForgot:t,onTrouble:n}){let r=z(!1)
 ,i=async e=>{let t=new FormData(e)
 ,i=e=>String(t.get(e)??``)
 ;r.value=!0;
 try{await su(i(`agent`).trim(),i(`password`))
-}catch(e){n(!(e instanceof U)||e.status===0?B(`signIn.silent`):lg(e.details)),r.value=!1
+}catch(e){n(!(e instanceof W)||e.status===0?H(`signIn.silent`):s_(e.details)),r.value=!1
 }}
 ;return Z(`form`,{id:`sign-in`,onSubmit:e=>{e.preventDefault(),i(e.currentTarget)
-},children:[Z(ah,{label:B(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(ah,{label:B(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:B(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:B(`signIn.forgot`)})]})}
-var c0=4
-,l0=24e4
-,u0=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+},children:[Z(rg,{label:H(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(rg,{label:H(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:H(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:H(`signIn.forgot`)})]})}
+var ov=4
+,sv=24e4
+,cv=class{constructor(e,t,n=``){this.uploads=I([]),this.limits=I(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
 }
 add(e,t=`all`,n){let r=this.limits.value?.largest??1/0
-,i=[...e].map(e=>({id:H(),file:e,audience:t,guard:n,sent:0,...e.size>r?{error:{code:`file_too_large`,status:413,limit:r}}:{}}))
+,i=[...e].map(e=>({id:U(),file:e,audience:t,guard:n,sent:0,...e.size>r?{error:{code:`file_too_large`,status:413,limit:r}}:{}}))
 ;this.uploads.value=[...this.uploads.value,...i],this.run()
 }
-addFromResponse(e,t,n){this.uploads.value=[...this.uploads.value,{id:H(),file:new File([],t),audience:`all`,response:e,guard:n,sent:0}],this.run()
+addFromResponse(e,t,n){this.uploads.value=[...this.uploads.value,{id:U(),file:new File([],t),audience:`all`,response:e,guard:n,sent:0}],this.run()
 }
 cancel(e){this.current?.id===e&&this.current.request.abort(),this.uploads.value=this.uploads.value.filter(t=>t.id!==e)
 }
-retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:H(),sent:0})),this.run()
+retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:U(),sent:0})),this.run()
 }
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
-,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),mc).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+l0}),i}
+,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),pc).href}))
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+sv}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1375,33 +1408,33 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=c0&&e.status)throw e;a(0)
+,o=e=>{if(i++>=ov&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-,d0=(e,t)=>({call:gc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
+,lv=(e,t)=>({call:hc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
 ,l={...i?{response:i}:{audience:r,name:o},...a&&{unless_answered:!0,...a}}
-;return gc.upload(c,()=>({token:t(),path:{session:e},query:l,file:n}),s)}})
-,f0=class extends fc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=F([]),this.parties=F(new Map),this.outbox=F([]),this.typists=F(new Map),this.answers=F(new Map),this.originals=F(new Map),this.read=F(0),this.files=e.token?new u0(this.session,d0(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
+;return hc.upload(c,()=>({token:t(),path:{session:e},query:l,file:n}),s)}})
+,uv=class extends dc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=I([]),this.parties=I(new Map),this.outbox=I([]),this.typists=I(new Map),this.answers=I(new Map),this.originals=I(new Map),this.read=I(0),this.files=e.token?new cv(this.session,lv(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
 }
-receive(e){return e.typing?(this.setTyping(e.typing),!0):lc(this.thread,e)}
+receive(e){return e.typing?(this.setTyping(e.typing),!0):cc(this.thread,e)}
 send(e,t={}){return this.thread.post({op:`send`,text:e,...t})}
 withdraw(e){return this.thread.remove(e),e.frame.text??``}
 resend(e){let{id:t,after:n,...r}=e.frame
 ;this.thread.remove(e),this.thread.post(r)
 }
-publish(){dn(()=>{this.parties.value=this.partyMap,this.typists.value=this.typingMap,this.read.value=this.readUpTo,this.answers.value=this.answerMap,this.events.value.length===this.eventList.length&&this.eventList.length||(this.events.value=[...this.eventList]),this.outbox.value=this.thread.outbox.map(e=>({...e}))
+publish(){un(()=>{this.parties.value=this.partyMap,this.typists.value=this.typingMap,this.read.value=this.readUpTo,this.answers.value=this.answerMap,this.events.value.length===this.eventList.length&&this.eventList.length||(this.events.value=[...this.eventList]),this.outbox.value=this.thread.outbox.map(e=>({...e}))
 })
 }
 }
-,p0=9e5
-;function m0(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
-;if(t===`cc`&&`cc`in e)return{...e,cc:es(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
-;return r}return e.type===`joined`?{...e,party:{...e.party,nick:es(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
-var h0=class extends f0{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=F({})
+,dv=9e5
+;function fv(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?_o(i,n):i]))
+;if(t===`cc`&&`cc`in e)return{...e,cc:_o(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
+;return r}return e.type===`joined`?{...e,party:{...e.party,nick:_o(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
+var pv=class extends uv{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=I({})
 }
-receive(e){return e.typing?.agent&&!e.typing.party?(this.composing.value={...this.composing.value,[e.typing.agent]:e.typing.on?_c.now():0},!0):e.original?(this.showOriginal(e.original),e.typing&&this.setTyping(e.typing),!0):super.receive(e)}
+receive(e){return e.typing?.agent&&!e.typing.party?(this.composing.value={...this.composing.value,[e.typing.agent]:e.typing.on?gc.now():0},!0):e.original?(this.showOriginal(e.original),e.typing&&this.setTyping(e.typing),!0):super.receive(e)}
 showRedaction(e){let t={...e,type:`message_redacted`,seq:0,at:``,audience:`staff`}
 ;this.redact(t),this.options.onEvent?.(t),this.events.value=[...this.eventList]
 }
@@ -1412,28 +1445,28 @@ dispose(){for(let e
  of this.originalTimers.values())clearTimeout(e);
 super.dispose()
 }
-redact(e){e.field!==`cc`&&super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?m0(t,e):t);
+redact(e){e.field!==`cc`&&super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?fv(t,e):t);
 for(let t
  of e.field===`nick`?this.eventList:[])t.type===`joined`&&this.addParty(t.party),t.type===`notice`&&this.applyNotice(t);
 this.hideOriginal(e.of)
 }
 showOriginal(e){let{seq:t,until:n}=e
-,r=Math.min(Date.parse(n)-Date.now(),p0)
+,r=Math.min(Date.parse(n)-Date.now(),dv)
 ;r>0&&(clearTimeout(this.originalTimers.get(t)),this.originals.value=new Map(this.originals.value).set(t,e),this.originalTimers.set(t,setTimeout(()=>this.hideOriginal(t),r)))
 }
 hideOriginal(e){let t=new Map(this.originals.value)
 ;t.delete(e)&&(this.originals.value=t)
 }
 }
-,g0={before:18e5,retry:6e4}
-,_0=1e3
-,ev=2**31-1
-,tv=class{constructor(e,t){this.state=F(`connecting`),this.models=F(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
+,mv={before:18e5,retry:6e4}
+,hv=1e3
+,gv=2**31-1
+,_v=class{constructor(e,t){this.state=I(`connecting`),this.models=I(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
 }
-createSocket(){return new tc({network:gc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=Y.done,q.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
+createSocket(){return new ec({network:hc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=Y.done,q.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
  of this.models.value.values())e.thread.disconnected();
 this.state.value=`reconnecting`
-},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:_0})}
+},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:hv})}
 start(){this.socket.start(),this.scheduleRenewal()
 }
 stop(){clearTimeout(this.renewTimer),this.socket.stop();
@@ -1446,7 +1479,7 @@ send(e){return this.socket.send(e)}
 probe(){this.socket.probe()
 }
 open(e,{serverStarts:t,serverResumes:n,...r}={}){let i=this.models.value.get(e)
-;if(i)return i;let a=new h0({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
+;if(i)return i;let a=new pv({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
 ;return this.models.value=new Map(this.models.value).set(e,a),n&&this.resumedByServer.add(e),this.unopened.delete(e)&&!t&&!n&&this.socket.send({op:`unwatch`,session:e}),(t||n?this.socket.open:this.socket.send({op:`watch`,session:e,from:a.thread.resume()}))&&a.thread.connected(),a}
 adopt(e){this.resumedByServer.delete(e)
 }
@@ -1470,103 +1503,175 @@ let t=e.session??e.ack?.session??e.refused?.session
 ;(t?this.models.value.get(t):void 0)?.receive(e)&&e.refused?.code!==`session_erased`||(t&&e.event&&this.unopened.add(t),this.options.onFrame(e))
 }
 async isStillSignedIn(e){if(this.state.value=`reconnecting`,e%3!=0)return!0;try{await J(`GET /v1/agents/me`,{})
-}catch(e){return!(e instanceof U)||e.status!==401||(this.end(e.code),!1)}return!0}
+}catch(e){return!(e instanceof W)||e.status!==401||(this.end(e.code),!1)}return!0}
 end(e){Y.pending?Y.pending.then(()=>this.state.peek()!==`ended`&&this.end(e)):Y.done===this.tokenChangesAtConnect?(this.stop(),mu(e)):(this.tokenChangesAtConnect=Y.done,this.socket.stop(),this.socket=this.createSocket(),this.start())
 }
 scheduleRenewal(){clearTimeout(this.renewTimer);
 let e=Date.parse(q.value?.expires_at??``)
 ;if(Number.isNaN(e))return;let t=e-Date.now()
-,n=Math.min(ev,Math.max(0,t-Math.min(g0.before,t/2)))
+,n=Math.min(gv,Math.max(0,t-Math.min(mv.before,t/2)))
 ;this.renewTimer=setTimeout(()=>void this.renew(),n)
 }
 async renew(){let{value:e}=q
 ;if(e){try{let t=await J(`POST /v1/agents/me/token`,{body:{}})
 ;q.peek()===e&&pu({...e,...t})
-}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(g0.retry)
+}catch(e){if(!(e instanceof W)||!e.retryable)return;await mo(mv.retry)
 }this.scheduleRenewal()
 }}
 }
-,nv=4
-,rv=8
-;function iv({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=L(!1)
-,d=gt()
+,ey=4
+,ty=8
+;function ny({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=z(!1)
+,d=ht()
 ,f=i??`menu-${d}`
-,p=ft(null)
+,p=dt(null)
 ,m=e=>{let t=p.current?.getBoundingClientRect()
 ;if(!t)return;let{offsetWidth:n,offsetHeight:r}=e
 ,i=getComputedStyle(e).direction===`rtl`?t.right-n:t.left
-,a=t.bottom+nv
-;e.style.left=`${Math.max(rv,Math.min(i,innerWidth-n-rv))}px`,e.style.top=`${a+r>innerHeight-rv?Math.max(rv,t.top-nv-r):a}px`
+,a=t.bottom+ey
+;e.style.left=`${Math.max(ty,Math.min(i,innerWidth-n-ty))}px`,e.style.top=`${a+r>innerHeight-ty?Math.max(ty,t.top-ey-r):a}px`
 }
 ;return Z(S,{children:[Z(`span`,{ref:p,class:`opener`,children:Z($,{small:!0,bare:!!n,popovertarget:f,...n?{}:{iconLabel:e},title:e,class:a,children:[Z(t,{...n?{}:{size:`small`}}),n&&Z(`span`,{class:`word`,children:s??e})]})}),Z(`div`,{id:f,popover:`auto`,role:`group`,"aria-label":e,class:`menu`,onBeforeToggle:({newState:e})=>u.value=e===`open`,onToggle:e=>{let t=e.currentTarget
-;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(m(t),av(t))
+;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(m(t),ry(t))
 },onClick:e=>{!r&&e.target.closest(`button`)&&e.currentTarget.hidePopover()
 },onKeyDown:e=>{if(r||![`ArrowDown`,`ArrowUp`].includes(e.key))return;let t=[...e.currentTarget.querySelectorAll(`button`)]
 ;t[(t.indexOf(document.activeElement)+(e.key===`ArrowDown`?1:-1)+t.length)%t.length]?.focus(),e.preventDefault()
 },children:(!o||u.value)&&l})]})}
-function av(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
+function ry(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
 }
-var ov=e=>{let t=document.getElementById(e)
-;t?.togglePopover()&&av(t)
+var iy=e=>{let t=document.getElementById(e)
+;t?.togglePopover()&&ry(t)
 }
-,sv=e=>e&&e!==`Customer`?e:``
-,cv=(e,t)=>sv(e)||B(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
-,lv=`system.deferred`
-,uv=[`closed`,`unstaffed`,`full`,`slow`]
-,dv=e=>uv.find(t=>t===e[lv])
-,fv=e=>dv(e)!==void 0
-;function pv(e){let t=dv(e)
-;return t?B(`deferred.${t}`):null}
-var mv={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
-,hv=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>mv[e]??e).trim()
-;function gv(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
+,ay=e=>e&&e!==`Customer`?e:``
+,oy=(e,t)=>ay(e)||H(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
+,sy=`system.deferred`
+,cy=[`closed`,`unstaffed`,`full`,`slow`]
+,ly=e=>cy.find(t=>t===e[sy])
+,uy=e=>ly(e)!==void 0
+;function dy(e){let t=ly(e)
+;return t?H(`deferred.${t}`):null}
+var fy={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
+,py=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>fy[e]??e).trim()
+,my=50
+;function hy(e,t){let n=py(t).split(/\s+/)
+,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=py(`${e} ${t} ${r}`)
+;return n.every(e=>i.includes(e))})
+,[i=``]=n
+,a=py(t)
+,o=({label:e})=>py(e)===a?0:1
+,s=({label:e})=>+!py(e).startsWith(i)
+;return r.sort((e,t)=>o(e)-o(t)||(e.group===t.group?s(e)-s(t):0))}
+var gy=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>py(e)===py(t)))
+;function _y({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=ht()
+,u=dt(null)
+,d=dt(null)
+,f=z(!1)
+,p=z(0)
+,m=z(!1)
+,h=!m.value&&gy(n,r)!==void 0
+,g=hy(n,h?``:r)
+,_=g.slice(0,my)
+,v=e=>{f.value=e&&n.length>0,p.value=Math.max(0,h?_.findIndex(({label:e})=>e===r):0)
+}
+,y=e=>e===r?_[p.value]:hy(n,e)[0]
+,b=e=>{e&&i(e.label),e&&s?.(e),m.value=!1,f.value=!1
+}
+;return ut(()=>{u.current&&u.current.value!==r&&(u.current.value=r)
+},[r]),ut(()=>{let{current:e}=d
+,{current:t}=u
+;if(!e||!t||(e.togglePopover(f.value),!f.value))return;let n=t.getBoundingClientRect()
+,r=n.bottom+e.offsetHeight+8<innerHeight
+;Object.assign(e.style,{left:`${n.left}px`,width:`${n.width}px`,top:`${r?n.bottom+4:Math.max(8,n.top-e.offsetHeight-4)}px`}),e.querySelector(`[aria-selected="true"]`)?.scrollIntoView({block:`nearest`})
+}),Z(`div`,{class:`labelled choose`,children:[Z(`label`,{class:`label`,for:l,children:t}),Z(`input`,{ref:u,id:l,name:e,class:`field`,role:`combobox`,autocomplete:`off`,dir:`auto`,placeholder:a,"aria-expanded":f.value,"aria-controls":`${l}-list`,"aria-autocomplete":`list`,"aria-activedescendant":f.value&&_[p.value]?`${l}-${p.value}`:void 0,"aria-invalid":o?!0:void 0,"aria-describedby":o?`${l}-trouble`:void 0,onInput:({currentTarget:e})=>{m.value=!0,i(e.value),v(!0),p.value=0
+},onClick:()=>{m.value=!1,v(!0)
+},onBlur:()=>v(!1),onKeyDown:e=>{let t={ArrowDown:1,ArrowUp:-1}[e.key]
+;if(t)f.value?p.value=(p.value+t+_.length)%Math.max(1,_.length):v(!0);
+else if(e.key===`Enter`&&f.value&&y(e.currentTarget.value))b(y(e.currentTarget.value));
+else if(e.key===`Escape`&&f.value)f.value=!1;
+else return;e.preventDefault(),e.stopPropagation()
+}}),Z(`div`,{id:`${l}-list`,ref:d,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[_.map((e,t)=>Z(`div`,{id:`${l}-${t}`,role:`option`,tabIndex:-1,"aria-selected":t===p.value,"data-value":e.value,onPointerDown:e=>e.preventDefault(),onClick:()=>b(e),children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(_.length===0||g.length>my)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:_.length>0?H(`choose.more`):c??H(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
+function e2(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
 ;return Object.fromEntries(e)}
-var _v=F(gv())
-;addEventListener(`popstate`,()=>_v.value=gv());
-function ey(e,{step:t=!1}={}){let n=Object.entries({..._v.peek(),...e}).filter(([,e])=>e!==``)
+var t2=I(e2())
+;addEventListener(`popstate`,()=>t2.value=e2());
+function n2(e,{step:t=!1}={}){let n=Object.entries({...t2.peek(),...e}).filter(([,e])=>e!==``)
 ,r=new URLSearchParams(n).toString()
 ,i=`${location.pathname}${r&&`?${r}`}`
-;t?history.pushState(null,``,i):history.replaceState(null,``,i),_v.value=Object.fromEntries(n)
+;t?history.pushState(null,``,i):history.replaceState(null,``,i),t2.value=Object.fromEntries(n)
 }
-function ty(e,t=()=>ey(e,{step:!0})){let n=Object.entries({..._v.value,...e}).filter(([,e])=>e!==``)
+function r2(e,t=()=>n2(e,{step:!0})){let n=Object.entries({...t2.value,...e}).filter(([,e])=>e!==``)
 ;return{href:`?${new URLSearchParams(n)}`,onClick:e=>{e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),t())
 }}}
-var ny=[30,60,120,300,600,1800]
-,ry=new W(`localStorage`,`holdfast.watch.`)
-,iy=F(ry.get(`limit`)??120)
-,ay=sr(()=>{let e=Number(_v.value.limit)
-;return e>0?e:iy.value})
-;function oy(e){iy.value=e,ry.set(`limit`,e)
+var i2=100
+,a2=3e3
+,o2=L(()=>{let e=new Map
+;for(let{nick:t}
+of X.value?.agents??[])e.set(t,(e.get(t)??0)+1);
+return e})
+,s2=({agent:e,nick:t})=>(o2.value.get(t)??0)>1?`${t} (${e})`:t||e
+;function c2(){let e=new AbortController
+,t=e=>{e instanceof KeyboardEvent&&(e.key!==`Enter`||e.isComposing)||(e.preventDefault(),e.stopPropagation())
 }
-function sy(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((r_.value-Date.parse(e))/1e3))
-;return{seconds:t,part:Math.min(1,t/ay.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,ay.value)}}
-var cy=()=>!!X.value?.services.some(({inbox:e})=>e)
-;function ly(e){return fg(()=>J(`GET /v1/inbox/counts`,{}),``,e).data.value?.channels.map(e=>({...e,channel:e.channel??`web`}))}
-var uy=(e,t,n)=>e.reduce((e,r)=>e+(!n||r.channel===n?r[t]:0),0)
-;function dy(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
+;for(let n
+ of[`keydown`,`submit`])addEventListener(n,t,{capture:!0,signal:e.signal});
+return()=>e.abort()}
+function l2(e,t=``,n=!1){let r=ft(()=>I(new Map),[ni(()=>X.value?.revision).value,t,n])
+,i=od.value?[...new Set(e(e=>r.value.get(e)===!0))]:[]
+;M(()=>{if(i.length===0)return;let e=async e=>{if(!n&&typeof r.peek().get(e)==`boolean`)return;let i=await md({q:e,unit:t,availability:n}).catch(()=>null)
+;r.value=new Map(r.peek()).set(e,i)
+}
+,a=setTimeout(()=>i.map(e),i2)
+,o=setInterval(()=>i.map(e),a2)
+;return()=>{clearTimeout(a),clearInterval(o)
+}},[JSON.stringify(i),r]);
+let a=i.some(e=>e!==``&&!r.value.has(e))
+;ut(()=>a?c2():void 0,[a]);
+let o=i.some(e=>r.value.get(e)===null)
+;return H(a?`choose.searching`:o?`choose.failed`:`choose.none`)}
+function u2(e,t=!0,n=``){return M(()=>{if(!t)return;_d();
+let e=setInterval(()=>od.peek()||_d(),a2)
+;return()=>clearInterval(e)},[t]),l2(()=>t?[e.trim()]:[],n,t)}
+function d2({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=z(null)
+,o=l2(()=>a.value===null?[]:[a.value.trim()],i)
+;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(_y,{name:`colleague`,label:e,hint:H(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
+},onChoose:({value:e})=>{a.value=null,r(e)
+}})})}
+var f2=[30,60,120,300,600,1800]
+,p2=new G(`localStorage`,`holdfast.watch.`)
+,m2=I(p2.get(`limit`)??120)
+,h2=L(()=>{let e=Number(t2.value.limit)
+;return e>0?e:m2.value})
+;function g2(e){m2.value=e,p2.set(`limit`,e)
+}
+function _2(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((t1.value-Date.parse(e))/1e3))
+;return{seconds:t,part:Math.min(1,t/h2.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,h2.value)}}
+var e4=()=>!!X.value?.services.some(({inbox:e})=>e)
+;function t4(e){return u_(()=>J(`GET /v1/inbox/counts`,{query:{agents:`none`}}),``,e).data.value?.channels.map(e=>({...e,channel:e.channel??`web`}))}
+var n4=(e,t,n)=>e.reduce((e,r)=>e+(!n||r.channel===n?r[t]:0),0)
+;function r4(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
 ;return n>100?`hot`:n>0?`warm`:``}
-function fy(e){return new Set(e).size===1?e[0]??null:null}
-var py=new W(`sessionStorage`,`holdfast.unanswered.`)
-,my=e=>void py.set(`question`,e.replace(/\s+/g,` `))
-;function hy(){let e=py.get(`question`)??``
-;return py.remove(`question`),e}
-function gy(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
+function i4(e){return new Set(e).size===1?e[0]??null:null}
+var a4=new G(`sessionStorage`,`holdfast.unanswered.`)
+,o4=e=>void a4.set(`question`,e.replace(/\s+/g,` `))
+;function s4(){let e=a4.get(`question`)??``
+;return a4.remove(`question`),e}
+function c4(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
 ;Object.assign(document.createElement(`a`),{href:n,download:t}).click(),setTimeout(()=>URL.revokeObjectURL(n),6e4)
 }
-function _y(e,t){let n=new Intl.NumberFormat(R.peek()).format(.5).includes(`,`)?`;`:`,`
+function l4(e,t){let n=new Intl.NumberFormat(B.peek()).format(.5).includes(`,`)?`;`:`,`
 ,r=e=>{let t=e.replace(/^[=+@-]/,`'$&`)
 ;return/[",;\r\n]/.test(t)?`"${t.replaceAll(`"`,`""`)}"`:t}
-;gy(`﻿${t.map(e=>`${e.map(r).join(n)}\r
+;c4(`﻿${t.map(e=>`${e.map(r).join(n)}\r
 `).join(``)}`,e)
 }
-var e2=e=>_y(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
-;function t2(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
+var u4=e=>l4(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
+;function d4(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
 ,n=t?.match(t.length===3?/./g:/../g)
 ;return n?n.map(e=>Number.parseInt(e.repeat(3-e.length),16)):null}
-var n2=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
-;function r2(e){let[t,n,r]=e.map(e=>{let t=e/255
+var f4=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
+;function p4(e){let[t,n,r]=e.map(e=>{let t=e/255
 ;return t<=.04045?t/12.92:((t+.055)/1.055)**2.4})
 ;return .2126*t+.7152*n+.0722*r}
-var i2=e=>r2(e)>.179?`#000`:`#fff`
-,a2=`_preview`
-;export{ag as $,V as $n,fm as $t,tv as A,lu as An,mt as Ar,lp as At,a_ as B,mu as Bn,b as Br,ap as Bt,lv as C,rd as Cn,di as Cr,sm as Ct,sv as D,_d as Dn,I as Dr,om as Dt,cv as E,pd as En,sr as Er,ff as Et,n1 as F,q as Fn,ct as Fr,rp as Ft,s_ as G,mc as Gn,rm as Gt,i_ as H,rl as Hn,nh as Ht,h_ as I,uu as In,ut as Ir,hm as It,dg as J,ls as Jn,pf as Jt,l_ as K,W as Kn,rh as Kt,m_ as L,au as Ln,S as Lr,lf as Lt,f0 as M,cu as Mn,ft as Mr,dm as Mt,i0 as N,nu as Nn,dt as Nr,cf as Nt,iv as O,gd as On,F as Or,_m as Ot,r1 as P,tu as Pn,gt as Pr,am as Pt,lg as Q,ho as Qn,hf as Qt,f_ as R,su as Rn,k as Rr,_p as Rt,hv as S,od as Sn,L as Sr,fp as St,fv as T,fd as Tn,dn as Tr,sf as Tt,o_ as U,_c as Un,mf as Ut,u_ as V,fl as Vn,pp as Vt,r_ as W,el as Wn,_f as Wt,pg as X,mo as Xn,hp as Xt,ug as Y,es as Yn,em as Yt,fg as Z,H as Zn,df as Zt,oy as _,sd as _n,_i as _r,im as _t,_y as a,op as an,so as ar,hh as at,_v as b,nd as bn,na as br,dp as bt,my as c,af as cn,io as cr,oh as ct,dy as d,md as dn,no as dr,nm as dt,gm as en,po as er,sg as et,cy as f,cd as fn,ha as fr,np as ft,ay as g,tf as gn,z as gr,cm as gt,ny as h,X as hn,da as hr,um as ht,n2 as i,lm as in,ro as ir,eg as it,h0 as j,ou as jn,ht as jr,cp as jt,ov as k,J as kn,pt as kr,th as kt,hy as l,Z as ln,eo as lr,$ as lt,ly as m,dd as mn,ua as mr,ih as mt,t2 as n,eh as nn,B as nr,_h as nt,e2 as o,pm as on,lo as or,mh as ot,uy as p,ld as pn,pa as pr,mm as pt,mg as q,U as qn,mp as qt,i2 as r,tm as rn,to as rr,gh as rt,gy as s,gf as sn,ao as sr,dh as st,a2 as t,ip as tn,fo as tr,og as tt,fy as u,id as un,co as ur,ah as ut,sy as v,td as vn,gi as vr,ep as vt,pv as w,hd as wn,pn as wr,up as wt,ty as x,ad as xn,ii as xr,gp as xt,ey as y,ef as yn,R as yr,sp as yt,t1 as z,ed as zn,pe as zr,tp as zt};
+var m4=e=>p4(e)>.179?`#000`:`#fff`
+,h4=`_preview`
+;export{s1 as $,gc as $n,tg as $t,sy as A,ef as An,ea as Ar,ah as At,nv as B,lu as Bn,pt as Br,op as Bt,n2 as C,X as Cn,da as Cr,oh as Ct,hy as D,od as Dn,hi as Dr,lm as Dt,_y as E,of as En,V as Er,am as Et,ny as F,df as Fn,un as Fr,hh as Ft,u1 as G,q as Gn,ct as Gr,hm as Gt,e0 as H,cu as Hn,dt as Hr,tm as Ht,iy as I,ff as In,L as Ir,_h as It,c1 as J,su as Jn,k as Jr,dm as Jt,_1 as K,uu as Kn,M as Kr,_p as Kt,_v as L,gf as Ln,R as Lr,sm as Lt,uy as M,af as Mn,z as Mr,ap as Mt,oy as N,tf as Nn,li as Nr,up as Nt,gy as O,_d as On,mi as Or,mm as Ot,ay as P,mf as Pn,fn as Pr,ih as Pt,a1 as Q,nl as Qn,th as Qt,pv as R,hf as Rn,I as Rr,om as Rt,l2 as S,uf as Sn,pa as Sr,ch as St,r2 as T,ep as Tn,la as Tr,gp as Tt,p1 as U,nu as Un,ut as Ur,ph as Ut,t0 as V,ou as Vn,mt as Vr,rh as Vt,f1 as W,tu as Wn,ht as Wr,sp as Wt,i1 as X,mu as Xn,b as Xr,fp as Xt,n1 as Y,ed as Yn,pe as Yr,eg as Yt,t1 as Z,fl as Zn,hp as Zt,g2 as _,nf as _n,ro as _r,rg as _t,l4 as a,pp as an,_o as ar,s_ as at,s2 as b,sf as bn,oo as br,fh as bt,o4 as c,nm as cn,mo as cr,i_ as ct,r4 as d,sh as dn,lo as dr,gg as dt,fm as en,_c as er,f_ as et,e4 as f,im as fn,H as fr,pg as ft,h2 as g,Z as gn,so as gr,$ as gt,f2 as h,rp as hn,ao as hr,ig as ht,f4 as i,lp as in,cs as ir,u_ as it,dy as j,rf as jn,ni as jr,cm as jt,py as k,_f as kn,B as kr,um as kt,s4 as l,gh as ln,uo as lr,hg as lt,t4 as m,mp as mn,to as mr,lg as mt,d4 as n,gm as nn,G as nr,c_ as nt,u4 as o,uh as on,po as or,r_ as ot,n4 as p,dh as pn,_a as pr,fg as pt,r1 as q,au as qn,S as qr,rm as qt,m4 as r,pm as rn,W as rr,d_ as rt,c4 as s,mh as sn,U as sr,a_ as st,h4 as t,dp as tn,pc as tr,l_ as tt,i4 as u,_m as un,fo as ur,mg as ut,_2 as v,sd as vn,no as vr,eh as vt,t2 as w,gd as wn,ca as wr,nh as wt,u2 as x,cf as xn,eo as xr,ng as xt,d2 as y,pf as yn,ga as yr,em as yt,uv as z,J as zn,ft as zr,lh as zt};

@@ -1,44 +1,44 @@
-import{A as e,Fn as t,H as n,Ir as r,K as i,Kn as a,Lr as o,N as s,P as c,Rr as l,Sr as u,U as d,V as f,Z as p,Zn as m,b as h,bn as g,br as _,d as v,hn as y,kn as b,kr as x,ln as S,on as C,st as w,tr as T,u as E,v as D,vn as O,yr as k}from"./shared.js";import{l as A,n as j,t as M,u as N}from"./board.js";var P=4
+import{$ as e,An as t,Ar as n,B as r,Cn as i,Gn as a,J as o,Jr as s,Kr as c,L as l,Mr as u,On as d,V as f,X as p,Y as m,d as h,dr as g,gn as _,it as v,kr as y,mt as b,nr as x,pn as S,qr as C,sr as w,u as T,v as E,w as D,zn as O,zr as k}from"./shared.js";import{l as A,n as j,t as M,u as N}from"./board.js";var P=4
 ,F=432e5
 ,I=(e,t)=>t.getHours()===P&&t.getTime()-e>F
 ;function L(e){let t=t=>e.reduce((e,n)=>e+n[t],0)
 ,n=(e,t)=>t?e/t:null
 ,r=e.filter(e=>e.service_level_base>0)
-;return{offered:t(`offered`),answered:t(`answered`),abandoned:t(`abandoned`),serviceLevel:n(t(`answered_in_time`),t(`service_level_base`)),target:E(r.map(e=>e.service_level_target/100)),asaMs:n(t(`answered_wait_ms`),t(`answered`))}}
-var R=(e,t)=>e.toLocaleString(k.value,{style:`percent`,minimumFractionDigits:t})
+;return{offered:t(`offered`),answered:t(`answered`),abandoned:t(`abandoned`),serviceLevel:n(t(`answered_in_time`),t(`service_level_base`)),target:T(r.map(e=>e.service_level_target/100)),asaMs:n(t(`answered_wait_ms`),t(`answered`))}}
+var R=(e,t)=>e.toLocaleString(y.value,{style:`percent`,minimumFractionDigits:t})
 ;function z({queues:e}){let t=L(e)
 ,{target:n,asaMs:r}=t
-,i=p(()=>b(`GET /v1/statistics/metrics`,{}),``).data.value
-,a=e=>S(`div`,{"data-metric":e,children:[S(`dt`,{children:N(`today.${e}`)}),S(`dd`,{children:t[e].toLocaleString(k.value)})]})
-;return S(`section`,{class:`card today`,children:[S(`h2`,{children:[N(`today.title`),i?.sample&&S(`small`,{children:N(`today.sample`)})]}),S(`dl`,{children:[a(`offered`),a(`answered`),a(`abandoned`),S(`div`,{"data-metric":`service_level`,children:[S(`dt`,{children:n===null?N(`today.level`):N(`today.levelTarget`,{target:R(n,0)})}),S(`dd`,{children:S(B,{queues:e})})]}),S(`div`,{"data-metric":`asa`,children:[S(`dt`,{children:N(`today.asa`)}),S(`dd`,{children:r===null?`–`:f(r/1e3)})]})]})]})}
+,i=v(()=>O(`GET /v1/statistics/metrics`,{}),``).data.value
+,a=e=>_(`div`,{"data-metric":e,children:[_(`dt`,{children:N(`today.${e}`)}),_(`dd`,{children:t[e].toLocaleString(y.value)})]})
+;return _(`section`,{class:`card today`,children:[_(`h2`,{children:[N(`today.title`),i?.sample&&_(`small`,{children:N(`today.sample`)})]}),_(`dl`,{children:[a(`offered`),a(`answered`),a(`abandoned`),_(`div`,{"data-metric":`service_level`,children:[_(`dt`,{children:n===null?N(`today.level`):N(`today.levelTarget`,{target:R(n,0)})}),_(`dd`,{children:_(B,{queues:e})})]}),_(`div`,{"data-metric":`asa`,children:[_(`dt`,{children:N(`today.asa`)}),_(`dd`,{children:r===null?`–`:o(r/1e3)})]})]})]})}
 function B({queues:e}){let{serviceLevel:t,target:n}=L(e)
-,r=v(t,n)
-;return S(`span`,{class:`time ${r}`,children:[r&&S(C,{}),t===null?`–`:R(t,1),r&&S(`span`,{class:`unseen`,children:[`, `,N(`today.missed`)]})]})}
+,r=h(t,n)
+;return _(`span`,{class:`time ${r}`,children:[r&&_(S,{}),t===null?`–`:R(t,1),r&&_(`span`,{class:`unseen`,children:[`, `,N(`today.missed`)]})]})}
 var V=8
-;function H({who:t}){let i=u(null)
-;r(()=>void w(),[]);
-let o=x(()=>{let n=new e(t,{store:new a(`sessionStorage`,`holdfast.wall.`),onFrame:e=>{e.board&&(i.value=e.board)
-},onConnect:()=>{O(),n.send({op:`follow`,id:m(),what:`board`})
+;function H({who:e}){let t=u(null)
+;c(()=>void b(),[]);
+let n=k(()=>{let n=new l(e,{store:new x(`sessionStorage`,`holdfast.wall.`),onFrame:e=>{e.board&&(t.value=e.board)
+},onConnect:()=>{d(),n.send({op:`follow`,id:w(),what:`board`})
 }})
 ;return n},[])
-;r(()=>{o.start();
-let e=[d(()=>o.lastReceivedAt),function(){let e=Date.now()
-,t=setInterval(async()=>{I(e,new Date)&&await b(`GET /v1/agents/me`,{}).then(()=>!0,()=>!1)&&location.reload()
+;c(()=>{n.start();
+let e=[p(()=>n.lastReceivedAt),function(){let e=Date.now()
+,t=setInterval(async()=>{I(e,new Date)&&await O(`GET /v1/agents/me`,{}).then(()=>!0,()=>!1)&&location.reload()
 },6e4)
 ;return()=>clearInterval(t)}(),function(){let e=()=>{document.visibilityState===`visible`&&navigator.wakeLock?.request(`screen`).catch(()=>null)
 }
 ;return e(),document.addEventListener(`visibilitychange`,e),()=>document.removeEventListener(`visibilitychange`,e)}()]
-;return()=>{o.stop();
+;return()=>{n.stop();
 for(let t
  of e)t()
 }},[]);
-let s=h.value.unit??``
-,l=y.value?.units.find(e=>e.unit===s)?.title||s
-;return S(`main`,{class:`wall ${n.value?``:`lost`}`,children:[S(`h1`,{class:`unseen`,children:N(`wall.title`)}),i.value?S(U,{board:M(i.value,s)}):S(`p`,{role:`status`,children:N(`board.waits`)}),S(`footer`,{children:[S(c,{}),S(`span`,{class:`grow`}),S(`span`,{children:l||N(`wall.everything`)})]})]})}
+let r=D.value.unit??``
+,a=i.value?.units.find(e=>e.unit===r)?.title||r
+;return _(`main`,{class:`wall ${m.value?``:`lost`}`,children:[_(`h1`,{class:`unseen`,children:N(`wall.title`)}),t.value?_(U,{board:M(t.value,r)}):_(`p`,{role:`status`,children:N(`board.waits`)}),_(`footer`,{children:[_(f,{}),_(`span`,{class:`grow`}),_(`span`,{children:a||N(`wall.everything`)})]})]})}
 function U({board:e}){let t=e.today?.queues
-;return S(o,{children:[S(j,{board:e,trend:{}}),t&&S(z,{queues:t}),S(`section`,{class:`card`,children:S(`table`,{children:[S(`thead`,{children:S(`tr`,{children:[S(`th`,{scope:`col`,children:N(`queues.name`)}),S(`th`,{scope:`col`,class:`n`,children:N(`queues.line`)}),S(`th`,{scope:`col`,class:`n`,children:N(`queues.longest`)}),S(`th`,{scope:`col`,class:`n`,children:N(`queues.room`)}),t&&S(o,{children:[S(`th`,{scope:`col`,class:`n`,children:N(`today.queueOffered`)}),S(`th`,{scope:`col`,class:`n`,children:N(`today.queueLevel`)})]})]})}),S(`tbody`,{children:A(e.queues).slice(0,V).map(e=>S(W,{row:e,today:t?.filter(({queue:t})=>t===e.queue)},e.queue))})]})})]})}
-function W({row:{queue:e,waiting:t,longest_since:n,ready:r},today:a}){let s=D(n)
-;return S(`tr`,{class:s.heat,children:[S(`th`,{scope:`row`,children:[S(`span`,{class:`tide ${s.heat}`,style:{"--t":s.part}}),S(`span`,{dir:`auto`,children:g(e)})]}),S(`td`,{class:`n`,children:t}),S(`td`,{class:`n time`,children:n?i(s.seconds):`–`}),S(`td`,{class:`n ${t>0&&r===0?`bad`:``}`,children:r}),a&&S(o,{children:[S(`td`,{class:`n`,children:a[0]?.offered??0}),S(`td`,{class:`n`,children:S(B,{queues:a})})]})]})}
+;return _(C,{children:[_(j,{board:e,trend:{}}),t&&_(z,{queues:t}),_(`section`,{class:`card`,children:_(`table`,{children:[_(`thead`,{children:_(`tr`,{children:[_(`th`,{scope:`col`,children:N(`queues.name`)}),_(`th`,{scope:`col`,class:`n`,children:N(`queues.line`)}),_(`th`,{scope:`col`,class:`n`,children:N(`queues.longest`)}),_(`th`,{scope:`col`,class:`n`,children:N(`queues.room`)}),t&&_(C,{children:[_(`th`,{scope:`col`,class:`n`,children:N(`today.queueOffered`)}),_(`th`,{scope:`col`,class:`n`,children:N(`today.queueLevel`)})]})]})}),_(`tbody`,{children:A(e.queues).slice(0,V).map(e=>_(W,{row:e,today:t?.filter(({queue:t})=>t===e.queue)},e.queue))})]})})]})}
+function W({row:{queue:n,waiting:r,longest_since:i,ready:a},today:o}){let s=E(i)
+;return _(`tr`,{class:s.heat,children:[_(`th`,{scope:`row`,children:[_(`span`,{class:`tide ${s.heat}`,style:{"--t":s.part}}),_(`span`,{dir:`auto`,children:t(n)})]}),_(`td`,{class:`n`,children:r}),_(`td`,{class:`n time`,children:i?e(s.seconds):`–`}),_(`td`,{class:`n ${r>0&&a===0?`bad`:``}`,children:a}),o&&_(C,{children:[_(`td`,{class:`n`,children:o[0]?.offered??0}),_(`td`,{class:`n`,children:_(B,{queues:o})})]})]})}
 var G=document.getElementById(`page`)
-;await _(navigator.languages,T),G&&l(S(function(){let e=t.value
-;return e?S(H,{who:e},e.agent):S(s,{})},{}),G);
+;await n(navigator.languages,g),G&&s(_(function(){let e=a.value
+;return e?_(H,{who:e},e.agent):_(r,{})},{}),G);
