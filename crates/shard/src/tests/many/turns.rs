@@ -48,32 +48,33 @@ fn what_is_said_does_not_wait_for_what_the_same_connection_follows() {
         let strait = ships[1].strait();
         strait.hold_openings(true);
         ships[2].kill();
-        while_asked(&node(&ships[1], &store), own, async {
+        let owner = node(&ships[1], &store);
+        while_asked(&owner, own, async {
             fleet.depose("c");
-            let taken: Vec<_> = lost.into_iter().filter(|id| fleet.has("b", *id)).collect();
-            assert!(taken.len() > TURNS + 1, "{} sessions of c are not enough", taken.len());
-            let (mailbox, mut inbox) = Mailbox::open(1024);
-            let attach = |id: &SessionId| ships[0].router.attach(customer(), *id, Seq(0), mailbox.clone());
-            let following = join_all(taken.iter().map(attach));
-            let saying = async {
-                strait.held(TURNS).await;
-                let asked =
-                    taken.iter().copied().find(|id| !strait.holds(*id)).expect("not all have their turn");
-                let act = Act::say("hello", Audience::All);
-                let ask = ActRequest { by: customer().by, id: MessageId("m".into()), after: None, act };
-                ships[0].router.submit(customer(), asked, ask, (mailbox.clone(), 7));
-                strait.holds_in_time(asked).await;
-                strait.hold_openings(false);
-            };
-            let (heard, ()) = join(following, saying).await;
-            assert!(heard.iter().all(Result::is_ok), "everybody who follows hears in the end: {heard:?}");
-            loop {
-                if let Delivery::Answer { tag, result } = inbox.recv().await.expect("the mailbox is open") {
-                    break assert!(tag == 7 && result.is_ok(), "{tag}: {result:?}");
-                }
-            }
         })
         .await;
+        let taken: Vec<_> = lost.into_iter().filter(|id| fleet.has("b", *id)).collect();
+        assert!(taken.len() > TURNS + 1, "{} sessions of c are not enough", taken.len());
+        let (mailbox, mut inbox) = Mailbox::open(1024);
+        let attach = |id: &SessionId| ships[0].router.attach(customer(), *id, Seq(0), mailbox.clone());
+        let following = join_all(taken.iter().map(attach));
+        let saying = async {
+            strait.held(TURNS).await;
+            let asked = taken.iter().copied().find(|id| !strait.holds(*id)).expect("not all have their turn");
+            let act = Act::say("hello", Audience::All);
+            let ask = ActRequest { by: customer().by, id: MessageId("m".into()), after: None, act };
+            ships[0].router.submit(customer(), asked, ask, (mailbox.clone(), 7));
+            strait.holds_in_time(asked).await;
+            strait.hold_openings(false);
+        };
+        // The traffic ends with the hold, or it would throttle recovery until the followers time out.
+        let (heard, ()) = join(following, while_asked(&owner, own, saying)).await;
+        assert!(heard.iter().all(Result::is_ok), "everybody who follows hears in the end: {heard:?}");
+        loop {
+            if let Delivery::Answer { tag, result } = inbox.recv().await.expect("the mailbox is open") {
+                break assert!(tag == 7 && result.is_ok(), "{tag}: {result:?}");
+            }
+        }
     });
 }
 
