@@ -147,7 +147,11 @@ function useQuestionInView(one: Conversation): void {
       const message = document.querySelector(`.sheet .log [data-seq="${seq}"]`);
       const roll = message?.closest(".roll");
       if (!message || !roll || one.pinned.peek() || message.clientHeight < roll.clientHeight / 2) return;
-      if (message.getBoundingClientRect().top < roll.getBoundingClientRect().top) message.scrollIntoView();
+      if (message.getBoundingClientRect().top >= roll.getBoundingClientRect().top) return;
+      // The browser reports scrolling a frame later. Until then, any render would return the timeline to its end.
+      roll.dispatchEvent(new Event("scroll"));
+      message.scrollIntoView();
+      roll.dispatchEvent(new Event("scroll"));
     });
     return () => cancelAnimationFrame(frame);
   }, [seq]);
