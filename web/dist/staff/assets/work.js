@@ -602,7 +602,7 @@ function o_(e){let{last:t,customer:n,inbox:r,channel:i}=e.facts.value
 ,a=(r||i)&&t?.by===n?t.seq:0
 ;E(()=>{let t=requestAnimationFrame(()=>{let t=document.querySelector(`.sheet .log [data-seq="${a}"]`)
 ,n=t?.closest(`.roll`)
-;!t||!n||e.pinned.peek()||t.clientHeight<n.clientHeight/2||t.getBoundingClientRect().top<n.getBoundingClientRect().top&&t.scrollIntoView()
+;!t||!n||e.pinned.peek()||t.clientHeight<n.clientHeight/2||t.getBoundingClientRect().top>=n.getBoundingClientRect().top||(n.dispatchEvent(new Event(`scroll`)),t.scrollIntoView(),n.dispatchEvent(new Event(`scroll`)))
 })
 ;return()=>cancelAnimationFrame(t)},[a])
 }
