@@ -61,8 +61,8 @@ impl PartitionWrites {
     }
 }
 
-/// The groups of a batch, each within the limits of one request unless a single row exceeds them. Most batches
-/// have one to three partitions, so a linear search is the fastest.
+/// Splits a batch into single-partition groups that each fit in one request. An oversized row gets its own
+/// group. Most batches have one to three partitions, so a linear search is the fastest.
 pub(in super::super) fn split(mutations: Vec<Mutation>) -> Vec<PartitionWrites> {
     let mut groups: Vec<PartitionWrites> = Vec::with_capacity(1);
     for mutation in mutations {

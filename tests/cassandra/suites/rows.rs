@@ -22,7 +22,7 @@ async fn contract() {
     let rows = Encrypted::around(ground.rows.clone(), Key::from_bytes(&[1; 32]).as_ref().map(RowCipher::new));
     contract::all(&Ground { rows, salt: format!("{}-encrypted", ground.salt) }).await;
 
-    // A background write must not depend on an earlier write whose caller does not poll it.
+    // A background write must complete even if the future of an earlier write is never polled.
     let row = |table| vec![contract::put(table, &ground.partition("unpolled"), b"key", b"value")];
     let unpolled = ground.rows.write(Batch { mutations: row(Table::Journal) });
     ground.write(row(Table::RecordIndex)).await;

@@ -43,7 +43,7 @@ pub struct StoreStatus {
     pub phase: Phase,
     #[store(5)]
     pub restored_at: Option<Time>,
-    /// Logged decisions before this time are never replayed, because a restore ran without the decision log.
+    /// The time of the last restore that ran without the decision log. Earlier decisions are never replayed.
     #[store(6, default)]
     pub replay_from: Time,
     /// One period per restore, from the start of the backup to the time of the restore.

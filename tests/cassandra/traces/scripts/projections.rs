@@ -12,8 +12,8 @@ use super::super::owner::Owner;
 use super::super::stage::Play;
 use super::AB;
 
-/// A stand-in for a wall-clock timestamp. Like a real one in a new cluster, it exceeds every timestamp that
-/// is derived from an epoch.
+/// A stand-in for a wall-clock timestamp. It is large because, in a new cluster, wall-clock timestamps exceed
+/// all timestamps that are derived from epochs.
 const CLOCK: i64 = i64::MAX - 4_000;
 
 /// The record head shows an event that a later epoch start excludes, and the next owner does not overwrite
