@@ -12,7 +12,7 @@ use scylla::client::session::Session;
 
 use crate::{contact_points, keyspace};
 
-/// Attempts to apply the schema.
+/// The maximum number of attempts to apply the schema.
 const TRIES: usize = 5;
 
 /// A connection for a keyspace that does not exist yet.

@@ -50,7 +50,7 @@ impl History {
         self.told.borrow_mut().push((message.to_owned(), stored));
     }
 
-    /// Requires the session to have been found in the list, if any of its events are published.
+    /// Records a violation if the session has published events but was not found in the active list.
     pub fn listed(&self, found: bool) {
         let lives = self.owners.borrow().values().any(|known| !known.borrow().published.is_empty());
         self.must("P6: an open session is not listed", found || !lives);

@@ -38,7 +38,8 @@ pub enum GenerationError {
 /// that number stays unused.
 pub async fn generation(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Result<Cluster, GenerationError> {
     let taken = begin(rows, shards, secret).await?;
-    // Even if a later generation supersedes this one before `finish`, the earlier ones are already fenced.
+    // `finish` may safely return false: `begin` has fenced all earlier generations, even if a later
+    // generation has since superseded this one.
     finish(rows, &taken).await?;
     Ok(Cluster { fenced_below: taken.generation, ..taken })
 }

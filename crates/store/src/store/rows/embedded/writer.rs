@@ -86,8 +86,8 @@ impl Writer {
         }
     }
 
-    /// How long to wait for jobs. Unfinished deletions need no wait, and a full store must wake to recheck
-    /// free space.
+    /// How long to wait for jobs. The writer does not wait while deletions are unfinished. While the store is
+    /// full, the writer wakes periodically to recheck free space.
     fn max_wait(&self) -> Option<Duration> {
         if !self.group.deletions.is_empty() {
             Some(Duration::ZERO)
