@@ -33,8 +33,8 @@ pub use rules::{Action, On};
 
 use rules::Rules;
 
-/// Starts a proxy on each server's IP address, all on the same port. The driver connects to the peers it
-/// discovers on the port of its contact point.
+/// Starts a proxy on each server's IP address. All proxies listen on the same port, because the driver uses
+/// its contact point's port for every peer that it discovers.
 pub async fn before(servers: &[SocketAddr]) -> Vec<Proxy> {
     for _ in 0..100 {
         if let Ok(proxies) = at_one_port(servers).await {

@@ -41,7 +41,7 @@ pub struct Verdict {
     pub late: u64,
     /// See [`Kind::TwoOwners`].
     pub two_owners: u64,
-    /// The 99th percentile, over sessions, of the longest time that a session's sender waited for an acknowledgement.
+    /// The p99 of the sessions' pauses. A session's pause is its longest wait for an acknowledgement.
     pub pause_p99_ms: u64,
     /// The longest time without an acknowledgement while a message was pending.
     pub gap_ms: u64,

@@ -108,7 +108,8 @@ fn measure_concurrent_fence_checks() {
                 (took.len() / 4, took[took.len() / 2], fence_checks / 4)
             });
             eprintln!(
-                "round {round}, {in_flight} in flight, {customers} customers: {rate} sends/s, p50 {p50:?}, {fence_checks} looks/s"
+                "round {round}, {in_flight} in flight, {customers} customers: {rate} sends/s, p50 {p50:?}, \
+                 {fence_checks} fence checks/s"
             );
         }
     }

@@ -86,7 +86,7 @@ fn is_alike(s: &State, a: &[u8], b: &[u8]) -> bool {
     content(s, a).zip(content(s, b)).all(|(a, b)| a == b)
 }
 
-/// Owners that are not readers of the store.
+/// The indexes of all owners, excluding the last if `config.reader` makes it a direct reader of the store.
 fn owners(config: &Journal) -> std::ops::Range<u8> {
     0..config.owners - u8::from(config.reader)
 }
