@@ -155,7 +155,7 @@ impl<'a> Facts<'a> {
 
     fn best_leader(&self, is_eligible: impl Fn(&Member) -> bool) -> Option<&'a NodeName> {
         let best = self.followers().filter(|voter| is_eligible(voter)).min_by_key(|&voter| {
-            // A node that is draining is probably about to stop.
+            // Prefer a node that is up to one that is draining, which will probably stop soon.
             let health = (!self.is_in_sync(voter), is_down(self.map, voter), !self.is_up(voter));
             let (lag, silence) = (voter.lag.unwrap_or(u64::MAX), voter.silence.unwrap_or(Duration::MAX));
             (health, lag, !self.is_preferred(voter), silence)

@@ -80,8 +80,8 @@ pub const STREAM_BYTES: u32 = 256 * 1024;
 
 /// The maximum number of open tunnels from all edges to one node.
 pub const TUNNELS: usize = 256;
-/// The maximum number of concurrent tunnel handshakes per edge. Without it, the edge's clients could use up a
-/// node's unauthenticated connections ([`STRANGERS`]) and lock other nodes out.
+/// The maximum number of concurrent tunnel handshakes per edge. Without this limit, the edge's clients could
+/// exhaust a node's limit on unauthenticated connections ([`STRANGERS`]), and other nodes could not connect.
 pub const TUNNEL_HELLOS: usize = 4;
 /// How long a tunnel's reader may stall. It reads at the speed of a client, which may be a slow phone.
 pub const TUNNEL_STALLED: Duration = Duration::from_secs(120);

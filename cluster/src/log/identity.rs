@@ -123,7 +123,7 @@ impl Lock {
     pub fn empty(self) -> Result<(), OpenError> {
         let aside = self.dir.with_extension("dropped");
         let drop_it = || {
-            // Left by a crash during an earlier deletion.
+            // A crash during an earlier deletion may have left this directory behind.
             if aside.exists() {
                 std::fs::remove_dir_all(&aside)?;
             }

@@ -154,8 +154,8 @@ impl Segments {
         Ok(())
     }
 
-    /// Deletes segments whose entries are all purged. The oldest is deleted first, because a newer segment
-    /// may hold an `Op::Truncate` that removes an older one's entries.
+    /// Deletes segments whose entries are all purged. The oldest is deleted first: a newer segment may hold
+    /// an `Op::Truncate`, without which recovery would restore the truncated entries of an older segment.
     fn unlink_purged(&mut self, ops: &[Op]) -> io::Result<()> {
         let purged =
             ops.iter().filter_map(|op| if let Op::Purge { upto, .. } = op { Some(*upto) } else { None });

@@ -99,8 +99,9 @@ impl Machine {
         }
     }
 
-    /// Replaces the snapshot on disk unless the existing one is newer. A slow build must not overwrite a
-    /// snapshot that was installed meanwhile, because the entries between the two are purged.
+    /// Replaces the snapshot on disk unless the existing one is newer. While this member builds a snapshot,
+    /// it may install a newer one from the leader. The older snapshot must not overwrite the newer, because
+    /// the log entries between the two have been purged.
     fn store(&self, meta: &SnapshotMeta, map: &[u8]) -> io::Result<()> {
         let mut newest = self.stored.lock();
         if *newest > meta.last_log_id {

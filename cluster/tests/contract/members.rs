@@ -146,7 +146,8 @@ async fn leadership_is_handed_over_in_milliseconds() {
     members.end().await;
 }
 
-/// Other nodes start releasing shards to a restarted node as soon as its join is committed.
+/// A restarted node must catch up quickly, because other nodes start releasing shards to it as soon as its
+/// join is committed.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restarted_node_applies_its_join_without_waiting_for_the_leaders_backoff() {
     const SHORTEST_BACKOFF: Duration = Duration::from_millis(50);
@@ -327,7 +328,7 @@ async fn a_member_that_receives_nothing_does_not_disrupt_the_leader() {
     let (deaf, other) = ((leader + 1) % 3, (leader + 2) % 3);
     let term = members.cluster(leader).status().term;
     members.deafen(deaf);
-    // Long enough for several of its election timeouts.
+    // Keep proposing until the member that receives nothing has had several election timeouts.
     let began = Instant::now();
     let mut nonce = 0;
     while began.elapsed() < Duration::from_millis(1500) {

@@ -125,7 +125,8 @@ impl Suspicion {
                 self.linked(subject.peer.incarnation);
             }
             match subject.suspected {
-                // This node was the isolated one, so its suspicions evicted no peer.
+                // An empty list means that this node itself was evicted. Its suspicion evicted no peer, so
+                // the token is refunded.
                 Some(_) if peers.is_empty() => self.tokens.refund(subject.token),
                 // A longer timeout would not have prevented this eviction, so it is not a false alarm even if
                 // the process restarts quickly.

@@ -46,7 +46,8 @@ impl TlsFault {
 
     fn of_certificate(why: &CertificateError) -> Self {
         match why {
-            // A CA with the same name but another key causes a bad signature.
+            // rustls reports a bad signature if the issuer has the same name as a trusted CA but a different
+            // key.
             CertificateError::UnknownIssuer | CertificateError::BadSignature => Self::Issuer,
             CertificateError::Expired
             | CertificateError::ExpiredContext { .. }

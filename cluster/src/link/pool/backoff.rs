@@ -35,7 +35,7 @@ fn jittered(wait: Duration, random_byte: u8) -> Duration {
 
 fn random_byte() -> u8 {
     let mut byte = [0];
-    // If the random source fails, so will the handshake, and the delay does not matter.
+    // Any fallback value will do: without a working random source, the next handshake fails anyway.
     rand::fill(&mut byte).map_or(u8::MAX, |()| byte[0])
 }
 

@@ -52,10 +52,11 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
     /// Creates a stream for one heartbeat. If its reply has not arrived after `patience`, a late reply to an
     /// earlier heartbeat is accepted instead.
     ///
-    /// openraft cancels a heartbeat when the next one is due. If all replies took longer, the leader would
-    /// lose its lease and reject every write, while its heartbeats kept the others from electing a new one.
-    /// Accepting late replies makes the lease last longer than it should. That is safe because heartbeats
-    /// commit nothing, provided that no read relies on the lease.
+    /// openraft cancels a heartbeat when the next one is due. If every reply took longer than the heartbeat
+    /// interval, the leader would lose its lease and reject every write. The followers would still receive
+    /// its heartbeats, so they would not elect a new leader. Accepting late replies makes the lease last
+    /// longer than it should. That is safe because heartbeats commit nothing, provided that no read relies on
+    /// the lease.
     pub fn heartbeat(client: &'c mut Client, input: S, patience: Duration) -> Self {
         let mut stream = Self::new(client, input);
         stream.deadline = Some(Instant::now() + patience);

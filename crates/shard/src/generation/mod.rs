@@ -225,8 +225,8 @@ async fn take(
     match rows.compare_and_set(Table::Cluster, key(), expected, next.bytes()).await {
         Ok(Swap::Won) => Ok(Taken::Now(next)),
         Ok(Swap::Lost(found)) => Ok(Taken::Not(found.map(with_bytes).transpose()?)),
-        // Even if the row now has this number, another node may have written it, so this node must not use
-        // it.
+        // This node must not use the generation number even if the row now contains it, because another node
+        // may have written the same number.
         Err(WriteError::Unknown(_)) => Ok(Taken::Not(read(rows).await?)),
         Err(refused @ WriteError::Refused(_)) => Err(GenerationError::Store(refused.to_string())),
     }

@@ -130,7 +130,8 @@ impl Revisions {
         }
     }
 
-    /// The buckets of [`REVOCATIONS`] whose announced change may still arrive; `None` if any may change.
+    /// The buckets of [`REVOCATIONS`] for which a change was announced but may not be stored yet. Returns
+    /// `None` if this node cannot tell which buckets are changing.
     #[doc(hidden)]
     pub fn changing_buckets(&self) -> Option<Vec<u8>> {
         let (now, state) = (self.clock(), self.state.lock());
@@ -168,7 +169,7 @@ impl Revisions {
         self.rows.write(Batch { mutations: vec![put] }).await
     }
 
-    /// Announces a change that has already happened, or leaves that to the next poll.
+    /// Announces a change that has already happened. If that is not possible now, the next poll retries.
     async fn announce_late(&self, topic: Topic) {
         if !self.is_enabled() || self.announce(topic).await.is_err() {
             self.state.lock().unannounced.insert(topic);

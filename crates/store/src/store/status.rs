@@ -13,7 +13,7 @@ use crate::types::Time;
 
 /// The lowest level at which a store can have this row.
 pub const LEVEL: u32 = 4;
-/// The storage level from which all nodes honor a [`BackupPause`] and a timestamp base.
+/// The storage level from which all nodes honor a [`BackupPause`] and the timestamp offset of rule B9.
 pub const BACKUP_LEVEL: u32 = 5;
 /// The row's partition.
 pub const PARTITION: &[u8] = b"status";
@@ -190,8 +190,8 @@ impl StoreStatus {
             if has_log { (Phase::Replaying, self.replay_from) } else { (Phase::Held, lost.to) };
     }
 
-    /// Makes an id that contains a seq unique across restores, by appending the time of the last restore
-    /// before `written`. This is needed because a restored journal reuses the seqs of its lost events, and
+    /// Makes an id unique across restores, by appending the time of the last restore before `written`. Ids
+    /// that contain a seq need this, because a restored journal reuses the seqs of its lost events, and
     /// receivers drop ids that they have already seen.
     #[must_use]
     pub fn unique_id(&self, id: &str, written: Time) -> String {

@@ -198,8 +198,8 @@ impl Journal {
         s.fences & (1 << new.unwrap_or(e)) != 0 || self.is_generation_fenced(s, e)
     }
 
-    /// Rule 11: whether the production window would publish exactly up to `upto`, if just those events were
-    /// stored.
+    /// Rule 11: whether the production `Window` would report `upto` as the last publishable seq, if only the
+    /// events up to `upto` were stored.
     fn publishable(&self, s: &State, e: u8, upto: u8) -> bool {
         let owner = s.of(e);
         if self.has(Break::HalfPublished) && upto > owner.adopted {

@@ -97,8 +97,8 @@ fn rules_hold_with_quarantines() {
 
 #[test]
 fn rules_hold_for_direct_store_readers() {
-    // The reader reads events before heads, so every epoch start that an event's watermark depends on is
-    // already on a quorum.
+    // An event's watermark depends only on epoch starts that were on a quorum before the event was written.
+    // The reader reads `heads` after the events, so it finds all of those epoch starts.
     let with = |m: Journal| m.with(|m| (m.reader, m.order) = (true, Order::JournalFirst));
     check("2 owners and a reader x2", with(Journal::of(3, 2)));
     check("2 owners and a reader x2, read repair", with(Journal::of(3, 2)).with(|m| m.repair = true));

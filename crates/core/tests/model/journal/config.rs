@@ -116,7 +116,8 @@ pub enum Break {
 pub struct Journal {
     /// The number of successive owners, at most 4.
     pub owners: u8,
-    /// The number of nodes in the production ownership map. With 0, owners take over without a map.
+    /// The number of nodes in the ownership map, which runs the production code. With 0, owners take over
+    /// without a map.
     pub nodes: u8,
     /// The kind of each message. Equal kinds must be adjacent.
     pub kinds: Vec<Kind>,

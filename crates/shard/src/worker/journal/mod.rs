@@ -243,8 +243,8 @@ pub struct OpenJournal {
     pub wake: Option<Time>,
     /// When it was last used.
     pub used: Time,
-    /// Milliseconds by which its clock is ahead of the worker's. The clock starts at the wall-clock time, but
-    /// not before the last event, and then runs monotonically.
+    /// Milliseconds by which the journal's clock is ahead of the worker's. The journal's clock starts at the
+    /// wall-clock time or the time of the last event, whichever is later, and then runs monotonically.
     pub clock_offset: i64,
     /// Tracks how up to date the conversation's stored summary (its record head) is.
     pub projection: Projection,

@@ -17,7 +17,7 @@ use crate::types::Time;
 /// not stored in the order of their times.
 const OVERLAP: u64 = 10_000;
 
-/// The delay before an open journal is returned again, in milliseconds for each event in the journal.
+/// An open journal is returned again only after a delay of this many milliseconds times its number of events.
 const PAUSE_PER_EVENT: u64 = 50;
 
 /// Milliseconds before a deferred change is returned again.
@@ -71,7 +71,8 @@ impl FeedCursor {
 /// The result of [`FeedReader::read`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FeedBatch {
-    /// One merged change per subject, oldest first. A new reader repeats changes; see [`Change::is_news`].
+    /// One merged change per subject, oldest first. A new reader may return changes that the consumer has
+    /// already processed; see [`Change::is_news`].
     pub changes: Vec<Change>,
     /// The time up to which rows have been read and returned, except for late and deferred ones.
     pub as_of: Time,

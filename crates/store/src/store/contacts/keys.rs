@@ -84,7 +84,8 @@ impl Hasher {
             .collect()
     }
 
-    /// The id of a contact that is created from an identifier. `n` counts earlier contacts with that origin.
+    /// The id of a contact that is created from an identifier. `n` is the number of contacts that were
+    /// previously created from the same identifier.
     #[must_use]
     pub fn contact(&self, origin: &Identifier, n: u128) -> ContactId {
         let parts = [self.identifier(origin).to_be_bytes(), n.to_be_bytes()];

@@ -24,8 +24,8 @@ const READS_AT_ONCE: usize = 64;
 impl ContactReader {
     /// Searches the contacts of the given units. Contacts that hold one of the identifiers come first,
     /// followed by those that match the whole `name`, and then by those where each word of `name` is a prefix
-    /// of a word in the contact's name. If nothing matches, returns the contacts for which one of the
-    /// identifiers was typed in a conversation and later replaced.
+    /// of a word in the contact's name. If nothing matches, falls back to former identifiers: those that were
+    /// typed in a conversation and later replaced.
     pub async fn search(
         &self,
         identifiers: &[Identifier],

@@ -57,8 +57,8 @@ pub struct ListPage {
 }
 
 impl ListPage {
-    /// Adds the entries of another partition that was read from the same key, and truncates the result where
-    /// the first of the two pages ends.
+    /// Merges in a page of another partition. Both pages must start at the same key. If either page has a
+    /// `next` key, the result ends before the lowest such key, because entries from there on may be missing.
     pub fn merge(&mut self, other: Self) {
         self.next = self.next.take().into_iter().chain(other.next).min();
         self.rows.extend(other.rows);

@@ -25,8 +25,9 @@ pub const TRACKED_LISTS: usize = 4_096;
 /// One process's counts of list writes. It may be used only from level 3 on.
 ///
 /// The counts are a Misra-Gries summary, which never overestimates. A small list, such as that of one
-/// customer's email address, therefore gets no pointers; an erasure would leave those behind. A count is
-/// underestimated by at most the total number of writes divided by [`TRACKED_LISTS`].
+/// customer's email address, is therefore never treated as busy and gets no pointer rows. This matters
+/// because an erasure does not delete pointer rows. A count is underestimated by at most the total number of
+/// writes divided by [`TRACKED_LISTS`].
 #[derive(Debug, Default)]
 pub struct ListWriter {
     counts: Mutex<BTreeMap<(Bytes, u64), u32>>,
@@ -34,8 +35,8 @@ pub struct ListWriter {
 }
 
 impl ListWriter {
-    /// Halves the threshold at 8, 16 and 32 nodes, because every node may write that many entries per day to
-    /// the month's partition.
+    /// Halves the threshold [`BUSY_AFTER`] at 8, 16 and 32 nodes. Each node counts only its own writes, so
+    /// with a fixed threshold the month's partition would grow with the number of nodes.
     pub fn set_nodes(&self, nodes: usize) {
         self.halvings.store((nodes / 4).max(1).ilog2().min(HALVINGS_MAX), Relaxed);
     }

@@ -260,7 +260,7 @@ pub trait Rows: Send + Sync + 'static {
     /// owner calls it before deciding an input, because the resulting write cannot be abandoned.
     fn admits(&self) -> Option<Refused>;
 
-    /// Whether values are encrypted at rest. A wrapper must forward it.
+    /// Whether values are encrypted at rest. A wrapper must forward the call to its inner store.
     fn is_encrypted(&self) -> bool {
         false
     }
@@ -271,14 +271,15 @@ pub trait Rows: Send + Sync + 'static {
     /// Reads a slice, at quorum: it sees every write that reported success before the read began.
     fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>>;
 
-    /// Like [`Self::read`], but also finds rows that only one replica has, and makes them visible to later reads.
-    /// Fails while any replica is down. The default suits a store without replicas; a wrapper must forward it.
+    /// Like [`Self::read`], but also finds rows that only one replica has, and makes them visible to later
+    /// reads. Fails while any replica is down. The default suits a store without replicas; a wrapper must
+    /// forward the call to its inner store.
     fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
         self.read(slice)
     }
 
     /// Like [`Self::read`], but never through Paxos, so it may miss a compare-and-set that has not reported
-    /// success. A wrapper must forward it.
+    /// success. A wrapper must forward the call to its inner store.
     fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
         self.read(slice)
     }

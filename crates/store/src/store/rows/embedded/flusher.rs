@@ -119,8 +119,8 @@ fn flush_until_stored(shared: &Shared, lap: &Frozen) -> bool {
         }
     }
     drop(outage);
-    // New snapshots now include the lap. Readers take their snapshot and the in-memory changes under this
-    // lock, so they find the lap in at least one of them.
+    // New database snapshots now include the lap, so its copy in memory can be dropped. A reader holds this
+    // lock while it takes a snapshot and reads the in-memory changes, so it cannot miss the lap in both.
     shared.layers.write().flushing = None;
     shared.stats.checkpointed(now() - began);
     shared.handover.flushed();
