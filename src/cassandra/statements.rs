@@ -130,8 +130,8 @@ fn fence_check(keyspace: &str) -> Text {
     )
 }
 
-/// One table's statements. A partition delete uses the coordinator's clock as its timestamp. That is far
-/// above those of a journal's rows, so it also covers rows that arrive late.
+/// One table's statements. A partition delete takes its timestamp from the coordinator's clock. Journal rows
+/// have far lower timestamps, so the delete also covers rows that arrive late.
 fn texts(keyspace: &str, table: Table) -> Vec<Text> {
     let (name, p, c) = columns(table);
     let at = format!("{keyspace}.{name}");

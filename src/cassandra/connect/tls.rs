@@ -52,8 +52,8 @@ fn bad(path: &Path, detail: &dyn std::fmt::Display) -> ConnectError {
     ConnectError::Tls { name: path.display().to_string(), detail: detail.to_string() }
 }
 
-/// Ignores a host name mismatch. The inner verifier checks the name last, so that error implies a valid
-/// chain.
+/// Ignores a host name mismatch. The inner verifier checks the name last, so it reports a mismatch only if
+/// the certificate chain is valid.
 #[derive(Debug)]
 struct AnyName(Arc<WebPkiServerVerifier>);
 

@@ -183,8 +183,8 @@ pub(super) struct Collector {
 impl Collector {
     pub(super) fn new(slice: &Slice) -> Self {
         let estimate = match slice.table {
-            // Most records consist of a small part 0 and one other part. With a page size of exactly two
-            // rows, a second request would be needed to find the end.
+            // Most records have two rows: a small part 0 and one other part. This lower estimate makes the
+            // page larger than two rows, so that no second request is needed to find the end.
             Table::Records if slice.from.is_empty() => 1 << 19,
             Table::Records => 1 << 20,
             Table::Heads => 2 << 10,

@@ -23,7 +23,8 @@ pub(super) mod queues;
 /// timeout, it could wait indefinitely behind an inline request whose caller has stopped polling it.
 const BACKGROUND_WAIT: Duration = Duration::from_millis(50);
 
-/// A group that is waiting or in flight. It has no ticket if its caller sends it.
+/// A group of writes that is queued or in flight. `ticket` is `None` if the caller's own task sends the
+/// request.
 #[derive(Debug)]
 pub(super) struct Item {
     pub group: PartitionWrites,

@@ -33,8 +33,8 @@ pub(in super::super) struct WriteQueues {
     /// The number of requests in flight, excluding slow ones that were reported to [`Self::late`].
     in_flight: usize,
     waiting: usize,
-    /// Partitions whose last request failed. Each is sent in its own request until one succeeds, so that a
-    /// row that the server always rejects cannot block other partitions.
+    /// Partitions whose last request failed. Such a partition shares no request with others until one of its
+    /// writes succeeds. Otherwise, a row that the server always rejects could block the other partitions.
     failed: HashSet<Key>,
     bounds: Bounds,
     /// Whether a request was made since the last [`Self::pause`].
@@ -186,7 +186,8 @@ impl WriteQueues {
 
     fn is_due(&self) -> bool {
         let queues = || self.ready.iter().filter_map(|key| self.queues.get(key));
-        // The count is checked first, which bounds the loops.
+        // Check the number of ready queues first, so that the other conditions iterate over a bounded number
+        // of queues.
         self.ready.len() >= limits::CASSANDRA_TOGETHER_LANES
             || queues().map(|queue| queue.bytes).sum::<usize>() >= limits::CASSANDRA_TOGETHER_BYTES
             || self.ready.iter().any(|key| self.failed.contains(key))

@@ -107,7 +107,8 @@ pub(super) async fn logged(
     let location = match location(settings) {
         Ok(Some(location)) => location,
         Ok(None) => return Ok((rows, None)),
-        // The settings from `holdfast init` must also work where only the store's directory is writable.
+        // `holdfast init` configures a relative path. A node with that setting must start even if only the
+        // store's directory is writable.
         Err(error) if is_relative(settings) => {
             let error = format!("{error:#}");
             tracing::error!(%error, "starting without a decision log; set decision_log.url to a writable location");

@@ -96,8 +96,9 @@ async fn check_within(
     Ok(found.filter(|found| stops_a_member(settings, found)))
 }
 
-/// Whether `found` prevents this node from starting. The only exception is a missing log on a node that keeps
-/// its own part of the log and is joining a cluster, because that node's disk may be new.
+/// Whether `found` prevents this node from starting. It always does, with one exception: the decision log is
+/// missing, each node stores its own part of that log, and this node is joining a cluster. The node may then
+/// simply have a new disk.
 fn stops_a_member(settings: &Settings, found: &Unprepared) -> bool {
     !(matches!(found, Unprepared::LogLost(_)) && is_per_node(settings) && !settings.cluster.join.is_empty())
 }

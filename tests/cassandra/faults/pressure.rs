@@ -47,7 +47,8 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
         pushed.push(ground.store.write(Batch { mutations }));
         assert!(stats.held_bytes.load(Relaxed) <= limits::CASSANDRA_HELD_BYTES + WRITE_BYTES as i64 * 2);
     }
-    // Poll both together: a write may be driven by its caller, with others of its partition queued behind it.
+    // Poll both sets of writes together. Some writes progress only while their caller polls them, and they
+    // block later writes to the same partition.
     let answers = join(join_all(pushed), join_all(waiting));
     let (heard, waited) = in_time("failing the writes to frozen servers", answers).await;
     assert!(heard.iter().all(Result::is_err), "nothing is stored");

@@ -66,8 +66,9 @@ async fn rejected_read_is_an_error() {
     .await;
 }
 
-/// The adapter treats a read failure as too many tombstones and splits the range. A forward read soon has
-/// nothing left to split. A reverse read uses every permitted split, each with a driver backoff.
+/// Whether a read with this fault fails quickly. After a `ReadFailure`, the adapter assumes too many
+/// tombstones and splits the range. A forward read soon has nothing left to split. A reverse read is slow,
+/// because it reaches the limit on splits and the driver backs off after each one.
 fn fails_quickly(fault: Fault, slice: &Slice) -> bool {
     fault != Fault::ReadFailure || !slice.reverse
 }

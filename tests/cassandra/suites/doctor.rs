@@ -98,7 +98,7 @@ async fn detects_altered_table_options() {
     is(&findings, "gc_grace", Severity::Warn, "active_sessions has gc_grace_seconds = 864000 instead of");
     is(&findings, "compaction", Severity::Warn, "journal has TimeWindowCompactionStrategy");
 
-    // Fences written in the meantime keep their TTL after the table option is reset.
+    // Fences that are written while the table has a default TTL keep that TTL after the option is reset.
     generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     fresh.run("ALTER TABLE @.fences WITH default_time_to_live = 0").await;
     let (_, findings) = look(&fresh, |_| {}).await;
@@ -144,8 +144,8 @@ async fn a_replication_change_is_rejected_until_accepted() {
     let (_, findings) = look(&fresh, |_| {}).await;
     is(&findings, "replication_changed", Severity::Ok, &noted);
 
-    // With three servers the recorded replication must be found, even though a quorum may lack the row. With
-    // fewer, no quorum is available.
+    // After the replication factor is raised, a quorum read may miss the row that records the old factor.
+    // With three servers, the check must still find that row. With fewer servers, no quorum is available.
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.replicas(3).cql())).await;
     let (facts, findings) = look(&fresh, |_| {}).await;
     if facts.local_servers().count() < 3 {

@@ -162,7 +162,8 @@ impl<'p, 's> Owner<'p, 's> {
         for row in heads {
             if row.clustering.is_empty() {
                 let point = Checkpoint::read(&row.value).expect("the checkpoint should decode");
-                // When merging responses from different times, the higher seq wins, as it would by timestamp.
+                // Responses from different times may hold different checkpoints. Keep the one with the higher
+                // seq, which Cassandra would also select by its timestamp.
                 if read.checkpoint.as_ref().is_none_or(|known| known.seq < point.seq) {
                     read.checkpoint = Some(point);
                 }

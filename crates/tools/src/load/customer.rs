@@ -38,8 +38,8 @@ enum End {
     Home,
     /// The node is stopping: connect to another one immediately.
     Leaving,
-    /// The old connection was silent. Holds the new connection, and how many places further down the address
-    /// list its node is.
+    /// The old connection was unresponsive. Holds the new connection, and its node's offset from the old node
+    /// in the address list.
     Moved(Link, usize),
 }
 

@@ -20,7 +20,8 @@ use holdfast_base::limits::{
 };
 use holdfast_base::types::MessageId;
 
-/// An idle client leaves this time to the takeover, as the pages do.
+/// The minimum delay before an idle client reconnects, which gives the takeover time to finish. The web
+/// clients also wait.
 const IDLE_DELAY_MIN: Duration = Duration::from_millis(500);
 
 /// One side's part of one conversation.

@@ -108,9 +108,9 @@ impl Pacer {
     /// `began`.
     ///
     /// At a fixed rate (open loop), each turn takes the next time slot, even one in the past, so queuing
-    /// counts as latency. Slots older than [`LOAD_SLOT_LATE`] are skipped, because they indicate too few
-    /// ready senders rather than a slow server: turns wait for each other, and few conversations remain at
-    /// the end.
+    /// counts as latency. Slots older than [`LOAD_SLOT_LATE`] are skipped, because they indicate a shortage
+    /// of ready senders rather than a slow server. Such a shortage occurs when senders wait for the other
+    /// side's turns, or when few conversations remain.
     pub fn intended(&self, cue: &Cue, began: Micros, now: Micros) -> Micros {
         match self.pace {
             Pace::Fast => now,

@@ -26,7 +26,8 @@ pub(super) struct Run {
     pub masks: Masks,
     /// Distinguishes this run's customers from those of others on the same server.
     pub name: String,
-    /// The secret part of this run's creation keys, because a key is enough to obtain its session's token.
+    /// The secret part of this run's creation keys. The keys must be unguessable, because a client that knows
+    /// one can obtain the session's token.
     pub secret: String,
     /// All conversations, by number.
     pub talks: Vec<Talk>,

@@ -62,7 +62,8 @@ fn gc_grace(facts: &Facts) -> Finding {
     finding("gc_grace", Severity::Warn, &tables, effect, "matches the schema")
 }
 
-/// Write timestamps are small numbers, not clock times, so time windows cannot separate the rows.
+/// Warns about time-window compaction. It groups rows by write timestamp, and Holdfast's timestamps are not
+/// clock times.
 fn compaction(facts: &Facts) -> Finding {
     let tables = deviations(facts, |actual, declared| {
         let windows =

@@ -151,7 +151,8 @@ impl Founding<'_> {
     async fn join(&self, cluster: &Cluster, stored: &mut Stored, pipes: &Pipes) -> anyhow::Result<bool> {
         let voters = cluster.status().voters;
         let votes_alone = voters == [cluster.name().clone()];
-        // After an interrupted bootstrap, admit no peers until the generation is finished.
+        // If this node is the only voter, its bootstrap may have been interrupted. It must admit no peers
+        // until the generation is marked as finished.
         if !votes_alone {
             pipes.serves(cluster.clone());
         }
@@ -174,7 +175,7 @@ impl Founding<'_> {
                         return Ok(is_in);
                     }
                 }
-                // The node was admitted to a cluster that was replaced before it received the log.
+                // A cluster admitted this node, but was replaced before the node received the Raft log.
                 Err(JoinError::OtherCluster) if self.bootstraps_once() => return Ok(false),
                 Err(error) => return Err(error.into()),
             }
@@ -196,7 +197,8 @@ impl Founding<'_> {
         let is_obsolete = if view.map.is_founded() {
             !self.is_in_force(view.map.generation(), stored).await?
         } else {
-            // A bootstrap crashed before its generation was logged, so it admitted no peers.
+            // Detects that this node crashed during a bootstrap, before it wrote the generation to the Raft
+            // log. No peer was admitted, so the log can be discarded.
             status.voters == [cluster.name().clone()] && status.applied == status.last_log
         };
         if is_obsolete {
@@ -269,7 +271,8 @@ impl Founding<'_> {
     }
 
     /// Whether this node may bootstrap. A node with seed addresses may do so only if it is a designated
-    /// voter, because other nodes can find only those voters through the seeds.
+    /// voter. The seeds lead only to those voters, so a cluster that another node bootstrapped could not be
+    /// found.
     fn may_bootstrap(&self) -> bool {
         let (cluster, name) = (&self.settings.cluster, &self.settings.node.name);
         let is_chosen = cluster.electorate.is_empty() || cluster.electorate.contains(name);

@@ -161,7 +161,8 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
 }
 
 fn export_metrics(cluster: &Cluster, wires: &PeerNetwork, directory: PathBuf) {
-    // The registry outlives the node, and must not keep the detector's thread running.
+    // The metrics registry outlives the node. It gets a weak reference to the detector, so that the
+    // detector's thread can stop.
     let (counted, detector, links) = (cluster.clone(), Arc::downgrade(&wires.detector), wires.links.clone());
     let (counters, port) = (wires.dialer.counters().clone(), wires.port.clone());
     metrics::before_scrape(move || {

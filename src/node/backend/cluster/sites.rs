@@ -134,8 +134,9 @@ impl Prober {
         }
         let sent = probes.len();
         let responses: Vec<_> = join_all(probes).await.into_iter().flatten().collect();
-        // An evicted leader that reaches only some nodes hands over its leadership. It is not allowed to
-        // evict the unreachable nodes, and while it leads they cannot learn which shards they were assigned.
+        // If this node is the leader, has been evicted and reaches only some nodes, it transfers leadership.
+        // An evicted node may not evict the unreachable nodes, and they cannot learn their shard assignments
+        // from a leader that they cannot reach.
         if (1..sent).contains(&responses.len()) && self.is_evicted() {
             super::watching::hand_over_leadership(&self.cluster).await;
         }

@@ -156,7 +156,7 @@ impl Watcher {
         }
         self.proposing.lock().retain(|life| {
             let suspected = verdicts.contains_key(life);
-            // If the node was evicted in the meantime, the suspicion was not a false alarm.
+            // Record a false alarm only if the node is no longer suspected and has not been evicted.
             if !suspected && map.state(Incarnation(*life)).is_some_and(State::owns) {
                 self.takeover_log.withdrawn(Incarnation(*life));
             }

@@ -343,7 +343,8 @@ async fn edge_without_nodes_fails_fast_and_recovers() {
     let said = said.expect("a new stream should also end promptly");
     assert!(said.contains(r#""resume":true"#), "{said}");
 
-    // The edge accepts a new generation at the same address, which recovers the conversation from the store.
+    // A new node starts a new generation at the same address, and recovers the conversation from the store.
+    // The edge accepts that node.
     let _next = node_at(rows, "a", Vec::new(), only.what.port.clone()).await;
     until("the edge is ready", || (edge.what.check)().is_ok()).await;
     cleo.say(&edge.what.public, "m1").await;

@@ -114,8 +114,8 @@ pub async fn a_refusal_is_taken_for_a_no(play: &Play<'_>, kept: bool) {
     play.history.shown(texts.await);
 }
 
-/// Delays the first owner's write response until the second owner has adopted the message, then retries
-/// there.
+/// Delays the store's response to the first owner until the second owner has adopted the message. Then
+/// resends the message to the second owner.
 async fn refused_and_adopted(run: &Run, id: SessionId, kept: bool) -> Vec<String> {
     let (stored, told) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
     let old = run.node_over(CheckPace::default(), |rows| late(rows, &stored, &told)).await;
@@ -166,7 +166,7 @@ pub async fn capacity_is_granted_where_it_is_soft(play: &Play<'_>, kept: bool) {
     let announced = day(&agent.published()).free();
     let mut granted = 0;
     for reservation in 1..=2 {
-        // Both matchmakers act on the same announcement.
+        // Both matchmakers rely on the same report of the agent's free capacity.
         let free = if kept { reserves(&agent, reservation) } else { announced > 0 };
         if free && kept {
             let reserved = agent.append(&format!("reserved {reservation}"));

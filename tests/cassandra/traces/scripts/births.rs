@@ -85,7 +85,8 @@ async fn born(play: &Play<'_>, fences: Option<Result<(), WriteError>>) -> Option
             match generation::generation(&*rows, 1, [7; 32]).await {
                 Ok(cluster) => return Some(cluster.generation),
                 Err(_) if dies => return None,
-                // A number claimed with an unknown outcome is skipped, and fenced with the others.
+                // If the claim's outcome is unknown, the retry claims the next generation number and fences
+                // all earlier ones.
                 Err(_) => {}
             }
         }

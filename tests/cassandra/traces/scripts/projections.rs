@@ -16,8 +16,8 @@ use super::AB;
 /// all timestamps that are derived from epochs.
 const CLOCK: i64 = i64::MAX - 4_000;
 
-/// The record head shows an event that a later epoch start excludes, and the next owner does not overwrite
-/// it.
+/// Without the rule, E0 writes a record head that shows an unpublished event. E1's epoch start excludes that
+/// event, but E1 does not overwrite the head.
 pub async fn a_projection_of_what_is_not_published(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     play.land_all(&e0.bear("m"), &AB).await;

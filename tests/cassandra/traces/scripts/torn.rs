@@ -34,7 +34,7 @@ pub async fn a_torn_decision_is_adopted(play: &Play<'_>, kept: bool) {
     e1.open(AB).await;
 }
 
-/// Events known to be published are kept, even half a decision that was published in error.
+/// The next owner keeps all events that it knows were published, even if they form only half a decision.
 pub async fn a_torn_tail_is_dropped_though_published(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     play.land_all(&e0.bear("l"), &AB).await;

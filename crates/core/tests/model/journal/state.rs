@@ -295,7 +295,8 @@ impl State {
         columns
     }
 
-    /// Canonical message names for hashing: each kind is numbered in order of first occurrence.
+    /// Renumbers the messages for hashing. The messages of each kind are numbered in order of first
+    /// occurrence.
     fn names(&self) -> [u8; MESSAGES] {
         let mut names = [NONE; MESSAGES];
         let mut next = [0; 3];

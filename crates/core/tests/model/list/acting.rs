@@ -136,7 +136,8 @@ impl List {
                 let owner = s.owner(e);
                 owner.residency = Residency::Idle;
                 if looked && !self.has(Break::LastDeleteEarly) {
-                    // The dormancy is now valid, so a successor may find the session on either list.
+                    // The session now counts as dormant, so a successor may find it in either the active list
+                    // or the wake-up list.
                     owner.need = Need::Dormant;
                 }
                 self.unlist(s, e);

@@ -99,7 +99,8 @@ impl Consumer {
     }
 }
 
-/// Reports the journals that left the active list before a change row covered their checkpoint.
+/// Reports each journal that has left the active list although the change feed has not reached the seq of its
+/// checkpoint.
 fn unlisted_too_early(store: &Store) -> Vec<String> {
     let rows = store.table(Table::ActiveSessions);
     let listed: BTreeSet<JournalId> =

@@ -96,7 +96,8 @@ impl Agent {
         self.asked += 1;
         let id = match what {
             "say" => format!("{}-{}", self.name, self.asked),
-            // One id per reservation, so that repeated clicks are duplicates.
+            // The id depends only on the action and the reservation, so the server deduplicates a repeated
+            // action.
             _ => format!("{what}-{of}"),
         };
         let who = staff(self.name);

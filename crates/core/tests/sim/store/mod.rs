@@ -161,7 +161,8 @@ impl Store {
             .collect()
     }
 
-    /// Whether an active-list row was on a quorum when the first read after `after` began.
+    /// Whether an active-list row was on a quorum when a read of its list began. Only the first read since
+    /// the time `after` counts.
     pub fn was_read(&self, (partition, row): &(Bytes, Bytes), after: u64) -> bool {
         let state = self.0.state.lock();
         let readings = state.readings.get(partition).into_iter().flatten();

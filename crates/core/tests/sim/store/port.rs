@@ -60,7 +60,8 @@ impl Port {
         self.store.0.breaks.is(what)
     }
 
-    /// Whether this row must be stored before its write is confirmed. True unless a `Break` is active.
+    /// Whether the store waits for this row to be stored before it confirms the write. Always true unless a
+    /// `Break` is active.
     fn counts(&self, mutation: &Mutation) -> bool {
         let table = match mutation {
             Mutation::Put { table, clustering, .. } => {

@@ -140,7 +140,7 @@ impl Witness {
     }
 }
 
-/// The situation that this mutation covers by itself, if any.
+/// The coverage counter to increment for this mutation, if the mutation alone determines one.
 fn met_by(mutation: &Mutation) -> Option<&'static str> {
     if let Mutation::Delete { table: Table::Wakeups, clustering, .. } = mutation {
         let is_session = matches!(keys::parse_wakeup(clustering), Ok((_, JournalId::Session(_))));

@@ -37,7 +37,7 @@ impl Gate {
         let gate = self.clone();
         async move {
             while let Some(rung) = gate.bell() {
-                // It may be shut again by now.
+                // The gate may close again before this task runs, so the loop rechecks it.
                 let _ = rung.await;
             }
         }

@@ -43,7 +43,8 @@ impl Sender<'_> {
     fn begun(&mut self, attempt: u32, findings: &mut Findings) {
         let attempt = &self.run.attempts[attempt as usize];
         let Some(&seq) = self.stored_seqs.get(&attempt.message) else { return };
-        // Only a first attempt is constrained, because a retried message may already have been stored.
+        // Check the order only on the first attempt. By the time of a retry, the message may already have
+        // been stored.
         let on_socket = self.sent.get(&attempt.connection).copied().unwrap_or(0);
         if attempt.number == 1 && seq < self.acked.max(on_socket) {
             let (message, floor) = (&self.run.messages[attempt.message as usize], self.acked.max(on_socket));
@@ -54,8 +55,8 @@ impl Sender<'_> {
                 )
             });
         }
-        // A rejected attempt imposes no order on later sends, because a retry may store its message after
-        // them.
+        // A rejected attempt imposes no order: its message may be retried, and then be stored after messages
+        // that were sent later.
         let carried = !matches!(attempt.reply, Reply::Refused | Reply::Again);
         if attempt.connection != 0 && carried {
             let highest = self.sent.entry(attempt.connection).or_default();

@@ -59,8 +59,8 @@ enum End {
     Lost,
     /// The token is no longer accepted.
     Denied,
-    /// The old connection was silent. Holds the new connection, and how many places further down the address
-    /// list its node is.
+    /// The old connection was unresponsive. Holds the new connection, and its node's offset from the old node
+    /// in the address list.
     Moved(Box<SocketLink>, usize),
 }
 
@@ -357,7 +357,7 @@ impl Desk {
         self.advance(link, session);
     }
 
-    /// Drops the chat if its offer ended before this agent joined, because it will go to another agent.
+    /// Drops the chat if its offer ended before this agent joined. The conversation will go to another agent.
     fn offer_ended(&mut self, ended: &OfferEnded<'_>) {
         if ended.why.as_ref().is_some_and(|why| why.0 == "accepted") {
             return;

@@ -67,10 +67,12 @@ impl HttpLink {
         Self::succeeds(run.http.get(format!("{base}/v1/services/{}", run.options.service))).await
     }
 
-    /// Whether a second connection to `base` should replace a silent one. If only one URL is configured, it
-    /// may be a load balancer, so a ping may reach another node and cannot show whether the silent node hangs
-    /// or the store is slow. The probe then reads the session's state, which waits for pending writes and so
-    /// succeeds only if the store responds.
+    /// Probes `base`, and returns whether a new connection to it should replace the unresponsive one.
+    ///
+    /// With several URLs, the probe is a ping. A single URL may be a load balancer, where any node may
+    /// respond to a ping, so pings cannot distinguish a hung node from a slow store. In that case the probe
+    /// reads the session's state. This read waits for pending writes, so it succeeds only if the store
+    /// responds.
     pub async fn takes_over(run: &Run, (base, session, token): (&str, &str, &str)) -> bool {
         if run.options.urls.len() > 1 {
             return Self::responds(run, base).await;

@@ -26,7 +26,8 @@ pub(in super::super) enum Turn<C> {
     Timer,
     /// Connect to the address at this offset from the current one, and pass the attempt to [`Monitor::race`].
     OpenSecond(usize),
-    /// The second connection opened while the first was still unresponsive. Holds it and its address offset.
+    /// The second connection opened while the first was still unresponsive. Holds the second connection and
+    /// the offset of its address.
     Moved(C, usize),
 }
 
@@ -45,8 +46,8 @@ pub(in super::super) struct Monitor<C> {
     second: Option<Second<C>>,
     /// The number of attempts to open a second connection since the current connection opened.
     tries: usize,
-    /// While this timer runs, it is only ever reset to an earlier time, so receiving a frame needs no timer
-    /// operation.
+    /// A running timer is never postponed, only moved earlier. This avoids resetting it for every received
+    /// frame.
     timer: Pin<Box<Sleep>>,
     timer_at: Option<Micros>,
 }

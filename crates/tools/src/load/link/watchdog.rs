@@ -18,7 +18,7 @@ const DOUBLINGS_MAX: u32 = 5;
 const TRIES: u32 = 4;
 /// Connections that a client may open in a burst.
 const BUDGET: u64 = 4;
-/// The budget is a token bucket, which gains one connection per this interval.
+/// The interval at which one connection is added to the budget, which is a token bucket.
 const BUDGET_REFILL: Micros = 5_000_000;
 
 /// The kinds of frames that the watchdog distinguishes.
@@ -40,7 +40,7 @@ pub(in super::super) enum Action {
     GiveUp,
 }
 
-/// A ping after which no frame has arrived.
+/// A ping that is pending: no frame has arrived since it was sent.
 #[derive(Clone, Copy, Debug)]
 struct Probe {
     sent_at: Micros,
@@ -60,7 +60,8 @@ pub(in super::super) struct Watchdog {
     /// When the budget is full again.
     refilled_at: Micros,
     silent_since: Micros,
-    /// Writes without a response. A pong resets it, so that a slow store costs one ping per write.
+    /// The number of writes without a response. A pong resets the count, so that the client pings only once
+    /// per write while the store is slow.
     unanswered: u32,
     /// When the oldest unanswered write was sent. It is set only if no other write was pending at that time.
     timed_write: Option<Micros>,
