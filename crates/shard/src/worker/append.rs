@@ -176,7 +176,7 @@ impl Worker {
         if list.is_some() {
             journal.window.list_sent();
         }
-        // The store had space when the input was accepted. From here on, the write must be completed.
+        // The events are already applied in memory, so the write is sent even if the store is now full.
         let batch = Batch { mutations: write.mutations };
         let events = (write.first, journal.window.last());
         self.send(journal, WriteInFlight { batch, events, claim, list, sent: 0, tries: 0 });

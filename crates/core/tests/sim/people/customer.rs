@@ -94,7 +94,7 @@ impl Customer {
         }
     }
 
-    /// Resends an acknowledged request, which must return its first result through any node.
+    /// Resends an acknowledged request. Whichever node receives it must return the original result.
     async fn send_duplicate(&mut self) {
         let Some((ask, first)) = self.ground.chance.pick(&self.said).cloned() else { return };
         let again: Option<Result<Receipt, RequestError>> =

@@ -1,5 +1,5 @@
-//! The load run's other HTTP requests: creating sessions, signing in and reading transcripts. Like a real
-//! client, it retries each at the next node until the response is final.
+//! HTTP requests for creating sessions, signing in and reading transcripts. Like a real client, the load
+//! generator retries each request at the next node until the response is final.
 
 use anyhow::{Result, bail, ensure};
 use serde::Deserialize;

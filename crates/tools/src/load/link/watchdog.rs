@@ -63,7 +63,8 @@ pub(in super::super) struct Watchdog {
     /// The number of writes without a response. A pong resets the count, so that the client pings only once
     /// per write while the store is slow.
     unanswered: u32,
-    /// When the oldest unanswered write was sent. It is set only if no other write was pending at that time.
+    /// The send time of the write whose response time is being measured. A write is measured only if no
+    /// earlier write is pending.
     timed_write: Option<Micros>,
     probe: Option<Probe>,
 }
