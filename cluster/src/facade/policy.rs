@@ -1,9 +1,9 @@
 //! Chooses the voters and the next leader: pure functions, and the leader's task that applies their results
 //! one at a time.
 //!
-//! The policy favors the preferred nodes ([`Config::electorate`]) as voters, and then an even spread over
-//! zones. A voter that is not a preferred node is a *substitute*. A voter is only ever removed in exchange
-//! for another, and the leader never removes itself.
+//! Candidates are ranked first by whether they are preferred nodes ([`Config::electorate`]), and then by how
+//! evenly they would spread the voters across zones. A voter that is not a preferred node is a *substitute*.
+//! A voter is only ever removed in exchange for another, and the leader never removes itself.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

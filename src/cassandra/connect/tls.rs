@@ -1,5 +1,5 @@
-//! The client's TLS configuration. Its files are read for each new session, so a renewed certificate applies
-//! from the next one. The server's certificate chain is always verified.
+//! The client's TLS configuration. Each new driver session rereads the certificate and key files, and
+//! therefore picks up renewed certificates. The server's certificate chain is always verified.
 
 use std::path::Path;
 use std::sync::Arc;

@@ -1,5 +1,6 @@
 //! The IP addresses from which nodes last connected. When a pod restarts with a new address, DNS caches still
-//! return the old one for a while. These are only hints: the dialer falls back to the host name.
+//! return the old one for a while. A recorded address is only a hint: if it fails, the dialer falls back to
+//! the host name.
 
 use std::collections::HashMap;
 use std::net::{IpAddr, SocketAddr};

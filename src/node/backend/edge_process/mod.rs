@@ -1,5 +1,5 @@
-//! An edge process, which has only the public and ops listeners. It has no store, shards or Raft vote. Its
-//! only signing key is that of customer tokens, which it receives from the nodes and keeps in memory.
+//! An edge process, which has only the public and ops listeners. It has no store, shards or Raft vote. It can
+//! sign only customer tokens, with a key that it receives from the nodes and keeps in memory.
 
 mod files;
 mod listening;

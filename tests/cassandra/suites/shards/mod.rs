@@ -19,7 +19,8 @@ use crate::contact_points;
 /// The number of sessions in a run. It exceeds the number of shards, so some sessions share a shard.
 const SESSIONS: u64 = 12;
 
-/// The next generation has every message and detects duplicates. An ended session leaves only its record.
+/// After a restart, the node still has every acknowledged message and detects duplicates. An ended session
+/// leaves only its record.
 #[test]
 fn acknowledged_messages_survive_restart() {
     let Some(points) = contact_points() else { return };

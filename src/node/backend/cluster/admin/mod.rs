@@ -121,7 +121,7 @@ impl RaftAdmin {
         Ok(true)
     }
 
-    /// Stores an incarnation's fence, which is required before the map can forget it. A takeover normally
+    /// Fences an incarnation, so that it can be removed from the ownership map. A takeover normally
     /// stores the fence, but evicting an incarnation without shards causes no takeover.
     async fn fence(&self, generation: u32, incarnation: Incarnation) -> Result<(), Unable> {
         let key = rows::FenceKey { generation, number: incarnation.0 };
