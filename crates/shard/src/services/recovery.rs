@@ -24,8 +24,8 @@ const SENDERS_FIRST: u64 = 60;
 /// A takeover is large from when this many listed journals are unread until none is.
 const LARGE_FROM: usize = 256;
 
-/// The fewest permits in a large takeover.
-const LARGE_PERMITS: usize = 48;
+/// The fewest permits in a large takeover. More would delay senders, and gain little for timers.
+const LARGE_PERMITS: usize = 12;
 
 /// Milliseconds after [`SENDERS_FIRST`] until it gets them. The node is still closing the failed node's streams.
 const LARGE_AFTER: u64 = 250;
@@ -240,9 +240,9 @@ impl RecoveryWidth {
     /// The target number of permits. `is_asked` is true if the node has recently received a request.
     fn wanted(&self, is_asked: bool) -> usize {
         match (self.is_large, is_asked) {
-            (true, _) => self.now.max(LARGE_PERMITS),
+            (true, true) => self.now.max(LARGE_PERMITS),
             (false, true) => self.now,
-            (false, false) => self.now.max(limits::RECOVERIES_UNASKED),
+            (_, false) => self.now.max(limits::RECOVERIES_UNASKED),
         }
     }
 
