@@ -80,9 +80,8 @@ impl Vocabulary {
         Self::in_order(phrases)
     }
 
-    /// The phrases with which a text may begin.
-    fn candidates(&self, text: &str) -> impl Iterator<Item = &(String, bool)> {
-        let first = text.bytes().next();
+    /// The phrases that begin with this byte.
+    fn candidates(&self, first: Option<u8>) -> impl Iterator<Item = &(String, bool)> {
         let start = self.0.partition_point(|(key, _)| key.bytes().next() < first);
         self.0[start..].iter().take_while(move |(key, _)| key.bytes().next() == first)
     }
@@ -145,6 +144,12 @@ pub(super) fn vocabulary(list: &str) -> Vocabulary {
     Vocabulary::longest_first(entries(list, true))
 }
 
+/// Whether two texts differ within their leading ASCII letters and digits, regardless of case.
+fn starts_differently(text: &str, phrase: &str) -> bool {
+    let is_plain = |(a, b): &(u8, u8)| a.is_ascii_alphanumeric() && b.is_ascii_alphanumeric();
+    text.bytes().zip(phrase.bytes()).take_while(is_plain).any(|(a, b)| !a.eq_ignore_ascii_case(&b))
+}
+
 pub(super) fn consists_of<'a>(
     phrases: &Vocabulary,
     text: &str,
@@ -156,16 +161,25 @@ pub(super) fn consists_of<'a>(
     if !text.chars().any(char::is_alphanumeric) {
         return true;
     }
-    let names = names.into_iter().flat_map(str::split_whitespace).map(|name| (search_key(name), false));
+    let names: Vec<_> = names.into_iter().flat_map(str::split_whitespace).collect();
+    // Most messages fail at their first word, which saves computing the keys.
+    if let Some(first) = text.bytes().next().filter(u8::is_ascii_alphanumeric) {
+        let known = phrases.candidates(Some(first.to_ascii_lowercase())).map(|(key, _)| key.as_str());
+        if known.chain(names.iter().copied()).all(|phrase| starts_differently(text, phrase)) {
+            return false;
+        }
+    }
+    let names = names.into_iter().map(|name| (search_key(name), false));
     let names: Vec<_> = names.filter(|(name, _)| !name.is_empty()).collect();
     let key = search_key(text);
     let (mut rest, mut has_courtesy) = (key.as_str(), false);
     while !rest.is_empty() {
-        let found = phrases.candidates(rest).chain(&names).find_map(|(phrase, is_courtesy)| {
-            let after = rest.strip_prefix(phrase.as_str())?;
-            let ends_word = after.is_empty() || after.starts_with(' ') || phrase.ends_with(is_unspaced);
-            ends_word.then_some((after.trim_start(), *is_courtesy))
-        });
+        let found =
+            phrases.candidates(rest.bytes().next()).chain(&names).find_map(|(phrase, is_courtesy)| {
+                let after = rest.strip_prefix(phrase.as_str())?;
+                let ends_word = after.is_empty() || after.starts_with(' ') || phrase.ends_with(is_unspaced);
+                ends_word.then_some((after.trim_start(), *is_courtesy))
+            });
         let Some((after, is_courtesy)) = found else { return false };
         (rest, has_courtesy) = (after, has_courtesy || is_courtesy);
     }

@@ -32,26 +32,30 @@ const NAME_WORDS_MAX: usize = 3;
 #[doc(hidden)]
 pub const UNKNOWN: u128 = u128::MAX;
 
-static FILLER_KEYS: LazyLock<BTreeSet<String>> = LazyLock::new(|| words(FILLERS).into_iter().collect());
+static FILLER_KEYS: LazyLock<BTreeSet<String>> =
+    LazyLock::new(|| words(&search_key(FILLERS)).into_iter().map(str::to_owned).collect());
 
-/// In a script without spaces, each character counts as a word.
-fn words(text: &str) -> Vec<String> {
-    let key = search_key(text);
+/// Splits a search key. In a script without spaces, each character counts as a word.
+fn words(key: &str) -> Vec<&str> {
+    let spaced = key.split_ascii_whitespace();
     if key.is_ascii() {
-        return key.split_terminator(' ').map(str::to_owned).collect();
+        return spaced.collect();
     }
-    key.split(' ').flat_map(|word| word.split_inclusive(is_unspaced)).map(str::to_owned).collect()
+    spaced.flat_map(|word| word.split_inclusive(is_unspaced)).collect()
 }
 
-/// The numbers and the other significant words. Email addresses are neither.
-fn terms(text: &str) -> (Vec<String>, Vec<String>) {
+/// The search key of a text without its email addresses.
+fn key(text: &str) -> String {
+    if text.is_ascii() && !text.contains('@') {
+        return search_key(text);
+    }
     let is_address = |part: &str| part.contains('@') && part.is_ascii();
-    let all = if text.is_ascii() && !text.contains('@') {
-        words(text)
-    } else {
-        text.split_whitespace().filter(|part| !is_address(part)).flat_map(words).collect()
-    };
-    all.into_iter().filter(|word| !FILLER_KEYS.contains(word)).partition(|word| has_digit(word))
+    text.split_whitespace().filter(|part| !is_address(part)).map(search_key).collect::<Vec<_>>().join(" ")
+}
+
+/// The significant words of a key, which exclude numbers.
+fn terms(key: &str) -> impl Iterator<Item = &str> {
+    words(key).into_iter().filter(|word| !has_digit(word) && !FILLER_KEYS.contains(*word))
 }
 
 fn has_digit(text: &str) -> bool {
@@ -78,13 +82,15 @@ pub fn of(text: &str) -> u128 {
     if text.len() > TEXT_BYTES_MAX {
         return UNKNOWN;
     }
-    let (numbers, words) = terms(text);
-    if words.is_empty() {
-        return 0;
+    let (mut stems, mut endings) = (0, 0);
+    for word in words(&key(text)) {
+        if has_digit(word) {
+            endings |= bits(word.chars().rev().take(NUMBER_CHARS));
+        } else if !FILLER_KEYS.contains(word) {
+            stems |= stem(word);
+        }
     }
-    let stems = words.iter().map(|word| stem(word));
-    let endings = numbers.iter().map(|number| bits(number.chars().rev().take(NUMBER_CHARS)));
-    stems.chain(endings).fold(0, |all, word| all | word)
+    if stems == 0 { 0 } else { stems | endings }
 }
 
 /// Whether `later` has every significant word of `earlier`.
@@ -96,18 +102,18 @@ pub const fn restates(later: u128, earlier: u128) -> bool {
 /// Whether a reply states a figure or a link, or has a significant word of the `request`.
 #[doc(hidden)]
 pub fn addresses(reply: &str, request: u128) -> bool {
-    let is_shared = |word: &String| stem(word) & !request == 0;
+    let is_shared = |word: &str| stem(word) & !request == 0;
     reply.len() > TEXT_BYTES_MAX
         || reply.contains("://")
         || has_digit(reply)
-        || request != UNKNOWN && terms(reply).1.iter().any(is_shared)
+        || request != UNKNOWN && terms(&key(reply)).any(is_shared)
 }
 
 /// Whether a text could be the value of a field: a name, or one word with any numbers.
 #[doc(hidden)]
 pub fn is_detail(text: &str) -> bool {
     let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase);
-    let count = |text: &str| terms(text).1.len();
+    let count = |text: &str| terms(&key(text)).take(NAME_WORDS_MAX + 1).count();
     let mut others = text.split_whitespace().filter(|word| !is_name(word));
     let all = count(text);
     all <= 1 || all <= NAME_WORDS_MAX && others.all(|word| count(word) == 0)
