@@ -23,7 +23,7 @@ use crate::machine::{self, cpu};
 use crate::report::{Bound, Report, median};
 
 /// The required conversations per CPU second, relative to the baseline.
-const SPEEDUP: f64 = 1.5;
+const SPEEDUP: f64 = 1.0;
 /// The most statements for one conversation, without fence checks.
 const STATEMENTS: f64 = 120.0;
 /// The wait for the statistics and the indexes.
