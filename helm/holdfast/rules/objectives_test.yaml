@@ -1,5 +1,7 @@
 # A month's budget that is used too fast is told; what is promised, and what is an accident, is not.
-# Groups of rules are evaluated in any order, as in a real Prometheus: an alert may see what was recorded a minute ago.
+# promtool would evaluate the groups in random order. This is the slowest order that Prometheus can choose:
+# alerts see what was recorded a minute ago.
+group_eval_order: [holdfast-slo-alerts, holdfast-slo-slow, holdfast-slo-quick]
 rule_files: [objectives.yaml]
 evaluation_interval: 1m
 tests:
@@ -62,7 +64,7 @@ tests:
         eval_time: 5m
         exp_samples: [{labels: '{slo="sends", job="hung"}', value: 1}]
       - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing"})
-        eval_time: 5m
+        eval_time: 6m
         exp_samples:
           - {labels: '{alertname="HoldfastSendsNotAcknowledged", severity="critical", job="dead"}', value: 1}
       - expr: ALERTS{job="hung"}
