@@ -1,6 +1,6 @@
 //! Reads received email: its sender, kind, text and files. Pure, and bounded for any input.
 //!
-//! Of this workspace, it imports only `knowledge`. Start at `classify.rs`.
+//! Of this workspace, it imports only `knowledge` and `tokens`. Start at `classify.rs`.
 //!
 //! | Module | Purpose |
 //! |---|---|

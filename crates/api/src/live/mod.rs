@@ -1,5 +1,5 @@
-//! Live delivery: one follower per SSE stream or long poll, one task per WebSocket. Order is the router's order: what comes
-//! out of a mailbox is written as it comes. Keeps nothing but where each reader is.
+//! Live delivery: one follower per SSE stream or long poll, and one task per WebSocket. Events are written in
+//! the order in which the router delivers them. The only state is each reader's position.
 
 pub mod agent_side;
 pub mod connection;

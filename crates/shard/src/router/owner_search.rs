@@ -1,5 +1,5 @@
-//! What the router's calls and streams stand on: the workers that are here, if any are, who owns what, the way to other nodes. It
-//! has no store, so an edge stands on it, too. Waits for an owner and tries again when one is gone. Never waits without a deadline.
+//! Finds a shard's owner for the router's calls and streams: a local worker or another node. It needs no
+//! store, so edges use it too. If an owner fails, it waits for the next one until a deadline.
 
 use std::sync::Arc;
 use std::time::Duration;

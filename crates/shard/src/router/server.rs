@@ -1,5 +1,5 @@
-//! The other side of the router: calls, notes and streams that come from other nodes, and from edges as far as they may, brought to the workers that are here. An
-//! owner that is not here (yet) waits a moment for its worker and then says so. Never repeats anything: the edge does.
+//! The receiving side of the router: passes calls, notes and streams from other nodes and edges to local
+//! workers. If a shard has no worker here, it waits briefly and then reports that. Only the caller retries.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;

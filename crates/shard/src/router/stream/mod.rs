@@ -1,6 +1,5 @@
-//! One connection's way to one session or agent. What it sends is kept until it is answered, and sent again, oldest first and
-//! nothing newer before it, when the owner changes; what it follows is told to come back, and follows again. Never decides what
-//! an answer means.
+//! The stream from one connection to one session or agent. Requests are kept until they are answered. When
+//! the owner changes, they are resent in order before any newer request, and subscriptions are renewed.
 
 mod way;
 
