@@ -4,7 +4,9 @@
 //! |---|---|
 //! | `wire` | The message format |
 //! | `spares` | Opens connections in the background |
-//! | `network`, `stream`, `caller` | The sending side: snapshots; entries and heartbeats; calls |
+//! | `network` | Implements openraft's network interface, and sends snapshots |
+//! | `stream` | Sends entries and heartbeats |
+//! | `caller` | Sends calls |
 //! | `serve`, `inbound` | The receiving side |
 
 mod caller;

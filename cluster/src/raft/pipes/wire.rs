@@ -14,8 +14,8 @@ use crate::transport::{Broken, Peer};
 /// The wire format version. A frame with any other version closes the pipe.
 const VERSION: u8 = 1;
 
-/// The first frame of every pipe. Addresses can be reassigned, so any receiver but the intended one
-/// disconnects.
+/// The first frame of every pipe. Addresses can be reassigned, so the receiver disconnects if the greeting
+/// names a different member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Greeting {
     /// The cluster of the sender; none before its first join.

@@ -148,7 +148,8 @@ async fn one<'a>(nodes: impl IntoIterator<Item = &'a Process<Node>>, rows: &Arc<
         let is_there = |(seen, up): (u32, Vec<String>)| seen == first && up.len() == nodes.len();
         nodes.iter().all(|node| node.what.sees().is_some_and(is_there)).then_some(first)
     };
-    // Keep the observed value, because nodes on a busy machine may suspect each other at any moment.
+    // Save the generation during the wait. A later read could return `None`, because a node on a busy machine
+    // can miss heartbeats and be evicted.
     let seen = Cell::new(None);
     let is_one = || {
         seen.set(generation());
