@@ -1,5 +1,5 @@
-//! Certificate verification, in handshakes with a server that is known only by its IP address, as in the
-//! driver.
+//! Tests certificate verification in TLS handshakes. Like the Cassandra driver, the test client identifies
+//! the server only by its IP address.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -9,8 +9,8 @@ use super::subject::Subject;
 use crate::detector::limits;
 
 /// One token covers a whole zone only if all of its nodes had been silent for this long when the token was
-/// taken. This is shorter than the heartbeat timeout, because their last heartbeats arrive at different
-/// times.
+/// taken. The nodes' last heartbeats arrive at different times, so when the first node times out, the others
+/// have been silent for less time. This duration is therefore shorter than the heartbeat timeout.
 const OUTAGE_SILENCE: Duration = limits::BEAT_EVERY.saturating_mul(5);
 
 /// Tracks the zones of other nodes. This node's own zone is excluded: while this node runs, that zone has not

@@ -1,5 +1,5 @@
-//! Runs successive nodes, without edges, on isolated partitions and generations. A node stops abruptly when
-//! its runtime is dropped, as in a crash.
+//! Runs nodes one after another, without listeners: tests call the router directly. Each test uses its own
+//! partition keys and generations. Dropping a node's runtime simulates a crash.
 
 use std::collections::BTreeMap;
 use std::pin::Pin;

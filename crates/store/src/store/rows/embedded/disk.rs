@@ -178,7 +178,7 @@ impl Disk {
         self.state.lock().room = room;
     }
 
-    /// Simulates a power failure: synced data survives, and a random part of the rest.
+    /// Simulates a power failure, which keeps all synced data and a random subset of the unsynced data.
     pub fn cut(&self, dice: &mut Dice) {
         let mut state = self.state.lock();
         state.store.cut(dice);
