@@ -64,7 +64,7 @@ async fn an_evicted_node_cannot_evict_others_until_it_rejoins() {
     a.cluster.propose(depose(second), WAIT).await.unwrap();
     b.cluster.propose(depose(first), WAIT).await.unwrap_err();
     assert_eq!(a.cluster.map().map.state(first), Some(State::Up));
-    // A node evicts itself before it rejoins, and may not know that it is already evicted.
+    // A node evicts itself before it rejoins, and might not know that it has already been evicted.
     b.cluster.propose(depose(second), WAIT).await.unwrap();
     begin(&b, 3).await;
     b.cluster.propose(depose(first), WAIT).await.unwrap();

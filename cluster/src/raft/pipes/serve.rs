@@ -82,8 +82,8 @@ async fn respond((core, from): (&Core, Option<&NodeName>), request: Request) -> 
     }
 }
 
-/// Whether an evicted node is trying to evict another node. It may always evict itself: it does so before it
-/// rejoins, and may not know that it is already evicted.
+/// Whether an evicted node is trying to evict another node. A node is always allowed to evict itself, because
+/// it does so before rejoining and might not know that it has already been evicted.
 fn is_evicted_and_targets_other(core: &Core, name: &NodeName, of: Incarnation) -> bool {
     let map = core.published().view().map.clone();
     let newest = map.nodes().get(name).and_then(|node| map.state(node.incarnation));

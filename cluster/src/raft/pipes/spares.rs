@@ -3,8 +3,8 @@
 //! A handshake takes at least three round trips, and openraft cancels a heartbeat when the next one is due.
 //! If canceling the heartbeat also canceled its handshake, no connection could be opened on a slow link.
 //!
-//! Such a connection is a *spare*. Only the greeting has been sent on it. A used connection never becomes a
-//! spare again, so one client cannot receive another client's replies.
+//! A connection that is open but not yet used is a *spare*. Only the greeting has been sent on it. A used
+//! connection never becomes a spare again, so one client cannot receive another client's replies.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,5 +1,5 @@
 //! Schedules fence checks, without I/O or a clock. Checks are numbered in the order in which they begin. A
-//! request is satisfied only by a clean check with a higher number than any that had begun before it.
+//! request is satisfied only by a clean check that began after the request was made.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

@@ -17,9 +17,9 @@
 //!   timestamp contains the owner's epoch.
 //! - *Later epochs.* An owner that finds a position or mark of a later epoch has been evicted.
 //! - *Wake-ups.* That list's mark is a time before which no wake-up is pending. An evicted owner with a fast
-//!   clock could write one that is too high. Each owner therefore overwrites the mark by the time it stores
-//!   its first wake-up, using a time no later than the mark that it read. If a new wake-up would be due
-//!   before the mark, the owner postpones it to the mark's time.
+//!   clock could write one that is too high. Each owner therefore overwrites the mark before or together with
+//!   its first wake-up write. The new mark is no higher than the mark that the owner read. If a new wake-up
+//!   would be due before the mark, the owner postpones it to the mark's time.
 //!
 //! An evicted owner's late active-list mark is harmless: it hides only positions of its own and earlier
 //! epochs. Either that owner saw such a row and stored a replacement as described under *Deletes*, or no
