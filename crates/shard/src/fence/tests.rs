@@ -162,7 +162,7 @@ fn fence_checks(in_flight: usize) -> (FenceChecks, Asked) {
     let (asks, mut asked) = mpsc::channel(8);
     let runtime: Arc<dyn Runtime> = Real::start();
     let fence_checks = FenceChecks::start(&runtime, Arc::new(Gate(asks)), OF, pace(in_flight, 0));
-    // Discard the check with which `start` tests for a synchronous store.
+    // `start` sends one fence check to detect whether the store responds synchronously. Discard it.
     drop(asked.try_recv());
     (fence_checks, asked)
 }

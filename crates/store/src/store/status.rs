@@ -56,7 +56,8 @@ pub struct StoreStatus {
     /// The pause is kept after it expires, so that a restore finds it in the backup.
     #[store(10)]
     pub backup_pause: Option<BackupPause>,
-    /// Rule B9: the offset that nodes add to constant write timestamps since the last restore.
+    /// Rule B9: the time of the last restore. Nodes add it to write timestamps below 2³², so that new rows
+    /// override the rows and tombstones of lost events.
     #[store(11)]
     pub timestamp_base: Option<Time>,
 }

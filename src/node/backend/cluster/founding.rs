@@ -271,8 +271,8 @@ impl Founding<'_> {
     }
 
     /// Whether this node may bootstrap. A node with seed addresses may do so only if it is a designated
-    /// voter. The seeds lead only to those voters, so a cluster that another node bootstrapped could not be
-    /// found.
+    /// voter. Seed addresses point only to designated voters, so joining nodes could not discover a cluster
+    /// bootstrapped by any other node.
     fn may_bootstrap(&self) -> bool {
         let (cluster, name) = (&self.settings.cluster, &self.settings.node.name);
         let is_chosen = cluster.electorate.is_empty() || cluster.electorate.contains(name);

@@ -217,8 +217,8 @@ fn is_active_incarnation(map: &Map, me: &PeerId) -> bool {
 }
 
 /// Whether a lost link should trigger an immediate election. It does only if the peer is the leader and is
-/// active. This node closes links to ended incarnations itself, and a leader that stops cleanly transfers its
-/// leadership.
+/// active. Losing the link to an inactive peer is expected, because this node closes such links. A leader
+/// that stops cleanly transfers its leadership, so no election is needed.
 ///
 /// A node that is leaving starts no election, because a healthy leader closes the link to it. The link may
 /// close before the node learns that it has left, so a node counts as leaving as soon as it starts draining.
