@@ -6,9 +6,9 @@
 //! [`claim`] is a lightweight transaction. The [`connect::circuit`] breaker holds requests back while no quorum
 //! responds.
 //!
-//! A single-partition write that need not wait is cheap: it locks the write queues twice, and needs no task
-//! or channel. Only the driver copies keys and values. A queued write needs a channel, but usually shares a
-//! request.
+//! A single-partition write that is sent without queuing costs only two acquisitions of the write queue lock,
+//! and needs no task or channel. Only the driver copies keys and values. A queued write needs a channel, but
+//! usually shares a request.
 //!
 //! A write that times out is [`WriteError::Unknown`]. The caller retries it; the driver does not.
 

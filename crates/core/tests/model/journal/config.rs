@@ -101,7 +101,7 @@ pub enum Break {
     RaiseFirst,
     /// Trace F8: a generation assigns shards and reads before the fences are stored.
     GrantFirst,
-    /// Trace F8: a generation reads before the fences are stored, and delays only its writes until they are.
+    /// Trace F8: a generation waits for the fences to be stored before it writes, but not before it reads.
     ReadFirst,
     /// Trace F8: only one bucket is fenced.
     OneBucket,

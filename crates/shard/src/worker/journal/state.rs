@@ -15,8 +15,8 @@ use crate::worker::Key;
 /// The state of a journal. One that is dormant, archived or unknown has no entry in [`Journals`].
 #[derive(Debug)]
 pub enum JournalState {
-    /// The journal is not read until the node's recovery queue grants a permit, because none of its inputs is
-    /// urgent: they come from clients that are following its events or reconnecting.
+    /// Loading waits for a permit from the node's recovery queue. None of the pending inputs is urgent: all
+    /// come from clients that are following events or reconnecting.
     Queued(Vec<PendingInput>),
     /// It is being read, and its inputs wait.
     Loading(Vec<PendingInput>),
@@ -90,8 +90,8 @@ impl Stage {
     }
 }
 
-/// The journals of one shard. They are separate from the worker, so that a method that works on one journal
-/// cannot reach it a second time, replace it or unload it.
+/// The journals of one shard. They are stored outside the worker, so a worker method that borrows a journal
+/// cannot also look up, replace or unload that journal.
 #[derive(Debug, Default)]
 pub struct Journals(BTreeMap<Key, JournalState>);
 

@@ -136,7 +136,7 @@ impl ListWalk {
         Ok(found)
     }
 
-    /// Continues after an entry that [`Self::next`] has returned, instead of after the last one.
+    /// Rewinds the walk so that it resumes just after `entry`, which [`Self::next`] must have returned.
     pub fn resume_after(&mut self, entry: &Listed) {
         self.from = successor(&[&newest_first(entry.at)[..], &entry.subject.key()].concat());
     }

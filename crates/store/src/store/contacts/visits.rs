@@ -97,7 +97,8 @@ impl ContactReader {
         Ok(contact)
     }
 
-    /// The profile from which staff moved a conversation, if nobody else has used it.
+    /// The profile that a conversation belonged to before staff moved it, if that profile has no other
+    /// history and describes only this customer.
     pub async fn abandoned_profile(&self, head: &Head) -> Result<Option<ContactId>, ReadError> {
         let Some(link) = self.link(head.id).await?.filter(|link| !link.requests.is_empty()) else {
             return Ok(None);

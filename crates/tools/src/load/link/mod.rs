@@ -1,5 +1,5 @@
-//! The load clients' connections. Every transport yields WebSocket text frames, and reports its loss once.
-//! The caller reconnects and retries.
+//! The load clients' connections. Every transport returns received data as WebSocket text frames, and reports
+//! a lost connection once. The caller reconnects and retries.
 
 mod http;
 mod monitor;
