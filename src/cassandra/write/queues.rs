@@ -7,8 +7,9 @@
 //! - at once, if no request is in flight or their writes fill a request;
 //! - while few requests are in flight, if one of their writes is urgent.
 //!
-//! Background writes therefore join the next urgent one, and never wait on an idle node. If `write_pace` is
-//! set, a pause follows each request, during which only full requests, claims and fences are sent.
+//! Background writes are therefore sent with the next urgent write, or immediately if the node is idle. If
+//! `write_pace` is set, a pause follows each request, during which only full requests, claims and fences are
+//! sent.
 
 use std::collections::{HashMap, HashSet, VecDeque};
 

@@ -16,8 +16,9 @@ use crate::store::status::StoreStatus;
 
 /// How long startup waits for the first comparison of the store with its decision log.
 const START_TIMEOUT: Duration = Duration::from_secs(5);
-/// The timeout of each retry of the comparison, and the delay before it.
+/// The timeout when the comparison is retried.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(60);
+/// The delay before each retry.
 const RETRY_PAUSE: Duration = Duration::from_secs(2);
 /// A store that a node used within this many milliseconds is assumed not to be a backup, because taking and
 /// restoring a backup takes longer.
@@ -57,8 +58,9 @@ pub(in crate::node) async fn check(
     check_within(START_TIMEOUT, settings, runtime, rows).await
 }
 
-/// Runs [`check`] and retries errors, unless the store needs no log or a node used it within [`RECENT`]. An
-/// outage of the log's bucket must not keep a node from restarting or joining a running cluster.
+/// Runs [`check`], retrying after each error. Returns the error instead if the store needs no log, or if a
+/// node used the store within [`RECENT`]. An outage of the log's bucket must not keep a node from restarting
+/// or joining a running cluster.
 pub(super) async fn check_at_start(
     settings: &Settings,
     runtime: &dyn Runtime,

@@ -8,8 +8,8 @@
 //! longest possible timeout. Each false alarm doubles the peer's timeout, up to a limit. Time during which
 //! this node itself was stalled does not count.
 //!
-//! A token bucket limits suspicions by timeout, so that an overload does not move all work to a few nodes.
-//! The outage of a whole zone costs one token.
+//! A token bucket limits how often timeouts cause a suspicion, so that an overload does not move all work to
+//! a few nodes. The outage of a whole zone costs one token.
 
 mod gaps;
 mod subject;

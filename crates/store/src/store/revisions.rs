@@ -154,8 +154,8 @@ impl Revisions {
     }
 
     /// Raises a topic's revision, which is also the row's write timestamp. Concurrent writers may store the
-    /// same value, but the revision still changes during each writer's call. The clock is used only to avoid
-    /// reusing the value of an earlier write that has not finished.
+    /// same value. That is sufficient, because the value is higher than the revision that each of them read.
+    /// The clock is used only to avoid reusing the value of an earlier write that has not finished.
     async fn announce(&self, topic: Topic) -> Result<(), WriteError> {
         let stored = self.read_revisions().await.map_err(|error| WriteError::Unknown(error.0))?;
         let revision = stored.get(&topic).map_or(0, |old| old.saturating_add(1)).max(self.runtime.now().0);

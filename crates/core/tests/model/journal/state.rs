@@ -3,8 +3,9 @@
 //!
 //! Everything that a replica can hold is an *item* with its own bit: 16 events, 4 epoch starts, 16
 //! checkpoints, and the tombstones of two segments and the `heads` partition. To keep the state space small,
-//! an item arrives at a replica only when a read or a quorum wait could observe it. An item on a quorum is
-//! copied to the third replica, unless a half-finished read could observe the difference.
+//! an item arrives at a replica only when a read could observe it, or when an owner waits for it to reach a
+//! quorum. An item on a quorum is copied to the third replica, unless a half-finished read could observe the
+//! difference.
 
 use std::hash::{Hash, Hasher};
 

@@ -19,8 +19,8 @@ use crate::store::reading;
 use crate::store::rows::{Page, ReadError, Row, Rows, Slice, Table};
 use crate::types::{ContactId, JournalId, SessionId};
 
-/// Up to this many notes are read from all profiles concurrently. Profiles with more notes are then read one
-/// at a time, to limit memory use.
+/// The limit on notes per profile in the first round of reads, which covers all profiles concurrently.
+/// Profiles with more notes are then read one at a time, to limit memory use.
 const NOTES_AT_ONCE: usize = 100;
 
 /// The profile rows that one lookup has read.

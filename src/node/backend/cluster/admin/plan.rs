@@ -41,7 +41,8 @@ pub(super) struct Removal {
     pub forget: bool,
 }
 
-/// Plans the removal of a stopped node. A running one is rejected, because it would continue without a map.
+/// Plans the removal of a stopped node. A running node cannot be removed, because it would keep running
+/// without receiving updates to the ownership map.
 pub(super) fn remove(
     map: &Map,
     (me, node): (&NodeName, &NodeName),

@@ -120,7 +120,8 @@ fn flush_until_stored(shared: &Shared, lap: &Frozen) -> bool {
     }
     drop(outage);
     // New database snapshots now include the lap, so its copy in memory can be dropped. A reader holds this
-    // lock while it takes a snapshot and reads the in-memory changes, so it cannot miss the lap in both.
+    // lock while it takes a snapshot and reads the in-memory changes, so it finds the lap in at least one of
+    // them.
     shared.layers.write().flushing = None;
     shared.stats.checkpointed(now() - began);
     shared.handover.flushed();

@@ -113,7 +113,8 @@ impl Run {
             let shown = self.peek(process);
             let step = process.writer.step();
             self.disk.peek(None);
-            // Varies the flusher's speed. The writer also steps it when it would otherwise block.
+            // Varies the flusher's speed. The writer also runs a flusher step itself instead of waiting for a
+            // flush.
             if self.dice.one_in(3) && !process.store.shared.handover.is_flushed() {
                 flusher::step_or_close(&process.store.shared);
             }
