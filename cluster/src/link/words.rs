@@ -72,8 +72,8 @@ pub enum ConnectionKind {
     /// Calls and streams of an edge, which have their own secret and handler.
     Edge,
     /// Raw bytes from an edge, authenticated with the edge secret. An older node that does not support
-    /// tunnels just disconnects. That does not count as a rejected handshake, so it starts no backoff for the
-    /// edge's other connections to that node.
+    /// tunnels just disconnects. The edge does not treat this as a rejected handshake, so its other
+    /// connections to that node do not back off.
     Tunnel,
 }
 

@@ -209,8 +209,8 @@ impl AddressBook {
         SessionId(self.hash("channel thread", channel, address, self.topic()))
     }
 
-    /// Reads the partitions of these addresses in parallel. If a phone number has an alternative notation,
-    /// the rows for that notation directly follow the number's own. No address is listed twice.
+    /// Reads the partitions of these addresses in parallel. In the result, each phone number is directly
+    /// followed by its alternative notation, if it has one. No address is listed twice.
     pub async fn read(
         &self,
         channel: &str,

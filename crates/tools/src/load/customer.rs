@@ -124,8 +124,8 @@ impl Customer {
         }
     }
 
-    /// Waits before reconnecting. The wait is skipped if a message is unacknowledged, unless connections have
-    /// been lost too often.
+    /// Waits before reconnecting. Skips the wait if a message is unacknowledged and the rate limit allows
+    /// another connection.
     async fn wait_after_loss(&mut self) {
         Counts::add(&self.run.counts.reconnected);
         let backoff = if self.monitor.lost() { Duration::ZERO } else { self.run.jitter(LOAD_RECONNECT_WAIT) };

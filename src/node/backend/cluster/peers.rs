@@ -238,7 +238,7 @@ impl Handler for Served {
                 return Ok(Bytes::new());
             }
             if number == SEARCH {
-                // Edges are served without an API, so they cannot search.
+                // `api` is never set in the handler for edges, so their searches are rejected.
                 let api = self.api.get().and_then(Weak::upgrade).ok_or_else(refused)?;
                 return api.indexes.answer_peer(&*api.runtime, &body).await.ok_or_else(refused);
             }

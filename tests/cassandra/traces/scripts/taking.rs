@@ -171,8 +171,8 @@ pub async fn a_newer_owners_checkpoint_is_used(play: &Play<'_>, kept: bool) {
     e1.adopt(&found, journal);
 }
 
-/// Rule 9: adopted rows count toward the limit on unpublished events. Otherwise each takeover could add that
-/// many more rows for the next owner to rewrite.
+/// Rule 9: adopted rows count toward the limit on unpublished events. Otherwise the number of rows that a
+/// claim must rewrite could grow with every takeover.
 pub async fn adopted_rows_do_not_count(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
     let mut flights = e0.bear("message 0").to_vec();

@@ -140,7 +140,8 @@ impl Witness {
     }
 }
 
-/// The coverage counter to increment for this mutation, if the mutation alone determines one.
+/// The coverage counter to increment for this mutation, if any. Handles only the cases that do not depend on
+/// earlier writes.
 fn met_by(mutation: &Mutation) -> Option<&'static str> {
     if let Mutation::Delete { table: Table::Wakeups, clustering, .. } = mutation {
         let is_session = matches!(keys::parse_wakeup(clustering), Ok((_, JournalId::Session(_))));

@@ -1,8 +1,8 @@
 //! The rows that find a profile by the start of a [`SearchKey`]. Everything here is part of the storage format.
 //!
-//! The partition key is a keyed hash of the search key's shortest prefix. Each longer prefix is hashed too,
-//! and contributes one byte to the *path* in the clustering key. A range read therefore finds the same row
-//! for any of these prefixes, and the row holds no text.
+//! The partition key is a keyed hash of the shortest searchable prefix. Each longer prefix is hashed too, and
+//! contributes one byte to the *path* in the clustering key. A range read therefore finds the same row for
+//! any of these prefixes, and the row holds no text.
 
 use std::collections::BTreeSet;
 

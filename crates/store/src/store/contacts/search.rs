@@ -22,10 +22,9 @@ const SCANNED_MAX: usize = 2_000;
 const READS_AT_ONCE: usize = 64;
 
 impl ContactReader {
-    /// Searches the contacts of the given units. Contacts that hold one of the identifiers come first,
-    /// followed by those that match the whole `name`, and then by those where each word of `name` is a prefix
-    /// of a word in the contact's name. If nothing matches, falls back to former identifiers: those that were
-    /// typed in a conversation and later replaced.
+    /// Searches the contacts of the given units. Identifier matches come first, then full-name matches, then
+    /// prefix matches. In a prefix match, each word of `name` starts a word of the contact's name. If nothing
+    /// matches, falls back to former identifiers: those that were typed in a conversation and later replaced.
     pub async fn search(
         &self,
         identifiers: &[Identifier],

@@ -9,8 +9,8 @@ use crate::types::Seq;
 /// The number of recent events whose ids are kept in memory.
 pub const WINDOW: usize = 1024;
 
-/// The id hashes of the last [`WINDOW`] events, in 8 KiB. A lookup scans them all, which takes under 0.1 µs
-/// longer than a map and needs a fifth of the memory.
+/// The id hashes of the last [`WINDOW`] events, in 8 KiB. A lookup is a linear scan. Compared with a map,
+/// this adds less than 0.1 µs per lookup and uses a fifth of the memory.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ids {
     /// One entry per event up to `last`; 0 for an event without an id.

@@ -20,7 +20,8 @@ pub const fn segment(seq: Seq) -> u32 {
     (seq.0 / SEGMENT) as u32
 }
 
-/// A journal's key: `s` and the session's id, or `a`, the working day's number and the agent's name.
+/// A journal's key. For a session, it is `s` followed by the id. For an agent, it is `a` followed by the
+/// working day's number and the agent's name.
 #[must_use]
 pub fn journal(id: &JournalId) -> Vec<u8> {
     match id {

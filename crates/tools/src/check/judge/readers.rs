@@ -19,9 +19,9 @@ pub(super) fn judge(run: &Run, findings: &mut Findings) {
 }
 
 /// Selects the transcript to compare with a reader's live events, and returns whether the reader is allowed
-/// to see all of it. The reader's own transcript is preferred, then another from the same side. An agent's
-/// transcript is a superset of a customer's, so it can show that a customer received an event that was not
-/// stored, but not that the customer missed one.
+/// to see all of it. The reader's own transcript is preferred, then another from the same side. For a
+/// customer, the fallback is an agent's transcript. It includes staff-only events, so the check for gaps is
+/// skipped.
 fn view<'a>(run: &Run, session: &'a Session, actor: u32) -> (Option<&'a View>, bool) {
     let whole = || session.present.iter().filter(|(_, presence)| presence.view.whole.is_some());
     let own = whole().find(|(other, _)| *other == actor);

@@ -134,8 +134,8 @@ impl Desk {
         if self.leaving { attempt + 1 } else { 0 }
     }
 
-    /// Waits before reconnecting. The wait is skipped if a request is unacknowledged, unless connections have
-    /// been lost too often.
+    /// Waits before reconnecting. Skips the wait if a request is unacknowledged and the rate limit allows
+    /// another connection.
     async fn wait_after_loss(&mut self) {
         Counts::add(&self.run.counts.reconnected);
         if !(self.monitor.lost() && self.chats.values().any(Chat::waits)) {

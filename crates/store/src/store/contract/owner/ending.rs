@@ -65,8 +65,8 @@ impl Owner {
         Ok(gone)
     }
 
-    /// The delete of a wake-up. Its journal must be listed in this epoch, and that row covered by a fence
-    /// check.
+    /// The delete of a wake-up. The journal's active-list row for this epoch must be stored and covered by a
+    /// fence check.
     pub fn woken(&mut self, due: Time, id: &JournalId) -> Mutation {
         lists::woken(self.shard, due, id, self.stamps.draw())
     }
@@ -78,8 +78,8 @@ impl Owner {
         lists::mark_wakeups(self.shard, from, self.stamps.draw())
     }
 
-    /// Gives the oldest journals on the active list new rows at its end, so that reads can start later and
-    /// skip tombstones. Returns their new positions and the writes.
+    /// Adds the oldest journals to the end of the active list again, so that reads can start at a later
+    /// position and skip tombstones. Returns their new positions and the writes.
     pub fn tend(&mut self) -> (Vec<(JournalId, ListPosition)>, Vec<Mutation>) {
         let mut anew = Vec::new();
         let mut writes = Vec::new();

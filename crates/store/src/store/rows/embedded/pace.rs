@@ -1,6 +1,6 @@
 //! Decides how many writes a commit waits for. Batching matters because a sync costs as much CPU time as
-//! processing several messages. Small commits also reduce batching in the other stages of message processing.
-//! This module has no clock and no lock.
+//! processing several messages. Larger commits also let the other processing stages handle more messages per
+//! batch. This module has no clock and no lock.
 
 use std::time::Duration;
 
