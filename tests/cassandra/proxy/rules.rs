@@ -133,7 +133,8 @@ impl Rules {
         self.texts.insert(id, normal(text));
     }
 
-    /// Returns the action of the first rule that applies. Counting rules do not stop the search.
+    /// Returns the action of the first rule that applies. A rule with [`Action::Count`] only records the
+    /// match, and the search continues.
     pub fn decide(&mut self, request: &Frame) -> Action {
         let texts = self.texts_of(request);
         self.rules.retain(|rule| !rule.over.load(Relaxed));

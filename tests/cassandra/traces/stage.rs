@@ -98,8 +98,8 @@ impl<'s> Play<'s> {
         // the trace's later generations.
         let generation =
             u32::try_from((run >> 90) & 0x3fff).expect("fits in u32") << 16 | u32::from(number) << 4;
-        // Full nodes derive their generations from these bits of the salt, so their generations also differ
-        // between traces.
+        // Full nodes derive their generation from the salt's high bits. Mix `number` into those bits, so that
+        // each trace's nodes get different generations.
         let salt = run ^ (u128::from(number) << 104);
         Self { stage, player: turns.join(), salt, id, generation, history: History::default() }
     }

@@ -130,9 +130,9 @@ async fn fence_all(rows: &dyn Rows, generations: Range<u32>) -> Result<(), Gener
     Ok(())
 }
 
-/// Allows a new bootstrap after all Raft logs of `generation` were lost. It takes the next number without
-/// finishing it, so nodes see an incomplete generation and supersede it. The row is left unchanged unless
-/// `generation` is the newest and is complete. Returns the resulting row.
+/// Allows a new bootstrap after all Raft logs of `generation` were lost. It reserves the next generation
+/// number but does not call [`finish`], so nodes see an incomplete generation and supersede it. The row is
+/// left unchanged unless `generation` is the newest and is complete. Returns the resulting row.
 ///
 /// It also rewrites the fences of all earlier generations, which a restored backup may lack.
 ///

@@ -135,8 +135,8 @@ impl Prober {
         let sent = probes.len();
         let responses: Vec<_> = join_all(probes).await.into_iter().flatten().collect();
         // If this node is the leader, has been evicted and reaches only some nodes, it transfers leadership.
-        // An evicted node may not evict the unreachable nodes, and they cannot learn their shard assignments
-        // from a leader that they cannot reach.
+        // Otherwise, the unreachable nodes would never receive their shard assignments. This node cannot
+        // resolve that by evicting them, because an evicted node is not allowed to evict others.
         if (1..sent).contains(&responses.len()) && self.is_evicted() {
             super::watching::hand_over_leadership(&self.cluster).await;
         }

@@ -1,7 +1,7 @@
 //! Rules 14 to 17: archiving. Any owner that knows the record to be stored may delete the journal's
-//! partitions and its active-list row, in either order. The record and list rows are modeled without
-//! replicas, as unsent, sent or stored, because only these three states affect what a read of a single key
-//! can return.
+//! partitions and its active-list row, in either order. The model does not track which replicas hold the
+//! record or a list row. Each is a single key, so the possible results of a read depend only on whether its
+//! write is unsent, in flight or stored.
 
 use holdfast_core::store::journal::lists::stamp;
 

@@ -69,7 +69,7 @@ pub struct Owner {
     pub fenced: bool,
     /// It found a row of a later epoch.
     pub deposed: bool,
-    /// Its progress on the active list: 0 nothing read, 1 the mark, 2 the rows.
+    /// How much of the active list it has read: 0 = nothing, 1 = only the mark, 2 = the mark and the rows.
     pub rows_read: u8,
     /// The mark it read.
     pub mark: u8,

@@ -49,8 +49,8 @@ pub struct Backfill {
 }
 
 impl Backfill {
-    /// Whether the first backfill pass has finished. Later passes are ignored, because a configuration change
-    /// can start one and must not cause requests to fail.
+    /// Whether the first backfill pass has finished. Requests such as exports are rejected until then. This
+    /// stays true when a configuration change starts another pass, so that those requests keep working.
     #[must_use]
     pub const fn has_linked_all(&self) -> bool {
         self.is_finished || self.is_repeat

@@ -113,8 +113,9 @@ impl Table {
     }
 
     /// Whether rows can be overwritten, so that timestamps must be compared. The other tables' rows are
-    /// immutable. A redaction does replace a part in `Records`, but the embedded store applies writes in
-    /// order and never receives a delayed write from an earlier owner.
+    /// immutable. `Records` is an exception: a redaction overwrites its rows, yet this returns false. That is
+    /// safe because the embedded store applies writes in order and never receives a delayed write from an
+    /// earlier owner.
     #[must_use]
     pub const fn rewritten(self) -> bool {
         !matches!(self, Self::Journal | Self::Fences | Self::Records)

@@ -136,7 +136,8 @@ async fn a_hung_store_moves_no_client() {
     let fake = Fake::start(2, Faults::NONE).await;
     let fault = async |run: &Run| {
         fake.set_store_hangs(true);
-        // Repeated pings are sent only after the idle time. By then, any second connection would have opened.
+        // Wait for several pings per customer. Pings are one idle timeout apart, so a client that wrongly
+        // suspects the node has enough time to open a second connection.
         until("the customers ping", || fake.pings_behind_sends() >= 4 * CUSTOMERS).await;
         fake.set_store_hangs(false);
         assert!(progress::second_connections(&run.counts).ends_with(", used 0"));
