@@ -49,8 +49,8 @@ pub struct Backfill {
 }
 
 impl Backfill {
-    /// Whether the first backfill pass has finished. Requests such as exports are rejected until then. This
-    /// stays true when a configuration change starts another pass, so that those requests keep working.
+    /// Whether the first backfill pass has finished. Requests such as exports are rejected until then. The
+    /// result stays true when a configuration change starts another pass, so those requests keep working.
     #[must_use]
     pub const fn has_linked_all(&self) -> bool {
         self.is_finished || self.is_repeat
