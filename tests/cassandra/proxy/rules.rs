@@ -107,7 +107,7 @@ struct Rule {
 /// A handle to an installed rule.
 #[derive(Clone, Debug)]
 pub struct Given {
-    /// How often the rule was applied.
+    /// How many times the rule was applied.
     pub hits: watch::Receiver<usize>,
     /// Set to remove the rule.
     pub over: Arc<AtomicBool>,

@@ -78,7 +78,7 @@ pub enum Finding {
     },
 }
 
-/// How often a node was wrongly suspected, and when that last happened.
+/// How many times a node was wrongly suspected, and when that last happened.
 #[derive(Clone, Copy, Debug)]
 struct FalseAlarms {
     times: u32,

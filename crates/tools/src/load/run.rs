@@ -39,7 +39,7 @@ pub(super) struct Run {
     connections: AtomicU32,
     /// When an early end was requested.
     end_requested_at: OnceLock<Micros>,
-    /// How often clients were told to return to their first nodes.
+    /// How many times clients were told to return to their first nodes.
     calls_home: AtomicU32,
 }
 

@@ -34,7 +34,8 @@ pub async fn a_torn_decision_is_adopted(play: &Play<'_>, kept: bool) {
     e1.open(AB).await;
 }
 
-/// The next owner keeps all events that it knows were published, even if they form only half a decision.
+/// Half a decision is published, and a later watermark covers it. The next owner ignores the watermark and
+/// drops the published event.
 pub async fn a_torn_tail_is_dropped_though_published(play: &Play<'_>, kept: bool) {
     let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
     play.land_all(&e0.bear("l"), &AB).await;

@@ -16,7 +16,7 @@ pub(super) const VERSION: u8 = 1;
 const NOTE_WRITTEN: u64 = 1;
 const NOTE_DELETED: u64 = 2;
 
-/// The progress of the backfill, which links records to contacts if they predate feature level 3.
+/// The progress of the backfill, which links records from before feature level 3 to their contacts.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Backfill {
     /// The stamp of the last write.

@@ -14,7 +14,7 @@ use crate::store::rows::{Mutation, Table};
 /// Once a process has written this many entries for one list and day, it uses buckets for that day. Counting
 /// per day keeps small installations from creating nearly empty buckets, each of which would cost a read.
 pub const BUSY_AFTER: u32 = 4_000;
-/// How often [`BUSY_AFTER`] may be halved. The limit keeps the threshold far above one customer's writes.
+/// How many times [`BUSY_AFTER`] may be halved. This keeps the threshold far above one customer's writes.
 const HALVINGS_MAX: u32 = 3;
 
 const DAY: u64 = 86_400_000;

@@ -75,7 +75,7 @@ impl Views {
     }
 }
 
-/// Where and how often a message occurs in one transcript.
+/// Where and how many times a message occurs in one transcript.
 struct Occurrence {
     view: u32,
     seq: u64,

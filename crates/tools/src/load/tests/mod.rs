@@ -210,7 +210,7 @@ async fn an_early_end_does_not_wait_for_recorded_pauses() {
     let (played, ()) = futures_util::join!(play(&run), told);
     played.unwrap();
     finish(run).await.unwrap();
-    // The end must not depend on an idle timeout.
+    // The run must finish without waiting for an idle timeout.
     assert!(began.micros() < 2 * micros(LOAD_SILENCE), "{} us", began.micros());
     let report = check_file(&options.history, options.expect).unwrap();
     assert!(report.verdict.is_ok(), "{} {:#?}", report.verdict, report.findings);

@@ -8,7 +8,7 @@ use crate::store::reading;
 use crate::store::rows::{Mutation, ReadError};
 use crate::types::{JournalId, Seq, Time};
 
-/// How often a failed page read is retried while building a record.
+/// How many times a failed page read is retried while building a record.
 const READS: usize = 20;
 
 impl Owner {

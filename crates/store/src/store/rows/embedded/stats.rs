@@ -37,7 +37,7 @@ pub struct Stats {
     pub refused_full: AtomicU64,
     /// Batches rejected because the queue was full.
     pub refused_busy: AtomicU64,
-    /// How often the database was reopened after an error.
+    /// How many times the database was reopened after an error.
     pub reopened: AtomicU64,
     /// Reads, each of one partition.
     pub reads: AtomicU64,
