@@ -24,9 +24,9 @@ use crate::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Slice, Swap, Table, WriteError,
 };
 
-/// A join timeout that never preempts a bootstrap, even on a busy machine.
+/// A join timeout so long that waiting nodes never start a competing bootstrap, even on a busy machine.
 const LONG_TIMEOUT: Duration = Duration::from_secs(60);
-/// A join timeout for tests that need preemption.
+/// A join timeout for tests in which a node must stop waiting, for example to replace a stalled bootstrap.
 const SHORT_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The name, port and directory that a node keeps across restarts.

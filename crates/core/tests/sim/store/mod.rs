@@ -161,8 +161,8 @@ impl Store {
             .collect()
     }
 
-    /// Whether an active-list row was on a quorum when a read of its list began. Only the first read since
-    /// the time `after` counts.
+    /// Finds the first read of the active list that began no earlier than `after`, and returns whether the
+    /// row was stored on a quorum when that read began.
     pub fn was_read(&self, (partition, row): &(Bytes, Bytes), after: u64) -> bool {
         let state = self.0.state.lock();
         let readings = state.readings.get(partition).into_iter().flatten();

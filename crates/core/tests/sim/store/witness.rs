@@ -197,7 +197,7 @@ fn is_ghost(replica: &Replica, journal: &Bytes, (epoch, seq): (Epoch, u64)) -> b
     })
 }
 
-/// Whether an owner of a later epoch than the deleter's has listed the journal.
+/// Whether the journal has an active-list row whose epoch is later than the epoch of this delete.
 fn is_listed_later(replica: &Replica, shard: &Bytes, (row, timestamp): (&Bytes, i64)) -> bool {
     let Ok((_, id)) = keys::parse_active(row) else { return false };
     let Some(list) = replica.partition(Table::ActiveSessions, shard) else { return false };

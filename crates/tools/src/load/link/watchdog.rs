@@ -13,8 +13,8 @@ const DELAY_MAX: Micros = 4_000_000;
 const RESPONSE_TIMES: u64 = 4;
 /// The maximum backoff exponent, which is enough to grow `DELAY_MIN` to `DELAY_MAX`.
 const DOUBLINGS_MAX: u32 = 5;
-/// The maximum number of attempts to open a second connection after an unanswered ping, before the first
-/// connection counts as lost.
+/// After an unanswered ping, the client tries at most this many times to open a second connection. It then
+/// treats the first connection as lost.
 const TRIES: u32 = 4;
 /// Connections that a client may open in a burst.
 const BUDGET: u64 = 4;
