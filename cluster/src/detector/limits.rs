@@ -6,7 +6,7 @@ use std::time::Duration;
 pub const BEAT_EVERY: Duration = Duration::from_millis(50);
 /// The interval at which peers are checked for timeouts.
 pub const TICK: Duration = Duration::from_millis(20);
-/// A longer gap between two ticks means that this node itself was stalled.
+/// If the gap between two ticks exceeds this duration, this node itself was stalled.
 pub const STALL: Duration = Duration::from_millis(40);
 /// The minimum heartbeat timeout.
 pub const SUSPECT_AFTER: Duration = Duration::from_millis(500);

@@ -29,7 +29,7 @@ pub(super) fn shown(session: &Session, event: &Arc<Event>) -> Option<String> {
 /// Checks that a rejection does not imply lost data.
 pub(super) fn refused(ask: &ActRequest, error: &RequestError) -> Option<String> {
     let why = unsound(error)?;
-    Some(format!("P1: {} finds that the session {why}: published events are missing", ask.id.0))
+    Some(format!("P1: published events are missing: request {} failed because the session {why}", ask.id.0))
 }
 
 /// Describes the errors that are impossible with a durable store and correct state machines.

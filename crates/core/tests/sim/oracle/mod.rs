@@ -142,7 +142,7 @@ impl Oracle {
     /// Checks a permanent rejection of a read.
     pub fn unreadable(&self, (id, _who): (SessionId, &Principal), after: Seq, error: &RequestError) {
         let why = durable::unsound(error);
-        self.fails(why.map(|why| format!("{id}: P1: a read after {after} finds that the session {why}")));
+        self.fails(why.map(|why| format!("{id}: P1: a read after {after} failed because the session {why}")));
     }
 
     /// Checks the response to a duplicate of an acknowledged request.

@@ -147,8 +147,8 @@ impl ContactReader {
         Ok(HistoryPage { entries, cursor: None })
     }
 
-    /// The conversations of these units among a contact's newest `limit` history rows. Their links are not
-    /// read, so some of the conversations may belong to another contact by now.
+    /// Reads a contact's newest `limit` history rows, and returns the conversations that belong to `units`.
+    /// Their links are not read, so some of the conversations may belong to another contact by now.
     pub async fn listed_conversations(
         &self,
         contact: &Contact,

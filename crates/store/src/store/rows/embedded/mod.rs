@@ -327,8 +327,8 @@ impl Embedded {
         *self.shared.closing.0.lock() = true;
         self.shared.closing.1.notify_all();
         for thread in std::mem::take(&mut *self.threads.lock()) {
-            // The writer needs the flusher, so the flusher is stopped last. A panic would already have ended
-            // the process.
+            // The writer needs the flusher, so the flusher is stopped last. The result of `join` is ignored,
+            // because a panic in a store thread terminates the process.
             if thread.thread().name() == Some("store-flush") {
                 self.shared.handover.close();
             }
