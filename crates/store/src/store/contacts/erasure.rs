@@ -102,7 +102,8 @@ impl ContactReader {
         Ok((found, last.filter(|_| page.more)))
     }
 
-    /// Whether a contact has rows other than empty profiles and the history of the conversations in `keep`.
+    /// Whether a contact still has rows to erase. Emptied profiles do not count, nor do the history rows of
+    /// the conversations in `keep`.
     pub async fn has_remnants(&self, id: ContactId, keep: &[SessionId]) -> Result<bool, ReadError> {
         let Some(contact) = self.merged(id).await? else { return Ok(false) };
         for profile in contact.profiles() {

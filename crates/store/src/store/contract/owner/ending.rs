@@ -20,8 +20,8 @@ impl Owner {
         self.write(deletes).await;
     }
 
-    /// Dormancy, step 1: returns the write of the wake-up row. The first call in an epoch also returns the
-    /// write of the list's *mark*, the stored position at which reads start.
+    /// Dormancy, step 1: returns the mutation that stores the wake-up row. The first call in an epoch adds a
+    /// mutation that stores the *mark*: the position at which reads of the wake-up list start.
     ///
     /// # Errors
     /// The wake-up mark could not be read.
