@@ -366,7 +366,7 @@ impl Worker {
             Completion::StopNow => self.stop_now = true,
             Completion::DrainOver => self.is_draining = false,
             Completion::Delivery(key, finished) => self.on_delivery_finished(journals, &key, *finished),
-            Completion::Listed(result) => self.on_active_list(result),
+            Completion::Listed(result) => self.on_active_list(journals, result),
             Completion::Admitted(permit) => self.on_admitted(journals, permit),
             Completion::PermitGranted(key, permit) => {
                 if let Some(JournalState::Queued(_)) = journals.get(&key) {

@@ -7,7 +7,10 @@ mod records;
 mod slow;
 mod weeks;
 
+use std::pin::pin;
 use std::sync::Arc;
+
+use futures_util::future::{Either, select};
 
 use self::slow::{Nth, Oddities, Step, next_owner};
 use super::life::{Clock, Node, SHARDS, accepted, customer, live, session};
@@ -118,5 +121,28 @@ fn a_row_whose_delete_is_refused_is_deleted_later() {
         accepted(&node.say(&customer(), lives, ("m", None, "still here")).await);
         until((&node, 0), |active, _| active.rows.len() == 1 && active.rows[0].0.epoch.generation() == 2)
             .await;
+    });
+}
+
+#[test]
+fn an_earlier_owners_row_stays_while_its_replacement_is_unwritten() {
+    let (clock, disk, [lives, others @ ..]) = (Clock::new(), Disk::new(), sessions::<12>(0));
+    live(async { accepted(&Node::start(&disk, &clock).await.unwrap().create(lives).await) });
+    disk.kill();
+    live(async {
+        let [id, fifth] = [lives, others[4]].map(JournalId::Session);
+        let claim = wrote(Table::Heads, &id, 1);
+        // The claim waits for itself, so it is never stored. The list is read after it was sent.
+        let order = vec![(claim.clone(), claim), (reads_list(0), wrote(Table::Heads, &fifth, 1))];
+        let (node, _) = next_owner((&clock, &disk), Oddities { order, ..Oddities::default() }).await;
+        let who = customer();
+        let send = pin!(node.say(&who, lives, ("m", None, "still here")));
+        let fence_checks = pin!(async {
+            for other in others {
+                accepted(&node.create(other).await);
+            }
+        });
+        assert!(matches!(select(send, fence_checks).await, Either::Right(_)));
+        assert!(listed((&node, 0)).await.1.contains(&lives));
     });
 }

@@ -6,10 +6,8 @@ use std::time::Duration;
 
 use tokio::sync::OwnedSemaphorePermit;
 
-use crate::store::journal::window::Part;
 use crate::types::JournalId;
 use crate::worker::journal::{JournalState, Journals};
-use crate::worker::publish::Replaced;
 use crate::worker::{Completion, Key, Worker};
 
 /// The longest that a journal keeps a permit, so that one that stays open does not delay other wake-ups.
@@ -43,12 +41,9 @@ impl Worker {
                 self.woken.waiting.push_back(id);
                 self.request_wake_permit();
             }
-            Some(JournalState::Open(journal)) if journal.window.listed() == Part::Stored => {
-                // The active-list row replaces the wake-up after a fence check.
-                self.replaced.extend(self.listing.own(&id).map(|place| Replaced::ByRow(id, place)));
-            }
+            Some(JournalState::Open(_)) => self.confirm_listing(journals, &id),
             Some(JournalState::Queued(_)) => self.load(journals, key, None, None),
-            Some(JournalState::Loading(_) | JournalState::Open(_)) => {}
+            Some(JournalState::Loading(_)) => {}
         }
     }
 

@@ -10,6 +10,7 @@ use crate::limits;
 use crate::runtime::oneshot;
 use crate::services::recovery::{RecoveryPermit, RecoveryQueue};
 use crate::store::journal::lists::{self, ListPosition};
+use crate::store::journal::window::Part;
 use crate::store::reading::{self, Active};
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Table, WriteError};
 use crate::types::JournalId;
@@ -39,7 +40,7 @@ impl Worker {
         });
     }
 
-    pub(crate) fn on_active_list(&mut self, result: Result<Active, ReadError>) {
+    pub(crate) fn on_active_list(&mut self, journals: &mut Journals, result: Result<Active, ReadError>) {
         let active = match result {
             Ok(active) => active,
             Err(error) => {
@@ -60,7 +61,7 @@ impl Worker {
         self.listing.found(active.mark, &active.rows, active.unread == 0);
         for (_, id) in active.rows {
             // A journal that a request opened in the meantime may already have a row of this epoch.
-            self.replaced.extend(self.listing.own(&id).map(|place| Replaced::ByRow(id.clone(), place)));
+            self.confirm_listing(journals, &id);
             self.to_open.push((id, self.shared.recovery.expect()));
         }
         // The last is opened first: conversations, whose timers customers notice, from the newest.
@@ -153,6 +154,17 @@ impl Worker {
     /// The deletes of a journal's rows.
     pub(crate) fn unlists(&mut self, id: &JournalId, places: Vec<ListPosition>) -> Vec<Mutation> {
         places.into_iter().map(|place| lists::unlist(self.shard, id, place, self.stamps.draw())).collect()
+    }
+
+    /// If this owner has stored a row for an open journal, the next fence check lets it replace the earlier
+    /// owners' rows and the wake-ups. A row that is still being written replaces nothing (rule 20).
+    pub(crate) fn confirm_listing(&mut self, journals: &mut Journals, id: &JournalId) {
+        let journal = journals.get_open(&Key::of(id));
+        if journal.is_some_and(|journal| journal.id == *id && journal.window.listed() == Part::Stored) {
+            // The highest row may belong to an unfinished relisting.
+            let lowest = self.listing.places(id).iter().find(|place| place.epoch == self.epoch);
+            self.replaced.extend(lowest.map(|place| Replaced::ByRow(id.clone(), *place)));
+        }
     }
 
     /// The journal's row at `place` is stored and a later fence check was clean, so the rows that it replaces
