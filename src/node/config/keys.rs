@@ -170,6 +170,12 @@ pub const KEYS: [Key; 90] = [
         "addresses and networks such as 10.0.0.0/8, comma-separated or a list",
         "Trusted proxies. Their `X-Forwarded-For` or `Forwarded` address is used for rate limits.",
     ),
+    key(
+        "listen.pace_boards",
+        "false",
+        "true, false",
+        "Large boards share 32 MB/s, and refresh less often beyond that. `init` sets it.",
+    ),
     key("listen.public.address", "\"127.0.0.1:7080\"", ADDRESS, "Listener for customers and channels."),
     key(
         "listen.public.connections",

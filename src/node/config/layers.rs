@@ -323,7 +323,7 @@ impl Reading {
             self.section("listen.ops"),
             self.section("listen.peer"),
         );
-        let host = self.section("listen.host");
+        let (host, pace_boards) = (self.section("listen.host"), self.section("listen.pace_boards"));
         let some = self.figment.find_value("listen.proxies").is_ok();
         let proxies = if some { self.section("listen.proxies") } else { Some(Networks::default()) };
         let (node, store, log) = (self.section("node"), self.section("store"), self.section("log"));
@@ -333,7 +333,8 @@ impl Reading {
         let (search, export, admin) = (self.section("search"), self.section("export"), self.section("admin"));
         let (decision_log, encryption) = (self.section("decision_log"), self.section("encryption"));
         let (public, staff, ops, peer) = (doors.0?, doors.1?, doors.2?, doors.3?);
-        let listen = Listen { host: host?, proxies: proxies?, public, staff, ops, peer };
+        let listen =
+            Listen { host: host?, proxies: proxies?, pace_boards: pace_boards?, public, staff, ops, peer };
         Some(Settings {
             node: node?,
             store: store?,

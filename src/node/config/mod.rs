@@ -194,6 +194,9 @@ pub struct Listen {
     /// Proxies that may say whom they speak for.
     #[serde(default, skip_serializing_if = "Networks::is_empty")]
     pub proxies: Networks,
+    /// Whether large boards share a bandwidth.
+    #[serde(default)]
+    pub pace_boards: bool,
     /// Customers and channels.
     pub public: ListenerConfig,
     /// Agents and supervisors.
@@ -371,6 +374,7 @@ impl Listen {
         Self {
             host,
             proxies: Networks::default(),
+            pace_boards: false,
             public: listener(7080, 20_000),
             staff: listener(7081, 5_000),
             ops: listener(7082, 200),

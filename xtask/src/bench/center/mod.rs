@@ -149,6 +149,7 @@ impl Run<'_> {
         let (center, connections) = (configure(binary, self.agents)?, (self.agents + 500).to_string());
         let settings = [
             ("HOLDFAST_CREATE__PER_NODE", "0"),
+            ("HOLDFAST_LISTEN__PACE_BOARDS", "true"),
             ("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "500"),
             ("HOLDFAST_LISTEN__STAFF__CONNECTIONS", connections.as_str()),
         ];
