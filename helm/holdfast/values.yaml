@@ -10,14 +10,16 @@ clusterDomain: cluster.local
 
 # Values that a parent chart shares. The chart also accepts `enabled`, for the parent's `condition`.
 global:
-  # Overrides image.registry.
+  # Overrides image.registry, with image.useGlobalRegistry.
   imageRegistry: ""
   # Added to image.pullSecrets, as names or as {name: NAME}.
   imagePullSecrets: []
 
 image:
   repository: holdfast
-  registry: ""  # Used unless the repository starts with a registry's host.
+  registry: ""  # Replaces or adds the repository's host.
+  # Apply global.imageRegistry. Set it in a new installation.
+  useGlobalRegistry: false
   # Default: the chart's appVersion.
   tag: ""
   # Overrides the tag, for example sha256:...
@@ -239,8 +241,8 @@ containerSecurityContext: {}
 
 # The schema, restore, drill and test pods.
 jobs:
-  # If one of these two is empty both here and at the top level, the value under `nodes` applies.
   nodeSelector: {}
+  # If empty both here and at the top level, nodes.tolerations applies.
   tolerations: []
   affinity: {}
   priorityClassName: ""

@@ -118,15 +118,23 @@ fn drills_keep_their_reports_and_a_backup_runs_inside_its_pause() {
 }
 
 #[test]
-fn a_repository_that_names_its_registry_keeps_it() {
+fn a_registry_replaces_or_adds_the_host() {
     let Some(tools) = tools() else { return };
-    for (repository, prefix) in
-        [("a.example.com/chat", ""), ("localhost/chat", ""), ("team/chat", "mirror.example.com/")]
-    {
+    for repository in ["a.example.com/team/chat", "localhost/team/chat", "team/chat"] {
         let values = format!("image.tag=x,image.registry=b.example.com,image.repository={repository}");
         let objects = render(&tools, PLATFORM, &values);
-        assert_eq!(objects.pods()[0].container()["image"], format!("{prefix}{repository}:x"));
+        assert_eq!(objects.pods()[0].container()["image"], "mirror.example.com/team/chat:x");
     }
+}
+
+#[test]
+fn values_of_an_earlier_release_keep_the_image_and_the_machines_of_jobs() {
+    let Some(tools) = tools() else { return };
+    let values = "image.repository=team/chat,global.imageRegistry=a.example.com,global.imagePullSecrets=a";
+    let objects = render(&tools, WHOLE, values);
+    let pod = &objects.one("Job", "chat-holdfast-schema")["spec"]["template"]["spec"];
+    assert!(pod["containers"][0]["image"].as_str().is_some_and(|image| image.starts_with("team/chat")));
+    assert!(pod["nodeSelector"].is_null());
 }
 
 /// `helm upgrade --reuse-values` does not read the new chart's defaults.
@@ -148,10 +156,11 @@ fn the_chart_works_as_a_conditional_subchart() {
     let dependency = json!({"name": "holdfast", "version": ">=0.0.0-0", "condition": "holdfast.enabled"});
     let about =
         json!({"apiVersion": "v2", "name": "parent", "version": "1.0.0", "dependencies": [dependency]});
+    let image = json!({"tag": "x", "useGlobalRegistry": true});
     let ids = json!({"runAsUser": "", "runAsGroup": "", "fsGroup": ""});
     let values = json!({
         "global": {"imageRegistry": "mirror.example.com", "unrelated": 1},
-        "holdfast": {"enabled": true, "nameOverride": "help", "image": {"tag": "x"}, "podSecurityContext": ids},
+        "holdfast": {"enabled": true, "nameOverride": "help", "image": image, "podSecurityContext": ids},
     });
     std::fs::write(parent.path().join("Chart.yaml"), about.to_string()).expect("written");
     std::fs::write(parent.path().join("values.yaml"), values.to_string()).expect("written");

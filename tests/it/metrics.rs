@@ -61,7 +61,7 @@ async fn sends_waits_and_offers_are_counted() {
     assert!((after - before - 3.0).abs() < f64::EPSILON, "one over a WebSocket and two over HTTP: {text}");
     let one =
         |name: &str| assert!((value(&text, name) - 1.0).abs() < f64::EPSILON, "{name} is not 1: {text}");
-    one("holdfast_canary_sends_total{outcome=\"ok\"}");
+    one("holdfast_send_seconds_count{drill=\"true\",outcome=\"ok\"}");
     one("holdfast_offers_total{outcome=\"accepted\"}");
     one("holdfast_queue_wait_seconds_count{outcome=\"answered\",queue=\"support\"}");
     one("holdfast_queue_wait_seconds_count{outcome=\"abandoned\",queue=\"support\"}");

@@ -2,6 +2,7 @@
 store: cassandra
 cassandra: {contactPoints: [demo-dc1-service], datacenter: dc1}
 center: {secretName: holdfast-center}
+image: {useGlobalRegistry: true}
 global: {imageRegistry: mirror.example.com, imagePullSecrets: [mirror, {name: mirror}]}
 commonLabels: {team: chat}
 commonAnnotations: {example.com/owner: chat}

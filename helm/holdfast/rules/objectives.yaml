@@ -6,23 +6,23 @@ groups:
       - record: holdfast:slo_errors:ratio_rate5m
         labels: {slo: sends}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[5m]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome!="refused"}[5m]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[5m]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome!="refused"}[5m]))
       - record: holdfast:slo_errors:ratio_rate30m
         labels: {slo: sends}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[30m]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome!="refused"}[30m]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[30m]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome!="refused"}[30m]))
       - record: holdfast:slo_errors:ratio_rate1h
         labels: {slo: sends}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[1h]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome!="refused"}[1h]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[1h]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome!="refused"}[1h]))
       - record: holdfast:slo_errors:increase1h
         labels: {slo: sends}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome!="refused"}[1h]))
-            - sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome="ok"}[1h]))
+          sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome!="refused"}[1h]))
+            - sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome="ok"}[1h]))
       - record: holdfast:slo_known:ratio1h
         labels: {slo: sends}
         expr: |-
@@ -30,18 +30,18 @@ groups:
       - record: holdfast:slo_errors:ratio_rate2h
         labels: {slo: sends}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[2h]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome!="refused"}[2h]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[2h]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome!="refused"}[2h]))
       - record: holdfast:slo_errors:ratio_rate6h
         labels: {slo: sends}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[6h]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome!="refused"}[6h]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[6h]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome!="refused"}[6h]))
       - record: holdfast:slo_errors:increase6h
         labels: {slo: sends}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome!="refused"}[6h]))
-            - sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome="ok"}[6h]))
+          sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome!="refused"}[6h]))
+            - sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome="ok"}[6h]))
       - record: holdfast:slo_known:ratio6h
         labels: {slo: sends}
         expr: |-
@@ -49,23 +49,23 @@ groups:
       - record: holdfast:slo_errors:ratio_rate5m
         labels: {slo: latency}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[5m]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[5m]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[5m]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[5m]))
       - record: holdfast:slo_errors:ratio_rate30m
         labels: {slo: latency}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[30m]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[30m]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[30m]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[30m]))
       - record: holdfast:slo_errors:ratio_rate1h
         labels: {slo: latency}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[1h]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[1h]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[1h]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[1h]))
       - record: holdfast:slo_errors:increase1h
         labels: {slo: latency}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome="ok"}[1h]))
-            - sum by (namespace, job) (increase(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[1h]))
+          sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome="ok"}[1h]))
+            - sum by (namespace, job) (increase(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[1h]))
       - record: holdfast:slo_known:ratio1h
         labels: {slo: latency}
         expr: |-
@@ -73,18 +73,18 @@ groups:
       - record: holdfast:slo_errors:ratio_rate2h
         labels: {slo: latency}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[2h]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[2h]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[2h]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[2h]))
       - record: holdfast:slo_errors:ratio_rate6h
         labels: {slo: latency}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[6h]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[6h]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[6h]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[6h]))
       - record: holdfast:slo_errors:increase6h
         labels: {slo: latency}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome="ok"}[6h]))
-            - sum by (namespace, job) (increase(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[6h]))
+          sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome="ok"}[6h]))
+            - sum by (namespace, job) (increase(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[6h]))
       - record: holdfast:slo_known:ratio6h
         labels: {slo: latency}
         expr: |-
@@ -92,38 +92,38 @@ groups:
       - record: holdfast:slo_errors:ratio_rate5m
         labels: {slo: takeover}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[5m]))
-            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{phase="read"}[5m]))
+          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[5m]))
+            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{drill="", phase="read"}[5m]))
       - record: holdfast:slo_errors:ratio_rate30m
         labels: {slo: takeover}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[30m]))
-            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{phase="read"}[30m]))
+          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[30m]))
+            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{drill="", phase="read"}[30m]))
       - record: holdfast:slo_errors:ratio_rate1h
         labels: {slo: takeover}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[1h]))
-            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{phase="read"}[1h]))
+          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[1h]))
+            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{drill="", phase="read"}[1h]))
       - record: holdfast:slo_errors:increase1h
         labels: {slo: takeover}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_takeover_seconds_count{phase="read"}[1h]))
-            - sum by (namespace, job) (increase(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[1h]))
+          sum by (namespace, job) (increase(holdfast_takeover_seconds_count{drill="", phase="read"}[1h]))
+            - sum by (namespace, job) (increase(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[1h]))
       - record: holdfast:slo_errors:ratio_rate2h
         labels: {slo: takeover}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[2h]))
-            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{phase="read"}[2h]))
+          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[2h]))
+            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{drill="", phase="read"}[2h]))
       - record: holdfast:slo_errors:ratio_rate6h
         labels: {slo: takeover}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[6h]))
-            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{phase="read"}[6h]))
+          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[6h]))
+            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{drill="", phase="read"}[6h]))
       - record: holdfast:slo_errors:increase6h
         labels: {slo: takeover}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_takeover_seconds_count{phase="read"}[6h]))
-            - sum by (namespace, job) (increase(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[6h]))
+          sum by (namespace, job) (increase(holdfast_takeover_seconds_count{drill="", phase="read"}[6h]))
+            - sum by (namespace, job) (increase(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[6h]))
       - record: holdfast:slo_errors:ratio_rate5m
         labels: {slo: queue}
         expr: |-
@@ -165,13 +165,13 @@ groups:
       - record: holdfast:slo_errors:ratio_rate1d
         labels: {slo: sends}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[1d]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome!="refused"}[1d]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[1d]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome!="refused"}[1d]))
       - record: holdfast:slo_errors:increase1d
         labels: {slo: sends}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome!="refused"}[1d]))
-            - sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome="ok"}[1d]))
+          sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome!="refused"}[1d]))
+            - sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome="ok"}[1d]))
       - record: holdfast:slo_known:ratio1d
         labels: {slo: sends}
         expr: |-
@@ -179,13 +179,13 @@ groups:
       - record: holdfast:slo_errors:ratio_rate3d
         labels: {slo: sends}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[3d]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome!="refused"}[3d]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[3d]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome!="refused"}[3d]))
       - record: holdfast:slo_errors:increase3d
         labels: {slo: sends}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome!="refused"}[3d]))
-            - sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome="ok"}[3d]))
+          sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome!="refused"}[3d]))
+            - sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome="ok"}[3d]))
       - record: holdfast:slo_known:ratio3d
         labels: {slo: sends}
         expr: |-
@@ -193,18 +193,18 @@ groups:
       - record: holdfast:slo_errors:ratio_rate30d
         labels: {slo: sends}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[30d]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome!="refused"}[30d]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[30d]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome!="refused"}[30d]))
       - record: holdfast:slo_errors:ratio_rate1d
         labels: {slo: latency}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[1d]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[1d]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[1d]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[1d]))
       - record: holdfast:slo_errors:increase1d
         labels: {slo: latency}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome="ok"}[1d]))
-            - sum by (namespace, job) (increase(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[1d]))
+          sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome="ok"}[1d]))
+            - sum by (namespace, job) (increase(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[1d]))
       - record: holdfast:slo_known:ratio1d
         labels: {slo: latency}
         expr: |-
@@ -212,13 +212,13 @@ groups:
       - record: holdfast:slo_errors:ratio_rate3d
         labels: {slo: latency}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[3d]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[3d]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[3d]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[3d]))
       - record: holdfast:slo_errors:increase3d
         labels: {slo: latency}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_send_seconds_count{outcome="ok"}[3d]))
-            - sum by (namespace, job) (increase(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[3d]))
+          sum by (namespace, job) (increase(holdfast_send_seconds_count{drill="", outcome="ok"}[3d]))
+            - sum by (namespace, job) (increase(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[3d]))
       - record: holdfast:slo_known:ratio3d
         labels: {slo: latency}
         expr: |-
@@ -226,33 +226,33 @@ groups:
       - record: holdfast:slo_errors:ratio_rate30d
         labels: {slo: latency}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{outcome="ok", le="0.5"}[30d]))
-            / sum by (namespace, job) (rate(holdfast_send_seconds_count{outcome="ok"}[30d]))
+          1 - sum by (namespace, job) (rate(holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}[30d]))
+            / sum by (namespace, job) (rate(holdfast_send_seconds_count{drill="", outcome="ok"}[30d]))
       - record: holdfast:slo_errors:ratio_rate1d
         labels: {slo: takeover}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[1d]))
-            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{phase="read"}[1d]))
+          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[1d]))
+            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{drill="", phase="read"}[1d]))
       - record: holdfast:slo_errors:increase1d
         labels: {slo: takeover}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_takeover_seconds_count{phase="read"}[1d]))
-            - sum by (namespace, job) (increase(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[1d]))
+          sum by (namespace, job) (increase(holdfast_takeover_seconds_count{drill="", phase="read"}[1d]))
+            - sum by (namespace, job) (increase(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[1d]))
       - record: holdfast:slo_errors:ratio_rate3d
         labels: {slo: takeover}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[3d]))
-            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{phase="read"}[3d]))
+          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[3d]))
+            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{drill="", phase="read"}[3d]))
       - record: holdfast:slo_errors:increase3d
         labels: {slo: takeover}
         expr: |-
-          sum by (namespace, job) (increase(holdfast_takeover_seconds_count{phase="read"}[3d]))
-            - sum by (namespace, job) (increase(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[3d]))
+          sum by (namespace, job) (increase(holdfast_takeover_seconds_count{drill="", phase="read"}[3d]))
+            - sum by (namespace, job) (increase(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[3d]))
       - record: holdfast:slo_errors:ratio_rate30d
         labels: {slo: takeover}
         expr: |-
-          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}[30d]))
-            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{phase="read"}[30d]))
+          1 - sum by (namespace, job) (rate(holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}[30d]))
+            / sum by (namespace, job) (rate(holdfast_takeover_seconds_count{drill="", phase="read"}[30d]))
       - record: holdfast:slo_errors:ratio_rate1d
         labels: {slo: queue}
         expr: |-

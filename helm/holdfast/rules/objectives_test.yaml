@@ -12,6 +12,7 @@ tests:
       - {series: 'holdfast_send_seconds_count{job="bad", outcome="unknown"}', values: 0+20x90}
       - {series: 'holdfast_send_seconds_count{job="good", outcome="ok"}', values: 0+1999x90}
       - {series: 'holdfast_send_seconds_count{job="good", outcome="unknown"}', values: 0+1x90}
+      - {series: 'holdfast_send_seconds_count{job="good", drill="true", outcome="unknown"}', values: 0+500x90}
       - {series: 'holdfast_send_seconds_count{job="good", outcome="refused"}', values: 0+500x90}
       - {series: 'holdfast_send_seconds_count{job="night", outcome="ok"}', values: 0+1x90}
       - {series: 'holdfast_send_seconds_count{job="night", outcome="failed"}', values: 0+0x80 10+0x10}
@@ -87,6 +88,7 @@ tests:
     input_series:
       - {series: 'holdfast_takeover_seconds_count{job="bad", phase="read"}', values: 0+0x30 2+0x30}
       - {series: 'holdfast_takeover_seconds_bucket{job="bad", phase="read", le="1"}', values: 0+0x60}
+      - {series: 'holdfast_takeover_seconds_count{job="good", drill="true", phase="read"}', values: 0+0x30 2+0x30}
       - {series: 'holdfast_takeover_seconds_count{job="good", phase="read"}', values: 0+0x30 2+0x30}
       # As releases of Prometheus from 3.0 on write the bound.
       - {series: 'holdfast_takeover_seconds_bucket{job="good", phase="read", le="1.0"}', values: 0+0x30 2+0x30}

@@ -331,7 +331,7 @@ pub const KEYS: [Key; 90] = [
         "an http:// or https:// URL",
         "S3 endpoint, such as http://minio:9000. The default is Amazon S3.",
     ),
-    key("files.region", "\"us-east-1\"", "name of a region", "Region of the bucket."),
+    key("files.region", "\"us-east-1\"", "name of a region, environment", "Region of the bucket."),
     key(
         "files.key_file",
         "",
@@ -409,7 +409,12 @@ pub const KEYS: [Key; 90] = [
         "Where nodes log what a restore must not undo; shared by all nodes. See docs/runbook/backup.md.",
     ),
     key("decision_log.endpoint", "", "an http:// or https:// URL", "S3 endpoint. The default is Amazon S3."),
-    key("decision_log.region", "\"us-east-1\"", "name of a region", "Region of the decision log's bucket."),
+    key(
+        "decision_log.region",
+        "\"us-east-1\"",
+        "name of a region, environment",
+        "Region of the decision log's bucket.",
+    ),
     key(
         "decision_log.key_file",
         "",
@@ -428,7 +433,7 @@ pub const KEYS: [Key; 90] = [
         "an http:// or https:// URL",
         "S3 endpoint of the export. The default is Amazon S3.",
     ),
-    key("export.region", "\"us-east-1\"", "name of a region", "Region of the export's bucket."),
+    key("export.region", "\"us-east-1\"", "name of a region, environment", "Region of the export's bucket."),
     key(
         "export.key_file",
         "",

@@ -130,7 +130,7 @@ pub fn load(sources: &Sources) -> Result<Settings, Findings> {
     settings.export_key = reading.secret(key, sources.environment.get(EXPORT_KEY_VARIABLE));
     let key = ("decision_log.key_file", settings.decision_log.key_file.as_deref());
     settings.decision_log_key = reading.secret(key, sources.environment.get(DECISION_LOG_KEY_VARIABLE));
-    reading.default_regions(&mut settings, &sources.environment);
+    resolve_regions(&mut settings, &sources.environment);
     if settings.node.role == Role::Edge {
         reading.forbidden(&sources.environment);
     }
@@ -170,6 +170,20 @@ fn put(table: &mut Dict, path: &str, value: Value) {
     }
 }
 
+/// Replaces the region `environment`. It is not the default, because `AWS_REGION` is often set to the
+/// machine's region while the bucket is in another.
+fn resolve_regions(settings: &mut Settings, environment: &BTreeMap<String, String>) {
+    let variable = |name: &str| environment.get(name).filter(|value| !value.is_empty()).cloned();
+    let found = variable("AWS_REGION").or_else(|| variable("AWS_DEFAULT_REGION"));
+    let found = found.unwrap_or_else(|| super::files::Files::default().region);
+    for region in [&mut settings.files.region, &mut settings.export.region, &mut settings.decision_log.region]
+    {
+        if region.as_str() == "environment" {
+            region.clone_from(&found);
+        }
+    }
+}
+
 impl Reading {
     fn merge(&mut self, name: &'static str, values: Dict) {
         self.figment = std::mem::take(&mut self.figment).merge(Layer(name, values));
@@ -182,21 +196,6 @@ impl Reading {
             usual.listen = Listen::at(host);
         }
         self.figment = std::mem::take(&mut self.figment).join(Serialized::defaults(usual));
-    }
-
-    /// A bucket that takes its credentials from the `AWS_` variables also takes its default region from them.
-    fn default_regions(&self, settings: &mut Settings, environment: &BTreeMap<String, String>) {
-        let variable = |name: &str| environment.get(name).filter(|value| !value.is_empty());
-        let Some(default) = variable("AWS_REGION").or_else(|| variable("AWS_DEFAULT_REGION")) else { return };
-        for (path, region, key) in [
-            ("files.region", &mut settings.files.region, &settings.files_key),
-            ("export.region", &mut settings.export.region, &settings.export_key),
-            ("decision_log.region", &mut settings.decision_log.region, &settings.decision_log_key),
-        ] {
-            if key.is_none() && self.origin(path) == Origin::Default {
-                region.clone_from(default);
-            }
-        }
     }
 
     fn read_file(&mut self, named: Option<&Path>) {

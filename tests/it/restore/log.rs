@@ -161,10 +161,27 @@ async fn a_bucket_with_object_lock_in_the_region_of_the_environment_gets_the_log
     let endpoint = format!("http://{}", listener.local_addr().unwrap());
     #[expect(clippy::disallowed_methods, reason = "the test's own server")]
     tokio::spawn(axum::serve(listener, axum::Router::new().fallback_service(s3)).into_future());
-    let plan = Plan::new().set(LOG_VARIABLE, "s3://log/a").set("HOLDFAST_DECISION_LOG__ENDPOINT", &endpoint);
-    let plan = plan.set("AWS_ACCESS_KEY_ID", "test-key").set("AWS_SECRET_ACCESS_KEY", "test-secret");
-    all_logged(&plan.set("AWS_METADATA_ENDPOINT", &endpoint).set("AWS_REGION", "eu-north-1").start().await)
-        .await;
+    let variables = [
+        ("HOLDFAST_DECISION_LOG__REGION", "environment"),
+        (LOG_VARIABLE, "s3://log/a"),
+        ("HOLDFAST_DECISION_LOG__ENDPOINT", endpoint.as_str()),
+        ("AWS_METADATA_ENDPOINT", endpoint.as_str()),
+        ("AWS_ACCESS_KEY_ID", "test-key"),
+        ("AWS_SECRET_ACCESS_KEY", "test-secret"),
+        ("AWS_REGION", "eu-north-1"),
+    ];
+    let node =
+        variables.into_iter().fold(Plan::new(), |plan, (name, value)| plan.set(name, value)).start().await;
+    all_logged(&node).await;
+
+    // Without the first variable, the region stays us-east-1.
+    for (skipped, expected) in [(0, "no entries yet"), (1, "a test write failed")] {
+        let mut doctor = holdfast();
+        doctor.args(["doctor", "--test-write", "--data"]).arg(node.data()).current_dir(node.data());
+        doctor.envs(variables.into_iter().skip(skipped));
+        let printed = String::from_utf8(run(doctor).await.stdout).unwrap();
+        assert!(printed.contains(expected), "{printed}");
+    }
 }
 
 /// Makes a stopped node's store look as if it was last served long ago.

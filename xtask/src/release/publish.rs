@@ -14,7 +14,7 @@ use crate::k8s::image::elf::Architecture;
 use crate::step;
 
 /// The default image in the checkout's `values.yaml`.
-const LOCAL_IMAGE: &str = "\nimage:\n  repository: holdfast\n  registry: \"\"";
+const LOCAL_IMAGE: &str = "\nimage:\n  repository: holdfast\n";
 
 /// The options of `release publish`.
 #[derive(Debug, clap::Args)]
@@ -120,9 +120,7 @@ fn with_image(values: &str, repository: &str) -> anyhow::Result<String> {
     let (before, after) = values
         .split_once(LOCAL_IMAGE)
         .with_context(|| format!("values.yaml must contain {LOCAL_IMAGE:?}"))?;
-    // With the host in a separate value, `global.imageRegistry` can replace it.
-    let (host, path) = repository.split_once('/').context("the repository must start with a host")?;
-    Ok(format!("{before}\nimage:\n  repository: {path}\n  registry: {host}{after}"))
+    Ok(format!("{before}\nimage:\n  repository: {repository}\n{after}"))
 }
 
 /// The input of `sha256sum --check`.
@@ -146,8 +144,7 @@ mod tests {
         let values = read(&step::root().join(CHART).join("values.yaml")).unwrap();
         let parse = |text: &str| serde_saphyr::from_str::<Value>(text).unwrap();
         let mut expected = parse(&values);
-        expected["image"]["registry"] = "example.com:5000".into();
-        expected["image"]["repository"] = "chat/holdfast".into();
+        expected["image"]["repository"] = "example.com:5000/chat/holdfast".into();
         assert_eq!(parse(&with_image(&values, "example.com:5000/chat/holdfast").unwrap()), expected);
         assert!(with_image("image: {}\n", "example.com/chat/holdfast").is_err());
     }

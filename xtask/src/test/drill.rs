@@ -73,8 +73,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let page = std::fs::read_to_string(report.join("report.html"))?;
     ensure!(page.contains(guard.0.plan.store.keyspace()), "the report does not name the keyspace");
     if args.scenario == ["kill"] {
-        is_counted(&guard.0, "holdfast_canary_sends_total", "ok")?;
-        is_counted(&guard.0, "holdfast_takeover_seconds_count", "drill_deposed")?;
+        is_counted(&guard.0, "holdfast_send_seconds_count", r#"drill="true",outcome="ok""#)?;
+        is_counted(&guard.0, "holdfast_takeover_seconds_count", r#"drill="true",phase="deposed""#)?;
     }
     Ok(())
 }

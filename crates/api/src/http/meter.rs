@@ -46,12 +46,9 @@ impl Sent {
 
 impl Drop for Sent {
     fn drop(&mut self) {
-        if self.is_canary {
-            crate::metrics::cluster().canary_sends.with_label_values(&[self.outcome]).inc();
-            return;
-        }
         let took = Duration::from_nanos(self.runtime.monotonic().saturating_sub(self.began));
-        crate::metrics::sent(self.outcome, took.as_secs_f64());
+        let record = if self.is_canary { crate::metrics::drill_sent } else { crate::metrics::sent };
+        record(self.outcome, took.as_secs_f64());
     }
 }
 

@@ -66,6 +66,15 @@ impl Location {
         Ok(names)
     }
 
+    /// Writes the object `write-test`, beside the stores' folders.
+    pub async fn test_write(&self) -> Result<(), LogError> {
+        let key = self.key("write-test");
+        if self.objects.put(&key, b"test".to_vec().into()).await.is_err() {
+            self.with_checksums.put(&key, b"test".to_vec().into()).await?;
+        }
+        Ok(())
+    }
+
     fn key(&self, path: &str) -> Key {
         Key::from(format!("{}/{path}", self.prefix))
     }

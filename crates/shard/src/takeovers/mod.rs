@@ -94,9 +94,9 @@ fn tell(entry: &SeenTakeover) {
         What::Takeover => {
             // A drill's failovers must not spend the error budget.
             let is_drill = entry.at.0 / 1_000 < crate::metrics::cluster().drill_end.get().unsigned_abs();
-            let prefix = if is_drill { "drill_" } else { "" };
+            let record = if is_drill { crate::metrics::drill_takeover } else { crate::metrics::takeover };
             for (phase, since) in entry.phases.over() {
-                crate::metrics::takeover(&format!("{prefix}{phase}"), since.as_secs_f64());
+                record(phase, since.as_secs_f64());
             }
             tracing::info!(
                 peer,

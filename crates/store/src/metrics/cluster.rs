@@ -46,8 +46,6 @@ pub struct Cluster {
     pub handed_over: IntCounter,
     /// When the last drill ended or will end, in Unix seconds.
     pub drill_end: IntGauge,
-    /// Messages of drills, by outcome.
-    pub canary_sends: IntCounterVec,
     /// Whether the Raft log's file system is full.
     pub disk_full: IntGauge,
     /// Phases of takeovers, seconds.
@@ -66,14 +64,11 @@ impl Cluster {
         }
         let takeovers = histograms(registry, table::TAKEOVER_SECONDS);
         for phase in ["deposed", "fenced", "read", "acknowledged"] {
-            takeovers.with_label_values(&[phase]);
-            takeovers.with_label_values(&[format!("drill_{phase}").as_str()]);
+            takeovers.with_label_values(&[phase, ""]);
+            takeovers.with_label_values(&[phase, "true"]);
         }
-        takeovers.with_label_values(&["handed_over"]);
-        let canary_sends = counters(registry, table::CANARY_SENDS);
-        canary_sends.with_label_values(&["ok"]);
+        takeovers.with_label_values(&["handed_over", ""]);
         Self {
-            canary_sends,
             drill_end: gauge(registry, table::DRILL_END),
             disk_full: gauge(registry, table::RAFT_DISK_FULL),
             depositions,

@@ -186,7 +186,7 @@ impl Edge {
     pub(super) fn register(registry: &Registry) -> Self {
         let sends = histograms(registry, table::SEND_SECONDS);
         for outcome in ["ok", "refused", "unknown", "failed"] {
-            sends.with_label_values(&[outcome]);
+            sends.with_label_values(&[outcome, ""]);
         }
         Self {
             requests: counters(registry, table::REQUESTS),

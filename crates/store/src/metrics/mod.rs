@@ -104,12 +104,22 @@ pub fn edge(surface: &'static str, outcome: &'static str, seconds: f64) {
 
 /// Counts one change that a client asked for: how it ended, as in [`edge`], and how long it took.
 pub fn sent(outcome: &'static str, seconds: f64) {
-    ALL.edge.sends.with_label_values(&[outcome]).observe(seconds);
+    ALL.edge.sends.with_label_values(&[outcome, ""]).observe(seconds);
+}
+
+/// Like [`sent`], for a drill's message.
+pub fn drill_sent(outcome: &'static str, seconds: f64) {
+    ALL.edge.sends.with_label_values(&[outcome, "true"]).observe(seconds);
 }
 
 /// Notes how long a takeover took until a phase was over.
 pub fn takeover(phase: &str, seconds: f64) {
-    ALL.cluster.takeovers.with_label_values(&[phase]).observe(seconds);
+    ALL.cluster.takeovers.with_label_values(&[phase, ""]).observe(seconds);
+}
+
+/// Like [`takeover`], during a drill.
+pub fn drill_takeover(phase: &str, seconds: f64) {
+    ALL.cluster.takeovers.with_label_values(&[phase, "true"]).observe(seconds);
 }
 
 /// Counts something that was refused because a bound was reached.
@@ -237,5 +247,6 @@ pub fn scrape() -> Vec<u8> {
     let mut text = Vec::with_capacity(32 << 10);
     let written = TextEncoder::new().encode(&ALL.registry.gather(), &mut text);
     written.expect("text of registered metrics can be written to memory");
-    text
+    // Prometheus treats an empty label as absent, but scripts that match the text do not.
+    String::from_utf8_lossy(&text).replace("{drill=\"\",", "{").into_bytes()
 }

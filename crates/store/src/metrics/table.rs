@@ -69,11 +69,9 @@ metrics! {
         "Earliest expiry time in the active certificate chain. Absent for listeners without TLS.";
     SENDS_ACKNOWLEDGED = Counter "holdfast_sends_acknowledged_total" [] "changes"
         "Changes that were stored durably, published and acknowledged to their sender.";
-    SEND_SECONDS = Histogram "holdfast_send_seconds" ["outcome"] "seconds"
+    SEND_SECONDS = Histogram "holdfast_send_seconds" ["outcome", "drill"] "seconds"
         "Send latency, including forwarding to the owner, by outcome: `ok`, `refused`, `unknown` (also if \
-         the client disconnected first), `failed`.";
-    CANARY_SENDS = Counter "holdfast_canary_sends_total" ["outcome"] "messages"
-        "A drill's messages, which `holdfast_send_seconds` omits.";
+         the client disconnected first), `failed`. Only drills set `drill`.";
     DRILL_END = Gauge "holdfast_drill_end_timestamp_seconds" [] "unix time"
         "When the last drill ended; in the future while one runs.";
     SESSIONS_ACTIVE = Gauge "holdfast_sessions_active" [] "sessions"
@@ -144,9 +142,9 @@ metrics! {
          clients away.";
     HANDED_OVER = Counter "holdfast_shards_handed_over_total" [] "shards"
         "Shards that this node handed over gracefully to another node.";
-    TAKEOVER_SECONDS = Histogram "holdfast_takeover_seconds" ["phase"] "seconds"
+    TAKEOVER_SECONDS = Histogram "holdfast_takeover_seconds" ["phase", "drill"] "seconds"
         "Failover time until each phase: `deposed` (evicted), `fenced`, `read`, `acknowledged`; \
-         `handed_over` is a graceful handover. Drills add the prefix `drill_`.";
+         `handed_over` is a graceful handover. Only drills set `drill`.";
     RAFT_DISK_FULL = Gauge "holdfast_raft_disk_full" [] "0 or 1"
         "1 while the Raft log's file system has less than 16 MiB free.";
     SHARDS_OWNED = Gauge "holdfast_shards_owned" [] "shards"

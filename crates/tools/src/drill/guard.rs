@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use holdfast_base::limits::{DRILL_GUARD_LEAST, DRILL_GUARD_SECONDS};
 
 /// What is sent, by how it ended.
-const SENT: [&str; 2] = ["holdfast_send_seconds_count{", "holdfast_canary_sends_total{"];
+const SENT: &str = "holdfast_send_seconds_count{";
 /// Ends that nobody wants.
 const BAD: [&str; 2] = ["outcome=\"failed\"", "outcome=\"unknown\""];
 
@@ -54,7 +54,7 @@ impl Guard {
 
 fn count(metrics: &str) -> Count {
     let mut count = Count::default();
-    for line in metrics.lines().filter(|line| SENT.iter().any(|name| line.starts_with(name))) {
+    for line in metrics.lines().filter(|line| line.starts_with(SENT)) {
         let value = line.rsplit(' ').next().and_then(|value| value.parse::<f64>().ok()).unwrap_or(0.0);
         count.all += value;
         if BAD.iter().any(|outcome| line.contains(outcome)) {

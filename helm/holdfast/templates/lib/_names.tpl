@@ -46,13 +46,14 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 
 {{- define "holdfast.image" -}}
 {{- $image := .Values.image -}}
-{{- if not (regexMatch "^(localhost|[^/]*[.:][^/]*)/" $image.repository) -}}
-{{- with (.Values.global).imageRegistry | default $image.registry }}{{ trimSuffix "/" . }}/{{ end -}}
+{{- $repository := $image.repository -}}
+{{- with and $image.useGlobalRegistry (.Values.global).imageRegistry | default $image.registry -}}
+{{- $repository = print (trimSuffix "/" .) "/" (regexReplaceAll "^(localhost|[^/]*[.:][^/]*)/" $repository "") -}}
 {{- end -}}
 {{- if $image.digest -}}
-{{ $image.repository }}@{{ $image.digest }}
+{{ $repository }}@{{ $image.digest }}
 {{- else -}}
-{{ $image.repository }}:{{ $image.tag | default .Chart.AppVersion }}
+{{ $repository }}:{{ $image.tag | default .Chart.AppVersion }}
 {{- end -}}
 {{- end }}
 

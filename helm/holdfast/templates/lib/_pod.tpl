@@ -26,7 +26,8 @@ securityContext: {{- include "holdfast.podSecurity" . | nindent 2 }}
 # Names of this cluster are asked for as they are, not with each search domain first.
 dnsConfig: {options: [{name: ndots, value: "2"}]}
 {{- $secrets := list }}
-{{- range concat (.Values.image.pullSecrets | default list) ((.Values.global).imagePullSecrets | default list) }}
+{{- $shared := (.Values.global).imagePullSecrets }}
+{{- range concat (.Values.image.pullSecrets | default list) (kindIs "slice" $shared | ternary $shared (list)) }}
 {{- $secrets = append $secrets (kindIs "map" . | ternary . (dict "name" .)) }}
 {{- end }}
 {{- with $secrets }}
@@ -66,8 +67,8 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- define "holdfast.place" -}}
 {{- $all := .root.Values -}}
 {{- $pool := index $all .pool | default dict -}}
-{{- /* Jobs do not take the nodes' affinity: an anti-affinity could leave no machine for them. */ -}}
-{{- $defaults := pick $all.nodes "nodeSelector" "tolerations" -}}
+{{- /* Jobs take only the nodes' tolerations: a selector or an affinity could leave no machine for them. */ -}}
+{{- $defaults := pick $all.nodes "tolerations" -}}
 {{- if ne .pool "jobs" }}{{ $defaults = include "holdfast.spread" . | fromYaml }}{{ end -}}
 {{- $fields := dict -}}
 {{- range $key := list "nodeSelector" "tolerations" "affinity" "priorityClassName" "topologySpreadConstraints" -}}

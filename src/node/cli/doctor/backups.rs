@@ -21,15 +21,15 @@ const HOUR: u64 = 3_600_000;
 const BACKUP_AGE: u64 = 48;
 const REPAIR_AGE: u64 = 8 * 24;
 
-pub(super) async fn decision_log(settings: &Settings) -> Finding {
-    let finding = match check_log(settings).await {
+pub(super) async fn decision_log(settings: &Settings, test_write: bool) -> Finding {
+    let finding = match check_log(settings, test_write).await {
         Ok(()) => Finding::ok("decision_log", "it is outside the store and has entries"),
         Err(problem) => Finding::warn("decision_log", problem),
     };
     finding.on_page(PAGE)
 }
 
-async fn check_log(settings: &Settings) -> Result<(), String> {
+async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> {
     if is_per_node(settings) {
         return Err(NOT_SHARED.into());
     }
@@ -52,8 +52,14 @@ async fn check_log(settings: &Settings) -> Result<(), String> {
         "decision_log.url is not set, so a restore would undo erasures, redactions, opt-outs and password changes",
     )?;
     let runtime = Real::start();
+    let check = async {
+        if test_write {
+            location.test_write().await.map_err(|error| format!("a test write failed: {error}"))?;
+        }
+        location.folders().await.map_err(|error| error.to_string())
+    };
     let folders = tokio::select! {
-        folders = location.folders() => folders.map_err(|error| error.to_string())?,
+        folders = check => folders?,
         () = runtime.sleep(LIST_TIMEOUT) => return Err("its location does not respond".into()),
     };
     if folders.is_empty() { Err(empty.into()) } else { Ok(()) }

@@ -1,5 +1,5 @@
 //! `doctor`: looks at everything that a node rests on, and says what is wrong and which line of the runbook helps. Changes
-//! nothing, and prints no secret.
+//! nothing without `--test-write`, and prints no secret.
 
 mod backfill;
 mod backups;
@@ -46,6 +46,9 @@ pub struct Doctor {
     /// Print JSON: a list of objects with code, severity (ok, warn, refuse), sentence and runbook
     #[arg(long)]
     pub json: bool,
+    /// Also write a small object named write-test to the decision log's location
+    #[arg(long)]
+    pub test_write: bool,
     /// Data directory [store.directory]
     #[arg(long, value_name = "DIR")]
     pub data: Option<String>,
@@ -78,7 +81,7 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
         }
     }
     if settings.node.role == Role::Node && findings.iter().all(|finding| finding.code != "decision_log") {
-        findings.push(block_on(async { Ok(backups::decision_log(&settings).await) })?);
+        findings.push(block_on(async { Ok(backups::decision_log(&settings, asked.test_write).await) })?);
     }
     print!("{}", if asked.json { json(&findings) } else { text(&findings) });
     Ok(if worst(&findings) == Severity::Refuse { Exit::Failed } else { Exit::Stopped })

@@ -58,7 +58,7 @@ pub const BOARD: Board = Board {
                     ("Takeovers", "none"),
                     "Takeovers in the last ten minutes; each surviving node counts its own.",
                     &[(
-                        r#"sum by (instance) (increase(holdfast_takeover_seconds_count{phase=~"read|drill_read"}[10m]))"#,
+                        r#"sum by (instance) (increase(holdfast_takeover_seconds_count{phase="read"}[10m]))"#,
                         "{{instance}}",
                     )],
                 ),

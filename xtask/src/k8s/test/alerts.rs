@@ -110,8 +110,8 @@ impl Watch {
     }
 
     fn slow_failovers(&self, at: u64) -> anyhow::Result<f64> {
-        let slow = r#"holdfast_takeover_seconds_count{phase="read"}
-            - ignoring (le) holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}"#;
+        let slow = r#"holdfast_takeover_seconds_count{drill="", phase="read"}
+            - ignoring (le) holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}"#;
         let found = self.ask(&format!("sum(max_over_time(({slow})[1h:1s]))"), Some(at / 1_000_000))?;
         let count = found[0]["value"][1].as_str().and_then(|count| count.parse().ok());
         count.context("no node reports its failovers")

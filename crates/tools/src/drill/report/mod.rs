@@ -13,7 +13,7 @@ use anyhow::{Context as _, Result};
 use holdfast_pauses::evaluate::{Evaluator, Finding};
 use holdfast_pauses::history::History;
 use holdfast_pauses::impact::{Fault, Group, Impact, Victims, pooled_baseline};
-use holdfast_pauses::limits::Suite;
+use holdfast_pauses::limits::{Suite, checks};
 use holdfast_pauses::window::{Percentiles, fault_pauses};
 use serde_json::{Value, json};
 
@@ -143,6 +143,12 @@ impl Report {
         self.baseline(scenario) <= self.baseline_limit()
     }
 
+    /// A scenario without limits only verifies messages, so its baseline does not matter.
+    fn is_conclusive(&self, scenario: Scenario) -> bool {
+        self.is_healthy(scenario)
+            || checks(Suite::Operator, &scenario.name()).into_iter().flatten().next().is_none()
+    }
+
     /// An unhealthy baseline excuses neither a lost message nor a miss in another scenario.
     fn outcome(&self) -> Outcome {
         let has_missed =
@@ -152,7 +158,7 @@ impl Report {
         } else if !self.verdict.as_ref().is_some_and(Verdict::is_ok) || self.scenarios.iter().any(has_missed)
         {
             Outcome::Failed
-        } else if self.scenarios.iter().all(|one| self.is_healthy(*one)) {
+        } else if self.scenarios.iter().all(|one| self.is_conclusive(*one)) {
             Outcome::Passed
         } else {
             Outcome::Inconclusive
@@ -304,6 +310,14 @@ mod tests {
         (report.most, report.verdict) = (None, Some(Verdict { lost: 1, ..Verdict::default() }));
         assert_eq!(report.outcome(), Outcome::Failed);
         assert!(prose::result(&report).ends_with("Violations: 1 lost."));
+    }
+
+    #[test]
+    fn a_scenario_without_limits_passes_on_a_slow_cluster() {
+        let mut report = Report { scenarios: vec![Scenario::Custom], ..report() };
+        report.rounds[0].round.scenario = Scenario::Custom;
+        report.rounds[0].impact.baseline = vec![1_762.0];
+        assert!(report.is_passed());
     }
 
     #[test]
