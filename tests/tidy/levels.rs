@@ -11,37 +11,11 @@ use super::documents::generated::current;
 use super::tree::{Tree, expect_none};
 
 /// The level of the latest release.
-const RELEASED: u32 = 4;
+const RELEASED: u32 = 5;
 
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
 /// a type, or a type and a field number.
-const EXEMPT: &[(&str, &str)] = &[
-    ("BackupPause", BACKUP),
-    ("StoreStatus 10", BACKUP),
-    ("StoreStatus 11", BACKUP),
-    ("BotAnswer", CHECKPOINT),
-    ("BotDialog", CHECKPOINT),
-    ("Exchange 126", CHECKPOINT),
-    ("Exchange 127", CHECKPOINT),
-    ("Head 130", INBOX),
-    ("Head 131", INBOX),
-    ("Inbox", INBOX),
-    ("InboxChanged", INBOX),
-    ("InboxState", INBOX),
-    ("InboxWait", INBOX),
-    ("InboxWhy", INBOX),
-    ("Mark", INBOX),
-    ("Mentioned", INBOX),
-    ("KeyRow", ENCRYPTED),
-    ("WrappedKey", ENCRYPTED),
-    ("Requests", CHECKPOINT),
-    ("Seen", INBOX),
-    ("Session 130", INBOX),
-];
-const BACKUP: &str = "its writers check `status::BACKUP_LEVEL`";
-const INBOX: &str = "part of, or derived from, the inbox's events of level 5";
-const ENCRYPTED: &str = "only in an encrypted store, which no earlier release opens";
-const CHECKPOINT: &str = "part of a checkpoint, derived from released events";
+const EXEMPT: &[(&str, &str)] = &[];
 
 /// The members of each configuration table and stored type, as `NAME` or `NAME@LEVEL`.
 #[derive(Default)]

@@ -1,7 +1,8 @@
 //! Minimal IMAP and SMTP servers for stories. `POST /inbox` delivers an email, which is a JSON string, and
 //! `GET /sent` returns the `Message-ID` of the last email to each recipient, by the address's local part.
 //! `GET /text` returns all sent emails. `POST /fault` takes `"downloads"`, which fails the download of
-//! attachments, or `"search"`, after which an email is found only by its UID.
+//! attachments, or `"search"`, after which an email is found only by its UID. `POST /hook` serves as a
+//! webhook and as an OAuth token endpoint, and adds its body to the text.
 
 use std::collections::BTreeMap;
 use std::future::ready;
@@ -13,6 +14,8 @@ use axum::routing::{get, post};
 use parking_lot::Mutex;
 
 use super::story::{Names, start_receiver};
+
+const TOKENS: &str = r#"{"access_token":"access","expires_in":3600,"refresh_token":"replaced"}"#;
 
 #[derive(Default)]
 struct Mail {
@@ -29,11 +32,15 @@ pub fn start(names: &mut Names) {
     let mail = Arc::new(Mutex::new(Mail::default()));
     names.insert("imap".into(), format!("imap://{}?tls=none", listen(mail.clone(), imap)).into());
     names.insert("smtp".into(), format!("smtp://{}?tls=none", listen(mail.clone(), smtp)).into());
-    let (outbox, texts, faulty) = (mail.clone(), mail.clone(), mail.clone());
+    let (outbox, texts, faulty, hooked) = (mail.clone(), mail.clone(), mail.clone(), mail.clone());
     let text = move || ready(texts.lock().text.clone());
     let fault = move |body: String| {
         faulty.lock().fault = serde_json::from_str(&body).expect("a JSON string");
         ready(())
+    };
+    let hook = move |body: String| {
+        hooked.lock().text.push_str(&body);
+        ready(TOKENS)
     };
     let sent = move || ready(serde_json::to_string(&outbox.lock().sent).expect("JSON"));
     let deliver = move |body: String| {
@@ -44,7 +51,8 @@ pub fn start(names: &mut Names) {
         ready(())
     };
     let routes = axum::Router::new().route("/inbox", post(deliver)).route("/sent", get(sent));
-    let url = start_receiver(routes.route("/text", get(text)).route("/fault", post(fault)));
+    let routes = routes.route("/text", get(text)).route("/fault", post(fault));
+    let url = start_receiver(routes.route("/hook", post(hook)));
     names.insert("mail".into(), url.trim_end_matches('/').into());
 }
 

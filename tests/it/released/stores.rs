@@ -19,10 +19,13 @@ use crate::support::provider::Provider;
 use crate::support::wait::until;
 
 const EMAILS: &str = "emails";
+const ENCRYPTED: &str = "encrypted";
 const HELD: &str = "held";
 const SAMPLE: &str = "sample";
 /// Seconds from the recording to the start of the node that opens it.
 const AGE: i64 = 60;
+/// After this many seconds, only the stored cursor leads to the work of a pending digest.
+const DIGEST_AGE: i64 = 600;
 /// Part of the privacy job's `state` row while it erases a contact: an empty `keep`, and `excluded_before`.
 const ERASING_CONTACT: &[u8] = b"\x06\x40\x18\xaa\x1b";
 /// Records of `store.log` begin at multiples of this.
@@ -47,7 +50,10 @@ async fn fill(folder: &Path, name: &str, node: &mut Node, mut names: Names) {
     story.play(node.addresses(), &mut names).await.expect_accepted();
     node.kill();
     save_names(&node.data().join("names.json"), names);
-    std::fs::remove_dir_all(node.data().join("search")).expect("a search index");
+    // The index of an encrypted store is outside the data directory.
+    if name != ENCRYPTED {
+        std::fs::remove_dir_all(node.data().join("search")).expect("a search index");
+    }
 }
 
 /// Provides the secret `file:smtp`.
@@ -56,9 +62,13 @@ fn with_smtp(plan: Plan, url: &str) -> Plan {
     plan
 }
 
-async fn record_emails(folder: &Path) -> Node {
-    let mut node = with_smtp(plan(folder), "smtp://127.0.0.1:0?tls=none").start().await;
-    fill(folder, EMAILS, &mut node, names()).await;
+fn with_key(plan: Plan, folder: &Path) -> Plan {
+    plan.set("HOLDFAST_ENCRYPTION__KEY_FILE", folder.join("encrypted-key.txt").to_str().expect("UTF-8"))
+}
+
+async fn record_smtp_outage(folder: &Path, name: &str, plan: Plan) -> Node {
+    let mut node = with_smtp(plan, "smtp://127.0.0.1:0?tls=none").start().await;
+    fill(folder, name, &mut node, names()).await;
     node
 }
 
@@ -102,18 +112,20 @@ async fn record_held(folder: &Path) -> Node {
 #[ignore = "it writes files, once for each release"]
 async fn record() {
     let folder = releases().pop().expect("a release");
-    for name in [HELD, SAMPLE, EMAILS].into_iter().filter(|name| !archive(&folder, name).exists()) {
+    for name in [HELD, SAMPLE, EMAILS, ENCRYPTED].into_iter().filter(|name| !archive(&folder, name).exists())
+    {
         let node = match name {
             HELD => record_held(&folder).await,
             SAMPLE => record_sample(&folder).await,
-            _ => record_emails(&folder).await,
+            ENCRYPTED => record_smtp_outage(&folder, name, with_key(plan(&folder), &folder)).await,
+            _ => record_smtp_outage(&folder, name, plan(&folder)).await,
         };
         pack(&archive(&folder, name), &node.data());
     }
 }
 
 /// Each release that has this store, with a node that is ready to open it.
-fn unpacked(name: &str) -> Vec<(PathBuf, Plan)> {
+fn unpacked(name: &str, age: i64) -> Vec<(PathBuf, Plan)> {
     let mut found = Vec::new();
     if clock::library().is_none() {
         eprintln!("\n!!! SKIPPED: needs libfaketime\n");
@@ -122,7 +134,7 @@ fn unpacked(name: &str) -> Vec<(PathBuf, Plan)> {
     for folder in releases().into_iter().filter(|folder| archive(folder, name).exists()) {
         let plan = plan(&folder);
         extract(&archive(&folder, name), &plan.data());
-        let clock = clock::variables(&plan.data(), AGE);
+        let clock = clock::variables(&plan.data(), age);
         found.push((folder, clock.iter().fold(plan, |plan, (variable, value)| plan.set(variable, value))));
     }
     assert!(!found.is_empty());
@@ -137,7 +149,7 @@ async fn check(folder: &Path, name: &str, node: &Node, mut names: Names) {
 
 #[tokio::test]
 async fn pending_emails_are_sent_and_attachments_downloaded() {
-    for (folder, plan) in unpacked(EMAILS) {
+    for (folder, plan) in unpacked(EMAILS, AGE) {
         let mut names = names();
         mail::start(&mut names);
         let node = with_smtp(plan, names["smtp"].as_str().unwrap()).start().await;
@@ -146,8 +158,18 @@ async fn pending_emails_are_sent_and_attachments_downloaded() {
 }
 
 #[tokio::test]
+async fn an_encrypted_store_opens_and_sends_its_pending_digest() {
+    for (folder, plan) in unpacked(ENCRYPTED, DIGEST_AGE) {
+        let mut names = names();
+        mail::start(&mut names);
+        let node = with_smtp(with_key(plan, &folder), names["smtp"].as_str().unwrap()).start().await;
+        check(&folder, ENCRYPTED, &node, names).await;
+    }
+}
+
+#[tokio::test]
 async fn a_held_restore_stays_held_and_finishes_its_erasure() {
-    for (folder, plan) in unpacked(HELD) {
+    for (folder, plan) in unpacked(HELD, AGE) {
         let rows = embedded::open(Options::new(plan.data())).unwrap();
         let status = StoreStatus::read(&*rows).await.unwrap();
         assert_eq!(Some(status.replay_from), status.restored_at);
@@ -161,7 +183,7 @@ async fn a_held_restore_stays_held_and_finishes_its_erasure() {
 
 #[tokio::test]
 async fn sample_data_sso_users_and_job_progress_are_read() {
-    for (folder, plan) in unpacked(SAMPLE) {
+    for (folder, plan) in unpacked(SAMPLE, AGE) {
         let node = with_export(plan).start().await;
         // Without its progress row, the export would count from the node's start.
         until("the age of the recorded export", || async {

@@ -125,11 +125,24 @@ const LEVEL_4: [(&str, &str, &str); 23] = [
     ("storage", "", "level"),
 ];
 
+/// The keys that level 5 added.
+const LEVEL_5: [(&str, &str, &str); 9] = [
+    ("service", "", "inbox resume_by_identity reply_target"),
+    ("service_defaults", "", "inbox resume_by_identity"),
+    ("agent", "", "notify"),
+    ("accounts", "", "notify slack_url teams_url"),
+    ("bot", "llm", "request"),
+    ("model", "", "request"),
+    ("channel", "", "reply_target"),
+    ("channel", "email", "colleague_forwards"),
+    ("privacy", "", "team_reading"),
+];
+
 /// The lowest level, from 2, that has a key. `table` is a path without names, such as `service.timers`.
 pub fn key_level(table: &str, variant: &str, key: &str) -> u32 {
     let lists_key = |(known, only, keys): &(&str, &str, &str)| {
         *known == table && (only.is_empty() || *only == variant) && keys.split(' ').any(|known| known == key)
     };
-    let released: [&[_]; 3] = [&LEVEL_2, &LEVEL_3, &LEVEL_4];
+    let released: [&[_]; 4] = [&LEVEL_2, &LEVEL_3, &LEVEL_4, &LEVEL_5];
     (2..).zip(released).find(|(_, keys)| keys.iter().any(lists_key)).map_or(NEWEST, |(level, _)| level)
 }
