@@ -30,11 +30,13 @@ async function record(page) {
   mkdirSync(`${PICTURES}/failover`, { recursive: true });
   devtools.on("Page.screencastFrame", ({ data, metadata, sessionId }) => {
     writeFileSync(`${PICTURES}/failover/${frames.push(metadata.timestamp)}.png`, data, "base64");
-    devtools.send("Page.screencastFrameAck", { sessionId }).catch(() => {});
+    // Limits the frame rate, so that encoding does not slow the chat.
+    setTimeout(() => devtools.send("Page.screencastFrameAck", { sessionId }).catch(() => {}), 500);
   });
   await devtools.send("Page.startScreencast", { format: "png" });
   return async () => {
     await devtools.send("Page.stopScreencast");
+    await page.screenshot({ path: `${PICTURES}/failover/${frames.push(Date.now() / 1000)}.png` });
     const list = frames.map((time, at) => `file ${at + 1}.png\nduration ${Math.max(0.001, (frames[at + 1] ?? time) - time)}\n`);
     writeFileSync(`${PICTURES}/failover/list`, list.join(""));
     const filter = "tpad=stop_mode=clone:stop_duration=2,fps=2,split[a][b];[a]palettegen=64[p];[b][p]paletteuse=dither=none";
