@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// Every key.
-pub const KEYS: [Key; 90] = [
+pub const KEYS: [Key; 91] = [
     key(
         "node.name",
         "\"holdfast\"",
