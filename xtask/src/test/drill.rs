@@ -66,7 +66,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     drill.args(["--break", &format!("touch {}", broken.display())]);
     drill.args(["--mend", &format!("rm {}", broken.display())]).arg("--report").arg(&report);
     drill.args(args.most.map(|most| format!("--most={most}")));
-    drill.env("HOLDFAST_KEY", key).env("HOLDFAST_DRILL_PASSWORD", PASSWORD);
+    fails_to_start(drill.env("HOLDFAST_KEY", key), &report)?;
+    drill.env("HOLDFAST_DRILL_PASSWORD", PASSWORD);
     let status = drill.status().context("holdfast drill cannot be run")?;
     ensure!(!broken.exists(), "the custom scenario's fault was not repaired");
     ensure!(status.success(), "holdfast drill: {status}");
@@ -76,6 +77,18 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         is_counted(&guard.0, "holdfast_send_seconds_count", r#"drill="true",outcome="ok""#)?;
         is_counted(&guard.0, "holdfast_takeover_seconds_count", r#"drill="true",phase="deposed""#)?;
     }
+    Ok(())
+}
+
+/// A wrong password must keep the earlier history. The drill that follows shows that it left no lock.
+fn fails_to_start(drill: &mut Command, report: &Path) -> anyhow::Result<()> {
+    let history = report.join("history.jsonl");
+    std::fs::create_dir_all(report)?;
+    std::fs::write(&history, "earlier")?;
+    let output = drill.env("HOLDFAST_DRILL_PASSWORD", "not the canaries' password").output()?;
+    let error = String::from_utf8_lossy(&output.stderr);
+    ensure!(output.status.code() == Some(3) && error.contains("cannot start the canary"), "{output:?}");
+    ensure!(std::fs::read(history)? == b"earlier", "a drill that did not start replaced the history");
     Ok(())
 }
 

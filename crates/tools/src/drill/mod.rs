@@ -103,10 +103,19 @@ impl DrillArgs {
         let doors =
             if self.urls.is_empty() { nodes.doors()? } else { (self.urls.clone(), self.staff_urls.clone()) };
         nodes.hold().await?;
-        let subject = Subject::gather(self, &nodes).await?;
-        let folder = files::prepare(&self.report, self.keep, timestamp()?).context("--report")?;
-        eprintln!("--- starting canary conversations");
-        let canaries = canaries::start(self, doors, &folder.join(files::HISTORY)).await?;
+        let started = async {
+            let subject = Subject::gather(self, &nodes).await?;
+            let folder = files::prepare(&self.report, self.keep, timestamp()?).context("--report")?;
+            eprintln!("--- starting canary conversations");
+            let history = folder.join(files::HISTORY);
+            let canaries = files::replace(&history, canaries::start(self, doors, &history)).await?;
+            anyhow::Ok((subject, folder, canaries))
+        }
+        .await;
+        if started.is_err() {
+            nodes.heal().await;
+        }
+        let (subject, folder, canaries) = started?;
         Ok(Begun::Yes(Box::new(Prepared { nodes, canaries, subject, folder })))
     }
 

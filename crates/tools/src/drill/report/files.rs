@@ -31,6 +31,21 @@ pub fn prepare(root: &Path, keep: Option<u16>, now: jiff::Timestamp) -> Result<P
     Ok(folder)
 }
 
+/// Runs `start`, which creates `history`. If that fails, the earlier report keeps its history.
+pub async fn replace<T>(history: &Path, start: impl Future<Output = anyhow::Result<T>>) -> anyhow::Result<T> {
+    if !history.is_file() {
+        return start.await;
+    }
+    let earlier = history.with_extension("earlier.jsonl");
+    std::fs::rename(history, &earlier)?;
+    let started = start.await;
+    match started {
+        Ok(_) => std::fs::remove_file(earlier)?,
+        Err(_) => std::fs::rename(earlier, history)?,
+    }
+    started
+}
+
 /// The checksum as `sha256sum` prints it.
 pub fn sha256(file: &Path) -> Result<String> {
     let (mut reader, mut digest) = (BufReader::new(std::fs::File::open(file)?), Context::new(&SHA256));
