@@ -71,6 +71,7 @@ spec:
           image: localhost/coredns:1
           imagePullPolicy: Never
           args: [-conf, /settings/Corefile]
+          resources: {requests: {cpu: 50m}}
           readinessProbe: {httpGet: {path: /ready, port: 8181}, periodSeconds: 1}
           volumeMounts: [{name: settings, mountPath: /settings}]
       volumes: [{name: settings, configMap: {name: coredns}}]

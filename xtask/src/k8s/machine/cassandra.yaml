@@ -35,6 +35,8 @@ spec:
           args: ["@/cassandra/of-%NODES%/$(NAME).args"]
           env: [{name: NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
           ports: [{name: cql, containerPort: 9042}]
+          # Without a request, the other pods on a busy machine starve this one.
+          resources: {requests: {cpu: 200m}}
           readinessProbe: {tcpSocket: {port: cql}, periodSeconds: 2}
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts: [{name: data, mountPath: /cassandra/data}, {name: tmp, mountPath: /cassandra/tmp}]
