@@ -1,7 +1,7 @@
 """Backs up Cassandra with Medusa while conversations are archived, and restores it as the runbook says.
 
-After each restore, `store verify` must pass, and every message that was acknowledged before that backup or
-an earlier one began must be there. It starts its own servers; logs are in target/medusa.
+After each restore, `store verify` must pass, and every message that was acknowledged before that backup
+began, or was restored earlier, must be there. It starts its own servers; logs are in target/medusa.
 """
 
 import argparse
@@ -55,7 +55,6 @@ nodetool_flags = cassandra --first {first} nodetool {number} --
 [storage]
 storage_provider = local
 base_path = {home}
-bucket_name = backups
 fqdn = {address}
 use_sudo_for_restore = False
 """
@@ -118,7 +117,7 @@ class Load:
 
 class Drill:
     def __init__(self, options):
-        self.options, self.expected = options, set()
+        self.options, self.restored = options, set()
         self.servers = {str(n + 1): f"127.0.0.{options.first + n}" for n in range(options.servers)}
         self.settings = {
             "HOLDFAST_NODE__NAME": "n1",
@@ -140,12 +139,19 @@ class Drill:
     def folder(self, number):
         return TARGET / f"cassandra/at-{self.options.first}/node-{number}"
 
-    def medusa(self, *arguments):
+    def medusa(self, command, name, *flags):
         """Runs it for all servers at once, without coordination."""
+        # Each backup has its own bucket, because Medusa scans a whole local bucket for every lookup.
+        arguments = ("--bucket-name", name, command, "--backup-name", name, *flags)
         with ThreadPoolExecutor() as pool:
             list(pool.map(lambda n: run("medusa", "--config-file", f"{n}.ini", *arguments), self.servers))
 
+    def node(self):
+        return launcher.Node([self.options.binary], HOME, self.settings, seconds=300)
+
     def install(self):
+        shutil.rmtree(HOME, ignore_errors=True)
+        HOME.mkdir(parents=True)
         self.cassandra("up", "--fresh", "--nodes", str(len(self.servers)), "--heap", "768m")
         for number, address in self.servers.items():
             data, yaml = self.folder(number) / "data", HOME / f"{number}.yaml"
@@ -165,9 +171,9 @@ class Drill:
             running = pool.submit(load.run)
             try:
                 self.holdfast("store backup begin", node)
-                self.expected.update(load.acknowledged[:])
+                (HOME / f"{name}.json").write_text(json.dumps([*self.restored, *load.acknowledged]))
                 closed = load.closed
-                self.medusa("backup", "--backup-name", name, "--mode", "full", "--keep-snapshot")
+                self.medusa("backup", name, "--mode", "full", "--keep-snapshot")
                 closed = load.closed - closed
                 self.holdfast("store backup end", node)
             finally:
@@ -176,31 +182,30 @@ class Drill:
         assert closed > 0, "no conversation ended during the backup"
         print(f"{name}: {closed} conversations ended during the backup", flush=True)
 
-    def restore(self, node, name):
-        node.kill()
-        shutil.rmtree(HOME / "data")
+    def restore(self, name):
+        shutil.rmtree(HOME / "data", ignore_errors=True)
         self.cassandra("kill", *self.servers)
         for number in self.servers:
             shutil.rmtree(self.folder(number) / "data")
             (self.folder(number) / "data/data").mkdir(parents=True)
-        self.medusa("restore-node", "--backup-name", name, "--temp-dir", str(HOME))
+        self.medusa("restore-node", name, "--temp-dir", str(HOME))
         self.cassandra("restart", *self.servers)
         print("   ", self.holdfast("store restore").splitlines()[0])
-        node.start()
+
+    def check(self, node, name):
         print("   ", self.holdfast("store verify", node).splitlines()[-1])
         self.holdfast("store release", node)
-
-    def check(self, node):
-        found = set()
-        for session in {session for session, _ in self.expected}:
+        expected, found = set(map(tuple, json.loads((HOME / f"{name}.json").read_text()))), set()
+        for session in {session for session, _ in expected}:
             url = f"{node.addresses['staff']}/v1/sessions/{session}"
             events = call(f"{url}/events?from=0&limit=500", token=KEY)["events"]
-            found.update((session, event.get("text")) for event in events)
+            found.update((session, event["text"]) for event in events if "text" in event)
             # The next round then reads the record of the restored journal.
             if not any(event["type"] == "closed" for event in events):
                 call(f"{url}/close", {"id": "restored"}, KEY)
-        assert self.expected <= found, f"lost: {sorted(self.expected - found)}"
-        print(f"    all {len(self.expected)} acknowledged messages are there", flush=True)
+        assert expected <= found, f"lost: {sorted(expected - found)}"
+        print(f"    all {len(expected)} acknowledged messages are there", flush=True)
+        self.restored = found
 
 
 def main():
@@ -210,18 +215,24 @@ def main():
     parser.add_argument("--servers", type=int, choices=(1, 3), default=3)
     parser.add_argument("--rounds", type=int, default=10)
     parser.add_argument("--first", type=int, default=71, help="the first server is 127.0.0.FIRST")
-    drill = Drill(parser.parse_args())
+    parser.add_argument("--resume", type=int, metavar="N", help="continue at the restore of round N")
+    options = parser.parse_args()
+    drill = Drill(options)
+    # Each round starts six JVMs.
+    os.environ.setdefault("JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -Xverify:none")
     os.environ["CARGO_TARGET_DIR"] = str(TARGET)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    shutil.rmtree(HOME, ignore_errors=True)
-    HOME.mkdir(parents=True)
     try:
-        drill.install()
-        with launcher.Node([drill.options.binary], HOME, drill.settings, seconds=300) as node:
-            for number in range(1, drill.options.rounds + 1):
-                drill.back_up(node, f"round-{number}")
-                drill.restore(node, f"round-{number}")
-                drill.check(node)
+        if not options.resume:
+            drill.install()
+            with drill.node() as node:
+                drill.back_up(node, "round-1")
+        for number in range(options.resume or 1, options.rounds + 1):
+            drill.restore(f"round-{number}")
+            with drill.node() as node:
+                drill.check(node, f"round-{number}")
+                if number < options.rounds:
+                    drill.back_up(node, f"round-{number + 1}")
     finally:
         drill.cassandra("down")
     print("passed")

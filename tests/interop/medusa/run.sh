@@ -6,7 +6,7 @@ root=$(cd "$(dirname "$0")/../../.." && pwd)
 venv=${MEDUSA_VENV:-$root/target/interop/medusa}
 if [ ! -x "$venv/bin/medusa" ]; then
   python3 -m venv "$venv"
-  "$venv/bin/pip" install --quiet --disable-pip-version-check --no-compile cassandra-medusa==0.31.0
+  "$venv/bin/pip" install --quiet --disable-pip-version-check cassandra-medusa==0.31.0
 fi
 export PATH=$venv/bin:$PATH PYTHONPATH=$root/tests
 exec "$venv/bin/python" -B "$root/tests/interop/medusa/drill.py" "$@"
