@@ -71,7 +71,7 @@ metrics! {
         "Changes that were stored durably, published and acknowledged to their sender.";
     SEND_SECONDS = Histogram "holdfast_send_seconds" ["outcome", "drill"] "seconds"
         "Send latency, including forwarding to the owner, by outcome: `ok`, `refused`, `unknown` (also if \
-         the client disconnected first), `failed`. Only drills set `drill`.";
+         the client disconnected), `failed`. Only drills set `drill`.";
     DRILL_END = Gauge "holdfast_drill_end_timestamp_seconds" [] "unix time"
         "When the last drill ended; in the future while one runs.";
     SESSIONS_ACTIVE = Gauge "holdfast_sessions_active" [] "sessions"
