@@ -76,7 +76,7 @@ fn a_schema_job_with_other_pod_settings_has_another_name() {
         "enabled=true",
         "podLabels.a=b",
         "podAnnotations.a=b",
-        "nodes.nodeSelector.a=b",
+        "jobs.nodeSelector.a=b",
         "podSecurityContext.fsGroup=1",
     ];
     let names = changes.map(|change| {
