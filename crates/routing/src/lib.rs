@@ -105,8 +105,11 @@ impl Matchmaker {
         if replaced.is_none() && id.consult.is_none() && !request.avoid.is_empty() {
             self.rates.retract(&request.queue, session);
         }
+        // A different `avoid` means that an offer has ended. Its withdrawal may be lost, or was never sent
+        // because the offer and its end were published together.
+        let proposal = replaced.filter(|it| it.request.avoid == request.avoid).and_then(|it| it.proposal);
         let mut waiting = Waiting::new(id, request, &self.center, now);
-        waiting.proposal = replaced.and_then(|replaced| replaced.proposal);
+        waiting.proposal = proposal;
         self.insert(waiting, now);
         true
     }

@@ -195,7 +195,7 @@ impl Model {
         assert!(self.matchmaker.register(id.session, request.clone(), now));
         let known = self.requests.get(&id);
         let first = known.filter(|known| known.request == request).map_or(now, |known| known.first);
-        let proposal = known.and_then(|known| known.proposal);
+        let proposal = known.filter(|it| it.request.avoid == request.avoid).and_then(|it| it.proposal);
         self.requests.insert(id, Registered { request, first, renewed: now, proposal });
     }
 

@@ -125,6 +125,19 @@ fn an_agent_who_declined_is_asked_again_only_if_nobody_else_is_free_and_after_a_
 }
 
 #[test]
+fn a_declined_request_goes_to_the_next_agent_even_if_it_was_never_withdrawn() {
+    check(
+        "0 s1 seeks q
+         0 ann has q free 1 idle 0
+         0 match => s1 ann
+         0 ann stored
+         1 bob has q free 1 idle 1
+         1 s1 seeks q since 0 avoid ann
+         1 match => s1 bob",
+    );
+}
+
+#[test]
 fn a_preferred_agent_is_waited_for_as_long_as_an_offer_lasts() {
     check(
         "0 s1 seeks q prefer bob
