@@ -176,7 +176,7 @@ impl Caller {
         filter.queues.extend(queue);
         if let Some(agent) = rights.limited_to(Permission::SeeAgents)? {
             if filter.queues.is_empty() {
-                filter.queues.extend(center.queues.keys().cloned());
+                filter.queues.extend(center.agents.get(agent).iter().flat_map(|it| it.serves()).cloned());
             }
             filter.queues.retain(|queue| center.allows_pull(agent, queue));
             if filter.queues.is_empty() {

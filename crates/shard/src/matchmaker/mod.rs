@@ -33,8 +33,9 @@ const SILENT_ROUNDS_MAX: u8 = 4;
 /// A request that is not repeated for this many rounds has ended: its withdrawal was lost, or overtook it
 /// between two nodes. This is three times the longest interval at which a backlog repeats its requests.
 const STALE_ROUNDS_MAX: u8 = 36;
-/// Publishing the statistics visits every queue, so it then pauses for a millisecond per this many queues.
-const QUEUES_PER_MS: u64 = 20;
+/// Publishing the statistics visits every queue, so it then pauses for [`PAUSE_MS`] per this many queues.
+const QUEUES_PER_PAUSE: u64 = 20;
+const PAUSE_MS: u64 = 5;
 
 /// The matchmaker's task.
 pub struct MatchmakerTask {
@@ -220,7 +221,7 @@ impl MatchmakerTask {
 
     fn publish_statistics(&mut self, now: Time) {
         let center = self.centers.current();
-        self.next_statistics = now.plus(center.queues.len() as u64 / QUEUES_PER_MS);
+        self.next_statistics = now.plus(center.queues.len() as u64 / QUEUES_PER_PAUSE * PAUSE_MS);
         let status = |name: &String| QueueStatus {
             waiting: self.matchmaker.waiting(name),
             staffed: self.matchmaker.staffed(name),
