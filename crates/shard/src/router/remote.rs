@@ -1,28 +1,40 @@
-//! What workers and the matchmaker say to each other across nodes: notes to the owner, as the map names it. One that is lost
-//! is said again by whoever wants it. Never waits and never keeps.
+//! Sends notes to the workers and the matchmaker of other nodes. Senders never wait, and repeat lost notes.
 
+use std::collections::btree_map::{BTreeMap, Entry};
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::{Either, select};
+use parking_lot::Mutex;
 
 use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::api::nodes::{Method, Owner, Owners, Peers};
 use crate::api::request::{Request, Response};
 use crate::api::{RequestError, Wait, place};
 use crate::limits;
-use crate::runtime::Runtime;
+use crate::runtime::{Runtime, oneshot};
 use crate::services::local::RemoteShards;
 use crate::types::routing::Estimate;
 use crate::types::{AgentId, SessionId};
 use crate::wire::{Answer, PeerError, PeerNote};
 
-/// The way to workers of other nodes.
+/// Whose state a note to the matchmaker replaces.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Subject {
+    Session(SessionId),
+    Agent(AgentId),
+}
+
+/// The completion of the latest note in flight, by destination and subject.
+type InFlight = BTreeMap<(Arc<str>, Subject), oneshot::Receiver<()>>;
+
+/// The workers of other nodes.
 pub struct PeerShards {
     runtime: Arc<dyn Runtime>,
     shards: u16,
     owners: Arc<dyn Owners>,
     peers: Arc<dyn Peers>,
+    in_flight: Arc<Mutex<InFlight>>,
 }
 
 impl PeerShards {
@@ -33,21 +45,32 @@ impl PeerShards {
         shards: u16,
         (owners, peers): (Arc<dyn Owners>, Arc<dyn Peers>),
     ) -> Self {
-        Self { runtime, shards, owners, peers }
+        Self { runtime, shards, owners, peers, in_flight: Arc::default() }
     }
 
-    /// Whether there was somebody to send it to.
-    fn send(&self, shard: u16, note: &PeerNote) -> bool {
-        // An owner that is here, but whose worker is not (yet), hears it when it is said again.
+    /// Returns whether the shard has a remote owner. Calls can overtake each other, so a note waits for the
+    /// previous one about its subject: otherwise the matchmaker could keep the older state until the next repeat.
+    fn send(&self, shard: u16, note: PeerNote, subject: Option<Subject>) -> bool {
+        // A local owner whose worker has not started gets the next repeat.
         let Owner::There(node, _) = self.owners.owner(shard) else { return false };
-        let within = Duration::from_millis(limits::REPEAT_AFTER);
-        #[cfg(feature = "next")]
-        let later = self.peers.call(&node, Method::Note, PeerNote::of_later(), within);
-        let sent = self.peers.call(&node, Method::Note, note.encode_at(self.runtime.now()), within);
+        let (runtime, peers, in_flight) = (self.runtime.clone(), self.peers.clone(), self.in_flight.clone());
+        let (key, (done, ended)) = (subject.map(|subject| (node.clone(), subject)), oneshot::channel());
+        let previous = key.clone().and_then(|key| in_flight.lock().insert(key, ended));
         self.runtime.spawn(Box::pin(async move {
+            let within = Duration::from_millis(limits::REPEAT_AFTER);
+            if let Some(previous) = previous {
+                select(previous, runtime.sleep(within)).await;
+            }
             #[cfg(feature = "next")]
-            let _ = later.await;
-            let _ = sent.await;
+            let _ = peers.call(&node, Method::Note, PeerNote::of_later(), within).await;
+            let _ = peers.call(&node, Method::Note, note.encode_at(runtime.now()), within).await;
+            let _ = done.send(());
+            if let Some(key) = key
+                && let Entry::Occupied(mut latest) = in_flight.lock().entry(key)
+                && latest.get_mut().try_recv().is_ok()
+            {
+                latest.remove();
+            }
         }));
         true
     }
@@ -56,13 +79,13 @@ impl PeerShards {
 impl RemoteShards for PeerShards {
     fn session(&self, id: SessionId, what: ToSession) {
         if let Ok(note) = PeerNote::for_session(id, what) {
-            self.send(place::shard_of_session(id, self.shards), &note);
+            self.send(place::shard_of_session(id, self.shards), note, None);
         }
     }
 
     fn agent(&self, id: &AgentId, what: ToAgent) {
         if let Ok(note) = PeerNote::for_agent(id.clone(), what) {
-            self.send(place::shard_of_agent(id, self.shards), &note);
+            self.send(place::shard_of_agent(id, self.shards), note, None);
         }
     }
 
@@ -90,11 +113,84 @@ impl RemoteShards for PeerShards {
     }
 
     fn estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
-        self.send(shard, &PeerNote::Estimates(estimates));
+        self.send(shard, PeerNote::Estimates(estimates), None);
     }
 
     fn matchmaker(&self, what: ToMatchmaker) -> bool {
+        let subject = match &what {
+            ToMatchmaker::Seek(session, _) => Some(Subject::Session(*session)),
+            ToMatchmaker::Unseek(id) => Some(Subject::Session(id.session)),
+            ToMatchmaker::Announce(agent, _) | ToMatchmaker::Gone(agent) => {
+                Some(Subject::Agent(agent.clone()))
+            }
+            ToMatchmaker::Answered(..)
+            | ToMatchmaker::OwnersChanged
+            | ToMatchmaker::Position(..)
+            | ToMatchmaker::Report(..) => None,
+        };
         PeerNote::for_matchmaker(what)
-            .is_ok_and(|note| self.send(place::shard_of_matchmaker(self.shards), &note))
+            .is_ok_and(|note| self.send(place::shard_of_matchmaker(self.shards), note, subject))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use bytes::Bytes;
+    use futures_util::stream::BoxStream;
+
+    use super::*;
+    use crate::api::nodes::Lost;
+    use crate::runtime::paused::Clock;
+    use crate::types::Time;
+    use crate::types::routing::Availability;
+
+    /// A matchmaker that gets an announcement after as many milliseconds as it has free capacity.
+    struct Delayed(Arc<Clock>, Arc<Mutex<Vec<u32>>>);
+
+    impl Peers for Delayed {
+        fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> Wait<Result<Bytes, Lost>> {
+            let (clock, arrived) = (self.0.clone(), self.1.clone());
+            Box::pin(async move {
+                if let Ok(PeerNote::Matchmaker(note)) = PeerNote::decode_at(&body, clock.now())
+                    && let ToMatchmaker::Announce(_, Availability { free, .. }) = note.into()
+                {
+                    clock.sleep(Duration::from_millis(free.into())).await;
+                    arrived.lock().push(free);
+                }
+                Ok(Bytes::new())
+            })
+        }
+
+        fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
+            Err(Lost)
+        }
+    }
+
+    impl Owners for Delayed {
+        fn owner(&self, _: u16) -> Owner {
+            Owner::There("b".into(), 1)
+        }
+
+        fn changed(&self, _: u16, _: Owner) -> Wait<()> {
+            Box::pin(std::future::pending())
+        }
+
+        fn others(&self) -> Vec<Arc<str>> {
+            Vec::new()
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn an_agents_announcements_arrive_in_order_and_delay_nobody_elses() {
+        let clock = Clock::starting(Time(1_000));
+        let peer = Arc::new(Delayed(clock.clone(), Arc::default()));
+        let shards = PeerShards::new(clock.clone(), 1, (peer.clone(), peer.clone()));
+        for (agent, free) in [("ann", 30), ("ann", 20), ("ann", 10), ("bob", 25)] {
+            let availability = Availability { free, ..Availability::default() };
+            assert!(shards.matchmaker(ToMatchmaker::Announce(AgentId(agent.into()), availability)));
+        }
+        clock.sleep(Duration::from_millis(100)).await;
+        assert_eq!(*peer.1.lock(), [25, 30, 20, 10]);
+        assert!(shards.in_flight.lock().is_empty());
     }
 }

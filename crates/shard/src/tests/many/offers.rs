@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::super::life::{Node, accepted, session, staff};
 use super::fleet::{Fleet, SHARDS, Ship};
 use super::{fleet, node, play};
-use crate::agent::event::AgentAct;
+use crate::agent::event::{AgentAct, Stage};
 use crate::api::Mailbox;
 use crate::api::place;
 use crate::limits;
@@ -38,7 +38,13 @@ async fn ready(node: &Node, agent: &str) {
 /// Waits until the agent has the session, not longer than so many milliseconds.
 async fn is_offered(node: &Node, (agent, session): (&str, SessionId), within: u64) {
     let offered = async {
-        while !node.agent(agent).await.held.values().any(|held| held.session == session) {
+        while !node
+            .agent(agent)
+            .await
+            .held
+            .values()
+            .any(|held| held.session == session && held.stage == Stage::Offered)
+        {
             tokio::task::yield_now().await;
         }
     };
@@ -95,11 +101,11 @@ fn whoever_declines_after_a_takeover_makes_room_for_the_next_at_once() {
         let (matchmaker, other, first) = apart(&fleet, &ships);
         let here = node(matchmaker, &store);
         let next = "the-next";
-        ready(&here, &first).await;
         let id = beside(&fleet, other, 0);
         accepted(&here.create(id).await);
         // The offer is stored, and its owner dies before it can tell the matchmaker that nobody is sought any more.
         other.strait().hold_answers(Some(id));
+        ready(&here, &first).await;
         other.strait().unanswered(1).await;
         other.kill();
         fleet.depose(&other.name);
