@@ -26,7 +26,7 @@ const SERVICES: [(&str, &str, &str); 8] = [
     ("bot", "front", "flow = \"triage\""),
     ("inbox", "front", "async = true\npark_for = \"7d\"\nwake_prefer_for = \"0s\""),
     ("mail", "front", "async = true"),
-    ("team", "front", "async = true\ninbox = true\npark_for = \"7d\""),
+    ("tickets", "front", "async = true\ninbox = true\npark_for = \"7d\""),
     ("unstaffed", "unstaffed", ""),
     ("early", "early", "hours = \"early\"\nleave_message = true"),
     ("late", "late", "hours = \"late\"\nleave_message = true"),

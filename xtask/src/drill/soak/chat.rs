@@ -138,7 +138,7 @@ impl Chat {
             Customer::Email(address) => self.email(soak, (address, "help"), "Subject: Order", &message),
             Customer::Thread(address) => {
                 let headers = soak.mail.thread_headers(address, self.number)?;
-                self.email(soak, (address, "team"), &headers, &message)
+                self.email(soak, (address, "tickets"), &headers, &message)
             }
         }
     }

@@ -28,7 +28,7 @@ impl Mail {
     pub fn start(binary: &Path) -> anyhow::Result<Self> {
         let mut command = Command::new(step::root().join("tests/interop/email/run.sh"));
         command
-            .args(["serve", "team"])
+            .args(["serve", "tickets"])
             .env("HOLDFAST_BIN", binary)
             .stdin(Stdio::piped())
             .stdout(Stdio::piped());
