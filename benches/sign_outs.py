@@ -33,7 +33,7 @@ EXECUTE, LOCAL_SERIAL = 0x0A, b"\0\x09"
 
 
 class Node(launcher.Node):
-    """Reaches Cassandra through its own proxy, which delays requests and counts the serial reads."""
+    """Its own proxy to Cassandra delays requests and counts serial reads of sign-outs."""
 
     def __init__(self, binary, directory, settings, flags):
         self.serial_reads, self.fatal_text, self.killed_at = 0, None, None
@@ -58,9 +58,9 @@ class Node(launcher.Node):
             while header := await requests.readexactly(9):
                 body = await requests.readexactly(int.from_bytes(header[5:]))
                 self.loop.call_later(ROUND_TRIP_S, server.write, header + body)
-                if header[4] == EXECUTE:
+                if header[4] == EXECUTE and b"revocations" in body:
                     self.serial_reads += body.startswith(LOCAL_SERIAL, 2 + int.from_bytes(body[:2]))
-                    if self.fatal_text and b"revocations" in body and self.fatal_text in body:
+                    if self.fatal_text and self.fatal_text in body:
                         self.process.kill()
                         self.killed_at = time.monotonic()
         responder.cancel()
