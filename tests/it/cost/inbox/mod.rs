@@ -159,9 +159,9 @@ async fn the_figures_of_many_queues_are_published_in_batches() {
         seen.push(waiting());
     }
     seen.dedup();
-    let most = 2 + cluster.clock.now().since(began) / 50;
+    let most = 2 + cluster.clock.now().since(began) / 250;
     assert!(most < 10 && seen.len() as u64 <= most, "{seen:?} exceeds {most} updates");
-    cluster.pass(100).await;
+    cluster.pass(250).await;
     assert_eq!(waiting(), Some(10));
 }
 
