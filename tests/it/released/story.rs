@@ -227,7 +227,7 @@ impl Story {
         if !names.contains_key("mail") && self.lines.iter().any(|line| line.to == "mail") {
             mail::start(names);
         }
-        let mut played = Vec::new();
+        let mut played: Vec<(Line, u16, Value)> = Vec::new();
         for line in &self.lines {
             if !line.before.is_empty() && today >= line.before {
                 eprintln!("\n!!! LEFT OUT: {} could be asked until {}\n", line.ask, line.before);
@@ -235,6 +235,12 @@ impl Story {
             }
             if let Some(read) = line.precondition() {
                 self.one(&read, node, names).await;
+            }
+            if let Some((previous, 200, signed_in)) = played.last()
+                && (previous.ask.as_str(), line.ask.as_str()) == ("POST /v1/sign-in", "POST /v1/sessions")
+                && let Some(session) = names.get("s").and_then(Value::as_str)
+            {
+                wait_until_staffed(node, signed_in["token"].as_str().expect("a token"), session).await;
             }
             let (status, answer) = self.one(line, node, names).await;
             played.push((line.clone(), status, answer));
@@ -322,6 +328,19 @@ impl Played {
             Line { status: *status, answer, ..line.clone() }
         });
         alike.collect()
+    }
+}
+
+/// Queues become staffed just after the response to a sign-in. A customer who arrives sooner is told that no
+/// agent is signed in, and the flow that says so takes a party number.
+///
+/// No route shows that flag, so these reads follow the announcement: through the agent's journal, and twice
+/// through the matchmaker, which publishes at the end of a turn. `session` is any existing conversation.
+async fn wait_until_staffed(node: &Addresses, token: &str, session: &str) {
+    let routing = format!("/v1/sessions/{session}/routing");
+    for (path, token) in [("/v1/agents/me", token), (&routing, KEY), (&routing, KEY)] {
+        let answer = ask("GET", &format!("{}{path}", node.staff)).bearer(token).send().await;
+        assert_eq!(answer.status, 200, "{path}: {}", answer.text);
     }
 }
 
