@@ -79,9 +79,9 @@ export async function startChat(port, token, onChange) {
     },
   });
   customer.onEvent((event) => {
-    if (event.type !== "message" || !customer.getSnapshot().parties.has(event.by)) return;
+    if (event.type !== "message") return;
     if (event.by === customer.party) acknowledge(event.id);
-    else deliver("agent", event);
+    else if (customer.getSnapshot().parties.get(event.by)?.role === "agent") deliver("agent", event);
   });
   customer.subscribe(onChange);
   chat.hasEnded = () => Boolean(customer.getSnapshot().ended);
