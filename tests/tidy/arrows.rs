@@ -41,23 +41,35 @@ fn position(modules: &str, name: &str) -> Option<usize> {
     modules.split(' ').position(|module| module == name)
 }
 
-fn is_allowed(file: &File, used: &str) -> bool {
+/// The module that follows each mention of a crate. It is empty for a grouped or renamed import, which would
+/// hide its modules from this check.
+fn modules_used<'a>(line: &'a str, name: &'a str) -> impl Iterator<Item = &'a str> {
+    let is_in_name = |c: char| c.is_alphanumeric() || c == '_';
+    line.split(name).skip(1).filter_map(move |rest| match rest.strip_prefix("::") {
+        Some(path) => path.split(|c| !is_in_name(c)).next(),
+        None => rest.starts_with(" as ").then_some(""),
+    })
+}
+
+/// The modules in a line that its file may not use.
+fn denied_modules<'a>(file: &File, line: &'a str, layers: &'a [String]) -> Vec<&'a str> {
+    let local = modules_used(line, "crate");
     if let Some((_, modules)) = NARROW.iter().find(|(path, _)| file.path.starts_with(path)) {
-        return position(modules, used).is_some();
+        let used = local.chain(layers.iter().flat_map(|layer| modules_used(line, layer)));
+        return used.filter(|used| position(modules, used).is_none()).collect();
     }
-    // An empty name is a grouped import, `use crate::{…}`, which would hide its modules from this check.
-    module(file).is_none_or(|(order, own)| !used.is_empty() && position(order, used) <= position(order, own))
+    // The manifests decide which other crates it may use.
+    let Some((order, own)) = module(file) else { return Vec::new() };
+    local.filter(|used| used.is_empty() || position(order, used) > position(order, own)).collect()
 }
 
 fn check(tree: &Tree) -> Vec<String> {
+    let layers = LAYERS.map(|name| format!("holdfast_{}", name.replace('-', "_")));
     let mut findings = Vec::new();
     for file in tree.server() {
         // A file's tests are at its end, and may use everything.
         for (at, line) in file.code().take_while(|(_, line)| *line != "mod tests {") {
-            let paths = line.split("crate::").skip(1);
-            let names =
-                paths.filter_map(|path| path.split(|c: char| !c.is_alphanumeric() && c != '_').next());
-            let denied = names.filter(|used| !is_allowed(file, used));
+            let denied = denied_modules(file, line, &layers).into_iter();
             findings.extend(denied.map(|used| format!("{}:{at}: it may not use {used:?}", file.path)));
         }
     }
@@ -105,7 +117,7 @@ fn the_import_rules_name_existing_folders() {
 }
 
 #[test]
-fn arrows_point_one_way() {
+fn imports_point_down() {
     expect_none(&[check(Tree::repository()), check_manifests(Tree::repository())].concat());
 }
 
@@ -117,11 +129,14 @@ fn every_module_has_a_position() {
 }
 
 #[test]
-fn an_arrow_the_wrong_way_is_found() {
+fn an_upward_import_is_found() {
     let bad = [
         ("crates/conversation/src/session/a.rs", "use crate::agent::X;\n"),
         ("crates/conversation/src/agent/a.rs", "use crate::{types, limits};\n"),
         ("crates/store/src/store/rows/a.rs", "fn f(a: crate::session::Event) {}\n"),
+        ("crates/store/src/store/rows/a.rs", "use holdfast_conversation::session::Event;\n"),
+        ("crates/store/src/store/rows/a.rs", "use holdfast_conversation as chat;\n"),
+        ("src/cassandra/a.rs", "use holdfast_base::{masking, types};\n"),
         ("crates/base/src/types/mod.rs", "use crate::limits::X;\n"),
         ("crates/shard/src/worker/a.rs", "use crate::router::X;\n"),
         ("crates/api/Cargo.toml", "[dependencies]\nholdfast-shard.workspace = true\n"),
@@ -135,7 +150,11 @@ fn an_arrow_the_wrong_way_is_found() {
     }
     let good = [
         ("crates/shard/src/router/a.rs", "use crate::worker::End;\n// use crate::start::X;\n"),
-        ("crates/shard/src/worker/b.rs", "use crate::api::X;\nmod tests {\n    use crate::start::X;\n}\n"),
+        (
+            "crates/shard/src/worker/b.rs",
+            "use holdfast_shard_api::api::X;\nmod tests {\n    use crate::start::X;\n}\n",
+        ),
+        ("crates/store/src/store/rows/a.rs", "use holdfast_base::types::Seq;\n"),
         ("crates/conversation/src/session/tests.rs", "use crate::stored::X;\n"),
     ];
     expect_none(&check(&Tree::of(&good)));
