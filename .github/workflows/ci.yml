@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        parts: [format manual scripts workflows, web, lint, tools test, deny]
+        parts: [format manual scripts workflows, web, lint, tools rust, tools browser, tools cassandra, deny]
     uses: ./.github/workflows/parts.yml
     with:
       parts: ${{ matrix.parts }}

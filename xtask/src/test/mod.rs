@@ -9,6 +9,7 @@ pub mod fuzz;
 mod kubernetes;
 mod part;
 pub mod prove;
+mod quick;
 mod rust;
 pub mod sim;
 mod summary;
@@ -20,17 +21,24 @@ use std::process::Command;
 use anyhow::{Context as _, ensure};
 
 use self::background::Background;
-use self::part::Part;
+use self::part::{Group, Part};
 use self::summary::Summary;
 use crate::{dashboards, step};
 
 /// Run the tests that CI runs: unit, property, repository checks, end-to-end, browser and Cassandra.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "One test:  cargo xtask test -- repeated_message\n\
+#[command(after_help = "In minutes, with only Rust:  cargo xtask test --quick\n\
+                        One test:  cargo xtask test -- repeated_message\n\
                         Without a browser:  cargo xtask test --skip-browser\n\
                         On Cassandra only:  cargo xtask test --only-cassandra\n\
                         On an existing cluster:  HOLDFAST_CASSANDRA=host:port,... cargo xtask test --only-cassandra")]
 pub struct Args {
+    /// Run only the quick tests of the core, which need nothing but Rust
+    #[arg(long, exclusive = true)]
+    quick: bool,
+    /// Run one group of the tests; the three groups together are the whole run
+    #[arg(long, value_enum, conflicts_with = "only_cassandra")]
+    group: Option<Group>,
     /// Skip the tests that need Node.js and Chromium
     #[arg(long)]
     skip_browser: bool,
@@ -58,6 +66,9 @@ pub struct Args {
 
 /// Runs every selected part, even after one has failed.
 pub fn run(args: &Args) -> anyhow::Result<()> {
+    if args.quick {
+        return quick::run();
+    }
     tools::extend_path()?;
     let filter: Vec<&str> = args.filter.iter().map(String::as_str).collect();
     let mut summary = Summary::default();
@@ -79,7 +90,12 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 fn targets(args: &Args) -> &'static [&'static str] {
-    if args.only_cassandra { &["--test=cassandra"] } else { &["--lib", "--bins", "--tests"] }
+    match args.group.or(args.only_cassandra.then_some(Group::Cassandra)) {
+        Some(Group::Cassandra) => &["--test=cassandra"],
+        // Any test target of the root package also builds the server.
+        Some(Group::Browser) => &["--test=tidy"],
+        Some(Group::Rust) | None => &["--tests"],
+    }
 }
 
 fn build(args: &Args) -> anyhow::Result<()> {
@@ -120,7 +136,7 @@ fn run_part(
 ) -> anyhow::Result<()> {
     let run = |mut command: Command| step::run(part.name(), &mut command).map(drop);
     match part {
-        Part::Rust => run(rust::general(filter)?),
+        Part::Rust => run(rust::general(filter)?).and_then(|()| quick::check()),
         Part::Doctests => run(rust::cargo_test(&["--doc"])),
         Part::Pages => web::run_scripts(&["test"]),
         Part::Rules => dashboards::test_rules(),

@@ -23,6 +23,14 @@ pub enum Part {
     Simulation,
 }
 
+/// The parts that one CI job runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+pub enum Group {
+    Rust,
+    Browser,
+    Cassandra,
+}
+
 impl Part {
     /// The parts that the options select, in running order.
     pub fn selected(args: &Args) -> Vec<Self> {
@@ -44,7 +52,16 @@ impl Part {
             (Self::Cassandra, !args.skip_cassandra),
             (Self::Simulation, true),
         ];
-        parts.into_iter().filter_map(|(part, is_selected)| is_selected.then_some(part)).collect()
+        let selected = parts.into_iter().filter_map(|(part, is_selected)| is_selected.then_some(part));
+        selected.filter(|part| args.group.is_none_or(|group| group == part.group())).collect()
+    }
+
+    fn group(self) -> Group {
+        match self {
+            Self::Pages | Self::Browser => Group::Browser,
+            Self::Cassandra => Group::Cassandra,
+            _ => Group::Rust,
+        }
     }
 
     /// Its name in the output.

@@ -24,9 +24,15 @@ pub fn cargo_test(arguments: &[&str]) -> Command {
 
 /// The unit tests, and every test target that is not in `SEPARATE`.
 pub fn general(filter: &[&str]) -> anyhow::Result<Command> {
-    let metadata = stdout(&mut step::cargo(&["metadata", "--no-deps", "--format-version=1"]))?;
     let mut command = runner(filter);
-    command.args(["--lib", "--bins"]).args(general_targets(&serde_json::from_str(&metadata)?)?);
+    if uses_nextest(filter) {
+        // `--lib` and `--bins` would also compile the targets with `test = false`, which have no tests.
+        let separate = SEPARATE.map(|name| format!("binary(={name})")).join(" | ");
+        command.args(["--tests", "--filterset", &format!("not (kind(test) & ({separate}))")]);
+    } else {
+        let metadata = stdout(&mut step::cargo(&["metadata", "--no-deps", "--format-version=1"]))?;
+        command.args(["--lib", "--bins"]).args(general_targets(&serde_json::from_str(&metadata)?)?);
+    }
     command.arg("--").args(filter);
     Ok(command)
 }
@@ -48,10 +54,13 @@ pub fn end_to_end(filter: &[&str]) -> anyhow::Result<Command> {
     Ok(command)
 }
 
+/// cargo-nextest rejects most options of the standard harness, such as `--nocapture`.
+fn uses_nextest(filter: &[&str]) -> bool {
+    step::installed(NEXTEST) && !filter.iter().any(|word| word.starts_with('-'))
+}
+
 fn runner(filter: &[&str]) -> Command {
-    // cargo-nextest rejects most options of the standard harness, such as `--nocapture`.
-    let has_options = filter.iter().any(|word| word.starts_with('-'));
-    if step::installed(NEXTEST) && !has_options {
+    if uses_nextest(filter) {
         step::cargo(&["nextest", "run", "--workspace", "--no-tests=pass"])
     } else {
         cargo_test(&[])
@@ -60,8 +69,13 @@ fn runner(filter: &[&str]) -> Command {
 
 /// Whether the debug build of these targets has a test that matches the filter.
 pub fn has_match(targets: &[&str], filter: &[&str]) -> anyhow::Result<bool> {
-    let list = stdout(cargo_test(targets).args(["--quiet", "--", "--list"]).args(filter))?;
-    Ok(list.lines().any(|line| line.ends_with(": test")))
+    Ok(!list(cargo_test(targets), filter)?.is_empty())
+}
+
+/// The names of the tests that a `cargo test` command would run.
+pub fn list(mut cargo_test: Command, filter: &[&str]) -> anyhow::Result<Vec<String>> {
+    let list = stdout(cargo_test.args(["--quiet", "--", "--list"]).args(filter))?;
+    Ok(list.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
 }
 
 /// Starts the model checker and the simulation. The debug build searches small bounds and runs a few seeds;

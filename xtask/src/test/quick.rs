@@ -1,0 +1,108 @@
+//! `cargo xtask test --quick`: the tests of the core, which need only Rust and reuse the demo's build.
+
+use std::process::Command;
+
+use anyhow::ensure;
+
+use super::rust;
+use super::summary::Summary;
+use crate::step;
+
+/// The layers behind the guarantee. Together they give every dependency the features of the demo's build, so
+/// no library is compiled again; `holdfast-core` is needed only for that.
+const PACKAGES: [&str; 10] = [
+    "holdfast",
+    "holdfast-base",
+    "holdfast-config",
+    "holdfast-conversation",
+    "holdfast-routing",
+    "holdfast-store",
+    "holdfast-shard-api",
+    "holdfast-shard",
+    "holdfast-cluster",
+    "holdfast-core",
+];
+
+const UNIT: [&str; 2] = ["--lib", "--test=tidy"];
+const END_TO_END: [&str; 1] = ["--test=it"];
+
+/// Name prefixes of the end-to-end tests to run. Those of `crash` kill a node and check that nothing is lost.
+const INCLUDED: [&str; 3] = ["api::", "crash::kills::", "crash::disposition::"];
+
+/// Name prefixes of the tests to omit: those that take over two seconds, or need another program.
+const OMITTED: &[&str] = &["api::center::"];
+
+/// Builds and runs the tests, and names what only the full run covers.
+pub fn run() -> anyhow::Result<()> {
+    step::run("build the tests", cargo_test(&UNIT).args(END_TO_END).arg("--no-run"))?;
+    let unit = rust::list(cargo_test(&UNIT), &[])?;
+    let end_to_end = rust::list(cargo_test(&END_TO_END), &[])?;
+    check_prefixes(&[OMITTED, &INCLUDED].concat(), &[unit.as_slice(), &end_to_end].concat())?;
+
+    let is_quick = |name: &&String| !has_prefix(name, OMITTED);
+    let slow: Vec<_> = unit.iter().filter(|name| !is_quick(name)).collect();
+    let selected: Vec<_> =
+        end_to_end.iter().filter(|name| has_prefix(name, &INCLUDED)).filter(is_quick).collect();
+    let mut summary = Summary::default();
+    summary.record("unit tests and tidy", |_| {
+        let skips = slow.iter().flat_map(|name| ["--skip", name]);
+        run_exact(cargo_test(&UNIT), skips)
+    });
+    summary.record("end-to-end tests", |_| {
+        run_exact(cargo_test(&END_TO_END), selected.iter().map(|name| name.as_str()))
+    });
+    let result = summary.finish();
+    eprintln!(
+        "\nOmitted: {} slow unit tests; {} of {} end-to-end tests; the tests of the other crates; the model and \
+         the simulation; and the tests of the pages, email, OpenAPI, the chart and Cassandra.\n\
+         `cargo xtask test` runs them all.",
+        slow.len(),
+        end_to_end.len() - selected.len(),
+        end_to_end.len(),
+    );
+    result
+}
+
+fn cargo_test(targets: &[&str]) -> Command {
+    let mut command = step::cargo(&["test", "--no-fail-fast"]);
+    command.args(PACKAGES.map(|name| format!("--package={name}"))).args(targets);
+    command
+}
+
+/// Not `step::run`, whose error would print hundreds of test names.
+fn run_exact<'a>(mut command: Command, arguments: impl Iterator<Item = &'a str>) -> anyhow::Result<()> {
+    let status = command.args(["--quiet", "--", "--exact"]).args(arguments).status()?;
+    ensure!(status.success(), "cargo test failed ({status}); its output above names the tests");
+    Ok(())
+}
+
+fn has_prefix(name: &str, prefixes: &[&str]) -> bool {
+    prefixes.iter().any(|prefix| name.starts_with(prefix))
+}
+
+/// After a rename, a stale prefix would silently drop a test, or slow the run.
+fn check_prefixes(prefixes: &[&str], names: &[String]) -> anyhow::Result<()> {
+    let is_stale = |prefix: &&str| !names.iter().any(|name| name.starts_with(prefix));
+    let stale: Vec<&str> = prefixes.iter().copied().filter(is_stale).collect();
+    ensure!(stale.is_empty(), "no test starts with {}; update {}", stale.join(", "), file!());
+    Ok(())
+}
+
+/// Checks the prefixes against the full run's build, so that CI notices a stale one.
+pub fn check() -> anyhow::Result<()> {
+    let names = rust::list(rust::cargo_test(&["--tests"]), &[])?;
+    check_prefixes(&[OMITTED, &INCLUDED].concat(), &names)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_prefix_that_matches_no_test_is_named() {
+        let names = ["api::talk::a_chat".to_owned()];
+        assert!(check_prefixes(&["api::"], &names).is_ok());
+        let error = check_prefixes(&["api::", "talk::"], &names).unwrap_err().to_string();
+        assert!(error.starts_with("no test starts with talk::;"), "{error}");
+    }
+}
