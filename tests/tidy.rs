@@ -16,6 +16,7 @@ mod tidy {
     mod logs;
     mod phrases;
     mod policy;
+    mod rust_types;
     mod server_paths;
     mod sizes;
     mod tree;
