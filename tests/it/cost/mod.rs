@@ -1,6 +1,7 @@
 //! Budgets for the store's work, as listed in `docs/runbook/store-costs.md`. Every read, written row, fence check
 //! and compare-and-set is one CQL statement.
 
+mod allocations;
 mod cluster;
 mod inbox;
 mod lists;
@@ -117,11 +118,25 @@ impl Cluster {
 
     /// Returns the token of an agent who is available for five conversations.
     async fn sign_in(&self) -> String {
+        self.sign_in_as("ann").await
+    }
+
+    async fn sign_in_as(&self, agent: &str) -> String {
         let (staff, body) =
-            (&self.nodes[0].staff, json!({"agent": "ann", "password": "holdfast-demo", "device": "d"}));
+            (&self.nodes[0].staff, json!({"agent": agent, "password": "holdfast-demo", "device": "d"}));
         let token = text(&call(staff, "/v1/sign-in", "", body).await["token"]);
         call(staff, "/v1/agents/me/state", &token, json!({"state": "ready"})).await;
         token
+    }
+
+    /// Waits until the agent is offered the session, and returns the path that accepts the offer.
+    async fn offer_path(&self, agent: &str, session: &str) -> String {
+        let offer = async || {
+            let state = call(&self.nodes[0].staff, "/v1/agents/me", agent, Value::Null).await;
+            state["offers"].as_array().and_then(|all| all.iter().find(|it| it["session"] == session)).cloned()
+        };
+        self.clock.until("the offer", async || offer().await.is_some()).await;
+        format!("/v1/offers/{}/accept", text(&offer().await.expect("an offer")["reservation"]))
     }
 
     /// A new customer's conversation of ten messages, with `pause` milliseconds before each step.
@@ -133,15 +148,9 @@ impl Cluster {
             call(public, "/v1/sessions", "", json!({"service": service, "nick": "Kim", "contact": contact}))
                 .await;
         let (session, customer) = (text(&chat["session"]), text(&chat["token"]));
-        let offer = async || {
-            let state = call(staff, "/v1/agents/me", agent, Value::Null).await;
-            state["offers"].as_array().and_then(|all| all.iter().find(|it| it["session"] == session)).cloned()
-        };
-        self.clock.until("the offer", async || offer().await.is_some()).await;
-        let reservation = text(&offer().await.expect("an offer")["reservation"]);
+        let accept = self.offer_path(agent, &session).await;
         let path = |act: &str| format!("/v1/sessions/{session}/{act}");
-        let mut steps =
-            vec![(staff, agent, format!("/v1/offers/{reservation}/accept"), json!({"session": session}))];
+        let mut steps = vec![(staff, agent, accept, json!({"session": session}))];
         for _ in 0..5 {
             steps.push((public, customer.as_str(), path("messages"), json!({"text": "Where is my order?"})));
             steps.push((staff, agent, path("messages"), json!({"text": "The parcel arrives on Tuesday."})));

@@ -24,7 +24,8 @@ pub enum Next {
     Closed(u16),
 }
 
-fn request(url: &str, token: &str) -> Request<()> {
+/// The handshake of a socket.
+pub fn request(url: &str, token: &str) -> Request<()> {
     let mut request = url.replacen("http", "ws", 1).into_client_request().expect("a URL");
     let protocols = format!("holdfast.v1, bearer.{token}");
     request.headers_mut().insert("sec-websocket-protocol", protocols.parse().expect("a header"));
