@@ -30,11 +30,7 @@ pub fn equal(left: &[u8], right: &[u8]) -> bool {
 /// Lower-case hexadecimal.
 #[must_use]
 pub fn hex(bytes: &[u8]) -> String {
-    bytes
-        .iter()
-        .flat_map(|byte| [byte >> 4, byte & 15])
-        .filter_map(|n| char::from_digit(n.into(), 16))
-        .collect()
+    hex::encode(bytes)
 }
 
 /// Reads hexadecimal in either case.

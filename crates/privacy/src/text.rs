@@ -25,7 +25,7 @@ pub fn derive_id(kind: &str, requester: Requester<'_>) -> EntryId {
 /// The SHA-256 in hexadecimal of sorted ids, each followed by a line feed.
 pub fn list_digest(sessions: &[SessionId]) -> String {
     let lines: String = sessions.iter().map(|session| session.to_string() + "\n").collect();
-    digest(&SHA256, lines.as_bytes()).as_ref().iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(digest(&SHA256, lines.as_bytes()))
 }
 
 /// Parses the id of a hold or request.

@@ -103,22 +103,7 @@ pub fn hint<'a>(word: &str, allowed: impl Iterator<Item = &'a str>) -> String {
 /// The edit distance: insertions, deletions, substitutions and swaps of adjacent characters.
 #[must_use]
 pub fn distance(a: &str, b: &str) -> usize {
-    let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
-    let mut before: Vec<usize> = Vec::new();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (at, c) in a.iter().enumerate() {
-        let mut next = vec![at + 1];
-        for (column, other) in b.iter().enumerate() {
-            let changed = row[column] + usize::from(c != other);
-            let mut least = changed.min(row[column + 1] + 1).min(next[column] + 1);
-            if at > 0 && column > 0 && a[at - 1] == *other && *c == b[column - 1] {
-                least = least.min(before[column - 1] + 1);
-            }
-            next.push(least);
-        }
-        before = std::mem::replace(&mut row, next);
-    }
-    row.last().copied().unwrap_or_default()
+    strsim::osa_distance(a, b)
 }
 
 #[cfg(test)]

@@ -99,7 +99,7 @@ pub struct Document {
 /// The SHA-256 of a text, in hexadecimal.
 #[must_use]
 pub fn text_hash(text: &str) -> String {
-    Sha256::digest(text).iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(Sha256::digest(text))
 }
 
 impl VersionRow {

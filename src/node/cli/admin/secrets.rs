@@ -35,7 +35,7 @@ pub fn hash(password: &str) -> anyhow::Result<String> {
 /// A new API key and its hash.
 pub fn new_key() -> anyhow::Result<(String, String)> {
     let key = format!("hk_{}", random_hex()?);
-    let hash = hex(digest(&SHA256, key.as_bytes()).as_ref());
+    let hash = hex::encode(digest(&SHA256, key.as_bytes()));
     Ok((key, hash))
 }
 
@@ -44,7 +44,7 @@ pub(super) fn random_hex() -> anyhow::Result<String> {
     let mut random = [0; 32];
     aws_lc_rs::rand::fill(&mut random)
         .map_err(|_| anyhow::anyhow!("the system's random number generator is unavailable"))?;
-    Ok(hex(&random))
+    Ok(hex::encode(random))
 }
 
 /// Makes a key, prints it and its hash.
@@ -55,10 +55,6 @@ pub fn hash_key() -> anyhow::Result<Exit> {
     eprintln!("Hash for the contact center configuration:");
     println!("{hash}");
     Ok(Exit::Stopped)
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Reads a line from standard input. A terminal shows the prompt, and not the input.

@@ -53,7 +53,7 @@ pub fn sha256(file: &Path) -> Result<String> {
         digest.update(reader.buffer());
         reader.consume(reader.buffer().len());
     }
-    Ok(digest.finish().as_ref().iter().map(|byte| format!("{byte:02x}")).collect())
+    Ok(hex::encode(digest.finish()))
 }
 
 #[cfg(test)]
