@@ -1,78 +1,82 @@
-//! The limits of the store on Cassandra, each with its unit.
+//! Limits of the Cassandra store.
 
-/// TCP connections to each Cassandra node. What travels on one is read and written by the server in larger pieces: with two, each
-/// send cost a busy store a tenth more.
+/// TCP connections to each Cassandra server. A single one lets the server read and write in larger chunks;
+/// with two, each message cost a busy store 10% more.
 pub const CASSANDRA_CONNECTIONS_PER_NODE: usize = 1;
-/// Longest wait for an answer, milliseconds; then a write is unknown and a read has failed.
+/// Request timeout in milliseconds. After it, a read has failed and the outcome of a write is unknown.
 pub const CASSANDRA_REQUEST_MS: u64 = 2_000;
-/// Longest wait for an answer to a change of the schema, milliseconds.
+/// Timeout of a schema change, in milliseconds.
 pub const CASSANDRA_UPKEEP_MS: u64 = 60_000;
-/// Longest wait for a TCP connection, milliseconds.
+/// TCP connect timeout, in milliseconds.
 pub const CASSANDRA_CONNECT_MS: u64 = 2_000;
-/// A connection that is silent for this long is asked for a sign of life, and given up after as long again, milliseconds.
+/// Idle milliseconds after which a connection gets a keepalive request, and also the timeout of that request.
 pub const CASSANDRA_KEEPALIVE_MS: u64 = 1_010;
-/// Soonest moment at which a second node is asked the same, milliseconds.
+/// Minimum delay in milliseconds before speculative execution, which sends a slow request to a second server.
 pub const CASSANDRA_SPECULATE_MS: u64 = 60;
-/// A second node is asked after this many medians, if that is later. A store under full load answers one request in a hundred
-/// after ten medians, and each that is asked twice costs three replicas their work again: with eight, the load fed on itself.
+/// The delay before speculative execution, as a multiple of the median latency. Under full load the p99 is
+/// ten times the median, and each speculative request repeats the work of three replicas. With a factor of 8,
+/// the extra load caused ever more speculation.
 pub const CASSANDRA_SPECULATE_MEDIANS: u32 = 16;
-/// Latest moment at which a second node is asked the same, milliseconds.
+/// Maximum delay before speculative execution, in milliseconds.
 pub const CASSANDRA_SPECULATE_MAX_MS: u64 = 500;
-/// Statements that are prepared at once when a session begins.
+/// Statements that a new session prepares concurrently.
 pub const CASSANDRA_PREPARES_AT_ONCE: usize = 16;
-/// Requests under way for one partition; what comes meanwhile waits and travels as one request.
+/// Write requests in flight per partition. Further writes wait, and are then sent as one request.
 pub const CASSANDRA_LANE_REQUESTS: usize = 2;
-/// Write requests under way for all partitions, besides those that are full or late; what comes meanwhile fills the next. With
-/// four, a hundred senders get a third more out of a store that is busy with them than if each row travelled alone.
+/// Write requests in flight in total, excluding full and slow ones. Further writes wait and are batched. With
+/// 100 senders on a saturated store, this gives a third more throughput than one request per row.
 pub const CASSANDRA_WRITE_REQUESTS: usize = 4;
-/// Partitions that are remembered for a write that failed, and whose rows travel alone until one is stored.
+/// The most partitions that are tracked after a failed write. They share no request until a write succeeds.
 pub const CASSANDRA_APART: usize = 4_096;
-/// A write request is late after this many medians: nothing waits for it any more.
+/// A write request counts as slow after this multiple of the median latency. Other partitions then stop
+/// waiting for it.
 pub const CASSANDRA_LATE_MEDIANS: u32 = 3;
-/// Soonest moment at which it is late, milliseconds.
+/// Minimum latency of a slow write request, in milliseconds.
 pub const CASSANDRA_LATE_MS: u64 = 5;
-/// Rows of one request.
+/// Rows per write request.
 pub const CASSANDRA_BATCH_ROWS: usize = 500;
-/// Bytes of keys and values of one request: 512 KiB, far below half of a segment of the commit log. A larger row goes alone.
+/// Bytes of keys and values per write request, far below Cassandra's limit of half a commit log segment. A
+/// larger row is sent by itself.
 pub const CASSANDRA_BATCH_BYTES: usize = 512 << 10;
-/// Partitions whose rows travel in one request: where a request holds more, the server warns of it.
+/// Partitions per write request. Cassandra logs a warning for more.
 pub const CASSANDRA_TOGETHER_LANES: usize = 10;
-/// Rows of a request for several partitions.
+/// Rows per multi-partition write request.
 pub const CASSANDRA_TOGETHER_ROWS: usize = 20;
-/// Bytes of keys and values of a request for several partitions: 4 KiB, for the server warns above 5 KiB.
+/// Bytes of keys and values per multi-partition write request. Cassandra logs a warning above 5 KiB.
 pub const CASSANDRA_TOGETHER_BYTES: usize = 4 << 10;
-/// Batches that wait or are under way; past that they are refused, and new input past three quarters of it.
+/// Batches that may be queued or in flight. New input is rejected from three quarters of this limit.
 pub const CASSANDRA_HELD_BATCHES: i64 = 16_384;
-/// Bytes of such batches: 64 MiB.
+/// Total bytes of the batches that are queued or in flight.
 pub const CASSANDRA_HELD_BYTES: i64 = 64 << 20;
-/// Slices that are read at once.
+/// Concurrent slice reads.
 pub const CASSANDRA_READS: usize = 1_024;
-/// Requests under way for what an opening journal reads; what comes meanwhile travels in company.
+/// Read requests in flight for opening journals. Further reads wait, and are then combined into one request.
 pub const CASSANDRA_OPENING_REQUESTS: usize = 4;
-/// Partitions that are read in one request.
+/// Partitions per combined read.
 pub const CASSANDRA_COMPANY: usize = 16;
-/// Rows of each of them: a partition with more is read alone, in pages. So an answer has 97 MB at most, if every event is as large
-/// as can be, and some kilobytes where people talk.
+/// Rows per partition of a combined read. A larger partition is read separately, in pages. This bounds a
+/// response at 97 MB if every event has the maximum size; a typical one has a few kilobytes.
 pub const CASSANDRA_COMPANY_ROWS: usize = 64;
-/// Rows of one page of a slice.
+/// Rows per page of a slice.
 pub const CASSANDRA_PAGE_ROWS: usize = 5_000;
-/// Bytes of one page of a slice, as far as they can be guessed: 1 MiB.
+/// Estimated bytes per page of a slice.
 pub const CASSANDRA_PAGE_BYTES: usize = 1 << 20;
-/// Refusals of one slice, each followed by smaller ranges, until it is given up.
+/// The most rejected requests for one slice. After each, the range is split and retried.
 pub const CASSANDRA_HALVES: usize = 64;
-/// How long a request waits for a session, or for the circuit to close, before it is refused, milliseconds.
+/// Milliseconds that a request waits for a session, or for the circuit breaker to close, before it is
+/// rejected.
 pub const CASSANDRA_PATIENCE_MS: u64 = 1_000;
-/// First wait before a session is tried again, milliseconds; doubles up to the maximum.
+/// Initial reconnect backoff in milliseconds. It doubles up to [`CASSANDRA_RECONNECT_MAX_MS`].
 pub const CASSANDRA_RECONNECT_MS: u64 = 100;
-/// Longest such wait, milliseconds.
+/// Maximum reconnect backoff, in milliseconds.
 pub const CASSANDRA_RECONNECT_MAX_MS: u64 = 2_000;
-/// How often the connection's silence is looked at, milliseconds.
+/// Milliseconds between checks of how long the session has been idle.
 pub const CASSANDRA_PULSE_MS: u64 = 200;
-/// After this long without an answer a sign of life is asked for, milliseconds.
+/// Milliseconds without a response after which a liveness probe is sent.
 pub const CASSANDRA_SILENCE_MS: u64 = 1_000;
-/// After this long without an answer, with the circuit open, a new session is made, milliseconds.
+/// Milliseconds without a response after which the session is replaced, if the circuit breaker is open.
 pub const CASSANDRA_RENEW_MS: u64 = 5_000;
-/// Faults in a row, without an answer between them, that open the circuit ...
+/// Consecutive failures that open the circuit breaker, once they span [`CASSANDRA_CIRCUIT_MS`].
 pub const CASSANDRA_CIRCUIT_FAULTS: u32 = 4;
-/// ... when the first of them is this old, milliseconds.
+/// Milliseconds for which requests must keep failing before the circuit breaker opens.
 pub const CASSANDRA_CIRCUIT_MS: u64 = 1_500;

@@ -1,40 +1,41 @@
-//! The limits of what people send each other beside words, each with its unit.
+//! Limits of file uploads, downloads and cleanup.
 
-/// Files that a session remembers, the latest: as many as a service may allow.
+/// The number of recent files that a session tracks. It is also the highest file count that a service may
+/// allow.
 pub const SESSION_FILES: usize = 200;
-/// Bytes of the largest file that a service may allow: 5 GiB.
+/// The highest file size limit that a service may set, in bytes.
 pub const FILE_BYTES_MAX: u64 = 5 << 30;
-/// Bytes of the largest file that is kept in the store itself, beside conversations: 10 MiB.
+/// Maximum bytes of a file that is kept in the conversation store instead of a directory or bucket.
 pub const STORED_FILE_BYTES: u64 = 10 << 20;
-/// Longest that a service may have files kept, milliseconds: ten years.
+/// The longest retention period of files that a service may set, in milliseconds: ten years.
 pub const FILE_KEEP_MAX: u64 = 3_660 * 86_400_000;
-/// Bytes that are written to a directory or to the store at once.
+/// Bytes per write to a directory or to the store.
 pub const FILE_PART: usize = 1 << 20;
-/// Bytes of a part in a bucket: S3 takes none that is smaller.
+/// Bytes per part of a multipart upload to a bucket, which is the minimum that S3 accepts.
 pub const BUCKET_PART: usize = 5 << 20;
-/// Bytes of a file by which its type is told.
+/// Bytes at the start of a file from which its type is detected.
 pub const FILE_HEAD: usize = 8 * 1024;
-/// Milliseconds without a byte after which an upload is given up.
+/// Milliseconds without data after which an upload is aborted.
 pub const UPLOAD_STALLED: u64 = 30_000;
-/// Milliseconds that an upload may take whatever its size, and bytes that it has to bring in each further one.
+/// Milliseconds that any upload may take. A longer one must keep up [`UPLOAD_PACE`].
 pub const UPLOAD_SLOW: u64 = 120_000;
-/// See [`UPLOAD_SLOW`]: four kilobytes a second, less than any phone has.
+/// Minimum upload rate in bytes per millisecond, well below that of a slow mobile connection.
 pub const UPLOAD_PACE: u64 = 4;
-/// Milliseconds that a file store may take for one thing.
+/// Timeout of one file store operation, in milliseconds.
 pub const FILES_WITHIN: u64 = 10_000;
-/// Milliseconds between two tries to write to a store that is busy or has not answered.
+/// Milliseconds between retries of a write to a busy or unresponsive store.
 pub const FILES_AGAIN: u64 = 100;
-/// Milliseconds that a scanner may take to judge a file once it has all of it.
+/// Timeout of a virus scan in milliseconds, counted from when the scanner has the whole file.
 pub const SCAN_WITHIN: u64 = 60_000;
-/// Milliseconds for which a link to a file is good.
+/// Lifetime of a download link, in milliseconds.
 pub const FILE_LINK: u64 = 300_000;
-/// Milliseconds after which it is looked whether anybody names a file whose upload had no certain end.
+/// Milliseconds after which an upload with an unknown outcome is deleted, unless an event refers to it.
 pub const FILE_ORPHANED: u64 = 86_400_000;
-/// Milliseconds between two sweeps.
+/// Milliseconds between sweeps, which delete orphaned and expired files.
 pub const SWEEP_EVERY: u64 = 3_600_000;
-/// Days back from today in which a sweep looks for files that are left: a cluster may have been off for as long.
+/// The number of past days that a sweep covers, in case the cluster was down for that long.
 pub const SWEEP_DAYS: u64 = 60;
-/// Milliseconds for which a node still listens to whoever sends a file that was refused: else they would not hear why.
+/// Milliseconds for which the body of a rejected upload is still read, so that the client receives the error.
 pub const REFUSED_LISTENS: u64 = 5_000;
-/// How often a conversation is told of a file whose bytes are all here.
+/// Attempts to add a completely uploaded file to its conversation.
 pub const NOTICE_TRIES: u32 = 4;

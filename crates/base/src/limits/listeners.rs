@@ -1,30 +1,31 @@
-//! Limits of a process's listeners: connections, heads of requests, and the end.
+//! Limits of the listeners: connections, request heads and shutdown.
 
-/// Connections that the system may hold before they are accepted.
+/// The listen backlog: connections that the kernel queues until they are accepted.
 pub const LISTEN_BACKLOG: i32 = 4_096;
-/// Longest TLS handshake, milliseconds.
+/// TLS handshake timeout, in milliseconds.
 pub const TLS_HANDSHAKE_MS: u64 = 10_000;
-/// How often certificate files are looked at, milliseconds.
+/// Milliseconds between checks of the certificate files for changes.
 pub const TLS_RELOAD_MS: u64 = 10_000;
-/// Longest wait for the head of a request, milliseconds; and for the next request where few places are left.
+/// Timeout for a request head, in milliseconds. It is also the idle timeout when a listener is nearly full.
 pub const REQUEST_HEAD_MS: u64 = 120_000;
-/// Longest wait for the next request on a connection, milliseconds. Longer than Google's balancers (10 minutes) and Envoy (an hour) keep
-/// one, so that it is theirs to close it.
+/// Idle timeout of a connection, in milliseconds. It exceeds those of Google's load balancers (10 minutes)
+/// and Envoy (one hour), so that the proxy closes the connection first.
 pub const KEEP_ALIVE_MS: u64 = 3_660_000;
-/// How often a connection is looked at for that, milliseconds.
+/// Milliseconds between checks of a connection's idle timeout.
 pub const KEEP_ALIVE_LOOK_MS: u64 = 30_000;
-/// One place in so many must be free for idle connections to be kept for longer than [`REQUEST_HEAD_MS`].
+/// [`KEEP_ALIVE_MS`] applies only while at least one in this many connection slots is free.
 pub const KEEP_ALIVE_FREE: usize = 10;
-/// Connections past a listener's bound that are told so at once, and waited for until they have heard it; others are told and closed.
+/// Connections over a listener's limit that are kept open until the client has received the rejection.
+/// Further ones are closed right after it is written.
 pub const TURNED_AWAY: usize = 128;
-/// How long one of them may take to hear it, milliseconds.
+/// Milliseconds for which a rejected connection is kept open.
 pub const TURNED_AWAY_MS: u64 = 1_000;
-/// Largest head of a request, bytes.
+/// Maximum bytes of a request head.
 pub const REQUEST_HEAD_BYTES: usize = 64 * 1024;
-/// Pause of a listener after an accept failed, milliseconds.
+/// Milliseconds that a listener pauses after a failed accept.
 pub const ACCEPT_PAUSE_MS: u64 = 50;
-/// Largest contact center configuration that is applied, bytes.
+/// Maximum bytes of a contact center configuration that is applied.
 pub const CENTER_BYTES: usize = 4 << 20;
-/// From the end of the shards to the cut of the connections that are still open, milliseconds: nothing is left to be
-/// answered, and clients resume elsewhere.
+/// Milliseconds from the shutdown of the shards until the remaining connections are closed. No request is
+/// pending by then, and clients resume on other nodes.
 pub const STOP_CUT_MS: u64 = 2_000;

@@ -1,8 +1,8 @@
-//! Bounds of what is masked.
+//! Limits of masking.
 
-/// Messages of a conversation of which the owner remembers what was hidden in them, for staff.
+/// Messages per conversation whose unmasked text the owner keeps in memory for staff.
 pub const ORIGINALS: usize = 32;
-/// Milliseconds for which it does.
+/// Milliseconds for which staff can see the unmasked text.
 pub const ORIGINAL_SHOWN: u64 = 900_000;
-/// Bytes of a pattern for what is masked.
+/// Maximum bytes of a custom masking pattern.
 pub const MASK_PATTERN_BYTES: usize = 4_096;

@@ -16,89 +16,88 @@ pub use masking::*;
 pub use recovery::*;
 pub use tools::*;
 
-// --- edge: what one connection, body, token or attempt may cost ---
-/// Largest body of a request and largest message on a WebSocket, bytes. A text of 32 KiB may be three times as large
-/// when its client escapes every character.
+// Connections, request bodies, tokens and sign-in attempts.
+/// Maximum bytes of a request body or WebSocket message. JSON escapes can triple the size of a 32 KiB text.
 pub const WIRE_BYTES: usize = 256 * 1024;
-/// Read buffer of one WebSocket, bytes: most messages of people fit, and it grows for those that do not. The default of
-/// 128 KiB would cost a gigabyte at 9,000 sockets.
+/// Initial bytes of a WebSocket's read buffer, which fit most messages. The library's default of 128 KiB
+/// would cost a gigabyte at 9,000 sockets.
 pub const SOCKET_READ_BYTES: usize = 1024;
-/// Bytes that a WebSocket gathers before it writes by itself; a flush writes the rest. Not allocated in advance.
+/// Bytes that a WebSocket buffers before it writes without a flush. They are not allocated in advance.
 pub const SOCKET_GATHER_BYTES: usize = 8 * 1024;
-/// Largest backlog of one WebSocket's writes, bytes.
+/// Maximum bytes of a WebSocket's unsent output.
 pub const SOCKET_WRITE_BYTES: usize = 1024 * 1024;
-/// Deliveries that wait for one connection; past that its client must resume. Must be larger than what
-/// `SessionRouter::attach` sends at once.
+/// Deliveries that may be queued for one connection; beyond that, its client must resume. It must exceed the
+/// number that `SessionRouter::attach` sends at once.
 pub const MAILBOX_PLACES: usize = 1024;
 /// Deliveries that are rendered before one flush.
 pub const FLUSH_EVERY: usize = 64;
-/// Unanswered requests of one WebSocket; past that it is not read.
+/// Pending requests per WebSocket. At this limit the server stops reading from it.
 pub const IN_FLIGHT: usize = 64;
-/// A session on a WebSocket in which nothing was said for so long leaves it to others to catch up first when its owner has
-/// changed, milliseconds.
+/// Idle milliseconds after which a session counts as quiet. After a change of owner, WebSockets resume their
+/// quiet sessions later, so that active ones recover first.
 pub const QUIET_AFTER: u64 = 15_000;
-/// Microseconds between two such sessions that catch up.
+/// Microseconds between the resumptions of two quiet sessions.
 pub const QUIET_EACH_US: u64 = 2_000;
-/// Their longest delay, in milliseconds.
+/// Maximum delay before a quiet session is resumed, in milliseconds.
 pub const QUIET_LONGEST: u64 = 3_000;
-/// Frames of one WebSocket that wait until their sessions have caught up; past that it is not read.
+/// Frames per WebSocket that may wait for their sessions to catch up. At this limit the server stops reading.
 pub const HELD_FRAMES: usize = 8;
 /// Sessions that one staff socket may watch.
 pub const WATCHES: usize = 256;
 /// The server pings a WebSocket this often, milliseconds.
 pub const PING_EVERY: u64 = 20_000;
-/// A WebSocket that nothing was heard from for this long is dead, milliseconds.
+/// Milliseconds without input after which a WebSocket is considered dead.
 pub const SILENT_AFTER: u64 = 45_000;
-/// A write that takes longer than this belongs to a reader that is too slow, milliseconds.
+/// Write timeout in milliseconds, after which the client is considered too slow.
 pub const WRITE_WITHIN: u64 = 10_000;
-/// How long a closing WebSocket waits for the other side's close, milliseconds.
+/// Milliseconds that a closing WebSocket waits for the client's close frame.
 pub const CLOSE_WITHIN: u64 = 2_000;
-/// How long a WebSocket that was told to resume elsewhere is served on before it is closed, milliseconds.
+/// Milliseconds for which a WebSocket is still served after its client was asked to resume on another node.
 pub const GOODBYE_WITHIN: u64 = 2_000;
-/// WebSockets are told so one after the other, this far apart, so that they do not all come to the next node at once, microseconds.
+/// Microseconds between two such notices, so that the clients do not all reconnect at once.
 pub const GOODBYE_APART: u64 = 5_000;
-/// They have all been told after this long, however many there are, milliseconds.
+/// Milliseconds within which all clients get that notice, regardless of their number.
 pub const GOODBYE_SPREAD_MAX: u64 = 4_000;
-/// How long requests may be on their way from clients that have just been told to go elsewhere, milliseconds.
+/// Milliseconds allowed for requests that were already in transit when their client was redirected.
 pub const ON_THE_WAY: u64 = 200;
-/// Frames that are not JSON of the protocol; past that the socket is closed.
+/// Malformed frames after which a WebSocket is closed.
 pub const MALFORMED_FRAMES: u32 = 16;
-/// Longest wait of a long poll, seconds, whatever was asked for: Envoy gives an answer 15 seconds unless told otherwise, Google's balancers 30,
-/// nginx and Amazon's 60.
+/// Maximum duration of a long poll, in seconds. The default response timeout is 15 seconds in Envoy, 30 in
+/// Google's load balancers, and 60 in nginx and Amazon's.
 pub const POLL_SECONDS: u64 = 14;
-/// Records of one page: the most, and the default.
+/// Maximum and default number of records per page.
 pub const PAGE_RECORDS: (usize, usize) = (500, 50);
-/// Life of a customer's token, milliseconds (7 days); a new one is given while the old one is good.
+/// Lifetime of a customer token in milliseconds. It can be renewed until it expires.
 pub const CUSTOMER_TOKEN: u64 = 7 * 24 * 3_600_000;
-/// Life of a staff token, milliseconds (12 hours).
+/// Lifetime of a staff token, in milliseconds.
 pub const STAFF_TOKEN: u64 = 12 * 3_600_000;
-/// Life of an invitation, milliseconds (24 hours).
+/// Lifetime of an invitation, in milliseconds.
 pub const INVITATION: u64 = 24 * 3_600_000;
-/// By how much the clock of a site that signs identities may differ from ours, seconds.
+/// Tolerated clock skew of a website that signs identities, in seconds.
 pub const IDENTITY_LEEWAY: f64 = 60.0;
-/// Largest token that is looked at, bytes.
+/// Maximum bytes of a token.
 pub const TOKEN_BYTES: usize = 1280;
-/// Wrong passwords: how many at once, and the milliseconds after which each is made up for.
+/// A rate limit for wrong passwords, as a token bucket.
 #[derive(Clone, Copy, Debug)]
 pub struct Failures {
-    /// See [`Failures`].
+    /// The burst size.
     pub at_once: u64,
-    /// See [`Failures`].
+    /// Milliseconds after which one more attempt is allowed.
     pub each_ms: u64,
 }
 /// Wrong passwords for one account from one address, or on one device that has signed in before.
 pub const FAILURES_OF_SOURCE: Failures = Failures { at_once: 10, each_ms: 3_000 };
-/// Wrong passwords for one account from all addresses together, devices that have signed in before left out.
+/// Wrong passwords for one account from all addresses, except from devices that have signed in before.
 pub const FAILURES_OF_AGENT: Failures = Failures { at_once: 300, each_ms: 3_000 };
 /// Wrong passwords for all accounts from one address, with the same exception.
 pub const FAILURES_OF_ADDRESS: Failures = Failures { at_once: 300, each_ms: 200 };
-/// Names, devices and addresses that are remembered of those who try; past that the idle ones are forgotten.
+/// Names, devices and addresses whose sign-in attempts are tracked. Beyond that, idle entries are dropped.
 pub const ATTEMPT_KEYS: usize = 10_000;
-/// Passwords that are verified at once; each takes 19 MiB for some 50 ms.
+/// Concurrent password verifications. Each takes 19 MiB for about 50 ms.
 pub const PASSWORDS_AT_ONCE: usize = 2;
-/// Sign-ins that may wait for a verifier: a whole shift that begins at once, some 20 seconds on two cores.
+/// Sign-ins that may wait for verification: enough for the start of a shift, about 20 seconds on two cores.
 pub const PASSWORDS_WAITING: usize = 2_000;
-/// Longest device name of staff, bytes.
+/// Maximum bytes of a staff device name.
 pub const DEVICE_BYTES: usize = 64;
 /// Shortest creation key of an anonymous customer, characters: 128 bits in base64.
 pub const CREATION_KEY_MIN: usize = 22;
@@ -106,11 +105,11 @@ pub const CREATION_KEY_MIN: usize = 22;
 pub const CREATION_KEY_MAX: usize = 128;
 // The embedded store.
 
-/// Free bytes of the file system below which new input is refused, so that closing and recording go on: 256 MiB.
+/// Free disk space below which new input is rejected, so that conversations can still be closed and archived.
 pub const STORE_RESERVE_BYTES: u64 = 256 << 20;
-/// Free space is asked for at most once in this many milliseconds.
+/// Minimum milliseconds between checks of the free disk space.
 pub const STORE_SPACE_CHECK_MS: u64 = 100;
-/// Milliseconds between two tries to go on after the file refused a write.
+/// Milliseconds between retries of a failed file write.
 pub const STORE_RETRY_MS: u64 = 100;
 /// Changes that may wait for a commit.
 pub const STORE_QUEUE_OPS: usize = 65_536;
@@ -120,91 +119,93 @@ pub const STORE_QUEUE_BYTES: usize = 64 << 20;
 pub const STORE_COMMIT_OPS: usize = 4_096;
 /// Bytes of changes in one commit: 4 MiB.
 pub const STORE_COMMIT_BYTES: usize = 4 << 20;
-/// Bytes of the log ahead of the database, in two halves: the work of a checkpoint is one, of a start after a kill both: 16 MiB.
+/// Bytes of the write-ahead log. A checkpoint flushes one half, and crash recovery replays at most both.
 pub const STORE_LOG_BYTES: usize = 16 << 20;
-/// Rows that one commit takes out of whole partitions, so that a long journal's end does not hold up the others.
+/// Rows that one commit removes for partition deletes, so that deleting a long journal delays no other write.
 pub const STORE_DELETE_ROWS_PER_COMMIT: usize = 2_000;
 /// Reads that may wait for a reader thread.
 pub const STORE_READ_QUEUE: usize = 16_384;
-/// Reads that one reader thread answers from one view of the store.
+/// Reads that a reader thread serves from one snapshot.
 pub const STORE_READS_PER_VIEW: usize = 64;
 /// Reader threads.
 pub const STORE_READ_THREADS: usize = 2;
-/// Rows in one page of a read, whatever was asked for.
+/// Maximum rows per page of a read, even if the caller requests more.
 pub const STORE_PAGE_ROWS: usize = 10_000;
-/// Default bytes of the file that the process keeps in memory. The operating system caches the rest.
+/// Default size of the database's page cache, in bytes. The operating system caches the rest of the file.
 pub const STORE_CACHE_BYTES: usize = 16 << 20;
 // Agents.
 
 /// Milliseconds after which a device that has no stream and sends nothing is signed out.
 pub const AGENT_ABSENT_AFTER: u64 = 60_000;
-/// Milliseconds from the opening of an agent's day to its end at the latest.
+/// Maximum length of an agent's working day, in milliseconds.
 pub const AGENT_DAY_MAX: u64 = 86_400_000;
-/// Milliseconds past an offer's deadline until its session is asked whether it still holds the reservation. Longer than the
-/// clocks of two nodes differ, so that a session which denies it has seen the deadline pass too.
+/// Milliseconds after an offer's deadline until the session is asked whether it still holds the reservation.
+/// It exceeds the clock skew between nodes, so that the deadline has passed for the session too.
 pub const AGENT_HOLDS_GRACE: u64 = 5_000;
-/// Milliseconds between two questions to a session whether it still uses a reservation that is engaged.
+/// Milliseconds between checks of whether a session still uses an accepted reservation.
 pub const AGENT_ENGAGED_CHECK: u64 = 600_000;
 /// Finished reservations that an agent's day remembers.
 pub const AGENT_PAST_MAX: usize = 256;
 /// Devices of one agent signed in at once.
 pub const AGENT_DEVICES_MAX: usize = 8;
-/// Devices of one agent whose last sign of life is kept.
+/// Devices per agent whose last activity is tracked.
 pub const AGENT_SEEN_MAX: usize = 32;
 /// Characters of a device's name and of a state's reason.
 pub const AGENT_NAME_MAX: usize = 64;
 /// Queues that one agent serves.
 pub const AGENT_QUEUES_MAX: usize = 256;
-/// Interactions at once of one agent.
+/// The highest capacity of an agent.
 pub const AGENT_CAPACITY_MAX: u32 = 1_000;
 /// The largest `resume_allowance` of an agent.
 pub const RESUME_ALLOWANCE_MAX: u32 = 100;
-/// Milliseconds that an offer may last.
+/// The longest offer timeout, in milliseconds.
 pub const OFFER_TIMEOUT_MAX: u64 = 3_600_000;
 
 // The matchmaker.
 /// Milliseconds that an unanswered proposal counts against an agent's capacity.
 pub const PROPOSAL_MAX: u64 = 5_000;
-/// Milliseconds that a session waits for somebody else before it is offered again to one who just declined.
+/// Milliseconds that a session waits for another agent before it is offered again to one who just declined.
 pub const AVOID_PAUSE: u64 = 2_000;
-/// Milliseconds that an agent who refused a proposal is left alone, unless they announce themselves before.
+/// Milliseconds for which an agent who rejected a proposal gets no other, unless their availability is
+/// announced again.
 pub const REFUSED_PAUSE: u64 = 1_000;
-/// Sessions that one matchmaker knows.
+/// Routing requests that the matchmaker tracks.
 pub const SEEKS_MAX: usize = 100_000;
 /// Agents that a session avoids.
 pub const AVOID_MAX: usize = 16;
-/// Proposals made at once; more follow at the next call.
+/// Proposals per matching round. The rest follow in the next round.
 pub const PROPOSALS_MAX: usize = 256;
-/// Skipped agents that the reasons of an offer name.
+/// Skipped agents that are listed in the explanation of an offer.
 pub const SKIPPED_MAX: usize = 8;
 
 // Configuration files.
 
 /// Bytes of one configuration file.
 pub const CONFIG_FILE_MAX: usize = 16 * 1024 * 1024;
-/// Problems reported of one set of files.
+/// Errors and warnings that are reported for one configuration.
 pub const PROBLEMS_MAX: usize = 100;
 /// Characters of a title, a nickname or a disposition code in the configuration.
 pub const TITLE_MAX: usize = 128;
-/// Bytes of a text that a service says.
+/// Bytes of a message that a service sends.
 pub const SAID_MAX: usize = 8 * 1024;
 /// Entries of one list in the configuration.
 pub const CONFIG_LIST_MAX: usize = 1_000;
 /// Sessions that may wait in one queue.
 pub const QUEUE_LIMIT_MAX: u32 = 100_000;
-/// Events per second and events at once that a service may allow one party.
+/// The highest rate and burst of events that a service may allow one party.
 pub const RATE_MAX: u32 = 1_000_000;
 /// Milliseconds of any duration in the configuration: 366 days.
 pub const CONFIG_DURATION_MAX: u64 = 366 * 86_400_000;
 // The shard's worker.
 
-/// Shards of a new cluster; stored at birth and fixed for its life.
+/// Shards of a new cluster. The number is stored at the bootstrap, and never changes.
 pub const SHARDS: u16 = 256;
 /// Messages that may wait for one shard's worker; beyond that, the router responds with `busy`.
 pub const SHARD_QUEUE: usize = 4_096;
-/// Messages that a worker takes in one turn before it looks and publishes.
+/// Messages that a worker handles in one turn, before it checks its fence and publishes.
 pub const SHARD_TURN: usize = 256;
-/// Inputs that may wait in one session for room in its window, its opening or its claim.
+/// Inputs per session that may wait for the journal to be opened or claimed, or for earlier events to be
+/// published.
 pub const SESSION_HELD: usize = 1_024;
 /// Events of a session that are kept in memory for readers who are nearly up to date.
 pub const RECENT_EVENTS: usize = 64;
@@ -212,169 +213,172 @@ pub const RECENT_EVENTS: usize = 64;
 pub const RECENT_BYTES: usize = 64 * 1024;
 /// Followers of one session.
 pub const SESSION_FOLLOWERS: usize = 256;
-/// Events between two checkpoints, half of what the design allows: an open session then holds the pages of 128 rows.
+/// Events between two checkpoints. An open session therefore keeps the buffers of at most this many rows.
 pub const CHECKPOINT_EVENTS: u64 = 128;
-/// Largest event as a row of the journal, bytes: the birth with all its userdata and contact, or one change of all userdata.
-/// A segment of events this large fits a partition of 100 MB.
+/// Maximum bytes of a stored event. The largest events are a creation with full userdata and contact data,
+/// and a change of all userdata. A segment of such events fits in a partition of 100 MB.
 pub const EVENT_BYTES: usize = 95 * 1024;
-/// Rows of a shard's active list that may have died where a takeover reads, unless twice as many live. Past that the rows that
-/// keep the reading from beginning above them are listed anew. Some milliseconds of reading; Cassandra warns at a thousand.
+/// Tombstones that a takeover may have to scan in a shard's active list, or twice the live rows if that is
+/// more. Beyond that, the oldest journals are relisted so that the list's mark (where reads start) can
+/// advance. Scanning this many takes a few milliseconds; Cassandra warns at 1,000.
 pub const LIST_TOMBSTONES: usize = 700;
-/// Died rows that a new mark must leave behind to be worth writing.
+/// The fewest tombstones that a new mark of the active list must skip to be worth writing.
 pub const LIST_MARK_EVERY: usize = 200;
-/// Lowest rows of the active list that are looked at for what keeps the mark back.
+/// Rows at the start of the active list that are considered for relisting.
 pub const LIST_AHEAD: usize = 16;
-/// Journals that are listed anew when one row dies.
+/// Journals that are relisted for each deleted row.
 pub const LIST_ANEW: usize = 2;
-/// Wake-ups that must have been dealt with for a new mark to be worth writing.
+/// The fewest handled wake-ups that a new mark of the wake-up list must skip to be worth writing.
 pub const WAKEUPS_MARK_EVERY: usize = 200;
-/// Milliseconds before closing time in which something was said to a customer in line, who then is not told of it as well.
+/// A queued customer gets no closing notice if the flow sent a message this many milliseconds before closing.
 pub const CLOSING_TOLD: u64 = 2_000;
-/// Milliseconds that two clocks may be apart and still say the same.
+/// Milliseconds by which two clocks may differ and still count as equal.
 pub const CLOCK_NEAR: u64 = 100;
-/// Milliseconds after which a system's clock that was set is believed.
+/// Milliseconds for which a step of the system clock must persist before it is adopted.
 pub const CLOCK_BELIEVED: u64 = 5_000;
-/// Milliseconds for which tokens do not feel that the clock was set forward.
+/// Milliseconds for which token expiry ignores a forward step of the clock.
 pub const CLOCK_PATIENCE: u64 = 7 * 86_400_000;
-/// Milliseconds by which a journal's own time may differ from the time of day when it leaves memory with a deadline ahead.
+/// Milliseconds by which a journal's clock may differ from the wall clock if it becomes dormant with a
+/// deadline pending. Wake-ups fire by the wall clock.
 pub const CLOCK_ASLEEP: u64 = 10_000;
-/// Milliseconds without use after which a session that waits for nothing leaves memory.
+/// Idle milliseconds after which a session becomes dormant, which unloads it from memory.
 pub const DORMANT_AFTER: u64 = 30_000;
-/// Milliseconds that a session must have until its next deadline to be worth leaving memory.
+/// A session becomes dormant only if its next deadline is at least this many milliseconds away.
 pub const DORMANT_AHEAD: u64 = 60_000;
-/// Milliseconds between two repeats of what another journal has not answered.
+/// Milliseconds between retries of an unanswered message to another journal.
 pub const REPEAT_AFTER: u64 = 1_000;
-/// Milliseconds until a write of unknown outcome is sent again; doubles up to the maximum.
+/// Initial backoff in milliseconds before a write with an unknown outcome is retried. It doubles each time.
 pub const REWRITE_AFTER: u64 = 50;
-/// The longest such wait, milliseconds.
+/// Maximum backoff of such a write, in milliseconds.
 pub const REWRITE_MAX: u64 = 2_000;
-/// Fence checks in flight at once, unless the node is told otherwise: with eight, an acknowledgement waits for a sixteenth of a fence check
-/// in the mean before its own begins, one slow look holds nobody up, and under full load they are one request in fifteen. Ten
-/// senders on three busy servers were answered in 8.4 to 9.5 ms, and in 11.0 to 13.5 ms with four.
+/// The default number of concurrent fence checks. With eight, an acknowledgement waits on average a sixteenth
+/// of a check's latency for its own check to start, and one slow check delays no others. Ten senders on three
+/// busy servers saw 8.4 to 9.5 ms, compared with 11.0 to 13.5 ms with four.
 pub const LOOKS_IN_FLIGHT: usize = 8;
-/// The most fence checks in flight at once that a node may be told.
+/// The highest configurable number of concurrent fence checks.
 pub const LOOKS_IN_FLIGHT_MAX: usize = 16;
-/// Most events of one page, and the default.
+/// Maximum and default number of events per page.
 pub const PAGE_EVENTS: usize = 500;
 /// Bytes in one page of a read: 1 MiB.
 pub const PAGE_BYTES: usize = 1 << 20;
 /// Milliseconds that the router waits for a response before it reports an unknown outcome.
 pub const REQUEST_WAIT: u64 = 10_000;
-/// Milliseconds until an owner that could not be reached is tried again, unless the map changes before; doubles with each try.
+/// Initial backoff in milliseconds before an unreachable owner is retried. A change of owner ends the wait.
 pub const OWNER_AGAIN: u64 = 20;
-/// How often it doubles: everybody who follows a dead owner's sessions waits so, and would else keep a machine from agreeing on
-/// the next owner.
+/// How many times that backoff doubles. Without backoff, the retries for all sessions of a dead owner would
+/// take the CPU time that is needed to assign the next one.
 pub const OWNER_AGAIN_DOUBLES: u32 = 4;
-/// Milliseconds that a call from another node waits for a worker that is about to begin.
+/// Milliseconds that a call from another node waits for a worker that is about to start.
 pub const OWNER_WAIT: u64 = 500;
-/// Times that an owner is asked again which knows less of a session than the asker: it may be one that was deposed.
+/// Retries of a request to an owner that has fewer events than the caller, and so may have been evicted.
 pub const STALE_TRIES: u32 = 50;
-/// Messages up a stream that may wait for their turn; a connection has fewer requests unanswered.
+/// Frames that may be queued on a stream to an owner. It exceeds a connection's limit of pending requests.
 pub const STREAM_FRAMES: usize = 256;
-/// Milliseconds after the end of a life in which a node joins again, or sends its clients to other nodes: nobody hears it.
+/// Milliseconds that an evicted node has to rejoin before it sends its clients to other nodes.
 pub const ADRIFT_AFTER: u64 = 1_000;
-/// Milliseconds between two looks at whether anybody is heard meanwhile.
+/// Milliseconds between checks, during that time, of whether the node still reaches a quorum.
 pub const ADRIFT_GLANCE: u64 = 50;
-/// Milliseconds between two signs of life of a node to an edge.
+/// Milliseconds between heartbeats from a node to an edge.
 pub const EDGE_BEAT: u64 = 250;
-/// Milliseconds without a sign of life after which an edge does not count on a node: three of them are missing.
+/// Milliseconds without a heartbeat after which an edge stops using a node: three missed heartbeats.
 pub const EDGE_SILENT: u64 = 800;
-/// Looks of a node, one each [`EDGE_BEAT`], that an edge is silent for until Kubernetes is told that it is lost: a second and a half.
+/// Ticks of [`EDGE_BEAT`] without a heartbeat after which an edge's pod is marked as not ready.
 pub const EDGE_GONE: u32 = 6;
-/// Looks until a node remembers a silent edge no more: a minute. Kubernetes has noticed by itself then.
+/// Ticks after which a silent edge is no longer tracked. By then, Kubernetes has noticed the failure itself.
 pub const EDGE_FORGOTTEN: u32 = 240;
-/// Milliseconds until an edge that hears nobody tries the addresses that it was told at its start again, and until a node whose
-/// feed ended at once is asked again.
+/// Milliseconds before an edge retries its seed addresses, or a node whose feed ended immediately.
 pub const EDGE_AGAIN: u64 = 200;
-/// Seconds between two lines of the log about what edges are denied; all is counted.
+/// Minimum seconds between log lines about denied edge requests. The metric counts all of them.
 pub const EDGE_DENIED_TOLD: u64 = 5;
-/// Milliseconds that a life of a node must last to count as one: after two shorter ones in a row it rests before the next.
+/// An incarnation that ends within this many milliseconds is short-lived. After two such incarnations in a
+/// row, a node backs off before it rejoins.
 pub const SHORT_LIFE: u64 = 10_000;
-/// Milliseconds of the first such rest; each next one is twice as long.
+/// Initial backoff before such a rejoin, in milliseconds. It doubles each time.
 pub const REST: u64 = 250;
-/// Milliseconds of the longest rest.
+/// Maximum backoff before a rejoin, in milliseconds.
 pub const REST_MAX: u64 = 10_000;
-/// Milliseconds in which the API server of Kubernetes has to answer.
+/// Timeout of a request to the Kubernetes API server, in milliseconds.
 pub const KUBERNETES_WITHIN: u64 = 2_000;
-/// Milliseconds until a join, or the end of a life, is proposed again.
+/// Milliseconds before a proposal to join, or to end an incarnation, is retried.
 pub const JOIN_AGAIN: u64 = 200;
-/// Milliseconds after a change of owners in which what was said to others is said once more, for new owners begin meanwhile.
+/// Milliseconds after a change of owners until pending messages are sent once more, to reach workers that
+/// have started meanwhile.
 pub const MOVED_AGAIN: u64 = 300;
-/// Shards that a node hands over at once; the others of a bounded movement wait until the next owner has read the journals of it.
+/// Shards that a node hands over concurrently. The next one waits until the new owner has read the journals.
 pub const HANDED_OVER_AT_ONCE: usize = 1;
-/// Milliseconds that a node which hands a shard over waits for the next owner to have read its journals.
+/// Milliseconds that a handover waits for the new owner to read the shard's journals.
 pub const RECOVERED_WITHIN: u64 = 1_000;
-/// Milliseconds that a drill may set a node's clock wrong, either way.
+/// The largest clock shift that a drill may inject, in milliseconds in either direction.
 pub const DRILL_AHEAD_MS: u64 = 60_000;
-/// Milliseconds for which a drill may harm a node.
+/// The longest fault that a drill may inject, in milliseconds.
 pub const DRILL_MS: u64 = 60_000;
-/// Milliseconds by which a drill may slow down each request to the store.
+/// The longest delay that a drill may add to each store request, in milliseconds.
 pub const DRILL_SLOW_MS: u64 = 5_000;
-/// Milliseconds after which a request is given up that a drill keeps without an answer.
+/// Milliseconds after which a store request fails while a drill simulates an unresponsive store.
 pub const DRILL_SILENCE_MS: u64 = 2_000;
-/// Milliseconds until a node ends, or stands still, after it has said that it will.
+/// Milliseconds from a node's response to a drill until it exits or freezes.
 pub const DRILL_SOON_MS: u64 = 100;
-/// How often a node that a drill has drained tries to serve again, [`DRILL_SOON_MS`] apart.
+/// Attempts, [`DRILL_SOON_MS`] apart, to undrain a node that a drill has drained.
 pub const DRILL_UNDRAIN_TRIES: usize = 600;
-/// How long `holdfast drill` keeps something broken that ends by itself.
+/// The duration of a temporary fault of `holdfast drill`.
 pub const DRILL_LASTS: std::time::Duration = std::time::Duration::from_secs(10);
-/// How long it waits for a node's answer.
+/// The timeout of a drill's request to a node.
 pub const DRILL_ANSWER_WAIT: std::time::Duration = std::time::Duration::from_secs(3);
-/// How often it tells nodes that it is still at work, so that they keep other drills away.
+/// How often a drill renews its lock on the nodes, which keeps other drills out.
 pub const DRILL_HOLD_EVERY: std::time::Duration = std::time::Duration::from_secs(20);
-/// How long its canaries may take until they talk.
+/// The time within which a drill's canary conversations must start.
 pub const DRILL_WARM_UP: std::time::Duration = std::time::Duration::from_secs(60);
-/// Connections of its flood.
+/// Connections that a drill's flood opens.
 pub const DRILL_FLOOD: usize = 1_000;
-/// Seconds that it looks back on to see whether people suffer, and the sends that must be in them to tell.
+/// Seconds of recent traffic from which a drill decides whether it is affecting real customers.
 pub const DRILL_GUARD_SECONDS: usize = 10;
-/// See [`DRILL_GUARD_SECONDS`].
+/// The fewest sends in [`DRILL_GUARD_SECONDS`] that allow such a decision.
 pub const DRILL_GUARD_LEAST: f64 = 50.0;
-/// Milliseconds that a worker may take to finish what is in flight before its shard is given away.
+/// Milliseconds that a worker has to finish its pending writes before its shard is handed over.
 pub const HAND_OVER: u64 = 1_000;
-/// Milliseconds that a node which has given everything away takes to say so.
+/// Milliseconds that a node without shards waits for each step of leaving the cluster.
 pub const FAREWELL: u64 = 2_000;
-/// Milliseconds until a proposal whose outcome is not known is proposed anew.
+/// Timeout of a proposal in milliseconds. Its outcome is then unknown, and it is retried.
 pub const PROPOSE_WITHIN: u64 = 5_000;
-/// Milliseconds until a pipe of the agreement on the map is tried again to a node that could not be reached.
+/// Milliseconds before a Raft connection to an unreachable node is retried.
 pub const PIPE_AGAIN: u64 = 40;
-/// Milliseconds that a try to join takes.
+/// Timeout of a join attempt, in milliseconds.
 pub const JOIN_WITHIN: u64 = 10_000;
-/// By how much that grows at most while one founder after the other does not finish.
+/// The largest factor by which that timeout grows after unfinished bootstraps.
 pub const FOUNDERS_WAITED_FOR: u32 = 6;
-/// Milliseconds that the founding of a cluster takes.
+/// Timeout of a cluster's bootstrap, in milliseconds.
 pub const FOUND_WITHIN: u64 = 30_000;
-/// Takeovers and hand-overs that a node remembers for its operators.
+/// Takeovers and handovers that a node keeps for the cluster report.
 pub const CHRONICLE: usize = 64;
-/// Milliseconds without another shard after which a hand-over is over, and the next one counts as another.
+/// Shards that move within this many milliseconds of each other are reported as one handover.
 pub const CHRONICLE_QUIET: u64 = 2_000;
-/// Milliseconds after which a takeover is logged although nothing was acknowledged after it: perhaps nobody sends.
+/// Milliseconds after which a takeover is logged even without an acknowledgement, as on an idle cluster.
 pub const CHRONICLE_WAIT: u64 = 10_000;
-/// Milliseconds that an operator's change of the cluster may take before its outcome is said to be unknown.
+/// Timeout of an operator's change to the cluster, in milliseconds. Its outcome is then reported as unknown.
 pub const OPERATE_WITHIN: u64 = 15_000;
-/// How often `cluster drain` looks whether the node has shards left.
+/// How often `cluster drain` checks whether the node still has shards.
 pub const DRAIN_GLANCE: std::time::Duration = std::time::Duration::from_millis(250);
-/// Messages down a stream that wait for the link.
+/// Messages from an owner that may be queued on a stream for the peer link.
 pub const LANE_DOWNS: usize = 64;
-/// Milliseconds between two questions to the matchmaker of another node about all queues.
+/// Milliseconds between polls of the queue figures from a matchmaker on another node.
 pub const BOARD_EVERY: u64 = 500;
-/// Milliseconds between two looks for a newer configuration.
+/// Milliseconds between polls for a newer configuration.
 pub const CENTER_EVERY: u64 = 500;
-/// Milliseconds between two repeats of what the matchmaker was told.
+/// Milliseconds after which a journal repeats its announcements to the matchmaker.
 pub const ANNOUNCE_AFTER: u64 = 5_000;
-/// Questions to other journals that one journal remembers having asked.
+/// Messages to other journals that a journal tracks for retries before it drops the old entries.
 pub const ASKED_MAX: usize = 512;
-/// Bytes in one slice of a read that goes on until the end: 4 MiB.
+/// Bytes per page when a whole partition is read.
 pub const STORE_PAGE_BYTES: usize = 4 << 20;
 /// Records in one page of a list.
 pub const RECORDS_PAGE: usize = 500;
-/// Months back that a list of records looks without a start of its own.
+/// Months that a record list covers if the query has no start time.
 pub const RECORDS_MONTHS: usize = 120;
-/// Index rows that one page of a list may look at.
+/// Index rows that may be scanned for one page of a record list.
 pub const RECORDS_LOOKED: usize = 5_000;
-/// Longest wait for the workers to end, milliseconds.
+/// Milliseconds that a shutdown waits for the workers to stop.
 pub const STOP_MAX: u64 = 60_000;
-/// Milliseconds until something overdue is tried again.
+/// Milliseconds before an overdue timer is retried.
 pub const OVERDUE_AGAIN: u64 = 10;
 /// Wake-ups read at once.
 pub const WAKEUPS_PAGE: usize = 64;
@@ -382,9 +386,10 @@ pub const WAKEUPS_PAGE: usize = 64;
 
 /// Bytes of a message's text, of a note, of a custom notice's name and data together, and of a typing preview.
 pub const TEXT_BYTES: usize = 32 * 1024;
-/// How long a party is believed to type that has not said that it stopped, milliseconds.
+/// Milliseconds after which a typing indicator expires.
 pub const TYPING_LASTS: u64 = 10_000;
-/// How long a customer who reads by page counts as connected afterwards, milliseconds: pages that nobody looks at ask every half a minute.
+/// Milliseconds for which a polling customer counts as connected after a poll. Background tabs poll every 30
+/// seconds.
 pub const BETWEEN_POLLS: u64 = 30_000;
 /// Characters of a nickname.
 pub const NICK_CHARS: usize = 128;
@@ -398,50 +403,50 @@ pub const DATA_KEY_BYTES: usize = 128;
 pub const CONTACT_KEYS: usize = 32;
 /// Bytes of all contact keys and values together.
 pub const CONTACT_BYTES: usize = 8 * 1024;
-/// Parties that are in a session at once and came by a join; the flow and an accepting agent are never refused.
+/// Parties that may be in a session at once. The limit rejects joins, but never the flow or an accepting
+/// agent.
 pub const PARTIES: usize = 32;
-/// Ended stays that a session remembers, for their right to read; and agents named in a record's head.
+/// Former parties that a session keeps for their read access. It also limits the agents in a record's head.
 pub const PAST_PARTIES: usize = 64;
-/// Ended reservations that a session remembers, so that an old copy of the question is denied and not offered again.
+/// Ended reservations that a session keeps, so that a delayed duplicate is rejected instead of offered again.
 pub const ENDED_RESERVATIONS: usize = 16;
 /// Agents who declined and are asked last during the same wait.
 pub const AVOIDED_AGENTS: usize = 4;
-/// Events per second of one customer or member of staff in one session, in the long run, unless the service says otherwise.
+/// The default sustained rate of events of one customer or staff member in a session.
 pub const PARTY_EVENTS_PER_SECOND: u32 = 20;
-/// Events at once of one customer or member of staff in one session, unless the service says otherwise.
+/// The default burst of events of one customer or staff member in a session.
 pub const PARTY_EVENTS_BURST: u32 = 60;
 /// Bytes of a pushed URL.
 pub const URL_BYTES: usize = 2 * 1024;
 /// Characters of a name: a file's, a custom notice's, a media type, a disposition, a reason.
 pub const NAME_CHARS: usize = 255;
-/// Milliseconds that a stop past `post_max` waits for agents' journals to answer.
+/// Milliseconds after `post_max` that a stopping session waits for the responses of agents' journals.
 pub const STOP_GRACE: u64 = 60_000;
-/// Events that one decision makes at most; past it a rule of the machine feeds on itself.
+/// Maximum events of one decision. More would mean that the state machine is looping.
 pub const DECISION_EVENTS: usize = 256;
-// --- schema and Cassandra ---
-/// How long the lease of a schema runner holds without a sign of life, seconds; longer than one statement may take.
+// Schema migrations and Cassandra.
+/// Seconds after which a schema runner's lease expires unless it is renewed. It outlasts any one statement.
 pub const SCHEMA_LEASE_SECONDS: u32 = 90;
-/// How long a schema runner waits for somebody else's lease.
+/// How long a schema runner waits for another runner's lease.
 pub const SCHEMA_PATIENCE: std::time::Duration = std::time::Duration::from_secs(300);
-/// Pause of a schema runner between two looks at somebody else's lease, milliseconds.
+/// Milliseconds between polls of another runner's lease.
 pub const SCHEMA_PAUSE_MS: u64 = 500;
-/// How long a server may take to hear of a table that another one has made, before its refusal counts.
+/// How long errors are retried after a table is created, because other servers may not know it yet.
 pub const SCHEMA_HEARD: std::time::Duration = std::time::Duration::from_secs(10);
-/// Longest wait for one statement that changes the schema.
+/// The timeout of one schema change.
 pub const SCHEMA_STATEMENT: std::time::Duration = std::time::Duration::from_secs(60);
 const _: () =
     assert!(SCHEMA_STATEMENT.as_secs() < SCHEMA_LEASE_SECONDS as u64, "a lease outlives a statement");
-/// How often a node on Cassandra looks for its own fence while nothing else makes it look: a node that was deposed while
-/// idle must not stay ready for long. Milliseconds.
+/// Milliseconds between the fence checks of an idle node on Cassandra, so that it soon notices an eviction.
 pub const IDLE_LOOK_MS: u64 = 250;
-/// Milliseconds without an answer of the store after which a node asks the others whether it answers them.
+/// Milliseconds without a response from the store after which a node asks its peers whether they reach it.
 pub const STORE_SILENT: u64 = 400;
-/// Milliseconds that the store may take to answer somebody who was asked so.
+/// Timeout of the store request with which a peer answers that question, in milliseconds.
 pub const STORE_ASKED: u64 = 300;
-/// Milliseconds that a silent store has for a node after it was heard to answer another one.
+/// Milliseconds that a node keeps waiting for the store after a peer has reported reaching it.
 pub const STORE_TURN: u64 = 200;
-/// Milliseconds that a node has to reach a store that was away for everybody and answers others again: more than the longest wait
-/// before a session with it is tried again.
+/// Milliseconds that a node has to reconnect once the store recovers from a cluster-wide outage. It exceeds
+/// the maximum reconnect backoff.
 pub const STORE_RETURNS: u64 = 3_000;
-/// First and longest pause between two tries to start on a store that does not answer, milliseconds.
+/// Initial and maximum backoff in milliseconds while startup waits for the store.
 pub const START_AGAIN_MS: (u64, u64) = (250, 5_000);

@@ -1,27 +1,31 @@
-//! The limits of what a takeover brings with it and nobody asks for, each with its unit.
+//! Limits of recovery: the background reads that open the journals of a shard after it changes its owner.
 
-/// Lists and journals of them that a node reads at once after shards have changed hands, for each of its processors and however
-/// many shards those are. Whoever asks for a session is not among them and waits for none of them: the fewer there are, the sooner
-/// it is answered. On two processors 16 in all made those who said something wait twice as long as 4, and were
-/// done a sixth sooner; 4 made them wait half as long again as 2, where three servers of the store shared the processors.
+/// Concurrent recovery reads per CPU, across all shards of a node. A client's request opens its session
+/// without waiting for them, and is served sooner the fewer there are. On two CPUs, a total of 16 instead of
+/// 4 finished recovery a sixth sooner but doubled the senders' wait. With three Cassandra servers on the same
+/// CPUs, 4 instead of 2 made that wait 50% longer.
 pub const RECOVERIES: usize = 1;
-/// The fewest in all, and the most while each only waits for a store that is far away: it serves other nodes, too.
+/// Bounds of a node's concurrent recovery reads. The upper one is reached when the store's latency is high,
+/// and leaves it capacity for other nodes.
 pub const RECOVERIES_IN_ALL: std::ops::RangeInclusive<usize> = 2..=64;
-/// The fewest in all while nobody asks the node for anything: there is nobody who would wait for them, and what is read together
-/// costs the store less. Alerts and offers of a dead node were 0.43 s late instead of 0.88 on three servers, the latest of each of six rounds.
+/// The fewest concurrent recovery reads while the node has no client requests that they could delay. Combined
+/// reads cost the store less: on three servers, this cut the worst delay of a dead node's alerts and offers
+/// from 0.88 s to 0.43 s.
 pub const RECOVERIES_UNASKED: usize = 16;
-/// Milliseconds after a request in which there are few.
+/// Milliseconds after a client request for which [`RECOVERIES_UNASKED`] does not apply.
 pub const ASKED_WITHIN: u64 = 500;
-/// How many times as long as the quickest opening another may take before there are fewer turns: something stands in its way.
+/// A recovery read that takes this multiple of the fastest one indicates contention, and lowers the
+/// concurrency.
 pub const RECOVERY_SLOWED: u64 = 2;
-/// So many quick openings in a row make room for one more at once.
+/// Consecutive fast reads that raise the concurrency by one.
 pub const RECOVERY_EARNED: u32 = 4;
-/// The most milliseconds for which a permit rests after a slow read, so that senders get the CPUs and the store.
+/// The longest pause of a permit after a slow read, in milliseconds. It leaves the CPUs and the store to
+/// senders.
 pub const RECOVERY_REST: u64 = 100;
-/// Journals that a node reads once more at the same time, because the store gave no answer: it may have too much to do, and would
-/// be given all of it again. As many as travel in one request.
+/// Concurrent retries of failed journal reads, as many as fit in one request. The store may be overloaded, so
+/// they must not all be retried at once.
 pub const READ_AGAIN_AT_ONCE: usize = 16;
-/// Marks of lists that a node reads at once after shards have changed hands.
+/// Concurrent reads of the marks of shards' lists, which tell where to start reading each list.
 pub const MARKS_AT_ONCE: usize = 16;
-/// Milliseconds from the reading of a shard's list until it is looked for sleepers that are due.
+/// Milliseconds from reading a shard's active list until the first check for due wake-ups.
 pub const SLEEPERS_AFTER: u64 = 500;

@@ -1,48 +1,49 @@
-//! The limits of load runs, histories and their checks, each with its unit.
+//! Limits of load runs, of the histories that they record, and of the checker.
 
 use super::{QUIET_AFTER, QUIET_LONGEST};
 
-/// Bytes that an actor of a load run buffers before they go to the history's thread.
+/// Bytes that a load client buffers before it passes them to the thread that writes the history.
 pub const HISTORY_ACTOR_BUFFER_BYTES: usize = 16 * 1024;
-/// Buffers on their way to the history's thread; past it actors wait.
+/// Buffers that may be queued for that thread. Beyond that, the clients wait.
 pub const HISTORY_BUFFERS_IN_FLIGHT: usize = 1_024;
-/// Longest line of a history or corpus, bytes; a 32 KiB text with every character escaped stays below.
+/// Maximum bytes of a line in a history or corpus. A 32 KiB text fits even if every character is escaped.
 pub const HISTORY_LINE_BYTES_MAX: u64 = 1024 * 1024;
-/// Findings that a check prints of each kind; the counts stay exact.
+/// Findings of each kind that a check prints. All of them are counted.
 pub const CHECK_FINDINGS_SHOWN_MAX: usize = 5;
-/// Conversations that a corpus is read for.
+/// The most conversations that are read from a corpus.
 pub const CORPUS_CONVERSATIONS_MAX: usize = 1_000_000;
-/// Longest wait of a load client for a connection that carries something: TCP, and the first answer on it.
+/// A load client's timeout for connecting and receiving the first response.
 pub const LOAD_CONNECT_WAIT: std::time::Duration = std::time::Duration::from_secs(1);
-/// Longest wait of a load client for an answer; past it the connection counts as lost and the request is repeated.
+/// A load client's response timeout. After it, the client reconnects and retries the request.
 pub const LOAD_ANSWER_WAIT: std::time::Duration = std::time::Duration::from_secs(15);
-/// Wait before a load client repeats what was refused for now; half of it at least.
+/// The delay before a load client retries after a temporary error. Jitter shortens it by up to half.
 pub const LOAD_REPEAT_WAIT: std::time::Duration = std::time::Duration::from_millis(200);
-/// Wait of a load client before it connects again, the first time; doubled up to [`LOAD_RECONNECT_WAIT_MAX`].
+/// A load client's initial reconnect backoff. It doubles up to [`LOAD_RECONNECT_WAIT_MAX`].
 pub const LOAD_RECONNECT_WAIT: std::time::Duration = std::time::Duration::from_millis(50);
-/// Longest wait of a load client before it connects again.
+/// A load client's maximum reconnect backoff.
 pub const LOAD_RECONNECT_WAIT_MAX: std::time::Duration = std::time::Duration::from_millis(500);
-/// A load client in whose conversation nothing has happened for so long leaves it to others to come back first, as sockets do.
+/// The idle time after which a load client delays its reconnect, so that active conversations resume first.
 pub const LOAD_QUIET: std::time::Duration = std::time::Duration::from_millis(QUIET_AFTER);
-/// Longest time for which it does.
+/// The longest such delay.
 pub const LOAD_LEISURE: std::time::Duration = std::time::Duration::from_millis(QUIET_LONGEST);
-/// How often a load client looks for what no frame tells it.
+/// How often a load client polls for conditions that no frame announces.
 pub const LOAD_GLANCE: std::time::Duration = std::time::Duration::from_millis(50);
-/// The silence after which a load customer without a WebSocket, or in a quiet conversation, sends a ping.
+/// The idle time after which a load customer without a WebSocket, or in a quiet conversation, sends a ping.
 pub const LOAD_SILENCE: std::time::Duration = std::time::Duration::from_secs(5);
-/// The longest wait of a load client for a new session, before it asks the next node.
+/// A load client's timeout for creating a session. After it, the client tries the next node.
 pub const LOAD_CREATE_WAIT: std::time::Duration = std::time::Duration::from_secs(3);
-/// Longest wait for the end of a conversation, and for a transcript to be read back.
+/// The timeout for the end of a conversation, and for reading back its transcript.
 pub const LOAD_END_WAIT: std::time::Duration = std::time::Duration::from_secs(30);
 /// Incoming frames that wait for a customer without a WebSocket.
 pub const LOAD_INBOX_FRAMES: usize = 256;
-/// In every how many conversations of a load run an agent says something to colleagues only.
+/// An agent sends a staff-only message in one of this many conversations of a load run.
 pub const LOAD_ASIDE_EVERY: usize = 3;
-/// How often a load run asks nodes who owns what.
+/// How often a load run polls the nodes for shard ownership.
 pub const LOAD_OWNERS_EVERY: std::time::Duration = std::time::Duration::from_millis(500);
-/// Lines of a history among which a check looks for those that show a finding, and how often it tries to do without some.
+/// The most lines, and the most attempts, with which a check shrinks a history to a minimal example of a
+/// finding.
 pub const CHECK_SHRINK: (usize, usize) = (20_000, 5_000);
-/// Transcripts read back at once.
+/// Transcripts that are read back concurrently.
 pub const LOAD_READ_BACK_AT_ONCE: usize = 16;
-/// How late a slot of an open loop may be taken; past it the slot is let go.
+/// How late a scheduled send of an open-loop run may be before it is skipped.
 pub const LOAD_SLOT_LATE: std::time::Duration = std::time::Duration::from_secs(1);

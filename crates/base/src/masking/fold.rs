@@ -1,12 +1,13 @@
-//! The text as rules read it: digits of every script and full-width forms are ASCII, kinds of spaces, dashes and dots are one of
-//! each, invisible characters are gone. Each place knows where it came from, so that only what a rule hits is changed.
+//! Normalizes (*folds*) a text for the masking rules. Digits of every script and full-width forms become
+//! ASCII, the variants of spaces, dashes and dots are unified, and invisible characters are removed. Offsets
+//! map back to the original, so that masking changes only what a rule matched.
 
 use std::borrow::Cow;
 use std::ops::Range;
 
 use super::escapes::Reading;
 
-/// Where the digit zero of each script stands; the nine that follow are the other digits. In order.
+/// The code point of each script's digit zero, in ascending order. The other nine digits follow it.
 const ZEROS: [u32; 77] = [
     0x30, 0x660, 0x6f0, 0x7c0, 0x966, 0x9e6, 0xa66, 0xae6, 0xb66, 0xbe6, 0xc66, 0xce6, 0xd66, 0xde6, 0xe50,
     0xed0, 0xf20, 0x1040, 0x1090, 0x17e0, 0x1810, 0x1946, 0x19d0, 0x1a80, 0x1a90, 0x1b50, 0x1bb0, 0x1c40,
@@ -31,12 +32,12 @@ pub(super) fn digit(c: char) -> Option<u8> {
 /// contain them too.
 pub(super) const DASH_LETTERS: [char; 4] = ['\u{30fc}', '\u{ff70}', '\u{3161}', '\u{640}'];
 
-/// What rules read instead of this character; `None` is passed over.
+/// The normalized form of a character; `None` if it is ignored.
 fn folded(c: char) -> Option<char> {
     match c {
         '\u{b}' | '\u{c}' => Some('\n'),
         _ if c.is_ascii() => Some(c),
-        // Soft hyphen, joiners, marks of direction, variation selectors, the frame of a keycap, the byte order mark.
+        // Soft hyphen, joiners, direction marks, variation selectors, the keycap and the byte order mark.
         '\u{ad}'
         | '\u{34f}'
         | '\u{61c}'
@@ -57,7 +58,7 @@ fn folded(c: char) -> Option<char> {
     }
 }
 
-/// A text as rules read it.
+/// A normalized text, with the offsets of the original.
 #[derive(Debug)]
 pub(super) struct Folded<'a> {
     pub(super) text: Cow<'a, str>,

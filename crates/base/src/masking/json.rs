@@ -175,7 +175,7 @@ impl Masks {
     /// Matches of custom patterns that include JSON syntax, such as `"pin":\d+`, in order and not
     /// overlapping.
     fn spanning_hits(&self, text: &str) -> Vec<Hit> {
-        if !self.has_own() {
+        if !self.has_custom() {
             return Vec::new();
         }
         let mut hits = self.hits(text, Reading::Literal, "");
@@ -194,6 +194,6 @@ impl Masks {
 
 fn hide_whole(value: &str, rule: usize) -> Masked<'static> {
     let mut shown = String::new();
-    Cover::Stars { leaves: 0 }.put(value, Reading::Literal, &mut shown);
+    Cover::Stars { visible_digits: 0 }.put(value, Reading::Literal, &mut shown);
     Masked { text: Cow::Owned(shown), hits: vec![rule], live: None }
 }

@@ -8,7 +8,7 @@
 //! | `json` | mask the values and keys of JSON and keep it valid |
 //! | `numbers`, `labels` | split a text into groups of digits; read the words before them |
 //! | `builtin` | cards, IBANs, phone numbers, national IDs |
-//! | `own` | custom patterns and email addresses |
+//! | `patterns` | custom patterns and email addresses |
 //!
 //! A number that is spread over several messages is not found.
 
@@ -34,17 +34,16 @@ pub use json::is_json;
 use numbers::Scan;
 pub use patterns::{BadPattern, Pattern};
 
-/// What stands for a character that is hidden.
+/// Replaces each masked character.
 const HIDDEN: char = '*';
-/// Digits of a card that stay readable.
-const CARD_LEAVES: usize = 4;
-/// Fewer digits than this are no number that a rule knows.
+/// Trailing digits of a card that stay readable.
+const CARD_VISIBLE_DIGITS: usize = 4;
+/// No built-in rule matches a number with fewer digits.
 const FEWEST_DIGITS: usize = 5;
 
 /// The rules that a service has when its configuration names none.
 pub const DEFAULT: [&str; 2] = ["card", "iban"];
 
-/// One rule.
 #[derive(Clone, Debug)]
 enum Rule {
     Card,
@@ -52,32 +51,32 @@ enum Rule {
     Email,
     Phone,
     National(&'static National),
-    Own(patterns::Compiled),
+    Custom(patterns::Compiled),
 }
 
-/// A rule by its name.
+/// A rule with its configured name.
 #[derive(Clone, Debug)]
 struct Named {
     name: String,
     rule: Rule,
-    /// Whether staff who are in the conversation may see for a while what it hides.
+    /// Whether staff in the conversation may briefly see the unmasked match.
     live: bool,
 }
 
-/// What a service hides.
+/// The masking rules of a service.
 #[derive(Clone, Debug, Default)]
 pub struct Masks {
     rules: Vec<Named>,
 }
 
-/// A text in which everything is hidden that the rules hit.
+/// The result of masking a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Masked<'a> {
-    /// The text.
+    /// The text with every match masked.
     pub text: Cow<'a, str>,
-    /// For each place that was hidden the position of its rule among the service's, in order of the text.
+    /// The index of the rule behind each match, in the order of the text.
     pub hits: Vec<usize>,
-    /// What staff in the conversation may see of it for a while, if that is more.
+    /// The text that staff in the conversation may briefly see, if it reveals more than `text`.
     pub live: Option<String>,
 }
 
@@ -106,14 +105,14 @@ impl Keys {
     }
 }
 
-/// How a hit is hidden.
+/// How a match is masked.
 #[derive(Clone, Debug)]
 enum Cover {
-    /// Letters and digits, all but so many of the last digits.
-    Stars { leaves: usize },
-    /// All of it, by a word.
+    /// Stars replace its letters and digits, except for the last `visible_digits` digits.
+    Stars { visible_digits: usize },
+    /// This text replaces the whole match.
     Word(String),
-    /// Not at all, whatever other rules say.
+    /// It stays unchanged, even if other rules match too.
     Keep,
 }
 
@@ -131,18 +130,18 @@ pub fn decoded_characters(text: &str) -> impl Iterator<Item = (Range<usize>, cha
     Reading::Decoded.characters(text)
 }
 
-/// Whether there is a rule of this name without one's own pattern.
+/// Whether a built-in rule has this name.
 #[must_use]
 pub fn is_known(name: &str) -> bool {
-    known(name).is_some()
+    builtin_rule(name).is_some()
 }
 
-/// The names of all rules that need no pattern.
+/// The names of all built-in rules.
 pub fn known_names() -> impl Iterator<Item = &'static str> {
     ["card", "iban", "email", "phone"].into_iter().chain(national::ALL.iter().map(|national| national.name))
 }
 
-fn known(name: &str) -> Option<Rule> {
+fn builtin_rule(name: &str) -> Option<Rule> {
     match name {
         "card" => Some(Rule::Card),
         "iban" => Some(Rule::Iban),
@@ -153,8 +152,8 @@ fn known(name: &str) -> Option<Rule> {
 }
 
 impl Masks {
-    /// The rules of these names; `own` finds one's own patterns. What is neither, or no pattern that can be used, is passed over: the
-    /// configuration was [checked](Pattern::check).
+    /// The rules with these names; `own` looks up custom patterns. Unknown names and invalid patterns are
+    /// ignored, because the configuration has already been [checked](Pattern::check).
     #[must_use]
     pub fn new<'p>(
         names: impl IntoIterator<Item = &'p str>,
@@ -162,14 +161,14 @@ impl Masks {
     ) -> Self {
         let named = |name: &'p str| {
             let own = own(name);
-            let compiled = || own.and_then(|own| patterns::Compiled::new(own).ok()).map(Rule::Own);
-            let rule = known(name).or_else(compiled)?;
+            let compiled = || own.and_then(|own| patterns::Compiled::new(own).ok()).map(Rule::Custom);
+            let rule = builtin_rule(name).or_else(compiled)?;
             Some(Named { name: name.to_owned(), rule, live: own.is_some_and(|own| own.live) })
         };
         Self { rules: names.into_iter().filter_map(named).collect() }
     }
 
-    /// Whether nothing is hidden.
+    /// Whether there are no rules.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.rules.is_empty()
@@ -179,13 +178,13 @@ impl Masks {
     #[doc(hidden)]
     pub fn is_same(&self, other: &Self) -> bool {
         let is_same = |(a, b): (&Named, &Named)| match (&a.rule, &b.rule) {
-            (Rule::Own(a), Rule::Own(b)) => a == b,
+            (Rule::Custom(a), Rule::Custom(b)) => a == b,
             _ => a.name == b.name,
         };
         self.rules.len() == other.rules.len() && self.rules.iter().zip(&other.rules).all(is_same)
     }
 
-    /// The name of a rule that hit.
+    /// The name of the rule with an index from [`Masked::hits`].
     #[must_use]
     pub fn name(&self, rule: usize) -> &str {
         self.rules.get(rule).map_or("", |rule| &rule.name)
@@ -205,7 +204,7 @@ impl Masks {
 
     fn hide_nested<'a>(&self, text: &'a str, key: &str, depth: usize) -> Masked<'a> {
         let may_match = || may_hold_a_number(text) || text.contains(['@', '\u{ff20}', '%', '\\']);
-        if self.rules.is_empty() || !(self.has_own() || may_match()) {
+        if self.rules.is_empty() || !(self.has_custom() || may_match()) {
             return Masked::unchanged(text);
         }
         if depth < json::NESTING
@@ -213,7 +212,7 @@ impl Masks {
         {
             return self.hide_json(text, &tokens, depth);
         }
-        let hits = self.joined_hits(text, key);
+        let hits = self.merged_hits(text, key);
         if hits.is_empty() {
             return Masked::unchanged(text);
         }
@@ -224,7 +223,8 @@ impl Masks {
         Masked { text: Cow::Owned(shown), hits: hits.iter().map(|hit| hit.rule).collect(), live }
     }
 
-    /// What is being typed. Half a number is not yet one, so no digit is shown where a rule may look for numbers.
+    /// Masks a typing preview. The rules cannot recognize an incomplete number, so every digit is masked if
+    /// any rule could match a number.
     #[must_use]
     pub fn hide_unfinished<'a>(&self, text: &'a str) -> Cow<'a, str> {
         let shown = self.hide(text).text;
@@ -238,19 +238,19 @@ impl Masks {
     /// Where the rules match a text that is not JSON, in order.
     #[must_use]
     pub fn matches(&self, text: &str) -> Vec<Range<usize>> {
-        self.joined_hits(text, "").into_iter().map(|hit| hit.place).collect()
+        self.merged_hits(text, "").into_iter().map(|hit| hit.place).collect()
     }
 
-    fn joined_hits(&self, text: &str, key: &str) -> Vec<Hit> {
+    fn merged_hits(&self, text: &str, key: &str) -> Vec<Hit> {
         let mut hits = self.hits(text, Reading::Literal, key);
         if escapes::has_escapes(text) {
             hits.extend(self.hits(text, Reading::Decoded, key));
         }
-        joined(hits, |rule| self.rules[rule].live)
+        merge_hits(hits, |rule| self.rules[rule].live)
     }
 
-    fn has_own(&self) -> bool {
-        self.rules.iter().any(|named| matches!(named.rule, Rule::Own(_)))
+    fn has_custom(&self) -> bool {
+        self.rules.iter().any(|named| matches!(named.rule, Rule::Custom(_)))
     }
 
     fn hits(&self, text: &str, reading: Reading, key: &str) -> Vec<Hit> {
@@ -273,34 +273,34 @@ impl Rule {
             Self::Iban => iban::find(scan),
             Self::Phone => phone::find(scan),
             Self::National(one) => {
-                numbers::find((scan.text, scan.pieces), one.made, one.length..one.length + 1, one.is_it)
+                numbers::find(scan.text, scan.pieces, one.made, one.length..one.length + 1, one.is_valid)
             }
             Self::Email => patterns::addresses(scan.text),
-            Self::Own(pattern) => pattern.find(scan.text),
+            Self::Custom(pattern) => pattern.find(scan.text),
         }
     }
 
     fn cover(&self) -> Cover {
         match self {
-            Self::Card => Cover::Stars { leaves: CARD_LEAVES },
-            Self::Own(pattern) => pattern.cover(),
-            Self::Iban | Self::Email | Self::Phone | Self::National(_) => Cover::Stars { leaves: 0 },
+            Self::Card => Cover::Stars { visible_digits: CARD_VISIBLE_DIGITS },
+            Self::Custom(pattern) => pattern.cover(),
+            Self::Iban | Self::Email | Self::Phone | Self::National(_) => Cover::Stars { visible_digits: 0 },
         }
     }
 }
 
 impl Cover {
     fn put(&self, hit: &str, reading: Reading, shown: &mut String) {
-        let leaves = match self {
+        let visible_digits = match self {
             Self::Word(word) => return shown.push_str(word),
             Self::Keep => return shown.push_str(hit),
-            Self::Stars { leaves } => *leaves,
+            Self::Stars { visible_digits } => *visible_digits,
         };
         let mut digits_left = reading.characters(hit).filter(|(_, c)| fold::digit(*c).is_some()).count();
         for (place, c) in reading.characters(hit) {
             let is_digit = fold::digit(c).is_some();
             let stays = if is_digit {
-                digits_left <= leaves
+                digits_left <= visible_digits
             } else {
                 !c.is_alphanumeric() || fold::DASH_LETTERS.contains(&c)
             };
@@ -310,7 +310,7 @@ impl Cover {
     }
 }
 
-/// The text with these places hidden.
+/// The text with these matches masked.
 fn covered<'h>(text: &str, hits: impl Iterator<Item = &'h Hit>) -> String {
     let mut shown = String::with_capacity(text.len());
     let mut upto = 0;
@@ -323,9 +323,9 @@ fn covered<'h>(text: &str, hits: impl Iterator<Item = &'h Hit>) -> String {
     shown
 }
 
-/// Hits in the order of the text, none over another: what an exception touches is not hidden, and hits that overlap are one.
-fn joined(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
-    let meet = |a: &Range<usize>, b: &Range<usize>| a.start < b.end && b.start < a.end;
+/// Sorts the matches, drops those that overlap an exception, and merges those that overlap each other.
+fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
+    let overlap = |a: &Range<usize>, b: &Range<usize>| a.start < b.end && b.start < a.end;
     // Of two matches at one place, the decoded one keeps the escapes intact.
     hits.sort_by_key(|hit| (hit.place.start, hit.rule, hit.reading == Reading::Literal));
     let mut kept: Vec<Range<usize>> = Vec::new();
@@ -336,25 +336,25 @@ fn joined(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
     }
     hits.retain(|hit| {
         let nearest = kept.get(kept.partition_point(|place| place.end <= hit.place.start));
-        !nearest.is_some_and(|place| meet(place, &hit.place))
+        !nearest.is_some_and(|place| overlap(place, &hit.place))
     });
-    let mut apart: Vec<Hit> = Vec::new();
+    let mut merged: Vec<Hit> = Vec::new();
     for hit in hits {
-        match apart.last_mut().filter(|last| meet(&last.place, &hit.place)) {
+        match merged.last_mut().filter(|last| overlap(&last.place, &hit.place)) {
             Some(last) if last.place.end < hit.place.end => {
                 last.place.end = hit.place.end;
-                last.cover = Cover::Stars { leaves: 0 };
+                last.cover = Cover::Stars { visible_digits: 0 };
                 last.rule = if live(last.rule) { hit.rule } else { last.rule };
             }
-            // What one of them hides for good is not shown to staff either.
+            // Staff may see a merged match only if all of its rules allow that.
             Some(last) => last.rule = if live(last.rule) { hit.rule } else { last.rule },
-            None => apart.push(hit),
+            None => merged.push(hit),
         }
     }
-    apart
+    merged
 }
 
-/// Whether there are enough digits for any rule, after one pass over the bytes of a text without foreign ones.
+/// Whether the text has enough digits for any rule. An ASCII text needs no decoding.
 fn may_hold_a_number(text: &str) -> bool {
     let digits = text.bytes().filter(u8::is_ascii_digit).count();
     digits >= FEWEST_DIGITS

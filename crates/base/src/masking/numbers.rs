@@ -1,5 +1,5 @@
-//! Numbers as people write them: pieces of digits and letters with one separator between them. Whatever looks for a number is given whole
-//! pieces that stand together, never a part of one.
+//! Splits a text into *pieces* (runs of digits or letters) and classifies the gaps between them. Rules match
+//! sequences of whole adjacent pieces, never a part of a piece.
 
 use std::ops::Range;
 
@@ -14,7 +14,7 @@ pub(super) struct Piece {
     pub(super) before: Gap,
 }
 
-/// What stands between a piece and the one before it.
+/// What separates a piece from the previous one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Gap {
     /// Nothing: `DE` and `89` of `DE89`.
@@ -25,14 +25,14 @@ pub(super) enum Gap {
     Line,
     /// Punctuation that usually separates list items, such as a comma. Only cards may contain it.
     Mark,
-    /// Anything else, or the beginning.
+    /// Anything else, or the start of the text.
     Text,
 }
 
-/// What a number consists of.
+/// The characters that a number consists of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Made {
-    /// Digits; letters may stand right beside it.
+    /// Only digits. The number may be directly adjacent to letters.
     OfDigits,
     /// Digits and letters.
     OfBoth,
@@ -67,7 +67,8 @@ fn is_emphasis(gap: &str) -> bool {
 }
 
 fn gap(text: &str) -> Gap {
-    let (between, symbol) = (text.as_bytes(), text.trim_matches(' '));
+    let between = text.as_bytes();
+    let symbol = text.trim_matches(' ');
     if between.len() > GAP_BYTES {
         return Gap::Text;
     }
@@ -127,7 +128,7 @@ impl<'a> Scan<'a> {
         self.pieces[first].place.start..self.pieces[last].place.end
     }
 
-    /// What the words before a piece call it.
+    /// The label in the words before a piece, such as "order" or "card".
     pub(super) fn label(&self, at: usize) -> Label {
         match Label::before(&self.text[..self.pieces[at].place.start]) {
             Label::None if at == 0 => Label::before(self.key),
@@ -141,19 +142,21 @@ pub(super) fn has_form(pieces: &[Piece], form: &[usize]) -> bool {
     pieces.iter().map(|piece| piece.place.len()).eq(form.iter().copied())
 }
 
-/// The places of all numbers that `is_it` takes. It is given the digits and letters (large ones) of pieces that stand together and have one of
-/// these lengths, and the pieces; of several that begin at one place the longest counts.
+/// The ranges of all numbers that have one of these lengths and pass `is_valid`. It receives the digits and
+/// uppercased letters of adjacent pieces, and those pieces. Of several numbers with the same start, the
+/// longest wins.
 pub(super) fn find(
-    (text, pieces): (&str, &[Piece]),
+    text: &str,
+    pieces: &[Piece],
     made: Made,
     lengths: Range<usize>,
-    is_it: impl Fn(&[u8], &[Piece]) -> bool,
+    is_valid: impl Fn(&[u8], &[Piece]) -> bool,
 ) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut first = 0;
     let mut characters = Vec::with_capacity(lengths.end);
     while first < pieces.len() {
-        let end = longest((text, &pieces[first..]), made, &lengths, &is_it, &mut characters);
+        let end = longest(text, &pieces[first..], made, &lengths, &is_valid, &mut characters);
         if let Some(end) = end {
             found.push(pieces[first].place.start..pieces[first + end].place.end);
         }
@@ -162,12 +165,13 @@ pub(super) fn find(
     found
 }
 
-/// The last piece of the longest number that begins with the first.
+/// The index of the last piece of the longest number that starts at `pieces[0]`.
 fn longest(
-    (text, pieces): (&str, &[Piece]),
+    text: &str,
+    pieces: &[Piece],
     made: Made,
     lengths: &Range<usize>,
-    is_it: impl Fn(&[u8], &[Piece]) -> bool,
+    is_valid: impl Fn(&[u8], &[Piece]) -> bool,
     characters: &mut Vec<u8>,
 ) -> Option<usize> {
     if made == Made::OfBoth && pieces[0].before == Gap::Joined {
@@ -176,14 +180,14 @@ fn longest(
     characters.clear();
     let mut last = None;
     for (at, piece) in pieces.iter().enumerate() {
-        let goes_on = at == 0 || !matches!(piece.before, Gap::Text | Gap::Mark);
+        let is_adjacent = at == 0 || !matches!(piece.before, Gap::Text | Gap::Mark);
         let fits = characters.len() + piece.place.len() < lengths.end;
-        if !goes_on || !fits || (made == Made::OfDigits && !piece.is_digits) {
+        if !is_adjacent || !fits || (made == Made::OfDigits && !piece.is_digits) {
             break;
         }
         characters.extend(text.as_bytes()[piece.place.clone()].iter().map(u8::to_ascii_uppercase));
         let ends = made == Made::OfDigits || pieces.get(at + 1).is_none_or(|next| next.before != Gap::Joined);
-        if ends && lengths.contains(&characters.len()) && is_it(characters, &pieces[..=at]) {
+        if ends && lengths.contains(&characters.len()) && is_valid(characters, &pieces[..=at]) {
             last = Some(at);
         }
     }

@@ -87,7 +87,7 @@ impl Compiled {
         match (&self.replace, self.keep) {
             (_, true) => Cover::Keep,
             (Some(replacement), false) => Cover::Word(replacement.clone()),
-            (None, false) => Cover::Stars { leaves: 0 },
+            (None, false) => Cover::Stars { visible_digits: 0 },
         }
     }
 }

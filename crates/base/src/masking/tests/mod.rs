@@ -1,4 +1,4 @@
-//! What is hidden, and what is not.
+//! Examples of what each rule masks, and what it leaves unchanged.
 
 use proptest::prelude::*;
 
@@ -35,7 +35,7 @@ fn cards_keep_their_last_four_digits() {
 }
 
 #[test]
-fn digits_of_every_script_and_hidden_characters_hide_nothing() {
+fn cards_are_found_in_any_script_and_despite_invisible_characters() {
     hides("card", "٤١١١ ١١١١ ١١١١ ١١١١", "**** **** **** ١١١١");
     hides("card", "４１１１　１１１１　１１１１　１１１１", "****　****　****　１１１１");
     hides("card", "४१११११११११११११११", "************११११");
@@ -92,7 +92,7 @@ fn cards_are_found_however_they_are_grouped() {
 }
 
 #[test]
-fn numbers_with_a_form_of_their_own_are_not_cards() {
+fn numbers_in_other_known_formats_are_not_cards() {
     for text in [
         "I am away 26.06.2026 - 17.06.2027",
         "call +49 30 55871263 / 0171 2819980",
@@ -144,7 +144,7 @@ fn phone_numbers_are_found_beside_other_numbers() {
 }
 
 #[test]
-fn accounts_are_hidden_whole() {
+fn ibans_are_masked_completely() {
     hides("iban", "IBAN: DE89 3704 0044 0532 0130 00!", "IBAN: **** **** **** **** **** **!");
     hides("iban", "to gb29nwbk60161331926819 please", "to ********************** please");
     hides("iban", "IBANDE89370400440532013000BIC", "IBAN**********************BIC");
@@ -155,7 +155,7 @@ fn accounts_are_hidden_whole() {
 }
 
 #[test]
-fn national_numbers_are_known_by_their_check_digits() {
+fn national_ids_are_recognized_by_their_check_digits() {
     for (rule, number, shown) in [
         ("id-de", "86 095 742 719", "** *** *** ***"),
         ("id-es", "12345678Z", "*********"),
@@ -188,7 +188,7 @@ fn national_numbers_are_known_by_their_check_digits() {
 }
 
 #[test]
-fn addresses_and_telephones() {
+fn email_addresses_and_phone_numbers_are_masked() {
     hides("email", "write to jürgen.groß@post.example.com.", "write to ******.****@****.*******.***.");
     hides("email", "我的邮箱是ann@example.com谢谢", "我的邮箱是***@*******.***谢谢");
     hides("email", "пишите на анна2@почта.рф!", "пишите на *****@*****.**!");
@@ -198,7 +198,7 @@ fn addresses_and_telephones() {
 }
 
 #[test]
-fn ones_own_patterns_replace_keep_and_are_refused() {
+fn custom_patterns_replace_or_exempt_matches_and_are_validated() {
     let own = |pattern: &str, replace: Option<&str>, keep| Pattern {
         pattern: pattern.into(),
         replace: replace.map(str::to_owned),
@@ -224,7 +224,7 @@ fn ones_own_patterns_replace_keep_and_are_refused() {
 }
 
 #[test]
-fn what_staff_may_see_for_a_while_shows_nothing_else() {
+fn the_staff_view_reveals_only_matches_of_live_rules() {
     let live = Pattern { live: true, ..Pattern::default() };
     let masks = Masks::new(["card", "iban"], |name| (name == "iban").then_some(&live));
     let masked = masks.hide("from DE89370400440532013000, not 4111111111111111");
@@ -234,7 +234,7 @@ fn what_staff_may_see_for_a_while_shows_nothing_else() {
 }
 
 #[test]
-fn half_a_number_is_not_shown_while_it_is_typed() {
+fn a_typing_preview_masks_incomplete_numbers() {
     let masks = masks(&DEFAULT);
     assert_eq!(masks.hide_unfinished("my card is 4111 11"), "my card is **** **");
     assert_eq!(masks.hide_unfinished("my card is"), "my card is");
@@ -251,7 +251,7 @@ fn every_decimal_digit_is_known() {
 
 proptest! {
     #[test]
-    fn what_is_no_digit_or_letter_of_a_hit_stays(text in "(\\PC|[0-9 ]{1,6}){0,40}") {
+    fn masking_only_replaces_characters_with_stars(text in "(\\PC|[0-9 ]{1,6}){0,40}") {
         prop_assume!(!is_json(&text) && !escapes::has_escapes(&text));
         let masked = masks(&["card", "iban", "phone", "id-nl"]).hide(&text);
         prop_assert_eq!(masked.text.chars().count(), text.chars().count());
