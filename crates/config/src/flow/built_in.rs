@@ -1,4 +1,4 @@
-//! The flow that every service has, as data: `greet → queue → agent → post-process → stop`. Never acts.
+//! The steps of the built-in flow: `greet → queue → agent → post-process → stop`.
 
 use crate::flow::Kind;
 
@@ -10,23 +10,22 @@ const STEPS: [(&str, Kind); 5] = [
     ("stop", Kind::Stop),
 ];
 
-/// What the step of this name does; `None` for a step of a later release.
+/// The kind of the step with this name; `None` for a step of a later release.
 pub(super) fn kind(step: &str) -> Option<Kind> {
     STEPS.iter().find(|(name, _)| *name == step).map(|(_, kind)| *kind)
 }
 
-/// Where it begins.
 pub(super) fn first() -> Option<&'static str> {
     STEPS.first().map(|(name, _)| *name)
 }
 
-/// What comes after the step.
+/// The name of the step that follows this one.
 pub(super) fn after(step: &str) -> Option<&'static str> {
     let at = STEPS.iter().position(|(name, _)| *name == step)?;
     STEPS.get(at + 1).map(|(name, _)| *name)
 }
 
-/// The step that does this.
+/// The name of the step of this kind.
 pub(super) fn named(kind: Kind) -> Option<&'static str> {
     STEPS.iter().find(|(_, of)| *of == kind).map(|(name, _)| *name)
 }

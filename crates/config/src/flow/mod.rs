@@ -1,9 +1,11 @@
-//! The workflow of a service, pure: where an interaction stands and what comes next. It sees facts and never a session;
-//! whoever owns the session turns its commands into events. Its position is made of such events, so that a takeover
-//! goes on at the step that it was in. One command at a time: a command whose events are lost is simply given again.
+//! The built-in flow, as a pure function from the current step and some facts to the next command.
 //!
-//! Here is the flow that every service has. One of one's own ([`crate::center::flow`]) is carried out by the session itself, for its
-//! conditions and texts see the conversation.
+//! The session turns each command into events. Those events also record the flow's position, so a new owner
+//! continues at the same step. There is one command at a time, and if its events are lost, the same command
+//! is returned again.
+//!
+//! The session runs custom flows ([`crate::center::flow`]) itself, because their conditions and templates
+//! read the conversation.
 
 mod built_in;
 #[cfg(test)]
@@ -11,37 +13,37 @@ mod tests;
 
 use crate::center::{AtClosing, Queue, Service, ServiceText};
 
-/// Where the flow stands.
+/// The flow's position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct At<'a> {
     /// The step's name.
     pub step: &'a str,
-    /// Entered, and not left yet.
+    /// Whether the step has been entered and has not ended.
     pub begun: bool,
-    /// The flow has said something in it.
+    /// Whether the flow has sent a message in this step.
     pub said: bool,
 }
 
-/// What is so in the session.
+/// The state of the session, as far as the flow needs it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Facts {
     /// Whether the chat is open.
     pub online: bool,
     /// Whether a customer is in it.
     pub customer: bool,
-    /// Whether it waits in a queue, offered or not.
+    /// Whether it is in a queue, with or without an open offer.
     pub queued: bool,
-    /// Whether an agent is asked right now.
+    /// Whether an offer to an agent is open.
     pub offered: bool,
-    /// Whether the flow has said something since the service closed.
+    /// Whether the flow has sent a message since the service closed.
     pub told: bool,
-    /// Whether it has waited before: then it is not turned away again.
+    /// Whether it was queued before, in which case a full queue does not reject it.
     pub resumed: bool,
-    /// Whether somebody openly serves.
+    /// Whether an agent whom the customer can see is in the chat.
     pub served: bool,
-    /// Whether it is an agent's work.
+    /// Whether it is assigned to an agent.
     pub assigned: bool,
-    /// Whether every agent's journal has answered.
+    /// Whether the agents' journals have confirmed all pending commands.
     pub settled: bool,
     /// Whether the customer was told that the reply comes later.
     pub deferred: bool,
@@ -49,20 +51,20 @@ pub struct Facts {
     pub needs_message: bool,
 }
 
-/// What is so outside.
+/// The configuration and the state of the queue.
 #[derive(Clone, Copy, Debug)]
 pub struct World<'a> {
     /// The service.
     pub service: &'a Service,
     /// Its queue.
     pub queue: &'a Queue,
-    /// Within opening hours.
+    /// Whether the service is within its opening hours.
     pub open: bool,
-    /// Somebody is signed in for the queue.
+    /// Whether an agent of the queue is signed in.
     pub staffed: bool,
-    /// How many others wait.
+    /// The number of other conversations in the queue.
     pub waiting: u32,
-    /// The queue was taken out of the configuration, and no other has taken its place.
+    /// Whether the queue was removed from the configuration without a replacement.
     pub gone: bool,
     /// The service takes a message when nobody can reply soon.
     pub takes_messages: bool,
@@ -75,26 +77,25 @@ pub enum Command<'a> {
     Begin(&'a str),
     /// Leave the step with a result.
     Done(&'static str),
-    /// Tell the customer.
+    /// Send this text to the customer.
     Say(ServiceText),
     /// Tell the customer that the service is closed and will reply later.
     PromiseReply,
     /// Wait for an agent.
     Queue {
-        /// In which queue.
         queue: &'a str,
-        /// Larger is served first.
+        /// Higher is served first.
         priority: i32,
     },
     /// End the chat.
     Close,
-    /// Say so, and end the chat.
+    /// Send this text, and end the chat.
     LetGo(ServiceText),
     /// End the interaction.
     Stop,
 }
 
-/// What a step does. The flow itself is data: names and kinds in order.
+/// What a step does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
     Greet,
@@ -104,7 +105,7 @@ enum Kind {
     Stop,
 }
 
-/// The next command; `None` waits for something to change.
+/// The next command, or `None` if the flow is waiting.
 #[must_use]
 pub fn next<'a>(at: Option<At<'_>>, facts: Facts, world: &World<'a>) -> Option<Command<'a>> {
     let kind = at.and_then(|at| built_in::kind(at.step));
@@ -133,16 +134,16 @@ pub fn at_closing(facts: Facts, world: &World<'_>) -> Option<Command<'static>> {
     if world.open || facts.deferred {
         return None;
     }
-    let tells = |text| facts.queued && !facts.told && has_text(text, world);
+    let should_notify = |text| facts.queued && !facts.told && has_text(text, world);
     if world.service.asynchronous.enabled {
-        return tells(ServiceText::Closed).then_some(Command::PromiseReply);
+        return should_notify(ServiceText::Closed).then_some(Command::PromiseReply);
     }
     match world.service.at_closing {
         // An open offer may still be accepted.
         AtClosing::Close => {
             (!facts.offered && (facts.queued || facts.resumed)).then_some(Command::LetGo(ServiceText::Closed))
         }
-        AtClosing::Serve => tells(ServiceText::Closing).then_some(Command::Say(ServiceText::Closing)),
+        AtClosing::Serve => should_notify(ServiceText::Closing).then_some(Command::Say(ServiceText::Closing)),
     }
 }
 
@@ -154,7 +155,7 @@ fn online<'a>(
 ) -> Option<Command<'a>> {
     let Some(at) = at else { return built_in::first().map(Command::Begin) };
     if !at.begun {
-        // An agent's step that ended while the customer is here means that the customer needs another agent.
+        // If the agent step ends while the customer is present, the customer needs another agent.
         let after =
             if kind == Some(Kind::Agent) { built_in::named(Kind::Queue) } else { built_in::after(at.step) };
         return after.map(Command::Begin);
@@ -201,12 +202,12 @@ fn queue<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Option<Command<'a>>
     if !facts.resumed && !is_async && world.waiting >= world.queue.limit {
         return Some(say_once(at, ServiceText::Full, world).unwrap_or(Command::Close));
     }
-    let told = match (world.staffed, facts.resumed) {
+    let notice = match (world.staffed, facts.resumed) {
         (false, _) => say_once(at, ServiceText::Nobody, world),
         (true, true) => say_once(at, ServiceText::Again, world),
         (true, false) => None,
     };
-    Some(told.unwrap_or(enter))
+    Some(notice.unwrap_or(enter))
 }
 
 fn offline(at: Option<At<'_>>, kind: Option<Kind>, facts: Facts) -> Option<Command<'static>> {

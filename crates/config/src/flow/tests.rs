@@ -1,4 +1,4 @@
-//! The built-in flow, driven by hand: position and facts in, commands out.
+//! Tests the command that the built-in flow returns for each position and set of facts.
 
 use super::*;
 
@@ -86,7 +86,7 @@ fn waits_for_a_customer() {
 }
 
 #[test]
-fn says_closed_and_closes() {
+fn outside_opening_hours_it_sends_a_notice_and_closes() {
     let (service, queue) = parts();
     world(
         &service,
@@ -101,7 +101,7 @@ fn says_closed_and_closes() {
 }
 
 #[test]
-fn says_full_and_closes_but_never_turns_away_who_has_waited() {
+fn a_full_queue_rejects_only_customers_who_were_not_queued_before() {
     let (service, queue) = parts();
     world(
         &service,
@@ -119,7 +119,7 @@ fn says_full_and_closes_but_never_turns_away_who_has_waited() {
 }
 
 #[test]
-fn says_nobody_and_queues_all_the_same() {
+fn an_unstaffed_queue_sends_a_notice_and_still_queues() {
     let (service, queue) = parts();
     world(
         &service,
@@ -148,7 +148,7 @@ fn queues_again_when_the_agent_is_gone() {
 }
 
 #[test]
-fn stops_when_the_work_is_done_and_answered() {
+fn stops_after_wrap_up_is_done_and_confirmed() {
     let (service, queue) = parts();
     world(
         &service,

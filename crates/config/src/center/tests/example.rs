@@ -1,4 +1,4 @@
-//! The example that people start from: it parses, and its demo passwords are the ones it names.
+//! The example configuration parses, and its password hashes match the documented demo password.
 
 use argon2::password_hash::PasswordVerifier as _;
 use argon2::password_hash::phc::PasswordHash;

@@ -1,4 +1,4 @@
-//! Flows in the file: mistakes are found before they are used.
+//! Tests of parsing and validating custom flows.
 
 use super::*;
 
@@ -11,7 +11,7 @@ fn wrong(flow: &str, expected: &str) {
 }
 
 #[test]
-fn both_ways_to_write_one_are_the_same() {
+fn both_syntaxes_of_a_flow_are_equivalent() {
     let short = good(&format!(
         "{BASE}[flow]\nf = [{{ step = \"a\", say = \"Hi\" }}, {{ step = \"b\", queue = \"q\" }}]\n"
     ));
@@ -53,7 +53,7 @@ fn invalid_templates_and_conditions() {
 }
 
 #[test]
-fn a_step_does_one_thing() {
+fn a_step_has_only_one_action() {
     wrong("[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nqueue = \"q\"\n", "cannot be combined with `say`");
     wrong(
         "[[flow.f]]\nstep = \"a\"\n",

@@ -75,7 +75,7 @@ burst = 1000001
 }
 
 #[test]
-fn an_agent_with_everything_wrong_and_no_secret_repeated() {
+fn every_error_of_an_agent_is_reported_without_its_secret() {
     let text = "[agent.ann]\nnick = \"\"\nroles = [\"agnet\"]\npassword_hash = \"hunter2\"\npassword = \"hunter2\"\n";
     let found = mistakes(text);
     assert!(!found.contains("hunter2"));
@@ -132,7 +132,7 @@ fn an_invalid_form_is_rejected() {
             "[unit.u]\ntitle = \"U\"\n[queue.q]\nunit = \"u\"\n[service.s]\nunit = \"u\"\nqueue = \"q\"\nfields = {fields}\n"
         )
     };
-    for (wrong, said) in [
+    for (wrong, expected_text) in [
         ("[{ label = \"Order\" }]", "service.s.fields.1.name: is missing"),
         ("[{ name = \"a\" }, { name = \"a\" }]", "service.s.fields.2.name: must be a unique name"),
         ("[{ name = \"a\", kind = \"chioce\" }]", "did you mean `choice`?"),
@@ -141,6 +141,6 @@ fn an_invalid_form_is_rejected() {
         ("\"order\"", "must be a list of at most 30 tables"),
     ] {
         let found = mistakes(&form(wrong));
-        assert!(found.contains(said), "{wrong}: {found}");
+        assert!(found.contains(expected_text), "{wrong}: {found}");
     }
 }

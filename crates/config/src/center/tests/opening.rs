@@ -1,4 +1,4 @@
-//! Opening hours: weekdays, holidays, nights, and the two days a year on which the clock jumps.
+//! Opening hours: weekdays, holidays, overnight ranges and daylight saving time.
 
 use super::super::Hours;
 use super::good;
@@ -15,7 +15,7 @@ fn at(text: &str) -> Time {
 }
 
 #[test]
-fn open_from_the_first_minute_and_closed_from_the_last() {
+fn a_range_includes_its_start_and_excludes_its_end() {
     let hours = hours("\"mon-fri 09:00-17:30\"", "");
     for (moment, open) in [
         ("2026-06-01T08:59:59+02:00", false),
@@ -37,7 +37,7 @@ fn the_next_opening_skips_weekends_and_holidays() {
 }
 
 #[test]
-fn a_night_goes_over_midnight_and_a_week_goes_around() {
+fn ranges_wrap_around_midnight_and_the_end_of_the_week() {
     let night = hours("\"sun 22:00-02:00\"", "");
     assert!(night.is_open(at("2026-06-08T01:59:00+02:00")), "Monday morning");
     assert!(!night.is_open(at("2026-06-08T02:00:00+02:00")));
@@ -47,7 +47,7 @@ fn a_night_goes_over_midnight_and_a_week_goes_around() {
 }
 
 #[test]
-fn the_clock_jumps() {
+fn daylight_saving_time_skips_or_repeats_a_range() {
     // On 2026-03-29 the hour from 02:00 to 03:00 does not exist; on 2026-10-25 it comes twice.
     let skipped = hours("\"sun 02:00-03:00\"", "");
     assert_eq!(skipped.next_open(at("2026-03-28T12:00:00Z")), Some(at("2026-04-05T02:00:00+02:00")));
@@ -57,7 +57,7 @@ fn the_clock_jumps() {
 }
 
 #[test]
-fn never_open_is_never() {
+fn empty_hours_have_no_next_opening() {
     let never = hours("", "");
     assert!(!never.is_open(at("2026-06-01T12:00:00Z")));
     assert_eq!(never.next_open(at("2026-06-01T12:00:00Z")), None);

@@ -15,7 +15,7 @@ fn name() -> impl Strategy<Value = String> {
 }
 
 fn text() -> impl Strategy<Value = String> {
-    // As it is read: every line break is a line feed.
+    // The parser converts every line break to a line feed.
     prop_oneof!["[a-z]{1,5}", "[ \\PC\n\t\"'\\\\]{0,20}x"].prop_map(|text| lines(&text).into_owned())
 }
 
@@ -73,7 +73,7 @@ fn rate() -> impl Strategy<Value = Rate> {
     })
 }
 
-/// What a service is made of, apart from what it refers to.
+/// The values of a service, except for its references to other tables.
 type Parts = (Option<String>, Vec<String>, bool, (Timers, Rate), Texts, Option<String>);
 
 fn unit() -> impl Strategy<Value = Unit> {
@@ -98,7 +98,7 @@ fn field() -> impl Strategy<Value = FormField> {
     })
 }
 
-/// What people are shown of a service, and a queue's title.
+/// A title for services and queues, and the fields of a service's form.
 fn shown() -> impl Strategy<Value = (Option<String>, Vec<FormField>)> {
     (prop::option::of(text()), prop::collection::vec(field(), 0..2)).prop_map(|(title, mut fields)| {
         fields.dedup_by(|one, other| one.name == other.name);
@@ -128,7 +128,7 @@ fn way() -> impl Strategy<Value = SignIn> {
     })
 }
 
-/// Without names that have to be there.
+/// A `[gms]` table without references to services.
 fn gms() -> impl Strategy<Value = Gms> {
     let repeats = prop::sample::select(vec![Repeats::Guess, Repeats::Trust]);
     ("[a-z]{2,9}x", repeats).prop_map(|(prefix, repeats)| Gms { prefix, repeats, ..Gms::default() })

@@ -65,9 +65,9 @@ fn clock(minute: u16) -> String {
 struct Time {
     minute: u16,
     /// It has `am` or `pm`.
-    half: bool,
+    has_am_pm: bool,
     /// The hour has two digits, which suggests the 24-hour clock.
-    whole: bool,
+    has_two_digits: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -132,7 +132,7 @@ fn sign(sign: char) -> Result<Option<Token>, String> {
 }
 
 fn word(word: &str) -> Result<Option<Token>, String> {
-    let at = |minute| Token::At(Time { minute, half: true, whole: true });
+    let at = |minute| Token::At(Time { minute, has_am_pm: true, has_two_digits: true });
     match word {
         "to" | "until" | "till" | "til" | "through" | "thru" => return Ok(Some(Token::To)),
         "and" => return Ok(Some(Token::And)),
@@ -160,26 +160,30 @@ fn time(text: &str) -> Result<(Time, &str), String> {
     } else if let Some(after) = rest.strip_prefix([':', '.', 'h']).filter(|after| digits(after) == 2) {
         (minute, rest) = after.split_at(2);
     }
-    // Who writes seconds means the whole of a minute that has begun.
+    // A started minute is rounded up, so that `23:59:59` means the end of the day.
     let seconds = rest.strip_prefix(':').filter(|after| digits(after) == 2).map(|after| after.split_at(2));
     let begun = seconds.is_some_and(|(seconds, _)| seconds != "00");
     rest = seconds.map_or(rest, |(_, after)| after).trim_start();
-    let half =
+    let am_pm =
         rest.strip_prefix("am").map(|rest| (0, rest)).or(rest.strip_prefix("pm").map(|rest| (12, rest)));
-    let whole = hour.len() == 2;
+    let has_two_digits = hour.len() == 2;
     let (mut hour, minute) =
         (hour.parse::<u16>().map_err(|_| wrong())?, minute.parse::<u16>().map_err(|_| wrong())?);
-    if let Some((more, after)) = half {
+    if let Some((more, after)) = am_pm {
         if !(1..=12).contains(&hour) {
             return Err(wrong());
         }
         (hour, rest) = (hour % 12 + more, after);
     }
     let minute = if minute < 60 && hour <= 24 { hour * 60 + minute + u16::from(begun) } else { DAY + 1 };
-    if minute > DAY { Err(wrong()) } else { Ok((Time { minute, half: half.is_some(), whole }, rest)) }
+    if minute > DAY {
+        Err(wrong())
+    } else {
+        Ok((Time { minute, has_am_pm: am_pm.is_some(), has_two_digits }, rest))
+    }
 }
 
-/// Days until the first time: single ones, or from one to another.
+/// Parses the days and day ranges before the first time.
 fn days(rest: &mut &[Token]) -> Result<Vec<(u8, u8)>, String> {
     let mut days = Vec::new();
     loop {
@@ -204,7 +208,7 @@ fn days(rest: &mut &[Token]) -> Result<Vec<(u8, u8)>, String> {
     }
 }
 
-/// Times until the next day or the end.
+/// Parses the time ranges up to the next day or the end of the text.
 fn times(rest: &mut &[Token]) -> Result<Vec<(u16, u16)>, String> {
     let mut times = Vec::new();
     loop {
@@ -225,10 +229,11 @@ fn between(from: Time, to: Time) -> Result<(u16, u16), String> {
     // Both 23:59 and 00:00 mean the end of the day.
     let end = if to.minute == 0 || to.minute == DAY - 1 { DAY } else { to.minute };
     let begin = from.minute % DAY;
-    let doubtful = |time: Time| !time.half && time.minute < noon;
+    let is_ambiguous = |time: Time| !time.has_am_pm && time.minute < noon;
     // `9-5` probably ends at 17:00, and `1-5pm` probably starts at 13:00.
-    let afternoon = doubtful(to) && end <= begin && begin < noon && !(from.whole && to.whole);
-    let later = doubtful(from) && to.half && end > begin + noon;
+    let afternoon =
+        is_ambiguous(to) && end <= begin && begin < noon && !(from.has_two_digits && to.has_two_digits);
+    let later = is_ambiguous(from) && to.has_am_pm && end > begin + noon;
     if afternoon || later {
         let unclear = clock(if afternoon { end } else { begin });
         let other = clock(if afternoon { end } else { begin } + noon);

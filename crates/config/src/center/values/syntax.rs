@@ -39,11 +39,12 @@ struct Spot<'a> {
 
 impl Spot<'_> {
     fn why(&self, text: &str, message: &str) -> String {
-        let found = self.lookalike().or_else(|| self.twice(text, message)).or_else(|| self.escape(message));
+        let found =
+            self.lookalike().or_else(|| self.duplicate(text, message)).or_else(|| self.escape(message));
         found.or_else(|| self.value()).unwrap_or_else(|| format!("invalid TOML: {message}"))
     }
 
-    /// A character outside of quotes that looks like a plain one; or a quotation mark that was to end them.
+    /// A lookalike character outside of quotes, or a typographic quotation mark that was meant to close them.
     fn lookalike(&self) -> Option<String> {
         let mut open = None;
         let mut within = None;
@@ -65,7 +66,7 @@ impl Spot<'_> {
     }
 
     /// A duplicate key or table.
-    fn twice(&self, text: &str, message: &str) -> Option<String> {
+    fn duplicate(&self, text: &str, message: &str) -> Option<String> {
         if !message.contains("duplicate") {
             return None;
         }
@@ -83,8 +84,8 @@ impl Spot<'_> {
     }
 
     fn escape(&self, message: &str) -> Option<String> {
-        let told = "a backslash in double quotes starts an escape sequence: use / or 'single quotes'";
-        (message.contains("escape") && self.line.contains('\\')).then(|| told.to_owned())
+        let hint = "a backslash in double quotes starts an escape sequence: use / or 'single quotes'";
+        (message.contains("escape") && self.line.contains('\\')).then(|| hint.to_owned())
     }
 
     /// A value without quotes, or a line that is not TOML at all.
@@ -132,26 +133,42 @@ mod tests {
     use toml::de::DeTable;
 
     #[track_caller]
-    fn told(text: &str, line: usize, why: &str) {
+    fn assert_explains(text: &str, line: usize, why: &str) {
         let (_, errors) = DeTable::parse_recoverable(text);
-        let told = super::explain(text, &errors);
-        assert_eq!(told.first(), Some(&(line, why.to_owned())), "{text}: {told:?}");
+        let explained = super::explain(text, &errors);
+        assert_eq!(explained.first(), Some(&(line, why.to_owned())), "{text}: {explained:?}");
     }
 
     #[test]
     fn common_syntax_errors_are_explained() {
-        told("[a]\nb = „c“\n", 2, "column 5: „ (U+201E) is a typographic quotation mark: write \"");
-        told("[a]\nb = \"c”\n", 2, "column 7: ” (U+201D) is a typographic quotation mark: write \"");
-        told("[a]\nb\u{a0}= 1\n", 2, "column 2: (U+00A0) is a no-break space: write a plain space");
-        told("[a]\nс = 1\n", 2, "column 1: с (U+0441) is a Cyrillic letter: write c");
-        told("[a]\nb = 1\n[c]\nb = 1\nd = 2\nb = 3\n", 6, "duplicate key: b is already defined in line 4");
-        told("[a]\n[b]\n[a]\n", 3, "duplicate key: [a] is already defined in line 1");
-        told("[a]\nb = [17.05.2027]\n", 2, "write the date 17.05.2027 as 2027-05-17");
-        told("b = False\n", 1, "write False as false");
-        told("b = Shop\n", 1, "a string must be in quotes: write b = \"…\"");
-        told("b: 3\n", 1, "expected `=` between key and value: write b = …");
-        told("b =\n", 1, "b has no value");
-        told(
+        assert_explains(
+            "[a]\nb = „c“\n",
+            2,
+            "column 5: „ (U+201E) is a typographic quotation mark: write \"",
+        );
+        assert_explains(
+            "[a]\nb = \"c”\n",
+            2,
+            "column 7: ” (U+201D) is a typographic quotation mark: write \"",
+        );
+        assert_explains(
+            "[a]\nb\u{a0}= 1\n",
+            2,
+            "column 2: (U+00A0) is a no-break space: write a plain space",
+        );
+        assert_explains("[a]\nс = 1\n", 2, "column 1: с (U+0441) is a Cyrillic letter: write c");
+        assert_explains(
+            "[a]\nb = 1\n[c]\nb = 1\nd = 2\nb = 3\n",
+            6,
+            "duplicate key: b is already defined in line 4",
+        );
+        assert_explains("[a]\n[b]\n[a]\n", 3, "duplicate key: [a] is already defined in line 1");
+        assert_explains("[a]\nb = [17.05.2027]\n", 2, "write the date 17.05.2027 as 2027-05-17");
+        assert_explains("b = False\n", 1, "write False as false");
+        assert_explains("b = Shop\n", 1, "a string must be in quotes: write b = \"…\"");
+        assert_explains("b: 3\n", 1, "expected `=` between key and value: write b = …");
+        assert_explains("b =\n", 1, "b has no value");
+        assert_explains(
             "b = \"C:\\certs\\pem\"\n",
             1,
             "a backslash in double quotes starts an escape sequence: use / or 'single quotes'",
